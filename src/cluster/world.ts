@@ -15,7 +15,7 @@ import { apiserver } from './apiserver/index.ts'
 import { EXTRA_KINDS, KINDS } from './apiserver/kinds/index.ts'
 import type { ServerConfig } from './apiserver/server-state.ts'
 import { controllerManagerFor } from './controllers/index.ts'
-import { DNS_IMAGE, KUBEADM_ADDONS, SMALL_ADDONS } from './controllers/kubeadm-addons.ts'
+import { DNS_ADDON, DNS_IMAGE, KUBEADM_ADDONS } from './controllers/kubeadm-addons.ts'
 import { etcdMember } from './etcd/member.ts'
 import type { ImageOverrides } from './images/index.ts'
 import type { CniConfig } from './node/cni/index.ts'
@@ -38,8 +38,7 @@ export interface Topology {
   readonly nodes: number
   /**
    * True if kubeadm has installed the cluster: the machines of the control plane are nodes, and its components, kube-proxy
-   * and CoreDNS have Pods in kube-system. Otherwise all of them are services of their machines, and each node answers DNS
-   * queries itself.
+   * and CoreDNS have Pods in kube-system. Otherwise all of them are services of their machines.
    */
   readonly kubeadm?: boolean | undefined
   /** True if another machine stands beside the cluster, with Docker alone. */
@@ -127,7 +126,7 @@ export function buildCluster(kernel: Kernel, topology: Topology, profile: Cluste
     buildControlPlane(kernel, host, index + 1, { members, masters, topology, profile, boot })
   })
   const site: NodeSite = {
-    ...{ apiserver: apiAddress(kernel), dns: topology.kubeadm === true },
+    ...{ apiserver: apiAddress(kernel), isKubeadm: topology.kubeadm === true },
     imageOverrides: topology.images,
     profile,
   }
@@ -195,12 +194,12 @@ function buildControlPlane(kernel: Kernel, host: HostName, index: number, site: 
   const address = topology.controlPlanes === 1 ? apiAddress(kernel) : server
   const client = { apiserver: address, ...limits }
   const follows = topology.watchesAllKinds === true ? { follows: extraKinds } : {}
-  const addons = profile.hasSmallSystemRequests ? SMALL_ADDONS : KUBEADM_ADDONS
+  const addons = topology.kubeadm === true ? KUBEADM_ADDONS : profile.coreDns === true ? DNS_ADDON : null
   const manager = {
     ...client,
     ...follows,
     profile,
-    ...(topology.kubeadm === true ? { controllers: ['*', addons] } : {}),
+    ...(addons === null ? {} : { controllers: ['*', addons] }),
   }
   kernel.spawn(processId(`kube-controller-manager-${index}`), controllerManager.kind, host, manager, boot)
   kernel.spawn(processId(`kube-scheduler-${index}`), scheduler.kind, host, client, boot)
@@ -216,7 +215,7 @@ function buildControlPlane(kernel: Kernel, host: HostName, index: number, site: 
   buildNode(
     kernel,
     host,
-    { apiserver: address, dns: true, manifests, marks, imageOverrides: topology.images, profile },
+    { apiserver: address, isKubeadm: true, manifests, marks, imageOverrides: topology.images, profile },
     boot,
   )
 }
@@ -228,10 +227,10 @@ const nodeProcesses: readonly Pick<ProcessDefinition, 'kind'>[] = [cni, containe
 function siteOf(kernel: Kernel): NodeSite {
   const other = kernel.slots().find(({ kind }) => kind === cni.kind)?.config as CniConfig | undefined
   const runtime = kernel.slots().find(({ id }) => String(id) === `${other?.node}/containerd`)
-  const { imageOverrides } = (runtime?.config ?? {}) as Partial<ContainerdConfig>
+  const { imageOverrides, images } = (runtime?.config ?? {}) as Partial<ContainerdConfig>
   return {
     apiserver: apiAddress(kernel),
-    dns: other?.dns === true,
+    isKubeadm: images?.includes(componentImage('kube-proxy')) === true,
     imageOverrides,
     profile: profileOf(kernel),
   }
@@ -251,7 +250,7 @@ type Manifests = Readonly<Record<string, JsonObject>>
 
 interface NodeSite {
   readonly apiserver: Address
-  readonly dns: boolean
+  readonly isKubeadm: boolean
   readonly profile: ClusterProfile
   /** The manifests of the control plane, if it runs on this machine. */
   readonly manifests?: Manifests
@@ -290,7 +289,7 @@ function installed(
 function buildNode(kernel: Kernel, name: string, site: NodeSite, boot: number): void {
   const {
     apiserver: address,
-    dns,
+    isKubeadm,
     manifests,
     marks = NODE_MARKS,
     isOld = false,
@@ -301,14 +300,23 @@ function buildNode(kernel: Kernel, name: string, site: NodeSite, boot: number): 
   const runtime = processId(`${name}/containerd`)
   const network = processId(`${name}/cni`)
   if (manifests === undefined) kernel.addHost(host, 'node')
-  kernel.spawn(network, cni.kind, host, { node: name, apiserver: address, dns }, boot)
+  const { coreDns = isKubeadm, podNetwork = 'vxlan' } = profile
+  kernel.spawn(
+    network,
+    cni.kind,
+    host,
+    { node: name, apiserver: address, hasLocalDns: !coreDns, podNetwork },
+    boot,
+  )
   kernel.spawn(
     runtime,
     containerd.kind,
     host,
     {
       ...{ node: name, cni: network, profile },
-      ...(dns ? installed(kernel, name, site) : { images: [PAUSE_IMAGE] }),
+      ...(isKubeadm
+        ? installed(kernel, name, site)
+        : { images: coreDns ? [PAUSE_IMAGE, DNS_IMAGE] : [PAUSE_IMAGE] }),
       ...(imageOverrides === undefined ? {} : { imageOverrides }),
     },
     boot,
@@ -322,7 +330,7 @@ function buildNode(kernel: Kernel, name: string, site: NodeSite, boot: number): 
     processId(`${name}/kube-proxy`),
     kubeProxy.kind,
     host,
-    { node: name, apiserver: address, mode: profile.proxyMode ?? (dns ? 'iptables' : 'ipvs') },
+    { node: name, apiserver: address, mode: profile.proxyMode ?? (isKubeadm ? 'iptables' : 'ipvs') },
     boot,
   )
 }

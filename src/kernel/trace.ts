@@ -135,6 +135,8 @@ export type LocalEvent =
       /** For a balancer: its name. */
       readonly machine?: string
     }
+  /** The way of a packet through the tables of one machine. */
+  | { readonly type: 'hops'; readonly passage: unknown }
   /** A simulated packet of pod traffic. */
   | { readonly type: 'packet'; readonly step: string; readonly summary: string; readonly packet?: unknown }
   /** A Lease-elected component became, or ceased to be, the leader. */

@@ -10,6 +10,8 @@ export interface ScenarioTopology extends Topology {
   /** True if the cluster identifies itself as k3s. */
   readonly k3s?: boolean | undefined
   readonly proxyMode?: ClusterProfile['proxyMode']
+  readonly podNetwork?: ClusterProfile['podNetwork']
+  readonly coreDns?: ClusterProfile['coreDns']
 }
 
 /** A bare kubeadm cluster on small machines. Exercises count on these details, for example on the size for preemption. */
@@ -45,8 +47,15 @@ export function profileFor({
   practice,
   k3s,
   proxyMode,
-}: Pick<ScenarioTopology, 'practice' | 'k3s' | 'proxyMode'>): ClusterProfile {
+  podNetwork,
+  coreDns,
+}: Omit<ScenarioTopology, keyof Topology>): ClusterProfile {
   const ofPlatform = k3s === true ? K3S_PROFILE : PRACTICE_PROFILE
   const profile = practice === true ? ofPlatform : DEFAULT_PROFILE
-  return proxyMode === undefined ? profile : { ...profile, proxyMode }
+  return {
+    ...profile,
+    ...(proxyMode && { proxyMode }),
+    ...(podNetwork && { podNetwork }),
+    ...(coreDns !== undefined && { coreDns }),
+  }
 }

@@ -16,6 +16,10 @@ export interface ClusterProfile {
   readonly networkDevice: string
   /** The mode of kube-proxy. Absent: iptables in a cluster from kubeadm, and IPVS in others. */
   readonly proxyMode?: 'iptables' | 'ipvs'
+  /** The backend of flannel. Absent: VXLAN. */
+  readonly podNetwork?: 'vxlan' | 'host-gw'
+  /** True if Pods of CoreDNS answer DNS queries, false if each node does. Absent: true in a cluster from kubeadm. */
+  readonly coreDns?: boolean
   /** True if machines copy their journal to `/var/log/syslog`. */
   readonly hasSyslog: boolean
   /** Other names of the first control-plane machine in its own `/etc/hosts`. */

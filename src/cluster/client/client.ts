@@ -201,6 +201,11 @@ export class Client<S> {
     return this.host.state(state).synced
   }
 
+  /** True once the first list of this informer has arrived. */
+  hasListed(state: S, ref: ResourceRef<KubeObject>): boolean {
+    return this.host.state(state).reflectors[cacheName(ref)]?.synced === true
+  }
+
   get<T extends KubeObject>(state: S, ref: ResourceRef<T>, key: string): T | undefined {
     return this.host.state(state).reflectors[cacheName(ref)]?.objects.get(key) as T | undefined
   }

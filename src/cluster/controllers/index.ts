@@ -16,7 +16,7 @@ import { garbageCollectorOf } from './garbage-collector/garbage-collector.ts'
 import { horizontalPodAutoscalerController } from './horizontal-pod-autoscaler/index.ts'
 import { ingressAddressController } from './ingress-address.ts'
 import { jobController } from './job/index.ts'
-import { kubeadmAddons, smallKubeadmAddons } from './kubeadm-addons.ts'
+import { dnsAddon, kubeadmAddons } from './kubeadm-addons.ts'
 import { localPathProvisioner } from './local-path-provisioner.ts'
 import { namespaceController } from './namespace/namespace.ts'
 import { nodeIpamController } from './node-ipam.ts'
@@ -62,7 +62,7 @@ export const controllersFor = (
     ingressAddressController,
     jobController,
     kubeadmAddons,
-    smallKubeadmAddons,
+    dnsAddon,
     localPathProvisioner,
     namespaceController,
     nodeIpamController,

@@ -9,6 +9,7 @@ import { DNS_ADDRESS, KUBELET_CONFIG } from '../api/kubelet-config.ts'
 import { addressOfMachine, machineName } from '../api/machine-names.ts'
 import type { Draft, KubeObject } from '../api/objects.ts'
 import { keyOf } from '../api/objects.ts'
+import type { ClusterProfile } from '../api/profile.ts'
 import { clusterProfile } from '../api/profile.ts'
 import { componentImage, RELEASE } from '../api/release.ts'
 import type { ResourceRef } from '../api/resources.ts'
@@ -25,17 +26,20 @@ import { cache, explain } from './shared/effects.ts'
 import { configMapInformer, namespaceInformer } from './shared/informers.ts'
 
 export const KUBEADM_ADDONS = 'kubeadm-addons'
-/** The same with smaller requests, for a profile with `hasSmallSystemRequests`. */
-export const SMALL_ADDONS = 'kubeadm-small-addons'
+/** CoreDNS alone, for a cluster that kubeadm has not installed. */
+export const DNS_ADDON = 'coredns-addon'
 /** The version that kubeadm of Kubernetes 1.35 installs. */
 export const DNS_IMAGE = 'registry.k8s.io/coredns/coredns:v1.13.1'
 
 const NAMESPACE = 'kube-system'
 const PUBLIC = 'kube-public'
-/** kubeadm stores its configuration. Here this comes last and marks the installation as complete. */
+/** kubeadm stores its configuration. */
 const CONFIGURATION = 'kubeadm-config'
 
-const installer = (name: string, addons: readonly Addon[]): Controller => ({
+type Addons = (profile: ClusterProfile) => readonly Addon[]
+
+/** @param last the last ConfigMap of `addons`, which marks them as installed */
+const installer = (name: string, last: string, addons: Addons): Controller => ({
   name,
   isOptional: true,
   serviceAccount: 'kubeadm',
@@ -46,13 +50,13 @@ const installer = (name: string, addons: readonly Addon[]): Controller => ({
   changed({ type, object }, tools) {
     if (type === 'add' && object.metadata.name === NAMESPACE) tools.enqueue(keyOf(NAMESPACE, 'coredns'))
   },
-  sync: () => install(addons),
+  sync: () => install(last, addons),
 })
 
-function* install(addons: readonly Addon[]): Task<SyncResult> {
-  if ((yield* cache.get(CONFIG_MAPS, keyOf(NAMESPACE, CONFIGURATION))) !== undefined) return undefined
+function* install(last: string, addons: Addons): Task<SyncResult> {
+  if ((yield* cache.get(CONFIG_MAPS, keyOf(NAMESPACE, last))) !== undefined) return undefined
   yield* explain({ did: 'install-addons' })
-  for (const make of addons) {
+  for (const make of addons(yield* clusterProfile())) {
     const created = yield* make()
     if (!created.ok && !failedWith(created, 'AlreadyExists'))
       return { error: created.status.message ?? 'create failed' }
@@ -283,18 +287,7 @@ function readers(
   ]
 }
 
-/** In the order in which they are made: Pods need the ServiceAccount and the ConfigMap. */
-const addonsWith = (requests: typeof USUAL_REQUESTS): readonly Addon[] => [
-  addon(SERVICE_ACCOUNTS, { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadata('kube-proxy') }),
-  proxyConfiguration,
-  addon(DAEMON_SETS, {
-    ...{ apiVersion: 'apps/v1', kind: 'DaemonSet' },
-    metadata: metadata('kube-proxy', { labels: PROXY_LABELS }),
-    spec: {
-      selector: { matchLabels: PROXY_LABELS },
-      template: { metadata: { labels: PROXY_LABELS }, spec: PROXY_POD },
-    },
-  }),
+const dnsAddons: Addons = ({ hasSmallSystemRequests }) => [
   addon(SERVICE_ACCOUNTS, { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadata('coredns') }),
   addon(CONFIG_MAPS, {
     ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: metadata('coredns') },
@@ -310,9 +303,27 @@ const addonsWith = (requests: typeof USUAL_REQUESTS): readonly Addon[] => [
       replicas: 2,
       strategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 1 } },
       selector: { matchLabels: LABELS },
-      template: { metadata: { labels: LABELS }, spec: podWith(requests) },
+      template: {
+        metadata: { labels: LABELS },
+        spec: podWith(hasSmallSystemRequests ? SMALL_REQUESTS : USUAL_REQUESTS),
+      },
     },
   }),
+]
+
+/** In the order in which they are made: Pods need the ServiceAccount and the ConfigMap. */
+const allAddons: Addons = (profile) => [
+  addon(SERVICE_ACCOUNTS, { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadata('kube-proxy') }),
+  proxyConfiguration,
+  addon(DAEMON_SETS, {
+    ...{ apiVersion: 'apps/v1', kind: 'DaemonSet' },
+    metadata: metadata('kube-proxy', { labels: PROXY_LABELS }),
+    spec: {
+      selector: { matchLabels: PROXY_LABELS },
+      template: { metadata: { labels: PROXY_LABELS }, spec: PROXY_POD },
+    },
+  }),
+  ...(profile.coreDns === false ? [] : dnsAddons(profile)),
   clusterInfo,
   ...readers(PUBLIC, 'kubeadm:bootstrap-signer-clusterinfo', 'cluster-info', [
     subject('User', 'system:anonymous'),
@@ -330,5 +341,5 @@ const addonsWith = (requests: typeof USUAL_REQUESTS): readonly Addon[] => [
   }),
 ]
 
-export const kubeadmAddons = installer(KUBEADM_ADDONS, addonsWith(USUAL_REQUESTS))
-export const smallKubeadmAddons = installer(SMALL_ADDONS, addonsWith(SMALL_REQUESTS))
+export const kubeadmAddons = installer(KUBEADM_ADDONS, CONFIGURATION, allAddons)
+export const dnsAddon = installer(DNS_ADDON, 'coredns', dnsAddons)

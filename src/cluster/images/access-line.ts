@@ -24,5 +24,7 @@ export function accessLine(
   const [year, month, day] = date.split('-')
   const moment = `${day}/${MONTHS[Number(month) - 1]}/${year}:${time} +0000`
   const line = `${client || '-'} - - [${moment}] "${method} ${path} HTTP/1.1" ${status} ${body.length}`
-  return name === 'httpd' ? `${line}\n` : `${line} "-" "${headers['user-agent'] ?? '-'}" "-"\n`
+  return name === 'httpd'
+    ? `${line}\n`
+    : `${line} "-" "${headers['user-agent'] ?? '-'}" "${headers['x-forwarded-for'] ?? '-'}"\n`
 }

@@ -19,6 +19,7 @@ export function machineAt(address: string, context: Context): ProcessId | null {
 
 /** The process of the user's own computer. */
 export const USERS_COMPUTER = processId('kubectl')
+export const USERS_ADDRESS = '192.168.1.20'
 
 const LOOPBACKS: ReadonlySet<string> = new Set(['localhost', '[::1]', 'host.docker.internal'])
 

@@ -1,6 +1,8 @@
 // The messages that carry requests and DNS questions through the simulated cluster: from the sender to a first machine, from
 // there to the machine of a Pod, and back the same way.
+
 import type { Micros } from '../../kernel/micros.ts'
+import type { Packet } from '../../linux/network/packet.ts'
 import type {
   Distrust,
   DnsAnswer,
@@ -9,6 +11,7 @@ import type {
   NetworkRequest,
 } from '../../linux/sockets/requests.ts'
 import type { Resolver } from '../../linux/sockets/resolv-conf.ts'
+import type { Host, Passage, Target } from './datapath/hops.ts'
 
 /** The sender of a request: a Pod; a node, which has an address and no Pod; or a computer outside, which has neither. */
 export interface Asker {
@@ -19,20 +22,7 @@ export interface Asker {
   readonly resolver?: Resolver
 }
 
-/** The destination that the first machine's rules choose for a request. */
-export interface Target {
-  /** The address that was asked for: a Service's, or the same as the next one. */
-  readonly asked: string
-  readonly address: string
-  readonly port: number
-  readonly node: string
-  /** `namespace/name`; empty where it was not found by way of a Service. */
-  readonly pod: string
-  /** The Service that was asked for, as `namespace/name`; empty: it was an address of its own. */
-  readonly service: string
-  /** The address that the server sees in place of the sender's. Absent: the request was not masqueraded. */
-  readonly source?: string
-}
+export type { Target }
 
 export interface TrafficRequest {
   readonly type: 'traffic-request'
@@ -45,10 +35,8 @@ export interface TrafficRequest {
   readonly visit: number
   /** The number of the stream that it is one of; 0: somebody asks this once. */
   readonly stream: number
-  /** Null on the first way. */
+  /** Null until a rule, a route or a proxy has settled it. */
   readonly target: Target | null
-  /** The objects or the file by whose rules a proxy has forwarded it. Absent: it comes from the asker itself. */
-  readonly by?: 'Ingress' | 'HTTPRoute' | 'nginx.conf'
 }
 
 export interface TrafficAnswer {
@@ -66,13 +54,13 @@ export interface DnsRequest {
   readonly question: DnsQuestion
 }
 
-/** From the sender's machine to the machine of a CoreDNS Pod. */
+/** The resolver's query for one full name. */
 export interface DnsQuery {
   readonly type: 'dns-query'
   readonly id: number
   readonly asker: Asker
   readonly question: DnsQuestion
-  readonly target: Target
+  readonly until: Micros
 }
 
 export interface DnsResponse {
@@ -80,6 +68,18 @@ export interface DnsResponse {
   readonly id: number
   readonly answer: DnsAnswer
 }
+
+/** The packet that carries a message between the networks of machines. */
+interface Flight extends Pick<Passage, 'request' | 'stream' | 'flow'> {
+  readonly packet: Packet
+  /** Present once the packet has passed the receiver's tables: the owner of its socket. */
+  readonly host?: Host
+}
+
+export type InFlight<M> = M & { readonly flight: Flight }
+export type RequestPacket = InFlight<TrafficRequest | DnsQuery>
+export type ReplyPacket = InFlight<TrafficAnswer | DnsResponse>
+export type PacketMessage = RequestPacket | ReplyPacket
 
 /** The result of a request, as its `packet` event reports it. */
 export interface RequestResult {

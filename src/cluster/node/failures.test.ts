@@ -294,7 +294,7 @@ test('rules follow Services and slices at most once a second, and outlive kube-p
   const fault = crash(world, KUBE_PROXY)
   world.kernel.heal(fault)
   world.runFor(1)
-  expect(world.kubeProxy.disk.rules.get('default/web')?.[0]).toMatchObject({
+  expect(world.kubeProxy.disk.rules.get('default/web')?.servers[0]).toMatchObject({
     address: '10.96.5.5',
     port: 80,
     realServers: [

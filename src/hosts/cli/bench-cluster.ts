@@ -62,6 +62,7 @@ const UNREAD: ReadonlySet<LocalEvent['type']> = new Set([
   'disk',
   'network',
   'packet',
+  'hops',
   'leadership',
   'note',
 ])

@@ -45,7 +45,7 @@ export function publicAddress(name: string): string | undefined {
   return Object.hasOwn(NAME_SERVERS, plain) ? NAME_SERVERS[plain] : undefined
 }
 
-const isNameServer = (address: string): boolean =>
+export const isNameServer = (address: string): boolean =>
   SECOND_ADDRESSES.includes(address) || Object.values(NAME_SERVERS).includes(address)
 
 const websiteAt = (address: string): string | undefined =>
@@ -54,15 +54,14 @@ const websiteAt = (address: string): string | undefined =>
 export const isOutside = (address: string): boolean =>
   isNameServer(address) || websiteAt(address) !== undefined
 
-/** The answer of a public address. Null: no program listens on this port, and the packets are lost. */
+/** The answer of a public address. Null: nobody has it or listens on this port, and the packets are lost. */
 export function answerFromOutside(
   { port, protocol, path = '/' }: NetworkRequest,
   address: string,
 ): NetworkAnswer | null {
   const website = websiteAt(address)
   const isOpen = port === 443 || (website === undefined ? port === 53 : port === 80)
-  if (port === 0) return { kind: 'refused', address }
-  if (!isOpen) return null
+  if (!isOutside(address) || (!isOpen && protocol !== 'icmp')) return null
   if (protocol !== 'http') return { kind: 'answered', status: 0, headers: {}, body: '', address }
   const isFront = website !== undefined && /^\/(?:\?|$)/.test(path)
   const title = isFront ? website : '404 Not Found'

@@ -6,8 +6,14 @@ export interface NetworkRequest {
   /** A host name or an address, as typed; without a port. */
   readonly host: string
   readonly port: number
-  /** `tcp` and `udp` only test if a program listens. */
-  readonly protocol: 'http' | 'tcp' | 'udp'
+  /** `tcp` and `udp` only test if a program listens. `icmp` is a ping, and has no port. */
+  readonly protocol: 'http' | 'tcp' | 'udp' | 'icmp'
+  /** 64 when absent. */
+  readonly ttl?: number
+  /** True if the connection stays open after the answer. */
+  readonly keepsAlive?: true
+  /** The open connection to use, as an earlier answer has named it. Absent: a new one. */
+  readonly localPort?: number
   /** For HTTP; `GET` when absent. */
   readonly method?: string
   /** For HTTP, with its query; `/` when absent. */
@@ -51,6 +57,10 @@ export type NetworkAnswer =
       readonly address: string
       /** The server speaks no common version of TLS, so there is no answer but this alert. */
       readonly alert?: 'protocol version'
+      /** The TTL with which the reply to a ping has arrived. */
+      readonly ttl?: number
+      /** The client's port, if the connection is still open. */
+      readonly localPort?: number
     }
   /**
    * No program listens there, or the Service has no endpoints. With an `error`, a real program was there, and the connection failed in
@@ -61,6 +71,8 @@ export type NetworkAnswer =
       readonly address: string
       readonly error?: string
       readonly distrust?: Distrust
+      /** The address of the router at which the packet's TTL has run out. */
+      readonly expiredAt?: string
     }
   /** No answer came in time. Without an address, not even DNS answered. */
   | { readonly kind: 'timed-out'; readonly address: string }
@@ -74,6 +86,8 @@ export interface DnsQuestion {
   readonly type: 'A' | 'SRV' | 'CNAME'
   /** True if the search paths of `/etc/resolv.conf` apply, as for `nslookup`; `dig` ignores them. */
   readonly search: boolean
+  /** The address of the name server to ask. Absent: those of `/etc/resolv.conf`. */
+  readonly server?: string
   readonly timeoutSeconds: number
 }
 
@@ -90,4 +104,5 @@ export type DnsAnswer =
   | { readonly kind: 'records'; readonly server: string; readonly records: readonly DnsRecord[] }
   /** NXDOMAIN: the last name that was tried. */
   | { readonly kind: 'no-such-name'; readonly server: string; readonly name: string }
-  | { readonly kind: 'timed-out'; readonly server: string }
+  /** No name server has answered. `isRefused`: an ICMP error came at once. */
+  | { readonly kind: 'timed-out'; readonly server: string; readonly isRefused?: true }

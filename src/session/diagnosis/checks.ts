@@ -56,7 +56,9 @@ const lostRequests: Check = (cluster) => {
         now - (path.end?.at ?? 0) < RECENT_MICROS,
     )
     // Of the requests that took the same way, the newest one speaks for all.
-    const ways = new Map(lost.map((path) => [`${path.entrance} ${path.hops.at(-1)?.target.address}`, path]))
+    const ways = new Map(
+      lost.map((path) => [`${path.entrance} ${path.forwards.at(-1)?.target.address}`, path]),
+    )
     const last = lost.findLast(({ isOutdated }) => isOutdated !== true)
     const isLasting = seconds.filter((second) => second.lost > 0).length >= LASTING_SECONDS
     const causes = firstOf(
@@ -70,8 +72,8 @@ const lostRequests: Check = (cluster) => {
   })
 }
 
-function whyUnexplained(cluster: Cluster, { entrance, hops }: RequestPath): Findings {
-  const { machine = entrance, target } = hops.at(-1) ?? {}
+function whyUnexplained(cluster: Cluster, { entrance, forwards }: RequestPath): Findings {
+  const { machine = entrance, target } = forwards.at(-1) ?? {}
   const isListed = Object.values(cluster.view.services.slices).some(
     ({ addresses }) => addresses[target?.pod ?? ''] === target?.address,
   )

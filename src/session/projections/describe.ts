@@ -1,5 +1,6 @@
 // Rows of the event list. Their labels use the protocols' own terms, so they are the same in every language.
 
+import type { Passage } from '../../cluster/network/datapath/hops.ts'
 import type { Delivery, Message } from '../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
@@ -208,6 +209,10 @@ function recordedWords(event: RecordedEvent, facts: Facts): Words {
       return say(event.step, event.text, event.step !== 'pull-failed', `pods/${event.pod}`)
     case 'disk':
       return say('disk', `${(event.free / GIB).toFixed(1)} GiB free`)
+    case 'hops': {
+      const { hops } = event.passage as Passage
+      return say('hops', hops.map(({ kind }) => kind).join(' → '), hops.at(-1)?.fate === undefined)
+    }
     case 'network':
     case 'packet':
       return say(event.step, event.summary)

@@ -163,6 +163,7 @@ function isHeartbeat(body: unknown): boolean {
 
 function recordedLevel(event: TraceEvent): Level {
   switch (event.type) {
+    case 'hops':
     case 'phase':
     case 'raft-entry':
     case 'raft-state':

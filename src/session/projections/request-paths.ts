@@ -1,6 +1,7 @@
-// The paths of the clients' latest requests: each hop from a machine to a Pod, and the result. The diagnosis uses them to find
-// where requests are lost.
+// The paths of the clients' latest requests: the servers that were chosen, the hop at which a packet failed, and the result.
+// The diagnosis uses them to find where requests are lost.
 
+import type { Hop, Passage } from '../../cluster/network/datapath/hops.ts'
 import type { RequestResult, Target, TrafficRequest } from '../../cluster/network/traffic.ts'
 import type { Delivery, Message } from '../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
@@ -8,11 +9,10 @@ import { isMessage } from '../../kernel/trace.ts'
 import type { View } from './view.ts'
 
 /** A machine has sent a request on to a Pod or to another machine. */
-export interface Hop {
+export interface Forward {
   /** The machine whose rules chose the target. */
   readonly machine: string
-  /** The Pod that sent the request, as `namespace/name`. Empty: the sender was not a Pod. */
-  readonly client: string
+  readonly isFromProxy: boolean
   readonly target: Target
 }
 
@@ -27,8 +27,10 @@ export interface RequestPath {
   readonly port: number
   /** The sender's address and Pod. Both are empty for a computer outside. */
   readonly client: TrafficRequest['asker']
-  /** Empty: the first machine found no target. A proxy adds a second hop. */
-  readonly hops: readonly Hop[]
+  /** Empty: the first machine found no target. A proxy adds a second forward. */
+  readonly forwards: readonly Forward[]
+  /** The first hop that dropped or refused a packet. Absent: none did, though the wire may have lost one. */
+  readonly failure?: { readonly machine: string; readonly hop: Hop }
   /** A fault has ended or a Service has changed since the request began, so the same request might succeed now. */
   readonly isOutdated?: true
   /** Null while the request is in flight. */
@@ -43,7 +45,8 @@ const MAX_PATHS = 160
 export const requestPaths: View<RequestPaths> = { initial: [], reduce: reducePaths }
 
 function reducePaths(paths: RequestPaths, event: TraceEvent): RequestPaths {
-  if (isMessage(event)) return event.type === 'traffic-request' ? travel(paths, event) : paths
+  if (isMessage(event)) return event.type === 'traffic-request' ? begin(paths, event) : paths
+  if (event.type === 'hops') return follow(paths, event.passage as Passage)
   if (paths.length > 0 && mayHelp(event)) return paths.map((path) => ({ ...path, isOutdated: true }))
   if (event.type !== 'packet' || event.step === 'routed') return paths
   const { visit: firstSeq, kind, status, distrust } = event.packet as RequestResult
@@ -57,17 +60,26 @@ const mayHelp = (event: RecordedEvent): boolean =>
   (event.type === 'storage' &&
     /^\/registry\/(?:services\/specs|networkpolicies|secrets|ingress)/.test(event.key))
 
-function travel(paths: RequestPaths, event: Delivery): RequestPaths {
-  const { asker, visit: firstSeq, target, stream, request } = event.message as Message & TrafficRequest
-  if (stream === 0) return paths
-  if (firstSeq === 0) {
-    const { host, port } = request
-    const path = { seq: event.seq, stream, entrance: machineOf(event.to), host, port, client: asker }
-    return [...paths.slice(1 - MAX_PATHS), { ...path, hops: [], end: null }]
-  }
-  if (target === null) return paths
-  const hop: Hop = { machine: machineOf(event.from), client: asker.pod, target }
-  return update(paths, firstSeq, (path) => ({ ...path, hops: [...path.hops, hop] }))
+function begin(paths: RequestPaths, event: Delivery): RequestPaths {
+  const { asker, visit: firstSeq, stream, request } = event.message as Message & TrafficRequest
+  if (stream === 0 || firstSeq !== 0) return paths
+  const { host, port } = request
+  const path = { seq: event.seq, stream, entrance: machineOf(event.to), host, port, client: asker }
+  return [...paths.slice(1 - MAX_PATHS), { ...path, forwards: [], end: null }]
+}
+
+function follow(
+  paths: RequestPaths,
+  { request, stream, machine: { name: machine }, flow, hops, target }: Passage,
+): RequestPaths {
+  const hop = hops.find(({ fate }) => fate !== undefined)
+  const added = target?.node ? [{ machine, isFromProxy: flow === 'backend', target }] : []
+  if (stream === 0 || (hop === undefined && added.length === 0)) return paths
+  return update(paths, request, (path) => ({
+    ...(hop && { failure: { machine, hop } }),
+    ...path,
+    forwards: [...path.forwards, ...added],
+  }))
 }
 
 function update(paths: RequestPaths, seq: number, change: (path: RequestPath) => RequestPath): RequestPaths {

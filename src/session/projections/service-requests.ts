@@ -2,6 +2,7 @@
 // the recent share of answered requests. The data comes from the trace's messages and `packet` events. Only this file computes
 // the share. It weighs each Pod equally, so the figure stays steady while nothing changes.
 
+import type { Passage } from '../../cluster/network/datapath/hops.ts'
 import type { SendRequestsMessage, StopRequestsMessage } from '../../cluster/network/request-streams.ts'
 import type { RequestResult, Target, TrafficRequest } from '../../cluster/network/traffic.ts'
 import type { Delivery, Message } from '../../kernel/process.ts'
@@ -137,7 +138,8 @@ export const serviceRequestsView: View<ServiceRequestsState, ServiceRequests> = 
 }
 
 function reduceServiceRequests(requests: ServiceRequestsState, event: TraceEvent): ServiceRequestsState {
-  if (isMessage(event)) return event.type === 'traffic-request' ? travel(requests, event) : requests
+  if (isMessage(event)) return event.type === 'traffic-request' ? begin(requests, event) : requests
+  if (event.type === 'hops') return aim(requests, event.passage as Passage)
   if (event.type === 'packet' && event.step !== 'routed') return arrive(requests, event)
   if (event.type === 'process' && event.step === 'down') return takeAlong(requests, event.target)
   if (event.type === 'host' && event.step === 'down') return losePower(requests, event.target)
@@ -162,27 +164,32 @@ function noteService(
   }
 }
 
-/** A request starts, or a machine forwards it. */
-function travel(requests: ServiceRequestsState, event: Delivery): ServiceRequestsState {
+function begin(requests: ServiceRequestsState, event: Delivery): ServiceRequestsState {
   // Only machines have a part for their network, such as `node-1/cni`. This request is for a program beside the cluster.
   if (!event.to.includes('/')) return requests
-  const { asker, visit: firstSeq, target, stream, by } = event.message as Message & TrafficRequest
-  if (firstSeq === 0) {
-    const { seq, sentAt: at, from, to, cause } = event
-    // The first request is caused by the command, whose `seq` is the number of the stream.
-    const service = requests.streams[stream === 0 ? cause : stream] ?? ''
-    const entrance = machineOf(to)
-    const journey: JourneyView = { seq, at, from, pod: asker.pod, entrance, service, to: null, end: null }
-    const next = { ...requests, journeys: [...requests.journeys, journey] }
-    const client: ClientRequest = { seq, at, entrance, address: null, node: null, ok: null }
-    return service === '' ? next : queue(next, service, [...(requests.clients[service] ?? []), client])
-  }
-  if (target === null) return requests
+  const { asker, visit: firstSeq, stream } = event.message as Message & TrafficRequest
+  if (firstSeq !== 0) return requests
+  const { seq, sentAt: at, from, to, cause } = event
+  // The first request is caused by the command, whose `seq` is the number of the stream.
+  const service = requests.streams[stream === 0 ? cause : stream] ?? ''
+  const entrance = machineOf(to)
+  const journey: JourneyView = { seq, at, from, pod: asker.pod, entrance, service, to: null, end: null }
+  const next = { ...requests, journeys: [...requests.journeys, journey] }
+  const client: ClientRequest = { seq, at, entrance, address: null, node: null, ok: null }
+  return service === '' ? next : queue(next, service, [...(requests.clients[service] ?? []), client])
+}
+
+/** A machine has settled which server gets a request. */
+function aim(
+  requests: ServiceRequestsState,
+  { request: firstSeq, target, flow }: Passage,
+): ServiceRequestsState {
+  if (target === undefined || target.node === '') return requests
   const { service, pod, node } = target
   const address = addressOf(target)
   // The rules of a machine that only runs Docker name no Service. Requests through a proxy count for the Service that the client
   // asked for.
-  const isAsked = service !== '' && by === undefined
+  const isAsked = service !== '' && flow === 'client'
   const next = changeJourney(requests, firstSeq, {
     to: { pod, node, address },
     ...(isAsked ? { service } : {}),

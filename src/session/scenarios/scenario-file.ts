@@ -309,6 +309,12 @@ const scenarioFile = z
         proxyMode: z
           .optional(z.enum(['iptables', 'ipvs']))
           .check(z.describe('The mode of kube-proxy. Absent: iptables with `kubeadm`, else IPVS.')),
+        podNetwork: z
+          .optional(z.enum(['vxlan', 'host-gw']))
+          .check(z.describe('The way of packets between nodes: wrapped, or by plain routes. Absent: vxlan.')),
+        coreDns: z
+          .optional(z.boolean())
+          .check(z.describe('Pods of CoreDNS answer for names, not each node. Absent: true with `kubeadm`.')),
         watchesAllKinds: z.optional(z.boolean()).check(z.describe('Garbage of all kinds is collected.')),
         docker: z
           .optional(z.boolean())

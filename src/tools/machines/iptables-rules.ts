@@ -4,7 +4,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { utf8ToBytes } from '@noble/hashes/utils.js'
 import { base32 } from '@scure/base'
-import type { RealServer, VirtualServer } from '../../cluster/node/proxy/rules.ts'
+import type { RealServer, VirtualServer } from '../../cluster/network/datapath/virtual-servers.ts'
 
 /** One match extension of a rule, in the words of `iptables -S` and of `iptables -L`. */
 interface Match {

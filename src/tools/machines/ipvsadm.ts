@@ -1,5 +1,5 @@
 // `ipvsadm` and `iptables` print the rules that send requests for a Service to its Pods. kube-proxy writes them, for IPVS or iptables.
-import type { VirtualServer } from '../../cluster/node/proxy/rules.ts'
+import type { VirtualServer } from '../../cluster/network/datapath/virtual-servers.ts'
 import type { LongProgram } from '../../linux/shell/program.ts'
 import { answerOf, HERE } from '../shared/ask-machine.ts'
 import { iptables } from './iptables.ts'

@@ -4,6 +4,7 @@ import { ADMIN_CONFIG } from '../../cluster/api/admin-config.ts'
 import { CLUSTER_CERTIFICATE, CLUSTER_KEY } from '../../cluster/api/cluster-authority.ts'
 import { machineName } from '../../cluster/api/machine-names.ts'
 import type { ClusterProfile } from '../../cluster/api/profile.ts'
+import { USERS_ADDRESS } from '../../cluster/network/addresses.ts'
 import { assert } from '../../kernel/assert.ts'
 import type { Micros } from '../../kernel/micros.ts'
 import { deepFreeze } from '../../kernel/plain-data.ts'
@@ -199,7 +200,7 @@ const systemOf = (
 ): System => ({
   now: context.clock,
   hostname: 'laptop',
-  address: '192.168.1.20',
+  address: USERS_ADDRESS,
   networkDevice: 'eth0',
   installed: TOOLS,
   lazyCode: context.lazyCode,
@@ -223,9 +224,8 @@ const systemOf = (
 })
 
 /** Outside the cluster, nobody knows its names. */
-function resolvedOutside({ name, type }: DnsQuestion): DnsAnswer {
+export function resolvedOutside({ name, type, server = '127.0.0.53' }: DnsQuestion): DnsAnswer {
   const value = type === 'A' ? publicAddress(name) : undefined
-  const server = '127.0.0.53'
   if (value === undefined) return { kind: 'no-such-name', server, name }
   return { kind: 'records', server, records: [{ name, type, value }] }
 }

@@ -15,6 +15,15 @@ export type Host =
   /** A computer without simulated tables: the user's, a website, the router, or a control plane that is no node. */
   | { readonly kind: 'outside' }
 
+export const MACHINE: Host = Object.freeze({ kind: 'machine' })
+export const OUTSIDE: Host = Object.freeze({ kind: 'outside' })
+
+/** The server of a request. Its `pod` is empty if no rule has named the Pod, and the request has not reached it yet. */
+export interface Target extends RealServer {
+  /** The Service that has led there, as `namespace/name`; empty: the client has used the server's own address. */
+  readonly service: string
+}
+
 export interface PolicyVerdict {
   readonly direction: 'Ingress' | 'Egress'
   /** The selected Pod, and the policies that select it in this direction, each as `namespace/name`. */
@@ -114,7 +123,10 @@ export type Hop = (KernelHop | ProgramHop) & {
   readonly fate?: 'refused' | 'dropped'
 }
 
-/** One packet's way through one machine: the content of a `hops` event. A request's passages are in the order of the trace. */
+/**
+ * One packet's way through one machine: the content of a `hops` event. A request's passages are in the order of the trace. What
+ * happens after the tables, such as a closed port, is a passage of one hop.
+ */
 export interface Passage {
   /** The `seq` of the request's first message, a `traffic-request` or a `dns-request`. */
   readonly request: number
@@ -125,6 +137,8 @@ export interface Passage {
   readonly direction: 'request' | 'reply'
   readonly machine: MachineNetwork
   readonly hops: readonly Hop[]
+  /** Present if these hops have settled which server gets the request. */
+  readonly target?: Target
   /** True if a repeated SYN got through where the request's previous passage ended in a drop. It replaces that passage. */
   readonly isRetry?: true
 }

@@ -11,6 +11,7 @@ import { ephemeralPort, reversed, tupleKey, tupleOf } from '../../../linux/netwo
 import type { Route } from '../../../linux/network/routes.ts'
 import { findRoute, isInRange } from '../../../linux/network/routes.ts'
 import type { DropReason, Hop, Host, MasqueradeReason, PolicyVerdict } from './hops.ts'
+import { MACHINE } from './hops.ts'
 import type { BridgePort, MachineNetwork, Peer } from './tables.ts'
 import { bridgeAddress, CLUSTER_CIDR, machineRoutes, podRoutes, VXLAN, vxlanAddress } from './tables.ts'
 import type { Balancing, RuleSet, VirtualServer } from './virtual-servers.ts'
@@ -58,8 +59,6 @@ interface Walk {
   /** Set by a nat rule, like the mark 0x4000. */
   masquerade: MasqueradeReason | undefined
 }
-
-const MACHINE: Host = Object.freeze({ kind: 'machine' })
 
 export function route(packet: Packet, origin: Origin, tables: Tables): Routed {
   const walk: Walk = { tables, origin, hops: [], packet, connection: undefined, masquerade: undefined }

@@ -2,6 +2,7 @@
 // a node stores no row for another node. Models flannel with its backends vxlan and host-gw. Times are microseconds.
 
 import { hashString } from '../../../kernel/random.ts'
+import { hex32 } from '../../../linux/encodings/hex.ts'
 import type { ConntrackEntry } from '../../../linux/network/conntrack.ts'
 import { VXLAN_BYTES } from '../../../linux/network/packet.ts'
 import type { Route } from '../../../linux/network/routes.ts'
@@ -11,7 +12,7 @@ export type PodNetwork = 'vxlan' | 'host-gw'
 
 export const CLUSTER_CIDR = '10.244.0.0/16'
 export const VXLAN = { device: 'flannel.1', port: 8472, vni: 1 } as const
-const ETHERNET_MTU = 1500
+export const ETHERNET_MTU = 1500
 
 /** The settings of one machine. */
 export interface MachineNetwork {
@@ -67,6 +68,9 @@ export interface NetworkTables {
   readonly rules: readonly RuleSet[]
   readonly conntrack: readonly ConntrackEntry[]
 }
+
+/** The machine's end of a sandbox's veth pair. */
+export const vethOf = (sandboxId: string): string => `veth${hex32(hashString(sandboxId))}`
 
 /** A locally administered MAC address that follows from a text. */
 export function macOf(text: string): string {

@@ -5,13 +5,12 @@
 import type { Address } from '../../../kernel/address.ts'
 import { micros, milliseconds } from '../../../kernel/micros.ts'
 import type { Context, Delivery, Message, ProcessDefinition, ProcessId } from '../../../kernel/process.ts'
-import { hashString } from '../../../kernel/random.ts'
-import { hex32 } from '../../../linux/encodings/hex.ts'
-import type { AccessLogs } from '../network/access-log.ts'
-import { openDirectory } from '../network/directory.ts'
-import type { NetworkState } from '../network/network-state.ts'
+import type { PodNetwork } from '../../network/datapath/tables.ts'
+import { vethOf } from '../../network/datapath/tables.ts'
+import { watch } from '../network/directory.ts'
+import { withRunning } from '../network/flanneld.ts'
+import type { NetworkDisk, NetworkState, NodeNetwork } from '../network/network-state.ts'
 import { carry, isTraffic, networkState } from '../network/packets.ts'
-import type { ServerLoads } from '../network/server-load.ts'
 import type { HostLocal } from './host-local.ts'
 import { addressAt, hostLocal, release, reserve } from './host-local.ts'
 import type { CniCall, CniRequestMessage, CniResult, CniResultMessage } from './messages.ts'
@@ -20,22 +19,22 @@ export interface CniConfig {
   readonly node: string
   /** The apiserver that the node's resolver asks for the cluster's names. */
   readonly apiserver: Address
-  /** True if Pods ask CoreDNS for names. Otherwise the node answers itself. */
-  readonly dns?: boolean
+  /** True if the node answers DNS queries itself. */
+  readonly hasLocalDns?: boolean
+  /** Absent: the machine is in no Pod network. */
+  readonly podNetwork?: PodNetwork
   /** `cni0` when absent. */
   readonly bridge?: string
 }
 
 export interface CniState {
   readonly node: string
-  readonly bridge: string
   readonly apiserver: Address
-  readonly dns: boolean
   /** Sandboxes whose address still exists, but whose interface was lost with this process's predecessor. */
   disconnected: readonly string[]
   /** Requests on their way through the node's network; null until the first one. */
   network: NetworkState | null
-  readonly disk: HostLocal & AccessLogs & ServerLoads
+  readonly disk: HostLocal & NetworkDisk
 }
 
 const USUAL_BRIDGE = 'cni0'
@@ -50,25 +49,57 @@ interface WorkMessage extends Message {
   readonly call: CniCall
 }
 
-type Incoming = CniRequestMessage | WorkMessage | { readonly type: 'start' } | { readonly type: 'reset' }
+/** flanneld starts again with this backend. */
+export interface SetPodNetworkMessage extends Message {
+  readonly type: 'set-pod-network'
+  readonly backend: PodNetwork
+}
 
-const emptyDisk = (): CniState['disk'] => ({ ...hostLocal(), accessLogs: null, loads: null })
+type Incoming =
+  | CniRequestMessage
+  | WorkMessage
+  | SetPodNetworkMessage
+  | { readonly type: 'start' | 'impairments-changed' | 'reset' }
+
+const emptyDisk = ({
+  bridge = USUAL_BRIDGE,
+  hasLocalDns = false,
+  podNetwork,
+}: CniConfig): CniState['disk'] => ({
+  ...hostLocal(),
+  ...{ bridge, hasLocalDns, leasedAt: 0, conntrack: null, accessLogs: null, loads: null },
+  flanneld: podNetwork === undefined ? null : { backend: podNetwork, clearedAt: 0 },
+})
 
 export const cni: ProcessDefinition<CniState, CniConfig, Message> = {
   kind: 'cni',
-  init(_id, { node, apiserver, dns = false, bridge = USUAL_BRIDGE }, start) {
-    const disk = (start.disk as CniState['disk'] | undefined) ?? emptyDisk()
-    return { node, bridge, apiserver, dns, disconnected: [...disk.offsets.keys()], network: null, disk }
+  init(_id, config, start) {
+    const { node, apiserver } = config
+    const kept = (start.disk as CniState['disk'] | undefined) ?? emptyDisk(config)
+    const flanneld = kept.flanneld && { ...kept.flanneld, clearedAt: start.now }
+    const disk = start.boot ? { ...kept, flanneld, conntrack: null } : kept
+    return { node, apiserver, disconnected: [...disk.offsets.keys()], network: null, disk }
   },
   handle(state, delivery, context) {
+    const { disk } = state
     const message = delivery.message as Incoming
     if (message.type === 'cni') begin(message, delivery, context)
     else if (message.type === 'plugin-done') finish(state, message, context)
-    else if (state.network !== null || isTraffic(delivery)) {
-      state.network ??= networkState(state)
-      carry(state.network, delivery, context, state.disk)
-    }
+    else if (message.type === 'start' || message.type === 'impairments-changed')
+      disk.flanneld &&= withRunning(
+        disk.flanneld,
+        context.impairment('flanneld-down') === undefined,
+        context.now,
+      )
+    else if (message.type === 'set-pod-network')
+      disk.flanneld &&= { ...disk.flanneld, backend: message.backend, clearedAt: context.now }
+    else if (state.network !== null || isTraffic(delivery)) carry(networkOf(state, context), delivery)
   },
+}
+
+function networkOf(state: CniState, context: Context): NodeNetwork {
+  state.network ??= networkState(state.apiserver, context)
+  return { state: state.network, disk: state.disk, context }
 }
 
 function begin(message: CniRequestMessage, delivery: Delivery, context: Context): void {
@@ -90,9 +121,8 @@ function finish(state: CniState, work: WorkMessage, context: Context): void {
     result: perform(state, work.call, context),
   }
   context.send(work.to, answer)
-  if (!state.dns || work.call.command !== 'ADD' || !work.call.pod.startsWith(COREDNS)) return
-  state.network ??= networkState(state)
-  openDirectory(state.network, context)
+  if (work.call.command === 'ADD' && work.call.pod.startsWith(COREDNS))
+    watch(networkOf(state, context), 'names')
 }
 
 function perform(state: CniState, call: CniCall, context: Context): CniResult {
@@ -109,7 +139,9 @@ function perform(state: CniState, call: CniCall, context: Context): CniResult {
 function configure(state: CniState, podCIDR: string, context: Context): CniResult {
   if (state.disk.podCIDR === podCIDR) return { ok: true }
   state.disk.podCIDR = podCIDR
-  const { node, bridge } = state
+  state.disk.leasedAt = context.now
+  const { node } = state
+  const { bridge } = state.disk
   const who = bridge === USUAL_BRIDGE ? 'Pods' : 'Containers'
   const summary = `${who} of ${node} get addresses of ${podCIDR} on the bridge ${bridge}`
   context.cause = context.trace({ type: 'network', step: 'route-added', summary })
@@ -136,14 +168,11 @@ function add(state: CniState, sandboxId: string, netns: string, pod: string, con
   // Nothing is composed that nobody reads.
   if (!context.reads('network')) context.cause = context.traceUnread(1)
   else {
-    const summary = `${pod}: eth0 ${ip} in ${netns}, paired with ${veth} on ${state.bridge}, default route via ${gateway}`
+    const summary = `${pod}: eth0 ${ip} in ${netns}, paired with ${veth} on ${state.disk.bridge}, default route via ${gateway}`
     context.cause = context.trace({ type: 'network', step: 'route-added', summary })
   }
   return { ok: true, add: { ip, gateway, veth } }
 }
-
-/** The host's end of the pair. */
-const vethOf = (sandboxId: string): string => `veth${hex32(hashString(sandboxId))}`
 
 /** The sandbox gets a new interface, so the loss of its old one no longer matters. */
 function reconnect(state: CniState, sandboxId: string): void {

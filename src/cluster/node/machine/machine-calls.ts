@@ -5,7 +5,7 @@ import type { ProcessChange } from '../../../kernel/slot.ts'
 import type { FileEntry } from '../../../linux/files/files.ts'
 import type { ProcessView, Signal } from '../../../linux/shell/system.ts'
 import type { EtcdOp, EtcdResponse } from '../../etcd/messages.ts'
-import type { VirtualServer } from '../proxy/rules.ts'
+import type { VirtualServer } from '../../network/datapath/virtual-servers.ts'
 import type { CriCall, CriResult } from '../runtime/cri.ts'
 
 /** A service that systemd looks after. */

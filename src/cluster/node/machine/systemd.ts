@@ -11,7 +11,7 @@ import { memoryBytesOf } from '../../api/profile.ts'
 import type { EtcdRequest, EtcdResponse } from '../../etcd/messages.ts'
 import { DISK_BYTES } from '../disk.ts'
 import { LAZY_INSTALLED } from '../lazy-installed.ts'
-import { serviceRulesOf } from '../network/rules-in-force.ts'
+import { networkTablesOf } from '../network/node-tables.ts'
 import type { CriRequestMessage, CriResult, CriResultMessage } from '../runtime/cri.ts'
 import { diskSpace } from '../runtime/programs/disk-use.ts'
 import type { NodeFilesMessage, NodeFilesWrittenMessage } from '../runtime/programs/node-disk.ts'
@@ -138,7 +138,11 @@ function answerTo(
     case 'Members':
       return { members: etcdMembers(context) }
     case 'Rules':
-      return { rules: serviceRulesOf({ node: context.host }, context) }
+      return {
+        rules: (networkTablesOf(context)?.rules ?? []).flatMap(({ writer, servers }) =>
+          writer === 'portmap' ? [] : servers,
+        ),
+      }
   }
 }
 

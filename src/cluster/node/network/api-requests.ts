@@ -13,8 +13,8 @@ import type { Target } from '../../network/traffic.ts'
 import type { Served } from './pod-server.ts'
 
 /** The apiserver on the machine with this address; null: the request is for somebody else. */
-export const apiserverAt = ({ service, address }: Target): ProcessId | null =>
-  service === 'default/kubernetes' ? apiserverOf(machineNameAt(address) ?? '') : null
+export const apiserverAt = (target: Target | null): ProcessId | null =>
+  target?.service === 'default/kubernetes' ? apiserverOf(machineNameAt(target.address) ?? '') : null
 
 /** The apiserver whose static Pod has taken a request at the address of its machine; null: another Pod has, or it doesn't work. */
 export const apiserverBehind = (node: string, { pod, answer }: Served): ProcessId | null =>

@@ -1,7 +1,8 @@
 // Answers DNS queries in the cluster from its Services and their endpoints. Pure. Models CoreDNS with its kubernetes plugin,
-// after the DNS specification of Kubernetes 1.1.0. Outside the cluster there are a few names (`net/outside.ts`): a lookup of another one
+// after the DNS specification of Kubernetes 1.1.0. Outside the cluster there are a few names (`internet.ts`): a lookup of another one
 // ends with NXDOMAIN.
 
+import type { DnsPayload } from '../../../linux/network/packet.ts'
 import { isAddress, publicAddress } from '../../../linux/sockets/internet.ts'
 import type { DnsQuestion, DnsRecord } from '../../../linux/sockets/requests.ts'
 import type { Endpoint, EndpointSlice, Service } from '../../api/objects.ts'
@@ -11,6 +12,17 @@ import type { Corefile } from './corefile.ts'
 export interface Directory {
   service(key: string): Service | undefined
   slices(key: string): readonly EndpointSlice[]
+}
+
+export const DNS_PORT = 53
+
+/** The bytes of a query beside its name, of an address record beside its name, and of the cluster's SOA record. */
+const BYTES = { query: 18, record: 16, soa: 93 }
+
+export function dnsBytes({ name, records }: DnsPayload): number {
+  const asked = name.length + BYTES.query
+  if (records === undefined) return asked
+  return asked + (records.length === 0 ? BYTES.soa : records.length * (name.length + BYTES.record))
 }
 
 const DOMAIN = 'cluster.local'

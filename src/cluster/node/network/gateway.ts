@@ -1,8 +1,10 @@
 // Forwards requests by the HTTPRoutes of a gateway, as its controller has written them down. Leaves out matches by query, mirrors and certificates.
+
 import { parseJson } from '../../../linux/encodings/json.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../../linux/sockets/requests.ts'
 import type { Service } from '../../api/objects.ts'
 import type { GatewayRules, ServedRule } from '../../images/gateway/objects.ts'
+import type { Backend } from './ingress.ts'
 import { hostOf, refused } from './ingress.ts'
 
 type Filter = ServedRule['filters'][number]
@@ -53,7 +55,7 @@ export function throughGateway(
   request: NetworkRequest,
   turn: number,
   serviceAt: (key: string) => Service | undefined,
-): NetworkRequest | NetworkAnswer {
+): Backend | NetworkAnswer {
   try {
     const rules = (parseJson(written) as Partial<GatewayRules> | undefined) ?? {}
     return byRules(rules, port, request, turn, serviceAt)
@@ -70,7 +72,7 @@ function byRules(
   request: NetworkRequest,
   turn: number,
   serviceAt: (key: string) => Service | undefined,
-): NetworkRequest | NetworkAnswer {
+): Backend | NetworkAnswer {
   const { host: address, path: asked = '/' } = request
   if (!ports.includes(port)) return { kind: 'refused', address }
   const host = hostOf(request)
@@ -88,10 +90,9 @@ function byRules(
   }
   const backend = backendAt(rule, turn)
   const service = backend === undefined ? undefined : serviceAt(`${backend.namespace}/${backend.name}`)
-  const { clusterIP = '' } = service?.spec ?? {}
-  if (backend?.port === undefined || clusterIP === '' || clusterIP === 'None')
-    return refused(500, 'Internal Server Error', address)
-  return { ...changed(request, host, asked, rule), host: clusterIP, port: backend.port }
+  const found = service?.spec.ports?.find((one) => one.port === backend?.port)
+  if (service === undefined || found === undefined) return refused(500, 'Internal Server Error', address)
+  return { service, port: found, request: changed(request, host, asked, rule) }
 }
 
 /** Applies the filters for the path, the host and the headers. */

@@ -37,6 +37,6 @@ test.each<
   const request: NetworkRequest = {
     ...{ host: 'shop.com', port: 80, protocol: 'http', path: asked, timeoutSeconds: 1 },
   }
-  const next = throughIngress([ingress(path, annotations)], request, () => service)
-  expect('kind' in next ? null : next.path).toBe(passedOn)
+  const { next } = throughIngress([ingress(path, annotations)], request, () => service)
+  expect('kind' in next ? null : next.request.path).toBe(passedOn)
 })

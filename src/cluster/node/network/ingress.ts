@@ -3,10 +3,24 @@
 import type { Pattern } from '../../../linux/shell/pattern.ts'
 import { PatternError, readPattern } from '../../../linux/shell/pattern.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../../linux/sockets/requests.ts'
-import type { Service } from '../../api/objects.ts'
+import type { Service, ServicePort } from '../../api/objects.ts'
 import type { Ingress, IngressBackend } from '../../apiserver/kinds/index.ts'
+import type { ProxyDecision } from '../../network/datapath/hops.ts'
+
+/** The port of a Service, with the request as its Pods get it. */
+export interface Backend {
+  readonly service: Service
+  readonly port: ServicePort
+  readonly request: NetworkRequest
+}
+
+/** The rule that matches a request, and the backend that it names or the proxy's own answer. */
+export interface Forwarding extends Pick<ProxyDecision, 'rule' | 'service'> {
+  readonly next: Backend | NetworkAnswer
+}
 
 interface Rule {
+  readonly name: string
   readonly namespace: string
   readonly host: string
   readonly path: string
@@ -21,16 +35,16 @@ interface Rule {
 const REWRITE = 'nginx.ingress.kubernetes.io/rewrite-target'
 const USE_PATTERNS = 'nginx.ingress.kubernetes.io/use-regex'
 
-function rulesOf({ metadata: { namespace = '', annotations }, spec }: Ingress): readonly Rule[] {
+function rulesOf({ metadata: { name, namespace = '', annotations }, spec }: Ingress): readonly Rule[] {
   const target = annotations?.[REWRITE] ?? ''
   const { defaultBackend } = spec
-  const plain = { namespace, isExact: false, rewritten: '', hasPatterns: false }
+  const plain = { name, namespace, isExact: false, rewritten: '', hasPatterns: false }
   return [
     ...(spec.rules ?? []).flatMap(({ host = '', http }) =>
       (http?.paths ?? []).map(({ path = '/', pathType, backend }) => {
         const rewritten = target === path ? '' : target
         const hasPatterns = rewritten !== '' || annotations?.[USE_PATTERNS] === 'true'
-        return { namespace, host, path, isExact: pathType === 'Exact', backend, rewritten, hasPatterns }
+        return { name, namespace, host, path, isExact: pathType === 'Exact', backend, rewritten, hasPatterns }
       }),
     ),
     ...(defaultBackend === undefined ? [] : [{ ...plain, host: '', path: '/', backend: defaultBackend }]),
@@ -77,18 +91,17 @@ function rewrittenPath({ path, rewritten }: Rule, asked: string): string {
 export const hostOf = ({ headers = {}, host }: NetworkRequest): string =>
   (headers.host ?? host).replace(/:\d+$/, '')
 
-/** @returns where it is to go on to, or the answer that it has already */
 export function throughIngress(
   ingresses: readonly Ingress[],
   request: NetworkRequest,
   serviceAt: (key: string) => Service | undefined,
-): NetworkRequest | NetworkAnswer {
+): Forwarding {
   const host = hostOf(request)
   const path = (request.path ?? '/').replace(/[?#].*$/, '')
   const rules = ingresses.flatMap(rulesOf).filter((one) => fitsHost(one.host, host))
   const hostsWithPatterns = new Set(rules.filter(({ hasPatterns }) => hasPatterns).map((one) => one.host))
   const [rule] = rules.filter((one) => fitsPath(one, path, hostsWithPatterns.has(one.host))).sort(byWeight)
-  if (rule === undefined) return refused(404, 'Not Found', request.host)
+  if (rule === undefined) return { next: refused(404, 'Not Found', request.host) }
   const { name = '', port } = rule.backend.service ?? {}
   const named = serviceAt(`${rule.namespace}/${name}`)
   // A Service may be another name for one in any namespace.
@@ -98,15 +111,19 @@ export function throughIngress(
   const found = service?.spec.ports?.find((one) =>
     port?.number === undefined ? one.name === port?.name : one.port === port.number,
   )
-  const { clusterIP = '' } = service?.spec ?? {}
-  if (found === undefined || clusterIP === '' || clusterIP === 'None') return unavailable(request.host)
+  const matched = {
+    rule: { ingress: `${rule.namespace}/${rule.name}`, host: rule.host, path: rule.path },
+    service: `${rule.namespace}/${name}`,
+  }
+  if (service === undefined || found === undefined) return { ...matched, next: unavailable(request.host) }
   // The controller has decrypted the request.
   const { tls: _tls, ...plain } = request
-  return {
+  const changed = {
     ...plain,
-    ...{ host: clusterIP, port: found.port, headers: { ...request.headers, host } },
+    headers: { ...request.headers, host },
     path: rewrittenPath(rule, request.path ?? '/'),
   }
+  return { ...matched, next: { service, port: found, request: changed } }
 }
 
 /** An answer of nginx itself. */

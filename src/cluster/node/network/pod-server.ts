@@ -26,11 +26,17 @@ export interface Served {
   readonly log: string
   /** The cost of the work on the request; null: too little to notice. */
   readonly cost: { readonly micros: number; readonly cores: number } | null
-  /** The objects by whose rules the program forwards requests; empty: it answers itself. */
-  readonly forwardsBy: 'Ingress' | 'HTTPRoute' | ''
-  /** The program sends the request on, from its own Pod; null: it answers itself. */
-  readonly onward: { readonly to: Onward; readonly asker: Asker } | null
+  /** Null: the program answers by itself. */
+  readonly proxy: ProxyProgram | null
 }
+
+/** A program that sends requests on from its own Pod, by the rules of API objects or of its file. */
+export type ProxyProgram = { readonly asker: Asker } & (
+  | { readonly by: 'Ingress' | 'HTTPRoute' }
+  | { readonly by: 'nginx.conf'; readonly to: Onward }
+)
+
+type Endpoint = Pick<Target, 'address' | 'port'>
 
 /** Ingress controllers by their images, with the ports that clients connect to. */
 const INGRESS_CONTROLLERS: readonly (readonly [image: RegExp, ports: readonly number[]])[] = [
@@ -40,24 +46,25 @@ const INGRESS_CONTROLLERS: readonly (readonly [image: RegExp, ports: readonly nu
 
 const GATEWAY = /\/nginx-gateway-fabric\/nginx[:@]/
 
-function forwardsBy(image: string, port: number): Served['forwardsBy'] {
-  if (GATEWAY.test(image)) return 'HTTPRoute'
+function proxyOf(image: string, port: number, to: Onward | undefined, asker: Asker): ProxyProgram | null {
+  if (GATEWAY.test(image)) return { by: 'HTTPRoute', asker }
   const isIngress = INGRESS_CONTROLLERS.some(
     ([pattern, ports]) => pattern.test(image) && ports.includes(port),
   )
-  return isIngress ? 'Ingress' : ''
+  if (isIngress) return { by: 'Ingress', asker }
+  return to === undefined ? null : { by: 'nginx.conf', to, asker }
 }
 
 /** Null: nobody has the address any more, so that nothing comes back. */
 export function serve(
   node: string,
-  target: Target,
+  target: Endpoint,
   { asker, request }: Pick<TrafficRequest, 'asker' | 'request'>,
   context: Context,
 ): Served | null {
   // Containers run under their shims, whether the runtime does or not.
   const disk = context.diskOf(processId(`${node}/containerd`)) as ContainerdDisk
-  const { address, port, asked } = target
+  const { address, port } = target
   const isNode = address === addressOfMachine(node)
   const there = [...disk.sandboxes.values()].filter(
     ({ status }) => status.state === 'SANDBOX_READY' && (isNode ? status.hostNetwork : status.ip === address),
@@ -67,21 +74,22 @@ export function serve(
   const sandbox = listener?.sandbox ?? (isNode ? undefined : there[0])
   const pod = sandbox === undefined ? '' : identityOf(sandbox.config).pod
   if (listener === null)
-    return {
-      ...{ pod, answer: { kind: 'refused', address: asked }, container: '', log: '', cost: null },
-      ...{ forwardsBy: '', onward: null },
-    }
+    return { pod, answer: { kind: 'refused', address }, container: '', log: '', cost: null, proxy: null }
   const { onward: to, ...answer } = answerOf(disk, listener, target, asker, request, context)
   const { status, behaviour, config } = listener.container
   const { id, image } = status
   const log =
-    answer.kind === 'answered'
-      ? accessLine(image, request, answer, target.source ?? asker.address, context.clock)
-      : ''
+    answer.kind === 'answered' ? accessLine(image, request, answer, asker.address, context.clock) : ''
   const isWork = request.protocol === 'http' && behaviour.requestMicros > 0
   const cost = isWork ? { micros: behaviour.requestMicros, cores: (config?.cpuLimit ?? 1000) / 1000 } : null
-  const onward = to === undefined ? null : { to, asker: askerIn(listener.sandbox, node) }
-  return { pod, answer, container: id, log, cost, forwardsBy: forwardsBy(image, port), onward }
+  return {
+    pod,
+    answer,
+    container: id,
+    log,
+    cost,
+    proxy: proxyOf(image, port, to, askerIn(listener.sandbox, node)),
+  }
 }
 
 /** A file as a container of this node has it; empty: there is none. */
@@ -95,12 +103,12 @@ export function fileOf(node: string, id: string, path: string, context: Context)
 function answerOf(
   disk: ContainerdDisk,
   { container, sandbox, offer }: Listener,
-  target: Target,
+  target: Endpoint,
   asker: Asker,
   request: NetworkRequest,
   context: Context,
 ): Extract<NetworkAnswer, { kind: 'answered' }> & { readonly onward?: Onward } {
-  const { asked: address, port } = target
+  const { address, port } = target
   const answered = { kind: 'answered', status: 0, headers: {}, body: '', address } as const
   if (request.protocol === 'tcp' && request.body !== undefined)
     return {
@@ -126,7 +134,7 @@ function answerOf(
         path,
         port,
         host: headers?.host ?? host,
-        client: target.source ?? asker.address,
+        client: asker.address,
         body: request.body,
       },
       ...(tls === undefined ? {} : { tls }),

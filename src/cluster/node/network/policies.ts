@@ -1,58 +1,58 @@
-// Enforces NetworkPolicies on the node where a connection begins; a forbidden connection is dropped. A node watches policies,
-// Pods and namespaces from the first connection of a Pod on; request streams alone do not start these watches.
-import { seconds } from '../../../kernel/micros.ts'
-import type { Context, Message } from '../../../kernel/process.ts'
-import type { Asker, TrafficRequest } from '../../network/traffic.ts'
-import { knowsNames, labelsOfNamespace, podAt, podNamed, policiesOf, watchMore } from './directory.ts'
-import type { Held, NetworkState } from './network-state.ts'
+// The agent that enforces NetworkPolicies for the Pods of its node, as Calico's does in Canal. It watches the policies from the
+// first packet of a Pod on, and the cluster's Pods only once there is a policy.
+
+import { milliseconds } from '../../../kernel/micros.ts'
+import type { Packet } from '../../../linux/network/packet.ts'
+import { NAMESPACES, PODS } from '../../api/resources.ts'
+import { NETWORK_POLICIES } from '../../apiserver/kinds/index.ts'
+import type { PolicyVerdict } from '../../network/datapath/hops.ts'
+import type { BridgePort } from '../../network/datapath/tables.ts'
+import type { Asker } from '../../network/traffic.ts'
+import { client, podAt, watch } from './directory.ts'
+import type { NetworkState, NodeNetwork } from './network-state.ts'
 import type { Party } from './policy-rules.ts'
-import { isAllowed } from './policy-rules.ts'
+import { verdictOn } from './policy-rules.ts'
 
-/** Sent when the apiserver doesn't answer in time: connections are then checked against the known policies. */
-export interface PoliciesLateMessage extends Message {
-  readonly type: 'policies-late'
-}
+/** Without an apiserver, packets go on after this time, by what is known. */
+const PATIENCE = milliseconds(250)
 
-const PATIENCE = seconds(1)
-
-/** True if a connection can be checked against the policies. Otherwise the message waits a moment. */
-export function knowsPolicies(
-  state: NetworkState,
-  held: Held,
-  { asker, stream }: Pick<TrafficRequest, 'asker' | 'stream'>,
-  context: Context,
-): boolean {
-  // Requests from outside the cluster and request streams do not start a node's watches.
-  const isOutside = asker.pod === '' && !state.dns
-  if (state.policyState === 'nothing' && (stream !== 0 || isOutside)) return true
-  if (state.policyState === 'nothing') {
-    state.policyState = 'soon'
-    watchMore(state, context)
-    const late: PoliciesLateMessage = { type: 'policies-late' }
-    context.timer(PATIENCE, late)
+function isListed(node: NodeNetwork, group: 'policies' | 'pods'): boolean {
+  const { state, context } = node
+  if (!state.watches.includes(group)) {
+    state.policyDeadline = context.now + PATIENCE
+    context.timer(PATIENCE, { type: 'policies-late' })
   }
-  if (state.policyState === 'all') return true
-  const isKnown = knowsNames(state, held, context)
-  if (isKnown) state.policyState = 'all'
-  return isKnown
+  return watch(node, group) || state.policyDeadline <= context.now
 }
 
-export function mayConnect(
+/** False: the packet has to wait a moment. A machine that only has Docker has no agent. */
+export const knowsPolicies = (node: NodeNetwork): boolean =>
+  node.disk.flanneld === null ||
+  (isListed(node, 'policies') && (client.count(node.state, NETWORK_POLICIES) === 0 || isListed(node, 'pods')))
+
+/** @param sender names the Pod behind its own address, which a new Pod uses before its status has it */
+export function checkPolicies(
   state: NetworkState,
-  asker: Asker,
-  address: string,
-  port: number,
-  protocol: string,
-): boolean {
-  const policies = policiesOf(state)
-  if (policies.length === 0) return true
-  const from = partyOf(state, asker.address, asker.pod)
-  return isAllowed(policies, { from, to: partyOf(state, address, ''), port, protocol })
-}
-
-function partyOf(state: NetworkState, address: string, name: string): Party {
-  const pod = (name === '' ? podAt(state, address) : podNamed(state, name)) ?? null
-  // For policies, Pods in the node's network count as the node itself.
-  if (pod === null || pod.spec.hostNetwork === true) return { address, pod: null, namespaceLabels: undefined }
-  return { address, pod, namespaceLabels: labelsOfNamespace(state, pod.metadata.namespace ?? '') }
+  direction: PolicyVerdict['direction'],
+  port: BridgePort,
+  packet: Packet,
+  sender: Asker,
+): PolicyVerdict | undefined {
+  const policies = client.list(state, NETWORK_POLICIES)
+  if (policies.length === 0) return undefined
+  const partyAt = (address: string): Party => {
+    const name = [port, sender].find((one) => one.address === address)?.pod
+    const pod = name === undefined ? podAt(state, address) : client.get(state, PODS, name)
+    // For policies, Pods in the node's network count as the node itself.
+    if (pod === undefined || pod.spec.hostNetwork === true)
+      return { address, pod: null, namespaceLabels: undefined }
+    const namespace = client.get(state, NAMESPACES, pod.metadata.namespace ?? '')
+    return { address, pod, namespaceLabels: namespace?.metadata.labels }
+  }
+  return verdictOn(policies, direction, {
+    from: partyAt(packet.source),
+    to: partyAt(packet.destination),
+    port: packet.destinationPort,
+    protocol: packet.protocol.toUpperCase(),
+  })
 }

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest'
+import { isInRange } from '../../../linux/network/routes.ts'
 import type { NetworkPolicy } from '../../apiserver/kinds/index.ts'
 import { makePod } from '../testing/runtime-builders.ts'
 import type { Party } from './policy-rules.ts'
-import { inBlock, isAllowed } from './policy-rules.ts'
+import { verdictOn } from './policy-rules.ts'
 
 const party = (app: string, namespace = 'default', address = '10.244.0.2'): Party => {
   const containers = [{ name: 'c', image: 'web', ports: [{ name: 'web', containerPort: 8080 }] }]
@@ -16,7 +17,9 @@ const OUTSIDE: Party = { address: '192.168.1.20', pod: null, namespaceLabels: un
 const policy = (spec: object): NetworkPolicy =>
   ({ metadata: { name: 'p', namespace: 'default' }, spec: { podSelector: {}, ...spec } }) as never
 const reach = (policies: readonly NetworkPolicy[], from: Party, to: Party, port = 8080, protocol = 'TCP') =>
-  isAllowed(policies, { from, to, port, protocol })
+  (['Egress', 'Ingress'] as const).every(
+    (side) => verdictOn(policies, side, { from, to, port, protocol })?.allowedBy !== null,
+  )
 
 const [A, B, FAR] = [party('a'), party('b'), party('a', 'far')]
 const app = (name: string) => ({ podSelector: { matchLabels: { app: name } } })
@@ -74,5 +77,5 @@ it.each([
   ['10.1.2.3', '0.0.0.0/0', true],
   ['', '0.0.0.0/0', false],
 ])('%s in %s: %s', (address, block, isIn) => {
-  expect(inBlock(address, block)).toBe(isIn)
+  expect(isInRange(address, block)).toBe(isIn)
 })

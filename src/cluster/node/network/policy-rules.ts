@@ -1,10 +1,12 @@
 // Decides whether NetworkPolicies allow a connection. Pure. A Pod that no policy selects accepts and opens every connection.
 // For a selected Pod, at least one rule must allow it.
 
-import { numberOfIPv4 } from '../../api/formats/ip-formats.ts'
+import { isInRange } from '../../../linux/network/routes.ts'
 import type { Labels, Pod } from '../../api/objects.ts'
+import { objectKey } from '../../api/objects.ts'
 import { selectorFromObject, selectorMatches } from '../../api/selectors/label-selector.ts'
 import type { NetworkPolicy } from '../../apiserver/kinds/index.ts'
+import type { PolicyVerdict } from '../../network/datapath/hops.ts'
 
 type Rule = NonNullable<NetworkPolicy['spec']['ingress']>[number]
 type Peer = NonNullable<Rule['from']>[number]
@@ -27,32 +29,29 @@ export interface Connection {
   readonly protocol: string
 }
 
-export function isAllowed(policies: readonly NetworkPolicy[], connection: Connection): boolean {
-  const { from, to } = connection
-  return (
-    passes(policies, 'Egress', from, (policy) =>
-      (policy.spec.egress ?? []).some((rule) => fits(policy, rule.to, rule.ports, to, connection)),
-    ) &&
-    passes(policies, 'Ingress', to, (policy) =>
-      (policy.spec.ingress ?? []).some((rule) => fits(policy, rule.from, rule.ports, from, connection)),
-    )
-  )
-}
-
-function passes(
+/** The verdict for the client (`Egress`) or for the server (`Ingress`). Undefined: no policy selects that side. */
+export function verdictOn(
   policies: readonly NetworkPolicy[],
-  direction: 'Ingress' | 'Egress',
-  { pod }: Party,
-  allows: (policy: NetworkPolicy) => boolean,
-): boolean {
-  if (pod === null) return true
+  direction: PolicyVerdict['direction'],
+  connection: Connection,
+): PolicyVerdict | undefined {
+  const { from, to } = connection
+  const { pod } = direction === 'Egress' ? from : to
+  if (pod === null) return undefined
   const own = policies.filter(
     ({ metadata, spec }) =>
       metadata.namespace === pod.metadata.namespace &&
       (spec.policyTypes ?? ['Ingress']).includes(direction) &&
       selectorMatches(selectorFromObject(spec.podSelector ?? {}), pod.metadata.labels),
   )
-  return own.length === 0 || own.some(allows)
+  if (own.length === 0) return undefined
+  const allowing = own.find((policy) =>
+    direction === 'Egress'
+      ? policy.spec.egress?.some((rule) => fits(policy, rule.to, rule.ports, to, connection))
+      : policy.spec.ingress?.some((rule) => fits(policy, rule.from, rule.ports, from, connection)),
+  )
+  const allowedBy = allowing === undefined ? null : objectKey(allowing)
+  return { direction, pod: objectKey(pod), policies: own.map(objectKey), allowedBy }
 }
 
 /** Without peers or ports a rule means all of them. */
@@ -69,7 +68,9 @@ const fits = (
 function isPeer(policy: NetworkPolicy, peer: Peer, { address, pod, namespaceLabels }: Party): boolean {
   const { ipBlock, podSelector, namespaceSelector } = peer
   if (ipBlock !== undefined)
-    return inBlock(address, ipBlock.cidr) && !(ipBlock.except ?? []).some((block) => inBlock(address, block))
+    return (
+      isInRange(address, ipBlock.cidr) && !(ipBlock.except ?? []).some((block) => isInRange(address, block))
+    )
   if (pod === null) return false
   const isNear =
     namespaceSelector === undefined
@@ -84,12 +85,4 @@ function isPort({ port, endPort, protocol = 'TCP' }: Port, { to, port: asked, pr
   if (typeof port === 'number') return asked >= port && asked <= (endPort ?? port)
   const ports = to.pod?.spec.containers.flatMap((container) => container.ports ?? []) ?? []
   return ports.some(({ name, containerPort }) => name === port && containerPort === asked)
-}
-
-/** `10.0.0.0/8`. An address that is none is in no block. */
-export function inBlock(address: string, block: string): boolean {
-  const [base = '', bits = '32'] = block.split('/')
-  if (!/^[\d.]+$/.test(address) || !/^[\d.]+$/.test(base)) return false
-  const size = 2 ** (32 - Number(bits))
-  return Math.floor(numberOfIPv4(address) / size) === Math.floor(numberOfIPv4(base) / size)
 }

@@ -18,19 +18,18 @@ import { ENDPOINT_SLICES, NODES, SERVICES } from '../../api/resources.ts'
 import type { ClientState, InformerChange, InformerSpec, TransportOptions } from '../../client/index.ts'
 import { Client } from '../../client/index.ts'
 import type { HealthAnswer, HealthCheck } from '../../network/balancer.ts'
-import type { Choice, IpvsScheduler, ProxyNode, VirtualServer } from './rules.ts'
+import type { ProxyMode, RuleSet, VirtualServer } from '../../network/datapath/virtual-servers.ts'
+import type { ProxyNode } from './rules.ts'
 import { ruleText, serviceRules } from './rules.ts'
 
 export interface KubeProxyConfig {
   readonly node: string
   readonly apiserver: Address
-  readonly mode: 'ipvs' | 'iptables'
-  readonly scheduler?: IpvsScheduler
+  readonly mode: ProxyMode
 }
 
 export interface KubeProxyState {
   readonly node: string
-  readonly scheduler: Choice
   readonly client: ClientState
   readonly informers: readonly InformerSpec[]
   /** The node's own address, for NodePorts. */
@@ -40,8 +39,14 @@ export interface KubeProxyState {
   lastSyncAt: Micros | null
   /** The time of the next sync; null: none is due. */
   syncAt: Micros | null
-  /** Keyed by Service. */
-  readonly disk: { readonly rules: CowMap<readonly VirtualServer[]> }
+  /** The rules are keyed by Service. */
+  readonly disk: { mode: ProxyMode; readonly rules: CowMap<RuleSet> }
+}
+
+/** The configuration names this mode from now on. */
+export interface SetProxyModeMessage extends Message {
+  readonly type: 'set-proxy-mode'
+  readonly mode: ProxyMode
 }
 
 const USER = 'system:serviceaccount:kube-system:kube-proxy'
@@ -84,17 +89,16 @@ export const kubeProxy: ProcessDefinition<KubeProxyState, KubeProxyConfig, Messa
   pings: ['kube-apiserver'],
   init(_id, config, start) {
     const { node, apiserver } = config
-    const kept = start.boot ? undefined : (start.disk as KubeProxyState['disk'] | undefined)
+    const kept = start.disk as KubeProxyState['disk'] | undefined
     return {
       node,
-      scheduler: config.mode === 'iptables' ? 'random' : (config.scheduler ?? 'rr'),
       client: client.init(apiserver, USER, CLIENT_OPTIONS),
       informers: [{ ref: NODES, fieldSelector: `metadata.name=${node}` }],
       nodeIP: '',
       pending: {},
       lastSyncAt: null,
       syncAt: null,
-      disk: kept ?? { rules: cowMap() },
+      disk: kept === undefined || start.boot ? { mode: kept?.mode ?? config.mode, rules: cowMap() } : kept,
     }
   },
   handle(state, delivery, context) {
@@ -102,13 +106,21 @@ export const kubeProxy: ProcessDefinition<KubeProxyState, KubeProxyConfig, Messa
     if (delivery.type === 'start') client.start(state, context)
     else if (delivery.type === 'sync-rules') syncRules(state, context)
     else if (delivery.type === 'health-check') answerCheck(state, delivery, context)
+    else if (delivery.type === 'set-proxy-mode')
+      setMode(state, delivery.message as SetProxyModeMessage, context)
   },
+}
+
+function setMode(state: KubeProxyState, { mode }: SetProxyModeMessage, context: Context): void {
+  state.disk.mode = mode
+  for (const key of state.disk.rules.keysArray()) state.pending[key] = context.cause
+  if (client.synced(state)) scheduleSync(state, context)
 }
 
 /** True if this node accepts requests for a Service: its rules are up to date, and lead to a Pod if there is one anywhere. */
 export function acceptsRequests({ lastSyncAt, disk }: KubeProxyState, service: string): boolean {
   const leads = (isOutside: boolean): boolean =>
-    (disk.rules.get(service) ?? []).some(
+    (disk.rules.get(service)?.servers ?? []).some(
       ({ kind, realServers }) => (kind !== 'ClusterIP') === isOutside && realServers.length > 0,
     )
   // With `externalTrafficPolicy: Local` only Pods of this node count.
@@ -163,10 +175,14 @@ function syncRules(state: KubeProxyState, context: Context): void {
   let latest = 0
   for (const key of Object.keys(pending)) {
     const rules = rulesOf(state, key)
-    const before = state.disk.rules.get(key) ?? []
+    const before = state.disk.rules.get(key)?.servers ?? []
     if (deepEqual(before, rules)) continue
     if (rules.length === 0) state.disk.rules.delete(key)
-    else state.disk.rules.set(key, rules)
+    else
+      state.disk.rules.set(
+        key,
+        Object.freeze({ writer: 'kube-proxy', writtenAt: context.now, servers: rules }),
+      )
     changed.push(...rules)
     texts.push(
       ...(rules.length === 0 ? [`${key} removed`] : rules.map((rule) => `${rule.name} ${ruleText(rule)}`)),
@@ -188,7 +204,7 @@ function rulesOf(state: KubeProxyState, key: string): readonly VirtualServer[] {
   if (service === undefined) return []
   const slices: readonly EndpointSlice[] = client.byIndex(state, ENDPOINT_SLICES, BY_SERVICE, key)
   const node: ProxyNode = { name: state.node, ip: state.nodeIP }
-  return deepFreeze(serviceRules(service, slices, node, state.scheduler))
+  return deepFreeze(serviceRules(service, slices, node, state.disk.mode === 'ipvs' ? 'rr' : 'random'))
 }
 
 function summaryOf(texts: readonly string[]): string {

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import type { EndpointSlice, Service } from '../../api/objects.ts'
 import { asResourceVersion, asUid } from '../../api/objects.ts'
-import { remember, route, routingMemory } from './route.ts'
 import { ruleText, serviceRules } from './rules.ts'
 
 const NODE = { name: 'node-1', ip: '10.0.0.11' }
@@ -110,45 +109,4 @@ test.each([
   ],
 ])('%s', (_name, service, slice, expected) => {
   expect(textOf(service, slice)).toEqual(expected)
-})
-
-const packet = (source: string) => ({ source, destination: '10.96.0.10', port: 80, protocol: 'TCP' })
-
-function targets(service: Service, scheduler: 'rr' | 'lc' | 'sh', sources: readonly string[]): string[] {
-  const rules = serviceRules(service, [both], NODE, scheduler)
-  const memory = routingMemory()
-  return sources.map((source, now) => {
-    const decision = route(rules, packet(source), memory, now)
-    remember(memory, decision, packet(source), now)
-    return decision.kind === 'forwarded' ? decision.server.address : decision.kind
-  })
-}
-
-test('round robin takes turns, least connection evens out, source hashing stays', () => {
-  expect(targets(makeService(), 'rr', ['a', 'a', 'b', 'c'])).toEqual([
-    '10.1.0.2',
-    '10.1.0.3',
-    '10.1.0.2',
-    '10.1.0.3',
-  ])
-  expect(targets(makeService(), 'lc', ['a', 'a', 'a'])).toEqual(['10.1.0.2', '10.1.0.3', '10.1.0.2'])
-  const hashed = targets(makeService(), 'sh', ['a', 'a', 'a'])
-  expect(new Set(hashed).size).toBe(1)
-})
-
-test('with session affinity a client stays with its server', () => {
-  const service = makeService({ sessionAffinity: 'ClientIP' })
-  expect(targets(service, 'rr', ['a', 'b', 'a', 'b', 'a'])).toEqual([
-    '10.1.0.2',
-    '10.1.0.3',
-    '10.1.0.2',
-    '10.1.0.3',
-    '10.1.0.2',
-  ])
-})
-
-test('a packet to nobody goes its way; one to a Service without endpoints is rejected', () => {
-  const rules = serviceRules(makeService(), [], NODE, 'rr')
-  expect(route(rules, packet('a'), routingMemory(), 0).kind).toBe('rejected')
-  expect(route(rules, { ...packet('a'), port: 81 }, routingMemory(), 0).kind).toBe('direct')
 })

@@ -2,37 +2,7 @@
 // pkg/proxy/ipvs with endpoint categories of pkg/proxy/topology.go; leaves out topology hints, source ranges, health
 // check ports and dual stack.
 import type { Endpoint, EndpointSlice, Service, ServicePort } from '../../api/objects.ts'
-
-/** IPVS's ways to choose: round robin, least connection, source hashing, destination hashing, shortest expected delay. */
-export type IpvsScheduler = 'rr' | 'lc' | 'sh' | 'dh' | 'sed'
-/** `random`: iptables gives each server the same chance. */
-export type Choice = IpvsScheduler | 'random'
-
-export interface RealServer {
-  readonly address: string
-  readonly port: number
-  readonly node: string
-  /** `namespace/name` of the Pod, where the endpoint names one. */
-  readonly pod: string
-}
-
-export interface VirtualServer {
-  /** `namespace/name:port` of the Service. Empty: the rule belongs to no Service. */
-  readonly name: string
-  readonly kind: 'ClusterIP' | 'NodePort' | 'ExternalIP' | 'LoadBalancer'
-  readonly address: string
-  readonly port: number
-  readonly protocol: string
-  readonly scheduler: Choice
-  /** The time that a client stays with its real server; null: no session affinity. */
-  readonly affinitySeconds: number | null
-  readonly realServers: readonly RealServer[]
-  /**
-   * With the traffic policy `Local`: the servers on all machines. The machine itself and Pods still reach them, except by the
-   * ClusterIP.
-   */
-  readonly everywhere?: readonly RealServer[]
-}
+import type { RealServer, VirtualServer } from '../../network/datapath/virtual-servers.ts'
 
 export interface ProxyNode {
   readonly name: string
@@ -45,7 +15,7 @@ export function serviceRules(
   service: Service,
   slices: readonly EndpointSlice[],
   node: ProxyNode,
-  scheduler: Choice,
+  scheduler: VirtualServer['scheduler'],
 ): readonly VirtualServer[] {
   const { spec } = service
   const clusterIP = spec.clusterIP ?? ''
@@ -102,7 +72,11 @@ interface Candidate {
   readonly lastResort: boolean
 }
 
-/** In the order of addresses, so that the rules do not depend on the order of slices. */
+/** The endpoints that are ready, for a proxy that connects to Pods by itself. */
+export const readyServers = (slices: readonly EndpointSlice[], port: ServicePort): readonly RealServer[] =>
+  endpointsOf(slices, port).flatMap(({ ready, server }) => (ready ? [server] : []))
+
+/** Sorted by `address:port` as text, like the real rules. */
 function endpointsOf(slices: readonly EndpointSlice[], port: ServicePort): readonly Candidate[] {
   const found: Record<string, Candidate> = {}
   for (const slice of slices) {
@@ -111,7 +85,8 @@ function endpointsOf(slices: readonly EndpointSlice[], port: ServicePort): reado
     if (target?.port === undefined) continue
     for (const endpoint of slice.endpoints) {
       const address = endpoint.addresses[0]
-      if (address !== undefined) found[address] = candidate(endpoint, address, target.port)
+      if (address !== undefined)
+        found[`${address}:${target.port}`] = candidate(endpoint, address, target.port)
     }
   }
   const addresses = Object.keys(found).sort((a, b) => (a < b ? -1 : 1))

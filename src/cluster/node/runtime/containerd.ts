@@ -27,6 +27,7 @@ import type { ImageOutcome, RuntimeEffect } from './effects.ts'
 import { DONE, notFound } from './effects.ts'
 import type { PulledMessage } from './image-pull.ts'
 import { finishPull, removeImage } from './image-pull.ts'
+import { followBridgeImpairment } from './kernel-settings.ts'
 import { updateRuntimeConfig } from './network-config.ts'
 import type { WorkedMessage } from './perform.ts'
 import { performEffect } from './perform.ts'
@@ -106,6 +107,7 @@ type Incoming =
   | NodeFilesMessage
   | StreamMessage
   | CancelMessage
+  | { readonly type: 'impairments-changed' }
 
 const runner = new TaskRunner<ContainerdState>({
   functions: {
@@ -161,7 +163,10 @@ export const containerd: ProcessDefinition<ContainerdState, ContainerdConfig, Me
       case 'start':
         if (state.booted) endComponents(state.disk, context)
         rearmShims(state, context)
+        followBridgeImpairment(state, context)
         return rearmPrograms(state, context)
+      case 'impairments-changed':
+        return followBridgeImpairment(state, context)
       case 'reset':
         return lostPeer(state, message.peer, context)
       case 'cri':

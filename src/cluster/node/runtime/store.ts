@@ -61,6 +61,8 @@ export interface ContainerdDisk {
   etcdQuota?: number
   /** The release of the apiserver that was started last, by the tag of its image. Absent: none was. */
   apiserverRelease?: string
+  /** True while an impairment has turned off the filtering of bridged packets. */
+  isBridgeImpaired?: boolean
   /** Null: no program has run here yet. */
   programs: Programs | null
 }

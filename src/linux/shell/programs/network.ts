@@ -1,18 +1,17 @@
-// Programs that send network requests: `wget`, `nslookup`, `dig`, `host`, `getent`, `nc`, `ping`, `traceroute`. Each prints the
-// answers in its own format. `curl` has its own file.
+// Programs that send network requests: `wget`, `nslookup`, `dig`, `host`, `getent`, `nc`. Each prints the
+// answers in its own format. `curl` and `ping` have their own files.
 
-import { seconds } from '../../../kernel/micros.ts'
 import type { Task } from '../../../kernel/task.ts'
 import { GROUPS_PATH, rowsAt, USERS_PATH } from '../../files/accounts.ts'
 import { addressIn, HOSTS } from '../../files/hosts-file.ts'
-import { isAddress, isOutside } from '../../sockets/internet.ts'
-import type { DnsAnswer } from '../../sockets/requests.ts'
+import type { DnsAnswer, DnsQuestion } from '../../sockets/requests.ts'
 import { readOptions } from '../options.ts'
 import type { LongProgram, Run } from '../program.ts'
 import { OpenInput } from '../streams.ts'
 import { listen, request, resolveName, sleep, step } from '../system.ts'
 import { curl } from './curl.ts'
 import { FOREVER } from './dates/durations.ts'
+import { addressOf, ping, traceroute } from './ping.ts'
 import { CONNECT_SECONDS, fail, headersOf, readUrl, reasonOf, save } from './web-requests.ts'
 
 const wget: LongProgram = function* (run) {
@@ -69,25 +68,35 @@ const wget: LongProgram = function* (run) {
   return exitCode
 }
 
-/** The same from a public name server, which knows no names of the cluster. */
-function answerBy(server: string | undefined, answer: DnsAnswer): DnsAnswer {
-  if (server === undefined || !isOutside(server)) return answer
-  const isOfCluster = answer.kind === 'records' && answer.records.some(({ name }) => name.endsWith('.local'))
-  return isOfCluster
-    ? { kind: 'no-such-name', server, name: answer.records[0]?.name ?? '' }
-    : { ...answer, server }
+/** Asks the given name server, or those of `/etc/resolv.conf`. */
+function* askServer(
+  server: string | undefined,
+  question: Omit<DnsQuestion, 'timeoutSeconds'>,
+): Task<DnsAnswer> {
+  const asked = { ...question, timeoutSeconds: 15 }
+  if (server === undefined) return yield* resolveName(asked)
+  const address = yield* addressOf(server)
+  return address === undefined
+    ? { kind: 'timed-out', server }
+    : yield* resolveName({ ...asked, server: address })
 }
+
+const unreachedText = ({ server, isRefused }: DnsAnswer & { readonly kind: 'timed-out' }): string =>
+  isRefused === true
+    ? `;; communications error to ${server}#53: connection refused\n;; no servers could be reached\n`
+    : ';; connection timed out; no servers could be reached\n'
 
 const nslookup: LongProgram = function* (run) {
   const [name = '', asked] = run.args.filter((word) => !word.startsWith('-'))
   const type = run.args.some((word) => /^-(?:query|type|q)=srv$/i.test(word)) ? 'SRV' : 'A'
-  const answer = answerBy(asked, yield* resolveName({ name, type, search: true, timeoutSeconds: 15 }))
+  const answer = yield* askServer(asked, { name, type, search: true })
   const { server } = answer
+  const isBusybox = yield* step(({ installed }) => installed.flavour === 'busybox')
   if (answer.kind === 'timed-out') {
-    yield* run.streams.stdout.write(';; connection timed out; no servers could be reached\n\n')
+    if (isBusybox && answer.isRefused === true) yield* fail(run, `write to '${server}': Connection refused`)
+    yield* run.streams.stdout.write(`${unreachedText(isBusybox ? { kind: 'timed-out', server } : answer)}\n`)
     return 1
   }
-  const isBusybox = yield* step(({ installed }) => installed.flavour === 'busybox')
   yield* run.streams.stdout.write(`Server:\t\t${server}\nAddress:\t${server}${isBusybox ? ':' : '#'}53\n\n`)
   if (answer.kind === 'no-such-name') {
     yield* run.streams.stdout.write(`** server can't find ${answer.name}: NXDOMAIN\n\n`)
@@ -112,9 +121,9 @@ const dig: LongProgram = function* (run) {
   const name = words.find((word) => !/^(?:a|srv|cname|any|in)$/i.test(word)) ?? '.'
   const search = run.args.includes('+search')
   const asked = run.args.find((word) => word.startsWith('@'))?.slice(1)
-  const answer = answerBy(asked, yield* resolveName({ name, type, search, timeoutSeconds: 15 }))
+  const answer = yield* askServer(asked, { name, type, search })
   if (answer.kind === 'timed-out') {
-    yield* run.streams.stdout.write(';; connection timed out; no servers could be reached\n')
+    yield* run.streams.stdout.write(unreachedText(answer))
     return 9
   }
   const records = answer.kind === 'records' ? answer.records : []
@@ -169,101 +178,12 @@ const nc: LongProgram = function* (run) {
   return yield* fail(run, `connect to ${host} (${answer.address}) port ${port} (${protocol}) failed: ${why}`)
 }
 
-/** Undefined: the name has no address. */
-function* addressOf(host: string): Task<string | undefined> {
-  if (isAddress(host)) return host
-  const own = yield* step(({ files }) => addressIn(files.find(HOSTS), host))
-  if (own !== null) return own
-  const found = yield* resolveName({ name: host, type: 'A', search: true, timeoutSeconds: 15 })
-  return found.kind === 'records' ? found.records.find(({ type }) => type === 'A')?.value : undefined
-}
-
-/** The milliseconds until a computer answers a packet. Null: it does not. */
-function* roundTrip(address: string, timeoutSeconds: number): Task<number | null> {
-  const began = yield* step((system) => system.now)
-  const answer = yield* request({ host: address, port: 0, protocol: 'udp', timeoutSeconds })
-  const took = ((yield* step((system) => system.now)) - began) / 1000
-  return answer.kind === 'answered' || answer.kind === 'refused' ? took : null
-}
-
-const ping: LongProgram = function* (run) {
-  const options = readOptions(run.args, 'c:W:w:i:qs:46n', {})
-  const [host = ''] = options.rest
-  const count = Number(options.get('c') ?? Infinity)
-  const address = yield* addressOf(host)
-  if (address === undefined) return yield* fail(run, `bad address '${host}'`)
-  yield* run.streams.stdout.write(`PING ${host} (${address}): 56 data bytes\n`)
-  let received = 0
-  let sent = 0
-  for (; sent < count; sent++) {
-    if (sent > 0) yield* sleep(seconds(1))
-    const took = yield* roundTrip(address, 1)
-    if (took === null) continue
-    // Only IPVS reacts at the address of a Service: the node rejects all that is not for one of its ports.
-    if (OF_SERVICES.test(address)) {
-      yield* run.streams.stdout.write(`From ${address} icmp_seq=${sent + 1} Destination Port Unreachable\n`)
-      continue
-    }
-    received++
-    yield* run.streams.stdout.write(
-      `64 bytes from ${address}: seq=${sent} ttl=62 time=${took.toFixed(3)} ms\n`,
-    )
-  }
-  const lost = Math.round(((sent - received) / sent) * 100)
-  yield* run.streams.stdout.write(
-    `\n--- ${host} ping statistics ---\n${sent} packets transmitted, ${received} packets received, ${lost}% packet loss\n`,
-  )
-  return received > 0 ? 0 : 1
-}
-
-/** 10.96.0.0/12. */
-const OF_SERVICES = /^10\.(?:9[6-9]|10\d|11[01])\./
-
-/** Containers have their addresses in 10.0.0.0/8, behind the bridge of their machine. */
-const BEHIND_BRIDGES = /^10\./
-
-/** The router of the network that an address is in, as `ip route` names it. */
-const gatewayOf = (address: string): string => address.replace(/\d+$/, '1')
-
-/**
- * Pods of one node share a bridge. The way to others leads over the own node and theirs. Routers outside the cluster are not simulated,
- * and no computer has the address of a Service, so nobody answers there.
- */
-const traceroute: LongProgram = function* (run) {
-  const options = readOptions(run.args, 'm:w:q:p:f:i:nIT46', {})
-  const [host = ''] = options.rest
-  const address = yield* addressOf(host)
-  if (address === undefined) return yield* fail(run, `bad address '${host}'`)
-  const own = yield* step((system) => system.address)
-  const most = Math.min(Number(options.get('m')) || 30, 255)
-  const probes = Math.min(Number(options.get('q')) || 3, 10)
-  const wait = Number(options.get('w')) || 3
-  const { stdout } = run.streams
-  yield* stdout.write(`traceroute to ${host} (${address}), ${most} hops max, 46 byte packets\n`)
-  const took = OF_SERVICES.test(address) ? null : yield* roundTrip(address, wait)
-  const isNear = gatewayOf(address) === gatewayOf(own) || address.startsWith('127.')
-  const isBehindBridge = BEHIND_BRIDGES.test(address)
-  const beyond = took !== null && isBehindBridge ? [gatewayOf(address)] : []
-  const way = [...(isNear ? [] : [gatewayOf(own), ...beyond]), ...(took === null ? [] : [address])]
-  const hops = took === null ? most : Math.min(most, way.length)
-  for (let hop = 1; hop <= hops; hop++) {
-    const place = way[hop - 1]
-    if (place === undefined) yield* sleep(seconds(wait))
-    const time = `  ${(((took ?? 0.1) * hop) / way.length).toFixed(3)} ms`
-    const name = options.has('n') ? place : `${place} (${place})`
-    yield* stdout.write(
-      `${String(hop).padStart(2)}${place === undefined ? '  *'.repeat(probes) : `  ${name}${time.repeat(probes)}`}\n`,
-    )
-  }
-  return 0
-}
-
 /** `host web`: the address of a name in a few words. */
 const host: LongProgram = function* (run) {
   const [name = '', server] = run.args.filter((word) => !word.startsWith('-'))
-  const answer = answerBy(server, yield* resolveName({ name, type: 'A', search: true, timeoutSeconds: 15 }))
+  const answer = yield* askServer(server, { name, type: 'A', search: true })
   if (answer.kind === 'timed-out') {
-    yield* run.streams.stdout.write(';; connection timed out; no servers could be reached\n')
+    yield* run.streams.stdout.write(unreachedText(answer))
     return 1
   }
   if (answer.kind === 'no-such-name') {

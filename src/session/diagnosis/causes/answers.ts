@@ -2,7 +2,7 @@
 
 import type { KubeObject, Pod, PodSpec, Service } from '../../../cluster/api/objects.ts'
 import { containerBehaviour } from '../../../cluster/images/behaviour.ts'
-import type { Hop, RequestPath } from '../../projections/request-paths.ts'
+import type { Forward, RequestPath } from '../../projections/request-paths.ts'
 import { fixes } from '../../texts/diagnosis/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { conditionOf, labelsText, SECOND } from '../cluster.ts'
@@ -47,12 +47,12 @@ export interface Autoscaler extends KubeObject {
 export function whyBadAnswer(
   cluster: Cluster,
   path: RequestPath,
-  hop: Hop,
+  forward: Forward,
   service: Service,
   pod: Pod,
 ): Findings {
   const isGateway = pod.spec.containers.some(({ image = '' }) => /ingress|traefik/.test(image))
-  const { machine, target } = hop
+  const { machine, target } = forward
   const delays = () => [
     ...delaysBetween(cluster, machine, target.node),
     ...faultsOn(cluster, ['process-slow'], `${machine}/cni`, `${target.node}/cni`),
@@ -65,7 +65,7 @@ export function whyBadAnswer(
         ? cluster.all<Ingress>('Ingress').flatMap((ingress) => whyIngressFails(cluster, ingress))
         : [],
     () => (path.end?.kind === 'timed-out' ? effect('pod-unreachable', subjectOf(pod), {}, delays()) : []),
-    () => (path.isOutdated === true ? [] : whatTheResultSays(cluster, path, hop, service, pod)),
+    () => (path.isOutdated === true ? [] : whatTheResultSays(cluster, path, forward, service, pod)),
   )
 }
 
@@ -73,28 +73,28 @@ export function whyBadAnswer(
 function whatTheResultSays(
   cluster: Cluster,
   path: RequestPath,
-  hop: Hop,
+  forward: Forward,
   service: Service,
   pod: Pod,
 ): Findings {
   const subject = subjectOf(pod)
   const { kind, status = 0, distrust } = path.end ?? {}
   if (kind === 'timed-out') return effect('pod-overloaded', subject, {}, whyOverloaded(cluster, service, pod))
-  if (hasAnsweredSince(cluster, path, hop)) return []
+  if (hasAnsweredSince(cluster, path, forward)) return []
   if (distrust !== undefined) return whyDistrusted(cluster, distrust)
-  if (kind === 'refused' || (status === 502 && hop.client !== ''))
-    return whyRefuses(cluster, service, pod, hop.target.port)
+  if (kind === 'refused' || (status === 502 && forward.isFromProxy))
+    return whyRefuses(cluster, service, pod, forward.target.port)
   const own = inTemplate(cluster, pod, servingAspect(pod), ['wrong-answer', { status }])
   return effect('pod-answers-error', subject, { status }, whyForeign(cluster, service, pod, own).slice(0, 1))
 }
 
-const hasAnsweredSince = ({ view }: Cluster, { seq }: RequestPath, { target }: Hop): boolean =>
+const hasAnsweredSince = ({ view }: Cluster, { seq }: RequestPath, { target }: Forward): boolean =>
   view.paths.some(
     (one) =>
       one.seq > seq &&
       one.end?.kind === 'answered' &&
       one.end.status < 400 &&
-      one.hops.at(-1)?.target.pod === target.pod,
+      one.forwards.at(-1)?.target.pod === target.pod,
   )
 
 /** A program opens its port a moment after its container has started. */
@@ -189,14 +189,14 @@ const MIN_TIME_OUTS = 4
 function whyOverloaded(cluster: Cluster, service: Service, pod: Pod): Findings {
   const key = `${service.metadata.namespace}/${service.metadata.name}`
   const sent = cluster.view.paths.filter(
-    ({ hops, isOutdated }) => isOutdated !== true && hops.at(-1)?.target.service === key,
+    ({ forwards, isOutdated }) => isOutdated !== true && forwards.at(-1)?.target.service === key,
   )
   const late = sent.filter(
-    ({ end, hops }) => end?.kind === 'timed-out' && hops.at(-1)?.target.address === pod.status.podIP,
+    ({ end, forwards }) => end?.kind === 'timed-out' && forwards.at(-1)?.target.address === pod.status.podIP,
   )
   if (late.length < MIN_TIME_OUTS) return []
   const subject = subjectOf(service)
-  const targets = new Set(sent.map(({ hops }) => hops.at(-1)?.target.pod))
+  const targets = new Set(sent.map(({ forwards }) => forwards.at(-1)?.target.pod))
   if (service.spec.sessionAffinity === 'ClientIP' && targets.size < endpointsOf(cluster, service).length)
     return [
       root('session-affinity', subject, {}, { fixes: [fixes.setField(subject, 'sessionAffinity', 'None')] }),

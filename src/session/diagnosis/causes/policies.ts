@@ -2,11 +2,10 @@
 import type { Pod, ServicePort } from '../../../cluster/api/objects.ts'
 import type { NetworkPolicy } from '../../../cluster/apiserver/kinds/index.ts'
 import type { Party } from '../../../cluster/node/network/policy-rules.ts'
-import { isAllowed } from '../../../cluster/node/network/policy-rules.ts'
+import { verdictOn } from '../../../cluster/node/network/policy-rules.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { root } from '../finding.ts'
-import { subjectOf } from '../subject.ts'
 
 /** The port of a Pod to which a Service's port leads. Undefined: the Pod has no port of that name. */
 export function targetPortOf({ port, targetPort = port }: ServicePort, { spec }: Pod): number | undefined {
@@ -36,15 +35,11 @@ export function whyDenied(
     protocol: port.protocol ?? 'TCP',
   }
   return (['Egress', 'Ingress'] as const).flatMap((direction) => {
-    const oneWay = policies
-      .filter(({ spec }) => (spec.policyTypes ?? ['Ingress']).includes(direction))
-      .map((policy) => ({ ...policy, spec: { ...policy.spec, policyTypes: [direction] } }))
-    if (isAllowed(oneWay, connection)) return []
-    const pins = [subjectOf(direction === 'Egress' ? (client.pod ?? server) : server)]
-    return oneWay.flatMap((policy) =>
-      isAllowed([policy], connection)
-        ? []
-        : [root('policy-denies', subjectOf(policy), { direction }, { pins })],
+    const verdict = verdictOn(policies, direction, connection)
+    if (verdict?.allowedBy !== null) return []
+    const pins = [`Pod/${verdict.pod}`]
+    return verdict.policies.map((key) =>
+      root('policy-denies', `NetworkPolicy/${key}`, { direction }, { pins }),
     )
   })
 }

@@ -2,7 +2,7 @@
 // where it ended.
 
 import type { KubeObject, Node, Pod, Service, ServicePort } from '../../../cluster/api/objects.ts'
-import type { Hop, RequestPath } from '../../projections/request-paths.ts'
+import type { Forward, RequestPath } from '../../projections/request-paths.ts'
 import { fixes } from '../../texts/diagnosis/fixes.ts'
 import { notes } from '../../texts/diagnosis/notes.ts'
 import type { Cluster } from '../cluster.ts'
@@ -10,14 +10,14 @@ import { isReady } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { effect, firstOf, root } from '../finding.ts'
 import { kubectlName, subjectOf } from '../subject.ts'
-import { whyBadAnswer, whyForeign } from './answers.ts'
+import { whyBadAnswer } from './answers.ts'
 import { whyControllersCannot, whyDown, whyNoPower, whyNoReads } from './control-plane.ts'
 import { whyNoNames } from './dependencies.ts'
-import { endpointsOf, selectedBy } from './endpoints.ts'
+import { endpointsOf } from './endpoints.ts'
 import { cutsBetween, delaysBetween } from './faults.ts'
 import { whyNodeBlocked } from './nodes.ts'
+import { whyDropped } from './packets.ts'
 import { reallyRuns, whyPodFails } from './pods.ts'
-import { whyDenied } from './policies.ts'
 import { whyServiceFails } from './services.ts'
 import type { Workload } from './workloads.ts'
 
@@ -29,8 +29,8 @@ function byKey<T extends KubeObject>(cluster: Cluster, kind: string, key: string
 
 /** @param requested the Service of the request's stream, as `namespace/name` */
 export function whyLost(cluster: Cluster, path: RequestPath, requested: string): Findings {
-  const hop = path.hops.at(-1)
-  const key = hop?.target.service || requested
+  const forward = path.forwards.at(-1)
+  const key = forward?.target.service || requested
   const service = byKey<Service>(cluster, 'Service', key)
   if (service === undefined) return whyNoService(cluster, key)
   const sender = cluster.view.stage.processes.get(
@@ -42,9 +42,15 @@ export function whyLost(cluster: Cluster, path: RequestPath, requested: string):
   const dead = [...whyNoPower(cluster, path.entrance), ...entry(cutsBetween)]
   // A machine without power sends no more requests, so only external clients still arrive there.
   if (dead.length > 0) return isOutside ? effect('entrance-down', path.entrance, {}, dead) : []
-  return firstOf(
-    () => (hop === undefined ? whyNoHop(cluster, path, service) : whyHopFails(cluster, path, hop, service)),
-    () => entry(delaysBetween),
+  return (
+    whyDropped(cluster, path, service) ??
+    firstOf(
+      () =>
+        forward === undefined
+          ? whyNoTarget(cluster, path, service)
+          : whyTargetFails(cluster, path, forward, service),
+      () => entry(delaysBetween),
+    )
   )
 }
 
@@ -62,26 +68,16 @@ function whyNoService(cluster: Cluster, key: string): Findings {
 }
 
 /** The first machine sent the request nowhere. */
-function whyNoHop(cluster: Cluster, path: RequestPath, service: Service): Findings {
+function whyNoTarget(cluster: Cluster, path: RequestPath, service: Service): Findings {
   const { entrance, client, host } = path
   const asker = byKey<Pod>(cluster, 'Pod', client.pod) ?? null
   const port = service.spec.ports?.find((one) => one.port === path.port || one.nodePort === path.port)
-  const denied = (pod: Pod): Findings =>
-    port === undefined
-      ? []
-      : whyForeign(
-          cluster,
-          service,
-          pod,
-          whyDenied(cluster, { address: client.address, pod: asker }, pod, port),
-        )
   const rules =
     cluster.view.services.rules[entrance]?.[`${service.metadata.namespace}/${service.metadata.name}`] ?? []
   return [
     ...(asker !== null && !/^[\d.]+$/.test(host) ? whyNoNames(cluster, asker) : []),
     ...whyNotThere(path, service, port),
     ...whyServiceFails(cluster, service),
-    ...selectedBy(cluster, service).flatMap(denied),
     ...firstOf(
       () => whyKeptLocal(cluster, path, service),
       () => (rules.length > 0 ? [] : whyStaleRules(cluster, entrance)),
@@ -159,11 +155,11 @@ function whyNoProxyPod(cluster: Cluster, machine: string): Findings {
 const whyStaleRules = (cluster: Cluster, machine: string): Findings =>
   effect('stale-rules', machine, {}, whyProxyFails(cluster, machine))
 
-function whyHopFails(cluster: Cluster, path: RequestPath, hop: Hop, service: Service): Findings {
-  const { machine, target } = hop
+function whyTargetFails(cluster: Cluster, path: RequestPath, forward: Forward, service: Service): Findings {
+  const { machine, target } = forward
   const isListed = endpointsOf(cluster, service).some(({ addresses }) => addresses.includes(target.address))
   // A machine without a rule for the port has handed the request to its own programs.
-  if (target.service === '') return whyNoHop(cluster, path, service)
+  if (target.service === '') return whyNoTarget(cluster, path, service)
   if (!isListed) return [...whyStaleRules(cluster, machine), ...whyServiceFails(cluster, service)]
   const pod = byKey<Pod>(cluster, 'Pod', target.pod)
   const subject = target.pod === '' ? subjectOf(service) : `Pod/${target.pod}`
@@ -175,7 +171,7 @@ function whyHopFails(cluster: Cluster, path: RequestPath, hop: Hop, service: Ser
   const cuts = cutsBetween(cluster, machine, target.node)
   return cuts.length > 0
     ? effect('pod-unreachable', subject, {}, cuts)
-    : whyBadAnswer(cluster, path, hop, service, pod)
+    : whyBadAnswer(cluster, path, forward, service, pod)
 }
 
 /** The endpoints name a Pod that doesn't run at that address. The kubelet has to report that, and the controllers have to act on it. */

@@ -32,6 +32,15 @@ const FAULT_STATES: Readonly<Record<string, readonly [state: LocalizedText, reve
   'image-pull-failing': [text('… can’t reach the registry', '… 连不上镜像仓库'), WARNINGS],
   'image-pull-slow': [text('… pulls images slowly', '… 拉取镜像很慢'), 'kubectl get events'],
   'cni-failing': [text('the network plugin of … fails', '… 的网络插件出错'), WARNINGS],
+  'vxlan-blocked': [
+    text('UDP 8472 is blocked at …', '… 的 UDP 8472 端口不通'),
+    'ssh … timeout 3 tcpdump -ni any udp port 8472',
+  ],
+  'flanneld-down': [text('flanneld on … is stopped', '… 上的 flanneld 停止了'), 'ssh … ip route'],
+  'br-netfilter-off': [
+    text('br_netfilter is off on …', '… 的 br_netfilter 关了'),
+    'ssh … sysctl net.bridge.bridge-nf-call-iptables',
+  ],
   'probe-failing': [text('the probes of … fail', '… 的探针失败'), WARNINGS],
   'node-memory-pressure': [text('… is short of memory', '… 内存不足'), 'kubectl describe nodes'],
   'node-disk-pressure': [text('the disk of … is full', '… 的磁盘满了'), 'kubectl describe nodes'],
@@ -63,7 +72,7 @@ export const MACHINE_ROOTS = {
     const [state, reveal] = FAULT_STATES[fault] ?? [text(`${title.en}: …`, `${title['zh-CN']}：…`), WARNINGS]
     const shown =
       reveal !== LEASES ? reveal : target.startsWith('etcd') ? MEMBERS : target.includes('/') ? NODES : reveal
-    return { text: about(state, target), why: explains, reveal: shown }
+    return { text: about(state, target), why: explains, reveal: shown.replace('…', target) }
   },
   'no-quorum': (_who, { running, all, needed }: { running: number; all: number; needed: number }) => ({
     text: text(
@@ -129,6 +138,14 @@ export const MACHINE_ROOTS = {
       '`/etc/cni/net.d` 里的文件规定新 Pod 怎样得到地址。缺了它，节点就是 NotReady；已经运行的 Pod 不受影响。',
     ),
     reveal: `kubectl describe ${who.ref}`,
+  }),
+  'kernel-setting-off': (who, { name }: { name: string }) => ({
+    text: text(`${name} is off on ${who.en}`, `${who.zh} 的 ${name} 没有打开`),
+    why: text(
+      'A node has to forward its Pods’ packets, and to show those on its bridge to conntrack. Both settings must be 1, with br_netfilter loaded.',
+      '节点要转发 Pod 的数据包，网桥上的包还得经过 conntrack。所以要加载 br_netfilter，并把这两项内核参数设为 1。',
+    ),
+    reveal: `ssh ${who.name} sysctl ${name}`,
   }),
   'node-pressure': (who, { condition }: { condition: string }) => ({
     text: text(`${who.en} ${who.verb('reports', 'report')} ${condition}`, `${who.zh} 上报了 ${condition}`),

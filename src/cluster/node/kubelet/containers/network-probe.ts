@@ -33,7 +33,7 @@ export function askContainer(
   const headers = Object.fromEntries(
     (httpGet?.httpHeaders ?? []).map(({ name, value }) => [name.toLowerCase(), value]),
   )
-  const target = { asked: ip, address: ip, port, node: context.host, pod: '', service: '' }
+  const target = { address: ip, port }
   const protocol = httpGet === undefined ? 'tcp' : 'http'
   const path = httpGet?.path ?? '/'
   const served = serve(

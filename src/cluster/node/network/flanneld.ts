@@ -1,0 +1,81 @@
+// flanneld writes a route to each other node's range. These rows are alike on all nodes, so no node stores or watches them: they
+// follow from the other nodes' leases, and from the times at which this node's daemon ran. Left out: a deleted Node keeps its
+// rows, and a daemon learns of new nodes even if it can't reach the apiserver.
+
+import type { Context } from '../../../kernel/process.ts'
+import { addressOfMachine } from '../../api/machine-names.ts'
+import { mastersThere, networkOf, nodesThere } from '../../network/addresses.ts'
+import type { Peer, PodNetwork } from '../../network/datapath/tables.ts'
+import { vxlanMac } from '../../network/datapath/tables.ts'
+
+export interface Flanneld {
+  readonly backend: PodNetwork
+  /** The time at which the tables were last empty: the boot, or a change of the backend. */
+  readonly clearedAt: number
+  /** The daemon's last outage. Without `until` it still lasts. */
+  readonly outage?: { readonly from: number; readonly until?: number }
+}
+
+interface Lease {
+  readonly podCIDR: string
+  readonly leasedAt: number
+  readonly flanneld: Flanneld | null
+}
+
+/** The daemon after it has been stopped or started. */
+export function withRunning(flanneld: Flanneld, isRunning: boolean, now: number): Flanneld {
+  const { outage } = flanneld
+  if (outage === undefined || outage.until !== undefined)
+    return isRunning ? flanneld : { ...flanneld, outage: { from: now } }
+  return isRunning ? { ...flanneld, outage: { ...outage, until: now } } : flanneld
+}
+
+/** The time at which a node's daemon wrote what was due at `dueAt`. Undefined: it hasn't yet. */
+function timeOfWrite({ flanneld, podCIDR, leasedAt }: Lease, dueAt: number): number | undefined {
+  if (flanneld === null || podCIDR === '') return undefined
+  const { clearedAt, outage } = flanneld
+  const due = Math.max(dueAt, clearedAt, leasedAt)
+  if (outage === undefined || due < outage.from) return due
+  return outage.until === undefined ? undefined : Math.max(due, outage.until)
+}
+
+/** Null: the daemon has not set the node up. */
+export const podNetworkOf = (own: Lease): PodNetwork | null =>
+  timeOfWrite(own, 0) === undefined ? null : (own.flanneld?.backend ?? null)
+
+const leaseOf = (node: string, context: Context): Lease => context.diskOf(networkOf(node)) as Lease
+
+function peerOf(own: Lease, node: string, context: Context): Peer | undefined {
+  const { podCIDR, leasedAt } = leaseOf(node, context)
+  const writtenAt = timeOfWrite(own, leasedAt)
+  if (podCIDR === '' || podCIDR === own.podCIDR || writtenAt === undefined) return undefined
+  return { node, address: addressOfMachine(node), podCIDR, mac: vxlanMac(node, leasedAt), writtenAt }
+}
+
+const allNodes = (context: Context): readonly string[] => [
+  ...new Set([...mastersThere(context), ...nodesThere(context, Number.POSITIVE_INFINITY)]),
+]
+
+export const peersOf = (own: Lease, context: Context): readonly Peer[] =>
+  allNodes(context).flatMap((node) => peerOf(own, node, context) ?? [])
+
+/** The node IPAM controller hands out the /24 ranges of 10.128.0.0/9. */
+const POD_RANGE = /^10\.(?:12[89]|1[3-9]\d|2\d\d)\.\d+\./
+
+/** @param owners a cache of the node by range, which saves a search of all nodes for each packet */
+export function findPeer(
+  own: Lease,
+  address: string,
+  owners: Map<string, string>,
+  context: Context,
+): Peer | undefined {
+  const prefix = POD_RANGE.exec(address)?.[0]
+  const range = `${prefix}0/24`
+  if (prefix === undefined || range === own.podCIDR) return undefined
+  const hasRange = (node: string): boolean => leaseOf(node, context).podCIDR === range
+  const cached = owners.get(range)
+  const node = cached !== undefined && hasRange(cached) ? cached : allNodes(context).findLast(hasRange)
+  if (node === undefined) return undefined
+  owners.set(range, node)
+  return peerOf(own, node, context)
+}

@@ -1,0 +1,93 @@
+// A proxy reads its client's request, and opens a connection of its own. Ingress controllers and gateways connect straight to one
+// of a Service's Pods, as ingress-nginx does; nginx with `proxy_pass` connects to the name or address in its file.
+
+import type { NetworkRequest } from '../../../linux/sockets/requests.ts'
+import { objectKey } from '../../api/objects.ts'
+import { SECRETS } from '../../api/resources.ts'
+import { INGRESSES } from '../../apiserver/kinds/index.ts'
+import { RULES_FILE } from '../../images/gateway/objects.ts'
+import type { ProxyDecision } from '../../network/datapath/hops.ts'
+import type { Target } from '../../network/traffic.ts'
+import { readyServers } from '../proxy/rules.ts'
+import { refusedCertificate } from './certificates.ts'
+import { client, directoryOf, hold, watch } from './directory.ts'
+import { throughGateway } from './gateway.ts'
+import type { Forwarding } from './ingress.ts'
+import { hostOf, throughIngress, unavailable } from './ingress.ts'
+import type { NodeNetwork, RequestArrival, WatchGroup } from './network-state.ts'
+import { nextTurn } from './network-state.ts'
+import type { ProxyProgram } from './pod-server.ts'
+import { fileOf } from './pod-server.ts'
+import { beginCall } from './resolver.ts'
+import { answerAsProxy } from './sockets.ts'
+
+export function proxyRequest(
+  node: NodeNetwork,
+  accepted: RequestArrival,
+  proxy: ProxyProgram,
+  container: string,
+): void {
+  const { state } = node
+  const { flight, ...message } = accepted.message
+  // The connection to the backend is a new one, whatever the client does with its own.
+  const { keepsAlive: _keepsAlive, localPort: _localPort, ...request } = message.request
+  const { by, asker } = proxy
+  const asked: ProxyDecision = { by, host: hostOf(request), path: request.path ?? '/' }
+  const forward = (next: NetworkRequest, target: Target | null, decision: ProxyDecision): void =>
+    beginCall(node, {
+      message: { ...message, asker, request: next, target },
+      seq: flight.request,
+      caller: { accepted, decision },
+    })
+  if (proxy.by === 'nginx.conf') {
+    const { servers, path, headers } = proxy.to
+    const server = servers[nextTurn(state, servers.join()) % servers.length] ?? ''
+    const [, host = '', port = ''] = /^(.*):(\d+)$/.exec(server) ?? []
+    return forward(
+      { ...request, host, port: Number(port), path, headers: { ...request.headers, ...headers } },
+      null,
+      asked,
+    )
+  }
+  const groups: WatchGroup[] = [
+    'names',
+    'ingresses',
+    ...(request.tls?.trusted === undefined ? [] : ['secrets' as const]),
+  ]
+  if (groups.map((group) => watch(node, group)).includes(false)) return hold(node, accepted)
+  const { next, ...matched } =
+    by === 'Ingress'
+      ? byIngresses(node, request)
+      : byRoutes(node, request, container, flight.packet.destinationPort)
+  if ('kind' in next) return answerAsProxy(node, accepted, { ...asked, ...matched }, next)
+  const service = objectKey(next.service)
+  const decision = { ...asked, ...matched, service }
+  const servers = readyServers(directoryOf(state).slices(service), next.port)
+  const server = servers[nextTurn(state, service) % servers.length]
+  if (server === undefined) return answerAsProxy(node, accepted, decision, unavailable(request.host))
+  const headers = { ...next.request.headers, 'x-forwarded-for': flight.packet.source }
+  forward(
+    { ...next.request, host: server.address, port: server.port, headers },
+    { ...server, service },
+    decision,
+  )
+}
+
+function byIngresses({ state, context }: NodeNetwork, request: NetworkRequest): Forwarding {
+  const ingresses = client.list(state, INGRESSES)
+  const next = refusedCertificate(ingresses, request, (key) => client.get(state, SECRETS, key), context.clock)
+  return next === null ? throughIngress(ingresses, request, directoryOf(state).service) : { next }
+}
+
+/** Applies the rules that the gateway's controller has left for the server in the container. */
+function byRoutes(
+  { state, context }: NodeNetwork,
+  request: NetworkRequest,
+  container: string,
+  port: number,
+): Forwarding {
+  const rules = fileOf(context.host, container, RULES_FILE, context)
+  return {
+    next: throughGateway(rules, port, request, nextTurn(state, RULES_FILE), directoryOf(state).service),
+  }
+}

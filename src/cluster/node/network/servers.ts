@@ -1,0 +1,148 @@
+// Gives a delivered request to the program that listens: in a Pod, on the machine, or on a computer outside.
+
+import { micros } from '../../../kernel/micros.ts'
+import type { ProcessId } from '../../../kernel/process.ts'
+import type { DnsPayload, Packet } from '../../../linux/network/packet.ts'
+import { answerFromOutside, isNameServer } from '../../../linux/sockets/internet.ts'
+import type { DnsAnswer, NetworkAnswer, NetworkRequest } from '../../../linux/sockets/requests.ts'
+import { addressOfMachine } from '../../api/machine-names.ts'
+import { routerOf } from '../../api/pod-resolver.ts'
+import type { DropReason } from '../../network/datapath/hops.ts'
+import type { DnsQuery, InFlight, RequestPacket } from '../../network/traffic.ts'
+import { noteAccess } from './access-log.ts'
+import { apiserverAt, apiserverBehind, toApi } from './api-requests.ts'
+import type { Corefile } from './corefile.ts'
+import { NO_COREFILE, readCorefile, UPSTREAM } from './corefile.ts'
+import { directoryOf, hold, watch } from './directory.ts'
+import { dnsBytes, lookUp } from './dns.ts'
+import type { Arrival, NodeNetwork, RequestArrival } from './network-state.ts'
+import { machineOf } from './node-tables.ts'
+import type { Served } from './pod-server.ts'
+import { fileOf, serve } from './pod-server.ts'
+import { proxyRequest } from './proxies.ts'
+import { work } from './server-load.ts'
+import { answerPacket } from './sockets.ts'
+import type { DepartureMessage } from './transport.ts'
+import { recordPassage, refuse, replyTo, transport } from './transport.ts'
+
+const COREFILE = '/etc/coredns/Corefile'
+/** Shorter work is finished when the answer leaves. */
+const NOTICED_MICROS = 1_000
+const ECHO: NetworkAnswer = { kind: 'answered', status: 0, headers: {}, body: '', address: '' }
+
+function drop(node: NodeNetwork, message: RequestPacket, reason: DropReason): void {
+  recordPassage(node, message, [{ kind: 'drop', reason, fate: 'dropped', packet: message.flight.packet }])
+}
+
+/** The tables end at the wire. This records whether a computer out there takes the packet, and returns the same. */
+function arrivesOutside(
+  node: NodeNetwork,
+  { message, host }: Arrival<RequestPacket>,
+  isTaken: boolean,
+): boolean {
+  if (isTaken) recordPassage(node, message, [{ kind: 'deliver', host, packet: message.flight.packet }])
+  else drop(node, message, 'no-host')
+  return isTaken
+}
+
+/** Asks the program on the packet's port. Null: there is none, and the packet has been refused or dropped. */
+function askListener(
+  node: NodeNetwork,
+  { message, host }: Arrival<RequestPacket>,
+  request: NetworkRequest,
+): Served | null {
+  const { context } = node
+  const { packet } = message.flight
+  const address = host.kind === 'pod' ? host.port.address : addressOfMachine(context.host)
+  const asker = { ...message.asker, address: packet.source }
+  const served = serve(context.host, { address, port: packet.destinationPort }, { asker, request }, context)
+  if (served === null) drop(node, message, 'no-neighbour')
+  if (served?.answer.kind !== 'refused') return served
+  recordPassage(node, message, [{ kind: 'drop', reason: 'port-closed', fate: 'refused', packet }])
+  refuse(node, message, host, { type: packet.protocol === 'tcp' ? 'reset' : 'port-unreachable' })
+  return null
+}
+
+export function acceptRequest(node: NodeNetwork, arrival: RequestArrival): void {
+  const { disk, context } = node
+  const { message, host } = arrival
+  const { request } = message
+  if (host.kind === 'outside') return acceptOutside(node, arrival)
+  if (request.protocol === 'icmp')
+    return void transport(node, answerPacket(node, arrival, ECHO, message.target))
+  const byService = apiserverAt(message.target)
+  if (byService !== null) return askApiserver(node, arrival, byService)
+  const served = askListener(node, arrival, request)
+  if (served === null) return
+  const apiserver = apiserverBehind(context.host, served)
+  if (apiserver !== null) return askApiserver(node, arrival, apiserver)
+  if (served.proxy !== null && request.protocol === 'http')
+    return proxyRequest(node, arrival, served.proxy, served.container)
+  const { answer, pod, container, log, cost } = served
+  const ready = cost === null ? context.now : work(disk, container, cost.micros, cost.cores, context.now)
+  if (ready === null) return drop(node, message, 'backlog-full')
+  noteAccess(disk, container, log, context)
+  const departure = answerPacket(node, arrival, answer, message.target && { ...message.target, pod })
+  const done: DepartureMessage = { type: 'departure', departure }
+  if (ready - context.now < NOTICED_MICROS) transport(node, departure)
+  else context.timer(micros(ready - context.now), done, { continues: true })
+}
+
+function acceptOutside(node: NodeNetwork, arrival: RequestArrival): void {
+  const { request, target, flight } = arrival.message
+  const { destination, destinationPort: port } = flight.packet
+  const apiserver = apiserverAt(target)
+  const isRouter = request.protocol === 'icmp' && destination === routerOf(node.context.host)
+  const answer = isRouter ? ECHO : answerFromOutside({ ...request, port }, destination)
+  arrivesOutside(node, arrival, apiserver !== null || answer !== null)
+  if (apiserver !== null) askApiserver(node, arrival, apiserver)
+  else if (answer !== null) transport(node, answerPacket(node, arrival, answer, null))
+}
+
+function askApiserver({ state, context }: NodeNetwork, arrival: RequestArrival, apiserver: ProcessId): void {
+  const id = state.nextId++
+  state.apiRequests.set(id, arrival)
+  context.send(apiserver, toApi(id, arrival.message.request))
+}
+
+/** The name server that gets a query: a public one, the node's own, or CoreDNS in a container. Null: there is none. */
+function findNameServer(
+  node: NodeNetwork,
+  arrival: Arrival<InFlight<DnsQuery>>,
+): { readonly corefile: Corefile; readonly container: string } | null {
+  const { context } = node
+  const { destination: host, destinationPort: port } = arrival.message.flight.packet
+  if (arrival.host.kind === 'outside') {
+    const isThere = host === routerOf(context.host) || isNameServer(host)
+    return arrivesOutside(node, arrival, isThere) ? { corefile: UPSTREAM, container: '' } : null
+  }
+  if (host === machineOf(node).localDns) return { corefile: NO_COREFILE, container: '' }
+  const { container } = askListener(node, arrival, { host, port, protocol: 'udp', timeoutSeconds: 0 }) ?? {}
+  if (container === undefined) return null
+  return { corefile: readCorefile(fileOf(context.host, container, COREFILE, context)), container }
+}
+
+export function acceptQuery(node: NodeNetwork, arrival: Arrival<InFlight<DnsQuery>>): void {
+  const { message, host } = arrival
+  const { packet } = message.flight
+  const found = findNameServer(node, arrival)
+  if (found === null || packet.dns === undefined) return
+  const { corefile, container } = found
+  if (corefile.domains.length > 0 && !watch(node, 'names')) return hold(node, arrival)
+  const { name, type } = message.question
+  const records = lookUp(name, type, directoryOf(node.state), corefile)
+  const dns = { ...packet.dns, records }
+  if (corefile.logs) noteAccess(node.disk, container, queryLine(packet, dns), node.context)
+  const server = packet.destination
+  const answer: DnsAnswer =
+    records.length > 0 ? { kind: 'records', server, records } : { kind: 'no-such-name', server, name }
+  const reply = replyTo(message, { type: 'datagram', payloadBytes: dnsBytes(dns), dns })
+  transport(node, { message: { type: 'dns-response', ...reply, answer }, origin: host })
+}
+
+/** A line of CoreDNS's plugin `log`. The duration is made up. */
+function queryLine({ source, sourcePort, payloadBytes }: Packet, answer: Required<DnsPayload>): string {
+  const { id, type, name, records } = answer
+  const result = `${records.length === 0 ? 'NXDOMAIN' : 'NOERROR'} qr,aa,rd ${dnsBytes(answer)}`
+  return `[INFO] ${source}:${sourcePort} - ${id} "${type} IN ${name}. udp ${payloadBytes} false 512" ${result} 0.000${100 + (id % 200)}s\n`
+}

@@ -1,0 +1,139 @@
+// The sockets of a machine's programs: they make the first packet of a request, and the packet of its answer.
+
+import type { Packet, Tuple } from '../../../linux/network/packet.ts'
+import { ephemeralPort, INITIAL_TTL } from '../../../linux/network/packet.ts'
+import type { NetworkAnswer, NetworkRequest } from '../../../linux/sockets/requests.ts'
+import { addressOfMachine } from '../../api/machine-names.ts'
+import { USERS_ADDRESS } from '../../network/addresses.ts'
+import type { Host, ProxyDecision } from '../../network/datapath/hops.ts'
+import { MACHINE, OUTSIDE } from '../../network/datapath/hops.ts'
+import { sourceAddress } from '../../network/datapath/route.ts'
+import { ETHERNET_MTU, podMtu } from '../../network/datapath/tables.ts'
+import type { Asker, Target, TrafficAnswer, TrafficRequest } from '../../network/traffic.ts'
+import { refused } from './ingress.ts'
+import type { Call, Departure, NodeNetwork, RequestArrival } from './network-state.ts'
+import { findPort, machineOf, tablesOf } from './node-tables.ts'
+import { replyTo, transport } from './transport.ts'
+
+export const LOOPBACK = '127.0.0.1'
+const TCP_IP_HEADER_BYTES = 40
+const PING_BYTES = 56
+
+function hostOf({ context }: NodeNetwork, { address }: Asker): Host {
+  if (address === addressOfMachine(context.host)) return MACHINE
+  const port = findPort(address, context)
+  return port === undefined ? OUTSIDE : { kind: 'pod', port }
+}
+
+/** Gives a new socket its id and its own address. Linux gives even ports to connections. */
+export function bind(
+  node: NodeNetwork,
+  asker: Asker,
+  destination: string,
+): { readonly id: number; readonly host: Host } & Pick<Tuple, 'source' | 'sourcePort'> {
+  const id = node.state.nextId++
+  const host = hostOf(node, asker)
+  const own = destination.startsWith('127.') ? LOOPBACK : asker.address || USERS_ADDRESS
+  const source = host.kind === 'machine' ? sourceAddress(destination, tablesOf(node)) : own
+  return { id, host, source, sourcePort: ephemeralPort(2 * (node.state.seed + id)) }
+}
+
+function mssOf(node: NodeNetwork, host: Host, source: string): number {
+  const machine = machineOf(node)
+  const isEthernet = host.kind === 'outside' || source === machine.address
+  return (isEthernet ? ETHERNET_MTU : podMtu(machine)) - TCP_IP_HEADER_BYTES
+}
+
+/** The size of an HTTP message. */
+const httpBytes = (
+  firstLine: string,
+  { headers = {}, body = '' }: Pick<NetworkRequest, 'headers' | 'body'>,
+): number =>
+  [firstLine, ...Object.entries(headers).map((pair) => pair.join(': ')), '', body].join('\r\n').length
+
+function firstPacket(request: NetworkRequest, ends: Omit<Tuple, 'protocol'>, mss: number): Packet {
+  const { protocol, localPort, ttl = INITIAL_TTL, method = 'GET', path = '/' } = request
+  if (protocol === 'icmp')
+    return {
+      protocol,
+      ...ends,
+      destinationPort: ends.sourcePort,
+      type: 'echo-request',
+      ttl,
+      payloadBytes: PING_BYTES,
+    }
+  if (protocol === 'udp')
+    return { protocol, ...ends, type: 'datagram', ttl, payloadBytes: request.body?.length ?? 0 }
+  if (localPort === undefined) return { protocol: 'tcp', ...ends, type: 'syn', ttl, payloadBytes: 0, mss }
+  const payloadBytes = httpBytes(`${method} ${path} HTTP/1.1`, request)
+  return { protocol: 'tcp', ...ends, sourcePort: localPort, type: 'data', ttl, payloadBytes }
+}
+
+/** Sends a request to the address that its host has. */
+export function connect(node: NodeNetwork, call: Call<TrafficRequest>, destination: string): void {
+  const { message, seq, caller } = call
+  const { request, asker, until, stream } = message
+  const { id, host, ...own } = bind(node, asker, destination)
+  const ends = { ...own, destination, destinationPort: request.port }
+  const packet = firstPacket(request, ends, mssOf(node, host, own.source))
+  node.state.sockets.set(id, { call, sent: packet, until })
+  const isProxy = typeof caller === 'object'
+  const flight = { request: seq, stream, flow: isProxy ? 'backend' : 'client', packet } as const
+  transport(node, {
+    message: { ...message, id, visit: seq, flight },
+    origin: host,
+    ...(isProxy && { decision: { kind: 'proxy', ...caller.decision, packet } }),
+  })
+}
+
+/** The packet with a server's answer. */
+export function answerPacket(
+  node: NodeNetwork,
+  { message, host }: RequestArrival,
+  answer: NetworkAnswer,
+  target: Target | null,
+  /** True if the server has read the request, so that the handshake is over. */
+  isOpen = message.flight.packet.type === 'data',
+): Departure {
+  const { protocol, destination } = message.flight.packet
+  const mss = mssOf(node, host, destination)
+  const kept = message.request.keepsAlive && { keepsAlive: true as const }
+  const fields = (): Parameters<typeof replyTo>[1] => {
+    if (protocol === 'icmp') return { type: 'echo-reply', payloadBytes: PING_BYTES }
+    if (protocol === 'udp') return { type: 'datagram' }
+    if (!isOpen) return { type: 'syn-ack', mss, ...kept }
+    const bytes = answer.kind === 'answered' ? httpBytes('HTTP/1.1 200 OK', answer) : mss
+    return { type: 'data', payloadBytes: Math.min(bytes, mss), ...kept }
+  }
+  return { message: { type: 'traffic-answer', ...replyTo(message, fields()), answer, target }, origin: host }
+}
+
+/** A proxy answers its client by itself. */
+export function answerAsProxy(
+  node: NodeNetwork,
+  accepted: RequestArrival,
+  decision: ProxyDecision,
+  answer: NetworkAnswer,
+  target: Target | null = null,
+): void {
+  const departure = answerPacket(node, accepted, answer, target, true)
+  const { packet } = departure.message.flight
+  const end = answer.kind === 'answered' ? { status: answer.status } : ({ fate: 'refused' } as const)
+  transport(node, { ...departure, decision: { kind: 'proxy', ...decision, ...end, packet } })
+}
+
+/** Gives the result of a request to its caller. A proxy passes it on to its own client. */
+export function finish(
+  node: NodeNetwork,
+  { message, caller }: Call,
+  answer: NetworkAnswer,
+  target: Target | null,
+): void {
+  if (typeof caller === 'string') {
+    const result: TrafficAnswer = { type: 'traffic-answer', id: message.id, answer, target }
+    node.context.send(caller, result)
+  } else if (answer.kind === 'answered')
+    transport(node, answerPacket(node, caller.accepted, answer, target, true))
+  else if (answer.kind !== 'timed-out')
+    answerAsProxy(node, caller.accepted, caller.decision, refused(502, 'Bad Gateway', ''), target)
+}

@@ -1,0 +1,179 @@
+// Moves packets as `route` decides: stores the changes of the tables, records the hops, and sends each packet to the next machine
+// or to its socket. No other code decides where a packet goes.
+
+import { assert } from '../../../kernel/assert.ts'
+import { cowMap } from '../../../kernel/collections/cow-map.ts'
+import { micros, seconds } from '../../../kernel/micros.ts'
+import { deepFreeze } from '../../../kernel/plain-data.ts'
+import type { Message } from '../../../kernel/process.ts'
+import type { Packet } from '../../../linux/network/packet.ts'
+import { INITIAL_TTL, reversed, tupleKey } from '../../../linux/network/packet.ts'
+import { machineAt } from '../../network/addresses.ts'
+import type { Hop, Host, Passage } from '../../network/datapath/hops.ts'
+import { MACHINE, OUTSIDE } from '../../network/datapath/hops.ts'
+import type { Routed, Tables } from '../../network/datapath/route.ts'
+import { route, sourceAddress } from '../../network/datapath/route.ts'
+import { recordChoice, serviceOf } from '../../network/datapath/virtual-servers.ts'
+import type { PacketMessage, RequestPacket, Target } from '../../network/traffic.ts'
+import { hold } from './directory.ts'
+import type { Arrival, Departure, NodeNetwork } from './network-state.ts'
+import { machineOf, tablesOf } from './node-tables.ts'
+import { checkPolicies, knowsPolicies } from './policies.ts'
+
+/** A timer for a packet that leaves later: a repeated SYN, or the reply of a busy server. */
+export interface DepartureMessage extends Message {
+  readonly type: 'departure'
+  readonly departure: Departure
+}
+
+export const isRequest = (message: PacketMessage): message is RequestPacket =>
+  message.type === 'traffic-request' || message.type === 'dns-query'
+
+/**
+ * Takes a packet through this machine. Returns its arrival if it came from another machine and ends here. A packet that starts
+ * here always goes on as a message, so that time passes between a request and its reply.
+ */
+export function transport(node: NodeNetwork, departure: Departure): Arrival | undefined {
+  const { context } = node
+  const { message, origin, decision, waited } = departure
+  if (isRequest(message) && message.until < context.now) return undefined
+  let mustWait = false
+  const tables = tablesOf(node, (direction, port, packet) => {
+    if (!isRequest(message)) return undefined
+    mustWait ||= !knowsPolicies(node)
+    return checkPolicies(node.state, direction, port, packet, message.asker)
+  })
+  const routed = route(message.flight.packet, origin, tables)
+  if (mustWait) return void hold(node, departure)
+  store(node, routed)
+  const last = routed.hops.at(-1)
+  assert(last !== undefined, 'a packet has at least one hop')
+  if (last.fate === 'dropped') repeatLater(node, departure)
+  if (last.fate === 'dropped' && waited !== undefined) return undefined
+
+  const { packet } = last
+  const next = last.kind === 'transmit' ? machineAt(last.nextHop, context) : null
+  const hops = decision === undefined ? [...routed.hops] : [decision, ...routed.hops]
+  if (last.kind === 'transmit' && next === null && !isRequest(message))
+    // A client outside waits at the machine by which its request has come in.
+    hops.push(
+      node.state.sockets.has(message.id)
+        ? { kind: 'deliver', host: OUTSIDE, packet }
+        : { kind: 'drop', reason: 'no-host', fate: 'dropped', packet },
+    )
+  const target = findTarget(departure, hops, context.host)
+  recordPassage(node, message, hops, {
+    machine: tables.machine,
+    ...(target && { target }),
+    ...(waited && { isRetry: true }),
+  })
+  if (target !== undefined) traceTarget(node, message, target)
+  const aimed = target === undefined ? message : { ...message, target }
+  if (last.fate === 'refused' && isRequest(aimed))
+    refuse(node, aimed, MACHINE, icmpError(last, message.flight.packet, tables))
+  if (hops.at(-1)?.fate !== undefined) return undefined
+
+  const host = last.kind === 'deliver' ? last.host : OUTSIDE
+  const onward = { ...aimed, flight: { ...message.flight, packet, ...(next === null && { host }) } }
+  if (next === null && origin.kind === 'wire') return { message: onward, host }
+  context.send(next ?? context.self, onward)
+  return undefined
+}
+
+function store({ state, disk, context }: NodeNetwork, { hops, connection }: Routed): void {
+  for (const hop of hops)
+    if (hop.kind === 'dnat')
+      recordChoice(state.balancing, hop.rule, hop.server, hop.packet.source, context.now)
+  if (connection === undefined) return
+  disk.conntrack ??= cowMap()
+  disk.conntrack.set(tupleKey(connection.original), deepFreeze(connection))
+  disk.conntrack.set(tupleKey(connection.reply), connection)
+}
+
+/** Every hop of every packet goes through here. */
+export function recordPassage(
+  node: NodeNetwork,
+  message: PacketMessage,
+  hops: readonly Hop[],
+  more: Pick<Passage, 'machine' | 'target' | 'isRetry'> = { machine: machineOf(node) },
+): void {
+  const { request, stream, flow } = message.flight
+  const direction = isRequest(message) ? 'request' : 'reply'
+  const passage: Passage = { request, stream, flow, direction, hops, ...more }
+  node.context.trace({ type: 'hops', passage })
+}
+
+/**
+ * Linux sends an unanswered SYN again after one second, then after two more, and so on. The machines before this one would decide
+ * as they did, so it starts here. Request streams don't retry: their next request follows soon enough.
+ */
+function repeatLater({ context }: NodeNetwork, departure: Departure): void {
+  const { message, waited } = departure
+  if (message.type !== 'traffic-request' || message.stream !== 0 || message.flight.packet.protocol !== 'tcp')
+    return
+  const wait = waited === undefined ? seconds(1) : micros(waited * 2)
+  const again: DepartureMessage = { type: 'departure', departure: { ...departure, waited: wait } }
+  if (context.now + wait < message.until) context.timer(wait, again, { continues: true })
+}
+
+/** The server that these hops have settled on. Undefined: an earlier machine has, or a later one will. */
+function findTarget(
+  { message, origin }: Departure,
+  hops: readonly Hop[],
+  machine: string,
+): Target | undefined {
+  if (message.type !== 'traffic-request') return undefined
+  const last = hops.at(-1)
+  const dnat = hops.find((hop) => hop.kind === 'dnat')
+  const peer = hops.find((hop) => hop.kind === 'route')?.peer
+  const node = last?.kind === 'deliver' ? machine : peer?.node
+  if (dnat !== undefined)
+    return { ...dnat.server, node: dnat.server.node || (node ?? ''), service: serviceOf(dnat.rule) }
+  // A proxy has chosen the server itself.
+  if (message.target !== null) return origin.kind === 'wire' ? undefined : message.target
+  if (last === undefined || node === undefined) return undefined
+  const pod = last.kind === 'deliver' && last.host.kind === 'pod' ? last.host.port.pod : ''
+  return { address: last.packet.destination, port: last.packet.destinationPort, node, pod, service: '' }
+}
+
+/** A single request to a Service gets a line among the events. */
+function traceTarget({ context }: NodeNetwork, message: PacketMessage, target: Target): void {
+  if (
+    message.type !== 'traffic-request' ||
+    message.stream !== 0 ||
+    target.service === '' ||
+    target.node === ''
+  )
+    return
+  const { host, port } = message.request
+  const summary = `${target.service}: ${host}:${port} → ${target.address}:${target.port} (${target.pod})`
+  context.cause = context.trace({ type: 'packet', step: 'routed', summary, packet: target })
+}
+
+type ReplyFields = Pick<Packet, 'type'> & Partial<Packet>
+
+const icmpError = (hop: Hop, { source }: Packet, tables: Tables): ReplyFields =>
+  hop.kind === 'drop' && hop.reason === 'ttl-exceeded'
+    ? { type: 'time-exceeded', reporter: sourceAddress(source, tables) }
+    : { type: 'port-unreachable' }
+
+/** The id and the flight of the reply to a request as it has arrived. */
+export function replyTo(
+  { id, flight }: RequestPacket,
+  fields: ReplyFields,
+): Pick<PacketMessage, 'id' | 'flight'> {
+  const { request, stream, flow } = flight
+  const packet = { ...reversed(flight.packet), ttl: INITIAL_TTL, payloadBytes: 0, ...fields }
+  return { id, flight: { request, stream, flow, packet } }
+}
+
+/** Answers a request with a reset or an ICMP error. */
+export function refuse(node: NodeNetwork, request: RequestPacket, origin: Host, fields: ReplyFields): void {
+  const address = request.flight.packet.destination
+  const reply = replyTo(request, fields)
+  const message: PacketMessage =
+    request.type === 'dns-query'
+      ? { type: 'dns-response', ...reply, answer: { kind: 'timed-out', server: address, isRefused: true } }
+      : { type: 'traffic-answer', ...reply, answer: { kind: 'refused', address }, target: request.target }
+  transport(node, { message, origin })
+}
