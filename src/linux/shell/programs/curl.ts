@@ -58,8 +58,38 @@ export const curl: LongProgram = function* (run) {
   const urls = [...options.rest, ...options.all('url')]
   if (urls.length === 0) return yield* fail(run, "try 'curl --help' for more information", 2)
   let exitCode = 0
-  for (const url of urls) exitCode = yield* fetchWithCurl(run, options, url)
+  const pool: Pool = { open: new Map(), later: urls.map(readUrl) }
+  for (const url of urls) {
+    pool.later.shift()
+    exitCode = yield* fetchWithCurl(run, options, url, pool)
+  }
   return exitCode
+}
+
+/** The open connections of one run by `host:port`, and the addresses that are still to fetch. */
+interface Pool {
+  readonly open: Map<string, { readonly address: string; readonly localPort: number }>
+  readonly later: (Address | null)[]
+}
+
+/** Uses the open connection to a server, and keeps it open if a later URL has the same server. */
+function* requestBy(
+  { open, later }: Pool,
+  { host, port }: Address,
+  asked: NetworkRequest,
+): Task<NetworkAnswer> {
+  const key = `${host}:${port}`
+  const known = open.get(key)
+  open.delete(key)
+  const isNeeded = later.some((one) => one?.host === host && one.port === port)
+  const closes = asked.headers?.connection?.toLowerCase() === 'close'
+  const fresh: NetworkRequest = isNeeded && !closes ? { ...asked, keepsAlive: true } : asked
+  let answer = known && (yield* request({ ...goingTo(known.address, fresh), localPort: known.localPort }))
+  // If the server has closed the connection meanwhile, curl opens a new one.
+  if (answer === undefined || answer.kind === 'refused') answer = yield* request(fresh)
+  if (answer.kind === 'answered' && answer.localPort !== undefined)
+    open.set(key, { address: answer.address, localPort: answer.localPort })
+  return answer
 }
 
 /** `--resolve shop.com:80:172.18.0.12` goes to that address, and still asks for the name. */
@@ -116,7 +146,7 @@ function redirectIn(answer: NetworkAnswer, { host, port, isSecure }: Address): A
   return readUrl(`${start}${location.startsWith('/') ? '' : '/'}${location}`)
 }
 
-function* fetchWithCurl(run: Run, options: Options, url: string): Task<number> {
+function* fetchWithCurl(run: Run, options: Options, url: string, pool: Pool): Task<number> {
   const address = readUrl(url)
   if (address === null) return yield* fail(run, '(3) URL rejected: No host part in the URL', 3)
   const { body, type } = curlBody(options)
@@ -138,7 +168,7 @@ function* fetchWithCurl(run: Run, options: Options, url: string): Task<number> {
     ...(isSecure ? { tls: { ...tlsOf(options), ...trust } } : {}),
   })
   const ask = (place: Address): Task<NetworkAnswer> =>
-    request(resolvedAt(askedAt(place), options.all('resolve')))
+    requestBy(pool, place, resolvedAt(askedAt(place), options.all('resolve')))
   const isPatient = options.has('retry-connrefused') || options.has('retry-all-errors')
   let place = address
   let answer = yield* ask(place)
