@@ -1,4 +1,5 @@
 // The effects of commands besides requests to the API: print, read the clock, follow a watch, use the terminal, and contact machines.
+
 import type { DockerCall, DockerResult } from '../../cluster/api/docker-engine.ts'
 import type { WatchEvent } from '../../cluster/api/http.ts'
 import type { StreamMessage } from '../../cluster/api/messages.ts'
@@ -7,7 +8,7 @@ import type { MachineCall, MachineMethod, MachineResult } from '../../cluster/no
 import type { Effect, Task, Token } from '../../kernel/task.ts'
 import { perform } from '../../kernel/task.ts'
 import type { ProcessStart, ShellSnapshot } from '../../linux/shell/system.ts'
-import type { NetworkAnswer, NetworkRequest } from '../../linux/sockets/requests.ts'
+import type { DnsQuestion, NetworkAnswer, NetworkRequest } from '../../linux/sockets/requests.ts'
 
 export interface PrintEffect extends Effect {
   readonly effect: 'print'
@@ -81,11 +82,11 @@ export interface StartOnEffect extends Effect {
   readonly process: ProcessStart
 }
 
-/** Sends a network request from a machine. */
+/** Sends a network request or a DNS question from a machine. */
 export interface AskFromEffect extends Effect {
   readonly effect: 'ask-from'
   readonly machine: string
-  readonly request: NetworkRequest
+  readonly request: NetworkRequest | DnsQuestion
 }
 
 /** Opens a connection to a program in a container. */

@@ -71,7 +71,7 @@ export function* onMachine<R>(
     } else if (effect.effect === 'program-resolve') {
       const known = addressIn(hostsOf(yield* answerOf(machine, { method: 'Look' })), effect.question.name)
       view = null
-      next = task.next(known === null ? yield effect : answerFor(effect.question, known))
+      next = task.next(known === null ? yield sentFrom(machine, effect) : answerFor(effect.question, known))
     } else {
       if (!AT_ONCE.has(effect.effect) && next.value.isConstant !== true) view = null
       next = task.next(yield sentFrom(machine, effect))
@@ -102,8 +102,10 @@ function sentFrom(machine: string, effect: Exclude<RemoteEffect, { effect: 'prog
       const start: StartOnEffect = { effect: 'start-on', machine, process: effect.process }
       return start
     }
-    case 'program-request': {
-      const asked: AskFromEffect = { effect: 'ask-from', machine, request: effect.request }
+    case 'program-request':
+    case 'program-resolve': {
+      const request = 'request' in effect ? effect.request : effect.question
+      const asked: AskFromEffect = { effect: 'ask-from', machine, request }
       return asked
     }
     default:

@@ -2,13 +2,14 @@
 
 import { addressOfMachine } from '../../cluster/api/machine-names.ts'
 import { networkOf } from '../../cluster/network/addresses.ts'
-import { ask, askFromOutside } from '../../cluster/network/pending-requests.ts'
+import { ask, askFromOutside, resolve } from '../../cluster/network/pending-requests.ts'
 import type { Context } from '../../kernel/process.ts'
 import type { Outcome, TaskState, Token } from '../../kernel/task.ts'
 import { Variables } from '../../linux/shell/variables.ts'
 import type { AskFromEffect, LogInEffect } from '../shared/effects.ts'
 import { ROOT_SHELL } from '../shared/new-shell.ts'
 import type { Login } from './laptop.ts'
+import { resolvedOutside } from './laptop.ts'
 import type { CommandLine, LineEnd } from './line.ts'
 import type { TerminalState } from './terminal-state.ts'
 
@@ -89,7 +90,12 @@ export function askFrom(
   context: Context,
 ): Outcome {
   const network = networkOf(machine)
-  if (context.diskOf(network) === undefined) askFromOutside(asking, request, token, context)
-  else ask(asking, { address: addressOfMachine(machine), pod: '' }, network, request, token, context)
+  const isNode = context.diskOf(network) !== undefined
+  const asker = { address: addressOfMachine(machine), pod: '' }
+  if ('name' in request) {
+    if (!isNode) return { value: resolvedOutside(request) }
+    resolve(asking, asker, network, request, token, context)
+  } else if (isNode) ask(asking, asker, network, request, token, context)
+  else askFromOutside(asking, request, token, context)
   return 'pending'
 }

@@ -15,7 +15,7 @@ import { TaskRunner, taskTable } from '../../kernel/task.ts'
 import { baseName } from '../../linux/files/files.ts'
 import type { ProcessStart, ProgramEffect } from '../../linux/shell/system.ts'
 import { END_OF_INPUT, INTERRUPT } from '../../linux/shell/system.ts'
-import type { NetworkRequest } from '../../linux/sockets/requests.ts'
+import type { DnsQuestion, NetworkRequest } from '../../linux/sockets/requests.ts'
 import { webPage } from '../programs/lazy.ts'
 import type { ComputerEffect } from '../shared/effects.ts'
 import type { CallEnd } from './connections/daemon-calls.ts'
@@ -249,10 +249,11 @@ function askNetwork(
   runner: TaskRunner<TerminalState>,
   state: TerminalState,
   machine: string,
-  request: NetworkRequest,
+  request: NetworkRequest | DnsQuestion,
   token: Token,
   context: Context,
 ): Outcome {
+  if ('name' in request) return askFrom(state, { machine, request }, token, context)
   const page = webPage(context.lazyCode, request)
   if (page !== null) return { value: page }
   const resolve = (waiter: Token, value: unknown): void => runner.resolve(state, waiter, value, context)
