@@ -5,9 +5,10 @@ import type { Context } from '../../../kernel/process.ts'
 import { addressOfMachine, machineNameAt, machineNamed } from '../../api/machine-names.ts'
 import { componentProblem, placesIn } from '../../images/component-problem.ts'
 import { containerBehaviour } from '../../images/index.ts'
+import type { KubeProxyState, SetProxyModeMessage } from '../proxy/kube-proxy.ts'
 import { beginComponent, componentOf } from './components.ts'
 import { findEtcdData } from './etcd-data.ts'
-import { filesOf } from './programs/container-system.ts'
+import { filesOf, filesToRead } from './programs/container-system.ts'
 import type { ContainerdState } from './runtime-state.ts'
 import type { ContainerdDisk, ContainerRecord } from './store.ts'
 
@@ -62,6 +63,7 @@ export function startComponent(state: ContainerdState, container: ContainerRecor
   const { image } = container.status
   findEtcdData(state, container, context)
   beginComponent(image, state.disk, context)
+  configureProxy(state, container, context)
   if (componentOf(image, context)?.kind === 'etcd') findEtcdAgain(state, context)
 }
 
@@ -78,4 +80,16 @@ function findEtcdAgain(state: ContainerdState, context: Context): void {
     state.disk.containers.set(id, Object.freeze({ ...record, behaviour, endsAt: null }))
     beginComponent(image, state.disk, context)
   }
+}
+
+/** kube-proxy reads its mode from the mounted ConfigMap when its container starts. */
+function configureProxy(state: ContainerdState, container: ContainerRecord, context: Context): void {
+  const component = componentOf(container.status.image, context)
+  if (component?.kind !== 'kube-proxy') return
+  const file = filesToRead(state.disk, container, context.now).find('/var/lib/kube-proxy/config.conf')
+  if (file?.kind !== 'file') return
+  const mode = /^mode: *["']?ipvs/m.test(file.text) ? 'ipvs' : 'iptables'
+  const message: SetProxyModeMessage = { type: 'set-proxy-mode', mode }
+  if ((context.diskOf(component.id) as KubeProxyState['disk']).mode !== mode)
+    context.send(component.id, message)
 }
