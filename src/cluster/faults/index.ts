@@ -2,6 +2,7 @@
 // parameters, an entry decides which primitives to apply and how to heal. It changes nothing by itself.
 
 import { apiserverOverload } from './apiserver-overload.ts'
+import { brNetfilterOff } from './br-netfilter-off.ts'
 import { certificateExpired } from './certificate-expired.ts'
 import { clockSkew } from './clock-skew.ts'
 import { cniFailing } from './cni-failing.ts'
@@ -11,6 +12,7 @@ import { containerOom } from './container-oom.ts'
 import { diskFull } from './disk-full.ts'
 import { diskLost } from './disk-lost.ts'
 import { diskSlow } from './disk-slow.ts'
+import { flanneldDown } from './flanneld-down.ts'
 import { hostDown } from './host-down.ts'
 import { imagePullFailing } from './image-pull-failing.ts'
 import { imagePullSlow } from './image-pull-slow.ts'
@@ -28,6 +30,7 @@ import { processDown } from './process-down.ts'
 import { processFrozen } from './process-frozen.ts'
 import { processSlow } from './process-slow.ts'
 import { catalogueOf } from './shared/fault.ts'
+import { vxlanBlocked } from './vxlan-blocked.ts'
 import { watchEventLost } from './watch-event-lost.ts'
 
 export const faults = catalogueOf([
@@ -51,6 +54,9 @@ export const faults = catalogueOf([
   imagePullFailing,
   imagePullSlow,
   cniFailing,
+  vxlanBlocked,
+  flanneldDown,
+  brNetfilterOff,
   containerCrash,
   containerOom,
   probeFailing,

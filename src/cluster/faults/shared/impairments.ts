@@ -33,6 +33,17 @@ export function impairingHost(
   return impairing(hit, name, value)
 }
 
+/** Tells the impaired processes when the fault begins and ends. A process that is down finds out at its start. */
+export function noticedAtOnce(plan: FaultPlan): FaultPlan {
+  if (!plan.ok) return plan
+  const signals = plan.primitives.flatMap((one) =>
+    one.op === 'impair'
+      ? [{ op: 'signal', process: one.process, message: { type: 'impairments-changed' } } as const]
+      : [],
+  )
+  return { ...plan, primitives: [...plan.primitives, ...signals], heal: [...(plan.heal ?? []), ...signals] }
+}
+
 function processesOn({ processes }: Machines, host: string, kinds: readonly string[]): ProcessId[] {
   return processes
     .filter((process) => process.host === host && (kinds.length === 0 || kinds.includes(process.kind)))

@@ -1,0 +1,23 @@
+// The daemon of the Pod network stops on a node. The rows that it has written stay in the kernel.
+import type { Fault } from './shared/fault.ts'
+import { impairingHost, noticedAtOnce } from './shared/impairments.ts'
+
+export const flanneldDown: Fault = {
+  name: 'flanneld-down',
+  targets: ['node'],
+  parameters: {},
+  title: { en: 'Stop flanneld', 'zh-CN': '停止 flanneld' },
+  explains: {
+    en: 'The routes stay in the kernel, so packets still flow. But the node gets no route to a new node, and has none at all after a reboot.',
+    'zh-CN': '路由还在内核里，数据包照常转发。但这个节点得不到通往新节点的路由；重启之后，原有的路由也没了。',
+  },
+  wording: {
+    did: { en: 'stopped flanneld on …', 'zh-CN': '停止了 … 上的 flanneld' },
+    heal: {
+      do: { en: 'Start flanneld on …', 'zh-CN': '启动 … 上的 flanneld' },
+      did: { en: 'started flanneld on …', 'zh-CN': '启动了 … 上的 flanneld' },
+    },
+  },
+  plan: (target, _parameters, machines) =>
+    noticedAtOnce(impairingHost(machines, target, ['cni'], 'flanneld-down')),
+}

@@ -1,0 +1,23 @@
+// A firewall in front of a node drops VXLAN's port in both directions, as a cloud's security group may.
+import type { Fault } from './shared/fault.ts'
+import { impairingHost } from './shared/impairments.ts'
+
+export const vxlanBlocked: Fault = {
+  name: 'vxlan-blocked',
+  targets: ['node'],
+  parameters: {},
+  title: { en: 'Block the VXLAN port', 'zh-CN': '封住 VXLAN 端口' },
+  explains: {
+    en: 'A firewall drops UDP 8472 to and from this node. Its Pods still reach each other, but no Pod on another node. The node stays Ready.',
+    'zh-CN':
+      '防火墙丢弃进出这个节点的 UDP 8472。节点上的 Pod 之间还能互通，但连不上其他节点的 Pod。节点仍是 Ready。',
+  },
+  wording: {
+    did: { en: 'blocked the VXLAN port of …', 'zh-CN': '封住了 … 的 VXLAN 端口' },
+    heal: {
+      do: { en: 'Open the VXLAN port of …', 'zh-CN': '放开 … 的 VXLAN 端口' },
+      did: { en: 'opened the VXLAN port of …', 'zh-CN': '放开了 … 的 VXLAN 端口' },
+    },
+  },
+  plan: (target, _parameters, machines) => impairingHost(machines, target, ['cni'], 'vxlan-blocked'),
+}
