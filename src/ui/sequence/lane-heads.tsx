@@ -3,7 +3,7 @@
 
 import type { SequenceLane } from '../../session/protocol/views.ts'
 import { textWidth, wrapped } from '../design/text-width.ts'
-import type { Catalogue } from '../i18n/catalogue.ts'
+import type { LateCatalogue } from '../i18n/catalogue.ts'
 import { select, subjectKey, useSelection } from '../store/selection.ts'
 import { useView } from '../store/view.ts'
 import type { Layout, PlacedLane } from './layout.ts'
@@ -12,7 +12,7 @@ import { laneName, laneRole } from './words.ts'
 
 interface Props {
   readonly layout: Layout
-  readonly texts: Catalogue['sequence']
+  readonly texts: LateCatalogue['sequence']
 }
 
 interface Head {
@@ -103,7 +103,7 @@ function placeHead(
   { width, text, spacing, isNarrow }: Layout,
   size: number,
   isStaggered: boolean,
-  texts: Catalogue['sequence'],
+  texts: LateCatalogue['sequence'],
 ): Head {
   const name = laneName(lane.lane, texts)
   // With names on two levels, each has the width of two lanes, except at the edges of the picture.

@@ -1,6 +1,6 @@
 // The legend of the sequence view, with the switch for known steps.
 
-import { useTexts } from '../i18n/use-texts.ts'
+import { useLateTexts } from '../i18n/use-texts.ts'
 
 interface Props {
   /** The number of known steps. */
@@ -10,7 +10,7 @@ interface Props {
 }
 
 export function Legend({ known, withKnown, onKnown }: Props) {
-  const texts = useTexts().sequence
+  const texts = useLateTexts().sequence
   return (
     <div className="sequence-legend">
       {known === 0 ? null : (

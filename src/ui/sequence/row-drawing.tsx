@@ -2,7 +2,7 @@
 // that receives it.
 
 import type { Language } from '../../cluster/api/localized-text.ts'
-import type { Catalogue } from '../i18n/catalogue.ts'
+import type { LateCatalogue } from '../i18n/catalogue.ts'
 import type { PlacedRow } from './place-row.ts'
 import { fineSize, labelSize, numberSize, signRadius } from './place-row.ts'
 import { numberOf } from './words.ts'
@@ -13,7 +13,7 @@ interface Props {
   /** Distance between two lanes, in pixels. */
   readonly spacing: number
   readonly language: Language
-  readonly texts: Catalogue['sequence']
+  readonly texts: LateCatalogue['sequence']
   readonly sentence: string
   /** Empty if the previous row shows the same time. */
   readonly moment: string

@@ -3,7 +3,7 @@
 
 import { useEffect, useRef, useState } from 'react'
 import type { SequenceView as Sequence, SequenceRow } from '../../session/protocol/views.ts'
-import { useLanguage, useTexts } from '../i18n/use-texts.ts'
+import { useLanguage, useLateTexts } from '../i18n/use-texts.ts'
 import { useSelection } from '../store/selection.ts'
 import { LaneHeads } from './lane-heads.tsx'
 import { layoutOf } from './layout.ts'
@@ -15,7 +15,7 @@ import { useRoom } from './use-room.ts'
 import { useSequence } from './use-sequence.ts'
 
 export function SequenceView() {
-  const texts = useTexts().sequence
+  const texts = useLateTexts().sequence
   const view = useSequence()
   return (
     <section className="sequence" id="stage" aria-label={texts.title}>
@@ -35,7 +35,7 @@ function shownRows({ rows }: Sequence, withKnown: boolean): readonly SequenceRow
 }
 
 function SequenceCanvas({ view }: { readonly view: Sequence }) {
-  const texts = useTexts().sequence
+  const texts = useLateTexts().sequence
   const language = useLanguage()
   const scroller = useRef<HTMLDivElement>(null)
   const room = useRoom(scroller)

@@ -3,7 +3,7 @@
 import type { Language } from '../../cluster/api/localized-text.ts'
 import type { SequenceView } from '../../session/protocol/views.ts'
 import { useDuration } from '../design/moment.ts'
-import type { Catalogue } from '../i18n/catalogue.ts'
+import type { LateCatalogue } from '../i18n/catalogue.ts'
 import type { Layout, PlacedLane } from './layout.ts'
 import { GROUP_LINE } from './layout.ts'
 import { fineSize, groupSize } from './place-row.ts'
@@ -13,7 +13,7 @@ import { momentOf, sentenceOf } from './words.ts'
 export interface Shown {
   readonly view: SequenceView
   readonly layout: Layout
-  readonly texts: Catalogue['sequence']
+  readonly texts: LateCatalogue['sequence']
   readonly language: Language
 }
 

@@ -3,9 +3,9 @@
 import type { Language } from '../../cluster/api/localized-text.ts'
 import type { SequenceLane, SequenceRow, SequenceView } from '../../session/protocol/views.ts'
 import { exactlyAt } from '../design/format-time.ts'
-import type { Catalogue } from '../i18n/catalogue.ts'
+import type { LateCatalogue } from '../i18n/catalogue.ts'
 
-type Texts = Catalogue['sequence']
+type Texts = LateCatalogue['sequence']
 
 const NAMES: Readonly<Partial<Record<SequenceLane['kind'], string>>> = {
   kubectl: 'kubectl',

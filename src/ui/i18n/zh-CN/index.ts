@@ -10,7 +10,6 @@ import { faults } from './faults-panel.ts'
 import { kubectl } from './kubectl.ts'
 import { lesson } from './lesson.ts'
 import { notes } from './notes.ts'
-import { sequence } from './sequence.ts'
 import { share } from './share.ts'
 import { stage } from './stage.ts'
 import { timeline } from './timeline.ts'
@@ -26,7 +25,6 @@ export const zhCN = {
   faults,
   kubectl,
   notes,
-  sequence,
   column,
   share,
   stage,

@@ -8,6 +8,18 @@ import { past } from './past.ts'
 import { podInside } from './pod-inside.ts'
 import { replay } from './replay.ts'
 import { scale } from './scale.ts'
+import { sequence } from './sequence.ts'
 import { serviceRequests } from './service-requests.ts'
 
-export const lateZhCN = { disk, help, inspector, menu, past, podInside, replay, scale, serviceRequests }
+export const lateZhCN = {
+  disk,
+  help,
+  inspector,
+  menu,
+  past,
+  podInside,
+  replay,
+  scale,
+  sequence,
+  serviceRequests,
+}
