@@ -24,6 +24,8 @@ const QUESTIONS: ReadonlySet<string> = new Set<CallName>([
   'benchmarks',
   'diagnose',
   'sequence',
+  'packetRequests',
+  'packetJourney',
   'digest',
   'share',
   'export',

@@ -18,6 +18,7 @@ import { CommandError } from '../../session/commands/commands.ts'
 import { faultCatalogue } from '../../session/commands/fault-plans.ts'
 import { isPlain } from '../../session/input/plain-calls.ts'
 import { queryRows } from '../../session/inspector/rows.ts'
+import type * as Packets from '../../session/packets/packet-calls.ts'
 import { firstModeOf, Player } from '../../session/playback/player.ts'
 import { runLine } from '../../session/playback/run-line.ts'
 import type {
@@ -84,6 +85,7 @@ export class SessionHost {
   private loaded: LazyParts | null = null
   private reader: typeof OpenExercise | null = null
   private packer: typeof PackedLink | null = null
+  private packetCode: typeof Packets | null = null
   private readonly handlers: Handlers = {
     open: (options) => this.open(options),
     scenarios: () => scenarioSummaries(),
@@ -141,6 +143,8 @@ export class SessionHost {
     diagnose: () => this.lazy.diagnose(this.opened.session),
     benchmarks: () => this.lazy.benchmarksOf(this.opened.session),
     sequence: () => this.lazy.sequenceOf(this.opened.session, this.opened.lesson),
+    packetRequests: () => this.packets.recentRequests(this.opened.session),
+    packetJourney: (of) => this.packets.journeyOf(this.opened.session, of),
     digest: () => this.opened.session.branch.recording.digestAt(this.opened.session.length),
     switchBranch: (id) => this.moved(() => this.actionTarget.session.switchBranch(id)),
     share: () => this.checkedLink(),
@@ -161,6 +165,7 @@ export class SessionHost {
       this.reader ??= await import('../../features/practice/model/open-exercise.ts')
     if (name === 'share' || hasPacked(args[0]))
       this.packer ??= await import('../../session/share-links/packed-link.ts')
+    if (name.startsWith('packet')) this.packetCode ??= await import('../../session/packets/packet-calls.ts')
     if (name !== 'open') return
     const { attached } = (args[0] ?? {}) as Partial<OpenOptions>
     this.attached = typeof attached === 'string' ? await this.attachTo(attached) : null
@@ -310,6 +315,11 @@ export class SessionHost {
     if (practice === null)
       throw new CommandError('NotOpen', 'no exercise is open: call open with its folder first')
     return practice
+  }
+
+  private get packets(): typeof Packets {
+    if (this.packetCode === null) throw new Error('await prepare before this call')
+    return this.packetCode
   }
 
   private get lazy(): LazyParts {

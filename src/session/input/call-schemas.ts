@@ -8,6 +8,7 @@ import { files, hasProtoMember, upTo, within } from './basic-schemas.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from './limits.ts'
 import { requestStreamSpec } from './request-stream-spec.ts'
 
+const hopRef = z.strictObject({ seq: z.int(), index: z.int() })
 const nothing = z.tuple([])
 const position = z.union(
   [
@@ -147,6 +148,8 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   benchmarks: nothing,
   diagnose: nothing,
   sequence: nothing,
+  packetRequests: nothing,
+  packetJourney: z.tuple([z.union([z.int(), z.strictObject({ from: z.nullable(hopRef), to: hopRef })])]),
   digest: nothing,
   switchBranch: z.tuple([upTo(64)]),
   share: nothing,

@@ -1,0 +1,50 @@
+// The labels of the small figures in the Packet view.
+
+import { text } from './wording.ts'
+
+const same = (word: string) => text(word, word)
+const endpoints = (count: number): string => (count === 1 ? '1 endpoint' : `${count} endpoints`)
+
+export const captions = {
+  random: (count: number) => text(`${endpoints(count)}, by chance`, `${count} 个端点，随机选`),
+  rr: (count: number) => text(`${endpoints(count)}, in turn`, `${count} 个端点，轮询`),
+  affinity: (count: number) => text(`${endpoints(count)}, with affinity`, `${count} 个端点，会话保持`),
+  search: text('names to try, in order', '依次尝试这些名字'),
+  policies: (pod: string, direction: 'Ingress' | 'Egress') =>
+    direction === 'Ingress'
+      ? text(`policies for traffic to ${pod}`, `${pod} 的入站策略`)
+      : text(`policies for traffic from ${pod}`, `${pod} 的出站策略`),
+  proxy: (by: string) => text(`routed by ${by}`, `按 ${by} 转发`),
+}
+
+export const notes = {
+  /** The chance of one iptables rule, for the packets that get as far as that rule. */
+  chance(index: number, count: number) {
+    if (count === 1) return text('all', '全部')
+    if (index === 0) return text(`1/${count} of all`, `全部的 1/${count}`)
+    return index === count - 1
+      ? text('all the rest', '剩下的全部')
+      : text(`1/${count - index} of the rest`, `剩下的 1/${count - index}`)
+  },
+  thisTime: text('this time', '这一次'),
+  nextTime: text('next time', '下一次'),
+  later: text('later', '再往后'),
+  asBefore: text('as before', '和上次一样'),
+  allows: text('allows it ✓', '放行 ✓'),
+  noRule: text('no rule fits', '没有规则匹配'),
+  request: text('request', '请求'),
+  rule: text('rule ✓', '规则 ✓'),
+  service: same('Service'),
+  asked: same('?'),
+  found: same('✓'),
+  missing: same('✕'),
+  none: same(''),
+}
+
+export const serviceNotes = {
+  iptables: text('ClusterIP: on no interface', 'ClusterIP：不在任何网卡上'),
+  ipvs: text('ClusterIP: on each kube-ipvs0', 'ClusterIP：在各节点 kube-ipvs0 上'),
+  NodePort: text('NodePort: on every node', 'NodePort：每个节点都有'),
+  LoadBalancer: text('the load balancer’s address', '负载均衡器的地址'),
+  ExternalIP: text('an external address', '外部地址'),
+}
