@@ -70,10 +70,13 @@ async function faultsOf(vitrine: VitrinePage): Promise<string[]> {
   return found.map((fault) => `${fault} (${language})`)
 }
 
-/** Machines, Pods and components by name; groups such as `nodes` and names that only the cluster knows are left out. */
+/** Machines, Pods and components by name; groups such as `nodes` and names that only the cluster knows are left out. The Packet view has no focus. */
 const lookOf = (step: (typeof lessons)[number]['steps'][number] | undefined): readonly string[] =>
   (step?.milestones.findLast(({ look }) => look !== undefined)?.look ?? []).filter(
-    (name) => /^(kubectl|kube-[a-z-]+-\d|node-\d+|pods\/.*[a-z0-9])$/.test(name) && !name.includes('$'),
+    (name) =>
+      step?.view !== 'packet' &&
+      /^(kubectl|kube-[a-z-]+-\d|node-\d+|pods\/.*[a-z0-9])$/.test(name) &&
+      !name.includes('$'),
   )
 
 /** Things that the step mentions and the stage doesn't show. A large cluster is one canvas, without an element for each thing. */

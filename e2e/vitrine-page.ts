@@ -60,9 +60,13 @@ export class VitrinePage {
 
   // ── the stage ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** The Map or the Architecture view, whichever is shown. */
+  /** The Map, the Architecture view or the Packet view, whichever is shown. */
   get stage(): Locator {
-    return this.map.or(this.figure)
+    return this.map.or(this.figure).or(this.packet)
+  }
+
+  get packet(): Locator {
+    return this.page.getByRole('region', { name: this.texts.app.views.packet, exact: true })
   }
 
   get map(): Locator {

@@ -51,6 +51,9 @@ const Dock = lazy(() => loadDock().then((module) => ({ default: module.Dock })))
 const SequenceView = lazy(() =>
   import('../../ui/sequence/sequence-view.tsx').then((module) => ({ default: module.SequenceView })),
 )
+const PacketView = lazy(() =>
+  import('../../ui/packet/packet-view.tsx').then((module) => ({ default: module.PacketView })),
+)
 
 /** Outside a lesson, the clock rests this long after each step of the followed Pod. */
 const REST_MILLIS = 900
@@ -75,7 +78,7 @@ function MainView() {
   const hasIncident = useHasIncident()
   const isAway = useView(({ lesson }) => lesson?.away === true)
   const restMillis = useIsBand() && isAway ? CLASS_REST_MILLIS : REST_MILLIS
-  if (hasIncident)
+  if (hasIncident && view !== 'packet')
     return (
       <Suspense fallback={null}>
         <IncidentScene />
@@ -83,11 +86,7 @@ function MainView() {
     )
   if (view === 'architecture') return <ArchitectureView restMillis={restMillis} />
   if (view === 'map') return <MapView />
-  return (
-    <Suspense fallback={null}>
-      <SequenceView />
-    </Suspense>
-  )
+  return <Suspense fallback={null}>{view === 'packet' ? <PacketView /> : <SequenceView />}</Suspense>
 }
 
 /** Without words, which would have to be large. Escape and a key with Alt do the same. */
@@ -152,13 +151,13 @@ function Page() {
   const lost = useView((view) => view.lost)
   const isAway = useView(({ lesson }) => lesson?.away === true)
   const teaches = useView(({ lesson }) => lesson !== null)
-  const hasColumn = !embed || teaches
   const isPractising = usePractice() !== null
   const hasMap = useSettings(({ map }) => map)
   const isStoryShown = useIsStoryShown()
   const isLab = useIsLab() && !isPractising
   const isTask = useView(({ lesson }) => lesson?.challenge != null)
   const shown = useShownView()
+  const hasColumn = !embed || teaches || shown === 'packet'
   const isBand = useIsBand()
   // A switch in the figure leaves the lesson, too. The figure keeps its room until the reader asks for the terminal.
   const isOwnWay = isAway && (isTask || shown !== 'architecture')

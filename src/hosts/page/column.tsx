@@ -12,7 +12,7 @@ import { PanelBody } from '../../ui/panels/shared/panel-body.tsx'
 import { useHasIncident, usePractice } from '../../ui/store/exercise.ts'
 import { comeBack, useFollowed } from '../../ui/store/lesson.ts'
 import { select, useSelection } from '../../ui/store/selection.ts'
-import { useShownView } from '../../ui/store/shown-view.ts'
+import { useBrowsesPackets, useShownView } from '../../ui/store/shown-view.ts'
 import { isInPast, useView } from '../../ui/store/view.ts'
 import { ExerciseColumn } from './practice-parts.ts'
 import { Resizer } from './resizer.tsx'
@@ -25,6 +25,9 @@ const IncidentPanel = lazy(() =>
   import('../../features/practice/ui/incident/index.tsx').then((module) => ({
     default: module.IncidentPanel,
   })),
+)
+const PacketColumn = lazy(() =>
+  import('../../ui/packet/packet-column.tsx').then((module) => ({ default: module.PacketColumn })),
 )
 const PastBar = lazy(() =>
   import('../../ui/timeline/past-bar.tsx').then((module) => ({ default: module.PastBar })),
@@ -61,6 +64,7 @@ function Content() {
   const challenge = useView((view) => view.lesson?.challenge)
   const practice = usePractice()
   const hasIncident = useHasIncident()
+  const browsesPackets = useBrowsesPackets()
   if (isLooking && inspector !== undefined)
     return (
       <>
@@ -74,6 +78,15 @@ function Content() {
         <div className="column-look">
           <PanelBody panel={inspector} />
         </div>
+      </>
+    )
+  if (browsesPackets && opened)
+    return (
+      <>
+        <BackToLesson />
+        <Suspense fallback={null}>
+          <PacketColumn />
+        </Suspense>
       </>
     )
   if (hasIncident)
@@ -92,19 +105,23 @@ function Content() {
   return lesson === null ? <OwnWay /> : <LessonColumn lesson={lesson} />
 }
 
+function BackToLesson() {
+  const { app } = useTexts()
+  return useView(({ lesson }) => lesson?.away === true) ? (
+    <button type="button" className="column-back quiet" onClick={comeBack}>
+      <span aria-hidden="true">‹</span> {app.backToLesson}
+    </button>
+  ) : null
+}
+
 /** The column in free play: the user's task, Now, Log and Next, and the way back to the lesson. */
 function OwnWay() {
-  const { app } = useTexts()
   const lesson = useView((view) => view.lesson)
   const isArchitecture = useShownView() === 'architecture'
   const isBand = useIsBand()
   return (
     <>
-      {lesson === null ? null : (
-        <button type="button" className="column-back quiet" onClick={comeBack}>
-          <span aria-hidden="true">‹</span> {app.backToLesson}
-        </button>
-      )}
+      <BackToLesson />
       {lesson?.challenge == null ? null : <ChallengeCard challenge={lesson.challenge} />}
       {isArchitecture ? <CreationPanel /> : null}
       {isBand ? (

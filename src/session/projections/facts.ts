@@ -8,6 +8,7 @@ import type { Delivery, Message } from '../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import { objectFacts } from './object-facts.ts'
+import { passageFacts, passageOf } from './passage-facts.ts'
 import { sentenceOf } from './phrases/index.ts'
 
 export type Facts = Readonly<Record<string, string>>
@@ -248,6 +249,8 @@ function recordedFacts(event: RecordedEvent): Facts {
   }
   if (event.type === 'command')
     return { ...base, to: event.to, command: event.command.type, ...plainFacts(event.command) }
+  const passage = passageOf(event)
+  if (passage !== undefined) return { ...base, ...passageFacts(passage) }
   const { seq: _seq, at: _at, cause: _cause, ...rest } = event
   const found =
     event.type === 'reconcile' ? { ...plainFacts(event.fact), summary: sentenceOf(event.fact).en } : {}

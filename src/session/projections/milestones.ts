@@ -8,6 +8,8 @@ import type { Facts } from './facts.ts'
 import { factsOf } from './facts.ts'
 import type { CauseLookup } from './lookup.ts'
 import { causesOf } from './lookup.ts'
+import type { HopRef } from './passage-facts.ts'
+import { findHop, passageOf } from './passage-facts.ts'
 
 /**
  * Each fact must equal the text, be one of the texts, or match `/a regular expression/`. In a pattern, `$id.fact` stands for a
@@ -23,6 +25,8 @@ export interface MilestonePattern {
   readonly from?: string | undefined
   /** The milestone that must come first. For events that no message causes, such as time-outs. */
   readonly after?: string | undefined
+  /** A hop that the event must have. It may be a later hop of the event that reached `after`. */
+  readonly hop?: string | undefined
 }
 
 export interface MilestoneReached {
@@ -36,6 +40,7 @@ interface Origin {
   readonly facts: Facts
   /** Events whose consequences count as consequences of the milestone. */
   readonly sources: readonly number[]
+  readonly hop?: HopRef
 }
 
 export interface MilestoneState {
@@ -115,8 +120,9 @@ export function milestoneReducer(
     let next = state
     for (const milestone of patterns) {
       if (next.reached.some((one) => one.id === milestone.id)) continue
-      if (milestone.after !== undefined && !state.reached.some((one) => one.id === milestone.after)) continue
-      const wanted = alternatives(milestone).map((pattern) => resolved(pattern, state))
+      const before = milestone.hop === undefined ? state : next
+      if (milestone.after !== undefined && !before.reached.some((one) => one.id === milestone.after)) continue
+      const wanted = alternatives(milestone).map((pattern) => resolved(pattern, before))
       next = advance(next, milestone, wanted, event, facts, lookup)
     }
     return next
@@ -156,14 +162,32 @@ function advance(
   const done = state.partial.get(id) ?? []
   const index = alternatives.findIndex((pattern, at) => !done.includes(at) && matches(pattern, facts))
   if (index < 0 || !causedBy(state, milestone, event, lookup)) return state
+  const hop = hopOf(state, milestone, event)
+  if (hop?.index === -1) return state
   if (done.length + 1 < alternatives.length) {
     return { ...state, partial: new Map(state.partial).set(id, [...done, index]) }
   }
   return {
     ...state,
     reached: [...state.reached, { id, at: event.at, seq: event.seq }],
-    origins: new Map(state.origins).set(id, { facts, sources: sourcesOf(event, lookup) }),
+    origins: new Map(state.origins).set(id, {
+      facts,
+      sources: sourcesOf(event, lookup),
+      ...(hop && { hop }),
+    }),
   }
+}
+
+/** Undefined: the milestone names no hop. The index is -1 if the event doesn't have it. */
+function hopOf(
+  { origins }: MilestoneState,
+  { hop, after, from }: MilestonePattern,
+  event: TraceEvent,
+): HopRef | undefined {
+  if (hop === undefined) return undefined
+  const { seq } = event
+  const previous = origins.get(after ?? from ?? '')?.hop
+  return { seq, index: findHop(passageOf(event), hop, previous?.seq === seq ? previous.index : -1) }
 }
 
 /**

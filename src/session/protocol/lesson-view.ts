@@ -4,6 +4,7 @@ import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { MessageLabel } from '../pod-creation/creation-view.ts'
 import type { DecisionView } from '../projections/inspection.ts'
 import type { OwnerView } from './owner-view.ts'
+import type { PacketStop } from './packet-view.ts'
 
 /** The proof of a step, shown under its words. */
 export type Proof =
@@ -29,6 +30,8 @@ export type Proof =
   | { readonly kind: 'benchmarks' }
   /** Files on the disk of a node. */
   | { readonly kind: 'disk'; readonly node: string }
+  /** The addresses that the packet has had so far. */
+  | { readonly kind: 'addresses' }
   | { readonly kind: 'none' }
 
 export interface LessonStepText {
@@ -45,7 +48,7 @@ export interface LessonStepText {
   /** True if an earlier lesson has taught this step. */
   readonly known: boolean
   /** The view that shows it, unless the reader has chosen another. */
-  readonly view: 'architecture' | 'map'
+  readonly view: 'architecture' | 'map' | 'packet'
 }
 
 /** One hop of a step's motion: messages that travel together, or something that a component does by itself. */
@@ -167,6 +170,8 @@ export interface LessonView {
   readonly owners: readonly OwnerView[]
   /** The Pod that the stage shows from inside, `namespace/name`, and its machine. */
   readonly opened: { readonly pod: string; readonly node: string } | null
+  /** Null: the step doesn't follow a packet. */
+  readonly packet: PacketStop | null
   readonly proof: Proof
   /** True if the step explains the output of the last command. */
   readonly readsOutput: boolean

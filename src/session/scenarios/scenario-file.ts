@@ -121,7 +121,32 @@ const operation = z.union([
   z.strictObject({ until: list(expectation).check(z.minLength(1)) }),
 ])
 
-const view = z.enum(['architecture', 'map'])
+const view = z.enum(['architecture', 'map', 'packet'])
+
+const hop = z.enum([
+  'resolve',
+  'proxy',
+  'send',
+  'receive',
+  'decapsulate',
+  'bridge-in',
+  'bridge-out',
+  'dnat',
+  'no-endpoints',
+  'route',
+  'policy',
+  'policy-ingress',
+  'policy-egress',
+  'snat',
+  'conntrack',
+  'conntrack-new',
+  'conntrack-original',
+  'conntrack-reply',
+  'encapsulate',
+  'transmit',
+  'deliver',
+  'drop',
+])
 
 const proof = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('decision') }).check(z.describe("The scheduler's table.")),
@@ -189,6 +214,9 @@ const milestone = z.strictObject({
   view: z
     .optional(view)
     .check(z.describe('The view that shows it. Absent: the view of the milestone before it.')),
+  hop: z
+    .optional(hop)
+    .check(z.describe('For the Packet view: the hop of a `hops` event at which the packet stands.')),
   proof: z.optional(proof).check(z.describe('What proves it. Absent: what fits its event.')),
   hops: z
     .optional(list(factPattern))

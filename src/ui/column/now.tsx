@@ -9,6 +9,7 @@ import type { Problem, ProcessView } from '../../session/protocol/views.ts'
 import { isSystem } from '../cluster-state/system-pods.ts'
 import { withoutMarks } from '../design/sentence.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { openPacketView } from '../store/packet-choice.ts'
 import type { View } from '../store/view.ts'
 import { useView } from '../store/view.ts'
 import { Icon } from './icon.tsx'
@@ -29,10 +30,16 @@ export function Now({ problems, isUntouched = false, hide }: NowProps) {
   const texts = useTexts().column
   const translated = useTranslated()
   const roots = rootsOf(problems ?? []).map(({ text }) => withoutMarks(translated(text)))
+  const losesRequests = problems?.some(({ kind }) => kind === 'requests-lost')
   return (
     <section className="column-part now" aria-label={texts.panes.now} aria-busy={problems === null}>
       <header>
         <h2>{texts.panes.now}</h2>
+        {losesRequests ? (
+          <button type="button" className="column-link" onClick={() => openPacketView('lost')}>
+            {texts.followLost}
+          </button>
+        ) : null}
         {hide === undefined ? null : (
           <button type="button" className="column-link" onClick={hide}>
             {texts.hideNow}
@@ -45,7 +52,7 @@ export function Now({ problems, isUntouched = false, hide }: NowProps) {
         {roots.length === 0 ? null : <p className="visually-hidden">{texts.rootCauses(roots)}</p>}
       </div>
       {problems === null || problems.length === 0 ? null : <Trees problems={problems} />}
-      {problems?.length && !problems.some(({ kind }) => kind === 'requests-lost') ? <PassingLosses /> : null}
+      {problems?.length && !losesRequests ? <PassingLosses /> : null}
     </section>
   )
 }

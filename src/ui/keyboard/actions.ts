@@ -175,6 +175,9 @@ export function setBlank(blank: boolean): void {
 export function runKeyCommand(command: KeyCommand): void {
   // The notes' window drives this one, too.
   if (useMode.getState().blank) return setBlank(false)
+  // A view with steps of its own takes the keys for going on and back.
+  const button = document.querySelector<HTMLElement>(`[data-key-commands~="${command}"]`)
+  if (button !== null) return button.click()
   const inLesson = isTaught() ? taught[command] : undefined
   if (inLesson !== undefined) return inLesson()
   switch (command) {

@@ -3,7 +3,7 @@
 import type { ViewName } from './mode.ts'
 import { useMode, VIEWS } from './mode.ts'
 import type { View } from './view.ts'
-import { useView } from './view.ts'
+import { followed, useView } from './view.ts'
 
 const PHONE_WIDTH = 760
 
@@ -12,7 +12,9 @@ function namedView({ scenario, lesson }: View): ViewName {
   // A phone has no room for the figure and a command's output together. The Map collapses to any size.
   const showsOutput = lesson?.readsOutput === true && lesson.phase !== 'end' && !lesson.away
   if (showsOutput && window.innerWidth <= PHONE_WIDTH) return 'map'
-  return scenario?.steps[(lesson?.step ?? 0) - 1]?.view ?? 'map'
+  const named = scenario?.steps[(lesson?.step ?? 0) - 1]?.view ?? 'map'
+  // The Packet view has nothing to show before the first hop, and a task is about the whole cluster.
+  return named === 'packet' && (lesson?.packet === null || lesson?.challenge !== null) ? 'map' : named
 }
 
 export function useShownView(): ViewName {
@@ -23,6 +25,15 @@ export function useShownView(): ViewName {
 /** A reader who returns to the lesson's view lets the lesson choose again. */
 export const chooseView = (view: ViewName): void =>
   useMode.setState({ view: view === namedView(useView.getState()) ? null : view })
+
+/** True if the Packet view is shown, and no lesson leads through it. It has its own column then. */
+export function useBrowsesPackets(): boolean {
+  const isLed = useView((view) => followed(view)?.packet != null)
+  return useShownView() === 'packet' && !isLed
+}
+
+export const leavePacketView = (): void =>
+  useMode.setState({ view: namedView(useView.getState()) === 'packet' ? 'map' : null })
 
 export function nextView(): void {
   const shown = useMode.getState().view ?? namedView(useView.getState())

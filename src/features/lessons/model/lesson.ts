@@ -18,6 +18,7 @@ import { beginsChapter, beginsWithAction, lessonStepsOf, looksOf, questionsAfter
 import type { Score } from './motion.ts'
 import { momentAt, scoreOf } from './motion.ts'
 import { nextAction } from './next-action.ts'
+import { packetScore, packetStopOf } from './packet-steps.ts'
 import { roomNeeded } from './seats.ts'
 import { proofOf } from './step-proof.ts'
 
@@ -337,10 +338,13 @@ export class Lesson {
         ? groupsBy(recording, span, patterns)
         : groupsTo(recording, span, [...targets.keys()])
     this.index = index
-    this.score = scoreOf(recording, span, groups, {
-      known: step.milestones.some(({ known }) => known),
-      milestones: targets,
-    })
+    const stop = packetStopOf(session.branch, this.steps.slice(0, index + 1))
+    this.score =
+      packetScore(session.branch, stop, span) ??
+      scoreOf(recording, span, groups, {
+        known: step.milestones.some(({ known }) => known),
+        milestones: targets,
+      })
     this.end = Math.max(session.start, this.settledAt(index, until))
   }
 
@@ -447,6 +451,7 @@ export class Lesson {
       motion: score.motion,
       looks: this.looks,
       ...roomNeeded(this.session, this.look(), pictured, [...score.points.map(([, at]) => at), this.end]),
+      packet: packetStopOf(this.session.branch, this.steps.slice(0, index + 1)),
       proof,
       // Windows on the stage show their output themselves.
       readsOutput: proof.kind === 'output' || (this.endsWithOutput() && proof.kind !== 'conversations'),
@@ -486,8 +491,7 @@ export class Lesson {
   }
 
   private proof(index: number): Proof {
-    const given = this.steps[index]?.milestones.findLast(({ proof }) => proof !== undefined)?.proof
-    return proofOf(given, this.score.motion.hops, (text) => this.resolve(text))
+    return proofOf(this.steps[index]?.milestones ?? [], this.score.motion.hops, (text) => this.resolve(text))
   }
 
   private resolve(text: string, gone: readonly string[] = []): string {

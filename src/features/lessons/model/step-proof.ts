@@ -1,12 +1,15 @@
-// The proof of a step: what its script names, or else the scheduler's choice if the step shows one.
+// The proof of a step: what its script names, or else the packet's addresses or the scheduler's choice, if the step shows them.
 import type { Hop, Proof } from '../../../session/protocol/lesson-view.ts'
+import type { Milestone } from '../../../session/scenarios/scenario.ts'
 
 /** @param resolve fills in names that only the running cluster knows */
 export function proofOf(
-  given: Proof | undefined,
+  milestones: readonly Milestone[],
   hops: readonly Hop[],
   resolve: (text: string) => string,
 ): Proof {
+  const given = milestones.findLast(({ proof }) => proof !== undefined)?.proof
+  if (given === undefined && milestones.some(({ hop }) => hop !== undefined)) return { kind: 'addresses' }
   if (given === undefined)
     return {
       kind: hops.some(({ decision, milestone }) => decision !== null && milestone !== null)

@@ -28,6 +28,10 @@ const NodeDisk = lazy(() =>
 
 const Benchmarks = lazy(() => import('./benchmarks.tsx').then((module) => ({ default: module.Benchmarks })))
 
+const AddressHistory = lazy(() =>
+  import('../../../../ui/packet/address-history.tsx').then((module) => ({ default: module.AddressHistory })),
+)
+
 export function ProofView({ proof, lesson }: { readonly proof: Proof; readonly lesson: LessonView }) {
   switch (proof.kind) {
     case 'decision': {
@@ -63,6 +67,12 @@ export function ProofView({ proof, lesson }: { readonly proof: Proof; readonly l
       return (
         <Suspense fallback={null}>
           <Benchmarks />
+        </Suspense>
+      )
+    case 'addresses':
+      return (
+        <Suspense fallback={null}>
+          <AddressHistory />
         </Suspense>
       )
     // The stage and the terminal show these.

@@ -4,7 +4,9 @@ import { isSystem } from '../../../../ui/cluster-state/system-pods.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { useHasIncident } from '../../../../ui/store/exercise.ts'
+import { openPacketView } from '../../../../ui/store/packet-choice.ts'
 import { changeSettings, useSettings } from '../../../../ui/store/settings.ts'
+import { leavePacketView, useShownView } from '../../../../ui/store/shown-view.ts'
 import { useView } from '../../../../ui/store/view.ts'
 
 /** More Pods are only counted. */
@@ -18,6 +20,7 @@ export function PracticeBar() {
     ? [incident.hideScene, incident.showScene]
     : [exercise.hideMap, exercise.showMap]
   const hasMap = useSettings(({ map }) => map)
+  const showsPacket = useShownView() === 'packet'
   return (
     <div className="practice-bar">
       <strong>{texts.kubectl.title}</strong>
@@ -25,8 +28,19 @@ export function PracticeBar() {
       <button
         type="button"
         className="quiet"
+        aria-pressed={showsPacket}
+        onClick={() => (showsPacket ? leavePacketView() : openPacketView(null))}
+      >
+        {texts.app.views.packet}
+      </button>
+      <button
+        type="button"
+        className="quiet"
         aria-expanded={hasMap}
-        onClick={() => changeSettings({ map: !hasMap })}
+        onClick={() => {
+          if (showsPacket) leavePacketView()
+          changeSettings({ map: !hasMap })
+        }}
       >
         {hasMap ? hide : show}
         <svg viewBox="0 0 16 16" width="12" height="12" aria-hidden="true">

@@ -1,0 +1,55 @@
+// The steps of a lesson that stand at a hop of a packet. All hops on one machine happen at the same moment, so such a step moves
+// the envelope, and hardly the clock.
+
+import type { Branch } from '../../../session/history/branch.ts'
+import { passageOf } from '../../../session/projections/passage-facts.ts'
+import type { HopRef, PacketStop } from '../../../session/protocol/packet-view.ts'
+import type { Span } from './hops.ts'
+import type { LessonStep } from './lesson-steps.ts'
+import type { Score } from './motion.ts'
+
+const WITHIN_MACHINE_MILLIS = 2_000
+const FURTHER_MILLIS = 3_000
+
+function hopOf({ milestones, recording }: Branch, step: LessonStep): HopRef | undefined {
+  const id = step.milestones.findLast(({ hop }) => hop !== undefined)?.id
+  return id === undefined ? undefined : milestones.at(recording.length).origins.get(id)?.hop
+}
+
+/** The envelope's place in the last of these steps. A step without a hop leaves it where it was. Null: the step has another view. */
+export function packetStopOf(branch: Branch, steps: readonly LessonStep[]): PacketStop | null {
+  if (steps.at(-1)?.view !== 'packet') return null
+  const hops = steps.map((step) => hopOf(branch, step))
+  const from = hops.slice(0, -1).findLast((hop) => hop !== undefined) ?? null
+  const to = hops.at(-1) ?? from
+  return to && { from, to }
+}
+
+/** Undefined: the envelope doesn't move in this step. */
+export function packetScore({ recording }: Branch, stop: PacketStop | null, span: Span): Score | undefined {
+  if (stop === null || stop.from === stop.to) return undefined
+  const { seq } = stop.to
+  const machine = passageOf(recording.find(seq))?.machine
+  const millis = stop.from?.seq === seq ? WITHIN_MACHINE_MILLIS : FURTHER_MILLIS
+  const label = { en: 'Follow the envelope', 'zh-CN': '跟着信封走' }
+  const ways = machine === undefined ? [] : [{ from: machine.name, to: machine.name, seq }]
+  return {
+    motion: {
+      millis,
+      hops: [
+        {
+          from: 0,
+          to: millis,
+          label,
+          ways,
+          count: 1,
+          kind: 'traffic',
+          milestone: null,
+          lost: false,
+          decision: null,
+        },
+      ],
+    },
+    points: [[0, span.until]],
+  }
+}

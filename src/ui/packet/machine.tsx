@@ -1,0 +1,79 @@
+// A machine in the Packet view: its Pods, the interfaces and tables of its kernel, and beside the kernel the programs that wrote them.
+
+import type { PacketHop } from '../../session/protocol/views.ts'
+import type { MachineLayout } from './layout.ts'
+import { isInterface, styleOf } from './layout.ts'
+import { usePacketTexts } from './texts.ts'
+
+/** The width in em from which a Pod has room for its address. */
+const MIN_ADDRESS_WIDTH = 6
+
+export const Pencil = () => (
+  <svg className="journey-pencil" viewBox="0 0 16 16" aria-hidden="true">
+    <path d="M1.5 4.5 4.5 1.5 13 10 14.5 14.5 10 13ZM3.5 6.5 6.5 3.5" />
+  </svg>
+)
+
+interface MachineProps {
+  readonly layout: MachineLayout
+  readonly hop: PacketHop
+  readonly hasArrived: boolean
+  /** The writers of the rows that decide at this hop. */
+  readonly writers: readonly string[]
+  readonly isWide: boolean
+}
+
+export function Machine({ layout, hop: { place, packet }, hasArrived, writers, isWide }: MachineProps) {
+  const texts = usePacketTexts()
+  const names: Readonly<Record<string, string>> = texts.stations
+  const { machine, side, box, kernel, pods, stations } = layout
+  const isHere = 'machine' in place && place.machine === machine.name
+  const current = isHere && hasArrived ? place.kind : null
+  const ends = [packet.source.address, packet.destination.address]
+  return (
+    <div className="journey-machine" data-side={side} data-idle={!isHere} data-up={machine.isUp}>
+      <div className="journey-case" style={styleOf(box)}>
+        <b>{machine.name}</b>
+        {!machine.isUp ? <span>{texts.off}</span> : isWide ? <code>{machine.podCIDR}</code> : null}
+      </div>
+      <div className="journey-kernel" style={styleOf(kernel)} />
+      {pods.map(({ name, address, box: room }) => (
+        <div
+          key={address}
+          className="journey-pod"
+          style={styleOf(room)}
+          data-now={ends.includes(address)}
+          title={name}
+        >
+          <b>{name}</b>
+          {room.width < MIN_ADDRESS_WIDTH ? null : <code>{address}</code>}
+        </div>
+      ))}
+      {stations.map(({ kind, name, address, box: room }) => (
+        <div
+          key={kind}
+          className="journey-station"
+          style={styleOf(room)}
+          data-shape={isInterface(kind) ? 'interface' : kind === 'socket' ? 'program' : 'table'}
+          data-now={kind === current}
+        >
+          <span>{name ?? names[kind]}</span>
+          {address === undefined ? null : <code>{address}</code>}
+        </div>
+      ))}
+      {stations.map(({ kind, writer, writerBox }) =>
+        writer === undefined || !isWide ? null : (
+          <div
+            key={kind}
+            className="journey-writer"
+            style={styleOf(writerBox)}
+            data-now={kind === current && writers.some((name) => name.startsWith(writer))}
+          >
+            <span>{writer}</span>
+            <Pencil />
+          </div>
+        ),
+      )}
+    </div>
+  )
+}
