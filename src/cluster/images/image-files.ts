@@ -22,7 +22,7 @@ const CORE = words(`
   tac nl find xargs timeout yes mktemp diff cmp sync tar nohup nice arch nproc tty hostname kill mount chroot base32 cksum comm expand
   factor fold gunzip gzip zcat install md5sum od paste sha1sum sha256sum sha512sum shuf split unexpand setsid ionice`)
 const BUSYBOX =
-  words(`busybox ash vi ps top free uptime watch wget nslookup ping nc telnet ip ifconfig netstat less more clear
+  words(`busybox ash vi ps top free uptime watch wget nslookup ping nc telnet ip ifconfig route netstat less more clear
   killall pgrep pkill pidof rev time httpd traceroute bc hexdump hd strings xxd`)
 const GNU = words('bash fmt getent join numfmt rev sha224sum sha384sum stdbuf zgrep')
 
@@ -34,7 +34,8 @@ const KINDS: Readonly<
   alpine: ['busybox', 'apk getent'],
   busyboxplus: ['busybox', 'curl'],
   curl: ['busybox', 'curl'],
-  netshoot: ['busybox', 'curl dig bash apk tcpdump'],
+  netshoot: ['busybox', 'curl dig bash apk tcpdump ip bridge conntrack iptables iptables-save ipvsadm nft'],
+  'kube-proxy': ['debian', 'kube-proxy conntrack iptables iptables-save nft'],
   agnhost: ['busybox', 'curl dig agnhost'],
   dnsutils: ['debian', 'nslookup dig host ping nc ps'],
   'jessie-dnsutils': ['debian', 'nslookup dig host ping nc ps'],
@@ -78,7 +79,8 @@ const UNKNOWN = ['debian', 'curl wget ps'] as const
 
 /** Scripts call these by their full paths, in the images that have them. */
 const SERVER_PATHS = words(`
-  /usr/sbin/nginx /usr/sbin/mysqld /usr/local/bin/redis-server /usr/local/bin/httpd-foreground /usr/local/bin/docker-entrypoint.sh`)
+  /usr/sbin/nginx /usr/sbin/mysqld /usr/local/bin/redis-server /usr/local/bin/httpd-foreground /usr/local/bin/docker-entrypoint.sh
+  /usr/local/bin/kube-proxy`)
 
 const DIRECTORIES = words(
   '/dev/ /etc/ /home/ /mnt/ /opt/ /proc/ /root/ /run/ /srv/ /sys/ /tmp/ /usr/ /usr/bin/ /usr/local/ /usr/share/ /var/ /var/log/ /var/run/ /var/tmp/',

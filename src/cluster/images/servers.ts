@@ -9,7 +9,7 @@ import { listen, sleep, step, untilStopped, waitFor } from '../../linux/shell/sy
 import { runUnknown } from '../../linux/shell/unknown-program.ts'
 import { listedProfile } from './image-catalogue.ts'
 import { OVERRIDE_PROGRAM, overrideProgram } from './image-overrides.ts'
-import { IMAGE_STAND_INS } from './lazy-programs.ts'
+import { IMAGE_STAND_INS, NETWORK_STAND_INS } from './lazy-programs.ts'
 import { nginxPorts } from './nginx-configuration.ts'
 import { nginxProblem } from './nginx-problem.ts'
 import { digitsOfPi } from './pi.ts'
@@ -171,6 +171,7 @@ export const CONTAINER_PROGRAMS: Programs = {
   long: {
     ...PROGRAMS.long,
     ...IMAGE_STAND_INS.long,
+    ...NETWORK_STAND_INS.long,
     ...Object.fromEntries(Object.keys(SERVERS).map((name) => [name, server])),
     ...{ httpd, python, python3: python, perl },
     pg_isready: client('/var/run/postgresql:5432 - accepting connections\n'),

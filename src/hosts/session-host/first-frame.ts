@@ -4,7 +4,7 @@ import { EXTRA_HANDLERS } from '../../cluster/apiserver/extra/index.ts'
 import { LAZY_HANDLERS } from '../../cluster/apiserver/lazy-handlers.ts'
 import { LAZY_RULES } from '../../cluster/apiserver/lazy-rules.ts'
 import { RULE_PARTS } from '../../cluster/apiserver/rules/index.ts'
-import { LAZY_IMAGE_PROGRAMS } from '../../cluster/images/lazy-programs.ts'
+import { LAZY_IMAGE_PROGRAMS, LAZY_NETWORK_TOOLS } from '../../cluster/images/lazy-programs.ts'
 import { LAZY_INSTALLED } from '../../cluster/node/lazy-installed.ts'
 import { LAZY_MACHINE } from '../../cluster/node/lazy-machine.ts'
 import { MACHINE_PARTS } from '../../cluster/node/machine/index.ts'
@@ -33,6 +33,7 @@ const lazyCode = new LazyCode()
   .set(LAZY_HANDLERS, EXTRA_HANDLERS)
   .set(LAZY_SHELL_PROGRAMS, RARE)
   .set(LAZY_IMAGE_PROGRAMS, IMAGE_PROGRAMS)
+  .set(LAZY_NETWORK_TOOLS, TOOLS.network)
 
 /** @param isFree true for the start page, which shows the scenario's cluster without its lesson */
 export function firstFrame(own: Scenario, isFree: boolean): Frame {

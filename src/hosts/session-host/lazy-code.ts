@@ -4,7 +4,12 @@
 
 import { LAZY_HANDLERS } from '../../cluster/apiserver/lazy-handlers.ts'
 import { LAZY_RULES } from '../../cluster/apiserver/lazy-rules.ts'
-import { GATEWAY_CONTROLLER, LAZY_IMAGE_PROGRAMS } from '../../cluster/images/lazy-programs.ts'
+import {
+  GATEWAY_CONTROLLER,
+  LAZY_IMAGE_PROGRAMS,
+  LAZY_NETWORK_TOOLS,
+  mayRunNetworkTool,
+} from '../../cluster/images/lazy-programs.ts'
 import { LAZY_INSTALLED } from '../../cluster/node/lazy-installed.ts'
 import { LAZY_MACHINE } from '../../cluster/node/lazy-machine.ts'
 import { LazyCode } from '../../kernel/lazy-code.ts'
@@ -31,7 +36,10 @@ async function loadPrograms(): Promise<void> {
     loadContainerPrograms(),
   ])
   lazyCode.set(LAZY_TOOLS, TOOLS).set(LAZY_MACHINE, MACHINE_PARTS).set(LAZY_INSTALLED, TOOLS.installedOn)
-  lazyCode.set(LAZY_RULES, RULE_PARTS).set(LAZY_HANDLERS, EXTRA_HANDLERS)
+  lazyCode
+    .set(LAZY_RULES, RULE_PARTS)
+    .set(LAZY_HANDLERS, EXTRA_HANDLERS)
+    .set(LAZY_NETWORK_TOOLS, TOOLS.network)
 }
 
 async function loadCommands(): Promise<void> {
@@ -60,6 +68,7 @@ export async function loadCodeFor(
   if (
     isFromKubeadm ||
     needTools(lines) ||
+    [...lines, objects].some(mayRunNetworkTool) ||
     WRITES_RULES.test(objects) ||
     MOUNTS_NODE.test(objects) ||
     lacksSelector(objects)

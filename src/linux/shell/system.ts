@@ -61,8 +61,6 @@ export interface System {
   readonly hostname: string
   /** The address of the computer; empty: it has none. */
   readonly address: string
-  /** The name of the device that has this address. */
-  readonly networkDevice: string
   readonly installed: Installation
   /** The code of programs that are loaded on demand. */
   readonly lazyCode: LazyCode
@@ -196,13 +194,15 @@ export const INTERRUPT = '\u0003'
 /** The character for ^D: it ends the input of one reader. The terminal stays open. */
 export const END_OF_INPUT = '\u0004'
 
-/** The same for effects that take time, during which the user may press ^C, or a signal may arrive. */
-function* wait<R>(effect: ProgramEffect): Task<R> {
-  const answer = yield* ask<R | typeof INTERRUPT | FatalSignal>(effect)
+/** Performs an effect that takes time, during which the user may press ^C, or a signal may arrive. */
+export function* interruptible<R>(effect: Task<R | typeof INTERRUPT | FatalSignal>): Task<R> {
+  const answer = yield* effect
   if (answer === INTERRUPT) throw new Interrupted()
   if (isFatal(answer)) throw new Killed(answer)
   return answer
 }
+
+const wait = <R>(effect: ProgramEffect): Task<R> => interruptible<R>(ask(effect))
 
 export const step = <R>(run: (system: System) => R): Task<R> => ask({ effect: 'program-step', run })
 /** Runs a task with the rights of another user of this computer. */

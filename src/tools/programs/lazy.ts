@@ -12,7 +12,7 @@ import type { LazyParts } from '../kubectl/command.ts'
 import { commandsIn } from '../shared/first-command.ts'
 
 const QUICK = ['jq', 'openssl', 'ssh-keygen', 'yq'] as const
-const LONG = ['docker', 'helm', 'kind', 'minikube', 'scp', 'ssh'] as const
+const LONG = ['docker', 'helm', 'ifconfig', 'ip', 'kind', 'minikube', 'scp', 'ssh'] as const
 
 export interface Tools {
   readonly quick: Readonly<Record<(typeof QUICK)[number], Program>>
@@ -22,6 +22,8 @@ export interface Tools {
    * @param lost builds the result from the exit code if the connection breaks
    */
   runOn<R>(machine: string, run: (programs: Programs) => Task<R>, lost: (exitCode: number) => R): Task<R>
+  /** Containers run these programs, too. */
+  readonly network: Programs
   readonly installedOn: InstalledFiles
   readonly kubectl: LazyParts
   /** A web page. Null: the network can't reach it. Undefined: the page doesn't exist. */

@@ -22,11 +22,11 @@ import { ACCOUNT_PROGRAMS } from '../machines/accounts.ts'
 import { APPARMOR_FILES, APPARMOR_PROGRAMS } from '../machines/apparmor.ts'
 import { CRON_FILES, CRON_PROGRAMS } from '../machines/cron.ts'
 import { file } from '../machines/file-types.ts'
-import { RULE_PROGRAMS } from '../machines/ipvsadm.ts'
 import { KERNEL_FILES, KERNEL_PROGRAMS } from '../machines/kernel-settings.ts'
 import { SERVER_PROGRAMS } from '../machines/local-servers.ts'
 import { startUnit } from '../machines/own-units.ts'
 import { SYSTEMD_PROGRAMS } from '../machines/systemctl.ts'
+import { NETWORK_TOOLS } from '../network/programs/index.ts'
 import { APT_PROGRAMS } from '../packages/apt.ts'
 import { DPKG_PROGRAMS } from '../packages/dpkg.ts'
 import { KUBERNETES, SOURCE_FILE, sourceLine } from '../packages/repositories.ts'
@@ -64,9 +64,10 @@ const MACHINE_PROGRAMS: Programs = {
     ...PROGRAMS.long,
     ...ROOT_PROGRAMS,
     ...{ ...CLIENT_PROGRAMS, ...SSH_PROGRAMS, ...SYSTEMD_PROGRAMS },
-    ...{ ...ETCD_PROGRAMS, ...RULE_PROGRAMS, ...SERVER_PROGRAMS, ...CRON_PROGRAMS, crictl, helm, kubeadm },
+    ...{ ...ETCD_PROGRAMS, ...SERVER_PROGRAMS, ...CRON_PROGRAMS, crictl, helm, kubeadm },
     ...{ ...APT_PROGRAMS, ...DPKG_PROGRAMS, ...containerTools(startUnit), [CONVERT]: convert },
     ...SNAP_PROGRAMS.long,
+    ...NETWORK_TOOLS.long,
   },
   written: (words) => (words[0] === 'logout' ? ['exit', ...words.slice(1)] : words),
 }

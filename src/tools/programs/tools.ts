@@ -15,6 +15,7 @@ import { templateLines } from '../kubectl/describe/workloads.ts'
 import { examplesText } from '../kubectl/help-examples.ts'
 import { buildFolder } from '../kubectl/kustomize/index.ts'
 import { ingressAddon, localCluster } from '../local-clusters/index.ts'
+import { NETWORK_TOOLS, networkProgram } from '../network/programs/index.ts'
 import { printedTo } from '../shared/printed-to.ts'
 import { enterNode } from '../ssh/ssh.ts'
 import { yq } from '../yq/index.ts'
@@ -56,7 +57,16 @@ const dockerClient: LongProgram = function* (run) {
 
 export const TOOLS: Tools = {
   quick: { ...KEY_PROGRAMS, jq, yq },
-  long: { ...SSH_PROGRAMS, kind: clusterTool, minikube: clusterTool, docker: dockerClient, helm },
+  long: {
+    ...SSH_PROGRAMS,
+    kind: clusterTool,
+    minikube: clusterTool,
+    docker: dockerClient,
+    helm,
+    ip: networkProgram('ip'),
+    ifconfig: networkProgram('ifconfig'),
+  },
+  network: NETWORK_TOOLS,
   kubectl: {
     buildFolder,
     configRun,

@@ -64,7 +64,6 @@ export class MachineSystem implements System {
   readonly now: Micros
   readonly hostname: string
   readonly address: string
-  readonly networkDevice: string
   readonly installed = DEBIAN
   readonly lazyCode: System['lazyCode']
   readonly files: Files
@@ -84,18 +83,11 @@ export class MachineSystem implements System {
    * @param terminal the system at the other end of the login. It gets the output, and runs the jobs.
    * @param user the name of the user who runs the programs
    */
-  constructor(
-    view: MachineView,
-    installed: ReadonlyMap<string, FileEntry>,
-    networkDevice: string,
-    terminal: System,
-    user = 'root',
-  ) {
+  constructor(view: MachineView, installed: ReadonlyMap<string, FileEntry>, terminal: System, user = 'root') {
     this.now = terminal.now
     this.lazyCode = terminal.lazyCode
     this.hostname = view.hostname
     this.address = view.address
-    this.networkDevice = networkDevice
     this.memory = view.memory
     this.disk = { ...view.disk, source: '/dev/sda1' }
     this.pid = terminal.pid

@@ -48,13 +48,7 @@ export function* onMachine<R>(
       const known: MachineView = view ?? (yield* answerOf(machine, { method: 'Look' }))
       view = known
       const { value, changes, signals } = yield* step((terminal) => {
-        const system = new MachineSystem(
-          known,
-          installedOn(known, profile),
-          profile.networkDevice,
-          terminal,
-          effect.user,
-        )
+        const system = new MachineSystem(known, installedOn(known, profile), terminal, effect.user)
         return { value: effect.run(system), changes: system.changes, signals: system.signals }
       })
       if (changes.length > 0) view = yield* answerOf(machine, { method: 'Write', changes })

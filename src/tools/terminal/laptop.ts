@@ -201,7 +201,6 @@ const systemOf = (
   now: context.clock,
   hostname: 'laptop',
   address: USERS_ADDRESS,
-  networkDevice: 'eth0',
   installed: TOOLS,
   lazyCode: context.lazyCode,
   files: laptopFiles(laptop, context.clock),

@@ -102,7 +102,7 @@ test('a line gives the same again after going back to any moment of it', () => {
 test.each([
   ['blanks that were copied from a page are spaces', 'echo\u00a0a\u00a0b', 'a b\n'],
   ['sudo passes variables on', 'sudo -u postgres A=1 printenv A', '1\n'],
-  ['ip tells of one device', 'ip -br link show lo', /^1: lo: \S+ mtu 65536[^\n]*\n$/],
+  ['ip tells of one device', 'ip -o link show lo', /^1: lo: \S+ mtu 65536[^\n]*\n$/],
   ['ip tells of the way out', 'ip route show default', /^default via [\d.]+ dev eth0\n$/],
 ])('%s', (_name, line, output) => {
   const { stdout } = new Terminal(0).type(line)
@@ -112,7 +112,10 @@ test.each([
 
 test('ip changes nothing, and says so', () => {
   const { stderr, exitCode } = new Terminal(0).type('ip link add br0 type bridge')
-  expect([stderr, exitCode]).toEqual(['ip: the network of this computer cannot be changed by hand\n', 1])
+  expect([stderr, exitCode]).toEqual([
+    'ip: this has no effect here: the network cannot be changed by hand\n',
+    1,
+  ])
 })
 
 test('history tells what was typed', () => {

@@ -5,7 +5,8 @@ import type { ProcessChange } from '../../../kernel/slot.ts'
 import type { FileEntry } from '../../../linux/files/files.ts'
 import type { ProcessView, Signal } from '../../../linux/shell/system.ts'
 import type { EtcdOp, EtcdResponse } from '../../etcd/messages.ts'
-import type { VirtualServer } from '../../network/datapath/virtual-servers.ts'
+import type { Passage } from '../../network/datapath/hops.ts'
+import type { NetworkTables } from '../../network/datapath/tables.ts'
 import type { CriCall, CriResult } from '../runtime/cri.ts'
 
 /** A service that systemd looks after. */
@@ -81,6 +82,14 @@ export type FileChanges = readonly (readonly [path: string, entry: FileEntry | n
 
 export type UnitOrder = 'start' | 'stop' | 'restart' | 'enable' | 'disable'
 
+/** The message by which a machine's network hands a packet to the running captures. */
+export interface CapturedPassage {
+  readonly type: 'captured'
+  /** By the machine's clock. */
+  readonly at: Micros
+  readonly passage: Passage
+}
+
 interface MachineMethods {
   Look: { readonly call: object; readonly result: MachineView }
   /** Answers with the machine as it is then. */
@@ -110,8 +119,13 @@ interface MachineMethods {
   }
   /** The members of etcd, as they know each other. */
   Members: { readonly call: object; readonly result: { readonly members: readonly EtcdMember[] } }
-  /** The rules by which the machine's kernel forwards requests for Services. */
-  Rules: { readonly call: object; readonly result: { readonly rules: readonly VirtualServer[] } }
+  /** Null: the machine runs no containers. */
+  Network: { readonly call: object; readonly result: { readonly tables: NetworkTables | null } }
+  /** Waits a while for the passages from a number on. `next` is the number for the next call; the first call has null. */
+  Capture: {
+    readonly call: { readonly from: number | null }
+    readonly result: { readonly next: number; readonly passages: readonly CapturedPassage[] }
+  }
 }
 
 export type MachineMethod = keyof MachineMethods

@@ -2,7 +2,7 @@
 import type { Micros } from '../../../kernel/micros.ts'
 import type { ProcessId, StartConditions } from '../../../kernel/process.ts'
 import type { FileEntry } from '../../../linux/files/files.ts'
-import type { MachineMethod } from './machine-calls.ts'
+import type { CapturedPassage, MachineMethod } from './machine-calls.ts'
 
 export interface Failure {
   readonly problem: string
@@ -19,6 +19,21 @@ export interface SystemdDisk {
    * it, too. Null: the file was removed.
    */
   readonly files: Map<string, FileEntry | null>
+  /** The machine's network reads this, and sends its packets here until then. */
+  capturesUntil?: Micros
+}
+
+export interface CaptureBuffer {
+  /** The number of passages so far, and the last of them. */
+  next: number
+  readonly passages: CapturedPassage[]
+  /** The calls that wait for a passage. */
+  readers: {
+    readonly client: ProcessId
+    readonly id: number
+    readonly from: number
+    readonly until: number
+  }[]
 }
 
 /** A question that was passed on to another process. */
@@ -32,6 +47,7 @@ export interface PassedOn {
 export interface SystemdState {
   nextId: number
   readonly passed: Record<number, PassedOn>
+  readonly capture: CaptureBuffer
   /** True after a boot: disabled services don't start then. */
   readonly booted: boolean
   readonly disk: SystemdDisk
@@ -40,6 +56,7 @@ export interface SystemdState {
 export const systemdState = ({ disk, boot, now }: StartConditions): SystemdState => ({
   nextId: now + 1,
   passed: {},
+  capture: { next: 0, passages: [], readers: [] },
   booted: boot,
   disk: (disk as SystemdDisk | undefined) ?? { disabled: [], failing: {}, files: new Map() },
 })

@@ -17,11 +17,13 @@ import { diskSpace } from '../runtime/programs/disk-use.ts'
 import type { NodeFilesMessage, NodeFilesWrittenMessage } from '../runtime/programs/node-disk.ts'
 import { filesOfNode } from '../runtime/programs/node-disk.ts'
 import type { ContainerdDisk } from '../runtime/store.ts'
+import { answerReaders, readCapture, storeCaptured } from './capture.ts'
 import { etcdMembers } from './etcd-members.ts'
 import { installationFor } from './installation.ts'
 import { journalOf, RESTART_MICROS } from './journal.ts'
 import { problemOfKubelet } from './kubelet-start.ts'
 import type {
+  CapturedPassage,
   MachineCall,
   MachineRequestMessage,
   MachineResult,
@@ -46,7 +48,8 @@ interface RestartMessage extends Message {
 }
 
 type Incoming =
-  | { readonly type: 'start' | 'save-files' }
+  | { readonly type: 'start' | 'save-files' | 'capture-idle' }
+  | CapturedPassage
   | { readonly type: 'reset'; readonly peer: ProcessId }
   | RestartMessage
   | MachineRequestMessage
@@ -73,6 +76,10 @@ export function handleSystemd(state: SystemdState, delivery: Delivery, context: 
       for (const [path, entry] of message.changes)
         if (state.disk.files.get(path) === entry) state.disk.files.delete(path)
       return
+    case 'captured':
+      return storeCaptured(state.capture, message, context)
+    case 'capture-idle':
+      return answerReaders(state.capture, context)
     case 'cri-result':
       return answerPassed(state, message.id, message.result, context)
     case 'etcd-response':
@@ -98,6 +105,8 @@ function serve(
       const ask = (own: number): EtcdRequest => ({ type: 'etcd-request', id: own, request: call.request })
       return passOn(state, { method: call.method, to: processId(call.member), client, id }, ask, context)
     }
+    case 'Capture':
+      return readCapture(state, client, id, call.from, context)
     default:
       return answer(client, id, answerTo(state, call, context), context)
   }
@@ -105,7 +114,7 @@ function serve(
 
 function answerTo(
   state: SystemdState,
-  call: Exclude<MachineCall, { method: 'Cri' | 'Etcd' }>,
+  call: Exclude<MachineCall, { method: 'Cri' | 'Etcd' | 'Capture' }>,
   context: Context,
 ): MachineResult {
   switch (call.method) {
@@ -137,12 +146,8 @@ function answerTo(
       return { files: installationFor(call, profileOn(context), context) }
     case 'Members':
       return { members: etcdMembers(context) }
-    case 'Rules':
-      return {
-        rules: (networkTablesOf(context)?.rules ?? []).flatMap(({ writer, servers }) =>
-          writer === 'portmap' ? [] : servers,
-        ),
-      }
+    case 'Network':
+      return { tables: networkTablesOf(context) }
   }
 }
 

@@ -8,13 +8,15 @@ import { deepFreeze } from '../../../kernel/plain-data.ts'
 import type { Message } from '../../../kernel/process.ts'
 import type { Packet } from '../../../linux/network/packet.ts'
 import { INITIAL_TTL, reversed, tupleKey } from '../../../linux/network/packet.ts'
-import { machineAt } from '../../network/addresses.ts'
+import { machineAt, systemdOf } from '../../network/addresses.ts'
 import type { Hop, Host, Passage } from '../../network/datapath/hops.ts'
 import { MACHINE, OUTSIDE } from '../../network/datapath/hops.ts'
 import type { Routed, Tables } from '../../network/datapath/route.ts'
 import { route, sourceAddress } from '../../network/datapath/route.ts'
 import { recordChoice, serviceOf } from '../../network/datapath/virtual-servers.ts'
 import type { PacketMessage, RequestPacket, Target } from '../../network/traffic.ts'
+import type { CapturedPassage } from '../machine/machine-calls.ts'
+import type { SystemdDisk } from '../machine/machine-state.ts'
 import { hold } from './directory.ts'
 import type { Arrival, Departure, NodeNetwork } from './network-state.ts'
 import { machineOf, tablesOf } from './node-tables.ts'
@@ -101,6 +103,16 @@ export function recordPassage(
   const direction = isRequest(message) ? 'request' : 'reply'
   const passage: Passage = { request, stream, flow, direction, hops, ...more }
   node.context.trace({ type: 'hops', passage })
+  capture(node, passage)
+}
+
+/** Hands a passage to tcpdump, if one runs on this machine. */
+function capture({ context }: NodeNetwork, passage: Passage): void {
+  const systemd = systemdOf(context.host)
+  const until = (context.diskOf(systemd) as SystemdDisk | undefined)?.capturesUntil ?? 0
+  if (until <= context.now) return
+  const message: CapturedPassage = { type: 'captured', at: context.clock, passage }
+  context.send(systemd, message)
 }
 
 /**

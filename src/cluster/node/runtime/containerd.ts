@@ -12,6 +12,7 @@ import type { CancelMessage, StreamMessage } from '../../api/messages.ts'
 import { DEFAULT_PROFILE } from '../../api/profile.ts'
 import { fullImageName } from '../../images/index.ts'
 import type { CniResult, CniResultMessage } from '../cni/messages.ts'
+import type { MachineResultMessage } from '../machine/machine-calls.ts'
 import type { WrittenMessage } from '../network/access-log.ts'
 import type { StoredMessage } from '../network/pod-server.ts'
 import type { Caller } from './caller.ts'
@@ -60,7 +61,14 @@ import {
 import { writeLog } from './programs/output.ts'
 import { noPrograms } from './programs/program-state.ts'
 import type { ProgramWakesMessage, SignalMessage } from './programs/runner.ts'
-import { endProgramsOf, programAnswered, programWakes, rearmPrograms, sendSignal } from './programs/runner.ts'
+import {
+  endProgramsOf,
+  machineAnswered,
+  programAnswered,
+  programWakes,
+  rearmPrograms,
+  sendSignal,
+} from './programs/runner.ts'
 import { publish } from './publish.ts'
 import { forgetVolumes } from './record-store.ts'
 import type { ContainerdConfig, ContainerdState } from './runtime-state.ts'
@@ -101,6 +109,7 @@ type Incoming =
   | ProcessEndedMessage
   | ProgramWakesMessage
   | SignalMessage
+  | MachineResultMessage
   | ExecTimeoutMessage
   | WrittenMessage
   | StoredMessage
@@ -195,6 +204,8 @@ export const containerd: ProcessDefinition<ContainerdState, ContainerdConfig, Me
       }
       case 'program-wakes':
         return programWakes(state, message, context)
+      case 'machine-result':
+        return machineAnswered(state, message.id, message.result, context)
       case 'signal-program':
         return sendSignal(state, message.container, message.pid, message.signal, context)
       case 'exec-timeout':

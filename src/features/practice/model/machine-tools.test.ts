@@ -180,7 +180,7 @@ test('the apiserver answers curl at the address of its machine, by the rights of
 })
 
 test('scripts find the network device of practice platforms, and read rules as commands', () => {
-  expect(on('ip -4 addr show enp1s0')).toContain('inet 172.30.1.2/24')
+  expect(on('ip -4 addr show enp1s0')).toContain('inet 172.30.1.2/16')
   expect(on('iptables -t nat -S')).toMatch(
     /^-P PREROUTING ACCEPT\n(?:-.*\n)*-A KUBE-SERVICES -d 10\.96\.0\.1\/32 (?:.*\n)(?:-.*\n)*$/,
   )

@@ -161,51 +161,6 @@ const mount: Program = (call) => {
   return 0
 }
 
-/** `ip addr`, `ip link` and `ip route`, for all devices or one. Nothing can be changed. */
-const addresses: Program = (call) => {
-  const { address } = call.system
-  const own = call.system.networkDevice
-  const [object = '', ...rest] = call.args.filter((word) => !word.startsWith('-'))
-  const named = rest.filter((word) => !['show', 'list', 'ls', 'dev', 'default'].includes(word))
-  const isKind = (kind: string): boolean => object !== '' && kind.startsWith(object)
-  if (isKind('route')) {
-    const gateway = address.replace(/\d+$/, '1')
-    call.out = `default via ${gateway} dev ${own}\n`
-    if (!rest.includes('default'))
-      call.out += `${address.replace(/\d+$/, '0')}/24 dev ${own} scope link  src ${address}\n`
-    return 0
-  }
-  if (!isKind('address') && !isKind('link'))
-    return call.fail(
-      object === '' ? 'name an object: addr, link or route' : `"${object}" is not available here`,
-    )
-  const [device = '', ...more] = named
-  if (more.length > 0 || device === 'add' || device === 'set' || device === 'del')
-    return call.fail('the network of this computer cannot be changed by hand')
-  const devices = [
-    [
-      'lo',
-      '1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN',
-      'inet 127.0.0.1/8 scope host lo',
-    ],
-    [
-      own,
-      `2: ${own === 'eth0' ? 'eth0@if7' : own}: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1450 qdisc noqueue state UP`,
-      `inet ${address}/24 brd ${address.replace(/\d+$/, '255')} scope global ${own}`,
-    ],
-  ] as const
-  const shown = devices.filter(([name]) => device === '' || name === device)
-  if (shown.length === 0) return call.fail(`Device "${device}" does not exist.`)
-  for (const [, link, inet] of shown) call.out += isKind('link') ? `${link}\n` : `${link}\n    ${inet}\n`
-  return 0
-}
-
-const ifconfig: Program = (call) => {
-  const { address } = call.system
-  call.out = `${call.system.networkDevice.padEnd(10)}Link encap:Ethernet\n          inet addr:${address}  Bcast:${address.replace(/\d+$/, '255')}  Mask:255.255.255.0\n          UP BROADCAST RUNNING MULTICAST  MTU:1450  Metric:1\n\nlo        Link encap:Local Loopback\n          inet addr:127.0.0.1  Mask:255.0.0.0\n          UP LOOPBACK RUNNING  MTU:65536  Metric:1\n`
-  return 0
-}
-
 const which: Program = (call) => {
   let exitCode = 0
   const places = (call.environment.get('PATH') ?? '').split(':')
@@ -260,8 +215,6 @@ export const SYSTEM_PROGRAMS: Readonly<Record<string, Program>> = {
   pkill: kill,
   free,
   mount,
-  ip: addresses,
-  ifconfig,
   which,
   tput,
   uptime,

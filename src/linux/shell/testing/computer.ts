@@ -137,7 +137,6 @@ export class Computer {
       now: this.now,
       hostname: 'here',
       address: '10.244.1.5',
-      networkDevice: 'eth0',
       installed: this.installed,
       lazyCode: CODE,
       files: new Files(this.below, this.tree, [], this.now),

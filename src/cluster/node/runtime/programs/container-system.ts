@@ -247,11 +247,6 @@ export class ContainerSystem implements System {
     return this.sandbox?.status.ip ?? ''
   }
 
-  /** A Pod in the machine's network has the machine's name and device. */
-  get networkDevice(): string {
-    return this.hostname === this.context.host ? this.state.disk.profile.networkDevice : 'eth0'
-  }
-
   get installed(): Installation {
     const installed = installationOf(baseImageOf(this.container))
     // A build may have installed programs that the simulation doesn't know.

@@ -17,8 +17,10 @@ export interface Waiting {
   /** The time at which the program continues by itself; null: never. */
   readonly until: Micros | null
   /** `child` with the process's number, or 0 for all, or -1 for nobody. */
-  readonly what: 'time' | 'input' | 'child' | 'network'
+  readonly what: 'time' | 'input' | 'child' | 'network' | 'machine'
   readonly pid: number
+  /** The id of the call to the machine. */
+  readonly call?: number
   /** The prompt of a shell that waits for input. */
   readonly prompt: string
 }

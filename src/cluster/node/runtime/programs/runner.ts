@@ -21,6 +21,8 @@ import { askNetwork } from '../program-requests.ts'
 import type { ContainerdState } from '../runtime-state.ts'
 import { endsBy } from '../shim.ts'
 import type { SandboxRecord } from '../store.ts'
+import type { AskMachineEffect } from './ask-machine.ts'
+import { askMachine } from './ask-machine.ts'
 import { ContainerSystem } from './container-system.ts'
 import { noteDiskUse } from './disk-use.ts'
 import { endLog, flush, promptFor, tellEnd } from './output.ts'
@@ -144,7 +146,7 @@ function perform(
   task: TaskState,
 ): Outcome {
   if (given.effect === ASK_PROFILE.effect) return { value: state.disk.profile }
-  const effect = given as ProgramEffect
+  const effect = given as ProgramEffect | AskMachineEffect
   const program = programOf(state, task)
   const { fatal } = program
   if (fatal !== null && !IMMEDIATE.has(effect.effect)) {
@@ -179,6 +181,8 @@ function perform(
       return waitForChild(state, program, effect, token, context)
     case 'program-listen':
       return { value: listen(state, program, effect) }
+    case 'ask-machine':
+      return waits(state, program, askMachine(programsOf(state), effect.call, token, context), context)
     case 'program-request':
     case 'program-resolve': {
       const outcome = waits(state, program, { what: 'network', token, until: null }, context)
@@ -204,6 +208,11 @@ export function programAnswered(
   for (const program of programsOf(state).running.values())
     if (program.waiting?.what === 'network' && isSame(program.waiting.token, token))
       return goOn(state, program, answer, context)
+}
+
+export function machineAnswered(state: ContainerdState, id: number, result: unknown, context: Context): void {
+  for (const program of state.disk.programs?.running.values() ?? [])
+    if (program.waiting?.call === id) return goOn(state, program, result, context)
 }
 
 const isSame = (one: Token, other: Token): boolean => one.task === other.task && one.part === other.part

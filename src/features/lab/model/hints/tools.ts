@@ -116,7 +116,8 @@ export const TOOLS: readonly Tool[] = [
     lines: unitLines,
   },
   {
-    names: 'journalctl crictl ctr kubelet kube-proxy containerd ipvsadm iptables',
+    names:
+      'journalctl crictl ctr kubelet kube-proxy containerd ipvsadm iptables iptables-save conntrack bridge tcpdump nft',
     say: ONLY_THERE,
     why: text(
       'Each node has its own, and you log in there to use it.',

@@ -1,0 +1,71 @@
+// The devices on which a capture sees a packet, derived from the packet's hops through a machine.
+
+import type { Hop, Passage } from '../../cluster/network/datapath/hops.ts'
+import type { BridgePort } from '../../cluster/network/datapath/tables.ts'
+import { VXLAN } from '../../cluster/network/datapath/tables.ts'
+import type { Packet } from '../../linux/network/packet.ts'
+
+export interface Frame {
+  readonly device: string
+  /** `P`: the frame is addressed to another device. */
+  readonly direction: 'In' | 'Out' | 'P'
+  readonly packet: Packet
+}
+
+/** br_netfilter runs PREROUTING before the bridge passes a frame up, so the bridge shows it after DNAT. IPVS comes later. */
+function seenOnBridge(packet: Packet, next: Hop | undefined, { machine }: Passage): Packet {
+  if (!machine.filtersBridge || next === undefined) return packet
+  const isReply = next.kind === 'conntrack' && next.use === 'reply'
+  if (machine.proxyMode === 'ipvs' && !isReply) return packet
+  return { ...packet, destination: next.packet.destination, destinationPort: next.packet.destinationPort }
+}
+
+function machineFrames(hop: Hop, index: number, passage: Passage): Frame[] {
+  const { machine, hops } = passage
+  const on = (device: string, direction: Frame['direction'], packet = hop.packet): Frame => ({
+    device,
+    direction,
+    packet,
+  })
+  switch (hop.kind) {
+    case 'receive':
+      return [on(machine.device, 'In')]
+    case 'transmit':
+      return [on(machine.device, 'Out')]
+    case 'decapsulate':
+      return [on(VXLAN.device, 'In')]
+    case 'encapsulate': {
+      const { outer: _outer, ...inner } = hop.packet
+      return [on(VXLAN.device, 'Out', inner)]
+    }
+    case 'bridge': {
+      const isRouted = hops.some(({ kind }) => kind === 'route')
+      if (hop.direction === 'out')
+        return [...(isRouted ? [on(machine.bridge, 'Out')] : []), on(hop.port.veth, 'Out')]
+      const isSwitched = !isRouted && hops.slice(index + 1).some(({ kind }) => kind === 'bridge')
+      return [
+        on(hop.port.veth, 'P'),
+        on(machine.bridge, isSwitched ? 'P' : 'In', seenOnBridge(hop.packet, hops[index + 1], passage)),
+      ]
+    }
+    case 'deliver': {
+      const sender = hops.find((one) => one.kind === 'send')?.host
+      return hop.host.kind === 'machine' && sender?.kind === 'machine' ? [on('lo', 'In')] : []
+    }
+    default:
+      return []
+  }
+}
+
+function podFrames(hop: Hop, { veth }: BridgePort): Frame[] {
+  const { packet } = hop
+  if (hop.kind === 'bridge' && hop.port.veth === veth)
+    return [{ device: 'eth0', direction: hop.direction === 'in' ? 'Out' : 'In', packet }]
+  const isToItself =
+    hop.kind === 'send' && hop.host.kind === 'pod' && hop.host.port.veth === veth && !hop.route
+  return isToItself ? [{ device: 'lo', direction: 'In', packet }] : []
+}
+
+/** @param port the Pod in whose namespace the capture runs; undefined: the machine's own */
+export const framesOf = (passage: Passage, port: BridgePort | undefined): Frame[] =>
+  passage.hops.flatMap((hop, index) => (port ? podFrames(hop, port) : machineFrames(hop, index, passage)))

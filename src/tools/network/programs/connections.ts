@@ -1,0 +1,104 @@
+// `conntrack` prints the connections that the kernel tracks. `ipvsadm` prints the virtual servers of IPVS, and their connections.
+
+import type { VirtualServer } from '../../../cluster/network/datapath/virtual-servers.ts'
+import type { ConntrackEntry } from '../../../linux/network/conntrack.ts'
+import { isInRange } from '../../../linux/network/routes.ts'
+import type { Namespace } from '../namespace.ts'
+import { conntrackRow, secondsLeft, tcpState } from '../print/conntrack.ts'
+import { rangeParts } from '../print/iproute.ts'
+import { IPVS_HEADER, isConnectionTo, virtualServerRows } from '../print/ipvs.ts'
+import type { NetworkTool } from './network-tool.ts'
+import { knownOptions, Refusal, readOnly, textOf, unsupported } from './network-tool.ts'
+
+/** By the keys of their options. */
+const FILTERS: Readonly<Record<string, (entry: ConntrackEntry, value: string) => boolean>> = {
+  p: ({ original }, value) => original.protocol === value.toLowerCase(),
+  s: ({ original }, value) => isInRange(original.source, value),
+  d: ({ original }, value) => isInRange(original.destination, value),
+  r: ({ reply }, value) => isInRange(reply.source, value),
+  q: ({ reply }, value) => isInRange(reply.destination, value),
+  n: ({ original, reply }) => original.source !== reply.destination,
+  g: ({ original, reply }) => original.destination !== reply.source,
+  sport: ({ original }, value) => original.sourcePort === Number(value),
+  dport: ({ original }, value) => original.destinationPort === Number(value),
+  state: (entry, value) => tcpState(entry) === value,
+}
+
+const CONNTRACK_OPTIONS = {
+  ...{ dump: 'L', count: 'C', proto: 'p', src: 's', dst: 'd', 'orig-src': 's', 'orig-dst': 'd' },
+  ...{ 'reply-src': 'r', 'reply-dst': 'q', 'src-nat': 'n', 'dst-nat': 'g' },
+  ...{ sport: 'sport:', dport: 'dport:', state: 'state:' },
+}
+
+export const conntrack: NetworkTool = function* (call) {
+  const { name, args, namespace, streams } = call
+  if (args.some((word) => /^-[DFIU]|^--(?:delete|flush|create|update)/.test(word))) throw readOnly(name)
+  const options = knownOptions(call, 'LCp:s:d:r:q:ng', CONNTRACK_OPTIONS)
+  const { conntrack: entries, now } = namespace.tables
+  if (options.has('C')) return yield* streams.stdout.write(`${entries.length}\n`)
+  if (!options.has('L')) throw unsupported(name, [name, ...args].join(' '), '-L -C')
+  const filters = Object.entries(FILTERS).filter(([key]) => options.has(key))
+  const shown = entries.filter((entry) => filters.every(([key, fits]) => fits(entry, options.get(key) ?? '')))
+  yield* streams.stdout.write(textOf(shown.map((entry) => conntrackRow(entry, now))))
+  yield* streams.stderr.write(
+    `conntrack v1.4.8 (conntrack-tools): ${shown.length} flow entries have been shown.\n`,
+  )
+}
+
+/** A NodePort has a virtual server on each address of the machine. */
+function virtualServers({ tables: { machine, rules }, devices }: Namespace): VirtualServer[] {
+  if (machine.proxyMode !== 'ipvs') return []
+  const own = devices.flatMap(({ kind, addresses }) =>
+    kind === 'loopback' || kind === 'dummy' ? [] : addresses,
+  )
+  return rules
+    .flatMap(({ writer, servers }) => (writer === 'kube-proxy' ? servers : []))
+    .flatMap((server) =>
+      server.kind === 'NodePort'
+        ? own.map((one) => ({ ...server, address: rangeParts(one).address }))
+        : server,
+    )
+}
+
+/** IPVS has time-outs of its own. Only this one is shorter than conntrack's. */
+const ESTABLISHED_SECONDS = 900
+
+function connectionRow(entry: ConntrackEntry, nowMicros: number): string {
+  const { original, reply } = entry
+  const left = Math.min(secondsLeft(entry, nowMicros), ESTABLISHED_SECONDS - 1)
+  const time = [Math.floor(left / 60), left % 60].map((part) => String(part).padStart(2, '0')).join(':')
+  // IPVS names the state as the server sees it.
+  const state = original.protocol === 'udp' ? 'UDP' : tcpState(entry).replace('SENT', 'RECV')
+  return [
+    `${original.protocol.toUpperCase()} ${time}  ${state.padEnd(11)}`,
+    `${original.source}:${original.sourcePort}`.padEnd(18),
+    `${original.destination}:${original.destinationPort}`.padEnd(18),
+    `${reply.source}:${reply.sourcePort}`,
+  ].join(' ')
+}
+
+const IPVSADM_OPTIONS = { list: 'L', numeric: 'n', connection: 'c', 'tcp-service': 't', 'udp-service': 'u' }
+
+export const ipvsadm: NetworkTool = (call) => {
+  if (call.args.some((word) => /^-[ACDERZade]|^--(?:add|clear|delete|edit)/.test(word)))
+    throw readOnly(call.name)
+  const options = knownOptions(call, 'Llnct:u:', IPVSADM_OPTIONS)
+  const { conntrack: entries, now } = call.namespace.tables
+  const servers = virtualServers(call.namespace)
+  if (options.has('c'))
+    return [
+      'IPVS connection entries',
+      'pro expire state       source             virtual            destination',
+      ...entries
+        .filter((entry) => servers.some((server) => isConnectionTo(server, entry)))
+        .map((entry) => connectionRow(entry, now)),
+    ]
+  const rowsOf = (server: VirtualServer): string[] => virtualServerRows(server, entries)
+  if (!options.has('t') && !options.has('u'))
+    return ['IP Virtual Server version 1.2.1 (size=4096)', ...IPVS_HEADER, ...servers.flatMap(rowsOf)]
+  const server = servers.find(
+    ({ protocol, address, port }) => options.get(protocol === 'UDP' ? 'u' : 't') === `${address}:${port}`,
+  )
+  if (server === undefined) throw new Refusal('No such service')
+  return [...IPVS_HEADER, ...rowsOf(server)]
+}

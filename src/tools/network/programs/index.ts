@@ -1,0 +1,67 @@
+// The programs that print the tables and packets of a network namespace. They are the same on a machine and in a container.
+
+import type { LongProgram, Programs } from '../../../linux/shell/program.ts'
+import { step } from '../../../linux/shell/system.ts'
+import { namespaceName } from '../devices.ts'
+import { ownNamespace, podNamespace } from '../namespace.ts'
+import { conntrack, ipvsadm } from './connections.ts'
+import { bridge, ip } from './ip.ts'
+import { iptables, iptablesSave, nft } from './iptables.ts'
+import { ifconfig, route } from './net-tools.ts'
+import type { NetworkTool, ToolCall } from './network-tool.ts'
+import { Refusal, textOf, unsupported } from './network-tool.ts'
+import { tcpdump } from './tcpdump.ts'
+
+const TOOLS: ReadonlyMap<string, NetworkTool> = new Map(
+  Object.entries({
+    bridge,
+    conntrack,
+    ifconfig,
+    ip,
+    iptables,
+    'iptables-save': iptablesSave,
+    ipvsadm,
+    nft,
+    route,
+    tcpdump,
+  }),
+)
+
+/** `ip netns exec NAME …` and `ip -n NAME …` run in the namespace of a Pod. Other calls stay as they are. */
+function enterNamespace(call: ToolCall): ToolCall {
+  const [first, second, ...rest] = call.args
+  const isExec = first === 'netns' && second === 'exec'
+  if (call.name !== 'ip' || (first !== '-n' && !isExec)) return call
+  const [wanted = '', name = '', ...args] = isExec ? rest : [second ?? '', 'ip', ...rest]
+  const { machine, ports } = call.namespace.tables
+  const port = ports.find((one) => namespaceName(one) === wanted)
+  if (port === undefined)
+    throw new Refusal(`Cannot open network namespace "${wanted}": No such file or directory`, 255)
+  return { ...call, name, args, namespace: podNamespace(machine, port) }
+}
+
+export const networkProgram = (name: string): LongProgram =>
+  function* ({ args, streams }) {
+    // busybox's own programs are in /bin, and a package brings the full ones.
+    const isBusybox = yield* step(
+      ({ installed, files }) =>
+        installed.flavour === 'busybox' && files.find(`/usr/bin/${name}`) === undefined,
+    )
+    try {
+      const call = enterNamespace({ name, args, streams, isBusybox, namespace: yield* ownNamespace() })
+      const tool = TOOLS.get(call.name)
+      if (tool === undefined) throw unsupported('ip netns exec', call.name, [...TOOLS.keys()].join(', '))
+      const output = tool(call)
+      yield* Array.isArray(output) ? streams.stdout.write(textOf(output)) : output
+      return 0
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error
+      yield* streams.stderr.write(`${error.message}\n`)
+      return error.exitCode
+    }
+  }
+
+export const NETWORK_TOOLS: Programs = {
+  quick: {},
+  long: Object.fromEntries([...TOOLS.keys()].map((name) => [name, networkProgram(name)])),
+}

@@ -1,0 +1,124 @@
+// `tcpdump` prints the packets of the model while it runs: the first packet of each request, and its reply. It always prints
+// numbers, as with `-n`.
+
+import type { CapturedPassage } from '../../../cluster/node/machine/machine-calls.ts'
+import type { Micros } from '../../../kernel/micros.ts'
+import { seconds } from '../../../kernel/micros.ts'
+import type { Task } from '../../../kernel/task.ts'
+import type { Options } from '../../../linux/shell/options.ts'
+import { strftime } from '../../../linux/shell/programs/dates/strftime.ts'
+import { Interrupted, sleep } from '../../../linux/shell/system.ts'
+import { framesOf } from '../frames.ts'
+import type { Namespace } from '../namespace.ts'
+import { askKernel } from '../namespace.ts'
+import { packetRows } from '../print/tcpdump.ts'
+import { readFilter } from './capture-filter.ts'
+import type { NetworkTool, ToolCall } from './network-tool.ts'
+import { knownOptions, Refusal, textOf } from './network-tool.ts'
+
+/** After some output tcpdump lets packets gather, so that a busy machine costs few messages. */
+const BATCH_MICROS = seconds(0.2)
+/** A task keeps all answers that it has got, so a forgotten capture has to end. */
+const MAX_PASSAGES = 20_000
+
+const timeText = (at: Micros): string => `${strftime('%T', at)}.${String(at % 1_000_000).padStart(6, '0')} `
+
+/** The devices that are up, with the default first. */
+const deviceNames = ({ devices }: Namespace): string[] => [
+  ...devices.flatMap(({ name, kind }) => (kind === 'loopback' || kind === 'dummy' ? [] : name)),
+  ...['any', 'lo'],
+]
+
+function chooseDevice(namespace: Namespace, wanted = '1'): string {
+  const found = deviceNames(namespace).find((name, i) => wanted === name || wanted === String(i + 1))
+  if (found !== undefined) return found
+  const exists = namespace.devices.some(({ name }) => name === wanted)
+  throw new Refusal(`tcpdump: ${wanted}: ${exists ? 'That device is not up' : 'No such device exists'}`)
+}
+
+/** Returns one text for each packet that passes the filter. */
+type Printer = (captured: CapturedPassage) => string[]
+
+function printerFor({ port, tables }: Namespace, wanted: string, options: Options): Printer {
+  const passes = readFilter(options.rest.join(' '))
+  const isAny = wanted === 'any'
+  return ({ at, passage }) =>
+    framesOf(passage, port)
+      // `any` makes no device promiscuous, so the bridge doesn't show the frames that it only switches.
+      .filter(({ device, direction }) =>
+        isAny ? device !== tables.machine.bridge || direction !== 'P' : device === wanted,
+      )
+      .filter(({ packet }) => passes(packet))
+      .map(({ device, direction, packet }) => {
+        const place = isAny ? `${device.padEnd(5)} ${direction.padEnd(3)} ` : ''
+        return (options.has('t') ? '' : timeText(at)) + place + textOf(packetRows(packet, passage))
+      })
+}
+
+function* nextBatch(from: number | null) {
+  const batch = yield* askKernel({ method: 'Capture', from })
+  if (batch === undefined) throw new Refusal('tcpdump: pcap_loop: The interface disappeared')
+  return batch
+}
+
+interface Counts {
+  captured: number
+  dropped: number
+}
+
+function* capture(
+  { streams }: ToolCall,
+  start: number,
+  print: Printer,
+  limit: number,
+  counts: Counts,
+): Task<void> {
+  for (let from = start; from - start < MAX_PASSAGES; ) {
+    const { passages, next } = yield* nextBatch(from)
+    const texts = passages.flatMap(print).slice(0, limit - counts.captured)
+    counts.captured += texts.length
+    counts.dropped += Math.max(0, next - from - passages.length)
+    from = next
+    if (texts.length > 0) yield* streams.stdout.write(texts.join(''))
+    if (counts.captured === limit) return
+    if (passages.length > 0) yield* sleep(BATCH_MICROS)
+  }
+  yield* streams.stderr.write(`tcpdump: a capture ends here after ${MAX_PASSAGES} packets on the machine\n`)
+}
+
+const packets = (count: number): string => `${count} packet${count === 1 ? '' : 's'}`
+
+export const tcpdump: NetworkTool = function* (call) {
+  const { namespace, streams } = call
+  const options = knownOptions(call, 'i:c:ntls:D', { interface: 'i', 'list-interfaces': 'D' })
+  if (options.has('D'))
+    return yield* streams.stdout.write(
+      textOf(deviceNames(namespace).map((name, i) => `${i + 1}.${name} [Up, Running]`)),
+    )
+  const limit = Math.floor(Number(options.get('c') ?? Number.POSITIVE_INFINITY))
+  if (!(limit > 0)) throw new Refusal(`tcpdump: invalid packet count ${options.get('c')}`)
+  const device = chooseDevice(namespace, options.get('i'))
+  const print = printerFor(namespace, device, options)
+  const { next } = yield* nextBatch(null)
+  const link = device === 'any' ? 'LINUX_SLL2 (Linux cooked v2)' : 'EN10MB (Ethernet)'
+  yield* streams.stderr.write(
+    textOf([
+      'tcpdump: Vitrine simulates only the first packet of each request, and its reply',
+      `listening on ${device}, link-type ${link}, snapshot length 262144 bytes`,
+    ]),
+  )
+  const counts = { captured: 0, dropped: 0 }
+  try {
+    yield* capture(call, next, print, limit, counts)
+  } catch (error) {
+    if (!(error instanceof Interrupted)) throw error
+  }
+  const { captured, dropped } = counts
+  yield* streams.stderr.write(
+    textOf([
+      `${packets(captured)} captured`,
+      `${packets(captured + dropped)} received by filter`,
+      `${packets(dropped)} dropped by kernel`,
+    ]),
+  )
+}
