@@ -3,9 +3,10 @@
 
 import type { DropReason, Hop, Passage } from '../../cluster/network/datapath/hops.ts'
 import type { BridgePort, MachineNetwork, Peer } from '../../cluster/network/datapath/tables.ts'
-import { podRoutes, VXLAN } from '../../cluster/network/datapath/tables.ts'
+import { bridgeAddress, podRoutes, VXLAN, vxlanAddress } from '../../cluster/network/datapath/tables.ts'
 import type { Packet } from '../../linux/network/packet.ts'
 import type { Route } from '../../linux/network/routes.ts'
+import { isInRange } from '../../linux/network/routes.ts'
 import { resolvConfText } from '../../linux/sockets/resolv-conf.ts'
 import { machineDevices, namespaceName, vethDevice, vxlanNeighbour } from '../../tools/network/devices.ts'
 import { conntrackRow } from '../../tools/network/print/conntrack.ts'
@@ -62,7 +63,7 @@ export function evidenceOf(
     case 'decapsulate':
       return [vxlanDeviceEvidence(machine)]
     case 'deliver':
-      return lastCapture(passage)
+      return vethCapture(passage)
     case 'proxy':
       return ingressEvidence(hop, list)
     case 'drop':
@@ -189,12 +190,19 @@ function capture(device: string, packet: Packet, passage: Passage): Evidence {
   return { ...onMachine(passage.machine, `timeout ${CAPTURE_SECONDS} ${command}`, rows), command }
 }
 
-/** The packet on the device by which it has left the machine or entered a Pod. */
-function lastCapture(passage: Passage): Evidence[] {
-  return passage.hops.flatMap((hop) => {
-    if (hop.kind === 'transmit') return capture(passage.machine.device, hop.packet, passage)
-    return hop.kind === 'bridge' && hop.direction === 'out' ? capture(hop.port.veth, hop.packet, passage) : []
-  })
+/** The packet on the veth by which it has entered a Pod. */
+const vethCapture = (passage: Passage): Evidence[] =>
+  passage.hops.flatMap((hop) =>
+    hop.kind === 'bridge' && hop.direction === 'out' ? capture(hop.port.veth, hop.packet, passage) : [],
+  )
+
+/** A drop inside a Pod is a passage of its own, which doesn't name the veth. The bridge shows the packet, unless it never left its sender. */
+function bridgeCapture(packet: Packet, passage: Passage): Evidence[] {
+  const { bridge, podCIDR } = passage.machine
+  const isForPod =
+    isInRange(packet.destination, podCIDR) &&
+    ![packet.source, bridgeAddress(podCIDR), vxlanAddress(podCIDR)].includes(packet.destination)
+  return isForPod ? [capture(bridge, packet, passage)] : []
 }
 
 function dropEvidence(reason: DropReason, packet: Packet, passage: Passage): Evidence[] {
@@ -213,17 +221,19 @@ function dropEvidence(reason: DropReason, packet: Packet, passage: Passage): Evi
     case 'unexpected-source':
       return [
         ...(machine.filtersBridge ? [] : [switchedOff('net.bridge.bridge-nf-call-iptables')]),
-        ...lastCapture(passage),
+        ...bridgeCapture(packet, passage),
       ]
-    case 'vxlan-blocked':
+    case 'vxlan-blocked': {
       // The firewall stands in front of the machine, so tcpdump sees packets that leave, but none that arrive.
-      return passage.hops.length > 1
-        ? lastCapture(passage)
-        : [{ ...capture(machine.device, packet, passage), rows: [] }]
+      const seen = capture(machine.device, packet, passage)
+      return [packet.outer?.source === machine.address ? seen : { ...seen, rows: [] }]
+    }
     case 'no-host':
-    case 'ttl-exceeded':
+      return [capture(machine.device, packet, passage)]
     case 'port-closed':
     case 'backlog-full':
-      return lastCapture(passage)
+      return bridgeCapture(packet, passage)
+    case 'ttl-exceeded':
+      return []
   }
 }
