@@ -191,7 +191,9 @@ function balance(walk: Walk, rules: RuleSet, rule: VirtualServer): boolean {
   const { tables, packet, origin } = walk
   const isFromPod = isPodAddress(packet.source, tables)
   const isFromMachine = origin.kind === 'machine'
-  const goesAnywhere = rule.kind !== 'ClusterIP' && (isFromPod || isFromMachine)
+  // IPVS has one list for all clients. It holds other nodes' servers only while this node has none.
+  const hasOneList = rule.scheduler === 'rr' && rule.realServers.length > 0
+  const goesAnywhere = rule.kind !== 'ClusterIP' && !hasOneList && (isFromPod || isFromMachine)
   const candidates = (goesAnywhere ? rule.everywhere : undefined) ?? rule.realServers
   const choice = chooseServer(rule, candidates, packet.source, tables)
   if (choice === undefined) {
@@ -201,7 +203,7 @@ function balance(walk: Walk, rules: RuleSet, rule: VirtualServer): boolean {
   const { address, port } = choice.server
   if (rules.writer === 'kube-proxy') {
     if (rule.kind === 'ClusterIP') walk.masquerade = isFromPod ? undefined : 'off-cluster'
-    else if (rule.everywhere === undefined || isFromMachine) walk.masquerade = 'external'
+    else if (rule.everywhere === undefined || (isFromMachine && goesAnywhere)) walk.masquerade = 'external'
   }
   if (packet.source === address || isLoopback(packet.source)) walk.masquerade ??= 'hairpin'
   const translated = { ...packet, destination: address, destinationPort: port }
