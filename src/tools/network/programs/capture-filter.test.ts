@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest'
+import type { Packet } from '../../../linux/network/packet.ts'
+import { readFilter } from './capture-filter.ts'
+import { Refusal } from './network-tool.ts'
+
+const SYN: Packet = {
+  protocol: 'tcp',
+  source: '10.244.1.5',
+  sourcePort: 43_512,
+  destination: '10.244.2.7',
+  destinationPort: 80,
+  type: 'syn',
+  ttl: 64,
+  payloadBytes: 0,
+}
+
+test.each([
+  ['', true],
+  ['tcp dst port http', true],
+  ['udp port 80', false],
+  ['src 10.244.2.7', false],
+  ['net 10.244.2.0/24 and not icmp', true],
+  ['port 53 or 80', true],
+  ['tcp or udp and port 53', false],
+  ['tcp || (udp && port 53)', true],
+])('"%s" passes a SYN: %s', (expression, passes) => {
+  expect(readFilter(expression)(SYN)).toBe(passes)
+})
+
+test('a filter sees only the outermost header', () => {
+  const outer = { ...SYN, protocol: 'udp', destinationPort: 8472, vni: 1, mac: '' } as const
+  expect(readFilter('udp and not port 80')({ ...SYN, outer })).toBe(true)
+  expect(readFilter('icmp and not port 80')({ ...SYN, type: 'port-unreachable' })).toBe(true)
+})
+
+test.each(['port', '(tcp', 'tcp udp', 'tcp[13] & 2 != 0'])('"%s" is refused', (expression) => {
+  expect(() => readFilter(expression)).toThrow(Refusal)
+})
