@@ -6,6 +6,7 @@ import '../../ui/page-frame/page.css'
 import './present.css'
 import '../../ui/architecture/page-layout.css'
 import { lazy, Suspense, useEffect } from 'react'
+import { ChallengeCard, LessonEnd } from '../../features/lessons/ui/lesson/late-parts.ts'
 import { useAutoplayEnds } from '../../features/lessons/ui/lesson/use-reading-pause.ts'
 import { useNotes } from '../../features/lessons/ui/notes/use-notes.ts'
 import { useIsStoryShown } from '../../features/practice/ui/incident/incident.ts'
@@ -165,7 +166,13 @@ function Page() {
   useDocumentAttributes()
   useKeys()
   useAutoplayEnds()
-  useEffect(() => void Promise.all([loadTimeline(), loadDock()]).catch(() => undefined), [])
+  useEffect(
+    () =>
+      void Promise.all([loadTimeline(), loadDock(), LessonEnd.load(), ChallengeCard.load()]).catch(
+        () => undefined,
+      ),
+    [],
+  )
   useEffect(() => {
     import('../../ui/store/steady-presses.ts').then(({ watchPresses }) => watchPresses())
   }, [])

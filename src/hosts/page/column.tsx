@@ -2,7 +2,7 @@
 // Log and Next.
 
 import { lazy, Suspense } from 'react'
-import { ChallengeCard } from '../../features/lessons/ui/lesson/challenge-card.tsx'
+import { ChallengeCard } from '../../features/lessons/ui/lesson/late-parts.ts'
 import { LessonColumn } from '../../features/lessons/ui/lesson/lesson-column.tsx'
 import { ClickerButton, CreationPanel } from '../../ui/architecture/creation-panel.tsx'
 import { useIsBand } from '../../ui/architecture/use-is-band.ts'
@@ -49,7 +49,9 @@ export function Column() {
   return (
     <aside className="column" aria-label={app.column}>
       <PastNotice />
-      <Content />
+      <Suspense fallback={null}>
+        <Content />
+      </Suspense>
       <Resizer place="column" />
     </aside>
   )
