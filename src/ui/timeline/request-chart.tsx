@@ -2,6 +2,7 @@
 
 import { useTexts } from '../i18n/use-texts.ts'
 import { useTaskStart } from '../service-requests/task-start.ts'
+import { openPacketView } from '../store/packet-choice.ts'
 import type { View } from '../store/view.ts'
 import { useView } from '../store/view.ts'
 import type { Rail } from './axis.ts'
@@ -46,7 +47,7 @@ export function RequestChart({ rail, width }: { readonly rail: Rail; readonly wi
 }
 
 export function RequestTotals() {
-  const texts = useTexts().timeline
+  const { timeline: texts, column } = useTexts()
   const bars = useBars(1)
   const served = bars.reduce((sum, { ok }) => sum + ok, 0)
   const lost = bars.reduce((sum, bar) => sum + bar.lost, 0)
@@ -58,7 +59,15 @@ export function RequestTotals() {
             <b className="is-served">{served}</b> {texts.served}
           </p>
           <p>
-            <b className={lost > 0 ? 'is-lost' : undefined}>{lost}</b> {texts.lost}
+            {lost === 0 ? (
+              <>
+                <b>0</b> {texts.lost}
+              </>
+            ) : (
+              <button type="button" title={column.followLost} onClick={() => openPacketView('lost')}>
+                <b className="is-lost">{lost}</b> {texts.lost}
+              </button>
+            )}
           </p>
         </>
       )}
