@@ -84,8 +84,11 @@ export function layOutMachine(
   const shown = [...new Set([...needed, ...machine.pods])].slice(0, slots)
   const podWidth = (width - PADDING) / slots
   const weightOf = (kind: Station): number => (kind === 'device' ? 1.55 : isInterface(kind) ? 1.15 : 1)
-  const unit = (kernel.height - PADDING) / machine.stations.reduce((sum, { kind }) => sum + weightOf(kind), 0)
-  let top = kernel.y + PADDING / 2
+  const heading = mode === 'wide' ? 1.3 : PADDING / 2
+  const unit =
+    (kernel.height - heading - PADDING / 2) /
+    machine.stations.reduce((sum, { kind }) => sum + weightOf(kind), 0)
+  let top = kernel.y + heading
   return {
     machine,
     side,

@@ -36,7 +36,14 @@ export function Machine({ layout, hop: { place, packet }, hasArrived, writers, i
         <b>{machine.name}</b>
         {!machine.isUp ? <span>{texts.off}</span> : isWide ? <code>{machine.podCIDR}</code> : null}
       </div>
-      <div className="journey-kernel" style={styleOf(kernel)} />
+      <div className="journey-kernel" style={styleOf(kernel)}>
+        {isWide ? (
+          <>
+            <span>{texts.kernel}</span>
+            <span>{texts.writers}</span>
+          </>
+        ) : null}
+      </div>
       {pods.map(({ name, address, box: room }) => (
         <div
           key={address}

@@ -70,6 +70,9 @@ const NEW_SERVICE = [
   'kubectl create deployment web --image=nginx --replicas=3',
   'kubectl expose deployment web --port=80',
 ]
+/** The Pod stays, and has the tools for the commands that the view shows. */
+const NEW_CLIENT =
+  'kubectl run client --image=nicolaka/netshoot -- sleep infinity && kubectl wait pod client --for=condition=Ready'
 
 /** The lines that lead to a first request in this cluster. */
 function Suggestions() {
@@ -79,11 +82,11 @@ function Suggestions() {
       (name) => name.startsWith('default/') && name !== 'default/kubernetes',
     ),
   )
-  const request = `kubectl run client --rm -it --restart=Never --image=busybox -- wget -qO- ${service?.split('/')[1] ?? 'web'}`
+  const request = `kubectl exec client -- curl -s ${service?.split('/')[1] ?? 'web'}`
   return (
     <div className="journey-empty">
       <p>{texts.noRequest}</p>
-      {[...(service === undefined ? NEW_SERVICE : []), request].map((line) => (
+      {[...(service === undefined ? NEW_SERVICE : []), NEW_CLIENT, request].map((line) => (
         <CommandButton key={line} command={line} line={line} />
       ))}
     </div>

@@ -103,5 +103,29 @@ export function positionAt(
   return to
 }
 
+const ARROW_DISTANCE = 4
+
+/** Small triangles along a trail, which show its direction in a still picture. Where it doubles back, the later part counts. */
+export function arrowsOf(trail: readonly Point[]): string {
+  const length = lengthOf(trail)
+  const arrows: string[] = []
+  for (let along = ARROW_DISTANCE / 2; along < length - 1; along += ARROW_DISTANCE) {
+    const passed = shortened(trail, along / length)
+    const [tail, tip] = [passed.at(-1), shortened(trail, (along + 0.4) / length).at(-1)]
+    if (tail === undefined || tip === undefined) continue
+    const later = trail.slice(passed.length - 1)
+    const isPassedAgain = later.some((a, index) => {
+      const b = later[index + 1] ?? a
+      return distance(a, tail) + distance(tail, b) - distance(a, b) < 0.001
+    })
+    const [x, y] = [(tip.y - tail.y) * 0.45, (tail.x - tip.x) * 0.45]
+    if (!isPassedAgain)
+      arrows.push(
+        `M${pointsText([tip, { x: tail.x + x, y: tail.y + y }, { x: tail.x - x, y: tail.y - y }])}Z`,
+      )
+  }
+  return arrows.join('')
+}
+
 export const pointsText = (points: readonly Point[]): string =>
   points.map(({ x, y }) => `${x.toFixed(2)},${y.toFixed(2)}`).join(' ')

@@ -10,7 +10,7 @@ import { layOutMachine, styleOf } from './layout.ts'
 import { Machine } from './machine.tsx'
 import { PacketCard } from './packet-card.tsx'
 import type { Scene } from './path.ts'
-import { OUTSIDE_X, pointsText, positionAt, trailOf, vethOf } from './path.ts'
+import { arrowsOf, OUTSIDE_X, pointsText, positionAt, trailOf, vethOf } from './path.ts'
 import { usePacketTexts } from './texts.ts'
 
 /** The share of its way that the envelope has behind it. It is at rest at both ends. */
@@ -99,6 +99,7 @@ export function Picture({ journey, step, frame }: PictureProps) {
           />
         ) : null}
         <polyline className="journey-trail" points={pointsText(trail)} />
+        <path className="journey-arrow" d={arrowsOf(trail)} />
         <g className="journey-envelope" transform={`translate(${at.x} ${at.y})`}>
           {packet.outer === null ? null : (
             <rect className="is-outer" x={-1.35} y={-1.1} width={2.7} height={2.2} rx={0.4} />
