@@ -69,11 +69,12 @@ const STOPS = {
   client: { request: null, reply: ['proxy', 'send', 'conntrack-reply', 'transmit', 'deliver'] },
 }
 
-function isStop({ hop, index, passage, start }: TracedHop, hops: readonly TracedHop[]): boolean {
+function isStop({ hop, passage, start }: TracedHop, hops: readonly TracedHop[]): boolean {
   if (hop.fate !== undefined) return true
   const { flow, direction } = passage
-  // The next hop has the same place, and says more.
-  if (['deliver', 'transmit'].includes(hop.kind) && index < passage.hops.length - 1) return false
+  // The drop that follows has the same place, and says more.
+  if (hop.kind === 'deliver' && hops.some((next) => next.previous === hop && next.hop.kind === 'drop'))
+    return false
   const sent = hops[start]?.hop
   if (direction === 'request' && sent?.kind === 'resolve' && start > 0) return false
   const name = hopName(hop)

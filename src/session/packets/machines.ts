@@ -40,7 +40,7 @@ const DROPS: Readonly<Record<DropReason, Station | 'wire' | 'host'>> = {
   'unexpected-source': 'host',
 }
 
-export function placeOf({ hop, index, passage }: TracedHop): PacketPlace {
+export function placeOf({ hop, index, passage, previous }: TracedHop): PacketPlace {
   const machine = passage.machine.name
   const station = (kind: Station | 'wire'): PacketPlace => (kind === 'wire' ? { kind } : { kind, machine })
   const socket = (host: Host | undefined): PacketPlace => {
@@ -56,12 +56,9 @@ export function placeOf({ hop, index, passage }: TracedHop): PacketPlace {
       return socket(passage.hops.slice(index).find((next) => next.kind === 'send')?.host)
     case 'drop': {
       const where = DROPS[hop.reason]
-      if (where !== 'host') return station(where)
-      const previous = passage.hops[index - 1]
-      if (previous?.kind === 'bridge' && previous.direction === 'out')
-        return socket({ kind: 'pod', port: previous.port })
-      if (previous?.kind === 'transmit') return { kind: 'outside' }
-      return socket(previous?.kind === 'send' || previous?.kind === 'deliver' ? previous.host : undefined)
+      return where === 'host'
+        ? socket(previous?.kind === 'deliver' ? previous.host : undefined)
+        : station(where)
     }
     default:
       return station(STATIONS[hop.kind])

@@ -14,6 +14,8 @@ export interface TracedHop extends HopRef {
   readonly passage: Passage
   /** The packet as it came to this hop. */
   readonly before: Packet
+  /** The hop before it, which may be in another passage. */
+  readonly previous: Hop | undefined
   /** The position in the list at which a program sent this packet. */
   readonly start: number
 }
@@ -47,7 +49,7 @@ export function traceRequest(recording: Recording, request: number, length: numb
       const last = hops.at(-1)
       const isNew = last === undefined || ((isProgram(hop) || hop.kind === 'send') && !isProgram(last.hop))
       const [before, start] = isNew ? [hop.packet, hops.length] : [last.hop.packet, last.start]
-      hops.push({ seq: event.seq, index, at: event.at, hop, passage, before, start })
+      hops.push({ seq: event.seq, index, at: event.at, hop, passage, before, previous: last?.hop, start })
     }
   }
   return { hops, outcome: undefined }
