@@ -18,7 +18,7 @@ interface Rule {
 }
 
 interface ProxyState {
-  readonly disk: { readonly rules: CowMap<readonly Rule[]> }
+  readonly disk: { readonly rules: CowMap<{ readonly servers: readonly Rule[] }> }
 }
 
 const keyOf = ({ metadata }: KubeObject): string => `${metadata.namespace}/${metadata.name}`
@@ -45,7 +45,7 @@ class Endpoints {
       if (kind !== 'kube-proxy' || !up) continue
       const { rules } = (processes.stateOf(id) as ProxyState).disk
       for (const [key, service] of services)
-        found.push(...rulesOf(id, key, service, slices.get(key) ?? [], rules.get(key) ?? []))
+        found.push(...rulesOf(id, key, service, slices.get(key) ?? [], rules.get(key)?.servers ?? []))
       for (const key of rules.keysArray())
         if (!services.has(key)) found.push(`${id} has rules for ${key}, which does not exist`)
     }
