@@ -223,8 +223,14 @@ export function asConfigured(behaviour: Behaviour, image: string, files: () => F
   if (behaviour.ports === undefined) return behaviour
   if (name === 'nginx') return deepFreeze({ ...behaviour, ports: nginxPorts(files()) })
   const corefile = name === 'coredns' ? files().find(COREFILE) : undefined
-  const problem = corefile?.kind === 'file' ? corefileProblem(COREFILE, corefile.text) : null
-  return problem === null ? behaviour : endingWith(behaviour, problem)
+  if (corefile?.kind !== 'file') return behaviour
+  const problem = corefileProblem(COREFILE, corefile.text)
+  if (problem !== null) return endingWith(behaviour, problem)
+  // CoreDNS answers this much longer after SIGTERM, so that the nodes' rules can change first.
+  const lameduck = /lameduck (\d+)s/.exec(corefile.text)?.[1]
+  return lameduck === undefined
+    ? behaviour
+    : deepFreeze({ ...behaviour, stopSeconds: Number(lameduck), lingers: true })
 }
 
 const endingWith = (behaviour: Behaviour, line: string): Behaviour =>

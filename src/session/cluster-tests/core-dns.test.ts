@@ -48,18 +48,18 @@ test('a new cluster has CoreDNS, whose Pods run from the start', () => {
   )
 })
 
-test('without its Pods names end for some seconds, and what people change stays changed', () => {
+test('without its Pods names fail at once, and what people change stays changed', () => {
   runPrograms()
   expect(taken(() => inClient('wget -qO- http://web'))).toBeLessThan(1)
   page.type(`kubectl delete pod ${LABEL} --wait=false`)
-  const printed: string[] = []
-  expect(taken(() => printed.push(inClient('wget -qO- http://web')))).toBeGreaterThan(2)
-  expect(printed[0]).toContain('Welcome to nginx!')
-  expect(taken(() => inClient('wget -qO- http://web'))).toBeLessThan(1)
+  // The old Pods go on answering for the Corefile's `lameduck 5s`.
+  expect(inClient('wget -qO- http://web')).toContain('Welcome to nginx!')
+  page.wait(10)
+  expect(inClient('wget -qO- http://web')).toContain('Welcome to nginx!')
 
   page.type(`${SCALE}=0`)
   page.type('kubectl delete configmap coredns -n kube-system')
-  page.wait(5)
+  page.wait(10)
   expect(log(page.session).at(-1)).toMatchObject({ kind: 'write', subject: 'ConfigMap/kube-system/coredns' })
   expect(inClient('wget -qO- http://web')).toContain("wget: bad address 'web'")
   expect(inClient('wget -T 2 -qO- http://web')).toContain("wget: bad address 'web'")
@@ -68,7 +68,7 @@ test('without its Pods names end for some seconds, and what people change stays 
     '(6) Could not resolve host: web',
   )
   expect(page.type('kubectl exec curl -- curl -m 3 http://web', {}, 20)).toContain(
-    '(28) Resolving timed out after 3000 milliseconds',
+    '(6) Could not resolve host: web',
   )
   expect(inClient("sh -c 'wget -qO- http://$WEB_SERVICE_HOST'")).toContain('Welcome to nginx!')
 
