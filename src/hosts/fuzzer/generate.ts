@@ -77,8 +77,11 @@ function userSteps(random: Random, topology: Topology, active: number): readonly
   return steps
 }
 
+/** These faults only affect the packets of requests, and a story sends none. The diagnosis has random histories with them. */
+const PACKET_FAULTS = ['vxlan-blocked', 'flanneld-down', 'br-netfilter-off']
+
 function faultSteps(random: Random, topology: Topology, profile: Profile, active: number): readonly Step[] {
-  const known = profile.faults ?? faultNames()
+  const known = profile.faults ?? faultNames().filter((name) => !PACKET_FAULTS.includes(name))
   const [fewest, most] = profile.count
   const names = random.subset(known, random.pick([0.2, 0.5, 1] as const))
   const weights = weightsOf(names.length > 0 ? names : known)
