@@ -175,7 +175,9 @@ describe('services', () => {
       .store('/registry/endpointslices/default/web-1', slice(...addresses))
   const proxy = (service_: string, ...addresses: readonly string[]) => {
     const realServers = addresses.map((address) => ({ address, port: 8080 }))
-    const rules = cowMap([[service_, { servers: [{ name: service_, kind: 'ClusterIP', port: 80, realServers }] }]])
+    const rules = cowMap([
+      [service_, { servers: [{ name: service_, kind: 'ClusterIP', port: 80, realServers }] }],
+    ])
     return { 'node-1/kube-proxy': { kind: 'kube-proxy', state: { disk: { rules } } } }
   }
 

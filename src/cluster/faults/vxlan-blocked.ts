@@ -10,7 +10,7 @@ export const vxlanBlocked: Fault = {
   explains: {
     en: 'A firewall drops UDP 8472 to and from this node. Its Pods still reach each other, but no Pod on another node. The node stays Ready.',
     'zh-CN':
-      '防火墙丢弃进出这个节点的 UDP 8472。节点上的 Pod 之间还能互通，但连不上其他节点的 Pod。节点仍是 Ready。',
+      '防火墙封住这个节点的 UDP 8472 端口。节点上的 Pod 之间还能互通，但连不上其他节点的 Pod。节点仍是 Ready。',
   },
   wording: {
     did: { en: 'blocked the VXLAN port of …', 'zh-CN': '封住了 … 的 VXLAN 端口' },

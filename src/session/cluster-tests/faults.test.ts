@@ -49,6 +49,13 @@ const terminated = (cluster: ClusterHarness) =>
     (status.containerStatuses ?? []).map(({ lastState }) => lastState?.terminated),
   )
 
+const podOn = (cluster: ClusterHarness, node: string) =>
+  web(cluster).find(({ spec }) => spec.nodeName === node)
+const timesOut = (cluster: ClusterHarness, host = ''): boolean =>
+  cluster
+    .output(`exec ${podOn(cluster, 'node-1')?.metadata.name} -- curl -m 1 ${host}`)
+    .includes('Connection timed out')
+
 const cases: readonly Case[] = [
   { fault: 'host-down', target: 'node-1', effect: (c) => ready(c, 'node-1') === 'Unknown' },
   {
@@ -187,6 +194,25 @@ const cases: readonly Case[] = [
       c.run(15)
     },
     effect: (c) => onPods('during')(c).some(({ status }) => status.phase === 'Pending'),
+  },
+  { fault: 'vxlan-blocked', target: 'node-1', effect: (c) => timesOut(c, podOn(c, 'node-2')?.status.podIP) },
+  {
+    fault: 'flanneld-down',
+    target: 'node-2',
+    provoke(c) {
+      c.fault({ fault: 'host-down', target: 'node-2', for: '1s' })
+      c.run(40)
+    },
+    effect: (c) => ready(c, 'node-2') === 'True' && timesOut(c, podOn(c, 'node-2')?.status.podIP),
+  },
+  {
+    fault: 'br-netfilter-off',
+    target: 'node-1',
+    provoke(c) {
+      c.kubectl('expose deployment web --port=80')
+      c.run(3)
+    },
+    effect: (c) => timesOut(c, 'web'),
   },
   {
     fault: 'cni-failing',

@@ -18,6 +18,7 @@ test('a request stands in the log of the server that answered it', async () => {
   const followed = String(page.session.kubectl('kubectl logs -f web --tail=0', {}))
   page.wait(2)
   page.type('kubectl exec client -- wget -qO- http://web/now')
+  page.wait(0.1)
   const printed = page.stage.terminal
     .get(followed)
     ?.printed.map(({ text }) => text)

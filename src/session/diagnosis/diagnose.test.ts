@@ -154,6 +154,18 @@ const BROKEN: readonly (readonly [
     ['policy-denies NetworkPolicy/default/closed'],
     false,
   ],
+  [
+    'requests that a policy drops',
+    [sendRequests, 2, deny, 8],
+    ['policy-denies NetworkPolicy/default/closed'],
+    false,
+  ],
+  [
+    'a node that forwards nothing',
+    [sendRequests, 'ssh node-2 sysctl -w net.ipv4.ip_forward=0', 8],
+    ['kernel-setting-off node-2'],
+    false,
+  ],
   ['no replicas', ['scale deployment web --replicas=0', 3], [`scaled-to-zero ${WEB}`], true],
   [
     'three faults at once',
@@ -206,6 +218,15 @@ test('a fix by kubectl waits for the roots that keep kubectl from working', () =
   expect([image?.fix, image?.fixedAfter]).toEqual([undefined, [etcd?.number]])
   if (etcd?.fix !== undefined) apply(etcd.fix)
   expect(rootsOf(now())[0]?.fix?.does).toEqual({ line: 'kubectl rollout undo deployment/web' })
+})
+
+test.each<[fault: string, then: readonly Step[]]>([
+  ['vxlan-blocked', [8]],
+  ['flanneld-down', [{ fault: 'host-down', target: 'node-2', for: '1s' }, 60]],
+])('lost requests lead to the fault %s by the hop that dropped them', (fault, steps) => {
+  lab.try(sendRequests, { fault, target: 'node-2' }, ...steps)
+  expect(roots()).toEqual(['fault node-2'])
+  expect(now().map(shapeOf)).toEqual(['requests-lost(pod-unreachable(1))'])
 })
 
 test('no rollback is offered to a revision that has no server either', () => {

@@ -112,7 +112,7 @@ test('traceroute shows the way to a Pod, and no answer from a Service', () => {
     )
   const gateway = (name: string): string => address(name).replace(/\d+$/, '1')
   expect(way(address('near'))).toEqual([address('near')])
-  expect(way(address('far'))).toEqual([gateway('from'), gateway('far'), address('far')])
+  expect(way(address('far'))).toEqual([gateway('from'), address('far').replace(/\d+$/, '0'), address('far')])
   expect(way('kubernetes')).toEqual([gateway('from'), '*', '*'])
   on('kubectl delete pod from near far --now')
 })

@@ -1,0 +1,102 @@
+// The Pod network as programs notice it: its faults, its settings, and the places where policies and proxies act.
+import { beforeAll, beforeEach, expect, test } from 'vitest'
+import { openPage } from '../testing/page.ts'
+
+let page: Awaited<ReturnType<typeof openPage>>
+let start: number
+
+const run = (line: string): string => page.type(line, {}, 30)
+const inClient = (line: string): string => run(`kubectl exec client -- ${line}`)
+const addressOf = (pod: string): string => run(`kubectl get pod ${pod} -o jsonpath={.status.podIP}`)
+const clusterIPOf = (name: string): string => run(`kubectl get service ${name} -o jsonpath={.spec.clusterIP}`)
+const reaches = (host: string): boolean => inClient(`curl -s -m 2 ${host}`).includes('nginx')
+const runOn = (node: string, name: string, rest = '--image=nginx:1.27 --port=80 --expose'): string =>
+  run(`kubectl run ${name} --overrides='{"spec":{"nodeName":"${node}"}}' ${rest}`)
+const applyPolicy = (spec: string): string =>
+  page.type('kubectl apply -f p.yaml', {
+    'p.yaml': `apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: p}\nspec: ${spec}`,
+  })
+
+beforeAll(async () => {
+  page = await openPage('lab')
+  runOn('node-1', 'client', '--image=nicolaka/netshoot -- sleep 9999')
+  runOn('node-1', 'near')
+  runOn('node-2', 'far')
+  page.wait(40)
+  start = page.session.cursor
+})
+
+beforeEach(() => void page.session.goTo(start))
+
+test.each(['node-1', 'node-2'])(
+  'with the VXLAN port of %s blocked, only Pods of one node reach each other',
+  (target) => {
+    const id = page.session.fault({ fault: 'vxlan-blocked', target })
+    expect([reaches(addressOf('near')), reaches(addressOf('far'))]).toEqual([true, false])
+    expect(run('ssh node-1 ping -c 1 node-2')).toContain(' 0% packet loss')
+    page.session.perform({ do: 'heal', id: String(id) })
+    expect(reaches('far')).toBe(true)
+  },
+)
+
+test('without flanneld the old routes work, and a new node gets none until it is back', () => {
+  const id = page.session.fault({ fault: 'flanneld-down', target: 'node-1' })
+  page.session.perform({ do: 'add-node' })
+  page.wait(20)
+  runOn('node-4', 'new')
+  page.wait(30)
+  expect([reaches('far'), reaches('new')]).toEqual([true, false])
+  expect(run(`kubectl exec new -- curl -m 2 ${addressOf('near')}`)).toContain('(28)')
+  page.session.perform({ do: 'heal', id: String(id) })
+  expect(reaches('new')).toBe(true)
+})
+
+test('without br_netfilter a Service fails only for a Pod on the same node, and sysctl fixes that', () => {
+  page.session.fault({ fault: 'br-netfilter-off', target: 'node-1' })
+  expect([clusterIPOf('near'), addressOf('near'), clusterIPOf('far')].map(reaches)).toEqual([
+    false,
+    true,
+    true,
+  ])
+  expect(run('ssh node-1 sysctl -n net.bridge.bridge-nf-call-iptables')).toBe('0\n')
+  run('ssh node-1 sysctl -w net.bridge.bridge-nf-call-iptables=1')
+  expect(reaches('near')).toBe(true)
+  run('ssh node-1 modprobe -r br_netfilter')
+  expect(reaches(clusterIPOf('near'))).toBe(false)
+})
+
+test('a node knows the cluster’s names only if it asks CoreDNS', () => {
+  const name = 'far.default.svc.cluster.local'
+  expect(run(`ssh node-1 curl ${name}`)).toContain('Could not resolve host')
+  expect(run(`ssh node-1 dig +short @10.96.0.10 ${name}`)).toBe(`${clusterIPOf('far')}\n`)
+  expect(inClient(`dig @8.8.8.8 ${name}`)).toContain('NXDOMAIN')
+})
+
+test('a policy keeps out all but the Pod’s own node, and a repeated SYN gets in once it is gone', () => {
+  applyPolicy('{podSelector: {matchLabels: {run: far}}}')
+  const far = addressOf('far')
+  expect(
+    ['node-1', 'node-2'].map((node) => run(`ssh ${node} curl -s -m 2 ${far}`).includes('nginx')),
+  ).toEqual([false, true])
+  expect(reaches('far')).toBe(false)
+  expect(run('(sleep 2; kubectl delete networkpolicy p) & kubectl exec client -- curl -s far')).toContain(
+    'nginx',
+  )
+})
+
+test('an egress policy that forgets DNS lets addresses work, and names time out', () => {
+  applyPolicy('{podSelector: {}, policyTypes: [Egress], egress: [{ports: [{port: 80}]}]}')
+  expect(reaches(clusterIPOf('far'))).toBe(true)
+  expect(inClient('curl -m 3 far')).toContain('(28) Resolving timed out after 3000 milliseconds')
+})
+
+test('kube-proxy changes its mode when it restarts with a changed ConfigMap', () => {
+  run(
+    "kubectl -n kube-system get cm kube-proxy -o yaml | sed 's/mode: iptables/mode: ipvs/' | kubectl replace -f -",
+  )
+  expect(run('ssh node-1 ipvsadm -Ln')).not.toContain(clusterIPOf('far'))
+  run('kubectl -n kube-system delete pods -l k8s-app=kube-proxy')
+  page.wait(10)
+  expect(run('ssh node-1 ipvsadm -Ln')).toContain(clusterIPOf('far'))
+  expect(reaches('far')).toBe(true)
+})
