@@ -6,6 +6,7 @@ import type { Branch } from '../history/branch.ts'
 import { registryKeyOf } from '../projections/facts.ts'
 import type { StageState } from '../projections/stage-state.ts'
 import type { AddressOwner } from '../protocol/packet-view.ts'
+import type { ListObjects } from './object-evidence.ts'
 import type { TracedHop } from './traced-hops.ts'
 
 export interface AddressBook {
@@ -14,6 +15,8 @@ export interface AddressBook {
   /** The address of each machine, by its name. */
   readonly machines: ReadonlyMap<string, string>
   readonly hasPolicies: boolean
+  /** The objects of that time, for the evidence. */
+  readonly list: ListObjects
 }
 
 export const withoutNamespace = (name: string): string => name.slice(name.indexOf('/') + 1)
@@ -24,6 +27,13 @@ const GENERATED = /(?:-[b-df-hj-np-tv-z2-9]{8,10})?-[b-df-hj-np-tv-z2-9]{5}$/
 /** `web` for `default/web-5d9c7b8f6-x2x7k`. The address tells such Pods apart. */
 export const shortPodName = (pod: string): string =>
   withoutNamespace(pod).replace(GENERATED, '').replace('ingress-nginx-controller', 'ingress')
+
+const RESOURCES = {
+  NetworkPolicy: 'networkpolicies',
+  Ingress: 'ingresses',
+  Service: 'services',
+  EndpointSlice: 'endpointslices',
+} as const
 
 export function addressBookOf(branch: Branch, length: number, hops: readonly TracedHop[]): AddressBook {
   const stage = branch.stage.at(length)
@@ -48,5 +58,7 @@ export function addressBookOf(branch: Branch, length: number, hops: readonly Tra
   }
   // Last, because a Pod with `hostNetwork` has its machine's address.
   for (const [name, address] of machines) owners.set(address, { kind: 'node', name })
-  return { stage, owners, machines, hasPolicies: stored('networkpolicies').length > 0 }
+  const list: ListObjects = (kind, namespace) =>
+    stored(`${RESOURCES[kind]}/${namespace}`) as ReturnType<ListObjects>
+  return { stage, owners, machines, list, hasPolicies: stored('networkpolicies').length > 0 }
 }

@@ -103,5 +103,7 @@ export function serviceAt(
     }
   const owner = owners.get(address)
   if (owner?.kind !== 'service') return null
-  return { name: owner.name, address, note: serviceNotes[passage.machine.proxyMode ?? 'iptables'] }
+  // A lesson may ask where this address is, so the note waits for the rule.
+  const note = serviceNotes[rule === undefined ? 'unknown' : (passage.machine.proxyMode ?? 'iptables')]
+  return { name: owner.name, address, note }
 }

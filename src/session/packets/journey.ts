@@ -53,7 +53,7 @@ export function journeyOf({ branch, length }: Session, of: number | PacketStop):
       machines: sides[index] ?? [],
       start: one.start,
       packet: contentOf(one.hop.packet, book),
-      service: serviceAt(traced.hops, one, book),
+      service: serviceAt(hops, one, book),
     })),
     steps,
   }
@@ -99,6 +99,6 @@ function stepAt(
     fate: isSilent ? 'dropped' : (hop.fate ?? null),
     figure: figureOf(passed),
     history: historyOf(passed, book),
-    evidence: evidenceOf(hop, passage, at),
+    evidence: evidenceOf(hop, passage, at, book.list),
   }
 }

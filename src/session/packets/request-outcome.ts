@@ -10,6 +10,8 @@ export interface RequestStart {
   readonly key: string
   readonly host: string
   readonly stream: number
+  /** ping resolves a name by itself, and then sends to the address. */
+  readonly isPing: boolean
 }
 
 export interface RequestOutcome {
@@ -23,13 +25,18 @@ export function startOf(event: TraceEvent | undefined): RequestStart | undefined
   if (event === undefined || !isMessage(event)) return undefined
   if (event.type === 'dns-request') {
     const { id, question } = event.message as Message & DnsRequest
-    return { key: `${event.from} ${id}`, host: question.name, stream: 0 }
+    return { key: `${event.from} ${id}`, host: question.name, stream: 0, isPing: false }
   }
   // Only machines have a part for their network, such as `node-1/cni`.
   if (event.type !== 'traffic-request' || !event.to.includes('/')) return undefined
   const { visit, request, stream } = event.message as Message & TrafficRequest
   return visit === 0
-    ? { key: String(event.seq), host: request.headers?.host ?? request.host, stream }
+    ? {
+        key: String(event.seq),
+        host: request.headers?.host ?? request.host,
+        stream,
+        isPing: request.protocol === 'icmp',
+      }
     : undefined
 }
 

@@ -42,6 +42,7 @@ export const notes = {
 }
 
 export const serviceNotes = {
+  unknown: text('a virtual address', '虚拟地址'),
   iptables: text('ClusterIP: on no interface', 'ClusterIP：不在任何网卡上'),
   ipvs: text('ClusterIP: on each kube-ipvs0', 'ClusterIP：在各节点 kube-ipvs0 上'),
   NodePort: text('NodePort: on every node', 'NodePort：每个节点都有'),
