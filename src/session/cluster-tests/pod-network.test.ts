@@ -85,6 +85,8 @@ test('a policy keeps out all but the Pod’s own node, and a repeated SYN gets i
 })
 
 test('an egress policy that forgets DNS lets addresses work, and names time out', () => {
+  // The ids of a client's requests go on from the time at which its watches start.
+  page.wait(1100)
   applyPolicy('{podSelector: {}, policyTypes: [Egress], egress: [{ports: [{port: 80}]}]}')
   expect(reaches(clusterIPOf('far'))).toBe(true)
   expect(inClient('curl -m 3 far')).toContain('(28) Resolving timed out after 3000 milliseconds')

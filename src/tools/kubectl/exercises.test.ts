@@ -112,6 +112,9 @@ describe('rules for traffic', () => {
     expect(terminal.type('kubectl describe ingress whole').stdout).toMatch(
       /\n +\/ +web:8080 \((?:10\.244\.\d\.\d+:80,?){2}\)\n/,
     )
+    // The controller is a Pod, so the policy above keeps it out like any other.
+    expect(status('-m 2 -H "Host: shop.com" $(minikube ip)')).toBe('000')
+    terminal.type('kubectl delete netpol only-friends')
     expect(asked('shop.com')).toBe('200')
     expect(asked('other.com')).toBe('404')
     terminal.type('echo "$(minikube ip) shop.com" | sudo tee -a /etc/hosts')

@@ -17,8 +17,6 @@ import { answerPacket, finish } from './sockets.ts'
 import type { DepartureMessage } from './transport.ts'
 import { isRequest, recordPassage, transport } from './transport.ts'
 
-/** The directory's own requests to the apiserver have the ids below. */
-const FIRST_ID = 1_000_000_000
 const SWEEP_MICROS = seconds(30)
 
 export function networkState(apiserver: Address, context: Context): NetworkState {
@@ -30,7 +28,7 @@ export function networkState(apiserver: Address, context: Context): NetworkState
     held: [],
     seed,
     // A packet keeps its socket's id on all machines, so the machines start far apart.
-    nextId: FIRST_ID + seed,
+    nextId: seed,
     sockets: new Map(),
     apiRequests: new Map(),
     balancing: { turns: {}, affinity: {} },
@@ -73,7 +71,8 @@ export function carry(node: NodeNetwork, delivery: Delivery): void {
     return beginCall(node, { message, seq: delivery.seq, caller: delivery.from })
   if (message.type === 'departure') return advance(node, message.departure)
   if (message.type === 'query-late') return endQuery(node, message.id)
-  if (message.type === 'response' && message.id >= FIRST_ID) return answerForApiserver(node, message)
+  if (message.type === 'response' && state.apiRequests.has(message.id))
+    return answerForApiserver(node, message)
   if (state.client.started) client.handle(state, delivery, context)
   const { held } = state
   state.held = []

@@ -100,7 +100,8 @@ function acceptOutside(node: NodeNetwork, arrival: RequestArrival): void {
 }
 
 function askApiserver({ state, context }: NodeNetwork, arrival: RequestArrival, apiserver: ProcessId): void {
-  const id = state.nextId++
+  // The directory's client has the same connection, so the ids must not collide.
+  const id = state.client.nextId++
   state.apiRequests.set(id, arrival)
   context.send(apiserver, toApi(id, arrival.message.request))
 }
