@@ -66,7 +66,8 @@ describe('with iptables', () => {
       onNode(`curl -s ${address}:${port}`)
       return run('kubectl logs one --tail=1').split(' ')[0]
     }
-    expect(seenVia(third)).toBe(third)
+    // Masquerading takes the address of the device by which the packet leaves: flannel.1 of node-3.
+    expect(seenVia(third)).toBe('10.244.3.0')
     run(`kubectl patch service one -p '{"spec":{"externalTrafficPolicy":"Local"}}'`)
     page.wait(2)
     expect(seenVia(second)).toBe(first)
