@@ -1,6 +1,7 @@
 // The network's tables and packets, as a person finds them with the usual commands on nodes and in Pods.
 
 import { beforeAll, describe, expect, test } from 'vitest'
+import { INTERRUPT } from '../../linux/shell/system.ts'
 import type { NetworkLab } from '../testing/network-lab.ts'
 import { openNetworkLab } from '../testing/network-lab.ts'
 
@@ -153,6 +154,20 @@ describe('with IPVS and plain routes', () => {
     lab.inPod('curl -s web; curl -s web; curl -s web')
     expect(lab.onNode(`ipvsadm -Ln -t ${lab.clusterIP}:80`).match(/Masq +1 +0 +1$/gm)).toHaveLength(3)
     expect(lab.onNode(`ipvsadm -Lnc | grep -c 'TIME_WAIT.* ${lab.clusterIP}:80'`)).toBe('3\n')
+  })
+
+  test('tcpdump prints a request stream until ^C', () => {
+    const { page } = lab
+    page.session.perform({ do: 'send-requests', service: 'default/web', perSecond: 20 })
+    const command = String(page.session.kubectl('ssh node-2 tcpdump -ni cni0 dst port 80', {}, true))
+    const printedAfter = (seconds: number): string => {
+      page.wait(seconds)
+      return (page.stage.terminal.get(command)?.printed ?? []).map(({ text }) => text).join('')
+    }
+    expect(printedAfter(3).match(/Flags \[S\]/g)?.length).toBeGreaterThan(10)
+    page.session.kubectl(INTERRUPT, {}, true)
+    expect(printedAfter(1)).toBe(printedAfter(3))
+    page.session.perform({ do: 'stop-requests', service: 'default/web' })
   })
 
   test('iptables has sets instead of a chain for each Service', () => {
