@@ -18,6 +18,7 @@ import { controllerManagerFor } from './controllers/index.ts'
 import { DNS_ADDON, DNS_IMAGE, KUBEADM_ADDONS } from './controllers/kubeadm-addons.ts'
 import { etcdMember } from './etcd/member.ts'
 import type { ImageOverrides } from './images/index.ts'
+import { networkModesOf } from './network-modes.ts'
 import type { CniConfig } from './node/cni/index.ts'
 import { cni } from './node/cni/index.ts'
 import { DISK_GIBIBYTES } from './node/disk.ts'
@@ -228,11 +229,12 @@ function siteOf(kernel: Kernel): NodeSite {
   const other = kernel.slots().find(({ kind }) => kind === cni.kind)?.config as CniConfig | undefined
   const runtime = kernel.slots().find(({ id }) => String(id) === `${other?.node}/containerd`)
   const { imageOverrides, images } = (runtime?.config ?? {}) as Partial<ContainerdConfig>
+  const { podNetwork, proxyMode } = networkModesOf(kernel)
   return {
     apiserver: apiAddress(kernel),
     isKubeadm: images?.includes(componentImage('kube-proxy')) === true,
     imageOverrides,
-    profile: profileOf(kernel),
+    profile: { ...profileOf(kernel), ...(podNetwork && { podNetwork }), ...(proxyMode && { proxyMode }) },
   }
 }
 

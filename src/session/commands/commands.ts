@@ -1,5 +1,7 @@
 // The commands of the user and of a scenario, as data. A session records them; a restore and a shared link replay them.
 
+import type { NetworkModes } from '../../cluster/network-modes.ts'
+import { setNetworkModes } from '../../cluster/network-modes.ts'
 import { addNode } from '../../cluster/world.ts'
 import type { Kernel } from '../../kernel/kernel.ts'
 import type { Message } from '../../kernel/process.ts'
@@ -50,6 +52,8 @@ export type SessionCommand =
   | ({ readonly do: 'answer-call' } & ProgramAnswer)
   /** Adds a node to the cluster. */
   | { readonly do: 'add-node'; readonly isOld?: boolean }
+  /** Changes the modes of the network on all nodes. */
+  | { readonly do: 'set-network'; readonly modes: NetworkModes }
   /** Starts a request stream to a Service. It runs until `stop-requests`. */
   | ({ readonly do: 'send-requests' } & RequestStreamSpec)
   | { readonly do: 'stop-requests'; readonly service: string }
@@ -115,6 +119,9 @@ export function perform(kernel: Kernel, command: SessionCommand): number | strin
       if (kernel.hosts().filter(({ role }) => role === 'node').length >= MAX_CARDS)
         throw new CommandError('NoRoom', NO_ROOM)
       return addNode(kernel, command.isOld)
+    case 'set-network':
+      setNetworkModes(kernel, command.modes)
+      return 0
     case 'send-requests': {
       const { do: _do, ...spec } = command
       return sendRequests(kernel, spec)

@@ -157,6 +157,7 @@ function exportScenario({ scenario, seed, branch, actions, cursor, start, settle
       // The `heal` operations use the same ids.
       operations.push({ fault: command.spec, as: `fault-${faults}` })
     else if (command.do === 'add-node') operations.push({ add: 'node' })
+    else if (command.do === 'set-network') operations.push({ network: command.modes })
     else if (command.do === 'send-requests') {
       const { do: _do, ...requests } = command
       operations.push({ requests })

@@ -32,6 +32,10 @@ export function actionLabel(
     }
     case 'add-node':
       return { en: 'added a node', 'zh-CN': '添加了一个节点' }
+    case 'set-network': {
+      const modes = Object.values(command.modes).join(', ')
+      return { en: `switched to ${modes}`, 'zh-CN': `切换到 ${modes}` }
+    }
     case 'send-requests':
       return { en: `sent requests to ${command.service}`, 'zh-CN': `向 ${command.service} 发送请求` }
     case 'stop-requests':

@@ -10,6 +10,7 @@ import { readYaml, YamlRefusal } from '../../tools/shared/bounded-yaml.ts'
 import { profileFor } from '../cluster-profiles.ts'
 import { files, hasProtoMember, upTo, within } from '../input/basic-schemas.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from '../input/limits.ts'
+import { networkModes } from '../input/network-modes.ts'
 import { requestStreamSpec } from '../input/request-stream-spec.ts'
 import { imageOverrides } from './images-schema.ts'
 import { allowOldKeys, withCurrentKeys } from './old-keys.ts'
@@ -117,6 +118,7 @@ const operation = z.union([
   z.strictObject({
     stop: requestStreamSpec.shape.service.check(z.describe('The Service whose visitors go.')),
   }),
+  z.strictObject({ network: networkModes.check(z.describe('All nodes change to these modes.')) }),
   z.strictObject({ wait: duration }),
   z.strictObject({ until: list(expectation).check(z.minLength(1)) }),
 ])

@@ -206,6 +206,7 @@ export class Script {
       const { from, ...spec } = operation.requests
       return { do: 'send-requests', ...spec, ...(from === undefined ? {} : { from: resolve(from) }) }
     }
+    if ('network' in operation) return { do: 'set-network', modes: operation.network }
     if ('stop' in operation) return { do: 'stop-requests', service: operation.stop }
     return { do: 'waited' }
   }

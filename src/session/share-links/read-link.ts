@@ -4,6 +4,7 @@ import { CommandError } from '../commands/commands.ts'
 import { files, hasProtoMember, upTo, within } from '../input/basic-schemas.ts'
 import { forwardedRequest } from '../input/forwarded-request.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from '../input/limits.ts'
+import { networkModes } from '../input/network-modes.ts'
 import { outsideRequest } from '../input/outside-request.ts'
 import { programAnswer } from '../input/program-answer.ts'
 import { requestStreamSpec } from '../input/request-stream-spec.ts'
@@ -53,6 +54,7 @@ const stamped = z.strictObject({
     z.strictObject({ do: z.literal('hang-up'), request: z.int() }),
     z.strictObject({ do: z.literal('reach-programs') }),
     z.strictObject({ do: z.literal('answer-call'), ...programAnswer.shape }),
+    z.strictObject({ do: z.literal('set-network'), modes: networkModes }),
     z.strictObject({ do: z.literal('chapter'), chapter: z.string() }),
     z.strictObject({ do: z.literal('waited') }),
   ]),

@@ -1,6 +1,7 @@
 // Texts of the lesson's button, which names its effect on the cluster.
 
 import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
+import type { NetworkModes } from '../../../cluster/network-modes.ts'
 
 /** The button's text if the same action affects several machines. */
 export const forMore = (label: LocalizedText, target: string, others: readonly string[]): LocalizedText =>
@@ -18,6 +19,11 @@ export const forMore = (label: LocalizedText, target: string, others: readonly s
 
 export const ADD_NODE: LocalizedText = { en: 'Add a machine', 'zh-CN': '添加一台机器' }
 export const ADD_OLD_NODE: LocalizedText = { en: 'Add a machine of 2021', 'zh-CN': '添加一台 2021 年的机器' }
+
+export function networkWords(modes: NetworkModes): LocalizedText {
+  const names = Object.values(modes).join(', ')
+  return { en: `Switch to ${names}`, 'zh-CN': `切换到 ${names}` }
+}
 
 export function requestWords(service: string): LocalizedText {
   const name = service.slice(service.indexOf('/') + 1)

@@ -6,7 +6,7 @@ import type { LessonAction } from '../../../session/protocol/lesson-view.ts'
 import type { Operation } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
 import { faultButton, faultPhrase, faultTitle } from '../../../session/texts/fault-words.ts'
-import { ADD_NODE, ADD_OLD_NODE, forMore, requestWords } from './action-words.ts'
+import { ADD_NODE, ADD_OLD_NODE, forMore, networkWords, requestWords } from './action-words.ts'
 import type { LessonStep } from './lesson-steps.ts'
 
 /** Replaces `$…` by names of this cluster. Machines in `gone` are skipped. */
@@ -73,6 +73,7 @@ function actionOf(operation: Operation, hit: Hit | null, resolve: Resolve): Less
   if ('kubectl' in operation) return { kind: 'kubectl', label: same(asTyped(resolve(operation.kubectl))) }
   if ('requests' in operation) return { kind: 'requests', label: requestWords(operation.requests.service) }
   if ('add' in operation) return { kind: 'add', label: operation.add === 'node' ? ADD_NODE : ADD_OLD_NODE }
+  if ('network' in operation) return { kind: 'own', label: networkWords(operation.network) }
   if (hit === null) return null
   return 'heal' in operation
     ? { kind: 'heal', label: faultPhrase(hit).heal?.do ?? faultTitle(hit.fault) }
