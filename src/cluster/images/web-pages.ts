@@ -31,6 +31,8 @@ export interface WebRequest {
   /** The `Host` header. */
   readonly host: string
   readonly client: string
+  /** The `X-Forwarded-For` header. */
+  readonly forwardedFor?: string | undefined
   readonly tls?: NetworkRequest['tls']
   readonly body?: string | undefined
 }
@@ -140,10 +142,12 @@ const bootcamp: Answer = (server) =>
     `Hello Kubernetes bootcamp! | Running on: ${server.hostname} | v=${/\d+/.exec(tagOf(server))?.[0] ?? '1'}\n`,
   )
 
-const whoami: Answer = ({ hostname, address }, { method, path, host, client }) =>
-  page(
-    `Hostname: ${hostname}\nIP: 127.0.0.1\nIP: ${address}\nRemoteAddr: ${client}\n${method} ${path} HTTP/1.1\nHost: ${host}\n`,
+const whoami: Answer = ({ hostname, address }, { method, path, host, client, forwardedFor }) => {
+  const forwarded = forwardedFor === undefined ? '' : `X-Forwarded-For: ${forwardedFor}\n`
+  return page(
+    `Hostname: ${hostname}\nIP: 127.0.0.1\nIP: ${address}\nRemoteAddr: ${client}\n${method} ${path} HTTP/1.1\nHost: ${host}\n${forwarded}`,
   )
+}
 
 /** `-text=hello` or `-text hello`. */
 const httpEcho: Answer = ({ args }) => {

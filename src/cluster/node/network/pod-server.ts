@@ -135,6 +135,7 @@ function answerOf(
         port,
         host: headers?.host ?? host,
         client: asker.address,
+        forwardedFor: headers?.['x-forwarded-for'],
         body: request.body,
       },
       ...(tls === undefined ? {} : { tls }),
