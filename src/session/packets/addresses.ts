@@ -35,7 +35,7 @@ function headerOf(tuple: Tuple, { owners }: AddressBook): HeaderView {
 export function contentOf(packet: Packet, book: AddressBook): PacketContent {
   const { type, ttl, outer } = packet
   const dns = type === 'datagram' ? packet.dns : undefined
-  const answer = dns?.records === undefined ? null : (dns.records.at(-1)?.value ?? 'NXDOMAIN')
+  const answer = dns?.records === undefined ? null : answerOf(dns.records)
   return {
     ...headerOf(packet, book),
     name: dns === undefined ? NAMES[type] : 'UDP · DNS',
@@ -95,4 +95,10 @@ export function historyOf(hops: readonly TracedHop[], { owners }: AddressBook): 
       return by === undefined ? [] : [{ by, source, destination, isNew: traced === last }]
     })
     .slice(-MAX_HISTORY)
+}
+
+/** A headless Service has an address for each Pod. The picture has room for two. */
+function answerOf(records: readonly { readonly type: string; readonly value: string }[]): string {
+  const values = records.filter(({ type }) => type === records.at(-1)?.type).map(({ value }) => value)
+  return values.length > 2 ? `${values[0]} +${values.length - 1}` : values.join(', ') || 'NXDOMAIN'
 }
