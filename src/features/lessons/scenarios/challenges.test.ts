@@ -64,6 +64,45 @@ const WAYS: Readonly<Record<string, Readonly<Record<string, readonly AttemptActi
       `patch service shop -p '{"spec":{"selector":{"app":"bakery"}}}'`,
     ],
   },
+  'pod-to-pod': {
+    'who-gets-through': ['stock', 'cart'].map(
+      (pod) => `kubectl exec ${pod} -- curl -I -m 2 $(kubectl get pod shop -o jsonpath={.status.podIP})`,
+    ),
+    'way-back': ['ssh node-2 ip route | grep flannel'],
+  },
+  'cluster-ip': {
+    'find-the-rule': [
+      `ssh node-1 iptables-save | grep DNAT | grep $(kubectl exec client -- curl -s 10.96.0.80 | sed -n 's/^IP: 10/10/p')`,
+    ],
+    refused: ['scale deployment shop --replicas=0', { wait: '3s' }, 'exec client -- curl -m 2 10.96.0.80'],
+  },
+  dns: {
+    'without-names': ['exec client -- curl -I 10.96.0.80'],
+    alias: [
+      'create service externalname shop -n lab --external-name=shop.default.svc.cluster.local',
+      'exec guest -n lab -- curl -I shop',
+    ],
+  },
+  ingress: {
+    'two-sites': [
+      `create ingress bakery --class=nginx --rule='bakery.example/*=bakery:80'`,
+      `curl -H 'Host: bakery.example' 203.0.113.2`,
+      `curl -H 'Host: shop.example' 203.0.113.2`,
+    ],
+    'own-address': [
+      `patch service shop -p '{"spec":{"externalTrafficPolicy":"Local"}}'`,
+      { wait: '2s' },
+      'curl node-2:30080',
+    ],
+  },
+  'network-policy': {
+    'only-the-api': [
+      `kubectl get networkpolicy api-in -o yaml | sed 's/: api/: db/; s/: shop/: api/' | kubectl create -f -`,
+      'exec api -- nc -zv -w 2 db 6379',
+      'exec guest -n lab -- nc -zv -w 2 db.default 6379',
+    ],
+    spy: ['run spy --image=busybox:1.37 --labels=app=shop --restart=Never -- wget -qO- api'],
+  },
   'why-this-node': {
     // One of three solutions. The others are below.
     'let-it-run': ['scale deployment report --replicas=1'],
@@ -277,6 +316,14 @@ const NEAR_MISSES: readonly [string, string, string, readonly AttemptAction[]][]
     'only the leader stops',
     [stopped('etcd-1'), { wait: '3s' }, { heal: 'fault-3' }],
   ],
+  [
+    'cluster-ip',
+    'find-the-rule',
+    'all rules are printed',
+    ['exec client -- curl -s 10.96.0.80', 'ssh node-1 iptables-save | grep DNAT | grep shop'],
+  ],
+  ['dns', 'alias', 'the guest names the namespace', ['exec guest -n lab -- curl -I shop.default']],
+  ['ingress', 'own-address', 'the node still masquerades', ['curl node-2:30080']],
   ['who-keeps-it', 'night', 'the Pods are only deleted', ['delete pod -l app=db']],
 ]
 
