@@ -13,7 +13,7 @@ const MOTION_MILLIS = 5_000
 async function summaryOf(scenario: Scenario): Promise<LessonSummary> {
   const { lessonStepsOf, lessonStepText } = await lessonSteps()
   const { readingMillis } = await readingTime()
-  const { name, title, about } = scenario
+  const { name, title } = scenario
   const steps = lessonStepsOf(scenario)
   const questions = scenario.chapters.flatMap((chapter) => chapter.questions)
   const minutes = (language: 'en' | 'zh-CN'): number => {
@@ -31,7 +31,6 @@ async function summaryOf(scenario: Scenario): Promise<LessonSummary> {
   return {
     name,
     title,
-    about,
     steps: steps.map((step) => lessonStepText(scenario, step).id),
     ends: steps.map((step) => step.milestones.at(-1)?.id ?? lessonStepText(scenario, step).id),
     minutes: { en: minutes('en'), 'zh-CN': minutes('zh-CN') },

@@ -6,7 +6,6 @@ export interface LessonSummary {
   readonly name: string
   /** The question that the lesson answers. */
   readonly title: LocalizedText
-  readonly about: LocalizedText
   /** The ids of the steps, in order. With fewer than two the scenario has no lesson, and is for free play. */
   readonly steps: readonly string[]
   /** The last milestone of each step. A link with this milestone opens the step at its end. */

@@ -7,7 +7,6 @@ const text = { en: '', 'zh-CN': '' }
 const lesson = (name: string): LessonSummary => ({
   name,
   title: text,
-  about: text,
   steps: ['opening', 'middle', 'last'],
   ends: ['opening', 'middle', 'last'],
   minutes: { en: 1, 'zh-CN': 1 },
