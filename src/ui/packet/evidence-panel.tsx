@@ -65,8 +65,10 @@ export function EvidencePanel({ evidence, at, hasFailed }: PanelProps) {
   useEffect(() => {
     const box = panel.current
     if (box === null || evidence === null) return
-    const deciding = box.querySelector<HTMLElement>('[data-now="true"]')
-    box.scrollTop = deciding === null ? 0 : deciding.offsetTop + deciding.offsetHeight - box.clientHeight
+    // The first command's deciding rows come into sight.
+    const deciding = [...box.querySelectorAll<HTMLElement>(':scope > :first-child > [data-now="true"]')]
+    const bottom = Math.max(0, ...deciding.map(({ offsetTop, offsetHeight }) => offsetTop + offsetHeight))
+    box.scrollTop = Math.min(deciding[0]?.offsetTop ?? 0, bottom - box.clientHeight)
   }, [evidence])
   const block = ({ where, command, line, rows, writer }: Evidence) => (
     <div>
