@@ -7,6 +7,7 @@ import { useRef } from 'react'
 import type { PacketJourney, PacketStep } from '../../session/protocol/views.ts'
 import { useSize } from '../design/use-size.ts'
 import { useTexts } from '../i18n/use-texts.ts'
+import { usePractice } from '../store/exercise.ts'
 import { useMode } from '../store/mode.ts'
 import { useView } from '../store/view.ts'
 import { CommandButton, EvidencePanel } from './evidence-panel.tsx'
@@ -82,10 +83,12 @@ function Suggestions() {
       (name) => name.startsWith('default/') && name !== 'default/kubernetes',
     ),
   )
+  // The lines could be the solution of an exercise.
+  if (usePractice() !== null) return <p className="journey-empty">{texts.noRequest}</p>
   const request = `kubectl exec client -- curl -s ${service?.split('/')[1] ?? 'web'}`
   return (
     <div className="journey-empty">
-      <p>{texts.noRequest}</p>
+      <p>{texts.tryLines}</p>
       {[...(service === undefined ? NEW_SERVICE : []), NEW_CLIENT, request].map((line) => (
         <CommandButton key={line} command={line} line={line} />
       ))}

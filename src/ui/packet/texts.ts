@@ -44,7 +44,8 @@ const en = {
   emptyTitle: 'Follow one packet',
   emptyWords:
     'Send a request with `curl`, `ping` or `nslookup`. This view stops it at each hop, and shows the line that decided where it goes.',
-  noRequest: 'No request yet. Try these lines:',
+  noRequest: 'No request yet.',
+  tryLines: 'No request yet. Try these lines:',
   unseen:
     'No machine has seen this request. It’s still on its way, or the machine that it was sent to is off or cut off.',
 }
@@ -85,7 +86,8 @@ const zhCN: Texts<typeof en> = {
   emptyTitle: '跟着一个数据包走',
   emptyWords:
     '用 `curl`、`ping` 或 `nslookup` 发一个请求。数据包每走一步都会停下，让你看清是哪一行规则决定了去向。',
-  noRequest: '还没有请求。试试这几条命令：',
+  noRequest: '还没有请求。',
+  tryLines: '还没有请求。试试这几条命令：',
   unseen: '还没有机器收到这个请求。请求可能还在路上，也可能目标机器已经断电或断网。',
 }
 
