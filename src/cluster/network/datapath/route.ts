@@ -232,10 +232,11 @@ export function sourceAddress(destination: string, tables: Tables): string {
 
 function forward(walk: Walk, exit: Exit): boolean {
   const { origin, packet } = walk
-  const { bridge, filtersBridge, forwards } = walk.tables.machine
+  const { bridge, filtersBridge, forwards, proxyMode } = walk.tables.machine
   if (origin.kind === 'machine') return add(walk, { kind: 'route', ...exit, packet })
-  // br_netfilter keeps a frame on the bridge even after DNAT, so its TTL stays.
-  if (origin.kind === 'pod' && exit.route.device === bridge && filtersBridge) return true
+  // br_netfilter keeps a frame on the bridge even after iptables' DNAT, so its TTL stays. IPVS takes the packet in, and routes it.
+  const isByIpvs = proxyMode === 'ipvs' && walk.hops.some(({ kind }) => kind === 'dnat')
+  if (origin.kind === 'pod' && exit.route.device === bridge && filtersBridge && !isByIpvs) return true
   if (!forwards) return drop(walk, 'forwarding-off')
   if (packet.ttl <= 1) return drop(walk, 'ttl-exceeded', 'refused')
   return add(walk, { kind: 'route', ...exit, packet: { ...packet, ttl: packet.ttl - 1 } })
