@@ -268,6 +268,27 @@ const timeGetPods = async ({ page }: VitrinePage): Promise<number> => {
   })
 }
 
+for (const view of ['map', 'packet'])
+  test(`the lab keeps 50 frames a second with 20 requests a second, in the ${view} view`, async ({
+    open,
+    page,
+  }) => {
+    const vitrine = await open({ query: { scenario: 'lab', view } })
+    await vitrine.openShop(20)
+    await vitrine.pass(120)
+    const figures = await page.evaluate(async () => {
+      const api = window.vitrine!
+      await api.play(1)
+      const [{ now }, began] = [await api.state(), performance.now()]
+      let frames = 0
+      while ((await new Promise(requestAnimationFrame)) - began < 10_000) frames++
+      return { 'mean frames/s': frames / 10, 'virtual seconds': ((await api.state()).now - now) / 1e6 }
+    })
+    report(view, figures)
+    expect(figures['mean frames/s']).toBeGreaterThanOrEqual(50)
+    expect(figures['virtual seconds']).toBeGreaterThan(9)
+  })
+
 test('in the lab, kubectl get pods answers within 200 ms, whatever is playing', async ({ open, page }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   const { kubectl, timeline } = vitrine.texts

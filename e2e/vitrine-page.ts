@@ -242,14 +242,14 @@ export class VitrinePage {
   }
 
   /** Starts three Pods behind the Service web. From second 30 on, the Service gets requests. */
-  openShop(): Promise<void> {
-    return this.page.evaluate(async () => {
+  openShop(rate?: number): Promise<void> {
+    return this.page.evaluate(async (perSecond) => {
       const api = window.vitrine!
       await api.kubectl('create deployment web --image=nginx:1.29 --replicas=3')
       await api.kubectl('expose deployment web --port=80')
       await api.seek({ at: '30s' })
-      await api.sendRequests({ service: 'default/web' })
-    })
+      await api.sendRequests({ service: 'default/web', perSecond })
+    }, rate)
   }
 
   /** Advances virtual time by this many seconds. */
