@@ -9,7 +9,8 @@ export const flanneldDown: Fault = {
   title: { en: 'Stop flanneld', 'zh-CN': '停止 flanneld' },
   explains: {
     en: 'The routes stay in the kernel, so packets still flow. But the node gets no route to a new node, and has none at all after a reboot.',
-    'zh-CN': '路由还在内核里，数据包照常转发。但这个节点得不到通往新节点的路由；重启之后，原有的路由也没了。',
+    'zh-CN':
+      '路由还在内核里，数据包照常转发。但这个节点得不到通往新节点的路由；重启之后，原有的路由也会消失。',
   },
   wording: {
     did: { en: 'stopped flanneld on …', 'zh-CN': '停止了 … 上的 flanneld' },

@@ -51,8 +51,7 @@ export const isNameServer = (address: string): boolean =>
 const websiteAt = (address: string): string | undefined =>
   Object.keys(WEBSITES).find((name) => WEBSITES[name] === address)
 
-export const isOutside = (address: string): boolean =>
-  isNameServer(address) || websiteAt(address) !== undefined
+const isOutside = (address: string): boolean => isNameServer(address) || websiteAt(address) !== undefined
 
 /** The answer of a public address. Null: nobody has it or listens on this port, and the packets are lost. */
 export function answerFromOutside(

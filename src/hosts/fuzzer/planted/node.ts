@@ -64,8 +64,8 @@ export const nodeBugs: readonly PlantedBug[] = [
     changes: [
       {
         file: `${node}/cni/cni.ts`,
-        find: "(start.disk as CniState['disk'] | undefined) ?? emptyDisk()",
-        replace: "{ ...emptyDisk(), podCIDR: (start.disk as HostLocal | undefined)?.podCIDR ?? '' }",
+        find: "(start.disk as CniState['disk'] | undefined) ?? emptyDisk(config)",
+        replace: "{ ...emptyDisk(config), podCIDR: (start.disk as HostLocal | undefined)?.podCIDR ?? '' }",
       },
     ],
     checks: ['pod-addresses-unique'],
