@@ -73,7 +73,7 @@ chapters:
 
             This balancer passes packets on unchanged. Others connect to the NodePort, or straight to Pods. Without a cloud, the address stays `<pending>` until you install something like MetalLB.
           zh-CN: |-
-            总不能让访客记端口号，节点也会宕机。改成 **LoadBalancer** 类型，云厂商就给一个固定 IP，转到健康的节点。可它只做四层转发，不认域名，十个网站得买十个。
+            总不能让访客记端口号，节点也会宕机。改成 **LoadBalancer** 类型，云厂商就给一个固定 IP，转到健康的节点。可它只认 IP 和端口（四层），十个网站得买十个。
 
             这里的负载均衡器原样转发数据包，也有的转给 NodePort，或者直连 Pod。自建集群要装 MetalLB 之类的组件，否则地址一直是 `<pending>`。
         on: { type: hops, flow: client, direction: request, destination: 203.0.113.1 }
@@ -112,7 +112,7 @@ chapters:
             每个 HTTP 请求都在 `Host` 头里带着域名。**Ingress** 就是按域名和路径写的规则，比如 `shop.example` 转给 `shop`。这样多个网站就能共用一个 IP。
         view: map
         look: [nodes]
-        proof: { kind: file, name: ingress.yaml, fields: [spec.rules] }
+        proof: { kind: file, name: ingress.yaml, fields: ['- host'] }
         on: { type: storage, op: put, resource: ingresses }
         after: balancer
     questions:
@@ -250,7 +250,7 @@ chapters:
           en: |-
             The host matches your rule. The controller picks a Pod from the Service's endpoints and connects straight to it, skipping the ClusterIP. Unlike the kernel, it can choose again for every request.
           zh-CN: |-
-            域名匹配上了。控制器从 Service 的端点列表里选一个 Pod，直接连过去，不经过 ClusterIP。这是七层转发，每个请求都可以重新选 Pod。
+            域名匹配上了。控制器从 Service 的端点列表里选一个 Pod，直接连过去，不经过 ClusterIP。按 HTTP 内容转发叫七层转发，每个请求都可以重新选 Pod。
         on: { type: hops, flow: backend }
         hop: proxy
         after: first

@@ -88,11 +88,11 @@ chapters:
         title: { en: The API's node checks the packet, zh-CN: api 所在的节点检查后放行 }
         text:
           en: |-
-            The sender has the right label, so the packet passes. The network plugin enforces this, by turning labels into addresses for the kernel. Calico and Cilium can. With flannel alone, a policy is saved and does nothing.
+            The sender has the right label, so the packet passes. The network plugin enforces this, by turning labels into addresses for the kernel. Calico and Cilium can. flannel needs a helper, as here: without one, a policy is saved and does nothing.
 
             In this cluster, flannel carries the packets, and a second program enforces the policies. k3s and Canal split the work that way.
           zh-CN: |-
-            来源的标签对得上，放行。执行策略的是网络插件，由它把标签换算成 IP，写进内核。Calico、Cilium 都支持；只装 flannel 的话，策略能创建，但不生效。
+            来源的标签对得上，放行。执行策略的是网络插件，由它把标签换算成 IP，写进内核。Calico、Cilium 都支持；flannel 得像这里一样另配组件，否则策略不生效。
 
             这个集群里，flannel 负责连通，另有组件执行策略。k3s 和 Canal 都是这样分工的。
         view: packet
@@ -186,7 +186,7 @@ chapters:
         title: { en: The shop may only call the API, zh-CN: 小店只许访问 api }
         text:
           en: |-
-            Policies can also limit outgoing connections, called **egress**. If the shop is ever hacked, it shouldn't get anywhere but the API. Each direction is isolated separately, so calls to the shop still get in.
+            Policies can also limit outgoing connections, called **egress**. A hacked shop then gets no further than the API. Calls to the shop aren't affected.
           zh-CN: |-
             策略也能限制**出站**（egress）。这样就算小店被攻破，也只能连到 `api`。入站和出站分开计算，所以访问小店不受影响。
         view: map

@@ -255,7 +255,7 @@ chapters:
           en: |-
             No wrapping, no extra bytes, no port 8472. A switch delivers the packet by node-2's hardware (MAC) address. The catch: the nodes must share one local network. A router between them wouldn't know where Pod addresses belong.
           zh-CN: |-
-            省了 50 字节，也用不着 8472 端口，交换机按 node-2 的 MAC 地址就能送到。前提是节点在同一个二层网络；中间隔着路由器，它就不知道 Pod IP 该往哪转。
+            省了 50 字节，也用不着 8472 端口，交换机按 node-2 的 MAC 地址就能送到。前提是节点在同一个局域网（二层互通）；中间隔着路由器，它就不知道 Pod IP 该往哪转。
         on: { type: hops, flow: client, direction: request }
         hop: transmit
         after: gateway
