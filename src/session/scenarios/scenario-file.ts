@@ -12,6 +12,7 @@ import { files, hasProtoMember, upTo, within } from '../input/basic-schemas.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from '../input/limits.ts'
 import { networkModes } from '../input/network-modes.ts'
 import { requestStreamSpec } from '../input/request-stream-spec.ts'
+import { milestoneHop } from './hop-schema.ts'
 import { imageOverrides } from './images-schema.ts'
 import { allowOldKeys, withCurrentKeys } from './old-keys.ts'
 import { OPENING } from './opening.ts'
@@ -125,31 +126,6 @@ const operation = z.union([
 
 const view = z.enum(['architecture', 'map', 'packet'])
 
-const hop = z.enum([
-  'resolve',
-  'proxy',
-  'send',
-  'receive',
-  'decapsulate',
-  'bridge-in',
-  'bridge-out',
-  'dnat',
-  'no-endpoints',
-  'route',
-  'policy',
-  'policy-ingress',
-  'policy-egress',
-  'snat',
-  'conntrack',
-  'conntrack-new',
-  'conntrack-original',
-  'conntrack-reply',
-  'encapsulate',
-  'transmit',
-  'deliver',
-  'drop',
-])
-
 const proof = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('decision') }).check(z.describe("The scheduler's table.")),
   z.strictObject({ kind: z.literal('output') }).check(z.describe('What the last command printed.')),
@@ -216,9 +192,7 @@ const milestone = z.strictObject({
   view: z
     .optional(view)
     .check(z.describe('The view that shows it. Absent: the view of the milestone before it.')),
-  hop: z
-    .optional(hop)
-    .check(z.describe('For the Packet view: the hop of a `hops` event at which the packet stands.')),
+  hop: milestoneHop,
   proof: z.optional(proof).check(z.describe('What proves it. Absent: what fits its event.')),
   hops: z
     .optional(list(factPattern))
