@@ -20,7 +20,7 @@ import { momentAt, scoreOf } from './motion.ts'
 import { nextAction } from './next-action.ts'
 import { packetScore, packetStopOf } from './packet-steps.ts'
 import { roomNeeded } from './seats.ts'
-import { proofOf } from './step-proof.ts'
+import { endsWithOutput, proofOf } from './step-proof.ts'
 
 /** A milestone that isn't reached within this time is never reached. */
 const MAX_AHEAD_MICROS = 900_000_000
@@ -454,7 +454,8 @@ export class Lesson {
       packet: packetStopOf(this.session.branch, this.steps.slice(0, index + 1)),
       proof,
       // Windows on the stage show their output themselves.
-      readsOutput: proof.kind === 'output' || (this.endsWithOutput() && proof.kind !== 'conversations'),
+      readsOutput:
+        proof.kind === 'output' || (endsWithOutput(this.steps[index]) && proof.kind !== 'conversations'),
       question: asked === undefined ? null : { id: asked.id, option: this.answers.get(asked.id) ?? null },
       guess: phase === 'words' ? this.guess() : null,
       action: this.isNextAction() ? this.nextAction() : null,
@@ -483,11 +484,6 @@ export class Lesson {
     return [
       ...new Set(this.score.motion.hops.flatMap(({ ways }) => ways.flatMap(({ from, to }) => [from, to]))),
     ]
-  }
-
-  private endsWithOutput(): boolean {
-    const last = this.steps[this.index]?.milestones.at(-1)
-    return last !== undefined && [last.on].flat().some(({ type }) => type === 'output')
   }
 
   private proof(index: number): Proof {

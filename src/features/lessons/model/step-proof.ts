@@ -1,6 +1,12 @@
 // The proof of a step: what its script names, or else the packet's addresses or the scheduler's choice, if the step shows them.
 import type { Hop, Proof } from '../../../session/protocol/lesson-view.ts'
 import type { Milestone } from '../../../session/scenarios/scenario.ts'
+import type { LessonStep } from './lesson-steps.ts'
+
+export function endsWithOutput(step: LessonStep | undefined): boolean {
+  const last = step?.milestones.at(-1)
+  return last !== undefined && [last.on].flat().some(({ type }) => type === 'output')
+}
 
 /** @param resolve fills in names that only the running cluster knows */
 export function proofOf(
