@@ -1,6 +1,6 @@
 // The journey that the Packet view shows, and the reader's step in it. The picture and the column both read it.
 
-import { useEffect, useRef } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { create } from 'zustand'
 import type { PacketJourney, RequestSummary } from '../../session/protocol/views.ts'
 import { call } from '../store/host.ts'
@@ -79,24 +79,30 @@ function useChosenRequest(): RequestSummary | null {
   return choice === 'lost' ? null : choice
 }
 
+/** Each answer of the host has new objects. This keeps the old one while its content is the same. */
+function useStable<T>(value: T): T {
+  const [kept, keep] = useState(value)
+  if (JSON.stringify(kept) !== JSON.stringify(value)) keep(value)
+  return kept
+}
+
 /** Fills the store while the view is open: with the lesson's stop, or else with the chosen request. */
 export function useJourneySource(): void {
   const chosen = useChosenRequest()
   const stop = useView((view) => followed(view)?.packet ?? null)
   const isMoving = useView((view) => followed(view)?.phase === 'moving')
-  const key = JSON.stringify(stop ?? chosen)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each frame has new objects, and the key tells if they differ
+  const subject = useStable(stop ?? chosen)
   useEffect(() => {
-    const of = stop ?? chosen?.seq
-    if (of === undefined) return useJourney.setState({ journey: undefined })
+    if (subject === null) return useJourney.setState({ journey: undefined })
+    const startsAtEnd = 'seq' in subject && subject.origin === 'other' && subject.outcome === 'lost'
     let isCurrent = true
-    void call('packetJourney', of)
+    void call('packetJourney', 'seq' in subject ? subject.seq : subject)
       .catch(() => null)
-      .then((journey) => isCurrent && show(journey, chosen?.origin === 'other' && chosen.outcome === 'lost'))
+      .then((journey) => isCurrent && show(journey, startsAtEnd))
     return () => {
       isCurrent = false
     }
-  }, [key])
+  }, [subject])
   useEffect(() => {
     if (!isMoving) useJourney.setState({ travel: null })
   }, [isMoving])
