@@ -87,7 +87,7 @@ export const bridgeAddress = (podCIDR: string): string =>
   vxlanAddress(podCIDR).replace(/\d+$/, (last) => String(Number(last) + 1))
 
 /** The MTU of the bridge and of the Pods. */
-export const podMtu = ({ podNetwork }: MachineNetwork): number =>
+export const podMtu = ({ podNetwork }: Pick<MachineNetwork, 'podNetwork'>): number =>
   podNetwork === 'vxlan' ? ETHERNET_MTU - VXLAN_BYTES : ETHERNET_MTU
 
 export const machineRange = ({ address }: MachineNetwork): string => address.replace(/\d+\.\d+$/, '0.0/16')

@@ -13,6 +13,7 @@ import { machineResolver } from '../../api/pod-resolver.ts'
 import type { ClusterProfile } from '../../api/profile.ts'
 import { DEFAULT_PROFILE } from '../../api/profile.ts'
 import { mastersThere, nodesThere } from '../../network/addresses.ts'
+import { flannelFiles } from '../network/flanneld.ts'
 import { containerLog } from '../runtime/programs/exec.ts'
 import { filesOfNode, newDisk, placeOnDisk } from '../runtime/programs/node-disk.ts'
 import { SYSTEM_TEXTS } from '../runtime/programs/node-texts.ts'
@@ -66,6 +67,7 @@ export function givenFiles(
     '/etc/hosts': `127.0.0.1\tlocalhost\n${address}\t${names}\n${otherMachines(hostname, context)}`,
     '/etc/resolv.conf': resolvConfText(machineResolver(hostname)),
     ...(isFirst && scriptFolder !== null ? { [`${placeOnDisk(scriptFolder)}/`]: '' } : {}),
+    ...flannelFiles(context),
     ...(runtime === null ? {} : podFiles(runtime, context)),
   })
   if (runtime === null) return tree

@@ -6,7 +6,7 @@ import type { Context } from '../../../kernel/process.ts'
 import { addressOfMachine } from '../../api/machine-names.ts'
 import { mastersThere, networkOf, nodesThere } from '../../network/addresses.ts'
 import type { Peer, PodNetwork } from '../../network/datapath/tables.ts'
-import { vxlanMac } from '../../network/datapath/tables.ts'
+import { CLUSTER_CIDR, podMtu, vxlanMac } from '../../network/datapath/tables.ts'
 
 export interface Flanneld {
   readonly backend: PodNetwork
@@ -44,6 +44,17 @@ export const podNetworkOf = (own: Lease): PodNetwork | null =>
   timeOfWrite(own, 0) === undefined ? null : (own.flanneld?.backend ?? null)
 
 const leaseOf = (node: string, context: Context): Lease => context.diskOf(networkOf(node)) as Lease
+
+/** The file in which this node's daemon tells the CNI plugin about its lease. */
+export function flannelFiles(context: Context): Readonly<Record<string, string>> {
+  const own = context.diskOf(networkOf(context.host)) as Lease | undefined
+  const podNetwork = own === undefined ? null : podNetworkOf(own)
+  if (own === undefined || podNetwork === null) return {}
+  const subnet = own.podCIDR.replace('.0/', '.1/')
+  return {
+    '/run/flannel/subnet.env': `FLANNEL_NETWORK=${CLUSTER_CIDR}\nFLANNEL_SUBNET=${subnet}\nFLANNEL_MTU=${podMtu({ podNetwork })}\nFLANNEL_IPMASQ=true\n`,
+  }
+}
 
 function peerOf(own: Lease, node: string, context: Context): Peer | undefined {
   const { podCIDR, leasedAt } = leaseOf(node, context)

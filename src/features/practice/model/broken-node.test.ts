@@ -68,10 +68,10 @@ test.each<Fault>([
   },
   {
     name: 'no network plugin',
-    harm: 'mv /etc/cni/net.d/10-bridge.conflist /root',
+    harm: 'mv /etc/cni/net.d/10-flannel.conflist /root',
     look: 'ls /etc/cni/net.d; ssh controlplane kubectl describe node node01',
     sees: 'Network plugin returns error: cni plugin not initialized',
-    fix: 'mv /root/10-bridge.conflist /etc/cni/net.d',
+    fix: 'mv /root/10-flannel.conflist /etc/cni/net.d',
   },
 ])('$name', ({ harm, look, sees, fix }) => {
   const terminal = new Terminal(1, { practice: true, kubeadm: true, stacked: true })

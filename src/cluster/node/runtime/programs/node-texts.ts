@@ -53,8 +53,11 @@ WantedBy=multi-user.target
 
 const CNI = `{
   "cniVersion": "1.0.0",
-  "name": "bridge",
-  "plugins": [{"type": "bridge", "bridge": "cni0", "isGateway": true, "ipMasq": true, "ipam": {"type": "host-local"}}]
+  "name": "cbr0",
+  "plugins": [
+    {"type": "flannel", "delegate": {"hairpinMode": true, "isDefaultGateway": true}},
+    {"type": "portmap", "capabilities": {"portMappings": true}}
+  ]
 }
 `
 
@@ -102,9 +105,12 @@ export const NODE_TEXTS: Readonly<Record<string, string>> = {
     'KUBELET_KUBEADM_ARGS="--container-runtime-endpoint=unix:///run/containerd/containerd.sock"\n',
   '/usr/lib/systemd/system/kubelet.service': SERVICE,
   '/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf': DROP_IN,
-  '/etc/cni/net.d/10-bridge.conflist': CNI,
+  '/etc/cni/net.d/10-flannel.conflist': CNI,
   ...Object.fromEntries(
-    ['bridge', 'host-local', 'loopback', 'portmap'].map((name) => [`/opt/cni/bin/${name}`, MACHINE_CODE]),
+    ['bridge', 'flannel', 'host-local', 'loopback', 'portmap'].map((name) => [
+      `/opt/cni/bin/${name}`,
+      MACHINE_CODE,
+    ]),
   ),
   '/run/containerd/containerd.sock': '',
   '/etc/containerd/config.toml':

@@ -1,0 +1,19 @@
+// The answers of nodes, DNS and servers to the questions with which an engineer probes a network.
+
+import { beforeAll, expect, test } from 'vitest'
+import type { NetworkLab } from '../testing/network-lab.ts'
+import { openNetworkLab } from '../testing/network-lab.ts'
+
+let lab: NetworkLab
+
+beforeAll(async () => {
+  lab = await openNetworkLab({ proxyMode: 'iptables' })
+})
+
+test('a node has the files of flannel', () => {
+  expect(lab.onNode('cat /run/flannel/subnet.env', 'node-2')).toContain(
+    'SUBNET=10.244.2.1/24\nFLANNEL_MTU=1450\n',
+  )
+  expect(lab.onNode('cat /etc/cni/net.d/10-flannel.conflist')).toContain('"type": "flannel"')
+  expect(lab.onNode('ls /opt/cni/bin')).toContain('flannel')
+})
