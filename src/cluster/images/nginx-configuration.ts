@@ -66,6 +66,16 @@ const portsOf = ({ inside }: Directive): readonly number[] => {
 
 export const nginxPorts = (files: Files): readonly number[] => [...new Set(serversIn(files).flatMap(portsOf))]
 
+/** True if a server has turned TLS on for the port. */
+export const hasTls = (files: Files, port: number): boolean =>
+  serversIn(files).some((server) =>
+    named(server.inside, 'listen').some(
+      ({ args }, index) =>
+        portsOf(server)[index] === port &&
+        (args.includes('ssl') || named(server.inside, 'ssl')[0]?.args[0] === 'on'),
+    ),
+  )
+
 /** True if the servers of a port know one of these versions of TLS, or say nothing about versions. */
 export function speaksTls(
   files: Files,

@@ -8,7 +8,7 @@ import type { Offer } from '../../linux/shell/system.ts'
 import type { NetworkRequest } from '../../linux/sockets/requests.ts'
 import { parseImage } from './image-reference.ts'
 import type { Onward } from './nginx-configuration.ts'
-import { nginxWay, speaksTls } from './nginx-configuration.ts'
+import { hasTls, nginxWay, speaksTls } from './nginx-configuration.ts'
 
 /** A container that serves, as far as its pages depend on it. */
 export interface WebServer {
@@ -41,7 +41,7 @@ export interface WebPage {
   readonly status: number
   readonly headers: Readonly<Record<string, string>>
   readonly body: string
-  readonly alert?: 'protocol version'
+  readonly alert?: 'protocol version' | 'not TLS'
   /** Another server answers instead. */
   readonly onward?: Onward
 }
@@ -100,6 +100,8 @@ const nginx: Answer = (server, { path, port, host, client, tls }) => {
   })
   const [, place = '/', query = ''] = /^([^?#]*)(\?[^#]*)?/.exec(path) ?? []
   const asked = { port, host, client, path: place, query, hostname: server.hostname }
+  if (tls !== undefined && !hasTls(server.files, port))
+    return { status: 400, headers: {}, body: '', alert: 'not TLS' }
   if (tls !== undefined && !speaksTls(server.files, port, tls))
     return { status: 400, headers: {}, body: '', alert: 'protocol version' }
   const way = nginxWay(server.files, asked)

@@ -55,8 +55,8 @@ export type NetworkAnswer =
       readonly headers: Readonly<Record<string, string>>
       readonly body: string
       readonly address: string
-      /** The server speaks no common version of TLS, so there is no answer but this alert. */
-      readonly alert?: 'protocol version'
+      /** The server speaks no common version of TLS, or none at all, so there is no answer but this alert. */
+      readonly alert?: 'protocol version' | 'not TLS'
       /** The TTL with which the reply to a ping has arrived. */
       readonly ttl?: number
       /** The client's port, if the connection is still open. */

@@ -17,3 +17,7 @@ test('a node has the files of flannel', () => {
   expect(lab.onNode('cat /etc/cni/net.d/10-flannel.conflist')).toContain('"type": "flannel"')
   expect(lab.onNode('ls /opt/cni/bin')).toContain('flannel')
 })
+
+test('a plain nginx speaks no TLS', () => {
+  expect(lab.inPod('curl -k https://web:80')).toMatch(/\(35\).*wrong version number/)
+})

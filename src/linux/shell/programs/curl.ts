@@ -228,6 +228,8 @@ function curlProblem(
         `${answer.address === '' ? 'Resolving' : 'Connection'} timed out after ${took} milliseconds`,
       ]
     case 'answered':
+      if (answer.alert === 'not TLS')
+        return [35, 'OpenSSL/3.0.13: error:0A00010B:SSL routines::wrong version number']
       return answer.alert === undefined
         ? null
         : [35, 'OpenSSL/3.0.13: error:0A00042E:SSL routines::tlsv1 alert protocol version']

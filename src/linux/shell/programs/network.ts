@@ -37,6 +37,7 @@ const wget: LongProgram = function* (run) {
   const answer = yield* request({
     ...{ host, port, path, timeoutSeconds, protocol: 'http', headers: headersOf(options.all('H'), 'Wget') },
     ...(body === undefined ? {} : { method: 'POST', body }),
+    ...(address.isSecure ? { tls: { from: 1.2, to: 1.3 } } : {}),
   })
   const say = function* (text: string): Task<void> {
     if (!options.has('q')) yield* run.streams.stderr.write(text)
@@ -47,6 +48,7 @@ const wget: LongProgram = function* (run) {
   if (answer.kind === 'refused')
     return yield* fail(run, `can't connect to remote host (${answer.address}): Connection refused`)
   if (answer.kind === 'timed-out') return yield* fail(run, 'download timed out')
+  if (answer.alert !== undefined) return yield* fail(run, 'error getting response: Connection reset by peer')
   if (options.has('S'))
     yield* run.streams.stderr.write(`  HTTP/1.1 ${answer.status} ${reasonOf(answer.status)}\n`)
   if (answer.status >= 400)
