@@ -21,3 +21,7 @@ test('a node has the files of flannel', () => {
 test('a plain nginx speaks no TLS', () => {
   expect(lab.inPod('curl -k https://web:80')).toMatch(/\(35\).*wrong version number/)
 })
+
+test('nginx takes no UDP', () => {
+  expect(lab.inPod(`nc -zvu ${lab.podIP('web-2')} 80`)).toContain('refused')
+})

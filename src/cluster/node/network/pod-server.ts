@@ -16,6 +16,7 @@ import { filesToRead } from '../runtime/programs/container-system.ts'
 import type { RunningProgram } from '../runtime/programs/program-state.ts'
 import { identityOf } from '../runtime/records.ts'
 import type { ContainerdDisk, ContainerRecord, SandboxRecord } from '../runtime/store.ts'
+import { DNS_PORT } from './dns.ts'
 
 export interface Served {
   readonly answer: NetworkAnswer
@@ -70,7 +71,7 @@ export function serve(
     ({ status }) => status.state === 'SANDBOX_READY' && (isNode ? status.hostNetwork : status.ip === address),
   )
   if (there.length === 0 && !isNode) return null
-  const listener = findListener(disk, there, port, context)
+  const listener = findListener(disk, there, port, request.protocol, context)
   const sandbox = listener?.sandbox ?? (isNode ? undefined : there[0])
   const pod = sandbox === undefined ? '' : identityOf(sandbox.config).pod
   if (listener === null)
@@ -192,6 +193,7 @@ function findListener(
   disk: ContainerdDisk,
   sandboxes: readonly SandboxRecord[],
   port: number,
+  protocol: NetworkRequest['protocol'],
   context: Context,
 ): Listener | null {
   for (const container of disk.containers.values()) {
@@ -202,7 +204,9 @@ function findListener(
     const servesAt = status.startedAt + behaviour.startSeconds * 1_000_000
     // Nobody knows the ports of an unlisted image. On the machine's own address, it has those that it declares.
     const declares = config?.ports?.some(({ containerPort }) => containerPort === port) === true
-    const listens = behaviour.ports?.includes(port) ?? (declares || !sandbox.status.hostNetwork)
+    // Among the listed images, only a name server takes UDP.
+    const ports = protocol === 'udp' ? behaviour.ports?.filter((one) => one === DNS_PORT) : behaviour.ports
+    const listens = ports?.includes(port) ?? (declares || !sandbox.status.hostNetwork)
     if (servesAt <= context.now && listens) return { container, sandbox, offer: null }
     const program = listenerIn(disk, status.id, port)
     if (program !== undefined) return { container, sandbox, offer: program.offer }
