@@ -25,3 +25,13 @@ test('a plain nginx speaks no TLS', () => {
 test('nginx takes no UDP', () => {
   expect(lab.inPod(`nc -zvu ${lab.podIP('web-2')} 80`)).toContain('refused')
 })
+
+test('the kubelet and kube-proxy listen on their ports', () => {
+  const node = lab.nodeIP('node-2')
+  expect(lab.inPod(`curl -sk https://${node}:10250/healthz`)).toContain('Unauthorized')
+  expect(lab.inPod(`curl ${node}:10249/proxyMode`)).toContain('(7)')
+  expect(lab.onNode('curl -s localhost:10249/proxyMode')).toContain('iptables')
+  expect(lab.onNode('curl -si localhost:10256/healthz')).toContain('200 OK')
+  expect(lab.onNode('ss -ltn').match(/:(?:10249|10256|8472)/g)).toEqual([':10256', ':10249'])
+  expect(lab.onNode('ss -lun').match(/:\d+/g)).toEqual([':8472'])
+})

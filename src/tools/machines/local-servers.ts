@@ -1,6 +1,7 @@
 // The services of a machine listen on local ports. `curl` reaches them there, and `ss` and `netstat` list them.
 
 import type { MachineView, Unit } from '../../cluster/node/machine/machine-calls.ts'
+import { portsOfService } from '../../cluster/node/machine/units.ts'
 import type { Task } from '../../kernel/task.ts'
 import { baseName } from '../../linux/files/files.ts'
 import { readOptions } from '../../linux/shell/options.ts'
@@ -17,6 +18,8 @@ export function answerHere({ address, units }: MachineView, asked: NetworkReques
   const { host, port, protocol, path = '/' } = asked
   const unit = units.find((one) => listensAt(one, port))
   if (unit === undefined || !['localhost', '127.0.0.1', address].includes(host)) return null
+  // The node's network answers for these two, as it does to other machines.
+  if (unit.name === 'kubelet' || unit.name === 'kube-proxy') return null
   if (unit.state !== 'running') return { kind: 'refused', address: host }
   const isHealth = /^\/(?:healthz|livez|readyz)\/?(?:\?|$)/.test(path)
   const [status, body] = protocol !== 'http' ? [0, ''] : isHealth ? [200, 'ok'] : [401, 'Unauthorized\n']
@@ -34,13 +37,24 @@ interface Listening {
 function* listening(): Task<readonly Listening[]> {
   const { units, processes } = yield* answerOf(HERE, { method: 'Look' })
   const components = processes.map(({ command: [path = ''], pid, ports = [] }) => ({
-    ...{ name: path.slice(path.lastIndexOf('/') + 1), pid, ports },
+    name: baseName(path),
+    pid,
+    ports:
+      baseName(path) === 'kube-proxy' && !units.some((unit) => unit.pid === pid)
+        ? portsOfService('kube-proxy')
+        : ports,
   }))
   const own = (yield* ownUnits(units)).map((unit) => ({ ...unit, name: baseName(unit.command[0] ?? '') }))
   return [...[...units, ...own].filter(({ state }) => state === 'running'), ...components].flatMap(
     ({ name, pid, ports }) =>
       [...new Set(ports)].map((port) => ({ name, pid, port: Math.abs(port), isLocal: port < 0 })),
   )
+}
+
+/** The kernel's own UDP socket for VXLAN, if the machine has one. */
+function* udpSockets(): Task<readonly string[]> {
+  const { tables } = yield* answerOf(HERE, { method: 'Network' })
+  return tables?.machine.podNetwork === 'vxlan' ? ['0.0.0.0:8472'] : []
 }
 
 const ss: LongProgram = function* ({ args, streams }) {
@@ -59,18 +73,30 @@ const ss: LongProgram = function* ({ args, streams }) {
     return `${kind}LISTEN 0      4096  ${place} ${(isLocal ? '0.0.0.0:*' : '*:*').padStart(17)}${user} \n`
   })
   const head = `${isMixed ? 'Netid ' : ''}State  Recv-Q Send-Q    Local Address:Port Peer Address:Port Process\n`
-  yield* streams.stdout.write(head + rows.join(''))
+  const udp = (yield* udpSockets()).map(
+    (place) =>
+      `${isMixed ? 'udp   ' : ''}UNCONN 0      0     ${place.padStart(21)} ${'0.0.0.0:*'.padStart(17)} \n`,
+  )
+  const shown = isMixed ? [...udp, ...rows] : options.has('u') ? udp : rows
+  yield* streams.stdout.write(head + shown.join(''))
   return 0
 }
 
-const netstat: LongProgram = function* ({ streams }) {
+const netstat: LongProgram = function* ({ args, streams }) {
   const rows = (yield* listening()).map(({ name, pid, port, isLocal }) => {
     const [kind, place, peer] = isLocal ? ['tcp ', '127.0.0.1', '0.0.0.0:*'] : ['tcp6', '::', ':::*']
     const own = `${place}:${port}`.padEnd(23)
     return `${kind}       0      0 ${own} ${peer.padEnd(23)} LISTEN      ${pid}/${name}\n`
   })
   const head = `Active Internet connections (only servers)\nProto Recv-Q Send-Q ${'Local Address'.padEnd(23)} ${'Foreign Address'.padEnd(23)} State       PID/Program name\n`
-  yield* streams.stdout.write(head + rows.join(''))
+  const udp = (yield* udpSockets()).map(
+    (place) => `udp        0      0 ${place.padEnd(23)} ${'0.0.0.0:*'.padEnd(35)} -\n`,
+  )
+  const [hasTcp, hasUdp] = [/^-\w*t|^--tcp/, /^-\w*u|^--udp/].map((flag) =>
+    args.some((word) => flag.test(word)),
+  )
+  const shown = hasTcp === hasUdp ? [...rows, ...udp] : hasUdp ? udp : rows
+  yield* streams.stdout.write(head + shown.join(''))
   return 0
 }
 

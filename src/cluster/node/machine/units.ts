@@ -77,6 +77,9 @@ const SERVICES: Readonly<Record<string, Service>> = {
   },
 }
 
+/** The ports of a kind of process, also if a container runs it. Negative: only on the loopback address. */
+export const portsOfService = (kind: string): readonly number[] => SERVICES[kind]?.ports ?? []
+
 const TENTH = 100_000
 
 /** Numbers grow with time, as on a real machine. */

@@ -16,6 +16,7 @@ import { NO_COREFILE, readCorefile, UPSTREAM } from './corefile.ts'
 import { directoryOf, hold, watch } from './directory.ts'
 import { dnsBytes, lookUp } from './dns.ts'
 import type { Arrival, NodeNetwork, RequestArrival } from './network-state.ts'
+import { askDaemon } from './node-daemons.ts'
 import { machineOf } from './node-tables.ts'
 import type { Served } from './pod-server.ts'
 import { fileOf, serve } from './pod-server.ts'
@@ -72,6 +73,8 @@ export function acceptRequest(node: NodeNetwork, arrival: RequestArrival): void 
     return void transport(node, answerPacket(node, arrival, ECHO, message.target))
   const byService = apiserverAt(message.target)
   if (byService !== null) return askApiserver(node, arrival, byService)
+  const byDaemon = host.kind === 'machine' ? askDaemon(node, message.flight.packet, request) : null
+  if (byDaemon !== null) return void transport(node, answerPacket(node, arrival, byDaemon, message.target))
   const served = askListener(node, arrival, request)
   if (served === null) return
   const apiserver = apiserverBehind(context.host, served)

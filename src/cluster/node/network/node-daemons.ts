@@ -1,0 +1,39 @@
+// The ports of the kubelet and of kube-proxy: health checks and the proxy's mode. Other pages say that they are not simulated.
+// Leaves out the kubelet's certificate, and that a running kube-proxy can be unhealthy.
+
+import type { Packet } from '../../../linux/network/packet.ts'
+import type { NetworkAnswer, NetworkRequest } from '../../../linux/sockets/requests.ts'
+import { portsOfService } from '../machine/units.ts'
+import type { NodeNetwork } from './network-state.ts'
+import { machineOf } from './node-tables.ts'
+
+const PORTS = { kubelet: 10_250, proxyMetrics: 10_249, proxyHealth: 10_256 }
+
+function pageOf(
+  node: NodeNetwork,
+  port: number,
+  { path, tls, headers }: NetworkRequest,
+): readonly [status: number, body: string] {
+  if (port === PORTS.kubelet) {
+    if (tls === undefined) return [400, 'Client sent an HTTP request to an HTTPS server.\n']
+    if (headers?.authorization === undefined) return [401, 'Unauthorized']
+  } else if (/^\/(?:healthz|livez)\b/.test(path ?? ''))
+    return [200, port === PORTS.proxyHealth ? '{"healthy":true}' : 'ok']
+  if (port === PORTS.proxyMetrics && path === '/proxyMode') return [200, machineOf(node).proxyMode ?? '']
+  return [501, 'Vitrine does not simulate this page.\n']
+}
+
+/** Null: neither daemon listens at the packet's destination. */
+export function askDaemon(node: NodeNetwork, packet: Packet, request: NetworkRequest): NetworkAnswer | null {
+  const { destination: address, destinationPort: port } = packet
+  const ports = node.context
+    .neighbours()
+    .flatMap(({ kind, up }) =>
+      up && (kind === 'kubelet' || kind === 'kube-proxy') ? portsOfService(kind) : [],
+    )
+  const listens = ports.includes(port) || (address === '127.0.0.1' && ports.includes(-port))
+  if (!listens || packet.protocol !== 'tcp') return null
+  const [status, body] = request.protocol === 'http' ? pageOf(node, port, request) : [0, '']
+  const answer = { kind: 'answered', status, headers: {}, body, address } as const
+  return request.tls === undefined || port === PORTS.kubelet ? answer : { ...answer, alert: 'not TLS' }
+}
