@@ -38,7 +38,9 @@ export interface DnsPayload {
   /** A full name, without a dot at its end. */
   readonly name: string
   readonly type: string
-  /** Absent in a query. Empty: NXDOMAIN. */
+  /** True if the name exists, but has no record of this type. */
+  readonly isNoData?: true
+  /** Absent in a query. Empty: NXDOMAIN, unless `isNoData`. */
   readonly records?: readonly { readonly type: string; readonly value: string }[]
 }
 

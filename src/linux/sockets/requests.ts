@@ -83,7 +83,8 @@ export type NetworkAnswer =
 export interface DnsQuestion {
   /** As typed; search paths apply unless it ends in a dot or `search` is false. */
   readonly name: string
-  readonly type: 'A' | 'SRV' | 'CNAME'
+  /** In upper case, such as `AAAA`. */
+  readonly type: string
   /** True if the search paths of `/etc/resolv.conf` apply, as for `nslookup`; `dig` ignores them. */
   readonly search: boolean
   /** The address of the name server to ask. Absent: those of `/etc/resolv.conf`. */
@@ -94,13 +95,13 @@ export interface DnsQuestion {
 export interface DnsRecord {
   /** The full name that it belongs to, without a dot at its end. */
   readonly name: string
-  readonly type: 'A' | 'SRV' | 'CNAME'
+  readonly type: 'A' | 'SRV' | 'CNAME' | 'PTR'
   /** An address, another name, or priority, weight, port and target. */
   readonly value: string
 }
 
 export type DnsAnswer =
-  /** `server` is the address of the DNS server. */
+  /** `server` is the address of the DNS server. No records: the name has only other types. */
   | { readonly kind: 'records'; readonly server: string; readonly records: readonly DnsRecord[] }
   /** NXDOMAIN: the last name that was tried. */
   | { readonly kind: 'no-such-name'; readonly server: string; readonly name: string }

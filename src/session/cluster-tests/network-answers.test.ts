@@ -35,3 +35,14 @@ test('the kubelet and kube-proxy listen on their ports', () => {
   expect(lab.onNode('ss -ltn').match(/:(?:10249|10256|8472)/g)).toEqual([':10256', ':10249'])
   expect(lab.onNode('ss -lun').match(/:\d+/g)).toEqual([':8472'])
 })
+
+test('DNS answers by the type of the question', () => {
+  const name = 'web.default.svc.cluster.local'
+  expect(lab.inPod(`dig AAAA ${name}`)).toMatch(/NOERROR.*\tAAAA\n\n;; SERVER/s)
+  expect(lab.inPod(`dig no${name} AAAA`)).toContain('NXDOMAIN')
+  expect(lab.inPod(`dig +short SRV ${name}`)).toBe(`0 100 80 ${name}.\n`)
+  expect(lab.inPod(`dig +short -x ${lab.clusterIP}`)).toBe(`${name}.\n`)
+  const pod = lab.podIP('web-2')
+  expect(lab.inPod(`nslookup ${pod}`)).toContain(`name = ${pod.replaceAll('.', '-')}.${name}`)
+  expect(lab.inPod('dig MX example.com')).toContain('does not simulate')
+})

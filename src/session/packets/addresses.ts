@@ -35,7 +35,7 @@ function headerOf(tuple: Tuple, { owners }: AddressBook): HeaderView {
 export function contentOf(packet: Packet, book: AddressBook): PacketContent {
   const { type, ttl, outer } = packet
   const dns = type === 'datagram' ? packet.dns : undefined
-  const answer = dns?.records === undefined ? null : answerOf(dns.records)
+  const answer = dns?.records === undefined ? null : dns.isNoData ? 'NODATA' : answerOf(dns.records)
   return {
     ...headerOf(packet, book),
     name: dns === undefined ? NAMES[type] : 'UDP · DNS',

@@ -52,7 +52,7 @@ function endpoints({ candidates, server, by }: HopOf<'dnat'>): ChoiceFigure {
 function searchList({ names, index: asked }: HopOf<'resolve'>, { packet }: Hop): ChoiceFigure {
   const found = packet.dns?.records?.length
   const rows = names.map((value, index): Row => {
-    if (index < asked || (index === asked && found === 0))
+    if (index < asked || (index === asked && found === 0 && !packet.dns?.isNoData))
       return { value, note: notes.missing, state: 'failed' }
     if (index > asked) return { value, note: notes.none, state: 'idle' }
     return { value, note: found === undefined ? notes.asked : notes.found, state: 'chosen' }

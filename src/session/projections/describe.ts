@@ -123,7 +123,11 @@ function messageWords(event: Delivery, facts: Facts): Words {
     case 'dns-query':
       return say(`DNS ${facts.inner}`, facts.name ?? '')
     case 'dns-response':
-      return say('DNS', facts.address || 'NXDOMAIN', facts.answer === 'records')
+      return say(
+        'DNS',
+        facts.address || (facts.answer === 'records' ? 'NOERROR' : 'NXDOMAIN'),
+        facts.answer === 'records',
+      )
     case 'stream':
       return say(
         facts.exitCode === undefined ? (facts.carries ?? '') : `exit ${facts.exitCode}`,

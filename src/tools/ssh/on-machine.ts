@@ -78,10 +78,10 @@ export function* onMachine<R>(
 const hostsOf = ({ files, given }: MachineView): FileEntry | undefined =>
   [...files, ...given].find(([path]) => path === HOSTS)?.[1]
 
-const answerFor = ({ name }: DnsQuestion, value: string): DnsAnswer => ({
+const answerFor = ({ name, type }: DnsQuestion, value: string): DnsAnswer => ({
   kind: 'records',
   server: HOSTS,
-  records: [{ name, type: 'A', value }],
+  records: type === 'A' ? [{ name, type, value }] : [],
 })
 
 /** Adds the machine's name to an effect. */

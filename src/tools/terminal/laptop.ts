@@ -224,7 +224,7 @@ const systemOf = (
 
 /** Outside the cluster, nobody knows its names. */
 export function resolvedOutside({ name, type, server = '127.0.0.53' }: DnsQuestion): DnsAnswer {
-  const value = type === 'A' ? publicAddress(name) : undefined
+  const value = publicAddress(name)
   if (value === undefined) return { kind: 'no-such-name', server, name }
-  return { kind: 'records', server, records: [{ name, type, value }] }
+  return { kind: 'records', server, records: type === 'A' ? [{ name, type, value }] : [] }
 }

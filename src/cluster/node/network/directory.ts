@@ -66,6 +66,7 @@ export function hold({ state, context }: NodeNetwork, packet: Departure | Arriva
 
 export const directoryOf = (state: NetworkState): Directory => ({
   service: (key) => client.get(state, SERVICES, key),
+  services: () => client.list(state, SERVICES),
   slices: (key) => client.byIndex(state, ENDPOINT_SLICES, BY_SERVICE, key),
 })
 

@@ -11,6 +11,7 @@ import type { Corefile } from './corefile.ts'
 /** The cluster's Services and their endpoints, by `namespace/name`. */
 export interface Directory {
   service(key: string): Service | undefined
+  services(): readonly Service[]
   slices(key: string): readonly EndpointSlice[]
 }
 
@@ -25,11 +26,12 @@ export function dnsBytes({ name, records }: DnsPayload): number {
   return asked + (records.length === 0 ? BYTES.soa : records.length * (name.length + BYTES.record))
 }
 
+const REVERSE = '.in-addr.arpa'
 const DOMAIN = 'cluster.local'
 /** An alias may lead to another one; a ring of them ends somewhere. */
 const MAX_ALIASES = 8
 
-/** The records of one full name by this configuration; none: NXDOMAIN. */
+/** The records of one full name by this configuration. */
 export function lookUp(
   asked: string,
   type: DnsQuestion['type'],
@@ -39,6 +41,8 @@ export function lookUp(
   const name = asked.toLowerCase()
   const byHand = hosts.get(name)
   if (byHand !== undefined) return type === 'A' ? [{ name, type, value: byHand }] : []
+  if (type === 'PTR' && name.endsWith(REVERSE) && domains[0] !== undefined)
+    return pointerRecords(name, domains[0], directory)
   const domain = domains.find((one) => name.endsWith(`.${one}`))
   if (domain === undefined) return forwards ? publicRecords(name, type) : []
   // Every name of the domain leads to the same Services.
@@ -51,9 +55,24 @@ export function lookUp(
   }))
 }
 
+/** The name of the Service with this ClusterIP, or the names of the endpoints with this address. */
+function pointerRecords(name: string, domain: string, directory: Directory): readonly DnsRecord[] {
+  const address = name.slice(0, -REVERSE.length).split('.').reverse().join('.')
+  return directory
+    .services()
+    .flatMap(({ metadata, spec }) => {
+      const full = `${metadata.name}.${metadata.namespace}.svc.${domain}`
+      if (spec.clusterIP === address) return [full]
+      return readyEndpoints(directory.slices(`${metadata.namespace}/${metadata.name}`))
+        .filter(({ addresses }) => addresses[0] === address)
+        .map((endpoint) => `${hostOf(endpoint)}.${full}`)
+    })
+    .map((value) => ({ name, type: 'PTR', value }))
+}
+
 function publicRecords(name: string, type: DnsQuestion['type']): readonly DnsRecord[] {
   const value = type === 'A' ? publicAddress(name) : undefined
-  return value === undefined ? [] : [{ name, type, value }]
+  return value === undefined ? [] : [{ name, type: 'A', value }]
 }
 
 function recordsOf(name: string, type: DnsQuestion['type'], directory: Directory): readonly DnsRecord[] {
@@ -94,7 +113,7 @@ function aliasOf(name: string, directory: Directory): string | null {
 function ownRecords(name: string, type: DnsQuestion['type'], directory: Directory): readonly DnsRecord[] {
   const found = find(name, directory)
   if (type === 'SRV') return found === null ? [] : portRecords(name, found, directory)
-  if (type === 'CNAME') return []
+  if (type !== 'A') return []
   const address = (value: string): DnsRecord => ({ name, type: 'A', value })
   if (found === null) return podAddress(name).map(address)
   const { service, before, key } = found

@@ -134,19 +134,23 @@ export function acceptQuery(node: NodeNetwork, arrival: Arrival<InFlight<DnsQuer
   const { corefile, container } = found
   if (corefile.domains.length > 0 && !watch(node, 'names')) return hold(node, arrival)
   const { name, type } = message.question
-  const records = lookUp(name, type, directoryOf(node.state), corefile)
-  const dns = { ...packet.dns, records }
+  const recordsOf = (wanted: string) => lookUp(name, wanted, directoryOf(node.state), corefile)
+  const records = recordsOf(type)
+  const isNoData = records.length === 0 && type !== 'A' && recordsOf('A').length > 0
+  const dns = { ...packet.dns, records, ...(isNoData && { isNoData }) }
   if (corefile.logs) noteAccess(node.disk, container, queryLine(packet, dns), node.context)
   const server = packet.destination
   const answer: DnsAnswer =
-    records.length > 0 ? { kind: 'records', server, records } : { kind: 'no-such-name', server, name }
+    records.length > 0 || isNoData
+      ? { kind: 'records', server, records }
+      : { kind: 'no-such-name', server, name }
   const reply = replyTo(message, { type: 'datagram', payloadBytes: dnsBytes(dns), dns })
   transport(node, { message: { type: 'dns-response', ...reply, answer }, origin: host })
 }
 
 /** A line of CoreDNS's plugin `log`. The duration is made up. */
-function queryLine({ source, sourcePort, payloadBytes }: Packet, answer: Required<DnsPayload>): string {
-  const { id, type, name, records } = answer
-  const result = `${records.length === 0 ? 'NXDOMAIN' : 'NOERROR'} qr,aa,rd ${dnsBytes(answer)}`
+function queryLine({ source, sourcePort, payloadBytes }: Packet, answer: DnsPayload): string {
+  const { id, type, name, records = [], isNoData } = answer
+  const result = `${records.length === 0 && !isNoData ? 'NXDOMAIN' : 'NOERROR'} qr,aa,rd ${dnsBytes(answer)}`
   return `[INFO] ${source}:${sourcePort} - ${id} "${type} IN ${name}. udp ${payloadBytes} false 512" ${result} 0.000${100 + (id % 200)}s\n`
 }

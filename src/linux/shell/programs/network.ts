@@ -4,7 +4,8 @@
 import type { Task } from '../../../kernel/task.ts'
 import { GROUPS_PATH, rowsAt, USERS_PATH } from '../../files/accounts.ts'
 import { addressIn, HOSTS } from '../../files/hosts-file.ts'
-import type { DnsAnswer, DnsQuestion } from '../../sockets/requests.ts'
+import { isAddress } from '../../sockets/internet.ts'
+import type { DnsAnswer, DnsQuestion, DnsRecord } from '../../sockets/requests.ts'
 import { readOptions } from '../options.ts'
 import type { LongProgram, Run } from '../program.ts'
 import { OpenInput } from '../streams.ts'
@@ -88,10 +89,30 @@ const unreachedText = ({ server, isRefused }: DnsAnswer & { readonly kind: 'time
     ? `;; communications error to ${server}#53: connection refused\n;; no servers could be reached\n`
     : ';; connection timed out; no servers could be reached\n'
 
+const RECORD_TYPE = /^(?:a|aaaa|any|axfr|caa|cname|dnskey|ds|https|mx|naptr|ns|ptr|soa|srv|svcb|txt)$/i
+const RECORD_LABELS = { SRV: 'service', CNAME: 'canonical name', PTR: 'name' }
+
+/** An address stands for the question about its name. */
+const questionFor = (name: string, type: string): Pick<DnsQuestion, 'name' | 'type'> =>
+  isAddress(name)
+    ? { name: `${name.split('.').reverse().join('.')}.in-addr.arpa.`, type: 'PTR' }
+    : { name, type }
+
+const dottedValue = ({ type, value }: DnsRecord): string => (type === 'A' ? value : `${value}.`)
+
+/** Warns if a real server may have records that this one lacks. */
+function* noteMissingRecords(run: Run, name: string, type: string, answer: DnsAnswer): Task<void> {
+  const isPublic = /\.(?:com|org|net|io|dev|cn)\.?$/.test(name)
+  const isEmpty = answer.kind === 'records' && answer.records.length === 0
+  if (['ANY', 'AXFR', 'NS', 'SOA'].includes(type) || (isPublic && isEmpty))
+    yield* run.streams.stderr.write(`;; Vitrine does not simulate the ${type} records of ${name}\n`)
+}
+
 const nslookup: LongProgram = function* (run) {
   const [name = '', asked] = run.args.filter((word) => !word.startsWith('-'))
-  const type = run.args.some((word) => /^-(?:query|type|q)=srv$/i.test(word)) ? 'SRV' : 'A'
-  const answer = yield* askServer(asked, { name, type, search: true })
+  const type = /(?:^| )-(?:querytype|query|type|q)=(\w+)/.exec(run.args.join(' '))?.[1]?.toUpperCase() ?? 'A'
+  const answer = yield* askServer(asked, { ...questionFor(name, type), search: true })
+  yield* noteMissingRecords(run, name, type, answer)
   const { server } = answer
   const isBusybox = yield* step(({ installed }) => installed.flavour === 'busybox')
   if (answer.kind === 'timed-out') {
@@ -107,20 +128,18 @@ const nslookup: LongProgram = function* (run) {
   const lines = answer.records.map(({ name: full, type: kind, value }) =>
     kind === 'A'
       ? `Name:\t${full}\nAddress: ${value}\n`
-      : `${full}\t${kind === 'SRV' ? 'service' : 'canonical name'} = ${value}\n`,
+      : `${full}\t${RECORD_LABELS[kind]} = ${value}${isBusybox ? '' : '.'}\n`,
   )
+  if (lines.length === 0) lines.push(`*** Can't find ${name}: No answer\n`)
   yield* run.streams.stdout.write(`${lines.join('')}\n`)
   return 0
 }
 
 const dig: LongProgram = function* (run) {
   const words = run.args.filter((word) => !/^[-+@]/.test(word))
-  const type = words.some((word) => /^srv$/i.test(word))
-    ? 'SRV'
-    : words.some((word) => /^cname$/i.test(word))
-      ? 'CNAME'
-      : 'A'
-  const name = words.find((word) => !/^(?:a|srv|cname|any|in)$/i.test(word)) ?? '.'
+  const wanted = words.find((word) => RECORD_TYPE.test(word))?.toUpperCase() ?? 'A'
+  const typed = words.find((word) => !RECORD_TYPE.test(word) && !/^in$/i.test(word)) ?? '.'
+  const { name, type } = run.args.includes('-x') ? questionFor(typed, wanted) : { name: typed, type: wanted }
   const search = run.args.includes('+search')
   const asked = run.args.find((word) => word.startsWith('@'))?.slice(1)
   const answer = yield* askServer(asked, { name, type, search })
@@ -128,15 +147,16 @@ const dig: LongProgram = function* (run) {
     yield* run.streams.stdout.write(unreachedText(answer))
     return 9
   }
+  yield* noteMissingRecords(run, name, type, answer)
   const records = answer.kind === 'records' ? answer.records : []
   if (run.args.includes('+short')) {
-    yield* run.streams.stdout.write(records.map(({ value }) => `${value}\n`).join(''))
+    yield* run.streams.stdout.write(records.map((one) => `${dottedValue(one)}\n`).join(''))
     return 0
   }
   const status = answer.kind === 'records' ? 'NOERROR' : 'NXDOMAIN'
-  const rows = records.map((one) => `${one.name}.\t30\tIN\t${one.type}\t${one.value}\n`).join('')
+  const rows = records.map((one) => `${one.name}.\t30\tIN\t${one.type}\t${dottedValue(one)}\n`).join('')
   yield* run.streams.stdout.write(
-    `;; ->>HEADER<<- opcode: QUERY, status: ${status}\n\n;; QUESTION SECTION:\n;${name}.\t\tIN\t${type}\n\n${rows === '' ? '' : `;; ANSWER SECTION:\n${rows}\n`};; SERVER: ${answer.server}#53(${answer.server})\n`,
+    `;; ->>HEADER<<- opcode: QUERY, status: ${status}\n\n;; QUESTION SECTION:\n;${name.replace(/\.$/, '')}.\t\tIN\t${type}\n\n${rows === '' ? '' : `;; ANSWER SECTION:\n${rows}\n`};; SERVER: ${answer.server}#53(${answer.server})\n`,
   )
   return 0
 }
@@ -183,7 +203,7 @@ const nc: LongProgram = function* (run) {
 /** `host web`: the address of a name in a few words. */
 const host: LongProgram = function* (run) {
   const [name = '', server] = run.args.filter((word) => !word.startsWith('-'))
-  const answer = yield* askServer(server, { name, type: 'A', search: true })
+  const answer = yield* askServer(server, { ...questionFor(name, 'A'), search: true })
   if (answer.kind === 'timed-out') {
     yield* run.streams.stdout.write(unreachedText(answer))
     return 1
@@ -193,7 +213,9 @@ const host: LongProgram = function* (run) {
     return 1
   }
   const lines = answer.records.map(({ name: full, type, value }) =>
-    type === 'A' ? `${full} has address ${value}\n` : `${full} is an alias for ${value}.\n`,
+    type === 'A'
+      ? `${full} has address ${value}\n`
+      : `${full} ${type === 'PTR' ? 'domain name pointer' : 'is an alias for'} ${value}.\n`,
   )
   yield* run.streams.stdout.write(lines.join(''))
   return 0

@@ -148,8 +148,18 @@ const queryWords = ({ name }: DnsPayload, isLocal: boolean): StepWords =>
         `查询就是一个普通的 UDP 包。服务器只查 \`${name}\` 这一个名字，换名字重试是客户端的事。`,
       )
 
-function answerWords({ name, records = [] }: DnsPayload, { owners, outcome }: HopContext): StepWords {
+function answerWords(
+  { name, type, records = [], isNoData }: DnsPayload,
+  { owners, outcome }: HopContext,
+): StepWords {
   const value = records.at(-1)?.value
+  if (isNoData)
+    return step(
+      'No record of this type',
+      '没有这种记录',
+      `\`${name}\` exists, but has no ${type} record. The answer is empty.`,
+      `\`${name}\` 存在，但没有 ${type} 记录，所以响应是空的。`,
+    )
   if (value === undefined && outcome !== undefined)
     return step(
       'The name doesn’t exist',

@@ -32,11 +32,11 @@ function segmentText(
   return `Flags [P.], seq 1:${payloadBytes + 1}, ack 1, win 507, options [nop,nop,${times}], length ${payloadBytes}`
 }
 
-function dnsText({ id, name, type, records }: DnsPayload): string {
+function dnsText({ id, name, type, records, isNoData }: DnsPayload): string {
   if (records === undefined) return `${id}+ ${type}? ${name}.`
   // The cluster's server is the authority for its own zone, and offers no recursion there.
   const flags = name.endsWith('.cluster.local') ? '*-' : ''
-  if (records.length === 0) return `${id} NXDomain${flags} 0/1/0`
+  if (records.length === 0) return `${id}${isNoData ? '' : ' NXDomain'}${flags} 0/1/0`
   return `${id}${flags} ${records.length}/0/0 ${records.map((one) => `${one.type} ${one.value}`).join(', ')}`
 }
 
