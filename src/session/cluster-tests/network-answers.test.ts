@@ -46,3 +46,8 @@ test('DNS answers by the type of the question', () => {
   expect(lab.inPod(`nslookup ${pod}`)).toContain(`name = ${pod.replaceAll('.', '-')}.${name}`)
   expect(lab.inPod('dig MX example.com')).toContain('does not simulate')
 })
+
+test('the filter table lets the packets of Pods be forwarded', () => {
+  expect(lab.onNode('iptables -S FORWARD')).toMatch(/KUBE-FORWARD.*KUBE-SERVICES.*FLANNEL-FWD/s)
+  expect(lab.onNode('iptables -S KUBE-FIREWALL')).toContain('! -s 127.0.0.0/8 -d 127.0.0.0/8')
+})

@@ -7,6 +7,7 @@ import { base32 } from '@scure/base'
 import { CLUSTER_CIDR } from '../../../cluster/network/datapath/tables.ts'
 import type { RealServer, VirtualServer } from '../../../cluster/network/datapath/virtual-servers.ts'
 import { placeOf } from '../../../cluster/network/datapath/virtual-servers.ts'
+import { KUBE_FORWARD } from './forwarding.ts'
 import type { Chains, Match, Rule } from './rule.ts'
 import { comment, local, MARK, match, RANDOM_PORT, REJECTED, state, toDestination, toPort } from './rule.ts'
 
@@ -187,6 +188,8 @@ const TO_NODE_PORTS: Rule = {
 }
 
 const FILTER_BASE: readonly Rule[] = [
+  { chain: 'KUBE-FORWARD', matches: [state('INVALID')], target: 'DROP' },
+  ...KUBE_FORWARD,
   { chain: 'INPUT', matches: [state('NEW'), EXTERNAL_PORTALS], target: 'KUBE-EXTERNAL-SERVICES' },
   { chain: 'FORWARD', matches: [state('NEW'), PORTALS], target: 'KUBE-SERVICES' },
   { chain: 'FORWARD', matches: [state('NEW'), EXTERNAL_PORTALS], target: 'KUBE-EXTERNAL-SERVICES' },

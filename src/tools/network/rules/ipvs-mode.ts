@@ -3,6 +3,7 @@
 
 import { CLUSTER_CIDR } from '../../../cluster/network/datapath/tables.ts'
 import type { VirtualServer } from '../../../cluster/network/datapath/virtual-servers.ts'
+import { KUBE_FORWARD } from './forwarding.ts'
 import { NAT_BASE } from './iptables-mode.ts'
 import type { Chains, Match, Rule } from './rule.ts'
 import { comment, local, MARK, match, REJECTED, state } from './rule.ts'
@@ -11,6 +12,7 @@ const inSet = (name: string, fields: string): Match =>
   match(`-m set --match-set KUBE-${name} ${fields}`, `match-set KUBE-${name} ${fields}`)
 
 const FILTER: readonly Rule[] = [
+  ...KUBE_FORWARD,
   { chain: 'INPUT', matches: [comment('kubernetes ipvs access filter')], target: 'KUBE-IPVS-FILTER' },
   ...['LOAD-BALANCER', 'CLUSTER-IP', 'EXTERNAL-IP', 'EXTERNAL-IP-LOCAL'].map((name) => ({
     chain: 'KUBE-IPVS-FILTER',

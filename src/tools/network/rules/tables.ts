@@ -3,6 +3,7 @@
 import type { NetworkTables } from '../../../cluster/network/datapath/tables.ts'
 import type { RuleSet } from '../../../cluster/network/datapath/virtual-servers.ts'
 import { dockerRules, flannelRules, hostPortRules } from './container-nat.ts'
+import { FLANNEL_FORWARD, KUBE_FIREWALL } from './forwarding.ts'
 import { iptablesModeChains } from './iptables-mode.ts'
 import { ipvsModeChains } from './ipvs-mode.ts'
 import type { Rule, Table } from './rule.ts'
@@ -25,7 +26,11 @@ export function iptablesOf({
   const services = by('kube-proxy')
   const chainsOf = machine.proxyMode === 'ipvs' ? ipvsModeChains : iptablesModeChains
   const proxy = services.length === 0 ? { nat: [], filter: [] } : chainsOf(services)
-  const filter = proxy.filter
+  const filter = [
+    ...proxy.filter,
+    ...(services.length === 0 ? [] : KUBE_FIREWALL),
+    ...(machine.podNetwork === null ? [] : FLANNEL_FORWARD),
+  ]
   const nat = [
     ...proxy.nat,
     ...hostPortRules(by('portmap')),
