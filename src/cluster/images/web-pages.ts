@@ -175,12 +175,19 @@ const agnhost: Answer = (server, request) =>
       ? hostname(server, request)
       : page('')
 
+const coredns: Answer = (_server, { port, path }) => {
+  const place = `${port}/${fileOf(path)}`
+  if (place === '8080/health' || place === '8181/ready') return page('OK')
+  return page('Vitrine does not simulate this page.\n', 'text/plain', 501)
+}
+
 /** Keyed by the last part of the image's name. */
 const ANSWERS: Readonly<Record<string, Answer>> = {
   nginx,
   httpd,
   whoami,
   agnhost,
+  coredns,
   'http-echo': httpEcho,
   hello,
   liveness,

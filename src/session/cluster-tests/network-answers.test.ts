@@ -51,3 +51,8 @@ test('the filter table lets the packets of Pods be forwarded', () => {
   expect(lab.onNode('iptables -S FORWARD')).toMatch(/KUBE-FORWARD.*KUBE-SERVICES.*FLANNEL-FWD/s)
   expect(lab.onNode('iptables -S KUBE-FIREWALL')).toContain('! -s 127.0.0.0/8 -d 127.0.0.0/8')
 })
+
+test('CoreDNS says OK to its probes', () => {
+  const address = lab.field('pods -n kube-system -l k8s-app=kube-dns', '.items[0].status.podIP')
+  expect(lab.inPod(`curl -s ${address}:8080/health ${address}:8181/ready`)).toContain('OKOK')
+})
