@@ -91,7 +91,11 @@ export function historyOf(hops: readonly TracedHop[], { owners }: AddressBook): 
       const isWrapping =
         kind === 'encapsulate' && hops.slice(index).every(({ hop }) => hop.packet.outer !== undefined)
       const by =
-        index === traced.start ? (owners.get(source)?.name ?? '') : isWrapping ? 'VXLAN' : rewriterOf(traced)
+        index === traced.start
+          ? (owners.get(source)?.name ?? (source.startsWith('127.') ? 'localhost' : ''))
+          : isWrapping
+            ? 'VXLAN'
+            : rewriterOf(traced)
       return by === undefined ? [] : [{ by, source, destination, isNew: traced === last }]
     })
     .slice(-MAX_HISTORY)

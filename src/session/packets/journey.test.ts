@@ -95,6 +95,10 @@ test('a request to the internet is masqueraded, and passes a computer outside', 
   expect(journey.steps.at(-1)?.history.map(({ by }) => by)).toEqual(['client', 'SNAT', '', 'conntrack'])
 })
 
+test('the loopback address is not from outside', () => {
+  expect(follow('curl localhost:1', 'ssh node-1 ').steps.at(-1)?.history[0]?.by).toBe('localhost')
+})
+
 test('an ingress controller opens a second connection', () => {
   run('minikube addons enable ingress')
   page.wait(40)
