@@ -1,10 +1,9 @@
 // Describes the current steps for screen readers. It is a polite live region, and changes at most about once a second.
 
 import { useEffect, useState } from 'react'
-import type { Row } from '../../session/protocol/views.ts'
-import type { Catalogue } from '../../ui/i18n/catalogue.ts'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { useView } from '../../ui/store/view.ts'
+import { sayRow } from './row-sentence.ts'
 
 const quietMillis = 700
 
@@ -25,11 +24,4 @@ export function Transcript() {
       <p>{said}</p>
     </div>
   )
-}
-
-function sayRow(row: Row, texts: Catalogue['stage']): string {
-  const what = row.detail === '' ? row.label : `${row.label} ${row.detail}`
-  return row.from !== null && row.to !== null
-    ? texts.flightSays(row.from, row.to, what)
-    : texts.rowSays(row.process, what)
 }

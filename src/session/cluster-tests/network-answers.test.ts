@@ -1,6 +1,8 @@
 // The answers of nodes, DNS and servers to the questions with which an engineer probes a network.
 
 import { beforeAll, expect, test } from 'vitest'
+import { describe } from '../projections/describe.ts'
+import type { Standing } from '../projections/levels.ts'
 import type { NetworkLab } from '../testing/network-lab.ts'
 import { openNetworkLab } from '../testing/network-lab.ts'
 
@@ -55,4 +57,12 @@ test('the filter table lets the packets of Pods be forwarded', () => {
 test('CoreDNS says OK to its probes', () => {
   const address = lab.field('pods -n kube-system -l k8s-app=kube-dns', '.items[0].status.podIP')
   expect(lab.inPod(`curl -s ${address}:8080/health ${address}:8181/ready`)).toContain('OKOK')
+})
+
+test('the row of a packet has its translated destination', () => {
+  lab.inPod(`curl -s ${lab.clusterIP}`)
+  const event = lab.page.session.branch.recording.all().findLast(({ type }) => type === 'traffic-request')!
+  expect(describe(event, { level: 'story' } as Standing, null, () => undefined).detail).toMatch(
+    /^10\.244\..*:80$/,
+  )
 })

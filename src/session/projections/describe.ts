@@ -1,6 +1,7 @@
 // Rows of the event list. Their labels use the protocols' own terms, so they are the same in every language.
 
 import type { Passage } from '../../cluster/network/datapath/hops.ts'
+import type { PacketMessage } from '../../cluster/network/traffic.ts'
 import type { Delivery, Message } from '../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
@@ -56,6 +57,13 @@ const say = (label: string, detail = '', ok = true, object: string | null = null
   ok,
   object,
 })
+
+/** The destination that a packet has now, after any translation. Undefined: the request is not a packet yet. */
+function destinationOf({ message }: Delivery): string | undefined {
+  const packet = (message as Partial<PacketMessage>).flight?.packet
+  if (packet === undefined) return undefined
+  return packet.protocol === 'icmp' ? packet.destination : `${packet.destination}:${packet.destinationPort}`
+}
 
 function messageWords(event: Delivery, facts: Facts): Words {
   const resource = [facts.resource, facts.subresource].filter(Boolean).join('/')
@@ -115,7 +123,7 @@ function messageWords(event: Delivery, facts: Facts): Words {
     case 'traffic-request':
       return say(
         facts.protocol === 'http' ? `GET ${facts.path}` : (facts.protocol ?? ''),
-        `${facts.host}:${facts.port}`,
+        destinationOf(event) ?? `${facts.host}:${facts.port}`,
       )
     case 'traffic-answer':
       return say(facts.status || (facts.answer ?? ''), facts.pod ?? '', facts.answer === 'answered')
