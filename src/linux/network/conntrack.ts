@@ -11,6 +11,8 @@ export interface ConntrackEntry {
   readonly reply: Tuple
   /** `UNREPLIED` is TCP's `SYN_SENT`. Only UDP and ICMP are `REPLIED`. */
   readonly state: 'UNREPLIED' | 'REPLIED' | 'ESTABLISHED' | 'TIME_WAIT' | 'CLOSE'
+  /** True if the connection began in IPVS mode. IPVS knows no others. */
+  readonly isIpvs?: true
   /** Microseconds of virtual time. */
   readonly createdAt: number
   readonly expiresAt: number

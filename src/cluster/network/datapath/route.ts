@@ -266,7 +266,7 @@ function track(walk: Walk, arrived: Packet, exit: Exit | undefined): void {
   if (exit !== undefined && reason !== undefined)
     add(walk, { kind: 'snat', reason, packet: masqueraded(walk.packet, tables) })
   const entry = newEntry(tupleOf(arrived), walk.packet, tables.now)
-  walk.connection = entry
+  walk.connection = tables.machine.proxyMode === 'ipvs' ? { ...entry, isIpvs: true } : entry
   if (translates(entry)) add(walk, { kind: 'conntrack', use: 'new', entry, packet: walk.packet })
 }
 

@@ -11,8 +11,9 @@ export const IPVS_HEADER = [
 
 export const isConnectionTo = (
   { protocol, address, port }: VirtualServer,
-  { original }: ConntrackEntry,
+  { original, isIpvs }: ConntrackEntry,
 ): boolean =>
+  isIpvs === true &&
   original.destination === address &&
   original.destinationPort === port &&
   original.protocol === protocol.toLowerCase()
