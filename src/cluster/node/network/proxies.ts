@@ -35,7 +35,7 @@ export function proxyRequest(
   const asked: ProxyDecision = { by, host: hostOf(request), path: request.path ?? '/' }
   const forward = (next: NetworkRequest, target: Target | null, decision: ProxyDecision): void =>
     beginCall(node, {
-      message: { ...message, asker, request: next, target },
+      message: { ...message, asker, request: decrypted(next), target },
       seq: flight.request,
       caller: { accepted, decision },
     })
@@ -91,3 +91,6 @@ function byRoutes(
     next: throughGateway(rules, port, request, nextTurn(state, RULES_FILE), directoryOf(state).service),
   }
 }
+
+/** The client's TLS ends at the proxy. */
+const decrypted = ({ tls: _tls, ...plain }: NetworkRequest): NetworkRequest => plain
