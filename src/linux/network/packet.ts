@@ -26,6 +26,8 @@ export interface Packet extends Tuple {
   readonly mss?: number
   /** True if a TCP connection stays open after this reply. */
   readonly keepsAlive?: true
+  /** The number of an echo among those of one `ping`. */
+  readonly sequence?: number
   /** The router that sent a `time-exceeded`. */
   readonly reporter?: string
   readonly dns?: DnsPayload

@@ -8,6 +8,8 @@ export interface NetworkRequest {
   readonly port: number
   /** `tcp` and `udp` only test if a program listens. `icmp` is a ping, and has no port. */
   readonly protocol: 'http' | 'tcp' | 'udp' | 'icmp'
+  /** For a ping: the id that all its echoes have, and the number of this one. */
+  readonly echo?: { readonly id: number; readonly sequence: number }
   /** 64 when absent. */
   readonly ttl?: number
   /** True if the connection stays open after the answer. */

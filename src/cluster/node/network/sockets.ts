@@ -53,11 +53,14 @@ const httpBytes = (
 
 function firstPacket(request: NetworkRequest, ends: Omit<Tuple, 'protocol'>, mss: number): Packet {
   const { protocol, localPort, ttl = INITIAL_TTL, method = 'GET', path = '/' } = request
+  const { id = ends.sourcePort, sequence = 1 } = request.echo ?? {}
   if (protocol === 'icmp')
     return {
       protocol,
       ...ends,
-      destinationPort: ends.sourcePort,
+      sourcePort: id,
+      destinationPort: id,
+      sequence,
       type: 'echo-request',
       ttl,
       payloadBytes: PING_BYTES,
@@ -95,11 +98,11 @@ export function answerPacket(
   /** True if the server has read the request, so that the handshake is over. */
   isOpen = message.flight.packet.type === 'data',
 ): Departure {
-  const { protocol, destination } = message.flight.packet
+  const { protocol, destination, sequence = 1 } = message.flight.packet
   const mss = mssOf(node, host, destination)
   const kept = message.request.keepsAlive && { keepsAlive: true as const }
   const fields = (): Parameters<typeof replyTo>[1] => {
-    if (protocol === 'icmp') return { type: 'echo-reply', payloadBytes: PING_BYTES }
+    if (protocol === 'icmp') return { type: 'echo-reply', sequence, payloadBytes: PING_BYTES }
     if (protocol === 'udp') return { type: 'datagram' }
     if (!isOpen) return { type: 'syn-ack', mss, ...kept }
     const bytes = answer.kind === 'answered' ? httpBytes('HTTP/1.1 200 OK', answer) : mss

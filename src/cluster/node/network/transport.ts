@@ -51,7 +51,9 @@ export function transport(node: NodeNetwork, departure: Departure): Arrival | un
   const last = routed.hops.at(-1)
   assert(last !== undefined, 'a packet has at least one hop')
   if (last.fate === 'dropped') repeatLater(node, departure)
-  if (last.fate === 'dropped' && waited !== undefined) return undefined
+  // The trace has this drop already, so only tcpdump sees it again.
+  if (last.fate === 'dropped' && waited !== undefined)
+    return void capture(node, { ...exchangeOf(message), hops: routed.hops, machine: tables.machine })
 
   const { packet } = last
   const next = last.kind === 'transmit' ? machineAt(last.nextHop, context) : null
@@ -92,6 +94,11 @@ function store({ state, disk, context }: NodeNetwork, { hops, connection }: Rout
   disk.conntrack.set(tupleKey(connection.reply), connection)
 }
 
+function exchangeOf(message: PacketMessage): Pick<Passage, 'request' | 'stream' | 'flow' | 'direction'> {
+  const { request, stream, flow } = message.flight
+  return { request, stream, flow, direction: isRequest(message) ? 'request' : 'reply' }
+}
+
 /** Every hop of every packet goes through here. */
 export function recordPassage(
   node: NodeNetwork,
@@ -99,9 +106,7 @@ export function recordPassage(
   hops: readonly Hop[],
   more: Pick<Passage, 'machine' | 'target' | 'isRetry'> = { machine: machineOf(node) },
 ): void {
-  const { request, stream, flow } = message.flight
-  const direction = isRequest(message) ? 'request' : 'reply'
-  const passage: Passage = { request, stream, flow, direction, hops, ...more }
+  const passage: Passage = { ...exchangeOf(message), hops, ...more }
   node.context.trace({ type: 'hops', passage })
   capture(node, passage)
 }

@@ -5,7 +5,7 @@ import type { Task } from '../../../kernel/task.ts'
 import { addressIn, HOSTS } from '../../files/hosts-file.ts'
 import { INITIAL_TTL } from '../../network/packet.ts'
 import { isAddress } from '../../sockets/internet.ts'
-import type { NetworkAnswer } from '../../sockets/requests.ts'
+import type { NetworkAnswer, NetworkRequest } from '../../sockets/requests.ts'
 import { readOptions } from '../options.ts'
 import type { LongProgram } from '../program.ts'
 import { request, resolveName, sleep, step } from '../system.ts'
@@ -20,13 +20,11 @@ export function* addressOf(host: string): Task<string | undefined> {
   return found.kind === 'records' ? found.records.find(({ type }) => type === 'A')?.value : undefined
 }
 
-function* echo(
-  host: string,
-  ttl: number,
-  timeoutSeconds: number,
+function* sendEcho(
+  asked: Pick<NetworkRequest, 'host' | 'ttl' | 'echo' | 'timeoutSeconds'>,
 ): Task<{ readonly answer: NetworkAnswer; readonly millis: number }> {
   const began = yield* step((system) => system.now)
-  const answer = yield* request({ host, port: 0, protocol: 'icmp', ttl, timeoutSeconds })
+  const answer = yield* request({ ...asked, port: 0, protocol: 'icmp' })
   return { answer, millis: ((yield* step((system) => system.now)) - began) / 1000 }
 }
 
@@ -47,13 +45,21 @@ export const ping: LongProgram = function* (run) {
   yield* stdout.write(
     `PING ${host} (${address})${isBusybox ? ': 56 data bytes' : ' 56(84) bytes of data.'}\n`,
   )
+  const id = yield* step(({ now }) => now % 2 ** 16)
+  const ttl = Number(options.get('t')) || INITIAL_TTL
   let received = 0
   for (let sent = 1; sent <= count; sent++) {
-    const { answer, millis } = yield* echo(address, Number(options.get('t')) || INITIAL_TTL, 1)
+    const sequence = isBusybox ? sent - 1 : sent
+    const { answer, millis } = yield* sendEcho({
+      host: address,
+      ttl,
+      echo: { id, sequence },
+      timeoutSeconds: 1,
+    })
     let line = ''
     if (answer.kind === 'answered') {
       received++
-      const number = isBusybox ? `seq=${sent - 1}` : `icmp_seq=${sent}`
+      const number = `${isBusybox ? '' : 'icmp_'}seq=${sequence}`
       line = `64 bytes from ${address}: ${number} ttl=${answer.ttl ?? INITIAL_TTL} time=${millis.toFixed(3)} ms\n`
     } else if (answer.kind === 'refused') {
       const error = answer.expiredAt === undefined ? 'Destination Port Unreachable' : 'Time to live exceeded'
@@ -79,7 +85,11 @@ export const traceroute: LongProgram = function* (run) {
   const { stdout } = run.streams
   yield* stdout.write(`traceroute to ${host} (${address}), ${maxTtl} hops max, 46 byte packets\n`)
   for (let ttl = 1; ttl <= maxTtl; ttl++) {
-    const { answer, millis } = yield* echo(address, ttl, Number(options.get('w')) || 3)
+    const { answer, millis } = yield* sendEcho({
+      host: address,
+      ttl,
+      timeoutSeconds: Number(options.get('w')) || 3,
+    })
     const router = answer.kind === 'refused' ? answer.expiredAt : undefined
     const place = router ?? address
     const name = options.has('n') ? place : `${place} (${place})`

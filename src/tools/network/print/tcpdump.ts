@@ -47,7 +47,7 @@ function packetText(packet: Packet, exchange: Exchange): string {
   switch (type) {
     case 'echo-request':
     case 'echo-reply':
-      return icmp(`${type.replace('-', ' ')}, id ${sourcePort}, seq 1`, payloadBytes)
+      return icmp(`${type.replace('-', ' ')}, id ${sourcePort}, seq ${packet.sequence ?? 1}`, payloadBytes)
     case 'port-unreachable':
       return icmp(
         `${source} ${protocol === 'icmp' ? 'protocol 1' : protocol} port ${sourcePort} unreachable`,
