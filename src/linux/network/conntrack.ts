@@ -2,7 +2,7 @@
 // translation. The time-outs are Linux's, with kube-proxy's for established connections.
 
 import type { Packet, Tuple } from './packet.ts'
-import { isSameTuple, reversed } from './packet.ts'
+import { isIcmpError, isSameTuple, reversed } from './packet.ts'
 
 export interface ConntrackEntry {
   /** The first packet as it arrived. */
@@ -41,7 +41,7 @@ export const translates = ({ original, reply }: ConntrackEntry): boolean =>
 
 /** The entry once the exchange that this reply stands for is over. An ICMP error leaves it as it is. */
 export function afterReply(entry: ConntrackEntry, reply: Packet, now: number): ConntrackEntry {
-  if (reply.type === 'port-unreachable' || reply.type === 'time-exceeded') return entry
+  if (isIcmpError(reply.type)) return entry
   const ofTcp = reply.type === 'reset' ? 'CLOSE' : reply.keepsAlive === true ? 'ESTABLISHED' : 'TIME_WAIT'
   const state = reply.protocol === 'tcp' ? ofTcp : 'REPLIED'
   return { ...entry, state, expiresAt: expiry(reply, state, now) }

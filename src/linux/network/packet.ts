@@ -15,7 +15,8 @@ export interface Tuple {
 /** `data` is a TCP segment on a connection that is already open. */
 type RequestType = 'syn' | 'data' | 'datagram' | 'echo-request'
 /** An ICMP error has the reversed tuple of the packet that it quotes, because conntrack treats it as a reply to that packet. */
-type IcmpError = 'port-unreachable' | 'time-exceeded'
+const ICMP_ERRORS = ['port-unreachable', 'host-unreachable', 'time-exceeded'] as const
+type IcmpError = (typeof ICMP_ERRORS)[number]
 
 export interface Packet extends Tuple {
   readonly type: RequestType | 'syn-ack' | 'reset' | 'echo-reply' | IcmpError
@@ -28,7 +29,7 @@ export interface Packet extends Tuple {
   readonly keepsAlive?: true
   /** The number of an echo among those of one `ping`. */
   readonly sequence?: number
-  /** The router that sent a `time-exceeded`. */
+  /** The router that sent a `host-unreachable` or a `time-exceeded`. */
   readonly reporter?: string
   readonly dns?: DnsPayload
   /** Present while the packet travels inside a VXLAN packet. */
@@ -55,6 +56,8 @@ export interface VxlanHeader extends Tuple {
 export const INITIAL_TTL = 64
 /** The outer IP, UDP and VXLAN headers, and the inner Ethernet header. */
 export const VXLAN_BYTES = 50
+
+export const isIcmpError = (type: Packet['type']): boolean => ICMP_ERRORS.some((error) => error === type)
 
 export const tupleOf = ({ protocol, source, sourcePort, destination, destinationPort }: Tuple): Tuple => ({
   protocol,

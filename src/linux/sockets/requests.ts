@@ -8,8 +8,13 @@ export interface NetworkRequest {
   readonly port: number
   /** `tcp` and `udp` only test if a program listens. `icmp` is a ping, and has no port. */
   readonly protocol: 'http' | 'tcp' | 'udp' | 'icmp'
-  /** For a ping: the id that all its echoes have, and the number of this one. */
-  readonly echo?: { readonly id: number; readonly sequence: number }
+  /** For a ping: the id that all its echoes have, the number of this one, and the size of its payload. */
+  readonly echo?: {
+    readonly id: number
+    readonly sequence: number
+    readonly bytes: number
+    readonly mayFragment: boolean
+  }
   /** 64 when absent. */
   readonly ttl?: number
   /** True if the connection stays open after the answer. */
@@ -73,6 +78,8 @@ export type NetworkAnswer =
       readonly address: string
       readonly error?: string
       readonly distrust?: Distrust
+      /** The system's text for the error. Absent: `Connection refused`. */
+      readonly errno?: string
       /** The address of the router at which the packet's TTL has run out. */
       readonly expiredAt?: string
     }

@@ -65,6 +65,17 @@ test('without br_netfilter a Service fails only for a Pod on the same node, and 
   expect(reaches(clusterIPOf('near'))).toBe(false)
 })
 
+test('an address without a Pod has no route after three seconds', () => {
+  const gone = addressOf('far').replace(/\d+$/, '99')
+  expect(inClient(`curl -m 5 ${gone}`)).toMatch(/\(7\) .* after 30\d\d ms/)
+  expect(inClient(`nc -z ${gone} 80`)).toContain('No route to host')
+})
+
+test('a ping that must not be fragmented finds the MTU that VXLAN leaves', () => {
+  expect(inClient(`ping -c 1 -M do -s 1422 ${addressOf('far')}`)).toContain('1430 bytes from')
+  expect(inClient(`ping -c 1 -M do -s 1423 ${addressOf('far')}`)).toContain('message too long, mtu=1450')
+})
+
 test('a node knows the cluster’s names only if it asks CoreDNS', () => {
   const name = 'far.default.svc.cluster.local'
   expect(run(`ssh node-1 curl ${name}`)).toContain('Could not resolve host')

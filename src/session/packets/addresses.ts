@@ -17,6 +17,7 @@ const NAMES: Readonly<Record<Packet['type'], string>> = {
   'echo-request': 'ICMP echo',
   'echo-reply': 'ICMP echo reply',
   'port-unreachable': 'ICMP unreachable',
+  'host-unreachable': 'ICMP unreachable',
   'time-exceeded': 'ICMP time exceeded',
 }
 

@@ -97,7 +97,7 @@ function exitCodesOf(passages: readonly Passage[]): number[] {
   if (passage?.flow === 'dns') return [6, 28]
   if (hop?.fate === 'dropped') return [28]
   if (hop?.kind !== 'deliver' || passage?.direction !== 'reply') return []
-  return ['reset', 'port-unreachable'].includes(hop.packet.type) ? [7] : [0]
+  return ['reset', 'port-unreachable', 'host-unreachable'].includes(hop.packet.type) ? [7] : [0]
 }
 
 /** An entry of conntrack has changed its state and its timer since the hop. */

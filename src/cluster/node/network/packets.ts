@@ -111,7 +111,8 @@ function receiveReply(node: NodeNetwork, message: ReplyPacket): void {
     address: sent.destination,
     ...(packet.type === 'echo-reply' && { ttl: packet.ttl }),
     ...(packet.keepsAlive && { localPort: sent.sourcePort }),
-    ...(packet.reporter !== undefined && { expiredAt: packet.reporter }),
+    ...(packet.type === 'time-exceeded' && { expiredAt: packet.reporter ?? '' }),
+    ...(packet.type === 'host-unreachable' && { errno: 'No route to host' }),
   }
   finish(node, call, { ...message.answer, ...seen }, message.target)
 }

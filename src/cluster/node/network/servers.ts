@@ -3,11 +3,13 @@
 import { micros } from '../../../kernel/micros.ts'
 import type { ProcessId } from '../../../kernel/process.ts'
 import type { DnsPayload, Packet } from '../../../linux/network/packet.ts'
+import { isInRange } from '../../../linux/network/routes.ts'
 import { answerFromOutside, isNameServer } from '../../../linux/sockets/internet.ts'
 import type { DnsAnswer, NetworkAnswer, NetworkRequest } from '../../../linux/sockets/requests.ts'
 import { addressOfMachine } from '../../api/machine-names.ts'
 import { routerOf } from '../../api/pod-resolver.ts'
 import type { DropReason } from '../../network/datapath/hops.ts'
+import { machineRange } from '../../network/datapath/tables.ts'
 import type { DnsQuery, InFlight, RequestPacket } from '../../network/traffic.ts'
 import { noteAccess } from './access-log.ts'
 import { apiserverAt, apiserverBehind, toApi } from './api-requests.ts'
@@ -95,7 +97,10 @@ function acceptOutside(node: NodeNetwork, arrival: RequestArrival): void {
   const { request, target, flight } = arrival.message
   const { destination, destinationPort: port } = flight.packet
   const apiserver = apiserverAt(target)
-  const isRouter = request.protocol === 'icmp' && destination === routerOf(node.context.host)
+  const machine = machineOf(node)
+  if (flight.packet.ttl <= 1 && !isInRange(destination, machineRange(machine)))
+    return refuse(node, arrival.message, arrival.host, { type: 'time-exceeded', reporter: machine.gateway })
+  const isRouter = request.protocol === 'icmp' && destination === machine.gateway
   const answer = isRouter ? ECHO : answerFromOutside({ ...request, port }, destination)
   arrivesOutside(node, arrival, apiserver !== null || answer !== null)
   if (apiserver !== null) askApiserver(node, arrival, apiserver)

@@ -17,6 +17,7 @@ import { replyTo, transport } from './transport.ts'
 
 export const LOOPBACK = '127.0.0.1'
 const TCP_IP_HEADER_BYTES = 40
+const ICMP_IP_HEADER_BYTES = 28
 const PING_BYTES = 56
 
 function hostOf({ context }: NodeNetwork, { address }: Asker): Host {
@@ -38,10 +39,10 @@ export function bind(
   return { id, host, source, sourcePort: ephemeralPort(2 * (node.state.seed + id)) }
 }
 
-function mssOf(node: NodeNetwork, host: Host, source: string): number {
+function mtuOf(node: NodeNetwork, host: Host, source: string): number {
   const machine = machineOf(node)
   const isEthernet = host.kind === 'outside' || source === machine.address
-  return (isEthernet ? ETHERNET_MTU : podMtu(machine)) - TCP_IP_HEADER_BYTES
+  return isEthernet ? ETHERNET_MTU : podMtu(machine)
 }
 
 /** The size of an HTTP message. */
@@ -53,7 +54,7 @@ const httpBytes = (
 
 function firstPacket(request: NetworkRequest, ends: Omit<Tuple, 'protocol'>, mss: number): Packet {
   const { protocol, localPort, ttl = INITIAL_TTL, method = 'GET', path = '/' } = request
-  const { id = ends.sourcePort, sequence = 1 } = request.echo ?? {}
+  const { id = ends.sourcePort, sequence = 1, bytes = PING_BYTES } = request.echo ?? {}
   if (protocol === 'icmp')
     return {
       protocol,
@@ -63,7 +64,7 @@ function firstPacket(request: NetworkRequest, ends: Omit<Tuple, 'protocol'>, mss
       sequence,
       type: 'echo-request',
       ttl,
-      payloadBytes: PING_BYTES,
+      payloadBytes: bytes,
     }
   if (protocol === 'udp')
     return { protocol, ...ends, type: 'datagram', ttl, payloadBytes: request.body?.length ?? 0 }
@@ -78,7 +79,15 @@ export function connect(node: NodeNetwork, call: Call<TrafficRequest>, destinati
   const { request, asker, until, stream } = message
   const { id, host, ...own } = bind(node, asker, destination)
   const ends = { ...own, destination, destinationPort: request.port }
-  const packet = firstPacket(request, ends, mssOf(node, host, own.source))
+  const mtu = mtuOf(node, host, own.source)
+  if (request.echo?.mayFragment === false && request.echo.bytes + ICMP_IP_HEADER_BYTES > mtu)
+    return finish(
+      node,
+      call,
+      { kind: 'refused', address: destination, errno: `message too long, mtu=${mtu}` },
+      null,
+    )
+  const packet = firstPacket(request, ends, mtu - TCP_IP_HEADER_BYTES)
   node.state.sockets.set(id, { call, sent: packet, until })
   const isProxy = typeof caller === 'object'
   const flight = { request: seq, stream, flow: isProxy ? 'backend' : 'client', packet } as const
@@ -98,11 +107,11 @@ export function answerPacket(
   /** True if the server has read the request, so that the handshake is over. */
   isOpen = message.flight.packet.type === 'data',
 ): Departure {
-  const { protocol, destination, sequence = 1 } = message.flight.packet
-  const mss = mssOf(node, host, destination)
+  const { protocol, destination, payloadBytes, sequence = 1 } = message.flight.packet
+  const mss = mtuOf(node, host, destination) - TCP_IP_HEADER_BYTES
   const kept = message.request.keepsAlive && { keepsAlive: true as const }
   const fields = (): Parameters<typeof replyTo>[1] => {
-    if (protocol === 'icmp') return { type: 'echo-reply', sequence, payloadBytes: PING_BYTES }
+    if (protocol === 'icmp') return { type: 'echo-reply', sequence, payloadBytes }
     if (protocol === 'udp') return { type: 'datagram' }
     if (!isOpen) return { type: 'syn-ack', mss, ...kept }
     const bytes = answer.kind === 'answered' ? httpBytes('HTTP/1.1 200 OK', answer) : mss

@@ -50,7 +50,7 @@ export function transport(node: NodeNetwork, departure: Departure): Arrival | un
   store(node, routed)
   const last = routed.hops.at(-1)
   assert(last !== undefined, 'a packet has at least one hop')
-  if (last.fate === 'dropped') repeatLater(node, departure)
+  if (last.fate === 'dropped') repeatLater(node, departure, last, tables)
   // The trace has this drop already, so only tcpdump sees it again.
   if (last.fate === 'dropped' && waited !== undefined)
     return void capture(node, { ...exchangeOf(message), hops: routed.hops, machine: tables.machine })
@@ -124,10 +124,17 @@ function capture({ context }: NodeNetwork, passage: Passage): void {
  * Linux sends an unanswered SYN again after one second, then after two more, and so on. The machines before this one would decide
  * as they did, so it starts here. Request streams don't retry: their next request follows soon enough.
  */
-function repeatLater({ context }: NodeNetwork, departure: Departure): void {
+function repeatLater(node: NodeNetwork, departure: Departure, drop: Hop, tables: Tables): void {
+  const { context } = node
   const { message, waited } = departure
   if (message.type !== 'traffic-request' || message.stream !== 0 || message.flight.packet.protocol !== 'tcp')
     return
+  // ARP gives up after three seconds, which is the time of the third SYN.
+  if (drop.kind === 'drop' && drop.reason === 'no-neighbour' && waited === seconds(2))
+    return refuse(node, message, MACHINE, {
+      type: 'host-unreachable',
+      reporter: sourceAddress(message.flight.packet.source, tables),
+    })
   const wait = waited === undefined ? seconds(1) : micros(waited * 2)
   const again: DepartureMessage = { type: 'departure', departure: { ...departure, waited: wait } }
   if (context.now + wait < message.until) context.timer(wait, again, { continues: true })

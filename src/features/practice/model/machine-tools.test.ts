@@ -113,7 +113,7 @@ test('traceroute shows the way to a Pod, and no answer from a Service', () => {
   const gateway = (name: string): string => address(name).replace(/\d+$/, '1')
   expect(way(address('near'))).toEqual([address('near')])
   expect(way(address('far'))).toEqual([gateway('from'), address('far').replace(/\d+$/, '0'), address('far')])
-  expect(way('kubernetes')).toEqual([gateway('from'), '*', '*'])
+  expect(way('kubernetes')).toEqual([gateway('from'), '172.30.2.1', '*'])
   on('kubectl delete pod from near far --now')
 })
 

@@ -47,7 +47,10 @@ const wget: LongProgram = function* (run) {
     return yield* fail(run, `bad address '${host}${port === 80 ? '' : `:${port}`}'`)
   yield* say(`Connecting to ${host}${port === 80 ? '' : `:${port}`} (${answer.address}:${port})\n`)
   if (answer.kind === 'refused')
-    return yield* fail(run, `can't connect to remote host (${answer.address}): Connection refused`)
+    return yield* fail(
+      run,
+      `can't connect to remote host (${answer.address}): ${answer.errno ?? 'Connection refused'}`,
+    )
   if (answer.kind === 'timed-out') return yield* fail(run, 'download timed out')
   if (answer.alert !== undefined) return yield* fail(run, 'error getting response: Connection reset by peer')
   if (options.has('S'))
@@ -195,7 +198,7 @@ const nc: LongProgram = function* (run) {
     if (options.has('v')) yield* run.streams.stderr.write(text)
     return 0
   }
-  const why = answer.kind === 'refused' ? 'Connection refused' : 'Connection timed out'
+  const why = answer.kind === 'refused' ? (answer.errno ?? 'Connection refused') : 'Connection timed out'
   if (isBusybox) return yield* fail(run, `${place}: ${why}`)
   return yield* fail(run, `connect to ${host} (${answer.address}) port ${port} (${protocol}) failed: ${why}`)
 }

@@ -30,7 +30,7 @@ function* sendEcho(
 
 /** The formats are those of busybox and of iputils. */
 export const ping: LongProgram = function* (run) {
-  const options = readOptions(run.args, 'c:W:w:i:qs:t:46n', {})
+  const options = readOptions(run.args, 'c:W:w:i:qs:t:M:I:46n', {})
   const [host = ''] = options.rest
   const count = Math.min(Number(options.get('c')) || Infinity, Number(options.get('w')) || Infinity)
   const isBusybox = yield* step(({ installed }) => installed.flavour === 'busybox')
@@ -42,26 +42,30 @@ export const ping: LongProgram = function* (run) {
       isBusybox ? 1 : 2,
     )
   const { stdout } = run.streams
+  const bytes = Number(options.get('s')) || 56
   yield* stdout.write(
-    `PING ${host} (${address})${isBusybox ? ': 56 data bytes' : ' 56(84) bytes of data.'}\n`,
+    `PING ${host} (${address})${isBusybox ? `: ${bytes} data bytes` : ` ${bytes}(${bytes + 28}) bytes of data.`}\n`,
   )
   const id = yield* step(({ now }) => now % 2 ** 16)
   const ttl = Number(options.get('t')) || INITIAL_TTL
+  const mayFragment = options.get('M') !== 'do'
   let received = 0
   for (let sent = 1; sent <= count; sent++) {
     const sequence = isBusybox ? sent - 1 : sent
     const { answer, millis } = yield* sendEcho({
       host: address,
       ttl,
-      echo: { id, sequence },
+      echo: { id, sequence, bytes, mayFragment },
       timeoutSeconds: 1,
     })
     let line = ''
     if (answer.kind === 'answered') {
       received++
       const number = `${isBusybox ? '' : 'icmp_'}seq=${sequence}`
-      line = `64 bytes from ${address}: ${number} ttl=${answer.ttl ?? INITIAL_TTL} time=${millis.toFixed(3)} ms\n`
-    } else if (answer.kind === 'refused') {
+      line = `${bytes + 8} bytes from ${address}: ${number} ttl=${answer.ttl ?? INITIAL_TTL} time=${millis.toFixed(3)} ms\n`
+    } else if (answer.kind === 'refused' && answer.errno !== undefined)
+      yield* fail(run, `local error: ${answer.errno}`)
+    else if (answer.kind === 'refused') {
       const error = answer.expiredAt === undefined ? 'Destination Port Unreachable' : 'Time to live exceeded'
       line = `From ${answer.expiredAt ?? address} icmp_seq=${sent} ${error}\n`
     }
@@ -74,7 +78,7 @@ export const ping: LongProgram = function* (run) {
   return received > 0 ? 0 : 1
 }
 
-/** Routers outside the cluster are not simulated, so none of them appears. One packet stands for all probes of a hop. */
+/** Routers beyond the machines' own are not simulated. One packet stands for all probes of a hop. */
 export const traceroute: LongProgram = function* (run) {
   const options = readOptions(run.args, 'm:w:q:p:f:i:nIT46', {})
   const [host = ''] = options.rest

@@ -1,6 +1,7 @@
 // The texts for the hops at which a program acts: the resolver, the client, a proxy and the server.
 
 import type { DnsPayload } from '../../../linux/network/packet.ts'
+import { isIcmpError } from '../../../linux/network/packet.ts'
 import type { HopContext, HopOf, StepWords } from './wording.ts'
 import { nameOf, step } from './wording.ts'
 
@@ -96,7 +97,7 @@ export function deliverWords({ packet, host }: HopOf<'deliver'>, context: HopCon
       `The receiver sees a packet from \`${source}\` to its own address. Nothing in it tells of the tables that it has passed.`,
       `接收方看到的，是从 \`${source}\` 发给自己的一个普通的包，看不出一路上查过哪些表。`,
     )
-  if (type === 'reset' || type === 'port-unreachable' || type === 'time-exceeded')
+  if (type === 'reset' || isIcmpError(type))
     return step(
       'An error comes back',
       '收到的是报错',

@@ -53,6 +53,8 @@ function packetText(packet: Packet, exchange: Exchange): string {
         `${source} ${protocol === 'icmp' ? 'protocol 1' : protocol} port ${sourcePort} unreachable`,
         QUOTED_BYTES[protocol],
       )
+    case 'host-unreachable':
+      return icmp(`host ${source} unreachable`, QUOTED_BYTES[protocol])
     case 'time-exceeded':
       return icmp('time exceeded in-transit', QUOTED_BYTES[protocol])
     case 'datagram':

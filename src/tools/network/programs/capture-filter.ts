@@ -2,6 +2,7 @@
 // precedence, and a value without keywords takes those of the value before it.
 
 import type { Packet, Tuple } from '../../../linux/network/packet.ts'
+import { isIcmpError } from '../../../linux/network/packet.ts'
 import { isInRange } from '../../../linux/network/routes.ts'
 import { isAddress, Refusal, unsupported } from './network-tool.ts'
 
@@ -76,7 +77,7 @@ function readExpression(parser: Parser): Test {
 
 /** A filter sees neither the packet inside a VXLAN packet, nor the one that an ICMP error quotes. */
 function outermostHeader(packet: Packet): Tuple {
-  const isError = packet.type === 'port-unreachable' || packet.type === 'time-exceeded'
+  const isError = isIcmpError(packet.type)
   return (
     packet.outer ??
     (isError ? { ...packet, protocol: 'icmp', source: packet.reporter ?? packet.source } : packet)
