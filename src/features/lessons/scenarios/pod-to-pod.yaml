@@ -298,10 +298,10 @@ challenges:
     from: blocked
     compare: { en: 'In the lesson, the client timed out.', zh-CN: 这一课里，`client` 访问小店超时了。 }
     goal:
-      - says: { en: One call is lost between the nodes, zh-CN: 有一个请求丢在两个节点之间 }
+      - says: { en: You send a call that is lost between the nodes, zh-CN: 你发一个请求，让它丢在两个节点之间 }
         when:
           - event: { type: hops, reason: vxlan-blocked }
-      - says: { en: Another gets a page from the shop, zh-CN: 另一个请求得到了小店的响应 }
+      - says: { en: You send another that the shop answers, zh-CN: 你再发一个请求，得到小店的响应 }
         when:
           - event: { type: packet, step: answered, pod: default/shop }
   - id: way-back
