@@ -82,6 +82,9 @@ export function layOutMachine(
   const needed = machine.pods.filter(({ address }) => concerned.includes(address))
   const slots = mode === 'wide' ? 3 : Math.max(needed.length, width >= 14 ? 2 : 1)
   const shown = [...new Set([...needed, ...machine.pods])].slice(0, slots)
+  // Pods stand by address from left to right, whichever gets the packet. Places count from the picture's centre.
+  shown.sort((a, b) => a.address.localeCompare(b.address, 'en', { numeric: true }))
+  if (side === 'left') shown.reverse()
   const podWidth = (width - PADDING) / slots
   const weightOf = (kind: Station): number => (kind === 'device' ? 1.55 : isInterface(kind) ? 1.15 : 1)
   const heading = mode === 'wide' ? 1.3 : PADDING / 2
@@ -95,12 +98,10 @@ export function layOutMachine(
     kernel,
     box: place(0, MARGIN, width, centre.height),
     lineX: place(kernelX + kernelWidth - 1.35, 0, 0, 0).x,
-    pods: machine.pods
-      .filter((pod) => shown.includes(pod))
-      .map((pod, index) => ({
-        ...pod,
-        box: place(width - (index + 1) * podWidth - 0.1, 2.7, podWidth - 0.2, 3.1),
-      })),
+    pods: shown.map((pod, index) => ({
+      ...pod,
+      box: place(width - (index + 1) * podWidth - 0.1, 2.7, podWidth - 0.2, 3.1),
+    })),
     stations: machine.stations.map((station) => {
       const room = unit * weightOf(station.kind)
       const height = Math.min(room - 0.25, 2.1 * weightOf(station.kind))
