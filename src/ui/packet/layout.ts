@@ -27,6 +27,8 @@ export interface MachineLayout {
   readonly kernel: Box
   /** The line on which the packet travels. */
   readonly lineX: number
+  /** The label beside the outermost Pod's cable. */
+  readonly vethLabel: Box
   readonly pods: readonly (PacketMachine['pods'][number] & { readonly box: Box })[]
   readonly stations: readonly (PacketMachine['stations'][number] & {
     readonly box: Box
@@ -98,6 +100,7 @@ export function layOutMachine(
     kernel,
     box: place(0, MARGIN, width, centre.height),
     lineX: place(kernelX + kernelWidth - 1.35, 0, 0, 0).x,
+    vethLabel: place(width - (shown.length - 0.5) * podWidth - 3.2, 6.1, 2.2, 1.3),
     pods: shown.map((pod, index) => ({
       ...pod,
       box: place(width - (index + 1) * podWidth - 0.1, 2.7, podWidth - 0.2, 3.1),

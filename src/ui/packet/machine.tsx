@@ -56,6 +56,11 @@ export function Machine({ layout, hop: { place, packet }, hasArrived, writers, i
           {room.width < MIN_ADDRESS_WIDTH ? null : <code>{address}</code>}
         </div>
       ))}
+      {pods.length === 0 ? null : (
+        <div className="journey-veth" style={styleOf(layout.vethLabel)}>
+          <span>{texts.veth}</span>
+        </div>
+      )}
       {stations.map(({ kind, name, address, box: room }) => (
         <div
           key={kind}
