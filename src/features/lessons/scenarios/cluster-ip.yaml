@@ -41,13 +41,13 @@ chapters:
         title: { en: No machine has this address, zh-CN: 哪块网卡上都没有这个 IP }
         text:
           en: |-
-            The ClusterIP exists only in rules, and those match TCP port 80. A ping matches none, so node-1 sends it to its router like any unknown address. Test a Service with curl, not ping.
+            The ClusterIP exists only in rules, which match TCP port 80. A ping matches none, so node-1 sends it to its router, with the node's own address as the source. Test a Service with curl, not ping.
 
-            The source changed on the way: a packet that leaves the Pod network gets its node's address.
+            Every packet that leaves the Pod network gets its node's address. The line in the picture crosses `flannel.1`, but this packet skips that device and isn't wrapped.
           zh-CN: |-
-            ClusterIP 只存在于转发规则里，而规则只匹配 TCP 80 端口。ping 匹配不上，就顺着默认路由出了节点，有去无回。测 Service 要用 curl。
+            ClusterIP 只存在于规则里，规则只匹配 TCP 80 端口。ping 匹配不上，源地址换成节点 IP 就发了出去，有去无回。测 Service 要用 curl。
 
-            图上的源地址也变了，因为离开 Pod 网络的包，都会换上节点的 IP。
+            离开 Pod 网络的包，都会换上节点的 IP。图上的线穿过 `flannel.1`，但这个包走默认路由，不进隧道，也没有封装。
         view: packet
         proof: { kind: none }
         on: { type: hops, packet: echo-request }
@@ -90,7 +90,7 @@ chapters:
         after: no-answer
       - id: dnat
         short: { en: DNAT, zh-CN: DNAT }
-        title: { en: A rule swaps the destination for a Pod, zh-CN: 目的地址改成了一个 Pod }
+        title: { en: A rule swaps the destination for a Pod, zh-CN: 目的地址改成了 Pod 的 IP }
         text:
           en: |-
             kube-proxy's rules pick a Pod at random and write its address into the packet. That's **DNAT**, destination network address translation. It happens on the client's own node: there's no load balancer in the middle.
@@ -191,11 +191,11 @@ chapters:
         title: { en: A long connection stays with one Pod, zh-CN: 长连接始终落在一个 Pod 上 }
         text:
           en: |-
-            This is the second request. conntrack rewrites it without asking the Service's rules. A Service balances connections, not requests. So if clients keep their connections, as with gRPC, new Pods can sit idle while an old one struggles.
+            This is the second request. conntrack rewrites it before routing, without asking the Service's rules. A Service balances connections, not requests. So if clients keep their connections, as with gRPC, new Pods can sit idle while an old one struggles.
 
             To spread requests, let the client balance them, or use a proxy that reads HTTP.
           zh-CN: |-
-            这是第二个请求，直接按 conntrack 改写，不再选 Pod。Service 均衡的是连接，不是请求。所以用 gRPC 这类长连接时，扩容出来的 Pod 可能一直闲着。
+            第二个请求先按 conntrack 改写，再查路由。Service 均衡的是连接，不是请求。所以用 gRPC 这类长连接时，扩容出来的 Pod 可能一直闲着。
 
             想按请求均衡，可以在客户端做负载均衡，或者加一层七层代理。
         view: packet
