@@ -32,11 +32,11 @@ chapters:
           en: |-
             Compare the third numbers: a Pod's address tells you its node. Kubernetes demands that all Pods can reach each other, but leaves the work to a **CNI plugin**. This cluster uses **flannel**.
 
-            CNI stands for Container Network Interface. The container runtime calls the plugin for each new Pod, to give it an interface, an address and routes. The node's range is its `podCIDR`.
+            CNI stands for Container Network Interface. The container runtime calls the plugin for each new Pod, to give it an interface, an address and routes. The node's range is its `podCIDR`. In `10.244.1.0/24`, `/24` means that the first 24 bits, or three numbers, are fixed.
           zh-CN: |-
             看 IP 的第三段，就知道 Pod 在哪个节点。Kubernetes 只规定 Pod 之间要能互通，具体实现交给 **CNI 插件**。这个集群用的是 **flannel**。
 
-            CNI 即容器网络接口（Container Network Interface）。每创建一个 Pod，容器运行时就调用一次插件，配好网卡、IP 和路由。节点的网段写在 `podCIDR` 字段里。
+            CNI 即容器网络接口（Container Network Interface）。每创建一个 Pod，容器运行时就调用一次插件，配好网卡、IP 和路由。节点的网段写在 `podCIDR` 字段里。`10.244.1.0/24` 的 `/24` 表示前 24 位固定，也就是前三段不变。
         look: [nodes]
         proof: { kind: output }
         on: { type: output, stdout: '/^NAME/' }
@@ -54,11 +54,11 @@ chapters:
           en: |-
             A Pod has a network of its own, with one way out: a **veth pair**. That's a virtual cable. One end is `eth0` in the Pod, and the other is on the node.
 
-            Linux calls the Pod's own interfaces and routes a network namespace. The packet you follow is a SYN, the first of a TCP connection.
+            Linux calls the Pod's own interfaces and routes a network namespace. The packet you follow is a TCP SYN, which asks to open a connection. Its TTL counts down at each router, and at 0 the packet is dropped.
           zh-CN: |-
             Pod 有自己独立的网络栈，靠一根虚拟网线连到外面，这叫 **veth pair**。一头是 Pod 里的 `eth0`，另一头在节点上。
 
-            独立的网络栈，就是 Linux 的网络命名空间（network namespace）。图上这个包是 SYN，TCP 三次握手的第一个包。
+            独立的网络栈，就是 Linux 的网络命名空间（network namespace）。图上这个包是 TCP SYN，用来请求建立连接。TTL 是个计数，每过一个路由器减 1，减到 0 就丢弃。
         view: packet
         on: { type: hops, flow: client, direction: request }
         hop: bridge-in
@@ -103,11 +103,11 @@ chapters:
           en: |-
             The network only knows nodes. So `flannel.1` wraps the whole packet in a UDP packet from node-1 to node-2. This kind of tunnel is **VXLAN**. A network made of tunnels is an **overlay**.
 
-            Two more tables from flanneld give the outer address. The neighbour table has the MAC address of node-2's `flannel.1`, and the forwarding database (FDB) says which node has that MAC address.
+            Two more tables from flanneld give the outer address. The neighbour table has the MAC address of node-2's `flannel.1`, and the forwarding database (FDB) says which node has that MAC address. The VNI is a number that tells VXLAN networks apart.
           zh-CN: |-
             底层网络只认节点 IP，所以 `flannel.1` 把整个包装进一个 UDP 包，从 node-1 发往 node-2。这种隧道叫 **VXLAN**，用隧道搭的网络叫 Overlay 网络。
 
-            外层 IP 要查两张表，也都是 flanneld 写的。先从邻居表（ARP 表）查到对端 `flannel.1` 的 MAC 地址，再从转发表（FDB）查到这个 MAC 在哪个节点。
+            外层 IP 要查两张表，也都是 flanneld 写的。先从邻居表（ARP 表）查到对端 `flannel.1` 的 MAC 地址，再从转发表（FDB）查到这个 MAC 在哪个节点。VNI 是编号，用来区分不同的 VXLAN 网络。
         on: { type: hops, flow: client, direction: request }
         hop: encapsulate
         after: route
@@ -242,7 +242,7 @@ chapters:
 
             In a real cluster you choose the mode when you install flannel. Changing it later interrupts traffic.
           zh-CN: |-
-            跨节点还有一种做法。在 flannel 的 **host-gw** 模式下，每个节点就是自己那个网段的网关。去小店的包，直接从 `eth0` 交给 node-2。
+            在 flannel 的 **host-gw** 模式下，节点就是自己网段的网关，即替 Pod 转发的路由器。去小店的包，直接从 `eth0` 交给 node-2。
 
             真实集群一般在安装 flannel 时就选好模式，中途切换会断流。
         on: { type: hops, flow: client, direction: request, hops: '/route transmit/' }
@@ -254,8 +254,12 @@ chapters:
         text:
           en: |-
             No wrapping, no extra bytes, no port 8472. A switch delivers the packet by node-2's hardware (MAC) address. The catch: the nodes must share one local network. A router between them wouldn't know where Pod addresses belong.
+
+            Machines that reach each other through switches alone form a layer 2 network.
           zh-CN: |-
-            省了 50 字节，也用不着 8472 端口，交换机按 node-2 的 MAC 地址就能送到。前提是节点在同一个局域网（二层互通）；中间隔着路由器，它就不知道 Pod IP 该往哪转。
+            省了 50 字节，交换机按 node-2 网卡的硬件地址（MAC 地址）就能送到。前提是节点在同一个局域网，因为路由器不知道 Pod IP 该往哪转。
+
+            机器之间只经过交换机、不经过路由器，就叫在同一个二层网络里。
         on: { type: hops, flow: client, direction: request }
         hop: transmit
         after: gateway
