@@ -140,9 +140,9 @@ chapters:
         title: { en: There's no shop in this namespace, zh-CN: lab 里没有 shop }
         text:
           en: |-
-            The guest's first search domain makes it `shop.lab.svc.cluster.local`. CoreDNS answers **NXDOMAIN**: no such name. The other endings fail, too, and curl gives up.
+            The guest's first search domain makes it `shop.lab.svc.cluster.local`. CoreDNS answers **NXDOMAIN**: no such name. That's the first try. The other three names will fail, too, and then curl gives up.
           zh-CN: |-
-            `guest` 补全出来的是 `shop.lab.svc.cluster.local`。CoreDNS 返回 **NXDOMAIN**，即域名不存在。其余后缀也查不到，curl 只好报错。
+            `guest` 补全出来的是 `shop.lab.svc.cluster.local`。CoreDNS 返回 **NXDOMAIN**，即域名不存在。这是第一次尝试，后三次也会失败。
         on: { type: hops, flow: dns, direction: reply, name: shop.lab.svc.cluster.local }
         hop: deliver
         after: whole-way
