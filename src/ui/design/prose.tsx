@@ -18,7 +18,16 @@ const LONGEST_WHOLE = 24
 const unbroken = (part: string): ReactNode =>
   part.length > LONGEST_WHOLE ? part : <span className="whole">{part}</span>
 
-const wordsOf = (text: string): ReactNode => breakable(text.split(/(?<= )|(?<=[/.=,])(?=\w)/).map(unbroken))
+/** A word as short as an address with its port doesn't break at its dots. */
+const LONGEST_SHORT = 20
+
+const partsOf = (word: string): readonly string[] =>
+  word.length > LONGEST_SHORT ? word.split(/(?<=[/.=,])(?=\w)/) : [word]
+
+function wordsOf(text: string): ReactNode {
+  const words = text.split(/(?<= )/)
+  return breakable(words.flatMap(partsOf).map(unbroken))
+}
 
 export const Code = ({ text }: { readonly text: string }): ReactNode => <code>{wordsOf(text)}</code>
 
