@@ -51,6 +51,12 @@ const en = {
     'No machine has seen this request. It’s still on its way, or the machine that it was sent to is off or cut off.',
 }
 
+/** The other writers are programs, which keep their names. */
+const WRITTEN_BY_ZH_CN: Readonly<Record<string, string>> = {
+  kernel: '由内核写入',
+  'CNI plugin': '由 CNI 插件写入',
+}
+
 const zhCN: Texts<typeof en> = {
   request: '请求',
   groups: { own: '你发的请求', lost: '丢失的请求', answered: '成功的请求' },
@@ -64,7 +70,7 @@ const zhCN: Texts<typeof en> = {
   stations: { routes: '路由表', policy: '网络策略', socket: '本机程序' },
   kernel: '内核',
   veth: 'veth',
-  writers: '谁写的表',
+  writers: '维护者',
   off: '已断电',
   outside: '集群外',
   network: '节点网络',
@@ -76,13 +82,13 @@ const zhCN: Texts<typeof en> = {
   answer: '结果',
   extraBytes: (bytes) => `+${bytes} 字节`,
   fates: { dropped: '丢失', refused: '被拒绝' },
-  setBy: '谁写的',
+  setBy: '改写者',
   history: '数据包用过的地址',
   evidence: '自己查一查',
   toTerminal: '填入终端',
   noOutput: '（没有输出）',
   noEvidence: '这一步不查表。',
-  writtenBy: (name) => `由 ${name} 写入`,
+  writtenBy: (name) => WRITTEN_BY_ZH_CN[name] ?? `由 ${name} 写入`,
   earlier: (time) => `（${time}前）`,
   standsAt: (place) => `数据包的位置：${place}。`,
   emptyTitle: '跟着一个数据包走',

@@ -286,7 +286,7 @@ recap:
     text:
       en: CoreDNS turns a name into a ClusterIP, a rule turns that into a Pod's address, and the Pod network delivers.
       zh-CN: CoreDNS 把名字解析成 ClusterIP，规则再改成 Pod IP，最后由 Pod 网络送达。
-  - lead: { en: 1 namespace, zh-CN: 1 个命名空间 }
+  - lead: { en: 1 namespace, zh-CN: 短名字 }
     text:
       en: A short name works in its own namespace. From any other, write `shop.default`.
       zh-CN: 短名字只在本命名空间里有效，跨命名空间要写 `shop.default`。

@@ -105,7 +105,7 @@ chapters:
 
             Two more tables from flanneld give the outer address. The neighbour table has the MAC address of node-2's `flannel.1`, and the forwarding database (FDB) says which node has that MAC address. The VNI is a number that tells VXLAN networks apart.
           zh-CN: |-
-            底层网络只认节点 IP，所以 `flannel.1` 把整个包装进一个 UDP 包，从 node-1 发往 node-2。这种隧道叫 **VXLAN**，用隧道搭的网络叫 Overlay 网络。
+            底层网络只认节点 IP，所以 `flannel.1` 把整个数据包放进 UDP 包，从 node-1 发往 node-2。这种隧道叫 **VXLAN**，用隧道搭的网络叫 Overlay 网络。
 
             外层 IP 要查两张表，也都是 flanneld 写的。先从邻居表（ARP 表）查到对端 `flannel.1` 的 MAC 地址，再从转发表（FDB）查到这个 MAC 在哪个节点。VNI 是编号，用来区分不同的 VXLAN 网络。
         on: { type: hops, flow: client, direction: request }
@@ -164,7 +164,7 @@ chapters:
           - id: node
             text: { en: node-2's address, zh-CN: node-2 的 }
             right: true
-            because: { en: The Pod's packet travels inside one from node to node., zh-CN: Pod 的包装在另一个包里，外层写的是节点 IP。 }
+            because: { en: The Pod's packet travels inside one from node to node., zh-CN: 整个数据包放进了另一个包里，外层写的是节点 IP。 }
           - id: master
             text: { en: The control plane's address, zh-CN: 控制平面的 }
             right: false
@@ -287,7 +287,7 @@ recap:
     text:
       en: Between nodes, a packet is wrapped (VXLAN) or routed (host-gw, Calico with BGP). Its own addresses stay.
       zh-CN: 跨节点要么封装（VXLAN），要么直接路由（host-gw、Calico 的 BGP），Pod IP 都不变。
-  - lead: { en: 0 packets, zh-CN: 0 个包 }
+  - lead: { en: 0 packets, zh-CN: 内核转发 }
     text:
       en: None go through flanneld. It writes tables, and the kernel follows them.
       zh-CN: 数据包不经过 flanneld。它只写表，转发靠内核。

@@ -54,7 +54,7 @@ export function hopWords(hop: Hop, context: HopContext): StepWords {
         `${VXLAN.device} wraps the packet`,
         `${VXLAN.device} 把包封装起来`,
         `The network between nodes knows no Pod addresses. So the kernel puts the whole packet into a UDP packet to ${hop.peer.node}: **VXLAN**. flanneld only filled in the tables.`,
-        `节点之间的网络不认识 Pod 地址，所以内核把整个包装进一个发往 ${hop.peer.node} 的 UDP 包，这叫 **VXLAN**。flanneld 只负责事先填表。`,
+        `节点之间的网络不认识 Pod 地址，所以内核把整个数据包放进一个发往 ${hop.peer.node} 的 UDP 包，这叫 **VXLAN**。flanneld 只负责事先填表。`,
       )
     case 'decapsulate':
       return step(

@@ -74,7 +74,7 @@ export function sendWords({ host, route, packet }: HopOf<'send'>, context: HopCo
             ]
           : [
               `That’s outside the Pod’s subnet, so it goes to the gateway \`${route.via}\`: the node’s bridge.`,
-              `这个地址不在 Pod 的网段里，所以先交给网关 \`${route.via}\`，也就是节点的网桥。`,
+              `这个地址和 ${sender} 不在同一网段，所以先交给网关 \`${route.via}\`，也就是节点的网桥。`,
             ]
   return step(
     packet.type === 'syn' ? `${sender} opens a connection` : `${sender} sends a packet`,
