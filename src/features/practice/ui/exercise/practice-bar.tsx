@@ -1,13 +1,15 @@
 // The bar between the map of the cluster and the terminal. It collapses the map, and then still shows what runs.
 
+import { useLayoutEffect } from 'react'
 import { isSystem } from '../../../../ui/cluster-state/system-pods.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { useHasIncident } from '../../../../ui/store/exercise.ts'
 import { openPacketView } from '../../../../ui/store/packet-choice.ts'
 import { changeSettings, useSettings } from '../../../../ui/store/settings.ts'
-import { leavePacketView, useShownView } from '../../../../ui/store/shown-view.ts'
+import { leavePacketView, nextView, useShownView } from '../../../../ui/store/shown-view.ts'
 import { useView } from '../../../../ui/store/view.ts'
+import { isQuiet } from './quiet.ts'
 
 /** More Pods are only counted. */
 const MAX_SQUARES = 12
@@ -21,18 +23,24 @@ export function PracticeBar() {
     : [exercise.hideMap, exercise.showMap]
   const hasMap = useSettings(({ map }) => map)
   const showsPacket = useShownView() === 'packet'
+  // The Packet view names a failure's cause. So an exam has no button for it, and the key for the next view skips it.
+  useLayoutEffect(() => {
+    if (isQuiet && showsPacket) nextView()
+  }, [showsPacket])
   return (
     <div className="practice-bar">
       <strong>{texts.kubectl.title}</strong>
       {hasMap ? null : <Summary />}
-      <button
-        type="button"
-        className="quiet"
-        aria-pressed={showsPacket}
-        onClick={() => (showsPacket ? leavePacketView() : openPacketView(null))}
-      >
-        {texts.app.views.packet}
-      </button>
+      {isQuiet ? null : (
+        <button
+          type="button"
+          className="quiet"
+          aria-pressed={showsPacket}
+          onClick={() => (showsPacket ? leavePacketView() : openPacketView(null))}
+        >
+          {texts.app.views.packet}
+        </button>
+      )}
       <button
         type="button"
         className="quiet"
