@@ -105,7 +105,7 @@ chapters:
 
             Two more tables from flanneld give the outer address. The neighbour table has the MAC address of node-2's `flannel.1`, and the forwarding database (FDB) says which node has that MAC address. The VNI is a number that tells VXLAN networks apart.
           zh-CN: |-
-            底层网络只认节点 IP，所以 `flannel.1` 把整个数据包放进 UDP 包，从 node-1 发往 node-2。这种隧道叫 **VXLAN**，用隧道搭的网络叫 Overlay 网络。
+            底层网络只认节点 IP，`flannel.1` 把整个数据包放进 UDP 包，从 node-1 发往 node-2。这种隧道叫 **VXLAN**，用隧道搭的网络叫 Overlay 网络。
 
             外层 IP 要查两张表，也都是 flanneld 写的。先从邻居表（ARP 表）查到对端 `flannel.1` 的 MAC 地址，再从转发表（FDB）查到这个 MAC 在哪个节点。VNI 是编号，用来区分不同的 VXLAN 网络。
         on: { type: hops, flow: client, direction: request }
