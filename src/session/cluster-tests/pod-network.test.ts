@@ -76,6 +76,13 @@ test('a ping that must not be fragmented finds the MTU that VXLAN leaves', () =>
   expect(inClient(`ping -c 1 -M do -s 1423 ${addressOf('far')}`)).toContain('message too long, mtu=1450')
 })
 
+test('each request on a kept connection counts for its Service', () => {
+  inClient('curl -s far far far')
+  const { branch, length } = page.session
+  const seconds = branch.projections.serviceRequests.at(length).services['default/far']?.seconds ?? []
+  expect(seconds.reduce((sum, { ok }) => sum + ok, 0)).toBe(3)
+})
+
 test('a node knows the cluster’s names only if it asks CoreDNS', () => {
   const name = 'far.default.svc.cluster.local'
   expect(run(`ssh node-1 curl ${name}`)).toContain('Could not resolve host')

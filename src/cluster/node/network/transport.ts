@@ -13,6 +13,7 @@ import type { Hop, Host, Passage } from '../../network/datapath/hops.ts'
 import { MACHINE, OUTSIDE } from '../../network/datapath/hops.ts'
 import type { Routed, Tables } from '../../network/datapath/route.ts'
 import { route, sourceAddress } from '../../network/datapath/route.ts'
+import type { RealServer, VirtualServer } from '../../network/datapath/virtual-servers.ts'
 import { recordChoice, serviceOf } from '../../network/datapath/virtual-servers.ts'
 import type { PacketMessage, RequestPacket, Target } from '../../network/traffic.ts'
 import type { CapturedPassage } from '../machine/machine-calls.ts'
@@ -65,7 +66,7 @@ export function transport(node: NodeNetwork, departure: Departure): Arrival | un
         ? { kind: 'deliver', host: OUTSIDE, packet }
         : { kind: 'drop', reason: 'no-host', fate: 'dropped', packet },
     )
-  const target = findTarget(departure, hops, context.host)
+  const target = findTarget(departure, hops, tables)
   recordPassage(node, message, hops, {
     machine: tables.machine,
     ...(target && { target }),
@@ -144,13 +145,13 @@ function repeatLater(node: NodeNetwork, departure: Departure, drop: Hop, tables:
 function findTarget(
   { message, origin }: Departure,
   hops: readonly Hop[],
-  machine: string,
+  tables: Tables,
 ): Target | undefined {
   if (message.type !== 'traffic-request') return undefined
   const last = hops.at(-1)
-  const dnat = hops.find((hop) => hop.kind === 'dnat')
+  const dnat = hops.find((hop) => hop.kind === 'dnat') ?? findEarlierChoice(hops, tables)
   const peer = hops.find((hop) => hop.kind === 'route')?.peer
-  const node = last?.kind === 'deliver' ? machine : peer?.node
+  const node = last?.kind === 'deliver' ? tables.machine.name : peer?.node
   if (dnat !== undefined)
     return { ...dnat.server, node: dnat.server.node || (node ?? ''), service: serviceOf(dnat.rule) }
   // A proxy has chosen the server itself.
@@ -158,6 +159,22 @@ function findTarget(
   if (last === undefined || node === undefined) return undefined
   const pod = last.kind === 'deliver' && last.host.kind === 'pod' ? last.host.port.pod : ''
   return { address: last.packet.destination, port: last.packet.destinationPort, node, pod, service: '' }
+}
+
+/** An open connection passes no rule. Its requests still count for the Service, as long as that has their server. */
+function findEarlierChoice(
+  hops: readonly Hop[],
+  tables: Tables,
+): { readonly rule: VirtualServer; readonly server: RealServer } | undefined {
+  const entry = hops.find((hop) => hop.kind === 'conntrack')?.entry
+  if (entry === undefined) return undefined
+  const { destination, destinationPort } = entry.original
+  const rule = tables
+    .rules()
+    .flatMap(({ servers }) => servers)
+    .find(({ address, port }) => address === destination && port === destinationPort)
+  const server = rule?.realServers.find(({ address }) => address === entry.reply.source)
+  return rule && server && { rule, server }
 }
 
 /** A single request to a Service gets a line among the events. */
