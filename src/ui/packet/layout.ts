@@ -1,7 +1,7 @@
 // The places in the Packet view. A packet walks a U: down through one machine, along the wire, and up through another. All
 // lengths are in em, so that the picture grows with its letters.
 
-import type { PacketMachine, Station } from '../../session/protocol/views.ts'
+import type { PacketHop, PacketMachine, Station } from '../../session/protocol/views.ts'
 import type { Size } from '../design/use-size.ts'
 
 export interface Point {
@@ -64,12 +64,12 @@ export function frameOf(size: Size, isPresent: boolean): Frame {
 export const isInterface = (kind: Station): boolean =>
   kind === 'bridge' || kind === 'tunnel' || kind === 'device'
 
-/** @param concerned the addresses of the Pods that must be shown if there is no room for all */
+/** @param hops those of the shown packet. Its Pods get room first, and a tunnel that it bypasses stands beside the line. */
 export function layOutMachine(
   machine: PacketMachine,
   side: MachineLayout['side'],
   frame: Frame,
-  concerned: readonly string[],
+  hops: readonly PacketHop[],
 ): MachineLayout {
   const { machineWidth: width, mode, centre } = frame
   const place = (x: number, y: number, w: number, height: number): Box => ({
@@ -81,7 +81,12 @@ export function layOutMachine(
   const kernelX = mode === 'wide' ? PADDING + WRITER_WIDTH : 0
   const kernelWidth = width - kernelX - (mode === 'wide' ? PADDING : 0)
   const kernel = place(kernelX, 8.2, kernelWidth, centre.height - 8.1)
-  const needed = machine.pods.filter(({ address }) => concerned.includes(address))
+  const ends = hops.flatMap(({ packet }) => [packet.source.address, packet.destination.address])
+  const needed = machine.pods.filter(({ address }) => ends.includes(address))
+  const isUnwrapped =
+    hops.every(({ packet }) => packet.outer === null) &&
+    hops.some(({ place }) => place.kind === 'wire' || place.kind === 'outside')
+  const isOnLine = (kind: Station): boolean => isInterface(kind) && !(kind === 'tunnel' && isUnwrapped)
   const slots = mode === 'wide' ? 3 : Math.max(needed.length, width >= 14 ? 2 : 1)
   const shown = [...new Set([...needed, ...machine.pods])].slice(0, slots)
   // Pods stand by address from left to right, whichever gets the packet. Places count from the picture's centre.
@@ -112,7 +117,7 @@ export function layOutMachine(
       top += room
       return {
         ...station,
-        box: place(kernelX + 0.3, y, kernelWidth - (isInterface(station.kind) ? 0.6 : 3), height),
+        box: place(kernelX + 0.3, y, kernelWidth - (isOnLine(station.kind) ? 0.6 : 3), height),
         writerBox: place(PADDING, y + height / 2 - 0.85, WRITER_WIDTH + 0.3, 1.7),
       }
     }),

@@ -33,16 +33,12 @@ function sceneOf({ hops, machines }: PacketJourney, index: number, frame: Frame)
   const hop = hops[index]
   const passed = hops.slice(0, index + 2).flatMap(({ place }) => ('machine' in place ? [place.machine] : []))
   const names = frame.mode === 'single' && passed.length > 0 ? passed.slice(-1) : (hop?.machines ?? [])
-  const concerned = hops
-    .filter(({ start }) => start === hop?.start)
-    .flatMap(({ packet }) => [packet.source.address, packet.destination.address])
+  const own = hops.filter(({ start }) => start === hop?.start)
   return {
     frame,
     machines: names.slice(0, frame.mode === 'single' ? 1 : 2).flatMap((name, side) => {
       const machine = machines.find((one) => one.name === name)
-      return machine === undefined
-        ? []
-        : [layOutMachine(machine, side === 0 ? 'left' : 'right', frame, concerned)]
+      return machine === undefined ? [] : [layOutMachine(machine, side === 0 ? 'left' : 'right', frame, own)]
     }),
   }
 }
