@@ -1,7 +1,6 @@
 // The services of a machine listen on local ports. `curl` reaches them there, and `ss` and `netstat` list them.
 
 import type { MachineView, Unit } from '../../cluster/node/machine/machine-calls.ts'
-import { portsOfService } from '../../cluster/node/machine/units.ts'
 import type { Task } from '../../kernel/task.ts'
 import { baseName } from '../../linux/files/files.ts'
 import { readOptions } from '../../linux/shell/options.ts'
@@ -39,10 +38,7 @@ function* listening(): Task<readonly Listening[]> {
   const components = processes.map(({ command: [path = ''], pid, ports = [] }) => ({
     name: baseName(path),
     pid,
-    ports:
-      baseName(path) === 'kube-proxy' && !units.some((unit) => unit.pid === pid)
-        ? portsOfService('kube-proxy')
-        : ports,
+    ports,
   }))
   const own = (yield* ownUnits(units)).map((unit) => ({ ...unit, name: baseName(unit.command[0] ?? '') }))
   return [...[...units, ...own].filter(({ state }) => state === 'running'), ...components].flatMap(

@@ -9,7 +9,7 @@ import type { ProcessEndedMessage } from '../runtime/shim.ts'
 import type { ContainerdDisk, ContainerRecord } from '../runtime/store.ts'
 import type { MachineProcess, Unit } from './machine-calls.ts'
 import { runtimeOf } from './machine-files.ts'
-import { pidAt } from './units.ts'
+import { pidAt, portsOfService } from './units.ts'
 
 const PAUSE = Object.freeze(['/pause'])
 
@@ -70,7 +70,7 @@ function componentView(
   config: ContainerRecord['config'],
 ): Partial<Pick<MachineProcess, 'command' | 'ports'>> {
   const command = [...(config?.command ?? []), ...(config?.args ?? [])]
-  const ports = componentPorts(command)
+  const ports = command[0]?.endsWith('/kube-proxy') ? portsOfService('kube-proxy') : componentPorts(command)
   return ports === undefined
     ? {}
     : { command, ports: LOCAL.test(command[0] ?? '') ? ports.map((port) => -port) : ports }
