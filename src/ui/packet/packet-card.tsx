@@ -52,7 +52,7 @@ export function PacketCard({
     <div className="journey-card">
       <p className="journey-card-head">
         <b>{name}</b>
-        <span>{step?.fate ? texts.fates[step.fate] : `TTL ${ttl}`}</span>
+        <span>{step?.fate ? texts.fates[step.fate] : texts.ttl(ttl)}</span>
       </p>
       {(['source', 'destination'] as const).map((field) => (
         <Field
@@ -75,9 +75,9 @@ export function PacketCard({
   return (
     <div className="journey-card is-outer">
       <p className="journey-card-head">
-        <b>UDP · VXLAN</b>
+        <b>{texts.vxlan}</b>
         <span>
-          VNI {outer.vni} · {texts.extraBytes(outer.bytes)}
+          {texts.vni(outer.vni)} · {texts.extraBytes(outer.bytes)}
         </span>
       </p>
       <Field label={texts.outerSource} value={outer.source} isDeciding={false} />

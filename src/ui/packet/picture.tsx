@@ -121,7 +121,7 @@ export function Picture({ journey, step, frame }: PictureProps) {
         {service === null ? null : (
           <div className="journey-service">
             <p>
-              <b>Service {service.name}</b>
+              <b>{texts.serviceNamed(service.name)}</b>
               <code>{service.address}</code>
             </p>
             <span>{translated(service.note)}</span>
