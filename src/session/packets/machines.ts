@@ -139,7 +139,6 @@ function stationsOf({
   const isDocker = proxyMode === null
   return [
     { kind: 'bridge', name: bridge, writer: isDocker ? 'dockerd' : 'CNI' },
-    { kind: 'policy' },
     { kind: 'socket' },
     {
       kind: 'nat',
@@ -147,6 +146,7 @@ function stationsOf({
       writer: isDocker ? 'dockerd' : 'kube-proxy',
     },
     { kind: 'routes', ...(podNetwork !== null && { writer: 'flanneld' }) },
+    { kind: 'policy' },
     { kind: 'conntrack', name: 'conntrack' },
     ...(podNetwork === 'vxlan' ? [{ kind: 'tunnel', name: VXLAN.device, writer: 'flanneld' } as const] : []),
     { kind: 'device', name: device, address },
