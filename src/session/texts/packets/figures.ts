@@ -6,7 +6,7 @@ const same = (word: string) => text(word, word)
 const endpoints = (count: number): string => (count === 1 ? '1 endpoint' : `${count} endpoints`)
 
 export const captions = {
-  random: (count: number) => text(`${endpoints(count)}, by chance`, `${count} 个端点，随机选`),
+  random: (count: number) => text(`${endpoints(count)}, at random`, `${count} 个端点，随机选`),
   rr: (count: number) => text(`${endpoints(count)}, in turn`, `${count} 个端点，轮询`),
   affinity: (count: number) => text(`${endpoints(count)}, with affinity`, `${count} 个端点，会话保持`),
   search: text('names to try, in order', '依次尝试这些名字'),
