@@ -14,7 +14,8 @@ test('a fleet says how it is, in one line', async ({ open }) => {
   const says = async ({ stage, texts }: VitrinePage): Promise<void> => {
     await expect(stage).toContainText(texts.stage.fleetNodes(100))
     await expect(stage).toContainText(texts.stage.fleetPods(200, 200))
-    await expect(stage).toContainText(texts.stage.watches(500))
+    // Each node has five watches. The 53 whose Pods have had a request also watch NetworkPolicies.
+    await expect(stage).toContainText(texts.stage.watches(553))
   }
   const vitrine = await open({ query: readyAt })
   await says(vitrine)

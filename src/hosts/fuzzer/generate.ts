@@ -78,7 +78,7 @@ function userSteps(random: Random, topology: Topology, active: number): readonly
 }
 
 /** These faults only affect the packets of requests, and a story sends none. The diagnosis has random histories with them. */
-const PACKET_FAULTS = ['vxlan-blocked', 'flanneld-down', 'br-netfilter-off']
+export const PACKET_FAULTS = ['vxlan-blocked', 'flanneld-down', 'br-netfilter-off']
 
 function faultSteps(random: Random, topology: Topology, profile: Profile, active: number): readonly Step[] {
   const known = profile.faults ?? faultNames().filter((name) => !PACKET_FAULTS.includes(name))

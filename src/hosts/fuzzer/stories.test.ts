@@ -7,7 +7,7 @@ import { parseScenario } from '../../session/scenarios/scenario-file.ts'
 import { sampled } from '../../session/testing/sample.ts'
 import { lazyCode } from '../session-host/lazy-code.ts'
 import { causesOf } from './explain.ts'
-import { generateStory } from './generate.ts'
+import { generateStory, PACKET_FAULTS } from './generate.ts'
 import { playStory } from './play.ts'
 import { profiles } from './profiles.ts'
 import { scenarioText } from './scenario-text.ts'
@@ -37,12 +37,12 @@ test.each([...profiles.values()].map((profile) => [profile.name, profile] as con
   },
 )
 
-test('every fault of the catalogue is chosen sooner or later, but for those that have to be aimed', () => {
+test('every fault of the catalogue is chosen sooner or later, but for those that have to be aimed, or need requests', () => {
   const chosen = new Set<string>()
   for (let seed = 1; seed <= 200; seed++)
     for (const { action } of story(seed).steps) if ('fault' in action) chosen.add(action.fault.fault)
   const aimed = ['message-dropped', 'watch-event-lost']
-  expect([...chosen, ...aimed].sort()).toEqual([...faults.keys()].sort())
+  expect([...chosen, ...aimed, ...PACKET_FAULTS].sort()).toEqual([...faults.keys()].sort())
 })
 
 test.each(sampled([2, 6, 14], 3))(

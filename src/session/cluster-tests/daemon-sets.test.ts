@@ -35,7 +35,7 @@ test('each node has a Pod, also one that joins, and one that is cordoned', async
     ready: before.length,
     wanted: before.length,
   })
-  expect(page.type(`drain ${before[0]} --ignore-daemonsets`)).toMatch(
+  expect(page.type(`drain ${before[0]} --ignore-daemonsets`, {}, 20)).toMatch(
     /Warning: ignoring DaemonSet-managed Pods: default\/agent-\w+, kube-system\/kube-proxy-\w+\n[\s\S]*drained\n$/,
   )
   page.type(`delete pod -l app=agent --field-selector spec.nodeName=${before[0]}`, {}, 20)

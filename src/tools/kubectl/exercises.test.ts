@@ -128,6 +128,7 @@ describe('rules for traffic', () => {
       terminal.type(
         `kubectl run guest -i --rm --restart=Never --image=busybox --labels=${labels} -- wget -qO- -T 2 web:8080`,
       ).stdout
+    terminal.type('kubectl apply -f policy.yaml')
     expect(request('friend=no')).not.toContain('Welcome to nginx')
     expect(request('friend=yes')).toContain('Welcome to nginx')
     terminal.type('kubectl delete netpol only-friends')
