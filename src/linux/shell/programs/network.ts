@@ -159,7 +159,7 @@ const dig: LongProgram = function* (run) {
   const status = answer.kind === 'records' ? 'NOERROR' : 'NXDOMAIN'
   const rows = records.map((one) => `${one.name}.\t30\tIN\t${one.type}\t${dottedValue(one)}\n`).join('')
   yield* run.streams.stdout.write(
-    `;; ->>HEADER<<- opcode: QUERY, status: ${status}\n\n;; QUESTION SECTION:\n;${name.replace(/\.$/, '')}.\t\tIN\t${type}\n\n${rows === '' ? '' : `;; ANSWER SECTION:\n${rows}\n`};; SERVER: ${answer.server}#53(${answer.server})\n`,
+    `;; ->>HEADER<<- opcode: QUERY, status: ${status}\n\n;; QUESTION SECTION:\n;${records[0]?.name ?? name.replace(/\.$/, '')}.\t\tIN\t${type}\n\n${rows === '' ? '' : `;; ANSWER SECTION:\n${rows}\n`};; SERVER: ${answer.server}#53(${answer.server})\n`,
   )
   return 0
 }
