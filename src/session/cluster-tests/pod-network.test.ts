@@ -1,5 +1,7 @@
 // The Pod network as programs notice it: its faults, its settings, and the places where policies and proxies act.
+
 import { beforeAll, beforeEach, expect, test } from 'vitest'
+import { recentRequests } from '../packets/recent-requests.ts'
 import { openPage } from '../testing/page.ts'
 
 let page: Awaited<ReturnType<typeof openPage>>
@@ -83,10 +85,19 @@ test('each request on a kept connection counts for its Service', () => {
   expect(seconds.reduce((sum, { ok }) => sum + ok, 0)).toBe(3)
 })
 
+test('a failed ping is not listed as answered because its name was', () => {
+  inClient('ping -c 1 far')
+  expect(recentRequests(page.session).map(({ label, outcome }) => `${label} ${outcome}`)).toEqual([
+    `ping ${clusterIPOf('far')} lost`,
+    'DNS far answered',
+  ])
+})
+
 test('a node knows the cluster’s names only if it asks CoreDNS', () => {
   const name = 'far.default.svc.cluster.local'
   expect(run(`ssh node-1 curl ${name}`)).toContain('Could not resolve host')
   expect(run(`ssh node-1 dig +short @10.96.0.10 ${name}`)).toBe(`${clusterIPOf('far')}\n`)
+  expect(inClient('dig +search far')).toContain(`\n;${name}.`)
   expect(inClient(`dig @8.8.8.8 ${name}`)).toContain('NXDOMAIN')
 })
 

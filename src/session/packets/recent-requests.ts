@@ -67,16 +67,18 @@ function readEvent(scan: Scan, event: TraceEvent): void {
 
 function newRequest(
   scan: Scan,
-  { seq, at, cause }: TraceEvent,
+  { seq, at, cause, type }: TraceEvent,
   { host, stream, isPing }: RequestStart,
 ): RequestSummary {
   const request = { seq, at, outcome: 'pending', passages: 0 } as const
   // A stream's first request is caused by the command, whose `seq` is the stream's number.
   const service = scan.streams[stream === 0 ? cause : stream]
   const [, program] = CLIENT_PROGRAM.exec(scan.line) ?? []
+  // The name of a ping may be resolved though the ping fails.
+  const isLookup = type === 'dns-request' && (program === 'ping' || program === 'traceroute')
   const isNamed = isPing || scan.line.includes(host) || scan.line.includes('$')
   if (service === undefined && program !== undefined && isNamed && scan.sent++ < MAX_PER_LINE)
-    return { ...request, origin: 'own', label: `${program} ${host}` }
+    return { ...request, origin: 'own', label: `${isLookup ? 'DNS' : program} ${host}` }
   return { ...request, origin: 'other', label: service?.split('/')[1] ?? host }
 }
 
