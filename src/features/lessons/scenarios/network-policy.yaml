@@ -187,8 +187,12 @@ chapters:
         text:
           en: |-
             Policies can also limit outgoing connections, called **egress**. A hacked shop then gets no further than the API. Calls to the shop aren't affected.
+
+            With some plugins a Pod can still reach its own node.
           zh-CN: |-
             策略也能限制**出站**（egress）。这样就算小店被攻破，也只能连到 `api`。入站和出站分开计算，所以访问小店不受影响。
+
+            有些网络插件仍允许 Pod 访问自己所在的节点。
         view: map
         look: [nodes]
         proof: { kind: file, name: shop-out.yaml, fields: [spec] }

@@ -240,11 +240,11 @@ chapters:
           en: |-
             There's a second way. In flannel's mode **host-gw**, each node is the gateway, or router, for its own Pods. The route says: for that range, hand the packet to node-2.
 
-            In a real cluster you choose the mode when you install flannel. Changing it later interrupts traffic.
+            In a real cluster you choose the mode when you install flannel. Changing it later interrupts traffic. And unlike here, running Pods keep VXLAN's smaller MTU until they're recreated.
           zh-CN: |-
             在 flannel 的 **host-gw** 模式下，节点就是自己网段的网关，即替 Pod 转发的路由器。去小店的包，直接从 `eth0` 交给 node-2。
 
-            真实集群一般在安装 flannel 时就选好模式，中途切换会断流。
+            真实集群一般在安装 flannel 时就选好模式，中途切换会断流。另外，已有的 Pod 要重建才能用上更大的 MTU，这里省略了这一步。
         on: { type: hops, flow: client, direction: request, hops: '/route transmit/' }
         hop: route
         after: blocked

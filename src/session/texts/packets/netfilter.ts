@@ -128,8 +128,8 @@ export function policyWords(
     return step(
       `A policy drops it on ${name}`,
       `被 ${name} 上的策略丢弃`,
-      `A **NetworkPolicy** selects ${pod}, so only what a rule allows gets ${way}. No rule fits this packet. The sender gets no error, and waits until it times out.`,
-      `${pod} 受 **NetworkPolicy** 约束，${chineseWay}流量要有规则允许才能通过。这个包不匹配任何规则。发送方收不到报错，只能等到超时。`,
+      `A **NetworkPolicy** selects ${pod}, so only what a rule allows gets ${way}. No rule fits, and the sender times out. A plugin such as Calico enforces this; Vitrine doesn’t print its chains.`,
+      `${pod} 受 **NetworkPolicy** 约束，${chineseWay}流量要有规则允许才能通过。这个包不匹配，发送方只能等到超时。策略由 Calico 等插件执行，这里不显示它的链。`,
     )
   return step(
     `A policy lets it ${way}`,
