@@ -6,7 +6,7 @@ about:
     A bakery moved into this cluster, and hardly anything works. Not a single visitor gets a page. The cluster knows the reason for each fault
     and writes it down. But where?
   zh-CN: >-
-    一家面包店搬进了这个集群，几乎什么都用不了，访客一个页面也打不开。每个故障的原因，集群都知道，也都写着。可是写在哪里？
+    一家面包店搬进了这个集群，结果处处出错，访客一个页面也打不开。每个故障的原因，集群里都有记录。可是该去哪里找？
 seed: 4
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
@@ -158,11 +158,11 @@ chapters:
         title: { en: There's no such image, zh-CN: 没有这个镜像 }
         text:
           en: |-
-            `nginx:1.299: not found`. Someone typed a 9 too many. If no container ever started, the reason is in the **events**, at the end of `kubectl describe`.
+            `nginx:1.299: not found`. Someone typed a 9 too many, and the Pod is stuck in **ImagePullBackOff**. If no container ever started, the reason is in the **events**, at the end of `kubectl describe`.
 
             Events are kept for one hour. `kubectl get events` shows those of all objects.
           zh-CN: |-
-            `nginx:1.299: not found`，版本号多打了一个 9。容器没启动过，原因就在**事件**里，也就是 `kubectl describe` 的最后几行。
+            `nginx:1.299: not found`，版本号多打了一个 9，Pod 就卡在 **ImagePullBackOff**。容器没启动过，原因就在**事件**里，也就是 `kubectl describe` 的最后几行。
 
             事件只保留一小时。`kubectl get events` 能看到所有对象的事件。
         look: [kubectl, pods/default/$pod(menu-)]
@@ -232,11 +232,11 @@ chapters:
         title: { en: The database wants a password, zh-CN: 数据库要一个密码 }
         text:
           en: |-
-            Kubernetes can't know that. It only sees a program that ends, so it restarts it: at once, then after 10 seconds, 20, 40. That's the `BackOff` in `CrashLoopBackOff`.
+            Kubernetes can't know that. It only sees a program that ends, so it restarts it: at once, then after 10 seconds, 20, 40. That's the `BackOff` in **CrashLoopBackOff**.
 
             If the container is running again, `kubectl logs --previous` shows what the last one printed.
           zh-CN: |-
-            Kubernetes 不懂数据库，只看到程序退出，就重新启动：先是马上，再等 10 秒、20 秒、40 秒。每次失败后等待时间加倍，`CrashLoopBackOff` 就是这个意思。
+            Kubernetes 不懂数据库，只看到程序退出，就重新启动：先是马上，再等 10 秒、20 秒、40 秒。每次失败后等待时间加倍，**CrashLoopBackOff** 就是这个意思。
 
             如果容器又在运行了，`kubectl logs --previous` 能看到上一次打印的内容。
         look: [kubectl, pods/default/$pod(orders-)]
@@ -257,9 +257,9 @@ chapters:
         title: { en: The database runs, zh-CN: 数据库运行起来了 }
         text:
           en: |-
-            Two down. At work, you'd keep that password in a Secret. Next is `oven`, which is `Pending` and isn't on any machine.
+            Two down. At work, you'd keep that password in a **Secret**. Next is `oven`, which is `Pending` and isn't on any machine.
           zh-CN: |-
-            修好两个。实际工作中，密码要放在 Secret 里。接下来是 `oven`，它一直 `Pending`，哪台机器上都没有。
+            修好两个。实际工作中，密码要放在 **Secret** 里。接下来是 `oven`，它一直 `Pending`，哪台机器上都没有。
         look: [nodes]
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
@@ -281,9 +281,9 @@ chapters:
         title: { en: No machine is large enough, zh-CN: 哪台机器都放不下 }
         text:
           en: |-
-            `0/3 nodes are available: 3 Insufficient cpu.` It asks for 8 CPUs, and each machine has 2. It could wait forever.
+            `0/3 nodes are available: 3 Insufficient cpu.` Its **resource request** is 8 CPUs, and each machine has 2. It could stay **Pending** forever.
           zh-CN: |-
-            `0/3 nodes are available: 3 Insufficient cpu.` `oven` 要 8 个 CPU，而每台机器只有 2 个，等多久也没用。
+            `0/3 nodes are available: 3 Insufficient cpu.` `oven` 的**资源请求**是 8 个 CPU，而每台机器只有 2 个，只能一直 **Pending**。
         look: [kubectl, kube-scheduler-1, nodes]
         proof: { kind: output }
         on: { type: output, stdout: '/Insufficient cpu/' }
@@ -299,7 +299,7 @@ chapters:
       - id: oven-runs
         known: true
         short: { en: oven, zh-CN: 烤箱 }
-        title: { en: The oven is on, zh-CN: 烤箱开了 }
+        title: { en: The oven is on, zh-CN: oven 也修好了 }
         text:
           en: |-
             Three down. But look at the visitors: `web` runs, it's ready, and they still don't get a page.
@@ -352,11 +352,11 @@ chapters:
         title: { en: The Service knocks at the wrong door, zh-CN: Service 敲错了门 }
         text:
           en: |-
-            `TargetPort` is 8080, but nginx listens on 80. So every visitor is turned away at the Pod's door.
+            The **Service** has `TargetPort` 8080, but nginx listens on 80. So every visitor is turned away at the Pod's door.
 
-            The other usual mistake: the Service looks for a label that no Pod has. Then its list is empty.
+            The other usual mistake: the Service looks for a label that no Pod has. Then its EndpointSlice is empty.
           zh-CN: |-
-            `TargetPort` 是 8080，而 nginx 用的是 80，所以访客到了 Pod 门口，全被拒绝。
+            **Service** 的 `TargetPort` 是 8080，而 nginx 用的是 80，所以访客到了 Pod 门口，全被拒绝。
 
             另一个常见的错误，是 Service 要找的标签和 Pod 对不上。那样的话，端点列表是空的。
         look: [kubectl, nodes]
@@ -382,7 +382,7 @@ chapters:
           en: |-
             Four faults, three places to look, and how far the Pod got tells you which one. Two are left, `bell` and `till`. They're yours.
           zh-CN: |-
-            四个故障，三个地方找原因，看 Pod 走到了哪一步就知道。还剩 `bell` 和 `till`，交给你了。
+            四个故障，原因分别在事件、日志和 Service 里。该查哪里，看 Pod 卡在哪一步。还剩 `bell` 和 `till`，交给你了。
         look: [nodes]
         hops:
           - { type: watch, kind: EndpointSlice, toKind: kube-proxy }
@@ -426,6 +426,6 @@ challenges:
     from: open
     compare:
       en: Its probe asks for a page that nginx doesn't have.
-      zh-CN: 它的探针请求的页面，nginx 没有。
+      zh-CN: 探针请求的页面，nginx 里没有。
     goal:
       - pods: { prefix: bell-, phase: Running, ready: true }

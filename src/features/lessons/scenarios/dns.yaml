@@ -70,7 +70,7 @@ chapters:
 
             `svc` stands for Service, and `cluster.local` is the cluster's domain.
           zh-CN: |-
-            程序里的解析库先拼上第一个搜索域，得到 `shop.default.svc.cluster.local`。其中 `default` 是**命名空间**，相当于给对象分组的目录。
+            程序里的**解析库**（resolver）先拼上第一个搜索域，得到 `shop.default.svc.cluster.local`。其中 `default` 是**命名空间**，相当于给对象分组的目录。
 
             每个 Service 都有这样一个完整域名。`svc` 表示 Service，`cluster.local` 是集群的域名。
         view: packet

@@ -37,9 +37,9 @@ chapters:
         title: { en: 'One member is gone, and nothing breaks', zh-CN: 停了一个成员，一切照常 }
         text:
           en: |-
-            You know this from the last lesson: two of three are still a majority, so etcd keeps saving. But that was the spare one.
+            You know this from the last lesson: two of three are still a majority, the **quorum** of **Raft**, so etcd keeps saving. But that was the spare one.
           zh-CN: |-
-            上一课讲过：3 个里还有 2 个，仍然过半数，etcd 照常写入。不过，现在没有余量了。
+            上一课讲过：3 个里还有 2 个，仍然满足 **Raft** 要求的**过半数**（quorum），etcd 照常写入。不过，现在没有余量了。
         look: [etcd, nodes]
         on: { type: process, step: down, target: '/^etcd-/' }
     questions:
@@ -92,7 +92,7 @@ chapters:
         title: { en: The last one stops leading, zh-CN: 最后一个成员主动退位 }
         text:
           en: |-
-            The last member has everything, but no longer writes. For all it knows, the other two are fine and writing without it. Two versions of the truth are worse than none.
+            The last member has everything, but without a quorum it no longer writes. For all it knows, the other two are fine and writing without it. Two versions of the truth are worse than none.
 
             A leader that doesn't hear from a majority for about a second stops leading. That's called **check quorum**.
           zh-CN: |-
@@ -132,7 +132,7 @@ chapters:
 
             kubelets don't compete for such a Lease. They keep running, and so do their containers.
           zh-CN: |-
-            你的命令还在等。控制器和调度器也各有一份**租约**（Lease），要不断续期。10 秒没能续上，就主动停下，免得和接手的实例同时工作，重启后再重新排队。
+            你的命令还在等。控制器和调度器要不断给 etcd 里的**租约**（Lease）续期，才有资格干活。10 秒没能续上，就主动停下，免得和接手的实例同时工作，重启后再重新排队。
 
             kubelet 不用争租约，照常运行，容器也是。
         hops:
@@ -148,11 +148,11 @@ chapters:
         title: { en: "You can't change anything any more", zh-CN: 现在什么也改不了 }
         text:
           en: |-
-            kube-apiserver took your request, but etcd has no leader to save it. After 34 seconds it gives up: `context deadline exceeded`.
+            kube-apiserver took your request, but etcd has no leader to save it. After 34 seconds it gives up: `context deadline exceeded`. The kubelets' heartbeats fail, too. Yet no node will become `Unknown`: marking one takes a running controller, and a write.
 
             Such an error never tells whether something was saved. Look before you repeat the command.
           zh-CN: |-
-            kube-apiserver 收到了请求，可 etcd 没有 Leader，存不进去。等了 34 秒，只好放弃：`context deadline exceeded`。
+            etcd 没有 Leader，存不进去。kube-apiserver 等了 34 秒，只好报错：`context deadline exceeded`。心跳同样写不进去，节点却不会变成 `Unknown`，因为负责标记的控制器停了，何况标记也得写入。
 
             超时不等于没写进去，只说明结果未知。重试之前，先看一眼。
         look: [kubectl, etcd, nodes]
@@ -276,9 +276,9 @@ chapters:
         title: { en: Controllers and scheduler are back at work, zh-CN: 控制器和调度器恢复工作 }
         text:
           en: |-
-            Their Leases have run out, so they can take them again. They start their list-watch again and reconcile from there. All that time, your shop was open.
+            Their Leases have run out, so they take them again, start their **list-watch** and **reconcile**. A controller that has just started gives each node 50 seconds to check in, so none is marked `Unknown` now, either. All that time, your shop was open.
           zh-CN: |-
-            租约已经过期，两者重新拿到手，重新 list-watch，接着调谐和调度。这期间，小店一直在营业。
+            租约已经过期，两者再次拿到手，从 **list-watch** 开始，接着**调谐**和调度。控制器刚启动，会给每个节点重新计时 50 秒，所以现在也没有节点变成 `Unknown`。小店始终在营业。
         hops:
           - { type: request, fromKind: [kube-scheduler, kube-controller-manager], method: PUT, resource: leases }
           - { type: leadership, leader: 'true' }
@@ -312,9 +312,9 @@ chapters:
         title: { en: Now one may fail again, zh-CN: 又可以坏一个了 }
         text:
           en: |-
-            Three members survive the loss of one, and five the loss of two. Four survive no more than three do, so use an odd number.
+            The quorum is more than half. So three members survive the loss of one, and five the loss of two. Four survive no more than three do, so use an odd number.
           zh-CN: |-
-            3 个成员能承受坏 1 个，5 个能承受坏 2 个。4 个也只能坏 1 个，所以最好用奇数。
+            只要过半数还在就行，所以 3 个成员可以坏 1 个，5 个可以坏 2 个。4 个也只能坏 1 个，因此成员数最好是奇数。
         look: [etcd, nodes]
         hops:
           - { type: process, step: up, target: '/^etcd-/' }
@@ -327,7 +327,7 @@ chapters:
 recap:
   - lead: { en: 1 of 3, zh-CN: 1 / 3 }
     text:
-      en: That's no majority. The last member has everything, but it can't write, and can't tell what's current.
+      en: That's no quorum. The last member has everything, but it can't write, and can't tell what's current.
       zh-CN: 不过半数。最后一个成员数据齐全，却不能写入，也确认不了数据是不是最新的。
   - lead: { en: 10 s, zh-CN: 10 秒 }
     text:
@@ -350,7 +350,7 @@ challenges:
       en: In the lesson, too, one came back, and that made two.
       zh-CN: 这一课里也是恢复一个，凑够了两个。
     goal:
-      - says: { en: etcd has lost its majority, zh-CN: etcd 不过半数了 }
+      - says: { en: etcd has lost its majority, zh-CN: etcd 的成员不过半数了 }
         stays: true
         when:
           - etcdMembers: [0, 1]
@@ -379,7 +379,7 @@ challenges:
       zh-CN: 这一课里，etcd 有一分多钟没有 Leader。
     within: 15s
     goal:
-      - says: { en: etcd has lost its majority, zh-CN: etcd 不过半数了 }
+      - says: { en: etcd has lost its majority, zh-CN: etcd 的成员不过半数了 }
         stays: true
         when:
           - etcdMembers: [0, 1]

@@ -99,11 +99,11 @@ chapters:
         title: { en: Two of three are enough, zh-CN: 三个里有两个就够 }
         text:
           en: |-
-            Two of three are a **majority**, so your write counts as saved. Why a majority? Any two majorities share a member, so there's always one that remembers.
+            Two of three are a majority, the **quorum**, so your write counts as saved. Why a majority? Any two majorities share a member, so there's always one that remembers.
 
             Lose one more, and nothing can be saved. That's the next lesson.
           zh-CN: |-
-            3 个里有 2 个存好，就是**过半数**，写入就算成功。为什么要过半数？任意两组过半数的成员都有重合，所以总有一个记得。
+            3 个里有 2 个存好，达到**过半数**（quorum），写入就算成功。为什么要过半？因为任意两个“过半”必有重合，总有一个成员存着最新的数据。
 
             再停一个，就什么也写不进去了。下一课会试。
         look: [kubectl, etcd]
@@ -133,11 +133,11 @@ chapters:
         title: { en: It gets what it missed, zh-CN: 落下的部分补上了 }
         text:
           en: |-
-            Its old copy is still on its disk. The leader asks how far that goes and sends the rest. There's nothing for you to repair.
+            Its old copy is still on its disk, with a log of the writes, in order. The leader asks how far that goes and sends the rest: **log replication**. There's nothing for you to repair.
 
             After a long time away, that would be too much. Then the member gets a **snapshot** of everything instead.
           zh-CN: |-
-            以前的数据还在它的磁盘上。Leader 问清存到了哪里，把后面的补发过去，不用你修什么。
+            以前的写入都按顺序记在日志里，还在它的磁盘上。Leader 问清记到了哪一条，把后面的补发过去，这叫**日志复制**。不用你动手修。
 
             如果离开太久，要补的太多，就直接发一份完整的**快照**。
         look: [etcd, nodes]
@@ -226,13 +226,13 @@ chapters:
         title: { en: The other two elect a new leader, zh-CN: 剩下两个选出新的 Leader }
         text:
           en: |-
-            For a second, no heartbeat came. So one of the two asks for votes. With its own and the other's, it has two of three. Only a member that has everything can win, so nothing is lost.
+            For a second, no heartbeat came. So one of the two starts a **leader election** for a new **term**. Its own vote and the other's make a quorum. Only a member that has everything can win, so nothing is lost.
 
-            First it asks whether it **would** get a vote (a pre-vote). So a member that was only cut off doesn't disturb the others. Each election starts a new **term**, and in each term a member votes once.
+            First it asks whether it *would* get a vote (a pre-vote). So a member that was only cut off doesn't disturb the others. Terms are numbered, and in each term a member votes once.
           zh-CN: |-
-            一秒没有心跳，其中一个就请求投票。加上自己的，一共 2 票，过半数。数据不全的成员选不上，所以什么也不会丢。
+            一秒没收到心跳，其中一个就发起 **Leader 选举**，进入新的**任期**（term）。自己一票，对方一票，正好过半数。数据不全的成员选不上，所以什么也不会丢。
 
-            正式投票前，先问对方**会不会**投它（预投票），免得只是断了网的成员回来打扰别人。每次选举开始一个新的**任期**，每个成员在一个任期里只投一票。
+            正式投票前，先问对方会不会投它（预投票），免得只是断了网的成员回来打扰别人。任期依次编号，每个成员在一个任期里只投一票。
         look: [etcd, nodes]
         on: { type: raft-state, role: leader }
         from: vote
@@ -318,12 +318,12 @@ chapters:
 recap:
   - lead: { en: 2 of 3, zh-CN: 2 / 3 }
     text:
-      en: Two of three members have to save a write. So one of them can fail, and everything goes on.
-      zh-CN: 3 个成员里有 2 个存好，写入就算成功，所以坏一个没关系。
+      en: 'In Raft, a quorum has to save each write: two of three members. So one of them can fail, and everything goes on.'
+      zh-CN: 按照 Raft，过半数的成员存好，写入就算成功，所以坏一个没关系。
   - lead: { en: 1 s, zh-CN: 1 秒 }
     text:
       en: The leader was gone for that long. Then the other two had elected a new one.
-      zh-CN: Leader 停了，只过了这么久，剩下的两个就选出了新的。
+      zh-CN: Leader 停了才 1 秒，剩下的两个就选出了新的。
   - lead: { en: 0 lost, zh-CN: 0 次丢失 }
     text:
       en: Every saved write is still there, and both members have caught up.

@@ -26,9 +26,9 @@ chapters:
         title: { en: 'You do nothing, and etcd still writes', zh-CN: 什么都没做，etcd 也在写 }
         text:
           en: |-
-            Every node checks in every 10 seconds, and etcd saves that, too. Three nodes are nothing. With 5,000, it's 500 writes a second before you've started a single Pod.
+            Every node renews its **Lease** every 10 seconds, and etcd saves that heartbeat, too. Three nodes are nothing. With 5,000, it's 500 writes a second before you've started a single Pod.
           zh-CN: |-
-            每个节点每 10 秒发一次心跳，这也要存进 etcd。3 个节点不算什么，5000 个节点的话，一个 Pod 都没启动，每秒就有 500 次写入。
+            每个节点每 10 秒发一次心跳，也就是给**租约**（Lease）续期，这也要存进 etcd。3 个节点不算什么，5000 个节点的话，一个 Pod 都没启动，每秒就有 500 次写入。
         look: [etcd]
         hops:
           - { type: request, fromKind: kubelet, method: PUT, resource: leases }
@@ -61,9 +61,9 @@ chapters:
         title: { en: 'One write goes to three disks', zh-CN: 一次写入，三块磁盘 }
         text:
           en: |-
-            The **leader** passes your write on to both followers, and each of the three has a disk of its own. So a single dead disk can't lose it.
+            As **Raft** demands, the **leader** passes your write on to both followers, and each of the three has a disk of its own. So a single dead disk can't lose it.
           zh-CN: |-
-            **Leader** 把写入发给两个 Follower，三个成员各存到自己的磁盘上。坏掉任何一块，数据都还在。
+            按照 **Raft**，**Leader** 把写入发给两个 Follower，三个成员各存到自己的磁盘上。坏掉任何一块，数据都还在。
         look: [kubectl, etcd]
         hops:
           - { type: request, from: kubectl, method: POST, resource: configmaps }
@@ -77,11 +77,11 @@ chapters:
         title: { en: 'Two of three have it, and you get your answer', zh-CN: 三个里有两个存好，就返回结果 }
         text:
           en: |-
-            A write counts as soon as two of three have it on disk. `real` is how long the cluster took: a few milliseconds.
+            A write counts as soon as a **quorum**, two of three, has flushed it to disk (**fsync**). `real` is how long the cluster took: a few milliseconds.
 
             On your own computer, kubectl also needs about a tenth of a second to start. Here it starts at once, so you time the write alone.
           zh-CN: |-
-            3 个成员里有 2 个存进磁盘，写入就算成功。`real` 是集群花的时间，只有几毫秒。
+            3 个成员里有 2 个真正写进磁盘（**fsync**），达到**过半数**（quorum），写入就算成功。`real` 是集群花的时间，只有几毫秒。
 
             在你自己的电脑上，kubectl 光启动还要 0.1 秒左右。这里它瞬间启动，量到的只是写入。
         look: [kubectl, etcd]
@@ -297,7 +297,7 @@ recap:
   - lead: { en: 7 members, zh-CN: 7 个成员 }
     text:
       en: They survive three failures instead of one, but they're no faster.
-      zh-CN: 能承受坏 3 个，而 3 个成员只能坏 1 个。但不会更快。
+      zh-CN: 7 个成员可以坏 3 个，比 3 个成员更可靠，但不会更快。
 challenges:
   - id: fifty-sooner
     title:

@@ -5,7 +5,7 @@ about:
   en: >-
     You change something, and a moment later every component that needs to know, knows. Does someone call them all, or do they keep asking? Try both, side by side. Then cut a line at the worst moment.
   zh-CN: >-
-    你改一点东西，片刻之后，该知道的组件就都知道了。是有谁挨个通知，还是它们不停地问？把两种办法放在一起比一比，再挑个最坏的时候切断网络。
+    你改一点东西，相关的组件马上就都知道了。是挨个通知的，还是它们在不停地问？把两种办法放在一起比一比，再挑个最不巧的时候切断网络。
 seed: 5
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
@@ -43,7 +43,7 @@ chapters:
 
             The program `watch` repeats a command and shows the result. It has nothing to do with the watch that comes next.
           zh-CN: |-
-            同一个问题，一遍遍地问，每次都收到完整的列表。这叫**轮询**（polling）。这样可行，很多程序就是这么做的。
+            同一个问题，一遍遍地问，每次都收到完整的列表。这叫**轮询**（polling）。办法虽笨，却能用，很多程序就是这么做的。
 
             这里的 `watch` 程序只是反复执行命令，和下面要讲的监听（watch）没有关系。
         look: [kubectl, kube-apiserver-1]
@@ -70,7 +70,7 @@ chapters:
         text:
           en: |-
             It got the same list, with a version number on it, the `resourceVersion`. Its second and last request says: tell me what changes after this version. That's a **watch**. Every component of the cluster works with this **list-watch**.
-          zh-CN: 它收到同样的列表，上面带着版本号 `resourceVersion`。再发最后一个请求，只要这个版本之后的变化，这叫**监听**（watch）。两步合称 **list-watch**，所有组件都这样做。
+          zh-CN: 它收到同样的列表，上面带着版本号 `resourceVersion`。接着再发一个请求，连接不断开，专等这个版本之后的变化，这叫**监听**（watch）。两步合称 **list-watch**，所有组件都这样做。
         look: [kubectl, kube-apiserver-1]
         proof: { kind: conversations }
         hops:
@@ -142,8 +142,8 @@ chapters:
         title: { en: The watching window knows at once, zh-CN: 监听的窗口马上就知道了 }
         text:
           en: |-
-            The new Pod is saved, and a few milliseconds later the news is there: one line, not the whole list. The scheduler got it at the same moment and can pick a node right away.
-          zh-CN: 新 Pod 一存进 etcd，监听 Pod 的组件几毫秒内就收到通知，而且只有一行。调度器也同时收到，马上就能挑节点。
+            The new Pod is saved, and a few milliseconds later the watch brings an event: one line, not the whole list. The scheduler got it at the same moment and can pick a node right away.
+          zh-CN: 新 Pod 一存进 etcd，几毫秒后监听就送来一个事件，只有一行，不是整个列表。调度器也同时收到，马上就能挑节点。
         look: [kubectl, kube-scheduler-1]
         proof: { kind: conversations }
         hops:
@@ -154,11 +154,11 @@ chapters:
         after: counted
       - id: late
         short: { en: late, zh-CN: 晚了 }
-        title: { en: The asking window finds out later, zh-CN: 反复问的窗口晚了一步 }
+        title: { en: The asking window finds out later, zh-CN: 轮询的窗口晚了一步 }
         text:
           en: |-
-            It had to wait for its next question, and got the whole list again for one new Pod. Should it ask more often? Then kube-apiserver would be busy answering. A watch is faster **and** cheaper.
-          zh-CN: 它要等到下一次才问，为了一个新 Pod，又收到完整的列表。问得更勤也行，可 kube-apiserver 就忙不过来了。监听既更快，**又**更省。
+            It had to wait for its next question, and got the whole list again for one new Pod. Should it ask more often? Then kube-apiserver would be busy answering. A watch is faster *and* cheaper.
+          zh-CN: 轮询要等到下一次才发现，而且为了一个新 Pod，又收了一遍完整的列表。问得再勤些？kube-apiserver 就忙不过来了。监听又快又省。
         look: [kubectl, kube-apiserver-1]
         proof: { kind: conversations }
         hops:
@@ -196,11 +196,11 @@ chapters:
           en: |-
             After the cut, you deleted the Pod on node-1. It should stop, and its replacement already runs elsewhere. Everybody knows, except the machine that has to act: node-1. So the old container keeps running.
 
-            The scheduler can't know yet that node-1 is cut off. It might have sent the replacement right back there, to wait. Here, a mild taint on node-1 kept it away.
+            The scheduler can't know yet that node-1 is cut off. It might have sent the replacement right back there, to wait. Here, a mark on node-1 kept it away: a **taint**, which the next lesson explains.
           zh-CN: |-
-            断网之后，你删除了 node-1 上的 Pod。它该停了，替补的已经在别的节点运行。别的组件都收到了通知，只有该动手的 node-1 没收到。所以旧容器还在运行。
+            断网之后，你删除了 node-1 上的 Pod。新 Pod 已经在别的节点运行，旧的该停了。别的组件都收到了通知，只有该动手的 node-1 没收到。所以旧容器还在运行。
 
-            调度器这时还不知道 node-1 断了网，本来也可能把替补又派到那里，一直等着。这里事先给 node-1 加了一个轻微的污点，才避开了它。
+            调度器这时还不知道 node-1 断了网，本来也可能把替补又派到那里，一直等着。这里事先给 node-1 打了“尽量别来”的标记，才避开了它。这种标记叫**污点**，下一课会讲。
         look: [kube-apiserver-1, nodes]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
@@ -226,7 +226,7 @@ chapters:
         text:
           en: |-
             A quiet watch and a dead line look the same, so the kubelet tests the line from time to time. After 45 seconds without a reply, it drops the line and tries to list again. It can't get through yet.
-          zh-CN: 监听没有消息，和断了线看起来一样，所以 kubelet 会定时检查连接。45 秒没有响应，它就放弃旧连接，重新 list。可现在还连不上。
+          zh-CN: 一直没有消息，可能是没变化，也可能是断了线，所以 kubelet 会定时检查连接。45 秒没有响应，它就放弃旧连接，重新 list。可现在还连不上。
         look: [node-1, kube-apiserver-1]
         on: { type: request, from: node-1/kubelet, resource: pods, watch: 'false' }
         after: missed
@@ -248,9 +248,9 @@ chapters:
             right: true
             because:
               en: The deletion is still on record, so the kubelet found out.
-              zh-CN: 删除还在记录里，kubelet 一问就知道了。
+              zh-CN: 记录里标着要删除，kubelet 一查就知道了。
           - id: repeats
-            text: { en: You have to delete it again, zh-CN: 要你再删一次 }
+            text: { en: You have to delete it again, zh-CN: 得再删一次 }
             right: false
             because:
               en: Your deletion was saved the first time. The kubelet only had to ask for it.
@@ -338,7 +338,7 @@ challenges:
   - id: slower
     title:
       en: Close the shop, and see the news of each Pod that goes
-      zh-CN: 让小店关门，收到每个 Pod 的离开通知
+      zh-CN: 让小店关门，监听每个 Pod 的删除
     hint:
       en: The lesson's `kubectl get pods --watch` still runs. If you ended it, start it again. `kubectl scale` to 0 gives it something to show.
       zh-CN: 课上的 `kubectl get pods --watch` 还在终端里运行；按过 Ctrl+C，就再执行一次。用 `kubectl scale` 缩到 0，就有通知可看了。
@@ -347,7 +347,7 @@ challenges:
       en: In the lesson, a Pod was added.
       zh-CN: 这一课里，是多了一个 Pod。
     goal:
-      - says: { en: A watch of yours saw a Pod go, zh-CN: 你的监听收到 Pod 离开的通知 }
+      - says: { en: A watch of yours saw a Pod go, zh-CN: 你的监听收到了删除 Pod 的通知 }
         when:
           - event: { type: watch, event: DELETED, to: kubectl }
       - says: { en: No Pod of the shop is left, zh-CN: shop 一个 Pod 都不剩 }

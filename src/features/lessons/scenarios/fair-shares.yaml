@@ -123,9 +123,9 @@ chapters:
         title: { en: 'Allowed 4, has 11, and keeps them', zh-CN: 限 4 个，已有 11 个，照样运行 }
         text:
           en: |-
-            A **ResourceQuota** holds for one namespace. It can limit Pods, CPU, memory, disks and more. From now on, each new Pod is counted before it's saved.
+            A **ResourceQuota** holds for one namespace. It can limit Pods, CPU, memory, disks and more. From now on, kube-apiserver counts each new Pod before it's saved. Such a check is called **admission control**.
           zh-CN: |-
-            **ResourceQuota** 管一个命名空间，可以限制 Pod、CPU、内存、磁盘等。从现在起，新建 Pod 都要先查配额，超了就不创建。
+            **ResourceQuota**（资源配额）管一个命名空间，可以限制 Pod、CPU、内存、磁盘等。从现在起，每新建一个 Pod，kube-apiserver 都先查配额，超了就拒绝。这类检查叫**准入控制**。
         look: [kubectl, owners, nodes]
         proof: { kind: output }
         hops:
@@ -148,7 +148,7 @@ chapters:
           en: |-
             You didn't have to ask again. The scheduler kept the shop's Pod in its queue and tried again as soon as there was room.
           zh-CN: |-
-            小店不用再提一次要求。它的 Pod 一直在调度器那里排队，一有地方就再试一次。
+            小店不用重新提交。它的 Pod 一直在调度器那里排队，一有地方就再试一次。
         look: [owners, nodes]
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
@@ -201,7 +201,7 @@ chapters:
           en: |-
             kubectl said `scaled`, and yet there are only four Pods. The ReplicaSet was refused the fifth, and an **event** says why. So if Pods are missing and none is pending, look at what should create them.
           zh-CN: |-
-            kubectl 显示 `scaled`（已扩缩），却只有 4 个 Pod。第 5 个被拒绝了，原因写在 ReplicaSet 的**事件**里。Pod 少了，又没有 Pending 的，就看创建它的那一层。
+            kubectl 显示 `scaled`（已扩缩），却只有 4 个 Pod。第 5 个被拒绝了，原因写在 ReplicaSet 的**事件**里。Pod 少了，又没有 Pending 的，就往上一层查。
         look: [kubectl, kube-controller-manager-1, owners, nodes]
         proof: { kind: output }
         hops:
@@ -224,9 +224,9 @@ chapters:
         title: { en: 'Ann is new, and may do nothing', zh-CN: ann 刚来，什么也不能做 }
         text:
           en: |-
-            kube-apiserver knows who's asking. What that person may do is in their roles, and Ann has none yet. Roles only ever allow things. Everything else is `Forbidden`.
+            kube-apiserver knows who's asking: that's **authentication**. What she may do is up to **RBAC**, role-based access control, and Ann has no role yet. Roles only ever allow things. Everything else is `Forbidden`.
           zh-CN: |-
-            kube-apiserver 知道是谁在请求，能做什么则看角色，而 ann 还没有角色。角色只有许可，没许可的一律 `Forbidden`（禁止）。
+            kube-apiserver 通过**身份认证**知道她是谁。能做什么，则由 **RBAC**（基于角色的访问控制）决定，而 ann 还没有角色。角色只写允许做什么，没写的一律 `Forbidden`（禁止）。
         look: [kubectl, kube-apiserver-1, permissions]
         proof: { kind: output }
         hops:
@@ -273,13 +273,9 @@ chapters:
         title: { en: A RoleBinding gives it to Ann, zh-CN: RoleBinding 把角色交给 ann }
         text:
           en: |-
-            A **RoleBinding** says who gets the Role. Why two objects? That way, one Role can serve a whole team.
-
-            Programs in Pods need permissions, too. They ask in the name of a ServiceAccount.
+            A **RoleBinding** says who gets the Role. Why two objects? That way, one Role can serve a whole team. Programs in Pods get their permissions the same way, in the name of a **ServiceAccount**.
           zh-CN: |-
-            **RoleBinding** 写明角色给谁。为什么分成两个对象？这样同一个角色就能给整个团队用。
-
-            Pod 里的程序也需要权限，用的是 ServiceAccount 的名义。
+            **RoleBinding** 写明角色给谁。分成两个对象，同一个角色就能给整个团队用。Pod 里的程序也这样获得权限，只是身份换成了 **ServiceAccount**（服务账号）。
         look: [kubectl, kube-apiserver-1, permissions]
         proof: { kind: output }
         hops:
@@ -320,9 +316,9 @@ chapters:
         title: { en: 'The shop''s Pods are none of Ann''s business', zh-CN: 小店的 Pod，ann 看不了 }
         text:
           en: |-
-            `kubectl auth can-i` asks without doing anything. So that's how two teams share a cluster: each has its own names, its own quota and its own people.
+            `kubectl auth can-i` asks without doing anything. A Role ends at its namespace; for the whole cluster, there's the **ClusterRole**. So that's how two teams share a cluster: each has its own namespace, its own quota and its own roles.
           zh-CN: |-
-            `kubectl auth can-i` 只问能不能做，并不真的去做。两个团队就这样共用一个集群，名字、配额、权限各管各的。
+            `kubectl auth can-i` 只问能不能做，并不真的去做。Role 只管本命名空间，要管整个集群，得用 **ClusterRole**。两个团队就这样共用集群，命名空间、配额、权限各管各的。
         look: [kubectl, kube-apiserver-1, permissions]
         proof: { kind: output }
         hops:
@@ -339,10 +335,10 @@ recap:
     text:
       en: That's where the reason stands when a Pod was refused and doesn't even exist.
       zh-CN: Pod 还没创建就被拒绝时，去创建它的那一层找原因。
-  - lead: { en: Role, zh-CN: Role }
+  - lead: { en: RBAC, zh-CN: RBAC }
     text:
-      en: It says what's allowed, and a RoleBinding says to whom. The rest is forbidden.
-      zh-CN: 写明能做什么，RoleBinding 写明谁能做。其余一律禁止。
+      en: A Role says what's allowed, and a RoleBinding says to whom. The rest is forbidden.
+      zh-CN: Role 写明能做什么，RoleBinding 写明谁能做。其余一律禁止。
 challenges:
   - id: six
     title:

@@ -41,13 +41,13 @@ chapters:
         title: { en: 'First one Pod, then two, then four', zh-CN: 先建 1 个，再建 2 个，再建 4 个 }
         text:
           en: |-
-            Suppose a quota forbids new Pods. Then all 200 requests would fail for the same reason. So the controllers try one first. It works, and they double the number each time.
+            Suppose a quota forbids new Pods. Then all 200 requests would fail for the same reason. So the ReplicaSet controller tries one first. It works, and the number doubles each time. This is called **slow start**.
 
-            This is called **slow start**. After that, a limit of 20 requests a second keeps them from flooding kube-apiserver.
+            After that, a limit of 20 requests a second keeps the controller from flooding kube-apiserver.
           zh-CN: |-
-            万一配额不够，200 次请求会因为同一个原因全部失败。所以控制器先试 1 个，成功了，再一次次翻倍。
+            万一配额不够，200 次请求会因为同一个原因全部失败。所以 ReplicaSet 控制器先试 1 个，成功了，再一批批翻倍。这叫**慢启动**。
 
-            这叫**慢启动**。之后还有每秒 20 次请求的限制，免得 kube-apiserver 应付不过来。
+            之后还有每秒 20 次请求的限制，免得 kube-apiserver 应付不过来。
         look: [kube-controller-manager-1, nodes]
         hops:
           - { type: watch, event: ADDED, resource: replicasets, toKind: kube-controller-manager }
@@ -60,11 +60,11 @@ chapters:
         title: { en: 'The scheduler compares all hundred', zh-CN: 调度器把 100 个节点都比一遍 }
         text:
           en: |-
-            The table shows a few of them. In a still larger cluster, that would take too long. There the scheduler stops when it has found enough nodes that fit, and picks the best of those.
+            The table shows a few of them. In a still larger cluster, that would take too long. There the scheduler stops **filtering** when it has found enough nodes that fit, and **scores** only those.
 
             Above 100 nodes, `percentageOfNodesToScore` says how many are enough: about half, and fewer the more there are.
           zh-CN: |-
-            表里只列了其中几个。集群再大，全比一遍就太慢了。那时调度器找到足够多放得下的就停，从中选最好的。
+            表里只列了其中几个。集群再大，全比一遍就太慢了。那时**预选**找到足够多的节点就停，**优选**只给这些节点打分。
 
             超过 100 个节点时，由 `percentageOfNodesToScore` 决定看多少，大约一半，节点越多比例越小。
         look: [kube-scheduler-1, nodes]
@@ -160,7 +160,7 @@ chapters:
           en: |-
             Two of 200 Pods are gone, so for a while one visitor in a hundred waits in vain. With that many machines, something is always broken. The cluster is made for it.
           zh-CN: |-
-            200 个 Pod 里停了 2 个，所以有一小段时间，100 个访客里有 1 个打不开页面。机器一多，总有什么是坏的，集群本来就是为此设计的。
+            200 个 Pod 里停了 2 个，所以有一小段时间，100 个访客里有 1 个打不开页面。机器一多，出故障就是常事，集群本来就是为此设计的。
         look: [node-41, nodes]
         on: { type: host, step: down }
       - id: unknown
@@ -169,11 +169,11 @@ chapters:
         title: { en: '50 seconds later, it''s off the list', zh-CN: 50 秒后，不再往那里转发 }
         text:
           en: |-
-            You know this from the power cut: no check-in for 50 seconds, so node-41 is `Unknown`. The other 99 machines aren't affected.
+            No **heartbeat** for 50 seconds, so node-41 is marked `Unknown`, and its Pods get no more visitors. If it stays away for five minutes, they'll be **evicted** and replaced. The other 99 machines aren't affected.
 
             What if more than 55% of the nodes fell silent at once? That's more likely a broken network than so many dead machines. So the controllers would evict slowly, or not at all.
           zh-CN: |-
-            断电那一课讲过：50 秒没有消息，node-41 标为 `Unknown`。另外 99 台不受影响。
+            50 秒没有**心跳**，node-41 标为 `Unknown`（未知），上面的 Pod 不再接待访客。再过 5 分钟还不恢复，就**驱逐**它们，另建新的。另外 99 台不受影响。
 
             要是超过 55% 的节点同时失联，多半是网络坏了，而不是这么多机器一起断电。这时控制器会放慢驱逐，甚至停止。
         look: [node-41, nodes]

@@ -209,7 +209,7 @@ chapters:
           zh-CN: 通过 Ingress 访问，小店看到的源 IP 是谁的？
         options:
           - id: yours
-            text: { en: Yours, zh-CN: 你的电脑的 }
+            text: { en: Yours, zh-CN: 你自己的 }
             right: false
             because: { en: Your packets go no further than the controller., zh-CN: 你发的包只到控制器为止。 }
           - id: node
@@ -248,9 +248,9 @@ chapters:
         title: { en: The controller opens a second connection, zh-CN: 控制器另建一条连接 }
         text:
           en: |-
-            The host matches your rule. The controller picks a Pod from the Service's endpoints and connects straight to it, skipping the ClusterIP. Unlike the kernel, it can choose again for every request.
+            The host matches your rule. The controller picks a Pod from the Service's endpoints and connects straight to it, skipping the ClusterIP. It works on **layer 7**, HTTP, so it can choose again for every request.
           zh-CN: |-
-            域名匹配上了。控制器从 Service 的端点列表里选一个 Pod，直接连过去，不经过 ClusterIP。按 HTTP 内容转发叫七层转发，每个请求都可以重新选 Pod。
+            域名匹配上了。控制器从 Service 的端点列表里选一个 Pod，直接连过去，不经过 ClusterIP。按 HTTP 内容转发叫**七层转发**，每个请求都可以重新选 Pod。
         on: { type: hops, flow: backend }
         hop: proxy
         after: first
@@ -307,7 +307,7 @@ chapters:
 
             Ingress stays, but gets no new features. An HTTPRoute can match headers and split traffic by weight, where an Ingress needs annotations that differ for each controller.
           zh-CN: |-
-            常见的架构就是这样，只有控制器对外。Ingress 的下一代是 **Gateway API**，把配置拆成两部分：Gateway 定义入口，HTTPRoute 定义路由。同样要装控制器。
+            常见的架构就是这样，只有控制器对外。Ingress 的下一代是 **Gateway API**，把配置拆成两部分：**Gateway** 定义入口，**HTTPRoute** 定义路由。同样要装控制器。
 
             Ingress 还能继续用，只是不再加新功能。按请求头匹配、按权重灰度，HTTPRoute 直接支持，Ingress 则要靠各家控制器自己的注解。
         view: map

@@ -6,7 +6,7 @@ about:
     Your shop runs on node-1. Programs crash there, and disks fill up, but nobody logs in to fix it. One small program takes care of all that.
     What if it stops itself?
   zh-CN: >-
-    你的小店在 node-1 上运行。那里的程序会崩溃，磁盘会写满，却从来不用登录上去处理。照管这些的是一个小程序。如果它自己停了呢？
+    你的小店在 node-1 上运行。那里的程序会崩溃，磁盘会写满，却从来不用登录上去处理。这些事都由节点上的一个组件照管。要是它自己停了呢？
 seed: 7
 topology: { controlPlanes: 1, etcd: 3, nodes: 2 }
 settle: 20s
@@ -159,11 +159,11 @@ chapters:
         title: { en: 'The kubelet is gone, the shop is open', zh-CN: kubelet 停了，小店还开着 }
         text:
           en: |-
-            And kubectl still says `Ready`. The kubelet would have to miss a few check-ins before the cluster gets suspicious.
+            And kubectl still says `Ready`. The kubelet would have to miss a few **heartbeats** before the cluster gets suspicious.
 
             Even containerd, which started the containers, may stop. Each Pod has a small process that holds on to them, a **shim**.
           zh-CN: |-
-            kubectl 也还显示 `Ready`（就绪），因为要连着几次没有收到消息，集群才会起疑。
+            kubectl 也还显示 `Ready`（就绪），因为要连着几次收不到**心跳**，集群才会起疑。
 
             就连启动容器的 containerd 也可以停。每个 Pod 有一个小进程（**shim**）守着容器。
         look: [programs, node-1, node-1/kubelet]
@@ -237,9 +237,9 @@ chapters:
         title: { en: 'The kubelet is back, and so is the shop', zh-CN: kubelet 恢复，小店也开了 }
         text:
           en: |-
-            The kubelet compares two lists. kube-apiserver says what should run here, and containerd says what does. One container is missing, so it has to be started. That's what a kubelet does all day.
+            The kubelet **reconciles**, too. kube-apiserver says what should run here, and containerd says what does. One container is missing, so it has to be started. That's what a kubelet does all day.
           zh-CN: |-
-            kubelet 对照两份列表：该运行什么，看 kube-apiserver；实际在运行什么，看 containerd。少一个，就启动一个。它整天忙的就是这件事。
+            kubelet 也在**调谐**：该运行什么，看 kube-apiserver；实际在运行什么，看 containerd。少一个，就启动一个。它整天忙的就是这件事。
         look: [programs, node-1]
         hops:
           - { type: process, step: up, target: node-1/kubelet }
@@ -261,9 +261,9 @@ chapters:
         title: { en: There's no Docker here, zh-CN: 这里没有 Docker }
         text:
           en: |-
-            **containerd** runs the containers. Images that you build with Docker work all the same, because images follow a common standard.
+            The **container runtime** here is **containerd**. The kubelet calls it through **CRI**, the Container Runtime Interface. Images that you build with Docker work all the same, because images follow a common standard, **OCI**.
           zh-CN: |-
-            运行容器的是 **containerd**。用 Docker 构建的镜像照样能用，因为镜像有统一的标准。
+            这里的**容器运行时**是 **containerd**，kubelet 通过 **CRI**（容器运行时接口）调用它。用 Docker 构建的镜像照样能用，因为镜像都遵循 **OCI** 标准。
         look: [programs, node-1, node-1/containerd]
         proof: { kind: object, key: nodes/node-1, fields: [status.nodeInfo.containerRuntimeVersion] }
         on: { type: output, stdout: '/containerd:/' }
@@ -287,11 +287,11 @@ chapters:
         title: { en: 'In 2021, the way could lead through Docker', zh-CN: 2021 年，可以绕道 Docker }
         text:
           en: |-
-            This kubelet asks an adapter, **dockershim**, which asks Docker, which asks containerd. It was one choice of several, until Kubernetes 1.24 removed it. The container is the same, only the detour is gone.
+            Docker doesn't speak CRI. So this kubelet asks an adapter, **dockershim**, which asks Docker, which asks containerd. It was one choice of several, until Kubernetes 1.24 removed it. The container is the same, only the detour is gone.
 
             Today's control planes don't support a node this old. It's only here to look at.
           zh-CN: |-
-            这里的 kubelet 先找适配器 **dockershim**，再经 Docker 找到 containerd。当时也可以不绕路，1.24 起只剩直达。容器还是一样的。
+            Docker 不支持 CRI，所以这里的 kubelet 先找适配器 **dockershim**，再经 Docker 找到 containerd。当时也可以不绕路；从 1.24 起，dockershim 移除了。容器还是一样的。
 
             现在的控制平面已不支持这么旧的节点，放在这里只为让你看看。
         look: [programs, node-1, node-3]
@@ -343,9 +343,9 @@ chapters:
         title: { en: The kubelet deletes images that it doesn't need, zh-CN: kubelet 先删没在用的镜像 }
         text:
           en: |-
-            At 85% it starts to make room. Two images were left over from earlier, and now they're gone. For a while, the node reports **DiskPressure** and gets no new Pods.
+            At 85% it starts to make room: **image garbage collection**. Two images were left over from earlier, and now they're gone. For a while, the node reports **DiskPressure** and gets no new Pods.
           zh-CN: |-
-            磁盘用到 85%，就开始腾空间，以前留下的两个镜像删掉了。节点会报告 **DiskPressure**（磁盘压力），一段时间内不接收新的 Pod。
+            磁盘用到 85%，kubelet 就开始**镜像垃圾回收**，删掉了以前留下的两个镜像。节点会报告 **DiskPressure**（磁盘压力），一段时间内不接收新的 Pod。
         look: [node-1]
         proof: { kind: disk, node: node-1 }
         hops:
@@ -370,11 +370,11 @@ chapters:
         title: { en: 'No unused image is left, so the greediest Pod goes', zh-CN: 没有镜像可删，最占地方的 Pod 被驱逐 }
         text:
           en: |-
-            That's an **eviction**, and the Pod's files go with it. It hits the Pod that uses most beyond what it asked for, so your shop was never in danger.
+            That's a node-pressure **eviction**, and the Pod's files go with it. It hits the Pod that uses most beyond what it asked for, so your shop was never in danger.
 
             `kubectl get pods` says `Error`, because the program was killed. `kubectl describe pod archive` says why: `Evicted`.
           zh-CN: |-
-            这叫**驱逐**（eviction），Pod 写的文件也一起删掉。先走的是用量超出请求最多的 Pod，所以小店一直很安全。
+            这叫节点压力**驱逐**（eviction），Pod 写的文件也一起删掉。最先驱逐的是用量超出请求最多的 Pod，所以小店一直很安全。
 
             `kubectl get pods` 显示 `Error`，因为程序是强制结束的。原因要看 `kubectl describe pod archive`：`Evicted`。
         look: [kubectl, node-1]
@@ -391,8 +391,8 @@ recap:
       zh-CN: 启动本节点的容器，崩溃了就重启，并上报状态。
   - lead: { en: containerd, zh-CN: containerd }
     text:
-      en: It runs the containers. Until Kubernetes 1.24, Docker could stand in between.
-      zh-CN: 负责运行容器。Kubernetes 1.24 之前，中间还可以隔着 Docker。
+      en: It runs the containers, and the kubelet calls it through CRI. Until Kubernetes 1.24, Docker could stand in between.
+      zh-CN: 负责运行容器，kubelet 通过 CRI 调用它。Kubernetes 1.24 之前，中间还可以隔着 Docker。
   - lead: { en: 85%, zh-CN: '85%' }
     text:
       en: When the disk is that full, the kubelet makes room. Unused images go first, Pods last.

@@ -3,10 +3,10 @@ name: masters-down
 title: { en: What if the control plane dies?, zh-CN: 控制平面宕机了会怎样？ }
 about:
   en: >-
-    The **control plane** (master) decides what runs where. Here it has three machines, each with an apiserver, controllers and a scheduler. Cut the
-    power to one, then to all. Will your shop still sell?
+    The **control plane** (master) decides what runs where. For **high availability** it has three machines, each with an apiserver,
+    controllers and a scheduler. Cut the power to one, then to all. Will your shop still sell?
   zh-CN: >-
-    **控制平面**（Master）决定什么在哪里运行。这里有三台机器，每台都有 kube-apiserver、控制器和调度器。先断一台的电，再全部断电。小店还能营业吗？
+    **控制平面**（Master）决定什么在哪里运行。为了**高可用**，这里用了三台机器，每台都有 kube-apiserver、控制器和调度器。先断一台的电，再全部断电。小店还能营业吗？
 seed: 7
 topology: { controlPlanes: 3, etcd: 3, nodes: 3 }
 settle: 20s
@@ -33,11 +33,11 @@ chapters:
         title: { en: 'One works, two wait', zh-CN: 一台干活，两台待命 }
         text:
           en: |-
-            All three apiservers answer. But if two sets of controllers replaced the same lost Pod, you'd have one too many. So only the **leader** works: the set that holds the **Lease**, and renews it every 2 seconds.
+            All three apiservers answer. But if two sets of controllers replaced the same lost Pod, you'd have one too many. So there's a **leader election**: only the set that holds the **Lease** works, and renews it every 2 seconds.
 
             Schedulers do the same, with a Lease of their own. It can be on another machine.
           zh-CN: |-
-            三个 kube-apiserver 都在响应。但如果有两组控制器，同一个 Pod 会补两次。所以只有持有**租约**（Lease）的一组干活，叫 **Leader**，每 2 秒续一次期。
+            三个 kube-apiserver 同时工作。控制器却不行，两组一起干，同一个 Pod 会补两次。所以要做 **Leader 选举**，谁拿到**租约**（Lease）谁干活，每 2 秒续一次期。
 
             调度器也是这样，有自己的租约，Leader 可以在另一台机器上。
         look: [control-plane, kubectl]
@@ -130,9 +130,9 @@ chapters:
         title: { en: The new leader creates the third Pod, zh-CN: 新 Leader 创建第三个 Pod }
         text:
           en: |-
-            It starts its list-watch and reconciles: three wanted, two there. You don't have to repeat the command, because it was never lost.
+            It starts its **list-watch** and **reconciles**: three wanted, two there. You don't have to repeat the command, because it was never lost.
           zh-CN: |-
-            新 Leader 先 list-watch，再调谐：要 3 个，只有 2 个，就补了一个。你的要求一直存着，不用再执行一遍命令。
+            新 Leader 先 **list-watch**，再**调谐**：要 3 个，只有 2 个，就补了一个。你的要求一直存着，不用再执行一遍命令。
         look: [control-plane]
         hops:
           - { type: request, fromKind: kube-controller-manager, method: GET, watch: 'false', resource: deployments }
@@ -248,7 +248,7 @@ chapters:
 
             This works because etcd has machines of its own here, and they ran on. If your etcd shares the control plane's machines, as `kubeadm` sets it up, two of three have to come back first.
           zh-CN: |-
-            该知道的都在 etcd 里，用不着另外两台。它取得租约，开始调谐：要 3 个，有 3 个。折腾半天，什么都不用做。
+            数据都在 etcd 里，用不着另外两台。这台机器上的控制器取得租约，开始调谐：要 3 个，有 3 个。折腾半天，什么都不用做。
 
             这里的 etcd 有自己的机器，一直在运行，所以一台就够。如果像 `kubeadm` 那样，etcd 和控制平面在同一批机器上，三台里要先回来两台。
         look: [control-plane, nodes]
@@ -266,7 +266,7 @@ recap:
   - lead: { en: 15 s, zh-CN: 15 秒 }
     text:
       en: That's how long a Lease holds without a renewal. Until then, your changes are saved and wait.
-      zh-CN: 租约这么久没有续期，别的控制器才能接手。在那之前，你的改动先存着。
+      zh-CN: 租约 15 秒没有续期，别的控制器才能接手。在那之前，你的改动只是存着，还不会执行。
   - lead: { en: 0 Pods, zh-CN: 0 个 Pod }
     text:
       en: Not one of them stopped, even without any control plane. But nothing could have replaced one either.

@@ -65,7 +65,7 @@ chapters:
         title: { en: A policy allows the shop in, zh-CN: 写一条策略，放行小店 }
         text:
           en: |-
-            A **NetworkPolicy** is a firewall rule with labels instead of addresses. This one selects the API's Pods and allows connections from the shop's. **Ingress** here just means incoming: it's not the last lesson's Ingress.
+            A **NetworkPolicy** is a firewall rule with labels instead of addresses. This one selects the API's Pods and allows connections from the shop's. `ingress` here just means incoming: it's not the last lesson's Ingress.
 
             A `podSelector` alone means Pods in the policy's own namespace. For others, add a `namespaceSelector`.
           zh-CN: |-

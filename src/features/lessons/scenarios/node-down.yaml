@@ -105,7 +105,7 @@ chapters:
 
             Every distributed system has this gap. It can only choose how long to wait before it believes the worst.
           zh-CN: |-
-            kubectl 查的是记录，不是机器。Service 也照着同一份记录转发，所以访客还在往断电的机器上送，一直等到超时。
+            kubectl 查的是记录，不是机器。Service 也照着同一份记录转发，所以请求仍然发往断电的机器，访客只能等到超时。
 
             分布式系统都有这样的时间差，只能选择等多久才当作真的出了事。
         look: [records, kubectl, nodes]
@@ -136,13 +136,13 @@ chapters:
         title: { en: The node is marked Unknown, zh-CN: 节点标为 Unknown }
         text:
           en: |-
-            A kubelet checks in every 10 seconds, and this one missed five in a row. So the controllers write `Unknown`. Not “dead”: from here, a power cut and a loose network cable look the same.
+            A kubelet's **heartbeat** renews its node's **Lease** every 10 seconds, and this one missed five in a row. So the controllers write `Unknown`. Not “dead”: from here, a power cut and a loose network cable look the same.
 
-            Each check-in renews a small record, the node's **Lease**. The node lifecycle controller waits 50 s for it (40 s up to Kubernetes 1.31). It only looks every 5 s, so the last heartbeat is a few seconds older by then. It also marks the node's Pods as not ready.
+            A Lease is a small record with a time in it. The node lifecycle controller waits 50 s for it (40 s up to Kubernetes 1.31). It only looks every 5 s, so the last heartbeat is a few seconds older by then. It also marks the node's Pods as not ready.
           zh-CN: |-
-            kubelet 每 10 秒发一次心跳，现在已经连着缺了 5 次。控制器就把节点标为 `Unknown`（未知），把上面的 Pod 标为未就绪。不写“坏了”，因为也可能只是断网。
+            kubelet 每 10 秒给节点的**租约**（Lease）续一次期，这就是**心跳**。连着缺了 5 次，控制器就把节点标为 `Unknown`（未知），把上面的 Pod 标为未就绪。不写“坏了”，因为也可能只是断网。
 
-            心跳就是给节点的**租约**（Lease）续期。检查租约的是节点生命周期控制器。Kubernetes 1.31 及之前等 40 秒，之后等 50 秒。它每 5 秒才检查一次，所以实际会多出几秒。
+            检查租约的是节点生命周期控制器。Kubernetes 1.31 及之前等 40 秒，之后等 50 秒。它每 5 秒才检查一次，所以实际会多出几秒。
         look: [records, kube-controller-manager-1, nodes]
         hops:
           - { type: reconcile, step: start, controller: node-lifecycle-controller }
@@ -171,13 +171,13 @@ chapters:
         title: { en: Visitors get an error at once, zh-CN: 访客不用再干等，马上收到错误 }
         text:
           en: |-
-            A **Service** only sends visitors to Pods that are ready, and it has none left. So visitors get a quick error instead of a long wait. That's more honest, but the shop is still closed.
+            A **Service** only sends visitors to Pods that are ready in its **EndpointSlice**, and none is left. So **kube-proxy** changes the rules, and visitors get a quick error instead of a long wait. That's more honest, but the shop is still closed.
 
-            The addresses are in an **EndpointSlice**. The dead Pod stays in it, marked `ready: false`. On each node, kube-proxy turns the list into rules, and the kernel follows them.
+            The dead Pod stays in the EndpointSlice, marked `ready: false`. On each node, kube-proxy turns that list into rules, and the kernel follows them.
           zh-CN: |-
-            **Service** 只把访客转给就绪的 Pod，现在一个也没有，于是直接拒绝。比一直等着好，但小店还是关着。
+            **Service** 只把访客转给就绪的 Pod，可 **EndpointSlice** 里一个就绪的也不剩，**kube-proxy** 就把规则改成直接拒绝。比一直等着好，但小店还是关着。
 
-            Pod 的地址写在 **EndpointSlice** 里。断电的 Pod 还在端点列表里，只是标着 `ready: false`。各节点的 kube-proxy 照列表写规则，由内核转发。
+            断电的 Pod 还在端点列表里，只是标着 `ready: false`。各节点的 kube-proxy 照列表写规则，由内核转发。
         look: [records, nodes]
         on: { type: storage, op: put, resource: deployments, object: default/web, readyReplicas: '0' }
         from: not-ready
@@ -210,13 +210,13 @@ chapters:
         title: { en: The machine gets 5 more minutes, zh-CN: 再给这台机器 5 分钟 }
         text:
           en: |-
-            Most machines come back soon, and then nothing has to move. So the node only gets a mark, a **taint**: no new Pods here, and those that are here may stay for 5 minutes.
+            Most machines come back soon, and then nothing has to move. So the node only gets a mark, a **taint**: no new Pods here. Those that are here have a **toleration** for it, which lasts 5 minutes.
 
-            There are two taints, `unreachable:NoSchedule` and, 5 s later, `unreachable:NoExecute`. A Pod that **tolerates** a taint can ignore it. Every Pod tolerates this one for 300 s, unless you say otherwise.
+            There are two taints, `unreachable:NoSchedule` and, 5 s later, `unreachable:NoExecute`. Every Pod tolerates the second for 300 s, unless you say otherwise.
           zh-CN: |-
-            机器多半很快就恢复，Pod 也就不用搬。所以节点先只加一个**污点**（taint）：新的 Pod 不来，原有的最多再留 5 分钟。
+            机器多半很快就恢复，Pod 也就不用搬。所以节点先只加一个**污点**（taint）：新的 Pod 不再来；原有的靠默认的**容忍度**，还能再留 5 分钟。
 
-            污点有两个：先是 `unreachable:NoSchedule`，5 秒后再加 `unreachable:NoExecute`。Pod 有**容忍度**，就能不理会污点。对后一个，每个 Pod 默认能容忍 300 秒。
+            污点有两个：先是 `unreachable:NoSchedule`，5 秒后再加 `unreachable:NoExecute`。对后一个，每个 Pod 默认能容忍 300 秒。
         hops:
           - { type: reconcile, step: start, controller: node-lifecycle-controller }
           - { type: request, fromKind: kube-controller-manager, resource: nodes, method: [PATCH, PUT], subresource: '' }
@@ -311,11 +311,11 @@ chapters:
         title: { en: A new Pod goes to another machine, zh-CN: 新 Pod 去了另一台机器 }
         text:
           en: |-
-            A Pod that's being deleted no longer counts: one wanted, none there. So the controllers create a new one, and the scheduler finds it a machine. The taint keeps it away from the dark one.
+            A Pod that's being deleted no longer counts: one wanted, none there. So the **ReplicaSet** controller creates a new one, and the scheduler finds it a machine. The taint keeps it away from the dark one.
 
             A StatefulSet, which runs things like databases, wouldn't do that. Two Pods with one name could ruin the same data, so it waits until the old one has surely stopped.
           zh-CN: |-
-            正在删除的 Pod 不计入副本数：要 1 个，现在是 0 个。控制器马上新建一个，由调度器选节点。断电的机器有污点，不在考虑之内。
+            正在删除的 Pod 不计入副本数：要 1 个，现在是 0 个。**ReplicaSet** 控制器马上新建一个，由调度器选节点。断电的机器有污点，不在考虑之内。
 
             运行数据库之类的 StatefulSet 不会这么做。两个同名的 Pod 可能写坏同一份数据，所以要等旧的确实停了，才建新的。
         hops:
@@ -415,7 +415,7 @@ chapters:
           en: |-
             The controllers see that the node is back and take its taints away. So the scheduler may use the node again. But the shop doesn't move back. A Pod is placed once, and there it stays.
           zh-CN: |-
-            控制器看到节点恢复了，就去掉污点，调度器又能用这个节点了。不过小店不会搬回来，因为 Pod 只安排一次，之后就留在那里。
+            控制器看到节点恢复了，就去掉污点，调度器又能用这个节点了。不过小店不会搬回来，因为 Pod 只调度一次，之后就留在那里。
         hops:
           - { type: request, fromKind: kube-controller-manager, method: [PATCH, PUT], resource: nodes }
           - { type: watch, resource: nodes, toKind: kube-scheduler }
@@ -437,7 +437,7 @@ recap:
   - lead: { en: 6 min, zh-CN: 6 分钟 }
     text:
       en: The old Pod is given up, and a new one runs on another machine.
-      zh-CN: 旧 Pod 被驱逐，新 Pod 在别的机器上开门。
+      zh-CN: 旧 Pod 被驱逐，新 Pod 在别的机器上启动，小店重新开门。
 challenges:
   - id: stay-open
     title:

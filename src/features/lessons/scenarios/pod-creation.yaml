@@ -7,7 +7,7 @@ about:
   en: >-
     These machines are busy, and you want one more thing to run there: a copy of `web`. One command will do. But 13 steps lie between that command and a running **Pod**. Follow them one by one.
   zh-CN: >-
-    这三台机器都有活干，你还想运行一份 `web`。敲一条命令就够了，可从这条命令到 **Pod** 运行起来，中间有 13 步。一步一步跟着看。
+    这三台机器上都有程序在运行，你想再加一个 `web`。敲一条命令就够了，可从这条命令到 **Pod** 运行起来，中间有 13 步。我们一步一步看。
 seed: 11
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
@@ -82,7 +82,7 @@ chapters:
     title: { en: Your request is saved, zh-CN: 要求存进 etcd }
     intro:
       en: Ask for one copy of web.
-      zh-CN: 要一份 web。
+      zh-CN: 创建一个 web 副本。
     do:
       - kubectl: create -f web.yaml
         files:
@@ -112,9 +112,9 @@ chapters:
 
             Most people write a Deployment. Its controller then writes the ReplicaSet for them.
           zh-CN: |-
-            文件里写着：要一份 `web`，给它留半个 CPU。这种“要几份一样的”叫 **ReplicaSet**。这次**写入**是一轮循环的开头，后面还有存储、通知、行动。
+            文件里写着：`web` 要 1 个副本，预留半个 CPU。这种规定副本数的对象叫 **ReplicaSet**。这次**写入**是一轮循环的开头，后面还有存储、通知、行动。
 
-            每次写入，kube-apiserver 都要做四道检查：**身份认证**（你是谁？）、**鉴权**（你可以吗？）、**准入**（要修改或拒绝吗？）和**校验**（内容合理吗？）。
+            每次写入，kube-apiserver 都要做四道检查：**身份认证**（你是谁？）、**鉴权**（你有权限吗？）、**准入**（要修改或拒绝吗？）和**校验**（内容合理吗？）。
 
             平时大家更多写 Deployment，它的控制器会替你写出这个 ReplicaSet。
         proof: { kind: file, name: web.yaml, fields: ['replicas:', 'resources:'] }
@@ -125,26 +125,26 @@ chapters:
         title: { en: Two disks of three are enough, zh-CN: 三块磁盘，写好两块就够 }
         text:
           en: |-
-            kube-apiserver checks your request and **stores** it in etcd. Two of the three members have it on disk, so it counts. The third follows a moment later. From now on, your request survives a power cut.
+            kube-apiserver checks your request and **stores** it in etcd. Two of the three members have it on disk: a majority, or **quorum**, so it counts. That's the rule of **Raft**. Now your request survives a power cut.
 
-            One member leads: it takes the write and copies it to the others. The rules for this are called **Raft**. A majority is enough, so one member can fail and nothing is lost.
+            One member leads: it takes the write and copies it to the others. The third member follows a moment later. One can fail, and nothing is lost.
           zh-CN: |-
-            kube-apiserver 检查过你的要求，把它**存储**到 etcd。三个成员里有两个写进磁盘就算成功，第三个随后跟上。从现在起，断电也丢不了。
+            kube-apiserver 检查过你的要求，把它**存储**到 etcd。按照 **Raft** 协议，三个成员里有两个写进磁盘，达到**过半数**（quorum），就算成功。从此断电也丢不了。
 
-            其中一个成员是 Leader：它接受写入，再复制给其他成员。这套规则叫 **Raft**。过半数就够，所以坏掉一个成员也不会丢数据。
+            其中一个成员是 Leader，它接受写入，再复制给其他成员。第三个成员随后也会跟上，所以坏掉一个也不会丢数据。
         look: [kube-apiserver-1, etcd]
         proof: { kind: members }
         on: { type: storage, op: put, resource: replicasets, fresh: 'true' }
         from: '1'
   - id: reconcile
-    title: { en: One copy is missing, zh-CN: 还差一份 }
+    title: { en: One copy is missing, zh-CN: 还差一个副本 }
     intro:
       en: kube-apiserver sends the news to every component that watches ReplicaSets.
       zh-CN: kube-apiserver 通知所有监听 ReplicaSet 的组件。
     milestones:
       - id: '3'
         short: { en: notice, zh-CN: 通知 }
-        title: { en: kube-apiserver announces the new ReplicaSet, zh-CN: 新 ReplicaSet 的通知发出了 }
+        title: { en: kube-apiserver announces the new ReplicaSet, zh-CN: kube-apiserver 发出通知 }
         text:
           en: |-
             kube-apiserver **notifies**: an `ADDED` event goes down every watch on ReplicaSets. The controllers will act on it. The scheduler only notes it. The kubelets get nothing, because they don't watch ReplicaSets.
@@ -163,14 +163,14 @@ chapters:
         from: '2'
       - id: '4'
         short: { en: compare, zh-CN: 对比 }
-        title: { en: A controller finds that one copy is missing, zh-CN: 控制器发现还差一份 }
+        title: { en: A controller finds that one copy is missing, zh-CN: 控制器发现还差一个副本 }
         text:
           en: |-
-            You want 1, and there are 0, so the controller **acts**. That's its whole job, called **reconciling**: compare the desired state with the current state, and make up the difference. Round one of the loop is complete.
+            You want 1, and there are 0, so the controller **acts**. That's its whole job, called **reconciling**: compare the **desired state** with the current state, and make up the difference. Round one of the loop is complete.
 
             A controller doesn't care what happened before, only about the difference now. That's why it also finds its way after a crash. All the controllers run in one program, kube-controller-manager.
           zh-CN: |-
-            要 1 份，有 0 份，控制器就要**行动**。对比期望状态和当前状态，再补上差别，这叫**调谐**（reconcile）。循环的第一轮到此走完。
+            要 1 个副本，现在却没有，控制器就得**行动**。对比**期望状态**和当前状态，缺什么补什么，这叫**调谐**（reconcile）。第一轮循环到此走完。
 
             控制器不管之前发生过什么，只看现在差多少，所以崩溃重启之后也能接着干。各种控制器都在同一个程序里运行，叫 controller-manager（控制器管理器）。
         on: { type: reconcile, step: start, controller: replicaset-controller, key: default/web }
@@ -184,7 +184,7 @@ chapters:
 
             The Pod names the ReplicaSet as its **owner**. The controller only supplies the start of its name, `web-`. kube-apiserver adds five random characters.
           zh-CN: |-
-            第二轮同样从**写入**开始。控制器按你文件里的模板填好一个 Pod，提交给 kube-apiserver。用的 API 和你的是同一套。
+            第二轮同样从**写入**开始。控制器按你文件里的模板填好一个 Pod，提交给 kube-apiserver。它和你用的是同一套 API。
 
             这个 Pod 注明了**属主**是哪个 ReplicaSet。控制器只给出名字的开头 `web-`，后面 5 个随机字符由 kube-apiserver 补上。
         look: [kube-controller-manager-1, kube-apiserver-1]
@@ -250,16 +250,16 @@ chapters:
         from: '6'
       - id: '8'
         short: { en: scheduler, zh-CN: 调度 }
-        title: { en: 'First what fits, then where there''s most room', zh-CN: 先看放不放得下，再看哪里最空 }
+        title: { en: 'First filter, then score', zh-CN: 先预选，再优选 }
         text:
           en: |-
             The scheduler **acts**. It **filters**: node-3 is out. Then it **scores** the others: node-1 has the most room. It counts what Pods requested, not what they use. It's all arithmetic.
 
-            Free CPU is one of many things it looks at. Memory, ports, taints and the Pod's own rules count, too. Each score is 0 to 100, times a weight. The highest sum wins, and a tie is decided by lot.
+            Free CPU is one of many things it looks at. Memory, ports and the Pod's own rules count, too. Each score is 0 to 100, times a weight. The highest sum wins, and a tie is decided by lot.
           zh-CN: |-
             轮到调度器**行动**。先**预选**（filter），node-3 放不下，出局。再**优选**（score），给剩下的打分，node-1 最高。算的是 Pod 请求了多少，不是用了多少。
 
-            除了 CPU，它还看内存、端口、污点和 Pod 自己的要求。每一项打 0 到 100 分，乘以权重，总分最高者胜出，平分就抽签。
+            除了 CPU，它还看内存、端口和 Pod 自己的要求。每一项打 0 到 100 分，乘以权重，总分最高者胜出，平分就抽签。
         look: [kube-scheduler-1, node-1, node-2, node-3]
         proof: { kind: decision }
         on: { type: schedule, pod: '/^default\/web-/' }
@@ -275,7 +275,7 @@ chapters:
 
             It doesn't wait for the write, either. It already counts the Pod as placed, so its next choice takes this half CPU into account.
           zh-CN: |-
-            第三轮，调度器把选择**写入** kube-apiserver，这叫**绑定**（binding）。为什么不直接找 node-1？万一它正在重启，消息就丢了；记录却一直都在。
+            第三轮，调度器把选中的节点**写入** kube-apiserver，这叫**绑定**（binding）。为什么不直接找 node-1？万一它正在重启，消息就丢了；记录却一直都在。
 
             所以，调度器不必知道任何机器的地址。
 
@@ -378,7 +378,7 @@ chapters:
 
             The kubelet checks once more that the Pod fits. If another Pod was faster, it refuses this one.
           zh-CN: |-
-            轮到 kubelet **行动**，这个 Pod 从此归它管，第三轮也走完了。在这之前，三个节点都没有为 `web` 做过任何事。
+            轮到 kubelet **行动**，这个 Pod 从此归它管，第三轮也走完了。直到这时，才有节点为 `web` 动手。
 
             kubelet 会再检查一次放不放得下。要是别的 Pod 抢先占了位置，就会拒绝这一个。
         look: [kube-apiserver-1, $nodeOf(web-)]
@@ -389,13 +389,13 @@ chapters:
         title: { en: The kubelet calls containerd, zh-CN: kubelet 调用 containerd }
         text:
           en: |-
-            The kubelet doesn't run containers itself. It asks **containerd** to prepare a place for the Pod, its **sandbox**. This is a direct call on the same machine, outside the loop.
+            The kubelet doesn't run containers itself. Through an interface named **CRI**, it asks the **container runtime**, containerd, to prepare the Pod's **sandbox**: a place for its containers. This direct call on the same machine is outside the loop.
 
-            The call is `RunPodSandbox`, part of an interface named **CRI**. Until Kubernetes 1.24, Docker could stand in between. Its images still run as they are.
+            The call is `RunPodSandbox`. Until Kubernetes 1.24, Docker could stand in between. Its images still run as they are.
           zh-CN: |-
-            kubelet 自己不运行容器，而是调用 **containerd**，先给 Pod 准备一块地方，叫**沙箱**（sandbox）。这是同一台机器上的直接调用，不走前面的循环。
+            kubelet 自己不运行容器，而是通过 **CRI** 接口调用**容器运行时** containerd，先给 Pod 准备一块地方，叫**沙箱**（sandbox）。这是本机上的直接调用，不走前面的循环。
 
-            这个调用叫 `RunPodSandbox`，属于 **CRI** 接口。Kubernetes 1.24 之前，中间还可以隔着 Docker；Docker 构建的镜像现在照样能用。
+            这个调用叫 `RunPodSandbox`。Kubernetes 1.24 之前，中间还可以隔着 Docker；Docker 构建的镜像现在照样能用。
         look: [$nodeOf(web-)]
         on: { type: cri, fromKind: kubelet, call: RunPodSandbox }
         from: '12'
@@ -419,13 +419,9 @@ chapters:
         title: { en: The Pod gets an address, zh-CN: Pod 有了地址 }
         text:
           en: |-
-            containerd calls a network plugin, which picks a free IP address. Each node has its own range to give away, so no two Pods get the same one, wherever they run.
-
-            The plugin is called through an interface named **CNI**.
+            containerd calls a network plugin, through an interface named **CNI**. The plugin picks a free IP address. Each node has its own range to give away, so no two Pods get the same one, wherever they run.
           zh-CN: |-
-            containerd 调用网络插件，分到一个空闲的 IP 地址。每个节点各有一段地址，所以不管在哪里运行，两个 Pod 的地址都不会重复。
-
-            调用网络插件的接口叫 **CNI**。
+            containerd 通过 **CNI** 接口调用网络插件，给 Pod 分配一个空闲的 IP。每个节点各有一个网段，所以不管在哪里运行，Pod 的 IP 都不会重复。
         look: [$nodeOf(web-)]
         on: { type: runtime, step: network-ready, pod: '/^default\/web-/' }
         from: '13'
@@ -464,7 +460,7 @@ chapters:
           zh-CN: |-
             一方**写入**，etcd **存储**，kube-apiserver **通知**所有监听者，其中一个**行动**。node-1 从没接到过命令。最后 kubelet 上报 `web` 已运行，这一步没有编号，但同样要存储、通知。
 
-            控制器收到通知，再次调谐：要 1 份，有 1 份。它把这个数存好，之后就没事可做，直到情况再有变化。
+            控制器收到通知，再次调谐：要 1 个，有 1 个。它把这个数存好，之后就没事可做，直到情况再有变化。
         look: [node-1, kube-apiserver-1, etcd, kube-controller-manager-1]
         hops:
           - { type: request, fromKind: kubelet, resource: pods, subresource: status, object: '/web-/' }
@@ -529,7 +525,7 @@ recap:
   - lead: { en: 0 orders, zh-CN: 0 条命令 }
     text:
       en: The scheduler sent nothing to node-1. It saved its choice, and node-1 was watching.
-      zh-CN: 调度器没有通知过 node-1。它只存下选择，而 node-1 一直监听着。
+      zh-CN: 调度器没有通知过 node-1。它只把结果写进记录，node-1 是自己监听到的。
   - lead: { en: 3 s, zh-CN: 3 秒 }
     text:
       en: That's how long it took your Pod to run. Fetching the image took most of it.
@@ -549,24 +545,24 @@ challenges:
     goal:
       - pods: { prefix: web-, phase: Running, ready: true, node: '!node-1', count: 1 }
       - pods: { prefix: web-, count: 1 }
-    broken: { en: A neighbour stopped running, zh-CN: 有一个邻居停了 }
+    broken: { en: A neighbour stopped running, zh-CN: 别的 Pod 停了一个 }
     keep:
       - pods: { prefix: blog, phase: Running, ready: true }
       - pods: { prefix: shop, phase: Running, ready: true }
   - id: six-copies
     title:
       en: Run six copies of web, and keep the neighbours
-      zh-CN: 同时运行 6 份 web，不动别的 Pod
+      zh-CN: 运行 6 个 web 副本，不动别的 Pod
     hint:
       en: '`kubectl scale rs web --replicas=6`. The sixth finds no room, since each asks for half a CPU. `kubectl set resources rs web --requests=cpu=250m` asks for less. That only counts for new Pods, so delete the old ones.'
       zh-CN: '`kubectl scale rs web --replicas=6`。第六个没地方放，因为每个都要半个 CPU。`kubectl set resources rs web --requests=cpu=250m` 可以少要一点，但只对新的 Pod 有效，所以还要删掉旧的。'
     from: seen
     compare:
       en: With half a CPU for each, there's room for five.
-      zh-CN: 每份留半个 CPU，最多放得下 5 份。
+      zh-CN: 每个副本留半个 CPU，最多放得下 5 个。
     goal:
       - pods: { prefix: web-, phase: Running, ready: true, count: 6 }
-    broken: { en: A neighbour stopped running, zh-CN: 有一个邻居停了 }
+    broken: { en: A neighbour stopped running, zh-CN: 别的 Pod 停了一个 }
     keep:
       - pods: { prefix: blog, phase: Running, ready: true }
       - pods: { prefix: shop, phase: Running, ready: true }

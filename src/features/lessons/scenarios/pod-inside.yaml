@@ -55,11 +55,11 @@ chapters:
         title: { en: Before your containers came pause, zh-CN: 最先来的是 pause }
         text:
           en: |-
-            You asked for two containers, and the node started a third one first: **pause**. It only sleeps. But it holds what belongs to the whole Pod, above all its address.
+            You asked for two containers, and the node started a third one first: **pause**. It only sleeps. But it holds what belongs to the whole Pod, above all its **network namespace**: the Pod's own network, with its address.
 
-            The sleeping process keeps three **namespaces** of the Linux kernel open: the network, the host name (UTS) and shared memory (IPC). containerd sets up the network just before it starts pause.
+            A namespace of the Linux kernel gives processes their own view of something. pause keeps three open: the network, the host name (UTS) and shared memory (IPC). containerd sets up the network just before it starts pause.
           zh-CN: |-
-            你要了两个容器，节点却先启动了第三个：**pause**。它只管睡觉，但整个 Pod 共有的东西都由它占着，首先就是地址。
+            你要了两个容器，节点却先启动了一个 **pause** 容器。它只管睡觉，用处是占住整个 Pod 共用的东西，首先是**网络命名空间**，也就是 Pod 自己的网卡和 IP。
 
             有这个睡着的进程在，Linux 内核的三个**命名空间**就一直开着：网络、主机名（UTS）和共享内存（IPC）。containerd 会先接好网络，再启动 pause。
         look: [pods/default/bakery]
@@ -75,13 +75,13 @@ chapters:
         title: { en: Your two containers moved in, zh-CN: 你的两个容器搬了进来 }
         text:
           en: |-
-            `web` and `writer` each come from an image of their own. But they have one address and one host name, like two people who share a flat.
+            `web` and `writer` each come from an image of their own. But they have one address and one host name, like two people who share a flat. A helper like `writer`, beside the main container, is called a **sidecar**.
 
             Most Pods have a single container beside pause. Put two into one Pod only if they can't do without each other.
           zh-CN: |-
-            `web` 和 `writer` 各用各的镜像，地址和主机名却是同一个，就像两个人合租一套房子。
+            `web` 和 `writer` 各用各的镜像，地址和主机名却是同一个，就像两个人合租一套房子。像 `writer` 这样给主容器打下手的，叫**边车容器**（sidecar）。
 
-            多数 Pod 除了 pause 只有一个容器。两个容器谁也离不开谁时，才放进同一个 Pod。
+            多数 Pod 除了 pause 只有一个容器。两个容器必须待在一起时，才放进同一个 Pod。
         look: [pods/default/bakery]
         proof: { kind: pod, pod: default/bakery }
         hops:
@@ -104,8 +104,8 @@ chapters:
         title: { en: 'writer asks localhost, and web answers', zh-CN: writer 访问 localhost，web 响应 }
         text:
           en: |-
-            For both of them, `localhost` is the whole Pod. So they can talk to each other without a Service, and without knowing any address.
-          zh-CN: 对这两个容器来说，`localhost` 都是整个 Pod。它们互相访问，不需要 Service，也不用知道地址。
+            For both of them, `localhost` is the whole Pod. So they can talk to each other without knowing any address.
+          zh-CN: 两个容器共用一套网络，`localhost` 指的就是整个 Pod。所以它们互相访问，连地址都不用知道。
         look: [pods/default/bakery]
         proof: { kind: pod, pod: default/bakery }
         hops:
@@ -129,11 +129,11 @@ chapters:
         title: { en: 'writer can''t see web''s files', zh-CN: writer 看不到 web 的文件 }
         text:
           en: |-
-            Each container has its own files. Only the **volume** `pages` is in both, under two names. That's how the page gets from `writer` to `web`.
+            Each container has its own files. Only the **volume** `pages`, a folder of type **emptyDir**, is in both, under two names. That's how the page gets from `writer` to `web`.
 
             Their processes are separate, too: `kubectl exec bakery -c writer -- ps` doesn't show nginx. With `shareProcessNamespace: true` it would.
           zh-CN: |-
-            每个容器的文件是分开的，只有**卷** `pages` 两边都有，路径不同。`writer` 写的网页，就这样到了 `web` 手里。
+            每个容器的文件是分开的，只有 `pages` 这个**卷**两边都挂载了，路径不同。它是 **emptyDir** 类型，相当于共用的临时目录。`writer` 写的网页，就这样到了 `web` 手里。
 
             进程也是分开的：`kubectl exec bakery -c writer -- ps` 里没有 nginx。设置 `shareProcessNamespace: true` 才看得到。
         look: [pods/default/bakery]
@@ -291,13 +291,13 @@ chapters:
         title: { en: 'The greedy container is stopped, the other stays', zh-CN: 超限的容器停了，另一个没事 }
         text:
           en: |-
-            `glutton` may use 100 MB of memory, and wants 250. The kernel stops it at once: **OOMKilled**, out of memory. `host`, right beside it, keeps running.
+            `glutton` has a **limit** of 100 MB of memory, and wants 250. The kernel counts for each container, in a **cgroup**, and stops this one at once: **OOMKilled**, out of memory. `host`, right beside it, keeps running.
 
-            The kernel counts for each container separately, in a **cgroup**. Too much memory ends a container. Too much CPU only makes it slower.
+            Too much memory ends a container. Too much CPU only makes it slower. A later lesson shows both.
           zh-CN: |-
-            `glutton` 只能用 100 MB 内存，却要 250 MB。内核立刻停掉它，状态是 **OOMKilled**（内存超限）。旁边的 `host` 照常运行。
+            `glutton` 的内存**限制**（limit）是 100 MB，它却要用 250 MB。内核用 **cgroup** 分别统计每个容器的用量，一超限就杀掉，状态是 **OOMKilled**。旁边的 `host` 照常运行。
 
-            内核用 **cgroup** 给每个容器单独记账。内存超限，容器会被停掉；CPU 超限，只会变慢。
+            内存超限，容器会被杀掉；CPU 超限，只会变慢。后面有一课专门讲。
         look: [pods/default/party]
         proof: { kind: pod, pod: default/party }
         hops:
@@ -317,14 +317,14 @@ chapters:
     milestones:
       - id: pause-ends
         short: { en: the end, zh-CN: 结束 }
-        title: { en: pause leaves last, zh-CN: pause 最后离开 }
+        title: { en: pause leaves last, zh-CN: pause 最后退出 }
         text:
           en: |-
-            Now the address is free again. You made this Pod by hand, so no controller replaces it. And if you make a new `bakery`, it gets another address. How do visitors find it then? See the next lesson.
+            Now the address is free again, and a new `bakery` would get another one. But none comes: you made this Pod by hand, so no controller replaces it. Which Pods do come back? See the next lesson.
 
             The volume went with the Pod, because it was an `emptyDir`. A persistent volume would stay.
           zh-CN: |-
-            地址也空出来了。这个 Pod 是你手工创建的，没有控制器来补。再建一个 `bakery`，地址就变了。访客怎么找到它？下一课见。
+            地址也随之释放，再建一个 `bakery`，地址就变了。这个 Pod 是你手工创建的，删了不会有控制器来补。什么样的 Pod 才会补回来？下一课见。
 
             卷也随 Pod 删除了，因为它是 `emptyDir`。换成持久卷，就会留着。
         look: [node-1]

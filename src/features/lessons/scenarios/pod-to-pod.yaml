@@ -52,13 +52,13 @@ chapters:
         title: { en: The packet leaves by a virtual cable, zh-CN: 数据包从虚拟网线出来 }
         text:
           en: |-
-            A Pod has a network of its own, with one way out: a **veth pair**. That's a virtual cable. One end is `eth0` in the Pod, and the other is on the node.
+            A Pod has its own **network namespace**, with one way out: a virtual cable to the node, the **veth pair**. This packet is a **TCP SYN**, which asks to open a connection. Its **TTL** counts down at each router. At 0, it's dropped.
 
-            Linux calls the Pod's own interfaces and routes a network namespace. The packet you follow is a TCP SYN, which asks to open a connection. Its TTL counts down at each router, and at 0 the packet is dropped.
+            A network namespace has its own interfaces and routes. One end of the cable is `eth0` in the Pod, and the other is on the node.
           zh-CN: |-
-            Pod 有自己独立的网络栈，靠一根虚拟网线连到外面，这叫 **veth pair**。一头是 Pod 里的 `eth0`，另一头在节点上。
+            Pod 有独立的**网络命名空间**，靠一根虚拟网线连到节点，这叫 **veth pair**。图上的包是 **TCP SYN**，用来请求建立连接。包里的 **TTL** 是个计数，每过一个路由器减 1，减到 0 就丢弃。
 
-            独立的网络栈，就是 Linux 的网络命名空间（network namespace）。图上这个包是 TCP SYN，用来请求建立连接。TTL 是个计数，每过一个路由器减 1，减到 0 就丢弃。
+            每个网络命名空间都有自己的网卡和路由。网线一头是 Pod 里的 `eth0`，另一头在节点上。
         view: packet
         on: { type: hops, flow: client, direction: request }
         hop: bridge-in
@@ -105,7 +105,7 @@ chapters:
 
             Two more tables from flanneld give the outer address. The neighbour table has the MAC address of node-2's `flannel.1`, and the forwarding database (FDB) says which node has that MAC address. The VNI is a number that tells VXLAN networks apart.
           zh-CN: |-
-            底层网络只认节点 IP，`flannel.1` 把整个数据包放进 UDP 包，从 node-1 发往 node-2。这种隧道叫 **VXLAN**，用隧道搭的网络叫 Overlay 网络。
+            底层网络只认节点 IP，`flannel.1` 把整个数据包放进 UDP 包，从 node-1 发往 node-2。这种隧道叫 **VXLAN**，用隧道搭的网络叫 **Overlay 网络**。
 
             外层 IP 要查两张表，也都是 flanneld 写的。先从邻居表（ARP 表）查到对端 `flannel.1` 的 MAC 地址，再从转发表（FDB）查到这个 MAC 在哪个节点。VNI 是编号，用来区分不同的 VXLAN 网络。
         on: { type: hops, flow: client, direction: request }
@@ -116,13 +116,13 @@ chapters:
         title: { en: The wire sees two nodes talking, zh-CN: 底层网络只看到两个节点 }
         text:
           en: |-
-            Switches and routers go by the outside: UDP to node-2, port 8472. So VXLAN works on almost any network. The price is 50 extra bytes in each packet.
+            Switches and routers go by the outside: UDP to node-2, port 8472. So VXLAN works on almost any network. The price is 50 extra bytes in each packet, so a Pod's largest packet, its **MTU**, is 1450 bytes instead of 1500.
 
-            That's why a Pod's largest packet, its MTU, is 1450 bytes instead of 1500. Wrapping isn't encryption: tcpdump shows the inner packet, too. It mistakes port 8472 for another protocol, OTV.
+            Wrapping isn't encryption: tcpdump shows the inner packet, too. It mistakes port 8472 for another protocol, OTV.
           zh-CN: |-
-            交换机和路由器只看外层，当它是发往 node-2 的 8472 端口的普通 UDP 包。所以 VXLAN 几乎不挑网络，代价是每个包多 50 字节。
+            交换机和路由器只看外层，只当它是发给 node-2 的普通 UDP 包，端口 8472。所以 VXLAN 几乎不挑网络，代价是每个包多 50 字节，Pod 的 **MTU**（包的最大长度）也从 1500 降到 1450。
 
-            因此 Pod 网卡的 MTU（包的最大长度）是 1450，而不是 1500。封装不等于加密，tcpdump 照样看得到内层，只是会把 8472 端口误认成 OTV 协议。
+            封装不等于加密，tcpdump 照样看得到内层，只是会把 8472 端口误认成 OTV 协议。
         on: { type: hops, flow: client, direction: request }
         hop: transmit
         after: wrapped
@@ -142,13 +142,13 @@ chapters:
         title: { en: The shop sees the client's own address, zh-CN: 小店看到的就是 client 的 IP }
         text:
           en: |-
-            Source and destination are still what the client wrote. That's the promise of the Pod network: Pods talk directly, with no rewritten addresses and no published ports. The reply takes the tunnel back.
+            Source and destination are still what the client wrote. That's the promise of the Pod network: Pods talk directly, with no rewritten addresses and no published ports. Only the TTL shows the trip: both nodes routed the packet, so 64 became 62.
 
-            Only the TTL, a counter that each router lowers, shows the trip. Both nodes routed the packet, so it went from 64 to 62.
+            The reply takes the tunnel back.
           zh-CN: |-
-            源 IP 和目的 IP 一路都没变。这正是 Kubernetes 对网络的要求：Pod 之间直接通信，不做地址转换，也不用映射端口。回包同样走隧道。
+            源 IP 和目的 IP 一路都没变。这正是 Kubernetes 对网络的要求：Pod 之间直接通信，不做地址转换，也不用映射端口。只有 TTL 从 64 变成了 62，因为两个节点各转发了一次。
 
-            TTL 倒是变了。每经过一次路由转发，TTL 减 1，两个节点各转发一次，就从 64 变成了 62。
+            回包同样走隧道。
         on: { type: hops, pod: default/shop }
         hop: deliver
         after: unwrapped
@@ -242,7 +242,7 @@ chapters:
 
             In a real cluster you choose the mode when you install flannel. Changing it later interrupts traffic. And unlike here, running Pods keep VXLAN's smaller MTU until they're recreated.
           zh-CN: |-
-            在 flannel 的 **host-gw** 模式下，节点就是自己网段的网关，即替 Pod 转发的路由器。去小店的包，直接从 `eth0` 交给 node-2。
+            在 flannel 的 **host-gw** 模式下，每个节点都充当网关，替自己的 Pod 转发。去小店的包，直接从 `eth0` 交给 node-2。
 
             真实集群一般在安装 flannel 时就选好模式，中途切换会断流。另外，已有的 Pod 要重建才能用上更大的 MTU，这里省略了这一步。
         on: { type: hops, flow: client, direction: request, hops: '/route transmit/' }
@@ -272,7 +272,7 @@ chapters:
 
             Calico has no bridge: each Pod's veth gets its own route. Cilium also wraps or routes, with eBPF programs in the kernel. Many clouds give Pods addresses that their network already knows.
           zh-CN: |-
-            别的插件也是这两条路。**Calico** 可以用路由协议 BGP 发布 Pod 网段，让路由器也学到；也可以用 VXLAN 或 IPIP 封装。
+            别的插件也是这两条路。**Calico** 可以用路由协议 **BGP** 发布 Pod 网段，让路由器也学到；也可以用 VXLAN 或 IPIP 封装。
 
             Calico 不用网桥，每个 Pod 的 veth 各有一条路由。Cilium 同样分封装和路由两种模式，靠内核里的 eBPF 程序实现。不少云厂商则直接给 Pod 分配 VPC 里的 IP。
         on: { type: hops, pod: default/shop }

@@ -116,13 +116,13 @@ chapters:
         title: { en: Version 1.29 gets its own ReplicaSet, zh-CN: 1.29 版有了自己的 ReplicaSet }
         text:
           en: |-
-            A controller compares the record with what's there. No ReplicaSet fits version 1.29, so it makes one. The old one still wants three Pods. The new one starts with one.
+            A controller **reconciles**: no ReplicaSet fits version 1.29, so it makes one. The old one still wants three Pods, and the new one starts with one. Here **maxSurge** allows one Pod too many, and **maxUnavailable** none too few.
 
-            How many more may there be at once? `maxSurge` is 25 % of 3, rounded **up** to 1. How many may be missing? `maxUnavailable` is 25 %, rounded **down** to 0.
+            Both are 25% by default. `maxSurge` is rounded *up*, so 25% of 3 is 1. `maxUnavailable` is rounded *down*, to 0.
           zh-CN: |-
-            控制器对照记录，发现 1.29 版还没有 ReplicaSet，就新建了一个。旧的仍要 3 个 Pod，新的先从 1 个开始。
+            控制器**调谐**时发现 1.29 版还没有 ReplicaSet，就新建一个。旧的仍要 3 个 Pod，新的先要 1 个，因为这里最多只能多出 1 个（**maxSurge**），而且一个也不能少（**maxUnavailable**）。
 
-            最多可以多几个？`maxSurge` 是 3 的 25%，**向上**取整为 1。最多可以少几个？`maxUnavailable` 也是 25%，**向下**取整为 0。
+            两者默认都是 25%。`maxSurge` 向上取整，3 的 25% 算作 1；`maxUnavailable` 向下取整，算作 0。
         look: [kube-apiserver-1, kube-controller-manager-1]
         hops:
           - { type: watch, resource: deployments, toKind: kube-controller-manager }
@@ -158,7 +158,7 @@ chapters:
 
             With four copies or more, one old Pod may stop right away: by default, a quarter may be missing.
           zh-CN: |-
-            浅色的新 Pod 过了几秒才**就绪**（能接待访客）。在这之前，旧 Pod 一个也不停。等各节点得知以后，访客可能看到新版，也可能看到旧版，两个版本要能同时使用。
+            浅色的新 Pod 过了几秒才**就绪**（能接待访客）。在这之前，旧 Pod 一个也不停。新 Pod 开始接待以后，访客可能看到新版，也可能看到旧版，两个版本要能同时使用。
 
             副本有 4 个以上时，可以马上停掉一个旧的：默认允许少四分之一。
         look: [nodes]
@@ -172,11 +172,11 @@ chapters:
         title: { en: Then one less, zh-CN: 再少一个 }
         text:
           en: |-
-            Four were ready, one too many. So the old ReplicaSet wants only 2 of its 3, and one goes. It keeps serving for 3 seconds (`preStop`), enough for every node to learn of it. That's why no visitor is lost.
+            Four were ready, one too many. So the old ReplicaSet wants only 2 of its 3, and one goes. It keeps serving for 3 seconds (**preStop**), enough for every node to learn of it. That's why no visitor is lost.
 
             `preStop` is a line in this Deployment, not a default. Without it, a few visitors may be lost. A Pod that has to go gets 30 seconds in all to finish its work.
           zh-CN: |-
-            就绪的到了 4 个，多了一个。旧的 ReplicaSet 有 3 个，现在只要 2 个，于是停掉一个。停前先等 3 秒（`preStop`），让各节点改完转发规则；这期间的请求，旧 Pod 照常响应。
+            就绪的有 4 个了，旧 ReplicaSet 就从 3 个减到 2 个。要停的 Pod 先等 3 秒（**preStop**），直到各节点不再往它这里转发。这期间它照常响应，所以一个访客也不会丢。
 
             `preStop` 是这个 Deployment 里专门写的，默认没有。不写，就可能丢掉几个访客。要停的 Pod 一共有 30 秒把手上的事做完。
         look: [kube-controller-manager-1, nodes]
@@ -257,11 +257,11 @@ chapters:
         title: { en: 'The old ReplicaSet stays, without Pods', zh-CN: 旧的 ReplicaSet 空了，但还留着 }
         text:
           en: |-
-            Why keep it if it wants 0 Pods? Because it still knows what version 1.28 looked like. It's your way back.
+            Why keep it if it wants 0 Pods? Because it still knows what version 1.28 looked like. It's an earlier **revision**, and your way back.
 
             Ten old ones are kept, unless `revisionHistoryLimit` says otherwise.
           zh-CN: |-
-            它一个 Pod 都不要，为什么还留着？因为 1.28 版是什么样，都写在里面。想退回去，就靠它。
+            副本数已经是 0，为什么还留着？因为 1.28 版的配置都在里面，这是一个**历史版本**（revision）。想退回去，就靠它。
 
             默认保留十个旧的，由 `revisionHistoryLimit` 决定。
         look: [kubectl, kube-apiserver-1, nodes]
@@ -318,13 +318,13 @@ chapters:
         title: { en: The update stops at the first new Pod, zh-CN: 更新停在第一个新 Pod }
         text:
           en: |-
-            All three old Pods stay until a new one is ready, so a version that doesn't start does no harm here. One that starts fine and then shows nonsense would replace them all: Kubernetes checks only what you tell it to.
+            All three old Pods stay until a new one is ready, so this typo does no harm. But Kubernetes only knows what your check, the **readiness probe**, tells it. A version that passes it and then shows nonsense would replace them all.
 
-            Here it's told to ask for the page `/` (`readinessProbe`). Any answer that isn't an error will do.
+            Here the probe asks for the page `/`. Any answer that isn't an error will do. A later lesson is all about probes.
           zh-CN: |-
-            新 Pod 没就绪，三个旧 Pod 就都留着，所以启动不了的版本，在这里反倒没有危险。要是能启动、网页却是错的，三个 Pod 照样会换掉，因为 Kubernetes 只检查你让它检查的。
+            新 Pod 没就绪，三个旧 Pod 就都留着，所以启动不了的版本反倒不危险。就绪与否，只看你配置的检查，叫**就绪探针**。要是检查通过、内容却是错的，旧 Pod 照样会全部换掉。
 
-            这里让它检查的是网页 `/`（`readinessProbe`），只要不报错就算通过。
+            这里的探针（`readinessProbe`）请求的是网页 `/`，只要不报错就算通过。后面有一课专门讲探针。
         look: [nodes]
         hops:
           - { type: runtime, step: pull-started }
@@ -406,7 +406,7 @@ recap:
     text:
       en: At least three were ready at any moment. An old one went only when a new one was ready.
       zh-CN: 任何时候，就绪的都不少于 3 个。新的就绪了，旧的才停。
-  - lead: { en: 0 lost, zh-CN: 0 人流失 }
+  - lead: { en: 0 lost, zh-CN: 0 个丢失 }
     text:
       en: Every visitor got a page, even while the update was stuck.
       zh-CN: 更新卡住的时候，每个访客也都能打开页面。

@@ -5,7 +5,7 @@ about:
   en: >-
     The shop runs in three **Pods**. Pods come and go, and each new one has a new address. Yet visitors always find one that works. How?
   zh-CN: >-
-    小店运行在三个 **Pod** 里。Pod 有来有去，每个新 Pod 的地址都不一样，访客却总能找到一个能用的。这是怎么做到的？
+    小店运行在三个 **Pod** 里。Pod 随时可能换掉，每个新 Pod 的地址都不一样，访客却总能找到一个能用的。这是怎么做到的？
 seed: 3
 topology: { controlPlanes: 1, etcd: 3, nodes: 3, balancer: [node-3] }
 settle: 20s
@@ -30,13 +30,13 @@ chapters:
         title: { en: The Service keeps one address, zh-CN: Service 的地址一直不变 }
         text:
           en: |-
-            You created a **Service**: a name and an address that stay, whatever happens to the Pods. It's only a record, with no program behind it. So who sends visitors to the right Pod?
+            You created a **Service**: a name and an address, the **ClusterIP**, that stay whatever happens to the Pods. It's only a record, with no program behind it. So who sends visitors to the right Pod?
 
-            The address itself only works inside the cluster. Visitors from outside come in through a port that's open on every node (`NodePort`).
+            The ClusterIP only works inside the cluster. Visitors from outside come in through a port that's open on every node (**NodePort**).
           zh-CN: |-
-            你创建了一个 **Service**：不管 Pod 怎么换，它的名字和地址都不变。可它只是一条记录，背后没有程序在运行。那访客是谁带到 Pod 的？
+            你创建了一个 **Service**。不管 Pod 怎么换，它的名字和地址（**ClusterIP**）都不变。可它只是一条记录，背后没有程序在运行。那是谁把访客带到 Pod 的？
 
-            这个地址只能在集群内部用。外面的访客，走的是每个节点都开着的一个端口（`NodePort`）。
+            ClusterIP 只能在集群内部用。外面的访客，走的是每个节点都开着的一个端口（**NodePort**）。
         look: [nodes]
         hops:
           - { type: request, from: kubectl, method: POST, resource: services }
@@ -56,15 +56,15 @@ chapters:
         title: { en: Every node gets the list of Pods, zh-CN: 每个节点都有一份端点列表 }
         text:
           en: |-
-            A controller lists all Pods with the **label** `app=shop`. On each node, **kube-proxy** turns the list into rules for the kernel: send requests for the shop to one of these three.
+            The Service's **label selector** says `app=shop`. A controller lists the Pods with that label, the **endpoints**, in an **EndpointSlice**. On each node, **kube-proxy** turns this list into rules for the kernel: send requests for the shop to one of these three.
 
-            The list is called **EndpointSlice**. A Pod that isn't ready can stay on it, marked `ready: false`, and gets no visitors.
+            A Pod that isn't ready can stay on the list, marked `ready: false`, and gets no visitors.
 
             The rules here are IPVS, where Pods take turns. IPVS is deprecated. Most clusters use iptables or nftables, which pick a Pod at random.
           zh-CN: |-
-            控制器把带**标签** `app=shop` 的 Pod 写进**端点列表**。每个节点上的 **kube-proxy** 再照列表写好内核的转发规则：访问小店的请求，转给这三个 Pod 之一。
+            控制器按 Service 的**标签选择器** `app=shop` 找出 Pod，把地址写进端点列表 **EndpointSlice**。每个节点上的 **kube-proxy** 再照着写好内核的转发规则，把访问小店的请求转给其中一个。
 
-            这份列表叫 **EndpointSlice**。未就绪的 Pod 也可能在上面，只是标着 `ready: false`，不会有访客转过去。
+            未就绪的 Pod 也可能在列表里，只是标着 `ready: false`，不会有访客转过去。
 
             这里用的是 IPVS，几个 Pod 轮流接待。IPVS 已经弃用，多数集群用 iptables 或 nftables，随机选一个 Pod。
         look: [rules, nodes]
@@ -127,9 +127,9 @@ chapters:
         title: { en: 'The Pod is new, and so are the rules', zh-CN: Pod 换了，规则也跟着换 }
         text:
           en: |-
-            The controller changed the list, and every node changed its rules. That takes about a second. A visitor who comes in that second may still be sent to the old Pod, and get nothing.
+            The controller changed the EndpointSlice, and every node changed its rules. That takes about a second. A visitor who comes in that second may still be sent to the old Pod, and get nothing.
           zh-CN: |-
-            控制器改了端点列表，每个节点跟着改了规则，前后大约一秒。这一秒里进来的访客，还可能转到旧 Pod，打不开页面。
+            控制器更新了 EndpointSlice，各节点的 kube-proxy 跟着改了规则，前后大约一秒。这一秒里进来的访客，还可能转到旧 Pod，打不开页面。
         look: [kube-controller-manager-1, rules, nodes]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
@@ -201,13 +201,13 @@ chapters:
               en: One of the three Pods in node-3's rules no longer exists.
               zh-CN: node-3 的规则里有三个 Pod，其中一个已经不在了。
           - id: all
-            text: { en: Nobody gets a page, zh-CN: 谁都打不开 }
+            text: { en: Nobody gets a page, zh-CN: 都打不开 }
             right: false
             because:
               en: Two of the three Pods in node-3's rules are still there.
               zh-CN: node-3 的规则里有三个 Pod，两个还在。
           - id: nothing
-            text: { en: Everybody gets a page, zh-CN: 谁都打得开 }
+            text: { en: Everybody gets a page, zh-CN: 都打得开 }
             right: false
             because:
               en: The new Pod is fine, but node-3's rules don't lead to it.
@@ -248,11 +248,11 @@ chapters:
         title: { en: kube-proxy is back and rewrites the rules, zh-CN: kube-proxy 回来，改好了规则 }
         text:
           en: |-
-            It reads the current list and catches up at once. Rules are always a moment behind the list, usually about a second.
+            It reads the current EndpointSlice and catches up at once (**list-watch**). Rules are always a moment behind the list, usually about a second.
 
             A Pod can bridge that second: with `preStop` it keeps serving for a while before it stops.
           zh-CN: |-
-            它读取最新的端点列表，马上补上了落下的变化。规则总比列表慢一点，平时大约一秒。
+            它重新 **list-watch**，读到最新的 EndpointSlice，马上改好了规则。规则总比列表慢一点，平时大约一秒。
 
             这一秒可以靠 Pod 来补：设置 `preStop`，停止前先等几秒，期间照常响应。
         look: [rules, nodes]
@@ -280,7 +280,7 @@ chapters:
             right: false
             because:
               en: To Kubernetes, `shopp` is a label like any other.
-              zh-CN: 对 Kubernetes 来说，`shopp` 只是又一个标签。
+              zh-CN: 在 Kubernetes 看来，`shopp` 也是个正常的标签。
           - id: fine
             text: { en: That all went well, zh-CN: 修改成功 }
             right: true
@@ -301,7 +301,7 @@ chapters:
         title: { en: 'The change is saved, and the list is empty', zh-CN: 修改成功，端点列表空了 }
         text:
           en: |-
-            No Pod has the label `app=shopp`, so the controller clears the list. Nothing shows an error. Visitors still get in, until the nodes get the new list.
+            No Pod has the label `app=shopp`, so the controller clears the EndpointSlice. Nothing shows an error. Visitors still get in, until the nodes get the new list.
           zh-CN: 没有 Pod 带标签 `app=shopp`，控制器就把端点列表清空了。哪里都没有报错。访客这会儿还进得来，等各节点拿到新列表，就进不来了。
         look: [kube-controller-manager-1, rules, nodes]
         proof: { kind: backends, service: default/shop }
@@ -335,8 +335,8 @@ chapters:
         title: { en: The shop is open again, zh-CN: 小店又开门了 }
         text:
           en: |-
-            Label, list, rules, request: each step follows from the one before. When visitors can't find a Pod, go along this chain and see where it breaks.
-          zh-CN: 标签、端点、规则、请求，一环接一环。访客找不到 Pod 时，就沿着这条链查，看断在哪一环。
+            Selector, EndpointSlice, kube-proxy's rules, request: each step follows from the one before. When visitors can't find a Pod, go along this chain and see where it breaks.
+          zh-CN: 标签选择器、EndpointSlice、kube-proxy 的规则、请求，一环接一环。访客找不到 Pod 时，就沿着这条链查，看断在哪一环。
         look: [rules, nodes]
         proof: { kind: none }
         hops:
@@ -347,8 +347,8 @@ chapters:
 recap:
   - lead: { en: 1 address, zh-CN: 1 个地址 }
     text:
-      en: It stays while Pods come and go. Labels decide which Pods are behind it.
-      zh-CN: Pod 换来换去，地址一直不变。背后是哪些 Pod，由标签决定。
+      en: A Service keeps it while Pods come and go. Its selector decides which Pods are in its EndpointSlice.
+      zh-CN: Pod 换来换去，Service 的地址一直不变。EndpointSlice 里有哪些 Pod，由标签决定。
   - lead: { en: 0 requests, zh-CN: 0 个请求 }
     text:
       en: None go through kube-proxy. It writes rules, and the kernel of each node follows them.
@@ -361,7 +361,7 @@ challenges:
   - id: aside
     title:
       en: Take a Pod away from the visitors without stopping it
-      zh-CN: 让一个 Pod 不再接待访客，但不停止它
+      zh-CN: 不停掉 Pod，只让它不再接待访客
     hint:
       en: The Service looks for a label, and so does the ReplicaSet. `kubectl label pod $pod(shop-) app-` takes the label off one Pod.
       zh-CN: Service 看标签，ReplicaSet 也看。`kubectl label pod $pod(shop-) app-` 会去掉一个 Pod 的标签。

@@ -3,9 +3,10 @@ name: who-is-who
 title: { en: Who does what in a cluster?, zh-CN: 集群里，谁负责什么？ }
 about:
   en: >-
-    This shop runs in a **cluster**, several machines that work as one. But who decides what runs where? Meet everyone once. Then switch them off, one by one, and see what stops working.
+    This shop runs in a **cluster**, several machines that work as one. Each copy of it is a **Pod**, with a container inside. Who decides
+    what runs where? Meet everyone once. Then switch them off, one by one, and see what stops working.
   zh-CN: >-
-    这家小店开在一个**集群**里，也就是几台机器当一台用。那么，谁来安排什么在哪里运行？先认识一遍各个组件，再一个个停掉，看少了谁会怎样。
+    小店开在一个**集群**里，也就是几台机器当一台用。每个副本是一个 **Pod**，里面装着容器。哪个 Pod 放在哪台机器，由谁安排？先认识各个组件，再挨个停掉，看少了谁会怎样。
 seed: 11
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
@@ -41,13 +42,13 @@ chapters:
         title: { en: etcd keeps the records, zh-CN: 记录都存在 etcd 里 }
         text:
           en: |-
-            You asked for three copies of `shop`, and kube-apiserver saved that in **etcd**, the cluster's key-value store. What isn't in there doesn't exist for Kubernetes. So there are three members, and you can lose one.
+            You asked for three copies of `shop`. Such a request is a **Deployment**. kube-apiserver saved it in **etcd**, the cluster's key-value store. What isn't in there doesn't exist for Kubernetes. So etcd has three members, and you can lose one.
 
-            A request for a number of equal copies is called a **Deployment**. It has a helper that keeps the number right, the **ReplicaSet**. A later lesson shows both at work.
+            A Deployment has a helper that keeps the number right, the **ReplicaSet**. A later lesson shows both at work.
           zh-CN: |-
-            你要 3 个 `shop` 副本，kube-apiserver 就把这条要求存进 **etcd**，集群的键值存储。etcd 里没有的，集群就不知道。所以数据由三个成员各存一份，丢一份也不要紧。
+            你要 3 个 `shop` 副本，这样的要求叫 **Deployment**。kube-apiserver 把它存进集群的键值存储 **etcd**。etcd 里没有的，集群就不知道，所以三个成员各存一份，坏一个也不要紧。
 
-            “要几个一样的副本”，这种要求叫 **Deployment**。它有个帮手 **ReplicaSet**，负责让数量始终正确。后面的课会讲它们怎样配合。
+            Deployment 有个帮手叫 **ReplicaSet**，专门负责保持副本数。后面的课会讲它们怎样配合。
         look: [kube-apiserver-1, etcd]
         hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
@@ -56,16 +57,16 @@ chapters:
         after: you
       - id: deciders
         short: { en: deciders, zh-CN: 安排 }
-        title: { en: 'Controllers add Pods, the scheduler picks nodes', zh-CN: 控制器添 Pod，调度器挑节点 }
+        title: { en: 'Controllers add Pods, the scheduler picks nodes', zh-CN: 控制器建 Pod，调度器挑节点 }
         text:
           en: |-
-            Three copies wanted, none there: so a **controller** added three Pods. The **scheduler** wrote a node next to each. Neither started anything. With kube-apiserver and etcd, they make up the **control plane**, also called the master.
+            Three wanted, none there: so a **controller** in **kube-controller-manager** added three Pods. The **scheduler** wrote a node next to each. Neither started anything. With kube-apiserver and etcd, they make up the **control plane**, also called the master.
 
-            The controllers all run in one program, kube-controller-manager. A machine of the control plane is often called a master node.
+            All built-in controllers run in that one program. A machine of the control plane is often called a master node.
           zh-CN: |-
-            要 3 个，有 0 个，**控制器**就创建 3 个 Pod，**调度器**给每个填上节点。两者都只改记录，不启动容器。加上 kube-apiserver 和 etcd，合称**控制平面**（Master）。
+            要 3 个副本，现在一个也没有，**控制器**就创建 3 个 Pod，**调度器**再给每个挑好节点。两者都只改记录，不启动容器。它们和 kube-apiserver、etcd 合称**控制平面**（Master）。
 
-            各种控制器都在同一个程序里运行，叫 controller-manager（控制器管理器）。运行控制平面的机器，常叫 Master 节点。
+            自带的各种控制器都在同一个程序里运行，叫 **kube-controller-manager**（控制器管理器）。运行控制平面的机器，常叫 Master 节点。
         look: [kube-apiserver-1, kube-controller-manager-1, kube-scheduler-1]
         hops:
           - { type: watch, event: ADDED, resource: deployments, toKind: kube-controller-manager }
@@ -88,13 +89,13 @@ chapters:
         title: { en: Each node starts its own Pods, zh-CN: 节点启动自己的 Pod }
         text:
           en: |-
-            Every node has a **kubelet**. It watches kube-apiserver for Pods that carry its node's name, and starts their containers. Then it checks in every 10 seconds: still here.
+            Every node has a **kubelet**. It watches kube-apiserver for Pods that carry its node's name, and starts their containers. It also sends a **heartbeat** every 10 seconds: still here.
 
-            A **Pod** is one copy of your program, running in a container or in several.
+            Most Pods have one container of yours. Some have several.
           zh-CN: |-
-            每个节点上都有一个 **kubelet**，一直监听着 kube-apiserver。哪个 Pod 写着自己的节点名，它就把容器启动起来，之后每 10 秒发一次心跳。
+            每个节点上都有一个 **kubelet**，一直监听着 kube-apiserver。有 Pod 分到本节点，它就把容器启动起来。另外，它每 10 秒发一次**心跳**，报个平安。
 
-            **Pod** 就是一个运行中的副本，里面有一个或几个容器。
+            多数 Pod 里只有一个应用容器，也可以有好几个。
         look: [kube-apiserver-1, nodes]
         hops:
           - { type: watch, event: ADDED, resource: pods, toKind: kubelet }
@@ -142,7 +143,7 @@ chapters:
             right: false
             because:
               en: A kubelet starts a Pod only if the Pod carries its node's name.
-              zh-CN: kubelet 只启动写着自己节点名的 Pod，而这个名字要由调度器来填。
+              zh-CN: kubelet 只启动分到本节点的 Pod，而分节点是调度器的事。
           - id: waits
             text: { en: 'It''s saved, and it waits', zh-CN: 存进 etcd，一直等着 }
             right: true
@@ -161,10 +162,10 @@ chapters:
     milestones:
       - id: wanted
         short: { en: asked, zh-CN: 请求 }
-        title: { en: A controller adds the fourth Pod, zh-CN: 控制器添上第四个 Pod }
+        title: { en: A controller adds the fourth Pod, zh-CN: 控制器创建第四个 Pod }
         text:
           en: A controller adds the fourth Pod
-          zh-CN: 控制器添上第四个 Pod
+          zh-CN: 控制器创建第四个 Pod
         on: { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
         after: scheduler-stops
       - id: pending
@@ -173,8 +174,8 @@ chapters:
         title: { en: The fourth Pod has no node, zh-CN: 第四个 Pod 没有节点 }
         text:
           en: |-
-            No scheduler, no node. No node, no container. kubectl calls that `Pending`. There's no error to find, only a step that never happens.
-          zh-CN: 控制器创建了第四个 Pod。可没有调度器，就没有节点；没有节点，就没有容器。kubectl 显示 `Pending`（等待中）。没有报错，只是少了一步。
+            No scheduler, no node. No node, no container. kubectl calls that **Pending**. There's no error to find, only a step that never happens.
+          zh-CN: 控制器创建了第四个 Pod。可没有调度器，就没有节点；没有节点，就没有容器。kubectl 显示 **Pending**（等待中）。没有报错，只是少了一步。
         look: [kube-controller-manager-1, kube-scheduler-1, nodes]
         hops:
           - { type: request, from: kubectl, method: [PUT, PATCH], resource: deployments }
@@ -193,16 +194,16 @@ chapters:
     milestones:
       - id: placed
         short: { en: placed, zh-CN: 已安排 }
-        title: { en: The scheduler finds the Pod that waited, zh-CN: 调度器找到了在等的 Pod }
+        title: { en: The scheduler finds the Pod that waited, zh-CN: 调度器找到了还在等的 Pod }
         text:
           en: |-
             Nobody had to tell it. It lists the Pods, finds one without a node and picks one. Then it watches for more. Every component works like this (**list-watch**), so a break does no lasting harm.
 
             It took a while, because there may be several schedulers, and only one may work at a time: the one that holds the **Lease**. This one was killed and couldn't give its Lease back, so the new one waited until it ran out, after 15 seconds. After a clean stop, there's no wait.
           zh-CN: |-
-            不用提醒，调度器先 list 所有 Pod，发现有个没有节点，就挑了一个，再监听（watch）之后的变化。这叫 **list-watch**。每个组件都这样，所以停一会儿也能补上。
+            不用提醒，调度器先 list 所有 Pod，发现有一个还没分到节点，马上给它挑好，再**监听**（watch）之后的变化。这叫 **list-watch**。每个组件都这样，停一会儿也不会漏事。
 
-            之所以等了一会儿，是因为调度器可以有好几个，同一时刻只许一个干活，也就是持有**租约**（Lease）的那一个。旧的是强行停掉的，来不及交还租约，新的只好等 15 秒，到它过期。正常停止会先交还，就不用等。
+            之所以等了一会儿，是因为调度器可以有好几个，同一时刻只许一个干活，谁持有**租约**（Lease）谁干。旧的是强行停掉的，来不及交还租约，新的只好等 15 秒，让租约过期。正常停止会先交还，就不用等。
         look: [kube-scheduler-1, nodes]
         hops:
           - { type: process, step: up, target: kube-scheduler-1 }
@@ -229,7 +230,7 @@ chapters:
         text:
           en: |-
             Their job is to compare: what do you want, and what's there? If something is missing, they add it. That's called **reconciling**. For now, nothing is missing.
-          zh-CN: 控制器不停地对比：你要几个，现在有几个，少了就补。这叫**调谐**（reconcile）。眼下什么都不缺。
+          zh-CN: 控制器不停地对比：你要几个，现在有几个，少了就补。这叫**调谐**（reconcile）。现在一个都不缺，所以看不出影响。
         look: [kube-controller-manager-1, nodes]
         on: { type: process, step: down, target: kube-controller-manager-1 }
         after: placed
@@ -249,7 +250,7 @@ chapters:
         text:
           en: |-
             kubectl isn't lying: your blog is saved. But kube-apiserver only keeps the records, it gives no orders. The controller that should add the Pod is off, so the blog stays at `0/1`.
-          zh-CN: kubectl 没有骗你，博客的要求已经存好。但 kube-apiserver 只管存取记录，不下命令；该添上 Pod 的控制器又停着，所以一直是 `0/1`。
+          zh-CN: kubectl 没有骗你，博客的要求已经存好。但 kube-apiserver 只管存取记录，不下命令；负责创建 Pod 的控制器又停着，所以一直是 `0/1`。
         look: [kubectl, kube-apiserver-1, kube-controller-manager-1]
         hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
@@ -273,7 +274,7 @@ chapters:
         text:
           en: |-
             A controller reconciles: it finds a blog without a Pod and adds one. The scheduler picks a node. The kubelet there starts it. Everyone does one job, and there's no boss.
-          zh-CN: 控制器调谐时发现博客没有 Pod，就添上一个；调度器挑节点，那里的 kubelet 启动容器。每个组件只做一件事，谁也不指挥谁。
+          zh-CN: 控制器调谐时发现博客没有 Pod，就创建一个；调度器挑节点，那里的 kubelet 启动容器。各管一段，用不着总指挥。
         look: [kube-controller-manager-1, kube-scheduler-1, nodes]
         hops:
           - { type: process, step: up, target: kube-controller-manager-1 }
@@ -396,7 +397,7 @@ chapters:
       - id: open
         view: architecture
         short: { en: open, zh-CN: 开门 }
-        title: { en: 'kube-apiserver is back, and knows everything', zh-CN: kube-apiserver 回来，一样没忘 }
+        title: { en: 'kube-apiserver is back, and knows everything', zh-CN: kube-apiserver 恢复，数据都还在 }
         text:
           en: |-
             It saves nothing itself, and reads the records from etcd again. The others reconnect their watches and carry on. Look at `RESTARTS`: that's the crash you couldn't see.
@@ -421,7 +422,7 @@ recap:
   - lead: { en: 2 helpers, zh-CN: 2 个帮手 }
     text:
       en: Controllers reconcile, so they add what's missing. The scheduler picks a node for each Pod.
-      zh-CN: 控制器负责调谐，少了就补；调度器为每个 Pod 挑节点。
+      zh-CN: 控制器负责调谐，缺多少补多少；调度器为每个 Pod 挑节点。
   - lead: { en: 3 nodes, zh-CN: 3 个节点 }
     text:
       en: Your containers run there. The kubelets restart them, even when all the others are off.

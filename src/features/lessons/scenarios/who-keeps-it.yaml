@@ -79,8 +79,8 @@ chapters:
         title: { en: The note is gone for good, zh-CN: note 一去不回 }
         text:
           en: |-
-            You made `note` by hand, so no controller looks after it. That's why people hardly ever create Pods themselves. They let a controller do it.
-          zh-CN: '`note` 是你手工创建的，没有控制器管它，删了就没有了。所以大家几乎不直接创建 Pod，而是交给控制器去创建。'
+            You made `note` by hand, so no controller looks after it. That's why people hardly ever create Pods themselves. They create a **workload**, such as a Deployment, and its controller makes the Pods.
+          zh-CN: '`note` 是你手工创建的，没有控制器管它，删了就没有了。所以大家几乎不直接创建 Pod，而是创建 Deployment 这样的**工作负载**，由控制器去建 Pod。'
         look: [owners, nodes]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
@@ -125,8 +125,8 @@ chapters:
         title: { en: A new Pod comes before the old one has stopped, zh-CN: 旧 Pod 还没停完，新的就来了 }
         text:
           en: |-
-            It has another name, another address, and perhaps another machine. For a shop that's fine: one copy is as good as the other.
-          zh-CN: 名字和地址都变了，节点可能也换了。对小店来说没关系，哪个副本都一样。
+            The shop's **Deployment** has a **ReplicaSet**, whose controller **reconciles**: two wanted, one left, so it adds one. The new Pod has another name, another address, and perhaps another machine. That's fine for a **stateless** shop: one copy is as good as the other.
+          zh-CN: 小店的 **Deployment** 靠 **ReplicaSet** 保持副本数，控制器**调谐**时发现少了一个，马上补上。新 Pod 的名字和地址都变了，节点也可能不同。小店是**无状态**的，哪个副本都一样。
         look: [kube-controller-manager-1, owners, nodes]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
@@ -180,13 +180,13 @@ chapters:
         title: { en: 'db-0 is new, its name and disk are old', zh-CN: db-0 是新的，名字和磁盘是旧的 }
         text:
           en: |-
-            A **StatefulSet** gives each name a disk of its own, so the order for Saturday is still there. This time the old Pod had to be gone first: two Pods on one disk could ruin the data.
+            A **StatefulSet** gives each name a disk of its own, requested by a **PersistentVolumeClaim** (PVC). So the order for Saturday is still there. This time the old Pod had to be gone first: two Pods on one disk could ruin the data.
 
-            The disk is requested by a **PersistentVolumeClaim**, `data-db-0`. It stays when the Pod goes. Other programs find the database under its name, wherever it runs.
+            The claim, `data-db-0`, stays when the Pod goes. A later lesson is all about volumes. Other programs find the database under its name, wherever it runs.
           zh-CN: |-
-            **StatefulSet** 给每个名字配一块磁盘，所以周六的订单还在。这次要等旧 Pod 完全停掉，新的才启动，因为两个 Pod 同时写一块磁盘，会弄坏数据。
+            **StatefulSet** 通过 **PVC**（持久卷申领）给每个名字配一块磁盘，所以周六的订单还在。这次要等旧 Pod 完全停掉，新的才启动，因为两个 Pod 同时写一块磁盘，会弄坏数据。
 
-            磁盘是由 **PersistentVolumeClaim** `data-db-0` 申请的，Pod 删除后它还在。不管数据库在哪台机器上，别的程序都用这个名字找它。
+            Pod 删除后，名为 `data-db-0` 的 PVC 还在，后面讲卷的那一课会细说。不管数据库在哪台机器上，别的程序都能按名字找到它。
         look: [owners, nodes]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
@@ -211,11 +211,11 @@ chapters:
           en: |-
             You never asked for a fourth one. But the guards belong to a **DaemonSet**, and that wants one on every machine, new ones included.
 
-            That's how you run what every machine needs: programs that collect logs, measure, or set up the network. kube-proxy is usually one of them.
+            That's how you run what every machine needs: programs that collect logs, measure, or set up the network. The network plugin usually runs like this.
           zh-CN: |-
-            你没要过第四个 `guard`。但它们属于 **DaemonSet**，要求每台机器上都有一个，新来的也不例外。
+            第四个 `guard` 不是你加的。它们归 **DaemonSet** 管，每个节点上都要有一个，新加入的也不例外。
 
-            每台机器都需要的程序就这样运行，比如收集日志、监控、配置网络。kube-proxy 通常也是。
+            每台机器都需要的程序就这样运行，比如收集日志、监控、配置网络。网络插件通常就是这样部署的。
         look: [owners, nodes]
         hops:
           - { type: request, fromKind: kubelet, method: POST, resource: nodes }
@@ -248,16 +248,16 @@ chapters:
         on: { type: storage, op: put, resource: jobs, object: default/bill, succeeded: '1' }
         after: everywhere
   - id: bell
-    title: { en: A bell, zh-CN: 铃 }
+    title: { en: A bell, zh-CN: 闹钟 }
     intro:
       en: Create a bell that rings every minute.
-      zh-CN: 创建一个每分钟响一次的铃。
+      zh-CN: 创建一个每分钟响一次的闹钟。
     do:
       - kubectl: 'create cronjob bell --image=busybox:1.37 --schedule="* * * * *" -- echo ding'
     milestones:
       - id: rings
         short: { en: each minute, zh-CN: 每分钟 }
-        title: { en: 'Every minute, a CronJob rings the bell', zh-CN: 每到一分钟，CronJob 就响一次铃 }
+        title: { en: 'Every minute, a CronJob rings the bell', zh-CN: CronJob 每分钟响一次铃 }
         text:
           en: |-
             A **CronJob** creates a Job when it's time. Its five stars stand for minute, hour, day, month and weekday, and a star means “every”. `0 7 * * 1` rings on Mondays at seven.
@@ -293,7 +293,7 @@ chapters:
             right: false
             because:
               en: Nothing asks for two Pods any more, so nothing replaces them.
-              zh-CN: 没有谁再要求两个 Pod，也就不会再补。
+              zh-CN: Deployment 都删除了，也就不会再补 Pod。
   - id: close
     title: { en: Closing time, zh-CN: 关门 }
     intro:
@@ -318,13 +318,13 @@ chapters:
         title: { en: 'The shop closes, and nothing comes back', zh-CN: 小店关门，Pod 不再回来 }
         text:
           en: |-
-            The Deployment went, so its ReplicaSet went, and the Pods followed. If you want to end something, delete what you asked for, not what came of it.
+            Each Pod names its ReplicaSet in an **owner reference**, and the ReplicaSet names the Deployment. The **garbage collector** deletes objects whose owner is gone. So to end something, delete what you asked for, not what came of it.
 
-            The **garbage collector**, one of the controllers, looks for objects whose owner is gone.
+            This is called **cascading deletion**. The garbage collector is one of the controllers.
           zh-CN: |-
-            Deployment 删除了，它的 ReplicaSet 跟着删除，Pod 也一样。想彻底停掉什么，就删你当初要的那个对象，不要去删由它产生的 Pod。
+            Pod 的**属主**是 ReplicaSet，ReplicaSet 的属主是 Deployment。属主删除后，**垃圾回收**会一层层跟着删，这叫**级联删除**。所以想关掉小店，要删 Deployment，光删 Pod 没用。
 
-            控制器里有一个叫**垃圾回收器**，专门找属主已经删除的对象。
+            属主写在对象的 `ownerReferences` 字段里。垃圾回收器也是一个控制器。
         look: [kube-controller-manager-1, owners, nodes]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: deployments }
@@ -345,12 +345,12 @@ recap:
   - lead: { en: Job, zh-CN: Job }
     text:
       en: It runs until the work is done. A **CronJob** starts Jobs by the clock.
-      zh-CN: 做完就结束。**CronJob** 按时钟启动 Job。
+      zh-CN: 做完就结束。**CronJob** 定时创建 Job。
 challenges:
   - id: ring
     title:
       en: Ring the bell now, with a Job named now. Don't wait for the clock
-      zh-CN: 不等时间到，现在就用名叫 now 的 Job 响铃
+      zh-CN: 不等到点，建一个名叫 now 的 Job 马上响铃
     hint:
       en: 'A CronJob can lend its template: `kubectl create job now --from=cronjob/bell`.'
       zh-CN: 可以借用 CronJob 的模板：`kubectl create job now --from=cronjob/bell`。

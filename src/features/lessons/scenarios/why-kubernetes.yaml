@@ -44,14 +44,14 @@ chapters:
       - id: started-again
         joins: true
         short: { en: restarted, zh-CN: 重启 }
-        title: { en: Docker restarts it within a second, zh-CN: 不到一秒，Docker 又把它启动了 }
+        title: { en: Docker restarts it within a second, zh-CN: 不到一秒，Docker 就把它重启了 }
         text:
           en: |-
             A few visitors were out of luck, and that's all. As long as this machine is fine, Docker keeps your shop open. And when the machine isn't fine?
 
             Docker restarts a crashed container because of `--restart=always`. Without it, the container stays down.
           zh-CN: |-
-            只丢了几个访客。机器没事，Docker 就能让小店一直开着。可要是机器出了事呢？
+            只有几个访客没打开页面。只要机器没事，Docker 就能让小店一直开着。可要是机器出了事呢？
 
             Docker 会重启崩溃的容器，是因为启动时加了 `--restart=always`。不加，容器就一直停着。
         look: [docker-host]
@@ -74,16 +74,16 @@ chapters:
     milestones:
       - id: three-machines
         short: { en: three machines, zh-CN: 三台机器 }
-        title: { en: Kubernetes finds a machine for each copy, zh-CN: Kubernetes 给每一份找了台机器 }
+        title: { en: Kubernetes finds a machine for each copy, zh-CN: Kubernetes 给每一份都找好了机器 }
         text:
           en: |-
-            Three machines, joined into one **cluster**. You asked for three copies and never said where they should go. That's the deal: you say what you want, and Kubernetes sees to the rest.
+            Three machines, or **nodes**, form one **cluster**. Each copy of the shop is a **Pod**: Kubernetes' wrapper around a container. You asked for three and never said where they should go. You say what you want, and Kubernetes sees to the rest.
 
-            The part that sees to it stands above the machines. It's called the **control plane**, and the next lesson introduces it.
+            The part that sees to it stands above the machines. It's called the **control plane**. The lesson “Who does what in a cluster?” introduces its programs.
           zh-CN: |-
-            三台机器组成了一个**集群**。你只说要三份，没说放在哪里。用 Kubernetes 就是这样：你说要什么，剩下的由它安排。
+            三台机器组成一个**集群**，每台叫一个**节点**。每份小店是一个 **Pod**，也就是 Kubernetes 给容器套的一层外壳。你只说要三份，放在哪里，由 Kubernetes 安排。
 
-            负责安排的是画在机器上方的**控制平面**（Master），下一课会介绍。
+            负责安排的是画在机器上方的**控制平面**（Master）。“集群里，谁负责什么？”那一课会逐个介绍它的组件。
         look: [docker-host, nodes]
         hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
@@ -102,11 +102,11 @@ chapters:
     milestones:
       - id: one-address
         short: { en: one address, zh-CN: 一个地址 }
-        title: { en: One address leads to all three copies, zh-CN: 一个地址，通向三份小店 }
+        title: { en: One address leads to all three Pods, zh-CN: 三个 Pod，对外只有一个地址 }
         text:
           en: |-
-            The green line is that address. Kubernetes calls it a **Service**, and it was set up before. The three copies take turns behind it. Visitors can't tell which one they got.
-          zh-CN: 绿色的横条就是这个地址，叫 **Service**，事先已经建好。三份小店在它后面轮流接待，访客不知道自己进了哪一份。
+            The green line is that address. Kubernetes calls it a **Service**, and it was set up before. The three Pods take turns behind it. Visitors can't tell which one they got.
+          zh-CN: 绿色的横条就是这个地址，叫 **Service**，事先已经建好。访客只管访问它，后面的三个 Pod 轮流接待。
         look: [docker-host, nodes]
         hops:
           - { type: traffic-request, from: kubectl }
@@ -189,9 +189,9 @@ chapters:
         title: { en: Kubernetes takes node-1 off the list, zh-CN: 集群不再把访客转给 node-1 }
         text:
           en: |-
-            Each machine checks in every 10 seconds. node-1 missed five in a row, so it's off the list. Every visitor gets a page again, and your phone never rang.
+            Each node sends a **heartbeat** to the **control plane**, drawn above them, every 10 seconds. node-1 missed five in a row, so it's off the list. Every visitor gets a page again, and your phone never rang.
           zh-CN: |-
-            每台机器每 10 秒发一次心跳，node-1 却一连 50 秒没有消息。现在每个访客又都能打开页面，你的手机一声都没响。
+            每个节点每 10 秒向上方的**控制平面**（Master）发一次**心跳**，node-1 却一连 50 秒没有消息。绕开它以后，访客又都能打开页面了，你的手机一声都没响。
         look: [docker-host, kube-controller-manager-1, nodes]
         hops:
           - { type: request, fromKind: kube-controller-manager, method: [PUT, PATCH], resource: nodes }
@@ -220,9 +220,9 @@ chapters:
         title: { en: Kubernetes replaces the lost copy, zh-CN: 少了的那一份，集群补上了 }
         text:
           en: |-
-            After five minutes, Kubernetes stops waiting for node-1 and opens a new copy elsewhere. You didn't do a thing: you asked for three once, and it keeps it at three. The shop on Docker is still closed.
+            After five minutes, Kubernetes stops waiting for node-1 and starts a new Pod elsewhere. You asked for three once. That's the **desired state**, and Kubernetes keeps restoring it: **self-healing**. The shop on Docker is still closed.
           zh-CN: |-
-            5 分钟后，集群不再等 node-1，在别的机器上补了一份。你什么都没做：当初说好三份，Kubernetes 就一直保持三份。Docker 那家店还关着。
+            5 分钟后，集群不再等 node-1，在别的节点上补了一个 Pod。当初说好三份，这就是**期望状态**；少了自动补上，叫**自愈**。Docker 那家店还关着。
         look: [docker-host, kube-controller-manager-1, nodes]
         hops:
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -259,7 +259,7 @@ chapters:
           en: |-
             Can your shop be closed for a few hours? Then Docker on one machine is enough. Kubernetes takes several machines and a lot more learning. It's for shops that can't close.
           zh-CN: |-
-            小店偶尔关几个小时也不要紧的话，一台机器加 Docker 就够了。Kubernetes 要用好几台机器，也要多学不少东西，适合不能关门的店。
+            如果小店偶尔关几个小时也不要紧，一台机器加 Docker 就够了。Kubernetes 要用好几台机器，也要多学不少东西，适合不能关门的店。
         look: [docker-host, nodes]
         hops:
           - { type: host, step: up, target: docker-host }
@@ -328,10 +328,10 @@ challenges:
   - id: five-copies
     title:
       en: The shop is packed. Run five copies on Kubernetes
-      zh-CN: 小店人太多了，在集群里开到五份
+      zh-CN: 访客太多了，把集群里的小店加到五份
     hint:
-      en: 'Just change the number that you ask for: `kubectl scale deployment shop --replicas=5`'
-      zh-CN: 只要改一下要几份：`kubectl scale deployment shop --replicas=5`
+      en: 'Type this into the terminal: `kubectl scale deployment shop --replicas=5`. The number at the end says how many copies you want.'
+      zh-CN: 在终端里输入 `kubectl scale deployment shop --replicas=5`，最后的数字就是你要的份数。
     from: open-again
     compare:
       en: With Docker, you'd start each copy yourself, and find a machine for it.
@@ -348,7 +348,7 @@ challenges:
     from: open-again
     compare:
       en: In the lesson, the sudden power cut cost Kubernetes some visitors, too.
-      zh-CN: 这一课突然断电，集群里的店也丢了一些访客。
+      zh-CN: 这一课里是突然断电，集群里的小店也丢了一些访客。
     goal:
       - says: { en: node-2 has no copy of the shop left, zh-CN: node-2 上的小店都挪走了 }
         when:

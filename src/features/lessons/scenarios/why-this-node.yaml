@@ -147,8 +147,8 @@ chapters:
         title: { en: '2% in use, 90% promised', zh-CN: '用了 2%，预留了 90%' }
         text:
           en: |-
-            `report` **requested** 1800m: 1.8 of the 2 CPUs. It sleeps now, but tonight it'll need them, so they're kept for it. The scheduler counts requests and never looks at what's in use.
-          zh-CN: '`report` **请求**了 1800m，也就是 2 个 CPU 中的 1.8 个。现在它闲着，夜里却要用，所以一直留着。调度器只算请求了多少，从不看用了多少。'
+            `report` has a **resource request** of 1800m: 1.8 of the 2 CPUs. It sleeps now, but tonight it'll need them, so they're kept for it. The scheduler counts requests and never looks at what's in use.
+          zh-CN: '`report` 的**资源请求**（request）是 1800m，也就是 2 个 CPU 中的 1.8 个。现在它闲着，夜里却要用，所以一直留着。调度器只算请求了多少，从不看用了多少。'
         look: [node-1]
         proof: { kind: output }
         hops:
@@ -180,7 +180,7 @@ chapters:
         text:
           en: |-
             You didn't have to ask again. The scheduler remembers Pods that fit nowhere, and tries them again when something changes.
-          zh-CN: 不用你再提一次。放不下的 Pod，调度器都记着，情况一变就再试。
+          zh-CN: 你不用重新提交。放不下的 Pod，调度器都记着，情况一变就再试。
         look: [kube-scheduler-1, nodes]
         proof: { kind: none }
         hops:
@@ -225,11 +225,11 @@ chapters:
         title: { en: node-3 lets the database in, zh-CN: node-3 放数据库进来 }
         text:
           en: |-
-            node-3 was empty and still refused the shop. It has a sign on the door, `only=db`. That's a **taint**. The database's file says that it **tolerates** this taint, so it may go in.
+            node-3 was empty and still refused the shop. It has a sign on the door, `only=db`. That's a **taint**. The database's file has a **toleration** for this taint, so it may go in.
 
             It may, but it doesn't have to. Had there been room elsewhere, it could have gone there, too.
           zh-CN: |-
-            node-3 明明空着，却不收小店，因为门上贴着 `only=db`，这叫**污点**（taint）。数据库的文件里写明它**容忍**这个污点，所以能进。
+            node-3 明明空着，却不收小店，因为门上贴着 `only=db`，这叫**污点**（taint）。数据库配了对应的**容忍度**（toleration），所以能进。
 
             能进，不是非进不可。如果别处也放得下，它也可能去别处。
         look: [kube-scheduler-1, nodes]
@@ -241,10 +241,10 @@ chapters:
         on: { type: storage, op: put, resource: pods, object: default/db, phase: Running, ready: 'True' }
         after: let-in
   - id: photos
-    title: { en: A fast disk, zh-CN: 快的磁盘 }
+    title: { en: A fast disk, zh-CN: 高速磁盘 }
     intro:
       en: Start photos, which needs a fast disk.
-      zh-CN: 启动 photos，它要用快的磁盘。
+      zh-CN: 启动 photos，它需要高速磁盘。
     do:
       - kubectl: apply -f photos.yaml
         files:
@@ -267,11 +267,11 @@ chapters:
     milestones:
       - id: no-label
         short: { en: it waits, zh-CN: 等待 }
-        title: { en: photos finds no node with a fast disk, zh-CN: photos 找不到磁盘快的节点 }
+        title: { en: photos finds no node with a fast disk, zh-CN: photos 找不到带高速磁盘的节点 }
         text:
           en: |-
-            `photos` only goes to a node with the **label** `disk=ssd`. No node has that label, so it waits.
-          zh-CN: '`photos` 只去带**标签** `disk=ssd` 的节点。现在一个也没有，只好等着。'
+            `photos` has a **nodeSelector**: it only goes to a node with the **label** `disk=ssd`. No node has that label, so it waits.
+          zh-CN: '`photos` 写了 **nodeSelector**（节点选择器），只去带**标签** `disk=ssd` 的节点。现在一个也没有，只好等着。'
         look: [kube-scheduler-1, nodes]
         proof: { kind: file, name: photos.yaml, fields: ['nodeSelector:'] }
         hops:
@@ -302,7 +302,7 @@ chapters:
         text:
           en: |-
             Kubernetes can't tell which disk is fast, so you have to. The scheduler only compares labels.
-          zh-CN: 哪台的磁盘快，Kubernetes 并不知道，标签要由你来贴。调度器只是对一对标签。
+          zh-CN: 哪台的磁盘快，Kubernetes 并不知道，标签要由你来贴。调度器只管核对标签。
         look: [kube-scheduler-1, nodes]
         proof: { kind: none }
         hops:
@@ -414,13 +414,13 @@ chapters:
         title: { en: One copy on each node, zh-CN: 一个节点一个副本 }
         text:
           en: |-
-            New Pods get a new choice. The scheduler likes to keep copies apart: a node that already has one gets fewer points. Last time it had no choice. Now a machine may die, and the shop stays open.
+            New Pods get a new choice, and a node that already has a copy gets fewer points. Now a machine may die, and the shop stays open. But that's only a preference. To insist on it, give the Pods **anti-affinity**.
 
-            That's a preference, though it counts twice as much as room. If only one node fits, both copies go there again. Should a copy rather wait? Then say so in its file (`podAntiAffinity`). `podAffinity` does the opposite: it puts a cache next to its server, say.
+            The preference counts twice as much as room. But if only one node fits, as last time, both copies go there. With a required `podAntiAffinity`, the second would wait. **Affinity** (`podAffinity`) does the opposite: it puts a cache next to its server, say.
           zh-CN: |-
-            新的 Pod 会重新选节点。调度器喜欢把副本分开放，已经有一个的节点，得分就低。上次只有一个节点放得下，没得选。现在坏掉一台机器，小店照样开着。
+            新的 Pod 会重新选节点。节点上已经有一个副本，得分就低，所以两个分开了，坏一台机器也不怕。不过这只是偏好，一定要分开，得配置**反亲和性**。
 
-            这只是偏好，权重是空闲程度的两倍。如果又只有一个节点放得下，两个还是会挤在一起。宁可等着也不要挤，就在文件里写明（`podAntiAffinity`）。`podAffinity` 正相反，比如让缓存挨着它的服务器。
+            这项偏好的权重是空闲程度的两倍。但如果像上次那样只有一个节点放得下，两个还是会挤在一起。写了硬性的 `podAntiAffinity`，第二个就宁可等着。**亲和性**（`podAffinity`）正相反，比如让缓存挨着它的服务器。
         look: [kube-scheduler-1, nodes]
         proof: { kind: none }
         hops:
@@ -451,7 +451,7 @@ challenges:
       zh-CN: 小店在等节点。让它运行起来，办法有三种
     hint:
       en: 'Ask for less: `kubectl set resources deployment shop --requests=cpu=100m`. Or make room: `kubectl scale deployment report --replicas=1`. Or open the closed node: `kubectl taint node node-3 only-`.'
-      zh-CN: 少要一点：`kubectl set resources deployment shop --requests=cpu=100m`。或者腾出地方：`kubectl scale deployment report --replicas=1`。或者打开不让进的节点：`kubectl taint node node-3 only-`。
+      zh-CN: 少要一点：`kubectl set resources deployment shop --requests=cpu=100m`。或者腾出地方：`kubectl scale deployment report --replicas=1`。或者去掉 node-3 的污点：`kubectl taint node node-3 only-`。
     from: ninety-percent
     compare:
       en: In the lesson, `report` made room.
