@@ -6,7 +6,7 @@ export const serviceRequests = {
   title: (service: string) => `Requests to ${service}`,
   served: 'served',
   lost: 'lost',
-  notCounting: 'Time waits. The visitors only replay this moment.',
+  notCounting: 'Time is paused, so these visitors don’t count.',
   answered: (percent: number) => `${percent}% answered`,
   answeredNow: (percent: number) => `lately ${percent}% answered`,
   chart: (ok: number, lost: number) =>

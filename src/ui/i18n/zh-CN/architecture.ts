@@ -45,7 +45,7 @@ export const architecture: Texts<typeof english> = {
   getsNothing: '没有通知',
   will: { '4': '即将调谐', '8': '即将挑选节点', '12': '即将接手' },
   picked: (node: string) => `选中 ${node}`,
-  noNodeFits: '没有节点合适',
+  noNodeFits: '没有合适的节点',
   takesPod: '接手 Pod',
   takesIt: '接手',
   filter: '预选',
@@ -82,7 +82,7 @@ export const architecture: Texts<typeof english> = {
     'owner-notify': ({ owner }: StepNames) => `控制器监听到这个 ${owner}。`,
     'owner-act': ({ owner }: StepNames) => `${owner} 的控制器发现有活要干。`,
     '1': (names: StepNames) =>
-      `${writer(names)}把 ${names.workload} 发给 kube-apiserver，意思是“保持几个 Pod 运行”。`,
+      `${writer(names)}把 ${names.workload} 发给 kube-apiserver，里面写着要运行几个 Pod。`,
     '2': () => `kube-apiserver 把它存进集群的数据库 etcd。过半数成员存好，才算成功。`,
     '3': ({ workload, isList }: StepNames) =>
       isList
@@ -95,13 +95,13 @@ export const architecture: Texts<typeof english> = {
       isList
         ? '调度器重新启动，从 list 的结果里看到一个没有节点的 Pod。'
         : '调度器监听到一个没有节点的 Pod。各个 kubelet 还收不到。',
-    '8': ({ node }: StepNames) => `调度器先排除放不下的节点（预选），再给剩下的评分（优选），选中 ${node}。`,
-    '9': ({ node }: StepNames) => `调度器把选择（Binding）发给 kube-apiserver，并不联系 ${node}。`,
-    '10': ({ node }: StepNames) => `选择存进 etcd，Pod 的记录里填上了 ${node}。`,
+    '8': ({ node }: StepNames) => `调度器先排除放不下的节点（预选），再给剩下的打分（优选），选中 ${node}。`,
+    '9': ({ node }: StepNames) => `调度器把调度结果（Binding）发给 kube-apiserver，并不联系 ${node}。`,
+    '10': ({ node }: StepNames) => `调度结果存进 etcd，Pod 的记录里填上了 ${node}。`,
     '11': ({ node, isList }: StepNames) =>
       isList
         ? `${node} 的 kubelet 错过了通知，重新 list 时看到了这个 Pod。`
-        : `${node} 的 kubelet 只监听写着本节点名字的 Pod，这次收到了通知。`,
+        : `${node} 的 kubelet 只监听分到本节点的 Pod，这次收到了通知。`,
     '12': ({ node }: StepNames) => `kubelet 是 ${node} 上管理 Pod 的程序，现在接手。到这时才有节点干活。`,
     '13': () => 'kubelet 调用容器运行时 containerd，为 Pod 准备运行环境（沙箱）。',
     '13.1': () => 'containerd 启动 pause 容器。它只管睡觉，替 Pod 占住网络。',
@@ -125,14 +125,14 @@ export const architecture: Texts<typeof english> = {
   lacks: {
     power: (host: string) => `这一步需要 ${host}，可是这台机器断电了。`,
     silentNode: (host: string) => `${host} 断电了。记录还是旧的，因为控制平面要 50 秒收不到心跳才会发现。`,
-    notReadyNode: (host: string) => `${host} 断电了，已标为 NotReady。集群再等 5 分钟，万一机器还能恢复。`,
+    notReadyNode: (host: string) => `${host} 断电了，已标为 NotReady。集群会再等 5 分钟，看机器能不能恢复。`,
     runningNode: (host: string) => `${host} 断电了，现在也没有控制器来补这个 Pod。`,
     majority: (running: number, all: number, needed: number) =>
       `成员不过半数，etcd 就不写入：${all} 个成员剩 ${running} 个，至少要 ${needed} 个。`,
     process: (process: string) => `这一步需要 ${process}，可是它停了，或者断网了。`,
     command: 'kubectl 等不到响应，已经放弃。请求没有存进 etcd，得再发一次。',
     refused: (message: string) => `kube-apiserver 拒绝了：${message}`,
-    unschedulable: (message: string) => `没有节点合适：${message}`,
+    unschedulable: (message: string) => `没有合适的节点：${message}`,
     image: (image: string) => `containerd 拉取不到镜像 ${image}。`,
   },
   sendAgain: '再发一次',

@@ -20,7 +20,7 @@ export const column: Texts<typeof english> = {
     starting: 'Pod 正在启动',
     stopping: 'Pod 正在停止',
   },
-  catchingUp: '已经没有阻碍，集群正在恢复。',
+  catchingUp: '现在没有故障，集群正在恢复。',
   stillLosing: '仍有请求丢失。',
   cordoned: (nodes) => `仍然禁止调度：${nodes.length > 3 ? `${nodes.length} 个节点` : nodes.join('、')}。`,
   fixFirst: '先修',

@@ -17,7 +17,7 @@ export const exercise: Texts<typeof english> = {
   copied: '已复制。用 nano 或 vi 打开文件，粘贴进去。',
   decided: (line: number) => `由检查脚本的第 ${line} 行判定`,
   ownWay: '你的做法：',
-  withValues: '代入你的集群里的值：',
+  withValues: '代入当前集群的值：',
   silent: (code: number) => `检查没有通过，脚本没写原因（退出码 ${code}）。`,
   begin: '开始',
   next: '下一步',
@@ -42,7 +42,7 @@ export const exercise: Texts<typeof english> = {
   noExercise: '这个文件夹里没有练习：找不到 index.json，也找不到 structure.json。',
   tooLarge: '这个文件夹太大了，最多 64 MB、20,000 个文件。可以打开其中的一个子文件夹。',
   unreadable: '浏览器无法读取或保存这个文件夹。',
-  notThere: (path: string) => `“${path}”没有练习。`,
+  notThere: (path: string) => `在“${path}”里没有找到练习。`,
   drop: '把文件夹放到这里',
   forget: (name: string) => `移除 ${name}`,
 }

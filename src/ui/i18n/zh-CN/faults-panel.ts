@@ -17,10 +17,10 @@ export const faults: Texts<typeof english> = {
   between: '与',
   sideHint: '全部；或 a,b',
   duration: '持续',
-  durationHint: '2m、40s；不填则直到恢复',
+  durationHint: '2m、40s；不填就一直持续',
   inject: '制造故障',
   breaking: '正在执行……',
   loading: '正在载入故障目录……',
   failed: (reason) => `没有成功：${reason}`,
-  noTargets: '这里没有能出这种故障的对象。',
+  noTargets: '集群里没有适用这种故障的对象。',
 }

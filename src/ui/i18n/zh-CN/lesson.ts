@@ -44,7 +44,7 @@ export const lesson: Texts<typeof english> = {
   reached: '完成了',
   reachedIn: (spent) => `完成了，用时 ${spent}`,
   late: (within) => `超时了：用了不止 ${within}`,
-  broken: '有个本该一直运行的停了',
+  broken: '不该停的东西停了',
   hasIt: '已存好',
   node: '节点',
   filter: '1 预选：放得下吗',
@@ -58,7 +58,7 @@ export const lesson: Texts<typeof english> = {
         : /untolerated taint/.test(reason)
           ? '有污点'
           : /affinity\/selector/.test(reason)
-            ? '没有那个标签'
+            ? '标签不符'
             : reason,
   allScores: '全部预选与优选',
   recordOf: (key) => `记录：${key}`,

@@ -28,6 +28,6 @@ export const share: Texts<typeof english> = {
   scenarioHint: '包含拓扑、章节与文字的 YAML 文件。打开后会替换本页的会话。',
   open: '打开文件……',
   opened: (name) => `已打开 ${name}。`,
-  tooLarge: (name, mib) => `${name} 超过 ${mib} MiB；场景文件没有这么大。`,
+  tooLarge: (name, mib) => `${name} 超过 ${mib} MiB；场景文件不该这么大。`,
   failed: (reason) => `没有成功：${reason}`,
 }

@@ -16,12 +16,12 @@ export const traffic: Texts<typeof english> = {
     failures: '失败',
   },
   hints: {
-    lists: '开始时读一整个集合',
+    lists: '启动时读取某类对象的完整列表',
     gets: '读一个对象',
     writes: 'create、update、patch、delete',
     watches: '打开一条长连接',
-    events: '沿监听的长连接主动送来，不必询问',
-    failures: '报告失败的响应',
+    events: '通过监听的长连接推送，不用去问',
+    failures: '返回错误的请求',
   },
   saves: (events, watches, lists) =>
     `组件先读一遍（list，${lists} 次），之后有变化才收到通知（${watches} 条监听，${events} 次变化），不用反复去问。`,
