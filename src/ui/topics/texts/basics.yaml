@@ -1,0 +1,280 @@
+# Topics of the part “The basics”: what Kubernetes is, its components, and what a Pod is.
+- id: kubernetes
+  name: { en: Kubernetes, zh-CN: Kubernetes }
+  also:
+    en: [K8s, container orchestration, self-healing]
+    zh-CN: [K8s, 容器编排, 自愈]
+  text:
+    en: >-
+      Kubernetes, or K8s, runs containers on a group of machines. You say what should run and how many copies, and it places them, restarts them and replaces those that are lost. It can’t fix a faulty program, and on a single machine Docker Compose is often enough.
+    zh-CN: >-
+      Kubernetes 简称 K8s，是在一组机器上编排容器的系统。你只需声明运行什么、要几个副本，它负责调度、重启，少了就补。它修不了程序自身的 bug，如果只有一台机器，Docker Compose 往往就够了。
+  lesson: why-kubernetes
+  step: three-machines
+  docs: concepts/overview/
+
+- id: cluster
+  name: { en: Cluster, zh-CN: 集群 }
+  also:
+    en: [node, worker node, worker]
+    zh-CN: [节点, 工作节点, Worker 节点, Worker, Node]
+  text:
+    en: >-
+      A cluster is a group of machines that Kubernetes manages as one. Each machine, physical or virtual, is a node: worker nodes run your Pods, and the control plane decides which Pod runs where. A Pod always fits on one node, so many small nodes don’t add up to a large one.
+    zh-CN: >-
+      集群是由 Kubernetes 统一管理的一组机器。每台物理机或虚拟机是一个节点，工作节点运行 Pod，控制平面决定 Pod 放在哪里。一个 Pod 不能跨节点，所以小节点再多，也放不下一个大 Pod。
+  lesson: why-kubernetes
+  step: three-machines
+  docs: concepts/architecture/
+
+- id: container
+  name: { en: Container, zh-CN: 容器 }
+  also:
+    en: [image, container image, Docker, cgroup, Linux namespace, kernel namespace]
+    zh-CN: [镜像, 容器镜像, Docker, cgroup, Linux 命名空间, 内核命名空间]
+  text:
+    en: >-
+      A container is an isolated process, started from an image that holds a program and its files. Linux namespaces give it its own view of the system, and a cgroup limits its CPU and memory. Unlike a virtual machine it shares the host’s kernel, and images built with Docker run unchanged on Kubernetes.
+    zh-CN: >-
+      容器是一个被隔离的进程，由镜像启动，镜像里打包了程序和所需的文件。隔离靠 Linux 命名空间，限制 CPU 和内存靠 cgroup。与虚拟机不同，容器共用宿主机的内核；Docker 构建的镜像在 Kubernetes 上可以直接运行。
+  lesson: why-kubernetes
+  step: started-again
+  docs: concepts/containers/
+
+- id: cloud-native
+  name: { en: Cloud native, zh-CN: 云原生 }
+  also:
+    en: [cloud-native, CNCF, immutable infrastructure]
+    zh-CN: [Cloud Native, CNCF, 不可变基础设施]
+  text:
+    en: >-
+      Cloud native means building software so that it can be released often, scaled and repaired automatically. The usual means are containers, microservices, declarative APIs such as Kubernetes, and DevOps with CI/CD; running parts are replaced, never patched. It works in your own data centre too, and merely moving to a cloud isn’t enough.
+    zh-CN: >-
+      云原生是一种构建和运行软件的方式，目标是能频繁发布、弹性扩缩、自动恢复。常用手段有容器、微服务、Kubernetes 这样的声明式 API，以及 DevOps 和 CI/CD，实例只替换、不修补。自建机房也能做云原生，只把程序搬上云则不算。
+  lesson: cloud-native
+  step: opening
+  docs: concepts/overview/
+
+- id: microservices
+  name: { en: Microservices, zh-CN: 微服务 }
+  also:
+    en: [microservice, monolith]
+    zh-CN: [微服务架构, 单体, 单体应用, 单体架构]
+  text:
+    en: >-
+      Microservices split an application into small services that call each other over the network, while a monolith is one program. Each service is released and scaled by itself, and can crash without taking the others down. The price is more parts to run and calls that can fail, so small teams often prefer a monolith.
+    zh-CN: >-
+      微服务把应用拆成多个通过网络互相调用的小服务，单体应用则是一整个程序。每个服务可以单独发布、单独扩缩，崩溃了也不必拖垮其他服务。代价是运维更复杂，网络调用还可能失败，所以小团队往往更适合单体。
+  lesson: cloud-native
+  step: opening
+  docs: tasks/access-application-cluster/connecting-frontend-backend/
+
+- id: devops
+  name: { en: DevOps, zh-CN: DevOps }
+  also:
+    en: [you build it you run it]
+    zh-CN: [开发运维一体化]
+  text:
+    en: >-
+      DevOps means that the people who write a service also share the work of running it. They release small changes often, automate the way to production, and watch how each release behaves. It’s a way of working, so buying a tool or renaming a team doesn’t bring it about.
+    zh-CN: >-
+      DevOps 是指开发和运维不再各管一段，写服务的人也对线上运行负责。团队小步、频繁地发布，把上线过程自动化，再根据线上表现改进。这是一种协作方式，不是买个工具、设个岗位就能做到的。
+  lesson: cloud-native
+  step: opening
+  docs: concepts/overview/
+
+- id: ci-cd
+  name: { en: CI/CD, zh-CN: CI/CD }
+  also:
+    en: [CI, CD, continuous integration, continuous delivery, continuous deployment, pipeline]
+    zh-CN: [CI, CD, 持续集成, 持续交付, 持续部署, 流水线]
+  text:
+    en: >-
+      CI/CD is the automated pipeline from a commit to a running release. Continuous integration (CI) builds and tests every commit, and continuous delivery (CD) gets the resulting image ready to roll out, or rolls it out. Kubernetes only does the rollout: building and testing take a tool such as Jenkins or GitHub Actions.
+    zh-CN: >-
+      CI/CD 是从提交代码到上线的自动化流水线。持续集成（CI）构建并测试每次提交，持续交付（CD）让产出的镜像随时可以上线，甚至自动上线。Kubernetes 只负责上线这一步，构建和测试要靠 Jenkins、GitHub Actions 等工具。
+  lesson: cloud-native
+  step: opening
+  docs: concepts/workloads/management/
+
+- id: control-plane
+  name: { en: Control plane, zh-CN: 控制平面 }
+  also:
+    en: [master, master node, control plane node]
+    zh-CN: [Master, Master 节点, 主节点, 控制面, 控制平面节点]
+  text:
+    en: >-
+      The control plane, once called the master, is the part of a cluster that keeps the records and makes the decisions. It consists of kube-apiserver, etcd, the scheduler and the controller manager. Visitors’ requests never pass through it, so when it’s down, running Pods keep serving but nothing can be changed.
+    zh-CN: >-
+      控制平面旧称 Master，负责保存集群状态并做出决策。它由 kube-apiserver、etcd、调度器和控制器管理器组成。业务流量不经过控制平面，所以它宕机时，已有的 Pod 照常服务，只是无法再做任何变更。
+  lesson: who-is-who
+  step: deciders
+  docs: concepts/overview/components/
+
+- id: kube-apiserver
+  name: { en: kube-apiserver, zh-CN: kube-apiserver }
+  also:
+    en: [API server, apiserver, Kubernetes API, kubectl]
+    zh-CN: [API Server, apiserver, API 服务器, kubectl]
+  text:
+    en: >-
+      kube-apiserver serves the cluster’s API, which kubectl, the command-line client, and all components use. It checks each request, stores objects in etcd, and is the only component that talks to etcd. It gives no orders: the other components watch it and act by themselves.
+    zh-CN: >-
+      kube-apiserver 是集群 API 的唯一入口，命令行工具 kubectl 和各个组件都访问它。它检查每个请求，把对象存进 etcd，也只有它直接读写 etcd。它并不下达命令，其他组件都是监听到变化后自己行动。
+  lesson: who-is-who
+  step: you
+  docs: concepts/overview/kubernetes-api/
+
+- id: controller
+  name: { en: Controller, zh-CN: 控制器 }
+  also:
+    en: [controller manager, controller-manager, kube-controller-manager]
+    zh-CN: [控制器管理器, controller-manager, kube-controller-manager]
+  text:
+    en: >-
+      A controller is a loop that looks after one kind of object, such as Deployments. It compares what you asked for with what exists, and creates, changes or deletes objects through kube-apiserver to close the gap. The built-in ones run together in kube-controller-manager, and none of them starts a container itself.
+    zh-CN: >-
+      控制器是一个不停运转的循环，负责某一类对象，比如 Deployment。它比较期望状态和当前状态，通过 kube-apiserver 增删改对象来消除差异。内置控制器都运行在 kube-controller-manager 里，它们自己并不启动容器。
+  lesson: who-is-who
+  step: deciders
+  docs: concepts/architecture/controller/
+
+- id: pod-creation
+  name: { en: Pod creation, zh-CN: Pod 创建流程 }
+  also:
+    en: [creating a Pod, kubectl apply, kubectl create]
+    zh-CN: [创建 Pod, Pod 的创建过程, kubectl apply, kubectl create]
+  text:
+    en: >-
+      Creating a Pod is a relay in which kube-apiserver stores each step in etcd and notifies the watchers. A controller writes the Pod, the scheduler binds it to a node, and that node’s kubelet has the runtime start the containers. These three never call each other, and kubectl’s `created` means saved, not running.
+    zh-CN: >-
+      创建 Pod 是一场接力，每一步都由 kube-apiserver 存进 etcd，再通知监听的组件。控制器创建 Pod 对象，调度器把它绑定到节点，该节点的 kubelet 调用容器运行时启动容器。三者从不互相调用，kubectl 显示 `created` 也只表示已保存。
+  lesson: pod-creation
+  step: satisfied
+  docs: concepts/workloads/pods/pod-lifecycle/
+
+- id: replicaset
+  name: { en: ReplicaSet, zh-CN: ReplicaSet }
+  also:
+    en: [rs, replica, Pod template]
+    zh-CN: [rs, 副本, 副本集, 副本数, Pod 模板]
+  text:
+    en: >-
+      A ReplicaSet keeps a given number of identical Pods, its replicas. Its controller counts the Pods that match its selector, creates missing ones from the Pod template, and deletes extra ones. That’s why a deleted Pod is replaced at once, and you usually let a Deployment create the ReplicaSet for you.
+    zh-CN: >-
+      ReplicaSet 负责维持指定数量的相同 Pod，也就是副本。控制器按标签选择器清点 Pod，少了就照 Pod 模板创建，多了就删除。所以删掉一个 Pod 马上会补一个新的；平时不直接创建 ReplicaSet，而是交给 Deployment 管理。
+  lesson: pod-creation
+  step: '4'
+  docs: concepts/workloads/controllers/replicaset/
+
+- id: admission
+  name: { en: Admission control, zh-CN: 准入控制 }
+  also:
+    en: [admission, admission controller, admission webhook, authentication, validation, Pod Security]
+    zh-CN: [准入, 准入控制器, 准入 Webhook, 身份认证, 认证, 校验, Pod Security]
+  text:
+    en: >-
+      Admission control lets kube-apiserver change or refuse a write before it’s stored. It follows authentication (who are you?) and authorization (may you?), and works alongside validation (is the object well formed?). Quotas, Pod Security and webhooks act here, so a Deployment can be accepted while its Pods are refused.
+    zh-CN: >-
+      准入控制让 kube-apiserver 在保存对象之前修改或拒绝写请求。它排在身份认证（你是谁）和鉴权（有没有权限）之后，对象是否合法则另有校验。配额、Pod Security 和 Webhook 都在这里生效，所以 Deployment 创建成功了，它的 Pod 仍可能被拒绝。
+  lesson: pod-creation
+  step: '1'
+  docs: reference/access-authn-authz/admission-controllers/
+
+- id: pod
+  name: { en: Pod, zh-CN: Pod }
+  also:
+    en: [po]
+    zh-CN: [容器组]
+  text:
+    en: >-
+      A Pod is the smallest unit that Kubernetes runs: one or more containers, placed and deleted together. They share one IP address, reach each other on `localhost` and can share volumes. A crashed container restarts inside the same Pod, but a Pod never moves: it’s replaced by a new one with a new address.
+    zh-CN: >-
+      Pod 是 Kubernetes 的最小调度单位，包含一个或多个容器，一起调度、一起删除。这些容器共用一个 IP，可以通过 `localhost` 互访，也可以共享卷。容器崩溃后在原 Pod 里重启；Pod 本身不会迁移，只会被新 Pod 替换，IP 也随之改变。
+  lesson: pod-inside
+  step: containers
+  docs: concepts/workloads/pods/
+
+- id: pause-container
+  name: { en: Pause container, zh-CN: pause 容器 }
+  also:
+    en: [pause, sandbox, Pod sandbox, infra container]
+    zh-CN: [pause, 沙箱, Pod 沙箱, 沙盒, 根容器, Infra 容器]
+  text:
+    en: >-
+      The pause container is a tiny process that the runtime starts in each Pod before your containers. It only sleeps, and holds open the Pod’s sandbox: the Linux namespaces for network, host name and IPC that the others join. That’s why a Pod keeps its address when your container crashes.
+    zh-CN: >-
+      pause 容器是容器运行时在每个 Pod 里最先启动的一个小进程。它一直休眠，只为维持 Pod 的沙箱，也就是供其他容器加入的网络、UTS 和 IPC 命名空间。所以应用容器崩溃重启后，Pod 的 IP 不会变。
+  lesson: pod-inside
+  step: pause
+  docs: concepts/workloads/pods/
+
+- id: sidecar
+  name: { en: Sidecar, zh-CN: Sidecar 容器 }
+  also:
+    en: [sidecar container, init container, initContainers, multi-container Pod]
+    zh-CN: [Sidecar, 边车, 边车容器, Init 容器, 初始化容器, initContainers]
+  text:
+    en: >-
+      A sidecar is a helper container that runs beside the application in the same Pod, for example to ship its logs. An ordinary init container instead runs first, and must finish before the application starts. With `restartPolicy: Always`, an init container becomes a sidecar that starts before the application and stops after it.
+    zh-CN: >-
+      Sidecar（边车）是和应用容器同在一个 Pod 里的辅助容器，比如用来收集日志。普通的 Init 容器则先运行，成功退出后应用容器才启动。给 Init 容器加上 `restartPolicy: Always`，它就成了原生 Sidecar，比应用先启动、后停止。
+  lesson: pod-inside
+  step: files
+  docs: concepts/workloads/pods/sidecar-containers/
+
+- id: statefulset
+  name: { en: StatefulSet, zh-CN: StatefulSet }
+  also:
+    en: [sts, stateful, volumeClaimTemplates]
+    zh-CN: [sts, 有状态, 有状态应用, volumeClaimTemplates]
+  text:
+    en: >-
+      A StatefulSet runs Pods that each need an identity, such as the members of a database. Each has a fixed name like `db-0` and can have its own PVC, and its replacement gets both again. It doesn’t replicate your data, and it replaces a Pod only when the old one is surely gone.
+    zh-CN: >-
+      StatefulSet 用于数据库这类有状态应用，每个 Pod 都有固定的身份。Pod 按 `db-0`、`db-1` 编号，可以各有自己的 PVC，重建后名字和数据都不变。它不负责同步数据，而且要等旧 Pod 彻底删除，才会创建同名的新 Pod。
+  lesson: who-keeps-it
+  step: same-name
+  docs: concepts/workloads/controllers/statefulset/
+
+- id: daemonset
+  name: { en: DaemonSet, zh-CN: DaemonSet }
+  also:
+    en: [ds]
+    zh-CN: [ds, 守护进程集]
+  text:
+    en: >-
+      A DaemonSet runs one Pod on every node, or on every node that matches its selector. It has no replica count: a node that joins gets its Pod automatically. Log collectors, network plugins and kube-proxy run this way, and they need tolerations to reach nodes with taints of your own.
+    zh-CN: >-
+      DaemonSet 在每个节点上各运行一个 Pod，也可以只选部分节点。它没有副本数，新节点一加入就会自动得到一个 Pod。日志采集、网络插件和 kube-proxy 通常都这样部署；节点上如果有自定义污点，还要加上容忍度。
+  lesson: who-keeps-it
+  step: everywhere
+  docs: concepts/workloads/controllers/daemonset/
+
+- id: job
+  name: { en: Job and CronJob, zh-CN: Job 与 CronJob }
+  also:
+    en: [Job, CronJob, batch job, Completed]
+    zh-CN: [Job, CronJob, 定时任务, 一次性任务, 批处理, Completed]
+  text:
+    en: >-
+      A Job runs Pods until a task has finished successfully, and retries a limited number of times if they fail. A CronJob creates a Job on a schedule. Use them for programs that end: a Deployment would restart such a program again and again, even after exit code 0.
+    zh-CN: >-
+      Job 用来运行一次性任务，Pod 成功退出就算完成，失败则重试，次数有上限。CronJob 按时间表定期创建 Job。会自行结束的程序应该用它们，放进 Deployment 的话，即使退出码是 0 也会被反复重启。
+  lesson: who-keeps-it
+  step: done
+  docs: concepts/workloads/controllers/job/
+
+- id: garbage-collection
+  name: { en: Garbage collection, zh-CN: 垃圾回收 }
+  also:
+    en: [garbage collector, owner, owner reference, ownerReferences, cascading deletion, finalizer]
+    zh-CN: [垃圾回收器, 垃圾收集, 属主, 属主引用, ownerReferences, 级联删除, Finalizer, 终结器]
+  text:
+    en: >-
+      Garbage collection deletes objects whose owner is gone. A Pod names its ReplicaSet as owner and the ReplicaSet names its Deployment, so deleting the Deployment removes all three. An object with a finalizer stays until a controller has cleaned up and removed that finalizer, which is why some deletions hang.
+    zh-CN: >-
+      垃圾回收会删除属主已经不存在的对象。Pod 的属主是 ReplicaSet，ReplicaSet 的属主是 Deployment，所以删除 Deployment 会级联删除它们。带 Finalizer 的对象要等控制器做完清理、移除 Finalizer 才会消失，删除卡住往往就是这个原因。
+  lesson: who-keeps-it
+  step: closed
+  docs: concepts/architecture/garbage-collection/

@@ -1,0 +1,168 @@
+# Topics of the part “When things fail”: broken Pods, dead nodes, etcd and the control plane.
+- id: crash-loop-back-off
+  name: { en: CrashLoopBackOff, zh-CN: CrashLoopBackOff }
+  also:
+    en: [crash loop, back-off, restartPolicy, restart policy, kubectl logs]
+    zh-CN: [反复重启, 重启策略, 退避, restartPolicy, kubectl logs]
+  text:
+    en: >-
+      `CrashLoopBackOff` means that a container keeps ending, and the kubelet is waiting before the next restart. By default the wait doubles from 10 seconds up to five minutes. It’s a symptom, not a cause: `kubectl logs --previous` shows the last output, and `kubectl describe pod` the exit code, which may even be 0.
+    zh-CN: >-
+      `CrashLoopBackOff` 表示容器反复退出，kubelet 正在等待下一次重启。等待时间默认从 10 秒起逐次加倍，最长 5 分钟。这只是现象，原因要用 `kubectl logs --previous` 看上一次的日志，用 `kubectl describe pod` 看退出码。
+  lesson: broken
+  step: no-password
+  docs: tasks/debug/debug-application/debug-running-pod/
+
+- id: image-pull-back-off
+  name: { en: ImagePullBackOff, zh-CN: ImagePullBackOff }
+  also:
+    en: [ErrImagePull, image pull, registry, imagePullPolicy, imagePullSecrets]
+    zh-CN: [ErrImagePull, 拉取镜像, 镜像拉取失败, 镜像仓库, imagePullPolicy, imagePullSecrets]
+  text:
+    en: >-
+      `ImagePullBackOff` means that the node couldn’t pull a container’s image and is waiting to try again. The usual causes are a wrong name or tag, missing credentials, or a registry that the node can’t reach. The container never started, so there are no logs: the reason is in the Pod’s events.
+    zh-CN: >-
+      `ImagePullBackOff` 表示节点拉取镜像失败，正在等待重试。常见原因是镜像名或标签写错、缺少凭据，或者节点连不上镜像仓库。容器还没启动，所以没有日志，原因要看 Pod 的事件。
+  lesson: broken
+  step: not-found
+  docs: concepts/containers/images/#imagepullbackoff
+
+- id: pending
+  name: { en: Pending, zh-CN: Pending }
+  also:
+    en: [unschedulable, FailedScheduling, Insufficient cpu, Pod phase]
+    zh-CN: [无法调度, 不可调度, 调度失败, 悬决, FailedScheduling, Pod 状态]
+  text:
+    en: >-
+      `Pending` is the phase of a Pod that’s stored but whose containers haven’t started yet. If it lasts, usually no node fits, and the `FailedScheduling` event says why: requests, taints, selectors or volumes. If the Pod has neither a node nor any event, check whether the scheduler is running.
+    zh-CN: >-
+      `Pending` 表示 Pod 已经保存，但容器还没有启动。一直 `Pending` 多半是没有合适的节点，`FailedScheduling` 事件会写明是资源、污点、选择器还是卷的问题。如果既没有节点也没有事件，就要检查调度器是否在运行。
+  lesson: broken
+  step: too-large
+  docs: tasks/debug/debug-application/debug-pods/
+
+- id: event
+  name: { en: Event, zh-CN: 事件 }
+  also:
+    en: [kubectl describe, kubectl get events, troubleshooting, debugging]
+    zh-CN: [Event, kubectl describe, kubectl get events, 排障, 故障排查]
+  text:
+    en: >-
+      An Event is a short record in which a component says what it did with an object, or why it failed. `kubectl describe` lists them at the end, and they’re the place to look when a container never started. They’re kept for an hour by default, and aren’t the change notifications of a watch.
+    zh-CN: >-
+      事件（Event）是组件留下的简短记录，说明对某个对象做了什么、为什么失败。`kubectl describe` 会在末尾列出事件，容器没启动起来时应该先看这里。事件默认只保留 1 小时，它和 watch 推送的变更通知不是一回事。
+  lesson: broken
+  step: not-found
+  docs: tasks/debug/debug-application/debug-running-pod/
+
+- id: node-failure
+  name: { en: Node failure, zh-CN: 节点故障 }
+  also:
+    en: [NotReady, Unknown, heartbeat, unreachable, node down, Terminating]
+    zh-CN: [NotReady, Unknown, 心跳, 节点宕机, 节点失联, 故障转移, Terminating]
+  text:
+    en: >-
+      When a node’s heartbeat is missing for 50 seconds, it’s shown as `NotReady`, and Services stop using its Pods. Five minutes later, by default, they’re evicted and Deployments replace them elsewhere, while the old ones stay `Terminating`. So a single copy is down for about six minutes: run several, on different nodes.
+    zh-CN: >-
+      节点 50 秒没有心跳就会显示为 `NotReady`，Service 不再把流量转给上面的 Pod。默认再过 5 分钟，这些 Pod 被驱逐，Deployment 在别处补上新的，旧的则停在 `Terminating`。所以单副本会中断约 6 分钟，应该多跑几个副本并分散到不同节点。
+  lesson: node-down
+  step: not-ready
+  docs: concepts/architecture/nodes/#node-controller
+
+- id: lease
+  name: { en: Lease, zh-CN: 租约 }
+  also:
+    en: [node lease]
+    zh-CN: [Lease, 节点租约]
+  text:
+    en: >-
+      A Lease is a small object that its holder keeps renewing to show that it’s alive. Each kubelet renews one every 10 seconds as its node’s heartbeat, and schedulers and controller managers hold one to be the leader. A Lease that runs out proves only silence: its holder may be dead, slow or cut off.
+    zh-CN: >-
+      租约（Lease）是一个很小的对象，持有者不断续期，表示自己还活着。kubelet 每 10 秒续期一次，作为节点的心跳；调度器和控制器管理器则靠它选出 Leader。租约过期只说明持有者没有消息，可能是宕机，也可能只是太慢或断网。
+  lesson: node-down
+  step: not-ready
+  docs: concepts/architecture/leases/
+
+- id: etcd
+  name: { en: etcd, zh-CN: etcd }
+  also:
+    en: [key-value store, etcdctl, snapshot, backup]
+    zh-CN: [键值存储, 键值数据库, etcdctl, 快照, 备份]
+  text:
+    en: >-
+      etcd is the key-value store that holds every object of the cluster, and only kube-apiserver talks to it. It usually has three or five members, each with a full copy, which agree by Raft. Copies are no backup, since a deletion reaches them all, so save snapshots: the whole data at one moment.
+    zh-CN: >-
+      etcd 是保存集群所有对象的键值存储，只有 kube-apiserver 直接访问它。它通常有 3 个或 5 个成员，各存一份完整的数据，靠 Raft 保持一致。多副本不等于备份，误删也会同步到每个成员，所以要定期保存快照，即某一时刻的全部数据。
+  lesson: etcd-member-down
+  step: two-of-three
+  docs: tasks/administer-cluster/configure-upgrade-etcd/
+
+- id: raft
+  name: { en: Raft, zh-CN: Raft }
+  also:
+    en: [consensus, follower, candidate, term, pre-vote]
+    zh-CN: [共识算法, 一致性算法, Follower, 跟随者, 候选人, 任期]
+  text:
+    en: >-
+      Raft is how etcd’s members agree: a leader takes every write and copies it to the followers, and it counts once a majority has it. When the leader falls silent, a follower becomes a candidate and asks for votes. Each election starts a new numbered term, and a higher term overrules a lower one.
+    zh-CN: >-
+      Raft 是 etcd 的共识算法：写入都交给 Leader，再复制给 Follower，过半数存好才算数。收不到 Leader 的心跳，Follower 就成为候选人发起选举，得票过半即当选。每次选举都开始一个新任期，编号大的任期压过编号小的。
+  lesson: etcd-member-down
+  step: new-leader
+  docs: tasks/administer-cluster/configure-upgrade-etcd/
+
+- id: quorum
+  name: { en: Quorum, zh-CN: 过半数（quorum） }
+  also:
+    en: [majority, check quorum, split brain]
+    zh-CN: [过半数, quorum, check quorum, 多数派, 法定人数, 仲裁, 脑裂]
+  text:
+    en: >-
+      A quorum is more than half of etcd’s members, and every write and election needs one. A leader that loses it steps down, so the cluster can’t be changed, though running Pods keep serving. Three members survive one loss and five survive two, while four are no better than three, hence the odd numbers.
+    zh-CN: >-
+      etcd 的每次写入和选举都需要过半数成员同意，这个数量叫 quorum。联系不上过半数成员，Leader 就主动退位，集群无法再变更，但已有的 Pod 照常服务。3 个成员能坏 1 个，5 个能坏 2 个，4 个也只能坏 1 个，所以成员数一般取奇数。
+  lesson: etcd-majority-down
+  step: steps-down
+  docs: tasks/administer-cluster/configure-upgrade-etcd/#multi-node-etcd-cluster
+
+- id: etcd-latency
+  name: { en: etcd write latency, zh-CN: etcd 写入延迟 }
+  also:
+    en: [commit, committed, etcd performance, fsync, WAL]
+    zh-CN: [提交, 已提交, etcd 性能, 落盘, fsync, WAL]
+  text:
+    en: >-
+      An etcd write is committed, and can’t be lost, once a majority of members has flushed it to disk. So its latency depends on disks and the network, and every change in the cluster waits for it. More members make etcd safer but no faster: give it fast SSDs of its own.
+    zh-CN: >-
+      一次写入要等过半数成员落盘才算提交，提交之后就不会丢失。所以 etcd 的写入延迟取决于磁盘和网络，而集群里的每个变更都要等它。增加成员只会更可靠，不会更快，真正有用的是给它独占的 SSD。
+  lesson: etcd-speed
+  step: fast
+  docs: tasks/administer-cluster/configure-upgrade-etcd/
+
+- id: high-availability
+  name: { en: High availability, zh-CN: 高可用 }
+  also:
+    en: [HA, highly available control plane, multi-master]
+    zh-CN: [HA, 高可用集群, 多 Master]
+  text:
+    en: >-
+      A highly available control plane runs on several machines, usually three, so that one may fail. All copies of kube-apiserver serve at once behind a load balancer, while only one scheduler and one controller manager lead. If etcd runs there too, two machines aren’t enough, because losing either ends its majority.
+    zh-CN: >-
+      高可用的控制平面部署在多台机器上，通常是 3 台，坏 1 台不影响使用。各个 kube-apiserver 在负载均衡器后面同时工作，调度器和控制器管理器则各只有一个 Leader 在工作。如果 etcd 也在这些机器上，2 台是不够的，坏任何一台都不再过半数。
+  lesson: masters-down
+  step: stored
+  docs: setup/production-environment/tools/kubeadm/ha-topology/
+
+- id: leader-election
+  name: { en: Leader election, zh-CN: Leader 选举 }
+  also:
+    en: [leader, election, standby]
+    zh-CN: [Leader, 领导者, 领导者选举, 选主, 选举, 主备]
+  text:
+    en: >-
+      Leader election picks the one copy that may decide, and another when it fails. Schedulers and controller managers compete for a Lease, and a standby takes over after 15 seconds without a renewal, so extra copies add safety but no speed. etcd’s members instead vote by Raft for a leader that takes all writes.
+    zh-CN: >-
+      Leader 选举从多个实例中选出一个来做决定，它出了故障就再选一个。调度器和控制器管理器靠争抢租约，15 秒没有续期就由备用实例接手，所以多实例只提高可用性，不分担工作。etcd 则按 Raft 投票选出 Leader，由它处理所有写入。
+  lesson: masters-down
+  step: takes-over
+  docs: concepts/architecture/leases/#leader-election

@@ -1,0 +1,210 @@
+# Topics of the part “Inside the cluster”: list-watch, the scheduler, the kubelet, sharing a cluster, and operators.
+- id: list-watch
+  name: { en: list-watch, zh-CN: list-watch }
+  also:
+    en: [list, watch, list and watch, ListWatch, informer, polling, field selector]
+    zh-CN: [list, watch, 监听, 监视, ListWatch, Informer, 轮询, 字段选择器]
+  text:
+    en: >-
+      With list-watch, a component first lists the objects it needs, perhaps narrowed by a field selector, then watches: kube-apiserver streams every later change over one open connection. An informer keeps a local copy current this way, so no polling is needed. A broken watch resumes where it was, or starts over with a new list.
+    zh-CN: >-
+      list-watch 是组件获知变化的方式：先 list 取得全量（可用字段选择器筛选），再用一条长连接监听（watch）之后的每个变化。Informer 就靠它维护本地缓存，不必反复轮询。连接断了就从上次的版本继续，接不上才重新 list。
+  lesson: everybody-knows
+  step: listens
+  docs: reference/using-api/api-concepts/#efficient-detection-of-changes
+
+- id: resource-version
+  name: { en: resourceVersion, zh-CN: resourceVersion }
+  also:
+    en: [resource version, revision, optimistic concurrency]
+    zh-CN: [资源版本, 版本号, revision, 乐观锁, 乐观并发]
+  text:
+    en: >-
+      Every object carries a `resourceVersion`, which comes from the etcd revision at which it was last written. A list has one too, and a watch that starts from it misses no change. It also prevents lost updates: a write that names an outdated version is refused with `409 Conflict`.
+    zh-CN: >-
+      每个对象都带有 `resourceVersion`，取自它最近一次写入时 etcd 的 revision。list 的结果也有一个，从这个版本开始监听，就不会漏掉变化。它还用作乐观锁，带着过期版本的更新会被拒绝，返回 `409 Conflict`。
+  lesson: everybody-knows
+  step: caught-up
+  docs: reference/using-api/api-concepts/#resource-versions
+
+- id: scheduler
+  name: { en: Scheduler, zh-CN: 调度器 }
+  also:
+    en: [kube-scheduler, scheduling, filter, filtering, score, scoring, predicate, binding, nodeName]
+    zh-CN: [kube-scheduler, scheduler, 调度, 预选, 优选, 过滤, 打分, 绑定, nodeName]
+  text:
+    en: >-
+      The scheduler picks a node for each Pod that has none. It filters out the nodes that don’t fit, scores the rest, and writes the winner into the Pod’s `nodeName`, which is called binding. It counts requests rather than real use, starts no container, and never moves a Pod once it’s placed.
+    zh-CN: >-
+      调度器为还没有节点的 Pod 挑选节点。它先预选，排除不满足条件的节点；再优选，给剩下的节点打分；最后把得分最高的写进 Pod 的 `nodeName`，这叫绑定。它只看资源请求而不看实际用量，不启动容器，也不会挪动已调度的 Pod。
+  lesson: why-this-node
+  step: most-room
+  docs: concepts/scheduling-eviction/kube-scheduler/
+
+- id: taint
+  name: { en: Taint and toleration, zh-CN: 污点与容忍度 }
+  also:
+    en: [taint, toleration, tolerate, NoSchedule, NoExecute]
+    zh-CN: [污点, 容忍度, 容忍, Taint, Toleration, NoSchedule, NoExecute]
+  text:
+    en: >-
+      A taint is a mark on a node that keeps away Pods without a matching toleration. `NoSchedule` blocks new Pods, and `NoExecute` also evicts those already there. A toleration only permits a node and doesn’t pull the Pod there: for that, add a node selector or affinity.
+    zh-CN: >-
+      污点是节点上的标记，用来排斥没有相应容忍度的 Pod。`NoSchedule` 只阻止新 Pod 调度过来，`NoExecute` 还会驱逐已有的 Pod。容忍度只表示可以去，不表示一定去，要指定节点还得用 `nodeSelector` 或亲和性。
+  lesson: why-this-node
+  step: tolerates
+  docs: concepts/scheduling-eviction/taint-and-toleration/
+
+- id: affinity
+  name: { en: Affinity, zh-CN: 亲和性 }
+  also:
+    en: [nodeSelector, node selector, node affinity, anti-affinity, podAntiAffinity, topology spread constraint, topologySpreadConstraints]
+    zh-CN: [节点亲和性, 反亲和性, 节点选择器, nodeSelector, podAntiAffinity, 拓扑分布约束, topologySpreadConstraints]
+  text:
+    en: >-
+      Affinity tells the scheduler where a Pod should go, as a hard rule or a preference. `nodeSelector` and node affinity choose nodes by label, while anti-affinity and topology spread constraints keep copies apart. Without a hard rule, spreading is only one score among several, so all copies can land on one node.
+    zh-CN: >-
+      亲和性告诉调度器 Pod 该去哪里，可以是硬性要求，也可以只是偏好。`nodeSelector` 和节点亲和性按标签选节点，反亲和性和拓扑分布约束用来打散副本。没有硬性要求时，打散只是评分项之一，所有副本仍可能落在同一个节点上。
+  lesson: why-this-node
+  step: spread
+  docs: concepts/scheduling-eviction/assign-pod-node/
+
+- id: kubelet
+  name: { en: kubelet, zh-CN: kubelet }
+  also:
+    en: [node agent, static Pod]
+    zh-CN: [节点代理, 静态 Pod]
+  text:
+    en: >-
+      The kubelet is the agent on each node that runs the Pods bound to it, plus static Pods defined in local files. It has the runtime start their containers, probes and restarts them, and reports to kube-apiserver. If it stops, the containers keep running, but nothing restarts them and the node turns `NotReady`.
+    zh-CN: >-
+      kubelet 是每个节点上的代理，负责运行绑定到本节点的 Pod，以及本地文件定义的静态 Pod。它调用容器运行时启动容器，执行探针、重启容器，并向 kube-apiserver 上报状态。kubelet 停了，容器照常运行，但崩溃后不再重启，节点也会变成 `NotReady`。
+  lesson: inside-a-node
+  step: compared
+  docs: reference/command-line-tools-reference/kubelet/
+
+- id: container-runtime
+  name: { en: Container runtime, zh-CN: 容器运行时 }
+  also:
+    en: [runtime, CRI, Container Runtime Interface, containerd, CRI-O, dockershim, shim]
+    zh-CN: [运行时, CRI, 容器运行时接口, containerd, CRI-O, dockershim, shim]
+  text:
+    en: >-
+      The container runtime, such as containerd or CRI-O, pulls images and runs containers when the kubelet asks through an interface called CRI. With containerd, a small shim process holds each Pod’s containers, so they survive its restart. Kubernetes 1.24 removed dockershim, the adapter for Docker, but images built with Docker still run.
+    zh-CN: >-
+      容器运行时（如 containerd、CRI-O）负责拉取镜像、运行容器，kubelet 通过 CRI 接口调用它。containerd 把每个 Pod 的容器交给一个 shim 进程看管，所以自己重启也不影响容器。1.24 移除的只是对接 Docker 的 dockershim，Docker 构建的镜像照样能用。
+  lesson: inside-a-node
+  step: containerd
+  docs: setup/production-environment/container-runtimes/
+
+- id: eviction
+  name: { en: Eviction, zh-CN: 驱逐 }
+  also:
+    en: [evicted, evict, node-pressure eviction, DiskPressure, MemoryPressure, drain, PodDisruptionBudget, PDB]
+    zh-CN: [节点压力驱逐, 逐出, Evicted, DiskPressure, MemoryPressure, drain, 排空, 腾空, PodDisruptionBudget, PDB, Pod 干扰预算]
+  text:
+    en: >-
+      An eviction ends a Pod to get it off its node, and its controller, if any, creates a new one. It happens when the node runs low on memory or disk (`MemoryPressure`, `DiskPressure`), stays unreachable, or is emptied with `kubectl drain`. Of these, only the drain respects a PodDisruptionBudget, which limits simultaneous losses.
+    zh-CN: >-
+      驱逐是终止 Pod、让它离开所在节点，有控制器管理的 Pod 会另行重建。常见原因有节点内存或磁盘不足（`MemoryPressure`、`DiskPressure`）、节点长时间失联，以及执行 `kubectl drain`。PDB 能限制同时停掉的副本数，但这三种里只有 drain 受它约束。
+  lesson: inside-a-node
+  step: evicted
+  docs: concepts/scheduling-eviction/
+
+- id: namespace
+  name: { en: Namespace, zh-CN: 命名空间 }
+  also:
+    en: [ns, multi-tenancy]
+    zh-CN: [名字空间, 名称空间, Namespace, ns, 多租户]
+  text:
+    en: >-
+      A Kubernetes namespace groups objects, so that teams can use the same names and have their own quotas and permissions. It divides neither machines nor the network: Pods of all namespaces share nodes and can reach each other by default. The Linux namespaces that isolate a container’s processes and network are a different thing.
+    zh-CN: >-
+      Kubernetes 的命名空间用来给对象分组，各团队可以使用相同的名字，并有各自的配额和权限。它不隔离机器和网络，不同命名空间的 Pod 共用节点，默认也能互访。隔离容器进程和网络的 Linux 命名空间是另一回事。
+  lesson: fair-shares
+  step: no-room
+  docs: concepts/overview/working-with-objects/namespaces/
+
+- id: resource-quota
+  name: { en: ResourceQuota, zh-CN: 资源配额 }
+  also:
+    en: [resource quota, quota, LimitRange]
+    zh-CN: [ResourceQuota, 配额, LimitRange, 限制范围]
+  text:
+    en: >-
+      A ResourceQuota caps what one namespace may claim in total, such as Pods, CPU and memory, while a LimitRange sets defaults and bounds for each container. kube-apiserver refuses a new Pod that would exceed the quota. The Deployment itself is accepted, so look for the error in its ReplicaSet’s events.
+    zh-CN: >-
+      ResourceQuota 限制一个命名空间能申请的资源总量，如 Pod 数、CPU 和内存，LimitRange 则规定单个容器的默认值和上下限。超出配额的新 Pod 会被 kube-apiserver 拒绝。Deployment 本身仍能创建成功，报错要到 ReplicaSet 的事件里找。
+  lesson: fair-shares
+  step: one-level-up
+  docs: concepts/policy/resource-quotas/
+
+- id: rbac
+  name: { en: RBAC, zh-CN: RBAC }
+  also:
+    en: [role-based access control, Role, RoleBinding, ClusterRole, ClusterRoleBinding, ServiceAccount, service account, authorization, permission]
+    zh-CN: [基于角色的访问控制, Role, RoleBinding, ClusterRole, ClusterRoleBinding, ServiceAccount, 服务账号, 角色, 鉴权, 授权, 权限]
+  text:
+    en: >-
+      RBAC is the authorization by which kube-apiserver decides who may do what. A Role lists allowed actions in one namespace, a ClusterRole isn’t tied to one, and a binding grants them to users, groups or a Pod’s ServiceAccount. Permissions only add up: there are no deny rules, and everything not granted is `Forbidden`.
+    zh-CN: >-
+      RBAC 是基于角色的访问控制，kube-apiserver 用它鉴权。Role 列出一个命名空间里允许的操作，ClusterRole 不限于某个命名空间，再由 RoleBinding 等授予用户、组或 Pod 的 ServiceAccount。权限只能叠加，没有拒绝规则，未授权的操作一律返回 `Forbidden`。
+  lesson: fair-shares
+  step: allowed
+  docs: reference/access-authn-authz/rbac/
+
+- id: crd
+  name: { en: CRD, zh-CN: CRD }
+  also:
+    en: [CustomResourceDefinition, custom resource definition, custom resource, CR]
+    zh-CN: [CustomResourceDefinition, 自定义资源定义, 自定义资源, 定制资源, CR]
+  text:
+    en: >-
+      A CustomResourceDefinition (CRD) adds a new kind of object to the Kubernetes API. kube-apiserver then validates, stores and serves these custom resources, and kubectl, RBAC and watches work as for built-in kinds. A CRD brings no behaviour: until a controller watches the new kind, its objects are only records.
+    zh-CN: >-
+      CRD（自定义资源定义）为 Kubernetes API 增加一种新的资源类型。kube-apiserver 会校验并保存这种自定义资源，kubectl、RBAC 和监听的用法都和内置资源一样。CRD 本身不带任何行为，没有控制器处理，这些对象就只是记录。
+  lesson: operators
+  step: opening
+  docs: concepts/extend-kubernetes/api-extension/custom-resources/
+
+- id: operator
+  name: { en: Operator, zh-CN: Operator }
+  also:
+    en: [operator pattern, custom controller]
+    zh-CN: [Operator 模式, 自定义控制器]
+  text:
+    en: >-
+      An operator is a custom controller plus a CRD, which together automate running one application, such as a database. It usually runs in a Pod, watches your custom resources through kube-apiserver, and creates or repairs whatever they describe. If it stops, the application keeps running, and changes wait until it’s back.
+    zh-CN: >-
+      Operator 就是 CRD 加自定义控制器，把数据库等应用的运维经验写成程序。它通常运行在 Pod 里，通过 kube-apiserver 监听自定义资源，不断调谐，创建或修复所需的对象。Operator 停了，应用照常运行，只是变更要等它恢复后才处理。
+  lesson: operators
+  step: opening
+  docs: concepts/extend-kubernetes/operator/
+
+- id: reconcile
+  name: { en: Reconcile, zh-CN: 调谐 }
+  also:
+    en: [reconciling, reconciliation, reconcile loop, control loop, desired state, current state, declarative, declarative API, spec, status]
+    zh-CN: [Reconcile, 协调, 调和, 调谐循环, 控制循环, 控制回路, 期望状态, 当前状态, 实际状态, 声明式, 声明式 API, spec, status]
+  text:
+    en: >-
+      To reconcile is to compare the desired state, an object’s `spec`, with the current state, and take a step to close the gap. Controllers do it again and again, and report what they find in `status`. They compare states rather than replay events, so one that was down simply catches up.
+    zh-CN: >-
+      调谐就是比较期望状态（对象的 `spec`）和当前状态，再设法消除差异。控制器反复这样做，并把结果写进 `status`，所以你只需声明想要什么。它比较的是状态，不是逐条重放事件，因此停机期间错过了变化，恢复后也能补上。
+  lesson: operators
+  step: opening
+  docs: concepts/architecture/controller/#desired-vs-current
+
+- id: large-clusters
+  name: { en: Large clusters, zh-CN: 大规模集群 }
+  also:
+    en: [scalability, slow start, percentageOfNodesToScore]
+    zh-CN: [集群规模, 可扩展性, 慢启动, percentageOfNodesToScore]
+  text:
+    en: >-
+      Kubernetes is designed for up to 5,000 nodes and 150,000 Pods, with the same components as a small cluster. Controllers create Pods in doubling batches (slow start), and beyond 100 nodes the scheduler stops searching once enough nodes fit. The usual bottlenecks are kube-apiserver and etcd, which every change passes through.
+    zh-CN: >-
+      Kubernetes 的设计上限是 5000 个节点、15 万个 Pod，用的组件和小集群一样。控制器分批创建 Pod，每批翻倍，这叫慢启动；节点超过 100 个时，调度器找到足够多的可用节点就不再往下找。瓶颈通常在 kube-apiserver 和 etcd，因为所有变更都要经过它们。
+  lesson: hundred-nodes
+  step: first-choice
+  docs: setup/best-practices/cluster-large/
