@@ -11,7 +11,7 @@ old=$(grep -vc '^12$' <<< "$shown")
 if [ "$old" -gt 0 ]; then
   written=$(kubectl -n shop get configmap prices -o jsonpath='{.data.cup}')
   if [ "$written" = 12 ]; then
-    echo "The ConfigMap says 12, and $old of $(wc -l <<< "$shown") Pods don't: they read it when they started."
+    echo "The ConfigMap says 12, and $old of $(wc -l <<< "$shown") Pods don't: their environment variable was set when they started."
   else
     echo "$old of $(wc -l <<< "$shown") Pods don't say 12 yet."
   fi
