@@ -34,6 +34,8 @@ export interface Identity {
 /** The options of all processes of a kind, which share one object. */
 export interface TransportOptions {
   readonly userAgent: string
+  /** The headers of every request, such as that with a token. */
+  readonly headers?: Readonly<Record<string, string>>
   /** Requests a second for each identity. Absent: no limit. */
   readonly qps?: number
   readonly burst?: number
@@ -110,7 +112,7 @@ export function sendRequest(
       state.dialed = false
     }
   }
-  const all = Object.freeze({ 'user-agent': userAgent, ...headers })
+  const all = Object.freeze({ 'user-agent': userAgent, ...state.options.headers, ...headers })
   // Frozen part by part, since to the kernel a message is any object, whose members it would have to go through.
   deepFreeze(query)
   const request: HttpRequest = Object.freeze(

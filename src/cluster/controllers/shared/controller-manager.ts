@@ -114,19 +114,7 @@ export function controllerManagerOf(
     pings: ['kube-apiserver'],
     init(_id, config) {
       const { apiserver: server, qps = DEFAULT_QPS, burst = DEFAULT_BURST } = config
-      return {
-        client: runtime.client.init(server, USER, { userAgent: USER_AGENT, qps, burst }),
-        tasks: taskTable(),
-        recorder: eventRecorderState(NAME, ''),
-        election: leaderElectionState('kube-system', NAME, ''),
-        term: 0,
-        controllers: [],
-        enabled: enabledOf(controllers, config.controllers ?? ['*']),
-        profile: config.profile ?? DEFAULT_PROFILE,
-        syncs: new IdMap(),
-        customKinds: [],
-        followed: config.follows ?? [],
-      }
+      return runtime.init(runtime.client.init(server, USER, { userAgent: USER_AGENT, qps, burst }), config)
     },
     handle: (state, delivery, context) => runtime.handle(state, delivery, context),
   }
@@ -137,7 +125,8 @@ const enabledOf = (controllers: readonly Controller[], names: readonly string[])
     names.includes(name) || (!isOptional && names.includes('*')) ? [name] : [],
   )
 
-class ControllerRuntime implements SyncHost<S> {
+/** Runs controllers on shared informers. An operator has one, too, and starts its controllers without an election. */
+export class ControllerRuntime implements SyncHost<S> {
   readonly client: Client<S>
   private readonly runner: TaskRunner<S>
   private readonly recorder: EventRecorder<S>
@@ -158,10 +147,12 @@ class ControllerRuntime implements SyncHost<S> {
   /** True while the current delivery holds a single change that has given no worker anything to do. */
   private mayRest = false
 
-  constructor(controllers: readonly Controller[]) {
+  /** @param sharesIdentity true if all controllers ask as the process does, and not as ServiceAccounts of their own */
+  constructor(controllers: readonly Controller[], { sharesIdentity = false } = {}) {
     this.controllers = controllers
-    this.identities = new Map(controllers.map((one) => [SYNC + one.name, identityOf(one)]))
-    this.reporters = new Map(controllers.map((one) => [one.component, identityOf(one)]))
+    const withAccounts = sharesIdentity ? [] : controllers
+    this.identities = new Map(withAccounts.map((one) => [SYNC + one.name, identityOf(one)]))
+    this.reporters = new Map(withAccounts.map((one) => [one.component, identityOf(one)]))
     this.informers = mergeInformers(controllers)
     this.usualCount = enabledOf(controllers, ['*']).length
     this.byName = new Map(controllers.map((controller) => [controller.name, controller]))
@@ -206,6 +197,22 @@ class ControllerRuntime implements SyncHost<S> {
       recovery: ({ name, args }) =>
         name.startsWith(SYNC) ? { during: `${name} ${args[0]}`, result: PANICKED } : undefined,
     })
+  }
+
+  init(client: ClientState, config: Omit<ControllerManagerConfig, 'apiserver'>): S {
+    return {
+      client,
+      tasks: taskTable(),
+      recorder: eventRecorderState(NAME, ''),
+      election: leaderElectionState('kube-system', NAME, ''),
+      term: 0,
+      controllers: [],
+      enabled: enabledOf(this.controllers, config.controllers ?? ['*']),
+      profile: config.profile ?? DEFAULT_PROFILE,
+      syncs: new IdMap(),
+      customKinds: [],
+      followed: config.follows ?? [],
+    }
   }
 
   handle(state: S, delivery: Delivery, context: Context): void {
@@ -277,7 +284,7 @@ class ControllerRuntime implements SyncHost<S> {
 
   // ── leadership ────────────────────────────────────────────────────────────────────────────────────────────────
 
-  private startControllers(state: S, context: Context): void {
+  startControllers(state: S, context: Context): void {
     state.term++
     state.controllers = this.controllers.map(({ name }) =>
       state.enabled.includes(name) ? controllerState(name) : null,
