@@ -32,6 +32,8 @@ interface Caching {
 }
 
 interface Selection {
+  /** Empty for the core group. */
+  readonly group: string
   readonly namespace: string | null
   readonly labels: string
   readonly fields: string
@@ -39,7 +41,7 @@ interface Selection {
 
 /** The number of watch messages that are remembered, because they may still be lost. */
 const MESSAGES_KEPT = 512
-const EVERYTHING: Selection = { namespace: null, labels: '', fields: '' }
+const EVERYTHING: Selection = { group: '', namespace: null, labels: '', fields: '' }
 
 class Caches {
   readonly sees = ['request', 'watch', 'lost', 'process']
@@ -84,6 +86,7 @@ class Caches {
     const isNamespaced = rest[0] === 'namespaces' && rest.length > 2
     const resource = (isNamespaced ? rest[2] : rest[0]) ?? ''
     this.selections.set(`${client} ${resource}`, {
+      group: parts[0] === 'api' ? '' : (parts[1] ?? ''),
       namespace: isNamespaced ? (rest[1] ?? null) : null,
       labels: query.labelSelector ?? '',
       fields: query.fieldSelector ?? '',
@@ -116,10 +119,12 @@ class Caches {
     resource: string,
     size: number,
     find: (key: string) => KubeObject | undefined,
-    { namespace, labels, fields }: Selection,
+    { group, namespace, labels, fields }: Selection,
   ): Complaints {
     let expected = 0
-    for (const { object, revision } of this.recorded.of(resource).values()) {
+    // Custom resources are recorded under their group.
+    const custom = this.recorded.of(`${resource}.${group}`)
+    for (const { object, revision } of (custom.size > 0 ? custom : this.recorded.of(resource)).values()) {
       if (namespace !== null && object.metadata.namespace !== namespace) continue
       if (!selectedBy(object, labels, fields)) continue
       expected++
