@@ -126,6 +126,12 @@ export const layers: readonly Layer[] = [
     why: 'A node runs workloads; to the control plane it is a client of the API.',
   },
   {
+    path: 'src/cluster/operators/',
+    imports: [...clusterParts, 'src/cluster/controllers/shared/'],
+    types: ['src/cluster/node/'],
+    why: 'An operator is a controller in a Pod. It only sends messages to the runtime that has started it.',
+  },
+  {
     path: 'src/cluster/faults/',
     imports: [
       ...clusterParts,

@@ -29,6 +29,7 @@ import { machineParts, systemd } from './node/lazy-machine.ts'
 import { kubeProxy } from './node/proxy/index.ts'
 import { containerd } from './node/runtime/index.ts'
 import type { ContainerdConfig } from './node/runtime/runtime-state.ts'
+import { operator } from './operators/process.ts'
 import { scheduler } from './scheduler/index.ts'
 
 export interface Topology {
@@ -82,6 +83,7 @@ export const definitions: Readonly<Record<string, ProcessDefinition>> = Object.f
       dockerd,
       dockershim,
       systemd,
+      operator,
     ].map((definition) => [definition.kind, definition as ProcessDefinition]),
   ),
 )
@@ -315,7 +317,7 @@ function buildNode(kernel: Kernel, name: string, site: NodeSite, boot: number): 
     containerd.kind,
     host,
     {
-      ...{ node: name, cni: network, profile },
+      ...{ node: name, cni: network, apiserver: address, profile },
       ...(isKubeadm
         ? installed(kernel, name, site)
         : { images: coreDns ? [PAUSE_IMAGE, DNS_IMAGE] : [PAUSE_IMAGE] }),

@@ -4,6 +4,7 @@
 import { memoize } from '../../kernel/collections/memoize.ts'
 import { deepFreeze } from '../../kernel/plain-data.ts'
 import { hashString } from '../../kernel/random.ts'
+import { SHOP_OPERATOR } from '../api/pod-processes.ts'
 import { DISTRIBUTIONS } from './distributions.ts'
 import { fullImageName, parseImage } from './image-reference.ts'
 
@@ -76,6 +77,7 @@ const LISTED: Readonly<Record<string, Listed>> = {
   coredns: { base: 'none', size: 20.9, ports: [53, 8080, 8181, 9153], memory: 16 },
   'metrics-server': { base: 'none', size: 19.6, ports: [4443, 10250], start: 2, memory: 24 },
   'hpa-example': { base: 'debian', size: 152.3, ports: [80], cpu: 1, memory: 10, request: 100 },
+  [SHOP_OPERATOR]: { base: 'none', size: 24.6, ports: [8081], cpu: 2, memory: 20 },
   busybox: { role: 'shell', base: 'none', size: 4.2, memory: 1 },
   busyboxplus: { role: 'shell', base: 'none', size: 4.6, memory: 1 },
   alpine: { role: 'shell', base: 'alpine', size: 0, memory: 1 },

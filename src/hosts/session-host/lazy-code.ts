@@ -2,6 +2,7 @@
 // Code is loaded before the call that needs it and never in the middle of the simulation, so histories do not depend on what was
 // loaded.
 
+import { SHOP_OPERATOR } from '../../cluster/api/pod-processes.ts'
 import { LAZY_HANDLERS } from '../../cluster/apiserver/lazy-handlers.ts'
 import { LAZY_RULES } from '../../cluster/apiserver/lazy-rules.ts'
 import {
@@ -12,6 +13,7 @@ import {
 } from '../../cluster/images/lazy-programs.ts'
 import { LAZY_INSTALLED } from '../../cluster/node/lazy-installed.ts'
 import { LAZY_MACHINE } from '../../cluster/node/lazy-machine.ts'
+import { LAZY_OPERATOR } from '../../cluster/operators/process.ts'
 import { LazyCode } from '../../kernel/lazy-code.ts'
 import { LAZY_SHELL_PROGRAMS, mayRunRareProgram } from '../../linux/shell/programs/lazy.ts'
 import { isFirst, LAZY_COMMANDS } from '../../tools/kubectl/commands/lazy.ts'
@@ -22,8 +24,11 @@ import { commandsIn } from '../../tools/shared/first-command.ts'
 export const lazyCode = new LazyCode()
 
 async function loadContainerPrograms(): Promise<void> {
-  const { IMAGE_PROGRAMS, RARE } = await import('./container-programs.ts')
-  lazyCode.set(LAZY_SHELL_PROGRAMS, RARE).set(LAZY_IMAGE_PROGRAMS, IMAGE_PROGRAMS)
+  const { IMAGE_PROGRAMS, RARE, handleOperator } = await import('./container-programs.ts')
+  lazyCode
+    .set(LAZY_SHELL_PROGRAMS, RARE)
+    .set(LAZY_IMAGE_PROGRAMS, IMAGE_PROGRAMS)
+    .set(LAZY_OPERATOR, handleOperator)
 }
 
 /** The user's own programs run those of the shell, too. */
@@ -74,7 +79,11 @@ export async function loadCodeFor(
     lacksSelector(objects)
   )
     await loadPrograms()
-  else if (mayRunRareProgram(objects) || objects.includes(GATEWAY_CONTROLLER)) await loadContainerPrograms()
+  else if (
+    mayRunRareProgram(objects) ||
+    [GATEWAY_CONTROLLER, SHOP_OPERATOR].some((name) => objects.includes(name))
+  )
+    await loadContainerPrograms()
   if (/\bjq\b/.test(objects)) await loadJq()
 }
 

@@ -198,7 +198,14 @@ export type ClusterFact =
   | { readonly did: 'refuse-certificate'; readonly request: string; readonly why: string }
   | { readonly did: 'delete-certificate-request'; readonly request: string; readonly state: string }
 
+/** `owner` is the key of a custom resource. */
+export type OperatorFact =
+  | { readonly did: 'create-owned'; readonly kind: string; readonly owner: string }
+  | { readonly did: 'scale-owned'; readonly owner: string; readonly have: number; readonly want: number }
+  | { readonly did: 'report-phase'; readonly phase: string; readonly ready: number }
+
 export type ControllerFact =
+  | OperatorFact
   | WorkloadFact
   | JobFact
   | ScalingFact

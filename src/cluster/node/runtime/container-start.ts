@@ -23,6 +23,7 @@ import { componentOf } from './components.ts'
 import type { ContainerConfig, ContainerStatus } from './cri.ts'
 import { DONE, failure, notFound } from './effects.ts'
 import { installNetworkPlugin } from './network-plugin.ts'
+import { beginPodProcess } from './pod-processes.ts'
 import { filesOf, makeMounts } from './programs/container-system.ts'
 import type { Launch } from './programs/launch.ts'
 import { launchOf } from './programs/launch.ts'
@@ -153,6 +154,7 @@ export function containerReady(
   const status = beginProcess(state, process, context)
   if (component !== undefined && mistake === null)
     machineParts(context).startComponent(state, container, context)
+  beginPodProcess(state, process, context)
   installNetworkPlugin(state, created.image, context)
   publish(state, status.podUid, { kind: 'container', container: status }, context)
   reply(state, caller, DONE, context)

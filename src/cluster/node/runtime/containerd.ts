@@ -32,6 +32,7 @@ import { followBridgeImpairment } from './kernel-settings.ts'
 import { updateRuntimeConfig } from './network-config.ts'
 import type { WorkedMessage } from './perform.ts'
 import { performEffect } from './perform.ts'
+import { endPodProcess, endPodProcesses, losePodProcess } from './pod-processes.ts'
 import { handleProgramRequests } from './program-requests.ts'
 import { storeFile } from './programs/container-system.ts'
 import { noteDiskUse, OF_NODE, tellDisk } from './programs/disk-use.ts'
@@ -149,6 +150,7 @@ export const containerd: ProcessDefinition<ContainerdState, ContainerdConfig, Me
     if (start.boot) afterPowerCut(disk, start.now)
     return {
       cni: config.cni,
+      apiserver: config.apiserver,
       imageOverrides: config.imageOverrides,
       booted: start.boot,
       tasks: taskTable(),
@@ -170,7 +172,10 @@ export const containerd: ProcessDefinition<ContainerdState, ContainerdConfig, Me
     const message = delivery.message as Incoming
     switch (message.type) {
       case 'start':
-        if (state.booted) endComponents(state.disk, context)
+        if (state.booted) {
+          endComponents(state.disk, context)
+          endPodProcesses(context)
+        }
         rearmShims(state, context)
         followBridgeImpairment(state, context)
         return rearmPrograms(state, context)
@@ -363,6 +368,7 @@ function taskFinished(state: ContainerdState, task: TaskState, result: unknown, 
 function lostPeer(state: ContainerdState, peer: ProcessId, context: Context): void {
   state.subscribers = state.subscribers.filter((subscriber) => subscriber !== peer)
   closeStreamsOf(state, peer, context)
+  losePodProcess(state, peer, context)
   if (peer !== state.cni) return loseCaller(state, peer)
   const failure: CniResult = { ok: false, message: 'the network plugin was killed' }
   for (const id of state.cniCalls.keys()) answerCni(state, id, failure, context)
@@ -394,6 +400,7 @@ function endProcess(state: ContainerdState, message: ExitMessage, context: Conte
   if (ended === null) return
   endProgramsOf(state, message.container, context)
   endComponent(ended.status.image, state.disk, context)
+  endPodProcess(state, message.container, context)
   publish(state, ended.podUid, { kind: 'container', container: ended.status }, context)
   for (const token of ended.waiting) runner.resolve(state, token, undefined, context)
 }

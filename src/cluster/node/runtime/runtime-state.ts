@@ -1,4 +1,5 @@
 // The state of a node's containerd: its current work, and the disk that outlives it.
+import type { Address } from '../../../kernel/address.ts'
 import type { IdMap } from '../../../kernel/collections/id-map.ts'
 import type { ProcessId } from '../../../kernel/process.ts'
 import type { TaskTable, Token } from '../../../kernel/task.ts'
@@ -15,6 +16,8 @@ import type { ContainerdDisk, SandboxRecord } from './store.ts'
 export interface ContainerdConfig {
   readonly node: string
   readonly cni: ProcessId
+  /** Where the Service `kubernetes` leads programs in Pods. Absent: the machine is not part of a cluster. */
+  readonly apiserver?: Address
   /** Images that are on the node from the start. */
   readonly images?: readonly string[]
   /** The behaviour of unknown images, from `images.yaml`. */
@@ -42,6 +45,7 @@ export interface ProgramRequests {
 
 export interface ContainerdState {
   readonly cni: ProcessId
+  readonly apiserver: Address | undefined
   readonly imageOverrides: ImageOverrides | undefined
   /** True after a power cycle: no container has outlived it. */
   readonly booted: boolean

@@ -16,5 +16,8 @@ export const GLANCES: Partial<Phrases<ControllerFact>> = {
   'report-ordinals': ({ ready, want }) => wantsAndHas(want, ready),
   'report-daemon-pods': ({ ready, want }) => wantsAndHas(want, ready),
   'create-job-pods': ({ succeeded, want }) => wantsAndHas(want, succeeded),
+  'create-owned': ({ kind }) => text(`no ${kind}`, `缺少 ${kind}`),
+  'scale-owned': ({ have, want }) => wantsAndHas(want, have),
+  'report-phase': ({ phase }) => text(`reports ${phase}`, `上报 ${phase}`),
   'report-job': ({ succeeded, want }) => wantsAndHas(want, succeeded),
 }

@@ -6,6 +6,7 @@ import type { ControllerFact } from '../../../cluster/controllers/shared/control
 import { CLUSTER, DEPENDENTS, NAMESPACES } from './cluster.ts'
 import { GLANCES } from './glances.ts'
 import { NODES } from './nodes.ts'
+import { OPERATORS } from './operators.ts'
 import type { Phrases } from './phrase.ts'
 import { text } from './phrase.ts'
 import { STORAGE } from './storage.ts'
@@ -19,6 +20,7 @@ export const PHRASES: Phrases<ControllerFact> = {
   ...NAMESPACES,
   ...DEPENDENTS,
   ...CLUSTER,
+  ...OPERATORS,
 }
 
 /** The type of a fact in the trace, which has no types for single facts. */

@@ -151,4 +151,79 @@ spec:
         requests:
           cpu: "1"
 `,
+  'operator.yaml': `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: shops.example.com
+spec:
+  group: example.com
+  names: { kind: Shop, plural: shops }
+  scope: Namespaced
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      subresources: { status: {} }
+      additionalPrinterColumns:
+        - { name: Size, type: string, jsonPath: .spec.size }
+        - { name: Phase, type: string, jsonPath: .status.phase }
+      schema:
+        openAPIV3Schema:
+          type: object
+          properties:
+            spec:
+              type: object
+              properties:
+                size: { type: string, enum: [small, medium, large] }
+            status:
+              type: object
+              x-kubernetes-preserve-unknown-fields: true
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: shop-operator
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: shop-operator
+rules:
+  - { apiGroups: [example.com], resources: [shops], verbs: [list, watch] }
+  - { apiGroups: [example.com], resources: [shops/status], verbs: [update] }
+  - { apiGroups: [apps], resources: [deployments], verbs: [list, watch, create, patch] }
+  - { apiGroups: [''], resources: [services], verbs: [list, watch, create] }
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: shop-operator
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: shop-operator }
+subjects:
+  - { kind: ServiceAccount, name: shop-operator, namespace: default }
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop-operator
+spec:
+  selector:
+    matchLabels: { app: shop-operator }
+  template:
+    metadata:
+      labels: { app: shop-operator }
+    spec:
+      serviceAccountName: shop-operator
+      containers:
+        - name: operator
+          image: example.com/shop-operator:1.0
+`,
+  'bakery.yaml': `# Apply operator.yaml first. It defines this kind.
+apiVersion: example.com/v1
+kind: Shop
+metadata:
+  name: bakery
+spec:
+  size: small
+`,
 }

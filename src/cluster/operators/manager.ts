@@ -1,0 +1,87 @@
+// Runs the operator's controller with the informers and work queues of kube-controller-manager, and with the token of its Pod.
+// Models the manager of controller-runtime; leaves out leader election and metrics.
+
+import { seconds } from '../../kernel/micros.ts'
+import type { Context, Message } from '../../kernel/process.ts'
+import { processId } from '../../kernel/process.ts'
+import { ownerIn } from '../api/account-token.ts'
+import type { HttpResponse } from '../api/http.ts'
+import type { ResponseMessage } from '../api/messages.ts'
+import type { KubeList, KubeObject } from '../api/objects.ts'
+import { objectKey } from '../api/objects.ts'
+import type { RunProgramMessage } from '../api/pod-processes.ts'
+import { SHOP_OPERATOR } from '../api/pod-processes.ts'
+import { SERVICE_ACCOUNT_PATH } from '../api/service-account.ts'
+import { isStatus } from '../api/status.ts'
+import { ControllerRuntime } from '../controllers/shared/controller-manager.ts'
+import type { WrittenMessage } from '../node/network/access-log.ts'
+import type { ProcessEndedMessage } from '../node/runtime/shim.ts'
+import type { OperatorDefinition, OperatorState } from './process.ts'
+import { shopController } from './shop.ts'
+
+const CACHE_SYNC_TIMEOUT = seconds(120)
+
+type Incoming = RunProgramMessage | ResponseMessage | { readonly type: 'cache-sync-timeout' }
+
+const runtime = new ControllerRuntime([shopController], { sharesIdentity: true })
+
+export const handleOperator: OperatorDefinition['handle'] = (state, delivery, context) => {
+  const message = delivery.message as Incoming
+  if (message.type === 'run-program') return run(state, message, context)
+  const { manager } = state
+  if (manager === null) return
+  if (message.type === 'cache-sync-timeout') {
+    if (!runtime.client.synced(manager)) fail(state, 'timed out waiting for the caches to sync', context)
+    return
+  }
+  if (message.type === 'response') log(state, lineOf(message.response), context)
+  runtime.handle(manager, delivery, context)
+}
+
+function run(state: OperatorState, { container, access }: RunProgramMessage, context: Context): void {
+  state.container = container
+  if (access === null) {
+    const reason = `open ${SERVICE_ACCOUNT_PATH}/token: no such file or directory`
+    return fail(state, `unable to load in-cluster configuration: ${reason}`, context)
+  }
+  const { apiserver, token } = access
+  // The token decides who asks. The name is for readers of the trace.
+  const user = ownerIn(token)?.user ?? 'system:anonymous'
+  const options = { userAgent: SHOP_OPERATOR, headers: { authorization: `Bearer ${token}` } }
+  state.manager = runtime.init(runtime.client.init(apiserver, user, options), {})
+  log(state, `INFO starting as ${user}`, context)
+  runtime.startControllers(state.manager, context)
+  context.timer(CACHE_SYNC_TIMEOUT, { type: 'cache-sync-timeout' })
+}
+
+/** The log's line for an answer of the apiserver. Null: the answer only opens a watch. */
+function lineOf({ status, body }: HttpResponse): string | null {
+  if (status >= 400) return `ERROR ${isStatus(body) ? body.message : status}`
+  const object = body as KubeObject | KubeList | null | undefined
+  if (object?.kind === undefined) return null
+  if ('items' in object) return `INFO listed ${object.kind.replace(/List$/, 's')}: ${object.items.length}`
+  return `INFO ${status === 201 ? 'created' : 'updated'} ${object.kind} ${objectKey(object)}`
+}
+
+const tellRuntime = (message: Message, context: Context): void =>
+  void context.send(processId(`${context.host}/containerd`), message)
+
+function log({ container }: OperatorState, line: string | null, context: Context): void {
+  if (container === null || line === null) return
+  const written: WrittenMessage = { type: 'written', container: container.id, text: `${line}\n` }
+  tellRuntime(written, context)
+}
+
+function fail(state: OperatorState, reason: string, context: Context): void {
+  if (state.container === null) return
+  log(state, `ERROR ${reason}`, context)
+  const { podUid, name } = state.container
+  const ended: ProcessEndedMessage = {
+    type: 'process-ended',
+    podUid,
+    container: name,
+    exitCode: 1,
+    reason: '',
+  }
+  tellRuntime(ended, context)
+}

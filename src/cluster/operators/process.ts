@@ -1,0 +1,25 @@
+// The process of an operator in a Pod. Few clusters have one, so the host loads its code (`manager.ts`) on demand.
+
+import { lazyPart } from '../../kernel/lazy-code.ts'
+import type { ProcessDefinition } from '../../kernel/process.ts'
+import type { RunProgramMessage } from '../api/pod-processes.ts'
+import { OPERATOR } from '../api/pod-processes.ts'
+import type { ControllerManagerState } from '../controllers/shared/controller-manager.ts'
+
+export interface OperatorState {
+  /** Null until the runtime has told the process where it runs. */
+  container: RunProgramMessage['container'] | null
+  /** Null until then, and without a token. */
+  manager: ControllerManagerState | null
+}
+
+export type OperatorDefinition = ProcessDefinition<OperatorState>
+
+export const LAZY_OPERATOR = lazyPart<OperatorDefinition['handle']>('the operator')
+
+export const operator: OperatorDefinition = {
+  kind: OPERATOR,
+  pings: ['kube-apiserver'],
+  init: () => ({ container: null, manager: null }),
+  handle: (state, delivery, context) => context.lazyCode.get(LAZY_OPERATOR)(state, delivery, context),
+}

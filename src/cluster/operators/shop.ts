@@ -1,0 +1,115 @@
+// The controller of the image `shop-operator`. It gives each Shop a Deployment of the right size and a Service, and reports in the
+// Shop's status. It deletes nothing: both belong to the Shop, so the garbage collector removes them with it.
+
+import type { Task } from '../../kernel/task.ts'
+import { semanticEqual } from '../../linux/encodings/json.ts'
+import type { Deployment, Draft, KubeObject, Service } from '../api/objects.ts'
+import { controllerRef, isControlledBy } from '../api/owner-references.ts'
+import { SHOP_OPERATOR } from '../api/pod-processes.ts'
+import { DEPLOYMENTS, resourceRef, SERVICES } from '../api/resources.ts'
+import type { ApiResult } from '../client/index.ts'
+import { api } from '../client/index.ts'
+import type { Controller, SyncResult } from '../controllers/shared/controller.ts'
+import { cache, explain } from '../controllers/shared/effects.ts'
+
+interface ShopStatus {
+  readonly phase: 'Opening' | 'Open' | 'Failed'
+  readonly readyReplicas: number
+  readonly observedGeneration: number
+  readonly message?: string
+}
+
+/** Anybody may write the definition of the kind, so a field can hold anything. */
+interface Shop extends KubeObject {
+  readonly spec?: { readonly size?: unknown } | null
+  readonly status?: object
+}
+
+const SHOPS = resourceRef<Shop>('example.com', 'shops', 'Shop')
+
+const REPLICAS: ReadonlyMap<unknown, number> = new Map([
+  ['small', 1],
+  ['medium', 2],
+  ['large', 3],
+])
+const IMAGE = 'nginx:1.29'
+
+export const shopController: Controller = {
+  name: 'shop-controller',
+  serviceAccount: SHOP_OPERATOR,
+  component: SHOP_OPERATOR,
+  workers: 1,
+  informers: [{ ref: SHOPS }, { ref: DEPLOYMENTS }, { ref: SERVICES }],
+  // A Shop's objects have its name. So this also finds an object of somebody else that is in the way, or that has gone.
+  changed({ key }, tools) {
+    if (tools.get(SHOPS, key) !== undefined) tools.enqueue(key)
+  },
+  sync: reconcile,
+}
+
+/** Gets the key alone, and not what has changed. Each pass makes one write, whose watch event brings the next pass. */
+function* reconcile(key: string): Task<SyncResult> {
+  const shop = yield* cache.get(SHOPS, key)
+  if (shop === undefined || shop.metadata.deletionTimestamp !== undefined) return undefined
+  const deployment = yield* cache.get(DEPLOYMENTS, key)
+  const service = yield* cache.get(SERVICES, key)
+  const want = REPLICAS.get(shop.spec?.size ?? 'small')
+  if (want === undefined) return yield* fail(shop, 'spec.size has to be small, medium or large')
+  const foreign = [deployment, service].find((one) => one !== undefined && !isControlledBy(one, shop))
+  if (foreign !== undefined) return yield* fail(shop, `${foreign.kind} ${key} does not belong to this Shop`)
+  if (deployment === undefined) {
+    yield* explain({ did: 'create-owned', kind: DEPLOYMENTS.kind, owner: key })
+    return resultOf(yield* api.create(DEPLOYMENTS, deploymentOf(shop, want)))
+  }
+  const { replicas: have = 1 } = deployment.spec
+  if (have !== want) {
+    yield* explain({ did: 'scale-owned', owner: key, have, want })
+    const { namespace, name } = deployment.metadata
+    return resultOf(yield* api.patch(DEPLOYMENTS, namespace, name, 'merge', { spec: { replicas: want } }))
+  }
+  if (service === undefined) {
+    yield* explain({ did: 'create-owned', kind: SERVICES.kind, owner: key })
+    return resultOf(yield* api.create(SERVICES, serviceOf(shop)))
+  }
+  const { readyReplicas = 0 } = deployment.status
+  return yield* report(shop, { phase: readyReplicas >= want ? 'Open' : 'Opening', readyReplicas })
+}
+
+const resultOf = (result: ApiResult<unknown>): SyncResult =>
+  result.ok ? undefined : { error: result.status.message ?? '' }
+
+/** Trying again would not help: a user has to change an object, and that brings the next pass. */
+const fail = (shop: Shop, message: string): Task<SyncResult> =>
+  report(shop, { phase: 'Failed', readyReplicas: 0, message })
+
+function* report(shop: Shop, found: Omit<ShopStatus, 'observedGeneration'>): Task<SyncResult> {
+  const status: ShopStatus = { ...found, observedGeneration: shop.metadata.generation ?? 0 }
+  if (semanticEqual(shop.status, status)) return undefined
+  yield* explain({ did: 'report-phase', phase: status.phase, ready: status.readyReplicas })
+  return resultOf(yield* api.updateStatus(SHOPS, { ...shop, status }))
+}
+
+const labelsOf = ({ metadata }: Shop) => ({ app: metadata.name })
+
+function metadataOf(shop: Shop) {
+  const { name, namespace = '' } = shop.metadata
+  return { name, namespace, labels: labelsOf(shop), ownerReferences: [controllerRef(shop)] }
+}
+
+const deploymentOf = (shop: Shop, replicas: number): Draft<Deployment> => ({
+  apiVersion: 'apps/v1',
+  kind: 'Deployment',
+  metadata: metadataOf(shop),
+  spec: {
+    replicas,
+    selector: { matchLabels: labelsOf(shop) },
+    template: { metadata: { labels: labelsOf(shop) }, spec: { containers: [{ name: 'web', image: IMAGE }] } },
+  },
+})
+
+const serviceOf = (shop: Shop): Draft<Service> => ({
+  apiVersion: 'v1',
+  kind: 'Service',
+  metadata: metadataOf(shop),
+  spec: { selector: labelsOf(shop), ports: [{ port: 80 }] },
+})

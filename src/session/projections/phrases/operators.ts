@@ -1,0 +1,16 @@
+// Phrases for the facts of an operator.
+import type { OperatorFact } from '../../../cluster/controllers/shared/controller-facts.ts'
+import type { Phrases } from './phrase.ts'
+import { text } from './phrase.ts'
+
+export const OPERATORS: Phrases<OperatorFact> = {
+  'create-owned': ({ kind, owner }) =>
+    text(`${owner} has no ${kind}: creating one`, `${owner} 没有 ${kind}：创建一个`),
+  'scale-owned': ({ owner, have, want }) =>
+    text(
+      `${owner} wants ${want}, has ${have}: scaling its Deployment`,
+      `${owner} 要 ${want} 个，有 ${have} 个：调整它的 Deployment`,
+    ),
+  'report-phase': ({ phase, ready }) =>
+    text(`${ready} ready: reporting ${phase}`, `${ready} 个就绪：上报 ${phase}`),
+}
