@@ -9,7 +9,7 @@ import { same, text } from './phrases/phrase.ts'
 
 export function hopWords(event: TraceEvent, facts: Facts): LocalizedText {
   if ('fact' in event) return glanceOf(event.fact)
-  const kind = KINDS.nameOf(facts.resource ?? '')
+  const kind = kindOf(facts)
   switch (facts.type) {
     case 'request':
       return requestWords(facts, kind)
@@ -78,7 +78,13 @@ function trafficWords({ answer, status }: Facts): LocalizedText {
   return Number(status) < 400 ? { en: 'the page', 'zh-CN': '网页' } : same(status ?? '')
 }
 
-/** Custom resources have their plural as their name. */
+/** A path has only the plural of a custom kind, in lower case. */
+function kindOf({ resource = '', kind = '' }: Facts): string {
+  const known = KINDS.find(resource)?.kind
+  if (known === 'CustomResourceDefinition') return 'CRD'
+  return known ?? (kind || resource.replace(/ies$/, 'y').replace(/(?<=ss|x)es$|s$/, ''))
+}
+
 const severalOf = (kind: string): string =>
   /(?:ss|x)$/.test(kind)
     ? `${kind}es`

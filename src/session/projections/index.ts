@@ -2,6 +2,7 @@
 // A projection that depends on others keeps their states in its own state, and runs their reducers first.
 import { apiErrors } from './api-errors.ts'
 import { conversationsView } from './conversations.ts'
+import { customResourcesView } from './custom-resources.ts'
 import type { CauseLookup } from './lookup.ts'
 import type { MilestonePattern, RequestOf } from './milestones.ts'
 import { milestoneReducer, noMilestones } from './milestones.ts'
@@ -21,6 +22,7 @@ import type { View } from './view.ts'
  */
 export const views = {
   conversations: conversationsView,
+  customResources: customResourcesView,
   permissions: permissionsView,
   services: servicesView,
   traffic: trafficView,

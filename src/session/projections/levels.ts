@@ -118,7 +118,8 @@ const isOneOfMany = (event: Delivery): boolean =>
 function messageLevel(event: Delivery, parent: Standing): Level {
   if (event.type === 'raft') return raftType(event).startsWith('MsgHeartbeat') ? 'detail' : 'story'
   if (event.type === 'cri') return isPolling(event) ? 'detail' : 'story'
-  if (OF_LOGINS.has(event.type)) return 'detail'
+  // A line for a container's log only repeats what other events tell.
+  if (OF_LOGINS.has(event.type) || event.type === 'written') return 'detail'
   return event.type === 'cri-result' && parent.level === 'detail' ? 'detail' : 'story'
 }
 

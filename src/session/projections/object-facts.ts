@@ -11,7 +11,7 @@ interface Condition {
 }
 
 interface Stored {
-  readonly metadata?: { readonly deletionTimestamp?: string }
+  readonly metadata?: { readonly deletionTimestamp?: string; readonly generation?: number }
   readonly spec?: {
     readonly nodeName?: string
     readonly taints?: readonly { readonly key: string; readonly effect: string }[]
@@ -39,7 +39,13 @@ export function objectFacts(resource: string, stored: unknown): Readonly<Record<
         taints: (spec?.taints ?? []).map(({ key, effect }) => `${key}:${effect}`).join(' '),
       }
     default:
-      return workloadFacts(resource, stored)
+      // A custom resource has its group in its name, and may have anything in its status.
+      return resource.includes('.')
+        ? {
+            generation: String(metadata?.generation),
+            phase: typeof status?.phase === 'string' ? status.phase : '',
+          }
+        : workloadFacts(resource, stored)
   }
 }
 

@@ -38,11 +38,14 @@ export function reduceStorage(stage: StageState, event: StorageEvent): StageStat
     case 'events':
       return noteRefusal(next, event)
     default:
-      return isInRecordRow(resource) || isOwnRecord(resource, object)
+      return isInRecordRow(resource) || isOwnRecord(resource, object) || isCustom(resource)
         ? reduceWorkload(next, event, resource, object)
         : next
   }
 }
+
+/** Only a custom resource has its group in its name. */
+const isCustom = (resource: string): boolean => resource.includes('.')
 
 /** True for resources that `kubectl get all` lists, and for those with a note of their own. */
 function isInRecordRow(resource: string): boolean {

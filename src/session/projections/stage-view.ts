@@ -16,6 +16,8 @@ export interface ProcessView {
   readonly host: string
   readonly up: boolean
   readonly frozen: boolean
+  /** For a program in a Pod that is a client of kube-apiserver: the Pod's uid. Such a process is listed only while it runs. */
+  readonly pod?: string
   /** How the process last ended: `stopped` by its unit or container, `crashed`, or its exit message. Absent: it never ended. */
   readonly lastEnd?: { readonly reason: string; readonly at: number }
   /** For components that elect a leader by Lease: true if this one leads. Null for all others. */

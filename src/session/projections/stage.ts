@@ -5,6 +5,7 @@ import type { AddedNode } from '../../cluster/api/added-node.ts'
 import { isAddedNode } from '../../cluster/api/added-node.ts'
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { ApiMessage, StreamMessage } from '../../cluster/api/messages.ts'
+import { isPodProcess, podOfProcess } from '../../cluster/api/pod-processes.ts'
 import type { Delivery } from '../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
@@ -35,10 +36,12 @@ export function emptyStage(seed: StageSeed): StageState {
   const byId = <T extends { readonly id: string }>(items: readonly T[]): Table<T> =>
     Table.of(items.map((item) => [item.id, item]))
   const hasPeers = seed.processes.filter(({ kind }) => kind === 'kube-apiserver').length > 1
-  const processes = seed.processes.map((process) => ({
-    ...started(process),
-    leader: hasPeers && ELECTED.has(process.kind) ? false : null,
-  }))
+  const processes = seed.processes
+    .filter(({ id }) => !isPodProcess(id))
+    .map((process) => ({
+      ...started(process),
+      leader: hasPeers && ELECTED.has(process.kind) ? false : null,
+    }))
   const members = seed.processes
     .filter((process) => process.kind === 'etcd')
     .map(({ id }) => ({
@@ -98,7 +101,7 @@ function reduceMessage(stage: StageState, event: Delivery): StageState {
       return isOver && stage.requests.get(key)?.server === event.from ? closeOne(stage, key) : stage
     }
     case 'request':
-      return openRequest(stage, event, message)
+      return openRequest(isPodProcess(event.from) ? withPodProcess(stage, event.from) : stage, event, message)
     case 'response': {
       const key = `${event.to}/${message.id}`
       const open = stage.requests.get(key)
@@ -116,6 +119,19 @@ function reduceMessage(stage: StageState, event: Delivery): StageState {
       if (event.type === 'raft') return reduceAppend(stage, event)
       return event.type === 'reset' ? closeConnections(stage, event.to, event.from) : stage
   }
+}
+
+/** A program in a Pod is a client of kube-apiserver from its first request on. */
+function withPodProcess(stage: StageState, id: string): StageState {
+  if (stage.processes.has(id)) return stage
+  const [host = ''] = id.split('/')
+  const pod = stage.podSlots.get(host)?.findLast((uid) => {
+    const one = stage.pods.get(uid)
+    return `${one?.namespace}/${one?.name}` === podOfProcess(id)
+  })
+  if (pod === undefined) return stage
+  const process = { ...started({ id, kind: processKind(id), host }), pod }
+  return change(stage, 'processes', stage.processes.put(id, process))
 }
 
 function openRequest(
@@ -242,6 +258,8 @@ function reduceProcess(stage: StageState, event: RecordedEvent & { type: 'proces
   if (step === 'frozen' || step === 'thawed')
     return changeProcess(stage, target, { frozen: step === 'frozen' })
   const up = step === 'up'
+  if (!up && isPodProcess(target))
+    return closeAllOf(change(stage, 'processes', stage.processes.remove(target)), target)
   const end = up ? {} : { lastEnd: { reason: event.reason, at: event.at } }
   let next = changeProcess(stage, target, { up, frozen: false, says: null, ...end })
   if (processKind(target) !== 'etcd' && !up)
