@@ -46,7 +46,11 @@ const machinesOf = rememberLast((hosts: StageView['hosts'], processes: StageView
     }
     return master.apiserver === '' ? [] : [master]
   })
-  return { masters, nodes: named('node') }
+  return {
+    masters,
+    nodes: named('node'),
+    watchers: all.flatMap(({ id, pod }) => (pod === undefined ? [] : [id])),
+  }
 })
 
 /** etcd grows only in a lesson. In free play, the switches would move under the pointer. */
@@ -73,9 +77,9 @@ function partakers(view: View): readonly string[] {
 /** The scene as a text, so that an equal scene causes no new layout. */
 function sceneText(view: View, width: number, height: number): string {
   const { stage, fleet } = view
-  const { masters, nodes: named } = machinesOf(stage.hosts, stage.processes)
+  const { masters, nodes: named, watchers } = machinesOf(stage.hosts, stage.processes)
   const all = fleet?.names ?? named
-  const nodes = nodesToDraw(all, partakers(view), width)
+  const nodes = nodesToDraw(all, [...partakers(view), ...watchers.map(hostOf)], width, watchers.length > 0)
   const creation = creationOf(view)
   const isOpened =
     creation?.steps.some(({ id }) => id === '12') === true &&
@@ -86,6 +90,8 @@ function sceneText(view: View, width: number, height: number): string {
     moreNodes: all.length - nodes.length,
     opened: nodes.find((host) => isOpened && host === creation?.node) ?? null,
     subject: subjectOf(view),
+    watchers: watchers.filter((id) => nodes.includes(hostOf(id))),
+    custom: view.views.customResources?.kinds[0] && (creation === null ? 'wide' : 'narrow'),
   }
   return JSON.stringify(scene)
 }

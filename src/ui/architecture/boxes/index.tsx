@@ -3,6 +3,7 @@
 import type { Node, NodeProps, NodeTypes } from '@xyflow/react'
 import { Handle, Position } from '@xyflow/react'
 import type { ComponentType } from 'react'
+import { lazy, Suspense } from 'react'
 import type { Box, BoxType } from '../layout/figure.ts'
 import type { ScaledFigure } from '../use-figure.ts'
 import { Etcd, Member, Records } from './etcd.tsx'
@@ -15,6 +16,14 @@ export type BoxNode = Node<{ readonly box: Box }>
 
 /** The layers, from back to front. Wires lie above the cards and below the programs. */
 export const WIRE_LAYER = 3
+
+const LazyOperatorBox = lazy(async () => ({ default: (await import('../operators/index.tsx')).OperatorBox }))
+
+const OperatorBox = (props: BoxProps) => (
+  <Suspense>
+    <LazyOperatorBox {...props} />
+  </Suspense>
+)
 
 const BOXES: Readonly<Record<BoxType, readonly [ComponentType<BoxProps>, layer: number]>> = {
   frame: [Frame, 0],
@@ -32,6 +41,8 @@ const BOXES: Readonly<Record<BoxType, readonly [ComponentType<BoxProps>, layer: 
   balancer: [Balancer, 4],
   pods: [Pods, 4],
   stack: [Stack, 4],
+  watcher: [OperatorBox, 4],
+  custom: [OperatorBox, 4],
 }
 
 function BoxView({ data: { box } }: NodeProps<BoxNode>) {

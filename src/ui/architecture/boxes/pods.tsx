@@ -41,9 +41,11 @@ export function Pods({ box: { host = '', rect } }: BoxProps) {
   const isOpened = boxes.some((box) => box.type === 'pod' && box.host === host)
   const uids = useView(({ stage }) => stage.podSlots[host])
   const all = useView(({ stage }) => stage.pods)
+  const processes = useView(({ stage }) => stage.processes)
+  const hasBox = (uid: string): boolean => boxes.some(({ id }) => processes[id]?.pod === uid)
   const pods = (uids ?? [])
     .flatMap((uid) => all[uid] ?? [])
-    .filter((pod) => pod.accepted && !isSystem(pod) && !(isOpened && pod.uid === opened))
+    .filter((pod) => pod.accepted && !isSystem(pod) && !(isOpened && pod.uid === opened) && !hasBox(pod.uid))
   const rows = Math.max(1, Math.floor((rect.height + 4) / 26))
   const perRow = Math.max(1, Math.floor(rect.width / 62))
   const isFull = pods.length > rows * perRow

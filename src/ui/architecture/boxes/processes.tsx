@@ -35,7 +35,7 @@ const titleOf = (kind: string, room: number): string =>
   firstFitting(room, ...(NAMES[kind] ?? [kind])) || (NAMES[kind]?.at(-1) ?? kind)
 
 /** True while the present step or the lesson's motion has reached this process. */
-function useIsActive(id: string): boolean {
+export function useIsActive(id: string): boolean {
   const isOfStep = useView((view) => {
     const creation = creationOf(view)
     const step = creation?.steps.at(-1)
@@ -302,7 +302,7 @@ function linesFor({ width, height }: Rect, { watch, role, notice, trouble, work 
 }
 
 /** The few words of a lesson's motion for what this component did by itself. */
-function useLessonWork(id: string) {
+export function useLessonWork(id: string) {
   const now = useMotion(hopAt)
   const hops = useView((view) => (creationOf(view) === null ? followed(view)?.motion.hops : undefined))
   const done = hops?.slice(0, now === null ? 0 : hops.indexOf(now) + 1)

@@ -105,7 +105,7 @@ export function barsFigure(scene: Scene): Figure {
       : { ticket: slot(point(spot.x, gapY), 0) }),
   }
   const wires = [command, ...workers.ports.flatMap((ports) => nodeWires(ports, entryId, entry))]
-  const all = joined({ boxes, wires }, etcdPart(etcd, scene.members), ...parts, workers)
+  const all = joined({ boxes, wires }, etcdPart(etcd, scene), ...parts, workers)
   return { ...all, width, height: Math.max(scene.height, minHeight) }
 }
 
@@ -247,7 +247,7 @@ function stackedMaster(master: MasterScene, card: Rect, etcd: Rect, balancer: Re
 }
 
 function nodeWires(
-  { host, request, watch, proxy, card }: NodePorts,
+  { host, request, watch, proxy, watchers, card }: NodePorts,
   entryId: string,
   entry: Rect,
 ): readonly Wire[] {
@@ -291,5 +291,12 @@ function nodeWires(
       mark: point(proxy.x, middle),
       ticket,
     },
+    ...watchers.map(({ client, type, end }): Wire => {
+      const points = down(end, 0)
+      const places = { mark: point(end.x, middle), ticket: { ...ticket, x: end.x } }
+      return type === 'request'
+        ? { id: requestWire(client), type, from: client, to: entryId, points: points.toReversed(), ...places }
+        : { id: watchWire(client), type, from: entryId, to: client, points, ...places }
+    }),
   ]
 }

@@ -1,5 +1,5 @@
 // Lays out etcd: its members in a row, and the records below them.
-import type { Box, Part } from './figure.ts'
+import type { Box, Part, Scene } from './figure.ts'
 import { CONTROL_PLANE, ETCD } from './figure.ts'
 import type { Rect } from './geometry.ts'
 import { bottom, clamp, columns, rect } from './geometry.ts'
@@ -18,7 +18,11 @@ const memberHeight = (width: number, members: number): number =>
 export const minEtcdHeight = (width: number, members: number): number =>
   memberHeight(width, members) + RECORDS + 14
 
-export function etcdPart(area: Rect, members: readonly string[]): Part {
+/** With the gap behind it. The other records keep room for one sheet at least, or go. */
+const customWidth = (width: number, custom: Scene['custom']): number =>
+  custom === 'narrow' ? (width < 480 ? 0 : 140) : width < 614 ? width + 6 : 534
+
+export function etcdPart(area: Rect, { members, custom }: Scene): Part {
   const spare = area.height - minEtcdHeight(area.width, members.length)
   const pad = clamp(5 + spare / 6, 5, 10)
   const gap = area.width < 400 ? 4 : pad - 1
@@ -29,6 +33,17 @@ export function etcdPart(area: Rect, members: readonly string[]): Part {
   const row = rect(area.x + inset + title, area.y + pad, width, height)
   // With much room, Raft's messages get a lane between the members and the records.
   const records = clamp(bottom(area) - pad - (bottom(row) + pad - 1), RECORDS, 54)
+  const all = rect(area.x + inset, bottom(area) - pad - records, area.width - 2 * inset, records)
+  const taken = custom === undefined ? 0 : customWidth(all.width, custom)
+  const sheets: Box[] = [
+    { id: 'custom', type: 'custom', rect: { ...all, width: taken - 6 }, parent: ETCD },
+    {
+      id: 'records',
+      type: 'records',
+      rect: { ...all, x: all.x + taken, width: all.width - taken },
+      parent: ETCD,
+    },
+  ]
   const boxes: Box[] = [
     { id: ETCD, type: 'etcd', rect: area, parent: CONTROL_PLANE },
     ...(title === 0
@@ -44,12 +59,7 @@ export function etcdPart(area: Rect, members: readonly string[]): Part {
     ...columns(row, members.length, gap).map(
       (place, index): Box => ({ id: members[index] ?? '', type: 'member', rect: place, parent: ETCD }),
     ),
-    {
-      id: 'records',
-      type: 'records',
-      rect: rect(area.x + inset, bottom(area) - pad - records, area.width - 2 * inset, records),
-      parent: ETCD,
-    },
+    ...sheets.filter((box) => box.rect.width > 0),
   ]
   return { boxes, wires: [] }
 }

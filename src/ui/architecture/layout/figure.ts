@@ -19,6 +19,10 @@ export interface Scene {
   readonly moreNodes: number
   /** The node that shows the steps 12 to 13.3. */
   readonly opened: string | null
+  /** The processes of Pods that watch kube-apiserver. Each id begins with its node. */
+  readonly watchers?: readonly string[]
+  /** The room of custom resources in etcd: most of it, or a part beside a followed Pod's records. */
+  readonly custom?: 'wide' | 'narrow' | undefined
   /** The part that gets the spare space. */
   readonly subject: 'etcd' | 'scheduler' | null
 }
@@ -39,6 +43,8 @@ export type BoxType =
   | 'pods'
   | 'pod'
   | 'stack'
+  | 'watcher'
+  | 'custom'
 
 export interface Box {
   /** For a process, its id. */

@@ -67,7 +67,7 @@ export function hubFigure(scene: Scene, master: MasterScene): Figure {
     ...etcdWires(master.apiserver, hub.apiserver, etcd),
     ...nodeWires(master.apiserver, hub.apiserver, workers.ports, [bottom(frame), workersTop]),
   ]
-  const parts = joined({ boxes, wires }, etcdPart(etcd, scene.members), hub, workers)
+  const parts = joined({ boxes, wires }, etcdPart(etcd, scene), hub, workers)
   return { ...parts, width, height: Math.max(scene.height, minHeight) }
 }
 
@@ -169,10 +169,11 @@ function nodeWires(
   nodes: readonly NodePorts[],
   [from, to]: readonly [number, number],
 ): readonly Wire[] {
-  const ends = nodes.flatMap(({ host, request, watch, proxy }) => [
+  const ends = nodes.flatMap(({ host, request, watch, proxy, watchers }) => [
     { client: `${host}/kubelet`, type: 'request', end: request } as const,
     { client: `${host}/kubelet`, type: 'watch', end: watch } as const,
     { client: `${host}/kube-proxy`, type: 'thin', end: proxy } as const,
+    ...watchers,
   ])
   const step = Math.min(14, (hub.width - 24) / Math.max(1, ends.length - 1))
   const portOf = (index: number): number => centre(hub).x + (index - (ends.length - 1) / 2) * step

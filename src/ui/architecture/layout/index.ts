@@ -3,7 +3,7 @@
 import { barsFigure, MIN_BARS_WIDTH } from './bars.ts'
 import type { Figure, Scene } from './figure.ts'
 import { hubFigure, MIN_HUB_WIDTH } from './hub.ts'
-import { GAP, MIN_NODE_WIDTH, MIN_OPENED_WIDTH, STACK_WIDTH } from './workers.ts'
+import { GAP, MIN_NODE_WIDTH, MIN_OPENED_WIDTH, MIN_WATCHER_WIDTH, STACK_WIDTH } from './workers.ts'
 
 const MAX_NODES = 6
 const MAX_HUB_NODES = 3
@@ -19,15 +19,17 @@ export function layOut(scene: Scene): Figure {
 /**
  * The nodes that get a card, in their order. If not all fit, those that take part come first, and the others are counted.
  * @param wanted the nodes that take part, the most important first
+ * @param hasWatcher true if a Pod that watches kube-apiserver needs room, too
  */
 export function nodesToDraw(
   all: readonly string[],
   wanted: readonly string[],
   width: number,
+  hasWatcher = false,
 ): readonly string[] {
   const fitting = (room: number): number =>
     Math.min(MAX_NODES, Math.floor((room + GAP) / (MIN_NODE_WIDTH + GAP)))
-  const row = Math.max(width, MIN_BARS_WIDTH) - (width < 760 ? 16 : 32)
+  const row = Math.max(width, MIN_BARS_WIDTH) - (width < 760 ? 16 : 32) - (hasWatcher ? MIN_WATCHER_WIDTH : 0)
   if (all.length <= fitting(row)) return all
   const candidates = new Set([...wanted.filter((name) => all.includes(name)), ...all.slice(0, MAX_NODES)])
   const beside = row - STACK_WIDTH - GAP

@@ -1,7 +1,7 @@
 // Lays out the worker nodes in their frame: each with its programs and Pods, and one of them opened for the steps 12 to 13.3.
 import type { Box, Part, Scene, Wire } from './figure.ts'
 import { joined, machineBox, OPENED_POD, slot, WORKERS } from './figure.ts'
-import type { Rect } from './geometry.ts'
+import type { Point, Rect } from './geometry.ts'
 import { bottom, centre, clamp, columns, mix, point, rect, right } from './geometry.ts'
 
 export const MIN_NODE_HEIGHT = 108
@@ -13,6 +13,10 @@ const FOOT = 26
 /** The height of the row in which the other nodes wait while the opened one needs the whole width. */
 const COLLAPSED = 30
 export const LABEL = 20
+export const MIN_WATCHER_WIDTH = 130
+/** The part of a watcher's wires that lies inside its node, and their places as shares of its width. */
+export const WATCHER_LEAD = 26
+export const WATCHER_PORTS = { watch: 0.24, request: 0.76 } as const
 
 /** Where the wires of a node end: the top edges of its kubelet and its kube-proxy. */
 export interface NodePorts {
@@ -20,6 +24,12 @@ export interface NodePorts {
   readonly request: { readonly x: number; readonly y: number }
   readonly watch: { readonly x: number; readonly y: number }
   readonly proxy: { readonly x: number; readonly y: number }
+  /** The wires of Pods that watch kube-apiserver, from left to right. */
+  readonly watchers: readonly {
+    readonly client: string
+    readonly type: 'watch' | 'request'
+    readonly end: Point
+  }[]
   readonly card: Rect
 }
 
@@ -43,13 +53,26 @@ export function workersPart(scene: Scene, frame: Rect, row: Rect): NodePart {
   const collapses = isCollapsing(scene, row.width)
   const others = collapses ? rect(row.x, bottom(row) + 4, row.width, COLLAPSED) : row
   const area = { ...others, width: others.width - stackWidth(scene) }
-  const cards = collapses ? collapsedCards(scene, row, area) : cardsInRow(scene, area)
+  // Watchers take what the nodes can spare. One that gets no room stays a capsule among the other Pods.
+  const spare =
+    area.width +
+    GAP -
+    nodes.length * (MIN_NODE_WIDTH + GAP) -
+    (opened === null ? 0 : MIN_OPENED_WIDTH - MIN_NODE_WIDTH)
+  const watchers = (scene.watchers ?? []).filter((_id, index) => (index + 1) * MIN_WATCHER_WIDTH <= spare)
+  const column = Math.min(190, Math.abs(spare) / (watchers.length || 1))
+  const cards = collapses
+    ? collapsedCards(scene, row, area)
+    : cardsInRow(scene, { ...area, width: area.width - column * watchers.length })
+  let shift = 0
   const parts = nodes.map((host, index) => {
-    const card = cards[index] ?? row
-    if (host === opened) return openedNode(host, card)
-    return collapses
-      ? { ...machine(host, card, { ...card, x: card.x + 4, width: card.width - 10 }), ports: [] }
-      : closedNode(host, card)
+    const place = cards[index] ?? row
+    const card = { ...place, x: place.x + shift }
+    if (collapses && host !== opened)
+      return { ...machine(host, card, { ...card, x: card.x + 4, width: card.width - 10 }), ports: [] }
+    const own = watchers.filter((id) => id.startsWith(`${host}/`))
+    shift += own.length * column
+    return withWatchers((host === opened ? openedNode : closedNode)(host, card), host, card, own, column)
   })
   const label = rect(
     row.x + 6,
@@ -72,6 +95,39 @@ export function workersPart(scene: Scene, frame: Rect, row: Rect): NodePart {
         ]),
   ]
   return { ...joined({ boxes, wires: [] }, ...parts), ports: parts.flatMap(({ ports }) => ports) }
+}
+
+/** Widens a node by a column for each of its watchers. */
+function withWatchers(
+  node: NodePart,
+  host: string,
+  card: Rect,
+  ids: readonly string[],
+  column: number,
+): NodePart {
+  const parent = machineBox(host)
+  const own = ids.map((id, index): Box => {
+    const place = rect(
+      right(card) + index * column,
+      card.y + WATCHER_LEAD,
+      column - 6,
+      card.height - WATCHER_LEAD - 6,
+    )
+    return { id, type: 'watcher', rect: place, parent, host }
+  })
+  const watchers = own.flatMap(({ id, rect: { x, y, width } }) =>
+    (['watch', 'request'] as const).map((type) => ({
+      client: id,
+      type,
+      end: point(x + width * WATCHER_PORTS[type], y),
+    })),
+  )
+  const wide = { ...card, width: card.width + ids.length * column }
+  return {
+    ...node,
+    boxes: [...node.boxes.map((box) => (box.id === parent ? { ...box, rect: wide } : box)), ...own],
+    ports: node.ports.map((ports) => ({ ...ports, watchers })),
+  }
 }
 
 function cardsInRow({ nodes, opened }: Scene, area: Rect): readonly Rect[] {
@@ -129,6 +185,7 @@ function portsOf(host: string, card: Rect, kubelet: Rect, proxy: Rect, proxyX: n
     request: point(x - apart, top),
     watch: point(x + apart, top),
     proxy: point(proxyX, proxy.y),
+    watchers: [],
   }
 }
 

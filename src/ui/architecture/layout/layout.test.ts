@@ -1,0 +1,60 @@
+// The places of Pods that watch kube-apiserver, and of custom resources.
+import { expect, test } from 'vitest'
+import { routeOf } from '../messages/routes.ts'
+import type { Box, Scene } from './figure.ts'
+import { machineBox } from './figure.ts'
+import { bottom, overlap, right } from './geometry.ts'
+import { layOut, nodesToDraw } from './index.ts'
+
+const WATCHER = 'node-2/default/shop-operator/operator'
+const SERVER = 'kube-apiserver-1'
+const NODES = ['node-1', 'node-2', 'node-3']
+
+function sceneOf(width: number, masters: number, opened: string | null): Scene {
+  const nodes = nodesToDraw(NODES, [...(opened === null ? [] : [opened]), 'node-2'], width, true)
+  return {
+    ...{ width, height: 600, members: ['etcd-1', 'etcd-2', 'etcd-3'], nodes, opened, subject: null },
+    masters: Array.from({ length: masters }, (_, index) => ({
+      host: `control-plane-${index + 1}`,
+      apiserver: `kube-apiserver-${index + 1}`,
+      controllers: `kube-controller-manager-${index + 1}`,
+      scheduler: `kube-scheduler-${index + 1}`,
+    })),
+    moreNodes: NODES.length - nodes.length,
+    watchers: [WATCHER],
+    custom: opened === null ? 'wide' : 'narrow',
+  }
+}
+
+const contains = ({ rect: outer }: Box, { rect: inner }: Box): boolean =>
+  outer.x <= inner.x && outer.y <= inner.y && right(inner) <= right(outer) && bottom(inner) <= bottom(outer)
+
+test.each([
+  [390, 1, null],
+  [560, 1, null],
+  [954, 1, null],
+  [954, 1, 'node-1'],
+  [954, 1, 'node-2'],
+  [954, 3, null],
+])(
+  '%i wide, %i masters, %s opened: a watcher lies in its node, and its messages have wires',
+  (width, masters, opened) => {
+    const figure = layOut(sceneOf(width, masters, opened))
+    const boxOf = (id: string): Box => figure.boxes.find((box) => box.id === id)!
+    const watcher = boxOf(WATCHER)
+    expect(contains(boxOf(machineBox('node-2')), watcher)).toBe(true)
+    for (const box of figure.boxes) expect(right(box.rect), box.id).toBeLessThanOrEqual(figure.width)
+    for (const own of [watcher, boxOf('custom')]) {
+      const covered = figure.boxes.filter((box) => !contains(box, own) && overlap(box.rect, own.rect))
+      expect(covered).toEqual([])
+    }
+    const event = routeOf(figure, { from: SERVER, to: WATCHER, isEvent: true })
+    const request = routeOf(figure, { from: WATCHER, to: SERVER, isEvent: false })
+    expect([event?.wire?.type, request?.wire?.type]).toEqual(['watch', 'request'])
+    expect([event?.points.at(-1)?.y, request?.points[0]?.y]).toEqual([watcher.rect.y, watcher.rect.y])
+  },
+)
+
+test('a watcher gives way to an opened node in a narrow room', () => {
+  expect(layOut(sceneOf(390, 1, 'node-2')).boxes.map(({ id }) => id)).not.toContain(WATCHER)
+})

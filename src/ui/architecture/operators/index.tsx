@@ -1,0 +1,9 @@
+// The boxes that only a cluster with custom resources or an operator has. They load when the first one is drawn.
+
+import './operators.css'
+import type { BoxProps } from '../boxes/machines.tsx'
+import { CustomRecords } from './custom-records.tsx'
+import { Watcher } from './watcher.tsx'
+
+export const OperatorBox = ({ box }: BoxProps) =>
+  box.type === 'watcher' ? <Watcher box={box} /> : <CustomRecords box={box} />

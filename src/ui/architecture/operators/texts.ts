@@ -1,0 +1,30 @@
+// The texts for custom resources and for Pods that watch kube-apiserver. They load with these parts.
+
+import type { Texts } from '../../i18n/texts.ts'
+import { useLanguage } from '../../i18n/use-texts.ts'
+
+const en = {
+  definition: (kind: string) => `Record of the CustomResourceDefinition of ${kind}`,
+  newKind: 'a new kind',
+  noStatus: 'no status',
+  watcher: (pod: string, watches: string) => `Pod ${pod}, a client of kube-apiserver: ${watches}`,
+  unwatched: 'no Pod watches',
+  list: 'list',
+  byList: 'the first list has brought it',
+  byWatch: 'a watch event has brought it',
+  step: (verb: string, detail: string) => `${verb}: ${detail}`,
+}
+
+const zhCN: Texts<typeof en> = {
+  definition: (kind) => `${kind} 的 CustomResourceDefinition 记录`,
+  newKind: '新的资源类型',
+  noStatus: '没有 status',
+  watcher: (pod, watches) => `Pod ${pod}，kube-apiserver 的客户端：${watches}`,
+  unwatched: '没有 Pod 监听',
+  list: 'list',
+  byList: '启动时的 list 带回了它',
+  byWatch: '监听事件带来了它',
+  step: (verb, detail) => `${verb}：${detail}`,
+}
+
+export const useOperatorTexts = (): Texts<typeof en> => (useLanguage() === 'en' ? en : zhCN)
