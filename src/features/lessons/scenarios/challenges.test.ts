@@ -135,6 +135,21 @@ const WAYS: Readonly<Record<string, Readonly<Record<string, readonly AttemptActi
     ],
     slower: ['scale deployment shop --replicas=0'],
   },
+  operators: {
+    away: [
+      'scale deployment shop-operator --replicas=0',
+      { wait: '5s' },
+      'delete deployment bakery',
+      `patch shop bakery --type=merge -p '{"spec":{"size":"medium"}}'`,
+      'scale deployment shop-operator --replicas=1',
+    ],
+    forbidden: [
+      'delete clusterrolebinding shop-operator',
+      'delete service bakery',
+      { wait: '1s' },
+      'logs deployment/shop-operator',
+    ],
+  },
   'fair-shares': {
     six: [`patch quota fair --namespace=lab -p '{"spec":{"hard":{"pods":"6"}}}'`],
     cleaner: [
@@ -281,6 +296,12 @@ const inTurn = ['kube-scheduler-1', 'kube-controller-manager-1', 'kube-apiserver
 )
 
 const NEAR_MISSES: readonly [string, string, string, readonly AttemptAction[]][] = [
+  [
+    'operators',
+    'away',
+    'the operator runs all the time',
+    ['delete deployment bakery', `patch shop bakery --type=merge -p '{"spec":{"size":"medium"}}'`],
+  ],
   ['fair-shares', 'cleaner', 'another user deletes it', ['delete pod -l app=test --namespace=lab']],
   [
     'everybody-knows',

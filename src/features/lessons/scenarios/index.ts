@@ -21,6 +21,7 @@ export const scenarioSources: Readonly<Record<string, Source>> = {
   'why-this-node': () => import('./why-this-node.yaml'),
   'inside-a-node': () => import('./inside-a-node.yaml'),
   'fair-shares': () => import('./fair-shares.yaml'),
+  operators: () => import('./operators.yaml'),
   'hundred-nodes': () => import('./hundred-nodes.yaml'),
   broken: () => import('./broken.yaml'),
   'node-down': () => import('./node-down.yaml'),
