@@ -296,6 +296,9 @@ const scenarioFile = z
     name: identifier,
     title: text,
     about: text,
+    moment: z
+      .optional(identifier)
+      .check(z.describe("The milestone that stays in mind. Its picture stands on the lesson's static page.")),
     seed: z._default(within(0, 4294967295), 1),
     topology: z.prefault(
       z.strictObject({

@@ -7,6 +7,7 @@ about:
     and writes it down. But where?
   zh-CN: >-
     一家面包店搬进了这个集群，结果处处出错，访客一个页面也打不开。每个故障的原因，集群里都有记录。可是该去哪里找？
+moment: list
 seed: 4
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s

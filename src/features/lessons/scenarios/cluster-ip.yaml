@@ -6,6 +6,7 @@ about:
     The shop has three Pods on node-2, and a Service with the address `10.96.0.80`. That's its **ClusterIP**. Any Pod can call it and get a page. But which machine has this address?
   zh-CN: |-
     小店的三个 Pod 都在 node-2 上，Service 的地址是 `10.96.0.80`，这叫 **ClusterIP**。从哪个 Pod 访问都能打开页面。可这个 IP 到底在哪台机器上？
+moment: dnat
 seed: 1
 topology: { etcd: 1, nodes: 2, proxyMode: iptables }
 look: [nodes]

@@ -6,6 +6,7 @@ about:
     Programs don't call `10.96.0.80`. They call `shop`. But a packet needs an address, so something has to look the name up first. That's **DNS**, and the cluster runs its own.
   zh-CN: |-
     程序里不会写死 `10.96.0.80`，写的是 `shop`。可数据包只认 IP，所以得先把名字解析出来。这靠 **DNS**，集群里自带一套。
+moment: ndots
 seed: 1
 topology: { etcd: 1, nodes: 2, proxyMode: iptables, coreDns: true }
 look: [nodes]

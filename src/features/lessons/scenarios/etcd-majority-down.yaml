@@ -8,6 +8,7 @@ about:
     What breaks first?
   zh-CN: >-
     上一课里，etcd 停了一个成员，集群照常工作。今天再停一个。小店正在营业，访客不断进来。最先出问题的会是什么？
+moment: read-fails
 seed: 8
 topology: { controlPlanes: 1, etcd: 3, nodes: 2 }
 settle: 20s

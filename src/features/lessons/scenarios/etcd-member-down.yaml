@@ -7,6 +7,7 @@ about:
     members keep a copy each. What if one of them fails?
   zh-CN: >-
     集群的全部状态都在 **etcd** 里，它是控制平面的键值存储。丢了这些数据，小店的记录也就丢了。所以有三个成员，各存一份。坏掉一个会怎样？
+moment: new-leader
 seed: 7
 topology: { controlPlanes: 1, etcd: 3, nodes: 2 }
 settle: 20s

@@ -7,6 +7,7 @@ about:
     disk, and see who has to wait.
   zh-CN: >-
     集群里的每个改动，都要等 etcd 存好才算数。etcd 一慢，什么都慢。先给一次写入计时，再让磁盘变慢，看看有没有影响。
+moment: still-fast
 seed: 6
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s

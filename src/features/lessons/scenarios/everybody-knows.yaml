@@ -6,6 +6,7 @@ about:
     You change something, and a moment later every component that needs to know, knows. Does someone call them all, or do they keep asking? Try both, side by side. Then cut a line at the worst moment.
   zh-CN: >-
     你改一点东西，相关的组件马上就都知道了。是挨个通知的，还是它们在不停地问？把两种办法放在一起比一比，再挑个最不巧的时候切断网络。
+moment: told
 seed: 5
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s

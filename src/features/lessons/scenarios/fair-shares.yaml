@@ -7,6 +7,7 @@ about:
     shop would like one more Pod. Who sees to a fair share?
   zh-CN: >-
     小店和实验室共用一个集群。实验室要了 11 个副本跑测试，全都给了，机器也占满了。这时小店想再加一个 Pod。怎样才算公平？
+moment: one-level-up
 seed: 16
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s

@@ -7,6 +7,7 @@ about:
     controllers, like your three. You're about to ask for 200 Pods.
   zh-CN: >-
     前面都是 3 台机器。这里有 100 台，每台是一个小格，现在都空着。管它们的还是一个调度器、一组控制器。你马上要启动 200 个 Pod。
+moment: dark
 seed: 7
 topology: { controlPlanes: 1, etcd: 3, nodes: 100 }
 settle: 25s

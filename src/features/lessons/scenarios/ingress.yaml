@@ -6,6 +6,7 @@ about:
     Pod addresses and ClusterIPs only work inside the cluster. Your visitors are outside, and so is your computer. There are three common ways in, and each usually builds on the one before.
   zh-CN: |-
     Pod IP 和 ClusterIP 都只能在集群里用，可访客在集群外，你的电脑也是。对外暴露服务有三种常见办法，通常一层套一层。
+moment: second
 seed: 1
 topology: { etcd: 1, nodes: 2, proxyMode: iptables, balancer: [node-1] }
 look: [nodes]

@@ -7,6 +7,7 @@ about:
     What if it stops itself?
   zh-CN: >-
     你的小店在 node-1 上运行。那里的程序会崩溃，磁盘会写满，却从来不用登录上去处理。这些事都由节点上的一个组件照管。要是它自己停了呢？
+moment: detour
 seed: 7
 topology: { controlPlanes: 1, etcd: 3, nodes: 2 }
 settle: 20s

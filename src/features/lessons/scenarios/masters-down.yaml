@@ -7,6 +7,7 @@ about:
     controllers and a scheduler. Cut the power to one, then to all. Will your shop still sell?
   zh-CN: >-
     **控制平面**（Master）决定什么在哪里运行。为了**高可用**，这里用了三台机器，每台都有 kube-apiserver、控制器和调度器。先断一台的电，再全部断电。小店还能营业吗？
+moment: none-left
 seed: 7
 topology: { controlPlanes: 3, etcd: 3, nodes: 3 }
 settle: 20s

@@ -6,6 +6,7 @@ about:
     The shop calls an API, and the API calls a database. Another team runs the Pod `guest`, in its own namespace `lab`. It has no business with your API. What keeps it out?
   zh-CN: |-
     小店调用 `api`，`api` 再访问数据库。另一个团队在自己的命名空间 `lab` 里运行着 `guest`。这个 Pod 不该访问你的 `api`，可有什么拦着它吗？
+moment: dropped
 seed: 1
 topology: { etcd: 1, nodes: 2, proxyMode: iptables, coreDns: true }
 look: [nodes]

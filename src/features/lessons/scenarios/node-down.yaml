@@ -7,6 +7,7 @@ about:
     How long until the cluster finds out, and how long until the shop is open again?
   zh-CN: >-
     小店只有一个 Pod，在三台机器中的一台上接待访客。现在，有人绊掉了这台机器的电源线。集群多久才会发现？小店多久才能重新开门？
+moment: record-lies
 seed: 6
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s

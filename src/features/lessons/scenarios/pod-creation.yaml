@@ -8,6 +8,7 @@ about:
     These machines are busy, and you want one more thing to run there: a copy of `web`. One command will do. But 13 steps lie between that command and a running **Pod**. Follow them one by one.
   zh-CN: >-
     这三台机器上都有程序在运行，你想再加一个 `web`。敲一条命令就够了，可从这条命令到 **Pod** 运行起来，中间有 13 步。我们一步一步看。
+moment: satisfied
 seed: 11
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s

@@ -6,6 +6,7 @@ about:
     This bakery needs two programs: `writer` writes the web page, and `web` shows it to visitors. Both live in one **Pod**. What do they share? And what's lost when one of them crashes?
   zh-CN: >-
     这家面包店用两个程序：`writer` 写网页，`web` 把网页给访客看。两个都在同一个 **Pod** 里。哪些东西共用？其中一个崩溃了，会丢掉什么？
+moment: same-address
 seed: 2
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s

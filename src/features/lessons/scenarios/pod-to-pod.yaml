@@ -6,6 +6,7 @@ about:
     The Pod `client` runs on node-1, the shop on node-2. The network between the two machines has never heard of Pods. Yet a request gets across. Follow its first packet and see how.
   zh-CN: |-
     `client` 这个 Pod 在 node-1 上，小店在 node-2 上。两台机器之间的网络根本不认识 Pod，请求却能送到。这一课跟着一个数据包，一跳一跳走过去。
+moment: wire
 seed: 1
 topology: { etcd: 1, nodes: 2, proxyMode: iptables }
 look: [nodes]

@@ -7,6 +7,7 @@ about:
     while. Watch how Kubernetes does it instead.
   zh-CN: >-
     小店 `web` 有三个副本，都是 1.28 版。你想换成 1.29 版，要是先全部停掉再启动，小店就得关一会儿门。看看 Kubernetes 怎么换。
+moment: handover
 seed: 8
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s

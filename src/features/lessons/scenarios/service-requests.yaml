@@ -6,6 +6,7 @@ about:
     The shop runs in three **Pods**. Pods come and go, and each new one has a new address. Yet visitors always find one that works. How?
   zh-CN: >-
     小店运行在三个 **Pod** 里。Pod 随时可能换掉，每个新 Pod 的地址都不一样，访客却总能找到一个能用的。这是怎么做到的？
+moment: lost
 seed: 3
 topology: { controlPlanes: 1, etcd: 3, nodes: 3, balancer: [node-3] }
 settle: 20s

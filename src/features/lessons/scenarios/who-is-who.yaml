@@ -7,6 +7,7 @@ about:
     what runs where? Meet everyone once. Then switch them off, one by one, and see what stops working.
   zh-CN: >-
     小店开在一个**集群**里，也就是几台机器当一台用。每个副本是一个 **Pod**，里面装着容器。哪个 Pod 放在哪台机器，由谁安排？先认识各个组件，再挨个停掉，看少了谁会怎样。
+moment: still-sells
 seed: 11
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s

@@ -6,6 +6,7 @@ about:
     A shop, a database, a guard on each machine, and a note that you made by hand. All of them are **Pods**. Delete one after the other. What comes back, and under which name?
   zh-CN: >-
     一家小店 `shop`，一个数据库 `db`，每台机器上一个 `guard`，还有你手工创建的 `note`，全都是 **Pod**。一个个删掉，看看哪些会回来，叫什么名字。
+moment: rings
 seed: 12
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s

@@ -7,6 +7,7 @@ about:
     and then have a really bad day.
   zh-CN: >-
     这家小店用 Docker 开在一台机器上，访客一来就能打开页面，挺好的。那 Kubernetes 有什么用？用它把同样的店再开一家，然后让机器出事，看哪家还开着。
+moment: dark
 seed: 6
 topology:
   controlPlanes: 1
