@@ -255,7 +255,7 @@ test('nothing is asked of another host, and the page goes on without a network',
   await vitrine.clickThing('etcd-1')
   for (const tab of [texts.yaml.title, texts.faults.title]) await vitrine.openTab(tab)
   await vitrine.button(texts.app.help).click()
-  await expect(page.getByRole('dialog').getByText(texts.help.glossary)).toBeVisible()
+  await expect(page.getByRole('dialog').getByRole('heading', { name: texts.topics.title })).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(vitrine.column.getByText(texts.inspector.log, { exact: true }).first()).toBeVisible()
   await context.setOffline(true)

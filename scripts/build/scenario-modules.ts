@@ -6,7 +6,7 @@ import type { Plugin } from 'vite'
 import { scenarioReader } from './page-sources.ts'
 
 /** The value as text for `JSON.parse`, which is faster than an object literal. */
-const moduleOf = (value: unknown): string =>
+export const moduleOf = (value: unknown): string =>
   `export default JSON.parse(${JSON.stringify(JSON.stringify(value))})\n`
 
 export const scenarioModules = (): Plugin => ({

@@ -2,6 +2,7 @@
 import react from '@vitejs/plugin-react'
 import type { PluginOption } from 'vite'
 import { commandNames } from './command-names.ts'
+import { courseModules } from './course/course-modules.ts'
 import { firstFrames } from './first-frames.ts'
 import { lessonSummaries } from './lesson-summaries.ts'
 import { scenarioModules } from './scenario-modules.ts'
@@ -10,6 +11,7 @@ export const sourcePlugins = (): PluginOption[] => [
   react(),
   scenarioModules(),
   lessonSummaries(),
+  courseModules(),
   commandNames(),
   firstFrames(),
 ]

@@ -58,6 +58,7 @@ const pagePackages = [
   'fflate',
   'framer-motion',
   'idb-keyval',
+  'minisearch',
   'modern-screenshot',
   'zustand',
   'yaml',

@@ -9,6 +9,8 @@ export interface ExerciseFacts {
   readonly description: LocalizedText
   /** In the author's words, such as `beginner`. Empty: the author gives none. */
   readonly difficulty: string
+  /** The ids of the course's topics that it practises. It ends with the lesson of the first one. */
+  readonly topics: readonly string[]
   /** In the author's words, such as `15 minutes`. Empty: the author gives none. */
   readonly time: string
   readonly machines: Machines

@@ -10,7 +10,7 @@ import { WholeWords } from './whole-words.tsx'
 export const Prose = ({ source }: { readonly source: string }): ReactNode =>
   inPlace(parseLightMarkdown(source).map(paragraph))
 
-const paragraph = (spans: Paragraph): ReactNode => <p>{inPlace(spans.map(element))}</p>
+const paragraph = (spans: Paragraph): ReactNode => <p>{inPlace(spans.map(spanElement))}</p>
 
 const LONGEST_WHOLE = 24
 
@@ -38,7 +38,7 @@ export const CodeLines = ({ text }: { readonly text: string }): ReactNode => (
   <code>{inPlace(text.split('\n').map(codeLine))}</code>
 )
 
-function element({ kind, text }: Span): ReactNode {
+export function spanElement({ kind, text }: Span): ReactNode {
   if (kind === 'code') return <Code text={text} />
   const words = <WholeWords>{text}</WholeWords>
   if (kind === 'emphasis') return <em>{words}</em>

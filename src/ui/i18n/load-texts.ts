@@ -30,18 +30,23 @@ const lateSources: Readonly<Record<Language, () => Promise<LateCatalogue>>> = {
   'zh-CN': async () => (await import('./zh-CN/late.ts')).lateZhCN,
 }
 
-const late = new Map<Language, Promise<LateCatalogue>>()
-
-/** Returns the same promise each time, as React's `use` requires. After a failure the next call tries again. */
-export function lateTexts(language: Language): Promise<LateCatalogue> {
-  const known = late.get(language)
-  if (known !== undefined) return known
-  const texts = lateSources[language]()
-  late.set(language, texts)
-  texts.then(
-    // React's `use` reads `status`, and then returns the value without suspending.
-    (value) => Object.assign(texts, { status: 'fulfilled', value }),
-    () => late.delete(language),
-  )
-  return texts
+/** The loader returns the same promise each time, as React's `use` requires. After a failure the next call tries again. */
+export function loadOnce<Value>(
+  from: Readonly<Record<Language, () => Promise<Value>>>,
+): (language: Language) => Promise<Value> {
+  const promises = new Map<Language, Promise<Value>>()
+  return (language) => {
+    const known = promises.get(language)
+    if (known !== undefined) return known
+    const promise = from[language]()
+    promises.set(language, promise)
+    promise.then(
+      // React's `use` reads `status`, and then returns the value without suspending.
+      (value) => Object.assign(promise, { status: 'fulfilled', value }),
+      () => promises.delete(language),
+    )
+    return promise
+  }
 }
+
+export const lateTexts = loadOnce(lateSources)

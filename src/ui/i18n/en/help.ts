@@ -1,4 +1,4 @@
-// Help: keys, the legend of the stage, the glossary.
+// Help: keys, and the legend of the stage.
 
 export const help = {
   keys: 'Keys',
@@ -56,31 +56,4 @@ export const help = {
   },
   colours: 'Each component has its colour, and always another sign as well:',
   now: 'moves now',
-  glossary: 'Words',
-  terms: {
-    apiserver: 'the only way into the cluster; nothing else talks to etcd',
-    etcd: 'the key-value store with the whole record of the cluster, kept by several members',
-    raft: 'how the members agree: a leader takes the writes, and a majority has to have each one',
-    term: 'the number of an election; a higher term overrules a lower one',
-    commit: 'an entry that a majority has, so it can’t be lost',
-    resourceVersion: 'the revision at which an object was last written; list and watch start from one',
-    listWatch: 'first read everything, then get every change from that version on',
-    informer: 'a client’s copy of a resource, kept current by list and watch',
-    reconcile: 'compare what should be with what is, and take a step towards it',
-    controller: 'a loop that reconciles one kind of object',
-    scheduler: 'picks a node for each Pod: filter, then score',
-    binding: 'the write that puts a Pod on a node (spec.nodeName)',
-    kubelet: 'the agent on each node that runs the Pods bound to it',
-    pod: 'one or more containers that share a network, and are placed and deleted together',
-    sandbox: 'the pause container that owns the Pod’s namespaces',
-    cri: 'how the kubelet speaks to the container runtime',
-    cni: 'how a Pod gets its network',
-    replicaSet: 'keeps a given number of identical Pods',
-    deployment: 'replaces one ReplicaSet with another, step by step',
-    endpointSlice: 'the addresses behind a Service, and which of them are ready',
-    lease: 'a small object that’s renewed all the time, as a heartbeat or to stay leader',
-    taint: 'a mark on a node that keeps Pods away, or evicts them',
-    admission: 'plugins of kube-apiserver that may change or refuse a request',
-    quorum: 'the majority that every write needs',
-  },
 }

@@ -1,4 +1,4 @@
-// Help: keys, the legend of the stage, the glossary.
+// Help: keys, and the legend of the stage.
 
 import type { help as english } from '../en/help.ts'
 import type { Texts } from '../texts.ts'
@@ -58,31 +58,4 @@ export const help: Texts<typeof english> = {
   },
   colours: '每种组件一个颜色，另外都有别的标志：',
   now: '此刻在动',
-  glossary: '词汇',
-  terms: {
-    apiserver: '集群的唯一入口，只有它访问 etcd',
-    etcd: '键值存储，由多个成员保存整个集群的记录',
-    raft: '成员达成一致的办法：Leader 接收写入，过半数都存好才算数',
-    term: '任期：选举的次数；高任期压倒低任期',
-    commit: '已提交：过半数都已存好、不会丢失的日志',
-    resourceVersion: '资源版本：对象最近一次写入时的 revision；list 和监听由此开始',
-    listWatch: '先读出全部，再从该版本起接收每个变化',
-    informer: '客户端对某类资源的本地副本，靠 list 和监听保持最新',
-    reconcile: '调谐：比较期望与现状，朝期望走一步',
-    controller: '控制器：不断调谐某一类对象',
-    scheduler: '调度器：为每个 Pod 选节点，先预选，再优选',
-    binding: '绑定：把 Pod 放到节点上的那次写入（spec.nodeName）',
-    kubelet: '每个节点上的代理，运行绑定到本节点的 Pod',
-    pod: '一个或多个容器，共用网络，一起调度、一起删除',
-    sandbox: '沙箱：持有 Pod 各命名空间的 pause 容器',
-    cri: '容器运行时接口：kubelet 与容器运行时的对话方式',
-    cni: '容器网络接口：Pod 由此接入网络',
-    replicaSet: '保持若干个相同的 Pod',
-    deployment: '用新的 ReplicaSet 逐步替换旧的',
-    endpointSlice: 'Service 背后的地址，并标明是否就绪',
-    lease: '租约：定期续期的小对象，用作心跳，也用于 Leader 选举',
-    taint: '污点：节点上的标记，阻止 Pod 调度过来或将其驱逐',
-    admission: '准入：kube-apiserver 的插件，可以修改或拒绝请求',
-    quorum: '过半数：每次写入都要过半数成员存好',
-  },
 }

@@ -10,6 +10,7 @@ import { replay } from './replay.ts'
 import { scale } from './scale.ts'
 import { sequence } from './sequence.ts'
 import { serviceRequests } from './service-requests.ts'
+import { topics } from './topics.ts'
 
 export const lateZhCN = {
   disk,
@@ -22,4 +23,5 @@ export const lateZhCN = {
   scale,
   sequence,
   serviceRequests,
+  topics,
 }

@@ -1,18 +1,23 @@
-// Help: keys, the symbols of the diagram, and a glossary.
+// Help: the search, keys, the symbols of the diagram, and the topics.
 
 import { Sentence } from '../../design/sentence.tsx'
 import { useLateTexts, useTexts } from '../../i18n/use-texts.ts'
 import { useExerciseText } from '../../store/exercise.ts'
+import { SearchBox } from '../../topics/search-box.tsx'
+import { TopicList } from '../../topics/topic-list.tsx'
 import { Sign } from './signs.tsx'
-import { componentColours, keyRows, signNames, termNames } from './tables.ts'
+import { componentColours, keyRows, signNames } from './tables.ts'
 import './help.css'
 
 export function HelpPanel() {
-  const texts = useLateTexts().help
+  const { help: texts, topics } = useLateTexts()
   const { space } = useTexts().lesson
   const text = useExerciseText((exercise) => exercise.text)
   return (
     <div className="help">
+      <div className="help-wide">
+        <SearchBox />
+      </div>
       {text === null ? null : (
         <section aria-labelledby="help-practice">
           <h3 id="help-practice">{text.incident === null ? texts.exercise : texts.incident}</h3>
@@ -63,16 +68,9 @@ export function HelpPanel() {
           <li data-colour="now">{texts.now}</li>
         </ul>
       </section>
-      <section className="help-words-section" aria-labelledby="help-words">
-        <h3 id="help-words">{texts.glossary}</h3>
-        <dl className="help-words">
-          {termNames.map(([key, term]) => (
-            <div key={key}>
-              <dt lang="en">{term}</dt>
-              <dd>{texts.terms[key]}</dd>
-            </div>
-          ))}
-        </dl>
+      <section className="help-wide" aria-labelledby="help-topics">
+        <h3 id="help-topics">{topics.title}</h3>
+        <TopicList />
       </section>
     </div>
   )

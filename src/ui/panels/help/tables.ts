@@ -1,4 +1,4 @@
-// The entries of the help dialog, in order. Their texts are in the catalogue. Keys and Kubernetes' own terms are the same in
+// The entries of the help dialog, in order. Their texts are in the catalogue. Keys and the components' names are the same in
 // every language.
 
 import type { LateCatalogue } from '../../i18n/catalogue.ts'
@@ -48,30 +48,3 @@ export const componentColours = [
   ['ctrl', 'kube-controller-manager'],
   ['node', 'node'],
 ] as const
-
-export const termNames: readonly (readonly [key: keyof HelpTexts['terms'], term: string])[] = [
-  ['apiserver', 'kube-apiserver'],
-  ['etcd', 'etcd'],
-  ['raft', 'Raft'],
-  ['term', 'term'],
-  ['commit', 'commit'],
-  ['quorum', 'quorum'],
-  ['resourceVersion', 'resourceVersion'],
-  ['listWatch', 'list and watch'],
-  ['informer', 'informer'],
-  ['reconcile', 'reconcile'],
-  ['controller', 'controller'],
-  ['scheduler', 'kube-scheduler'],
-  ['binding', 'binding'],
-  ['kubelet', 'kubelet'],
-  ['pod', 'Pod'],
-  ['sandbox', 'sandbox'],
-  ['cri', 'CRI'],
-  ['cni', 'CNI'],
-  ['replicaSet', 'ReplicaSet'],
-  ['deployment', 'Deployment'],
-  ['endpointSlice', 'EndpointSlice'],
-  ['lease', 'Lease'],
-  ['taint', 'taint'],
-  ['admission', 'admission'],
-]

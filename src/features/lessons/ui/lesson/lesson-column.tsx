@@ -19,6 +19,7 @@ import { LessonEnd } from './late-parts.ts'
 import { Progress } from './progress.tsx'
 import { ProofView } from './proof-view.tsx'
 import { Guess, Question } from './question.tsx'
+import { StepProse } from './step-prose.tsx'
 import { useReadingPause } from './use-reading-pause.ts'
 
 export function LessonColumn({ lesson }: { readonly lesson: LessonView }) {
@@ -134,7 +135,7 @@ function Words({ lesson, step, children }: WordsProps) {
       </h2>
       {children}
       <div className="lesson-prose" aria-live="polite">
-        <Prose source={translated(step.words)} />
+        <StepProse source={translated(step.words)} />
       </div>
       {isComplete ? <SaveFigure /> : null}
       <ProofView proof={lesson.proof} lesson={lesson} />
@@ -144,7 +145,7 @@ function Words({ lesson, step, children }: WordsProps) {
           onToggle={({ currentTarget }) => currentTarget.scrollIntoView({ block: 'nearest' })}
         >
           <summary>{texts.more}</summary>
-          <Prose source={more} />
+          <StepProse source={more} />
         </details>
       )}
     </article>

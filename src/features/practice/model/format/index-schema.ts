@@ -58,6 +58,8 @@ export const indexSchema = z.looseObject({
   description,
   'description.zh-CN': description,
   difficulty: optional,
+  /** Not part of the common format: see `ExerciseView`. */
+  topics: z.optional(z.array(line).check(z.maxLength(LIMITS.entries))),
   time: z.optional(z.union([line, z.number()])),
   details: z.optional(
     z.looseObject({

@@ -26,6 +26,7 @@ export function readExercise(folder: Folder): Exercise {
     title: textOf(index, 'title'),
     description: textOf(index, 'description'),
     difficulty: index.difficulty ?? '',
+    topics: index.topics ?? [],
     time: String(index.time ?? ''),
     machines: machinesOf(index.backend?.imageid ?? ''),
     layout: layoutOf(index),

@@ -1,0 +1,134 @@
+// A Vite plugin. `…/course-index.ts?language=en&index` is the course's index in one language, and `…&documents` what the search
+// looks through. The page imports each when it needs it, so neither counts against its first load. `…?terms` has the
+// few words that the start page shows below the lessons' titles.
+
+import type { Plugin } from 'vite'
+import type { Language } from '../../../src/cluster/api/localized-text.ts'
+import { topics as english } from '../../../src/ui/i18n/en/topics.ts'
+import { topics as chinese } from '../../../src/ui/i18n/zh-CN/topics.ts'
+import type { CourseIndex, LessonTerms } from '../../../src/ui/topics/course-index.ts'
+import type { SearchDocument } from '../../../src/ui/topics/search.ts'
+import { moduleOf } from '../scenario-modules.ts'
+import type { Course } from './read-course.ts'
+import { courseFiles, readCourse } from './read-course.ts'
+import type { TopicSource } from './read-topics.ts'
+
+export const topicTexts = { en: english, 'zh-CN': chinese }
+
+export const otherLanguage = (language: Language): Language => (language === 'en' ? 'zh-CN' : 'en')
+
+const DOCUMENTATION = { en: 'https://kubernetes.io/docs/', 'zh-CN': 'https://kubernetes.io/zh-cn/docs/' }
+
+export function indexOf({ topics, lessons, exercises }: Course, language: Language): CourseIndex {
+  const other = otherLanguage(language)
+  return {
+    topics: topics.map(({ id, name, also, text, lesson, step, docs }) => ({
+      id,
+      name: name[language],
+      otherName: name[other],
+      also: also[language],
+      otherAlso: also[other],
+      text: text[language],
+      lesson,
+      step,
+      docs: DOCUMENTATION[language] + docs,
+    })),
+    lessons: lessons.map(({ name, scenario }, at) => ({
+      name,
+      number: at + 1,
+      title: scenario.title[language],
+    })),
+    exercises: exercises.map(({ path, title, isIncident, topics }) => ({
+      path,
+      title: title[language],
+      isIncident,
+      topics,
+    })),
+  }
+}
+
+const namesOf = ({ name, also }: TopicSource): readonly string[] => [
+  ...new Set([name.en, name['zh-CN'], ...also.en, ...also['zh-CN']]),
+]
+
+function documentsOf({ topics, lessons, exercises }: Course, language: Language): readonly SearchDocument[] {
+  const texts = topicTexts[language]
+  const shown = (some: readonly TopicSource[]): string => some.map(({ name }) => name[language]).join(' · ')
+  return [
+    ...topics.map(
+      (topic): SearchDocument => ({
+        kind: 'topic',
+        key: topic.id,
+        title: topic.name[language],
+        note: topic.text[language],
+        names: namesOf(topic),
+        text: topic.text[language],
+      }),
+    ),
+    ...lessons.flatMap(({ name, scenario: { title, about, recap }, steps }, at): SearchDocument[] => {
+      const own = topics.filter(({ lesson }) => lesson === name)
+      return [
+        {
+          kind: 'lesson',
+          key: name,
+          title: title[language],
+          note: `${texts.lesson(at + 1)} · ${shown(own)}`,
+          names: own.flatMap(namesOf),
+          text: [about, ...recap.map(({ text }) => text)].map((text) => text[language]).join('\n'),
+        },
+        ...steps.slice(1).map(
+          (step): SearchDocument => ({
+            kind: 'step',
+            key: `${name}/${step.milestones.at(-1)}`,
+            title: step.title[language],
+            note: texts.inLesson(at + 1, title[language]),
+            names: own.filter((topic) => step.milestones.includes(topic.step)).flatMap(namesOf),
+            text: `${step.words[language]}\n${step.more[language]}`,
+          }),
+        ),
+      ]
+    }),
+    ...exercises.map(({ path, title, description, closing, isIncident, topics: ids }): SearchDocument => {
+      const own = ids.flatMap((id) => topics.filter((topic) => topic.id === id))
+      return {
+        kind: isIncident ? 'incident' : 'exercise',
+        key: path,
+        title: title[language],
+        // The topics of an incident would give its cause away.
+        note: isIncident ? description[language] : shown(own),
+        names: own.flatMap(namesOf),
+        text: `${description[language]}\n${closing[language]}`,
+      }
+    }),
+  ]
+}
+
+/** As many terms as fit below a lesson's title. */
+const MAX_TERMS = 3
+
+/** For each lesson, the names of its first topics. */
+const termsOf = ({ lessons, topics }: Course): LessonTerms =>
+  Object.fromEntries(
+    lessons.map(({ name }) => [
+      name,
+      topics.flatMap((topic) => (topic.lesson === name ? [topic.name] : [])).slice(0, MAX_TERMS),
+    ]),
+  )
+
+function requested(course: Course, query: URLSearchParams): unknown {
+  if (query.has('terms')) return termsOf(course)
+  const language = query.get('language') === 'en' ? 'en' : 'zh-CN'
+  return query.has('documents') ? documentsOf(course, language) : indexOf(course, language)
+}
+
+export const courseModules = (): Plugin => ({
+  name: 'vitrine:course-modules',
+  load: {
+    filter: { id: /\/src\/ui\/topics\/course-index\.ts\?(language=|terms)/ },
+    async handler(id) {
+      for (const file of courseFiles()) this.addWatchFile(file)
+      const value = requested(await readCourse(), new URLSearchParams(id.slice(id.indexOf('?'))))
+      return { code: moduleOf(value), map: null, moduleType: 'js' }
+    },
+  },
+})

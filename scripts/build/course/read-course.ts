@@ -1,0 +1,94 @@
+// Reads all that the course consists of, in both languages: the topics, the lessons with their steps, and the built-in exercises.
+
+import { existsSync, readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import type { LocalizedText } from '../../../src/cluster/api/localized-text.ts'
+import type { Index } from '../../../src/features/practice/model/format/index-schema.ts'
+import type { LessonStepText } from '../../../src/session/protocol/lesson-view.ts'
+import type { Scenario } from '../../../src/session/scenarios/scenario.ts'
+import { namesIn } from '../lesson-summaries.ts'
+import { lessonSteps, scenarioReader } from '../page-sources.ts'
+import type { TopicSource } from './read-topics.ts'
+import { readTopics, topicFiles } from './read-topics.ts'
+
+export interface LessonSource {
+  readonly name: string
+  readonly scenario: Scenario
+  readonly steps: readonly LessonStepText[]
+}
+
+export interface ExerciseSource {
+  readonly path: string
+  /** A text that a file lacks is empty. */
+  readonly title: LocalizedText
+  readonly description: LocalizedText
+  /** What it taught: its closing text, or an incident's cause. */
+  readonly closing: LocalizedText
+  readonly isIncident: boolean
+  readonly topics: readonly string[]
+}
+
+export interface Course {
+  readonly topics: readonly TopicSource[]
+  readonly lessons: readonly LessonSource[]
+  readonly exercises: readonly ExerciseSource[]
+}
+
+const inProject = (path: string): string => fileURLToPath(new URL(`../../../${path}`, import.meta.url))
+const SCENARIOS = inProject('src/features/lessons/scenarios/')
+const PRACTICE = inProject('public/practice/')
+
+const read = (file: string): string => readFileSync(file, 'utf8')
+const scenarioFiles = (): readonly string[] =>
+  namesIn(read(`${SCENARIOS}index.ts`)).map((name) => `${SCENARIOS}${name}.yaml`)
+
+/** The files whose changes the development server watches. */
+export const courseFiles = (): readonly string[] => [...topicFiles, ...scenarioFiles()]
+
+// cache: a build reads the course five times, and parsing the scenarios takes a second.
+const parsed = new Map<string, Scenario>()
+
+async function readLessons(): Promise<readonly LessonSource[]> {
+  const { parseScenario } = await scenarioReader()
+  const { lessonStepsOf, lessonStepText } = await lessonSteps()
+  return scenarioFiles().flatMap((file) => {
+    const source = read(file)
+    const scenario = parsed.get(source) ?? parseScenario(source)
+    parsed.set(source, scenario)
+    const steps = lessonStepsOf(scenario).map((step) => lessonStepText(scenario, step))
+    // The lab has only an opening.
+    return steps.length > 1 ? [{ name: scenario.name, scenario, steps }] : []
+  })
+}
+
+/** The paths of the exercises in a folder, in the order of its `structure.json`. */
+function exercisesIn(folder: string): readonly string[] {
+  const file = `${PRACTICE}${folder}structure.json`
+  if (!existsSync(file)) return [folder.slice(0, -1)]
+  const { items }: { readonly items: readonly { readonly path: string }[] } = JSON.parse(read(file))
+  return items.flatMap(({ path }) => exercisesIn(`${folder}${path}/`))
+}
+
+function readExercise(path: string): ExerciseSource {
+  const index: Index = JSON.parse(read(`${PRACTICE}${path}/index.json`))
+  const fileText = (name = ''): string =>
+    name !== '' && existsSync(`${PRACTICE}${path}/${name}`) ? read(`${PRACTICE}${path}/${name}`).trim() : ''
+  const finish = index.details?.finish?.text
+  return {
+    path,
+    title: { en: index.title, 'zh-CN': index['title.zh-CN'] ?? '' },
+    description: { en: index.description ?? '', 'zh-CN': index['description.zh-CN'] ?? '' },
+    closing:
+      index.night === undefined
+        ? { en: fileText(finish), 'zh-CN': fileText(finish?.replace(/\.md$/, '.zh-CN.md')) }
+        : { en: index.night.because, 'zh-CN': index.night['because.zh-CN'] ?? '' },
+    isIncident: index.night !== undefined,
+    topics: index.topics ?? [],
+  }
+}
+
+export const readCourse = async (): Promise<Course> => ({
+  topics: readTopics(),
+  lessons: await readLessons(),
+  exercises: [...exercisesIn(''), ...exercisesIn('nights/')].map(readExercise),
+})

@@ -1,0 +1,36 @@
+// Texts around the topics: the search, the links between lessons and exercises, and the static pages.
+
+import type { topics as english } from '../en/topics.ts'
+import type { Texts } from '../texts.ts'
+
+export const topics: Texts<typeof english> = {
+  title: '术语',
+  search: '搜索课程',
+  searchFor: '搜索：Service、探针、PVC，或直接提问',
+  results: '搜索结果',
+  loading: '正在加载……',
+  failed: '搜索加载失败。请检查网络，再刷新页面。',
+  nothing: (query: string) => `没有找到“${query}”。试试只输入一个术语，比如 Service。`,
+  kinds: { topic: '术语', lesson: '课程', step: '步骤', exercise: '练习', incident: '故障演练' },
+  also: (names: readonly string[]) => `相关说法：${names.join('、')}`,
+  lesson: (number: number) => `第 ${number} 课`,
+  inLesson: (number: number, title: string) => `第 ${number} 课：${title}`,
+  seeIt: (number: number) => `到第 ${number} 课看演示`,
+  explainedIn: (topic: string, number: number) => `${topic}：详见第 ${number} 课`,
+  practise: '相关练习',
+  docs: 'Kubernetes 官方文档',
+  pages: {
+    course: '全部课程',
+    title: '在浏览器里的集群上学 Kubernetes',
+    about: (lessons: number, topics: number) =>
+      `${lessons} 节短课，${topics} 个术语。每一课都在模拟集群里演示，可以暂停、倒回，也可以制造故障。无需安装。`,
+    topicTitle: (name: string) => `${name}：三句话讲清楚`,
+    play: '开始这一课',
+    playStep: '打开这一步',
+    open: '打开运行中的集群',
+    answer: '答案',
+    recap: '小结',
+    picture: (step: string) => `“${step}”这一步的集群`,
+    otherLanguage: 'English',
+  },
+}

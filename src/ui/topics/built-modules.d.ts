@@ -1,0 +1,15 @@
+// Modules that scripts/build/course/ makes of the topics, lessons and exercises when the page is built.
+declare module '*&index' {
+  const index: import('./course-index.ts').CourseIndex
+  export default index
+}
+
+declare module '*&documents' {
+  const documents: readonly import('./search.ts').SearchDocument[]
+  export default documents
+}
+
+declare module '*?terms' {
+  const terms: import('./course-index.ts').LessonTerms
+  export default terms
+}

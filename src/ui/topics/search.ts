@@ -1,0 +1,92 @@
+// Finds topics, lessons, steps and exercises for a word or a whole question, in English and in Chinese. MiniSearch ranks them;
+// this file says what a word is, and how many results of each kind are shown.
+
+import MiniSearch from 'minisearch'
+
+export type SearchKind = 'topic' | 'lesson' | 'step' | 'exercise' | 'incident'
+
+export interface SearchDocument {
+  readonly kind: SearchKind
+  /** A topic's id, a lesson's name, `LESSON/MILESTONE`, or an exercise's path. */
+  readonly key: string
+  readonly title: string
+  /** The line below the title. */
+  readonly note: string
+  /** Names that lead to it in either language: a topic's synonyms, or the topics of a lesson or an exercise. */
+  readonly names: readonly string[]
+  readonly text: string
+}
+
+/** The kinds in the order of the results, each with the most that are shown. */
+const MAX_RESULTS: readonly (readonly [SearchKind, number])[] = [
+  ['topic', 4],
+  ['lesson', 2],
+  ['step', 3],
+  ['exercise', 2],
+  ['incident', 1],
+]
+
+/** A result with a smaller share of the best score only has a common word of the question. */
+const MIN_SHARE = 0.12
+
+const ENGLISH_FILLERS = new Set(
+  'a an and are between can difference do does for how i in is it its mean my of on or the to vs what when where which who why with work you'.split(
+    ' ',
+  ),
+)
+const CHINESE_FILLERS =
+  /为什么|什么|怎么样|怎么|怎样|如何|哪些|哪个|还是|之间|区别|意思|原理|[的了吗呢是和与有]/g
+
+const HAN = /\p{Script=Han}/u
+
+/** Chinese has no spaces, and a dictionary lacks our terms. So each two neighbouring characters count as a word. */
+function pairsOf(run: string): readonly string[] {
+  const characters = [...run]
+  return characters.length === 1 ? characters : characters.slice(1).map((last, at) => characters[at] + last)
+}
+
+/** Splits a text into words in lower case, without those that any question has. */
+export const wordsOf = (text: string): string[] =>
+  (
+    text
+      .normalize('NFKC')
+      .toLowerCase()
+      .replaceAll(CHINESE_FILLERS, ' ')
+      .match(/\p{Script=Han}+|[a-z0-9]{2,}/gu) ?? []
+  ).flatMap((word) => (HAN.test(word) ? pairsOf(word) : ENGLISH_FILLERS.has(word) ? [] : [stemOf(word)]))
+
+/** Gives "probes" and "probe", or "changed" and "change", one spelling. Short words are often abbreviations. */
+const stemOf = (word: string): string =>
+  word.length < 4 ? word : word.replace(/ies$/, 'y').replace(/(?<=.{3})(?:ing|ed|es|e|(?<!s)s)$/, '')
+
+/** The number of wrong letters that a word may have. With one wrong character, a Chinese pair is another word. */
+const typosIn = (word: string): number => Math.min(2, Math.floor(word.length / 4))
+
+export type Search = (query: string) => readonly SearchDocument[]
+
+export function createSearch(documents: readonly SearchDocument[]): Search {
+  const index = new MiniSearch({ fields: ['title', 'names', 'text'], tokenize: wordsOf })
+  index.addAll(documents.map(({ title, names, text }, id) => ({ id, title, names: names.join('\n'), text })))
+  return (query) => {
+    const options = {
+      boost: { title: 3, names: 3 },
+      // The reader may still be typing the last word.
+      prefix: (_word: string, at: number, words: string[]) => at === words.length - 1,
+    }
+    const exact = index.search(query, options)
+    const hits = exact.length > 0 ? exact : index.search(query, { ...options, fuzzy: typosIn })
+    const least = (hits[0]?.score ?? 0) * MIN_SHARE
+    const found = hits.flatMap(({ id, score }) => (score < least ? [] : (documents[id] ?? [])))
+    const named = documents.filter((document) => isTopicNamed(document, query))
+    const all = [...new Set([...named, ...found])]
+    return MAX_RESULTS.flatMap(([kind, max]) => all.filter((one) => one.kind === kind).slice(0, max))
+  }
+}
+
+/** A topic comes first when the query is one of its names, however often other texts have that word. */
+function isTopicNamed({ kind, title, names }: SearchDocument, query: string): boolean {
+  const words = wordsOf(query).join(' ')
+  return (
+    kind === 'topic' && words !== '' && [title, ...names].some((name) => wordsOf(name).join(' ') === words)
+  )
+}

@@ -1,0 +1,31 @@
+// A topic: its three sentences, and the links to its moment in a lesson, its exercises and incidents, and its documentation.
+
+import './topics.css'
+import { Sentence } from '../design/sentence.tsx'
+import { useLanguage, useLateTexts } from '../i18n/use-texts.ts'
+import { exercisesOf, synonymsOf } from './course-index.ts'
+import { ExerciseLinks, MomentLink } from './course-links.tsx'
+import { useCourseIndex } from './use-course-index.ts'
+
+export function TopicCard({ id }: { readonly id: string }) {
+  const texts = useLateTexts().topics
+  const isEnglish = useLanguage() === 'en'
+  const index = useCourseIndex()
+  const topic = index.topics.find((one) => one.id === id)
+  if (topic === undefined) return null
+  const synonyms = synonymsOf(topic, isEnglish)
+  return (
+    <article className="topic-card" aria-label={topic.name}>
+      <strong>{topic.name}</strong>
+      {synonyms.length === 0 ? null : <small>{texts.also(synonyms)}</small>}
+      <p>
+        <Sentence text={topic.text} />
+      </p>
+      <MomentLink topic={topic} />
+      <ExerciseLinks exercises={exercisesOf(index, [topic])} />
+      <a className="topic-docs" href={topic.docs} target="_blank" rel="noreferrer">
+        {texts.docs} <span aria-hidden="true">↗</span>
+      </a>
+    </article>
+  )
+}
