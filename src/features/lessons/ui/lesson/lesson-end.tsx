@@ -1,4 +1,5 @@
-// The end of a lesson: a recap in three sentences, challenges that are graded by the cluster's state, and the next lesson.
+// The end of a lesson: a recap in three sentences, challenges that are graded by the cluster's state, its exercises
+// and incidents, and the next lesson.
 
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
 import type { ChallengeText } from '../../../../session/protocol/views.ts'
@@ -9,6 +10,7 @@ import { request } from '../../../../ui/store/host.ts'
 import { goBack } from '../../../../ui/store/lesson.ts'
 import { openTerminal } from '../../../../ui/store/mode.ts'
 import { useWon } from '../../../../ui/store/progress.ts'
+import { ExercisesOfLesson } from '../../../../ui/topics/course-links.tsx'
 import { Advice } from './advice.tsx'
 import { NextLesson } from './next-lesson.tsx'
 
@@ -43,6 +45,7 @@ export function LessonEnd({ scenario }: { readonly scenario: ScenarioView }) {
             ))}
           </section>
         )}
+        <ExercisesOfLesson lesson={scenario.name} />
       </div>
       <footer className="go-on">
         <NextLesson after={scenario.name} />

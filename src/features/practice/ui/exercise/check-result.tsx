@@ -1,5 +1,6 @@
 // The answer to "Check": what the script said, what is wrong in the cluster, and the line of the script that decided.
 
+import type { ReactNode } from 'react'
 import type { CheckReason, CheckView } from '../../../../session/protocol/views.ts'
 import { isTable } from '../../../../ui/design/printed.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
@@ -7,7 +8,13 @@ import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { OwnTroubles, OwnWay } from './own-actions.tsx'
 
-export function CheckResult({ check }: { readonly check: CheckView }) {
+export function CheckResult({
+  check,
+  children,
+}: {
+  readonly check: CheckView
+  readonly children?: ReactNode
+}) {
   const texts = usePracticeTexts().exercise
   const isDone = check.exitCode === 0
   const output = useTranslated()(check.output).trim()
@@ -28,6 +35,7 @@ export function CheckResult({ check }: { readonly check: CheckView }) {
         )}
         {!isDone && output === '' && reason === null ? <p>{texts.silent(check.exitCode)}</p> : null}
       </div>
+      {children}
       {isDone ? <OwnWay at={check.at} /> : <OwnTroubles at={check.at} />}
       {reason === null ? null : <Reason reason={reason} isOpen={output === ''} />}
     </section>

@@ -2,6 +2,7 @@
 
 import '../../../../ui/column/reading-column.css'
 import './exercise.css'
+import type { ReactNode } from 'react'
 import { useEffect, useRef } from 'react'
 import type { CheckView, ExerciseView, PageView, PracticeView } from '../../../../session/protocol/views.ts'
 import { useHowLong } from '../../../../ui/design/moment.ts'
@@ -11,6 +12,7 @@ import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-te
 import { useExerciseText } from '../../../../ui/store/exercise.ts'
 import { call } from '../../../../ui/store/host.ts'
 import { useView } from '../../../../ui/store/view.ts'
+import { LessonOfExercise } from '../../../../ui/topics/course-links.tsx'
 import { HandIn } from '../results/hand-in.tsx'
 import { isReplay } from '../results/handed-in.ts'
 import { outcomeOf } from '../results/outcome.ts'
@@ -29,9 +31,15 @@ import type { Found } from './use-course.ts'
 import { useCourse, useNextExercise } from './use-course.ts'
 import { withoutTitle } from './without-title.ts'
 
+/** True for one step with a check, and no introduction. The closing text then stands below the verdict, not on a page of its own. */
+const isSingleTask = ({ pages }: ExerciseView): boolean =>
+  pages.length === 3 && pages[0]?.blocks.en.length === 0 && pages[1]?.hasCheck === true
+
 /** The numbers of the pages that have something to read or to do. */
-const pagesOf = ({ pages }: ExerciseView): readonly number[] =>
-  pages.flatMap(({ hasCheck, blocks }, index) => (hasCheck || blocks.en.length > 0 ? [index] : []))
+const pagesOf = (text: ExerciseView): readonly number[] =>
+  isSingleTask(text)
+    ? [1]
+    : text.pages.flatMap(({ hasCheck, blocks }, index) => (hasCheck || blocks.en.length > 0 ? [index] : []))
 
 export function ExerciseColumn({ practice: given }: { readonly practice: PracticeView }) {
   const text = useExerciseText((store) => store.text)
@@ -42,10 +50,13 @@ export function ExerciseColumn({ practice: given }: { readonly practice: Practic
   const page = text.pages[practice.page]
   if (page === undefined) return null
   const check = practice.checks[practice.page]
+  const isOver = practice.page === pagesOf(text).at(-1) && (!page.hasCheck || check?.exitCode === 0)
   return (
     <div className="lesson exercise">
       <ExerciseProgress text={text} practice={practice} />
-      <Task key={practice.page} page={page} check={check} />
+      <Task key={practice.page} page={page} check={check}>
+        {isOver ? <Closing text={text} page={isSingleTask(text) ? text.pages.at(-1) : undefined} /> : null}
+      </Task>
       {isQuiet ? (
         <footer className="go-on">
           <SetUpNote setUp={practice.setUp} />
@@ -60,9 +71,11 @@ export function ExerciseColumn({ practice: given }: { readonly practice: Practic
 interface TaskProps {
   readonly page: PageView
   readonly check: CheckView | undefined
+  /** The end of the exercise. It follows the verdict, or the text of a page without a check. */
+  readonly children: ReactNode
 }
 
-function Task({ page, check }: TaskProps) {
+function Task({ page, check, children }: TaskProps) {
   const translated = useTranslated()
   const language = useLanguage()
   // The introduction has no title of its own.
@@ -79,7 +92,7 @@ function Task({ page, check }: TaskProps) {
   }, [at])
   return (
     <div ref={scroller} className="lesson-scroll">
-      {check === undefined ? null : <CheckResult check={check} />}
+      {check === undefined ? null : <CheckResult check={check}>{children}</CheckResult>}
       {isFailed ? now : null}
       <article className="exercise-text">
         {title === '' ? null : (
@@ -89,8 +102,20 @@ function Task({ page, check }: TaskProps) {
         )}
         <Blocks blocks={withoutTitle(page.blocks[language], title)} />
       </article>
+      {page.hasCheck ? null : children}
       {isFailed ? null : now}
       {page.solution === null || isQuiet ? null : <Solution lines={page.solution} />}
+    </div>
+  )
+}
+
+/** What the exercise taught, and its lesson. A task of an exam leads nowhere else. */
+function Closing({ text, page }: { readonly text: ExerciseView; readonly page: PageView | undefined }) {
+  const language = useLanguage()
+  return (
+    <div className="exercise-text exercise-closing">
+      {page === undefined ? null : <Blocks blocks={page.blocks[language]} />}
+      {isTaskOfExam || text.topics.length === 0 ? null : <LessonOfExercise topics={text.topics} />}
     </div>
   )
 }

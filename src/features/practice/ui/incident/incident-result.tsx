@@ -13,6 +13,7 @@ import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { useExerciseText } from '../../../../ui/store/exercise.ts'
 import { call } from '../../../../ui/store/host.ts'
+import { LessonOfExercise } from '../../../../ui/topics/course-links.tsx'
 import { helpOpened } from '../exercise/help-opened.ts'
 import { NowHint } from '../exercise/now-hint.tsx'
 import { OwnWay } from '../exercise/own-actions.tsx'
@@ -32,6 +33,7 @@ export function IncidentResult() {
   const howLong = useHowLong()
   const incident = useIncident()
   const solution = useExerciseText(({ text }) => text?.pages[1]?.solution ?? null)
+  const topics = useExerciseText(({ text }) => text?.topics)
   const objection = useObjection(incident?.over?.at ?? null)
   const translated = useTranslated()
   useNoteFixed()
@@ -67,6 +69,7 @@ export function IncidentResult() {
             {inPlace(solution.trim().split('\n').map(lineOf))}
           </section>
         )}
+        <LessonOfExercise topics={topics ?? []} />
       </div>
       <footer className="go-on">
         <NextIncident />
