@@ -5,6 +5,8 @@ import type { Plugin } from 'vite'
 import { defineConfig } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
 import { contentSecurityMeta, securityHeaders } from './scripts/build/content-security.mjs'
+import { COURSE } from './scripts/build/course/page-frame.ts'
+import { staticPages } from './scripts/build/course/static-pages.ts'
 import { earlyStage } from './scripts/build/early-stage.ts'
 import { scenarioModules } from './scripts/build/scenario-modules.ts'
 import { listExercises } from './scripts/build/serve-exercises.mjs'
@@ -52,6 +54,8 @@ const offline = VitePWA({
     // The page registers a classic script. The plugin builds its default, a module, with an option that Vite has deprecated.
     rollupFormat: 'iife',
     globPatterns: ['**/*.{html,js,css,svg,png,woff2}', 'practice/**/*'],
+    // The static pages repeat what the live page has, and their pictures are large.
+    globIgnores: [`${COURSE}/**`],
     // The simulation is one large file.
     maximumFileSizeToCacheInBytes: 8_000_000,
   },
@@ -78,7 +82,15 @@ export default defineConfig({
   base: './',
   // A path that does not exist answers 404 instead of the page, so that a broken link is seen.
   appType: 'mpa',
-  plugins: [sourcePlugins(), contentSecurity, earlyStage, listExercises('practice'), keptAssets, offline],
+  plugins: [
+    sourcePlugins(),
+    contentSecurity,
+    earlyStage,
+    listExercises('practice'),
+    staticPages(),
+    keptAssets,
+    offline,
+  ],
   worker: {
     format: 'es',
     plugins: () => [scenarioModules()],

@@ -1,0 +1,83 @@
+// The frame of a static page: its head, with the tags for search engines and previews, and its header. All links are relative,
+// so the pages work below any path. Those in the head are absolute if the site's address is known, as crawlers ask.
+
+import type { Language } from '../../../src/cluster/api/localized-text.ts'
+import { contentSecurityMeta } from '../content-security.mjs'
+import { otherLanguage, topicTexts } from './course-modules.ts'
+import type { Markup } from './html.ts'
+import { html } from './html.ts'
+
+/** The folder of the static pages and their pictures, in the build and in `public/`. The service worker doesn't store it. */
+export const COURSE = 'course'
+
+export const LANGUAGES: readonly Language[] = ['en', 'zh-CN']
+
+/** Of a lesson's picture, in pixels. */
+export const PICTURE = { width: 1200, height: 800 } as const
+
+/** @param path below the language's folder, such as `lessons/dns.html` */
+export const pagePath = (language: Language, path: string): string => `${COURSE}/${language}/${path}`
+
+export const picturePath = (language: Language, lesson: string): string =>
+  pagePath(language, `pictures/${lesson}.jpg`)
+
+/** The way from a page up to the site's root. */
+export const rootFrom = (path: string): string => '../'.repeat(path.split('/').length + 1)
+
+export interface Page {
+  readonly language: Language
+  /** Below the language's folder. */
+  readonly path: string
+  readonly title: string
+  readonly description: string
+  /** The lesson whose picture a preview shows. */
+  readonly lesson: string
+  readonly main: Markup
+}
+
+/** @param site the site's address, ending in `/` */
+export function framed(
+  { language, path, title, description, lesson, main }: Page,
+  site: string | null,
+): string {
+  const { pages: texts } = topicTexts[language]
+  const root = rootFrom(path)
+  const other = otherLanguage(language)
+  const address = (of: Language): string => (site ?? root) + pagePath(of, path)
+  const own = html`<link rel="canonical" href="${address(language)}">
+<meta property="og:url" content="${address(language)}">`
+  return html`<!doctype html>
+<html lang="${language}">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${contentSecurityMeta}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${title} · Vitrine</title>
+<meta name="description" content="${description}">
+${LANGUAGES.map((one) => html`<link rel="alternate" hreflang="${one}" href="${address(one)}">\n`)}<link rel="alternate" hreflang="x-default" href="${address('en')}">
+${site === null ? null : own}
+<meta property="og:type" content="article">
+<meta property="og:site_name" content="Vitrine">
+<meta property="og:locale" content="${language === 'en' ? 'en_US' : 'zh_CN'}">
+<meta property="og:title" content="${title}">
+<meta property="og:description" content="${description}">
+<meta property="og:image" content="${(site ?? root) + picturePath(language, lesson)}">
+<meta property="og:image:width" content="${PICTURE.width}">
+<meta property="og:image:height" content="${PICTURE.height}">
+<meta name="twitter:card" content="summary_large_image">
+<link rel="icon" href="${root}icon.svg" type="image/svg+xml">
+<link rel="stylesheet" href="${root}${COURSE}/pages.css">
+</head>
+<body>
+<header>
+<a class="name" href="${root}?lang=${language}">Vitrine</a>
+<a href="${root}${pagePath(language, 'index.html')}">${texts.course}</a>
+<a href="${root}${pagePath(other, path)}" lang="${other}" hreflang="${other}">${texts.otherLanguage}</a>
+</header>
+<main>
+${main}
+</main>
+</body>
+</html>
+`.html
+}

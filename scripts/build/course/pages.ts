@@ -1,0 +1,203 @@
+// The static pages of the course in one language: one for each lesson, one for each topic, and a list of all. They have no
+// script. Each leads to the live lesson with one click.
+
+import type { Language } from '../../../src/cluster/api/localized-text.ts'
+import { partsOf } from '../../../src/features/lessons/ui/course/parts.ts'
+import type { LessonStepText } from '../../../src/session/protocol/lesson-view.ts'
+import { parseLightMarkdown } from '../../../src/ui/design/light-markdown.ts'
+import { course as english } from '../../../src/ui/i18n/en/course.ts'
+import { course as chinese } from '../../../src/ui/i18n/zh-CN/course.ts'
+import type { CourseIndex, LessonEntry, Topic } from '../../../src/ui/topics/course-index.ts'
+import {
+  exerciseParameters,
+  exercisesOf,
+  lessonOf,
+  stepParameters,
+  synonymsOf,
+  topicsOf,
+} from '../../../src/ui/topics/course-index.ts'
+import { topicNamed } from '../../../src/ui/topics/find-terms.ts'
+import { indexOf, topicTexts } from './course-modules.ts'
+import type { Markup } from './html.ts'
+import { html, inline, plain, spanMarkup } from './html.ts'
+import type { Page } from './page-frame.ts'
+import { PICTURE, picturePath, rootFrom } from './page-frame.ts'
+import type { Course, LessonSource } from './read-course.ts'
+
+/** What every part of a page is written with. */
+interface Context {
+  readonly language: Language
+  readonly index: CourseIndex
+  readonly texts: (typeof topicTexts)[Language]
+}
+
+/** Lessons and topics are equally deep, so one relative way leads from each to the root, and to any other. */
+const ROOT = rootFrom('lessons/any.html')
+
+const lessonPath = (name: string): string => `lessons/${name}.html`
+const topicPath = ({ id }: Topic): string => `topics/${id}.html`
+
+const liveAddress = ({ language }: Context, parameters: Readonly<Record<string, string>>): string =>
+  `${ROOT}?${new URLSearchParams({ ...parameters, lang: language })}`
+
+const stepAddress = (context: Context, lesson: string, { id, milestones }: LessonStepText): string =>
+  liveAddress(context, stepParameters(lesson, milestones.at(-1) ?? id))
+
+const stepWith = ({ steps }: LessonSource, milestone: string | undefined): LessonStepText | undefined =>
+  steps.find(({ id, milestones }) => id === milestone || milestones.some((one) => one === milestone))
+
+/** A bold term leads to its topic. */
+const prose = ({ index }: Context, source: string): Markup =>
+  html`${parseLightMarkdown(source).map(
+    (spans) =>
+      html`<p>${spans.map((span) => {
+        const topic = span.kind === 'bold' ? topicNamed(index.topics, span.text) : undefined
+        return topic === undefined
+          ? spanMarkup(span)
+          : html`<a href="../${topicPath(topic)}">${spanMarkup(span)}</a>`
+      })}</p>\n`,
+  )}`
+
+function picture(context: Context, lesson: LessonSource): Markup | null {
+  const { language, texts } = context
+  const step = stepWith(lesson, lesson.scenario.moment)
+  if (step === undefined) return null
+  const title = step.title[language]
+  return html`<figure><a href="${stepAddress(context, lesson.name, step)}"><img src="${ROOT}${picturePath(language, lesson.name)}" width="${PICTURE.width}" height="${PICTURE.height}" alt="${texts.pages.picture(plain(title))}"></a>
+<figcaption>${inline(title)}</figcaption></figure>`
+}
+
+const topicLinks = (topics: readonly Topic[], from = '../'): Markup =>
+  html`<ul class="terms">${topics.map((topic) => html`<li><a href="${from}${topicPath(topic)}">${topic.name}</a></li>`)}</ul>`
+
+function exerciseLinks(context: Context, topics: readonly Topic[]): Markup | null {
+  const { kinds, practise } = context.texts
+  const exercises = exercisesOf(context.index, topics).toSorted((a, b) => +a.isIncident - +b.isIncident)
+  if (exercises.length === 0) return null
+  return html`<h2>${practise}</h2>
+<ul class="links">${exercises.map(
+    ({ path, title, isIncident }) =>
+      html`<li><a href="${liveAddress(context, exerciseParameters(path))}">${inline(title)}</a> <small>${isIncident ? kinds.incident : kinds.exercise}</small></li>\n`,
+  )}</ul>`
+}
+
+/** The questions that follow a step, each with its answer folded away. */
+function questions(context: Context, { scenario }: LessonSource, step: LessonStepText): Markup {
+  const { language, texts } = context
+  const asked = scenario.chapters
+    .flatMap((chapter) => chapter.questions)
+    .filter(({ after }) => after === step.id || step.milestones.includes(after))
+  return html`${asked.map(({ ask, options }) => {
+    const right = options.find((option) => option.right)
+    return html`<details><summary>${inline(ask[language])} <small>${texts.pages.answer}</small></summary>
+<p><strong>${inline(right?.text[language] ?? '')}</strong></p>${prose(context, right?.because[language] ?? '')}</details>\n`
+  })}`
+}
+
+function section(context: Context, lesson: LessonSource, step: LessonStepText): Markup {
+  const { language, texts } = context
+  // A chapter's first step begins with what is done to the cluster.
+  const chapter = lesson.scenario.chapters.find(({ milestones }) => milestones[0]?.id === step.id)
+  return html`<section id="${step.milestones.at(-1) ?? step.id}">
+${chapter === undefined ? null : html`<p class="action">${inline(chapter.intro[language])}</p>`}
+<h2>${inline(step.title[language])} <a class="step" href="${stepAddress(context, lesson.name, step)}">${texts.pages.playStep}</a></h2>
+${prose(context, `${step.words[language]}\n\n${step.more[language]}`)}${questions(context, lesson, step)}</section>\n`
+}
+
+const neighbour = ({ texts }: Context, lesson: LessonEntry | undefined, rel: string): Markup | null =>
+  lesson === undefined
+    ? null
+    : html`<a rel="${rel}" href="../${lessonPath(lesson.name)}">${texts.inLesson(lesson.number, lesson.title)}</a>`
+
+function lessonPage(context: Context, lesson: LessonSource, at: number): Page {
+  const { language, index, texts } = context
+  const { name, scenario } = lesson
+  const [opening, ...steps] = lesson.steps
+  const topics = topicsOf(index, name)
+  const play = html`<p><a class="play" href="${liveAddress(context, { scenario: name })}">${texts.pages.play}</a></p>`
+  const title = scenario.title[language]
+  return {
+    language,
+    path: lessonPath(name),
+    title: `${title} ${topics
+      .slice(0, 3)
+      .map((topic) => topic.name)
+      .join(' · ')}`,
+    description: plain(opening?.words[language] ?? ''),
+    lesson: name,
+    main: html`<p class="kind">${texts.lesson(at + 1)}</p>
+<h1>${title}</h1>
+${topicLinks(topics)}
+<div class="lead">${prose(context, scenario.about[language])}</div>
+${play}
+${picture(context, lesson)}
+${opening === undefined ? null : questions(context, lesson, opening)}
+${steps.map((step) => section(context, lesson, step))}
+<h2>${texts.pages.recap}</h2>
+<dl>${scenario.recap.map(({ lead, text }) => html`<dt>${lead[language]}</dt><dd>${inline(text[language])}</dd>\n`)}</dl>
+${play}
+${exerciseLinks(context, topics)}
+<nav>${neighbour(context, index.lessons[at - 1], 'prev')}${neighbour(context, index.lessons[at + 1], 'next')}</nav>`,
+  }
+}
+
+function topicPage(context: Context, topic: Topic, lesson: LessonSource): Page {
+  const { language, index, texts } = context
+  const synonyms = synonymsOf(topic, language === 'en')
+  const number = lessonOf(index, topic)?.number ?? 0
+  const step = stepWith(lesson, topic.step)
+  const quoted =
+    step === undefined
+      ? null
+      : html`<blockquote><p><strong>${inline(step.title[language])}</strong></p>${prose(context, step.words[language])}</blockquote>`
+  return {
+    language,
+    path: topicPath(topic),
+    title: texts.pages.topicTitle(topic.name),
+    description: plain(topic.text),
+    lesson: lesson.name,
+    main: html`<p class="kind">${texts.kinds.topic}</p>
+<h1>${topic.name}</h1>
+${synonyms.length === 0 ? null : html`<p class="kind">${texts.also(synonyms)}</p>`}
+<div class="lead">${prose(context, topic.text)}</div>
+<p><a class="play" href="${liveAddress(context, stepParameters(lesson.name, topic.step))}">${texts.seeIt(number)}</a></p>
+<p><a href="${topic.docs}">${texts.docs}</a></p>
+<h2><a href="../${lessonPath(lesson.name)}">${texts.inLesson(number, lesson.scenario.title[language])}</a></h2>
+${quoted}
+${picture(context, lesson)}
+${topicLinks(topicsOf(index, lesson.name).filter((other) => other !== topic))}
+${exerciseLinks(context, [topic])}`,
+  }
+}
+
+function listPage({ language, index, texts }: Context): Page {
+  const { parts } = language === 'en' ? english : chinese
+  const about = texts.pages.about(index.lessons.length, index.topics.length)
+  const entry = ({ name, title }: LessonEntry): Markup =>
+    html`<li><a href="${lessonPath(name)}">${title}</a>${topicLinks(topicsOf(index, name), '')}</li>\n`
+  return {
+    language,
+    path: 'index.html',
+    title: texts.pages.title,
+    description: about,
+    lesson: 'pod-creation',
+    main: html`<h1>${texts.pages.title}</h1>
+<p class="lead">${about}</p>
+<p><a class="play" href="${rootFrom('index.html')}?lang=${language}">${texts.pages.open}</a></p>
+${partsOf(index.lessons).map(
+  ({ name, first, lessons }) =>
+    html`<h2>${parts[name]}</h2>\n<ol start="${first}">${lessons.map(entry)}</ol>\n`,
+)}`,
+  }
+}
+
+export function pagesOf(course: Course, language: Language): readonly Page[] {
+  const context = { language, index: indexOf(course, language), texts: topicTexts[language] }
+  return [
+    listPage(context),
+    ...course.lessons.flatMap((lesson, at) => [
+      lessonPage(context, lesson, at),
+      ...topicsOf(context.index, lesson.name).map((topic) => topicPage(context, topic, lesson)),
+    ]),
+  ]
+}

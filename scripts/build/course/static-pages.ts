@@ -1,0 +1,85 @@
+// A Vite plugin that writes the course's static pages, and a sitemap if `VITRINE_SITE` has the site's address. It needs no browser:
+// `npm run pictures` has put the lessons' pictures into `public/`.
+
+import { readFileSync } from 'node:fs'
+import type { Plugin } from 'vite'
+import { html } from './html.ts'
+import { COURSE, framed, LANGUAGES, pagePath, picturePath } from './page-frame.ts'
+import { pagesOf } from './pages.ts'
+import type { Course } from './read-course.ts'
+import { readCourse } from './read-course.ts'
+
+/**
+ * @returns the address with a `/` at its end, or null if none is given
+ * @throws if it is no address of a folder on the web
+ */
+export function parseSite(given: string | undefined): string | null {
+  if (given === undefined || given === '') return null
+  const url = URL.canParse(given) ? new URL(given) : null
+  if (url === null || !/^https?:$/.test(url.protocol) || url.search !== '' || url.hash !== '')
+    throw new Error(
+      `VITRINE_SITE is "${given}". It has to be an address such as https://example.org/vitrine/.`,
+    )
+  return url.href.replace(/\/?$/, '/')
+}
+
+const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8')
+
+/** The pages have the colours of the live page. Without a script, the theme follows the system. */
+function styles(): string {
+  const tokens = read('../../../src/ui/design/tokens.css')
+  const [light, dark] = tokens.match(/\{[^}]*--paper:[^}]*\}/g) ?? []
+  return `:root ${light}\n@media (prefers-color-scheme: dark) { :root ${dark} }\n${read('./pages.css')}`
+}
+
+function sitemap(site: string, paths: readonly string[]): string {
+  const entries = paths.flatMap((path) =>
+    LANGUAGES.map(
+      (language) =>
+        html`<url><loc>${site}${pagePath(language, path)}</loc>${LANGUAGES.map(
+          (one) => html`<xhtml:link rel="alternate" hreflang="${one}" href="${site}${pagePath(one, path)}"/>`,
+        )}</url>\n`,
+    ),
+  )
+  return html`<?xml version="1.0" encoding="UTF-8"?>
+<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9" xmlns:xhtml="http://www.w3.org/1999/xhtml">
+<url><loc>${site}</loc></url>
+${entries}</urlset>
+`.html
+}
+
+/** The contents of all files, by their paths in the build. */
+export function staticFiles(course: Course, site: string | null): ReadonlyMap<string, string> {
+  const pages = LANGUAGES.flatMap((language) => pagesOf(course, language))
+  const files = new Map(pages.map((page) => [pagePath(page.language, page.path), framed(page, site)]))
+  files.set(`${COURSE}/pages.css`, styles())
+  if (site !== null) files.set('sitemap.xml', sitemap(site, [...new Set(pages.map(({ path }) => path))]))
+  return files
+}
+
+export function staticPages(site = parseSite(process.env.VITRINE_SITE)): Plugin {
+  return {
+    name: 'vitrine:static-pages',
+    async generateBundle() {
+      for (const [fileName, source] of staticFiles(await readCourse(), site))
+        this.emitFile({ type: 'asset', fileName, source })
+    },
+    transformIndexHtml: () => [
+      {
+        tag: 'meta',
+        attrs: { property: 'og:image', content: (site ?? './') + picturePath('en', 'pod-creation') },
+        injectTo: 'head',
+      },
+    ],
+    configureServer({ middlewares }) {
+      middlewares.use(async ({ url = '' }, response, next) => {
+        const path = url.slice(1).split('?')[0] ?? ''
+        const isPage = path.startsWith(`${COURSE}/`) && /\.(html|css)$/.test(path)
+        const course = isPage ? await readCourse().catch(next) : undefined
+        const source = course === undefined ? undefined : staticFiles(course, site).get(path)
+        if (source === undefined) return next()
+        response.setHeader('Content-Type', `text/${path.split('.').at(-1)}; charset=utf-8`).end(source)
+      })
+    },
+  }
+}

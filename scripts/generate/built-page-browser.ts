@@ -1,0 +1,32 @@
+// Builds the page, serves it, and opens a browser, for the scripts that take pictures of it.
+import type { Browser } from '@playwright/test'
+import { chromium } from '@playwright/test'
+import { build, preview } from 'vite'
+import { findChromium } from '../run/chromium.mjs'
+import { root } from '../run/install.mjs'
+
+/**
+ * @param use gets the browser, and the page's address with a `/` at its end
+ * @throws if there is no Chromium
+ */
+export async function withBuiltPage(
+  use: (browser: Browser, address: string) => Promise<void>,
+): Promise<void> {
+  const browserPath = findChromium()
+  if (browserPath === undefined)
+    throw new Error('There is no Chromium. Run npm test once, which installs one.')
+  await build({ root, logLevel: 'warn' })
+  const server = await preview({ root, logLevel: 'warn', preview: { port: 0 } })
+  const address = server.httpServer.address()
+  if (address === null || typeof address === 'string') throw new Error('The server has no port.')
+  const browser = await chromium.launch({
+    ...(browserPath === 'playwright' ? {} : { executablePath: browserPath }),
+    args: process.getuid?.() === 0 ? ['--no-sandbox'] : [],
+  })
+  try {
+    await use(browser, `http://127.0.0.1:${address.port}/`)
+  } finally {
+    await browser.close()
+    await server.close()
+  }
+}
