@@ -1,6 +1,6 @@
 // `npm run size`: compares the compressed JavaScript of a lesson with its budgets: until the lesson is visible, and until it
 // can be played. The first part has the entry, the page of a lesson with its imports, the texts of one language and the stored
-// first frame. The second part also has the worker with the simulation.
+// first frame. The second part also has the worker with the simulation. The start page has the first budget, too.
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, relative } from 'node:path'
@@ -23,7 +23,8 @@ function largestChunk(...beginnings: readonly string[]): string {
   return others.reduce((largest, file) => (sizeOf(file) > sizeOf(largest) ? file : largest), first)
 }
 
-const always = [largestChunk(...languages.map((language) => `${language}-`)), largestChunk('first-frame-')]
+const language = largestChunk(...languages.map((one) => `${one}-`))
+const always = [language, largestChunk('first-frame-')]
 
 /**
  * On a slow phone connection (1.6 Mbit/s), 250 KB take a little more than a second, and 900 KB four and a half. About 60 KB of the
@@ -31,7 +32,12 @@ const always = [largestChunk(...languages.map((language) => `${language}-`)), la
  */
 const budgets = [
   { until: 'a lesson is seen', kilobytes: 250, files: [...firstLoad(dist, ['app'], false), ...always] },
-  { until: 'it can be played', kilobytes: 900, files: [...firstLoad(dist, ['app']), ...always] },
+  {
+    until: 'the start page is seen',
+    kilobytes: 250,
+    files: [...firstLoad(dist, ['start-page'], false), language],
+  },
+  { until: 'a lesson can be played', kilobytes: 900, files: [...firstLoad(dist, ['app']), ...always] },
 ]
 
 for (const { until, kilobytes, files } of budgets) {

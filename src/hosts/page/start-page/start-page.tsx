@@ -1,4 +1,4 @@
-// The start page: a live cluster, and below it the lessons, the exercises and the lab.
+// The start page: the search, a live cluster, and below it the lessons, the exercises and the lab.
 
 import '../../../ui/design/tokens.css'
 import '../../../ui/design/base.css'
@@ -8,10 +8,11 @@ import '../../../features/lessons/ui/course/live-cluster.css'
 import { lazy, Suspense } from 'react'
 import { ForTeachers } from '../../../features/lessons/ui/course/for-teachers.tsx'
 import { LessonList } from '../../../features/lessons/ui/course/lesson-list.tsx'
-import { lessons, partsOf } from '../../../features/lessons/ui/course/lessons.ts'
+import { lessons } from '../../../features/lessons/ui/course/lessons.ts'
 import { LiveCluster } from '../../../features/lessons/ui/course/live-cluster.tsx'
 import { invitationOf } from '../../../features/lessons/ui/course/next-lesson.ts'
-import { useTexts } from '../../../ui/i18n/use-texts.ts'
+import { partsOf } from '../../../features/lessons/ui/course/parts.ts'
+import { useLanguage, useTexts } from '../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../ui/page-frame/document-attributes.ts'
 import { Notices } from '../../../ui/page-frame/notices.tsx'
 import { LanguageSwitch, ThemeSwitch } from '../../../ui/page-frame/switches.tsx'
@@ -28,13 +29,17 @@ const OpenExercises = lazy(() =>
   })),
 )
 
+const SearchBox = lazy(() =>
+  import('../../../ui/topics/search-box.tsx').then((module) => ({ default: module.SearchBox })),
+)
+
 export { showStoredCluster } from '../../../features/lessons/ui/course/start-cluster.ts'
 
 export function StartPage() {
   const texts = useTexts().course
   const { app } = useTexts()
   const invitation = invitationOf(lessons, useProgress())
-  const parts = partsOf(lessons)
+  const language = useLanguage()
   // The parts below the first screen leave the processor to the simulation until it has sent a frame of its own.
   const hasStarted = useView(({ frames, lost }) => frames > 1 || lost !== null)
   useDocumentAttributes()
@@ -42,6 +47,9 @@ export function StartPage() {
     <div className="course">
       <header className="course-head">
         <b>{app.name}</b>
+        <div className="course-search">
+          <Suspense fallback={null}>{hasStarted ? <SearchBox /> : null}</Suspense>
+        </div>
         <LanguageSwitch />
         <ThemeSwitch />
       </header>
@@ -49,8 +57,9 @@ export function StartPage() {
       <main>
         <LiveCluster invitation={invitation} />
         <div className="course-way">
-          <LessonList title={texts.works} lessons={parts.works} first={1} />
-          <LessonList title={texts.breaks} lessons={parts.breaks} first={parts.works.length + 1} />
+          {partsOf(lessons).map(({ name, first, lessons: ofPart }) => (
+            <LessonList key={name} title={texts.parts[name]} lessons={ofPart} first={first} />
+          ))}
           <section className="lesson-list-part">
             <h2>{texts.practice.title}</h2>
             <Suspense fallback={null}>{hasStarted ? <PracticeLinks /> : null}</Suspense>
@@ -58,7 +67,12 @@ export function StartPage() {
         </div>
       </main>
       <Suspense fallback={null}>{hasStarted ? <OpenExercises /> : null}</Suspense>
-      <footer>{invitation === null ? null : <ForTeachers first={invitation.lesson.name} />}</footer>
+      <footer>
+        {invitation === null ? null : <ForTeachers first={invitation.lesson.name} />}
+        <a className="course-as-text" href={`./course/${language}/index.html`}>
+          {texts.asText}
+        </a>
+      </footer>
     </div>
   )
 }

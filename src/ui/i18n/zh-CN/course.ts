@@ -31,8 +31,14 @@ export const course: Texts<typeof english> = {
   left: (minutes: number) => `还剩 ${minutes} 分钟`,
   minutes: (minutes: number) => `${minutes} 分钟`,
   done: '✓ 已学完',
-  works: '怎样运作',
-  breaks: '出问题时',
+  parts: {
+    basics: '入门',
+    applications: '运行应用',
+    networking: '网络',
+    inside: '集群内部',
+    failures: '出故障时',
+  },
+  asText: '阅读文字版课程',
   practice: {
     title: '自己动手',
     incident: '出事了',

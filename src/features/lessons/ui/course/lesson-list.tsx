@@ -1,9 +1,11 @@
-// A part of the course: its lessons in order, each with its duration or the reader's progress.
+// A part of the course: its lessons in order, each with its terms, and its duration or the reader's progress.
 
+import { inPlace } from '../../../../ui/design/in-place.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { useProgress } from '../../../../ui/store/progress.ts'
 import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
+import terms from '../../../../ui/topics/course-index.ts?terms'
 import type { LessonSummary } from './lesson-summary.ts'
 import { minutesLeft, stepReached } from './next-lesson.ts'
 
@@ -15,7 +17,6 @@ interface LessonListProps {
 }
 
 export function LessonList({ title, lessons, first }: LessonListProps) {
-  if (lessons.length === 0) return null
   return (
     <section className="lesson-list-part">
       <h2>{title}</h2>
@@ -27,6 +28,8 @@ export function LessonList({ title, lessons, first }: LessonListProps) {
     </section>
   )
 }
+
+const term = (name: string) => <span>{name}</span>
 
 function LessonListItem({ lesson, number }: { readonly lesson: LessonSummary; readonly number: number }) {
   const texts = useTexts().course
@@ -52,6 +55,9 @@ function LessonListItem({ lesson, number }: { readonly lesson: LessonSummary; re
             : step > 1
               ? texts.left(minutesLeft(lesson.minutes[language], step, count))
               : texts.minutes(lesson.minutes[language])}
+        </span>
+        <span className="lesson-list-terms">
+          {inPlace((terms[lesson.name] ?? []).map(translated).map(term))}
         </span>
       </a>
     </li>

@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest'
-import { lessons, partsOf } from './lessons.ts'
+import terms from '../../../../ui/topics/course-index.ts?terms'
+import { lessons } from './lessons.ts'
+import { partsOf } from './parts.ts'
 
-test('the course begins with what it is all for, and has both parts', () => {
-  const { works, breaks } = partsOf(lessons)
-  expect(works.map(({ name }) => name).slice(0, 2)).toEqual(['why-kubernetes', 'who-is-who'])
-  expect(breaks[0]?.name).toBe('fair-shares')
+test('the course has thirty lessons in five parts of six, and each lesson has its terms', () => {
+  expect(partsOf(lessons).map((part) => [part.first, part.lessons.length])).toEqual(
+    [1, 7, 13, 19, 25].map((first) => [first, 6]),
+  )
+  expect(lessons.filter(({ name }) => (terms[name] ?? []).length === 0)).toEqual([])
 })
 
 test('a lesson is summed up from its scenario', () => {

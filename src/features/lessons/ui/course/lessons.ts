@@ -1,4 +1,4 @@
-// The course: the lessons that exist, in their order and parts, and the lab.
+// The course: the lessons that exist, in their order, and the lab.
 
 import summaries from '../../scenarios/index.ts?summaries'
 import type { LessonSummary } from './lesson-summary.ts'
@@ -11,13 +11,3 @@ export const lab: LessonSummary | null = summaries.find(({ name }) => name === L
 
 export const lessonNamed = (name: string): LessonSummary | undefined =>
   lessons.find((lesson) => lesson.name === name)
-
-export type Part = 'works' | 'breaks'
-
-/** The lesson that the second part begins with. */
-const FIRST_OF_BREAKS = 'fair-shares'
-
-export function partsOf(all: readonly LessonSummary[]): Readonly<Record<Part, readonly LessonSummary[]>> {
-  const border = all.findIndex(({ name }) => name === FIRST_OF_BREAKS)
-  return border < 0 ? { works: all, breaks: [] } : { works: all.slice(0, border), breaks: all.slice(border) }
-}
