@@ -6,9 +6,9 @@
     zh-CN: [deploy, 无状态, 无状态应用, 工作负载]
   text:
     en: >-
-      A Deployment says which version of a stateless application should run, and in how many copies. It creates a ReplicaSet for each version of its Pod template, and moves from the old one to the new one step by step. Only a change to that template starts a rollout, and scaling doesn’t.
+      A Deployment is the workload for stateless applications: it says which version should run, in how many copies. It creates a ReplicaSet for each version of its Pod template, and moves from the old one to the new one step by step. Only a change to that template starts a rollout, and scaling doesn’t.
     zh-CN: >-
-      Deployment 用来部署无状态应用，声明运行哪个版本、要几个副本。它为每一版 Pod 模板创建一个 ReplicaSet，再用新的逐步替换旧的。只有修改 Pod 模板才会触发更新，调整副本数不会。
+      Deployment 是部署无状态应用的工作负载，声明运行哪个版本、要几个副本。它为每一版 Pod 模板创建一个 ReplicaSet，再用新的逐步替换旧的。只有修改 Pod 模板才会触发更新，调整副本数不会。
   lesson: rolling-update
   step: three-ready
   docs: concepts/workloads/controllers/deployment/
@@ -16,13 +16,13 @@
 - id: rolling-update
   name: { en: Rolling update, zh-CN: 滚动更新 }
   also:
-    en: [RollingUpdate, rollout, rollback, maxSurge, maxUnavailable, zero downtime]
-    zh-CN: [滚动升级, 滚动发布, 上线, 回滚, RollingUpdate, rollout, maxSurge, maxUnavailable]
+    en: [RollingUpdate, rollout, rollback, revision, maxSurge, maxUnavailable, zero downtime]
+    zh-CN: [滚动升级, 滚动发布, 上线, 回滚, 历史版本, RollingUpdate, rollout, maxSurge, maxUnavailable]
   text:
     en: >-
-      A rolling update replaces Pods a few at a time, so the application keeps serving. `maxSurge` limits the extra Pods and `maxUnavailable` the missing ones, and the rollout only goes on as new Pods get ready. A stuck rollout never goes back by itself: the rollback is `kubectl rollout undo`.
+      A rolling update replaces Pods a few at a time, so the application keeps serving. `maxSurge` limits the extra Pods and `maxUnavailable` the missing ones, and the rollout only goes on as new Pods get ready. A stuck rollout never rolls back by itself: `kubectl rollout undo` returns to the previous revision.
     zh-CN: >-
-      滚动更新分批替换 Pod，更新期间服务不中断。`maxSurge` 限制最多多出几个，`maxUnavailable` 限制最多缺几个，新 Pod 就绪后才继续替换。更新卡住时不会自动回滚，要执行 `kubectl rollout undo`。
+      滚动更新分批替换 Pod，更新期间服务不中断。`maxSurge` 限制最多多出几个，`maxUnavailable` 限制最多缺几个，新 Pod 就绪后才继续替换。更新卡住时不会自动回滚，要用 `kubectl rollout undo` 退回历史版本。
   lesson: rolling-update
   step: rolled-out
   docs: concepts/workloads/controllers/deployment/#rolling-update-deployment
@@ -151,7 +151,7 @@
       存活探针判断容器是不是已经卡死、需要重启。默认连续失败 3 次，kubelet 就杀掉容器，在原 Pod 里重新启动。它只应检查程序自身，如果连数据库也检查，数据库一抖动，所有副本都会重启。
   lesson: probes
   step: opening
-  docs: tasks/configure-pod-container/configure-liveness-readiness-startup-probes/#define-a-liveness-http-request
+  docs: tasks/configure-pod-container/configure-liveness-readiness-startup-probes/#define-a-liveness-command
 
 - id: startup-probe
   name: { en: Startup probe, zh-CN: 启动探针 }

@@ -30,13 +30,13 @@
 - id: container
   name: { en: Container, zh-CN: 容器 }
   also:
-    en: [image, container image, Docker, cgroup, Linux namespace, kernel namespace]
-    zh-CN: [镜像, 容器镜像, Docker, cgroup, Linux 命名空间, 内核命名空间]
+    en: [image, container image, Docker, cgroup, Linux namespace, kernel namespace, network namespace, OCI]
+    zh-CN: [镜像, 容器镜像, Docker, cgroup, Linux 命名空间, 内核命名空间, 网络命名空间, OCI]
   text:
     en: >-
-      A container is an isolated process, started from an image that holds a program and its files. Linux namespaces give it its own view of the system, and a cgroup limits its CPU and memory. Unlike a virtual machine it shares the host’s kernel, and images built with Docker run unchanged on Kubernetes.
+      A container is an isolated process, started from an image of a program and its files. Linux namespaces give it its own network and process list, and a cgroup limits its CPU and memory. Unlike a virtual machine it shares the host’s kernel, and Docker’s images follow the OCI standard, so Kubernetes runs them.
     zh-CN: >-
-      容器是一个被隔离的进程，由镜像启动，镜像里打包了程序和所需的文件。隔离靠 Linux 命名空间，限制 CPU 和内存靠 cgroup。与虚拟机不同，容器共用宿主机的内核；Docker 构建的镜像在 Kubernetes 上可以直接运行。
+      容器是一个被隔离的进程，由镜像启动，镜像里打包了程序和所需的文件。隔离进程和网络靠 Linux 命名空间，限制 CPU 和内存靠 cgroup。与虚拟机不同，容器共用宿主机的内核；Docker 镜像遵循 OCI 标准，在 Kubernetes 上可以直接运行。
   lesson: why-kubernetes
   step: started-again
   docs: concepts/containers/

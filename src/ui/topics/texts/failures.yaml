@@ -100,13 +100,13 @@
 - id: raft
   name: { en: Raft, zh-CN: Raft }
   also:
-    en: [consensus, follower, candidate, term, pre-vote]
-    zh-CN: [共识算法, 一致性算法, Follower, 跟随者, 候选人, 任期]
+    en: [consensus, log replication, follower, candidate, term, pre-vote]
+    zh-CN: [共识算法, 一致性算法, 日志复制, Follower, 跟随者, 候选人, 任期]
   text:
     en: >-
-      Raft is how etcd’s members agree: a leader takes every write and copies it to the followers, and it counts once a majority has it. When the leader falls silent, a follower becomes a candidate and asks for votes. Each election starts a new numbered term, and a higher term overrules a lower one.
+      Raft is how etcd’s members agree: a leader logs every write and replicates it to the followers, and it counts once a majority has it. When the leader falls silent, a follower becomes a candidate and asks for votes. Each election starts a new numbered term, and a higher term overrules a lower one.
     zh-CN: >-
-      Raft 是 etcd 的共识算法：写入都交给 Leader，再复制给 Follower，过半数存好才算数。收不到 Leader 的心跳，Follower 就成为候选人发起选举，得票过半即当选。每次选举都开始一个新任期，编号大的任期压过编号小的。
+      Raft 是 etcd 的共识算法：写入都由 Leader 记成日志，再复制给 Follower，过半数存好才算数。收不到 Leader 的心跳，Follower 就成为候选人发起选举，得票过半即当选。每次选举都开始一个新任期，编号大的任期压过编号小的。
   lesson: etcd-member-down
   step: new-leader
   docs: tasks/administer-cluster/configure-upgrade-etcd/

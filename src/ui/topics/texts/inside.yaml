@@ -3,7 +3,7 @@
   name: { en: list-watch, zh-CN: list-watch }
   also:
     en: [list, watch, list and watch, ListWatch, informer, polling, field selector]
-    zh-CN: [list, watch, 监听, 监视, ListWatch, Informer, 轮询, 字段选择器]
+    zh-CN: [list, watch, 监听, 监视, ListWatch, Informer, 字段选择器]
   text:
     en: >-
       With list-watch, a component first lists the objects it needs, perhaps narrowed by a field selector, then watches: kube-apiserver streams every later change over one open connection. An informer keeps a local copy current this way, so no polling is needed. A broken watch resumes where it was, or starts over with a new list.
@@ -16,8 +16,8 @@
 - id: resource-version
   name: { en: resourceVersion, zh-CN: resourceVersion }
   also:
-    en: [resource version, revision, optimistic concurrency]
-    zh-CN: [资源版本, 版本号, revision, 乐观锁, 乐观并发]
+    en: [resource version, optimistic concurrency]
+    zh-CN: [资源版本, 版本号, 乐观锁, 乐观并发]
   text:
     en: >-
       Every object carries a `resourceVersion`, which comes from the etcd revision at which it was last written. A list has one too, and a watch that starts from it misses no change. It also prevents lost updates: a write that names an outdated version is refused with `409 Conflict`.

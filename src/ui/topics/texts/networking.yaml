@@ -86,13 +86,13 @@
 - id: vxlan
   name: { en: VXLAN, zh-CN: VXLAN }
   also:
-    en: [overlay, overlay network, tunnel, encapsulation]
-    zh-CN: [Overlay, Overlay 网络, 覆盖网络, 隧道, 封装]
+    en: [overlay, overlay network, tunnel, encapsulation, MTU]
+    zh-CN: [Overlay, Overlay 网络, 覆盖网络, 隧道, 封装, MTU]
   text:
     en: >-
-      VXLAN is a tunnel that wraps a Pod’s packet in a UDP packet from one node to another. The network in between sees only node addresses, so such an overlay works almost anywhere. It costs 50 bytes a packet, encrypts nothing, and fails if a firewall blocks its port, 8472 with flannel.
+      VXLAN is a tunnel that wraps a Pod’s packet in a UDP packet from one node to another. The network in between sees only node addresses, so such an overlay works almost anywhere. It takes 50 bytes off the packet size (MTU), encrypts nothing, and fails if a firewall blocks its port, 8472 with flannel.
     zh-CN: >-
-      VXLAN 是一种隧道，把 Pod 的数据包封装进节点之间的 UDP 包。底层网络只看到节点的地址，所以这种 Overlay 网络几乎到处都能用。代价是每个包多 50 字节，它也不加密；防火墙如果拦了它的端口（flannel 用 8472），跨节点就不通。
+      VXLAN 是一种隧道，把 Pod 的数据包封装进节点之间的 UDP 包。底层网络只看到节点的地址，所以这种 Overlay 网络几乎到处都能用。代价是每个包多 50 字节，Pod 的 MTU 要相应调小，而且不加密；防火墙如果拦了它的端口（flannel 用 8472），跨节点就不通。
   lesson: pod-to-pod
   step: wrapped
   docs: concepts/cluster-administration/networking/
@@ -157,12 +157,12 @@
   name: { en: CoreDNS, zh-CN: CoreDNS }
   also:
     en: [DNS, cluster DNS, kube-dns, name resolution, resolver, service discovery]
-    zh-CN: [DNS, 集群 DNS, kube-dns, 域名解析, 名字解析, 服务发现]
+    zh-CN: [DNS, 集群 DNS, kube-dns, 域名解析, 名字解析, 解析库, 服务发现]
   text:
     en: >-
       CoreDNS is the cluster’s DNS server, which each Pod finds in its `/etc/resolv.conf`. To resolve the name `shop`, the Pod’s resolver completes it with a search domain to `shop.default.svc.cluster.local`, and CoreDNS, which watches all Services, answers with the ClusterIP. It forwards outside names upstream, so when it’s down, those fail too.
     zh-CN: >-
-      CoreDNS 是集群的 DNS 服务器，地址写在 Pod 的 `/etc/resolv.conf` 里。解析 `shop` 时，Pod 先用搜索域补全成 `shop.default.svc.cluster.local`，CoreDNS 监听着所有 Service，直接返回 ClusterIP。外部域名由它转发给上游，所以它一停，外部域名也解析不了。
+      CoreDNS 是集群的 DNS 服务器，地址写在 Pod 的 `/etc/resolv.conf` 里。解析 `shop` 时，Pod 里的解析库先用搜索域补全成 `shop.default.svc.cluster.local`，CoreDNS 监听着所有 Service，直接返回 ClusterIP。外部域名由它转发给上游，所以它一停，外部域名也解析不了。
   lesson: dns
   step: answer
   docs: concepts/services-networking/dns-pod-service/
@@ -226,11 +226,11 @@
 - id: ingress
   name: { en: Ingress, zh-CN: Ingress }
   also:
-    en: [ingress controller, IngressClass, ingress-nginx, reverse proxy]
-    zh-CN: [Ingress 控制器, Ingress Controller, IngressClass, ingress-nginx, 反向代理, 七层路由]
+    en: [ingress controller, IngressClass, ingress-nginx, reverse proxy, layer 7]
+    zh-CN: [Ingress 控制器, Ingress Controller, IngressClass, ingress-nginx, 反向代理, 七层路由, 七层转发]
   text:
     en: >-
-      An Ingress is a set of rules that route HTTP and HTTPS requests from outside to Services, by host name and path. An ingress controller, usually a reverse proxy behind one load balancer, follows them, so many sites share one address. You must install that controller: without it, an Ingress does nothing.
+      An Ingress is a set of layer 7 rules that route HTTP and HTTPS requests from outside to Services, by host name and path. An ingress controller, usually a reverse proxy behind one load balancer, follows them, so many sites share one address. You must install that controller: without it, an Ingress does nothing.
     zh-CN: >-
       Ingress 是一组七层路由规则，按域名和路径把外部的 HTTP、HTTPS 请求转给不同的 Service。执行规则的是 Ingress 控制器，通常是负载均衡器后面的一个反向代理，多个站点因此能共用一个地址。控制器要另外安装，没有它，Ingress 不起任何作用。
   lesson: ingress
