@@ -164,7 +164,7 @@
     zh-CN: >-
       CRD（自定义资源定义）为 Kubernetes API 增加一种新的资源类型。kube-apiserver 会校验并保存这种自定义资源，kubectl、RBAC 和监听的用法都和内置资源一样。CRD 本身不带任何行为，没有控制器处理，这些对象就只是记录。
   lesson: operators
-  step: opening
+  step: nothing
   docs: concepts/extend-kubernetes/api-extension/custom-resources/
 
 - id: operator
@@ -178,21 +178,21 @@
     zh-CN: >-
       Operator 就是 CRD 加自定义控制器，把数据库等应用的运维经验写成程序。它通常运行在 Pod 里，通过 kube-apiserver 监听自定义资源，不断调谐，创建或修复所需的对象。Operator 停了，应用照常运行，只是变更要等它恢复后才处理。
   lesson: operators
-  step: opening
+  step: loop
   docs: concepts/extend-kubernetes/operator/
 
 - id: reconcile
   name: { en: Reconcile, zh-CN: 调谐 }
   also:
-    en: [reconciling, reconciliation, reconcile loop, control loop, desired state, current state, declarative, declarative API, spec, status]
-    zh-CN: [Reconcile, 协调, 调和, 调谐循环, 控制循环, 控制回路, 期望状态, 当前状态, 实际状态, 声明式, 声明式 API, spec, status]
+    en: [reconciling, reconciliation, reconcile loop, control loop, desired state, current state, declarative, declarative API, level-triggered, spec, status]
+    zh-CN: [Reconcile, 协调, 调和, 调谐循环, 控制循环, 控制回路, 期望状态, 当前状态, 实际状态, 声明式, 声明式 API, 水平触发, spec, status]
   text:
     en: >-
-      To reconcile is to compare the desired state, an object’s `spec`, with the current state, and take a step to close the gap. Controllers do it again and again, and report what they find in `status`. They compare states rather than replay events, so one that was down simply catches up.
+      To reconcile is to compare the desired state, an object’s `spec`, with the current state, and take a step to close the gap. Controllers do it again and again, and report what they find in `status`. They’re level-triggered: they compare states rather than replay events, so one that was down simply catches up.
     zh-CN: >-
-      调谐就是比较期望状态（对象的 `spec`）和当前状态，再设法消除差异。控制器反复这样做，并把结果写进 `status`，所以你只需声明想要什么。它比较的是状态，不是逐条重放事件，因此停机期间错过了变化，恢复后也能补上。
+      调谐就是比较期望状态（对象的 `spec`）和当前状态，再设法消除差异。控制器反复这样做，并把结果写进 `status`，所以你只需声明想要什么。它只看状态而不逐条重放事件，这叫水平触发，即使错过了变化，恢复后也能补上。
   lesson: operators
-  step: opening
+  step: reconciles
   docs: concepts/architecture/controller/#desired-vs-current
 
 - id: large-clusters
