@@ -111,11 +111,22 @@ export type LocalEvent =
       /** The duration of a pull. */
       readonly tookMicros?: number
       readonly exitCode?: number
+      /** Why a container ended, if its exit code doesn't show it: `OOMKilled`. */
+      readonly reason?: string
       readonly ip?: string
       /** The namespaces a container joins, by kind: {"net": "sandbox 3f2a…", …}. */
       readonly namespaces?: Readonly<Record<string, string>>
       readonly text: string
     }
+  /** The kubelet has measured a running container, and a figure has changed. */
+  | ({
+      readonly type: 'usage'
+      readonly pod: string
+      readonly uid: string
+      readonly container: string
+    } & ContainerUsage)
+  /** The use of a node's memory in bytes, while one of its Pods has an annotated use. `used` is 0 after that. */
+  | { readonly type: 'node-memory'; readonly node: string; readonly used: number; readonly capacity: number }
   /** The use of a node's disk in bytes, recorded when images or large files come and go. */
   | { readonly type: 'disk'; readonly free: number; readonly parts: readonly DiskPart[] }
   /**
@@ -172,6 +183,22 @@ export type LocalEvent =
   | { readonly type: 'panic'; readonly during: string; readonly message: string }
   /** Free text for the reader: a decision worth seeing that has no type of its own. */
   | { readonly type: 'note'; readonly text: string }
+
+/** In thousandths of a core, and in bytes. A request or a limit of 0 is none. */
+export interface ContainerUsage {
+  readonly cpu: number
+  readonly cpuRequest: number
+  readonly cpuLimit: number
+  readonly memory: number
+  readonly memoryRequest: number
+  readonly memoryLimit: number
+  /** True if it uses all the processor time that its limit allows. */
+  readonly throttled: boolean
+  /** The time that its newest request took, with the wait for its turn. 0: no request has taken any. */
+  readonly answerMillis: number
+  /** That of its Pod. */
+  readonly qosClass: string
+}
 
 /** An image, or the data that a Pod has written. */
 export interface DiskPart {

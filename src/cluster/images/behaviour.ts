@@ -84,6 +84,10 @@ export const isReadinessAnnotated = (annotations: Labels | undefined): boolean =
   (secondsOf(annotations[`${PREFIX}start-seconds`]) !== undefined ||
     annotations[`${PREFIX}ready`] !== undefined)
 
+/** True if annotations say how much CPU or memory the Pod's containers use. */
+export const isUsageAnnotated = (annotations: Labels | undefined): boolean =>
+  annotations !== undefined && (annotations[`${PREFIX}cpu`] ?? annotations[`${PREFIX}memory`]) !== undefined
+
 // cache: the default behaviour of an image, by its profile. An estimated 2 % of a large start.
 const usualBehaviours = new WeakMap<ImageProfile, Behaviour>()
 

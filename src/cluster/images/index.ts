@@ -7,6 +7,7 @@ export {
   containerBehaviour,
   isAnnotated,
   isReadinessAnnotated,
+  isUsageAnnotated,
   TERMINATION_LOG,
   usageAt,
   withOverride,

@@ -219,6 +219,12 @@ function recordedWords(event: RecordedEvent, facts: Facts): Words {
       )
     case 'runtime':
       return say(event.step, event.text, event.step !== 'pull-failed', `pods/${event.pod}`)
+    case 'usage': {
+      const used = `${event.container}: ${event.cpu}m, ${Math.round(event.memory / 2 ** 20)}Mi`
+      return say(event.throttled ? 'throttled' : 'usage', used, !event.throttled, `pods/${event.pod}`)
+    }
+    case 'node-memory':
+      return say('memory', `${(event.used / GIB).toFixed(1)} GiB used`)
     case 'disk':
       return say('disk', `${(event.free / GIB).toFixed(1)} GiB free`)
     case 'hops': {

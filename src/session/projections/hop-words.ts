@@ -188,6 +188,10 @@ function workWords(facts: Facts, kind: string): LocalizedText {
         : { en: `picks ${facts.node}`, 'zh-CN': `选中 ${facts.node}` }
     case 'runtime':
       return STEPS[facts.step ?? ''] ?? same(facts.step ?? '')
+    case 'usage':
+      return facts.throttled === 'true'
+        ? text('at its CPU limit', 'CPU 到了限制')
+        : text('measures the use', '测量用量')
     case 'host':
       return facts.step === 'up' ? POWER.on : POWER.off
     case 'process':

@@ -165,6 +165,8 @@ function isHeartbeat(body: unknown): boolean {
 function recordedLevel(event: TraceEvent): Level {
   switch (event.type) {
     case 'hops':
+    case 'usage':
+    case 'node-memory':
     case 'phase':
     case 'raft-entry':
     case 'raft-state':

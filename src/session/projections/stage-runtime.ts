@@ -88,7 +88,11 @@ function changed(pod: PodView, event: RuntimeEvent): PodView {
       return withContainers(pod, event, { state: 'running', exitCode: null })
     case 'container-exited':
     case 'container-killed':
-      return withContainers(pod, event, { state: 'exited', exitCode: event.exitCode ?? null })
+      return withContainers(pod, event, {
+        state: 'exited',
+        exitCode: event.exitCode ?? null,
+        endReason: event.reason ?? '',
+      })
     default:
       return pod
   }

@@ -2,11 +2,14 @@
 // `stage.ts` has the reducer that fills it. Every table has ids as keys, so that hosts can send differences.
 
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
+import type { ContainerUsage } from '../../kernel/trace.ts'
 
 export interface HostView {
   readonly name: string
   readonly role: string
   readonly up: boolean
+  /** In bytes. Absent: nothing says what its Pods use. */
+  readonly memory?: { readonly used: number; readonly capacity: number }
 }
 
 export interface ProcessView {
@@ -70,10 +73,26 @@ export interface ContainerView {
   /** The real state on the node. */
   readonly state: 'absent' | 'pulling' | 'created' | 'running' | 'exited'
   readonly exitCode: number | null
+  /** Why it last ended, if the exit code doesn't show it: `OOMKilled`. Empty or absent: nothing special. */
+  readonly endReason?: string
+  /** Its newest figures, also after its end. Absent: it hasn't run, or it has neither requests nor an annotated use. */
+  readonly usage?: UsageView
   readonly restarts: number
   readonly lives: Lives
   /** The folders that it shares with the Pod's other containers: its mounts of `emptyDir` volumes. */
   readonly mounts?: readonly { readonly name: string; readonly path: string }[]
+}
+
+/** In thousandths of a core, or in bytes. A request or a limit of 0 is none. */
+export interface ResourceUse {
+  readonly used: number
+  readonly request: number
+  readonly limit: number
+}
+
+export interface UsageView extends Pick<ContainerUsage, 'throttled' | 'answerMillis' | 'qosClass'> {
+  readonly cpu: ResourceUse
+  readonly memory: ResourceUse
 }
 
 /** The newest start and end times, alternating, in microseconds. The last one is a start while it runs. */

@@ -19,6 +19,7 @@ import type { StageState } from './stage-state.ts'
 import { change } from './stage-state.ts'
 import { reduceStorage } from './stage-storage.ts'
 import { reduceCommand, reduceOutput } from './stage-terminal.ts'
+import { reduceNodeMemory, reduceUsage } from './stage-usage.ts'
 import type { OpenRequestView, ProcessView } from './stage-view.ts'
 import { reduceAppend, reduceEntry } from './stage-writes.ts'
 import { Table } from './tables.ts'
@@ -184,6 +185,10 @@ function reduceRecorded(stage: StageState, event: RecordedEvent): StageState {
       return reduceStorage(stage, event)
     case 'runtime':
       return reduceRuntime(stage, event)
+    case 'usage':
+      return reduceUsage(stage, event)
+    case 'node-memory':
+      return reduceNodeMemory(stage, event)
     case 'raft-state': {
       const member = stage.members.get(event.process)
       if (member === undefined) return stage

@@ -86,6 +86,8 @@ export interface PodWorker {
   problems: Readonly<Record<string, Problem>>
   /** Null: there never was one. */
   probes: Record<string, ProbeState> | null
+  /** The figures that the trace has of each measured container, as a text to compare. Null: none is measured. */
+  usage: Record<string, string> | null
   /** Overrides the Pod's own grace period. */
   graceSeconds: number | null
   /** The Pod is no longer in the API. */
@@ -174,6 +176,8 @@ export interface KubeletState {
   readonly restartBackOff: BackOff
   readonly imageBackOff: BackOff
   pressure: Pressure
+  /** The node's use of memory as the trace has it, in bytes; 0: it has none. */
+  tracedMemory: number
   /** True once the informers have their first lists. Work on Pods begins when `runtimeListed` is true as well. */
   apiSynced: boolean
   runtimeListed: boolean

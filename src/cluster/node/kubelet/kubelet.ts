@@ -62,6 +62,7 @@ import {
 } from './node/node-tasks.ts'
 import { NO_PRESSURE } from './node/shortages.ts'
 import { STATS_PATH, serveStats } from './node/stats-summary.ts'
+import { traceUsage } from './node/usage-trace.ts'
 import { performEffect } from './perform.ts'
 import { reportAnswered } from './pods/pod-reports.ts'
 import { acceptPod, beginWork, considerPod } from './pods/pod-sources.ts'
@@ -187,6 +188,7 @@ export const kubelet: ProcessDefinition<KubeletState, KubeletConfig, Message> = 
       nodeName: node,
       apiNode: null,
       pressure: NO_PRESSURE,
+      tracedMemory: 0,
       imagesChanged: false,
       runtimeLostAt: null,
       runtimeListed: false,
@@ -264,8 +266,10 @@ export const kubelet: ProcessDefinition<KubeletState, KubeletConfig, Message> = 
         if (streamRefused(state, message.id, message.result, context)) return
         return criAnswered(state, takeAnswered(state, message.id), message.result, context, parts)
       case 'request':
-        if (message.request.path === STATS_PATH) return serveStats(state, message, delivery.from, context)
-        return serveOther(state, message, delivery.from, context)
+        if (message.request.path !== STATS_PATH) return serveOther(state, message, delivery.from, context)
+        // The trace has the figures before anybody who acts on them.
+        traceUsage(state, context)
+        return serveStats(state, message, delivery.from, context)
       case 'stream':
         relay(state, delivery as Delivery<StreamMessage>, context)
         return

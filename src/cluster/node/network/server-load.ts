@@ -9,6 +9,8 @@ import { networkOf } from '../../network/addresses.ts'
 interface Load {
   /** The time at which all requests so far will be answered. */
   readonly busyUntil: number
+  /** The time from the newest request to its answer. */
+  readonly took: number
   /** The costs of each window of time, keyed by its number, the oldest first. */
   readonly spent: readonly (readonly [window: number, time: number])[]
 }
@@ -45,7 +47,7 @@ export function work(
   const recent = (load?.spent ?? []).filter(([window]) => window >= windowOf(now) - 1)
   // The container used last stands last, so that the first is the one to forget.
   loads.delete(container)
-  loads.set(container, { busyUntil, spent: spread(recent, begin, busyUntil, cores) })
+  loads.set(container, { busyUntil, took: busyUntil - now, spent: spread(recent, begin, busyUntil, cores) })
   const [oldest] = loads.keys()
   if (loads.size > MAX_CONTAINERS && oldest !== undefined) loads.delete(oldest)
   return micros(busyUntil)
@@ -65,10 +67,23 @@ function spread(spent: Load['spent'], begin: number, end: number, cores: number)
   return [...sums]
 }
 
+const loadsHere = (context: Context): ServerLoads['loads'] =>
+  (context.diskOf(networkOf(context.host)) as ServerLoads | undefined)?.loads ?? null
+
+/** True if a container of this machine has ever worked on a request. */
+export const hasLoads = (context: Context): boolean => loadsHere(context) !== null
+
+/** The time that the container's newest request took; 0: it has had none for a whole window. */
+export function answerMicrosOf(container: string, context: Context): number {
+  const load = loadsHere(context)?.get(container)
+  return load === undefined || load.busyUntil < context.now - WINDOW ? 0 : load.took
+}
+
 /** The container's use of processor time for requests, in thousandths of a core, averaged over the last whole window. */
 export function loadOf(container: string, context: Context): number {
-  const disk = context.diskOf(networkOf(context.host)) as ServerLoads | undefined
   const last = windowOf(context.now) - 1
-  const entry = disk?.loads?.get(container)?.spent.find(([window]) => window === last)
+  const entry = loadsHere(context)
+    ?.get(container)
+    ?.spent.find(([window]) => window === last)
   return entry === undefined ? 0 : (entry[1] / WINDOW) * 1000
 }

@@ -161,6 +161,7 @@ function traceExit(state: ShimState, status: ContainerStatus, killed: boolean, c
     step: 'container-exited',
     ...who,
     exitCode: status.exitCode,
+    ...(why === '' ? {} : { reason: status.reason }),
     text,
   })
 }

@@ -14,6 +14,7 @@ import { enforceDiskLimits, watchPressure } from './eviction.ts'
 import type { NodeFacts } from './node-status.ts'
 import { newNode, nodeStatus, sameNodeStatus } from './node-status.ts'
 import { isPressed, isShort } from './shortages.ts'
+import { traceUsage } from './usage-trace.ts'
 
 const STATUS_PERIOD = seconds(10)
 const REPORT_PERIOD = seconds(300)
@@ -63,6 +64,7 @@ export function nodeReportOf(state: KubeletState, fresh: Node | null, times: Tim
 /** A turn of the status loop. In a large cluster at rest, kubelets only do this and renew their Leases. */
 export function statusTick(state: KubeletState, context: Context, runner: KubeletRunner): void {
   context.timer(STATUS_PERIOD, TICK)
+  traceUsage(state, context)
   if (isShort(state, context))
     for (const reason of watchPressure(state, context, runner)) nodeEvent(state, reason, context, runner)
   enforceDiskLimits(state, context, runner)

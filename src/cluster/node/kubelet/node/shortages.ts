@@ -1,9 +1,12 @@
 // Detects that a node runs short of memory or disk space. `eviction.ts` has the reaction.
+
 import type { Context } from '../../../../kernel/process.ts'
+import { unitValue } from '../../../api/formats/quantity.ts'
 import type { DiskUse } from '../../disk.ts'
 import { bytesOfImages, DISK_BYTES, freeBeside } from '../../disk.ts'
 import type { ContainerdDisk } from '../../runtime/store.ts'
 import type { KubeletState, Pressure, Shortage } from '../kubelet-state.ts'
+import { annotatedNodeMemory } from './stats-summary.ts'
 
 /** Memory is reclaimed first. */
 export const SHORTAGES: readonly Shortage[] = ['memory', 'disk']
@@ -42,9 +45,18 @@ export function leftOf(state: KubeletState, shortage: Shortage, context: Context
     const free = freeOnDisk(state, context)
     return free < THRESHOLDS.disk ? free : null
   }
-  // The memory that containers use doesn't count here: only a fault makes a node short of memory.
+  const free = freeMemory(state, context)
+  return free < THRESHOLDS.memory ? free : null
+}
+
+/** In bytes. A program outside of Pods can use the memory up, and so can Pods whose use is annotated. */
+function freeMemory(state: KubeletState, context: Context): number {
   const mebibytes = context.impairment('memory-available')
-  return typeof mebibytes === 'number' && mebibytes * MiB < THRESHOLDS.memory ? mebibytes * MiB : null
+  if (typeof mebibytes === 'number') return mebibytes * MiB
+  const used = annotatedNodeMemory(state, context)
+  return used === null
+    ? Number.POSITIVE_INFINITY
+    : Math.max(0, unitValue(state.config.capacity.memory) - used)
 }
 
 export const isPressed = (state: KubeletState, shortage: Shortage): boolean =>

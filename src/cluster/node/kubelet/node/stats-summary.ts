@@ -7,7 +7,7 @@ import { CONTENT_JSON } from '../../../api/http.ts'
 import type { RequestMessage, ResponseMessage } from '../../../api/messages.ts'
 import type { Container, Pod } from '../../../api/objects.ts'
 import type { StatsSummary } from '../../../api/stats.ts'
-import { containerBehaviour, usageAt } from '../../../images/index.ts'
+import { containerBehaviour, isUsageAnnotated, usageAt } from '../../../images/index.ts'
 import { loadOf } from '../../network/server-load.ts'
 import type { KubeletState, PodWorker } from '../kubelet-state.ts'
 import { isRunning, latestContainer } from '../pods/pod-runtime.ts'
@@ -24,7 +24,12 @@ const usage = (cpuMilli: number, memory: number): Usage => ({
   memory: { workingSetBytes: memory },
 })
 
-function usageOf({ pod, runtime }: PodWorker, container: Container, context: Context): Usage | null {
+/** In thousandths of a core, and in bytes. Null: the container doesn't run. */
+export function containerUsage(
+  { pod, runtime }: PodWorker,
+  container: Container,
+  context: Context,
+): { readonly cpu: number; readonly memory: number } | null {
   const status = latestContainer(runtime, container.name)
   if (status === undefined || !isRunning(status)) return null
   const { cpu, memory } = containerBehaviour(container, pod.metadata.annotations).usage
@@ -32,12 +37,23 @@ function usageOf({ pod, runtime }: PodWorker, container: Container, context: Con
   const limit = container.resources?.limits?.cpu
   const used = usageAt(cpu, seconds) + loadOf(status.id, context)
   // The kernel lets a container have no more.
-  return usage(limit === undefined ? used : Math.min(used, milliValue(limit)), usageAt(memory, seconds))
+  return {
+    cpu: limit === undefined ? used : Math.min(used, milliValue(limit)),
+    memory: usageAt(memory, seconds),
+  }
 }
 
 /** The bytes that a container uses; 0 while it doesn't run. */
 export const memoryUse = (worker: PodWorker, container: Container, context: Context): number =>
-  usageOf(worker, container, context)?.memory.workingSetBytes ?? 0
+  containerUsage(worker, container, context)?.memory ?? 0
+
+/** The bytes that the whole node uses. Null: no annotation says what a Pod uses, and an image's own use is a guess. */
+export function annotatedNodeMemory(state: KubeletState, context: Context): number | null {
+  for (const { pod } of state.workers.values())
+    if (isUsageAnnotated(pod.metadata.annotations))
+      return statsSummary(state, context).node.memory.workingSetBytes
+  return null
+}
 
 const referenceTo = ({ metadata: { name, namespace = '', uid } }: Pod) => ({ name, namespace, uid })
 
@@ -45,8 +61,8 @@ export function statsSummary({ workers, config }: KubeletState, context: Context
   const pods = [...workers.values()].map((worker) => ({
     podRef: referenceTo(worker.pod),
     containers: worker.pod.spec.containers.flatMap((container) => {
-      const used = usageOf(worker, container, context)
-      return used === null ? [] : [{ name: container.name, ...used }]
+      const used = containerUsage(worker, container, context)
+      return used === null ? [] : [{ name: container.name, ...usage(used.cpu, used.memory) }]
     }),
   }))
   const all = pods.flatMap(({ containers }) => containers)

@@ -1,4 +1,5 @@
 // The timers that belong to a Pod: retries, probes, deadlines. They come to nothing when the Pod is gone.
+
 import type { Context } from '../../../../kernel/process.ts'
 import type { ProbeAnswer } from '../../../images/index.ts'
 import { containerReference } from '../containers/container-reference.ts'
@@ -6,6 +7,8 @@ import type { ProbeMessage, ProbeTurn } from '../containers/prober.ts'
 import { countProbe, runProbe } from '../containers/prober.ts'
 import type { KubeletRunner } from '../kubelet-runner.ts'
 import type { KubeletState, PodWorker } from '../kubelet-state.ts'
+import type { UsageMessage } from '../node/usage-trace.ts'
+import { traceUsage } from '../node/usage-trace.ts'
 import type { KubeletParts } from '../runtime-link.ts'
 import type { RefreshMessage } from '../volumes/refresh.ts'
 import type { ReportReconcileMessage, ReportRetryMessage } from './pod-reports.ts'
@@ -21,6 +24,7 @@ export type PodTimerMessage =
   | ReportReconcileMessage
   | ProbeMessage
   | RefreshMessage
+  | UsageMessage
 
 export function podTimer(
   state: KubeletState,
@@ -50,6 +54,8 @@ export function podTimer(
       if (worker.work === 'sync')
         runner.start(state, 'refreshVolumes', [worker.pod, message.versions], context)
       return
+    case 'usage-changes':
+      return traceUsage(state, context)
     case 'probe': {
       const turn = runProbe(worker, message, state.config.containerd ?? state.runtime, context)
       if ('command' in turn) runner.start(state, 'execProbe', [message, turn], context)

@@ -15,6 +15,7 @@ import type { KubeletState, PodWorker } from '../kubelet-state.ts'
 import { NO_PROBLEMS } from '../kubelet-state.ts'
 import { collectFrom, collectLeftovers } from '../node/garbage.ts'
 import { writtenHere } from '../node/shortages.ts'
+import { tracePodUsage } from '../node/usage-trace.ts'
 import type { Resize } from './container-resources.ts'
 import { haveSameResources } from './container-resources.ts'
 import { sendReport, statusChanged, updateStatus } from './pod-reports.ts'
@@ -64,6 +65,7 @@ export function createWorker(
     dirty: false,
     problems: NO_PROBLEMS,
     probes: null,
+    usage: null,
     graceSeconds: null,
     gone: false,
     status: pod.status,
@@ -134,6 +136,8 @@ export function syncFinished(
   runner: KubeletRunner,
 ): void {
   worker.busy = false
+  // A sync may have changed the limits.
+  tracePodUsage(worker, context)
   if (worker.stale) scheduleRelist(state, worker, context)
   if (outcome.kind === 'retry') {
     const jittered = BACK_OFF_PERIOD * (1 + BACK_OFF_JITTER * context.random())

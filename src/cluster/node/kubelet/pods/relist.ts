@@ -9,6 +9,7 @@ import type { ContainerStatus, CriEventMessage, PodSandboxStatus } from '../../r
 import { startProbes } from '../containers/prober.ts'
 import type { KubeletState, PodWorker } from '../kubelet-state.ts'
 import { collectLeftovers } from '../node/garbage.ts'
+import { watchUsage } from '../node/usage-trace.ts'
 import { applyCriEvent, EMPTY_RUNTIME, frozenRuntime, isRunning } from './pod-runtime.ts'
 
 const RELIST_PERIOD = seconds(1)
@@ -79,7 +80,7 @@ export function applyIncoming(worker: PodWorker, context: Context): boolean {
   return notable
 }
 
-/** Begins the probes of containers that were not known to run. */
+/** Begins to probe and to measure containers that were not known to run. */
 export function watchContainers(
   worker: PodWorker,
   known: readonly ContainerStatus[],
@@ -88,8 +89,9 @@ export function watchContainers(
   const { containers } = worker.runtime
   for (let place = 0; place < containers.length; place++) {
     const status = containers[place]
-    if (status !== undefined && isRunning(status) && !isKnownToRun(status, known))
-      startProbes(worker, status, context)
+    if (status === undefined || !isRunning(status) || isKnownToRun(status, known)) continue
+    startProbes(worker, status, context)
+    watchUsage(worker, status, context)
   }
 }
 
