@@ -19,6 +19,8 @@ export interface DiagramItemProps {
   readonly subject: Subject
   /** The text for screen readers: the name and the state. */
   readonly name: string
+  /** The id of a part that says more about it. Screen readers skip the other contents of a button. */
+  readonly describedBy?: string | undefined
   readonly className: string
   /** The key of the API object that the item represents. Events refer to the object by this key. */
   readonly object?: string
@@ -82,6 +84,7 @@ function isEmpty(table: object): boolean {
 export function DiagramItem({
   subject,
   name,
+  describedBy,
   className,
   object,
   now = false,
@@ -131,6 +134,7 @@ export function DiagramItem({
       data-emphasis={emphasis}
       data-now={now}
       aria-label={faults === '' ? name : `${name}, ${texts.faulted(faults)}`}
+      aria-describedby={describedBy}
       aria-pressed={emphasis === 'selected'}
       aria-haspopup="menu"
       className={`stage-item ${className}`}

@@ -40,6 +40,7 @@ const WORK: ReadonlySet<string> = new Set([
   'reconcile',
   'schedule',
   'runtime',
+  'usage',
   'host',
   'process',
   'leadership',

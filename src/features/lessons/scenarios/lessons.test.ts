@@ -90,7 +90,17 @@ function play(scenario: Scenario): {
 function isOnStage({ branch, cursor }: Session, name: string): boolean {
   const stage = branch.stage.at(branch.lengthAt(cursor))
   if (
-    ['etcd', 'control-plane', 'nodes', 'owners', 'permissions', 'programs', 'records', 'rules'].includes(name)
+    [
+      'etcd',
+      'control-plane',
+      'nodes',
+      'owners',
+      'permissions',
+      'programs',
+      'records',
+      'rules',
+      'usage',
+    ].includes(name)
   )
     return true
   const [resource, namespace, object] = name.split('/')

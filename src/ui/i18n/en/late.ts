@@ -11,6 +11,7 @@ import { scale } from './scale.ts'
 import { sequence } from './sequence.ts'
 import { serviceRequests } from './service-requests.ts'
 import { topics } from './topics.ts'
+import { vitals } from './vitals.ts'
 
 export const lateEn = {
   disk,
@@ -24,4 +25,5 @@ export const lateEn = {
   sequence,
   serviceRequests,
   topics,
+  vitals,
 }

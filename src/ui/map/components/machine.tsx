@@ -3,6 +3,7 @@
 
 import './stacked-programs.css'
 import type { NodeProps } from '@xyflow/react'
+import { Suspense } from 'react'
 import { isSystem } from '../../cluster-state/system-pods.ts'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { PowerSwitch } from '../../diagram/power-switch.tsx'
@@ -10,6 +11,7 @@ import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
 import { useIsLab } from '../../store/use-is-lab.ts'
 import { useView } from '../../store/view.ts'
 import { useIsNow } from '../active-component.ts'
+import { NodeMemory, useShowsVitals, vitalsId } from '../vitals/lazy-vitals.ts'
 import type { ProcessNode } from './edge-handles.tsx'
 import { Ends } from './edge-handles.tsx'
 import { useDownWord, useNodeWords } from './node-words.ts'
@@ -32,13 +34,16 @@ export function Machine({ data: { id } }: NodeProps<ProcessNode>) {
   const isCutOff = useView(({ stage }) =>
     Object.values(stage.faults).some(({ fault, target }) => fault === 'partition' && target === id),
   )
+  const showsVitals = useShowsVitals()
   if (words === null) return null
   const { host, node, notes, said } = words
+  const memory = showsVitals && host.up ? host.memory : undefined
   return (
     <>
       <DiagramItem
         subject={{ kind: 'host', name: id }}
         name={said}
+        describedBy={memory && vitalsId(id)}
         className={`machine${host.up ? '' : ' is-dark'}`}
         now={now}
       >
@@ -53,6 +58,11 @@ export function Machine({ data: { id } }: NodeProps<ProcessNode>) {
             <span className={`ready ready-${node.isNew ? 'new' : node.ready}`}>
               {(host.up ? notes : notes.slice(0, 1)).join(' · ')}
             </span>
+          )}
+          {memory === undefined ? null : (
+            <Suspense fallback={null}>
+              <NodeMemory id={vitalsId(id)} {...memory} />
+            </Suspense>
           )}
         </span>
       </DiagramItem>

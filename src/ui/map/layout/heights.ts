@@ -42,6 +42,8 @@ const LOW: Sizes = {
 /** The sizes for a phone's low Map, which has no programs between the line and the machines. */
 const SMALLEST: Sizes = { ...LARGE, pad: 10, line: 42, hang: 16 }
 const MIN_MACHINE = 118
+/** A machine whose Pods show their use or their probes. */
+const WITH_VITALS = { least: 200, most: 310 }
 const SMALL = 400
 const ROOMY = 560
 const MIN_IN_SMALL = 88
@@ -141,7 +143,8 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
     trafficLane -
     chart
   // On a low Map, client traffic matters more than the insides of Pods.
-  const usual = scene.height < SMALL ? MIN_IN_SMALL : MIN_MACHINE
+  const usual =
+    scene.hasVitals === true ? WITH_VITALS.least : scene.height < SMALL ? MIN_IN_SMALL : MIN_MACHINE
   const most = maxMachine(scene, usual)
   const least = Math.min(
     most,
@@ -218,7 +221,7 @@ function maxMachine(scene: Scene, least: number): number {
   if (owners.length > 0) return Number.POSITIVE_INFINITY
   if (scene.closeUp.length > 0) return MAX_CLOSE_UP
   if (scene.hasWindows) return LOWEST_MACHINE
-  if (!isMemory) return MAX_MACHINE
+  if (!isMemory) return scene.hasVitals === true ? WITH_VITALS.most : MAX_MACHINE
   if (!areMachinesCollapsed) return BESIDE_MEMORY
   return services.length > 0 || seats > MAX_IN_A_ROW ? least : LOWEST_MACHINE
 }

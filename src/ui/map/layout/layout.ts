@@ -141,6 +141,7 @@ export function layOut(scene: Scene): Layout {
         ? null
         : { x: cluster.x, y: low + TIMING_GAP, width: cluster.width, height: heights.timing - TIMING_GAP },
     seats: Math.max(1, scene.seats),
+    hasVitals: scene.hasVitals === true,
     // Strips beside a close-up are too narrow to be compared.
     isToScale: scene.isToScale && scene.closeUp.length === 0,
     processes: { ...programs, ...control.processes },

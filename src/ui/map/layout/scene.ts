@@ -65,6 +65,8 @@ export interface Scene {
   readonly hasWindows: boolean
   /** Only Docker's machine is there: the cluster comes later. */
   readonly isDockerAlone: boolean
+  /** Pods show their use or their probes, and need room for that. */
+  readonly hasVitals?: boolean
   /** Machines and Pods are as wide as their CPU. */
   readonly isToScale: boolean
 }
@@ -134,6 +136,7 @@ export interface Layout {
   /** The user's terminal windows. Empty: they are not the subject. */
   readonly windows: readonly Rect[]
   readonly seats: number
+  readonly hasVitals?: boolean
   readonly isToScale: boolean
   /** Processes by id. For a fleet's processes, see `placeOf`. */
   readonly processes: Readonly<Record<string, Rect>>

@@ -10,6 +10,7 @@ import { useSelection } from '../../store/selection.ts'
 import type { View } from '../../store/view.ts'
 import { followed, useView } from '../../store/view.ts'
 import { layOutLab } from '../lab/lab-layout.ts'
+import { isAboutVitals } from '../vitals/lazy-vitals.ts'
 import { layOut, PROGRAMS } from './layout.ts'
 import type { ClientBoxes, Introduced, Layout, Scene, Topology } from './scene.ts'
 
@@ -90,6 +91,7 @@ type Needs = Pick<
   | 'owners'
   | 'hasLists'
   | 'hasWindows'
+  | 'hasVitals'
   | 'areMachinesCollapsed'
   | 'isDockerAlone'
 >
@@ -193,6 +195,7 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
     opened: lesson.opened?.pod ?? null,
     hasLists,
     hasWindows,
+    hasVitals: isAboutVitals(lesson.look),
     areMachinesCollapsed: !hasMachines && !isAboutAll,
     isDockerAlone,
   }

@@ -26,6 +26,7 @@ export interface PodPlaces {
 
 const GAP = 8
 const WIDEST = 190
+const WIDEST_WITH_VITALS = 320
 const NARROWEST = { usual: 70, large: 80 } as const
 const ROW = { usual: 26, large: 27, lab: 24 } as const
 const SQUARE = 16
@@ -132,8 +133,16 @@ const card = (rect: Rect): PodPlace => ({
   port: { x: rect.x + rect.width / 2, y: rect.y + rect.height },
 })
 
-function inSeats(slot: Rect, pods: readonly PodView[], count: number, { large, width: room }: Layout): Found {
-  const width = Math.min(WIDEST, (slot.width - GAP * (count - 1)) / count)
+function inSeats(
+  slot: Rect,
+  pods: readonly PodView[],
+  count: number,
+  { large, width: room, hasVitals }: Layout,
+): Found {
+  const width = Math.min(
+    hasVitals === true ? WIDEST_WITH_VITALS : WIDEST,
+    (slot.width - GAP * (count - 1)) / count,
+  )
   const size = large && room > PHONE ? 'large' : 'usual'
   if (width < NARROWEST[size] || slot.height < 2 * ROW[size]) return inRows(slot, pods, ROW[size])
   const left = slot.x + (slot.width - count * width - (count - 1) * GAP) / 2

@@ -15,6 +15,7 @@ import { useView } from '../../store/view.ts'
 import { useIsNow } from '../active-component.ts'
 import type { Layout } from '../layout/scene.ts'
 import { useFocus } from '../lesson-focus.ts'
+import { hasVitals, PodVitals, useShowsVitals, vitalsId } from '../vitals/lazy-vitals.ts'
 import type { PodPlace } from './pod-places.ts'
 import { placePods } from './pod-places.ts'
 import { podWords } from './pod-words.ts'
@@ -186,6 +187,7 @@ function PodCard({
   const isNow = useIsNow(key)
   const version = useVersionOf(pod)
   const isMeant = focus === null || focus.has(pod.node ?? 'etcd') || focus.has(key) || isServing
+  const showsVitals = useShowsVitals() && hostUp && shape !== 'open' && shape !== 'square' && hasVitals(pod)
   const isAside = shape !== 'open' && (!isMeant || isBesideOpened)
   return (
     <div
@@ -195,6 +197,7 @@ function PodCard({
       <DiagramItem
         subject={{ kind: 'pod', uid: pod.uid }}
         object={key}
+        describedBy={showsVitals ? vitalsId(pod.uid) : undefined}
         name={(state.isDocker ? texts.dockerName : texts.podName)(
           pod.name,
           says.join(', '),
@@ -237,6 +240,11 @@ function PodCard({
               <small>{says[0]}</small>
             )}
           </>
+        ) : null}
+        {showsVitals ? (
+          <Suspense fallback={null}>
+            <PodVitals id={vitalsId(pod.uid)} pod={pod} />
+          </Suspense>
         ) : null}
       </DiagramItem>
       {hasPort &&
