@@ -225,6 +225,28 @@ test('clients stand still while the user has paused the lab', async ({ page, ope
   await expect.poll(places).not.toEqual(paused)
 })
 
+test('presses of Continue while a lesson loads count as one', async ({ page, open }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  let release = (): void => undefined
+  const released = new Promise<void>((resolve) => {
+    release = resolve
+  })
+  await page.route(/worker[^/]*\.js$/, async (route) => {
+    await released
+    await route.continue()
+  })
+  const opening = open({ query: { scenario: 'why-kubernetes' } })
+  // The build has stored the first step, so it is there before the simulation.
+  const start = page.locator('.go-on-button')
+  await start.click()
+  await start.click()
+  for (const key of ['PageDown', 'ArrowRight']) await page.keyboard.press(key)
+  release()
+  const vitrine = await opening
+  await expect(vitrine.column.getByRole('heading', { name: /Docker restarts it/ })).toBeVisible()
+  expect((await vitrine.state()).lesson).toMatchObject({ beat: 2, waiting: true })
+})
+
 test('time waits behind the link to this moment', async ({ page, open }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   const now = async (): Promise<number> => (await vitrine.state()).now

@@ -6,7 +6,7 @@ import type { MilestoneText } from '../../session/protocol/scenario.ts'
 import { killOf, openMenu, useCatalogue } from '../diagram/context-menu/menu-state.ts'
 import { openNotes } from '../page-frame/open-notes.ts'
 import { call, request } from '../store/host.ts'
-import { comeBack, goBack, goOn } from '../store/lesson.ts'
+import { comeBack, goBack, pressGoOn } from '../store/lesson.ts'
 import { isAtOnce } from '../store/log-moments.ts'
 import { closeTerminal, openDialog, openTerminal, setPresent, useMode } from '../store/mode.ts'
 import { expectJump } from '../store/passed-time.ts'
@@ -147,7 +147,7 @@ function goOnByKey(): void {
   const isAsked = useView.getState().lesson?.phase === 'question'
   const now = performance.now()
   const isHasty = isAsked ? now - askedAt <= QUESTION_MILLIS : now - endedAt < END_MILLIS
-  if (!isHasty) void goOn()
+  if (!isHasty) pressGoOn()
 }
 
 /** Actions during a lesson: every key and every clicker either continues or goes back. */

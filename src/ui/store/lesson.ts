@@ -13,11 +13,27 @@ export const useFollowed = (): LessonView | null => useView(followed)
 
 const isCalm = (): boolean => window.matchMedia('(prefers-reduced-motion: reduce)').matches
 
+/** The number of calls of `goOn` that the host has yet to answer. */
+let unanswered = 0
+
 /** Shows the end of a motion, reveals an answer, or plays the next step. With reduced motion, the end is shown at once. */
 export async function goOn(...given: CallArguments<'next'>): Promise<void> {
-  await call('next', ...given)
-  select(null)
-  if (useView.getState().lesson?.phase === 'moving' && isCalm()) await call('next')
+  unanswered++
+  try {
+    await call('next', ...given)
+    select(null)
+    if (useView.getState().lesson?.phase === 'moving' && isCalm()) await call('next')
+  } finally {
+    unanswered--
+  }
+}
+
+/**
+ * For a button or a key. Until the host has answered, as while a lesson loads, the page still shows the same step. Another press
+ * means that step too, so it is dropped and not kept for the next one.
+ */
+export function pressGoOn(): void {
+  if (unanswered === 0) void goOn()
 }
 
 /** Resolves when the motion has ended and the step's text is shown. */
@@ -35,7 +51,7 @@ export function goBack(): void {
 export function comeBack(): void {
   setLab(false)
   closeTerminal()
-  void goOn()
+  pressGoOn()
 }
 
 // ── by itself ─────────────────────────────────────────────────────────────────────────────────────────────────────

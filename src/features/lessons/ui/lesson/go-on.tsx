@@ -4,7 +4,7 @@ import type { LessonView } from '../../../../session/protocol/views.ts'
 import { CommandLine } from '../../../../ui/design/command-line.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
-import { goBack, goOn, setAutoplay, useAutoplay } from '../../../../ui/store/lesson.ts'
+import { goBack, pressGoOn, setAutoplay, useAutoplay } from '../../../../ui/store/lesson.ts'
 import { closeTerminal, useMode } from '../../../../ui/store/mode.ts'
 import { terminalLine } from '../../../../ui/store/terminal-line.ts'
 
@@ -14,7 +14,7 @@ export function GoOn({ lesson }: { readonly lesson: LessonView }) {
   const press = (): void => {
     // A stray letter there would keep the space bar from going on.
     if (useMode.getState().typing && terminalLine() === 'begun') closeTerminal()
-    void goOn()
+    pressGoOn()
   }
   return (
     <footer className="go-on">

@@ -3,7 +3,7 @@
 import { useEffect } from 'react'
 import type { LessonView } from '../../../../session/protocol/views.ts'
 import { useLanguage } from '../../../../ui/i18n/use-texts.ts'
-import { goOn, setAutoplay, useAutoplay } from '../../../../ui/store/lesson.ts'
+import { pressGoOn, setAutoplay, useAutoplay } from '../../../../ui/store/lesson.ts'
 import { followed, useView } from '../../../../ui/store/view.ts'
 import { readingMillis } from './reading-time.ts'
 
@@ -14,7 +14,7 @@ export function useReadingPause(lesson: LessonView): void {
   const { phase, proof } = lesson
   useEffect(() => {
     if (!on || phase === 'moving' || phase === 'end') return
-    const timer = setTimeout(() => void goOn(), readingMillis(words, language, proof.kind !== 'none'))
+    const timer = setTimeout(pressGoOn, readingMillis(words, language, proof.kind !== 'none'))
     return () => clearTimeout(timer)
   }, [on, phase, proof, words, language])
 }
