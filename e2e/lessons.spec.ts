@@ -171,6 +171,15 @@ test('the words stay until the reader goes on, however long that takes', async (
   expect(await wordsOf(vitrine)).toBe(words)
 })
 
+test('an answer stands below its question, also after a link that leads past the question', async ({
+  open,
+}) => {
+  const { column } = await open({ query: { scenario: 'why-kubernetes', step: 'dark' } })
+  await expect(column.getByRole('article')).toContainText(
+    /Which shop still sells\?\s*The answer:.*The one on Kubernetes/,
+  )
+})
+
 /** Names, states and positions of everything on the stage, except the clients, which keep moving while the user reads. */
 const pictureOf = async (vitrine: VitrinePage): Promise<readonly string[]> => {
   await vitrine.settled()

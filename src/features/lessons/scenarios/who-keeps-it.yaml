@@ -126,8 +126,8 @@ chapters:
         title: { en: A new Pod comes before the old one has stopped, zh-CN: 旧 Pod 还没停完，新的就来了 }
         text:
           en: |-
-            The shop's **Deployment** has a **ReplicaSet**, whose controller **reconciles**: two wanted, one left, so it adds one. The new Pod has another name, another address, and perhaps another machine. That's fine for a **stateless** shop: one copy is as good as the other.
-          zh-CN: 小店的 **Deployment** 靠 **ReplicaSet** 保持副本数，控制器**调谐**时发现少了一个，马上补上。新 Pod 的名字和地址都变了，节点也可能不同。小店是**无状态**的，哪个副本都一样。
+            The **Deployment** has a **ReplicaSet**, whose controller **reconciles**: two wanted, one left. The new Pod has another name and address. For a **stateless** shop, one copy is as good as the other.
+          zh-CN: '**Deployment** 靠 **ReplicaSet** 保持副本数，控制器**调谐**时发现少了一个，马上补上。名字和地址都变了，不过小店是**无状态**的，哪个副本都一样。'
         look: [kube-controller-manager-1, owners, nodes]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }

@@ -58,7 +58,10 @@ interface GuessProps {
   readonly option: string | null
 }
 
-/** The reader's guess, or else the answer, beside the experiment that has shown it. Only a guess gets a mark. */
+/**
+ * The reader's guess, or else the answer, beside the experiment that has shown it. Only a guess gets a mark. The question is
+ * repeated, because a motion lies in between, and a link may have led past it.
+ */
 export function Guess({ question, option }: GuessProps) {
   const texts = useTexts().lesson
   const translated = useTranslated()
@@ -67,6 +70,9 @@ export function Guess({ question, option }: GuessProps) {
   if (chosen === undefined) return null
   return (
     <div className="lesson-guess" data-right={option === null ? undefined : chosen.right}>
+      <p className="lesson-asked">
+        <WholeWords>{translated(question.ask).replaceAll('`', '')}</WholeWords>
+      </p>
       {option === null ? (
         <p>
           {texts.answerIs} <Letter place={place} /> <strong>{translated(chosen.text)}</strong>
