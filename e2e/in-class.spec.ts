@@ -1,6 +1,7 @@
 // Presentations and phones: a clicker is enough for the whole lesson, and the things in its focus are readable.
 
 import { sampled } from '../src/session/testing/sample.ts'
+import { brokenWords } from './broken-words.ts'
 import { lessons } from './lesson-list.ts'
 import type { VitrinePage } from './vitrine-page.ts'
 import { expect, hiddenNames, languages, test } from './vitrine-page.ts'
@@ -213,8 +214,36 @@ for (const reading of sampled(readings, readings.length))
       await vitrine.settled()
       if (await recap.isVisible()) break
       await expect(goOn).toBeInViewport({ ratio: 1 })
-      for (const fault of [...(await hiddenNames(vitrine)), ...(await smallTexts(vitrine, given.least))])
+      for (const fault of [
+        ...(await hiddenNames(vitrine)),
+        ...(await smallTexts(vitrine, given.least)),
+        ...(await brokenWords(vitrine.stage)),
+      ])
         found.push(`after step ${lesson?.beat}: ${fault}`)
     }
     expect([...new Set(found)]).toEqual([])
+  })
+
+/** Steps with the narrowest things: the reader's own box, and a dead container on one of four machines. */
+const NARROW_STEPS = [
+  { scenario: 'why-this-node', step: 'fits' },
+  { scenario: 'why-kubernetes', step: 'dark' },
+]
+
+for (const size of [
+  { width: 390, height: 844 },
+  { width: 360, height: 640 },
+])
+  test(`on a phone of ${size.width} × ${size.height}, no word breaks in the middle`, async ({
+    page,
+    open,
+  }) => {
+    await page.setViewportSize(size)
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    for (const query of NARROW_STEPS) {
+      const vitrine = await open({ query })
+      await expect(vitrine.thing('node-1')).toBeVisible()
+      await vitrine.settled()
+      expect(await brokenWords(page.locator('body')), query.scenario).toEqual([])
+    }
   })

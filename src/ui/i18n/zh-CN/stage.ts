@@ -144,7 +144,7 @@ export const stage: Texts<typeof english> = {
     terminating: 'Terminating',
     notRecorded: '记录已删除',
     gap: (phase) => `记录：${phase}`,
-    gapReal: '没有在运行',
+    gapReal: '未运行',
     ready: '就绪',
   },
   dockerName: (name: string, state: string, where: string) => `容器 ${name}，${state}，${where}`,

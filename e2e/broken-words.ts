@@ -1,0 +1,22 @@
+// Finds words that a line break cuts in two, such as "kube ctl".
+
+import type { Locator } from '@playwright/test'
+
+/** Only words of up to 12 letters count. A longer one may be wider than its place. */
+export const brokenWords = (area: Locator): Promise<string[]> =>
+  area.evaluate((root) => {
+    const found: string[] = []
+    const range = document.createRange()
+    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT)
+    for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+      if (node.parentElement?.checkVisibility({ visibilityProperty: true }) !== true) continue
+      for (const { 0: word, index } of (node.textContent ?? '').matchAll(/\b[A-Za-z]{2,12}\b/g)) {
+        range.setStart(node, index)
+        range.setEnd(node, index + word.length)
+        // An ellipsis also gives a word two boxes, but on the same line.
+        const tops = [...range.getClientRects()].filter(({ width }) => width > 0).map(({ top }) => top)
+        if (Math.max(...tops) - Math.min(...tops) > 4) found.push(`${word} is broken`)
+      }
+    }
+    return found
+  })
