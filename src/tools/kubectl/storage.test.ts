@@ -248,6 +248,18 @@ test('a changed ConfigMap comes to those who mount it after a minute or so, but 
   expect(colours()).toBe('bluered')
 })
 
+test('a container that restarts gets the new content of a part of a ConfigMap', () => {
+  const { type, apply, wait } = begin()
+  type('create configmap settings --from-literal=colour=red')
+  apply(pod('part', 'configMap: { name: settings }', 'sleep 120', '/colour, subPath: colour'))
+  wait(10)
+  type(`patch configmap settings -p '{"data":{"colour":"blue"}}'`)
+  wait(100)
+  expect(type('exec part -- cat /data/colour')).toBe('red')
+  wait(30)
+  expect(type('exec part -- cat /data/colour')).toBe('blue')
+})
+
 test('a claim grows only where its class lets it', () => {
   const { type, apply, wait } = begin()
   apply(claim('data', ''), pod('app', claimed('data')))

@@ -59,6 +59,8 @@ export interface ContainerMount {
   readonly path: string
   /** The volume of the node. */
   readonly volume: string
+  /** `volume` is a copy of this one, made when the container is created. */
+  readonly copyOf?: string
   /** The part that is mounted; empty: all of it. */
   readonly subPath: string
   readonly readOnly: boolean

@@ -18,9 +18,6 @@ const TOKEN_SECONDS = 3_600
 /** The runtime's name for a volume of a Pod. */
 export const placeOf = ({ metadata }: Pod, volume: string): string => `${metadata.uid}/${volume}`
 
-/** The runtime's name for a copy of the volume: a mounted part of a volume keeps the content from the time of its mount. */
-const partsOf = (place: string): string => `${place}:parts`
-
 export const isFilled = ({ configMap, secret, projected, downwardAPI }: Volume): boolean =>
   configMap !== undefined || secret !== undefined || projected !== undefined || downwardAPI !== undefined
 
@@ -49,18 +46,6 @@ export function fillingOf(
   const filling = { volume: placeOf(pod, volume.name), files, mode: modeOf(volume) }
   return group === undefined ? filling : { ...filling, group }
 }
-
-/** The same for containers that mount a part of the volume; null: none does. */
-export function partsFilling(pod: Pod, filling: Filling, name: string): Filling | null {
-  const { containers, initContainers = [] } = pod.spec
-  const isPart = [...initContainers, ...containers].some(({ volumeMounts = [] }) =>
-    volumeMounts.some((mount) => mount.name === name && hasPath(mount)),
-  )
-  return isPart ? { ...filling, volume: partsOf(filling.volume) } : null
-}
-
-type Mount = NonNullable<Container['volumeMounts']>[number]
-const hasPath = ({ subPath = '', subPathExpr }: Mount): boolean => subPath !== '' || subPathExpr !== undefined
 
 type FileEntries = readonly (readonly [path: string, text: string])[]
 
@@ -131,7 +116,7 @@ const chosen = (
 
 export function mountsOf(
   pod: Pod,
-  { volumeMounts = [] }: Container,
+  { name: container, volumeMounts = [] }: Container,
   environment: ReadonlyMap<string, string>,
 ): readonly ContainerMount[] {
   return volumeMounts.flatMap(({ name, mountPath, subPath, subPathExpr, readOnly = false }) => {
@@ -142,7 +127,10 @@ export function mountsOf(
     return [
       {
         path: joinPath('/', mountPath),
-        volume: part !== '' && isFilled(volume) ? partsOf(place) : place,
+        // The kubelet replaces the files that it fills in. A bind mount of one of them keeps the old file.
+        ...(part !== '' && isFilled(volume)
+          ? { volume: `${place}:${container}`, copyOf: place }
+          : { volume: place }),
         subPath: part,
         readOnly: readOnly || isFilled(volume) || volume.persistentVolumeClaim?.readOnly === true,
       },

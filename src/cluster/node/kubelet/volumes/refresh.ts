@@ -1,5 +1,6 @@
 // Brings changed ConfigMaps, Secrets and tokens into the volumes of running Pods. Models the kubelet's periodic sync, which remounts
-// such volumes each minute or a little later. A container that mounts only a part of a volume keeps the old content.
+// such volumes each minute or a little later. A container that mounts only a part of a volume keeps the old content
+// until it restarts.
 
 import { micros } from '../../../../kernel/micros.ts'
 import type { Context, Message } from '../../../../kernel/process.ts'

@@ -8,7 +8,7 @@ import { isReachable } from '../../../api/volumes/matching.ts'
 import type { PersistentVolume } from '../../../api/volumes/objects.ts'
 import { cri, nodeFacts, time } from '../effects.ts'
 import { readReferences, volumeReferences } from '../pods/pod-dependencies.ts'
-import { fillingOf, hasOwnTokens, isFilled, partsFilling, placeOf, tokenTimes } from './contents.ts'
+import { fillingOf, hasOwnTokens, isFilled, placeOf, tokenTimes } from './contents.ts'
 
 /** Volumes of clouds are the business of drivers by now. */
 const DRIVERS: Readonly<Record<string, string>> = {
@@ -70,7 +70,5 @@ export function* fill(pod: Pod, volume: Volume, known: string): Task<Filled> {
   const { ip: hostIP } = yield* nodeFacts()
   const filling = fillingOf(pod, volume, read.data, { podIP: '', hostIP }, now)
   yield* cri(uid, { method: 'WriteVolume', ...filling })
-  const parts = known === '' ? partsFilling(pod, filling, volume.name) : null
-  if (parts !== null) yield* cri(uid, { method: 'WriteVolume', ...parts })
   return { versions }
 }

@@ -164,6 +164,10 @@ function mountOf(
  */
 export function makeMounts(state: ContainerdState, { mounts = [], fsGroup }: ContainerConfig): void {
   for (const mount of mounts) {
+    if (mount.copyOf !== undefined) {
+      const { volumes } = programsOf(state)
+      volumes.set(mount.volume, new Map(volumes.get(mount.copyOf)))
+    }
     const ofNode = state.disk.programs?.directories.get(mount.volume)
     if (mount.subPath === '' && ofNode === undefined) continue
     const made = mountOf(programsOf(state), mount, fsGroup)
