@@ -127,6 +127,19 @@ export type LocalEvent =
     } & ContainerUsage)
   /** The use of a node's memory in bytes, while one of its Pods has an annotated use. `used` is 0 after that. */
   | { readonly type: 'node-memory'; readonly node: string; readonly used: number; readonly capacity: number }
+  /** The files in a container's own layer, in a volume of the Pod `uid`, or in a directory of the node, after a change. */
+  | {
+      readonly type: 'files'
+      readonly uid: string
+      readonly place: 'container' | 'volume' | 'directory'
+      /** The name of the container or the volume, or the directory's path. */
+      readonly name: string
+      /** A container's name, or `kubelet`. Empty: a container that starts finds the files, or a user of the node wrote them. */
+      readonly writer: string
+      /** Texts by their paths in that place. Of what programs write, only the beginnings of the newest files. */
+      readonly files: Readonly<Record<string, string>>
+      readonly text: string
+    }
   /** The use of a node's disk in bytes, recorded when images or large files come and go. */
   | { readonly type: 'disk'; readonly free: number; readonly parts: readonly DiskPart[] }
   /**

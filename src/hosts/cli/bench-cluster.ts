@@ -60,6 +60,7 @@ const UNREAD: ReadonlySet<LocalEvent['type']> = new Set([
   'schedule',
   'runtime',
   'disk',
+  'files',
   'network',
   'packet',
   'hops',

@@ -14,7 +14,7 @@ import type { Story, StoryAction } from './story.ts'
 /** Events that most checks don't need. They cost time, so processes report them only for a check or a listener that reads them. */
 const DETAIL_EVENTS: readonly LocalEvent['type'][] = [
   ...(['phase', 'raft-state', 'raft-entry', 'reconcile', 'schedule', 'runtime', 'disk'] as const),
-  ...(['network', 'packet', 'hops', 'leadership', 'output', 'note'] as const),
+  ...(['network', 'packet', 'hops', 'files', 'leadership', 'output', 'note'] as const),
 ]
 
 /** The limit for a story. A normal one has about 200,000 deliveries, so this many mean an endless loop. */

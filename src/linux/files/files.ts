@@ -91,6 +91,8 @@ export class Files {
   private readonly user: Identity
   /** True if a large amount of data was written or removed. */
   movedMuch = false
+  /** The paths of the mounts in which files were written or removed; an empty one stands for all other places. */
+  readonly written = new Set<string>()
 
   /**
    * @param below the image's files, which never change
@@ -211,6 +213,7 @@ export class Files {
     if (readOnly) throw new FileFailure('Read-only file system')
     this.checkParent(real)
     this.movedMuch ||= roomOf(entry) >= LARGE
+    this.written.add(place.mount?.path ?? '')
     if (tree === this.own && this.below.has(belowKey(real, place))) tree.set(key, GONE)
     else tree.delete(key)
   }
@@ -255,6 +258,7 @@ export class Files {
     if ((tree.size >= MAX_ENTRIES && !tree.has(key)) || !hasRoom(tree, key, entry))
       throw new FileFailure('No space left on device')
     this.movedMuch ||= roomOf(entry) >= LARGE || roomOf(tree.get(key)) >= LARGE
+    this.written.add(mount?.path ?? '')
     tree.set(key, Object.freeze(entry))
   }
 

@@ -225,6 +225,8 @@ function recordedWords(event: RecordedEvent, facts: Facts): Words {
     }
     case 'node-memory':
       return say('memory', `${(event.used / GIB).toFixed(1)} GiB used`)
+    case 'files':
+      return say('files', `${event.name} · ${event.text}`)
     case 'disk':
       return say('disk', `${(event.free / GIB).toFixed(1)} GiB free`)
     case 'hops': {

@@ -192,6 +192,10 @@ function workWords(facts: Facts, kind: string): LocalizedText {
       return facts.throttled === 'true'
         ? text('at its CPU limit', 'CPU 到了限制')
         : text('measures the use', '测量用量')
+    case 'files':
+      return facts.writer === 'kubelet'
+        ? { en: 'the kubelet writes the files', 'zh-CN': 'kubelet 写入文件' }
+        : { en: 'writes a file', 'zh-CN': '写入文件' }
     case 'host':
       return facts.step === 'up' ? POWER.on : POWER.off
     case 'process':

@@ -164,6 +164,7 @@ function isHeartbeat(body: unknown): boolean {
 
 function recordedLevel(event: TraceEvent): Level {
   switch (event.type) {
+    case 'files':
     case 'hops':
     case 'usage':
     case 'node-memory':

@@ -25,6 +25,7 @@ import { DONE, failure, notFound } from './effects.ts'
 import { installNetworkPlugin } from './network-plugin.ts'
 import { beginPodProcess } from './pod-processes.ts'
 import { filesOf, makeMounts } from './programs/container-system.ts'
+import { reportMounted } from './programs/file-reports.ts'
 import type { Launch } from './programs/launch.ts'
 import { launchOf } from './programs/launch.ts'
 import { diskOf } from './programs/node-disk.ts'
@@ -97,6 +98,7 @@ export function containerMade(
       ? made
       : Object.freeze({ ...made, behaviour: withOverride(made.behaviour, override, call.config.memoryLimit) })
   makeMounts(state, call.config)
+  if (state.disk.programs !== null) reportMounted(state.disk.programs, call.config.mounts ?? [], context)
   putContainer(state, container, context)
   tell(context, () => tellContainerCreated(container, call))
   reply(state, caller, { ok: true, value: { containerId: id } }, context)

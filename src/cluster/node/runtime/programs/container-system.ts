@@ -37,6 +37,7 @@ import type { ContainerConfig, ContainerMount } from '../cri.ts'
 import type { ContainerdState } from '../runtime-state.ts'
 import type { ContainerdDisk, ContainerRecord, SandboxRecord } from '../store.ts'
 import { diskSpace } from './disk-use.ts'
+import { reportWritten } from './file-reports.ts'
 import { diskOf, makeDirectories } from './node-disk.ts'
 import { nextPid, processesAround } from './process-ids.ts'
 import type { Programs, RunningProgram } from './program-state.ts'
@@ -186,15 +187,16 @@ export const filesOf = (state: ContainerdState, container: ContainerRecord, now:
 export function storeFile(
   state: ContainerdState,
   { container: id, path, text }: StoredFile,
-  { clock }: Context,
+  context: Context,
 ): void {
   const container = state.disk.containers.get(id)
   if (container === undefined) return
-  const files = filesOf(state, container, clock)
+  const files = filesOf(state, container, context.clock)
   tryFiles(() => {
     makePath(files, parentOf(path))
     files.write(path, text)
   })
+  reportWritten(programsOf(state), container, files.written, context)
 }
 
 interface StoredFile {
@@ -325,6 +327,10 @@ export class ContainerSystem implements System {
   }
 
   /** True if a step has written or removed a large amount of data. */
+  get written(): Iterable<string> {
+    return this.opened?.written ?? []
+  }
+
   get movedMuch(): boolean {
     return this.opened?.movedMuch === true
   }

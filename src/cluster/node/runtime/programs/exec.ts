@@ -14,6 +14,7 @@ import type { CriError, CriMethods } from '../cri.ts'
 import { DONE, failure, notFound } from '../effects.ts'
 import type { ContainerdState } from '../runtime-state.ts'
 import type { ContainerRecord } from '../store.ts'
+import { reportFilled } from './file-reports.ts'
 import { problemOf, programFor, startOf } from './launch.ts'
 import { sendPart } from './output.ts'
 import type { Listener } from './program-state.ts'
@@ -195,5 +196,6 @@ export function writeVolume(
     for (const [path, entry] of tree)
       if (entry.kind === 'file') tree.set(path, Object.freeze({ ...entry, uid: 0, gid: group }))
   programsOf(state).volumes.set(volume, tree)
+  reportFilled(programsOf(state), volume, 'kubelet', context)
   reply(state, caller, DONE, context)
 }

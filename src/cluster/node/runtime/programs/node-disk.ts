@@ -9,6 +9,7 @@ import { joinPath, parentOf, treeOf } from '../../../../linux/files/files.ts'
 import { KUBELET_CONFIG, KUBELET_CONFIG_PATH } from '../../../api/kubelet-config.ts'
 import type { ContainerdState } from '../runtime-state.ts'
 import type { ContainerdDisk } from '../store.ts'
+import { reportChanged } from './file-reports.ts'
 import { NODE_TEXTS } from './node-texts.ts'
 import type { Programs } from './program-state.ts'
 import { NODE_FILES } from './program-state.ts'
@@ -113,6 +114,11 @@ export function writeNodeFiles(
     if (entry === null) disk.delete(path)
     else disk.set(path, entry)
   }
+  reportChanged(
+    programsOf(state),
+    changes.map(([path]) => path),
+    context,
+  )
   const written: NodeFilesWrittenMessage = { type: 'node-files-written', changes }
   context.send(from, written)
   // The kubelet watches its directory.

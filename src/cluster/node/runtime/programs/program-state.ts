@@ -61,6 +61,8 @@ export interface RunningProgram extends Process {
   ports: readonly number[]
   /** Its answer to connections. Null: the answer of its image. */
   offer: Offer | null
+  /** The mounts in which it has written since it last waited, as in `Files.written`. */
+  written: readonly string[]
   /** Written, and not passed on yet. */
   stdout: string
   stderr: string

@@ -25,6 +25,7 @@ import type { AskMachineEffect } from './ask-machine.ts'
 import { askMachine } from './ask-machine.ts'
 import { ContainerSystem } from './container-system.ts'
 import { noteDiskUse } from './disk-use.ts'
+import { reportProgram } from './file-reports.ts'
 import { endLog, flush, promptFor, tellEnd } from './output.ts'
 import { nextPid, processesAround } from './process-ids.ts'
 import type { Listener, Process, Programs, RunningProgram, Waiting } from './program-state.ts'
@@ -108,7 +109,7 @@ export function beginProgram(
       fatal: null,
     },
     ...{ dispositions: starter === undefined ? {} : inherited(innermost(starter)), signals: [] },
-    ...{ ended: {}, ports: [], offer: null, stdout: '', stderr: '' },
+    ...{ ended: {}, ports: [], offer: null, written: [], stdout: '', stderr: '' },
   }
   programs.running.set(program.id, program)
   runTask(state, program, deepFreeze(start), context)
@@ -231,6 +232,8 @@ function takeStep(
   if (container === undefined) assert(false, 'a program runs in a container that is gone')
   const system = new ContainerSystem(state, program, container, context)
   const value = deepFreeze(run(system))
+  for (const path of system.written)
+    if (!program.written.includes(path)) program.written = [...program.written, path]
   if (system.movedMuch) noteDiskUse(state, container.status.podUid, context)
   for (const { pid, signal } of system.sent) sendSignal(state, program.container, pid, signal, context)
   return { value }
@@ -252,6 +255,7 @@ function waits(
   context: Context,
 ): Outcome {
   program.waiting = Object.freeze({ pid: 0, prompt: '', ...waiting })
+  reportProgram(state, program, context)
   flush(state, program, context)
   if (waiting.until !== null) remind(program.id, waiting.until, context)
   return 'pending'
@@ -448,6 +452,7 @@ export function endProgram(
   const { running, tasks } = programsOf(state)
   running.delete(program.id)
   if (tasks.running.get(program.task) !== undefined) runner.cancel(state, program.task)
+  reportProgram(state, program, context)
   tellEnd(state, program, exitCode, context)
   if (program.isFirst) return endsBy(state, program.container, exitCode, micros(0), context)
   const parent = running.get(program.parent)
