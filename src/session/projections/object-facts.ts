@@ -38,6 +38,9 @@ export function objectFacts(resource: string, stored: unknown): Readonly<Record<
         ready: readyOf(status?.conditions),
         taints: (spec?.taints ?? []).map(({ key, effect }) => `${key}:${effect}`).join(' '),
       }
+    case 'persistentvolumeclaims':
+    case 'persistentvolumes':
+      return { phase: status?.phase ?? '' }
     default:
       // A custom resource has its group in its name, and may have anything in its status.
       return resource.includes('.')

@@ -1,0 +1,115 @@
+// The projection of what containers and volumes hold. The real side comes from the nodes: the environment with which a container
+// was created, and the runtime's reports of files. The recorded side comes from etcd: ConfigMaps, Secrets, claims and volumes.
+
+import type { KubeObject, Pod } from '../../cluster/api/objects.ts'
+import { isAccount } from '../../cluster/api/service-account.ts'
+import { uidOnNode } from '../../cluster/api/static-pods.ts'
+import type { ContainerConfig, CriRequestMessage } from '../../cluster/node/runtime/cri.ts'
+import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
+import { isMessage } from '../../kernel/trace.ts'
+import type { Contents, Files, PodFacts } from './contents-state.ts'
+import { showContents } from './contents-state.ts'
+import type { ContentsView } from './contents-view.ts'
+import { parseRegistryKey } from './facts.ts'
+import { Table } from './tables.ts'
+import type { View } from './view.ts'
+
+export const contentsView: View<Contents, ContentsView> = {
+  initial: { pods: Table.of(), records: Table.of(), directories: Table.of(), revision: 0 },
+  reduce,
+  show: showContents,
+}
+
+function reduce(state: Contents, event: TraceEvent): Contents {
+  if (isMessage(event))
+    return event.type === 'cri' ? reduceCall(state, (event.message as CriRequestMessage).call) : state
+  switch (event.type) {
+    case 'storage':
+      return reduceStorage(state, event)
+    case 'files':
+      return reduceFiles(state, event)
+    case 'runtime':
+      return event.step === 'pod-removed' ? withoutPod(state, event.uid) : state
+    default:
+      return state
+  }
+}
+
+const UNKNOWN: PodFacts = { pod: null, configs: new Map(), own: new Map(), volumes: new Map() }
+
+const withPod = (state: Contents, uid: string, changes: Partial<PodFacts>): Contents => ({
+  ...state,
+  pods: state.pods.put(uid, { ...(state.pods.get(uid) ?? UNKNOWN), ...changes }),
+})
+
+const withoutPod = (state: Contents, uid: string): Contents =>
+  state.pods.has(uid) ? { ...state, pods: state.pods.remove(uid) } : state
+
+const withEntry = <T>(map: ReadonlyMap<string, T>, key: string, value: T): ReadonlyMap<string, T> =>
+  new Map(map).set(key, value)
+
+const NO_FILES: Files = {}
+
+function reduceCall(state: Contents, call: CriRequestMessage['call']): Contents {
+  if (call.method === 'RemoveVolumes')
+    return state.pods.has(call.podUid) ? withPod(state, call.podUid, { volumes: new Map() }) : state
+  if (call.method !== 'CreateContainer') return state
+  const { uid } = call.sandboxConfig.metadata
+  const known = state.pods.get(uid)
+  if (known === undefined) return state
+  // A new container begins with the files of its image.
+  const { name } = call.config.metadata
+  const configs = withEntry<ContainerConfig>(known.configs, name, call.config)
+  return withPod(state, uid, { configs, own: withEntry(known.own, name, NO_FILES) })
+}
+
+function reduceFiles(state: Contents, event: RecordedEvent & { readonly type: 'files' }): Contents {
+  const { uid, place, name, files, process } = event
+  if (place === 'directory')
+    return { ...state, directories: state.directories.put(`${process.split('/')[0]}:${name}`, files) }
+  const { own, volumes } = state.pods.get(uid) ?? UNKNOWN
+  return withPod(
+    state,
+    uid,
+    place === 'container'
+      ? { own: withEntry(own, name, files) }
+      : { volumes: withEntry(volumes, name, files) },
+  )
+}
+
+/** The cluster's own records and Pods are left out, and so is the certificate that each namespace gets. */
+const KEPT =
+  /^\/registry\/(?:(?:pods|configmaps|secrets|persistentvolumeclaims)\/(?!kube-)|persistentvolumes\/|storageclasses\/)/
+
+function reduceStorage(state: Contents, event: RecordedEvent & { readonly type: 'storage' }): Contents {
+  // The other members report the same write later.
+  if (event.revision < state.revision || !KEPT.test(event.key) || event.key.endsWith('/kube-root-ca.crt'))
+    return state
+  const { resource, object } = parseRegistryKey(event.key)
+  const next =
+    resource === 'pods' ? reducePod(state, event) : reduceRecord(state, `${resource}/${object}`, event)
+  return next === state ? state : { ...next, revision: event.revision }
+}
+
+type Write = Pick<RecordedEvent & { readonly type: 'storage' }, 'op' | 'object' | 'previous'>
+
+const reduceRecord = (state: Contents, key: string, { op, object }: Write): Contents => ({
+  ...state,
+  records: op === 'put' ? state.records.put(key, object as KubeObject) : state.records.remove(key),
+})
+
+const takesData = ({ spec: { volumes = [], containers } }: Pod): boolean =>
+  volumes.some((volume) => !isAccount(volume)) ||
+  containers.some(({ env = [], envFrom }) => envFrom !== undefined || env.some(({ valueFrom }) => valueFrom))
+
+function reducePod(state: Contents, { op, object, previous }: Write): Contents {
+  const pod = (op === 'put' ? object : previous) as Pod | null
+  if (pod === null || !takesData(pod)) return state
+  const uid = uidOnNode(pod)
+  const known = state.pods.get(uid)
+  // The containers of a deleted Pod may still run. Their node reports their end.
+  if (op === 'delete') return known?.configs.size === 0 ? withoutPod(state, uid) : state
+  return known?.pod != null && known.pod.spec.nodeName === pod.spec.nodeName
+    ? state
+    : withPod(state, uid, { pod })
+}
