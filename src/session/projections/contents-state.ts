@@ -200,7 +200,7 @@ function settingsOf(
     const wanted = valuesIn(source).get(key)
     settings.push({
       ...{ via, name, source, isStale: config !== undefined && value !== wanted },
-      value: config === undefined || value === undefined ? null : cut(value),
+      value: value === undefined ? null : cut(value),
       wanted: wanted === undefined ? null : cut(wanted),
     })
   }
@@ -218,7 +218,7 @@ function settingsOf(
     const volume = pod.spec.volumes?.find((one) => one.name === name)
     if (volume === undefined || isAccount(volume)) continue
     const mounted = config?.mounts?.find(({ path }) => path === joinPath('/', mountPath))
-    const files = facts.volumes.get(mounted?.volume.split('/')[1] ?? '') ?? {}
+    const files = facts.volumes.get(mounted?.volume.split('/')[1] ?? (subPath === '' ? name : '')) ?? {}
     const part = mounted?.subPath ?? subPath
     const own = {
       configMap: volume.configMap,

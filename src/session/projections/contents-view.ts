@@ -14,7 +14,7 @@ export interface SettingView {
   readonly name: string
   /** The `key` of its `SourceView`. */
   readonly source: string
-  /** The container's value. Null: it has none. */
+  /** The container's value. Null: it has none. A volume has its files before the container exists. */
   readonly value: string | null
   /** The source's value now, decoded. Null: the source or the key is gone. */
   readonly wanted: string | null

@@ -18,6 +18,7 @@ import { select } from '../store/selection.ts'
 import { useView } from '../store/view.ts'
 import { nodeTypes } from './components/flow-nodes.tsx'
 import { Silence } from './components/node-lease.tsx'
+import { EVERY_POD } from './layout/close-up.ts'
 import type { Rect } from './layout/geometry.ts'
 import { contains, PHONE } from './layout/geometry.ts'
 import type { Layout, Topology } from './layout/scene.ts'
@@ -41,6 +42,10 @@ const ServiceRequestLayer = lazy(() =>
 // Only a few steps are about owners.
 const OwnerLayer = lazy(() =>
   import('./pods/owner-layer.tsx').then((module) => ({ default: module.OwnerLayer })),
+)
+// Only a few steps are about volumes and configuration.
+const ContentsLayer = lazy(() =>
+  import('./contents/contents-layer.tsx').then((module) => ({ default: module.ContentsLayer })),
 )
 // Small clusters never need it.
 const FleetLayer = lazy(() =>
@@ -110,6 +115,11 @@ function StageCanvas({ width, height }: Size) {
           </Suspense>
         )}
         <PodLayer layout={layout} />
+        {layout.opened === EVERY_POD ? (
+          <Suspense fallback={null}>
+            <ContentsLayer layout={layout} />
+          </Suspense>
+        ) : null}
         {layout.fleet === null && layout.line.width > 0 ? <Silence layout={layout} /> : null}
         {isTaught ? (
           <>
@@ -252,7 +262,8 @@ const classesOf = (layout: Layout, isPractising: boolean): string =>
   Object.entries({
     'is-large': layout.large,
     'is-memory': layout.isMemory,
-    'is-line-open': layout.admission !== null || Object.keys(layout.records).length > 0,
+    'is-line-open':
+      layout.admission !== null || layout.opened === EVERY_POD || Object.keys(layout.records).length > 0,
     'has-masters': layout.balancer !== null,
     'is-practice': isPractising,
     'is-lab': layout.lab !== null,

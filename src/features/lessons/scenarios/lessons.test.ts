@@ -91,6 +91,7 @@ function isOnStage({ branch, cursor }: Session, name: string): boolean {
   const stage = branch.stage.at(branch.lengthAt(cursor))
   if (
     [
+      'contents',
       'etcd',
       'control-plane',
       'nodes',

@@ -54,9 +54,11 @@ export const lesson = {
         ? 'too little memory'
         : /untolerated taint/.test(reason)
           ? 'has a taint'
-          : /affinity\/selector/.test(reason)
-            ? 'lacks the label'
-            : reason,
+          : /Volume's node affinity/.test(reason)
+            ? 'volume is elsewhere'
+            : /affinity\/selector/.test(reason)
+              ? 'lacks the label'
+              : reason,
   allScores: 'All filters and scores',
   recordOf: (key: string) => `The record: ${key}`,
   empty: 'still empty',

@@ -1,5 +1,6 @@
 // The large sections in Simplified Chinese that are read in panels only.
 
+import { contents } from './contents.ts'
 import { disk } from './disk.ts'
 import { help } from './help.ts'
 import { inspector } from './inspector.ts'
@@ -14,6 +15,7 @@ import { topics } from './topics.ts'
 import { vitals } from './vitals.ts'
 
 export const lateZhCN = {
+  contents,
   disk,
   help,
   inspector,

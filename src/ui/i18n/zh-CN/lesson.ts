@@ -57,9 +57,11 @@ export const lesson: Texts<typeof english> = {
         ? '内存不够'
         : /untolerated taint/.test(reason)
           ? '有污点'
-          : /affinity\/selector/.test(reason)
-            ? '标签不符'
-            : reason,
+          : /Volume's node affinity/.test(reason)
+            ? '卷不在这里'
+            : /affinity\/selector/.test(reason)
+              ? '标签不符'
+              : reason,
   allScores: '全部预选与优选',
   recordOf: (key) => `记录：${key}`,
   empty: '还是空的',

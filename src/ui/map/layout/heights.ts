@@ -63,8 +63,8 @@ const MIN_WITH_LIST = 240
 const MAX_WITH_LIST = 400
 /** The height of kube-apiserver's line while it shows the admission box. */
 const ADMISSION_BOX = { least: 120, most: 280 }
-/** The line is so much higher while it holds a paper for each machine. */
-const RECORDS = 72
+/** The line is so much higher while it holds papers. */
+const PAPERS: Readonly<Record<string, number>> = { records: 72, contents: 56 }
 const MAX_CLOSE_UP = 390
 /** Lower machines could not show a Pod from inside, or four programs above each other. */
 const MIN_CLOSE_UP = { pod: 300, programs: 190 }
@@ -129,7 +129,7 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
   let chart = scene.hasRequests ? sizes.chart : 0
   let trafficLane = scene.hasTrafficLane ? sizes.trafficLane : 0
   const lane = scene.services.length > 0 || scene.hasRequests ? sizes.lane : 0
-  let line = sizes.line + (scene.inLine === 'records' && !several ? RECORDS : 0)
+  let line = sizes.line + (several ? 0 : (PAPERS[scene.inLine ?? ''] ?? 0))
   const rest = (): number =>
     scene.height -
     2 * sizes.pad -
@@ -168,7 +168,7 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
   if (rest() / rows < LOWEST_MACHINE) bands = 0
   // As the subject, etcd gets the room that the machines do not need.
   const isWide = scene.isMemory && clientBoxes === 'open'
-  const hasLives = scene.opened !== null && rest() - TIMING >= MIN_ABOVE_LIVES
+  const hasLives = scene.opened !== null && scene.inLine === null && rest() - TIMING >= MIN_ABOVE_LIVES
   const isTimed =
     (isWide || scene.hasWindows || hasLives) && !scene.hasRequests && scene.height >= MIN_FOR_TIMING
   const timing = isTimed ? TIMING : 0

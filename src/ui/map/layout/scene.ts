@@ -55,11 +55,11 @@ export interface Scene {
   readonly hasLists: boolean
   /** The machine at which all requests enter. Null: they enter at different machines. */
   readonly entrance: string | null
-  /** The content of kube-apiserver's expanded line: the admission box, or the records about each machine. */
-  readonly inLine: 'admission' | 'records' | null
+  /** The content of kube-apiserver's expanded line: the admission box, the records about each machine, or those of Pods' data. */
+  readonly inLine: 'admission' | 'records' | 'contents' | null
   /** Machines in close-up. They show their programs in a column, or the opened Pod. */
   readonly closeUp: readonly string[]
-  /** The Pod that is shown from inside, `namespace/name`. */
+  /** The Pod that is shown from inside, `namespace/name`, or `EVERY_POD`. */
   readonly opened: string | null
   /** True if the user's terminal windows are the subject. They sit side by side on the line. */
   readonly hasWindows: boolean

@@ -11,6 +11,7 @@ import type { View } from '../../store/view.ts'
 import { followed, useView } from '../../store/view.ts'
 import { layOutLab } from '../lab/lab-layout.ts'
 import { isAboutVitals } from '../vitals/lazy-vitals.ts'
+import { EVERY_POD } from './close-up.ts'
 import { layOut, PROGRAMS } from './layout.ts'
 import type { ClientBoxes, Introduced, Layout, Scene, Topology } from './scene.ts'
 
@@ -155,6 +156,7 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
         : 'collapsed'
   const isMemory = isAboutMemory(lesson.look)
   const hasLists = lesson.look.includes('rules')
+  const hasContents = lesson.look.includes('contents')
   const hasWindows = lesson.proof.kind === 'conversations' && !hasMasters
   const named = new Set(lesson.look.map((id) => id.split('/')[0] ?? '').filter((id) => roleOf(id) === 'node'))
   const [subject = null] = lesson.look.includes('nodes') || named.size > 1 ? [] : named
@@ -175,7 +177,10 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
   return {
     // Rows of owners, lists and windows need the room.
     clientBoxes:
-      isDockerAlone || hasWindows || ((lesson.owners.length > 0 || hasLists) && clientBoxes === 'open')
+      isDockerAlone ||
+      hasWindows ||
+      hasContents ||
+      ((lesson.owners.length > 0 || hasLists) && clientBoxes === 'open')
         ? 'tabs'
         : clientBoxes,
     introduced: isDockerAlone ? 'never' : introducedIn(lesson),
@@ -189,10 +194,16 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
       ? 'admission'
       : lesson.look.includes('records')
         ? 'records'
-        : null,
+        : hasContents
+          ? 'contents'
+          : null,
     closeUp:
-      lesson.opened !== null ? [lesson.opened.node] : lesson.look.includes('programs') ? [...named] : [],
-    opened: lesson.opened?.pod ?? null,
+      lesson.opened !== null
+        ? [lesson.opened.node]
+        : hasContents || lesson.look.includes('programs')
+          ? [...named]
+          : [],
+    opened: lesson.opened?.pod ?? (hasContents ? EVERY_POD : null),
     hasLists,
     hasWindows,
     hasVitals: isAboutVitals(lesson.look),
@@ -253,6 +264,9 @@ export interface Plan {
   readonly layout: Layout
 }
 
+/** The contents of Pods need the room of the Services and their clients. */
+const WITHOUT_CLIENTS = { services: [], hasRequests: false, hasTrafficLane: false }
+
 /** A phone's width, or a small window's. */
 const NARROW = 620
 
@@ -296,6 +310,7 @@ export function usePlan(width: number, height: number): Plan {
       isToScale,
       isLow: isPractising,
       entrance,
+      ...(given.opened === EVERY_POD && WITHOUT_CLIENTS),
     }
     return { topology, layout: isFreePlay ? layOutLab(scene, present) : layOut(scene) }
   }, [

@@ -18,20 +18,26 @@ interface FaceProps {
   readonly name: string
   /** Its state in words. Null: it runs, and all is well. */
   readonly says: string | null
+  /** True: it has only its name and its state, and another layer draws its inside. */
+  readonly isFrame: boolean
 }
 
-export function OpenPodFace({ pod, name, says }: FaceProps) {
+export function OpenPodFace({ pod, name, says, isFrame }: FaceProps) {
   const texts = useLateTexts().podInside
   const kind = useTexts().stage.podKind
   const { containers, sandbox, sandboxIp } = pod
   const volumes = [...new Set(containers.flatMap(({ mounts = [] }) => mounts.map((mount) => mount.name)))]
+  const head = (
+    <span className="open-head">
+      <strong>{name}</strong>
+      <span>{kind}</span>
+      {says === null ? null : <small className="pod-says">{says}</small>}
+    </span>
+  )
+  if (isFrame) return head
   return (
     <>
-      <span className="open-head">
-        <strong>{name}</strong>
-        <span>{kind}</span>
-        {says === null ? null : <small className="pod-says">{says}</small>}
-      </span>
+      {head}
       <span className="open-containers">
         {containers.map((container, index) => (
           <Fragment key={container.name}>
@@ -63,7 +69,7 @@ export function OpenPodFace({ pod, name, says }: FaceProps) {
   )
 }
 
-function Container({ container }: { readonly container: ContainerView }) {
+export function Container({ container }: { readonly container: ContainerView }) {
   const texts = useLateTexts().inspector
   const { name, image, state, exitCode, restarts, mounts = [] } = container
   const hasFailed = state === 'exited' && (exitCode ?? 0) !== 0

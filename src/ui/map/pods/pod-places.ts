@@ -3,6 +3,7 @@
 
 import type { PodView, StageView } from '../../../session/protocol/views.ts'
 import { isSystem } from '../../cluster-state/system-pods.ts'
+import { EVERY_POD } from '../layout/close-up.ts'
 import type { Point, Rect } from '../layout/geometry.ts'
 import { PHONE } from '../layout/geometry.ts'
 import type { Layout } from '../layout/scene.ts'
@@ -53,6 +54,8 @@ export function placePods(
   const seats = Math.max(layout.seats, seatsOf(Object.values(pods).filter(isSeen)))
   const most = mostOnOne(Object.values(pods).filter(isSeen))
   for (const [host, slot] of Object.entries(layout.podSlots)) {
+    // The layer of contents draws these Pods.
+    if (layout.opened === EVERY_POD && layout.closeUp.includes(host)) continue
     const own = Object.values(pods)
       .filter((pod) => pod.node === host && isSeen(pod))
       .sort((a, b) => (a.seat ?? 0) - (b.seat ?? 0))

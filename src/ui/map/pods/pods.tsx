@@ -119,6 +119,8 @@ interface PodProps {
   readonly isServing: boolean
   /** Some Pod is shown from inside. */
   readonly isBesideOpened: boolean
+  /** True for an opened Pod whose inside another layer draws. */
+  readonly isFrame?: boolean
 }
 
 const workloadOf = (pod: Pick<PodView, 'namespace' | 'name' | 'owner'>): string =>
@@ -167,7 +169,7 @@ function untouchedIn({ owners }: Layout): ReadonlySet<string> {
   return new Set(untouched.length < cast.length ? untouched.map(({ uid }) => uid) : [])
 }
 
-function PodCard({
+export function PodCard({
   pod,
   place: { rect, shape, port },
   names,
@@ -176,6 +178,7 @@ function PodCard({
   isOther,
   isServing,
   isBesideOpened,
+  isFrame = false,
 }: PodProps) {
   const texts = useTexts().stage
   const hostUp = useView(({ stage }) => pod.node === null || (stage.hosts[pod.node]?.up ?? true))
@@ -211,6 +214,7 @@ function PodCard({
             <OpenPodFace
               pod={pod}
               name={names[0]}
+              isFrame={isFrame}
               says={isPlain(state) || !(state.isWrong || state.terminating) ? null : (says[0] ?? null)}
             />
           </Suspense>

@@ -1,0 +1,24 @@
+// The drawing of what containers and volumes hold.
+
+import type { contents as english } from '../en/contents.ts'
+import type { Texts } from '../texts.ts'
+
+export const contents: Texts<typeof english> = {
+  title: '环境变量、文件和卷',
+  via: { variable: '环境变量', file: '文件', subPath: 'subPath' },
+  when: { variable: '启动时设定', file: '定期同步', subPath: '启动时挂载' },
+  setting: (via, name, value) => `${via} ${name}：${value}`,
+  stale: (kind, wanted) => `${kind} 里是 ${wanted}`,
+  nothing: '空值',
+  empty: '空的',
+  noFiles: '没有新文件',
+  more: (count) => `还有 ${count} 个`,
+  container: '容器',
+  inContainer: (name) => `容器 ${name} 里`,
+  inPod: (name) => `Pod 的 emptyDir ${name} 里`,
+  onNode: (node) => `${node} 的磁盘上`,
+  disk: '磁盘',
+  onlyOn: (node) => `只在 ${node}`,
+  noNode: '没有节点',
+  emptyDir: 'emptyDir',
+}
