@@ -5,6 +5,7 @@ import { useLateTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import { formatCpu, formatMemory } from './amounts.ts'
 import { Facts } from './parts.tsx'
+import { PodContents } from './pod-contents.tsx'
 
 /** The record says that it runs, and nothing does. */
 const isGap = (pod: PodView): boolean => {
@@ -36,6 +37,7 @@ export function PodBody({ pod }: { readonly pod: PodView }) {
         {pod.deleting && <p className="look-refusal">{texts.deleting}</p>}
       </section>
       <Reality pod={pod} />
+      <PodContents pod={pod} />
       {isGap(pod) && (
         <p className="look-gap">
           <span aria-hidden="true">≠</span> {texts.gap}
