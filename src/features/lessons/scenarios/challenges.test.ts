@@ -37,6 +37,21 @@ const WAYS: Readonly<Record<string, Readonly<Record<string, readonly AttemptActi
       'scale rs web --replicas=6',
     ],
   },
+  configuration: {
+    'new-price': [`patch configmap prices -p '{"data":{"price":"6"}}'`, 'rollout restart deployment shop'],
+    'read-secret': ['exec deploy/shop -- printenv'],
+  },
+  volumes: {
+    database: [
+      'set image deployment/shop web=redis:8',
+      { wait: '30s' },
+      'exec deploy/shop -- redis-cli set bread 42',
+      'delete pod -l app=shop',
+      { wait: '15s' },
+      'exec deploy/shop -- redis-cli get bread',
+    ],
+    reclaim: ['delete pvc orders --wait=false', 'delete deployment shop'],
+  },
   'pod-inside': {
     peace: ['set image pod/twins second=redis:8'],
     visitor: ['run visitor --image=busybox:1.37 --restart=Never -- wget -qO- 10.244.0.2'],

@@ -50,6 +50,10 @@ const WITHOUT_CAUSE: Readonly<Record<string, readonly string[]>> = {
   // The other machines detect the dead leader when its Lease expires, and kubectl gives up by its own clock.
   'masters-down': ['takes-over', 'third', 'runs', 'blind', 'leads-again'],
   'rolling-update': [],
+  // The kubelet syncs volumes by its own clock.
+  configuration: ['file-follows'],
+  // The controller's clock detects the missing heartbeats.
+  volumes: ['waits'],
   // Client requests need no cause.
   'service-requests': ['lost', 'refused', 'open'],
   // The controller's clock detects the missing heartbeats.

@@ -1,0 +1,88 @@
+// What containers and volumes hold, through the two lessons about it and with a user's own workloads.
+import { beforeAll, expect, test } from 'vitest'
+import { loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
+import type { Session } from '../session.ts'
+import { Lab } from '../testing/lab.ts'
+import { played } from '../testing/played.ts'
+import { showContents } from './contents-state.ts'
+import type { FileView } from './contents-view.ts'
+
+beforeAll(() => loadScenarios(['configuration', 'volumes']))
+
+const shownIn = ({ branch, length }: Session) => showContents(branch.projections.contents.at(length))
+
+function at(lesson: string, step: string) {
+  const { session } = played(lesson)
+  session.seek({ step })
+  return shownIn(session)
+}
+
+const textsOf = (files: readonly FileView[] | null | undefined): string =>
+  (files ?? []).map(({ text }) => text.trim()).join()
+
+test.each([
+  ['three-ways', ['variable 4', 'file 4', 'subPath 4']],
+  ['changed', ['variable 4, not 5', 'file 4, not 5', 'subPath 4, not 5']],
+  ['file-follows', ['variable 4, not 5', 'file 5', 'subPath 4, not 5']],
+  ['old-gone', ['variable 5', 'file 5', 'subPath 5']],
+  ['secret', ['variable 5', 'variable rye42', 'file 5', 'subPath 5']],
+])('the values of a container at "%s"', (step, values) => {
+  const settings = Object.values(at('configuration', step).pods).at(-1)?.containers.web?.settings ?? []
+  expect(
+    settings.map(({ via, value, wanted, isStale }) => `${via} ${value}${isStale ? `, not ${wanted}` : ''}`),
+  ).toEqual(values)
+})
+
+test.each([
+  ['three-notes', ['A', 'B', 'C']],
+  ['restarted', ['', 'B', 'C']],
+  ['new-pod', ['', '', 'C']],
+])('the notes in the container, the emptyDir and the PV at "%s"', (step, notes) => {
+  const { pods, nodeVolumes } = at('volumes', step)
+  const { containers, volumes } = Object.values(pods).at(-1)!
+  const disk = nodeVolumes.find(({ id }) => id === volumes[1]?.onNode)
+  expect([containers.web?.files, volumes[0]?.files, disk?.files].map(textsOf)).toEqual(notes)
+})
+
+test('a Pod that waits for a node has its claim, and the volume stays on the dead node', () => {
+  const { pods, claims, volumes, nodeVolumes } = at('volumes', 'waits')
+  expect(Object.values(pods).at(-1)?.volumes[1]).toMatchObject({ claim: claims[0]?.key, onNode: null })
+  expect(volumes).toMatchObject([{ key: claims[0]?.volume, node: 'node-1' }])
+  expect(nodeVolumes).toMatchObject([{ node: 'node-1', files: [{ path: '/note', text: 'C\n' }] }])
+})
+
+const OWN = `apiVersion: v1
+kind: Pod
+metadata: { name: own }
+spec:
+  terminationGracePeriodSeconds: 0
+  volumes:
+  - { name: logs, hostPath: { path: /mnt/logs, type: DirectoryOrCreate } }
+  - { name: all, projected: { sources: [{ configMap: { name: greeting, items: [{ key: hello, path: to/whom }] } }] } }
+  containers:
+  - name: a
+    image: busybox
+    command: [sh, -c, 'for i in 1 2 3; do echo $i > /logs/last; done; sleep 1000']
+    envFrom: [{ prefix: SAY_, configMapRef: { name: greeting } }]
+    volumeMounts: [{ name: logs, mountPath: /logs }, { name: all, mountPath: /all }]
+`
+
+test('a user’s Pod with envFrom, a projected volume and a hostPath, until it is deleted', () => {
+  const lab = new Lab()
+  lab.do('apply -f greeting.yaml')
+  lab.session.kubectl('apply -f own.yaml', { 'own.yaml': OWN })
+  lab.wait(15)
+  const { pods, nodeVolumes } = shownIn(lab.session)
+  expect(Object.values(pods).map(({ containers }) => containers.a?.settings)).toMatchObject([
+    [
+      { via: 'variable', name: 'SAY_hello', value: 'world', isStale: false },
+      { via: 'file', name: '/all/to/whom', value: 'world', isStale: false },
+    ],
+  ])
+  expect(nodeVolumes).toMatchObject([
+    { path: '/mnt/logs', volume: null, files: [{ path: '/last', text: '3\n' }] },
+  ])
+  lab.do('delete pod own')
+  lab.wait(70)
+  expect(shownIn(lab.session).pods).toEqual({})
+})
