@@ -125,6 +125,14 @@ export type LocalEvent =
       readonly uid: string
       readonly container: string
     } & ContainerUsage)
+  /** A turn of a probe, or its beginning in a new container. */
+  | ({
+      readonly type: 'probe'
+      readonly pod: string
+      readonly uid: string
+      readonly container: string
+      readonly probe: 'startup' | 'readiness' | 'liveness'
+    } & ProbeTurnFacts)
   /** The use of a node's memory in bytes, while one of its Pods has an annotated use. `used` is 0 after that. */
   | { readonly type: 'node-memory'; readonly node: string; readonly used: number; readonly capacity: number }
   /** The files in a container's own layer, in a volume of the Pod `uid`, or in a directory of the node, after a change. */
@@ -196,6 +204,20 @@ export type LocalEvent =
   | { readonly type: 'panic'; readonly during: string; readonly message: string }
   /** Free text for the reader: a decision worth seeing that has no type of its own. */
   | { readonly type: 'note'; readonly text: string }
+
+export interface ProbeTurnFacts {
+  /** Before its first turn a probe is `planned`, or `held` until the startup probe has passed. */
+  readonly step: 'planned' | 'held' | 'passed' | 'failed'
+  /** `GET /healthz`. */
+  readonly question: string
+  /** `ok`, an HTTP status, `refused`, `timeout` or `error`; empty before the first turn. */
+  readonly answer: string
+  /** The failures in a row, and the number at which they count. */
+  readonly failures: number
+  readonly threshold: number
+  /** The last threshold that it has reached. The kubelet acts on this. */
+  readonly result: 'unknown' | 'success' | 'failure'
+}
 
 /** In thousandths of a core, and in bytes. A request or a limit of 0 is none. */
 export interface ContainerUsage {

@@ -31,6 +31,7 @@ import { SegmentCache } from './segment-cache.ts'
 /** Types of events that can change the result of an expectation. */
 const RELEVANT_EVENTS: ReadonlySet<string> = new Set([
   'usage',
+  'probe',
   'storage',
   'runtime',
   'process',

@@ -219,6 +219,10 @@ function recordedWords(event: RecordedEvent, facts: Facts): Words {
       )
     case 'runtime':
       return say(event.step, event.text, event.step !== 'pull-failed', `pods/${event.pod}`)
+    case 'probe': {
+      const exchange = `${event.container}: ${event.question} → ${event.answer || '…'}`
+      return say(`${event.probe} probe ${event.step}`, exchange, event.step !== 'failed', `pods/${event.pod}`)
+    }
     case 'usage': {
       const used = `${event.container}: ${event.cpu}m, ${Math.round(event.memory / 2 ** 20)}Mi`
       return say(event.throttled ? 'throttled' : 'usage', used, !event.throttled, `pods/${event.pod}`)

@@ -176,6 +176,12 @@ const STEPS: Readonly<Record<string, LocalizedText>> = {
   'pod-removed': { en: 'all cleaned up', 'zh-CN': '节点上已清理' },
 }
 
+const PROBES: Readonly<Record<string, LocalizedText>> = {
+  startup: text('have you started?', '启动好了吗？'),
+  readiness: text('are you ready?', '就绪了吗？'),
+  liveness: text('are you alive?', '还活着吗？'),
+}
+
 /** Labels for the power of a machine. */
 export const POWER = { on: text('power on', '通电'), off: text('no power', '断电') } as const
 
@@ -188,6 +194,8 @@ function workWords(facts: Facts, kind: string): LocalizedText {
         : { en: `picks ${facts.node}`, 'zh-CN': `选中 ${facts.node}` }
     case 'runtime':
       return STEPS[facts.step ?? ''] ?? same(facts.step ?? '')
+    case 'probe':
+      return PROBES[facts.probe ?? ''] ?? same('')
     case 'usage':
       return facts.throttled === 'true'
         ? text('at its CPU limit', 'CPU 到了限制')

@@ -166,6 +166,7 @@ function recordedLevel(event: TraceEvent): Level {
   switch (event.type) {
     case 'files':
     case 'hops':
+    case 'probe':
     case 'usage':
     case 'node-memory':
     case 'phase':

@@ -3,6 +3,7 @@
 
 import type { Hop, Passage } from '../../cluster/network/datapath/hops.ts'
 import type { RequestResult, Target, TrafficRequest } from '../../cluster/network/traffic.ts'
+import { PROBE_STREAM } from '../../cluster/network/traffic.ts'
 import type { Delivery, Message } from '../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
@@ -62,7 +63,7 @@ const mayHelp = (event: RecordedEvent): boolean =>
 
 function begin(paths: RequestPaths, event: Delivery): RequestPaths {
   const { asker, visit: firstSeq, stream, request } = event.message as Message & TrafficRequest
-  if (stream === 0 || firstSeq !== 0) return paths
+  if (stream === 0 || stream === PROBE_STREAM || firstSeq !== 0) return paths
   const { host, port } = request
   const path = { seq: event.seq, stream, entrance: machineOf(event.to), host, port, client: asker }
   return [...paths.slice(1 - MAX_PATHS), { ...path, forwards: [], end: null }]

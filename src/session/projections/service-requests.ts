@@ -5,6 +5,7 @@
 import type { Passage } from '../../cluster/network/datapath/hops.ts'
 import type { SendRequestsMessage, StopRequestsMessage } from '../../cluster/network/request-streams.ts'
 import type { RequestResult, Target, TrafficRequest } from '../../cluster/network/traffic.ts'
+import { PROBE_STREAM } from '../../cluster/network/traffic.ts'
 import type { Delivery, Message } from '../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
@@ -168,7 +169,7 @@ function begin(requests: ServiceRequestsState, event: Delivery): ServiceRequests
   // Only machines have a part for their network, such as `node-1/cni`. This request is for a program beside the cluster.
   if (!event.to.includes('/')) return requests
   const { asker, visit: firstSeq, stream } = event.message as Message & TrafficRequest
-  if (firstSeq !== 0) return requests
+  if (firstSeq !== 0 || stream === PROBE_STREAM) return requests
   const { seq, sentAt: at, from, to, cause } = event
   // The first request is caused by the command, whose `seq` is the number of the stream.
   const service = requests.streams[stream === 0 ? cause : stream] ?? ''

@@ -2,7 +2,7 @@
 // `stage.ts` has the reducer that fills it. Every table has ids as keys, so that hosts can send differences.
 
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
-import type { ContainerUsage } from '../../kernel/trace.ts'
+import type { ContainerUsage, ProbeTurnFacts } from '../../kernel/trace.ts'
 
 export interface HostView {
   readonly name: string
@@ -77,6 +77,8 @@ export interface ContainerView {
   readonly endReason?: string
   /** Its newest figures, also after its end. Absent: it hasn't run, or it has neither requests nor an annotated use. */
   readonly usage?: UsageView
+  /** The newest turn of each probe, also after its end. Absent: it hasn't run, or it has none. */
+  readonly probes?: readonly ProbeView[]
   readonly restarts: number
   readonly lives: Lives
   /** The folders that it shares with the Pod's other containers: its mounts of `emptyDir` volumes. */
@@ -93,6 +95,12 @@ export interface ResourceUse {
 export interface UsageView extends Pick<ContainerUsage, 'throttled' | 'answerMillis' | 'qosClass'> {
   readonly cpu: ResourceUse
   readonly memory: ResourceUse
+}
+
+export interface ProbeView extends ProbeTurnFacts {
+  readonly kind: 'startup' | 'readiness' | 'liveness'
+  /** The `seq` of the turn. */
+  readonly seq: number
 }
 
 /** The newest start and end times, alternating, in microseconds. The last one is a start while it runs. */

@@ -14,6 +14,7 @@ import { noteCutOff, noteElection, noteLease, noteLoss } from './leaders.ts'
 import { ELECTED, noteWaiting } from './outage.ts'
 import { sentenceOf } from './phrases/index.ts'
 import { same } from './phrases/phrase.ts'
+import { reduceProbe } from './stage-probes.ts'
 import { loseNode, reduceRuntime } from './stage-runtime.ts'
 import type { StageState } from './stage-state.ts'
 import { change } from './stage-state.ts'
@@ -185,6 +186,8 @@ function reduceRecorded(stage: StageState, event: RecordedEvent): StageState {
       return reduceStorage(stage, event)
     case 'runtime':
       return reduceRuntime(stage, event)
+    case 'probe':
+      return reduceProbe(stage, event)
     case 'usage':
       return reduceUsage(stage, event)
     case 'node-memory':

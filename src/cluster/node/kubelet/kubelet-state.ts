@@ -10,6 +10,7 @@ import type { ClusterProfile } from '../../api/profile.ts'
 import type { RelayedStream } from '../../api/stream-relay.ts'
 import type { ClientState, EventRecorderState, InformerSpec } from '../../client/index.ts'
 import type { Behaviour } from '../../images/index.ts'
+import type { Asking } from '../../network/pending-requests.ts'
 import type { CriCall, CriEventMessage, PodSandboxConfig, RuntimeImage } from '../runtime/cri.ts'
 import type { BackOff } from './containers/back-off.ts'
 import type { JournalLine } from './journal.ts'
@@ -50,6 +51,15 @@ export interface ProbeState {
   streak: number
   /** True while its timer is running. */
   ticking: boolean
+}
+
+/** A probe whose request is on its way. */
+export interface SentProbe extends Pick<ProbeState, 'kind' | 'containerId'> {
+  readonly uid: string
+  readonly container: string
+  readonly url: string
+  /** The `seq` that its turn follows from. */
+  readonly cause: number
 }
 
 /**
@@ -178,6 +188,8 @@ export interface KubeletState {
   pressure: Pressure
   /** The node's use of memory as the trace has it, in bytes; 0: it has none. */
   tracedMemory: number
+  /** Null: no probe has ever sent a request. */
+  sentProbes: Asking<SentProbe> | null
   /** True once the informers have their first lists. Work on Pods begins when `runtimeListed` is true as well. */
   apiSynced: boolean
   runtimeListed: boolean

@@ -32,6 +32,7 @@ import { serveContainer } from './containers/container-logs.ts'
 import { stopAfterHook } from './containers/hooks.ts'
 import type { ProbeMessage } from './containers/prober.ts'
 import { execProbe } from './containers/prober.ts'
+import { hearProbe } from './containers/proxied-probe.ts'
 import { connectionOfStreamsLost, streamRefused } from './containers/runtime-streams.ts'
 import { takeAnswered } from './cri-client.ts'
 import { FOR_EVENT, FOR_LEASE, FOR_REPORT } from './direct-requests.ts'
@@ -91,6 +92,7 @@ type Incoming =
   | CollectMessage
   | StreamMessage
   | CancelMessage
+  | { readonly type: 'traffic-answer' | 'give-up' }
 
 /** A kubelet does not register before it has looked around. */
 const REGISTER_AFTER = milliseconds(200)
@@ -209,6 +211,7 @@ export const kubelet: ProcessDefinition<KubeletState, KubeletConfig, Message> = 
       // Ids go on from the time, so that an answer to a predecessor is not taken for one to this process.
       nextCriCall: start.now + 1,
       streams: [],
+      sentProbes: null,
       runtime: config.runtime,
       ip: config.ip ?? addressOfMachine(node),
       working: false,
@@ -277,6 +280,12 @@ export const kubelet: ProcessDefinition<KubeletState, KubeletConfig, Message> = 
         return cancelStream(state, { peer: delivery.from, id: message.id }, context)
       case 'cri-event':
         return receiveCriEvent(state, message, context)
+      case 'traffic-answer':
+      case 'give-up': {
+        const probe = hearProbe(state, delivery as Delivery, context)
+        if (probe !== null) probeAnswered(state, probe.message, probe.answer, context, parts)
+        return
+      }
       case 'collect-garbage':
         return collect(state, context, runner)
       case 'relist':

@@ -2,6 +2,7 @@
 // Most containers are just as their image made them, and `answerProbe` answers for those.
 
 import type { Context, ProcessId } from '../../../../kernel/process.ts'
+import type { NetworkRequest } from '../../../../linux/sockets/requests.ts'
 import type { Container, Probe } from '../../../api/objects.ts'
 import type { ProbeAnswer } from '../../../images/index.ts'
 import { portNumber, refusal } from '../../../images/index.ts'
@@ -10,7 +11,15 @@ import type { ContainerdDisk } from '../../runtime/store.ts'
 
 const KUBELET = Object.freeze({ address: '', pod: '' })
 
-/** Null: the container has nothing of its own, or the question is none that a page or a port answers. */
+export function byStatus(status: number): ProbeAnswer {
+  const ok = status >= 200 && status < 400
+  return { ok, output: ok ? '' : `HTTP probe failed with statuscode: ${status}` }
+}
+
+/**
+ * Null: the container has nothing of its own, or the question is none that a page or a port answers. A request: the server
+ * passes it on, so the caller has to send it.
+ */
 export function askContainer(
   runtime: ProcessId,
   containerId: string,
@@ -18,7 +27,7 @@ export function askContainer(
   probe: Probe,
   ip: string,
   context: Context,
-): ProbeAnswer | null {
+): ProbeAnswer | NetworkRequest | null {
   const { httpGet, tcpSocket, timeoutSeconds = 1 } = probe
   const action = httpGet ?? tcpSocket
   if (action === undefined) return null
@@ -36,14 +45,9 @@ export function askContainer(
   const target = { address: ip, port }
   const protocol = httpGet === undefined ? 'tcp' : 'http'
   const path = httpGet?.path ?? '/'
-  const served = serve(
-    context.host,
-    target,
-    { asker: KUBELET, request: { host: ip, port, protocol, path, headers, timeoutSeconds } },
-    context,
-  )
+  const request: NetworkRequest = { host: ip, port, protocol, path, headers, timeoutSeconds }
+  const served = serve(context.host, target, { asker: KUBELET, request }, context)
   if (served?.answer.kind !== 'answered') return { ok: false, output: refusal(probe, `${ip}:${port}`) }
-  const { status } = served.answer
-  const ok = httpGet === undefined || (status >= 200 && status < 400)
-  return { ok, output: ok ? '' : `HTTP probe failed with statuscode: ${status}` }
+  if (httpGet === undefined) return { ok: true, output: '' }
+  return served.proxy?.by === 'nginx.conf' ? request : byStatus(served.answer.status)
 }

@@ -1,13 +1,14 @@
 // Probes of running containers. Models pkg/kubelet/prober: a worker for each probe, with delay, period and thresholds;
 // liveness and readiness wait for the startup probe. The runtime runs the commands of probes; answers through the network
-// follow from the simulated process, so no packet is sent. A readiness annotation on the Pod counts like a probe if the
-// container has none.
+// follow from the simulated process, so only a proxy gets a packet. A readiness annotation on the Pod counts like a probe
+// if the container has none.
 
 import { micros } from '../../../../kernel/micros.ts'
 import { deepFreeze } from '../../../../kernel/plain-data.ts'
 import type { Context, Message, ProcessId } from '../../../../kernel/process.ts'
 import type { Task } from '../../../../kernel/task.ts'
 import { own } from '../../../../linux/encodings/json.ts'
+import type { NetworkRequest } from '../../../../linux/sockets/requests.ts'
 import { formatDuration } from '../../../api/formats/duration.ts'
 import { holds, named } from '../../../api/frozen-lists.ts'
 import type { Container, Pod, Probe } from '../../../api/objects.ts'
@@ -22,6 +23,7 @@ import type { PodWorker, ProbeKindOrAnnotation, ProbeState } from '../kubelet-st
 import type { ProbeFindings } from '../pods/pod-actions.ts'
 import { allContainers, latestContainer } from '../pods/pod-runtime.ts'
 import { askContainer } from './network-probe.ts'
+import { traceProbe } from './probe-trace.ts'
 
 export interface ProbeMessage extends Message {
   readonly type: 'probe'
@@ -101,6 +103,7 @@ export function startProbes(worker: PodWorker, status: ContainerStatus, context:
     const definition = probeOf(container, kind)
     if (definition === undefined) continue
     const probe = create(kind)
+    traceProbe(worker, container, probe, definition, null, context)
     if (kind === 'startup' || container.startupProbe === undefined)
       tick(worker, container.name, probe, firstDelay(definition, status, context), context)
   }
@@ -142,13 +145,13 @@ function probed(
   return { probe, status }
 }
 
-/** Runs a probe's turn. It ends with its container. For a command, the caller runs it and then calls `countProbe`. */
+/** Runs a probe's turn. It ends with its container. For a command or a request, the caller runs it and then calls `countProbe`. */
 export function runProbe(
   worker: PodWorker,
   message: ProbeMessage,
   runtime: ProcessId,
   context: Context,
-): ProbeTurn | ProbeCommand {
+): ProbeTurn | ProbeCommand | NetworkRequest {
   const found = probed(worker, message)
   if (found === null) return NO_TURN
   const { probe, status } = found
@@ -180,7 +183,7 @@ export function runProbe(
         )
       : (askContainer(runtime, status.id, container, definition, ip, context) ??
         answerProbe(probe.behaviour, container, probe.kind, definition, ip, runs))
-  return countProbe(worker, message, answer, context)
+  return 'ok' in answer ? countProbe(worker, message, answer, context) : answer
 }
 
 /** Counts a probe's answer and schedules its next turn. */
@@ -222,6 +225,8 @@ function counted(
   const failed = probe.kind !== 'readiness' && probe.result === false
   if (over) startWaiting(worker, container, status, context)
   else if (!failed) tick(worker, container.name, probe, (definition.periodSeconds ?? 10) * 1_000_000, context)
+  // The next turn is set already, so it doesn't follow from this one.
+  context.cause = traceProbe(worker, container, probe, definition, answer, context)
   return turn
 }
 

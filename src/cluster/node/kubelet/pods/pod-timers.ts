@@ -5,6 +5,7 @@ import type { ProbeAnswer } from '../../../images/index.ts'
 import { containerReference } from '../containers/container-reference.ts'
 import type { ProbeMessage, ProbeTurn } from '../containers/prober.ts'
 import { countProbe, runProbe } from '../containers/prober.ts'
+import { sendProbe } from '../containers/proxied-probe.ts'
 import type { KubeletRunner } from '../kubelet-runner.ts'
 import type { KubeletState, PodWorker } from '../kubelet-state.ts'
 import type { UsageMessage } from '../node/usage-trace.ts'
@@ -59,12 +60,13 @@ export function podTimer(
     case 'probe': {
       const turn = runProbe(worker, message, state.config.containerd ?? state.runtime, context)
       if ('command' in turn) runner.start(state, 'execProbe', [message, turn], context)
+      else if ('protocol' in turn) sendProbe(state, message, turn, context)
       else afterProbe(state, worker, message, turn, context, runner)
     }
   }
 }
 
-/** The command of a probe has ended. */
+/** The command of a probe has ended, or its request. */
 export function probeAnswered(
   state: KubeletState,
   message: ProbeMessage,

@@ -1,0 +1,50 @@
+// Records probes in the trace: what the kubelet asks, what it hears, and how near the failures are to their threshold.
+
+import type { Context } from '../../../../kernel/process.ts'
+import type { Container, Probe } from '../../../api/objects.ts'
+import type { ProbeAnswer } from '../../../images/index.ts'
+import type { PodWorker, ProbeState } from '../kubelet-state.ts'
+
+function questionOf({ httpGet, exec, tcpSocket, grpc }: Probe): string {
+  if (httpGet !== undefined) return `GET ${httpGet.path ?? '/'}`
+  if (exec !== undefined) return `exec ${exec.command?.[0] ?? ''}`
+  return tcpSocket === undefined ? `gRPC :${grpc?.port}` : `TCP :${tcpSocket.port}`
+}
+
+/** The gist of the prober's report, in one word. */
+function answerOf({ ok, output }: ProbeAnswer): string {
+  if (ok) return 'ok'
+  const status = /statuscode: (\d+)$/.exec(output)?.[1]
+  if (status !== undefined) return status
+  if (output.endsWith('connection refused')) return 'refused'
+  return /timed out|timeout|deadline exceeded/.test(output) ? 'timeout' : 'error'
+}
+
+/**
+ * @param answer null: the container has just started, and the probe hasn't had a turn yet
+ * @returns the event's `seq`
+ */
+export function traceProbe(
+  { pod: { metadata }, uid }: PodWorker,
+  container: Container,
+  { kind, streak, result }: ProbeState,
+  definition: Probe,
+  answer: ProbeAnswer | null,
+  context: Context,
+): number {
+  if (kind === 'annotation') return context.cause
+  const isHeld = kind !== 'startup' && container.startupProbe !== undefined
+  return context.trace({
+    type: 'probe',
+    step: answer === null ? (isHeld ? 'held' : 'planned') : answer.ok ? 'passed' : 'failed',
+    pod: `${metadata.namespace}/${metadata.name}`,
+    uid,
+    container: container.name,
+    probe: kind,
+    question: questionOf(definition),
+    answer: answer === null ? '' : answerOf(answer),
+    failures: Math.max(0, -streak),
+    threshold: definition.failureThreshold ?? 3,
+    result: result === null ? 'unknown' : result ? 'success' : 'failure',
+  })
+}

@@ -1,0 +1,48 @@
+// An HTTP probe of a server that passes the request on. Its answer depends on another server, so the kubelet sends a real
+// request through the network, and waits for it.
+
+import type { Context, Delivery } from '../../../../kernel/process.ts'
+import type { NetworkAnswer, NetworkRequest } from '../../../../linux/sockets/requests.ts'
+import type { ProbeAnswer } from '../../../images/index.ts'
+import { networkOf } from '../../../network/addresses.ts'
+import { ask, asking, heard } from '../../../network/pending-requests.ts'
+import { PROBE_STREAM } from '../../../network/traffic.ts'
+import type { KubeletState, SentProbe } from '../kubelet-state.ts'
+import { byStatus } from './network-probe.ts'
+import type { ProbeMessage } from './prober.ts'
+
+export function sendProbe(
+  state: KubeletState,
+  { uid, container, kind, containerId }: ProbeMessage,
+  request: NetworkRequest,
+  context: Context,
+): void {
+  state.sentProbes ??= asking(context.now)
+  const url = `http://${request.host}:${request.port}${request.path}`
+  const sent: SentProbe = { uid, container, kind, containerId, url, cause: context.cause }
+  const kubelet = { address: state.ip, pod: '' }
+  ask(state.sentProbes, kubelet, networkOf(context.host), request, sent, context, PROBE_STREAM)
+}
+
+/** Null: the probe has had its answer, or its time-out, before. */
+export function hearProbe(
+  { sentProbes }: KubeletState,
+  delivery: Delivery,
+  context: Context,
+): { readonly message: ProbeMessage; readonly answer: ProbeAnswer } | null {
+  const found = sentProbes === null ? null : heard(sentProbes, delivery, context)
+  if (found === null) return null
+  const { url, cause, ...probe } = found.waiter
+  // The request is routine, but its consequences aren't.
+  context.cause = cause
+  return { message: { type: 'probe', ...probe }, answer: answerFrom(url, found.answer as NetworkAnswer) }
+}
+
+function answerFrom(url: string, answer: NetworkAnswer): ProbeAnswer {
+  if (answer.kind === 'answered') return byStatus(answer.status)
+  const error =
+    answer.kind === 'refused'
+      ? `dial tcp ${url.split('/')[2]}: connect: connection refused`
+      : 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
+  return { ok: false, output: `Get "${url}": ${error}` }
+}
