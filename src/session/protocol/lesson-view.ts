@@ -72,8 +72,8 @@ export interface Hop {
   }[]
   /** The number of messages of one kind that this hop stands for. */
   readonly count: number
-  /** `traffic`: messages between Pods and their clients. `message`: messages of the cluster's components. */
-  readonly kind: 'message' | 'traffic' | 'work' | 'wait'
+  /** `traffic`: messages between Pods and their clients. `message`: messages of the cluster's components. `probe`: a kubelet asks a Pod. */
+  readonly kind: 'message' | 'traffic' | 'probe' | 'work' | 'wait'
   /** The id of the milestone that this hop reaches. */
   readonly milestone: string | null
   /** True if the message is lost. */

@@ -35,7 +35,12 @@ const LONG_WAIT_MICROS = 40_000_000
 /** The shortest wait that is shown as a step of its own. */
 const WAIT_MICROS = 2_000_000
 
-const WORK_MILLIS: Readonly<Record<string, number>> = { reconcile: 1_100, schedule: 4_200, host: 1_000 }
+const WORK_MILLIS: Readonly<Record<string, number>> = {
+  reconcile: 1_100,
+  schedule: 4_200,
+  host: 1_000,
+  probe: 1_500,
+}
 
 /** Screen milliseconds and virtual microseconds; both grow, and time is linear between two points. */
 type Point = readonly [millis: number, at: number]
@@ -80,7 +85,8 @@ export function scoreOf(
       pass(at)
       millis += length
     }
-    pass(group.from)
+    // The result of a probe appears when its answer is back.
+    pass(isProbe(group.events[0]) ? group.from - 1 : group.from)
     const length = millisOf(group)
     const hop = hopOf(recording, group, milestones)
     const isLookBack = span.from === 0 && hops.length === 0
@@ -129,6 +135,9 @@ function millisOf({ events: [event], weight }: EventGroup): number {
   return WORK_MILLIS[event.type] ?? MESSAGE_MILLIS
 }
 
+const isProbe = (event: TraceEvent | undefined): event is RecordedEvent & { readonly type: 'probe' } =>
+  event?.type === 'probe'
+
 type ScheduleEvent = RecordedEvent & { readonly type: 'schedule' }
 
 function hopOf(
@@ -140,7 +149,9 @@ function hopOf(
   const ways = new Map<string, Hop['ways'][number]>()
   // The first arrow carries the milestone's number.
   for (const event of reached === undefined ? events : [reached, ...events]) {
-    const [from, to] = isMessage(event) ? endsOf(recording, event) : [doerOf(event), doerOf(event)]
+    const [from, to] = isMessage(event)
+      ? endsOf(recording, event)
+      : [doerOf(event), isProbe(event) ? `pods/${event.pod}` : doerOf(event)]
     if (ways.has(`${from} ${to}`)) continue
     const own = from === 'kubectl' || to === 'kubectl' ? commandOf(recording, event) : {}
     ways.set(`${from} ${to}`, { from, to, seq: event.seq, ...own, ...watchOf(event) })
@@ -150,7 +161,13 @@ function hopOf(
     label,
     ways: [...ways.values()],
     count,
-    kind: first === undefined || !isMessage(first) ? 'work' : isTraffic(first) ? 'traffic' : 'message',
+    kind: isProbe(first)
+      ? 'probe'
+      : first === undefined || !isMessage(first)
+        ? 'work'
+        : isTraffic(first)
+          ? 'traffic'
+          : 'message',
     milestone: reached === undefined ? null : (milestones.get(reached.seq) ?? null),
     lost: events.some(({ seq }) => recording.isLost(seq)),
     decision: first?.type === 'schedule' && 'decision' in first ? decisionView(first as ScheduleEvent) : null,

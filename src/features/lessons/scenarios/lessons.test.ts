@@ -101,6 +101,7 @@ function isOnStage({ branch, cursor }: Session, name: string): boolean {
       'records',
       'rules',
       'usage',
+      'probes',
     ].includes(name)
   )
     return true

@@ -10,5 +10,10 @@ export const vitals = {
   killed: (exitCode: number) => `killed: ${exitCode}`,
   answersIn: (seconds: string) => `${seconds} s a page`,
   restarts: (count: number) => `↻ ${count} ${count === 1 ? 'restart' : 'restarts'}`,
+  probes: { startup: 'startup', readiness: 'readiness', liveness: 'liveness' },
+  probeName: (kind: string) => `${kind} probe`,
+  probeStates: { idle: '', held: 'waits', passing: '✓', done: '✓ done' },
+  failures: (count: number, threshold: number) => `failure ${count} of ${threshold}`,
+  consequences: { startup: 'restart', readiness: 'no traffic', liveness: 'restart' },
   nodeMemory: (used: string, capacity: string) => `memory ${used} of ${capacity}`,
 }

@@ -13,5 +13,10 @@ export const vitals: Texts<typeof english> = {
   killed: (exitCode) => `被杀：${exitCode}`,
   answersIn: (seconds) => `每页 ${seconds} 秒`,
   restarts: (count) => `↻ 重启 ${count} 次`,
+  probes: { startup: '启动探针', readiness: '就绪探针', liveness: '存活探针' },
+  probeName: (kind) => kind,
+  probeStates: { idle: '', held: '等待', passing: '✓', done: '✓ 完成' },
+  failures: (count, threshold) => `连续失败 ${count} 次，阈值 ${threshold} 次`,
+  consequences: { startup: '重启', readiness: '不给流量', liveness: '重启' },
   nodeMemory: (used, capacity) => `内存 ${used} / ${capacity}`,
 }

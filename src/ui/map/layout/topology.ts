@@ -167,7 +167,7 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
     !all.some((id) => id === 'nodes' || isApiClient(id) || roleOf(id.split('/')[0] ?? '') === 'node')
   // A program is shown if the step names it, or if it sends or receives a message.
   const messages = lesson.motion.hops
-    .filter(({ kind }) => kind === 'message')
+    .filter(({ kind }) => kind === 'message' || kind === 'probe')
     .flatMap(({ ways }) => ways.filter(({ from, to }) => from !== to))
   const kinds = new Set(
     [...lesson.look, ...messages.flatMap(({ from, to }) => [from, to])]

@@ -13,6 +13,7 @@ import { centre, pointAlong } from '../layout/geometry.ts'
 import { placeOf } from '../layout/layout.ts'
 import { isServer, routeBetween } from '../layout/routes.ts'
 import type { Layout } from '../layout/scene.ts'
+import { probeRoute } from '../pods/probe-route.ts'
 import { trafficRoute } from '../service-requests/ways.ts'
 import { namesOn } from './label-obstacles.ts'
 import { placeLabel } from './label-places.ts'
@@ -102,6 +103,7 @@ function drawnOf(layout: Layout, hop: Hop, turn: number | undefined): Drawn {
   const { stage, views } = useView.getState()
   const routeOf = ({ from, to, command }: Hop['ways'][number]): Path | null => {
     if (hop.kind === 'traffic') return trafficRoute(layout, stage, from, to)
+    if (hop.kind === 'probe') return probeRoute(layout, stage, from, to)
     // A command's window comes after those of the commands that began before it.
     const own = layout.windows[views.conversations?.filter((one) => one.command < (command ?? 0)).length ?? 0]
     const places =

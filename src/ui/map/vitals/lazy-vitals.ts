@@ -9,7 +9,8 @@ const load = () => import('./vitals.tsx')
 export const PodVitals = lazy(() => load().then((module) => ({ default: module.PodVitals })))
 export const NodeMemory = lazy(() => load().then((module) => ({ default: module.NodeMemory })))
 
-export const isAboutVitals = (look: readonly string[]): boolean => look.includes('usage')
+export const isAboutVitals = (look: readonly string[]): boolean =>
+  look.includes('usage') || look.includes('probes')
 
 /** The lab always shows them, and a lesson where its step asks for them. In an exercise they would give the cause away. */
 export function useShowsVitals(): boolean {
@@ -21,7 +22,7 @@ export function useShowsVitals(): boolean {
 }
 
 export const hasVitals = ({ containers }: PodView): boolean =>
-  containers.some(({ usage }) => usage !== undefined)
+  containers.some(({ usage, probes }) => (usage ?? probes) !== undefined)
 
 /** The id of the element that describes a Pod or a machine to screen readers. */
 export const vitalsId = (owner: string): string => `vitals-${owner}`
