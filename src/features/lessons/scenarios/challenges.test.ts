@@ -71,6 +71,24 @@ const WAYS: Readonly<Record<string, Readonly<Record<string, readonly AttemptActi
       'set image deployment/web nginx=nginx:1.30',
     ],
   },
+  probes: {
+    'slow-starter': [
+      `patch deployment shop-b -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","startupProbe":{"tcpSocket":{"port":80},"failureThreshold":6}}]}}}}'`,
+    ],
+    'ride-it-out': [
+      `patch deployment shop-b -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","livenessProbe":{"httpGet":{"path":"/alive"}}}]}}}}'`,
+      { wait: '45s' },
+      'scale deployment db --replicas=0',
+    ],
+  },
+  limits: {
+    'last-to-go': [
+      'set resources deployment shop --requests=memory=512Mi --limits=cpu=1,memory=512Mi',
+      { wait: '15s' },
+      { fault: 'node-memory-pressure', target: 'node-1' },
+    ],
+    'too-tight': ['set resources deployment shop --limits=memory=80Mi'],
+  },
   'service-requests': {
     aside: ['label pod -l app=shop --field-selector=spec.nodeName=node-1 app-'],
     bakery: [
