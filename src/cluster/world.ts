@@ -240,13 +240,18 @@ function siteOf(kernel: Kernel): NodeSite {
   }
 }
 
-function buildDockerHost(kernel: Kernel, { apiserver, profile }: NodeSite, boot: number): void {
+function buildDockerHost(
+  kernel: Kernel,
+  { apiserver, profile, imageOverrides }: NodeSite,
+  boot: number,
+): void {
   const host = hostName(DOCKER_HOST)
   const runtime = processId(`${DOCKER_HOST}/containerd`)
   const network = processId(`${DOCKER_HOST}/cni`)
   kernel.addHost(host, 'docker')
   kernel.spawn(network, cni.kind, host, { node: DOCKER_HOST, apiserver, bridge: 'docker0' }, boot)
-  kernel.spawn(runtime, containerd.kind, host, { node: DOCKER_HOST, cni: network, profile }, boot)
+  const images = imageOverrides === undefined ? {} : { imageOverrides }
+  kernel.spawn(runtime, containerd.kind, host, { node: DOCKER_HOST, cni: network, profile, ...images }, boot)
   kernel.spawn(processId(`${DOCKER_HOST}/dockerd`), dockerd.kind, host, { runtime, profile }, boot)
 }
 
