@@ -57,6 +57,19 @@ test('one that cannot know the load says why', async () => {
   expect(page.type('describe hpa web')).toMatch(/AbleToScale +False +FailedGetScale .*"web" not found/)
 })
 
+test('one that loses its figures no longer shows the old ones', async () => {
+  const page = await lab()
+  page.type('apply -f https://k8s.io/examples/application/php-apache.yaml')
+  page.type('autoscale deployment php-apache --cpu=50% --max=3')
+  page.wait(60)
+  expect(page.type('get hpa')).toContain('cpu: 0%/50%')
+  page.type(
+    `patch deployment php-apache --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/resources"}]'`,
+  )
+  page.wait(40)
+  expect(page.type('get hpa')).toContain('cpu: <unknown>/50%')
+})
+
 const OLD = (percent: number): string => `apiVersion: autoscaling/v1
 kind: HorizontalPodAutoscaler
 metadata: {name: web}

@@ -267,6 +267,8 @@ export class Branch {
       if (withRequests && event?.type === 'packet') return true
       // A command about noise, such as `kubectl get leases`, inherits that level. A script still waits for its end.
       if (event?.type === 'output') return true
+      // An autoscaler's decision is a routine check, but a script may wait for one.
+      if (event?.type === 'reconcile' && 'fact' in event && event.fact.did === 'compute-replicas') return true
       if (event === undefined || !RELEVANT_EVENTS.has(event.type)) continue
       if (recording.standingBySeq(event.seq).inherited !== 'noise') return true
     }

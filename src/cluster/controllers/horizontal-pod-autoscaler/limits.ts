@@ -24,6 +24,8 @@ interface Reason {
 export interface Limited {
   readonly replicas: number
   readonly stabilised: Reason | null
+  /** The stabilization window in the wanted direction, and the time until it allows a change. */
+  readonly wait: { readonly windowSeconds: number; readonly waitSeconds: number }
   readonly limit: Reason & { readonly isLimited: boolean }
   readonly history: History
 }
@@ -54,9 +56,25 @@ export function limited(
   return {
     replicas,
     stabilised: steady === wanted ? null : isUp ? STABLE_UP : STABLE_DOWN,
+    wait: waitOf(behavior, present, wanted, history, now),
     limit: { ...why, isLimited: replicas !== steady },
     history: { ...history, recommended: [...kept, { count: wanted, at: now }] },
   }
+}
+
+/** The wait ends when the last recommendation against the change leaves the window. */
+function waitOf(
+  behavior: AutoscalerSpec['behavior'],
+  present: number,
+  wanted: number,
+  { recommended }: History,
+  now: number,
+): Limited['wait'] {
+  const isUp = wanted > present
+  const rules = isUp ? behavior?.scaleUp : behavior?.scaleDown
+  const windowSeconds = rules?.stabilizationWindowSeconds ?? (isUp ? 0 : CALM_SECONDS)
+  const last = recommended.findLast(({ count }) => (isUp ? count <= present : count >= present))
+  return { windowSeconds, waitSeconds: Math.ceil(((last?.at ?? now) - now) / SECOND + windowSeconds) }
 }
 
 const STABLE_UP: Reason = {

@@ -16,8 +16,7 @@ interface Unreadable {
   readonly among: string
 }
 
-interface Proposal {
-  readonly replicas: number
+interface Proposal extends Pick<Need, 'replicas' | 'formula' | 'keptBy'> {
   /** `cpu resource utilization (percentage of request)` */
   readonly name: string
   readonly status: MetricStatus
@@ -81,7 +80,7 @@ function questionOf(metric: MetricSpec, { behavior }: AutoscalerSpec): Question 
 }
 
 function proposalOf(metric: MetricSpec, { resource, container }: Question, need: Need): Proposal {
-  const { replicas, utilization, average } = need
+  const { utilization, average, ...found } = need
   const averageValue = formatQuantity({ nano: BigInt(average) * 1_000_000n, format: 'DecimalSI' })
   const current =
     utilization === undefined ? { averageValue } : { averageUtilization: utilization, averageValue }
@@ -89,12 +88,12 @@ function proposalOf(metric: MetricSpec, { resource, container }: Question, need:
   const share = utilization === undefined ? '' : ' utilization (percentage of request)'
   return container === ''
     ? {
-        replicas,
+        ...found,
         name: `${resource} resource${share}`,
         status: { type, resource: { name: resource, current } },
       }
     : {
-        replicas,
+        ...found,
         name: `${resource} container resource${share}`,
         status: { type, containerResource: { name: resource, container, current } },
       }

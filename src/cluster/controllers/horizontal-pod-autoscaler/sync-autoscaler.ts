@@ -16,10 +16,11 @@ import { AUTOSCALERS } from '../../apiserver/kinds/horizontal-pod-autoscaler.ts'
 import { KINDS } from '../../apiserver/kinds/index.ts'
 import { api, hasMetrics, measure, recordEvent } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
+import type { ReplicaDecision } from '../shared/controller-facts.ts'
 import { customKinds, DEFINITIONS } from '../shared/custom-kinds.ts'
 import { cache, explain, look, memory, remind, wallClock } from '../shared/effects.ts'
 import { selectedPods } from '../shared/selected-pods.ts'
-import type { History } from './limits.ts'
+import type { History, Limited } from './limits.ts'
 import { limited, NO_HISTORY, withChange } from './limits.ts'
 import type { Proposals } from './metrics.ts'
 import { askMetrics } from './metrics.ts'
@@ -114,6 +115,11 @@ function* followMetrics(
   draft.set('ScalingActive', true, 'ValidMetricFound', found)
   const next = limited(autoscaler.spec, present, highest.replicas, history, draft.now)
   yield* memory.set(key, next.history)
+  yield* look({
+    did: 'compute-replicas',
+    target: targetOf(autoscaler),
+    ...decisionOf(autoscaler.spec, highest, present, next),
+  })
   const { reason, message } = next.stabilised ?? READY
   draft.set('AbleToScale', true, reason, message)
   draft.set('ScalingLimited', next.limit.isLimited, next.limit.reason, next.limit.message)
@@ -124,6 +130,24 @@ function* followMetrics(
       ? { message: `${highest.name} above target`, fact: { did: 'scale-to-load', metric: highest.name } }
       : { message: 'All metrics below target', fact: { did: 'scale-to-load' } }
   yield* resize(autoscaler, target, next.replicas, why, draft, next.history, key)
+}
+
+function decisionOf(
+  { minReplicas = 1, maxReplicas }: HorizontalPodAutoscaler['spec'],
+  { formula, keptBy, replicas: proposed }: NonNullable<Proposals['highest']>,
+  have: number,
+  { replicas: want, stabilised, wait }: Limited,
+): ReplicaDecision {
+  const ruleOf = (): ReplicaDecision['rule'] => {
+    if (want === formula.result) return 'none'
+    if (want === proposed) return keptBy
+    if (want === maxReplicas && proposed > want) return 'max'
+    if (want === minReplicas && proposed < want) return 'min'
+    return stabilised === null ? 'rate' : 'stabilization'
+  }
+  const rule = ruleOf()
+  const isWaiting = rule === 'stabilization' && want === have
+  return { ...formula, have, want, rule, ...(isWaiting ? wait : { windowSeconds: 0, waitSeconds: 0 }) }
 }
 
 const READY = { reason: 'ReadyForNewScale', message: 'recommended size matches current size' }
@@ -137,6 +161,9 @@ function* tellUnreadable(
   if (first === undefined) return
   const message = `the HPA was unable to compute the replica count: ${first.error}`
   draft.set('ScalingActive', false, first.reason, message)
+  // Without the old figures, kubectl shows `<unknown>`.
+  const { currentMetrics: _old, ...status } = draft.status
+  draft.status = status
   const { length } = problems
   const all = `invalid metrics (${length} invalid out of ${length}), first error is: ${first.among}`
   yield* warn(autoscaler, 'FailedComputeMetricsReplicas', all)

@@ -6,6 +6,7 @@ import { milliValue } from '../../api/formats/quantity.ts'
 import type { Pod } from '../../api/objects.ts'
 import type { ScalingRules } from '../../apiserver/autoscaler-spec/index.ts'
 import type { ContainerUsages } from '../../client/index.ts'
+import type { ReplicaFormula } from '../shared/controller-facts.ts'
 import { readyCondition } from '../shared/pod-state.ts'
 
 export interface Question {
@@ -25,6 +26,9 @@ export interface Need {
   readonly utilization: number | undefined
   /** In thousandths, for each Pod. */
   readonly average: number
+  readonly formula: ReplicaFormula
+  /** The rule that applies if `replicas` isn't the formula's result. */
+  readonly keptBy: 'tolerance' | 'guessed'
 }
 
 type Problem = { readonly error: string }
@@ -61,15 +65,32 @@ export function needOf(
   const isMuch = ratio > 1
   const isNear = (value: number): boolean => value >= 1 - tolerance.down && value <= 1 + tolerance.up
   if (groups.missing.length === 0 && !(isMuch && groups.unready.length > 0)) {
-    return { replicas: isNear(ratio) ? present : Math.ceil(ratio * counted.size), ...shown }
+    const formula = formulaOf(question, counted, wanted, 0)
+    return { replicas: isNear(ratio) ? present : formula.result, ...shown, formula, keptBy: 'tolerance' }
   }
+  const known = counted.size
   // Pods without a measurement count as idle if the load calls for more Pods, and as fully used if it calls for fewer.
   for (const uid of groups.missing) counted.set(uid, isMuch ? 0 : fullUse(question, wanted.get(uid) ?? 0))
   if (isMuch) for (const uid of groups.unready) counted.set(uid, 0)
   const again = compare(question, counted, wanted).ratio
-  const replicas = Math.ceil(again * counted.size)
+  const formula = formulaOf(question, counted, wanted, counted.size - known)
+  const replicas = formula.result
   const isOpposite = isMuch ? again < 1 || replicas < present : again > 1 || replicas > present
-  return { replicas: isNear(again) || isOpposite ? present : replicas, ...shown }
+  const keptBy = isNear(again) ? 'tolerance' : 'guessed'
+  return { replicas: isNear(again) || isOpposite ? present : replicas, ...shown, formula, keptBy }
+}
+
+function formulaOf(question: Question, used: Amounts, wanted: Amounts, guessed: number): ReplicaFormula {
+  const { ratio, utilization, average } = compare(question, used, wanted)
+  return {
+    resource: question.resource,
+    unit: utilization === undefined ? 'milli' : 'percent',
+    pods: used.size,
+    guessed,
+    use: utilization ?? average,
+    goal: question.utilization ?? question.average,
+    result: Math.ceil(ratio * used.size),
+  }
 }
 
 const fullUse = ({ utilization }: Question, wanted: number): number =>

@@ -77,9 +77,37 @@ export type JobFact =
   | { readonly did: 'delete-old-jobs'; readonly count: number }
   | { readonly did: 'report-jobs'; readonly active: number }
 
+/** The terms of an autoscaler's formula: `ceil(pods × use / goal) = result`. */
+export interface ReplicaFormula {
+  /** `cpu` or `memory`. */
+  readonly resource: string
+  /** The unit of `use` and `goal`: a percentage of the request, or thousandths of a core or of a byte for each Pod. */
+  readonly unit: 'percent' | 'milli'
+  readonly pods: number
+  /** The Pods among them without a usable measurement. `use` includes a cautious guess for each. */
+  readonly guessed: number
+  readonly use: number
+  readonly goal: number
+  readonly result: number
+}
+
+/** The rule that sets another number than the formula's result. */
+type ReplicaRule = 'tolerance' | 'guessed' | 'stabilization' | 'rate' | 'min' | 'max'
+
+export interface ReplicaDecision extends ReplicaFormula {
+  readonly have: number
+  readonly want: number
+  /** `none`: the result counts as it is. */
+  readonly rule: ReplicaRule | 'none'
+  /** The length of the stabilization window, and the time until it allows a change. Both are 0 if it doesn't delay one. */
+  readonly windowSeconds: number
+  readonly waitSeconds: number
+}
+
 /** Changes to the size of a workload, and the number of its Pods that may go at once. */
 export type ScalingFact =
   | { readonly did: 'measure-load'; readonly target: string }
+  | ({ readonly did: 'compute-replicas'; readonly target: string } & ReplicaDecision)
   | {
       readonly did: 'scale-to-load'
       readonly target: string

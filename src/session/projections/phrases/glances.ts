@@ -11,6 +11,8 @@ const wantsAndHas = (want: number, have: number): LocalizedText =>
 export const GLANCES: Partial<Phrases<ControllerFact>> = {
   'create-pods': ({ have, want }) => wantsAndHas(want, have),
   'delete-pods': ({ have, want }) => wantsAndHas(want, have),
+  'compute-replicas': ({ result }) => text(`the formula says ${result}`, `算出 ${result} 个`),
+  'scale-to-load': ({ have, want }) => text(`replicas: ${have} → ${want}`, `副本数：${have} → ${want}`),
   'report-replicas': ({ have, want }) => wantsAndHas(want, have),
   'report-rollout': ({ updated, want }) => wantsAndHas(want, updated),
   'report-ordinals': ({ ready, want }) => wantsAndHas(want, ready),

@@ -147,6 +147,8 @@ export const JOBS: Phrases<JobFact> = {
 
 export const SCALING: Phrases<ScalingFact> = {
   'measure-load': ({ target }) => text(`how ${target} is doing`, `查看 ${target} 的负载`),
+  'compute-replicas': ({ target, result }) =>
+    text(`the load of ${target} calls for ${result} Pods`, `按 ${target} 的负载，需要 ${result} 个 Pod`),
   'scale-to-load': ({ target, have, want, metric }) =>
     metric === undefined
       ? text(
