@@ -1,6 +1,7 @@
 // All projections of the trace, by name. To add one, write its file and add a line here; each branch then has a timeline of it.
 // A projection that depends on others keeps their states in its own state, and runs their reducers first.
 import { apiErrors } from './api-errors.ts'
+import { autoscalersView } from './autoscalers.ts'
 import { contentsView } from './contents.ts'
 import { conversationsView } from './conversations.ts'
 import { customResourcesView } from './custom-resources.ts'
@@ -22,6 +23,7 @@ import type { View } from './view.ts'
  * list.
  */
 export const views = {
+  autoscalers: autoscalersView,
   contents: contentsView,
   conversations: conversationsView,
   customResources: customResourcesView,

@@ -50,6 +50,8 @@ export interface JourneyView {
   readonly service: string
   /** The target that the forwarding rules chose, with `ip:port`; null: none yet. */
   readonly to: { readonly pod: string; readonly node: string; readonly address: string } | null
+  /** The first Pod that got the request, and its machine, if that Pod has called `to` for the answer. */
+  readonly via?: { readonly pod: string; readonly node: string }
   /** The request's machine has new rules, which would route a request differently now. */
   readonly isOutdated?: true
   /** Null while the request is in flight. */
@@ -191,8 +193,11 @@ function aim(
   // The rules of a machine that only runs Docker name no Service. Requests through a proxy count for the Service that the client
   // asked for.
   const isAsked = service !== '' && flow === 'client'
+  const journey = flow === 'backend' ? requests.journeys.find(({ seq }) => seq === firstSeq) : undefined
+  const via = journey?.via ?? journey?.to
   const next = changeJourney(requests, firstSeq, {
     to: { pod, node, address },
+    ...(via == null || via.pod === pod ? {} : { via }),
     ...(isAsked ? { service } : {}),
   })
   return isAsked ? changeClient(next, service, firstSeq, { address, node }) : next

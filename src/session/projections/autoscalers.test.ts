@@ -1,0 +1,69 @@
+// An autoscaler in the lab shows the numbers of its controller, and the rule that overrides the formula.
+import { expect, test } from 'vitest'
+import { openPage } from '../testing/page.ts'
+
+const deployment = (cpu: string, resources: string): string => `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}, annotations: {vitrine.sim/cpu: '${cpu}'}}
+    spec: {containers: [{name: web, image: nginx, resources: {${resources}}}]}
+`
+
+/** @param cpu the use of each Pod, which requests 100m by default */
+async function scaled(cpu: string, flags: string, resources = 'requests: {cpu: 100m}') {
+  const page = await openPage('lab')
+  page.wait(20)
+  page.type('apply -f web.yaml', { 'web.yaml': deployment(cpu, resources) })
+  page.wait(30)
+  page.type(`autoscale deployment web ${flags}`)
+  const { session } = page
+  const shown = () => session.branch.projections.autoscalers.at(session.length)['default/web']
+  expect(shown()?.decision).toBe('new')
+  page.wait(16)
+  return { page, shown }
+}
+
+test.each([
+  ['70m', '--cpu=50% --max=9', { use: 70, result: 3, want: 3, rule: 'none' }],
+  ['54m', '--cpu=50% --max=9', { use: 54, result: 3, want: 2, rule: 'tolerance' }],
+  ['150m', '--cpu=50% --max=9', { use: 150, result: 6, want: 4, rule: 'rate' }],
+  ['150m', '--cpu=50% --max=3', { use: 150, result: 6, want: 3, rule: 'max' }],
+  ['10m', '--cpu=50% --min=2 --max=3', { use: 10, result: 1, want: 2, rule: 'min', waitSeconds: 0 }],
+  ['60m', '--cpu=40m --max=9', { unit: 'milli', use: 60, goal: 40, result: 3, want: 3 }],
+])('two Pods at %s with %s', async (cpu, flags, decision) => {
+  const { page, shown } = await scaled(cpu, flags)
+  expect(shown()?.decision).toMatchObject({ resource: 'cpu', pods: 2, have: 2, ...decision })
+  expect(page.type("get deployment web -o jsonpath='{.spec.replicas}'")).toBe(String(decision.want))
+})
+
+test('new Pods without figures count as idle', async () => {
+  const { page, shown } = await scaled('100m', '--cpu=50% --max=9')
+  page.wait(15)
+  expect(shown()?.decision).toMatchObject({ pods: 4, guessed: 2, use: 50, result: 4 })
+})
+
+test('the wait before scaling down counts down to the change', async () => {
+  const { page, shown } = await scaled('10m', '--cpu=50% --max=9')
+  expect(shown()?.decision).toMatchObject({ result: 1, want: 2, rule: 'stabilization', waitSeconds: 300 })
+  page.wait(285)
+  expect(shown()?.decision).toMatchObject({ want: 2, windowSeconds: 300, waitSeconds: 15 })
+  page.wait(15)
+  expect(shown()?.decision).toMatchObject({ want: 1, rule: 'none', waitSeconds: 0 })
+})
+
+test('one without figures says why, until it is deleted', async () => {
+  const { page, shown } = await scaled('10m', '--cpu=50% --max=9', '')
+  expect(shown()).toEqual({ min: 1, max: 9, goal: '50%', decision: 'no-request' })
+  page.type('set resources deployment web --requests=cpu=20m')
+  page.wait(60)
+  expect(shown()?.decision).toMatchObject({ use: 50 })
+  page.type('delete deployment web')
+  page.wait(16)
+  expect(shown()?.decision).toBe('no-target')
+  page.type('delete hpa web')
+  expect(shown()).toBeUndefined()
+})

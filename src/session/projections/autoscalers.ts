@@ -1,0 +1,66 @@
+// HorizontalPodAutoscalers with their newest decision. Its numbers are those that the controller has used, and not those of the
+// object's status: the status lacks the guesses for new Pods, the formula's own result, and the rest of the wait.
+
+import type { HorizontalPodAutoscaler } from '../../cluster/apiserver/kinds/horizontal-pod-autoscaler.ts'
+import type { ControllerFact, ReplicaDecision } from '../../cluster/controllers/shared/controller-facts.ts'
+import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
+import { isMessage } from '../../kernel/trace.ts'
+import { parseRegistryKey, registryKeyOf } from './facts.ts'
+import type { View } from './view.ts'
+
+/** The reason why an autoscaler has no decision. `new`: the controller hasn't computed one yet. */
+type AutoscalerProblem = 'new' | 'no-request' | 'no-metrics' | 'no-target' | 'no-replicas'
+
+export interface AutoscalerView {
+  readonly min: number
+  readonly max: number
+  /** The target of its first metric, as the manifest has it: `50%`, `200m`. */
+  readonly goal: string
+  readonly decision: ReplicaDecision | AutoscalerProblem
+}
+
+/** Keyed by `namespace/name`. */
+type Autoscalers = Readonly<Record<string, AutoscalerView>>
+
+const PREFIX = registryKeyOf('horizontalpodautoscalers/')
+
+export const autoscalersView: View<Autoscalers> = { initial: {}, reduce }
+
+function reduce(all: Autoscalers, event: TraceEvent): Autoscalers {
+  if (isMessage(event)) return all
+  if (event.type === 'storage') return event.key.startsWith(PREFIX) ? store(all, event) : all
+  if (event.type !== 'reconcile' || event.step !== 'look') return all
+  const fact = event.fact as ControllerFact
+  const known = all[event.key]
+  if (fact.did !== 'compute-replicas' || known === undefined) return all
+  const { did: _did, target: _target, ...decision } = fact
+  return { ...all, [event.key]: { ...known, decision } }
+}
+
+function store(all: Autoscalers, event: RecordedEvent & { readonly type: 'storage' }): Autoscalers {
+  const key = parseRegistryKey(event.key).object
+  const { [key]: known, ...others } = all
+  if (event.op === 'delete') return others
+  const { spec, status } = event.object as HorizontalPodAutoscaler
+  const [metric] = spec.metrics ?? []
+  const source =
+    metric?.resource ?? metric?.containerResource ?? metric?.pods ?? metric?.object ?? metric?.external
+  const { averageUtilization, averageValue, value } = source?.target ?? {}
+  return {
+    ...all,
+    [key]: {
+      min: spec.minReplicas ?? 1,
+      max: spec.maxReplicas,
+      goal: averageValue ?? value ?? `${averageUtilization}%`,
+      decision: problemIn(status) ?? known?.decision ?? 'new',
+    },
+  }
+}
+
+function problemIn({ conditions = [] }: HorizontalPodAutoscaler['status']): AutoscalerProblem | undefined {
+  if (conditions.some(({ reason }) => reason === 'FailedGetScale')) return 'no-target'
+  const active = conditions.find(({ type }) => type === 'ScalingActive')
+  if (active?.status !== 'False') return undefined
+  if (active.reason === 'ScalingDisabled') return 'no-replicas'
+  return active.message?.includes('missing request') ? 'no-request' : 'no-metrics'
+}
