@@ -52,10 +52,25 @@ const FleetLayer = lazy(() =>
   import('./fleet/fleet-layer.tsx').then((module) => ({ default: module.FleetLayer })),
 )
 
+// Few clusters have an autoscaler.
+const AutoscalerStrip = lazy(() =>
+  import('./autoscalers/autoscaler-strip.tsx').then((module) => ({ default: module.AutoscalerStrip })),
+)
+
+/** The height of an autoscaler above the Map. Each one needs `STAGE_PER_AUTOSCALER` of the stage's height. */
+const AUTOSCALER = 82
+const STAGE_PER_AUTOSCALER = 260
+
 export function MapView() {
   const texts = useTexts().stage
   const box = useRef<HTMLElement>(null)
   const size = useSize(box)
+  // The Map of an exercise is too low for them.
+  const autoscalers = useView(({ views, practice }) =>
+    practice === null ? Object.keys(views.autoscalers ?? {}).length : 0,
+  )
+  const rows = Math.min(autoscalers, Math.floor((size?.height ?? 0) / STAGE_PER_AUTOSCALER))
+  const top = rows * AUTOSCALER
   return (
     <>
       <section
@@ -65,7 +80,16 @@ export function MapView() {
         aria-label={texts.stage}
         onKeyDown={(event) => moveFocus(event.nativeEvent, event.currentTarget)}
       >
-        <ReactFlowProvider>{size === null ? null : <StageCanvas {...size} />}</ReactFlowProvider>
+        {rows === 0 ? null : (
+          <Suspense fallback={null}>
+            <AutoscalerStrip rows={rows} height={top} />
+          </Suspense>
+        )}
+        <div className="stage-canvas" style={{ top }}>
+          <ReactFlowProvider>
+            {size === null ? null : <StageCanvas width={size.width} height={size.height - top} />}
+          </ReactFlowProvider>
+        </div>
       </section>
       <ContextMenuLayer />
     </>
@@ -223,7 +247,7 @@ function nodesOf({ topology, layout }: Plan, focus: Focus | null): Node[] {
     ...(layout.lists === null ? Object.entries(layout.bands) : []).map(([name, rect], index) => ({
       ...node(`band ${name}`, 'band', rect, 0, {
         id: name,
-        look: index === 0 ? 'open' : 'thin',
+        look: index === 0 || layout.isSideBySide ? 'open' : 'thin',
         isLab: lab !== null,
       }),
       className: '',
@@ -265,6 +289,7 @@ const classesOf = (layout: Layout, isPractising: boolean): string =>
     'is-line-open':
       layout.admission !== null || layout.opened === EVERY_POD || Object.keys(layout.records).length > 0,
     'has-masters': layout.balancer !== null,
+    'is-side-by-side': layout.isSideBySide,
     'is-practice': isPractising,
     'is-lab': layout.lab !== null,
     'is-low': layout.lab?.isLow === true,

@@ -61,6 +61,7 @@ export const scene = (size: Size, fields: Partial<Scene> = {}): Scene => ({
   hasWindows: false,
   entrance: null,
   services: ['default/shop'],
+  isSideBySide: false,
   hasRequests: true,
   hasTrafficLane: true,
   areMachinesCollapsed: false,

@@ -1,5 +1,6 @@
 // The large sections in English that are read in panels only.
 
+import { autoscalers } from './autoscalers.ts'
 import { contents } from './contents.ts'
 import { disk } from './disk.ts'
 import { help } from './help.ts'
@@ -15,6 +16,7 @@ import { topics } from './topics.ts'
 import { vitals } from './vitals.ts'
 
 export const lateEn = {
+  autoscalers,
   contents,
   disk,
   help,

@@ -71,6 +71,7 @@ export function RecordRow({
   const workloads = useView(({ stage }) => stage.workloads)
   const pods = useView(({ stage }) => stage.pods)
   const hasBands = useView(({ views }) => Object.keys(views.services ?? {}).length > 0)
+  const isPractising = useView(({ practice }) => practice !== null)
   const versions = useVersions()
   const isServed = useView(
     ({ stage }) =>
@@ -87,8 +88,9 @@ export function RecordRow({
         .sort((a, b) => b.seq - a.seq)
   const waiting = Object.values(pods).filter((pod) => pod.recorded && !isSystem(pod) && pod.node === null)
   const squares = (workload: WorkloadView) => (isOnLine ? squaresOf(workload, { pods, workloads }) : null)
-  // A Service has its own line.
+  // A Service has its own line, and an autoscaler its formula.
   const written = Object.values(workloads)
+    .filter(({ kind }) => isPractising || kind !== 'HorizontalPodAutoscaler')
     .filter(
       (one) => isReaders(one) && !(hasBands && one.kind === 'Service') && !(isOnLine && one.owner !== null),
     )

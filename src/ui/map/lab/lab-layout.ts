@@ -7,7 +7,7 @@ import type { Rect } from '../layout/geometry.ts'
 import { PHONE } from '../layout/geometry.ts'
 import { MAX_COLUMNS, machinesOf, ROW_GAP } from '../layout/heights.ts'
 import type { Column } from '../layout/layout.ts'
-import { columnsOf, FIRST_TO_GO, fleetHead, machineGrid, PROGRAMS } from '../layout/layout.ts'
+import { columnsOf, FIRST_TO_GO, fleetHead, machineGrid, openColumns, PROGRAMS } from '../layout/layout.ts'
 import type { Layout, Scene, TrafficLane } from '../layout/scene.ts'
 import { placeControlPlane } from './control-plane-places.ts'
 
@@ -36,11 +36,12 @@ function zoomOf({ width, height, topology }: Scene, isPresent: boolean): number 
 }
 
 export function layOutLab(scene: Scene, isPresent: boolean): Layout {
-  const { topology, services } = scene
+  const { topology, services, isSideBySide } = scene
   const zoom = zoomOf(scene, isPresent)
   const [width, height] = [scene.width / zoom, scene.height / zoom]
   const rows = Math.ceil(machinesOf(scene).length / MAX_COLUMNS) || 1
-  const thinBands = Math.max(0, services.length - 1) * (THIN_BAND + BAND_GAP)
+  // Side by side, the lines are too short for clients, which get a row below them.
+  const thinBands = (isSideBySide ? 1 : Math.max(0, services.length - 1)) * (THIN_BAND + BAND_GAP)
   const isLow = height - thinBands - (rows - 1) * (MACHINE.least + ROW_GAP) < LOW
   const { pad, gap, hang, lane, band } = isLow || width < PHONE ? TIGHT : USUAL
   const docker = topology.hosts.find(({ role }) => role === 'docker')?.name
@@ -60,6 +61,7 @@ export function layOutLab(scene: Scene, isPresent: boolean): Layout {
   if (docker !== undefined && beside !== null) nodes[docker] = { ...beside, y, height: machines }
   const first: Rect = { ...cluster, y: y + machines + lane, height: band }
   const tiles: Rect = { ...cluster, y: y + fleetHead - 8, height: machines - fleetHead + 8 }
+  const opened = openColumns(services, isSideBySide, cluster, gap)
   const { podSlots, programs } = placeInMachines(scene, nodes, !isLow && rowHeight >= MACHINE.withPrograms)
   return {
     ...{ lab: { zoom, isLow, hull }, width, height, nodes, podSlots, ...control },
@@ -68,10 +70,14 @@ export function layOutLab(scene: Scene, isPresent: boolean): Layout {
     ...{ owners: null, timing: null, windows: [], charts: {} },
     processes: { ...programs, ...control.processes },
     fleet: topology.fleet === undefined ? null : fleetIn(topology.fleet, tiles),
-    bands: Object.fromEntries(services.map((name, index) => [name, bandAt(first, index)])),
+    isSideBySide,
+    bands: Object.fromEntries(
+      services.map((name, index) => [name, { ...bandAt(first, isSideBySide ? 0 : index), ...opened[name] }]),
+    ),
     trafficLanes: trafficLanesOf(
       scene,
       first,
+      opened,
       docker === undefined || beside === null ? null : { name: docker, ...beside },
     ),
   }
@@ -87,8 +93,9 @@ const BAND_WORDS = { count: 110, kind: 90 }
 
 /** Clients, including those inside the cluster, move within the open Service's line, between its labels. */
 function trafficLanesOf(
-  { services: [open], hasRequests }: Scene,
+  { services: [open], hasRequests, isSideBySide }: Scene,
   band: Rect,
+  opened: Readonly<Record<string, Column>>,
   docker: (Column & { readonly name: string }) | null,
 ): Layout['trafficLanes'] {
   if (!hasRequests) return {}
@@ -96,13 +103,17 @@ function trafficLanesOf(
     from,
     to,
     entryX: (from + to) / 2,
-    y: band.y + band.height / 2,
+    y: band.y + (isSideBySide ? band.height + BAND_GAP + THIN_BAND / 2 : band.height / 2),
   })
   const words = textWidth(open?.split('/')[1] ?? '', 16) + BAND_WORDS.kind
   const from = band.x + Math.max(words, band.width * 0.25)
   const to = band.x + band.width - Math.max(BAND_WORDS.count, band.width * 0.25)
+  const lanes = Object.entries(opened).map(([name, { x, width }]) => [
+    name,
+    isSideBySide ? trafficLane(x, x + width) : trafficLane(from, to),
+  ])
   return {
-    ...(open === undefined ? {} : { [open]: trafficLane(from, to) }),
+    ...Object.fromEntries(lanes),
     ...(docker === null ? {} : { [docker.name]: trafficLane(docker.x, docker.x + docker.width) }),
   }
 }

@@ -113,8 +113,8 @@ export function heightsOf(scene: Scene, sizes: Sizes): Heights {
 function usualHeights(scene: Scene, sizes: Sizes): Heights {
   const several = mastersOf(scene.topology).length > 1
   const rows = Math.ceil(machinesOf(scene).length / MAX_COLUMNS) || 1
-  let bands =
-    scene.services.length === 0 ? 0 : sizes.band + (scene.services.length - 1) * (sizes.thinBand + 6)
+  const thinBands = scene.isSideBySide ? 0 : scene.services.length - 1
+  let bands = scene.services.length === 0 ? 0 : sizes.band + thinBands * (sizes.thinBand + 6)
   // Without client traffic there is room for two records in etcd, at any font size.
   const open = scene.hasRequests || scene.height < ROOMY ? sizes.open : USUAL.open
   const full = {

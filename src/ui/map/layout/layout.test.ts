@@ -51,6 +51,7 @@ const variants: readonly Partial<Scene>[] = [
   ...clientBoxes.map((who) => ({ clientBoxes: who })),
   { isMemory: true },
   { inLine: 'admission' },
+  { services: ['default/c', 'default/a', 'default/b'], isSideBySide: true },
   { isMemory: true, areMachinesCollapsed: true, services: [], hasRequests: false, hasTrafficLane: false },
 ]
 
@@ -192,3 +193,15 @@ test.each(spaces)(
     }
   },
 )
+
+test('Services side by side stand in the order of their names, each with its clients and its chart', () => {
+  const services = ['default/reviews', 'default/catalog', 'default/checkout']
+  const { bands, trafficLanes, charts, nodes } = layOut(scene({}, { services, isSideBySide: true }))
+  for (const [index, name] of services.toSorted().entries()) {
+    const { x, width } = nodes[`node-${index + 1}`]!
+    const column = { x: expect.closeTo(x), width: expect.closeTo(width) }
+    expect(bands[name]).toMatchObject({ ...column, y: bands['default/reviews']!.y })
+    expect(charts[name]).toMatchObject(column)
+    expect(trafficLanes[name]?.entryX).toBeCloseTo(x + width / 2)
+  }
+})

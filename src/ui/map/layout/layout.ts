@@ -145,6 +145,7 @@ export function layOut(scene: Scene): Layout {
     // Strips beside a close-up are too narrow to be compared.
     isToScale: scene.isToScale && scene.closeUp.length === 0,
     processes: { ...programs, ...control.processes },
+    isSideBySide: scene.isSideBySide,
     ...below,
   }
 }
@@ -337,17 +338,30 @@ interface Below {
   readonly entrance: Rect | undefined
 }
 
+/** The columns of the open Services, by name. Side by side they are sorted by name, so a selection moves none. */
+export function openColumns(
+  services: Scene['services'],
+  isSideBySide: boolean,
+  { x, width }: Column,
+  gap: number,
+): Readonly<Record<string, Column>> {
+  const names = isSideBySide ? services.toSorted() : services.slice(0, 1)
+  const step = (width + gap) / names.length
+  return Object.fromEntries(names.map((name, index) => [name, { x: x + index * step, width: step - gap }]))
+}
+
 /** Places the Services' lines, the traffic lane under them, and the chart. */
 function placeBelow(
-  { services }: Scene,
+  { services, isSideBySide }: Scene,
   { cluster, beside, docker, low, heights, sizes, entrance }: Below,
 ): Pick<Layout, 'bands' | 'trafficLanes' | 'charts'> {
   const bands: Record<string, Rect> = {}
+  const opened = openColumns(services, isSideBySide, cluster, sizes.gap)
   let y = low + heights.lane
-  for (const [index, name] of (heights.bands > 0 ? services : []).entries()) {
-    const height = index === 0 ? sizes.band : sizes.thinBand
-    bands[name] = { x: cluster.x, y, width: cluster.width, height }
-    y += height + 6
+  for (const name of heights.bands > 0 ? services : []) {
+    const height = name in opened ? sizes.band : sizes.thinBand
+    bands[name] = { ...(opened[name] ?? cluster), y, height }
+    if (!isSideBySide) y += height + 6
   }
   const [open] = services
   if (open !== undefined && heights.list > 0)
@@ -368,7 +382,7 @@ function placeBelow(
     if (heights.trafficLane > 0) trafficLanes[name] = { from: x, to: x + width, entryX, y: trafficLaneY }
     if (heights.chart > 0) charts[name] = { x, y: chartY, width, height: heights.chart - 30 }
   }
-  if (open !== undefined) add(open, cluster)
+  for (const [name, column] of Object.entries(opened)) add(name, column)
   if (docker !== undefined && beside !== null) add(docker, beside)
   return { bands, trafficLanes, charts }
 }

@@ -43,6 +43,8 @@ export interface Scene {
   readonly subject: string | null
   /** Services with a line, by `namespace/name`; the first one is open. */
   readonly services: readonly string[]
+  /** True if several Services are open to clients from outside. Then all lines stand side by side. */
+  readonly isSideBySide: boolean
   /** True if a Service gets requests, so the chart counts them. */
   readonly hasRequests: boolean
   /** True if clients come from outside. They move below the lines. */
@@ -140,6 +142,7 @@ export interface Layout {
   readonly isToScale: boolean
   /** Processes by id. For a fleet's processes, see `placeOf`. */
   readonly processes: Readonly<Record<string, Rect>>
+  readonly isSideBySide: boolean
   /** Services' lines, by `namespace/name`. */
   readonly bands: Readonly<Record<string, Rect>>
   /** Keyed by the requested Service, or by Docker's machine. */

@@ -238,6 +238,15 @@ function requestedNow({ views, clock }: Pick<View, 'views' | 'clock'>): readonly
     .map(([name]) => name)
 }
 
+/** True if several of the shown Services have clients from outside, or a load balancer for them. */
+const hasSeveralEntries = (view: View): boolean =>
+  view.practice === null &&
+  servicesIn(view, null).filter(
+    (name) =>
+      view.views.services?.[name]?.type === 'LoadBalancer' ||
+      (view.views.serviceRequests?.services[name]?.machines === null && requestedNow(view).includes(name)),
+  ).length > 1
+
 /** The selected or requested Service is open, and comes first. */
 function servicesIn(view: View, chosen: string | null): readonly string[] {
   const requested = requestedNow(view)
@@ -283,6 +292,7 @@ export function usePlan(width: number, height: number): Plan {
     selected?.kind === 'object' && selected.key.startsWith('services/') ? selected.key.slice(9) : null,
   )
   const services = useView((view) => servicesIn(view, chosen).join(' '))
+  const isSideBySide = useView(hasSeveralEntries)
   const hasRequests = useView((view) => requestedNow(view).length > 0)
   const hasTrafficLane = useView((view) =>
     requestedNow(view).some((name) => view.views.serviceRequests?.services[name]?.machines === null),
@@ -304,6 +314,7 @@ export function usePlan(width: number, height: number): Plan {
       large,
       ...given,
       services: services === '' || given.isDockerAlone ? [] : services.split(' '),
+      isSideBySide: isSideBySide && !given.hasLists,
       hasRequests,
       // In an exercise the user sends requests from a machine, and not from the traffic lane.
       hasTrafficLane: hasTrafficLane && !isPractising,
@@ -320,6 +331,7 @@ export function usePlan(width: number, height: number): Plan {
     fleet,
     needs,
     services,
+    isSideBySide,
     hasRequests,
     hasTrafficLane,
     isToScale,

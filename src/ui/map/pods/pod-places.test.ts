@@ -31,6 +31,7 @@ const sceneOf = (fields: Partial<Scene> = {}): Scene => ({
   hasWindows: false,
   entrance: null,
   services: [],
+  isSideBySide: false,
   hasRequests: false,
   hasTrafficLane: false,
   areMachinesCollapsed: false,

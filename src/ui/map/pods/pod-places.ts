@@ -68,12 +68,17 @@ export function placePods(
           ? toScale(slot, own, allocatable, MIN_TO_SCALE)
           : layout.lab !== null
             ? inChips(slot, own, most)
-            : inSeats(slot, own, layout.closeUp.length > 0 ? seatsOf(own) : seats, layout)
+            : layout.isSideBySide
+              ? inSeats(slot, closedUp(own), Math.max(1, own.length), layout)
+              : inSeats(slot, own, layout.closeUp.length > 0 ? seatsOf(own) : seats, layout)
     for (const [uid, place] of found) places.set(uid, place)
     if (own.length > found.length) more[host] = own.length - found.length
   }
   return { places, more }
 }
+
+/** Services side by side are compared by name, so their Pods take all the room of their machine. */
+const closedUp = (pods: readonly PodView[]): readonly PodView[] => pods.map((pod, seat) => ({ ...pod, seat }))
 
 function mostOnOne(pods: readonly PodView[]): number {
   const counts = new Map<string | null, number>()

@@ -39,7 +39,7 @@ export function PodLayer({ layout }: { readonly layout: Layout }) {
   // The chips of a machine share one lane, which leads to the first Service. A port on it would look like an endpoint of that Service.
   const [first = ''] = Object.keys(layout.bands)
   const isOfLaterService = (pod: string): boolean =>
-    serving.has(pod) && services?.[first]?.led.includes(pod) === false
+    !layout.isSideBySide && serving.has(pod) && services?.[first]?.led.includes(pod) === false
   return (
     <div className="pods">
       {Object.values(pods).map((pod) => {
@@ -149,14 +149,14 @@ function namesAmong(alike: string, pod: PodView): ReturnType<typeof namesOf> {
 }
 
 /** The workloads on the open Service's list. They are drawn in full, and others in outline. Null: all are drawn in full. */
-function useOpenWorkloads({ bands }: Layout): ReadonlySet<string> | null {
+function useOpenWorkloads({ bands, isSideBySide }: Layout): ReadonlySet<string> | null {
   const [name = ''] = Object.keys(bands)
   const service = useView(({ views }) => views.services?.[name])
   const pods = useView(({ stage }) => stage.pods)
   const all = Object.values(pods).filter((pod) => !isSystem(pod) && pod.isDocker !== true)
   const listed = new Set([...(service?.listed ?? []), ...(service?.led ?? [])])
   const own = all.filter((pod) => listed.has(`${pod.namespace}/${pod.name}`))
-  return own.length > 0 ? new Set(own.map(workloadOf)) : null
+  return own.length > 0 && !isSideBySide ? new Set(own.map(workloadOf)) : null
 }
 
 /**

@@ -6,6 +6,9 @@ import { useView } from '../../store/view.ts'
 import type { Layout } from '../layout/scene.ts'
 import { portsOf } from './ways.ts'
 
+const BAND_CORNER = 12
+const BEND = 7
+
 export function Lanes({ layout }: { readonly layout: Layout }) {
   const services = useView(({ views }) => views.services)
   const pods = useView(({ stage }) => stage.pods)
@@ -32,7 +35,16 @@ export function Lanes({ layout }: { readonly layout: Layout }) {
       const port = ports.get(pod)
       if (port === undefined) return null
       const state = !isLed(pod) ? 'coming' : isAstray(pod) ? 'astray' : listed.includes(pod) ? 'open' : 'old'
-      return index === 0 ? (
+      const foot = Math.min(Math.max(port.x, band.x + BAND_CORNER), band.x + band.width - BAND_CORNER)
+      // The lane of a Pod that isn't above its Service's line bends towards it, at a height of its own.
+      const bend = band.y - BEND * (index + 1)
+      if (layout.isSideBySide && foot !== port.x)
+        return (
+          <svg key={`${name} ${pod}`} className={`bent-lane is-${state}`} aria-hidden="true">
+            <path d={`M${port.x} ${port.y}V${bend}H${foot}V${band.y}`} />
+          </svg>
+        )
+      return index === 0 || layout.isSideBySide ? (
         <i
           key={`${name} ${pod}`}
           className={`lane is-${state}`}

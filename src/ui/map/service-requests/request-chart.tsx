@@ -32,13 +32,24 @@ export function RequestCharts({ layout }: { readonly layout: Layout }) {
   return (
     <svg className="map-charts" width="1" height="1" aria-hidden="true">
       {Object.entries(layout.charts).map(([name, rect]) => (
-        <RequestChart key={name} name={name} rect={rect} letter={LETTER[layout.large ? 'large' : 'usual']} />
+        <RequestChart
+          key={name}
+          name={name}
+          rect={rect}
+          others={layout.isSideBySide ? Object.keys(layout.bands).filter((one) => one !== name) : []}
+          letter={LETTER[layout.large ? 'large' : 'usual']}
+        />
       ))}
     </svg>
   )
 }
 
-function RequestChart({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' | 'letter'>) {
+function RequestChart({
+  name,
+  others,
+  rect,
+  letter,
+}: Pick<MarksProps, 'name' | 'others' | 'rect' | 'letter'>) {
   const texts = useLateTexts().serviceRequests
   const isLight = useLightPods()
   const service = useView((view) => view.views.serviceRequests?.services[requestedName(view, name)])
@@ -82,7 +93,7 @@ function RequestChart({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' |
       <path className="map-chart-light" d={paths.light} />
       <path className="map-chart-lost" d={paths.lost} />
       <path className="map-chart-axis" d={`M${x} ${axis}H${x + width}`} />
-      <Marks name={name} rect={rect} letter={letter} step={step} whole={whole} note={note} />
+      <Marks name={name} others={others} rect={rect} letter={letter} step={step} whole={whole} note={note} />
       <text x={x + width} y={rect.y + 14} className="map-chart-sum">
         {note === '' ? null : <tspan>{note}</tspan>}
         <tspan dx={note === '' ? 0 : 8} className="map-chart-served">
@@ -107,6 +118,8 @@ function since({ from, length, columns }: RequestColumns, second: number): Reque
 interface MarksProps {
   /** The chart's Service, or Docker's machine. */
   readonly name: string
+  /** The Services beside it. A command that names one of them has no mark here. */
+  readonly others: readonly string[]
   readonly rect: Rect
   /** The size of the letters in pixels. */
   readonly letter: number
@@ -117,7 +130,7 @@ interface MarksProps {
 }
 
 /** Faults, their ends, and commands that change what runs, each at its second. */
-function Marks({ name, rect, letter, step, whole, note }: MarksProps) {
+function Marks({ name, others, rect, letter, step, whole, note }: MarksProps) {
   const translated = useTranslated()
   const marks = useView(
     useShallow(({ timeline, clock }) => timeline.marks.filter(({ at }) => at <= clock.now)),
@@ -130,6 +143,8 @@ function Marks({ name, rect, letter, step, whole, note }: MarksProps) {
     const isOfCommand = kind === 'command' && brief !== undefined
     if (kind !== 'fault' && kind !== 'heal' && !isOfCommand) return []
     if ((target.split('/')[0] === docker) !== (name === docker)) return []
+    const named = label.en.split(/[ /=]/)
+    if (isOfCommand && others.some((one) => named.includes(one.slice(one.indexOf('/') + 1)))) return []
     const x = rect.x + ((at / 1_000_000 - whole.from) / whole.length) * step
     if (x < rect.x || x > rect.x + rect.width) return []
     const text = brief ?? translated(label)

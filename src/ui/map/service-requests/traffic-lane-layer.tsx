@@ -197,7 +197,9 @@ function makeErrands(name: string, layout: Layout): (index: number) => Errand | 
     const { stage } = view
     const sample = requestAt(view, requestedName(view, name), index)
     if (sample === undefined) return null
-    const { entrance, to } = sample
+    const { entrance, via } = sample
+    // Side by side, an arrow shows the call to the other Service.
+    const to = (layout.isSideBySide ? via : undefined) ?? sample.to
     const ok = sample.end?.ok ?? false
     if (layout.trafficLanes[name] === undefined) {
       const [there, back] = wayFrom(entrance, to?.pod)
