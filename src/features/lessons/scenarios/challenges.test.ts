@@ -13,6 +13,14 @@ const WAYS: Readonly<Record<string, Readonly<Record<string, readonly AttemptActi
     'five-copies': ['scale deployment shop --replicas=5'],
     'without-a-loss': ['drain node-2', { wait: '20s' }, { fault: 'host-down', target: 'node-2' }],
   },
+  'cloud-native': {
+    'there-and-back': [
+      'set image deployment/catalog catalog=shop.example/catalog:v2',
+      { wait: '15s' },
+      'rollout undo deployment/catalog',
+    ],
+    'scale-one': ['scale deployment catalog --replicas=3'],
+  },
   'who-is-who': {
     'find-the-gap': [
       { fault: 'process-down', target: 'kube-controller-manager-1' },
@@ -88,6 +96,12 @@ const WAYS: Readonly<Record<string, Readonly<Record<string, readonly AttemptActi
       { fault: 'node-memory-pressure', target: 'node-1' },
     ],
     'too-tight': ['set resources deployment shop --limits=memory=80Mi'],
+  },
+  autoscaling: {
+    'find-the-cause': ['describe hpa shop', 'set resources deployment shop -c cache --requests=cpu=20m'],
+    'lower-target': [
+      `patch hpa shop --type=json -p '[{"op":"replace","path":"/spec/metrics/0/resource/target/averageUtilization","value":25}]'`,
+    ],
   },
   'service-requests': {
     aside: ['label pod -l app=shop --field-selector=spec.nodeName=node-1 app-'],

@@ -6,6 +6,7 @@ type Source = () => Promise<{ readonly default: typeof podCreation.default }>
 
 export const scenarioSources: Readonly<Record<string, Source>> = {
   'why-kubernetes': () => import('./why-kubernetes.yaml'),
+  'cloud-native': () => import('./cloud-native.yaml'),
   'who-is-who': () => import('./who-is-who.yaml'),
   'pod-creation': async () => podCreation,
   'pod-inside': () => import('./pod-inside.yaml'),
@@ -15,6 +16,7 @@ export const scenarioSources: Readonly<Record<string, Source>> = {
   volumes: () => import('./volumes.yaml'),
   probes: () => import('./probes.yaml'),
   limits: () => import('./limits.yaml'),
+  autoscaling: () => import('./autoscaling.yaml'),
   'service-requests': () => import('./service-requests.yaml'),
   'pod-to-pod': () => import('./pod-to-pod.yaml'),
   'cluster-ip': () => import('./cluster-ip.yaml'),

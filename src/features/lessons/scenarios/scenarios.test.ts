@@ -54,6 +54,13 @@ const WITHOUT_CAUSE: Readonly<Record<string, readonly string[]>> = {
   configuration: ['file-follows'],
   // The controller's clock detects the missing heartbeats.
   volumes: ['waits'],
+  // The autoscaler decides by its own clock.
+  autoscaling: [
+    ...['doubled', 'four-run', 'settled', 'ceiling', 'six-run'],
+    ...['waits', 'scaled-down', 'two-again'],
+  ],
+  // Client requests need no cause.
+  'cloud-native': ['cost', 'cloud-native'],
   // Client requests need no cause.
   'service-requests': ['lost', 'refused', 'open'],
   // The controller's clock detects the missing heartbeats.
