@@ -52,7 +52,7 @@
     zh-CN: >-
       ConfigMap 把配置放在镜像之外，Pod 通过环境变量或挂载的文件读取。修改后，挂载的文件一分钟左右会更新（`subPath` 除外），环境变量要等容器重启才变。Pod 不会自动重启，要么程序自己重读文件，要么执行 `kubectl rollout restart`。
   lesson: configuration
-  step: opening
+  step: never
   docs: concepts/configuration/configmap/
 
 - id: secret
@@ -66,7 +66,7 @@
     zh-CN: >-
       Secret 存放密码、令牌和密钥，用法和 ConfigMap 一样，可以注入环境变量或挂载成文件。它的值只做了 base64 编码，并没有加密，默认在 etcd 里也是明文。要保护它，得用 RBAC 限制读取权限，并开启静态加密。
   lesson: configuration
-  step: opening
+  step: only-encoded
   docs: concepts/configuration/secret/
 
 - id: subpath
@@ -80,7 +80,7 @@
     zh-CN: >-
       `subPath` 只挂载卷里的某个文件或子目录，而不是整个卷。这样往目录里放一个配置文件，就不会遮住目录里原有的文件。代价是容器运行期间，这个文件不会随 ConfigMap 或 Secret 更新。
   lesson: configuration
-  step: opening
+  step: never
   docs: concepts/storage/volumes/#using-subpath
 
 - id: volume
@@ -94,7 +94,7 @@
     zh-CN: >-
       卷是挂载到容器里的目录，而容器自己写的文件一重启就会丢失。`emptyDir` 卷起初是空的，容器重启后数据还在，但会随 Pod 一起删除。Pod 删除后还要保留的数据，应该通过 PVC 放在持久卷上。
   lesson: volumes
-  step: opening
+  step: new-pod
   docs: concepts/storage/volumes/
 
 - id: persistent-volume
@@ -108,7 +108,7 @@
     zh-CN: >-
       持久卷（PV）是一块独立于 Pod 的存储，持久卷声明（PVC）是对存储的申请。Pod 只引用 PVC，PVC 与一个符合要求的 PV 一对一绑定，PV 通常由 StorageClass 按需创建。删除 Pod 不会丢数据，删除 PVC 却可能连数据一起删掉。
   lesson: volumes
-  step: opening
+  step: bound
   docs: concepts/storage/persistent-volumes/
 
 - id: storage-class
@@ -122,7 +122,7 @@
     zh-CN: >-
       StorageClass 描述一类存储，并指定由哪个制备器（通常是 CSI 驱动）来创建。PVC 选用这个类后，就会自动得到一个 PV，这叫动态制备。回收策略决定删除 PVC 的后果，默认的 `Delete` 连数据一起删除，`Retain` 则保留。
   lesson: volumes
-  step: opening
+  step: claim
   docs: concepts/storage/storage-classes/
 
 - id: readiness-probe
@@ -136,7 +136,7 @@
     zh-CN: >-
       就绪探针判断容器此刻能不能处理请求。kubelet 在容器运行期间一直探测，失败时 Pod 变为未就绪，Service 不再把新连接转给它。就绪探针不会重启容器；不配置的话，容器一启动就算就绪。
   lesson: probes
-  step: opening
+  step: no-traffic
   docs: tasks/configure-pod-container/configure-liveness-readiness-startup-probes/#define-readiness-probes
 
 - id: liveness-probe
@@ -150,7 +150,7 @@
     zh-CN: >-
       存活探针判断容器是不是已经卡死、需要重启。默认连续失败 3 次，kubelet 就杀掉容器，在原 Pod 里重新启动。它只应检查程序自身，如果连数据库也检查，数据库一抖动，所有副本都会重启。
   lesson: probes
-  step: opening
+  step: restarted
   docs: tasks/configure-pod-container/configure-liveness-readiness-startup-probes/#define-a-liveness-command
 
 - id: startup-probe
@@ -164,7 +164,7 @@
     zh-CN: >-
       启动探针给启动慢的程序留出时间。它成功之前，存活探针和就绪探针都不执行；连续失败达到 `failureThreshold` 次，容器才会重启。这样既能容许几分钟的启动过程，又不必放宽存活探针。
   lesson: probes
-  step: opening
+  step: held
   docs: tasks/configure-pod-container/configure-liveness-readiness-startup-probes/#define-startup-probes
 
 - id: probes
@@ -178,21 +178,21 @@
     zh-CN: >-
       探针是 kubelet 对容器做的健康检查，方式有 HTTP、TCP、gRPC 和执行命令。就绪探针失败，Service 不再把流量转给这个 Pod；存活探针失败，容器会被重启。启动探针成功之前，另外两种都不执行，用来保护启动慢的程序。
   lesson: probes
-  step: opening
+  step: b-back
   docs: tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
 
 - id: requests-and-limits
   name: { en: Requests and limits, zh-CN: 资源请求与限制 }
   also:
     en: [request, requested, limit, resource request, resource limit, CPU limit, memory limit, throttling, throttled]
-    zh-CN: [请求, 限制, 资源请求, 资源限制, request, requests, limit, limits, 上限, 限流, CPU 节流, 节流]
+    zh-CN: [请求, 限制, 资源请求, 资源限制, request, requests, limit, limits, 上限, 限流, CPU 限流, CPU 节流, 节流]
   text:
     en: >-
       A request is the CPU or memory reserved for a container, and a limit is the most it may use. The scheduler places Pods by their requests, never by what they really use. At its CPU limit a container is throttled and gets slow, while at its memory limit it’s killed.
     zh-CN: >-
       资源请求（request）是为容器预留的 CPU 和内存，资源限制（limit）是用量的上限。调度器只按请求分配节点，不看实际用量。CPU 用到上限，容器会被限流而变慢；内存超过上限，容器会被杀掉。
   lesson: limits
-  step: opening
+  step: above-request
   docs: concepts/configuration/manage-resources-containers/
 
 - id: oom-killed
@@ -206,21 +206,21 @@
     zh-CN: >-
       `OOMKilled` 表示容器因内存不足被内核杀掉，多半是用量超过了自己的内存限制。退出码是 137，随后 kubelet 会在原 Pod 里重启容器。这时节点空闲内存再多也没用，只能调高限制，或者让程序少用内存。
   lesson: limits
-  step: opening
+  step: killed
   docs: tasks/configure-pod-container/assign-memory-resource/
 
 - id: qos-class
-  name: { en: QoS class, zh-CN: QoS 等级 }
+  name: { en: QoS class, zh-CN: QoS 类 }
   also:
     en: [QoS, quality of service, Guaranteed, Burstable, BestEffort]
-    zh-CN: [QoS, QoS 类, 服务质量, Guaranteed, Burstable, BestEffort]
+    zh-CN: [QoS, QoS 等级, 服务质量, Guaranteed, Burstable, BestEffort]
   text:
     en: >-
       A Pod’s QoS class follows from its CPU and memory settings. It’s `Guaranteed` if every container’s requests equal its limits for both, `BestEffort` if none are set, and otherwise `Burstable`. A node short of memory first evicts Pods that use more than they requested, so `BestEffort` tends to go first and `Guaranteed` last.
     zh-CN: >-
-      QoS 等级由 Pod 的 CPU 和内存配置决定。每个容器两项的请求都等于限制，是 `Guaranteed`；全都不设，是 `BestEffort`；其余是 `Burstable`。节点内存紧张时先驱逐用量超过请求的 Pod，所以通常 `BestEffort` 最先，`Guaranteed` 最后。
+      QoS 类（服务质量等级）由 Pod 的 CPU 和内存配置决定。每个容器两项的请求都等于限制，是 `Guaranteed`；全都不设，是 `BestEffort`；其余是 `Burstable`。节点内存紧张时先驱逐用量超过请求的 Pod，所以通常 `BestEffort` 最先，`Guaranteed` 最后。
   lesson: limits
-  step: opening
+  step: qos
   docs: concepts/workloads/pods/pod-qos/
 
 - id: hpa
@@ -230,11 +230,11 @@
     zh-CN: [HorizontalPodAutoscaler, 水平自动扩缩, 自动扩缩, 自动扩缩容, 自动伸缩, 弹性伸缩, 扩容, 缩容, 稳定窗口]
   text:
     en: >-
-      A HorizontalPodAutoscaler (HPA) adjusts a workload’s number of replicas to its load. Every 15 seconds it computes `ceil(replicas × use / target)`, within your minimum and maximum, where CPU use is usually a percentage of the Pods’ requests. By default it tolerates 10% deviation, scales up at once, and waits five minutes to scale down.
+      A HorizontalPodAutoscaler (HPA) adjusts a workload’s number of replicas to its load. Every 15 seconds it computes `ceil(replicas × use / target)`, within your minimum and maximum, usually with CPU use as a percentage of requests. By default it tolerates 10% deviation, scales up at once, and down after a five-minute stabilization window.
     zh-CN: >-
-      HPA 根据负载自动调整副本数。它每 15 秒算一次“当前副本数 × 当前用量 ÷ 目标值”，向上取整并限制在上下限之间，CPU 用量通常按占资源请求的百分比计。默认偏差在 10% 以内不调整，扩容立即执行，缩容要等 5 分钟。
+      HPA 根据负载自动调整副本数。它每 15 秒算一次“当前副本数 × 当前用量 ÷ 目标值”，向上取整并限制在上下限之间，CPU 用量通常按占资源请求的百分比计。默认偏差在 10% 以内不调整，扩容立即执行，缩容要等过 5 分钟的稳定窗口。
   lesson: autoscaling
-  step: opening
+  step: doubled
   docs: concepts/workloads/autoscaling/horizontal-pod-autoscale/
 
 - id: metrics-server
@@ -248,5 +248,5 @@
     zh-CN: >-
       metrics-server 是一个插件，从各节点的 kubelet 采集 Pod 和节点当前的 CPU、内存用量。`kubectl top` 和 HPA 都通过 Metrics API 读取这些数据，没有它，按 CPU 扩缩的 HPA 会显示 `<unknown>`。它不保存历史数据，代替不了 Prometheus 这类监控系统。
   lesson: autoscaling
-  step: opening
+  step: measured
   docs: tasks/debug/debug-cluster/resource-metrics-pipeline/

@@ -48,11 +48,11 @@
     zh-CN: [Cloud Native, CNCF, 不可变基础设施]
   text:
     en: >-
-      Cloud native means building software so that it can be released often, scaled and repaired automatically. The usual means are containers, microservices, declarative APIs such as Kubernetes, and DevOps with CI/CD; running parts are replaced, never patched. It works in your own data centre too, and merely moving to a cloud isn’t enough.
+      Cloud native means building software that can change often, scale and survive failures. The usual means are containers, microservices, declarative APIs such as Kubernetes, and DevOps with CI/CD; instances are replaced, never patched (immutable infrastructure). It works in your own data center too, and merely moving to a cloud isn’t enough.
     zh-CN: >-
-      云原生是一种构建和运行软件的方式，目标是能频繁发布、弹性扩缩、自动恢复。常用手段有容器、微服务、Kubernetes 这样的声明式 API，以及 DevOps 和 CI/CD，实例只替换、不修补。自建机房也能做云原生，只把程序搬上云则不算。
+      云原生是一种构建和运行软件的方式，目标是能频繁发布、弹性扩缩、自动恢复。常用手段有容器、微服务、Kubernetes 这样的声明式 API，以及 DevOps 和 CI/CD，实例只替换、不修补（不可变基础设施）。自建机房也能做云原生，只把程序搬上云则不算。
   lesson: cloud-native
-  step: opening
+  step: cloud-native
   docs: concepts/overview/
 
 - id: microservices
@@ -66,7 +66,7 @@
     zh-CN: >-
       微服务把应用拆成多个通过网络互相调用的小服务，单体应用则是一整个程序。每个服务可以单独发布、单独扩缩，崩溃了也不必拖垮其他服务。代价是运维更复杂，网络调用还可能失败，所以小团队往往更适合单体。
   lesson: cloud-native
-  step: opening
+  step: microservices
   docs: tasks/access-application-cluster/connecting-frontend-backend/
 
 - id: devops
@@ -80,7 +80,7 @@
     zh-CN: >-
       DevOps 是指开发和运维不再各管一段，写服务的人也对线上运行负责。团队小步、频繁地发布，把上线过程自动化，再根据线上表现改进。这是一种协作方式，不是买个工具、设个岗位就能做到的。
   lesson: cloud-native
-  step: opening
+  step: devops
   docs: concepts/overview/
 
 - id: ci-cd
@@ -94,7 +94,7 @@
     zh-CN: >-
       CI/CD 是从提交代码到上线的自动化流水线。持续集成（CI）构建并测试每次提交，持续交付（CD）让产出的镜像随时可以上线，甚至自动上线。Kubernetes 只负责上线这一步，构建和测试要靠 Jenkins、GitHub Actions 等工具。
   lesson: cloud-native
-  step: opening
+  step: pipeline
   docs: concepts/workloads/management/
 
 - id: control-plane
