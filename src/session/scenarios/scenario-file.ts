@@ -18,7 +18,7 @@ import { allowOldKeys, withCurrentKeys } from './old-keys.ts'
 import { OPENING } from './opening.ts'
 import { patternProblem } from './pattern-cost.ts'
 import { ScenarioError } from './scenario-error.ts'
-import { duration, durationOf, list, name, prose } from './scenario-values.ts'
+import { duration, durationOf, identifier, list, name, prose } from './scenario-values.ts'
 
 const text = z.strictObject({ en: prose, 'zh-CN': prose }).check(z.describe('A text in both languages.'))
 /** A regular expression that can't run for long on any text. */
@@ -40,9 +40,6 @@ function refusePattern(context: z.core.ParsePayload<string>, source: string): vo
       continue: true,
     })
 }
-const identifier = z
-  .string()
-  .check(z.regex(/^[a-z0-9][a-z0-9.-]{0,62}$/, 'has to be lower-case letters, digits, "-" and "."'))
 const factPattern = z
   .record(name, z.union([fact, list(fact)]))
   .check(

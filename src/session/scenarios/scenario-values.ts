@@ -6,6 +6,9 @@ import { LIMITS } from '../input/limits.ts'
 
 export const prose = upTo(LIMITS.text)
 export const name = upTo(LIMITS.name)
+export const identifier = z
+  .string()
+  .check(z.regex(/^[a-z0-9][a-z0-9.-]{0,62}$/, 'has to be lower-case letters, digits, "-" and "."'))
 /** A list with a length limit. */
 export const list = <Item extends z.ZodMiniType>(item: Item) =>
   z.array(item).check(z.maxLength(LIMITS.entries))
