@@ -51,7 +51,7 @@ export const keptSpellings: readonly KeptSpelling[] = [
   },
   {
     name: 'night',
-    in: ['src/features/', 'src/hosts/'],
+    in: ['src/features/', 'src/hosts/', 'scripts/build/course/'],
     why: "It is a key of an exercise's `index.json`, a parameter of the page's address, and the id of a saved challenge.",
   },
   {
