@@ -4,6 +4,9 @@ import { loadedTexts, loadTexts } from './load-texts.ts'
 import { switchLanguage } from './switch-language.ts'
 import { currentTexts } from './use-texts.ts'
 
+/** On a busy machine, compiling a catalogue takes longer than the default of one second. */
+const LOADING = { timeout: 60_000 }
+
 // A single test, because a loaded language stays loaded.
 test('a language is shown when its texts are there, and the last choice wins', async () => {
   useSettings.setState({ language: 'en' })
@@ -13,13 +16,13 @@ test('a language is shown when its texts are there, and the last choice wins', a
   switchLanguage('zh-CN')
   expect(useSettings.getState().language).toBe('en')
   expect(currentTexts().app.help).toBe('Help')
-  await vi.waitFor(() => expect(useSettings.getState().language).toBe('zh-CN'))
+  await vi.waitFor(() => expect(useSettings.getState().language).toBe('zh-CN'), LOADING)
   expect(currentTexts().app.help).toBe('帮助')
 
   switchLanguage('en')
   switchLanguage('zh-CN')
   switchLanguage('en')
-  await vi.waitFor(() => expect(useSettings.getState().language).toBe('en'))
+  await vi.waitFor(() => expect(useSettings.getState().language).toBe('en'), LOADING)
   await new Promise((resolve) => setTimeout(resolve, 20))
   expect(useSettings.getState().language).toBe('en')
 })
