@@ -11,11 +11,14 @@ const topics = [
   topic('pod', 'Pod', 'Pod'),
   topic('etcd', 'etcd', 'etcd'),
   topic('kube-proxy', 'kube-proxy', 'kube-proxy'),
+  topic('pod-network', 'Pod network', 'Pod 网络'),
+  topic('claim', 'PV and PVC', 'PV 与 PVC', ['PV', 'PVC']),
   topic('taint', 'Taint', '污点', ['toleration']),
 ]
 
 test.each([
   ['Two Pods, and a third Pod.', ['Pods: pod']],
+  ['A PVC and its network.', ['PVC: claim']],
   ['A Pod is a **Pod**.', ['Pod: pod']],
   ['It has **tolerations**.', ['tolerations: taint']],
   ['这叫**污点**，kube-proxy 不管。', ['污点: taint', 'kube-proxy: kube-proxy']],

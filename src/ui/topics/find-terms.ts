@@ -19,6 +19,12 @@ export const topicNamed = (topics: readonly Topic[], term: string): Topic | unde
 /** A whole word in Latin letters, which isn't a part of a name such as `etcd-1` or `kubelet.conf`. */
 const LATIN_WORD = /((?<![\w./-])[A-Za-z]+(?:-[A-Za-z]+)*(?![\w/-]|\.\w))/
 
+/** True for a word of a topic's name that is never translated, such as PVC in "PV and PVC". It has to name the topic by itself. */
+const isProperName = (topic: Topic, word: string): boolean =>
+  [topic.name, topic.otherName].every((name) =>
+    name.split(' ').some((one) => one === word || `${one}s` === word),
+  ) && topicNamed([topic], word) === topic
+
 /**
  * Marks each topic where a text first names it: in a bold term, or by the name of a kind or a component, such as Pod or kubelet.
  * Other names, such as "request" or "limit", are everyday words too, so they count only in bold.
@@ -33,9 +39,7 @@ export function findTerms(
     const spans: TermSpan[] = []
     let plain = ''
     for (const part of text.split(LATIN_WORD)) {
-      const topic = topics.find(
-        ({ name, otherName }) => name === otherName && [name, `${name}s`].includes(part),
-      )
+      const topic = topics.find((one) => isProperName(one, part))
       if (topic === undefined || seen.has(topic)) plain += part
       else {
         seen.add(topic)
