@@ -76,9 +76,14 @@ function writeIn(event: Delivery, branch: Branch): ActionEntry | null {
   if (root === undefined || isMessage(root) || root.type !== 'command') return null
   const { type, line = type } = root.command as { type: string; line?: string }
   const { resource, subresource, namespace, name } = parseApiPath(path)
-  const answer = response.body as { readonly metadata?: { readonly name?: string } } | undefined
+  const answer = response.body as
+    | { readonly kind?: string; readonly metadata?: { readonly name?: string } }
+    | undefined
   const called = name === '' ? (answer?.metadata?.name ?? '') : name
-  const subject = resource === 'nodes' ? called : objectSubject(KINDS.nameOf(resource), namespace, called)
+  // Only the answer knows the name of a custom kind.
+  const answered = subresource === '' && answer?.kind !== 'Status' ? answer?.kind : undefined
+  const kind = KINDS.find(resource)?.kind ?? answered ?? resource
+  const subject = resource === 'nodes' ? called : objectSubject(kind, namespace, called)
   const write = { method, subresource, body }
   return stamp({ kind: 'write', subject, line: type === 'proxy' ? '' : line, write }, event, root, branch)
 }

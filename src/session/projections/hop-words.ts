@@ -79,7 +79,7 @@ function trafficWords({ answer, status }: Facts): LocalizedText {
 }
 
 /** A path has only the plural of a custom kind, in lower case. */
-function kindOf({ resource = '', kind = '' }: Facts): string {
+export function kindOf({ resource = '', kind = '' }: Facts): string {
   const known = KINDS.find(resource)?.kind
   if (known === 'CustomResourceDefinition') return 'CRD'
   return known ?? (kind || resource.replace(/ies$/, 'y').replace(/(?<=ss|x)es$|s$/, ''))
@@ -105,6 +105,8 @@ function requestWords(facts: Facts, kind: string): LocalizedText {
     return { en: `watch: tell me about every ${kind}`, 'zh-CN': `监听：${kind} 有变化就通知我` }
   if (subresource === 'log') return { en: 'show its log', 'zh-CN': '查看日志' }
   if (path.endsWith('/stats/summary')) return { en: 'how much is in use?', 'zh-CN': '现在用了多少？' }
+  if (method === 'GET' && kind === '' && path.startsWith('/api'))
+    return { en: 'which kinds are there?', 'zh-CN': '有哪些资源类型？' }
   if (method === 'GET')
     // For a list in a namespace the object is `default/`.
     return object === '' || object.endsWith('/')
