@@ -24,12 +24,13 @@ const KINDS: Readonly<Record<string, LaneKind>> = {
   etcd: 'etcd',
   'kube-controller-manager': 'controllers',
   'kube-scheduler': 'scheduler',
+  operator: 'operator',
   kubelet: 'kubelet',
   containerd: 'runtime',
   cni: 'runtime',
 }
 
-const ORDER: readonly LaneKind[] = ['kubectl', 'apiserver', 'etcd', 'controllers', 'scheduler']
+const ORDER: readonly LaneKind[] = ['kubectl', 'apiserver', 'etcd', 'controllers', 'scheduler', 'operator']
 
 const isOfNode = (kind: LaneKind): boolean => kind === 'kubelet' || kind === 'runtime'
 

@@ -3,7 +3,15 @@
 
 import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 
-export type LaneKind = 'kubectl' | 'apiserver' | 'etcd' | 'controllers' | 'scheduler' | 'kubelet' | 'runtime'
+export type LaneKind =
+  | 'kubectl'
+  | 'apiserver'
+  | 'etcd'
+  | 'controllers'
+  | 'scheduler'
+  | 'operator'
+  | 'kubelet'
+  | 'runtime'
 
 export interface SequenceLane {
   readonly id: string

@@ -1,7 +1,6 @@
 // Labels of the sequence view, short and in both languages. The labels for controllers' work are in the phrase book.
 
-import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
-import { POWER } from '../projections/hop-words.ts'
+import { kindOf, POWER } from '../projections/hop-words.ts'
 import type { Label } from '../projections/phrases/phrase.ts'
 import { label, same, text } from '../projections/phrases/phrase.ts'
 import { faultTitle } from '../texts/fault-words.ts'
@@ -23,7 +22,7 @@ interface Asking {
 
 /** The label of a request. */
 export function requestLabel({ method, resource, subresource, by, node }: Asking): Label {
-  const kind = KINDS.nameOf(resource)
+  const kind = kindOf({ resource })
   const isUser = by === 'kubectl'
   if (subresource === 'binding') {
     const common = text('bind the Pod to its node', '把 Pod 绑定到节点')

@@ -32,7 +32,7 @@ function processOf({ kind, node }: SequenceLane, controlPlanes: number): string 
   if (kind === 'kubelet' || kind === 'runtime')
     return node === null ? null : `${node}/${kind === 'kubelet' ? kind : 'containerd'}`
   const names = { apiserver: 'apiserver', controllers: 'controller-manager', scheduler: 'scheduler' }
-  return kind === 'etcd' || controlPlanes > 1 ? null : `kube-${names[kind]}-1`
+  return kind === 'etcd' || kind === 'operator' || controlPlanes > 1 ? null : `kube-${names[kind]}-1`
 }
 
 export function LaneHeads({ layout, texts }: Props) {

@@ -13,6 +13,7 @@ const NAMES: Readonly<Partial<Record<SequenceLane['kind'], string>>> = {
   etcd: 'etcd',
   controllers: 'kube-controller-manager',
   scheduler: 'kube-scheduler',
+  operator: 'operator',
   kubelet: 'kubelet',
 }
 

@@ -36,6 +36,8 @@ const LABELS: Labels = {
       text(`ReplicaSet: ${have} → ${want}`, `ReplicaSet：${have} → ${want}`),
       text('move replicas over', '逐步调整副本数'),
     ),
+  'create-owned': ({ kind }) => label(text(`reconcile: no ${kind}`, `调谐：缺少 ${kind}`)),
+  'scale-owned': (fact) => replicas(fact, text('reconcile: another size', '调谐：副本数不对')),
   'scale-to-load': load,
   'scale-into-range': load,
   'mark-node-unknown': () => label(text('no heartbeat for too long', '太久没有心跳')),

@@ -11,6 +11,7 @@ export const sequence: Texts<typeof english> = {
     apiserver: '唯一入口',
     etcd: '记录',
     controllers: '缺什么，补什么',
+    operator: '在 Pod 里',
     scheduler: '挑选节点',
   },
   runtime: '容器运行时',
