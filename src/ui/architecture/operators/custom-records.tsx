@@ -1,7 +1,12 @@
 // The newest custom resource as a record in etcd, between the definition of its kind and the objects that belong to it.
 
 import { ViewportPortal } from '@xyflow/react'
-import type { CustomKindView, CustomResourceView, WorkloadView } from '../../../session/protocol/views.ts'
+import type {
+  CustomKindView,
+  CustomResourceView,
+  StageView,
+  WorkloadView,
+} from '../../../session/protocol/views.ts'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
@@ -123,22 +128,24 @@ function OwnedSheet({ workload: { key, kind, name, progress } }: { readonly work
 /** Half the width of a mark. */
 const EDGE = 34
 
-/** The middle of a wire is clear of its ticket, which rests near the client. */
-function spotOn({ points }: Wire): Point {
-  const { x, y } = pointAlong(points, 0.55)
+/** The middle of a wire is clear of its ticket. A gutter is narrower than a mark, so it stands on the bar's end then. */
+function spotOn({ points }: Wire, isBar: boolean): Point {
+  const { x, y } = pointAlong(points, isBar ? 1 : 0.55)
   return point(Math.max(x, EDGE), y)
 }
+
+/** True if a Pod watches the resource, or is about to. */
+const isAskedFor = ({ watches, requests, processes }: StageView, plural: string): boolean =>
+  [
+    ...Object.values(watches).filter(({ resource }) => resource === plural),
+    ...Object.values(requests).filter(({ path }) => path.endsWith(`/${plural}`)),
+  ].some(({ client }) => processes[client]?.pod !== undefined)
 
 /** The write on its client's wire, and at kube-apiserver the notice that no Pod gets. */
 function WireMarks({ resource: { resource, write, notice } }: { readonly resource: CustomResourceView }) {
   const texts = useOperatorTexts()
   const { wires, boxes, scale } = useFigure()
-  const isWatched = useView(({ stage }) =>
-    Object.values(stage.watches).some(
-      (watch) =>
-        resource.startsWith(`${watch.resource}.`) && stage.processes[watch.client]?.pod !== undefined,
-    ),
-  )
+  const isWatched = useView(({ stage }) => isAskedFor(stage, resource.split('.')[0] ?? ''))
   const wire = wires.find(({ id }) => id === requestWire(write?.client ?? ''))
   const server = boxes.find(({ type }) => type === 'apiserver')?.rect
   const at = ({ x, y }: Point) => ({ left: x * scale, top: y * scale })
@@ -146,7 +153,7 @@ function WireMarks({ resource: { resource, write, notice } }: { readonly resourc
   return (
     <ViewportPortal>
       {wire === undefined || write === null ? null : (
-        <LoopMark step={1} detail={write.method} at={at(spotOn(wire))} />
+        <LoopMark step={1} detail={write.method} at={at(spotOn(wire, isBar))} />
       )}
       {notice !== null || isWatched || server === undefined ? null : (
         <span

@@ -1,13 +1,19 @@
 // A Pod whose program watches kube-apiserver: what it watches, and its steps of the loop.
 
 import { ViewportPortal } from '@xyflow/react'
-import type { CustomKindView, PodView, StageView } from '../../../session/protocol/views.ts'
+import type {
+  CustomKindView,
+  CustomResourceView,
+  PodView,
+  StageView,
+} from '../../../session/protocol/views.ts'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useLanguage, useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import type { BoxProps } from '../boxes/machines.tsx'
 import { useIsActive, useLessonWork } from '../boxes/processes.tsx'
 import { firstFitting } from '../fit-text.ts'
+import { useCreation } from '../followed-pod.ts'
 import { WATCHER_LEAD, WATCHER_PORTS } from '../layout/workers.ts'
 import { useFigure } from '../use-figure.ts'
 import type { WatchState } from '../watch-state.ts'
@@ -25,19 +31,26 @@ const ROOMY = 84
 const namesOf = ({ name, owner }: PodView): readonly string[] =>
   owner?.startsWith('ReplicaSet/') === true ? [name.split('-').slice(0, -2).join('-')] : [name]
 
-/** The custom kind among the watched resources, or else the first resource. */
+/** The custom kind among the watched resources, or else the first one. */
 function mainKind(resources: readonly string[], kinds: readonly CustomKindView[]): string {
   const custom = kinds.find(({ resource }) => resources.includes(resource.split('.')[0] ?? ''))
-  return custom?.kind ?? (resources[0] ?? '').replace(/s$/, '')
+  return (
+    custom?.kind ??
+    (resources[0] ?? '').replace(/^(.)(.*)s$/, (_all, first, rest) => first.toUpperCase() + rest)
+  )
 }
 
 /** Each kind has a list and a watch of its own. The line names a kind only when all watches are open. */
-function stateOf(stage: StageView, id: string): WatchState {
+function stateOf(stage: StageView, id: string, resource: CustomResourceView | undefined): WatchState {
   const state = watchStateOf(stage, id)
   const isAsking = Object.values(stage.requests).some(
     ({ client, method }) => client === id && (method === 'GET' || method === 'WATCH'),
   )
-  return state === 'open' && isAsking ? 'listing' : state
+  // The answer to a list is on its way, and the watch follows it.
+  const isAnswered =
+    resource?.notice?.client === id &&
+    !watchedBy(stage, id).some((one) => resource.resource.startsWith(`${one}.`))
+  return state === 'open' && (isAsking || isAnswered) ? 'listing' : state
 }
 
 const TONES: Readonly<Record<WatchState, string>> = {
@@ -53,13 +66,15 @@ export function Watcher({ box: { id, rect } }: BoxProps) {
   const language = useLanguage()
   const { scale } = useFigure()
   const pod = useView(({ stage }) => stage.pods[stage.processes[id]?.pod ?? ''])
-  const state = useView(({ stage }) => stateOf(stage, id))
+  const resource = useNewestResource()
+  const state = useView(({ stage }) => stateOf(stage, id, resource))
   const kind = useView(({ stage, views }) =>
     mainKind(watchedBy(stage, id), views.customResources?.kinds ?? []),
   )
   const isActive = useIsActive(id)
   const work = useLessonWork(id)
-  const resource = useNewestResource()
+  // The followed Pod is drawn already, right beside this box.
+  const isOpened = useCreation()?.uid === pod?.uid
   if (pod === undefined) return null
   const { notice = null, finding = null, answer = null } = resource?.notice?.client === id ? resource : {}
   const room = rect.width - PADDING
@@ -76,7 +91,7 @@ export function Watcher({ box: { id, rect } }: BoxProps) {
   })
   const names = namesOf(pod)
   const found = (work ?? finding)?.[language] ?? ''
-  const isActing = finding !== null && found === finding[language]
+  const isActing = finding !== null
   const isRoomy = rect.height >= ROOMY
   return (
     <>
@@ -87,7 +102,11 @@ export function Watcher({ box: { id, rect } }: BoxProps) {
         now={isActive}
         className="figure-process figure-watcher"
       >
-        <b>{firstFitting(room, ...names.map((name) => `Pod ${name}`), ...names) || words.podKind}</b>
+        <b>
+          {isOpened
+            ? texts.itsProgram
+            : firstFitting(room, ...names.map((name) => `Pod ${name}`), ...names) || words.podKind}
+        </b>
         <span className="figure-line" data-tone={TONES[state]}>
           {firstFitting(room, ...watches)}
         </span>
