@@ -6,6 +6,7 @@ about:
     Kubernetes knows Pods and Deployments. It doesn't know shops. Teach it a kind of your own, then start the program that makes such objects come true: an **operator**.
   zh-CN: >-
     Kubernetes 认识 Pod 和 Deployment，却不认识“小店”。先教它一种你自己的资源类型，再启动一个照着这种对象干活的程序，也就是 **Operator**。
+moment: loop
 seed: 3
 topology: { controlPlanes: 1, etcd: 3, nodes: 2 }
 settle: 20s
@@ -90,8 +91,7 @@ chapters:
         hops:
           - { type: request, from: kubectl, method: POST }
           - { type: etcd-request, op: txn, key: /customresourcedefinitions/ }
-          - { type: response, to: kubectl, method: POST }
-        on: { type: output, stdout: /shops.example.com created/ }
+        on: { type: storage, op: put, resource: customresourcedefinitions }
     questions:
       - id: created
         after: defined
@@ -238,7 +238,7 @@ chapters:
             和所有控制器一样，Operator 先做 **list-watch**，所以早就存在的 Shop 也不会漏掉。它没有特权：身份是 Pod 的 **ServiceAccount**，能做什么由 **RBAC** 决定。
 
             没有这些规则，每次 list 都会返回 `403 Forbidden`。这个错误要用 `kubectl logs` 才看得到，Shop 上不会显示。
-        proof: { kind: file, name: operator.yaml, fields: ['- { apiGroups: [example.com], resources: [shops],'] }
+        proof: { kind: object, key: clusterroles/shop-operator, fields: [rules.0.resources, rules.0.verbs] }
         hops:
           - { type: response, toKind: operator, resource: shops, watch: 'false' }
         on: { type: response, toKind: operator, resource: shops, watch: 'false' }
