@@ -1,4 +1,4 @@
-// The process of an operator in a Pod. Few clusters have one, so the host loads its code (`manager.ts`) on demand.
+// The process of an operator in a Pod. Few clusters have one, so the host loads its code (`run-operator.ts`) on demand.
 
 import { lazyPart } from '../../kernel/lazy-code.ts'
 import type { ProcessDefinition } from '../../kernel/process.ts'

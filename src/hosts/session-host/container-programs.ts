@@ -4,7 +4,7 @@ import { GATEWAY_CONTROLLER } from '../../cluster/images/lazy-programs.ts'
 import type { Programs } from '../../linux/shell/program.ts'
 import { kubectlInPods } from '../../tools/programs/kubectl-in-pods.ts'
 
-export { handleOperator } from '../../cluster/operators/manager.ts'
+export { handleOperator } from '../../cluster/operators/run-operator.ts'
 export { RARE } from '../../linux/shell/programs/rare.ts'
 
 export const IMAGE_PROGRAMS: Programs = {
