@@ -58,7 +58,7 @@ export const lesson: Texts<typeof english> = {
         : /untolerated taint/.test(reason)
           ? '有污点'
           : /Volume's node affinity/.test(reason)
-            ? '卷不在这里'
+            ? '卷在别处'
             : /affinity\/selector/.test(reason)
               ? '标签不符'
               : reason,

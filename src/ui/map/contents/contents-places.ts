@@ -59,6 +59,8 @@ type Space = Pick<Layout, 'width' | 'line' | 'nodes' | 'podSlots' | 'closeUp'>
 /** `lane`: under the emptyDirs, for the links to the node's disk. */
 const USUAL = { pad: 16, gap: 26, podHead: 48, head: 56, lane: 18, inset: 14 }
 const COMPACT = { pad: 6, gap: 8, podHead: 25, head: 24, lane: 8, inset: 4 }
+/** For Pods that share their machine. */
+const SHARED = { ...USUAL, pad: 8, gap: 12, inset: 6 }
 type Sizes = typeof USUAL
 /** A lower machine has the compact sizes. */
 const ROOMY = 215
@@ -101,8 +103,8 @@ export function placeContents(space: Space, all: readonly PodView[], contents: C
     if (card === undefined || given === undefined) continue
     // These Pods have no ports, which stand below the slot.
     const slot = { ...given, height: bottom(card) - given.y - 10 }
-    const sizes = space.width < PHONE || slot.height < ROOMY ? COMPACT : USUAL
     const own = readers.filter(({ node }) => node === host).slice(-MOST.pods)
+    const sizes = space.width < PHONE || slot.height < ROOMY ? COMPACT : own.length > 1 ? SHARED : USUAL
     const volumes = contents.nodeVolumes.filter(({ node }) => node === host).slice(0, MOST.disks)
     const shares = [1 - DISK_SHARE * volumes.length, ...volumes.map(() => DISK_SHARE)]
     const [room = slot, ...columns] = split(slot, shares, sizes.gap)
@@ -201,6 +203,8 @@ function openPod(pod: PodView, rect: Rect, { containers, volumes }: PodContents,
 const NAME = { width: 160, height: 27 }
 /** Ends the key of a place without a paper. */
 const KEPT_FREE = ' volume'
+/** A narrower stage, such as a projector's, has one paper less. */
+const FOR_ALL_PAPERS = 860
 const WIDEST_PAPER = 250
 
 const claimsOf = (contents: ContentsView, uid: string): readonly string[] =>
@@ -213,6 +217,7 @@ function placePapers(
   contents: ContentsView,
 ): ReadonlyMap<string, Rect> {
   const isPhone = width < PHONE
+  const isNarrow = width < FOR_ALL_PAPERS
   const waiting = pods.filter(({ node, uid }) => node === null && claimsOf(contents, uid).length > 0)
   // A claim keeps a place for the volume that it will get.
   const storage = contents.claims.flatMap(({ key, volume, storageClass }) =>
@@ -225,12 +230,12 @@ function placePapers(
       ...storage,
       ...contents.volumes.map(({ key }) => key),
     ]),
-  ].slice(0, isPhone ? MOST.papers - 1 : MOST.papers)
+  ].slice(0, isNarrow ? MOST.papers - 1 : MOST.papers)
   const room = isPhone
     ? shrunk(line, NAME.height, 6, 6)
     : { ...shrunk(line, 9, 0, 9), x: line.x + NAME.width, width: line.width - NAME.width - 12 }
   const gap = isPhone ? 10 : 18
-  const count = storage.length > 0 && !isPhone ? MOST.papers : keys.length
+  const count = storage.length > 0 && !isNarrow ? MOST.papers : keys.length
   const step = Math.min(WIDEST_PAPER, (room.width + gap) / count)
   const whole = step * keys.length - gap
   // Volumes lie at the right end of a machine.
@@ -269,7 +274,7 @@ function recordLinks(
 }
 
 /** A narrower place has names above its middle, so a link comes in at its right end. */
-const CLEAR_OF_NAMES = 150
+const CLEAR_OF_NAMES = 185
 const MARGIN = 12
 
 /** Straight down where the paper stands above the place, and else along the lane under kube-apiserver's line. */

@@ -11,7 +11,7 @@ import { Box } from './box.tsx'
 /** A paper has room for so many keys. */
 const MAX_KEYS = 2
 /** A provisioner names a volume after the uid of its claim. */
-const shortName = (name: string): string => name.replace(/^(pvc-[0-9a-f]{4})[0-9a-f-]{32}$/, '$1…')
+const shortName = (name: string): string => name.replace(/^(pvc-[0-9a-f]{2})[0-9a-f-]{34}$/, '$1…')
 
 interface PapersProps {
   readonly papers: ReadonlyMap<string, Rect>

@@ -5,9 +5,6 @@ import type { Rect } from './geometry.ts'
 import { PHONE } from './geometry.ts'
 import type { Scene } from './scene.ts'
 
-/** As the opened Pod: the machines in close-up show what all of their Pods and volumes hold. */
-export const EVERY_POD = '*'
-
 /** From the kubelet down to the program that runs the containers. */
 const CALLS = ['kubelet', 'dockershim', 'dockerd', 'containerd']
 const STRIP = { phone: 66, usual: 104 }

@@ -3,6 +3,9 @@
 /** Up to this width in pixels the stage uses the phone layout. Its text is smaller than in a presentation. */
 export const PHONE = 560
 
+/** As the opened Pod: the machines in close-up show what all of their Pods and volumes hold. */
+export const EVERY_POD = '*'
+
 export interface Point {
   readonly x: number
   readonly y: number

@@ -11,7 +11,7 @@ import type { View } from '../../store/view.ts'
 import { followed, useView } from '../../store/view.ts'
 import { layOutLab } from '../lab/lab-layout.ts'
 import { isAboutVitals } from '../vitals/lazy-vitals.ts'
-import { EVERY_POD } from './close-up.ts'
+import { EVERY_POD } from './geometry.ts'
 import { layOut, PROGRAMS } from './layout.ts'
 import type { ClientBoxes, Introduced, Layout, Scene, Topology } from './scene.ts'
 

@@ -3,9 +3,8 @@
 
 import type { PodView, StageView } from '../../../session/protocol/views.ts'
 import { isSystem } from '../../cluster-state/system-pods.ts'
-import { EVERY_POD } from '../layout/close-up.ts'
 import type { Point, Rect } from '../layout/geometry.ts'
-import { PHONE } from '../layout/geometry.ts'
+import { EVERY_POD, PHONE } from '../layout/geometry.ts'
 import type { Layout } from '../layout/scene.ts'
 
 /** `open`: its inside; `card`: its name, its state and its containers; `chip`: two lines of text; `row`: one; `square`: only its colour. */
