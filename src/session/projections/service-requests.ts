@@ -52,6 +52,8 @@ export interface JourneyView {
   readonly to: { readonly pod: string; readonly node: string; readonly address: string } | null
   /** The first Pod that got the request, and its machine, if that Pod has called `to` for the answer. */
   readonly via?: { readonly pod: string; readonly node: string }
+  /** True if `via` has called a Service, as an app calls its database. An Ingress controller goes straight to a Pod. */
+  readonly callsService?: true
   /** The request's machine has new rules, which would route a request differently now. */
   readonly isOutdated?: true
   /** Null while the request is in flight. */
@@ -185,7 +187,7 @@ function begin(requests: ServiceRequestsState, event: Delivery): ServiceRequests
 /** A machine has settled which server gets a request. */
 function aim(
   requests: ServiceRequestsState,
-  { request: firstSeq, target, flow }: Passage,
+  { request: firstSeq, target, flow, hops }: Passage,
 ): ServiceRequestsState {
   if (target === undefined || target.node === '') return requests
   const { service, pod, node } = target
@@ -198,6 +200,7 @@ function aim(
   const next = changeJourney(requests, firstSeq, {
     to: { pod, node, address },
     ...(via == null || via.pod === pod ? {} : { via }),
+    ...(flow === 'backend' && hops.some(({ kind }) => kind === 'dnat') ? { callsService: true } : {}),
     ...(isAsked ? { service } : {}),
   })
   return isAsked ? changeClient(next, service, firstSeq, { address, node }) : next

@@ -198,8 +198,8 @@ function makeErrands(name: string, layout: Layout): (index: number) => Errand | 
     const sample = requestAt(view, requestedName(view, name), index)
     if (sample === undefined) return null
     const { entrance, via } = sample
-    // Side by side, an arrow shows the call to the other Service.
-    const to = (layout.isSideBySide ? via : undefined) ?? sample.to
+    // A client stops at the Pod that calls another Service. Side by side, an arrow shows that call.
+    const to = (layout.isSideBySide || sample.callsService === true ? via : undefined) ?? sample.to
     const ok = sample.end?.ok ?? false
     if (layout.trafficLanes[name] === undefined) {
       const [there, back] = wayFrom(entrance, to?.pod)
