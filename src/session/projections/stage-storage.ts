@@ -130,6 +130,7 @@ function podView(pod: Pod, known: PodView | undefined, seq: number): PodView {
       pod.status.conditions?.some(
         (condition) => condition.type === 'Ready' && condition.status === 'True',
       ) === true,
+    ...(pod.status.reason === 'Evicted' ? { isEvicted: true } : {}),
     deleting: pod.metadata.deletionTimestamp !== undefined,
     ip: pod.status.podIP ?? null,
     owner: owner === undefined ? null : `${owner.kind}/${owner.name}`,

@@ -64,6 +64,6 @@ test('Pods fill the memory of their node, which evicts only as many as it has to
   expect(before?.used).toBeGreaterThan(2000 * Mi)
   expect(before?.capacity).toBe(4096 * Mi)
   page.wait(70)
-  expect([pod('modest')?.status, pod('greedy')?.phase]).toEqual(['Running', 'Failed'])
+  expect([pod('modest')?.status, pod('greedy')?.isEvicted]).toEqual(['Running', true])
   expect(stage().hosts.get('node-1')?.memory?.used).toBe(before!.used - 100 * Mi)
 })

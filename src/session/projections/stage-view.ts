@@ -123,6 +123,8 @@ export interface PodView {
   readonly status: string
   /** True if the record says that its containers ran and will not run again ("Completed", "Error"). */
   readonly ended: boolean
+  /** True if its kubelet has evicted it. `status` may then tell only how its containers ended. */
+  readonly isEvicted?: true
   readonly ready: boolean
   readonly deleting: boolean
   /** The address in the API object. */

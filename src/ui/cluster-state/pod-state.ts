@@ -28,7 +28,7 @@ export interface PodState {
   readonly isUnready: boolean
   /** True for a plain Docker container, which is not a Pod. */
   readonly isDocker: boolean
-  /** The status that `kubectl get pods` prints. */
+  /** The status that `kubectl get pods` prints, except that an evicted Pod always says so. */
   readonly word: string
   readonly ip: string | null
 }
@@ -54,7 +54,7 @@ export function podState(pod: PodView, hostUp: boolean, isCaredFor = hostUp): Po
     partly,
     isUnreported: reality === 'running' && isUnreported(pod),
     isUnready: pod.recorded && pod.status === 'Running' && (!pod.ready || partly !== null),
-    word: pod.status,
+    word: pod.isEvicted === true ? 'Evicted' : pod.status,
     ip: reality === 'nothing' ? null : (pod.sandboxIp ?? null),
   }
 }
