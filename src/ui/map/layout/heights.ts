@@ -124,7 +124,8 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
   }
   // On a phone, the subject needs all the room.
   const isCrowded =
-    scene.height < SMALL && (scene.owners.length > 0 || scene.inLine !== null || scene.closeUp.length > 0)
+    scene.height < SMALL &&
+    (scene.owners.length > 0 || scene.inLine !== null || scene.hasVitals === true || scene.closeUp.length > 0)
   let clientBoxes = isCrowded ? 'collapsed' : scene.clientBoxes
   let chart = scene.hasRequests ? sizes.chart : 0
   let trafficLane = scene.hasTrafficLane ? sizes.trafficLane : 0

@@ -307,13 +307,15 @@ export function usePlan(width: number, height: number): Plan {
       ...(given.isDockerAlone ? dockerIn(everybody) : everybody),
       ...(fleet === undefined ? {} : { fleet }),
     }
+    // On a phone, gauges and probes need the room of the closed Services.
+    const bands = given.hasVitals === true && width < NARROW ? 1 : MAX_BANDS
     const scene: Scene = {
       topology,
       width,
       height,
       large,
       ...given,
-      services: services === '' || given.isDockerAlone ? [] : services.split(' '),
+      services: services === '' || given.isDockerAlone ? [] : services.split(' ', bands),
       isSideBySide: isSideBySide && !given.hasLists,
       hasRequests,
       // In an exercise the user sends requests from a machine, and not from the traffic lane.
