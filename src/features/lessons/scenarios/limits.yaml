@@ -111,7 +111,7 @@ chapters:
           - { type: request, fromKind: kubectl, method: POST }
           - { type: watch, event: ADDED, resource: pods, toKind: kubelet }
           - { type: runtime, step: container-started }
-        proof: { kind: object, key: pods/default/$pod(cache-), fields: ['spec.containers[cache].resources'] }
+        proof: { kind: file, name: cache.yaml, fields: ['resources:'] }
         on: { type: storage, op: put, resource: deployments, object: default/cache, readyReplicas: '1' }
         after: placed
       - id: above-request
@@ -136,11 +136,11 @@ chapters:
         title: { en: At its CPU limit the shop gets slow, zh-CN: CPU 到了限制：小店变慢 }
         text:
           en: |-
-            More visitors come, and the shop needs more CPU than its limit allows. So the kernel makes it wait: it's **throttled**. Visitors queue, and each page takes longer. But nothing is killed or restarted.
+            More visitors come, and the shop needs more CPU than its limit allows. So the kernel makes it wait: it's **throttled**. Visitors queue, and the first will soon give up. But the container isn't killed.
 
             `400m` means 40 ms of CPU time in every 100 ms. When they're used up, the container pauses, even on an idle node. No Event tells you so.
           zh-CN: |-
-            访客多了，小店要用的 CPU 超过了限制。内核就让它等一等再运行，这叫 **CPU 限流**（throttling）。访客排起了队，页面越来越慢，但容器不会被杀，也不会重启。
+            访客多了，小店要用的 CPU 超过了限制。内核就让它等一等再运行，这叫 **CPU 限流**（throttling）。访客排起了队，很快就会有人等不及，但容器不会被杀。
 
             `400m` 就是每 100 毫秒里最多用 40 毫秒 CPU。用完就暂停，节点再空闲也一样。这件事不会产生 Event。
         look: [usage, nodes]
@@ -237,11 +237,11 @@ chapters:
         title: { en: With a higher limit the queue is gone, zh-CN: 限制一提高，就不用排队了 }
         text:
           en: |-
-            The shop uses hardly more CPU than before, but it no longer has to pause. So if an app is slow on an idle node, look at its CPU limit.
+            The shop uses hardly more CPU than before, but it no longer has to pause, and no more visitors give up. So if an app is slow on an idle node, look at its CPU limit.
 
             This resized the running Pod, which is stable since Kubernetes 1.35. New Pods follow the Deployment, so change that, too. Many teams set a CPU request and no CPU limit.
           zh-CN: |-
-            小店的 CPU 用量几乎没变，只是不用再停下来等了。所以，节点很空闲，应用却很慢，就该查一查 CPU 限制。
+            小店的 CPU 用量几乎没变，只是不用再停下来等，访客也就不再流失。所以，节点很空闲，应用却很慢，就该查一查 CPU 限制。
 
             这里直接调整了运行中的 Pod，这个功能从 Kubernetes 1.35 起正式可用。新建的 Pod 仍以 Deployment 为准，所以那里也要改。不少团队对 CPU 只设请求，不设限制。
         look: [usage, nodes]
@@ -309,7 +309,7 @@ chapters:
           - { type: request, fromKind: kubectl, method: PATCH }
           - { type: watch, event: ADDED, resource: pods, toKind: kubelet }
           - { type: runtime, step: container-started }
-        proof: { kind: object, key: pods/default/$pod(cache-), fields: ['spec.containers[cache].resources', status.qosClass] }
+        proof: { kind: object, key: pods/default/$pod(cache-), fields: [status.qosClass] }
         on: { type: storage, op: put, resource: deployments, object: default/cache, readyReplicas: '1' }
         after: fixed
   - id: full-node

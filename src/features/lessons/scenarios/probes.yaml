@@ -194,7 +194,7 @@ chapters:
           - { type: request, fromKind: kubectl, method: POST }
           - { type: runtime, step: container-started }
           - { type: probe, probe: liveness, step: failed }
-        proof: { kind: file, name: shop-b.yaml, fields: ['spec.template.spec.containers[shop].livenessProbe'] }
+        proof: { kind: file, name: shop-b.yaml, fields: ['livenessProbe:'] }
         on: { type: probe, probe: liveness, step: failed, failures: '1' }
         after: ready
       - id: too-slow
@@ -256,7 +256,7 @@ chapters:
           - { type: request, fromKind: kubectl, method: PATCH }
           - { type: probe, probe: startup, failures: '1' }
           - { type: probe, probe: startup, failures: '5' }
-        proof: { kind: file, name: startup.yaml, fields: ['spec.template.spec.containers[shop].startupProbe'] }
+        proof: { kind: file, name: startup.yaml, fields: ['startupProbe:'] }
         on: { type: probe, probe: startup, step: failed, failures: '5' }
         after: too-slow
       - id: started
@@ -295,9 +295,9 @@ chapters:
         title: { en: One failure changes nothing, zh-CN: 失败一次，还不处理 }
         text:
           en: |-
-            Without its database, the shop answers with error 502, to visitors and probes alike. The kubelet only counts: one failure could be chance. It acts at the third in a row, and one good answer would reset the count.
+            Without its database, the shop has no page for visitors or probes. The kubelet only counts: one failure could be chance. It acts at the third in a row, and one good answer would reset the count.
           zh-CN: |-
-            数据库一停，小店对访客和探针都返回 502 错误。kubelet 先只是计数，失败一次可能是偶然。连续失败 3 次才处理，中间成功一次就重新计数。
+            数据库一停，访客和探针都打不开页面了。kubelet 先只是计数，失败一次可能是偶然。连续失败 3 次才处理，中间成功一次就重新计数。
         look: [probes, nodes]
         hops:
           - { type: request, fromKind: kubectl, method: PATCH }

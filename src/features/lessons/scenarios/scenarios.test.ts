@@ -50,6 +50,10 @@ const WITHOUT_CAUSE: Readonly<Record<string, readonly string[]>> = {
   // The other machines detect the dead leader when its Lease expires, and kubectl gives up by its own clock.
   'masters-down': ['takes-over', 'third', 'runs', 'blind', 'leads-again'],
   'rolling-update': [],
+  // Client requests need no cause.
+  probes: ['no-traffic', 'a-back'],
+  // The kubelet measures by its own clock, and so does its eviction manager.
+  limits: ['above-request', 'throttled', 'fast-again', 'best-effort', 'node-full', 'evicted'],
   // The kubelet syncs volumes by its own clock.
   configuration: ['file-follows'],
   // The controller's clock detects the missing heartbeats.
