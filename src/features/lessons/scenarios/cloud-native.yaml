@@ -128,7 +128,6 @@ chapters:
             为了和单体对比，每个程序只运行一份，文件里还给它们各指定了一台机器。真正的网店会各运行几份，位置交给 Kubernetes 安排。
         look: [docker-host, nodes]
         hops:
-          - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: runtime, step: container-started, pod: '/^default\//' }
         proof: { kind: none }
         on:
@@ -156,7 +155,7 @@ chapters:
 
             Visitors still see one shop. Their browser fetches each part of the page from the service that owns it, usually through one shared entrance.
           zh-CN: |-
-            这就是**微服务**：每个小程序只管一件事，各自发布、各自扩容，各有一个地址（Service）。服务之间通过网络调用，比如结账（checkout）要向商品目录（catalog）查价格。
+            这就是**微服务**：每个服务只管一件事，各自发布、各自扩容，各有一个地址（Service）。服务之间通过网络调用，比如结账（checkout）要向商品目录（catalog）查价格。
 
             访客看到的仍是一家店。页面的各个部分由各自的服务提供，前面通常还有一个统一的入口。
         look: [docker-host, nodes]
@@ -221,7 +220,6 @@ chapters:
             Git、测试、构建和镜像仓库都不属于 Kubernetes。常见的流水线工具有 Jenkins、GitLab CI 和 GitHub Actions。上线不用人工确认的，叫持续部署。
         look: [docker-host, nodes]
         hops:
-          - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: runtime, step: container-started, pod: '/^default\/reviews-/' }
         proof: { kind: none }
         on: { type: runtime, step: container-started, pod: '/^default\/reviews-/' }
@@ -311,7 +309,6 @@ chapters:
             `CrashLoopBackOff` 表示 Kubernetes 正等着下一次重启。故障没有扩散，是因为另外两个服务不依赖评论，这要靠写代码时就设计好；单体也能自己处理不少错误，不一定崩溃。后面的课会讲一种检查，能拦住这样的发布。
         look: [docker-host, nodes]
         hops:
-          - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: runtime, step: container-exited, image: 'shop.example/shop:v3' }
           - { type: runtime, step: container-exited, image: 'shop.example/reviews:v3' }
         proof: { kind: none }
@@ -343,7 +340,6 @@ chapters:
             DevOps 是工作方式，不是某个工具。单体也能这样做，只是一回滚，别的团队同一批上线的改动也跟着撤销了。
         look: [docker-host, nodes]
         hops:
-          - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: runtime, step: container-started, pod: '/^default\/reviews-/' }
         proof: { kind: none }
         on: { type: storage, op: delete, resource: pods, object: '/^default\/reviews-/' }
