@@ -24,9 +24,6 @@ export interface Asker {
 
 export type { Target }
 
-/** The `stream` of a kubelet's probes. They are routine like a stream's requests, but no user has sent them. */
-export const PROBE_STREAM = -1
-
 export interface TrafficRequest {
   readonly type: 'traffic-request'
   readonly id: number

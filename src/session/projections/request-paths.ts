@@ -1,9 +1,9 @@
 // The paths of the clients' latest requests: the servers that were chosen, the hop at which a packet failed, and the result.
 // The diagnosis uses them to find where requests are lost.
 
+import { PROBE_STREAM } from '../../cluster/api/probe-stream.ts'
 import type { Hop, Passage } from '../../cluster/network/datapath/hops.ts'
 import type { RequestResult, Target, TrafficRequest } from '../../cluster/network/traffic.ts'
-import { PROBE_STREAM } from '../../cluster/network/traffic.ts'
 import type { Delivery, Message } from '../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'

@@ -2,10 +2,10 @@
 // the recent share of answered requests. The data comes from the trace's messages and `packet` events. Only this file computes
 // the share. It weighs each Pod equally, so the figure stays steady while nothing changes.
 
+import { PROBE_STREAM } from '../../cluster/api/probe-stream.ts'
 import type { Passage } from '../../cluster/network/datapath/hops.ts'
 import type { SendRequestsMessage, StopRequestsMessage } from '../../cluster/network/request-streams.ts'
 import type { RequestResult, Target, TrafficRequest } from '../../cluster/network/traffic.ts'
-import { PROBE_STREAM } from '../../cluster/network/traffic.ts'
 import type { Delivery, Message } from '../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'

@@ -3,10 +3,10 @@
 
 import type { Context, Delivery } from '../../../../kernel/process.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../../../linux/sockets/requests.ts'
+import { PROBE_STREAM } from '../../../api/probe-stream.ts'
 import type { ProbeAnswer } from '../../../images/index.ts'
 import { networkOf } from '../../../network/addresses.ts'
 import { ask, asking, heard } from '../../../network/pending-requests.ts'
-import { PROBE_STREAM } from '../../../network/traffic.ts'
 import type { KubeletState, SentProbe } from '../kubelet-state.ts'
 import { byStatus } from './network-probe.ts'
 import type { ProbeMessage } from './prober.ts'
