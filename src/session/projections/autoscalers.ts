@@ -1,12 +1,35 @@
 // HorizontalPodAutoscalers with their newest decision. Its numbers are those that the controller has used, and not those of the
 // object's status: the status lacks the guesses for new Pods, the formula's own result, and the rest of the wait.
 
-import type { HorizontalPodAutoscaler } from '../../cluster/apiserver/kinds/horizontal-pod-autoscaler.ts'
 import type { ControllerFact, ReplicaDecision } from '../../cluster/controllers/shared/controller-facts.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import { parseRegistryKey, registryKeyOf } from './facts.ts'
 import type { View } from './view.ts'
+
+interface MetricSource {
+  readonly target: {
+    readonly averageUtilization?: number
+    readonly averageValue?: string
+    readonly value?: string
+  }
+}
+
+type SourceName = 'resource' | 'containerResource' | 'pods' | 'object' | 'external'
+
+/** The parts of the stored object that matter here. */
+interface HorizontalPodAutoscaler {
+  readonly spec: {
+    readonly minReplicas?: number
+    readonly maxReplicas: number
+    readonly metrics?: readonly Readonly<Partial<Record<SourceName, MetricSource>>>[]
+  }
+  readonly status: {
+    readonly conditions?: readonly Readonly<
+      Partial<Record<'type' | 'status' | 'reason' | 'message', string>>
+    >[]
+  }
+}
 
 /** The reason why an autoscaler has no decision. `new`: the controller hasn't computed one yet. */
 type AutoscalerProblem = 'new' | 'no-request' | 'no-metrics' | 'no-target' | 'no-replicas'
