@@ -35,7 +35,8 @@ function reduce(state: Contents, event: TraceEvent): Contents {
   }
 }
 
-const UNKNOWN: PodFacts = { pod: null, configs: new Map(), own: new Map(), volumes: new Map() }
+const NONE: ReadonlyMap<string, never> = new Map<string, never>()
+const UNKNOWN: PodFacts = { pod: null, configs: NONE, own: NONE, volumes: NONE }
 
 const withPod = (state: Contents, uid: string, changes: Partial<PodFacts>): Contents => ({
   ...state,
@@ -52,7 +53,7 @@ const NO_FILES: Files = {}
 
 function reduceCall(state: Contents, call: CriRequestMessage['call']): Contents {
   if (call.method === 'RemoveVolumes')
-    return state.pods.has(call.podUid) ? withPod(state, call.podUid, { volumes: new Map() }) : state
+    return state.pods.has(call.podUid) ? withPod(state, call.podUid, { volumes: NONE }) : state
   if (call.method !== 'CreateContainer') return state
   const { uid } = call.sandboxConfig.metadata
   const known = state.pods.get(uid)

@@ -65,7 +65,7 @@ type Sizes = typeof USUAL
 /** A lower machine has the compact sizes. */
 const ROOMY = 215
 /** More of them could not be read. */
-const MOST = { pods: 3, disks: 2, settings: 5, papers: 4 }
+const MAX_SHOWN = { pods: 3, disks: 2, settings: 5, papers: 4 }
 /** The part of a machine that each directory of its disk gets. */
 const DISK_SHARE = 0.29
 
@@ -103,9 +103,9 @@ export function placeContents(space: Space, all: readonly PodView[], contents: C
     if (card === undefined || given === undefined) continue
     // These Pods have no ports, which stand below the slot.
     const slot = { ...given, height: bottom(card) - given.y - 10 }
-    const own = readers.filter(({ node }) => node === host).slice(-MOST.pods)
+    const own = readers.filter(({ node }) => node === host).slice(-MAX_SHOWN.pods)
     const sizes = space.width < PHONE || slot.height < ROOMY ? COMPACT : own.length > 1 ? SHARED : USUAL
-    const volumes = contents.nodeVolumes.filter(({ node }) => node === host).slice(0, MOST.disks)
+    const volumes = contents.nodeVolumes.filter(({ node }) => node === host).slice(0, MAX_SHOWN.disks)
     const shares = [1 - DISK_SHARE * volumes.length, ...volumes.map(() => DISK_SHARE)]
     const [room = slot, ...columns] = split(slot, shares, sizes.gap)
     const mounted = own.flatMap(({ uid }) => contents.pods[uid]?.volumes ?? [])
@@ -163,12 +163,12 @@ export function placeContents(space: Space, all: readonly PodView[], contents: C
 
 function openPod(pod: PodView, rect: Rect, { containers, volumes }: PodContents, sizes: Sizes): OpenedPod {
   const { pad, podHead, head, inset } = sizes
-  const emptyDirs = volumes.filter(({ files }) => files !== null).slice(0, MOST.disks)
+  const emptyDirs = volumes.filter(({ files }) => files !== null).slice(0, MAX_SHOWN.disks)
   const lane = volumes.length > 0 ? sizes.lane : 0
   const held = pod.containers.map((container) => {
     const { settings = [], files = [] } = containers[container.name] ?? {}
     // Those of one source stand together, so that their links don't cross.
-    const shown = settings.slice(0, MOST.settings).toSorted((a, b) => a.source.localeCompare(b.source))
+    const shown = settings.slice(0, MAX_SHOWN.settings).toSorted((a, b) => a.source.localeCompare(b.source))
     return {
       container,
       settings: shown,
@@ -230,12 +230,12 @@ function placePapers(
       ...storage,
       ...contents.volumes.map(({ key }) => key),
     ]),
-  ].slice(0, isNarrow ? MOST.papers - 1 : MOST.papers)
+  ].slice(0, isNarrow ? MAX_SHOWN.papers - 1 : MAX_SHOWN.papers)
   const room = isPhone
     ? shrunk(line, NAME.height, 6, 6)
     : { ...shrunk(line, 9, 0, 9), x: line.x + NAME.width, width: line.width - NAME.width - 12 }
   const gap = isPhone ? 10 : 18
-  const count = storage.length > 0 && !isNarrow ? MOST.papers : keys.length
+  const count = storage.length > 0 && !isNarrow ? MAX_SHOWN.papers : keys.length
   const step = Math.min(WIDEST_PAPER, (room.width + gap) / count)
   const whole = step * keys.length - gap
   // Volumes lie at the right end of a machine.
@@ -275,12 +275,14 @@ function recordLinks(
 
 /** A narrower place has names above its middle, so a link comes in at its right end. */
 const CLEAR_OF_NAMES = 185
+/** Into a wider place a link comes wherever its paper stands. */
+const ANYWHERE = 300
 const MARGIN = 12
 
 /** Straight down where the paper stands above the place, and else along the lane under kube-apiserver's line. */
 function downFrom(paper: Rect, to: Rect, lane: number): readonly Point[] {
   const start = { x: centre(paper).x, y: bottom(paper) }
-  const isWide = to.width > 2 * CLEAR_OF_NAMES
+  const isWide = to.width > ANYWHERE
   const wanted = to.width < CLEAR_OF_NAMES ? right(to) - MARGIN : isWide ? start.x : centre(to).x
   const x = Math.min(right(to) - MARGIN, Math.max(to.x + Math.min(to.width / 2, CLEAR_OF_NAMES), wanted))
   const isAbove = x > paper.x + MARGIN && x < right(paper) - MARGIN
