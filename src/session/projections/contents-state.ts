@@ -8,8 +8,7 @@ import type {
   PersistentVolumeClaim,
   StorageClass,
 } from '../../cluster/api/volumes/objects.ts'
-import { dataOf } from '../../cluster/node/kubelet/pods/pod-dependencies.ts'
-import type { ContainerConfig } from '../../cluster/node/runtime/cri.ts'
+import { decodeBase64 } from '../../linux/encodings/base64.ts'
 import { joinPath } from '../../linux/files/files.ts'
 import type {
   ContainerContents,
@@ -24,6 +23,13 @@ import type { Table } from './tables.ts'
 
 /** Texts by their paths. */
 export type Files = Readonly<Record<string, string>>
+
+/** The parts of the kubelet's `CreateContainer` call that matter here. */
+export interface ContainerConfig {
+  readonly metadata: { readonly name: string }
+  readonly env?: readonly { readonly name: string; readonly value: string }[]
+  readonly mounts?: readonly { readonly path: string; readonly volume: string; readonly subPath: string }[]
+}
 
 export interface PodFacts {
   /** Null: it has neither volumes nor variables from records. */
@@ -171,6 +177,12 @@ function volumeOf(
   const volume = records.get(key ?? '') as PersistentVolume | undefined
   const isReached = volume !== undefined && (nodeOf(volume) ?? spec.nodeName) === spec.nodeName
   return [{ ...plain, claim, onNode: isReached ? place(spec.nodeName, pathOf(volume), key) : null }]
+}
+
+function dataOf(record: ConfigMap | Secret): Files {
+  const { data = {} } = record
+  if (record.kind === 'ConfigMap') return 'binaryData' in record ? { ...record.binaryData, ...data } : data
+  return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, decodeBase64(value) ?? '']))
 }
 
 type Reference = { readonly name?: string | undefined } | undefined

@@ -4,10 +4,10 @@
 import type { KubeObject, Pod } from '../../cluster/api/objects.ts'
 import { isAccount } from '../../cluster/api/service-account.ts'
 import { uidOnNode } from '../../cluster/api/static-pods.ts'
-import type { ContainerConfig, CriRequestMessage } from '../../cluster/node/runtime/cri.ts'
+import type { Message } from '../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
-import type { Contents, Files, PodFacts } from './contents-state.ts'
+import type { ContainerConfig, Contents, Files, PodFacts } from './contents-state.ts'
 import { showContents } from './contents-state.ts'
 import type { ContentsView } from './contents-view.ts'
 import { parseRegistryKey } from './facts.ts'
@@ -20,9 +20,20 @@ export const contentsView: View<Contents, ContentsView> = {
   show: showContents,
 }
 
+/** The calls to the container runtime that matter here. All others are ignored. */
+type Call =
+  | { readonly method: 'RemoveVolumes'; readonly podUid: string }
+  | {
+      readonly method: 'CreateContainer'
+      readonly config: ContainerConfig
+      readonly sandboxConfig: { readonly metadata: { readonly uid: string } }
+    }
+
 function reduce(state: Contents, event: TraceEvent): Contents {
   if (isMessage(event))
-    return event.type === 'cri' ? reduceCall(state, (event.message as CriRequestMessage).call) : state
+    return event.type === 'cri'
+      ? reduceCall(state, (event.message as Message & { readonly call: Call }).call)
+      : state
   switch (event.type) {
     case 'storage':
       return reduceStorage(state, event)
@@ -51,7 +62,7 @@ const withEntry = <T>(map: ReadonlyMap<string, T>, key: string, value: T): Reado
 
 const NO_FILES: Files = {}
 
-function reduceCall(state: Contents, call: CriRequestMessage['call']): Contents {
+function reduceCall(state: Contents, call: Call): Contents {
   if (call.method === 'RemoveVolumes')
     return state.pods.has(call.podUid) ? withPod(state, call.podUid, { volumes: NONE }) : state
   if (call.method !== 'CreateContainer') return state

@@ -109,7 +109,7 @@ export function* readReferences(
   return { data, versions: versions.join() }
 }
 
-export function dataOf(object: ConfigMap | Secret): Labels {
+function dataOf(object: ConfigMap | Secret): Labels {
   const { data = {} } = object
   if (object.kind === 'ConfigMap') return 'binaryData' in object ? { ...object.binaryData, ...data } : data
   return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, decodeBase64(value) ?? '']))
