@@ -190,11 +190,11 @@ chapters:
           en: |-
             The HPA creates no Pods. It writes `replicas: 4` into the Deployment, just as `kubectl scale` would. The ReplicaSet, the scheduler and the kubelets do the rest.
 
-            So leave `replicas` out of a manifest that has an HPA, or each `kubectl apply` resets the number. The HPA also overrules what you set by hand, unless you set 0.
+            So leave `replicas` out of the manifest from the start. Otherwise each `kubectl apply` resets the number, and removing the field later sets it to 1, once. The HPA also overrules what you set by hand, unless you set 0.
           zh-CN: |-
             HPA 不创建 Pod，只把 Deployment 的 `replicas` 改成 4，和 `kubectl scale` 一样。剩下的事照旧由 ReplicaSet、调度器和 kubelet 完成。
 
-            所以用了 HPA，清单里就别再写 `replicas`，否则每次 `kubectl apply` 都会把副本数改回去。手动设的副本数也会被 HPA 改掉，设成 0 除外。
+            所以清单里一开始就别写 `replicas`，否则每次 `kubectl apply` 都会把副本数改回去；事后再删这个字段，副本数会先降到 1。手动设的副本数也会被 HPA 改掉，设成 0 除外。
         look: [kube-controller-manager-1, nodes, usage]
         hops:
           - { type: request, fromKind: kube-controller-manager, method: PUT, subresource: scale }

@@ -241,11 +241,11 @@ chapters:
         title: { en: The old price leaves with the old Pod, zh-CN: 旧价格随旧 Pod 下线 }
         text:
           en: |-
-            That's the usual way to change a setting: edit the ConfigMap, then restart the Deployment. As in any rolling update, the old Pod goes only when the new one is ready.
+            That's the usual way to change a setting: edit the ConfigMap, then restart the Deployment. With a single replica, the old Pod goes only when the new one is ready.
 
             Tools can do the second half for you. Kustomize puts a hash of the content into the ConfigMap's name, and many Helm charts put one into the Pod template. A new hash starts a rollout.
           zh-CN: |-
-            改配置通常就是这两步：先改 ConfigMap，再重启 Deployment。和平时的滚动更新一样，新 Pod 就绪了，旧 Pod 才停。
+            改配置通常就是这两步：先改 ConfigMap，再重启 Deployment。这里只有一个副本，新 Pod 就绪了，旧 Pod 才停。
 
             第二步可以交给工具。Kustomize 把内容的哈希写进 ConfigMap 的名字，很多 Helm chart 把哈希写进 Pod 模板。哈希一变，就会滚动更新。
         look: [contents, node-1]

@@ -339,9 +339,9 @@ chapters:
         title: { en: A Pod without any numbers, zh-CN: 什么都没写的 Pod }
         text:
           en: |-
-            A Pod without any requests or limits is `BestEffort`, the third class. Nothing is reserved for it, so it fits on any node. And no limit stops it from taking all the memory that's free.
+            A Pod without any requests or limits is `BestEffort`, the third class. Nothing is reserved for it, so it's easy to place. And no limit stops it from taking all the memory that's free.
           zh-CN: |-
-            请求和限制都不写的 Pod 是第三类：`BestEffort`。它什么都不预留，节点再满也放得下。它也没有上限，空闲的内存有多少就能用多少。
+            请求和限制都不写的 Pod 是第三类：`BestEffort`。它什么都不预留，所以很容易调度。它也没有上限，空闲的内存有多少就能用多少。
         look: [usage, nodes]
         hops:
           - { type: request, fromKind: kubectl, method: POST }
@@ -374,11 +374,11 @@ chapters:
           en: |-
             The kubelet ends a whole Pod: an **eviction**. Pods that use more than their request go first, by lowest priority, then by largest excess. So `BestEffort` usually goes first, and `Guaranteed` last. The shop, above its request, would be next.
 
-            The kubelet ranks by these numbers, not by the class. A `Burstable` Pod below its request is as safe as a `Guaranteed` one. An evicted Pod is never restarted; a Deployment would create a new one.
+            The kubelet ranks by these numbers, not by the class. A `Burstable` Pod below its request is evicted as late as a `Guaranteed` one. An evicted Pod is never restarted; a Deployment would create a new one.
           zh-CN: |-
             kubelet 终止了整个 Pod，这叫**驱逐**（eviction）。用量超过请求的先走，其中先看谁优先级低，再看谁超得多。所以通常 `BestEffort` 最先，`Guaranteed` 最后。
 
-            小店也超过了请求，下一个就是它。kubelet 排序看的是这些数，不是 QoS 类：没超过请求的 `Burstable` Pod，和 `Guaranteed` 一样安全。被驱逐的 Pod 不会重启；如果属于 Deployment，会另建一个。
+            小店也超过了请求，下一个就是它。kubelet 排序看的是这些数，不是 QoS 类：没超过请求的 `Burstable` Pod，和 `Guaranteed` 一样晚被驱逐。被驱逐的 Pod 不会重启；如果属于 Deployment，会另建一个。
         look: [usage, nodes]
         hops:
           - { type: cri, call: StopContainer }

@@ -336,9 +336,9 @@ chapters:
         title: { en: The shop runs without its operator, zh-CN: Operator 停了，小店照常 }
         text:
           en: |-
-            The operator's watch ends with its container. The three Pods don't need it, and their ReplicaSet would still replace a lost one. Only changes to the Shop have to wait.
+            The operator's watch ends with its container. The three Pods don't need it, and their ReplicaSet would still replace a lost one. But changes to the Shop have to wait, and so do repairs.
           zh-CN: |-
-            容器一停，Operator 的监听也断了。3 个 Pod 照常运行，少了一个，ReplicaSet 照样会补。只是对 Shop 的修改，暂时不会生效。
+            容器一停，Operator 的监听也断了。3 个 Pod 照常运行，少了一个，ReplicaSet 照样会补。但该由 Operator 做的修改和修复，都得等着。
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }

@@ -4,10 +4,10 @@ name: probes
 title: { en: 'It runs. Do its probes say it''s ready?', zh-CN: Pod 运行了，探针说它就绪了吗？ }
 about:
   en: >-
-    This shop takes half a minute to start, and needs its database for every page. Kubernetes only sees that a process runs. To know more,
+    This shop takes 35 seconds to start, and needs its database for every page. Kubernetes only sees that a process runs. To know more,
     it has to ask, with a **probe**. There are three kinds, and each failure has a different result.
   zh-CN: >-
-    这家小店启动要半分钟，每个页面都离不开数据库。Kubernetes 只看得到进程在不在，想知道更多就得去问，这就是**探针**（probe），也叫健康检查。探针有三种，失败的后果各不相同。
+    这家小店启动要 35 秒，每个页面都离不开数据库。Kubernetes 只看得到进程在不在，想知道更多就得去问，这就是**探针**（probe），也叫健康检查。探针有三种，失败的后果各不相同。
 moment: restarted
 seed: 2
 topology: { controlPlanes: 1, etcd: 1, nodes: 3 }
@@ -76,7 +76,7 @@ chapters:
               template:
                 metadata:
                   labels: { app: shop, copy: a }
-                  annotations: { vitrine.sim/start-seconds: '28' }
+                  annotations: { vitrine.sim/start-seconds: '35' }
                 spec:
                   nodeSelector: { kubernetes.io/hostname: node-1 }
                   volumes: [{ name: conf, configMap: { name: shop } }]
@@ -158,7 +158,7 @@ chapters:
               template:
                 metadata:
                   labels: { app: shop, copy: b }
-                  annotations: { vitrine.sim/start-seconds: '28' }
+                  annotations: { vitrine.sim/start-seconds: '35' }
                 spec:
                   nodeSelector: { kubernetes.io/hostname: node-2 }
                   volumes: [{ name: conf, configMap: { name: shop } }]
@@ -202,11 +202,11 @@ chapters:
         title: { en: Stopped before it could start, zh-CN: 还没启动好，就被停掉了 }
         text:
           en: |-
-            Three failures take 20 seconds, and the shop needs half a minute. So the kubelet stops a healthy container, and the next one will fare no better. A liveness probe can't tell a slow start from a hang.
+            Three failures take 30 seconds at most, and the shop needs 35. So the kubelet stops a healthy container, and the next one will fare no better. A liveness probe can't tell a slow start from a hang.
 
             The Pod stays, on the same node. Only its container is replaced. The kubelet waits longer before each restart, and kubectl then shows `CrashLoopBackOff`.
           zh-CN: |-
-            失败 3 次只用了 20 秒，小店启动却要半分钟。好好的容器就这样被 kubelet 停掉了，重启后还是一样。存活探针分不清是启动慢，还是卡死了。
+            失败 3 次最多 30 秒，小店启动却要 35 秒。好好的容器就这样被 kubelet 停掉了，重启后还是一样。存活探针分不清是启动慢，还是卡死了。
 
             Pod 还在原来的节点上，换掉的只是容器。每次重启前等得更久，kubectl 会显示 `CrashLoopBackOff`。
         look: [probes, nodes]
@@ -318,11 +318,11 @@ chapters:
         title: { en: 'Readiness fails: no visitors, no restart', zh-CN: 就绪探针失败：不给流量，也不重启 }
         text:
           en: |-
-            Both Pods are now marked as not ready, and the Service stops sending them visitors. That's all a readiness probe ever does. The containers run on, and the kubelet keeps asking.
+            Both Pods are now marked as not ready, and the Service stops sending them visitors. A rolling update would wait for them, too. But the containers run on, and the kubelet keeps asking.
 
             This helps most when one Pod of many is in trouble, because the others take its visitors. Here all share one database, so the Service has no Pod left.
           zh-CN: |-
-            两个 Pod 都标成了未就绪，Service 不再给它们转发访客。就绪探针失败，后果仅此而已：容器照常运行，kubelet 也接着问。
+            两个 Pod 都标成了未就绪，Service 不再给它们转发访客。滚动更新也会等它们就绪。不过容器照常运行，kubelet 也接着问。
 
             多个 Pod 里只有一个出问题时，这最有用，访客会转给其余的 Pod。这里大家共用一个数据库，所以一个可用的都不剩。
         look: [probes, nodes]
@@ -337,7 +337,7 @@ chapters:
         title: { en: 'Liveness fails: the container is restarted', zh-CN: 存活探针失败：重启容器 }
         text:
           en: |-
-            The same error fills shop-b's liveness probe, so the kubelet stops its container, to start it again. That can't fix a database. With a hundred copies like shop-b, all hundred would restart now. shop-a just waits.
+            shop-b's liveness probe gets the same error three times, so the kubelet stops its container, to start it again. That can't fix a database. With a hundred copies like shop-b, all hundred would restart now. shop-a just waits.
           zh-CN: |-
             同样的错误，让 shop-b 的存活探针也失败了 3 次，kubelet 就停掉容器，准备重启。可重启修不好数据库。要是有 100 个这样的副本，现在就会全部重启。shop-a 只是等着。
         look: [probes, nodes]
@@ -404,8 +404,8 @@ chapters:
             text: { en: 'No, it just gets no visitors', zh-CN: 不会，只是不给它访客 }
             right: true
             because:
-              en: A readiness probe only decides whether the Pod gets traffic.
-              zh-CN: 就绪探针只决定给不给这个 Pod 流量。
+              en: A readiness probe holds back traffic. It never restarts anything.
+              zh-CN: 就绪探针会挡住流量，但不会重启容器。
     expect:
       - pods: { prefix: shop-, phase: Running, ready: true, count: 2 }
       - never: { type: runtime, step: container-exited, pod: '/shop-a-/' }
@@ -432,8 +432,8 @@ challenges:
       zh-CN: 用 `kubectl edit deployment shop-b` 加一个 `startupProbe`。探测间隔乘以 `failureThreshold`，要比启动时间长。
     from: too-slow
     compare:
-      en: The shop needs half a minute, and its liveness probe allows 20 seconds.
-      zh-CN: 小店启动要半分钟，存活探针只给 20 秒。
+      en: The shop needs 35 seconds, and its liveness probe allows 30 at most.
+      zh-CN: 小店启动要 35 秒，存活探针最多给 30 秒。
     goal:
       - says: { en: shop-b is ready, zh-CN: shop-b 已就绪 }
         when:

@@ -185,7 +185,7 @@ chapters:
 
             The claim, `data-db-0`, stays when the Pod goes. A later lesson is all about volumes. Other programs find the database under its name, wherever it runs.
           zh-CN: |-
-            **StatefulSet** 通过 **PVC**（持久卷申领）给每个名字配一块磁盘，所以周六的订单还在。这次要等旧 Pod 完全停掉，新的才启动，因为两个 Pod 同时写一块磁盘，会弄坏数据。
+            **StatefulSet** 通过 **PVC**（持久卷声明）给每个名字配一块磁盘，所以周六的订单还在。这次要等旧 Pod 完全停掉，新的才启动，因为两个 Pod 同时写一块磁盘，会弄坏数据。
 
             Pod 删除后，名为 `data-db-0` 的 PVC 还在，后面讲卷的那一课会细说。不管数据库在哪台机器上，别的程序都能按名字找到它。
         look: [owners, nodes]
