@@ -200,7 +200,7 @@ function workWords(facts: Facts, kind: string): LocalizedText {
       return PROBES[facts.probe ?? ''] ?? same('')
     case 'usage':
       return facts.throttled === 'true'
-        ? text('at its CPU limit', 'CPU 到了限制')
+        ? text('at its CPU limit', 'CPU 达到限制')
         : text('measures the use', '测量用量')
     case 'files':
       return facts.writer === 'kubelet'

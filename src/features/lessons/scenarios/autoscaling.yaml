@@ -6,7 +6,7 @@ about:
     Two Pods serve two visitors a second. Tonight the shop is on television, and you don't want to sit there typing `kubectl scale`.
     Kubernetes can do that for you. How does it know how many Pods you need?
   zh-CN: >-
-    小店有 2 个 Pod，每秒接待 2 位访客。今晚小店要上电视，你不想守在屏幕前敲 `kubectl scale`。Kubernetes 可以代劳，可它怎么知道该要几个 Pod？
+    小店有 2 个 Pod，每秒接待 2 位访客。今晚小店要上电视，你不想守在屏幕前敲 `kubectl scale`。Kubernetes 可以代劳，可它怎么知道需要几个 Pod？
 moment: doubled
 seed: 6
 topology:
@@ -129,7 +129,7 @@ chapters:
         after: formula
         ask:
           en: Twice as many visitors come, and use rises to twice the target. How many Pods does the HPA ask for?
-          zh-CN: 访客多了一倍，用量涨到目标值的两倍。HPA 会要几个 Pod？
+          zh-CN: 访客多了一倍，用量涨到目标值的两倍。HPA 会扩到几个？
         options:
           - id: three
             text: { en: '3, one at a time', zh-CN: 3 个，一个一个加 }
@@ -214,7 +214,7 @@ chapters:
           zh-CN: |-
             4 个 Pod 分担访客，用量又回到 50% 左右。小幅波动不会触发扩缩：和目标值相差不到一成，也就是在 45% 到 55% 之间，HPA 就不调整。
 
-            这个范围叫容差（tolerance）。HPA 对新 Pod 也很谨慎：还没就绪、还没有指标的，在判断要不要扩容时按用量为 0 计算。
+            这个范围叫容差（tolerance）。HPA 对新 Pod 也很谨慎：还没就绪或还没有指标的，在判断要不要扩容时，用量按 0 计算。
         look: [kube-controller-manager-1, nodes, usage]
         hops:
           - { type: reconcile, step: look, did: compute-replicas, pods: '4', guessed: '0', use: '/^(4[5-9]|5[0-5])$/' }
@@ -237,14 +237,14 @@ chapters:
     milestones:
       - id: ceiling
         short: { en: maximum, zh-CN: 上限 }
-        title: { en: The formula asks for more than you allow, zh-CN: 算出来的，超过了上限 }
+        title: { en: The formula asks for more than you allow, zh-CN: 计算结果超过了上限 }
         text:
           en: |-
             The Pods are at their CPU limit, and visitors give up waiting. The formula says 10, but `maxReplicas` is 6. And it comes late: an HPA only reacts to load that's already there.
 
             So leave room in the target, and raise `minReplicas` before a rush that you know of.
           zh-CN: |-
-            Pod 的 CPU 用到了资源限制，访客等不及，纷纷离开。公式算出 10 个，但 `maxReplicas` 是 6。而且 HPA 总是慢一步：负载先上来，它才扩容。
+            Pod 的 CPU 达到了资源限制，访客等不及，纷纷离开。公式算出 10 个，但 `maxReplicas` 是 6。而且 HPA 总是慢一步：负载先上来，它才扩容。
 
             所以目标值要留出余量。事先知道有高峰，就提前调大 `minReplicas`。
         look: [kube-controller-manager-1, nodes, usage]
@@ -404,7 +404,7 @@ recap:
   - lead: { en: 5 min, zh-CN: 5 分钟 }
     text:
       en: An HPA scales up at once, but waits that long before it scales down.
-      zh-CN: 扩容马上就做，缩容要先等这么久。
+      zh-CN: 扩容立即执行，缩容要先等这么久。
 challenges:
   - id: find-the-cause
     title:

@@ -184,7 +184,7 @@ chapters:
 
             The short gap comes from having one container on one machine. On Kubernetes, a monolith can be replaced without a gap, too, but still only as a whole.
           zh-CN: |-
-            v2 只是给评论加了星级。可整家店是一个程序，商品目录和结账也得跟着重新构建、测试、重启。各个团队要等到同一天上线，发布就越来越少、越来越大。
+            v2 只是给评论加了星级。可整家店是一个程序，商品目录和结账也得跟着重新构建、测试、重启。各个团队要等到同一天上线，发版越来越少，改动却更多。
 
             中间关了一会儿门，是因为只有一台机器、一个容器。单体放到 Kubernetes 上也能不停机更新，但仍然只能整个换。
         look: [docker-host, nodes]
@@ -410,7 +410,7 @@ chapters:
     milestones:
       - id: cloud-native
         short: { en: cloud native, zh-CN: 云原生 }
-        title: { en: 'Cloud native is how, not where', zh-CN: 云原生讲做法，不讲地点 }
+        title: { en: 'Cloud native is how, not where', zh-CN: 云原生不等于上云 }
         text:
           en: |-
             **Cloud native** is a way to build and run software so that it can change often, scale, and survive failures. Its usual means are containers, microservices, declarative APIs, CI/CD and DevOps. It works in your own data center, too.

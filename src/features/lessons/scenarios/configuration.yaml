@@ -95,16 +95,16 @@ chapters:
         on: { type: files, writer: kubelet, name: prices }
       - id: three-ways
         short: { en: three ways, zh-CN: 三条路 }
-        title: { en: 'One price, three ways in', zh-CN: 一个价格，三条路进容器 }
+        title: { en: 'One price, three ways in', zh-CN: 价格进容器的三种方式 }
         text:
           en: |-
             The container gets the price as an **environment variable**, as a file in the mounted volume, and as a single file picked out with **subPath**. Your app reads any of them, and needn't know about Kubernetes.
 
             A mounted volume hides what the image had in that folder. People use `subPath` to add one file and keep the others. `envFrom` makes a variable of every key.
           zh-CN: |-
-            容器拿到了三份价格：一个**环境变量**，挂载的卷里的一个文件，还有用 **subPath** 单独挂载的一个文件。应用照常读取，不用懂 Kubernetes。
+            容器拿到了三份价格：一个**环境变量**，挂载卷里的一个文件，还有用 **subPath** 单独挂载的一个文件。应用照常读取，不用懂 Kubernetes。
 
-            挂载整个卷，会盖住镜像在这个目录里原有的文件；只想添一个文件，就用 `subPath`。`envFrom` 能把所有的键一次变成环境变量。
+            挂载整个卷，会盖住镜像中该目录下原有的文件；只想添一个文件，就用 `subPath`。`envFrom` 能把所有的键一次变成环境变量。
         look: [contents, node-1]
         proof: { kind: file, name: shop.yaml, fields: ['env:', 'volumeMounts:'] }
         hops:
@@ -273,7 +273,7 @@ chapters:
     milestones:
       - id: secret
         short: { en: Secret, zh-CN: Secret }
-        title: { en: A Secret takes the same ways, zh-CN: Secret 走同样的路 }
+        title: { en: A Secret takes the same ways, zh-CN: Secret 用法相同 }
         text:
           en: |-
             Passwords, tokens and keys go into a **Secret**. It reaches a container like a ConfigMap, as a variable or a file, and the same rules apply to changes. The container gets the plain password.
@@ -333,7 +333,7 @@ chapters:
 
             Anyone who may create Pods in a namespace can mount its Secrets, and so read them. And keep a Secret's YAML out of Git.
           zh-CN: |-
-            这是 **base64**，人人都能解码；etcd 默认也不加密。Secret 的好处在于单独成一类：可以用 **RBAC** 只让少数人读取，还可以开启静态加密。
+            这是 **base64**，人人都能解码；etcd 默认也不加密。Secret 好在是一类独立资源：可以用 **RBAC** 只让少数人读取，还可以开启静态加密。
 
             能在某个命名空间里创建 Pod，就能挂载并读到那里的 Secret。另外，别把 Secret 的 YAML 提交到 Git。
         look: [contents, node-1, kubectl]

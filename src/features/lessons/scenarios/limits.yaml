@@ -1,6 +1,6 @@
 # Two containers reach their limits: one is throttled, the other killed. Then the node runs out of memory, and evicts a Pod.
 name: limits
-title: { en: What happens when a Pod hits its limit?, zh-CN: Pod 用到了资源限制，会怎样？ }
+title: { en: What happens when a Pod hits its limit?, zh-CN: Pod 达到资源限制，会怎样？ }
 about:
   en: >-
     Your shop shares a machine with other Pods, and they all want its CPU and memory. Each container can name two numbers for both: a
@@ -103,7 +103,7 @@ chapters:
 
             `m` means thousandths of a core, and `Mi` is about a megabyte. When the node's CPU is fully used, containers share it in proportion to their requests.
           zh-CN: |-
-            **资源请求**（request）是容器预留的量。调度器只看各个请求加起来放不放得下，不看实际用量。这个缓存请求了 `128Mi` 内存和 `100m` CPU，也就是 0.1 个核。
+            **资源请求**（request）是容器预留的量。调度器只看请求值加起来放不放得下，不看实际用量。这个缓存请求了 `128Mi` 内存和 `100m` CPU，也就是 0.1 个核。
 
             `m` 是千分之一个核，`Mi` 约等于 1 MB。节点的 CPU 用满时，各容器按请求的比例分配。
         look: [usage, nodes]
@@ -123,7 +123,7 @@ chapters:
 
             The kernel does this with cgroups. The limits on a node may add up to more than the node has.
           zh-CN: |-
-            缓存的内存超过了请求，却没有任何事：节点有空闲，容器就可以多用。**资源限制**（limit）才是上限，由节点的 Linux 内核对每个容器强制执行。
+            缓存的内存超过了请求，却安然无恙：节点有空闲，容器就可以多用。**资源限制**（limit）才是上限，由节点的 Linux 内核对每个容器强制执行。
 
             内核靠 cgroup 做到这一点。一个节点上，各容器的限制加起来可以超过节点的容量。
         look: [usage, nodes]
@@ -133,7 +133,7 @@ chapters:
         after: request
       - id: throttled
         short: { en: throttled, zh-CN: 限流 }
-        title: { en: At its CPU limit the shop gets slow, zh-CN: CPU 到了限制：小店变慢 }
+        title: { en: At its CPU limit the shop gets slow, zh-CN: CPU 达到限制：小店变慢 }
         text:
           en: |-
             More visitors come, and the shop needs more CPU than its limit allows. So the kernel makes it wait: it's **throttled**. Visitors queue, and the first will soon give up. But the container isn't killed.
@@ -142,7 +142,7 @@ chapters:
           zh-CN: |-
             访客多了，小店要用的 CPU 超过了限制。内核就让它等一等再运行，这叫 **CPU 限流**（throttling）。访客排起了队，很快就会有人等不及，但容器不会被杀。
 
-            `400m` 就是每 100 毫秒里最多用 40 毫秒 CPU。用完就暂停，节点再空闲也一样。这件事不会产生 Event。
+            `400m` 就是每 100 毫秒里最多用 40 毫秒 CPU。用完就暂停，节点再空闲也一样。限流不会产生 Event。
         look: [usage, nodes]
         hops:
           - { type: usage, container: shop, throttled: 'true' }
@@ -150,7 +150,7 @@ chapters:
         after: above-request
       - id: killed
         short: { en: OOMKilled, zh-CN: OOMKilled }
-        title: { en: At its memory limit the cache is killed, zh-CN: 内存到了限制：缓存被杀 }
+        title: { en: At its memory limit the cache is killed, zh-CN: 内存达到限制：缓存被杀 }
         text:
           en: |-
             A program can wait for CPU, but memory in use can't be taken back. So the kernel kills the cache: **OOMKilled**, out of memory, with exit code 137. The node's free memory doesn't help.
@@ -174,7 +174,7 @@ chapters:
 
             `kubectl describe pod` shows it under Last State. The kubelet waits longer before each restart, up to 5 minutes: that's `CrashLoopBackOff`.
           zh-CN: |-
-            kubelet 在原来的 Pod 里重启容器，内存用量又从头开始。可是这个缓存有内存泄漏，还会一次次被杀。上次退出的原因，留在 Pod 的状态里。
+            kubelet 在原来的 Pod 里重启容器，内存用量又降了下来。可是这个缓存有内存泄漏，还会一次次被杀。上次退出的原因，留在 Pod 的状态里。
 
             `kubectl describe pod` 的 Last State 里能看到。每次重启前等得更久，最长 5 分钟，这时显示 `CrashLoopBackOff`。
         look: [usage, nodes]
@@ -194,14 +194,14 @@ chapters:
         after: above-request
         ask:
           en: Soon the shop hits its CPU limit, and the cache its memory limit. Which one is killed?
-          zh-CN: 小店马上会用到 CPU 限制，缓存会用到内存限制。哪一个会被杀掉？
+          zh-CN: 小店马上会达到 CPU 限制，缓存会达到内存限制。哪一个会被杀掉？
         options:
           - id: both
             text: { en: Both, zh-CN: 两个都会 }
             right: false
             because:
               en: A container at its CPU limit only has to wait.
-              zh-CN: CPU 到了限制，容器只是要等一等。
+              zh-CN: CPU 达到限制，容器只是要等一等。
           - id: cache
             text: { en: Only the cache, zh-CN: 只有缓存 }
             right: true
@@ -294,14 +294,14 @@ chapters:
         joins: true
         known: true
         short: { en: QoS, zh-CN: QoS }
-        title: { en: The numbers give each Pod a class, zh-CN: 这些数决定 Pod 的 QoS 类 }
+        title: { en: The numbers give each Pod a class, zh-CN: 请求和限制决定 QoS 类 }
         text:
           en: |-
             Requests and limits give a Pod its **QoS class**, its quality of service. If every container's requests equal its limits, for CPU and memory, it's `Guaranteed`, like the new cache. The shop requests less than it may use: it's `Burstable`.
 
             You don't set the class. kube-apiserver works it out when the Pod is created. A limit without a request counts as the request, too.
           zh-CN: |-
-            请求和限制决定了 Pod 的 **QoS 类**（服务质量）。每个容器的 CPU 和内存都是请求等于限制，就是 `Guaranteed`，比如新的缓存。小店的请求低于限制，是 `Burstable`。
+            请求和限制决定了 Pod 的 **QoS 类**（服务质量）。各容器 CPU 和内存的请求都等于限制，就是 `Guaranteed`，比如新的缓存。小店的请求低于限制，是 `Burstable`。
 
             QoS 类不用自己写，创建 Pod 时由 kube-apiserver 算出。只写限制、不写请求，请求就默认等于限制。
         look: [usage, nodes]
@@ -369,14 +369,14 @@ chapters:
         after: best-effort
       - id: evicted
         short: { en: evicted, zh-CN: 驱逐 }
-        title: { en: The kubelet evicts the report, zh-CN: kubelet 驱逐了报表 }
+        title: { en: The kubelet evicts the report, zh-CN: 报表 Pod 被驱逐 }
         text:
           en: |-
             The kubelet ends a whole Pod: an **eviction**. Pods that use more than their request go first, by lowest priority, then by largest excess. So `BestEffort` usually goes first, and `Guaranteed` last. The shop, above its request, would be next.
 
             The kubelet ranks by these numbers, not by the class. A `Burstable` Pod below its request is evicted as late as a `Guaranteed` one. An evicted Pod is never restarted; a Deployment would create a new one.
           zh-CN: |-
-            kubelet 终止了整个 Pod，这叫**驱逐**（eviction）。用量超过请求的先走，其中先看谁优先级低，再看谁超得多。所以通常 `BestEffort` 最先，`Guaranteed` 最后。
+            kubelet 终止了整个 Pod，这叫**驱逐**（eviction）。先驱逐用量超过请求的：先看谁优先级低，再看谁超得多。所以通常 `BestEffort` 最先，`Guaranteed` 最后。
 
             小店也超过了请求，下一个就是它。kubelet 排序看的是这些数，不是 QoS 类：没超过请求的 `Burstable` Pod，和 `Guaranteed` 一样晚被驱逐。被驱逐的 Pod 不会重启；如果属于 Deployment，会另建一个。
         look: [usage, nodes]
@@ -422,7 +422,7 @@ recap:
   - lead: { en: Limit, zh-CN: 限制 }
     text:
       en: At its CPU limit a container gets slow. At its memory limit it's `OOMKilled`, with exit code 137.
-      zh-CN: CPU 到了限制，容器变慢；内存到了限制，容器被杀，显示 `OOMKilled`，退出码 137。
+      zh-CN: CPU 达到限制，容器变慢；内存达到限制，容器被杀，显示 `OOMKilled`，退出码 137。
   - lead: { en: Eviction, zh-CN: 驱逐 }
     text:
       en: 'A full node first evicts Pods above their requests: usually `BestEffort`, then `Burstable`, and `Guaranteed` last.'
@@ -434,7 +434,7 @@ challenges:
       zh-CN: 节点内存不足时，让小店最后一个被驱逐
     hint:
       en: 'Keep it further below its request than the cache: `kubectl set resources deployment shop --requests=memory=512Mi --limits=cpu=1,memory=512Mi`. Then choose “Use up the memory” in the menu of node-1.'
-      zh-CN: 让小店的用量比缓存更低于请求：`kubectl set resources deployment shop --requests=memory=512Mi --limits=cpu=1,memory=512Mi`。然后在 node-1 的菜单里选“内存压力”。
+      zh-CN: 让小店的请求余量比缓存更大：`kubectl set resources deployment shop --requests=memory=512Mi --limits=cpu=1,memory=512Mi`。然后在 node-1 的菜单里选“内存压力”。
     from: qos
     compare:
       en: In the lesson, the shop was above its request, and would have gone before the cache.

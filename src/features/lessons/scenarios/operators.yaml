@@ -5,7 +5,7 @@ about:
   en: >-
     Kubernetes knows Pods and Deployments. It doesn't know shops. Teach it a kind of your own, then start the program that makes such objects come true: an **operator**.
   zh-CN: >-
-    Kubernetes 认识 Pod 和 Deployment，却不认识“小店”。先教它一种你自己的资源类型，再启动一个照着这种对象干活的程序，也就是 **Operator**。
+    Kubernetes 认识 Pod 和 Deployment，却不认识“小店”。先给它添加一种自定义资源类型，再启动一个专管这类对象的程序，也就是 **Operator**。
 moment: loop
 seed: 3
 topology: { controlPlanes: 1, etcd: 3, nodes: 2 }
@@ -35,7 +35,7 @@ chapters:
           en: |-
             Each shop needs a Deployment and a Service, and you're tired of writing both. You'd rather write `kind: Shop` and a size. kubectl asks which kinds exist, and Shop isn't one of them.
           zh-CN: |-
-            每开一家店，都要写一个 Deployment 和一个 Service。要是只写 `kind: Shop` 和大小就好了。可 kubectl 查了集群支持的资源类型，里面没有 Shop。
+            每开一家店，都要写一个 Deployment 和一个 Service。要是只写 `kind: Shop` 和规模就好了。可 kubectl 查了集群支持的资源类型，里面没有 Shop。
         proof: { kind: file, name: bakery.yaml, fields: ['kind: Shop', size] }
         on: { type: output, stderr: /no matches for kind/ }
   - id: define
@@ -135,7 +135,7 @@ chapters:
           en: |-
             An object of your own kind is a **custom resource**. It takes the same first steps as any other: kubectl writes, and etcd stores. Next, a controller should be notified.
           zh-CN: |-
-            自己定义的类型，它的对象叫**自定义资源**（custom resource）。前两步和别的对象一样：kubectl 写入，etcd 存储。下一步，该通知控制器了。
+            这种自定义类型的对象，就叫**自定义资源**（custom resource）。前两步和别的对象一样：kubectl 写入，etcd 存储。下一步，该通知控制器了。
         hops:
           - { type: request, from: kubectl, method: POST }
           - { type: etcd-request, op: txn, key: /shops/ }
@@ -216,7 +216,7 @@ chapters:
 
             Ours only knows that a small shop needs one Pod, and a large one three. Operators for databases also know how to back up, upgrade and fail over: the work of a human operator. Most are written in Go, with Kubebuilder or the Operator SDK.
           zh-CN: |-
-            **Operator** 就是自定义资源的控制器，里面写着运维某个应用的经验。它只是普通 Pod 里的普通程序，对 kube-apiserver 来说，不过是多了一个客户端。
+            **Operator** 就是自定义资源的控制器，内置了某个应用的运维经验。它只是普通 Pod 里的普通程序，对 kube-apiserver 来说，不过是多了一个客户端。
 
             这个 Operator 只知道小号的店要 1 个 Pod，大号的要 3 个。数据库的 Operator 还会备份、升级和故障切换，也就是运维人员（operator）的工作。Operator 大多用 Go 编写，常用 Kubebuilder 或 Operator SDK。
         proof: { kind: object, key: deployments/default/shop-operator, fields: ['spec.template.spec.containers[operator].image'] }
@@ -228,7 +228,7 @@ chapters:
         on: { type: request, fromKind: operator, resource: shops, watch: 'false' }
       - id: lists
         short: { en: list-watch, zh-CN: list-watch }
-        title: { en: Its list brings the waiting Shop, zh-CN: list 带回了等着的 Shop }
+        title: { en: Its list brings the waiting Shop, zh-CN: list 查到已有的 Shop }
         text:
           en: |-
             Like every controller, it starts with **list-watch**, so it finds a Shop that's older than itself. It has no special powers: it asks as its Pod's **ServiceAccount**, and **RBAC** decides what it may do.
@@ -288,7 +288,7 @@ chapters:
     milestones:
       - id: loop
         short: { en: the loop, zh-CN: 循环 }
-        title: { en: 'The same loop, for your own kind', zh-CN: 同一个循环，你自己的类型 }
+        title: { en: 'The same loop, for your own kind', zh-CN: 换了类型，还是那个循环 }
         text:
           en: |-
             You write, etcd stores, kube-apiserver notifies, and the operator acts, with a write of its own. These are the first five of the 13 steps. That's all an operator is: a CRD, plus a controller that runs this loop.
@@ -371,7 +371,7 @@ chapters:
             right: false
             because:
               en: It missed the events, but its list brings the Shop as it is now.
-              zh-CN: 事件错过了，但 list 会带回 Shop 现在的样子。
+              zh-CN: 事件错过了，但 list 能查到 Shop 的最新状态。
           - id: replays
             text: { en: 'Down to one, then up to two', zh-CN: 先减到 1 个，再加到 2 个 }
             right: false
@@ -470,12 +470,12 @@ recap:
   - lead: { en: Reconcile, zh-CN: 调谐 }
     text:
       en: It compares what you want now with what exists now, so it can miss events and still get it right.
-      zh-CN: Operator 对比现在的期望和现在的实际，所以错过了事件，结果也不会错。
+      zh-CN: Operator 只对比期望状态和当前状态，所以错过了事件，结果也不会错。
 challenges:
   - id: away
     title:
       en: Stop the operator, break the shop, and predict what it does on its return
-      zh-CN: 停掉 Operator 再搞破坏，猜它回来做什么
+      zh-CN: 停掉 Operator 搞破坏，猜恢复后会怎样
     hint:
       en: 'Run `kubectl scale deployment shop-operator --replicas=0`. When its Pod is gone, run `kubectl delete deployment bakery`, and set the size to `medium` with `kubectl edit shop bakery`. How many Pods will come? Start the operator to find out.'
       zh-CN: 先执行 `kubectl scale deployment shop-operator --replicas=0`。等 Pod 停了，执行 `kubectl delete deployment bakery`，再用 `kubectl edit shop bakery` 把大小改成 `medium`。猜猜会启动几个 Pod，然后恢复 Operator。

@@ -103,7 +103,7 @@ chapters:
 
             A probe can ask for a page (`httpGet`, which passes with a status from 200 to 399), open a port (`tcpSocket`), run a command (`exec`) or call `grpc`. Without a readiness probe, a container counts as ready as soon as it has started.
           zh-CN: |-
-            容器运行了，小店却还在启动。节点上的 kubelet 每 5 秒访问一次 `/health`，都没连上。这就是**就绪探针**（readiness probe）：能接待访客了吗？通过之前，Service 不会转来访客。
+            容器运行了，小店却还在启动。节点上的 kubelet 每 5 秒访问一次 `/health`，都没连上。这就是**就绪探针**（readiness probe）：能接待访客了吗？通过之前，Service 不转发流量。
 
             探测方式有四种：请求页面（`httpGet`，状态码 200 到 399 算通过）、连接端口（`tcpSocket`）、执行命令（`exec`）和 `grpc`。不配就绪探针，容器一启动就算就绪。
         look: [probes, nodes]
@@ -322,7 +322,7 @@ chapters:
 
             This helps most when one Pod of many is in trouble, because the others take its visitors. Here all share one database, so the Service has no Pod left.
           zh-CN: |-
-            两个 Pod 都标成了未就绪，Service 不再给它们转发访客。滚动更新也会等它们就绪。不过容器照常运行，kubelet 也接着问。
+            两个 Pod 都标成了未就绪，Service 不再给它们转发流量。滚动更新也会等它们就绪。不过容器照常运行，kubelet 也接着问。
 
             多个 Pod 里只有一个出问题时，这最有用，访客会转给其余的 Pod。这里大家共用一个数据库，所以一个可用的都不剩。
         look: [probes, nodes]
@@ -339,7 +339,7 @@ chapters:
           en: |-
             shop-b's liveness probe gets the same error three times, so the kubelet stops its container, to start it again. That can't fix a database. With a hundred copies like shop-b, all hundred would restart now. shop-a just waits.
           zh-CN: |-
-            同样的错误，让 shop-b 的存活探针也失败了 3 次，kubelet 就停掉容器，准备重启。可重启修不好数据库。要是有 100 个这样的副本，现在就会全部重启。shop-a 只是等着。
+            同样的原因，shop-b 的存活探针也失败了 3 次，kubelet 就停掉容器，准备重启。可重启修不好数据库。要是有 100 个这样的副本，现在就会全部重启。shop-a 只是等着。
         look: [probes, nodes]
         hops:
           - { type: probe, probe: liveness, failures: '3' }
@@ -401,7 +401,7 @@ chapters:
               en: A Pod that isn't ready still counts as one of the Deployment's copies.
               zh-CN: Pod 没就绪，也仍然算 Deployment 的一个副本。
           - id: no-visitors
-            text: { en: 'No, it just gets no visitors', zh-CN: 不会，只是不给它访客 }
+            text: { en: 'No, it just gets no visitors', zh-CN: 不会，只是不给流量 }
             right: true
             because:
               en: A readiness probe holds back traffic. It never restarts anything.

@@ -60,7 +60,7 @@ chapters:
 
             The class has `volumeBindingMode: WaitForFirstConsumer`: the storage should be where the Pod will run. `ReadWriteOnce` means that one node at a time may mount it. `ReadWriteMany` needs shared storage, such as NFS.
           zh-CN: |-
-            **PVC**（持久卷申领）只说要多大，不管盘在哪。它指定的 **StorageClass**（存储类）决定用哪种存储、由哪个程序创建。这个类要等 Pod 来了才建，所以先是 `Pending`。
+            **PVC**（持久卷声明）只说要多大，不管盘在哪。它指定的 **StorageClass**（存储类）决定用哪种存储、由哪个程序创建。这里要等 Pod 来了才建盘，所以先是 `Pending`。
 
             这个类设置了 `volumeBindingMode: WaitForFirstConsumer`，好把存储建在 Pod 要去的地方。`ReadWriteOnce` 表示同一时间只能由一个节点挂载；`ReadWriteMany` 需要 NFS 这类共享存储。
         look: [contents, node-1, kubectl]
@@ -270,7 +270,7 @@ chapters:
               en: The claim is bound to this PV, and it won't get another.
               zh-CN: PVC 已经绑定了这个 PV，不会再换一个。
           - id: waits
-            text: { en: Nowhere. It waits, zh-CN: 哪里也不在，一直等 }
+            text: { en: Nowhere. It waits, zh-CN: 哪也去不了，一直等 }
             right: true
             because:
               en: A Pod can only run where its volume can be reached.
@@ -310,7 +310,7 @@ chapters:
           zh-CN: |-
             node-2 空着，但 PV 的**节点亲和性**只允许 node-1，新 Pod 只好一直 `Pending`。换成 NFS、Ceph、云盘这类网络存储，Pod 就能带着 C 去别的节点。
 
-            云盘要先从故障节点上解除挂接，这要等几分钟，或者由管理员处理；而且云盘通常不能跨可用区。
+            云盘要先从故障节点上卸载，这要等几分钟，或者由管理员处理；而且云盘通常不能跨可用区。
         look: [contents, node-1]
         proof: { kind: decision }
         hops:
@@ -355,7 +355,7 @@ recap:
   - lead: { en: emptyDir, zh-CN: emptyDir }
     text:
       en: It survives a container's restart, and goes with its Pod. The container's own files survive neither.
-      zh-CN: 容器重启还在，Pod 删除就清空。容器自己的文件，连重启都保不住。
+      zh-CN: 重启容器不丢，删除 Pod 才丢。容器自己的文件，连重启都保不住。
   - lead: { en: PVC and PV, zh-CN: PVC 和 PV }
     text:
       en: The PVC is your request, and the PV is the storage bound to it. Both outlive the Pod.

@@ -24,8 +24,8 @@ const zhCN: Texts<typeof en> = {
   itsProgram: '← 里面的程序',
   unwatched: '没有 Pod 监听',
   list: 'list',
-  byList: '启动时的 list 带回了它',
-  byWatch: '监听事件带来了它',
+  byList: '启动时通过 list 查到',
+  byWatch: '通过监听事件得知',
   step: (verb, detail) => `${verb}：${detail}`,
 }
 

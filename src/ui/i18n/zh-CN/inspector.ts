@@ -89,7 +89,7 @@ export const inspector: Texts<typeof english> = {
     networked: 'pause 容器',
   },
   ended: '什么都没有：容器都已退出',
-  sandboxOwns: '占着各容器共用的命名空间：',
+  sandboxOwns: '持有各容器共用的命名空间：',
   namespaces: { net: '网络', ipc: '进程间通信', uts: '主机名' },
   noNetwork: '还没有网络',
   joins: '加入 net、ipc、uts',

@@ -21,7 +21,7 @@ export const topics: Texts<typeof english> = {
   docs: 'Kubernetes 官方文档',
   pages: {
     course: '全部课程',
-    title: '在浏览器里的集群上学 Kubernetes',
+    title: '用浏览器里的集群学 Kubernetes',
     about: (lessons: number, topics: number) =>
       `${lessons} 节短课，${topics} 个术语。每一课都在模拟集群里演示，可以暂停、倒回，也可以制造故障。无需安装。`,
     topicTitle: (name: string) => `${name}：三句话讲清楚`,

@@ -36,7 +36,7 @@
     en: >-
       Graceful termination gives a deleted Pod time to finish its work, 30 seconds by default. The kubelet runs the `preStop` hook, sends SIGTERM, and kills what’s left when the time is up. The nodes drop the Pod from their Service rules in parallel, so without a short `preStop` pause some requests can be lost.
     zh-CN: >-
-      优雅终止给被删除的 Pod 留出收尾的时间，默认 30 秒。kubelet 先执行 `preStop`，再发送 SIGTERM，宽限期一到就强制杀掉。各节点更新转发规则与此同时进行，所以不在 `preStop` 里等几秒，就可能丢请求。
+      优雅终止给被删除的 Pod 留出收尾的时间，默认 30 秒。kubelet 先执行 `preStop`，再发送 SIGTERM，宽限期一到就强制杀掉。各节点的转发规则是同时更新的，所以不在 `preStop` 里等几秒，就可能丢请求。
   lesson: rolling-update
   step: handover
   docs: concepts/workloads/pods/pod-lifecycle/#pod-termination
@@ -218,7 +218,7 @@
     en: >-
       A Pod’s QoS class follows from its CPU and memory settings. It’s `Guaranteed` if every container’s requests equal its limits for both, `BestEffort` if none are set, and otherwise `Burstable`. A node short of memory first evicts Pods that use more than they requested, so `BestEffort` tends to go first and `Guaranteed` last.
     zh-CN: >-
-      QoS 类（服务质量等级）由 Pod 的 CPU 和内存配置决定。每个容器两项的请求都等于限制，是 `Guaranteed`；全都不设，是 `BestEffort`；其余是 `Burstable`。节点内存紧张时先驱逐用量超过请求的 Pod，所以通常 `BestEffort` 最先，`Guaranteed` 最后。
+      QoS 类（服务质量等级）由 Pod 的 CPU 和内存配置决定。各容器这两项的请求都等于限制，是 `Guaranteed`；全都不设，是 `BestEffort`；其余是 `Burstable`。节点内存紧张时先驱逐用量超过请求的 Pod，所以通常 `BestEffort` 最先，`Guaranteed` 最后。
   lesson: limits
   step: qos
   docs: concepts/workloads/pods/pod-qos/

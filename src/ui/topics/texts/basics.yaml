@@ -64,7 +64,7 @@
     en: >-
       Microservices split an application into small services that call each other over the network, while a monolith is one program. Each service is released and scaled by itself, and can crash without taking the others down. The price is more parts to run and calls that can fail, so small teams often prefer a monolith.
     zh-CN: >-
-      微服务把应用拆成多个通过网络互相调用的小服务，单体应用则是一整个程序。每个服务可以单独发布、单独扩缩，崩溃了也不必拖垮其他服务。代价是运维更复杂，网络调用还可能失败，所以小团队往往更适合单体。
+      微服务把应用拆成多个通过网络互相调用的小服务，单体应用则是一整个程序。每个服务可以单独发布、单独扩缩，崩溃了也未必拖垮其他服务。代价是运维更复杂，网络调用还可能失败，所以小团队往往更适合单体。
   lesson: cloud-native
   step: microservices
   docs: tasks/access-application-cluster/connecting-frontend-backend/

@@ -106,7 +106,7 @@
     en: >-
       Raft is how etcd’s members agree: a leader logs every write and replicates it to the followers, and it counts once a majority has it. When the leader falls silent, a follower becomes a candidate and asks for votes. Each election starts a new numbered term, and a higher term overrules a lower one.
     zh-CN: >-
-      Raft 是 etcd 的共识算法：写入都由 Leader 记成日志，再复制给 Follower，过半数存好才算数。收不到 Leader 的心跳，Follower 就成为候选人发起选举，得票过半即当选。每次选举都开始一个新任期，编号大的任期压过编号小的。
+      Raft 是 etcd 的共识算法：写入都由 Leader 记成日志，再复制给 Follower，过半数存好才算数。收不到 Leader 的心跳，Follower 就成为候选人发起选举，得票过半即当选。每次选举都开始一个新任期，以编号大的任期为准。
   lesson: etcd-member-down
   step: new-leader
   docs: tasks/administer-cluster/configure-upgrade-etcd/
@@ -162,7 +162,7 @@
     en: >-
       Leader election picks the one copy that may decide, and another when it fails. Schedulers and controller managers compete for a Lease, and a standby takes over after 15 seconds without a renewal, so extra copies add safety but no speed. etcd’s members instead vote by Raft for a leader that takes all writes.
     zh-CN: >-
-      Leader 选举从多个实例中选出一个来做决定，它出了故障就再选一个。调度器和控制器管理器靠争抢租约，15 秒没有续期就由备用实例接手，所以多实例只提高可用性，不分担工作。etcd 则按 Raft 投票选出 Leader，由它处理所有写入。
+      Leader 选举从多个实例中选出一个来做决定，它出了故障就再选一个。调度器和控制器管理器靠抢租约当选，15 秒不续期就由备用实例接手，所以多实例只提高可用性，不分担工作。etcd 则按 Raft 投票选出 Leader，由它处理所有写入。
   lesson: masters-down
   step: takes-over
   docs: concepts/architecture/leases/#leader-election

@@ -218,7 +218,7 @@
     en: >-
       A load balancer is one address that spreads connections over several healthy machines. A Service of type LoadBalancer asks for one, so that visitors from outside can reach its Pods. Kubernetes doesn’t supply it: without a cloud provider or an add-on such as MetalLB, the external address stays `<pending>`.
     zh-CN: >-
-      负载均衡器对外提供一个地址，把连接分给后面健康的机器。LoadBalancer 类型的 Service 会申请一个负载均衡器，让外部能访问它的 Pod。Kubernetes 自己并不提供，没有云厂商或 MetalLB 这类插件，外部 IP 会一直是 `<pending>`。
+      负载均衡器对外提供一个地址，把连接分给后面健康的机器。LoadBalancer 类型的 Service 会申请一个负载均衡器，让外部能访问它的 Pod。Kubernetes 不自带，如果没有云厂商或 MetalLB 这类插件，外部 IP 会一直是 `<pending>`。
   lesson: ingress
   step: balancer
   docs: concepts/services-networking/service/#loadbalancer
