@@ -7,6 +7,7 @@ about:
     it there, does the running shop find out?
   zh-CN: >-
     一个面包卖 4 元。总不能每调一次价就重新构建镜像，所以把价格放进 **ConfigMap**。可是改了 ConfigMap，正在运行的小店知道吗？
+moment: file-follows
 seed: 3
 topology: { controlPlanes: 1, etcd: 3, nodes: 1 }
 settle: 20s

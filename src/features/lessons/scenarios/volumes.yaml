@@ -7,6 +7,7 @@ about:
     places, then break one thing after another. First you need a disk.
   zh-CN: >-
     容器会崩溃，Pod 会更换，机器会断电，小店的订单却不能丢。我们在三个地方各留一张便条，再一样一样弄坏，看哪张还在。先得申请一块盘。
+moment: new-pod
 seed: 1
 topology: { controlPlanes: 1, etcd: 3, nodes: 2 }
 settle: 20s
