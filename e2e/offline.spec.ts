@@ -1,5 +1,5 @@
 // After the first load the page needs no network. This covers the start page, lessons that were never opened, the other
-// language, and lazily loaded code.
+// language, the search, and lazily loaded code. The static pages and their pictures are not stored.
 
 import type { Page } from '@playwright/test'
 import { catalogues } from '../src/ui/i18n/catalogue.ts'
@@ -29,6 +29,17 @@ test('after one request everything works without a network', async ({ page, cont
 
   await page.reload()
   await expect(page.getByRole('heading', { level: 1, name: en.course.headline })).toBeVisible()
+
+  await page.getByRole('combobox', { name: en.topics.search }).fill('PVC')
+  await page.getByRole('listbox').getByRole('option').first().click()
+  await expect(page.getByRole('link', { name: en.topics.docs })).toBeVisible()
+  await page.keyboard.press('Escape')
+  const stored = await page.evaluate(async () => {
+    const all = await Promise.all((await caches.keys()).map(async (name) => (await caches.open(name)).keys()))
+    return all.flat().map(({ url }) => new URL(url).pathname)
+  })
+  expect(stored).toContain('/index.html')
+  expect(stored.filter((path) => path.startsWith('/course/'))).toEqual([])
 
   // Opens a lesson that was never opened, by its position in the list.
   await page.getByRole('listitem').getByRole('link').last().click()

@@ -1,0 +1,159 @@
+// The course is found by its real names: by the search, by the terms in a lesson, by the links between lessons and exercises, and
+// by the static pages.
+
+import type { Page } from '@playwright/test'
+import { catalogues } from '../src/ui/i18n/catalogue.ts'
+import { expectAccessible, expectNoFaults } from './accessible.ts'
+import { serveInFolder } from './static-host.ts'
+import { expect, literally, test } from './vitrine-page.ts'
+
+const { en, 'zh-CN': chinese } = catalogues
+
+/** Collects the paths of all requests from now on. */
+function requestsOf(page: Page): readonly string[] {
+  const paths: string[] = []
+  page.on('request', (request) => paths.push(new URL(request.url()).pathname))
+  return paths
+}
+
+test('a question on the start page leads to its topic, and from there to the moment of its lesson', async ({
+  page,
+}) => {
+  const requests = requestsOf(page)
+  await page.goto('./?lang=en')
+  const search = page.getByRole('combobox', { name: en.topics.search })
+  await expect(search).toBeVisible()
+  await page.evaluate(() => window.vitrine!.ready)
+  const isOfSearch = (path: string): boolean => /\/(course-index|search)-[\w-]{8}\.js$/.test(path)
+  const before = requests.filter(isOfSearch).length
+
+  await search.pressSequentially('what is a taint')
+  const options = page.getByRole('listbox').getByRole('option')
+  await expect(options.first()).toContainText('Taint and toleration')
+  // The library and the texts come only now.
+  expect(requests.filter(isOfSearch).length).toBeGreaterThanOrEqual(before + 2)
+  await expectAccessible(page)
+  await page.keyboard.press('Escape')
+  await expect(options).toHaveCount(0)
+
+  await search.click()
+  await page.keyboard.press('Enter')
+  const card = page.getByRole('article', { name: 'Taint and toleration' })
+  await expect(card.getByRole('link', { name: en.topics.docs })).toHaveAttribute(
+    'href',
+    /^https:\/\/kubernetes\.io\/docs\//,
+  )
+  await expect(search).toHaveValue('what is a taint')
+  await expectAccessible(page)
+  await card.getByRole('link', { name: 'Why did my Pod land on this node?' }).click()
+  await expect(page.getByRole('complementary').getByRole('article')).toContainText('toleration')
+})
+
+test('on a phone, Chinese without spaces finds a step, and nonsense is answered', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await page.goto('./?lang=zh-CN')
+  const search = page.getByRole('combobox', { name: chinese.topics.search })
+  await search.fill('火锅')
+  await expect(page.getByText(chinese.topics.nothing('火锅'))).toBeVisible()
+  await search.fill('存活探针失败会怎样')
+  const step = page
+    .getByRole('option')
+    .filter({ has: page.getByText(chinese.topics.kinds.step, { exact: true }) })
+    .first()
+  await expect(step).toBeInViewport({ ratio: 1 })
+  const title = await step.locator('strong').innerText()
+  await step.click()
+  await expect(page.getByRole('heading', { name: title })).toBeVisible()
+  await expect(page).toHaveURL(/scenario=probes/)
+})
+
+test('a term has one text: on hover, on focus, and in the help', async ({ page, open }) => {
+  const vitrine = await open({ query: { scenario: 'node-down', step: 'no-execute' } })
+  const term = vitrine.column.locator('.term').getByText('taint', { exact: true })
+  const explanation = page.getByRole('tooltip')
+  await term.hover()
+  await expect(explanation).toContainText('NoSchedule')
+  const text = await explanation.locator('> span').allInnerTexts()
+  await page.mouse.move(0, 0)
+  await expect(explanation).toHaveCount(0)
+  await vitrine.column.locator('.term', { hasText: 'taint' }).first().focus()
+  await page.keyboard.press('Shift+Tab')
+  await page.keyboard.press('Tab')
+  await expect(explanation.filter({ hasText: 'NoSchedule' })).toBeVisible()
+
+  await vitrine.button(en.app.help).click()
+  const help = page.getByRole('dialog')
+  await help.getByRole('combobox').fill('toleration')
+  await help.getByRole('option').first().click()
+  for (const part of text) await expect(help.getByRole('article')).toContainText(part)
+  await help.getByRole('button', { name: en.app.close }).click()
+
+  // After a click on a term, Space still belongs to the lesson.
+  const before = (await vitrine.state()).lesson?.beat ?? 0
+  await term.click()
+  await expect(explanation).toBeVisible()
+  await page.keyboard.press('Space')
+  await expect.poll(async () => (await vitrine.state()).lesson?.beat).toBe(before + 1)
+})
+
+test('a lesson ends with its exercises and incidents, and an exercise with what it taught and its lesson', async ({
+  page,
+  open,
+}) => {
+  const vitrine = await open({ query: { scenario: 'configuration' } })
+  await vitrine.finishLesson()
+  const practice = page.getByRole('region', { name: en.topics.practise })
+  const incident = await practice
+    .getByRole('link', { name: en.topics.kinds.incident })
+    .first()
+    .getAttribute('href')
+  await practice.locator('a[href*="old-price"]').click()
+  await page.waitForURL(/old-price/)
+  await page.evaluate(() => window.vitrine!.ready)
+  const lesson = vitrine.column.getByRole('link', { name: 'How does a ConfigMap reach your app?' })
+  await expect(vitrine.column.getByRole('article')).toBeVisible()
+  await expect(lesson).toHaveCount(0)
+  const solution = await (await page.request.get('practice/first-steps/old-price/solution/1.sh')).text()
+  for (const line of solution.split('\n').filter((one) => /^\w/.test(one)))
+    await page.evaluate((typed) => window.vitrine!.shell(typed), line)
+  await vitrine.column.getByRole('button', { name: literally(en.exercise.check) }).click()
+  await expect(lesson).toBeVisible()
+  await expect(vitrine.column.locator('.exercise-closing')).toContainText('mounted')
+
+  await page.goto(incident ?? '')
+  await expect(page.locator('.incident').first()).toBeVisible()
+})
+
+test('the static pages are read without JavaScript below any path, and the live lesson is one click away', async ({
+  browser,
+}) => {
+  const host = await serveInFolder('dist', '/some/where/')
+  const context = await browser.newContext({
+    javaScriptEnabled: false,
+    viewport: { width: 390, height: 844 },
+  })
+  const page = await context.newPage()
+  const failed: string[] = []
+  page.on('response', (response) => void (response.ok() || failed.push(response.url())))
+  await page.goto(host.address)
+  await page.locator('noscript a[href*="zh-CN"]').click()
+  await page.getByRole('link', { name: '存活探针', exact: true }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('存活探针')
+  await page.getByRole('link', { name: chinese.topics.pages.otherLanguage }).click()
+  await page.getByRole('heading', { level: 2 }).getByRole('link').click()
+  await expect(page.getByRole('img')).toHaveJSProperty('naturalWidth', 1200)
+  await expect(page.locator('html')).toHaveJSProperty('scrollWidth', 390)
+  const address = page.url()
+  expect(failed).toEqual([])
+  await context.close()
+
+  const withScripts = await browser.newContext()
+  const live = await withScripts.newPage()
+  await live.goto(address)
+  await expectNoFaults(live, 'html', false, 'light')
+  await live.getByRole('link', { name: en.topics.pages.play }).first().click()
+  await live.waitForURL(/scenario=probes/)
+  await expect(live.getByRole('button', { name: en.lesson.playByItself })).toBeVisible()
+  await withScripts.close()
+  await host.close()
+})
