@@ -188,13 +188,14 @@ const screens: Readonly<Record<string, Screen>> = {
   'a phone': { width: 390, height: 844, query: {}, least: onPhone },
 }
 
-const settings = Object.entries(screens).flatMap(([screen, given]) =>
-  languages.map((language) => ({ screen, given, language })),
-)
-/** The lessons take turns with the screens and languages. The longest lesson comes first, in Chinese on a phone. */
+/** Each lesson is read on both screens, on each in another language. The longest lesson comes first, in Chinese on a phone. */
 const readings = lessons
   .toSorted((a, b) => b.steps.length - a.steps.length)
-  .map(({ name }, index) => ({ name, ...settings.at(-1 - (index % settings.length))! }))
+  .flatMap(({ name }, index) =>
+    Object.entries(screens)
+      .toReversed()
+      .map(([screen, given], at) => ({ name, screen, given, language: languages[(index + at + 1) % 2]! })),
+  )
 
 for (const reading of sampled(readings, readings.length))
   test(`on ${reading.screen}, what ${reading.name} speaks of can be read (${reading.language})`, async ({
