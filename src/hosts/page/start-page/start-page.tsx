@@ -48,7 +48,9 @@ export function StartPage() {
       <header className="course-head">
         <b>{app.name}</b>
         <div className="course-search">
-          <Suspense fallback={null}>{hasStarted ? <SearchBox /> : null}</Suspense>
+          <Suspense fallback={null}>
+            <SearchBox />
+          </Suspense>
         </div>
         <LanguageSwitch />
         <ThemeSwitch />
