@@ -26,8 +26,9 @@ const MAX_RESULTS: readonly (readonly [SearchKind, number])[] = [
   ['incident', 1],
 ]
 
-/** A result with a smaller share of the best score only has a common word of the question. */
+/** A result with a smaller share of the best score, or of the best of its kind, only has a common word of the question. */
 const MIN_SHARE = 0.12
+const MIN_SHARE_OF_KIND = 0.4
 
 const ENGLISH_FILLERS = new Set(
   'a an and are between can difference do does for how i in is it its mean my of on or the to vs what when where which who why with work you'.split(
@@ -75,8 +76,12 @@ export function createSearch(documents: readonly SearchDocument[]): Search {
     }
     const exact = index.search(query, options)
     const hits = exact.length > 0 ? exact : index.search(query, { ...options, fuzzy: typosIn })
-    const least = (hits[0]?.score ?? 0) * MIN_SHARE
-    const found = hits.flatMap(({ id, score }) => (score < least ? [] : (documents[id] ?? [])))
+    const found = hits.flatMap(({ id, score }) => {
+      const document = documents[id]
+      const ofKind = hits.find((hit) => documents[hit.id]?.kind === document?.kind)
+      const least = Math.max((hits[0]?.score ?? 0) * MIN_SHARE, (ofKind?.score ?? 0) * MIN_SHARE_OF_KIND)
+      return document === undefined || score < least ? [] : [document]
+    })
     const named = documents.filter((document) => isTopicNamed(document, query))
     const all = [...new Set([...named, ...found])]
     return MAX_RESULTS.flatMap(([kind, max]) => all.filter((one) => one.kind === kind).slice(0, max))
