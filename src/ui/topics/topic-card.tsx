@@ -3,6 +3,7 @@
 import './topics.css'
 import { Sentence } from '../design/sentence.tsx'
 import { useLanguage, useLateTexts } from '../i18n/use-texts.ts'
+import { addressWith } from '../store/address-with.ts'
 import { exercisesOf, synonymsOf } from './course-index.ts'
 import { ExerciseLinks, MomentLink } from './course-links.tsx'
 import { useCourseIndex } from './use-course-index.ts'
@@ -22,8 +23,11 @@ export function TopicCard({ id }: { readonly id: string }) {
         <Sentence text={topic.text} />
       </p>
       <MomentLink topic={topic} />
+      <a className="topic-aside" href={addressWith({ scenario: topic.lesson })}>
+        {texts.fromStart}
+      </a>
       <ExerciseLinks exercises={exercisesOf(index, [topic])} />
-      <a className="topic-docs" href={topic.docs} target="_blank" rel="noreferrer">
+      <a className="topic-aside" href={topic.docs} target="_blank" rel="noreferrer">
         {texts.docs} <span aria-hidden="true">↗</span>
       </a>
     </article>

@@ -52,7 +52,7 @@
     zh-CN: >-
       ConfigMap 把配置放在镜像之外，Pod 通过环境变量或挂载的文件读取。修改后，挂载的文件一分钟左右会更新（`subPath` 除外），环境变量要等容器重启才变。Pod 不会自动重启，要么程序自己重读文件，要么执行 `kubectl rollout restart`。
   lesson: configuration
-  step: never
+  step: three-ways
   docs: concepts/configuration/configmap/
 
 - id: secret
@@ -94,7 +94,7 @@
     zh-CN: >-
       卷是挂载到容器里的目录，而容器自己写的文件一重启就会丢失。`emptyDir` 卷起初是空的，容器重启后数据还在，但会随 Pod 一起删除。Pod 删除后还要保留的数据，应该通过 PVC 放在持久卷上。
   lesson: volumes
-  step: new-pod
+  step: mounted
   docs: concepts/storage/volumes/
 
 - id: persistent-volume
@@ -108,7 +108,7 @@
     zh-CN: >-
       持久卷（PV）是一块独立于 Pod 的存储，持久卷声明（PVC）是对存储的申请。Pod 只引用 PVC，PVC 与一个符合要求的 PV 一对一绑定，PV 通常由 StorageClass 按需创建。删除 Pod 不会丢数据，删除 PVC 却可能连数据一起删掉。
   lesson: volumes
-  step: bound
+  step: claim
   docs: concepts/storage/persistent-volumes/
 
 - id: storage-class
@@ -178,7 +178,7 @@
     zh-CN: >-
       探针是 kubelet 对容器做的健康检查，方式有 HTTP、TCP、gRPC 和执行命令。就绪探针失败，Service 不再把流量转给这个 Pod；存活探针失败，容器会被重启。启动探针成功之前，另外两种都不执行，用来保护启动慢的程序。
   lesson: probes
-  step: b-back
+  step: asks
   docs: tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
 
 - id: requests-and-limits
@@ -234,7 +234,7 @@
     zh-CN: >-
       HPA 根据负载自动调整副本数。它每 15 秒算一次“当前副本数 × 当前用量 ÷ 目标值”，向上取整并限制在上下限之间，CPU 用量通常按占资源请求的百分比计。默认偏差在 10% 以内不调整，扩容立即执行，缩容要等过 5 分钟的稳定窗口。
   lesson: autoscaling
-  step: doubled
+  step: created
   docs: concepts/workloads/autoscaling/horizontal-pod-autoscale/
 
 - id: metrics-server

@@ -174,7 +174,7 @@
     zh-CN: [Operator 模式, 自定义控制器]
   text:
     en: >-
-      An operator is a custom controller plus a CRD, which together automate running one application, such as a database. It usually runs in a Pod, watches your custom resources through kube-apiserver, and creates or repairs whatever they describe. If it stops, the application keeps running, and changes wait until it’s back.
+      An operator is a custom controller plus a kind of its own (a CRD), which together automate running one application, such as a database. It usually runs in a Pod, watches your custom resources through kube-apiserver, and creates or repairs whatever they describe. If it stops, the application keeps running, and changes wait until it’s back.
     zh-CN: >-
       Operator 就是 CRD 加自定义控制器，把数据库等应用的运维经验写成程序。它通常运行在 Pod 里，通过 kube-apiserver 监听自定义资源，不断调谐，创建或修复所需的对象。Operator 停了，应用照常运行，只是变更要等它恢复后才处理。
   lesson: operators

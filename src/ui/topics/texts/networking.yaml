@@ -108,7 +108,7 @@
     zh-CN: >-
       每个 Pod 都有自己的 IP，不同节点上的 Pod 可以直接通信，不经过 NAT。数据包通过 veth pair 到达本节点，再按 CNI 插件写好的路由发往对方节点。跨节点有两种走法，一是用 VXLAN 等隧道封装，二是直接路由，如 host-gw 和 BGP。
   lesson: pod-to-pod
-  step: arrived
+  step: ranges
   docs: concepts/services-networking/#the-kubernetes-network-model
 
 - id: cluster-ip
