@@ -64,11 +64,11 @@ chapters:
         title: { en: Each Pod uses half of its request, zh-CN: 每个 Pod 用了资源请求的一半 }
         text:
           en: |-
-            Each Pod uses about 100m of CPU and requests 200m. That's about 50%. The figures come from **metrics-server**, an add-on that collects them from every kubelet. Without it, `kubectl top` and scaling by CPU don't work.
+            Each Pod uses about 100m of CPU, half of its **request** (▲), the 200m that it reserves. The figures come from **metrics-server**, an add-on that collects them from every kubelet. Without it, `kubectl top` and scaling by CPU don't work.
 
             metrics-server asks about every 15 seconds and keeps no history. Many clusters come without it, such as those from kubeadm. This simulated cluster has the Metrics API built in, so you see no Pod for it.
           zh-CN: |-
-            每个 Pod 用了约 100m CPU，资源请求是 200m，大约 50%。数据来自插件 **metrics-server**，由它向各个 kubelet 收集。不装它，就没法按 CPU 自动扩缩。
+            每个 Pod 用了约 100m CPU，是**资源请求**（▲，预留的 200m）的一半。数据来自插件 **metrics-server**，由它向各个 kubelet 收集。不装它，就没法按 CPU 自动扩缩。
 
             metrics-server 大约每 15 秒收集一次，不保存历史，`kubectl top` 也靠它。很多集群默认不带，比如 kubeadm 装的。这个模拟集群内置了 Metrics API，所以图上没有它的 Pod。
         look: [kubectl, nodes, usage]

@@ -322,6 +322,7 @@ chapters:
     intro:
       en: Read the Secret, and decode it.
       zh-CN: 读取 Secret，再解码。
+    button: { en: Read the Secret, zh-CN: 读取 Secret }
     do:
       - kubectl: get secret db -o jsonpath='{.data.password}' | base64 -d
     milestones:

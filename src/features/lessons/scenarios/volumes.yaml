@@ -305,11 +305,11 @@ chapters:
         title: { en: The new Pod waits for its volume, zh-CN: 新 Pod 只能等着 }
         text:
           en: |-
-            node-2 has room, but the PV's **node affinity** allows only node-1. So the new Pod stays `Pending`. With network storage, such as NFS, Ceph or a cloud disk, it could run on another node and find C there.
+            Dead node-1 is marked with a **taint**, which keeps Pods away. node-2 has room, but the PV's **node affinity** allows only node-1. So the Pod stays `Pending`. With network storage, such as NFS or a cloud disk, it could find C from another node.
 
             A cloud disk has to be detached from the dead node first, which takes minutes or an admin's help, and it usually stays within its zone.
           zh-CN: |-
-            node-2 空着，但 PV 的**节点亲和性**只允许 node-1，新 Pod 只好一直 `Pending`。换成 NFS、Ceph、云盘这类网络存储，Pod 就能带着 C 去别的节点。
+            断电的 node-1 有**污点**，不收 Pod；PV 的**节点亲和性**却只允许 node-1，新 Pod 只好一直 `Pending`。换成 NFS、云盘这类网络存储，Pod 就能带着 C 去 node-2。
 
             云盘要先从故障节点上卸载，这要等几分钟，或者由管理员处理；而且云盘通常不能跨可用区。
         look: [contents, node-1]
