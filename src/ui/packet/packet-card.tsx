@@ -1,6 +1,7 @@
 // The magnified packet. It stays in place, so that the eye catches the field that changes. VXLAN puts a second packet around it.
 
 import type { AddressView, PacketContent, PacketStep } from '../../session/protocol/views.ts'
+import { breakable } from '../design/breakable.tsx'
 import { usePacketTexts } from './texts.ts'
 
 const KINDS = { pod: 'Pod ', service: 'Service ', node: '' } as const
@@ -66,7 +67,7 @@ export function PacketCard({
       {dns === null || outer !== null || step?.change ? null : (
         <p className="journey-field journey-dns" data-now={step?.field === 'dns'}>
           <span>{dns.answer === null ? texts.question : texts.answer}</span>
-          <b>{dns.answer ?? dns.name}</b>
+          <b>{breakable((dns.answer ?? dns.name).split(/(?<=\.)(?=[a-z])/))}</b>
         </p>
       )}
     </div>
