@@ -75,7 +75,7 @@ test('a folder from a disk opens as a list, is kept, and can be removed', async 
   await chosen.setFiles('public/practice')
   await page.waitForURL(/exercises=opened/)
   await page.getByRole('main').getByRole('link').first().click()
-  await expect(page.getByRole('complementary')).toContainText('要在 80 端口响应')
+  await expect(page.getByRole('complementary')).toContainText('监听 80 端口的 Web 服务器')
 
   await page.goto('./?lang=zh-CN')
   await expect(page.getByRole('link', { name: 'practice', exact: true })).toBeVisible()
