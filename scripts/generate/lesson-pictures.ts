@@ -1,5 +1,6 @@
 // `npm run pictures [-- LESSON…]`: photographs the stage at each lesson's `moment`, in both languages, for the static pages.
-import { join } from 'node:path'
+import { mkdir, writeFile } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { LANGUAGES, PICTURE, picturePath } from '../build/course/page-frame.ts'
 import { readCourse } from '../build/course/read-course.ts'
@@ -10,17 +11,34 @@ import { withBuiltPage } from './built-page-browser.ts'
 const SCALE = 1.25
 const STAGE = { width: PICTURE.width / SCALE, height: PICTURE.height / SCALE }
 
+const WINDOW = { width: 1366, height: 820 }
+const REST_MILLIS = 500
+const MAX_ATTEMPTS = 20
+
 async function photograph(page: Page, address: string, path: string): Promise<void> {
+  await mkdir(dirname(path), { recursive: true })
+  await page.setViewportSize(WINDOW)
   await page.goto(address)
   await page.evaluate('window.vitrine.ready')
-  await page.addStyleTag({
-    content: `#stage { position: fixed; z-index: 99; inset: 0 auto auto 0; width: ${STAGE.width}px; height: ${STAGE.height}px; background: var(--paper) }
-      .stage-tools { display: none }`,
-  })
-  // Parts of the picture are loaded when they are first shown.
-  await page.waitForLoadState('networkidle')
-  await page.evaluate('document.fonts.ready')
-  await page.screenshot({ path, type: 'jpeg', quality: 80, clip: { x: 0, y: 0, ...STAGE } })
+  await page.addStyleTag({ content: '.stage-tools { display: none }' })
+  const view = page.locator('#stage')
+  // Parts of the view are loaded when they are first shown. So wait until two pictures in a row are the same.
+  let before: Buffer | undefined
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+    await page.locator('#stage:not([aria-busy="true"])').waitFor()
+    const box = await view.boundingBox()
+    const size = page.viewportSize()
+    if (box === null || size === null) break
+    await page.setViewportSize({
+      width: Math.round(size.width + STAGE.width - box.width),
+      height: Math.round(size.height + STAGE.height - box.height),
+    })
+    await page.waitForTimeout(REST_MILLIS)
+    const picture = await page.screenshot({ type: 'jpeg', quality: 80, clip: { ...box, ...STAGE } })
+    if (before?.equals(picture)) return writeFile(path, picture)
+    before = picture
+  }
+  throw new Error(`The picture of ${address} doesn't come to rest.`)
 }
 
 const { lessons } = await readCourse()
@@ -30,7 +48,6 @@ if (unknown.length > 0) throw new Error(`There is no lesson ${unknown.join(', ')
 
 await withBuiltPage(async (browser, address) => {
   const page = await browser.newPage({
-    viewport: { width: 1440, height: 900 },
     deviceScaleFactor: SCALE,
     colorScheme: 'light',
     reducedMotion: 'reduce',

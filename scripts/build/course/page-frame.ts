@@ -13,7 +13,7 @@ export const COURSE = 'course'
 export const LANGUAGES: readonly Language[] = ['en', 'zh-CN']
 
 /** Of a lesson's picture, in pixels. */
-export const PICTURE = { width: 1200, height: 800 } as const
+export const PICTURE = { width: 1200, height: 900 } as const
 
 /** @param path below the language's folder, such as `lessons/dns.html` */
 export const pagePath = (language: Language, path: string): string => `${COURSE}/${language}/${path}`
