@@ -42,7 +42,7 @@ test('after one request everything works without a network', async ({ page, cont
   expect(stored.filter((path) => path.startsWith('/course/'))).toEqual([])
 
   // Opens a lesson that was never opened, by its position in the list.
-  await page.getByRole('listitem').getByRole('link').last().click()
+  await page.locator('.lesson-list-part ol').getByRole('link').last().click()
   await page.waitForURL(/scenario=/)
   await page.evaluate(() => window.vitrine!.ready)
   await expect(page.getByRole('button', { name: en.lesson.playByItself })).toBeVisible()
