@@ -45,7 +45,11 @@ test('a question on the start page leads to its topic, and from there to the mom
   )
   await expect(search).toHaveValue('what is a taint')
   await expectAccessible(page)
-  await card.getByRole('link', { name: 'Why did my Pod land on this node?' }).click()
+  await expect(card.getByRole('link', { name: 'Why did my Pod land on this node?' })).toHaveAttribute(
+    'href',
+    './?scenario=why-this-node&lang=en',
+  )
+  await card.getByRole('link', { name: en.topics.toStep }).click()
   await expect(page.getByRole('complementary').getByRole('article')).toContainText('toleration')
 })
 

@@ -160,7 +160,8 @@ function topicPage(context: Context, topic: Topic, lesson: LessonSource): Page {
 <h1>${topic.name}</h1>
 ${synonyms.length === 0 ? null : html`<p class="kind">${texts.also(synonyms)}</p>`}
 <div class="lead">${prose(context, topic.text)}</div>
-<p><a class="play" href="${liveAddress(context, stepParameters(lesson.name, topic.step))}">${texts.seeIt(number)}</a></p>
+<p><a class="play" href="${liveAddress(context, { scenario: lesson.name })}">${texts.seeIt(number)}</a></p>
+<p><a href="${liveAddress(context, stepParameters(lesson.name, topic.step))}">${texts.toStep}</a></p>
 <p><a href="${topic.docs}">${texts.docs}</a></p>
 <h2><a href="../${lessonPath(lesson.name)}">${texts.inLesson(number, lesson.scenario.title[language])}</a></h2>
 ${quoted}

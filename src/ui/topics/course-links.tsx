@@ -24,16 +24,21 @@ function optional<Props extends object>(Links: ComponentType<Props>): ComponentT
   )
 }
 
-/** Leads to the step of a lesson that shows the topic. */
-export function MomentLink({ topic }: { readonly topic: Topic }) {
+/** Leads to the topic's lesson, and to the step that shows the topic. The lesson comes first, because a late step builds on the earlier ones. */
+export function LessonLinks({ topic }: { readonly topic: Topic }) {
   const texts = useLateTexts().topics
   const lesson = lessonOf(useCourseIndex(), topic)
   if (lesson === undefined) return null
   return (
-    <a className="lesson-link" href={addressWith(stepParameters(lesson.name, topic.step))}>
-      <small>{texts.seeIt(lesson.number)}</small>
-      <WholeWords>{lesson.title}</WholeWords>
-    </a>
+    <>
+      <a className="lesson-link" href={addressWith({ scenario: lesson.name })}>
+        <small>{texts.seeIt(lesson.number)}</small>
+        <WholeWords>{lesson.title}</WholeWords>
+      </a>
+      <a className="topic-aside" href={addressWith(stepParameters(lesson.name, topic.step))}>
+        {texts.toStep}
+      </a>
+    </>
   )
 }
 

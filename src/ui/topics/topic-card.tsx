@@ -3,9 +3,8 @@
 import './topics.css'
 import { Sentence } from '../design/sentence.tsx'
 import { useLanguage, useLateTexts } from '../i18n/use-texts.ts'
-import { addressWith } from '../store/address-with.ts'
 import { exercisesOf, synonymsOf } from './course-index.ts'
-import { ExerciseLinks, MomentLink } from './course-links.tsx'
+import { ExerciseLinks, LessonLinks } from './course-links.tsx'
 import { useCourseIndex } from './use-course-index.ts'
 
 export function TopicCard({ id }: { readonly id: string }) {
@@ -22,10 +21,7 @@ export function TopicCard({ id }: { readonly id: string }) {
       <p>
         <Sentence text={topic.text} />
       </p>
-      <MomentLink topic={topic} />
-      <a className="topic-aside" href={addressWith({ scenario: topic.lesson })}>
-        {texts.fromStart}
-      </a>
+      <LessonLinks topic={topic} />
       <ExerciseLinks exercises={exercisesOf(index, [topic])} />
       <a className="topic-aside" href={topic.docs} target="_blank" rel="noreferrer">
         {texts.docs} <span aria-hidden="true">↗</span>

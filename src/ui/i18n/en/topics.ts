@@ -13,7 +13,7 @@ export const topics = {
   lesson: (number: number) => `Lesson ${number}`,
   inLesson: (number: number, title: string) => `Lesson ${number}: ${title}`,
   seeIt: (number: number) => `See it happen in lesson ${number}`,
-  fromStart: 'Or start that lesson from its beginning',
+  toStep: 'Or go straight to the step that shows it',
   explainedIn: (topic: string, number: number) => `${topic}: explained in lesson ${number}`,
   practise: 'Practise it',
   docs: 'In the Kubernetes documentation',

@@ -16,7 +16,7 @@ export const topics: Texts<typeof english> = {
   lesson: (number: number) => `第 ${number} 课`,
   inLesson: (number: number, title: string) => `第 ${number} 课：${title}`,
   seeIt: (number: number) => `到第 ${number} 课看演示`,
-  fromStart: '或者从头学这一课',
+  toStep: '或者直接跳到演示它的那一步',
   explainedIn: (topic: string, number: number) => `${topic}：详见第 ${number} 课`,
   practise: '相关练习',
   docs: 'Kubernetes 官方文档',
