@@ -326,11 +326,12 @@ export class ContainerSystem implements System {
     return diskSpace(this.state, this.context)
   }
 
-  /** True if a step has written or removed a large amount of data. */
+  /** The mounts in which a step has written, as in `Files.written`. */
   get written(): Iterable<string> {
     return this.opened?.written ?? []
   }
 
+  /** True if a step has written or removed a large amount of data. */
   get movedMuch(): boolean {
     return this.opened?.movedMuch === true
   }
