@@ -321,29 +321,40 @@ chapters:
   - id: stop
     title: { en: Without the operator, zh-CN: Operator 停了 }
     intro:
-      en: Stop the operator, and change the Shop twice.
-      zh-CN: 停掉 Operator，再把 Shop 改两次。
-    button: { en: 'Stop the operator, change the Shop twice', zh-CN: 停掉 Operator，再改两次 Shop }
+      en: Stop the operator.
+      zh-CN: 停掉 Operator。
+    button: { en: Stop the operator, zh-CN: 停掉 Operator }
     do:
       - kubectl: scale deployment shop-operator --replicas=0
       - until:
           - pods: { prefix: shop-operator-, count: 0 }
-      - kubectl: patch shop bakery --type=merge -p '{"spec":{"size":"small"}}'
-      - kubectl: patch shop bakery --type=merge -p '{"spec":{"size":"medium"}}'
+      - wait: 1s
     milestones:
       - id: stopped
         short: { en: stopped, zh-CN: 停止 }
         title: { en: The shop runs without its operator, zh-CN: Operator 停了，小店照常 }
         text:
           en: |-
-            The operator's watch ends with its container. The three Pods don't need it, and their ReplicaSet would still replace a lost one. But changes to the Shop have to wait, and so do repairs.
+            The operator's own Pod is deleted, and its watch ends. The shop's three Pods don't need it, and their ReplicaSet would still replace a lost one. But changes to the Shop have to wait, and so do repairs.
           zh-CN: |-
-            容器一停，Operator 的监听也断了。3 个 Pod 照常运行，少了一个，ReplicaSet 照样会补。但该由 Operator 做的修改和修复，都得等着。
+            Operator 自己的 Pod 删除了，监听也就断了。小店的 3 个 Pod 照常运行，少了一个，ReplicaSet 照样会补。但该由 Operator 做的修改和修复，都得等着。
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
           - { type: runtime, step: container-exited }
         on: { type: storage, op: delete, resource: pods, object: /shop-operator/ }
+    expect:
+      - pods: { prefix: bakery-, ready: true, count: 3 }
+  - id: miss
+    title: { en: Nobody watches, zh-CN: 没人监听 }
+    intro:
+      en: Change the Shop twice while the operator is away.
+      zh-CN: 趁 Operator 不在，把 Shop 改两次。
+    button: { en: Change the Shop twice, zh-CN: 把 Shop 改两次 }
+    do:
+      - kubectl: patch shop bakery --type=merge -p '{"spec":{"size":"small"}}'
+      - kubectl: patch shop bakery --type=merge -p '{"spec":{"size":"medium"}}'
+    milestones:
       - id: missed
         short: { en: missed, zh-CN: 错过 }
         title: { en: It misses two changes, zh-CN: 两次修改都错过了 }
