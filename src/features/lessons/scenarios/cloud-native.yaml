@@ -153,11 +153,11 @@ chapters:
           en: |-
             These are **microservices**: small programs that each do one job, and are released and scaled on their own. Each has its own address, a Service. They talk over the network: the checkout asks the catalog for prices.
 
-            Visitors still see one shop. Their browser fetches each part of the page from the service that owns it, usually through one shared entrance.
+            Visitors still see one shop. Their browser fetches each part of the page from the service that owns it, usually through one shared entrance. Our checkout is a stand-in: an nginx that passes each request on to the catalog.
           zh-CN: |-
             这就是**微服务**：每个服务只管一件事，各自发布、各自扩容，各有一个地址（Service）。服务之间通过网络调用，比如结账（checkout）要向商品目录（catalog）查价格。
 
-            访客看到的仍是一家店。页面的各个部分由各自的服务提供，前面通常还有一个统一的入口。
+            访客看到的仍是一家店。页面的各个部分由各自的服务提供，前面通常还有一个统一的入口。这里的结账服务由 nginx 代替，只是把每个请求转给商品目录。
         look: [docker-host, nodes]
         hops:
           - { type: traffic-request, from: node-2/cni, to: node-1/cni }
@@ -208,7 +208,7 @@ chapters:
     milestones:
       - id: pipeline
         short: { en: CI/CD, zh-CN: CI/CD }
-        title: { en: 'A commit becomes an image, then a release', zh-CN: 从提交代码到上线，全自动 }
+        title: { en: 'A commit becomes an image, then a release', zh-CN: 从提交代码到镜像，再上线 }
         text:
           en: |-
             With **CI/CD**, a pipeline tests each commit and builds an image (continuous integration), then releases it (continuous delivery). The pipeline isn't part of Kubernetes and isn't simulated here. You just ran its last step: “use image v2”.

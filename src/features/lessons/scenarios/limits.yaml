@@ -153,11 +153,11 @@ chapters:
         title: { en: At its memory limit the cache is killed, zh-CN: 内存达到限制：缓存被杀 }
         text:
           en: |-
-            A program can wait for CPU, but memory in use can't be taken back. So the kernel kills the cache: **OOMKilled**, out of memory, with exit code 137. The node's free memory doesn't help.
+            A program can wait for CPU, but leaked memory can't be taken back. So the kernel kills the cache: **OOMKilled**, out of memory, with exit code 137. The node's free memory doesn't help.
 
             137 is 128 plus 9, the number of the signal SIGKILL. The program gets no chance to clean up.
           zh-CN: |-
-            CPU 不够可以等，已经占用的内存却收不回来。所以内核直接杀掉了缓存，这就是 **OOMKilled**（内存不足被杀），退出码是 137。节点上空闲的内存再多也没用。
+            CPU 不够可以等，泄漏的内存却收不回来。所以内核直接杀掉了缓存，这就是 **OOMKilled**（内存不足被杀），退出码是 137。节点上空闲的内存再多也没用。
 
             137 是 128 加 9，9 是信号 SIGKILL 的编号。程序连收尾的机会都没有。
         look: [usage, nodes]

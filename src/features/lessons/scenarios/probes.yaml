@@ -264,9 +264,9 @@ chapters:
         title: { en: The other two take over, zh-CN: 另外两个探针接手 }
         text:
           en: |-
-            The startup probe has passed, and doesn't run again in this container. Now both shops serve visitors. Both have a readiness probe, and only shop-b has a liveness probe. These three ask for `/health`, a page that needs the database.
+            The startup probe has passed, and doesn't run again in this container. Now both shops serve visitors. Both have a readiness probe, and only shop-b has a liveness probe. Both kinds ask for `/health`, a page that needs the database.
           zh-CN: |-
-            启动探针通过了，在这个容器里不会再运行。现在两份小店都在营业，都有就绪探针，shop-b 还多一个存活探针。这三个访问的都是 `/health`，这个页面要查数据库。
+            启动探针通过了，在这个容器里不会再运行。现在两份小店都在营业，都有就绪探针，shop-b 还多一个存活探针。这两种探针访问的都是 `/health`，这个页面要查数据库。
         look: [probes, nodes]
         hops:
           - { type: probe, probe: startup, step: passed }

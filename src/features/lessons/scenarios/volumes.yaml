@@ -57,11 +57,11 @@ chapters:
         title: { en: A PVC asks for storage, zh-CN: PVC 是一张申请单 }
         text:
           en: |-
-            A **PersistentVolumeClaim** (PVC) says how much you need, not where it is. It names a **StorageClass**: a kind of storage, with a provisioner that creates it on demand. This class waits for a Pod, so the claim is `Pending`.
+            A **PersistentVolumeClaim** (PVC) says how much you need, not where it is. It names a **StorageClass**: a kind of storage, with a provisioner that creates it on demand. No Pod uses the claim yet, so it's `Pending`.
 
             The class has `volumeBindingMode: WaitForFirstConsumer`: the storage should be where the Pod will run. `ReadWriteOnce` means that one node at a time may mount it. `ReadWriteMany` needs shared storage, such as NFS.
           zh-CN: |-
-            **PVC**（持久卷声明）只说要多大，不管盘在哪。它指定的 **StorageClass**（存储类）决定用哪种存储、由哪个程序创建。这里要等 Pod 来了才建盘，所以先是 `Pending`。
+            **PVC**（持久卷声明）只说要多大，不管盘在哪。它指定的 **StorageClass**（存储类）决定用哪种存储、由哪个程序创建。这里要等有 Pod 使用它才建盘，所以先是 `Pending`。
 
             这个类设置了 `volumeBindingMode: WaitForFirstConsumer`，好把存储建在 Pod 要去的地方。`ReadWriteOnce` 表示同一时间只能由一个节点挂载；`ReadWriteMany` 需要 NFS 这类共享存储。
         look: [contents, node-1, kubectl]

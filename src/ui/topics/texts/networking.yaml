@@ -104,9 +104,9 @@
     zh-CN: [跨节点通信, Pod 间通信, Pod 通信, 网络模型, Pod IP, podCIDR, 路由, 路由表, host-gw, BGP]
   text:
     en: >-
-      Every Pod has its own IP address and reaches Pods on different nodes directly, without NAT. A packet leaves by the Pod’s veth pair, and a route from the CNI plugin sends it toward the other Pod’s node. It travels either wrapped in a tunnel such as VXLAN, or by plain routing (host-gw, BGP).
+      Every Pod has its own IP address and reaches Pods on different nodes directly, without address translation (NAT). A packet leaves by the Pod’s veth pair, and a route from the CNI plugin sends it toward the other Pod’s node. It travels either wrapped in a tunnel such as VXLAN, or unwrapped, along ordinary routes (host-gw, BGP).
     zh-CN: >-
-      每个 Pod 都有自己的 IP，不同节点上的 Pod 可以直接通信，不经过 NAT。数据包通过 veth pair 到达本节点，再按 CNI 插件写好的路由发往对方节点。跨节点有两种走法，一是用 VXLAN 等隧道封装，二是直接路由，如 host-gw 和 BGP。
+      每个 Pod 都有自己的 IP，不同节点上的 Pod 可以直接通信，不做地址转换（NAT）。数据包通过 veth pair 到达本节点，再按 CNI 插件写好的路由发往对方节点。跨节点有两种走法，一是用 VXLAN 等隧道封装，二是不封装、按普通路由转发，如 host-gw 和 BGP。
   lesson: pod-to-pod
   step: ranges
   docs: concepts/services-networking/#the-kubernetes-network-model
@@ -232,7 +232,7 @@
     en: >-
       An Ingress is a set of layer 7 rules that route HTTP and HTTPS requests from outside to Services, by host name and path. An ingress controller, usually a reverse proxy behind one load balancer, follows them, so many sites share one address. You must install that controller: without it, an Ingress does nothing.
     zh-CN: >-
-      Ingress 是一组七层路由规则，按域名和路径把外部的 HTTP、HTTPS 请求转给不同的 Service。执行规则的是 Ingress 控制器，通常是负载均衡器后面的一个反向代理，多个站点因此能共用一个地址。控制器要另外安装，没有它，Ingress 不起任何作用。
+      Ingress 是一组路由规则，工作在应用层（七层），按域名和路径把外部的 HTTP、HTTPS 请求转给不同的 Service。执行规则的是 Ingress 控制器，通常是负载均衡器后面的一个反向代理，多个站点因此能共用一个地址。控制器要另外安装，没有它，Ingress 不起任何作用。
   lesson: ingress
   step: no-address
   docs: concepts/services-networking/ingress/
