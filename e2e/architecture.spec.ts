@@ -281,14 +281,17 @@ for (const { name, size, minPixels, query, masters, language } of sampled(LAYOUT
     const look = async (moment: string): Promise<void> => {
       faults.push(...(await figureFaults(page, minPixels)).map((fault) => `${moment}: ${fault}`))
     }
+    // The lab's time bar and dock load after the figure, and take some of its room.
+    if ('scenario' in query)
+      await expect
+        .poll(() => page.locator('.architecture').boundingBox())
+        .toMatchObject({ width: 954, height: 440 })
     await isSettled(page)
     await look('at first')
-    if ('scenario' in query) {
-      expect(await page.locator('.architecture').boundingBox()).toMatchObject({ width: 954, height: 440 })
+    if ('scenario' in query)
       await page.evaluate(async () => {
         await window.vitrine!.kubectl('create deployment web --image=nginx:1.29 --replicas=3')
       })
-    }
     for (const step of [...STEPS, 'scenario' in query ? 'report-notify' : 'satisfied']) {
       await page.evaluate((id) => window.vitrine!.seek(id), step)
       await look(`step ${step}`)
