@@ -74,5 +74,5 @@ export const app = {
   validConnect: 'this version can’t connect to a cluster elsewhere',
   validPath: 'expected a folder below this page',
   openFailed: (reason: string) =>
-    `This address couldn’t be opened: ${reason.replace(/\.?$/, '.')} Here’s the default scenario.`,
+    `This address couldn’t be opened: ${reason.replace(/\.?$/, '.')} Here’s the closest match.`,
 }

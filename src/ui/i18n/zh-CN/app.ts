@@ -73,5 +73,5 @@ export const app: Texts<typeof english> = {
   validStepOrAt: '二选一：step 或 at',
   validConnect: '此版本还不能连接别处的集群',
   validPath: '应为本页面下的文件夹',
-  openFailed: (reason) => `无法按地址打开：${reason}。现在显示默认场景。`,
+  openFailed: (reason) => `无法按地址打开：${reason}。现在显示最接近的内容。`,
 }
