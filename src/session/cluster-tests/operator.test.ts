@@ -83,7 +83,7 @@ test('a change of the Shop comes by the watch, and a change of the Deployment is
   lab.try(...OPEN, resize('large'), 'scale deployment bakery --replicas=9')
   expect(replicas()).toBe(3)
   expect(shown().resources).toMatchObject([
-    { generation: 2, notice: { isList: false }, finding: { en: 'wants 3, has 1' }, answer: 'PATCH' },
+    { generation: 2, notice: { isList: false }, finding: { en: 'replicas: 1 → 3' }, answer: 'PATCH' },
   ])
 })
 
