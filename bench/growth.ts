@@ -4,7 +4,7 @@
 import { applyJsonPatch } from '../src/cluster/api/patches/json-patch.ts'
 import { ApiserverHarness } from '../src/cluster/apiserver/testing/apiserver-harness.ts'
 import { readMarkdown } from '../src/features/practice/model/format/markdown/read-markdown.ts'
-import type { Json } from '../src/linux/encodings/json.ts'
+import type { Json } from '../src/kernel/json.ts'
 import { LIMITS } from '../src/session/input/limits.ts'
 import { goTemplate } from '../src/tools/go-template/json-template.ts'
 import { manifestsIn } from '../src/tools/helm/chart/manifests.ts'

@@ -3,8 +3,8 @@
 
 import type { Locator, Page } from '@playwright/test'
 import { test as base, expect } from '@playwright/test'
-import type { Language } from '../src/cluster/api/localized-text.ts'
 import type { VitrineApi } from '../src/hosts/page/automation.ts'
+import type { Language } from '../src/kernel/localized-text.ts'
 import type { ClusterState } from '../src/session/protocol/calls.ts'
 import type { RowPage, RowQuery } from '../src/session/protocol/views.ts'
 import { catalogues } from '../src/ui/i18n/catalogue.ts'

@@ -43,7 +43,12 @@ const SCENARIOS = 'src/features/lessons/scenarios/'
 const PROTOCOL = 'src/session/protocol/'
 const sessionHost = [...simulation, ...models, SCENARIOS, 'src/hosts/session-host/']
 const featureViews = FEATURES.map((feature) => `src/features/${feature}/ui/`)
-const viewTypes = ['src/session/projections/', 'src/cluster/api/', 'src/linux/encodings/json.ts']
+const viewTypes = [
+  'src/session/projections/',
+  'src/cluster/api/',
+  'src/kernel/json.ts',
+  'src/kernel/localized-text.ts',
+]
 const pagePackages = [
   'react',
   'react-dom',

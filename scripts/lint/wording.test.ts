@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { LocalizedText } from '../../src/cluster/api/localized-text.ts'
 import {
   findScenario,
   loadScenarios,
   scenarioNames,
 } from '../../src/hosts/session-host/built-in-scenarios.ts'
+import type { LocalizedText } from '../../src/kernel/localized-text.ts'
 import { root } from '../run/install.mjs'
 import type { PageText } from './page-texts.ts'
 import { readPageTexts } from './page-texts.ts'

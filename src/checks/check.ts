@@ -1,7 +1,7 @@
 // A check is a promise that holds in every history, verified from outside. It reads only the trace, so it shares no code with
 // the parts that it checks. A few promises need a look into the processes. They are checked after the cluster has settled.
 
-import type { LocalizedText } from '../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../kernel/localized-text.ts'
 import type { ProcessId } from '../kernel/process.ts'
 import type { TraceEvent } from '../kernel/trace.ts'
 import type { Change, Recorded } from './recorded.ts'

@@ -3,9 +3,9 @@
 
 import type { EtcdResponse, KeyValue, OpResult } from '../cluster/etcd/messages.ts'
 import type { CowMap } from '../kernel/collections/cow-map.ts'
+import { deepEqual } from '../kernel/json.ts'
 import type { TraceEvent } from '../kernel/trace.ts'
 import { isMessage } from '../kernel/trace.ts'
-import { deepEqual } from '../linux/encodings/json.ts'
 import type { Check, Complaints, Processes } from './check.ts'
 import { fine } from './check.ts'
 import type { Recorded } from './recorded.ts'

@@ -3,7 +3,7 @@
 
 import type { EtcdEvent, EtcdWatchCreate, EtcdWatchResponse } from '../cluster/etcd/messages.ts'
 import type { Delivery } from '../kernel/delivery.ts'
-import { deepEqual } from '../linux/encodings/json.ts'
+import { deepEqual } from '../kernel/json.ts'
 import type { Check, Complaints } from './check.ts'
 import { fine } from './check.ts'
 import type { Watch } from './watch-run.ts'

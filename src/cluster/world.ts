@@ -1,10 +1,10 @@
 // Builds a cluster from a topology: hosts, and the processes that run on them. Adds nodes to it while it runs.
 
 import type { Address } from '../kernel/address.ts'
+import type { JsonObject } from '../kernel/json.ts'
 import type { Kernel } from '../kernel/kernel.ts'
 import type { HostName, Message, ProcessDefinition, ProcessId } from '../kernel/process.ts'
 import { hostName, processId } from '../kernel/process.ts'
-import type { JsonObject } from '../linux/encodings/json.ts'
 import type { AddedNode } from './api/added-node.ts'
 import type { Machine, Naming } from './api/machine-names.ts'
 import { addressOfMachine, DOCKER_HOST, machineName } from './api/machine-names.ts'

@@ -3,7 +3,7 @@
 // few words that the start page shows below the lessons' titles.
 
 import type { Plugin } from 'vite'
-import type { Language } from '../../../src/cluster/api/localized-text.ts'
+import type { Language } from '../../../src/kernel/localized-text.ts'
 import { topics as english } from '../../../src/ui/i18n/en/topics.ts'
 import { topics as chinese } from '../../../src/ui/i18n/zh-CN/topics.ts'
 import type { CourseIndex, LessonTerms } from '../../../src/ui/topics/course-index.ts'

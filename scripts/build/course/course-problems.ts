@@ -1,6 +1,6 @@
 // Finds the links between topics, lessons, steps and exercises that lead nowhere, and the texts that lack a language.
 
-import type { LocalizedText } from '../../../src/cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../src/kernel/localized-text.ts'
 import { topicNamed } from '../../../src/ui/topics/find-terms.ts'
 import { indexOf } from './course-modules.ts'
 import type { Course, LessonSource } from './read-course.ts'

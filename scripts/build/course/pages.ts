@@ -1,8 +1,8 @@
 // The static pages of the course in one language: one for each lesson, one for each topic, and a list of all. They have no
 // script. Each leads to the live lesson with one click.
 
-import type { Language } from '../../../src/cluster/api/localized-text.ts'
 import { partsOf } from '../../../src/features/lessons/ui/course/parts.ts'
+import type { Language } from '../../../src/kernel/localized-text.ts'
 import type { LessonStepText } from '../../../src/session/protocol/lesson-view.ts'
 import { parseLightMarkdown } from '../../../src/ui/design/light-markdown.ts'
 import { course as english } from '../../../src/ui/i18n/en/course.ts'

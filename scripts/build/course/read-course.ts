@@ -2,8 +2,8 @@
 
 import { existsSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import type { LocalizedText } from '../../../src/cluster/api/localized-text.ts'
 import type { Index } from '../../../src/features/practice/model/format/index-schema.ts'
+import type { LocalizedText } from '../../../src/kernel/localized-text.ts'
 import type { LessonStepText } from '../../../src/session/protocol/lesson-view.ts'
 import type { Scenario } from '../../../src/session/scenarios/scenario.ts'
 import { namesIn } from '../lesson-summaries.ts'

@@ -4,7 +4,7 @@
 
 import type { CowMap } from '../../kernel/collections/cow-map.ts'
 import { cowMap } from '../../kernel/collections/cow-map.ts'
-import { extended } from '../../linux/encodings/json.ts'
+import { extended } from '../../kernel/json.ts'
 import type { Draft, Event } from '../api/objects.ts'
 
 /** An Event as its reporter composes it. */

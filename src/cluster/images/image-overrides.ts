@@ -1,10 +1,10 @@
 // The behaviour of images that Vitrine does not know, from the user's `images.yaml`, and of a few controllers that other parts
 // of their installation wait for. The program of such an image follows its override, with the rights of its Pod.
 
+import { asJson } from '../../kernel/json.ts'
 import { micros } from '../../kernel/micros.ts'
 import type { Task } from '../../kernel/task.ts'
 import { encodeBase64 } from '../../linux/encodings/base64.ts'
-import { asJson } from '../../linux/encodings/json.ts'
 import { makePath, parentOf, tryFiles } from '../../linux/files/files.ts'
 import { readAt, writeAt } from '../../linux/shell/file-steps.ts'
 import type { LongProgram } from '../../linux/shell/program.ts'

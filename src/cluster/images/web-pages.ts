@@ -1,7 +1,7 @@
 // The responses of web servers in containers, by their images: existing pages, the errors of nginx and httpd, and the pages
 // that sample applications of tutorials show about themselves.
 
-import { isJsonObject, own, parseJson } from '../../linux/encodings/json.ts'
+import { isJsonObject, own, parseJson } from '../../kernel/json.ts'
 import type { Files } from '../../linux/files/files.ts'
 import { joinPath } from '../../linux/files/files.ts'
 import type { Offer } from '../../linux/shell/system.ts'

@@ -2,7 +2,7 @@
 // can be removed without moving the later ones.
 
 import { parseDuration } from '../../cluster/api/formats/duration.ts'
-import type { LocalizedText } from '../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { FaultSpec } from '../../session/protocol/views.ts'
 import type { Operation, Scenario } from '../../session/scenarios/scenario.ts'
 

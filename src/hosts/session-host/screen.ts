@@ -1,10 +1,10 @@
 // Builds the frames for the page. A frame holds only the changes since the last one. Stage tables are compared entry by entry,
 // by identity: an unchanged entry is the same object.
 
-import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { Lesson } from '../../features/lessons/model/lesson.ts'
 import { lessonStepsOf, lessonStepText } from '../../features/lessons/model/lesson-steps.ts'
 import type { Practice } from '../../features/practice/model/practice.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { Delivery } from '../../kernel/process.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import { asTyped } from '../../session/commands/typed-line.ts'

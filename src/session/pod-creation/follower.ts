@@ -1,7 +1,7 @@
 // Follows one Pod through its creation. The result is a function of the branch, the moment and the chosen Pod.
 
-import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import { CommandError } from '../commands/command-error.ts'
 import type { Branch } from '../history/branch.ts'

@@ -1,15 +1,15 @@
 // The newest custom resources, and how far the last change of each has come in the loop of write, store, notify and act. Only a
 // program in a Pod can go on after "store": the cluster's own controllers don't know what the kind means.
 
-import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { ApiMessage } from '../../cluster/api/messages.ts'
 import type { KubeObject } from '../../cluster/api/objects.ts'
 import { objectKey } from '../../cluster/api/objects.ts'
 import { isPodProcess } from '../../cluster/api/pod-processes.ts'
+import { isJsonObject } from '../../kernel/json.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { Delivery } from '../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
-import { isJsonObject } from '../../linux/encodings/json.ts'
 import { parseApiPath, parseRegistryKey } from './facts.ts'
 import { glanceOf } from './phrases/index.ts'
 import type { View } from './view.ts'

@@ -1,7 +1,7 @@
 // Short labels for messages on their way, in everyday words. Derived from the message's facts.
 
-import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Facts } from './facts.ts'
 import { glanceOf } from './phrases/index.ts'

@@ -3,9 +3,9 @@
 
 import type { AddedNode } from '../../cluster/api/added-node.ts'
 import { isAddedNode } from '../../cluster/api/added-node.ts'
-import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import type { ApiMessage, StreamMessage } from '../../cluster/api/messages.ts'
 import { isPodProcess, podOfProcess } from '../../cluster/api/pod-processes.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { Delivery } from '../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'

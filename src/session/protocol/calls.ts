@@ -1,7 +1,7 @@
 // The calls from a page to the host that runs its simulation, with their answers. All data can be cloned by `postMessage`.
 // `window.vitrine` and the server offer the same calls.
 
-import type { LocalizedText } from '../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { FaultSpec } from '../commands/fault-spec.ts'
 import type { Problem } from '../diagnosis/problem-view.ts'
 import type { LogEntry, LogView } from '../log/log-view.ts'

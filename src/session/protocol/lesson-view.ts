@@ -1,6 +1,6 @@
 // The data of a lesson for the page: the texts of its steps are sent once, the current position with each frame.
 
-import type { LocalizedText } from '../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { MessageLabel } from '../pod-creation/creation-view.ts'
 import type { DecisionView } from '../projections/inspection.ts'
 import type { OwnerView } from './owner-view.ts'

@@ -1,6 +1,6 @@
 // The view state of the Packet view: the requests to choose from, and one request's journey, hop by hop.
 
-import type { LocalizedText } from '../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { HopRef } from '../projections/passage-facts.ts'
 import type { Evidence } from './packet-evidence.ts'
 

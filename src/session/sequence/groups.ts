@@ -1,6 +1,6 @@
 // The groups of the sequence view: the chapters of a lesson, and the user's actions between them.
 
-import type { LocalizedText } from '../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { SessionCommand } from '../commands/commands.ts'
 import { asTyped } from '../commands/typed-line.ts'

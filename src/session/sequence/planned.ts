@@ -1,8 +1,8 @@
 // The expected step of a milestone, derived from its pattern: lanes and label. Null if the pattern is too general.
 
-import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import { machineNamed } from '../../cluster/api/machine-names.ts'
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { MilestonePattern, Pattern } from '../projections/milestones.ts'
 import type { Label } from '../projections/phrases/phrase.ts'
 import { label, text } from '../projections/phrases/phrase.ts'

@@ -1,7 +1,7 @@
 // Texts about a fault from the catalogue, with the name of its target.
 
-import type { LocalizedText } from '../../cluster/api/localized-text.ts'
 import { faults } from '../../cluster/faults/index.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 import { same, text } from '../projections/phrases/phrase.ts'
 import { about } from '../protocol/names.ts'
 

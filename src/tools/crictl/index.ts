@@ -2,9 +2,9 @@
 // that create Pods and containers, `stats` and interactive shells.
 
 import type { PodSandboxConfig } from '../../cluster/node/runtime/cri.ts'
+import type { JsonObject } from '../../kernel/json.ts'
 import { seconds } from '../../kernel/micros.ts'
 import type { Task } from '../../kernel/task.ts'
-import type { JsonObject } from '../../linux/encodings/json.ts'
 import { formatMicroTime } from '../../linux/encodings/time.ts'
 import type { Options } from '../../linux/shell/options.ts'
 import { readOptions } from '../../linux/shell/options.ts'

@@ -4,7 +4,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { RELEASE } from '../../cluster/api/release.ts'
-import { own } from '../../linux/encodings/json.ts'
+import { own } from '../../kernel/json.ts'
 import { MACHINE_CODE } from '../../linux/shell/program.ts'
 import { packageFileAt } from '../packages/published.ts'
 import { addOnAt } from './add-ons/index.ts'

@@ -3,8 +3,8 @@
 
 import { hashText } from '../../cluster/api/formats/hash-text.ts'
 import type { KeyValue } from '../../cluster/etcd/messages.ts'
+import type { Json } from '../../kernel/json.ts'
 import type { Task } from '../../kernel/task.ts'
-import type { Json } from '../../linux/encodings/json.ts'
 import { readAt } from '../../linux/shell/file-steps.ts'
 import { answerOf, HERE } from '../shared/ask-machine.ts'
 import { readYaml, YamlRefusal } from '../shared/bounded-yaml.ts'

@@ -2,7 +2,7 @@
 
 import { TemplateError } from '../../cluster/api/json-path/template-error.ts'
 import { assert } from '../../kernel/assert.ts'
-import { own } from '../../linux/encodings/json.ts'
+import { own } from '../../kernel/json.ts'
 import type { Room } from '../shared/print/room.ts'
 import { STEP, spend } from '../shared/print/room.ts'
 import type { ArgumentType, GoFunction, Surroundings } from './function.ts'

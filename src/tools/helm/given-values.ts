@@ -1,7 +1,7 @@
 // The values from a command line: files with `-f`, then `--set` and its variants. Models pkg/cli/values/options.go.
 
+import { own, parseJson, setMember } from '../../kernel/json.ts'
 import type { Task } from '../../kernel/task.ts'
-import { own, parseJson, setMember } from '../../linux/encodings/json.ts'
 import { joinPath } from '../../linux/files/files.ts'
 import { step } from '../../linux/shell/system.ts'
 import { exampleAt } from '../downloads/index.ts'

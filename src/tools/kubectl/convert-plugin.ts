@@ -1,8 +1,8 @@
 // `kubectl convert`, a plugin that people download: it converts manifests of removed API versions. Models the changes for the
 // kinds that are found in old manifests; leaves out the defaults that the real plugin adds.
 
-import type { Json, JsonObject } from '../../linux/encodings/json.ts'
-import { isJsonArray, isJsonObject } from '../../linux/encodings/json.ts'
+import type { Json, JsonObject } from '../../kernel/json.ts'
+import { isJsonArray, isJsonObject } from '../../kernel/json.ts'
 import { joinPath } from '../../linux/files/files.ts'
 import { readAt } from '../../linux/shell/file-steps.ts'
 import type { LongProgram } from '../../linux/shell/program.ts'

@@ -1,9 +1,9 @@
 // Commands with an open connection to a program in a container. They print its output and send the user's input.
 
 import { PODS, resourcePath } from '../../cluster/api/resources.ts'
+import type { JsonObject } from '../../kernel/json.ts'
 import type { Task } from '../../kernel/task.ts'
 import { atOnce } from '../../kernel/task.ts'
-import type { JsonObject } from '../../linux/encodings/json.ts'
 import { END_OF_INPUT } from '../../linux/shell/system.ts'
 import type { OpenStreamEffect, StreamPart } from './effects.ts'
 import { nextPart, openStream, print, printError, readLine, sendInput } from './effects.ts'

@@ -2,9 +2,9 @@
 // layer on top.
 
 import type { FileChanges, MachineView } from '../../cluster/node/machine/machine-calls.ts'
+import type { Json } from '../../kernel/json.ts'
+import { isJsonObject } from '../../kernel/json.ts'
 import type { Micros } from '../../kernel/micros.ts'
-import type { Json } from '../../linux/encodings/json.ts'
-import { isJsonObject } from '../../linux/encodings/json.ts'
 import { identityOf } from '../../linux/files/accounts.ts'
 import type { FileEntry } from '../../linux/files/files.ts'
 import { Files } from '../../linux/files/files.ts'

@@ -2,7 +2,7 @@
 // a thin layer: the package `yaml` reads and writes the documents, and jq runs the expression. Left out: `eval-all`, formats
 // other than YAML and JSON, and the operators for comments, styles and anchors.
 import { isNode, isScalar } from 'yaml'
-import type { Json } from '../../linux/encodings/json.ts'
+import type { Json } from '../../kernel/json.ts'
 import { FileFailure } from '../../linux/files/files.ts'
 import type { Options } from '../../linux/shell/options.ts'
 import { readOptions } from '../../linux/shell/options.ts'

@@ -1,7 +1,7 @@
 // Limits the column's words, because nobody reads a long column. The diagnosis takes the words that it needs, and the log and
 // the forecast get the rest. English words are counted, and the Chinese column shows the same lines.
 
-import type { LocalizedText } from '../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { LogLine, Problem } from '../../session/protocol/views.ts'
 import { collapseLog } from './log-rows.ts'
 import type { TreeNode } from './trees.ts'

@@ -2,7 +2,7 @@
 // moment.
 
 import { create } from 'zustand'
-import type { LocalizedText } from '../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { LogLine } from '../../session/protocol/views.ts'
 import { Sentence } from '../design/sentence.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'

@@ -1,7 +1,7 @@
 // Every text of the page, by language and section. A section has one file for each language; a missing key does not compile. The
 // page loads one language at a time, and the large sections after the first paint (load-texts.ts). Tests compare all texts.
 
-import type { Language } from '../../cluster/api/localized-text.ts'
+import type { Language } from '../../kernel/localized-text.ts'
 import { en } from './en/index.ts'
 import { lateEn } from './en/late.ts'
 import { practiceTexts } from './practice-texts.ts'

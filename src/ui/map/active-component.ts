@@ -2,7 +2,7 @@
 // Otherwise it is where the newest event at the cursor happened.
 
 import { create } from 'zustand'
-import type { LocalizedText } from '../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { Hop, StageView } from '../../session/protocol/views.ts'
 import { useFollowed } from '../store/lesson.ts'
 import { followed, useView } from '../store/view.ts'

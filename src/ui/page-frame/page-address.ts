@@ -2,7 +2,7 @@
 // ?exercise= &exercises=, or ?attached=1, and a shared session or a student's result in the fragment. Invalid values are reported
 // and ignored, and the page still works.
 
-import type { Language } from '../../cluster/api/localized-text.ts'
+import type { Language } from '../../kernel/localized-text.ts'
 import type { OpenOptions, Position } from '../../session/protocol/calls.ts'
 import { LEVELS } from '../../session/protocol/incident-request.ts'
 import type { Catalogue } from '../i18n/catalogue.ts'

@@ -1,6 +1,6 @@
 // Tells the user when a link's replay differs from the original, or can't be compared with it.
 
-import type { Language } from '../../cluster/api/localized-text.ts'
+import type { Language } from '../../kernel/localized-text.ts'
 import type { ReplayReport } from '../../session/protocol/replay-report.ts'
 import type { LateCatalogue } from '../i18n/catalogue.ts'
 import { lateTexts } from '../i18n/load-texts.ts'

@@ -1,7 +1,7 @@
 // The layout of the sequence view: a pure function of its data and the size of the window. All lengths grow with the font size,
 // so a projector shows larger text and not a scaled picture.
 
-import type { Language } from '../../cluster/api/localized-text.ts'
+import type { Language } from '../../kernel/localized-text.ts'
 import type { SequenceGroup, SequenceLane, SequenceRow, SequenceView } from '../../session/protocol/views.ts'
 import { balanced } from '../design/text-width.ts'
 import type { Columns, PlacedRow } from './place-row.ts'

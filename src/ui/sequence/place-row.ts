@@ -1,6 +1,6 @@
 // Places a row's arrow, sign, label and answer between the lanes.
 
-import type { Language } from '../../cluster/api/localized-text.ts'
+import type { Language } from '../../kernel/localized-text.ts'
 import type { LaneKind, SequenceRow } from '../../session/protocol/views.ts'
 import { textWidth } from '../design/text-width.ts'
 import { numberOf } from './words.ts'

@@ -1,7 +1,7 @@
 // Draws one row of the sequence: an arrow with its number, or a box for a component's own work. An answer is a tick in the lane
 // that receives it.
 
-import type { Language } from '../../cluster/api/localized-text.ts'
+import type { Language } from '../../kernel/localized-text.ts'
 import type { LateCatalogue } from '../i18n/catalogue.ts'
 import type { PlacedRow } from './place-row.ts'
 import { fineSize, labelSize, numberSize, signRadius } from './place-row.ts'

@@ -1,6 +1,6 @@
 // The picture beneath the lanes' names: lanes, groups, pauses, and the rows.
 
-import type { Language } from '../../cluster/api/localized-text.ts'
+import type { Language } from '../../kernel/localized-text.ts'
 import type { SequenceView } from '../../session/protocol/views.ts'
 import { useDuration } from '../design/moment.ts'
 import type { LateCatalogue } from '../i18n/catalogue.ts'

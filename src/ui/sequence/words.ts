@@ -1,6 +1,6 @@
 // Words of the sequence view: names of lanes and moments, and one sentence for each row for screen readers.
 
-import type { Language } from '../../cluster/api/localized-text.ts'
+import type { Language } from '../../kernel/localized-text.ts'
 import type { SequenceLane, SequenceRow, SequenceView } from '../../session/protocol/views.ts'
 import { exactlyAt } from '../design/format-time.ts'
 import type { LateCatalogue } from '../i18n/catalogue.ts'

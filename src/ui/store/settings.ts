@@ -2,7 +2,7 @@
 // ones get their default.
 
 import { create } from 'zustand'
-import type { Language } from '../../cluster/api/localized-text.ts'
+import type { Language } from '../../kernel/localized-text.ts'
 import type { StepSize } from '../../session/protocol/calls.ts'
 import { keep, readKept } from './storage.ts'
 

@@ -1,7 +1,7 @@
 // The topics, lessons and exercises of the course in one language, with the links between them. The build makes this index from
 // `texts/`, the scenarios and the exercises (scripts/build/course/). The page and the static pages both read it.
 
-import type { LocalizedText } from '../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 
 /** A term of Kubernetes with its only explanation. */
 export interface Topic {

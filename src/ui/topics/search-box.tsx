@@ -4,7 +4,7 @@
 import './topics.css'
 import { Autocomplete } from '@base-ui/react/autocomplete'
 import { Suspense, useEffect, useMemo, useRef, useState } from 'react'
-import type { Language } from '../../cluster/api/localized-text.ts'
+import type { Language } from '../../kernel/localized-text.ts'
 import { Sentence } from '../design/sentence.tsx'
 import { loadOnce } from '../i18n/load-texts.ts'
 import { useLanguage, useLateTexts } from '../i18n/use-texts.ts'

@@ -1,7 +1,7 @@
 // Loads the course's index in the page's language, when a component first needs it.
 
 import { use } from 'react'
-import type { Language } from '../../cluster/api/localized-text.ts'
+import type { Language } from '../../kernel/localized-text.ts'
 import { loadOnce } from '../i18n/load-texts.ts'
 import { useLanguage } from '../i18n/use-texts.ts'
 import type { CourseIndex } from './course-index.ts'

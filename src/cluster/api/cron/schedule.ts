@@ -1,7 +1,7 @@
 // Computes when a CronJob is due, from five fields of cron, `@hourly` and the like, or `@every 5m`. Models ParseStandard and
 // SpecSchedule of github.com/robfig/cron/v3, and uses its error messages.
 
-import { own } from '../../../linux/encodings/json.ts'
+import { own } from '../../../kernel/json.ts'
 import { civilFromDays, daysFromCivil, VIRTUAL_EPOCH_SECONDS } from '../../../linux/encodings/time.ts'
 import { parseDuration } from '../formats/duration.ts'
 import type { TimeZone } from './time-zone.ts'

@@ -1,6 +1,6 @@
 // JSON Pointer (RFC 6901): a path to a value in JSON.
-import type { Json } from '../../../linux/encodings/json.ts'
-import { has, isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
+import type { Json } from '../../../kernel/json.ts'
+import { has, isJsonArray, isJsonObject } from '../../../kernel/json.ts'
 
 export type Pointer = readonly string[]
 

@@ -1,8 +1,8 @@
 // The lists of a strategic merge patch: identifies their elements, puts them in order, and prints them as upstream does in
 // its errors.
 
-import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { has, isJsonArray, isJsonObject, setMember } from '../../../linux/encodings/json.ts'
+import type { Json, JsonObject } from '../../../kernel/json.ts'
+import { has, isJsonArray, isJsonObject, setMember } from '../../../kernel/json.ts'
 
 export const DIRECTIVE = '$patch'
 

@@ -1,8 +1,9 @@
 // The values of objects' members: by the types that a schema declares, and where there is none, by what they look like. Models
 // apiserver/pkg/cel/common/valuesunstructured.go.
+
+import type { Json, JsonObject } from '../../../kernel/json.ts'
+import { isJsonArray, own } from '../../../kernel/json.ts'
 import { decodeBytes } from '../../../linux/encodings/base64.ts'
-import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { isJsonArray, own } from '../../../linux/encodings/json.ts'
 import { parseTime } from '../../../linux/encodings/time.ts'
 import { parseDuration } from '../../api/formats/duration.ts'
 import { EvaluationError } from './errors.ts'

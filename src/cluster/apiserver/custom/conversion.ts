@@ -1,10 +1,10 @@
 // Converts custom objects between the versions of their definition: by another `apiVersion`, or by a webhook. Models
 // apiextensions-apiserver/pkg/apiserver/conversion. Leaves out the check of labels and annotations that a webhook has changed.
 
+import type { Json, JsonObject } from '../../../kernel/json.ts'
+import { asJson, isJsonArray, isJsonObject } from '../../../kernel/json.ts'
 import { deepFreeze } from '../../../kernel/plain-data.ts'
 import type { Task } from '../../../kernel/task.ts'
-import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { asJson, isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
 import { managedBy, recordedManagers } from '../../api/managed-fields/managers.ts'
 import type { KubeObject } from '../../api/objects.ts'
 import { askWebhooks, step } from '../effects.ts'

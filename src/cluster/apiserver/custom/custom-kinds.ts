@@ -2,8 +2,8 @@
 // be restored without anything else. Models the handler of apiextensions-apiserver.
 
 import { memoize } from '../../../kernel/collections/memoize.ts'
-import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { asJson, extended, own, semanticEqual, withoutMember } from '../../../linux/encodings/json.ts'
+import type { Json, JsonObject } from '../../../kernel/json.ts'
+import { asJson, extended, own, semanticEqual, withoutMember } from '../../../kernel/json.ts'
 import { HAS_NO_EFFECT } from '../../api/add-ons.ts'
 import { findIn } from '../../api/json-path/find.ts'
 import { parseTemplate } from '../../api/json-path/parser.ts'

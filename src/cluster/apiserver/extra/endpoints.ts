@@ -1,7 +1,7 @@
 // Endpoints: the older form of EndpointSlices, one object a Service. Models registry/core/endpoint with its validation and printer, and what
 // the endpoints controller writes for Services with a selector.
 
-import { deepEqual, extended } from '../../../linux/encodings/json.ts'
+import { deepEqual, extended } from '../../../kernel/json.ts'
 import { isDNS1123Label, isDNS1123Subdomain, isQualifiedName } from '../../api/formats/name-formats.ts'
 import { SERVICE_NAME_LABEL, SLICE_CONTROLLER, SLICE_MANAGER_LABEL } from '../../api/labels.ts'
 import type {

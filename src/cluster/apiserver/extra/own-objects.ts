@@ -3,9 +3,9 @@
 // its allocator, the kubelet's CSINode, and the endpoints controller.
 
 import { prefixEnd } from '../../../kernel/collections/cow-map.ts'
+import { own } from '../../../kernel/json.ts'
 import type { Context } from '../../../kernel/process.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { own } from '../../../linux/encodings/json.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'
 import { SERVICE_NAME_LABEL } from '../../api/labels.ts'
 import type { EndpointSlice, Endpoints, KubeObject, ObjectMeta, Service } from '../../api/objects.ts'

@@ -1,8 +1,8 @@
 // CertificateSigningRequest: somebody asks for a certificate; somebody else approves it, and a signer issues it. Models
 // kubernetes/pkg/registry/certificates/certificates, its validation and its printer.
 import type * as certificatesV1 from 'kubernetes-types/certificates/v1'
+import { extended } from '../../../kernel/json.ts'
 import { decodeBase64 } from '../../../linux/encodings/base64.ts'
-import { extended } from '../../../linux/encodings/json.ts'
 import type { CertificateRequest } from '../../../linux/encodings/x509.ts'
 import { parseCertificate, parseRequest } from '../../../linux/encodings/x509.ts'
 import { findCondition, isConditionTrue } from '../../api/conditions.ts'

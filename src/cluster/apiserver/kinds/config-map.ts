@@ -1,6 +1,6 @@
 // ConfigMap. Models kubernetes/pkg/registry/core/configmap and ValidateConfigMap.
 
-import { semanticEqual } from '../../../linux/encodings/json.ts'
+import { semanticEqual } from '../../../kernel/json.ts'
 import { utf8Length } from '../../../linux/encodings/utf8.ts'
 import { isConfigMapKey } from '../../api/formats/name-formats.ts'
 import type { ConfigMap } from '../../api/objects.ts'

@@ -1,7 +1,7 @@
 // DaemonSet. Models kubernetes/pkg/registry/apps/daemonset and apps validation.
 
 import type * as appsV1 from 'kubernetes-types/apps/v1'
-import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
+import { extended, semanticEqual } from '../../../kernel/json.ts'
 import type { Immutable, PodTemplateSpec, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'

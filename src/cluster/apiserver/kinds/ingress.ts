@@ -2,7 +2,7 @@
 // kubernetes/pkg/registry/networking/ingress, its validation and its printer.
 
 import type * as networkingV1 from 'kubernetes-types/networking/v1'
-import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
+import { extended, semanticEqual } from '../../../kernel/json.ts'
 import { isIPv4, isIPv6 } from '../../api/formats/ip-formats.ts'
 import { isDNS1035Label, isDNS1123Subdomain, isHostPattern } from '../../api/formats/name-formats.ts'
 import type { Immutable, ObjectMeta, Stored } from '../../api/objects.ts'

@@ -1,6 +1,6 @@
 // Job. Models kubernetes/pkg/registry/batch/job and its printer.
 
-import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
+import { extended, semanticEqual } from '../../../kernel/json.ts'
 import { parseTime } from '../../../linux/encodings/time.ts'
 import { isConditionTrue } from '../../api/conditions.ts'
 import { formatAge } from '../../api/formats/duration.ts'

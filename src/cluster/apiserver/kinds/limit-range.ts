@@ -2,7 +2,7 @@
 // kubernetes/pkg/registry/core/limitrange, its defaults and its validation.
 
 import type * as coreV1 from 'kubernetes-types/core/v1'
-import { extended } from '../../../linux/encodings/json.ts'
+import { extended } from '../../../kernel/json.ts'
 import { isQualifiedName } from '../../api/formats/name-formats.ts'
 import type { Quantity } from '../../api/formats/quantity.ts'
 import { compareQuantities, formatQuantity, quantity } from '../../api/formats/quantity.ts'

@@ -1,7 +1,7 @@
 // PersistentVolumeClaim: storage that somebody asks for. Models kubernetes/pkg/registry/core/persistentvolumeclaim, its
 // validation and its printer.
 
-import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
+import { extended, semanticEqual } from '../../../kernel/json.ts'
 import { compareQuantities, quantity } from '../../api/formats/quantity.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { forbidden } from '../../api/schema/field-errors.ts'

@@ -1,7 +1,7 @@
 // PersistentVolume: storage that there is. Models kubernetes/pkg/registry/core/persistentvolume, its validation and its
 // printer.
 
-import { extended, semanticEqual } from '../../../linux/encodings/json.ts'
+import { extended, semanticEqual } from '../../../kernel/json.ts'
 import { isDNS1123Label, isDNS1123Subdomain } from '../../api/formats/name-formats.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { addErrors, FieldPath, forbidden, notSupported, required } from '../../api/schema/field-errors.ts'

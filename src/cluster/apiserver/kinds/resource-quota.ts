@@ -1,6 +1,6 @@
 // ResourceQuota. Models kubernetes/pkg/registry/core/resourcequota, its validation and its printer.
 
-import { extended, own, semanticEqual } from '../../../linux/encodings/json.ts'
+import { extended, own, semanticEqual } from '../../../kernel/json.ts'
 import { quantity } from '../../api/formats/quantity.ts'
 import type { ResourceList } from '../../api/quota/amounts.ts'
 import type { ResourceQuota, ResourceQuotaSpec, ScopeRequirement } from '../../api/quota/resource-quota.ts'

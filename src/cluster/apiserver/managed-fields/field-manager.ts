@@ -2,8 +2,8 @@
 // apply. Objects that are alike share their sets of fields.
 
 import { memoize } from '../../../kernel/collections/memoize.ts'
-import type { JsonObject } from '../../../linux/encodings/json.ts'
-import { asJson, isJsonObject } from '../../../linux/encodings/json.ts'
+import type { JsonObject } from '../../../kernel/json.ts'
+import { asJson, isJsonObject } from '../../../kernel/json.ts'
 import type { FieldSet } from '../../api/managed-fields/field-set.ts'
 import { difference, isEmpty, NO_FIELDS, shared, union } from '../../api/managed-fields/field-set.ts'
 import type { Changes } from '../../api/managed-fields/fields.ts'

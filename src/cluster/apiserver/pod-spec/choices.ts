@@ -1,7 +1,7 @@
 // Choices, names and ports as fields of several kinds take them.
 
-import type { Json } from '../../../linux/encodings/json.ts'
-import { asJson, isJsonArray } from '../../../linux/encodings/json.ts'
+import type { Json } from '../../../kernel/json.ts'
+import { asJson, isJsonArray } from '../../../kernel/json.ts'
 import {
   isDNS1123Subdomain,
   isInRange,

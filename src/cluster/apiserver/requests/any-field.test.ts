@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Json } from '../../../linux/encodings/json.ts'
+import type { Json } from '../../../kernel/json.ts'
 import { sampled } from '../../../session/testing/sample.ts'
 import type { FieldType } from '../../api/schema/schema.ts'
 import { structFields } from '../../api/schema/schema.ts'

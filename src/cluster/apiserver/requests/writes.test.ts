@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import type { Json } from '../../../kernel/json.ts'
 import { processId } from '../../../kernel/process.ts'
 import { isMessage } from '../../../kernel/trace.ts'
-import type { Json } from '../../../linux/encodings/json.ts'
 import type { Pod, ReplicaSet } from '../../api/objects.ts'
 import { ApiserverHarness, makePod, objectIn } from '../testing/apiserver-harness.ts'
 import type { FakeEtcdState } from '../testing/fake-etcd.ts'

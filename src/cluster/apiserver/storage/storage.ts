@@ -4,11 +4,11 @@
 // as when a real client sends it again: the first object may be deleted by then.
 
 import { prefixEnd } from '../../../kernel/collections/cow-map.ts'
+import { copiedWithout, deepEqual, has } from '../../../kernel/json.ts'
 import { milliseconds } from '../../../kernel/micros.ts'
 import { deepFreeze } from '../../../kernel/plain-data.ts'
 import type { Context } from '../../../kernel/process.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { copiedWithout, deepEqual, has } from '../../../linux/encodings/json.ts'
 import type { Managers } from '../../api/managed-fields/managers.ts'
 import { managedBy, managersOf, recordedManagers } from '../../api/managed-fields/managers.ts'
 import type { KubeObject, ObjectMeta, Uid } from '../../api/objects.ts'

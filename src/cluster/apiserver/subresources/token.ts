@@ -1,8 +1,8 @@
 // POST serviceaccounts/<name>/token: a token as kubelets and `kubectl create token` ask for one. Models
 // registry/core/serviceaccount/storage/token.go; of the objects that a token can be bound to, it knows Pods.
 
+import { isJsonObject, isTextArray } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { isJsonObject, isTextArray } from '../../../linux/encodings/json.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'
 import { AUDIENCE, boundToken } from '../../api/account-token.ts'
 import type { HttpResponse } from '../../api/http.ts'

@@ -3,10 +3,10 @@
 
 import type { CowMap } from '../../../kernel/collections/cow-map.ts'
 import { cowMap, prefixEnd } from '../../../kernel/collections/cow-map.ts'
+import { asJson, deepEqual } from '../../../kernel/json.ts'
 import { micros } from '../../../kernel/micros.ts'
 import { deepFreeze } from '../../../kernel/plain-data.ts'
 import type { Context, Delivery, ProcessDefinition, ProcessId } from '../../../kernel/process.ts'
-import { asJson, deepEqual } from '../../../linux/encodings/json.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'
 import type { HttpRequest, WatchEvent } from '../../api/http.ts'
 import type { ApiMessage, RequestMessage } from '../../api/messages.ts'

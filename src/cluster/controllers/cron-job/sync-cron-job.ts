@@ -1,9 +1,9 @@
 // One pass over a CronJob: it checks its Jobs, creates the next one if it is due, and schedules the next pass. Models
 // syncCronJob of pkg/controller/cronjob/cronjob_controllerv2.go.
 
+import type { Open } from '../../../kernel/json.ts'
+import { deepEqual } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
-import type { Open } from '../../../linux/encodings/json.ts'
-import { deepEqual } from '../../../linux/encodings/json.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'
 import { parseSchedule } from '../../api/cron/schedule.ts'
 import { timeZone } from '../../api/cron/time-zone.ts'

@@ -1,7 +1,7 @@
 // The conditions of a Deployment and the status they belong to. Models pkg/controller/deployment/progress.go and the
 // status part of sync.go.
 
-import type { Open } from '../../../linux/encodings/json.ts'
+import type { Open } from '../../../kernel/json.ts'
 import { formatTime, parseTime } from '../../../linux/encodings/time.ts'
 import { findCondition } from '../../api/conditions.ts'
 import type { Deployment, DeploymentCondition, DeploymentStatus, ReplicaSet } from '../../api/objects.ts'

@@ -1,7 +1,7 @@
 // Updates the status of one PodDisruptionBudget. Models trySync of pkg/controller/disruption/disruption.go.
 
+import { semanticEqual } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { semanticEqual } from '../../../linux/encodings/json.ts'
 import { formatTime, parseTime } from '../../../linux/encodings/time.ts'
 import { goSelector } from '../../api/formats/go-value.ts'
 import { scaledValue } from '../../api/formats/int-or-string.ts'

@@ -1,8 +1,8 @@
 // Reconciles one HorizontalPodAutoscaler: measures, computes the replicas, and scales. Models reconcileAutoscaler of
 // pkg/controller/podautoscaler/horizontal.go.
 
+import { semanticEqual } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { semanticEqual } from '../../../linux/encodings/json.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'
 import { setCondition } from '../../api/conditions.ts'
 import type { KubeObject } from '../../api/objects.ts'

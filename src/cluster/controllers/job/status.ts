@@ -2,7 +2,7 @@
 // counted after that. So each Pod is counted once, even if the controller crashes in between. Models
 // trackJobStatusAndRemoveFinalizers.
 
-import type { Open } from '../../../linux/encodings/json.ts'
+import type { Open } from '../../../kernel/json.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'
 import { findCondition, isConditionTrue } from '../../api/conditions.ts'
 import {

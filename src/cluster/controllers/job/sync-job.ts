@@ -1,8 +1,8 @@
 // One pass over a Job: it decides if the Job is finished, creates or deletes Pods, and updates the status. Models syncJob of
 // pkg/controller/job/job_controller.go.
 
+import { deepEqual } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { deepEqual } from '../../../linux/encodings/json.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'
 import type { Job } from '../../apiserver/kinds/job.ts'
 import { JOBS } from '../../apiserver/kinds/job.ts'

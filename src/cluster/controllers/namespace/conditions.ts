@@ -1,6 +1,6 @@
 // The conditions of a terminating Namespace. Models pkg/controller/namespace/deletion/status_condition_utils.go.
 
-import { deepEqual } from '../../../linux/encodings/json.ts'
+import { deepEqual } from '../../../kernel/json.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'
 import type { Namespace } from '../../api/objects.ts'
 

@@ -1,8 +1,8 @@
 // The taints that show a node's problems, and the way they are written. Models pkg/controller/util/node/controller_utils.go
 // (SwapNodeControllerTaint) and the condition tables of node_lifecycle_controller.go.
 
+import { own } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { own } from '../../../linux/encodings/json.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'
 import { findCondition } from '../../api/conditions.ts'
 import type { Node, Taint } from '../../api/objects.ts'

@@ -1,8 +1,8 @@
 // Handles a claim: binds it to the best volume, asks a provisioner for one, or waits for a Pod. Models syncUnboundClaim and
 // syncBoundClaim of pv_controller.go.
 
+import { deepEqual, extended } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { deepEqual, extended } from '../../../linux/encodings/json.ts'
 import { compareQuantities, quantity } from '../../api/formats/quantity.ts'
 import { PODS } from '../../api/resources.ts'
 import { bestVolume, mismatch } from '../../api/volumes/matching.ts'

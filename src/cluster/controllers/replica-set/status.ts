@@ -1,8 +1,8 @@
 // The status of a ReplicaSet, computed from its Pods. Models
 // pkg/controller/replicaset/replica_set_utils.go.
 
-import type { Open } from '../../../linux/encodings/json.ts'
-import { deepEqual } from '../../../linux/encodings/json.ts'
+import type { Open } from '../../../kernel/json.ts'
+import { deepEqual } from '../../../kernel/json.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'
 import { findCondition, removeCondition, setCondition } from '../../api/conditions.ts'
 import type { Pod, ReplicaSetCondition, ReplicaSetStatus } from '../../api/objects.ts'

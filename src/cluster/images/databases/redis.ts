@@ -1,5 +1,5 @@
 // Answers the Redis commands that people try first: strings, lists, and the configuration. Pure.
-import { isJsonObject, isTextArray } from '../../../linux/encodings/json.ts'
+import { isJsonObject, isTextArray } from '../../../kernel/json.ts'
 import { globPattern, PatternError } from '../../../linux/shell/pattern.ts'
 import type { Reply } from '../../../linux/shell/programs/databases/protocol.ts'
 

@@ -1,6 +1,6 @@
 // Forwards requests by the HTTPRoutes of a gateway, as its controller has written them down. Leaves out matches by query, mirrors and certificates.
 
-import { parseJson } from '../../../linux/encodings/json.ts'
+import { parseJson } from '../../../kernel/json.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../../linux/sockets/requests.ts'
 import type { Service } from '../../api/objects.ts'
 import type { GatewayRules, ServedRule } from '../../images/gateway/objects.ts'

@@ -1,9 +1,9 @@
 // Collects the tables of a machine's kernel from what their writers have left: kube-proxy, the CNI plugin, flanneld and Docker. The
 // tables stay in force while their writers are down.
 
+import { deepEqual } from '../../../kernel/json.ts'
 import type { Context } from '../../../kernel/process.ts'
 import { processId } from '../../../kernel/process.ts'
-import { deepEqual } from '../../../linux/encodings/json.ts'
 import { tupleKey } from '../../../linux/network/packet.ts'
 import { DNS_ADDRESS } from '../../api/kubelet-config.ts'
 import { addressOfMachine, DOCKER_HOST } from '../../api/machine-names.ts'

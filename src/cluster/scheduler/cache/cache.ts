@@ -5,7 +5,7 @@
 import { assert } from '../../../kernel/assert.ts'
 import type { CowMap } from '../../../kernel/collections/cow-map.ts'
 import { cowMap } from '../../../kernel/collections/cow-map.ts'
-import { deepEqual } from '../../../linux/encodings/json.ts'
+import { deepEqual } from '../../../kernel/json.ts'
 import type { Node, Pod } from '../../api/objects.ts'
 import { hasAffinity } from '../framework/affinity-terms.ts'
 import type { NodeInfo, SchedulableNode } from '../framework/node-info.ts'

@@ -2,7 +2,7 @@
 // goes, so that the list of them is the scheduler's snapshot, and a checkpoint shares them.
 
 import { memoize } from '../../../kernel/collections/memoize.ts'
-import { own, setMember } from '../../../linux/encodings/json.ts'
+import { own, setMember } from '../../../kernel/json.ts'
 import { unitValue } from '../../api/formats/quantity.ts'
 import type { ContainerImage, Node, Taint } from '../../api/objects.ts'
 import { withMarksOf } from './label-marks.ts'

@@ -1,7 +1,7 @@
 // A Pod with what the plugins need of it, worked out once. Models framework.PodInfo.
 
+import { deepEqual } from '../../../kernel/json.ts'
 import { deepFreeze } from '../../../kernel/plain-data.ts'
-import { deepEqual } from '../../../linux/encodings/json.ts'
 import type { Container, Labels, Pod } from '../../api/objects.ts'
 import type { PodRequests } from './resources.ts'
 import { heldSpec, podRequests } from './resources.ts'

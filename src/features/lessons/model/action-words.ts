@@ -1,7 +1,7 @@
 // Texts of the lesson's button, which names its effect on the cluster.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import type { NetworkModes } from '../../../cluster/network-modes.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 
 /** The button's text if the same action affects several machines. */
 export const forMore = (label: LocalizedText, target: string, others: readonly string[]): LocalizedText =>

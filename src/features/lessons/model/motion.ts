@@ -1,9 +1,9 @@
 // The timing of a lesson step: each hop's time on the screen, and the virtual time for each millisecond. Only one thing moves at
 // a time. A step takes 2 to 8 seconds, or at most 3 if an earlier lesson has taught it.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { isRequest } from '../../../cluster/api/messages.ts'
 import type { TrafficAnswer, TrafficRequest } from '../../../cluster/network/traffic.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import type { Delivery, Message } from '../../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../../kernel/trace.ts'
 import { isMessage } from '../../../kernel/trace.ts'

@@ -1,7 +1,7 @@
 // Grades the steps of an exercise. The author's check script decides: its exit code says if a step is done, and its output says
 // how much is missing.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import type { OutputView } from '../../../session/protocol/calls.ts'
 import type { CheckView } from '../../../session/protocol/exercise-view.ts'
 import type { Session } from '../../../session/session.ts'

@@ -1,7 +1,7 @@
 // An exercise in an open session: its pages, their set-up, and their checks. The session records each as a command, so the
 // reader can go back to before any of them.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { CommandOutput } from '../../../session/commands/command-output.ts'
 import type { SessionCommand } from '../../../session/commands/commands.ts'
 import { CommandError } from '../../../session/commands/commands.ts'

@@ -1,6 +1,7 @@
 // A case is one manifest with one mistake, sent as a creation or as an update of the valid object.
+
+import { asJson } from '../../../kernel/json.ts'
 import { advanceStream, hashString, streamValue } from '../../../kernel/random.ts'
-import { asJson } from '../../../linux/encodings/json.ts'
 import type { Manifest } from './corpus.ts'
 import type { Mistake } from './mistakes.ts'
 import { mistakesIn } from './mistakes.ts'

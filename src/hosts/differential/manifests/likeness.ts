@@ -1,6 +1,6 @@
 // Says in which respects two servers' answers to one case differ.
-import type { Json } from '../../../linux/encodings/json.ts'
-import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
+import type { Json } from '../../../kernel/json.ts'
+import { isJsonArray, isJsonObject } from '../../../kernel/json.ts'
 import type { Outcome } from './player.ts'
 import { isAccepted } from './player.ts'
 

@@ -1,6 +1,6 @@
 // The mistakes that people make in a manifest, one at a time.
-import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { isJsonArray, isJsonObject, withoutMember } from '../../../linux/encodings/json.ts'
+import type { Json, JsonObject } from '../../../kernel/json.ts'
+import { isJsonArray, isJsonObject, withoutMember } from '../../../kernel/json.ts'
 
 type Step = string | number
 

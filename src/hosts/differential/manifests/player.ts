@@ -1,7 +1,7 @@
 // Sends cases to one apiserver, as dry runs with strict field validation, so that no case changes what the next one meets.
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { asJson, isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
+import type { Json, JsonObject } from '../../../kernel/json.ts'
+import { asJson, isJsonArray, isJsonObject } from '../../../kernel/json.ts'
 import type { ApiAnswer, RequestOptions } from '../api-client.ts'
 import type { Case } from './cases.ts'
 import type { Manifest } from './corpus.ts'

@@ -1,6 +1,6 @@
 // The Services whose rules are compared. Each has fixed addresses and ports, and an EndpointSlice that is written by hand, so the
 // recorded rules stay valid when the simulation's random choices change.
-import type { JsonObject } from '../../../linux/encodings/json.ts'
+import type { JsonObject } from '../../../kernel/json.ts'
 import type { ApiClient } from '../api-client.ts'
 
 /** The node whose rules are compared. */

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'yaml'
 import { applyMergePatch } from '../../../cluster/api/patches/merge-patch.ts'
-import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
+import type { Json, JsonObject } from '../../../kernel/json.ts'
 import type { RequestOptions } from '../api-client.ts'
 
 /**

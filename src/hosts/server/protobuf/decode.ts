@@ -1,7 +1,7 @@
 // Decodes Kubernetes' protobuf, which typed Go clients send, into JSON. Answers are always JSON, which the same clients
 // accept.
-import type { Json } from '../../../linux/encodings/json.ts'
-import { setMember } from '../../../linux/encodings/json.ts'
+import type { Json } from '../../../kernel/json.ts'
+import { setMember } from '../../../kernel/json.ts'
 import { WIRE_TYPES } from './wire-types.generated.ts'
 
 export const CONTENT_PROTOBUF = 'application/vnd.kubernetes.protobuf'

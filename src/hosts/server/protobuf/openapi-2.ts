@@ -1,7 +1,7 @@
 // Encodes OpenAPI 2 as protobuf, the only form that Go clients request. It tells them which kinds exist, and that the server
 // validates fields itself. Leaves out the schemas of kinds, which the same clients read from OpenAPI 3.
-import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
+import type { Json, JsonObject } from '../../../kernel/json.ts'
+import { isJsonArray, isJsonObject } from '../../../kernel/json.ts'
 
 export const CONTENT_OPENAPI_2 = 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf'
 

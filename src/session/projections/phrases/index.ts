@@ -1,8 +1,8 @@
 // The phrase book: words for the facts that controllers record. Each fact has one entry, and all views read it. The labels of
 // the sequence view are in `labels.ts`, because that view is loaded lazily.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import type { ControllerFact } from '../../../cluster/controllers/shared/controller-facts.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { CLUSTER, DEPENDENTS, NAMESPACES } from './cluster.ts'
 import { GLANCES } from './glances.ts'
 import { NODES } from './nodes.ts'

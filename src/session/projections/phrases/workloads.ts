@@ -1,11 +1,11 @@
 // Phrases for facts about replicas, rollouts, Jobs and scaling.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import type {
   JobFact,
   ScalingFact,
   WorkloadFact,
 } from '../../../cluster/controllers/shared/controller-facts.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import type { Phrases } from './phrase.ts'
 import { text } from './phrase.ts'
 

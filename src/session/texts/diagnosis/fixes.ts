@@ -1,6 +1,6 @@
 // The fixes for root causes: the words of each button, and what it does.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import type { Fix } from '../../diagnosis/problem-view.ts'
 import { kubectlName, parseSubject } from '../../diagnosis/subject.ts'
 import { text } from '../../projections/phrases/phrase.ts'

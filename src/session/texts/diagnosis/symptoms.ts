@@ -1,6 +1,6 @@
 // Symptoms: what a user or a client notices. Each is the heading of a tree.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { text } from '../../projections/phrases/phrase.ts'
 import type { ProblemEntries } from './entry.ts'
 

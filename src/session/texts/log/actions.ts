@@ -1,7 +1,7 @@
 // The lines for actions, such as "You scaled Deployment web to 5". A command's line comes from the objects that it has written.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { faults } from '../../../cluster/faults/index.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { isCommand } from '../../../tools/kubectl/command-line.ts'
 import { parseSubject } from '../../diagnosis/subject.ts'
 import type { ActionEntry } from '../../log/action.ts'

@@ -1,6 +1,6 @@
 // The log's sentences about components, their Leases, and etcd.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { text } from '../../projections/phrases/phrase.ts'
 import { quoted } from './actions.ts'
 import { refusalText } from './refusals.ts'

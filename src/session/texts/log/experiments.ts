@@ -1,6 +1,6 @@
 // The labels of the buttons that offer an experiment.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { text } from '../../projections/phrases/phrase.ts'
 export const EXPERIMENTS = {
   run: () => text('Run 3 copies of nginx', '运行 3 个 nginx'),

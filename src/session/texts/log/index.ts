@@ -1,6 +1,6 @@
 // The sentences of the log in both languages, by the kind of fact. A new family gets a line here.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { parseSubject } from '../../diagnosis/subject.ts'
 import type { LogLine } from '../../log/log-view.ts'
 import { text } from '../../projections/phrases/phrase.ts'

@@ -1,7 +1,7 @@
 // Plain words for the reasons of refused commands: a table of kubectl's error messages.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { verbOf } from '../../log/command-verbs.ts'
 import { text } from '../../projections/phrases/phrase.ts'
 

@@ -1,6 +1,6 @@
 // Names for several objects of different kinds in one sentence.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { parseSubject } from '../../diagnosis/subject.ts'
 import { same, text } from '../../projections/phrases/phrase.ts'
 import { listOf, listOfTexts } from '../../protocol/names.ts'

@@ -1,6 +1,6 @@
 // The log's sentences about the work of controllers.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { same, text } from '../../projections/phrases/phrase.ts'
 import { refusalText } from './refusals.ts'
 import { quoting, thingsOf } from './things.ts'

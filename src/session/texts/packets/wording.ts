@@ -1,7 +1,7 @@
 // The shape of a step's texts in the Packet view, and the facts from which they are made.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
 import type { Hop, Passage } from '../../../cluster/network/datapath/hops.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import type { Packet } from '../../../linux/network/packet.ts'
 import type { RequestOutcome } from '../../packets/request-outcome.ts'
 import type { AddressOwner, PacketStep } from '../../protocol/packet-view.ts'

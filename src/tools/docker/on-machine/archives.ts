@@ -1,8 +1,8 @@
 // `podman save` and `docker load`: an image as a file, in Docker's format or in that of the Open Container Initiative. The archive has the
 // members that real ones have, and the length that real layers would give it.
 
+import { parseJson } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { parseJson } from '../../../linux/encodings/json.ts'
 import { joinPath, makePath, parentOf } from '../../../linux/files/files.ts'
 import { readAt } from '../../../linux/shell/file-steps.ts'
 import type { Run } from '../../../linux/shell/program.ts'

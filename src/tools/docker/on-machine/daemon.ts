@@ -2,9 +2,9 @@
 // Models how dockerd merges its flags with `daemon.json`; other settings have no effect.
 
 import { DOCKER_GROUP } from '../../../cluster/api/docker-engine.ts'
+import type { Json } from '../../../kernel/json.ts'
+import { isJsonObject } from '../../../kernel/json.ts'
 import type { Micros } from '../../../kernel/micros.ts'
-import type { Json } from '../../../linux/encodings/json.ts'
-import { isJsonObject } from '../../../linux/encodings/json.ts'
 import type { Files, FileTree } from '../../../linux/files/files.ts'
 import { treeOf } from '../../../linux/files/files.ts'
 

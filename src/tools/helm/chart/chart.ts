@@ -1,8 +1,8 @@
 // A chart: the files of a folder or an archive, read as Helm reads them. Models chart/loader/load.go and chart/metadata.go.
 
+import type { JsonObject } from '../../../kernel/json.ts'
+import { isJsonObject } from '../../../kernel/json.ts'
 import { textOfBytes } from '../../../linux/encodings/byte-text.ts'
-import type { JsonObject } from '../../../linux/encodings/json.ts'
-import { isJsonObject } from '../../../linux/encodings/json.ts'
 import { byBytes } from '../../../linux/files/files.ts'
 import { membersOf } from '../../../linux/shell/programs/tar-format.ts'
 import { uncompressed } from '../../../linux/shell/programs/text/gzip.ts'

@@ -1,8 +1,8 @@
 // Splits rendered files into objects, hooks and notes, and puts the objects in the order in which they are created. Models
 // pkg/releaseutil.
 
-import type { Json } from '../../../linux/encodings/json.ts'
-import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
+import type { Json } from '../../../kernel/json.ts'
+import { isJsonArray, isJsonObject } from '../../../kernel/json.ts'
 import { byBytes } from '../../../linux/files/files.ts'
 import { YamlRefusal } from '../../shared/bounded-yaml.ts'
 import { members, text } from '../../shared/fields.ts'

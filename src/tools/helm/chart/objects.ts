@@ -1,7 +1,7 @@
 // The objects that templates see beside their values: `.Chart`, `.Files` and `.Capabilities`.
 
+import { own, setMember } from '../../../kernel/json.ts'
 import { encodeBase64 } from '../../../linux/encodings/base64.ts'
-import { own, setMember } from '../../../linux/encodings/json.ts'
 import { baseName } from '../../../linux/files/files.ts'
 import { literally, readPattern } from '../../../linux/shell/pattern.ts'
 import { GoStruct } from '../../go-template/execution.ts'

@@ -1,8 +1,8 @@
 // Validates values against the chart's `values.schema.json`. It supports the common keywords of JSON Schema, and words errors
 // like gojsonschema.
 
-import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { deepEqual, isJsonArray, isJsonObject, own, parseJson } from '../../../linux/encodings/json.ts'
+import type { Json, JsonObject } from '../../../kernel/json.ts'
+import { deepEqual, isJsonArray, isJsonObject, own, parseJson } from '../../../kernel/json.ts'
 import { PatternError, readPattern } from '../../../linux/shell/pattern.ts'
 import type { GoMap } from '../../go-template/value.ts'
 import { isGoMap, jsonOf } from '../../go-template/value.ts'

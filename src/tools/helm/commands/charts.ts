@@ -1,7 +1,7 @@
 // The commands for the user's own charts: create, package, show and dependency.
 
+import type { Json, JsonObject } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
-import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { joinPath, makePath, parentOf } from '../../../linux/files/files.ts'
 import { archived, packed } from '../../../linux/shell/programs/tar-format.ts'
 import { compressed } from '../../../linux/shell/programs/text/gzip.ts'

@@ -1,7 +1,7 @@
 // The commands that read releases: list, status, history and get.
 
+import type { Json } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
-import type { Json } from '../../../linux/encodings/json.ts'
 import { formatMicroTime } from '../../../linux/encodings/time.ts'
 import { byBytes } from '../../../linux/files/files.ts'
 import { PatternError, readPattern } from '../../../linux/shell/pattern.ts'

@@ -1,8 +1,8 @@
 // `helm repo`, `helm search` and `helm pull`: the commands for published charts.
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
+import type { JsonObject } from '../../../kernel/json.ts'
 import { bytesOfText } from '../../../linux/encodings/byte-text.ts'
-import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { formatMicroTime } from '../../../linux/encodings/time.ts'
 import type { Files } from '../../../linux/files/files.ts'
 import { byBytes, joinPath, makePath, parentOf } from '../../../linux/files/files.ts'

@@ -3,8 +3,8 @@
 
 import { PODS, resourcePath } from '../../../cluster/api/resources.ts'
 import { api } from '../../../cluster/client/index.ts'
+import type { JsonObject } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
-import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { joinPath, makePath, parentOf, tryFiles } from '../../../linux/files/files.ts'
 import { step } from '../../../linux/shell/system.ts'
 import { print } from '../../shared/effects.ts'

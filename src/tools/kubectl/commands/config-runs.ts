@@ -1,9 +1,9 @@
 // The subcommands of `kubectl config`. They show and change kubeconfig files. Models kubectl/pkg/cmd/config.
 
+import type { Json, JsonObject } from '../../../kernel/json.ts'
+import { isJsonObject } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
 import { encodeBase64 } from '../../../linux/encodings/base64.ts'
-import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { isJsonObject } from '../../../linux/encodings/json.ts'
 import { joinPath } from '../../../linux/files/files.ts'
 import { step } from '../../../linux/shell/system.ts'
 import { print } from '../../shared/effects.ts'

@@ -2,8 +2,8 @@
 
 import { EVENTS, resourcePath } from '../../../cluster/api/resources.ts'
 import { api } from '../../../cluster/client/index.ts'
+import type { JsonObject } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
-import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { parseTime } from '../../../linux/encodings/time.ts'
 import { nextEvent, now, openWatch, print, printError } from '../../shared/effects.ts'
 import { apiFailure, failure } from '../../shared/failure.ts'

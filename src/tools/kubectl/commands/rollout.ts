@@ -2,8 +2,8 @@
 // polymorphichelpers.
 
 import type { KubeObject } from '../../../cluster/api/objects.ts'
+import type { JsonObject } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
-import type { JsonObject } from '../../../linux/encodings/json.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'
 import { now, print } from '../../shared/effects.ts'
 import { failure } from '../../shared/failure.ts'

@@ -3,8 +3,8 @@
 
 import { formatAge } from '../../../cluster/api/formats/duration.ts'
 import { signingState } from '../../../cluster/apiserver/kinds/index.ts'
+import type { Json, JsonObject } from '../../../kernel/json.ts'
 import { decodeBase64 } from '../../../linux/encodings/base64.ts'
-import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
 import { attributesOf, parseRequest } from '../../../linux/encodings/x509.ts'
 import { compareTexts, integer, items, members, text } from '../../shared/fields.ts'
 import type { Describer } from './describer.ts'

@@ -1,6 +1,6 @@
 // Volumes in the descriptions of Pods and Pod templates. Models describeVolumes of kubectl/pkg/describe. Among the types with
 // external storage, only claims are described in detail.
-import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
+import type { Json, JsonObject } from '../../../kernel/json.ts'
 import { at, items, text } from '../../shared/fields.ts'
 import { line } from './sheet.ts'
 

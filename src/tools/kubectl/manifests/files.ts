@@ -1,5 +1,5 @@
 // The files for a command line, by relative or absolute path: `web.yaml`, `../base` or `/tmp/web.yaml`.
-import { own } from '../../../linux/encodings/json.ts'
+import { own } from '../../../kernel/json.ts'
 import { joinPath } from '../../../linux/files/files.ts'
 import { globPattern } from '../../../linux/shell/pattern.ts'
 

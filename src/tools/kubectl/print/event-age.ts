@@ -1,6 +1,6 @@
 // The age of things and of events, as kubectl prints it.
 import { formatAge } from '../../../cluster/api/formats/duration.ts'
-import type { JsonObject } from '../../../linux/encodings/json.ts'
+import type { JsonObject } from '../../../kernel/json.ts'
 import { parseTime } from '../../../linux/encodings/time.ts'
 import { integer, text } from '../../shared/fields.ts'
 

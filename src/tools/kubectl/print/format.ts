@@ -2,8 +2,8 @@
 
 import { withManagedFields } from '../../../cluster/api/managed-fields/managers.ts'
 import { parseGroupVersion } from '../../../cluster/api/objects.ts'
-import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
+import type { Json, JsonObject } from '../../../kernel/json.ts'
+import { isJsonArray, isJsonObject } from '../../../kernel/json.ts'
 import { failure } from '../../shared/failure.ts'
 import { items, json, text } from '../../shared/fields.ts'
 import type { FlagSpec } from '../../shared/flags.ts'

@@ -3,8 +3,8 @@
 
 import { formatAge } from '../../../cluster/api/formats/duration.ts'
 import { goText } from '../../../cluster/api/formats/go-value.ts'
-import type { Json, JsonObject } from '../../../linux/encodings/json.ts'
-import { isJsonArray, isJsonObject } from '../../../linux/encodings/json.ts'
+import type { Json, JsonObject } from '../../../kernel/json.ts'
+import { isJsonArray, isJsonObject } from '../../../kernel/json.ts'
 import { parseTime } from '../../../linux/encodings/time.ts'
 import { items, members, text } from '../../shared/fields.ts'
 import { alignTabs, TABLE_TABS } from '../../shared/print/tab-writer.ts'

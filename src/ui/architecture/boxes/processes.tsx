@@ -1,6 +1,6 @@
 // The programs: kube-apiserver, its clients with what they watch and what they have just done, and the small ones on a node.
 
-import type { Language } from '../../../cluster/api/localized-text.ts'
+import type { Language } from '../../../kernel/localized-text.ts'
 import type { StepId } from '../../../session/protocol/creation-steps.ts'
 import type { CreationView, DecisionView, ProcessView } from '../../../session/protocol/views.ts'
 import { refusalOf, roomOf } from '../../cluster-state/node-decision.ts'

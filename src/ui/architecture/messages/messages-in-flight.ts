@@ -2,7 +2,7 @@
 // tickets, a lesson's motion, the other messages in flight, and the look back at step 0.
 
 import { useCallback } from 'react'
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import type { StepId } from '../../../session/protocol/creation-steps.ts'
 import type { CreationView, Hop, MessageLabel, Ticket } from '../../../session/protocol/views.ts'
 import { lacksMajority } from '../../cluster-state/etcd-state.ts'

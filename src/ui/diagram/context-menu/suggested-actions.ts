@@ -1,6 +1,6 @@
 // The two or three suggested actions for an item: those that a user would try without having read the list of faults.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import type { ServiceRequests, StageView, Subject } from '../../../session/protocol/views.ts'
 import type { PossibleFault } from './menu-state.ts'
 

@@ -1,6 +1,6 @@
 // Selects the packets to draw at a moment, and computes their places from the frame's flights and the virtual time. Pure.
 
-import type { Language } from '../../../cluster/api/localized-text.ts'
+import type { Language } from '../../../kernel/localized-text.ts'
 import type { Flight } from '../../../session/protocol/frame.ts'
 import type { Path, Point } from '../layout/geometry.ts'
 import { pointAlong } from '../layout/geometry.ts'

@@ -1,6 +1,6 @@
 // The texts of the checks' panel and light. Both are shown only when the checks are loaded, so the texts load with the checks
 // and not with the page.
-import type { Language } from '../../../cluster/api/localized-text.ts'
+import type { Language } from '../../../kernel/localized-text.ts'
 import type { Texts } from '../../i18n/texts.ts'
 import { useLanguage } from '../../i18n/use-texts.ts'
 

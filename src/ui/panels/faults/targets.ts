@@ -1,6 +1,6 @@
 // The possible targets of a fault at the moment, and its parameters as fields of a form.
 
-import type { LocalizedText } from '../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import type { FaultEntry } from '../../../session/protocol/calls.ts'
 import type { Flight } from '../../../session/protocol/frame.ts'
 import type { StageView } from '../../../session/protocol/views.ts'

@@ -1,6 +1,6 @@
 // Validation of metadata, the same for every kind. Models apimachinery/pkg/api/validation/objectmeta.go.
 
-import { deepEqual, semanticEqual } from '../../../../linux/encodings/json.ts'
+import { deepEqual, semanticEqual } from '../../../../kernel/json.ts'
 import { utf8Length } from '../../../../linux/encodings/utf8.ts'
 import { isDNS1123Label, isQualifiedName } from '../../../api/formats/name-formats.ts'
 import type { KubeObject, Labels, OwnerReference } from '../../../api/objects.ts'

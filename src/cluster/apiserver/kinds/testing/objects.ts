@@ -1,6 +1,6 @@
 // Objects for the tests of kinds, as the apiserver sees them after decoding and defaulting.
 
-import type { Json } from '../../../../linux/encodings/json.ts'
+import type { Json } from '../../../../kernel/json.ts'
 import type { KubeObject } from '../../../api/objects.ts'
 import { decode } from '../../../api/schema/decode.ts'
 import { fieldErrorText } from '../../../api/schema/field-errors.ts'

@@ -3,11 +3,11 @@
 // follow from the simulated process, so only a proxy gets a packet. A readiness annotation on the Pod counts like a probe
 // if the container has none.
 
+import { own } from '../../../../kernel/json.ts'
 import { micros } from '../../../../kernel/micros.ts'
 import { deepFreeze } from '../../../../kernel/plain-data.ts'
 import type { Context, Message, ProcessId } from '../../../../kernel/process.ts'
 import type { Task } from '../../../../kernel/task.ts'
-import { own } from '../../../../linux/encodings/json.ts'
 import type { NetworkRequest } from '../../../../linux/sockets/requests.ts'
 import { formatDuration } from '../../../api/formats/duration.ts'
 import { holds, named } from '../../../api/frozen-lists.ts'

@@ -2,10 +2,10 @@
 // reads the Lease again after a failed attempt. Nearly every attempt succeeds, and little else happens in a large cluster at
 // rest, so the first attempt is a request without a task.
 
+import { extended } from '../../../../kernel/json.ts'
 import { micros, seconds } from '../../../../kernel/micros.ts'
 import type { Context, Message } from '../../../../kernel/process.ts'
 import type { Task } from '../../../../kernel/task.ts'
-import { extended } from '../../../../linux/encodings/json.ts'
 import { formatMicroTime } from '../../../../linux/encodings/time.ts'
 import type { Draft, Lease, Node } from '../../../api/objects.ts'
 import { LEASES, resourcePath } from '../../../api/resources.ts'

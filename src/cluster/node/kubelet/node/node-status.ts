@@ -1,8 +1,8 @@
 // A Node as its kubelet registers and reports it. Pure. Models pkg/kubelet/nodestatus/setters.go: addresses, capacity,
 // machine and version facts, images, and the four conditions with their reasons.
 
+import { deepEqual, deepFreeze, extended } from '../../../../kernel/json.ts'
 import type { Micros } from '../../../../kernel/micros.ts'
-import { deepEqual, deepFreeze, extended } from '../../../../linux/encodings/json.ts'
 import { formatTime } from '../../../../linux/encodings/time.ts'
 import { findCondition } from '../../../api/conditions.ts'
 import { formatQuantity, quantity, subtractQuantities } from '../../../api/formats/quantity.ts'

@@ -2,9 +2,9 @@
 // resources that its node has given it, whatever its spec asks for by now. Upstream keeps those on disk; here a restarted
 // kubelet finds them in the Pod's status. Left out: swap, Windows, exclusive cores. It is lazy: see `lazy-machine.ts`.
 
+import { deepEqual, own } from '../../../../kernel/json.ts'
 import { deepFreeze } from '../../../../kernel/plain-data.ts'
 import type { Context } from '../../../../kernel/process.ts'
-import { deepEqual, own } from '../../../../linux/encodings/json.ts'
 import { formatTime } from '../../../../linux/encodings/time.ts'
 import { unitValue } from '../../../api/formats/quantity.ts'
 import type { Container, Pod, PodCondition, ResourceRequirements } from '../../../api/objects.ts'

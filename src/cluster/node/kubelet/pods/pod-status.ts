@@ -1,9 +1,9 @@
 // The status of a Pod as its kubelet reports it. Pure. Models generateAPIPodStatus and convertToAPIContainerStatuses of
 // pkg/kubelet/kubelet_pods.go; leaves out users and mounts of containers.
 
+import { own } from '../../../../kernel/json.ts'
 import type { Micros } from '../../../../kernel/micros.ts'
 import { deepFreeze } from '../../../../kernel/plain-data.ts'
-import { own } from '../../../../linux/encodings/json.ts'
 import { formatTime } from '../../../../linux/encodings/time.ts'
 import { findCondition } from '../../../api/conditions.ts'
 import { holds, named } from '../../../api/frozen-lists.ts'

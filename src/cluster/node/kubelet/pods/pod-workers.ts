@@ -1,10 +1,10 @@
 // The workers of Pods: one task at a time for each, on the latest state. Models pkg/kubelet/pod_workers.go: a Pod is synced,
 // then terminating, then terminated, and never goes back.
 
+import { deepEqual } from '../../../../kernel/json.ts'
 import { micros, seconds } from '../../../../kernel/micros.ts'
 import { deepFreeze } from '../../../../kernel/plain-data.ts'
 import type { Context, Message } from '../../../../kernel/process.ts'
-import { deepEqual } from '../../../../linux/encodings/json.ts'
 import { formatTime, parseTime } from '../../../../linux/encodings/time.ts'
 import type { Pod } from '../../../api/objects.ts'
 import { isStatic } from '../../../api/static-pods.ts'

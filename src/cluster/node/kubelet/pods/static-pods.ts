@@ -1,11 +1,11 @@
 // Runs the Pods whose manifests lie in the kubelet's directory, with or without an apiserver, and keeps a mirror of each in the API. Models
 // pkg/kubelet/config/file.go and pkg/kubelet/pod/mirror_client.go.
 
+import type { JsonObject } from '../../../../kernel/json.ts'
 import { seconds } from '../../../../kernel/micros.ts'
 import { deepFreeze } from '../../../../kernel/plain-data.ts'
 import type { Context } from '../../../../kernel/process.ts'
 import type { Task } from '../../../../kernel/task.ts'
-import type { JsonObject } from '../../../../linux/encodings/json.ts'
 import { formatTime } from '../../../../linux/encodings/time.ts'
 import { baseName, parentOf } from '../../../../linux/files/files.ts'
 import { hashText } from '../../../api/formats/hash-text.ts'

@@ -1,6 +1,6 @@
 // Wrong characters: copied prompts, quotes and dashes of a text processor, full-width characters of a Chinese keyboard, capitals.
 
-import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../../kernel/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { CommandHint } from './hint.ts'
 import { corrected } from './hint.ts'

@@ -1,8 +1,8 @@
 // Lines that should create something, but don't use kubectl's syntax.
 
-import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { KINDS } from '../../../../cluster/apiserver/kinds/index.ts'
 import { askRegistry } from '../../../../cluster/images/index.ts'
+import type { LocalizedText } from '../../../../kernel/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
 import { COMMANDS } from '../../../../tools/kubectl/commands/index.ts'
 import type { Cluster } from './cluster.ts'

@@ -1,6 +1,6 @@
 // Mistakes in flags: unknown, misspelt, or without a value.
 
-import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../../kernel/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Cluster } from './cluster.ts'
 import { resourceOf } from './cluster.ts'

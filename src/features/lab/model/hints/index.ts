@@ -1,8 +1,8 @@
 // Hints for lines that don't do what the user wanted. Each is an entry in the table of a family, and a new family gets a line here.
 // The first matching entry explains the mistake. All other mistakes in the offered line are corrected silently.
 
-import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
 import { KINDS } from '../../../../cluster/apiserver/kinds/index.ts'
+import type { LocalizedText } from '../../../../kernel/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
 import { isCommand } from '../../../../tools/kubectl/command-line.ts'
 import { commandsIn } from '../../../../tools/shared/first-command.ts'

@@ -1,6 +1,6 @@
 // Lines that should reach a Pod from the user's computer.
 
-import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../../kernel/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Cluster, Thing } from './cluster.ts'
 import { specOf } from './cluster.ts'

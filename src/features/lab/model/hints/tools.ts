@@ -1,6 +1,6 @@
 // Tools for single machines or for other clusters, with their replacements in kubectl.
 
-import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../../kernel/localized-text.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Cluster } from './cluster.ts'
 import type { Finding, Typed } from './hint.ts'

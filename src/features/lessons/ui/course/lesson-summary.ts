@@ -1,6 +1,6 @@
 // The data of a lesson for lists. The build makes it from the scenario, so the list needs no scenario file.
 
-import type { Language, LocalizedText } from '../../../../cluster/api/localized-text.ts'
+import type { Language, LocalizedText } from '../../../../kernel/localized-text.ts'
 
 export interface LessonSummary {
   readonly name: string

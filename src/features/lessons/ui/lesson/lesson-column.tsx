@@ -1,7 +1,7 @@
 // The lesson column beside the stage: the progress, the step's text with its proof, and one button. During a motion, the column
 // only says which component does what.
 
-import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../../kernel/localized-text.ts'
 import '../../../../ui/column/reading-column.css'
 import type { ReactNode } from 'react'
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'

@@ -4,7 +4,7 @@
 import type { ReactNode } from 'react'
 import { useEffect, useMemo } from 'react'
 import { create } from 'zustand'
-import type { Language } from '../../../../cluster/api/localized-text.ts'
+import type { Language } from '../../../../kernel/localized-text.ts'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { useLanguage } from '../../../../ui/i18n/use-texts.ts'
 import { useView } from '../../../../ui/store/view.ts'

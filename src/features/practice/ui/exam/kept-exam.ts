@@ -1,7 +1,7 @@
 // Saves an exam as text in localStorage. The exam continues after a reload or in another tab, and its clock keeps running
 // meanwhile. Storage may hold invalid data, so each value is checked.
 
-import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../../kernel/localized-text.ts'
 import { keep, readKept } from '../../../../ui/store/storage.ts'
 import type { Track } from './tracks.ts'
 import { isTrack } from './tracks.ts'

@@ -1,6 +1,6 @@
 // The column beside the story of an incident: its duration and its cost, the reader's fix, and a short fix.
 
-import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../../kernel/localized-text.ts'
 import { LEVELS } from '../../../../session/protocol/incident-request.ts'
 import '../../../../ui/column/reading-column.css'
 import './incident.css'

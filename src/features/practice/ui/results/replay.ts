@@ -1,7 +1,7 @@
 // Replays the students' records, one after the other, and keeps the outcomes.
 
 import { useEffect, useState } from 'react'
-import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../../kernel/localized-text.ts'
 import type { ReplayReport } from '../../../../session/protocol/replay-report.ts'
 import type { Cause, CheckView, CommandView, IncidentView } from '../../../../session/protocol/views.ts'
 import { parseAddress } from '../../../../ui/page-frame/page-address.ts'

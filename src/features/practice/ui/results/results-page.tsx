@@ -1,6 +1,6 @@
 // For teachers: replays the results of students. A single result is shown line by line, and several are shown as a table.
 
-import type { LocalizedText } from '../../../../cluster/api/localized-text.ts'
+import type { LocalizedText } from '../../../../kernel/localized-text.ts'
 import { LanguageSwitch, ThemeSwitch } from '../../../../ui/page-frame/switches.tsx'
 import '../../../../ui/design/tokens.css'
 import '../../../../ui/design/base.css'
