@@ -23,8 +23,12 @@ export function run(cluster: Cluster, line: string, input = '', variables = {}):
   const env = {
     ...process.env,
     ...variables,
-    ...{ HOME: home, KUBECONFIG: cluster.kubeconfig, PATH: `${CLIENTS}:${process.env.PATH}` },
-    ...{ HELM_CACHE_HOME: home, HELM_CONFIG_HOME: home, HELM_DATA_HOME: home },
+    HOME: home,
+    KUBECONFIG: cluster.kubeconfig,
+    PATH: `${CLIENTS}:${process.env.PATH}`,
+    HELM_CACHE_HOME: home,
+    HELM_CONFIG_HOME: home,
+    HELM_DATA_HOME: home,
   }
   return new Promise((resolve) => {
     const options = { env, cwd: home, timeout: PATIENCE_MILLIS, maxBuffer: 64 * 1024 * 1024 }

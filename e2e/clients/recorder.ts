@@ -44,11 +44,16 @@ export async function record(cluster: Cluster, administrator: Administrator): Pr
     const contentType = headers['content-type']
     if (!discovered.has(url))
       noted.push({
-        ...{ after: '0', status, method, url: url.replace(/hash=\w+&?/, ''), contentType },
+        after: '0',
+        status,
+        method,
+        url: url.replace(/hash=\w+&?/, ''),
+        contentType,
         accept: (headers.accept ?? '*/*').replaceAll(' ', ''),
         body: body.length === 0 ? undefined : bodyText(body, contentType ?? ''),
         from: isAdministrator ? undefined : (headers.authorization ?? 'nobody'),
-        ...{ says: failureIn(status, said?.toString() ?? ''), warns: answer.headers.warning },
+        says: failureIn(status, said?.toString() ?? ''),
+        warns: answer.headers.warning,
       })
     if (DISCOVERY.test(url)) discovered.add(url)
     response.writeHead(status, answer.headers)

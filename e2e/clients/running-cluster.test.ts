@@ -43,10 +43,13 @@ test('a watch gets its events in the version that it asked for, in order', async
   const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
   const clientConfig = { url: `${webhooks.url}/convert`, caBundle: webhooks.caBundle }
   const definition = {
-    ...{ apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition' },
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
     metadata: { name: 'doors.example.com' },
     spec: {
-      ...{ group: 'example.com', scope: 'Namespaced', names: { plural: 'doors', kind: 'Door' } },
+      group: 'example.com',
+      scope: 'Namespaced',
+      names: { plural: 'doors', kind: 'Door' },
       conversion: { strategy: 'Webhook', webhook: { conversionReviewVersions: ['v1'], clientConfig } },
       versions: ['v1', 'v2'].map((name) => ({ name, served: true, storage: name === 'v1', schema })),
     },

@@ -24,7 +24,8 @@ const COMMAND = /^(?:after (\S+)\n)?\$ (.*(?:\n(?![$~#] |after ).*)*)((?:\n~ .*)
 
 const commandsIn = (story: string): readonly Command[] =>
   [...story.matchAll(COMMAND)].map(([, after = '0', script = '', patterns = '']) => ({
-    ...{ after, script: script.trim() },
+    after,
+    script: script.trim(),
     patterns: patterns.split('\n~ ').slice(1),
   }))
 

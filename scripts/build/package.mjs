@@ -40,10 +40,22 @@ function prepare() {
   run(vite, 'build', '--config', 'scripts/build/test-cluster.config.ts', '--outDir', 'lib/hosts/test-cluster')
   run(
     'typescript/bin/tsc',
-    ...['src/hosts/test-cluster/playwright.ts', '--ignoreConfig', '--declaration', '--emitDeclarationOnly'],
+    'src/hosts/test-cluster/playwright.ts',
+    '--ignoreConfig',
+    '--declaration',
+    '--emitDeclarationOnly',
     '--allowImportingTsExtensions',
-    ...['--outDir', 'lib/hosts/test-cluster', '--target', 'es2023', '--module', 'esnext'],
-    ...['--moduleResolution', 'bundler', '--types', 'node', '--skipLibCheck'],
+    '--outDir',
+    'lib/hosts/test-cluster',
+    '--target',
+    'es2023',
+    '--module',
+    'esnext',
+    '--moduleResolution',
+    'bundler',
+    '--types',
+    'node',
+    '--skipLibCheck',
   )
   const text = readFileSync(manifest, 'utf8')
   const { scripts: _scripts, dependencies: _own, devDependencies: _others, ...kept } = JSON.parse(text)

@@ -10,23 +10,44 @@ const TARGET = fileURLToPath(
 )
 
 const PACKAGES = [
-  ...['core/v1', 'apps/v1', 'batch/v1', 'autoscaling/v1', 'autoscaling/v2', 'policy/v1', 'networking/v1'],
-  ...['rbac/v1', 'storage/v1', 'coordination/v1', 'discovery/v1', 'scheduling/v1', 'certificates/v1'],
-  ...['authentication/v1', 'authorization/v1', 'admissionregistration/v1', 'events/v1', 'node/v1'],
+  'core/v1',
+  'apps/v1',
+  'batch/v1',
+  'autoscaling/v1',
+  'autoscaling/v2',
+  'policy/v1',
+  'networking/v1',
+  'rbac/v1',
+  'storage/v1',
+  'coordination/v1',
+  'discovery/v1',
+  'scheduling/v1',
+  'certificates/v1',
+  'authentication/v1',
+  'authorization/v1',
+  'admissionregistration/v1',
+  'events/v1',
+  'node/v1',
 ]
 const META = 'meta/v1'
 
 /** @type {Readonly<Record<string, string>>} */
 const SCALARS = {
-  ...{ string: 's', bool: 'b', int32: 'i', int64: 'i', float64: 'f', byte: 'y' },
-  ...{ 'metav1.Time': 't', Time: 't', 'metav1.MicroTime': 'T', 'intstr.IntOrString': 'I' },
-  ...{
-    'resource.Quantity': 'q',
-    'runtime.RawExtension': 'a',
-    FieldsV1: 'a',
-    'types.UID': 's',
-    'types.NodeName': 's',
-  },
+  string: 's',
+  bool: 'b',
+  int32: 'i',
+  int64: 'i',
+  float64: 'f',
+  byte: 'y',
+  'metav1.Time': 't',
+  Time: 't',
+  'metav1.MicroTime': 'T',
+  'intstr.IntOrString': 'I',
+  'resource.Quantity': 'q',
+  'runtime.RawExtension': 'a',
+  FieldsV1: 'a',
+  'types.UID': 's',
+  'types.NodeName': 's',
 }
 
 const FIELD =

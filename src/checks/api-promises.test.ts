@@ -22,11 +22,9 @@ describe('watches of the API', () => {
     request(history, 'scheduler', 1, { path, query: { watch: 'true', resourceVersion: '1', ...query } })
   const tell = (history: History, type: string, version: number, name = 'web'): History =>
     history.send(API, 'scheduler', {
-      ...{
-        type: 'watch',
-        id: 1,
-        event: { type, object: object(name, {}, { resourceVersion: String(version) }) },
-      },
+      type: 'watch',
+      id: 1,
+      event: { type, object: object(name, {}, { resourceVersion: String(version) }) },
     })
   const pod = (name: string): string => `/registry/pods/default/${name}`
 
@@ -86,7 +84,9 @@ describe('updates', () => {
     const body = (of: number): object => object('web', {}, { resourceVersion: String(of) })
     request(history, 'kubectl', 5, { method: 'PUT', path: '/api/v1/x', body: body(version) })
     return history.send(API, 'kubectl', {
-      ...{ type: 'response', id: 5, response: { status, headers: {}, body: body(revision) } },
+      type: 'response',
+      id: 5,
+      response: { status, headers: {}, body: body(revision) },
     })
   }
   const twice = (): History =>
@@ -191,15 +191,18 @@ describe('deletion', () => {
   test('a kubelet that lets a Pod go while it runs is found', () => {
     const runtime = (history: History, step: 'container-started' | 'container-exited'): History =>
       history.event('node-1/containerd', {
-        ...{ type: 'runtime', step, pod: 'default/web', uid: 'uid-of-web', container: 'app', text: '' },
+        type: 'runtime',
+        step,
+        pod: 'default/web',
+        uid: 'uid-of-web',
+        container: 'app',
+        text: '',
       })
     const release = (history: History, seconds: number): History =>
       request(history, 'node-1/kubelet', 3, {
-        ...{
-          method: 'DELETE',
-          path: '/api/v1/namespaces/default/pods/web',
-          body: { gracePeriodSeconds: seconds },
-        },
+        method: 'DELETE',
+        path: '/api/v1/namespaces/default/pods/web',
+        body: { gracePeriodSeconds: seconds },
       })
     const started = (): History => runtime(deleting(), 'container-started')
     expect(release(runtime(started(), 'container-exited'), 0).found).toEqual([])

@@ -22,7 +22,9 @@ const ready = (is = 'True'): object => ({ conditions: [{ type: 'Ready', status: 
 describe('caches', () => {
   const watching = (history: History, query: object = {}): History =>
     history.send('node-1/kubelet', 'kube-apiserver-1', {
-      ...{ type: 'request', id: 1, user: 'kubelet' },
+      type: 'request',
+      id: 1,
+      user: 'kubelet',
       request: { method: 'GET', path: '/api/v1/pods', query: { watch: 'true', ...query }, headers: {} },
     })
   const on = (node: string): object => ({ spec: { nodeName: node } })
@@ -287,15 +289,13 @@ test('a client that goes on writing, and a controller that goes on reconciling, 
     const history = new History(apiQuiet).wait(60)
     for (let i = 0; i < times; i++) {
       const request = { method: 'PATCH', path: '/api/v1/nodes/n', query: {}, headers: {} }
-      history.send('kubelet', 'kube-apiserver-1', { ...{ type: 'request', id: i, user: 'k', request } })
+      history.send('kubelet', 'kube-apiserver-1', { type: 'request', id: i, user: 'k', request })
       history.event('kube-controller-manager-1', {
-        ...{
-          type: 'reconcile',
-          step: 'start',
-          controller: 'deployment',
-          key: 'default/web',
-          fact: { did: 'sync' },
-        },
+        type: 'reconcile',
+        step: 'start',
+        controller: 'deployment',
+        key: 'default/web',
+        fact: { did: 'sync' },
       })
     }
     return history.wait(65).settle()

@@ -17,7 +17,12 @@ const KEY = '/registry/pods/default/web'
 const API = 'kube-apiserver-1'
 
 const kv = (key: string, modRevision: number, value: unknown): KeyValue => ({
-  ...{ key, value, createRevision: 1, modRevision, version: 1, lease: 0 },
+  key,
+  value,
+  createRevision: 1,
+  modRevision,
+  version: 1,
+  lease: 0,
 })
 
 const cas = (expected: number, value: unknown): TxnOp => ({
@@ -48,7 +53,12 @@ const answer = (
   error: string | null = null,
 ): History =>
   history.send(member, API, {
-    ...{ type: 'etcd-response', id, revision, raftTerm: 2, result, error },
+    type: 'etcd-response',
+    id,
+    revision,
+    raftTerm: 2,
+    result,
+    error,
   } satisfies EtcdResponse)
 
 describe('linearizability', () => {
@@ -65,10 +75,15 @@ describe('linearizability', () => {
 
   test('an optimistic put that found another revision saw what the key holds', () => {
     const put = (expectedRevision: number, value: string): EtcdOp => ({
-      ...{ op: 'optimistic-put', key: KEY, value, expectedRevision },
+      op: 'optimistic-put',
+      key: KEY,
+      value,
+      expectedRevision,
     })
     const said = (succeeded: boolean, found: KeyValue | null = null): OpResult => ({
-      ...{ op: 'optimistic-put', succeeded, kv: found },
+      op: 'optimistic-put',
+      succeeded,
+      kv: found,
     })
     const history = new History(etcdLinearizable)
     answer(ask(history, 1, put(0, 'a')), 1, 2, said(true))
@@ -208,7 +223,12 @@ describe('watches of etcd', () => {
   test('a refusal to resume is found where nothing is compacted', () => {
     const refuse = (compactRevision: number): History =>
       tell(stored('a', 'b'), 2, [pod('a'), 2]).send('etcd-1', API, {
-        ...{ type: 'etcd-watch', id: 7, revision: 3, events: [], cancelled: 'compacted', compactRevision },
+        type: 'etcd-watch',
+        id: 7,
+        revision: 3,
+        events: [],
+        cancelled: 'compacted',
+        compactRevision,
       })
     expect(refuse(4).found).toEqual([])
     expect(refuse(3).found).toHaveLength(1)

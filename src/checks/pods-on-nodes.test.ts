@@ -11,7 +11,12 @@ type Step = (LocalEvent & { readonly type: 'runtime' })['step']
 
 const runtime = (history: History, node: string, step: Step, uid: string, fields: object = {}): History =>
   history.event(`${node}/containerd`, {
-    ...{ type: 'runtime', step, pod: `default/${uid}`, uid, text: '', ...fields },
+    type: 'runtime',
+    step,
+    pod: `default/${uid}`,
+    uid,
+    text: '',
+    ...fields,
   })
 
 describe('containers', () => {

@@ -47,16 +47,14 @@ test('a member that votes twice in a term is found', () => {
 test('a member that forgets its vote is found, unless it has lost its disk', () => {
   const says = (history: History, vote: string, term = 4): readonly string[] =>
     history.event('etcd-3', {
-      ...{
-        type: 'raft-state',
-        role: 'follower',
-        term,
-        vote,
-        leader: '',
-        lastIndex: 1,
-        commit: 0,
-        applied: 0,
-      },
+      type: 'raft-state',
+      role: 'follower',
+      term,
+      vote,
+      leader: '',
+      lastIndex: 1,
+      commit: 0,
+      applied: 0,
     }).found
   const voted = (): History => votes(new History(raftElectionSafety), 'etcd-3', 'etcd-1', 4)
   expect(says(voted(), 'etcd-1')).toEqual([])

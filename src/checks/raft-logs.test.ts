@@ -21,7 +21,14 @@ const state = (
   commit = 0,
 ) =>
   history.event(member, {
-    ...{ type: 'raft-state', role, term, vote: '', leader: '', lastIndex, commit, applied: commit },
+    type: 'raft-state',
+    role,
+    term,
+    vote: '',
+    leader: '',
+    lastIndex,
+    commit,
+    applied: commit,
   })
 
 const message = (from: string, to: string, fields: object) =>

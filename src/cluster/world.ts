@@ -129,7 +129,8 @@ export function buildCluster(kernel: Kernel, topology: Topology, profile: Cluste
     buildControlPlane(kernel, host, index + 1, { members, masters, topology, profile, boot })
   })
   const site: NodeSite = {
-    ...{ apiserver: apiAddress(kernel), isKubeadm: topology.kubeadm === true },
+    apiserver: apiAddress(kernel),
+    isKubeadm: topology.kubeadm === true,
     imageOverrides: topology.images,
     profile,
   }
@@ -322,7 +323,10 @@ function buildNode(kernel: Kernel, name: string, site: NodeSite, boot: number): 
     containerd.kind,
     host,
     {
-      ...{ node: name, cni: network, apiserver: address, profile },
+      node: name,
+      cni: network,
+      apiserver: address,
+      profile,
       ...(isKubeadm
         ? installed(kernel, name, site)
         : { images: coreDns ? [PAUSE_IMAGE, DNS_IMAGE] : [PAUSE_IMAGE] }),

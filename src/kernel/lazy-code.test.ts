@@ -20,7 +20,8 @@ interface State {
 
 function* quadruple(value: number): Task<number> {
   const half = (yield* loadedCode()).get(DOUBLE)(value)
-  const same = yield* perform<number>({ effect: 'echo', ...{ value: half } })
+  const echo = { effect: 'echo', value: half }
+  const same = yield* perform<number>(echo)
   return (yield* loadedCode()).get(DOUBLE)(same)
 }
 

@@ -12,7 +12,9 @@ export interface Package {
 }
 
 const AT_FIRST: readonly Package[] = ['kubeadm', 'kubectl', 'kubelet'].map((name) => ({
-  ...{ name, version: `${RELEASE.slice(1)}-1.1`, isHeld: false },
+  name,
+  version: `${RELEASE.slice(1)}-1.1`,
+  isHeld: false,
 }))
 
 /** @param text of the record; undefined: there is none */

@@ -44,7 +44,9 @@ function* sync(key: string): Task<SyncResult> {
       apiVersion: 'v1',
       kind: 'PersistentVolumeClaim',
       metadata: {
-        ...{ namespace, name, ownerReferences: [controllerRef(pod)] },
+        namespace,
+        name,
+        ownerReferences: [controllerRef(pod)],
         ...(labels === undefined ? {} : { labels }),
         ...(annotations === undefined ? {} : { annotations }),
       },

@@ -259,11 +259,9 @@ users:
     tokenFile: ${SERVICE_ACCOUNT_PATH}/token
 `
   return yield* api.create(CONFIG_MAPS, {
-    ...{
-      apiVersion: 'v1',
-      kind: 'ConfigMap',
-      metadata: metadata('kube-proxy', { labels: { app: 'kube-proxy' } }),
-    },
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: metadata('kube-proxy', { labels: { app: 'kube-proxy' } }),
     data: { 'config.conf': proxyConfig(proxyMode), 'kubeconfig.conf': kubeconfig },
   })
 }
@@ -290,15 +288,21 @@ function readers(
 const dnsAddons: Addons = ({ hasSmallSystemRequests }) => [
   addon(SERVICE_ACCOUNTS, { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadata('coredns') }),
   addon(CONFIG_MAPS, {
-    ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: metadata('coredns') },
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: metadata('coredns'),
     data: { Corefile: COREFILE },
   }),
   addon(SERVICES, {
-    ...{ apiVersion: 'v1', kind: 'Service', metadata: metadata('kube-dns', ABOUT_SERVICE) },
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: metadata('kube-dns', ABOUT_SERVICE),
     spec: { clusterIP: DNS_ADDRESS, ports: PORTS, selector: LABELS },
   }),
   addon(DEPLOYMENTS, {
-    ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: metadata('coredns', { labels: LABELS }) },
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: metadata('coredns', { labels: LABELS }),
     spec: {
       replicas: 2,
       strategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 1 } },
@@ -316,7 +320,8 @@ const allAddons: Addons = (profile) => [
   addon(SERVICE_ACCOUNTS, { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadata('kube-proxy') }),
   proxyConfiguration,
   addon(DAEMON_SETS, {
-    ...{ apiVersion: 'apps/v1', kind: 'DaemonSet' },
+    apiVersion: 'apps/v1',
+    kind: 'DaemonSet',
     metadata: metadata('kube-proxy', { labels: PROXY_LABELS }),
     spec: {
       selector: { matchLabels: PROXY_LABELS },
@@ -332,11 +337,15 @@ const allAddons: Addons = (profile) => [
   ...readers(NAMESPACE, 'kubeadm:kubelet-config', 'kubelet-config', [NODES, JOINING]),
   ...readers(NAMESPACE, 'kubeadm:nodes-kubeadm-config', CONFIGURATION, [JOINING, NODES]),
   addon(CONFIG_MAPS, {
-    ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: metadata('kubelet-config') },
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: metadata('kubelet-config'),
     data: { kubelet: KUBELET_CONFIG },
   }),
   addon(CONFIG_MAPS, {
-    ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: metadata(CONFIGURATION) },
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: metadata(CONFIGURATION),
     data: { ClusterConfiguration: CLUSTER_CONFIGURATION },
   }),
 ]

@@ -127,7 +127,10 @@ export function imageProfile(image: string): ImageProfile {
 
 /** The use of the control plane's components in a quiet cluster, in thousandths of a core. */
 const COMPONENT_CPU: Readonly<Record<string, number>> = {
-  ...{ 'kube-apiserver': 42, etcd: 21, 'kube-controller-manager': 16, 'kube-scheduler': 6 },
+  'kube-apiserver': 42,
+  etcd: 21,
+  'kube-controller-manager': 16,
+  'kube-scheduler': 6,
 }
 
 const listedAs = (name: string): Listed | undefined =>

@@ -61,7 +61,9 @@ const PAIR = { 'ca.crt': PEM, 'tls.crt': PEM, 'tls.key': PEM }
 
 const KNOWN: ImageOverrides = {
   'quay.io/argoproj/argocd': {
-    ...{ command: 'redis-initial-password', after: '1s', exits: 0 },
+    command: 'redis-initial-password',
+    after: '1s',
+    exits: 0,
     secrets: { 'argocd-redis': { auth: 'simulated' } },
   },
   'ghcr.io/kedacore/keda': {
@@ -69,7 +71,9 @@ const KNOWN: ImageOverrides = {
     secrets: { 'kedaorg-certs': { 'ca.key': PEM, ...PAIR } },
   },
   'ghcr.io/projectcontour/contour': {
-    ...{ command: 'certgen', after: '1s', exits: 0 },
+    command: 'certgen',
+    after: '1s',
+    exits: 0,
     secrets: { contourcert: PAIR, envoycert: PAIR },
   },
   'quay.io/metallb/controller': { after: '1s', secrets: { memberlist: { secretkey: 'simulated' } } },
@@ -152,6 +156,7 @@ interface Made {
   readonly apiVersion: 'v1'
   readonly kind: string
   readonly metadata: { readonly name: string; readonly namespace?: string }
+  readonly data?: Readonly<Record<string, string>>
 }
 
 /**
@@ -166,7 +171,11 @@ export function* createObject(object: Made): Task<string> {
   const { kind, metadata } = object
   const namespace = metadata.namespace ?? ('text' in own ? own.text : 'default')
   const answer = yield* request({
-    ...{ host: 'kubernetes.default.svc', port: 443, protocol: 'http', method: 'POST', timeoutSeconds: 30 },
+    host: 'kubernetes.default.svc',
+    port: 443,
+    protocol: 'http',
+    method: 'POST',
+    timeoutSeconds: 30,
     path: `/api/v1/namespaces/${namespace}/${kind.toLowerCase()}s`,
     headers: {
       'content-type': 'application/json',

@@ -11,7 +11,9 @@ interface Refusal {
 
 const MYSQL_WAYS = ['MYSQL_ROOT_PASSWORD', 'MYSQL_ALLOW_EMPTY_PASSWORD', 'MYSQL_RANDOM_ROOT_PASSWORD']
 const MARIADB_WAYS = [
-  ...['MARIADB_ROOT_PASSWORD', 'MARIADB_ROOT_PASSWORD_HASH', 'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD'],
+  'MARIADB_ROOT_PASSWORD',
+  'MARIADB_ROOT_PASSWORD_HASH',
+  'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD',
   'MARIADB_RANDOM_ROOT_PASSWORD',
 ]
 
@@ -33,14 +35,17 @@ const REFUSALS: Readonly<Record<string, Refusal>> = {
   mysql: {
     wants: [...MYSQL_WAYS, 'MYSQL_ROOT_PASSWORD_FILE'],
     says: (tag) => [
-      ...[mysqlStarted(tag), AS_MYSQL, mysqlStarted(tag), NO_PASSWORD],
+      mysqlStarted(tag),
+      AS_MYSQL,
+      mysqlStarted(tag),
+      NO_PASSWORD,
       '    You need to specify one of the following as an environment variable:',
       ...MYSQL_WAYS.map((name) => `    - ${name}`),
     ],
   },
   mariadb: {
     wants: [...MARIADB_WAYS, ...MYSQL_WAYS, 'MARIADB_ROOT_PASSWORD_FILE', 'MYSQL_ROOT_PASSWORD_FILE'],
-    says: () => [...[AS_MYSQL, NO_PASSWORD], `        You need to specify one of ${MARIADB_WAYS.join(', ')}`],
+    says: () => [AS_MYSQL, NO_PASSWORD, `        You need to specify one of ${MARIADB_WAYS.join(', ')}`],
   },
   postgres: {
     wants: ['POSTGRES_PASSWORD', 'POSTGRES_PASSWORD_FILE', 'POSTGRES_HOST_AUTH_METHOD'],

@@ -14,7 +14,12 @@ upstream back { server one:81; server two; } }`
 
 const texts = { '/etc/nginx/nginx.conf': CONFIGURATION, '/srv/pages/index.html': 'hi', '/srv/empty/': '' }
 const server = {
-  ...{ image: 'nginx:1.27.1', hostname: 'web', address: '10.0.0.1', args: [], runSeconds: 1, offer: null },
+  image: 'nginx:1.27.1',
+  hostname: 'web',
+  address: '10.0.0.1',
+  args: [],
+  runSeconds: 1,
+  offer: null,
   files: new Files(treeOf(texts), new Map(), [], micros(0)),
 }
 

@@ -13,7 +13,7 @@ export const webhookCertificates: LongProgram = function* ({ args, streams }): T
     args.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3) ?? ''
   const metadata = { name: flag('secret-name'), namespace: flag('namespace') }
   const data = { ca: DATA, cert: DATA, key: DATA }
-  const problem = yield* createObject({ apiVersion: 'v1', kind: 'Secret', metadata, ...{ data } })
+  const problem = yield* createObject({ apiVersion: 'v1', kind: 'Secret', metadata, data })
   if (problem === '') return 0
   yield* streams.stderr.write(`${problem}\n`)
   return 1

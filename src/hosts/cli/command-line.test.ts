@@ -97,7 +97,14 @@ test('a scenario that comes out as expected exits 0 and prints one line of JSON,
   expect([code, stderr]).toEqual([0, ''])
   const result = JSON.parse(stdout)
   expect(Object.keys(result)).toEqual([
-    ...['scenario', 'seed', 'ok', 'digest', 'virtualMicros', 'events', 'milestones', 'failures'],
+    'scenario',
+    'seed',
+    'ok',
+    'digest',
+    'virtualMicros',
+    'events',
+    'milestones',
+    'failures',
   ])
   expect(result).toMatchObject({ scenario: 'tiny', seed: 1, ok: true, milestones: [], failures: [] })
   expect(result.digest).toMatch(/^[0-9a-f]{8}$/)
@@ -142,7 +149,16 @@ test('--check checks the history by all checks, and whether it has come to rest'
 
 test('fuzz plays its seeds and prints what it found', async () => {
   const { code, stdout } = await vitrine(
-    ...['fuzz', '--seeds', '1', '--jobs', '1', '--profile', 'calm', '--duration', '480s', '--json'],
+    'fuzz',
+    '--seeds',
+    '1',
+    '--jobs',
+    '1',
+    '--profile',
+    'calm',
+    '--duration',
+    '480s',
+    '--json',
   )
   const report = JSON.parse(stdout)
   expect(report).toEqual({
@@ -163,9 +179,18 @@ test('bench prints what it measured', async () => {
   const figure = expect.any(Number)
   const restFigures = { wallSeconds: figure, timesRealTime: figure, deliveries: figure, checkpointMs: figure }
   expect(measured).toEqual({
-    ...{ nodes: 2, pods: 5, deployments: 2, apiQps: null, runs: 2 },
-    ...{ wallSeconds: figure, cpuSeconds: figure, cpuMsPerPod: figure, firstCpuMsPerPod: figure },
-    ...{ peakRssMiB: figure, deliveries: figure, virtualSeconds: figure },
+    nodes: 2,
+    pods: 5,
+    deployments: 2,
+    apiQps: null,
+    runs: 2,
+    wallSeconds: figure,
+    cpuSeconds: figure,
+    cpuMsPerPod: figure,
+    firstCpuMsPerPod: figure,
+    peakRssMiB: figure,
+    deliveries: figure,
+    virtualSeconds: figure,
     steady: { virtualSeconds: 10, ...restFigures },
   })
   expect(measured.deliveries).toBeGreaterThan(100)

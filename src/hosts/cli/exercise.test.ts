@@ -35,7 +35,11 @@ test('prints a line of JSON for each exercise, by its path', async () => {
   expect(results).toEqual([
     { exercise: 'pods/first', ok: true, steps: [{ before: 1, after: 0 }], setup: 0, missing: [], seconds },
     {
-      ...{ exercise: 'second', ok: false, setup: 0, missing: ['helmfile'], seconds },
+      exercise: 'second',
+      ok: false,
+      setup: 0,
+      missing: ['helmfile'],
+      seconds,
       steps: [
         { before: null, after: null },
         { before: 1, after: 1 },

@@ -70,9 +70,20 @@ async function huntOne(bug: PlantedBug, options: FuzzOptions, profile: string): 
 async function play(name: string, options: FuzzOptions, profile: string): Promise<FuzzReport> {
   const { seeds, from, jobs, durationMicros } = options
   const args = [
-    ...['fuzz', '--planted', name, '--json', '--profile', profile],
-    ...['--seeds', String(seeds), '--from', String(from), '--jobs', String(jobs)],
-    ...['--duration', `${durationMicros / 1e6}s`],
+    'fuzz',
+    '--planted',
+    name,
+    '--json',
+    '--profile',
+    profile,
+    '--seeds',
+    String(seeds),
+    '--from',
+    String(from),
+    '--jobs',
+    String(jobs),
+    '--duration',
+    `${durationMicros / 1e6}s`,
   ]
   const program = process.argv[1] ?? ''
   const run = promisify(execFile)

@@ -60,7 +60,11 @@ function violationOf(options: FuzzOptions, seed: number, finding: Finding, file:
   const { steps, topology, settled } = shrunk
   const again = againOf(options, seed)
   return {
-    ...{ seed, check, at, seq, message },
+    seed,
+    check,
+    at,
+    seq,
+    message,
     // `vitrine run` plays without the planted bug, so it would find nothing.
     replay:
       options.planted === undefined ? `vitrine run --check ${settled ? 'rest' : 'history'} ${file}` : again,

@@ -46,7 +46,11 @@ test('the simulated cluster takes its Pod', () => {
   }
   const files = { 'pod.json': JSON.stringify(manifest) }
   const story: Story = {
-    ...{ seed: 1, profile: 'calm', settle: 20_000, end: 5_000, settled: false },
+    seed: 1,
+    profile: 'calm',
+    settle: 20_000,
+    end: 5_000,
+    settled: false,
     topology: { controlPlanes: 1, etcd: 1, nodes: 1 },
     steps: [{ at: 0, action: { kubectl: 'create -f pod.json', files } }],
   }

@@ -78,8 +78,10 @@ test('what led to a violation is reported from the user’s action on', () => {
   const create = { kubectl: 'create deployment web --image=nginx:1.29' }
   const short: Story = {
     ...story(1),
-    ...{ topology: { controlPlanes: 1, etcd: 1, nodes: 1 }, steps: [{ at: 0, action: create }] },
-    ...{ end: 10_000, settled: false },
+    topology: { controlPlanes: 1, etcd: 1, nodes: 1 },
+    steps: [{ at: 0, action: create }],
+    end: 10_000,
+    settled: false,
   }
   let shown: Violation = { check: 'none', at: 0, seq: 0, message: '' }
   playStory(short, {

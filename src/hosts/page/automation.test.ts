@@ -34,7 +34,16 @@ test('state() has the published shape', async () => {
   const state = await vitrine.state()
   expect(Object.keys(state)).toEqual(
     expect.arrayContaining([
-      ...['now', 'digest', 'hosts', 'processes', 'etcd', 'nodes', 'pods', 'faults', 'milestones', 'checks'],
+      'now',
+      'digest',
+      'hosts',
+      'processes',
+      'etcd',
+      'nodes',
+      'pods',
+      'faults',
+      'milestones',
+      'checks',
       'lesson',
     ]),
   )

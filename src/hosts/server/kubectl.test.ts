@@ -27,7 +27,10 @@ afterEach(() => {
 
 async function start(): Promise<Player> {
   const server = await startServer({
-    ...{ ...STORY_CLUSTER, scenario: 'lab', port: 0, images: readFileSync(STORY_IMAGES, 'utf8') },
+    ...STORY_CLUSTER,
+    scenario: 'lab',
+    port: 0,
+    images: readFileSync(STORY_IMAGES, 'utf8'),
     tls: { address: '127.0.0.1', names: [] },
   })
   open.push(server)
@@ -44,7 +47,8 @@ async function send({ url: server, tls, known, advance }: Player, sent: Sent): P
   const { after, method, url, accept, contentType, body = '', from, says, warns } = sent
   if (after !== '0') await advance(after)
   const headers = {
-    ...{ accept, 'user-agent': 'kubectl/v1.35.2' },
+    accept,
+    'user-agent': 'kubectl/v1.35.2',
     ...(contentType === undefined ? {} : { 'content-type': contentType }),
     ...(from === undefined || from === 'nobody' ? {} : { authorization: filled(from) }),
   }

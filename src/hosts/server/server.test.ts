@@ -270,7 +270,9 @@ test('a webhook on this computer checks and changes objects', async () => {
   const spared = `${server.url}${maps}/spared`
   expect((await ask(spared, 'DELETE', { body: { propagationPolicy: 'Background' } })).status).toBe(200)
   expect(asked.at(-1)).toMatchObject({
-    ...{ operation: 'DELETE', object: null, oldObject: { metadata: { name: 'spared' } } },
+    operation: 'DELETE',
+    object: null,
+    oldObject: { metadata: { name: 'spared' } },
     options: { kind: 'DeleteOptions', propagationPolicy: 'Background' },
   })
   await endValidation()

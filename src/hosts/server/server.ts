@@ -73,8 +73,10 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   // The cluster has come up within no time of its own, and now catches up with the clock on the wall.
   if (asked.startTime === undefined && speed > 0) await clock.advance((Date.now() - begun) * 1_000)
   const served: Served = {
-    ...{ cluster, clock },
-    ...{ identify: secured?.identify ?? overHttp, authority: secured?.authority },
+    cluster,
+    clock,
+    identify: secured?.identify ?? overHttp,
+    authority: secured?.authority,
   }
   const kubernetes = (request: IncomingMessage, response: ServerResponse): Promise<void> =>
     serveKubernetes(served, request, response)

@@ -110,7 +110,10 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     throw new Error(`${method} ${path}: ${text.trim()}`)
   }
   return {
-    ...{ server, kubeconfig, control, ui },
+    server,
+    kubeconfig,
+    control,
+    ui,
     async advance(duration) {
       await ask('POST', '/clock', { advance: duration })
     },

@@ -36,12 +36,19 @@ export function rowsAt(files: Files, path: string): readonly (readonly string[])
 
 export const usersOn = (files: Files): readonly User[] =>
   rowsAt(files, USERS_PATH).map(([name = '', , uid, gid, comment = '', home = '/', shell = '']) => ({
-    ...{ name, uid: Number(uid), gid: Number(gid), comment, home, shell },
+    name,
+    uid: Number(uid),
+    gid: Number(gid),
+    comment,
+    home,
+    shell,
   }))
 
 export const groupsOn = (files: Files): readonly Group[] =>
   rowsAt(files, GROUPS_PATH).map(([name = '', , gid, members = '']) => ({
-    ...{ name, gid: Number(gid), members: members.split(',').filter((member) => member !== '') },
+    name,
+    gid: Number(gid),
+    members: members.split(',').filter((member) => member !== ''),
   }))
 
 export const userText = ({ name, uid, gid, comment, home, shell }: User): string =>

@@ -176,7 +176,12 @@ function* runProgram(
   }
   return yield* asProcess((pid) =>
     long({
-      ...{ ...place, name: found.name, args: words.slice(1), programs, isLast: shell.isLast, pid },
+      ...place,
+      name: found.name,
+      args: words.slice(1),
+      programs,
+      isLast: shell.isLast,
+      pid,
       run: (command, other) => runOther(shell, command, { streams, ...other }, false),
       exec: (command, other) => runOther(shell, command, { streams, ...other }, true),
       quick: (program) => runAtOnce(program, words, place),

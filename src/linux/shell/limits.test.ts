@@ -88,7 +88,9 @@ test('so does a loop that somebody types, and his shell knows what it did', () =
   const { stdout } = computer.run({
     command: ['sh'],
     environment: [['PATH', '/bin']],
-    ...{ directory: '/', input: 'open', terminal: true },
+    directory: '/',
+    input: 'open',
+    terminal: true,
   })
   expect(stdout).toBe('250\non 250\n')
   expect(computer.tasks).toBe(3)
@@ -100,7 +102,9 @@ test('a loop that goes on in another task reads on where it was', () => {
   const { stdout } = computer.run({
     command: ['sh', '-c', 'while read x; do echo $x; done'],
     environment: [['PATH', '/bin']],
-    ...{ directory: '/', input: lines, terminal: false },
+    directory: '/',
+    input: lines,
+    terminal: false,
   })
   expect(stdout).toBe(lines)
   expect(computer.tasks).toBe(3)

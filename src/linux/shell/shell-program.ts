@@ -68,12 +68,11 @@ function* runShell(run: Run): Task<number> {
     )
   const text = script ?? (path === undefined ? yield* streams.stdin.rest() : yield* scriptAt(path, directory))
   const shell = new Shell({
-    ...{ name: (script === null ? path : rest[0]) ?? name, ...setup },
-    ...{
-      parameters: isTyped ? rest : rest.slice(1),
-      isFile: path !== undefined,
-      isArgument: script !== null,
-    },
+    name: (script === null ? path : rest[0]) ?? name,
+    ...setup,
+    parameters: isTyped ? rest : rest.slice(1),
+    isFile: path !== undefined,
+    isArgument: script !== null,
   })
   for (const option of options) shell.options.add(optionNamed(option))
   if (dialect === 'bash')

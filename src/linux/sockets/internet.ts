@@ -19,11 +19,21 @@ const FIRST_WEBSITE = `<html><head></head><body><header>
 
 const WEBSITES: Readonly<Record<string, string>> = {
   'info.cern.ch': '188.184.67.127',
-  ...{ 'example.com': '23.220.75.232', 'example.org': '23.220.75.245', 'example.net': '23.220.75.238' },
-  ...{ 'google.com': '142.250.185.78', 'bing.com': '150.171.27.10', 'yahoo.com': '74.6.143.25' },
-  ...{ 'kubernetes.io': '15.197.167.90', 'cncf.io': '23.185.0.3', 'killercoda.com': '172.67.70.132' },
-  ...{ 'cloudflare.com': '104.16.132.229', 'wikipedia.org': '185.15.59.224', 'nginx.org': '52.58.199.22' },
-  ...{ 'ubuntu.com': '185.125.190.21', 'debian.org': '151.101.2.132', 'amazon.com': '98.82.161.185' },
+  'example.com': '23.220.75.232',
+  'example.org': '23.220.75.245',
+  'example.net': '23.220.75.238',
+  'google.com': '142.250.185.78',
+  'bing.com': '150.171.27.10',
+  'yahoo.com': '74.6.143.25',
+  'kubernetes.io': '15.197.167.90',
+  'cncf.io': '23.185.0.3',
+  'killercoda.com': '172.67.70.132',
+  'cloudflare.com': '104.16.132.229',
+  'wikipedia.org': '185.15.59.224',
+  'nginx.org': '52.58.199.22',
+  'ubuntu.com': '185.125.190.21',
+  'debian.org': '151.101.2.132',
+  'amazon.com': '98.82.161.185',
 }
 
 const NAME_SERVERS: Readonly<Record<string, string>> = {

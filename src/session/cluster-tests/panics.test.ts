@@ -19,14 +19,16 @@ import { worldFor } from '../world.ts'
 
 const title = { en: 'Lab', 'zh-CN': '实验室' }
 const scenario = {
-  ...{ name: 'lab', title, about: title, seed: 1, settle: '20s' },
-  ...{
-    topology: { controlPlanes: 1, etcd: 1, nodes: 1 } as const,
-    prepare: [],
-    chapters: [],
-    recap: [],
-    challenges: [],
-  },
+  name: 'lab',
+  title,
+  about: title,
+  seed: 1,
+  settle: '20s',
+  topology: { controlPlanes: 1, etcd: 1, nodes: 1 } as const,
+  prepare: [],
+  chapters: [],
+  recap: [],
+  challenges: [],
 }
 const usual = worldFor(scenario, 1, lazyCode)
 

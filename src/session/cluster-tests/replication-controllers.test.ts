@@ -22,8 +22,13 @@ test('it keeps the number of its Pods, and commands know its selector', async ()
   expect(page.type('apply -f old.yaml', { 'old.yaml': OLD })).toBe('replicationcontroller/old created\n')
   page.wait(15)
   expect([...row().slice(0, 4), ...row().slice(5)]).toEqual([
-    ...['old', '2', '2', '2'],
-    ...['old', 'nginx:1.27', 'app=old'],
+    'old',
+    '2',
+    '2',
+    '2',
+    'old',
+    'nginx:1.27',
+    'app=old',
   ])
   const before = uids()
   page.type('delete pod -l app=old', {}, 40)

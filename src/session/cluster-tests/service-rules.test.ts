@@ -26,8 +26,11 @@ describe('with iptables', () => {
     expect(onNode('iptables-save -t nat')).toContain(':KUBE-SVC-TCOU7JCQXEZGVUNU - [0:0]\n')
     const rules = onNode('iptables -t nat -S KUBE-SVC-LOLE4ISW44XBNF3G').trim().split('\n')
     expect(rules.map((rule) => /--probability (\S+)/.exec(rule)?.[1] ?? rule.slice(0, 2))).toEqual([
-      ...['-N', '-A'],
-      ...['0.33333333349', '0.50000000000', '-A'],
+      '-N',
+      '-A',
+      '0.33333333349',
+      '0.50000000000',
+      '-A',
     ])
   })
 

@@ -8,7 +8,10 @@ import type { EventSource } from './projection-timeline.ts'
 
 export const checkEntries: readonly CheckEntry[] = checks.map(
   ({ name, title, explains, settles = false }) => ({
-    ...{ name, title, explains, settles },
+    name,
+    title,
+    explains,
+    settles,
   }),
 )
 

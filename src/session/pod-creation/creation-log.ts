@@ -177,15 +177,20 @@ export class CreationLog {
     if (reference?.kind === 'Node') return
     const owner = this.byUid.get(reference?.uid ?? '') ?? null
     const object: TrackedObject = {
-      ...{
-        kind,
-        namespace,
-        name: typeof metadata?.name === 'string' ? metadata.name : name,
-        uid: null,
-        owner,
-      },
-      ...{ children: [], requests: [request], response: null, puts: [], copies: [] },
-      ...{ versions: [], notices: [], work: [], calls: [] },
+      kind,
+      namespace,
+      name: typeof metadata?.name === 'string' ? metadata.name : name,
+      uid: null,
+      owner,
+      children: [],
+      requests: [request],
+      response: null,
+      puts: [],
+      copies: [],
+      versions: [],
+      notices: [],
+      work: [],
+      calls: [],
     }
     this.pending.set(request.seq, object)
     if (this.byUid.size >= MAX_OBJECTS && kind === 'Pod') return

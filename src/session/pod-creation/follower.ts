@@ -111,7 +111,9 @@ export class Follower {
     const stop = findStop(situation)
     const decision = creation.steps.find(({ id }) => id === '8')?.event
     const view: CreationView = {
-      ...{ owner: objectView(owner, now), workload: objectView(workload, now), pod: objectView(pod, now) },
+      owner: objectView(owner, now),
+      workload: objectView(workload, now),
+      pod: objectView(pod, now),
       uid: (pod?.versions[0]?.at ?? Number.POSITIVE_INFINITY) <= now ? (pod?.uid ?? null) : null,
       node: creation.node,
       plan: creation.plan,

@@ -67,8 +67,16 @@ export function ticketsOf({ steps, objects }: Creation, moment: Moment): readonl
     const { seq, from, to, sentAt } = message
     if (tickets.has(seq) || sentAt > moment.now) return
     tickets.set(seq, {
-      ...{ seq, from, to, sentAt, arrivesAt: endOf(message), type: TYPES[message.type] ?? 'call' },
-      ...{ step: null, receiver: null, restsIn: null, isLost: moment.isLost(message) },
+      seq,
+      from,
+      to,
+      sentAt,
+      arrivesAt: endOf(message),
+      type: TYPES[message.type] ?? 'call',
+      step: null,
+      receiver: null,
+      restsIn: null,
+      isLost: moment.isLost(message),
       ...labelOf(message, object),
       ...fields,
     })

@@ -98,19 +98,19 @@ export function showContents(state: Contents): ContentsView {
     nodeVolumes: [...nodeVolumes.values()],
     sources: [...all<ConfigMap>('configmaps'), ...all<Secret>('secrets')].map(
       ([key, { kind, metadata, data = {} }]) => ({
-        ...{ key, kind, name: metadata.name },
+        key,
+        kind,
+        name: metadata.name,
         data: Object.entries(data)
           .slice(0, MAX_VALUES)
           .map(([name, value]) => [name, cut(value)] as const),
       }),
     ),
     claims: all<PersistentVolumeClaim>('persistentvolumeclaims').map(([key, { metadata, spec, status }]) => ({
-      ...{
-        key,
-        name: metadata.name,
-        size: spec.resources?.requests?.storage ?? '',
-        phase: status.phase ?? '',
-      },
+      key,
+      name: metadata.name,
+      size: spec.resources?.requests?.storage ?? '',
+      phase: status.phase ?? '',
       volume: keyOf('persistentvolumes', spec.volumeName),
       storageClass: keyOf('storageclasses', spec.storageClassName),
     })),
@@ -211,7 +211,10 @@ function settingsOf(
   ): void => {
     const wanted = valuesIn(source).get(key)
     settings.push({
-      ...{ via, name, source, isStale: config !== undefined && value !== wanted },
+      via,
+      name,
+      source,
+      isStale: config !== undefined && value !== wanted,
       value: value === undefined ? null : cut(value),
       wanted: wanted === undefined ? null : cut(wanted),
     })

@@ -148,10 +148,18 @@ function viewOf(resource: string, object: Stored, write: CustomWrite | null): Cu
   const { namespace = '', name, uid, generation = 0 } = metadata
   const field = Object.entries(isJsonObject(spec) ? spec : {}).find(([, value]) => typeof value !== 'object')
   return {
-    ...{ key: `${resource}/${objectKey(object)}`, resource, kind, namespace, name, uid, generation },
+    key: `${resource}/${objectKey(object)}`,
+    resource,
+    kind,
+    namespace,
+    name,
+    uid,
+    generation,
     spec: field?.join(': ') ?? '',
     phase: !isJsonObject(status) ? null : typeof status.phase === 'string' ? status.phase : '',
     write: write && { client: write.client, method: write.method },
-    ...{ notice: null, finding: null, answer: null },
+    notice: null,
+    finding: null,
+    answer: null,
   }
 }

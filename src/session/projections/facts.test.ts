@@ -10,8 +10,15 @@ import { factsOf, parseRegistryKey, registryKeyOf } from './facts.ts'
 const [apiserver, etcd] = [processId('kube-apiserver-1'), processId('etcd-1')]
 
 const asked = (request: EtcdOp): Delivery<EtcdRequest> => ({
-  ...{ seq: 1, cause: 0, type: 'etcd-request', process: apiserver, from: apiserver, to: etcd },
-  ...{ at: micros(0), sentAt: micros(0), deliveredAt: micros(1) },
+  seq: 1,
+  cause: 0,
+  type: 'etcd-request',
+  process: apiserver,
+  from: apiserver,
+  to: etcd,
+  at: micros(0),
+  sentAt: micros(0),
+  deliveredAt: micros(1),
   message: { type: 'etcd-request', id: 1, request },
 })
 
@@ -38,7 +45,11 @@ test('a body that is sent with a name that is no text has facts all the same', (
   })
   const sent = [{ name: 123 }, { name: { toString: 1 } }, null, { generateName: 'web-' }, { name: 'web' }]
   expect(sent.map((metadata) => factsOf(create(metadata), () => undefined).object)).toEqual([
-    ...['', '', '', 'web-*', 'web'],
+    '',
+    '',
+    '',
+    'web-*',
+    'web',
   ])
 })
 

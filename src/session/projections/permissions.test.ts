@@ -36,8 +36,13 @@ const shown = (...events: TraceEvent[]): PermissionView | null | undefined =>
 
 test('without a Role nothing allows the request, and the answer says so', () => {
   expect(shown(ask('lab'), answer(403))).toEqual({
-    ...{ user: 'ann', verb: 'list', resource: 'pods', namespace: 'lab' },
-    ...{ role: null, binding: null, isAllowed: false },
+    user: 'ann',
+    verb: 'list',
+    resource: 'pods',
+    namespace: 'lab',
+    role: null,
+    binding: null,
+    isAllowed: false,
   })
 })
 

@@ -82,7 +82,9 @@ function reduceMessage(state: PermissionsState, { message }: Delivery): Permissi
         id,
         user,
         isAllowed: null,
-        ...{ namespace: meant.namespace, resource: meant.resource, verb: meant.verb },
+        namespace: meant.namespace,
+        resource: meant.resource,
+        verb: meant.verb,
       },
     }
   }

@@ -7,7 +7,15 @@ const event = (fields: object): TraceEvent => fields as TraceEvent
 
 const entry = (at: number, process: string, step: string, more: object = {}): TraceEvent =>
   event({
-    ...{ seq: 1, cause: 0, at, type: 'raft-entry', index: 7, term: 1, proposal: 0, process, step },
+    seq: 1,
+    cause: 0,
+    at,
+    type: 'raft-entry',
+    index: 7,
+    term: 1,
+    proposal: 0,
+    process,
+    step,
     ...more,
   })
 

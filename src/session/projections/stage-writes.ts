@@ -40,15 +40,15 @@ function propose(stage: StageState, { at, index, term, process, proposal }: Entr
       ? change(stage, 'proposals', stage.proposals.remove(oldest))
       : stage
   return put(kept, {
-    ...{
-      index,
-      term,
-      leader: process,
-      record: null,
-      at,
-      copies: { [process]: { since: at, savedAt: null } },
-    },
-    ...{ acknowledged: [], committedAt: null, proposal },
+    index,
+    term,
+    leader: process,
+    record: null,
+    at,
+    copies: { [process]: { since: at, savedAt: null } },
+    acknowledged: [],
+    committedAt: null,
+    proposal,
   })
 }
 

@@ -19,7 +19,10 @@ export function wantedScenario(own: Scenario, { size, images, isTimed, isFree }:
   return {
     ...own,
     topology: {
-      ...{ ...topology, controlPlanes: masters, nodes, etcd },
+      ...topology,
+      controlPlanes: masters,
+      nodes,
+      etcd,
       ...(images === undefined ? {} : { images }),
       ...(isTimed ? { watchesAllKinds: true } : {}),
     },

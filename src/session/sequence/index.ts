@@ -149,13 +149,23 @@ function plannedRow(
 ): SequenceRow {
   return {
     id: `milestone ${milestone.id}`,
-    ...{ seq, seqs: seq === 0 ? [] : [seq], at, milestone: milestone.id, group: milestone.chapter, state },
+    seq,
+    seqs: seq === 0 ? [] : [seq],
+    at,
+    milestone: milestone.id,
+    group: milestone.chapter,
+    state,
     shape: step.shape,
     from: idsOf(step.from, lanes),
     to: idsOf(step.to, lanes),
     actors: step.shape === 'watch' ? idsOf(step.to, lanes) : [],
     label: step.label.one,
-    ...{ count: 1, known: false, answer: null, write: null, votes: null, power: null },
+    count: 1,
+    known: false,
+    answer: null,
+    write: null,
+    votes: null,
+    power: null,
   }
 }
 
@@ -183,17 +193,15 @@ function rowOf(row: CollectedRow, lanes: Lanes, { cursor, members, newest }: Mom
   const { id, seq, seqs, at, milestone, group, shape, label, count, votes, power } = row
   const from = idsOf(row.from.values(), lanes)
   return {
-    ...{
-      id,
-      seq,
-      seqs,
-      at,
-      milestone,
-      group,
-      shape,
-      count,
-      power: isAlone(from, lanes) ? (power ?? null) : null,
-    },
+    id,
+    seq,
+    seqs,
+    at,
+    milestone,
+    group,
+    shape,
+    count,
+    power: isAlone(from, lanes) ? (power ?? null) : null,
     from,
     known: row.isKnown && milestone === null,
     to: idsOf(row.to.size > 0 ? row.to.values() : (row.own ?? []), lanes),

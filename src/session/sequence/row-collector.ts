@@ -91,7 +91,11 @@ export class RowCollector {
       lastSeq: 0,
       lastAt: 0,
       seqs: [],
-      ...{ open: 0, failed: 0, answeredAt: 0, write: null, votes: 0 },
+      open: 0,
+      failed: 0,
+      answeredAt: 0,
+      write: null,
+      votes: 0,
     }
     this.rows.push(row)
     if (this.rows.length > MAX_ROWS) this.rows.shift()

@@ -112,9 +112,18 @@ test('a node that dies: silence, doubt, patience, and another Pod elsewhere', ()
   // The seed says where the shop runs.
   const node = reported.find((label) => label.endsWith(': no power'))?.split(':')[0] ?? ''
   const story = [
-    ...[`${node}: no power`, 'no heartbeat for too long', `${node}: Ready Unknown`, 'Pod: not ready'],
-    ...['taint NoExecute', 'patience is over', 'delete the Pod', 'ask for a Pod', 'filter, score: node-1'],
-    ...[`${node}: power on`, 'Pod is gone', `${node}: Ready True`],
+    `${node}: no power`,
+    'no heartbeat for too long',
+    `${node}: Ready Unknown`,
+    'Pod: not ready',
+    'taint NoExecute',
+    'patience is over',
+    'delete the Pod',
+    'ask for a Pod',
+    'filter, score: node-1',
+    `${node}: power on`,
+    'Pod is gone',
+    `${node}: Ready True`,
   ]
   const places = story.map((label) => reported.lastIndexOf(label))
   expect(places).not.toContain(-1)

@@ -108,15 +108,13 @@ function machineStep(
   const isOn = event.step === 'up' || event.step === 'thawed'
   return {
     kind: `${event.type} ${event.step} ${first.kind}`,
-    ...{
-      seq: event.seq,
-      at: event.at,
-      shape: 'work',
-      label,
-      from: places,
-      to: [],
-      power: isOn ? 'on' : 'off',
-    },
+    seq: event.seq,
+    at: event.at,
+    shape: 'work',
+    label,
+    from: places,
+    to: [],
+    power: isOn ? 'on' : 'off',
   }
 }
 

@@ -20,35 +20,29 @@ import { containers, cri, Fatal, named, sandboxes } from './runtime.ts'
 import { containerTable, imageTable, podTable } from './tables.ts'
 
 const LONG = {
-  ...{
-    all: 'a',
-    quiet: 'q',
-    name: 'N',
-    namespace: 'S',
-    pod: 'p',
-    id: 'i',
-    state: 's',
-    output: 'o',
-    last: 'n',
-  },
-  ...{
-    latest: 'l',
-    'no-trunc': 'T',
-    'resolve-image-path': 'r',
-    force: 'f',
-    follow: 'f',
-    tail: 'n',
-    timeout: 't',
-  },
-  ...{
-    timestamps: 't',
-    interactive: 'i',
-    tty: 't',
-    digests: 'D',
-    verbose: 'v',
-    previous: 'P',
-    template: 'G',
-  },
+  all: 'a',
+  quiet: 'q',
+  name: 'N',
+  namespace: 'S',
+  pod: 'p',
+  id: 'i',
+  state: 's',
+  output: 'o',
+  last: 'n',
+  latest: 'l',
+  'no-trunc': 'T',
+  'resolve-image-path': 'r',
+  force: 'f',
+  follow: 'f',
+  tail: 'n',
+  timeout: 't',
+  timestamps: 't',
+  interactive: 'i',
+  tty: 't',
+  digests: 'D',
+  verbose: 'v',
+  previous: 'P',
+  template: 'G',
 }
 
 type Command = (options: Options, run: Run) => Task<string>
@@ -74,8 +68,11 @@ function* each(names: readonly string[], action: (name: string) => Task<string>)
 
 /** `crictl pull` needs a Pod for its request, so this one stands for none. */
 const NO_POD: PodSandboxConfig = {
-  ...{ metadata: { name: 'crictl', uid: '', namespace: '', attempt: 0 }, hostname: '' },
-  ...{ labels: {}, annotations: {}, hostNetwork: false },
+  metadata: { name: 'crictl', uid: '', namespace: '', attempt: 0 },
+  hostname: '',
+  labels: {},
+  annotations: {},
+  hostNetwork: false,
 }
 
 /** The time of an event. Go prints its zero time for an event that hasn't happened. */

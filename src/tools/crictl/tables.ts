@@ -63,15 +63,27 @@ export function* containerTable(options: Options): Task<string> {
       ? image
       : idOf(images.get(image) ?? imageRef.slice(imageRef.indexOf('@') + 1))
     return [
-      ...[idOf(id), shownImage, `${ageOf(now - createdAt)} ago`, STATES[now_], metadata.name],
-      ...[String(metadata.attempt), idOf(sandboxId), pod?.name ?? 'unknown', pod?.namespace ?? 'unknown'],
+      idOf(id),
+      shownImage,
+      `${ageOf(now - createdAt)} ago`,
+      STATES[now_],
+      metadata.name,
+      String(metadata.attempt),
+      idOf(sandboxId),
+      pod?.name ?? 'unknown',
+      pod?.namespace ?? 'unknown',
     ]
   })
   return table([head, ...rows])
 }
 
 const containerView = ({ id, sandboxId, metadata, image, imageRef, state, createdAt }: ContainerStatus) => ({
-  ...{ id, podSandboxId: sandboxId, metadata, image: { image }, imageRef, state },
+  id,
+  podSandboxId: sandboxId,
+  metadata,
+  image: { image },
+  imageRef,
+  state,
   createdAt: String(createdAt * 1_000),
 })
 
@@ -90,8 +102,13 @@ export function* podTable(options: Options): Task<string> {
   const idOf = options.has('T') ? (id: string) => id : shortId
   const head = ['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT', 'RUNTIME']
   const rows = shown.map(({ id, createdAt, state, metadata: { name, namespace, attempt } }) => [
-    ...[idOf(id), `${ageOf(now - createdAt)} ago`, state === 'SANDBOX_READY' ? 'Ready' : 'NotReady'],
-    ...[name, namespace, String(attempt), '(default)'],
+    idOf(id),
+    `${ageOf(now - createdAt)} ago`,
+    state === 'SANDBOX_READY' ? 'Ready' : 'NotReady',
+    name,
+    namespace,
+    String(attempt),
+    '(default)',
   ])
   return table([head, ...rows])
 }
@@ -106,7 +123,10 @@ export function* imageTable(options: Options): Task<string> {
   if (options.get('o') === 'json')
     return inQuotes({
       images: shown.map(({ id, name, repoDigest, sizeBytes }) => ({
-        ...{ id, repoTags: [name], repoDigests: [repoDigest], size: String(sizeBytes) },
+        id,
+        repoTags: [name],
+        repoDigests: [repoDigest],
+        size: String(sizeBytes),
       })),
     })
   const rows = shown.map(({ id, name, sizeBytes }) => {

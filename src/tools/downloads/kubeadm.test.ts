@@ -18,9 +18,13 @@ const giveBack = (name: string): string => type(`ssh control-plane-1 sudo mv /tm
 
 test('kube-system has the Pods that every course shows', () => {
   expect(names()).toEqual([
-    ...['coredns-84cb758f5', 'coredns-84cb758f5'],
-    ...['kube-apiserver-control-plane-1', 'kube-controller-manager-control-plane-1'],
-    ...['kube-proxy', 'kube-proxy', 'kube-proxy'],
+    'coredns-84cb758f5',
+    'coredns-84cb758f5',
+    'kube-apiserver-control-plane-1',
+    'kube-controller-manager-control-plane-1',
+    'kube-proxy',
+    'kube-proxy',
+    'kube-proxy',
     'kube-scheduler-control-plane-1',
   ])
   expect(type('kubectl get pods -A --field-selector=status.phase!=Running')).toContain('No resources found')

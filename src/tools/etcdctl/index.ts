@@ -95,7 +95,9 @@ function* get(options: Options): Task<string> {
       header: { revision: response.revision },
       kvs: found.map((one) => ({
         key: encodeBase64(one.key),
-        ...{ create_revision: one.createRevision, mod_revision: one.modRevision, version: one.version },
+        create_revision: one.createRevision,
+        mod_revision: one.modRevision,
+        version: one.version,
         ...(options.has('k') ? {} : { value: encodeBase64(storedText(one, prefixes, since)) }),
       })),
       count: found.length,
@@ -211,7 +213,10 @@ function* snapshotStatus(options: Options, directory: string): Task<string> {
   const [hash = ''] = cells
   if (options.get('w') === 'json')
     return written({
-      ...{ hash: Number.parseInt(hash, 16), revision, totalKey: kvs.length, totalSize: text.length },
+      hash: Number.parseInt(hash, 16),
+      revision,
+      totalKey: kvs.length,
+      totalSize: text.length,
       version: ETCD_RELEASE.split('.').slice(0, 2).concat('0').join('.'),
     })
   if (options.get('w') !== 'table') return `${cells.join(', ')}\n`
@@ -270,13 +275,20 @@ const written = (value: unknown): string => `${JSON.stringify(value)}\n`
 function* memberList(options: Options): Task<string> {
   if (options.get('w') === 'json') {
     const known = (yield* members()).map((member) => ({
-      ...{ ID: numberOf(member.name), name: member.name },
-      ...{ peerURLs: [urlOf(member, 2380)], clientURLs: [urlOf(member, 2379)] },
+      ID: numberOf(member.name),
+      name: member.name,
+      peerURLs: [urlOf(member, 2380)],
+      clientURLs: [urlOf(member, 2379)],
     }))
     return written({ header: { member_id: known[0]?.ID }, members: known })
   }
   const rows = (yield* members()).map((member) => [
-    ...[idOf(member.name), 'started', member.name, urlOf(member, 2380), urlOf(member, 2379), 'false'],
+    idOf(member.name),
+    'started',
+    member.name,
+    urlOf(member, 2380),
+    urlOf(member, 2379),
+    'false',
   ])
   if (options.get('w') !== 'table') return rows.map((cells) => `${cells.join(', ')}\n`).join('')
   return gridTable([['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER'], ...rows])
@@ -381,8 +393,19 @@ const COMMANDS: Readonly<Record<string, (options: Options, directory: string) =>
 }
 
 const LONG = {
-  ...{ endpoints: 'E', cacert: 'A', cert: 'B', key: 'K', 'write-out': 'w', cluster: 'C', 'data-dir': 'D' },
-  ...{ prefix: 'p', 'keys-only': 'k', 'count-only': 'c', 'print-value-only': 'v', limit: 'L', name: 'N' },
+  endpoints: 'E',
+  cacert: 'A',
+  cert: 'B',
+  key: 'K',
+  'write-out': 'w',
+  cluster: 'C',
+  'data-dir': 'D',
+  prefix: 'p',
+  'keys-only': 'k',
+  'count-only': 'c',
+  'print-value-only': 'v',
+  limit: 'L',
+  name: 'N',
 }
 
 const etcdctl: LongProgram = function* ({ args, directory, streams }) {

@@ -78,7 +78,11 @@ const escapes = (write: (text: string) => string): GoFunction =>
   })
 
 const ENTITIES: Readonly<Record<string, string>> = {
-  ...{ '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&#34;', "'": '&#39;' },
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+  '"': '&#34;',
+  "'": '&#39;',
 }
 
 const pointEscape = (mark: string): string =>

@@ -42,8 +42,16 @@ export function parseTemplates(
   let reader: Reader | undefined
   try {
     reader = {
-      ...{ file, text, actions: split(text), at: 0, place: 0, depth: 0, ranges: 0 },
-      ...{ variables: ['$'], isFunction, defined: new Map() },
+      file,
+      text,
+      actions: split(text),
+      at: 0,
+      place: 0,
+      depth: 0,
+      ranges: 0,
+      variables: ['$'],
+      isFunction,
+      defined: new Map(),
     }
     const nodes = parseNodes(reader)
     const [word] = reader.actions[reader.at]?.tokens ?? []
@@ -339,7 +347,13 @@ function numberIn(text: string): number | GoInt {
 
 const ESCAPED = /\\(?:x([\da-fA-F]{2})|u([\da-fA-F]{4})|U([\da-fA-F]{8})|([0-7]{3})|(.))/g
 const CONTROLS: Readonly<Record<string, string>> = {
-  ...{ a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' },
+  a: '\x07',
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  v: '\v',
 }
 
 const unquote = (token: string): string =>

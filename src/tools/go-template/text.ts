@@ -21,8 +21,15 @@ export function goText(value: GoValue, room: Room, depth = 0): string {
 }
 
 const ESCAPES: Readonly<Record<string, string>> = {
-  ...{ '\x07': '\\a', '\b': '\\b', '\f': '\\f', '\n': '\\n', '\r': '\\r', '\t': '\\t', '\v': '\\v' },
-  ...{ '"': '\\"', '\\': '\\\\' },
+  '\x07': '\\a',
+  '\b': '\\b',
+  '\f': '\\f',
+  '\n': '\\n',
+  '\r': '\\r',
+  '\t': '\\t',
+  '\v': '\\v',
+  '"': '\\"',
+  '\\': '\\\\',
 }
 
 /** A text in quotes, as Go writes it in a program. */

@@ -42,13 +42,14 @@ const env: Command = {
   *run({ args: [asked], environment, namespace }) {
     const home = environment.get('HOME') ?? '/root'
     const settings: Readonly<Record<string, string>> = {
-      ...{
-        HELM_BIN: 'helm',
-        HELM_CACHE_HOME: `${home}/.cache/helm`,
-        HELM_CONFIG_HOME: `${home}/.config/helm`,
-      },
-      ...{ HELM_DATA_HOME: `${home}/.local/share/helm`, HELM_DEBUG: 'false', HELM_MAX_HISTORY: '10' },
-      ...{ HELM_NAMESPACE: namespace, HELM_REPOSITORY_CONFIG: `${home}/.config/helm/repositories.yaml` },
+      HELM_BIN: 'helm',
+      HELM_CACHE_HOME: `${home}/.cache/helm`,
+      HELM_CONFIG_HOME: `${home}/.config/helm`,
+      HELM_DATA_HOME: `${home}/.local/share/helm`,
+      HELM_DEBUG: 'false',
+      HELM_MAX_HISTORY: '10',
+      HELM_NAMESPACE: namespace,
+      HELM_REPOSITORY_CONFIG: `${home}/.config/helm/repositories.yaml`,
     }
     if (asked !== undefined) yield* print(`${settings[asked] ?? ''}\n`)
     else
@@ -64,8 +65,26 @@ const HELM: Command = {
   name: 'helm',
   summary: 'installs and manages programs in a cluster, packed as charts',
   subcommands: [
-    ...[create, dependency, env, get, history, install, lint, list, pack, pull, repo, rollback, search, show],
-    ...[status, template, test, uninstall, upgrade, version],
+    create,
+    dependency,
+    env,
+    get,
+    history,
+    install,
+    lint,
+    list,
+    pack,
+    pull,
+    repo,
+    rollback,
+    search,
+    show,
+    status,
+    template,
+    test,
+    uninstall,
+    upgrade,
+    version,
   ],
 }
 

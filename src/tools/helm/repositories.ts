@@ -49,7 +49,8 @@ export function* savedRepositories(place: Place): Task<readonly Repository[]> {
 export function* saveRepositories(place: Place, repositories: readonly Repository[]): Task<void> {
   const path = joinPath('/', listPath(place))
   const written = toYamlText({
-    ...{ apiVersion: '', generated: '0001-01-01T00:00:00Z' },
+    apiVersion: '',
+    generated: '0001-01-01T00:00:00Z',
     repositories: repositories.map(({ name, url }) => ({ name, url })),
   })
   yield* step(({ files }) => {

@@ -16,8 +16,14 @@ export const setJqModule = (module: WebAssembly.Module): void => {
 
 /** The number of words that belong to an option, where there are any. */
 const VALUES: Readonly<Record<string, number>> = {
-  ...{ '--arg': 2, '--argjson': 2, '--slurpfile': 2, '--rawfile': 2, '--indent': 1, '-L': 1 },
-  ...{ '-f': 1, '--from-file': 1 },
+  '--arg': 2,
+  '--argjson': 2,
+  '--slurpfile': 2,
+  '--rawfile': 2,
+  '--indent': 1,
+  '-L': 1,
+  '-f': 1,
+  '--from-file': 1,
 }
 
 /** True if the input will be read: no file is named, and `-n` doesn't keep jq from it. */

@@ -144,8 +144,17 @@ class Surroundings {
       D: () => {
         throw new WebAssembly.RuntimeError('abort')
       },
-      ...{ b: exit, s: exit, r: nothing, t: nothing, e: nothing, c: (file = 0) => this.close(file) },
-      ...{ x: missing, y: missing, z: missing, p: () => -ERROR.invalid, h: () => -ERROR.noTerminal },
+      b: exit,
+      s: exit,
+      r: nothing,
+      t: nothing,
+      e: nothing,
+      c: (file = 0) => this.close(file),
+      x: missing,
+      y: missing,
+      z: missing,
+      p: () => -ERROR.invalid,
+      h: () => -ERROR.noTerminal,
       A: (_file, place = 0) => {
         new Uint8Array(this.memory.buffer).fill(0, place, place + 96)
         return 0

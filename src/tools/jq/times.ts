@@ -45,12 +45,28 @@ export function secondsOf([second, minute, hour, day, month, year]: BrokenTime):
 }
 
 const COMPOSED: Readonly<Record<string, string>> = {
-  ...{ D: '%m/%d/%y', F: '%Y-%m-%d', R: '%H:%M', T: '%H:%M:%S', r: '%I:%M:%S %p', c: '%a %b %e %H:%M:%S %Y' },
+  D: '%m/%d/%y',
+  F: '%Y-%m-%d',
+  R: '%H:%M',
+  T: '%H:%M:%S',
+  r: '%I:%M:%S %p',
+  c: '%a %b %e %H:%M:%S %Y',
 }
 
 const DIGITS: Readonly<Record<string, RegExp>> = {
-  ...{ Y: /^[-+]?\d{1,4}/, m: /^\d{1,2}/, d: /^ ?\d{1,2}/, e: /^ ?\d{1,2}/, H: /^\d{1,2}/, I: /^\d{1,2}/ },
-  ...{ M: /^\d{1,2}/, S: /^\d{1,2}/, y: /^\d{2}/, j: /^\d{1,3}/, s: /^\d+/, u: /^\d/, w: /^\d/ },
+  Y: /^[-+]?\d{1,4}/,
+  m: /^\d{1,2}/,
+  d: /^ ?\d{1,2}/,
+  e: /^ ?\d{1,2}/,
+  H: /^\d{1,2}/,
+  I: /^\d{1,2}/,
+  M: /^\d{1,2}/,
+  S: /^\d{1,2}/,
+  y: /^\d{2}/,
+  j: /^\d{1,3}/,
+  s: /^\d+/,
+  u: /^\d/,
+  w: /^\d/,
 }
 
 /** Parses a time by its format. `length` is the number of characters read. Null if the text doesn't match. */

@@ -41,8 +41,15 @@ export const generateToken = function* (): Task<string> {
 
 const TOKEN = /^[a-z0-9]{6}\.[a-z0-9]{16}$/
 const LONG = {
-  ...{ ttl: 't', description: 'd', groups: 'g', usages: 'u', config: 'c', kubeconfig: 'k' },
-  ...{ 'certificate-key': 'x', 'print-join-command': 'p', 'dry-run': 'n' },
+  ttl: 't',
+  description: 'd',
+  groups: 'g',
+  usages: 'u',
+  config: 'c',
+  kubeconfig: 'k',
+  'certificate-key': 'x',
+  'print-join-command': 'p',
+  'dry-run': 'n',
 }
 const USAGES = ['signing', 'authentication']
 
@@ -66,11 +73,14 @@ export function* createToken(args: readonly string[] = []): Task<string> {
   const usages = (options.get('u') ?? USAGES.join(',')).split(',')
   const description = options.get('d') ?? ''
   const created = yield* api.create(SECRETS, {
-    ...{ apiVersion: 'v1', kind: 'Secret', type: TOKEN_TYPE },
+    apiVersion: 'v1',
+    kind: 'Secret',
+    type: TOKEN_TYPE,
     metadata: { name: `bootstrap-token-${id}`, namespace: NAMESPACE },
     data: Object.fromEntries(
       Object.entries({
-        ...{ 'token-id': id, 'token-secret': secret },
+        'token-id': id,
+        'token-secret': secret,
         ...(length === 0 ? {} : { expiration: formatTime(now + length) }),
         ...(description === '' ? {} : { description }),
         ...Object.fromEntries(usages.map((usage) => [`usage-bootstrap-${usage}`, 'true'])),
@@ -103,11 +113,9 @@ export function* listTokens(): Task<string> {
       return [
         `${field('token-id')}.${field('token-secret')}`,
         ...(expires === '' ? ['<forever>', '<never>'] : [shortDuration(left), expires]),
-        ...[
-          usages.join(',') || '<none>',
-          field('description') || '<none>',
-          field('auth-extra-groups') || '<none>',
-        ],
+        usages.join(',') || '<none>',
+        field('description') || '<none>',
+        field('auth-extra-groups') || '<none>',
       ]
     })
   const head = ['TOKEN', 'TTL', 'EXPIRES', 'USAGES', 'DESCRIPTION', 'EXTRA GROUPS']

@@ -41,7 +41,10 @@ export function* plan({ streams }: Run, own: string): Task<number> {
   if (numberOf(target) <= numberOf(now)) return 0
   const listed = yield* api.list(NODES, null)
   const kubelets = (listed.ok ? listed.object.items : []).map((node) => [
-    ...['kubelet', node.metadata.name, node.status.nodeInfo?.kubeletVersion ?? '', target],
+    'kubelet',
+    node.metadata.name,
+    node.status.nodeInfo?.kubeletVersion ?? '',
+    target,
   ])
   const host = yield* step(({ hostname }) => hostname)
   const head = ['COMPONENT', 'NODE', 'CURRENT', 'TARGET']

@@ -74,7 +74,8 @@ const podOf = ([script, , , more = {}]: (typeof CASES)[number], index: number): 
   // Kubernetes reads `$$` as an escaped dollar sign.
   const command = [shell, '-c', script.replaceAll('$$', () => '$$$$')]
   return JSON.stringify({
-    ...{ apiVersion: 'v1', kind: 'Pod' },
+    apiVersion: 'v1',
+    kind: 'Pod',
     metadata: {
       name: `p${index}`,
       labels: { deleted: String((exec ?? onNode) === undefined) },

@@ -54,10 +54,26 @@ const isAmong =
     written.includes(name) || written.includes(String(gid))
 
 const LONG = {
-  ...{ 'create-home': 'm', home: 'd', 'home-dir': 'd', shell: 's', gid: 'g', groups: 'G', uid: 'u' },
-  ...{ system: 'r', 'no-create-home': 'M', 'no-user-group': 'N', append: 'a', login: 'l', lock: 'L' },
+  'create-home': 'm',
+  home: 'd',
+  'home-dir': 'd',
+  shell: 's',
+  gid: 'g',
+  groups: 'G',
+  uid: 'u',
+  system: 'r',
+  'no-create-home': 'M',
+  'no-user-group': 'N',
+  append: 'a',
+  login: 'l',
+  lock: 'L',
   'move-home': 'm',
-  ...{ comment: 'c', password: 'p', expiredate: 'e', inactive: 'f', 'non-unique': 'o', unlock: 'U' },
+  comment: 'c',
+  password: 'p',
+  expiredate: 'e',
+  inactive: 'f',
+  'non-unique': 'o',
+  unlock: 'U',
 }
 
 const listed = (options: Options, letter: string): readonly string[] =>
@@ -147,9 +163,21 @@ const adduser: Program = (call) => {
     call.args,
     'q',
     {
-      ...{ 'disabled-password': 'p', 'disabled-login': 'p', gecos: 'c', comment: 'c', home: 'd', shell: 's' },
-      ...{ uid: 'u', gid: 'g', ingroup: 'G', system: 'r', group: 'y', quiet: 'q', 'no-create-home': 'M' },
-      ...{ 'allow-bad-names': 'n', 'force-badname': 'n' },
+      'disabled-password': 'p',
+      'disabled-login': 'p',
+      gecos: 'c',
+      comment: 'c',
+      home: 'd',
+      shell: 's',
+      uid: 'u',
+      gid: 'g',
+      ingroup: 'G',
+      system: 'r',
+      group: 'y',
+      quiet: 'q',
+      'no-create-home': 'M',
+      'allow-bad-names': 'n',
+      'force-badname': 'n',
     },
     'pc:d:s:u:g:G:ryMn',
   )
@@ -164,7 +192,8 @@ const adduser: Program = (call) => {
     ...(own === undefined ? [] : ['-g', own]),
     ...(options.has('r') ? ['-r'] : []),
     ...(options.has('M') ? [] : ['-m']),
-    ...['-s', options.get('s') ?? (options.has('r') ? '/usr/sbin/nologin' : '/bin/bash')],
+    '-s',
+    options.get('s') ?? (options.has('r') ? '/usr/sbin/nologin' : '/bin/bash'),
     name,
   ]
   if (usersOn(call.system.files).some((one) => one.name === name)) {
@@ -387,6 +416,16 @@ const newgrp: Program = (call) => {
 export const ACCOUNT_PROGRAMS: Readonly<Record<string, Program>> = {
   useradd: (call) => addUser(call, call.args),
   gpasswd: (call) => changeGroup(call, call.args),
-  ...{ adduser, usermod, userdel, deluser: userdel },
-  ...{ newgrp, groupadd, addgroup: groupadd, groupdel, delgroup: groupdel, passwd, chpasswd, getent },
+  adduser,
+  usermod,
+  userdel,
+  deluser: userdel,
+  newgrp,
+  groupadd,
+  addgroup: groupadd,
+  groupdel,
+  delgroup: groupdel,
+  passwd,
+  chpasswd,
+  getent,
 }

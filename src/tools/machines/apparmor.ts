@@ -27,7 +27,12 @@ const loadedIn = (call: Call): readonly string[] => {
 
 const parser: Program = (call) => {
   const options = readOptions(call.args, 'aCKqrRTvW', {
-    ...{ add: 'a', replace: 'r', remove: 'R', quiet: 'q', Complain: 'C', verbose: 'v' },
+    add: 'a',
+    replace: 'r',
+    remove: 'R',
+    quiet: 'q',
+    Complain: 'C',
+    verbose: 'v',
   })
   let lines = loadedIn(call)
   for (const path of options.rest) {
@@ -64,5 +69,7 @@ const status: Program = (call) => {
 }
 
 export const APPARMOR_PROGRAMS: Readonly<Record<string, Program>> = {
-  ...{ apparmor_parser: parser, 'aa-status': status, apparmor_status: status },
+  apparmor_parser: parser,
+  'aa-status': status,
+  apparmor_status: status,
 }

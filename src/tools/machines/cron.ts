@@ -86,7 +86,10 @@ const cron: LongProgram = function* () {
     yield* startProcess({
       // The real cron mails the output of a job. This one drops it.
       command: ['sh', '-c', `{ ${command.replace(/\\%/g, '%')}\n} >/dev/null 2>&1`],
-      ...{ environment, directory: '/root', input: null, terminal: false },
+      environment,
+      directory: '/root',
+      input: null,
+      terminal: false,
     })
   return tables.length === 0 ? 1 : 0
 }
@@ -105,7 +108,9 @@ function* startCron(run: Run): Task<void> {
   yield* startProcess({
     command: ['sh', '-c', `{ ${loop}; } &`],
     environment: [...run.environment],
-    ...{ directory: '/root', input: null, terminal: false },
+    directory: '/root',
+    input: null,
+    terminal: false,
   })
 }
 

@@ -3,8 +3,13 @@ import { beforeAll, expect, test } from 'vitest'
 import { Terminal } from '../terminal/testing/terminal.ts'
 
 const OPERATORS: Readonly<Record<string, string>> = {
-  ...{ Directory: '-d', DirectoryOrCreate: '-d', File: '-f', FileOrCreate: '-f' },
-  ...{ Socket: '-S', CharDevice: '-c', BlockDevice: '-b' },
+  Directory: '-d',
+  DirectoryOrCreate: '-d',
+  File: '-f',
+  FileOrCreate: '-f',
+  Socket: '-S',
+  CharDevice: '-c',
+  BlockDevice: '-b',
 }
 
 const CASES: readonly (readonly [path: string, type: string, isSo: boolean])[] = [

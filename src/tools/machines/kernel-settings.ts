@@ -40,9 +40,21 @@ const AT_FIRST: Readonly<Record<string, string>> = {
 
 /** Modules that a machine can load, by their size. */
 const KNOWN_MODULES: Readonly<Record<string, number>> = {
-  ...{ br_netfilter: 32768, bridge: 421888, ip_vs: 221184, ip_vs_rr: 12288, ip_vs_sh: 12288 },
-  ...{ ip_vs_wrr: 12288, ip_tables: 36864, nf_conntrack: 196608, nf_nat: 61440, overlay: 212992 },
-  ...{ vxlan: 155648, veth: 45056, wireguard: 114688, xt_conntrack: 12288, dm_snapshot: 61440 },
+  br_netfilter: 32768,
+  bridge: 421888,
+  ip_vs: 221184,
+  ip_vs_rr: 12288,
+  ip_vs_sh: 12288,
+  ip_vs_wrr: 12288,
+  ip_tables: 36864,
+  nf_conntrack: 196608,
+  nf_nat: 61440,
+  overlay: 212992,
+  vxlan: 155648,
+  veth: 45056,
+  wireguard: 114688,
+  xt_conntrack: 12288,
+  dm_snapshot: 61440,
 }
 const LOADED = ['br_netfilter', 'bridge', 'ip_tables', 'nf_conntrack', 'nf_nat', 'overlay', 'veth', 'vxlan']
 
@@ -107,7 +119,14 @@ function allSettings(files: Files, folder = SETTINGS): readonly string[] {
 
 const sysctl: Program = (call) => {
   const options = readOptions(call.args, 'anNqewp::', {
-    ...{ all: 'a', values: 'n', names: 'N', quiet: 'q', ignore: 'e', write: 'w', load: 'p', system: 'S' },
+    all: 'a',
+    values: 'n',
+    names: 'N',
+    quiet: 'q',
+    ignore: 'e',
+    write: 'w',
+    load: 'p',
+    system: 'S',
   })
   const { files } = call.system
   const only = options.has('q') ? 'nothing' : options.has('n') ? 'values' : options.has('N') ? 'names' : null
@@ -197,5 +216,10 @@ const hostnamectl: Program = (call) => {
 }
 
 export const KERNEL_PROGRAMS: Readonly<Record<string, Program>> = {
-  ...{ hostnamectl, lsmod, modprobe, swapoff, swapon, sysctl },
+  hostnamectl,
+  lsmod,
+  modprobe,
+  swapoff,
+  swapon,
+  sysctl,
 }

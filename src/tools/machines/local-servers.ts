@@ -175,5 +175,9 @@ const versionOf: LongProgram = function* ({ name, args, streams }) {
 }
 
 export const SERVER_PROGRAMS: Readonly<Record<string, LongProgram>> = {
-  ...{ lsof, ss, netstat, kubelet: versionOf, containerd: versionOf },
+  lsof,
+  ss,
+  netstat,
+  kubelet: versionOf,
+  containerd: versionOf,
 }

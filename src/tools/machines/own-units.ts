@@ -56,7 +56,13 @@ function unitIn(files: Files, name: string, place: number): Unit | undefined {
   const problem = record?.kind === 'file' ? record.text : ''
   const since = record !== undefined && 'at' in record ? record.at : (0 as Micros)
   return {
-    ...{ name, problem, since, bornAt: since, version: '', ports, changes: [] },
+    name,
+    problem,
+    since,
+    bornAt: since,
+    version: '',
+    ports,
+    changes: [],
     description: settingIn(text, 'Description') || fullName(name),
     command: settingIn(text, 'ExecStart')
       .replace(/^[-@:+!]+/, '')

@@ -104,7 +104,9 @@ test('a plugin of kubectl is any program of that name, and one converts old mani
   ).toBe('kubectl-convert: OK\n')
   said('install -m 0755 kubectl-convert /usr/local/bin/kubectl-convert')
   const old = {
-    ...{ apiVersion: 'extensions/v1beta1', kind: 'Deployment', metadata: { name: 'web' } },
+    apiVersion: 'extensions/v1beta1',
+    kind: 'Deployment',
+    metadata: { name: 'web' },
     spec: { rollbackTo: { revision: 0 }, template: { metadata: { labels: { app: 'web' } } } },
   }
   terminal.type('ssh node-1 "cat > old.yaml" < old.yaml', { 'old.yaml': JSON.stringify(old) })

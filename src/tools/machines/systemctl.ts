@@ -33,7 +33,14 @@ function* journalOf(unit: string): Task<readonly JournalEntry[]> {
 
 const systemctl: LongProgram = function* (run) {
   const options = readOptions(run.args, 'afln:o:p:qt:', {
-    ...{ now: 'N', 'no-pager': 'P', all: 'a', full: 'f', lines: 'n', type: 't', state: 's', quiet: 'q' },
+    now: 'N',
+    'no-pager': 'P',
+    all: 'a',
+    full: 'f',
+    lines: 'n',
+    type: 't',
+    state: 's',
+    quiet: 'q',
   })
   const [verb = 'list-units', ...named] = options.rest
   const { streams } = run
@@ -228,8 +235,15 @@ const FOLLOW_MICROS = seconds(1)
 
 const journalctl: LongProgram = function* (run) {
   const options = readOptions(run.args, 'u:n:fexrb:S:U:o:p:kt:', {
-    ...{ unit: 'u', lines: 'n', follow: 'f', 'no-pager': 'P', reverse: 'r', since: 'S', until: 'U' },
-    ...{ dmesg: 'k', identifier: 't' },
+    unit: 'u',
+    lines: 'n',
+    follow: 'f',
+    'no-pager': 'P',
+    reverse: 'r',
+    since: 'S',
+    until: 'U',
+    dmesg: 'k',
+    identifier: 't',
   })
   const unit = nameOf(options.get('u') ?? '')
   const { hostname } = yield* look()
@@ -256,5 +270,9 @@ const journalctl: LongProgram = function* (run) {
 }
 
 export const SYSTEMD_PROGRAMS: Readonly<Record<string, LongProgram>> = {
-  ...{ systemctl, service, journalctl, reboot, poweroff },
+  systemctl,
+  service,
+  journalctl,
+  reboot,
+  poweroff,
 }

@@ -65,7 +65,11 @@ export function namespaceName({ veth }: BridgePort): string {
 }
 
 export const vethDevice = (machine: MachineNetwork, port: BridgePort): Device => ({
-  ...{ index: vethIndex(port), name: port.veth, kind: 'veth', mtu: podMtu(machine), mac: macOf(port.veth) },
+  index: vethIndex(port),
+  name: port.veth,
+  kind: 'veth',
+  mtu: podMtu(machine),
+  mac: macOf(port.veth),
   addresses: [],
   master: machine.bridge,
   peer: { index: INDEX.ethernet, namespace: namespaceName(port) },
@@ -76,12 +80,20 @@ function podNetworkDevices(machine: MachineNetwork): Device[] {
   if (podCIDR === '') return []
   const mtu = podMtu(machine)
   const vxlan: Device = {
-    ...{ index: INDEX.vxlan, name: VXLAN.device, kind: 'vxlan', mtu, mac: vxlanMac(name, leasedAt) },
+    index: INDEX.vxlan,
+    name: VXLAN.device,
+    kind: 'vxlan',
+    mtu,
+    mac: vxlanMac(name, leasedAt),
     addresses: [`${vxlanAddress(podCIDR)}/32`],
     details: `id ${VXLAN.vni} local ${address} dev ${device} srcport 0 0 dstport ${VXLAN.port} nolearning ttl auto ageing 300 udpcsum`,
   }
   const bridge: Device = {
-    ...{ index: INDEX.bridge, name: machine.bridge, kind: 'bridge', mtu, mac: bridgeMac(machine) },
+    index: INDEX.bridge,
+    name: machine.bridge,
+    kind: 'bridge',
+    mtu,
+    mac: bridgeMac(machine),
     addresses: [withPrefix(bridgeAddress(podCIDR), podCIDR)],
     details: 'forward_delay 1500 hello_time 200 max_age 2000 ageing_time 30000 stp_state 0 priority 32768',
   }
@@ -95,7 +107,11 @@ export function machineDevices({
 }: Pick<NetworkTables, 'machine' | 'ports' | 'rules'>): Device[] {
   const { address, device, localDns, proxyMode } = machine
   const dummy = (name: 'nodelocaldns' | 'kube-ipvs0', addresses: readonly string[]): Device => ({
-    ...{ index: INDEX[name], name, kind: 'dummy', mtu: 1500, mac: macOf(`${address} ${name}`) },
+    index: INDEX[name],
+    name,
+    kind: 'dummy',
+    mtu: 1500,
+    mac: macOf(`${address} ${name}`),
     addresses: [...new Set(addresses)].map((one) => `${one}/32`),
   })
   const services = rules
@@ -121,7 +137,11 @@ export function machineDevices({
 export const podDevices = (machine: MachineNetwork, port: BridgePort): Device[] => [
   LOOPBACK,
   {
-    ...{ index: INDEX.ethernet, name: 'eth0', kind: 'veth', mtu: podMtu(machine), mac: podMac(port) },
+    index: INDEX.ethernet,
+    name: 'eth0',
+    kind: 'veth',
+    mtu: podMtu(machine),
+    mac: podMac(port),
     addresses: [withPrefix(port.address, machine.podCIDR)],
     peer: { index: vethIndex(port) },
   },

@@ -36,10 +36,20 @@ const emptyTables = (
 ): NetworkTables => ({
   machine: {
     ...own,
-    ...{ bridge: '', podCIDR: '', leasedAt: 0, podNetwork: null, proxyMode: null, localDns: null },
-    ...{ filtersBridge: false, forwards: false },
+    bridge: '',
+    podCIDR: '',
+    leasedAt: 0,
+    podNetwork: null,
+    proxyMode: null,
+    localDns: null,
+    filtersBridge: false,
+    forwards: false,
   },
-  ...{ now: 0, ports: [], peers: [], rules: [], conntrack: [] },
+  now: 0,
+  ports: [],
+  peers: [],
+  rules: [],
+  conntrack: [],
 })
 
 const sortKey = ({ destination }: Route): string =>

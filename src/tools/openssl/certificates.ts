@@ -61,7 +61,8 @@ export function request(call: Call, words: Words, args: readonly string[]): numb
   const isSigned = words.has('x509')
   const saved = made === null ? 0 : save(call, words.get('keyout') ?? 'privkey.pem', made)
   const asked: CertificateRequest = {
-    ...{ subject, publicKey: publicKeyOf(key) },
+    subject,
+    publicKey: publicKeyOf(key),
     ...withMore(isSigned ? { names: [], isAuthority: true, ...more } : more),
   }
   const text = isSigned ? signedHere(call, words, asked, subject, key) : requestText(asked, signatureOf(key))
@@ -80,7 +81,12 @@ function signedHere(call: Call, words: Words, asked: CertificateRequest, issuer:
     timeFrom(words.get('not_after')) ?? now + (Number(words.get('days') ?? 30) || 0) * DAY_MICROS
   const digits = serial.length % 2 === 1 ? `0${serial}` : serial
   return certificateText({
-    ...{ ...asked, issuer, serial: digits, notBefore, notAfter, signedBy: signatureOf(key) },
+    ...asked,
+    issuer,
+    serial: digits,
+    notBefore,
+    notAfter,
+    signedBy: signatureOf(key),
   })
 }
 

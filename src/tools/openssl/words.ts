@@ -47,8 +47,12 @@ export const nameFrom = (parts: readonly string[]): Name =>
   })
 
 const LONG_NAMES: Readonly<Record<string, string>> = {
-  ...{ commonName: 'CN', organizationName: 'O', organizationalUnitName: 'OU', countryName: 'C' },
-  ...{ stateOrProvinceName: 'ST', localityName: 'L' },
+  commonName: 'CN',
+  organizationName: 'O',
+  organizationalUnitName: 'OU',
+  countryName: 'C',
+  stateOrProvinceName: 'ST',
+  localityName: 'L',
 }
 
 export const nameText = (name: Name): string =>

@@ -160,5 +160,8 @@ const aptMark: LongProgram = function* ({ args, streams }) {
 }
 
 export const APT_PROGRAMS: Readonly<Record<string, LongProgram>> = {
-  ...{ apt, 'apt-get': apt, 'apt-cache': aptCache, 'apt-mark': aptMark },
+  apt,
+  'apt-get': apt,
+  'apt-cache': aptCache,
+  'apt-mark': aptMark,
 }

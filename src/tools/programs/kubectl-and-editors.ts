@@ -154,5 +154,9 @@ const editor: LongProgram = function* ({ name, args, streams, directory }) {
 }
 
 export const CLIENT_PROGRAMS: Readonly<Record<string, LongProgram>> = {
-  ...{ kubectl, k: kubectl, vi: editor, vim: editor, nano: editor },
+  kubectl,
+  k: kubectl,
+  vi: editor,
+  vim: editor,
+  nano: editor,
 }

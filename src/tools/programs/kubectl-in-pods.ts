@@ -26,7 +26,8 @@ function* ask({ method, path, query, headers, body }: RequestEffect, own: Header
   const terms = Object.entries(query).map(([name, value]) => `${name}=${encodeURIComponent(value)}`)
   const answer = yield* request({
     ...SERVER,
-    ...{ method, path: terms.length === 0 ? path : `${path}?${terms.join('&')}` },
+    method,
+    path: terms.length === 0 ? path : `${path}?${terms.join('&')}`,
     headers: { ...headers, ...own },
     ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     timeoutSeconds: TIMEOUT_SECONDS,

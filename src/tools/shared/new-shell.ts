@@ -6,17 +6,18 @@ import { Variables } from '../../linux/shell/variables.ts'
 /** @param environment environment variables */
 export const newShell = (environment: Readonly<Record<string, string>>): ShellSnapshot =>
   deepFreeze({
-    ...{
-      script: '',
-      next: 0,
-      name: 'bash',
-      functions: [],
-      traps: [],
-      parameters: [],
-      options: [],
-      settings: [],
-    },
-    ...{ status: 0, background: 0, unread: '', depth: 0 },
+    script: '',
+    next: 0,
+    name: 'bash',
+    functions: [],
+    traps: [],
+    parameters: [],
+    options: [],
+    settings: [],
+    status: 0,
+    background: 0,
+    unread: '',
+    depth: 0,
     variables: Variables.from(Object.entries(environment)).entries(),
   })
 

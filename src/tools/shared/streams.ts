@@ -69,7 +69,8 @@ function* converse(
   const query = {
     container,
     ...(input === null ? {} : { stdin: 'true' }),
-    ...{ stdout: 'true', stderr: terminal ? 'false' : 'true' },
+    stdout: 'true',
+    stderr: terminal ? 'false' : 'true',
     ...(terminal ? { tty: 'true' } : {}),
   }
   const body = command === undefined ? {} : { body: { command } }

@@ -90,8 +90,10 @@ function sentFrom(machine: string, effect: Exclude<RemoteEffect, { effect: 'prog
     case 'at-home':
       return effect.inner
     case 'ask-machine':
-    case 'log-in':
-      return effect.machine === HERE ? { ...effect, ...{ machine } } : effect
+    case 'log-in': {
+      const addressed: ComputerEffect = effect.machine === HERE ? { ...effect, machine } : effect
+      return addressed
+    }
     case 'program-start': {
       const start: StartOnEffect = { effect: 'start-on', machine, process: effect.process }
       return start

@@ -31,8 +31,11 @@ export interface Equipment {
 }
 
 const ROLES: Readonly<Record<string, 'node' | 'control-plane'>> = {
-  ...{ node: 'node', worker: 'node' },
-  ...{ controlplane: 'control-plane', 'control-plane': 'control-plane', master: 'control-plane' },
+  node: 'node',
+  worker: 'node',
+  controlplane: 'control-plane',
+  'control-plane': 'control-plane',
+  master: 'control-plane',
 }
 
 /** The names that may be meant by an address, or by a common name such as `worker-1`, `master` or `kind-worker2`. */
@@ -68,7 +71,13 @@ function* runThere(
   const streams = yield* throughConnection(run.streams)
   const variables = new Variables(ROOT_SHELL.variables)
   const shell = new Shell({
-    ...{ name: 'bash', dialect: 'bash', programs, streams, variables, parameters: [], effort: run.effort },
+    name: 'bash',
+    dialect: 'bash',
+    programs,
+    streams,
+    variables,
+    parameters: [],
+    effort: run.effort,
   })
   try {
     return yield* onMachine(
@@ -101,7 +110,10 @@ function* anotherShell({ streams }: Run, user: User | undefined): Task<number> {
 }
 
 const placesOf = ({ name, home }: User): Readonly<Record<string, string>> => ({
-  ...{ HOME: home, USER: name, LOGNAME: name, SHELL: '/bin/bash' },
+  HOME: home,
+  USER: name,
+  LOGNAME: name,
+  SHELL: '/bin/bash',
 })
 
 const shellFor = (user: User): ShellSnapshot => {

@@ -53,7 +53,8 @@ export function lineOfJob(
   const numbers = runningJobs(tasks).map(({ job = 0 }) => job)
   const script = command.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ')
   return {
-    ...{ stdin: '', isBackground: true },
+    stdin: '',
+    isBackground: true,
     shell: shell ?? { ...newShell({ ...Object.fromEntries(environment), PWD: directory }), script },
     job: { number: Math.max(0, ...numbers) + 1, parent: jobOf(parent), startedAt: now },
   }

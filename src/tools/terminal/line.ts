@@ -106,7 +106,10 @@ function* runHere(
   const setup = { name, parameters, streams, variables: new Variables(before.variables) }
   const shell = new Shell({
     ...setup,
-    ...{ dialect: 'bash', programs, isInteractive: !isBeside, isMovable: given === null || isBeside },
+    dialect: 'bash',
+    programs,
+    isInteractive: !isBeside,
+    isMovable: given === null || isBeside,
     effort: new Effort(before.depth),
   })
   shell.resume(before)

@@ -38,7 +38,9 @@ function run({ shell, as, script, files, stdin = '' }: Recorded, index: number) 
     return new Computer(inFolder('/case')).run({
       command: ['sh', 'script.sh'],
       environment: Object.entries({ PATH: '/bin', HOME: '/case' }),
-      ...{ directory: '/case', input: stdin, terminal: false },
+      directory: '/case',
+      input: stdin,
+      terminal: false,
     })
   const folder = `case-${index}`
   const program = shell === 'bash' ? 'bash' : 'dash'

@@ -86,7 +86,11 @@ function sceneText(view: View, width: number, height: number): string {
     creation.uid !== null &&
     creation.uid in stage.pods
   const scene: Scene = {
-    ...{ width, height, members: Object.keys(stage.members).sort(byNumber), masters, nodes },
+    width,
+    height,
+    members: Object.keys(stage.members).sort(byNumber),
+    masters,
+    nodes,
     moreNodes: all.length - nodes.length,
     opened: nodes.find((host) => isOpened && host === creation?.node) ?? null,
     subject: subjectOf(view),

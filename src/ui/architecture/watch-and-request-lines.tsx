@@ -103,7 +103,12 @@ const NAMES: Readonly<Record<string, string>> = { [ETCD]: 'etcd', [OPENED_POD]: 
 
 export const edgesOf = ({ wires }: ScaledFigure, nameOf: (from: string, to: string) => string): WireEdge[] =>
   wires.map((wire) => ({
-    ...{ id: wire.id, source: wire.from, target: wire.to, type: 'wire', data: { wire }, zIndex: WIRE_LAYER },
+    id: wire.id,
+    source: wire.from,
+    target: wire.to,
+    type: 'wire',
+    data: { wire },
+    zIndex: WIRE_LAYER,
     ariaLabel: nameOf(NAMES[wire.from] ?? wire.from, NAMES[wire.to] ?? wire.to),
     domAttributes: { 'aria-roledescription': undefined },
   }))

@@ -5,8 +5,19 @@ const NAMESPACE = 'http://www.w3.org/2000/svg'
 
 /** Style properties to copy into the picture, because it has no style sheet. */
 const LOOKS = [
-  ...['fill', 'stroke', 'stroke-width', 'stroke-dasharray', 'stroke-linecap', 'stroke-linejoin', 'opacity'],
-  ...['paint-order', 'text-anchor', 'font-family', 'font-weight', 'font-variant-numeric', 'text-decoration'],
+  'fill',
+  'stroke',
+  'stroke-width',
+  'stroke-dasharray',
+  'stroke-linecap',
+  'stroke-linejoin',
+  'opacity',
+  'paint-order',
+  'text-anchor',
+  'font-family',
+  'font-weight',
+  'font-variant-numeric',
+  'text-decoration',
 ]
 
 /** @param fonts `@font-face` rules with the font files inside */

@@ -14,20 +14,42 @@ const lane = (kind: SequenceLane['kind'], node: string | null = null): SequenceL
 })
 
 const lanes = [
-  ...[lane('kubectl'), lane('apiserver'), lane('etcd'), lane('controllers'), lane('scheduler')],
-  ...[lane('kubelet', 'node-1'), lane('runtime', 'node-1')],
+  lane('kubectl'),
+  lane('apiserver'),
+  lane('etcd'),
+  lane('controllers'),
+  lane('scheduler'),
+  lane('kubelet', 'node-1'),
+  lane('runtime', 'node-1'),
 ]
 
 const row = (id: string, from: string, to: string | null, more: Partial<SequenceRow> = {}): SequenceRow => ({
-  ...{ id, seq: 1, seqs: [1], at: 0, milestone: null, group: 'one', known: false, count: 1 },
-  ...{ shape: to === null ? 'work' : 'message', from: [from], to: to === null ? [] : [to], actors: [] },
+  id,
+  seq: 1,
+  seqs: [1],
+  at: 0,
+  milestone: null,
+  group: 'one',
+  known: false,
+  count: 1,
+  shape: to === null ? 'work' : 'message',
+  from: [from],
+  to: to === null ? [] : [to],
+  actors: [],
   label: { en: 'ask for a ReplicaSet', 'zh-CN': '请求创建 ReplicaSet' },
-  ...{ answer: null, write: null, votes: null, power: null, state: 'past' },
+  answer: null,
+  write: null,
+  votes: null,
+  power: null,
+  state: 'past',
   ...more,
 })
 
 const viewOf = (rows: readonly SequenceRow[]): SequenceView => ({
-  ...{ lanes, rows, start: 0, covered: false },
+  lanes,
+  rows,
+  start: 0,
+  covered: false,
   groups: [{ id: 'one', title: { en: 'A wish is written down', 'zh-CN': '把期望写下来' } }],
 })
 

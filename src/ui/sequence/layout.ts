@@ -89,7 +89,11 @@ export function layoutOf(view: SequenceView, rows: readonly SequenceRow[], room:
   const spacing = (right - left) / Math.max(1, view.lanes.length)
   const lanes = view.lanes.map((lane, index) => ({ lane, x: left + spacing * (index + 0.5) }))
   const columns = {
-    ...{ left, right, text, isNarrow, language: room.language },
+    left,
+    right,
+    text,
+    isNarrow,
+    language: room.language,
     lanes: new Map(lanes.map(({ lane: { id, kind }, x }) => [id, { x, kind }])),
     shown: new Set(rows.map(({ id }) => id)),
   }
@@ -99,7 +103,11 @@ export function layoutOf(view: SequenceView, rows: readonly SequenceRow[], room:
   const down = placeDown(view, rows, columns, isNarrow ? 0 : (TIGHTNESS.find(fits) ?? 1))
   const now = down.rows.findLast(({ row }) => row.state !== 'coming')
   return {
-    ...{ width, text, isNarrow, spacing, ...down },
+    width,
+    text,
+    isNarrow,
+    spacing,
+    ...down,
     lanes: lanes.map((one) => ({ ...one, dark: darkOf(one.lane.id, down.rows, down.height) })),
     now: now === undefined ? 0 : now.top + now.height,
   }

@@ -92,7 +92,16 @@ export function placeRow(
   const half = signHalf(row, text)
   const senders = from.map((lane) => lane.x)
   return {
-    ...{ row, top, height, y, x, end, kind, half, senders, tips },
+    row,
+    top,
+    height,
+    y,
+    x,
+    end,
+    kind,
+    half,
+    senders,
+    tips,
     others: [...senders, ...to].filter((one) => one !== x && !tips.includes(one)),
     label: placeLabel(row, { x, end, y }, columns),
     answered: answerAt(row, { y, end, isShown: shown.has(row.write ?? '') }, before),

@@ -50,7 +50,10 @@ export function RowDrawing(props: Props) {
       <Sign placed={placed} text={text} />
       {row.votes === null ? null : (
         <Votes
-          {...{ ...row.votes, x: end + 0.7 * text, y, text }}
+          {...row.votes}
+          x={end + 0.7 * text}
+          y={y}
+          text={text}
           words={spacing > 6.5 * text ? texts.votes(row.votes.have, row.votes.of) : ''}
         />
       )}

@@ -8,10 +8,24 @@ import { layoutOf } from './layout.ts'
 import { RowList, rowAfter } from './row-list.tsx'
 
 const row = (id: string, state: SequenceRow['state']): SequenceRow => ({
-  ...{ id, seq: 7, seqs: [7], at: 9_000, milestone: id, group: 'one', known: false, count: 1, state },
-  ...{ shape: 'message', from: ['scheduler'], to: ['apiserver'], actors: [] },
+  id,
+  seq: 7,
+  seqs: [7],
+  at: 9_000,
+  milestone: id,
+  group: 'one',
+  known: false,
+  count: 1,
+  state,
+  shape: 'message',
+  from: ['scheduler'],
+  to: ['apiserver'],
+  actors: [],
   label: { en: 'bind the Pod', 'zh-CN': '绑定 Pod' },
-  ...{ answer: 'ok', write: null, votes: null, power: null },
+  answer: 'ok',
+  write: null,
+  votes: null,
+  power: null,
 })
 
 const view: SequenceView = {
@@ -40,7 +54,7 @@ test('the arrow keys lead to every row and stop at the ends', () => {
 
 test('each row is an item with a button; the present one is where the Tab key stops', () => {
   const layout = layoutOf(view, view.rows, { width: 1000, height: 800, text: 14, language: 'en' })
-  const markup = renderToStaticMarkup(<RowList {...{ view, layout, texts, language: 'en' }} />)
+  const markup = renderToStaticMarkup(<RowList view={view} layout={layout} texts={texts} language="en" />)
   const items = markup.split('<li').slice(1)
   expect(items).toHaveLength(3)
   expect(items.map((item) => /aria-label="([^"]*)"/.exec(item)?.[1])).toEqual([

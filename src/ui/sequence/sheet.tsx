@@ -66,7 +66,11 @@ export function Sheet({ view, layout, texts, language, emphasisOf }: Props) {
         return (
           <RowDrawing
             key={placed.row.id}
-            {...{ placed, text, spacing, language, texts }}
+            placed={placed}
+            text={text}
+            spacing={spacing}
+            language={language}
+            texts={texts}
             sentence={sentenceOf(placed.row, view, texts, language)}
             moment={isSame && placed !== now ? '' : moment}
             timeAt={width - 0.9 * text}

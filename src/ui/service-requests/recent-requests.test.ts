@@ -4,7 +4,12 @@ import { recentRequests, requestAt } from './recent-requests.ts'
 
 const SERVICE = 'default/web'
 const request = (node: string, how: string): JourneyView => ({
-  ...{ seq: 1, at: 1, from: 'kubectl', pod: '', entrance: node, service: SERVICE },
+  seq: 1,
+  at: 1,
+  from: 'kubectl',
+  pod: '',
+  entrance: node,
+  service: SERVICE,
   to: { pod: `default/on-${node}`, node, address: '' },
   end: { at: 2, ok: how === '200', how },
 })

@@ -7,7 +7,12 @@ import { useView } from './view.ts'
 export const useExerciseText = create<{ readonly text: ExerciseView | null }>(() => ({ text: null }))
 
 const begun: PracticeView = {
-  ...{ page: 0, readyAt: 0, setUp: { micros: 0, says: '' }, checks: {}, answers: [], incident: null },
+  page: 0,
+  readyAt: 0,
+  setUp: { micros: 0, says: '' },
+  checks: {},
+  answers: [],
+  incident: null,
 }
 
 /** True if the open exercise is an incident, even one that is over. */

@@ -30,17 +30,26 @@ test.each([
 
 const tiny = { en: 'Tiny', 'zh-CN': '小' }
 const step = (id: string): LessonStepText => ({
-  ...{ id, chapter: null, milestones: [], title: tiny, words: tiny, more: tiny, known: false, view: 'map' },
+  id,
+  chapter: null,
+  milestones: [],
+  title: tiny,
+  words: tiny,
+  more: tiny,
+  known: false,
+  view: 'map',
 })
 const scenario: ScenarioView = {
-  ...{ name: 'tiny', title: tiny, about: tiny, seed: 1, topology: { controlPlanes: 1, etcd: 1, nodes: 1 } },
-  ...{
-    chapters: [],
-    steps: [step('opening'), step('bound')],
-    recap: [],
-    challenges: [],
-    teachesCreationSteps: false,
-  },
+  name: 'tiny',
+  title: tiny,
+  about: tiny,
+  seed: 1,
+  topology: { controlPlanes: 1, etcd: 1, nodes: 1 },
+  chapters: [],
+  steps: [step('opening'), step('bound')],
+  recap: [],
+  challenges: [],
+  teachesCreationSteps: false,
 }
 const stands = (lesson: Partial<LessonView>): void =>
   useView.setState({

@@ -4,8 +4,15 @@ import type { Topic } from './course-index.ts'
 import { findTerms } from './find-terms.ts'
 
 const topic = (id: string, name: string, otherName: string, also: readonly string[] = []): Topic => ({
-  ...{ id, name, otherName, also, otherAlso: [] },
-  ...{ text: '', lesson: '', step: '', docs: '' },
+  id,
+  name,
+  otherName,
+  also,
+  otherAlso: [],
+  text: '',
+  lesson: '',
+  step: '',
+  docs: '',
 })
 const topics = [
   topic('pod', 'Pod', 'Pod'),

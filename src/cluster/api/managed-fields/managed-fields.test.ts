@@ -44,7 +44,9 @@ test('lists have owners by their keys, as the schema names them, and selectors a
   expect(fieldsOf(spec, POD)).toEqual({
     'f:containers': {
       [NGINX]: {
-        ...{ '.': {}, 'f:name': {}, 'f:command': {} },
+        '.': {},
+        'f:name': {},
+        'f:command': {},
         'f:ports': {
           'k:{"containerPort":80,"protocol":"TCP"}': { '.': {}, 'f:containerPort': {} },
           'k:{"containerPort":53,"protocol":"UDP"}': { '.': {}, 'f:containerPort': {}, 'f:protocol': {} },

@@ -46,8 +46,10 @@ const ATOMIC_MAPS: ReadonlySet<string> = new Set([
 
 const PORT = ['protocol=TCP']
 const container = {
-  ...{ env: ['name'], ports: ['containerPort', ...PORT] },
-  ...{ volumeDevices: ['devicePath'], volumeMounts: ['mountPath'] },
+  env: ['name'],
+  ports: ['containerPort', ...PORT],
+  volumeDevices: ['devicePath'],
+  volumeMounts: ['mountPath'],
 }
 const conditions = { conditions: ['type'] }
 
@@ -74,14 +76,15 @@ const LISTS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>
   PodDisruptionBudgetStatus: conditions,
   PodFailurePolicyOnExitCodesRequirement: { values: [] },
   PodSpec: {
-    ...{ containers: ['name'], ephemeralContainers: ['name'], initContainers: ['name'] },
-    ...{
-      hostAliases: ['ip'],
-      imagePullSecrets: ['name'],
-      resourceClaims: ['name'],
-      schedulingGates: ['name'],
-    },
-    ...{ topologySpreadConstraints: ['topologyKey', 'whenUnsatisfiable'], volumes: ['name'] },
+    containers: ['name'],
+    ephemeralContainers: ['name'],
+    initContainers: ['name'],
+    hostAliases: ['ip'],
+    imagePullSecrets: ['name'],
+    resourceClaims: ['name'],
+    schedulingGates: ['name'],
+    topologySpreadConstraints: ['topologyKey', 'whenUnsatisfiable'],
+    volumes: ['name'],
   },
   PodStatus: { ...conditions, podIPs: ['ip'], resourceClaimStatuses: ['name'] },
   ReplicaSetStatus: conditions,

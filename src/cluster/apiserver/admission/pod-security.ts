@@ -29,8 +29,13 @@ const labelsOf = ({ namespace }: AdmissionRequest, { list }: Surroundings): Labe
   list('namespaces', '').find(({ metadata }) => metadata.name === namespace)?.metadata.labels ?? {}
 
 const WORKLOADS: readonly string[] = [
-  ...['deployments.apps', 'replicasets.apps', 'statefulsets.apps', 'daemonsets.apps'],
-  ...['jobs.batch', 'cronjobs.batch', 'replicationcontrollers'],
+  'deployments.apps',
+  'replicasets.apps',
+  'statefulsets.apps',
+  'daemonsets.apps',
+  'jobs.batch',
+  'cronjobs.batch',
+  'replicationcontrollers',
 ]
 
 interface Templated {

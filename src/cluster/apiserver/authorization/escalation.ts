@@ -85,7 +85,9 @@ const single = ({ verbs, apiGroups = [], resources = [], resourceNames, nonResou
     ...nonResourceURLs.map((url) => ({ verbs: [verb], nonResourceURLs: [url] })),
     ...apiGroups.flatMap((group) =>
       resources.map((resource) => ({
-        ...{ verbs: [verb], apiGroups: [group], resources: [resource] },
+        verbs: [verb],
+        apiGroups: [group],
+        resources: [resource],
         ...(resourceNames === undefined ? {} : { resourceNames }),
       })),
     ),

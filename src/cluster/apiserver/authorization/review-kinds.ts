@@ -9,7 +9,10 @@ export interface ReviewKind {
 
 const reviews = (group: string, ...kinds: readonly string[]): readonly ReviewKind[] =>
   kinds.map((kind) => ({
-    ...{ group, version: 'v1', resource: `${kind.toLowerCase()}s`, kind },
+    group,
+    version: 'v1',
+    resource: `${kind.toLowerCase()}s`,
+    kind,
     namespaced: kind.startsWith('Local'),
   }))
 

@@ -99,7 +99,10 @@ class Estimate {
   of(expression: Expression, known: Known): Found {
     const type = this.typeOf(expression)
     const made = (cost: number, size = this.sizeAt(null, type), inner: Inner | null = null): Found => ({
-      ...{ cost, size, inner, place: null },
+      cost,
+      size,
+      inner,
+      place: null,
     })
     switch (expression.is) {
       case 'constant': {
@@ -162,11 +165,15 @@ class Estimate {
     const over = this.of(range, known)
     const isList = this.typeOf(range).kind === 'list'
     const item: Found = {
-      ...{ cost: 1, inner: null, size: over.inner?.item ?? null },
+      cost: 1,
+      inner: null,
+      size: over.inner?.item ?? null,
       place: this.inside(over.place, (extent) => extent.item),
     }
     const key: Found = {
-      ...{ cost: 1, inner: null, size: over.inner?.key ?? null },
+      cost: 1,
+      inner: null,
+      size: over.inner?.key ?? null,
       place: this.inside(over.place, (extent) => (isList ? undefined : extent.key)),
     }
     const [first = '', second] = names
@@ -179,7 +186,9 @@ class Estimate {
     const costs = (before: number, each: number, after = 1): number =>
       over.cost + before + times.most * (test + each) + after
     const result = (cost: number, size: Size, item: Size | null = null): Found => ({
-      ...{ cost, size, place: null },
+      cost,
+      size,
+      place: null,
       inner: item === null ? null : { key: ONE, item: wider(NONE, item) },
     })
     switch (loop) {

@@ -21,7 +21,9 @@ const cases = JSON.parse(
 ) as readonly Case[]
 
 const CONFIG_MAP: JsonObject = {
-  ...{ apiVersion: 'v1', kind: 'ConfigMap', data: { a: '1', b: '2' } },
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  data: { a: '1', b: '2' },
   metadata: { name: 'cm', labels: { 'app.kubernetes.io/name': 'shop' } },
 }
 

@@ -8,7 +8,10 @@ const entryNodes = (version: string): string => `/apis/example.com/${version}/na
 function withDefinition(conversion: object): ApiserverHarness {
   const harness = new ApiserverHarness()
   const versions = ['v1alpha2', 'odd', 'v1', 'v2beta1', 'v2', 'v1beta1'].map((name) => ({
-    ...{ name, served: true, storage: name === 'v1', schema },
+    name,
+    served: true,
+    storage: name === 'v1',
+    schema,
   }))
   const spec = {
     group: 'example.com',

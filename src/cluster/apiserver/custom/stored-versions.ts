@@ -121,7 +121,8 @@ export function* convertEvents(
   const made = yield* convert(servedKind(kind), objects, 'served')
   if (typeof made === 'string') return made
   return events.map(({ type, kv, previous }) => ({
-    ...{ type, kv: replaced(kv, made) },
+    type,
+    kv: replaced(kv, made),
     previous: previous === null ? null : replaced(previous, made),
   }))
 }

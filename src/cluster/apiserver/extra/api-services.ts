@@ -44,7 +44,9 @@ function ownService(
   const [version = '', ...group] = name.split('.')
   const metadata: ObjectMeta = { ...UNSTORED, name, creationTimestamp, labels: { [MANAGED]: managed } }
   return {
-    ...{ apiVersion: 'apiregistration.k8s.io/v1', kind: 'APIService', metadata },
+    apiVersion: 'apiregistration.k8s.io/v1',
+    kind: 'APIService',
+    metadata,
     spec: { group: group.join('.'), version, groupPriorityMinimum, versionPriority },
     status: available(creationTimestamp, 'Local', 'Local APIServices are always available'),
   } as KubeObject

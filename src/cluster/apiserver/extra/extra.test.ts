@@ -41,7 +41,9 @@ test('a Pod needs its RuntimeClass, and gets its overhead and its nodes', () => 
     message: 'pods "boxed" is forbidden: pod rejected: RuntimeClass "gvisor" not found',
   })
   const given = {
-    ...{ metadata: { name: 'gvisor' }, handler: 'runsc', overhead: { podFixed: { memory: '64Mi' } } },
+    metadata: { name: 'gvisor' },
+    handler: 'runsc',
+    overhead: { podFixed: { memory: '64Mi' } },
     scheduling: { nodeSelector: { sandbox: 'yes' } },
   }
   harness.call('POST', CLASSES, { body: given })
@@ -82,11 +84,14 @@ test('who watches Endpoints is told when the slices of a Service change', () => 
   })
   const watching = harness.watch(`${namespace}/endpoints`, { fieldSelector: 'metadata.name=shop' })
   const labels = {
-    ...{ a: 'b', 'kubernetes.io/service-name': 'shop' },
+    a: 'b',
+    'kubernetes.io/service-name': 'shop',
     'endpointslice.kubernetes.io/managed-by': 'endpointslice-controller.k8s.io',
   }
   const slice = (name: string, ip: string, ready: boolean) => ({
-    ...{ metadata: { name, labels }, addressType: 'IPv4', ports },
+    metadata: { name, labels },
+    addressType: 'IPv4',
+    ports,
     endpoints: [{ addresses: [ip], conditions: { ready } }],
   })
   harness.call('POST', slices, { body: slice('shop-1', '10.0.0.2', true) })

@@ -18,8 +18,14 @@ interface Family {
 
 /** The names that metrics have for the verbs. */
 const VERBS: Readonly<Record<string, string>> = {
-  ...{ get: 'GET', list: 'LIST', watch: 'WATCH', create: 'POST', update: 'PUT', patch: 'PATCH' },
-  ...{ delete: 'DELETE', deletecollection: 'DELETE' },
+  get: 'GET',
+  list: 'LIST',
+  watch: 'WATCH',
+  create: 'POST',
+  update: 'PUT',
+  patch: 'PATCH',
+  delete: 'DELETE',
+  deletecollection: 'DELETE',
 }
 const TEXT = Object.freeze({ 'content-type': 'text/plain; version=0.0.4; charset=utf-8' })
 
@@ -44,7 +50,8 @@ export function metricsOf(state: ServerState): HttpResponse {
   const { levels } = state.seats
   const families: readonly Family[] = [
     {
-      ...{ name: 'apiserver_request_total', type: 'counter' },
+      name: 'apiserver_request_total',
+      type: 'counter',
       help: 'Counter of apiserver requests broken out for each verb, dry run value, group, version, resource, scope, component, and HTTP response code.',
       samples: state.answered.toArray().map(([key, count]) => {
         const [verb = '', kind = '', subresource = '', code = ''] = answeredParts(key)
@@ -53,7 +60,8 @@ export function metricsOf(state: ServerState): HttpResponse {
       }),
     },
     {
-      ...{ name: 'apiserver_registered_watchers', type: 'gauge' },
+      name: 'apiserver_registered_watchers',
+      type: 'gauge',
       help: 'Number of currently registered watchers for a given resources',
       samples: kinds.flatMap(({ kind, watchers }) => {
         const count = allWatchers(watchers).length
@@ -63,29 +71,34 @@ export function metricsOf(state: ServerState): HttpResponse {
       }),
     },
     {
-      ...{ name: 'apiserver_storage_objects', type: 'gauge' },
+      name: 'apiserver_storage_objects',
+      type: 'gauge',
       help: 'Number of stored objects at the time of last check split by kind.',
       samples: kinds
         .filter(({ ready }) => ready)
         .map(({ kind, objects }) => [{ resource: kind }, objects.size]),
     },
     {
-      ...{ name: 'apiserver_flowcontrol_current_executing_requests', type: 'gauge' },
+      name: 'apiserver_flowcontrol_current_executing_requests',
+      type: 'gauge',
       help: 'Number of requests in initial (for a WATCH) or any (for a non-WATCH) execution stage in the API Priority and Fairness subsystem',
       samples: PRIORITY_LEVELS.map((level) => [{ priority_level: level }, levels[level].taken]),
     },
     {
-      ...{ name: 'apiserver_flowcontrol_current_inqueue_requests', type: 'gauge' },
+      name: 'apiserver_flowcontrol_current_inqueue_requests',
+      type: 'gauge',
       help: 'Number of requests currently pending in queues of the API Priority and Fairness subsystem',
       samples: PRIORITY_LEVELS.map((level) => [{ priority_level: level }, levels[level].line.length]),
     },
     {
-      ...{ name: 'kubernetes_build_info', type: 'gauge' },
+      name: 'kubernetes_build_info',
+      type: 'gauge',
       help: "A metric with a constant '1' value labeled by major, minor, git version, git commit, git tree state, build date, Go version, and compiler from which Kubernetes was built, and platform on which it is running.",
       samples: [[{ git_version: state.release, major: 1, minor: state.release.split('.')[1] ?? '' }, 1]],
     },
     {
-      ...{ name: 'process_start_time_seconds', type: 'gauge' },
+      name: 'process_start_time_seconds',
+      type: 'gauge',
       help: 'Start time of the process since unix epoch in seconds.',
       samples: [[{}, VIRTUAL_EPOCH_SECONDS + state.startedAt / 1_000_000]],
     },

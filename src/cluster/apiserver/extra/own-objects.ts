@@ -47,7 +47,10 @@ const resources = (
   of: readonly string[],
   within = '*',
 ) => ({
-  ...{ verbs, apiGroups, resources: of, namespaces: [within] },
+  verbs,
+  apiGroups,
+  resources: of,
+  namespaces: [within],
 })
 const ALL = {
   resourceRules: [{ ...resources(['*'], ['*'], ['*']), clusterScope: true }],
@@ -131,7 +134,10 @@ function levels(since: string): readonly KubeObject[] {
 
 function flowSchemas(since: string): readonly KubeObject[] {
   const found = {
-    ...{ type: 'Dangling', status: 'False', reason: 'Found', lastTransitionTime: since },
+    type: 'Dangling',
+    status: 'False',
+    reason: 'Found',
+    lastTransitionTime: since,
     message: 'This FlowSchema references the PriorityLevelConfiguration object named',
   }
   return SCHEMAS.map(([name, to, matchingPrecedence, by, subjects, rules = ALL]) => {
@@ -258,7 +264,8 @@ function* bringUpToDate(kind: string, wantedOf: (state: ServerState) => Own): Ta
   const served = servedKind(kind)
   const end = prefixEnd(served.prefix)
   const read = yield* callEtcdStore({
-    ...{ op: 'range', key: served.prefix },
+    op: 'range',
+    key: served.prefix,
     ...(end === undefined ? {} : { end }),
   })
   // The request itself will meet the same error.

@@ -40,8 +40,12 @@ export function* passOnByProxy(call: ResourceCall): Task<HttpResponse> {
     : endpointOfPod(found as Pod, port)
   if (typeof endpoint === 'string') return reject(unavailable(endpoint))
   const asked: NetworkRequest = {
-    ...{ host: endpoint.address, port: endpoint.port, protocol: 'http', method: request.method },
-    ...{ path: pathBelow(call), headers: { host: `${endpoint.address}:${endpoint.port}` } },
+    host: endpoint.address,
+    port: endpoint.port,
+    protocol: 'http',
+    method: request.method,
+    path: pathBelow(call),
+    headers: { host: `${endpoint.address}:${endpoint.port}` },
     ...(request.body === undefined ? {} : { body: textOf(request.body) }),
     timeoutSeconds: WAIT_SECONDS,
   }

@@ -12,17 +12,20 @@ test('an Event that a newer controller writes is one with those of the core grou
     kind: 'Event',
     metadata: { name: 'web.1' },
     eventTime: '2026-01-01T00:00:01.000000Z',
-    ...{ action: 'Binding', reason: 'Scheduled', type: 'Normal', note: 'It fits', regarding },
-    ...{ reportingController: 'my-scheduler', reportingInstance: 'my-scheduler-1' },
+    action: 'Binding',
+    reason: 'Scheduled',
+    type: 'Normal',
+    note: 'It fits',
+    regarding,
+    reportingController: 'my-scheduler',
+    reportingInstance: 'my-scheduler-1',
   }
   expect(harness.call('POST', NEW, { body: event })).toMatchObject({ status: 201, body: event })
   expect(harness.call('GET', `${CORE}/web.1`).body).toMatchObject({
-    ...{
-      apiVersion: 'v1',
-      message: 'It fits',
-      reportingComponent: 'my-scheduler',
-      involvedObject: regarding,
-    },
+    apiVersion: 'v1',
+    message: 'It fits',
+    reportingComponent: 'my-scheduler',
+    involvedObject: regarding,
   })
   const series = { count: 2, lastObservedTime: '2026-01-01T00:00:02.000000Z' }
   const headers = { 'content-type': 'application/merge-patch+json' }

@@ -26,8 +26,11 @@ function complete(given: Webhook, isMutating: boolean): Webhook {
   return fill(
     change(change(given, 'rules', rules), 'clientConfig', change(clientConfig, 'service', service)),
     {
-      ...{ failurePolicy: 'Fail', matchPolicy: 'Equivalent', timeoutSeconds: 10 },
-      ...{ namespaceSelector: {}, objectSelector: {} },
+      failurePolicy: 'Fail',
+      matchPolicy: 'Equivalent',
+      timeoutSeconds: 10,
+      namespaceSelector: {},
+      objectSelector: {},
       ...(isMutating ? { reinvocationPolicy: 'Never' } : {}),
     },
   )

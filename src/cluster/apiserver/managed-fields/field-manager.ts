@@ -138,8 +138,12 @@ function capped(managers: Managers): Managers {
   const { apiVersion, time } = second
   const fieldsV1 = shared(union(first.fieldsV1, second.fieldsV1))
   const ancient: ManagedFieldsEntry = {
-    ...{ manager: ANCIENT, operation: 'Update', apiVersion, time },
-    ...{ fieldsType: 'FieldsV1', fieldsV1 },
+    manager: ANCIENT,
+    operation: 'Update',
+    apiVersion,
+    time,
+    fieldsType: 'FieldsV1',
+    fieldsV1,
   }
   return Object.freeze([
     Object.freeze(ancient),
@@ -158,7 +162,11 @@ function givenManagers(sent: Sent): Managers | undefined {
     ({ manager = '', operation, apiVersion = '', time = '', fieldsV1, subresource }) =>
       (operation === 'Apply' || operation === 'Update') && apiVersion !== '' && isFieldSet(fieldsV1)
         ? Object.freeze({
-            ...{ manager, operation, apiVersion, time, fieldsType: 'FieldsV1' as const },
+            manager,
+            operation,
+            apiVersion,
+            time,
+            fieldsType: 'FieldsV1' as const,
             fieldsV1: shared(JSON.parse(JSON.stringify(withoutNobodys(fieldsV1))) as FieldSet),
             ...(subresource === undefined || subresource === '' ? {} : { subresource }),
           })

@@ -178,7 +178,11 @@ function resourceList(
     kind.group === group && kind.version === version
   const kinds = [...SERVED, ...added].filter(isMeant)
   const reviews = REVIEW_KINDS.filter(isMeant).map(({ resource, kind, namespaced }) => ({
-    ...{ name: resource, singularName: kind.toLowerCase(), namespaced, kind, verbs: ['create'] },
+    name: resource,
+    singularName: kind.toLowerCase(),
+    namespaced,
+    kind,
+    verbs: ['create'],
   }))
   if (kinds.length + reviews.length === 0) return undefined
   const groupVersion = group === '' ? version : `${group}/${version}`

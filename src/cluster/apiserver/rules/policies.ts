@@ -122,7 +122,9 @@ export function validateByPolicies(request: RuledRequest, world: RuleWorld): Pol
 }
 
 const CODES: Readonly<Record<string, number>> = {
-  ...{ Unauthorized: 401, Forbidden: 403, RequestEntityTooLarge: 413 },
+  Unauthorized: 401,
+  Forbidden: 403,
+  RequestEntityTooLarge: 413,
 }
 
 function refusalFor(request: RuledRequest, message: string, denial: Denial | null): Status {
@@ -131,7 +133,8 @@ function refusalFor(request: RuledRequest, message: string, denial: Denial | nul
   const reason = (denial?.reason || 'Invalid') as StatusReason
   return {
     ...status,
-    ...{ reason, code: CODES[reason] ?? 422 },
+    reason,
+    code: CODES[reason] ?? 422,
     details: { ...status.details, causes: [{ message }] },
   }
 }

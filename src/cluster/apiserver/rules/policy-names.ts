@@ -9,7 +9,8 @@ import { POLICY_NAMES, WITH_PARAMS } from './variables.ts'
 const VARIABLES = 'kubernetes.variables'
 
 export const variablesType = (fields: ReadonlyMap<string, Field>): Type => ({
-  ...{ kind: 'object', name: VARIABLES },
+  kind: 'object',
+  name: VARIABLES,
   fields,
 })
 

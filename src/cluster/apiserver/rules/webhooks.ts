@@ -49,7 +49,10 @@ const conditionsOf = ({ matchConditions = [] }: Webhook, names: Names) =>
 function callOf(kind: HookCall['kind'], hook: Webhook): HookCall {
   const { name, clientConfig, timeoutSeconds = 10, failurePolicy, reinvocationPolicy } = hook
   return {
-    ...{ kind, name, isStrict: failurePolicy !== 'Ignore', again: reinvocationPolicy === 'IfNeeded' },
+    kind,
+    name,
+    isStrict: failurePolicy !== 'Ignore',
+    again: reinvocationPolicy === 'IfNeeded',
     ...placeOfWebhook(clientConfig, timeoutSeconds),
   }
 }
@@ -59,7 +62,8 @@ export function placeOfWebhook(clientConfig: Webhook['clientConfig'], timeoutSec
   const { path = '/', port = 443 } = service ?? {}
   const base = service === undefined ? url : `https://${service.name}.${service.namespace}.svc:${port}${path}`
   return {
-    ...{ timeoutSeconds, caBundle },
+    timeoutSeconds,
+    caBundle,
     address: `${base}${base.includes('?') ? '&' : '?'}timeout=${timeoutSeconds}s`,
     service: service === undefined ? null : { name: service.name, namespace: service.namespace, port },
   }
@@ -68,7 +72,8 @@ export function placeOfWebhook(clientConfig: Webhook['clientConfig'], timeoutSec
 /** The body of the question. */
 export const reviewText = (request: RuledRequest, uid: string): string =>
   JSON.stringify({
-    ...{ kind: 'AdmissionReview', apiVersion: VERSION },
+    kind: 'AdmissionReview',
+    apiVersion: VERSION,
     request: { uid, ...requestJson(request), object: request.object, oldObject: request.old },
   })
 

@@ -17,7 +17,9 @@ const COMPONENTS = {
 
 /** @param problem null: the component is healthy */
 const statusOf = (name: string, problem: string | null): ComponentStatus => ({
-  ...{ apiVersion: 'v1', kind: 'ComponentStatus', metadata: { ...UNSTORED, name } },
+  apiVersion: 'v1',
+  kind: 'ComponentStatus',
+  metadata: { ...UNSTORED, name },
   conditions: [
     problem === null
       ? { type: 'Healthy', status: 'True', message: 'ok' }

@@ -52,7 +52,9 @@ export function* readMetrics(call: ResourceCall): Task<HttpResponse> {
       kind: definition.kind,
       apiVersion: `${definition.group}/${definition.version}`,
       metadata: { ...common, creationTimestamp: now },
-      ...{ timestamp: now, window: WINDOW, ...found },
+      timestamp: now,
+      window: WINDOW,
+      ...found,
     }
     return [object as object as KubeObject]
   })

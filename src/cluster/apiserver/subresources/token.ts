@@ -47,7 +47,12 @@ export function* createToken(call: ResourceCall): Task<HttpResponse> {
   const pod = yield* boundPod(namespace, isJsonObject(spec.boundObjectRef) ? spec.boundObjectRef : {})
   yield* phase(call, 'storage', () => [`issued a token of ${seconds} s`])
   const token = boundToken({
-    ...{ namespace, account: name, accountUid: account.metadata.uid, audiences, from: clock, seconds },
+    namespace,
+    account: name,
+    accountUid: account.metadata.uid,
+    audiences,
+    from: clock,
+    seconds,
     ...(pod === undefined ? {} : { pod }),
   })
   return respond(

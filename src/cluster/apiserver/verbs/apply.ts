@@ -160,7 +160,9 @@ function conflicting({ definition, route }: ResourceCall, found: readonly Confli
       ? `1 conflict: conflict with ${first.whose}: ${first.field}`
       : `${found.length} conflicts: ${managers.flatMap(linesOf).join('\n')}`
   const causes = found.map(({ whose, field }) => ({
-    ...{ reason: 'FieldManagerConflict', message: `conflict with ${whose}`, field },
+    reason: 'FieldManagerConflict',
+    message: `conflict with ${whose}`,
+    field,
   }))
   return { ...conflict(definition, route.name), message: `Apply failed with ${text}`, details: { causes } }
 }

@@ -214,11 +214,19 @@ function ruledRequest(
   const isNamespace = isCoreKind(definition, 'Namespace')
   const labels = (isNamespace ? (object ?? old) : within)?.metadata.labels
   return {
-    ...{ operation, group, version, resource, subresource: asked, isNamespaced: namespaced, dryRun },
+    operation,
+    group,
+    version,
+    resource,
+    subresource: asked,
+    isNamespaced: namespaced,
+    dryRun,
     kind: isScale ? { group: 'autoscaling', version: 'v1', kind: 'Scale' } : { group, version, kind },
     name: object?.metadata.name ?? old?.metadata.name ?? route.name,
     namespace: isNamespace ? route.name : route.namespace,
-    ...{ object: shown(object), old: shown(old), within },
+    object: shown(object),
+    old: shown(old),
+    within,
     namespaceLabels: isNamespace || within !== null ? (labels ?? {}) : undefined,
     user: known.user,
     options: optionsOf(call, operation),

@@ -29,9 +29,16 @@ export function callWebhook(
   const { pathname, host, port } = partsOf(call.address)
   const { service, caBundle, timeoutSeconds } = call
   const request: NetworkRequest = {
-    ...{ host, port, protocol: 'http', method: 'POST', path: pathname, body },
+    host,
+    port,
+    protocol: 'http',
+    method: 'POST',
+    path: pathname,
+    body,
     headers: {
-      ...{ host, accept: 'application/json, */*', 'content-type': 'application/json' },
+      host,
+      accept: 'application/json, */*',
+      'content-type': 'application/json',
       'user-agent': 'kube-apiserver-admission',
     },
     timeoutSeconds,
@@ -139,7 +146,8 @@ export function calledBy({ host, port }: WaitingCall, answer: NetworkAnswer): Ca
   switch (answer.kind) {
     case 'answered':
       return {
-        ...{ status: answer.status, body: answer.body },
+        status: answer.status,
+        body: answer.body,
         contentType: answer.headers['content-type'] ?? '',
       }
     case 'refused':

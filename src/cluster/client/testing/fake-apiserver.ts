@@ -284,7 +284,8 @@ function create(
   }
   const status =
     (draft as { status?: unknown }).status ?? (target.resource === 'pods' ? { phase: 'Pending' } : {})
-  return write(state, target.resource, { ...draft, ...{ status }, metadata }, context)
+  const created = { ...draft, status, metadata }
+  return write(state, target.resource, created, context)
 }
 
 function remove(

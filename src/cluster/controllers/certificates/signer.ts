@@ -83,8 +83,12 @@ function* sync(key: string): Task<SyncResult> {
     yield* explain({ did: 'refuse-certificate', request: key, why: objection })
     const time = formatTime(now)
     const failure = {
-      ...{ type: 'Failed', status: 'True', reason: 'SignerValidationFailure', message: objection },
-      ...{ lastUpdateTime: time, lastTransitionTime: time },
+      type: 'Failed',
+      status: 'True',
+      reason: 'SignerValidationFailure',
+      message: objection,
+      lastUpdateTime: time,
+      lastTransitionTime: time,
     }
     return yield* write(found, { ...status, conditions: [...(status.conditions ?? []), failure] })
   }

@@ -315,7 +315,12 @@ test('an optimistic put succeeds on the revision that it rests on, or tells what
   expect(putIf(0, 'b')).toEqual(textOf(false, store.live.get('k')))
   expect(putIf(2, 'b')).toEqual(textOf(true, null))
   expect(store.live.get('k')).toEqual({
-    ...{ key: 'k', value: 'b', createRevision: 2, modRevision: 3, version: 2, lease: 0 },
+    key: 'k',
+    value: 'b',
+    createRevision: 2,
+    modRevision: 3,
+    version: 2,
+    lease: 0,
   })
   expect(putIf(3, 'c', 99)).toEqual({ ok: false, error: storeErrors.leaseNotFound })
   // As in a transaction, only a successful put needs its lease.

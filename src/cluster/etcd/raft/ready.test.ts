@@ -12,7 +12,12 @@ test('what comes while the host works is no part of what it works on', () => {
   const fromLeader = { from: b, to: a, term: term(1) }
   const entries = [{ index: logIndex(1), term: term(1), data: null }]
   step(raft, {
-    ...{ type: 'MsgApp', ...fromLeader, index: logIndex(0), logTerm: term(0), entries, commit: logIndex(0) },
+    type: 'MsgApp',
+    ...fromLeader,
+    index: logIndex(0),
+    logTerm: term(0),
+    entries,
+    commit: logIndex(0),
   })
   const work = ready(raft)
   expect(work).toMatchObject({ mustSync: true, entries, readStates: [], messagesAfterPersist: [{ to: b }] })

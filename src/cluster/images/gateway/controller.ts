@@ -45,7 +45,12 @@ interface Named {
 
 function* ask(method: string, path: string, token: string, body?: object): Task<string> {
   const answer = yield* request({
-    ...{ host: 'kubernetes.default.svc', port: 443, protocol: 'http', method, path, timeoutSeconds: 30 },
+    host: 'kubernetes.default.svc',
+    port: 443,
+    protocol: 'http',
+    method,
+    path,
+    timeoutSeconds: 30,
     headers: { authorization: `Bearer ${token}`, 'content-type': 'application/merge-patch+json' },
     ...(body === undefined ? {} : { body: JSON.stringify(body) }),
   })

@@ -28,8 +28,10 @@ type Problem = readonly [reason: string, message: string] | null
 
 /** @param well the message without a problem */
 const condition = (type: string, well: string, problem: Problem = null): Condition => ({
-  ...{ type, status: problem === null ? 'True' : 'False' },
-  ...{ reason: problem?.[0] ?? type, message: problem?.[1] ?? well },
+  type,
+  status: problem === null ? 'True' : 'False',
+  reason: problem?.[0] ?? type,
+  message: problem?.[1] ?? well,
 })
 
 export const CLASS_STATUS = {

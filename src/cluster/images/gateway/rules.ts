@@ -23,7 +23,8 @@ function* rulesAt(
   for (const { matches = [{}], filters = [], backendRefs = [] } of spec.rules ?? []) {
     // A Service that the route may not reach is answered for like one that doesn't exist.
     const backends = backendRefs.map((one) => ({
-      ...{ namespace, ...one },
+      namespace,
+      ...one,
       ...(mayReach(route, one, grants) ? {} : { name: '' }),
     }))
     for (const match of matches)

@@ -34,22 +34,35 @@ const NODE_PORT = { kind: 'NodePort', address: NODE } as const
 function makeNode(rule: Partial<VirtualServer> = {}, machine: Partial<MachineNetwork> = {}) {
   const entries: ConntrackEntry[] = []
   const server: VirtualServer = {
-    ...{ name: 'default/web', kind: 'ClusterIP', address: CLUSTER_IP, port: 80, protocol: 'TCP' },
-    ...{ scheduler: 'rr', affinitySeconds: null, realServers: [], ...rule },
+    name: 'default/web',
+    kind: 'ClusterIP',
+    address: CLUSTER_IP,
+    port: 80,
+    protocol: 'TCP',
+    scheduler: 'rr',
+    affinitySeconds: null,
+    realServers: [],
+    ...rule,
   }
   const tables: Tables = {
-    ...{ now: 0, seed: 1, isVxlanBlocked: false, balancing: { turns: {}, affinity: {} } },
+    now: 0,
+    seed: 1,
+    isVxlanBlocked: false,
+    balancing: { turns: {}, affinity: {} },
     machine: {
-      ...{
-        name: 'node-1',
-        device: 'eth0',
-        address: NODE,
-        gateway: '172.18.0.1',
-        bridge: 'cni0',
-        leasedAt: 0,
-      },
-      ...{ podCIDR: '10.244.1.0/24', podNetwork: 'vxlan', proxyMode: 'iptables', localDns: null },
-      ...{ filtersBridge: true, forwards: true, ...machine },
+      name: 'node-1',
+      device: 'eth0',
+      address: NODE,
+      gateway: '172.18.0.1',
+      bridge: 'cni0',
+      leasedAt: 0,
+      podCIDR: '10.244.1.0/24',
+      podNetwork: 'vxlan',
+      proxyMode: 'iptables',
+      localDns: null,
+      filtersBridge: true,
+      forwards: true,
+      ...machine,
     },
     rules: () => [{ writer: 'kube-proxy', writtenAt: 0, servers: [server] }],
     findPort: (address) => ([CLIENT, NEAR].includes(address) ? portAt(address) : undefined),
@@ -74,16 +87,14 @@ function makeNode(rule: Partial<VirtualServer> = {}, machine: Partial<MachineNet
 }
 
 const syn = (source: string, destination: string, sourcePort = 43512): Packet => ({
-  ...{
-    protocol: 'tcp',
-    source,
-    sourcePort,
-    destination,
-    destinationPort: 80,
-    type: 'syn',
-    ttl: 64,
-    payloadBytes: 0,
-  },
+  protocol: 'tcp',
+  source,
+  sourcePort,
+  destination,
+  destinationPort: 80,
+  type: 'syn',
+  ttl: 64,
+  payloadBytes: 0,
 })
 const lastOf = (hops: readonly Hop[]): Packet => (hops.at(-1) as Hop).packet
 const synAck = (hops: readonly Hop[]): Packet => ({

@@ -67,7 +67,12 @@ const emptyDisk = ({
   podNetwork,
 }: CniConfig): CniState['disk'] => ({
   ...hostLocal(),
-  ...{ bridge, hasLocalDns, leasedAt: 0, conntrack: null, accessLogs: null, loads: null },
+  bridge,
+  hasLocalDns,
+  leasedAt: 0,
+  conntrack: null,
+  accessLogs: null,
+  loads: null,
   flanneld: podNetwork === undefined ? null : { backend: podNetwork, clearedAt: 0 },
 })
 

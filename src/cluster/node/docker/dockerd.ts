@@ -97,16 +97,17 @@ export const dockerd: ProcessDefinition<DockerdState, DockerdConfig, Message> = 
     const kept = (disk as DockerdDisk | undefined) ?? { containers: new Map() }
     if (boot) for (const one of kept.containers.values()) afterPowerCut(kept, one, now)
     return {
-      ...{
-        runtime,
-        detour: isDetour ? detour({ next: runtime }) : null,
-        isBoot: boot,
-        profile,
-        tasks: taskTable(),
-        clients: {},
-        calls: {},
-      },
-      ...{ nextCall: now + 1, streams: [], waiting: [], disk: kept },
+      runtime,
+      detour: isDetour ? detour({ next: runtime }) : null,
+      isBoot: boot,
+      profile,
+      tasks: taskTable(),
+      clients: {},
+      calls: {},
+      nextCall: now + 1,
+      streams: [],
+      waiting: [],
+      disk: kept,
     }
   },
   handle(state, delivery, context) {
@@ -238,10 +239,21 @@ function newContainer(
   }
   return Object.freeze({
     program: containerBehaviour({ image, ...own }, {}).command,
-    ...{ id, name: wanted === '' ? (isTaken ? `${given}${containers.size}` : given) : wanted, config },
-    ...{ createdAt: context.clock, state: 'created', startedAt: NEVER, finishedAt: NEVER, exitCode: 0 },
-    ...{ restartCount: 0, address: '', sandboxId: '', containerId: '', starts: 0 },
-    ...{ stopped: false, lastWait: NEVER },
+    id,
+    name: wanted === '' ? (isTaken ? `${given}${containers.size}` : given) : wanted,
+    config,
+    createdAt: context.clock,
+    state: 'created',
+    startedAt: NEVER,
+    finishedAt: NEVER,
+    exitCode: 0,
+    restartCount: 0,
+    address: '',
+    sandboxId: '',
+    containerId: '',
+    starts: 0,
+    stopped: false,
+    lastWait: NEVER,
   })
 }
 
@@ -258,8 +270,11 @@ function ended(state: DockerdState, id: string, exitCode: number, context: Conte
   const wait = one.stopped
     ? null
     : waitBeforeRestart({
-        ...{ policy: one.config.restart, exitCode, restartCount: one.restartCount },
-        ...{ ranFor: micros(context.now - one.startedAt), lastWait: one.lastWait },
+        policy: one.config.restart,
+        exitCode,
+        restartCount: one.restartCount,
+        ranFor: micros(context.now - one.startedAt),
+        lastWait: one.lastWait,
       })
   const over = { exitCode, finishedAt: context.now }
   if (wait === null) change(state.disk, id, { ...over, state: 'exited', address: '' }, context.now)

@@ -9,8 +9,13 @@ export function publishedPorts({ containers }: DockerdDisk): readonly RuleSet[] 
     const pod = `${DOCKER_HOST}/${name}`
     const servers = config.ports.map(
       ({ hostPort, containerPort, protocol }): VirtualServer => ({
-        ...{ name: pod, kind: 'NodePort', address: addressOfMachine(DOCKER_HOST), port: hostPort },
-        ...{ protocol: protocol === 'udp' ? 'UDP' : 'TCP', scheduler: 'rr', affinitySeconds: null },
+        name: pod,
+        kind: 'NodePort',
+        address: addressOfMachine(DOCKER_HOST),
+        port: hostPort,
+        protocol: protocol === 'udp' ? 'UDP' : 'TCP',
+        scheduler: 'rr',
+        affinitySeconds: null,
         realServers: [{ address, port: containerPort, node: DOCKER_HOST, pod }],
       }),
     )

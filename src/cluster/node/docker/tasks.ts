@@ -77,7 +77,11 @@ function* prepare({ id, name, config, starts, sandboxId, containerId }: KeptCont
   }
   const sandboxConfig: PodSandboxConfig = {
     metadata: { name, uid: id, namespace: DOCKER_HOST, attempt: starts },
-    ...{ hostname: id.slice(0, 12), labels: {}, annotations: {}, hostNetwork: false, isBare: true },
+    hostname: id.slice(0, 12),
+    labels: {},
+    annotations: {},
+    hostNetwork: false,
+    isBare: true,
   }
   const sandbox = yield* cri({ method: 'RunPodSandbox', config: sandboxConfig })
   if (!sandbox.ok) return { ok: false, error: sandbox.error.message }

@@ -18,8 +18,11 @@ export function etcdMembers(context: Context): readonly EtcdMember[] {
   const votes = (id: string): number =>
     found.filter(({ disk: { hardState } }) => hardState.term === newest && hardState.vote === id).length
   return found.map(({ id, disk: { hardState, offset, entries } }) => ({
-    ...{ id, name: here.has(id) ? context.host : id },
-    ...{ isHere: here.has(id), isLeader: votes(id) * 2 > found.length },
-    ...{ term: hardState.term, index: offset + entries.length },
+    id,
+    name: here.has(id) ? context.host : id,
+    isHere: here.has(id),
+    isLeader: votes(id) * 2 > found.length,
+    term: hardState.term,
+    index: offset + entries.length,
   }))
 }

@@ -112,7 +112,9 @@ function wordsOf(
   return [
     ...starts.map((at) => say(at, 'server.go:525', `"Kubelet version" kubeletVersion="${release}"`)),
     ...(said ?? []).map(({ at, severity, place: line, text }) => ({
-      ...{ at, source: name, pid: pidThen(at) },
+      at,
+      source: name,
+      pid: pidThen(at),
       text: klog(severity, { at, pid: pidThen(at) }, line, text),
     })),
     ...(runtime === null ? [] : podLines(runtime, say)),

@@ -110,7 +110,9 @@ export function kubeadmTexts(host: string, since = 0): Readonly<Record<string, s
   const address = `IP Address:${addressOfMachine(host)}`
   const ofServer = [
     ...[host, 'kubernetes', 'kubernetes.default', 'kubernetes.default.svc'].map((name) => `DNS:${name}`),
-    ...['DNS:kubernetes.default.svc.cluster.local', 'IP Address:10.96.0.1', address],
+    'DNS:kubernetes.default.svc.cluster.local',
+    'IP Address:10.96.0.1',
+    address,
   ]
   const ofEtcd = [`DNS:${host}`, 'DNS:localhost', address, 'IP Address:127.0.0.1']
   return {

@@ -76,7 +76,10 @@ function apiserver({ host, etcd: members }: Master): Component {
       '--service-cluster-ip-range=10.96.0.0/12',
       ...certificate('apiserver', ['tls-cert-file', 'tls-private-key-file']),
     ],
-    ...{ host: address, port: 6443, cpu: '250m', mounts: { 'k8s-certs': PKI } },
+    host: address,
+    port: 6443,
+    cpu: '250m',
+    mounts: { 'k8s-certs': PKI },
   }
 }
 
@@ -98,14 +101,18 @@ const controllerManager: Component = {
     '--service-cluster-ip-range=10.96.0.0/12',
     '--use-service-account-credentials=true',
   ],
-  ...{ host: LOCAL, port: 10_257, cpu: '200m' },
+  host: LOCAL,
+  port: 10_257,
+  cpu: '200m',
   mounts: { 'k8s-certs': PKI, kubeconfig: `${KUBERNETES}/controller-manager.conf` },
 }
 
 const scheduler: Component = {
   name: 'kube-scheduler',
   flags: [`--bind-address=${LOCAL}`, ...kubeconfigs('scheduler'), '--leader-elect=true'],
-  ...{ host: LOCAL, port: 10_259, cpu: '100m' },
+  host: LOCAL,
+  port: 10_259,
+  cpu: '100m',
   mounts: { kubeconfig: `${KUBERNETES}/scheduler.conf` },
 }
 
@@ -134,7 +141,10 @@ function etcd(host: string): Component {
       `--trusted-ca-file=${PKI}/etcd/ca.crt`,
       '--watch-progress-notify-interval=5s',
     ],
-    ...{ host: LOCAL, port: 2381, scheme: 'HTTP', cpu: '100m' },
+    host: LOCAL,
+    port: 2381,
+    scheme: 'HTTP',
+    cpu: '100m',
     mounts: { 'etcd-certs': `${PKI}/etcd`, 'etcd-data': '/var/lib/etcd' },
   }
 }

@@ -100,7 +100,10 @@ export function signalProcess(
   const { podUid, metadata } = record.status
   const exitCode = signal === 'KILL' ? 137 : record.behaviour.stopExitCode
   const ended: ProcessEndedMessage = {
-    ...{ type: 'process-ended', podUid, container: metadata.name, exitCode },
+    type: 'process-ended',
+    podUid,
+    container: metadata.name,
+    exitCode,
     reason: exitCode === 0 ? 'Completed' : 'Error',
   }
   context.send(runtime, ended)

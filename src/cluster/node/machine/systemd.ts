@@ -170,7 +170,9 @@ function viewOf({ disk }: SystemdState, context: Context): MachineView {
   const units = unitsOf(disk, context)
   const machine = identityOf(context)
   return {
-    ...{ ...machine, memory: memoryBytesOf(profileOn(context)), units },
+    ...machine,
+    memory: memoryBytesOf(profileOn(context)),
+    units,
     disk:
       runtime === null
         ? { bytes: DISK_BYTES, free: DISK_BYTES * 0.9 }

@@ -72,8 +72,11 @@ const SERVICES: Readonly<Record<string, Service>> = {
     command: 'kube-scheduler --kubeconfig=/etc/kubernetes/scheduler.conf --leader-elect=true',
   },
   etcd: {
-    ...{ name: 'etcd', description: 'etcd', command: 'etcd --data-dir=/var/lib/etcd' },
-    ...{ version: ETCD_RELEASE, ports: [2_379, 2_380] },
+    name: 'etcd',
+    description: 'etcd',
+    command: 'etcd --data-dir=/var/lib/etcd',
+    version: ETCD_RELEASE,
+    ports: [2_379, 2_380],
   },
 }
 
@@ -107,8 +110,14 @@ export function unitsOf({ disabled, failing }: SystemdDisk, context: Context): r
     const lastStart = changes.findLast(({ step }) => step === 'up')
     return [
       {
-        ...{ name, description, command: command.split(' '), problem, bornAt, changes },
-        ...{ version, ports },
+        name,
+        description,
+        command: command.split(' '),
+        problem,
+        bornAt,
+        changes,
+        version,
+        ports,
         isEnabled: !disabled.includes(name),
         state: up ? 'running' : problem === '' ? 'stopped' : 'failing',
         pid: pidAt(lastStart?.at ?? bornAt, place),

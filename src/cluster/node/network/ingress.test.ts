@@ -35,7 +35,11 @@ test.each<
   ['/(', GROUPS, '/', null],
 ])('the path %s with %j leads %s to %s', (path, annotations, asked, passedOn) => {
   const request: NetworkRequest = {
-    ...{ host: 'shop.com', port: 80, protocol: 'http', path: asked, timeoutSeconds: 1 },
+    host: 'shop.com',
+    port: 80,
+    protocol: 'http',
+    path: asked,
+    timeoutSeconds: 1,
   }
   const { next } = throughIngress([ingress(path, annotations)], request, () => service)
   expect('kind' in next ? null : next.request.path).toBe(passedOn)

@@ -71,8 +71,13 @@ function mappedPorts(sandbox: SandboxRecord, node: string): RuleSet {
   const { pod, address, writtenAt } = portOf(sandbox)
   const servers = (sandbox.config.portMappings ?? []).map(
     ({ hostPort, containerPort, protocol }): VirtualServer => ({
-      ...{ name: '', kind: 'NodePort', address: addressOfMachine(node), port: hostPort },
-      ...{ protocol, scheduler: 'rr', affinitySeconds: null },
+      name: '',
+      kind: 'NodePort',
+      address: addressOfMachine(node),
+      port: hostPort,
+      protocol,
+      scheduler: 'rr',
+      affinitySeconds: null,
       realServers: [{ address, port: containerPort, node, pod }],
     }),
   )

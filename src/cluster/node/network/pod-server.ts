@@ -130,15 +130,13 @@ function answerOf(
       runSeconds: (context.now - container.status.startedAt) / 1_000_000,
     },
     {
-      ...{
-        method,
-        path,
-        port,
-        host: headers?.host ?? host,
-        client: asker.address,
-        forwardedFor: headers?.['x-forwarded-for'],
-        body: request.body,
-      },
+      method,
+      path,
+      port,
+      host: headers?.host ?? host,
+      client: asker.address,
+      forwardedFor: headers?.['x-forwarded-for'],
+      body: request.body,
       ...(tls === undefined ? {} : { tls }),
     },
   )

@@ -69,8 +69,14 @@ function query(node: NodeNetwork, call: Call, lookup: Lookup): void {
   const { id, host, ...own } = bind(node, asker, destination)
   const dns = { id: hashString(`${id} ${name}`, state.seed) >>> 16, name, type: question.type }
   const packet: Packet = {
-    ...{ protocol: 'udp', ...own, destination, destinationPort: DNS_PORT },
-    ...{ type: 'datagram', ttl: INITIAL_TTL, payloadBytes: dnsBytes(dns), dns },
+    protocol: 'udp',
+    ...own,
+    destination,
+    destinationPort: DNS_PORT,
+    type: 'datagram',
+    ttl: INITIAL_TTL,
+    payloadBytes: dnsBytes(dns),
+    dns,
   }
   state.sockets.set(id, { call, sent: packet, until, lookup })
   const late: QueryLateMessage = { type: 'query-late', id }

@@ -130,7 +130,10 @@ export function acceptsRequests({ lastSyncAt, disk }: KubeProxyState, service: s
 function answerCheck(state: KubeProxyState, { from, message }: Delivery, context: Context): void {
   const { stream, number, service } = message as HealthCheck
   const answer: HealthAnswer = {
-    ...{ type: 'health-answer', stream, number, machine: state.node },
+    type: 'health-answer',
+    stream,
+    number,
+    machine: state.node,
     ok: acceptsRequests(state, service),
   }
   context.send(from, answer)

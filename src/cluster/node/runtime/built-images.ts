@@ -34,8 +34,12 @@ export function asBuilt(config: ContainerConfig, built: BuiltImage): ContainerCo
   // The simulation can't run another program, so the image stays an unknown server.
   const image = name === '' || isKnownProgram(name) || isScript ? built.base : config.image
   return {
-    ...{ ...config, image, env: [...built.env, ...(config.env ?? [])] },
-    ...{ ...(command && { command }), ...(args && { args }), ...(workingDir === '' ? {} : { workingDir }) },
+    ...config,
+    image,
+    env: [...built.env, ...(config.env ?? [])],
+    ...(command && { command }),
+    ...(args && { args }),
+    ...(workingDir === '' ? {} : { workingDir }),
   }
 }
 

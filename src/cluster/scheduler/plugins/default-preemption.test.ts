@@ -129,7 +129,9 @@ const evenly: Pod['spec'] = {
   containers: [],
   topologySpreadConstraints: [
     {
-      ...{ maxSkew: 1, topologyKey: HOSTNAME, whenUnsatisfiable: 'DoNotSchedule' },
+      maxSkew: 1,
+      topologyKey: HOSTNAME,
+      whenUnsatisfiable: 'DoNotSchedule',
       labelSelector: { matchLabels: { app: 'web' } },
     },
   ],

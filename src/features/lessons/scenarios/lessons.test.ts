@@ -288,8 +288,13 @@ test.each(LANGUAGES)('pod-creation takes a reader 8 to 12 minutes (%s)', (langua
 test('pod-creation: each numbered step is a step of its own', () => {
   const steps = Array.from({ length: 14 }, (_, step) => [String(step)])
   expect(readingOf('pod-creation').steps.map(({ text }) => text.milestones)).toEqual([
-    ...[[], ...steps, ['13.1'], ['13.2'], ['13.3']],
-    ...[['reported', 'satisfied'], ['seen']],
+    [],
+    ...steps,
+    ['13.1'],
+    ['13.2'],
+    ['13.3'],
+    ['reported', 'satisfied'],
+    ['seen'],
   ])
 })
 

@@ -28,8 +28,17 @@ const WITHOUT_CAUSE: Readonly<Record<string, readonly string[]>> = {
   'who-is-who': ['machines', 'made-up', 'still-sells'],
   // The controller's clock detects the missing heartbeats. All later steps follow from that.
   'node-down': [
-    ...['unknown', 'not-ready', 'out-of-service', 'none-ready', 'no-execute', 'evicted'],
-    ...['terminating', 'replacement', 'elsewhere', 'running-again', 'ready-again'],
+    'unknown',
+    'not-ready',
+    'out-of-service',
+    'none-ready',
+    'no-execute',
+    'evicted',
+    'terminating',
+    'replacement',
+    'elsewhere',
+    'running-again',
+    'ready-again',
   ],
   // A follower detects the dead leader by its own clock.
   'etcd-member-down': ['elected', 'pre-vote', 'vote', 'new-leader'],
@@ -37,15 +46,13 @@ const WITHOUT_CAUSE: Readonly<Record<string, readonly string[]>> = {
   'etcd-speed': ['signs-of-life'],
   // A Lease expires because it can't be renewed.
   'etcd-majority-down': [
-    ...[
-      'steps-down',
-      'controllers-stop',
-      'scheduler-stops',
-      'elected',
-      'leads-again',
-      'controllers-back',
-      'caught-up',
-    ],
+    'steps-down',
+    'controllers-stop',
+    'scheduler-stops',
+    'elected',
+    'leads-again',
+    'controllers-back',
+    'caught-up',
   ],
   // The other machines detect the dead leader when its Lease expires, and kubectl gives up by its own clock.
   'masters-down': ['takes-over', 'third', 'runs', 'blind', 'leads-again'],
@@ -59,10 +66,7 @@ const WITHOUT_CAUSE: Readonly<Record<string, readonly string[]>> = {
   // The controller's clock detects the missing heartbeats.
   volumes: ['waits'],
   // The autoscaler decides by its own clock.
-  autoscaling: [
-    ...['doubled', 'four-run', 'settled', 'ceiling', 'six-run'],
-    ...['waits', 'scaled-down', 'two-again'],
-  ],
+  autoscaling: ['doubled', 'four-run', 'settled', 'ceiling', 'six-run', 'waits', 'scaled-down', 'two-again'],
   // Client requests need no cause.
   'cloud-native': ['cost', 'cloud-native'],
   // Client requests need no cause.

@@ -32,17 +32,28 @@ const request = (options: string): string =>
 test('curl checks the certificate of an Ingress, unless it is told not to', () => {
   const trusting = request('--cacert ca.crt')
   const lines = [
-    ...[INGRESS, trusting, request('-k')],
-    ...[issue('*.test'), trusting, request('')],
-    ...[issue('other.test'), trusting],
-    ...[issue('web.test', '-not_before 20250101000000Z -not_after 20250401000000Z'), trusting],
-    ...[issue('web.test', '-not_before 20990101000000Z -not_after 20990401000000Z'), trusting],
+    INGRESS,
+    trusting,
+    request('-k'),
+    issue('*.test'),
+    trusting,
+    request(''),
+    issue('other.test'),
+    trusting,
+    issue('web.test', '-not_before 20250101000000Z -not_after 20250401000000Z'),
+    trusting,
+    issue('web.test', '-not_before 20990101000000Z -not_after 20990401000000Z'),
+    trusting,
   ]
   expect(answersTo(lines.join('\n'))).toEqual(
     [
-      ...['(60) SSL certificate problem: self-signed certificate', '200'],
-      ...['200', 'unable to get local issuer certificate'],
-      ...["matches target hostname 'web.test'", 'certificate has expired', 'certificate is not yet valid'],
+      '(60) SSL certificate problem: self-signed certificate',
+      '200',
+      '200',
+      'unable to get local issuer certificate',
+      "matches target hostname 'web.test'",
+      'certificate has expired',
+      'certificate is not yet valid',
     ].map((part) => expect.stringContaining(part)),
   )
 })

@@ -82,8 +82,11 @@ test('helm lists packaged charts, and kubeadm refuses an older release', () => {
   )
   expect(on('grep -E "version:|x.io" index.yaml')).toBe(
     [
-      ...['    - https://x.io/shop-0.2.0.tgz', '    version: 0.2.0'],
-      ...['    - https://x.io/shop-0.1.0.tgz', '    version: 0.1.0', ''],
+      '    - https://x.io/shop-0.2.0.tgz',
+      '    version: 0.2.0',
+      '    - https://x.io/shop-0.1.0.tgz',
+      '    version: 0.1.0',
+      '',
     ].join('\n'),
   )
   expect(on('kubeadm upgrade apply -y v1.33.0')).toContain('is too low; kubeadm can downgrade only 1 minor')

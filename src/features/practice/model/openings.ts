@@ -5,7 +5,10 @@ import type { SessionCommand } from '../../../session/commands/commands.ts'
 import type { Asset, Exercise, Page, Script } from './format/exercise.ts'
 
 export const scriptCommand = ({ name, text }: Script, files: readonly Asset[] = []): SessionCommand => ({
-  ...{ do: 'script', name, text, files },
+  do: 'script',
+  name,
+  text,
+  files,
 })
 
 export function commandsFor(

@@ -25,8 +25,16 @@ const PIECE = 1_000
 
 /** The session's scenario for an exercise: a cluster in which everything is allowed. */
 export const scenarioFor = ({ title, description, machines, incident }: Exercise): Scenario => ({
-  ...{ name: 'exercise', title, about: description, seed: 1, topology: topologyFor({ machines, incident }) },
-  ...{ settle: '60s', prepare: [], chapters: [], recap: [], challenges: [] },
+  name: 'exercise',
+  title,
+  about: description,
+  seed: 1,
+  topology: topologyFor({ machines, incident }),
+  settle: '60s',
+  prepare: [],
+  chapters: [],
+  recap: [],
+  challenges: [],
 })
 
 export class Practice {

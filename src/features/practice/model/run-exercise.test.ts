@@ -38,18 +38,15 @@ describe('an exercise is solved', () => {
 
   test('although lines of the solution end their children, with any exit code', () => {
     const lines = [
-      ...[
-        'timeout 1 sleep 5',
-        'timeout -s KILL 1 sleep 5',
-        'ssh node01 timeout 1 sleep 5',
-        'sh -c "exit 124"',
-      ],
-      ...[
-        'sleep 900 & kill $!; wait $!',
-        'sleep 900 & pkill sleep; wait $!',
-        'sleep 900 & kill -9 %1; wait $!',
-      ],
-      ...["bash -c 'kill $$'", 'touch done'],
+      'timeout 1 sleep 5',
+      'timeout -s KILL 1 sleep 5',
+      'ssh node01 timeout 1 sleep 5',
+      'sh -c "exit 124"',
+      'sleep 900 & kill $!; wait $!',
+      'sleep 900 & pkill sleep; wait $!',
+      'sleep 900 & kill -9 %1; wait $!',
+      "bash -c 'kill $$'",
+      'touch done',
     ]
     const { ok, transcript } = run('test -f /root/done', lines.join('\n'))
     const codes = lines.map((line) => transcript.find((spoken) => spoken.line === line)?.exitCode)

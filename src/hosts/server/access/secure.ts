@@ -57,8 +57,11 @@ export async function secure({ names }: TlsOptions): Promise<Secured> {
   return {
     // The simulated apiserver validates client certificates, so that it can say what is wrong.
     options: {
-      ...{ key: server.key, cert: server.certificate, ca: certificate },
-      ...{ requestCert: true, rejectUnauthorized: false },
+      key: server.key,
+      cert: server.certificate,
+      ca: certificate,
+      requestCert: true,
+      rejectUnauthorized: false,
     },
     authority,
     credentials: { authority: certificate, ...administrator },

@@ -94,7 +94,10 @@ function exchange(socket: TLSSocket, asked: NetworkRequest, address: string): Pr
       textOf(response).then(
         (text) =>
           resolve({
-            ...{ kind: 'answered', status: response.statusCode ?? 0, body: text, address },
+            kind: 'answered',
+            status: response.statusCode ?? 0,
+            body: text,
+            address,
             headers: { 'content-type': response.headers['content-type'] ?? '' },
           }),
         reject,

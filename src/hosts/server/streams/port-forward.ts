@@ -73,7 +73,10 @@ export class PortForward {
     const body = await bodyOf(request, LIMITS.body)
     const { method, url, headers } = request
     const asked = forwardedRequest.safeParse({
-      ...{ ...this.place, port, method, path: url },
+      ...this.place,
+      port,
+      method,
+      path: url,
       headers: Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, String(value)])),
       body: textOfBytes(body ?? Buffer.alloc(0)),
     })

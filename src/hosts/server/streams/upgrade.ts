@@ -110,7 +110,10 @@ export class Upgrades {
     const broken = (reason: string): void => refuse(socket, serviceUnavailable(reason))
     this.clock.perform(() =>
       this.cluster.ask(asked, {
-        ...{ onWatchEvent: nothing, streamed: nothing, ended: nothing, broken },
+        onWatchEvent: nothing,
+        streamed: nothing,
+        ended: nothing,
+        broken,
         answered: ({ body }) => {
           if (isStatus(body)) return refuse(socket, body)
           this.openPorts(connection, new PortForward(this.cluster, this.clock, body as Pod))

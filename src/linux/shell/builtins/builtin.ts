@@ -19,5 +19,9 @@ export const print = (shell: ShellContext, text: string): Task<void> => shell.st
 
 /** The surroundings that the shell gives to a program. */
 export const placeOf = ({ variables, directory, streams, effort, dialect }: ShellContext): Place => ({
-  ...{ environment: variables.environment(), directory, streams, effort, dialect },
+  environment: variables.environment(),
+  directory,
+  streams,
+  effort,
+  dialect,
 })

@@ -9,8 +9,28 @@ import type { Builtins } from './builtin.ts'
 import { complained, print } from './builtin.ts'
 
 const KEYWORDS: ReadonlySet<string> = new Set([
-  ...['if', 'then', 'else', 'elif', 'fi', 'case', 'esac', 'for', 'select', 'while', 'until', 'do', 'done'],
-  ...['in', 'function', 'time', '{', '}', '!', '[[', ']]', 'coproc'],
+  'if',
+  'then',
+  'else',
+  'elif',
+  'fi',
+  'case',
+  'esac',
+  'for',
+  'select',
+  'while',
+  'until',
+  'do',
+  'done',
+  'in',
+  'function',
+  'time',
+  '{',
+  '}',
+  '!',
+  '[[',
+  ']]',
+  'coproc',
 ])
 
 type Found =

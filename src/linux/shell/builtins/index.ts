@@ -126,9 +126,18 @@ function* source(shell: ShellContext, [path = '', ...args]: readonly string[]): 
 const succeed = (): number => 0
 
 export const BUILTINS: Builtins = {
-  ...{ ...DECLARING, ...DIRECTORIES, ...INPUT, ...JOBS, ...OPTIONS },
+  ...DECLARING,
+  ...DIRECTORIES,
+  ...INPUT,
+  ...JOBS,
+  ...OPTIONS,
   ...findingWith(() => BUILTINS),
-  ...{ ':': succeed, complete: succeed, compgen: () => 1, history: showTyped, source, '.': source },
+  ':': succeed,
+  complete: succeed,
+  compgen: () => 1,
+  history: showTyped,
+  source,
+  '.': source,
   test: (shell, args) => test(shell, args),
   exit: leave('exit'),
   return: leave('return'),
@@ -186,7 +195,8 @@ export const BUILTINS: Builtins = {
     const { name, dialect, line } = shell
     const say = dialect === 'bash' && !shell.isInteractive ? `${name}: line ${line}: printf` : 'printf'
     const status = yield* runAtOnce(printfProgram(say), ['printf', ...words], {
-      ...{ ...place, streams: { ...place.streams, stdout } },
+      ...place,
+      streams: { ...place.streams, stdout },
     })
     if (stdout instanceof Captured) yield* setReference(shell, args[1] ?? '', stdout.text)
     return status

@@ -11,8 +11,19 @@ import { complained, print } from './builtin.ts'
 /** Options that have no letter, or that nothing here depends on. */
 const NAMES: readonly string[] = [
   ...Object.keys(LONG_OPTIONS),
-  ...['emacs', 'histexpand', 'history', 'ignoreeof', 'interactive-comments', 'keyword', 'nolog', 'onecmd'],
-  ...['physical', 'pipefail', 'posix', 'privileged', 'vi'],
+  'emacs',
+  'histexpand',
+  'history',
+  'ignoreeof',
+  'interactive-comments',
+  'keyword',
+  'nolog',
+  'onecmd',
+  'physical',
+  'pipefail',
+  'posix',
+  'privileged',
+  'vi',
 ].sort()
 const USUAL: ReadonlySet<string> = new Set(['braceexpand', 'hashall', 'interactive-comments'])
 /** dash knows no `pipefail`, and neither it nor busybox knows those of bash alone. */
@@ -86,10 +97,33 @@ function* listed(shell: ShellContext, isCommand: boolean): Task<number> {
 }
 
 const SETTINGS: ReadonlySet<string> = new Set([
-  ...['dotglob', 'expand_aliases', 'extglob', 'failglob', 'globstar', 'inherit_errexit', 'lastpipe'],
-  ...['nocaseglob', 'nocasematch', 'nullglob', 'xpg_echo', 'checkwinsize', 'histappend', 'sourcepath'],
-  ...['autocd', 'cdspell', 'cmdhist', 'extdebug', 'huponexit', 'login_shell', 'progcomp', 'promptvars'],
-  ...['execfail', 'globasciiranges', 'interactive_comments', 'localvar_inherit', 'shift_verbose'],
+  'dotglob',
+  'expand_aliases',
+  'extglob',
+  'failglob',
+  'globstar',
+  'inherit_errexit',
+  'lastpipe',
+  'nocaseglob',
+  'nocasematch',
+  'nullglob',
+  'xpg_echo',
+  'checkwinsize',
+  'histappend',
+  'sourcepath',
+  'autocd',
+  'cdspell',
+  'cmdhist',
+  'extdebug',
+  'huponexit',
+  'login_shell',
+  'progcomp',
+  'promptvars',
+  'execfail',
+  'globasciiranges',
+  'interactive_comments',
+  'localvar_inherit',
+  'shift_verbose',
 ])
 
 /** `shopt -s nullglob`; `-q` asks, and so does a name without an option. */

@@ -13,7 +13,11 @@ export const UNARY: ReadonlySet<string> = new Set(
 )
 const EXECUTE = 1
 const TYPES: Readonly<Record<string, FileType>> = {
-  ...{ '-f': 'file', '-d': 'directory', '-S': 'socket', '-c': 'character device', '-b': 'block device' },
+  '-f': 'file',
+  '-d': 'directory',
+  '-S': 'socket',
+  '-c': 'character device',
+  '-b': 'block device',
 }
 
 /** The result of a test with one operand, such as `-f file`. */

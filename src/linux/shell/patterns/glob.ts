@@ -5,7 +5,11 @@ import { PatternError } from './node.ts'
 
 const ANY: Node = { is: 'one', fits: () => true }
 const repeated = (node: Node, least: number, most: number): Node => ({
-  ...{ is: 'repeat', node, least, most, isLazy: false },
+  is: 'repeat',
+  node,
+  least,
+  most,
+  isLazy: false,
 })
 
 export interface GlobOptions {
@@ -68,7 +72,9 @@ export class GlobReader {
     try {
       const { ignoresCase } = this
       const { fits, end } = readBracket(this.text, this.at, {
-        ...{ ignoresCase, isGlob: true, escaped: (one) => one },
+        ignoresCase,
+        isGlob: true,
+        escaped: (one) => one,
       })
       this.at = end
       return { is: 'one', fits }

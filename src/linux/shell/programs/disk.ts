@@ -18,8 +18,22 @@ const SPEED = 500_000_000
 const FULL = 'No space left on device'
 
 const UNITS: Readonly<Record<string, number>> = {
-  ...{ '': 1, c: 1, w: 2, b: 512, k: KiB, K: KiB, M: MiB, G: GiB, T: 1024 * GiB },
-  ...{ KB: 1e3, kB: 1e3, MB: 1e6, GB: 1e9, KiB, MiB, GiB },
+  '': 1,
+  c: 1,
+  w: 2,
+  b: 512,
+  k: KiB,
+  K: KiB,
+  M: MiB,
+  G: GiB,
+  T: 1024 * GiB,
+  KB: 1e3,
+  kB: 1e3,
+  MB: 1e6,
+  GB: 1e9,
+  KiB,
+  MiB,
+  GiB,
 }
 
 /** `100M`, `1GB`, `512`; NaN: it is no size. */

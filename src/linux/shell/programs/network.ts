@@ -17,15 +17,13 @@ import { CONNECT_SECONDS, fail, headersOf, readUrl, reasonOf, save } from './web
 
 const wget: LongProgram = function* (run) {
   const options = readOptions(run.args, 'qO:T:t:ScU:P:H:D:', {
-    ...{
-      spider: 's',
-      timeout: 'T',
-      tries: 't',
-      quiet: 'q',
-      'output-document': 'O',
-      header: 'H',
-      'post-data': 'D',
-    },
+    spider: 's',
+    timeout: 'T',
+    tries: 't',
+    quiet: 'q',
+    'output-document': 'O',
+    header: 'H',
+    'post-data': 'D',
     'no-check-certificate': 'n',
     'server-response': 'S',
   })
@@ -36,7 +34,12 @@ const wget: LongProgram = function* (run) {
   const body = options.get('D')
   const timeoutSeconds = Number(options.get('T') ?? CONNECT_SECONDS)
   const answer = yield* request({
-    ...{ host, port, path, timeoutSeconds, protocol: 'http', headers: headersOf(options.all('H'), 'Wget') },
+    host,
+    port,
+    path,
+    timeoutSeconds,
+    protocol: 'http',
+    headers: headersOf(options.all('H'), 'Wget'),
     ...(body === undefined ? {} : { method: 'POST', body }),
     ...(address.isSecure ? { tls: { from: 1.2, to: 1.3 } } : {}),
   })

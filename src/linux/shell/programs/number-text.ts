@@ -98,7 +98,9 @@ export function filled(format: string, next: () => number, write: (directive: Di
       const wide = width === '*' ? next() : Number(width ?? 0)
       const exact = precision === '*' ? next() : precision === undefined ? undefined : Number(precision)
       return write({
-        ...{ flags: (flags ?? '') + (wide < 0 ? '-' : ''), width: Math.abs(wide), kind },
+        flags: (flags ?? '') + (wide < 0 ? '-' : ''),
+        width: Math.abs(wide),
+        kind,
         precision: exact !== undefined && exact < 0 ? undefined : exact,
       })
     },

@@ -38,6 +38,9 @@ export const RARE: Programs = {
     awk,
     gawk: awk,
     mawk: awk,
-    ...{ 'redis-cli': redisClient, mysql: mysqlClient, mariadb: mysqlClient, psql },
+    'redis-cli': redisClient,
+    mysql: mysqlClient,
+    mariadb: mysqlClient,
+    psql,
   },
 }

@@ -181,8 +181,16 @@ const says =
 
 /** The codes of a usual terminal, as scripts ask for them to write in colour. */
 const TERMINAL_CODES: Readonly<Record<string, string>> = {
-  ...{ bold: '\u001b[1m', dim: '\u001b[2m', smul: '\u001b[4m', rmul: '\u001b[24m', rev: '\u001b[7m' },
-  ...{ sgr0: '\u001b(B\u001b[m', clear: '\u001b[H\u001b[2J', cols: '80\n', lines: '24\n', colors: '8\n' },
+  bold: '\u001b[1m',
+  dim: '\u001b[2m',
+  smul: '\u001b[4m',
+  rmul: '\u001b[24m',
+  rev: '\u001b[7m',
+  sgr0: '\u001b(B\u001b[m',
+  clear: '\u001b[H\u001b[2J',
+  cols: '80\n',
+  lines: '24\n',
+  colors: '8\n',
 }
 
 const tput: Program = (call) => {

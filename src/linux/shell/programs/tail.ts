@@ -45,7 +45,9 @@ export const tail: LongProgram = function* (run) {
   const lookAt = (): Task<readonly Followed[]> =>
     step((system) =>
       paths.map((path, i) => ({
-        ...{ name: options.rest[i] ?? '', path, seen: textAt(system, path)?.length ?? null },
+        name: options.rest[i] ?? '',
+        path,
+        seen: textAt(system, path)?.length ?? null,
       })),
     )
   let followed = yield* lookAt()

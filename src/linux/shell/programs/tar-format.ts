@@ -51,18 +51,21 @@ function written(name: string, entry: FileEntry): string | null {
   const at = 'at' in entry ? entry.at : 0
   const first = [
     padded(names[1], NAME),
-    ...[
-      octal('mode' in entry ? entry.mode : 0o777, 8),
-      octal(0, 8),
-      octal(0, 8),
-      octal(lengthOf(content), 12),
-    ],
+    octal('mode' in entry ? entry.mode : 0o777, 8),
+    octal(0, 8),
+    octal(0, 8),
+    octal(lengthOf(content), 12),
     octal(VIRTUAL_EPOCH_SECONDS + Math.floor(at / 1_000_000), 12),
   ].join('')
   const target = entry.kind === 'link' ? entry.target : ''
   const last = [
     type + padded(target, NAME),
-    ...['ustar\0', '00', padded('root', 32), padded('root', 32), octal(0, 8), octal(0, 8)],
+    'ustar\0',
+    '00',
+    padded('root', 32),
+    padded('root', 32),
+    octal(0, 8),
+    octal(0, 8),
     padded(names[0], PREFIX),
   ].join('')
   const sum = bytesOfText(first + ' '.repeat(SUM.length) + last).reduce((all, byte) => all + byte, 0)

@@ -40,7 +40,11 @@ export const tar: Program = (call) => {
   const isOut = (name: string): boolean =>
     excluded.some((pattern) => pattern.fitsWhole(name) || pattern.fitsWhole(baseName(name)))
   const place = {
-    ...{ directory, names: options.rest, isVerbose: options.has('v'), toOutput: options.has('O'), isOut },
+    directory,
+    names: options.rest,
+    isVerbose: options.has('v'),
+    toOutput: options.has('O'),
+    isOut,
     isCompressed: options.has('z') || (options.has('a') && /gz$/.test(options.get('f') ?? '')),
   }
   const file = options.get('f') ?? '-'

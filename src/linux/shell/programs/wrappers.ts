@@ -77,8 +77,15 @@ function quotedWords(text: string): readonly string[] {
 const xargs: LongProgram = function* (run) {
   const [own, rest] = partsOf(run.args, 'nIPLdsaE')
   const options = readOptions(own, 'n:I:P:L:d:0rts:pxa:E:i::', {
-    ...{ null: '0', 'max-args': 'n', 'no-run-if-empty': 'r', replace: 'I', delimiter: 'd', 'max-procs': 'P' },
-    ...{ verbose: 't', 'max-lines': 'L', 'arg-file': 'a' },
+    null: '0',
+    'max-args': 'n',
+    'no-run-if-empty': 'r',
+    replace: 'I',
+    delimiter: 'd',
+    'max-procs': 'P',
+    verbose: 't',
+    'max-lines': 'L',
+    'arg-file': 'a',
   })
   if (options.problem !== '') return yield* refused(run, options.problem)
   const command = rest.length === 0 ? ['echo'] : rest
@@ -168,7 +175,10 @@ function* limited(
     script += ` ${sign} ${path}`
   }
   const pid = yield* startProcess({
-    ...{ command: ['sh', '-c', script], directory, input: given, terminal: false },
+    command: ['sh', '-c', script],
+    directory,
+    input: given,
+    terminal: false,
     environment: [...environment],
   })
   const status = yield* waitFor(pid, limit)
@@ -207,13 +217,14 @@ export const sudo: LongProgram = function* (run) {
 }
 
 export const WRAPPING_PROGRAMS: Readonly<Record<string, LongProgram>> = {
-  ...{ env, xargs, timeout, sudo },
-  ...{
-    nohup: without(''),
-    nice: without('n'),
-    ionice: without('cn'),
-    setsid: without(''),
-    stdbuf: without('ioe'),
-  },
+  env,
+  xargs,
+  timeout,
+  sudo,
+  nohup: without(''),
+  nice: without('n'),
+  ionice: without('cn'),
+  setsid: without(''),
+  stdbuf: without('ioe'),
   time: (run) => timed(run.streams, () => run.run(partsOf(run.args, 'fo')[1])),
 }

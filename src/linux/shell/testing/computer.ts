@@ -37,7 +37,8 @@ export class Computer {
           MACHINE_CODE,
         ]),
       ),
-      ...{ '/tmp/': '', '/etc/hostname': 'here\n' },
+      '/tmp/': '',
+      '/etc/hostname': 'here\n',
     },
     0o755,
   )
@@ -74,7 +75,9 @@ export class Computer {
     return this.run({
       command: ['sh', '-c', script],
       environment: Object.entries({ PATH: '/bin', HOME: '/root', ...environment }),
-      ...{ directory: '/', input: null, terminal: false },
+      directory: '/',
+      input: null,
+      terminal: false,
     })
   }
 

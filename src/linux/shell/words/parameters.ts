@@ -277,7 +277,8 @@ function replaced(
   const place = operator === '/#' ? 'start' : operator === '/%' ? 'end' : undefined
   if (glob === '') return place === 'start' ? replacement + text : place === 'end' ? text + replacement : text
   const pattern = globPattern(glob, {
-    ...{ isExtended: true, ignoresCase: shell.settings.has('nocasematch') },
+    isExtended: true,
+    ignoresCase: shell.settings.has('nocasematch'),
     ...(place === undefined ? {} : { place }),
   })
   const by = (match: string): string =>

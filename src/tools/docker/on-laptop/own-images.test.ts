@@ -93,16 +93,16 @@ test('the token in a Pod is that of its service account', () => {
 test('base images run their command, and so does an unknown image whose arguments are a usual one', () => {
   const terminal = new Terminal(1)
   const images = [
-    ...[
-      'rockylinux:9',
-      'archlinux',
-      'archlinux:base',
-      'almalinux:9',
-      'amazonlinux:2023',
-      'oraclelinux:9',
-      'ruby',
-    ],
-    ...['opensuse/leap:15.6', 'registry.access.redhat.com/ubi9/ubi-minimal', OWN],
+    'rockylinux:9',
+    'archlinux',
+    'archlinux:base',
+    'almalinux:9',
+    'amazonlinux:2023',
+    'oraclelinux:9',
+    'ruby',
+    'opensuse/leap:15.6',
+    'registry.access.redhat.com/ubi9/ubi-minimal',
+    OWN,
   ]
   const run = (name: string, image: string, words: string): void => {
     terminal.type(`kubectl run ${name} --image=${image} --restart=Never ${words}`)

@@ -81,7 +81,9 @@ export function* typeAt(container: string, command: readonly string[]): Task<num
 function configOf(image: string, command: readonly string[], flags: Flags): DockerContainerConfig {
   const entrypoint = flags.text('entrypoint')
   return {
-    ...{ image, command, entrypoint: entrypoint === '' ? [] : [entrypoint] },
+    image,
+    command,
+    entrypoint: entrypoint === '' ? [] : [entrypoint],
     env: flags.list('env').map(variable),
     ports: flags.list('publish').map(publishedPort),
     restart: restartPolicy(flags.text('restart')),

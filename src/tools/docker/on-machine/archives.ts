@@ -14,8 +14,11 @@ import type { LocalImage } from './store.ts'
 import { addImage, findImage, imageIn, layerOf } from './store.ts'
 
 export const SAVE_FLAGS = [
-  ...[flag('output', 'text', 'o'), flag('format'), flag('quiet', 'bool', 'q')],
-  ...[flag('multi-image-archive', 'bool', 'm'), flag('compress', 'bool')],
+  flag('output', 'text', 'o'),
+  flag('format'),
+  flag('quiet', 'bool', 'q'),
+  flag('multi-image-archive', 'bool', 'm'),
+  flag('compress', 'bool'),
 ]
 export const LOAD_FLAGS = [flag('input', 'text', 'i'), flag('quiet', 'bool', 'q')]
 
@@ -35,7 +38,8 @@ function membersOf(image: LocalImage, written: string, format: string): Readonly
   const blob = `blobs/sha256/${id}`
   const manifest = {
     mediaType: 'application/vnd.oci.image.manifest.v1+json',
-    ...{ digest: `sha256:${id}`, size: sizeBytes },
+    digest: `sha256:${id}`,
+    size: sizeBytes,
     annotations: { 'org.opencontainers.image.ref.name': written },
   }
   return {

@@ -20,11 +20,26 @@ import type { ImageConfig, LocalImage } from './store.ts'
 import { addImage, findImage, layerOf, newId, shortName } from './store.ts'
 
 export const BUILD_FLAGS = [
-  ...[flag('tag', 'list', 't'), flag('file', 'text', 'f'), flag('build-arg', 'list'), flag('label', 'list')],
-  ...[flag('quiet', 'bool', 'q'), flag('no-cache', 'bool'), flag('pull', 'text', '', 'true')],
-  ...[flag('target'), flag('platform'), flag('format'), flag('progress'), flag('layers', 'bool')],
-  ...[flag('output', 'list', 'o'), flag('load', 'bool'), flag('push', 'bool'), flag('rm', 'bool')],
-  ...[flag('network'), flag('builder'), flag('force-rm', 'bool'), flag('squash', 'bool')],
+  flag('tag', 'list', 't'),
+  flag('file', 'text', 'f'),
+  flag('build-arg', 'list'),
+  flag('label', 'list'),
+  flag('quiet', 'bool', 'q'),
+  flag('no-cache', 'bool'),
+  flag('pull', 'text', '', 'true'),
+  flag('target'),
+  flag('platform'),
+  flag('format'),
+  flag('progress'),
+  flag('layers', 'bool'),
+  flag('output', 'list', 'o'),
+  flag('load', 'bool'),
+  flag('push', 'bool'),
+  flag('rm', 'bool'),
+  flag('network'),
+  flag('builder'),
+  flag('force-rm', 'bool'),
+  flag('squash', 'bool'),
 ]
 
 const NOTHING: ImageConfig = { Env: [], WorkingDir: '', User: '', Labels: {}, ExposedPorts: [] }
@@ -62,7 +77,10 @@ export function* build(run: Run, [place = '.']: readonly string[], flags: Flags)
   if (last === undefined) throw new CommandFailure('Error: no FROM statement found\n', 125)
   const image: LocalImage = {
     names: flags.list('tag').map(shortName),
-    ...{ id: last.id, base: last.base, sizeBytes: last.sizeBytes, isOwn: true },
+    id: last.id,
+    base: last.base,
+    sizeBytes: last.sizeBytes,
+    isOwn: true,
     createdAt: yield* step(({ now }) => now),
     config: {
       ...last.config,
@@ -157,7 +175,9 @@ function* begin({ stages, run }: Build, text: string): Task<Stage> {
   if (based !== undefined && (yield* step(({ files }) => files.isDirectory(layerOf(based.id)))))
     yield* run.run(['cp', '-r', `${layerOf(based.id)}/.`, layer])
   return {
-    ...{ name, id, base: based?.base ?? 'busybox' },
+    name,
+    id,
+    base: based?.base ?? 'busybox',
     sizeBytes: based?.sizeBytes ?? 1_000_000,
     config: based?.config ?? NOTHING,
   }

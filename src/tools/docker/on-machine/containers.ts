@@ -23,28 +23,31 @@ import type { LocalContainer, LocalImage } from './store.ts'
 import { addContainer, findContainer, findImage, layerOf, newId, records, removeContainer } from './store.ts'
 
 export const RUN_FLAGS = [
-  ...[flag('detach', 'bool', 'd'), flag('interactive', 'bool', 'i'), flag('tty', 'bool', 't'), flag('name')],
-  ...[
-    flag('publish', 'list', 'p'),
-    flag('env', 'list', 'e'),
-    flag('volume', 'list', 'v'),
-    flag('rm', 'bool'),
-  ],
-  ...[
-    flag('entrypoint'),
-    flag('workdir', 'text', 'w'),
-    flag('network'),
-    flag('restart'),
-    flag('user', 'text', 'u'),
-  ],
-  ...[flag('memory', 'text', 'm'), flag('cpus'), flag('hostname', 'text', 'h'), flag('privileged', 'bool')],
-  ...[
-    flag('read-only', 'bool'),
-    flag('cap-add', 'list'),
-    flag('cap-drop', 'list'),
-    flag('security-opt', 'list'),
-  ],
-  ...[flag('label', 'list', 'l'), flag('publish-all', 'bool', 'P'), flag('pull'), flag('init', 'bool')],
+  flag('detach', 'bool', 'd'),
+  flag('interactive', 'bool', 'i'),
+  flag('tty', 'bool', 't'),
+  flag('name'),
+  flag('publish', 'list', 'p'),
+  flag('env', 'list', 'e'),
+  flag('volume', 'list', 'v'),
+  flag('rm', 'bool'),
+  flag('entrypoint'),
+  flag('workdir', 'text', 'w'),
+  flag('network'),
+  flag('restart'),
+  flag('user', 'text', 'u'),
+  flag('memory', 'text', 'm'),
+  flag('cpus'),
+  flag('hostname', 'text', 'h'),
+  flag('privileged', 'bool'),
+  flag('read-only', 'bool'),
+  flag('cap-add', 'list'),
+  flag('cap-drop', 'list'),
+  flag('security-opt', 'list'),
+  flag('label', 'list', 'l'),
+  flag('publish-all', 'bool', 'P'),
+  flag('pull'),
+  flag('init', 'bool'),
 ]
 
 const LOOK_AGAIN = seconds(1)
@@ -139,8 +142,12 @@ export function* start(
   })
   const sandboxConfig: PodSandboxConfig = {
     metadata: { name, uid: own, namespace: '', attempt: 0 },
-    ...{ hostname: flags.text('hostname') || own.slice(0, 12), labels: {}, annotations: {} },
-    ...{ hostNetwork: flags.text('network') === 'host', isBare: true, serviceAccount: '' },
+    hostname: flags.text('hostname') || own.slice(0, 12),
+    labels: {},
+    annotations: {},
+    hostNetwork: flags.text('network') === 'host',
+    isBare: true,
+    serviceAccount: '',
   }
   const { sandboxId } = yield* cri({ method: 'RunPodSandbox', config: sandboxConfig })
   const mounts = [...(yield* layerMounts(image)), ...(yield* volumeMounts(run, own, flags.list('volume')))]
@@ -151,7 +158,10 @@ export function* start(
     sandboxId,
     sandboxConfig,
     config: {
-      ...{ metadata: { name, attempt: 0 }, image: image.base, mounts, env },
+      metadata: { name, attempt: 0 },
+      image: image.base,
+      mounts,
+      env,
       ...(entrypoint !== undefined || config.Cmd !== undefined ? { command: words } : {}),
       ...(entrypoint === undefined && config.Cmd === undefined && args.length > 0 ? { args } : {}),
       ...(workingDir === '' ? {} : { workingDir }),
@@ -160,8 +170,14 @@ export function* start(
   })
   const { ip } = yield* cri({ method: 'PodSandboxStatus', sandboxId })
   const container: LocalContainer = {
-    ...{ id: containerId, sandboxId, name, image: image.names[0] ?? image.id, command: words },
-    ...{ createdAt: yield* step(({ now }) => now), address: ip, ports: portsIn(flags.list('publish')) },
+    id: containerId,
+    sandboxId,
+    name,
+    image: image.names[0] ?? image.id,
+    command: words,
+    createdAt: yield* step(({ now }) => now),
+    address: ip,
+    ports: portsIn(flags.list('publish')),
   }
   yield* addContainer(container)
   if (isStarted) yield* cri({ method: 'StartContainer', containerId })

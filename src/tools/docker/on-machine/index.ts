@@ -153,7 +153,9 @@ const COMMANDS: Readonly<Record<string, Command>> = {
       if (flags.bool('follow')) return yield* follow(run, container)
       const tailLines = flags.number('tail')
       const { text } = yield* cri({
-        ...{ method: 'ContainerLog', containerId: container.id, timestamps: flags.bool('timestamps') },
+        method: 'ContainerLog',
+        containerId: container.id,
+        timestamps: flags.bool('timestamps'),
         ...(tailLines === undefined ? {} : { tailLines }),
       })
       yield* run.streams.stdout.write(text)

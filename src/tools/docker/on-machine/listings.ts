@@ -17,8 +17,13 @@ import type { LocalContainer, LocalImage } from './store.ts'
 import { findImage, records, SHOWN_DIGITS } from './store.ts'
 
 export const LIST_FLAGS = [
-  ...[flag('all', 'bool', 'a'), flag('quiet', 'bool', 'q'), flag('format'), flag('filter', 'list', 'f')],
-  ...[flag('no-trunc', 'bool'), flag('latest', 'bool', 'l'), flag('noheading', 'bool', 'n')],
+  flag('all', 'bool', 'a'),
+  flag('quiet', 'bool', 'q'),
+  flag('format'),
+  flag('filter', 'list', 'f'),
+  flag('no-trunc', 'bool'),
+  flag('latest', 'bool', 'l'),
+  flag('noheading', 'bool', 'n'),
 ]
 
 /** podman shows the registry of each image, and docker leaves out its default registry. */
@@ -41,8 +46,11 @@ export function* imageTable(
       const shown = names.length === 0 ? name : shownName(program, name, isOwn)
       const at = shown.lastIndexOf(':')
       return [
-        ...[shown.slice(0, at), shown.slice(at + 1), id.slice(0, SHOWN_DIGITS)],
-        ...[`${ageOf(now - createdAt)} ago`, sizeText(sizeBytes)],
+        shown.slice(0, at),
+        shown.slice(at + 1),
+        id.slice(0, SHOWN_DIGITS),
+        `${ageOf(now - createdAt)} ago`,
+        sizeText(sizeBytes),
       ]
     }),
   )
@@ -102,9 +110,13 @@ export function* containerTable({ name: program, streams }: Run, flags: Flags): 
     const command = one.command.join(' ').slice(0, 20)
     return [
       [
-        ...[one.id.slice(0, SHOWN_DIGITS), shownName(program, one.image, isOwn)],
-        ...[program === 'podman' ? command : `"${command}"`, `${ageOf(now - one.createdAt)} ago`],
-        ...[statusText(status, now), portText(one), one.name],
+        one.id.slice(0, SHOWN_DIGITS),
+        shownName(program, one.image, isOwn),
+        program === 'podman' ? command : `"${command}"`,
+        `${ageOf(now - one.createdAt)} ago`,
+        statusText(status, now),
+        portText(one),
+        one.name,
       ],
     ]
   })
@@ -132,7 +144,10 @@ function* containerObject(one: LocalContainer): Task<object> {
   const state = stateOf(status)
   const { exitCode = 0, startedAt = 0 } = status ?? {}
   return {
-    ...{ Id: one.id, Name: one.name, Image: one.image, Created: formatTime(one.createdAt) },
+    Id: one.id,
+    Name: one.name,
+    Image: one.image,
+    Created: formatTime(one.createdAt),
     State: {
       Status: state,
       Running: state === 'running',

@@ -10,8 +10,11 @@ import type { LocalImage } from './store.ts'
 import { addImage, shortName } from './store.ts'
 
 const NO_POD: PodSandboxConfig = {
-  ...{ metadata: { name: 'podman', uid: '', namespace: '', attempt: 0 }, hostname: '' },
-  ...{ labels: {}, annotations: {}, hostNetwork: false },
+  metadata: { name: 'podman', uid: '', namespace: '', attempt: 0 },
+  hostname: '',
+  labels: {},
+  annotations: {},
+  hostNetwork: false,
 }
 
 /** @throws {CommandFailure} if no registry has it */
@@ -32,7 +35,11 @@ export function* pullImage({ name: program, streams }: Run, written: string): Ta
     )
   const { imageRef, sizeBytes } = pulled.value as { readonly imageRef: string; readonly sizeBytes: number }
   const image: LocalImage = {
-    ...{ names: [name], base: name, sizeBytes, isOwn: false, history: [] },
+    names: [name],
+    base: name,
+    sizeBytes,
+    isOwn: false,
+    history: [],
     id: imageRef.replace(/^.*sha256:/, ''),
     createdAt: yield* step(({ now }) => now),
     config: { Env: [], WorkingDir: '', User: '', Labels: {}, ExposedPorts: [] },

@@ -65,8 +65,11 @@ function configIn(value: Json | undefined): ImageConfig {
   const given = (name: 'Entrypoint' | 'Cmd'): object =>
     at(value, name) === undefined ? {} : { [name]: texts(value, name) }
   return {
-    ...{ ...given('Entrypoint'), ...given('Cmd'), Env: texts(value, 'Env') },
-    ...{ WorkingDir: text(value, 'WorkingDir'), User: text(value, 'User') },
+    ...given('Entrypoint'),
+    ...given('Cmd'),
+    Env: texts(value, 'Env'),
+    WorkingDir: text(value, 'WorkingDir'),
+    User: text(value, 'User'),
     Labels: Object.fromEntries(
       Object.keys(members(value, 'Labels')).map((name) => [name, text(value, 'Labels', name)]),
     ),
@@ -76,15 +79,23 @@ function configIn(value: Json | undefined): ImageConfig {
 
 /** Anybody may write the file or make an archive, so each field is validated separately. */
 export const imageIn = (value: Json | undefined): LocalImage => ({
-  ...{ names: texts(value, 'names'), id: text(value, 'id'), base: text(value, 'base') || 'busybox' },
-  ...{ createdAt: integer(value, 'createdAt'), sizeBytes: integer(value, 'sizeBytes') },
-  ...{ config: configIn(at(value, 'config')), isOwn: at(value, 'isOwn') === true },
+  names: texts(value, 'names'),
+  id: text(value, 'id'),
+  base: text(value, 'base') || 'busybox',
+  createdAt: integer(value, 'createdAt'),
+  sizeBytes: integer(value, 'sizeBytes'),
+  config: configIn(at(value, 'config')),
+  isOwn: at(value, 'isOwn') === true,
   history: texts(value, 'history'),
 })
 
 const containerIn = (value: Json): LocalContainer => ({
-  ...{ id: text(value, 'id'), sandboxId: text(value, 'sandboxId'), name: text(value, 'name') },
-  ...{ image: text(value, 'image'), command: texts(value, 'command'), address: text(value, 'address') },
+  id: text(value, 'id'),
+  sandboxId: text(value, 'sandboxId'),
+  name: text(value, 'name'),
+  image: text(value, 'image'),
+  command: texts(value, 'command'),
+  address: text(value, 'address'),
   createdAt: integer(value, 'createdAt'),
   ports: items(value, 'ports').map((one) => ({
     host: integer(one, 'host'),

@@ -4,7 +4,9 @@ import type { JsonObject } from '../../../kernel/json.ts'
 import { definitions, namespace } from './objects.ts'
 
 const conditionOf = (type: string, name = type): JsonObject => ({
-  ...{ name, type: 'string', jsonPath: `.status.conditions[?(@.type=="${type}")].status` },
+  name,
+  type: 'string',
+  jsonPath: `.status.conditions[?(@.type=="${type}")].status`,
 })
 
 const column = (name: string, jsonPath: string): JsonObject => ({ name, jsonPath, type: 'string' })
@@ -15,8 +17,10 @@ const AGE: JsonObject = { name: 'Age', type: 'date', jsonPath: '.metadata.creati
 const COLUMNS: Readonly<Record<string, readonly JsonObject[]>> = {
   gatewayclasses: [column('Controller', '.spec.controllerName'), conditionOf('Accepted'), AGE],
   gateways: [
-    ...[column('Class', '.spec.gatewayClassName'), column('Address', '.status.addresses[*].value')],
-    ...[conditionOf('Programmed'), AGE],
+    column('Class', '.spec.gatewayClassName'),
+    column('Address', '.status.addresses[*].value'),
+    conditionOf('Programmed'),
+    AGE,
   ],
   httproutes: [column('Hostnames', '.spec.hostnames'), AGE],
 }
@@ -28,8 +32,11 @@ export const GATEWAY_KINDS: readonly JsonObject[] = [
     GROUP,
     'v1',
     [
-      ...['GatewayClass gatewayclasses*', 'Gateway gateways', 'HTTPRoute httproutes'],
-      ...['GRPCRoute grpcroutes', 'BackendTLSPolicy backendtlspolicies'],
+      'GatewayClass gatewayclasses*',
+      'Gateway gateways',
+      'HTTPRoute httproutes',
+      'GRPCRoute grpcroutes',
+      'BackendTLSPolicy backendtlspolicies',
     ],
     COLUMNS,
   ),
@@ -57,7 +64,9 @@ function gatewayFabric({ name, namespace, labels, tag, serviceType }: Installed)
   return [
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
     {
-      ...{ apiVersion: `${RBAC}/v1`, kind: 'ClusterRole', metadata: { name, labels } },
+      apiVersion: `${RBAC}/v1`,
+      kind: 'ClusterRole',
+      metadata: { name, labels },
       rules: [
         { apiGroups: [''], resources: ['namespaces', 'secrets', 'services'], verbs: read },
         { apiGroups: [''], resources: ['services'], verbs: ['patch', 'update'] },
@@ -66,15 +75,19 @@ function gatewayFabric({ name, namespace, labels, tag, serviceType }: Installed)
       ],
     },
     {
-      ...{ apiVersion: `${RBAC}/v1`, kind: 'ClusterRoleBinding', metadata: { name, labels } },
+      apiVersion: `${RBAC}/v1`,
+      kind: 'ClusterRoleBinding',
+      metadata: { name, labels },
       roleRef: { apiGroup: RBAC, kind: 'ClusterRole', name },
       subjects: [{ kind: 'ServiceAccount', name, namespace }],
     },
     {
-      ...{ apiVersion: 'v1', kind: 'Service' },
+      apiVersion: 'v1',
+      kind: 'Service',
       metadata,
       spec: {
-        ...{ type: serviceType, selector: labels },
+        type: serviceType,
+        selector: labels,
         ports: [
           { name: 'http', port: 80, protocol: 'TCP', targetPort: 80 },
           { name: 'https', port: 443, protocol: 'TCP', targetPort: 443 },
@@ -82,9 +95,12 @@ function gatewayFabric({ name, namespace, labels, tag, serviceType }: Installed)
       },
     },
     {
-      ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata },
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      metadata,
       spec: {
-        ...{ replicas: 1, selector: { matchLabels: labels } },
+        replicas: 1,
+        selector: { matchLabels: labels },
         template: {
           metadata: { labels },
           spec: {
@@ -99,7 +115,9 @@ function gatewayFabric({ name, namespace, labels, tag, serviceType }: Installed)
       },
     },
     {
-      ...{ apiVersion: `${GROUP}/v1`, kind: 'GatewayClass', metadata: { name: 'nginx', labels } },
+      apiVersion: `${GROUP}/v1`,
+      kind: 'GatewayClass',
+      metadata: { name: 'nginx', labels },
       spec: { controllerName: 'gateway.nginx.org/nginx-gateway-controller' },
     },
   ]

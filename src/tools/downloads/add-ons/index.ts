@@ -25,17 +25,26 @@ const ADD_ONS: readonly AddOn[] = [
     make: (version) => [
       namespace(METALLB),
       ...definitions('metallb.io', 'v1beta1', [
-        ...['IPAddressPool ipaddresspools', 'L2Advertisement l2advertisements'],
-        ...['BGPAdvertisement bgpadvertisements', 'Community communities'],
+        'IPAddressPool ipaddresspools',
+        'L2Advertisement l2advertisements',
+        'BGPAdvertisement bgpadvertisements',
+        'Community communities',
       ]),
       ...program({
-        ...{ kind: 'Deployment', namespace: METALLB, name: 'controller' },
-        ...{ image: `quay.io/metallb/controller:${version}`, port: 9443 },
+        kind: 'Deployment',
+        namespace: METALLB,
+        name: 'controller',
+        image: `quay.io/metallb/controller:${version}`,
+        port: 9443,
         labels: { app: 'metallb', component: 'controller' },
       }),
       ...program({
-        ...{ kind: 'DaemonSet', namespace: METALLB, name: 'speaker', hostNetwork: true },
-        ...{ image: `quay.io/metallb/speaker:${version}`, port: 7472 },
+        kind: 'DaemonSet',
+        namespace: METALLB,
+        name: 'speaker',
+        hostNetwork: true,
+        image: `quay.io/metallb/speaker:${version}`,
+        port: 7472,
         labels: { app: 'metallb', component: 'speaker' },
       }),
     ],
@@ -50,8 +59,10 @@ const ADD_ONS: readonly AddOn[] = [
         'cert-manager.io',
         'v1',
         [
-          ...['Certificate certificates', 'CertificateRequest certificaterequests'],
-          ...['Issuer issuers', 'ClusterIssuer clusterissuers*'],
+          'Certificate certificates',
+          'CertificateRequest certificaterequests',
+          'Issuer issuers',
+          'ClusterIssuer clusterissuers*',
         ],
         {},
         { certificates: CERTIFICATE_FIELDS },
@@ -77,11 +88,17 @@ const ADD_ONS: readonly AddOn[] = [
     make: () => [
       namespace('tigera-operator'),
       ...definitions('operator.tigera.io', 'v1', [
-        ...['Installation installations*', 'APIServer apiservers*', 'TigeraStatus tigerastatuses*'],
-        ...['Goldmane goldmanes*', 'Whisker whiskers*'],
+        'Installation installations*',
+        'APIServer apiservers*',
+        'TigeraStatus tigerastatuses*',
+        'Goldmane goldmanes*',
+        'Whisker whiskers*',
       ]),
       ...program({
-        ...{ kind: 'Deployment', namespace: 'tigera-operator', name: 'tigera-operator', hostNetwork: true },
+        kind: 'Deployment',
+        namespace: 'tigera-operator',
+        name: 'tigera-operator',
+        hostNetwork: true,
         image: 'quay.io/tigera/operator:v1.40.2',
       }),
     ],
@@ -92,7 +109,9 @@ const ADD_ONS: readonly AddOn[] = [
     // The operator would make the second part from the first.
     make: (version) => [
       {
-        ...{ apiVersion: 'operator.tigera.io/v1', kind: 'Installation', metadata: { name: 'default' } },
+        apiVersion: 'operator.tigera.io/v1',
+        kind: 'Installation',
+        metadata: { name: 'default' },
         spec: { calicoNetwork: { ipPools: [{ name: 'default-ipv4-ippool', cidr: '192.168.0.0/16' }] } },
       },
       namespace('calico-system'),
@@ -105,8 +124,12 @@ const ADD_ONS: readonly AddOn[] = [
     make: (version) => [
       namespace('kube-flannel'),
       ...program({
-        ...{ kind: 'DaemonSet', namespace: 'kube-flannel', name: 'kube-flannel-ds', hostNetwork: true },
-        ...{ container: 'kube-flannel', image: `ghcr.io/flannel-io/flannel:${version}` },
+        kind: 'DaemonSet',
+        namespace: 'kube-flannel',
+        name: 'kube-flannel-ds',
+        hostNetwork: true,
+        container: 'kube-flannel',
+        image: `ghcr.io/flannel-io/flannel:${version}`,
         labels: { app: 'flannel', tier: 'node' },
       }),
     ],
@@ -117,12 +140,17 @@ const ADD_ONS: readonly AddOn[] = [
     make: (version) => [
       namespace('local-path-storage'),
       ...program({
-        ...{ kind: 'Deployment', namespace: 'local-path-storage', name: 'local-path-provisioner' },
+        kind: 'Deployment',
+        namespace: 'local-path-storage',
+        name: 'local-path-provisioner',
         image: `rancher/local-path-provisioner:${version}`,
       }),
       {
-        ...{ apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass', metadata: { name: 'local-path' } },
-        ...{ provisioner: 'rancher.io/local-path', volumeBindingMode: 'WaitForFirstConsumer' },
+        apiVersion: 'storage.k8s.io/v1',
+        kind: 'StorageClass',
+        metadata: { name: 'local-path' },
+        provisioner: 'rancher.io/local-path',
+        volumeBindingMode: 'WaitForFirstConsumer',
         reclaimPolicy: 'Delete',
       },
     ],
@@ -138,8 +166,11 @@ const ADD_ONS: readonly AddOn[] = [
     version: 'v1.6.2',
     make: () =>
       definitions('gateway.nginx.org', 'v1alpha1', [
-        ...['NginxGateway nginxgateways', 'NginxProxy nginxproxies*', 'SnippetsFilter snippetsfilters'],
-        ...['ClientSettingsPolicy clientsettingspolicies', 'ObservabilityPolicy observabilitypolicies'],
+        'NginxGateway nginxgateways',
+        'NginxProxy nginxproxies*',
+        'SnippetsFilter snippetsfilters',
+        'ClientSettingsPolicy clientsettingspolicies',
+        'ObservabilityPolicy observabilitypolicies',
       ]),
   },
   {
@@ -154,7 +185,9 @@ const ADD_ONS: readonly AddOn[] = [
     version: 'v3.2.1',
     make: (version) => [
       ...definitions('argoproj.io', 'v1alpha1', [
-        ...['Application applications', 'ApplicationSet applicationsets', 'AppProject appprojects'],
+        'Application applications',
+        'ApplicationSet applicationsets',
+        'AppProject appprojects',
       ]),
       ...[
         'applicationset-controller',
@@ -173,11 +206,14 @@ const ADD_ONS: readonly AddOn[] = [
         ]
       }),
       ...program({
-        ...{ kind: 'StatefulSet', name: 'argocd-application-controller' },
+        kind: 'StatefulSet',
+        name: 'argocd-application-controller',
         image: `quay.io/argoproj/argocd:${version}`,
       }),
       {
-        ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'argocd-initial-admin-secret' } },
+        apiVersion: 'v1',
+        kind: 'Secret',
+        metadata: { name: 'argocd-initial-admin-secret' },
         stringData: { password: 'simulated-password' },
       },
     ],
@@ -186,19 +222,23 @@ const ADD_ONS: readonly AddOn[] = [
 
 const calico = (place: string, version: string): readonly JsonObject[] => [
   ...definitions('crd.projectcalico.org', 'v1', [
-    ...[
-      'IPPool ippools*',
-      'GlobalNetworkPolicy globalnetworkpolicies*',
-      'FelixConfiguration felixconfigurations*',
-    ],
+    'IPPool ippools*',
+    'GlobalNetworkPolicy globalnetworkpolicies*',
+    'FelixConfiguration felixconfigurations*',
     'NetworkPolicy networkpolicies',
   ]),
   ...program({
-    ...{ kind: 'DaemonSet', namespace: place, name: 'calico-node', hostNetwork: true },
-    ...{ image: `quay.io/calico/node:${version}`, labels: { 'k8s-app': 'calico-node' } },
+    kind: 'DaemonSet',
+    namespace: place,
+    name: 'calico-node',
+    hostNetwork: true,
+    image: `quay.io/calico/node:${version}`,
+    labels: { 'k8s-app': 'calico-node' },
   }),
   ...program({
-    ...{ kind: 'Deployment', namespace: place, name: 'calico-kube-controllers' },
+    kind: 'Deployment',
+    namespace: place,
+    name: 'calico-kube-controllers',
     image: `quay.io/calico/kube-controllers:${version}`,
     labels: { 'k8s-app': 'calico-kube-controllers' },
   }),

@@ -4,7 +4,9 @@ import { HAS_NO_EFFECT } from '../../../cluster/api/add-ons.ts'
 import type { JsonObject } from '../../../kernel/json.ts'
 
 export const namespace = (name: string): JsonObject => ({
-  ...{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } },
+  apiVersion: 'v1',
+  kind: 'Namespace',
+  metadata: { name },
 })
 
 interface Program {
@@ -37,7 +39,8 @@ export function program(one: Program): readonly JsonObject[] {
     ...(hostNetwork === true ? { hostNetwork } : {}),
     containers: [
       {
-        ...{ name: container, image },
+        name: container,
+        image,
         ...(port === undefined ? {} : { ports: [{ name: 'main', containerPort: port }] }),
       },
     ],
@@ -105,10 +108,12 @@ export function definitions(
     const description = noticeFor(group, kind)
     const schema = {
       ...(description === '' ? {} : { description }),
-      ...{ type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
+      type: 'object',
+      'x-kubernetes-preserve-unknown-fields': true,
       properties: {
         spec: {
-          ...{ type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
+          type: 'object',
+          'x-kubernetes-preserve-unknown-fields': true,
           ...(fields[plural] === undefined ? {} : { properties: fields[plural] }),
         },
       },
@@ -118,11 +123,15 @@ export function definitions(
       kind: 'CustomResourceDefinition',
       metadata: { name: `${plural}.${group}`, ...(group.endsWith('.k8s.io') ? APPROVED : {}) },
       spec: {
-        ...{ group, scope: sign === '*' ? 'Cluster' : 'Namespaced' },
+        group,
+        scope: sign === '*' ? 'Cluster' : 'Namespaced',
         names: { kind, plural, singular: kind.toLowerCase() },
         versions: [
           {
-            ...{ name: version, served: true, storage: true, subresources: { status: {} } },
+            name: version,
+            served: true,
+            storage: true,
+            subresources: { status: {} },
             schema: { openAPIV3Schema: schema },
             ...(columns[plural] === undefined ? {} : { additionalPrinterColumns: columns[plural] }),
           },

@@ -54,7 +54,9 @@ export function chartOf(raw: readonly ChartFile[]): Chart {
   const isOwn = ({ name }: ChartFile): boolean =>
     !/^(?:Chart\.(?:yaml|lock)|values\.(?:yaml|schema\.json))$|^charts\//.test(name)
   return {
-    ...{ name: text(whole, 'name'), metadata: whole, raw },
+    name: text(whole, 'name'),
+    metadata: whole,
+    raw,
     values: mapIn('values.yaml', textOf('values.yaml') ?? ''),
     schema: textOf('values.schema.json') ?? null,
     templates: raw.filter(isTemplate),

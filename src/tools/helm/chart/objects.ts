@@ -35,18 +35,16 @@ class Struct extends GoStruct {
 }
 
 const TEXT_FIELDS = [
-  ...[
-    'name',
-    'home',
-    'version',
-    'description',
-    'icon',
-    'condition',
-    'tags',
-    'appVersion',
-    'kubeVersion',
-    'type',
-  ],
+  'name',
+  'home',
+  'version',
+  'description',
+  'icon',
+  'condition',
+  'tags',
+  'appVersion',
+  'kubeVersion',
+  'type',
 ] as const
 
 const upper = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1)
@@ -71,8 +69,11 @@ export function chartObject({ metadata }: Chart, isRoot: boolean): GoValue {
     Dependencies: items(metadata, 'dependencies').map(
       (one) =>
         new Struct('chart.Dependency', {
-          ...{ Name: text(one, 'name'), Version: text(one, 'version'), Alias: text(one, 'alias') },
-          ...{ Repository: text(one, 'repository'), Condition: text(one, 'condition') },
+          Name: text(one, 'name'),
+          Version: text(one, 'version'),
+          Alias: text(one, 'alias'),
+          Repository: text(one, 'repository'),
+          Condition: text(one, 'condition'),
         }),
     ),
     IsRoot: isRoot,

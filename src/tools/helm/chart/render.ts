@@ -53,8 +53,12 @@ export function rendered(
   refuseBySchema(chart, values)
   const top: GoMap = {
     Release: {
-      ...{ Name: release.name, Namespace: release.namespace, Revision: new GoInt(release.revision) },
-      ...{ IsUpgrade: release.isUpgrade, IsInstall: !release.isUpgrade, Service: 'Helm' },
+      Name: release.name,
+      Namespace: release.namespace,
+      Revision: new GoInt(release.revision),
+      IsUpgrade: release.isUpgrade,
+      IsInstall: !release.isUpgrade,
+      Service: 'Helm',
     },
     Capabilities: capabilitiesObject(capabilities),
   }
@@ -68,8 +72,10 @@ function collect(chart: Chart, values: GoMap, top: GoMap, path: string, all: Map
   const subcharts: GoMap = {}
   const dot: GoMap = {
     ...top,
-    ...{ Chart: chartObject(chart, !path.includes('/')), Files: filesObject(chart.files) },
-    ...{ Values: values, Subcharts: subcharts },
+    Chart: chartObject(chart, !path.includes('/')),
+    Files: filesObject(chart.files),
+    Values: values,
+    Subcharts: subcharts,
   }
   for (const inner of chart.dependencies) {
     const own_ = own(values, inner.name)

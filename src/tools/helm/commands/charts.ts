@@ -83,12 +83,10 @@ export const pack: Command = {
   usage: '[CHART_PATH] [...]',
   counts: [1, 100],
   flags: [
-    ...[
-      flag('destination', 'text', 'd'),
-      flag('version'),
-      flag('app-version'),
-      flag('dependency-update', 'bool', 'u'),
-    ],
+    flag('destination', 'text', 'd'),
+    flag('version'),
+    flag('app-version'),
+    flag('dependency-update', 'bool', 'u'),
   ],
   *run(invocation) {
     const { args, flags, directory } = invocation

@@ -54,19 +54,18 @@ export const list: Command = {
   aliases: ['ls'],
   summary: 'list releases',
   flags: [
-    ...[flag('all-namespaces', 'bool', 'A'), flag('all', 'bool', 'a'), flag('short', 'bool', 'q'), OUTPUT],
-    ...[
-      flag('filter', 'text', 'f'),
-      flag('date', 'bool', 'd'),
-      flag('reverse', 'bool', 'r'),
-      flag('max', 'number', 'm'),
-    ],
-    ...[
-      flag('selector', 'text', 'l'),
-      flag('no-headers', 'bool'),
-      flag('offset', 'number'),
-      flag('time-format'),
-    ],
+    flag('all-namespaces', 'bool', 'A'),
+    flag('all', 'bool', 'a'),
+    flag('short', 'bool', 'q'),
+    OUTPUT,
+    flag('filter', 'text', 'f'),
+    flag('date', 'bool', 'd'),
+    flag('reverse', 'bool', 'r'),
+    flag('max', 'number', 'm'),
+    flag('selector', 'text', 'l'),
+    flag('no-headers', 'bool'),
+    flag('offset', 'number'),
+    flag('time-format'),
     ...STATES.map((state) => flag(state, 'bool')),
   ],
   *run(invocation) {
@@ -82,8 +81,12 @@ export const list: Command = {
       return
     }
     const rows = shown.map((release) => ({
-      ...{ name: release.name, namespace: release.namespace, revision: String(release.version) },
-      ...{ updated: longTime(release.lastDeployed), status: release.status, chart: chartLabel(release) },
+      name: release.name,
+      namespace: release.namespace,
+      revision: String(release.version),
+      updated: longTime(release.lastDeployed),
+      status: release.status,
+      chart: chartLabel(release),
       app_version: text(release.metadata, 'appVersion'),
     }))
     const header = ['NAME', 'NAMESPACE', 'REVISION', 'UPDATED', 'STATUS', 'CHART', 'APP VERSION']
@@ -124,18 +127,22 @@ export const history: Command = {
     const all = yield* storedReleases(namespace, args[0] ?? '')
     if (all.length === 0) throw new HelmError(NOT_FOUND)
     const rows = all.slice(-(flags.number('max') ?? 256)).map((release) => ({
-      ...{
-        revision: release.version,
-        updated: formatMicroTime(release.lastDeployed),
-        status: release.status,
-      },
-      ...{ chart: chartLabel(release), app_version: text(release.metadata, 'appVersion') },
+      revision: release.version,
+      updated: formatMicroTime(release.lastDeployed),
+      status: release.status,
+      chart: chartLabel(release),
+      app_version: text(release.metadata, 'appVersion'),
       description: release.description,
       at: release.lastDeployed,
     }))
     const plain = rows.map(({ at: _at, ...row }) => row)
     const cells = rows.map((row) => [
-      ...[String(row.revision), shortTime(row.at), row.status, row.chart, row.app_version, row.description],
+      String(row.revision),
+      shortTime(row.at),
+      row.status,
+      row.chart,
+      row.app_version,
+      row.description,
     ])
     const header = ['REVISION', 'UPDATED', 'STATUS', 'CHART', 'APP VERSION', 'DESCRIPTION']
     yield* print(printedAs(flags, plain) ?? table([header, ...cells]))
@@ -167,13 +174,25 @@ function valuesText(release: Release, { flags }: Invocation): string {
 function metadataText(release: Release, { flags }: Invocation): string {
   const { name, namespace, version, status: state, metadata, lastDeployed } = release
   const facts = {
-    ...{ name, chart: text(metadata, 'name'), version: text(metadata, 'version') },
-    ...{ appVersion: text(metadata, 'appVersion'), namespace, revision: version, status: state },
+    name,
+    chart: text(metadata, 'name'),
+    version: text(metadata, 'version'),
+    appVersion: text(metadata, 'appVersion'),
+    namespace,
+    revision: version,
+    status: state,
     deployedAt: formatMicroTime(lastDeployed).replace(/\.\d+/, ''),
   }
   const lines = Object.entries({
-    ...{ NAME: facts.name, CHART: facts.chart, VERSION: facts.version, APP_VERSION: facts.appVersion },
-    ...{ ANNOTATIONS: '', DEPENDENCIES: '', NAMESPACE: namespace, REVISION: version, STATUS: state },
+    NAME: facts.name,
+    CHART: facts.chart,
+    VERSION: facts.version,
+    APP_VERSION: facts.appVersion,
+    ANNOTATIONS: '',
+    DEPENDENCIES: '',
+    NAMESPACE: namespace,
+    REVISION: version,
+    STATUS: state,
     DEPLOYED_AT: facts.deployedAt,
   })
   return printedAs(flags, facts) ?? lines.map(([key, value]) => `${key}: ${value}\n`).join('')

@@ -23,11 +23,16 @@ const ACTION_FLAGS: readonly FlagSpec[] = [
   ...['wait', 'wait-for-jobs', 'atomic', 'no-hooks', 'force', 'cleanup-on-fail'].map((name) =>
     flag(name, 'bool'),
   ),
-  ...[flag('timeout', 'duration'), flag('description'), flag('dry-run', 'text', '', 'client')],
+  flag('timeout', 'duration'),
+  flag('description'),
+  flag('dry-run', 'text', '', 'client'),
 ]
 
 const CHART_FLAGS: readonly FlagSpec[] = [
-  ...[...VALUES, ...REPOSITORY_FLAGS, ...ACTION_FLAGS, OUTPUT],
+  ...VALUES,
+  ...REPOSITORY_FLAGS,
+  ...ACTION_FLAGS,
+  OUTPUT,
   ...[
     'create-namespace',
     'skip-crds',
@@ -38,7 +43,8 @@ const CHART_FLAGS: readonly FlagSpec[] = [
   ...['hide-notes', 'hide-secret', 'skip-schema-validation', 'take-ownership', 'enable-dns'].map((name) =>
     flag(name, 'bool'),
   ),
-  ...[flag('labels', 'slice', 'l'), flag('post-renderer')],
+  flag('labels', 'slice', 'l'),
+  flag('post-renderer'),
 ]
 
 const DRY: Readonly<Record<string, Options['dryRun']>> = {
@@ -50,13 +56,14 @@ const DRY: Readonly<Record<string, Options['dryRun']>> = {
 function optionsOf({ flags, namespace }: Invocation): Options {
   const dryRun = flags.text('dry-run')
   return {
-    ...{ namespace, timeout: flags.text('timeout'), description: flags.text('description') },
-    ...{
-      waits: flags.bool('wait'),
-      waitsForJobs: flags.bool('wait-for-jobs'),
-      isAtomic: flags.bool('atomic'),
-    },
-    ...{ runsHooks: !flags.bool('no-hooks'), dryRun: DRY[dryRun] ?? null },
+    namespace,
+    timeout: flags.text('timeout'),
+    description: flags.text('description'),
+    waits: flags.bool('wait'),
+    waitsForJobs: flags.bool('wait-for-jobs'),
+    isAtomic: flags.bool('atomic'),
+    runsHooks: !flags.bool('no-hooks'),
+    dryRun: DRY[dryRun] ?? null,
   }
 }
 

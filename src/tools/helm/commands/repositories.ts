@@ -190,12 +190,10 @@ const searchRepo: Command = {
         .flatMap((chart) => {
           const fitting = chart.versions.filter(([version]) => fitsVersion(flags.text('version'), version))
           return (flags.bool('versions') ? fitting : fitting.slice(0, 1)).map(([version, appVersion]) => ({
-            ...{
-              name: `${name}/${chart.name}`,
-              version,
-              app_version: appVersion,
-              description: chart.description,
-            },
+            name: `${name}/${chart.name}`,
+            version,
+            app_version: appVersion,
+            description: chart.description,
           }))
         }),
     )

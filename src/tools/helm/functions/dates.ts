@@ -62,14 +62,32 @@ export function goTime(layout: string, at: Micros): string {
   const monthName = MONTHS[month - 1] ?? ''
   const weekdayName = WEEKDAYS[weekday] ?? ''
   const parts: Readonly<Record<string, string>> = {
-    ...{ January: monthName, Jan: monthName.slice(0, 3), Monday: weekdayName, Mon: weekdayName.slice(0, 3) },
-    ...{ MST: 'UTC', 'Z07:00': 'Z', '-07:00': '+00:00', '-0700': '+0000', '-07': '+00' },
-    ...{ '2006': String(year), '06': two(year % 100), '01': two(month), '1': String(month) },
-    ...{ '02': two(day), _2: String(day).padStart(2), '2': String(day) },
-    ...{ '002': String(dayOfYear + 1).padStart(3, '0'), '15': two(hour) },
-    ...{ '03': two(hour % 12 || 12), '3': String(hour % 12 || 12), PM: hour < 12 ? 'AM' : 'PM' },
-    ...{ pm: hour < 12 ? 'am' : 'pm', '04': two(minute), '4': String(minute) },
-    ...{ '05': two(second), '5': String(second) },
+    January: monthName,
+    Jan: monthName.slice(0, 3),
+    Monday: weekdayName,
+    Mon: weekdayName.slice(0, 3),
+    MST: 'UTC',
+    'Z07:00': 'Z',
+    '-07:00': '+00:00',
+    '-0700': '+0000',
+    '-07': '+00',
+    '2006': String(year),
+    '06': two(year % 100),
+    '01': two(month),
+    '1': String(month),
+    '02': two(day),
+    _2: String(day).padStart(2),
+    '2': String(day),
+    '002': String(dayOfYear + 1).padStart(3, '0'),
+    '15': two(hour),
+    '03': two(hour % 12 || 12),
+    '3': String(hour % 12 || 12),
+    PM: hour < 12 ? 'AM' : 'PM',
+    pm: hour < 12 ? 'am' : 'pm',
+    '04': two(minute),
+    '4': String(minute),
+    '05': two(second),
+    '5': String(second),
   }
   return layout.replace(LAYOUT, (part) => {
     const known = parts[part]
@@ -82,11 +100,21 @@ export function goTime(layout: string, at: Micros): string {
 }
 
 const READ: Readonly<Record<string, string>> = {
-  ...{ '2006': '(?<year>\\d{4})', '01': '(?<month>\\d{2})', '1': '(?<month>\\d{1,2})' },
-  ...{ January: `(?<name>${MONTHS.join('|')})`, Jan: '(?<name>[A-Z][a-z]{2})' },
-  ...{ '02': '(?<day>\\d{2})', '2': '(?<day>\\d{1,2})', _2: ' ?(?<day>\\d{1,2})' },
-  ...{ '15': '(?<hour>\\d{2})', '04': '(?<minute>\\d{2})', '05': '(?<second>\\d{2})' },
-  ...{ MST: 'UTC', 'Z07:00': 'Z', Monday: '[A-Z][a-z]+', Mon: '[A-Z][a-z]{2}' },
+  '2006': '(?<year>\\d{4})',
+  '01': '(?<month>\\d{2})',
+  '1': '(?<month>\\d{1,2})',
+  January: `(?<name>${MONTHS.join('|')})`,
+  Jan: '(?<name>[A-Z][a-z]{2})',
+  '02': '(?<day>\\d{2})',
+  '2': '(?<day>\\d{1,2})',
+  _2: ' ?(?<day>\\d{1,2})',
+  '15': '(?<hour>\\d{2})',
+  '04': '(?<minute>\\d{2})',
+  '05': '(?<second>\\d{2})',
+  MST: 'UTC',
+  'Z07:00': 'Z',
+  Monday: '[A-Z][a-z]+',
+  Mon: '[A-Z][a-z]{2}',
 }
 
 /** Reads a date by its layout. Undefined: the text doesn't fit. */
@@ -139,8 +167,14 @@ export function dateFunctions(now: Micros): Readonly<Record<string, GoFunction>>
   const toDate = takes(['string', 'string'], ([layout, text]) => new Time(read(layout, text) ?? micros(0)))
   return {
     now: takes([], () => new Time(now)),
-    ...{ date, dateInZone: inZone, date_in_zone: inZone, dateModify: modify, date_modify: modify },
-    ...{ mustDateModify: modify, must_date_modify: modify, toDate },
+    date,
+    dateInZone: inZone,
+    date_in_zone: inZone,
+    dateModify: modify,
+    date_modify: modify,
+    mustDateModify: modify,
+    must_date_modify: modify,
+    toDate,
     mustToDate: takes(['string', 'string'], ([layout, text]) => {
       const at = read(layout, text)
       if (at === undefined)

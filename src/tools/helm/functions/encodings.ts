@@ -138,8 +138,9 @@ const PATHS = Object.fromEntries(
 )
 
 const JSON_TEXTS = {
-  ...{ Json: written(toCompactJson), PrettyJson: written((value) => toJsonLines(value, 2)) },
-  ...{ RawJson: written(toRawJson) },
+  Json: written(toCompactJson),
+  PrettyJson: written((value) => toJsonLines(value, 2)),
+  RawJson: written(toRawJson),
 }
 
 export const ENCODINGS: Readonly<Record<string, GoFunction>> = {

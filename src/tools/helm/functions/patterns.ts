@@ -147,13 +147,14 @@ function parsedUrl(text: string): GoMap {
   const host = (authority ?? '').slice(at + 1)
   const isOpaque = scheme !== '' && authority === undefined && !path.startsWith('/')
   return {
-    ...{
-      scheme,
-      host,
-      hostname: host.replace(/:\d*$/, ''),
-      userinfo: (authority ?? '').slice(0, Math.max(0, at)),
-    },
-    ...{ path: isOpaque ? '' : path, opaque: isOpaque ? path : '', query, fragment },
+    scheme,
+    host,
+    hostname: host.replace(/:\d*$/, ''),
+    userinfo: (authority ?? '').slice(0, Math.max(0, at)),
+    path: isOpaque ? '' : path,
+    opaque: isOpaque ? path : '',
+    query,
+    fragment,
   }
 }
 

@@ -53,19 +53,21 @@ export function secretFunctions(random: () => number, now: Micros): Readonly<Rec
     const subject = [['CN', name]] as const
     if (addresses !== null && !isGoList(addresses)) throw new TemplateError('expected a list of names')
     const certificate = certificateText({
-      ...{
-        subject,
-        issuer: subject,
-        publicKey: publicKeyOf(key),
-        signedBy: signatureOf(authority?.Key ?? key),
-      },
-      ...{ serial: chosen(32, '0123456789abcdef', { left: 64 }), notBefore: now, notAfter: now + days * DAY },
+      subject,
+      issuer: subject,
+      publicKey: publicKeyOf(key),
+      signedBy: signatureOf(authority?.Key ?? key),
+      serial: chosen(32, '0123456789abcdef', { left: 64 }),
+      notBefore: now,
+      notAfter: now + days * DAY,
     })
     return new KeyPair(certificate, key)
   }
   return {
-    ...{ randAlphaNum: randomText(LETTERS + DIGITS), randAlpha: randomText(LETTERS) },
-    ...{ randNumeric: randomText(DIGITS), randAscii: randomText(PRINTABLE) },
+    randAlphaNum: randomText(LETTERS + DIGITS),
+    randAlpha: randomText(LETTERS),
+    randNumeric: randomText(DIGITS),
+    randAscii: randomText(PRINTABLE),
     randBytes: takes(['int'], ([count], { room }) => encodeBase64(chosen(count, PRINTABLE, room))),
     randInt: takes(['int', 'int'], ([least, limit]) => {
       if (limit <= least) throw new TemplateError('invalid argument to Intn')

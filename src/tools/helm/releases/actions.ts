@@ -54,12 +54,20 @@ const newRelease = function* (
   const facts = { name, namespace, revision: version, isUpgrade }
   const capabilities = yield* clusterCapabilities()
   const manifests: Manifests = yield* renderedManifests(chart, config, facts, {
-    ...{ capabilities, asksCluster: dryRun !== 'client' },
+    capabilities,
+    asksCluster: dryRun !== 'client',
   })
   const at = yield* now()
   return {
-    ...{ name, namespace, version, config, notes: manifests.notes, firstDeployed: at, lastDeployed: at },
-    ...{ status: isUpgrade ? 'pending-upgrade' : 'pending-install', description: '' },
+    name,
+    namespace,
+    version,
+    config,
+    notes: manifests.notes,
+    firstDeployed: at,
+    lastDeployed: at,
+    status: isUpgrade ? 'pending-upgrade' : 'pending-install',
+    description: '',
     ...storedChart(chart),
     manifest: manifestText(manifests.objects),
     hooks: manifests.hooks.map((hook) => ({ ...hook, startedAt: null, completedAt: null, phase: '' })),
@@ -76,7 +84,9 @@ const explained = function* <T>(what: string, action: Task<T>): Task<T> {
 }
 
 const withStatus = (release: Release, status: Status, description: string): Release => ({
-  ...{ ...release, status, description },
+  ...release,
+  status,
+  description,
 })
 
 export interface InstallOptions extends Options {
@@ -264,8 +274,12 @@ export function* rollback(name: string, version: number, options: Options): Task
   if (old === undefined) throw new HelmError(`release has no ${wanted} version`)
   if (options.dryRun !== null) return
   const release: Release = {
-    ...{ ...old, version: last.version + 1, firstDeployed: last.firstDeployed, lastDeployed: yield* now() },
-    ...{ status: 'pending-rollback', description: `Rollback to ${wanted}` },
+    ...old,
+    version: last.version + 1,
+    firstDeployed: last.firstDeployed,
+    lastDeployed: yield* now(),
+    status: 'pending-rollback',
+    description: `Rollback to ${wanted}`,
   }
   yield* createRelease(release)
   const target = yield* resourcesIn(release.manifest, release)

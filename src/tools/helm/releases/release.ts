@@ -63,18 +63,27 @@ export function shownRelease(release: Release): JsonObject {
   return {
     name,
     info: {
-      ...{ first_deployed: timeText(release.firstDeployed), last_deployed: timeText(release.lastDeployed) },
-      ...{ deleted: '', description, status, ...(notes === '' ? {} : { notes }) },
+      first_deployed: timeText(release.firstDeployed),
+      last_deployed: timeText(release.lastDeployed),
+      deleted: '',
+      description,
+      status,
+      ...(notes === '' ? {} : { notes }),
     },
     ...(Object.keys(config).length === 0 ? {} : { config: jsonOf(config) }),
     manifest,
     ...(hooks.length === 0 ? {} : { hooks: hooks.map(shownHook) }),
-    ...{ version, namespace },
+    version,
+    namespace,
   }
 }
 
 const shownHook = (hook: ReleaseHook): JsonObject => ({
-  ...{ name: hook.name, kind: hook.kind, path: hook.path, manifest: hook.text, events: hook.events },
+  name: hook.name,
+  kind: hook.kind,
+  path: hook.path,
+  manifest: hook.text,
+  events: hook.events,
   last_run: {
     started_at: timeText(hook.startedAt),
     completed_at: timeText(hook.completedAt),
@@ -110,17 +119,14 @@ function decoded(secret: JsonObject): Release | undefined {
   const info = members(release, 'info')
   const time = (field: string): number => timeOf(text(info, field)) ?? 0
   return {
-    ...{
-      name: text(release, 'name'),
-      namespace: text(release, 'namespace'),
-      version: integer(release, 'version'),
-    },
-    ...{
-      status: text(info, 'status') as Status,
-      description: text(info, 'description'),
-      notes: text(info, 'notes'),
-    },
-    ...{ firstDeployed: time('first_deployed'), lastDeployed: time('last_deployed') },
+    name: text(release, 'name'),
+    namespace: text(release, 'namespace'),
+    version: integer(release, 'version'),
+    status: text(info, 'status') as Status,
+    description: text(info, 'description'),
+    notes: text(info, 'notes'),
+    firstDeployed: time('first_deployed'),
+    lastDeployed: time('last_deployed'),
     metadata: members(release, 'chart', 'metadata'),
     chartValues: members(release, 'chart', 'values') as GoMap,
     templates: items(release, 'chart', 'templates').map((file) => ({
@@ -130,13 +136,12 @@ function decoded(secret: JsonObject): Release | undefined {
     config: members(release, 'config') as GoMap,
     manifest: text(release, 'manifest'),
     hooks: items(release, 'hooks').map((hook) => ({
-      ...{
-        name: text(hook, 'name'),
-        kind: text(hook, 'kind'),
-        path: text(hook, 'path'),
-        text: text(hook, 'manifest'),
-      },
-      ...{ events: items(hook, 'events').map(String), weight: integer(hook, 'weight') },
+      name: text(hook, 'name'),
+      kind: text(hook, 'kind'),
+      path: text(hook, 'path'),
+      text: text(hook, 'manifest'),
+      events: items(hook, 'events').map(String),
+      weight: integer(hook, 'weight'),
       deletePolicies: items(hook, 'delete_policies').map(String),
       startedAt: timeOf(text(hook, 'last_run', 'started_at')),
       completedAt: timeOf(text(hook, 'last_run', 'completed_at')),
@@ -152,9 +157,13 @@ function* secretOf(release: Release, label: 'createdAt' | 'modifiedAt'): Task<Js
   const { name, namespace, status, version } = release
   const seconds = String(Math.floor((yield* now()) / 1_000_000) + VIRTUAL_EPOCH_SECONDS)
   return {
-    ...{ apiVersion: 'v1', kind: 'Secret', type: 'helm.sh/release.v1', data: { release: encoded(release) } },
+    apiVersion: 'v1',
+    kind: 'Secret',
+    type: 'helm.sh/release.v1',
+    data: { release: encoded(release) },
     metadata: {
-      ...{ name: secretName(release), namespace },
+      name: secretName(release),
+      namespace,
       labels: { [label]: seconds, name, owner: 'helm', status, version: String(version) },
     },
   }
@@ -221,5 +230,7 @@ export const chartLabel = ({ metadata }: Pick<Release, 'metadata'>): string =>
   `${text(metadata, 'name')}-${text(metadata, 'version')}`
 
 export const storedChart = (chart: Chart): Pick<Release, 'metadata' | 'chartValues' | 'templates'> => ({
-  ...{ metadata: chart.metadata, chartValues: chart.values, templates: chart.templates },
+  metadata: chart.metadata,
+  chartValues: chart.values,
+  templates: chart.templates,
 })

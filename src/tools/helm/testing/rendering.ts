@@ -16,6 +16,9 @@ export function renderFiles(files: Readonly<Record<string, string>>, given: GoMa
     return seed / 2_147_483_647
   }
   return rendered(chart, given, release, capabilities, {
-    ...{ now: micros(0), random, isLint: false, lookup: () => ({}) },
+    now: micros(0),
+    random,
+    isLint: false,
+    lookup: () => ({}),
   })
 }

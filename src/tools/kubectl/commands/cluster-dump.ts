@@ -18,8 +18,13 @@ import { scopeOf, typed } from '../objects.ts'
 import { findType } from '../resource-types.ts'
 
 const KINDS = [
-  ...['events', 'replicationcontrollers', 'services', 'daemonsets.apps', 'deployments.apps'],
-  ...['replicasets.apps', 'pods'],
+  'events',
+  'replicationcontrollers',
+  'services',
+  'daemonsets.apps',
+  'deployments.apps',
+  'replicasets.apps',
+  'pods',
 ]
 
 export const dump: Command = {

@@ -161,7 +161,9 @@ export const clusterInfo: Command = {
   *run({ args, command, configFiles }) {
     if (args.length > 0) throw usageError(command, `unknown command "${args.join(' ')}"`)
     const result = yield* api.raw({
-      ...{ method: 'GET', path: SYSTEM_SERVICES, headers: {} },
+      method: 'GET',
+      path: SYSTEM_SERVICES,
+      headers: {},
       query: { labelSelector: 'kubernetes.io/cluster-service=true' },
     })
     if (!result.ok) throw apiFailure(result.status)

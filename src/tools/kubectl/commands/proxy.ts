@@ -37,7 +37,10 @@ export const proxy: Command = {
 
 const answered = (status: number, body: string, type: string): NetworkAnswer => ({
   kind: 'answered',
-  ...{ status, body, address: '127.0.0.1', headers: { 'content-type': type } },
+  status,
+  body,
+  address: '127.0.0.1',
+  headers: { 'content-type': type },
 })
 
 /** `/api/v1/namespaces/default/pods/web:8080/proxy/healthz` */

@@ -126,7 +126,8 @@ function* topPods(invocation: Invocation): Task<void> {
   const head = [
     ...(isEverywhere ? ['NAMESPACE'] : []),
     ...(byContainer ? ['POD', 'NAME'] : ['NAME']),
-    ...['CPU(cores)', 'MEMORY(bytes)'],
+    'CPU(cores)',
+    'MEMORY(bytes)',
   ]
   const sum = rows.reduce((total, { usage }) => plus(total, usage), NOTHING)
   const before = head.slice(2).map(() => '')

@@ -25,9 +25,20 @@ const FILTERS: Readonly<Record<string, (entry: ConntrackEntry, value: string) =>
 }
 
 const CONNTRACK_OPTIONS = {
-  ...{ dump: 'L', count: 'C', proto: 'p', src: 's', dst: 'd', 'orig-src': 's', 'orig-dst': 'd' },
-  ...{ 'reply-src': 'r', 'reply-dst': 'q', 'src-nat': 'n', 'dst-nat': 'g' },
-  ...{ sport: 'sport:', dport: 'dport:', state: 'state:' },
+  dump: 'L',
+  count: 'C',
+  proto: 'p',
+  src: 's',
+  dst: 'd',
+  'orig-src': 's',
+  'orig-dst': 'd',
+  'reply-src': 'r',
+  'reply-dst': 'q',
+  'src-nat': 'n',
+  'dst-nat': 'g',
+  sport: 'sport:',
+  dport: 'dport:',
+  state: 'state:',
 }
 
 export const conntrack: NetworkTool = function* (call) {

@@ -26,7 +26,8 @@ const timeText = (at: Micros): string => `${strftime('%T', at)}.${String(at % 1_
 /** The devices that are up, with the default first. */
 const deviceNames = ({ devices }: Namespace): string[] => [
   ...devices.flatMap(({ name, kind }) => (kind === 'loopback' || kind === 'dummy' ? [] : name)),
-  ...['any', 'lo'],
+  'any',
+  'lo',
 ]
 
 function chooseDevice(namespace: Namespace, wanted = '1'): string {

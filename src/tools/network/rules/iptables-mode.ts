@@ -73,8 +73,11 @@ function endpointRules(port: VirtualServer, server: RealServer): Rule[] {
   return [
     { chain, source: `${server.address}/32`, matches: [comment(port.name)], target: MARK },
     {
-      ...{ chain, protocol, matches: [comment(port.name), ...noted, match(`-m ${protocol}`, protocol)] },
-      ...{ target: 'DNAT', options: toDestination(place) },
+      chain,
+      protocol,
+      matches: [comment(port.name), ...noted, match(`-m ${protocol}`, protocol)],
+      target: 'DNAT',
+      options: toDestination(place),
     },
   ]
 }
@@ -169,12 +172,16 @@ export const NAT_BASE: readonly Rule[] = [
     target: 'RETURN',
   },
   {
-    ...{ chain: 'KUBE-POSTROUTING', matches: [] },
-    ...{ target: 'MARK', options: match('--set-xmark 0x4000/0x0', 'MARK xor 0x4000') },
+    chain: 'KUBE-POSTROUTING',
+    matches: [],
+    target: 'MARK',
+    options: match('--set-xmark 0x4000/0x0', 'MARK xor 0x4000'),
   },
   {
-    ...{ chain: 'KUBE-POSTROUTING', matches: [comment('kubernetes service traffic requiring SNAT')] },
-    ...{ target: 'MASQUERADE', options: RANDOM_PORT },
+    chain: 'KUBE-POSTROUTING',
+    matches: [comment('kubernetes service traffic requiring SNAT')],
+    target: 'MASQUERADE',
+    options: RANDOM_PORT,
   },
 ]
 

@@ -70,7 +70,11 @@ export function nodesOf({ boxes, scale }: ScaledFigure): BoxNode[] {
     const { id, type, rect, parent } = box
     const origin = boxes.find((other) => other.id === parent)?.rect ?? { x: 0, y: 0 }
     return {
-      ...{ id, type: 'box', data: { box }, handles, zIndex: BOXES[type][1] },
+      id,
+      type: 'box',
+      data: { box },
+      handles,
+      zIndex: BOXES[type][1],
       ...(parent === undefined ? {} : { parentId: parent }),
       position: { x: (rect.x - origin.x) * scale, y: (rect.y - origin.y) * scale },
       width: rect.width * scale,

@@ -98,7 +98,11 @@ export function barsFigure(scene: Scene): Figure {
   // The gutter is narrower than a ticket. So the ticket rests in a gap beside the bar, where it covers no name.
   const gapY = hasBalancer ? bottom(entry) + 14 : entry.y - 16
   const command: Wire = {
-    ...{ id: requestWire(KUBECTL), type: 'request', from: KUBECTL, to: entryId, mark: spot },
+    id: requestWire(KUBECTL),
+    type: 'request',
+    from: KUBECTL,
+    to: entryId,
+    mark: spot,
     points: [point(spot.x, bottom(kubectl)), point(spot.x, centre(entry).y), point(entry.x, centre(entry).y)],
     ...(isBeside
       ? { caption: slot(point(spot.x + 60, spot.y), 90, true), ticket: slot(point(70, spot.y), 126, true) }

@@ -54,7 +54,11 @@ export function hubFigure(scene: Scene, master: MasterScene): Figure {
   const entry = hub.apiserver.x + 22
   const wires: Wire[] = [
     {
-      ...{ id: requestWire(KUBECTL), type: 'request', from: KUBECTL, to: master.apiserver, mark: spot },
+      id: requestWire(KUBECTL),
+      type: 'request',
+      from: KUBECTL,
+      to: master.apiserver,
+      mark: spot,
       points: [
         point(spot.x, bottom(kubectl)),
         point(spot.x, lane),
@@ -89,25 +93,24 @@ function masterPart(
     const [middle, gap, toward] = [(near + far) / 2, Math.abs(far - near), Math.sign(far - near)]
     return [
       {
-        ...{
-          id: watchWire(client),
-          type: 'watch',
-          from: server,
-          to: client,
-          points: [point(near, watchY), point(far, watchY)],
-        },
-        ...{ mark: point(middle, watchY), caption: slot(point(middle, watchY - 20), gap - 4) },
-        ...{ ticket: slot(point(middle, watchY), gap - 14, true), aside: point(near + toward * 19, watchY) },
+        id: watchWire(client),
+        type: 'watch',
+        from: server,
+        to: client,
+        points: [point(near, watchY), point(far, watchY)],
+        mark: point(middle, watchY),
+        caption: slot(point(middle, watchY - 20), gap - 4),
+        ticket: slot(point(middle, watchY), gap - 14, true),
+        aside: point(near + toward * 19, watchY),
       },
       {
-        ...{
-          id: requestWire(client),
-          type: 'request',
-          from: client,
-          to: server,
-          points: [point(far, requestY), point(near, requestY)],
-        },
-        ...{ mark: point(middle, requestY), caption: slot(point(middle, requestY + 19), gap - 4) },
+        id: requestWire(client),
+        type: 'request',
+        from: client,
+        to: server,
+        points: [point(far, requestY), point(near, requestY)],
+        mark: point(middle, requestY),
+        caption: slot(point(middle, requestY + 19), gap - 4),
         ticket: slot(point(middle, requestY), gap - 14),
       },
     ]
@@ -134,29 +137,24 @@ function etcdWires(server: string, apiserver: Rect, etcd: Rect): readonly Wire[]
   const y = from + Math.min(17, (to - from) / 2 - 3)
   return [
     {
-      ...{
-        id: requestWire(server),
-        type: 'request',
-        from: server,
-        to: ETCD,
-        points: [point(up, to), point(up, from)],
-      },
-      ...{ mark: point(up, y), ticket: slot(point(up - 70, y), 180) },
+      id: requestWire(server),
+      type: 'request',
+      from: server,
+      to: ETCD,
+      points: [point(up, to), point(up, from)],
+      mark: point(up, y),
+      ticket: slot(point(up - 70, y), 180),
       title: { word: 'store', x: up - 6, y: y - 4 },
     },
     {
-      ...{
-        id: watchWire(server),
-        type: 'watch',
-        from: ETCD,
-        to: server,
-        points: [point(down, from), point(down, to)],
-      },
-      ...{
-        mark: point(down, y),
-        caption: slot(point(down + 68, y), 112),
-        ticket: slot(point(down + 62, y), 190),
-      },
+      id: watchWire(server),
+      type: 'watch',
+      from: ETCD,
+      to: server,
+      points: [point(down, from), point(down, to)],
+      mark: point(down, y),
+      caption: slot(point(down + 68, y), 112),
+      ticket: slot(point(down + 62, y), 190),
       title: { word: 'watch', x: down + 10, y: y - 4 },
     },
   ]

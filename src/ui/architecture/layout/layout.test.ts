@@ -13,7 +13,12 @@ const NODES = ['node-1', 'node-2', 'node-3']
 function sceneOf(width: number, masters: number, opened: string | null): Scene {
   const nodes = nodesToDraw(NODES, [...(opened === null ? [] : [opened]), 'node-2'], width, true)
   return {
-    ...{ width, height: 600, members: ['etcd-1', 'etcd-2', 'etcd-3'], nodes, opened, subject: null },
+    width,
+    height: 600,
+    members: ['etcd-1', 'etcd-2', 'etcd-3'],
+    nodes,
+    opened,
+    subject: null,
     masters: Array.from({ length: masters }, (_, index) => ({
       host: `control-plane-${index + 1}`,
       apiserver: `kube-apiserver-${index + 1}`,

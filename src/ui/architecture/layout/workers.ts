@@ -271,7 +271,11 @@ function openedNode(host: string, card: Rect): NodePart {
     x: number,
     ends: readonly [string, string],
   ): Wire => ({
-    ...{ id, type: 'request', from: ends[0], to: ends[1], mark: point(x, y) },
+    id,
+    type: 'request',
+    from: ends[0],
+    to: ends[1],
+    mark: point(x, y),
     points: [point(right(from), y), point(to, y)],
     ticket: slot(point(x, y), from === kubelet ? before - 4 : 0),
   })
@@ -296,8 +300,10 @@ function openedNode(host: string, card: Rect): NodePart {
   return {
     boxes: [
       ...boxes,
-      ...[program(host, 'kubelet', kubelet), program(host, 'kube-proxy', proxy)],
-      ...[program(host, 'containerd', runtime), program(host, 'cni', cni)],
+      program(host, 'kubelet', kubelet),
+      program(host, 'kube-proxy', proxy),
+      program(host, 'containerd', runtime),
+      program(host, 'cni', cni),
       { id: podId, type: 'pod', rect: pod, parent: machineBox(host), host },
       ...podsBox(
         host,

@@ -74,14 +74,12 @@ function fromTicket(ticket: Ticket, creation: CreationView | null, now: number):
   const { seq, from, to, type, step, receiver, isLost, verb, kind, name } = ticket
   const isStranded = isLost || (step !== null && creation?.stop?.step === step && now >= ticket.arrivesAt)
   return {
-    ...{
-      seq,
-      from,
-      to,
-      step,
-      isEvent: type === 'watch',
-      progress: shareOf(ticket.sentAt, ticket.arrivesAt, now),
-    },
+    seq,
+    from,
+    to,
+    step,
+    isEvent: type === 'watch',
+    progress: shareOf(ticket.sentAt, ticket.arrivesAt, now),
     label: type === 'copy' ? null : { verb, kind, name },
     look: isStranded ? 'stranded' : receiver === 'notes' || step === null ? 'notes' : 'acts',
   }
@@ -90,7 +88,12 @@ function fromTicket(ticket: Ticket, creation: CreationView | null, now: number):
 function fromHop({ ways, from, to, label, lost }: Hop, millis: number): readonly Traveller[] {
   const progress = shareOf(from, to, millis)
   return ways.map(({ seq, from, to, watchEvent }, index) => ({
-    ...{ seq, from, to, progress, step: null, isEvent: watchEvent !== undefined },
+    seq,
+    from,
+    to,
+    progress,
+    step: null,
+    isEvent: watchEvent !== undefined,
     label: watchEvent ?? (index < MAX_LABELS ? label : null),
     look: lost && progress === 1 ? 'stranded' : watchEvent === undefined ? 'acts' : 'notes',
   }))
@@ -120,7 +123,12 @@ function inFlight(
           labels++ < MAX_LABELS
         const progress = shareOf(sentAt, deliveredAt, now)
         return {
-          ...{ seq, from, to, progress, step: null, isEvent: watchEvent !== undefined },
+          seq,
+          from,
+          to,
+          progress,
+          step: null,
+          isEvent: watchEvent !== undefined,
           label: isLabelled ? (watchEvent ?? words) : null,
           look: !isLabelled ? 'other' : lost && progress > 0.6 ? 'stranded' : 'notes',
         } satisfies Traveller

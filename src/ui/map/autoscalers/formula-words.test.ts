@@ -6,8 +6,18 @@ import { formulaWords } from './formula-words.ts'
 type Decision = Exclude<AutoscalerView['decision'], string>
 
 const DOUBLED: Decision = {
-  ...{ resource: 'cpu', unit: 'percent', pods: 2, guessed: 0, use: 100, goal: 50, result: 4 },
-  ...{ have: 2, want: 4, rule: 'none', windowSeconds: 0, waitSeconds: 0 },
+  resource: 'cpu',
+  unit: 'percent',
+  pods: 2,
+  guessed: 0,
+  use: 100,
+  goal: 50,
+  result: 4,
+  have: 2,
+  want: 4,
+  rule: 'none',
+  windowSeconds: 0,
+  waitSeconds: 0,
 }
 const MEBI = 1024 * 1024 * 1000
 

@@ -26,8 +26,14 @@ export function formulaWords(autoscaler: AutoscalerView, texts: LateCatalogue['a
   const { decision } = autoscaler
   if (typeof decision === 'string')
     return {
-      ...{ pods: '?', use: '<unknown>', resource: texts.use.unknown, goal: autoscaler.goal, result: '?' },
-      ...{ verdict: texts.idle, reason: texts.problems[decision], waited: null },
+      pods: '?',
+      use: '<unknown>',
+      resource: texts.use.unknown,
+      goal: autoscaler.goal,
+      result: '?',
+      verdict: texts.idle,
+      reason: texts.problems[decision],
+      waited: null,
       state: decision === 'new' || decision === 'no-replicas' ? 'new' : 'failing',
     }
   const { resource, unit, pods, guessed, use, goal, result, have, want, rule } = decision

@@ -6,18 +6,25 @@ import { contains, overlap } from '../layout/geometry.ts'
 import { placeContents } from './contents-places.ts'
 
 const podOn = (uid: string, node: string | null): PodView => ({
-  ...{
-    uid,
-    namespace: 'default',
-    name: uid,
-    recorded: true,
-    node,
-    seat: 0,
-    phase: 'Running',
-    status: 'Running',
-  },
-  ...{ ended: false, ready: true, deleting: false, ip: null, owner: null, requests: { cpu: 0, memory: 0 } },
-  ...{ accepted: true, sandbox: 'networked', sandboxIp: null, sandboxLife: [], seq: 1 },
+  uid,
+  namespace: 'default',
+  name: uid,
+  recorded: true,
+  node,
+  seat: 0,
+  phase: 'Running',
+  status: 'Running',
+  ended: false,
+  ready: true,
+  deleting: false,
+  ip: null,
+  owner: null,
+  requests: { cpu: 0, memory: 0 },
+  accepted: true,
+  sandbox: 'networked',
+  sandboxIp: null,
+  sandboxLife: [],
+  seq: 1,
   containers: [{ name: 'web', image: 'nginx', state: 'running', exitCode: null, restarts: 0, lives: [] }],
 })
 

@@ -86,7 +86,11 @@ function placeSideBySide({ topology, x, width, top, isLow }: Space): ControlPlan
   })
   const you: Rect = { x, y: top + head - INSET, width: YOU, height: row + 2 * INSET }
   return {
-    ...{ line, hull, etcd, balancer: null, bottom: hull.y + hull.height },
+    line,
+    hull,
+    etcd,
+    balancer: null,
+    bottom: hull.y + hull.height,
     recordRow: recordRowIn(line, LINE_NAME.wide),
     masters: split(mastersOf(topology), master),
     processes: {
@@ -109,7 +113,11 @@ function placeInRows({ topology, x, width, top }: Space): ControlPlane {
     height: 26,
   }
   return {
-    ...{ line, etcd, hull: null, balancer: null, bottom: master.y + master.height },
+    line,
+    etcd,
+    hull: null,
+    balancer: null,
+    bottom: master.y + master.height,
     recordRow: recordRowIn(line, LINE_NAME.narrow),
     masters: split(mastersOf(topology), master),
     processes: {
@@ -159,7 +167,12 @@ function placeMasters({ topology, x, width, top }: Space): ControlPlane {
     height: isWide ? 28 : 0,
   }
   return {
-    ...{ balancer, masters, recordRow, etcd: null, hull: null, bottom: recordRow.y + recordRow.height },
+    balancer,
+    masters,
+    recordRow,
+    etcd: null,
+    hull: null,
+    bottom: recordRow.y + recordRow.height,
     line: { x: left, y: balancer.y, width: room, height: recordRow.y + recordRow.height - balancer.y },
     processes: { ...processes, ...(isWide ? split(idsOf(topology, 'kubectl'), you) : {}) },
   }

@@ -27,17 +27,49 @@ export interface Sizes {
 }
 
 const USUAL: Sizes = {
-  ...{ pad: 14, gap: 14, tab: 32, open: 130, memory: 132, masters: 194, line: 46, hang: 38 },
-  ...{ head: 40, foot: 22, band: 42, thinBand: 26, trafficLane: 42, chart: 94, lane: 32 },
+  pad: 14,
+  gap: 14,
+  tab: 32,
+  open: 130,
+  memory: 132,
+  masters: 194,
+  line: 46,
+  hang: 38,
+  head: 40,
+  foot: 22,
+  band: 42,
+  thinBand: 26,
+  trafficLane: 42,
+  chart: 94,
+  lane: 32,
 }
 const LARGE: Sizes = {
-  ...{ pad: 12, gap: 10, tab: 34, open: 116, memory: 118, masters: 170, line: 46, hang: 38 },
-  ...{ head: 42, foot: 20, band: 42, thinBand: 28, trafficLane: 42, chart: 92, lane: 32 },
+  pad: 12,
+  gap: 10,
+  tab: 34,
+  open: 116,
+  memory: 118,
+  masters: 170,
+  line: 46,
+  hang: 38,
+  head: 42,
+  foot: 20,
+  band: 42,
+  thinBand: 28,
+  trafficLane: 42,
+  chart: 92,
+  lane: 32,
 }
 /** The map of an exercise is low, and shows no programs between the line and the machines. */
 const LOW: Sizes = {
   ...USUAL,
-  ...{ pad: 10, line: 36, hang: 14, head: 34, foot: 14, band: 34, lane: 22 },
+  pad: 10,
+  line: 36,
+  hang: 14,
+  head: 34,
+  foot: 14,
+  band: 34,
+  lane: 22,
 }
 /** The sizes for a phone's low Map, which has no programs between the line and the machines. */
 const SMALLEST: Sizes = { ...LARGE, pad: 10, line: 42, hang: 16 }

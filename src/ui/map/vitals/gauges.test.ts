@@ -7,7 +7,12 @@ const NODE = 4096 * Mi
 const NONE = { used: 0, request: 0, limit: 0 }
 
 const container = (usage: Partial<UsageView>, fields: Partial<ContainerView> = {}): ContainerView => ({
-  ...{ name: 'shop', image: 'shop:1', state: 'running', exitCode: null, restarts: 0, lives: [] },
+  name: 'shop',
+  image: 'shop:1',
+  state: 'running',
+  exitCode: null,
+  restarts: 0,
+  lives: [],
   usage: { cpu: NONE, memory: NONE, throttled: false, answerMillis: 0, qosClass: 'Burstable', ...usage },
   ...fields,
 })

@@ -3,8 +3,14 @@ import type { ProbeView } from '../../../session/protocol/views.ts'
 import { probeState } from './probe-state.ts'
 
 const PASSING: ProbeView = {
-  ...{ kind: 'readiness', step: 'passed', question: 'GET /', answer: 'ok' },
-  ...{ failures: 0, threshold: 3, result: 'success', seq: 1 },
+  kind: 'readiness',
+  step: 'passed',
+  question: 'GET /',
+  answer: 'ok',
+  failures: 0,
+  threshold: 3,
+  result: 'success',
+  seq: 1,
 }
 
 test.each<[string, Partial<ProbeView>, boolean, string, number]>([

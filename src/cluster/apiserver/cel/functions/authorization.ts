@@ -28,7 +28,9 @@ const about = (type: string, field: keyof Action) =>
 /** The variable `authorizer`. */
 export const authorizerFor = (user: User, may: Question['may']): Asking =>
   new Special('kubernetes.authorization.Authorizer', '', {
-    ...{ user, may, subresource: '' },
+    user,
+    may,
+    subresource: '',
     action: { verb: '', group: '', resource: '', namespace: '', name: '' },
   })
 

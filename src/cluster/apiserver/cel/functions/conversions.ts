@@ -18,8 +18,18 @@ import type { Signature } from './signature.ts'
 import { functions, members } from './signature.ts'
 
 const BOOLS: Readonly<Record<string, boolean>> = {
-  ...{ '1': true, t: true, T: true, true: true, TRUE: true, True: true },
-  ...{ '0': false, f: false, F: false, false: false, FALSE: false, False: false },
+  '1': true,
+  t: true,
+  T: true,
+  true: true,
+  TRUE: true,
+  True: true,
+  '0': false,
+  f: false,
+  F: false,
+  false: false,
+  FALSE: false,
+  False: false,
 }
 
 const conversion = (from: string, to: string): never =>
@@ -75,7 +85,10 @@ function partsOf(moment: Moment, zone = 'UTC'): Parts {
   const days = Math.floor(all / 86_400)
   const { year, month, day } = civilFromDays(days)
   return {
-    ...{ year, month, day, dayOfYear: days - daysFromCivil(year, 1, 1) },
+    year,
+    month,
+    day,
+    dayOfYear: days - daysFromCivil(year, 1, 1),
     weekday: (((days + 4) % 7) + 7) % 7,
     seconds: all - days * 86_400,
     millis: Math.floor((((moment.micros % 1_000_000) + 1_000_000) % 1_000_000) / 1000),

@@ -20,8 +20,15 @@ import { momentText, spanText } from './conversions.ts'
 import { fail } from './operators.ts'
 
 const QUOTED: Readonly<Record<string, string>> = {
-  ...{ '\u0007': '\\a', '\b': '\\b', '\f': '\\f', '\n': '\\n', '\r': '\\r', '\t': '\\t', '\v': '\\v' },
-  ...{ '\\': '\\\\', '"': '\\"' },
+  '\u0007': '\\a',
+  '\b': '\\b',
+  '\f': '\\f',
+  '\n': '\\n',
+  '\r': '\\r',
+  '\t': '\\t',
+  '\v': '\\v',
+  '\\': '\\\\',
+  '"': '\\"',
 }
 
 export const quoted = (text: string): string => `"${[...text].map((one) => QUOTED[one] ?? one).join('')}"`
@@ -81,7 +88,17 @@ export function formatText(pattern: string, { items }: List, spending: Spending)
 }
 
 const RAISED: Readonly<Record<string, string>> = {
-  ...{ 0: '⁰', 1: '¹', 2: '²', 3: '³', 4: '⁴', 5: '⁵', 6: '⁶', 7: '⁷', 8: '⁸', 9: '⁹', '-': '⁻' },
+  0: '⁰',
+  1: '¹',
+  2: '²',
+  3: '³',
+  4: '⁴',
+  5: '⁵',
+  6: '⁶',
+  7: '⁷',
+  8: '⁸',
+  9: '⁹',
+  '-': '⁻',
 }
 
 function clauseText(letter: string, value: Value, precision: number): string {

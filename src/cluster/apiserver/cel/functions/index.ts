@@ -11,8 +11,13 @@ import { STRINGS } from './strings.ts'
 export type { Signature } from './signature.ts'
 
 const BY_NAME = byName([
-  ...[...OPERATORS, ...CONVERSIONS, ...STRINGS, ...LISTS],
-  ...[...ADDRESSES, ...AMOUNTS, ...AUTHORIZATION],
+  ...OPERATORS,
+  ...CONVERSIONS,
+  ...STRINGS,
+  ...LISTS,
+  ...ADDRESSES,
+  ...AMOUNTS,
+  ...AUTHORIZATION,
 ])
 
 function byName(all: readonly Signature[]): ReadonlyMap<string, readonly Signature[]> {

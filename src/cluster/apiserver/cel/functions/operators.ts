@@ -22,7 +22,11 @@ export const uint = (value: bigint): Uint =>
 const NUMBERS = ['int', 'uint', 'double'] as const
 /** Numbers of different types have an order, but no sum. */
 const ORDERED: readonly string[] = [
-  ...['bool, bool', 'string, string', 'bytes, bytes', 'timestamp, timestamp', 'duration, duration'],
+  'bool, bool',
+  'string, string',
+  'bytes, bytes',
+  'timestamp, timestamp',
+  'duration, duration',
   ...NUMBERS.flatMap((a) => NUMBERS.map((b) => `${a}, ${b}`)),
 ]
 

@@ -15,7 +15,8 @@ const schema: Schema = {
     texts: { type: 'array', maxItems: 5, items: text },
     labels: { type: 'object', maxProperties: 3, additionalProperties: text },
     items: {
-      ...{ type: 'array', maxItems: 8 },
+      type: 'array',
+      maxItems: 8,
       items: { type: 'object', required: ['name'], properties: { name: text, port: { type: 'integer' } } },
     },
   },

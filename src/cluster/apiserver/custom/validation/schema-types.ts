@@ -10,7 +10,10 @@ const KEYWORDS: ReadonlySet<string> = new Set(
   ),
 )
 const ESCAPES: Readonly<Record<string, string>> = {
-  ...{ __: '__underscores__', '.': '__dot__', '-': '__dash__', '/': '__slash__' },
+  __: '__underscores__',
+  '.': '__dot__',
+  '-': '__dash__',
+  '/': '__slash__',
 }
 
 /** The name by which rules know a member; undefined: it can have none. */

@@ -92,7 +92,12 @@ export function computePodActions(
   const added = addedContainers(pod, runtime)
   if (!init.done)
     return {
-      ...{ killPod: false, createSandbox, attempt, sandboxId, initToStart, toStart: added },
+      killPod: false,
+      createSandbox,
+      attempt,
+      sandboxId,
+      initToStart,
+      toStart: added,
       toKill: init.kill,
     }
 

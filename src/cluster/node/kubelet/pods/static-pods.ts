@@ -113,14 +113,22 @@ function podOf(document: JsonObject | undefined, path: string, node: string, con
     [SOURCE]: 'file',
   }
   const pod = podKind.applyDefaults({
-    ...{ apiVersion: 'v1', kind: 'Pod', status: {} },
+    apiVersion: 'v1',
+    kind: 'Pod',
+    status: {},
     metadata: {
-      ...{ namespace: 'default', ...about, name: `${about?.name ?? ''}-${node}`, uid: asUid(hash) },
-      ...{ resourceVersion: asResourceVersion(''), creationTimestamp: formatTime(context.clock) },
+      namespace: 'default',
+      ...about,
+      name: `${about?.name ?? ''}-${node}`,
+      uid: asUid(hash),
+      resourceVersion: asResourceVersion(''),
+      creationTimestamp: formatTime(context.clock),
       annotations: { ...about?.annotations, ...own },
     },
     spec: {
-      ...{ containers: [], ...spec, nodeName: node },
+      containers: [],
+      ...spec,
+      nodeName: node,
       tolerations: [...(spec?.tolerations ?? []), { operator: 'Exists', effect: 'NoExecute' }],
     },
   })

@@ -97,8 +97,12 @@ function tokensOf(pod: Pod, volume: Volume, now: number): FileEntries {
   return tokenSources(volume).map(({ path, audience, expirationSeconds = TOKEN_SECONDS }, at) => [
     `/${path}`,
     boundToken({
-      ...{ namespace: metadata.namespace, account: spec.serviceAccountName ?? 'default', pod: metadata },
-      ...{ audiences: [audience || AUDIENCE], from: times[at] ?? now, seconds: expirationSeconds },
+      namespace: metadata.namespace,
+      account: spec.serviceAccountName ?? 'default',
+      pod: metadata,
+      audiences: [audience || AUDIENCE],
+      from: times[at] ?? now,
+      seconds: expirationSeconds,
     }),
   ])
 }

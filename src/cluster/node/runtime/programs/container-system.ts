@@ -87,8 +87,12 @@ function mountsOfPod(sandbox: SandboxRecord): readonly Mount[] {
     '/kmsg': GVISOR_LOG,
     '/account/namespace': namespace,
     '/account/token': boundToken({
-      ...{ namespace, account: config.serviceAccount ?? 'default', pod: config.metadata },
-      ...{ audiences: [AUDIENCE], from: sandbox.status.createdAt, seconds: YEAR_SECONDS },
+      namespace,
+      account: config.serviceAccount ?? 'default',
+      pod: config.metadata,
+      audiences: [AUDIENCE],
+      from: sandbox.status.createdAt,
+      seconds: YEAR_SECONDS,
     }),
     '/account/ca.crt': CLUSTER_CERTIFICATE,
   })

@@ -13,8 +13,13 @@ import { diskOf, makeDirectories } from './node-disk.ts'
 import { programsOf } from './programs-of.ts'
 
 const WANTED: Readonly<Record<string, FileType>> = {
-  ...{ Directory: 'directory', DirectoryOrCreate: 'directory', File: 'file', FileOrCreate: 'file' },
-  ...{ Socket: 'socket', CharDevice: 'character device', BlockDevice: 'block device' },
+  Directory: 'directory',
+  DirectoryOrCreate: 'directory',
+  File: 'file',
+  FileOrCreate: 'file',
+  Socket: 'socket',
+  CharDevice: 'character device',
+  BlockDevice: 'block device',
 }
 
 export function mountDirectory(

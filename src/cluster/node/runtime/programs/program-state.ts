@@ -129,7 +129,11 @@ export const noPrograms = (): Programs => ({
 /** After a power cut the files are there, and the logs. */
 export const withoutProcesses = ({ files, logs, volumes, directories, diskUse }: Programs): Programs => ({
   ...noPrograms(),
-  ...{ files, logs, volumes, directories, diskUse },
+  files,
+  logs,
+  volumes,
+  directories,
+  diskUse,
 })
 
 /** The runtime's name for the node's own files among its volumes. */

@@ -55,8 +55,16 @@ const REVEALING =
 
 /** The hints that only correct the wording of a line. */
 export const OF_WORDING: readonly CommandHint[] = [
-  ...[...CHARACTERS, ...OF_KUBECTL, ...VERB_HINTS, ...FLAGS, ...SENTENCES, ...KIND_HINTS],
-  ...[...PODS, ...ALL_OF_THEM, ...NAMES, ...MISSING],
+  ...CHARACTERS,
+  ...OF_KUBECTL,
+  ...VERB_HINTS,
+  ...FLAGS,
+  ...SENTENCES,
+  ...KIND_HINTS,
+  ...PODS,
+  ...ALL_OF_THEM,
+  ...NAMES,
+  ...MISSING,
 ].filter(({ name }) => !REVEALING.test(name))
 
 interface Answer {

@@ -9,8 +9,15 @@ import { AS_MEANT, corrected } from './hint.ts'
 
 /** Commands that need a kind before the name, with the kinds that they accept. Undefined: all. */
 const TYPED: Readonly<Record<string, readonly string[] | undefined>> = {
-  ...{ get: undefined, describe: undefined, delete: undefined, edit: undefined, label: undefined },
-  ...{ annotate: undefined, patch: undefined, wait: undefined, explain: undefined },
+  get: undefined,
+  describe: undefined,
+  delete: undefined,
+  edit: undefined,
+  label: undefined,
+  annotate: undefined,
+  patch: undefined,
+  wait: undefined,
+  explain: undefined,
   scale: SCALABLE,
   autoscale: SCALABLE,
   expose: ['deployments', 'pods', 'replicasets'],

@@ -18,8 +18,14 @@ spec:
 test('what the step speaks of is left, with what stands below it, and what the file is', () => {
   const shown = excerptOf(FILE, ['replicas:', 'resources:'])
   expect(shown.map(({ text }) => text.trim())).toEqual([
-    ...['kind: ReplicaSet', 'metadata: { name: web }', 'spec:', 'replicas: 1', '…'],
-    ...['resources:', 'requests: { cpu: 500m }', 'image: nginx:1.29'],
+    'kind: ReplicaSet',
+    'metadata: { name: web }',
+    'spec:',
+    'replicas: 1',
+    '…',
+    'resources:',
+    'requests: { cpu: 500m }',
+    'image: nginx:1.29',
   ])
   expect(shown.filter(({ matters }) => matters)).toHaveLength(3)
 })
@@ -27,8 +33,13 @@ test('what the step speaks of is left, with what stands below it, and what the f
 test('in front of a class its kind is left, and what the step speaks of', () => {
   const shown = excerptOf(FILE, ['replicas:', 'resources:'], true)
   expect(shown.map(({ text }) => text)).toEqual([
-    ...['kind: ReplicaSet', '…', '  replicas: 1', '…'],
-    ...['  resources:', '    requests: { cpu: 500m }', '…'],
+    'kind: ReplicaSet',
+    '…',
+    '  replicas: 1',
+    '…',
+    '  resources:',
+    '    requests: { cpu: 500m }',
+    '…',
   ])
 })
 

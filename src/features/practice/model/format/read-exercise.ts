@@ -77,7 +77,10 @@ function incidentOf({ night: incident }: Index): Incident | null {
   if (incident === undefined) return null
   const { service, visitors: clients = {}, memory = {}, litter = '', second } = incident
   return {
-    ...{ service, clients, memory, litter },
+    service,
+    clients,
+    memory,
+    litter,
     causes: [causeOf(incident, 0), ...(second === undefined ? [] : [causeOf(second, second.after)])],
   }
 }

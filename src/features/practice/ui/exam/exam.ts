@@ -10,8 +10,15 @@ import type { Exam, ExamName } from './kept-exam.ts'
 import { keepAsText } from './kept-exam.ts'
 
 const nothing: Exam = {
-  ...{ name: null, phase: 'before', open: null, begun: [], start: 0, end: 0 },
-  ...{ spent: {}, records: {}, results: {} },
+  name: null,
+  phase: 'before',
+  open: null,
+  begun: [],
+  start: 0,
+  end: 0,
+  spent: {},
+  records: {},
+  results: {},
 }
 
 export const useExam = create<Exam>(() => nothing)
@@ -29,8 +36,13 @@ export function keepExam(): () => void {
 export function startExam(name: ExamName, minutes: number): void {
   const start = Date.now()
   useExam.setState({
-    ...{ ...nothing, name, phase: 'running', open: 0, begun: [0] },
-    ...{ start, end: start + minutes * 60_000 },
+    ...nothing,
+    name,
+    phase: 'running',
+    open: 0,
+    begun: [0],
+    start,
+    end: start + minutes * 60_000,
   })
 }
 

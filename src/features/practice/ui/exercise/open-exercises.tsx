@@ -9,6 +9,13 @@ import { addressOf, placeOfOpened } from './folders/index.ts'
 import type { Given } from './folders/opened.ts'
 import { forgetFolder, fromDrop, fromPicker, fromZip, keepFolder, openedNames } from './folders/opened.ts'
 
+declare module 'react' {
+  interface InputHTMLAttributes<T> {
+    /** Lets the reader pick a folder. Every browser has it, but React's types don't. */
+    webkitdirectory?: ''
+  }
+}
+
 export function OpenExercises() {
   const texts = usePracticeTexts().exercise
   const [names, setNames] = useState<readonly string[]>([])
@@ -51,8 +58,7 @@ export function OpenExercises() {
         ref={folder}
         type="file"
         hidden
-        // React has no name for it.
-        {...{ webkitdirectory: '' }}
+        webkitdirectory=""
         onChange={({ target: { files } }) => {
           if (files !== null && files.length > 0) void open(fromPicker(files))
         }}

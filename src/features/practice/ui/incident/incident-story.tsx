@@ -138,11 +138,9 @@ function Course({ clues }: { readonly clues: readonly (CommandView | undefined)[
   const width = Math.max(1, (length / (end - start)) * WIDTH - 1)
   const marks = [
     ...causes.map(({ after }, index) => ({
-      ...{
-        at: incident.brokenAt + after * SECOND,
-        says: index === 0 ? texts.breaks : texts.alsoBreaks,
-        kind: 'bad',
-      },
+      at: incident.brokenAt + after * SECOND,
+      says: index === 0 ? texts.breaks : texts.alsoBreaks,
+      kind: 'bad',
     })),
     { at: incident.alarmAt, says: texts.alarm, kind: '' },
     ...clues.flatMap((clue) => (clue === undefined ? [] : [{ at: clue.at, says: texts.seen, kind: 'clue' }])),

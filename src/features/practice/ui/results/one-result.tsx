@@ -45,11 +45,18 @@ export function OneResult({ by, points, done, played }: OneResultProps) {
   const { title, causes, problem, lines, checks, start, end, outcome, harm, objection, replay } = played
   const actions: readonly ActionEntry[] = [
     ...lines.map(({ at, line, printed, exitCode }) => ({
-      ...{ at, line, says: printed.map(({ text }) => text).join(''), isCheck: false },
+      at,
+      line,
+      says: printed.map(({ text }) => text).join(''),
+      isCheck: false,
       isDone: exitCode === null ? null : exitCode === 0,
     })),
     ...checks.map(({ at, exitCode, output }) => ({
-      ...{ at, line: texts.check, says: translated(output), isCheck: true, isDone: exitCode === 0 },
+      at,
+      line: texts.check,
+      says: translated(output),
+      isCheck: true,
+      isDone: exitCode === 0,
     })),
   ].toSorted((a, b) => a.at - b.at)
   const row = (action: ActionEntry) => (

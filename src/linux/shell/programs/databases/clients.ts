@@ -26,7 +26,10 @@ function* ask<Answer>(
   isAnswer: (value: unknown) => value is Answer,
 ): Task<Answer | string> {
   const answer = yield* request({
-    ...{ host, port, protocol: 'tcp', timeoutSeconds: TIMEOUT_SECONDS },
+    host,
+    port,
+    protocol: 'tcp',
+    timeoutSeconds: TIMEOUT_SECONDS,
     body: JSON.stringify(question),
   })
   if (answer.kind === 'unknown-host') return `Unknown server host '${host}'`
@@ -142,7 +145,12 @@ export const mysqlClient: LongProgram = function* (run) {
   const given = args.find((word) => /^-p.|^--password=/.test(word))?.replace(/^-p|^--password=/, '')
   const others = args.filter((word) => !/^-p|^--password/.test(word))
   const options = readOptions(others, 'h:u:e:P:D:NsBt', {
-    ...{ host: 'h', user: 'u', execute: 'e', port: 'P', database: 'D', batch: 'B' },
+    host: 'h',
+    user: 'u',
+    execute: 'e',
+    port: 'P',
+    database: 'D',
+    batch: 'B',
   })
   const client = {
     place: { host: options.get('h') ?? '127.0.0.1', port: Number(options.get('P') ?? 3306) },
@@ -162,7 +170,11 @@ export const mysqlClient: LongProgram = function* (run) {
 export const psql: LongProgram = function* (run) {
   const { args, environment } = run
   const options = readOptions(args, 'h:U:c:p:d:tAqw', {
-    ...{ host: 'h', username: 'U', command: 'c', port: 'p', dbname: 'd' },
+    host: 'h',
+    username: 'U',
+    command: 'c',
+    port: 'p',
+    dbname: 'd',
   })
   const user = options.get('U') ?? options.rest[1] ?? environment.get('PGUSER') ?? 'postgres'
   const client = {

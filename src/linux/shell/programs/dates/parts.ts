@@ -5,8 +5,18 @@ import { daysFromCivil, formatTime, VIRTUAL_EPOCH_SECONDS } from '../../../encod
 
 export const WEEKDAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday']
 export const MONTHS = [
-  ...['January', 'February', 'March', 'April', 'May', 'June', 'July', 'August', 'September'],
-  ...['October', 'November', 'December'],
+  'January',
+  'February',
+  'March',
+  'April',
+  'May',
+  'June',
+  'July',
+  'August',
+  'September',
+  'October',
+  'November',
+  'December',
 ]
 
 export interface DateParts {
@@ -28,7 +38,11 @@ export function partsOf(at: Micros): DateParts {
   const seconds = Math.floor(at / 1_000_000) + VIRTUAL_EPOCH_SECONDS
   const days = Math.floor(seconds / 86_400)
   return {
-    ...{ year, month, day, seconds, secondOfDay: seconds - days * 86_400 },
+    year,
+    month,
+    day,
+    seconds,
+    secondOfDay: seconds - days * 86_400,
     weekday: (((days + 4) % 7) + 7) % 7,
     dayOfYear: days - daysFromCivil(year, 1, 1),
   }

@@ -139,15 +139,13 @@ export function readWrittenDate(written: string, now: Micros): Micros | undefine
   if (seconds !== undefined) return at(Number(seconds))
   const today = partsOf(now)
   const reading: Reading = {
-    ...{
-      year: today.year,
-      month: today.month,
-      day: today.day,
-      time: null,
-      hasDate: false,
-      zone: null,
-      weekday: null,
-    },
+    year: today.year,
+    month: today.month,
+    day: today.day,
+    time: null,
+    hasDate: false,
+    zone: null,
+    weekday: null,
     added: { year: 0, month: 0, day: 0, second: 0 },
   }
   let rest = text

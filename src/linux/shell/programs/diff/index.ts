@@ -8,9 +8,21 @@ import { normal, sideBySide, unified } from './forms.ts'
 import { hunksOf, linesOf } from './lines.ts'
 
 const LONG = {
-  ...{ unified: 'u', brief: 'q', recursive: 'r', 'new-file': 'N', 'report-identical-files': 's' },
-  ...{ 'ignore-all-space': 'w', 'ignore-space-change': 'b', 'ignore-blank-lines': 'B', 'ignore-case': 'i' },
-  ...{ 'side-by-side': 'y', width: 'W', color: 'C', label: 'L', 'ignore-trailing-space': 'Z', exclude: 'x' },
+  unified: 'u',
+  brief: 'q',
+  recursive: 'r',
+  'new-file': 'N',
+  'report-identical-files': 's',
+  'ignore-all-space': 'w',
+  'ignore-space-change': 'b',
+  'ignore-blank-lines': 'B',
+  'ignore-case': 'i',
+  'side-by-side': 'y',
+  width: 'W',
+  color: 'C',
+  label: 'L',
+  'ignore-trailing-space': 'Z',
+  exclude: 'x',
 }
 
 /** Two lines are equal if this part of them is equal. */

@@ -36,8 +36,10 @@ export function hunksOf(
   while (end < a.length - start && end < b.length - start && a.at(-1 - end) === b.at(-1 - end)) end++
   const [x, y] = [a.slice(start, a.length - end), b.slice(start, b.length - end)]
   const hunk = (from: number, to: number, i: number, j: number): Hunk => ({
-    ...{ left: start + from, right: start + to },
-    ...{ gone: left.slice(start + from, start + i), come: right.slice(start + to, start + j) },
+    left: start + from,
+    right: start + to,
+    gone: left.slice(start + from, start + i),
+    come: right.slice(start + to, start + j),
   })
   if (x.length + y.length === 0) return []
   const width = y.length + 1

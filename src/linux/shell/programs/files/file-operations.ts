@@ -101,8 +101,17 @@ function isAssumed(call: Call, name: string, isDeep: boolean): boolean {
 }
 
 const COPYING = {
-  ...{ recursive: 'r', archive: 'a', 'target-directory': 't', verbose: 'v', force: 'f', 'no-clobber': 'n' },
-  ...{ preserve: 'p', 'no-target-directory': 'T', update: 'u', parents: 'P', interactive: 'i' },
+  recursive: 'r',
+  archive: 'a',
+  'target-directory': 't',
+  verbose: 'v',
+  force: 'f',
+  'no-clobber': 'n',
+  preserve: 'p',
+  'no-target-directory': 'T',
+  update: 'u',
+  parents: 'P',
+  interactive: 'i',
 }
 
 export const cp: Program = (call) => {

@@ -61,8 +61,27 @@ const cmp: Program = (call) => {
 }
 
 export const FILE_PROGRAMS: Readonly<Record<string, Program>> = {
-  ...{ cp, mv, install, rm, mkdir, rmdir, touch, ln, mktemp, chmod, chown, chgrp: chown, ls, stat, du },
-  ...{ readlink: resolved, realpath: resolved, diff, colordiff: diff, cmp, tree },
+  cp,
+  mv,
+  install,
+  rm,
+  mkdir,
+  rmdir,
+  touch,
+  ln,
+  mktemp,
+  chmod,
+  chown,
+  chgrp: chown,
+  ls,
+  stat,
+  du,
+  readlink: resolved,
+  realpath: resolved,
+  diff,
+  colordiff: diff,
+  cmp,
+  tree,
   basename(call) {
     const options = readOptions(call.args, 'as:z', { multiple: 'a', suffix: 's' })
     const isEach = options.has('a') || options.has('s')

@@ -57,7 +57,12 @@ export class SedError extends ShellError {
 
 /** Letters that mean a control character after a backslash. */
 export const CONTROLS: Readonly<Record<string, string>> = {
-  ...{ n: '\n', t: '\t', r: '\r', f: '\f', v: '\v', a: '\u0007' },
+  n: '\n',
+  t: '\t',
+  r: '\r',
+  f: '\f',
+  v: '\v',
+  a: '\u0007',
 }
 
 /** An instruction whose jump is not known yet. */
@@ -178,7 +183,10 @@ export class ScriptReader {
   private pattern(text: string, flags: string): Pattern | null {
     if (text === '') return null
     return readPattern(text, {
-      ...{ extended: this.isExtended, by: 'sed', ignoresCase: /i/i.test(flags), hasLines: /m/i.test(flags) },
+      extended: this.isExtended,
+      by: 'sed',
+      ignoresCase: /i/i.test(flags),
+      hasLines: /m/i.test(flags),
     })
   }
 
@@ -277,7 +285,10 @@ export class ScriptReader {
     if (pattern !== null && most > groups)
       throw new SedError(`invalid reference \\${most} on \`s' command's RHS`)
     return {
-      ...{ pattern, replacement, isEach: flags.includes('g'), prints: flags.includes('p') },
+      pattern,
+      replacement,
+      isEach: flags.includes('g'),
+      prints: flags.includes('p'),
       nth: Number(/\d+/.exec(flags)?.[0] ?? 1),
       ...(file === undefined ? {} : { file }),
     }

@@ -75,7 +75,12 @@ const cksum: Program = (call) => {
 }
 
 const HASHES: Readonly<Record<string, (bytes: Uint8Array) => Uint8Array>> = {
-  ...{ md5, sha1, sha224, sha256, sha384, sha512 },
+  md5,
+  sha1,
+  sha224,
+  sha256,
+  sha384,
+  sha512,
 }
 
 /** The sum of a text in hexadecimal digits. Undefined: there is no such sum. */

@@ -10,8 +10,13 @@ const cut: Program = (call) => {
     call.args,
     'd:f:c:b:snz',
     {
-      ...{ delimiter: 'd', fields: 'f', characters: 'c', bytes: 'b', 'only-delimited': 's', complement: '!' },
-      ...{ 'output-delimiter': 'o' },
+      delimiter: 'd',
+      fields: 'f',
+      characters: 'c',
+      bytes: 'b',
+      'only-delimited': 's',
+      complement: '!',
+      'output-delimiter': 'o',
     },
     'o:!',
   )

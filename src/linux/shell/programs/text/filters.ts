@@ -103,15 +103,13 @@ const tr: Program = (call) => {
 
 const uniq: Program = (call) => {
   const options = readOptions(call.args, 'cduDif:s:w:z', {
-    ...{
-      count: 'c',
-      repeated: 'd',
-      unique: 'u',
-      'ignore-case': 'i',
-      'skip-fields': 'f',
-      'skip-chars': 's',
-      'check-chars': 'w',
-    },
+    count: 'c',
+    repeated: 'd',
+    unique: 'u',
+    'ignore-case': 'i',
+    'skip-fields': 'f',
+    'skip-chars': 's',
+    'check-chars': 'w',
   })
   if (options.problem !== '') return call.refuse(options.problem)
   const key = (line: string): string => {
@@ -167,14 +165,12 @@ const split: Program = (call) => {
     call.args,
     'l:b:n:da:C:x',
     {
-      ...{
-        lines: 'l',
-        bytes: 'b',
-        number: 'n',
-        'numeric-suffixes': 'd',
-        'suffix-length': 'a',
-        'additional-suffix': 'S',
-      },
+      lines: 'l',
+      bytes: 'b',
+      number: 'n',
+      'numeric-suffixes': 'd',
+      'suffix-length': 'a',
+      'additional-suffix': 'S',
     },
     'S:',
   )

@@ -47,6 +47,8 @@ const gzip: Program = (call) => {
 }
 
 export const COMPRESSING: Readonly<Record<string, Program>> = {
-  ...{ gzip, gunzip: gzip, zcat: gzip },
+  gzip,
+  gunzip: gzip,
+  zcat: gzip,
   zgrep: grepThrough((text) => uncompressed(text) ?? text),
 }

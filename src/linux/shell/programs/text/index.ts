@@ -13,15 +13,15 @@ import { COUNTING } from './numbers.ts'
 import { sort } from './sort.ts'
 
 export const TEXT_PROGRAMS: Readonly<Record<string, Program>> = {
-  ...{
-    ...RESHAPING,
-    ...COLUMNS,
-    ...CHANGING,
-    ...COUNTING,
-    ...ENCODING,
-    ...BYTES,
-    ...CHECKSUMS,
-    ...COMPRESSING,
-  },
-  ...{ sort, bc, printf: printfProgram('printf') },
+  ...RESHAPING,
+  ...COLUMNS,
+  ...CHANGING,
+  ...COUNTING,
+  ...ENCODING,
+  ...BYTES,
+  ...CHECKSUMS,
+  ...COMPRESSING,
+  sort,
+  bc,
+  printf: printfProgram('printf'),
 }

@@ -5,7 +5,10 @@ import { joinLines, transform } from './lines.ts'
 
 const nl: Program = (call) => {
   const options = readOptions(call.args, 'b:w:s:n:v:i:h:f:d:l:p', {
-    ...{ 'body-numbering': 'b', 'number-width': 'w', 'number-separator': 's', 'number-format': 'n' },
+    'body-numbering': 'b',
+    'number-width': 'w',
+    'number-separator': 's',
+    'number-format': 'n',
   })
   const style = options.get('b') ?? 't'
   const width = Number(options.get('w') ?? 6)
@@ -135,5 +138,12 @@ const strings: Program = (call) => {
 }
 
 export const RESHAPING: Readonly<Record<string, Program>> = {
-  ...{ nl, fold, fmt, expand, unexpand, tac, rev, strings },
+  nl,
+  fold,
+  fmt,
+  expand,
+  unexpand,
+  tac,
+  rev,
+  strings,
 }

@@ -169,8 +169,13 @@ class ExprReader {
     if (LEVELS[2]?.includes(operator) === true) {
       const order = areNumbers ? Number(BigInt(left) - BigInt(right)) : byBytes(left, right)
       const answers: Readonly<Record<string, boolean>> = {
-        ...{ '<': order < 0, '<=': order <= 0, '=': order === 0, '==': order === 0 },
-        ...{ '!=': order !== 0, '>=': order >= 0, '>': order > 0 },
+        '<': order < 0,
+        '<=': order <= 0,
+        '=': order === 0,
+        '==': order === 0,
+        '!=': order !== 0,
+        '>=': order >= 0,
+        '>': order > 0,
       }
       return answers[operator] === true ? '1' : '0'
     }

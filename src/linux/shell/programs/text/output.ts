@@ -38,8 +38,13 @@ const withMarks = (text: string, hidesTabs: boolean): string =>
 
 const cat: Program = (call) => {
   const options = readOptions(call.args, 'nbsEvTAetu', {
-    ...{ number: 'n', 'number-nonblank': 'b', 'squeeze-blank': 's', 'show-ends': 'E', 'show-tabs': 'T' },
-    ...{ 'show-all': 'A', 'show-nonprinting': 'v' },
+    number: 'n',
+    'number-nonblank': 'b',
+    'squeeze-blank': 's',
+    'show-ends': 'E',
+    'show-tabs': 'T',
+    'show-all': 'A',
+    'show-nonprinting': 'v',
   })
   if (options.problem !== '') return call.refuse(options.problem)
   const has = (letters: string): boolean => [...letters].some(options.has)
@@ -94,8 +99,16 @@ export function optionsForEnds(words: readonly string[]): Options {
           .replace(/^--follow=descriptor$/, '-f'),
   )
   return readOptions(args, 'n:c:qvzfFs:r', {
-    ...{ lines: 'n', bytes: 'c', quiet: 'q', silent: 'q', verbose: 'v', 'zero-terminated': 'z', follow: 'f' },
-    ...{ 'sleep-interval': 's', pid: 's', retry: 'r' },
+    lines: 'n',
+    bytes: 'c',
+    quiet: 'q',
+    silent: 'q',
+    verbose: 'v',
+    'zero-terminated': 'z',
+    follow: 'f',
+    'sleep-interval': 's',
+    pid: 's',
+    retry: 'r',
   })
 }
 

@@ -24,10 +24,24 @@ interface Key {
 type Compare = (a: string, b: string) => number
 
 const LONG = {
-  ...{ reverse: 'r', 'numeric-sort': 'n', unique: 'u', key: 'k', 'field-separator': 't', 'ignore-case': 'f' },
-  ...{ 'human-numeric-sort': 'h', 'version-sort': 'V', 'general-numeric-sort': 'g', 'month-sort': 'M' },
-  ...{ 'ignore-leading-blanks': 'b', output: 'o', stable: 's', check: 'c', 'zero-terminated': 'z' },
-  ...{ 'random-sort': 'R', 'dictionary-order': 'd', merge: 'm' },
+  reverse: 'r',
+  'numeric-sort': 'n',
+  unique: 'u',
+  key: 'k',
+  'field-separator': 't',
+  'ignore-case': 'f',
+  'human-numeric-sort': 'h',
+  'version-sort': 'V',
+  'general-numeric-sort': 'g',
+  'month-sort': 'M',
+  'ignore-leading-blanks': 'b',
+  output: 'o',
+  stable: 's',
+  check: 'c',
+  'zero-terminated': 'z',
+  'random-sort': 'R',
+  'dictionary-order': 'd',
+  merge: 'm',
 }
 const MONTHS = ['JAN', 'FEB', 'MAR', 'APR', 'MAY', 'JUN', 'JUL', 'AUG', 'SEP', 'OCT', 'NOV', 'DEC']
 

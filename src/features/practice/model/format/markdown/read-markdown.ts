@@ -202,7 +202,10 @@ function textWithPorts(nodes: readonly PhrasingContent[]): readonly Inline[] {
 
 function portLink([, machine, port]: RegExpExecArray, path: string, content: readonly Inline[]): Inline {
   return {
-    ...{ kind: 'port', machine: Number(machine ?? 1), port: port === undefined ? null : Number(port) },
-    ...{ path, content },
+    kind: 'port',
+    machine: Number(machine ?? 1),
+    port: port === undefined ? null : Number(port),
+    path,
+    content,
   }
 }
