@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { root } from '../run/install.mjs'
 import { readSources } from './source-tree.ts'
-import { findUntidy } from './tidy.ts'
+import { findLongFiles, findUntidy } from './tidy.ts'
 
 const header = '// What it is for.\n'
 const untidy = (path: string, text = header): readonly string[] => findUntidy([{ path, text }])
@@ -35,10 +35,26 @@ test.each([
   expect(untidy(path)).toEqual([])
 })
 
-test('a file holds at most 500 lines', () => {
-  expect(untidy('src/a.ts', header + 'f()\n'.repeat(499))).toEqual([])
-  expect(untidy('src/a.ts', header + 'f()\n'.repeat(500))).toEqual([expect.stringContaining('501 lines')])
+test('a file of more than 500 lines gets a warning, and breaks no rule', () => {
+  const fileOf = (lines: number) => [{ path: 'src/a.ts', text: header + 'f()\n'.repeat(lines - 1) }]
+  expect(findLongFiles(fileOf(500))).toEqual([])
+  expect(findLongFiles(fileOf(501))).toEqual([expect.stringContaining('501 lines')])
+  expect(findUntidy(fileOf(501))).toEqual([])
 })
+
+test.each(['x = { ...{ a, b }, c }', 'x = [...[a, b], c]', 'f(...[a, b])', 'x = <A {...{ a, b }} />'])(
+  'the spread in %s is refused',
+  (code) => {
+    expect(untidy('src/a.tsx', header + code)).toEqual([expect.stringContaining('does nothing')])
+  },
+)
+
+test.each(['x = { ...(a ? { b } : {}) }', 'x = [...[a, b].map(f)]', 'x = { ...[a, b] }'])(
+  'the spread in %s is allowed',
+  (code) => {
+    expect(untidy('src/a.ts', header + code)).toEqual([])
+  },
+)
 
 test.each([
   ['export const x = 1\n', 'begins without'],

@@ -1,4 +1,4 @@
-// House rules that no other tool checks: sizes, names, headers, and forbidden leftovers.
+// House rules that no other tool checks: names, headers, and forbidden leftovers. A long file only gets a warning.
 
 import type { ESTree } from 'vite'
 import { Visitor } from 'vite'
@@ -6,7 +6,7 @@ import { findImpurities } from './purity.ts'
 import type { SourceFile } from './source-tree.ts'
 import { isCode, isTest, lineAt, parse } from './source-tree.ts'
 
-const maxLines = 500
+const longFileLines = 500
 const maxHeaderLines = 5
 /** A folder of texts is named after its language, as BCP 47 spells it. */
 const languageTag = /^[a-z]{2}-[A-Z]{2}$/
@@ -49,11 +49,6 @@ function checkName(path: string): readonly string[] {
   })
 }
 
-function checkSize({ path, text }: SourceFile): readonly string[] {
-  const lines = text.replace(/\n$/, '').split('\n').length
-  return lines > maxLines ? [`${path}: ${lines} lines; a file holds one idea in at most ${maxLines}.`] : []
-}
-
 /** The comment that a file begins with, without its delimiters. */
 function headerLines(text: string): readonly string[] {
   const code = text.replace(/^#!.*\n/, '')
@@ -82,7 +77,21 @@ function checkLeftovers(file: SourceFile): readonly string[] {
   }
   const isUnknown = (node: ESTree.Expression): boolean =>
     node.type === 'TSAsExpression' && node.typeAnnotation.type === 'TSUnknownKeyword'
+  const checkSpreads = (members: readonly (ESTree.Node | null)[], literal: string): void => {
+    for (const member of members) {
+      const isSpread = member?.type === 'SpreadElement' || member?.type === 'JSXSpreadAttribute'
+      if (isSpread && member.argument.type === literal)
+        found.push({
+          start: member.start,
+          message: 'a spread of a literal does nothing; write its members out.',
+        })
+    }
+  }
   new Visitor({
+    ObjectExpression: ({ properties }) => checkSpreads(properties, 'ObjectExpression'),
+    JSXOpeningElement: ({ attributes }) => checkSpreads(attributes, 'ObjectExpression'),
+    ArrayExpression: ({ elements }) => checkSpreads(elements, 'ArrayExpression'),
+    CallExpression: (call) => checkSpreads(call.arguments, 'ArrayExpression'),
     TSAsExpression: ({ start, expression }) => {
       if (isUnknown(expression))
         found.push({ start, message: 'as unknown as: the type is not checked at all; parse it, or type it.' })
@@ -154,11 +163,20 @@ export function findUntidy(files: readonly SourceFile[]): readonly string[] {
     const pure = pureLayers.some((layer) => file.path.startsWith(layer))
     return [
       ...name,
-      ...checkSize(file),
       ...checkLeftovers(file),
       ...(test ? checkSilencedTests(file) : checkHeader(file)),
       ...(unitTest ? checkClocks(file) : []),
       ...(pure && !test ? findImpurities(file) : []),
     ]
+  })
+}
+
+/** A limit would make people pack lines, so a long file fails nothing. @returns one line for each long file */
+export function findLongFiles(files: readonly SourceFile[]): readonly string[] {
+  return files.flatMap(({ path, text }) => {
+    const lines = text.replace(/\n$/, '').split('\n').length
+    return isCode(path) && lines > longFileLines
+      ? [`${path}: ${lines} lines. If it holds two ideas, split it.`]
+      : []
   })
 }
