@@ -18,14 +18,14 @@ async function sendRequest(vitrine: VitrinePage): Promise<void> {
 
 /** Texts of the picture that are too small, cut off, or on top of each other. */
 const layoutFaults = ({ packet }: VitrinePage, leastPixels: number): Promise<string[]> =>
-  packet.locator('.journey-picture').evaluate((picture, least) => {
+  packet.locator('.packet-picture').evaluate((picture, least) => {
     const texts = [...picture.querySelectorAll('b, code, span, del, figcaption')].filter(
       (one) => one.textContent !== '',
     )
     return texts.flatMap((text) => {
       const box = text.getBoundingClientRect()
       const room = (
-        text.closest('.journey-centre, .journey-station, .journey-pod') ?? picture
+        text.closest('.packet-centre, .packet-station, .packet-pod') ?? picture
       ).getBoundingClientRect()
       const covers = (other: Element): boolean => {
         const { left, right, top, bottom } = other.getBoundingClientRect()

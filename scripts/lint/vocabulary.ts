@@ -15,6 +15,8 @@ const privateWords: readonly (readonly [pattern: RegExp, standard: string])[] = 
   [/^deeds?$/, 'action'],
   [/^doors?$/, 'entry point or boundary'],
   [/^guests?$/, 'client'],
+  [/^heirs?$/, 'owner'],
+  [/^journeys?$/, 'path or request'],
   [/^judg(e[ds]?|ing|e?ments?)$/, 'validate, check or grade'],
   [/^legs?$/, 'hop'],
   [/^levers?$/, 'fault primitive'],

@@ -102,12 +102,12 @@ test('what a container writes to its termination log is reported as the reason o
   const world = new NodeWorld({ images: ['busybox:1.36', 'registry.k8s.io/pause:3.10'] })
   const own = { ...busybox('sleep 1; echo gone > /tmp/log'), name: 'own', terminationMessagePath: '/tmp/log' }
   const usual = busybox('sleep 2 && echo Sleep expired > /dev/termination-log')
-  world.createPod('last-words', {
+  world.createPod('termination-message', {
     restartPolicy: 'Never',
     containers: [usual, own, { ...own, name: 'silent', terminationMessagePath: '/x' }],
   })
   world.runFor(8)
-  const statuses = world.pod('last-words')?.status.containerStatuses ?? []
+  const statuses = world.pod('termination-message')?.status.containerStatuses ?? []
   expect(statuses.map(({ state }) => state?.terminated?.message)).toEqual([
     'Sleep expired\n',
     'gone\n',

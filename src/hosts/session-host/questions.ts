@@ -25,7 +25,7 @@ const QUESTIONS: ReadonlySet<string> = new Set<CallName>([
   'diagnose',
   'sequence',
   'packetRequests',
-  'packetJourney',
+  'packetPath',
   'digest',
   'share',
   'export',

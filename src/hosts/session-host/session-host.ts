@@ -144,7 +144,7 @@ export class SessionHost {
     benchmarks: () => this.lazy.benchmarksOf(this.opened.session),
     sequence: () => this.lazy.sequenceOf(this.opened.session, this.opened.lesson),
     packetRequests: () => this.packets.recentRequests(this.opened.session),
-    packetJourney: (of) => this.packets.journeyOf(this.opened.session, of),
+    packetPath: (of) => this.packets.packetPathOf(this.opened.session, of),
     digest: () => this.opened.session.branch.recording.digestAt(this.opened.session.length),
     switchBranch: (id) => this.moved(() => this.actionTarget.session.switchBranch(id)),
     share: () => this.checkedLink(),

@@ -25,9 +25,7 @@ function entrances(cluster: Programs): readonly string[] {
   const since = cluster.kernel.now
   cluster.run(2)
   return [
-    ...new Set(
-      cluster.serviceRequests.journeys.filter(({ at }) => at > since).map(({ entrance }) => entrance),
-    ),
+    ...new Set(cluster.serviceRequests.latest.filter(({ at }) => at > since).map(({ entrance }) => entrance)),
   ].sort()
 }
 
@@ -102,7 +100,7 @@ test('where DNS leads clients to all machines, one without a Pod drops them', ()
   cluster.do({ do: 'send-requests', service: SHOP, doors: ['node-1', 'node-2', 'node-3'] })
   cluster.run(20)
   expect(shareOf(cluster)).toBe(67)
-  const ends = cluster.serviceRequests.journeys.flatMap(({ end }) => end?.how ?? [])
+  const ends = cluster.serviceRequests.latest.flatMap(({ end }) => end?.how ?? [])
   expect(new Set(ends)).toEqual(new Set(['200', 'timed-out']))
 })
 
@@ -159,7 +157,7 @@ test('without any power nobody sends requests, and nobody waits for an answer; w
   cluster.run(3)
   expect(entrances(cluster)).toEqual([])
   expect(cluster.serviceRequests.services[SHOP]?.perSecond).toBe(5)
-  expect(cluster.serviceRequests.journeys.filter(({ end }) => end === null)).toEqual([])
+  expect(cluster.serviceRequests.latest.filter(({ end }) => end === null)).toEqual([])
   for (const id of cuts) cluster.do({ do: 'heal', id })
   cluster.run(90)
   expect(entrances(cluster)).toEqual(['node-1', 'node-2', 'node-3'])
@@ -173,5 +171,5 @@ test('a machine that hung does not catch up on its requests', () => {
   cluster.do({ do: 'heal', id })
   const { now } = cluster.kernel
   cluster.run(2)
-  expect(cluster.serviceRequests.journeys.filter(({ at }) => at > now).length).toBeLessThanOrEqual(10)
+  expect(cluster.serviceRequests.latest.filter(({ at }) => at > now).length).toBeLessThanOrEqual(10)
 })

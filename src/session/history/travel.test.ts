@@ -72,9 +72,9 @@ function played(name = 'pod-creation'): Session {
 /** A finished story for tests that only read. */
 const known = played()
 
-const journeys = SIZES.flatMap((size) => ['start', '8', '13.1'].map((from) => [size, from] as const))
+const walks = SIZES.flatMap((size) => ['start', '8', '13.1'].map((from) => [size, from] as const))
 
-test.each(sampled(journeys, 2))(
+test.each(sampled(walks, 2))(
   'steps of size %s from %s: as many back as forward show the same moments again',
   (size, from) => {
     const session = known
@@ -240,7 +240,7 @@ const withoutEmpty = (shown: Shown): Shown =>
     ),
   )
 
-const journey = fc.array(
+const walk = fc.array(
   fc.oneof(
     fc.record({ do: fc.constant('seek' as const), to: fc.double({ min: 0, max: 1, noNaN: true }) }),
     fc.record({ do: fc.constant('step' as const), size: fc.constantFrom(...SIZES), forward: fc.boolean() }),
@@ -251,9 +251,9 @@ const journey = fc.array(
   { minLength: 3, maxLength: 14 },
 )
 
-test('the frames of any journey add up to what a page sees that joins at its end', () => {
+test('the frames of any walk add up to what a page sees that joins at its end', () => {
   fc.assert(
-    fc.property(journey, (hops) => {
+    fc.property(walk, (hops) => {
       const session = played()
       const player = new Player(session)
       const lesson = new Lesson(session)

@@ -149,7 +149,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   diagnose: nothing,
   sequence: nothing,
   packetRequests: nothing,
-  packetJourney: z.tuple([z.union([z.int(), z.strictObject({ from: z.nullable(hopRef), to: hopRef })])]),
+  packetPath: z.tuple([z.union([z.int(), z.strictObject({ from: z.nullable(hopRef), to: hopRef })])]),
   digest: nothing,
   switchBranch: z.tuple([upTo(64)]),
   share: nothing,

@@ -1,4 +1,4 @@
-// The machines of a journey, and the place of each hop in them. The picture has room for two machines, so a third takes the
+// The machines of a path, and the place of each hop in them. The picture has room for two machines, so a third takes the
 // side of the one that the packet has left behind.
 
 import type { DropReason, Host } from '../../cluster/network/datapath/hops.ts'

@@ -1,4 +1,4 @@
 // The calls of the Packet view. A host loads this code only when the view is opened.
 
-export { journeyOf } from './journey.ts'
+export { packetPathOf } from './packet-path.ts'
 export { recentRequests } from './recent-requests.ts'

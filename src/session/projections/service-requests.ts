@@ -37,7 +37,7 @@ export interface RequestStreamSpec {
 }
 
 /** A request that is on its way, or has just ended. */
-export interface JourneyView {
+export interface RequestView {
   /** The `seq` of its first message. */
   readonly seq: number
   readonly at: number
@@ -90,7 +90,7 @@ export interface ServiceRequests {
   /** The Service of each request stream, by the stream's number. */
   readonly streams: Readonly<Record<number, string>>
   readonly services: Readonly<Record<string, ServiceTraffic>>
-  readonly journeys: readonly JourneyView[]
+  readonly latest: readonly RequestView[]
 }
 
 /** A client's request and its result; null: still waiting. */
@@ -137,9 +137,9 @@ const UNREFUTED_MICROS = 5_000_000
 const MAX_ENDED = 48
 
 export const serviceRequestsView: View<ServiceRequestsState, ServiceRequests> = {
-  initial: { streams: {}, services: {}, journeys: [], clients: {}, deleted: [], targets: {} },
+  initial: { streams: {}, services: {}, latest: [], clients: {}, deleted: [], targets: {} },
   reduce: reduceServiceRequests,
-  show: ({ streams, services, journeys }) => ({ streams, services, journeys }),
+  show: ({ streams, services, latest }) => ({ streams, services, latest }),
 }
 
 function reduceServiceRequests(requests: ServiceRequestsState, event: TraceEvent): ServiceRequestsState {
@@ -178,8 +178,8 @@ function begin(requests: ServiceRequestsState, event: Delivery): ServiceRequests
   // The first request is caused by the command, whose `seq` is the number of the stream.
   const service = requests.streams[stream === 0 ? cause : stream] ?? ''
   const entrance = machineOf(to)
-  const journey: JourneyView = { seq, at, from, pod: asker.pod, entrance, service, to: null, end: null }
-  const next = { ...requests, journeys: [...requests.journeys, journey] }
+  const request: RequestView = { seq, at, from, pod: asker.pod, entrance, service, to: null, end: null }
+  const next = { ...requests, latest: [...requests.latest, request] }
   const client: ClientRequest = { seq, at, entrance, address: null, node: null, ok: null }
   return service === '' ? next : queue(next, service, [...(requests.clients[service] ?? []), client])
 }
@@ -195,9 +195,9 @@ function aim(
   // The rules of a machine that only runs Docker name no Service. Requests through a proxy count for the Service that the client
   // asked for.
   const isAsked = service !== '' && flow === 'client'
-  const journey = flow === 'backend' ? requests.journeys.find(({ seq }) => seq === firstSeq) : undefined
-  const via = journey?.via ?? journey?.to
-  const next = changeJourney(requests, firstSeq, {
+  const request = flow === 'backend' ? requests.latest.find(({ seq }) => seq === firstSeq) : undefined
+  const via = request?.via ?? request?.to
+  const next = changeRequest(requests, firstSeq, {
     to: { pod, node, address },
     ...(via == null || via.pod === pod ? {} : { via }),
     ...(flow === 'backend' && hops.some(({ kind }) => kind === 'dnat') ? { callsService: true } : {}),
@@ -239,20 +239,20 @@ function followRules(
     }: Pick<ClientRequest, 'entrance' | 'address' | 'ok'>): boolean =>
       entrance !== machine ||
       (address === null ? ok === true || addresses.length === 0 : addresses.includes(address))
-    const journeys = now.journeys.map((one): JourneyView => {
+    const latest = now.latest.map((one): RequestView => {
       const way = { entrance: one.entrance, address: one.to?.address ?? null, ok: one.end?.ok ?? null }
       return one.service !== name || isPossible(way) ? one : { ...one, isOutdated: true }
     })
     const marked = clients.map((one): ClientRequest => (isPossible(one) ? one : { ...one, isOutdated: true }))
-    now = queue({ ...now, journeys }, name, marked)
+    now = queue({ ...now, latest }, name, marked)
   }
   return now
 }
 
 /** The balancer has dropped a machine. The percentage now counts only the requests that entered through other machines. */
 function leaveOut(requests: ServiceRequestsState, machine: string | undefined): ServiceRequestsState {
-  const journeys = requests.journeys.map(
-    (one): JourneyView => (one.entrance === machine ? { ...one, isOutdated: true } : one),
+  const latest = requests.latest.map(
+    (one): RequestView => (one.entrance === machine ? { ...one, isOutdated: true } : one),
   )
   return Object.entries(requests.clients).reduce(
     (now, [name, clients]) =>
@@ -261,7 +261,7 @@ function leaveOut(requests: ServiceRequestsState, machine: string | undefined): 
         name,
         clients.filter(({ entrance }) => entrance !== machine),
       ),
-    { ...requests, journeys } as ServiceRequestsState,
+    { ...requests, latest } as ServiceRequestsState,
   )
 }
 
@@ -284,13 +284,13 @@ const addressOf = ({ address, port }: Pick<Target, 'address' | 'port'>): string 
 
 const machineOf = (process: string): string => process.slice(0, process.indexOf('/'))
 
-const changeJourney = (
+const changeRequest = (
   requests: ServiceRequestsState,
   seq: number,
-  change: Partial<JourneyView>,
+  change: Partial<RequestView>,
 ): ServiceRequestsState => ({
   ...requests,
-  journeys: requests.journeys.map((one) => (one.seq === seq ? { ...one, ...change } : one)),
+  latest: requests.latest.map((one) => (one.seq === seq ? { ...one, ...change } : one)),
 })
 
 function arrive(
@@ -298,18 +298,18 @@ function arrive(
   event: RecordedEvent & { readonly type: 'packet' },
 ): ServiceRequestsState {
   const { visit: firstSeq, status, service: named, pod, distrust } = event.packet as RequestResult
-  const journey = requests.journeys.find(({ seq }) => seq === firstSeq)
-  if (journey === undefined) return requests
+  const request = requests.latest.find(({ seq }) => seq === firstSeq)
+  if (request === undefined) return requests
   // A client that gets "403 Forbidden" has not been served.
   const ok = event.step === 'answered' && status < 400
-  const service = journey.service === '' ? named : journey.service
+  const service = request.service === '' ? named : request.service
   const how = event.step === 'answered' && status !== 0 ? String(status) : (distrust ?? event.step)
-  const next = changeJourney(requests, firstSeq, { service, end: { at: event.at, ok, how } })
-  const ended = next.journeys.filter(({ end }) => end !== null)
+  const next = changeRequest(requests, firstSeq, { service, end: { at: event.at, ok, how } })
+  const ended = next.latest.filter(({ end }) => end !== null)
   const oldest = ended.length > MAX_ENDED ? ended[0] : undefined
-  const kept = { ...next, journeys: next.journeys.filter((one) => one !== oldest) }
+  const kept = { ...next, latest: next.latest.filter((one) => one !== oldest) }
   if (service === '') return kept
-  const counted = count(kept, service, Math.floor(journey.at / 1_000_000), ok ? pod : null)
+  const counted = count(kept, service, Math.floor(request.at / 1_000_000), ok ? pod : null)
   return changeClient(counted, service, firstSeq, { ok })
 }
 
@@ -436,8 +436,8 @@ const come = (
 ): ServiceRequestsState => ({
   ...requests,
   // The requests of an earlier stream say nothing about the new one.
-  journeys: requests.journeys.map(
-    (one): JourneyView => (one.service === name ? { ...one, isOutdated: true } : one),
+  latest: requests.latest.map(
+    (one): RequestView => (one.service === name ? { ...one, isOutdated: true } : one),
   ),
   clients: { ...requests.clients, [name]: [] },
   services: { ...requests.services, [name]: { ...(requests.services[name] ?? nobody), ...who, share: null } },
@@ -448,10 +448,10 @@ function takeAlong(requests: ServiceRequestsState, process: string): ServiceRequ
   let left = requests
   for (const [name, { from, perSecond }] of Object.entries(requests.services))
     if (from === process && perSecond > 0) left = come(left, name, { perSecond: 0, from, machines: null })
-  const dropped = left.journeys.filter(({ from, end }) => from === process && end === null)
+  const dropped = left.latest.filter(({ from, end }) => from === process && end === null)
   if (dropped.length === 0) return left
   const gone = new Set(dropped.map(({ seq }) => seq))
-  left = { ...left, journeys: left.journeys.filter(({ seq }) => !gone.has(seq)) }
+  left = { ...left, latest: left.latest.filter(({ seq }) => !gone.has(seq)) }
   for (const name of new Set(dropped.map(({ service }) => service)))
     if (name !== '')
       left = queue(

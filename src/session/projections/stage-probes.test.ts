@@ -69,5 +69,5 @@ test('the probe of a proxy gets the answer of the server behind it', async () =>
   expect(probes()).toMatchObject([{ step: 'failed', answer: '502', result: 'failure' }])
   expect(shop()).toMatchObject({ ready: false, containers: [{ restarts: 0 }] })
   // A probe isn't one of the visitors.
-  expect(page.session.branch.projections.serviceRequests.at(page.session.length).journeys).toEqual([])
+  expect(page.session.branch.projections.serviceRequests.at(page.session.length).latest).toEqual([])
 })

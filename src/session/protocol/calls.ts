@@ -16,7 +16,7 @@ import type { ClockMode, Frame, MilestoneReached } from './frame.ts'
 import type { LineHint } from './hint-view.ts'
 import type { IncidentRequest } from './incident-request.ts'
 import type { BenchmarkView } from './lesson-view.ts'
-import type { PacketJourney, PacketStop, RequestSummary } from './packet-view.ts'
+import type { PacketPath, PacketStop, RequestSummary } from './packet-view.ts'
 import type { ReplayReport } from './replay-report.ts'
 import type { ScenarioSummary, ScenarioView } from './scenario.ts'
 
@@ -258,7 +258,7 @@ export interface Calls {
   /** The newest requests up to the cursor that the Packet view offers, newest first. */
   packetRequests(): readonly RequestSummary[]
   /** The hops of a request up to the cursor, by its `seq`, or up to a lesson's stop. Null: the trace has none. */
-  packetJourney(of: number | PacketStop): PacketJourney | null
+  packetPath(of: number | PacketStop): PacketPath | null
   digest(): string
   switchBranch(id: string): null
   /** The session as text for the address's fragment. For an exercise, it holds only the reader's actions. */

@@ -1,4 +1,4 @@
-// The view state of the Packet view: the requests to choose from, and one request's journey, hop by hop.
+// The view state of the Packet view: the requests to choose from, and one request's path, hop by hop.
 
 import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { HopRef } from '../projections/passage-facts.ts'
@@ -105,7 +105,7 @@ export interface AddressChange {
 }
 
 export interface PacketStep {
-  /** The envelope travels between these indexes of the journey's hops. */
+  /** The envelope travels between these indexes of the path's hops. */
   readonly from: number
   readonly to: number
   readonly part: 'dns' | 'request' | 'backend' | 'reply'
@@ -121,7 +121,7 @@ export interface PacketStep {
   readonly evidence: readonly Evidence[]
 }
 
-export interface PacketJourney {
+export interface PacketPath {
   readonly request: number
   /** The moment of its first hop. */
   readonly at: number

@@ -58,7 +58,7 @@ function ofPods(stage: StageState): readonly Contradiction[] {
     .map(({ name, node }) => ({ about: name, says: `${name} counts as ready, and ${node} has no power` }))
 }
 
-function ofClients(stage: StageState, { services, journeys }: ServiceRequests): readonly Contradiction[] {
+function ofClients(stage: StageState, { services, latest }: ServiceRequests): readonly Contradiction[] {
   const found: Contradiction[] = []
   for (const [name, { perSecond, share, seconds }] of Object.entries(services)) {
     if (perSecond === 0) continue
@@ -71,7 +71,7 @@ function ofClients(stage: StageState, { services, journeys }: ServiceRequests): 
     else if (share < 100 && living.length > 0 && canNotice(stage) && rulesFollow(stage))
       tell(`${share} % are answered, and ${living.map((pod) => pod.name).join()} could answer all`)
     const last = seconds.at(-1)?.second ?? 0
-    const first = journeys.find(({ end }) => end === null)
+    const first = latest.find(({ end }) => end === null)
     if (first !== undefined && first.at < (last - 5) * 1_000_000) tell('a visitor waits for ever')
   }
   return found

@@ -95,7 +95,7 @@ const RECENT_MICROS = 2_000_000
 
 /** A change in progress is not a problem, but "All is well" would contradict the diagram. */
 function changeIn({ stage, views, clock }: View): 'losing' | 'resuming' | 'starting' | 'stopping' | null {
-  const isLosing = (views.serviceRequests?.journeys ?? []).some(
+  const isLosing = (views.serviceRequests?.latest ?? []).some(
     ({ service, end }) =>
       end?.ok === false &&
       clock.now - end.at < RECENT_MICROS &&

@@ -3,12 +3,12 @@
 import './packet-column.css'
 import type { AddressChange } from '../../session/protocol/views.ts'
 import { inPlace } from '../design/in-place.ts'
-import { useJourney } from './journey-store.ts'
+import { usePacketPath } from './packet-path-store.ts'
 import { usePacketTexts } from './texts.ts'
 
 export function AddressHistory() {
   const texts = usePacketTexts()
-  const history = useJourney(({ journey, step }) => journey?.steps[step]?.history)
+  const history = usePacketPath(({ path, step }) => path?.steps[step]?.history)
   if (history === undefined) return null
   const row = ({ by, source, destination, isNew }: AddressChange, index: number) => (
     <tr data-now={isNew}>

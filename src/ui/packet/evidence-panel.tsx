@@ -37,7 +37,7 @@ export function CommandButton({ command, line }: Pick<Evidence, 'command' | 'lin
   return (
     <button
       type="button"
-      className="journey-command"
+      className="packet-command"
       title={texts.toTerminal}
       disabled={isEmbedded}
       onClick={() => fillTerminal(line)}
@@ -73,12 +73,12 @@ export function EvidencePanel({ evidence, at, hasFailed }: PanelProps) {
   const block = ({ where, command, line, rows, writer }: Evidence) => (
     <div>
       <p>
-        <b className="journey-owner" data-kind={where.kind}>
+        <b className="packet-owner" data-kind={where.kind}>
           {where.kind === 'user' ? app.you : where.name}
         </b>
         <CommandButton command={command} line={line} />
         {writer === undefined ? null : (
-          <span className="journey-written">
+          <span className="packet-written">
             <Pencil />
             {texts.writtenBy(writer.name)}
             {writer.at === null ? null : texts.earlier(howLong(at - writer.at, design.units))}
@@ -92,7 +92,7 @@ export function EvidencePanel({ evidence, at, hasFailed }: PanelProps) {
     <ScrollBox
       as="section"
       ref={panel}
-      className="journey-evidence"
+      className="packet-evidence"
       aria-label={texts.evidence}
       data-failed={hasFailed}
     >

@@ -9,7 +9,7 @@ import { usePacketTexts } from './texts.ts'
 const MIN_ADDRESS_WIDTH = 6
 
 export const Pencil = () => (
-  <svg className="journey-pencil" viewBox="0 0 16 16" aria-hidden="true">
+  <svg className="packet-pencil" viewBox="0 0 16 16" aria-hidden="true">
     <path d="M1.5 4.5 4.5 1.5 13 10 14.5 14.5 10 13ZM3.5 6.5 6.5 3.5" />
   </svg>
 )
@@ -31,12 +31,12 @@ export function Machine({ layout, hop: { place, packet }, hasArrived, writers, i
   const current = isHere && hasArrived ? place.kind : null
   const ends = [packet.source.address, packet.destination.address]
   return (
-    <div className="journey-machine" data-side={side} data-idle={!isHere} data-up={machine.isUp}>
-      <div className="journey-case" style={styleOf(box)}>
+    <div className="packet-machine" data-side={side} data-idle={!isHere} data-up={machine.isUp}>
+      <div className="packet-case" style={styleOf(box)}>
         <b>{machine.name}</b>
         {!machine.isUp ? <span>{texts.off}</span> : isWide ? <code>{machine.podCIDR}</code> : null}
       </div>
-      <div className="journey-kernel" style={styleOf(kernel)}>
+      <div className="packet-kernel" style={styleOf(kernel)}>
         {isWide ? (
           <>
             <span>{texts.kernel}</span>
@@ -47,7 +47,7 @@ export function Machine({ layout, hop: { place, packet }, hasArrived, writers, i
       {pods.map(({ name, address, box: room }) => (
         <div
           key={address}
-          className="journey-pod"
+          className="packet-pod"
           style={styleOf(room)}
           data-now={ends.includes(address)}
           title={name}
@@ -57,14 +57,14 @@ export function Machine({ layout, hop: { place, packet }, hasArrived, writers, i
         </div>
       ))}
       {pods.length === 0 ? null : (
-        <div className="journey-veth" style={styleOf(layout.vethLabel)}>
+        <div className="packet-veth" style={styleOf(layout.vethLabel)}>
           <span>{texts.veth}</span>
         </div>
       )}
       {stations.map(({ kind, name, address, box: room }) => (
         <div
           key={kind}
-          className="journey-station"
+          className="packet-station"
           style={styleOf(room)}
           data-shape={isInterface(kind) ? 'interface' : kind === 'socket' ? 'program' : 'table'}
           data-now={kind === current}
@@ -77,7 +77,7 @@ export function Machine({ layout, hop: { place, packet }, hasArrived, writers, i
         writer === undefined || !isWide ? null : (
           <div
             key={kind}
-            className="journey-writer"
+            className="packet-writer"
             style={styleOf(writerBox)}
             data-now={kind === current && writers.some((name) => name.startsWith(writer))}
           >

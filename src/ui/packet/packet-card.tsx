@@ -15,11 +15,11 @@ interface FieldProps {
 
 function Field({ label, value: { address, port, owner }, isDeciding, change }: FieldProps) {
   return (
-    <div className="journey-field" data-now={isDeciding}>
+    <div className="packet-field" data-now={isDeciding}>
       <p>
         <span>{label}</span>
         {owner === null ? null : (
-          <b className="journey-owner" data-kind={owner.kind}>
+          <b className="packet-owner" data-kind={owner.kind}>
             {KINDS[owner.kind]}
             {owner.name}
           </b>
@@ -30,7 +30,7 @@ function Field({ label, value: { address, port, owner }, isDeciding, change }: F
         {port === null ? null : `:${port}`}
       </code>
       {isDeciding && change ? (
-        <p className="journey-change">
+        <p className="packet-change">
           <del>{change.was}</del>
           <b>{change.by}</b>
         </p>
@@ -50,8 +50,8 @@ export function PacketCard({
   const texts = usePacketTexts()
   const { name, ttl, dns, outer } = packet
   const inner = (
-    <div className="journey-card">
-      <p className="journey-card-head">
+    <div className="packet-card">
+      <p className="packet-card-head">
         <b>{name}</b>
         <span>{step?.fate ? texts.fates[step.fate] : texts.ttl(ttl)}</span>
       </p>
@@ -65,7 +65,7 @@ export function PacketCard({
         />
       ))}
       {dns === null || outer !== null || step?.change ? null : (
-        <p className="journey-field journey-dns" data-now={step?.field === 'dns'}>
+        <p className="packet-field packet-dns" data-now={step?.field === 'dns'}>
           <span>{dns.answer === null ? texts.question : texts.answer}</span>
           <b>{breakable((dns.answer ?? dns.name).split(/(?<=\.)(?=[a-z])/))}</b>
         </p>
@@ -74,8 +74,8 @@ export function PacketCard({
   )
   if (outer === null) return inner
   return (
-    <div className="journey-card is-outer">
-      <p className="journey-card-head">
+    <div className="packet-card is-outer">
+      <p className="packet-card-head">
         <b>{texts.vxlan}</b>
         <span>
           {texts.vni(outer.vni)} · {texts.extraBytes(outer.bytes)}

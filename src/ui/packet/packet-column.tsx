@@ -14,18 +14,18 @@ import { usePacketChoice } from '../store/packet-choice.ts'
 import { leavePacketView } from '../store/shown-view.ts'
 import { useView } from '../store/view.ts'
 import { AddressHistory } from './address-history.tsx'
-import { goToStep, useJourney } from './journey-store.ts'
+import { goToStep, usePacketPath } from './packet-path-store.ts'
 import { usePacketTexts } from './texts.ts'
 
 export function PacketColumn() {
   const texts = usePacketTexts()
   const translated = useTranslated()
-  const steps = useJourney(({ journey }) => journey?.steps) ?? []
-  const index = useJourney(({ step }) => step)
+  const steps = usePacketPath(({ path }) => path?.steps) ?? []
+  const index = usePacketPath(({ step }) => step)
   const step = steps[index]
   return (
-    <div className="lesson journey-column">
-      <div className="journey-picker">
+    <div className="lesson packet-column">
+      <div className="packet-picker">
         <Picker />
         <button
           type="button"
@@ -57,7 +57,7 @@ export function PacketColumn() {
 function Picker() {
   const texts = usePacketTexts()
   const start = useView(({ timeline }) => timeline.start)
-  const newest = useJourney(({ requests }) => requests) ?? []
+  const newest = usePacketPath(({ requests }) => requests) ?? []
   const chosen = usePacketChoice(({ choice }) => choice)
   // Visitors keep coming, and the list must not change under the pointer.
   const [held, hold] = useState<readonly RequestSummary[] | null>(null)
@@ -142,7 +142,7 @@ function Buttons({ steps, index }: StepsProps) {
   const texts = usePacketTexts()
   const { lesson } = useTexts()
   return (
-    <footer className="go-on journey-buttons">
+    <footer className="go-on packet-buttons">
       <button
         type="button"
         className="framed"

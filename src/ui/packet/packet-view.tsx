@@ -4,36 +4,36 @@ import './packet-view.css'
 import './machine.css'
 import './packet-card.css'
 import { useRef } from 'react'
-import type { PacketJourney, PacketStep } from '../../session/protocol/views.ts'
+import type { PacketPath, PacketStep } from '../../session/protocol/views.ts'
 import { useSize } from '../design/use-size.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import { usePractice } from '../store/exercise.ts'
 import { useMode } from '../store/mode.ts'
 import { useView } from '../store/view.ts'
 import { CommandButton, EvidencePanel } from './evidence-panel.tsx'
-import { useJourney, useJourneySource } from './journey-store.ts'
 import { frameOf } from './layout.ts'
+import { usePacketPath, usePacketPathSource } from './packet-path-store.ts'
 import { Picture } from './picture.tsx'
 import { usePacketTexts } from './texts.ts'
 
 export function PacketView() {
-  useJourneySource()
+  usePacketPathSource()
   const { app } = useTexts()
   const texts = usePacketTexts()
-  const journey = useJourney((state) => state.journey)
-  const step = useJourney((state) => state.journey?.steps[state.step])
-  const isEmpty = useJourney(({ requests }) => requests?.length === 0)
+  const path = usePacketPath((state) => state.path)
+  const step = usePacketPath((state) => state.path?.steps[state.step])
+  const isEmpty = usePacketPath(({ requests }) => requests?.length === 0)
   return (
     <section
-      className="journey"
+      className="packet-view"
       id="stage"
       aria-label={app.views.packet}
-      aria-busy={journey === undefined && !isEmpty}
+      aria-busy={path === undefined && !isEmpty}
     >
-      {journey && step ? (
-        <Step journey={journey} step={step} />
-      ) : journey === null ? (
-        <p className="journey-empty">{texts.unseen}</p>
+      {path && step ? (
+        <Step path={path} step={step} />
+      ) : path === null ? (
+        <p className="packet-empty">{texts.unseen}</p>
       ) : isEmpty ? (
         <Suggestions />
       ) : null}
@@ -41,23 +41,23 @@ export function PacketView() {
   )
 }
 
-function Step({ journey, step }: { readonly journey: PacketJourney; readonly step: PacketStep }) {
+function Step({ path, step }: { readonly path: PacketPath; readonly step: PacketStep }) {
   const texts = usePacketTexts()
   const room = useRef<HTMLDivElement>(null)
   const size = useSize(room)
   const isPresent = useMode(({ present }) => present)
-  const isTravelling = useJourney(({ travel }) => travel !== null)
-  const { place, packet } = journey.hops[step.to] ?? {}
+  const isTravelling = usePacketPath(({ travel }) => travel !== null)
+  const { place, packet } = path.hops[step.to] ?? {}
   const where =
     place && 'machine' in place ? place.machine : place?.kind === 'wire' ? texts.network : texts.outside
   return (
     <>
-      <div className="journey-room" ref={room}>
-        {size === null ? null : <Picture journey={journey} step={step} frame={frameOf(size, isPresent)} />}
+      <div className="packet-room" ref={room}>
+        {size === null ? null : <Picture path={path} step={step} frame={frameOf(size, isPresent)} />}
       </div>
       <EvidencePanel
         evidence={isTravelling ? null : step.evidence}
-        at={journey.at}
+        at={path.at}
         hasFailed={step.fate !== null}
       />
       <p className="visually-hidden" role="status">
@@ -84,10 +84,10 @@ function Suggestions() {
     ),
   )
   // The lines could be the solution of an exercise.
-  if (usePractice() !== null) return <p className="journey-empty">{texts.noRequest}</p>
+  if (usePractice() !== null) return <p className="packet-empty">{texts.noRequest}</p>
   const request = `kubectl exec client -- curl -s ${service?.split('/')[1] ?? 'web'}`
   return (
-    <div className="journey-empty">
+    <div className="packet-empty">
       <p>{texts.tryLines}</p>
       {[...(service === undefined ? NEW_SERVICE : []), NEW_CLIENT, request].map((line) => (
         <CommandButton key={line} command={line} line={line} />

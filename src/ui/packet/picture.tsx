@@ -1,26 +1,26 @@
 // The picture of one step: two machines, the envelope on its line, and between the machines the Service, the choice and the packet.
 
 import { useEffect, useState } from 'react'
-import type { ChoiceFigure, PacketJourney, PacketStep } from '../../session/protocol/views.ts'
+import type { ChoiceFigure, PacketPath, PacketStep } from '../../session/protocol/views.ts'
 import { inPlace } from '../design/in-place.ts'
 import { useTranslated } from '../i18n/use-texts.ts'
-import { useJourney } from './journey-store.ts'
 import type { Frame, Point } from './layout.ts'
 import { layOutMachine, styleOf } from './layout.ts'
 import { Machine } from './machine.tsx'
 import { PacketCard } from './packet-card.tsx'
-import type { Scene } from './path.ts'
-import { arrowsOf, OUTSIDE_X, pointsText, positionAt, trailOf, vethOf } from './path.ts'
+import { usePacketPath } from './packet-path-store.ts'
 import { usePacketTexts } from './texts.ts'
+import type { Scene } from './trail.ts'
+import { arrowsOf, OUTSIDE_X, pointsText, positionAt, trailOf, vethOf } from './trail.ts'
 
 /** The share of its way that the envelope has behind it. It is at rest at both ends. */
 function useTravelled(): number {
-  const travel = useJourney((state) => state.travel)
+  const travel = usePacketPath((state) => state.travel)
   const [now, setNow] = useState(0)
   useEffect(() => {
     if (travel === null) return
     let frame = requestAnimationFrame(function draw(time) {
-      if (time >= travel.since + travel.millis) return useJourney.setState({ travel: null })
+      if (time >= travel.since + travel.millis) return usePacketPath.setState({ travel: null })
       setNow(time)
       frame = requestAnimationFrame(draw)
     })
@@ -29,7 +29,7 @@ function useTravelled(): number {
   return travel === null ? 1 : (1 - Math.cos((Math.PI * Math.max(0, now - travel.since)) / travel.millis)) / 2
 }
 
-function sceneOf({ hops, machines }: PacketJourney, index: number, frame: Frame): Scene {
+function sceneOf({ hops, machines }: PacketPath, index: number, frame: Frame): Scene {
   const hop = hops[index]
   const passed = hops.slice(0, index + 2).flatMap(({ place }) => ('machine' in place ? [place.machine] : []))
   const names = frame.mode === 'single' && passed.length > 0 ? passed.slice(-1) : (hop?.machines ?? [])
@@ -44,20 +44,20 @@ function sceneOf({ hops, machines }: PacketJourney, index: number, frame: Frame)
 }
 
 interface PictureProps {
-  readonly journey: PacketJourney
+  readonly path: PacketPath
   readonly step: PacketStep
   readonly frame: Frame
 }
 
-export function Picture({ journey, step, frame }: PictureProps) {
+export function Picture({ path, step, frame }: PictureProps) {
   const texts = usePacketTexts()
   const translated = useTranslated()
   const share = useTravelled()
-  const { hops } = journey
-  const position = positionAt(hops, step.from, step.to, share, (index) => sceneOf(journey, index, frame))
+  const { hops } = path
+  const position = positionAt(hops, step.from, step.to, share, (index) => sceneOf(path, index, frame))
   const hop = hops[Math.floor(position)]
   if (hop === undefined) return null
-  const scene = sceneOf(journey, Math.floor(position), frame)
+  const scene = sceneOf(path, Math.floor(position), frame)
   const arrived = share === 1 ? step : null
   const trail = trailOf(hops, position, scene)
   const at = trail.at(-1) ?? { x: 0, y: 0 }
@@ -68,7 +68,7 @@ export function Picture({ journey, step, frame }: PictureProps) {
   const writers = step.evidence.flatMap(({ writer }) => writer?.name ?? [])
   return (
     <div
-      className="journey-picture"
+      className="packet-picture"
       style={{ fontSize: frame.fontPixels, height: `${height}em` }}
       data-mode={mode}
       data-failed={arrived?.fate != null}
@@ -83,20 +83,18 @@ export function Picture({ journey, step, frame }: PictureProps) {
           isWide={mode === 'wide'}
         />
       ))}
-      <svg className="journey-lines" aria-hidden="true" {...layer}>
-        {arrived === null ? null : (
-          <polygon className="journey-beam" points={pointsText(beamOf(at, frame))} />
-        )}
+      <svg className="packet-lines" aria-hidden="true" {...layer}>
+        {arrived === null ? null : <polygon className="packet-beam" points={pointsText(beamOf(at, frame))} />}
         <Cables scene={scene} hasOutside={hasOutside} />
         {step.part === 'backend' && hop.start > 0 && hop.start === hops[step.to]?.start ? (
           <polyline
-            className="journey-trail is-earlier"
+            className="packet-path-trail is-earlier"
             points={pointsText(trailOf(hops, hop.start - 1, scene))}
           />
         ) : null}
-        <polyline className="journey-trail" points={pointsText(trail)} />
-        <path className="journey-arrow" d={arrowsOf(trail)} />
-        <g className="journey-envelope" transform={`translate(${at.x} ${at.y})`}>
+        <polyline className="packet-path-trail" points={pointsText(trail)} />
+        <path className="packet-arrow" d={arrowsOf(trail)} />
+        <g className="packet-envelope" transform={`translate(${at.x} ${at.y})`}>
           {packet.outer === null ? null : (
             <rect className="is-outer" x={-1.35} y={-1.1} width={2.7} height={2.2} rx={0.4} />
           )}
@@ -106,20 +104,20 @@ export function Picture({ journey, step, frame }: PictureProps) {
       </svg>
       {hasOutside ? (
         <b
-          className="journey-outside"
+          className="packet-outside"
           style={styleOf({ x: 0.5, y: wireY - 1, width: OUTSIDE_X - 1.5, height: 2 })}
         >
           {texts.outside}
         </b>
       ) : null}
       {mode === 'single' ? null : (
-        <span className="journey-network">
-          {texts.network} {mode === 'wide' ? journey.network : null}
+        <span className="packet-network">
+          {texts.network} {mode === 'wide' ? path.network : null}
         </span>
       )}
-      <div className="journey-centre" style={styleOf(frame.centre)}>
+      <div className="packet-centre" style={styleOf(frame.centre)}>
         {service === null ? null : (
-          <div className="journey-service">
+          <div className="packet-service">
             <p>
               <b>{texts.serviceNamed(service.name)}</b>
               <code>{service.address}</code>
@@ -157,7 +155,7 @@ function Cables({
       ({ box }) => `M${box.x + box.width / 2},${box.y + box.height} ${pointsText(vethOf(box, layout))}`,
     ),
   ])
-  return <path className="journey-cable" d={[wire, ...inside].join('')} />
+  return <path className="packet-cable" d={[wire, ...inside].join('')} />
 }
 
 function Choice({ figure: { kind, caption, rows } }: { readonly figure: ChoiceFigure }) {
@@ -169,7 +167,7 @@ function Choice({ figure: { kind, caption, rows } }: { readonly figure: ChoiceFi
     </li>
   )
   return (
-    <figure className="journey-choice" data-kind={kind}>
+    <figure className="packet-choice" data-kind={kind}>
       <figcaption>{translated(caption)}</figcaption>
       <ol>{inPlace(rows.map(row))}</ol>
     </figure>

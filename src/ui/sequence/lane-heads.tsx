@@ -7,7 +7,7 @@ import type { LateCatalogue } from '../i18n/catalogue.ts'
 import { select, subjectKey, useSelection } from '../store/selection.ts'
 import { useView } from '../store/view.ts'
 import type { Layout, PlacedLane } from './layout.ts'
-import { fineSize, isForAll } from './place-row.ts'
+import { fineSize, isPresentationSize } from './place-row.ts'
 import { laneName, laneRole } from './words.ts'
 
 interface Props {
@@ -39,7 +39,7 @@ export function LaneHeads({ layout, texts }: Props) {
   const { width, text, spacing, isNarrow } = layout
   const controlPlanes = useView(({ scenario }) => scenario?.topology.controlPlanes ?? 1)
   const selected = useSelection((selection) => subjectKey(selection.selected))
-  const size = isForAll(text) || isNarrow ? fineSize(text) : 0.96 * text
+  const size = isPresentationSize(text) || isNarrow ? fineSize(text) : 0.96 * text
   const isStaggered = spacing < 5.6 * text
   const heads = layout.lanes.map((lane) => placeHead(lane, layout, size, isStaggered, texts))
   const lines = Math.max(1, ...heads.map((head) => head.lines.length + (head.role === '' ? 0 : 1)))
@@ -115,7 +115,7 @@ function placeHead(
   // On a phone the roles would run into each other. Only the kubelet keeps its second line, which names the node.
   const isPlain = isNarrow
     ? lane.lane.kind !== 'kubelet'
-    : isStaggered && isForAll(text) && lane.lane.node === null
+    : isStaggered && isPresentationSize(text) && lane.lane.node === null
   const role = isPlain ? '' : laneRole(lane.lane, texts)
   const wide = Math.max(...lines.map((line) => textWidth(line, size) * bold), textWidth(role, fineSize(text)))
   const x = Math.max(wide / 2 + 3, Math.min(lane.x, width - wide / 2 - 3))

@@ -45,14 +45,15 @@ export interface Columns {
 }
 
 /** True for a presentation. No text is smaller than the normal size then, so the last row of the room can read it. */
-export const isForAll = (text: number): boolean => text >= 18
+export const isPresentationSize = (text: number): boolean => text >= 18
 /** The smallest text, in pixels. */
 const MIN_TEXT = 12
 /** The size of times and other small text. */
-export const fineSize = (text: number): number => Math.max(MIN_TEXT, (isForAll(text) ? 1 : 0.84) * text)
-export const groupSize = (text: number): number => (isForAll(text) ? 1 : 0.9) * text
+export const fineSize = (text: number): number =>
+  Math.max(MIN_TEXT, (isPresentationSize(text) ? 1 : 0.84) * text)
+export const groupSize = (text: number): number => (isPresentationSize(text) ? 1 : 0.9) * text
 export const labelSize = ({ state }: SequenceRow, text: number): number =>
-  (state === 'now' ? 1.2 : isForAll(text) ? 1 : 0.96) * text
+  (state === 'now' ? 1.2 : isPresentationSize(text) ? 1 : 0.96) * text
 export const numberSize = ({ state }: SequenceRow, text: number): number =>
   state === 'now' ? text : fineSize(text)
 

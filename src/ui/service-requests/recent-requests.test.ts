@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { JourneyView } from '../../session/protocol/views.ts'
+import type { RequestView } from '../../session/protocol/views.ts'
 import { recentRequests, requestAt } from './recent-requests.ts'
 
 const SERVICE = 'default/web'
-const request = (node: string, how: string): JourneyView => ({
+const request = (node: string, how: string): RequestView => ({
   seq: 1,
   at: 1,
   from: 'kubectl',
@@ -18,7 +18,7 @@ const SERVED = request('node-2', '200')
 const BEFORE_THE_CUT = request('node-1', '200')
 const LOST = request('node-1', 'timeout')
 
-test.each<[string, readonly JourneyView[], readonly JourneyView[]]>([
+test.each<[string, readonly RequestView[], readonly RequestView[]]>([
   ['all is well', [SERVED], [SERVED]],
   ['the rules have changed', [{ ...LOST, isOutdated: true }, SERVED], [SERVED]],
   ['a power cut has lost a request', [BEFORE_THE_CUT, SERVED, LOST], [SERVED, LOST]],
@@ -29,17 +29,17 @@ test.each<[string, readonly JourneyView[], readonly JourneyView[]]>([
     [LOST, SERVED],
   ],
   ['Pods take no turns', [LOST, SERVED, SERVED, SERVED], [LOST, SERVED, SERVED, SERVED]],
-])('the traffic lane shows only who would end so now: %s', (_case, journeys, shown) => {
+])('the traffic lane shows only who would end so now: %s', (_case, latest, shown) => {
   const stage = { hosts: { 'node-1': { up: false }, 'node-2': { up: true } } }
-  expect(recentRequests({ views: { serviceRequests: { journeys } }, stage }, SERVICE)).toEqual(shown)
+  expect(recentRequests({ views: { serviceRequests: { latest } }, stage }, SERVICE)).toEqual(shown)
 })
 
 test.each([
   ['the newest requests were lucky', [SERVED, SERVED, SERVED, LOST]],
   ['new rules have outdated all answers', [{ ...SERVED, isOutdated: true } as const, LOST]],
-])('the traffic lane loses the share that the percentage says: %s', (_case, journeys) => {
+])('the traffic lane loses the share that the percentage says: %s', (_case, latest) => {
   const stage = { hosts: { 'node-1': { up: false }, 'node-2': { up: true } } }
-  const seen = { views: { serviceRequests: { journeys, services: { [SERVICE]: { share: 50 } } } }, stage }
+  const seen = { views: { serviceRequests: { latest, services: { [SERVICE]: { share: 50 } } } }, stage }
   const trafficLane = [-2, -1, 0, 1, 2, 3].map((index) => requestAt(seen, SERVICE, index)?.end?.ok)
   expect(trafficLane).toEqual([false, true, false, true, false, true])
 })

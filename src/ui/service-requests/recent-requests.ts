@@ -1,13 +1,13 @@
 // The requests of the last seconds. The traffic lane shows them, and they determine a Service's colour.
 
-import type { JourneyView } from '../../session/protocol/views.ts'
+import type { RequestView } from '../../session/protocol/views.ts'
 
 /** The parts of the page's view that it reads. */
 interface Seen {
   readonly views: {
     readonly serviceRequests?:
       | {
-          readonly journeys: readonly JourneyView[]
+          readonly latest: readonly RequestView[]
           readonly services?: Readonly<Record<string, { readonly share: number | null }>>
         }
       | undefined
@@ -24,8 +24,8 @@ const PRESENT_MICROS = 3_000_000
  * look as if the cut had done no harm.
  * @param name of the Service, `namespace/name`
  */
-export function recentRequests({ views, stage }: Seen, name: string): readonly JourneyView[] {
-  const ended = (views.serviceRequests?.journeys ?? []).filter(
+export function recentRequests({ views, stage }: Seen, name: string): readonly RequestView[] {
+  const ended = (views.serviceRequests?.latest ?? []).filter(
     (one) => one.service === name && one.end !== null,
   )
   const newest = Math.max(0, ...ended.map(({ at }) => at))
@@ -42,7 +42,7 @@ export function recentRequests({ views, stage }: Seen, name: string): readonly J
  * The traffic lane repeats these requests. If Pods take turns, it needs one round only: a part of a round would break the
  * rhythm, and so would the newest rounds, whose lost requests haven't timed out yet.
  */
-function oneRound(serviceRequests: readonly JourneyView[]): readonly JourneyView[] {
+function oneRound(serviceRequests: readonly RequestView[]): readonly RequestView[] {
   const fates = serviceRequests.map(({ to, end }) => `${to?.pod} ${end?.how}`)
   const size = new Set(fates).size
   const round = fates.slice(0, size)
@@ -56,7 +56,7 @@ function oneRound(serviceRequests: readonly JourneyView[]): readonly JourneyView
  * the percentage decides which clients are lost, and spreads them evenly.
  * @param index negative for clients that entered before the page opened
  */
-export function requestAt(seen: Seen, name: string, index: number): JourneyView | undefined {
+export function requestAt(seen: Seen, name: string, index: number): RequestView | undefined {
   const present = recentRequests(seen, name)
   const lost = present.filter(({ end }) => end?.ok !== true)
   const fresh = present.filter(({ end }) => end?.ok === true)
@@ -70,7 +70,7 @@ export function requestAt(seen: Seen, name: string, index: number): JourneyView 
 }
 
 /** Right after new rules, the only answers are those by the old ones. */
-const earlierAnswers = ({ views, stage }: Seen, name: string): readonly JourneyView[] =>
-  (views.serviceRequests?.journeys ?? [])
+const earlierAnswers = ({ views, stage }: Seen, name: string): readonly RequestView[] =>
+  (views.serviceRequests?.latest ?? [])
     .filter(({ service, end, to }) => service === name && end?.ok && stage.hosts[to?.node ?? '']?.up)
     .slice(-1)

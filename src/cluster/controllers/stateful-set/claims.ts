@@ -58,7 +58,7 @@ export function* createClaims(set: StatefulSet, pod: string): Task<string | null
 }
 
 /** The owner whose deletion deletes the claim, too: a surplus Pod, the whole set, or none. */
-function heirOf(set: StatefulSet, pod: Pod): KubeObject | null {
+function desiredClaimOwner(set: StatefulSet, pod: Pod): KubeObject | null {
   const { whenScaled, whenDeleted } = set.spec.persistentVolumeClaimRetentionPolicy ?? {}
   const first = set.spec.ordinals?.start ?? 0
   const ordinal = ordinalOf(set, pod) ?? first
@@ -70,7 +70,7 @@ function heirOf(set: StatefulSet, pod: Pod): KubeObject | null {
 /** Before a Pod is deleted, its claims need the right owner, which decides if they are deleted, too. */
 export function* keepOwners(set: StatefulSet, pods: readonly Pod[]): Task<string | null> {
   for (const pod of templatesOf(set).length === 0 ? [] : pods) {
-    const heir = heirOf(set, pod)
+    const owner = desiredClaimOwner(set, pod)
     for (const template of templatesOf(set)) {
       const key = keyOf(set.metadata.namespace, nameOf(template, pod.metadata.name))
       const claim: PersistentVolumeClaim | undefined = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, key)
@@ -79,12 +79,12 @@ export function* keepOwners(set: StatefulSet, pods: readonly Pod[]): Task<string
       const isOurs = ({ uid }: OwnerReference): boolean =>
         uid === set.metadata.uid || uid === pod.metadata.uid
       const others = before.filter((reference) => !isOurs(reference))
-      const after = heir === null ? others : [...others, controllerRef(heir)]
+      const after = owner === null ? others : [...others, controllerRef(owner)]
       if (deepEqual(before, after)) continue
       yield* explain({
         did: 'set-claim-owner',
         claim: key,
-        ...(heir === null ? {} : { owner: heir.metadata.name }),
+        ...(owner === null ? {} : { owner: owner.metadata.name }),
       })
       const metadata = { ...claim.metadata, ownerReferences: after }
       const written = yield* api.update(PERSISTENT_VOLUME_CLAIMS, { ...claim, metadata })

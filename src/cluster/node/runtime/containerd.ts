@@ -50,7 +50,6 @@ import {
   writeVolume,
 } from './programs/exec.ts'
 import { mountDirectory } from './programs/host-path.ts'
-import { lastWordsOf } from './programs/last-words.ts'
 import type { NodeFilesMessage } from './programs/node-disk.ts'
 import {
   diskOf,
@@ -70,6 +69,7 @@ import {
   rearmPrograms,
   sendSignal,
 } from './programs/runner.ts'
+import { terminationMessageOf } from './programs/termination-message.ts'
 import { publish } from './publish.ts'
 import { forgetVolumes } from './record-store.ts'
 import type { ContainerdConfig, ContainerdState } from './runtime-state.ts'
@@ -396,7 +396,12 @@ function endPull(state: ContainerdState, message: PulledMessage, context: Contex
 }
 
 function endProcess(state: ContainerdState, message: ExitMessage, context: Context): void {
-  const ended = processEnds(state, message, (record) => lastWordsOf(state, record, context.now), context)
+  const ended = processEnds(
+    state,
+    message,
+    (record) => terminationMessageOf(state, record, context.now),
+    context,
+  )
   if (ended === null) return
   endProgramsOf(state, message.container, context)
   endComponent(ended.status.image, state.disk, context)

@@ -117,11 +117,11 @@ export function noteEnd(
   return null
 }
 
-/** @param lastWords the process's termination message */
+/** @param terminationMessage reads the file that the process has left at `terminationMessagePath` */
 export function processEnds(
   state: ShimState,
   { container: id, at }: ExitMessage,
-  lastWords: (record: ContainerRecord) => string,
+  terminationMessage: (record: ContainerRecord) => string,
   context: Context,
 ): { readonly podUid: string; readonly status: ContainerStatus; readonly waiting: readonly Token[] } | null {
   const record = state.disk.containers.get(id)
@@ -136,7 +136,7 @@ export function processEnds(
     finishedAt: at,
     exitCode,
     reason: known !== '' ? known : exitCode === 0 ? 'Completed' : 'Error',
-    message: lastWords(record),
+    message: terminationMessage(record),
   }
   state.disk.containers.set(id, deepFreeze({ ...record, status }))
   traceExit(state, status, killed, context)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
-import { journeyOf } from '../../../session/packets/journey.ts'
+import { packetPathOf } from '../../../session/packets/packet-path.ts'
 import { parseScenario } from '../../../session/scenarios/scenario-file.ts'
 import { Session } from '../../../session/session.ts'
 import { worldFor } from '../../../session/world.ts'
@@ -37,16 +37,16 @@ test('steps stand at successive hops, also of one event, and show no later hop',
   const session = new Session({ scenario, seed: 1, world: worldFor(scenario, 1, lazyCode) })
   const lesson = new Lesson(session)
   expect(lesson.view()?.packet).toBeNull()
-  const journeys = milestones.map((_, index) => {
+  const paths = milestones.map((_, index) => {
     lesson.goTo(index + 2)
-    return journeyOf(session, lesson.view()!.packet!)!
+    return packetPathOf(session, lesson.view()!.packet!)!
   })
-  expect(journeys.map(({ hops }) => hops.at(-1)?.place)).toMatchObject([
+  expect(paths.map(({ hops }) => hops.at(-1)?.place)).toMatchObject([
     { kind: 'nat', machine: 'node-1' },
     { kind: 'routes', machine: 'node-1' },
     { kind: 'routes', machine: 'node-2' },
     { kind: 'pod', machine: 'node-2' },
   ])
-  const steps = journeys.flatMap((journey) => journey.steps)
+  const steps = paths.flatMap((path) => path.steps)
   expect(steps.slice(1).map(({ from }) => from)).toEqual(steps.slice(0, -1).map(({ to }) => to))
 })

@@ -78,7 +78,7 @@ test('clients of a Service are sent away again', () => {
         whole: { from: 0, length: 1, columns: [] },
       },
     },
-    journeys: [],
+    latest: [],
   }
   const actions = suggestedActions({ kind: 'object', key: 'services/shop/web' }, stage, [], serviceRequests)
   expect(actions).toEqual([{ name: 'stopRequests', does: { serviceRequests: 'shop/web', stop: true } }])

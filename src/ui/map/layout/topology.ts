@@ -261,7 +261,7 @@ function servicesIn(view: View, chosen: string | null): readonly string[] {
 
 /** The machine through which the current requests enter. Null: there are none, or they enter everywhere. */
 function entranceIn({ views }: View): string | null {
-  const entrances = new Set((views.serviceRequests?.journeys ?? []).map(({ entrance }) => entrance))
+  const entrances = new Set((views.serviceRequests?.latest ?? []).map(({ entrance }) => entrance))
   const [only = null] = entrances
   return entrances.size === 1 ? only : null
 }

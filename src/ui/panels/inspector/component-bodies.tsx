@@ -32,11 +32,11 @@ export function MemberBody({ inspection: { member, log } }: Of<'member'>) {
     : [[texts.state, texts.down], ...onDisk]
   return (
     <>
-      <p className="look-about">{texts.about.etcd}</p>
+      <p className="inspector-about">{texts.about.etcd}</p>
       <Facts facts={facts} />
-      {!member.up && <p className="look-empty">{texts.onlyDisk}</p>}
+      {!member.up && <p className="inspector-empty">{texts.onlyDisk}</p>}
       <Section title={texts.log}>
-        {log.length === 0 ? <p className="look-empty">{texts.logEmpty}</p> : <LogTable log={log} />}
+        {log.length === 0 ? <p className="inspector-empty">{texts.logEmpty}</p> : <LogTable log={log} />}
       </Section>
     </>
   )
@@ -45,8 +45,8 @@ export function MemberBody({ inspection: { member, log } }: Of<'member'>) {
 function LogTable({ log }: Pick<Of<'member'>['inspection'], 'log'>) {
   const texts = useLateTexts().inspector
   return (
-    <div className="look-wide">
-      <table className="look-log">
+    <div className="inspector-wide">
+      <table className="inspector-log">
         <thead>
           <tr>
             <th scope="col">{texts.logIndex}</th>
@@ -64,7 +64,7 @@ function LogTable({ log }: Pick<Of<'member'>['inspection'], 'log'>) {
                 {seq > 0 ? (
                   <button
                     type="button"
-                    className="look-link mono"
+                    className="inspector-link mono"
                     onClick={() => select({ kind: 'event', seq })}
                   >
                     {label || texts.logNoOp}
@@ -113,11 +113,11 @@ export function ProcessBody({ inspection: { process, watches, recent } }: Of<'pr
     ])
   return (
     <>
-      <p className="look-about">{aboutOf(process.kind, texts.about)}</p>
+      <p className="inspector-about">{aboutOf(process.kind, texts.about)}</p>
       <Facts facts={facts} />
       <Section title={texts.watches}>
         {watches.length === 0 ? (
-          <p className="look-empty">{texts.noWatches}</p>
+          <p className="inspector-empty">{texts.noWatches}</p>
         ) : (
           <Watches of={process.id} watches={watches} />
         )}
@@ -134,7 +134,7 @@ function Watches({ of, watches }: WatchesProps) {
   const texts = useLateTexts().inspector
   const serves = watches.every(({ server }) => server === of)
   return (
-    <table className="look-log">
+    <table className="inspector-log">
       <thead>
         <tr>
           <th scope="col">{texts.resource}</th>
@@ -170,7 +170,7 @@ export const LinkBody = ({ inspection }: Of<'link'>) => <Recent recent={inspecti
 
 function SubjectLink({ text, onClick }: { readonly text: string; readonly onClick: () => void }) {
   return (
-    <button type="button" className="look-link" onClick={onClick}>
+    <button type="button" className="inspector-link" onClick={onClick}>
       {text}
     </button>
   )
@@ -201,8 +201,8 @@ export function HostBody({ inspection: { host, processes, disk } }: Of<'host'>) 
       <Facts facts={facts} />
       {disk !== null && <DiskUse node={host.name} disk={disk} />}
       <Section title={texts.processes}>
-        {processes.length === 0 && <p className="look-empty">{texts.noProcesses}</p>}
-        <ul className="look-items">
+        {processes.length === 0 && <p className="inspector-empty">{texts.noProcesses}</p>}
+        <ul className="inspector-items">
           {processes.map((process) => (
             <li key={process.id}>
               <SubjectLink
@@ -215,21 +215,21 @@ export function HostBody({ inspection: { host, processes, disk } }: Of<'host'>) 
                   )
                 }
               />{' '}
-              <span className="look-row-way">{stateOf(process, texts)}</span>
+              <span className="inspector-row-way">{stateOf(process, texts)}</span>
             </li>
           ))}
         </ul>
       </Section>
       {node !== undefined && (
         <Section title={texts.podsHere(here.length, node.podCapacity)}>
-          <ul className="look-items">
+          <ul className="inspector-items">
             {here.map((pod) => (
               <li key={pod.uid}>
                 <SubjectLink
                   text={`${pod.namespace}/${pod.name}`}
                   onClick={() => select({ kind: 'pod', uid: pod.uid })}
                 />{' '}
-                <span className="look-row-way">{pod.status}</span>
+                <span className="inspector-row-way">{pod.status}</span>
               </li>
             ))}
           </ul>

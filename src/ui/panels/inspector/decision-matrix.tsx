@@ -17,13 +17,13 @@ export function DecisionMatrix(props: { readonly decision: DecisionView }) {
   const nodes = decision.nodes.map(({ node }) => node)
   const feasible = decision.nodes.filter((node) => node.feasible).length
   return (
-    <div className="look-decision">
-      <p className="look-sub">
+    <div className="inspector-decision">
+      <p className="inspector-sub">
         <span className="mono">{decision.pod}</span> · {texts.attempt(decision.attempt)} ·{' '}
         {texts.feasible(feasible, nodes.length + decision.omitted)}
       </p>
-      <div className="look-wide">
-        <table className="look-matrix">
+      <div className="inspector-wide">
+        <table className="inspector-matrix">
           <thead>
             <tr>
               <th scope="col">{texts.plugin}</th>
@@ -44,10 +44,10 @@ export function DecisionMatrix(props: { readonly decision: DecisionView }) {
           <ScoreRows table={table} decision={decision} isCovered={isCovered} />
         </table>
       </div>
-      {decision.omitted > 0 && <p className="look-empty">{texts.omitted(decision.omitted)}</p>}
-      {isCovered && <p className="look-covered">{texts.covered}</p>}
+      {decision.omitted > 0 && <p className="inspector-empty">{texts.omitted(decision.omitted)}</p>}
+      {isCovered && <p className="inspector-covered">{texts.covered}</p>}
       {!isCovered && decision.chosen === null && (
-        <p className="look-refusal">
+        <p className="inspector-refusal">
           {texts.noneChosen}: <span className="mono">{decision.message}</span>
         </p>
       )}
@@ -61,7 +61,7 @@ const pluginName = (plugin: string): ReactNode => breakable(plugin.split(/(?<=[a
 
 function GroupRow({ title, columns }: { readonly title: string; readonly columns: number }) {
   return (
-    <tr className="look-matrix-group">
+    <tr className="inspector-matrix-group">
       <th scope="colgroup" colSpan={columns + 1}>
         {title}
       </th>
@@ -123,7 +123,7 @@ function ScoreRows({ table, decision, isCovered }: ScoreRowsProps) {
       {table.scores.map(({ plugin, weight, cells }) => (
         <tr key={plugin}>
           <th scope="row">
-            {pluginName(plugin)} <span className="look-weight">{texts.weight(weight)}</span>
+            {pluginName(plugin)} <span className="inspector-weight">{texts.weight(weight)}</span>
           </th>
           {cells.map((cell, column) => (
             <td
@@ -145,14 +145,14 @@ function ScoreRows({ table, decision, isCovered }: ScoreRowsProps) {
 function Totals({ decision, isCovered }: Omit<ScoreRowsProps, 'table'>) {
   const texts = useLateTexts().inspector
   return (
-    <tr className="look-matrix-total">
+    <tr className="inspector-matrix-total">
       <th scope="row">{texts.total}</th>
       {decision.nodes.map(({ node, total }) => {
         const isChosen = !isCovered && node === decision.chosen
         return (
           <td key={node} data-chosen={isChosen || undefined}>
             {isCovered ? '··' : (total ?? '–')}
-            {isChosen && <span className="look-chosen">★ {texts.chosen}</span>}
+            {isChosen && <span className="inspector-chosen">★ {texts.chosen}</span>}
           </td>
         )
       })}
@@ -164,12 +164,12 @@ function Reasons({ table }: { readonly table: DecisionTable }) {
   const texts = useLateTexts().inspector
   if (table.reasons.length === 0) return null
   return (
-    <div className="look-reasons">
+    <div className="inspector-reasons">
       <h4>{texts.reasons}</h4>
       <ul>
         {table.reasons.map(({ node, plugin, reason }) => (
           <li key={node}>
-            <strong>{node}</strong> <span className="look-weight">{plugin}</span>
+            <strong>{node}</strong> <span className="inspector-weight">{plugin}</span>
             <br />
             <span className="mono">{reason}</span>
           </li>

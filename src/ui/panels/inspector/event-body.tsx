@@ -20,7 +20,7 @@ export function EventBody({ inspection }: { readonly inspection: EventInspection
   const { object } = row
   return (
     <>
-      <div className="look-actions">
+      <div className="inspector-actions">
         <MomentButton title={texts.goToMoment} onClick={() => goToEvent(row.seq)} />
         {object !== null && (
           <MomentButton title={texts.openObject} onClick={() => select({ kind: 'object', key: object })} />
@@ -64,18 +64,18 @@ function Refusal({ refused: { said, reason, rule } }: { readonly refused: Refuse
   return (
     <>
       <Section title={texts.reason}>
-        <p className="look-reason">
+        <p className="inspector-reason">
           <Sentence text={translated(reason)} />
         </p>
-        <p className="look-reason">
+        <p className="inspector-reason">
           <Sentence text={translated(rule)} />
         </p>
       </Section>
       <Section title={texts.itsAnswer}>
         {said === '' ? (
-          <p className="look-empty">{texts.saidNothing}</p>
+          <p className="inspector-empty">{texts.saidNothing}</p>
         ) : (
-          <pre className="look-said mono">{said}</pre>
+          <pre className="inspector-said mono">{said}</pre>
         )}
       </Section>
     </>
@@ -106,7 +106,7 @@ function WhyList({ why, whyIsCut }: Pick<EventInspection, 'why' | 'whyIsCut'>) {
     <div ref={place}>
       <Section title={texts.why} note={texts.whyHint}>
         <RowList rows={why} empty={whyIsCut ? texts.whyCut : texts.whyRoot} label={texts.why} />
-        {whyIsCut && why.length > 0 && <p className="look-empty">{texts.whyCut}</p>}
+        {whyIsCut && why.length > 0 && <p className="inspector-empty">{texts.whyCut}</p>}
       </Section>
     </div>
   )
@@ -132,7 +132,7 @@ function Payload({ title, value, empty, isCollapsed }: PayloadProps) {
       {isThere(value) ? (
         <ValueTree value={value} label={title} collapsed={COLLAPSED} />
       ) : (
-        <p className="look-empty">{empty}</p>
+        <p className="inspector-empty">{empty}</p>
       )}
     </Section>
   )
@@ -151,20 +151,20 @@ function Phases({ phases, isRead }: PhasesProps) {
   const names = isRead ? { ...texts.phaseNames, storage: texts.storageRead } : texts.phaseNames
   const words = { passed: texts.passed, refused: texts.refused, 'not-reached': texts.notReached }
   return (
-    <ol className="look-phases">
+    <ol className="inspector-phases">
       {phaseLines(phases).map(({ phase, state, notes }) => (
         <li key={phase} data-state={state}>
-          <span className="look-phase-mark" aria-hidden="true">
+          <span className="inspector-phase-mark" aria-hidden="true">
             {{ passed: '✓', refused: '✕', 'not-reached': '' }[state]}
           </span>
           <div>
-            <span className="look-phase-name mono">{phase}</span>{' '}
-            {isPhaseName(phase) && <span className="look-phase-gloss">{names[phase]}</span>}
-            <span className={state === 'passed' ? 'visually-hidden' : 'look-phase-state'}>
+            <span className="inspector-phase-name mono">{phase}</span>{' '}
+            {isPhaseName(phase) && <span className="inspector-phase-gloss">{names[phase]}</span>}
+            <span className={state === 'passed' ? 'visually-hidden' : 'inspector-phase-state'}>
               {words[state]}
             </span>
             {notes.map((note) => (
-              <p key={note} className="look-phase-note">
+              <p key={note} className="inspector-phase-note">
                 {note}
               </p>
             ))}

@@ -36,14 +36,14 @@ function Selected({ subject }: { readonly subject: Subject }) {
   const shown = isCurrent ? inspection : null
   useWhy(shown)
   return (
-    <div className="look" aria-busy={!isCurrent}>
+    <div className="inspector" aria-busy={!isCurrent}>
       <Heading subject={subject} inspection={shown} pod={pod} />
       {error !== null && isCurrent && (
-        <p className="look-refusal" role="alert">
+        <p className="inspector-refusal" role="alert">
           {texts.failed(error)}
         </p>
       )}
-      {!isCurrent && <p className="look-empty">{texts.loading}</p>}
+      {!isCurrent && <p className="inspector-empty">{texts.loading}</p>}
       {pod !== undefined && <PodBody pod={pod} />}
       {shown !== null && <Body inspection={shown} isPod={pod !== undefined} />}
     </div>
@@ -76,16 +76,16 @@ function Heading({ subject, inspection, pod }: HeadingProps) {
   const way = useWayOf()
   const [title, sub] = headingOf(subject, inspection, row === null ? null : { ...row, way: way(row) }, pod)
   return (
-    <header className="look-heading">
-      <p className="look-kind">{pod !== undefined ? texts.kinds.pod : texts.kinds[subject.kind]}</p>
+    <header className="inspector-heading">
+      <p className="inspector-kind">{pod !== undefined ? texts.kinds.pod : texts.kinds[subject.kind]}</p>
       <h2>{title}</h2>
-      {sub !== '' && <p className="look-sub mono">{sub}</p>}
+      {sub !== '' && <p className="inspector-sub mono">{sub}</p>}
       {row !== null && (
-        <p className="look-sub">
+        <p className="inspector-sub">
           {texts.moment(moment(row.at))}
           {row.deliveredAt !== null && ` · ${texts.arrives(moment(row.deliveredAt))}`}
           {!row.ok && (
-            <span className="look-refusal">
+            <span className="inspector-refusal">
               {' '}
               · <span aria-hidden="true">✕</span> {texts.lost}
             </span>
@@ -140,14 +140,14 @@ function Body({ inspection, isPod }: { readonly inspection: Inspection; readonly
       return <LinkBody inspection={inspection} />
     case 'absent':
       return isPod ? null : (
-        <div className="look-empty">
+        <div className="inspector-empty">
           <p>{texts.absent}</p>
           <p>{texts.absentHint}</p>
         </div>
       )
     case 'dropped':
       return (
-        <div className="look-empty">
+        <div className="inspector-empty">
           <p>{texts.dropped}</p>
           <p>{texts.droppedHint}</p>
         </div>

@@ -44,7 +44,7 @@ export function ObjectBody({ inspection }: { readonly inspection: ObjectInspecti
             changedTitle={texts.changedTitle}
           />
         ) : (
-          <p className="look-empty">{texts.gone}</p>
+          <p className="inspector-empty">{texts.gone}</p>
         )}
       </Section>
       {decisions.length > 0 && (
@@ -67,14 +67,16 @@ const CHANGES_LISTED = 12
 function Changes({ changes }: { readonly changes: readonly FieldChange[] }) {
   const texts = useLateTexts().inspector
   const [first] = changes
-  if (first === undefined) return <p className="look-empty">{texts.noChanges}</p>
+  if (first === undefined) return <p className="inspector-empty">{texts.noChanges}</p>
   if (first.path === '')
-    return <p className="look-empty">{first.after === undefined ? texts.deletedWhole : texts.createdWhole}</p>
+    return (
+      <p className="inspector-empty">{first.after === undefined ? texts.deletedWhole : texts.createdWhole}</p>
+    )
   return (
-    <ul className="look-changes">
+    <ul className="inspector-changes">
       {changes.slice(0, CHANGES_LISTED).map(({ path, before, after }) => (
         <li key={path}>
-          <span className="look-path mono">{path.startsWith('/') ? dottedPath(path) : path}</span>
+          <span className="inspector-path mono">{path.startsWith('/') ? dottedPath(path) : path}</span>
           <span className="mono">
             {before !== undefined && (
               <del>
@@ -92,7 +94,9 @@ function Changes({ changes }: { readonly changes: readonly FieldChange[] }) {
           </span>
         </li>
       ))}
-      {changes.length > CHANGES_LISTED && <li className="look-empty">+{changes.length - CHANGES_LISTED}</li>}
+      {changes.length > CHANGES_LISTED && (
+        <li className="inspector-empty">+{changes.length - CHANGES_LISTED}</li>
+      )}
     </ul>
   )
 }
@@ -106,21 +110,21 @@ interface VersionsProps {
 function Versions({ objectKey, versions, current }: VersionsProps) {
   const texts = useLateTexts().inspector
   const moment = useMoment()
-  if (versions.length === 0) return <p className="look-empty">{texts.noVersions}</p>
+  if (versions.length === 0) return <p className="inspector-empty">{texts.noVersions}</p>
   return (
-    <ol className="look-versions" aria-label={texts.versions}>
+    <ol className="inspector-versions" aria-label={texts.versions}>
       {versions.toReversed().map((version) => (
         <li key={version.revision} aria-current={version === current ? 'true' : undefined}>
           <button
             type="button"
-            className="look-row"
+            className="inspector-row"
             onClick={() => goToMoment(version.seq, { kind: 'object', key: objectKey })}
           >
-            <span className="look-row-time mono">{moment(version.at)}</span>
-            <span className="look-row-label">
+            <span className="inspector-row-time mono">{moment(version.at)}</span>
+            <span className="inspector-row-label">
               {texts.version(version.revision)} · {version.verb}
             </span>
-            <span className="look-row-way">{version.writer}</span>
+            <span className="inspector-row-way">{version.writer}</span>
           </button>
         </li>
       ))}

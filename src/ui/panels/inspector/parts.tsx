@@ -17,12 +17,12 @@ interface SectionProps {
 
 export function Section({ title, note, isCollapsed = false, children }: SectionProps) {
   return (
-    <details className="look-section" open={!isCollapsed}>
+    <details className="inspector-section" open={!isCollapsed}>
       <summary>
         <h3>{title}</h3>
-        {note !== undefined && <span className="look-note">{note}</span>}
+        {note !== undefined && <span className="inspector-note">{note}</span>}
       </summary>
-      <div className="look-section-body">{children}</div>
+      <div className="inspector-section-body">{children}</div>
     </details>
   )
 }
@@ -31,7 +31,7 @@ export type Fact = readonly [name: string, value: ReactNode]
 
 export function Facts({ facts }: { readonly facts: readonly Fact[] }) {
   return (
-    <dl className="look-facts">
+    <dl className="inspector-facts">
       {facts.map(([name, value]) => (
         <div key={name}>
           <dt>{name}</dt>
@@ -49,9 +49,9 @@ interface RowListProps {
 }
 
 export function RowList({ rows, empty, label }: RowListProps) {
-  if (rows.length === 0) return <p className="look-empty">{empty}</p>
+  if (rows.length === 0) return <p className="inspector-empty">{empty}</p>
   return (
-    <ol className="look-rows" aria-label={label}>
+    <ol className="inspector-rows" aria-label={label}>
       {rows.map((row) => (
         <li key={row.seq}>
           <RowButton row={row} />
@@ -69,19 +69,19 @@ function RowButton(props: { readonly row: Row }) {
   return (
     <button
       type="button"
-      className="look-row"
+      className="inspector-row"
       data-emphasis={emphasis}
       data-ok={row.ok}
       onClick={() => goToEvent(row.seq)}
       onPointerEnter={() => hover({ kind: 'event', seq: row.seq })}
       onPointerLeave={() => hover(null)}
     >
-      <span className="look-row-time mono">{moment(row.at)}</span>
-      <span className="look-row-label">
+      <span className="inspector-row-time mono">{moment(row.at)}</span>
+      <span className="inspector-row-label">
         {!row.ok && <span aria-hidden="true">✕ </span>}
         {row.label}
       </span>
-      <span className="look-row-way">
+      <span className="inspector-row-way">
         {wayOf(row)}
         {row.detail !== '' && ` · ${row.detail}`}
       </span>
@@ -95,7 +95,7 @@ interface MomentButtonProps {
 }
 
 export const MomentButton = ({ title, onClick }: MomentButtonProps) => (
-  <button type="button" className="look-button" onClick={onClick}>
+  <button type="button" className="inspector-button" onClick={onClick}>
     {title}
   </button>
 )

@@ -17,8 +17,8 @@ const isGap = (pod: PodView): boolean => {
 export function PodBody({ pod }: { readonly pod: PodView }) {
   const texts = useLateTexts().inspector
   return (
-    <div className="look-pod">
-      <section className="look-card" data-absent={!pod.recorded || undefined} aria-label={texts.record}>
+    <div className="inspector-pod">
+      <section className="inspector-card" data-absent={!pod.recorded || undefined} aria-label={texts.record}>
         <h3>{texts.record}</h3>
         {pod.recorded ? (
           <Facts
@@ -32,14 +32,14 @@ export function PodBody({ pod }: { readonly pod: PodView }) {
             ]}
           />
         ) : (
-          <p className="look-empty">{texts.recordGone}</p>
+          <p className="inspector-empty">{texts.recordGone}</p>
         )}
-        {pod.deleting && <p className="look-refusal">{texts.deleting}</p>}
+        {pod.deleting && <p className="inspector-refusal">{texts.deleting}</p>}
       </section>
       <Reality pod={pod} />
       <PodContents pod={pod} />
       {isGap(pod) && (
-        <p className="look-gap">
+        <p className="inspector-gap">
           <span aria-hidden="true">≠</span> {texts.gap}
         </p>
       )}
@@ -54,16 +54,16 @@ function Reality({ pod }: { readonly pod: PodView }) {
     ({ stage }) => pod.phase === 'Running' && stage.hosts[pod.node ?? '']?.up === false,
   )
   return (
-    <section className="look-card" data-absent={!isThere || undefined} aria-label={texts.reality}>
+    <section className="inspector-card" data-absent={!isThere || undefined} aria-label={texts.reality}>
       <h3>{texts.reality}</h3>
-      {!isThere && <p className="look-empty">{pod.ended ? texts.ended : texts.sandbox.absent}</p>}
+      {!isThere && <p className="inspector-empty">{pod.ended ? texts.ended : texts.sandbox.absent}</p>}
       {isThere && (
-        <div className="look-sandbox">
+        <div className="inspector-sandbox">
           <p>
             <strong>{texts.sandbox[pod.sandbox]}</strong>
           </p>
-          <p className="look-empty">{texts.sandboxOwns}</p>
-          <ul className="look-namespaces">
+          <p className="inspector-empty">{texts.sandboxOwns}</p>
+          <ul className="inspector-namespaces">
             <li data-on={pod.sandbox === 'networked' || undefined}>
               <code>net</code> {texts.namespaces.net} · {pod.sandboxIp ?? texts.noNetwork}
             </li>
@@ -77,7 +77,7 @@ function Reality({ pod }: { readonly pod: PodView }) {
         </div>
       )}
       {pod.containers.length > 0 && (
-        <ul className="look-containers">
+        <ul className="inspector-containers">
           {pod.containers.map((container) => (
             <Container key={container.name} container={container} hasLostPower={hasLostPower} />
           ))}
@@ -108,15 +108,15 @@ function Container({ container, hasLostPower }: ContainerProps) {
   return (
     <li data-state={state}>
       <p>
-        <span className="look-container-mark" aria-hidden="true">
+        <span className="inspector-container-mark" aria-hidden="true">
           {marks[state]}
         </span>{' '}
         <strong>{name}</strong> · {hasLostPower ? texts.endedByPower : texts.containerStates[state]}
         {exitCode !== null && ` · ${texts.exitCode(exitCode)}`}
         {restarts > 0 && ` · ${texts.restarts(restarts)}`}
       </p>
-      <p className="look-row-way mono">{image}</p>
-      {joined && <p className="look-empty">{texts.joins}</p>}
+      <p className="inspector-row-way mono">{image}</p>
+      {joined && <p className="inspector-empty">{texts.joins}</p>}
     </li>
   )
 }

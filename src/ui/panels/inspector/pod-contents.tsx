@@ -16,14 +16,14 @@ export function PodContents({ pod }: { readonly pod: PodView }) {
   const own = contents?.pods[pod.uid]
   if (contents === undefined || own === undefined) return null
   return (
-    <section className="look-card look-contents" aria-label={texts.title}>
+    <section className="inspector-card inspector-contents" aria-label={texts.title}>
       <h3>{texts.title}</h3>
-      <div className="look-place is-pod">
+      <div className="inspector-place is-pod">
         <p>
           <strong>{podKind}</strong>
         </p>
         {Object.entries(own.containers).map(([name, { settings, files }]) => (
-          <div key={name} className="look-place is-container">
+          <div key={name} className="inspector-place is-container">
             <p>
               <strong>{name}</strong> {texts.container}
             </p>
@@ -37,7 +37,7 @@ export function PodContents({ pod }: { readonly pod: PodView }) {
         ))}
         {own.volumes.map(({ name, path, files }) =>
           files === null ? null : (
-            <div key={name} className="look-place is-volume">
+            <div key={name} className="inspector-place is-volume">
               <p>
                 <strong>{texts.emptyDir}</strong> {name}
               </p>
@@ -62,7 +62,7 @@ function Outside({ volume, contents }: { readonly volume: PodVolumeView; readonl
   )
   const bound = contents.volumes.find(({ key }) => key === claim?.volume)
   return (
-    <div className="look-place is-volume is-outside">
+    <div className="inspector-place is-volume is-outside">
       <p>
         <strong>{disk === undefined ? volume.name : texts.onNode(disk.node)}</strong>
       </p>

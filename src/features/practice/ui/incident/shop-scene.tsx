@@ -3,7 +3,7 @@
 
 import './shop-scene.css'
 import { useEffect, useRef } from 'react'
-import type { JourneyView } from '../../../../session/protocol/views.ts'
+import type { RequestView } from '../../../../session/protocol/views.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { recentRequests } from '../../../../ui/service-requests/recent-requests.ts'
 import { useView } from '../../../../ui/store/view.ts'
@@ -101,7 +101,7 @@ function People({ service }: { readonly service: string }) {
     const fateOf = (index: number): boolean | null => {
       const known = fates.get(index)
       if (known !== undefined) return known
-      const present: readonly JourneyView[] = recentRequests(useView.getState(), service)
+      const present: readonly RequestView[] = recentRequests(useView.getState(), service)
       const fate = present.at(index % Math.max(1, present.length))?.end?.ok ?? null
       if (fate !== null) fates.set(index, fate)
       return fate

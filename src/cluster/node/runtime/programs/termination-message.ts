@@ -8,7 +8,11 @@ import { filesOf } from './container-system.ts'
 /** The kubelet reads no more of it. */
 const MAX_TEXT = 4096
 
-export function lastWordsOf(state: ContainerdState, container: ContainerRecord, now: Micros): string {
+export function terminationMessageOf(
+  state: ContainerdState,
+  container: ContainerRecord,
+  now: Micros,
+): string {
   // Without any files written by programs, there is nothing to look up.
   if (state.disk.programs?.files.has(container.status.id) !== true) return ''
   const path = container.config?.terminationMessagePath ?? TERMINATION_LOG

@@ -1,27 +1,27 @@
-// The journey that the Packet view shows, and the reader's step in it. The picture and the column both read it.
+// The path that the Packet view shows, and the reader's step in it. The picture and the column both read it.
 
 import { useEffect, useRef, useState } from 'react'
 import { create } from 'zustand'
-import type { PacketJourney, RequestSummary } from '../../session/protocol/views.ts'
+import type { PacketPath, RequestSummary } from '../../session/protocol/views.ts'
 import { call } from '../store/host.ts'
 import { usePacketChoice } from '../store/packet-choice.ts'
 import { useAnswer } from '../store/use-answer.ts'
 import { followed, useView } from '../store/view.ts'
 
-interface JourneyState {
+interface PacketPathState {
   /** Null until the host has answered. */
   readonly requests: readonly RequestSummary[] | null
   /** Undefined until the host has answered. Null: no machine has seen the request. */
-  readonly journey: PacketJourney | null | undefined
+  readonly path: PacketPath | null | undefined
   /** The index of the step. */
   readonly step: number
   /** The envelope's way to this step, in milliseconds of the screen. Null: it stands there at once. */
   readonly travel: { readonly since: number; readonly millis: number } | null
 }
 
-export const useJourney = create<JourneyState>(() => ({
+export const usePacketPath = create<PacketPathState>(() => ({
   requests: null,
-  journey: undefined,
+  path: undefined,
   step: 0,
   travel: null,
 }))
@@ -32,24 +32,23 @@ const ARRIVAL_MILLIS = 800
 
 /** Only a single step forward is animated. */
 export function goToStep(step: number): void {
-  const { journey, step: before } = useJourney.getState()
-  const { from = 0, to = 0 } = journey?.steps[step] ?? {}
+  const { path, step: before } = usePacketPath.getState()
+  const { from = 0, to = 0 } = path?.steps[step] ?? {}
   const moves = step === before + 1 && !window.matchMedia('(prefers-reduced-motion: reduce)').matches
   const millis = Math.min(TRAVEL_MILLIS.most, TRAVEL_MILLIS.least + TRAVEL_MILLIS.perHop * (to - from))
-  useJourney.setState({ step, travel: moves ? { since: performance.now(), millis } : null })
+  usePacketPath.setState({ step, travel: moves ? { since: performance.now(), millis } : null })
 }
 
 /** The same request keeps the envelope's place. Another one begins at its start, and a lost visitor where it was lost. */
-function show(journey: PacketJourney | null, startsAtEnd: boolean): void {
-  const before = useJourney.getState()
-  const kept =
-    before.journey?.request === journey?.request ? before.journey?.steps[before.step]?.to : undefined
+function show(path: PacketPath | null, startsAtEnd: boolean): void {
+  const before = usePacketPath.getState()
+  const kept = before.path?.request === path?.request ? before.path?.steps[before.step]?.to : undefined
   const hop = kept ?? (startsAtEnd ? Number.POSITIVE_INFINITY : 0)
   const lesson = followed(useView.getState())
-  const isMoving = lesson?.phase === 'moving' && journey?.steps[0]?.from !== journey?.steps[0]?.to
-  useJourney.setState({
-    journey,
-    step: Math.max(0, journey?.steps.findLastIndex(({ to }) => to <= hop) ?? 0),
+  const isMoving = lesson?.phase === 'moving' && path?.steps[0]?.from !== path?.steps[0]?.to
+  usePacketPath.setState({
+    path,
+    step: Math.max(0, path?.steps.findLastIndex(({ to }) => to <= hop) ?? 0),
     travel: isMoving ? { since: performance.now(), millis: lesson.motion.millis - ARRIVAL_MILLIS } : null,
   })
 }
@@ -74,7 +73,7 @@ function useChosenRequest(): RequestSummary | null {
     const chosen = choose() ?? requests[0] ?? null
     newestOwn.current = own?.seq
     usePacketChoice.setState({ choice: chosen })
-    useJourney.setState({ requests })
+    usePacketPath.setState({ requests })
   }, [requests, choice])
   return choice === 'lost' ? null : choice
 }
@@ -87,28 +86,28 @@ function useStable<T>(value: T): T {
 }
 
 /** Fills the store while the view is open: with the lesson's stop, or else with the chosen request. */
-export function useJourneySource(): void {
+export function usePacketPathSource(): void {
   const chosen = useChosenRequest()
   const stop = useView((view) => followed(view)?.packet ?? null)
   const isMoving = useView((view) => followed(view)?.phase === 'moving')
   const subject = useStable(stop ?? chosen)
   useEffect(() => {
-    if (subject === null) return useJourney.setState({ journey: undefined })
+    if (subject === null) return usePacketPath.setState({ path: undefined })
     const startsAtEnd = 'seq' in subject && subject.origin === 'other' && subject.outcome === 'lost'
     let isCurrent = true
-    void call('packetJourney', 'seq' in subject ? subject.seq : subject)
+    void call('packetPath', 'seq' in subject ? subject.seq : subject)
       .catch(() => null)
-      .then((journey) => isCurrent && show(journey, startsAtEnd))
+      .then((path) => isCurrent && show(path, startsAtEnd))
     return () => {
       isCurrent = false
     }
   }, [subject])
   useEffect(() => {
-    if (!isMoving) useJourney.setState({ travel: null })
+    if (!isMoving) usePacketPath.setState({ travel: null })
   }, [isMoving])
   useEffect(
     () => () => {
-      useJourney.setState(useJourney.getInitialState())
+      usePacketPath.setState(usePacketPath.getInitialState())
       usePacketChoice.setState(({ choice }) => ({ choice: choice === 'lost' ? choice : null }))
     },
     [],

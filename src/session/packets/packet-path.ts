@@ -1,8 +1,8 @@
-// One request's journey for the Packet view. The envelope passes every hop, but stops only where something is decided.
+// One request's path for the Packet view. The envelope passes every hop, but stops only where something is decided.
 
 import { machineRange } from '../../cluster/network/datapath/tables.ts'
 import { hopName, passageOf } from '../projections/passage-facts.ts'
-import type { HopRef, PacketJourney, PacketStep, PacketStop } from '../protocol/packet-view.ts'
+import type { HopRef, PacketPath, PacketStep, PacketStop } from '../protocol/packet-view.ts'
 import type { Session } from '../session.ts'
 import { silenceWords } from '../texts/packets/failures.ts'
 import { hopWords } from '../texts/packets/hops.ts'
@@ -16,8 +16,8 @@ import type { RequestOutcome } from './request-outcome.ts'
 import type { TracedHop } from './traced-hops.ts'
 import { traceRequest, untilFailure } from './traced-hops.ts'
 
-/** A lesson's journey ends at its stop, so that the picture gives nothing away. Null: no machine has seen the request. */
-export function journeyOf({ branch, length }: Session, of: number | PacketStop): PacketJourney | null {
+/** A lesson's path ends at its stop, so that the picture gives nothing away. Null: no machine has seen the request. */
+export function packetPathOf({ branch, length }: Session, of: number | PacketStop): PacketPath | null {
   const { recording } = branch
   const isWhole = typeof of === 'number'
   const request = isWhole ? of : (passageOf(recording.find(of.to.seq))?.request ?? 0)

@@ -1,8 +1,8 @@
-// Journeys of real requests in the lab: their steps, their ends, and the list from which the reader chooses.
+// Paths of real requests in the lab: their steps, their ends, and the list from which the reader chooses.
 import { beforeAll, beforeEach, expect, test } from 'vitest'
-import type { PacketJourney } from '../protocol/packet-view.ts'
+import type { PacketPath } from '../protocol/packet-view.ts'
 import { openPage } from '../testing/page.ts'
-import { journeyOf, recentRequests } from './packet-calls.ts'
+import { packetPathOf, recentRequests } from './packet-calls.ts'
 
 let page: Awaited<ReturnType<typeof openPage>>
 let start: number
@@ -14,20 +14,20 @@ const inject = (fault: string, target: string) => () => page.session.fault({ fau
 const DENY_ALL =
   'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: p}\nspec: {podSelector: {}}'
 
-/** Also checks what holds for every journey. */
-function follow(line: string, where = 'kubectl exec client -- '): PacketJourney {
+/** Also checks what holds for every path. */
+function follow(line: string, where = 'kubectl exec client -- '): PacketPath {
   run(`${where}${line}`)
-  const journey = journeyOf(
+  const path = packetPathOf(
     page.session,
     recentRequests(page.session).find(({ origin }) => origin === 'own')!.seq,
   )!
-  for (const { words } of journey.steps) expect(words.en.split(' ').length, words.en).toBeLessThanOrEqual(40)
-  for (const { place, machines } of journey.hops)
+  for (const { words } of path.steps) expect(words.en.split(' ').length, words.en).toBeLessThanOrEqual(40)
+  for (const { place, machines } of path.hops)
     if ('machine' in place) expect(machines).toContain(place.machine)
-  return journey
+  return path
 }
 
-const placesOf = ({ steps, hops }: PacketJourney, part?: string): readonly string[] =>
+const placesOf = ({ steps, hops }: PacketPath, part?: string): readonly string[] =>
   steps.filter((step) => part === undefined || step.part === part).map(({ to }) => hops[to]!.place.kind)
 
 beforeAll(async () => {
@@ -45,16 +45,16 @@ beforeAll(async () => {
 beforeEach(() => void page.session.goTo(start))
 
 test('a request goes through DNS to a Pod on another node, and back', () => {
-  const journey = follow('curl far')
-  expect(placesOf(journey, 'dns').join(' ')).toBe('pod nat pod pod')
-  expect(placesOf(journey, 'request').join(' ')).toBe(
+  const path = follow('curl far')
+  expect(placesOf(path, 'dns').join(' ')).toBe('pod nat pod pod')
+  expect(placesOf(path, 'request').join(' ')).toBe(
     'pod bridge nat routes conntrack tunnel wire tunnel routes pod',
   )
-  expect(placesOf(journey, 'reply').join(' ')).toBe('pod wire conntrack pod')
-  expect(journey.steps.at(-1)?.history.map(({ by }) => by)).toEqual(['client', 'DNAT', 'far', 'conntrack'])
-  const { to, field } = journey.steps.find(({ part, change }) => part === 'request' && change !== null)!
+  expect(placesOf(path, 'reply').join(' ')).toBe('pod wire conntrack pod')
+  expect(path.steps.at(-1)?.history.map(({ by }) => by)).toEqual(['client', 'DNAT', 'far', 'conntrack'])
+  const { to, field } = path.steps.find(({ part, change }) => part === 'request' && change !== null)!
   expect(field).toBe('destination')
-  expect([to - 1, to].map((hop) => journey.hops[hop]?.packet.destination.owner)).toEqual([
+  expect([to - 1, to].map((hop) => path.hops[hop]?.packet.destination.owner)).toEqual([
     { kind: 'service', name: 'far' },
     { kind: 'pod', name: 'far' },
   ])
@@ -81,18 +81,18 @@ test.each([
   ['a machine without power', inject('host-down', 'node-3'), 'far', 'wire', 'dropped'],
   ['no br_netfilter', inject('br-netfilter-off', 'node-1'), 'near', 'pod', 'dropped'],
   ['an unused address', () => {}, '10.244.2.99', 'bridge', 'dropped'],
-])('with %s, the journey ends where the request fails', (_, prepare, host, place, fate) => {
+])('with %s, the path ends where the request fails', (_, prepare, host, place, fate) => {
   prepare()
   page.wait(2)
-  const journey = follow(`curl -m 2 ${host}`)
-  expect([placesOf(journey).at(-1), journey.steps.at(-1)?.fate]).toEqual([place, fate])
-  expect(journey.steps.at(-1)?.evidence).not.toEqual([])
+  const path = follow(`curl -m 2 ${host}`)
+  expect([placesOf(path).at(-1), path.steps.at(-1)?.fate]).toEqual([place, fate])
+  expect(path.steps.at(-1)?.evidence).not.toEqual([])
 })
 
 test('a request to the internet is masqueraded, and passes a computer outside', () => {
-  const journey = follow('curl example.com')
-  expect(placesOf(journey, 'request').at(-1)).toBe('outside')
-  expect(journey.steps.at(-1)?.history.map(({ by }) => by)).toEqual(['client', 'SNAT', '', 'conntrack'])
+  const path = follow('curl example.com')
+  expect(placesOf(path, 'request').at(-1)).toBe('outside')
+  expect(path.steps.at(-1)?.history.map(({ by }) => by)).toEqual(['client', 'SNAT', '', 'conntrack'])
 })
 
 test('the loopback address is not from outside', () => {
