@@ -9,8 +9,9 @@ const folder = 'src/features/lessons/scenarios'
 export const lessons = readdirSync(folder)
   .filter((file) => file.endsWith('.yaml'))
   .map((file) => {
-    const scenario = parseScenario(readFileSync(`${folder}/${file}`, 'utf8'))
-    return { name: scenario.name, steps: lessonStepsOf(scenario) }
+    const path = `${folder}/${file}`
+    const scenario = parseScenario(readFileSync(path, 'utf8'))
+    return { name: scenario.name, path, steps: lessonStepsOf(scenario) }
   })
   // A scenario with fewer than two steps has no lesson.
   .filter(({ steps }) => steps.length > 1)

@@ -2,7 +2,7 @@
 // the next press. The things that the text describes are visible and not covered. Half of each lesson is read in each language.
 
 import { wordsIn } from '../src/features/lessons/ui/lesson/reading-time.ts'
-import { sampled } from '../src/session/testing/sample.ts'
+import { sampled, sampledWithChanged } from '../src/session/testing/sample.ts'
 import { lessons } from './lesson-list.ts'
 import type { VitrinePage } from './vitrine-page.ts'
 import { expect, hiddenNames, languages, literally, test, unreadable } from './vitrine-page.ts'
@@ -109,7 +109,7 @@ async function cutHints({ column, recap, texts }: VitrinePage): Promise<string[]
 }
 
 /** src/features/lessons/scenarios/lessons.test.ts plays each lesson in Node.js. */
-const played = sampled([...lessons.entries()], 9, 1)
+const played = sampledWithChanged([...lessons.entries()], 9, ([, { path }]) => path, 1)
 
 for (const [index, { name, steps }] of played)
   test(`${name} is played by Continue alone, in both languages`, async ({ page, open }) => {

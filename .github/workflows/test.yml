@@ -19,6 +19,9 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The sample has the lessons and exercises that differ from the parent commit.
+          fetch-depth: 2
       - uses: actions/setup-node@v5
         with:
           # The oldest line that Vitrine supports. The nightly run uses a newer one.

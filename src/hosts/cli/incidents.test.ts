@@ -14,7 +14,7 @@ import type { CallArguments, FolderFiles } from '../../session/protocol/calls.ts
 import type { Order, Varies } from '../../session/protocol/incident-request.ts'
 import { LEVELS } from '../../session/protocol/incident-request.ts'
 import type { IncidentView, PracticeView, Problem } from '../../session/protocol/views.ts'
-import { sampled } from '../../session/testing/sample.ts'
+import { hasChanged, sampled, sampledWithChanged } from '../../session/testing/sample.ts'
 import { SessionHost } from '../session-host/session-host.ts'
 import { exercisesIn, readFolder } from './exercise-folders.ts'
 
@@ -123,7 +123,9 @@ async function solve(files: FolderFiles, seed?: number): Promise<IncidentPage> {
 
 const INCIDENTS = 'public/practice/nights'
 
-describe.each(sampled(exercisesIn(INCIDENTS), 50))('$name', ({ directory }) => {
+const played = sampledWithChanged(exercisesIn(INCIDENTS), 50, ({ directory }) => directory)
+
+describe.each(played)('$name', ({ directory }) => {
   const attempts = readdirSync(`${directory}/tries`)
   const named = (start: string) => attempts.filter((name) => name.startsWith(start))
   const scriptOf = (name: string): string => readFileSync(`${directory}/tries/${name}`, 'utf8')
@@ -147,7 +149,8 @@ describe.each(sampled(exercisesIn(INCIDENTS), 50))('$name', ({ directory }) => {
     expect(page.objection).toBeUndefined()
   })
 
-  test.each(sampled(named('wrong-'), attempts.length))('is not fooled by %s', async (name) => {
+  const wrong = hasChanged(directory) ? named('wrong-') : sampled(named('wrong-'), attempts.length)
+  test.each(wrong)('is not fooled by %s', async (name) => {
     const script = scriptOf(name)
     const page = await openIncident(filesIn(directory))
     page.typeAll(script)
@@ -172,7 +175,7 @@ test('each incident has the subject that its diagnosis should name', () => {
   )
 })
 
-test.each(sampled(Object.entries(SUBJECTS), 50))(
+test.each(sampledWithChanged(Object.entries(SUBJECTS), 50, ([name]) => `${INCIDENTS}/${name}`))(
   'the diagnosis of %s names %s, and its fix removes that root',
   async (name, subject) => {
     const page = await openIncident(filesIn(`${INCIDENTS}/${name}`))

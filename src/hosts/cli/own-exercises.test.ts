@@ -7,7 +7,7 @@ import { shareDone, translateLines } from '../../features/practice/model/format/
 import type { Exercise } from '../../features/practice/model/format/exercise.ts'
 import { readExercise } from '../../features/practice/model/format/read-exercise.ts'
 import { runExercise } from '../../features/practice/model/run-exercise.ts'
-import { sampled } from '../../session/testing/sample.ts'
+import { hasChanged, sampled } from '../../session/testing/sample.ts'
 import { lazyCode } from '../session-host/lazy-code.ts'
 import { exercisesIn, readFolder } from './exercise-folders.ts'
 
@@ -56,6 +56,11 @@ describe.each(exercises)('$name', (own) => {
     ...attempts.filter(({ name }) => name.startsWith('right-')),
   ]
   const wrong = attempts.filter(({ name }) => name.startsWith('wrong-'))
+  /** An exercise that has just changed gets all its attempts. Those of the sample get one of each kind. */
+  const toPlay = (all: readonly Attempt[], sample: typeof played): readonly Attempt[] => {
+    if (played.includes(own) && hasChanged(directory)) return all
+    return sample.includes(own) ? sampled(all, all.length) : []
+  }
 
   test('has two right ways and two wrong ones', () => {
     expect([right.length >= 2, wrong.length >= 2]).toEqual([true, true])
@@ -66,13 +71,13 @@ describe.each(exercises)('$name', (own) => {
       expect(Object.keys(answers)).toEqual(expect.arrayContaining(Object.keys(missing)))
   })
 
-  test.each(solved.includes(own) ? sampled(right, right.length) : [])('accepts $name', ({ lines }) => {
+  test.each(toPlay(right, solved))('accepts $name', ({ lines }) => {
     const { before, after, shareAtFirst, inChinese, log } = answerTo(exercise, lines)
     expect([before === 0, after, shareAtFirst], log).toEqual([false, 0, 0])
     expect(inChinese).toMatch(CHINESE)
   })
 
-  test.each(failed.includes(own) ? sampled(wrong, wrong.length) : [])('refuses $name', ({ lines }) => {
+  test.each(toPlay(wrong, failed))('refuses $name', ({ lines }) => {
     const { after, says, inChinese, log } = answerTo(exercise, lines)
     expect(after, log).toBe(1)
     expect(says, log).toContain(/^# (.*)/.exec(lines)?.[1])

@@ -1,5 +1,8 @@
 // Large tables of test cases: `npm test` runs a sample of each, and `npm run test:full` runs all rows.
 
+import { relative, resolve, sep } from 'node:path'
+import { findChangedFiles } from './changed-files.ts'
+
 /** `npm run test:full` sets this variable. Set it yourself to run one file with all rows. */
 export const isFullRun = process.env.VITRINE_FULL === 'true'
 
@@ -9,4 +12,25 @@ export function sampled<Row>(rows: readonly Row[], every: number, first = 0): re
   const sample = rows.filter((_, index) => index >= first && (index - first) % every === 0)
   if (sample.length === 0 && rows.length > 0) throw new Error(`The table has no row at index ${first}.`)
   return sample
+}
+
+const ROOT = resolve(import.meta.dirname, '../../..')
+let changedFiles: readonly string[] | undefined
+
+/** @param path of a file or a folder, absolute or relative to the repository's root */
+export function hasChanged(path: string): boolean {
+  changedFiles ??= findChangedFiles(ROOT)
+  const own = relative(ROOT, resolve(ROOT, path)).replaceAll(sep, '/')
+  return changedFiles.some((file) => file === own || file.startsWith(`${own}/`))
+}
+
+/** Like `sampled`, and also each row whose file or folder differs from the last commit's parent. */
+export function sampledWithChanged<Row>(
+  rows: readonly Row[],
+  every: number,
+  pathOf: (row: Row) => string,
+  first = 0,
+): readonly Row[] {
+  const sample = new Set(sampled(rows, every, first))
+  return rows.filter((row) => sample.has(row) || hasChanged(pathOf(row)))
 }
