@@ -7,7 +7,7 @@ import { createDeployments, watchedCluster } from '../src/hosts/cli/bench-cluste
 import type { Kernel } from '../src/kernel/kernel.ts'
 import { micros } from '../src/kernel/micros.ts'
 import type { Delivery, Message } from '../src/kernel/process.ts'
-import { apiQpsFor } from '../src/session/history/scale.ts'
+import { apiQpsFor } from '../src/session/scale.ts'
 
 const { values } = parseArgs({
   options: {

@@ -2,7 +2,7 @@
 
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import type { RunResult } from '../src/session/scenarios/headless.ts'
+import type { RunResult } from '../src/session/headless.ts'
 
 const run = promisify(execFile)
 

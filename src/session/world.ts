@@ -12,7 +12,7 @@ import type { ScenarioTopology } from './cluster-profiles.ts'
 import { profileFor } from './cluster-profiles.ts'
 import type { BranchWorld } from './history/branch.ts'
 import { remake } from './history/rewinder.ts'
-import { apiQpsFor, scaleOf } from './history/scale.ts'
+import { apiQpsFor, scaleOf } from './scale.ts'
 import type { Scenario } from './scenarios/scenario.ts'
 
 /** The host of the user's own computer. */

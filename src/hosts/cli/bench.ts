@@ -1,6 +1,6 @@
 // `vitrine bench`: measures the cost of the simulation. The results are medians of several runs in one process. The first run
 // is also shown alone, because it includes the engine's compilation.
-import { apiQpsFor, MANY_NODES } from '../../session/history/scale.ts'
+import { apiQpsFor, MANY_NODES } from '../../session/scale.ts'
 import type { Failure, Load, Run, Steady } from './bench-cluster.ts'
 import { median, runLoad } from './bench-cluster.ts'
 import type { Command } from './command.ts'

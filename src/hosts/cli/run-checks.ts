@@ -1,6 +1,6 @@
 // `vitrine run --check`: runs all checks on the history of a run, as the fuzzer does.
 import { CheckSuite } from '../../checks/index.ts'
-import type { HeadlessRun, RunResult } from '../../session/scenarios/headless.ts'
+import type { HeadlessRun, RunResult } from '../../session/headless.ts'
 import { UsageError } from './command.ts'
 
 /** `history`: check all events. `rest`: also check that the cluster is at rest at the end. */

@@ -1,8 +1,8 @@
 // `vitrine run`: plays scenarios headless at full speed, and says whether each came out as it expects.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { exportNdjson } from '../../session/exports/exports.ts'
-import type { HeadlessRun, RunResult } from '../../session/scenarios/headless.ts'
-import { playScenario } from '../../session/scenarios/headless.ts'
+import type { HeadlessRun, RunResult } from '../../session/headless.ts'
+import { playScenario } from '../../session/headless.ts'
 import type { Scenario } from '../../session/scenarios/scenario.ts'
 import { ScenarioError } from '../../session/scenarios/scenario-error.ts'
 import { parseScenario } from '../../session/scenarios/scenario-file.ts'

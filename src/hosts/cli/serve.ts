@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { inspect } from 'node:util'
-import { CommandError } from '../../session/commands/command-error.ts'
+import { CommandError } from '../../session/input/command-error.ts'
 import { ETCD_SIZES, LIMITS } from '../../session/input/limits.ts'
 import { ScenarioError } from '../../session/scenarios/scenario-error.ts'
 import type { TlsOptions } from '../server/access/secure.ts'

@@ -1,8 +1,8 @@
 // The log only grows: in a random history, the log up to an earlier moment is a prefix of the later log. The earlier log comes from
 // a run of its own, which has never simulated the rest.
 import { expect, test } from 'vitest'
+import { playScenario } from '../../session/headless.ts'
 import { log } from '../../session/log/index.ts'
-import { playScenario } from '../../session/scenarios/headless.ts'
 import { sampled } from '../../session/testing/sample.ts'
 import { lazyCode } from '../session-host/lazy-code.ts'
 import { generateStory, SHORTEST_MICROS } from './generate.ts'

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { Violation } from '../../checks/check.ts'
 import { faults } from '../../cluster/faults/index.ts'
-import { playScenario } from '../../session/scenarios/headless.ts'
+import { playScenario } from '../../session/headless.ts'
 import { parseScenario } from '../../session/scenarios/scenario-file.ts'
 import { sampled } from '../../session/testing/sample.ts'
 import { lazyCode } from '../session-host/lazy-code.ts'

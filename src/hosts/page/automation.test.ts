@@ -1,7 +1,7 @@
 // Tests of `window.vitrine`: its answers have the documented shapes, and it makes the same history everywhere.
 import { expect, test } from 'vitest'
+import { playScenario } from '../../session/headless.ts'
 import type { ClusterState, StepSize } from '../../session/protocol/calls.ts'
-import { playScenario } from '../../session/scenarios/headless.ts'
 import { openVitrine } from '../../ui/testing/open-vitrine.ts'
 import { findScenario, loadScenarios } from '../session-host/built-in-scenarios.ts'
 import { lazyCode } from '../session-host/lazy-code.ts'

@@ -2,7 +2,7 @@
 // program was built (scripts/build/scenario-modules.ts).
 
 import { scenarioSources } from '../../features/lessons/scenarios/index.ts'
-import { CommandError } from '../../session/commands/commands.ts'
+import { CommandError } from '../../session/input/command-error.ts'
 import type { ScenarioSummary } from '../../session/protocol/scenario.ts'
 import type { Operation, Scenario } from '../../session/scenarios/scenario.ts'
 

@@ -1,7 +1,7 @@
 // Converts an exception in a call to the error that the caller gets.
 import { ExerciseError } from '../../features/practice/model/format/exercise.ts'
 import { SimulationFailure } from '../../kernel/simulation-failure.ts'
-import { CommandError } from '../../session/commands/command-error.ts'
+import { CommandError } from '../../session/input/command-error.ts'
 import type { CallError } from '../../session/protocol/calls.ts'
 import { ScenarioError } from '../../session/scenarios/scenario-error.ts'
 

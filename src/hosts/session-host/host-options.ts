@@ -2,7 +2,7 @@
 import type { KernelOptions } from '../../kernel/kernel-options.ts'
 import type { RemoteCluster } from '../../session/attached/remote-cluster.ts'
 import type { BranchWorld } from '../../session/history/branch.ts'
-import type { Scale } from '../../session/history/scale.ts'
+import type { Scale } from '../../session/scale.ts'
 
 export interface WorldSettings extends Pick<KernelOptions, 'onPanic'> {
   /** Memory limits that replace those of a page. */

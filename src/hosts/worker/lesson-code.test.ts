@@ -11,7 +11,7 @@ test.each([
   ['broken', 'kubectl and other programs'],
 ])('opening %s loads all that it runs: %s', async (scenario) => {
   const { SessionHost } = await import('../session-host/session-host.ts')
-  const { playScenario } = await import('../../session/scenarios/headless.ts')
+  const { playScenario } = await import('../../session/headless.ts')
   const { findScenario } = await import('../session-host/built-in-scenarios.ts')
   const { lazyCode } = await import('../session-host/lazy-code.ts')
   await new SessionHost().prepare('open', [{ scenario }])

@@ -2,7 +2,7 @@
 
 import type { HistoryNews, RemoteAnswer } from '../../session/attached/attached-history.ts'
 import type { RemoteCluster } from '../../session/attached/remote-cluster.ts'
-import { CommandError } from '../../session/commands/command-error.ts'
+import { CommandError } from '../../session/input/command-error.ts'
 import type { CallError, OpenOptions } from '../../session/protocol/calls.ts'
 
 export class ServedCluster implements RemoteCluster {

@@ -7,17 +7,15 @@ import type { Kernel } from '../../kernel/kernel.ts'
 import type { Message } from '../../kernel/process.ts'
 import { processId } from '../../kernel/process.ts'
 import type { GivenFile } from '../../tools/terminal/line.ts'
-import { MAX_CARDS } from '../history/scale.ts'
+import { CommandError } from '../input/command-error.ts'
 import type { ForwardedRequest } from '../input/forwarded-request.ts'
 import type { OutsideRequest } from '../input/outside-request.ts'
 import type { ProgramAnswer } from '../input/program-answer.ts'
 import type { RequestStreamSpec } from '../projections/service-requests.ts'
 import type { FaultSpec } from '../protocol/views.ts'
-import { CommandError } from './command-error.ts'
+import { MAX_CARDS } from '../scale.ts'
 import { injectFault } from './fault-plans.ts'
 import { sendRequests, stopRequests } from './request-streams.ts'
-
-export { CommandError }
 
 export type SessionCommand =
   | {

@@ -6,10 +6,10 @@ import type { Fault } from '../../cluster/faults/shared/fault.ts'
 import { checkParameters } from '../../cluster/faults/shared/fault.ts'
 import { machinesOf } from '../../cluster/faults/shared/machines-of.ts'
 import type { Kernel } from '../../kernel/kernel.ts'
+import { CommandError } from '../input/command-error.ts'
 import type { FaultEntry } from '../protocol/calls.ts'
 import type { FaultSpec } from '../protocol/views.ts'
-import { faultButton } from '../texts/fault-words.ts'
-import { CommandError } from './command-error.ts'
+import { faultButton } from './fault-words.ts'
 
 export function injectFault(kernel: Kernel, spec: FaultSpec): string {
   const { fault, forMicros } = checkFault(spec)

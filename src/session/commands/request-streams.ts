@@ -21,8 +21,8 @@ import { processId } from '../../kernel/process.ts'
 import type { Slot } from '../../kernel/slot.ts'
 import type { NetworkRequest } from '../../linux/sockets/requests.ts'
 import type { TerminalConfig, TerminalState } from '../../tools/terminal/terminal-state.ts'
+import { CommandError } from '../input/command-error.ts'
 import type { RequestStreamSpec } from '../projections/service-requests.ts'
-import { CommandError } from './command-error.ts'
 
 const LAPTOP = processId('kubectl')
 const ALL_NODES = 'nodes'

@@ -2,7 +2,6 @@
 
 import type { KubeObject, Node, Pod, Service } from '../../cluster/api/objects.ts'
 import type { RequestPath } from '../projections/request-paths.ts'
-import { notes } from '../texts/diagnosis/notes.ts'
 import type { Autoscaler, Ingress } from './causes/answers.ts'
 import { whyIngressFails } from './causes/answers.ts'
 import {
@@ -34,6 +33,7 @@ import { briefly, conditionOf, controllerOf, isLeaving, SECOND } from './cluster
 import type { Findings } from './finding.ts'
 import { effect, firstOf, root } from './finding.ts'
 import { objectSubject, subjectOf } from './subject.ts'
+import { notes } from './texts/notes.ts'
 
 export type Check = (now: Cluster) => Findings
 

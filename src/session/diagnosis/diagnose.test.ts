@@ -1,9 +1,9 @@
 // Broken clusters, each with its root causes. Every offered fix is tried, and has to remove its root.
 import { beforeAll, expect, test } from 'vitest'
+import type { Fix, Problem } from '../protocol/problem-view.ts'
 import type { Step } from '../testing/lab.ts'
 import { Lab } from '../testing/lab.ts'
 import { diagnoseAtCursor } from './index.ts'
-import type { Fix, Problem } from './problem-view.ts'
 import { rootsOf } from './testing/roots.ts'
 
 let lab: Lab

@@ -1,14 +1,15 @@
 // The diagnosis: a pure function from the present state to trees of problems. The checks find symptoms and causes. This file
 // merges equal findings, drops redundant ones, numbers the roots, and adds the texts.
-import { allOf } from '../texts/diagnosis/fixes.ts'
-import { wordsOf } from '../texts/diagnosis/index.ts'
-import { whoOf } from '../texts/who.ts'
+
+import type { Fix, Problem } from '../protocol/problem-view.ts'
 import { whyServiceFails } from './causes/services.ts'
 import { EXTRA_CHECKS, otherFaults, USER_CHECKS } from './checks.ts'
 import { Cluster } from './cluster.ts'
 import type { ClusterView } from './cluster-view.ts'
 import type { Finding, Findings } from './finding.ts'
-import type { Fix, Problem } from './problem-view.ts'
+import { allOf } from './texts/fixes.ts'
+import { wordsOf } from './texts/index.ts'
+import { whoOf } from './who.ts'
 
 /** Equal roots with a fix of their own each stay apart up to this number. */
 const MAX_APART = 3

@@ -1,6 +1,7 @@
 // A problem as checks find it: a kind and its facts, without words, numbers or merging.
-import type { ProblemArgs, ProblemKind, RootKind } from '../texts/diagnosis/index.ts'
-import type { Fix, ProblemNote } from './problem-view.ts'
+
+import type { Fix, ProblemNote } from '../protocol/problem-view.ts'
+import type { ProblemArgs, ProblemKind, RootKind } from './texts/index.ts'
 
 export interface Finding {
   readonly kind: ProblemKind

@@ -2,6 +2,7 @@
 
 import type { Event, KubeObject, Pod } from '../../cluster/api/objects.ts'
 import { formatTime } from '../../linux/encodings/time.ts'
+import { faultPhrase } from '../commands/fault-words.ts'
 import type { NearLookup } from '../history/kept-events.ts'
 import { lookNear } from '../history/kept-events.ts'
 import { versionOf, writesTo } from '../inspector/inspect.ts'
@@ -10,7 +11,6 @@ import type { StorageEvent } from '../projections/newest-writes.ts'
 import { sentenceOf } from '../projections/phrases/index.ts'
 import { changeOf } from '../sequence/change.ts'
 import type { Session } from '../session.ts'
-import { faultPhrase } from '../texts/fault-words.ts'
 
 const MAX_WRITES = 20
 const MAX_EVENTS = 10

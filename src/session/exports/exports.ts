@@ -2,13 +2,13 @@
 
 import { stringify } from 'yaml'
 import { isMessage } from '../../kernel/trace.ts'
-import { CommandError } from '../commands/command-error.ts'
 import { keptFrom } from '../history/kept-events.ts'
+import { CommandError } from '../input/command-error.ts'
 import { LIMITS } from '../input/limits.ts'
+import { exportedEvent } from '../inspector/exported-event.ts'
 import { milestonesBySeq } from '../inspector/milestone-names.ts'
 import { rowAt } from '../inspector/row-at.ts'
 import type { Session } from '../session.ts'
-import { exportedEvent } from './exported-event.ts'
 
 export function exportAs(
   session: Session,

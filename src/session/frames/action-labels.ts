@@ -3,11 +3,11 @@
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { SessionCommand } from '../commands/commands.ts'
-import type { FaultSpec } from '../commands/fault-spec.ts'
+import { faultPhrase } from '../commands/fault-words.ts'
 import { outsideWrite } from '../commands/outside-write.ts'
 import type { Branch } from '../history/branch.ts'
+import type { FaultSpec } from '../protocol/fault-spec.ts'
 import type { Scenario } from '../scenarios/scenario.ts'
-import { faultPhrase } from '../texts/fault-words.ts'
 
 const same = (text: string): LocalizedText => ({ en: text, 'zh-CN': text })
 

@@ -10,23 +10,22 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import type { SessionCommand, StampedCommand } from '../commands/commands.ts'
 import { perform } from '../commands/commands.ts'
-import { TeachingTime } from '../playback/teaching-time.ts'
 import { processKind } from '../projections/facts.ts'
 import type { Projections } from '../projections/index.ts'
 import { projectionsOver } from '../projections/index.ts'
-import type { MilestoneState } from '../projections/milestones.ts'
+import type { MilestonePattern, MilestoneState } from '../projections/milestones.ts'
 import type { StageState } from '../projections/stage-state.ts'
 import type { View } from '../projections/view.ts'
-import type { Milestone } from '../scenarios/scenario.ts'
+import type { Scale } from '../scale.ts'
 import type { BranchChecker } from './branch-checker.ts'
 import { thinCheckpoints } from './checkpoints.ts'
 import type { EventSource, Timeline } from './projection-timeline.ts'
 import { PROJECTION_BATCH, ProjectionTimeline, reduceTogether } from './projection-timeline.ts'
 import { Recording } from './recording.ts'
-import type { Scale } from './scale.ts'
 import type { Segment } from './segment.ts'
 import { startOf } from './segment.ts'
 import { SegmentCache } from './segment-cache.ts'
+import { TeachingTime } from './teaching-time.ts'
 
 /** Types of events that can change the result of an expectation. */
 const RELEVANT_EVENTS: ReadonlySet<string> = new Set([
@@ -49,7 +48,7 @@ export interface BranchWorld {
   readonly options: KernelOptions
   /** Builds the cluster in a fresh kernel. */
   build(kernel: Kernel): void
-  readonly milestones: readonly Milestone[]
+  readonly milestones: readonly MilestonePattern[]
   /** The memory limits for the size of this cluster. */
   readonly scale: Scale
   /** Simulates the events of a dropped segment again. Returns the first segment that may have been restored. */

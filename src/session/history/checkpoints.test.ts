@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { TEACHING_START } from '../playback/teaching-time.ts'
+import { scaleOf } from '../scale.ts'
 import { bareCheckpoint } from '../testing/bare-checkpoint.ts'
 import { sampled } from '../testing/sample.ts'
 import { thinCheckpoints } from './checkpoints.ts'
 import { Recording } from './recording.ts'
-import { scaleOf } from './scale.ts'
+import { TEACHING_START } from './teaching-time.ts'
 
 /** The distance of a jump back, as a number of intervals between checkpoints. */
 const FAR = 160

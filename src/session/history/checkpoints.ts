@@ -1,5 +1,5 @@
 // Decides which checkpoints of a recording to keep.
-import type { Scale } from './scale.ts'
+import type { Scale } from '../scale.ts'
 import type { Segment } from './segment.ts'
 
 /** The newest checkpoints are all kept. They share most of their memory, and users go back to them most often. */

@@ -4,7 +4,6 @@ import type { Micros } from '../../kernel/micros.ts'
 import type { Delivery } from '../../kernel/process.ts'
 import { processId } from '../../kernel/process.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { TEACHING_START } from '../playback/teaching-time.ts'
 import { bareCheckpoint } from '../testing/bare-checkpoint.ts'
 import type { NearLookup } from './kept-events.ts'
 import { answerOf, droppedTypes } from './kept-events.ts'
@@ -13,6 +12,7 @@ import { refill } from './rewinder.ts'
 import type { Segment } from './segment.ts'
 import { startOf } from './segment.ts'
 import { SegmentCache } from './segment-cache.ts'
+import { TEACHING_START } from './teaching-time.ts'
 
 const message = (seq: number, type: string, from: string, to: string, id: number): Delivery =>
   ({

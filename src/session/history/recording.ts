@@ -7,8 +7,6 @@ import { cowMap } from '../../kernel/collections/cow-map.ts'
 import type { Delivery } from '../../kernel/process.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
-import type { TeachingMark } from '../playback/teaching-time.ts'
-import { TEACHING_START } from '../playback/teaching-time.ts'
 import type { Standing } from '../projections/levels.ts'
 import { echoOf, ROOT, standingOf } from '../projections/levels.ts'
 import type { CauseLookup, TraceLookup } from '../projections/lookup.ts'
@@ -17,6 +15,8 @@ import { Segment, startOf } from './segment.ts'
 import type { Body } from './segment-body.ts'
 import { emptyBody, isStanding, pairUp, put, takesLong } from './segment-body.ts'
 import { SegmentCache } from './segment-cache.ts'
+import type { TeachingMark } from './teaching-time.ts'
+import { TEACHING_START } from './teaching-time.ts'
 
 const MAX_FOUND_AGAIN = 1_000
 

@@ -9,12 +9,12 @@ import { inspect } from '../inspector/inspect.ts'
 import { queryRows } from '../inspector/rows.ts'
 import { Player } from '../playback/player.ts'
 import { parseRegistryKey } from '../projections/facts.ts'
+import type { Scale } from '../scale.ts'
+import { scaleOf } from '../scale.ts'
 import { Session } from '../session.ts'
 import { sampled } from '../testing/sample.ts'
 import { worldFor } from '../world.ts'
 import { keptFrom } from './kept-events.ts'
-import type { Scale } from './scale.ts'
-import { scaleOf } from './scale.ts'
 
 await loadScenarios()
 

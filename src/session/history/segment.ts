@@ -5,11 +5,11 @@ import { assert } from '../../kernel/assert.ts'
 import type { Checkpoint } from '../../kernel/checkpoint.ts'
 import type { CowMap } from '../../kernel/collections/cow-map.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import type { TeachingMark } from '../playback/teaching-time.ts'
 import type { Standing } from '../projections/levels.ts'
 import { ROOT, standingCode, standingOfCode } from '../projections/levels.ts'
 import type { Body } from './segment-body.ts'
 import { emptyBody } from './segment-body.ts'
+import type { TeachingMark } from './teaching-time.ts'
 
 /** The state of the recording at the start of a segment. */
 export interface Before {

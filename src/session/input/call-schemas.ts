@@ -1,10 +1,10 @@
 // The arguments of calls, validated once where they enter: a page, an embedding script or another host may send anything.
 
 import * as z from 'zod/mini'
-import { CommandError } from '../commands/commands.ts'
 import type { CallName } from '../protocol/calls.ts'
 import { LEVELS } from '../protocol/incident-request.ts'
 import { files, hasProtoMember, upTo, within } from './basic-schemas.ts'
+import { CommandError } from './command-error.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from './limits.ts'
 import { requestStreamSpec } from './request-stream-spec.ts'
 

@@ -2,10 +2,10 @@
 
 import type { RecordedEvent } from '../../kernel/trace.ts'
 import { printedBy } from '../commands/printed-by.ts'
+import { failureText, refusedBy } from '../commands/refusals.ts'
 import type { Branch } from '../history/branch.ts'
 import type { CommandView, LineHint, RefusedCommand } from '../protocol/views.ts'
 import type { Session } from '../session.ts'
-import { failureText, refusedBy } from '../texts/log/refusals.ts'
 
 /** Finds the hint for a mistyped command, in the cluster after the first `length` events. Null: there is none. */
 export type HintFinder = (command: CommandView, branch: Branch, length: number) => LineHint | null

@@ -1,9 +1,9 @@
-// The entries of the log as data. `texts/log/` turns them into sentences.
+// The entries of the log as data. `texts/` turns them into sentences.
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { ClusterView } from '../diagnosis/cluster-view.ts'
-import type { FactEntry, FactKind } from '../texts/log/index.ts'
-import type { Args } from '../texts/log/wording.ts'
 import type { ActionEntry } from './action.ts'
+import type { FactEntry, FactKind } from './texts/index.ts'
+import type { Args } from './texts/wording.ts'
 
 /** Something that happened in the cluster. */
 export type Fact = Omit<FactEntry, 'seq' | 'at'>

@@ -7,9 +7,9 @@ import { namespaceFlag } from '../diagnosis/subject.ts'
 import { leadingMember } from '../projections/leaders.ts'
 import { missingIn } from '../projections/outage.ts'
 import type { WorkloadView } from '../projections/stage-view.ts'
-import { EXPERIMENTS } from '../texts/log/experiments.ts'
-import type { Experiment } from './log-view.ts'
+import type { Experiment } from '../protocol/log-view.ts'
 import { isSystem } from './rules/change.ts'
+import { EXPERIMENTS } from './texts/experiments.ts'
 
 /** With this many nodes, another one is nothing new. */
 const MANY_NODES = 6

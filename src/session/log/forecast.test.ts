@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { Lab } from '../testing/lab.ts'
 import { forecast, log, logView } from './index.ts'
-import type { LogEntry } from './log-view.ts'
+import type { LogEntry } from '../protocol/log-view.ts'
 
 const lab = new Lab()
 const { session } = lab

@@ -5,11 +5,11 @@ import type { Micros } from '../../kernel/micros.ts'
 import { clusterAt } from '../diagnosis/cluster-view.ts'
 import type { Branch } from '../history/branch.ts'
 import type { Session } from '../session.ts'
-import type { FactEntry } from '../texts/log/index.ts'
 import { entriesUpTo } from './branch-log.ts'
 import type { Entry } from './entry.ts'
 import { isAction } from './entry.ts'
 import { LogWriter } from './log-writer.ts'
+import type { FactEntry } from './texts/index.ts'
 
 /** A bit more than the 10 minutes after which a rollout counts as failed. */
 const AHEAD_MICROS = 620_000_000

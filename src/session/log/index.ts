@@ -1,12 +1,12 @@
 // The log and the forecast of a session at its cursor.
 import { clusterAt } from '../diagnosis/cluster-view.ts'
+import type { LogEntry, LogView } from '../protocol/log-view.ts'
 import type { Session } from '../session.ts'
 import { entriesUpTo } from './branch-log.ts'
 import { isAction } from './entry.ts'
 import { experimentsIn } from './experiments.ts'
 import { Forecast } from './forecast.ts'
 import { linesOf, logEntryOf } from './lines.ts'
-import type { LogEntry, LogView } from './log-view.ts'
 
 export { replayWithout } from './replay-without.ts'
 

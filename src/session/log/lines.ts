@@ -1,12 +1,13 @@
 // Merges entries into the lines of the column: "started 3 Pods". A line can grow, but its entries never change.
-import { actionLine } from '../texts/log/actions.ts'
-import type { FactEntry } from '../texts/log/index.ts'
-import { factLine, mergeOf } from '../texts/log/index.ts'
-import type { Tense } from '../texts/log/wording.ts'
+
+import type { LogEntry, LogLine } from '../protocol/log-view.ts'
 import type { ActionEntry } from './action.ts'
 import type { Entry } from './entry.ts'
 import { isAction } from './entry.ts'
-import type { LogEntry, LogLine } from './log-view.ts'
+import { actionLine } from './texts/actions.ts'
+import type { FactEntry } from './texts/index.ts'
+import { factLine, mergeOf } from './texts/index.ts'
+import type { Tense } from './texts/wording.ts'
 
 type Group = [ActionEntry, ...ActionEntry[]] | [FactEntry, ...FactEntry[]]
 

@@ -1,7 +1,7 @@
 // Stories in a small cluster, and the entries that they leave in the log.
 import { describe, expect, test } from 'vitest'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'
-import { MAX_CARDS } from '../history/scale.ts'
+import { MAX_CARDS } from '../scale.ts'
 import type { Step } from '../testing/lab.ts'
 import { Lab } from '../testing/lab.ts'
 import { openPage } from '../testing/page.ts'

@@ -1,7 +1,7 @@
 // Makes a branch that repeats the user's commands at their times, except one. The reader compares the two branches.
 
-import { CommandError } from '../commands/command-error.ts'
 import type { SessionCommand, StampedCommand } from '../commands/commands.ts'
+import { CommandError } from '../input/command-error.ts'
 import { text } from '../projections/phrases/phrase.ts'
 import type { Session } from '../session.ts'
 import type { ActionEntry } from './action.ts'

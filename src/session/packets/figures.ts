@@ -3,9 +3,9 @@
 import type { Hop } from '../../cluster/network/datapath/hops.ts'
 import { placeOf, serviceOf } from '../../cluster/network/datapath/virtual-servers.ts'
 import type { ChoiceFigure, PacketHop } from '../protocol/packet-view.ts'
-import { captions, notes, serviceNotes } from '../texts/packets/figures.ts'
 import type { AddressBook } from './address-book.ts'
 import { shortPodName, withoutNamespace } from './address-book.ts'
+import { captions, notes, serviceNotes } from './texts/figures.ts'
 import type { TracedHop } from './traced-hops.ts'
 
 type Row = ChoiceFigure['rows'][number]

@@ -9,8 +9,8 @@ import { StepPacer } from '../pod-creation/step-pacer.ts'
 import type { Position } from '../protocol/calls.ts'
 import type { ClockMode, ClockView } from '../protocol/frame.ts'
 import type { Session } from '../session.ts'
-import type { Stretch } from './teaching-time.ts'
-import { SKIP_MICROS } from './teaching-time.ts'
+import type { Stretch } from '../history/teaching-time.ts'
+import { SKIP_MICROS } from '../history/teaching-time.ts'
 
 /** The simulation stays this far ahead of the cursor, in screen milliseconds at speed 1. */
 const LEAD_MILLIS = 400

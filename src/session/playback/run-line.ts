@@ -1,7 +1,7 @@
 // Runs a command line to its end, and decides whether the cursor jumps there or plays what the command caused.
 
-import { CommandOutput } from '../commands/command-output.ts'
-import { hasChanged } from '../commands/has-changed.ts'
+import { CommandOutput } from '../history/command-output.ts'
+import { hasChanged } from '../history/has-changed.ts'
 import type { CallArguments, OutputView } from '../protocol/calls.ts'
 import type { Session } from '../session.ts'
 import type { Player } from './player.ts'

@@ -12,7 +12,7 @@ import type { Recording } from '../history/recording.ts'
 import { parseApiPath } from '../projections/facts.ts'
 import { causesOf } from '../projections/lookup.ts'
 import type { StorageEvent } from '../projections/newest-writes.ts'
-import type { ListWatch } from './creation-view.ts'
+import type { ListWatch } from '../protocol/creation-view.ts'
 import type { ApiObject, Put } from './messages.ts'
 import { asObject, callOf, copiedPuts, putOf, watchedObject } from './messages.ts'
 

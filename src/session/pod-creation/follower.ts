@@ -3,17 +3,14 @@
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import type { LocalizedText } from '../../kernel/localized-text.ts'
 import { isMessage } from '../../kernel/trace.ts'
-import { CommandError } from '../commands/command-error.ts'
 import type { Branch } from '../history/branch.ts'
+import { endOf } from '../history/event-end.ts'
+import { CommandError } from '../input/command-error.ts'
 import { decisionView } from '../inspector/decisions.ts'
-import { endOf } from '../playback/event-end.ts'
 import { glanceOf } from '../projections/phrases/index.ts'
 import type { Position } from '../protocol/calls.ts'
 import type { StepId } from '../protocol/creation-steps.ts'
 import { isStepId } from '../protocol/creation-steps.ts'
-import type { Session } from '../session.ts'
-import type { TrackedObject } from './creation-log.ts'
-import { CreationLog } from './creation-log.ts'
 import type {
   ArchitectureView,
   CreationObject,
@@ -21,7 +18,10 @@ import type {
   CreationView,
   FollowOptions,
   ListWatch,
-} from './creation-view.ts'
+} from '../protocol/creation-view.ts'
+import type { Session } from '../session.ts'
+import type { TrackedObject } from './creation-log.ts'
+import { CreationLog } from './creation-log.ts'
 import type { BegunStep, Creation, Moment } from './find-steps.ts'
 import { findSteps } from './find-steps.ts'
 import { findStop, findWait } from './find-stop.ts'

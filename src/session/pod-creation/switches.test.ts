@@ -1,8 +1,8 @@
 // Flips each power switch of the start page at each step of a Pod's creation. `npm test` covers three of the steps.
 import { describe, expect, test } from 'vitest'
 import { ROUNDS } from '../protocol/creation-steps.ts'
+import type { CreationView } from '../protocol/creation-view.ts'
 import { sampled } from '../testing/sample.ts'
-import type { CreationView } from './creation-view.ts'
 import { FollowedCluster } from './testing/followed-cluster.ts'
 
 const STEPS = [...ROUNDS.workload, ...ROUNDS.pod, ...ROUNDS.binding, ...ROUNDS.node]

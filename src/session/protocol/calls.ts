@@ -2,23 +2,23 @@
 // `window.vitrine` and the server offer the same calls.
 
 import type { LocalizedText } from '../../kernel/localized-text.ts'
-import type { FaultSpec } from '../commands/fault-spec.ts'
-import type { Problem } from '../diagnosis/problem-view.ts'
-import type { LogEntry, LogView } from '../log/log-view.ts'
-import type { FollowOptions } from '../pod-creation/creation-view.ts'
 import type { FleetFocus } from '../projections/fleet-patch.ts'
 import type { Inspection, Subject } from '../projections/inspection.ts'
 import type { RowPage, RowQuery } from '../projections/row-page.ts'
 import type { RequestStreamSpec } from '../projections/service-requests.ts'
-import type { SequenceView } from '../sequence/view.ts'
+import type { FollowOptions } from './creation-view.ts'
 import type { CourseItem, ExerciseView } from './exercise-view.ts'
+import type { FaultSpec } from './fault-spec.ts'
 import type { ClockMode, Frame, MilestoneReached } from './frame.ts'
 import type { LineHint } from './hint-view.ts'
 import type { IncidentRequest } from './incident-request.ts'
 import type { BenchmarkView } from './lesson-view.ts'
+import type { LogEntry, LogView } from './log-view.ts'
 import type { PacketPath, PacketStop, RequestSummary } from './packet-view.ts'
+import type { Problem } from './problem-view.ts'
 import type { ReplayReport } from './replay-report.ts'
 import type { ScenarioSummary, ScenarioView } from './scenario.ts'
+import type { SequenceView } from './sequence-view.ts'
 
 /** The largest manifest or scenario file in a call: bytes in the page, and characters in its host. */
 export const MAX_FILE_MIB = 1

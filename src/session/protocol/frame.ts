@@ -2,11 +2,11 @@
 // by `postMessage`.
 
 import type { LocalizedText } from '../../kernel/localized-text.ts'
-import type { ArchitectureView, MessageLabel } from '../pod-creation/creation-view.ts'
 import type { FleetPatch } from '../projections/fleet-patch.ts'
 import type { ViewStates } from '../projections/index.ts'
 import type { Level, Row } from '../projections/rows.ts'
 import type { StageView } from '../projections/stage-view.ts'
+import type { ArchitectureView, MessageLabel } from './creation-view.ts'
 import type { PracticeView } from './exercise-view.ts'
 import type { LessonView } from './lesson-view.ts'
 import type { ScenarioView } from './scenario.ts'

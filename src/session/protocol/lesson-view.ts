@@ -1,8 +1,8 @@
 // The data of a lesson for the page: the texts of its steps are sent once, the current position with each frame.
 
 import type { LocalizedText } from '../../kernel/localized-text.ts'
-import type { MessageLabel } from '../pod-creation/creation-view.ts'
 import type { DecisionView } from '../projections/inspection.ts'
+import type { MessageLabel } from './creation-view.ts'
 import type { OwnerView } from './owner-view.ts'
 import type { PacketStop } from './packet-view.ts'
 

@@ -2,9 +2,9 @@
 // so the script goes back together with the cursor.
 
 import type { SessionCommand, StampedCommand } from '../commands/commands.ts'
-import { CommandError } from '../commands/commands.ts'
 import type { Branch } from '../history/branch.ts'
 import { isQuiet } from '../history/quiet.ts'
+import { CommandError } from '../input/command-error.ts'
 import type { StageState } from '../projections/stage-state.ts'
 import type { Situation } from './expectations.ts'
 import { holds, resolveNames } from './expectations.ts'

@@ -1,6 +1,6 @@
 // The moment at which a cluster's clock begins, as a caller gives it.
 import { formatTime, parseTime } from '../../linux/encodings/time.ts'
-import { CommandError } from '../commands/command-error.ts'
+import { CommandError } from '../input/command-error.ts'
 
 /** The cluster needs time to come up after the first moment that can be simulated. */
 const EARLIEST_MICROS = 86_400_000_000

@@ -3,12 +3,12 @@
 import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { SessionCommand } from '../commands/commands.ts'
+import { faultHeading } from '../commands/fault-words.ts'
 import { asTyped } from '../commands/typed-line.ts'
 import type { Branch } from '../history/branch.ts'
 import { same, text } from '../projections/phrases/phrase.ts'
+import type { SequenceGroup } from '../protocol/sequence-view.ts'
 import type { Session } from '../session.ts'
-import { faultHeading } from '../texts/fault-words.ts'
-import type { SequenceGroup } from './view.ts'
 
 interface Boundary extends SequenceGroup {
   /** The group begins with this event. */

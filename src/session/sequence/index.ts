@@ -3,6 +3,7 @@
 import type { Branch } from '../history/branch.ts'
 import { keptFrom } from '../history/kept-events.ts'
 import { milestonesBySeq } from '../inspector/milestone-names.ts'
+import type { SequenceRow, SequenceView } from '../protocol/sequence-view.ts'
 import type { Milestone } from '../scenarios/scenario.ts'
 import type { Session } from '../session.ts'
 import { boundariesOf, groupAt } from './groups.ts'
@@ -13,7 +14,6 @@ import { plannedStep } from './planned.ts'
 import type { Marks } from './reducer.ts'
 import { SequenceReducer } from './reducer.ts'
 import type { CollectedRow } from './row-collector.ts'
-import type { SequenceRow, SequenceView } from './view.ts'
 
 // cache: the part of each branch that was read. The cursor mostly moves forward.
 const reducers = new WeakMap<Branch, SequenceReducer>()

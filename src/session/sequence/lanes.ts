@@ -2,7 +2,7 @@
 // lanes, because fifteen would be unreadable.
 
 import { processKind } from '../projections/facts.ts'
-import type { LaneKind, SequenceLane } from './view.ts'
+import type { LaneKind, SequenceLane } from '../protocol/sequence-view.ts'
 
 /** A lane as a row names it: a component, and its node if it runs on one. */
 export interface Place {

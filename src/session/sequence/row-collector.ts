@@ -2,8 +2,8 @@
 // update of many Pods looks like an update of one, with counts.
 
 import type { Label } from '../projections/phrases/phrase.ts'
+import type { RowShape, SequenceRow } from '../protocol/sequence-view.ts'
 import type { Place } from './lanes.ts'
-import type { RowShape, SequenceRow } from './view.ts'
 
 export interface Step {
   /** Equal for repeated steps. */

@@ -6,7 +6,7 @@ import { SessionHost } from '../../hosts/session-host/session-host.ts'
 import type { Session } from '../session.ts'
 import { played } from '../testing/played.ts'
 import { sequenceOf } from './index.ts'
-import type { SequenceRow, SequenceView } from './view.ts'
+import type { SequenceRow, SequenceView } from '../protocol/sequence-view.ts'
 
 await loadScenarios()
 

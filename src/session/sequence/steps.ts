@@ -8,10 +8,10 @@ import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import { labelOf } from '../projections/phrases/labels.ts'
 import type { Label } from '../projections/phrases/phrase.ts'
+import type { RowShape } from '../protocol/sequence-view.ts'
 import type { Place } from './lanes.ts'
 import { APISERVER, CONTROLLERS, placeOf, SCHEDULER } from './lanes.ts'
 import type { Step } from './row-collector.ts'
-import type { RowShape } from './view.ts'
 import * as words from './words.ts'
 
 /** Steps of the runtime that the view leaves out after their first appearance. */

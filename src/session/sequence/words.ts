@@ -1,9 +1,9 @@
 // Labels of the sequence view, short and in both languages. The labels for controllers' work are in the phrase book.
 
+import { faultTitle } from '../commands/fault-words.ts'
 import { kindOf, POWER } from '../projections/hop-words.ts'
 import type { Label } from '../projections/phrases/phrase.ts'
 import { label, same, text } from '../projections/phrases/phrase.ts'
-import { faultTitle } from '../texts/fault-words.ts'
 
 const article = (kind: string): string => (/^[AEIO]/.test(kind) ? 'an' : 'a')
 

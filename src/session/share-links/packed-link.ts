@@ -1,6 +1,6 @@
 // Packs links that would otherwise be too long. Few links need this code.
 import { deflateSync, inflateSync } from 'fflate'
-import { CommandError } from '../commands/command-error.ts'
+import { CommandError } from '../input/command-error.ts'
 import { LIMITS } from '../input/limits.ts'
 import type { Session } from '../session.ts'
 import { readLink } from './read-link.ts'

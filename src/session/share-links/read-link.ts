@@ -1,7 +1,7 @@
 // Reads a session from a link: the schema, and errors for damaged links.
 import * as z from 'zod/mini'
-import { CommandError } from '../commands/commands.ts'
 import { files, hasProtoMember, upTo, within } from '../input/basic-schemas.ts'
+import { CommandError } from '../input/command-error.ts'
 import { forwardedRequest } from '../input/forwarded-request.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from '../input/limits.ts'
 import { networkModes } from '../input/network-modes.ts'

@@ -2,11 +2,11 @@
 // the machines, and shares no code with the components.
 
 import { diagnoseAtCursor } from '../diagnosis/index.ts'
-import type { Problem } from '../diagnosis/problem-view.ts'
 import { forecast, log } from '../log/index.ts'
 import type { ServiceRequests } from '../projections/service-requests.ts'
 import type { StageState } from '../projections/stage-state.ts'
 import type { PodView } from '../projections/stage-view.ts'
+import type { Problem } from '../protocol/problem-view.ts'
 import type { Session } from '../session.ts'
 
 interface Contradiction {

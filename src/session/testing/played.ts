@@ -2,8 +2,8 @@
 
 import { findScenario } from '../../hosts/session-host/built-in-scenarios.ts'
 import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
-import type { HeadlessRun } from '../scenarios/headless.ts'
-import { playScenario } from '../scenarios/headless.ts'
+import type { HeadlessRun } from '../headless.ts'
+import { playScenario } from '../headless.ts'
 
 // cache: by the name of the scenario.
 const runs = new Map<string, HeadlessRun>()

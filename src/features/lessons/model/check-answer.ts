@@ -1,5 +1,5 @@
 // Validates the reader's answer to a question of the lesson.
-import { CommandError } from '../../../session/commands/command-error.ts'
+import { CommandError } from '../../../session/input/command-error.ts'
 import type { Scenario } from '../../../session/scenarios/scenario.ts'
 
 /** Throws `CommandError` if the scenario has no such question or option. */

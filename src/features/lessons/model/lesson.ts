@@ -2,8 +2,8 @@
 // recorded: it moves the session's cursor along the step's timing (its `Score`). The reader's own experiments happen on a
 // separate branch, and the lesson keeps its place.
 
-import { CommandError } from '../../../session/commands/command-error.ts'
-import { endOf } from '../../../session/playback/event-end.ts'
+import { CommandError } from '../../../session/input/command-error.ts'
+import { endOf } from '../../../session/history/event-end.ts'
 import type { LessonAction, LessonPlace, LessonView, Proof } from '../../../session/protocol/lesson-view.ts'
 import { resolveNames } from '../../../session/scenarios/expectations.ts'
 import { OPENING } from '../../../session/scenarios/opening.ts'

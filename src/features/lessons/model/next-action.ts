@@ -1,11 +1,11 @@
 // Finds the command or fault that begins the next step of a lesson. The black button shows its name.
 
+import { faultButton, faultPhrase, faultTitle } from '../../../session/commands/fault-words.ts'
 import { asTyped } from '../../../session/commands/typed-line.ts'
 import { same } from '../../../session/projections/phrases/phrase.ts'
 import type { LessonAction } from '../../../session/protocol/lesson-view.ts'
 import type { Operation } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
-import { faultButton, faultPhrase, faultTitle } from '../../../session/texts/fault-words.ts'
 import { ADD_NODE, ADD_OLD_NODE, forMore, networkWords, requestWords } from './action-words.ts'
 import type { LessonStep } from './lesson-steps.ts'
 

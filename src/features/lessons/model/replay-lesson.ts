@@ -1,6 +1,6 @@
 // Opens a shared link at the reader's place in the lesson.
 import type { StampedCommand } from '../../../session/commands/commands.ts'
-import { CommandError } from '../../../session/commands/commands.ts'
+import { CommandError } from '../../../session/input/command-error.ts'
 import type { LessonPlace } from '../../../session/protocol/lesson-view.ts'
 import type { ReplayReport } from '../../../session/protocol/replay-report.ts'
 import type { Session } from '../../../session/session.ts'

@@ -1,6 +1,7 @@
 // Slots for Pods on each machine, read ahead for a whole step, so that the stage makes room once, before anything moves.
-import { MAX_CARDS } from '../../../session/history/scale.ts'
+
 import type { LessonView, Proof } from '../../../session/protocol/lesson-view.ts'
+import { MAX_CARDS } from '../../../session/scale.ts'
 import type { Session } from '../../../session/session.ts'
 import { ownersIn } from './owners.ts'
 

@@ -2,9 +2,9 @@
 // reader can go back to before any of them.
 
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
-import { CommandOutput } from '../../../session/commands/command-output.ts'
 import type { SessionCommand } from '../../../session/commands/commands.ts'
-import { CommandError } from '../../../session/commands/commands.ts'
+import { CommandOutput } from '../../../session/history/command-output.ts'
+import { CommandError } from '../../../session/input/command-error.ts'
 import type { CheckView, PracticeView } from '../../../session/protocol/exercise-view.ts'
 import type { ReplayReport } from '../../../session/protocol/replay-report.ts'
 import type { Scenario } from '../../../session/scenarios/scenario.ts'

@@ -3,9 +3,9 @@
 
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate'
 import * as z from 'zod/mini'
-import { CommandError } from '../../../session/commands/command-error.ts'
 import type { SessionCommand } from '../../../session/commands/commands.ts'
 import { hasProtoMember, within } from '../../../session/input/basic-schemas.ts'
+import { CommandError } from '../../../session/input/command-error.ts'
 import { LIMITS } from '../../../session/input/limits.ts'
 import { originFields, readersCommand } from '../../../session/share-links/read-link.ts'
 import { fromBase64, toBase64 } from '../../../session/share-links/write-link.ts'

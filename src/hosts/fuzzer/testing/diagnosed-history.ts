@@ -1,11 +1,11 @@
 // Plays random histories, and tests the guarantees of the diagnosis in them. It reads symptoms from the stage state alone, and
 // uses no code of the diagnosis for that.
 import { isDeepStrictEqual } from 'node:util'
-import { CommandError } from '../../../session/commands/commands.ts'
 import type { ClusterView } from '../../../session/diagnosis/cluster-view.ts'
 import { clusterAt } from '../../../session/diagnosis/cluster-view.ts'
 import { diagnose } from '../../../session/diagnosis/diagnose.ts'
 import { rootsOf } from '../../../session/diagnosis/testing/roots.ts'
+import { CommandError } from '../../../session/input/command-error.ts'
 import type { StageState } from '../../../session/projections/stage-state.ts'
 import { Table } from '../../../session/projections/tables.ts'
 import type { Fix, Problem } from '../../../session/protocol/views.ts'

@@ -1,11 +1,11 @@
 // Why a process can't do its work: its own state, then its way to kube-apiserver, then etcd. Each function returns all causes, or none.
 
 import type { ProcessView } from '../../projections/stage-view.ts'
-import { fixes } from '../../texts/diagnosis/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { briefly, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { effect, firstOf, root } from '../finding.ts'
+import { fixes } from '../texts/fixes.ts'
 import { findMissingQuorum } from './etcd-quorum.ts'
 import { cutsBetween, faultsOn, handicapsOf } from './faults.ts'
 

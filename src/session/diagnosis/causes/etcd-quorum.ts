@@ -1,9 +1,9 @@
 // Finds that etcd has lost its quorum, and the smallest fixes that bring a majority back.
 
-import { fixes } from '../../texts/diagnosis/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { root } from '../finding.ts'
+import { fixes } from '../texts/fixes.ts'
 
 /**
  * Returns the root cause `no-quorum`, or nothing while a majority runs. If etcd has one member, returns that member's causes.

@@ -1,10 +1,10 @@
 // Reports active faults as root causes, and finds the hosts and processes that each fault affects.
 
 import type { FaultView, ProcessView } from '../../projections/stage-view.ts'
-import { fixes } from '../../texts/diagnosis/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Finding, Findings } from '../finding.ts'
 import { root } from '../finding.ts'
+import { fixes } from '../texts/fixes.ts'
 
 /** These faults slow things down or confuse them. They explain a problem only if nothing blocks the way outright. */
 const HANDICAPS = [

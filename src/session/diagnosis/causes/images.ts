@@ -1,12 +1,12 @@
 // Why a kubelet can't pull an image: it doesn't exist, or the node can't reach the registry.
 import type { Container, ContainerStatus, Event, Pod, PodSpec } from '../../../cluster/api/objects.ts'
 import { askRegistry, nearestImage } from '../../../cluster/images/index.ts'
-import { fixes } from '../../texts/diagnosis/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { briefly } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { firstOf, root } from '../finding.ts'
 import { subjectOf } from '../subject.ts'
+import { fixes } from '../texts/fixes.ts'
 import { faultsOn } from './faults.ts'
 import { containerNamed, inTemplate, isEditable } from './revisions.ts'
 

@@ -1,11 +1,11 @@
 // Why a Pod doesn't work: it has no node, its node is out, or its containers don't start, stay up or get ready.
 import type { Node, Pod } from '../../../cluster/api/objects.ts'
-import { notes } from '../../texts/diagnosis/notes.ts'
 import type { Cluster } from '../cluster.ts'
 import { briefly, conditionOf, controllerOf, isLeaving, isReady, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { effect, firstOf, root } from '../finding.ts'
 import { subjectOf } from '../subject.ts'
+import { notes } from '../texts/notes.ts'
 import { isUnstable, whyContainersFail } from './containers.ts'
 import { whyControllersCannot, whyLate, whyNoPower } from './control-plane.ts'
 import { whyNextObstacles } from './next-obstacles.ts'

@@ -1,12 +1,12 @@
 // Why nodes have no room for a Pod: it requests more than is free, more than any node has, or another workload holds the room.
 import { milliValue, unitValue } from '../../../cluster/api/formats/quantity.ts'
 import type { KubeObject, Node, Pod, PodSpec } from '../../../cluster/api/objects.ts'
-import { fixes } from '../../texts/diagnosis/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { hasEnded, isLeaving, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { firstOf, root } from '../finding.ts'
 import { subjectOf } from '../subject.ts'
+import { fixes } from '../texts/fixes.ts'
 import { inTemplate } from './revisions.ts'
 
 const RESOURCES = ['cpu', 'memory', 'pods'] as const

@@ -1,13 +1,13 @@
 // Root causes in a Pod's template, and the rollback to a template without them.
 import type { Container, KubeObject, Pod, PodSpec, ReplicaSet } from '../../../cluster/api/objects.ts'
-import { fixes } from '../../texts/diagnosis/fixes.ts'
-import type { ProblemArgs, RootKind } from '../../texts/diagnosis/index.ts'
+import type { Fix } from '../../protocol/problem-view.ts'
 import type { Cluster } from '../cluster.ts'
 import { controllerOf } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { root } from '../finding.ts'
-import type { Fix } from '../problem-view.ts'
 import { subjectOf } from '../subject.ts'
+import { fixes } from '../texts/fixes.ts'
+import type { ProblemArgs, RootKind } from '../texts/index.ts'
 
 interface Templated extends KubeObject {
   readonly spec?: { readonly paused?: boolean; readonly template?: { readonly spec?: PodSpec } }

@@ -1,11 +1,11 @@
 // Why a workload has fewer working Pods than it asks for: Pods that fail, and Pods that are never created or never removed.
 import type { KubeObject, Pod, PodTemplateSpec, Service } from '../../../cluster/api/objects.ts'
-import { fixes } from '../../texts/diagnosis/fixes.ts'
 import type { Cluster } from '../cluster.ts'
 import { briefly, conditionOf, controllerOf, isLeaving, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { effect, firstOf, root } from '../finding.ts'
 import { namespaceFlag, objectSubject, subjectOf } from '../subject.ts'
+import { fixes } from '../texts/fixes.ts'
 import { leaderOf, whyControllersCannot, whyLate } from './control-plane.ts'
 import { kubeletOf, whyNodeBlocked } from './nodes.ts'
 import { whyPodFails, works } from './pods.ts'

@@ -1,5 +1,5 @@
 // The root causes of a diagnosis, for tests.
-import type { Problem } from '../problem-view.ts'
+import type { Problem } from '../../protocol/problem-view.ts'
 
 /** Each root once, in the order of their numbers. */
 export const rootsOf = (problems: readonly Problem[]): readonly Problem[] => [

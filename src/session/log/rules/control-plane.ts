@@ -2,9 +2,9 @@
 
 import type { ClusterView } from '../../diagnosis/cluster-view.ts'
 import { membersOf } from '../../projections/outage.ts'
-import { COMPONENTS } from '../../texts/log/control-plane.ts'
 import type { LogRule } from '../entry.ts'
 import { fact } from '../entry.ts'
+import { COMPONENTS } from '../texts/control-plane.ts'
 import type { Recorded } from './change.ts'
 
 /** The line about a machine covers all its processes. */

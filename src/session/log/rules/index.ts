@@ -1,13 +1,13 @@
 // The rules of the log, by the type of event. To add a line to the log, write a rule in the file of its family, name it here, and
-// give its kind a wording in `texts/log/`.
+// give its kind a wording in `log/texts/`.
 
 import type { KubeObject } from '../../../cluster/api/objects.ts'
 import { isMessage } from '../../../kernel/trace.ts'
 import { parseSubject, subjectOf } from '../../diagnosis/subject.ts'
 import { parseRegistryKey } from '../../projections/facts.ts'
-import type { FactKind } from '../../texts/log/index.ts'
 import type { LogRule } from '../entry.ts'
 import { fact } from '../entry.ts'
+import type { FactKind } from '../texts/index.ts'
 import type { Change, Recorded } from './change.ts'
 import { isSystem } from './change.ts'
 import { election, leadership, panic, processes, quorum } from './control-plane.ts'

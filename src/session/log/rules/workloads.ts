@@ -5,9 +5,9 @@ import type { HorizontalPodAutoscaler, Job } from '../../../cluster/apiserver/ki
 import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
 import { objectAt } from '../../diagnosis/cluster-view.ts'
 import { objectSubject } from '../../diagnosis/subject.ts'
-import { withoutHash } from '../../texts/log/things.ts'
 import type { LogRule } from '../entry.ts'
 import { fact } from '../entry.ts'
+import { withoutHash } from '../texts/things.ts'
 import type { Change } from './change.ts'
 import { beginsDeletion, conditionOf, turned } from './change.ts'
 

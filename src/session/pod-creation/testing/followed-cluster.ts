@@ -4,7 +4,7 @@ import { findScenario } from '../../../hosts/session-host/built-in-scenarios.ts'
 import { SessionHost } from '../../../hosts/session-host/session-host.ts'
 import type { OpenOptions } from '../../protocol/calls.ts'
 import type { StepId } from '../../protocol/creation-steps.ts'
-import type { ArchitectureView, CreationView } from '../creation-view.ts'
+import type { ArchitectureView, CreationView } from '../../protocol/creation-view.ts'
 
 const TICK_MILLIS = 500
 /** The most screen time that `playUntil` waits: more than any story here takes. */

@@ -1,10 +1,10 @@
 // The subjects of a sentence, which may be one thing or several equal ones, with their names in both languages.
 
 import type { LocalizedText } from '../../kernel/localized-text.ts'
-import type { SubjectParts } from '../diagnosis/subject.ts'
-import { kubectlName, namespaceFlag, parseSubject } from '../diagnosis/subject.ts'
 import { text } from '../projections/phrases/phrase.ts'
 import { listOf, processName } from '../protocol/names.ts'
+import type { SubjectParts } from './subject.ts'
+import { kubectlName, namespaceFlag, parseSubject } from './subject.ts'
 
 /** The parts are those of the first subject. */
 export interface Who extends SubjectParts {

@@ -2,7 +2,7 @@
 
 import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { DecisionView } from '../projections/inspection.ts'
-import type { StepId } from '../protocol/creation-steps.ts'
+import type { StepId } from './creation-steps.ts'
 /** What a message says, in the words of the API. */
 export interface MessageLabel {
   /** The type of a watch event, the method of a request, or the name of a call: `ADDED`, `POST`, `RunPodSandbox`. */

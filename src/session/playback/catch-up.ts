@@ -1,6 +1,7 @@
 // The start of an attached session.
+
+import type { AttachedHistory } from '../attached/attached-history.ts'
 import type { Session } from '../session.ts'
-import type { AttachedHistory } from './attached-history.ts'
 
 /** Repeats what has happened in the cluster so far. */
 export function catchUp(session: Session, history: AttachedHistory, tell: (share: number) => void): void {

@@ -1,8 +1,8 @@
 // The log's sentences about the work of controllers.
 
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
+import { refusalText } from '../../commands/refusals.ts'
 import { same, text } from '../../projections/phrases/phrase.ts'
-import { refusalText } from './refusals.ts'
 import { quoting, thingsOf } from './things.ts'
 import type { Wording } from './wording.ts'
 

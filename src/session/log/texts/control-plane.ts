@@ -1,9 +1,9 @@
 // The log's sentences about components, their Leases, and etcd.
 
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
+import { refusalText } from '../../commands/refusals.ts'
 import { text } from '../../projections/phrases/phrase.ts'
 import { quoted } from './actions.ts'
-import { refusalText } from './refusals.ts'
 import { nodesOf } from './things.ts'
 import type { Args, Merged, Wording } from './wording.ts'
 

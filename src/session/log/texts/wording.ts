@@ -1,8 +1,8 @@
 // The form in which the catalogue describes one kind of fact.
 
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
-import type { LogLine } from '../../log/log-view.ts'
-import type { Who } from '../who.ts'
+import type { Who } from '../../diagnosis/who.ts'
+import type { LogLine } from '../../protocol/log-view.ts'
 
 /** The log is in the past tense, and the forecast in the present tense. */
 export type Tense = 'past' | 'present'

@@ -1,7 +1,7 @@
 // Timers and defaults that are shown beside the causes of a problem. They need no fix.
 
-import type { ProblemNote } from '../../diagnosis/problem-view.ts'
 import { text } from '../../projections/phrases/phrase.ts'
+import type { ProblemNote } from '../../protocol/problem-view.ts'
 
 export const notes = {
   stillReady: (node: string): ProblemNote => ({

@@ -1,5 +1,5 @@
 // The output of a command line, read from the recording as the simulation goes on.
-import type { Recording } from '../history/recording.ts'
+import type { Recording } from './recording.ts'
 
 export class CommandOutput {
   stdout = ''

@@ -1,8 +1,8 @@
 // The log's sentences about machines and their Nodes.
 
+import { faultHeading } from '../../commands/fault-words.ts'
+import { shortPodName } from '../../diagnosis/who.ts'
 import { same, text } from '../../projections/phrases/phrase.ts'
-import { faultHeading } from '../fault-words.ts'
-import { shortPodName } from '../who.ts'
 import { count, quoting } from './things.ts'
 import type { Wording } from './wording.ts'
 

@@ -2,9 +2,9 @@
 
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { parseSubject } from '../../diagnosis/subject.ts'
+import { shortPodName } from '../../diagnosis/who.ts'
 import { same, text } from '../../projections/phrases/phrase.ts'
 import { listOf, listOfTexts } from '../../protocol/names.ts'
-import { shortPodName } from '../who.ts'
 import type { Merged } from './wording.ts'
 
 /** `1 node`, `3 Pods`. */

@@ -1,6 +1,6 @@
 // Finds out whether a command has changed the cluster. It has if it caused an object to be stored or deleted, or a process to start or
 // stop.
-import type { Recording } from '../history/recording.ts'
+import type { Recording } from './recording.ts'
 
 /** @param command the `seq` of its first event */
 export function hasChanged(recording: Recording, command: number): boolean {

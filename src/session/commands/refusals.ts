@@ -1,9 +1,9 @@
 // Plain words for the reasons of refused commands: a table of kubectl's error messages.
 
-import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
-import type { LocalizedText } from '../../../kernel/localized-text.ts'
-import { verbOf } from '../../log/command-verbs.ts'
-import { text } from '../../projections/phrases/phrase.ts'
+import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
+import { text } from '../projections/phrases/phrase.ts'
+import { verbOf } from './command-verbs.ts'
 
 /** The error that the apiserver passes on from etcd. A time-out of the command itself is different. */
 const ETCD_SILENT = /etcdserver|deadline exceeded|did not complete within|in the time allotted/i

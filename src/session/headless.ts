@@ -1,13 +1,13 @@
 // Plays a scenario without a page. Each chapter that has operations runs as soon as the previous one has its result. A page that
 // seeks through the same story makes the same history and the same digest.
 
-import type { LazyCode } from '../../kernel/lazy-code.ts'
-import { SimulationFailure } from '../../kernel/simulation-failure.ts'
-import { CommandError } from '../commands/commands.ts'
-import type { MilestoneReached } from '../protocol/frame.ts'
-import { Session } from '../session.ts'
-import { worldFor } from '../world.ts'
-import type { Scenario } from './scenario.ts'
+import type { LazyCode } from '../kernel/lazy-code.ts'
+import { SimulationFailure } from '../kernel/simulation-failure.ts'
+import { CommandError } from './input/command-error.ts'
+import type { MilestoneReached } from './protocol/frame.ts'
+import type { Scenario } from './scenarios/scenario.ts'
+import { Session } from './session.ts'
+import { worldFor } from './world.ts'
 
 /** The result of a run, in the public shape of `vitrine run --json`. Times are microseconds of virtual time. */
 export interface RunResult {

@@ -3,13 +3,13 @@
 import { faults } from '../../../cluster/faults/index.ts'
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { isCommand } from '../../../tools/kubectl/command-line.ts'
+import { verbOf } from '../../commands/command-verbs.ts'
+import { faultPhrase, faultTitle } from '../../commands/fault-words.ts'
+import { failureText, refusedLine } from '../../commands/refusals.ts'
 import { parseSubject } from '../../diagnosis/subject.ts'
-import type { ActionEntry } from '../../log/action.ts'
-import { verbOf } from '../../log/command-verbs.ts'
-import type { LogLine } from '../../log/log-view.ts'
 import { same, text } from '../../projections/phrases/phrase.ts'
-import { faultPhrase, faultTitle } from '../fault-words.ts'
-import { failureText, refusedLine } from './refusals.ts'
+import type { LogLine } from '../../protocol/log-view.ts'
+import type { ActionEntry } from '../action.ts'
 import { thingsOf } from './things.ts'
 
 type WriteEntry = ActionEntry & { readonly kind: 'write' }

@@ -3,8 +3,8 @@
 import type { Hop, Passage } from '../../../cluster/network/datapath/hops.ts'
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import type { Packet } from '../../../linux/network/packet.ts'
-import type { RequestOutcome } from '../../packets/request-outcome.ts'
 import type { AddressOwner, PacketStep } from '../../protocol/packet-view.ts'
+import type { RequestOutcome } from '../request-outcome.ts'
 
 export type StepWords = Pick<PacketStep, 'title' | 'words'>
 export type HopOf<Kind extends Hop['kind']> = Hop & { readonly kind: Kind }

@@ -1,12 +1,12 @@
 // The fixes for root causes: the words of each button, and what it does.
 
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
-import type { Fix } from '../../diagnosis/problem-view.ts'
-import { kubectlName, parseSubject } from '../../diagnosis/subject.ts'
+import { faultPhrase } from '../../commands/fault-words.ts'
 import { text } from '../../projections/phrases/phrase.ts'
 import { listOf } from '../../protocol/names.ts'
+import type { Fix } from '../../protocol/problem-view.ts'
 import type { FaultView } from '../../protocol/views.ts'
-import { faultPhrase } from '../fault-words.ts'
+import { kubectlName, parseSubject } from '../subject.ts'
 
 /** @param label beside the problem. The label that stands alone adds the name of `subject` */
 function command(label: LocalizedText, subject: string, line: string): Fix {

@@ -2,9 +2,9 @@
 
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { parseSubject } from '../../diagnosis/subject.ts'
-import type { LogLine } from '../../log/log-view.ts'
+import { whoOf } from '../../diagnosis/who.ts'
 import { text } from '../../projections/phrases/phrase.ts'
-import { whoOf } from '../who.ts'
+import type { LogLine } from '../../protocol/log-view.ts'
 import { CONTROL_PLANE } from './control-plane.ts'
 import { MACHINES } from './machines.ts'
 import { PODS } from './pods.ts'

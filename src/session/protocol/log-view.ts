@@ -1,7 +1,7 @@
 // The log and the forecast as the page and scripts get them.
 
 import type { LocalizedText } from '../../kernel/localized-text.ts'
-import type { FaultSpec } from '../commands/fault-spec.ts'
+import type { FaultSpec } from './fault-spec.ts'
 
 /** One thing that a component or the user did. Later events never change an entry. */
 export interface LogEntry {
