@@ -8,9 +8,11 @@ import { lazyCode } from '../src/hosts/session-host/lazy-code.ts'
 import { Screen } from '../src/hosts/session-host/screen.ts'
 import { Kernel } from '../src/kernel/kernel.ts'
 import { diagnoseAtCursor } from '../src/session/diagnosis/index.ts'
-import { apiQpsFor } from '../src/session/scale.ts'
 import { Player } from '../src/session/playback/player.ts'
+import { seek } from '../src/session/playback/seek.ts'
+import { takeStep } from '../src/session/playback/step.ts'
 import { emptyStage, reduceStage } from '../src/session/projections/stage.ts'
+import { apiQpsFor } from '../src/session/scale.ts'
 import { parseScenario } from '../src/session/scenarios/scenario-file.ts'
 import { Session } from '../src/session/session.ts'
 import { worldFor } from '../src/session/world.ts'
@@ -36,7 +38,7 @@ const inWords = ({ median, p95, longest }: Timing): string =>
 /** Measures the heartbeats of a cluster with 3 nodes, at rest for ten minutes after a Pod was created. Everything is recorded. */
 function measureRest(): Row[] {
   const session = open('pod-creation')
-  session.seek({ step: '13.3' })
+  seek(session, { step: '13.3' })
   const { branch } = session
   const eventsBefore = branch.recording.length
   const perSecond: number[] = []
@@ -55,25 +57,25 @@ function measureRest(): Row[] {
 /** Measures jumps and steps in ten minutes of history, including the frame, but not the page's drawing. */
 function measureMoves(name: string, step: string): Row[] {
   const session = open(name)
-  session.seek({ step })
+  seek(session, { step })
   const end = session.start + tenMinutes
   session.goTo(end)
   const screen = new Screen(session, new Player(session), new Lesson(session))
   screen.frame()
   const moments = shares(seeks).map((share) => Math.round(session.start + tenMinutes * share))
-  const seek = time(seeks, (call) => {
-    session.seek({ at: moments[call] ?? end })
+  const jump = time(seeks, (call) => {
+    seek(session, { at: moments[call] ?? end })
     screen.frame()
   })
   const lengths = shares(seeks).map((share) => Math.floor(session.branch.recording.length * share))
   const projection = time(seeks, (call) => void session.branch.stage.at(lengths[call] ?? 0))
   session.goTo(end)
   const forward = time(30, () => {
-    session.step('message', 1)
+    takeStep(session, 'message', 1)
     screen.frame()
   })
   return [
-    [`${name}: a seek and its frame, anywhere in ten minutes`, inWords(seek)],
+    [`${name}: a seek and its frame, anywhere in ten minutes`, inWords(jump)],
     [`${name}: the stage at any event, folded from the nearest keyframe`, inWords(projection)],
     [`${name}: a message step and its frame`, inWords(forward)],
   ]
@@ -94,7 +96,7 @@ function measureProjection(): Row[] {
 
 function measureCheckpoints(): Row[] {
   const session = open('pod-creation')
-  session.seek({ step: '13.3' })
+  seek(session, { step: '13.3' })
   const { kernel } = session.branch
   const taken = time(200, () => {
     // Change something between two checkpoints, because they share all unchanged parts.

@@ -1,5 +1,5 @@
-// A session: one scenario with its branches and a cursor. It decides how far to simulate, where the cursor goes, and when an
-// action makes a new branch. It knows no wall clock and no page; hosts drive it and ask `Screen` what to show.
+// A session: one scenario with its branches and a cursor. It decides how far to simulate, and when an action makes a new
+// branch. It knows no wall clock and no page: `playback/` steps, seeks and plays, and hosts ask `Screen` what to show.
 
 import type { Micros } from '../kernel/micros.ts'
 import { micros } from '../kernel/micros.ts'
@@ -9,12 +9,7 @@ import type { SessionCommand, StampedCommand } from './commands/commands.ts'
 import { CommandError } from './input/command-error.ts'
 import type { BranchWorld } from './history/branch.ts'
 import { Branch } from './history/branch.ts'
-import { isQuiet } from './history/quiet.ts'
-import { MOMENT_MICROS, restAfter } from './history/rest.ts'
 import { readyMicros } from './scale.ts'
-import { LIMITS } from './input/limits.ts'
-import { boundaryAfter, boundaryBefore, boundarySearch, QUIET_MICROS } from './playback/steps.ts'
-import type { Direction, Position, StepSize } from './protocol/calls.ts'
 import type { MilestoneReached } from './protocol/frame.ts'
 import type { FaultSpec } from './protocol/views.ts'
 import { hasBegun } from './scenarios/next-chapter.ts'
@@ -22,8 +17,8 @@ import type { Scenario } from './scenarios/scenario.ts'
 import { durationMicros, PREPARATION } from './scenarios/scenario.ts'
 import { Script } from './scenarios/script.ts'
 
-/** A step searches at most this much virtual time for its next boundary. */
-const LOOK_AHEAD_MICROS = 15 * 60_000_000
+/** A search for the next step or milestone simulates at most this much virtual time at once. */
+export const LOOK_AHEAD_MICROS = 15 * 60_000_000
 
 /** Events between two reports of progress while a cluster starts. */
 const EVENTS_BETWEEN_WORDS = 4_000
@@ -71,7 +66,8 @@ export class Session {
   branch: Branch
   /** The moment that the user sees, in microseconds of virtual time. */
   cursor: number
-  private readonly undo: { from: number; to: number; branch: string }[] = []
+  /** The steps forward that a step back can undo, the newest last. An action, a seek or another branch forgets them. */
+  readonly stepsTaken: { readonly from: number; readonly to: number; readonly branch: string }[] = []
   private nextBranch = 2
   /** The id of the branch with the lesson's script. An action on this branch makes a new branch. */
   kept: string | null = null
@@ -168,6 +164,42 @@ export class Session {
     this.branch.seen = Math.max(this.branch.seen, this.cursor)
   }
 
+  /**
+   * Simulates until a milestone is reached. The cursor stays where it is. Returns undefined if the milestone is never reached,
+   * or if `isTired` returned true. The next call continues from there with the same result.
+   */
+  reach(milestone: string, isTired: () => boolean = () => false): MilestoneReached | undefined {
+    const { cursor, branch, scenario } = this
+    const { seen } = branch
+    let reached = this.reachedMilestone(milestone)
+    let stops = false
+    for (
+      let attempts = 0;
+      reached === undefined && !stops && attempts <= scenario.chapters.length * 2;
+      attempts++
+    ) {
+      this.cursor = this.branch.head
+      this.branch.seen = this.branch.head
+      if (this.isChapterOver() && !this.runChapter()) break
+      // Don't wait for a chapter that had its result at once. The next chapter follows.
+      if (!this.isChapterOver())
+        this.simulate(this.branch.head + LOOK_AHEAD_MICROS, () => {
+          stops = isTired()
+          return stops || this.reachedMilestone(milestone) !== undefined
+        })
+      reached = this.reachedMilestone(milestone)
+    }
+    this.cursor = cursor
+    this.branch.seen = seen
+    return reached
+  }
+
+  /** Finds a milestone in the part that is already simulated. */
+  private reachedMilestone(id: string): MilestoneReached | undefined {
+    const { branch } = this
+    return branch.milestones.at(branch.recording.length).reached.find((one) => one.id === id)
+  }
+
   /** The commands on this branch since the story began. */
   get actions(): readonly StampedCommand[] {
     return this.branch.commands.filter((command) => !this.preparation.has(command))
@@ -234,7 +266,7 @@ export class Session {
   /** Goes on without the script, on a branch of its own. */
   goFree(label: string): void {
     this.standAfterCursor(label, this.kept)
-    this.undo.length = 0
+    this.forgetSteps()
   }
 
   /** If the command is refused, removes the branch that was made for it. */
@@ -261,7 +293,7 @@ export class Session {
       next = branch.kernel.nextAt()
     )
       branch.step()
-    this.undo.length = 0
+    this.forgetSteps()
   }
 
   /** Returns to a moment before the story and drops everything after it. */
@@ -323,169 +355,10 @@ export class Session {
     }
     this.branch = branch
     this.cursor = branch.forkedAt > 0 ? branch.forkedAt : Math.min(this.cursor, branch.head)
-    this.undo.length = 0
+    this.forgetSteps()
   }
 
-  // ── stepping and seeking ──────────────────────────────────────────────────────────────────────────────────────
-
-  /** Moves the cursor by one step. A step back right after a step forward returns to exactly where it came from. */
-  step(size: StepSize, direction: Direction): void {
-    if (direction === -1) return this.stepBack(size)
-    const from = this.cursor
-    // The next step begins before the chapter's command, so the user can also step through the command's effects.
-    if (this.isChapterOver() && this.isStill() && this.runChapter()) this.cursor = from
-    const to = this.nextBoundary(size) ?? this.cursor
-    if (to === from) return
-    this.goTo(to)
-    this.undo.push({ from, to, branch: this.branch.id })
-  }
-
-  /** True if no message of the story is on its way at the cursor. */
-  private isStill(): boolean {
-    const { branch, cursor } = this
-    if (cursor < branch.head) return boundaryAfter(this, 'message', branch.head) === undefined
-    return isQuiet(branch)
-  }
-
-  private nextBoundary(size: StepSize): number | undefined {
-    if (size === 'until-quiet') return this.nextQuiet()
-    const limit = this.reachable(this.cursor + LOOK_AHEAD_MICROS)
-    const find = boundarySearch(this, size)
-    for (;;) {
-      const known = find(this.branch.head)
-      if (known !== undefined) return known
-      if (this.branch.head >= limit) return undefined
-      this.simulate(limit, () => find(this.branch.head) !== undefined)
-    }
-  }
-
-  /** Finds the next moment at which nothing is on its way. A wait at the cursor is passed over first. */
-  private nextQuiet(): number | undefined {
-    const first = this.nextMessageAt()
-    if (first === undefined) return undefined
-    this.goTo(first)
-    const limit = this.reachable(this.cursor + LOOK_AHEAD_MICROS)
-    while (this.branch.head < limit) {
-      const next = boundaryAfter(this, 'message', this.branch.head)
-      if (next !== undefined) this.goTo(next)
-      else if (this.branch.head - this.cursor >= QUIET_MICROS && isQuiet(this.branch)) return this.cursor
-      else
-        this.simulate(
-          Math.min(limit, this.branch.head + QUIET_MICROS),
-          () => boundaryAfter(this, 'message', this.branch.head) !== undefined,
-        )
-    }
-    return this.cursor
-  }
-
-  private nextMessageAt(): number | undefined {
-    return this.nextBoundary('message')
-  }
-
-  private stepBack(size: StepSize): void {
-    const last = this.undo[this.undo.length - 1]
-    if (last !== undefined && last.to === this.cursor && last.branch === this.branch.id) {
-      this.undo.pop()
-      this.cursor = last.from
-      return
-    }
-    this.undo.length = 0
-    this.cursor = boundaryBefore(this, size) ?? 0
-  }
-
-  /** Throws `CommandError` if there is no such moment. */
-  seek(position: Position): void {
-    this.undo.length = 0
-    this.goTo(this.resolve(position))
-  }
-
-  private resolve(position: Position): number {
-    if ('at' in position) {
-      const last = this.branch.head + LIMITS.aheadMicros
-      if (!Number.isFinite(position.at) || position.at < 0 || position.at > last) {
-        throw new CommandError(
-          'BadPosition',
-          `${position.at} is not a time between 0 and ${last}, in microseconds: a step goes two hours ahead at most`,
-        )
-      }
-      const at = Math.round(position.at)
-      return position.rest === true ? this.restAfter(at) : at
-    }
-    if ('end' in position)
-      return position.end === 'start'
-        ? this.start
-        : Math.max(this.attached?.end ?? this.branch.seen, this.start)
-    if ('seq' in position) {
-      const event = this.branch.recording.find(position.seq)
-      if (event === undefined) throw new CommandError('BadPosition', `no event has the seq ${position.seq}`)
-      return event.at
-    }
-    return this.resolveStep(position.step)
-  }
-
-  private restAfter(at: number): number {
-    this.simulate(this.reachable(at + MOMENT_MICROS))
-    return restAfter(this.branch, at)
-  }
-
-  /** Simulates up to a milestone or chapter that has not been reached yet. */
-  private resolveStep(step: string): number {
-    const { chapters } = this.scenario
-    const known = new Set(
-      chapters.flatMap((chapter) => [chapter.id, ...chapter.milestones.map(({ id }) => id)]),
-    )
-    if (!known.has(step)) {
-      throw new CommandError(
-        'UnknownStep',
-        `scenario ${this.scenario.name} has no step "${step}"; it has ${[...known].join(', ')}`,
-      )
-    }
-    const chapter = chapters.find(({ id }) => id === step)
-    const wanted = chapter === undefined ? step : chapter.milestones[0]?.id
-    if (chapter !== undefined && wanted === undefined) return this.chapterStart(step) ?? this.cursor
-    const reached = wanted === undefined ? undefined : this.reach(wanted)
-    if (reached === undefined)
-      throw new CommandError('NotReached', `step "${step}" is not reached on this branch`)
-    return reached.at
-  }
-
-  /**
-   * Simulates until a milestone is reached. The cursor stays where it is. Returns undefined if the milestone is never reached,
-   * or if `isTired` returned true. The next call continues from there with the same result.
-   */
-  reach(milestone: string, isTired: () => boolean = () => false): MilestoneReached | undefined {
-    const { cursor, branch, scenario } = this
-    const { seen } = branch
-    let reached = this.reachedMilestone(milestone)
-    let stops = false
-    for (
-      let attempts = 0;
-      reached === undefined && !stops && attempts <= scenario.chapters.length * 2;
-      attempts++
-    ) {
-      this.cursor = this.branch.head
-      this.branch.seen = this.branch.head
-      if (this.isChapterOver() && !this.runChapter()) break
-      // Don't wait for a chapter that had its result at once. The next chapter follows.
-      if (!this.isChapterOver())
-        this.simulate(this.branch.head + LOOK_AHEAD_MICROS, () => {
-          stops = isTired()
-          return stops || this.reachedMilestone(milestone) !== undefined
-        })
-      reached = this.reachedMilestone(milestone)
-    }
-    this.cursor = cursor
-    this.branch.seen = seen
-    return reached
-  }
-
-  /** Finds a milestone in the part that is already simulated. */
-  private reachedMilestone(id: string): MilestoneReached | undefined {
-    const { branch } = this
-    return branch.milestones.at(branch.recording.length).reached.find((one) => one.id === id)
-  }
-
-  private chapterStart(id: string): number | undefined {
-    return this.branch.commands.find(({ command }) => command.do === 'chapter' && command.chapter === id)?.at
+  forgetSteps(): void {
+    this.stepsTaken.length = 0
   }
 }

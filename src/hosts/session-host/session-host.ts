@@ -52,6 +52,8 @@ import type { LazyParts } from './lazy-parts.ts'
 import { loadLazyParts } from './lazy-parts.ts'
 import { readsExercises } from './questions.ts'
 import { Screen, scenarioView } from './screen.ts'
+import { seek } from '../../session/playback/seek.ts'
+import { takeStep } from '../../session/playback/step.ts'
 
 const REAL_TIME_FRAME_MILLIS = 80
 
@@ -105,7 +107,7 @@ export class SessionHost {
         this.opened.lesson.isHeld = isHeld
         this.opened.player.hold(isHeld)
       }),
-    step: ({ size, direction }) => this.moved((session) => session.step(size, direction)),
+    step: ({ size, direction }) => this.moved((session) => takeStep(session, size, direction)),
     seek: (position) => this.seek(position),
     runChapter: () => this.done(() => this.opened.session.runChapter()),
     answer: ({ question, option }) => this.answer(question, option),
@@ -358,7 +360,7 @@ export class SessionHost {
     const { session, player, lesson } = this.opened
     if ('end' in position && position.end === 'head') player.endReplay()
     const at = player.follower.resolve(position)
-    session.seek(at)
+    seek(session, at)
     if (!('step' in at && lesson.follow(at.step))) lesson.leave()
     player.sought(position)
     return null

@@ -5,6 +5,7 @@ import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-s
 import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'
 import { playScenario } from '../headless.ts'
+import { seek } from '../playback/seek.ts'
 import { parseScenario } from '../scenarios/scenario-file.ts'
 import { Session } from '../session.ts'
 import { worldFor } from '../world.ts'
@@ -73,16 +74,16 @@ describe('a node is added', () => {
 
   test('and is not there yet for whoever goes back', () => {
     const { cursor } = session
-    session.seek({ at: before })
+    seek(session, { at: before })
     expect(stageOf(session).hosts.has('node-4')).toBe(false)
     expect(stageOf(session).processes.has('node-4/kubelet')).toBe(false)
-    session.seek({ at: cursor })
+    seek(session, { at: cursor })
     expect(stageOf(session).nodes.get('node-4')?.ready).toBe('True')
   })
 
   test('and joins another future of the same cluster under the same name', () => {
     // An action takes effect right after its moment.
-    session.seek({ at: before - 1 })
+    seek(session, { at: before - 1 })
     session.kubectl('delete deployment web', {})
     wait(session, 5)
     expect(stageOf(session).hosts.has('node-4')).toBe(false)

@@ -2,15 +2,16 @@
 import { beforeAll, expect, test } from 'vitest'
 import { loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
 import { inspect } from '../inspector/inspect.ts'
+import { seek } from '../playback/seek.ts'
 import { played } from '../testing/played.ts'
 
 beforeAll(() => loadScenarios(['service-requests', 'everybody-knows']))
 
 test('while a kube-proxy is down, its rules lead to a Pod that is not on the list any more', () => {
   const { session } = played('service-requests')
-  session.seek({ step: 'lost' })
+  seek(session, { step: 'lost' })
   // The first request is lost before the new Pod is ready.
-  session.seek({ at: session.cursor + 4_000_000 })
+  seek(session, { at: session.cursor + 4_000_000 })
   const service = inspect(session, { kind: 'object', key: 'services/default/shop' })
   if (service.kind !== 'object' || service.backends === null) throw new Error('the Service has no backends')
   const { listed, rules } = service.backends
@@ -18,7 +19,7 @@ test('while a kube-proxy is down, its rules lead to a Pod that is not on the lis
   const astray = (node: string): readonly string[] =>
     rules.find((one) => one.node === node)?.pods.filter((pod) => !listed.includes(pod)) ?? []
   expect(['node-1', 'node-2', 'node-3'].map((node) => astray(node).length)).toEqual([0, 0, 1])
-  session.seek({ step: 'followed' })
+  seek(session, { step: 'followed' })
   const later = inspect(session, { kind: 'object', key: 'services/default/shop' })
   if (later.kind !== 'object') throw new Error('the Service is gone')
   expect(later.backends?.rules.map(({ pods }) => [...pods].sort())).toEqual(
@@ -28,13 +29,13 @@ test('while a kube-proxy is down, its rules lead to a Pod that is not on the lis
 
 test('who polls asks again and again, and who watches does not', () => {
   const { session } = played('everybody-knows')
-  session.seek({ step: 'counted' })
+  seek(session, { step: 'counted' })
   const [polls, watches, ...others] = session.branch.projections.conversations.at(session.length)
   expect(others).toEqual([])
   expect(polls?.askedAt.length).toBeGreaterThanOrEqual(30)
   expect(polls?.objects).toBe(3 * (polls?.askedAt.length ?? 0))
   expect(watches).toMatchObject({ isWatching: true, objects: 3, eventsAt: [] })
-  session.seek({ step: 'late' })
+  seek(session, { step: 'late' })
   const [, later] = session.branch.projections.conversations.at(session.length)
   expect(later?.askedAt).toHaveLength(2)
   expect(later?.eventsAt.length).toBeGreaterThan(0)

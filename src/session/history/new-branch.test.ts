@@ -2,6 +2,7 @@
 // old branch.
 import { expect, test } from 'vitest'
 import { Lesson } from '../../features/lessons/model/lesson.ts'
+import { seek } from '../playback/seek.ts'
 import { openPage } from '../testing/page.ts'
 
 test('who goes back to just before a command and does something else does not do the first as well', async () => {
@@ -10,7 +11,7 @@ test('who goes back to just before a command and does something else does not do
   const before = session.cursor
   session.kubectl('create configmap first', {})
   page.wait(2)
-  session.seek({ at: before })
+  seek(session, { at: before })
   session.kubectl('create configmap second', {})
   page.wait(2)
   const found = page.type('get configmaps -o name')

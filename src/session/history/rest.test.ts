@@ -1,6 +1,7 @@
 // Tests that a skip ends where the records agree with the event.
 import { expect, test } from 'vitest'
 import { isMessage } from '../../kernel/trace.ts'
+import { seek } from '../playback/seek.ts'
 import { Lab } from '../testing/lab.ts'
 
 const lab = new Lab()
@@ -31,13 +32,13 @@ test('who skips to an event sees the records that follow from it, each time', ()
           : [],
   )
   const at = times[0] ?? 0
-  session.seek({ at })
+  seek(session, { at })
   expect(ready()).toBe(3)
-  session.seek({ at, rest: true })
+  seek(session, { at, rest: true })
   expect(ready()).toBe(2)
   const rest = session.cursor
   expect(rest - at).toBeLessThan(1_000_000)
-  session.seek({ at: start + 5_000_000 })
-  session.seek({ at, rest: true })
+  seek(session, { at: start + 5_000_000 })
+  seek(session, { at, rest: true })
   expect(session.cursor).toBe(rest)
 })

@@ -10,6 +10,8 @@ import type { Delivery } from '../../kernel/process.ts'
 import { rowAt } from '../inspector/row-at.ts'
 import { queryRows } from '../inspector/rows.ts'
 import { Player } from '../playback/player.ts'
+import { seek } from '../playback/seek.ts'
+import { takeStep } from '../playback/step.ts'
 import type { StageState } from '../projections/stage-state.ts'
 import type { Table } from '../projections/tables.ts'
 import { trafficView } from '../projections/traffic.ts'
@@ -65,7 +67,7 @@ function played(name = 'pod-creation'): Session {
     session.goTo(session.branch.head)
   }
   session.goTo(session.branch.head + 5_000_000)
-  session.seek({ end: 'start' })
+  seek(session, { end: 'start' })
   return session
 }
 
@@ -78,19 +80,19 @@ test.each(sampled(walks, 2))(
   'steps of size %s from %s: as many back as forward show the same moments again',
   (size, from) => {
     const session = known
-    if (from === 'start') session.seek({ end: from })
-    else session.seek({ step: from })
+    if (from === 'start') seek(session, { end: from })
+    else seek(session, { step: from })
     const steps = size === 'message' ? 25 : size === 'write' ? 8 : 3
     const seen = [glance(session)]
     for (let n = 0; n < steps; n++) {
       const before = session.cursor
-      session.step(size, 1)
+      takeStep(session, size, 1)
       if (session.cursor === before) break
       seen.push(glance(session))
     }
     while (seen.length > 0) {
       expect(glance(session)).toEqual(seen.pop())
-      if (seen.length > 0) session.step(size, -1)
+      if (seen.length > 0) takeStep(session, size, -1)
     }
   },
 )
@@ -101,10 +103,10 @@ test('the first step runs the command that is ready, and stepping back shows the
   const seen: number[] = []
   for (let n = 0; n < 12; n++) {
     seen.push(glance(session))
-    session.step('message', 1)
+    takeStep(session, 'message', 1)
   }
   for (let n = 0; n < 12; n++) {
-    session.step('message', -1)
+    takeStep(session, 'message', -1)
     if (n < 11) expect(glance(session)).toEqual(seen.pop())
   }
   expect(glance(session)).toEqual(rest)
@@ -116,13 +118,13 @@ test.each(['message', 'write'] as const)(
     const session = known
     const forward: number[] = []
     for (let n = 0; n < (isFullRun ? 40 : 10); n++) {
-      session.step(size, 1)
+      takeStep(session, size, 1)
       forward.push(session.cursor)
     }
-    session.seek({ at: session.cursor })
+    seek(session, { at: session.cursor })
     for (const at of forward.reverse()) {
       expect(session.cursor).toBe(at)
-      session.step(size, -1)
+      takeStep(session, size, -1)
     }
   },
 )
@@ -137,7 +139,7 @@ test('every event has a row with a label, and every answer to a client has its r
 
 test('acting where nothing lies ahead does not fork; acting in the past does, and leaves the parent as it was', () => {
   const session = played()
-  session.seek({ end: 'head' })
+  seek(session, { end: 'head' })
   session.kubectl('get pods', {})
   expect(session.branches.size).toBe(1)
   session.goTo(session.cursor + 3_000_000)
@@ -146,7 +148,7 @@ test('acting where nothing lies ahead does not fork; acting in the past does, an
   const length = main.recording.length
   const digest = main.recording.digestAt(length)
   const commands = main.commands.length
-  session.seek({ step: '8' })
+  seek(session, { step: '8' })
   session.fault({ fault: 'process-down', target: 'kube-scheduler-1' })
   expect(session.branch.id).not.toBe('main')
   expect(session.branch.parent).toBe('main')
@@ -158,7 +160,7 @@ test('acting where nothing lies ahead does not fork; acting in the past does, an
   expect(session.branch.recording.digestAt(length)).toBe(digest)
   session.goTo(head + 5_000_000)
   const untouched = played()
-  untouched.seek({ end: 'head' })
+  seek(untouched, { end: 'head' })
   untouched.kubectl('get pods', {})
   untouched.goTo(head + 5_000_000)
   expect(session.branch.recording.digestAt(session.length)).toBe(
@@ -202,7 +204,7 @@ test('a fork at any moment that does nothing new is its parent over again', () =
 
 test('a shared link leads to the same moment, on a branch too', () => {
   const session = played()
-  session.seek({ step: '9' })
+  seek(session, { step: '9' })
   session.fault({ fault: 'process-crash', target: 'kube-controller-manager-1', restartSeconds: 1 })
   session.goTo(session.cursor + 4_000_000)
   session.kubectl('get pods -o wide', {})
@@ -262,7 +264,7 @@ test('the frames of any walk add up to what a page sees that joins at its end', 
       for (const hop of hops) {
         if (hop.do === 'seek')
           session.goTo(Math.round(session.start + (session.branch.head - session.start) * hop.to))
-        else if (hop.do === 'step') session.step(hop.size, hop.forward ? 1 : -1)
+        else if (hop.do === 'step') takeStep(session, hop.size, hop.forward ? 1 : -1)
         else if (hop.do === 'strike') session.fault({ fault: 'process-crash', target: hop.target })
         else if (hop.do === 'switch') session.switchBranch([...session.branches.keys()][hop.nth] ?? 'main')
         if (hop.do === 'play') {

@@ -4,6 +4,7 @@ import type { HttpMethod, HttpResponse } from '../../cluster/api/http.ts'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'
 import type { NetworkRequest } from '../../linux/sockets/requests.ts'
 import type { SessionCommand } from '../commands/commands.ts'
+import { seek } from '../playback/seek.ts'
 import type { Session } from '../session.ts'
 import { share } from '../share-links/write-link.ts'
 import { openPage } from '../testing/page.ts'
@@ -104,7 +105,7 @@ test('what was asked is not yet so at a moment before', async () => {
   page.session.perform(request('POST', PODS, { body: POD }))
   page.wait(10)
   expect(page.stage.pods.size).toBe(size + 1)
-  page.session.seek({ at: before })
+  seek(page.session, { at: before })
   expect(page.stage.pods.size).toBe(size)
   expect(page.type('get pods')).toBe('No resources found in default namespace.\n')
 })

@@ -1,8 +1,9 @@
 // The forecast equals the later log, as long as the user does nothing.
 import { expect, test } from 'vitest'
+import { seek } from '../playback/seek.ts'
+import type { LogEntry } from '../protocol/log-view.ts'
 import { Lab } from '../testing/lab.ts'
 import { forecast, log, logView } from './index.ts'
-import type { LogEntry } from '../protocol/log-view.ts'
 
 const lab = new Lab()
 const { session } = lab
@@ -26,7 +27,7 @@ test('in the past, the forecast knows nothing of later actions', () => {
   lab.wait(5)
   lab.do({ heal: 'fault-1' })
   expect(forecast(session).map(({ kind }) => kind)).not.toContain('node-silent')
-  session.seek({ at: moment })
+  seek(session, { at: moment })
   expect(forecast(session)).toEqual(ahead)
 })
 

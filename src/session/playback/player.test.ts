@@ -7,6 +7,7 @@ import type { ClockMode } from '../protocol/frame.ts'
 import { Session } from '../session.ts'
 import { worldFor } from '../world.ts'
 import { Player } from './player.ts'
+import { seek } from './seek.ts'
 
 await loadScenarios()
 
@@ -78,7 +79,7 @@ test('a skip leaves a running clock running, and a standing one standing', () =>
   const player = new Player(session)
   const skip = (): boolean => {
     const position = { at: session.cursor + 5_000_000, playsOn: true }
-    session.seek(position)
+    seek(session, position)
     player.sought(position)
     return player.playing
   }
@@ -90,30 +91,30 @@ test('a skip leaves a running clock running, and a standing one standing', () =>
 test('whoever comes back from a look at the past finds time as it was', () => {
   const session = open('lab')
   const player = new Player(session)
-  const seek = (at: number): void => {
-    session.seek({ at })
+  const goBackTo = (at: number): void => {
+    seek(session, { at })
     player.moved()
   }
   const comeBack = (): boolean => {
-    session.seek({ end: 'head' })
+    seek(session, { end: 'head' })
     player.sought({ end: 'head' })
     return player.playing
   }
   session.goTo(session.start + 5_000_000)
   const newest = session.cursor
   expect(comeBack(), 'it stood').toBe(false)
-  seek(session.start)
+  goBackTo(session.start)
   expect(comeBack(), 'it stood before the look').toBe(false)
 
   player.play(undefined, undefined)
   expect(comeBack(), 'nobody was away').toBe(true)
-  seek(session.start)
+  goBackTo(session.start)
   expect(player.playing).toBe(false)
-  seek(session.start + 1_000_000)
+  goBackTo(session.start + 1_000_000)
   expect(comeBack(), 'it ran').toBe(true)
   expect(session.cursor).toBe(newest)
 
-  seek(session.start)
+  goBackTo(session.start)
   player.play(undefined, undefined)
   player.pause()
   expect(comeBack(), 'somebody stopped it on the way').toBe(false)

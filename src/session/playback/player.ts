@@ -11,6 +11,7 @@ import type { ClockMode, ClockView } from '../protocol/frame.ts'
 import type { Session } from '../session.ts'
 import type { Stretch } from '../history/teaching-time.ts'
 import { SKIP_MICROS } from '../history/teaching-time.ts'
+import { seek } from './seek.ts'
 
 /** The simulation stays this far ahead of the cursor, in screen milliseconds at speed 1. */
 const LEAD_MILLIS = 400
@@ -117,7 +118,7 @@ export class Player {
   beginReplay(from: number): void {
     const { mode, speed } = this
     const before = this.replay?.before ?? { mode, speed, playing: this.playing || this.ranBefore }
-    this.session.seek({ at: from - 1 })
+    seek(this.session, { at: from - 1 })
     this.replay = { from, hasRested: false, before }
     this.sinceAction.millis = 0
     this.play(1, 'teaching')
@@ -128,7 +129,7 @@ export class Player {
     if (this.replay === null) return
     const { mode, speed, playing } = this.replay.before
     this.replay = null
-    this.session.seek({ end: 'head' })
+    seek(this.session, { end: 'head' })
     this.play(speed, mode)
     if (!playing) this.pause()
   }

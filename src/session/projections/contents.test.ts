@@ -1,6 +1,7 @@
 // What containers and volumes hold, through the two lessons about it and with a user's own workloads.
 import { beforeAll, expect, test } from 'vitest'
 import { loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
+import { seek } from '../playback/seek.ts'
 import type { Session } from '../session.ts'
 import { Lab } from '../testing/lab.ts'
 import { played } from '../testing/played.ts'
@@ -13,7 +14,7 @@ const shownIn = ({ branch, length }: Session) => showContents(branch.projections
 
 function at(lesson: string, step: string) {
   const { session } = played(lesson)
-  session.seek({ step })
+  seek(session, { step })
   return shownIn(session)
 }
 

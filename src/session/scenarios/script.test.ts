@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'
+import { seek } from '../playback/seek.ts'
 import type { CallName } from '../protocol/calls.ts'
 import { Session } from '../session.ts'
 import { worldFor } from '../world.ts'
@@ -29,21 +30,21 @@ test('an operation that the cluster refuses ends its chapter, which says why, an
   const session = played(
     '[{ fault: { fault: host-down, target: node-1, for: 1s }, as: a }, { wait: 5s }, { heal: a }, { wait: 1s }]',
   )
-  session.seek({ at: session.branch.head + 20_000_000 })
+  seek(session, { at: session.branch.head + 20_000_000 })
   const [result] = session.script.resultsOf(session.branch)
   expect(result?.ok).toBe(false)
   expect(result?.failures).toEqual([
     { expected: '{"heal":"a"}', actual: expect.stringContaining('no active fault') },
   ])
   session.kubectl('get pods', {})
-  session.seek({ at: session.branch.head + 1_000_000 })
+  seek(session, { at: session.branch.head + 1_000_000 })
 })
 
 test('a name that was given to two faults is the later one', () => {
   const session = played(
     '[{ fault: { fault: host-down, target: node-1 }, as: a }, { heal: a }, { fault: { fault: host-down, target: node-2 }, as: a }, { heal: a }]',
   )
-  session.seek({ at: session.branch.head + 1_000_000 })
+  seek(session, { at: session.branch.head + 1_000_000 })
   expect(session.branch.kernel.faults).toEqual([])
 })
 

@@ -3,10 +3,11 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'
+import { seek } from '../playback/seek.ts'
+import type { SequenceRow, SequenceView } from '../protocol/sequence-view.ts'
 import type { Session } from '../session.ts'
 import { played } from '../testing/played.ts'
 import { sequenceOf } from './index.ts'
-import type { SequenceRow, SequenceView } from '../protocol/sequence-view.ts'
 
 await loadScenarios()
 
@@ -36,7 +37,7 @@ describe('the creation of a Pod', () => {
   })
 
   const at = (milestone: string): SequenceView => {
-    session.seek({ step: milestone })
+    seek(session, { step: milestone })
     return sequenceOf(session, followed)
   }
 

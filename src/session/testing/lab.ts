@@ -3,6 +3,7 @@
 import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
 import { encodeBase64 } from '../../linux/encodings/base64.ts'
 import { publicKeyOf, requestText } from '../../linux/encodings/x509.ts'
+import { seek } from '../playback/seek.ts'
 import type { FaultSpec } from '../protocol/views.ts'
 import type { Scenario } from '../scenarios/scenario.ts'
 import { Session } from '../session.ts'
@@ -90,7 +91,7 @@ export class Lab {
   /** Returns to the start, and performs these steps. */
   try(...steps: readonly Step[]): void {
     this.base -= 2
-    this.session.seek({ at: this.base })
+    seek(this.session, { at: this.base })
     for (const step of steps) this.do(step)
   }
 

@@ -1,6 +1,7 @@
 // The Pod that a lesson shows from inside: where it is, what its containers share, and their lifetimes.
 import { beforeAll, expect, test } from 'vitest'
 import { loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
+import { seek } from '../../../session/playback/seek.ts'
 import { played } from '../../../session/testing/played.ts'
 import { roomNeeded } from './seats.ts'
 
@@ -8,7 +9,7 @@ beforeAll(() => loadScenarios(['pod-inside']))
 
 test('pause lives on while a container has two lives, and both containers have the volume', () => {
   const { session } = played('pod-inside')
-  session.seek({ step: 'same-address' })
+  seek(session, { step: 'same-address' })
   const pods = session.branch.stage.at(session.length).pods.values()
   const { sandboxLife, containers } = pods.find(({ name }) => name === 'bakery')!
   const [web, writer] = containers
@@ -24,7 +25,7 @@ test('pause lives on while a container has two lives, and both containers have t
 test('a Pod that goes during a step is opened on the machine that it had', () => {
   const { session } = played('pod-inside')
   const [before, after] = ['too-much', 'pause-ends'].map((step) => {
-    session.seek({ step })
+    seek(session, { step })
     return session.cursor
   })
   const opened = (...moments: number[]) =>

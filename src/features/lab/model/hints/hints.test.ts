@@ -1,6 +1,7 @@
 // Types each mistake in a cluster. Its hint must explain the mistake in both languages, and the offered line must work. A hint
 // without a row here fails.
 import { expect, test } from 'vitest'
+import { seek } from '../../../../session/playback/seek.ts'
 import type { LineHint } from '../../../../session/protocol/hint-view.ts'
 import { Lab } from '../../../../session/testing/lab.ts'
 import { sampled } from '../../../../session/testing/sample.ts'
@@ -48,7 +49,7 @@ function run(line: string, files: Readonly<Record<string, string>>, typed: boole
 }
 
 function hintFor(line: string): LineHint | null {
-  session.seek({ at: base })
+  seek(session, { at: base })
   run(line, FILES, true)
   return lineHint(session, null)
 }
@@ -380,7 +381,7 @@ test.each(sampled(cases, 3))('$name: $typed', ({ name, typed, offered }) => {
     expect(text?.['zh-CN']).toMatch(/[\u4e00-\u9fff](.|\n)*[。？…]$/)
   }
   for (const line of lines) {
-    session.seek({ at: base })
+    seek(session, { at: base })
     run(named(typed), FILES, true)
     // Shells and open ports keep running.
     expect(run(line, {}, false), line).toBe(/ -it | port-forward | -w$|^ssh node-\d$/.test(line) ? null : 0)
@@ -388,7 +389,7 @@ test.each(sampled(cases, 3))('$name: $typed', ({ name, typed, offered }) => {
 })
 
 test('docker-by-image: Docker finds a container by its name, and not by its image', () => {
-  session.seek({ at: base })
+  seek(session, { at: base })
   run('docker run -d --name cache redis:7', {}, true)
   run('docker stop redis', {}, true)
   const hint = lineHint(session, null)
