@@ -6,12 +6,12 @@ import { micros } from '../kernel/micros.ts'
 import type { AttachedHistory } from './attached/attached-history.ts'
 import { RemoteActionError } from './attached/remote-cluster.ts'
 import type { SessionCommand, StampedCommand } from './commands/commands.ts'
-import { CommandError } from './input/command-error.ts'
 import type { BranchWorld } from './history/branch.ts'
 import { Branch } from './history/branch.ts'
-import { readyMicros } from './scale.ts'
+import { CommandError } from './input/command-error.ts'
 import type { MilestoneReached } from './protocol/frame.ts'
 import type { FaultSpec } from './protocol/views.ts'
+import { readyMicros } from './scale.ts'
 import { hasBegun } from './scenarios/next-chapter.ts'
 import type { Scenario } from './scenarios/scenario.ts'
 import { durationMicros, PREPARATION } from './scenarios/scenario.ts'
@@ -51,6 +51,16 @@ export interface SessionOptions {
   readonly onOpening?: (share: number) => void
 }
 
+/** All that a lesson may change in how its session runs. Only the lesson writes these fields. */
+export interface LessonHooks {
+  /** The id of the branch with the lesson's script. An action never changes that branch: it makes a new one. Null: no script. */
+  scriptBranch: string | null
+  /** Gets each change as it is simulated, even if the user never sees that moment. A challenge is graded this way. */
+  onChange: ((branch: Branch) => void) | null
+  /** The virtual time that the reader has for a challenge. Free play then shortens waits to fit it. Null: no limit. */
+  timeLimitMicros: number | null
+}
+
 export class Session {
   readonly scenario: Scenario
   readonly seed: number
@@ -69,12 +79,7 @@ export class Session {
   /** The steps forward that a step back can undo, the newest last. An action, a seek or another branch forgets them. */
   readonly stepsTaken: { readonly from: number; readonly to: number; readonly branch: string }[] = []
   private nextBranch = 2
-  /** The id of the branch with the lesson's script. An action on this branch makes a new branch. */
-  kept: string | null = null
-  /** Gets each change as it is simulated, even if the user never sees that moment. */
-  watcher: ((branch: Branch) => void) | null = null
-  /** The time limit of the reader's task, in microseconds of virtual time. Null: no limit. */
-  allowed: number | null = null
+  readonly lesson: LessonHooks = { scriptBranch: null, onChange: null, timeLimitMicros: null }
   /** The history of the cluster that this session repeats. Null: the session has a cluster of its own. */
   attached: AttachedHistory | null = null
 
@@ -121,7 +126,7 @@ export class Session {
    * returns true; it is called after each delivery that recorded something. Returns true if `until` was reached.
    */
   simulate(until: number, enough: () => boolean = () => false): boolean {
-    const { branch, attached } = this
+    const { branch, attached, lesson } = this
     const { recording } = branch
     // Without a chapter there is nothing for a script to decide.
     const script = hasBegun(branch) && !branch.isFree ? this.script : null
@@ -141,10 +146,10 @@ export class Session {
       else branch.step()
       const timeIsUp = deadline !== undefined && branch.head >= deadline
       if (recording.length === before && !timeIsUp) continue
-      const isWatched = this.watcher !== null
+      const isWatched = lesson.onChange !== null
       const hasChanged =
         timeIsUp || ((script !== null || isWatched) && branch.changedSince(before, isWatched))
-      if (hasChanged) this.watcher?.(branch)
+      if (hasChanged) lesson.onChange?.(branch)
       if (hasChanged && script?.advance(branch) === true) return branch.head >= until
       if (enough()) return branch.head >= until
     }
@@ -226,7 +231,7 @@ export class Session {
       this.goTo(done.at)
       return done.result
     }
-    this.standAfterCursor(command.do, this.kept)
+    this.standAfterCursor(command.do, this.lesson.scriptBranch)
     const result = this.performOrLeave(command, branch, cursor)
     this.settleNow()
     return result
@@ -265,7 +270,7 @@ export class Session {
 
   /** Goes on without the script, on a branch of its own. */
   goFree(label: string): void {
-    this.standAfterCursor(label, this.kept)
+    this.standAfterCursor(label, this.lesson.scriptBranch)
     this.forgetSteps()
   }
 
@@ -341,7 +346,7 @@ export class Session {
 
   /** Goes to a new branch that shares the history up to `at`. */
   branchOffAt(at: number, label: string): void {
-    this.forkAt(at, `branch-${this.nextBranch++}`, label, this.branch.id === this.kept)
+    this.forkAt(at, `branch-${this.nextBranch++}`, label, this.branch.id === this.lesson.scriptBranch)
     this.goTo(at)
   }
 

@@ -3,14 +3,14 @@
 
 import type { Branch } from '../history/branch.ts'
 import { isQuiet } from '../history/quiet.ts'
+import type { Stretch } from '../history/teaching-time.ts'
+import { SKIP_MICROS } from '../history/teaching-time.ts'
 import { Follower } from '../pod-creation/follower.ts'
 import type { Pace } from '../pod-creation/step-pacer.ts'
 import { StepPacer } from '../pod-creation/step-pacer.ts'
 import type { Position } from '../protocol/calls.ts'
 import type { ClockMode, ClockView } from '../protocol/frame.ts'
 import type { Session } from '../session.ts'
-import type { Stretch } from '../history/teaching-time.ts'
-import { SKIP_MICROS } from '../history/teaching-time.ts'
 import { seek } from './seek.ts'
 
 /** The simulation stays this far ahead of the cursor, in screen milliseconds at speed 1. */
@@ -328,7 +328,7 @@ export class Player {
   }
 
   private get idleRate(): number {
-    const { allowed } = this.session
+    const allowed = this.session.lesson.timeLimitMicros
     return allowed === null ? REAL_RATE : Math.min(TASK_IDLE_RATE, allowed / ALLOWED_MILLIS)
   }
 
@@ -369,7 +369,7 @@ export class Player {
     const rate = (length / (to.screen - from.screen)) * this.pace
     // An attached page passes over waits, because it has to catch up.
     if (!this.isFree || this.chased !== null) return rate
-    if (this.session.allowed === null) return Math.min(REAL_RATE, rate)
+    if (this.session.lesson.timeLimitMicros === null) return Math.min(REAL_RATE, rate)
     return idle && length >= SKIP_MICROS ? this.idleRate : rate
   }
 

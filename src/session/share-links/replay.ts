@@ -41,9 +41,9 @@ function isDeliveryDueBefore({ branch: { kernel } }: Session, { at, delivered }:
 }
 
 /** Also lets the script and a task's grader see the repeated events. */
-function step({ branch, watcher, script }: Session): void {
+function step({ branch, lesson: { onChange }, script }: Session): void {
   const before = branch.recording.length
   branch.step()
-  if (watcher !== null && branch.changedSince(before, true)) watcher(branch)
+  if (onChange !== null && branch.changedSince(before, true)) onChange(branch)
   if (!branch.isFree && branch.changedSince(before, false)) script.check(branch)
 }

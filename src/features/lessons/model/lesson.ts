@@ -2,8 +2,8 @@
 // recorded: it moves the session's cursor along the step's timing (its `Score`). The reader's own experiments happen on a
 // separate branch, and the lesson keeps its place.
 
-import { CommandError } from '../../../session/input/command-error.ts'
 import { endOf } from '../../../session/history/event-end.ts'
+import { CommandError } from '../../../session/input/command-error.ts'
 import type { LessonAction, LessonPlace, LessonView, Proof } from '../../../session/protocol/lesson-view.ts'
 import { resolveNames } from '../../../session/scenarios/expectations.ts'
 import { OPENING } from '../../../session/scenarios/opening.ts'
@@ -61,7 +61,7 @@ export class Lesson {
     this.looks = looksOf(session.scenario, this.steps)
     this.home = session.branch.id
     this.end = session.cursor
-    session.kept = this.steps.length > 1 ? this.home : null
+    session.lesson.scriptBranch = this.steps.length > 1 ? this.home : null
   }
 
   get moving(): boolean {
@@ -182,10 +182,11 @@ export class Lesson {
     const { session } = this
     const challenge = new Challenge(session, text)
     this.challenge = challenge
-    session.watcher = (branch) => challenge.grade(branch)
+    session.lesson.onChange = (branch) => challenge.grade(branch)
     // If a command starts the clock, the user can think for any length of time before it.
     const { within, since } = text
-    session.allowed = within === undefined || since !== undefined ? null : durationMicros(within)
+    session.lesson.timeLimitMicros =
+      within === undefined || since !== undefined ? null : durationMicros(within)
     this.left = true
     this.shown = null
   }
@@ -220,8 +221,8 @@ export class Lesson {
     this.challenge = null
     // The button that paused the clock disappears together with the reader's own actions.
     this.isHeld = false
-    session.watcher = null
-    session.allowed = null
+    session.lesson.onChange = null
+    session.lesson.timeLimitMicros = null
     if (session.branch.id !== this.home) session.switchBranch(this.home)
     this.left = false
     if (this.wasOver) {
