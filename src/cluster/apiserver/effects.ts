@@ -10,13 +10,13 @@ import type { KubeObject } from '../api/objects.ts'
 import type { Status } from '../api/status.ts'
 import type { StreamEnd } from '../api/stream-relay.ts'
 import type { EtcdOp, KeyValue } from '../etcd/messages.ts'
+import type { EtcdAnswer } from './etcd/etcd-client.ts'
+import { reject } from './http/rejection.ts'
+import type { Selection } from './http/selection.ts'
 import type { KubeletAnswer } from './kubelets/kubelet-client.ts'
-import { reject } from './requests/rejection.ts'
-import type { Selection } from './requests/selection.ts'
-import type { Called, Endpoint, HookPlace } from './rules/ruled-request.ts'
+import type { Called, Endpoint, HookPlace } from './ruled-request.ts'
 import type { ServerState } from './server-state.ts'
-import type { EtcdAnswer } from './storage/etcd-client.ts'
-import type { ObjectForm } from './watches/watcher.ts'
+import type { ObjectForm } from './watch-cache/watcher.ts'
 
 export interface ListedObjects {
   readonly items: readonly KubeObject[]

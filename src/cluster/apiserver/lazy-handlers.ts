@@ -1,5 +1,5 @@
 // The handlers of the apiserver that few clients need: its metrics, its proxy, versions of custom objects, and the work for the
-// kinds in `kinds/further-kinds.ts`. The host loads them (`further/index.ts`) together with `lazy-rules.ts`.
+// kinds in `kinds/extra-kinds.ts`. The host loads them (`extra-handlers/index.ts`) together with `lazy-rules.ts`.
 
 import { lazyPart } from '../../kernel/lazy-code.ts'
 import type { Task } from '../../kernel/task.ts'
@@ -8,7 +8,7 @@ import type { HttpResponse } from '../api/http.ts'
 import type { KubeObject } from '../api/objects.ts'
 import type { EtcdEvent } from '../etcd/messages.ts'
 import type { ResourceCall } from './requests/request.ts'
-import type { ServedKind } from './served-kinds.ts'
+import type { ServedKind } from './served-kinds/served-kinds.ts'
 import type { ServerState } from './server-state.ts'
 
 export interface ExtraHandlers {

@@ -6,15 +6,8 @@ import { lazyPart } from '../../kernel/lazy-code.ts'
 import type { KubeObject } from '../api/objects.ts'
 import type { FieldError } from '../api/schema/field-errors.ts'
 import type { Status } from '../api/status.ts'
-import type { Schema } from './custom/custom-schema.ts'
-import type {
-  Called,
-  HookCall,
-  HookVerdict,
-  PolicyResult,
-  RuledRequest,
-  RuleWorld,
-} from './rules/ruled-request.ts'
+import type { Schema } from './custom-schema/custom-schema.ts'
+import type { Called, HookCall, HookVerdict, PolicyResult, RuledRequest, RuleWorld } from './ruled-request.ts'
 
 export interface RuleParts {
   /** The errors in a CustomResourceDefinition. */

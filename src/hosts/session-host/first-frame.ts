@@ -1,6 +1,6 @@
 // The first frame of a scenario. The build stores it (scripts/build/first-frames.ts), so the page can show it at once.
 
-import { EXTRA_HANDLERS } from '../../cluster/apiserver/extra/index.ts'
+import { EXTRA_HANDLERS } from '../../cluster/apiserver/extra-handlers/index.ts'
 import { LAZY_HANDLERS } from '../../cluster/apiserver/lazy-handlers.ts'
 import { LAZY_RULES } from '../../cluster/apiserver/lazy-rules.ts'
 import { RULE_PARTS } from '../../cluster/apiserver/rules/index.ts'

@@ -37,7 +37,7 @@ async function loadPrograms(): Promise<void> {
     import('../../tools/programs/tools.ts'),
     import('../../cluster/node/machine/index.ts'),
     import('../../cluster/apiserver/rules/index.ts'),
-    import('../../cluster/apiserver/extra/index.ts'),
+    import('../../cluster/apiserver/extra-handlers/index.ts'),
     loadContainerPrograms(),
   ])
   lazyCode.set(LAZY_TOOLS, TOOLS).set(LAZY_MACHINE, MACHINE_PARTS).set(LAZY_INSTALLED, TOOLS.installedOn)

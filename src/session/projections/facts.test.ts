@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { ApiMessage } from '../../cluster/api/messages.ts'
-import { SERVED_KINDS } from '../../cluster/apiserver/served-kinds.ts'
+import { SERVED_KINDS } from '../../cluster/apiserver/served-kinds/served-kinds.ts'
 import type { EtcdOp, EtcdRequest } from '../../cluster/etcd/messages.ts'
 import { micros } from '../../kernel/micros.ts'
 import type { Delivery } from '../../kernel/process.ts'

@@ -1,7 +1,7 @@
 // Rejects requests for certificates that would make their user an administrator. Models
 // plugin/pkg/admission/certificates/subjectrestriction.
 import { attributesOf } from '../../../linux/encodings/x509.ts'
-import { MASTERS } from '../authorization/users.ts'
+import { MASTERS } from '../authentication/users.ts'
 import type { CertificateSigningRequest } from '../kinds/certificate-signing-request.ts'
 import { CLIENT_SIGNER, requestIn } from '../kinds/certificate-signing-request.ts'
 import type { AdmissionPlugin } from './shared/plugin.ts'

@@ -3,7 +3,7 @@
 
 import { extended, semanticEqual } from '../../../kernel/json.ts'
 import type { Pod } from '../../api/objects.ts'
-import type { RuntimeClass } from '../extra/types.ts'
+import type { RuntimeClass } from '../extra-kinds/types.ts'
 import type { AdmissionPlugin, AdmissionRequest, Found, Verdict } from './shared/plugin.ts'
 import { changed, denied, deniedFor, isPod, unchanged } from './shared/plugin.ts'
 

@@ -3,14 +3,14 @@
 import { isCoreKind } from '../../api/objects.ts'
 import type { Status } from '../../api/status.ts'
 import { forbiddenAction, forbiddenPath, unauthorized } from '../../api/status.ts'
+import type { Action, User } from '../authentication/users.ts'
+import { accountKey, impersonated, requesterOf } from '../authentication/users.ts'
 import type { ResourceCall } from '../requests/request.ts'
-import { keyInEtcd, servedKind } from '../served-kinds.ts'
+import { keyInEtcd, servedKind } from '../served-kinds/served-kinds.ts'
 import type { ServerState } from '../server-state.ts'
 import { cacheOf } from '../server-state.ts'
-import { cachedObject } from '../watches/watch-cache.ts'
+import { cachedObject } from '../watch-cache/watch-cache.ts'
 import { objectionTo } from './rbac.ts'
-import type { Action, User } from './users.ts'
-import { accountKey, impersonated, requesterOf } from './users.ts'
 
 type Known = { readonly user: User } | { readonly refusal: Status }
 

@@ -5,6 +5,8 @@ import { semanticEqual } from '../../../kernel/json.ts'
 import type { KubeObject } from '../../api/objects.ts'
 import type { Status } from '../../api/status.ts'
 import { forbiddenRequest } from '../../api/status.ts'
+import type { Action } from '../authentication/users.ts'
+import { isAdministrator } from '../authentication/users.ts'
 import type { ClusterRole } from '../kinds/cluster-role.ts'
 import type { Bound, PolicyRule, Ruled } from '../kinds/shared/access.ts'
 import { RBAC } from '../kinds/shared/access.ts'
@@ -12,8 +14,6 @@ import type { ResourceCall } from '../requests/request.ts'
 import type { ServerState } from '../server-state.ts'
 import { identify } from './authorize.ts'
 import { allows, grantsOf, objectionTo, roleOf } from './rbac.ts'
-import type { Action } from './users.ts'
-import { isAdministrator } from './users.ts'
 
 /**
  * The error for a role or binding that grants rights which the user lacks; null: it grants none, or the object is neither.

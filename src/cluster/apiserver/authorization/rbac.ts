@@ -1,12 +1,13 @@
 // Role-based access control: applies the rules of all roles that a user is bound to, in the whole cluster or in the
 // request's namespace. Models plugin/pkg/auth/authorizer/rbac.
+
+import type { Action, User } from '../authentication/users.ts'
+import { MASTERS } from '../authentication/users.ts'
 import type { Bound, PolicyRule, Ruled, Subject } from '../kinds/shared/access.ts'
-import { keyInEtcd, servedKind } from '../served-kinds.ts'
+import { keyInEtcd, servedKind } from '../served-kinds/served-kinds.ts'
 import type { ServerState } from '../server-state.ts'
 import { cacheOf } from '../server-state.ts'
-import { cachedObject, objectsUnder } from '../watches/watch-cache.ts'
-import type { Action, User } from './users.ts'
-import { MASTERS } from './users.ts'
+import { cachedObject, objectsUnder } from '../watch-cache/watch-cache.ts'
 
 const GROUP = 'rbac.authorization.k8s.io'
 

@@ -1,6 +1,6 @@
 // Defaults of a HorizontalPodAutoscaler: it aims at 80 % of the requested CPU, scales up at once, and scales down after
 // five minutes. Models kubernetes/pkg/apis/autoscaling/v2/defaults.go.
-import { change, fill } from '../pod-spec/fill.ts'
+import { change, fill } from '../strategy/fill.ts'
 import type { AutoscalerSpec, Behavior, MetricSpec, ScalingRules } from './types.ts'
 
 const CPU: MetricSpec = {

@@ -4,10 +4,10 @@ import { isDNS1123Label, isValidPathSegment } from '../../api/formats/name-forma
 import { milliValue } from '../../api/formats/quantity.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import { addErrors, forbidden, invalid, notSupported, required } from '../../api/schema/field-errors.ts'
-import { SPEC } from '../kinds/shared/kind-definition.ts'
-import { isBlank } from '../kinds/shared/object-meta.ts'
-import { requiredInFormat, validateTypedReference } from '../pod-spec/choices.ts'
 import { validateContainerResourceName } from '../pod-spec/resources-validation.ts'
+import { requiredInFormat, validateTypedReference } from '../strategy/choices.ts'
+import { SPEC } from '../strategy/kind-definition.ts'
+import { isBlank } from '../strategy/object-meta.ts'
 import type { AutoscalerSpec, MetricSpec, MetricTarget, ScalingRules } from './types.ts'
 
 export function validateAutoscaler({

@@ -3,7 +3,7 @@
 // conditions.
 import type { Json, JsonObject } from '../../../kernel/json.ts'
 import { isJsonArray, isJsonObject } from '../../../kernel/json.ts'
-import type { FormerKind } from '../kinds/shared/former-kind.ts'
+import type { FormerKind } from '../strategy/former-kind.ts'
 
 const membersOf = (value: Json | undefined): JsonObject => (isJsonObject(value) ? value : {})
 

@@ -1,7 +1,7 @@
 // Defaults for a Job's spec. Models SetDefaults_Job of kubernetes/pkg/apis/batch/v1/defaults.go.
 
-import { change, fill, mapShared } from '../pod-spec/fill.ts'
 import { defaultPodTemplate } from '../pod-spec/index.ts'
+import { change, fill, mapShared } from '../strategy/fill.ts'
 import type { JobSpec } from './types.ts'
 
 const MAX_INT32 = 2_147_483_647

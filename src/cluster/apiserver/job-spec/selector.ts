@@ -10,7 +10,7 @@ import {
   selectorMatches,
   validateLabelSelector,
 } from '../../api/selectors/label-selector.ts'
-import { SPEC } from '../kinds/shared/kind-definition.ts'
+import { SPEC } from '../strategy/kind-definition.ts'
 import type { Job } from './types.ts'
 
 const CONTROLLER_UID = 'batch.kubernetes.io/controller-uid'

@@ -4,7 +4,7 @@
 import { isConditionTrue } from '../../api/conditions.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { addErrors, invalid, isNonNegative, required } from '../../api/schema/field-errors.ts'
-import { STATUS } from '../kinds/shared/kind-definition.ts'
+import { STATUS } from '../strategy/kind-definition.ts'
 import type { Job } from './types.ts'
 
 const COUNTS = ['active', 'succeeded', 'failed', 'ready', 'terminating'] as const

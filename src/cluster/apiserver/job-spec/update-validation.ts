@@ -2,8 +2,8 @@
 // ValidateJobSpecUpdate of kubernetes/pkg/apis/batch/validation.
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { addErrors, invalid } from '../../api/schema/field-errors.ts'
-import { SPEC } from '../kinds/shared/kind-definition.ts'
-import { immutableField } from '../kinds/shared/object-meta.ts'
+import { SPEC } from '../strategy/kind-definition.ts'
+import { immutableField } from '../strategy/object-meta.ts'
 import type { Job, JobSpec } from './types.ts'
 
 const IMMUTABLE = [

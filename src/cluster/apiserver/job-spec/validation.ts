@@ -11,9 +11,9 @@ import {
   tooLong,
 } from '../../api/schema/field-errors.ts'
 import { validateLabelSelector } from '../../api/selectors/label-selector.ts'
-import { METADATA, SPEC } from '../kinds/shared/kind-definition.ts'
-import { inFormat } from '../pod-spec/choices.ts'
 import { validatePodTemplate } from '../pod-spec/index.ts'
+import { inFormat } from '../strategy/choices.ts'
+import { METADATA, SPEC } from '../strategy/kind-definition.ts'
 import { validateFailurePolicy, validateSuccessPolicy } from './policy-validation.ts'
 import { misses } from './selector.ts'
 import type { Job, JobSpec } from './types.ts'

@@ -1,11 +1,11 @@
 // APIService: names the server for a part of the API. Models kube-aggregator/pkg/registry/apiservice and its printer. The
-// apiserver passes no request on; `further/api-services.ts` says which of them are available.
+// apiserver passes no request on; `extra-handlers/api-services.ts` says which of them are available.
 import { isValidPathSegment } from '../../api/formats/name-formats.ts'
 import type { ObjectMeta, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
-import { change, fill } from '../pod-spec/fill.ts'
+import { change, fill } from '../strategy/fill.ts'
+import { defineKind } from '../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text } from './shared/columns.ts'
-import { defineKind } from './shared/kind-definition.ts'
 
 export interface APIService extends Stored<'apiregistration.k8s.io/v1', 'APIService', ObjectMeta> {
   readonly spec: {

@@ -19,9 +19,9 @@ import {
   notSupported,
   required,
 } from '../../api/schema/field-errors.ts'
+import { defineKind, SPEC, STATUS } from '../strategy/kind-definition.ts'
 import { accessName } from './shared/access.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, orNone, text } from './shared/columns.ts'
-import { defineKind, SPEC, STATUS } from './shared/kind-definition.ts'
 
 type Status = Immutable<certificatesV1.CertificateSigningRequestStatus>
 export interface CertificateSigningRequest

@@ -1,6 +1,7 @@
 // ClusterRoleBinding: gives the rights of a ClusterRole to users, groups and service accounts, everywhere. Models
 // kubernetes/pkg/registry/rbac/clusterrolebinding.
 import { resourceRef } from '../../api/resources.ts'
+import { defineKind } from '../strategy/kind-definition.ts'
 import type { Bound } from './shared/access.ts'
 import {
   accessName,
@@ -11,7 +12,6 @@ import {
   validateBindingUpdate,
   withBindingDefaults,
 } from './shared/access.ts'
-import { defineKind } from './shared/kind-definition.ts'
 
 const BINDINGS = resourceRef<Bound>(RBAC, 'clusterrolebindings', 'ClusterRoleBinding', false)
 

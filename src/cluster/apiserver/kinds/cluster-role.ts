@@ -11,10 +11,10 @@ import {
   selectorMatches,
   validateLabelSelector,
 } from '../../api/selectors/label-selector.ts'
+import { defineKind } from '../strategy/kind-definition.ts'
 import type { PolicyRule } from './shared/access.ts'
 import { accessName, RBAC, validateRules } from './shared/access.ts'
 import { CREATED_COLUMN, NAME_COLUMN } from './shared/columns.ts'
-import { defineKind } from './shared/kind-definition.ts'
 
 export interface ClusterRole extends Stored<'rbac.authorization.k8s.io/v1', 'ClusterRole', ObjectMeta> {
   readonly rules?: readonly PolicyRule[]

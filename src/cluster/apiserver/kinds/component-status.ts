@@ -1,8 +1,8 @@
 // The kind ComponentStatus, which `kubectl get cs` reads. The apiserver stores none: it looks at the components at each request.
 import type { ObjectMeta, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
+import { defineKind } from '../strategy/kind-definition.ts'
 import { NAME_COLUMN, text } from './shared/columns.ts'
-import { defineKind } from './shared/kind-definition.ts'
 
 export interface ComponentStatus extends Stored<'v1', 'ComponentStatus', ObjectMeta> {
   readonly conditions: readonly {

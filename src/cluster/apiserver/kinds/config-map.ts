@@ -7,8 +7,8 @@ import type { ConfigMap } from '../../api/objects.ts'
 import { CONFIG_MAPS } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { FieldPath, forbidden, invalid, tooLong } from '../../api/schema/field-errors.ts'
+import { defineKind } from '../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text } from './shared/columns.ts'
-import { defineKind } from './shared/kind-definition.ts'
 import { decodedLength, MAX_PAYLOAD_BYTES } from './shared/payload.ts'
 
 const DATA = FieldPath.root('data')

@@ -7,9 +7,9 @@ import { controllerOf } from '../../api/owner-references.ts'
 import { resourceRef } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { FieldPath, isNonNegative, required } from '../../api/schema/field-errors.ts'
+import { defineKind } from '../strategy/kind-definition.ts'
+import { immutableField } from '../strategy/object-meta.ts'
 import { AGE_COLUMN, ageOf, integer, NAME_COLUMN, text } from './shared/columns.ts'
-import { defineKind } from './shared/kind-definition.ts'
-import { immutableField } from './shared/object-meta.ts'
 
 export interface ControllerRevision extends Stored<'apps/v1', 'ControllerRevision'> {
   /** The patch that brings the owner's template back. */

@@ -10,8 +10,9 @@ import type { FieldError } from '../../api/schema/field-errors.ts'
 import { addErrors, invalid, isNonNegative, notSupported, required } from '../../api/schema/field-errors.ts'
 import { defaultJobTemplate, validateJobTemplate } from '../job-spec/index.ts'
 import type { JobSpec } from '../job-spec/types.ts'
-import { change, fill } from '../pod-spec/fill.ts'
 import { nameWarnings, templateWarnings } from '../pod-spec/warnings.ts'
+import { change, fill } from '../strategy/fill.ts'
+import { bumpGeneration, defineKind, METADATA, SPEC, withMeta } from '../strategy/kind-definition.ts'
 import {
   AGE_COLUMN,
   ageOf,
@@ -25,7 +26,6 @@ import {
   text,
   wide,
 } from './shared/columns.ts'
-import { bumpGeneration, defineKind, METADATA, SPEC, withMeta } from './shared/kind-definition.ts'
 
 export interface CronJobSpec extends Omit<Immutable<batchV1.CronJobSpec>, 'jobTemplate'> {
   readonly jobTemplate: { readonly metadata?: Partial<ObjectMeta>; readonly spec: JobSpec }

@@ -5,9 +5,9 @@ import type * as apiextensionsV1 from 'kubernetes-types/apiextensions/v1'
 import { extended, semanticEqual } from '../../../kernel/json.ts'
 import type { Immutable, ObjectMeta, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
-import { change, fill } from '../pod-spec/fill.ts'
+import { change, fill } from '../strategy/fill.ts'
+import { bumpGeneration, defineKind, withMeta } from '../strategy/kind-definition.ts'
 import { CREATED_COLUMN, NAME_COLUMN } from './shared/columns.ts'
-import { bumpGeneration, defineKind, withMeta } from './shared/kind-definition.ts'
 
 type Spec = Immutable<apiextensionsV1.CustomResourceDefinitionSpec>
 

@@ -7,9 +7,12 @@ import { resourceRef } from '../../api/resources.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import { addErrors, invalid, isNonNegative, notSupported, required } from '../../api/schema/field-errors.ts'
 import { NOTHING } from '../../api/selectors/label-selector.ts'
-import { change, fill } from '../pod-spec/fill.ts'
 import { defaultPodTemplate, validateTemplateForReplicas } from '../pod-spec/index.ts'
 import { templateWarnings } from '../pod-spec/warnings.ts'
+import { change, fill } from '../strategy/fill.ts'
+import type { RolloutStatus } from '../strategy/kind-definition.ts'
+import { bumpGeneration, defineKind, SPEC, STATUS, withMeta } from '../strategy/kind-definition.ts'
+import { immutableField } from '../strategy/object-meta.ts'
 import { atMostAll, isZero, validateAmount } from './shared/amounts.ts'
 import {
   AGE_COLUMN,
@@ -23,9 +26,6 @@ import {
   text,
   wide,
 } from './shared/columns.ts'
-import type { RolloutStatus } from './shared/kind-definition.ts'
-import { bumpGeneration, defineKind, SPEC, STATUS, withMeta } from './shared/kind-definition.ts'
-import { immutableField } from './shared/object-meta.ts'
 import { checkSelector } from './shared/pod-selector.ts'
 
 export interface DaemonSetSpec extends Omit<Immutable<appsV1.DaemonSetSpec>, 'template'> {

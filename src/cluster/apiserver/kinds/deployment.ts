@@ -6,9 +6,19 @@ import type { Deployment, DeploymentSpec } from '../../api/objects.ts'
 import { DEPLOYMENTS } from '../../api/resources.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import { addErrors, forbidden, invalid, isNonNegative, notSupported } from '../../api/schema/field-errors.ts'
-import { change, fill } from '../pod-spec/fill.ts'
 import { defaultPodTemplate, validateTemplateForReplicas } from '../pod-spec/index.ts'
 import { workloadWarnings } from '../pod-spec/warnings.ts'
+import { change, fill } from '../strategy/fill.ts'
+import type { RolloutStatus } from '../strategy/kind-definition.ts'
+import {
+  bumpGeneration,
+  defineKind,
+  readyOfReplicas,
+  SPEC,
+  STATUS,
+  withMeta,
+} from '../strategy/kind-definition.ts'
+import { immutableField } from '../strategy/object-meta.ts'
 import { atMostAll, isZero, validateAmount } from './shared/amounts.ts'
 import {
   AGE_COLUMN,
@@ -20,16 +30,6 @@ import {
   text,
   wide,
 } from './shared/columns.ts'
-import type { RolloutStatus } from './shared/kind-definition.ts'
-import {
-  bumpGeneration,
-  defineKind,
-  readyOfReplicas,
-  SPEC,
-  STATUS,
-  withMeta,
-} from './shared/kind-definition.ts'
-import { immutableField } from './shared/object-meta.ts'
 import { checkSelector } from './shared/pod-selector.ts'
 import { replicaCountErrors } from './shared/replica-counts.ts'
 

@@ -20,12 +20,12 @@ import {
   required,
   tooMany,
 } from '../../api/schema/field-errors.ts'
-import { eachOf, inFormat, inFormatIfSet, inFormatOrBlank, PROTOCOLS, repeated } from '../pod-spec/choices.ts'
-import { change, fill, mapShared } from '../pod-spec/fill.ts'
 import { validateDestination } from '../service-spec/validation.ts'
+import { eachOf, inFormat, inFormatIfSet, inFormatOrBlank, PROTOCOLS, repeated } from '../strategy/choices.ts'
+import { change, fill, mapShared } from '../strategy/fill.ts'
+import { bumpGeneration, defineKind, withMeta } from '../strategy/kind-definition.ts'
+import { immutableField, isBlank } from '../strategy/object-meta.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text } from './shared/columns.ts'
-import { bumpGeneration, defineKind, withMeta } from './shared/kind-definition.ts'
-import { immutableField, isBlank } from './shared/object-meta.ts'
 
 const MAX_ENDPOINTS = 1000
 const MAX_PORTS = 20_000

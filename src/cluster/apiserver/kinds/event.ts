@@ -6,13 +6,13 @@ import type { Event } from '../../api/objects.ts'
 import { EVENTS } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { FieldPath, invalid, required } from '../../api/schema/field-errors.ts'
-import { inFormatOrBlank, requiredFields } from '../pod-spec/choices.ts'
-import { fill } from '../pod-spec/fill.ts'
+import { inFormatOrBlank, requiredFields } from '../strategy/choices.ts'
+import { fill } from '../strategy/fill.ts'
+import type { FormerKind } from '../strategy/former-kind.ts'
+import { defineKind, METADATA } from '../strategy/kind-definition.ts'
+import { immutableFields, isBlank } from '../strategy/object-meta.ts'
 import { NAME_COLUMN, sinceTime, text, wide } from './shared/columns.ts'
 import { EVENTS_GROUP, IN_OWN_GROUP } from './shared/events-group.ts'
-import type { FormerKind } from './shared/former-kind.ts'
-import { defineKind, METADATA } from './shared/kind-definition.ts'
-import { immutableFields, isBlank } from './shared/object-meta.ts'
 
 type Field = readonly [string, (event: Event) => string]
 

@@ -1,7 +1,7 @@
-// The names of the kinds that few clusters look at. They have no watch cache, and their definitions are in `further/`.
+// The names of the kinds that few clusters look at. They have no watch cache, and their definitions are in `extra-kinds/`.
 import type { KubeObject } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
-import type { KindDefinition } from './shared/kind-definition.ts'
+import type { KindDefinition } from '../strategy/kind-definition.ts'
 
 /** The names, the scope and the subresources of a kind, for discovery and kubectl. */
 export type KindNames = Pick<

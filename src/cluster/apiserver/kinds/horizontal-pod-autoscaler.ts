@@ -5,10 +5,10 @@ import type { Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
 import type { AutoscalerSpec, AutoscalerStatus } from '../autoscaler-spec/index.ts'
 import { defaultAutoscaler, IN_V1, targetsText, validateAutoscaler } from '../autoscaler-spec/index.ts'
-import { change } from '../pod-spec/fill.ts'
+import { change } from '../strategy/fill.ts'
+import type { FormerKind } from '../strategy/former-kind.ts'
+import { defineKind } from '../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, integer, NAME_COLUMN, text } from './shared/columns.ts'
-import type { FormerKind } from './shared/former-kind.ts'
-import { defineKind } from './shared/kind-definition.ts'
 
 export interface HorizontalPodAutoscaler extends Stored<'autoscaling/v2', 'HorizontalPodAutoscaler'> {
   readonly spec: AutoscalerSpec

@@ -1,4 +1,7 @@
 // The kinds that the apiserver serves, in the order of discovery. One line a kind; a duplicate throws.
+
+import type { FormerKind } from '../strategy/former-kind.ts'
+import type { KindDefinition } from '../strategy/kind-definition.ts'
 import { validatingAdmissionPolicyBindingKind, validatingAdmissionPolicyKind } from './admission-policies.ts'
 import { apiServiceKind } from './api-service.ts'
 import { certificateSigningRequestKind } from './certificate-signing-request.ts'
@@ -36,13 +39,13 @@ import { roleBindingKind } from './role-binding.ts'
 import { secretKind } from './secret.ts'
 import { serviceKind } from './service.ts'
 import { serviceAccountKind } from './service-account.ts'
-import type { FormerKind } from './shared/former-kind.ts'
-import type { KindDefinition } from './shared/kind-definition.ts'
 import { createKindRegistry } from './shared/registry.ts'
 import { statefulSetKind } from './stateful-set.ts'
 import { storageClassKind } from './storage-class.ts'
 import { mutatingWebhooksKind, validatingWebhooksKind } from './webhook-configurations.ts'
 
+export { accessModesText } from '../pod-spec/claim-spec.ts'
+export type { Rollout } from '../strategy/kind-definition.ts'
 export { signingState } from './certificate-signing-request.ts'
 export { CONTROLLER_REVISIONS } from './controller-revision.ts'
 export type { CustomResourceDefinition } from './custom-resource-definition.ts'
@@ -56,8 +59,6 @@ export type { Job } from './job.ts'
 export { LIMIT_RANGES } from './limit-range.ts'
 export type { NetworkPolicy } from './network-policy.ts'
 export { NETWORK_POLICIES } from './network-policy.ts'
-export type { Rollout } from './shared/kind-definition.ts'
-export { accessModesText } from './shared/storage.ts'
 
 export const KINDS = createKindRegistry([
   configMapKind,

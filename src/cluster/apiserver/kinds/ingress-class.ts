@@ -8,11 +8,11 @@ import type { Immutable, ObjectMeta, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { addErrors, forbidden, tooLong } from '../../api/schema/field-errors.ts'
-import { oneOfIfSet, requiredInFormat, validateTypedReference } from '../pod-spec/choices.ts'
-import { change, fill } from '../pod-spec/fill.ts'
+import { oneOfIfSet, requiredInFormat, validateTypedReference } from '../strategy/choices.ts'
+import { change, fill } from '../strategy/fill.ts'
+import { bumpGeneration, defineKind, SPEC, withMeta } from '../strategy/kind-definition.ts'
+import { immutableField } from '../strategy/object-meta.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, orNone, text } from './shared/columns.ts'
-import { bumpGeneration, defineKind, SPEC, withMeta } from './shared/kind-definition.ts'
-import { immutableField } from './shared/object-meta.ts'
 
 interface IngressClass extends Stored<'networking.k8s.io/v1', 'IngressClass', ObjectMeta> {
   readonly spec: Immutable<networkingV1.IngressClassSpec>

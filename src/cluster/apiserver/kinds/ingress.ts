@@ -19,10 +19,10 @@ import {
   requiredInFormat,
   validatePortReference,
   validateTypedReference,
-} from '../pod-spec/choices.ts'
-import { change } from '../pod-spec/fill.ts'
+} from '../strategy/choices.ts'
+import { change } from '../strategy/fill.ts'
+import { bumpGeneration, defineKind, SPEC, withMeta } from '../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, orNone, text } from './shared/columns.ts'
-import { bumpGeneration, defineKind, SPEC, withMeta } from './shared/kind-definition.ts'
 
 type IngressSpec = Immutable<networkingV1.IngressSpec>
 export type IngressBackend = Immutable<networkingV1.IngressBackend>

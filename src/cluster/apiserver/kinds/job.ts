@@ -15,8 +15,9 @@ import {
   validateNameOfIndexed,
 } from '../job-spec/index.ts'
 import type { Job } from '../job-spec/types.ts'
-import { change } from '../pod-spec/fill.ts'
 import { workloadWarnings } from '../pod-spec/warnings.ts'
+import { change } from '../strategy/fill.ts'
+import { bumpGeneration, defineKind, withMeta } from '../strategy/kind-definition.ts'
 import {
   AGE_COLUMN,
   ageOf,
@@ -27,7 +28,6 @@ import {
   text,
   wide,
 } from './shared/columns.ts'
-import { bumpGeneration, defineKind, withMeta } from './shared/kind-definition.ts'
 
 export type { Job, JobCondition, JobStatus } from '../job-spec/types.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Pod } from '../../api/objects.ts'
 import { fieldErrorText } from '../../api/schema/field-errors.ts'
-import { validateObjectMeta, validateObjectMetaUpdate } from './shared/object-meta.ts'
+import { validateObjectMeta, validateObjectMetaUpdate } from '../strategy/object-meta.ts'
 import type { Tree } from './testing/objects.ts'
 import { container, created, errorsOf, incoming, kindOf, podSpec, replicas } from './testing/objects.ts'
 

@@ -4,9 +4,9 @@ import type { Lease } from '../../api/objects.ts'
 import { LEASES } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { invalid, isNonNegative } from '../../api/schema/field-errors.ts'
-import { change } from '../pod-spec/fill.ts'
+import { change } from '../strategy/fill.ts'
+import { defineKind, SPEC } from '../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text } from './shared/columns.ts'
-import { defineKind, SPEC } from './shared/kind-definition.ts'
 
 export const leaseKind = defineKind(LEASES, {
   allowCreateOnUpdate: true,

@@ -12,14 +12,14 @@ import { readAmounts } from '../../api/quota/amounts.ts'
 import { resourceRef } from '../../api/resources.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import { addErrors, duplicate, forbidden, invalid, required } from '../../api/schema/field-errors.ts'
-import { mapShared } from '../pod-spec/fill.ts'
 import {
   isOvercommitAllowed,
   validateContainerResourceName,
   validateResourceName,
 } from '../pod-spec/resources-validation.ts'
+import { mapShared } from '../strategy/fill.ts'
+import { defineKind, SPEC, withMeta } from '../strategy/kind-definition.ts'
 import { CREATED_COLUMN, NAME_COLUMN } from './shared/columns.ts'
-import { defineKind, SPEC, withMeta } from './shared/kind-definition.ts'
 
 const LISTS = ['max', 'min', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const
 type ListName = (typeof LISTS)[number]

@@ -2,8 +2,8 @@
 // request. Models metrics.k8s.io/v1beta1.
 import type { Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
+import { defineKind } from '../strategy/kind-definition.ts'
 import { NAME_COLUMN, text } from './shared/columns.ts'
-import { defineKind } from './shared/kind-definition.ts'
 
 interface MeasuredResources {
   readonly cpu: string

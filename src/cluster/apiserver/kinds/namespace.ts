@@ -3,10 +3,10 @@
 import { isDNS1123Label } from '../../api/formats/name-formats.ts'
 import { NAMESPACES } from '../../api/resources.ts'
 import { invalid } from '../../api/schema/field-errors.ts'
-import { change } from '../pod-spec/fill.ts'
+import { change } from '../strategy/fill.ts'
+import { defineKind, maskTrailingHyphen, SPEC, STATUS } from '../strategy/kind-definition.ts'
+import { isBlank, validateFinalizers } from '../strategy/object-meta.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text } from './shared/columns.ts'
-import { defineKind, maskTrailingHyphen, SPEC, STATUS } from './shared/kind-definition.ts'
-import { isBlank, validateFinalizers } from './shared/object-meta.ts'
 
 /** The finalizer of the spec: the namespace controller removes it when the namespace is empty. */
 const NAMESPACE_FINALIZER = 'kubernetes'

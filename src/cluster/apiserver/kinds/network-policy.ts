@@ -16,10 +16,10 @@ import {
   portNumber,
   requiredInFormat,
   validatePortReference,
-} from '../pod-spec/choices.ts'
-import { change, fill, mapShared } from '../pod-spec/fill.ts'
+} from '../strategy/choices.ts'
+import { change, fill, mapShared } from '../strategy/fill.ts'
+import { bumpGeneration, defineKind, SPEC, withMeta } from '../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, selectorText, text } from './shared/columns.ts'
-import { bumpGeneration, defineKind, SPEC, withMeta } from './shared/kind-definition.ts'
 
 type NetworkPolicySpec = Immutable<networkingV1.NetworkPolicySpec>
 type Peer = Immutable<networkingV1.NetworkPolicyPeer>

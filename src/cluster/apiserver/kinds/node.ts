@@ -14,11 +14,11 @@ import {
   notSupported,
   required,
 } from '../../api/schema/field-errors.ts'
-import { eachOf, inFormat, TAINT_EFFECTS } from '../pod-spec/choices.ts'
-import { change } from '../pod-spec/fill.ts'
+import { eachOf, inFormat, TAINT_EFFECTS } from '../strategy/choices.ts'
+import { change } from '../strategy/fill.ts'
+import { defineKind, METADATA, SPEC, STATUS } from '../strategy/kind-definition.ts'
+import { isBlank } from '../strategy/object-meta.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, orNone, text, wide } from './shared/columns.ts'
-import { defineKind, METADATA, SPEC, STATUS } from './shared/kind-definition.ts'
-import { isBlank } from './shared/object-meta.ts'
 
 const ROLE_PREFIX = 'node-role.kubernetes.io/'
 

@@ -10,9 +10,9 @@ import { resourceRef } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { addErrors, invalid, notSupported } from '../../api/schema/field-errors.ts'
 import { validateLabelSelector } from '../../api/selectors/label-selector.ts'
+import { bumpGeneration, defineKind, SPEC, withMeta } from '../strategy/kind-definition.ts'
 import { atMostAll, validateAmount } from './shared/amounts.ts'
 import { AGE_COLUMN, ageOf, integer, NAME_COLUMN, text } from './shared/columns.ts'
-import { bumpGeneration, defineKind, SPEC, withMeta } from './shared/kind-definition.ts'
 
 export type BudgetStatus = Immutable<policyV1.PodDisruptionBudgetStatus>
 export interface PodDisruptionBudget extends Stored<'policy/v1', 'PodDisruptionBudget'> {

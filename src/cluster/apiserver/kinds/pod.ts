@@ -6,7 +6,6 @@ import { podStatusCells } from '../../api/pod-cells.ts'
 import { PODS } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { FieldPath, forbidden } from '../../api/schema/field-errors.ts'
-import { change } from '../pod-spec/fill.ts'
 import {
   defaultPod,
   qosClassOf,
@@ -18,8 +17,9 @@ import {
 } from '../pod-spec/index.ts'
 import { validateProfilesUpdate } from '../pod-spec/security-validation.ts'
 import { nameWarnings, podWarnings } from '../pod-spec/warnings.ts'
+import { change } from '../strategy/fill.ts'
+import { bumpGeneration, defineKind, METADATA, SPEC } from '../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, orNone, text, wide } from './shared/columns.ts'
-import { bumpGeneration, defineKind, METADATA, SPEC } from './shared/kind-definition.ts'
 
 export const podKind = defineKind(PODS, {
   shortNames: ['po'],

@@ -5,9 +5,9 @@ import type { ObjectMeta, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { FieldPath, forbidden, invalid, notSupported } from '../../api/schema/field-errors.ts'
-import { fill } from '../pod-spec/fill.ts'
+import { fill } from '../strategy/fill.ts'
+import { defineKind, METADATA, withMeta } from '../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, integer, NAME_COLUMN, text } from './shared/columns.ts'
-import { defineKind, METADATA, withMeta } from './shared/kind-definition.ts'
 
 export interface PriorityClass extends Stored<'scheduling.k8s.io/v1', 'PriorityClass', ObjectMeta> {
   readonly value: number

@@ -7,10 +7,10 @@ import { resourceRef } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { addErrors, isNonNegative, required } from '../../api/schema/field-errors.ts'
 import { selectorFromMap } from '../../api/selectors/label-selector.ts'
-import { change, fill } from '../pod-spec/fill.ts'
 import { defaultPodTemplate, validateTemplateForReplicas } from '../pod-spec/index.ts'
 import { workloadWarnings } from '../pod-spec/warnings.ts'
-import { defineKind, SPEC, withMeta } from './shared/kind-definition.ts'
+import { change, fill } from '../strategy/fill.ts'
+import { defineKind, SPEC, withMeta } from '../strategy/kind-definition.ts'
 import { REPLICATED } from './shared/replicated.ts'
 
 interface ReplicationControllerSpec extends Omit<Immutable<coreV1.ReplicationControllerSpec>, 'template'> {

@@ -8,8 +8,8 @@ import { RESOURCE_QUOTAS } from '../../api/quota/resource-quota.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import { addErrors, invalid, required } from '../../api/schema/field-errors.ts'
 import { validateResourceName } from '../pod-spec/resources-validation.ts'
+import { defineKind, SPEC, STATUS } from '../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text } from './shared/columns.ts'
-import { defineKind, SPEC, STATUS } from './shared/kind-definition.ts'
 
 export const resourceQuotaKind = defineKind(RESOURCE_QUOTAS, {
   shortNames: ['quota'],

@@ -2,6 +2,7 @@
 // kubernetes/pkg/registry/rbac/rolebinding.
 import type { NamespacedMeta } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
+import { defineKind } from '../strategy/kind-definition.ts'
 import type { Bound } from './shared/access.ts'
 import {
   accessName,
@@ -12,7 +13,6 @@ import {
   validateBindingUpdate,
   withBindingDefaults,
 } from './shared/access.ts'
-import { defineKind } from './shared/kind-definition.ts'
 
 interface RoleBinding extends Bound {
   readonly metadata: NamespacedMeta

@@ -1,10 +1,10 @@
 // Role: rights in one namespace. Models kubernetes/pkg/registry/rbac/role.
 import type { Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
+import { defineKind } from '../strategy/kind-definition.ts'
 import type { PolicyRule } from './shared/access.ts'
 import { accessName, RBAC, validateRules } from './shared/access.ts'
 import { CREATED_COLUMN, NAME_COLUMN } from './shared/columns.ts'
-import { defineKind } from './shared/kind-definition.ts'
 
 interface Role extends Stored<'rbac.authorization.k8s.io/v1', 'Role'> {
   readonly rules?: readonly PolicyRule[]

@@ -7,10 +7,10 @@ import type { Secret } from '../../api/objects.ts'
 import { SECRETS } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { FieldPath, forbidden, invalid, required, tooLong } from '../../api/schema/field-errors.ts'
-import { fill } from '../pod-spec/fill.ts'
+import { fill } from '../strategy/fill.ts'
+import { defineKind, METADATA } from '../strategy/kind-definition.ts'
+import { immutableField, isBlank } from '../strategy/object-meta.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text } from './shared/columns.ts'
-import { defineKind, METADATA } from './shared/kind-definition.ts'
-import { immutableField, isBlank } from './shared/object-meta.ts'
 import { decodedLength, MAX_PAYLOAD_BYTES } from './shared/payload.ts'
 
 const DATA = FieldPath.root('data')

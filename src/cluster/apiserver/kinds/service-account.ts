@@ -1,7 +1,7 @@
 // ServiceAccount. Models kubernetes/pkg/registry/core/serviceaccount.
 import { SERVICE_ACCOUNTS } from '../../api/resources.ts'
+import { defineKind } from '../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text } from './shared/columns.ts'
-import { defineKind } from './shared/kind-definition.ts'
 
 export const serviceAccountKind = defineKind(SERVICE_ACCOUNTS, {
   shortNames: ['sa'],

@@ -7,8 +7,8 @@ import { SERVICES } from '../../api/resources.ts'
 import { defaultService } from '../service-spec/defaults.ts'
 import { updatedService, validateService, validateServiceUpdate } from '../service-spec/index.ts'
 import { isHeadless } from '../service-spec/service-types.ts'
+import { defineKind, maskTrailingHyphen } from '../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, labelsText, NAME_COLUMN, orNone, text, wide } from './shared/columns.ts'
-import { defineKind, maskTrailingHyphen } from './shared/kind-definition.ts'
 
 export const serviceKind = defineKind(SERVICES, {
   shortNames: ['svc'],

@@ -8,10 +8,21 @@ import type { Immutable, PodTemplateSpec, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import { addErrors, forbidden, invalid, isNonNegative, notSupported } from '../../api/schema/field-errors.ts'
-import { eachOf, inFormatOrBlank } from '../pod-spec/choices.ts'
-import { change, fill, mapShared } from '../pod-spec/fill.ts'
+import { validateClaimSpec } from '../pod-spec/claim-spec.ts'
 import { defaultPodTemplate, validateTemplateForReplicas } from '../pod-spec/index.ts'
 import { resourceWarnings, templateWarnings } from '../pod-spec/warnings.ts'
+import { eachOf, inFormatOrBlank } from '../strategy/choices.ts'
+import { change, fill, mapShared } from '../strategy/fill.ts'
+import type { RolloutStatus } from '../strategy/kind-definition.ts'
+import {
+  bumpGeneration,
+  defineKind,
+  maskTrailingHyphen,
+  readyOfReplicas,
+  SPEC,
+  STATUS,
+  withMeta,
+} from '../strategy/kind-definition.ts'
 import {
   AGE_COLUMN,
   ageOf,
@@ -21,18 +32,7 @@ import {
   text,
   wide,
 } from './shared/columns.ts'
-import type { RolloutStatus } from './shared/kind-definition.ts'
-import {
-  bumpGeneration,
-  defineKind,
-  maskTrailingHyphen,
-  readyOfReplicas,
-  SPEC,
-  STATUS,
-  withMeta,
-} from './shared/kind-definition.ts'
 import { checkSelector } from './shared/pod-selector.ts'
-import { validateClaimSpec } from './shared/storage.ts'
 
 export interface StatefulSetSpec extends Omit<Immutable<appsV1.StatefulSetSpec>, 'template'> {
   readonly template: PodTemplateSpec

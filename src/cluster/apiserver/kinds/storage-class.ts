@@ -14,11 +14,11 @@ import {
   repeated,
   requiredFields,
   requiredInFormat,
-} from '../pod-spec/choices.ts'
-import { fill } from '../pod-spec/fill.ts'
+} from '../strategy/choices.ts'
+import { fill } from '../strategy/fill.ts'
+import { defineKind } from '../strategy/kind-definition.ts'
+import { immutableField, isBlank } from '../strategy/object-meta.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text } from './shared/columns.ts'
-import { defineKind } from './shared/kind-definition.ts'
-import { immutableField, isBlank } from './shared/object-meta.ts'
 
 const POLICIES = ['Delete', 'Retain']
 const MODES = ['Immediate', 'WaitForFirstConsumer']

@@ -4,9 +4,9 @@ import type * as admissionV1 from 'kubernetes-types/admissionregistration/v1'
 import { semanticEqual } from '../../../kernel/json.ts'
 import type { Immutable, ObjectMeta, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
-import { change, fill, mapShared } from '../pod-spec/fill.ts'
+import { change, fill, mapShared } from '../strategy/fill.ts'
+import { bumpGeneration, defineKind, withMeta } from '../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, integer, NAME_COLUMN } from './shared/columns.ts'
-import { bumpGeneration, defineKind, withMeta } from './shared/kind-definition.ts'
 import { scoped } from './shared/rule-scope.ts'
 
 /** Only webhooks that change objects have a reinvocationPolicy. */

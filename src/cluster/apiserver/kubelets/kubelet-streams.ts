@@ -6,17 +6,21 @@ import { processId } from '../../../kernel/process.ts'
 import type { HttpRequest } from '../../api/http.ts'
 import type { RequestMessage, ResponseMessage } from '../../api/messages.ts'
 import { badRequest, internalServerError } from '../../api/status.ts'
-import type { StreamEnd } from '../../api/stream-relay.ts'
+import type { RelayedStream, StreamEnd } from '../../api/stream-relay.ts'
 import { loseStreams, openRelay, takeStream } from '../../api/stream-relay.ts'
-import { answer } from '../requests/answer.ts'
-import { plainFailure } from '../requests/failures.ts'
-import { respondStatus } from '../requests/request.ts'
-import type { ServerState } from '../server-state.ts'
-import type { KubeletSilenceTimer } from './kubelet-client.ts'
+import { plainFailure } from '../http/failures.ts'
+import { answer, respondStatus } from '../http/responses.ts'
+import type { KubeletClientState, KubeletSilenceTimer } from './kubelet-client.ts'
 import { KUBELET_PORT, nextKubeletRequest, SILENCE_MICROS, USER } from './kubelet-client.ts'
 
+/** The part of the apiserver's state that streams use. */
+interface StreamState {
+  readonly kubelets: KubeletClientState
+  streams: readonly RelayedStream[]
+}
+
 export function openAtKubelet(
-  state: ServerState,
+  state: StreamState,
   node: string,
   request: HttpRequest,
   client: StreamEnd,
@@ -32,7 +36,7 @@ export function openAtKubelet(
 
 /** The kubelet has refused. False: the answer was for no stream. */
 export function streamRefused(
-  state: ServerState,
+  state: StreamState,
   from: ProcessId,
   { id, response }: ResponseMessage,
   context: Context,
@@ -50,7 +54,7 @@ export function streamRefused(
   return true
 }
 
-export function streamIsSilent(state: ServerState, id: number, context: Context): void {
+export function streamIsSilent(state: StreamState, id: number, context: Context): void {
   const stream = state.streams.find(({ server, isOpen }) => server.id === id && !isOpen)
   if (stream === undefined) return
   takeStream(state, stream.server)
@@ -58,7 +62,7 @@ export function streamIsSilent(state: ServerState, id: number, context: Context)
 }
 
 export function connectionOfStreamsLost(
-  state: ServerState,
+  state: StreamState,
   peer: ProcessId,
   upTo: number,
   context: Context,

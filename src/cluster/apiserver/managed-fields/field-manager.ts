@@ -14,11 +14,11 @@ import type { Shape } from '../../api/managed-fields/shape.ts'
 import { shapeOfType } from '../../api/managed-fields/shape.ts'
 import type { KubeObject } from '../../api/objects.ts'
 import { apiVersionOf } from '../../api/objects.ts'
-import type { Schema } from '../custom/custom-schema.ts'
-import { shapeOfSchema } from '../custom/custom-shape.ts'
-import type { KindDefinition } from '../kinds/shared/kind-definition.ts'
+import type { Schema } from '../custom-schema/custom-schema.ts'
+import { shapeOfSchema } from '../custom-schema/custom-shape.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { timestamp } from '../requests/request.ts'
+import type { KindDefinition } from '../strategy/kind-definition.ts'
 
 export const shapeOf = ({ schema, typeName, kind }: KindDefinition): Shape =>
   schema === undefined ? shapeOfType(typeName ?? kind) : shapeOfSchema(schema as Schema)

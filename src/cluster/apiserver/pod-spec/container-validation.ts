@@ -12,8 +12,8 @@ import {
   notSupported,
   required,
 } from '../../api/schema/field-errors.ts'
-import { isBlank } from '../kinds/shared/object-meta.ts'
-import { oneOf, PROTOCOLS, portNumber } from './choices.ts'
+import { oneOf, PROTOCOLS, portNumber } from '../strategy/choices.ts'
+import { isBlank } from '../strategy/object-meta.ts'
 import { validateEnv, validateEnvFrom } from './env-validation.ts'
 import { refuseProbes, validateLifecycle, validateProbes } from './handler-validation.ts'
 import { validateResources, validateUsedClaims } from './resources-validation.ts'

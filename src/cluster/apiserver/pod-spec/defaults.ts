@@ -12,7 +12,7 @@ import type {
   ResourceRequirements,
   Volume,
 } from '../../api/objects.ts'
-import { change, fill, mapShared } from './fill.ts'
+import { change, fill, mapShared } from '../strategy/fill.ts'
 import type { SpecWithResources } from './resources-validation.ts'
 import { requestOfContainers } from './resources-validation.ts'
 

@@ -11,9 +11,9 @@ import { canonicalQuantity } from '../../api/formats/quantity.ts'
 import type { Container } from '../../api/objects.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import { addErrors, invalid, notSupported, required } from '../../api/schema/field-errors.ts'
-import { maskTrailingHyphen } from '../kinds/shared/kind-definition.ts'
-import { isBlank } from '../kinds/shared/object-meta.ts'
-import { inFormat, oneOfIfSet } from './choices.ts'
+import { inFormat, oneOfIfSet } from '../strategy/choices.ts'
+import { maskTrailingHyphen } from '../strategy/kind-definition.ts'
+import { isBlank } from '../strategy/object-meta.ts'
 
 type EnvVar = NonNullable<Container['env']>[number]
 type EnvFromSource = NonNullable<Container['envFrom']>[number]

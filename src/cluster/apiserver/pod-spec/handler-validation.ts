@@ -12,8 +12,8 @@ import {
   notSupported,
   required,
 } from '../../api/schema/field-errors.ts'
-import { isBlank } from '../kinds/shared/object-meta.ts'
-import { inFormat, portNumber, validatePortReference } from './choices.ts'
+import { inFormat, portNumber, validatePortReference } from '../strategy/choices.ts'
+import { isBlank } from '../strategy/object-meta.ts'
 
 type Handler = Pick<Probe, 'exec' | 'httpGet' | 'tcpSocket' | 'grpc'> & {
   readonly sleep?: { readonly seconds: number }

@@ -2,7 +2,7 @@
 // its own values. Models mutatePodAffinity and mutateTopologySpreadConstraints of kubernetes/pkg/registry/core/pod.
 import { own } from '../../../kernel/json.ts'
 import type { LabelSelector, Labels, PodSpec } from '../../api/objects.ts'
-import { change, mapShared } from './fill.ts'
+import { change, mapShared } from '../strategy/fill.ts'
 
 const HARD = 'requiredDuringSchedulingIgnoredDuringExecution'
 const SOFT = 'preferredDuringSchedulingIgnoredDuringExecution'

@@ -6,7 +6,7 @@ import { isDNS1123Subdomain } from '../../api/formats/name-formats.ts'
 import type { PodSpec } from '../../api/objects.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import { addErrors, invalid, required } from '../../api/schema/field-errors.ts'
-import { isBlank } from '../kinds/shared/object-meta.ts'
+import { isBlank } from '../strategy/object-meta.ts'
 
 const MAX_SERVERS = 3
 const MAX_SEARCHES = 32

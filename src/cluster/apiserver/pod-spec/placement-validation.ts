@@ -19,8 +19,8 @@ import {
   required,
 } from '../../api/schema/field-errors.ts'
 import { validateLabelSelector } from '../../api/selectors/label-selector.ts'
-import { isBlank } from '../kinds/shared/object-meta.ts'
-import { TAINT_EFFECTS } from './choices.ts'
+import { TAINT_EFFECTS } from '../strategy/choices.ts'
+import { isBlank } from '../strategy/object-meta.ts'
 import type { WithLabelKeys } from './label-keys.ts'
 
 export function validateTolerations(tolerations: readonly Toleration[], path: FieldPath): FieldError[] {

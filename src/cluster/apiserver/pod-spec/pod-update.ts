@@ -7,9 +7,9 @@ import type { Container, ContainerStatus, Pod, PodSpec, Toleration } from '../..
 import { restartsAfter } from '../../api/restart-policy.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { addErrors, forbidden, invalid, required } from '../../api/schema/field-errors.ts'
-import { SPEC, STATUS } from '../kinds/shared/kind-definition.ts'
-import { isBlank } from '../kinds/shared/object-meta.ts'
-import { eachOf } from './choices.ts'
+import { eachOf } from '../strategy/choices.ts'
+import { SPEC, STATUS } from '../strategy/kind-definition.ts'
+import { isBlank } from '../strategy/object-meta.ts'
 import { validateSpecOfPod } from './validation.ts'
 
 const UPDATABLE =

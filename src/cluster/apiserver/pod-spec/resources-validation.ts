@@ -14,8 +14,15 @@ import {
 import type { PodSpec, ResourceRequirements } from '../../api/objects.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import { addErrors, forbidden, invalid, notFound, required } from '../../api/schema/field-errors.ts'
-import { isBlank } from '../kinds/shared/object-meta.ts'
-import { eachOf, inFormatIfSet, inFormatOrBlank, oneOfIfSet, repeated, requiredInFormat } from './choices.ts'
+import {
+  eachOf,
+  inFormatIfSet,
+  inFormatOrBlank,
+  oneOfIfSet,
+  repeated,
+  requiredInFormat,
+} from '../strategy/choices.ts'
+import { isBlank } from '../strategy/object-meta.ts'
 
 const HUGE_PAGES = 'hugepages-'
 const STANDARD_CONTAINER_RESOURCES: readonly string[] = ['cpu', 'memory', 'ephemeral-storage']

@@ -7,9 +7,9 @@ import { isDNS1123Subdomain } from '../../api/formats/name-formats.ts'
 import type { Container, Labels, Pod, PodSpec } from '../../api/objects.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import { forbidden, invalid, notSupported, required } from '../../api/schema/field-errors.ts'
-import { METADATA } from '../kinds/shared/kind-definition.ts'
-import { isBlank } from '../kinds/shared/object-meta.ts'
-import { eachOf, inFormatIfSet, inRange, oneOfIfSet, repeated } from './choices.ts'
+import { eachOf, inFormatIfSet, inRange, oneOfIfSet, repeated } from '../strategy/choices.ts'
+import { METADATA } from '../strategy/kind-definition.ts'
+import { isBlank } from '../strategy/object-meta.ts'
 import { validateDescending } from './volume-validation.ts'
 
 type PodContext = NonNullable<PodSpec['securityContext']> & {

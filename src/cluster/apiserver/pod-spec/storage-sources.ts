@@ -5,7 +5,7 @@ import { asJson, own } from '../../../kernel/json.ts'
 import { isDNS1123Subdomain } from '../../api/formats/name-formats.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import { addErrors, invalid, required, tooLong } from '../../api/schema/field-errors.ts'
-import { inRange, oneOfIfSet, requiredFields, requiredInFormat } from './choices.ts'
+import { inRange, oneOfIfSet, requiredFields, requiredInFormat } from '../strategy/choices.ts'
 
 const REQUIRED: Readonly<Record<string, readonly string[]>> = {
   awsElasticBlockStore: ['volumeID'],

@@ -13,9 +13,9 @@ import {
   required,
 } from '../../api/schema/field-errors.ts'
 import { validateLabels } from '../../api/selectors/label-selector.ts'
-import { isBlank, validateAnnotations } from '../kinds/shared/object-meta.ts'
-import { validateClaimSpec } from '../kinds/shared/storage.ts'
-import { eachOf, oneOfIfSet, requiredFields, requiredInFormat } from './choices.ts'
+import { eachOf, oneOfIfSet, requiredFields, requiredInFormat } from '../strategy/choices.ts'
+import { isBlank, validateAnnotations } from '../strategy/object-meta.ts'
+import { validateClaimSpec } from './claim-spec.ts'
 import { validateFieldRef, validateResourceFieldRef } from './env-validation.ts'
 import { backsteps, validateStorageSource } from './storage-sources.ts'
 

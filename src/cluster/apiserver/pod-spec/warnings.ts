@@ -15,7 +15,7 @@ import type {
   Volume,
 } from '../../api/objects.ts'
 import type { FieldPath } from '../../api/schema/field-errors.ts'
-import { SPEC } from '../kinds/shared/kind-definition.ts'
+import { SPEC } from '../strategy/kind-definition.ts'
 import type { WithLabelKeys } from './label-keys.ts'
 import { containersIn } from './security-validation.ts'
 

@@ -10,10 +10,11 @@ import type { DecodeResult } from '../../api/schema/decode.ts'
 import { cannotBeHandled, decode, strictDecodingError } from '../../api/schema/decode.ts'
 import type { Status } from '../../api/status.ts'
 import { badRequest } from '../../api/status.ts'
-import type { KindDefinition } from '../kinds/shared/kind-definition.ts'
-import { refuseKind } from './refusals.ts'
+import { refuseKind } from '../http/refusals.ts'
+import { respond, warningText } from '../http/responses.ts'
+import type { KindDefinition } from '../strategy/kind-definition.ts'
 import type { ResourceCall } from './request.ts'
-import { refuseOption, reject, respond, warningText } from './request.ts'
+import { refuseOption, reject } from './request.ts'
 
 export interface DecodedBody {
   readonly object: KubeObject

@@ -3,7 +3,7 @@ import type { Context } from '../../../kernel/process.ts'
 import type { Recovery } from '../../../kernel/task.ts'
 import type { HttpRequest, HttpResponse } from '../../api/http.ts'
 import { failure } from '../../api/status.ts'
-import { respondStatus } from './request.ts'
+import { respondStatus } from '../http/responses.ts'
 
 const MESSAGE = 'This request caused apiserver to panic. Look in the logs for details.'
 

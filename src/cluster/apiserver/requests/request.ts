@@ -1,4 +1,4 @@
-// One request as the steps of its handling see it: the call, its resource, and the ways to refuse it.
+// One request as the steps of its handling see it: the call, its resource, and the ways to refuse or answer it.
 
 import type { Micros } from '../../../kernel/micros.ts'
 import { deepFreeze } from '../../../kernel/plain-data.ts'
@@ -13,12 +13,13 @@ import { FieldPath, notSupported } from '../../api/schema/field-errors.ts'
 import type { Status } from '../../api/status.ts'
 import { invalidObject } from '../../api/status.ts'
 import { step } from '../effects.ts'
-import type { KindDefinition } from '../kinds/shared/kind-definition.ts'
-import type { ServedKind } from '../served-kinds.ts'
+import type { KindDefinition } from '../strategy/kind-definition.ts'
+import type { ServedKind } from '../served-kinds/served-kinds.ts'
 import type { ObjectPlace } from '../storage/storage.ts'
-import type { PriorityLevel } from './priority-levels.ts'
-import { reject } from './rejection.ts'
-import type { ResourceRoute, Verb } from './router.ts'
+import type { PriorityLevel } from '../flow-control/priority-levels.ts'
+import { reject } from '../http/rejection.ts'
+import type { ResourceRoute, Verb } from '../http/router.ts'
+import { answer } from '../http/responses.ts'
 
 export { reject }
 
@@ -141,28 +142,17 @@ export const phase = (call: Call, name: PhaseName, notes: () => readonly string[
 export const rejectIn = (call: Call, name: PhaseName, status: Status): Task<never> =>
   step((_state, context) => refuse(context, call, name, status))
 
-const JSON_HEADERS: Readonly<Record<string, string>> = Object.freeze({ 'content-type': 'application/json' })
-
-export function respond(body: unknown, status = 200, headers = JSON_HEADERS): HttpResponse {
-  return { status, headers, body }
-}
-
-/** The header that brings warnings to a client. */
-export const warningText = (warnings: readonly string[]): string =>
-  warnings.map((warning) => `299 - ${JSON.stringify(warning)}`).join(', ')
-
-/** The response with one more warning before all others. */
-export function withWarning(response: HttpResponse, text: string): HttpResponse {
-  const { warning } = response.headers
-  const own = warningText([text])
-  const headers = { ...response.headers, warning: warning === undefined ? own : `${own}, ${warning}` }
-  return { ...response, headers }
-}
-
-export function respondStatus(status: Status, warnings: readonly string[] = []): HttpResponse {
-  const seconds = status.details?.retryAfterSeconds
-  const retry = seconds === undefined || seconds === 0 ? undefined : { 'retry-after': String(seconds) }
-  const warning = warnings.length === 0 ? undefined : { warning: warningText(warnings) }
-  const headers = (retry ?? warning) ? { ...JSON_HEADERS, ...retry, ...warning } : JSON_HEADERS
-  return { status: status.code ?? 200, headers, body: status }
+/** Sends the response, and records it as the last phase. */
+export function respondTo(call: Call, response: HttpResponse, context: Context): void {
+  const ok = response.status < 400
+  if (context.reads('phase'))
+    context.trace({
+      type: 'phase',
+      request: call.seq,
+      phase: 'response',
+      ok,
+      notes: [String(response.status)],
+    })
+  else context.traceUnread(1)
+  answer(call.client, call.id, response, context)
 }

@@ -1,9 +1,9 @@
 // The code of `lazy-rules.ts`.
 
 import { textOfField } from '../../api/schema/field-texts.ts'
-import { definitionErrors } from '../custom/validation/definitions.ts'
-import { objectErrors } from '../custom/validation/objects.ts'
-import { extraErrors } from '../extra/validation/index.ts'
+import { definitionErrors } from '../custom-validation/definitions.ts'
+import { objectErrors } from '../custom-validation/objects.ts'
+import { extraErrors } from '../extra-kinds/validation/index.ts'
 import type { RuleParts } from '../lazy-rules.ts'
 import { validateByPolicies } from './policies.ts'
 import { hookCalls, reviewText, verdictOf } from './webhooks.ts'

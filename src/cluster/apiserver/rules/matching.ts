@@ -2,7 +2,7 @@
 // plugin/policy/matching; a rule for one version also counts for others of the same resource.
 import type { Immutable, LabelSelector, Labels } from '../../api/objects.ts'
 import { selectorFromObject, selectorMatches } from '../../api/selectors/label-selector.ts'
-import type { RuledRequest } from './ruled-request.ts'
+import type { RuledRequest } from '../ruled-request.ts'
 
 export interface ResourceRule {
   readonly apiGroups?: readonly string[]

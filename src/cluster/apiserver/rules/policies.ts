@@ -10,16 +10,16 @@ import { EvaluationError } from '../cel/errors.ts'
 import { fromJson } from '../cel/json-values.ts'
 import type { Program } from '../cel/program.ts'
 import type { Value } from '../cel/values.ts'
-import { messageFrom } from '../custom/validation/rules.ts'
+import { messageFrom } from '../custom-validation/rules.ts'
 import type {
   MatchResources,
   ValidatingAdmissionPolicy,
   ValidatingAdmissionPolicyBinding,
 } from '../kinds/admission-policies.ts'
+import type { ParamKind, PolicyResult, RuledRequest, RuleWorld } from '../ruled-request.ts'
 import { areMet, compiled, outcomeOf } from './expressions.ts'
 import { fitsRule, fitsSelectors, isExempt } from './matching.ts'
 import { namesOf } from './policy-names.ts'
-import type { ParamKind, PolicyResult, RuledRequest, RuleWorld } from './ruled-request.ts'
 import type { Variables } from './variables.ts'
 import { lazily, variablesOf } from './variables.ts'
 

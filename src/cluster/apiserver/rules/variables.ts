@@ -7,7 +7,7 @@ import type { Type } from '../cel/types.ts'
 import { objectOf, plain, readType } from '../cel/types.ts'
 import type { Value } from '../cel/values.ts'
 import { keyText, MapValue } from '../cel/values.ts'
-import type { RuledRequest, RuleWorld } from './ruled-request.ts'
+import type { RuledRequest, RuleWorld } from '../ruled-request.ts'
 
 const RESOURCE = objectOf('kubernetes.GroupVersionResource', 'group:string version:string resource:string')
 const KIND = objectOf('kubernetes.GroupVersionKind', 'group:string version:string kind:string')

@@ -26,6 +26,7 @@ import type {
   ValidatingAdmissionPolicy,
   ValidatingAdmissionPolicyBinding,
 } from '../kinds/admission-policies.ts'
+import { clientErrors, REVIEW_VERSIONS, reviewVersionErrors } from '../kinds/shared/client-config.ts'
 import type { Webhook, WebhookConfiguration } from '../kinds/webhook-configurations.ts'
 import {
   eachOf,
@@ -34,8 +35,7 @@ import {
   oneOfIfSet,
   repeated,
   requiredInFormat,
-} from '../pod-spec/choices.ts'
-import { clientErrors, REVIEW_VERSIONS, reviewVersionErrors } from './client-config.ts'
+} from '../strategy/choices.ts'
 import { compiled, conditionErrors, expressionErrors } from './expressions.ts'
 import type { ResourceRule } from './matching.ts'
 import { namesOf, variablesType } from './policy-names.ts'

@@ -2,8 +2,8 @@
 // the address families that the allocator of kubernetes/pkg/registry/core/service chooses.
 import { isIPv6 } from '../../api/formats/ip-formats.ts'
 import type { Service, ServicePort, ServiceSpec } from '../../api/objects.ts'
-import { isBlank } from '../kinds/shared/object-meta.ts'
-import { change, fill, mapShared } from '../pod-spec/fill.ts'
+import { change, fill, mapShared } from '../strategy/fill.ts'
+import { isBlank } from '../strategy/object-meta.ts'
 import { hasClusterIP, isExternal } from './service-types.ts'
 
 const CLIENT_IP_TIMEOUT_SECONDS = 10_800

@@ -4,8 +4,8 @@
 import type { Open } from '../../../kernel/json.ts'
 import { semanticEqual } from '../../../kernel/json.ts'
 import type { Service, ServicePort, ServiceSpec } from '../../api/objects.ts'
-import { isBlank } from '../kinds/shared/object-meta.ts'
-import { mapShared } from '../pod-spec/fill.ts'
+import { mapShared } from '../strategy/fill.ts'
+import { isBlank } from '../strategy/object-meta.ts'
 import { hasClusterIP, hasNodePorts, isExternal, needsHealthCheck } from './service-types.ts'
 
 export function updatedService(service: Service, old: Service): Service {

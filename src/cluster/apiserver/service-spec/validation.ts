@@ -19,8 +19,7 @@ import {
   required,
 } from '../../api/schema/field-errors.ts'
 import { validateLabels } from '../../api/selectors/label-selector.ts'
-import { SPEC } from '../kinds/shared/kind-definition.ts'
-import { isBlank } from '../kinds/shared/object-meta.ts'
+import { validateIP } from '../pod-spec/name-service-validation.ts'
 import {
   eachOf,
   inFormat,
@@ -30,8 +29,9 @@ import {
   PROTOCOLS,
   portNumber,
   validatePortReference,
-} from '../pod-spec/choices.ts'
-import { validateIP } from '../pod-spec/name-service-validation.ts'
+} from '../strategy/choices.ts'
+import { SPEC } from '../strategy/kind-definition.ts'
+import { isBlank } from '../strategy/object-meta.ts'
 import { hasClusterIP, isExternal, isHeadless, needsHealthCheck } from './service-types.ts'
 
 const TYPES: readonly string[] = ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort']

@@ -1,6 +1,6 @@
 // Cluster addresses and node ports of Services. The Services in the watch cache show which are taken; claims of open
 // requests are added. Models kubernetes/pkg/registry/core/service (alloc.go, ipallocator, portallocator) for IPv4 without
-// IPAddress objects; `allocations.ts` keeps several apiservers from giving out one address twice.
+// IPAddress objects; `storage/allocations.ts` keeps several apiservers from giving out one address twice.
 
 import type { CowMap } from '../../../kernel/collections/cow-map.ts'
 import { cowMap } from '../../../kernel/collections/cow-map.ts'

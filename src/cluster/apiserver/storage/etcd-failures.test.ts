@@ -4,7 +4,7 @@ import { processId } from '../../../kernel/process.ts'
 import { isMessage } from '../../../kernel/trace.ts'
 import type { RequestMessage } from '../../api/messages.ts'
 import type { Pod } from '../../api/objects.ts'
-import { SERVED_KINDS } from '../served-kinds.ts'
+import { SERVED_KINDS } from '../served-kinds/served-kinds.ts'
 import { ApiserverHarness, makePod, objectIn } from '../testing/apiserver-harness.ts'
 import type { FakeEtcdState } from '../testing/fake-etcd.ts'
 

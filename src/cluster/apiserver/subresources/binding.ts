@@ -15,16 +15,8 @@ import type { Status } from '../../api/status.ts'
 import { badRequest, conflict, invalidObject, notFound } from '../../api/status.ts'
 import { step } from '../effects.ts'
 import type { ResourceCall } from '../requests/request.ts'
-import {
-  phase,
-  placeOf,
-  recordPhase,
-  refuse,
-  reject,
-  rejectIn,
-  respond,
-  timestamp,
-} from '../requests/request.ts'
+import { phase, placeOf, recordPhase, refuse, reject, rejectIn, timestamp } from '../requests/request.ts'
+import { respond } from '../http/responses.ts'
 import type { Attempt } from '../storage/storage.ts'
 import { guaranteedUpdate, otherUid } from '../storage/storage.ts'
 

@@ -6,9 +6,9 @@ import type { KubeObject, Pod } from '../../api/objects.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { duplicate, forbidden, notFound, required } from '../../api/schema/field-errors.ts'
 import { invalidObject } from '../../api/status.ts'
-import { SPEC } from '../kinds/shared/kind-definition.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { reject } from '../requests/request.ts'
+import { SPEC } from '../strategy/kind-definition.ts'
 
 /** The Pod as it is, with the ephemeral containers that the client wants. */
 export function withEphemeralContainers(

@@ -13,13 +13,14 @@ import { applyMergePatch } from '../../api/patches/merge-patch.ts'
 import { FieldPath, invalid } from '../../api/schema/field-errors.ts'
 import type { Status } from '../../api/status.ts'
 import { badRequest, internalServerError, invalidObject, notFound, pathNotFound } from '../../api/status.ts'
-import type { ScalePaths } from '../kinds/shared/kind-definition.ts'
+import { respond } from '../http/responses.ts'
 import type { ResourceCall } from '../requests/request.ts'
-import { phase, reject, rejectIn, respond } from '../requests/request.ts'
+import { phase, reject, rejectIn } from '../requests/request.ts'
 import { readObject } from '../storage/storage.ts'
+import type { ScalePaths } from '../strategy/kind-definition.ts'
+import { scaleOf, stepsOf, valueAt } from '../strategy/scale-view.ts'
 import { patchResult } from '../verbs/patch.ts'
 import { changeObject } from '../verbs/update.ts'
-import { scaleOf, stepsOf, valueAt } from './scale-view.ts'
 
 export function* scale(call: ResourceCall): Task<HttpResponse> {
   const { definition, route } = call

@@ -10,9 +10,10 @@ import type { KubeObject } from '../../api/objects.ts'
 import { FieldPath, invalid } from '../../api/schema/field-errors.ts'
 import { invalidObject, notFound } from '../../api/status.ts'
 import { lookup } from '../effects.ts'
+import { respond } from '../http/responses.ts'
 import type { ResourceCall } from '../requests/request.ts'
-import { phase, reject, respond } from '../requests/request.ts'
-import { keyInEtcd, servedKind } from '../served-kinds.ts'
+import { phase, reject } from '../requests/request.ts'
+import { keyInEtcd, servedKind } from '../served-kinds/served-kinds.ts'
 
 const SPEC = FieldPath.root('spec')
 const REQUEST = { group: 'authentication.k8s.io', kind: 'TokenRequest' }

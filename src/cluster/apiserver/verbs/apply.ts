@@ -21,6 +21,7 @@ import { merged, withoutFields } from '../../api/managed-fields/merge.ts'
 import type { KubeObject } from '../../api/objects.ts'
 import type { Status } from '../../api/status.ts'
 import { badRequest, conflict } from '../../api/status.ts'
+import { isTrue } from '../http/router.ts'
 import {
   changesBy,
   isSameManager,
@@ -31,7 +32,6 @@ import {
 import { decodeObject, respondWritten } from '../requests/body.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { reject } from '../requests/request.ts'
-import { isTrue } from '../requests/router.ts'
 import { createNew } from './create.ts'
 import { changeObject, checkIdentity, present } from './update.ts'
 

@@ -7,10 +7,10 @@ import { decode } from '../../api/schema/decode.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { FieldPath, invalid, notSupported } from '../../api/schema/field-errors.ts'
 import { badRequest, invalidObject } from '../../api/status.ts'
-import { integerIn } from '../requests/list-options.ts'
+import { integerIn } from '../http/list-options.ts'
+import { isTrue } from '../http/router.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { reject } from '../requests/request.ts'
-import { isTrue } from '../requests/router.ts'
 import type { DeleteOptions } from '../storage/deletion.ts'
 
 interface DeleteIntent {

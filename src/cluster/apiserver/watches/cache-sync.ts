@@ -13,17 +13,17 @@ import type {
   EtcdWatchResponse,
   KeyValue,
 } from '../../etcd/messages.ts'
-import { servedKind } from '../served-kinds.ts'
+import type { LostMember } from '../etcd/etcd-client.ts'
+import { availableMember, nextEtcdId, preferAnother } from '../etcd/etcd-client.ts'
+import { servedKind } from '../served-kinds/served-kinds.ts'
 import type { ServerState } from '../server-state.ts'
 import { cacheOf } from '../server-state.ts'
 import { claim, release } from '../services/service-addresses.ts'
-import type { LostMember } from '../storage/etcd-client.ts'
-import { availableMember, nextEtcdId, preferAnother } from '../storage/etcd-client.ts'
-import type { CachedEvent } from './event-history.ts'
+import type { CachedEvent } from '../watch-cache/event-history.ts'
+import type { WatchCache } from '../watch-cache/watch-cache.ts'
+import { applyEvent, FIRST_REWATCH_MICROS, replaceAll } from '../watch-cache/watch-cache.ts'
+import { dispatch } from '../watch-cache/watchers.ts'
 import { endAllWatches } from './open-watches.ts'
-import type { WatchCache } from './watch-cache.ts'
-import { applyEvent, FIRST_REWATCH_MICROS, replaceAll } from './watch-cache.ts'
-import { dispatch } from './watchers.ts'
 
 const LONGEST_REWATCH_MICROS = milliseconds(5_000)
 /** The time that a read waits for the cache. */

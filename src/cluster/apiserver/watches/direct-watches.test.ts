@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { processId } from '../../../kernel/process.ts'
 import type { KubeObject } from '../../api/objects.ts'
-import { SERVED_KINDS } from '../served-kinds.ts'
+import { SERVED_KINDS } from '../served-kinds/served-kinds.ts'
 import type { Watching } from '../testing/apiserver-harness.ts'
 import { ApiserverHarness, objectIn } from '../testing/apiserver-harness.ts'
 import type { FakeEtcdState } from '../testing/fake-etcd.ts'

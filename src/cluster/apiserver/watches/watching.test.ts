@@ -5,7 +5,7 @@ import type { ResponseMessage } from '../../api/messages.ts'
 import type { Pod } from '../../api/objects.ts'
 import type { Watching } from '../testing/apiserver-harness.ts'
 import { ApiserverHarness, makePod, objectIn } from '../testing/apiserver-harness.ts'
-import { allWatchers } from './watcher-index.ts'
+import { allWatchers } from '../watch-cache/watcher-index.ts'
 
 const PODS = '/api/v1/namespaces/default/pods'
 const ALL_PODS = '/api/v1/pods'

@@ -10,11 +10,11 @@ import type { EndpointSlice, Service } from '../../api/objects.ts'
 import { isOfUsersComputer, networkOf, USERS_COMPUTER } from '../../network/addresses.ts'
 import { ask, askFromOutside } from '../../network/pending-requests.ts'
 import type { Asker } from '../../network/traffic.ts'
-import type { Called, Endpoint, HookPlace, WaitingCall } from '../rules/ruled-request.ts'
-import { keyInEtcd, servedKind } from '../served-kinds.ts'
+import type { Called, Endpoint, HookPlace, WaitingCall } from '../ruled-request.ts'
+import { keyInEtcd, servedKind } from '../served-kinds/served-kinds.ts'
 import type { ServerState } from '../server-state.ts'
 import { cacheOf } from '../server-state.ts'
-import { cachedObject, objectsUnder } from '../watches/watch-cache.ts'
+import { cachedObject, objectsUnder } from '../watch-cache/watch-cache.ts'
 
 const SERVICES = servedKind('services')
 const SLICES = servedKind('endpointslices.discovery.k8s.io')

@@ -83,7 +83,7 @@ export const apiBugs: readonly PlantedBug[] = [
     about: 'The watch cache goes on listing objects that were deleted.',
     changes: [
       {
-        file: `${server}/watches/watch-cache.ts`,
+        file: `${server}/watch-cache/watch-cache.ts`,
         find: '    cache.objects.delete(key)\n',
         replace: '',
       },

@@ -7,12 +7,8 @@ import type {
 } from '../../../cluster/api/objects.ts'
 import { resourceRef } from '../../../cluster/api/resources.ts'
 import { AGE_COLUMN, ageOf, integer, NAME_COLUMN } from '../../../cluster/apiserver/kinds/shared/columns.ts'
-import {
-  defineKind,
-  readyOfReplicas,
-  withMeta,
-} from '../../../cluster/apiserver/kinds/shared/kind-definition.ts'
 import { defaultPodTemplate } from '../../../cluster/apiserver/pod-spec/index.ts'
+import { defineKind, readyOfReplicas, withMeta } from '../../../cluster/apiserver/strategy/kind-definition.ts'
 
 interface Choir extends KubeObject {
   readonly metadata: NamespacedMeta

@@ -5,8 +5,8 @@ import type { Micros } from '../../../../kernel/micros.ts'
 import type { KubeObject } from '../../../api/objects.ts'
 import type { Status } from '../../../api/status.ts'
 import { forbiddenRequest } from '../../../api/status.ts'
-import type { KindDefinition } from '../../kinds/shared/kind-definition.ts'
 import type { Stored } from '../../storage/storage.ts'
+import type { KindDefinition } from '../../strategy/kind-definition.ts'
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE'
 

@@ -1,6 +1,6 @@
 // Questions about what the requester may do: `authorizer.group('apps').resource('deployments').check('create').allowed()`.
 // Models apiserver/pkg/cel/library/authz.go; selectors of fields and labels restrict nothing here.
-import type { Action, User } from '../../authorization/users.ts'
+import type { Action, User } from '../../authentication/users.ts'
 import { Special } from '../values.ts'
 import type { Signature } from './signature.ts'
 import { members } from './signature.ts'

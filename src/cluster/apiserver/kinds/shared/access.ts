@@ -7,10 +7,10 @@ import { isDNS1123Subdomain, isValidPathSegment } from '../../../api/formats/nam
 import type { Immutable, KubeObject } from '../../../api/objects.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { addErrors, FieldPath, invalid, notSupported, required } from '../../../api/schema/field-errors.ts'
-import { inFormatOrBlank, oneOfIfSet, requiredInFormat } from '../../pod-spec/choices.ts'
-import { change, fill, mapShared } from '../../pod-spec/fill.ts'
+import { inFormatOrBlank, oneOfIfSet, requiredInFormat } from '../../strategy/choices.ts'
+import { change, fill, mapShared } from '../../strategy/fill.ts'
+import type { NameRule } from '../../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, text, wide } from './columns.ts'
-import type { NameRule } from './kind-definition.ts'
 
 export const RBAC = 'rbac.authorization.k8s.io'
 

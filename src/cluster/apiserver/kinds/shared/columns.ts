@@ -4,7 +4,7 @@ import { parseTime } from '../../../../linux/encodings/time.ts'
 import { formatAge } from '../../../api/formats/duration.ts'
 import type { KubeObject, LabelSelector, Labels, PodTemplateSpec } from '../../../api/objects.ts'
 import { formatSelector, selectorFromMap, selectorFromObject } from '../../../api/selectors/label-selector.ts'
-import type { Column } from './kind-definition.ts'
+import type { Column } from '../../strategy/kind-definition.ts'
 
 export const NAME_COLUMN: Column = { name: 'Name', type: 'string', format: 'name', priority: 0 }
 export const AGE_COLUMN = text('Age')

@@ -3,7 +3,7 @@
 import type { JsonObject } from '../../../../kernel/json.ts'
 import { setMember } from '../../../../kernel/json.ts'
 import { EVENTS } from '../../../api/resources.ts'
-import type { FormerKind } from './former-kind.ts'
+import type { FormerKind } from '../../strategy/former-kind.ts'
 
 export const EVENTS_GROUP = 'events.k8s.io'
 

@@ -1,5 +1,5 @@
 // Finds a kind by its name or a word that a user types.
-import type { KindDefinition } from './kind-definition.ts'
+import type { KindDefinition } from '../../strategy/kind-definition.ts'
 
 export interface KindRegistry {
   /** In the order of registration, which is the order of discovery. */

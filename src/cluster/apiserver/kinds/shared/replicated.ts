@@ -6,6 +6,8 @@ import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { addErrors, isNonNegative } from '../../../api/schema/field-errors.ts'
 import type { Selecting } from '../../../api/selectors/label-selector.ts'
 import { formatSelector, podSelectorOf } from '../../../api/selectors/label-selector.ts'
+import type { Cell, Details } from '../../strategy/kind-definition.ts'
+import { bumpGeneration, readyOfReplicas, STATUS, withMeta } from '../../strategy/kind-definition.ts'
 import {
   AGE_COLUMN,
   ageOf,
@@ -16,8 +18,6 @@ import {
   orNone,
   wide,
 } from './columns.ts'
-import type { Cell, Details } from './kind-definition.ts'
-import { bumpGeneration, readyOfReplicas, STATUS, withMeta } from './kind-definition.ts'
 import { replicaCountErrors } from './replica-counts.ts'
 
 export interface Replicated extends KubeObject, Selecting {

@@ -1,5 +1,5 @@
 // The default of rules that name resources, in policies and in webhooks.
-import { fill, mapShared } from '../../pod-spec/fill.ts'
+import { fill, mapShared } from '../../strategy/fill.ts'
 
 /** The model types of Kubernetes lack the field. */
 type Scoped<T> = T & { readonly scope?: string }

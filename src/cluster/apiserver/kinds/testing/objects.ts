@@ -4,8 +4,8 @@ import type { Json } from '../../../../kernel/json.ts'
 import type { KubeObject } from '../../../api/objects.ts'
 import { decode } from '../../../api/schema/decode.ts'
 import { fieldErrorText } from '../../../api/schema/field-errors.ts'
+import type { KindDefinition } from '../../strategy/kind-definition.ts'
 import { KINDS } from '../index.ts'
-import type { KindDefinition } from '../shared/kind-definition.ts'
 
 export type Tree = { [key: string]: unknown }
 

@@ -1,0 +1,79 @@
+// Finds the largest size of a schema's values in one request, from which the cost of its rules is estimated. Models SchemaDeclType of
+// apiserver/pkg/cel/common/schemas.go.
+import type { Extent } from '../cel/estimate.ts'
+import type { Schema } from '../custom-schema/custom-schema.ts'
+import { isSchema } from '../custom-schema/custom-schema.ts'
+import { escaped, OF_RESOURCES } from './schema-types.ts'
+
+export interface SchemaExtent extends Extent {
+  /** The fewest bytes that a value has in JSON. */
+  readonly bytes: number
+}
+
+/** A request's most bytes. */
+export const LARGEST = 3 * 1024 * 1024
+/** Without the quotes or brackets around it. */
+const MAX_INSIDE = LARGEST - 2
+/** Characters have up to four bytes. */
+const BYTES = 4
+
+const FORMATS: Readonly<Record<string, SchemaExtent>> = {
+  duration: { most: 32, bytes: 3 },
+  date: { most: 12, bytes: 12 },
+  'date-time': { most: 32, bytes: 21 },
+}
+
+/** Undefined: rules cannot see values of this schema. */
+export function extentOf(schema: Schema, isResource: boolean): SchemaExtent | undefined {
+  const { maxLength } = schema
+  if (schema['x-kubernetes-int-or-string'] === true)
+    return { most: maxLength === undefined ? MAX_INSIDE : maxLength * BYTES, bytes: 1 }
+  switch (schema.type) {
+    case 'array': {
+      const item =
+        schema.items && extentOf(schema.items, schema.items['x-kubernetes-embedded-resource'] === true)
+      if (item === undefined) return undefined
+      return { most: schema.maxItems ?? Math.floor(MAX_INSIDE / (item.bytes + 1)), bytes: 2, item }
+    }
+    case 'object':
+      return extentOfObject(schema, isResource)
+    case 'string':
+      return FORMATS[schema.format ?? ''] ?? { most: longestText(schema), bytes: 2 }
+    case 'boolean':
+      return { most: 0, bytes: 4 }
+    case 'number':
+    case 'integer':
+      return { most: 0, bytes: 1 }
+    default:
+      return undefined
+  }
+}
+
+function longestText({ maxLength, format, enum: choices = [] }: Schema): number {
+  if (maxLength !== undefined) return format === 'byte' ? maxLength : maxLength * BYTES
+  if (choices.length === 0 || format === 'byte') return MAX_INSIDE
+  return Math.max(...choices.map((choice) => (typeof choice === 'string' ? choice.length : 0)))
+}
+
+function extentOfObject(schema: Schema, isResource: boolean): SchemaExtent | undefined {
+  const { additionalProperties, properties = {}, required = [], maxProperties } = schema
+  if (isSchema(additionalProperties)) {
+    const item = extentOf(
+      additionalProperties,
+      additionalProperties['x-kubernetes-embedded-resource'] === true,
+    )
+    if (item === undefined) return undefined
+    const most = maxProperties ?? Math.floor(MAX_INSIDE / (item.bytes + 6))
+    return { most, bytes: 2, key: { most: 0 }, item }
+  }
+  const fields = new Map<string, Extent>()
+  let bytes = 2
+  for (const [member, property] of Object.entries({ ...properties, ...(isResource ? OF_RESOURCES : {}) })) {
+    const extent = extentOf(property, property['x-kubernetes-embedded-resource'] === true)
+    if (extent === undefined) continue
+    const known = escaped(member)
+    if (known !== undefined) fields.set(known, extent)
+    if (required.includes(member) && property.default === undefined) bytes += member.length + extent.bytes + 4
+  }
+  return { most: 0, bytes, fields }
+}

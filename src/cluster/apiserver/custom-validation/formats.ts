@@ -1,0 +1,77 @@
+// The formats of texts that schemas may ask for. Models kube-openapi's strfmt; formats that nobody knows are ignored there, too.
+import { decodeBytes } from '../../../linux/encodings/base64.ts'
+import { parseTime } from '../../../linux/encodings/time.ts'
+import { parseDuration } from '../../api/formats/duration.ts'
+import { isCIDR, isIPv4, isIPv6 } from '../../api/formats/ip-formats.ts'
+import { isDNS1123Label, isDNS1123Subdomain } from '../../api/formats/name-formats.ts'
+import { isUrl } from '../cel/functions/addresses.ts'
+
+const uuid =
+  (version: string, variant = '[0-9a-f]') =>
+  (text: string): boolean =>
+    new RegExp(
+      `^[0-9a-f]{8}-?[0-9a-f]{4}-?${version}[0-9a-f]{3}-?${variant}[0-9a-f]{3}-?[0-9a-f]{12}$`,
+      'i',
+    ).test(text)
+
+const LABEL = /^[\p{L}\p{S}0-9](?:[\p{L}\p{S}0-9-]{0,61}[\p{L}\p{S}0-9])?$/u
+
+const isHostname = (text: string): boolean =>
+  text.length <= 255 &&
+  text
+    .replace(/\.$/, '')
+    .split('.')
+    .every((label) => LABEL.test(label))
+
+/** A sum of digits, each multiplied by its weight, must be a multiple. */
+const isSum = (digits: string, weight: (index: number) => number, of: number): boolean =>
+  [...digits].reduce((sum, digit, index) => sum + (digit === 'X' ? 10 : Number(digit)) * weight(index), 0) %
+    of ===
+  0
+
+const isIsbn10 = (text: string): boolean => {
+  const digits = text.replace(/[\s-]/g, '')
+  return /^[0-9]{9}[0-9X]$/.test(digits) && isSum(digits, (index) => 10 - index, 11)
+}
+
+const isIsbn13 = (text: string): boolean => {
+  const digits = text.replace(/[\s-]/g, '')
+  return /^[0-9]{13}$/.test(digits) && isSum(digits, (index) => (index % 2 === 0 ? 1 : 3), 10)
+}
+
+const matching =
+  (pattern: RegExp) =>
+  (text: string): boolean =>
+    pattern.test(text)
+
+const FORMATS: Readonly<Record<string, (text: string) => boolean>> = {
+  byte: (text) => decodeBytes(text) !== undefined,
+  date: (text) => text.length === 10 && parseTime(`${text}T00:00:00Z`) !== undefined,
+  datetime: (text) => parseTime(text) !== undefined,
+  duration: (text) =>
+    parseDuration(text) !== undefined || /^[0-9]+\s*(?:d|day|w|wk|week|h|hr|hour|m|min|s|sec)s?$/i.test(text),
+  email: matching(/^(?:[^<>]*<)?[^\s@<>(),;:"[\]]+@[^\s@<>(),;:"[\]]+>?$/),
+  hostname: isHostname,
+  ipv4: isIPv4,
+  ipv6: isIPv6,
+  cidr: isCIDR,
+  mac: matching(/^[0-9a-f]{2}(?:[:-][0-9a-f]{2}){5}$|^[0-9a-f]{4}(?:\.[0-9a-f]{4}){2}$/i),
+  uri: isUrl,
+  uuid: uuid('[0-9a-f]'),
+  uuid3: uuid('3'),
+  uuid4: uuid('4', '[89ab]'),
+  uuid5: uuid('5', '[89ab]'),
+  isbn: (text) => isIsbn10(text) || isIsbn13(text),
+  isbn10: isIsbn10,
+  isbn13: isIsbn13,
+  hexcolor: matching(/^#?(?:[0-9a-fA-F]{3}|[0-9a-fA-F]{6})$/),
+  ssn: matching(/^[0-9]{3}[- ]?[0-9]{2}[- ]?[0-9]{4}$/),
+  k8sshortname: (text) => isDNS1123Label(text).length === 0,
+  k8slongname: (text) => isDNS1123Subdomain(text).length === 0,
+}
+
+/** True if the text has the format. Hyphens in a format's name mean nothing. */
+export function hasFormat(text: string, format: string): boolean {
+  const name = format.replaceAll('-', '')
+  return Object.hasOwn(FORMATS, name) ? FORMATS[name]?.(text) === true : true
+}

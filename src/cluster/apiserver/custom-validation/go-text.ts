@@ -1,0 +1,40 @@
+// Values of upstream's internal types, which errors show with the names of their Go fields.
+import type { Json, JsonObject } from '../../../kernel/json.ts'
+import { isJsonArray, isJsonObject } from '../../../kernel/json.ts'
+
+/** The fields of a type in their order: `name=usual value`, or `name:type` for one with fields of its own. */
+const TYPES = {
+  rule: 'rule="" message="" messageExpression="" reason=null fieldPath="" optionalOldSelf=null',
+  version:
+    'name="" served=false storage=false deprecated=false deprecationWarning=null schema=null subresources=null additionalPrinterColumns=null selectableFields=null',
+  schema:
+    'ID="" schema="" ref=null description="" type="" nullable=false format="" title="" default=null maximum=null exclusiveMaximum=false minimum=null exclusiveMinimum=false maxLength=null minLength=null pattern="" maxItems=null minItems=null uniqueItems=false multipleOf=null enum=null maxProperties=null minProperties=null required=null items=null allOf:schema oneOf:schema anyOf:schema not:schema properties:schema additionalProperties=null patternProperties=null dependencies=null additionalItems=null definitions=null externalDocs=null example=null x-kubernetes-preserve-unknown-fields=null x-kubernetes-embedded-resource=false x-kubernetes-int-or-string=false x-kubernetes-list-map-keys=null x-kubernetes-list-type=null x-kubernetes-map-type=null x-kubernetes-validations:rule',
+} as const
+
+type TypeName = keyof typeof TYPES
+
+const goName = (name: string): string =>
+  name
+    .replace(/^x-kubernetes-/, 'x-')
+    .split('-')
+    .map((word) => word.charAt(0).toUpperCase() + word.slice(1))
+    .join('')
+
+/** The value as errors show it; it can go where a field error takes a value. */
+export function goText(type: TypeName, value: object): Json {
+  return Object.fromEntries(
+    TYPES[type].split(' ').map((field) => {
+      const [, name = '', sign, rest = ''] = /^([\w-]+)([=:])(.*)$/.exec(field) ?? []
+      const given = (value as JsonObject)[name]
+      if (sign === '=') return [goName(name), given ?? (JSON.parse(rest) as Json)]
+      return [goName(name), inner(rest as TypeName, name, given)]
+    }),
+  )
+}
+
+function inner(type: TypeName, name: string, given: Json | undefined): Json {
+  if (given === undefined || given === null) return null
+  if (isJsonArray(given)) return given.map((one) => goText(type, one as JsonObject))
+  if (name !== 'properties' || !isJsonObject(given)) return goText(type, given as JsonObject)
+  return Object.fromEntries(Object.entries(given).map(([key, one]) => [key, goText(type, one as JsonObject)]))
+}

@@ -1,0 +1,16 @@
+// The code of `lazy-handlers.ts`.
+import { convertEvents, inAskedVersion } from '../custom-objects/stored-versions.ts'
+import type { ExtraHandlers } from '../lazy-handlers.ts'
+import { metricsOf } from './metrics.ts'
+import { keepOwnObjects } from './own-objects.ts'
+import { withNewResources } from './pod-resize.ts'
+import { passOnByProxy } from './proxy.ts'
+
+export const EXTRA_HANDLERS: ExtraHandlers = {
+  metrics: metricsOf,
+  passOnByProxy,
+  withNewResources,
+  keepOwnObjects,
+  inAskedVersion,
+  convertEvents,
+}

@@ -1,0 +1,64 @@
+// The priority levels of requests, and the number of seats for each. Models apiserver/pkg/apis/flowcontrol/bootstrap with
+// kube-apiserver's default limits. Leaves out `exempt`, since nobody here is one of system:masters, and `catch-all`, which
+// gets no requests as long as `global-default` exists.
+import type { RequestMessage } from '../../api/messages.ts'
+import { isTrue } from '../http/router.ts'
+
+export const PRIORITY_LEVELS = [
+  'leader-election',
+  'node-high',
+  'system',
+  'workload-high',
+  'workload-low',
+  'global-default',
+] as const
+export type PriorityLevel = (typeof PRIORITY_LEVELS)[number]
+
+interface LevelSeats {
+  /** Seats that are never lent, so that the level can always go on. */
+  readonly own: number
+  /** Any level that needs these seats gets them. */
+  readonly lendable: number
+  /** The number of requests that may wait. */
+  readonly longestLine: number
+}
+
+/** `--max-requests-inflight` and `--max-mutating-requests-inflight` together. */
+const MAX_REQUESTS = 600
+/** The shares of all levels, `catch-all` (5) included. */
+const ALL_SHARES = 245
+const QUEUE_LENGTH = 50
+
+function seatsFor(shares: number, lendablePercent: number, queues: number): LevelSeats {
+  const seats = Math.ceil((MAX_REQUESTS * shares) / ALL_SHARES)
+  const lendable = Math.round((seats * lendablePercent) / 100)
+  return { own: seats - lendable, lendable, longestLine: queues * QUEUE_LENGTH }
+}
+
+export const LEVEL_SEATS: Readonly<Record<PriorityLevel, LevelSeats>> = {
+  'leader-election': seatsFor(10, 0, 16),
+  'node-high': seatsFor(40, 25, 64),
+  system: seatsFor(30, 33, 64),
+  'workload-high': seatsFor(40, 50, 128),
+  'workload-low': seatsFor(100, 90, 128),
+  'global-default': seatsFor(20, 50, 128),
+}
+
+const LEASES = '/apis/coordination.k8s.io/'
+const LEASE_METHODS: readonly string[] = ['GET', 'POST', 'PUT']
+
+/** Follows the suggested FlowSchemas. Null: a watch, which counts only while it opens, so for no time here. */
+export function levelOf({ user, request }: RequestMessage): PriorityLevel | null {
+  const { method, path, query } = request
+  if ((method === 'GET' || method === 'HEAD') && isTrue(query.watch)) return null
+  if (user.startsWith('system:node:'))
+    return path.startsWith(LEASES) || path.startsWith('/api/v1/nodes') ? 'node-high' : 'system'
+  if (isControlPlane(user))
+    return path.startsWith(LEASES) && LEASE_METHODS.includes(method) ? 'leader-election' : 'workload-high'
+  return user.startsWith('system:serviceaccount:') ? 'workload-low' : 'global-default'
+}
+
+function isControlPlane(user: string): boolean {
+  if (user === 'system:kube-controller-manager' || user === 'system:kube-scheduler') return true
+  return user.startsWith('system:serviceaccount:kube-system:')
+}

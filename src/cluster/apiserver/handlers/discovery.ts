@@ -1,0 +1,243 @@
+// Discovery: lists groups, versions and resources, and serves the server's health checks. Models
+// apiserver/pkg/endpoints/discovery and the simulated version of Kubernetes; leaves out the aggregated form, since clients
+// work without it.
+
+import type { LazyCode } from '../../../kernel/lazy-code.ts'
+import type { HttpRequest, HttpResponse } from '../../api/http.ts'
+import { pathNotFound } from '../../api/status.ts'
+import { REVIEW_KINDS } from '../authorization/review-kinds.ts'
+import { EXTRA_DEFINITIONS } from '../extra-kinds/definitions.ts'
+import { respond, respondStatus } from '../http/responses.ts'
+import type { KindNames } from '../kinds/extra-kinds.ts'
+import { EXTRA_KINDS } from '../kinds/extra-kinds.ts'
+import { FORMER_KINDS, KINDS, VIEWS } from '../kinds/index.ts'
+import { LAZY_RULES } from '../lazy-rules.ts'
+import type { KindDefinition } from '../strategy/kind-definition.ts'
+import { openapiDocument } from './openapi.ts'
+
+const VERBS: readonly string[] = [
+  'create',
+  'delete',
+  'deletecollection',
+  'get',
+  'list',
+  'patch',
+  'update',
+  'watch',
+]
+const SUBRESOURCE_VERBS: Readonly<Record<string, readonly string[]>> = {
+  status: ['get', 'patch', 'update'],
+  scale: ['get', 'patch', 'update'],
+  approval: ['get', 'patch', 'update'],
+  ephemeralcontainers: ['get', 'patch', 'update'],
+  resize: ['get', 'patch', 'update'],
+  binding: ['create'],
+  eviction: ['create'],
+  finalize: ['update'],
+}
+const TEXT: Readonly<Record<string, string>> = Object.freeze({ 'content-type': 'text/plain; charset=utf-8' })
+
+/** @param problems the names of the health checks that fail
+ * @param added kinds that are not there from the start */
+export function servePlainPath(
+  { path: requested, query }: Pick<HttpRequest, 'path' | 'query'>,
+  { release, problems }: { readonly release: string; readonly problems: readonly string[] },
+  added: () => readonly KindDefinition[],
+  lazyCode: LazyCode,
+): HttpResponse {
+  const path = requested.length > 1 && requested.endsWith('/') ? requested.slice(0, -1) : requested
+  switch (path) {
+    case '/':
+      return respond({ paths: pathsServed(added()) })
+    case '/api':
+      return respond({ kind: 'APIVersions', versions: ['v1'], serverAddressByClientCIDRs: [] })
+    case '/apis': {
+      const own = added()
+      return respond({
+        kind: 'APIGroupList',
+        apiVersion: 'v1',
+        groups: groups(own).map((group) => groupDocument(group, own)),
+      })
+    }
+    case '/version':
+      return respond(versionDocument(release))
+  }
+  const healthy = HEALTH.exec(path)
+  if (healthy !== null) {
+    const [, name = '', check = ''] = healthy
+    return health(name, check, query, problems)
+  }
+  const documented = path.startsWith('/openapi/')
+    ? openapiDocument(
+        path,
+        [...STORED_AND_FORMER, ...EXTRA_DEFINITIONS, ...VIEWS, ...added()],
+        lazyCode.get(LAZY_RULES).textOfField,
+      )
+    : undefined
+  if (documented !== undefined) return respond(documented)
+  return respondGroup(path, added()) ?? respondStatus(pathNotFound())
+}
+
+const HEALTH = /^\/(healthz|livez|readyz)(?:\/([\w-]+))?$/
+const CHECKS = ['ping', 'log', 'etcd']
+
+/** The response of a health endpoint, or of one of its checks. It lists the checks if the client asks for them or one has failed. */
+function health(
+  name: string,
+  only: string,
+  query: HttpRequest['query'],
+  problems: readonly string[],
+): HttpResponse {
+  const all = name === 'readyz' ? [...CHECKS, 'informer-sync'] : CHECKS
+  if (only !== '' && !all.includes(only)) return respondStatus(pathNotFound())
+  const checks = only === '' ? all : [only]
+  const excluded = query.exclude ?? ''
+  const failed = checks.filter((check) => problems.includes(check) && check !== excluded)
+  const isWell = failed.length === 0
+  if (isWell && !Object.hasOwn(query, 'verbose')) return { status: 200, headers: TEXT, body: 'ok' }
+  const lines = checks.map((check) => {
+    if (check === excluded) return `[+]${check} excluded: ok`
+    return failed.includes(check) ? `[-]${check} failed: reason withheld` : `[+]${check} ok`
+  })
+  const body = `${lines.join('\n')}\n${name} check ${isWell ? 'passed' : 'failed'}\n`
+  return { status: isWell ? 200 : 500, headers: TEXT, body }
+}
+
+/** The list of paths at the server's root: each group and version, and paths that aren't resources. */
+function pathsServed(added: readonly KindDefinition[]): readonly string[] {
+  const ofKinds = [...SERVED, ...REVIEW_KINDS, ...added].flatMap(({ group, version }) =>
+    group === '' ? [`/api/${version}`] : [`/apis/${group}`, `/apis/${group}/${version}`],
+  )
+  const others = [
+    '/api',
+    '/apis',
+    '/apis/',
+    '/healthz',
+    '/livez',
+    '/metrics',
+    '/openapi/v2',
+    '/openapi/v3',
+    '/readyz',
+    '/version',
+  ]
+  return [...new Set([...ofKinds, ...others])].sort()
+}
+
+function respondGroup(path: string, added: readonly KindDefinition[]): HttpResponse | undefined {
+  const parts = path.split('/').slice(1)
+  const [root, first, second] = parts
+  if (root === 'api' && first !== undefined && parts.length === 2) return resourceList('', first, added)
+  if (root !== 'apis' || first === undefined) return undefined
+  if (parts.length === 2)
+    return groups(added).includes(first)
+      ? respond({ apiVersion: 'v1', ...groupDocument(first, added), kind: 'APIGroup' })
+      : undefined
+  return second !== undefined && parts.length === 3 ? resourceList(first, second, added) : undefined
+}
+
+function groups(added: readonly KindDefinition[]): readonly string[] {
+  const all = [...SERVED, ...REVIEW_KINDS, ...added]
+  return [...new Set(all.map((kind) => kind.group))].filter((group) => group !== '')
+}
+
+/** The preferred versions first. */
+const STORED_AND_FORMER = [...KINDS.all, ...FORMER_KINDS.map(({ definition }) => definition)]
+const SERVED: readonly KindNames[] = [...STORED_AND_FORMER, ...EXTRA_KINDS, ...VIEWS]
+
+const MATURITY = ['alpha', 'beta', '']
+
+/** Stable versions come before betas and alphas, higher numbers first, and other names last. Models CompareKubeAwareVersionStrings. */
+function byPriority({ version: a }: KindNames, { version: b }: KindNames): number {
+  const [left = [], right = []] = [a, b].map((version) => {
+    const [, major, maturity = '', minor = 0] = /^v(\d+)(?:(alpha|beta)(\d+))?$/.exec(version) ?? []
+    return major === undefined ? [-1, 0, 0] : [MATURITY.indexOf(maturity), Number(major), Number(minor)]
+  })
+  return (
+    right.map((rank, i) => rank - (left[i] ?? 0)).find((step) => step !== 0) ?? (a < b ? -1 : Number(a > b))
+  )
+}
+
+function groupDocument(group: string, added: readonly KindDefinition[]): object {
+  const versions = [
+    ...new Set(
+      [...SERVED, ...REVIEW_KINDS, ...[...added].sort(byPriority)]
+        .filter((kind) => kind.group === group)
+        .map((kind) => kind.version),
+    ),
+  ]
+  const named = versions.map((version) => ({ groupVersion: `${group}/${version}`, version }))
+  return { name: group, versions: named, preferredVersion: named[0] }
+}
+
+function resourceList(
+  group: string,
+  version: string,
+  added: readonly KindDefinition[],
+): HttpResponse | undefined {
+  const isMeant = (kind: Pick<KindDefinition, 'group' | 'version'>): boolean =>
+    kind.group === group && kind.version === version
+  const kinds = [...SERVED, ...added].filter(isMeant)
+  const reviews = REVIEW_KINDS.filter(isMeant).map(({ resource, kind, namespaced }) => ({
+    name: resource,
+    singularName: kind.toLowerCase(),
+    namespaced,
+    kind,
+    verbs: ['create'],
+  }))
+  if (kinds.length + reviews.length === 0) return undefined
+  const groupVersion = group === '' ? version : `${group}/${version}`
+  return respond({
+    kind: 'APIResourceList',
+    apiVersion: 'v1',
+    groupVersion,
+    resources: [...kinds.flatMap(resourcesOf), ...reviews],
+  })
+}
+
+function resourcesOf(kind: KindNames): readonly object[] {
+  const { resource, singular, namespaced, shortNames, categories } = kind
+  const own = {
+    name: resource,
+    singularName: singular,
+    namespaced,
+    kind: kind.kind,
+    verbs: isView(kind) ? ['get', 'list'] : VERBS,
+    ...(shortNames.length === 0 ? {} : { shortNames }),
+    ...(categories.length === 0 ? {} : { categories }),
+  }
+  const below = kind.subresources
+    .filter((name) => SUBRESOURCE_VERBS[name] !== undefined)
+    .map((name) => ({
+      name: `${resource}/${name}`,
+      singularName: '',
+      namespaced,
+      ...SUBRESOURCE_KINDS[name],
+      kind: SUBRESOURCE_KINDS[name]?.kind ?? kind.kind,
+      verbs: SUBRESOURCE_VERBS[name],
+    }))
+  return [own, ...below]
+}
+
+const isView = (kind: KindNames): boolean => VIEWS.some(({ ref }) => ref === kind.ref)
+
+const SUBRESOURCE_KINDS: Readonly<
+  Record<string, { readonly kind: string; readonly group?: string; readonly version?: string }>
+> = {
+  scale: { group: 'autoscaling', version: 'v1', kind: 'Scale' },
+  binding: { kind: 'Binding' },
+  eviction: { group: 'policy', version: 'v1', kind: 'Eviction' },
+}
+
+function versionDocument(release: string): object {
+  return {
+    major: '1',
+    minor: release.split('.')[1] ?? '',
+    gitVersion: release,
+    gitCommit: '',
+    gitTreeState: 'clean',
+    buildDate: '2026-01-01T00:00:00Z',
+    goVersion: 'go1.25',
+    compiler: 'gc',
+    platform: 'linux/amd64',
+  }
+}

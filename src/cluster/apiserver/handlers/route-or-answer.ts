@@ -1,0 +1,58 @@
+// The first look at a request. Health checks, discovery, reviews and refusals at the gate are answered at once, without a seat
+// or a task.
+import type { Context } from '../../../kernel/process.ts'
+import type { HttpResponse } from '../../api/http.ts'
+import type { RequestMessage } from '../../api/messages.ts'
+import { isAdministrator } from '../authentication/users.ts'
+import { identify, refusalOfPath } from '../authorization/authorize.ts'
+import { answerReview } from '../authorization/reviews.ts'
+import { customKinds, routeIn } from '../custom-objects/custom-routes.ts'
+import { isEtcdSilent } from '../etcd/etcd-client.ts'
+import { respondStatus } from '../http/responses.ts'
+import type { Route } from '../http/router.ts'
+import { LAZY_HANDLERS } from '../lazy-handlers.ts'
+import { isReady } from '../perform.ts'
+import { recovered } from '../requests/panic.ts'
+import type { ServerState } from '../server-state.ts'
+import { servePlainPath } from './discovery.ts'
+import { turnedAway } from './gate.ts'
+
+/** @param seq the request's place in the trace */
+export function routeOrAnswer(
+  state: ServerState,
+  message: RequestMessage,
+  seq: number,
+  context: Context,
+): Route | HttpResponse {
+  try {
+    const routed = routeIn(state, message.request)
+    if (routed.type === 'plain') return plainAnswer(state, message, context)
+    const refusal = turnedAway(message, seq, context)
+    if (refusal !== null) return respondStatus(refusal)
+    return (routed.type === 'not-found' ? answerReview(state, message, context.clock) : undefined) ?? routed
+  } catch (error) {
+    return recovered(error, message.request, context)
+  }
+}
+
+function plainAnswer(state: ServerState, message: RequestMessage, context: Context): HttpResponse {
+  const { request } = message
+  const known = isAdministrator(message) ? null : identify(state, message)
+  if (known !== null) {
+    const refusal =
+      'refusal' in known ? known.refusal : refusalOfPath(state, known.user, request.method, request.path)
+    if (refusal !== null) return respondStatus(refusal)
+  }
+  if (request.path === '/metrics') return context.lazyCode.get(LAZY_HANDLERS).metrics(state)
+  const problems = problemsOf(state, context)
+  const health = { release: state.release, problems }
+  return servePlainPath(request, health, () => customKinds(state), context.lazyCode)
+}
+
+/** The names of the health checks that fail. */
+function problemsOf(state: ServerState, context: Context): readonly string[] {
+  return [
+    ...(isEtcdSilent(state.etcd, context.now) ? ['etcd'] : []),
+    ...(isReady(state) ? [] : ['informer-sync']),
+  ]
+}

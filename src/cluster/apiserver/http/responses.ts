@@ -1,0 +1,38 @@
+// Builds HTTP responses, with their warnings, and sends them to a client.
+
+import { deepFreeze } from '../../../kernel/plain-data.ts'
+import type { Context, ProcessId } from '../../../kernel/process.ts'
+import type { HttpResponse } from '../../api/http.ts'
+import type { ResponseMessage } from '../../api/messages.ts'
+import type { Status } from '../../api/status.ts'
+
+const JSON_HEADERS: Readonly<Record<string, string>> = Object.freeze({ 'content-type': 'application/json' })
+
+export function respond(body: unknown, status = 200, headers = JSON_HEADERS): HttpResponse {
+  return { status, headers, body }
+}
+
+/** The header that brings warnings to a client. */
+export const warningText = (warnings: readonly string[]): string =>
+  warnings.map((warning) => `299 - ${JSON.stringify(warning)}`).join(', ')
+
+/** The response with one more warning before all others. */
+export function withWarning(response: HttpResponse, text: string): HttpResponse {
+  const { warning } = response.headers
+  const own = warningText([text])
+  const headers = { ...response.headers, warning: warning === undefined ? own : `${own}, ${warning}` }
+  return { ...response, headers }
+}
+
+export function respondStatus(status: Status, warnings: readonly string[] = []): HttpResponse {
+  const seconds = status.details?.retryAfterSeconds
+  const retry = seconds === undefined || seconds === 0 ? undefined : { 'retry-after': String(seconds) }
+  const warning = warnings.length === 0 ? undefined : { warning: warningText(warnings) }
+  const headers = (retry ?? warning) ? { ...JSON_HEADERS, ...retry, ...warning } : JSON_HEADERS
+  return { status: status.code ?? 200, headers, body: status }
+}
+
+export function answer(client: ProcessId, id: number, response: HttpResponse, context: Context): void {
+  const message: ResponseMessage = Object.freeze({ type: 'response', id, response: deepFreeze(response) })
+  context.send(client, message)
+}

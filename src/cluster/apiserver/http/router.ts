@@ -1,0 +1,138 @@
+// Maps a path and a method to a verb on a resource, or to one of the few paths outside the API groups. Models
+// apiserver/pkg/endpoints/request/requestinfo.go.
+import type { HttpRequest } from '../../api/http.ts'
+import type { ServedKind } from '../served-kinds/served-kinds.ts'
+import { keyOfObject, servedResource } from '../served-kinds/served-kinds.ts'
+
+export type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection'
+
+/** Plain data, as part of a task's arguments. The kind's definition is found by its id. */
+export interface ResourceRoute {
+  readonly verb: Verb
+  /** The id of a served kind. */
+  readonly kind: string
+  /** Empty: all namespaces, or a cluster-scoped resource. */
+  readonly namespace: string
+  /** Empty: the collection. */
+  readonly name: string
+  /** Empty: the object itself. */
+  readonly subresource: string
+  /** The object's key in etcd; empty for a collection. */
+  readonly etcdKey: string
+}
+
+export type Route =
+  | { readonly type: 'resource'; readonly route: ResourceRoute; readonly served: ServedKind }
+  | { readonly type: 'plain'; readonly path: string }
+  | { readonly type: 'not-found' }
+  | { readonly type: 'method-not-allowed' }
+
+interface Segments {
+  readonly group: string
+  readonly version: string
+  readonly rest: readonly string[]
+}
+
+/** `plain`: discovery and health, which are served without the steps of a request. */
+export function routeRequest(request: HttpRequest): Route {
+  const segments = apiSegments(request.path)
+  if (segments === undefined) return { type: 'plain', path: trimSlash(request.path) }
+  const place = placeOf(segments)
+  return place === undefined ? { type: 'not-found' } : routeTo(request, place)
+}
+
+type Find = (group: string, version: string, resource: string) => ServedKind | undefined
+
+/** The same for kinds that are not there from the start, and may go again. */
+export function routeAmong(request: HttpRequest, find: Find): Route {
+  const segments = apiSegments(request.path)
+  const place = segments === undefined ? undefined : placeOf(segments, find)
+  return place === undefined ? { type: 'not-found' } : routeTo(request, place)
+}
+
+function routeTo(request: HttpRequest, place: Place): Route {
+  const verb = verbOf(request, place)
+  if (verb === undefined) return { type: 'method-not-allowed' }
+  return { type: 'resource', route: routeOf(verb, place), served: place.served }
+}
+
+export function routeOf(verb: Verb, { served, namespace, name, subresource }: Place): ResourceRoute {
+  const etcdKey = name === '' ? '' : keyOfObject(served, namespace, name)
+  return { verb, kind: served.id, namespace, name, subresource, etcdKey }
+}
+
+function trimSlash(path: string): string {
+  return path.length > 1 && path.endsWith('/') ? path.slice(0, -1) : path
+}
+
+/** The parts after each slash, but for a last slash. `split` takes three times as long. */
+function segmentsOf(path: string): string[] {
+  const parts: string[] = []
+  for (let from = path.indexOf('/') + 1; from > 0 && from < path.length; ) {
+    const to = path.indexOf('/', from)
+    parts.push(to < 0 ? path.slice(from) : path.slice(from, to))
+    from = to + 1
+  }
+  return parts
+}
+
+/** Splits the path of a resource; undefined for a path outside of groups and versions, and for their discovery documents. */
+function apiSegments(path: string): Segments | undefined {
+  const parts = segmentsOf(path)
+  const [root, first, second] = parts
+  if (root === 'api' && first !== undefined && parts.length > 2)
+    return { group: '', version: first, rest: parts.slice(2) }
+  if (root === 'apis' && first !== undefined && second !== undefined && parts.length > 3)
+    return { group: first, version: second, rest: parts.slice(3) }
+  return undefined
+}
+
+type Place = Pick<ResourceRoute, 'namespace' | 'name' | 'subresource'> & { readonly served: ServedKind }
+
+function placeOf({ group, version, rest }: Segments, find: Find = servedResource): Place | undefined {
+  const [first = '', second = '', third, ...more] = rest
+  // `namespaces/x/pods` is a resource in a namespace, but `namespaces/x/status` is part of the Namespace itself.
+  if (
+    first === 'namespaces' &&
+    third !== undefined &&
+    !(group === '' && NAMESPACE_SUBRESOURCES.includes(third))
+  ) {
+    const served = find(group, version, third)
+    if (served === undefined || !served.definition.namespaced) return undefined
+    if (more.length > 2 && more[1] !== 'proxy') return undefined
+    return { served, namespace: second, name: more[0] ?? '', subresource: more[1] ?? '' }
+  }
+  // The path after `proxy` is for a kubelet, a Pod or a Service.
+  if (rest.length > 3 && !(first === 'nodes' && third === 'proxy')) return undefined
+  const served = find(group, version, first)
+  if (served === undefined) return undefined
+  if (served.definition.namespaced && second !== '') return undefined
+  return { served, namespace: '', name: second, subresource: third ?? '' }
+}
+
+const NAMESPACE_SUBRESOURCES: readonly string[] = ['status', 'finalize']
+
+function verbOf(request: HttpRequest, place: Place): Verb | undefined {
+  const single = place.name !== ''
+  switch (request.method) {
+    case 'GET':
+    case 'HEAD':
+      if (single) return 'get'
+      return isTrue(request.query.watch) ? 'watch' : 'list'
+    case 'POST':
+      return single === (place.subresource !== '') ? 'create' : undefined
+    case 'PUT':
+      return single ? 'update' : undefined
+    case 'PATCH':
+      return single ? 'patch' : undefined
+    case 'DELETE':
+      return single ? 'delete' : 'deletecollection'
+    case 'OPTIONS':
+      return undefined
+  }
+}
+
+/** Reads a boolean parameter as the API does: only `0` and `false` mean no. */
+export function isTrue(text: string | undefined): boolean {
+  return text !== undefined && text !== '0' && text.toLowerCase() !== 'false'
+}

@@ -1,0 +1,107 @@
+// The kinds of the registry with their prefix in etcd and the field by which their watchers are indexed.
+
+import { memoize } from '../../../kernel/collections/memoize.ts'
+import type { KubeObject } from '../../api/objects.ts'
+import { resourceText } from '../../api/status.ts'
+import { STORAGE_PATHS } from '../../api/storage-paths.ts'
+import { EXTRA_DEFINITIONS } from '../extra-kinds/definitions.ts'
+import { EXTRA_KINDS } from '../kinds/extra-kinds.ts'
+import { FORMER_KINDS, KINDS, VIEWS } from '../kinds/index.ts'
+import type { KindDefinition } from '../strategy/kind-definition.ts'
+import { customDefinition, isCustom } from './custom-kinds.ts'
+
+export interface ServedKind {
+  /** `pods`, `deployments.apps`: the key of the kind's watch cache. */
+  readonly id: string
+  readonly definition: KindDefinition
+  /** The etcd prefix of its objects, with a slash at its end. */
+  readonly prefix: string
+  /** True if the kind has a watch cache in front of etcd. */
+  readonly cached: boolean
+  /** The field by which most of its watchers select, so that an event need not be matched against each of them. */
+  readonly trigger: { readonly field: string; readonly read: (object: KubeObject) => string } | undefined
+}
+
+/** Written much and read little: the real apiserver gives Events no watch cache either (registry/cachesize). */
+const UNCACHED: ReadonlySet<string> = new Set(['events'])
+const TRIGGER_FIELDS: Readonly<Record<string, string>> = { pods: 'spec.nodeName' }
+
+export const SERVED_KINDS: readonly ServedKind[] = KINDS.all.map(serve)
+/** The ids of the kinds that few clusters look at. They have no watch cache. */
+const EXTRA: ReadonlySet<string> = new Set(EXTRA_KINDS.map(resourceText))
+const SERVED_EXTRAS = EXTRA_DEFINITIONS.map((definition) => ({ ...serve(definition), cached: false }))
+const SERVED_VIEWS: readonly ServedKind[] = VIEWS.map(serve)
+const BY_ID: ReadonlyMap<string, ServedKind> = new Map(
+  [...SERVED_KINDS, ...SERVED_EXTRAS, ...SERVED_VIEWS].map((served) => [served.id, served]),
+)
+
+export const isExtra = ({ id }: ServedKind): boolean => EXTRA.has(id)
+
+/** True if the kind is computed from others and stores no objects. */
+export const isView = (served: ServedKind): boolean => SERVED_VIEWS.includes(served)
+
+function serve(definition: KindDefinition): ServedKind {
+  const id = resourceText(definition)
+  const field = TRIGGER_FIELDS[id]
+  const read = field === undefined ? undefined : definition.selectableFields.get(field)
+  return {
+    id,
+    definition,
+    prefix: `/registry/${STORAGE_PATHS[id] ?? definition.resource}/`,
+    cached: !UNCACHED.has(id),
+    trigger: field === undefined || read === undefined ? undefined : { field, read },
+  }
+}
+
+// cache: kinds of somebody's own, at most 64, by their ids.
+const customKind = memoize(64, (id: string): ServedKind => {
+  const definition = customDefinition(id)
+  const prefix = `/registry/${definition.group}/${definition.resource}/`
+  return { id, definition, prefix, cached: false, trigger: undefined }
+})
+
+export function servedKind(id: string): ServedKind {
+  const served = BY_ID.get(id) ?? (isCustom(id) ? customKind(id) : undefined)
+  if (served === undefined) throw new Error(`no kind ${id} is served`)
+  return served
+}
+
+/** By the name of a resource, the groups and versions in which it is served. */
+const BY_RESOURCE: ReadonlyMap<string, readonly Served[]> = [
+  ...[...KINDS.all, ...VIEWS].map((kind) => servedAs(kind, kind)),
+  ...FORMER_KINDS.map(({ definition, stored }) => servedAs(definition, stored ?? definition)),
+  ...EXTRA_KINDS.map((kind) => servedAs(kind, kind)),
+].reduce(
+  (all, one) => all.set(one.resource, [...(all.get(one.resource) ?? []), one]),
+  new Map<string, Served[]>(),
+)
+
+type Named = Pick<KindDefinition, 'resource' | 'group' | 'version'>
+type Served = Named & { readonly served: ServedKind | undefined }
+
+function servedAs({ group, version, resource }: Named, stored: Pick<Named, 'group' | 'resource'>): Served {
+  return { group, version, resource, served: BY_ID.get(resourceText(stored)) }
+}
+
+export const servedResource = (group: string, version: string, resource: string): ServedKind | undefined =>
+  BY_RESOURCE.get(resource)?.find((one) => one.group === group && one.version === version)?.served
+
+/** A field as `fieldSelector` names it; an unset one reads as the empty string. */
+export function readField(definition: KindDefinition, object: KubeObject, field: string): string {
+  if (field === 'metadata.name') return object.metadata.name
+  if (field === 'metadata.namespace') return object.metadata.namespace ?? ''
+  return definition.selectableFields.get(field)?.(object) ?? ''
+}
+
+export function isSelectable(definition: KindDefinition, field: string): boolean {
+  if (field === 'metadata.name' || definition.selectableFields.has(field)) return true
+  return field === 'metadata.namespace' && definition.namespaced
+}
+
+/** The key in etcd for an object's key in its kind. `join` makes one flat string; `+` would keep its parts in memory. */
+export const keyInEtcd = ({ prefix }: ServedKind, key: string): string => [prefix, key].join('')
+
+/** The same by the object's name, in one go. */
+export function keyOfObject({ prefix, definition }: ServedKind, namespace: string, name: string): string {
+  return (definition.namespaced ? [prefix, namespace, '/', name] : [prefix, name]).join('')
+}

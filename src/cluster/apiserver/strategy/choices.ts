@@ -1,0 +1,101 @@
+// Choices, names and ports as fields of several kinds take them.
+
+import type { Json } from '../../../kernel/json.ts'
+import { asJson, isJsonArray } from '../../../kernel/json.ts'
+import {
+  isDNS1123Subdomain,
+  isInRange,
+  isValidPathSegment,
+  isValidPortName,
+  isValidPortNumber,
+} from '../../api/formats/name-formats.ts'
+import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
+import { duplicate, invalid, notSupported, required } from '../../api/schema/field-errors.ts'
+import { isBlank } from './object-meta.ts'
+
+export const PROTOCOLS: readonly string[] = ['SCTP', 'TCP', 'UDP']
+export const TAINT_EFFECTS: readonly string[] = ['NoSchedule', 'PreferNoSchedule', 'NoExecute']
+
+export function oneOf(
+  value: string | undefined,
+  supported: readonly string[],
+  path: FieldPath,
+): FieldError[] {
+  if (isBlank(value)) return [required(path)]
+  return supported.includes(value) ? [] : [notSupported(path, value, supported)]
+}
+
+export function portNumber(port: number, path: FieldPath): FieldError[] {
+  return isValidPortNumber(port).map((message) => invalid(path, port, message))
+}
+
+/** A port by number or by the name of a container port. */
+export function validatePortReference(port: number | string | undefined, path: FieldPath): FieldError[] {
+  if (typeof port === 'string') return isValidPortName(port).map((message) => invalid(path, port, message))
+  return portNumber(port ?? 0, path)
+}
+
+export const oneOfIfSet = (
+  value: string | undefined,
+  supported: readonly string[],
+  path: FieldPath,
+): FieldError[] =>
+  value === undefined || supported.includes(value) ? [] : [notSupported(path, value, supported)]
+
+/** Returns what is wrong with a text. */
+export type Format = (text: string) => readonly string[]
+
+/** An absent text is checked as an empty one. */
+export const inFormat = (text: string | undefined, format: Format, path: FieldPath): FieldError[] =>
+  format(text ?? '').map((message) => invalid(path, text ?? '', message))
+
+export const inFormatIfSet = (text: string | undefined, format: Format, path: FieldPath): FieldError[] =>
+  text === undefined ? [] : inFormat(text, format, path)
+
+export const inFormatOrBlank = (text: string | undefined, format: Format, path: FieldPath): FieldError[] =>
+  isBlank(text) ? [] : inFormat(text, format, path)
+
+export const requiredInFormat = (text: string | undefined, format: Format, path: FieldPath): FieldError[] =>
+  isBlank(text) ? [required(path)] : inFormat(text, format, path)
+
+export const inRange = (
+  value: number | undefined,
+  low: number,
+  high: number,
+  path: FieldPath,
+): FieldError[] =>
+  value === undefined ? [] : isInRange(value, low, high).map((message) => invalid(path, value, message))
+
+/** An error for each of these texts or lists that is absent or empty. */
+export function requiredFields(object: object, fields: readonly string[], path: FieldPath): FieldError[] {
+  const members = asJson(object)
+  return fields.filter((field) => isEmpty(members[field])).map((field) => required(path.child(field)))
+}
+
+const isEmpty = (value: Json | undefined): boolean =>
+  value === undefined || value === '' || (isJsonArray(value) && value.length === 0)
+
+/** The errors of all items of a list. */
+export const eachOf = <T>(
+  list: readonly T[] | undefined,
+  path: FieldPath,
+  validate: (item: T, path: FieldPath, index: number) => readonly FieldError[],
+): FieldError[] => list?.flatMap((item, index) => validate(item, path.index(index), index)) ?? []
+
+/** An error for each item that repeats an earlier one. `field` names the member that holds the value. */
+export function repeated(values: readonly unknown[], path: FieldPath, field?: string): FieldError[] {
+  const seen = new Set<unknown>()
+  return eachOf(values, path, (value, at) =>
+    seen.size === seen.add(value).size ? [duplicate(field === undefined ? at : at.child(field), value)] : [],
+  )
+}
+
+/** A reference to an object of any kind. */
+export const validateTypedReference = (
+  { apiGroup, kind, name }: { readonly apiGroup?: string; readonly kind?: string; readonly name?: string },
+  path: FieldPath,
+): FieldError[] => [
+  ...inFormatIfSet(apiGroup, isDNS1123Subdomain, path.child('apiGroup')),
+  ...requiredInFormat(kind, isValidPathSegment, path.child('kind')),
+  ...requiredInFormat(name, isValidPathSegment, path.child('name')),
+]

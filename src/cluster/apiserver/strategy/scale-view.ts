@@ -1,0 +1,54 @@
+// The Scale of an object: its replicas, by the paths that its kind declares.
+import type { Json, JsonObject } from '../../../kernel/json.ts'
+import { asJson, isJsonObject, own } from '../../../kernel/json.ts'
+import type { KubeObject } from '../../api/objects.ts'
+import type { Selecting } from '../../api/selectors/label-selector.ts'
+import { formatSelector, podSelectorOf } from '../../api/selectors/label-selector.ts'
+import type { ScalePaths } from './kind-definition.ts'
+
+type ScalableSpec = Selecting['spec']
+
+function specOf(object: KubeObject): ScalableSpec {
+  return (object as KubeObject & { readonly spec?: ScalableSpec }).spec ?? {}
+}
+
+/** The members on the way to a field: `.spec.replicas` has two. */
+export const stepsOf = (path: string): readonly string[] => path.split('.').slice(1)
+
+export const valueAt = (object: KubeObject, path: string): Json | undefined =>
+  stepsOf(path).reduce<Json | undefined>(
+    (value, step) => (isJsonObject(value ?? null) ? own(value as JsonObject, step) : undefined),
+    asJson(object),
+  )
+
+/** Kubernetes' own workloads keep a selector, and others the text of one in their status. */
+function selectorOf(object: KubeObject, { labelSelectorPath }: ScalePaths): string {
+  const { kind, apiVersion } = object
+  if (OWN_GROUPS.includes(apiVersion)) return formatSelector(podSelectorOf({ kind, spec: specOf(object) }))
+  const written = valueAt(object, labelSelectorPath)
+  return typeof written === 'string' ? written : ''
+}
+
+const OWN_GROUPS: readonly string[] = ['v1', 'apps/v1']
+
+/** The object as its subresource `scale` shows it. */
+export function scaleOf(object: KubeObject, paths: ScalePaths): object {
+  const { name, namespace, uid, resourceVersion, creationTimestamp } = object.metadata
+  const count = (path: string): number => Number(valueAt(object, path) ?? 0)
+  return {
+    kind: 'Scale',
+    apiVersion: 'autoscaling/v1',
+    metadata: {
+      name,
+      ...(namespace === undefined ? {} : { namespace }),
+      uid,
+      resourceVersion,
+      creationTimestamp,
+    },
+    spec: { replicas: count(paths.specReplicasPath) },
+    status: {
+      replicas: count(paths.statusReplicasPath),
+      selector: selectorOf(object, paths),
+    },
+  }
+}

@@ -1,0 +1,95 @@
+// The agenda's queue and heap serve all entries in the same order as one list that is sorted again each second.
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import type { Micros } from '../../../kernel/micros.ts'
+import { seconds } from '../../../kernel/micros.ts'
+import type { Context, ProcessId } from '../../../kernel/process.ts'
+import { processId } from '../../../kernel/process.ts'
+import type { WatchMessage } from '../../api/messages.ts'
+import { servedKind } from '../served-kinds/served-kinds.ts'
+import { agenda, leaveAgenda, nextDue, runAgenda, schedule } from './agenda.ts'
+import { watchCache } from './watch-cache.ts'
+import type { Watcher } from './watcher.ts'
+
+/** Times are whole seconds, so that many are due at the same moment. */
+interface Watch {
+  readonly kind: string
+  readonly opened: number
+  readonly lasts: number
+  readonly bookmarks: boolean
+  readonly left: number
+}
+
+const watches = fc.array(
+  fc.record({
+    kind: fc.constantFrom('pods', 'nodes', 'services'),
+    opened: fc.integer({ min: 0, max: 9 }),
+    lasts: fc.integer({ min: 1, max: 300 }),
+    bookmarks: fc.boolean(),
+    /** The time at which the client leaves; 400: it stays. */
+    left: fc.constantFrom(15, 60, 61, 125, 400, 400, 400),
+  }),
+  { maxLength: 12 },
+)
+
+/** All names have the same length, so that their order is that of their numbers. */
+const nameOf = (number: number): string => `client-${String(number).padStart(2, '0')}`
+
+/** The bookmarks and the end that a watch should get, in order. */
+function duesOf({ opened, lasts, bookmarks, left }: Watch): { at: number; what: string }[] {
+  const end = opened + lasts
+  const dues: { at: number; what: string }[] = []
+  if (bookmarks)
+    for (let at = opened; at < end - 2; dues.push({ at, what: 'bookmark' })) at = Math.min(at + 60, end - 2)
+  dues.push({ at: end, what: 'end' })
+  return dues.filter(({ at }) => at <= left)
+}
+
+test('whoever is due hears of it then, by kind and name where several are', () => {
+  fc.assert(
+    fc.property(watches, (all) => {
+      const state = agenda()
+      const heard: string[] = []
+      const timers = new Set<number>()
+      let now = 0 as Micros
+      const tell = (client: ProcessId, what: string): void =>
+        void heard.push(`${now / 1e6} ${client} ${what}`)
+      const context = {
+        get now() {
+          return now
+        },
+        timer: (after: Micros) => timers.add(now + after),
+        send: (client: ProcessId, message: WatchMessage) => tell(client, message.event.type.toLowerCase()),
+      } as object as Context
+      for (let second = 0; second < 400; second++) {
+        now = seconds(second)
+        if (timers.has(now))
+          runAgenda(
+            state,
+            (kind) => watchCache(kind, servedKind(kind).prefix),
+            ({ client }) => tell(client, 'end'),
+            context,
+          )
+        for (const [number, { kind, opened, lasts, bookmarks, left }] of all.entries()) {
+          const deadline = seconds(opened + lasts)
+          const client = processId(nameOf(number))
+          const watcher = {
+            key: client,
+            client,
+            id: 1,
+            request: number,
+            bookmarks,
+            deadline,
+          } as object as Watcher
+          if (second === opened) schedule(state, kind, watcher, nextDue(bookmarks, deadline, now), context)
+          if (second === left && left < opened + lasts) leaveAgenda(state, number)
+        }
+      }
+      const right = all.flatMap((watch, number) =>
+        duesOf(watch).map(({ at, what }) => ({ at, order: `${watch.kind} ${nameOf(number)}`, number, what })),
+      )
+      right.sort((one, other) => one.at - other.at || (one.order < other.order ? -1 : 1))
+      expect(heard).toEqual(right.map(({ at, number, what }) => `${at} ${nameOf(number)} ${what}`))
+    }),
+  )
+})

@@ -1,0 +1,153 @@
+// Schedules bookmarks and ends of open watches: one heap and one timer for all of them. Models cacher.go's
+// watcherBookmarkTimeBuckets. An entry whose watch has ended meanwhile is skipped when it comes up.
+
+import type { CowMap } from '../../../kernel/collections/cow-map.ts'
+import { cowMap } from '../../../kernel/collections/cow-map.ts'
+import { addToHeap, takeFromHeap } from '../../../kernel/collections/heap.ts'
+import type { Micros } from '../../../kernel/micros.ts'
+import type { Context } from '../../../kernel/process.ts'
+import type { WatchEndMessage } from '../../api/messages.ts'
+import { servedKind } from '../served-kinds/served-kinds.ts'
+import type { WatchCache } from './watch-cache.ts'
+import type { Watcher } from './watcher.ts'
+import { sendBookmark } from './watchers.ts'
+
+const BOOKMARK_MICROS = 60_000_000
+/** The last bookmark comes this long before the watch's end. */
+const LAST_BOOKMARK_MICROS = 2_000_000
+
+export interface AgendaItem {
+  readonly due: Micros
+  readonly kind: string
+  /** The watcher in its state when the watch was opened. */
+  readonly watcher: Watcher
+}
+
+export interface Agenda {
+  /**
+   * Watches whose next bookmark is due a whole interval after the last, as for nearly all: a new one joins at the end.
+   * Places up to `served` are empty.
+   */
+  readonly line: (AgendaItem | undefined)[]
+  served: number
+  /** A heap of all other entries. */
+  readonly others: AgendaItem[]
+  /** Watches that ended before they were due, by the numbers of their requests. */
+  readonly gone: CowMap<true>
+  /** The time at which the timer fires; 0: it isn't set. */
+  armedFor: number
+}
+
+export interface AgendaTimer {
+  readonly type: 'agenda'
+}
+
+export const agenda = (): Agenda => ({
+  line: [],
+  served: 0,
+  others: [],
+  gone: cowMap<true>(),
+  armedFor: 0,
+})
+
+/** The time at which a watcher is next due, seen from `now`. */
+export function nextDue(bookmarks: boolean, deadline: Micros, now: Micros): Micros {
+  if (!bookmarks) return deadline
+  const bookmark = now + BOOKMARK_MICROS
+  const last = deadline - LAST_BOOKMARK_MICROS
+  if (last > now) return Math.min(bookmark, last) as Micros
+  return deadline
+}
+
+export function schedule(state: Agenda, kind: string, watcher: Watcher, due: Micros, context: Context): void {
+  const item = Object.freeze({ due, kind, watcher })
+  if (due - context.now === BOOKMARK_MICROS) joinLine(state, item)
+  else addToHeap(state.others, item, isBefore)
+  arm(state, due, context)
+}
+
+/** Notes that the watch of this request has ended. */
+export function leaveAgenda({ gone }: Agenda, request: number): void {
+  gone.set(String(request), true)
+}
+
+function joinLine({ line, served }: Agenda, item: AgendaItem): void {
+  let place = line.length
+  for (; place > served; place--) {
+    const before = line[place - 1]
+    // Only those of the same moment may have to stand behind it.
+    if (before === undefined || isBefore(before, item)) break
+    line[place] = before
+  }
+  line[place] = item
+}
+
+/** Sorts by due time, kind and watcher. */
+function isBefore(item: AgendaItem, other: AgendaItem): boolean {
+  if (item.due !== other.due) return item.due < other.due
+  return item.kind === other.kind ? item.watcher.key < other.watcher.key : item.kind < other.kind
+}
+
+function arm(state: Agenda, due: number, context: Context): void {
+  if (state.armedFor !== 0 && state.armedFor <= due) return
+  state.armedFor = due
+  const timer: AgendaTimer = { type: 'agenda' }
+  context.timer(Math.max(0, due - context.now) as Micros, timer)
+}
+
+function earliest({ line, served, others }: Agenda): AgendaItem | undefined {
+  const first = line[served]
+  const other = others[0]
+  if (first === undefined || other === undefined) return first ?? other
+  return isBefore(first, other) ? first : other
+}
+
+/** The line is closed up once half of it has been served, and not each time. */
+function take(state: Agenda, item: AgendaItem): void {
+  const { line, others } = state
+  if (others[0] === item) {
+    takeFromHeap(others, isBefore)
+    return
+  }
+  line[state.served++] = undefined
+  if (state.served * 2 < line.length) return
+  line.splice(0, state.served)
+  state.served = 0
+}
+
+/** Serves every watcher that is due. An earlier timer than the armed one finds nothing to do. */
+export function runAgenda(
+  state: Agenda,
+  cacheOf: (kind: string) => WatchCache,
+  ended: (watcher: Watcher) => void,
+  context: Context,
+): void {
+  if (context.now < state.armedFor) return
+  state.armedFor = 0
+  for (;;) {
+    const item = earliest(state)
+    if (item === undefined) return
+    const { due, kind, watcher } = item
+    if (due > context.now) return arm(state, due, context)
+    take(state, item)
+    if (hasGone(state, watcher)) continue
+    if (due >= watcher.deadline) {
+      ended(watcher)
+      // The watch has ended, so this entry is dropped.
+      hasGone(state, watcher)
+      continue
+    }
+    sendBookmark(watcher, servedKind(kind), cacheOf(kind).revision, false, context)
+    schedule(state, kind, watcher, nextDue(watcher.bookmarks, watcher.deadline, context.now), context)
+  }
+}
+
+/** True if the watch has ended. The agenda asks once, and then forgets the watch. */
+function hasGone({ gone }: Agenda, { request }: Watcher): boolean {
+  return gone.size > 0 && gone.delete(String(request))
+}
+
+export function sendWatchEnd(watcher: Watcher, context: Context): void {
+  const end: WatchEndMessage = { type: 'watch-end', id: watcher.id }
+  context.send(watcher.client, end)
+}

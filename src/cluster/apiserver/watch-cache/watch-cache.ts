@@ -1,0 +1,186 @@
+// One kind's watch cache: its objects as of a revision, and its recent events, so that reads and watches need not go to
+// etcd. Models apiserver/pkg/storage/cacher (watchCache); it keeps no B-tree snapshots of the past.
+
+import type { CowMap } from '../../../kernel/collections/cow-map.ts'
+import { cowMap } from '../../../kernel/collections/cow-map.ts'
+import type { Micros } from '../../../kernel/micros.ts'
+import { milliseconds } from '../../../kernel/micros.ts'
+import type { ProcessId } from '../../../kernel/process.ts'
+import type { Token } from '../../../kernel/task.ts'
+import type { KubeObject } from '../../api/objects.ts'
+import type { EtcdEvent, KeyValue } from '../../etcd/messages.ts'
+import type { Version } from '../etcd/versioned.ts'
+import { versionOf, withResourceVersion } from '../etcd/versioned.ts'
+import type { CachedEvent, EventHistory } from './event-history.ts'
+import { append, eventHistory, forgetOldest, newestTime, oldestTime, visitAfter } from './event-history.ts'
+import type { OpenWatchers } from './watcher-index.ts'
+import { openWatchers } from './watcher-index.ts'
+
+/** Events younger than this are kept, within the capacity: the bookmark interval and 15 s. */
+const FRESH_MICROS = 75_000_000
+export const FIRST_REWATCH_MICROS = milliseconds(1_000)
+const SMALLEST_HISTORY = 100
+const LARGEST_HISTORY = 102_400
+/** Before any revision. */
+const NEVER = -1
+
+/** A read that waits until the cache has caught up. */
+export interface FreshnessWaiter {
+  readonly revision: number
+  readonly token: Token
+  readonly deadline: Micros
+}
+
+export interface EtcdWatchHandle {
+  readonly id: number
+  readonly member: ProcessId
+  readonly sentSeq: number
+}
+
+export interface WatchCache {
+  /** The kind's id: `pods`, `deployments.apps`. */
+  readonly kind: string
+  readonly prefix: string
+  /** True once the cache has its first list; always false for a kind without a cache. */
+  ready: boolean
+  /** The cache has seen all events up to this revision. */
+  revision: number
+  /** Contains every event after this revision. It drops older events only now and then: see `floorOf`. */
+  floor: number
+  /** Keyed by their keys in etcd. */
+  objects: CowMap<Version>
+  /**
+   * The keys of all objects by the value of the kind's trigger field, as of a revision. Such lists are rare, so the index
+   * only catches up with changes when somebody asks for one.
+   */
+  byTrigger: CowMap<true>
+  byTriggerAsOf: number
+  events: EventHistory
+  readonly watchers: OpenWatchers
+  watch: EtcdWatchHandle | null
+  /** The delay before the next watch after one was refused. */
+  rewatchMicros: Micros
+  waiting: readonly FreshnessWaiter[]
+  /** Requests that wait for the first list. */
+  unready: readonly Token[]
+}
+
+/** Reads the field by which most watchers of a kind select, such as a Pod's node. */
+type Trigger = (object: KubeObject) => string
+
+export function watchCache(kind: string, prefix: string): WatchCache {
+  return {
+    kind,
+    prefix,
+    ready: false,
+    revision: 0,
+    floor: 0,
+    objects: cowMap<Version>(),
+    byTrigger: cowMap<true>(),
+    byTriggerAsOf: NEVER,
+    events: eventHistory(),
+    watchers: openWatchers(),
+    watch: null,
+    rewatchMicros: FIRST_REWATCH_MICROS,
+    waiting: [],
+    unready: [],
+  }
+}
+
+/** Starts over from a list at a revision. Earlier events are forgotten: nobody can watch from before it. */
+export function replaceAll(cache: WatchCache, kvs: readonly KeyValue[], revision: number): void {
+  cache.objects = cowMap<Version>()
+  cache.events = eventHistory()
+  for (const kv of kvs) cache.objects.set(kv.key, versionOf(kv))
+  cache.revision = revision
+  cache.floor = revision
+  cache.byTriggerAsOf = NEVER
+}
+
+/** The object with this key in etcd, as the cache has it. */
+export const cachedObject = ({ objects }: WatchCache, key: string): KubeObject | null =>
+  objects.get(key)?.object ?? null
+
+/** Takes in one event of etcd. Undefined where it was seen before. */
+export function applyEvent(cache: WatchCache, event: EtcdEvent, now: Micros): CachedEvent | undefined {
+  const { kv } = event
+  const { key, modRevision: revision } = kv
+  const previous = cachedObject(cache, key)
+  if (event.type === 'delete') {
+    if (previous === null) return undefined
+    cache.objects.delete(key)
+    remember(cache, event, now)
+    return { revision, type: 'DELETED', key, object: withResourceVersion(previous, revision), previous }
+  }
+  const version = versionOf(kv)
+  const { object } = version
+  cache.objects.set(key, version)
+  remember(cache, event, now)
+  return { revision, type: previous === null ? 'ADDED' : 'MODIFIED', key, object, previous }
+}
+
+function remember(cache: WatchCache, event: EtcdEvent, now: Micros): void {
+  const { modRevision } = event.kv
+  if (modRevision > cache.revision) cache.revision = modRevision
+  // The oldest events have not been touched for long: to look at one for each new one would take longer than all else.
+  if (append(cache.events, event, now)) forget(cache)
+}
+
+/** The oldest revision from which a watch can start. Older events may have been dropped. */
+export function floorOf(cache: WatchCache): number {
+  forget(cache)
+  return cache.floor
+}
+
+function forget(cache: WatchCache): void {
+  const { events } = cache
+  const now = newestTime(events)
+  while (events.size > SMALLEST_HISTORY) {
+    if (events.size <= LARGEST_HISTORY && now - oldestTime(events) < FRESH_MICROS) return
+    cache.floor = forgetOldest(events)
+  }
+}
+
+/** No object name holds a character below the space. */
+const SEPARATOR = '\u0001'
+const AFTER_SEPARATOR = '\u0002'
+
+const triggerKey = (value: string, key: string): string => value + SEPARATOR + key
+
+/** Objects whose key within the kind starts with `start` (`namespace/`, or nothing for all), in order. */
+export function objectsUnder(
+  { objects, prefix }: WatchCache,
+  start: string,
+  visit: (key: string, object: KubeObject) => void,
+): void {
+  objects.forRange(prefix + start, `${prefix}${start}\uffff`, true, (key, { object }) => visit(key, object))
+}
+
+/** Objects whose trigger field has this value. */
+export function objectsTriggeredBy(
+  cache: WatchCache,
+  trigger: Trigger,
+  value: string,
+  visit: (key: string, object: KubeObject) => void,
+): void {
+  bringIndexUpToDate(cache, trigger)
+  cache.byTrigger.forRange(value + SEPARATOR, value + AFTER_SEPARATOR, false, (place) => {
+    const key = place.slice(value.length + 1)
+    const object = cachedObject(cache, key)
+    if (object !== null) visit(key, object)
+  })
+}
+
+function bringIndexUpToDate(cache: WatchCache, trigger: Trigger): void {
+  if (cache.byTriggerAsOf < floorOf(cache)) {
+    cache.byTrigger = cowMap<true>()
+    cache.objects.forEachPair(
+      (key, { object }) => void cache.byTrigger.set(triggerKey(trigger(object), key), true),
+    )
+  } else
+    visitAfter(cache.events, cache.byTriggerAsOf, ({ type, key, object, previous }) => {
+      if (previous !== null) cache.byTrigger.delete(triggerKey(trigger(previous), key))
+      if (type !== 'DELETED') cache.byTrigger.set(triggerKey(trigger(object), key), true)
+    })
+  cache.byTriggerAsOf = cache.revision
+}

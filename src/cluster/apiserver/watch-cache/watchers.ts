@@ -1,0 +1,164 @@
+// Sends events to the open watches on a kind. Models cacher.go's dispatch and cache_watcher.go; leaves out slow readers:
+// each message is accepted.
+
+import type { Micros } from '../../../kernel/micros.ts'
+import { deepFreeze } from '../../../kernel/plain-data.ts'
+import type { Context } from '../../../kernel/process.ts'
+import type { WatchEvent } from '../../api/http.ts'
+import type { WatchMessage } from '../../api/messages.ts'
+import type { KubeObject } from '../../api/objects.ts'
+import { apiVersionOf } from '../../api/objects.ts'
+import { withResourceVersion } from '../etcd/versioned.ts'
+import { selects } from '../http/selection.ts'
+import { partialObject, tableOf } from '../http/table.ts'
+import type { ServedKind } from '../served-kinds/served-kinds.ts'
+import type { CachedEvent } from './event-history.ts'
+import type { WatchCache } from './watch-cache.ts'
+import type { Watcher } from './watcher.ts'
+import type { OpenWatchers } from './watcher-index.ts'
+import { othersOf, putWatcher } from './watcher-index.ts'
+
+/** Tells every watcher that it concerns about an event: those of everything, of the object, and of its trigger's values. */
+export function dispatch(cache: WatchCache, served: ServedKind, event: CachedEvent, context: Context): void {
+  const { watchers } = cache
+  const { byObject, byTrigger } = watchers
+  const views = new EventViews(event, served, context.now)
+  tell(othersOf(watchers), true, true, views, watchers, context)
+  if (byObject.size > 0) tell(byObject.get(event.key), true, true, views, watchers, context)
+  if (byTrigger.size === 0 || served.trigger === undefined) return
+  const now = served.trigger.read(event.object)
+  const before = event.previous === null ? now : served.trigger.read(event.previous)
+  tell(byTrigger.get(now), true, before === now, views, watchers, context)
+  if (before !== now) tell(byTrigger.get(before), false, true, views, watchers, context)
+}
+
+/** `fits` and `fitted`: the object has, or had before, the value by which these watchers are indexed. */
+function tell(
+  list: readonly Watcher[] | undefined,
+  fits: boolean,
+  fitted: boolean,
+  views: EventViews,
+  watchers: OpenWatchers,
+  context: Context,
+): void {
+  if (list === undefined) return
+  for (let at = 0; at < list.length; at++) {
+    const watcher = list[at]
+    if (watcher === undefined) continue
+    const view = watcher.indexed ? views.change(watcher, fits, fitted) : viewFor(watcher, views)
+    if (view === undefined) continue
+    sendEvent(watcher, view, context)
+    const next = asHeaded(watcher)
+    if (next !== watcher) putWatcher(watchers, next)
+  }
+}
+
+/** The watcher once an event has been sent to it. */
+export function asHeaded(watcher: Watcher): Watcher {
+  if (watcher.form === 'object' || watcher.form === 'metadata' || watcher.headed) return watcher
+  return Object.freeze({ ...watcher, headed: true })
+}
+
+/** The event as one watcher gets it. */
+export function viewFor(watcher: Watcher, views: EventViews): WatchEvent | undefined {
+  const { event, served } = views
+  const { selection } = watcher
+  const fits = selects(selection, served, event.object)
+  const fitted = event.previous !== null && selects(selection, served, event.previous)
+  return views.change(watcher, fits, fitted)
+}
+
+type ChangeType = 'ADDED' | 'MODIFIED' | 'DELETED'
+
+/** The few forms of one event, shared by all its watchers. */
+export class EventViews {
+  readonly event: CachedEvent
+  readonly served: ServedKind
+  private readonly now: Micros
+  /** The last event with the whole object that a watcher received. The next watcher nearly always gets the same one. */
+  private whole: WatchEvent | undefined = undefined
+  private written: Map<string, WatchEvent> | undefined = undefined
+
+  constructor(event: CachedEvent, served: ServedKind, now: Micros) {
+    this.event = event
+    this.served = served
+    this.now = now
+  }
+
+  /**
+   * The event for a watcher whose selection the object fits, or fitted before: for example, an object that leaves the
+   * selection is reported as deleted. Undefined: the watcher gets nothing, or knows the change already.
+   */
+  change(watcher: Watcher, fits: boolean, fitted: boolean): WatchEvent | undefined {
+    const { event } = this
+    if (event.revision <= watcher.from) return undefined
+    const had = fitted && event.previous !== null
+    if (fits && event.type !== 'DELETED') return this.of(had ? 'MODIFIED' : 'ADDED', watcher)
+    return had ? this.of('DELETED', watcher) : undefined
+  }
+
+  private of(type: ChangeType, watcher: Watcher): WatchEvent {
+    if (watcher.form !== 'object') return this.inWriting(type, watcher)
+    if (this.whole?.type === type) return this.whole
+    this.whole = Object.freeze({ type, object: this.objectFor(type) })
+    return this.whole
+  }
+
+  private inWriting(type: ChangeType, watcher: Pick<Watcher, 'form' | 'headed'>): WatchEvent {
+    const name = `${type} ${watcher.form} ${watcher.headed}`
+    this.written ??= new Map()
+    const ready = this.written.get(name)
+    if (ready !== undefined) return ready
+    const object = inForm(this.objectFor(type), watcher, this.served, this.now)
+    const view = Object.freeze({ type, object })
+    this.written.set(name, view)
+    return view
+  }
+
+  private objectFor(type: ChangeType): KubeObject {
+    const { event } = this
+    if (type !== 'DELETED' || event.type === 'DELETED' || event.previous === null) return event.object
+    return withResourceVersion(event.previous, event.revision)
+  }
+}
+
+export function inForm(
+  object: KubeObject,
+  { form, headed }: Pick<Watcher, 'form' | 'headed'>,
+  { definition }: ServedKind,
+  now: Micros,
+): unknown {
+  if (form === 'object') return object
+  if (form === 'metadata') return partialObject(object)
+  const includeObject = form.slice('table '.length)
+  const meta = { resourceVersion: object.metadata.resourceVersion }
+  return deepFreeze(tableOf(definition, [object], meta, includeObject, now, !headed))
+}
+
+export function sendEvent(watcher: Watcher, event: WatchEvent, context: Context): void {
+  const message: WatchMessage = Object.freeze({ type: 'watch', id: watcher.id, event: deepFreeze(event) })
+  context.send(watcher.client, message)
+}
+
+/** Tells a watcher the cache's revision, so that it can resume from there. */
+export function sendBookmark(
+  watcher: Watcher,
+  served: ServedKind,
+  revision: number,
+  endsInitialEvents: boolean,
+  context: Context,
+): void {
+  // The watch came from another apiserver, whose cache was further ahead.
+  if (revision < watcher.from) return
+  sendEvent(watcher, bookmark(served, revision, endsInitialEvents), context)
+}
+
+function bookmark({ definition }: ServedKind, revision: number, endsInitialEvents: boolean): WatchEvent {
+  const annotations = endsInitialEvents ? { annotations: { 'k8s.io/initial-events-end': 'true' } } : {}
+  const object = {
+    kind: definition.kind,
+    apiVersion: apiVersionOf(definition),
+    metadata: { resourceVersion: String(revision), creationTimestamp: null, ...annotations },
+  }
+  return deepFreeze({ type: 'BOOKMARK', object })
+}
