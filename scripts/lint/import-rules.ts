@@ -25,7 +25,15 @@ export const topFolders = [
 ]
 
 /** The direct subfolders of each of these import each other in no cycle. A loose file there counts as a subfolder. */
-export const acyclicFolders = ['src/linux/', 'src/cluster/', 'src/tools/', 'src/ui/', 'src/hosts/']
+export const acyclicFolders = [
+  'src/linux/',
+  'src/cluster/',
+  'src/cluster/apiserver/',
+  'src/tools/',
+  'src/session/',
+  'src/ui/',
+  'src/hosts/',
+]
 
 const FEATURES = ['lessons', 'lab', 'practice']
 const operatingSystem = ['src/kernel/', 'src/linux/']
