@@ -34,24 +34,40 @@ import type { TraceRecorder } from './trace-recorder.ts'
 import { KERNEL } from './trace-recorder.ts'
 
 export class Kernel implements FaultContext {
+  /** The virtual time. It never goes back, and no delivery in the queue is due before it. */
   now = 0 as Micros
-  /** Deliveries handled so far: the position that commands and checkpoints refer to. */
+  /** The number of deliveries taken from the queue, refused and held ones included. Commands and checkpoints name their position by it. */
   delivered = 0
+  /** The source of all randomness: a process's random stream depends only on the seed and the process's id. */
   readonly seed: number
+  /** The rules of the links. They have no state of their own: all that changes is in `networkState`. */
   readonly network: Network
+  /** The host's code. The kernel only reads it, and no checkpoint holds it. */
   readonly lazyCode: LazyCode
+  /** Plain data that only `network` reads and changes. It changes in place, so a checkpoint holds a copy. */
   networkState: unknown
+  /** The last arrival on each connection. No ordered message arrives before an earlier one of the same connection. */
   connections = new Connections()
+  /** Every process's host is here. No host is removed, and no process is up on a host that is down. */
   private hostTable = new HostTable([])
-  /** Messages that a partition holds up. They are sent again when the link heals, as TCP would do. */
+  /**
+   * Messages that a partition holds up, in the order in which they were sent. None is in the queue: they are sent again when the
+   * link heals, as TCP would do. Checkpoints share the list, so it is replaced and never changed.
+   */
   private stranded: readonly Delivery[] = []
+  /** The faults that were injected and have not healed. No id is given twice. */
   private activeFaults = new ActiveFaults([], 1)
+  /** The deliveries that are due now or later, in the order of (`deliveredAt`, `seq`). Checkpoints share them, so none changes. */
   private queue = new EventQueue()
+  /** The slot of every process that was ever spawned. A slot keeps its place, even while its process is down. */
   private readonly slotTable = new SlotTable()
+  /** The code of each kind of process. Every slot's kind is here. */
   private readonly definitions: Readonly<Record<string, ProcessDefinition>>
-  /** The definitions of all processes, by the places of their slots. */
+  /** `served[place]` is the definition of the slot at that place, so a delivery needs no lookup by name. Only `enter` adds to both. */
   private readonly served: ProcessDefinition[] = []
+  /** Owns `seq` and the digest. Events and deliveries take their numbers from this one counter, so a cause has a lower `seq` than its effects. */
   private readonly recorder: TraceRecorder
+  /** The one context for all processes. This is safe because deliveries are handled one at a time. */
   private readonly context: DeliveryContext
 
   constructor(options: KernelOptions) {
