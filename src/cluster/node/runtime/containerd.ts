@@ -60,16 +60,17 @@ import {
 } from './programs/node-disk.ts'
 import { writeLog } from './programs/output.ts'
 import { noPrograms } from './programs/program-state.ts'
-import type { ProgramWakesMessage, SignalMessage } from './programs/runner.ts'
+import type { SignalMessage } from './programs/runner.ts'
 import {
   endProgramsOf,
   machineAnswered,
   programAnswered,
   programWakes,
-  rearmPrograms,
   sendSignal,
 } from './programs/runner.ts'
 import { terminationMessageOf } from './programs/termination-message.ts'
+import type { ProgramWakesMessage } from './programs/waits.ts'
+import { rearmPrograms } from './programs/waits.ts'
 import { publish } from './publish.ts'
 import { forgetVolumes } from './record-store.ts'
 import type { ContainerdConfig, ContainerdState } from './runtime-state.ts'

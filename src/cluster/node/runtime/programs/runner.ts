@@ -1,7 +1,6 @@
-// Runs programs in containers: each is a task, and this module performs its effects. A busy program gets a limited number of
-// commands a second, so that an endless one harms nobody; a container has a limited number of processes.
+// Runs programs in containers: each is a task, and this module performs its effects. It starts programs, delivers their
+// signals, and ends them. A container has a limited number of processes.
 import { assert } from '../../../../kernel/assert.ts'
-import type { Micros } from '../../../../kernel/micros.ts'
 import { micros, seconds } from '../../../../kernel/micros.ts'
 import { deepFreeze } from '../../../../kernel/plain-data.ts'
 import type { Context, Message } from '../../../../kernel/process.ts'
@@ -9,7 +8,6 @@ import type { Effect, Outcome, TaskState, Token } from '../../../../kernel/task.
 import { TaskRunner } from '../../../../kernel/task.ts'
 import { baseName } from '../../../../linux/files/files.ts'
 import { runProcess } from '../../../../linux/shell/process.ts'
-import { FOREVER } from '../../../../linux/shell/programs/dates/durations.ts'
 import { isShell } from '../../../../linux/shell/shell-program.ts'
 import { signalNumber } from '../../../../linux/shell/signals.ts'
 import type { ProcessEnd, ProcessStart, ProgramEffect, Signal } from '../../../../linux/shell/system.ts'
@@ -26,26 +24,18 @@ import { askMachine } from './ask-machine.ts'
 import { ContainerSystem } from './container-system.ts'
 import { noteDiskUse } from './disk-use.ts'
 import { reportProgram } from './file-reports.ts'
-import { endLog, flush, promptFor, tellEnd } from './output.ts'
+import { endLog, tellEnd } from './output.ts'
 import { nextPid, processesAround } from './process-ids.ts'
-import type { Listener, Process, Programs, RunningProgram, Waiting } from './program-state.ts'
+import type { Listener, Process, RunningProgram } from './program-state.ts'
 import { inherited, innermost } from './program-state.ts'
 import { programsOf } from './programs-of.ts'
+import type { ProgramWakesMessage } from './waits.ts'
+import { after, endedChild, readInput, spend, waitForChild, waits } from './waits.ts'
 
-/** The number of commands that a container may run at once, and the number that each second adds. */
-const MAX_CREDIT = 20_000
-const CREDIT_PER_SECOND = 500
 const MAX_PROCESSES = 100
 const KILLED = 137
 /** The number of ended children whose exit codes a program can still ask for. */
 const MAX_ENDED = 100
-
-/** A program has waited long enough, unless it waits for something else by now. */
-export interface ProgramWakesMessage extends Message {
-  readonly type: 'program-wakes'
-  readonly program: number
-  readonly at: Micros
-}
 
 /** A user on the node sends a signal to a program. */
 export interface SignalMessage extends Message {
@@ -222,8 +212,6 @@ const isSame = (one: Token, other: Token): boolean => one.task === other.task &&
 
 const NOTHING: Outcome = Object.freeze({ value: undefined })
 
-const after = (wait: number, { now }: Context): Micros | null => (wait >= FOREVER ? null : micros(now + wait))
-
 function takeStep(
   state: ContainerdState,
   program: RunningProgram,
@@ -239,78 +227,6 @@ function takeStep(
   if (system.movedMuch) noteDiskUse(state, container.status.podUid, context)
   for (const { pid, signal } of system.sent) sendSignal(state, program.container, pid, signal, context)
   return { value }
-}
-
-/** The time in microseconds before a container's next commands; 0: it can go on. */
-function spend({ credits }: Programs, container: string, spent: number, now: Micros): number {
-  const { commands, at } = credits.get(container) ?? { commands: MAX_CREDIT, at: now }
-  const earned = ((now - at) / 1_000_000) * CREDIT_PER_SECOND
-  const left = Math.min(MAX_CREDIT, commands + earned) - spent
-  credits.set(container, Object.freeze({ commands: left, at: now }))
-  return left >= 0 ? 0 : Math.ceil((-left / CREDIT_PER_SECOND) * 1_000_000)
-}
-
-function waits(
-  state: ContainerdState,
-  program: RunningProgram,
-  waiting: Omit<Waiting, 'pid' | 'prompt'> & Partial<Waiting>,
-  context: Context,
-): Outcome {
-  program.waiting = Object.freeze({ pid: 0, prompt: '', ...waiting })
-  reportProgram(state, program, context)
-  flush(state, program, context)
-  if (waiting.until !== null) remind(program.id, waiting.until, context)
-  return 'pending'
-}
-
-function remind(program: number, at: Micros, context: Context): void {
-  const message: ProgramWakesMessage = { type: 'program-wakes', program, at }
-  context.timer(micros(Math.max(0, at - context.now)), message, { continues: true })
-}
-
-function readInput(
-  state: ContainerdState,
-  program: RunningProgram,
-  prompt: string,
-  token: Token,
-  context: Context,
-): Outcome {
-  const [first, ...rest] = program.input
-  if (first !== undefined) {
-    program.input = rest
-    return { value: first }
-  }
-  if (!program.inputIsOpen) return { value: null }
-  const outcome = waits(state, program, { what: 'input', token, until: null, prompt }, context)
-  promptFor(state, program, prompt, context)
-  return outcome
-}
-
-function waitForChild(
-  state: ContainerdState,
-  program: RunningProgram,
-  { pid, most }: Extract<ProgramEffect, { effect: 'program-wait' }>,
-  token: Token,
-  context: Context,
-): Outcome {
-  const [noted] = innermost(program).signals
-  if (noted !== undefined) return { value: -signalNumber(noted) }
-  const known = endedChild(state, program, pid)
-  if (known !== null) return { value: known }
-  return waits(
-    state,
-    program,
-    { what: 'child', token, pid, until: most === null ? null : after(most, context) },
-    context,
-  )
-}
-
-/** Null: it still runs. */
-function endedChild(state: ContainerdState, program: RunningProgram, pid: number): number | null {
-  if (pid < 0) return null
-  const children = [...programsOf(state).running.values()].filter(({ parent }) => parent === program.id)
-  if (pid === 0) return children.length === 0 ? 0 : null
-  return children.some((child) => child.pid === pid) ? null : (program.ended[pid] ?? 127)
 }
 
 /** False: somebody in the Pod listens there already. */
@@ -478,10 +394,4 @@ export function endProgramsOf(state: ContainerdState, container: string, context
     tellEnd(state, program, KILLED, context)
   }
   endLog(state, container, context)
-}
-
-/** After the daemon was away: sets the timers of programs that wait for a time. */
-export function rearmPrograms({ disk }: ContainerdState, context: Context): void {
-  for (const { id, waiting } of disk.programs?.running.values() ?? [])
-    if (waiting !== null && waiting.until !== null) remind(id, waiting.until, context)
 }
