@@ -7,7 +7,6 @@ import { beginAt } from '../../features/lessons/model/begin-at.ts'
 import { checkAnswer } from '../../features/lessons/model/check-answer.ts'
 import { Lesson } from '../../features/lessons/model/lesson.ts'
 import type { LessonSession } from '../../features/lessons/model/replay-lesson.ts'
-import type * as OpenExercise from '../../features/practice/model/open-exercise.ts'
 import type { Practice } from '../../features/practice/model/practice.ts'
 import { SimulationFailure } from '../../kernel/simulation-failure.ts'
 import { AttachedHistory } from '../../session/attached/attached-history.ts'
@@ -18,42 +17,25 @@ import { CommandError } from '../../session/input/command-error.ts'
 import { faultCatalogue } from '../../session/commands/fault-plans.ts'
 import { isPlain } from '../../session/input/plain-calls.ts'
 import { queryRows } from '../../session/inspector/rows.ts'
-import type * as Packets from '../../session/packets/packet-calls.ts'
 import { firstModeOf, Player } from '../../session/playback/player.ts'
 import { runLine } from '../../session/playback/run-line.ts'
-import type {
-  CallAnswer,
-  CallArguments,
-  CallName,
-  FolderFiles,
-  OpenOptions,
-  Position,
-} from '../../session/protocol/calls.ts'
+import type { CallAnswer, CallArguments, CallName, FolderFiles, OpenOptions, Position } from '../../session/protocol/calls.ts'
 import type { ClockMode, Frame } from '../../session/protocol/frame.ts'
 import type { ScenarioView } from '../../session/protocol/scenario.ts'
 import { startIn } from '../../session/scenarios/start-time.ts'
 import { wantedScenario } from '../../session/scenarios/wanted-scenario.ts'
 import { beginFor, Session } from '../../session/session.ts'
-import type * as PackedLink from '../../session/share-links/packed-link.ts'
-import type { GivenTexts, SharedSession } from '../../session/share-links/write-link.ts'
-import { hasPacked, isShort, share } from '../../session/share-links/write-link.ts'
+import type { GivenTexts } from '../../session/share-links/write-link.ts'
+import { share } from '../../session/share-links/write-link.ts'
 import { worldFor } from '../../session/world.ts'
-import {
-  findScenario,
-  isFromKubeadm,
-  loadScenarios,
-  ownOperations,
-  scenarioSummaries,
-} from './built-in-scenarios.ts'
+import { findScenario, scenarioSummaries } from './built-in-scenarios.ts'
 import type { HostOptions, WorldSettings } from './host-options.ts'
 import { withSettings } from './host-options.ts'
-import { lazyCode, loadCodeFor } from './lazy-code.ts'
-import type { LazyParts } from './lazy-parts.ts'
-import { loadLazyParts } from './lazy-parts.ts'
-import { readsExercises } from './questions.ts'
+import { lazyCode } from './lazy-code.ts'
 import { Screen, scenarioView } from './screen.ts'
 import { seek } from '../../session/playback/seek.ts'
 import { takeStep } from '../../session/playback/step.ts'
+import { LoadedCode } from './loaded-code.ts'
 
 const REAL_TIME_FRAME_MILLIS = 80
 
@@ -82,17 +64,14 @@ export class SessionHost {
   private readonly onOpening: (share: number) => void
   private readonly world: WorldSettings
   private readonly remote: RemoteCluster | null
+  private readonly code = new LoadedCode()
   private attached: Attached | null = null
   private current: Opened | null = null
-  private loaded: LazyParts | null = null
-  private reader: typeof OpenExercise | null = null
-  private packer: typeof PackedLink | null = null
-  private packetCode: typeof Packets | null = null
   private readonly handlers: Handlers = {
     open: (options) => this.open(options),
     scenarios: () => scenarioSummaries(),
     catalogue: () => faultCatalogue(),
-    checks: () => this.lazy.checkEntries,
+    checks: () => this.code.parts.checkEntries,
     kinds: () =>
       KINDS.all.map((one) => ({ kind: one.kind, names: [one.resource, one.singular, ...one.shortNames] })),
     next: () => this.taught((lesson) => lesson.next()),
@@ -113,16 +92,16 @@ export class SessionHost {
     answer: ({ question, option }) => this.answer(question, option),
     kubectl: (options) =>
       runLine({ ...this.actionTarget, keepsRunning: this.opened.practice !== null }, options),
-    course: (files) => this.exercises.readCourse(new Map(Object.entries(files))),
+    course: (files) => this.code.exercises.readCourse(new Map(Object.entries(files))),
     exercise: (files) =>
-      this.exercises.showExercise(this.exercises.readExercise(new Map(Object.entries(files)))),
-    chooseIncident: (request) => this.exercises.chooseIncident(request),
-    makeIncident: (request) => this.exercises.makeIncident(request, request.folders),
-    linesOf: (shared) => this.exercises.linesIn(shared),
+      this.code.exercises.showExercise(this.code.exercises.readExercise(new Map(Object.entries(files)))),
+    chooseIncident: (request) => this.code.exercises.chooseIncident(request),
+    makeIncident: (request) => this.code.exercises.makeIncident(request, request.folders),
+    linesOf: (shared) => this.code.exercises.linesIn(shared),
     turnTo: (page) => this.practised((practice) => practice.turnTo(page)) ?? null,
     check: ({ dryRun }) => this.practised((practice) => practice.check(dryRun)),
     objection: () => this.practice.objection(),
-    hint: () => this.lazy.lineHint(this.opened.session, this.opened.practice?.shownTexts ?? null),
+    hint: () => this.code.parts.lineHint(this.opened.session, this.opened.practice?.shownTexts ?? null),
     skipWait: () => this.practised((practice) => practice.skipWait()) ?? null,
     fault: (spec) => ({ id: this.actionTarget.session.fault(spec) }),
     heal: (id) => this.done(() => this.actionTarget.session.perform({ do: 'heal', id })),
@@ -131,26 +110,26 @@ export class SessionHost {
       this.done(() => this.actionTarget.session.perform({ do: 'send-requests', ...spec })),
     stopRequests: (service) =>
       this.done(() => this.actionTarget.session.perform({ do: 'stop-requests', service })),
-    state: () => this.lazy.clusterState(this.opened.session, this.opened.lesson.view()),
+    state: () => this.code.parts.clusterState(this.opened.session, this.opened.lesson.view()),
     events: (query) => queryRows(this.opened.session, query),
     focus: (focus) => this.done(() => this.opened.screen.focus(focus)),
     follow: (options) => this.done(() => this.opened.player.follower.follow(options)),
     skipRest: () => this.done(() => this.opened.player.pacer.skipRest()),
-    inspect: (subject) => this.lazy.inspect(this.opened.session, subject, this.lazy.hintFor),
-    log: () => this.lazy.log(this.opened.session),
-    forecast: () => this.lazy.forecast(this.opened.session),
-    logView: () => this.lazy.logView(this.opened.session),
+    inspect: (subject) => this.code.parts.inspect(this.opened.session, subject, this.code.parts.hintFor),
+    log: () => this.code.parts.log(this.opened.session),
+    forecast: () => this.code.parts.forecast(this.opened.session),
+    logView: () => this.code.parts.logView(this.opened.session),
     replayWithout: (seq) =>
-      this.moved((session) => this.lazy.replayWithout(session, seq, this.opened.practice !== null)),
-    diagnose: () => this.lazy.diagnose(this.opened.session),
-    benchmarks: () => this.lazy.benchmarksOf(this.opened.session),
-    sequence: () => this.lazy.sequenceOf(this.opened.session, this.opened.lesson),
-    packetRequests: () => this.packets.recentRequests(this.opened.session),
-    packetPath: (of) => this.packets.packetPathOf(this.opened.session, of),
+      this.moved((session) => this.code.parts.replayWithout(session, seq, this.opened.practice !== null)),
+    diagnose: () => this.code.parts.diagnose(this.opened.session),
+    benchmarks: () => this.code.parts.benchmarksOf(this.opened.session),
+    sequence: () => this.code.parts.sequenceOf(this.opened.session, this.opened.lesson),
+    packetRequests: () => this.code.packets.recentRequests(this.opened.session),
+    packetPath: (of) => this.code.packets.packetPathOf(this.opened.session, of),
     digest: () => this.opened.session.branch.recording.digestAt(this.opened.session.length),
     switchBranch: (id) => this.moved(() => this.actionTarget.session.switchBranch(id)),
-    share: () => this.checkedLink(),
-    export: (format) => this.lazy.exportAs(this.opened.session, format),
+    share: () => this.code.packIfLong(this.opened.session, this.link),
+    export: (format) => this.code.parts.exportAs(this.opened.session, format),
   }
 
   constructor({ onOpening = () => {}, remote, ...world }: HostOptions = {}) {
@@ -161,21 +140,11 @@ export class SessionHost {
 
   /** Loads the code and the scenarios for a call. Await it before `call`. The arguments are not checked yet. */
   async prepare(name: string, args: readonly unknown[]): Promise<void> {
-    if (name === 'scenarios') await loadScenarios()
-    if (!isPlain(name, args)) this.loaded ??= await loadLazyParts()
-    if (readsExercises(name) || hasExercise(args))
-      this.reader ??= await import('../../features/practice/model/open-exercise.ts')
-    if (name === 'share' || hasPacked(args[0]))
-      this.packer ??= await import('../../session/share-links/packed-link.ts')
-    if (name.startsWith('packet')) this.packetCode ??= await import('../../session/packets/packet-calls.ts')
+    await this.code.loadFor(name, args)
     if (name !== 'open') return
     const { attached } = (args[0] ?? {}) as Partial<OpenOptions>
     this.attached = typeof attached === 'string' ? await this.attachTo(attached) : null
-    const scenarios = this.scenariosOf(this.attached?.options ?? args[0])
-    await loadScenarios(scenarios)
-    const operations = scenarios.flatMap(ownOperations)
-    const lines = operations.flatMap((operation) => ('kubectl' in operation ? [operation.kubectl] : []))
-    await loadCodeFor(lines, JSON.stringify(operations), scenarios.some(isFromKubeadm))
+    await this.code.loadToOpen(this.attached?.options ?? args[0])
   }
 
   private async attachTo(address: string): Promise<Attached> {
@@ -201,21 +170,9 @@ export class SessionHost {
     }
   }
 
-  /** The names of the scenarios whose files `open` with these (unchecked) options would look up. */
-  private scenariosOf(options: unknown): readonly string[] {
-    const { scenario, shared } = (options ?? {}) as { readonly scenario?: unknown; readonly shared?: unknown }
-    const names = typeof scenario === 'string' ? [scenario] : []
-    try {
-      if (typeof shared === 'string') names.push(this.readLink(shared).scenario)
-    } catch {
-      // A damaged link is refused by `open` itself, with its reason.
-    }
-    return names
-  }
-
   /** Throws errors that `errorOf` can convert. */
   call<Name extends CallName>(name: Name, args: CallArguments<Name>): CallAnswer<Name> {
-    if (!isPlain(name, args)) this.lazy.checkCall(name, args)
+    if (!isPlain(name, args)) this.code.parts.checkCall(name, args)
     try {
       return this.handlers[name](...args)
     } catch (error) {
@@ -260,7 +217,7 @@ export class SessionHost {
   }
 
   frame(): Frame | undefined {
-    return this.current?.screen.frame(this.loaded?.checksAt)
+    return this.current?.screen.frame(this.code.checksAt)
   }
 
   get playing(): boolean {
@@ -294,15 +251,6 @@ export class SessionHost {
     return this.current
   }
 
-  private readLink(text: string): SharedSession {
-    return (hasPacked({ shared: text }) ? this.packer : null)?.readPacked(text) ?? this.lazy.readShared(text)
-  }
-
-  private get exercises(): typeof OpenExercise {
-    if (this.reader === null) throw new Error('await prepare before this call')
-    return this.reader
-  }
-
   /** Performs an action in the exercise. The cluster's time then runs on, at the pace of a real cluster. */
   private practised<T>(action: (practice: Practice) => T): T {
     const result = action(this.practice)
@@ -317,16 +265,6 @@ export class SessionHost {
     if (practice === null)
       throw new CommandError('NotOpen', 'no exercise is open: call open with its folder first')
     return practice
-  }
-
-  private get packets(): typeof Packets {
-    if (this.packetCode === null) throw new Error('await prepare before this call')
-    return this.packetCode
-  }
-
-  private get lazy(): LazyParts {
-    if (this.loaded === null) throw new Error('await prepare before this call')
-    return this.loaded
   }
 
   /** Manual actions, playing and stepping leave the lesson. The lesson keeps its place. */
@@ -383,14 +321,14 @@ export class SessionHost {
     if (wanted.exercise !== undefined) return this.openExercise(wanted, wanted.exercise)
     const { attached } = this
     const options = attached?.options ?? wanted
-    const shared = options.shared === undefined ? null : this.readLink(options.shared)
+    const shared = options.shared === undefined ? null : this.code.readLink(options.shared)
     const { file, startTime, images: imageOverrides } = shared ?? options
     const own =
-      file === undefined ? findScenario(shared?.scenario ?? options.scenario) : this.lazy.parseScenario(file)
+      file === undefined ? findScenario(shared?.scenario ?? options.scenario) : this.code.parts.parseScenario(file)
     const { topology } = own
     const scenario = wantedScenario(own, {
       size: { ...options, ...shared },
-      images: imageOverrides === undefined ? undefined : this.lazy.parseImages(imageOverrides),
+      images: imageOverrides === undefined ? undefined : this.code.parts.parseImages(imageOverrides),
       isTimed: startTime !== undefined,
       // Nobody teaches on a cluster that others use.
       isFree: attached !== null || options.free === true,
@@ -410,7 +348,7 @@ export class SessionHost {
       })
       return { session, lesson: new Lesson(session) }
     }
-    const { session, lesson, ...replayed } = shared === null ? start() : this.lazy.restore(start, shared)
+    const { session, lesson, ...replayed } = shared === null ? start() : this.code.parts.restore(start, shared)
     if (options.position !== undefined) beginAt(options.position, session, lesson)
     if (attached !== null) catchUp(session, attached.history, this.onOpening)
     const texts = { file, startTime, images: imageOverrides }
@@ -423,9 +361,9 @@ export class SessionHost {
 
   /** The actions of a shared exercise are replayed up to the position, and then time is paused. */
   private openExercise({ shared, seed, position }: OpenOptions, files: FolderFiles): CallAnswer<'open'> {
-    const exercise = this.exercises.readExercise(new Map(Object.entries(files)))
-    const record = shared === undefined ? null : this.exercises.readRecord(shared)
-    const scenario = this.exercises.scenarioFor(exercise)
+    const exercise = this.code.exercises.readExercise(new Map(Object.entries(files)))
+    const record = shared === undefined ? null : this.code.exercises.readRecord(shared)
+    const scenario = this.code.exercises.scenarioFor(exercise)
     const chosen = record?.seed ?? seed ?? scenario.seed
     forgetClusters()
     const session = new Session({
@@ -434,7 +372,7 @@ export class SessionHost {
       world: withSettings(worldFor(scenario, chosen, lazyCode), this.world),
       onOpening: this.onOpening,
     })
-    const practice = new this.exercises.Practice(session, exercise)
+    const practice = new this.code.exercises.Practice(session, exercise)
     const until = position !== undefined && 'at' in position ? position.at : undefined
     const replayed = record === null ? {} : { replay: practice.repeat(record, until) }
     const view = this.show({ session, lesson: new Lesson(session), texts: {}, practice }, 'real')
@@ -453,13 +391,7 @@ export class SessionHost {
     const { session, lesson, texts, practice } = this.opened
     return practice === null
       ? share(session, lesson.place(), texts)
-      : this.exercises.writeRecord(practice.record)
-  }
-
-  private checkedLink(): string {
-    const { link, packer } = this
-    const { session } = this.opened
-    return packer === null || isShort(session, link) ? link : packer.packed(session, link)
+      : this.code.exercises.writeRecord(practice.record)
   }
 
   private answer(question: string, option: string): null {
@@ -484,6 +416,3 @@ export class SessionHost {
     }
   }
 }
-
-const hasExercise = ([options]: readonly unknown[]): boolean =>
-  typeof options === 'object' && options !== null && 'exercise' in options

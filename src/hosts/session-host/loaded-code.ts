@@ -1,0 +1,86 @@
+// The code that a host loads only for the calls that need it. Loading is asynchronous and calls are not, so a host awaits
+// `loadFor` before each call.
+
+import type * as OpenExercise from '../../features/practice/model/open-exercise.ts'
+import { isPlain } from '../../session/input/plain-calls.ts'
+import type * as Packets from '../../session/packets/packet-calls.ts'
+import type { Session } from '../../session/session.ts'
+import type * as PackedLink from '../../session/share-links/packed-link.ts'
+import type { SharedSession } from '../../session/share-links/write-link.ts'
+import { hasPacked, isShort } from '../../session/share-links/write-link.ts'
+import { isFromKubeadm, loadScenarios, ownOperations } from './built-in-scenarios.ts'
+import { loadCodeFor } from './lazy-code.ts'
+import type { LazyParts } from './lazy-parts.ts'
+import { loadLazyParts } from './lazy-parts.ts'
+import { readsExercises } from './questions.ts'
+
+export class LoadedCode {
+  private lazyParts: LazyParts | null = null
+  private exerciseCode: typeof OpenExercise | null = null
+  private packetCode: typeof Packets | null = null
+  private packer: typeof PackedLink | null = null
+
+  /** The arguments are not checked yet. */
+  async loadFor(name: string, args: readonly unknown[]): Promise<void> {
+    if (name === 'scenarios') await loadScenarios()
+    if (!isPlain(name, args)) this.lazyParts ??= await loadLazyParts()
+    if (readsExercises(name) || hasExercise(args))
+      this.exerciseCode ??= await import('../../features/practice/model/open-exercise.ts')
+    if (name === 'share' || hasPacked(args[0]))
+      this.packer ??= await import('../../session/share-links/packed-link.ts')
+    if (name.startsWith('packet')) this.packetCode ??= await import('../../session/packets/packet-calls.ts')
+  }
+
+  /** Loads the scenarios that `open` would look up with these (unchecked) options, and the code of their commands. */
+  async loadToOpen(options: unknown): Promise<void> {
+    const scenarios = this.scenariosOf(options)
+    await loadScenarios(scenarios)
+    const operations = scenarios.flatMap(ownOperations)
+    const lines = operations.flatMap((operation) => ('kubectl' in operation ? [operation.kubectl] : []))
+    await loadCodeFor(lines, JSON.stringify(operations), scenarios.some(isFromKubeadm))
+  }
+
+  private scenariosOf(options: unknown): readonly string[] {
+    const { scenario, shared } = (options ?? {}) as { readonly scenario?: unknown; readonly shared?: unknown }
+    const names = typeof scenario === 'string' ? [scenario] : []
+    try {
+      if (typeof shared === 'string') names.push(this.readLink(shared).scenario)
+    } catch {
+      // A damaged link is refused by `open` itself, with its reason.
+    }
+    return names
+  }
+
+  get parts(): LazyParts {
+    return loaded(this.lazyParts)
+  }
+
+  get exercises(): typeof OpenExercise {
+    return loaded(this.exerciseCode)
+  }
+
+  get packets(): typeof Packets {
+    return loaded(this.packetCode)
+  }
+
+  /** Undefined until the parts are loaded: the first frames have no checks. */
+  get checksAt(): LazyParts['checksAt'] | undefined {
+    return this.lazyParts?.checksAt
+  }
+
+  readLink(text: string): SharedSession {
+    return (hasPacked({ shared: text }) ? this.packer : null)?.readPacked(text) ?? this.parts.readShared(text)
+  }
+
+  packIfLong(session: Session, link: string): string {
+    return this.packer === null || isShort(session, link) ? link : this.packer.packed(session, link)
+  }
+}
+
+function loaded<T>(code: T | null): T {
+  if (code === null) throw new Error('await prepare before this call')
+  return code
+}
+
+const hasExercise = ([options]: readonly unknown[]): boolean =>
+  typeof options === 'object' && options !== null && 'exercise' in options
