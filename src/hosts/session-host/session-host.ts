@@ -2,51 +2,43 @@
 // and the server wrap it and add these.
 
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
-import { forgetClusters } from '../../cluster/etcd/mvcc/index.ts'
-import { beginAt } from '../../features/lessons/model/begin-at.ts'
 import { checkAnswer } from '../../features/lessons/model/check-answer.ts'
-import { Lesson } from '../../features/lessons/model/lesson.ts'
-import type { LessonSession } from '../../features/lessons/model/replay-lesson.ts'
+import type { Lesson } from '../../features/lessons/model/lesson.ts'
 import type { Practice } from '../../features/practice/model/practice.ts'
 import { SimulationFailure } from '../../kernel/simulation-failure.ts'
 import { AttachedHistory } from '../../session/attached/attached-history.ts'
-import { catchUp } from '../../session/playback/catch-up.ts'
 import type { RemoteCluster } from '../../session/attached/remote-cluster.ts'
 import { RemoteActionError } from '../../session/attached/remote-cluster.ts'
-import { CommandError } from '../../session/input/command-error.ts'
 import { faultCatalogue } from '../../session/commands/fault-plans.ts'
+import { CommandError } from '../../session/input/command-error.ts'
 import { isPlain } from '../../session/input/plain-calls.ts'
 import { queryRows } from '../../session/inspector/rows.ts'
-import { firstModeOf, Player } from '../../session/playback/player.ts'
+import { Player } from '../../session/playback/player.ts'
 import { runLine } from '../../session/playback/run-line.ts'
-import type { CallAnswer, CallArguments, CallName, FolderFiles, OpenOptions, Position } from '../../session/protocol/calls.ts'
-import type { ClockMode, Frame } from '../../session/protocol/frame.ts'
-import type { ScenarioView } from '../../session/protocol/scenario.ts'
-import { startIn } from '../../session/scenarios/start-time.ts'
-import { wantedScenario } from '../../session/scenarios/wanted-scenario.ts'
-import { beginFor, Session } from '../../session/session.ts'
-import type { GivenTexts } from '../../session/share-links/write-link.ts'
-import { share } from '../../session/share-links/write-link.ts'
-import { worldFor } from '../../session/world.ts'
-import { findScenario, scenarioSummaries } from './built-in-scenarios.ts'
-import type { HostOptions, WorldSettings } from './host-options.ts'
-import { withSettings } from './host-options.ts'
-import { lazyCode } from './lazy-code.ts'
-import { Screen, scenarioView } from './screen.ts'
 import { seek } from '../../session/playback/seek.ts'
 import { takeStep } from '../../session/playback/step.ts'
+import type {
+  CallAnswer,
+  CallArguments,
+  CallName,
+  OpenOptions,
+  Position,
+} from '../../session/protocol/calls.ts'
+import type { Frame } from '../../session/protocol/frame.ts'
+import type { Session } from '../../session/session.ts'
+import { share } from '../../session/share-links/write-link.ts'
+import { scenarioSummaries } from './built-in-scenarios.ts'
+import type { HostOptions, WorldSettings } from './host-options.ts'
 import { LoadedCode } from './loaded-code.ts'
+import type { OpenedSession } from './open-session.ts'
+import { openExercise, openScenario } from './open-session.ts'
+import { Screen, scenarioView } from './screen.ts'
 
 const REAL_TIME_FRAME_MILLIS = 80
 
-interface Opened {
-  readonly session: Session
+interface Opened extends OpenedSession {
   readonly player: Player
-  readonly lesson: Lesson
   readonly screen: Screen
-  readonly texts: GivenTexts
-  /** Null: the user has opened no exercise. */
-  readonly practice: Practice | null
 }
 
 /** A cluster that runs elsewhere, when `open` is about to repeat its history. */
@@ -316,75 +308,19 @@ export class SessionHost {
     return null
   }
 
-  /** Opens a scenario. The old one is only replaced at the end, so a refused link or file changes nothing. */
   private open(wanted: OpenOptions): CallAnswer<'open'> {
-    if (wanted.exercise !== undefined) return this.openExercise(wanted, wanted.exercise)
-    const { attached } = this
-    const options = attached?.options ?? wanted
-    const shared = options.shared === undefined ? null : this.code.readLink(options.shared)
-    const { file, startTime, images: imageOverrides } = shared ?? options
-    const own =
-      file === undefined ? findScenario(shared?.scenario ?? options.scenario) : this.code.parts.parseScenario(file)
-    const { topology } = own
-    const scenario = wantedScenario(own, {
-      size: { ...options, ...shared },
-      images: imageOverrides === undefined ? undefined : this.code.parts.parseImages(imageOverrides),
-      isTimed: startTime !== undefined,
-      // Nobody teaches on a cluster that others use.
-      isFree: attached !== null || options.free === true,
-    })
-    const seed = shared?.seed ?? options.seed ?? scenario.seed
-    const startsAt = startTime === undefined ? undefined : startIn(startTime)
-    const begin = startsAt === undefined ? undefined : beginFor(scenario, topology.nodes, startsAt)
-    const start = (): LessonSession => {
-      forgetClusters()
-      const session = new Session({
-        scenario,
-        seed,
-        world: withSettings(worldFor(scenario, seed, lazyCode, begin), this.world),
-        own: topology,
-        ...(startsAt === undefined ? {} : { startsAt }),
-        onOpening: this.onOpening,
-      })
-      return { session, lesson: new Lesson(session) }
-    }
-    const { session, lesson, ...replayed } = shared === null ? start() : this.code.parts.restore(start, shared)
-    if (options.position !== undefined) beginAt(options.position, session, lesson)
-    if (attached !== null) catchUp(session, attached.history, this.onOpening)
-    const texts = { file, startTime, images: imageOverrides }
-    // An attached page is there to watch messages, so it begins in slow motion, like a lesson.
-    const mode = attached === null ? firstModeOf(own) : 'teaching'
-    const view = this.show({ session, lesson, texts, practice: null }, mode)
-    if (attached !== null) this.opened.player.play(1, 'teaching')
-    return { ...view, ...replayed }
-  }
-
-  /** The actions of a shared exercise are replayed up to the position, and then time is paused. */
-  private openExercise({ shared, seed, position }: OpenOptions, files: FolderFiles): CallAnswer<'open'> {
-    const exercise = this.code.exercises.readExercise(new Map(Object.entries(files)))
-    const record = shared === undefined ? null : this.code.exercises.readRecord(shared)
-    const scenario = this.code.exercises.scenarioFor(exercise)
-    const chosen = record?.seed ?? seed ?? scenario.seed
-    forgetClusters()
-    const session = new Session({
-      scenario,
-      seed: chosen,
-      world: withSettings(worldFor(scenario, chosen, lazyCode), this.world),
-      onOpening: this.onOpening,
-    })
-    const practice = new this.code.exercises.Practice(session, exercise)
-    const until = position !== undefined && 'at' in position ? position.at : undefined
-    const replayed = record === null ? {} : { replay: practice.repeat(record, until) }
-    const view = this.show({ session, lesson: new Lesson(session), texts: {}, practice }, 'real')
-    if (record === null) this.opened.player.play(1, 'real')
-    return { ...view, ...replayed }
-  }
-
-  private show(opened: Omit<Opened, 'player' | 'screen'>, mode: ClockMode): ScenarioView {
+    const { code, world, onOpening, attached } = this
+    const host = { code, world, onOpening }
+    const { mode, plays, replayed, ...opened } =
+      wanted.exercise === undefined
+        ? openScenario(host, attached?.options ?? wanted, attached?.history ?? null)
+        : openExercise(host, wanted, wanted.exercise)
     const { session, lesson, practice } = opened
     const player = new Player(session, mode)
     this.current = { ...opened, player, screen: new Screen(session, player, lesson, practice) }
-    return scenarioView(session)
+    const view = scenarioView(session)
+    if (plays) player.play(1, mode)
+    return { ...view, ...replayed }
   }
 
   private get link(): string {
