@@ -13,13 +13,13 @@ import { FieldPath, notSupported } from '../../api/schema/field-errors.ts'
 import type { Status } from '../../api/status.ts'
 import { invalidObject } from '../../api/status.ts'
 import { step } from '../effects.ts'
-import type { KindDefinition } from '../strategy/kind-definition.ts'
-import type { ServedKind } from '../served-kinds/served-kinds.ts'
-import type { ObjectPlace } from '../storage/storage.ts'
 import type { PriorityLevel } from '../flow-control/priority-levels.ts'
 import { reject } from '../http/rejection.ts'
-import type { ResourceRoute, Verb } from '../http/router.ts'
 import { answer } from '../http/responses.ts'
+import type { ResourceRoute, Verb } from '../http/router.ts'
+import type { ServedKind } from '../served-kinds/served-kinds.ts'
+import type { ObjectPlace } from '../storage/guaranteed-update.ts'
+import type { KindDefinition } from '../strategy/kind-definition.ts'
 
 export { reject }
 

@@ -6,7 +6,7 @@ import type { Micros } from '../../../kernel/micros.ts'
 import { formatTime, parseTime } from '../../../linux/encodings/time.ts'
 import type { KubeObject, ObjectMeta, Pod } from '../../api/objects.ts'
 import { isCore } from '../../api/objects.ts'
-import type { Attempt } from './storage.ts'
+import type { Attempt } from './guaranteed-update.ts'
 
 export interface DeleteOptions {
   readonly gracePeriodSeconds?: number

@@ -14,11 +14,11 @@ import { FieldPath, notSupported, required } from '../../api/schema/field-errors
 import type { Status } from '../../api/status.ts'
 import { badRequest, conflict, invalidObject, notFound } from '../../api/status.ts'
 import { step } from '../effects.ts'
+import { respond } from '../http/responses.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { phase, placeOf, recordPhase, refuse, reject, rejectIn, timestamp } from '../requests/request.ts'
-import { respond } from '../http/responses.ts'
-import type { Attempt } from '../storage/storage.ts'
-import { guaranteedUpdate, otherUid } from '../storage/storage.ts'
+import type { Attempt } from '../storage/guaranteed-update.ts'
+import { guaranteedUpdate, otherUid } from '../storage/guaranteed-update.ts'
 
 const RESOURCE = { group: '', resource: 'pods/binding' } as const
 const TARGET = FieldPath.root('target')

@@ -8,9 +8,9 @@ import type { EndpointSlice, KubeObject } from '../../api/objects.ts'
 import { notFound } from '../../api/status.ts'
 import { callEtcdStore, untilReady } from '../effects.ts'
 import { keyInEtcd, servedKind } from '../served-kinds/served-kinds.ts'
-import type { Attempt } from '../storage/storage.ts'
-import { guaranteedUpdate } from '../storage/storage.ts'
 import { KUBERNETES_KEY, withApiservers } from '../services/kubernetes-service.ts'
+import type { Attempt } from '../storage/guaranteed-update.ts'
+import { guaranteedUpdate } from '../storage/guaranteed-update.ts'
 
 export const RECONCILE_MICROS = seconds(10)
 const LEASE_SECONDS = 15

@@ -20,9 +20,10 @@ import {
   UNSTORED,
   withApiserver,
 } from '../services/kubernetes-service.ts'
+import type { Attempt } from '../storage/guaranteed-update.ts'
+import { guaranteedUpdate } from '../storage/guaranteed-update.ts'
 import { newUid } from '../storage/object-identity.ts'
-import type { Attempt } from '../storage/storage.ts'
-import { createObject, guaranteedUpdate, toStore } from '../storage/storage.ts'
+import { createObject, toStore } from '../storage/storage.ts'
 
 const RETRY_MICROS = milliseconds(1_000)
 const SYSTEM_NAMESPACES = ['default', 'kube-system', 'kube-public', 'kube-node-lease'] as const
