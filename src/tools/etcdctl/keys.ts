@@ -1,0 +1,77 @@
+// `etcdctl get`, `put` and `del`.
+
+import type { Task } from '../../kernel/task.ts'
+import { encodeBase64 } from '../../linux/encodings/base64.ts'
+import type { Options } from '../../linux/shell/options.ts'
+import { step } from '../../linux/shell/system.ts'
+import { ask, Failure, keysOf, written } from './client.ts'
+import { encryptedResources, storedText } from './encrypted-values.ts'
+
+/** The first key that does not begin so. */
+const endOf = (prefix: string): string =>
+  prefix === ''
+    ? '\uffff'
+    : prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1)
+
+export function* get(options: Options): Task<string> {
+  const [key = '', end] = options.rest
+  if (key === '' && !options.has('p'))
+    throw new Failure('get command needs one argument as key and an optional argument as range_end')
+  const limit = Number(options.get('L') ?? 0)
+  const range = options.has('p') ? endOf(key) : end
+  const asked = { op: 'range', key: key === '' ? '/' : key, limit } as const
+  const response = yield* ask(options, range === undefined ? asked : { ...asked, end: range })
+  const found = keysOf(response)
+  if (options.has('c')) return `${found.length}\n`
+  const isQuiet = options.has('v')
+  const prefixes = yield* encryptedResources()
+  const since = prefixes.size === 0 ? 0 : yield* lastStartOfApiserver(options)
+  if (options.get('w') === 'json')
+    return written({
+      header: { revision: response.revision },
+      kvs: found.map((one) => ({
+        key: encodeBase64(one.key),
+        create_revision: one.createRevision,
+        mod_revision: one.modRevision,
+        version: one.version,
+        ...(options.has('k') ? {} : { value: encodeBase64(storedText(one, prefixes, since)) }),
+      })),
+      count: found.length,
+    })
+  return found
+    .map((one) => {
+      const value = storedText(one, prefixes, since)
+      // Between keys alone there is an empty line, too.
+      return options.has('k') ? `${one.key}\n\n` : `${isQuiet ? '' : `${one.key}\n`}${value}\n`
+    })
+    .join('')
+}
+
+/** The kubelet writes a Pod for the apiserver as soon as that has started with new flags. */
+function* lastStartOfApiserver(options: Options): Task<number> {
+  const hostname = yield* step((system) => system.hostname)
+  const key = `/registry/pods/kube-system/kube-apiserver-${hostname}`
+  return keysOf(yield* ask(options, { op: 'range', key, limit: 1 }))[0]?.createRevision ?? 0
+}
+
+/** The store has objects where etcd has bytes, so a text can't take the place of one. */
+export function* put(options: Options): Task<string> {
+  const [key, value] = options.rest
+  if (key === undefined || value === undefined)
+    throw new Failure('put command needs 1 argument and input from stdin or 2 arguments')
+  if (key.startsWith('/registry/'))
+    throw new Failure('objects of Kubernetes are written by the apiserver here')
+  yield* ask(options, { op: 'txn', compare: [], success: [{ op: 'put', key, value }], failure: [] })
+  return 'OK\n'
+}
+
+export function* remove(options: Options): Task<string> {
+  const [key = '', end] = options.rest
+  if (key === '')
+    throw new Failure('del command needs one argument as key and an optional argument as range_end')
+  const range = options.has('p') ? endOf(key) : end
+  const removal = { op: 'delete', key, ...(range === undefined ? {} : { end: range }) } as const
+  const { result } = yield* ask(options, { op: 'txn', compare: [], success: [removal], failure: [] })
+  const [removed] = result?.op === 'txn' ? result.responses : []
+  return `${removed?.op === 'delete' ? removed.deleted : 0}\n`
+}
