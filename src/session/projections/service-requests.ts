@@ -1,6 +1,5 @@
 // Requests to Services, for the stage and the chart: requests in flight or just ended, the results of each second by Pod, and
-// the recent share of answered requests. The data comes from the trace's messages and `packet` events. Only this file computes
-// the share. It weighs each Pod equally, so the figure stays steady while nothing changes.
+// the recent share of answered requests. The data comes from the trace's messages and `packet` events.
 
 import { PROBE_STREAM } from '../../cluster/api/probe-stream.ts'
 import type { Passage } from '../../cluster/network/datapath/hops.ts'
@@ -9,6 +8,8 @@ import type { RequestResult, Target, TrafficRequest } from '../../cluster/networ
 import type { Delivery, Message } from '../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
+import type { ClientRequest } from './answered-share.ts'
+import { answeredShare } from './answered-share.ts'
 import { parseRegistryKey, registryKeyOf } from './facts.ts'
 import type { RequestColumn, RequestColumns } from './request-columns.ts'
 import { countClient, noColumns, withClient } from './request-columns.ts'
@@ -93,20 +94,6 @@ export interface ServiceRequests {
   readonly latest: readonly RequestView[]
 }
 
-/** A client's request and its result; null: still waiting. */
-interface ClientRequest {
-  readonly seq: number
-  readonly at: number
-  readonly entrance: string
-  /** The `ip:port` that the forwarding rules chose, and its machine; null: none. */
-  readonly address: string | null
-  readonly node: string | null
-  readonly ok: boolean | null
-  readonly isOutdated?: true
-  /** The request was answered, but its path leads through a machine that has lost its power since. */
-  readonly isCutOff?: true
-}
-
 export interface ServiceRequestsState extends ServiceRequests {
   /** The latest requests to each Service, in the order of their arrival. */
   readonly clients: Readonly<Record<string, readonly ClientRequest[]>>
@@ -126,13 +113,6 @@ const nobody: ServiceTraffic = {
   seconds: [],
   whole: noColumns,
 }
-/** The minimum and maximum number of requests that a share counts. */
-const SHARED_BY = { least: 18, most: 36 }
-/** With more Pods a share counts more requests, so that each of three machines has sent one to every Pod. */
-const sharedBy = (targets = 0): number =>
-  Math.min(SHARED_BY.most, Math.max(SHARED_BY.least, 3 * (targets + 1)))
-/** A loss counts this much longer if no request has been sent to its address since. */
-const UNREFUTED_MICROS = 5_000_000
 /** The most finished requests that are kept for the stage. */
 const MAX_ENDED = 48
 
@@ -313,86 +293,21 @@ function arrive(
   return changeClient(counted, service, firstSeq, { ok })
 }
 
-/**
- * The share of a Service counts the newest requests up to the first one that still waits. An answer is known at once and a loss
- * only a second later, so later requests would make the share look too good.
- */
+/** Replaces the latest requests to a Service, and computes its share again. */
 function queue(
   requests: ServiceRequestsState,
   name: string,
   all: readonly ClientRequest[],
 ): ServiceRequestsState {
-  const clients = afterChange(all)
-  const waiting = clients.findIndex(({ ok }) => ok === null)
-  const decided = waiting < 0 ? clients.length : waiting
   const service = requests.services[name] ?? nobody
-  const counted = sharedBy(requests.targets[name])
-  // Machines without power send nothing. The time limit keeps the share from reaching further into the past then.
-  const oldest = (clients[decided - 1]?.at ?? 0) - ((counted - 0.5) * 1_000_000) / service.perSecond
-  const first = Math.max(
-    0,
-    decided - counted,
-    clients.findIndex(({ at }) => at > oldest),
-  )
-  const recent = clients.slice(first, decided)
-  // New rules change the order of the Pods, so recent requests may have missed a dead Pod by luck. Its last loss still counts.
-  const unrefuted = clients
-    .slice(0, first)
-    .filter(
-      ({ ok, address, isOutdated, at }) =>
-        ok === false &&
-        address !== null &&
-        !isOutdated &&
-        at > oldest - UNREFUTED_MICROS &&
-        recent.every((one) => one.address !== address),
-    )
-  const share = shareOf([...unrefuted, ...recent])
+  const { share, kept } = answeredShare(all, service.perSecond, requests.targets[name])
   return {
     ...requests,
-    clients: { ...requests.clients, [name]: [...unrefuted, ...clients.slice(first)] },
+    clients: { ...requests.clients, [name]: kept },
     services:
       service.share === share ? requests.services : { ...requests.services, [name]: { ...service, share } },
   }
 }
-
-/**
- * Drops the outdated requests if all current requests have the opposite outcome. Otherwise the share would lag behind the chart
- * by seconds. In all other cases every request counts: leaving out some would distort the share.
- */
-function afterChange(clients: readonly ClientRequest[]): readonly ClientRequest[] {
-  const present = clients.filter(({ isOutdated }) => !isOutdated)
-  const now = present[0]?.ok ?? null
-  if (now === null || present.some(({ ok }) => ok === !now)) return clients
-  return clients.some(({ ok }) => ok === !now) ? present : clients
-}
-
-function shareOf(clients: readonly ClientRequest[]): number | null {
-  if (clients.length === 0) return null
-  const answered = clients.filter(({ ok }) => ok).length
-  if (answered === clients.length) return 100
-  // After the first loss, requests from before a power cut count as they would end now. So the share doesn't sink gradually. A
-  // machine takes its Pods in turn. If the requests end within a round, some Pods got one more, and must not weigh more.
-  const weighted = groupsOf(clients, 'entrance').map(
-    (entered) =>
-      entered.length *
-      meanOf(
-        groupsOf(entered, 'address').map((sent) =>
-          meanOf(sent.map(({ ok, isCutOff }) => Number(ok && !isCutOff))),
-        ),
-      ),
-  )
-  const share = Math.round((100 * sumOf(weighted)) / clients.length)
-  return answered === 0 ? 0 : Math.min(99, Math.max(1, share))
-}
-
-const groupsOf = (
-  clients: readonly ClientRequest[],
-  by: 'entrance' | 'address',
-): readonly (readonly ClientRequest[])[] =>
-  [...new Set(clients.map((one) => one[by]))].map((value) => clients.filter((one) => one[by] === value))
-
-const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, one) => sum + one, 0)
-const meanOf = (numbers: readonly number[]): number => sumOf(numbers) / numbers.length
 
 /** @param pod the Pod that answered; null: the request was lost */
 function count(
