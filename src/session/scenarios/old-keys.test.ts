@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { parseScenario, scenarioSchema } from './scenario-file.ts'
+import { parseScenario } from './scenario-file.ts'
+import { scenarioSchema } from './scenario-schema.ts'
 
 const text = '{ en: a, zh-CN: a }'
 const words = `short: ${text}, title: ${text}, text: ${text}`

@@ -2,7 +2,7 @@
 import { parseDuration } from '../../cluster/api/formats/duration.ts'
 import type { Micros } from '../../kernel/micros.ts'
 import { micros } from '../../kernel/micros.ts'
-import type { Scenario } from './scenario-file.ts'
+import type { Scenario } from './scenario-schema.ts'
 
 export type { Scenario }
 export type Chapter = Scenario['chapters'][number]

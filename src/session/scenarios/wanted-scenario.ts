@@ -1,6 +1,6 @@
 // Adapts a scenario to the options of `open`: another size, other images, or a cluster for other people's programs.
 import type { OpenOptions } from '../protocol/calls.ts'
-import type { Scenario } from './scenario-file.ts'
+import type { Scenario } from './scenario-schema.ts'
 
 type Size = Pick<OpenOptions, 'nodes' | 'etcd' | 'masters'>
 
