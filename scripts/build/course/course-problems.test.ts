@@ -30,6 +30,7 @@ test.each<[string, Course]>([
   ['"PVC" already names', withTopic({ also: { en: ['PVC'], 'zh-CN': [] } })],
   ['there is no topic gone', withExercise({ topics: ['gone'] })],
   ['the closing text lacks its English', withExercise({ closing: { en: '', 'zh-CN': '学会了。' } })],
+  ['task.md lacks its English', withExercise({ texts: { 'task.md': { en: '', 'zh-CN': '创建。' } } })],
   ['lesson dns has no topic', { ...course, topics: course.topics.filter(({ lesson }) => lesson !== 'dns') }],
   [
     'its moment gone',

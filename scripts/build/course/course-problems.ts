@@ -58,7 +58,7 @@ const lessonProblems = ({ lessons, topics }: Course): readonly string[] =>
   })
 
 const exerciseProblems = ({ exercises, topics }: Course): readonly string[] =>
-  exercises.flatMap(({ path, title, description, closing, topics: ids }) => [
+  exercises.flatMap(({ path, title, description, closing, texts, topics: ids }) => [
     ...(ids.length === 0 ? [`exercise ${path} has no topic`] : []),
     ...ids.flatMap((id) =>
       topics.some((topic) => topic.id === id) ? [] : [`exercise ${path}: there is no topic ${id}`],
@@ -66,6 +66,9 @@ const exerciseProblems = ({ exercises, topics }: Course): readonly string[] =>
     ...languageProblems(`exercise ${path}: the title`, title),
     ...languageProblems(`exercise ${path}: the description`, description),
     ...languageProblems(`exercise ${path}: the closing text`, closing),
+    ...Object.entries(texts).flatMap(([place, text]) =>
+      languageProblems(`exercise ${path}: ${place}`, text, false),
+    ),
   ])
 
 /** @returns one line for each finding */

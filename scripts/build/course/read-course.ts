@@ -24,6 +24,8 @@ export interface ExerciseSource {
   readonly description: LocalizedText
   /** What it taught: its closing text, or an incident's cause. */
   readonly closing: LocalizedText
+  /** The texts of its introduction, its steps and an incident's cause, by their places. */
+  readonly texts: Readonly<Record<string, LocalizedText>>
   readonly isIncident: boolean
   readonly topics: readonly string[]
 }
@@ -69,20 +71,32 @@ function exercisesIn(folder: string): readonly string[] {
   return items.flatMap(({ path }) => exercisesIn(`${folder}${path}/`))
 }
 
+/** A field with its Chinese variant, without a fallback. */
+const fieldText = (from: Readonly<Record<string, unknown>>, field: string): LocalizedText => ({
+  en: String(from[field] ?? ''),
+  'zh-CN': String(from[`${field}.zh-CN`] ?? ''),
+})
+
 function readExercise(path: string): ExerciseSource {
   const index: Index = JSON.parse(read(`${PRACTICE}${path}/index.json`))
   const fileText = (name = ''): string =>
     name !== '' && existsSync(`${PRACTICE}${path}/${name}`) ? read(`${PRACTICE}${path}/${name}`).trim() : ''
-  const finish = index.details?.finish?.text
+  const pageText = (name = ''): LocalizedText => ({
+    en: fileText(name),
+    'zh-CN': fileText(name.replace(/\.md$/, '.zh-CN.md')),
+  })
+  const { details: { intro, steps = [], finish } = {}, night } = index
+  const pages = [intro, ...steps].flatMap((page) => page?.text ?? [])
   return {
     path,
-    title: { en: index.title, 'zh-CN': index['title.zh-CN'] ?? '' },
-    description: { en: index.description ?? '', 'zh-CN': index['description.zh-CN'] ?? '' },
-    closing:
-      index.night === undefined
-        ? { en: fileText(finish), 'zh-CN': fileText(finish?.replace(/\.md$/, '.zh-CN.md')) }
-        : { en: index.night.because, 'zh-CN': index.night['because.zh-CN'] ?? '' },
-    isIncident: index.night !== undefined,
+    title: fieldText(index, 'title'),
+    description: fieldText(index, 'description'),
+    closing: night === undefined ? pageText(finish?.text) : fieldText(night, 'because'),
+    texts: {
+      ...Object.fromEntries(pages.map((name) => [name, pageText(name)])),
+      ...(night === undefined ? {} : { was: fieldText(night, 'was'), clue: fieldText(night, 'clue') }),
+    },
+    isIncident: night !== undefined,
     topics: index.topics ?? [],
   }
 }

@@ -43,9 +43,18 @@ function readAs<Schema extends z.ZodMiniType>(
   const result = schema.safeParse(value)
   if (result.success) return result.data
   const problems = result.error.issues
+    .flatMap(innermost)
     .slice(0, 5)
     .map((issue) => `${issue.path.join('.') || what}: ${issue.message}`)
   throw new ScenarioError(problems.join('\n'))
+}
+
+/** If a value has the keys of only one shape of a union, its author meant that shape. Returns the issues inside it. */
+function innermost(issue: z.core.$ZodIssue): readonly z.core.$ZodIssue[] {
+  if (issue.code !== 'invalid_union') return [issue]
+  const [meant, other] = issue.errors.filter((issues) => issues.every(({ path }) => path.length > 0))
+  if (meant === undefined || other !== undefined) return [issue]
+  return meant.flatMap((inner) => innermost({ ...inner, path: [...issue.path, ...inner.path] }))
 }
 
 function parseYaml(source: string): unknown {

@@ -10,9 +10,8 @@ import { milestoneHop } from './hop-schema.ts'
 import { imageOverrides } from './images-schema.ts'
 import { allowOldKeys } from './old-keys.ts'
 import { patternProblem } from './pattern-cost.ts'
-import { duration, durationOf, identifier, list, name, prose } from './scenario-values.ts'
+import { duration, durationOf, identifier, list, name, text } from './scenario-values.ts'
 
-const text = z.strictObject({ en: prose, 'zh-CN': prose }).check(z.describe('A text in both languages.'))
 /** A regular expression that can't run for long on any text. */
 const regularExpression = z.string().check((context) => refusePattern(context, context.value))
 const fact = z.string().check(z.maxLength(LIMITS.pattern + 2), (context) => {

@@ -1,10 +1,24 @@
 // The schemas of simple values in scenario files and in `images.yaml`, each with its limit.
 import * as z from 'zod/mini'
 import { parseDuration } from '../../cluster/api/formats/duration.ts'
+import { withFallback } from '../../kernel/localized-text.ts'
 import { upTo } from '../input/basic-schemas.ts'
 import { LIMITS } from '../input/limits.ts'
 
 export const prose = upTo(LIMITS.text)
+
+const NO_TEXT = 'has to be a text: one string, or { en: …, zh-CN: … } with at least one of the languages'
+const translations = z.strictObject({ en: z.optional(prose), 'zh-CN': z.optional(prose) }).check(
+  z.refine((given) => Object.keys(given).length > 0, NO_TEXT),
+  z.meta({ minProperties: 1 }),
+)
+/** A text for the reader. It has every language once it is parsed. */
+export const text = z
+  .pipe(z.union([prose, translations], NO_TEXT), z.transform(withFallback))
+  .check(
+    z.describe('One string, or any of the languages. A missing language falls back to one that is there.'),
+  )
+
 export const name = upTo(LIMITS.name)
 export const identifier = z
   .string()

@@ -9,6 +9,15 @@ const line = upTo(LIMITS.name)
 const optional = z.optional(line)
 const description = z.optional(upTo(LIMITS.text))
 
+/** A text that must be there has its field, its Chinese variant, or both. */
+const needs = (...fields: readonly string[]) =>
+  fields.map((field) =>
+    z.refine<Readonly<Record<string, unknown>>>((given) => field in given || `${field}.zh-CN` in given, {
+      path: [field],
+      error: `is missing; write "${field}", "${field}.zh-CN" or both`,
+    }),
+  )
+
 const page = {
   title: optional,
   'title.zh-CN': optional,
@@ -25,15 +34,16 @@ const lists = (most: number) => z.array(asset).check(z.maxLength(most))
 
 /** See `Cause`. */
 const cause = z.looseObject({
-  was: line,
+  was: optional,
   'was.zh-CN': optional,
-  because: upTo(LIMITS.text),
+  because: description,
   'because.zh-CN': description,
   look: line,
   shows: line,
-  clue: upTo(LIMITS.text),
+  clue: description,
   'clue.zh-CN': description,
 })
+const causeTexts = needs('was', 'because', 'clue')
 
 /** Not part of the common format: see `Incident`. */
 const incident = z.looseObject({
@@ -49,11 +59,11 @@ const incident = z.looseObject({
   ),
   litter: optional,
   memory: z.optional(z.record(line, line)),
-  second: z.optional(z.looseObject({ ...cause.shape, after: within(1, 600) })),
+  second: z.optional(z.looseObject({ ...cause.shape, after: within(1, 600) }).check(...causeTexts)),
 })
 
-export const indexSchema = z.looseObject({
-  title: line,
+const index = z.looseObject({
+  title: optional,
   'title.zh-CN': optional,
   description,
   'description.zh-CN': description,
@@ -74,9 +84,11 @@ export const indexSchema = z.looseObject({
     }),
   ),
   backend: z.optional(z.looseObject({ imageid: optional })),
-  night: z.optional(incident),
+  night: z.optional(incident.check(...causeTexts)),
   interface: z.optional(z.looseObject({ layout: optional })),
 })
+
+export const indexSchema = index.check(...needs('title'))
 
 export type Index = z.infer<typeof indexSchema>
 export type IndexCause = z.infer<typeof cause>

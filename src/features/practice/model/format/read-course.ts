@@ -1,4 +1,5 @@
 // Reads the order of the exercises in a folder: from `structure.json`, or from the names of the folders below.
+import { withFallback } from '../../../../kernel/localized-text.ts'
 import type { CourseItem } from '../../../../session/protocol/exercise-view.ts'
 import { ExerciseError } from './exercise.ts'
 import type { Folder } from './folder.ts'
@@ -30,8 +31,8 @@ export function readCourse(folder: Folder, path = ''): CourseItem {
     const items = foldersIn(folder, path).map((name) => readCourse(folder, at(name)))
     return {
       path,
-      title: { en: title, 'zh-CN': title },
-      description: { en: '', 'zh-CN': '' },
+      title: withFallback(title),
+      description: withFallback(''),
       time: '',
       items,
     }
@@ -49,8 +50,8 @@ export function readCourse(folder: Folder, path = ''): CourseItem {
       const read = readCourse(folder, inside)
       return {
         ...read,
-        title: item.title === undefined ? read.title : textOf(item, 'title'),
-        description: item.description === undefined ? read.description : textOf(item, 'description'),
+        title: textOf(item, 'title', read.title),
+        description: textOf(item, 'description', read.description),
       }
     }),
   }

@@ -23,6 +23,15 @@ describe('an exercise', () => {
     expect([title['zh-CN'], steps[0]?.text['zh-CN']]).toEqual(['一个 Pod', '创建一个 Pod。'])
   })
 
+  test('needs only one language', () => {
+    const details = { steps: [{ text: 'one.md' }] }
+    const { title, steps } = readExercise(
+      exerciseFolder({ title: undefined, 'title.zh-CN': '一个 Pod', details }, { 'one.zh-CN.md': '创建。' }),
+    )
+    expect([title.en, steps[0]?.text.en]).toEqual(['一个 Pod', '创建。'])
+    expect(() => readExercise(exerciseFolder({ title: undefined }))).toThrow('index.json: title: is missing')
+  })
+
   test('has its own solution beside it', () => {
     const { steps } = readExercise(exerciseFolder({}, { 'solution/1.sh': 'k run web --image=nginx' }))
     expect(steps[0]?.solution).toBe('k run web --image=nginx')

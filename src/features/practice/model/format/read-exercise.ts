@@ -2,6 +2,7 @@
 // is untrusted, so it is validated here, once.
 import type * as z from 'zod/mini'
 import type { LocalizedText } from '../../../../kernel/localized-text.ts'
+import { withFallback } from '../../../../kernel/localized-text.ts'
 import { LIMITS } from '../../../../session/input/limits.ts'
 import type { Cause, Incident, Layout, Machines } from '../../../../session/protocol/exercise-view.ts'
 import { assetsFor, publishedFiles } from './assets.ts'
@@ -58,10 +59,14 @@ const withoutEnding = (path: string): string => path.replace(/\.\w+$/, '')
 
 type Named<Name extends string> = { readonly [Key in Name | `${Name}.zh-CN`]?: string | undefined }
 
-/** A field with its Chinese variant. Without one, both languages have the same text. */
-export function textOf<Name extends string>(from: Named<Name>, name: Name, otherwise = ''): LocalizedText {
-  const en = from[name] ?? otherwise
-  return { en, 'zh-CN': from[`${name}.zh-CN`] ?? en }
+/** A field with its Chinese variant. Either is enough. Without both, the text is `otherwise`. */
+export function textOf<Name extends string>(
+  from: Named<Name>,
+  name: Name,
+  otherwise = withFallback(''),
+): LocalizedText {
+  const [en, chinese] = [from[name], from[`${name}.zh-CN`]]
+  return en === undefined && chinese === undefined ? otherwise : withFallback({ en, 'zh-CN': chinese })
 }
 
 /** Platforms name a machine's image by what is on it, with the version or the system at the end. */
@@ -139,12 +144,13 @@ class PageReader {
   }
 
   private text(place: string, path: string): LocalizedText {
-    if (path === '') return { en: '', 'zh-CN': '' }
-    const en = this.file(`${place}, text`, path)
-    const chinese = textAt(this.folder, path.replace(/(\.\w+)?$/, '.zh-CN$1')) ?? en
-    if (Math.max(en.length, chinese.length) > LIMITS.exerciseText)
+    if (path === '') return withFallback('')
+    const chinese = this.find(path.replace(/(\.\w+)?$/, '.zh-CN$1'))
+    const en = chinese === undefined ? this.file(`${place}, text`, path) : this.find(path)
+    const text = withFallback({ en, 'zh-CN': chinese })
+    if (Math.max(text.en.length, text['zh-CN'].length) > LIMITS.exerciseText)
       this.problems.push(`${place}, text: is longer than ${LIMITS.exerciseText} characters`)
-    return { en, 'zh-CN': chinese }
+    return text
   }
 
   /** Reads the author's file about the lines that a script prints. Empty: there is no such file. */
@@ -162,8 +168,12 @@ class PageReader {
   }
 
   private file(place: string, written: string): string {
-    const text = textAt(this.folder, written.replace(/^(?:\.?\/)+/, ''))
-    if (text === null) this.problems.push(`${place}: there is no file "${written}"`)
+    const text = this.find(written)
+    if (text === undefined) this.problems.push(`${place}: there is no file "${written}"`)
     return text ?? ''
+  }
+
+  private find(written: string): string | undefined {
+    return textAt(this.folder, written.replace(/^(?:\.?\/)+/, '')) ?? undefined
   }
 }

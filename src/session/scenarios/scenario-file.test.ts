@@ -1,0 +1,67 @@
+// A scenario file from outside needs only one language.
+import { expect, test } from 'vitest'
+import { SessionHost } from '../../hosts/session-host/session-host.ts'
+import { parseScenario } from './scenario-file.ts'
+
+const CHINESE_ONLY = `
+name: first-steps
+title: 第一步
+about: { zh-CN: 一个 Pod }
+topology: { etcd: 1, nodes: 1 }
+chapters:
+  - id: create
+    title: 一个 Pod
+    intro: 创建一个。
+    do: [{ kubectl: run web --image=nginx:1.29 }]
+    milestones:
+      - id: stored
+        short: 存储
+        title: Pod 已存储
+        text: { zh-CN: 它现在在 etcd 里。 }
+        on: { type: storage, op: put, resource: pods }
+challenges:
+  - id: delete
+    title: 删掉它
+    hint: 用 kubectl delete。
+    from: stored
+    compare: 课程里创建了它。
+    goal: [{ says: 没有 Pod 了, when: [{ pods: { count: 0 } }] }]
+`
+
+const withTitle = (title: string): string => CHINESE_ONLY.replace('title: 第一步', `title: ${title}`)
+
+test.each([
+  ['一步', { en: '一步', 'zh-CN': '一步' }],
+  ['{ zh-CN: 一步 }', { en: '一步', 'zh-CN': '一步' }],
+  ['{ en: Step }', { en: 'Step', 'zh-CN': 'Step' }],
+  ['{ en: Step, zh-CN: 一步 }', { en: 'Step', 'zh-CN': '一步' }],
+])('the text %s has every language', (title, expected) => {
+  expect(parseScenario(withTitle(title)).title).toEqual(expected)
+})
+
+test.each([
+  ['title', withTitle('{}')],
+  ['title', withTitle('')],
+  ['title', withTitle('{ fr: Pas }')],
+  ['chapters.0.milestones.0.short', CHINESE_ONLY.replace('short: 存储', 'short: {}')],
+  ['challenges.0.goal.0.says', CHINESE_ONLY.replace('says: 没有 Pod 了', 'says: {}')],
+])('a text without a language is refused with its place: %s', (place, file) => {
+  expect(() => parseScenario(file)).toThrow(`${place}: has to be a text: one string, or`)
+})
+
+test('a file in Chinese only is played, also by its link', async () => {
+  const open = async (options: { readonly file: string } | { readonly shared: string }) => {
+    const host = new SessionHost()
+    await host.prepare('open', [{ scenario: 'file', ...options }])
+    await host.prepare('share', [])
+    host.call('open', [{ scenario: 'file', ...options }])
+    return host
+  }
+  const host = await open({ file: CHINESE_ONLY })
+  host.call('goToStep', [2])
+  for (const one of [host, await open({ shared: host.call('share', []) })]) {
+    const { lesson, scenario } = one.frame() ?? {}
+    expect(lesson).toMatchObject({ step: 2, steps: 2, phase: 'words' })
+    expect(scenario?.title).toEqual({ en: '第一步', 'zh-CN': '第一步' })
+  }
+})
