@@ -70,15 +70,7 @@ function extend(root: string): void {
     "import { processDown } from './process-down.ts'": "\nimport { rackDown } from './rack-down.ts'",
     'catalogueOf([': '\n  rackDown,',
   })
-  add(
-    root,
-    'scenario',
-    'src/features/lessons/scenarios/rack.yaml',
-    'src/features/lessons/scenarios/index.ts',
-    {
-      "'pod-creation': async () => podCreation,": "\n  rack: () => import('./rack.yaml'),",
-    },
-  )
+  cpSync(join(PROJECT, 'e2e/extension/scenario.txt'), join(root, 'src/features/lessons/scenarios/rack.yaml'))
   add(root, 'view', 'src/session/projections/writes.ts', 'src/session/projections/index.ts', {
     "import { trafficView } from './traffic.ts'": "\nimport { writesView } from './writes.ts'",
     'traffic: trafficView,': '\n  writes: writesView,',

@@ -2,10 +2,9 @@
 // page shows that frame at once, while the simulation loads and boots the same cluster. `?free-frame` is the same without the
 // lesson, for the start page.
 
-import { readFile } from 'node:fs/promises'
 import type { Plugin } from 'vite'
-import { namesIn } from './lesson-summaries.ts'
-import { camera, scenarioReader } from './page-sources.ts'
+import { camera } from './page-sources.ts'
+import { readScenario, readScenarios } from './read-scenarios.ts'
 
 /** JSON has no typed arrays, and the view state of a large cluster consists of them. */
 const asText = (frame: unknown): string =>
@@ -25,11 +24,9 @@ export const firstFrames = (): Plugin => ({
     },
     async handler(id) {
       const file = id.replace(/\?.*$/, '')
-      const source = await readFile(file, 'utf8')
       if (id.endsWith('?first-frames')) {
-        const names = namesIn(source)
-        const entries = names.map(
-          (name) => `${JSON.stringify(name)}: () => import('./${name}.yaml?first-frame')`,
+        const entries = (await readScenarios()).map(
+          ({ scenario: { name } }) => `${JSON.stringify(name)}: () => import('./${name}.yaml?first-frame')`,
         )
         return {
           code: `export default { ${entries.join(', ')} }\n`,
@@ -38,9 +35,9 @@ export const firstFrames = (): Plugin => ({
         }
       }
       this.addWatchFile(file)
-      const { parseScenario } = await scenarioReader()
+      const { scenario } = await readScenario(file)
       const { firstFrame } = await camera()
-      const text = JSON.stringify(asText(firstFrame(parseScenario(source), id.endsWith('?free-frame'))))
+      const text = JSON.stringify(asText(firstFrame(scenario, id.endsWith('?free-frame'))))
       return { code: `export default JSON.parse(${text}, ${REVIVER})\n`, map: null, moduleType: 'js' }
     },
   },

@@ -1,16 +1,16 @@
 // A Vite plugin. `import lessons from '…/scenarios/index.ts?summaries'` returns the data for lists of lessons, in their
 // order: a few kilobytes instead of all scenarios.
 
-import { readFile } from 'node:fs/promises'
 import type { Plugin } from 'vite'
 import type { LessonSummary } from '../../src/features/lessons/ui/course/lesson-summary.ts'
-import type { Scenario } from '../../src/session/scenarios/scenario.ts'
-import { lessonSteps, readingTime, scenarioReader } from './page-sources.ts'
+import { lessonSteps, readingTime } from './page-sources.ts'
+import type { BuiltInScenario } from './read-scenarios.ts'
+import { readScenarios, scenarioFiles } from './read-scenarios.ts'
 
 /** The average length of a step's motion, before its text appears. */
 const MOTION_MILLIS = 5_000
 
-async function summaryOf(scenario: Scenario): Promise<LessonSummary> {
+async function summaryOf({ scenario, part }: BuiltInScenario): Promise<LessonSummary> {
   const { lessonStepsOf, lessonStepText } = await lessonSteps()
   const { readingMillis } = await readingTime()
   const { name, title } = scenario
@@ -30,6 +30,7 @@ async function summaryOf(scenario: Scenario): Promise<LessonSummary> {
   }
   return {
     name,
+    part,
     title,
     steps: steps.map((step) => lessonStepText(scenario, step).id),
     ends: steps.map((step) => step.milestones.at(-1)?.id ?? lessonStepText(scenario, step).id),
@@ -37,26 +38,13 @@ async function summaryOf(scenario: Scenario): Promise<LessonSummary> {
   }
 }
 
-/** The scenario names in the index, in its order. Each entry has the form `'name': …`. */
-export const namesIn = (source: string): readonly string[] =>
-  [...source.matchAll(/^ {2}'?([a-z][a-z0-9-]*)'?: (?:async )?\(\) =>/gm)].map(([, name = '']) => name)
-
 export const lessonSummaries = (): Plugin => ({
   name: 'vitrine:lesson-summaries',
   load: {
     filter: { id: /\/src\/features\/lessons\/scenarios\/index\.ts\?summaries$/ },
-    async handler(id) {
-      const index = id.replace(/\?.*$/, '')
-      const names = namesIn(await readFile(index, 'utf8'))
-      if (names.length === 0) this.error(`${index} lists no scenario.`)
-      const { parseScenario } = await scenarioReader()
-      const summaries = await Promise.all(
-        names.map(async (name) => {
-          const file = index.replace(/index\.ts$/, `${name}.yaml`)
-          this.addWatchFile(file)
-          return summaryOf(parseScenario(await readFile(file, 'utf8')))
-        }),
-      )
+    async handler() {
+      for (const file of scenarioFiles()) this.addWatchFile(file)
+      const summaries = await Promise.all((await readScenarios()).map(summaryOf))
       return { code: `export default ${JSON.stringify(summaries)}\n`, map: null, moduleType: 'js' }
     },
   },

@@ -6,7 +6,7 @@ import { runnerImport } from 'vite'
 import type * as steps from '../../src/features/lessons/model/lesson-steps.ts'
 import type { readingMillis } from '../../src/features/lessons/ui/lesson/reading-time.ts'
 import type { firstFrame } from '../../src/hosts/session-host/first-frame.ts'
-import type { parseScenario } from '../../src/session/scenarios/scenario-file.ts'
+import type * as scenarioFile from '../../src/session/scenarios/scenario-file.ts'
 import type * as commands from '../../src/tools/kubectl/commands/index.ts'
 
 // cache: each import would run the modules again.
@@ -18,7 +18,7 @@ function load<Module>(path: string): Promise<Module> {
   return known as Promise<Module>
 }
 
-export const scenarioReader = (): Promise<{ readonly parseScenario: typeof parseScenario }> =>
+export const scenarioReader = (): Promise<typeof scenarioFile> =>
   load('../../src/session/scenarios/scenario-file.ts')
 
 /** Vite loads this module, because the user's programs import files as text (`?raw`), which Node.js can't do. */

@@ -8,27 +8,27 @@ import { scenarioModules } from './scenario-modules.ts'
 const directory = mkdtempSync(join(tmpdir(), 'scenario-modules-'))
 afterAll(() => rmSync(directory, { recursive: true }))
 
-const scenario = (controlPlanes: number): string => `
-name: tiny
+const lesson = (name: string, more = 'course: { part: basics, order: 10 }'): string => `
+name: ${name}
 title: { en: Tiny, zh-CN: 小 }
-about: { en: Tiny, zh-CN: 小 }
-topology: { controlPlanes: ${controlPlanes} }
-chapters:
-  - id: look
-    title: { en: Look, zh-CN: 看 }
-    intro: { en: Look, zh-CN: 看 }
+about: Tiny
+chapters: [{ id: look, title: Look, intro: Look }]
+${more}
 `
 
-/** The output of a program that imports only this file. */
-async function bundle(name: string, text: string): Promise<string> {
-  const folder = join(directory, name, 'src', 'features', 'lessons', 'scenarios')
+/** Builds a program that imports only the index of these scenarios and the flagship. Returns the folder of its output. */
+async function bundle(scenarios: Readonly<Record<string, string>>): Promise<string> {
+  const root = mkdtempSync(join(directory, 'project-'))
+  const folder = join(root, 'src', 'features', 'lessons', 'scenarios')
   mkdirSync(folder, { recursive: true })
-  writeFileSync(join(folder, `${name}.yaml`), text)
+  for (const [name, text] of Object.entries({ 'pod-creation': lesson('pod-creation'), ...scenarios }))
+    writeFileSync(join(folder, `${name}.yaml`), text)
+  writeFileSync(join(folder, 'index.ts'), '')
   const entry = join(folder, 'entry.js')
-  writeFileSync(entry, `import scenario from './${name}.yaml'\nexport { scenario }\n`)
-  const outDir = join(directory, name, 'dist')
+  writeFileSync(entry, `export { default } from './index.ts?sources'\n`)
+  const outDir = join(root, 'dist')
   await build({
-    root: join(directory, name),
+    root,
     configFile: false,
     logLevel: 'silent',
     plugins: [scenarioModules()],
@@ -36,12 +36,15 @@ async function bundle(name: string, text: string): Promise<string> {
     css: { postcss: {} },
     build: { lib: { entry, formats: ['es'], fileName: () => 'out.js' }, outDir },
   })
-  return join(outDir, 'out.js')
+  return outDir
 }
 
+const sourcesOf = async (scenarios: Readonly<Record<string, string>>) =>
+  (await import(/* @vite-ignore */ join(await bundle(scenarios), 'out.js'))).default
+
 test('a scenario becomes data with its defaults filled in', async () => {
-  const { scenario: built } = await import(/* @vite-ignore */ await bundle('right', scenario(1)))
-  expect(built).toMatchObject({
+  const { tiny } = await sourcesOf({ tiny: lesson('tiny') })
+  expect((await tiny()).default).toMatchObject({
     name: 'tiny',
     title: { 'zh-CN': '小' },
     topology: { controlPlanes: 1, etcd: 3, nodes: 3 },
@@ -49,12 +52,22 @@ test('a scenario becomes data with its defaults filled in', async () => {
   })
 })
 
+test('the index has the lessons by part and order, and then the other scenarios', async () => {
+  const sources = await sourcesOf({
+    a: '{ name: a, title: Lab, about: Lab }',
+    b: lesson('b', 'course: { part: networking, order: 1 }'),
+    c: lesson('c', 'course: { part: basics, order: 100 }'),
+    d: lesson('d', 'course: { part: basics, order: 9 }'),
+  })
+  expect(Object.keys(sources)).toEqual(['d', 'pod-creation', 'c', 'b', 'a'])
+})
+
 test.each([
-  ['schema', scenario(9), 'schema.yaml: topology.controlPlanes: '],
-  ['syntax', 'name: [', 'syntax.yaml: '],
-])(
-  'a file that is wrong (%s) fails the build with what is wrong and where',
-  async (name, text, complaint) => {
-    await expect(bundle(name, text)).rejects.toThrow(complaint)
-  },
-)
+  [lesson('wrong', 'topology: { controlPlanes: 9 }'), 'wrong.yaml: topology.controlPlanes: '],
+  ['name: [', 'wrong.yaml: '],
+  [lesson('wrong', ''), 'wrong.yaml: course: '],
+  [lesson('wrong', 'course: { part: basic, order: 1 }'), 'the parts are basics, '],
+  [lesson('copied'), 'wrong.yaml: name: '],
+])('a wrong file fails the build with what is wrong and where (%#)', async (wrong, complaint) => {
+  await expect(bundle({ wrong })).rejects.toThrow(complaint)
+})

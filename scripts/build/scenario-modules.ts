@@ -1,25 +1,34 @@
-// A Vite plugin. `import scenario from './x.yaml'` returns the parsed scenario. If the file doesn't fit the schema, the build
-// fails with the schema's error. So the page needs neither a YAML parser nor the schema for its own scenarios.
+// A Vite plugin. `import sources from '…/scenarios/index.ts?sources'` returns a loader for each scenario of that folder. A file
+// that doesn't fit the schema fails the build with the schema's error. So the page needs neither a YAML parser nor the schema for
+// its own scenarios.
 
-import { basename } from 'node:path'
+import { dirname } from 'node:path'
 import type { Plugin } from 'vite'
-import { scenarioReader } from './page-sources.ts'
+import { readScenario, readScenarios, scenarioFiles } from './read-scenarios.ts'
 
 /** The value as text for `JSON.parse`, which is faster than an object literal. */
 export const moduleOf = (value: unknown): string =>
   `export default JSON.parse(${JSON.stringify(JSON.stringify(value))})\n`
 
+/** The first screen shows this scenario, so it comes with the index. All others are loaded lazily. */
+const FLAGSHIP = 'pod-creation'
+
+async function sourcesIn(folder: string): Promise<string> {
+  const entries = (await readScenarios(folder)).map(({ scenario: { name } }) =>
+    name === FLAGSHIP ? `'${name}': async () => flagship` : `'${name}': () => import('./${name}.yaml')`,
+  )
+  return `import * as flagship from './${FLAGSHIP}.yaml'\nexport default { ${entries.join(', ')} }\n`
+}
+
 export const scenarioModules = (): Plugin => ({
   name: 'vitrine:scenario-modules',
-  transform: {
-    filter: { id: /\/src\/features\/lessons\/scenarios\/[^/]+\.yaml$/ },
-    async handler(source, id) {
-      const { parseScenario } = await scenarioReader()
-      try {
-        return { code: moduleOf(parseScenario(source)), map: null, moduleType: 'js' }
-      } catch (error) {
-        return this.error(`${basename(id)}: ${error instanceof Error ? error.message : String(error)}`)
-      }
+  load: {
+    filter: { id: /\/src\/features\/lessons\/scenarios\/(index\.ts\?sources|[^/]+\.yaml)$/ },
+    async handler(id) {
+      const isIndex = id.endsWith('?sources')
+      for (const file of isIndex ? scenarioFiles(dirname(id)) : [id]) this.addWatchFile(file)
+      const code = isIndex ? await sourcesIn(dirname(id)) : moduleOf((await readScenario(id)).scenario)
+      return { code, map: null, moduleType: 'js' }
     },
   },
 })

@@ -1,11 +1,10 @@
 // A scenario file may leave out a language, but a built-in one may not.
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
+import { basename } from 'node:path'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { parseScenario } from '../../src/session/scenarios/scenario-file.ts'
-import { root } from '../run/install.mjs'
-
-const FOLDER = `${root}src/features/lessons/scenarios/`
+import { scenarioFiles } from '../build/read-scenarios.ts'
 
 const fieldOf = (value: unknown, key: string): unknown => Object(value)[key]
 
@@ -21,9 +20,9 @@ function untranslated(parsed: unknown, written: unknown, path: readonly string[]
 
 const missingIn = (source: string): readonly string[] => untranslated(parseScenario(source), parse(source))
 
-test.each(readdirSync(FOLDER).filter((file) => file.endsWith('.yaml')))(
+test.each(scenarioFiles().map((path) => [basename(path), path]))(
   '%s has every text in both languages',
-  (file) => expect(missingIn(readFileSync(FOLDER + file, 'utf8'))).toEqual([]),
+  (_name, path) => expect(missingIn(readFileSync(path, 'utf8'))).toEqual([]),
 )
 
 test('a missing language is found with its place', () => {

@@ -17,6 +17,7 @@ const configuration = [
   'scripts/build/command-line.config.ts',
   'scripts/build/page-sources.ts',
   'scripts/build/planted-bug.ts',
+  'scripts/build/read-scenarios.ts',
   'scripts/build/scenario-modules.ts',
 ]
 const kept = join(root, '.cache', 'cli')

@@ -171,11 +171,11 @@ ${exerciseLinks(context, [topic])}`,
   }
 }
 
-function listPage({ language, index, texts }: Context): Page {
+function listPage({ language, index, texts }: Context, course: Course): Page {
   const { parts } = language === 'en' ? english : chinese
   const about = texts.pages.about(index.lessons.length, index.topics.length)
-  const entry = ({ name, title }: LessonEntry): Markup =>
-    html`<li><a href="${lessonPath(name)}">${title}</a>${topicLinks(topicsOf(index, name), '')}</li>\n`
+  const entry = ({ name, scenario }: LessonSource): Markup =>
+    html`<li><a href="${lessonPath(name)}">${scenario.title[language]}</a>${topicLinks(topicsOf(index, name), '')}</li>\n`
   return {
     language,
     path: 'index.html',
@@ -185,7 +185,7 @@ function listPage({ language, index, texts }: Context): Page {
     main: html`<h1>${texts.pages.title}</h1>
 <p class="lead">${about}</p>
 <p><a class="play" href="${rootFrom('index.html')}?lang=${language}">${texts.pages.open}</a></p>
-${partsOf(index.lessons).map(
+${partsOf(course.lessons).map(
   ({ name, first, lessons }) =>
     html`<h2>${parts[name]}</h2>\n<ol start="${first}">${lessons.map(entry)}</ol>\n`,
 )}`,
@@ -195,7 +195,7 @@ ${partsOf(index.lessons).map(
 export function pagesOf(course: Course, language: Language): readonly Page[] {
   const context = { language, index: indexOf(course, language), texts: topicTexts[language] }
   return [
-    listPage(context),
+    listPage(context, course),
     ...course.lessons.flatMap((lesson, at) => [
       lessonPage(context, lesson, at),
       ...topicsOf(context.index, lesson.name).map((topic) => topicPage(context, topic, lesson)),

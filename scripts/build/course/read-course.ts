@@ -2,17 +2,19 @@
 
 import { existsSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
+import type { PartName } from '../../../src/features/lessons/ui/course/parts.ts'
 import type { Index } from '../../../src/features/practice/model/format/index-schema.ts'
 import type { LocalizedText } from '../../../src/kernel/localized-text.ts'
 import type { LessonStepText } from '../../../src/session/protocol/lesson-view.ts'
 import type { Scenario } from '../../../src/session/scenarios/scenario.ts'
-import { namesIn } from '../lesson-summaries.ts'
-import { lessonSteps, scenarioReader } from '../page-sources.ts'
+import { lessonSteps } from '../page-sources.ts'
+import { readScenarios, scenarioFiles } from '../read-scenarios.ts'
 import type { TopicSource } from './read-topics.ts'
 import { readTopics, topicFiles } from './read-topics.ts'
 
 export interface LessonSource {
   readonly name: string
+  readonly part: PartName
   readonly scenario: Scenario
   readonly steps: readonly LessonStepText[]
 }
@@ -36,30 +38,18 @@ export interface Course {
   readonly exercises: readonly ExerciseSource[]
 }
 
-const inProject = (path: string): string => fileURLToPath(new URL(`../../../${path}`, import.meta.url))
-const SCENARIOS = inProject('src/features/lessons/scenarios/')
-const PRACTICE = inProject('public/practice/')
+const PRACTICE = fileURLToPath(new URL('../../../public/practice/', import.meta.url))
 
 const read = (file: string): string => readFileSync(file, 'utf8')
-const scenarioFiles = (): readonly string[] =>
-  namesIn(read(`${SCENARIOS}index.ts`)).map((name) => `${SCENARIOS}${name}.yaml`)
 
 /** The files whose changes the development server watches. */
 export const courseFiles = (): readonly string[] => [...topicFiles, ...scenarioFiles()]
 
-// cache: a build reads the course five times, and parsing the scenarios takes a second.
-const parsed = new Map<string, Scenario>()
-
 async function readLessons(): Promise<readonly LessonSource[]> {
-  const { parseScenario } = await scenarioReader()
   const { lessonStepsOf, lessonStepText } = await lessonSteps()
-  return scenarioFiles().flatMap((file) => {
-    const source = read(file)
-    const scenario = parsed.get(source) ?? parseScenario(source)
-    parsed.set(source, scenario)
+  return (await readScenarios()).flatMap(({ scenario, part }) => {
     const steps = lessonStepsOf(scenario).map((step) => lessonStepText(scenario, step))
-    // The lab has only an opening.
-    return steps.length > 1 ? [{ name: scenario.name, scenario, steps }] : []
+    return part === null ? [] : [{ name: scenario.name, part, scenario, steps }]
   })
 }
 

@@ -1,7 +1,7 @@
 // The scenarios that come with Vitrine, by name. A host loads them before it asks for them. They were checked when the
 // program was built (scripts/build/scenario-modules.ts).
 
-import { scenarioSources } from '../../features/lessons/scenarios/index.ts'
+import scenarioSources from '../../features/lessons/scenarios/index.ts?sources'
 import { CommandError } from '../../session/input/command-error.ts'
 import type { ScenarioSummary } from '../../session/protocol/scenario.ts'
 import type { Operation, Scenario } from '../../session/scenarios/scenario.ts'

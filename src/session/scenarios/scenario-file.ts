@@ -13,16 +13,21 @@ import { imageOverrides } from './images-schema.ts'
 import { withCurrentKeys } from './old-keys.ts'
 import { OPENING } from './opening.ts'
 import { ScenarioError } from './scenario-error.ts'
-import type { Scenario } from './scenario-schema.ts'
+import type { Scenario, ScenarioFile } from './scenario-schema.ts'
 import { scenarioFile } from './scenario-schema.ts'
 
 /** Throws `ScenarioError` with the path of the first problem. */
-export function parseScenario(source: string): Scenario {
-  const scenario = readAs(scenarioFile, withCurrentKeys(readValue(source)), 'scenario')
-  checkPatterns(scenario)
-  checkReferences(scenario)
-  return scenario
+export function parseScenarioFile(source: string): ScenarioFile {
+  const file = readAs(scenarioFile, withCurrentKeys(readValue(source)), 'scenario')
+  checkPatterns(file)
+  checkReferences(file)
+  return file
 }
+
+export const scenarioOf = ({ course: _course, ...scenario }: ScenarioFile): Scenario => scenario
+
+/** Throws like `parseScenarioFile`. */
+export const parseScenario = (source: string): Scenario => scenarioOf(parseScenarioFile(source))
 
 /** Reads `images.yaml`. Throws a `ScenarioError` for a wrong one. */
 export const parseImages = (source: string) => readAs(imageOverrides, readValue(source), 'images')

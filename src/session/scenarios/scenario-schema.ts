@@ -279,9 +279,17 @@ const advice = z.strictObject({
   ),
 })
 
+const course = z.strictObject({
+  part: identifier.check(z.describe('The part of the course, such as `networking`.')),
+  order: z.int().check(z.describe('The lessons of a part are sorted by this number.')),
+})
+
 export const scenarioFile = z
   .strictObject({
     name: identifier,
+    course: z
+      .optional(course)
+      .check(z.describe("Only for a built-in lesson: its place in Vitrine's course.")),
     title: text,
     about: text,
     moment: z
@@ -363,7 +371,9 @@ export const scenarioFile = z
   })
   .check(z.describe('A Vitrine scenario.'))
 
-export type Scenario = z.infer<typeof scenarioFile>
+export type ScenarioFile = z.infer<typeof scenarioFile>
+/** What a session plays. The other fields are for the build. */
+export type Scenario = Omit<ScenarioFile, 'course'>
 
 export const scenarioSchema = (): unknown =>
   z.toJSONSchema(scenarioFile, { io: 'input', override: ({ jsonSchema }) => allowOldKeys(jsonSchema) })

@@ -1,9 +1,12 @@
 // The data of a lesson for lists. The build makes it from the scenario, so the list needs no scenario file.
 
 import type { Language, LocalizedText } from '../../../../kernel/localized-text.ts'
+import type { PartName } from './parts.ts'
 
 export interface LessonSummary {
   readonly name: string
+  /** Null for the lab. */
+  readonly part: PartName | null
   /** The question that the lesson answers. */
   readonly title: LocalizedText
   /** The ids of the steps, in order. With fewer than two the scenario has no lesson, and is for free play. */

@@ -3,9 +3,11 @@ import terms from '../../../../ui/topics/course-index.ts?terms'
 import { lessons } from './lessons.ts'
 import { partsOf } from './parts.ts'
 
-test('the course has thirty lessons in five parts of six, and each lesson has its terms', () => {
-  expect(partsOf(lessons).map((part) => [part.first, part.lessons.length])).toEqual(
-    [1, 7, 13, 19, 25].map((first) => [first, 6]),
+test('the parts number all lessons in their order, and each lesson has its terms', () => {
+  const parts = partsOf(lessons)
+  expect(parts.filter((part) => part.lessons.length === 0)).toEqual([])
+  expect(parts.flatMap((part) => part.lessons.map(({ name }, at) => [part.first + at, name]))).toEqual(
+    lessons.map(({ name }, at) => [at + 1, name]),
   )
   expect(lessons.filter(({ name }) => (terms[name] ?? []).length === 0)).toEqual([])
 })

@@ -6,6 +6,7 @@ import { invitationOf } from './next-lesson.ts'
 const text = { en: '', 'zh-CN': '' }
 const lesson = (name: string): LessonSummary => ({
   name,
+  part: 'basics',
   title: text,
   steps: ['opening', 'middle', 'last'],
   ends: ['opening', 'middle', 'last'],

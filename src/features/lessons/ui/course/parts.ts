@@ -1,30 +1,22 @@
-// The five parts of the course. Each is a run of the lessons in `scenarios/index.ts`.
+// The parts of the course. Each lesson's file names its part.
 
-/** The lesson that each part begins with. */
-const FIRST_LESSONS = [
-  ['basics', 'why-kubernetes'],
-  ['applications', 'rolling-update'],
-  ['networking', 'service-requests'],
-  ['inside', 'everybody-knows'],
-  ['failures', 'broken'],
-] as const
+export const PART_NAMES = ['basics', 'applications', 'networking', 'inside', 'failures'] as const
 
-export const PART_NAMES = FIRST_LESSONS.map(([part]) => part)
+export type PartName = (typeof PART_NAMES)[number]
 
 export interface Part<Lesson> {
-  readonly name: (typeof PART_NAMES)[number]
+  readonly name: PartName
   /** The number of its first lesson in the whole course. */
   readonly first: number
   readonly lessons: readonly Lesson[]
 }
 
-export function partsOf<Lesson extends { readonly name: string }>(
+/** @param all in the order of the course */
+export const partsOf = <Lesson extends { readonly part: PartName | null }>(
   all: readonly Lesson[],
-): readonly Part<Lesson>[] {
-  const starts = FIRST_LESSONS.map(([, lesson]) => all.findIndex(({ name }) => name === lesson))
-  return PART_NAMES.map((name, at) => ({
+): readonly Part<Lesson>[] =>
+  PART_NAMES.map((name) => ({
     name,
-    first: (starts[at] ?? 0) + 1,
-    lessons: all.slice(starts[at], starts[at + 1]),
+    first: all.findIndex(({ part }) => part === name) + 1,
+    lessons: all.filter(({ part }) => part === name),
   }))
-}
