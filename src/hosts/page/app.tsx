@@ -1,10 +1,6 @@
 // The page: the header, the stage with the last command below it, and a column beside it. The lab has the time bar and the dock there.
 
-import '../../ui/design/tokens.css'
-import '../../ui/design/base.css'
-import '../../ui/page-frame/page.css'
-import './present.css'
-import '../../ui/architecture/page-layout.css'
+import './page.css'
 import { lazy, Suspense, useEffect } from 'react'
 import { ChallengeCard, LessonEnd } from '../../features/lessons/ui/lesson/late-parts.ts'
 import { useAutoplayEnds } from '../../features/lessons/ui/lesson/use-reading-pause.ts'
@@ -12,6 +8,7 @@ import { useNotes } from '../../features/lessons/ui/notes/use-notes.ts'
 import { useIsStoryShown } from '../../features/practice/ui/incident/incident.ts'
 import { ArchitectureView } from '../../ui/architecture/architecture-view.tsx'
 import { useIsBand } from '../../ui/architecture/use-is-band.ts'
+import { Button } from '../../ui/design/controls/button.tsx'
 import { Guard } from '../../ui/design/guard.tsx'
 import { useTexts, useTranslated } from '../../ui/i18n/use-texts.ts'
 import { runKeyCommand } from '../../ui/keyboard/actions.ts'
@@ -30,7 +27,7 @@ import { useIsLab } from '../../ui/store/use-is-lab.ts'
 import { useView } from '../../ui/store/view.ts'
 import { PassedBanner } from '../../ui/timeline/passed-banner.tsx'
 import { Column, PastNotice } from './column.tsx'
-import { DialogPanel } from './dialog-panel.tsx'
+import { Dialog, DialogPanel } from './dialog-panel.tsx'
 import { Failure, HostFailed, PageFailed } from './failure.tsx'
 import { Header } from './header.tsx'
 import { LastCommand } from './last-command.tsx'
@@ -95,8 +92,8 @@ function LeavePresent() {
   const texts = useTexts()
   return (
     <div className="leave-present">
-      <button
-        type="button"
+      <Button
+        shape="square"
         aria-label={texts.app.endPresent}
         title={texts.app.endPresent}
         onClick={() => setPresent(false)}
@@ -104,9 +101,9 @@ function LeavePresent() {
         <svg viewBox="0 0 16 16" width="18" height="18" aria-hidden="true">
           <path d="M3 3 13 13M13 3 3 13" />
         </svg>
-      </button>
-      <button
-        type="button"
+      </Button>
+      <Button
+        shape="square"
         aria-label={texts.notes.open}
         aria-keyshortcuts={shortcut('notes')}
         title={`${texts.notes.open} (${shortcut('notes')})`}
@@ -115,9 +112,9 @@ function LeavePresent() {
         <svg viewBox="0 0 16 16" width="18" height="18" aria-hidden="true">
           <path d="M3 2h10v12H3ZM5.5 5.5h5M5.5 8h5M5.5 10.5h3" />
         </svg>
-      </button>
-      <button
-        type="button"
+      </Button>
+      <Button
+        shape="square"
         aria-label={texts.app.share}
         title={texts.app.share}
         onClick={() => openDialog('share')}
@@ -125,7 +122,7 @@ function LeavePresent() {
         <svg viewBox="0 0 16 16" width="18" height="18" aria-hidden="true">
           <path d="M8 10V2M5 4.5 8 1.8 11 4.5M4 7.5H3V14h10V7.5h-1" />
         </svg>
-      </button>
+      </Button>
     </div>
   )
 }
@@ -168,9 +165,13 @@ function Page() {
   useAutoplayEnds()
   useEffect(
     () =>
-      void Promise.all([loadTimeline(), loadDock(), LessonEnd.load(), ChallengeCard.load()]).catch(
-        () => undefined,
-      ),
+      void Promise.all([
+        loadTimeline(),
+        loadDock(),
+        LessonEnd.load(),
+        ChallengeCard.load(),
+        Dialog.load(),
+      ]).catch(() => undefined),
     [],
   )
   useEffect(() => {
@@ -190,6 +191,7 @@ function Page() {
         className="work"
         data-view={shown}
         data-band={isBand}
+        data-timeline={isLab || isAway}
         data-tools={isLab || isPractising || typing}
         data-practice={isPractising ? (hasMap ? 'map' : 'terminal') : undefined}
       >
@@ -202,7 +204,7 @@ function Page() {
             </Suspense>
           ) : null}
           <PassedBanner />
-          {hasColumn ? null : <PastNotice />}
+          {hasColumn ? null : <PastNotice className="stage-notice" />}
           {present ? <LeavePresent /> : null}
           {embed || isStoryShown || hasDock ? null : isPractising ? <TerminalStrip /> : <LastCommand />}
         </div>

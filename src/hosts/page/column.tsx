@@ -6,6 +6,7 @@ import { ChallengeCard } from '../../features/lessons/ui/lesson/late-parts.ts'
 import { LessonColumn } from '../../features/lessons/ui/lesson/lesson-column.tsx'
 import { ClickerButton, CreationPanel } from '../../ui/architecture/creation-panel.tsx'
 import { useIsBand } from '../../ui/architecture/use-is-band.ts'
+import { BackButton } from '../../ui/column/reading-column.tsx'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { panels } from '../../ui/panels/index.ts'
 import { PanelBody } from '../../ui/panels/shared/panel-body.tsx'
@@ -37,10 +38,10 @@ const ActionRow = lazy(() =>
 )
 
 /** An embedded page without a lesson shows only this notice. */
-export const PastNotice = () =>
+export const PastNotice = ({ className }: { readonly className?: string }) =>
   useView(isInPast) ? (
     <Suspense fallback={null}>
-      <PastBar />
+      <PastBar className={className} />
     </Suspense>
   ) : null
 
@@ -71,9 +72,9 @@ function Content() {
     return (
       <>
         {challenge == null ? null : <ChallengeCard challenge={challenge} />}
-        <button type="button" className="column-back quiet" onClick={() => select(null)}>
+        <BackButton onClick={() => select(null)}>
           <span aria-hidden="true">‹</span> {lesson === null ? app.backFromLook : app.backToLesson}
-        </button>
+        </BackButton>
         <Suspense fallback={null}>
           <ActionRow />
         </Suspense>
@@ -110,9 +111,9 @@ function Content() {
 function BackToLesson() {
   const { app } = useTexts()
   return useView(({ lesson }) => lesson?.away === true) ? (
-    <button type="button" className="column-back quiet" onClick={comeBack}>
+    <BackButton onClick={comeBack}>
       <span aria-hidden="true">‹</span> {app.backToLesson}
-    </button>
+    </BackButton>
   ) : null
 }
 

@@ -2,6 +2,7 @@
 
 import './dock.css'
 import type { KeyboardEvent } from 'react'
+import { Button } from '../../ui/design/controls/button.tsx'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { panels } from '../../ui/panels/index.ts'
 import type { Panel } from '../../ui/panels/shared/panel.ts'
@@ -23,7 +24,7 @@ export function Dock({ hasTools }: { readonly hasTools: boolean }) {
   const open =
     hasTools && (isOpened || isPane) ? (TOOLS.find(({ id }) => id === wanted) ?? TOOLS[0]) : undefined
   return (
-    <div className="dock" data-tool={open !== undefined}>
+    <div className="dock" data-theme="dark" data-docked data-tool={open !== undefined}>
       <Resizer place={open === undefined ? 'dock' : 'dockWithTool'} />
       <div className="dock-bar">
         <b aria-hidden="true">
@@ -70,9 +71,9 @@ function ToolTabs({ open }: { readonly open: Panel | undefined }) {
     <div className="dock-tabs">
       <div role="tablist" aria-label={texts.app.drawer} onKeyDown={onKeyDown}>
         {TOOLS.map((tab) => (
-          <button
+          <Button
+            variant="plain"
             key={tab.id}
-            type="button"
             role="tab"
             id={`tab-${tab.id}`}
             data-tab={tab.id}
@@ -82,12 +83,13 @@ function ToolTabs({ open }: { readonly open: Panel | undefined }) {
             onClick={() => openDrawerTab(tab.id, { focus: tab.isTypedIn === true })}
           >
             {tab.title(texts)}
-          </button>
+          </Button>
         ))}
       </div>
       {open === undefined ? null : (
-        <button
-          type="button"
+        <Button
+          variant="quiet"
+          shape="square"
           className="dock-close"
           aria-label={texts.app.closeTool}
           title={texts.app.closeTool}
@@ -96,7 +98,7 @@ function ToolTabs({ open }: { readonly open: Panel | undefined }) {
           <svg viewBox="0 0 16 16" width="12" height="12" aria-hidden="true">
             <path d="M3 3 13 13M13 3 3 13" />
           </svg>
-        </button>
+        </Button>
       )}
     </div>
   )

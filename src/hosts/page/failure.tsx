@@ -1,8 +1,10 @@
 // Shows an error of the program itself: a broken invariant of the simulator, a worker that could not start, or a part
 // of the page that could not be drawn.
 
+import './failure.css'
 import type { ReactNode } from 'react'
 import { useState } from 'react'
+import { Button } from '../../ui/design/controls/button.tsx'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { useView } from '../../ui/store/view.ts'
 
@@ -32,9 +34,9 @@ export function Failure() {
       <p>{app.failureAbout}</p>
       <p>
         <a href={failure.link}>{app.failureLink}</a>
-        <button type="button" onClick={copy}>
+        <Button size="small" onClick={copy}>
           {copied ? app.copied : app.copy}
-        </button>
+        </Button>
       </p>
     </section>
   )
@@ -66,9 +68,7 @@ function Instead({ title, children }: { readonly title: string; readonly childre
     <main className="host-failed" role="alert">
       <h1>{title}</h1>
       {children}
-      <button type="button" onClick={() => window.location.reload()}>
-        {app.retry}
-      </button>
+      <Button onClick={() => window.location.reload()}>{app.retry}</Button>
     </main>
   )
 }

@@ -1,8 +1,12 @@
 // The header: the title of the scenario, and controls for the view. Rarely used controls are in the lab or behind "?".
 
+import './header.css'
 import { lazy, Suspense } from 'react'
+import { Button } from '../../ui/design/controls/button.tsx'
+import { Segment, Segments } from '../../ui/design/controls/switch.tsx'
 import { useTexts, useTranslated } from '../../ui/i18n/use-texts.ts'
 import { shortcut } from '../../ui/keyboard/keys.ts'
+import { HeaderPath, PageHeader } from '../../ui/page-frame/page-header.tsx'
 import { LanguageSwitch, ThemeSwitch } from '../../ui/page-frame/switches.tsx'
 import { usePractice } from '../../ui/store/exercise.ts'
 import { openDialog, setLab, setPresent, useMode, VIEWS } from '../../ui/store/mode.ts'
@@ -27,7 +31,7 @@ export function Header() {
   const address = useLessonAddress()
   if (usePractice() !== null)
     return (
-      <Suspense fallback={<header className="header" />}>
+      <Suspense fallback={<PageHeader />}>
         <PracticeHeader>
           <LanguageSwitch />
           <ThemeSwitch />
@@ -36,8 +40,8 @@ export function Header() {
       </Suspense>
     )
   return (
-    <header className="header">
-      <div className="header-where">
+    <PageHeader>
+      <HeaderPath>
         <a href={address(null)} title={texts.allLessons}>
           {texts.name}
         </a>
@@ -47,7 +51,7 @@ export function Header() {
             <h1>{translated(scenario.title)}</h1>
           </>
         )}
-      </div>
+      </HeaderPath>
       {scenario === null || scenario.chapters.length > 0 || present ? null : (
         <Suspense fallback={null}>
           <ClusterSize />
@@ -57,42 +61,42 @@ export function Header() {
       <LanguageSwitch />
       <ThemeSwitch />
       {scenario !== null && !present ? (
-        <button type="button" className="quiet" onClick={() => openDialog('share')}>
+        <Button variant="quiet" onClick={() => openDialog('share')}>
           {texts.share}
-        </button>
+        </Button>
       ) : null}
-      <button
-        type="button"
-        className="quiet presenting"
+      <Button
+        variant="quiet"
+        className="presenting"
         aria-pressed={present}
         aria-keyshortcuts={shortcut('present')}
         title={shortcut('present')}
         onClick={() => setPresent(!present)}
       >
         {present ? texts.endPresent : texts.present}
-      </button>
+      </Button>
       {teaches && !present ? (
-        <button type="button" className="framed" aria-pressed={isLab} onClick={() => setLab(!isLab)}>
+        <Button className="lab-button" aria-pressed={isLab} onClick={() => setLab(!isLab)}>
           {isLab ? texts.lessonOnly : texts.lab}
-        </button>
+        </Button>
       ) : null}
       <HelpButton />
-    </header>
+    </PageHeader>
   )
 }
 
 function HelpButton() {
   const texts = useTexts().app
   return (
-    <button
-      type="button"
-      className="quiet"
+    <Button
+      variant="quiet"
+      shape="square"
       aria-label={texts.help}
       title={texts.help}
       onClick={() => openDialog('help')}
     >
       ?
-    </button>
+    </Button>
   )
 }
 
@@ -107,11 +111,10 @@ function ViewSwitch() {
   const texts = useTexts().app
   const view = useShownView()
   return (
-    <fieldset className="view-switch">
+    <Segments className="view-switch">
       <legend className="visually-hidden">{texts.view}</legend>
       {VIEWS.map((each) => (
-        <button
-          type="button"
+        <Segment
           key={each}
           aria-pressed={each === view}
           aria-keyshortcuts={shortcut('switch-view')}
@@ -122,8 +125,8 @@ function ViewSwitch() {
             <path d={VIEW_ICONS[each]} />
           </svg>
           <span>{texts.views[each]}</span>
-        </button>
+        </Segment>
       ))}
-    </fieldset>
+    </Segments>
   )
 }

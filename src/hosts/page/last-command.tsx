@@ -1,6 +1,8 @@
 // Shows the last command and its output below the stage: on one line, or completely if the lesson explains the output.
 
+import './last-command.css'
 import { Legend } from '../../ui/architecture/legend.tsx'
+import { Button } from '../../ui/design/controls/button.tsx'
 import { inPlace } from '../../ui/design/in-place.ts'
 import { fitPrinted, isTable } from '../../ui/design/printed.ts'
 import { ScrollBox } from '../../ui/design/scroll-box.tsx'
@@ -34,7 +36,7 @@ export function LastCommand() {
     return lesson?.readsOutput === true && lesson.phase !== 'moving' && !lesson.away
   })
   const present = useMode((mode) => mode.present)
-  const legend = view === 'architecture' ? <Legend /> : null
+  const legend = view === 'architecture' ? <Legend className="last-command-legend" /> : null
   // The strip stands from the start, so that the figure doesn't move when the first command comes.
   if (command === undefined) return legend === null ? null : <div className="last-command">{legend}</div>
   const printed = command.printed
@@ -48,8 +50,8 @@ export function LastCommand() {
   return (
     <section className={`last-command${isWhole ? ' is-whole' : ''}`} aria-label={texts.typed}>
       <b>{texts.you}</b>
-      <button
-        type="button"
+      <Button
+        variant="plain"
         aria-keyshortcuts={shortcut('terminal')}
         title={`${texts.openTerminal} (${shortcut('terminal')})`}
         onClick={openTerminal}
@@ -62,7 +64,7 @@ export function LastCommand() {
           <code className="printed">{lines.join(' · ')}</code>
         ) : null}
         {isTabular && !isWhole ? <span className="printed">{texts.rows(lines.length - 1)}</span> : null}
-      </button>
+      </Button>
       {legend}
       {isWhole ? (
         <ScrollBox as="pre" data-wraps={!isTabular}>

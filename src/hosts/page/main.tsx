@@ -2,6 +2,8 @@
 
 import '@fontsource-variable/inter/index.css'
 import '@fontsource-variable/jetbrains-mono/index.css'
+import '../../ui/design/tokens.css'
+import '../../ui/design/base.css'
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
 import { connectWorker } from '../../ui/store/host-connection.ts'

@@ -98,7 +98,7 @@ function Diagram({ width, height }: { readonly width: number; readonly height: n
   } as CSSProperties
   return (
     <FigureContext value={figure}>
-      <div className="figure" style={style}>
+      <div className="figure" data-fault-marks="weakened" style={style}>
         <ReactFlow<BoxNode, WireEdge>
           {...READ_ONLY_FLOW}
           nodes={nodes}

@@ -1,6 +1,8 @@
 // The top of the column beside the Architecture view, outside a lesson: which Pod is followed, where it is, and its rail.
 
 import { isSystem } from '../cluster-state/system-pods.ts'
+import { Button } from '../design/controls/button.tsx'
+import { Field, Select } from '../design/controls/field.tsx'
 import { SaveFigure } from '../exports/save-figure.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
 import { request } from '../store/host.ts'
@@ -25,10 +27,11 @@ export function CreationPanel() {
   const isTask = useView(({ lesson }) => lesson?.challenge != null)
   if (isTask || (creation === null && pods.size === 0)) return null
   return (
-    <section className="creation-panel" aria-label={texts.followedPod}>
-      <label>
+    <section className="creation-panel" data-column-lead="pod" aria-label={texts.followedPod}>
+      <Field>
         {texts.follow}
-        <select
+        <Select
+          size="small"
           value={chosen ?? ''}
           onChange={({ target }) => useChosenPod.setState({ pod: target.value || null })}
         >
@@ -38,8 +41,8 @@ export function CreationPanel() {
               {pod.replace(/^default\//, '')}
             </option>
           ))}
-        </select>
-      </label>
+        </Select>
+      </Field>
       {creation === null ? null : <Rail />}
       <StepLine />
       {creation?.isOver === true && creation.stop === null ? <SaveFigure /> : null}
@@ -58,13 +61,14 @@ export function ClickerButton() {
     request('play', {})
   }
   return (
-    <button
-      type="button"
-      className="go-on-button"
+    <Button
+      variant="primary"
+      size="large"
+      className="clicker-button"
       aria-keyshortcuts="ArrowRight"
       onClick={isOver ? comeBack : goOn}
     >
       {isOver ? app.backToLesson : lesson.goOn}
-    </button>
+    </Button>
   )
 }

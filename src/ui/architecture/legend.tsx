@@ -1,11 +1,12 @@
 // The key to the two kinds of wires.
 
+import { classNames } from '../design/class-names.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 
-export function Legend() {
+export function Legend({ className }: { readonly className?: string }) {
   const texts = useTexts().architecture
   return (
-    <p className="figure-legend">
+    <p className={classNames('figure-legend', className)}>
       <span>
         <svg viewBox="0 0 36 10" aria-hidden="true" className="figure-wire is-request">
           <path className="figure-wire-line" d="M1 5H30" />

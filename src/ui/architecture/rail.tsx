@@ -5,6 +5,7 @@ import './rail.css'
 import type { Round, StepId } from '../../session/protocol/creation-steps.ts'
 import { isNumbered, ROUNDS, roundOf, VERBS, verbOf } from '../../session/protocol/creation-steps.ts'
 import type { CreationView } from '../../session/protocol/views.ts'
+import { Button } from '../design/controls/button.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
 import { request } from '../store/host.ts'
 import { select } from '../store/selection.ts'
@@ -64,8 +65,8 @@ export function Rail() {
   return (
     <nav className="step-rail" aria-label={texts.rail}>
       <div className="rail-head">
-        <button
-          type="button"
+        <Button
+          variant="plain"
           className="rail-zero"
           data-step-mark
           aria-current={isZero ? 'step' : undefined}
@@ -75,7 +76,7 @@ export function Rail() {
             0
           </i>{' '}
           <span>{texts.listThenWatch}</span>
-        </button>
+        </Button>
         {VERBS.map((verb) => (
           <span
             key={verb}
@@ -96,8 +97,8 @@ export function Rail() {
           <b>{nameOf(row)}</b>
           {ROUNDS[row].map((id) =>
             plan.includes(id) ? (
-              <button
-                type="button"
+              <Button
+                variant="plain"
                 key={id}
                 data-step-mark
                 aria-label={stepName(id, texts)}
@@ -112,7 +113,7 @@ export function Rail() {
                 >
                   {isNumbered(id) ? id : null}
                 </i>
-              </button>
+              </Button>
             ) : (
               <span key={id} />
             ),

@@ -5,6 +5,7 @@ import { useShallow } from 'zustand/react/shallow'
 import type { StepId } from '../../session/protocol/creation-steps.ts'
 import { isNumbered, roundOf } from '../../session/protocol/creation-steps.ts'
 import type { Blocker, CreationView } from '../../session/protocol/views.ts'
+import { Button } from '../design/controls/button.tsx'
 import { howLong } from '../design/format-time.ts'
 import { WholeWords } from '../design/whole-words.tsx'
 import { PowerIcon, setPower } from '../diagram/power-switch.tsx'
@@ -163,9 +164,9 @@ function Fix({ blocker }: { readonly blocker: Blocker }) {
       ? blocker.fault
       : Object.values(stage.faults).find(({ target }) => target === process?.id)?.id
   const button = (label: string, press: () => unknown) => (
-    <button type="button" className="step-fix" onClick={() => void press()}>
+    <Button variant="strong" onClick={() => void press()}>
       <PowerIcon /> {label}
-    </button>
+    </Button>
   )
   if (host !== undefined && stage.hosts[host]?.up === false)
     return button(texts.powerOn(host), () => setPower(host, true))

@@ -4,6 +4,8 @@
 import { create } from 'zustand'
 import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { LogLine } from '../../session/protocol/views.ts'
+import { Button } from '../design/controls/button.tsx'
+import { Segment, Segments } from '../design/controls/switch.tsx'
 import { Sentence } from '../design/sentence.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { call } from '../store/host.ts'
@@ -54,9 +56,10 @@ export function ComparisonBar() {
       <p role="status">
         <Sentence text={texts.comparing(translated(comparison.action))} />
       </p>
-      <button
-        type="button"
-        className="quiet"
+      <Button
+        variant="quiet"
+        shape="square"
+        className="comparison-end"
         aria-label={texts.endComparison}
         title={texts.endComparison}
         onClick={() => {
@@ -66,19 +69,18 @@ export function ComparisonBar() {
         }}
       >
         <Icon name="close" />
-      </button>
-      <div>
+      </Button>
+      <Segments>
         {(['withIt', 'withoutIt'] as const).map((side) => (
-          <button
+          <Segment
             key={side}
-            type="button"
             aria-pressed={branch === comparison[side]}
             onClick={() => switchTo(comparison[side])}
           >
             {texts[side]}
-          </button>
+          </Segment>
         ))}
-      </div>
+      </Segments>
     </section>
   )
 }

@@ -2,6 +2,7 @@
 
 import { Fragment } from 'react'
 import type { Fix, Problem } from '../../session/protocol/views.ts'
+import { Button } from '../design/controls/button.tsx'
 import { Sentence, withoutMarks } from '../design/sentence.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { useView } from '../store/view.ts'
@@ -29,9 +30,11 @@ function FixButton({ fix, label }: { readonly fix: Fix; readonly label: string }
   const translated = useTranslated()
   const title = translated(fix.title)
   return (
-    <button
-      type="button"
-      className="column-button"
+    <Button
+      variant="strong"
+      size="small"
+      shape="lines"
+      className="fix-button"
       data-action
       data-steady
       aria-label={withoutMarks(title.includes(label) ? title : `${label}: ${title}`)}
@@ -42,7 +45,7 @@ function FixButton({ fix, label }: { readonly fix: Fix; readonly label: string }
       <span>
         <Sentence text={label} />
       </span>
-    </button>
+    </Button>
   )
 }
 

@@ -5,6 +5,7 @@ import { AnimatePresence } from 'framer-motion'
 import * as m from 'framer-motion/m'
 import { useState } from 'react'
 import type { LogLine } from '../../session/protocol/views.ts'
+import { Button } from '../design/controls/button.tsx'
 import { useClock } from '../design/moment.ts'
 import { Sentence, withoutMarks } from '../design/sentence.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
@@ -40,8 +41,8 @@ export function Log({ lines, maxRows }: { readonly lines: readonly LogLine[]; re
       <header>
         <h2>{texts.panes.log}</h2>
         {isOpened || hasMore ? (
-          <button
-            type="button"
+          <Button
+            variant="link"
             className="column-link"
             aria-expanded={isOpened}
             onClick={() => {
@@ -50,7 +51,7 @@ export function Log({ lines, maxRows }: { readonly lines: readonly LogLine[]; re
             }}
           >
             {isOpened ? texts.fewer : actions > 0 ? texts.earlierActions(actions) : texts.earlierLines}
-          </button>
+          </Button>
         ) : null}
       </header>
       <div ref={keepPlace} className="log-scroll">
@@ -97,8 +98,8 @@ function Row({ row: { line, collapsed }, isExplained, isNewest, expand }: RowPro
         data-open={isOpen}
         data-explained={isExplained || (isOpen && action === null)}
       >
-        <button
-          type="button"
+        <Button
+          variant="plain"
           className="log-go"
           title={texts.goTo(time)}
           onClick={() => request('seek', { at: endOf(line), rest: true })}
@@ -108,13 +109,13 @@ function Row({ row: { line, collapsed }, isExplained, isNewest, expand }: RowPro
           <span>
             {action === null ? <ActorChip line={line} /> : null} <Sentence text={sentence} />
           </span>
-        </button>
+        </Button>
         <span className="log-rule">
           <span className="log-tools">
             {action === null ? null : <ReplayButton line={line} />}
             {action !== null && why === null ? null : (
-              <button
-                type="button"
+              <Button
+                variant="link"
                 className="column-link log-why"
                 data-steady
                 aria-label={texts.whyOf(withoutMarks(sentence))}
@@ -122,14 +123,19 @@ function Row({ row: { line, collapsed }, isExplained, isNewest, expand }: RowPro
                 onClick={() => (why === null ? showTriggers(line) : setAsked(!isOpen))}
               >
                 {texts.why}
-              </button>
+              </Button>
             )}
           </span>
         </span>
         {collapsed === 0 ? null : (
-          <button type="button" className="log-more" aria-label={texts.moreLines(collapsed)} onClick={expand}>
+          <Button
+            variant="plain"
+            className="log-more"
+            aria-label={texts.moreLines(collapsed)}
+            onClick={expand}
+          >
             +{collapsed}
-          </button>
+          </Button>
         )}
       </div>
       {isOpen ? <Reason line={line} /> : null}
@@ -152,9 +158,9 @@ function Reason({ line }: { readonly line: LogLine }) {
     <p ref={bringIntoSight} className="column-why">
       <Sentence text={translated(line.why)} />{' '}
       {line.action === null ? (
-        <button type="button" className="column-link" onClick={() => showTriggers(line)}>
+        <Button variant="link" className="column-link" onClick={() => showTriggers(line)}>
           {texts.triggers}
-        </button>
+        </Button>
       ) : null}
     </p>
   )
@@ -167,8 +173,8 @@ function ReplayButton({ line }: { readonly line: LogLine }) {
   const hasTask = useView(({ lesson, practice }) => lesson?.challenge != null || practice !== null)
   const canReplay = line.actor === 'you' && line.action?.isRefused === false && !isAttached && !hasTask
   return canReplay ? (
-    <button type="button" className="column-button" data-steady onClick={() => replayWithout(line)}>
+    <Button size="small" className="log-replay" data-steady onClick={() => replayWithout(line)}>
       {texts.replayWithout}
-    </button>
+    </Button>
   ) : null
 }

@@ -4,6 +4,7 @@
 import './next.css'
 import * as m from 'framer-motion/m'
 import type { Experiment, Fix, LogLine, LogView, Problem } from '../../session/protocol/views.ts'
+import { Button } from '../design/controls/button.tsx'
 import { clockAt } from '../design/format-time.ts'
 import { useClock } from '../design/moment.ts'
 import { Sentence } from '../design/sentence.tsx'
@@ -136,10 +137,11 @@ interface BlackButtonProps {
 function BlackButton({ text, does, icon }: BlackButtonProps) {
   const translated = useTranslated()
   return (
-    <button
+    <Button
+      variant="primary"
+      size="large"
       // Another offer is another button, so that a press meant for the old one does nothing.
       key={text.en}
-      type="button"
       className="next-go"
       data-action
       data-steady
@@ -150,6 +152,6 @@ function BlackButton({ text, does, icon }: BlackButtonProps) {
       <span>
         <Sentence text={translated(text)} />
       </span>
-    </button>
+    </Button>
   )
 }

@@ -7,6 +7,7 @@ import * as m from 'framer-motion/m'
 import { useState } from 'react'
 import type { Problem, ProcessView } from '../../session/protocol/views.ts'
 import { isSystem } from '../cluster-state/system-pods.ts'
+import { Button } from '../design/controls/button.tsx'
 import { withoutMarks } from '../design/sentence.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { openPacketView } from '../store/packet-choice.ts'
@@ -36,14 +37,14 @@ export function Now({ problems, isUntouched = false, hide }: NowProps) {
       <header>
         <h2>{texts.panes.now}</h2>
         {losesRequests ? (
-          <button type="button" className="column-link" onClick={() => openPacketView('lost')}>
+          <Button variant="link" className="column-link" onClick={() => openPacketView('lost')}>
             {texts.followLost}
-          </button>
+          </Button>
         ) : null}
         {hide === undefined ? null : (
-          <button type="button" className="column-link" onClick={hide}>
+          <Button variant="link" className="column-link" onClick={hide}>
             {texts.hideNow}
-          </button>
+          </Button>
         )}
       </header>
       {/* A screen reader announces the roots only, because the numbers in a symptom keep changing. */}
@@ -62,9 +63,9 @@ export function AskNow({ show }: { readonly show: () => void }) {
   const texts = useTexts().column
   return (
     <div className="column-part now-ask">
-      <button type="button" className="column-button" onClick={show}>
+      <Button size="small" shape="lines" onClick={show}>
         {texts.askNow}
-      </button>
+      </Button>
     </div>
   )
 }

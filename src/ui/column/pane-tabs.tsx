@@ -1,6 +1,7 @@
 // On a phone, Now, Log, the terminal and the tools share one place below these tabs. Wider windows hide the tabs.
 
 import { useEffect } from 'react'
+import { Button } from '../design/controls/button.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
 import { PANES, showPane, usePane } from '../store/pane.ts'
 
@@ -17,10 +18,10 @@ export function PaneTabs({ hasTrouble }: { readonly hasTrouble: boolean }) {
   return (
     <div className="pane-tabs">
       {PANES.map((pane) => (
-        <button key={pane} type="button" aria-pressed={pane === open} onClick={() => showPane(pane)}>
+        <Button variant="plain" key={pane} aria-pressed={pane === open} onClick={() => showPane(pane)}>
           {texts.panes[pane]}
           {pane === 'now' && hasTrouble ? <i role="img" aria-label={texts.hasTrouble} /> : null}
-        </button>
+        </Button>
       ))}
     </div>
   )

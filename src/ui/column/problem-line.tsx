@@ -4,6 +4,7 @@
 import type { ReactNode } from 'react'
 import { useEffect, useState } from 'react'
 import type { Problem } from '../../session/protocol/views.ts'
+import { Button } from '../design/controls/button.tsx'
 import { Sentence, withoutMarks } from '../design/sentence.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { useDiagnosis } from '../store/diagnosis.ts'
@@ -55,17 +56,19 @@ export function ProblemLine({ about, look, children }: ProblemLineProps) {
       >
         {children}
         <span className="now-tools" data-steady>
-          <button
-            type="button"
+          <Button
+            variant="quiet"
+            size="small"
             aria-label={texts.whyOf(withoutMarks(translated(about.text)))}
             aria-expanded={isOpen}
             onClick={() => setOpen(!isOpen)}
           >
             {texts.why}
-          </button>
+          </Button>
           {reveal === undefined ? null : (
-            <button
-              type="button"
+            <Button
+              variant="quiet"
+              size="small"
               aria-label={texts.reveal(reveal)}
               title={reveal}
               onClick={() => {
@@ -74,7 +77,7 @@ export function ProblemLine({ about, look, children }: ProblemLineProps) {
               }}
             >
               <Icon name="shell" />
-            </button>
+            </Button>
           )}
         </span>
       </div>

@@ -3,6 +3,7 @@
 import { AnimatePresence } from 'framer-motion'
 import * as m from 'framer-motion/m'
 import type { Problem, ProblemNote } from '../../session/protocol/views.ts'
+import { Button } from '../design/controls/button.tsx'
 import { Sentence } from '../design/sentence.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { FixButtons } from './fix-button.tsx'
@@ -27,15 +28,15 @@ export function ProblemTree({ tree, toggle }: { readonly tree: Tree; readonly to
             {collapse === null ? (
               headline
             ) : (
-              <button
-                type="button"
+              <Button
+                variant="plain"
                 className="now-collapse"
                 aria-expanded={collapse === 'open'}
                 onClick={toggle}
               >
                 {headline}
                 <Icon name="down" />
-              </button>
+              </Button>
             )}
           </h3>
           {tree.children.length === 0 ? <Citation words={texts.becauseOf} node={tree} /> : null}

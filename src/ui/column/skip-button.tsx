@@ -3,6 +3,7 @@
 
 import { useEffect, useRef, useState } from 'react'
 import type { LogView } from '../../session/protocol/views.ts'
+import { Button } from '../design/controls/button.tsx'
 import { useHowLong } from '../design/moment.ts'
 import { Sentence } from '../design/sentence.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
@@ -87,8 +88,9 @@ export function SkipButton({ view: { lines, next: forecast } }: { readonly view:
     if (phase === 'open' && (isByKey || pressed.current === offer)) go(to)
   }
   return (
-    <button
-      type="button"
+    <Button
+      variant="primary"
+      size="large"
       className="next-go next-skip"
       data-steady
       aria-keyshortcuts="ArrowRight"
@@ -108,7 +110,7 @@ export function SkipButton({ view: { lines, next: forecast } }: { readonly view:
       <span className="next-key" aria-hidden="true">
         →
       </span>
-    </button>
+    </Button>
   )
 }
 

@@ -1,5 +1,6 @@
 // Three starters for an empty lab, each with a thumbnail of the cluster that it creates.
 
+import { Button } from '../design/controls/button.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
 import type { Starter } from './perform.ts'
 import { STARTERS, start } from './perform.ts'
@@ -9,10 +10,10 @@ export function Starters() {
   return (
     <div className="starters" data-action>
       {STARTERS.map((starter) => (
-        <button key={starter} type="button" onClick={() => start(starter)}>
+        <Button shape="lines" key={starter} onClick={() => start(starter)}>
           <Thumbnail starter={starter} />
           {texts.starters[starter]}
-        </button>
+        </Button>
       ))}
     </div>
   )

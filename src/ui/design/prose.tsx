@@ -1,5 +1,6 @@
 // A lesson's text as React elements.
 
+import './prose.css'
 import type { ReactNode } from 'react'
 import { breakable } from './breakable.tsx'
 import { inPlace } from './in-place.ts'

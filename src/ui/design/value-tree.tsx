@@ -3,6 +3,7 @@
 
 import { useState } from 'react'
 import { useTexts } from '../i18n/use-texts.ts'
+import { Button } from './controls/button.tsx'
 import type { ValueLine } from './value-lines.ts'
 import { isChanged, valueLines } from './value-lines.ts'
 import './value-tree.css'
@@ -48,9 +49,9 @@ export function ValueTree(props: ValueTreeProps) {
         />
       ))}
       {shown.length < lines.length && (
-        <button type="button" className="value-more" onClick={() => setWhole(true)}>
+        <Button size="small" className="value-more" onClick={() => setWhole(true)}>
           {texts.moreLines(lines.length - shown.length)}
-        </button>
+        </Button>
       )}
     </figure>
   )
@@ -71,14 +72,14 @@ function TreeLine({ line, isCollapsed, isMarked, onToggle, onChangedClick, chang
       <span className="value-text" style={{ paddingLeft: `${depth * 2 - dashes.length + 2}ch` }}>
         {dashes !== '' && <span className="value-dash">{dashes}</span>}
         {entries > 0 ? (
-          <button
-            type="button"
+          <Button
+            variant="plain"
             className="value-key value-collapse"
             aria-expanded={!isCollapsed}
             onClick={() => onToggle(line.pointer)}
           >
             {key}
-          </button>
+          </Button>
         ) : (
           key !== null && <span className="value-key">{key}</span>
         )}
@@ -87,9 +88,9 @@ function TreeLine({ line, isCollapsed, isMarked, onToggle, onChangedClick, chang
         {isCollapsed && <span className="value-hidden">{texts.entries(entries)}</span>}
       </span>
       {isMarked && onChangedClick !== undefined && (
-        <button type="button" className="value-changed" title={changedTitle} onClick={onChangedClick}>
+        <Button variant="link" className="value-changed" title={changedTitle} onClick={onChangedClick}>
           {texts.changed}
-        </button>
+        </Button>
       )}
     </div>
   )

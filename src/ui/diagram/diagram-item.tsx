@@ -3,6 +3,7 @@
 import type { CSSProperties, KeyboardEvent, MouseEvent, PointerEvent, ReactNode } from 'react'
 import { useRef } from 'react'
 import type { Subject } from '../../session/protocol/views.ts'
+import { Button } from '../design/controls/button.tsx'
 import { useClock } from '../design/moment.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { hover, select, subjectKey, useEmphasis } from '../store/selection.ts'
@@ -126,8 +127,8 @@ export function DiagramItem({
     } else onKeyDown?.(event)
   }
   return (
-    <button
-      type="button"
+    <Button
+      variant="plain"
       data-stage-item={key}
       data-title={title}
       tabIndex={isTabStop ? 0 : -1}
@@ -162,6 +163,6 @@ export function DiagramItem({
           {isStopped ? '✕' : '!'}
         </span>
       )}
-    </button>
+    </Button>
   )
 }

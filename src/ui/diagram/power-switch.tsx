@@ -2,6 +2,8 @@
 
 import './power-switch.css'
 import { create } from 'zustand'
+import { classNames } from '../design/class-names.ts'
+import { Switch } from '../design/controls/switch.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
 import { call, playAfter } from '../store/host.ts'
 import { notify } from '../store/notices.ts'
@@ -41,25 +43,23 @@ export function setPower(host: string, isOn: boolean): void {
 /** Resolves when all presses so far have been carried out. */
 export const switchesSettled = (): Promise<void> => earlier
 
-export function PowerSwitch({ host }: { readonly host: string }) {
+export function PowerSwitch({ host, className }: { readonly host: string; readonly className?: string }) {
   const texts = useTexts().architecture
   const isUp = useView(({ stage }) => stage.hosts[host]?.up !== false)
   const isCut = useView((view) => powerCutOf(view, host) !== undefined)
   const isOn = useThrown((thrown) => thrown[host]?.isOn) ?? isUp
   return (
-    <button
-      type="button"
-      role="switch"
-      className="power-switch"
-      aria-checked={isOn}
+    <Switch
+      className={classNames('power-switch', className)}
+      isOn={isOn}
       aria-label={texts.power(host)}
       title={isOn ? texts.powerOff(host) : texts.powerOn(host)}
       // A machine that another fault keeps down comes back with that fault's end.
       disabled={!isUp && !isCut}
-      onClick={() => setPower(host, !isOn)}
+      onChange={(wanted) => setPower(host, wanted)}
     >
       <PowerIcon />
-    </button>
+    </Switch>
   )
 }
 

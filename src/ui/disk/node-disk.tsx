@@ -1,6 +1,7 @@
 // Draws the disk of a node with its contents. Lessons and the inspector use it.
 
 import type { DiskPartView, DiskView } from '../../session/protocol/views.ts'
+import { Card } from '../design/controls/card.tsx'
 import { useLateTexts } from '../i18n/use-texts.ts'
 import { useInspection } from '../store/use-inspection.ts'
 import './node-disk.css'
@@ -29,7 +30,7 @@ export function DiskUse({ node, disk }: { readonly node: string; readonly disk: 
   const system = disk.bytes - disk.free - parts.reduce((sum, { bytes }) => sum + bytes, 0)
   const width = (bytes: number): string => `${Math.max(0.6, (bytes / disk.bytes) * 100)}%`
   return (
-    <figure className="disk">
+    <Card as="figure" className="node-disk">
       <figcaption>
         <strong>{texts.title(node)}</strong>
         <span>{texts.use(amount(disk.bytes - disk.free), amount(disk.bytes))}</span>
@@ -56,6 +57,6 @@ export function DiskUse({ node, disk }: { readonly node: string; readonly disk: 
           <span className="mono">{amount(system)}</span>
         </li>
       </ul>
-    </figure>
+    </Card>
   )
 }

@@ -1,5 +1,8 @@
 // Saves the current figure, for a slide.
 
+import './save-figure.css'
+import { classNames } from '../design/class-names.ts'
+import { Button } from '../design/controls/button.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
 import { notify } from '../store/notices.ts'
 import { reasonOf } from '../store/reason-of.ts'
@@ -12,21 +15,20 @@ async function save(format: (typeof FORMATS)[number]): Promise<void> {
   saveFile(fileNameFor(format, useView.getState().scenario), await contentOf(format))
 }
 
-export function SaveFigure() {
+export function SaveFigure({ className }: { readonly className?: string }) {
   const texts = useTexts().architecture
   return (
-    <p className="save-figure">
+    <p className={classNames('save-figure', className)}>
       {texts.save}
       {FORMATS.map((format) => (
-        <button
-          type="button"
+        <Button
+          size="small"
           key={format}
-          className="framed"
           aria-label={texts.saveAs(format.toUpperCase())}
           onClick={() => save(format).catch((error: unknown) => notify(reasonOf(error)))}
         >
           {format.toUpperCase()}
-        </button>
+        </Button>
       ))}
     </p>
   )

@@ -1,6 +1,7 @@
 // The zoom buttons of a large cluster.
 
 import { useReactFlow } from '@xyflow/react'
+import { Button } from '../design/controls/button.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
 import { useView } from '../store/view.ts'
 
@@ -12,20 +13,33 @@ export function ZoomButtons() {
   if (!isFleet) return null
   return (
     <div className="zoom">
-      <button type="button" aria-label={texts.zoomOut} title={texts.zoomOut} onClick={() => flow.zoomOut()}>
+      <Button
+        size="small"
+        shape="square"
+        aria-label={texts.zoomOut}
+        title={texts.zoomOut}
+        onClick={() => flow.zoomOut()}
+      >
         −
-      </button>
-      <button
-        type="button"
+      </Button>
+      <Button
+        size="small"
+        shape="square"
         aria-label={texts.fit}
         title={texts.fit}
         onClick={() => flow.setViewport({ x: 0, y: 0, zoom: 1 })}
       >
         ⤢
-      </button>
-      <button type="button" aria-label={texts.zoomIn} title={texts.zoomIn} onClick={() => flow.zoomIn()}>
+      </Button>
+      <Button
+        size="small"
+        shape="square"
+        aria-label={texts.zoomIn}
+        title={texts.zoomIn}
+        onClick={() => flow.zoomIn()}
+      >
         +
-      </button>
+      </Button>
     </div>
   )
 }

@@ -2,6 +2,7 @@
 
 import { useEffect, useRef } from 'react'
 import type { Evidence, EvidenceRow } from '../../session/protocol/packet-evidence.ts'
+import { Button } from '../design/controls/button.tsx'
 import { howLong } from '../design/format-time.ts'
 import { inPlace } from '../design/in-place.ts'
 import { ScrollBox } from '../design/scroll-box.tsx'
@@ -35,8 +36,8 @@ export function CommandButton({ command, line }: Pick<Evidence, 'command' | 'lin
   const texts = usePacketTexts()
   const isEmbedded = useMode(({ embed }) => embed)
   return (
-    <button
-      type="button"
+    <Button
+      variant="plain"
       className="packet-command"
       title={texts.toTerminal}
       disabled={isEmbedded}
@@ -46,7 +47,7 @@ export function CommandButton({ command, line }: Pick<Evidence, 'command' | 'lin
       <svg viewBox="0 0 16 16" aria-hidden="true">
         <path d="M1.5 2.5h13v11h-13ZM4.5 6 7 8 4.5 10M8.5 10.5h3" />
       </svg>
-    </button>
+    </Button>
   )
 }
 

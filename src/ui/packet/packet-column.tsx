@@ -1,13 +1,20 @@
 // The column beside the Packet view outside a lesson: the choice of a request, the words of the step, and the way to the next hop.
 
-import '../column/reading-column.css'
 import './packet-column.css'
-import type { CSSProperties } from 'react'
 import { useState } from 'react'
 import type { PacketStep, RequestSummary } from '../../session/protocol/views.ts'
+import { Progress, StepMark, StepMarks } from '../column/progress.tsx'
+import {
+  GoOnButton,
+  GoOnFooter,
+  ReadingColumn,
+  ReadingProse,
+  ReadingScroll,
+} from '../column/reading-column.tsx'
+import { Button } from '../design/controls/button.tsx'
+import { Select } from '../design/controls/field.tsx'
 import { clockAt } from '../design/format-time.ts'
 import { Prose } from '../design/prose.tsx'
-import { ScrollBox } from '../design/scroll-box.tsx'
 import { WholeWords } from '../design/whole-words.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { usePacketChoice } from '../store/packet-choice.ts'
@@ -24,33 +31,33 @@ export function PacketColumn() {
   const index = usePacketPath(({ step }) => step)
   const step = steps[index]
   return (
-    <div className="lesson packet-column">
+    <ReadingColumn className="packet-column" data-column="packet">
       <div className="packet-picker">
         <Picker />
-        <button
-          type="button"
-          className="quiet"
+        <Button
+          variant="quiet"
+          shape="square"
           aria-label={texts.close}
           title={texts.close}
           onClick={leavePacketView}
         >
           ✕
-        </button>
+        </Button>
       </div>
-      {step === undefined ? null : <Progress steps={steps} index={index} />}
-      <ScrollBox as="div" className="lesson-scroll">
+      {step === undefined ? null : <HopProgress steps={steps} index={index} />}
+      <ReadingScroll tabIndex={0}>
         <article aria-live="polite" aria-atomic>
           <h2>
             <WholeWords>{step === undefined ? texts.emptyTitle : translated(step.title)}</WholeWords>
           </h2>
-          <div className="lesson-prose">
+          <ReadingProse className="packet-prose">
             <Prose source={step === undefined ? texts.emptyWords : translated(step.words)} />
-          </div>
+          </ReadingProse>
         </article>
         <AddressHistory />
-      </ScrollBox>
+      </ReadingScroll>
       {step === undefined ? null : <Buttons steps={steps} index={index} />}
-    </div>
+    </ReadingColumn>
   )
 }
 
@@ -73,7 +80,7 @@ function Picker() {
     </option>
   )
   return (
-    <select
+    <Select
       aria-label={texts.request}
       value={chosen.seq}
       onFocus={() => hold(newest)}
@@ -93,7 +100,7 @@ function Picker() {
           </optgroup>
         )
       })}
-    </select>
+    </Select>
   )
 }
 
@@ -102,38 +109,31 @@ interface StepsProps {
   readonly index: number
 }
 
-const MAX_MARKS_IN_ROW = 12
-
-function Progress({ steps, index }: StepsProps) {
+function HopProgress({ steps, index }: StepsProps) {
   const texts = usePacketTexts()
   const { lesson } = useTexts()
   const translated = useTranslated()
-  const marks = Math.ceil(steps.length / Math.ceil(steps.length / MAX_MARKS_IN_ROW))
   return (
-    <nav className="progress" aria-label={texts.hops}>
-      <p>
-        <span>{texts.parts[steps[index]?.part ?? 'request']}</span>
-        <span className="progress-count">{lesson.stepOf(index + 1, steps.length)}</span>
-      </p>
-      <ol style={{ '--marks': marks } as CSSProperties}>
+    <Progress
+      label={texts.hops}
+      where={texts.parts[steps[index]?.part ?? 'request']}
+      count={lesson.stepOf(index + 1, steps.length)}
+    >
+      <StepMarks>
         {steps.map(({ to, title, part }, each) => (
-          <li
+          <StepMark
             key={to}
-            data-state={each < index ? 'done' : each === index ? 'now' : 'next'}
-            data-first={(each > 0 && part !== steps[each - 1]?.part) || undefined}
-          >
-            <button
-              type="button"
-              data-step-mark
-              aria-label={lesson.goTo(each + 1, translated(title))}
-              aria-current={each === index ? 'step' : undefined}
-              title={translated(title)}
-              onClick={() => goToStep(each)}
-            />
-          </li>
+            state={each < index ? 'done' : each === index ? 'now' : 'next'}
+            beginsGroup={each > 0 && part !== steps[each - 1]?.part}
+            data-step-mark
+            aria-label={lesson.goTo(each + 1, translated(title))}
+            aria-current={each === index ? 'step' : undefined}
+            title={translated(title)}
+            onClick={() => goToStep(each)}
+          />
         ))}
-      </ol>
-    </nav>
+      </StepMarks>
+    </Progress>
   )
 }
 
@@ -142,25 +142,23 @@ function Buttons({ steps, index }: StepsProps) {
   const texts = usePacketTexts()
   const { lesson } = useTexts()
   return (
-    <footer className="go-on packet-buttons">
-      <button
-        type="button"
-        className="framed"
+    <GoOnFooter className="packet-buttons">
+      <Button
+        className="packet-back"
         data-key-commands="previous previous-milestone"
         disabled={index === 0}
         onClick={() => goToStep(index - 1)}
       >
         <span aria-hidden="true">←</span> {lesson.back}
-      </button>
-      <button
-        type="button"
-        className="go-on-button"
+      </Button>
+      <GoOnButton
+        className="packet-next"
         data-key-commands="next next-milestone play-pause"
         onClick={() => goToStep((index + 1) % steps.length)}
       >
         <span>{index + 1 < steps.length ? texts.next : texts.again}</span>
         <span aria-hidden="true">→</span>
-      </button>
-    </footer>
+      </GoOnButton>
+    </GoOnFooter>
   )
 }

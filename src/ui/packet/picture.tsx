@@ -69,6 +69,7 @@ export function Picture({ path, step, frame }: PictureProps) {
   return (
     <div
       className="packet-picture"
+      data-packet-picture
       style={{ fontSize: frame.fontPixels, height: `${height}em` }}
       data-mode={mode}
       data-failed={arrived?.fate != null}

@@ -1,5 +1,7 @@
 // The bar with messages about wrong input. Screen readers announce them, and the user closes them.
 
+import './notices.css'
+import { Button } from '../design/controls/button.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
 import { dismiss, useNotices } from '../store/notices.ts'
 
@@ -15,9 +17,9 @@ export function Notices() {
             <path d="M8 6v4M8 12v.2" />
           </svg>
           <span>{text}</span>
-          <button type="button" onClick={() => dismiss(id)}>
+          <Button size="small" onClick={() => dismiss(id)}>
             {app.dismiss}
-          </button>
+          </Button>
         </p>
       ))}
     </div>

@@ -1,5 +1,7 @@
 // The buttons for the language and the theme. Every page has them in its header.
 
+import './switches.css'
+import { Button } from '../design/controls/button.tsx'
 import { languages } from '../i18n/load-texts.ts'
 import { switchLanguage } from '../i18n/switch-language.ts'
 import { useLanguage, useTexts } from '../i18n/use-texts.ts'
@@ -12,9 +14,9 @@ export function LanguageSwitch() {
   const current = useLanguage()
   const other = languages.find((language) => language !== current) ?? current
   return (
-    <button type="button" lang={other} className="quiet" onClick={() => switchLanguage(other)}>
+    <Button variant="quiet" lang={other} onClick={() => switchLanguage(other)}>
       {other === 'en' ? texts.english : texts.chinese}
-    </button>
+    </Button>
   )
 }
 
@@ -25,9 +27,10 @@ export function ThemeSwitch() {
   const theme = useSettings((settings) => settings.theme)
   const name = { auto: texts.themeAuto, light: texts.themeLight, dark: texts.themeDark }[theme]
   return (
-    <button
-      type="button"
-      className="quiet theme"
+    <Button
+      variant="quiet"
+      shape="square"
+      className="theme"
       aria-label={name}
       title={name}
       onClick={() => changeSettings({ theme: nextTheme[theme] })}
@@ -37,6 +40,6 @@ export function ThemeSwitch() {
         {theme === 'auto' ? <path d="M8 2a6 6 0 0 1 0 12Z" /> : null}
         {theme === 'dark' ? <circle cx="8" cy="8" r="6" className="full" /> : null}
       </svg>
-    </button>
+    </Button>
   )
 }

@@ -2,6 +2,7 @@
 // neighbours use two levels. A click inspects the component, as on the Map.
 
 import type { SequenceLane } from '../../session/protocol/views.ts'
+import { Button } from '../design/controls/button.tsx'
 import { textWidth, wrapped } from '../design/text-width.ts'
 import type { LateCatalogue } from '../i18n/catalogue.ts'
 import { select, subjectKey, useSelection } from '../store/selection.ts'
@@ -84,9 +85,9 @@ export function LaneHeads({ layout, texts }: Props) {
         if (id === null) return null
         const subject = { kind: 'process', id } as const
         return (
-          <button
+          <Button
+            variant="plain"
             key={lane.lane.id}
-            type="button"
             aria-pressed={selected === subjectKey(subject)}
             aria-label={`${laneName(lane.lane, texts)}, ${laneRole(lane.lane, texts)}`}
             style={{ left: x - wide / 2, width: wide, top: bottomOf(index) - level, height: level }}

@@ -1,5 +1,6 @@
 // The legend of the sequence view, with the switch for known steps.
 
+import { Button } from '../design/controls/button.tsx'
 import { useLateTexts } from '../i18n/use-texts.ts'
 
 interface Props {
@@ -14,9 +15,9 @@ export function Legend({ known, withKnown, onKnown }: Props) {
   return (
     <div className="sequence-legend">
       {known === 0 ? null : (
-        <button type="button" aria-pressed={withKnown} onClick={() => onKnown(!withKnown)}>
+        <Button size="small" aria-pressed={withKnown} onClick={() => onKnown(!withKnown)}>
           {withKnown ? texts.hideKnown : texts.showKnown(known)}
-        </button>
+        </Button>
       )}
       <span>
         <svg width="26" height="8" aria-hidden="true">

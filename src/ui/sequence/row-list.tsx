@@ -3,6 +3,7 @@
 
 import type { KeyboardEvent, MouseEvent } from 'react'
 import { useRef, useState } from 'react'
+import { Button } from '../design/controls/button.tsx'
 import { goToEvent } from '../store/go-to.ts'
 import { request } from '../store/host.ts'
 import { hover, select } from '../store/selection.ts'
@@ -75,16 +76,16 @@ export function RowList({ view, layout, texts, language }: Shown) {
             onPointerEnter={() => hover(row.seq === 0 ? null : { kind: 'event', seq: row.seq })}
             onPointerLeave={() => hover(null)}
           >
-            <button
-              type="button"
+            <Button
+              variant="plain"
               className="sequence-choose"
               data-stage-item={`row ${row.id}`}
               tabIndex={tabIndex}
               aria-label={sentence}
               onClick={(event) => onClick(event, placed)}
             />
-            <button
-              type="button"
+            <Button
+              variant="plain"
               className="sequence-go"
               data-stage-item={`moment ${row.id}`}
               tabIndex={tabIndex}

@@ -3,6 +3,7 @@
 
 import './backends-table.css'
 import type { ServiceBackends } from '../../session/protocol/views.ts'
+import { Card } from '../design/controls/card.tsx'
 import { useLateTexts } from '../i18n/use-texts.ts'
 import { shortened } from './short-names.ts'
 
@@ -15,7 +16,7 @@ export function BackendsTable({ backends: { listed, rules } }: { readonly backen
   const pods = [...new Set([...listed, ...nodes.flatMap((node) => node.pods)])].sort()
   const isLost = nodes.some((node) => node.pods.some((pod) => !listed.includes(pod)))
   return (
-    <table className="backends">
+    <Card as="table" className="backends">
       <caption>{isLost ? <strong>{texts.leadsNowhere}</strong> : texts.backends}</caption>
       <thead>
         <tr>
@@ -48,7 +49,7 @@ export function BackendsTable({ backends: { listed, rules } }: { readonly backen
           </tr>
         ))}
       </tbody>
-    </table>
+    </Card>
   )
 }
 

@@ -2,6 +2,7 @@
 
 import './requests-card.css'
 import type { ServiceTraffic } from '../../session/protocol/views.ts'
+import { Card } from '../design/controls/card.tsx'
 import { useLateTexts } from '../i18n/use-texts.ts'
 import { useView } from '../store/view.ts'
 import { isLosing } from './is-losing.ts'
@@ -37,7 +38,7 @@ export function RequestsCard({ name, isCompared = false }: RequestsCardProps) {
   )
   const chart = service === undefined ? null : <Chart service={service} second={second} />
   return (
-    <section className="requests-card" aria-label={title}>
+    <Card as="section" className="requests-card" aria-label={title}>
       <header>
         <h3>{title}</h3>
         {share === null ? null : (
@@ -49,7 +50,7 @@ export function RequestsCard({ name, isCompared = false }: RequestsCardProps) {
       {chart}
       {isSilent ? <p className="requests-card-who">{texts.silent}</p> : null}
       {service === undefined || isCompared ? null : <Pods service={service} now={second * 1_000_000} />}
-    </section>
+    </Card>
   )
 }
 

@@ -1,5 +1,6 @@
 // The other futures of this session. Each action in the past leaves the old future as a branch that the user can return to.
 
+import { Field, Select } from '../design/controls/field.tsx'
 import { useClock } from '../design/moment.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { request } from '../store/host.ts'
@@ -12,9 +13,9 @@ export function Branches() {
   const clock = useClock()
   const current = branches.find((branch) => branch.current)
   return (
-    <label title={texts.branchesHint}>
+    <Field isRow title={texts.branchesHint}>
       {texts.branches}
-      <select
+      <Select
         value={current?.id ?? ''}
         onChange={({ currentTarget }) => request('switchBranch', currentTarget.value)}
       >
@@ -25,7 +26,7 @@ export function Branches() {
               : texts.branchAt(translated(branch.label), clock(branch.forkedAt))}
           </option>
         ))}
-      </select>
-    </label>
+      </Select>
+    </Field>
   )
 }

@@ -1,7 +1,9 @@
 // The menu with the clock's settings, beside the time axis.
 
 import './clock-menu.css'
-import { Popover } from '@base-ui/react/popover'
+import { Checkbox, Select, Field } from '../design/controls/field.tsx'
+import { Popover } from '../design/controls/popover.tsx'
+import { Button } from '../design/controls/button.tsx'
 import type { StepSize } from '../../session/protocol/calls.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import { setClockMode, setSpeed, speeds } from '../keyboard/actions.ts'
@@ -29,34 +31,28 @@ export function ClockMenu() {
   const speed = useSpeed()
   const hasBranches = useView((view) => view.timeline.branches.length > 1)
   return (
-    <Popover.Root>
-      <Popover.Trigger className="quiet clock-button">
-        <span className="visually-hidden">{texts.settings}: </span>
-        {mode === 'real' ? texts.real : texts.teaching}
-        {speed === 1 ? null : ` ${texts.times(String(speed))}`}
-        <svg viewBox="0 0 16 16" width="10" height="10" aria-hidden="true">
-          <path d="M3 10 8 5 13 10" />
-        </svg>
-      </Popover.Trigger>
-      <Popover.Portal>
-        <Popover.Positioner
-          className="clock-place"
-          side="top"
-          align="start"
-          sideOffset={8}
-          collisionPadding={8}
-        >
-          <Popover.Popup className="clock-menu">
-            <Popover.Title className="visually-hidden">{texts.settings}</Popover.Title>
-            <ModePicker />
-            <SpeedPicker />
-            <StepSizePicker />
-            <NoiseToggle />
-            {hasBranches ? <Branches /> : null}
-          </Popover.Popup>
-        </Popover.Positioner>
-      </Popover.Portal>
-    </Popover.Root>
+    <Popover
+      label={texts.settings}
+      side="top"
+      align="start"
+      className="clock-menu"
+      trigger={
+        <Button variant="quiet" className="clock-button">
+          <span className="visually-hidden">{texts.settings}: </span>
+          {mode === 'real' ? texts.real : texts.teaching}
+          {speed === 1 ? null : ` ${texts.times(String(speed))}`}
+          <svg viewBox="0 0 16 16" width="10" height="10" aria-hidden="true">
+            <path d="M3 10 8 5 13 10" />
+          </svg>
+        </Button>
+      }
+    >
+      <ModePicker />
+      <SpeedPicker />
+      <StepSizePicker />
+      <NoiseToggle />
+      {hasBranches ? <Branches /> : null}
+    </Popover>
   )
 }
 
@@ -66,9 +62,9 @@ function StepSizePicker() {
   const hasChapters = useView(({ scenario }) => scenario !== null && scenario.chapters.length > 0)
   const sizes = allSizes.filter((each) => hasChapters || each !== 'chapter' || each === size)
   return (
-    <label title={texts.sizeHints[size]}>
+    <Field isRow title={texts.sizeHints[size]}>
       {texts.stepSize}
-      <select
+      <Select
         value={size}
         onChange={({ currentTarget }) => {
           const chosen = sizes.find((known) => known === currentTarget.value)
@@ -80,8 +76,8 @@ function StepSizePicker() {
             {texts.sizes[each]}
           </option>
         ))}
-      </select>
-    </label>
+      </Select>
+    </Field>
   )
 }
 
@@ -90,16 +86,16 @@ function SpeedPicker() {
   const speed = useSpeed()
   const listed = speeds.includes(speed) ? speeds : [...speeds, speed].sort((a, b) => a - b)
   return (
-    <label>
+    <Field isRow>
       {texts.speed}
-      <select value={speed} onChange={({ currentTarget }) => setSpeed(Number(currentTarget.value))}>
+      <Select value={speed} onChange={({ currentTarget }) => setSpeed(Number(currentTarget.value))}>
         {listed.map((each) => (
           <option key={each} value={each}>
             {texts.times(String(each))}
           </option>
         ))}
-      </select>
-    </label>
+      </Select>
+    </Field>
   )
 }
 
@@ -107,16 +103,16 @@ function ModePicker() {
   const texts = useTexts().timeline
   const mode = useClockMode()
   return (
-    <label title={mode === 'real' ? texts.realHint : texts.teachingHint}>
+    <Field isRow title={mode === 'real' ? texts.realHint : texts.teachingHint}>
       {texts.clockMode}
-      <select
+      <Select
         value={mode}
         onChange={({ currentTarget }) => setClockMode(currentTarget.value === 'real' ? 'real' : 'teaching')}
       >
         <option value="teaching">{texts.teaching}</option>
         <option value="real">{texts.real}</option>
-      </select>
-    </label>
+      </Select>
+    </Field>
   )
 }
 
@@ -125,13 +121,12 @@ function NoiseToggle() {
   const shown = useSettings((settings) => settings.showNoise)
   const count = useView((view) => view.stage.counters.hidden ?? 0)
   return (
-    <label title={texts.heartbeatsHint(count)}>
+    <Field isRow title={texts.heartbeatsHint(count)}>
       {texts.heartbeats}
-      <input
-        type="checkbox"
+      <Checkbox
         checked={shown}
         onChange={({ currentTarget }) => changeSettings({ showNoise: currentTarget.checked })}
       />
-    </label>
+    </Field>
   )
 }

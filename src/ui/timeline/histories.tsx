@@ -1,6 +1,7 @@
 // The session's other histories. An action in the past starts a new future, and the old one becomes a branch of the rail at that
 // moment. One press leads back to it.
 
+import { Button } from '../design/controls/button.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { call, request } from '../store/host.ts'
 import { notify } from '../store/notices.ts'
@@ -29,9 +30,9 @@ export function Histories({ rail }: { readonly rail: Rail }) {
     const from = shareOf(rail, sharedUntil)
     const name = parent === null ? texts.before : translated(label)
     return (
-      <button
+      <Button
+        variant="plain"
         key={id}
-        type="button"
         className="history"
         data-side={from > 0.6 ? 'before' : 'after'}
         title={texts.toHistory(name)}
@@ -44,7 +45,7 @@ export function Histories({ rail }: { readonly rail: Rail }) {
         onClick={() => backTo(id)}
       >
         <span>{name}</span>
-      </button>
+      </Button>
     )
   })
 }

@@ -2,6 +2,7 @@
 
 import { lazy, Suspense, useEffect, useMemo } from 'react'
 import type { TimelineMark } from '../../session/protocol/frame.ts'
+import { Button } from '../design/controls/button.tsx'
 import { useLanguage, useTexts } from '../i18n/use-texts.ts'
 import { isOutputOnly } from '../store/run-command.ts'
 import { hover } from '../store/selection.ts'
@@ -56,8 +57,8 @@ function Mark({ crowd: { lead, isNamed } }: { readonly crowd: Crowd<NamedMark> }
   const { mark, short, long } = lead
   const isNow = useView(({ story }) => mark.kind === 'milestone' && mark.id === story.milestone)
   return (
-    <button
-      type="button"
+    <Button
+      variant="plain"
       className={`mark mark-${mark.kind}`}
       data-now={isNow}
       // The slider's keys lead to the others, too.
@@ -70,7 +71,7 @@ function Mark({ crowd: { lead, isNamed } }: { readonly crowd: Crowd<NamedMark> }
     >
       <i />
       {isNamed ? short : null}
-    </button>
+    </Button>
   )
 }
 

@@ -1,5 +1,6 @@
 // Shows the length of a wait that the page skipped, in letters that the back row can read.
 
+import './passed-banner.css'
 import { useEffect } from 'react'
 import { useDuration } from '../design/moment.ts'
 import { useTexts } from '../i18n/use-texts.ts'

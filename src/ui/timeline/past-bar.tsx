@@ -3,6 +3,8 @@
 
 import './past-bar.css'
 import { isReplay } from '../architecture/slow-replay.ts'
+import { classNames } from '../design/class-names.ts'
+import { Button } from '../design/controls/button.tsx'
 import { useClock } from '../design/moment.ts'
 import { useLateTexts } from '../i18n/use-texts.ts'
 import { request } from '../store/host.ts'
@@ -14,7 +16,7 @@ import { leftToLook } from './looked-back.ts'
 /** The key's name on a keyboard, the same in every language. */
 const KEY = 'End'
 
-export function PastBar() {
+export function PastBar({ className }: { readonly className?: string | undefined }) {
   const texts = useLateTexts().past
   const clock = useClock()
   // In whole seconds, so that it is drawn once a second and not with every frame.
@@ -22,11 +24,11 @@ export function PastBar() {
   const isAttached = useMode(({ attached }) => attached)
   const isReplaying = useView(isReplay)
   return (
-    <section className="past" aria-label={texts.name}>
+    <section className={classNames('past', className)} aria-label={texts.name}>
       <strong>{isReplaying ? texts.replay(time) : texts.title(time)}</strong>
-      <button type="button" aria-keyshortcuts={KEY} onClick={() => request('seek', { end: 'head' })}>
+      <Button aria-keyshortcuts={KEY} onClick={() => request('seek', { end: 'head' })}>
         {texts.back} <kbd>{KEY}</kbd>
-      </button>
+      </Button>
       {isReplaying ? null : <p role="status">{isAttached ? texts.goesOn : texts.kept}</p>}
     </section>
   )
@@ -39,9 +41,7 @@ export function LookedBackBar() {
   return left === null ? null : (
     <section className="past" aria-label={texts.name}>
       <strong>{texts.second}</strong>
-      <button type="button" onClick={() => backTo(left)}>
-        {texts.back}
-      </button>
+      <Button onClick={() => backTo(left)}>{texts.back}</Button>
       <p role="status">{texts.looked}</p>
     </section>
   )

@@ -1,5 +1,6 @@
 // The requests up to the cursor, on the time bar: served ones above the axis, lost ones below it, and their totals.
 
+import { Button } from '../design/controls/button.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
 import { useTaskStart } from '../service-requests/task-start.ts'
 import { openPacketView } from '../store/packet-choice.ts'
@@ -64,9 +65,9 @@ export function RequestTotals() {
                 <b>0</b> {texts.lost}
               </>
             ) : (
-              <button type="button" title={column.followLost} onClick={() => openPacketView('lost')}>
+              <Button variant="link" title={column.followLost} onClick={() => openPacketView('lost')}>
                 <b className="is-lost">{lost}</b> {texts.lost}
-              </button>
+              </Button>
             )}
           </p>
         </>

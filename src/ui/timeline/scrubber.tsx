@@ -3,6 +3,7 @@
 
 import type { KeyboardEvent, PointerEvent } from 'react'
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { Button } from '../design/controls/button.tsx'
 import { clockAt, exactlyAt } from '../design/format-time.ts'
 import { useClock, useDuration } from '../design/moment.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
@@ -164,8 +165,8 @@ function Newest({ rail, width }: { readonly rail: Rail; readonly width: number }
   // The cursor has its own time, which needs this room.
   const isApart = useView(({ clock: { now } }) => (share - shareOf(rail, now)) * width > TIMES_APART)
   return isApart ? (
-    <button
-      type="button"
+    <Button
+      variant="plain"
       className="newest"
       style={{ left: `${share * 100}%` }}
       aria-label={texts.toHead}
@@ -173,7 +174,7 @@ function Newest({ rail, width }: { readonly rail: Rail; readonly width: number }
       onClick={() => request('seek', { end: 'head' })}
     >
       {clock(head)}
-    </button>
+    </Button>
   ) : null
 }
 

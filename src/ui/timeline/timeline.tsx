@@ -3,6 +3,7 @@
 import './timeline.css'
 import type { ReactNode } from 'react'
 import { lazy, Suspense, useEffect, useState } from 'react'
+import { Button } from '../design/controls/button.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
 import { playPause, step } from '../keyboard/actions.ts'
 import { useMode } from '../store/mode.ts'
@@ -70,9 +71,16 @@ interface TimeButtonProps {
 }
 
 const TimeButton = ({ name, keys, className, press, children }: TimeButtonProps) => (
-  <button type="button" className={className} aria-label={name} title={`${name} (${keys})`} onClick={press}>
+  <Button
+    variant="quiet"
+    shape="square"
+    className={className}
+    aria-label={name}
+    title={`${name} (${keys})`}
+    onClick={press}
+  >
     {children}
-  </button>
+  </Button>
 )
 
 const pulseMillis = 5000

@@ -5,6 +5,7 @@ import { Tooltip } from '@base-ui/react/tooltip'
 import type { ReactNode } from 'react'
 import { useId, useState } from 'react'
 import type { Language } from '../../kernel/localized-text.ts'
+import { Card } from '../design/controls/card.tsx'
 import { inPlace } from '../design/in-place.ts'
 import { parseLightMarkdown } from '../design/light-markdown.ts'
 import { spanElement } from '../design/prose.tsx'
@@ -46,7 +47,7 @@ function Term({ topic, children }: { readonly topic: Topic; readonly children: R
       </Tooltip.Trigger>
       <Tooltip.Portal>
         <Tooltip.Positioner className="term-place" side="bottom" sideOffset={6} collisionPadding={10}>
-          <Tooltip.Popup id={id} role="tooltip" className="term-explanation">
+          <Tooltip.Popup render={<Card floats />} id={id} role="tooltip" className="term-explanation">
             <strong>{topic.name}</strong>
             <Sentence text={topic.text} />
           </Tooltip.Popup>

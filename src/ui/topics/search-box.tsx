@@ -5,6 +5,8 @@ import './topics.css'
 import { Autocomplete } from '@base-ui/react/autocomplete'
 import { Suspense, useEffect, useMemo, useRef, useState } from 'react'
 import type { Language } from '../../kernel/localized-text.ts'
+import { Card } from '../design/controls/card.tsx'
+import { Input } from '../design/controls/field.tsx'
 import { Sentence } from '../design/sentence.tsx'
 import { loadOnce } from '../i18n/load-texts.ts'
 import { useLanguage, useLateTexts } from '../i18n/use-texts.ts'
@@ -100,6 +102,7 @@ export function SearchBox() {
           <path d="M13 13l4.5 4.5M14.5 8.5a6 6 0 1 1-12 0 6 6 0 0 1 12 0Z" />
         </svg>
         <Autocomplete.Input
+          render={<Input />}
           aria-label={texts.search}
           aria-expanded={isListed && results.length > 0}
           placeholder={texts.searchFor}
@@ -109,7 +112,7 @@ export function SearchBox() {
             setTopic(null)
           }}
         />
-        <div className="search-panel" hidden={!isListed && (!isOpen || topic === null)}>
+        <Card floats className="search-panel" hidden={!isListed && (!isOpen || topic === null)}>
           <Autocomplete.List aria-label={texts.results} hidden={!isListed || results.length === 0}>
             {(result: SearchDocument) => (
               <Autocomplete.Item
@@ -138,7 +141,7 @@ export function SearchBox() {
               {topic === null ? null : <TopicCard id={topic} />}
             </Suspense>
           </div>
-        </div>
+        </Card>
       </Autocomplete.Root>
     </search>
   )

@@ -2,6 +2,7 @@
 
 import './topics.css'
 import { useState } from 'react'
+import { Card } from '../design/controls/card.tsx'
 import { useLanguage } from '../i18n/use-texts.ts'
 import type { Topic } from './course-index.ts'
 import { TopicCard } from './topic-card.tsx'
@@ -24,7 +25,11 @@ function Entry({ topic }: { readonly topic: Topic }) {
   return (
     <details name="topic" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{topic.name}</summary>
-      {isOpen ? <TopicCard id={topic.id} /> : null}
+      {isOpen ? (
+        <Card>
+          <TopicCard id={topic.id} />
+        </Card>
+      ) : null}
     </details>
   )
 }

@@ -2,8 +2,10 @@
 // chosen number of nodes, masters and etcd members.
 
 import './cluster-size.css'
-import { Popover } from '@base-ui/react/popover'
 import { useState } from 'react'
+import { Button } from '../../../ui/design/controls/button.tsx'
+import { Field, Radio, Select } from '../../../ui/design/controls/field.tsx'
+import { Popover, PopoverDescription } from '../../../ui/design/controls/popover.tsx'
 import { useLateTexts } from '../../../ui/i18n/use-texts.ts'
 import type { EtcdSize, Masters } from '../../../ui/page-frame/page-address.ts'
 import { etcdSizes, masterCounts } from '../../../ui/page-frame/page-address.ts'
@@ -19,33 +21,30 @@ export function ClusterSize() {
   const [isOpen, setOpen] = useState(false)
   const isAttached = useMode(({ attached }) => attached)
   return (
-    <div className="cluster-size">
+    <div className="cluster-size" data-beside-path>
       {isAttached ? (
         <p className="attached" title={texts.attachedHint}>
           {texts.attached}
         </p>
       ) : null}
-      <button type="button" className="quiet" title={texts.addNodeHint} onClick={() => void addNode()}>
+      <Button variant="quiet" title={texts.addNodeHint} onClick={() => void addNode()}>
         <span aria-hidden="true">+</span> {texts.addNode}
-      </button>
-      <Popover.Root open={isOpen} onOpenChange={setOpen}>
-        {isAttached ? null : <Popover.Trigger className="quiet">{texts.another}</Popover.Trigger>}
-        <Popover.Portal>
-          <Popover.Positioner
-            className="cluster-place"
-            side="bottom"
-            align="start"
-            sideOffset={6}
-            collisionPadding={8}
-          >
-            <Popover.Popup className="cluster-form">
-              <Popover.Title>{texts.anotherTitle}</Popover.Title>
-              <Popover.Description>{texts.anotherHint}</Popover.Description>
-              <Choice done={() => setOpen(false)} />
-            </Popover.Popup>
-          </Popover.Positioner>
-        </Popover.Portal>
-      </Popover.Root>
+      </Button>
+      {isAttached ? null : (
+        <Popover
+          label={texts.anotherTitle}
+          side="bottom"
+          align="start"
+          className="cluster-form"
+          open={isOpen}
+          onOpenChange={setOpen}
+          trigger={<Button variant="quiet">{texts.another}</Button>}
+        >
+          <h2>{texts.anotherTitle}</h2>
+          <PopoverDescription>{texts.anotherHint}</PopoverDescription>
+          <Choice done={() => setOpen(false)} />
+        </Popover>
+      )}
     </div>
   )
 }
@@ -68,16 +67,16 @@ function Choice({ done }: { readonly done: () => void }) {
         done()
       }}
     >
-      <label>
+      <Field isRow>
         {texts.size}
-        <select value={nodes} onChange={({ currentTarget }) => setNodes(Number(currentTarget.value))}>
+        <Select value={nodes} onChange={({ currentTarget }) => setNodes(Number(currentTarget.value))}>
           {counts.map((count) => (
             <option key={count} value={count}>
               {texts.sizeOf(count)}
             </option>
           ))}
-        </select>
-      </label>
+        </Select>
+      </Field>
       <Numbers
         name="masters"
         legend={texts.masters}
@@ -87,7 +86,9 @@ function Choice({ done }: { readonly done: () => void }) {
       />
       <Numbers name="etcd" legend={texts.members} all={etcdSizes} chosen={etcd} choose={setEtcd} />
       <p>{texts.bears(etcd, (etcd - 1) / 2)}</p>
-      <button type="submit">{texts.open}</button>
+      <Button variant="primary" type="submit">
+        {texts.open}
+      </Button>
     </form>
   )
 }
@@ -105,10 +106,10 @@ function Numbers<T extends number>({ name, legend, all, chosen, choose }: Number
     <fieldset>
       <legend>{legend}</legend>
       {all.map((one) => (
-        <label key={one}>
-          <input type="radio" name={name} checked={chosen === one} onChange={() => choose(one)} />
+        <Field key={one}>
+          <Radio name={name} checked={chosen === one} onChange={() => choose(one)} />
           {one}
-        </label>
+        </Field>
       ))}
     </fieldset>
   )

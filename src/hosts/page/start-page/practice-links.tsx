@@ -8,6 +8,7 @@ import { nextIncident, useFixed } from '../../../features/practice/ui/incident/l
 import { Shop } from '../../../features/practice/ui/incident/shop.tsx'
 import { WholeWords } from '../../../ui/design/whole-words.tsx'
 import { useTexts } from '../../../ui/i18n/use-texts.ts'
+import { ListRow, ListRowState } from '../../../ui/page-frame/list-page.tsx'
 import { keptCluster } from '../../../ui/store/kept-cluster.ts'
 import { useLessonAddress } from '../../../ui/store/use-lesson-address.ts'
 
@@ -60,11 +61,11 @@ interface EntryLinkProps {
 
 function EntryLink({ to, note, children }: EntryLinkProps) {
   return (
-    <li className="lesson-list-lesson">
+    <ListRow>
       <a href={to}>
         <strong>{children}</strong>
-        <span className="lesson-list-state">{note}</span>
+        <ListRowState>{note}</ListRowState>
       </a>
-    </li>
+    </ListRow>
   )
 }

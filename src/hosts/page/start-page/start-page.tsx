@@ -1,10 +1,6 @@
 // The start page: the search, a live cluster, and below it the lessons, the exercises and the lab.
 
-import '../../../ui/design/tokens.css'
-import '../../../ui/design/base.css'
-import '../../../ui/page-frame/page.css'
-import '../../../ui/page-frame/list-page.css'
-import '../../../features/lessons/ui/course/live-cluster.css'
+import './start-page.css'
 import { lazy, Suspense } from 'react'
 import { ForTeachers } from '../../../features/lessons/ui/course/for-teachers.tsx'
 import { LessonList } from '../../../features/lessons/ui/course/lesson-list.tsx'
@@ -14,6 +10,7 @@ import { invitationOf } from '../../../features/lessons/ui/course/next-lesson.ts
 import { partsOf } from '../../../features/lessons/ui/course/parts.ts'
 import { useLanguage, useTexts } from '../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../ui/page-frame/document-attributes.ts'
+import { ListPage, ListPageHeader, ListPart } from '../../../ui/page-frame/list-page.tsx'
 import { Notices } from '../../../ui/page-frame/notices.tsx'
 import { LanguageSwitch, ThemeSwitch } from '../../../ui/page-frame/switches.tsx'
 import { useProgress } from '../../../ui/store/progress.ts'
@@ -44,17 +41,17 @@ export function StartPage() {
   const hasStarted = useView(({ frames, lost }) => frames > 1 || lost !== null)
   useDocumentAttributes()
   return (
-    <div className="course">
-      <header className="course-head">
+    <ListPage className="start-page">
+      <ListPageHeader>
         <b>{app.name}</b>
-        <div className="course-search">
+        <div className="course-search" data-search="floating">
           <Suspense fallback={null}>
             <SearchBox />
           </Suspense>
         </div>
         <LanguageSwitch />
         <ThemeSwitch />
-      </header>
+      </ListPageHeader>
       <Notices />
       <main>
         <LiveCluster invitation={invitation} />
@@ -62,10 +59,10 @@ export function StartPage() {
           {partsOf(lessons).map(({ name, first, lessons: ofPart }) => (
             <LessonList key={name} title={texts.parts[name]} lessons={ofPart} first={first} />
           ))}
-          <section className="lesson-list-part">
+          <ListPart>
             <h2>{texts.practice.title}</h2>
             <Suspense fallback={null}>{hasStarted ? <PracticeLinks /> : null}</Suspense>
-          </section>
+          </ListPart>
         </div>
       </main>
       <Suspense fallback={null}>{hasStarted ? <OpenExercises /> : null}</Suspense>
@@ -75,6 +72,6 @@ export function StartPage() {
           {texts.asText}
         </a>
       </footer>
-    </div>
+    </ListPage>
   )
 }

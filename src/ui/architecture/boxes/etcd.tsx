@@ -75,7 +75,7 @@ export function Member({ box: { id, rect } }: BoxProps) {
       </DiagramItem>
       <Pin subject={id} />
       {/* A stacked member shares the power of its master. */}
-      {isAlone ? <PowerSwitch host={host} /> : null}
+      {isAlone ? <PowerSwitch host={host} className="figure-member-switch" /> : null}
     </div>
   )
 }

@@ -54,6 +54,7 @@ export function MachineName({ box: { host = '', rect } }: BoxProps) {
   return (
     <div
       className="figure-name"
+      data-fault-marks="inline"
       data-dark={!hasPower}
       data-lines={rect.height > 36 ? 2 : 1}
       data-tight={widthOf(host) + SWITCH > rect.width}
@@ -74,7 +75,7 @@ export function MachineName({ box: { host = '', rect } }: BoxProps) {
 export function Balancer() {
   const texts = useTexts().architecture
   return (
-    <div className="figure-balancer">
+    <div className="figure-balancer" data-balancer>
       <b>{texts.balancer}</b> {texts.forApiservers}
     </div>
   )

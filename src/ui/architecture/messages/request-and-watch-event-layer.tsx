@@ -1,6 +1,7 @@
 // Draws requests, responses and watch events on the wires, and the step numbers that they leave behind.
 
 import { useEffect, useMemo, useState } from 'react'
+import { Button } from '../../design/controls/button.tsx'
 import { useLanguage, useTexts } from '../../i18n/use-texts.ts'
 import { select } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
@@ -114,8 +115,8 @@ function TicketView({ traveller, route, shape: { number, head, tail, body, rect 
   const { x, y } = spotOf(route, centre(rect), eased(progress))
   const name = label !== null && 'verb' in label ? `${head} ${label.kind} ${label.name}`.trim() : head
   return (
-    <button
-      type="button"
+    <Button
+      variant="plain"
       className="figure-ticket"
       data-look={look}
       data-seq={seq}
@@ -130,6 +131,6 @@ function TicketView({ traveller, route, shape: { number, head, tail, body, rect 
         <b>{head}</b> {tail}
       </span>
       {body === '' ? null : <span>{body}</span>}
-    </button>
+    </Button>
   )
 }

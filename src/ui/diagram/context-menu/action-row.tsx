@@ -1,5 +1,7 @@
 // The first actions of the selected item's menu, as buttons in the column.
 
+import './context-menu.css'
+import { Button } from '../../design/controls/button.tsx'
 import { restore } from '../../store/inject-fault.ts'
 import { useSelection } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
@@ -22,19 +24,14 @@ export function ActionRow() {
   return (
     <p className="action-row" data-steady data-action>
       {faults.map(({ id, fault, target }) => (
-        <button type="button" className="framed" key={id} onClick={() => void restore(id)}>
+        <Button key={id} onClick={() => void restore(id)}>
           <HealWords fault={fault} target={target} />
-        </button>
+        </Button>
       ))}
       {actions.map((action) => (
-        <button
-          type="button"
-          className="framed"
-          key={JSON.stringify(action.does)}
-          onClick={() => perform(action)}
-        >
+        <Button key={JSON.stringify(action.does)} onClick={() => perform(action)}>
           <ActionWords action={action} />
-        </button>
+        </Button>
       ))}
     </p>
   )

@@ -1,10 +1,8 @@
 // The context menu of an item on the stage. Its entries inspect, use, heal or break the item.
 
-import './menu.css'
-import { Menu } from '@base-ui/react/menu'
-import type { FocusEvent, ReactNode } from 'react'
-import { useMemo, useRef } from 'react'
+import './context-menu.css'
 import type { StageView } from '../../../session/protocol/views.ts'
+import { Menu, MenuGroup, MenuItem, MenuSeparator, MenuTitle, Submenu } from '../../design/controls/menu.tsx'
 import { useLateTexts, useTexts, useTranslated } from '../../i18n/use-texts.ts'
 import { draftFault } from '../../store/fault-draft.ts'
 import { request } from '../../store/host.ts'
@@ -20,35 +18,12 @@ import { faultsFor, linksAt, openMenu, useCatalogue } from './menu-state.ts'
 import { perform } from './perform.ts'
 import { suggestedActions } from './suggested-actions.ts'
 
-const NEAR = { side: 'bottom', align: 'start', collisionPadding: 8, positionMethod: 'fixed' } as const
-
 export function StageMenu({ menu }: { readonly menu: OpenMenu }) {
-  const { x, y, name } = menu
   const texts = useTexts().stage
-  const pointer = useMemo(() => ({ getBoundingClientRect: () => new DOMRect(x, y, 0, 0) }), [x, y])
-  // When the menu closes, the focus returns to its earlier place.
-  const before = useMemo(() => ({ current: document.activeElement as HTMLElement | null }), [])
-  const isNew = useRef(true)
-  const beginAtFirst = ({ currentTarget }: FocusEvent<HTMLDivElement>): void => {
-    if (isNew.current) currentTarget.querySelector<HTMLElement>('[role="menuitem"]')?.focus()
-    isNew.current = false
-  }
   return (
-    <Menu.Root open modal={false} onOpenChange={(isOpen) => (isOpen ? undefined : openMenu(null))}>
-      <Menu.Portal>
-        <Menu.Positioner className="menu-place" anchor={pointer} {...NEAR}>
-          <Menu.Popup
-            className="menu"
-            data-steady
-            aria-label={texts.menuFor(name)}
-            finalFocus={before}
-            onFocus={beginAtFirst}
-          >
-            <Entries menu={menu} />
-          </Menu.Popup>
-        </Menu.Positioner>
-      </Menu.Portal>
-    </Menu.Root>
+    <Menu label={texts.menuFor(menu.name)} x={menu.x} y={menu.y} onClose={() => openMenu(null)}>
+      <Entries menu={menu} />
+    </Menu>
   )
 }
 
@@ -65,45 +40,43 @@ function Entries({ menu: { subject, x, y } }: { readonly menu: OpenMenu }) {
   const links = linksAt(subject, stage)
   return (
     <>
-      <p className="menu-name" aria-hidden="true">
-        {shortName(subject, stage)}
-      </p>
-      <Menu.Item onClick={() => select(subject)}>{texts.lookInside}</Menu.Item>
+      <MenuTitle>{shortName(subject, stage)}</MenuTitle>
+      <MenuItem onClick={() => select(subject)}>{texts.lookInside}</MenuItem>
       {subject.kind === 'event' ? (
         <>
-          <Menu.Item
+          <MenuItem
             onClick={() => {
               select(subject)
               askWhy()
             }}
           >
             {texts.why}
-          </Menu.Item>
-          <Menu.Item onClick={() => request('seek', { seq: subject.seq })}>{texts.goToMoment}</Menu.Item>
+          </MenuItem>
+          <MenuItem onClick={() => request('seek', { seq: subject.seq })}>{texts.goToMoment}</MenuItem>
         </>
       ) : null}
       {activeFaults(subject, stage).map(({ id, fault, target }) => (
-        <Menu.Item key={id} className="menu-heal" onClick={() => void restore(id)}>
+        <MenuItem key={id} className="menu-heal" onClick={() => void restore(id)}>
           <HealWords fault={fault} target={target} />
-        </Menu.Item>
+        </MenuItem>
       ))}
       {actions.map((action) => (
-        <Menu.Item key={JSON.stringify(action.does)} onClick={() => perform(action)}>
+        <MenuItem key={JSON.stringify(action.does)} onClick={() => perform(action)}>
           <ActionWords action={action} />
-        </Menu.Item>
+        </MenuItem>
       ))}
-      {others.length === 0 && links.length === 0 ? null : <Menu.Separator className="menu-line" />}
+      {others.length === 0 && links.length === 0 ? null : <MenuSeparator />}
       {others.length === 0 ? null : (
-        <More label={texts.breakOtherwise}>
+        <Submenu label={texts.breakOtherwise}>
           <OtherFaults faults={others} />
-        </More>
+        </Submenu>
       )}
       {links.length === 0 ? null : (
-        <More label={texts.connections}>
+        <Submenu label={texts.connections}>
           {links.map((link) => {
             const name = texts.linkName(link.from, link.to)
             return (
-              <Menu.Item
+              <MenuItem
                 key={subjectKey(link)}
                 closeOnClick={false}
                 onClick={() => {
@@ -112,10 +85,10 @@ function Entries({ menu: { subject, x, y } }: { readonly menu: OpenMenu }) {
                 }}
               >
                 {name}
-              </Menu.Item>
+              </MenuItem>
             )
           })}
-        </More>
+        </Submenu>
       )}
     </>
   )
@@ -129,24 +102,6 @@ function shortName(subject: OpenMenu['subject'], { pods }: StageView): string | 
   return subject.kind === 'link' ? `${subject.from} – ${subject.to}` : null
 }
 
-function More({ label, children }: { readonly label: string; readonly children: ReactNode }) {
-  return (
-    <Menu.SubmenuRoot>
-      <Menu.SubmenuTrigger className="menu-more">
-        {label}
-        <span aria-hidden="true">›</span>
-      </Menu.SubmenuTrigger>
-      <Menu.Portal>
-        <Menu.Positioner className="menu-place" collisionPadding={8} positionMethod="fixed" alignOffset={-6}>
-          <Menu.Popup className="menu menu-wide" data-steady>
-            {children}
-          </Menu.Popup>
-        </Menu.Positioner>
-      </Menu.Portal>
-    </Menu.SubmenuRoot>
-  )
-}
-
 function OtherFaults({ faults }: { readonly faults: readonly PossibleFault[] }) {
   const texts = useLateTexts().menu
   const translated = useTranslated()
@@ -155,25 +110,22 @@ function OtherFaults({ faults }: { readonly faults: readonly PossibleFault[] }) 
   return (
     <>
       {groupFaults(faults).map(([group, own]) => (
-        <Menu.Group key={group}>
-          <Menu.GroupLabel className="menu-group">{texts.groups[group]}</Menu.GroupLabel>
+        <MenuGroup key={group} label={texts.groups[group]}>
           {own.map(({ entry, target }) => (
-            <Menu.Item
+            <MenuItem
               key={entry.name}
               onClick={() => void injectFault({ fault: entry.name, target: target })}
             >
               {translated(entry.title)}
               <small>{firstSentence(translated(entry.explains))}</small>
-            </Menu.Item>
+            </MenuItem>
           ))}
-        </Menu.Group>
+        </MenuGroup>
       ))}
       {draft === undefined ? null : (
         <>
-          <Menu.Separator className="menu-line" />
-          <Menu.Item onClick={() => draftFault(draft.entry.name, draft.target)}>
-            {texts.chooseFault}
-          </Menu.Item>
+          <MenuSeparator />
+          <MenuItem onClick={() => draftFault(draft.entry.name, draft.target)}>{texts.chooseFault}</MenuItem>
         </>
       )}
     </>

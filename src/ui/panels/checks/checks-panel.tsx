@@ -3,6 +3,7 @@
 import { useEffect, useState } from 'react'
 import type { CheckEntry } from '../../../session/protocol/calls.ts'
 import type { BrokenCheck } from '../../../session/protocol/frame.ts'
+import { Button } from '../../design/controls/button.tsx'
 import { useMoment } from '../../design/moment.ts'
 import { ScrollBox } from '../../design/scroll-box.tsx'
 import { useTranslated } from '../../i18n/use-texts.ts'
@@ -81,9 +82,9 @@ function First({ broken, title }: { readonly broken: BrokenCheck; readonly title
   return (
     <p className="checks-first">
       <span className="mono">{broken.message}</span> {texts.at(moment(broken.at))}{' '}
-      <button type="button" aria-label={texts.goToNamed(title)} onClick={() => goToEvent(broken.seq)}>
+      <Button size="small" aria-label={texts.goToNamed(title)} onClick={() => goToEvent(broken.seq)}>
         {texts.goTo}
-      </button>
+      </Button>
     </p>
   )
 }

@@ -4,6 +4,7 @@
 import type { KeyboardEvent } from 'react'
 import { useEffect, useRef, useState } from 'react'
 import type { Row } from '../../../session/protocol/views.ts'
+import { Button } from '../../design/controls/button.tsx'
 import { useCovered } from '../../design/covered-row.ts'
 import { useMoment } from '../../design/moment.ts'
 import { useWayOf } from '../../design/way-of.ts'
@@ -107,9 +108,9 @@ export function EventTable({ source, known }: EventTableProps) {
         </div>
       </div>
       {!isFollowing && (
-        <button type="button" className="events-follow" onClick={follow}>
+        <Button variant="primary" size="small" className="events-follow" onClick={follow}>
           {texts.follow} <span aria-hidden="true">↓</span>
-        </button>
+        </Button>
       )}
     </>
   )
@@ -160,7 +161,7 @@ function EventRow({ index, row, place, isTabStop, timeOf, selectedObject, onChoo
       <td className="events-time">{moment(row.at)}</td>
       <td className="events-way">{wayOf(row)}</td>
       <td className="events-label">
-        <button type="button" className="events-choose" tabIndex={isTabStop ? 0 : -1} onClick={choose}>
+        <Button variant="plain" className="events-choose" tabIndex={isTabStop ? 0 : -1} onClick={choose}>
           {!row.ok && (
             <>
               <span aria-hidden="true">✕ </span>
@@ -168,7 +169,7 @@ function EventRow({ index, row, place, isTabStop, timeOf, selectedObject, onChoo
             </>
           )}
           {row.label}
-        </button>
+        </Button>
         {row.milestone !== null && <MilestoneChip id={row.milestone} />}
       </td>
       <td className="events-detail">{row.detail}</td>
@@ -203,8 +204,8 @@ function CauseButton({ cause, at }: { readonly cause: number; readonly at: numbe
   const moment = useMoment()
   const name = at === undefined ? `#${cause}` : moment(at)
   return cause <= 0 ? null : (
-    <button
-      type="button"
+    <Button
+      variant="plain"
       className="events-to-cause"
       tabIndex={-1}
       title={texts.goToCause(name)}
@@ -213,6 +214,6 @@ function CauseButton({ cause, at }: { readonly cause: number; readonly at: numbe
       onPointerEnter={() => hover({ kind: 'event', seq: cause })}
     >
       {texts.causedBy(name)}
-    </button>
+    </Button>
   )
 }

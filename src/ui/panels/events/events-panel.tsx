@@ -2,6 +2,8 @@
 
 import { Suspense, useEffect, useState } from 'react'
 import type { Level } from '../../../session/protocol/views.ts'
+import { Button } from '../../design/controls/button.tsx'
+import { Checkbox, Field, Input, Select } from '../../design/controls/field.tsx'
 import { useLateTexts, useTexts } from '../../i18n/use-texts.ts'
 import { useSelection } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
@@ -35,9 +37,10 @@ function Toolbar({ known }: { readonly known: RowsKnown }) {
   const filters = useFilters()
   return (
     <div className="events-toolbar">
-      <label>
-        {texts.level}{' '}
-        <select
+      <Field>
+        {texts.level}
+        <Select
+          size="small"
           value={filters.level}
           onChange={({ target }) => {
             const level = levels.find((each) => each === target.value)
@@ -49,8 +52,8 @@ function Toolbar({ known }: { readonly known: RowsKnown }) {
               {texts.levels[level]}
             </option>
           ))}
-        </select>
-      </label>
+        </Select>
+      </Field>
       <ProcessFilter />
       <SearchField />
       <ChainFilter />
@@ -86,15 +89,19 @@ function ProcessFilter() {
   const process = useFilters((filters) => filters.process)
   const processes = useView(({ stage }) => stage.processes)
   return (
-    <label>
-      {texts.process}{' '}
-      <select value={process} onChange={({ target }) => useFilters.setState({ process: target.value })}>
+    <Field>
+      {texts.process}
+      <Select
+        size="small"
+        value={process}
+        onChange={({ target }) => useFilters.setState({ process: target.value })}
+      >
         <option value="">{texts.allProcesses}</option>
         {Object.keys(processes).map((id) => (
           <option key={id}>{id}</option>
         ))}
-      </select>
-    </label>
+      </Select>
+    </Field>
   )
 }
 
@@ -110,9 +117,10 @@ function SearchField() {
     return () => window.clearTimeout(timer)
   }, [typed])
   return (
-    <label>
+    <Field>
       <span className="visually-hidden">{texts.search}</span>
-      <input
+      <Input
+        size="small"
         type="search"
         className="events-search"
         maxLength={256}
@@ -120,7 +128,7 @@ function SearchField() {
         value={typed}
         onChange={({ target }) => setTyped(target.value)}
       />
-    </label>
+    </Field>
   )
 }
 
@@ -134,15 +142,14 @@ function ChainFilter() {
   const selected = useSelection((selection) => selection.selected)
   const seq = selected?.kind === 'event' ? selected.seq : null
   return (
-    <label title={texts.chainHint}>
-      <input
-        type="checkbox"
+    <Field title={texts.chainHint}>
+      <Checkbox
         checked={chain !== null}
         disabled={chain === null && seq === null}
         onChange={({ target }) => useFilters.setState({ chain: target.checked ? seq : null })}
       />{' '}
       {texts.chain}
-    </label>
+    </Field>
   )
 }
 
@@ -154,9 +161,9 @@ function Nothing({ isLoaded }: { readonly isLoaded: boolean }) {
     <div className="events-nothing">
       <p>{isFiltered(filters) ? texts.emptyFiltered : texts.empty}</p>
       {isFiltered(filters) && (
-        <button type="button" onClick={() => useFilters.setState(noFilters)}>
+        <Button size="small" onClick={() => useFilters.setState(noFilters)}>
           {texts.reset}
-        </button>
+        </Button>
       )}
     </div>
   )
@@ -169,9 +176,9 @@ function Refused({ error, onRetry }: { readonly error: string; readonly onRetry:
       <p>
         {texts.error} {error}
       </p>
-      <button type="button" onClick={onRetry}>
+      <Button size="small" onClick={onRetry}>
         {texts.retry}
-      </button>
+      </Button>
     </div>
   )
 }

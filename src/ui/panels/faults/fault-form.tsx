@@ -4,6 +4,8 @@ import type { FormEvent } from 'react'
 import { useId, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { FaultEntry } from '../../../session/protocol/calls.ts'
+import { Button } from '../../design/controls/button.tsx'
+import { Checkbox, Field, Input, Select } from '../../design/controls/field.tsx'
 import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
 import type { FaultDraft } from '../../store/fault-draft.ts'
 import { useFaultDraft } from '../../store/fault-draft.ts'
@@ -30,9 +32,10 @@ function DraftForm({ catalogue, draft }: FormProps & { readonly draft: FaultDraf
   if (entry === undefined) return null
   return (
     <div className="faults-form">
-      <label>
-        {texts.fault}{' '}
-        <select
+      <Field>
+        {texts.fault}
+        <Select
+          size="small"
           data-autofocus
           value={name}
           onChange={({ target }) => useFaultDraft.setState({ fault: target.value })}
@@ -42,8 +45,8 @@ function DraftForm({ catalogue, draft }: FormProps & { readonly draft: FaultDraf
               {translated(each.title)}
             </option>
           ))}
-        </select>
-      </label>
+        </Select>
+      </Field>
       <EntryForm key={entry.name} entry={entry} wanted={draft.target} />
       <p className="faults-explains">{translated(entry.explains)}</p>
     </div>
@@ -110,18 +113,19 @@ function EntryForm({ entry, wanted }: EntryProps) {
           onChange={(value) => setTyped({ ...typed, [field.name]: value })}
         />
       ))}
-      <label>
-        {texts.duration}{' '}
-        <input
+      <Field>
+        {texts.duration}
+        <Input
+          size="small"
           value={duration}
           placeholder={texts.durationHint}
           maxLength={32}
           onChange={(event) => setDuration(event.target.value)}
         />
-      </label>
-      <button type="submit" disabled={state.isBusy}>
+      </Field>
+      <Button variant="danger" size="small" type="submit" disabled={state.isBusy}>
         {state.isBusy ? texts.breaking : texts.inject}
-      </button>
+      </Button>
       {state.error !== null && (
         <p className="faults-error" role="alert">
           {texts.failed(state.error)}
@@ -143,26 +147,23 @@ function Parameter({ field: { name, type, min, max, label, options }, value, onC
   if (type === 'choice') return <Choice label={text} value={value} options={options} onChange={onChange} />
   if (type === 'checkbox')
     return (
-      <label>
+      <Field>
         {text}{' '}
-        <input
-          type="checkbox"
-          checked={value === 'true'}
-          onChange={({ target }) => onChange(String(target.checked))}
-        />
-      </label>
+        <Checkbox checked={value === 'true'} onChange={({ target }) => onChange(String(target.checked))} />
+      </Field>
     )
   return (
-    <label>
-      {text}{' '}
-      <input
+    <Field>
+      {text}
+      <Input
+        size="small"
         type={type}
         min={min}
         max={max}
         value={value}
         onChange={({ target }) => onChange(target.value)}
       />
-    </label>
+    </Field>
   )
 }
 
@@ -178,9 +179,10 @@ function Side({ label, value, ends, onChange }: SideProps) {
   const texts = useTexts().faults
   const id = useId()
   return (
-    <label>
-      {label}{' '}
-      <input
+    <Field>
+      {label}
+      <Input
+        size="small"
         className="faults-side"
         list={id}
         value={value}
@@ -193,7 +195,7 @@ function Side({ label, value, ends, onChange }: SideProps) {
           <option key={end} value={end} />
         ))}
       </datalist>
-    </label>
+    </Field>
   )
 }
 
@@ -209,15 +211,15 @@ interface ChoiceProps {
 
 function Choice({ label, value, options, onChange }: ChoiceProps) {
   return (
-    <label>
-      {label}{' '}
-      <select value={value} onChange={({ target }) => onChange(target.value)}>
+    <Field>
+      {label}
+      <Select size="small" value={value} onChange={({ target }) => onChange(target.value)}>
         {options.map((option) => (
           <option key={option} value={option}>
             {option}
           </option>
         ))}
-      </select>
-    </label>
+      </Select>
+    </Field>
   )
 }

@@ -3,6 +3,7 @@
 import { useEffect, useState } from 'react'
 import type { FaultEntry } from '../../../session/protocol/calls.ts'
 import type { FaultView } from '../../../session/protocol/views.ts'
+import { Button } from '../../design/controls/button.tsx'
 import { useClock, useHowLong } from '../../design/moment.ts'
 import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
 import { call, request } from '../../store/host.ts'
@@ -80,13 +81,13 @@ function ActiveFault({ fault, catalogue }: ActiveFaultProps) {
           {fault.until === null ? '' : ` · ${texts.left(howLong(left * 1_000_000))}`}
         </span>
       </span>
-      <button
-        type="button"
+      <Button
+        size="small"
         aria-label={texts.restoreNamed(title, fault.target)}
         onClick={() => request('heal', fault.id)}
       >
         {texts.restore}
-      </button>
+      </Button>
     </li>
   )
 }

@@ -1,6 +1,7 @@
 // The inspector's views of an etcd member, a process, a host or node, and a connection.
 
 import type { Inspection, ProcessView } from '../../../session/protocol/views.ts'
+import { Button } from '../../design/controls/button.tsx'
 import { DiskUse } from '../../disk/node-disk.tsx'
 import type { LateCatalogue } from '../../i18n/catalogue.ts'
 import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'
@@ -62,13 +63,13 @@ function LogTable({ log }: Pick<Of<'member'>['inspection'], 'log'>) {
               <td>{term}</td>
               <td>
                 {seq > 0 ? (
-                  <button
-                    type="button"
+                  <Button
+                    variant="link"
                     className="inspector-link mono"
                     onClick={() => select({ kind: 'event', seq })}
                   >
                     {label || texts.logNoOp}
-                  </button>
+                  </Button>
                 ) : (
                   <span className="mono">{label || texts.logNoOp}</span>
                 )}
@@ -170,9 +171,9 @@ export const LinkBody = ({ inspection }: Of<'link'>) => <Recent recent={inspecti
 
 function SubjectLink({ text, onClick }: { readonly text: string; readonly onClick: () => void }) {
   return (
-    <button type="button" className="inspector-link" onClick={onClick}>
+    <Button variant="link" className="inspector-link" onClick={onClick}>
       {text}
-    </button>
+    </Button>
   )
 }
 

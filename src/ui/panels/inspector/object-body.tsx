@@ -1,6 +1,7 @@
 // An object: its YAML with the last changes and their author, its versions as links to their moments, and its scheduling decisions.
 
 import type { FieldChange, Inspection, VersionView } from '../../../session/protocol/views.ts'
+import { Button } from '../../design/controls/button.tsx'
 import { useMoment } from '../../design/moment.ts'
 import { dottedPath, inlineValue } from '../../design/value-lines.ts'
 import { ValueTree } from '../../design/value-tree.tsx'
@@ -115,8 +116,8 @@ function Versions({ objectKey, versions, current }: VersionsProps) {
     <ol className="inspector-versions" aria-label={texts.versions}>
       {versions.toReversed().map((version) => (
         <li key={version.revision} aria-current={version === current ? 'true' : undefined}>
-          <button
-            type="button"
+          <Button
+            variant="plain"
             className="inspector-row"
             onClick={() => goToMoment(version.seq, { kind: 'object', key: objectKey })}
           >
@@ -125,7 +126,7 @@ function Versions({ objectKey, versions, current }: VersionsProps) {
               {texts.version(version.revision)} · {version.verb}
             </span>
             <span className="inspector-row-way">{version.writer}</span>
-          </button>
+          </Button>
         </li>
       ))}
     </ol>

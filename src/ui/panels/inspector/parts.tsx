@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react'
 import type { Row } from '../../../session/protocol/views.ts'
+import { Button } from '../../design/controls/button.tsx'
 import { useCovered } from '../../design/covered-row.ts'
 import { useMoment } from '../../design/moment.ts'
 import { useWayOf } from '../../design/way-of.ts'
@@ -67,8 +68,8 @@ function RowButton(props: { readonly row: Row }) {
   const moment = useMoment()
   const wayOf = useWayOf()
   return (
-    <button
-      type="button"
+    <Button
+      variant="plain"
       className="inspector-row"
       data-emphasis={emphasis}
       data-ok={row.ok}
@@ -85,7 +86,7 @@ function RowButton(props: { readonly row: Row }) {
         {wayOf(row)}
         {row.detail !== '' && ` · ${row.detail}`}
       </span>
-    </button>
+    </Button>
   )
 }
 
@@ -95,7 +96,7 @@ interface MomentButtonProps {
 }
 
 export const MomentButton = ({ title, onClick }: MomentButtonProps) => (
-  <button type="button" className="inspector-button" onClick={onClick}>
+  <Button size="small" shape="lines" onClick={onClick}>
     {title}
-  </button>
+  </Button>
 )

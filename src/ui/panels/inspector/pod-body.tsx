@@ -1,6 +1,7 @@
 // Shows a Pod's recorded state and its real state on its node. Most of Kubernetes is about closing the gap between them.
 
 import type { ContainerView, PodView } from '../../../session/protocol/views.ts'
+import { Card } from '../../design/controls/card.tsx'
 import { useLateTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import { formatCpu, formatMemory } from './amounts.ts'
@@ -18,7 +19,12 @@ export function PodBody({ pod }: { readonly pod: PodView }) {
   const texts = useLateTexts().inspector
   return (
     <div className="inspector-pod">
-      <section className="inspector-card" data-absent={!pod.recorded || undefined} aria-label={texts.record}>
+      <Card
+        as="section"
+        className="inspector-card"
+        data-absent={!pod.recorded || undefined}
+        aria-label={texts.record}
+      >
         <h3>{texts.record}</h3>
         {pod.recorded ? (
           <Facts
@@ -35,7 +41,7 @@ export function PodBody({ pod }: { readonly pod: PodView }) {
           <p className="inspector-empty">{texts.recordGone}</p>
         )}
         {pod.deleting && <p className="inspector-refusal">{texts.deleting}</p>}
-      </section>
+      </Card>
       <Reality pod={pod} />
       <PodContents pod={pod} />
       {isGap(pod) && (
@@ -54,7 +60,12 @@ function Reality({ pod }: { readonly pod: PodView }) {
     ({ stage }) => pod.phase === 'Running' && stage.hosts[pod.node ?? '']?.up === false,
   )
   return (
-    <section className="inspector-card" data-absent={!isThere || undefined} aria-label={texts.reality}>
+    <Card
+      as="section"
+      className="inspector-card"
+      data-absent={!isThere || undefined}
+      aria-label={texts.reality}
+    >
       <h3>{texts.reality}</h3>
       {!isThere && <p className="inspector-empty">{pod.ended ? texts.ended : texts.sandbox.absent}</p>}
       {isThere && (
@@ -83,7 +94,7 @@ function Reality({ pod }: { readonly pod: PodView }) {
           ))}
         </ul>
       )}
-    </section>
+    </Card>
   )
 }
 

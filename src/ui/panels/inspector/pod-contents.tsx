@@ -3,6 +3,7 @@
 import './pod-contents.css'
 import type { ContentsView, PodView, PodVolumeView } from '../../../session/protocol/views.ts'
 import { Files, Setting } from '../../contents/values.tsx'
+import { Card } from '../../design/controls/card.tsx'
 import { useLateTexts, useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 
@@ -16,7 +17,12 @@ export function PodContents({ pod }: { readonly pod: PodView }) {
   const own = contents?.pods[pod.uid]
   if (contents === undefined || own === undefined) return null
   return (
-    <section className="inspector-card inspector-contents" aria-label={texts.title}>
+    <Card
+      as="section"
+      className="inspector-card inspector-contents"
+      data-values="rows"
+      aria-label={texts.title}
+    >
       <h3>{texts.title}</h3>
       <div className="inspector-place is-pod">
         <p>
@@ -49,7 +55,7 @@ export function PodContents({ pod }: { readonly pod: PodView }) {
       {own.volumes.map((volume) =>
         volume.files === null ? <Outside key={volume.name} volume={volume} contents={contents} /> : null,
       )}
-    </section>
+    </Card>
   )
 }
 

@@ -2,6 +2,7 @@
 
 import type { CommandView } from '../../../session/protocol/views.ts'
 import { replaySlowly } from '../../architecture/slow-replay.ts'
+import { Button } from '../../design/controls/button.tsx'
 import { useClock } from '../../design/moment.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
@@ -15,12 +16,12 @@ export function CommandAside({ command }: { readonly command: CommandView }) {
   return (
     <span className="terminal-aside">
       {canReplay && confirmsChange(command) ? (
-        <button type="button" className="terminal-replay" onClick={() => replaySlowly(command.at)}>
+        <Button variant="plain" className="terminal-replay" onClick={() => replaySlowly(command.at)}>
           <svg viewBox="0 0 16 16" width="13" height="13" aria-hidden="true">
             <path d="M2.500 2.500v4h4M2.800 6.300A5.500 5.500 0 1 1 2.600 9" />
           </svg>
           {texts.replaySlowly}
-        </button>
+        </Button>
       ) : null}
       <time>{clock(command.at)}</time>
     </span>

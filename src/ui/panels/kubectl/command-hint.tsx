@@ -4,6 +4,7 @@ import './command-hint.css'
 import { useEffect, useState } from 'react'
 import type { LineHint } from '../../../session/protocol/views.ts'
 import { CommandLine } from '../../design/command-line.tsx'
+import { Button } from '../../design/controls/button.tsx'
 import { Sentence } from '../../design/sentence.tsx'
 import { useTranslated } from '../../i18n/use-texts.ts'
 import { call } from '../../store/host.ts'
@@ -27,10 +28,10 @@ export function CommandHint({ command }: { readonly command: number }) {
         <Sentence text={translated(hint.text)} />
       </p>
       {hint.lines.map(({ line, text }) => (
-        <button key={line} type="button" onClick={() => runInTerminal(line, false)}>
+        <Button shape="lines" key={line} onClick={() => runInTerminal(line, false)}>
           <Sentence text={translated(text)} />
           <CommandLine line={line} />
-        </button>
+        </Button>
       ))}
     </div>
   )

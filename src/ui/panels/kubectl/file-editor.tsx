@@ -2,6 +2,7 @@
 
 import { lazy, Suspense, useEffect, useState } from 'react'
 import type { CommandView } from '../../../session/protocol/views.ts'
+import { Button } from '../../design/controls/button.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { keepDraft, keptDraft } from '../../store/kept-draft.ts'
 import { useMode } from '../../store/mode.ts'
@@ -39,16 +40,16 @@ export function FileEditor({ file }: { readonly file: NonNullable<CommandView['e
   const isVim = /^(?:vim?|nvim)\b/.test(file.program)
   const Editor = isVim ? VimEditor : NanoEditor
   return (
-    <section className="file-editor" aria-label={texts.editing(name)}>
+    <section className="file-editor" data-editor aria-label={texts.editing(name)}>
       <div className="file-editor-bar">
         <strong className="mono">{name}</strong>
         {isVim ? null : <span>{texts.nanoKeys}</span>}
-        <button type="button" onClick={() => close(null)}>
+        <Button size="small" onClick={() => close(null)}>
           {texts.closeUnsaved}
-        </button>
-        <button type="button" className="file-editor-save" onClick={() => close(text)}>
+        </Button>
+        <Button variant="primary" size="small" onClick={() => close(text)}>
           {texts.saveAndClose}
-        </button>
+        </Button>
       </div>
       {refusal === null ? null : (
         <p className="file-editor-refusal" role="alert">

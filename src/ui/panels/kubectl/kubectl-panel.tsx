@@ -4,6 +4,7 @@ import type { ClipboardEvent, FormEvent, KeyboardEvent } from 'react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { KindEntry } from '../../../session/protocol/calls.ts'
 import { endReplay, isReplay } from '../../architecture/slow-replay.ts'
+import { Button } from '../../design/controls/button.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useDiagnosis } from '../../store/diagnosis.ts'
 import { filesForCommand } from '../../store/files.ts'
@@ -44,8 +45,8 @@ export function KubectlPanel() {
     <div className="terminal">
       <TerminalOutput />
       <Prompt />
-      <button
-        type="button"
+      <Button
+        variant="plain"
         className="terminal-rest"
         tabIndex={-1}
         aria-hidden="true"
@@ -261,14 +262,14 @@ function Prompt() {
       <span className="terminal-aside">
         {reveals ? texts.reveals : null}
         {isReplaying ? (
-          <button type="button" onClick={endReplay}>
+          <Button variant="plain" onClick={endReplay}>
             {texts.endReplay} <kbd>⏎</kbd>
-          </button>
+          </Button>
         ) : null}
       </span>
-      <button type="submit" className="terminal-run">
+      <Button type="submit" className="terminal-run">
         {texts.run} <span aria-hidden="true">⏎</span>
-      </button>
+      </Button>
       {choices.length > 0 && (
         <p className="terminal-choices" aria-live="polite">
           <span className="visually-hidden">{texts.choices}: </span>

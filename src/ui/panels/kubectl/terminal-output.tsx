@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { Suspense, useContext, useEffect, useMemo, useRef, useState } from 'react'
 import type { CommandView } from '../../../session/protocol/views.ts'
+import { Button } from '../../design/controls/button.tsx'
 import { useHowLong } from '../../design/moment.ts'
 import { isTable } from '../../design/printed.ts'
 import { ScrollBox } from '../../design/scroll-box.tsx'
@@ -179,9 +180,9 @@ function Output({ text, className }: { readonly text: string; readonly className
         {shown.text}
       </pre>
       {shown.more > 0 && (
-        <button type="button" className="terminal-more" onClick={() => setParts(parts + 1)}>
+        <Button size="small" className="terminal-more" onClick={() => setParts(parts + 1)}>
           {texts.showMore(shown.more)}
-        </button>
+        </Button>
       )}
     </>
   )

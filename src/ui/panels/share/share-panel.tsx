@@ -3,6 +3,8 @@
 import type { ChangeEvent } from 'react'
 import { useContext, useEffect, useRef, useState } from 'react'
 import { MAX_FILE_BYTES, MAX_FILE_MIB } from '../../../session/protocol/calls.ts'
+import { Button } from '../../design/controls/button.tsx'
+import { Checkbox, Field, Input } from '../../design/controls/field.tsx'
 import { FrameLine } from '../../design/frame-line.tsx'
 import type { ExportFormat } from '../../exports/export-files.ts'
 import { contentOf, exportFormats, fileNameFor, saveFile } from '../../exports/export-files.ts'
@@ -106,7 +108,7 @@ function ShareLink() {
       <h3 id="share-link">{texts.link}</h3>
       <p className="share-hint">{isAtStep(isBuiltInLesson) ? texts.stepHint : texts.linkHint}</p>
       <div className="share-line">
-        <input
+        <Input
           ref={field}
           readOnly
           className="mono"
@@ -114,13 +116,12 @@ function ShareLink() {
           value={link ?? texts.making}
           onFocus={({ target }) => target.select()}
         />
-        <button type="button" className="share-main" disabled={link === null} onClick={copy}>
+        <Button variant="primary" disabled={link === null} onClick={copy}>
           {state === 'copied' ? texts.copied : texts.copy}
-        </button>
+        </Button>
       </div>
-      <label className="share-hint">
-        <input
-          type="checkbox"
+      <Field className="share-hint">
+        <Checkbox
           checked={presents}
           onChange={({ target }) => {
             setPresents(target.checked)
@@ -128,7 +129,7 @@ function ShareLink() {
           }}
         />{' '}
         {texts.presents}
-      </label>
+      </Field>
       {parts === null ? null : <FrameLine address={linkTo(window.location.href, parts, 'embed')} />}
       <p role="status" className="share-hint">
         {state === 'refused' && texts.copyFailed}
@@ -160,14 +161,13 @@ function Exports() {
         {exportFormats.map((format) => (
           <li key={format}>
             <span id={`export-${format}`}>{texts.formats[format]}</span>
-            <button
-              type="button"
+            <Button
               aria-describedby={`export-${format}`}
               disabled={busy !== null}
               onClick={() => void save(format)}
             >
               {busy === format ? texts.preparing : texts.download}
-            </button>
+            </Button>
           </li>
         ))}
       </ul>
@@ -199,9 +199,7 @@ function ScenarioFile() {
     <section aria-labelledby="share-scenario">
       <h3 id="share-scenario">{texts.scenarioFile}</h3>
       <p className="share-hint">{texts.scenarioHint}</p>
-      <button type="button" onClick={() => picker.current?.click()}>
-        {texts.open}
-      </button>
+      <Button onClick={() => picker.current?.click()}>{texts.open}</Button>
       <input ref={picker} type="file" accept=".yaml,.yml" hidden onChange={(event) => void open(event)} />
       <p role="status" className="share-hint">
         {opened !== null && texts.opened(opened)}

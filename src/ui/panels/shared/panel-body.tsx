@@ -1,6 +1,8 @@
 // Wraps a panel, which may still be loading. A panel that fails doesn't break the page.
 
+import './panel-body.css'
 import { Suspense, useEffect, useRef } from 'react'
+import { Button } from '../../design/controls/button.tsx'
 import { Guard } from '../../design/guard.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useMode } from '../../store/mode.ts'
@@ -17,9 +19,7 @@ export function PanelBody({ panel }: { readonly panel: Panel }) {
         fallback={(retry) => (
           <div className="panel-state">
             <p>{texts.panelFailed}</p>
-            <button type="button" onClick={retry}>
-              {texts.retry}
-            </button>
+            <Button onClick={retry}>{texts.retry}</Button>
           </div>
         )}
       >

@@ -1,6 +1,7 @@
 // Buttons that start a request stream, one for each Service.
 
 import { isReaders } from '../../cluster-state/system-pods.ts'
+import { Button } from '../../design/controls/button.tsx'
 import { useLateTexts } from '../../i18n/use-texts.ts'
 import { sendRequests, stopRequests } from '../../store/inject-fault.ts'
 import { useView } from '../../store/view.ts'
@@ -17,14 +18,12 @@ export function RequestButtons() {
         const service = `${namespace}/${name}`
         const hasRequests = (requested?.[service]?.perSecond ?? 0) > 0
         return (
-          <button
+          <Button
             key={key}
-            type="button"
-            className="framed"
             onClick={() => void (hasRequests ? stopRequests(service) : sendRequests({ service }))}
           >
             {hasRequests ? texts.stopTo(name) : texts.sendTo(name)}
-          </button>
+          </Button>
         )
       })}
     </p>

@@ -1,6 +1,7 @@
 // Lists the requests of each client by kind, and the events on its watches. A watch costs one request for any number of
 // changes. The sentence below the title tells how many requests that saves.
 
+import { Button } from '../../design/controls/button.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { hover, select } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
@@ -53,9 +54,9 @@ function ClientRow({ row, columns }: ClientRowProps) {
   return (
     <tr onPointerEnter={() => hover({ kind: 'process', id: client })} onPointerLeave={() => hover(null)}>
       <th scope="row">
-        <button type="button" onClick={() => select({ kind: 'process', id: client })}>
+        <Button variant="plain" onClick={() => select({ kind: 'process', id: client })}>
           {client}
-        </button>
+        </Button>
       </th>
       {columns.map((column) => (
         <td key={column} data-zero={row[column] === 0 || undefined}>

@@ -3,6 +3,8 @@
 import type { ChangeEvent } from 'react'
 import { useRef } from 'react'
 import { MAX_FILE_BYTES, MAX_FILE_MIB } from '../../../session/protocol/calls.ts'
+import { Button } from '../../design/controls/button.tsx'
+import { Field, Select } from '../../design/controls/field.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { putFile } from '../../store/files.ts'
 import { notify } from '../../store/notices.ts'
@@ -48,17 +50,17 @@ export function FileBar(props: FileBarProps) {
       {Object.hasOwn(own, name) && isKnown && (
         <>
           <span className="yaml-note">{texts.changed}</span>
-          <button type="button" onClick={onRevert}>
+          <Button size="small" onClick={onRevert}>
             {texts.revert}
-          </button>
+          </Button>
         </>
       )}
-      <button type="button" onClick={() => add(freshName(Object.keys({ ...own, ...chapter })), '')}>
+      <Button size="small" onClick={() => add(freshName(Object.keys({ ...own, ...chapter })), '')}>
         {texts.newFile}
-      </button>
-      <button type="button" onClick={() => picker.current?.click()}>
+      </Button>
+      <Button size="small" onClick={() => picker.current?.click()}>
         {texts.open}
-      </button>
+      </Button>
       <input
         ref={picker}
         type="file"
@@ -68,17 +70,12 @@ export function FileBar(props: FileBarProps) {
       />
       <span className="yaml-space" />
       <span className="yaml-note">{texts.shortcut}</span>
-      <button type="button" disabled={isBusy || isEmpty} onClick={() => onRun('check')}>
+      <Button size="small" disabled={isBusy || isEmpty} onClick={() => onRun('check')}>
         {texts.dryRun}
-      </button>
-      <button
-        type="button"
-        className="yaml-apply"
-        disabled={isBusy || isEmpty}
-        onClick={() => onRun('apply')}
-      >
+      </Button>
+      <Button variant="primary" size="small" disabled={isBusy || isEmpty} onClick={() => onRun('apply')}>
         {texts.apply}
-      </button>
+      </Button>
     </div>
   )
 }
@@ -92,9 +89,9 @@ function FileChoice({ name, own, chapter, onChoose }: FileBarProps) {
   ]
   const isListed = groups.some(([, names]) => names.includes(name))
   return (
-    <label>
-      {texts.file}{' '}
-      <select value={name} onChange={({ target }) => onChoose(target.value)}>
+    <Field>
+      {texts.file}
+      <Select size="small" value={name} onChange={({ target }) => onChoose(target.value)}>
         {!isListed && <option>{name}</option>}
         {groups.map(([label, names]) =>
           names.length === 0 ? null : (
@@ -105,7 +102,7 @@ function FileChoice({ name, own, chapter, onChoose }: FileBarProps) {
             </optgroup>
           ),
         )}
-      </select>
-    </label>
+      </Select>
+    </Field>
   )
 }

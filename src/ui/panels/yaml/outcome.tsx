@@ -1,6 +1,7 @@
 // The result of applying a manifest: the output, or the error with the line that caused it.
 
 import type { OutputView } from '../../../session/protocol/calls.ts'
+import { Button } from '../../design/controls/button.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useTerminal } from '../../store/terminal.ts'
 import type { PlacedError } from './error-places.ts'
@@ -46,9 +47,9 @@ export function OutcomeView({ outcome, errors, onLine }: OutcomeViewProps) {
           <li key={message}>
             <p className="mono">{message}</p>
             {place !== null && (
-              <button type="button" className="yaml-place" onClick={() => onLine(place.line)}>
+              <Button variant="link" className="yaml-place" onClick={() => onLine(place.line)}>
                 {place.column === null ? texts.atLine(place.line) : texts.at(place.line, place.column)}
-              </button>
+              </Button>
             )}
             {place !== null && <Excerpt text={text} line={place.line} column={place.column} />}
           </li>

@@ -1,6 +1,8 @@
 // The inspector on the start page. The clock waits while the reader looks at a thing or a message.
 
 import { useEffect } from 'react'
+import { BackButton } from '../../../../ui/column/reading-column.tsx'
+import { Card } from '../../../../ui/design/controls/card.tsx'
 import { ActionRow } from '../../../../ui/diagram/context-menu/action-row.tsx'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { panels } from '../../../../ui/panels/index.ts'
@@ -23,12 +25,14 @@ export function Details() {
     }
   }, [])
   return (
-    <aside className="live-details" aria-label={app.inspector}>
-      <button type="button" className="column-back quiet" onClick={() => select(null)}>
+    <Card as="aside" floats className="live-details" aria-label={app.inspector}>
+      <BackButton onClick={() => select(null)}>
         <span aria-hidden="true">‹</span> {app.backFromLook}
-      </button>
+      </BackButton>
       <ActionRow />
-      <div className="column-look">{inspector === undefined ? null : <PanelBody panel={inspector} />}</div>
-    </aside>
+      <div className="live-details-body">
+        {inspector === undefined ? null : <PanelBody panel={inspector} />}
+      </div>
+    </Card>
   )
 }

@@ -1,6 +1,9 @@
 // A line for teachers: present a lesson, read notes in a second window, or embed the page.
 
+import './for-teachers.css'
 import { useState } from 'react'
+import { Button } from '../../../../ui/design/controls/button.tsx'
+import { Select } from '../../../../ui/design/controls/field.tsx'
 import { FrameLine } from '../../../../ui/design/frame-line.tsx'
 import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { openNotes } from '../../../../ui/page-frame/open-notes.ts'
@@ -21,17 +24,22 @@ export function ForTeachers({ first }: { readonly first: string }) {
   return (
     <section className="course-teachers" aria-label={texts.teachers}>
       <b aria-hidden="true">{texts.teachers}</b>
-      <select aria-label={texts.lessonToShow} value={lesson} onChange={({ target }) => choose(target.value)}>
+      <Select
+        size="small"
+        aria-label={texts.lessonToShow}
+        value={lesson}
+        onChange={({ target }) => choose(target.value)}
+      >
         {lessons.map(({ name, title }, index) => (
           <option key={name} value={name}>
             {index + 1} {translated(title)}
           </option>
         ))}
-      </select>
+      </Select>
       <a href={presented}>{texts.present}</a>
-      <button type="button" onClick={presentWithNotes}>
+      <Button variant="plain" onClick={presentWithNotes}>
         {texts.presentWithNotes}
-      </button>
+      </Button>
       <a href={addressWith({ results: '1' })}>{texts.readResults}</a>
       <FrameLine address={embedded} />
     </section>

@@ -1,8 +1,10 @@
 // A part of the course: its lessons in order, each with its terms, and its duration or the reader's progress.
 
+import './lesson-list.css'
 import { inPlace } from '../../../../ui/design/in-place.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { ListPart, ListRow, ListRowState } from '../../../../ui/page-frame/list-page.tsx'
 import { useProgress } from '../../../../ui/store/progress.ts'
 import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
 import terms from '../../../../ui/topics/course-index.ts?terms'
@@ -18,14 +20,14 @@ interface LessonListProps {
 
 export function LessonList({ title, lessons, first }: LessonListProps) {
   return (
-    <section className="lesson-list-part">
+    <ListPart>
       <h2>{title}</h2>
       <ol>
         {lessons.map((lesson, index) => (
           <LessonListItem key={lesson.name} lesson={lesson} number={first + index} />
         ))}
       </ol>
-    </section>
+    </ListPart>
   )
 }
 
@@ -41,7 +43,7 @@ function LessonListItem({ lesson, number }: { readonly lesson: LessonSummary; re
   const isDone = progress.lessons[lesson.name]?.done === true
   const count = lesson.steps.length
   return (
-    <li className="lesson-list-lesson">
+    <ListRow>
       <a href={address(lesson.name)} data-done={isDone}>
         <span className="lesson-list-number" aria-hidden="true">
           {number}
@@ -49,17 +51,17 @@ function LessonListItem({ lesson, number }: { readonly lesson: LessonSummary; re
         <strong>
           <WholeWords>{translated(lesson.title)}</WholeWords>
         </strong>
-        <span className="lesson-list-state" data-shown={isDone || step > 1}>
+        <ListRowState data-shown={isDone || step > 1}>
           {isDone
             ? texts.done
             : step > 1
               ? texts.left(minutesLeft(lesson.minutes[language], step, count))
               : texts.minutes(lesson.minutes[language])}
-        </span>
+        </ListRowState>
         <span className="lesson-list-terms">
           {inPlace((terms[lesson.name] ?? []).map(translated).map(term))}
         </span>
       </a>
-    </li>
+    </ListRow>
   )
 }

@@ -1,5 +1,6 @@
 // The first screen of the start page: what this is, the button that creates a Pod, and the live Architecture view.
 
+import './live-cluster.css'
 import { lazy, Suspense, useEffect } from 'react'
 import { ArchitectureView } from '../../../../ui/architecture/architecture-view.tsx'
 import { creationOf, endLookBack, useCreation } from '../../../../ui/architecture/followed-pod.ts'
@@ -7,6 +8,8 @@ import { Legend } from '../../../../ui/architecture/legend.tsx'
 import { Rail } from '../../../../ui/architecture/rail.tsx'
 import { StepLine } from '../../../../ui/architecture/step-line.tsx'
 import { isElecting, lacksMajority } from '../../../../ui/cluster-state/etcd-state.ts'
+import { Button } from '../../../../ui/design/controls/button.tsx'
+import { Card } from '../../../../ui/design/controls/card.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { SaveFigure } from '../../../../ui/exports/save-figure.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
@@ -43,13 +46,13 @@ export function LiveCluster({ invitation }: { readonly invitation: Invitation | 
         {invitation === null ? null : <LessonLink invitation={invitation} />}
       </div>
       <div className="live-steps">{hasBegun ? <Steps /> : null}</div>
-      <div className="live-figure">
+      <Card floats className="live-figure">
         <ArchitectureView restMillis={REST_MILLIS} />
         <footer>
           <StepLine idle={texts.idle[state]} ending={texts.trySwitch} />
-          <Legend />
+          <Legend className="live-legend" />
         </footer>
-      </div>
+      </Card>
       {isLooking ? (
         <Suspense fallback={null}>
           <Details />
@@ -89,12 +92,18 @@ function MainButton() {
     request('play', {})
   }
   return (
-    <button type="button" className="live-go" data-action={action} onClick={press}>
+    <Button
+      className="live-go"
+      variant={action === 'pause' || action === 'creating' ? 'muted' : 'primary'}
+      size="large"
+      data-action={action}
+      onClick={press}
+    >
       <svg viewBox="0 0 20 20" width="18" height="18" aria-hidden="true">
         <path d={action === 'pause' ? 'M4 3h4v14H4ZM12 3h4v14h-4Z' : 'M4 2.5v15l13-7.5Z'} />
       </svg>
       {texts.button[action]}
-    </button>
+    </Button>
   )
 }
 
@@ -121,14 +130,14 @@ function Steps() {
       <Rail />
       <div className="live-tools">
         {creation?.isOver === true && creation.stop === null ? <SaveFigure /> : <StepButtons />}
-        <button
-          type="button"
-          className="quiet"
+        <Button
+          variant="quiet"
+          className="live-again"
           disabled={isSending}
           onClick={() => startOver().catch((error: unknown) => notify(reasonOf(error)))}
         >
           {texts.startOver}
-        </button>
+        </Button>
       </div>
     </>
   )

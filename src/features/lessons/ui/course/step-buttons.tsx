@@ -6,6 +6,7 @@ import type { StepId } from '../../../../session/protocol/creation-steps.ts'
 import { isNumbered } from '../../../../session/protocol/creation-steps.ts'
 import { creationOf } from '../../../../ui/architecture/followed-pod.ts'
 import { jumpTo } from '../../../../ui/architecture/rail.tsx'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import type { View } from '../../../../ui/store/view.ts'
 import { useView } from '../../../../ui/store/view.ts'
@@ -40,15 +41,13 @@ export function StepButtons() {
     return () => document.removeEventListener('keydown', onKey)
   }, [])
   const button = (step: StepId | undefined, key: string, label: string) => (
-    <button
-      type="button"
-      className="framed"
+    <Button
       aria-keyshortcuts={key}
       disabled={step === undefined}
       onClick={() => step !== undefined && jumpTo(step)}
     >
       {label}
-    </button>
+    </Button>
   )
   return (
     <p className="live-step-buttons">

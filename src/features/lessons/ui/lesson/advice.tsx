@@ -1,6 +1,9 @@
 // Helps readers to decide whether they need Kubernetes: it asks a few questions, and gives its advice once all are answered.
+
 import { useId, useState } from 'react'
 import type { AdviceText } from '../../../../session/protocol/views.ts'
+import { Card } from '../../../../ui/design/controls/card.tsx'
+import { Field, Radio } from '../../../../ui/design/controls/field.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
@@ -25,7 +28,7 @@ export function Advice({ advice }: { readonly advice: AdviceText }) {
   const [chosen, setChosen] = useState<Readonly<Record<number, number>>>({})
   const answer = adviceFor(advice, chosen)
   return (
-    <details className="lesson-more advice">
+    <Card as="details" className="lesson-more advice">
       <summary>
         <WholeWords>{translated(advice.title)}</WholeWords>
       </summary>
@@ -35,21 +38,20 @@ export function Advice({ advice }: { readonly advice: AdviceText }) {
             <WholeWords>{translated(ask)}</WholeWords>
           </legend>
           {options.map(({ text }, index) => (
-            <label key={text.en}>
-              <input
-                type="radio"
+            <Field key={text.en}>
+              <Radio
                 name={`${name}-${question}`}
                 checked={chosen[question] === index}
                 onChange={() => setChosen({ ...chosen, [question]: index })}
               />
               {translated(text)}
-            </label>
+            </Field>
           ))}
         </fieldset>
       ))}
       <div className="advice-answer" aria-live="polite">
         {answer === null ? null : <Prose source={translated(answer.text)} />}
       </div>
-    </details>
+    </Card>
   )
 }

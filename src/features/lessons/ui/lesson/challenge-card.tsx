@@ -4,6 +4,7 @@ import './challenge-card.css'
 import type { MouseEvent } from 'react'
 import type { ChallengeView } from '../../../../session/protocol/views.ts'
 import { CommandLine } from '../../../../ui/design/command-line.tsx'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { parseLightMarkdown } from '../../../../ui/design/light-markdown.ts'
 import { useDuration, useHowLong } from '../../../../ui/design/moment.ts'
 import { Prose } from '../../../../ui/design/prose.tsx'
@@ -79,19 +80,15 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
         </div>
         {isShort && !isDone ? steps : null}
         {outcome !== 'open' || dueAt === null || dueAt <= now ? null : (
-          <button
-            type="button"
-            className="framed challenge-due"
-            onClick={() => request('seek', { at: dueAt + GRADED_MICROS })}
-          >
+          <Button className="challenge-due" onClick={() => request('seek', { at: dueAt + GRADED_MICROS })}>
             {texts.letPass(howLong(dueAt - now))}
-          </button>
+          </Button>
         )}
         {outcome === 'open' ? null : (
           <div className="challenge-ways">
-            <button type="button" className="framed" onClick={() => request('challenge', challenge.id)}>
+            <Button shape="lines" onClick={() => request('challenge', challenge.id)}>
               {texts.tryAgain}
-            </button>
+            </Button>
             {isDone ? (
               <>
                 <OtherTasks />
@@ -101,20 +98,14 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
           </div>
         )}
       </header>
-      <section className="challenge" aria-label={texts.tryYourself}>
+      <section className="challenge" data-column-lead="task" aria-label={texts.tryYourself}>
         {isShort && !isDone ? null : steps}
         {step === null || isDone ? null : <p className="challenge-from">{texts.beginsAt(step)}</p>}
         {isDone ? null : <Hint challenge={challenge.id} source={translated(challenge.hint)} />}
         {outcome !== 'open' || !isHintOpen ? null : (
-          <button type="button" className="framed" onClick={() => request('challenge', challenge.id)}>
-            {texts.tryAgain}
-          </button>
+          <Button onClick={() => request('challenge', challenge.id)}>{texts.tryAgain}</Button>
         )}
-        {outcome !== 'open' || isTyping ? null : (
-          <button type="button" className="framed" onClick={openTerminal}>
-            {texts.typeCommand}
-          </button>
-        )}
+        {outcome !== 'open' || isTyping ? null : <Button onClick={openTerminal}>{texts.typeCommand}</Button>}
       </section>
     </>
   )
@@ -131,9 +122,9 @@ function HintButton({ challenge }: { readonly challenge: string }) {
     column?.scrollTo({ top: 0 })
   }
   return (
-    <button type="button" className="quiet" aria-expanded={isOpen} onClick={press}>
+    <Button variant="quiet" aria-expanded={isOpen} onClick={press}>
       {texts.hint}
-    </button>
+    </Button>
   )
 }
 
@@ -149,16 +140,17 @@ function Hint({ challenge, source }: { readonly challenge: string; readonly sour
     <div className="challenge-hint">
       <Prose source={source} />
       {commands.map((command) => (
-        <button
-          type="button"
-          className="challenge-command quiet"
+        <Button
+          variant="quiet"
+          shape="lines"
+          className="challenge-command"
           key={command}
           title={texts.takeCommand}
           onClick={() => fillTerminal(command)}
         >
           <span aria-hidden="true">↳</span>{' '}
           {commands.length === 1 ? texts.takeCommand : <CommandLine line={command} />}
-        </button>
+        </Button>
       ))}
     </div>
   )
@@ -172,8 +164,8 @@ function OtherTasks() {
   return all
     ?.filter(({ id }) => !won.includes(id))
     .map(({ id, title }) => (
-      <button type="button" className="framed" key={id} onClick={() => request('challenge', id)}>
+      <Button shape="lines" key={id} onClick={() => request('challenge', id)}>
         <WholeWords>{translated(title)}</WholeWords>
-      </button>
+      </Button>
     ))
 }

@@ -3,6 +3,7 @@
 
 import type { DecisionView } from '../../../../session/protocol/views.ts'
 import { refusalOf, roomOf } from '../../../../ui/cluster-state/node-decision.ts'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { select } from '../../../../ui/store/selection.ts'
 
@@ -48,9 +49,9 @@ export function ChoiceTable({ decision }: { readonly decision: DecisionView }) {
         })}
       </tbody>
       <caption>
-        <button type="button" className="quiet" onClick={() => select({ kind: 'event', seq: decision.seq })}>
+        <Button variant="quiet" size="small" onClick={() => select({ kind: 'event', seq: decision.seq })}>
           {texts.allScores}
-        </button>
+        </Button>
       </caption>
     </table>
   )

@@ -1,7 +1,9 @@
 // The one black button, whose label names the next thing to do. Below it are the controls to go back and to autoplay.
 
 import type { LessonView } from '../../../../session/protocol/views.ts'
+import { GoOnButton, GoOnFooter, GoOnOthers } from '../../../../ui/column/reading-column.tsx'
 import { CommandLine } from '../../../../ui/design/command-line.tsx'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { goBack, pressGoOn, setAutoplay, useAutoplay } from '../../../../ui/store/lesson.ts'
@@ -17,20 +19,20 @@ export function GoOn({ lesson }: { readonly lesson: LessonView }) {
     pressGoOn()
   }
   return (
-    <footer className="go-on">
-      <button type="button" className="go-on-button" data-phase={lesson.phase} onClick={press}>
+    <GoOnFooter>
+      <GoOnButton variant={lesson.phase === 'moving' ? 'muted' : 'primary'} onClick={press}>
         <Label lesson={lesson} />
         <kbd>{texts.space}</kbd>
-      </button>
-      <div className="go-on-others">
-        <button type="button" className="quiet" disabled={lesson.step === 1} onClick={goBack}>
+      </GoOnButton>
+      <GoOnOthers>
+        <Button variant="quiet" disabled={lesson.step === 1} onClick={goBack}>
           <span aria-hidden="true">←</span> {texts.back}
-        </button>
-        <button type="button" className="quiet" aria-pressed={on} onClick={() => setAutoplay(!on)}>
+        </Button>
+        <Button variant="quiet" aria-pressed={on} onClick={() => setAutoplay(!on)}>
           <span aria-hidden="true">{on ? '❚❚' : '▷'}</span> {on ? texts.stopPlaying : texts.playByItself}
-        </button>
-      </div>
-    </footer>
+        </Button>
+      </GoOnOthers>
+    </GoOnFooter>
   )
 }
 

@@ -1,12 +1,14 @@
 // The lesson column beside the stage: the progress, the step's text with its proof, and one button. During a motion, the column
 // only says which component does what.
 
-import type { LocalizedText } from '../../../../kernel/localized-text.ts'
-import '../../../../ui/column/reading-column.css'
+import './lesson-column.css'
 import type { ReactNode } from 'react'
+import type { LocalizedText } from '../../../../kernel/localized-text.ts'
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
 import type { Hop, LessonStepText, LessonView } from '../../../../session/protocol/views.ts'
 import { useCreation } from '../../../../ui/architecture/followed-pod.ts'
+import { ReadingColumn, ReadingProse, ReadingScroll } from '../../../../ui/column/reading-column.tsx'
+import { Card } from '../../../../ui/design/controls/card.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { SaveFigure } from '../../../../ui/exports/save-figure.tsx'
@@ -16,7 +18,7 @@ import { useShownView } from '../../../../ui/store/shown-view.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { GoOn } from './go-on.tsx'
 import { LessonEnd } from './late-parts.ts'
-import { Progress } from './progress.tsx'
+import { LessonProgress } from './progress.tsx'
 import { ProofView } from './proof-view.tsx'
 import { Guess, Question } from './question.tsx'
 import { StepProse } from './step-prose.tsx'
@@ -30,13 +32,13 @@ export function LessonColumn({ lesson }: { readonly lesson: LessonView }) {
   const step = scenario.steps[lesson.step - 1]
   if (step === undefined) return null
   return (
-    <div className="lesson" data-phase={lesson.phase}>
-      <Progress scenario={scenario} lesson={lesson} />
-      <div className="lesson-scroll">
+    <ReadingColumn data-phase={lesson.phase}>
+      <LessonProgress scenario={scenario} lesson={lesson} />
+      <ReadingScroll>
         <Body key={`${lesson.step} ${lesson.phase}`} scenario={scenario} lesson={lesson} step={step} />
-      </div>
+      </ReadingScroll>
       <GoOn lesson={lesson} />
-    </div>
+    </ReadingColumn>
   )
 }
 
@@ -134,19 +136,20 @@ function Words({ lesson, step, children }: WordsProps) {
         <WholeWords>{translated(step.title)}</WholeWords>
       </h2>
       {children}
-      <div className="lesson-prose" aria-live="polite">
+      <ReadingProse aria-live="polite">
         <StepProse source={translated(step.words)} />
-      </div>
-      {isComplete ? <SaveFigure /> : null}
+      </ReadingProse>
+      {isComplete ? <SaveFigure className="lesson-save" /> : null}
       <ProofView proof={lesson.proof} lesson={lesson} />
       {more === '' ? null : (
-        <details
+        <Card
+          as="details"
           className="lesson-more"
           onToggle={({ currentTarget }) => currentTarget.scrollIntoView({ block: 'nearest' })}
         >
           <summary>{texts.more}</summary>
           <StepProse source={more} />
-        </details>
+        </Card>
       )}
     </article>
   )

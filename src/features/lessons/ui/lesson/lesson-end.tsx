@@ -1,8 +1,16 @@
 // The end of a lesson: a recap in three sentences, challenges that are graded by the cluster's state, its exercises
 // and incidents, and the next lesson.
 
+import './lesson-end.css'
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
 import type { ChallengeText } from '../../../../session/protocol/views.ts'
+import {
+  GoOnFooter,
+  GoOnOthers,
+  ReadingColumn,
+  ReadingScroll,
+} from '../../../../ui/column/reading-column.tsx'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
@@ -18,8 +26,8 @@ export function LessonEnd({ scenario }: { readonly scenario: ScenarioView }) {
   const texts = useTexts().lesson
   const translated = useTranslated()
   return (
-    <div className="lesson lesson-end" data-phase="end">
-      <div className="lesson-scroll">
+    <ReadingColumn className="lesson-end" data-phase="end">
+      <ReadingScroll>
         <p className="lesson-kicker is-done">
           <span aria-hidden="true">✓</span> {texts.done}
         </p>
@@ -46,16 +54,16 @@ export function LessonEnd({ scenario }: { readonly scenario: ScenarioView }) {
           </section>
         )}
         <ExercisesOfLesson lesson={scenario.name} />
-      </div>
-      <footer className="go-on">
+      </ReadingScroll>
+      <GoOnFooter>
         <NextLesson after={scenario.name} />
-        <div className="go-on-others">
-          <button type="button" className="quiet" onClick={goBack}>
+        <GoOnOthers>
+          <Button variant="quiet" onClick={goBack}>
             <span aria-hidden="true">←</span> {texts.back}
-          </button>
-        </div>
-      </footer>
-    </div>
+          </Button>
+        </GoOnOthers>
+      </GoOnFooter>
+    </ReadingColumn>
   )
 }
 
@@ -76,9 +84,7 @@ function Offer({ challenge }: { readonly challenge: ChallengeText }) {
         <WholeWords>{translated(challenge.title)}</WholeWords>
       </h4>
       <Prose source={translated(challenge.compare)} />
-      <button type="button" className="framed" onClick={() => begin(challenge.id)}>
-        {isWon ? texts.tryAgain : texts.tryIt}
-      </button>
+      <Button onClick={() => begin(challenge.id)}>{isWon ? texts.tryAgain : texts.tryIt}</Button>
     </article>
   )
 }

@@ -1,5 +1,6 @@
 // The link to the next lesson. After the last lesson, it leads to the list of all lessons.
 
+import { GoOnLink } from '../../../../ui/column/reading-column.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
@@ -12,17 +13,17 @@ export function NextLesson({ after }: { readonly after: string }) {
   const index = lessons.findIndex(({ name }) => name === after)
   const next = index < 0 ? undefined : lessons[index + 1]
   return next === undefined ? (
-    <a className="go-on-button" href={address(null)}>
+    <GoOnLink href={address(null)}>
       {texts.allLessons}
       <span aria-hidden="true">›</span>
-    </a>
+    </GoOnLink>
   ) : (
-    <a className="go-on-button" href={address(next.name)}>
+    <GoOnLink href={address(next.name)}>
       <span>
         <small>{texts.nextLesson}</small>
         <WholeWords>{translated(next.title)}</WholeWords>
       </span>
       <span aria-hidden="true">›</span>
-    </a>
+    </GoOnLink>
   )
 }

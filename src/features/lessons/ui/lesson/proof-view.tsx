@@ -1,6 +1,7 @@
 // The proof under a step's text: the scheduler's choice, lines of a record or a file, or the members with a copy. The output of
 // kubectl is shown below the stage, where it has room.
 
+import './proof.css'
 import type { ReactNode } from 'react'
 import { lazy, Suspense } from 'react'
 import type { LessonView, Proof } from '../../../../session/protocol/views.ts'

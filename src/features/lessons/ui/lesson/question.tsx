@@ -1,8 +1,10 @@
 // Asks the reader to guess, in the place where the step's text will appear. The answer is not in the page until the reader has
 // guessed or has asked to see it.
 
+import './question.css'
 import { useState } from 'react'
 import type { QuestionText } from '../../../../session/protocol/scenario.ts'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
@@ -33,11 +35,11 @@ export function Question({ question, option, isOpen }: QuestionProps) {
       {isOpen ? (
         <div className="lesson-options">
           {question.options.map(({ id, text }, place) => (
-            <button type="button" key={id} aria-pressed={id === option} onClick={() => choose(id)}>
+            <Button shape="lines" key={id} aria-pressed={id === option} onClick={() => choose(id)}>
               <Letter place={place} />
               <WholeWords>{translated(text)}</WholeWords>
               {id === option ? <small>{texts.yourGuess}</small> : null}
-            </button>
+            </Button>
           ))}
         </div>
       ) : (

@@ -1,6 +1,7 @@
 // Lines of an object as it is stored at the cursor: the fields that a step mentions, or those that its last write changed.
 
 import { breakable } from '../../../../ui/design/breakable.tsx'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { select } from '../../../../ui/store/selection.ts'
 import { useInspection } from '../../../../ui/store/use-inspection.ts'
@@ -24,9 +25,9 @@ export function RecordLines({
   return (
     <table className="proof proof-record">
       <caption>
-        <button type="button" className="quiet" onClick={() => select({ kind: 'object', key: found.key })}>
+        <Button variant="quiet" size="small" onClick={() => select({ kind: 'object', key: found.key })}>
           {texts.recordOf(found.key)}
-        </button>
+        </Button>
       </caption>
       <tbody>
         {lines.map(([path, value]) => (

@@ -1,10 +1,9 @@
 // The teacher's notes: a window next to the presentation that follows and controls it.
 
-import '../../../../ui/design/tokens.css'
-import '../../../../ui/design/base.css'
 import './notes.css'
 import { useEffect, useRef, useState } from 'react'
 import type { QuestionText } from '../../../../session/protocol/scenario.ts'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
@@ -31,12 +30,12 @@ export function NotesPage() {
       )}
       <footer>
         <Clock />
-        <button type="button" className="notes-back" onClick={() => drive('previous-milestone')}>
+        <Button size="large" onClick={() => drive('previous-milestone')}>
           <span aria-hidden="true">←</span> {texts.back}
-        </button>
-        <button type="button" className="notes-next" onClick={() => drive('next-milestone')}>
+        </Button>
+        <Button variant="primary" size="large" className="notes-next" onClick={() => drive('next-milestone')}>
           <NextLabel shown={shown} /> <span aria-hidden="true">→</span>
-        </button>
+        </Button>
       </footer>
     </div>
   )
@@ -166,13 +165,14 @@ function Clock() {
   const seconds = Math.max(0, Math.floor((now - begun) / 1_000))
   const shown = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`
   return (
-    <button
-      type="button"
+    <Button
+      variant="quiet"
+      size="large"
       className="notes-clock"
       title={texts.restart}
       onClick={() => setBegun(performance.now())}
     >
       <span className="visually-hidden">{texts.since}</span> {shown}
-    </button>
+    </Button>
   )
 }

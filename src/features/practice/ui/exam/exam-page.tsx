@@ -1,14 +1,12 @@
 // An exam: tasks from the exercises of the page, each in a frame with a cluster of its own, a clock, and the results.
 
-import '../../../../ui/design/tokens.css'
-import '../../../../ui/design/base.css'
-import '../../../../ui/page-frame/page.css'
-import '../../../../ui/page-frame/list-page.css'
 import './exam.css'
 import { useEffect, useState } from 'react'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useLanguage, useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../../ui/page-frame/document-attributes.ts'
+import { ListPage, ListPageHeader } from '../../../../ui/page-frame/list-page.tsx'
 import { LanguageSwitch, ThemeSwitch } from '../../../../ui/page-frame/switches.tsx'
 import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
 import { OWN } from '../exercise/folders/index.ts'
@@ -92,12 +90,12 @@ function Before({ name, isReady }: BeforeProps) {
     startExam(name, length.minutes)
   }, [isAsked, isReady, length, name, address])
   return (
-    <div className="course exam-before">
-      <header className="course-head">
+    <ListPage className="exam-before">
+      <ListPageHeader>
         <a href={start}>{app.name}</a>
         <LanguageSwitch />
         <ThemeSwitch />
-      </header>
+      </ListPageHeader>
       <main>
         <h1>{texts.title}</h1>
         <nav>
@@ -112,9 +110,10 @@ function Before({ name, isReady }: BeforeProps) {
           ))}
         </nav>
         <p>{texts.about}</p>
-        <button
-          type="button"
-          className="course-go"
+        <Button
+          variant="primary"
+          size="large"
+          className="exam-start"
           aria-busy={isAsked && !isReady}
           onClick={() => setAsked(true)}
         >
@@ -122,7 +121,7 @@ function Before({ name, isReady }: BeforeProps) {
             <strong>{texts.start(length.tasks)}</strong>
             <small>{texts.lasts(length.minutes)}</small>
           </span>
-        </button>
+        </Button>
         {running?.name == null || running.phase === 'over' || running.end < Date.now() ? null : (
           <p>
             <a href={addressOf(running.name)}>{texts.goOn}</a>
@@ -137,7 +136,7 @@ function Before({ name, isReady }: BeforeProps) {
           {texts.forClass} <a href={address}>{new URL(address, window.location.href).href}</a>
         </p>
       </main>
-    </div>
+    </ListPage>
   )
 }
 
@@ -150,18 +149,13 @@ function ExamHeader({ tasks }: { readonly tasks: readonly Task[] }) {
       <h1>{texts.title}</h1>
       <nav>
         {isOver ? (
-          <button
-            type="button"
-            aria-current={open === null ? 'page' : undefined}
-            onClick={() => void openTask(null)}
-          >
+          <Button aria-current={open === null ? 'page' : undefined} onClick={() => void openTask(null)}>
             {texts.results}
-          </button>
+          </Button>
         ) : null}
         {tasks.map(({ exercise }, index) => (
-          <button
+          <Button
             key={exercise}
-            type="button"
             aria-label={texts.task(index + 1)}
             aria-current={open === index ? 'page' : undefined}
             data-begun={begun.includes(index)}
@@ -170,7 +164,7 @@ function ExamHeader({ tasks }: { readonly tasks: readonly Task[] }) {
             onClick={() => void openTask(index)}
           >
             {index + 1}
-          </button>
+          </Button>
         ))}
       </nav>
       {phase === 'running' ? (
@@ -213,14 +207,12 @@ function Finish({ tasks }: { readonly tasks: readonly Task[] }) {
   const texts = usePracticeTexts().exam
   const [isAsking, setAsking] = useState(false)
   return (
-    <button
-      type="button"
-      className="framed"
+    <Button
       onBlur={() => setAsking(false)}
       onClick={() => (isAsking ? void finishExam(tasks) : setAsking(true))}
     >
       {isAsking ? texts.reallyFinish : texts.finish}
-    </button>
+    </Button>
   )
 }
 

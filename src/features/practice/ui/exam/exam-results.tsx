@@ -1,6 +1,7 @@
 // The results of an exam: the points, the weakest area, and for each task the answer of its check.
 
 import type { CourseItem } from '../../../../session/protocol/views.ts'
+import { Button, ButtonLink } from '../../../../ui/design/controls/button.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
@@ -58,9 +59,9 @@ export function ExamResults({ search, areas, tasks, exercises }: ResultsProps) {
           />
         ))}
       </ol>
-      <a className="framed" href={`./?exam=${new URLSearchParams(window.location.search).get('exam')}`}>
+      <ButtonLink href={`./?exam=${new URLSearchParams(window.location.search).get('exam')}`}>
         {texts.again}
-      </a>{' '}
+      </ButtonLink>{' '}
       <HandIn
         search={search}
         says={handIn.exam(texts.title, points, Math.ceil(seconds / 60))}
@@ -129,9 +130,9 @@ function TaskRow({ task, index, area, item }: RowProps) {
         {texts.of(Math.round(share * task.points), all)}
       </b>
       {begun.includes(index) ? (
-        <button type="button" className="quiet" onClick={() => void openTask(index)}>
+        <Button variant="quiet" onClick={() => void openTask(index)}>
           {texts.lookAt}
-        </button>
+        </Button>
       ) : (
         <span />
       )}

@@ -2,6 +2,7 @@
 
 import { useEffect, useState } from 'react'
 import type { CommandView } from '../../../../session/protocol/views.ts'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { useClock } from '../../../../ui/design/moment.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useIsIncident } from '../../../../ui/store/exercise.ts'
@@ -22,19 +23,20 @@ export function BesideCommand({ command }: { readonly command: CommandView }) {
   return (
     <span className="beside-command">
       {isLong ? (
-        <button type="button" onClick={() => request('skipWait')}>
+        <Button variant="primary" size="small" onClick={() => request('skipWait')}>
           {texts.skipWait} <span aria-hidden="true">→</span>
-        </button>
+        </Button>
       ) : null}
       {isQuiet || isIncident ? null : (
-        <button
-          type="button"
+        <Button
+          variant="quiet"
+          size="small"
           aria-label={texts.backTo(time)}
           title={texts.backTo(time)}
           onClick={() => request('seek', { at: command.at - BEFORE_MICROS })}
         >
           <span aria-hidden="true">↶</span> {time}
-        </button>
+        </Button>
       )}
     </span>
   )

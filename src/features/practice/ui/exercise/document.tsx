@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { useState } from 'react'
 import type { Block, Code, Inline, PortLink } from '../../../../session/protocol/views.ts'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { inPlace } from '../../../../ui/design/in-place.ts'
 import { CodeLines, Code as CodeWords } from '../../../../ui/design/prose.tsx'
 import { ScrollBox } from '../../../../ui/design/scroll-box.tsx'
@@ -119,8 +120,8 @@ function Listing({ code }: { readonly code: Code }) {
   const copy = (): Promise<void> => navigator.clipboard.writeText(code.text).then(() => setCopied(true))
   return (
     <>
-      <button
-        type="button"
+      <Button
+        shape="lines"
         className="exercise-listing"
         data-action={isRun || undefined}
         title={isRun ? texts.run : isFile ? texts.copy : texts.take}
@@ -128,7 +129,7 @@ function Listing({ code }: { readonly code: Code }) {
       >
         <CodeLines text={code.text.trimEnd()} />
         <span aria-hidden="true">{isRun ? '⏎' : isCopied ? '✓' : '↳'}</span>
-      </button>
+      </Button>
       {isCopied ? (
         <small className="exercise-copied" role="status">
           {texts.copied}
@@ -178,15 +179,15 @@ function OneInline({ inline }: { readonly inline: Inline }) {
       return isQuiet || inline.use === null || (inline.use === 'copy' && !COMMAND.test(inline.text)) ? (
         <CodeWords text={inline.text} />
       ) : (
-        <button
-          type="button"
+        <Button
+          variant="plain"
           className="exercise-code"
           data-action={inline.use === 'copy' ? undefined : true}
           title={inline.use === 'copy' ? texts.take : texts.run}
           onClick={() => give(inline)}
         >
           <CodeWords text={inline.text} />
-        </button>
+        </Button>
       )
     case 'link':
       return (
@@ -209,14 +210,14 @@ function Port({ link: { machine, port, path, content } }: { readonly link: PortL
   if (isQuiet)
     return content.length === 0 ? <code>{`${host}:${port ?? 80}`}</code> : <Inlines content={content} />
   return (
-    <button
-      type="button"
+    <Button
+      variant="plain"
       className="exercise-code"
       title={texts.run}
       onClick={() => runInTerminal(line, false)}
     >
       {content.length === 0 ? <code>{line}</code> : <Inlines content={content} />}
-    </button>
+    </Button>
   )
 }
 

@@ -1,10 +1,19 @@
 // An exercise beside the terminal: the progress, the task, the result of its check, and one black button.
 
-import '../../../../ui/column/reading-column.css'
 import './exercise.css'
 import type { ReactNode } from 'react'
 import { useEffect, useRef } from 'react'
 import type { CheckView, ExerciseView, PageView, PracticeView } from '../../../../session/protocol/views.ts'
+import { Progress, StepMark, StepMarks } from '../../../../ui/column/progress.tsx'
+import {
+  GoOnButton,
+  GoOnFooter,
+  GoOnLink,
+  GoOnOthers,
+  ReadingColumn,
+  ReadingScroll,
+} from '../../../../ui/column/reading-column.tsx'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { useHowLong } from '../../../../ui/design/moment.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
@@ -52,19 +61,19 @@ export function ExerciseColumn({ practice: given }: { readonly practice: Practic
   const check = practice.checks[practice.page]
   const isOver = practice.page === pagesOf(text).at(-1) && (!page.hasCheck || check?.exitCode === 0)
   return (
-    <div className="lesson exercise">
+    <ReadingColumn>
       <ExerciseProgress text={text} practice={practice} />
       <Task key={practice.page} page={page} check={check}>
         {isOver ? <Closing text={text} page={isSingleTask(text) ? text.pages.at(-1) : undefined} /> : null}
       </Task>
       {isQuiet ? (
-        <footer className="go-on">
+        <GoOnFooter>
           <SetUpNote setUp={practice.setUp} />
-        </footer>
+        </GoOnFooter>
       ) : (
         <NextAction text={text} practice={practice} page={page} isDone={check?.exitCode === 0} />
       )}
-    </div>
+    </ReadingColumn>
   )
 }
 
@@ -91,7 +100,7 @@ function Task({ page, check, children }: TaskProps) {
     if (at !== undefined) scroller.current?.scrollTo({ top: 0 })
   }, [at])
   return (
-    <div ref={scroller} className="lesson-scroll">
+    <ReadingScroll ref={scroller} className="exercise-scroll">
       {check === undefined ? null : <CheckResult check={check}>{children}</CheckResult>}
       {isFailed ? now : null}
       <article className="exercise-text">
@@ -105,7 +114,7 @@ function Task({ page, check, children }: TaskProps) {
       {page.hasCheck ? null : children}
       {isFailed ? null : now}
       {page.solution === null || isQuiet ? null : <Solution lines={page.solution} />}
-    </div>
+    </ReadingScroll>
   )
 }
 
@@ -134,21 +143,13 @@ function ExerciseProgress({
   // A single full bar would look like "done".
   const hasSteps = marks.length > 1
   return (
-    <nav className="progress" aria-label={texts.lesson.progress}>
-      <p>
-        <span>{useTimeNeeded()(time)}</span>
-        {hasSteps ? (
-          <span className="progress-count">
-            {texts.lesson.stepOf(marks.indexOf(practice.page) + 1, marks.length)}
-          </span>
-        ) : null}
-      </p>
+    <Progress
+      label={texts.lesson.progress}
+      where={useTimeNeeded()(time)}
+      count={hasSteps ? texts.lesson.stepOf(marks.indexOf(practice.page) + 1, marks.length) : null}
+    >
       {hasSteps ? (
-        <ol
-          style={
-            { '--row': Math.min(marks.length, 12), '--narrow-row': Math.min(marks.length, 12) } as object
-          }
-        >
+        <StepMarks>
           {marks.map((index) => (
             <Mark
               key={index}
@@ -157,9 +158,9 @@ function ExerciseProgress({
               practice={practice}
             />
           ))}
-        </ol>
+        </StepMarks>
       ) : null}
-    </nav>
+    </Progress>
   )
 }
 
@@ -173,15 +174,13 @@ function Mark({ index, title, practice: { page, checks } }: MarkProps) {
   const texts = useTexts().lesson
   const state = checks[index]?.exitCode === 0 ? 'done' : index === page ? 'now' : 'next'
   return (
-    <li data-state={state}>
-      <button
-        type="button"
-        aria-label={texts.goTo(index + 1, title)}
-        aria-current={index === page ? 'step' : undefined}
-        title={title}
-        onClick={() => openPage(index)}
-      />
-    </li>
+    <StepMark
+      state={state}
+      aria-label={texts.goTo(index + 1, title)}
+      aria-current={index === page ? 'step' : undefined}
+      title={title}
+      onClick={() => openPage(index)}
+    />
   )
 }
 
@@ -204,16 +203,10 @@ function NextAction({ text, practice, page, isDone }: NextActionProps) {
   const found = useCourse(isChecking || isDone ? exercises : null)
   useCheckKey(waitsForCheck)
   return (
-    <footer className="go-on">
+    <GoOnFooter>
       <SetUpNote setUp={practice.setUp} />
       {waitsForCheck ? (
-        <button
-          type="button"
-          className="go-on-button"
-          aria-keyshortcuts="Control+Enter"
-          aria-disabled={isChecking}
-          onClick={checkNow}
-        >
+        <GoOnButton aria-keyshortcuts="Control+Enter" aria-disabled={isChecking} onClick={checkNow}>
           <span>
             {isChecking
               ? texts.checking
@@ -222,7 +215,7 @@ function NextAction({ text, practice, page, isDone }: NextActionProps) {
                 : texts.checkAgain}
           </span>
           <kbd>{texts.checkKey}</kbd>
-        </button>
+        </GoOnButton>
       ) : next === undefined ? (
         // A task of an exam leads nowhere else.
         isTaskOfExam ? null : (
@@ -234,29 +227,24 @@ function NextAction({ text, practice, page, isDone }: NextActionProps) {
           />
         )
       ) : (
-        <button type="button" className="go-on-button" onClick={() => openPage(next)}>
+        <GoOnButton onClick={() => openPage(next)}>
           <span>{practice.page === 0 ? texts.begin : texts.next}</span>
-        </button>
+        </GoOnButton>
       )}
-      <div className="go-on-others">
-        <button
-          type="button"
-          className="quiet"
-          disabled={previous === undefined}
-          onClick={() => openPage(previous ?? 0)}
-        >
+      <GoOnOthers>
+        <Button variant="quiet" disabled={previous === undefined} onClick={() => openPage(previous ?? 0)}>
           <span aria-hidden="true">←</span> {texts.previous}
-        </button>
+        </Button>
         {practice.answers.length > 0 && exercises !== null ? (
           <HandInExercise text={text} practice={practice} />
         ) : null}
         {waitsForCheck && next !== undefined ? (
-          <button type="button" className="quiet" onClick={() => openPage(next)}>
+          <Button variant="quiet" onClick={() => openPage(next)}>
             {texts.leaveOut}
-          </button>
+          </Button>
         ) : null}
-      </div>
-    </footer>
+      </GoOnOthers>
+    </GoOnFooter>
   )
 }
 
@@ -290,16 +278,16 @@ function AfterTheLast({ found, isSolved }: { readonly found: Found; readonly isS
   const next = useNextExercise(exercises ?? '', found, exercise)
   if (exercises === null || next === undefined)
     return (
-      <a className="go-on-button" href={exercises === null ? './' : addressOf(exercises, null)}>
+      <GoOnLink href={exercises === null ? './' : addressOf(exercises, null)}>
         <span>{texts.others}</span>
-      </a>
+      </GoOnLink>
     )
   return (
-    <a className="go-on-button" href={addressOf(exercises, next.path)}>
+    <GoOnLink href={addressOf(exercises, next.path)}>
       <span>
         <WholeWords>{texts.nextExercise(translated(next.title))}</WholeWords>
       </span>
-    </a>
+    </GoOnLink>
   )
 }
 

@@ -1,17 +1,15 @@
 // The exercises of a folder: the next one to do, and all of them in their order.
 
-import '../../../../ui/design/tokens.css'
-import '../../../../ui/design/base.css'
-import '../../../../ui/page-frame/page.css'
-import '../../../../ui/page-frame/list-page.css'
 import './exercises-page.css'
 import { LEVELS } from '../../../../session/protocol/incident-request.ts'
 import type { CourseItem } from '../../../../session/protocol/views.ts'
+import { ButtonLink } from '../../../../ui/design/controls/button.tsx'
 import { parseLightMarkdown } from '../../../../ui/design/light-markdown.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../../ui/page-frame/document-attributes.ts'
+import { ListPage, ListPageHeader } from '../../../../ui/page-frame/list-page.tsx'
 import { Notices } from '../../../../ui/page-frame/notices.tsx'
 import { LanguageSwitch, ThemeSwitch } from '../../../../ui/page-frame/switches.tsx'
 import { addressWith } from '../../../../ui/store/address-with.ts'
@@ -35,12 +33,12 @@ export function ExercisesPage() {
   const course = found !== null && 'course' in found ? found.course : null
   const title = course === null ? '' : translated(course.title)
   return (
-    <div className="course exercises-page">
-      <header className="course-head">
+    <ListPage className="exercises-page">
+      <ListPageHeader>
         <a href={start}>{texts.app.name}</a>
         <LanguageSwitch />
         <ThemeSwitch />
-      </header>
+      </ListPageHeader>
       <Notices />
       <main>
         <h1>
@@ -58,7 +56,7 @@ export function ExercisesPage() {
           </>
         )}
       </main>
-    </div>
+    </ListPage>
   )
 }
 
@@ -114,7 +112,12 @@ function Lead({ course, exercises, next }: LeadProps) {
         {plain(translated(course.description))} {done === 0 ? null : texts.doneOf(done, all.length)}
       </p>
       {next === undefined ? null : (
-        <a className="course-go" href={addressOf(exercises, next.path)}>
+        <ButtonLink
+          variant="primary"
+          size="large"
+          className="exercises-start"
+          href={addressOf(exercises, next.path)}
+        >
           <span>
             <strong>
               <WholeWords>
@@ -125,7 +128,7 @@ function Lead({ course, exercises, next }: LeadProps) {
             </strong>
             <small>{duration(next.time)}</small>
           </span>
-        </a>
+        </ButtonLink>
       )}
     </section>
   )

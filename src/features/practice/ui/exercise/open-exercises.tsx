@@ -3,6 +3,7 @@
 
 import './open-exercises.css'
 import { useEffect, useRef, useState } from 'react'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { notify } from '../../../../ui/store/notices.ts'
 import { addressOf, placeOfOpened } from './folders/index.ts'
@@ -47,12 +48,10 @@ export function OpenExercises() {
     <section className="open-exercises" aria-label={texts.exercises} data-over={isOver}>
       <p>{isReading ? texts.reading : isOver ? texts.drop : texts.openAbout}</p>
       <div>
-        <button type="button" className="framed" onClick={() => folder.current?.click()}>
-          {texts.open}
-        </button>
-        <button type="button" className="quiet" onClick={() => zip.current?.click()}>
+        <Button onClick={() => folder.current?.click()}>{texts.open}</Button>
+        <Button variant="quiet" onClick={() => zip.current?.click()}>
           {texts.openZip}
-        </button>
+        </Button>
       </div>
       <input
         ref={folder}
@@ -78,15 +77,14 @@ export function OpenExercises() {
           {names.map((name) => (
             <li key={name}>
               <a href={addressOf(placeOfOpened(name), null)}>{name}</a>
-              <button
-                type="button"
-                className="quiet"
+              <Button
+                variant="quiet"
                 aria-label={texts.forget(name)}
                 title={texts.forget(name)}
                 onClick={() => forgetFolder(name).then(openedNames).then(setNames)}
               >
                 ×
-              </button>
+              </Button>
             </li>
           ))}
         </ul>

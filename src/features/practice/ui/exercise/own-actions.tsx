@@ -4,6 +4,7 @@
 import { useEffect, useState } from 'react'
 import type { LogLine } from '../../../../session/protocol/views.ts'
 import { lineKey } from '../../../../ui/column/log-rows.ts'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { useClock } from '../../../../ui/design/moment.ts'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
@@ -66,13 +67,9 @@ export function OwnTroubles({ at }: { readonly at: number }) {
           <Sentence text={translated(trouble.why)} />
         </p>
       )}
-      <button
-        type="button"
-        className="framed"
-        onClick={() => request('seek', { at: change.at - BEFORE_MICROS })}
-      >
+      <Button shape="lines" onClick={() => request('seek', { at: change.at - BEFORE_MICROS })}>
         <span aria-hidden="true">↶</span> {texts.backTo(clock(change.at))}
-      </button>
+      </Button>
     </div>
   )
 }

@@ -2,6 +2,7 @@
 
 import { useLayoutEffect } from 'react'
 import { isSystem } from '../../../../ui/cluster-state/system-pods.ts'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { useHasIncident } from '../../../../ui/store/exercise.ts'
@@ -32,18 +33,16 @@ export function PracticeBar() {
       <strong>{texts.kubectl.title}</strong>
       {hasMap ? null : <Summary />}
       {isQuiet ? null : (
-        <button
-          type="button"
-          className="quiet"
+        <Button
+          variant="quiet"
           aria-pressed={showsPacket}
           onClick={() => (showsPacket ? leavePacketView() : openPacketView(null))}
         >
           {texts.app.views.packet}
-        </button>
+        </Button>
       )}
-      <button
-        type="button"
-        className="quiet"
+      <Button
+        variant="quiet"
         aria-expanded={hasMap}
         onClick={() => {
           if (showsPacket) leavePacketView()
@@ -54,7 +53,7 @@ export function PracticeBar() {
         <svg viewBox="0 0 16 16" width="12" height="12" aria-hidden="true">
           <path d={hasMap ? 'M3 10 8 5 13 10' : 'M3 6 8 11 13 6'} />
         </svg>
-      </button>
+      </Button>
     </div>
   )
 }

@@ -2,8 +2,10 @@
 
 import type { ReactNode } from 'react'
 import { useState } from 'react'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { HeaderPath, PageHeader } from '../../../../ui/page-frame/page-header.tsx'
 import { useExerciseText, useHasIncident } from '../../../../ui/store/exercise.ts'
 import { notify } from '../../../../ui/store/notices.ts'
 import { reasonOf } from '../../../../ui/store/reason-of.ts'
@@ -24,8 +26,8 @@ export function PracticeHeader({ children }: { readonly children: ReactNode }) {
   // The exam has a header of its own.
   if (isTaskOfExam) return null
   return (
-    <header className="header">
-      <div className="header-where">
+    <PageHeader>
+      <HeaderPath>
         <a href={start}>{texts.app.name}</a>
         <span aria-hidden="true">/</span>
         {exercises === null ? null : (
@@ -37,10 +39,10 @@ export function PracticeHeader({ children }: { readonly children: ReactNode }) {
           </>
         )}
         <h1>{isIncident ? incident.title : title === undefined ? '' : translated(title)}</h1>
-      </div>
+      </HeaderPath>
       {isOpened(exercises ?? '') ? null : <CopyLink />}
       {children}
-    </header>
+    </PageHeader>
   )
 }
 
@@ -55,14 +57,14 @@ function CopyLink() {
     )
   }
   return (
-    <button
-      type="button"
-      className="quiet header-link"
+    <Button
+      variant="quiet"
+      className="header-link"
       title={texts.linkAbout}
       onClick={copy}
       onBlur={() => setCopied(false)}
     >
       {isCopied ? texts.copied : texts.copyLink}
-    </button>
+    </Button>
   )
 }

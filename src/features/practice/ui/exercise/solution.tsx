@@ -1,5 +1,6 @@
 // The author's solution, collapsed until the reader asks for it.
 
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { CodeLines } from '../../../../ui/design/prose.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { runInTerminal } from '../../../../ui/store/terminal-lines.ts'
@@ -10,8 +11,8 @@ export function Solution({ lines }: { readonly lines: string }) {
   return (
     <details className="exercise-solution" onToggle={() => noteSolution(lines)}>
       <summary>{texts.solution}</summary>
-      <button
-        type="button"
+      <Button
+        shape="lines"
         className="exercise-listing"
         data-action
         title={texts.run}
@@ -19,7 +20,7 @@ export function Solution({ lines }: { readonly lines: string }) {
       >
         <CodeLines text={lines.trimEnd()} />
         <span aria-hidden="true">⏎</span>
-      </button>
+      </Button>
     </details>
   )
 }

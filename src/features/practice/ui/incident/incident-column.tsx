@@ -1,11 +1,18 @@
 // The column beside the shop scene and the terminal: the alarm, what seems healthy, and the time without a lost request.
 
-import '../../../../ui/column/reading-column.css'
 import '../exercise/exercise.css'
 import './incident.css'
 import { useState } from 'react'
 import { isSystem } from '../../../../ui/cluster-state/system-pods.ts'
 import { LabColumn } from '../../../../ui/column/lab-column.tsx'
+import {
+  BackButton,
+  GoOnButton,
+  GoOnFooter,
+  GoOnOthers,
+  ReadingColumn,
+} from '../../../../ui/column/reading-column.tsx'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { useHowLong } from '../../../../ui/design/moment.ts'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
@@ -32,7 +39,7 @@ export function IncidentColumn() {
   const place = currentIncidentId()
   if (incident?.over != null) return <Afterwards />
   return (
-    <div className="lesson incident">
+    <ReadingColumn className="incident">
       <p className="incident-where">
         <span>{place.number === 0 ? texts.title : texts.place(place)}</span>
         {incident === null ? null : <time>{texts.sinceAlarm(howLong(now - incident.alarmAt))}</time>}
@@ -45,12 +52,12 @@ export function IncidentColumn() {
           <p className="incident-about">
             <WholeWords>{texts.eveningAbout}</WholeWords>
           </p>
-          <footer className="go-on">
+          <GoOnFooter className="incident-footer">
             <p className="exercise-setup" role="status">
               <i aria-hidden="true" />
               {texts.hoursPass}
             </p>
-          </footer>
+          </GoOnFooter>
         </>
       ) : (
         <>
@@ -59,7 +66,7 @@ export function IncidentColumn() {
           <Until />
         </>
       )}
-    </div>
+    </ReadingColumn>
   )
 }
 
@@ -68,9 +75,9 @@ function Afterwards() {
   const texts = usePracticeTexts().incident
   return (
     <>
-      <button type="button" className="column-back framed" onClick={showStory}>
+      <BackButton variant="secondary" onClick={showStory}>
         {texts.was}
-      </button>
+      </BackButton>
       <LabColumn />
     </>
   )
@@ -142,13 +149,13 @@ function Until() {
   // For each thing that broke: where to look, and then what one sees there.
   const cause = causes[Math.ceil(hints / 2) - 1]
   return (
-    <footer className="go-on incident-until">
+    <GoOnFooter className="incident-footer incident-until">
       {cause === undefined ? null : (
         <p className="incident-hint">
           {texts.lookAt}{' '}
-          <button type="button" className="exercise-listing" onClick={() => runInTerminal(cause.look, false)}>
+          <Button shape="lines" className="exercise-listing" onClick={() => runInTerminal(cause.look, false)}>
             <code>{cause.look}</code> <span aria-hidden="true">⏎</span>
-          </button>
+          </Button>
         </p>
       )}
       {cause === undefined || hints % 2 === 1 ? null : (
@@ -164,14 +171,13 @@ function Until() {
         <progress value={served} max={60} aria-label={texts.servedFor} />
       </p>
       {served === 0 ? null : (
-        <button type="button" className="go-on-button" onClick={() => request('skipWait')}>
+        <GoOnButton onClick={() => request('skipWait')}>
           {texts.skip} <span aria-hidden="true">→</span>
-        </button>
+        </GoOnButton>
       )}
-      <div className="go-on-others">
-        <button
-          type="button"
-          className="quiet"
+      <GoOnOthers>
+        <Button
+          variant="quiet"
           disabled={hints >= 2 * causes.length}
           onClick={() => {
             noteHint(`night ${hints}`)
@@ -179,11 +185,11 @@ function Until() {
           }}
         >
           {hints === 0 ? texts.hint : texts.anotherHint}
-        </button>
-        <button type="button" className="quiet" onClick={showStory}>
+        </Button>
+        <Button variant="quiet" onClick={showStory}>
           {texts.giveUp}
-        </button>
-      </div>
-    </footer>
+        </Button>
+      </GoOnOthers>
+    </GoOnFooter>
   )
 }

@@ -2,7 +2,14 @@
 
 import type { LocalizedText } from '../../../../kernel/localized-text.ts'
 import { LEVELS } from '../../../../session/protocol/incident-request.ts'
-import '../../../../ui/column/reading-column.css'
+import {
+  GoOnFooter,
+  GoOnLink,
+  GoOnOthers,
+  ReadingColumn,
+  ReadingScroll,
+} from '../../../../ui/column/reading-column.tsx'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import './incident.css'
 import { useEffect, useState } from 'react'
 import { inPlace } from '../../../../ui/design/in-place.ts'
@@ -41,8 +48,8 @@ export function IncidentResult() {
   const { alarmAt, over, lost } = incident
   const outcome = over === null ? texts.notFixed : texts.fixedIn(howLong(over.fixedAt - alarmAt))
   return (
-    <div className="lesson incident">
-      <div className="lesson-scroll">
+    <ReadingColumn className="incident">
+      <ReadingScroll>
         <h2 className="incident-outcome" data-done={over !== null}>
           <WholeWords>{outcome}</WholeWords>
         </h2>
@@ -70,13 +77,13 @@ export function IncidentResult() {
           </section>
         )}
         <LessonOfExercise topics={topics ?? []} />
-      </div>
-      <footer className="go-on">
+      </ReadingScroll>
+      <GoOnFooter>
         <NextIncident />
-        <div className="go-on-others">
-          <button type="button" className="quiet" onClick={backToTerminal}>
+        <GoOnOthers>
+          <Button variant="quiet" onClick={backToTerminal}>
             {texts.backToTerminal}
-          </button>
+          </Button>
           {place.number === 0 ? null : (
             <HandIn
               says={results.incident(texts.place(place), outcome, lost)}
@@ -85,9 +92,9 @@ export function IncidentResult() {
               records={async () => [await call('share')]}
             />
           )}
-        </div>
-      </footer>
-    </div>
+        </GoOnOthers>
+      </GoOnFooter>
+    </ReadingColumn>
   )
 }
 
@@ -128,9 +135,9 @@ function NextIncident() {
   const { level, number } = currentIncidentId()
   const next = openLevel(fixed) > level ? nextIncident(fixed) : { level, number: number + 1 }
   return (
-    <a className="go-on-button" href={addressOfIncident(next)}>
+    <GoOnLink href={addressOfIncident(next)}>
       <span>{texts.next}</span>
       {next.level === level ? null : <small>{texts.level(next.level)}</small>}
-    </a>
+    </GoOnLink>
   )
 }

@@ -166,8 +166,8 @@ function Course({ clues }: { readonly clues: readonly (CommandView | undefined)[
     >
       {columns.map(({ from, ok, lost }) => (
         <g key={from} transform={`translate(${x(from)} ${HEIGHT})`}>
-          <rect className="ok" y={-(ok / most) * HEIGHT} width={width} height={(ok / most) * HEIGHT} />
-          <rect className="lost" y="4" width={width} height={(lost / most) * HEIGHT * 0.5} />
+          <rect className="is-ok" y={-(ok / most) * HEIGHT} width={width} height={(ok / most) * HEIGHT} />
+          <rect className="is-lost" y="4" width={width} height={(lost / most) * HEIGHT * 0.5} />
         </g>
       ))}
       <path className="ground" d={`M0 ${HEIGHT + 2}H${WIDTH}`} />

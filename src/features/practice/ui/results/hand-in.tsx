@@ -2,6 +2,8 @@
 
 import './hand-in.css'
 import { useId, useState } from 'react'
+import { Button } from '../../../../ui/design/controls/button.tsx'
+import { Input } from '../../../../ui/design/controls/field.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useLanguage } from '../../../../ui/i18n/use-texts.ts'
@@ -61,20 +63,21 @@ export function HandIn({ says, begun, claims, records, search = searchOfPage() }
   }
   if (state === 'closed')
     return (
-      <button type="button" className="quiet" onClick={() => setState('open')}>
+      <Button variant="quiet" onClick={() => setState('open')}>
         {texts.copy}
-      </button>
+      </Button>
     )
   return (
     <form
       className="hand-in"
+      data-fills-row
       onSubmit={(event) => {
         event.preventDefault()
         copy().catch(() => setState('open'))
       }}
     >
       <label htmlFor={field}>{texts.name}</label>
-      <input
+      <Input
         id={field}
         value={by}
         maxLength={60}
@@ -85,9 +88,7 @@ export function HandIn({ says, begun, claims, records, search = searchOfPage() }
           setState('open')
         }}
       />
-      <button type="submit" className="framed">
-        {state === 'copied' ? texts.copied : texts.copyNow}
-      </button>
+      <Button type="submit">{state === 'copied' ? texts.copied : texts.copyNow}</Button>
       {/* Both sentences have the same place, so nothing moves when one follows the other. */}
       <p aria-hidden={state === 'copied'}>
         <WholeWords>{texts.holds}</WholeWords>

@@ -2,6 +2,7 @@
 
 import type { ReplayReport } from '../../../../session/protocol/replay-report.ts'
 import type { Cause } from '../../../../session/protocol/views.ts'
+import { ButtonLink } from '../../../../ui/design/controls/button.tsx'
 import { clockAt } from '../../../../ui/design/format-time.ts'
 import { inPlace } from '../../../../ui/design/in-place.ts'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
@@ -88,9 +89,9 @@ export function OneResult({ by, points, done, played }: OneResultProps) {
       {objection === null ? null : <p className="result-problem">{translated(objection)}</p>}
       {actions.length === 0 ? problem === '' && <p>{texts.noLines}</p> : <ol>{inPlace(actions.map(row))}</ol>}
       {problem === '' ? (
-        <a className="framed" href={addressAt(done, end)} target="_blank" rel="noreferrer">
+        <ButtonLink href={addressAt(done, end)} target="_blank" rel="noreferrer">
           {texts.seeEnd}
-        </a>
+        </ButtonLink>
       ) : null}
     </section>
   )

@@ -1,11 +1,10 @@
 // For teachers: replays the results of students. A single result is shown line by line, and several are shown as a table.
 
 import type { LocalizedText } from '../../../../kernel/localized-text.ts'
+import { Button } from '../../../../ui/design/controls/button.tsx'
+import { TextArea } from '../../../../ui/design/controls/field.tsx'
+import { ListPage, ListPageHeader } from '../../../../ui/page-frame/list-page.tsx'
 import { LanguageSwitch, ThemeSwitch } from '../../../../ui/page-frame/switches.tsx'
-import '../../../../ui/design/tokens.css'
-import '../../../../ui/design/base.css'
-import '../../../../ui/page-frame/page.css'
-import '../../../../ui/page-frame/list-page.css'
 import './results-page.css'
 import { useId, useState } from 'react'
 import type { CourseItem } from '../../../../session/protocol/views.ts'
@@ -78,17 +77,18 @@ export function ResultsPage() {
   const shown = results.length === 1 ? results[0] : open === null ? undefined : results[open]
   useDocumentAttributes()
   return (
-    <div className="course results-page">
-      <header className="course-head">
+    <ListPage className="results-page">
+      <ListPageHeader>
         <a href={start}>{app.name}</a>
         <LanguageSwitch />
         <ThemeSwitch />
-      </header>
+      </ListPageHeader>
       <Notices />
       <main>
         <h1>{texts.title}</h1>
         <label htmlFor={field}>{texts.about}</label>
-        <textarea
+        <TextArea
+          className="mono"
           id={field}
           rows={results.length === 0 ? 8 : 2}
           value={text}
@@ -106,7 +106,7 @@ export function ResultsPage() {
         )}
         {shown === undefined ? null : <Parts result={shown} played={played} />}
       </main>
-    </div>
+    </ListPage>
   )
 }
 
@@ -202,9 +202,9 @@ function Row({ result, twin, played, isOpen, choose }: RowProps) {
         {choose === null ? (
           name
         ) : (
-          <button type="button" aria-expanded={isOpen} onClick={choose}>
+          <Button variant="link" aria-expanded={isOpen} onClick={choose}>
             {name}
-          </button>
+          </Button>
         )}
       </th>
       <td>

@@ -1,0 +1,15 @@
+// A framed box. It lies on the page, or floats above it, as menus and dialogs do. Its caller lays out what is inside.
+
+import './card.css'
+import type { HTMLAttributes, Ref } from 'react'
+import { createElement } from 'react'
+import { classNames } from '../class-names.ts'
+
+interface CardProps extends HTMLAttributes<HTMLElement> {
+  readonly as?: 'div' | 'section' | 'aside' | 'figure' | 'table' | 'details'
+  readonly floats?: boolean
+  readonly ref?: Ref<HTMLDivElement>
+}
+
+export const Card = ({ as = 'div', floats = false, className, ...attributes }: CardProps) =>
+  createElement(as, { ...attributes, className: classNames(floats ? 'card is-floating' : 'card', className) })

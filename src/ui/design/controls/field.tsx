@@ -1,0 +1,45 @@
+// The fields of a form, and the label around one. They are the browser's own elements, so a phone shows its own pickers.
+
+import './field.css'
+import type { ComponentProps } from 'react'
+import { createElement } from 'react'
+import { classNames } from '../class-names.ts'
+
+/** As high as a button of the same size. */
+type Sized<Tag extends 'input' | 'select'> = Omit<ComponentProps<Tag>, 'size'> & {
+  readonly size?: 'small' | 'medium'
+}
+
+interface FieldProps extends ComponentProps<'label'> {
+  /** Fills its row, with the words at one end and the control at the other. */
+  readonly isRow?: boolean
+}
+
+/** @param children the words and the control that they name */
+export const Field = ({ isRow = false, className, ...attributes }: FieldProps) =>
+  createElement('label', {
+    ...attributes,
+    className: classNames(isRow ? 'field is-row' : 'field', className),
+  })
+
+export const Input = ({ size = 'medium', className, ...attributes }: Sized<'input'>) => (
+  <input className={classNames('field-box', className)} data-size={size} {...attributes} />
+)
+
+export const Select = ({ size = 'medium', className, ...attributes }: Sized<'select'>) => (
+  <select className={classNames('field-box', className)} data-size={size} {...attributes} />
+)
+
+export const TextArea = ({ className, ...attributes }: ComponentProps<'textarea'>) => (
+  <textarea className={classNames('field-box', className)} {...attributes} />
+)
+
+type ChoiceProps = Omit<ComponentProps<'input'>, 'type' | 'className'>
+
+export const Checkbox = (attributes: ChoiceProps) => (
+  <input type="checkbox" className="field-choice" {...attributes} />
+)
+
+export const Radio = (attributes: ChoiceProps) => (
+  <input type="radio" className="field-choice" {...attributes} />
+)

@@ -1,0 +1,89 @@
+// A menu that opens at a point of the page, with items, groups and submenus. It brings Base UI with it, so load its users lazily.
+
+import './menu.css'
+import { Menu as Base } from '@base-ui/react/menu'
+import type { FocusEvent, ReactNode } from 'react'
+import { useMemo, useRef } from 'react'
+import { classNames } from '../class-names.ts'
+import { Card } from './card.tsx'
+
+const PLACE = { className: 'popup-place', collisionPadding: 8, positionMethod: 'fixed' } as const
+
+interface MenuProps {
+  readonly label: string
+  /** In pixels from the window's corner. */
+  readonly x: number
+  readonly y: number
+  onClose(): void
+  readonly children: ReactNode
+}
+
+/** It is open while it is drawn. The focus begins at its first item, and returns to its earlier place. */
+export function Menu({ label, x, y, onClose, children }: MenuProps) {
+  const pointer = useMemo(() => ({ getBoundingClientRect: () => new DOMRect(x, y, 0, 0) }), [x, y])
+  const before = useMemo(() => ({ current: document.activeElement as HTMLElement | null }), [])
+  const isNew = useRef(true)
+  const beginAtFirst = ({ currentTarget }: FocusEvent<HTMLDivElement>): void => {
+    if (isNew.current) currentTarget.querySelector<HTMLElement>('[role="menuitem"]')?.focus()
+    isNew.current = false
+  }
+  return (
+    <Base.Root open modal={false} onOpenChange={(isOpen) => (isOpen ? undefined : onClose())}>
+      <Base.Portal>
+        <Base.Positioner anchor={pointer} side="bottom" align="start" {...PLACE}>
+          <Base.Popup
+            render={<Card floats />}
+            className="menu"
+            data-steady
+            aria-label={label}
+            finalFocus={before}
+            onFocus={beginAtFirst}
+          >
+            {children}
+          </Base.Popup>
+        </Base.Positioner>
+      </Base.Portal>
+    </Base.Root>
+  )
+}
+
+interface SectionProps {
+  readonly label: string
+  readonly children: ReactNode
+}
+
+export const Submenu = ({ label, children }: SectionProps) => (
+  <Base.SubmenuRoot>
+    <Base.SubmenuTrigger className="menu-item menu-more">
+      {label}
+      <span aria-hidden="true">›</span>
+    </Base.SubmenuTrigger>
+    <Base.Portal>
+      <Base.Positioner alignOffset={-6} {...PLACE}>
+        <Base.Popup render={<Card floats />} className="menu menu-wide" data-steady>
+          {children}
+        </Base.Popup>
+      </Base.Positioner>
+    </Base.Portal>
+  </Base.SubmenuRoot>
+)
+
+export const MenuGroup = ({ label, children }: SectionProps) => (
+  <Base.Group>
+    <Base.GroupLabel className="menu-group">{label}</Base.GroupLabel>
+    {children}
+  </Base.Group>
+)
+
+export const MenuItem = ({ className, ...attributes }: Base.Item.Props & { readonly className?: string }) => (
+  <Base.Item className={classNames('menu-item', className)} {...attributes} />
+)
+
+export const MenuSeparator = () => <Base.Separator className="menu-line" />
+
+/** Only for the eye, because the menu's label says the same. */
+export const MenuTitle = ({ children }: { readonly children: ReactNode }) => (
+  <p className="menu-name" aria-hidden="true">
+    {children}
+  </p>
+)

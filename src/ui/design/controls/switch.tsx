@@ -1,0 +1,36 @@
+// A switch that is on or off, and a row of buttons of which one is pressed. Both are in the first load, so neither uses Base UI.
+
+import './switch.css'
+import type { ComponentProps } from 'react'
+import { classNames } from '../class-names.ts'
+import { Button } from './button.tsx'
+
+interface SwitchProps extends Omit<ComponentProps<'button'>, 'onChange'> {
+  readonly isOn: boolean
+  onChange(isOn: boolean): void
+}
+
+/**
+ * Its size follows the font, so it scales with a picture. `--knob` sets its colour.
+ * @param children the icon on the knob
+ */
+export const Switch = ({ isOn, onChange, className, children, ...attributes }: SwitchProps) => (
+  <button
+    type="button"
+    role="switch"
+    className={classNames('switch', className)}
+    aria-checked={isOn}
+    onClick={() => onChange(!isOn)}
+    {...attributes}
+  >
+    <span className="switch-knob">{children}</span>
+  </button>
+)
+
+export const Segments = ({ className, ...attributes }: ComponentProps<'fieldset'>) => (
+  <fieldset className={classNames('segments', className)} {...attributes} />
+)
+
+export const Segment = (attributes: ComponentProps<'button'> & { readonly 'aria-pressed': boolean }) => (
+  <Button variant="quiet" size="small" {...attributes} />
+)
