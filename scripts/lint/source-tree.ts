@@ -12,7 +12,7 @@ export interface SourceFile {
 
 export type Parsed = ReturnType<typeof parseSync>
 
-/** Every file below `folder` of `root`, sorted by path. The text is empty for files that are not code. */
+/** Every file below `folder` of `root`, sorted by path. The text is empty for files that are neither code nor a stylesheet. */
 export function readSources(root: string, folder: string): readonly SourceFile[] {
   if (!existsSync(join(root, folder))) return []
   return readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
@@ -20,7 +20,7 @@ export function readSources(root: string, folder: string): readonly SourceFile[]
     .map((entry) => join(entry.parentPath, entry.name))
     .map((file) => ({
       path: file.slice(root.length).replaceAll('\\', '/').replace(/^\/+/, ''),
-      text: isCode(file) ? readFileSync(file, 'utf8') : '',
+      text: isCode(file) || file.endsWith('.css') ? readFileSync(file, 'utf8') : '',
     }))
     .sort((a, b) => (a.path < b.path ? -1 : 1))
 }

@@ -1,0 +1,92 @@
+import { expect, test } from 'vitest'
+import { root } from '../run/install.mjs'
+import { borrowedByMap, classesIn, findDesignFaults, pictures } from './design.ts'
+import { readSources } from './source-tree.ts'
+
+const sources = readSources(root, 'src')
+const faultsOf = (files: Readonly<Record<string, string>>): readonly string[] =>
+  findDesignFaults(Object.entries(files).map(([path, text]) => ({ path, text })))
+
+test('the page keeps to its design', () => {
+  expect(findDesignFaults(sources)).toEqual([])
+})
+
+test('no exception is stale', () => {
+  expect(pictures.filter((start) => !sources.some(({ path }) => path.startsWith(start)))).toEqual([])
+  const ofMap = sources.filter(({ path }) => /^src\/ui\/map\/.*\.css$/.test(path)).flatMap(classesIn)
+  expect(borrowedByMap.filter((borrowed) => !ofMap.some(({ name }) => name === borrowed))).toEqual([])
+})
+
+test.each([
+  ['<button type="button" />', 'a raw <button>'],
+  ['<m.button />', 'a raw <button>'],
+  ['<select />', 'a raw <select>'],
+  ['<dialog />', 'a raw <dialog>'],
+  ['<p style={{ fontSize: 12 }} />', 'a literal fontSize'],
+  ['<p style={{ font: "12px serif" }} />', 'a literal font'],
+  ['<p style={{ borderRadius: "5px" }} />', 'a literal borderRadius'],
+  ['<text fontSize="12" />', 'a literal fontSize'],
+  ['<text fontSize={12} />', 'a literal fontSize'],
+])('%s is refused outside the design', (code, message) => {
+  expect(faultsOf({ 'src/features/a/ui/a.tsx': code })).toEqual([expect.stringContaining(message)])
+  expect(faultsOf({ 'src/ui/design/a.tsx': code })).toEqual([])
+})
+
+test('a picture may have its own sizes, but no raw button', () => {
+  expect(faultsOf({ 'src/ui/map/a.tsx': '<text fontSize={12} />' })).toEqual([])
+  expect(faultsOf({ 'src/ui/map/a.tsx': '<button />' })).toHaveLength(1)
+})
+
+test.each([
+  'font-size: 13px',
+  'font-size: 0.9em',
+  'font-size: calc(var(--text) + 1px)',
+  'font-size: var(--own-size)',
+  'font: 500 11px / 16px var(--sans)',
+  '--text: 15px',
+  'border-radius: 7px',
+  'border-radius: 0 0 var(--radius) 3px',
+  'border-top-left-radius: 1em',
+])('%s is refused outside the design and the pictures', (declaration) => {
+  const text = `p {\n${declaration} }`
+  expect(faultsOf({ 'src/ui/a/a.css': text })).toEqual([expect.stringContaining(`a.css:2: ${declaration}`)])
+  expect(faultsOf({ 'src/ui/design/a.css': text, 'src/ui/map/a.css': text })).toEqual([])
+})
+
+test.each([
+  'font-size: var(--text-small)',
+  'font: inherit',
+  'font: 500 var(--text) / 20px var(--sans)',
+  'border-radius: 50%',
+  'border-radius: 0 0 var(--radius) var(--radius-large)',
+])('%s is allowed', (declaration) => {
+  expect(faultsOf({ 'src/ui/a/a.css': `p { ${declaration} }` })).toEqual([])
+})
+
+const dock = {
+  'src/hosts/page/dock.tsx': '<p className="dock is-open" />',
+  'src/hosts/page/dock.css': '.dock.is-open {}',
+}
+const packet = (code: string, text: string): readonly string[] =>
+  faultsOf({ ...dock, 'src/ui/packet/view.tsx': code, 'src/ui/packet/styles/view.css': text })
+
+test.each(['.dock {}', '.packet .dock {}', '.packet:has(> .dock) {}', '@media (width < 1px) { .dock {} }'])(
+  "another part's class in %s is refused",
+  (text) => {
+    expect(packet('<p className="packet" />', text)).toEqual([expect.stringContaining('writes .dock')])
+  },
+)
+
+test("a part doesn't come to own a class by writing it, too", () => {
+  expect(packet('<p className="dock" />', '.dock {}')).toContainEqual(
+    expect.stringContaining('src/hosts/page/ styles .dock, too'),
+  )
+})
+
+test.each([
+  ['<p className="packet is-open" />', '[data-view="a.b"] .packet.is-open {}'],
+  [`<p className={\`mark-\${kind}\`} />`, '.mark-fault {}'],
+  ['<p className="packet" />', '.packet .react-flow__node {}'],
+])('%s may have %s', (code, text) => {
+  expect(packet(code, text)).toEqual([])
+})

@@ -1,0 +1,152 @@
+// Keeps the page to one design: the controls come from src/ui/design/, font sizes and radii come from its tokens, and a stylesheet
+// styles only the classes of its own part.
+
+import type { Declaration, Rule } from 'postcss'
+import { parse as parseCss } from 'postcss'
+import { Visitor } from 'vite'
+import type { SourceFile } from './source-tree.ts'
+import { isCode, isTest, lineAt, parse } from './source-tree.ts'
+
+const DESIGN = 'src/ui/design/'
+/** A part owns classes. It is a panel, another folder of `ui`, the user interface of a feature, or the page. */
+const PART = /^src\/(?:ui\/panels\/[^/]+|ui\/[^/]+|features\/[^/]+\/ui|hosts\/page)\//
+
+/** Drawings. Their text and corners scale with the drawing, or have to fit a computed box. */
+export const pictures = [
+  'src/ui/architecture/architecture.css',
+  'src/ui/architecture/boxes/records.css',
+  'src/ui/architecture/messages/messages.css',
+  'src/ui/architecture/operators/operators.css',
+  'src/ui/diagram/diagnosis-pins/pin.css',
+  'src/ui/diagram/diagram-item.css',
+  'src/ui/map/',
+  'src/ui/packet/machine.css',
+  'src/ui/packet/packet-card.css',
+  'src/ui/packet/packet-view.css',
+  'src/features/practice/ui/incident/shop.css',
+]
+
+/** The Map still restyles these classes of `diagram/` and `contents/`. The list may only get shorter. */
+export const borrowedByMap = ['stage-item', 'fault-mark', 'power-switch', 'held', 'setting', 'value']
+const MAP = 'src/ui/map/'
+
+/** React Flow and CodeMirror write these. */
+const LIBRARY_CLASS = /^(?:react-flow|cm-|dragging$)/
+/** A state, which stands beside a class that says whose it is. */
+const STATE_CLASS = /^(?:is|has)-/
+
+const CONTROLS: Readonly<Record<string, string>> = { button: 'Button', select: 'Select', dialog: 'Dialog' }
+
+const FONT_SIZE = String.raw`var\(--text(?:-small|-medium|-large|-title|-display)?\)`
+const RADIUS = String.raw`(?:var\(--radius(?:-small|-large)?\)|0|50%|inherit|/)`
+/** What a property may be outside the design and the pictures. A size of 0 hides a label from the eye only. */
+const scales = [
+  { property: /^(?:font-size|--text(?:-.+)?)$/, value: new RegExp(`^(?:${FONT_SIZE}|inherit|0)$`) },
+  { property: /^font$/, value: new RegExp(`^(?:inherit$|(?:(?:\\d{3}|italic) )*${FONT_SIZE} )`) },
+  { property: /^(?:border-.*radius|--radius(?:-.+)?)$/, value: new RegExp(`^${RADIUS}(?: ${RADIUS})*$`) },
+]
+const SCALED_IN_CODE = /^(?:font|fontSize|border\w*Radius)$/
+
+const partOf = (path: string): string | undefined => PART.exec(path)?.[0]
+const hasOwnSizes = (path: string): boolean => [DESIGN, ...pictures].some((start) => path.startsWith(start))
+const placeOf = (path: string, node: Declaration | Rule): string => `${path}:${node.source?.start?.line}`
+
+function checkCode(file: SourceFile): readonly string[] {
+  if (file.path.startsWith(DESIGN)) return []
+  const found: string[] = []
+  const report = (start: number, message: string): void => {
+    found.push(`${file.path}:${lineAt(file.text, start)}: ${message}`)
+  }
+  const checkSize = (name: string, value: { readonly type: string; readonly start: number }): void => {
+    if (SCALED_IN_CODE.test(name) && value.type === 'Literal' && !hasOwnSizes(file.path))
+      report(value.start, `a literal ${name}; use a token of tokens.css in a stylesheet.`)
+  }
+  new Visitor({
+    JSXOpeningElement: ({ name, start }) => {
+      const tag = name.type === 'JSXMemberExpression' ? name.property : name
+      if (tag.type === 'JSXIdentifier' && Object.hasOwn(CONTROLS, tag.name))
+        report(start, `a raw <${tag.name}>; use ${CONTROLS[tag.name]} of ${DESIGN}controls/.`)
+    },
+    JSXAttribute: ({ name, value }) => {
+      if (name.type === 'JSXIdentifier' && value !== null)
+        checkSize(name.name, value.type === 'JSXExpressionContainer' ? value.expression : value)
+    },
+    Property: ({ key, value }) => {
+      if (key.type === 'Identifier') checkSize(key.name, value)
+    },
+  }).visit(parse(file).program)
+  return found
+}
+
+function checkScales({ path, text }: SourceFile): readonly string[] {
+  if (hasOwnSizes(path)) return []
+  const found: string[] = []
+  parseCss(text).walkDecls((declaration) => {
+    const { prop, value } = declaration
+    if (scales.find(({ property }) => property.test(prop))?.value.test(value.replace(/\s+/g, ' ')) === false)
+      found.push(`${placeOf(path, declaration)}: ${prop}: ${value}; use a token of tokens.css.`)
+  })
+  return found
+}
+
+/** The words in a file's strings. A word that ends in a hyphen, as in `mark-${kind}`, is the beginning of several classes. */
+function wordsIn(file: SourceFile): readonly string[] {
+  const strings: string[] = []
+  new Visitor({
+    Literal: ({ value }) => {
+      if (typeof value === 'string') strings.push(value)
+    },
+    TemplateElement: ({ value }) => void strings.push(value.raw),
+  }).visit(parse(file).program)
+  return strings.flatMap((text) => text.split(/\s+/))
+}
+
+/** `is-kube-proxy` begins with `is-` and with `is-kube-`. */
+const beginningsOf = (name: string): readonly string[] =>
+  [...name.matchAll(/-/g)].map(({ index }) => name.slice(0, index + 1))
+
+interface StyledClass {
+  readonly name: string
+  readonly part: string | undefined
+  readonly place: string
+}
+
+export function classesIn({ path, text }: SourceFile): readonly StyledClass[] {
+  const found: StyledClass[] = []
+  parseCss(text).walkRules((rule) => {
+    for (const [, name = ''] of rule.selector.replace(/"[^"]*"/g, '').matchAll(/\.([a-zA-Z][\w-]*)/g))
+      found.push({ name, part: partOf(path), place: placeOf(path, rule) })
+  })
+  return found
+}
+
+/** A class is a part's own if the part's code writes it, and no other part styles it. */
+function checkClasses(sheets: readonly SourceFile[], code: readonly SourceFile[]): readonly string[] {
+  const written = new Map<string | undefined, Set<string>>()
+  for (const file of code) {
+    const words = written.get(partOf(file.path)) ?? new Set()
+    for (const word of wordsIn(file)) words.add(word)
+    written.set(partOf(file.path), words)
+  }
+  // The design also has classes for everyone to write, such as `visually-hidden`.
+  const isWritten = ({ name, part }: StyledClass): boolean =>
+    part === DESIGN || [name, ...beginningsOf(name)].some((word) => written.get(part)?.has(word))
+  const styled = sheets
+    .flatMap(classesIn)
+    .filter(({ name, part }) => !LIBRARY_CLASS.test(name) && !(part === MAP && borrowedByMap.includes(name)))
+  const owned = styled.filter((one) => isWritten(one) && !STATE_CLASS.test(one.name))
+  const advice = 'Pass a class of your own, or set an attribute or custom property that the owner reads.'
+  return styled.flatMap((one) => {
+    if (!isWritten(one)) return [`${one.place}: no code in ${one.part} writes .${one.name}. ${advice}`]
+    const other = owned.find(({ name, part }) => name === one.name && part !== one.part)
+    return other === undefined ? [] : [`${one.place}: ${other.part} styles .${one.name}, too. ${advice}`]
+  })
+}
+
+/** @returns one line for each finding in the files of the page's parts */
+export function findDesignFaults(files: readonly SourceFile[]): readonly string[] {
+  const ofPage = files.filter(({ path }) => partOf(path) !== undefined && !isTest(path))
+  const sheets = ofPage.filter(({ path }) => path.endsWith('.css'))
+  const code = ofPage.filter(({ path }) => isCode(path))
+  return [...code.flatMap(checkCode), ...sheets.flatMap(checkScales), ...checkClasses(sheets, code)]
+}
