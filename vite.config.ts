@@ -8,6 +8,7 @@ import { contentSecurityMeta, securityHeaders } from './scripts/build/content-se
 import { COURSE } from './scripts/build/course/page-frame.ts'
 import { staticPages } from './scripts/build/course/static-pages.ts'
 import { earlyStage } from './scripts/build/early-stage.ts'
+import { pageChunks } from './scripts/build/page-chunks.ts'
 import { scenarioModules } from './scripts/build/scenario-modules.ts'
 import { listExercises } from './scripts/build/serve-exercises.mjs'
 import { sourcePlugins } from './scripts/build/source-plugins.ts'
@@ -108,6 +109,7 @@ export default defineConfig({
       // On a slow machine the bundler would tell a newcomer, at length, that plugins take time.
       checks: { pluginTimings: false },
       output: {
+        codeSplitting: pageChunks,
         // So that scripts/lint/bundle-size.ts can count them.
         chunkFileNames: ({ facadeModuleId }) =>
           `assets/${facadeModuleId?.endsWith('?first-frame') ? 'first-frame-' : ''}[name]-[hash].js`,

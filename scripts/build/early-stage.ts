@@ -1,12 +1,11 @@
-// Vite plugin: makes the browser fetch the Architecture view while it still loads React. Most pages show that view, and would
+// Vite plugin: makes the browser fetch React Flow while it still loads React. Most pages begin with a view that needs it, and would
 // otherwise request it only when their first code runs. With 80 ms to the server, the first render comes 100 ms earlier.
 
 import type { Plugin, Rolldown } from 'vite'
 
 type Chunks = ReadonlyMap<string, Rolldown.OutputChunk>
 
-/** Its chunk has React Flow, which the Map needs, too. */
-const STAGE = '/src/ui/architecture/architecture-view.tsx'
+const STAGE = '/@xyflow/react/dist/esm/index.js'
 
 /** The file names of a chunk and of all that it imports at once. */
 function withImports(chunks: Chunks, name: string, found = new Set<string>()): ReadonlySet<string> {

@@ -34,6 +34,7 @@ async function summaryOf({ scenario, part }: BuiltInScenario): Promise<LessonSum
     title,
     steps: steps.map((step) => lessonStepText(scenario, step).id),
     ends: steps.map((step) => step.milestones.at(-1)?.id ?? lessonStepText(scenario, step).id),
+    firstView: steps[0] === undefined ? 'map' : lessonStepText(scenario, steps[0]).view,
     minutes: { en: minutes('en'), 'zh-CN': minutes('zh-CN') },
   }
 }

@@ -1,5 +1,5 @@
 // `npm run size`: compares the compressed JavaScript of a lesson with its budgets: until the lesson is visible, and until it
-// can be played. The first part has the entry, the page of a lesson with its imports, the texts of one language and the stored
+// can be played. The first part has the entry, the page of a lesson with its first view, the texts of one language and the stored
 // first frame. The second part also has the worker with the simulation. The start page has the first budget, too.
 
 import { readdirSync, readFileSync } from 'node:fs'
@@ -25,19 +25,29 @@ function largestChunk(...beginnings: readonly string[]): string {
 
 const language = largestChunk(...languages.map((one) => `${one}-`))
 const always = [language, largestChunk('first-frame-')]
+/** A lesson begins in one of these, and loads the other after its first frame. */
+const views = ['map-view', 'architecture-view']
 
 /**
  * On a slow phone connection (1.6 Mbit/s), 250 KB take a little more than a second, and 900 KB four and a half. About 60 KB of the
  * 900 are the shell, because containers run their commands from the first Pod on.
  */
 const budgets = [
-  { until: 'a lesson is seen', kilobytes: 250, files: [...firstLoad(dist, ['app'], false), ...always] },
+  ...views.map((view) => ({
+    until: `a lesson is seen in its ${view}`,
+    kilobytes: 250,
+    files: [...firstLoad(dist, ['app', view], false), ...always],
+  })),
   {
     until: 'the start page is seen',
     kilobytes: 250,
     files: [...firstLoad(dist, ['start-page'], false), language],
   },
-  { until: 'a lesson can be played', kilobytes: 900, files: [...firstLoad(dist, ['app']), ...always] },
+  {
+    until: 'a lesson can be played',
+    kilobytes: 900,
+    files: [...firstLoad(dist, ['app', ...views]), ...always],
+  },
 ]
 
 for (const { until, kilobytes, files } of budgets) {

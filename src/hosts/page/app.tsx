@@ -2,11 +2,10 @@
 
 import './page.css'
 import { lazy, Suspense, useEffect } from 'react'
-import { ChallengeCard, LessonEnd } from '../../features/lessons/ui/lesson/late-parts.ts'
+import { ChallengeCard, LessonEnd, ProofView } from '../../features/lessons/ui/lesson/late-parts.ts'
 import { useAutoplayEnds } from '../../features/lessons/ui/lesson/use-reading-pause.ts'
 import { useNotes } from '../../features/lessons/ui/notes/use-notes.ts'
-import { useIsStoryShown } from '../../features/practice/ui/incident/incident.ts'
-import { ArchitectureView } from '../../ui/architecture/architecture-view.tsx'
+import { useIsStoryShown } from '../../features/practice/ui/incident/story-place.ts'
 import { useIsBand } from '../../ui/architecture/use-is-band.ts'
 import { Button } from '../../ui/design/controls/button.tsx'
 import { Guard } from '../../ui/design/guard.tsx'
@@ -14,7 +13,6 @@ import { useTexts, useTranslated } from '../../ui/i18n/use-texts.ts'
 import { runKeyCommand } from '../../ui/keyboard/actions.ts'
 import { shortcut } from '../../ui/keyboard/keys.ts'
 import { useKeys } from '../../ui/keyboard/use-keys.ts'
-import { MapView } from '../../ui/map/map-view.tsx'
 import { useDocumentAttributes } from '../../ui/page-frame/document-attributes.ts'
 import { Notices } from '../../ui/page-frame/notices.tsx'
 import { openNotes } from '../../ui/page-frame/open-notes.ts'
@@ -26,7 +24,8 @@ import { useShownView } from '../../ui/store/shown-view.ts'
 import { useIsLab } from '../../ui/store/use-is-lab.ts'
 import { useView } from '../../ui/store/view.ts'
 import { PassedBanner } from '../../ui/timeline/passed-banner.tsx'
-import { Column, PastNotice } from './column.tsx'
+import { ClickerButton, Column, CreationPanel, PastNotice } from './column.tsx'
+import { ArchitectureView, MapView } from './diagram-views.ts'
 import { Dialog, DialogPanel } from './dialog-panel.tsx'
 import { Failure, HostFailed, PageFailed } from './failure.tsx'
 import { Header } from './header.tsx'
@@ -41,7 +40,6 @@ const IncidentScene = lazy(() =>
     default: module.IncidentScene,
   })),
 )
-// A lesson begins without these two parts. They are loaded right after its first frame.
 const loadTimeline = () => import('../../ui/timeline/timeline.tsx')
 const loadDock = () => import('./dock.tsx')
 const Timeline = lazy(() => loadTimeline().then((module) => ({ default: module.Timeline })))
@@ -52,6 +50,21 @@ const SequenceView = lazy(() =>
 const PacketView = lazy(() =>
   import('../../ui/packet/packet-view.tsx').then((module) => ({ default: module.PacketView })),
 )
+
+/** A lesson begins without these parts. If one can't be loaded now, it is tried again when it is drawn. */
+function loadLateParts(): void {
+  const parts = [
+    MapView,
+    ArchitectureView,
+    ProofView,
+    LessonEnd,
+    ChallengeCard,
+    CreationPanel,
+    ClickerButton,
+    Dialog,
+  ]
+  Promise.all([...parts.map((part) => part.load()), loadTimeline(), loadDock()]).catch(() => undefined)
+}
 
 /** Outside a lesson, the clock rests this long after each step of the followed Pod. */
 const REST_MILLIS = 900
@@ -76,15 +89,10 @@ function MainView() {
   const hasIncident = useHasIncident()
   const isAway = useView(({ lesson }) => lesson?.away === true)
   const restMillis = useIsBand() && isAway ? CLASS_REST_MILLIS : REST_MILLIS
-  if (hasIncident && view !== 'packet')
-    return (
-      <Suspense fallback={null}>
-        <IncidentScene />
-      </Suspense>
-    )
+  if (hasIncident && view !== 'packet') return <IncidentScene />
   if (view === 'architecture') return <ArchitectureView restMillis={restMillis} />
   if (view === 'map') return <MapView />
-  return <Suspense fallback={null}>{view === 'packet' ? <PacketView /> : <SequenceView />}</Suspense>
+  return view === 'packet' ? <PacketView /> : <SequenceView />
 }
 
 /** Without words, which would have to be large. Escape and a key with Alt do the same. */
@@ -163,17 +171,7 @@ function Page() {
   useDocumentAttributes()
   useKeys()
   useAutoplayEnds()
-  useEffect(
-    () =>
-      void Promise.all([
-        loadTimeline(),
-        loadDock(),
-        LessonEnd.load(),
-        ChallengeCard.load(),
-        Dialog.load(),
-      ]).catch(() => undefined),
-    [],
-  )
+  useEffect(loadLateParts, [])
   useEffect(() => {
     import('../../ui/store/steady-presses.ts').then(({ watchPresses }) => watchPresses())
   }, [])
@@ -197,7 +195,9 @@ function Page() {
       >
         <div className="stage-place">
           {embed || present ? <Title /> : null}
-          {!opened ? <Waiting /> : isPractising && !hasMap && !isStoryShown ? null : <MainView />}
+          <Suspense fallback={null}>
+            {!opened ? <Waiting /> : isPractising && !hasMap && !isStoryShown ? null : <MainView />}
+          </Suspense>
           {isPractising && !isStoryShown ? (
             <Suspense fallback={null}>
               <PracticeBar />

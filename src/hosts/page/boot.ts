@@ -29,6 +29,7 @@ import { reasonOf } from '../../ui/store/reason-of.ts'
 import { overrideSettings, useSettings } from '../../ui/store/settings.ts'
 import { useView } from '../../ui/store/view.ts'
 import { installAutomation } from './automation.ts'
+import { ArchitectureView, MapView } from './diagram-views.ts'
 import { keepForOffline } from './offline.ts'
 import { loadPracticeParts } from './practice-parts.ts'
 
@@ -78,14 +79,24 @@ async function showCluster(address: PageAddress, connection: HostConnection): Pr
   connect(connection)
   const opened = address.attached ? attach() : open(address)
   installAutomation(opened)
-  if (address.attached) return (await import('./app.tsx')).App
+  if (address.attached) return loadApp(address)
   opened.then(fetchOtherLanguages, () => {}).then(keepForOffline)
   window.addEventListener('popstate', openPasted)
   if (!address.embed) {
     recordProgress()
     keepCluster()
   }
-  return (await import('./app.tsx')).App
+  return loadApp(address)
+}
+
+/** Loads the page together with the view of its first frame, so that both appear at once. */
+async function loadApp({ view, scenario }: PageAddress): Promise<ComponentType> {
+  const first = view ?? lessonNamed(scenario ?? defaultScenario)?.firstView
+  const [{ App }] = await Promise.all([
+    import('./app.tsx'),
+    (first === 'architecture' ? ArchitectureView : MapView).load(),
+  ])
+  return App
 }
 
 /** Shows the teacher's notes. The cluster runs in another window. */

@@ -4,9 +4,9 @@
 import { lazy, Suspense } from 'react'
 import { ChallengeCard } from '../../features/lessons/ui/lesson/late-parts.ts'
 import { LessonColumn } from '../../features/lessons/ui/lesson/lesson-column.tsx'
-import { ClickerButton, CreationPanel } from '../../ui/architecture/creation-panel.tsx'
 import { useIsBand } from '../../ui/architecture/use-is-band.ts'
 import { BackButton } from '../../ui/column/reading-column.tsx'
+import { loadable } from '../../ui/design/loadable.tsx'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { panels } from '../../ui/panels/index.ts'
 import { PanelBody } from '../../ui/panels/shared/panel-body.tsx'
@@ -18,6 +18,9 @@ import { isInPast, useView } from '../../ui/store/view.ts'
 import { ExerciseColumn } from './practice-parts.ts'
 import { Resizer } from './resizer.tsx'
 
+const creationPanel = () => import('../../ui/architecture/creation-panel.tsx')
+export const CreationPanel = loadable(async () => (await creationPanel()).CreationPanel)
+export const ClickerButton = loadable(async () => (await creationPanel()).ClickerButton)
 // Loaded when the user leaves the lesson.
 const LabColumn = lazy(() =>
   import('../../ui/column/lab-column.tsx').then((module) => ({ default: module.LabColumn })),

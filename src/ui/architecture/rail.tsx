@@ -11,8 +11,8 @@ import { request } from '../store/host.ts'
 import { select } from '../store/selection.ts'
 import { followed, useView } from '../store/view.ts'
 import { endLookBack, lookBack, useCreation, useLookBack } from './followed-pod.ts'
-import type { StepState } from './step-numbers.tsx'
-import { stateOfStep, stepName } from './step-numbers.tsx'
+import type { StepState } from './step-state.ts'
+import { stateOfStep, stepName } from './step-state.ts'
 
 const USUAL_PLAN: readonly StepId[] = [...ROUNDS.workload, ...ROUNDS.pod, ...ROUNDS.binding, ...ROUNDS.node]
 const ROWS: readonly Round[] = ['owner', 'workload', 'pod', 'binding', 'node']

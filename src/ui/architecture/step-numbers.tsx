@@ -5,7 +5,6 @@ import { memo } from 'react'
 import type { StepId } from '../../session/protocol/creation-steps.ts'
 import { isNumbered, roundOf, verbOf } from '../../session/protocol/creation-steps.ts'
 import type { CreationStep, CreationView, StageView } from '../../session/protocol/views.ts'
-import type { Catalogue } from '../i18n/catalogue.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import type { View } from '../store/view.ts'
 import { followed, useView } from '../store/view.ts'
@@ -16,24 +15,8 @@ import type { Figure, Wire } from './layout/figure.ts'
 import { MARK, MIN_NUMBERED_HEIGHT, requestWire, watchWire } from './layout/figure.ts'
 import type { Point, Rect } from './layout/geometry.ts'
 import { bottom, centre, overlap, point, rect, right } from './layout/geometry.ts'
+import { stateOfStep, stepName } from './step-state.ts'
 import { useFigure } from './use-figure.ts'
-
-export type StepState = 'done' | 'now' | 'next' | 'stopped' | 'later'
-
-export function stateOfStep(creation: CreationView, id: StepId): StepState {
-  const { steps, stop, isOver } = creation
-  if (stop?.step === id) return 'stopped'
-  if (id === steps.at(-1)?.id && stop === null && !isOver) return 'now'
-  if (steps.some((step) => step.id === id)) return 'done'
-  return id === upcomingStep(creation) ? 'next' : 'later'
-}
-
-/** The name of a step for screen readers. A step without a number is named after its position in the loop. */
-export function stepName(id: StepId, texts: Catalogue['architecture']): string {
-  const verb = verbOf(id)
-  if (isNumbered(id) || verb === 'run') return texts.stepName(id)
-  return `${roundOf(id) === 'owner' ? texts.before : texts.after}: ${texts.verbs[verb]}`
-}
 
 type Placed = Pick<CreationStep, 'id' | 'from' | 'to'> & Partial<CreationStep>
 

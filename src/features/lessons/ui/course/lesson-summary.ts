@@ -1,6 +1,7 @@
 // The data of a lesson for lists. The build makes it from the scenario, so the list needs no scenario file.
 
 import type { Language, LocalizedText } from '../../../../kernel/localized-text.ts'
+import type { LessonStepText } from '../../../../session/protocol/views.ts'
 import type { PartName } from './parts.ts'
 
 export interface LessonSummary {
@@ -13,5 +14,7 @@ export interface LessonSummary {
   readonly steps: readonly string[]
   /** The last milestone of each step. A link with this milestone opens the step at its end. */
   readonly ends: readonly string[]
+  /** The view of the first step. The page loads it first. */
+  readonly firstView: LessonStepText['view']
   readonly minutes: Readonly<Record<Language, number>>
 }

@@ -1,6 +1,7 @@
-// The parts of the column that come after a lesson's last step. They are loaded right after its first frame.
+// The parts of the column that a lesson's opening doesn't show. They are loaded right after its first frame.
 
 import { loadable } from '../../../../ui/design/loadable.tsx'
 
+export const ProofView = loadable(async () => (await import('./proof-view.tsx')).ProofView)
 export const LessonEnd = loadable(async () => (await import('./lesson-end.tsx')).LessonEnd)
 export const ChallengeCard = loadable(async () => (await import('./challenge-card.tsx')).ChallengeCard)

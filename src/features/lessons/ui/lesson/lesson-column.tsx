@@ -3,6 +3,7 @@
 
 import './lesson-column.css'
 import type { ReactNode } from 'react'
+import { Suspense } from 'react'
 import type { LocalizedText } from '../../../../kernel/localized-text.ts'
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
 import type { Hop, LessonStepText, LessonView } from '../../../../session/protocol/views.ts'
@@ -17,9 +18,8 @@ import { hopAt, useMotion } from '../../../../ui/store/motion-clock.ts'
 import { useShownView } from '../../../../ui/store/shown-view.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { GoOn } from './go-on.tsx'
-import { LessonEnd } from './late-parts.ts'
+import { LessonEnd, ProofView } from './late-parts.ts'
 import { LessonProgress } from './progress.tsx'
-import { ProofView } from './proof-view.tsx'
 import { Guess, Question } from './question.tsx'
 import { StepProse } from './step-prose.tsx'
 import { useReadingPause } from './use-reading-pause.ts'
@@ -140,7 +140,11 @@ function Words({ lesson, step, children }: WordsProps) {
         <StepProse source={translated(step.words)} />
       </ReadingProse>
       {isComplete ? <SaveFigure className="lesson-save" /> : null}
-      <ProofView proof={lesson.proof} lesson={lesson} />
+      {lesson.proof.kind === 'none' ? null : (
+        <Suspense fallback={null}>
+          <ProofView proof={lesson.proof} lesson={lesson} />
+        </Suspense>
+      )}
       {more === '' ? null : (
         <Card
           as="details"

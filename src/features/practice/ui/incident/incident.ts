@@ -1,7 +1,6 @@
 // The open incident: its texts, its state, and whether the reader has asked for its cause.
 
 import { useEffect } from 'react'
-import { create } from 'zustand'
 import type { IncidentView, ServiceTraffic } from '../../../../session/protocol/views.ts'
 import { addressWith } from '../../../../ui/store/address-with.ts'
 import { useExerciseText, usePractice } from '../../../../ui/store/exercise.ts'
@@ -13,9 +12,7 @@ import type { IncidentId } from './levels.ts'
 import { noteFixed } from './levels.ts'
 import type { Losses } from './losses.ts'
 import { lossesNow } from './losses.ts'
-
-/** `story`: the explanation is open. `terminal`: the reader has come back from it. */
-const usePlace = create<{ readonly place: 'incident' | 'story' | 'terminal' }>(() => ({ place: 'incident' }))
+import { usePlace } from './story-place.ts'
 
 export const useIncidentText = () => useExerciseText(({ text }) => text?.incident ?? null)
 
@@ -42,13 +39,6 @@ export function useLosses(): Losses | null {
   const traffic = useServiceTraffic()
   const isServed = useServed() > 0
   return traffic === null || isServed ? null : lossesNow(traffic, now)
-}
-
-/** True after a minute without a lost request, or after the reader has given up. */
-export function useIsStoryShown(): boolean {
-  const { place } = usePlace()
-  const isOver = (useIncident()?.over ?? null) !== null
-  return place === 'story' || (isOver && place === 'incident')
 }
 
 export function showStory(): void {

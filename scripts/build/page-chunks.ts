@@ -1,0 +1,36 @@
+// Keeps the code of a page's first load in few files. By itself, the bundler makes a file for each set of importers: some forty
+// for a lesson, most of them too small to compress.
+
+import type { Rolldown } from 'vite'
+
+const APP = '/src/hosts/page/app.tsx'
+const START_PAGE = '/src/hosts/page/start-page/start-page.tsx'
+const MAP = '/src/ui/map/map-view.tsx'
+const ARCHITECTURE = '/src/ui/architecture/architecture-view.tsx'
+
+/** True if the file `root` imports the module statically, directly or not. */
+function isImportedBy(root: string, id: string, context: Rolldown.ChunkingContext): boolean {
+  const importers = new Set(context.getModuleInfo(id)?.importers)
+  // The loop also visits importers that are added to the set meanwhile.
+  for (const importer of importers) {
+    if (importer.endsWith(root)) return true
+    for (const next of context.getModuleInfo(importer)?.importers ?? []) importers.add(next)
+  }
+  return false
+}
+
+/** A module goes to the first chunk whose importers all import it. So the start page loads nothing that only a lesson needs. */
+const CHUNKS = [
+  { name: 'shared-parts', importers: [APP, START_PAGE] },
+  { name: 'lesson-parts', importers: [APP] },
+  { name: 'diagram-parts', importers: [MAP, ARCHITECTURE] },
+  { name: 'map-parts', importers: [MAP] },
+]
+
+const partsOf = (id: string, context: Rolldown.ChunkingContext): string | undefined =>
+  CHUNKS.find(({ importers }) => importers.every((importer) => isImportedBy(importer, id, context)))?.name
+
+export const pageChunks: Rolldown.CodeSplittingOptions = {
+  includeDependenciesRecursively: false,
+  groups: [{ name: 'boot', tags: ['$initial'], priority: 1 }, { name: partsOf }],
+}
