@@ -1,5 +1,5 @@
 // Plays a scenario to its end by the clock of the lab. It must reach the same milestones as without a page.
-// src/features/lessons/scenarios/scenarios.test.ts plays the other scenarios by the same clock in Node.js.
+// src/features/lessons/scenarios/lessons.test.ts plays the other scenarios by the same clock in Node.js.
 
 import { playHeadless } from './headless.ts'
 import { expect, test } from './vitrine-page.ts'

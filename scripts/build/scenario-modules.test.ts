@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { build } from 'vite'
@@ -50,6 +50,19 @@ test('a scenario becomes data with its defaults filled in', async () => {
     topology: { controlPlanes: 1, etcd: 3, nodes: 3 },
     chapters: [{ id: 'look', do: [], within: '10m' }],
   })
+})
+
+test('solutions and the other fields for tests reach no bundle', async () => {
+  const more = `
+course: { part: basics, order: 10 }
+tests:
+  withoutCause: [secret]
+  solutions: { task: [{ kubectl: get secret }] }
+  attempts: [{ challenge: task, if: secret, outcome: open, do: [] }]`
+  const folder = await bundle({ tiny: lesson('tiny', more), 'pod-creation': lesson('pod-creation', more) })
+  const code = readdirSync(folder).map((file) => readFileSync(join(folder, file), 'utf8'))
+  expect(code.filter((text) => text.includes('Tiny'))).toHaveLength(2)
+  expect(code.join()).not.toMatch(/secret|solutions|maxSteps|basics/)
 })
 
 test('the index has the lessons by part and order, and then the other scenarios', async () => {

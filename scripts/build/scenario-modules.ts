@@ -1,6 +1,6 @@
 // A Vite plugin. `import sources from '…/scenarios/index.ts?sources'` returns a loader for each scenario of that folder. A file
 // that doesn't fit the schema fails the build with the schema's error. So the page needs neither a YAML parser nor the schema for
-// its own scenarios.
+// its own scenarios. A file's `course` and `tests` are left out.
 
 import { dirname } from 'node:path'
 import type { Plugin } from 'vite'

@@ -56,20 +56,22 @@ export function playScenario(
   // The whole trace is read afterwards: it is checked, exported and compared.
   const scale = { ...world.scale, events: Number.MAX_SAFE_INTEGER }
   const session = new Session({ scenario, seed, world: { ...world, scale } })
+  return { session, result: playToEnd(session, options) }
+}
+
+/** Plays the chapters that have not begun. No chapter may be running. */
+export function playToEnd(session: Session, options: HeadlessOptions = {}): RunResult {
   const failures = playChapters(session, options)
   const { recording, head, milestones } = session.branch
   return {
-    session,
-    result: {
-      scenario: scenario.name,
-      seed,
-      ok: failures.length === 0,
-      digest: recording.digestAt(recording.length),
-      virtualMicros: head,
-      events: recording.length,
-      milestones: milestones.at(recording.length).reached,
-      failures,
-    },
+    scenario: session.scenario.name,
+    seed: session.seed,
+    ok: failures.length === 0,
+    digest: recording.digestAt(recording.length),
+    virtualMicros: head,
+    events: recording.length,
+    milestones: milestones.at(recording.length).reached,
+    failures,
   }
 }
 

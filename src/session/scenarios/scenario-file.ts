@@ -24,7 +24,8 @@ export function parseScenarioFile(source: string): ScenarioFile {
   return file
 }
 
-export const scenarioOf = ({ course: _course, ...scenario }: ScenarioFile): Scenario => scenario
+export const scenarioOf = ({ course: _course, tests: _tests, ...scenario }: ScenarioFile): Scenario =>
+  scenario
 
 /** Throws like `parseScenarioFile`. */
 export const parseScenario = (source: string): Scenario => scenarioOf(parseScenarioFile(source))

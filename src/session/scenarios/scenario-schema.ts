@@ -8,9 +8,10 @@ import { networkModes } from '../input/network-modes.ts'
 import { requestStreamSpec } from '../input/request-stream-spec.ts'
 import { milestoneHop } from './hop-schema.ts'
 import { imageOverrides } from './images-schema.ts'
+import { coursePlace, lessonTests } from './lesson-schema.ts'
 import { allowOldKeys } from './old-keys.ts'
 import { patternProblem } from './pattern-cost.ts'
-import { duration, durationOf, identifier, list, name, text } from './scenario-values.ts'
+import { duration, durationOf, fault, identifier, list, name, text } from './scenario-values.ts'
 
 /** A regular expression that can't run for long on any text. */
 const regularExpression = z.string().check((context) => refusePattern(context, context.value))
@@ -80,8 +81,6 @@ const expectation = z.union([
   }),
   z.strictObject({ quiet: z.literal(true).check(z.describe('Nothing is left to happen but heartbeats.')) }),
 ])
-
-const fault = z.looseObject({ fault: name, target: name, for: z.optional(duration) })
 
 const operation = z.union([
   z.strictObject({
@@ -279,16 +278,11 @@ const advice = z.strictObject({
   ),
 })
 
-const course = z.strictObject({
-  part: identifier.check(z.describe('The part of the course, such as `networking`.')),
-  order: z.int().check(z.describe('The lessons of a part are sorted by this number.')),
-})
-
 export const scenarioFile = z
   .strictObject({
     name: identifier,
     course: z
-      .optional(course)
+      .optional(coursePlace)
       .check(z.describe("Only for a built-in lesson: its place in Vitrine's course.")),
     title: text,
     about: text,
@@ -368,12 +362,15 @@ export const scenarioFile = z
     challenges: z
       ._default(list(challenge), [])
       .check(z.describe('Tasks after the lesson. The cluster grades them.')),
+    tests: z
+      .prefault(lessonTests, {})
+      .check(z.describe('Only for a built-in lesson: what its tests need to know.')),
   })
   .check(z.describe('A Vitrine scenario.'))
 
 export type ScenarioFile = z.infer<typeof scenarioFile>
-/** What a session plays. The other fields are for the build. */
-export type Scenario = Omit<ScenarioFile, 'course'>
+/** What a session plays. The other fields are for the build and the tests, and reach no bundle. */
+export type Scenario = Omit<ScenarioFile, 'course' | 'tests'>
 
 export const scenarioSchema = (): unknown =>
   z.toJSONSchema(scenarioFile, { io: 'input', override: ({ jsonSchema }) => allowOldKeys(jsonSchema) })

@@ -34,3 +34,4 @@ export const durationOf = (maxMicros: number, most: string) =>
     z.describe(`A duration of virtual time, such as "40s"; ${most} at most.`),
   )
 export const duration = durationOf(LIMITS.waitMicros, '2h')
+export const fault = z.looseObject({ fault: name, target: name, for: z.exactOptional(duration) })

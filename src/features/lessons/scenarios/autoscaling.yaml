@@ -444,3 +444,12 @@ challenges:
       - says: { en: Four Pods are ready, zh-CN: 4 个 Pod 已就绪 }
         when:
           - pods: { prefix: shop-, phase: Running, ready: true, deleting: false, count: 4 }
+tests:
+  # The autoscaler decides by its own clock.
+  withoutCause: [doubled, four-run, settled, ceiling, six-run, waits, scaled-down, two-again]
+  solutions:
+    find-the-cause:
+      - kubectl: describe hpa shop
+      - kubectl: set resources deployment shop -c cache --requests=cpu=20m
+    lower-target:
+      - kubectl: patch hpa shop --type=json -p '[{"op":"replace","path":"/spec/metrics/0/resource/target/averageUtilization","value":25}]'

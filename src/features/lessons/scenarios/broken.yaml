@@ -431,3 +431,11 @@ challenges:
       zh-CN: 探针请求的页面，nginx 里没有。
     goal:
       - pods: { prefix: bell-, phase: Running, ready: true }
+tests:
+  # Client requests need no cause.
+  withoutCause: [open]
+  solutions:
+    till:
+      - kubectl: create configmap prices --from-literal=bread=3
+    bell:
+      - kubectl: patch deployment bell -p '{"spec":{"template":{"spec":{"containers":[{"name":"bell","readinessProbe":{"httpGet":{"path":"/"}}}]}}}}'

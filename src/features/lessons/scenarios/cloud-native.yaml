@@ -479,3 +479,13 @@ challenges:
         when:
           - pods: { prefix: catalog-, phase: Running, ready: true, deleting: false, count: 3 }
           - pods: { deleting: false, count: 5 }
+tests:
+  # Client requests need no cause.
+  withoutCause: [cost, cloud-native]
+  solutions:
+    there-and-back:
+      - kubectl: set image deployment/catalog catalog=shop.example/catalog:v2
+      - wait: 15s
+      - kubectl: rollout undo deployment/catalog
+    scale-one:
+      - kubectl: scale deployment catalog --replicas=3

@@ -296,3 +296,18 @@ challenges:
       - says: { en: A rule rejects the packet at once, zh-CN: 数据包被规则当场拒绝 }
         when:
           - event: { type: hops, reason: no-endpoints }
+tests:
+  solutions:
+    find-the-rule:
+      - kubectl: "ssh node-1 iptables-save | grep DNAT | grep $(kubectl exec client -- curl -s 10.96.0.80 | sed -n 's/^IP: 10/10/p')"
+    refused:
+      - kubectl: scale deployment shop --replicas=0
+      - wait: 3s
+      - kubectl: exec client -- curl -m 2 10.96.0.80
+  attempts:
+    - challenge: find-the-rule
+      if: all rules are printed
+      outcome: open
+      do:
+        - kubectl: exec client -- curl -s 10.96.0.80
+        - kubectl: ssh node-1 iptables-save | grep DNAT | grep shop

@@ -396,3 +396,12 @@ challenges:
     goal:
       - event: { type: request, from: kubectl, subresource: exec }
       - event: { type: output, stdout: '/rye42/' }
+tests:
+  # The kubelet syncs volumes by its own clock.
+  withoutCause: [file-follows]
+  solutions:
+    new-price:
+      - kubectl: patch configmap prices -p '{"data":{"price":"6"}}'
+      - kubectl: rollout restart deployment shop
+    read-secret:
+      - kubectl: exec deploy/shop -- printenv

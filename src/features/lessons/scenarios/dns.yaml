@@ -326,3 +326,16 @@ challenges:
       - says: { en: The guest gets a page from http://shop, zh-CN: guest 打开了 http://shop }
         when:
           - event: { type: packet, step: answered, pod: '/^default\/shop-/', asker: lab/guest, summary: '/\/shop\/ /' }
+tests:
+  solutions:
+    without-names:
+      - kubectl: exec client -- curl -I 10.96.0.80
+    alias:
+      - kubectl: create service externalname shop -n lab --external-name=shop.default.svc.cluster.local
+      - kubectl: exec guest -n lab -- curl -I shop
+  attempts:
+    - challenge: alias
+      if: the guest names the namespace
+      outcome: open
+      do:
+        - kubectl: exec guest -n lab -- curl -I shop.default

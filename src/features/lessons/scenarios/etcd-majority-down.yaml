@@ -394,3 +394,37 @@ challenges:
         when:
           - etcdMembers: [2, 3]
           - etcdLeader: true
+tests:
+  # A Lease expires because it can't be renewed.
+  withoutCause: [steps-down, controllers-stop, scheduler-stops, elected, leads-again, controllers-back, caught-up]
+  solutions:
+    save-it:
+      - fault: { fault: process-down, target: etcd-2 }
+      - fault: { fault: process-down, target: etcd-3 }
+      - wait: 15s
+      - heal: fault-3
+      - wait: 2s
+      - kubectl: create configmap saved
+    quick:
+      - fault: { fault: process-down, target: etcd-2 }
+      - fault: { fault: process-down, target: etcd-3 }
+      - wait: 3s
+      - heal: fault-3
+  attempts:
+    - challenge: save-it
+      if: it is saved before the second member stops
+      outcome: open
+      do:
+        - fault: { fault: process-down, target: etcd-1 }
+        - wait: 5s
+        - kubectl: create configmap two
+        - fault: { fault: process-down, target: etcd-2 }
+        - wait: 3s
+        - heal: fault-3
+    - challenge: quick
+      if: only the leader stops
+      outcome: late
+      do:
+        - fault: { fault: process-down, target: etcd-1 }
+        - wait: 3s
+        - heal: fault-3

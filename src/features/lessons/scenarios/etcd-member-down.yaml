@@ -377,3 +377,15 @@ challenges:
         when:
           - event: { type: process, step: up, target: etcd-1 }
           - event: { type: storage, op: put, resource: '/^(configmaps|secrets|deployments|services|namespaces)$/', process: etcd-1 }
+tests:
+  # A follower detects the dead leader by its own clock.
+  withoutCause: [elected, pre-vote, vote, new-leader]
+  solutions:
+    make-one-lead:
+      - fault: { fault: process-down, target: etcd-3 }
+      - wait: 5s
+      - heal: fault-3
+    teach:
+      - fault: { fault: process-down, target: etcd-1 }
+      - kubectl: create configmap news
+      - heal: fault-3

@@ -332,3 +332,21 @@ challenges:
     broken: { en: The leader's disk became slow, zh-CN: Leader 的磁盘变慢了 }
     keep:
       - never: { type: fault, step: injected, target: etcd-1 }
+tests:
+  # Heartbeats.
+  withoutCause: [signs-of-life]
+  solutions:
+    without-the-leader:
+      - fault: { fault: disk-slow, target: etcd-2, milliseconds: 200 }
+      - fault: { fault: disk-slow, target: etcd-3, milliseconds: 200 }
+      - kubectl: time kubectl create configmap test
+    fifty-sooner:
+      - heal: fault-2
+      - kubectl: create deployment shop --image=nginx:1.29 --replicas=50
+  attempts:
+    - challenge: fifty-sooner
+      if: the disks of etcd are still slow
+      outcome: late
+      do:
+        - kubectl: create deployment shop --image=nginx:1.29 --replicas=50
+        - wait: 10s

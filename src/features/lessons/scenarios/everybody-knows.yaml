@@ -355,3 +355,26 @@ challenges:
       - says: { en: No Pod of the shop is left, zh-CN: shop 一个 Pod 都不剩 }
         when:
           - pods: { prefix: shop-, count: 0 }
+tests:
+  solutions:
+    deaf:
+      - fault: { fault: partition, target: node-2 }
+      - kubectl: delete pod -l app=shop --wait=false
+      - wait: 10s
+      - heal: fault-2
+    slower:
+      - kubectl: scale deployment shop --replicas=0
+  attempts:
+    - challenge: deaf
+      if: the node is back before the deletion
+      outcome: open
+      do:
+        - fault: { fault: partition, target: node-2 }
+        - heal: fault-2
+        - kubectl: delete pod -l app=shop
+    - challenge: slower
+      if: no watch runs
+      outcome: open
+      do:
+        - kubectl: "\x03" # Ctrl+C
+        - kubectl: scale deployment shop --replicas=0

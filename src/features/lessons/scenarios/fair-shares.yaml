@@ -368,3 +368,18 @@ challenges:
       zh-CN: 这一课里，她只能看。
     goal:
       - event: { type: response, to: kubectl, method: DELETE, resource: pods, namespace: lab, as: ann, status: '200' }
+tests:
+  solutions:
+    six:
+      - kubectl: patch quota fair --namespace=lab -p '{"spec":{"hard":{"pods":"6"}}}'
+    cleaner:
+      - kubectl: create role cleaner --verb=delete --resource=pods --namespace=lab
+      - kubectl: create rolebinding ann-cleans --role=cleaner --user=ann --namespace=lab
+      - wait: 1s
+      - kubectl: delete pod -l app=test --namespace=lab --as=ann
+  attempts:
+    - challenge: cleaner
+      if: another user deletes it
+      outcome: open
+      do:
+        - kubectl: delete pod -l app=test --namespace=lab

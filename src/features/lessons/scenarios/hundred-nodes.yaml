@@ -266,3 +266,11 @@ challenges:
         follows: true
         when:
           - pods: { prefix: web-, phase: Running, ready: true, deleting: false, count: 200 }
+tests:
+  # The controller's clock detects the missing heartbeats.
+  withoutCause: [unknown]
+  solutions:
+    three-hundred:
+      - kubectl: scale deployment web --replicas=300
+    clear-a-node:
+      - kubectl: drain node-7

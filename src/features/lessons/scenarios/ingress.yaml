@@ -360,3 +360,19 @@ challenges:
       - says: { en: The shop replies to your computer's address, zh-CN: 小店的回包直接发往你的 IP }
         when:
           - event: { type: hops, direction: reply, machine: node-2, destination: 192.168.1.20, packet: syn-ack }
+tests:
+  solutions:
+    two-sites:
+      - kubectl: create ingress bakery --class=nginx --rule='bakery.example/*=bakery:80'
+      - kubectl: "curl -H 'Host: bakery.example' 203.0.113.2"
+      - kubectl: "curl -H 'Host: shop.example' 203.0.113.2"
+    own-address:
+      - kubectl: patch service shop -p '{"spec":{"externalTrafficPolicy":"Local"}}'
+      - wait: 2s
+      - kubectl: curl node-2:30080
+  attempts:
+    - challenge: own-address
+      if: the node still masquerades
+      outcome: open
+      do:
+        - kubectl: curl node-2:30080

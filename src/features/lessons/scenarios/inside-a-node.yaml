@@ -426,3 +426,13 @@ challenges:
       zh-CN: 小店有 Deployment，会自动创建新的 Pod。
     goal:
       - pods: { prefix: archive, phase: Running, ready: true }
+tests:
+  # The eviction manager checks every ten seconds.
+  withoutCause: [images-go]
+  solutions:
+    elsewhere:
+      - kubectl: cordon node-1
+      - kubectl: delete pod -l app=shop --wait=false
+    lone-pod:
+      - kubectl: delete pod archive
+      - kubectl: run archive --image=busybox:1.37 -- sleep infinity

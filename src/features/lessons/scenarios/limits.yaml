@@ -465,3 +465,13 @@ challenges:
       - says: { en: The kernel has killed a container of the shop, zh-CN: 内核杀掉了小店的容器 }
         when:
           - event: { type: runtime, step: container-exited, container: shop, reason: OOMKilled }
+tests:
+  # The kubelet measures by its own clock, and so does its eviction manager.
+  withoutCause: [above-request, throttled, fast-again, best-effort, node-full, evicted]
+  solutions:
+    last-to-go:
+      - kubectl: set resources deployment shop --requests=memory=512Mi --limits=cpu=1,memory=512Mi
+      - wait: 15s
+      - fault: { fault: node-memory-pressure, target: node-1 }
+    too-tight:
+      - kubectl: set resources deployment shop --limits=memory=80Mi

@@ -307,3 +307,14 @@ challenges:
       - says: { en: Five copies run, zh-CN: 5 个副本在运行 }
         when:
           - pods: { prefix: shop-, phase: Running, ready: true, count: 5 }
+tests:
+  # The other machines detect the dead leader when its Lease expires, and kubectl gives up by its own clock.
+  withoutCause: [takes-over, third, runs, blind, leads-again]
+  solutions:
+    choose-leader:
+      - heal: fault-3
+      - fault: { fault: host-down, target: control-plane-2 }
+    without-masters:
+      - kubectl: scale deployment shop --replicas=5
+      - wait: 90s
+      - fault: { fault: host-down, target: control-plane-2 }

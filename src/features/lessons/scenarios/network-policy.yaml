@@ -345,3 +345,11 @@ challenges:
     broken: { en: A policy was changed, zh-CN: 策略被改动了 }
     keep:
       - never: { type: storage, resource: networkpolicies }
+tests:
+  solutions:
+    only-the-api:
+      - kubectl: "kubectl get networkpolicy api-in -o yaml | sed 's/: api/: db/; s/: shop/: api/' | kubectl create -f -"
+      - kubectl: exec api -- nc -zv -w 2 db 6379
+      - kubectl: exec guest -n lab -- nc -zv -w 2 db.default 6379
+    spy:
+      - kubectl: run spy --image=busybox:1.37 --labels=app=shop --restart=Never -- wget -qO- api

@@ -490,3 +490,15 @@ challenges:
         follows: true
         when:
           - pods: { prefix: web-, phase: Running, ready: true, deleting: false, count: 1 }
+tests:
+  # The controller's clock detects the missing heartbeats. All later steps follow from that.
+  withoutCause: [unknown, not-ready, out-of-service, none-ready, no-execute, evicted, terminating, replacement, elsewhere, running-again, ready-again]
+  solutions:
+    stay-open:
+      - kubectl: scale deployment web --replicas=2
+      - wait: 10s
+      - fault: { fault: host-down, target: node-1 }
+    sooner:
+      - fault: { fault: host-down, target: node-1 }
+      - wait: 70s
+      - kubectl: delete pod -l app=web --wait=false

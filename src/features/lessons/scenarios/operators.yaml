@@ -528,3 +528,23 @@ challenges:
       - says: { en: You've read the reason in its log, zh-CN: 你在日志里读到了原因 }
         when:
           - event: { type: output, stdout: /ERROR .* is forbidden/ }
+tests:
+  solutions:
+    away:
+      - kubectl: scale deployment shop-operator --replicas=0
+      - wait: 5s
+      - kubectl: delete deployment bakery
+      - kubectl: patch shop bakery --type=merge -p '{"spec":{"size":"medium"}}'
+      - kubectl: scale deployment shop-operator --replicas=1
+    forbidden:
+      - kubectl: delete clusterrolebinding shop-operator
+      - kubectl: delete service bakery
+      - wait: 1s
+      - kubectl: logs deployment/shop-operator
+  attempts:
+    - challenge: away
+      if: the operator runs all the time
+      outcome: open
+      do:
+        - kubectl: delete deployment bakery
+        - kubectl: patch shop bakery --type=merge -p '{"spec":{"size":"medium"}}'

@@ -569,3 +569,18 @@ challenges:
       - pods: { prefix: blog, phase: Running, ready: true }
       - pods: { prefix: shop, phase: Running, ready: true }
       - pods: { prefix: report, phase: Running, ready: true }
+tests:
+  # It has a step for each step of the creation, in a fixed order, and shares its column with the rail.
+  exactOrder: true
+  maxSteps: 20
+  maxWords: { en: 38, zh-CN: 75 }
+  # The first watches are from before the story.
+  withoutCause: ['0']
+  solutions:
+    another-node:
+      - kubectl: cordon node-1
+      - kubectl: delete pod -l app=web
+    six-copies:
+      - kubectl: set resources rs web --requests=cpu=250m
+      - kubectl: delete pod -l app=web
+      - kubectl: scale rs web --replicas=6

@@ -378,3 +378,9 @@ challenges:
       zh-CN: 这一课里，你是在 Pod 里面访问的。
     goal:
       - event: { type: packet, step: answered, pod: default/bakery, asker: '/^default\/(bakery.+|[^b]|b[^a]|ba[^k])/' }
+tests:
+  solutions:
+    peace:
+      - kubectl: set image pod/twins second=redis:8
+    visitor:
+      - kubectl: run visitor --image=busybox:1.37 --restart=Never -- wget -qO- 10.244.0.2

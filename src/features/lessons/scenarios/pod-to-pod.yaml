@@ -326,3 +326,10 @@ challenges:
       - says: { en: The output begins with the route to the client, zh-CN: 输出的第一行就是通往 client 的路由 }
         when:
           - output: { stdout: '^10\.244\..* dev flannel\.1' }
+tests:
+  solutions:
+    who-gets-through:
+      - kubectl: kubectl exec stock -- curl -I -m 2 $(kubectl get pod shop -o jsonpath={.status.podIP})
+      - kubectl: kubectl exec cart -- curl -I -m 2 $(kubectl get pod shop -o jsonpath={.status.podIP})
+    way-back:
+      - kubectl: ssh node-2 ip route | grep flannel

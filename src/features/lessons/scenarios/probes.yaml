@@ -465,3 +465,13 @@ challenges:
     broken: { en: The liveness probe has restarted shop-b, zh-CN: 存活探针让 shop-b 重启了 }
     keep:
       - never: { type: probe, probe: liveness, result: failure }
+tests:
+  # Client requests need no cause.
+  withoutCause: [no-traffic, a-back]
+  solutions:
+    slow-starter:
+      - kubectl: patch deployment shop-b -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","startupProbe":{"tcpSocket":{"port":80},"failureThreshold":6}}]}}}}'
+    ride-it-out:
+      - kubectl: patch deployment shop-b -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","livenessProbe":{"httpGet":{"path":"/alive"}}}]}}}}'
+      - wait: 45s
+      - kubectl: scale deployment db --replicas=0

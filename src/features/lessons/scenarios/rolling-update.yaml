@@ -449,3 +449,17 @@ challenges:
       zh-CN: 这一课一开始只多建了一个。
     goal:
       - event: { type: storage, op: put, resource: replicasets, fresh: 'true', wanted: '2' }
+tests:
+  solutions:
+    first-version:
+      - kubectl: rollout undo deployment/web --to-revision=1
+    two-at-a-time:
+      - kubectl: patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":2}}}}'
+      - kubectl: set image deployment/web nginx=nginx:1.30
+  attempts:
+    - challenge: first-version
+      if: a power cut loses a client
+      outcome: broken
+      do:
+        - fault: { fault: host-down, target: node-2 }
+        - wait: 4s

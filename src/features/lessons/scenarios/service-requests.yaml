@@ -393,3 +393,31 @@ challenges:
     broken: { en: A visitor was lost, zh-CN: 丢了一个访客 }
     keep:
       - answered: default/shop
+tests:
+  # Client requests need no cause.
+  withoutCause: [lost, refused, open]
+  solutions:
+    aside:
+      - kubectl: label pod -l app=shop --field-selector=spec.nodeName=node-1 app-
+    bakery:
+      - kubectl: create deployment bakery --image=nginx:1.29 --replicas=2
+      - wait: 20s
+      - kubectl: patch service shop -p '{"spec":{"selector":{"app":"bakery"}}}'
+  attempts:
+    - challenge: aside
+      if: a power cut loses a client
+      outcome: broken
+      do:
+        - fault: { fault: host-down, target: node-2 }
+        - wait: 4s
+    - challenge: bakery
+      if: a power cut loses a client
+      outcome: broken
+      do:
+        - fault: { fault: host-down, target: node-2 }
+        - wait: 4s
+    - challenge: aside
+      if: a fourth Pod is only added
+      outcome: open
+      do:
+        - kubectl: scale deployment shop --replicas=4

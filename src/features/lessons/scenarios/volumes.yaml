@@ -408,3 +408,17 @@ challenges:
       - says: { en: The PV is deleted, zh-CN: PV 已删除 }
         when:
           - event: { type: storage, op: delete, resource: persistentvolumes }
+tests:
+  # The controller's clock detects the missing heartbeats.
+  withoutCause: [waits]
+  solutions:
+    database:
+      - kubectl: set image deployment/shop web=redis:8
+      - wait: 30s
+      - kubectl: exec deploy/shop -- redis-cli set bread 42
+      - kubectl: delete pod -l app=shop
+      - wait: 15s
+      - kubectl: exec deploy/shop -- redis-cli get bread
+    reclaim:
+      - kubectl: delete pvc orders --wait=false
+      - kubectl: delete deployment shop

@@ -481,3 +481,43 @@ challenges:
     broken: { en: A visitor waited in vain, zh-CN: 有访客白等了 }
     keep:
       - answered: default/shop
+tests:
+  # Heartbeats and client requests need no cause. A new leader starts when the old one's Lease has expired.
+  withoutCause: [machines, made-up, still-sells]
+  solutions:
+    find-the-gap:
+      - fault: { fault: process-down, target: kube-controller-manager-1 }
+      - kubectl: delete pod -l app=shop
+      - heal: fault-5
+    headless:
+      - fault: { fault: process-down, target: kube-scheduler-1 }
+      - fault: { fault: process-down, target: kube-controller-manager-1 }
+      - fault: { fault: process-down, target: kube-apiserver-1 }
+      - wait: 20s
+      - heal: fault-7
+      - heal: fault-6
+      - heal: fault-5
+  attempts:
+    - challenge: headless
+      if: a power cut loses a client
+      outcome: broken
+      do:
+        - fault: { fault: host-down, target: node-2 }
+        - wait: 4s
+    - challenge: find-the-gap
+      if: the controllers are back before the deletion
+      outcome: open
+      do:
+        - fault: { fault: process-down, target: kube-controller-manager-1 }
+        - heal: fault-5
+        - kubectl: delete pod -l app=shop
+    - challenge: headless
+      if: only one is off at a time
+      outcome: open
+      do:
+        - fault: { fault: process-down, target: kube-scheduler-1 }
+        - heal: fault-5
+        - fault: { fault: process-down, target: kube-controller-manager-1 }
+        - heal: fault-6
+        - fault: { fault: process-down, target: kube-apiserver-1 }
+        - heal: fault-7

@@ -379,3 +379,17 @@ challenges:
     broken: { en: The StatefulSet was deleted, zh-CN: StatefulSet 被删除了 }
     keep:
       - never: { type: storage, op: delete, resource: statefulsets }
+tests:
+  # A CronJob follows the clock.
+  withoutCause: [rings]
+  solutions:
+    ring:
+      - kubectl: create job now --from=cronjob/bell
+    night:
+      - kubectl: scale statefulset db --replicas=0
+  attempts:
+    - challenge: night
+      if: the Pods are only deleted
+      outcome: open
+      do:
+        - kubectl: delete pod -l app=db

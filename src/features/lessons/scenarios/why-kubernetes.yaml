@@ -370,3 +370,20 @@ challenges:
     broken: { en: A visitor waited in vain, zh-CN: 有访客白等了 }
     keep:
       - answered: default/shop
+tests:
+  # Client requests need no cause, and timers detect the missing heartbeats.
+  withoutCause: [dark, silent, off-the-list, three-again, open-again]
+  solutions:
+    five-copies:
+      - kubectl: scale deployment shop --replicas=5
+    without-a-loss:
+      - kubectl: drain node-2
+      - wait: 20s
+      - fault: { fault: host-down, target: node-2 }
+  attempts:
+    - challenge: without-a-loss
+      if: a power cut loses a client
+      outcome: broken
+      do:
+        - fault: { fault: host-down, target: node-2 }
+        - wait: 4s

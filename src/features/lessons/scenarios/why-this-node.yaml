@@ -473,3 +473,27 @@ challenges:
       zh-CN: 这一课里，只有 node-1 带这个标签。
     goal:
       - pods: { prefix: photos-, phase: Running, ready: true, node: '!node-1' }
+tests:
+  solutions:
+    let-it-run:
+      - kubectl: scale deployment report --replicas=1
+    photos-move:
+      - kubectl: label node node-2 disk=ssd
+      - kubectl: label node node-1 disk-
+      - kubectl: delete pod -l app=photos --wait=false
+  attempts:
+    - challenge: let-it-run
+      if: the Pod asks for less
+      outcome: reached
+      do:
+        - kubectl: set resources deployment shop --requests=cpu=100m
+    - challenge: let-it-run
+      if: the closed node is opened
+      outcome: reached
+      do:
+        - kubectl: taint node node-3 only-
+    - challenge: let-it-run
+      if: somebody makes room
+      outcome: reached
+      do:
+        - kubectl: scale deployment report --replicas=1

@@ -4,3 +4,6 @@ import { findScenario, scenarioNames } from '../../../../hosts/session-host/buil
 /** Call this after the scenarios are loaded. */
 export const lessonNames = (): readonly string[] =>
   scenarioNames().filter((name) => findScenario(name).chapters.length > 0)
+
+/** The lesson's file, from the repository's root. */
+export const lessonPath = (name: string): string => `src/features/lessons/scenarios/${name}.yaml`

@@ -1,0 +1,120 @@
+// Tests of what only one lesson claims, such as the seconds that its texts name. A lesson needs none.
+
+import { expect, test } from 'vitest'
+import { sampled } from '../../../../session/testing/sample.ts'
+import { attempt } from '../../model/testing/attempt.ts'
+import type { Reading } from '../../model/testing/reading.ts'
+import { readingMillis } from '../../ui/lesson/reading-time.ts'
+import type { LessonUnderTest } from './played-lesson.ts'
+import { LANGUAGES } from './step-tests.ts'
+
+function testWhyKubernetes({ tests, played }: LessonUnderTest): void {
+  test('the drain that the hint names loses no client, at whichever moment', () => {
+    const moments = Array.from({ length: 40 }, (_, index) => index)
+    const outcomes = sampled(moments, 13).map((index) => {
+      const actions = [
+        ...(index % 2 === 0 ? [] : [{ kubectl: 'get pods' }]),
+        { wait: `${100 + index * 337}ms` },
+        { kubectl: 'drain node-2' },
+        { wait: '5s' },
+      ]
+      return attempt(played().reader, 'without-a-loss', actions, 0).outcome
+    })
+    expect(new Set(outcomes)).toEqual(new Set(['open']))
+  })
+
+  test('a step that only needs time says when it is due', () => {
+    const id = 'without-a-loss'
+    const { dueAt, begunAt } = attempt(played().reader, id, tests.solutions[id] ?? [], 0)
+    expect(Math.round(((dueAt ?? 0) - (begunAt ?? 0)) / 1_000_000)).toBe(81)
+  })
+}
+
+function testPodCreation({ scenario, played }: LessonUnderTest): void {
+  test.each(LANGUAGES)('takes a reader 8 to 12 minutes (%s)', (language) => {
+    const questions = scenario.chapters.flatMap((chapter) => chapter.questions)
+    const steps = played().steps.map(
+      ({ text, view }) =>
+        view.motion.millis + readingMillis(text.words[language], language, view.proof.kind !== 'none'),
+    )
+    const guesses = questions.map(({ ask, options }) => {
+      const right = options.find((option) => option.right)
+      const choices = [ask, ...options.map(({ text }) => text)].map((text) => text[language]).join(' ')
+      return (
+        readingMillis(choices, language, false) +
+        readingMillis(right?.because[language] ?? '', language, false)
+      )
+    })
+    const minutes = [...steps, ...guesses].reduce((sum, millis) => sum + millis, 0) / 60_000
+    expect(minutes).toBeGreaterThanOrEqual(8)
+    expect(minutes).toBeLessThanOrEqual(12)
+  })
+
+  test('each numbered step is a step of its own', () => {
+    const steps = Array.from({ length: 14 }, (_, step) => [String(step)])
+    expect(played().steps.map(({ text }) => text.milestones)).toEqual([
+      [],
+      ...steps,
+      ['13.1'],
+      ['13.2'],
+      ['13.3'],
+      ['reported', 'satisfied'],
+      ['seen'],
+    ])
+  })
+
+  test('kubectl says "created" in the step after the question about it', () => {
+    const { steps } = played()
+    const question = scenario.chapters
+      .flatMap(({ questions }) => questions)
+      .find(({ id }) => id === 'what-does-created-mean')
+    const said = steps.findIndex(({ answer }) => answer.printed.includes('created'))
+    expect(steps[said - 1]?.text.id).toBe(question?.after)
+  })
+}
+
+function testServiceRequests({ tests, played }: LessonUnderTest): void {
+  test('clients who are led elsewhere count at once', () => {
+    const { begunAt, at, outcome } = attempt(played().reader, 'bakery', tests.solutions.bakery ?? [])
+    expect(outcome).toBe('reached')
+    // The commands take 22 seconds, and kube-proxy needs one more to write its rules.
+    expect((at ?? 0) - (begunAt ?? 0)).toBeLessThan(24_000_000)
+  })
+}
+
+function testWhyThisNode({ played }: LessonUnderTest): void {
+  test('the Pods go to the nodes that its texts name', () => {
+    const chosen = [...played().story.matchAll(/default\/([a-z]+).* → (node-\d)/g)].map(
+      ([, app, node]) => `${app} ${node}`,
+    )
+    expect(chosen.slice(0, 4)).toEqual(['shop node-1', 'db node-3', 'photos node-1', 'search node-2'])
+  })
+}
+
+/** The seconds on the clock between the texts of two steps. */
+function secondsBetween({ steps }: Reading, from: string, to: string): number {
+  const at = (id: string): number => steps.find(({ text }) => text.id === id)?.at ?? NaN
+  return Math.round((at(to) - at(from)) / 1_000_000)
+}
+
+function testEtcdMemberDown({ played }: LessonUnderTest): void {
+  test('the clock shows the seconds that the texts name', () => {
+    expect(secondsBetween(played(), 'leader-down', 'pre-vote')).toBe(1)
+    expect(secondsBetween(played(), 'leader-down', 'goes-on')).toBe(7)
+  })
+}
+
+function testMastersDown({ played }: LessonUnderTest): void {
+  test('the power fails right after the first command, and not minutes later', () => {
+    expect(secondsBetween(played(), 'leases', 'dark')).toBe(0)
+  })
+}
+
+export const OWN_TESTS: Readonly<Record<string, (lesson: LessonUnderTest) => void>> = {
+  'why-kubernetes': testWhyKubernetes,
+  'pod-creation': testPodCreation,
+  'service-requests': testServiceRequests,
+  'why-this-node': testWhyThisNode,
+  'etcd-member-down': testEtcdMemberDown,
+  'masters-down': testMastersDown,
+}

@@ -1,0 +1,45 @@
+// One run of a lesson, which all of its tests share: a reader goes through it, and then the story runs to its end.
+
+import { readFileSync } from 'node:fs'
+import { storyText } from '../../../../session/exports/transcript.ts'
+import type { RunResult } from '../../../../session/headless.ts'
+import { playToEnd } from '../../../../session/headless.ts'
+import type { Branch } from '../../../../session/history/branch.ts'
+import type { LessonTests } from '../../../../session/scenarios/lesson-schema.ts'
+import type { Scenario } from '../../../../session/scenarios/scenario.ts'
+import { parseScenarioFile } from '../../../../session/scenarios/scenario-file.ts'
+import { lessonPath } from '../../model/testing/lesson-names.ts'
+import type { Reader } from '../../model/testing/reader.ts'
+import { openLesson } from '../../model/testing/reader.ts'
+import type { Reading } from '../../model/testing/reading.ts'
+import { readLesson } from '../../model/testing/reading.ts'
+
+export interface PlayedLesson extends Reading {
+  /** Tests may take challenges with it. These leave `branch` as it is. */
+  readonly reader: Reader
+  /** The branch with the story. */
+  readonly branch: Branch
+  readonly result: RunResult
+  readonly story: string
+}
+
+export interface LessonUnderTest {
+  readonly scenario: Scenario
+  readonly tests: LessonTests
+  /** Plays the lesson when a test first needs it, so `-t NAME` plays only that lesson. */
+  readonly played: () => PlayedLesson
+}
+
+export const testsOf = (name: string): LessonTests =>
+  parseScenarioFile(readFileSync(lessonPath(name), 'utf8')).tests
+
+export function playLesson(scenario: Scenario): PlayedLesson {
+  const reader = openLesson(scenario)
+  const reading = readLesson(reader)
+  const { session } = reader
+  const { branch, script } = session
+  // The last step may come before the end of its chapter.
+  while (!script.isIdle(branch)) session.simulate(Number.MAX_SAFE_INTEGER)
+  const result = playToEnd(session)
+  return { ...reading, reader, branch, result, story: storyText(session) }
+}

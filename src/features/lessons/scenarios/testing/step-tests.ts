@@ -1,0 +1,98 @@
+// What every lesson's steps must do: move for a few seconds, focus on something on the stage, and describe it in a few words.
+
+import { expect, test } from 'vitest'
+import { fitPrinted } from '../../../../ui/design/printed.ts'
+import { wordsIn } from '../../ui/lesson/reading-time.ts'
+import type { LessonUnderTest } from './played-lesson.ts'
+
+export const LANGUAGES = ['en', 'zh-CN'] as const
+
+export function testSteps({ scenario, tests, played }: LessonUnderTest): void {
+  test('comes to its end, with a step for each idea', () => {
+    const { steps } = played()
+    expect(steps.map(({ view }) => view.step)).toEqual(steps.map((_, index) => index + 1))
+    expect(steps).toHaveLength(steps[0]?.view.steps ?? 0)
+    expect(steps.length).toBeGreaterThanOrEqual(8)
+    expect(steps.length).toBeLessThanOrEqual(tests.maxSteps)
+  })
+
+  test('each step moves for 2 to 8 seconds, and for 3 at most where it is known', () => {
+    for (const { text, view } of played().steps.slice(1)) {
+      expect(view.motion.millis, text.id).toBeGreaterThanOrEqual(2_000)
+      expect(view.motion.millis, text.id).toBeLessThanOrEqual(text.known ? 3_000 : 8_000)
+    }
+  })
+
+  test('one thing moves at a time, and what a step speaks of is seen', () => {
+    for (const { text, view, unseen } of played().steps.slice(1)) {
+      const { hops, millis } = view.motion
+      expect(hops, text.id).not.toEqual([])
+      for (const [index, hop] of hops.entries()) {
+        expect(hop.to, text.id).toBeGreaterThan(hop.from)
+        expect(hop.to, text.id).toBeLessThanOrEqual(hops[index + 1]?.from ?? millis)
+      }
+      if (!text.known) expect(unseen, text.id).toEqual([])
+    }
+  })
+
+  test('a reader who comes back sees each step at the same moment', () => {
+    const { steps } = played()
+    expect(steps.map(({ again }) => again)).toEqual(steps.map(({ at }) => at))
+  })
+
+  test('a button names each machine once', () => {
+    for (const label of played().labels) {
+      const machines = label.match(/\b[a-z]+(?:-[a-z]+)*-\d+\b/g) ?? []
+      expect(machines, label).toEqual([...new Set(machines)])
+    }
+  })
+
+  test('each step looks at something that is there', () => {
+    for (const { text, view, strangers } of played().steps.slice(1)) {
+      expect(view.look, text.id).not.toEqual([])
+      expect(strangers, text.id).toEqual([])
+    }
+  })
+
+  test('what a step speaks of has come to its end before the reader does something else', () => {
+    const { steps } = played()
+    const tooEarly = steps.filter(({ isLast }) => isLast).map(({ text, halfDone }) => [text.id, halfDone])
+    expect(tooEarly.filter(([, halfDone]) => halfDone?.length !== 0)).toEqual([])
+  })
+
+  test.each(LANGUAGES)('what the words quote from an answer is in sight below the stage (%s)', (language) => {
+    const { steps } = played()
+    const hidden = steps.flatMap(({ text, view, answer: { line, printed } }) => {
+      const shown = [line, ...fitPrinted(printed, { lines: 8, columns: 80 })].join('\n')
+      const quoted = [...text.words[language].matchAll(/`([^`]+)`/g)].map(([, code = '']) => code)
+      return view.readsOutput ? quoted.filter((code) => printed.includes(code) && !shown.includes(code)) : []
+    })
+    expect(hidden).toEqual([])
+  })
+
+  test.each(LANGUAGES)('each step is said in few words (%s)', (language) => {
+    const { steps } = played()
+    const tooLong = steps
+      .map(({ text }) => [text.id, wordsIn(text.words[language], language)] as const)
+      .filter(([, words]) => words > tests.maxWords[language])
+    expect(tooLong).toEqual([])
+  })
+
+  test('asks what people guess wrongly, and each question has one right answer', () => {
+    const asked = scenario.chapters.flatMap((chapter) => chapter.questions)
+    expect(played().questions).toEqual(asked.map(({ id }) => id))
+    expect(asked.length).toBeGreaterThanOrEqual(1)
+    expect(asked.length).toBeLessThanOrEqual(4)
+    for (const { id, options } of asked)
+      expect(
+        options.filter(({ right }) => right),
+        id,
+      ).toHaveLength(1)
+  })
+
+  test('ends with what was seen in three sentences, and things to try', () => {
+    expect(scenario.recap).toHaveLength(3)
+    expect(scenario.challenges.length).toBeGreaterThanOrEqual(2)
+    expect(scenario.challenges.length).toBeLessThanOrEqual(3)
+  })
+}

@@ -1,0 +1,52 @@
+// The fields of a scenario file that only a built-in lesson needs: its place in the course, and what its tests must know.
+
+import * as z from 'zod/mini'
+import { upTo } from '../input/basic-schemas.ts'
+import { LIMITS } from '../input/limits.ts'
+import { duration, fault, identifier, list, name } from './scenario-values.ts'
+
+export const coursePlace = z.strictObject({
+  part: identifier.check(z.describe('The part of the course, such as `networking`.')),
+  order: z.int().check(z.describe('The lessons of a part are sorted by this number.')),
+})
+
+const action = z.union([
+  z.strictObject({ kubectl: upTo(LIMITS.line) }),
+  z.strictObject({ fault }),
+  z.strictObject({
+    heal: identifier.check(z.describe("`fault-3` is the third fault, counted with the lesson's own.")),
+  }),
+  z.strictObject({ wait: duration }),
+])
+const actions = list(action).check(z.describe('What a reader does. A second passes after all but a wait.'))
+
+const attempt = z.strictObject({
+  challenge: identifier,
+  if: name.check(z.describe('What is special about it, for the title of the test.')),
+  outcome: z
+    .enum(['reached', 'open', 'late', 'broken'])
+    .check(z.describe('`open`: still after a minute. `broken`: at once.')),
+  do: actions,
+})
+
+export const lessonTests = z.strictObject({
+  solutions: z
+    ._default(z.record(identifier, actions), {})
+    .check(z.describe('For each challenge, by its id.')),
+  attempts: z
+    ._default(list(attempt), [])
+    .check(z.describe('Other ways, right or wrong, with their verdicts.')),
+  withoutCause: z
+    ._default(list(name), [])
+    .check(z.describe('The milestones that follow from a timer or a client, not from a command or a fault.')),
+  exactOrder: z
+    ._default(z.boolean(), false)
+    .check(z.describe('Absent: milestones within 100 ms of each other may be reached in any order.')),
+  maxSteps: z._default(z.int(), 17),
+  maxWords: z
+    ._default(z.strictObject({ en: z.int(), 'zh-CN': z.int() }), { en: 45, 'zh-CN': 90 })
+    .check(z.describe('In the first paragraph of a step. Chinese counts characters.')),
+})
+
+export type LessonTests = z.infer<typeof lessonTests>
+export type AttemptAction = z.infer<typeof action>
