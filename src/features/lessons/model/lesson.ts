@@ -2,7 +2,6 @@
 // recorded: it moves the session's cursor along the step's timing (its `Score`). The reader's own experiments happen on a
 // separate branch, and the lesson keeps its place.
 
-import { endOf } from '../../../session/history/event-end.ts'
 import { CommandError } from '../../../session/input/command-error.ts'
 import type { LessonAction, LessonPlace, LessonView, Proof } from '../../../session/protocol/lesson-view.ts'
 import { resolveNames } from '../../../session/scenarios/expectations.ts'
@@ -11,26 +10,20 @@ import type { Chapter, Scenario } from '../../../session/scenarios/scenario.ts'
 import { durationMicros } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
 import { Challenge } from './challenge.ts'
-import type { Span } from './hops.ts'
-import { groupsBy, groupsTo } from './hops.ts'
 import type { LessonStep } from './lesson-steps.ts'
-import { beginsChapter, beginsWithAction, lessonStepsOf, looksOf, questionsAfter } from './lesson-steps.ts'
+import { beginsWithAction, lessonStepsOf, looksOf, questionsAfter } from './lesson-steps.ts'
 import type { Score } from './motion.ts'
-import { momentAt, scoreOf } from './motion.ts'
+import { momentAt } from './motion.ts'
 import { nextAction } from './next-action.ts'
-import { packetScore, packetStopOf } from './packet-steps.ts'
+import { packetStopOf } from './packet-steps.ts'
 import { roomNeeded } from './seats.ts'
 import { endsWithOutput, proofOf } from './step-proof.ts'
+import { STILL, simulateStep, startOf } from './step-timing.ts'
 
 /** A milestone that isn't reached within this time is never reached. */
 const MAX_AHEAD_MICROS = 900_000_000
 
-/** While the reader reads, the cluster gets at most this long to settle and to show the effect on its clients. */
-const SETTLE_MICROS = 13_000_000
-
 type Phase = LessonView['phase']
-
-const STILL: Score = { motion: { millis: 0, hops: [] }, points: [] }
 
 export class Lesson {
   readonly steps: readonly LessonStep[]
@@ -281,12 +274,12 @@ export class Lesson {
   }
 
   private standAt(index: number): void {
-    this.perform(index, this.startOf(index))
+    this.perform(index)
     this.settle(index, this.end)
   }
 
   private settle(index: number, end: number): void {
-    if (index !== this.index) this.perform(index, this.startOf(index))
+    if (index !== this.index) this.perform(index)
     this.index = index
     this.end = end
     this.phase = 'words'
@@ -295,107 +288,11 @@ export class Lesson {
     this.shown = null
   }
 
-  /**
-   * The end of the previous step. Simulates all earlier steps in order, because a chapter begins at the end of the step before
-   * it.
-   */
-  private startOf(index: number): number {
-    let { start } = this.session
-    for (const [before, step] of this.steps.slice(0, index).entries()) {
-      const { until } = this.reach(step)
-      this.settledAt(before, until)
-      start = Math.max(this.session.start, until)
-    }
-    return start
-  }
-
-  /** Simulates a step and computes its motion. */
-  private perform(index: number, from: number): void {
-    const step = this.steps[index]
-    const { session } = this
-    if (step === undefined || step.chapter === null) {
-      this.index = index
-      this.score = STILL
-      this.end = session.start
-      return
-    }
-    const { until, targets } = this.reach(step)
-    const { recording } = session.branch
-    const begun = this.begunAt(step.chapter)
-    const isFirst = step.chapter.milestones[0] === step.milestones[0]
-    // Events from before the story are shown from the cluster's start on.
-    const span: Span = {
-      from:
-        until < session.start
-          ? 0
-          : isFirst && begun !== undefined
-            ? Math.max(from, begun - 1)
-            : Math.min(from, until),
-      until,
-    }
-    const patterns = step.milestones.flatMap(({ hops }) => hops ?? [])
-    const groups =
-      patterns.length > 0
-        ? groupsBy(recording, span, patterns)
-        : groupsTo(recording, span, [...targets.keys()])
+  private perform(index: number, from = startOf(this.session, this.steps, index)): void {
+    const { score, end } = simulateStep(this.session, this.steps, index, from)
     this.index = index
-    const stop = packetStopOf(session.branch, this.steps.slice(0, index + 1))
-    this.score =
-      packetScore(session.branch, stop, span) ??
-      scoreOf(recording, span, groups, {
-        known: step.milestones.some(({ known }) => known),
-        milestones: targets,
-      })
-    this.end = Math.max(session.start, this.settledAt(index, until))
-  }
-
-  /** The last words of a chapter describe a cluster at rest, if the cluster gets there soon enough. */
-  private settledAt(index: number, until: number): number {
-    const { session, steps } = this
-    const { branch } = session
-    const next = steps[index + 1]
-    if (next !== undefined && !beginsChapter(next)) return until
-    // The reader may have come back from a later chapter, whose commands are in the recording, too.
-    const begun = new Set(steps.slice(0, index + 1).map(({ chapter }) => chapter?.id))
-    const running = branch.commands.findLast(
-      ({ command }) => command.do === 'chapter' && begun.has(command.chapter),
-    )?.command
-    if (running?.do !== 'chapter') return until
-    const resultAt = (): number | undefined => session.script.resultOf(branch, running.chapter)?.at
-    const limit = until + SETTLE_MICROS
-    while (resultAt() === undefined && branch.head < limit)
-      session.simulate(limit, () => resultAt() !== undefined)
-    const at = resultAt()
-    return at !== undefined && at > until && at <= limit ? at : until
-  }
-
-  /**
-   * Simulates until all milestones of a step have had their effect. Returns that moment, and the events that reached them by
-   * `seq`.
-   */
-  private reach({ milestones }: LessonStep): {
-    readonly until: number
-    readonly targets: ReadonlyMap<number, string>
-  } {
-    const { session } = this
-    const targets = new Map<number, string>()
-    let until = 0
-    for (const { id } of milestones) {
-      const reached = session.reach(id)
-      if (reached === undefined)
-        throw new CommandError('NotReached', `step "${id}" is not reached on this cluster`)
-      targets.set(reached.seq, id)
-      const event = session.branch.recording.find(reached.seq)
-      until = Math.max(until, event === undefined ? reached.at : endOf(event))
-    }
-    while (session.branch.head < until) session.simulate(until)
-    return { until, targets }
-  }
-
-  private begunAt(chapter: Chapter): number | undefined {
-    return this.session.branch.commands.find(
-      ({ command }) => command.do === 'chapter' && command.chapter === chapter.id,
-    )?.at
+    this.score = score
+    this.end = end
   }
 
   /** The question between this step and the next. */
