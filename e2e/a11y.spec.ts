@@ -91,7 +91,7 @@ test('axe finds nothing in the lab: panels, a menu, dialogs, and what followed',
   for (const dialog of [texts.app.help, texts.app.share]) {
     await vitrine.button(dialog).click()
     await expect(page.getByRole('dialog').getByRole('heading', { level: 3 }).first()).toBeVisible()
-    await expectAccessible(page, 'dialog')
+    await expectAccessible(page, '[role="dialog"]')
     await page.keyboard.press('Escape')
   }
   await page.keyboard.press('Escape')

@@ -47,6 +47,7 @@ export function ClockMenu() {
         </Button>
       }
     >
+      <h2 className="visually-hidden">{texts.settings}</h2>
       <ModePicker />
       <SpeedPicker />
       <StepSizePicker />

@@ -20,7 +20,11 @@ export function GoOn({ lesson }: { readonly lesson: LessonView }) {
   }
   return (
     <GoOnFooter>
-      <GoOnButton variant={lesson.phase === 'moving' ? 'muted' : 'primary'} onClick={press}>
+      <GoOnButton
+        data-phase={lesson.phase}
+        variant={lesson.phase === 'moving' ? 'muted' : 'primary'}
+        onClick={press}
+      >
         <Label lesson={lesson} />
         <kbd>{texts.space}</kbd>
       </GoOnButton>
