@@ -4,8 +4,9 @@ import { samePrimitive } from './machines.ts'
 import type { Micros } from './micros.ts'
 
 export class ActiveFaults {
+  /** Oldest first. Checkpoints share the list, so each change replaces it. */
   active: readonly ActiveFault[]
-  /** The number of the next fault. */
+  /** The number of the next fault. It only grows, so no id is used twice. */
   next: number
 
   constructor(active: readonly ActiveFault[], next: number) {

@@ -34,6 +34,7 @@ export class DeliveryContext implements Context {
   cause = 0
   now = 0 as Micros
   readonly lazyCode: LazyCode
+  /** The slot of the process that handles the current delivery. Undefined only before the first one. */
   private slot: Slot | undefined
   private readonly recorder: TraceRecorder
   private readonly services: ContextServices

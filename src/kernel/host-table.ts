@@ -4,9 +4,11 @@ import type { Host } from './fault-primitives.ts'
 import type { HostName } from './process.ts'
 
 export class HostTable {
+  /** In the order in which the machines were added. No machine is ever removed. */
   private list: Host[]
   /** True if somebody else may hold a reference to the list. */
   private isShared = false
+  /** The index of each machine in `list`. */
   private readonly places = new Map<HostName, number>()
 
   constructor(list: readonly Host[]) {

@@ -38,6 +38,7 @@ export class PlainHasher {
   /** cache: the recently used hashes, in two generations. One map of all hashes would grow with the cluster. */
   private young = new WeakMap<object, number>()
   private old = new WeakMap<object, number>()
+  /** The number of hashes added to `young` since it began. It never passes `GENERATION`. */
   private born = 0
   /** The number of strings, numbers and other primitives hashed so far. */
   private weight = 0

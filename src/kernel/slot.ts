@@ -38,10 +38,13 @@ export interface Slot {
   readonly config: unknown
   /** The time at which the slot was created. */
   readonly bornAt: Micros
+  /** The process's memory, as plain data. It is undefined while the process is down. */
   state: unknown
   /** The process's random stream. */
   stream: number
+  /** True from the process's start until it stops. A frozen process is up. */
   up: boolean
+  /** A frozen process handles nothing, and its deliveries wait in `held`. A process that is down is never frozen. */
   frozen: boolean
   /** The `seq` at which it was last frozen. */
   frozenSince: number

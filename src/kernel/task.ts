@@ -75,6 +75,7 @@ export interface TaskState {
 }
 
 export interface TaskTable {
+  /** It only grows, so a late answer never reaches another task of this table. */
   nextId: number
   readonly running: IdMap<TaskState>
 }

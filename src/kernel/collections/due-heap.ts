@@ -12,6 +12,7 @@ export class DueHeap {
   takenPlace = UNKNOWN_PLACE
   /** In the order of the heap: the first is the earliest. */
   readonly items: Delivery[] = []
+  /** The `deliveredAt` of each of `items`, at the same place. */
   private times = new Float64Array(ROOM_AT_FIRST)
   /** The places of the receivers' slots. Among 20,000 processes, a lookup by name is slow. */
   private places = new Int32Array(ROOM_AT_FIRST)

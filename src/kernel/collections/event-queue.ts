@@ -22,12 +22,15 @@ interface Slice {
 const slice = (): Slice => ({ items: [], places: [] })
 
 export class EventQueue {
+  /** Every entry here is due before every entry of `later` and `far`. */
   private readonly soon = new DueHeap()
   /** The number of the slice that is in the heap, along with all earlier entries. */
   private present = 0
   /** Keyed by the last digits of their numbers, up to `SLICES` after the present one. */
   private readonly later: (Slice | undefined)[] = []
+  /** The number of entries in all of `later`. */
   private laterCount = 0
+  /** Entries that were at least `SLICES` slices away when they were last sorted. */
   private far = slice()
 
   /** @param items the result of `all` from another queue */

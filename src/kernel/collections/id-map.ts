@@ -10,10 +10,13 @@ const WASTE = 64
 
 /** Like a `Map` that is ordered by key. An iteration sees only the entries that existed when it began. */
 export class IdMap<V> {
-  /** Both lists count from `first` up to `end`. Emptied lists would be allocated again for each new entry. */
+  /** The ids ascend from `first` up to `end`. The lists never shrink: emptied ones would be allocated again for each entry. */
   private readonly ids: number[] = []
+  /** The value of each id, at the same place. It is undefined outside the entries, so that nothing is kept alive. */
   private readonly list: (V | undefined)[] = []
+  /** The place of the lowest id. It never passes `end`. */
   private first = 0
+  /** The place after the highest id. */
   private end = 0
 
   get size(): number {

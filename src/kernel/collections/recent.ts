@@ -13,6 +13,7 @@ const WAYS = 2
  * itself.
  */
 export class Recent<T> {
+  /** `WAYS` items for each place, side by side. */
   private items: (T | undefined)[] = []
 
   /** The latest item at a place that fits. */

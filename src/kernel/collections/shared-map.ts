@@ -23,6 +23,7 @@ class Version<V extends Keyed> {
   readonly size: number
   /** The number of changes since the empty map. */
   readonly serial: number
+  /** The contents. Without a table, they are those of `next` with `valueBefore` at `changedKey`. */
   table: Table<V> | undefined
   /** The owner that may change the table to make the next version; undefined: none, because others may have seen the table. */
   owner: Owner | undefined

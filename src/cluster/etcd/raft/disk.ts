@@ -5,11 +5,15 @@ import type { Entry, HardState, LogIndex, Snapshot, Term } from './messages.ts'
 import { noIndex, noTerm } from './messages.ts'
 
 export interface RaftDisk {
+  /** The commit index in it may be older than the member's: a write that changes only that index is not waited for. */
   hardState: HardState
+  /** The snapshot covers at least the entries up to `offset`. Null only while `offset` is 0. */
   snapshot: Snapshot | null
   /** The entry just before `entries`. */
   offset: LogIndex
+  /** The term of the entry at `offset`. */
   offsetTerm: Term
+  /** The entry at place i has the index `offset` + i + 1: there are no gaps. */
   entries: Entry[]
   /** An earlier disk was lost, and the member has not joined again: it does not vote. The number identifies the attempt to join. */
   joining?: number

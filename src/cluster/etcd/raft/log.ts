@@ -9,11 +9,15 @@ import { logIndex, noIndex, noTerm } from './messages.ts'
 export interface RaftLog {
   /** The entry just before `entries`: compacted away, or covered by a snapshot. Its term is still needed. */
   offset: LogIndex
+  /** The term of the entry at `offset`. */
   offsetTerm: Term
+  /** The entry at place i has the index `offset` + i + 1. Terms never decrease along the list. */
   entries: Entry[]
+  /** The highest entry known to be committed. It never decreases or passes the last entry, and no entry up to it is replaced. */
   committed: LogIndex
+  /** The highest entry that the host has applied. It never decreases or passes `committed`. */
   applied: LogIndex
-  /** The last entry known to be on this member's disk. */
+  /** The last entry known to be on this member's disk. It never passes the last entry, and falls when entries are replaced. */
   stable: LogIndex
   /** The snapshot for members that are too far behind to get entries. */
   snapshot: Snapshot | null

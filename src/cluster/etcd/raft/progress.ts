@@ -11,10 +11,11 @@ export type ProgressState = 'probe' | 'replicate' | 'snapshot'
 export type AppendDue = 'nothing' | 'entries' | 'anything'
 
 export interface Progress {
+  /** Each change of the state empties `inflight` and ends a pause. */
   state: ProgressState
   /** The highest entry known to be on the member's disk. Always below `next`. */
   match: LogIndex
-  /** The first entry to send next. */
+  /** The first entry to send next. The entries after `match` and before it are under way, or were lost. */
   next: LogIndex
   /** The highest commit index sent, so that the same index is not sent twice. */
   sentCommit: LogIndex
@@ -24,6 +25,7 @@ export interface Progress {
   recentActive: boolean
   /** No append until an answer to an append or a heartbeat comes. */
   paused: boolean
+  /** While it is not `nothing`, `Raft.appendsDue` is true. */
   due: AppendDue
   /** The last index of each append that is not answered yet, ascending. */
   inflight: LogIndex[]

@@ -53,6 +53,7 @@ export interface PendingRead {
 export interface ReadIndexQueue {
   /** Reads from before this leader's first committed entry. They wait for that entry. */
   early: { readonly context: ReadContext; readonly from: MemberId }[]
+  /** The reads that wait for a quorum, oldest first. The read at place i has the number `confirmed` + i + 1. */
   unconfirmed: PendingRead[]
   /** The number of reads confirmed in this term. It numbers the unconfirmed reads, too. */
   confirmed: number
@@ -82,32 +83,46 @@ export interface Raft {
   readonly members: readonly MemberId[]
   readonly options: RaftOptions
 
+  /** At most one member is the leader of a term. A member becomes the leader only as a candidate. */
   role: Role
+  /** The term never decreases. It is on disk before the member asks for a vote or grants one in it. */
   term: Term
+  /** The member that this one voted for in `term`. Once set, it changes only with the term. */
   vote: MemberId | null
+  /** The leader of `term`, if this member knows it. It equals `id` exactly while the role is `leader`. */
   leader: MemberId | null
+  /** The member to which a leader hands over; null in every other role. While it is set, the leader drops proposals. */
   leadTransferee: MemberId | null
 
   /** Ticks since the last sign of a leader; for a leader, since it last checked its quorum. */
   electionElapsed: number
+  /** Ticks since a leader's last heartbeat. Between ticks it is below `heartbeatTicks`. */
   heartbeatElapsed: number
   /** 0 until the next tick draws it, so that only `tick` needs randomness. */
   randomizedElectionTicks: number
 
+  /** The answers in the current campaign; true: granted. Only a member's first answer counts. */
   votes: Record<MemberId, boolean>
-  /** In the order of `members`; see `progressOf`. */
+  /** One entry for each of `members`, in their order; see `progressOf`. Each new term begins them again. */
   progress: Progress[]
   /** For a leader: true if the next `Ready` has to send an append to some member. */
   appendsDue: boolean
   log: RaftLog
 
+  /** A leader's reads that it may not answer yet. They are dropped when it steps down. */
   reads: ReadIndexQueue
+  /** Confirmed reads for the next `Ready`. The host serves each one when it has applied the read's index. */
   readStates: ReadState[]
 
+  /** The outbox for messages that promise nothing that a crash could undo; see `send`. */
   messages: RaftMessage[]
+  /** The outbox for votes, requests for votes and acknowledgements. None leaves before the disk has what it states. */
   messagesAfterPersist: RaftMessage[]
+  /** The term, vote and commit index as of the last `Ready`. The next one has a hard state only if they differ. */
   savedHardState: HardState
+  /** The role and the leader as of the last `Ready`. The next one has a soft state only if they differ. */
   savedSoftState: SoftState
+  /** The `Ready` that the host works on, from `ready` until `advance`. There is never more than one. */
   outstanding: OutstandingReady | null
 }
 
@@ -125,7 +140,10 @@ export const quorumSize = (memberCount: number): number => Math.floor(memberCoun
 /** The value that a member has reached, by its place among the members. */
 type Reached = (r: Raft, place: number) => number
 
-/** The highest value that a majority of members has reached. */
+/**
+ * The highest value that a majority of members has reached. If five members hold the entries up to 9, 9, 7, 4 and 2, then only
+ * two have entry 8, and three have entry 7: the result is 7.
+ */
 export function quorumValue(r: Raft, reached: Reached): number {
   const quorum = quorumSize(r.members.length)
   let highest = 0
