@@ -23,6 +23,7 @@ interface Bounds {
   readonly unavailable: number
 }
 
+/** A percentage rounds up for the surge, and down for the unavailable Pods: 25% of 10 replicas allow 3 more and 2 fewer. */
 function bounds(deployment: Deployment): Bounds {
   if (isRecreate(deployment)) return { surge: 0, unavailable: 0 }
   const { maxSurge = '25%', maxUnavailable = '25%' } = deployment.spec.strategy?.rollingUpdate ?? {}
@@ -40,7 +41,11 @@ export function maxUnavailable(deployment: Deployment): number {
   return Math.min(bounds(deployment).unavailable, replicasOf(deployment))
 }
 
-/** The number of replicas that the new ReplicaSet should have now, given all the others. */
+/**
+ * The number of replicas that the new ReplicaSet should have now, given all the others. With 4 replicas and a `maxSurge` of 1,
+ * all together may have 5. If old has 3 and new has 1, new grows to 2. If old has 0 and new has 3, there is room for 2 more,
+ * but new grows only to 4.
+ */
 export function newReplicas(
   deployment: Deployment,
   all: readonly ReplicaSet[],
@@ -49,9 +54,9 @@ export function newReplicas(
   const wanted = replicasOf(deployment)
   if (isRecreate(deployment)) return wanted
   const current = specReplicas(all)
-  const most = wanted + maxSurge(deployment)
+  const maxTotal = wanted + maxSurge(deployment)
   const own = replicasOf(newReplicaSet)
-  return current >= most ? own : own + Math.min(most - current, wanted - own)
+  return current >= maxTotal ? own : own + Math.min(maxTotal - current, wanted - own)
 }
 
 function annotatedNumber(replicaSet: ReplicaSet, annotation: string): number | undefined {
@@ -86,11 +91,12 @@ export function proportion(
   return toAdd > 0 ? Math.min(share, allowed) : Math.max(share, allowed)
 }
 
+/** The change that keeps a ReplicaSet's share of the bound. Its annotation has the bound at the time when it was last scaled. */
 function fraction(replicaSet: ReplicaSet, deployment: Deployment): number {
   const own = replicasOf(replicaSet)
   if (replicasOf(deployment) === 0) return -own
-  const most = replicasOf(deployment) + maxSurge(deployment)
+  const maxTotal = replicasOf(deployment) + maxSurge(deployment)
   const before = annotatedNumber(replicaSet, MAX_REPLICAS) ?? 0
   const base = before === 0 ? (deployment.status.replicas ?? 0) : before
-  return base === 0 ? 0 : Math.round((own * most) / base) - own
+  return base === 0 ? 0 : Math.round((own * maxTotal) / base) - own
 }

@@ -32,17 +32,24 @@ export function* scaleNew(rollout: Rollout): Task<boolean | SyncError> {
   )
 }
 
-/** Scales old ReplicaSets down as far as enough Pods stay available; false: nothing could be scaled. */
+/**
+ * Scales old ReplicaSets down as far as enough Pods stay available; false: nothing could be scaled.
+ *
+ * `maxScaleDown` bounds how many old replicas may go. New Pods that aren't available count against it, so a broken version
+ * can't use up the old one. Take 4 replicas with a `maxSurge` and a `maxUnavailable` of 1, so that 3 must stay available:
+ * - Old has 3, all available. New has 2, and neither starts. 5 − 3 − 2 = 0 may go: the rollout waits, and 3 Pods serve.
+ * - That rollout is undone. Now old has the 2 broken ones, and new has 3, all available. 5 − 3 − 0 = 2 may go: both broken ones.
+ */
 export function* scaleDownOld(rollout: Rollout): Task<boolean | SyncError> {
   const { deployment, newReplicaSet } = rollout
   if (specReplicas(rollout.old) === 0) return false
   const minAvailable = replicasOf(deployment) - maxUnavailable(deployment)
   const newUnavailable =
     newReplicaSet === undefined ? 0 : replicasOf(newReplicaSet) - availableOf(newReplicaSet)
-  const most = specReplicas(allOf(rollout)) - minAvailable - newUnavailable
-  if (most <= 0) return false
+  const maxScaleDown = specReplicas(allOf(rollout)) - minAvailable - newUnavailable
+  if (maxScaleDown <= 0) return false
   // Pods that aren't available go first: that costs no availability, and they may never come up.
-  const unhealthy = yield* takeFrom(rollout, most, (old) => replicasOf(old) - availableOf(old))
+  const unhealthy = yield* takeFrom(rollout, maxScaleDown, (old) => replicasOf(old) - availableOf(old))
   if (unhealthy === null || unhealthy instanceof SyncError) return unhealthy ?? false
   const spare = availableReplicas(allOf(rollout)) - minAvailable
   const healthy = spare <= 0 ? 0 : yield* takeFrom(rollout, spare, replicasOf)
@@ -56,13 +63,13 @@ export function* scaleDownOld(rollout: Rollout): Task<boolean | SyncError> {
  */
 function* takeFrom(
   rollout: Rollout,
-  most: number,
+  maxTaken: number,
   offer: (old: ReplicaSet) => number,
 ): Task<number | null | SyncError> {
   let taken = 0
   for (const old of [...rollout.old].filter(isActive).sort(byCreation)) {
-    if (taken === most) break
-    const share = Math.min(offer(old), most - taken)
+    if (taken === maxTaken) break
+    const share = Math.min(offer(old), maxTaken - taken)
     if (share < 0) return null
     if (share === 0) continue
     const scaled = yield* scaleOwn(rollout, old, replicasOf(old) - share)
@@ -102,6 +109,11 @@ function activeOrLatest(rollout: Rollout): ReplicaSet | undefined {
   return active[0] ?? rollout.newReplicaSet ?? [...rollout.old].sort(byCreation).at(-1)
 }
 
+/**
+ * Scales each ReplicaSet by the same factor, so that the rollout is neither hurried nor undone. A Deployment with a `maxSurge`
+ * of 2 has 4 old and 3 new replicas, and is scaled from 5 to 10. Its bound rises from 7 to 12, so 5 are added: 4 × 12 / 7
+ * rounds to 7 old ones, and 3 × 12 / 7 to 5 new ones.
+ */
 function* scaleInProportion(rollout: Rollout): Task<SyncError | null> {
   const { deployment } = rollout
   const active = allOf(rollout).filter(isActive)

@@ -35,6 +35,10 @@ const CALM_SECONDS = 300
 const LONGEST_WINDOW = 3600 * SECOND
 const WITHIN = { reason: 'DesiredWithinRange', message: 'the desired count is within the acceptable range' }
 
+/**
+ * The count to scale to, when the metrics ask for `wanted`. A workload of 8 got the recommendations 8, 6 and 7 in the last five
+ * minutes, and now 2 are wanted. It stays at 8 until the 8 has left the window, and then shrinks to 7.
+ */
 export function limited(
   { minReplicas = 1, maxReplicas, behavior }: AutoscalerSpec,
   present: number,
@@ -96,17 +100,17 @@ function bounded(
   behavior: AutoscalerSpec['behavior'],
 ): Reason & { readonly replicas: number } {
   if (wanted > present) {
-    const most = Math.max(present, maxAllowed(behavior?.scaleUp, present, added, now))
-    if (wanted <= Math.min(max, most)) return { replicas: wanted, ...WITHIN }
-    return max > most
-      ? { replicas: most, reason: 'ScaleUpLimit', message: `${COUNT} increasing ${TOO_FAST}` }
+    const scaleUpLimit = Math.max(present, maxAllowed(behavior?.scaleUp, present, added, now))
+    if (wanted <= Math.min(max, scaleUpLimit)) return { replicas: wanted, ...WITHIN }
+    return max > scaleUpLimit
+      ? { replicas: scaleUpLimit, reason: 'ScaleUpLimit', message: `${COUNT} increasing ${TOO_FAST}` }
       : { replicas: max, reason: 'TooManyReplicas', message: `${COUNT} more than the maximum replica count` }
   }
   if (wanted === present) return { replicas: wanted, ...WITHIN }
-  const least = Math.min(present, leastAllowed(behavior?.scaleDown, present, removed, now))
-  if (wanted >= Math.max(min, least)) return { replicas: wanted, ...WITHIN }
-  return min < least
-    ? { replicas: least, reason: 'ScaleDownLimit', message: `${COUNT} decreasing ${TOO_FAST}` }
+  const scaleDownLimit = Math.min(present, leastAllowed(behavior?.scaleDown, present, removed, now))
+  if (wanted >= Math.max(min, scaleDownLimit)) return { replicas: wanted, ...WITHIN }
+  return min < scaleDownLimit
+    ? { replicas: scaleDownLimit, reason: 'ScaleDownLimit', message: `${COUNT} decreasing ${TOO_FAST}` }
     : { replicas: min, reason: 'TooFewReplicas', message: `${COUNT} less than the minimum replica count` }
 }
 
@@ -116,6 +120,10 @@ const TOO_FAST = 'faster than the maximum scale rate'
 const changedWithin = (moments: readonly Moment[], periodSeconds: number, now: number): number =>
   moments.reduce((sum, { count, at }) => (at > now - periodSeconds * SECOND ? sum + count : sum), 0)
 
+/**
+ * The highest count that the rules allow now. A policy counts from the start of its period: with 100% in 60 s, a workload that
+ * grew from 3 to 5 half a minute ago may reach 6, not 10.
+ */
 function maxAllowed(
   rules: ScalingRules | undefined,
   present: number,

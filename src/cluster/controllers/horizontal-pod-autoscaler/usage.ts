@@ -39,7 +39,11 @@ const USUAL_TOLERANCE = 0.1
 export const toleranceOf = (rules: ScalingRules | undefined): number =>
   rules?.tolerance === undefined ? USUAL_TOLERANCE : milliValue(rules.tolerance) / 1000
 
-/** @param measured the use of the containers of each Pod, by its uid */
+/**
+ * The replicas that one metric asks for. A Pod without a measurement is guessed so that it slows the change. With a goal of 50%,
+ * two Pods at 60% and a third without a measurement count as 60, 60 and 0: the mean of 40% points the other way, so 3 stay.
+ * @param measured the use of the containers of each Pod, by its uid
+ */
 export function needOf(
   question: Question,
   present: number,

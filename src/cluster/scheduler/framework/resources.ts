@@ -143,12 +143,12 @@ export function heldSpec(pod: Pod): PodSpec {
     if (known?.resources === undefined) return container
     const { requests } = container.resources ?? {}
     const lists = [known.allocatedResources, known.resources.requests, isInfeasible ? undefined : requests]
-    const most = lists.reduce<Record<string, string>>((sum, list = {}) => {
+    const largest = lists.reduce<Record<string, string>>((sum, list = {}) => {
       for (const [name, amount] of Object.entries(list))
         if (sum[name] === undefined || milliValue(amount) > milliValue(sum[name])) sum[name] = amount
       return sum
     }, {})
-    return extended(container, { resources: extended(container.resources ?? {}, { requests: most }) })
+    return extended(container, { resources: extended(container.resources ?? {}, { requests: largest }) })
   }
   const { containers, initContainers } = spec
   return extended(spec, {
