@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { ensureChromium } from './chromium.mjs'
 import { countCheck, countPlaywright, countVitest } from './counts.mjs'
 import { ensureInstalled, root } from './install.mjs'
+import { listSlowest, timesOfPlaywright, timesOfVitest } from './slowest.mjs'
 import { readTestOptions } from './test-options.mjs'
 
 const { isFull, parts, shard } = readTestOptions(process.argv.slice(3))
@@ -54,15 +55,12 @@ function read(file) {
 }
 
 async function unit() {
-  // A report of an earlier run must not stand in for one that this run fails to write.
-  rmSync(unitReport, { force: true })
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`]
   const status = await npm('unit', [...reporters, ...shardArgs], { VITRINE_BUILT_PAGE: page })
   return countVitest(read(unitReport), status)
 }
 
 async function endToEnd() {
-  rmSync(e2eReport, { force: true })
   const env = { VITRINE_CHROMIUM: ensureChromium(), PLAYWRIGHT_JSON_OUTPUT_FILE: e2eReport }
   const status = await npm('e2e:built', ['--reporter=list,json', ...shardArgs], env)
   return countPlaywright(read(e2eReport), status)
@@ -107,8 +105,8 @@ async function runCheck({ title, run }) {
 }
 
 ensureInstalled()
-// The page of an earlier run must not stand in for one that this run fails to build.
-rmSync(page, { recursive: true, force: true })
+// The page and the reports of an earlier run must not stand in for those that this run fails to write.
+for (const folder of [page, reports]) rmSync(folder, { recursive: true, force: true })
 mkdirSync(reports, { recursive: true })
 
 const results = []
@@ -117,6 +115,8 @@ for (const group of groups) {
   results.push(...(await Promise.all(group.map(runCheck))))
 }
 writeFileSync(join(reports, 'summary.json'), `${JSON.stringify(results, null, 2)}\n`)
+const slowest = listSlowest([...timesOfVitest(read(unitReport), root), ...timesOfPlaywright(read(e2eReport))])
+if (slowest.length > 0) console.log(`\n=== Slowest files\n${slowest.join('\n')}`)
 console.log('\n=== Summary')
 for (const { title, seconds, passed, failed } of results)
   console.log(

@@ -1,0 +1,62 @@
+// Lists the test files that took longest, from the reports of Vitest and Playwright.
+
+/** @typedef {{ readonly file: string, readonly seconds: number }} FileTime */
+
+const SHOWN = 20
+
+/**
+ * @param {string | undefined} json of Vitest's JSON reporter
+ * @param {string} root the project's folder
+ * @returns {FileTime[]} a compiled test has the name of its source, without the extension
+ */
+export function timesOfVitest(json, root) {
+  /** @type {{ testResults: readonly { name: string, startTime: number, endTime: number }[] }} */
+  const { testResults } = JSON.parse(json ?? '{"testResults":[]}')
+  return testResults.map(({ name, startTime, endTime }) => ({
+    file: name
+      .slice(root.length)
+      .replace(/^\/?(\.cache\/unit\/)?/, '')
+      .replace(/\.\w+$/, ''),
+    seconds: (endTime - startTime) / 1000,
+  }))
+}
+
+/**
+ * @typedef {object} Suite
+ * @property {string} file
+ * @property {readonly { tests: readonly { results: readonly { duration: number }[] }[] }[]} specs
+ * @property {readonly Suite[]} [suites]
+ */
+
+/**
+ * @param {Suite} suite
+ * @returns {number} of all attempts of all tests
+ */
+const millisOf = ({ specs, suites = [] }) =>
+  [
+    ...specs.flatMap(({ tests }) => tests.flatMap(({ results }) => results.map(({ duration }) => duration))),
+    ...suites.map(millisOf),
+  ].reduce((sum, millis) => sum + millis, 0)
+
+/**
+ * @param {string | undefined} json of Playwright's JSON reporter
+ * @returns {FileTime[]}
+ */
+export function timesOfPlaywright(json) {
+  /** @type {{ suites: readonly Suite[] }} */
+  const { suites } = JSON.parse(json ?? '{"suites":[]}')
+  return suites.map((suite) => ({
+    file: `e2e/${suite.file.replace(/\.\w+$/, '')}`,
+    seconds: millisOf(suite) / 1000,
+  }))
+}
+
+/**
+ * @param {readonly FileTime[]} times
+ * @returns {string[]} a line for each of the twenty slowest files, slowest first
+ */
+export const listSlowest = (times) =>
+  times
+    .toSorted((a, b) => b.seconds - a.seconds)
+    .slice(0, SHOWN)
+    .map(({ file, seconds }) => `${seconds.toFixed(1).padStart(7)} s  ${file}`)

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import { listSlowest, timesOfPlaywright, timesOfVitest } from './slowest.mjs'
+
+const specOf = (...attempts: readonly number[]) => ({
+  tests: [{ results: attempts.map((duration) => ({ duration })) }],
+})
+
+test('unit and browser tests stand in one list, with groups and second attempts', () => {
+  const testResults = [
+    { name: '/project/.cache/unit/src/a.test.js', startTime: 1_000, endTime: 3_500 },
+    { name: '/project/scripts/b.test.ts', startTime: 0, endTime: 12_000 },
+  ]
+  const group = { file: 'lab.spec.ts', specs: [specOf(4_000)] }
+  const suites = [{ file: 'lab.spec.ts', specs: [specOf(1_000, 2_000)], suites: [group] }]
+  const times = [
+    ...timesOfVitest(JSON.stringify({ testResults }), '/project'),
+    ...timesOfPlaywright(JSON.stringify({ suites })),
+  ]
+  expect(listSlowest(times)).toEqual([
+    '   12.0 s  scripts/b.test',
+    '    7.0 s  e2e/lab.spec',
+    '    2.5 s  src/a.test',
+  ])
+})
+
+test('the list has twenty files', () => {
+  const lines = listSlowest(Array.from({ length: 30 }, (_, seconds) => ({ file: 'a', seconds })))
+  expect([lines.length, lines.at(-1)]).toEqual([20, '   10.0 s  a'])
+})
+
+test('a part without a report has no files', () => {
+  expect([...timesOfVitest(undefined, '/project'), ...timesOfPlaywright(undefined)]).toEqual([])
+})
