@@ -57,7 +57,7 @@ describe.each(exercises)('$name', (own) => {
   ]
   const wrong = attempts.filter(({ name }) => name.startsWith('wrong-'))
   /** An exercise that has just changed gets all its attempts. Those of the sample get one of each kind. */
-  const toPlay = (all: readonly Attempt[], sample: typeof played): readonly Attempt[] => {
+  const toPlay = (all: readonly Attempt[], sample: readonly (typeof own)[]): readonly Attempt[] => {
     if (played.includes(own) && hasChanged(directory)) return all
     return sample.includes(own) ? sampled(all, all.length) : []
   }
