@@ -1,22 +1,43 @@
 // Tests of accessibility: axe checks the page, or a part of it, in both themes.
 
-import { AxeBuilder } from '@axe-core/playwright'
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import type { Page } from '@playwright/test'
 import { expect } from '@playwright/test'
+import type axe from 'axe-core'
+
+declare global {
+  interface Window {
+    axe?: typeof axe
+  }
+}
+
+const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
+const ALL_RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']
+
+/** Each document gets axe only once. Loading it takes longer than most checks. */
+async function loadAxe(page: Page): Promise<void> {
+  for (const frame of page.frames())
+    if (await frame.evaluate(() => window.axe === undefined)) await frame.evaluate(`${AXE}; undefined`)
+}
 
 async function faultsIn(page: Page, part: string, colorsOnly: boolean): Promise<readonly string[]> {
-  const builder = new AxeBuilder({ page })
-    .include(part)
-    // Without this, axe opens a new page for each check, to look into frames of other origins.
-    // We have no such frames.
-    .setLegacyMode()
-    // The report describes only violations. This saves time.
-    .options({ resultTypes: ['violations'] })
-  if (colorsOnly) builder.withRules('color-contrast')
-  else builder.withTags(['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'])
-  const { violations } = await builder.analyze()
-  return violations.flatMap(({ id, nodes }) =>
-    nodes.map(({ target, failureSummary }) => `${id}: ${target} ${failureSummary}`),
+  await loadAxe(page)
+  const runOnly: axe.RunOnly = colorsOnly
+    ? { type: 'rule', values: ['color-contrast'] }
+    : { type: 'tag', values: ALL_RULES }
+  return page.evaluate(
+    async (check) => {
+      // The report describes only violations. This saves time.
+      const { violations } = await window.axe!.run(check.part, {
+        runOnly: check.runOnly,
+        resultTypes: ['violations'],
+      })
+      return violations.flatMap(({ id, nodes }) =>
+        nodes.map(({ target, failureSummary }) => `${id}: ${target} ${failureSummary}`),
+      )
+    },
+    { part, runOnly },
   )
 }
 
