@@ -1,0 +1,151 @@
+// The extension contract. The test adds a kind, a controller, a scheduler plugin, a fault, a scenario and a panel to a copy of
+// the sources. Each takes one file (a panel: a folder and a projection) and one line, and must then work.
+import { spawnSync } from 'node:child_process'
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { openVitrine } from '../../src/ui/testing/open-vitrine.ts'
+
+const PROJECT = join(import.meta.dirname, '../..')
+const TOP_LEVEL = ['src', 'public', 'scripts', 'package.json', 'tsconfig.json', 'tsconfig.simulation.json']
+
+const templateOf = (name: string): string => join(import.meta.dirname, 'testdata', `${name}.txt`)
+
+/** Adds a file from `testdata` and the lines that its index needs. */
+function add(
+  root: string,
+  template: string,
+  path: string,
+  index: string,
+  lines: Readonly<Record<string, string>>,
+): void {
+  const target = join(root, path)
+  mkdirSync(join(target, '..'), { recursive: true })
+  writeFileSync(target, readFileSync(templateOf(template)))
+  let text = readFileSync(join(root, index), 'utf8')
+  for (const [after, line] of Object.entries(lines)) {
+    expect(text, `${index} has a line "${after}"`).toContain(after)
+    text = text.replace(after, `${after}${line}`)
+  }
+  writeFileSync(join(root, index), text)
+}
+
+function extend(root: string): void {
+  add(
+    root,
+    'kind',
+    'src/cluster/apiserver/kinds/volume-attributes-class.ts',
+    'src/cluster/apiserver/kinds/index.ts',
+    {
+      "import { podKind } from './pod.ts'":
+        "\nimport { attributesClassKind } from './volume-attributes-class.ts'",
+      'createKindRegistry([': '\n  attributesClassKind,',
+    },
+  )
+  add(root, 'controller', 'src/cluster/controllers/class-note.ts', 'src/cluster/controllers/index.ts', {
+    "import { registry } from './shared/controller.ts'":
+      "\nimport { classNoteController } from './class-note.ts'",
+    'registry([': '\n  classNoteController,',
+  })
+  add(
+    root,
+    'scheduler-plugin',
+    'src/cluster/scheduler/plugins/not-the-first-node.ts',
+    'src/cluster/scheduler/plugins/index.ts',
+    {
+      "import { nodeName } from './node-name.ts'":
+        "\nimport { notTheFirstNode } from './not-the-first-node.ts'",
+      'readonly PluginEntry[] = [': '\n  { plugin: notTheFirstNode, weight: 0 },',
+    },
+  )
+  add(root, 'fault', 'src/cluster/faults/rack-down.ts', 'src/cluster/faults/index.ts', {
+    "import { processDown } from './process-down.ts'": "\nimport { rackDown } from './rack-down.ts'",
+    'catalogueOf([': '\n  rackDown,',
+  })
+  cpSync(templateOf('scenario'), join(root, 'src/features/lessons/scenarios/rack.yaml'))
+  add(root, 'view', 'src/session/projections/writes.ts', 'src/session/projections/index.ts', {
+    "import { trafficView } from './traffic.ts'": "\nimport { writesView } from './writes.ts'",
+    'traffic: trafficView,': '\n  writes: writesView,',
+  })
+  add(root, 'panel', 'src/ui/panels/writes/writes-panel.tsx', 'src/ui/panels/index.ts', {
+    "import { checkPanels } from './shared/panel.ts'":
+      "\nimport { WritesPanel } from './writes/writes-panel.tsx'",
+    'checkPanels([': "\n  { id: 'writes', place: 'drawer', title: () => 'Writes', component: WritesPanel },",
+  })
+}
+
+/** Runs a tool from node_modules in the copy. If it fails, the error contains its output. */
+function run(root: string, script: string, ...args: readonly string[]): string {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [join('node_modules', script), ...args], {
+    cwd: root,
+    encoding: 'utf8',
+  })
+  if (status !== 0) throw new Error(`${script} ${args.join(' ')} failed:\n${stdout}${stderr}`)
+  return stdout
+}
+
+/** The exports of testdata/entry.txt. */
+interface Bundle {
+  readonly openVitrine: typeof openVitrine
+  renderPanel(id: string): { readonly place: string; readonly markup: string }
+}
+
+let root = ''
+let bundle: Bundle
+
+beforeAll(async () => {
+  root = mkdtempSync(join(tmpdir(), 'vitrine-extended-'))
+  for (const name of TOP_LEVEL) cpSync(join(PROJECT, name), join(root, name), { recursive: true })
+  symlinkSync(join(PROJECT, 'node_modules'), join(root, 'node_modules'))
+  extend(root)
+  cpSync(templateOf('vite.config'), join(root, 'vite.config.ts'))
+  cpSync(templateOf('entry'), join(root, 'src/entry.ts'))
+  run(root, 'vite/bin/vite.js', 'build')
+  rmSync(join(root, 'src/entry.ts'))
+  bundle = await import(pathToFileURL(join(root, 'dist/entry.mjs')).href)
+})
+
+afterAll(() => rmSync(root, { recursive: true, force: true }))
+
+test('the types and the import rules hold for the extended sources', () => {
+  run(root, 'typescript/bin/tsc', '-p', 'tsconfig.simulation.json')
+  expect(run(root, 'tsx/dist/cli.mjs', 'scripts/lint/imports.ts')).toContain(' 0 violations')
+})
+
+test('the added kind, controller, fault, scenario and panel work', async () => {
+  const vitrine = await bundle.openVitrine({ scenario: 'rack', position: { step: 'noted' } })
+  expect(await vitrine.kubectl('get vac')).toMatchObject({
+    exitCode: 0,
+    stdout: expect.stringMatching(/NAME +DRIVERNAME +AGE\ngold +gold.example.com /),
+  })
+  expect(await vitrine.kubectl('get configmap noted-gold -o name')).toMatchObject({
+    exitCode: 0,
+    stdout: 'configmap/noted-gold\n',
+  })
+  await vitrine.seek({ end: 'head' })
+  await vitrine.step('chapter', 1)
+  const fault = await vitrine.fault({ fault: 'rack-down', target: 'rack' })
+  expect(fault).toMatchObject({ id: expect.stringMatching(/^fault-/) })
+  expect((await vitrine.state()).hosts).toEqual(
+    expect.arrayContaining([
+      { name: 'node-2', role: 'node', up: false },
+      { name: 'node-3', role: 'node', up: false },
+    ]),
+  )
+  expect(bundle.renderPanel('writes')).toEqual({
+    place: 'drawer',
+    markup: expect.stringMatching(/^<output aria-label="writes">[1-9]\d+</),
+  })
+})
+
+test('the added plugin is part of every scheduling decision', async () => {
+  const vitrine = await bundle.openVitrine({ scenario: 'rack' })
+  for (const name of ['one', 'two', 'three']) await vitrine.kubectl(`run ${name} --image=nginx:1.29`)
+  const { now } = await vitrine.state()
+  await vitrine.seek(now + 1_000_000)
+  const { rows } = await vitrine.events({ level: 'story', types: ['schedule'], limit: 10 })
+  expect(rows).toHaveLength(3)
+  for (const { label } of rows) expect(label).toMatch(/→ node-[23]$/)
+})
