@@ -1,13 +1,10 @@
 // All kinds of users and environments: assistive technology, small and large windows, reduced motion, no network, a strict
 // security policy, and any path on a server.
 
-import { readFile } from 'node:fs/promises'
-import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
-import { extname, join, normalize } from 'node:path'
 import { contentSecurityMeta, securityHeaders } from '../scripts/build/content-security.mjs'
 import { sampled } from '../src/session/testing/sample.ts'
 import { expectAccessible } from './accessible.ts'
+import { serveInFolder } from './static-host.ts'
 import { expect, languages, test, VitrinePage, watchFaults } from './vitrine-page.ts'
 
 for (const language of sampled(languages, 2))
@@ -47,31 +44,68 @@ test('axe finds nothing while a step moves', async ({ page, open }) => {
   await expectAccessible(page)
 })
 
-test('axe finds nothing in the inspector, whatever it shows', async ({ page, open }) => {
+test('at the end of the first lesson, the page keeps its policy and is accessible', async ({
+  page,
+  open,
+}) => {
+  await page.addInitScript(() => {
+    const broken: string[] = []
+    document.addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI }) => {
+      broken.push(`${violatedDirective} ${blockedURI}`)
+    })
+    Object.defineProperty(window, 'brokenPolicies', { value: broken })
+  })
+  const answer = page.waitForResponse((response) => response.request().isNavigationRequest())
   const vitrine = await open({ query: { step: '13.3' } })
-  const { texts, stage, column } = vitrine
-  await vitrine.openTab(texts.events.title)
-  const pod = stage.getByRole('button', { name: /^Pod web-/ })
-  const workload = vitrine.thing(texts.architecture.record('ReplicaSet', 'web'))
-  const event = page
-    .getByRole('row')
-    .filter({ hasText: texts.events.milestone('13.3') })
-    .getByRole('button')
-    .first()
-  const looks = [
-    () => pod.click(),
-    () => workload.click(),
-    () => vitrine.clickThing('etcd-1'),
-    () => vitrine.clickThing('kube-apiserver-1'),
-    () => vitrine.clickThing('node-3'),
-    () => event.click(),
-  ]
-  for (const look of sampled(looks, 3)) {
-    await look()
-    await expect(column.getByRole('heading').first()).toBeVisible()
-    await expect(column.getByText(texts.inspector.loading)).toHaveCount(0)
-    await expectAccessible(page, '.column')
-  }
+
+  await test.step('a strict policy stands in the header and in the page, and nothing breaks it', async () => {
+    expect((await answer).headers()['content-security-policy']).toBe(
+      securityHeaders['Content-Security-Policy'],
+    )
+    expect(contentSecurityMeta).not.toMatch(/(?<!wasm-)unsafe-eval|script-src[^;]*unsafe-inline|https?:|\*/)
+    await expect(page.locator('meta[http-equiv="Content-Security-Policy"]')).toHaveAttribute(
+      'content',
+      contentSecurityMeta,
+    )
+    await vitrine.stage.getByRole('button', { name: /^Pod web-/ }).click()
+    await expect(vitrine.column.getByRole('heading').first()).toBeVisible()
+    await page.keyboard.press('Escape')
+  })
+
+  await test.step('axe finds nothing in the sequence', async () => {
+    await vitrine.button(vitrine.texts.app.views.sequence).click()
+    await expect(page.getByRole('main')).toContainText('13.3')
+    await expectAccessible(page)
+    await vitrine.button(vitrine.texts.app.views.architecture).click()
+  })
+
+  await test.step('axe finds nothing in the inspector, whatever it shows', async () => {
+    const { texts, stage, column } = vitrine
+    await vitrine.openTab(texts.events.title)
+    const pod = stage.getByRole('button', { name: /^Pod web-/ })
+    const workload = vitrine.thing(texts.architecture.record('ReplicaSet', 'web'))
+    const event = page
+      .getByRole('row')
+      .filter({ hasText: texts.events.milestone('13.3') })
+      .getByRole('button')
+      .first()
+    const looks = [
+      () => pod.click(),
+      () => workload.click(),
+      () => vitrine.clickThing('etcd-1'),
+      () => vitrine.clickThing('kube-apiserver-1'),
+      () => vitrine.clickThing('node-3'),
+      () => event.click(),
+    ]
+    for (const look of sampled(looks, 3)) {
+      await look()
+      await expect(column.getByRole('heading').first()).toBeVisible()
+      await expect(column.getByText(texts.inspector.loading)).toHaveCount(0)
+      await expectAccessible(page, '.column')
+    }
+  })
+
+  expect(await page.evaluate('brokenPolicies')).toEqual([])
 })
 
 test('axe finds nothing in the lab: panels, a menu, dialogs, and what followed', async ({ page, open }) => {
@@ -98,13 +132,6 @@ test('axe finds nothing in the lab: panels, a menu, dialogs, and what followed',
   await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-1' }))
   await expect(vitrine.now).toContainText('node-1')
   await expect(vitrine.log).toContainText('node-1')
-  await expectAccessible(page)
-})
-
-test('axe finds nothing in the sequence', async ({ page, open }) => {
-  const vitrine = await open({ query: { step: '13.3' } })
-  await vitrine.button(vitrine.texts.app.views.sequence).click()
-  await expect(page.getByRole('main')).toContainText('13.3')
   await expectAccessible(page)
 })
 
@@ -226,14 +253,6 @@ for (const [view, drawing] of sampled(Object.entries(drawings), 2, 1))
     }
   })
 
-test('the live transcript says in words what the picture shows', async ({ open }) => {
-  const vitrine = await open()
-  await vitrine.page.evaluate(() => window.vitrine!.seek('1'))
-  const transcript = vitrine.page.getByRole('log', { name: vitrine.texts.app.transcript })
-  await expect(transcript).toContainText('kubectl → kube-apiserver-1: POST')
-  await expect(transcript).toHaveAttribute('aria-live', 'polite')
-})
-
 test('nothing is asked of another host, and the page goes on without a network', async ({
   page,
   context,
@@ -251,6 +270,12 @@ test('nothing is asked of another host, and the page goes on without a network',
   )
   const vitrine = await open()
   const { texts } = vitrine
+  await test.step('the live transcript says in words what the picture shows', async () => {
+    await vitrine.page.evaluate(() => window.vitrine!.seek('1'))
+    const transcript = vitrine.page.getByRole('log', { name: vitrine.texts.app.transcript })
+    await expect(transcript).toContainText('kubectl → kube-apiserver-1: POST')
+    await expect(transcript).toHaveAttribute('aria-live', 'polite')
+  })
   // Open everything that is loaded later.
   await vitrine.clickThing('etcd-1')
   for (const tab of [texts.yaml.title, texts.faults.title]) await vitrine.openTab(tab)
@@ -266,63 +291,15 @@ test('nothing is asked of another host, and the page goes on without a network',
   await context.setOffline(false)
 })
 
-test('a strict policy stands in the header and in the page, and nothing breaks it', async ({
-  page,
-  open,
-}) => {
-  await page.addInitScript(() => {
-    const broken: string[] = []
-    document.addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI }) => {
-      broken.push(`${violatedDirective} ${blockedURI}`)
-    })
-    Object.defineProperty(window, 'brokenPolicies', { value: broken })
-  })
-  const answer = page.waitForResponse((response) => response.request().isNavigationRequest())
-  const vitrine = await open({ query: { step: '13.3' } })
-  expect((await answer).headers()['content-security-policy']).toBe(securityHeaders['Content-Security-Policy'])
-  expect(contentSecurityMeta).not.toMatch(/(?<!wasm-)unsafe-eval|script-src[^;]*unsafe-inline|https?:|\*/)
-  await expect(page.locator('meta[http-equiv="Content-Security-Policy"]')).toHaveAttribute(
-    'content',
-    contentSecurityMeta,
-  )
-  await vitrine.stage.getByRole('button', { name: /^Pod web-/ }).click()
-  await expect(vitrine.column.getByRole('heading').first()).toBeVisible()
-  expect(await page.evaluate('brokenPolicies')).toEqual([])
-})
-
-const types: Readonly<Record<string, string>> = {
-  '.html': 'text/html',
-  '.js': 'text/javascript',
-  '.css': 'text/css',
-  '.svg': 'image/svg+xml',
-  '.woff2': 'font/woff2',
-  '.json': 'application/json',
-}
-
 test('the built files work from any sub-path of any server', async ({ browser }) => {
-  const server = createServer((request, response) => {
-    const path = normalize(decodeURIComponent(new URL(request.url ?? '/', 'http://x').pathname))
-    const inside = path.startsWith('/x/y/') ? path.slice('/x/y/'.length) || 'index.html' : null
-    if (inside === null) {
-      response.writeHead(404).end()
-      return
-    }
-    readFile(join('dist', inside)).then(
-      (body) => response.writeHead(200, { 'content-type': types[extname(inside)] ?? 'text/plain' }).end(body),
-      () => response.writeHead(404).end(),
-    )
-  })
-  await new Promise<void>((resolve) => {
-    server.listen(0, '127.0.0.1', resolve)
-  })
-  const { port } = server.address() as AddressInfo
+  const host = await serveInFolder('dist', '/x/y/')
   const context = await browser.newContext()
   const page = await context.newPage()
-  const faults = watchFaults(page, `http://127.0.0.1:${port}`)
+  const faults = watchFaults(page, new URL(host.address).origin)
   page.on('response', (response) => {
     if (response.status() >= 400) faults.push(`${response.status()} ${response.url()}`)
   })
-  await page.goto(`http://127.0.0.1:${port}/x/y/?lang=en&step=6`)
+  await page.goto(`${host.address}?lang=en&step=6`)
   await page.evaluate(() => window.vitrine!.ready)
   const vitrine = new VitrinePage(page, 'en')
   expect(await vitrine.milestone()).toBe('6')
@@ -330,7 +307,5 @@ test('the built files work from any sub-path of any server', async ({ browser })
   await expect(page.getByRole('textbox', { name: vitrine.texts.kubectl.input })).toBeVisible()
   expect(faults).toEqual([])
   await context.close()
-  await new Promise((resolve) => {
-    server.close(resolve)
-  })
+  await host.close()
 })

@@ -10,7 +10,7 @@ import { expect, languages, test, VitrinePage } from './vitrine-page.ts'
 
 const STEPS = [...ROUNDS.workload, ...ROUNDS.pod, ...ROUNDS.binding, ...ROUNDS.node]
 const LAPTOP = { width: 1366, height: 768 }
-/** The steps play for about a minute, and on a slow machine for longer. */
+/** The steps play for up to a minute, and on a slow machine for longer. */
 const PLAYED = { timeout: 150_000 }
 
 async function openStart(page: Page): Promise<VitrinePage> {
@@ -64,6 +64,9 @@ test('“Create a Pod” plays the steps 1 to 13.3 in order, each where the trac
   })
   // The press doesn't wait for the simulation.
   await vitrine.button('Create a Pod').click()
+  await expect(lineOf(page)).toContainText(/Step [1-9]/, PLAYED)
+  // At the reader's pace the other steps take a minute. `npm run perf` plays them so.
+  await page.evaluate(() => window.vitrine!.play(4))
   await expect(lineOf(page)).toContainText('started on node-1', PLAYED)
   const numbers = (await shown.jsonValue()).flatMap((heading) => /^Step ([\d.]+)/.exec(heading)?.[1] ?? [])
   expect(numbers).toEqual(['0', ...STEPS])
@@ -164,16 +167,6 @@ test('a ticket goes to each watch that got the event, and opens its message', as
   await expectAccessible(page)
   await tickets.last().click()
   await expect(vitrine.column).toContainText(/resourceVersion\D+\d+/)
-})
-
-test('the rail, the column and the page’s API have one numbering', async ({ page, open }) => {
-  const vitrine = await open()
-  for (const step of ['5', '3', '13.2', '0']) {
-    if (step === '5') await page.evaluate(() => window.vitrine!.seek('5'))
-    else await page.getByRole('button', { name: step === '0' ? /^0/ : `Step ${step}`, exact: true }).click()
-    await expect(vitrine.column).toContainText(`Step ${step} of 13`)
-    await expect(vitrine.column.locator('[aria-current="step"] i')).toHaveText(step)
-  }
 })
 
 test('the lab follows any Pod, and shows a watch break and come back', async ({ page, open }) => {

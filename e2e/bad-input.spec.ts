@@ -5,6 +5,7 @@ import { expect, test } from './vitrine-page.ts'
 const addresses: readonly {
   readonly what: string
   readonly query: Readonly<Record<string, string>>
+  readonly hash?: string
   readonly says: readonly RegExp[]
 }[] = [
   {
@@ -12,7 +13,13 @@ const addresses: readonly {
     query: { scenario: 'moon-landing' },
     says: [/moon-landing/, /pod-creation/, /rolling-update/],
   },
-  { what: 'an unknown step', query: { step: '99' }, says: [/no step "99"/, /13\.3/] },
+  // Links are refused for many reasons, which `hosts/session-host/hostile-files.test.ts` has.
+  {
+    what: 'a damaged link with an unknown step',
+    query: { step: '99' },
+    hash: '%%%not-base64%%%',
+    says: [/damaged/, /no step "99"/, /13\.3/],
+  },
   // `src/ui/page-frame/page-address.test.ts` tests each wrong parameter alone. The page shows three notices at most.
   {
     what: 'much at once',
@@ -21,12 +28,12 @@ const addresses: readonly {
   },
 ]
 
-for (const { what, query, says } of addresses)
+for (const { what, says, ...address } of addresses)
   test(`${what} in the address is said, and the page opens all the same`, async ({ open }) => {
-    const vitrine = await open({ query })
+    const vitrine = await open(address)
     for (const words of says) await expect(vitrine.notices).toContainText(words)
     const state = await vitrine.state()
-    expect(state.milestones[0]?.id).toBe('0')
+    expect(state.milestones.map(({ id }) => id)).toEqual(['0'])
     expect(state.nodes).toHaveLength(3)
     const dismiss = vitrine.button(vitrine.texts.app.dismiss)
     while ((await dismiss.count()) > 0) await dismiss.first().click()
@@ -40,13 +47,6 @@ test('what is wrong with an address is said in Chinese as well', async ({ open }
 
 const encode = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString('base64url')
 const session = { scenario: 'lab', seed: 11, cursor: 90_000_000, commands: [] }
-
-// Links are refused for many reasons, which `hosts/session-host/hostile-files.test.ts` has.
-test('a damaged link is refused with a reason, and the default opens', async ({ open }) => {
-  const vitrine = await open({ hash: '%%%not-base64%%%' })
-  await expect(vitrine.notices).toContainText(/damaged/)
-  expect((await vitrine.state()).milestones.map(({ id }) => id)).toEqual(['0'])
-})
 
 test('a link of another release opens, and the page says what it left out', async ({ open }) => {
   const commands = [

@@ -101,41 +101,45 @@ test('a line of the diagnosis explains its rule, and runs the command that revea
   await expect(page.getByRole('log', { name: vitrine.texts.kubectl.output })).toContainText(`$ ${line}`)
 })
 
-test('"Replay without this" shows the same moment without the action, and leads back', async ({ open }) => {
+test('the log leads back in time', async ({ page, open }) => {
   const vitrine = await open(LAB)
-  const { now, log } = vitrine
-  const texts = vitrine.texts.column
   await vitrine.openShop()
-  await vitrine.pass(5)
-  await cutPower(vitrine, 'node-1')
-  await vitrine.pass(20)
-  await expect(now).toContainText('node-1')
-  const at = (await vitrine.state()).now
-  const action = log.getByRole('listitem').filter({ hasText: /You .* node-1/ })
-  await action.hover()
-  await action.getByRole('button', { name: texts.replayWithout }).click()
-  await expect(vitrine.button(texts.withoutIt)).toHaveAttribute('aria-pressed', 'true')
-  await expect(now).toContainText(texts.well)
-  await expect(action).toHaveCount(0)
-  expect(await vitrine.state()).toMatchObject({ now: at, faults: [] })
+  const { now: present } = await vitrine.state()
 
-  await vitrine.button(texts.withIt).click()
-  await expect(now).toContainText('node-1')
-  expect((await vitrine.state()).now).toBe(at)
-})
+  await test.step('a line of the log leads to its moment, and to the events behind it', async () => {
+    const { log, column, texts } = vitrine
+    const placed = log.getByRole('listitem').filter({ hasText: 'scheduler' })
+    await placed.getByRole('button').first().click()
+    await expect(vitrine.now).toContainText(texts.column.changing.starting)
+    await expect(log.getByRole('listitem').last()).toContainText('scheduler')
+    await placed.hover()
+    await placed.getByRole('button', { name: /^Why\?/ }).click()
+    await placed.getByRole('button', { name: texts.column.triggers }).click()
+    await expect(column.getByRole('list', { name: texts.inspector.why })).toBeVisible()
+    await page.keyboard.press('Escape')
+    await page.evaluate((at) => window.vitrine!.seek(at), present)
+  })
 
-test('a line of the log leads to its moment, and to the events behind it', async ({ open }) => {
-  const vitrine = await open(LAB)
-  const { log, column, texts } = vitrine
-  await vitrine.openShop()
-  const placed = log.getByRole('listitem').filter({ hasText: 'scheduler' })
-  await placed.getByRole('button').first().click()
-  await expect(vitrine.now).toContainText(texts.column.changing.starting)
-  await expect(log.getByRole('listitem').last()).toContainText('scheduler')
-  await placed.hover()
-  await placed.getByRole('button', { name: /^Why\?/ }).click()
-  await placed.getByRole('button', { name: texts.column.triggers }).click()
-  await expect(column.getByRole('list', { name: texts.inspector.why })).toBeVisible()
+  await test.step('"Replay without this" shows the same moment without the action, and leads back', async () => {
+    const { now, log } = vitrine
+    const texts = vitrine.texts.column
+    await vitrine.pass(5)
+    await cutPower(vitrine, 'node-1')
+    await vitrine.pass(20)
+    await expect(now).toContainText('node-1')
+    const at = (await vitrine.state()).now
+    const action = log.getByRole('listitem').filter({ hasText: /You .* node-1/ })
+    await action.hover()
+    await action.getByRole('button', { name: texts.replayWithout }).click()
+    await expect(vitrine.button(texts.withoutIt)).toHaveAttribute('aria-pressed', 'true')
+    await expect(now).toContainText(texts.well)
+    await expect(action).toHaveCount(0)
+    expect(await vitrine.state()).toMatchObject({ now: at, faults: [] })
+
+    await vitrine.button(texts.withIt).click()
+    await expect(now).toContainText('node-1')
+    expect((await vitrine.state()).now).toBe(at)
+  })
 })
 
 test('a refused command has its reason in the log, and a mistyped one its hint in the terminal', async ({

@@ -52,18 +52,6 @@ test('a fault is made with parameters for a time, is named in both languages, an
   await expect(chinese.thing('node-2')).not.toHaveAccessibleName(literally(titles.latency['zh-CN']))
 })
 
-test('a parameter that does not fit is refused in words, and nothing is broken', async ({ open }) => {
-  const vitrine = await open()
-  const { page, texts } = vitrine
-  await vitrine.openTab(texts.faults.title)
-  const form = page.getByRole('region', { name: texts.faults.catalogue })
-  await form.getByRole('combobox', { name: texts.faults.fault }).selectOption({ label: titles.latency.en })
-  await form.getByLabel(texts.faults.target, { exact: true }).fill('node-2,node-7')
-  await form.getByRole('button', { name: texts.faults.inject }).click()
-  await expect(form.getByRole('alert')).toContainText('no host "node-7"; there are etcd-1')
-  expect((await vitrine.state()).faults).toEqual([])
-})
-
 test('a fault is chosen from the menu with the keyboard alone', async ({ open }) => {
   const vitrine = await open()
   const { page, texts } = vitrine

@@ -46,22 +46,46 @@ const breakables: readonly Breakable[] = [
   },
 ]
 
-test('whatever can be broken is broken and restored from its context menu, in both languages', async ({
-  open,
-}) => {
+test('faults are made and ended by mouse', async ({ page, open }) => {
   let vitrine = await open()
-  for (const { thing, fault, isUp } of breakables) {
-    const nameBefore = await vitrine.thing(thing).getAttribute('aria-label')
-    await vitrine.choose(thing, words[fault].action[vitrine.language])
-    await expect.poll(async () => isUp(await vitrine.state()), thing).toBe(false)
-    await expect(vitrine.thing(thing)).not.toHaveAccessibleName(nameBefore ?? '')
-    expect((await vitrine.state()).faults).toMatchObject([{ fault }])
 
-    vitrine = await vitrine.inOtherLanguage()
-    await vitrine.choose(thing, words[fault].heal[vitrine.language](thing))
-    await expect.poll(async () => isUp(await vitrine.state()), thing).toBe(true)
+  await test.step('the list of faults names what is active, and fixes it', async () => {
+    const { texts } = vitrine
+    await vitrine.choose('kube-scheduler-1', words['process-down'].action.en)
+    await vitrine.openTab(texts.faults.title)
+    const active = page.getByRole('region', { name: texts.faults.active })
+    await expect(active).toContainText('kube-scheduler-1')
+    await active
+      .getByRole('button', { name: texts.faults.restoreNamed('Stop it for good', 'kube-scheduler-1') })
+      .click()
+    await expect(active).toContainText(texts.faults.none)
+  })
+
+  await test.step('a parameter that does not fit is refused in words, and nothing is broken', async () => {
+    const { texts } = vitrine
+    await vitrine.openTab(texts.faults.title)
+    const form = page.getByRole('region', { name: texts.faults.catalogue })
+    await form.getByRole('combobox', { name: texts.faults.fault }).selectOption({ label: 'Slow the network' })
+    await form.getByLabel(texts.faults.target, { exact: true }).fill('node-2,node-7')
+    await form.getByRole('button', { name: texts.faults.inject }).click()
+    await expect(form.getByRole('alert')).toContainText('no host "node-7"; there are etcd-1')
     expect((await vitrine.state()).faults).toEqual([])
-  }
+  })
+
+  await test.step('whatever can be broken is broken and restored from its context menu, in both languages', async () => {
+    for (const { thing, fault, isUp } of breakables) {
+      const nameBefore = await vitrine.thing(thing).getAttribute('aria-label')
+      await vitrine.choose(thing, words[fault].action[vitrine.language])
+      await expect.poll(async () => isUp(await vitrine.state()), thing).toBe(false)
+      await expect(vitrine.thing(thing)).not.toHaveAccessibleName(nameBefore ?? '')
+      expect((await vitrine.state()).faults).toMatchObject([{ fault }])
+
+      vitrine = await vitrine.inOtherLanguage()
+      await vitrine.choose(thing, words[fault].heal[vitrine.language](thing))
+      await expect.poll(async () => isUp(await vitrine.state()), thing).toBe(true)
+      expect((await vitrine.state()).faults).toEqual([])
+    }
+  })
 })
 
 test('with two of three etcd members down the terminal shows what kubectl really says', async ({ open }) => {
@@ -80,45 +104,35 @@ test('with two of three etcd members down the terminal shows what kubectl really
   expect(after).toContain('configmap/greeting2 created')
 })
 
-test('after a power cut the page shows the record and reality apart, in both languages', async ({ open }) => {
-  const vitrine = await open({ query: { step: '13.3' } })
-  const { texts } = vitrine
-  await vitrine.pass(5)
-  const pod = (await vitrine.state()).pods.find(({ name }) => name.startsWith('web-'))
-  const card = vitrine.thing(`Pod ${pod?.name}`)
-  await expect(card).toHaveAccessibleName(new RegExp(texts.stage.pod.running))
-  await vitrine.choose(pod?.node ?? '', words['host-down'].action[vitrine.language])
-
-  const isApart = async (inLanguage: VitrinePage): Promise<void> => {
-    const { column, texts } = inLanguage
-    const seen = inLanguage.thing(`Pod ${pod?.name}`)
-    await expect(seen).toHaveAccessibleName(literally(texts.stage.pod.gap('Running')))
-    await expect(seen).toHaveAccessibleName(literally(texts.stage.pod.gapReal))
-    await expect(column.getByText(texts.inspector.gap)).toBeVisible()
-    await expect(inLanguage.thing(pod?.node ?? '')).toHaveAccessibleName(literally(texts.stage.powerless))
-  }
-  expect((await vitrine.state()).pods).toContainEqual({ ...pod, phase: 'Running', ready: true })
-  await card.click()
-  await isApart(vitrine)
-  await isApart(await vitrine.inOtherLanguage())
-})
-
-test('what cannot be broken says why, in the language of the page', async ({ open }) => {
+test('faults around a running Pod', async ({ open }) => {
   const vitrine = await open({ language: 'zh-CN', query: { step: '13.3' } })
-  const pod = (await vitrine.state()).pods.find(({ name }) => name.startsWith('web-'))
-  await vitrine.choose(`Pod ${pod!.name}`, vitrine.texts.menu.breakOtherwise, '探针失败')
-  await expect(vitrine.notices).toContainText(`default/${pod!.name} 的容器都没有设置 probe`)
-})
 
-test('the list of faults names what is active, and fixes it', async ({ open }) => {
-  const vitrine = await open()
-  const { page, texts } = vitrine
-  await vitrine.choose('kube-scheduler-1', words['process-down'].action.en)
-  await vitrine.openTab(texts.faults.title)
-  const active = page.getByRole('region', { name: texts.faults.active })
-  await expect(active).toContainText('kube-scheduler-1')
-  await active
-    .getByRole('button', { name: texts.faults.restoreNamed('Stop it for good', 'kube-scheduler-1') })
-    .click()
-  await expect(active).toContainText(texts.faults.none)
+  await test.step('what cannot be broken says why, in the language of the page', async () => {
+    const pod = (await vitrine.state()).pods.find(({ name }) => name.startsWith('web-'))
+    await vitrine.choose(`Pod ${pod!.name}`, vitrine.texts.menu.breakOtherwise, '探针失败')
+    await expect(vitrine.notices).toContainText(`default/${pod!.name} 的容器都没有设置 probe`)
+    await vitrine.button(vitrine.texts.app.dismiss).click()
+  })
+
+  await test.step('after a power cut the page shows the record and reality apart, in both languages', async () => {
+    const { texts } = vitrine
+    await vitrine.pass(5)
+    const pod = (await vitrine.state()).pods.find(({ name }) => name.startsWith('web-'))
+    const card = vitrine.thing(`Pod ${pod?.name}`)
+    await expect(card).toHaveAccessibleName(new RegExp(texts.stage.pod.running))
+    await vitrine.choose(pod?.node ?? '', words['host-down'].action[vitrine.language])
+
+    const isApart = async (inLanguage: VitrinePage): Promise<void> => {
+      const { column, texts } = inLanguage
+      const seen = inLanguage.thing(`Pod ${pod?.name}`)
+      await expect(seen).toHaveAccessibleName(literally(texts.stage.pod.gap('Running')))
+      await expect(seen).toHaveAccessibleName(literally(texts.stage.pod.gapReal))
+      await expect(column.getByText(texts.inspector.gap)).toBeVisible()
+      await expect(inLanguage.thing(pod?.node ?? '')).toHaveAccessibleName(literally(texts.stage.powerless))
+    }
+    expect((await vitrine.state()).pods).toContainEqual({ ...pod, phase: 'Running', ready: true })
+    await card.click()
+    await isApart(vitrine)
+    await isApart(await vitrine.inOtherLanguage())
+  })
 })

@@ -10,31 +10,35 @@ const readyAt = { ...query, step: 'all-ready' } as const
 const tile = ({ stage }: VitrinePage, name: string) =>
   stage.getByRole('button', { name: new RegExp(`^${name},`) })
 
-test('a fleet says how it is, in one line', async ({ open }) => {
-  const says = async ({ stage, texts }: VitrinePage): Promise<void> => {
-    await expect(stage).toContainText(texts.stage.fleetNodes(100))
-    await expect(stage).toContainText(texts.stage.fleetPods(200, 200))
-    // Each node has five watches. The 53 whose Pods have had a request also watch NetworkPolicies.
-    await expect(stage).toContainText(texts.stage.watches(553))
-  }
+test('a fleet whose Pods are ready', async ({ page, open }) => {
   const vitrine = await open({ query: readyAt })
-  await says(vitrine)
-  await says(await vitrine.inOtherLanguage())
-})
 
-test('a node and a Pod of a fleet are one click away', async ({ page, open }) => {
-  const vitrine = await open({ query: readyAt })
-  const { column } = vitrine
-  // The camera may still move: it is pointed at where the tile stands now, until it is hit.
-  const choose = (right: number, down: number, heading: string | RegExp) =>
-    expect(async () => {
-      const box = (await tile(vitrine, 'node-1').first().boundingBox())!
-      await page.mouse.click(box.x + box.width * right, box.y + box.height * down)
-      await expect(column.getByRole('heading', { name: heading }).first()).toBeVisible({ timeout: 1_500 })
-    }).toPass()
-  await choose(0.8, 0.85, 'node-1')
-  // Clicks the first square of the node.
-  await choose(0.12, 0.42, /web-/)
+  await test.step('a fleet says how it is, in one line', async () => {
+    const says = async ({ stage, texts }: VitrinePage): Promise<void> => {
+      await expect(stage).toContainText(texts.stage.fleetNodes(100))
+      await expect(stage).toContainText(texts.stage.fleetPods(200, 200))
+      // Each node has five watches. The 53 whose Pods have had a request also watch NetworkPolicies.
+      await expect(stage).toContainText(texts.stage.watches(553))
+    }
+    await says(vitrine)
+    const chinese = await vitrine.inOtherLanguage()
+    await says(chinese)
+    await chinese.inOtherLanguage()
+  })
+
+  await test.step('a node and a Pod of a fleet are one click away', async () => {
+    const { column } = vitrine
+    // The camera may still move: it is pointed at where the tile stands now, until it is hit.
+    const choose = (right: number, down: number, heading: string | RegExp) =>
+      expect(async () => {
+        const box = (await tile(vitrine, 'node-1').first().boundingBox())!
+        await page.mouse.click(box.x + box.width * right, box.y + box.height * down)
+        await expect(column.getByRole('heading', { name: heading }).first()).toBeVisible({ timeout: 1_500 })
+      }).toPass()
+    await choose(0.8, 0.85, 'node-1')
+    // Clicks the first square of the node.
+    await choose(0.12, 0.42, /web-/)
+  })
 })
 
 test('a fleet is walked through with the arrow keys, and a node is cut off from its menu', async ({

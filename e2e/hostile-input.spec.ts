@@ -48,25 +48,7 @@ const calls: readonly (readonly [what: string, script: string, says: RegExp])[] 
   ['a big integer', 'vitrine.seek(10n)', /^seek/],
 ]
 
-test('what cannot be copied to the worker is refused with an Error that has a name and a code', async ({
-  open,
-}) => {
-  const vitrine = await open({ query: { step: '3' } })
-  for (const [what, script, says] of calls)
-    await bearsIt(vitrine, async () => {
-      const error = await vitrine.page.evaluate(
-        `(async () => { try { await ${script}; return null } catch (error) { return { isError: error instanceof Error, name: error.name, code: error.code, message: error.message } } })()`,
-      )
-      expect(error, what).toMatchObject({
-        isError: true,
-        name: 'CallRefused',
-        code: expect.stringMatching(/^Bad/),
-        message: expect.stringMatching(says),
-      })
-    })
-})
-
-test('messages of unknown shape, to the page or to its worker, are ignored', async ({ page, open }) => {
+test('the page bears hostile calls and messages', async ({ page, open }) => {
   await page.addInitScript(() => {
     const Original = Worker
     window.Worker = class extends Original {
@@ -76,46 +58,63 @@ test('messages of unknown shape, to the page or to its worker, are ignored', asy
       }
     }
   })
-  const vitrine = await open()
-  await bearsIt(vitrine, () =>
-    page.evaluate(() => {
-      const messages: readonly unknown[] = [
-        null,
-        1,
-        'kubectl delete pods --all',
-        [],
-        {},
-        { type: 'call' },
-        { type: 'call', id: 1 },
-        { id: '1', name: 'digest' },
-        { type: 'call', id: 1e9, name: 'digest', arguments: null },
-        { type: 'frame', frame: { reset: true } },
-        { type: 'answer', id: 1, answer: 'x' },
-        { type: 'error', id: 1 },
-        { type: 'call', id: 1e9, name: '__proto__', arguments: [] },
-        new Map([['type', 'call']]),
-        new ArrayBuffer(8),
-      ]
-      for (const message of messages) {
-        window.theWorker?.postMessage(message)
-        window.postMessage(message, '*')
-      }
-    }),
-  )
-  expect(await vitrine.kubectl('kubectl get nodes')).toContain('node-1')
+  const vitrine = await open({ query: { step: '3' } })
+
+  await test.step('what cannot be copied to the worker is refused with an Error that has a name and a code', async () => {
+    for (const [what, script, says] of calls)
+      await bearsIt(vitrine, async () => {
+        const error = await vitrine.page.evaluate(
+          `(async () => { try { await ${script}; return null } catch (error) { return { isError: error instanceof Error, name: error.name, code: error.code, message: error.message } } })()`,
+        )
+        expect(error, what).toMatchObject({
+          isError: true,
+          name: 'CallRefused',
+          code: expect.stringMatching(/^Bad/),
+          message: expect.stringMatching(says),
+        })
+      })
+  })
+
+  await test.step('messages of unknown shape, to the page or to its worker, are ignored', async () => {
+    await bearsIt(vitrine, () =>
+      page.evaluate(() => {
+        const messages: readonly unknown[] = [
+          null,
+          1,
+          'kubectl delete pods --all',
+          [],
+          {},
+          { type: 'call' },
+          { type: 'call', id: 1 },
+          { id: '1', name: 'digest' },
+          { type: 'call', id: 1e9, name: 'digest', arguments: null },
+          { type: 'frame', frame: { reset: true } },
+          { type: 'answer', id: 1, answer: 'x' },
+          { type: 'error', id: 1 },
+          { type: 'call', id: 1e9, name: '__proto__', arguments: [] },
+          new Map([['type', 'call']]),
+          new ArrayBuffer(8),
+        ]
+        for (const message of messages) {
+          window.theWorker?.postMessage(message)
+          window.postMessage(message, '*')
+        }
+      }),
+    )
+    expect(await vitrine.kubectl('kubectl get nodes')).toContain('node-1')
+  })
 })
 
-test('with prototypes in its storage the page opens as if it were empty', async ({ page, open }) => {
+test('the page opens with prototypes in its storage, and refuses markup for a scenario in its address', async ({
+  page,
+  open,
+}) => {
   const stored =
     '{"__proto__":{"language":"tlh"},"constructor":1,"sizes":{"__proto__":{"story":-1},"story":1e308}}'
   await page.addInitScript((text) => localStorage.setItem('vitrine.settings', text), stored)
-  const vitrine = await open()
+  const vitrine = await open({ query: { scenario: '<img src=x onerror=alert(1)>' } })
   await expect(vitrine.stage).toBeVisible()
   expect((await vitrine.state()).nodes).toHaveLength(3)
-})
-
-test('with markup for a scenario in its address the page says so and opens', async ({ open }) => {
-  const vitrine = await open({ query: { scenario: '<img src=x onerror=alert(1)>' } })
   await expect(vitrine.notices).not.toHaveText('')
   expect((await vitrine.notices.innerText()).length).toBeLessThan(1_000)
   expect((await vitrine.state()).milestones[0]?.id).toBe('0')

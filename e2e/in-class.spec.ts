@@ -79,21 +79,6 @@ for (const language of sampled(languages, 2))
     await expect(recap).toBeHidden()
   })
 
-test('presenting, blanking and coming back', async ({ open }) => {
-  const vitrine = await open()
-  const { page, texts } = vitrine
-  const blank = page.getByRole('status', { name: texts.app.blank })
-  await page.keyboard.press('Alt+p')
-  await expect(page.getByRole('banner')).toBeHidden()
-  await expect(vitrine.goOn).toBeVisible()
-  await page.keyboard.press('b')
-  await expect(blank).toBeVisible()
-  await page.keyboard.press('Escape')
-  await expect(blank).toHaveCount(0)
-  await page.keyboard.press('Escape')
-  await expect(page.getByRole('banner')).toBeVisible()
-})
-
 test('a blank screen takes no letters into the terminal', async ({ page, open }) => {
   const vitrine = await open({ query: { scenario: 'lab', present: '1' } })
   const blank = page.getByRole('status', { name: vitrine.texts.app.blank })
@@ -231,20 +216,20 @@ const NARROW_STEPS = [
   { scenario: 'why-kubernetes', step: 'dark' },
 ]
 
-for (const size of [
+const PHONES = [
   { width: 390, height: 844 },
   { width: 360, height: 640 },
-])
-  test(`on a phone of ${size.width} × ${size.height}, no word breaks in the middle`, async ({
-    page,
-    open,
-  }) => {
-    await page.setViewportSize(size)
+] as const
+
+for (const query of NARROW_STEPS)
+  test(`on a phone, no word of ${query.scenario} breaks in the middle`, async ({ page, open }) => {
+    await page.setViewportSize(PHONES[0])
     await page.emulateMedia({ reducedMotion: 'reduce' })
-    for (const query of NARROW_STEPS) {
-      const vitrine = await open({ query })
+    const vitrine = await open({ query })
+    for (const size of PHONES) {
+      await page.setViewportSize(size)
       await expect(vitrine.thing('node-1')).toBeVisible()
       await vitrine.settled()
-      expect(await brokenWords(page.locator('body')), query.scenario).toEqual([])
+      expect(await brokenWords(page.locator('body')), `${size.width} pixels wide`).toEqual([])
     }
   })

@@ -80,17 +80,59 @@ test('a lesson with its questions, a challenge and the way back', async ({ page,
   await expect(vitrine.recap).toBeVisible()
 })
 
-test('what is chosen on the stage opens in the column, and Escape leads back to the lesson', async ({
-  open,
-}) => {
+test('the keys of a lesson’s first screen', async ({ page, open }) => {
   const vitrine = await open()
-  const { page, column, goOn } = vitrine
-  await vitrine.thing('node-1').focus()
-  await page.keyboard.press('Enter')
-  await expect(column.getByRole('heading', { name: 'node-1' })).toBeVisible()
-  await expect(goOn).toHaveCount(0)
-  await page.keyboard.press('Escape')
-  await expect(goOn).toBeVisible()
+
+  await test.step('what is chosen on the stage opens in the column, and Escape leads back to the lesson', async () => {
+    const { column, goOn } = vitrine
+    await vitrine.thing('node-1').focus()
+    await page.keyboard.press('Enter')
+    await expect(column.getByRole('heading', { name: 'node-1' })).toBeVisible()
+    await expect(goOn).toHaveCount(0)
+    await page.keyboard.press('Escape')
+    await expect(goOn).toBeVisible()
+  })
+
+  await test.step('? opens the help, Escape closes it and gives the focus back', async () => {
+    const { texts } = vitrine
+    await vitrine.thing('etcd-1').focus()
+    await page.keyboard.press('?')
+    const help = page.getByRole('dialog', { name: texts.app.help })
+    await expect(help).toBeVisible()
+    await expect(help.getByText(texts.help.key.kill)).toBeVisible()
+    const before = await vitrine.state()
+    await page.keyboard.press('ArrowRight')
+    expect(await vitrine.state()).toEqual(before)
+    await page.keyboard.press('Escape')
+    await expect(help).toHaveCount(0)
+    await expect(vitrine.thing('etcd-1')).toBeFocused()
+  })
+
+  await test.step('presenting, blanking and coming back', async () => {
+    await vitrine.thing('etcd-1').blur()
+    const { texts } = vitrine
+    const blank = page.getByRole('status', { name: texts.app.blank })
+    await page.keyboard.press('Alt+p')
+    await expect(page.getByRole('banner')).toBeHidden()
+    await expect(vitrine.goOn).toBeVisible()
+    await page.keyboard.press('b')
+    await expect(blank).toBeVisible()
+    await page.keyboard.press('Escape')
+    await expect(blank).toHaveCount(0)
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('banner')).toBeVisible()
+  })
+
+  await test.step('a stray letter in a lesson does not keep the space bar from going on', async () => {
+    const { texts } = vitrine
+    const line = page.getByRole('textbox', { name: texts.kubectl.input })
+    await page.keyboard.press('j')
+    await expect(line).toHaveValue('j')
+    await page.keyboard.press('Escape')
+    await expect(line).toHaveCount(0)
+    await page.keyboard.press(' ')
+    await expect.poll(async () => (await vitrine.state()).lesson?.beat).toBe(2)
+  })
 })
 
 test('whoever goes his own way goes through time with keys', async ({ open }) => {
@@ -149,124 +191,113 @@ test('in the lab the right arrow does what its button says, and the left arrow r
   expect((await vitrine.state()).faults).toEqual([])
 })
 
-test('an etcd member is stopped with Alt+K and restored from its menu', async ({ open }) => {
+test('the keys of the lab', async ({ page, open, context }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
-  const { page, texts, stage } = vitrine
-  await page.keyboard.press('Tab')
-  await expect(page.getByRole('link', { name: texts.app.skipToStage })).toBeFocused()
-  await page.keyboard.press('Enter')
-  const leader = stage.getByRole('button', { name: new RegExp(`, ${texts.stage.roles.leader},`) })
-  // The stage has a single tab stop. The arrow keys move within it.
-  await tabTo(page, stage.locator('[data-stage-item][tabindex="0"]'))
-  // From kube-apiserver's line up to those who stand on it.
-  await page.keyboard.press('ArrowUp')
-  for (let presses = 0; presses < 5; presses++) {
-    if (await leader.evaluate((element) => element === document.activeElement)) break
-    await page.keyboard.press('ArrowLeft')
-  }
-  await expect(leader).toBeFocused()
-  const name = (await leader.getAttribute('aria-label'))?.split(',')[0] ?? ''
-  const member = vitrine.thing(name)
-  await page.keyboard.press('Enter')
-  await expect(member).toHaveAttribute('aria-pressed', 'true')
-  await page.keyboard.press('Alt+k')
-  await expect(member).toHaveAccessibleName(new RegExp(texts.stage.roles.dead))
-  expect((await vitrine.state()).etcd.find(({ id }) => id === name)?.up).toBe(false)
 
-  await expect(member).toBeFocused()
-  await page.keyboard.press('Shift+F10')
-  const menu = page.getByRole('menu')
-  await expect(menu).toBeVisible()
-  const restore = menu.getByRole('menuitem', { name: `Start ${name} again` })
-  for (let presses = 0; presses < 10; presses++) {
-    if (await restore.evaluate((element) => element === document.activeElement)) break
-    await page.keyboard.press('ArrowDown')
-  }
-  await expect(restore).toBeFocused()
-  await page.keyboard.press('Enter')
-  await expect(menu).toHaveCount(0)
-  await expect(member).toBeFocused()
-  await expect(member).not.toHaveAccessibleName(new RegExp(texts.stage.roles.dead))
-  expect((await vitrine.state()).faults).toEqual([])
+  await test.step('an etcd member is stopped with Alt+K and restored from its menu', async () => {
+    const { texts, stage } = vitrine
+    await page.keyboard.press('Tab')
+    await expect(page.getByRole('link', { name: texts.app.skipToStage })).toBeFocused()
+    await page.keyboard.press('Enter')
+    const leader = stage.getByRole('button', { name: new RegExp(`, ${texts.stage.roles.leader},`) })
+    // The stage has a single tab stop. The arrow keys move within it.
+    await tabTo(page, stage.locator('[data-stage-item][tabindex="0"]'))
+    // From kube-apiserver's line up to those who stand on it.
+    await page.keyboard.press('ArrowUp')
+    for (let presses = 0; presses < 5; presses++) {
+      if (await leader.evaluate((element) => element === document.activeElement)) break
+      await page.keyboard.press('ArrowLeft')
+    }
+    await expect(leader).toBeFocused()
+    const name = (await leader.getAttribute('aria-label'))?.split(',')[0] ?? ''
+    const member = vitrine.thing(name)
+    await page.keyboard.press('Enter')
+    await expect(member).toHaveAttribute('aria-pressed', 'true')
+    await page.keyboard.press('Alt+k')
+    await expect(member).toHaveAccessibleName(new RegExp(texts.stage.roles.dead))
+    expect((await vitrine.state()).etcd.find(({ id }) => id === name)?.up).toBe(false)
+
+    await expect(member).toBeFocused()
+    await page.keyboard.press('Shift+F10')
+    const menu = page.getByRole('menu')
+    await expect(menu).toBeVisible()
+    const restore = menu.getByRole('menuitem', { name: `Start ${name} again` })
+    for (let presses = 0; presses < 10; presses++) {
+      if (await restore.evaluate((element) => element === document.activeElement)) break
+      await page.keyboard.press('ArrowDown')
+    }
+    await expect(restore).toBeFocused()
+    await page.keyboard.press('Enter')
+    await expect(menu).toHaveCount(0)
+    await expect(member).toBeFocused()
+    await expect(member).not.toHaveAccessibleName(new RegExp(texts.stage.roles.dead))
+    expect((await vitrine.state()).faults).toEqual([])
+  })
+
+  await test.step('a command runs as it was typed, however fast, and Space goes on once the line is empty', async () => {
+    const { texts } = vitrine
+    const output = page.getByRole('log', { name: texts.kubectl.output })
+    const before = await vitrine.state()
+    await vitrine.clickThing('kube-controller-manager-1')
+    await page.keyboard.type('kubectl get podz')
+    await page.keyboard.press('Backspace')
+    await page.keyboard.type('s\n')
+    await expect(output).toContainText('$ kubectl get pods')
+    await expect(output).toContainText('No resources found in default namespace.')
+    const { processes, faults } = await vitrine.state()
+    expect({ processes, faults }).toEqual({ processes: before.processes, faults: [] })
+
+    await page.keyboard.press(' ')
+    await expect(vitrine.button(texts.timeline.pause)).toBeVisible()
+    await page.keyboard.press(' ')
+    await expect(vitrine.button(texts.timeline.play)).toBeVisible()
+  })
+
+  await test.step('what is copied is pasted into the terminal after a click on a thing', async () => {
+    await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+    const { texts } = vitrine
+    const line = page.getByRole('textbox', { name: texts.kubectl.input })
+    await page.evaluate(() => navigator.clipboard.writeText('kubectl get nodes'))
+    await vitrine.clickThing('node-1')
+    await page.keyboard.press('Control+v')
+    await expect(line).toHaveValue('kubectl get nodes')
+    await line.fill('')
+    await vitrine.openTab(texts.events.title)
+    await vitrine.clickThing('node-1')
+    await page.keyboard.press('Control+v')
+    await expect(line).toHaveValue('kubectl get nodes')
+  })
 })
 
-test('the arrow keys go from thing to thing on the stage, and do not go on', async ({ open }) => {
+test('keys that must not go on with the lesson', async ({ page, open }) => {
   const vitrine = await open({ query: { step: '6' } })
-  const before = await vitrine.state()
-  await vitrine.thing('node-1').focus()
-  await vitrine.page.keyboard.press('ArrowRight')
-  await expect(vitrine.thing('node-1')).not.toBeFocused()
-  const focused = vitrine.stage.locator('[data-stage-item]:focus')
-  await expect(focused).toHaveCount(1)
-  expect(await vitrine.state()).toEqual(before)
-})
 
-test('what somebody types in the terminal is text, and the arrows move in it', async ({ open }) => {
-  const vitrine = await open({ query: { step: '6' } })
-  const { page, texts } = vitrine
-  const before = await vitrine.state()
-  await vitrine.clickThing('node-1')
-  await page.keyboard.press('Alt+r')
-  const input = page.getByRole('textbox', { name: texts.kubectl.input })
-  await expect(input).toBeFocused()
-  await input.fill('')
-  await page.keyboard.type('k w x b . [ ] p ? / v 0')
-  for (const key of ['ArrowLeft', 'ArrowRight', 'Home', 'End', 'PageDown']) await page.keyboard.press(key)
-  await expect(input).toHaveValue('k w x b . [ ] p ? / v 0')
-  await expect(page.getByRole('dialog')).toHaveCount(0)
-  await expect(vitrine.button(texts.app.present)).toHaveAttribute('aria-pressed', 'false')
-  await expect(vitrine.button(texts.app.views.architecture)).toHaveAttribute('aria-pressed', 'true')
-  expect(await vitrine.state()).toEqual(before)
-})
+  await test.step('the arrow keys go from thing to thing on the stage, and do not go on', async () => {
+    const before = await vitrine.state()
+    await vitrine.thing('node-1').focus()
+    await vitrine.page.keyboard.press('ArrowRight')
+    await expect(vitrine.thing('node-1')).not.toBeFocused()
+    const focused = vitrine.stage.locator('[data-stage-item]:focus')
+    await expect(focused).toHaveCount(1)
+    expect(await vitrine.state()).toEqual(before)
+  })
 
-test('a command runs as it was typed, however fast, and Space goes on once the line is empty', async ({
-  open,
-}) => {
-  const vitrine = await open({ query: { scenario: 'lab' } })
-  const { page, texts } = vitrine
-  const output = page.getByRole('log', { name: texts.kubectl.output })
-  const before = await vitrine.state()
-  await vitrine.clickThing('kube-controller-manager-1')
-  await page.keyboard.type('kubectl get podz')
-  await page.keyboard.press('Backspace')
-  await page.keyboard.type('s\n')
-  await expect(output).toContainText('$ kubectl get pods')
-  await expect(output).toContainText('No resources found in default namespace.')
-  const { processes, faults } = await vitrine.state()
-  expect({ processes, faults }).toEqual({ processes: before.processes, faults: [] })
-
-  await page.keyboard.press(' ')
-  await expect(vitrine.button(texts.timeline.pause)).toBeVisible()
-  await page.keyboard.press(' ')
-  await expect(vitrine.button(texts.timeline.play)).toBeVisible()
-})
-
-test('what is copied is pasted into the terminal after a click on a thing', async ({ open, context }) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
-  const vitrine = await open({ query: { scenario: 'lab' } })
-  const { page, texts } = vitrine
-  const line = page.getByRole('textbox', { name: texts.kubectl.input })
-  await page.evaluate(() => navigator.clipboard.writeText('kubectl get nodes'))
-  await vitrine.clickThing('node-1')
-  await page.keyboard.press('Control+v')
-  await expect(line).toHaveValue('kubectl get nodes')
-  await line.fill('')
-  await vitrine.openTab(texts.events.title)
-  await vitrine.clickThing('node-1')
-  await page.keyboard.press('Control+v')
-  await expect(line).toHaveValue('kubectl get nodes')
-})
-
-test('a stray letter in a lesson does not keep the space bar from going on', async ({ open }) => {
-  const vitrine = await open()
-  const { page, texts } = vitrine
-  const line = page.getByRole('textbox', { name: texts.kubectl.input })
-  await page.keyboard.press('j')
-  await expect(line).toHaveValue('j')
-  await page.keyboard.press('Escape')
-  await expect(line).toHaveCount(0)
-  await page.keyboard.press(' ')
-  await expect.poll(async () => (await vitrine.state()).lesson?.beat).toBe(2)
+  await test.step('what somebody types in the terminal is text, and the arrows move in it', async () => {
+    const { texts } = vitrine
+    const before = await vitrine.state()
+    await vitrine.clickThing('node-1')
+    await page.keyboard.press('Alt+r')
+    const input = page.getByRole('textbox', { name: texts.kubectl.input })
+    await expect(input).toBeFocused()
+    await input.fill('')
+    await page.keyboard.type('k w x b . [ ] p ? / v 0')
+    for (const key of ['ArrowLeft', 'ArrowRight', 'Home', 'End', 'PageDown']) await page.keyboard.press(key)
+    await expect(input).toHaveValue('k w x b . [ ] p ? / v 0')
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+    await expect(vitrine.button(texts.app.present)).toHaveAttribute('aria-pressed', 'false')
+    await expect(vitrine.button(texts.app.views.architecture)).toHaveAttribute('aria-pressed', 'true')
+    expect(await vitrine.state()).toEqual(before)
+  })
 })
 
 test('who clicks the terminal types there at once, in place of the command that stands ready', async ({
@@ -288,20 +319,4 @@ test('who clicks the terminal types there at once, in place of the command that 
   await input.click()
   await page.keyboard.type('kubectl get pods')
   await expect(input).toHaveValue('kubectl get pods')
-})
-
-test('? opens the help, Escape closes it and gives the focus back', async ({ open }) => {
-  const vitrine = await open()
-  const { page, texts } = vitrine
-  await vitrine.thing('etcd-1').focus()
-  await page.keyboard.press('?')
-  const help = page.getByRole('dialog', { name: texts.app.help })
-  await expect(help).toBeVisible()
-  await expect(help.getByText(texts.help.key.kill)).toBeVisible()
-  const before = await vitrine.state()
-  await page.keyboard.press('ArrowRight')
-  expect(await vitrine.state()).toEqual(before)
-  await page.keyboard.press('Escape')
-  await expect(help).toHaveCount(0)
-  await expect(vitrine.thing('etcd-1')).toBeFocused()
 })

@@ -33,48 +33,60 @@ test('a node joins, loses its power and gets it back, in both languages', async 
   await expect.poll(async () => (await vitrine.state()).faults).toEqual([])
 })
 
-test('the rest of the menu fits into the window, wherever it is opened', async ({ open, page }) => {
-  const vitrine = await open({ language: 'en', query: { scenario: 'lab' } })
-  await vitrine.thing('node-3').click({ button: 'right', position: { x: 40, y: 34 } })
-  await page.getByRole('menuitem', { name: late.en.menu.breakOtherwise }).click()
-  const { width, height } = page.viewportSize() ?? { width: 0, height: 0 }
-  await expect(page.getByRole('menu')).toHaveCount(2)
-  for (const menu of await page.getByRole('menu').all()) {
-    const box = await menu.boundingBox()
-    expect(box?.x).toBeGreaterThanOrEqual(0)
-    expect(box?.y).toBeGreaterThanOrEqual(0)
-    expect((box?.x ?? 0) + (box?.width ?? 0)).toBeLessThanOrEqual(width)
-    expect((box?.y ?? 0) + (box?.height ?? 0)).toBeLessThanOrEqual(height)
-  }
+test('the lab’s menu and its form', async ({ page, open }) => {
+  const vitrine = await open({ query: { scenario: 'lab' } })
+
+  await test.step('the rest of the menu fits into the window, wherever it is opened', async () => {
+    await vitrine.thing('node-3').click({ button: 'right', position: { x: 40, y: 34 } })
+    await page.getByRole('menuitem', { name: late.en.menu.breakOtherwise }).click()
+    const { width, height } = page.viewportSize() ?? { width: 0, height: 0 }
+    await expect(page.getByRole('menu')).toHaveCount(2)
+    for (const menu of await page.getByRole('menu').all()) {
+      const box = await menu.boundingBox()
+      expect(box?.x).toBeGreaterThanOrEqual(0)
+      expect(box?.y).toBeGreaterThanOrEqual(0)
+      expect((box?.x ?? 0) + (box?.width ?? 0)).toBeLessThanOrEqual(width)
+      expect((box?.y ?? 0) + (box?.height ?? 0)).toBeLessThanOrEqual(height)
+    }
+    await page.keyboard.press('Escape')
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('menu')).toHaveCount(0)
+  })
+
+  await test.step('another cluster is opened in the size that one chooses', async () => {
+    await page.getByRole('button', { name: late.en.scale.another }).click()
+    const form = page.getByRole('dialog', { name: late.en.scale.anotherTitle })
+    await form.getByRole('combobox', { name: late.en.scale.size }).selectOption('5')
+    await form.getByRole('radio', { name: '7' }).check()
+    await expectAccessible(page, '[role="dialog"]')
+    await form.getByRole('button', { name: late.en.scale.open }).click()
+    await expect.poll(async () => (await vitrine.state()).nodes).toHaveLength(5)
+    expect((await vitrine.state()).etcd).toHaveLength(7)
+  })
 })
 
-test('another cluster is opened in the size that one chooses', async ({ open, page }) => {
-  const vitrine = await open({ language: 'en', query: { scenario: 'lab' } })
-  await page.getByRole('button', { name: late.en.scale.another }).click()
-  const form = page.getByRole('dialog', { name: late.en.scale.anotherTitle })
-  await form.getByRole('combobox', { name: late.en.scale.size }).selectOption('5')
-  await form.getByRole('radio', { name: '7' }).check()
-  await expectAccessible(page, '[role="dialog"]')
-  await form.getByRole('button', { name: late.en.scale.open }).click()
-  await expect.poll(async () => (await vitrine.state()).nodes).toHaveLength(5)
-  expect((await vitrine.state()).etcd).toHaveLength(7)
-})
-
-test('the page stays where it is, however much the terminal and the column have to say', async ({
-  open,
-  page,
-}) => {
+test('the lab while commands run', async ({ page, open }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   const vitrine = await open({ query: { scenario: 'lab' } })
-  for (const line of ['kubectl create deployment web --image=nginx', 'kubectl get pods -A', 'kubectl ps'])
-    await vitrine.kubectl(line)
-  const moved = await page.evaluate(() => {
-    const outer = [document.documentElement, document.body, document.querySelector('#root')]
-    // `scrollIntoView` inside these elements would scroll them in the same way.
-    for (const element of outer) element?.scrollTo(0, 300)
-    return outer.map((element) => element?.scrollTop)
+
+  await test.step('the page stays where it is, however much the terminal and the column have to say', async () => {
+    for (const line of ['kubectl create deployment web --image=nginx', 'kubectl get pods -A', 'kubectl ps'])
+      await vitrine.kubectl(line)
+    const moved = await page.evaluate(() => {
+      const outer = [document.documentElement, document.body, document.querySelector('#root')]
+      // `scrollIntoView` inside these elements would scroll them in the same way.
+      for (const element of outer) element?.scrollTo(0, 300)
+      return outer.map((element) => element?.scrollTop)
+    })
+    expect(moved).toEqual([0, 0, 0])
   })
-  expect(moved).toEqual([0, 0, 0])
+
+  await test.step('a command that waits a minute for its answer says that the minute has passed', async () => {
+    for (const target of ['etcd-1', 'etcd-2'])
+      await page.evaluate((member) => window.vitrine!.fault({ fault: 'host-down', target: member }), target)
+    await vitrine.kubectl('kubectl get pods')
+    await expect(page.getByRole('status').getByText(/^1\smin later$/)).toBeVisible()
+  })
 })
 
 test('time passes as it was chosen, also when clients come', async ({ open, page }) => {
@@ -118,36 +130,23 @@ test('the newest event and what comes next are in sight, and no mark of the past
   }
 })
 
-test('a command that waits a minute for its answer says that the minute has passed', async ({
-  open,
-  page,
-}) => {
+test('the lab explains what would surprise', async ({ page, open }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
-  for (const target of ['etcd-1', 'etcd-2'])
-    await page.evaluate((member) => window.vitrine!.fault({ fault: 'host-down', target: member }), target)
-  await vitrine.kubectl('kubectl get pods')
-  await expect(page.getByRole('status').getByText(/^1\smin later$/)).toBeVisible()
-})
 
-test('a deleted node is labelled, and the requests that its old rules lose are explained', async ({
-  open,
-  page,
-}) => {
-  const vitrine = await open({ query: { scenario: 'lab' } })
-  await vitrine.openShop()
-  for (const line of ['delete node node-3', 'rollout restart deployment web']) {
-    await page.evaluate((typed) => window.vitrine!.kubectl(typed), line)
-    await vitrine.pass(90)
-  }
-  await expect(vitrine.thing('node-3')).toContainText(vitrine.texts.stage.notInCluster)
-  await expect(vitrine.now).toContainText('node-3')
-})
+  await test.step('the map names the fourth node, and a log explains its clock', async () => {
+    await expect(vitrine.thing('control-plane-1')).toBeVisible()
+    await vitrine.openShop()
+    expect(await vitrine.kubectl('kubectl logs deployment/web')).toMatch(
+      /The clock in logs started \d+\ss before/,
+    )
+  })
 
-test('the map names the fourth node, and a log explains its clock', async ({ open }) => {
-  const vitrine = await open({ query: { scenario: 'lab' } })
-  await expect(vitrine.thing('control-plane-1')).toBeVisible()
-  await vitrine.openShop()
-  expect(await vitrine.kubectl('kubectl logs deployment/web')).toMatch(
-    /The clock in logs started \d+\ss before/,
-  )
+  await test.step('a deleted node is labelled, and the requests that its old rules lose are explained', async () => {
+    for (const line of ['delete node node-3', 'rollout restart deployment web']) {
+      await page.evaluate((typed) => window.vitrine!.kubectl(typed), line)
+      await vitrine.pass(90)
+    }
+    await expect(vitrine.thing('node-3')).toContainText(vitrine.texts.stage.notInCluster)
+    await expect(vitrine.now).toContainText('node-3')
+  })
 })

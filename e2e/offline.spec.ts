@@ -4,9 +4,7 @@
 import type { Page } from '@playwright/test'
 import { catalogues } from '../src/ui/i18n/catalogue.ts'
 import { serveInFolder } from './static-host.ts'
-import { expect, test } from './vitrine-page.ts'
-
-test.use({ serviceWorkers: 'allow' })
+import { expect, test, watchFaults } from './vitrine-page.ts'
 
 /** Waits until every file of a version is stored, and serves the page. */
 const isKept = (page: Page, version = ''): Promise<void> =>
@@ -18,41 +16,64 @@ const isKept = (page: Page, version = ''): Promise<void> =>
       const { installing, waiting, active } = registration
       return !isThere || installing !== null || waiting !== null || active?.state !== 'activated'
     }
-    while (await isBusy()) await new Promise(requestAnimationFrame)
+    while (await isBusy()) await new Promise((resolve) => setTimeout(resolve, 100))
   }, version)
 
-test('after one request everything works without a network', async ({ page, context }) => {
-  const { en, 'zh-CN': chinese } = catalogues
-  await page.goto('./?lang=en')
+test('the page is kept for times without a network, from any folder', async ({ browser }) => {
+  const host = await serveInFolder('dist', '/some/where/')
+  const context = await browser.newContext({ serviceWorkers: 'allow' })
+  const page = await context.newPage()
+  const faults = watchFaults(page, new URL(host.address).origin)
+  await page.goto(`${host.address}?lang=en`)
   await isKept(page)
-  await context.setOffline(true)
 
-  await page.reload()
-  await expect(page.getByRole('heading', { level: 1, name: en.course.headline })).toBeVisible()
+  await test.step('after one request everything works without a network', async () => {
+    const { en, 'zh-CN': chinese } = catalogues
+    await context.setOffline(true)
 
-  await page.getByRole('combobox', { name: en.topics.search }).fill('PVC')
-  await page.getByRole('listbox').getByRole('option').first().click()
-  await expect(page.getByRole('link', { name: en.topics.docs })).toBeVisible()
-  await page.keyboard.press('Escape')
-  const stored = await page.evaluate(async () => {
-    const all = await Promise.all((await caches.keys()).map(async (name) => (await caches.open(name)).keys()))
-    return all.flat().map(({ url }) => new URL(url).pathname)
+    await page.reload()
+    await expect(page.getByRole('heading', { level: 1, name: en.course.headline })).toBeVisible()
+
+    await page.getByRole('combobox', { name: en.topics.search }).fill('PVC')
+    await page.getByRole('listbox').getByRole('option').first().click()
+    await expect(page.getByRole('link', { name: en.topics.docs })).toBeVisible()
+    await page.keyboard.press('Escape')
+    const stored = await page.evaluate(async () => {
+      const all = await Promise.all(
+        (await caches.keys()).map(async (name) => (await caches.open(name)).keys()),
+      )
+      return all.flat().map(({ url }) => new URL(url).pathname)
+    })
+    expect(stored).toContain('/some/where/index.html')
+    expect(stored.filter((path) => path.startsWith('/some/where/course/'))).toEqual([])
+
+    // Opens a lesson that was never opened, by its position in the list.
+    await page.locator('.lesson-list-part ol').getByRole('link').last().click()
+    await page.waitForURL(/scenario=/)
+    await page.evaluate(() => window.vitrine!.ready)
+    await expect(page.getByRole('button', { name: en.lesson.playByItself })).toBeVisible()
+
+    await page.getByRole('button', { name: en.app.chinese, exact: true }).click()
+    await expect(page.getByRole('button', { name: chinese.lesson.playByItself })).toBeVisible()
+    await page.getByRole('button', { name: chinese.app.help, exact: true }).click()
+    await expect(page.getByRole('dialog').getByRole('heading').first()).toBeVisible()
+    await context.setOffline(false)
+    expect(faults).toEqual([])
   })
-  expect(stored).toContain('/index.html')
-  expect(stored.filter((path) => path.startsWith('/course/'))).toEqual([])
 
-  // Opens a lesson that was never opened, by its position in the list.
-  await page.locator('.lesson-list-part ol').getByRole('link').last().click()
-  await page.waitForURL(/scenario=/)
-  await page.evaluate(() => window.vitrine!.ready)
-  await expect(page.getByRole('button', { name: en.lesson.playByItself })).toBeVisible()
+  await test.step('a new version is there at the next request, with and without a network', async () => {
+    const release = page.locator('html[data-release="newer"]')
+    await host.release('newer')
+    await page.reload()
+    await expect(release).toBeAttached()
+    await isKept(page, 'newer')
+    await host.close()
+    await page.reload()
+    await expect(release).toBeAttached()
+    await page.evaluate(() => window.vitrine!.ready)
+  })
 
-  await page.getByRole('button', { name: en.app.chinese, exact: true }).click()
-  await expect(page.getByRole('button', { name: chinese.lesson.playByItself })).toBeVisible()
-  await page.getByRole('button', { name: chinese.app.help, exact: true }).click()
-  await expect(page.getByRole('dialog').getByRole('heading').first()).toBeVisible()
-  // The next test has the same context.
-  await context.setOffline(false)
+  await context.close()
 })
 
 test('the page can be installed', async ({ page, request }) => {
@@ -66,40 +87,16 @@ test('the page can be installed', async ({ page, request }) => {
   }
 })
 
-test('a new version is there at the next request, with and without a network, from any folder', async ({
-  browser,
+test('code that can’t be fetched leaves a message and a way on, not an empty page', async ({
+  page,
+  expectedErrors,
 }) => {
-  const host = await serveInFolder('dist', '/some/where/')
-  const context = await browser.newContext({ serviceWorkers: 'allow' })
-  const page = await context.newPage()
-  const release = page.locator('html[data-release="newer"]')
-  await page.goto(host.address)
-  await isKept(page)
-  await host.release('newer')
-  await page.reload()
-  await expect(release).toBeAttached()
-  await isKept(page, 'newer')
-  await host.close()
-  await page.reload()
-  await expect(release).toBeAttached()
-  await page.evaluate(() => window.vitrine!.ready)
-  await context.close()
-})
-
-test.describe('without stored files', () => {
-  test.use({ serviceWorkers: 'block' })
-
-  test('code that can’t be fetched leaves a message and a way on, not an empty page', async ({
-    page,
-    expectedErrors,
-  }) => {
-    expectedErrors.push('lab-column')
-    await page.route(/lab-column-.*\.js$/, (route) => route.abort())
-    await page.goto('./?lang=en&scenario=lab')
-    const { app } = catalogues.en
-    await expect(page.getByRole('alert')).toContainText(app.pageFailedTitle)
-    await page.unrouteAll()
-    await page.getByRole('button', { name: app.retry }).click()
-    await expect(page.getByRole('complementary', { name: app.column })).toBeVisible()
-  })
+  expectedErrors.push('lab-column')
+  await page.route(/lab-column-.*\.js$/, (route) => route.abort())
+  await page.goto('./?lang=en&scenario=lab')
+  const { app } = catalogues.en
+  await expect(page.getByRole('alert')).toContainText(app.pageFailedTitle)
+  await page.unrouteAll()
+  await page.getByRole('button', { name: app.retry }).click()
+  await expect(page.getByRole('complementary', { name: app.column })).toBeVisible()
 })

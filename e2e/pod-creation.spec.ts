@@ -1,33 +1,98 @@
 // The basis of the first lesson: each milestone leads back to the command of the reader, and packets are messages of the simulation.
 
 import { lessons } from './lesson-list.ts'
+import type { VitrinePage } from './vitrine-page.ts'
 import { expect, test } from './vitrine-page.ts'
 
 const milestones = [...Array.from({ length: 14 }, (_, index) => String(index)), '13.1', '13.2', '13.3']
 
-test('a newcomer sees a cluster at work, goes on, and a Pod of his own comes to run', async ({ open }) => {
-  const vitrine = await open()
-  const { page, stage, texts } = vitrine
-  for (const name of ['kubectl', 'kube-apiserver-1', 'kube-scheduler-1', 'etcd-1', 'etcd-2', 'etcd-3'])
-    await expect(vitrine.thing(name)).toBeVisible()
-  for (const node of ['node-1', 'node-2', 'node-3']) await expect(vitrine.thing(node)).toBeVisible()
-  await expect(stage.getByRole('button', { name: /^Pod web-/ })).toHaveCount(0)
-  await expect(page.getByRole('dialog')).toHaveCount(0)
-  await expect(page.getByRole('tablist')).toHaveCount(0)
-  expect((await vitrine.state()).milestones.map(({ id }) => id)).toEqual(['0'])
+/** Space continues the lesson, although the mark of the current step has the focus. */
+async function expectSpaceContinues(vitrine: VitrinePage): Promise<void> {
+  const before = (await vitrine.state()).lesson?.beat ?? 0
+  await vitrine.currentStep.focus()
+  await vitrine.page.keyboard.press('Space')
+  await expect.poll(async () => (await vitrine.state()).lesson?.beat).toBe(before + 1)
+}
 
-  await page.evaluate(() => window.vitrine!.seek('satisfied'))
-  const state = await vitrine.state()
-  expect(state.milestones.map(({ id }) => id)).toEqual([...milestones, 'reported', 'satisfied'])
-  const times = state.milestones.map(({ at }) => at)
-  expect(times).toEqual([...times].sort((a, b) => a - b))
-  const pods = state.pods.filter(({ name }) => name.startsWith('web-'))
-  expect(pods).toMatchObject([{ phase: 'Running', ready: true, namespace: 'default' }])
-  const { name, node, ip } = pods[0]!
-  expect(ip).toMatch(/^10\.244\.\d+\.\d+$/)
-  await expect(stage.getByRole('button', { name: new RegExp(`^Pod ${name}`) })).toHaveAccessibleName(
-    texts.stage.podName(name, texts.stage.pod.running, texts.stage.onNode(node ?? '')),
-  )
+test('the first lesson, from its first screen to the cause of its last step', async ({ page, open }) => {
+  const vitrine = await open()
+
+  await test.step('a newcomer sees a cluster at work, goes on, and a Pod of his own comes to run', async () => {
+    const { stage, texts } = vitrine
+    for (const name of ['kubectl', 'kube-apiserver-1', 'kube-scheduler-1', 'etcd-1', 'etcd-2', 'etcd-3'])
+      await expect(vitrine.thing(name)).toBeVisible()
+    for (const node of ['node-1', 'node-2', 'node-3']) await expect(vitrine.thing(node)).toBeVisible()
+    await expect(stage.getByRole('button', { name: /^Pod web-/ })).toHaveCount(0)
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+    await expect(page.getByRole('tablist')).toHaveCount(0)
+    expect((await vitrine.state()).milestones.map(({ id }) => id)).toEqual(['0'])
+
+    await page.evaluate(() => window.vitrine!.seek('satisfied'))
+    const state = await vitrine.state()
+    expect(state.milestones.map(({ id }) => id)).toEqual([...milestones, 'reported', 'satisfied'])
+    const times = state.milestones.map(({ at }) => at)
+    expect(times).toEqual([...times].sort((a, b) => a - b))
+    const pods = state.pods.filter(({ name }) => name.startsWith('web-'))
+    expect(pods).toMatchObject([{ phase: 'Running', ready: true, namespace: 'default' }])
+    const { name, node, ip } = pods[0]!
+    expect(ip).toMatch(/^10\.244\.\d+\.\d+$/)
+    await expect(stage.getByRole('button', { name: new RegExp(`^Pod ${name}`) })).toHaveAccessibleName(
+      texts.stage.podName(name, texts.stage.pod.running, texts.stage.onNode(node ?? '')),
+    )
+  })
+
+  await test.step('of the apiserver the inspector says who watches, of a client whom it watches', async () => {
+    await page.evaluate(() => window.vitrine!.seek('0'))
+    const { column, texts } = vitrine
+    const watches = column.getByRole('table')
+    const client = { name: texts.inspector.client }
+    await vitrine.clickThing('kube-apiserver-1')
+    await expect(watches.getByRole('columnheader', client)).toBeVisible()
+    await expect(watches.getByRole('row').filter({ hasText: 'kube-scheduler-1' })).toHaveCount(9)
+    await vitrine.clickThing('kube-scheduler-1')
+    await expect(column.getByRole('heading', { name: 'kube-scheduler-1' })).toBeVisible()
+    await expect(watches.getByRole('columnheader', client)).toHaveCount(0)
+    await expect(watches.getByRole('row').filter({ hasText: 'kube-apiserver-1' })).toHaveCount(9)
+    await column.getByRole('button', { name: texts.app.backToLesson }).click()
+    await expect(vitrine.goOn).toBeVisible()
+  })
+
+  await test.step('each step can be gone to on the rail, and the column counts it by the same number', async () => {
+    const { column, texts } = vitrine
+    const rail = column.getByRole('navigation', { name: texts.architecture.rail })
+    const steps = lessons.find(({ name }) => name === 'pod-creation')?.steps ?? []
+    for (const step of ['13.3', '1', '7', '4']) {
+      const mark = rail.getByRole('button', { name: texts.architecture.stepName(step), exact: true })
+      await mark.click()
+      await expect(mark).toHaveAttribute('aria-current', 'step')
+      await expect(column.getByText(texts.architecture.stepOf(step), { exact: true })).toBeVisible()
+      const lessonStep = steps.findIndex(({ milestones }) => milestones.some(({ id }) => id === step)) + 1
+      expect((await vitrine.state()).lesson).toMatchObject({ beat: lessonStep, waiting: true })
+      expect(await vitrine.milestone()).toBe(step)
+    }
+  })
+
+  await test.step('the rail, the column and the page’s API have one numbering', async () => {
+    for (const step of ['5', '3', '13.2', '0']) {
+      if (step === '5') await page.evaluate(() => window.vitrine!.seek('5'))
+      else await page.getByRole('button', { name: step === '0' ? /^0/ : `Step ${step}`, exact: true }).click()
+      await expect(vitrine.column).toContainText(`Step ${step} of 13`)
+      await expect(vitrine.column.locator('[aria-current="step"] i')).toHaveText(step)
+    }
+    await page.evaluate(() => window.vitrine!.seek('3'))
+    await expectSpaceContinues(vitrine)
+  })
+
+  await test.step('the inspector shows the way back to the command, row by row', async () => {
+    await page.evaluate(() => window.vitrine!.seek('13.3'))
+    const { texts, column } = vitrine
+    await vitrine.openTab(texts.events.title)
+    const row = page.getByRole('row').filter({ hasText: texts.events.milestone('13.3') })
+    await row.getByRole('button').first().click()
+    await page.keyboard.press('Alt+w')
+    const why = column.getByRole('list', { name: texts.inspector.why })
+    await expect(why.getByRole('listitem').last()).toContainText('create -f web.yaml')
+  })
 })
 
 test('each step can be gone to in the progress, and is then the one that is reported', async ({ open }) => {
@@ -45,51 +110,7 @@ test('each step can be gone to in the progress, and is then the one that is repo
     await expect(column.getByRole('heading', { name: title, exact: true })).toBeVisible()
     expect((await vitrine.state()).lesson).toMatchObject({ beat: step, waiting: true })
   }
-})
-
-test('each step can be gone to on the rail, and the column counts it by the same number', async ({
-  open,
-}) => {
-  const vitrine = await open()
-  const { column, texts } = vitrine
-  const rail = column.getByRole('navigation', { name: texts.architecture.rail })
-  const steps = lessons.find(({ name }) => name === 'pod-creation')?.steps ?? []
-  for (const step of ['13.3', '1', '7', '4']) {
-    const mark = rail.getByRole('button', { name: texts.architecture.stepName(step), exact: true })
-    await mark.click()
-    await expect(mark).toHaveAttribute('aria-current', 'step')
-    await expect(column.getByText(texts.architecture.stepOf(step), { exact: true })).toBeVisible()
-    const lessonStep = steps.findIndex(({ milestones }) => milestones.some(({ id }) => id === step)) + 1
-    expect((await vitrine.state()).lesson).toMatchObject({ beat: lessonStep, waiting: true })
-    expect(await vitrine.milestone()).toBe(step)
-  }
-})
-
-test('the inspector shows the way back to the command, row by row', async ({ open }) => {
-  const vitrine = await open({ query: { step: '13.3' } })
-  const { texts, page, column } = vitrine
-  await vitrine.openTab(texts.events.title)
-  const row = page.getByRole('row').filter({ hasText: texts.events.milestone('13.3') })
-  await row.getByRole('button').first().click()
-  await page.keyboard.press('Alt+w')
-  const why = column.getByRole('list', { name: texts.inspector.why })
-  await expect(why.getByRole('listitem').last()).toContainText('create -f web.yaml')
-})
-
-test('of the apiserver the inspector says who watches, of a client whom it watches', async ({ open }) => {
-  const vitrine = await open()
-  const { column, texts } = vitrine
-  const watches = column.getByRole('table')
-  const client = { name: texts.inspector.client }
-  await vitrine.clickThing('kube-apiserver-1')
-  await expect(watches.getByRole('columnheader', client)).toBeVisible()
-  await expect(watches.getByRole('row').filter({ hasText: 'kube-scheduler-1' })).toHaveCount(9)
-  await vitrine.clickThing('kube-scheduler-1')
-  await expect(column.getByRole('heading', { name: 'kube-scheduler-1' })).toBeVisible()
-  await expect(watches.getByRole('columnheader', client)).toHaveCount(0)
-  await expect(watches.getByRole('row').filter({ hasText: 'kube-apiserver-1' })).toHaveCount(9)
-  await column.getByRole('button', { name: texts.app.backToLesson }).click()
-  await expect(vitrine.goOn).toBeVisible()
+  await expectSpaceContinues(vitrine)
 })
 
 test('in the lab packets travel along the lines, each a message of the simulation', async ({ open }) => {
@@ -130,15 +151,3 @@ test('in the lab packets travel along the lines, each a message of the simulatio
   })
   expect(sent).toEqual(expect.arrayContaining(playing.messages))
 })
-
-for (const [mark, query] of [
-  ['a mark of the progress', { scenario: 'who-keeps-it' }],
-  ['a number of the rail', { step: '3' }],
-] as const)
-  test(`Space continues while ${mark} has the focus`, async ({ open }) => {
-    const vitrine = await open({ query })
-    const before = (await vitrine.state()).lesson?.beat ?? 0
-    await vitrine.currentStep.focus()
-    await vitrine.page.keyboard.press('Space')
-    await expect.poll(async () => (await vitrine.state()).lesson?.beat).toBe(before + 1)
-  })

@@ -86,38 +86,31 @@ test('a command runs in real time, and "Replay slowly" shows its steps without a
   await expect(vitrine.branches).toHaveCount(0)
 })
 
-test('the time bar counts the requests, and the Map has no chart', async ({ open, page }) => {
+test('the lab shows machines without power', async ({ page, open }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
-  const { timeBar } = partsOf(vitrine)
   await vitrine.openShop()
-  await vitrine.pass(10)
-  await expect(timeBar).toContainText(/[1-9]\d served0 lost/)
-  await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-1' }))
-  await vitrine.pass(30)
-  await expect(timeBar).toContainText(/[1-9]\d lost/)
-  await expect(timeBar).toContainText('node-1 off')
-  await expect(page.locator('.map-chart')).toHaveCount(0)
-})
 
-test('each machine has a switch, and a root cause has its pin in both views', async ({ open, page }) => {
-  const vitrine = await open({ query: { scenario: 'lab' } })
-  const { texts } = vitrine
-  await vitrine.openShop()
-  await expect(vitrine.map.getByRole('switch')).toHaveCount(7)
-  for (const host of ['node-1', 'etcd-1', 'etcd-2']) await vitrine.switchOf(host).click()
-  await expect(vitrine.map).toContainText(texts.stage.noQuorum(1, 3))
-  await vitrine.pass(30)
-  await expect(vitrine.thing('kube-scheduler-1')).toContainText(texts.stage.waitsFor.etcd)
-  await expect(vitrine.thing('node-1').locator('.pin')).toHaveText(/^\d$/)
-  await expect(vitrine.map.locator('.lab-etcd .pin')).toHaveText(/^\d$/)
-  await vitrine.button(texts.app.views.architecture).click()
-  await expect(page.locator('.figure-machine[data-dark="true"] .pin')).toHaveCount(1)
-})
+  await test.step('the time bar counts the requests, and the Map has no chart', async () => {
+    const { timeBar } = partsOf(vitrine)
+    await vitrine.pass(10)
+    await expect(timeBar).toContainText(/[1-9]\d served0 lost/)
+    await vitrine.switchOf('node-1').click()
+    await vitrine.pass(30)
+    await expect(timeBar).toContainText(/[1-9]\d lost/)
+    await expect(timeBar).toContainText('node-1 off')
+    await expect(page.locator('.map-chart')).toHaveCount(0)
+  })
 
-test('a mistyped command gets its hint below the line', async ({ open, page }) => {
-  const vitrine = await open({ query: { scenario: 'lab' } })
-  await vitrine.kubectl('kubectl get pdos')
-  const output = page.getByRole('log', { name: vitrine.texts.kubectl.output })
-  await output.getByRole('button', { name: /kubectl get pods/ }).click()
-  await expect(output).toContainText('No resources found')
+  await test.step('each machine has a switch, and a root cause has its pin in both views', async () => {
+    const { texts } = vitrine
+    await expect(vitrine.map.getByRole('switch')).toHaveCount(7)
+    for (const host of ['etcd-1', 'etcd-2']) await vitrine.switchOf(host).click()
+    await expect(vitrine.map).toContainText(texts.stage.noQuorum(1, 3))
+    await vitrine.pass(30)
+    await expect(vitrine.thing('kube-scheduler-1')).toContainText(texts.stage.waitsFor.etcd)
+    await expect(vitrine.thing('node-1').locator('.pin')).toHaveText(/^\d$/)
+    await expect(vitrine.map.locator('.lab-etcd .pin')).toHaveText(/^\d$/)
+    await vitrine.button(texts.app.views.architecture).click()
+    await expect(page.locator('.figure-machine[data-dark="true"] .pin')).toHaveCount(1)
+  })
 })

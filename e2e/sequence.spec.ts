@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises'
 import type { Locator } from '@playwright/test'
 import { expectAccessible } from './accessible.ts'
 import type { VitrinePage } from './vitrine-page.ts'
-import { expect, languages, literally, test } from './vitrine-page.ts'
+import { expect, literally, test } from './vitrine-page.ts'
 
 async function showSequence({ page, texts }: VitrinePage): Promise<Locator> {
   await page.getByRole('button', { name: texts.app.views.sequence, exact: true }).click()
@@ -48,20 +48,24 @@ const smallestText = (sequence: Locator): Promise<number> =>
     .locator('text')
     .evaluateAll((all) => Math.min(...all.map((one) => Number.parseFloat(getComputedStyle(one).fontSize))))
 
-for (const language of languages)
-  test(`all steps of the first lesson fit a small laptop: ${language}`, async ({ open, page }) => {
-    await page.setViewportSize({ width: 1366, height: 768 })
-    const vitrine = await open({ language, query: { step: '13.3' } })
-    await vitrine.finishLesson()
-    const sequence = await showSequence(vitrine)
+test('all steps of the first lesson fit a small laptop, in both languages', async ({ open, page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  const expectFits = async ({ texts }: VitrinePage): Promise<void> => {
+    const sequence = page.getByRole('region', { name: texts.sequence.title, exact: true })
     for (const step of ['0', '13.3'])
       await expect(
-        sequence.getByRole('button', { name: literally(vitrine.texts.sequence.step(step)) }),
+        sequence.getByRole('button', { name: literally(texts.sequence.step(step)) }),
       ).toBeInViewport({ ratio: 1 })
     const scroller = sequence.locator('.sequence-scroller')
     expect(await scroller.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0)
     expect(await smallestText(sequence)).toBeGreaterThanOrEqual(12)
-  })
+  }
+  const vitrine = await open({ query: { step: '13.3' } })
+  await vitrine.finishLesson()
+  await showSequence(vitrine)
+  await expectFits(vitrine)
+  await expectFits(await vitrine.inOtherLanguage())
+})
 
 test('a phone opens it by its address, and shows the current step', async ({ open, page }) => {
   await page.setViewportSize({ width: 390, height: 844 })

@@ -3,44 +3,61 @@
 import { isSettled } from './accessible.ts'
 import { expect, test } from './vitrine-page.ts'
 
-test('while the pointer or the focus is on a button of the column, it stays as it is and time waits', async ({
-  page,
-  open,
-}) => {
+test('time waits only for somebody who is about to press', async ({ page, open }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
-  const { texts } = vitrine
   await page.evaluate(async () => {
     await window.vitrine!.fault({ fault: 'host-down', target: 'node-3' })
     await window.vitrine!.play()
   })
-  const skip = vitrine.skip
-  const waits = page.getByRole('status').getByText(texts.timeline.held)
-  const now = async (): Promise<number> => (await vitrine.state()).now
-  const passes = async (): Promise<void> => {
+
+  await test.step('time goes on when the pointer only passes a button', async () => {
+    const skip = vitrine.skip
+    await expect(skip).toBeVisible()
+    // Send all events in one task, so that no frame can confirm in between that time waits.
+    await skip.evaluate((button) => {
+      const move = (target: Element, at: number): boolean =>
+        target.dispatchEvent(new PointerEvent('pointermove', { bubbles: true, screenX: at, screenY: at }))
+      move(button, 200)
+      move(document.body, 400)
+    })
+    const now = async (): Promise<number> => (await vitrine.state()).now
+    // Frames that were under way when time stopped arrive within this time.
+    await page.waitForTimeout(500)
     const before = await now()
     await expect.poll(now).toBeGreaterThan(before)
-  }
-  await expect(skip).toBeVisible()
-  await passes()
+  })
 
-  await skip.hover()
-  await expect(waits).toBeVisible()
-  // The button shows its key when it can be pressed.
-  await expect(skip).toHaveAttribute('aria-disabled', 'false')
-  const [said, at] = [await skip.innerText(), await now()]
-  await page.waitForTimeout(1_500)
-  expect([await skip.innerText(), await now()]).toEqual([said, at])
-  await page.mouse.move(500, 300)
-  await expect(waits).toHaveCount(0)
-  await passes()
+  await test.step('while the pointer or the focus is on a button of the column, it stays as it is and time waits', async () => {
+    const { texts } = vitrine
+    const skip = vitrine.skip
+    const waits = page.getByRole('status').getByText(texts.timeline.held)
+    const now = async (): Promise<number> => (await vitrine.state()).now
+    const passes = async (): Promise<void> => {
+      const before = await now()
+      await expect.poll(now).toBeGreaterThan(before)
+    }
+    await expect(skip).toBeVisible()
+    await passes()
 
-  // The focus also stops time, but only for a while. Otherwise keyboard users might wonder why the cluster stands still.
-  await skip.focus()
-  await page.keyboard.press('Shift+Tab')
-  await page.keyboard.press('Tab')
-  await expect(waits).toBeVisible()
-  await expect(waits).toHaveCount(0, { timeout: 15_000 })
-  await passes()
+    await skip.hover()
+    await expect(waits).toBeVisible()
+    // The button shows its key when it can be pressed.
+    await expect(skip).toHaveAttribute('aria-disabled', 'false')
+    const [said, at] = [await skip.innerText(), await now()]
+    await page.waitForTimeout(1_500)
+    expect([await skip.innerText(), await now()]).toEqual([said, at])
+    await page.mouse.move(500, 300)
+    await expect(waits).toHaveCount(0)
+    await passes()
+
+    // The focus also stops time, but only for a while. Otherwise keyboard users might wonder why the cluster stands still.
+    await skip.focus()
+    await page.keyboard.press('Shift+Tab')
+    await page.keyboard.press('Tab')
+    await expect(waits).toBeVisible()
+    await expect(waits).toHaveCount(0, { timeout: 15_000 })
+    await passes()
+  })
 })
 
 test('Skip never leads to another moment than the one that somebody saw', async ({ page, open }) => {
@@ -118,70 +135,57 @@ test('a double click on a fix repairs one thing, although the next fix moves int
   expect((await vitrine.state()).faults).toHaveLength(1)
 })
 
-test('in slow motion time waits while a command is typed, and after a press on an experiment it does not', async ({
-  page,
-  open,
-}) => {
+test('the clock of an empty lab', async ({ page, open }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
-  const { timeline } = vitrine.texts
-  const status = page.getByRole('status')
-  await vitrine.openSettings()
-  await page.getByRole('combobox', { name: timeline.clockMode }).selectOption('teaching')
-  await page.keyboard.press('Escape')
-  await vitrine.button(timeline.play).click()
-  await expect(vitrine.button(timeline.pause)).toBeVisible()
-  await page.keyboard.type('kubectl expose web')
-  await expect(status.getByText(timeline.heldTyping)).toBeVisible()
-  const { now } = await vitrine.state()
-  await page.keyboard.type(' --port')
-  expect((await vitrine.state()).now).toBe(now)
-  await page.keyboard.press('Control+c')
-  await expect(status.getByText(timeline.heldTyping)).toHaveCount(0)
 
-  const experiment = vitrine.next.getByRole('button', { name: /nginx/ })
-  await experiment.hover()
-  await expect(status.getByText(timeline.held)).toBeVisible()
-  const box = (await experiment.boundingBox())!
-  await experiment.click()
-  // The hand rests, and is never quite still.
-  await page.mouse.move(box.x + box.width * 0.8, box.y + box.height / 2, { steps: 5 })
-  await page.waitForTimeout(500)
-  await expect(status.getByText(timeline.held)).toHaveCount(0)
-})
-
-test('the second click of a double click does not press what came in place of a button', async ({
-  page,
-  open,
-}) => {
-  const vitrine = await open({ query: { scenario: 'lab' } })
-  const { timeline } = vitrine.texts
-  await vitrine.button(timeline.play).dblclick()
-  await expect(vitrine.button(timeline.pause)).toBeVisible()
-  await page.waitForTimeout(600)
-  await vitrine.button(timeline.pause).click()
-  await expect(vitrine.button(timeline.play)).toBeVisible()
-})
-
-test('time goes on when the pointer only passes a button', async ({ page, open }) => {
-  const vitrine = await open({ query: { scenario: 'lab' } })
-  await page.evaluate(async () => {
-    await window.vitrine!.fault({ fault: 'host-down', target: 'node-3' })
-    await window.vitrine!.play()
+  await test.step('the second click of a double click does not press what came in place of a button', async () => {
+    const { timeline } = vitrine.texts
+    await vitrine.button(timeline.play).dblclick()
+    await expect(vitrine.button(timeline.pause)).toBeVisible()
+    await page.waitForTimeout(600)
+    await vitrine.button(timeline.pause).click()
+    await expect(vitrine.button(timeline.play)).toBeVisible()
   })
-  const skip = vitrine.skip
-  await expect(skip).toBeVisible()
-  // Send all events in one task, so that no frame can confirm in between that time waits.
-  await skip.evaluate((button) => {
-    const move = (target: Element, at: number): boolean =>
-      target.dispatchEvent(new PointerEvent('pointermove', { bubbles: true, screenX: at, screenY: at }))
-    move(button, 200)
-    move(document.body, 400)
+
+  await test.step('time waits behind the link to this moment', async () => {
+    const now = async (): Promise<number> => (await vitrine.state()).now
+    await page.evaluate(() => window.vitrine!.play())
+    await page.getByRole('banner').getByRole('button', { name: 'Share' }).click()
+    await expect(page.getByRole('button', { name: vitrine.texts.share.copy })).toBeEnabled()
+    const shared = await now()
+    await page.waitForTimeout(1_000)
+    expect(await now()).toBe(shared)
+    await page.keyboard.press('Escape')
+    await expect.poll(now).toBeGreaterThan(shared)
+    await page.evaluate(() => window.vitrine!.pause())
   })
-  const now = async (): Promise<number> => (await vitrine.state()).now
-  // Frames that were under way when time stopped arrive within this time.
-  await page.waitForTimeout(500)
-  const before = await now()
-  await expect.poll(now).toBeGreaterThan(before)
+
+  await test.step('in slow motion time waits while a command is typed, and after a press on an experiment it does not', async () => {
+    const { timeline } = vitrine.texts
+    const status = page.getByRole('status')
+    await vitrine.openSettings()
+    await page.getByRole('combobox', { name: timeline.clockMode }).selectOption('teaching')
+    await page.keyboard.press('Escape')
+    await vitrine.button(timeline.play).click()
+    await expect(vitrine.button(timeline.pause)).toBeVisible()
+    await page.keyboard.type('kubectl expose web')
+    await expect(status.getByText(timeline.heldTyping)).toBeVisible()
+    const { now } = await vitrine.state()
+    await page.keyboard.type(' --port')
+    expect((await vitrine.state()).now).toBe(now)
+    await page.keyboard.press('Control+c')
+    await expect(status.getByText(timeline.heldTyping)).toHaveCount(0)
+
+    const experiment = vitrine.next.getByRole('button', { name: /nginx/ })
+    await experiment.hover()
+    await expect(status.getByText(timeline.held)).toBeVisible()
+    const box = (await experiment.boundingBox())!
+    await experiment.click()
+    // The hand rests, and is never quite still.
+    await page.mouse.move(box.x + box.width * 0.8, box.y + box.height / 2, { steps: 5 })
+    await page.waitForTimeout(500)
+    await expect(status.getByText(timeline.held)).toHaveCount(0)
+  })
 })
 
 test('news does not scroll the history away from somebody who reads it', async ({ page, open }) => {
@@ -245,17 +249,4 @@ test('presses of Continue while a lesson loads count as one', async ({ page, ope
   const vitrine = await opening
   await expect(vitrine.column.getByRole('heading', { name: /Docker restarts it/ })).toBeVisible()
   expect((await vitrine.state()).lesson).toMatchObject({ beat: 2, waiting: true })
-})
-
-test('time waits behind the link to this moment', async ({ page, open }) => {
-  const vitrine = await open({ query: { scenario: 'lab' } })
-  const now = async (): Promise<number> => (await vitrine.state()).now
-  await page.evaluate(() => window.vitrine!.play())
-  await page.getByRole('banner').getByRole('button', { name: 'Share' }).click()
-  await expect(page.getByRole('button', { name: vitrine.texts.share.copy })).toBeEnabled()
-  const shared = await now()
-  await page.waitForTimeout(1_000)
-  expect(await now()).toBe(shared)
-  await page.keyboard.press('Escape')
-  await expect.poll(now).toBeGreaterThan(shared)
 })

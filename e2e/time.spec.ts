@@ -1,44 +1,9 @@
 // Reversible time: steps, seeks, branches, and the same history everywhere.
 
-import type { ClusterState, StepSize } from '../src/session/protocol/calls.ts'
 import { playHeadless } from './headless.ts'
-import type { VitrinePage } from './vitrine-page.ts'
 import { expect, test } from './vitrine-page.ts'
 
-/** Steps several times, and returns the state after each step. A single call keeps many steps fast. */
-const stepAndLook = (vitrine: VitrinePage, size: StepSize, direction: 1 | -1, times: number) =>
-  vitrine.page.evaluate(
-    async ([each, way, count]) => {
-      const states: ClusterState[] = []
-      for (let step = 0; step < count; step++) {
-        await window.vitrine!.step(each, way)
-        states.push(await window.vitrine!.state())
-      }
-      return states
-    },
-    [size, direction, times] as const,
-  )
-
-test('fifty messages forward and fifty back give every state again, digest included', async ({ open }) => {
-  const vitrine = await open()
-  await vitrine.toLab()
-  const before = await vitrine.state()
-  const pictureBefore = await vitrine.stageSnapshot()
-  const forward = await stepAndLook(vitrine, 'message', 1, 50)
-  const moments = [before, ...forward].map(({ now }) => now)
-  expect(moments).toEqual([...new Set(moments)].sort((a, b) => a - b))
-  const pictureAfter = await vitrine.stageSnapshot()
-  expect(pictureAfter).not.toBe(pictureBefore)
-
-  const back = await stepAndLook(vitrine, 'message', -1, 50)
-  expect(back).toEqual([before, ...forward.slice(0, -1)].reverse())
-  expect(await vitrine.stageSnapshot()).toBe(pictureBefore)
-
-  await vitrine.page.evaluate((at) => window.vitrine!.seek(at), moments.at(-1) ?? 0)
-  expect(await vitrine.state()).toEqual(forward.at(-1))
-  expect(await vitrine.stageSnapshot()).toBe(pictureAfter)
-})
-
+// `src/hosts/page/automation.test.ts` compares the states of many more steps, without a browser.
 test('the buttons step by the chosen size, and the stage looks the same on the way back', async ({
   open,
 }) => {
@@ -48,7 +13,7 @@ test('the buttons step by the chosen size, and the stage looks the same on the w
   await vitrine.toLab()
   const forward = vitrine.button(timeline.stepForward)
   const back = vitrine.button(timeline.stepBack)
-  for (const size of ['write', 'chapter', 'until-quiet'] as const) {
+  for (const size of ['message', 'write', 'chapter', 'until-quiet'] as const) {
     await vitrine.openSettings()
     await page.getByRole('combobox', { name: timeline.stepSize }).selectOption(size)
     await page.keyboard.press('Escape')
@@ -65,66 +30,69 @@ test('the buttons step by the chosen size, and the stage looks the same on the w
       await look()
     }
     expect(moments, size).toEqual([...new Set(moments)].sort((a, b) => a - b))
+    expect(pictures.at(-1), size).not.toBe(pictures[0])
     for (let step = moments.length - 2; step >= 0; step--) {
       await back.click()
       await expect.poll(async () => (await vitrine.state()).now, size).toBe(moments[step])
       expect(await vitrine.stageSnapshot(), size).toBe(pictures[step])
     }
+    await page.evaluate((at) => window.vitrine!.seek(at), moments.at(-1) ?? 0)
+    expect(await vitrine.stageSnapshot(), `${size}, by a seek`).toBe(pictures.at(-1))
   }
 })
 
-test('the timeline is a slider: it is scrubbed by mouse, and a milestone on it is a moment to go to', async ({
-  open,
-}) => {
+test('the timeline of the first lesson', async ({ page, open }) => {
   const vitrine = await open({ query: { step: '13.3' } })
-  const { page, timeline } = vitrine
-  await vitrine.toLab()
-  const box = (await timeline.boundingBox())!
-  const y = box.y + box.height / 2
-  await page.mouse.move(box.x + box.width * 0.9, y)
-  await page.mouse.down()
-  const values: number[] = []
-  for (const share of [0.7, 0.5, 0.3, 0.1]) {
-    await page.mouse.move(box.x + box.width * share, y)
-    await expect
-      .poll(async () => Math.abs(Number(await timeline.getAttribute('aria-valuenow')) - share * 1000))
-      .toBeLessThan(30)
-    values.push((await vitrine.state()).now)
-  }
-  await page.mouse.up()
-  expect(values).toEqual([...values].sort((a, b) => b - a))
-  expect(new Set(values).size).toBe(4)
-
-  await vitrine.goToMark(/\b7 · /)
-  await expect.poll(() => vitrine.milestone()).toBe('7')
-})
-
-test('acting in the past makes a branch, and the old future can be gone back to', async ({ open }) => {
-  const vitrine = await open({ query: { step: '13.3' } })
-  const { page, texts, branches } = vitrine
   await vitrine.toLab()
   const old = await vitrine.state()
-  // Each mark on the timeline can be pressed, even if there is no room for its name.
-  await vitrine.goToMark(/\b5 · /)
-  await expect.poll(() => vitrine.milestone()).toBe('5')
-  await vitrine.clickThing('kube-scheduler-1')
-  await page.keyboard.press('Alt+k')
-  await vitrine.openSettings()
-  await expect(branches.getByRole('option')).toHaveCount(2)
-  await expect(branches).toHaveValue('branch-2')
 
-  await page.evaluate((at) => window.vitrine!.seek(at), old.now)
-  const now = await vitrine.state()
-  expect(now.pods.find(({ name }) => name.startsWith('web-'))).toMatchObject({
-    phase: 'Pending',
-    node: null,
+  await test.step('the timeline is a slider: it is scrubbed by mouse, and a milestone on it is a moment to go to', async () => {
+    const { timeline } = vitrine
+    const box = (await timeline.boundingBox())!
+    const y = box.y + box.height / 2
+    await page.mouse.move(box.x + box.width * 0.9, y)
+    await page.mouse.down()
+    const values: number[] = []
+    for (const share of [0.7, 0.5, 0.3, 0.1]) {
+      await page.mouse.move(box.x + box.width * share, y)
+      await expect
+        .poll(async () => Math.abs(Number(await timeline.getAttribute('aria-valuenow')) - share * 1000))
+        .toBeLessThan(30)
+      values.push((await vitrine.state()).now)
+    }
+    await page.mouse.up()
+    expect(values).toEqual([...values].sort((a, b) => b - a))
+    expect(new Set(values).size).toBe(4)
+
+    await vitrine.goToMark(/\b7 · /)
+    await expect.poll(() => vitrine.milestone()).toBe('7')
+    await page.evaluate((at) => window.vitrine!.seek(at), old.now)
   })
-  expect(now.digest).not.toBe(old.digest)
 
-  await branches.selectOption({ label: texts.timeline.branchMain })
-  await expect(branches).not.toHaveValue('branch-2')
-  await page.evaluate((at) => window.vitrine!.seek(at), old.now)
-  expect(await vitrine.state()).toEqual({ ...old, lesson: expect.anything() })
+  await test.step('acting in the past makes a branch, and the old future can be gone back to', async () => {
+    const { texts, branches } = vitrine
+    // Each mark on the timeline can be pressed, even if there is no room for its name.
+    await vitrine.goToMark(/\b5 · /)
+    await expect.poll(() => vitrine.milestone()).toBe('5')
+    await vitrine.clickThing('kube-scheduler-1')
+    await page.keyboard.press('Alt+k')
+    await vitrine.openSettings()
+    await expect(branches.getByRole('option')).toHaveCount(2)
+    await expect(branches).toHaveValue('branch-2')
+
+    await page.evaluate((at) => window.vitrine!.seek(at), old.now)
+    const now = await vitrine.state()
+    expect(now.pods.find(({ name }) => name.startsWith('web-'))).toMatchObject({
+      phase: 'Pending',
+      node: null,
+    })
+    expect(now.digest).not.toBe(old.digest)
+
+    await branches.selectOption({ label: texts.timeline.branchMain })
+    await expect(branches).not.toHaveValue('branch-2')
+    await page.evaluate((at) => window.vitrine!.seek(at), old.now)
+    expect(await vitrine.state()).toEqual({ ...old, lesson: expect.anything() })
+  })
 })
 
 test('the past says what it is, one press leads back, and an action there begins another timeline', async ({

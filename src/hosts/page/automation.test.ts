@@ -1,7 +1,7 @@
 // Tests of `window.vitrine`: its answers have the documented shapes, and it makes the same history everywhere.
 import { expect, test } from 'vitest'
 import { playScenario } from '../../session/headless.ts'
-import type { ClusterState, StepSize } from '../../session/protocol/calls.ts'
+import type { ClusterState, Direction, StepSize } from '../../session/protocol/calls.ts'
 import { openVitrine } from '../../ui/testing/open-vitrine.ts'
 import { findScenario, loadScenarios } from '../session-host/built-in-scenarios.ts'
 import { lazyCode } from '../session-host/lazy-code.ts'
@@ -13,6 +13,16 @@ async function pass(vitrine: VitrineApi, seconds: number): Promise<ClusterState>
   const { now } = await vitrine.state()
   await vitrine.seek(now + seconds * SECOND)
   return vitrine.state()
+}
+
+/** Steps several times, and returns the state after each step. */
+async function stepped(vitrine: VitrineApi, size: StepSize, times: number, direction: Direction = 1) {
+  const states: ClusterState[] = []
+  for (let step = 0; step < times; step++) {
+    await vitrine.step(size, direction)
+    states.push(await vitrine.state())
+  }
+  return states
 }
 
 test('window.vitrine has what the documents promise', async () => {
@@ -142,29 +152,31 @@ test('each milestone leads back to the command that the user gave', async () => 
 
 test('a step by write stops at each write, a step by chapter at each chapter, until quiet at the end', async () => {
   const vitrine = await openVitrine()
-  const stepped = async (size: StepSize, times: number): Promise<readonly ClusterState[]> => {
-    const states: ClusterState[] = []
-    for (let step = 0; step < times; step++) {
-      await vitrine.step(size, 1)
-      states.push(await vitrine.state())
-    }
-    return states
-  }
-  const writes = await stepped('write', 6)
+  const writes = await stepped(vitrine, 'write', 6)
   const { rows } = await vitrine.events({ level: 'story', types: ['storage'], limit: 1000 })
   for (const { now } of writes) expect(rows.map(({ at }) => at)).toContain(now)
 
   await vitrine.seek('start')
-  const chapters = await stepped('chapter', 4)
+  const chapters = await stepped(vitrine, 'chapter', 4)
   expect(chapters.map(({ milestones }) => milestones.at(-1)?.id)).toEqual(['1', '3', '7', '11'])
 
   await vitrine.seek('start')
-  const [quiet] = await stepped('until-quiet', 1)
+  const [quiet] = await stepped(vitrine, 'until-quiet', 1)
   expect(quiet?.milestones.at(-1)?.id).toBe('satisfied')
   expect(quiet?.pods.find(({ name }) => name.startsWith('web-'))).toMatchObject({
     phase: 'Running',
     ready: true,
   })
+})
+
+test('fifty messages forward and fifty back give every state again, digest included', async () => {
+  const vitrine = await openVitrine()
+  const states = await stepped(vitrine, 'message', 51)
+  const moments = states.map(({ now }) => now)
+  expect(moments).toEqual([...new Set(moments)].sort((a, b) => a - b))
+  expect(await stepped(vitrine, 'message', 50, -1)).toEqual(states.slice(0, -1).reverse())
+  await vitrine.seek(moments.at(-1) ?? 0)
+  expect(await vitrine.state()).toEqual(states.at(-1))
 })
 
 test('seeking through a scenario with several chapters makes the history of the headless run', async () => {
