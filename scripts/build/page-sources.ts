@@ -1,8 +1,11 @@
 // The build reads scenarios and computes their first frames with the page's own modules. This file loads these modules only when
 // they are needed. With plain imports, each start of Vite and Vitest would bundle them with the configuration.
-import { fileURLToPath } from 'node:url'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 import { tsImport } from 'tsx/esm/api'
-import { runnerImport } from 'vite'
+import { build } from 'vite'
 import type * as steps from '../../src/features/lessons/model/lesson-steps.ts'
 import type { readingMillis } from '../../src/features/lessons/ui/lesson/reading-time.ts'
 import type { firstFrame } from '../../src/hosts/session-host/first-frame.ts'
@@ -12,8 +15,11 @@ import type * as commands from '../../src/tools/kubectl/commands/index.ts'
 // cache: each import would run the modules again.
 const loaded = new Map<string, Promise<unknown>>()
 
-function load<Module>(path: string): Promise<Module> {
-  const known = loaded.get(path) ?? tsImport(path, import.meta.url)
+function load<Module>(
+  path: string,
+  read = (source: string) => tsImport(source, import.meta.url),
+): Promise<Module> {
+  const known = loaded.get(path) ?? read(path)
   loaded.set(path, known)
   return known as Promise<Module>
 }
@@ -21,14 +27,32 @@ function load<Module>(path: string): Promise<Module> {
 export const scenarioReader = (): Promise<typeof scenarioFile> =>
   load('../../src/session/scenarios/scenario-file.ts')
 
-/** Vite loads this module, because the user's programs import files as text (`?raw`), which Node.js can't do. */
-export const camera = async (): Promise<{ readonly firstFrame: typeof firstFrame }> => {
-  const path = fileURLToPath(new URL('../../src/hosts/session-host/first-frame.ts', import.meta.url))
-  const known = loaded.get(path) ?? runnerImport(path, { configFile: false, logLevel: 'error' })
-  loaded.set(path, known)
-  const { module } = (await known) as { readonly module: { readonly firstFrame: typeof firstFrame } }
-  return module
+/**
+ * Vite bundles this module, because the user's programs import files as text (`?raw`), which Node.js can't do. Its module
+ * runner would need several times as long for the thousand files of the simulation.
+ */
+async function bundled(path: string): Promise<unknown> {
+  const outDir = mkdtempSync(join(tmpdir(), 'vitrine-bundle-'))
+  try {
+    await build({
+      configFile: false,
+      logLevel: 'error',
+      publicDir: false,
+      ssr: { noExternal: true },
+      build: {
+        ssr: fileURLToPath(new URL(path, import.meta.url)),
+        outDir,
+        rolldownOptions: { output: { entryFileNames: 'bundle.mjs', codeSplitting: false } },
+      },
+    })
+    return await import(pathToFileURL(join(outDir, 'bundle.mjs')).href)
+  } finally {
+    rmSync(outDir, { recursive: true })
+  }
 }
+
+export const camera = (): Promise<{ readonly firstFrame: typeof firstFrame }> =>
+  load('../../src/hosts/session-host/first-frame.ts', bundled)
 
 export const lessonSteps = (): Promise<typeof steps> =>
   load('../../src/features/lessons/model/lesson-steps.ts')
