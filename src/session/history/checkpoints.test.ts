@@ -25,11 +25,13 @@ test.each(sampled([3, 100, 1_000, 5_000], 3))(
       expect(kept.length).toBe(Math.min(cut + 1, scale.checkpoints))
       expect(kept[0]).toBe(0)
       const furthest = Math.min(FAR, cut, scale.reach / scale.deliveries)
-      for (let back = 1; back <= furthest; back++) {
+      const replaysTooMuch = (back: number): boolean => {
         const target = delivered - back * scale.deliveries
         const from = kept.findLast((at) => at <= target) ?? Number.NEGATIVE_INFINITY
-        expect(target - from).toBeLessThanOrEqual(back * scale.deliveries)
+        return target - from > back * scale.deliveries
       }
+      const jumps = Array.from({ length: furthest }, (_, index) => index + 1)
+      expect(jumps.filter(replaysTooMuch), `cut ${cut}`).toEqual([])
     }
     expect(gone.length).toBe(1_000 - scale.checkpoints)
   },

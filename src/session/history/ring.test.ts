@@ -1,5 +1,5 @@
 // Dropped events come back unchanged: a session that keeps almost nothing shows the same as one that keeps everything.
-import { expect, test } from 'vitest'
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { Lesson } from '../../features/lessons/model/lesson.ts'
 import { findScenario, loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
 import { lazyCode } from '../../hosts/session-host/lazy-code.ts'
@@ -80,27 +80,6 @@ test.each(sampled(['pod-creation', 'node-down'], 2))(
   120_000,
 )
 
-test('going back makes checkpoints where it ends and ever fewer before, and no more than a few in all', () => {
-  const { branch } = played('node-down', LITTLE)
-  const { segments } = branch.recording
-  const withCheckpoint = (): number => segments.filter(({ checkpoint }) => checkpoint !== null).length
-  const far = segments.findIndex(
-    ({ checkpoint, body }, place) =>
-      body === null && checkpoint === null && segments[place - 1]?.checkpoint === null,
-  )
-  expect(far).toBeGreaterThan(1)
-  expect(branch.recording.event(segments[far]?.before.length ?? 0)).toBeDefined()
-  for (const away of [0, 1, 2, 4, 8]) {
-    // The starting segment always has a checkpoint.
-    if (far - away > 0) expect(segments[far - away]?.checkpoint).not.toBeNull()
-  }
-  for (let place = 1; place < segments.length - 1; place += 2) {
-    branch.recording.event(segments[place]?.before.length ?? 0)
-    expect(segments[place]?.body).not.toBeNull()
-    expect(withCheckpoint()).toBeLessThanOrEqual(LITTLE.checkpoints + 6)
-  }
-})
-
 test('the inspector makes nothing again that takes long, says so, and still tells what it knows', () => {
   const session = played('node-down', { ...LITTLE, again: 0 })
   const { branch } = session
@@ -138,39 +117,58 @@ test('the inspector makes nothing again that takes long, says so, and still tell
   queryRows(session, { level: 'noise', limit: 10, text: 'pods' })
 })
 
-test('a chain that leads far back is searched without making all that is kept again', () => {
-  const session = played('node-down', LITTLE)
-  const { recording } = session.branch
-  const { remake } = recording
-  let remade = 0
-  recording.remake = (segment) => {
-    remade++
-    remake(segment)
-  }
-  const newest = recording.event(recording.length - 1)?.seq ?? 0
-  const dropped = recording.segments.findLast(({ body }) => body === null)
-  queryRows(session, { level: 'noise', limit: 10, chain: newest })
-  remade = 0
-  queryRows(session, { level: 'noise', limit: 10, chain: dropped?.lastSeq ?? 0 })
-  const causes = new Set<unknown>()
-  for (
-    let event = recording.find(dropped?.lastSeq ?? 0);
-    event !== undefined;
-    event = recording.find(event.cause)
-  )
-    causes.add(recording.segmentOf(event.seq))
-  expect(remade).toBeLessThanOrEqual(causes.size)
-})
+// The tests share one history. The first one needs it as it was played, with nothing made again yet.
+describe('a long history of which little is kept', () => {
+  let session: Session
+  beforeAll(() => {
+    session = played('node-down', LITTLE)
+  })
 
-test('what a finished chapter began with is not made again for each command', () => {
-  const session = played('node-down', LITTLE)
-  const { recording } = session.branch
-  const { remake } = recording
-  let remade = 0
-  recording.remake = (segment) => {
-    remade++
-    remake(segment)
-  }
-  for (let times = 0; times < 3; times++) session.kubectl('get nodes', {})
-  expect(remade).toBe(0)
+  test('what a finished chapter began with is not made again for each command', () => {
+    const { recording } = session.branch
+    const remake = vi.spyOn(recording, 'remake')
+    onTestFinished(() => remake.mockRestore())
+    for (let times = 0; times < 3; times++) session.kubectl('get nodes', {})
+    expect(remake.mock.calls.length).toBe(0)
+  })
+
+  test('a chain that leads far back is searched without making all that is kept again', () => {
+    const { recording } = session.branch
+    const remake = vi.spyOn(recording, 'remake')
+    onTestFinished(() => remake.mockRestore())
+    const newest = recording.event(recording.length - 1)?.seq ?? 0
+    const dropped = recording.segments.findLast(({ body }) => body === null)
+    queryRows(session, { level: 'noise', limit: 10, chain: newest })
+    remake.mockClear()
+    queryRows(session, { level: 'noise', limit: 10, chain: dropped?.lastSeq ?? 0 })
+    const causes = new Set<unknown>()
+    for (
+      let event = recording.find(dropped?.lastSeq ?? 0);
+      event !== undefined;
+      event = recording.find(event.cause)
+    )
+      causes.add(recording.segmentOf(event.seq))
+    expect(remake.mock.calls.length).toBeLessThanOrEqual(causes.size)
+  })
+
+  test('going back makes checkpoints where it ends and ever fewer before, and no more than a few in all', () => {
+    const { branch } = session
+    const { segments } = branch.recording
+    const withCheckpoint = (): number => segments.filter(({ checkpoint }) => checkpoint !== null).length
+    const far = segments.findIndex(
+      ({ checkpoint, body }, place) =>
+        body === null && checkpoint === null && segments[place - 1]?.checkpoint === null,
+    )
+    expect(far).toBeGreaterThan(1)
+    expect(branch.recording.event(segments[far]?.before.length ?? 0)).toBeDefined()
+    for (const away of [0, 1, 2, 4, 8]) {
+      // The starting segment always has a checkpoint.
+      if (far - away > 0) expect(segments[far - away]?.checkpoint).not.toBeNull()
+    }
+    for (let place = 1; place < segments.length - 1; place += 2) {
+      branch.recording.event(segments[place]?.before.length ?? 0)
+      expect(segments[place]?.body).not.toBeNull()
+      expect(withCheckpoint()).toBeLessThanOrEqual(LITTLE.checkpoints + 6)
+    }
+  })
 })
