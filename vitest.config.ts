@@ -31,7 +31,8 @@ export default defineConfig(({ mode }) => {
           ...runner,
         },
         { name: 'isolated', include: toRun(ISOLATED), exclude: toRun(NEVER_COMPILED), ...runner },
-        { name: 'sources', include: ['scripts/**/*.test.ts', ...NEVER_COMPILED] },
+        { name: 'scripts', include: ['scripts/**/*.test.ts'], exclude: NEVER_COMPILED, isolate: false },
+        { name: 'sources', include: NEVER_COMPILED },
       ].map((test) => ({ extends: true as const, test })),
     },
   }

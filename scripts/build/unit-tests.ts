@@ -1,10 +1,17 @@
 // The lists of unit tests, for vitest.config.ts and for the build that compiles them.
 
-/** The page keeps its state in modules, and the worker in globals. So each of these files gets a new thread. */
-export const ISOLATED = ['src/{ui,features/*/ui,hosts/page,hosts/worker}/**/*.test.{ts,tsx}']
+/**
+ * The page keeps its state in modules, and the worker in globals. So each test of these folders gets a new thread. The tests of the
+ * other views compute layouts from their arguments.
+ */
+export const ISOLATED = [
+  'src/{ui/{store,i18n,panels,keyboard,diagram},features/*/ui,hosts/page,hosts/worker}/**/*.test.{ts,tsx}',
+]
 
-/** These tests mock or reset modules, or load a plugin's output for every lesson. They always run from their sources. */
+/** These tests mock or reset modules, or load a plugin's output. They always run from their sources, each in a new thread. */
 export const NEVER_COMPILED = [
+  'scripts/extension/extension.test.ts',
+  'scripts/run/chromium.test.ts',
   'src/session/cluster-tests/added-kind.test.ts',
   'src/hosts/session-host/first-frames.test.ts',
   'src/hosts/worker/lesson-code.test.ts',

@@ -31,10 +31,16 @@ export const isCode = (path: string): boolean => /\.(ts|tsx|mjs)$/.test(path)
 export const isTest = (path: string): boolean =>
   /\.test\.tsx?$/.test(path) || path.split('/').includes('testing')
 
-export function parse({ path, text }: SourceFile): Parsed {
+// cache: several checks read one file in a row.
+let latest: { readonly file: SourceFile; readonly parsed: Parsed } | undefined
+
+export function parse(file: SourceFile): Parsed {
+  if (latest?.file === file) return latest.parsed
+  const { path, text } = file
   const parsed = parseSync(path, text, { sourceType: 'module' })
   const [error] = parsed.errors
   if (error) throw new Error(`${path}: ${error.message}`)
+  latest = { file, parsed }
   return parsed
 }
 
