@@ -26,6 +26,18 @@ if (chromium !== undefined) process.env.VITRINE_CHROMIUM = chromium
 const address = `http://127.0.0.1:${process.env.VITRINE_E2E_PORT}`
 const asRoot = process.getuid?.() === 0
 
+const launchWith = (...args: readonly string[]) => ({
+  ...(chromium === undefined || chromium === 'playwright' ? {} : { executablePath: chromium }),
+  args: [
+    '--disable-background-networking',
+    '--disable-component-update',
+    '--disable-sync',
+    '--no-first-run',
+    ...(asRoot ? ['--no-sandbox'] : []),
+    ...args,
+  ],
+})
+
 const page = { browserName: 'chromium', viewport: { width: 1440, height: 900 } } as const
 
 export default defineConfig({
@@ -57,20 +69,24 @@ export default defineConfig({
     serviceWorkers: 'block',
     screenshot: 'only-on-failure',
     locale: 'en-US',
-    launchOptions: {
-      ...(chromium === undefined || chromium === 'playwright' ? {} : { executablePath: chromium }),
-      args: [
-        '--disable-background-networking',
-        '--disable-component-update',
-        '--disable-sync',
-        '--no-first-run',
-        ...(asRoot ? ['--no-sandbox'] : []),
-      ],
-    },
   },
   projects: [
-    { name: 'chromium', use: page },
+    {
+      name: 'chromium',
+      use: {
+        ...page,
+        // A test's page lives for seconds. V8's highest compiler tier costs more processor time than it saves in them.
+        launchOptions: launchWith('--js-flags=--max-opt=2'),
+        // The server would compress the whole page again for each test.
+        extraHTTPHeaders: { 'Accept-Encoding': 'identity' },
+      },
+    },
     // `npm run perf`: it measures, so it runs alone, and on a machine that does nothing else.
-    { name: 'performance', use: page, testMatch: '*.bench.ts', workers: 1 },
+    {
+      name: 'performance',
+      use: { ...page, launchOptions: launchWith() },
+      testMatch: '*.bench.ts',
+      workers: 1,
+    },
   ],
 })

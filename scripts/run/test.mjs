@@ -56,7 +56,10 @@ function read(file) {
 
 async function unit() {
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`]
-  const status = await npm('unit', [...reporters, ...shardArgs], { VITRINE_BUILT_PAGE: page })
+  // The simulation makes much short-lived garbage. The command line gives it a young generation of this size, too.
+  const nodeOptions = `${process.env.NODE_OPTIONS ?? ''} --max-semi-space-size=64`
+  const env = { VITRINE_BUILT_PAGE: page, NODE_OPTIONS: nodeOptions }
+  const status = await npm('unit', [...reporters, ...shardArgs], env)
   return countVitest(read(unitReport), status)
 }
 
