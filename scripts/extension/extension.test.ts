@@ -5,7 +5,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writ
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
 import type { openVitrine } from '../../src/ui/testing/open-vitrine.ts'
 
 const PROJECT = join(import.meta.dirname, '../..')
@@ -33,17 +33,10 @@ function add(
 }
 
 function extend(root: string): void {
-  add(
-    root,
-    'kind',
-    'src/cluster/apiserver/kinds/volume-attributes-class.ts',
-    'src/cluster/apiserver/kinds/index.ts',
-    {
-      "import { podKind } from './pod.ts'":
-        "\nimport { attributesClassKind } from './volume-attributes-class.ts'",
-      'createKindRegistry([': '\n  attributesClassKind,',
-    },
-  )
+  add(root, 'kind', 'src/cluster/apiserver/kinds/volume-tier.ts', 'src/cluster/apiserver/kinds/index.ts', {
+    "import { podKind } from './pod.ts'": "\nimport { volumeTierKind } from './volume-tier.ts'",
+    'createKindRegistry([': '\n  volumeTierKind,',
+  })
   add(root, 'controller', 'src/cluster/controllers/class-note.ts', 'src/cluster/controllers/index.ts', {
     "import { registry } from './shared/controller.ts'":
       "\nimport { classNoteController } from './class-note.ts'",
@@ -107,6 +100,10 @@ beforeAll(async () => {
   bundle = await import(pathToFileURL(join(root, 'dist/entry.mjs')).href)
 })
 
+// The worker reports a panic of a component in the console.
+const errors = vi.spyOn(console, 'error')
+afterEach(() => expect(errors).not.toHaveBeenCalled())
+
 afterAll(() => rmSync(root, { recursive: true, force: true }))
 
 test('the types and the import rules hold for the extended sources', () => {
@@ -116,7 +113,7 @@ test('the types and the import rules hold for the extended sources', () => {
 
 test('the added kind, controller, fault, scenario and panel work', async () => {
   const vitrine = await bundle.openVitrine({ scenario: 'rack', position: { step: 'noted' } })
-  expect(await vitrine.kubectl('get vac')).toMatchObject({
+  expect(await vitrine.kubectl('get vt')).toMatchObject({
     exitCode: 0,
     stdout: expect.stringMatching(/NAME +DRIVERNAME +AGE\ngold +gold.example.com /),
   })
