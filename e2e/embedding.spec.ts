@@ -9,26 +9,6 @@ import { expect, test, watchFaults } from './vitrine-page.ts'
 test('a script runs commands', async ({ page, open }) => {
   const vitrine = await open()
 
-  await test.step('kubectl answers its output, and the page shows what it did', async () => {
-    const { texts } = vitrine
-    const nodes = await page.evaluate(() => window.vitrine!.kubectl('get nodes'))
-    expect(nodes).toMatchObject({ stderr: '', exitCode: 0 })
-    expect(nodes.stdout).toMatch(
-      /^NAME\s+STATUS\s+ROLES\s+AGE\s+VERSION\n(node-\d\s+Ready\s+<none>\s+\S+\s+v1\.35\.\d+\n){3}$/,
-    )
-    expect(Object.keys(nodes).sort()).toEqual(['exitCode', 'stderr', 'stdout'])
-
-    const refused = await page.evaluate(() => window.vitrine!.kubectl('kubectl delete pod nobody'))
-    expect(refused.exitCode).toBe(1)
-    expect(refused.stdout).toBe('')
-    expect(refused.stderr).toBe('Error from server (NotFound): pods "nobody" not found\n')
-
-    const created = await page.evaluate(() => window.vitrine!.kubectl('run hello --image=nginx'))
-    expect(created).toEqual({ stdout: 'pod/hello created\n', stderr: '', exitCode: 0 })
-    // The promise resolves when the page shows the result.
-    expect(await vitrine.thing(texts.architecture.record('Pod', 'hello')).count()).toBe(1)
-  })
-
   await test.step('a line is typed as if by hand: it stands in the terminal, and in the log', async () => {
     const { texts } = vitrine
     const type = (line: string) => page.evaluate((typed) => window.vitrine!.shell(typed), line)
@@ -53,6 +33,26 @@ test('a script runs commands', async ({ page, open }) => {
       window.vitrine!.shell('x'.repeat(9_000)).catch((error: Error) => error.message),
     )
     expect(refusal).toMatch(/8192/)
+  })
+
+  await test.step('kubectl answers its output, and the page shows what it did', async () => {
+    const { texts } = vitrine
+    const nodes = await page.evaluate(() => window.vitrine!.kubectl('get nodes'))
+    expect(nodes).toMatchObject({ stderr: '', exitCode: 0 })
+    expect(nodes.stdout).toMatch(
+      /^NAME\s+STATUS\s+ROLES\s+AGE\s+VERSION\n(node-\d\s+Ready\s+<none>\s+\S+\s+v1\.35\.\d+\n){3}$/,
+    )
+    expect(Object.keys(nodes).sort()).toEqual(['exitCode', 'stderr', 'stdout'])
+
+    const refused = await page.evaluate(() => window.vitrine!.kubectl('kubectl delete pod nobody'))
+    expect(refused.exitCode).toBe(1)
+    expect(refused.stdout).toBe('')
+    expect(refused.stderr).toBe('Error from server (NotFound): pods "nobody" not found\n')
+
+    const created = await page.evaluate(() => window.vitrine!.kubectl('run hello --image=nginx'))
+    expect(created).toEqual({ stdout: 'pod/hello created\n', stderr: '', exitCode: 0 })
+    // The promise resolves when the page shows the result.
+    expect(await vitrine.thing(texts.architecture.record('Pod', 'hello')).count()).toBe(1)
   })
 })
 

@@ -112,6 +112,8 @@ test('faults around a running Pod', async ({ open }) => {
     await vitrine.choose(`Pod ${pod!.name}`, vitrine.texts.menu.breakOtherwise, '探针失败')
     await expect(vitrine.notices).toContainText(`default/${pod!.name} 的容器都没有设置 probe`)
     await vitrine.button(vitrine.texts.app.dismiss).click()
+    // The menu has selected the Pod.
+    await vitrine.page.keyboard.press('Escape')
   })
 
   await test.step('after a power cut the page shows the record and reality apart, in both languages', async () => {

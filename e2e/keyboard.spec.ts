@@ -235,6 +235,7 @@ test('the keys of the lab', async ({ page, open, context }) => {
   })
 
   await test.step('a command runs as it was typed, however fast, and Space goes on once the line is empty', async () => {
+    await page.evaluate(() => window.vitrine!.pause())
     const { texts } = vitrine
     const output = page.getByRole('log', { name: texts.kubectl.output })
     const before = await vitrine.state()
