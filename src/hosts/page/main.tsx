@@ -8,11 +8,11 @@ import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
 import { connectWorker } from '../../ui/store/host-connection.ts'
 import { boot } from './boot.ts'
+import { startWorker } from './start-worker.ts'
 
 const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has no #root.')
-const startHost = () =>
-  connectWorker(new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module' }))
+const startHost = () => connectWorker(startWorker())
 // Without a top-level await: a chunk that is loaded for the start may import this one.
 boot(startHost).then((Page) =>
   createRoot(root).render(

@@ -3,6 +3,7 @@ import type { CallAnswer, CallArguments, CallName, FromHost } from '../../sessio
 import { startWorker } from './testing/start-worker.ts'
 
 const posted: FromHost[] = []
+vi.stubGlobal('name', JSON.stringify({ id: 0, name: 'kinds', arguments: [] }))
 const worker = await startWorker()
 worker.addEventListener('message', (event) => posted.push((event as MessageEvent<FromHost>).data))
 
@@ -31,6 +32,11 @@ async function call<Name extends CallName>(
     { timeout: 20_000, interval: 5 },
   )
 }
+
+test("the call in the worker's name is answered first", async () => {
+  await call('catalogue')
+  expect(posted.map((message) => message.type === 'answer' && message.id)).toEqual([0, 1])
+})
 
 test('what is done is seen before it is answered, and a question brings no picture', async () => {
   expect((await call('open', { scenario: 'pod-creation' })).frames).toBe(1)

@@ -10,6 +10,8 @@ import { ServedCluster } from './served-cluster.ts'
 const TICK_MILLIS = 16
 /** The longest tick. Background tabs have few timers, and their lost time is not made up. */
 const MAX_TICK_MILLIS = 100
+/** The page has the processor for this long to draw the first frame, and the answers to the calls that waited for it. */
+const DRAWING_MILLIS = 200
 
 const post = (message: FromHost): void => postMessage(message)
 const host = new SessionHost({
@@ -77,7 +79,7 @@ async function answer({ id, name, arguments: args }: CallMessage): Promise<void>
     showWhatCameOf(name)
     post({ type: 'answer', id, answer: result })
     // Load the other parts after the first frame. If this fails, the first call that needs them retries and reports the error.
-    if (name === 'open') host.prepare('checks', []).catch(() => {})
+    if (name === 'open') setTimeout(() => host.prepare('checks', []).catch(() => {}), DRAWING_MILLIS)
   } catch (error) {
     const failure = errorOf(error)
     if (failure.code === 'Failure') postFrame()
@@ -88,10 +90,10 @@ async function answer({ id, name, arguments: args }: CallMessage): Promise<void>
   keepRehearsing()
 }
 
-// Calls are answered in order.
-let earlier: Promise<void> = Promise.resolve()
+// Calls are answered in order. The first waits until this module has ended, because only then the browser sends the others.
+let earlier = new Promise<void>((resolve) => setTimeout(resolve))
 
-addEventListener('message', ({ data: call }: MessageEvent<unknown>) => {
+function receive(call: unknown): void {
   // Ignore anything that is no call, because there is nobody to answer.
   if (!isCall(call)) return
   earlier = earlier
@@ -100,7 +102,11 @@ addEventListener('message', ({ data: call }: MessageEvent<unknown>) => {
       () => answer(call),
       (error: unknown) => post({ type: 'error', id: call.id, error: errorOf(error) }),
     )
-})
+}
+
+// The page may have sent its first call as this worker's name: see `page/start-worker.ts`.
+receive(JSON.parse(Reflect.get(globalThis, 'name') || 'null'))
+addEventListener('message', ({ data }: MessageEvent<unknown>) => receive(data))
 
 /** Checks only the shape. The host checks the name and the arguments. */
 function isCall(value: unknown): value is CallMessage {

@@ -1,0 +1,22 @@
+// Starts the worker that runs the simulation. A browser holds back all messages to a new worker until the page's thread is free,
+// and at the start that thread is busy with the first picture. So the first call travels as the worker's name.
+
+import type { MessageEnd } from '../../ui/store/host-connection.ts'
+
+/** The worker starts as soon as the running code has ended. If that code posts messages, the first must survive JSON. */
+export function startWorker(): MessageEnd {
+  let worker: Worker | undefined
+  const early: unknown[] = []
+  const listeners: Parameters<MessageEnd['addEventListener']>[] = []
+  queueMicrotask(() => {
+    const name = JSON.stringify(early.shift() ?? null)
+    worker = new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module', name })
+    for (const [type, listener] of listeners) worker.addEventListener(type, listener)
+    for (const message of early) worker.postMessage(message)
+  })
+  return {
+    postMessage: (message) => (worker === undefined ? early.push(message) : worker.postMessage(message)),
+    addEventListener: (...listener) =>
+      worker === undefined ? listeners.push(listener) : worker.addEventListener(...listener),
+  }
+}
