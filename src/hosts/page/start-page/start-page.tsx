@@ -1,7 +1,7 @@
 // The start page: the search, a live cluster, and below it the lessons, the exercises and the lab.
 
 import './start-page.css'
-import { lazy, Suspense } from 'react'
+import { lazy, Suspense, useDeferredValue } from 'react'
 import { ForTeachers } from '../../../features/lessons/ui/course/for-teachers.tsx'
 import { LessonList } from '../../../features/lessons/ui/course/lesson-list.tsx'
 import { lessons } from '../../../features/lessons/ui/course/lessons.ts'
@@ -37,17 +37,15 @@ export function StartPage() {
   const { app } = useTexts()
   const invitation = invitationOf(lessons, useProgress())
   const language = useLanguage()
-  // The parts below the first screen leave the processor to the simulation until it has sent a frame of its own.
-  const hasStarted = useView(({ frames, lost }) => frames > 1 || lost !== null)
+  // The parts that load later leave the processor to the simulation until its own first frames are drawn.
+  const hasStarted = useDeferredValue(useView(({ frames, lost }) => frames > 1 || lost !== null))
   useDocumentAttributes()
   return (
     <ListPage className="start-page">
       <ListPageHeader>
         <b>{app.name}</b>
         <div className="course-search" data-search="floating">
-          <Suspense fallback={null}>
-            <SearchBox />
-          </Suspense>
+          <Suspense fallback={null}>{hasStarted ? <SearchBox /> : null}</Suspense>
         </div>
         <LanguageSwitch />
         <ThemeSwitch />
