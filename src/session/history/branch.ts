@@ -43,6 +43,9 @@ const RELEVANT_EVENTS: ReadonlySet<string> = new Set([
   'reconcile',
 ])
 
+/** Slow motion has this many times as many checkpoints. It simulates so little that they cost nothing noticeable. */
+const SLOW_MOTION_DENSITY = 10
+
 /** The world of a branch: its options, its limits, and functions to build it. */
 export interface BranchWorld {
   readonly options: KernelOptions
@@ -99,6 +102,8 @@ export class Branch {
   without: SessionCommand | null = null
   /** Checks the invariants up to the cursor. Null until the checks are loaded. */
   checker: BranchChecker | null = null
+  /** True while the branch is simulated for slow motion. The user then acts just before the head, and waits for the replay. */
+  isInSlowMotion = false
   readonly kernel: Kernel
   readonly world: BranchWorld
   private readonly segmentCache: SegmentCache
@@ -216,7 +221,8 @@ export class Branch {
   step(): boolean {
     const handled = this.kernel.step() !== undefined
     if (this.recording.length - this.projected >= PROJECTION_BATCH) this.project()
-    if (this.kernel.delivered - this.recording.cutAt >= this.world.scale.deliveries) this.keepCheckpoint()
+    const distance = this.world.scale.deliveries / (this.isInSlowMotion ? SLOW_MOTION_DENSITY : 1)
+    if (this.kernel.delivered - this.recording.cutAt >= distance) this.keepCheckpoint()
     return handled
   }
 

@@ -55,6 +55,21 @@ test('played in teaching time the story goes on until its end', () => {
   expect(reference.at(-1)?.reason).toBe('end')
 })
 
+test('in slow motion, an action replays only a few deliveries', () => {
+  const session = open('lab')
+  const player = new Player(session)
+  session.kubectl('create deployment web --image=nginx:1.29 --replicas=5', {})
+  player.play(1, 'teaching')
+  for (let round = 0; round < 3; round++) {
+    for (let tick = 0; tick < 100; tick++) player.tick(100)
+    const before = session.branch
+    session.kubectl('get pods', {})
+    const { kernel, recording, world } = session.branch
+    expect(session.branch).not.toBe(before)
+    expect(kernel.delivered - recording.cutAt).toBeLessThan(world.scale.deliveries / 5)
+  }
+})
+
 test('a clock that is held stands, and goes on when it is let go or somebody plays', () => {
   const session = open('lab')
   const player = new Player(session)

@@ -295,6 +295,7 @@ export class Player {
       return branch.teaching.screenAt(branch.head) - here >= lead
     }
     let checked = branch.recording.length
+    branch.isInSlowMotion = this.isFree && this.mode === 'teaching'
     while (branch.head < limit && !known()) {
       session.simulate(limit, () => {
         // The check examines all messages in flight, so it runs once per 16 events.
@@ -303,6 +304,7 @@ export class Player {
         return known()
       })
     }
+    branch.isInSlowMotion = false
     branch.teach()
   }
 
