@@ -107,6 +107,7 @@ export class Screen {
   /** @param checksAt undefined until the checks are loaded */
   frame(checksAt?: typeof Checks): Frame {
     const { session, player } = this
+    const isOtherBranch = this.branch !== session.branch
     this.turnRows()
     this.frames++
     const reset = this.shown === null
@@ -117,6 +118,8 @@ export class Screen {
       stepMillis: this.lesson.millis,
       ...(this.lesson.moving ? { playing: true } : {}),
     }
+    // A new branch is checked from its beginning. The answer to a command doesn't wait for that if another frame follows.
+    const checksLater = isOtherBranch && !reset && clock.playing && !clock.held
     const patch = this.patch(stage)
     this.shown = stage
     return {
@@ -134,7 +137,7 @@ export class Screen {
       ...this.ifOthers('current', this.current()),
       ...this.ifChanged('failure', () => this.failure),
       ...this.ifChanged('recording', () => recordingView(session.branch) ?? null),
-      ...this.ifChanged('checks', () => checksAt?.(session.branch, length) ?? null),
+      ...(checksLater ? {} : this.ifChanged('checks', () => checksAt?.(session.branch, length) ?? null)),
       ...this.changedViews(length, clock.playing),
     }
   }
