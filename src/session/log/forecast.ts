@@ -15,8 +15,8 @@ import type { FactEntry } from './texts/index.ts'
 const AHEAD_MICROS = 620_000_000
 /** The clock runs between two calls. A copy that is further behind starts again from the recording. */
 const CATCH_UP_MICROS = 5_000_000
-/** This many deliveries take about 20 ms, so the worker can answer other calls in between. */
-const PIECE_DELIVERIES = 1_000
+/** This many deliveries take 10 ms at rest and 30 ms with a request stream. A command may have to wait that long. */
+const PIECE_DELIVERIES = 500
 const STEP_MICROS = 10_000
 
 export class Forecast {

@@ -12,7 +12,7 @@ import { scopeOf, useView } from '../store/view.ts'
 const PAUSE_MILLIS = 200
 const FLEET_PAUSE_MILLIS = 800
 /** The host simulates a part of the future with each call, so the first calls after an action follow each other closely. */
-const CATCH_UP_FACTOR = 5
+const CATCH_UP_FACTOR = 10
 
 const usePauseMillis = (): number =>
   useView(({ fleet }) => (fleet === null ? PAUSE_MILLIS : FLEET_PAUSE_MILLIS))
