@@ -1,5 +1,6 @@
 // Keeps as many Pods as each ReplicaSet asks for. Models pkg/controller/replicaset/replica_set.go,
 // and pkg/controller/replication, which wraps it; leaves out the informer consistency checks that are still alpha.
+import type { Pod } from '../../api/objects.ts'
 import type { ResourceRef } from '../../api/resources.ts'
 import { PODS, REPLICA_SETS } from '../../api/resources.ts'
 import { REPLICATION_CONTROLLERS } from '../../apiserver/kinds/replication-controller.ts'
@@ -8,6 +9,7 @@ import type { Controller } from '../shared/controller.ts'
 import { podInformer } from '../shared/informers.ts'
 import { changesOfPods, podChanged, workloadChanged, workloadInformer } from '../workload/owners.ts'
 import { syncReplicaSet } from './sync-replica-set.ts'
+import { tallyPod } from './tally.ts'
 
 const controllerOf = (
   ref: ResourceRef<Replicated>,
@@ -18,6 +20,8 @@ const controllerOf = (
   informers: [workloadInformer(ref), podInformer],
   changed(change, tools) {
     if (change.ref !== PODS) return workloadChanged(change, tools)
+    if (change.previous !== undefined) tallyPod(tools.memory, ref.kind, change.previous as Pod, -1)
+    if (change.type !== 'delete') tallyPod(tools.memory, ref.kind, change.object as Pod, 1)
     for (const one of changesOfPods(change)) podChanged(ref, one, tools)
   },
   sync: (key) => syncReplicaSet(ref, key),

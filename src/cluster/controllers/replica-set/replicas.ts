@@ -14,21 +14,23 @@ import { podsToDelete } from '../workload/deletion-order.ts'
 import type { PodFailure } from '../workload/pods.ts'
 import { BURST, createPods, deletePods, podFromTemplate } from '../workload/pods.ts'
 
+/** @param active the replicas themselves. They are needed only if there are too many. */
 export function* manageReplicas(
   ref: ResourceRef<Replicated>,
   replicaSet: Replicated,
+  have: number,
   active: readonly Pod[],
 ): Task<PodFailure | null> {
   const wanted = replicaSet.spec.replicas ?? 1
-  const missing = wanted - active.length
+  const missing = wanted - have
   if (missing === 0) return null
   const count = Math.min(Math.abs(missing), BURST)
   if (missing > 0) {
-    yield* explain({ did: 'create-pods', have: active.length, want: wanted, more: count })
+    yield* explain({ did: 'create-pods', have, want: wanted, more: count })
     const pod = podFromTemplate(replicaSet, replicaSet.spec.template)
     return yield* createPods(replicaSet, new Array(count).fill(pod))
   }
-  yield* explain({ did: 'delete-pods', have: active.length, want: wanted, fewer: count })
+  yield* explain({ did: 'delete-pods', have, want: wanted, fewer: count })
   const related = count < active.length ? yield* relatedPods(ref, replicaSet) : active
   return yield* deletePods(replicaSet, podsToDelete(active, related, count, yield* wallClock()))
 }

@@ -8,8 +8,10 @@ import { findCondition, removeCondition, setCondition } from '../../api/conditio
 import type { Pod, ReplicaSetCondition, ReplicaSetStatus } from '../../api/objects.ts'
 import { selectorFromMap, selectorMatches } from '../../api/selectors/label-selector.ts'
 import type { Replicated } from '../../apiserver/kinds/shared/replicated.ts'
-import { isReady, untilAvailable } from '../shared/pod-state.ts'
+import { untilAvailable } from '../shared/pod-state.ts'
 import type { PodFailure } from '../workload/pods.ts'
+import type { Tally } from './tally.ts'
+import { countPods, isReplica } from './tally.ts'
 
 export interface Counted {
   readonly status: ReplicaSetStatus
@@ -17,37 +19,27 @@ export interface Counted {
   readonly nextAvailable: number | null
 }
 
+/** @param active the replicas themselves. They are needed only if the ReplicaSet has `minReadySeconds`. */
 export function countStatus(
   replicaSet: Replicated,
+  tally: Tally,
   active: readonly Pod[],
-  terminating: number,
   failure: PodFailure | null,
   now: number,
 ): Counted {
-  const own = replicaSet.spec.template.metadata?.labels ?? {}
-  const templateLabels = selectorFromMap(own)
-  const minReadySeconds = replicaSet.spec.minReadySeconds ?? 0
-  let fullyLabeledReplicas = 0
-  let readyReplicas = 0
-  let availableReplicas = 0
-  let nextAvailable: number | null = null
-  for (const pod of active) {
-    const { labels } = pod.metadata
-    // Most Pods share the very labels of their template.
-    if (labels === own || selectorMatches(templateLabels, labels)) fullyLabeledReplicas++
-    if (!isReady(pod)) continue
-    readyReplicas++
-    const wait = minReadySeconds === 0 ? 0 : (untilAvailable(pod, minReadySeconds, now) ?? 0)
-    if (wait === 0) availableReplicas++
-    else nextAvailable = nextAvailable === null ? wait : Math.min(nextAvailable, wait)
-  }
+  const { template, minReadySeconds = 0 } = replicaSet.spec
+  const templateLabels = selectorFromMap(template.metadata?.labels ?? {})
+  const replicas = tally.filter(isReplica)
+  const readyReplicas = countPods(tally.filter(({ state }) => state === 'ready'))
+  const waits = active.map((pod) => untilAvailable(pod, minReadySeconds, now) ?? 0).filter((wait) => wait > 0)
   const counts = {
-    replicas: active.length,
-    fullyLabeledReplicas,
+    replicas: countPods(replicas),
+    fullyLabeledReplicas: countPods(replicas.filter(({ labels }) => selectorMatches(templateLabels, labels))),
     readyReplicas,
-    availableReplicas,
-    terminatingReplicas: terminating,
+    availableReplicas: readyReplicas - waits.length,
+    terminatingReplicas: countPods(tally) - countPods(replicas),
   }
+  const nextAvailable = waits.length === 0 ? null : waits.reduce((first, wait) => Math.min(first, wait))
   return { status: statusOf(replicaSet, counts, failure, now), nextAvailable }
 }
 

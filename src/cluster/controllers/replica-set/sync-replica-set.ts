@@ -1,22 +1,23 @@
 // One pass over a ReplicaSet: it creates or deletes Pods, and updates the counts in the status. Models syncReplicaSet.
 
 import type { Task } from '../../../kernel/task.ts'
-import type { Pod } from '../../api/objects.ts'
-import { asObjectKey, splitKey } from '../../api/objects.ts'
+import type { Labels, Pod } from '../../api/objects.ts'
 import type { ResourceRef } from '../../api/resources.ts'
 import { PODS } from '../../api/resources.ts'
 import { podSelectorOf, selectorMatches } from '../../api/selectors/label-selector.ts'
 import type { Replicated } from '../../apiserver/kinds/shared/replicated.ts'
 import type { SyncResult } from '../shared/controller.ts'
-import { cache, expectations, explain, wallClock } from '../shared/effects.ts'
+import { cache, expectations, explain, memory, wallClock } from '../shared/effects.ts'
 import { BY_CONTROLLER, ORPHANS } from '../shared/informers.ts'
-import { isActive, isTerminating } from '../shared/pod-state.ts'
+import { isActive } from '../shared/pod-state.ts'
 import { claimObjects } from '../workload/claim.ts'
 import type { PodFailure } from '../workload/pods.ts'
 import { writeStatus } from '../workload/status.ts'
 import { manageReplicas } from './replicas.ts'
 import type { Counted } from './status.ts'
 import { countStatus, sameStatus } from './status.ts'
+import type { Tally } from './tally.ts'
+import { countPods, isReplica, replicaGroup } from './tally.ts'
 
 export function* syncReplicaSet(ref: ResourceRef<Replicated>, key: string): Task<SyncResult> {
   const replicaSet = yield* cache.get(ref, key)
@@ -27,22 +28,48 @@ export function* syncReplicaSet(ref: ResourceRef<Replicated>, key: string): Task
   // This must come before the Pods are read: a change that the informer learns in between must not count twice.
   const satisfied = yield* expectations.satisfied(key)
   const mayManage = satisfied && replicaSet.metadata.deletionTimestamp === undefined
-  const orphans = (yield* cache.byIndex(PODS, ORPHANS, splitKey(asObjectKey(key)).namespace)).filter(isActive)
-  const owned = yield* cache.byIndex(PODS, BY_CONTROLLER, replicaSet.metadata.uid)
-  const selector = podSelectorOf(replicaSet)
-  const claimant = { ref, object: replicaSet, selector }
-  // Finished and terminating Pods are neither claimed nor released.
-  const candidates: Pod[] = []
-  let terminating = 0
-  for (const pod of owned) {
-    if (isActive(pod)) candidates.push(pod)
-    else if (isTerminating(pod) && selectorMatches(selector, pod.metadata.labels)) terminating++
-  }
-  const { claimed: active, error } = yield* claimObjects(claimant, PODS, candidates.concat(orphans))
+  const { tally, active, error } = yield* claimReplicas(ref, replicaSet, mayManage)
   if (error !== null) return { error }
-  const failure = mayManage ? yield* manageReplicas(ref, replicaSet, active) : null
-  const counted = countStatus(replicaSet, active, terminating, failure, yield* wallClock())
+  const have = countPods(tally.filter(isReplica))
+  const failure = mayManage ? yield* manageReplicas(ref, replicaSet, have, active) : null
+  const counted = countStatus(replicaSet, tally, active, failure, yield* wallClock())
   return yield* updateStatus(ref, replicaSet, counted, failure)
+}
+
+interface Replicas {
+  /** The Pods that the selector matches, after adoption and release. */
+  readonly tally: Tally
+  /** The replicas themselves. Empty if their numbers are enough for this sync. */
+  readonly active: readonly Pod[]
+  readonly error: string | null
+}
+
+/** Lists the Pods only if some have to be adopted, released or deleted, or if the time since each became ready matters. */
+function* claimReplicas(
+  ref: ResourceRef<Replicated>,
+  replicaSet: Replicated,
+  mayManage: boolean,
+): Task<Replicas> {
+  const { uid, namespace = '' } = replicaSet.metadata
+  const { replicas: wanted = 1, minReadySeconds = 0 } = replicaSet.spec
+  const selector = podSelectorOf(replicaSet)
+  const isSelected = ({ labels }: { readonly labels?: Labels | undefined }) =>
+    selectorMatches(selector, labels)
+  // Finished and terminating Pods are neither claimed nor released.
+  const orphans = (yield* cache.byIndex(PODS, ORPHANS, namespace)).filter(isActive)
+  const tally = (yield* memory.get<Tally>(uid)) ?? []
+  const replicas = tally.filter(isReplica)
+  const needsPods =
+    orphans.some(({ metadata }) => isSelected(metadata)) ||
+    !replicas.every(isSelected) ||
+    (mayManage && countPods(replicas) > wanted) ||
+    minReadySeconds > 0
+  if (!needsPods) return { tally: tally.filter(isSelected), active: [], error: null }
+  const owned = (yield* cache.byIndex(PODS, BY_CONTROLLER, uid)).filter(isActive)
+  const claimant = { ref, object: replicaSet, selector }
+  const { claimed, error } = yield* claimObjects(claimant, PODS, [...owned, ...orphans])
+  const terminating = tally.filter((group) => !isReplica(group) && isSelected(group))
+  return { tally: [...claimed.map(replicaGroup), ...terminating], active: claimed, error }
 }
 
 function* updateStatus(

@@ -26,8 +26,13 @@ export const controllerBugs: readonly PlantedBug[] = [
     changes: [
       {
         file: `${controllers}/replica-set/sync-replica-set.ts`,
-        find: 'if (isActive(pod)) candidates.push(pod)',
-        replace: 'if (isActive(pod) || isTerminating(pod)) candidates.push(pod)',
+        find: 'BY_CONTROLLER, uid)).filter(isActive)',
+        replace: 'BY_CONTROLLER, uid)).filter((pod) => isActive(pod) || pod.metadata.deletionTimestamp)',
+      },
+      {
+        file: `${controllers}/replica-set/tally.ts`,
+        find: "isActive(pod) ? replicaGroup(pod).state : 'terminating'",
+        replace: 'replicaGroup(pod).state',
       },
     ],
     checks: ['replica-counts'],

@@ -1,0 +1,64 @@
+import * as fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { cowMap } from '../../../kernel/collections/cow-map.ts'
+import type { Pod } from '../../api/objects.ts'
+import { asUid } from '../../api/objects.ts'
+import { controllerOf } from '../../api/owner-references.ts'
+import { isActive, isReady, isTerminating } from '../shared/pod-state.ts'
+import { makePod } from '../testing/builders.ts'
+import type { Tally } from './tally.ts'
+import { tallyPod } from './tally.ts'
+
+const pods: fc.Arbitrary<Pod> = fc
+  .record({
+    owner: fc.constantFrom('a', 'b'),
+    kind: fc.constantFrom('ReplicaSet', 'ReplicaSet', 'Job'),
+    app: fc.constantFrom('web', 'other'),
+    phase: fc.constantFrom('Pending', 'Running', 'Failed'),
+    ready: fc.constantFrom('True', 'False'),
+    isDeleted: fc.boolean(),
+  })
+  .map(({ owner, kind, app, phase, ready, isDeleted }) =>
+    makePod('pod')
+      .status({ phase, conditions: [{ type: 'Ready', status: ready }] })
+      .meta({
+        labels: { app },
+        ownerReferences: [{ apiVersion: 'apps/v1', kind, name: owner, uid: asUid(owner), controller: true }],
+        ...(isDeleted ? { deletionTimestamp: '2026-01-01T00:00:00Z' } : {}),
+      })
+      .build(),
+  )
+
+/** A line for a Pod that a tally has to count. */
+function linesOf(pod: Pod): string[] {
+  const { kind, uid } = controllerOf(pod)!
+  if (kind !== 'ReplicaSet' || !(isActive(pod) || isTerminating(pod))) return []
+  const state = isTerminating(pod) ? 'terminating' : isReady(pod) ? 'ready' : 'not-ready'
+  return [`${uid} ${pod.metadata.labels?.app} ${state}`]
+}
+
+test('tallies that follow every change equal a count of the Pods', () => {
+  const changes = fc.array(fc.tuple(fc.nat(5), fc.option(pods)), { maxLength: 60, size: 'max' })
+  fc.assert(
+    fc.property(changes, (history) => {
+      const memory = cowMap<unknown>()
+      const cached = new Map<number, Pod | null>()
+      for (const [key, pod] of history) {
+        const previous = cached.get(key) ?? null
+        if (previous !== null) tallyPod(memory, 'ReplicaSet', previous, -1)
+        if (pod !== null) tallyPod(memory, 'ReplicaSet', pod, 1)
+        cached.set(key, pod)
+      }
+      const tallied = memory
+        .toArray()
+        .flatMap(([uid, tally]) =>
+          (tally as Tally).flatMap(({ labels, state, count }) =>
+            new Array<string>(count).fill(`${uid} ${labels?.app} ${state}`),
+          ),
+        )
+      const counted = [...cached.values()].flatMap((pod) => (pod === null ? [] : linesOf(pod)))
+      expect(tallied.sort()).toEqual(counted.sort())
+      expect(memory.valuesArray()).not.toContainEqual([])
+    }),
+  )
+})
