@@ -140,6 +140,13 @@ function partOf(node: Node, info: NodeInfo): NodePart {
 // cache: nodes that are alike share these. A cycle over hundreds of nodes then finds them in the processor's cache.
 const sharedResources = memoize(64, (text: string) => Object.freeze(parseResources(JSON.parse(text))))
 const sharedImageSizes = memoize(64, (text: string) => imageSizes(JSON.parse(text)))
+const sharedAmounts = memoize(1024, (text: string): Resources => {
+  const [milliCpu = 0, memory = 0, ephemeralStorage = 0] = text.split(' ').map(Number)
+  return Object.freeze({ milliCpu, memory, ephemeralStorage, scalar: null })
+})
+
+const sharedSum = (sum: Resources): Resources =>
+  sum.scalar === null ? sharedAmounts(`${sum.milliCpu} ${sum.memory} ${sum.ephemeralStorage}`) : sum
 
 function imageSizes(images: readonly ContainerImage[]): NodeInfo['images'] {
   const sizes: Record<string, number> = {}
@@ -152,8 +159,8 @@ export function withPod(info: NodeInfo, pod: Claims, sign: 1 | -1): NodeInfo {
   const { groups, labelMarks } = pod.looks === null ? info : countLooks(info, pod.looks, sign)
   return nodeInfo(info.name, info, {
     pods: info.pods + sign,
-    requested: combine(info.requested, pod.requested, sign),
-    nonZeroRequested: combine(info.nonZeroRequested, pod.nonZero, sign),
+    requested: sharedSum(combine(info.requested, pod.requested, sign)),
+    nonZeroRequested: sharedSum(combine(info.nonZeroRequested, pod.nonZero, sign)),
     usedPorts: pod.hostPorts.length === 0 ? info.usedPorts : changePorts(info.usedPorts, pod.hostPorts, sign),
     priorities: pod.priority === 0 ? info.priorities : countPriority(info.priorities, pod.priority, sign),
     groups,
