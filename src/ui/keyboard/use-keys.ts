@@ -24,7 +24,7 @@ const takesLetters = (target: Element): boolean =>
 function focusOf(target: Element): Place['focus'] {
   // In a menu, letters select an entry.
   if (target.closest('[role="menu"]') !== null) return isPointed ? 'over' : 'closed'
-  if (useMode.getState().dialog !== null || target.closest('dialog, [role="dialog"]') !== null)
+  if (useMode.getState().dialog !== null || target.closest('[role="dialog"]') !== null)
     return takesLetters(target) ? 'closed' : 'over'
   if (target === terminalField() && target instanceof HTMLInputElement) return 'terminal'
   if (takesLetters(target)) return 'field'
