@@ -20,6 +20,7 @@ import type {
   RowQuery,
 } from '../../session/protocol/views.ts'
 import { defaultScenario, parseMicros } from '../../ui/page-frame/page-address.ts'
+import { KubectlPanel } from '../../ui/panels/index.ts'
 import { call } from '../../ui/store/host.ts'
 import { CallRefused } from '../../ui/store/host-connection.ts'
 import { goOnAndWait } from '../../ui/store/lesson.ts'
@@ -110,7 +111,11 @@ function asPosition(position: GivenPosition): Position {
 
 async function typeLine(line: string): Promise<OutputView> {
   checkOpen()
-  const { readyLine, runLine } = await import('../../ui/panels/kubectl/terminal.ts')
+  // While frames arrive, React puts off a part that had to wait for its code. So the terminal is loaded before the line runs.
+  const [{ readyLine, runLine }] = await Promise.all([
+    import('../../ui/panels/kubectl/terminal.ts'),
+    KubectlPanel.load(),
+  ])
   const view = useView.getState()
   const before = lastCommand()?.seq ?? 0
   const output = await runLine(line, readyLine(view))
