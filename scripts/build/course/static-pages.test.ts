@@ -59,7 +59,7 @@ test('every link of every page stays below the site, and leads to a file or a st
       return !files.has(target) && !existsSync(`${root}public/${target}`)
     }),
   )
-  expect([...new Set(broken)]).toEqual([])
+  expect([...new Set(broken)], 'For a lesson’s missing picture, run `npm run pictures -- NAME`.').toEqual([])
 })
 
 test('with the site’s address there is a sitemap of all pages, and previews have whole addresses', () => {
