@@ -123,6 +123,8 @@ test('faults around a running Pod', async ({ open }) => {
     const card = vitrine.thing(`Pod ${pod?.name}`)
     await expect(card).toHaveAccessibleName(new RegExp(texts.stage.pod.running))
     await vitrine.choose(pod?.node ?? '', words['host-down'].action[vitrine.language])
+    // A fault starts the clock, and the record would catch up.
+    await vitrine.page.evaluate(() => window.vitrine!.pause())
 
     const isApart = async (inLanguage: VitrinePage): Promise<void> => {
       const { column, texts } = inLanguage

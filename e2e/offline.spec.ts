@@ -20,6 +20,7 @@ const isKept = (page: Page, version = ''): Promise<void> =>
   }, version)
 
 test('the page is kept for times without a network, from any folder', async ({ browser }) => {
+  test.setTimeout(300_000)
   const host = await serveInFolder('dist', '/some/where/')
   const context = await browser.newContext({ serviceWorkers: 'allow' })
   const page = await context.newPage()

@@ -110,6 +110,9 @@ test('each step can be gone to in the progress, and is then the one that is repo
     await expect(column.getByRole('heading', { name: title, exact: true })).toBeVisible()
     expect((await vitrine.state()).lesson).toMatchObject({ beat: step, waiting: true })
   }
+  // No question follows this step.
+  await marks.nth(3).click()
+  await expect(marks.nth(3)).toHaveAttribute('aria-current', 'step')
   await expectSpaceContinues(vitrine)
 })
 
