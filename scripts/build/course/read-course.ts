@@ -75,18 +75,20 @@ function readExercise(path: string): ExerciseSource {
     en: fileText(name),
     'zh-CN': fileText(name.replace(/\.md$/, '.zh-CN.md')),
   })
-  const { details: { intro, steps = [], finish } = {}, night } = index
+  const { details: { intro, steps = [], finish } = {}, night: incident } = index
   const pages = [intro, ...steps].flatMap((page) => page?.text ?? [])
   return {
     path,
     title: fieldText(index, 'title'),
     description: fieldText(index, 'description'),
-    closing: night === undefined ? pageText(finish?.text) : fieldText(night, 'because'),
+    closing: incident === undefined ? pageText(finish?.text) : fieldText(incident, 'because'),
     texts: {
       ...Object.fromEntries(pages.map((name) => [name, pageText(name)])),
-      ...(night === undefined ? {} : { was: fieldText(night, 'was'), clue: fieldText(night, 'clue') }),
+      ...(incident === undefined
+        ? {}
+        : { was: fieldText(incident, 'was'), clue: fieldText(incident, 'clue') }),
     },
-    isIncident: night !== undefined,
+    isIncident: incident !== undefined,
     topics: index.topics ?? [],
   }
 }

@@ -1,10 +1,10 @@
 // The menu with the clock's settings, beside the time axis.
 
 import './clock-menu.css'
-import { Checkbox, Select, Field } from '../design/controls/field.tsx'
-import { Popover } from '../design/controls/popover.tsx'
-import { Button } from '../design/controls/button.tsx'
 import type { StepSize } from '../../session/protocol/calls.ts'
+import { Button } from '../design/controls/button.tsx'
+import { Checkbox, Field, Select } from '../design/controls/field.tsx'
+import { Popover } from '../design/controls/popover.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
 import { setClockMode, setSpeed, speeds } from '../keyboard/actions.ts'
 import { useMode } from '../store/mode.ts'
