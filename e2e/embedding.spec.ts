@@ -6,54 +6,25 @@ import { expect, test, watchFaults } from './vitrine-page.ts'
 
 // `src/hosts/page/automation.test.ts` tests the rest of window.vitrine in Node.js, without a browser.
 
-test('a script runs commands', async ({ page, open }) => {
+test('kubectl answers its output, and the page shows what it did', async ({ open }) => {
   const vitrine = await open()
+  const { page, texts } = vitrine
+  const nodes = await page.evaluate(() => window.vitrine!.kubectl('get nodes'))
+  expect(nodes).toMatchObject({ stderr: '', exitCode: 0 })
+  expect(nodes.stdout).toMatch(
+    /^NAME\s+STATUS\s+ROLES\s+AGE\s+VERSION\n(node-\d\s+Ready\s+<none>\s+\S+\s+v1\.35\.\d+\n){3}$/,
+  )
+  expect(Object.keys(nodes).sort()).toEqual(['exitCode', 'stderr', 'stdout'])
 
-  await test.step('a line is typed as if by hand: it stands in the terminal, and in the log', async () => {
-    const { texts } = vitrine
-    const type = (line: string) => page.evaluate((typed) => window.vitrine!.shell(typed), line)
-    expect(await type('kubectl create configmap greeting')).toEqual({
-      stdout: 'configmap/greeting created\n',
-      stderr: '',
-      exitCode: 0,
-    })
-    expect(await type('ls nowhere')).toMatchObject({
-      stdout: '',
-      stderr: expect.stringContaining('nowhere'),
-      exitCode: 2,
-    })
-    const terminal = page.getByRole('log', { name: texts.kubectl.output })
-    await expect(terminal).toContainText('$ kubectl create configmap greeting')
-    await expect(terminal).toContainText('configmap/greeting created')
-    await expect(vitrine.log).toContainText('greeting')
-    const log = await page.evaluate(() => window.vitrine!.log())
-    expect(log.at(-1)).toMatchObject({ actor: 'you', subject: 'ConfigMap/default/greeting' })
+  const refused = await page.evaluate(() => window.vitrine!.kubectl('kubectl delete pod nobody'))
+  expect(refused.exitCode).toBe(1)
+  expect(refused.stdout).toBe('')
+  expect(refused.stderr).toBe('Error from server (NotFound): pods "nobody" not found\n')
 
-    const refusal = await page.evaluate(() =>
-      window.vitrine!.shell('x'.repeat(9_000)).catch((error: Error) => error.message),
-    )
-    expect(refusal).toMatch(/8192/)
-  })
-
-  await test.step('kubectl answers its output, and the page shows what it did', async () => {
-    const { texts } = vitrine
-    const nodes = await page.evaluate(() => window.vitrine!.kubectl('get nodes'))
-    expect(nodes).toMatchObject({ stderr: '', exitCode: 0 })
-    expect(nodes.stdout).toMatch(
-      /^NAME\s+STATUS\s+ROLES\s+AGE\s+VERSION\n(node-\d\s+Ready\s+<none>\s+\S+\s+v1\.35\.\d+\n){3}$/,
-    )
-    expect(Object.keys(nodes).sort()).toEqual(['exitCode', 'stderr', 'stdout'])
-
-    const refused = await page.evaluate(() => window.vitrine!.kubectl('kubectl delete pod nobody'))
-    expect(refused.exitCode).toBe(1)
-    expect(refused.stdout).toBe('')
-    expect(refused.stderr).toBe('Error from server (NotFound): pods "nobody" not found\n')
-
-    const created = await page.evaluate(() => window.vitrine!.kubectl('run hello --image=nginx'))
-    expect(created).toEqual({ stdout: 'pod/hello created\n', stderr: '', exitCode: 0 })
-    // The promise resolves when the page shows the result.
-    expect(await vitrine.thing(texts.architecture.record('Pod', 'hello')).count()).toBe(1)
-  })
+  const created = await page.evaluate(() => window.vitrine!.kubectl('run hello --image=nginx'))
+  expect(created).toEqual({ stdout: 'pod/hello created\n', stderr: '', exitCode: 0 })
+  // The promise resolves when the page shows the result.
+  expect(await vitrine.thing(texts.architecture.record('Pod', 'hello')).count()).toBe(1)
 })
 
 test('what moves time or the lesson resolves when the page shows its result', async ({ open }) => {
@@ -79,6 +50,33 @@ test('what moves time or the lesson resolves when the page shows its result', as
   expect(await vitrine.button(texts.timeline.pause).count()).toBe(1)
   await page.evaluate(() => window.vitrine!.pause())
   expect(await vitrine.button(texts.timeline.play).count()).toBe(1)
+})
+
+test('a line is typed as if by hand: it stands in the terminal, and in the log', async ({ open }) => {
+  const vitrine = await open()
+  const { page, texts } = vitrine
+  const type = (line: string) => page.evaluate((typed) => window.vitrine!.shell(typed), line)
+  expect(await type('kubectl create configmap greeting')).toEqual({
+    stdout: 'configmap/greeting created\n',
+    stderr: '',
+    exitCode: 0,
+  })
+  expect(await type('ls nowhere')).toMatchObject({
+    stdout: '',
+    stderr: expect.stringContaining('nowhere'),
+    exitCode: 2,
+  })
+  const terminal = page.getByRole('log', { name: texts.kubectl.output })
+  await expect(terminal).toContainText('$ kubectl create configmap greeting')
+  await expect(terminal).toContainText('configmap/greeting created')
+  await expect(vitrine.log).toContainText('greeting')
+  const log = await page.evaluate(() => window.vitrine!.log())
+  expect(log.at(-1)).toMatchObject({ actor: 'you', subject: 'ConfigMap/default/greeting' })
+
+  const refusal = await page.evaluate(() =>
+    window.vitrine!.shell('x'.repeat(9_000)).catch((error: Error) => error.message),
+  )
+  expect(refusal).toMatch(/8192/)
 })
 
 test('a shared link opens the same session, with faults and branches, in another browser', async ({
