@@ -34,7 +34,7 @@ async function expectComplete(vitrine: VitrinePage): Promise<void> {
 
 test('a healthy column has at most 60 words, and one with three faults at most 100', async ({ open }) => {
   const vitrine = await open(LAB)
-  await vitrine.openShop()
+  await vitrine.openShop(1)
   await vitrine.pass(20)
   await expect(vitrine.now).toContainText(vitrine.texts.column.well)
   await expect(vitrine.log).toContainText('You sent visitors')
@@ -58,7 +58,7 @@ test('three faults at once are named as three roots, and their buttons repair th
 }) => {
   const vitrine = await open(LAB)
   const { now, texts } = vitrine
-  await vitrine.openShop()
+  await vitrine.openShop(1)
   await page.evaluate(() => window.vitrine!.kubectl('set image deployment/web nginx=ngnix:1.30'))
   await vitrine.pass(20)
   await cutPower(vitrine, 'node-3', 'etcd-1', 'etcd-2')
@@ -103,7 +103,7 @@ test('a line of the diagnosis explains its rule, and runs the command that revea
 
 test('the log leads back in time', async ({ page, open }) => {
   const vitrine = await open(LAB)
-  await vitrine.openShop()
+  await vitrine.openShop(1)
   const { now: present } = await vitrine.state()
 
   await test.step('a line of the log leads to its moment, and to the events behind it', async () => {
@@ -160,7 +160,7 @@ test('on a phone Now, Log and the terminal are tabs, and Next stays', async ({ o
   await page.setViewportSize({ width: 390, height: 844 })
   const vitrine = await open(LAB)
   const { panes } = vitrine.texts.column
-  await vitrine.openShop()
+  await vitrine.openShop(1)
   await cutPower(vitrine, 'node-1')
   await vitrine.pass(10)
   const input = page.getByRole('textbox', { name: vitrine.texts.kubectl.input })

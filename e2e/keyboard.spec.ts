@@ -81,6 +81,7 @@ test('a lesson with its questions, a challenge and the way back', async ({ page,
 })
 
 test('the keys of a lesson’s first screen', async ({ page, open }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   const vitrine = await open()
 
   await test.step('what is chosen on the stage opens in the column, and Escape leads back to the lesson', async () => {

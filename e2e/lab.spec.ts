@@ -108,7 +108,7 @@ test('the newest event and what comes next are in sight, and no mark of the past
   page,
 }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
-  await vitrine.openShop()
+  await vitrine.openShop(1)
   await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-2' }))
   const newest = vitrine.log.getByRole('listitem').last()
   const next = vitrine.next.getByRole('listitem').first()
@@ -135,7 +135,7 @@ test('the lab explains what would surprise', async ({ page, open }) => {
 
   await test.step('the map names the fourth node, and a log explains its clock', async () => {
     await expect(vitrine.thing('control-plane-1')).toBeVisible()
-    await vitrine.openShop()
+    await vitrine.openShop(1)
     expect(await vitrine.kubectl('kubectl logs deployment/web')).toMatch(
       /The clock in logs started \d+\ss before/,
     )

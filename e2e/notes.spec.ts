@@ -6,6 +6,7 @@ import { expect, test, watchFaults } from './vitrine-page.ts'
 const { en } = catalogues
 
 test('the notes stay in step with the presentation, and drive it', async ({ page, baseURL }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto('./?scenario=pod-creation&lang=en&present=1')
   await page.evaluate(() => window.vitrine!.ready)
   const popup = page.waitForEvent('popup')

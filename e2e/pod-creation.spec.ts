@@ -15,6 +15,7 @@ async function expectSpaceContinues(vitrine: VitrinePage): Promise<void> {
 }
 
 test('the first lesson, from its first screen to the cause of its last step', async ({ page, open }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   const vitrine = await open()
 
   await test.step('a newcomer sees a cluster at work, goes on, and a Pod of his own comes to run', async () => {
@@ -96,6 +97,7 @@ test('the first lesson, from its first screen to the cause of its last step', as
 })
 
 test('each step can be gone to in the progress, and is then the one that is reported', async ({ open }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   const vitrine = await open({ query: { scenario: 'node-down' } })
   const { column, texts } = vitrine
   const marks = column.getByRole('navigation', { name: texts.lesson.progress }).getByRole('button')

@@ -31,7 +31,7 @@ test('picture, time bar, terminal and tool share the room, and none covers anoth
   const vitrine = await open({ query: { scenario: 'lab' } })
   const { texts } = vitrine
   const { picture, timeBar, terminal, tool } = partsOf(vitrine)
-  await vitrine.openShop()
+  await vitrine.openShop(1)
   await vitrine.kubectl('kubectl get pods -A')
   expect(await boxOf(picture)).toMatchObject({ width: 954, height: 440 })
   await expectApart(picture, timeBar, terminal)

@@ -72,6 +72,7 @@ test('on a phone, Chinese without spaces finds a step, and nonsense is answered'
 })
 
 test('a term has one text: on hover, on focus, and in the help', async ({ page, open }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   const vitrine = await open({ query: { scenario: 'node-down', step: 'no-execute' } })
   const term = vitrine.column.locator('.term').getByText('taint', { exact: true })
   const explanation = page.getByRole('tooltip')

@@ -241,7 +241,10 @@ export class VitrinePage {
     return this.page.evaluate((query) => window.vitrine!.events(query), filter)
   }
 
-  /** Starts three Pods behind the Service web. From second 30 on, the Service gets requests. */
+  /**
+   * Starts three Pods behind the Service web. From second 30 on, the Service gets requests.
+   * @param rate requests a second. They are most of the simulation's work, so a test that doesn't count them asks for 1.
+   */
   openShop(rate?: number): Promise<void> {
     return this.page.evaluate(async (perSecond) => {
       const api = window.vitrine!

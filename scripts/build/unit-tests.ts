@@ -8,13 +8,12 @@ export const ISOLATED = [
   'src/{ui/{store,i18n,panels,keyboard,diagram},features/*/ui,hosts/page,hosts/worker}/**/*.test.{ts,tsx}',
 ]
 
-/** These tests mock or reset modules, or load a plugin's output. They always run from their sources, each in a new thread. */
+/** These tests mock modules or the environment, or load a plugin's output. They always run from their sources, each in a new thread. */
 export const NEVER_COMPILED = [
   'scripts/extension/extension.test.ts',
   'scripts/run/chromium.test.ts',
   'src/session/cluster-tests/added-kind.test.ts',
   'src/hosts/session-host/first-frames.test.ts',
-  'src/hosts/worker/lesson-code.test.ts',
 ]
 
 export const SETUP = 'src/hosts/session-host/testing/load-all-code.ts'

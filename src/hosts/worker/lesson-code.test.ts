@@ -1,8 +1,12 @@
-import { beforeEach, expect, test, vi } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
+import { LazyCode } from '../../kernel/lazy-code.ts'
+import { playScenario } from '../../session/headless.ts'
+import { findScenario } from '../session-host/built-in-scenarios.ts'
+import { lazyCode } from '../session-host/lazy-code.ts'
+import { SessionHost } from '../session-host/session-host.ts'
 
-beforeEach(() => {
-  vi.resetModules()
-})
+// Each lesson begins with an empty table, as in a new worker.
+beforeEach(() => void Object.assign(lazyCode, new LazyCode()))
 
 test.each([
   ['pod-creation', 'kubectl’s first commands'],
@@ -10,10 +14,6 @@ test.each([
   ['pod-inside', 'programs of containers'],
   ['broken', 'kubectl and other programs'],
 ])('opening %s loads all that it runs: %s', async (scenario) => {
-  const { SessionHost } = await import('../session-host/session-host.ts')
-  const { playScenario } = await import('../../session/headless.ts')
-  const { findScenario } = await import('../session-host/built-in-scenarios.ts')
-  const { lazyCode } = await import('../session-host/lazy-code.ts')
   await new SessionHost().prepare('open', [{ scenario }])
   expect(playScenario(findScenario(scenario), lazyCode).result.failures).toEqual([])
 })
