@@ -96,7 +96,10 @@ test('the first lesson, from its first screen to the cause of its last step', as
   })
 })
 
-test('each step can be gone to in the progress, and is then the one that is reported', async ({ open }) => {
+test('each step can be gone to in the progress, and is then the one that is reported', async ({
+  page,
+  open,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   const vitrine = await open({ query: { scenario: 'node-down' } })
   const { column, texts } = vitrine

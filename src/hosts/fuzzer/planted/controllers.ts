@@ -57,8 +57,8 @@ export const controllerBugs: readonly PlantedBug[] = [
     changes: [
       {
         file: `${controllers}/deployment/arithmetic.ts`,
-        find: 'return current >= most ? own : own + Math.min(most - current, wanted - own)',
-        replace: 'return current > most * 10 ? own : wanted',
+        find: 'return current >= maxTotal ? own : own + Math.min(maxTotal - current, wanted - own)',
+        replace: 'return current > maxTotal * 10 ? own : wanted',
       },
     ],
     checks: ['rollout-limits'],
