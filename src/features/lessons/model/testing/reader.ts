@@ -1,4 +1,4 @@
-// A lesson that is open in a session of its own, as it is for a reader.
+// A lesson that is open in a session of its own, as it is for a reader, except that it keeps all its events.
 
 import { lazyCode } from '../../../../hosts/session-host/lazy-code.ts'
 import type { Scenario } from '../../../../session/scenarios/scenario.ts'
@@ -13,6 +13,9 @@ export interface Reader {
 
 export function openLesson(scenario: Scenario): Reader {
   const { seed } = scenario
-  const session = new Session({ scenario, seed, world: worldFor(scenario, seed, lazyCode) })
+  const world = worldFor(scenario, seed, lazyCode)
+  // The checks compare objects by identity, so they can't read events that were dropped and simulated again.
+  const scale = { ...world.scale, events: Number.MAX_SAFE_INTEGER }
+  const session = new Session({ scenario, seed, world: { ...world, scale } })
   return { session, lesson: new Lesson(session) }
 }
