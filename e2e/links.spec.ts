@@ -110,7 +110,8 @@ test('a scenario file of one’s own goes along with the link', async ({ open, b
   const choosing = page.waitForEvent('filechooser')
   await page.getByRole('dialog').getByRole('button', { name: texts.share.open }).click()
   await (await choosing).setFiles({ name: 'own.yaml', mimeType: 'text/yaml', buffer: Buffer.from(file) })
-  await expect(page.getByRole('heading', { level: 1, name: title })).toBeAttached()
+  // The dialog hides the page behind it from assistive technology.
+  await expect(page.getByRole('heading', { level: 1, name: title, includeHidden: true })).toBeAttached()
   await page.keyboard.press('Escape')
   const other = await openedElsewhere(vitrine, browser)
   await expect(other.getByRole('heading', { level: 1, name: title })).toBeVisible()
