@@ -350,7 +350,7 @@ test('an exercise from a folder can be read after a second, and its terminal ans
   for (let run = 0; run < 5; run++) {
     await page.goto('about:blank')
     await page.goto(address, { waitUntil: 'commit' })
-    tasks.push(await shownAfter('.exercise article', ''))
+    tasks.push(await shownAfter('.column article', ''))
     await page.locator('#terminal-line').fill('echo $((40 + 2))x')
     await page.keyboard.press('Enter')
     answers.push(await shownAfter('.terminal-strip', '42x'))
