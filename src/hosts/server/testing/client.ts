@@ -1,10 +1,12 @@
 // A client of a served cluster, for tests: whole answers, and watches line by line.
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http'
 import { request } from 'node:http'
-import { request as secureRequest } from 'node:https'
+import { Agent, request as secureRequest } from 'node:https'
 import { createInterface } from 'node:readline'
 
 const PATIENCE_MILLIS = 30_000
+/** Keeps TLS connections open, as kubectl does. A handshake costs more than most requests. */
+const secureAgent = new Agent({ keepAlive: true })
 
 export interface Answer {
   readonly status: number
@@ -34,9 +36,9 @@ function begin(
   const type = isObject ? { 'content-type': 'application/json' } : {}
   const typed = { ...type, 'content-length': Buffer.byteLength(text), ...headers }
   return new Promise((resolve, reject) => {
-    const send = url.startsWith('https:') ? secureRequest : request
+    const [send, agent] = url.startsWith('https:') ? [secureRequest, secureAgent] : [request, false]
     const signal = AbortSignal.timeout(PATIENCE_MILLIS)
-    send(url, { method, headers: typed, agent: false, signal, ...tls }, resolve)
+    send(url, { method, headers: typed, agent, signal, ...tls }, resolve)
       .on('error', reject)
       .end(text)
   })
