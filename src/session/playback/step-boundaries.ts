@@ -10,6 +10,7 @@ export interface Place {
   readonly branch: Branch
   readonly scenario: Scenario
   readonly cursor: number
+  readonly start: number
 }
 
 /**
@@ -88,7 +89,13 @@ function scanBack({ branch, cursor }: Place, size: 'message' | 'write' | 'quiet'
   return best
 }
 
-function chapterStarts({ branch, scenario }: Place): number[] {
+/** Without a story, each action begins a chapter, at the last moment that the user saw before it. */
+function chapterStarts({ branch, scenario, start }: Place): number[] {
+  if (scenario.chapters.length === 0)
+    return [
+      start,
+      ...branch.commands.flatMap(({ at, scripted }) => (at > start && !scripted ? [at - 1] : [])),
+    ]
   const { reached } = branch.milestones.at(branch.recording.length)
   const starts = scenario.chapters.map((chapter) => {
     const begun = branch.commands.find(

@@ -16,7 +16,8 @@ function stepForward(session: Session, size: StepSize): void {
   const from = session.cursor
   // The next step begins before the chapter's command, so the user can also step through the command's effects.
   if (session.isChapterOver() && isStill(session) && session.runChapter()) session.cursor = from
-  const to = nextBoundary(session, size) ?? session.cursor
+  // Behind the last boundary, a step leads to the newest moment.
+  const to = nextBoundary(session, size) ?? Math.max(from, session.branch.seen)
   if (to === from) return
   session.goTo(to)
   session.stepsTaken.push({ from, to, branch: session.branch.id })
@@ -29,7 +30,8 @@ function stepBack(session: Session, size: StepSize): void {
     return
   }
   session.forgetSteps()
-  session.cursor = boundaryBefore(session, size) ?? 0
+  // The trace has boundaries in the cluster's boot, too, but the story begins after it.
+  session.cursor = Math.max(boundaryBefore(session, size) ?? 0, Math.min(session.start, session.cursor))
 }
 
 /** The next boundary of a message after the cursor, in the part that is already simulated. */
@@ -45,6 +47,9 @@ function nextBoundary(session: Session, size: StepSize): number | undefined {
   const { branch } = session
   const limit = session.reachable(session.cursor + LOOK_AHEAD_MICROS)
   const find = boundarySearch(session, size)
+  // Only a script begins chapters while time passes.
+  if (size === 'chapter' && session.scenario.chapters.length === 0)
+    return find(branch.head) ?? (session.cursor < branch.seen ? undefined : nextQuiet(session))
   for (;;) {
     const known = find(branch.head)
     if (known !== undefined) return known

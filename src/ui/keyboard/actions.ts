@@ -16,7 +16,7 @@ import { useSettings } from '../store/settings.ts'
 import { nextView } from '../store/shown-view.ts'
 import { useHeld } from '../store/steady.ts'
 import { waitBehind } from '../store/steady-presses.ts'
-import { useView } from '../store/view.ts'
+import { isInPast, useView } from '../store/view.ts'
 import { hasOwnFuture, isOwnAction, momentInDetour } from './detour.ts'
 import type { KeyCommand } from './keys.ts'
 
@@ -77,7 +77,11 @@ async function alongActions(direction: Direction): Promise<void> {
 function toMilestone(direction: Direction): void {
   if (isAway() && direction === 1 && useMode.getState().present) return pressPrinted('ArrowRight')
   if (isAway()) return void alongActions(direction)
-  const { scenario, story } = useView.getState()
+  const view = useView.getState()
+  const { scenario, story } = view
+  // At the newest moment of a lab, the key skips to what comes next, or else lets time pass.
+  if (direction === 1 && scenario?.chapters.length === 0 && !isInPast(view))
+    return printed('ArrowRight') === null ? play() : pressPrinted('ArrowRight')
   const all: readonly MilestoneText[] = scenario?.chapters.flatMap(({ milestones }) => milestones) ?? []
   const index = all.findIndex(({ id }) => id === story.milestone)
   const next = all[index + direction]
@@ -86,9 +90,14 @@ function toMilestone(direction: Direction): void {
   else step(direction, 'chapter')
 }
 
+type Arrow = 'ArrowRight' | 'ArrowLeft'
+
+const printed = (key: Arrow) =>
+  document.querySelector<HTMLButtonElement>(`button[aria-keyshortcuts="${key}"]`)
+
 /** Clicks the button that shows this key. Without such a button, moves between the reader's own actions. */
-function pressPrinted(key: 'ArrowRight' | 'ArrowLeft'): void {
-  const button = document.querySelector<HTMLButtonElement>(`button[aria-keyshortcuts="${key}"]`)
+function pressPrinted(key: Arrow): void {
+  const button = printed(key)
   const isAgain = key === 'ArrowRight' && hasJustSkipped()
   if (key === 'ArrowRight' && !isAgain) noteSkip()
   if (button !== null) button.click()

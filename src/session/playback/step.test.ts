@@ -1,0 +1,42 @@
+// Steps stay within the story, and have somewhere to go in a lab, which has no chapters.
+import { expect, test } from 'vitest'
+import type { Direction } from '../protocol/calls.ts'
+import { openPage } from '../testing/page.ts'
+import { seek } from './seek.ts'
+import { takeStep } from './step.ts'
+
+const SECOND = 1_000_000
+
+const { session } = await openPage('lab')
+const { start } = session
+session.goTo(start + 3 * SECOND)
+session.kubectl('create deployment web --image=nginx:1.29', {})
+session.goTo(start + 10 * SECOND)
+session.kubectl('scale deployment web --replicas=2', {})
+session.goTo(start + 20 * SECOND)
+
+test.each(['message', 'write', 'chapter', 'until-quiet'] as const)(
+  'a step of size %s back from the start stays there',
+  (size) => {
+    seek(session, { end: 'start' })
+    takeStep(session, size, -1)
+    expect(session.cursor).toBe(start)
+  },
+)
+
+test('a time before the start leads to the start', () => {
+  seek(session, { at: start - 1 })
+  expect(session.cursor).toBe(start)
+})
+
+test('in a lab, chapters lead from action to action, and on to what follows the last one', () => {
+  const secondsAfter = (direction: Direction): number => {
+    session.forgetSteps()
+    takeStep(session, 'chapter', direction)
+    return (session.cursor - start) / SECOND
+  }
+  seek(session, { end: 'head' })
+  expect(([-1, -1, -1, -1, 1, 1, 1] as const).map(secondsAfter)).toEqual([10, 3, 0, 0, 3, 10, 20])
+  session.kubectl('scale deployment web --replicas=3', {})
+  expect(secondsAfter(1)).toBeGreaterThan(20.5)
+})
