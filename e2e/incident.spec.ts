@@ -4,11 +4,22 @@ import { expectAccessible, expectNoFaults } from './accessible.ts'
 import { expect, test, VitrinePage } from './vitrine-page.ts'
 
 test('one sees symptoms, fixes them in the terminal, and reads what it was', async ({ page }) => {
-  await page.goto('./?night=1&lang=en')
-  const { incident, results } = new VitrinePage(page, 'en').texts
+  const { app, incident, results } = new VitrinePage(page, 'en').texts
+  await test.step('keys do nothing while the night loads', async () => {
+    let load = (): void => {}
+    const isPressed = new Promise<void>((resolve) => {
+      load = resolve
+    })
+    await page.route('**/practice/**', (route) => isPressed.then(() => route.continue()))
+    await page.goto('./?night=1&lang=en')
+    await expect(page.getByText(app.loading)).toBeVisible()
+    for (const key of ['Space', 'PageUp', 'Home', 'End', 'ArrowLeft']) await page.keyboard.press(key)
+    load()
+  })
   const column = page.getByRole('complementary')
   await expect(column).toContainText(incident.fails(1, 1, 'shop'), { timeout: 60_000 })
   await expect(page.getByText(incident.leave(1, 1))).toBeVisible()
+  await expect(page.getByText('no scenario is open')).toHaveCount(0)
   // It's dark in both themes.
   await expectNoFaults(page, 'html', false, 'at night')
   await column.getByRole('button', { name: incident.hint }).click()

@@ -181,9 +181,13 @@ export function setBlank(blank: boolean): void {
   waitBehind(blank)
 }
 
+/** The keys that need no cluster. What the others mean depends on what opens, so they do nothing until it is shown. */
+const OF_PAGE: readonly KeyCommand[] = ['blank', 'terminal', 'present', 'notes', 'help', 'escape']
+
 export function runKeyCommand(command: KeyCommand): void {
   // The notes' window drives this one, too.
   if (useMode.getState().blank) return setBlank(false)
+  if (!useView.getState().opened && !OF_PAGE.includes(command)) return
   // A view with steps of its own takes the keys for going on and back.
   const button = document.querySelector<HTMLElement>(`[data-key-commands~="${command}"]`)
   if (button !== null) return button.click()

@@ -12,14 +12,21 @@ let connection: HostConnection | null = null
 const STOPPING: ReadonlySet<CallName> = new Set(['pause', 'step', 'seek'])
 let stops = 0
 
+/** Sends the calls again that came before the first session, in their order. Null once a session is open. */
+let early: (() => void)[] | null = []
+
 export function connect(host: HostConnection): void {
   connection = host
+  early = []
   host.onFrame((frame) => showFrame(frame, performance.now()))
   host.onOpening((opening) => useView.setState({ opening }))
   host.onLost((reason) => useView.setState({ lost: reason }))
 }
 
-/** Asks the host. Rejects with `CallRefused` when the input was wrong; the caller shows it where it was typed. */
+/**
+ * Asks the host. Rejects with `CallRefused` when the input was wrong; the caller shows it where it was typed. A call that needs a
+ * session waits for the first one, which an exercise opens only when its files have come.
+ */
 export function call<Name extends CallName>(
   name: Name,
   ...args: CallArguments<Name>
@@ -27,7 +34,25 @@ export function call<Name extends CallName>(
   if (connection === null)
     return Promise.reject(new CallRefused({ code: 'NotConnected', message: 'No host is connected.' }))
   if (STOPPING.has(name)) stops++
-  return connection.call(name, ...args)
+  const host = connection
+  return new Promise((resolve, reject) => {
+    const send = (): void => void host.call(name, ...args).then(answered, refused)
+    const answered = (answer: CallAnswer<Name>): void => {
+      if (name === 'open') sendEarlyCalls()
+      resolve(answer)
+    }
+    const refused = (error: unknown): void => {
+      if (early !== null && error instanceof CallRefused && error.code === 'NotOpen') early.push(send)
+      else reject(error)
+    }
+    send()
+  })
+}
+
+function sendEarlyCalls(): void {
+  const waiting = early ?? []
+  early = null
+  for (const send of waiting) send()
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { useExerciseText } from './exercise.ts'
 import { useMode } from './mode.ts'
+import { useView } from './view.ts'
 
 /**
  * `none`: this page has no terminal. `ready`: the line holds the unchanged next command of the lesson. `begun`: the user is
@@ -20,7 +21,9 @@ export function terminalLine(): LineState {
   const { embed, course, blank, typed } = useMode.getState()
   if (embed || course || blank) return 'none'
   // In an exercise the user types all the time, so no key leads to another moment.
-  if (typed !== '' || useExerciseText.getState().text !== null) return 'begun'
+  // Its first frame may come before its text.
+  const isExercise = useExerciseText.getState().text !== null || useView.getState().practice !== null
+  if (typed !== '' || isExercise) return 'begun'
   const state = terminalField()?.dataset.line
   return state === 'ready' || state === 'begun' ? state : 'empty'
 }
