@@ -121,7 +121,8 @@ export function findStop(situation: Situation): Stop | null {
   // A StatefulSet waits until its old Pod is gone, and a DaemonSet's Pod belongs to its node.
   const isReplaced = workload !== undefined && !['StatefulSet', 'DaemonSet'].includes(workload.kind)
   const isReplaceable = isOfNode && isReplaced && record?.deleting === false && missingIn(stage) === null
-  return { step: blocker.kind === 'unschedulable' ? '8' : next, blocker, isReplaceable }
+  const isNodeNotReady = isOfNode && stage.nodes.get(blocker.host)?.ready !== 'True'
+  return { step: blocker.kind === 'unschedulable' ? '8' : next, blocker, isReplaceable, isNodeNotReady }
 }
 
 export function findWait(situation: Situation): Wait | null {

@@ -179,15 +179,26 @@ test('with a long rest, the clock waits at each step until the rest is skipped',
   }
 })
 
-test('one press ends the rest of a step, and speeds up the wait for the eviction that follows', async () => {
+test('on a dark node, one press leads to NotReady and the next to the eviction, also for the second time', async () => {
   const cluster = await FollowedCluster.open()
   cluster.createWeb()
   const { node } = cluster.playTo('11')
   cluster.host.call('follow', [{ pod: null, restMillis: 3_600_000 }])
   cluster.switchOff(node ?? '')
   for (let ticks = 0; ticks < 10; ticks++) cluster.host.tick(500)
-  cluster.host.call('skipRest', [])
-  // These are 50 s of the screen, and the eviction takes six minutes.
-  for (let ticks = 0; ticks < 100; ticks++) cluster.host.tick(500)
-  expect(cluster.creation?.stop).toBeNull()
+  const press = (): void => {
+    cluster.host.call('skipRest', [])
+    cluster.host.call('play', [{}])
+    // These are 30 s of the screen, and the eviction takes six minutes.
+    for (let ticks = 0; ticks < 60; ticks++) cluster.host.tick(500)
+  }
+  press()
+  expect(cluster.creation?.stop).toMatchObject({ isReplaceable: true, isNodeNotReady: true })
+  const marked = cluster.host.session.cursor
+  for (const round of ['first', 'second']) {
+    press()
+    expect(cluster.creation?.stop, round).toBeNull()
+    expect(cluster.creation?.steps.at(-1)?.id, round).toBe('4')
+    cluster.host.call('seek', [{ at: marked }])
+  }
 })

@@ -43,14 +43,16 @@ export interface Pace {
   readonly until: number
 }
 
+const NO_REST = { at: -1, millis: 0 }
+
 export class StepPacer {
   private readonly session: Session
   private readonly follower: Follower
-  /** The most recent rest, and how much of it has passed. */
-  private rest = { at: -1, millis: 0 }
-  /** The screen time since the last cue or action. */
-  private waited = { actionCount: 0, millis: 0 }
-  /** True from `skipRest` until the next action or step: the reader has asked for what comes next, so no wait begins in real time. */
+  /** The rest at the cursor, and how much of it has passed. */
+  private rest = NO_REST
+  /** The screen time since the last cue or news. */
+  private waited = { news: '', millis: 0 }
+  /** True from `skipRest` until the next news or step: the reader has asked for what comes next, so no wait begins in real time. */
   private isHurried = false
 
   constructor(session: Session, follower: Follower) {
@@ -67,9 +69,10 @@ export class StepPacer {
     const { follower, session } = this
     if (follower.options?.restMillis == null) return null
     const here = follower.at(Math.floor(position))
-    const actionCount = session.branch.commands.length
-    if (this.waited.actionCount !== actionCount) this.isHurried = false
-    const waited = this.waited.actionCount === actionCount ? this.waited.millis + millis : 0
+    const news = this.newsAt(here)
+    if (this.waited.news !== news) this.isHurried = false
+    if (this.rest.at !== position) this.rest = NO_REST
+    const waited = this.waited.news === news ? this.waited.millis + millis : 0
     const waitRate = waitRateOf(here, waited, this.isHurried ? 0 : this.darkMillis)
     const reach = waitRate === null ? usual : this.simulate(position + millis * waitRate)
     // A step's first message belongs to it a microsecond after it has left.
@@ -84,10 +87,10 @@ export class StepPacer {
       ...cues.filter(({ from, until }) => from === position && until === position).map((cue) => cue.millis),
     )
     const flying = cues.filter(({ from, until }) => from <= position && position < until)
-    this.waited = { actionCount, millis: rest > 0 || flying.length > 0 ? 0 : waited }
+    this.waited = { news, millis: rest > 0 || flying.length > 0 ? 0 : waited }
     if (rest > 0) {
       if (rest > MAX_BRIEF_MILLIS && this.rest.at !== position) this.isHurried = false
-      this.rest = { at: position, millis: millis + (this.rest.at === position ? this.rest.millis : 0) }
+      this.rest = { at: position, millis: millis + this.rest.millis }
       if (this.rest.millis < rest) return { position, rate: 0, until: position }
     }
     const until = Math.min(...cues.flatMap((cue) => [cue.from, cue.until]).filter((at) => at > position))
@@ -97,11 +100,18 @@ export class StepPacer {
     return { position: Math.min(position + millis * rate, until), rate, until }
   }
 
-  /** Ends the present rest. A wait for a powered-off node speeds up at once. */
+  /** Ends the rest at the cursor, and no other. A wait for a powered-off node speeds up at once, until there is news. */
   skipRest(): void {
-    this.rest.millis = Number.POSITIVE_INFINITY
-    this.waited = { actionCount: this.session.branch.commands.length, millis: 0 }
+    const { cursor } = this.session
+    const news = this.newsAt(this.follower.at(cursor))
+    this.rest = { at: cursor, millis: Number.POSITIVE_INFINITY }
+    if (!this.isHurried || this.waited.news !== news) this.waited = { news, millis: 0 }
     this.isHurried = true
+  }
+
+  /** Changes with each action, and when a dark node is marked. The reader then has a new sentence to read, so a wait begins again. */
+  private newsAt(creation: CreationAt | null): string {
+    return `${this.session.branch.commands.length} ${creation?.view.stop?.isNodeNotReady === true}`
   }
 
   private get darkMillis(): number {

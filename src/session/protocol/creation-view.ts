@@ -68,6 +68,8 @@ export interface Stop {
   readonly blocker: Blocker
   /** True if a controller will replace the Pod if the blocker lasts. */
   readonly isReplaceable: boolean
+  /** True once the record of the Pod's node no longer says Ready. */
+  readonly isNodeNotReady: boolean
 }
 
 /** Why the next step takes a while, although nothing blocks it. */

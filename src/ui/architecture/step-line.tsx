@@ -1,7 +1,6 @@
 // One line about the followed Pod: the current step, what the Pod waits for, or the missing component with its power switch.
 
 import './rail.css'
-import { useShallow } from 'zustand/react/shallow'
 import type { StepId } from '../../session/protocol/creation-steps.ts'
 import { isNumbered, roundOf } from '../../session/protocol/creation-steps.ts'
 import type { Blocker, CreationView } from '../../session/protocol/views.ts'
@@ -25,36 +24,24 @@ interface Words {
   readonly line: string
 }
 
-/** What the words need to know beside the creation itself. */
-interface Surroundings {
-  /** True while the record of the Pod's node says Ready. */
-  readonly isNodeReady: boolean
-  /** The powered-off node from which an older Pod of the same workload was evicted. Empty: there is none. */
-  readonly evictedFrom: string
-}
-
-function surroundingsOf(view: View): Surroundings {
-  const { pods, hosts, nodes } = view.stage
-  const { workload, node } = creationOf(view) ?? {}
+/** The powered-off node from which an older Pod of the same workload was evicted. Empty: there is none. */
+function evictedFromOf(view: View): string {
+  const { pods, hosts } = view.stage
+  const workload = creationOf(view)?.workload
   const evicted = Object.values(pods).find(
     (pod) =>
       pod.deleting &&
       pod.owner === `${workload?.kind}/${workload?.name}` &&
       hosts[pod.node ?? '']?.up === false,
   )
-  return { isNodeReady: nodes[node ?? '']?.ready === 'True', evictedFrom: evicted?.node ?? '' }
+  return evicted?.node ?? ''
 }
 
-function blockerLine(
-  blocker: Blocker,
-  { stop }: CreationView,
-  texts: Texts,
-  { isNodeReady }: Surroundings,
-): string {
+function blockerLine(blocker: Blocker, { stop }: CreationView, texts: Texts): string {
   switch (blocker.kind) {
     case 'power':
       if (stop?.isReplaceable === true)
-        return (isNodeReady ? texts.lacks.silentNode : texts.lacks.notReadyNode)(blocker.host)
+        return (stop.isNodeNotReady ? texts.lacks.notReadyNode : texts.lacks.silentNode)(blocker.host)
       return stop?.step === null ? texts.lacks.runningNode(blocker.host) : texts.lacks.power(blocker.host)
     case 'majority':
       return texts.lacks.majority(blocker.running, blocker.all, blocker.needed)
@@ -77,7 +64,7 @@ const headingOf = (id: StepId, texts: Texts): string =>
 const stopHeading = (id: StepId, texts: Texts): string =>
   isNumbered(id) ? texts.stopsAt(id) : roundOf(id) === 'owner' ? texts.stopsBefore : texts.stopsAfter
 
-function wordsOf(creation: CreationView, texts: Texts, around: Surroundings): Words {
+function wordsOf(creation: CreationView, texts: Texts, evictedFrom: string): Words {
   const { steps, stop, wait, isOver, owner, workload, pod, node, plan } = creation
   const step = steps.at(-1)
   const names = {
@@ -88,14 +75,14 @@ function wordsOf(creation: CreationView, texts: Texts, around: Surroundings): Wo
   }
   if (stop !== null) {
     const heading = stop.step === null ? texts.nothingRuns(names.pod) : stopHeading(stop.step, texts)
-    return { heading, line: blockerLine(stop.blocker, creation, texts, around) }
+    return { heading, line: blockerLine(stop.blocker, creation, texts) }
   }
   if (step === undefined) return { heading: '', line: '' }
   if (isOver && step.id === plan.at(-1))
     return { heading: texts.allDone(names.pod, names.node), line: texts.summary }
   if (isOver) return { heading: texts.deleted, line: texts.deletedLine }
-  if (step.id === '4' && wait === null && around.evictedFrom !== '')
-    return { heading: headingOf(step.id, texts), line: texts.evicted(around.evictedFrom) }
+  if ((step.id === '4' || step.id === '5') && wait === null && evictedFrom !== '')
+    return { heading: headingOf(step.id, texts), line: texts.evicted[step.id](evictedFrom) }
   const line = texts.steps[step.id]({
     ...names,
     isByUser: step.from === 'kubectl',
@@ -125,12 +112,12 @@ export function StepLine({ idle, ending = '' }: StepLineProps) {
   const creation = useCreation()
   const isZero = useIsAtStepZero()
   const seconds = useView(secondsWaited)
-  const around = useView(useShallow(surroundingsOf))
+  const evictedFrom = useView(evictedFromOf)
   const words = isZero
     ? { heading: texts.stepName('0'), line: texts.stepZero }
     : creation === null
       ? idle
-      : wordsOf(creation, texts, around)
+      : wordsOf(creation, texts, evictedFrom)
   if (words === undefined) return null
   const stop = isZero ? null : (creation?.stop ?? null)
   const tone = stop !== null ? 'stopped' : creation?.isOver === false || isZero ? 'now' : 'done'

@@ -122,8 +122,11 @@ export const architecture = {
     'report-store': reported,
     'report-notify': reported,
   },
-  evicted: (node: string) =>
-    `Time is up, so the Pod on ${node} was evicted. The controller finds a Pod missing again.`,
+  evicted: {
+    '4': (node: string) =>
+      `Time is up, so the Pod on ${node} was evicted. The controller finds a Pod missing again.`,
+    '5': (node: string) => `The controller asks for a new Pod, to replace the one evicted from ${node}.`,
+  },
   waitsLine: {
     election: 'etcd has no leader. The other members elect one, and then the loop goes on.',
     restart: 'A component is starting again, or waits for its Lease. Then the loop goes on.',

@@ -111,7 +111,10 @@ export const architecture: Texts<typeof english> = {
     'report-store': reported,
     'report-notify': reported,
   },
-  evicted: (node: string) => `时间到了，${node} 上的 Pod 被驱逐。控制器发现又少一个 Pod。`,
+  evicted: {
+    '4': (node: string) => `时间到了，${node} 上的 Pod 被驱逐。控制器发现又少一个 Pod。`,
+    '5': (node: string) => `控制器提交一个新 Pod，顶替 ${node} 上被驱逐的 Pod。`,
+  },
   waitsLine: {
     election: 'etcd 没有 Leader。其余成员选出新的，循环就会继续。',
     restart: '有组件正在重启，或者在等租约（Lease）。之后循环继续。',
