@@ -107,6 +107,9 @@ function inFlight(
 ): readonly Traveller[] {
   const isBusy =
     creation !== null && !creation.isOver && creation.stop === null && creation.wait !== 'election'
+  // The way between the members leads across the records. While a Pod is unfinished or stopped, only its election may take it.
+  const showsRaft =
+    creation === null || creation.wait === 'election' || (creation.isOver && creation.stop === null)
   let labels = 0
   return (
     flights
@@ -119,7 +122,7 @@ function inFlight(
           followed &&
           !isBusy &&
           !isFutile &&
-          (creation === null || creation.isOver || isInRaft) &&
+          (isInRaft ? showsRaft : creation === null || creation.isOver) &&
           labels++ < MAX_LABELS
         const progress = shareOf(sentAt, deliveredAt, now)
         return {
