@@ -54,6 +54,9 @@ test('a wrong answer is explained, any right one is accepted, and a teacher sees
   await expect(page.getByRole('listitem').first()).toContainText('k -n shop expose deploy web')
   await expect(page.getByRole('row', { name: /Ann/ })).not.toContainText(results.replayMark.different)
 
+  await page.getByRole('textbox').fill(handedIn + handedIn.replace('Ann', 'Bob'))
+  await expect(page.getByRole('row', { name: /^Bob/ })).toContainText(results.madeBy('Ann'))
+
   // The same result from a release with another history is marked, and graded all the same.
   const other = handedIn.replace(/(?<=did=)[\w-]+/, (did) =>
     writeRecord({ ...readRecord(did), digest: '00000000' }),

@@ -20,6 +20,10 @@ export const results = {
     'Paste one result, or those of a whole class. This page plays each of them again, so the outcome is real. Names, hints and an exam’s minutes are the student’s own word.',
   field: 'Results',
   none: 'There’s no result in this text. A result contains an address with a # in it.',
+  incomplete: (count: number) =>
+    `${count === 1 ? 'One address is' : `${count} addresses are`} cut off and can’t be played. Ask for the whole text.`,
+  surplus: (count: number) =>
+    `The table is full. Paste the last ${count === 1 ? 'result' : `${count} results`} separately.`,
   student: 'Student',
   task: 'Task',
   begun: 'Begun',
@@ -36,6 +40,8 @@ export const results = {
   atAPrice: 'at a price',
   sawSolution: 'saw the solution',
   sameAs: (name: string) => `exactly the same as ${name}’s`,
+  madeBy: (name: string) => `made under the name ${name}`,
+  pasted: (times: number) => `pasted ${times} times`,
   linkAbout: 'For your students: they start here, and can copy a result for you at the end.',
   copyLink: 'Copy link',
   points: (points: number) => `${points} of 100`,

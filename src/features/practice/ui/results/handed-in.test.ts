@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { results as english } from '../../../../ui/i18n/en/results.ts'
 import { results as chinese } from '../../../../ui/i18n/zh-CN/results.ts'
+import type { HandedIn } from './handed-in.ts'
 import { addressOfResult, readHandedIn } from './handed-in.ts'
 
 const ann = {
@@ -22,21 +23,22 @@ const bob = {
   records: ['a', '', 'b'],
 }
 const addressed = (path: string): string => `https://example.org/vitrine${path.slice(1)}`
+const once = (one: HandedIn) => ({ ...one, madeBy: one.by, times: 1 })
 
 test('an address may show its letters as they are, and end with a full stop', () => {
   const text = `${decodeURIComponent(addressed(addressOfResult({ ...ann, by: '小明' })))}。`
-  expect(readHandedIn(text)).toEqual([{ ...ann, by: '小明' }])
+  expect(readHandedIn(text).results).toEqual([once({ ...ann, by: '小明' })])
 })
 
 test('results are found between other words', () => {
   const text = `Hi,\n> ${addressed(addressOfResult(ann))}\nsee (${addressed(addressOfResult(bob))}), https://example.org/?a=b#c`
-  expect(readHandedIn(text)).toEqual([ann, bob])
+  expect(readHandedIn(text)).toEqual({ results: [ann, bob].map(once), incomplete: 0, surplus: 0 })
 })
 
 test.each(['', '?#', '?a#did', '?'.repeat(200_000), `?a#${'%'.repeat(500_000)}`])(
   '%.20s holds no result',
   (text) => {
-    expect(readHandedIn(text)).toEqual([])
+    expect(readHandedIn(text).results).toEqual([])
   },
 )
 
@@ -44,8 +46,27 @@ test.each([english, chinese])(
   'copied results may be pasted straight after each other, and twice',
   ({ handedIn }) => {
     const [first, second] = [ann, bob].map((one) =>
-      handedIn('Ann', 'Solved.', 'today', addressed(addressOfResult(one))),
+      handedIn(one.by, 'Level 2: solved.', 'today', addressed(addressOfResult(one))),
     )
-    expect(readHandedIn(`${first}${second}${first}`)).toEqual([ann, bob])
+    expect(readHandedIn(`${first}${second}${first}`).results).toEqual([{ ...once(ann), times: 2 }, once(bob)])
   },
 )
+
+test.each([english, chinese])('a copy under another name is a result of its own', ({ handedIn }) => {
+  const namesOf = (one: HandedIn, ...names: readonly string[]): readonly string[] => {
+    const texts = names.map((name) => handedIn(name, 'Solved.', 'today', addressed(addressOfResult(one))))
+    return readHandedIn(texts.join('')).results.map(({ by, madeBy }) => `${by}/${madeBy}`)
+  }
+  const named = { ...ann, by: 'Ann' }
+  expect(namesOf(named, 'Anna', 'Ann')).toEqual(['Anna/Ann', 'Ann/Ann'])
+  expect(namesOf(named, 'JoAnn', 'Good morning! Ann')).toEqual(['JoAnn/Ann', 'Ann/Ann'])
+  expect(namesOf(named, '小红')).toEqual(['小红/Ann'])
+  expect(namesOf(bob, '', 'Eve')).toEqual(['/', 'Eve/'])
+})
+
+test('results that get no row are counted', () => {
+  const many = Array.from({ length: 103 }, (_, begun) => addressed(addressOfResult({ ...ann, begun })))
+  const cutOff = addressed(addressOfResult(bob)).split('&did=')[0]
+  const { results, incomplete, surplus } = readHandedIn([cutOff, ...many].join('\n'))
+  expect([results.length, incomplete, surplus]).toEqual([100, 1, 3])
+})

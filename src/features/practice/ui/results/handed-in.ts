@@ -47,31 +47,86 @@ export const addressOfResult = ({
   return `./?${search}#${fragment}`
 }
 
-/** Finds the results in a text, and ignores the rest. A result that was pasted twice counts once. */
-export const readHandedIn = (text: string): readonly HandedIn[] =>
-  [...new Map([...text.matchAll(ADDRESS)].map((found) => [found[0], found])).values()]
-    .slice(0, MAX_RESULTS)
-    .flatMap(([, search = '', fragment = '']) => {
-      const given = new URLSearchParams(fragment)
-      const did = given.get(DID)
-      const number = (name: string): number => {
-        const value = Number(given.get(name))
-        return Number.isFinite(value) ? value : 0
-      }
-      if (did === null || did === '') return []
-      return [
-        {
-          search,
-          by: (given.get('by') ?? '').slice(0, MAX_NAME),
-          begun: number('begun'),
-          help: number('help'),
-          sawSolution: number('solution') === 1,
-          seconds: number('seconds'),
-          // A sign behind an address belongs to the sentence around it.
-          records: (/^[\w.-]*/.exec(did)?.[0] ?? '').replace(/\.$/, '').split('.'),
-        },
-      ]
-    })
+/** A result as the teacher has got it. `by` is the name that stands above its address, if there is one. */
+export interface Pasted extends HandedIn {
+  /** The name inside the address. It differs from `by` if somebody has changed the text. */
+  readonly madeBy: string
+  /** How often the text has this address under this name. */
+  readonly times: number
+}
+
+/** Accounts for every address of a result in a text. */
+export interface Reading {
+  readonly results: readonly Pasted[]
+  /** The number of addresses that lack their actions. */
+  readonly incomplete: number
+  /** The number of results beyond the limit. */
+  readonly surplus: number
+}
+
+/** The line above an address: a name, a colon, and sentences. Mail programs quote it with `>`. */
+const SIGNED_LINE = /^[>\s]*([^>\s].{0,59}?)(?:: |：).*[.。]$/
+const MAX_LINE = 600
+
+/** The name in the last line of a text. Empty: there is none. */
+function signatureIn(text: string, madeBy: string): string {
+  const lines = text.slice(-MAX_LINE).split('\n')
+  // The last part is the start of the address itself.
+  const line = lines.at(-2)?.trim() ?? ''
+  // A greeting, or a chat program's time, may stand before the name.
+  const at = Math.max(line.indexOf(`${madeBy}: `), line.indexOf(`${madeBy}：`))
+  const isOwn = madeBy !== '' && at >= 0 && !/\p{L}$/u.test(line.slice(0, at))
+  return isOwn ? madeBy : (SIGNED_LINE.exec(line)?.[1] ?? '')
+}
+
+/** Finds the results in a text, and ignores the rest. The same address under another name is another result. */
+export function readHandedIn(text: string): Reading {
+  const byAddress = new Map<string, { readonly one: HandedIn; readonly names: string[] }>()
+  let incomplete = 0
+  let end = 0
+  for (const { 0: address, 1: search = '', 2: fragment = '', index } of text.matchAll(ADDRESS)) {
+    const given = new URLSearchParams(fragment)
+    const before = text.slice(end, index)
+    end = index + address.length
+    if (!given.get(DID)) {
+      if (given.has('by')) incomplete++
+      continue
+    }
+    const known = byAddress.get(address) ?? { one: parseResult(search, given), names: [] }
+    known.names.push(signatureIn(before, known.one.by) || known.one.by)
+    byAddress.set(address, known)
+  }
+  const all = [...byAddress.values()].flatMap(({ one, names }) => {
+    const times = new Map<string, number>()
+    for (const name of names) times.set(name, (times.get(name) ?? 0) + 1)
+    // Without a name the line begins with a title, which may have a colon, too.
+    const isUnnamed = one.by === '' && times.size === 1
+    return [...times].map(([by, count]) => ({
+      ...one,
+      by: isUnnamed ? '' : by,
+      madeBy: one.by,
+      times: count,
+    }))
+  })
+  return { results: all.slice(0, MAX_RESULTS), incomplete, surplus: Math.max(0, all.length - MAX_RESULTS) }
+}
+
+function parseResult(search: string, given: URLSearchParams): HandedIn {
+  const number = (name: string): number => {
+    const value = Number(given.get(name))
+    return Number.isFinite(value) ? value : 0
+  }
+  return {
+    search,
+    by: (given.get('by') ?? '').slice(0, MAX_NAME),
+    begun: number('begun'),
+    help: number('help'),
+    sawSolution: number('solution') === 1,
+    seconds: number('seconds'),
+    // A sign behind an address belongs to the sentence around it.
+    records: (/^[\w.-]*/.exec(given.get(DID) ?? '')?.[0] ?? '').replace(/\.$/, '').split('.'),
+  }
+}
 
 /** True if the page shows what somebody else did. */
 export const isReplay = new URLSearchParams(globalThis.location?.hash.slice(1)).has(DID)

@@ -20,14 +20,14 @@ import { examIn, tasksFrom } from '../exam/exam-in.ts'
 import { pointsOf } from '../exam/exam-results.tsx'
 import { OWN } from '../exercise/folders/index.ts'
 import { exercisesIn, useCourse } from '../exercise/use-course.ts'
-import type { HandedIn } from './handed-in.ts'
+import type { HandedIn, Pasted } from './handed-in.ts'
 import { isReplay, readHandedIn } from './handed-in.ts'
 import { OneResult } from './one-result.tsx'
 import type { AllPlayed, Done } from './replay.ts'
 import { keyOf, useReplays } from './replay.ts'
 
 /** A result with its parts: one exercise or incident, or the tasks of an exam. */
-interface Result extends HandedIn {
+interface Result extends Pasted {
   readonly parts: readonly (Done & { readonly points: number; readonly title: LocalizedText | undefined })[]
   readonly isExam: boolean
 }
@@ -46,8 +46,7 @@ function partsOf(
   }))
 }
 
-function useResults(text: string): readonly Result[] {
-  const given = readHandedIn(text)
+function useResults(given: readonly Pasted[]): readonly Result[] {
   const isExam = ({ search }: HandedIn): boolean => new URLSearchParams(search).has('exam')
   const found = useCourse(given.some(isExam) ? OWN : null)
   const all = found !== null && 'course' in found ? exercisesIn(found.course) : []
@@ -72,7 +71,8 @@ export function ResultsPage() {
   const field = useId()
   const [text, setText] = useState(isReplay ? window.location.href : pastedBefore)
   const [open, setOpen] = useState<number | null>(null)
-  const results = useResults(text)
+  const { results: given, incomplete, surplus } = readHandedIn(text)
+  const results = useResults(given)
   const played = useReplays(results.flatMap(({ parts }) => parts.filter(({ record }) => record !== '')))
   const shown = results.length === 1 ? results[0] : open === null ? undefined : results[open]
   useDocumentAttributes()
@@ -99,9 +99,12 @@ export function ResultsPage() {
             setOpen(null)
           }}
         />
-        {results.length === 0 ? (
-          <p role="status">{text.trim() === '' ? '' : texts.none}</p>
-        ) : (
+        <div role="status">
+          {results.length + incomplete === 0 && text.trim() !== '' ? <p>{texts.none}</p> : null}
+          {incomplete === 0 ? null : <p className="result-problem">{texts.incomplete(incomplete)}</p>}
+          {surplus === 0 ? null : <p className="result-problem">{texts.surplus(surplus)}</p>}
+        </div>
+        {results.length === 0 ? null : (
           <Table results={results} played={played} open={open} choose={setOpen} />
         )}
         {shown === undefined ? null : <Parts result={shown} played={played} />}
@@ -187,7 +190,7 @@ function Row({ result, twin, played, isOpen, choose }: RowProps) {
   const texts = usePracticeTexts().results
   const howLong = useHowLong()
   const language = useLanguage()
-  const { by, begun, parts } = result
+  const { by, madeBy, times, begun, parts } = result
   const all = parts.flatMap((part) => played.get(keyOf(part)) ?? [])
   const isPlayed = all.length === parts.filter(({ record }) => record !== '').length
   const outcomes = all.flatMap(({ outcome }) => outcome ?? [])
@@ -213,6 +216,8 @@ function Row({ result, twin, played, isOpen, choose }: RowProps) {
       <td>
         {isPlayed ? <Verdict result={result} played={played} /> : <em>{texts.playing}</em>}
         {twin === undefined ? null : <small> {texts.sameAs(twin.by === '' ? texts.unnamed : twin.by)}</small>}
+        {madeBy === by || madeBy === '' ? null : <small> {texts.madeBy(madeBy)}</small>}
+        {times === 1 ? null : <small> {texts.pasted(times)}</small>}
         {all.some(({ harm, objection }) => harm.length > 0 || objection !== null) ? (
           <small> {texts.atAPrice}</small>
         ) : null}
