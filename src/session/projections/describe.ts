@@ -72,7 +72,7 @@ function messageWords(event: Delivery, facts: Facts): Words {
       const verb =
         facts.watch === 'true'
           ? 'WATCH'
-          : facts.method === 'GET' && !facts.object
+          : facts.method === 'GET' && resource !== '' && !facts.object
             ? 'LIST'
             : (facts.method ?? '')
       return say(`${verb} ${resource || facts.path}`, facts.object ?? '', true, objectKey(facts))

@@ -28,7 +28,8 @@ export interface ApiPath {
 
 /** Splits a path such as `/apis/apps/v1/namespaces/default/replicasets/web/status`. Absent parts are empty. */
 export function parseApiPath(path: string): ApiPath {
-  const parts = path.split('/').filter((part) => part !== '')
+  // Other paths name no resource, even if they quote one: `/openapi/v3/apis/apps/v1`.
+  const parts = /^\/apis?\//.test(path) ? path.split('/').filter((part) => part !== '') : []
   let rest = parts.slice(parts[0] === 'api' ? 2 : 3)
   let namespace = ''
   if (rest[0] === 'namespaces' && rest.length > 2 && rest[2] !== 'status' && rest[2] !== 'finalize') {

@@ -94,8 +94,29 @@ const severalOf = (kind: string): string =>
         ? kind
         : `${kind}s`
 
+const READ_LOG = text('show its log', '查看日志')
+const RUN_COMMAND = text('run a command in it', '在容器里执行命令')
+
+/** Requests for no resource, by the first part of their path. The last two are those that the apiserver passes on to a kubelet. */
+const PATHS: readonly (readonly [RegExp, LocalizedText])[] = [
+  [/^apis?$/, text('which kinds are there?', '有哪些资源类型？')],
+  [/^openapi$/, text('which fields do the kinds have?', '各类资源有哪些字段？')],
+  [/^version$/, text('which version are you?', '是什么版本？')],
+  [/^(?:health|live|ready)z$/, text('are you well?', '还正常吗？')],
+  [/^containerLogs$/, READ_LOG],
+  [/^exec$/, RUN_COMMAND],
+]
+
+/** The label of a request that names no resource. An unknown path stands for itself. */
+export function pathWords(method: string, path: string): LocalizedText {
+  const [, first = ''] = path.split('/')
+  return PATHS.find(([pattern]) => pattern.test(first))?.[1] ?? same(`${method} /${first}`)
+}
+
 function requestWords(facts: Facts, kind: string): LocalizedText {
-  const { method, path = '', watch, subresource, object = '', fromKind } = facts
+  const { method = '', path = '', watch, subresource, object = '', fromKind } = facts
+  if (path.endsWith('/stats/summary')) return { en: 'how much is in use?', 'zh-CN': '现在用了多少？' }
+  if (kind === '') return pathWords(method, path)
   const isOwnPods = fromKind === 'kubelet' && kind === 'Pod'
   if (isOwnPods && watch === 'true')
     return { en: 'watch: tell me about my Pods', 'zh-CN': '监听：我的 Pod 有变化就通知我' }
@@ -103,18 +124,13 @@ function requestWords(facts: Facts, kind: string): LocalizedText {
     return { en: 'list: which Pods are mine?', 'zh-CN': 'list：哪些 Pod 归我？' }
   if (watch === 'true')
     return { en: `watch: tell me about every ${kind}`, 'zh-CN': `监听：${kind} 有变化就通知我` }
-  if (subresource === 'log') return { en: 'show its log', 'zh-CN': '查看日志' }
-  if (path.endsWith('/stats/summary')) return { en: 'how much is in use?', 'zh-CN': '现在用了多少？' }
-  if (method === 'GET' && kind === '' && path.startsWith('/api'))
-    return { en: 'which kinds are there?', 'zh-CN': '有哪些资源类型？' }
+  if (subresource === 'log') return READ_LOG
   if (method === 'GET')
     // For a list in a namespace the object is `default/`.
     return object === '' || object.endsWith('/')
       ? { en: `list: which ${severalOf(kind)} are there?`, 'zh-CN': `list：现有哪些 ${kind}？` }
       : { en: `read the ${kind}`, 'zh-CN': `读取 ${kind}` }
-  // The apiserver passes the request on to the kubelet. Paths of the kubelet begin with the subresource.
-  if (subresource === 'exec' || path.startsWith('/exec/'))
-    return { en: 'run a command in it', 'zh-CN': '在容器里执行命令' }
+  if (subresource === 'exec') return RUN_COMMAND
   if (subresource === 'binding') return { en: 'bind the Pod to a node', 'zh-CN': '把 Pod 绑定到节点' }
   if (kind === 'Lease' && fromKind === 'kubelet') return { en: '“I’m alive”', 'zh-CN': '心跳：“我还在”' }
   if (subresource === 'status') return { en: `status of the ${kind}`, 'zh-CN': `上报 ${kind} 状态` }

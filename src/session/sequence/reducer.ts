@@ -137,8 +137,12 @@ export class SequenceReducer {
     // which usually exists already.
     if (by !== 'kubectl' && (method === 'PUT' || method === 'PATCH' || resource === 'nodes')) return null
     const node = (body as { readonly target?: { readonly name?: string } } | null)?.target?.name
-    const label = words.requestLabel({ method, resource, subresource, by, node })
-    return opened(asked, add(messageOf(event, `${method} ${resource}/${subresource} ${by}`, label)))
+    const label =
+      resource === ''
+        ? words.pathLabel(method, path)
+        : words.requestLabel({ method, resource, subresource, by, node })
+    const target = resource === '' ? path.split('/')[1] : `${resource}/${subresource}`
+    return opened(asked, add(messageOf(event, `${method} ${target} ${by}`, label)))
   }
 
   private readAnswer(event: Delivery): null {

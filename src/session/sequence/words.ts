@@ -1,7 +1,7 @@
 // Labels of the sequence view, short and in both languages. The labels for controllers' work are in the phrase book.
 
 import { faultTitle } from '../commands/fault-words.ts'
-import { kindOf, POWER } from '../projections/hop-words.ts'
+import { kindOf, POWER, pathWords } from '../projections/hop-words.ts'
 import type { Label } from '../projections/phrases/phrase.ts'
 import { label, same, text } from '../projections/phrases/phrase.ts'
 
@@ -47,6 +47,9 @@ export function requestLabel({ method, resource, subresource, by, node }: Asking
       return label(text(`change the ${kind}`, `修改 ${kind}`))
   }
 }
+
+/** The label of a request that names no resource. */
+export const pathLabel = (method: string, path: string): Label => label(pathWords(method, path))
 
 const PHASES: Readonly<Record<string, Label>> = {
   'pod-accepted': label(text('takes the Pod', '接手 Pod')),

@@ -1,0 +1,38 @@
+// Real clients ask for more than resources.
+import { expect, test } from 'vitest'
+import type { ApiMessage } from '../../cluster/api/messages.ts'
+import { micros } from '../../kernel/micros.ts'
+import type { Delivery } from '../../kernel/process.ts'
+import { processId } from '../../kernel/process.ts'
+import { factsOf } from './facts.ts'
+import { hopWords } from './hop-words.ts'
+
+function wordsFor(method: string, path: string) {
+  const [from, to] = [processId('kubectl'), processId('kube-apiserver-1')]
+  const message = { type: 'request', id: 1, request: { method, path, query: {}, headers: {} } } as ApiMessage
+  const times = { at: micros(0), sentAt: micros(0), deliveredAt: micros(1) }
+  const event: Delivery = { seq: 1, cause: 0, type: 'request', process: from, from, to, ...times, message }
+  return hopWords(
+    event,
+    factsOf(event, () => undefined),
+  )
+}
+
+test.each([
+  ['GET', '/api', 'which kinds are there?'],
+  ['GET', '/apis/apps/v1', 'which kinds are there?'],
+  ['GET', '/version', 'which version are you?'],
+  ['GET', '/openapi/v2', 'which fields do the kinds have?'],
+  ['GET', '/openapi/v3/api/v1', 'which fields do the kinds have?'],
+  ['GET', '/openapi/v3/apis/apps/v1', 'which fields do the kinds have?'],
+  ['GET', '/readyz/etcd', 'are you well?'],
+  ['GET', '/containerLogs/default/web/nginx', 'show its log'],
+  ['POST', '/exec/default/web/nginx', 'run a command in it'],
+  ['GET', '/', 'GET /'],
+  ['POST', '/validate', 'POST /validate'],
+  ['GET', '/api/v1/namespaces/default/pods', 'list: which Pods are there?'],
+])('%s %s: %s', (method, path, english) => {
+  const words = wordsFor(method, path)
+  expect(words.en).toBe(english)
+  expect(words['zh-CN']).not.toMatch(/ ？| $/)
+})
