@@ -93,10 +93,11 @@ function shortOf(action: ActionEntry): LocalizedText | null {
   }
 }
 
-/** By kubectl's verb, or else by the method of the request. `…` stands for the objects, and `%` for the new value. */
+/** By kubectl's verb, or else by the request. `…` stands for the objects, and `%` for the new value. */
 const CHANGES: Readonly<Record<string, LocalizedText>> = {
   POST: text('created …', '创建了 …'),
   DELETE: text('deleted …', '删除了 …'),
+  eviction: text('evicted …', '驱逐了 …'),
   scale: text('scaled … to %', '把 … 调整到 % 个副本'),
   'set image': text('changed the image of … to %', '把 … 的镜像改为 %'),
   'set env': text('changed the environment of …', '修改了 … 的环境变量'),
@@ -115,6 +116,14 @@ const CHANGES: Readonly<Record<string, LocalizedText>> = {
 }
 const CHANGED = text('changed …', '修改了 …')
 
+/** These verbs can be said of nodes only, whatever else their command has written. */
+const NODE_VERBS: ReadonlySet<string> = new Set(['cordon', 'uncordon', 'drain', 'taint'])
+
+const isOfNode = ({ subject }: WriteEntry): boolean => parseSubject(subject).kind === ''
+
+const requestOf = ({ write }: WriteEntry): string =>
+  write.subresource === 'eviction' ? 'eviction' : write.method
+
 /** Null: the command has written nothing so far. */
 function changeOf(line: string, writes: readonly WriteEntry[]): LocalizedText | null {
   const [first] = writes
@@ -123,15 +132,16 @@ function changeOf(line: string, writes: readonly WriteEntry[]): LocalizedText | 
   const images = method === 'PATCH' ? imagesIn(body) : []
   // The line of a program outside is unknown, so its request has to say what it was.
   const guessed = subresource === 'scale' ? 'scale' : images.length > 0 ? 'set image' : ''
-  const verb = line === '' ? guessed : verbOf(line)
-  // A drain cordons its node first, and then evicts Pods.
-  const named = verb === 'drain' ? writes.filter(({ write }) => write.subresource !== 'eviction') : writes
-  const isAlike = named.every(({ write }) => write.method === method)
-  const key = Object.hasOwn(CHANGES, verb) ? verb : method
-  const words = (isAlike ? CHANGES[key] : undefined) ?? CHANGED
+  const evicts = writes.some((write) => requestOf(write) === 'eviction')
+  const verb = line !== '' ? verbOf(line) : evicts ? 'drain' : guessed
+  // A drain cordons its node first, unless it is cordoned already, and then evicts Pods.
+  const named = verb === 'drain' && isOfNode(first) ? writes.filter(isOfNode) : writes
+  const isAlike = named.every((write) => requestOf(write) === requestOf(first))
+  const isSaid = Object.hasOwn(CHANGES, verb) && (!NODE_VERBS.has(verb) || named.every(isOfNode))
+  const words = (isAlike ? CHANGES[isSaid ? verb : requestOf(first)] : undefined) ?? CHANGED
   const replicas = (body as { readonly spec?: { readonly replicas?: number } } | undefined)?.spec?.replicas
   const value = verb === 'scale' ? String(replicas ?? 0) : images.join(', ')
-  const things = thingsOf(named.length > 0 ? named : writes)
+  const things = thingsOf(named)
   const fill = (language: keyof LocalizedText): string =>
     words[language].replace(/[…%]/g, (sign) => (sign === '%' ? value : things[language]))
   return text(fill('en'), fill('zh-CN'))

@@ -1,0 +1,26 @@
+// The verb of an action's line has to fit the objects that it names.
+import { expect, test } from 'vitest'
+import type { ActionEntry } from '../action.ts'
+import { actionLine } from './actions.ts'
+
+type Write = readonly [subject: string, method: string, subresource: string]
+
+const CORDON: Write = ['node-1', 'PATCH', '']
+const EVICT: Write = ['Pod/default/web', 'POST', 'eviction']
+const DELETE: Write = ['Pod/default/web', 'DELETE', '']
+
+test.each<readonly [line: string, writes: readonly [Write, ...Write[]], english: string, chinese: string]>([
+  ['drain node-1', [CORDON, EVICT], 'You began to drain node-1', '你开始腾空 node-1'],
+  ['drain node-1 --disable-eviction', [CORDON, DELETE], 'You began to drain node-1', '你开始腾空 node-1'],
+  ['drain node-1', [EVICT], 'You evicted Pod `web`', '你驱逐了 Pod `web`'],
+  ['drain node-1 --disable-eviction', [DELETE], 'You deleted Pod `web`', '你删除了 Pod `web`'],
+  ['', [CORDON, EVICT], 'A client began to drain node-1', '有客户端开始腾空 node-1'],
+  ['', [EVICT], 'A client evicted Pod `web`', '有客户端驱逐了 Pod `web`'],
+  ['cordon node-1; kubectl delete pod web', [DELETE], 'You deleted Pod `web`', '你删除了 Pod `web`'],
+])('"%s" with the writes %j', (line, [first, ...others], english, chinese) => {
+  const entryOf = ([subject, method, subresource]: Write): ActionEntry => {
+    const write = { method, subresource, body: {} }
+    return { kind: 'write', line, subject, write, seq: 1, at: 0, root: 1, actor: 'you' }
+  }
+  expect(actionLine([entryOf(first), ...others.map(entryOf)]).text).toEqual({ en: english, 'zh-CN': chinese })
+})
