@@ -128,7 +128,14 @@ test('“Create a Pod” plays the steps 1 to 13.3 in order, each where the trac
     ])
     const file = await readFile(await download.path())
     if (format === 'PNG') expect(file.subarray(1, 4).toString()).toBe('PNG')
-    else for (const step of STEPS) expect(file.toString()).toContain(`>${step}</text>`)
+    else {
+      // The PNG is a painting of this drawing.
+      const { request, watch } = vitrine.texts.architecture
+      const drawing = file.toString()
+      for (const step of STEPS) expect(drawing).toContain(`>${step}</text>`)
+      expect(drawing.slice(drawing.lastIndexOf('<g '))).toMatch(new RegExp(`>${request}<.*>${watch}<`))
+      expect(drawing).not.toContain(await page.locator('.power-icon path').first().getAttribute('d'))
+    }
   }
 })
 

@@ -25,6 +25,7 @@ import { nodesOf, nodeTypes } from './boxes/index.tsx'
 import { selectMachine } from './boxes/machines.tsx'
 import { endLookBack, useChosenPod } from './followed-pod.ts'
 import { clamp, FONT } from './layout/geometry.ts'
+import { Legend } from './legend.tsx'
 import { MessageLayer } from './messages/request-and-watch-event-layer.tsx'
 import { FigureContext, useLaidOutFigure } from './use-figure.ts'
 import type { WireEdge } from './watch-and-request-lines.tsx'
@@ -51,6 +52,10 @@ export function ArchitectureView({ restMillis }: { readonly restMillis: number }
         onKeyDown={(event) => moveFocus(event.nativeEvent, event.currentTarget)}
       >
         {size === null ? null : <Diagram {...size} />}
+        {/* A saved figure has its legend, even if the page around it has none. */}
+        <div hidden data-saved-legend>
+          <Legend />
+        </div>
       </section>
       <ContextMenuLayer />
     </>

@@ -3,6 +3,12 @@
 const NAMESPACE = 'http://www.w3.org/2000/svg'
 const STROKES = ['fill', 'stroke', 'stroke-width', 'stroke-dasharray', 'stroke-linecap', 'opacity']
 
+/** A picture has no use for controls. */
+export const CONTROLS = '[role="switch"], .stage-tools'
+
+/** The room around the legend, in pixels. */
+const MARGIN = 14
+
 function shape(name: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
   const element = document.createElementNS(NAMESPACE, name)
   for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, String(value))
@@ -33,8 +39,36 @@ function layerOf(element: Element): number {
 
 /** @param fonts `@font-face` rules with the font files inside */
 export function drawingOfFigure(figure: Element, fonts: string): SVGSVGElement {
-  const { left, top, width, height } = figure.getBoundingClientRect()
   const plain = plainColours()
+  const { width, height: figureHeight } = figure.getBoundingClientRect()
+  const shapes = shapesOf(figure, plain)
+  const legend = legendOf(figure, plain)
+  const below = shape('g', { transform: `translate(${MARGIN} ${figureHeight})` })
+  below.append(...legend.shapes)
+  const height = Math.ceil(figureHeight + legend.height + MARGIN)
+  const picture = document.createElementNS(NAMESPACE, 'svg')
+  for (const [name, value] of Object.entries({ width, height, viewBox: `0 0 ${width} ${height}` }))
+    picture.setAttribute(name, String(value))
+  const faces = shape('style', {})
+  faces.textContent = fonts
+  const paper = plain(getComputedStyle(figure.parentElement ?? figure).backgroundColor)
+  picture.append(faces, shape('rect', { width, height, fill: paper }), ...shapes, below)
+  return picture
+}
+
+/** The legend is shown only while it is measured, so the screen never paints it. */
+function legendOf(figure: Element, plain: (colour: string) => string) {
+  const legend = figure.parentElement?.querySelector<HTMLElement>('[data-saved-legend]')
+  if (legend == null) return { shapes: [], height: 0 }
+  legend.hidden = false
+  const drawn = { shapes: shapesOf(legend, plain), height: legend.offsetHeight }
+  legend.hidden = true
+  return drawn
+}
+
+/** What is seen inside an element, in pixels from its corner. */
+function shapesOf(part: Element, plain: (colour: string) => string): readonly SVGElement[] {
+  const { left, top } = part.getBoundingClientRect()
 
   function boxOf(element: Element, style: CSSStyleDeclaration): readonly SVGElement[] {
     const box = element.getBoundingClientRect()
@@ -83,7 +117,8 @@ export function drawingOfFigure(figure: Element, fonts: string): SVGSVGElement {
     return [shape(element.localName, { ...Object.fromEntries([...geometry, ...looks]), transform })]
   }
 
-  const shapes = [...figure.querySelectorAll('*')]
+  return [...part.querySelectorAll('*')]
+    .filter((element) => element.closest(CONTROLS) === null)
     .filter((element) => element.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
     .map((element) => ({ element, layer: layerOf(element) }))
     .sort((one, other) => one.layer - other.layer)
@@ -92,12 +127,4 @@ export function drawingOfFigure(figure: Element, fonts: string): SVGSVGElement {
       if (element instanceof SVGGeometryElement) return outlineOf(element, style)
       return [...boxOf(element, style), ...textsOf(element, style)]
     })
-  const picture = document.createElementNS(NAMESPACE, 'svg')
-  for (const [name, value] of Object.entries({ width, height, viewBox: `0 0 ${width} ${height}` }))
-    picture.setAttribute(name, String(value))
-  const faces = shape('style', {})
-  faces.textContent = fonts
-  const paper = plain(getComputedStyle(figure.parentElement ?? figure).backgroundColor)
-  picture.append(faces, shape('rect', { width, height, fill: paper }), ...shapes)
-  return picture
 }

@@ -3,7 +3,7 @@
 
 import type { Options } from 'modern-screenshot'
 import { domToBlob, domToForeignObjectSvg } from 'modern-screenshot'
-import { drawingOfFigure } from './architecture-svg.ts'
+import { CONTROLS, drawingOfFigure } from './architecture-svg.ts'
 import { drawingOf, paintingOf } from './sequence-svg.ts'
 
 export type PictureFormat = 'svg' | 'png'
@@ -25,7 +25,7 @@ async function pictureOfStage(format: PictureFormat): Promise<Blob> {
   const style = getComputedStyle(stage)
   const options: Options = {
     backgroundColor: style.backgroundColor,
-    filter: (node) => !(node instanceof Element && node.classList.contains('stage-tools')),
+    filter: (node) => !(node instanceof Element && node.matches(CONTROLS)),
     font: { cssText: await fontsInUse() },
     // Without the variables, which have done their work.
     includeStyleProperties: [...style].filter((name) => !name.startsWith('--')),
