@@ -138,6 +138,15 @@ test('?present=1 shows stage and lesson, larger; ?embed=1 them alone', async ({ 
   await expect(embedded.page.getByRole('tablist')).toHaveCount(0)
   expect(await embedded.milestone()).toBe('3')
 
+  await test.step('in a frame of the size that the page suggests, the tables of the steps are whole', async () => {
+    await embedded.page.setViewportSize({ width: 960, height: 600 })
+    for (const step of ['2', '6', '8', '10']) {
+      await embedded.button(embedded.texts.architecture.stepName(step)).click()
+      await expect(embedded.currentStep).toHaveText(step)
+      await expect(embedded.column.getByRole('row').last()).toBeInViewport({ ratio: 0.99 })
+    }
+  })
+
   // A scenario without a lesson shows the timeline instead.
   const lab = await open({ query: { embed: '1', scenario: 'lab' } })
   await expect(lab.stage).toBeVisible()
