@@ -53,6 +53,16 @@ test('the lab’s menu and its form', async ({ page, open }) => {
     await expect(page.getByRole('menu')).toHaveCount(0)
   })
 
+  await test.step('the tools fit into their drawer', async () => {
+    await page.setViewportSize({ width: 1280, height: 720 })
+    for (const tool of ['faults', 'checks'] as const) {
+      await vitrine.openTab(tool === 'faults' ? 'Faults' : 'Checks')
+      const panel = page.locator(`.${tool}`)
+      await expect(panel.locator('form, li').first()).toBeAttached()
+      expect(await panel.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth), tool).toBe(0)
+    }
+  })
+
   await test.step('another cluster is opened in the size that one chooses', async () => {
     await page.getByRole('button', { name: late.en.scale.another }).click()
     const form = page.getByRole('dialog', { name: late.en.scale.anotherTitle })
