@@ -1,6 +1,6 @@
 // Request streams: clients of a Service that send the same request at a fixed rate until they are stopped. They run on a
 // computer outside, on nodes, or in a Pod, as a part of the process that manages such programs. Clients on nodes take turns by
-// the clock of the computer outside: a node without power misses its turn, but still gets its next one.
+// the clock of the computer outside: the turn of a node without power goes to the next one, so the rate stays.
 
 import { micros, seconds } from '../../kernel/micros.ts'
 import type { Context, Delivery, Message } from '../../kernel/process.ts'
@@ -156,9 +156,14 @@ function sendNext(
   context.timer(micros(stream.everyMicros), next)
 }
 
+/** A turn goes to the first of so many machines that can be reached. */
+const MAX_SUBSTITUTES = 8
+
 function giveTurn(stream: Stream, chosen: readonly string[], begun: number, context: Context): void {
   const machines = chosen.length > 0 ? chosen : nodesThere(context, Number.POSITIVE_INFINITY)
-  const machine = machines[stream.turns % machines.length]
+  const servers = Array.from({ length: Math.min(machines.length, MAX_SUBSTITUTES) }, (_, place) =>
+    processId(`${machines[(stream.turns + place) % machines.length]}/containerd`),
+  )
   const turn: TurnMessage = {
     type: 'visitor-turn',
     request: stream.request,
@@ -168,7 +173,7 @@ function giveTurn(stream: Stream, chosen: readonly string[], begun: number, cont
     ...(stream.inPods === undefined ? {} : { inPods: stream.inPods }),
   }
   stream.turns++
-  if (machine !== undefined) context.send(processId(`${machine}/containerd`), turn)
+  if (servers.length > 0) context.send(context.dial({ name: 'clients', servers }), turn)
 }
 
 /** After a hang or an outage, a program doesn't catch up on the turns that it missed. */
