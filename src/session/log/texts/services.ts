@@ -26,7 +26,7 @@ export const SERVICES = {
     actor: 'controllers',
     say: (merged) =>
       text(
-        `${merged.t('gave', 'give')} ${merged.name} ${endpointsIn(merged).en}`,
+        `${merged.t('added', 'add')} ${endpointsIn(merged).en} to ${merged.name}`,
         `为 ${merged.name} 登记${merged.t('了')} ${endpointsIn(merged)['zh-CN']}`,
       ),
     why: ENDPOINTS,
