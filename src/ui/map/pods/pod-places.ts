@@ -93,7 +93,7 @@ const CHIP = { width: 133, least: 104, height: 52, lowest: 40 }
  */
 function inChips(slot: Rect, pods: readonly PodView[], most: number): Found {
   const columns = Math.floor((slot.width + GAP) / (CHIP.least + GAP))
-  if (most > columns || slot.height < CHIP.lowest) return inRows(slot, pods, ROW.lab, most)
+  if (most > columns || slot.height < CHIP.lowest) return inTiers(slot, pods, most)
   const width = Math.min(CHIP.width, (slot.width + GAP) / columns - GAP)
   const height = Math.min(CHIP.height, slot.height)
   const keepsSeats = seatsOf(pods) <= columns
@@ -101,6 +101,13 @@ function inChips(slot: Rect, pods: readonly PodView[], most: number): Found {
     const x = slot.x + (keepsSeats ? (seat ?? index) : index) * (width + GAP)
     return [uid, { ...card({ x, y: slot.y + slot.height - height, width, height }), shape: 'chip' }]
   })
+}
+
+/** Chips that don't fit side by side stand above each other. Only if that fails, too, they lose their second line. */
+function inTiers(slot: Rect, pods: readonly PodView[], most: number): Found {
+  const height = Math.min(CHIP.height, Math.floor((slot.height + 4) / most) - 4)
+  if (height < CHIP.lowest || slot.width - LANE_ROOM < CHIP.least) return inRows(slot, pods, ROW.lab, most)
+  return inRows(slot, pods, height, most).map(([uid, place]) => [uid, { ...place, shape: 'chip' }])
 }
 
 const seatsOf = (pods: readonly PodView[]): number =>
