@@ -3,20 +3,13 @@
 
 import type { Locator, Page } from '@playwright/test'
 import { test as base, expect } from '@playwright/test'
-import type { VitrineApi } from '../src/hosts/page/automation.ts'
 import type { Language } from '../src/kernel/localized-text.ts'
-import type { ClusterState } from '../src/session/protocol/calls.ts'
+import type { ClusterState } from '../src/session/protocol/page-api.ts'
 import type { RowPage, RowQuery } from '../src/session/protocol/views.ts'
 import { catalogues } from '../src/ui/i18n/catalogue.ts'
 import { isSettled } from './accessible.ts'
 
 export const languages: readonly Language[] = ['en', 'zh-CN']
-
-declare global {
-  interface Window {
-    vitrine?: VitrineApi
-  }
-}
 
 /** A regular expression that matches exactly this text. */
 export const literally = (text: string): RegExp =>

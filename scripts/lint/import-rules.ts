@@ -35,7 +35,7 @@ export const acyclicFolders = [
   'src/hosts/',
 ]
 
-const FEATURES = ['lessons', 'lab', 'practice']
+const FEATURES = ['lessons', 'lab', 'practice', 'authoring']
 const operatingSystem = ['src/kernel/', 'src/linux/']
 const apiTypes = [...operatingSystem, 'src/cluster/api/']
 /** The index of all kinds. Other parts may use it, because a client would get the same facts from discovery. */
@@ -207,6 +207,7 @@ export const layers: readonly Layer[] = [
     imports: simulation,
     packages: [
       'fflate',
+      'yaml',
       'zod',
       'mdast',
       'mdast-util-from-markdown',
@@ -277,7 +278,17 @@ export const layers: readonly Layer[] = [
   {
     path: 'src/hosts/test-cluster/',
     imports: [],
-    packages: ['node:child_process', 'node:events', 'node:readline', 'node:url', '@playwright/test'],
+    types: [PROTOCOL],
+    packages: [
+      'node:child_process',
+      'node:events',
+      'node:fs',
+      'node:path',
+      'node:readline',
+      'node:url',
+      '@playwright/test',
+      'kubernetes-types',
+    ],
     why: 'Tests of other programs load this. The cluster runs in a process of its own.',
   },
   {

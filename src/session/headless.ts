@@ -122,10 +122,8 @@ function simulateChapter(
 const expectationsOf = ({ script, branch }: Session): readonly Failure[] =>
   script
     .resultsOf(branch)
-    .flatMap(({ chapter, ok, failures }) =>
-      ok || failures.length > 0
-        ? failures.map((failure) => ({ chapter, ...failure }))
-        : [{ chapter, expected: 'the last command ends', actual: 'it is still running' }],
+    .flatMap(({ chapter, failures }) =>
+      failures.map(({ expected, actual }) => ({ chapter, expected, actual })),
     )
 
 const unfinished = ({ script, branch, scenario }: Session, limit: number): readonly Failure[] =>

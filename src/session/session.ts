@@ -173,34 +173,36 @@ export class Session {
    * Simulates until a milestone is reached. The cursor stays where it is. Returns undefined if the milestone is never reached,
    * or if `isTired` returned true. The next call continues from there with the same result.
    */
-  reach(milestone: string, isTired: () => boolean = () => false): MilestoneReached | undefined {
-    const { cursor, branch, scenario } = this
+  reach(milestone: string, isTired?: () => boolean): MilestoneReached | undefined {
+    this.runStory(() => this.reachedMilestone(milestone) !== undefined, isTired)
+    return this.reachedMilestone(milestone)
+  }
+
+  /**
+   * Runs the chapters, one after the other, until `isDone` or `isTired` returns true, or until the story is over. Each chapter
+   * ends by its time limit. The cursor stays where it is.
+   */
+  runStory(isDone: () => boolean, isTired: () => boolean = () => false): void {
+    const { cursor, branch } = this
     const { seen } = branch
-    let reached = this.reachedMilestone(milestone)
     let stops = false
-    for (
-      let attempts = 0;
-      reached === undefined && !stops && attempts <= scenario.chapters.length * 2;
-      attempts++
-    ) {
+    while (!isDone() && !stops) {
       this.cursor = this.branch.head
       this.branch.seen = this.branch.head
-      if (this.isChapterOver() && !this.runChapter()) break
+      if (this.isChapterOver() ? !this.runChapter() : this.script.isIdle(this.branch)) break
       // Don't wait for a chapter that had its result at once. The next chapter follows.
       if (!this.isChapterOver())
         this.simulate(this.branch.head + LOOK_AHEAD_MICROS, () => {
           stops = isTired()
-          return stops || this.reachedMilestone(milestone) !== undefined
+          return stops || isDone()
         })
-      reached = this.reachedMilestone(milestone)
     }
     this.cursor = cursor
     this.branch.seen = seen
-    return reached
   }
 
   /** Finds a milestone in the part that is already simulated. */
-  private reachedMilestone(id: string): MilestoneReached | undefined {
+  reachedMilestone(id: string): MilestoneReached | undefined {
     const { branch } = this
     return branch.milestones.at(branch.recording.length).reached.find((one) => one.id === id)
   }

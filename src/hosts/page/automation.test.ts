@@ -1,11 +1,10 @@
 // Tests of `window.vitrine`: its answers have the documented shapes, and it makes the same history everywhere.
 import { expect, test } from 'vitest'
 import { playScenario } from '../../session/headless.ts'
-import type { ClusterState, Direction, StepSize } from '../../session/protocol/calls.ts'
+import type { ClusterState, Direction, StepSize, VitrineApi } from '../../session/protocol/page-api.ts'
 import { openVitrine } from '../../ui/testing/open-vitrine.ts'
 import { findScenario, loadScenarios } from '../session-host/built-in-scenarios.ts'
 import { lazyCode } from '../session-host/lazy-code.ts'
-import type { VitrineApi } from './automation.ts'
 
 const SECOND = 1_000_000
 

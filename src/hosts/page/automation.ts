@@ -1,24 +1,8 @@
 // window.vitrine: the page for scripts and embedding. Each promise resolves when the page shows the result.
 
-import type {
-  CallAnswer,
-  CallArguments,
-  CallName,
-  ClusterState,
-  Direction,
-  OutputView,
-  Position,
-  StepSize,
-} from '../../session/protocol/calls.ts'
-import type {
-  CommandView,
-  FaultSpec,
-  LogEntry,
-  Problem,
-  RequestStreamSpec,
-  RowPage,
-  RowQuery,
-} from '../../session/protocol/views.ts'
+import type { CallAnswer, CallArguments, CallName } from '../../session/protocol/calls.ts'
+import type { GivenPosition, OutputView, Position } from '../../session/protocol/page-api.ts'
+import type { CommandView } from '../../session/protocol/views.ts'
 import { defaultScenario, parseMicros } from '../../ui/page-frame/page-address.ts'
 import { KubectlPanel } from '../../ui/panels/index.ts'
 import { call } from '../../ui/store/host.ts'
@@ -26,46 +10,8 @@ import { CallRefused } from '../../ui/store/host-connection.ts'
 import { goOnAndWait } from '../../ui/store/lesson.ts'
 import { useMode } from '../../ui/store/mode.ts'
 import { select } from '../../ui/store/selection.ts'
+import { refreshAnswers } from '../../ui/store/use-answer.ts'
 import { isShown, useView } from '../../ui/store/view.ts'
-
-export interface VitrineApi {
-  /** Resolves when the scenario is visible. Rejects if the simulation cannot start. */
-  readonly ready: Promise<void>
-  kubectl(line: string, files?: Readonly<Record<string, string>>): Promise<OutputView>
-  step(size?: StepSize, direction?: Direction): Promise<void>
-  /** A position of the protocol, a milestone's id, or microseconds of virtual time; `{at}` also takes "40s", "1m30s". */
-  seek(position: GivenPosition): Promise<void>
-  play(speed?: number): Promise<void>
-  pause(): Promise<void>
-  /** Does the same as Continue. Resolves when the next text is shown. */
-  next(): Promise<void>
-  /** Goes back to the previous text. */
-  back(): Promise<void>
-  /** Types a line into the terminal, like a user. Resolves when the effects were played and the prompt is back. */
-  shell(line: string): Promise<OutputView>
-  fault(spec: FaultSpec): Promise<{ readonly id: string }>
-  heal(id: string): Promise<void>
-  /** Adds a node to the cluster. */
-  addNode(): Promise<{ readonly name: string }>
-  /** Starts requests to a Service: `{service: "default/web", perSecond: 5}`, until `stopRequests("default/web")`. */
-  sendRequests(spec: RequestStreamSpec): Promise<void>
-  stopRequests(service: string): Promise<void>
-  state(): Promise<ClusterState>
-  events(filter?: Partial<RowQuery>): Promise<RowPage>
-  /** The log entries up to the cursor, oldest first. */
-  log(): Promise<readonly LogEntry[]>
-  /** The log entries of the next ten minutes, if the user does nothing. */
-  forecast(): Promise<readonly LogEntry[]>
-  /** The current problems: each symptom with its causes, down to the root causes. Empty when all is well. */
-  diagnose(): Promise<readonly Problem[]>
-  digest(): Promise<string>
-}
-
-declare global {
-  interface Window {
-    vitrine?: VitrineApi
-  }
-}
 
 /** Waits for two frames. Until the first one React updates the page, and until the second the browser paints it. */
 const painted = (): Promise<void> =>
@@ -95,8 +41,6 @@ async function shown<Name extends CallName>(
 }
 
 const isRecord = (value: unknown): value is object => typeof value === 'object' && value !== null
-
-type GivenPosition = Position | { readonly at: string } | string | number
 
 /** Converts a position for the protocol. An invalid one stays unchanged, so the host can explain the error. */
 function asPosition(position: GivenPosition): Position {
@@ -162,6 +106,8 @@ export function installAutomation(opened: Promise<void>): void {
     },
     seek: async (position, ...more: unknown[]) => {
       await shown('seek', asPosition(position), ...more)
+      // A test takes its picture of an attached page right after this.
+      if (useMode.getState().attached) await refreshAnswers().then(painted)
     },
     play: async (speed, ...more: unknown[]) => {
       await shown('play', speed === undefined ? {} : { speed }, ...more)

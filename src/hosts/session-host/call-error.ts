@@ -12,7 +12,8 @@ export function errorOf(error: unknown): CallError {
     return texts === undefined ? { code, message } : { code, message, texts }
   }
   if (error instanceof ExerciseError) return { code: 'BadExercise', message: error.message }
-  if (error instanceof ScenarioError) return { code: 'BadScenario', message: error.message }
+  if (error instanceof ScenarioError)
+    return { code: 'BadScenario', message: error.message, texts: error.texts }
   if (error instanceof SimulationFailure) return { code: 'Failure', message: error.message }
   return { code: 'Unexpected', message: error instanceof Error ? error.message : String(error) }
 }

@@ -55,6 +55,7 @@ export async function loadLazyParts() {
     parseScenario: files.parseScenario,
     parseImages: files.parseImages,
     readShared: links.readShared,
+    readHistory: links.readHistory,
     restore: replay.restore,
     checkCall: calls.checkCall,
   }

@@ -1,9 +1,11 @@
 // The code that a host loads only for the calls that need it. Loading is asynchronous and calls are not, so a host awaits
 // `loadFor` before each call.
 
+import type * as Authoring from '../../features/authoring/model/authoring-calls.ts'
 import type * as OpenExercise from '../../features/practice/model/open-exercise.ts'
 import { isPlain } from '../../session/input/plain-calls.ts'
 import type * as Packets from '../../session/packets/packet-calls.ts'
+import type { OpenOptions } from '../../session/protocol/calls.ts'
 import type { Session } from '../../session/session.ts'
 import type * as PackedLink from '../../session/share-links/packed-link.ts'
 import type { SharedSession } from '../../session/share-links/write-link.ts'
@@ -12,11 +14,12 @@ import { isFromKubeadm, loadScenarios, ownOperations } from './built-in-scenario
 import { loadCodeFor } from './lazy-code.ts'
 import type { LazyParts } from './lazy-parts.ts'
 import { loadLazyParts } from './lazy-parts.ts'
-import { readsExercises } from './questions.ts'
+import { isAuthoring, readsExercises } from './questions.ts'
 
 export class LoadedCode {
   private lazyParts: LazyParts | null = null
   private exerciseCode: typeof OpenExercise | null = null
+  private authoringCode: typeof Authoring | null = null
   private packetCode: typeof Packets | null = null
   private packer: typeof PackedLink | null = null
 
@@ -26,7 +29,9 @@ export class LoadedCode {
     if (!isPlain(name, args)) this.lazyParts ??= await loadLazyParts()
     if (readsExercises(name) || hasExercise(args))
       this.exerciseCode ??= await import('../../features/practice/model/open-exercise.ts')
-    if (name === 'share' || hasPacked(args[0]))
+    if (isAuthoring(name))
+      this.authoringCode ??= await import('../../features/authoring/model/authoring-calls.ts')
+    if (name === 'share' || name === 'export' || hasPacked(args[0]))
       this.packer ??= await import('../../session/share-links/packed-link.ts')
     if (name.startsWith('packet')) this.packetCode ??= await import('../../session/packets/packet-calls.ts')
   }
@@ -41,10 +46,13 @@ export class LoadedCode {
   }
 
   private scenariosOf(options: unknown): readonly string[] {
-    const { scenario, shared } = (options ?? {}) as { readonly scenario?: unknown; readonly shared?: unknown }
+    const { scenario, shared, history } = (options ?? {}) as {
+      readonly [Name in keyof OpenOptions]?: unknown
+    }
     const names = typeof scenario === 'string' ? [scenario] : []
     try {
       if (typeof shared === 'string') names.push(this.readLink(shared).scenario)
+      if (typeof history === 'string') names.push(this.parts.readHistory(history).scenario)
     } catch {
       // A damaged link is refused by `open` itself, with its reason.
     }
@@ -59,6 +67,10 @@ export class LoadedCode {
     return loaded(this.exerciseCode)
   }
 
+  get authoring(): typeof Authoring {
+    return loaded(this.authoringCode)
+  }
+
   get packets(): typeof Packets {
     return loaded(this.packetCode)
   }
@@ -70,6 +82,10 @@ export class LoadedCode {
 
   readLink(text: string): SharedSession {
     return (hasPacked({ shared: text }) ? this.packer : null)?.readPacked(text) ?? this.parts.readShared(text)
+  }
+
+  historyFile(shared: string): string {
+    return loaded(this.packer).historyFile(shared)
   }
 
   packIfLong(session: Session, link: string): string {

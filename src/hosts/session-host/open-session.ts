@@ -50,7 +50,8 @@ export function openScenario(
   options: OpenOptions,
   attached: AttachedHistory | null,
 ): Opening {
-  const shared = options.shared === undefined ? null : code.readLink(options.shared)
+  const fromFile = options.history === undefined ? null : code.parts.readHistory(options.history)
+  const shared = options.shared === undefined ? fromFile : code.readLink(options.shared)
   const { file, startTime, images: imageOverrides } = shared ?? options
   const own =
     file === undefined ? findScenario(shared?.scenario ?? options.scenario) : code.parts.parseScenario(file)

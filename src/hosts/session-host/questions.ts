@@ -10,6 +10,16 @@ const EXERCISE_QUESTIONS: readonly CallName[] = [
   'linesOf',
 ]
 
+/** Calls that need the code that makes lessons and tests. */
+const AUTHORING_QUESTIONS: readonly CallName[] = [
+  'export',
+  'recordLesson',
+  'recordSteps',
+  'stepReports',
+  'readDraft',
+  'writeDraft',
+]
+
 /** Calls that only read, so no frame follows. They may restore dropped events. `checks` is missing: a frame with the checks follows it. */
 const QUESTIONS: ReadonlySet<string> = new Set<CallName>([
   'scenarios',
@@ -28,7 +38,7 @@ const QUESTIONS: ReadonlySet<string> = new Set<CallName>([
   'packetPath',
   'digest',
   'share',
-  'export',
+  ...AUTHORING_QUESTIONS,
   ...EXERCISE_QUESTIONS,
   'objection',
   'hint',
@@ -37,3 +47,5 @@ const QUESTIONS: ReadonlySet<string> = new Set<CallName>([
 export const isQuestion = (name: string): boolean => QUESTIONS.has(name)
 
 export const readsExercises = (name: string): boolean => EXERCISE_QUESTIONS.some((call) => call === name)
+
+export const isAuthoring = (name: string): boolean => AUTHORING_QUESTIONS.some((call) => call === name)

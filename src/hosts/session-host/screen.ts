@@ -116,7 +116,7 @@ export class Screen {
     const clock = {
       ...player.clock(),
       stepMillis: this.lesson.millis,
-      ...(this.lesson.moving ? { playing: true } : {}),
+      ...(this.lesson.moving ? { playing: true, skipping: this.lesson.skipping } : {}),
     }
     // A new branch is checked from its beginning. The answer to a command doesn't wait for that if another frame follows.
     const checksLater = isOtherBranch && !reset && clock.playing && !clock.held
@@ -318,7 +318,7 @@ export class Screen {
     }
     for (const { at, command } of this.session.actions) {
       const label = command.do === 'chapter' ? null : actionLabel(command, branch)
-      if (label === null) continue
+      if (label === null || at > head) continue
       const kind = command.do === 'fault' || command.do === 'heal' ? command.do : 'command'
       const target = targetOf(command, branch)
       const short = shortLabel(command, branch)
@@ -440,6 +440,7 @@ export function scenarioView({ scenario, seed }: Pick<Session, 'scenario' | 'see
     seed,
     topology: scenario.topology,
     toScale: scenario.toScale,
+    ...(scenario.hasSteps ? { hasSteps: true } : {}),
     chapters: scenario.chapters.map((chapter) => {
       const command = chapter.do.find((operation) => 'kubectl' in operation)
       return {

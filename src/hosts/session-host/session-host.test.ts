@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import type { CallName, Position } from '../../session/protocol/calls.ts'
+import type { CallName } from '../../session/protocol/calls.ts'
+import type { Position } from '../../session/protocol/page-api.ts'
 import { errorOf } from './call-error.ts'
 import { scenarioView } from './screen.ts'
 import { SessionHost } from './session-host.ts'

@@ -17,18 +17,14 @@ import { Player } from '../../session/playback/player.ts'
 import { runLine } from '../../session/playback/run-line.ts'
 import { seek } from '../../session/playback/seek.ts'
 import { takeStep } from '../../session/playback/step.ts'
-import type {
-  CallAnswer,
-  CallArguments,
-  CallName,
-  OpenOptions,
-  Position,
-} from '../../session/protocol/calls.ts'
+import type { CallAnswer, CallArguments, CallName, OpenOptions } from '../../session/protocol/calls.ts'
 import type { Frame } from '../../session/protocol/frame.ts'
+import type { Position } from '../../session/protocol/page-api.ts'
 import type { Session } from '../../session/session.ts'
-import { share } from '../../session/share-links/write-link.ts'
+import { share, sharedText } from '../../session/share-links/write-link.ts'
 import { scenarioSummaries } from './built-in-scenarios.ts'
 import type { HostOptions, WorldSettings } from './host-options.ts'
+import { lazyCode } from './lazy-code.ts'
 import { LoadedCode } from './loaded-code.ts'
 import type { OpenedSession } from './open-session.ts'
 import { openExercise, openScenario } from './open-session.ts'
@@ -121,7 +117,13 @@ export class SessionHost {
     digest: () => this.opened.session.branch.recording.digestAt(this.opened.session.length),
     switchBranch: (id) => this.moved(() => this.actionTarget.session.switchBranch(id)),
     share: () => this.code.packIfLong(this.opened.session, this.link),
-    export: (format) => this.code.parts.exportAs(this.opened.session, format),
+    export: (format) => this.export(format),
+    recordLesson: () => this.code.authoring.recordLesson(this.opened.session, lazyCode),
+    recordSteps: () => this.code.authoring.recordSteps(this.opened.session),
+    stepReports: () => this.code.authoring.stepReports(this.opened.session),
+    readDraft: (file) => this.code.authoring.readDraft(file ?? this.opened.texts.file ?? ''),
+    writeDraft: ({ draft, as }) =>
+      as === 'file' ? this.code.authoring.lessonFile(draft) : this.code.authoring.lessonLink(draft),
   }
 
   constructor({ onOpening = () => {}, remote, ...world }: HostOptions = {}) {
@@ -321,6 +323,16 @@ export class SessionHost {
     const view = scenarioView(session)
     if (plays) player.play(1, mode)
     return { ...view, ...replayed }
+  }
+
+  private export(format: CallArguments<'export'>[0]): string {
+    const { session, lesson, texts } = this.opened
+    const { authoring, parts } = this.code
+    if (format === 'history') return this.code.historyFile(sharedText(session, lesson.place(), texts))
+    if (format === 'test') return authoring.recordTest(session)
+    if (format !== 'scenario') return parts.exportAs(session, format)
+    const { draft, leftOut } = authoring.recordLesson(session, lazyCode)
+    return authoring.lessonFile({ ...draft, title: session.scenario.title }, leftOut)
   }
 
   private get link(): string {

@@ -16,6 +16,8 @@ export interface HistoryNews {
 const MAX_BEHIND_MILLIS = 10_000
 /** With more, it doesn't play what it has missed. */
 const LOST_MILLIS = 60_000
+/** A page that is further behind than this says so. */
+const NOTICED_MILLIS = 1_000
 
 /** A command that the cluster has performed, with the moment and what `perform` returned there. */
 export interface RemoteAnswer {
@@ -75,6 +77,11 @@ export class AttachedHistory {
    */
   leastRate(at: number): number {
     return this.pace * ((this.end - at) / (this.pace * MAX_BEHIND_MILLIS)) ** 2
+  }
+
+  /** True if the cluster is noticeably further than this moment. */
+  isBehind(at: number): boolean {
+    return this.end - at > this.pace * NOTICED_MILLIS
   }
 
   /** True if the page was in the background for so long that its user has lost the thread. */

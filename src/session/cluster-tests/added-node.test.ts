@@ -123,7 +123,7 @@ test('a shared link, and a scenario file made of the session, add it again', asy
       .nodes.map(({ name }) => name)
       .sort(),
   ).toEqual(['node-1', 'node-2', 'node-3'])
-  expect(parse(file)).toMatchObject({ chapters: [{ do: expect.arrayContaining([{ add: 'node' }]) }] })
+  expect(parse(file)).toHaveProperty('steps.0.do', [{ add: 'node' }])
   const { session, result } = playScenario(parseScenario(file), lazyCode)
   expect(result.failures).toEqual([])
   expect(stageOf(session).hosts.has('node-3')).toBe(true)

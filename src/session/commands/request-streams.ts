@@ -22,7 +22,7 @@ import type { Slot } from '../../kernel/slot.ts'
 import type { NetworkRequest } from '../../linux/sockets/requests.ts'
 import type { TerminalConfig, TerminalState } from '../../tools/terminal/terminal-state.ts'
 import { CommandError } from '../input/command-error.ts'
-import type { RequestStreamSpec } from '../projections/service-requests.ts'
+import type { RequestStreamSpec } from '../protocol/page-api.ts'
 
 const LAPTOP = processId('kubectl')
 const ALL_NODES = 'nodes'

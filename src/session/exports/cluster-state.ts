@@ -2,7 +2,7 @@
 
 import { checksAt } from '../frames/checks-at.ts'
 import { checkEntries } from '../history/branch-checker.ts'
-import type { ClusterState } from '../protocol/calls.ts'
+import type { ClusterState } from '../protocol/page-api.ts'
 import type { LessonView } from '../protocol/views.ts'
 import type { Session } from '../session.ts'
 

@@ -1,19 +1,13 @@
-// Exports a session: its trace in formats of other tools, and its commands as a scenario file.
+// Exports a session: its trace in formats of other tools.
 
-import { stringify } from 'yaml'
 import { isMessage } from '../../kernel/trace.ts'
 import { keptFrom } from '../history/kept-events.ts'
-import { CommandError } from '../input/command-error.ts'
-import { LIMITS } from '../input/limits.ts'
 import { exportedEvent } from '../inspector/exported-event.ts'
 import { milestonesBySeq } from '../inspector/milestone-names.ts'
 import { rowAt } from '../inspector/row-at.ts'
 import type { Session } from '../session.ts'
 
-export function exportAs(
-  session: Session,
-  format: 'ndjson' | 'chrome-trace' | 'mermaid' | 'scenario',
-): string {
+export function exportAs(session: Session, format: 'ndjson' | 'chrome-trace' | 'mermaid'): string {
   switch (format) {
     case 'ndjson':
       return exportNdjson(session)
@@ -21,8 +15,6 @@ export function exportAs(
       return exportChromeTrace(session)
     case 'mermaid':
       return exportMermaid(session)
-    case 'scenario':
-      return exportScenario(session)
   }
 }
 
@@ -117,69 +109,3 @@ function exportMermaid(session: Session): string {
 }
 
 const participant = (process: string): string => process.replaceAll(/[^A-Za-z0-9]/g, '_')
-
-/** The longest name of a scenario, in characters. */
-const MAX_NAME = 63
-const REPLAYED = '-replayed'
-
-/** Exports the commands up to the cursor as a scenario with one chapter that repeats them. */
-function exportScenario({ scenario, seed, branch, actions, cursor, start, settled }: Session): string {
-  const operations: object[] = []
-  let last = start
-  let faults = 0
-  for (const stamped of branch.commands) {
-    const { at, command } = stamped
-    if (command.do === 'fault') faults++
-    if (at > cursor || !actions.includes(stamped)) continue
-    if (command.do === 'chapter' || command.do === 'waited') continue
-    // These commands changed nothing: a program read something, or no longer waited for an answer, or could be called.
-    if (
-      command.do === 'hang-up' ||
-      command.do === 'reach-programs' ||
-      (command.do === 'request' && command.method === 'GET')
-    )
-      continue
-    if (
-      command.do === 'request' ||
-      command.do === 'forward' ||
-      command.do === 'pass-input' ||
-      command.do === 'answer-call'
-    )
-      throw new CommandError('NotInScenario', 'a scenario file cannot say what a program asked over HTTP')
-    for (let left = at - last; left >= 1_000; left -= LIMITS.waitMicros)
-      operations.push({ wait: `${Math.round(Math.min(left, LIMITS.waitMicros) / 1_000)}ms` })
-    last = at
-    if (command.do === 'kubectl')
-      operations.push({ kubectl: command.line, files: command.files, background: true })
-    else if (command.do === 'script')
-      throw new CommandError('NotInScenario', 'a scenario file cannot hold the scripts of an exercise')
-    else if (command.do === 'fault')
-      // The `heal` operations use the same ids.
-      operations.push({ fault: command.spec, as: `fault-${faults}` })
-    else if (command.do === 'add-node') operations.push({ add: 'node' })
-    else if (command.do === 'set-network') operations.push({ network: command.modes })
-    else if (command.do === 'send-requests') {
-      const { do: _do, ...requests } = command
-      operations.push({ requests })
-    } else if (command.do === 'stop-requests') operations.push({ stop: command.service })
-    else operations.push({ heal: command.id })
-  }
-  const both = (text: string): object => ({ en: text, 'zh-CN': text })
-  return stringify({
-    name: `${scenario.name.slice(0, MAX_NAME - REPLAYED.length)}${REPLAYED}`,
-    title: scenario.title,
-    about: scenario.about,
-    seed,
-    topology: scenario.topology,
-    settle: `${Math.round(settled / 1_000)}ms`,
-    prepare: scenario.prepare,
-    chapters: [
-      {
-        id: 'replay',
-        title: scenario.title,
-        intro: both(''),
-        do: operations.length > 0 ? operations : [{ wait: '1s' }],
-      },
-    ],
-  })
-}

@@ -98,6 +98,8 @@ export class Branch {
   seen = 0
   /** The moment at which the reader left the script, or null. After it the scenario runs no operations on this branch. */
   freeSince: number | null = null
+  /** The moments to which the user has skipped, beyond all that was seen before. */
+  readonly skips: number[] = []
   /** The command that this branch leaves out of its parent's history. Null: the branch is not such a replay. */
   without: SessionCommand | null = null
   /** Checks the invariants up to the cursor. Null until the checks are loaded. */
@@ -186,6 +188,7 @@ export class Branch {
       commands: replayed,
     })
     twin.freeSince = this.freeSince === null ? null : Math.min(this.freeSince, at)
+    twin.skips.push(...this.skips.filter((skip) => skip <= at))
     if (id === this.id) twin.without = this.without
     twin.replay(before.slice(replayed.length), at)
     twin.seen = at

@@ -1,13 +1,18 @@
 // The output of a command line, read from the recording as the simulation goes on.
+import type { RecordedEvent } from '../../kernel/trace.ts'
+import type { StampedCommand } from '../commands/commands.ts'
+import type { Branch } from './branch.ts'
 import type { Recording } from './recording.ts'
+
+export type OutputEvent = RecordedEvent & { readonly type: 'output' }
 
 export class CommandOutput {
   stdout = ''
   stderr = ''
   /** Null while the command runs. */
   exitCode: number | null = null
-  /** True if the command has ended, or if it waits for something from outside. */
-  isOver = false
+  /** The event with which the command ended, or began to wait for something from outside. Null: it still runs. */
+  last: OutputEvent | null = null
   private readonly recording: Recording
   private readonly command: number
   private read: number
@@ -17,6 +22,10 @@ export class CommandOutput {
     this.recording = recording
     this.command = command
     this.read = recording.indexOf(command)
+  }
+
+  get isOver(): boolean {
+    return this.last !== null
   }
 
   /** True if the command belongs to this history. */
@@ -32,9 +41,23 @@ export class CommandOutput {
       if (event?.type !== 'output' || !('command' in event) || event.command !== command) continue
       this.stdout += event.stdout
       this.stderr += event.stderr
-      this.isOver = (event.exitCode ?? event.prompt ?? event.rests) !== undefined
-      if (this.isOver) this.exitCode = event.exitCode ?? 0
+      if ((event.exitCode ?? event.prompt ?? event.rests) === undefined) continue
+      this.last = event
+      this.exitCode = event.exitCode ?? 0
     }
     return this.isOver
   }
+}
+
+/** The output of a command line that the branch has run. */
+export function outputOf({ recording, commands }: Branch, line: StampedCommand): CommandOutput {
+  // A script can start several lines in one microsecond.
+  const isAtOnce = ({ at, command }: StampedCommand): boolean => at === line.at && command.do === 'kubectl'
+  let before = commands.filter(isAtOnce).indexOf(line)
+  for (let index = recording.lengthAt(line.at - 1); index < recording.length; index++) {
+    const event = recording.event(index)
+    if (event?.type === 'command' && 'command' in event && event.command.type === 'kubectl' && before-- === 0)
+      return new CommandOutput(recording, event.seq)
+  }
+  throw new Error('each command line has an event')
 }

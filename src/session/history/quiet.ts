@@ -1,10 +1,14 @@
 // Finds out if the story has come to rest.
 import type { Branch } from './branch.ts'
 
-/** True if no consequence of the user's actions is pending. */
-export function isQuiet(branch: Branch): boolean {
+/**
+ * True if no consequence of the user's actions is pending.
+ * @param until consequences that are due after this moment don't count
+ */
+export function isQuiet(branch: Branch, until = Number.POSITIVE_INFINITY): boolean {
   const { recording } = branch
   return !branch.kernel.pending().some((delivery) => {
+    if (delivery.deliveredAt > until) return false
     const cause = delivery.from === delivery.to || delivery.from === 'kernel' ? delivery.cause : delivery.seq
     return cause !== 0 && delivery.to !== 'kernel' && recording.standingBySeq(cause).followed
   })

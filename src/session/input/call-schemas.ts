@@ -49,6 +49,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
       images: z.optional(upTo(LIMITS.file)),
       position: z.optional(position),
       shared: z.optional(upTo(LIMITS.link)),
+      history: z.optional(upTo(LIMITS.history)),
       file: z.optional(upTo(LIMITS.file)),
       exercise: z.optional(folder),
       attached: z.optional(upTo(LIMITS.path)),
@@ -153,7 +154,18 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   digest: nothing,
   switchBranch: z.tuple([upTo(64)]),
   share: nothing,
-  export: z.tuple([z.enum(['ndjson', 'chrome-trace', 'mermaid', 'scenario'])]),
+  export: z.tuple([z.enum(['ndjson', 'chrome-trace', 'mermaid', 'scenario', 'test', 'history'])]),
+  recordLesson: nothing,
+  recordSteps: nothing,
+  stepReports: nothing,
+  readDraft: z.tuple([z.nullable(upTo(LIMITS.file))]),
+  // The reader of scenario files validates the rest of the draft.
+  writeDraft: z.tuple([
+    z.strictObject({
+      draft: z.looseObject({ steps: z.array(z.looseObject({})) }),
+      as: z.enum(['file', 'link']),
+    }),
+  ]),
 }
 
 /** Throws `CommandError` if the arguments don't match the call's schema. */

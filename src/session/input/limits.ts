@@ -1,6 +1,6 @@
 // Size limits for all outside input: calls, links and scenario files. docs/for-testers.md lists them for readers. The limits
 // for YAML are in src/tools/shared/bounded-yaml.ts.
-import { MAX_FILE_BYTES } from '../protocol/calls.ts'
+import { MAX_FILE_BYTES, MAX_HISTORY_MIB } from '../protocol/calls.ts'
 
 const HOUR_MICROS = 3_600_000_000
 
@@ -27,9 +27,13 @@ export const LIMITS = {
   /** The fragment of a link in characters, including the user's own scenario file, and the number of commands in it. */
   link: 64 * 1024,
   linkCommands: 1_000,
+  /** A history that is too large for a link: its file in characters, its commands, and its virtual time. */
+  history: MAX_HISTORY_MIB * 1024 * 1024,
+  historyCommands: 200_000,
+  historyMicros: 48 * HOUR_MICROS,
   /** The most virtual time that one call may simulate: a few seconds of work in a small cluster. */
   aheadMicros: 2 * HOUR_MICROS,
-  /** The most virtual time that a link may replay in total. */
+  /** The most virtual time that a link may replay in total, and that all steps of a lesson may wait. */
   linkMicros: 6 * HOUR_MICROS,
   /** A text or a pattern of a scenario, in characters. */
   text: 10_000,
@@ -38,6 +42,9 @@ export const LIMITS = {
   patterns: 500,
   /** Entries of each list of a scenario: operations, milestones, questions, expectations. */
   entries: 200,
+  /** Chapters or steps of a scenario, and options of a step's question. */
+  chapters: 64,
+  options: 6,
   /** Nodes of a cluster. Kubernetes supports the same number. */
   nodes: 5_000,
   /** Nodes, and Pods, of a large cluster that a page may look at closely. */

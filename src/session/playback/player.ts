@@ -8,8 +8,8 @@ import { SKIP_MICROS } from '../history/teaching-time.ts'
 import { Follower } from '../pod-creation/follower.ts'
 import type { Pace } from '../pod-creation/step-pacer.ts'
 import { StepPacer } from '../pod-creation/step-pacer.ts'
-import type { Position } from '../protocol/calls.ts'
 import type { ClockMode, ClockView } from '../protocol/frame.ts'
+import type { Position } from '../protocol/page-api.ts'
 import type { Session } from '../session.ts'
 import { seek } from './seek.ts'
 
@@ -237,6 +237,7 @@ export class Player {
         isRunning && this.mode === 'teaching' && waits ? { from: stretch.from.at, to: stretch.to.at } : null,
       stopped: this.stopped,
       isReplay: this.replay !== null,
+      ...(session.attached?.isBehind(now) === true ? { isBehind: true } : {}),
       ...(isRunning && paced !== null
         ? {
             fraction: this.position - now,

@@ -2,7 +2,8 @@
 
 import { CommandOutput } from '../history/command-output.ts'
 import { hasChanged } from '../history/has-changed.ts'
-import type { CallArguments, OutputView } from '../protocol/calls.ts'
+import type { CallArguments } from '../protocol/calls.ts'
+import type { OutputView } from '../protocol/page-api.ts'
 import type { Session } from '../session.ts'
 import type { Player } from './player.ts'
 

@@ -3,13 +3,15 @@
 import { MOMENT_MICROS, restAfter } from '../history/rest.ts'
 import { CommandError } from '../input/command-error.ts'
 import { LIMITS } from '../input/limits.ts'
-import type { Position } from '../protocol/calls.ts'
+import type { Position } from '../protocol/page-api.ts'
 import type { Session } from '../session.ts'
 
 /** Throws `CommandError` if there is no such moment. */
 export function seek(session: Session, position: Position): void {
   session.forgetSteps()
+  const { seen } = session.branch
   session.goTo(momentOf(session, position))
+  if (session.cursor > seen) session.branch.skips.push(session.cursor)
 }
 
 function momentOf(session: Session, position: Position): number {
@@ -50,6 +52,11 @@ function momentOfStep(session: Session, step: string): number {
       `scenario ${name} has no step "${step}"; it has ${[...known].join(', ')}`,
     )
   const chapter = chapters.find(({ id }) => id === step)
+  if (chapter?.say !== undefined && chapter.do.length > 0) {
+    const end = (): number | undefined => session.script.resultOf(session.branch, step)?.at
+    session.runStory(() => end() !== undefined)
+    return end() ?? session.cursor
+  }
   const milestone = chapter === undefined ? step : chapter.milestones[0]?.id
   if (milestone === undefined) return chapterStart(session, step) ?? session.cursor
   const reached = session.reach(milestone)

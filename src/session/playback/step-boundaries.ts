@@ -3,7 +3,7 @@
 
 import { isMessage } from '../../kernel/trace.ts'
 import type { Branch } from '../history/branch.ts'
-import type { StepSize } from '../protocol/calls.ts'
+import type { StepSize } from '../protocol/page-api.ts'
 import type { Scenario } from '../scenarios/scenario.ts'
 
 export interface Place {

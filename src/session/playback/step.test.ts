@@ -1,6 +1,6 @@
 // Steps stay within the story, and have somewhere to go in a lab, which has no chapters.
 import { expect, test } from 'vitest'
-import type { Direction } from '../protocol/calls.ts'
+import type { Direction } from '../protocol/page-api.ts'
 import { openPage } from '../testing/page.ts'
 import { seek } from './seek.ts'
 import { takeStep } from './step.ts'

@@ -1,7 +1,7 @@
 // Moves the cursor by one step, forward or back. A step forward simulates as far as it must, and may begin the next chapter.
 
 import { isQuiet } from '../history/quiet.ts'
-import type { Direction, StepSize } from '../protocol/calls.ts'
+import type { Direction, StepSize } from '../protocol/page-api.ts'
 import type { Session } from '../session.ts'
 import { LOOK_AHEAD_MICROS } from '../session.ts'
 import { boundaryAfter, boundaryBefore, boundarySearch, QUIET_MICROS } from './step-boundaries.ts'

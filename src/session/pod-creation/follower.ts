@@ -8,7 +8,6 @@ import { endOf } from '../history/event-end.ts'
 import { CommandError } from '../input/command-error.ts'
 import { decisionView } from '../inspector/decisions.ts'
 import { glanceOf } from '../projections/phrases/index.ts'
-import type { Position } from '../protocol/calls.ts'
 import type { StepId } from '../protocol/creation-steps.ts'
 import { isStepId } from '../protocol/creation-steps.ts'
 import type {
@@ -19,6 +18,7 @@ import type {
   FollowOptions,
   ListWatch,
 } from '../protocol/creation-view.ts'
+import type { Position } from '../protocol/page-api.ts'
 import type { Session } from '../session.ts'
 import type { TrackedObject } from './creation-log.ts'
 import { CreationLog } from './creation-log.ts'

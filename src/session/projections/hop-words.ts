@@ -134,7 +134,8 @@ function requestWords(facts: Facts, kind: string): LocalizedText {
   if (subresource === 'binding') return { en: 'bind the Pod to a node', 'zh-CN': '把 Pod 绑定到节点' }
   if (kind === 'Lease' && fromKind === 'kubelet') return { en: '“I’m alive”', 'zh-CN': '心跳：“我还在”' }
   if (subresource === 'status') return { en: `status of the ${kind}`, 'zh-CN': `上报 ${kind} 状态` }
-  if (method === 'POST') return { en: `create a ${kind}`, 'zh-CN': `创建 ${kind}` }
+  if (method === 'POST')
+    return { en: `create ${/^[AEIO]/.test(kind) ? 'an' : 'a'} ${kind}`, 'zh-CN': `创建 ${kind}` }
   if (method === 'DELETE') return { en: `delete the ${kind}`, 'zh-CN': `删除 ${kind}` }
   return { en: `change the ${kind}`, 'zh-CN': `修改 ${kind}` }
 }
@@ -241,12 +242,18 @@ function workWords(facts: Facts, kind: string): LocalizedText {
   }
 }
 
-/** @param micros virtual time in which nothing of the story happens */
-export function waitWords(micros: number): LocalizedText {
+/** "5 min 40 s". */
+export function lengthWords(micros: number): LocalizedText {
   const seconds = Math.round(micros / 1_000_000)
   const [minutes, rest] = [Math.floor(seconds / 60), seconds % 60]
-  if (minutes === 0) return { en: `${seconds} s pass`, 'zh-CN': `过了 ${seconds} 秒` }
+  if (minutes === 0) return text(`${seconds} s`, `${seconds} 秒`)
   return rest === 0
-    ? { en: `${minutes} min pass`, 'zh-CN': `过了 ${minutes} 分钟` }
-    : { en: `${minutes} min ${rest} s pass`, 'zh-CN': `过了 ${minutes} 分 ${rest} 秒` }
+    ? text(`${minutes} min`, `${minutes} 分钟`)
+    : text(`${minutes} min ${rest} s`, `${minutes} 分 ${rest} 秒`)
+}
+
+/** @param micros virtual time in which nothing of the story happens */
+export function waitWords(micros: number): LocalizedText {
+  const length = lengthWords(micros)
+  return text(`${length.en} pass`, `过了 ${length['zh-CN']}`)
 }

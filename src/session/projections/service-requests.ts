@@ -16,27 +16,6 @@ import { countClient, noColumns, withClient } from './request-columns.ts'
 import type { VirtualServer } from './services.ts'
 import type { View } from './view.ts'
 
-/** The source and the rate of requests to a Service. */
-export interface RequestStreamSpec {
-  /** `namespace/name`. */
-  readonly service: string
-  /**
-   * `outside`, `nodes` (all in turn), `pods` (one on each node in turn), a node, or a Pod as `namespace/name`. Default: the most
-   * distant place from which the Service can be reached.
-   */
-  readonly from?: string | undefined
-  /** Default: 5. */
-  readonly perSecond?: number | undefined
-  readonly path?: string | undefined
-  /**
-   * DNS leads external clients to these machines in turn, whether they answer or not. Absent: a balancer is in front of all
-   * machines.
-   */
-  readonly doors?: readonly string[]
-  /** The clients request `host` by https, and trust the certificate authority in this file on the control plane's machine. */
-  readonly https?: { readonly host: string; readonly authority: string }
-}
-
 /** A request that is on its way, or has just ended. */
 export interface RequestView {
   /** The `seq` of its first message. */

@@ -5,16 +5,24 @@ import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { FleetFocus } from '../projections/fleet-patch.ts'
 import type { Inspection, Subject } from '../projections/inspection.ts'
 import type { RowPage, RowQuery } from '../projections/row-page.ts'
-import type { RequestStreamSpec } from '../projections/service-requests.ts'
 import type { FollowOptions } from './creation-view.ts'
 import type { CourseItem, ExerciseView } from './exercise-view.ts'
 import type { FaultSpec } from './fault-spec.ts'
-import type { ClockMode, Frame, MilestoneReached } from './frame.ts'
+import type { ClockMode, Frame } from './frame.ts'
 import type { LineHint } from './hint-view.ts'
 import type { IncidentRequest } from './incident-request.ts'
+import type { LessonDraft, RecordedLesson, RecordedSteps, StepReport } from './lesson-draft.ts'
 import type { BenchmarkView } from './lesson-view.ts'
 import type { LogEntry, LogView } from './log-view.ts'
 import type { PacketPath, PacketStop, RequestSummary } from './packet-view.ts'
+import type {
+  ClusterState,
+  Direction,
+  OutputView,
+  Position,
+  RequestStreamSpec,
+  StepSize,
+} from './page-api.ts'
 import type { Problem } from './problem-view.ts'
 import type { ReplayReport } from './replay-report.ts'
 import type { ScenarioSummary, ScenarioView } from './scenario.ts'
@@ -25,23 +33,14 @@ export const MAX_FILE_MIB = 1
 
 export const MAX_FILE_BYTES = MAX_FILE_MIB * 1024 * 1024
 
+/** The largest file with a history. */
+export const MAX_HISTORY_MIB = 64
+
+/** Each file with a history begins with these characters. */
+export const HISTORY_MARK = '{"vitrineHistory":'
+
 /** The files of a folder, by their paths below it. */
 export type FolderFiles = Readonly<Record<string, string | Uint8Array>>
-
-export type StepSize = 'message' | 'write' | 'chapter' | 'until-quiet'
-
-export type Direction = 1 | -1
-
-/** A moment: a time in microseconds, a milestone or chapter id, a step of the followed Pod, the trace event with a `seq`, or an end. */
-export type Position =
-  /**
-   * `rest`: goes on for up to a second, until everything that belongs to that moment is written. `playsOn`: a running clock keeps
-   * running.
-   */
-  | { readonly at: number; readonly rest?: boolean; readonly playsOn?: boolean }
-  | { readonly step: string }
-  | { readonly seq: number }
-  | { readonly end: 'start' | 'head' }
 
 export interface FaultEntry {
   readonly name: string
@@ -77,61 +76,6 @@ export interface CheckEntry {
   readonly settles: boolean
 }
 
-export interface OutputView {
-  readonly stdout: string
-  readonly stderr: string
-  /** Null: the command still runs. */
-  readonly exitCode: number | null
-}
-
-/** The answer of `window.vitrine.state()` and `GET /state`. */
-export interface ClusterState {
-  readonly now: number
-  readonly digest: string
-  readonly hosts: readonly { readonly name: string; readonly role: string; readonly up: boolean }[]
-  readonly processes: readonly {
-    readonly id: string
-    readonly kind: string
-    readonly host: string
-    readonly up: boolean
-  }[]
-  readonly etcd: readonly {
-    readonly id: string
-    readonly role: string
-    readonly term: number
-    readonly commit: number
-    readonly applied: number
-    readonly up: boolean
-  }[]
-  readonly nodes: readonly { readonly name: string; readonly ready: boolean; readonly pods: number }[]
-  readonly pods: readonly {
-    readonly namespace: string
-    readonly name: string
-    readonly phase: string
-    readonly node: string | null
-    readonly ip: string | null
-    readonly ready: boolean
-  }[]
-  readonly faults: readonly {
-    readonly id: string
-    readonly fault: string
-    readonly target: string
-    readonly until: number | null
-  }[]
-  readonly milestones: readonly MilestoneReached[]
-  readonly checks: readonly { readonly name: string; readonly ok: boolean }[]
-  /**
-   * The reader's position in the lesson. Null: the scenario has no lesson. `beat` counts from 1. `waiting`: nothing moves, and
-   * the words are shown.
-   */
-  readonly lesson: {
-    readonly scenario: string
-    readonly beat: number
-    readonly beats: number
-    readonly waiting: boolean
-  } | null
-}
-
 export interface OpenOptions {
   readonly scenario: string
   readonly seed?: number
@@ -153,6 +97,8 @@ export interface OpenOptions {
    * `position`.
    */
   readonly shared?: string
+  /** A session from a file, as `export('history')` writes it. */
+  readonly history?: string
   /** The user's own scenario file, in YAML. */
   readonly file?: string
   /** The folder of an exercise: its files, by their paths below it. The scenario is `exercise` then. */
@@ -263,8 +209,21 @@ export interface Calls {
   switchBranch(id: string): null
   /** The session as text for the address's fragment. For an exercise, it holds only the reader's actions. */
   share(): string
-  /** `scenario`: the commands so far as a scenario file. */
-  export(format: 'ndjson' | 'chrome-trace' | 'mermaid' | 'scenario'): string
+  /**
+   * `scenario`: what was done, as a lesson in steps. `test`: the same as a Playwright test. `history`: what a link holds, as a file
+   * without the link's limits.
+   */
+  export(format: 'ndjson' | 'chrome-trace' | 'mermaid' | 'scenario' | 'test' | 'history'): string
+  /** What was done up to the cursor, as a lesson in steps. */
+  recordLesson(): RecordedLesson
+  /** What was done since the user left the open lesson, as further steps for it. */
+  recordSteps(): RecordedSteps
+  /** How the first steps of the open lesson go. Each call plays more of them. Null while the user is off the script. */
+  stepReports(): readonly StepReport[] | null
+  /** Reads a lesson in steps for the editor. Null: the file of the open scenario. */
+  readDraft(file: string | null): LessonDraft
+  /** A draft as a YAML file, or as the fragment of an address that opens it at its first step. */
+  writeDraft(options: { readonly draft: LessonDraft; readonly as: 'file' | 'link' }): string
 }
 
 export type CallName = keyof Calls

@@ -79,6 +79,8 @@ export interface ClockView {
   readonly stopped: 'end' | 'quiet' | 'failure' | 'gone' | null
   /** True from the call `replaySlowly` until the return to the present. */
   readonly isReplay: boolean
+  /** True if an attached page shows an earlier moment than its cluster has reached. */
+  readonly isBehind?: true
   /** Progress of the motion of the lesson's step, in screen milliseconds. */
   readonly stepMillis: number
 }

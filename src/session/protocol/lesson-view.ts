@@ -32,6 +32,8 @@ export type Proof =
   | { readonly kind: 'disk'; readonly node: string }
   /** The addresses that the packet has had so far. */
   | { readonly kind: 'addresses' }
+  /** The lines of the log since the step began. */
+  | { readonly kind: 'log' }
   | { readonly kind: 'none' }
 
 export interface LessonStepText {
@@ -41,6 +43,8 @@ export interface LessonStepText {
   /** The milestones that it shows. */
   readonly milestones: readonly string[]
   readonly title: LocalizedText
+  /** True if the step has only words. `title` is their beginning, for lists. */
+  readonly isUntitled?: true
   /** About 40 words, or 80 Chinese characters. Light Markdown. */
   readonly words: LocalizedText
   /** The text behind "More". Empty: no such button. */
@@ -159,6 +163,8 @@ export interface LessonView {
    * `end`: the reader has finished the last step.
    */
   readonly phase: 'moving' | 'words' | 'question' | 'answer' | 'end'
+  /** True while a long step is still being simulated. Its motion follows. */
+  readonly isSimulating?: true
   readonly motion: Motion
   /** Things that the reader should look at: processes, nodes, `etcd`, `pods/NAMESPACE/NAME`. */
   readonly look: readonly string[]
@@ -175,6 +181,10 @@ export interface LessonView {
   readonly proof: Proof
   /** True if the step explains the output of the last command. */
   readonly readsOutput: boolean
+  /** The first moment of a step that shows all its commands and all that followed, in microseconds. Null: it shows a selection. */
+  readonly since: number | null
+  /** Says what the step has waited for in vain, or which of its operations was refused. Light Markdown. */
+  readonly trouble: LocalizedText | null
   /** The current question, and the chosen option. Null: no question is open. */
   readonly question: { readonly id: string; readonly option: string | null } | null
   /**

@@ -1,8 +1,8 @@
 // Checks a scenario's expectations at the head of a branch. They use only data that the views show, so a scenario can only
 // expect visible results.
 
-import type { RecordedEvent } from '../../kernel/trace.ts'
 import type { Branch } from '../history/branch.ts'
+import type { OutputEvent } from '../history/command-output.ts'
 import { isQuiet } from '../history/quiet.ts'
 import { factsOf } from '../projections/facts.ts'
 import { leadingMember } from '../projections/leaders.ts'
@@ -11,9 +11,8 @@ import { membersOf } from '../projections/outage.ts'
 import type { StageState } from '../projections/stage-state.ts'
 import type { PodView } from '../projections/stage-view.ts'
 import type { Table } from '../projections/tables.ts'
+import { resolveNames } from './placeholders.ts'
 import type { Expectation } from './scenario.ts'
-
-type OutputEvent = RecordedEvent & { readonly type: 'output' }
 
 /** The data that an expectation can check, besides the stage state. */
 export interface Situation {
@@ -30,7 +29,7 @@ export function holds(expectation: Expectation, situation: Situation): boolean {
       .at(branch.recording.length)
       .reached.some(({ id }) => id === expectation.milestone)
   }
-  if ('pods' in expectation) return podsHold(expectation.pods, stage)
+  if ('pods' in expectation) return podsHold(expectation.pods, situation)
   if ('node' in expectation) return stage.nodes.get(expectation.node.name)?.ready === expectation.node.ready
   if ('host' in expectation) return stage.hosts.get(expectation.host.name)?.up === expectation.host.up
   if ('etcdLeader' in expectation) return (leadingMember(stage) !== undefined) === expectation.etcdLeader
@@ -59,8 +58,9 @@ function lostIn(service: string, { branch, chapterLength }: Situation): number {
 
 type WantedPods = Extract<Expectation, { pods: unknown }>['pods']
 
-function podsHold(wanted: WantedPods, stage: StageState): boolean {
-  const node = wanted.node === undefined ? undefined : resolveNames(wanted.node, stage)
+function podsHold(wanted: WantedPods, { branch, stage }: Situation): boolean {
+  const node =
+    wanted.node === undefined ? undefined : resolveNames(wanted.node, branch, branch.recording.length)
   const found = countPods(wanted, node, stage.pods)
   return wanted.count === undefined ? found > 0 : found === wanted.count
 }
@@ -95,11 +95,6 @@ function countPods(wanted: WantedPods, node: string | undefined, pods: Table<Pod
   counts.set(wanted, { pods, node, found })
   return found
 }
-
-const podsLike = (stage: StageState, namespace: string, prefix: string): PodView[] =>
-  stage.pods
-    .values()
-    .filter((pod) => pod.recorded && pod.namespace === namespace && pod.name.startsWith(prefix))
 
 const nodeFits = (wanted: string, node: string | null): boolean =>
   wanted.startsWith('!') ? node !== null && node !== wanted.slice(1) : node === wanted
@@ -161,49 +156,3 @@ function eventHappened(
   }
   return search.found
 }
-
-/**
- * Replaces names that only the running cluster knows: `$pod(prefix)` is the first Pod with this prefix, `$nodeOf(prefix)` its
- * node, `$ipOf(prefix)` its address, `$leader` and `$follower` are etcd members, `$hostOfLeader(kind)` is the machine of the
- * component that leads its kind, `$master` is the first control plane machine that has power. An unknown name stays unchanged,
- * and the command that uses it refuses it.
- * @param gone machines and members that will be down by then
- */
-export function resolveNames(text: string, stage: StageState, gone: readonly string[] = []): string {
-  return text
-    .replace(
-      /\$nodeOf\(([^)]*)\)/,
-      (all, prefix: string) => podsLike(stage, 'default', prefix)[0]?.node ?? all,
-    )
-    .replace(/\$ipOf\(([^)]*)\)/, (all, prefix: string) => podsLike(stage, 'default', prefix)[0]?.ip ?? all)
-    .replace(/\$pod\(([^)]*)\)/, (all, prefix: string) => podsLike(stage, 'default', prefix)[0]?.name ?? all)
-    .replace(
-      /\$newestSet\(([^)]*)\)/,
-      (all, deployment: string) =>
-        stage.workloads
-          .values()
-          .filter(({ namespace, owner }) => namespace === 'default' && owner === `Deployment/${deployment}`)
-          .toSorted((a, b) => a.since - b.since)
-          .at(-1)?.name ?? all,
-    )
-    .replace(
-      /\$hostOfLeader\(([^)]*)\)/,
-      (all, kind: string) =>
-        stage.processes
-          .values()
-          .find(({ kind: its, up, leader, host }) => its === kind && up && leader && !gone.includes(host))
-          ?.host ?? all,
-    )
-    .replace(
-      /\$master/,
-      (all) =>
-        stage.hosts
-          .values()
-          .find(({ name, role, up }) => role === 'control-plane' && up && !gone.includes(name))?.name ?? all,
-    )
-    .replace(/\$leader/, (all) => memberOf(stage, 'leader', gone) ?? all)
-    .replace(/\$follower/, (all) => memberOf(stage, 'follower', gone) ?? all)
-}
-
-const memberOf = (stage: StageState, role: string, gone: readonly string[]): string | undefined =>
-  stage.members.values().find((member) => member.up && member.role === role && !gone.includes(member.id))?.id

@@ -1,45 +1,70 @@
 // Reads a scenario file: its YAML, its schema, and the references between its parts. An error names the problem, the place and
 // the way to fix it. The parser and the schema are large, so a host loads them only when a user opens a scenario file.
 
-import type * as z from 'zod/mini'
+import * as z from 'zod/mini'
 import { machineNamed } from '../../cluster/api/machine-names.ts'
 import { faults } from '../../cluster/faults/index.ts'
 import { checkParameters } from '../../cluster/faults/shared/fault.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 import { readYaml, YamlRefusal } from '../../tools/shared/bounded-yaml.ts'
 import { profileFor } from '../cluster-profiles.ts'
 import { hasProtoMember } from '../input/basic-schemas.ts'
 import { LIMITS } from '../input/limits.ts'
+import { same, text } from '../projections/phrases/phrase.ts'
 import { imageOverrides } from './images-schema.ts'
 import { withCurrentKeys } from './old-keys.ts'
 import { OPENING } from './opening.ts'
+import { waitedIn } from './scenario.ts'
 import { ScenarioError } from './scenario-error.ts'
-import type { Scenario, ScenarioFile } from './scenario-schema.ts'
+import type { Scenario, ScenarioFile, ShortStep, WrittenScenario } from './scenario-schema.ts'
 import { scenarioFile } from './scenario-schema.ts'
+import { inChinese } from './schema-messages.ts'
+import { chaptersOf } from './step-chapters.ts'
+
+const refusal = (en: string, chinese: string): ScenarioError => new ScenarioError(text(en, chinese))
+
+const at = (place: string, { en, 'zh-CN': chinese }: LocalizedText): ScenarioError =>
+  refusal(`${place}: ${en}`, `${place}：${chinese}`)
 
 /** Throws `ScenarioError` with the path of the first problem. */
-export function parseScenarioFile(source: string): ScenarioFile {
-  const file = readAs(scenarioFile, withCurrentKeys(readValue(source)), 'scenario')
-  checkPatterns(file)
-  checkReferences(file)
+export const parseScenarioFile = (source: string): ScenarioFile => checked(readValue(source))
+
+function checked(value: unknown): ScenarioFile {
+  const file = readAs(scenarioFile, withCurrentKeys(value), 'scenario')
+  if (file.steps !== undefined) checkSteps(file.steps, file)
+  const scenario = scenarioOf(file)
+  checkPatterns(scenario)
+  checkReferences(scenario)
   return file
 }
 
-export const scenarioOf = ({ course: _course, tests: _tests, ...scenario }: ScenarioFile): Scenario =>
-  scenario
+export const scenarioOf = ({ course: _course, tests: _tests, steps, ...scenario }: ScenarioFile): Scenario =>
+  steps === undefined
+    ? scenario
+    : { ...scenario, chapters: chaptersOf(steps, scenario.title), hasSteps: true }
 
 /** Throws like `parseScenarioFile`. */
 export const parseScenario = (source: string): Scenario => scenarioOf(parseScenarioFile(source))
+
+/** The file as its author wrote it, for an editor. Throws like `parseScenarioFile`. */
+export function parseAsWritten(source: string): WrittenScenario {
+  const value = readValue(source)
+  checked(value)
+  return value as WrittenScenario
+}
 
 /** Reads `images.yaml`. Throws a `ScenarioError` for a wrong one. */
 export const parseImages = (source: string) => readAs(imageOverrides, readValue(source), 'images')
 
 function readValue(source: string): unknown {
   if (source.length > LIMITS.file)
-    throw new ScenarioError(`the file is longer than ${LIMITS.file} characters`)
+    throw refusal(`the file is longer than ${LIMITS.file} characters`, `文件超过了 ${LIMITS.file} 个字符`)
   const value = parseYaml(source)
-  if (hasProtoMember(value)) throw new ScenarioError('nothing may be named "__proto__"')
+  if (hasProtoMember(value)) throw refusal('nothing may be named "__proto__"', '不能用 __proto__ 作名字')
   return value
 }
+
+const MAX_PROBLEMS = 5
 
 function readAs<Schema extends z.ZodMiniType>(
   schema: Schema,
@@ -48,11 +73,17 @@ function readAs<Schema extends z.ZodMiniType>(
 ): z.output<Schema> {
   const result = schema.safeParse(value)
   if (result.success) return result.data
-  const problems = result.error.issues
-    .flatMap(innermost)
-    .slice(0, 5)
-    .map((issue) => `${issue.path.join('.') || what}: ${issue.message}`)
-  throw new ScenarioError(problems.join('\n'))
+  const linesOf = (issues: readonly z.core.$ZodIssue[], say: (message: string) => string): string =>
+    issues
+      .flatMap(innermost)
+      .slice(0, MAX_PROBLEMS)
+      .map(({ path, message }) => `${path.join('.') || what}${say(message)}`)
+      .join('\n')
+  const chinese = schema.safeParse(value, { error: z.locales.zhCN().localeError }).error?.issues ?? []
+  throw refusal(
+    linesOf(result.error.issues, (message) => `: ${message}`),
+    linesOf(chinese, (message) => `：${inChinese(message)}`),
+  )
 }
 
 /** If a value has the keys of only one shape of a union, its author meant that shape. Returns the issues inside it. */
@@ -66,14 +97,32 @@ function innermost(issue: z.core.$ZodIssue): readonly z.core.$ZodIssue[] {
 function parseYaml(source: string): unknown {
   try {
     const [first, second] = Array.from(readYaml(source, { version: '1.2' }))
-    if (first === undefined) throw new ScenarioError('the file is empty')
-    if (second !== undefined) throw new ScenarioError('the file has more than one document')
+    if (first === undefined) throw refusal('the file is empty', '文件是空的')
+    if (second !== undefined)
+      throw refusal('the file has more than one document', '文件里有不止一个 YAML 文档')
     return first.value
   } catch (error) {
     if (!(error instanceof YamlRefusal)) throw error
-    const place = error.line === 0 ? '' : `line ${error.line}, column ${error.column}: `
-    throw new ScenarioError(`${place}${error.message}`)
+    const { line, column, message } = error
+    if (line === 0) throw refusal(message, `YAML 无法读取：${message}`)
+    throw refusal(`line ${line}, column ${column}: ${message}`, `第 ${line} 行第 ${column} 列：${message}`)
   }
+}
+
+function checkSteps(steps: readonly ShortStep[], { chapters }: ScenarioFile): void {
+  if (chapters.length > 0)
+    throw at('steps', text('a file has steps or chapters, not both', 'steps 和 chapters 只能有一个'))
+  for (const [index, { ask }] of steps.entries()) {
+    const count = ask?.options.length ?? 0
+    if (ask !== undefined && ask.right > count)
+      throw at(`steps.${index}.ask.right`, text(`there are only ${count} options`, `只有 ${count} 个选项`))
+  }
+  const hours = LIMITS.linkMicros / 3_600_000_000
+  if (waitedIn(steps.flatMap((step) => step.do)) > LIMITS.linkMicros)
+    throw at(
+      'steps',
+      text(`they wait for more than ${hours} hours in all`, `等待的时间合计超过了 ${hours} 小时`),
+    )
 }
 
 /** Limits the number of patterns, because every event is compared with each of them. */
@@ -86,25 +135,28 @@ function checkPatterns({ chapters }: Scenario): void {
     for (const pattern of facts)
       count += Object.values(pattern)
         .flat()
-        .filter((text) => text.startsWith('/')).length
+        .filter((fact) => fact.startsWith('/')).length
   }
   if (count > LIMITS.patterns)
-    throw new ScenarioError(
+    throw refusal(
       `it has ${count} regular expressions in milestones and events, and may have ${LIMITS.patterns}`,
+      `milestones 和 event 里有 ${count} 个正则表达式，最多只能有 ${LIMITS.patterns} 个`,
     )
 }
 
 function checkReferences(scenario: Scenario): void {
-  const { chapters, topology } = scenario
+  const { chapters, topology, hasSteps } = scenario
   const { naming } = profileFor(topology)
   for (const machine of topology.balancer ?? []) {
     const node = machineNamed(machine)
     if (node?.naming !== naming || node.role !== 'node' || node.number > topology.nodes)
-      throw new ScenarioError(`topology.balancer: there is no node "${machine}"`)
+      throw at('topology.balancer', text(`there is no node "${machine}"`, `没有节点 ${machine}`))
   }
   const known = unique(
     'milestones',
-    chapters.flatMap((one) => one.milestones.map(({ id }) => id)),
+    chapters.flatMap((one) =>
+      [...one.milestones, ...(one.say === undefined ? [] : [one])].map(({ id }) => id),
+    ),
   )
   unique(
     'chapters',
@@ -117,36 +169,48 @@ function checkReferences(scenario: Scenario): void {
   for (const { label, faults: specs } of scenario.benchmarks?.clusters ?? [])
     for (const spec of specs) checkFaultOf(`benchmarks: ${label.en}`, spec)
   const injected = new Set<string>()
-  for (const { id, milestones, questions, expect, do: operations } of chapters) {
+  for (const [index, { id, say, milestones, questions, expect, do: operations }] of chapters.entries()) {
+    const place = hasSteps ? `steps.${index}` : `chapters.${id}`
+    if (say !== undefined && milestones.length > 0)
+      throw at(place, text('a chapter has say or milestones, not both', 'say 和 milestones 只能有一个'))
     const named = [
       ...milestones.flatMap(({ from, after }) => [from, after].filter((name) => name !== undefined)),
       ...questions.map((one) => one.after).filter((name) => name !== OPENING),
       ...expect.flatMap((one) => ('milestone' in one ? [one.milestone] : [])),
     ]
     const stranger = named.find((name) => !known.has(name))
-    if (stranger !== undefined) throw new ScenarioError(`chapters.${id}: there is no milestone "${stranger}"`)
+    if (stranger !== undefined)
+      throw at(place, text(`there is no milestone "${stranger}"`, `没有名为 ${stranger} 的 milestone`))
     for (const operation of operations) {
       if ('fault' in operation) {
-        checkFaultOf(`chapters.${id}`, operation.fault)
+        checkFaultOf(place, operation.fault)
         if (operation.as !== undefined) injected.add(operation.as)
-      } else if ('heal' in operation && !injected.has(operation.heal))
-        throw new ScenarioError(`chapters.${id}: no fault before this is named "${operation.heal}"`)
+      }
+      // An editor may drop the step with the fault. The step that heals it says so when it plays.
+      if ('heal' in operation && !injected.has(operation.heal) && !hasSteps)
+        throw at(
+          place,
+          text(`no fault before this is named "${operation.heal}"`, `前面没有名为 ${operation.heal} 的故障`),
+        )
     }
   }
 }
 
 function unique(what: string, ids: readonly string[]): ReadonlySet<string> {
   const known = new Set(ids)
-  if (known.size !== ids.length) throw new ScenarioError(`two ${what} have the same id`)
+  if (known.size !== ids.length) throw refusal(`two ${what} have the same id`, `${what} 里有两项的 id 相同`)
   return known
 }
 
 /** Checks the form of a fault. The target's existence can only be checked in the running cluster. */
 function checkFaultOf(place: string, spec: Readonly<Record<string, unknown>> & { fault: string }): void {
   const fault = faults.get(spec.fault)
-  const problem =
-    fault === undefined
-      ? `there is no fault "${spec.fault}"; there are ${[...faults.keys()].join(', ')}`
-      : checkParameters(fault, spec)
-  if (problem !== undefined) throw new ScenarioError(`${place}: ${problem}`)
+  const all = [...faults.keys()].join(', ')
+  if (fault === undefined)
+    throw at(
+      place,
+      text(`there is no fault "${spec.fault}"; there are ${all}`, `没有故障 ${spec.fault}；可用的有 ${all}`),
+    )
+  const problem = checkParameters(fault, spec)
+  if (problem !== undefined) throw at(place, same(problem))
 }

@@ -11,7 +11,8 @@ import { imageOverrides } from './images-schema.ts'
 import { coursePlace, lessonTests } from './lesson-schema.ts'
 import { allowOldKeys } from './old-keys.ts'
 import { patternProblem } from './pattern-cost.ts'
-import { duration, durationOf, fault, identifier, list, name, text } from './scenario-values.ts'
+import { duration, fault, identifier, list, name, restDuration, text } from './scenario-values.ts'
+import { MESSAGES } from './schema-messages.ts'
 
 /** A regular expression that can't run for long on any text. */
 const regularExpression = z.string().check((context) => refusePattern(context, context.value))
@@ -82,34 +83,51 @@ const expectation = z.union([
   z.strictObject({ quiet: z.literal(true).check(z.describe('Nothing is left to happen but heartbeats.')) }),
 ])
 
-const operation = z.union([
-  z.strictObject({
-    kubectl: upTo(LIMITS.line).check(z.describe('A command line, with or without the word kubectl.')),
-    files: z._default(files, {}),
-    background: z
-      ._default(z.boolean(), false)
-      .check(z.describe('Go on without waiting for the command to end.')),
-  }),
-  z.strictObject({
-    fault,
-    as: z.optional(identifier).check(z.describe('A name, for `heal`.')),
-  }),
-  z.strictObject({ heal: identifier }),
-  z.strictObject({
-    add: z
-      .enum(['node', 'old-node'])
-      .check(z.describe('Another machine joins the cluster; an old one has Kubernetes 1.23 and Docker.')),
-  }),
-  z.strictObject({
-    requests: requestStreamSpec.check(z.describe('Somebody visits a Service, so many times a second.')),
-  }),
-  z.strictObject({
-    stop: requestStreamSpec.shape.service.check(z.describe('The Service whose visitors go.')),
-  }),
-  z.strictObject({ network: networkModes.check(z.describe('All nodes change to these modes.')) }),
-  z.strictObject({ wait: duration }),
-  z.strictObject({ until: list(expectation).check(z.minLength(1)) }),
-])
+const line = upTo(LIMITS.line).check(z.describe('A command line, with or without the word kubectl.'))
+const besideLine = {
+  files: z._default(files, {}),
+  background: z
+    ._default(z.boolean(), false)
+    .check(z.describe('Go on without waiting for the command to end.')),
+}
+
+const operation = z.union(
+  [
+    z.strictObject({ kubectl: line, ...besideLine }),
+    z.pipe(
+      z.strictObject({ shell: line, ...besideLine }),
+      z.transform(({ shell, ...others }) => ({ kubectl: shell, ...others })),
+    ),
+    z.strictObject({
+      interrupt: z
+        .literal(true)
+        .check(z.describe('Presses Ctrl+C, which ends the newest command in the background.')),
+    }),
+    z.strictObject({
+      fault,
+      as: z.optional(identifier).check(z.describe('A name, for `heal`.')),
+    }),
+    z.strictObject({ heal: identifier }),
+    z.strictObject({
+      add: z
+        .enum(['node', 'old-node'])
+        .check(z.describe('Another machine joins the cluster; an old one has Kubernetes 1.23 and Docker.')),
+    }),
+    z.strictObject({
+      requests: requestStreamSpec.check(z.describe('Somebody visits a Service, so many times a second.')),
+    }),
+    z.strictObject({
+      stop: requestStreamSpec.shape.service.check(z.describe('The Service whose visitors go.')),
+    }),
+    z.strictObject({ network: networkModes.check(z.describe('All nodes change to these modes.')) }),
+    z.strictObject({ wait: duration }),
+    z.strictObject({
+      settle: duration.check(z.describe('Waits until the cluster has settled, but no longer than this.')),
+    }),
+    z.strictObject({ until: list(expectation).check(z.minLength(1)) }),
+  ],
+  MESSAGES.operation.en,
+)
 
 const view = z.enum(['architecture', 'map', 'packet'])
 
@@ -211,6 +229,12 @@ const chapter = z.strictObject({
   title: text,
   intro: text,
   do: z._default(list(operation), []),
+  say: z
+    .optional(text)
+    .check(
+      z.describe('Only for a chapter without milestones: it is one step of the lesson, with these words.'),
+    ),
+  view: z.optional(view).check(z.describe('The view of that step. Absent: the view of the step before it.')),
   button: z
     .optional(text)
     .check(z.describe('What the button that begins it says. Absent: its first command or fault.')),
@@ -218,6 +242,28 @@ const chapter = z.strictObject({
   questions: z._default(list(question), []),
   expect: z._default(list(expectation), []),
   within: z._default(duration, '10m').check(z.describe('How long the expectations may take.')),
+})
+
+const step = z.strictObject({
+  ask: z
+    .optional(
+      z.strictObject({
+        question: text,
+        options: z.array(text).check(z.minLength(2), z.maxLength(LIMITS.options)),
+        right: within(1, LIMITS.options).check(z.describe('The number of the right option, counted from 1.')),
+      }),
+    )
+    .check(z.describe('A question before the operations.')),
+  do: z
+    ._default(list(operation), [])
+    .check(
+      z.describe('The step ends when these have ended and the cluster has settled, or after a last `wait`.'),
+    ),
+  say: z.optional(text).check(z.describe('The words after the operations. Paragraphs, `code` and **bold**.')),
+  view: z.optional(view).check(z.describe('Absent: the view of the step before it.')),
+  expect: z
+    ._default(list(expectation), [])
+    .check(z.describe('What `vitrine run` checks at the end of the step.')),
 })
 
 const goalStep = z.strictObject({
@@ -285,7 +331,7 @@ export const scenarioFile = z
       .optional(coursePlace)
       .check(z.describe("Only for a built-in lesson: its place in Vitrine's course.")),
     title: text,
-    about: text,
+    about: z.prefault(text, ''),
     moment: z
       .optional(identifier)
       .check(z.describe("The milestone that stays in mind. Its picture stands on the lesson's static page.")),
@@ -335,7 +381,7 @@ export const scenarioFile = z
       {},
     ),
     settle: z
-      ._default(durationOf(LIMITS.settleMicros, '10m'), '20s')
+      ._default(restDuration, '20s')
       .check(z.describe('How long the cluster has to come to rest before the story starts.')),
     prepare: z
       ._default(list(operation), [])
@@ -347,9 +393,12 @@ export const scenarioFile = z
     toScale: z
       .optional(z.boolean())
       .check(z.describe('For lessons about room: Pods on the Map are as wide as their share of the CPU.')),
+    steps: z
+      .optional(z.array(step).check(z.maxLength(LIMITS.chapters)))
+      .check(z.describe('A lesson in steps: the short form, in place of `chapters`.')),
     chapters: z
-      ._default(z.array(chapter).check(z.maxLength(64)), [])
-      .check(z.describe('Absent: it teaches nothing, and is for free play.')),
+      ._default(z.array(chapter).check(z.maxLength(LIMITS.chapters)), [])
+      .check(z.describe('Without chapters and steps it teaches nothing, and is for free play.')),
     recap: z
       ._default(list(z.strictObject({ lead: text, text })), [])
       .check(z.describe('What was seen: each a few words, such as "50 s", and a sentence.')),
@@ -369,8 +418,14 @@ export const scenarioFile = z
   .check(z.describe('A Vitrine scenario.'))
 
 export type ScenarioFile = z.infer<typeof scenarioFile>
-/** What a session plays. The other fields are for the build and the tests, and reach no bundle. */
-export type Scenario = Omit<ScenarioFile, 'course' | 'tests'>
+/** A file as it is written: without defaults, and with texts in any language. */
+export type WrittenScenario = z.input<typeof scenarioFile>
+export type ShortStep = z.infer<typeof step>
+/** What a session plays. Steps are compiled to chapters. The other fields are for the build and the tests, and reach no bundle. */
+export type Scenario = Omit<ScenarioFile, 'course' | 'tests' | 'steps'> & {
+  /** True if its file is a lesson in steps, which the page's editor can open. */
+  readonly hasSteps?: true
+}
 
 export const scenarioSchema = (): unknown =>
   z.toJSONSchema(scenarioFile, { io: 'input', override: ({ jsonSchema }) => allowOldKeys(jsonSchema) })

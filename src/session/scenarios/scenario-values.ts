@@ -4,10 +4,11 @@ import { parseDuration } from '../../cluster/api/formats/duration.ts'
 import { withFallback } from '../../kernel/localized-text.ts'
 import { upTo } from '../input/basic-schemas.ts'
 import { LIMITS } from '../input/limits.ts'
+import { MESSAGES } from './schema-messages.ts'
 
 export const prose = upTo(LIMITS.text)
 
-const NO_TEXT = 'has to be a text: one string, or { en: …, zh-CN: … } with at least one of the languages'
+const NO_TEXT = MESSAGES.text.en
 const translations = z.strictObject({ en: z.optional(prose), 'zh-CN': z.optional(prose) }).check(
   z.refine((given) => Object.keys(given).length > 0, NO_TEXT),
   z.meta({ minProperties: 1 }),
@@ -20,18 +21,17 @@ export const text = z
   )
 
 export const name = upTo(LIMITS.name)
-export const identifier = z
-  .string()
-  .check(z.regex(/^[a-z0-9][a-z0-9.-]{0,62}$/, 'has to be lower-case letters, digits, "-" and "."'))
+export const identifier = z.string().check(z.regex(/^[a-z0-9][a-z0-9.-]{0,62}$/, MESSAGES.identifier.en))
 /** A list with a length limit. */
 export const list = <Item extends z.ZodMiniType>(item: Item) =>
   z.array(item).check(z.maxLength(LIMITS.entries))
-export const durationOf = (maxMicros: number, most: string) =>
+const durationOf = (maxMicros: number, most: string, tooLong: string) =>
   z.string().check(
     z.maxLength(32),
-    z.regex(/^(\d+(\.\d+)?(h|m|s|ms))+$/, 'is not a duration such as "40s" or "1m30s"'),
-    z.refine((written) => (parseDuration(written) ?? 0) <= maxMicros, `is longer than ${most}`),
+    z.regex(/^(\d+(\.\d+)?(h|m|s|ms))+$/, MESSAGES.duration.en),
+    z.refine((written) => (parseDuration(written) ?? 0) <= maxMicros, tooLong),
     z.describe(`A duration of virtual time, such as "40s"; ${most} at most.`),
   )
-export const duration = durationOf(LIMITS.waitMicros, '2h')
+export const duration = durationOf(LIMITS.waitMicros, '2h', MESSAGES.longWait.en)
+export const restDuration = durationOf(LIMITS.settleMicros, '10m', MESSAGES.longRest.en)
 export const fault = z.looseObject({ fault: name, target: name, for: z.exactOptional(duration) })

@@ -16,6 +16,16 @@ export function durationMicros(duration: string): Micros {
   return micros(typeof parsed === 'number' ? parsed : 0)
 }
 
+/** True if an operation only lets time pass. */
+export const isWait = (operation: Operation): boolean =>
+  'wait' in operation || 'settle' in operation || 'until' in operation
+
+/** The most virtual time that the timed waits among these operations take, in microseconds. */
+export function waitedIn(operations: readonly Operation[]): number {
+  const durations = operations.map((one) => ('wait' in one ? one.wait : 'settle' in one ? one.settle : '0s'))
+  return durations.reduce((sum, duration) => sum + durationMicros(duration), 0)
+}
+
 /** The id of the hidden chapter that prepares the cluster before the story. No chapter of a file can have this id. */
 export const PREPARATION = '(preparation)'
 

@@ -33,7 +33,7 @@ test('an operation that the cluster refuses ends its chapter, which says why, an
   seek(session, { at: session.branch.head + 20_000_000 })
   const [result] = session.script.resultsOf(session.branch)
   expect(result?.ok).toBe(false)
-  expect(result?.failures).toEqual([
+  expect(result?.failures).toMatchObject([
     { expected: '{"heal":"a"}', actual: expect.stringContaining('no active fault') },
   ])
   session.kubectl('get pods', {})
@@ -80,5 +80,6 @@ test('what was done can be exported as a scenario file, which is taken and does 
   await call('seek', { at: 41_000_000 })
   const file = (await call('export', 'scenario')) as string
   const { chapters } = parseScenario(file)
-  expect(chapters[0]?.do.map((operation) => Object.keys(operation)[0])).toEqual(['fault', 'wait', 'heal'])
+  const operations = chapters.flatMap((chapter) => chapter.do.map((operation) => Object.keys(operation)[0]))
+  expect(operations).toEqual(['fault', 'wait', 'heal', 'settle'])
 })

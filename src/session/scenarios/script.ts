@@ -1,28 +1,35 @@
 // Runs a scenario's operations on a branch and checks its chapters. The current position is derived from the branch's commands,
 // so the script goes back together with the cursor.
 
+import { INTERRUPT } from '../../linux/shell/system.ts'
 import type { SessionCommand, StampedCommand } from '../commands/commands.ts'
 import type { Branch } from '../history/branch.ts'
+import type { CommandOutput } from '../history/command-output.ts'
+import { outputOf } from '../history/command-output.ts'
 import { isQuiet } from '../history/quiet.ts'
+import { hasSettled } from '../history/settled.ts'
 import { CommandError } from '../input/command-error.ts'
 import type { StageState } from '../projections/stage-state.ts'
 import type { Situation } from './expectations.ts'
-import { holds, resolveNames } from './expectations.ts'
+import { holds } from './expectations.ts'
 import { nextChapter } from './next-chapter.ts'
+import { resolveToRun } from './placeholders.ts'
 import type { Chapter, Expectation, Operation, Scenario } from './scenario.ts'
-import { chapterNamed, durationMicros } from './scenario.ts'
+import { chapterNamed, durationMicros, waitedIn } from './scenario.ts'
+import type { ChapterFailure } from './script-failures.ts'
+import { asksForInput, neverEnds, refused, unmet } from './script-failures.ts'
+
+/** A `settle` looks at the cluster at these intervals, because silence leaves no event. */
+const SETTLE_TICK_MICROS = 500_000
+
+const PRESS_INTERRUPT: SessionCommand = { do: 'kubectl', line: INTERRUPT, files: {}, typed: true }
 
 export interface ChapterResult {
   readonly chapter: string
   readonly ok: boolean
   /** The moment at which the chapter's expectations were met, or its time limit passed. */
   readonly at: number
-  readonly failures: readonly Failure[]
-}
-
-interface Failure {
-  readonly expected: string
-  readonly actual: string
+  readonly failures: readonly ChapterFailure[]
 }
 
 /** The position of a script within its chapter. */
@@ -34,7 +41,9 @@ interface Standing {
   readonly done: number
   /** The moment of the last operation. */
   readonly doneAt: number
-  /** The latest moment at which the script must decide something, even if no event occurs. */
+  /** The last operation, if it is a command line that the script waits for. */
+  readonly running: { readonly line: string; readonly output: CommandOutput } | null
+  /** The end of the current wait, or else the chapter's time limit. */
   readonly deadline: number
   /** The time limit for the chapter's expectations. */
   readonly late: number
@@ -94,11 +103,17 @@ export class Script {
     for (;;) {
       const standing = this.standing(branch)
       if (standing === undefined || this.resultOf(branch, standing.chapter.id) !== undefined) return false
+      const stuck = this.stuckCommand(branch, standing)
+      if (stuck !== undefined) {
+        branch.perform(PRESS_INTERRUPT, true)
+        return this.giveUp(branch, standing, standing.done + 1, [stuck])
+      }
+      if (standing.running?.output.isOver === false) return false
       const operation = standing.chapter.do[standing.done]
       if (operation === undefined) return this.conclude(branch, standing)
-      if (!this.isDue(branch, standing)) return false
-      const refusal = this.run(branch, operation)
-      if (refusal !== undefined) return this.end(branch, standing, false, [refusal])
+      if (!this.isDue(branch, standing, operation)) return false
+      const failures = this.run(branch, standing, operation)
+      if (failures.length > 0) return this.giveUp(branch, standing, standing.done, failures)
     }
   }
 
@@ -106,14 +121,22 @@ export class Script {
   check(branch: Branch): void {
     const standing = this.standing(branch)
     if (standing === undefined || this.resultOf(branch, standing.chapter.id) !== undefined) return
-    if (standing.done >= standing.chapter.do.length) this.conclude(branch, standing)
+    if (standing.done >= standing.chapter.do.length && standing.running?.output.update() !== false)
+      this.conclude(branch, standing)
   }
 
   /** The latest moment at which the script must decide something, even if no event occurs. */
   deadline(branch: Branch): number | undefined {
     const standing = this.standing(branch)
     if (standing === undefined || this.resultOf(branch, standing.chapter.id) !== undefined) return undefined
-    return standing.deadline
+    const { chapter, done, doneAt, deadline, late } = standing
+    const operation = chapter.do[done]
+    if (operation !== undefined && 'settle' in operation) {
+      const ticks = Math.floor((branch.head - doneAt) / SETTLE_TICK_MICROS) + 1
+      return doneAt + ticks * SETTLE_TICK_MICROS
+    }
+    // A command that outlasts the wait after it has until the chapter's time limit.
+    return deadline < branch.head ? late : deadline
   }
 
   /** Needed after every delivery, so the result is kept until the next command. */
@@ -137,37 +160,51 @@ export class Script {
     const scripted = commands.slice(first + 1).filter((stamped) => stamped.scripted)
     const last = scripted[scripted.length - 1] ?? start
     const current = chapter.do[scripted.length]
-    const late = start.at + durationMicros(chapter.within)
-    const waits = current !== undefined && 'wait' in current
+    // A step's own waits give its commands no more time.
+    const waits = chapter.say === undefined ? 0 : waitedIn(chapter.do.slice(scripted.length))
+    const late = start.at + durationMicros(chapter.within) - waits
+    const isWait = current !== undefined && 'wait' in current
+    const before = chapter.do[scripted.length - 1]
+    const isAwaited = before !== undefined && 'kubectl' in before && !before.background
     return {
       chapter,
       start,
       done: scripted.length,
       doneAt: last.at,
-      deadline: waits ? last.at + durationMicros(current.wait) : late,
+      running:
+        isAwaited && last.command.do === 'kubectl'
+          ? { line: last.command.line, output: outputOf(branch, last) }
+          : null,
+      deadline: isWait ? last.at + durationMicros(current.wait) : late,
       late,
     }
   }
 
-  /** True if the previous operation has had its effect, so the next one may start. */
-  private isDue(branch: Branch, standing: Standing): boolean {
-    const operation = standing.chapter.do[standing.done]
-    const before = standing.chapter.do[standing.done - 1]
-    if (
-      before !== undefined &&
-      'kubectl' in before &&
-      !before.background &&
-      !commandEnded(branch, standing.doneAt)
+  /** Finds out if the running command will never end by itself. */
+  private stuckCommand(branch: Branch, standing: Standing): ChapterFailure | undefined {
+    if (standing.running === null) return undefined
+    const { line, output } = standing.running
+    if (output.update())
+      return output.last?.prompt !== undefined && output.last.exitCode === undefined
+        ? asksForInput(line)
+        : undefined
+    const minutes = Math.round((branch.head - standing.doneAt) / 60_000_000)
+    return this.isLate(branch, standing) ? neverEnds(line, minutes) : undefined
+  }
+
+  /** True if an operation may start, or if a wait is over. The command before it has ended. */
+  private isDue(branch: Branch, standing: Standing, operation: Operation): boolean {
+    if ('wait' in operation) return branch.head >= standing.deadline
+    if ('until' in operation)
+      return this.isLate(branch, standing) || this.allHold(branch, standing, operation.until)
+    if (!('settle' in operation)) return true
+    const waited = branch.head - standing.doneAt
+    const end = standing.doneAt + durationMicros(operation.settle)
+    return (
+      waited > 0 &&
+      waited % SETTLE_TICK_MICROS === 0 &&
+      (branch.head >= end || hasSettled(branch, standing.doneAt))
     )
-      return false
-    if (operation !== undefined && 'wait' in operation) {
-      return branch.head >= standing.deadline
-    }
-    if (operation !== undefined && 'until' in operation) {
-      if (this.isLate(branch, standing)) return true
-      return this.allHold(branch, standing, operation.until)
-    }
-    return true
   }
 
   private isLate(branch: Branch, standing: Standing): boolean {
@@ -175,19 +212,35 @@ export class Script {
   }
 
   /** Runs an operation. If the cluster refuses it, the refusal becomes the chapter's failure, because no user is there to read an error. */
-  private run(branch: Branch, operation: Operation): Failure | undefined {
+  private run(branch: Branch, standing: Standing, operation: Operation): readonly ChapterFailure[] {
+    const failures = 'until' in operation ? this.unmetOf(branch, standing, operation.until) : []
     try {
-      branch.perform(this.commandOf(branch, operation), true)
+      if (failures.length === 0) branch.perform(this.commandOf(branch, operation), true)
     } catch (error) {
       if (!(error instanceof CommandError)) throw error
-      return { expected: JSON.stringify(operation), actual: error.message }
+      return [refused(operation, error)]
     }
-    return undefined
+    return failures
+  }
+
+  /**
+   * Ends a chapter early. Its other operations are recorded as done, so that a link finds the same end.
+   * @param done the number of commands that the chapter has recorded
+   */
+  private giveUp(
+    branch: Branch,
+    standing: Standing,
+    done: number,
+    failures: readonly ChapterFailure[],
+  ): true {
+    for (let left = standing.chapter.do.length - done; left > 0; left--)
+      branch.perform({ do: 'waited' }, true)
+    return this.end(branch, standing, failures)
   }
 
   private commandOf(branch: Branch, operation: Operation): SessionCommand {
-    const resolve = (text: string): string =>
-      text.includes('$') ? resolveNames(text, stageOf(branch)) : text
+    const resolve = (text: string): string => resolveToRun(text, branch)
+    if ('interrupt' in operation) return PRESS_INTERRUPT
     if ('kubectl' in operation) {
       return { do: 'kubectl', line: resolve(operation.kubectl), files: operation.files }
     }
@@ -222,28 +275,30 @@ export class Script {
     return found
   }
 
+  /** All operations have run, and the last command has ended. */
   private conclude(branch: Branch, standing: Standing): boolean {
-    const last = standing.chapter.do[standing.chapter.do.length - 1]
-    const ended =
-      last === undefined || !('kubectl' in last) || last.background || commandEnded(branch, standing.doneAt)
     const expected = this.expectedOf(standing.chapter)
     // This runs at every event, so it stops at the first expectation that doesn't hold.
-    if (!this.isLate(branch, standing) && !(ended && this.allHold(branch, standing, expected))) return false
-    const open = expected.filter((expectation) => !this.allHold(branch, standing, [expectation]))
-    const failures = open.map((expectation) => ({
-      expected: JSON.stringify(expectation),
-      actual: actualOf(branch),
-    }))
-    return this.end(branch, standing, ended && failures.length === 0, failures)
+    if (!this.isLate(branch, standing) && !this.allHold(branch, standing, expected)) return false
+    return this.end(branch, standing, this.unmetOf(branch, standing, expected))
   }
 
-  private end(branch: Branch, { chapter }: Standing, ok: boolean, failures: readonly Failure[]): true {
+  private unmetOf(
+    branch: Branch,
+    standing: Standing,
+    expected: readonly Expectation[],
+  ): readonly ChapterFailure[] {
+    const open = expected.filter((expectation) => !this.allHold(branch, standing, [expectation]))
+    return open.map((expectation) => unmet(expectation, actualOf(branch)))
+  }
+
+  private end(branch: Branch, { chapter }: Standing, failures: readonly ChapterFailure[]): true {
     let results = this.results.get(branch)
     if (results === undefined) {
       results = new Map()
       this.results.set(branch, results)
     }
-    results.set(chapter.id, { chapter: chapter.id, ok, at: branch.head, failures })
+    results.set(chapter.id, { chapter: chapter.id, ok: failures.length === 0, at: branch.head, failures })
     return true
   }
 
@@ -283,37 +338,6 @@ function lengthAtCommand(branch: Branch, command: StampedCommand): number {
   const length = branch.lengthAt(command.at)
   if (branch.head > command.at) commandLengths.set(command, length)
   return length
-}
-
-interface OutputSearch {
-  readonly at: number
-  next: number
-  /** The `seq` of the newest command at that time. An older command may have ended in the same microsecond. */
-  command: number
-  found: boolean
-}
-
-// cache: the search for the end of the last command on each branch. The search continues at every event.
-const outputSearches = new WeakMap<Branch, OutputSearch>()
-
-/** True if the kubectl command that started at `at` has ended. */
-function commandEnded(branch: Branch, at: number): boolean {
-  const { recording } = branch
-  let search = outputSearches.get(branch)
-  if (search?.at !== at) {
-    search = { at, next: branch.lengthAt(at - 1), command: 0, found: false }
-    outputSearches.set(branch, search)
-  }
-  for (; !search.found && search.next < recording.length; search.next++) {
-    const event = recording.event(search.next)
-    if (event?.type === 'command' && event.at === at) search.command = event.seq
-    search.found =
-      event?.type === 'output' &&
-      'exitCode' in event &&
-      event.exitCode !== undefined &&
-      event.command === search.command
-  }
-  return search.found
 }
 
 function actualOf(branch: Branch): string {

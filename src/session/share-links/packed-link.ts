@@ -1,29 +1,53 @@
-// Packs links that would otherwise be too long. Few links need this code.
+// Packs links that would otherwise be too long, and writes a file where that doesn't help. Few sessions need this code.
 import { deflateSync, inflateSync } from 'fflate'
 import { CommandError } from '../input/command-error.ts'
 import { LIMITS } from '../input/limits.ts'
+import { HISTORY_MARK } from '../protocol/calls.ts'
+import type { Scenario } from '../scenarios/scenario.ts'
 import type { Session } from '../session.ts'
 import { readLink } from './read-link.ts'
 import type { SharedSession } from './write-link.ts'
 import { fromBase64, PACKED, toBase64 } from './write-link.ts'
 
+const pack = (bytes: Uint8Array): string => PACKED + toBase64(deflateSync(bytes, { level: 9 }))
+
+const hours = (micros: number): number => Math.round(micros / 3_600_000_000)
+
+const tooLong = (would: string, chinese: string, most: number): CommandError =>
+  new CommandError('LongLink', {
+    en: `the link would ${would}, and ${most} is the most: hand out a file instead`,
+    'zh-CN': `链接会有 ${chinese}，而上限是 ${most}：请改用文件`,
+  })
+
+function withinLimit(link: string): string {
+  if (link.length > LIMITS.link)
+    throw tooLong(`have ${link.length} characters`, `${link.length} 个字符`, LIMITS.link)
+  return link
+}
+
 /** Throws `CommandError` if no page would open the link. */
 export function packed({ actions, cursor, began }: Session, link: string): string {
-  const short = PACKED + toBase64(deflateSync(fromBase64(link), { level: 9 }))
-  const hours = (micros: number): number => Math.round(micros / 3_600_000_000)
-  const sizes = [
-    [actions.length, LIMITS.linkCommands, `repeat ${actions.length} commands`],
-    [cursor - began, LIMITS.linkMicros, `repeat ${hours(cursor - began)} hours`],
-    [short.length, LIMITS.link, `have ${short.length} characters`],
-  ] as const
-  for (const [size, most, would] of sizes)
-    if (size > most) {
-      const limit = most === LIMITS.linkMicros ? hours(most) : most
-      const message = `the link would ${would}, and ${limit} is the most: hand out a file instead`
-      throw new CommandError('LongLink', message)
-    }
-  return short
+  const [count, length] = [actions.length, hours(cursor - began)]
+  if (count > LIMITS.linkCommands)
+    throw tooLong(`repeat ${count} commands`, `${count} 个操作`, LIMITS.linkCommands)
+  if (cursor - began > LIMITS.linkMicros)
+    throw tooLong(`repeat ${length} hours`, `${length} 小时`, hours(LIMITS.linkMicros))
+  const bytes = fromBase64(link)
+  if (bytes.length > LIMITS.file)
+    throw tooLong(`hold ${bytes.length} bytes`, `${bytes.length} 个字节`, LIMITS.file)
+  return withinLimit(pack(bytes))
 }
+
+/** A link to the first step of a lesson. It has no digest, because it replays nothing. Throws like `packed`. */
+export function packedLesson({ name, seed }: Scenario, file: string): string {
+  const lesson = { beat: 1, over: false, away: false, left: null, challenge: null }
+  const link: SharedSession = { scenario: name, seed, cursor: 0, commands: [], lesson, file }
+  return withinLimit(pack(new TextEncoder().encode(JSON.stringify(link))))
+}
+
+/** @param shared what a link holds, as JSON */
+export const historyFile = (shared: string): string => `${HISTORY_MARK}${shared}}
+`
 
 /** Throws `CommandError` as `readShared` does. */
 export const readPacked = (link: string): SharedSession =>

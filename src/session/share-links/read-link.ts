@@ -1,5 +1,6 @@
-// Reads a session from a link: the schema, and errors for damaged links.
+// Reads a session from a link or a file: the schema, and errors for damaged links.
 import * as z from 'zod/mini'
+import { isJsonObject, parseJson } from '../../kernel/json.ts'
 import { files, hasProtoMember, upTo, within } from '../input/basic-schemas.ts'
 import { CommandError } from '../input/command-error.ts'
 import { forwardedRequest } from '../input/forwarded-request.ts'
@@ -8,6 +9,7 @@ import { networkModes } from '../input/network-modes.ts'
 import { outsideRequest } from '../input/outside-request.ts'
 import { programAnswer } from '../input/program-answer.ts'
 import { requestStreamSpec } from '../input/request-stream-spec.ts'
+import { HISTORY_MARK } from '../protocol/calls.ts'
 import type { SharedSession } from './write-link.ts'
 import { fromBase64 } from './write-link.ts'
 
@@ -31,7 +33,7 @@ export const readersCommand = z.discriminatedUnion('do', [
 ])
 
 const stamped = z.strictObject({
-  at: within(0, LIMITS.linkMicros),
+  at: within(0, LIMITS.historyMicros),
   delivered: z.int().check(z.minimum(0)),
   scripted: z.boolean(),
   command: z.discriminatedUnion('do', [
@@ -70,18 +72,18 @@ const sharedSession = z.strictObject({
   nodes: z.optional(within(1, LIMITS.nodes)),
   etcd: z.optional(z.literal(ETCD_SIZES)),
   masters: z.optional(z.literal(MASTERS)),
-  cursor: within(0, LIMITS.linkMicros),
-  commands: z.array(stamped).check(z.maxLength(LIMITS.linkCommands)),
+  cursor: within(0, LIMITS.historyMicros),
+  commands: z.array(stamped).check(z.maxLength(LIMITS.historyCommands)),
   lesson: z.optional(
     z.strictObject({
       beat: z.int().check(z.minimum(1)),
       over: z.boolean(),
       away: z.boolean(),
-      left: z.nullable(within(0, LIMITS.linkMicros)),
+      left: z.nullable(within(0, LIMITS.historyMicros)),
       challenge: z.nullable(upTo(64)),
     }),
   ),
-  file: z.optional(upTo(LIMITS.link)),
+  file: z.optional(upTo(LIMITS.file)),
   startTime: z.optional(upTo(64)),
   images: z.optional(upTo(LIMITS.file)),
 })
@@ -103,6 +105,27 @@ export function readLink(fragment: string, bytes: () => Uint8Array): SharedSessi
   } catch {
     throw damaged('it cannot be decoded')
   }
+  const session = checked(value, damaged)
+  const { commands, cursor, lesson } = session
+  if (commands.length > LIMITS.linkCommands) throw damaged('commands')
+  const last = Math.max(cursor, lesson?.left ?? 0, ...commands.map(({ at }) => at))
+  if (last > LIMITS.linkMicros) throw damaged('it lasts too long')
+  return session
+}
+
+/** Throws `CommandError` for a file that is damaged. */
+export function readHistory(text: string): SharedSession {
+  const damaged = (why: string): CommandError =>
+    new CommandError('BadHistory', {
+      en: `this history is damaged (${why})`,
+      'zh-CN': `这个历史文件已损坏（${why}）`,
+    })
+  const value = text.startsWith(HISTORY_MARK) ? parseJson(text) : undefined
+  if (!isJsonObject(value)) throw damaged('it is not the JSON of a history')
+  return checked(value.vitrineHistory, damaged)
+}
+
+function checked(value: unknown, damaged: (why: string) => CommandError): SharedSession {
   if (hasProtoMember(value)) throw damaged('something in it is named "__proto__"')
   const result = sharedSession.safeParse(value)
   if (!result.success) throw damaged(result.error.issues[0]?.path.join('.') ?? 'its shape is wrong')

@@ -67,7 +67,11 @@ export function movedBy<L extends Pick<SharedSession, 'cursor' | 'commands' | 'l
 export const digestBefore = ({ branch }: Session, at: number): string =>
   branch.recording.digestAt(branch.lengthAt(at - 1))
 
-export function share(session: Session, lesson: LessonPlace | null = null, texts: GivenTexts = {}): string {
+export const share = (session: Session, lesson: LessonPlace | null = null, texts: GivenTexts = {}): string =>
+  toBase64(new TextEncoder().encode(sharedText(session, lesson, texts)))
+
+/** What a link holds, as JSON. */
+export function sharedText(session: Session, lesson: LessonPlace | null, texts: GivenTexts): string {
   const { scenario, seed, cursor, actions, own, began } = session
   const { nodes, etcd, controlPlanes } = scenario.topology
   const size = {
@@ -86,7 +90,7 @@ export function share(session: Session, lesson: LessonPlace | null = null, texts
     ...(lesson === null ? {} : { lesson }),
     ...texts,
   }
-  return toBase64(new TextEncoder().encode(JSON.stringify(movedBy(link, -began))))
+  return JSON.stringify(movedBy(link, -began))
 }
 
 /** As base64url, which an address can hold. */

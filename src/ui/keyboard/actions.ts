@@ -1,7 +1,7 @@
 // Runs the action for each key. The buttons of the timeline use the same functions.
 
-import type { Direction, StepSize } from '../../session/protocol/calls.ts'
 import type { ClockMode } from '../../session/protocol/frame.ts'
+import type { Direction, StepSize } from '../../session/protocol/page-api.ts'
 import type { MilestoneText } from '../../session/protocol/scenario.ts'
 import { killOf, openMenu, useCatalogue } from '../diagram/context-menu/menu-state.ts'
 import { openNotes } from '../page-frame/open-notes.ts'

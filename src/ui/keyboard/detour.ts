@@ -1,7 +1,7 @@
 // Actions of the arrow and page keys outside a lesson. Until the reader has changed something, they never move along the lesson
 // that was left, since that would show its end too early.
 
-import type { Direction } from '../../session/protocol/calls.ts'
+import type { Direction } from '../../session/protocol/page-api.ts'
 import type { LogLine, LogView } from '../../session/protocol/views.ts'
 import { BEFORE_MICROS, momentsOf, nextMoment } from '../store/log-moments.ts'
 

@@ -1,6 +1,7 @@
 // Causes and heals faults, and adds nodes. Time continues afterwards, so that the user sees the effects.
 
-import type { FaultSpec, RequestStreamSpec } from '../../session/protocol/views.ts'
+import type { RequestStreamSpec } from '../../session/protocol/page-api.ts'
+import type { FaultSpec } from '../../session/protocol/views.ts'
 import { call, playAfter } from './host.ts'
 import { notify } from './notices.ts'
 import { reasonOf } from './reason-of.ts'

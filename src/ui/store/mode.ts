@@ -17,6 +17,8 @@ export interface Mode {
   readonly attached: boolean
   /** True on pages that have no cluster to act on, such as the teacher's notes. */
   readonly course: boolean
+  /** The id of the lesson draft that the column edits. Null: there is none. */
+  readonly draft: string | null
   /** True in the lab, which shows the clock, the terminal and the button for all other tools. */
   readonly lab: boolean
   /** True if the terminal is open where it is closed at first: in a lesson, and in a presentation. */
@@ -47,6 +49,7 @@ export const useMode = create<Mode>(() => ({
   embed: false,
   attached: false,
   course: false,
+  draft: null,
   lab: false,
   typing: false,
   typed: '',

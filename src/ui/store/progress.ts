@@ -81,7 +81,7 @@ export function recordProgress(): void {
     const challenge = lesson?.challenge
     if (challenge?.outcome === 'reached' && !useProgress.getState().won.includes(challenge.id))
       changeProgress(({ won }) => ({ won: [...won, challenge.id] }))
-    if (lesson === null || scenario === null || lesson.away) return
+    if (lesson === null || scenario === null || lesson.away || scenario.hasSteps === true) return
     if (before.lesson === lesson && before.scenario === scenario) return
     const isEnd = lesson.phase === 'end'
     const at = scenario.steps[isEnd ? 0 : lesson.step - 1]?.id

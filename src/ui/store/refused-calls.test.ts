@@ -1,7 +1,7 @@
 // Wrong and hostile arguments to `window.vitrine` are refused with an error that explains the reason. Nothing changes.
 import { beforeAll, expect, test } from 'vitest'
-import type { VitrineApi } from '../../hosts/page/automation.ts'
-import type { ClusterState, OpenOptions } from '../../session/protocol/calls.ts'
+import type { OpenOptions } from '../../session/protocol/calls.ts'
+import type { ClusterState, VitrineApi } from '../../session/protocol/page-api.ts'
 import { openVitrine } from '../testing/open-vitrine.ts'
 import { call } from './host.ts'
 

@@ -1,6 +1,6 @@
 // Runs a command line. The page then plays what the command changes, from the moment it was typed.
 
-import type { OutputView } from '../../session/protocol/calls.ts'
+import type { OutputView } from '../../session/protocol/page-api.ts'
 import { call } from './host.ts'
 import { expectJump } from './passed-time.ts'
 

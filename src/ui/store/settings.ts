@@ -3,7 +3,7 @@
 
 import { create } from 'zustand'
 import type { Language } from '../../kernel/localized-text.ts'
-import type { StepSize } from '../../session/protocol/calls.ts'
+import type { StepSize } from '../../session/protocol/page-api.ts'
 import { keep, readKept } from './storage.ts'
 
 export type Theme = 'auto' | 'light' | 'dark'

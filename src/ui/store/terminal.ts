@@ -21,6 +21,9 @@ export function useTerminal(): readonly CommandView[] {
 export const fullLine = ({ line, sign }: Pick<CommandView, 'line' | 'sign'>): string =>
   sign === SIGN && VERBS.includes(line.split(/\s/, 1)[0] ?? '') ? `kubectl ${line}` : line
 
+/** The exit code after Ctrl+C. */
+export const INTERRUPTED = 130
+
 export const SIGN = '$'
 /** The prompt for the editor's `wq` command. The terminal hides this line, because a button sent it. */
 export const EDITOR_SIGN = ':'

@@ -12,6 +12,11 @@ interface Question<Answer> {
   readonly isPartial?: (answer: Answer) => boolean
 }
 
+const asking = new Set<() => Promise<unknown>>()
+
+/** Asks all questions that the page shows once more, without waiting for their pauses. */
+export const refreshAnswers = (): Promise<unknown> => Promise.all([...asking].map((ask) => ask()))
+
 /** Null until the first answer. An answer stays until the next one arrives. */
 export function useAnswer<Answer>({ ask, pauseMillis, isPartial }: Question<Answer>): Answer | null {
   const [answer, setAnswer] = useState<Answer | null>(null)
@@ -21,18 +26,21 @@ export function useAnswer<Answer>({ ask, pauseMillis, isPartial }: Question<Answ
     let isAsking = false
     let isOver = false
     let known = ''
+    const askOnce = async (): Promise<void> => {
+      const latest = await ask()
+      if (isOver) return
+      const text = JSON.stringify(latest)
+      // An equal answer needs no new drawing. If the request failed, the last answer stays.
+      if (latest !== null && text !== known) setAnswer(latest)
+      known = text
+      if (wantsMore(latest)) isStale = true
+    }
     const askOn = async (): Promise<void> => {
       if (isAsking) return
       isAsking = true
       while (isStale && !isOver) {
         isStale = false
-        const latest = await ask()
-        if (isOver) return
-        const text = JSON.stringify(latest)
-        // An equal answer needs no new drawing. If the request failed, the last answer stays.
-        if (latest !== null && text !== known) setAnswer(latest)
-        known = text
-        if (wantsMore(latest)) isStale = true
+        await askOnce()
         await new Promise((resolve) => setTimeout(resolve, pauseMillis))
       }
       isAsking = false
@@ -42,9 +50,11 @@ export function useAnswer<Answer>({ ask, pauseMillis, isPartial }: Question<Answ
       isStale = true
       void askOn()
     })
+    asking.add(askOnce)
     void askOn()
     return () => {
       isOver = true
+      asking.delete(askOnce)
       unsubscribe()
     }
   }, [ask, pauseMillis])

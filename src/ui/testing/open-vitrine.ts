@@ -1,9 +1,9 @@
 // `window.vitrine` with the page's own worker in Node.js, for tests that need no browser.
 import { vi } from 'vitest'
-import type { VitrineApi } from '../../hosts/page/automation.ts'
 import { installAutomation } from '../../hosts/page/automation.ts'
 import { startWorker } from '../../hosts/worker/testing/start-worker.ts'
 import type { OpenOptions } from '../../session/protocol/calls.ts'
+import type { VitrineApi } from '../../session/protocol/page-api.ts'
 import { call, connect } from '../store/host.ts'
 import type { MessageEnd } from '../store/host-connection.ts'
 import { connectWorker } from '../store/host-connection.ts'

@@ -1,7 +1,7 @@
 // The menu with the clock's settings, beside the time axis.
 
 import './clock-menu.css'
-import type { StepSize } from '../../session/protocol/calls.ts'
+import type { StepSize } from '../../session/protocol/page-api.ts'
 import { Button } from '../design/controls/button.tsx'
 import { Checkbox, Field, Select } from '../design/controls/field.tsx'
 import { Popover } from '../design/controls/popover.tsx'

@@ -2,6 +2,7 @@
 
 import type { NetworkModes } from '../../../cluster/network-modes.ts'
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
+import { lengthWords } from '../../../session/projections/hop-words.ts'
 
 /** The button's text if the same action affects several machines. */
 export const forMore = (label: LocalizedText, target: string, others: readonly string[]): LocalizedText =>
@@ -28,4 +29,14 @@ export function networkWords(modes: NetworkModes): LocalizedText {
 export function requestWords(service: string): LocalizedText {
   const name = service.slice(service.indexOf('/') + 1)
   return { en: `Let visitors in: requests to ${name}`, 'zh-CN': `放访客进来：向 ${name} 发送请求` }
+}
+
+export function stopWords(service: string): LocalizedText {
+  const name = service.slice(service.indexOf('/') + 1)
+  return { en: `Stop the requests to ${name}`, 'zh-CN': `停止向 ${name} 发送请求` }
+}
+
+export function waitingWords(micros: number): LocalizedText {
+  const length = lengthWords(micros)
+  return { en: `Let ${length.en} pass`, 'zh-CN': `快进 ${length['zh-CN']}` }
 }

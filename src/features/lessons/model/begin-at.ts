@@ -1,7 +1,7 @@
 // Takes a session that has just been opened to the position that its address names.
 
 import { seek } from '../../../session/playback/seek.ts'
-import type { Position } from '../../../session/protocol/calls.ts'
+import type { Position } from '../../../session/protocol/page-api.ts'
 import type { Session } from '../../../session/session.ts'
 import type { Lesson } from './lesson.ts'
 

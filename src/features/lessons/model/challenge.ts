@@ -2,7 +2,8 @@
 // sees count, too.
 import type { Branch } from '../../../session/history/branch.ts'
 import type { ChallengeView } from '../../../session/protocol/lesson-view.ts'
-import { holds, resolveNames } from '../../../session/scenarios/expectations.ts'
+import { holds } from '../../../session/scenarios/expectations.ts'
+import { resolveNames } from '../../../session/scenarios/placeholders.ts'
 import type { Expectation, Scenario } from '../../../session/scenarios/scenario.ts'
 import { durationMicros } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
@@ -68,7 +69,7 @@ export class Challenge {
     const verdict = this.verdictOn(branch)
     const known = verdict !== undefined && verdict.at <= cursor ? verdict : undefined
     const { goal, hint } = this.text
-    const stage = branch.stage.at(branch.lengthAt(cursor))
+    const resolve = (text: string): string => resolveNames(text, branch, branch.lengthAt(cursor))
     const progress = this.progressOn(branch, cursor)
     const reached = progress?.reached
     const due = goal.flatMap((one, index) => {
@@ -77,7 +78,7 @@ export class Challenge {
     })
     return {
       id: this.text.id,
-      hint: { en: resolveNames(hint.en, stage), 'zh-CN': resolveNames(hint['zh-CN'], stage) },
+      hint: { en: resolve(hint.en), 'zh-CN': resolve(hint['zh-CN']) },
       takenAt: this.takenAt,
       begunAt: this.timedFrom(branch, cursor) ?? null,
       held: goal.flatMap((one, index) => ('says' in one ? [reached?.[index] === true] : [])),

@@ -131,14 +131,14 @@ const raftType = (event: TraceEvent): string | undefined =>
     ? (event.message as { readonly message?: { readonly type?: string } }).message?.type
     : undefined
 
-const isShown = (event: TraceEvent): boolean =>
+export const isShown = (event: TraceEvent): boolean =>
   isMessage(event) || (WORK.has(event.type) && !('step' in event && event.step === 'end'))
 
 /**
  * Groups neighbours of one kind into steps. An event joins a group if it starts before the group's last message has arrived.
  * Steps are sorted by arrival.
  */
-function together(recording: Recording, events: readonly TraceEvent[]): readonly EventGroup[] {
+export function together(recording: Recording, events: readonly TraceEvent[]): readonly EventGroup[] {
   const groups: { key: string; until: number; found: (readonly [TraceEvent, Facts])[] }[] = []
   for (const event of [...events].sort((a, b) => a.at - b.at || a.seq - b.seq)) {
     const facts = factsOf(event, recording.requestOf)

@@ -1,12 +1,16 @@
-// A lesson's steps, from its scenario: an opening, then one step for each milestone, or for several that are shown together.
+// A lesson's steps, from its scenario: an opening, then one step for each milestone, or for several that are shown together. A
+// chapter that says something itself is one step.
 import type { LessonStepText } from '../../../session/protocol/lesson-view.ts'
 import { OPENING } from '../../../session/scenarios/opening.ts'
 import type { Chapter, Milestone, Scenario } from '../../../session/scenarios/scenario.ts'
+import { isWait } from '../../../session/scenarios/scenario.ts'
 
 export interface LessonStep {
   /** Null for the opening. */
   readonly chapter: Chapter | null
   readonly milestones: readonly Milestone[]
+  /** The names by which questions, tasks and addresses refer to it: those of its milestones, or else one of its own. */
+  readonly ids: readonly string[]
   /** The view that the step names, or else the view of the previous step. */
   readonly view: LessonStepText['view']
 }
@@ -15,20 +19,40 @@ export function lessonStepsOf({
   chapters,
   view = 'map',
 }: Pick<Scenario, 'chapters' | 'view'>): readonly LessonStep[] {
-  const steps: { chapter: Chapter | null; milestones: Milestone[]; view: LessonStep['view'] }[] = [
-    { chapter: null, milestones: [], view },
-  ]
+  const steps: LessonStep[] = [{ chapter: null, milestones: [], ids: [OPENING], view }]
   for (const chapter of chapters) {
+    if (chapter.say !== undefined)
+      steps.push({
+        chapter,
+        milestones: [],
+        ids: [chapter.id],
+        view: chapter.view ?? steps.at(-1)?.view ?? view,
+      })
     for (const milestone of chapter.milestones) {
       const last = steps.at(-1)
-      const named = milestone.view ?? last?.view ?? view
-      if (milestone.joins && last?.chapter === chapter) {
-        last.milestones.push(milestone)
-        last.view = named
-      } else steps.push({ chapter, milestones: [milestone], view: named })
+      const joined = milestone.joins && last?.chapter === chapter ? steps.pop() : undefined
+      const milestones = [...(joined?.milestones ?? []), milestone]
+      steps.push({
+        chapter,
+        milestones,
+        ids: milestones.map(({ id }) => id),
+        view: milestone.view ?? last?.view ?? view,
+      })
     }
   }
   return steps
+}
+
+/** The chapter, if the step is all of it. Such a step shows whatever its operations cause. */
+export const wholeChapterOf = (step: LessonStep | undefined): Chapter | undefined =>
+  step?.chapter?.say === undefined ? undefined : step.chapter
+
+const MAX_TITLE = 40
+
+/** Stands for a step without a title in lists. */
+function beginningOf(words: string): string {
+  const plain = words.replaceAll(/[`*]/g, '')
+  return plain.length <= MAX_TITLE ? plain : `${plain.slice(0, MAX_TITLE - 1)}…`
 }
 
 /** The texts of a step are those of its last milestone. The first step describes the lesson. */
@@ -38,13 +62,17 @@ export function lessonStepText(
 ): LessonStepText {
   const last = step.milestones.at(-1)
   const both = (take: (language: 'en' | 'zh-CN') => string) => ({ en: take('en'), 'zh-CN': take('zh-CN') })
+  const say = wholeChapterOf(step)?.say
+  const text = last?.text ?? say ?? about
+  const words = both((language) => partsOf(text[language])[0])
   return {
-    id: step.milestones[0]?.id ?? OPENING,
+    id: step.ids[0] ?? OPENING,
     chapter: step.chapter?.id ?? null,
     milestones: step.milestones.map(({ id }) => id),
-    title: last?.title ?? title,
-    words: both((language) => partsOf((last?.text ?? about)[language])[0]),
-    more: both((language) => partsOf((last?.text ?? about)[language])[1]),
+    title: say === undefined ? (last?.title ?? title) : both((language) => beginningOf(words[language])),
+    ...(say === undefined ? {} : { isUntitled: true }),
+    words,
+    more: both((language) => partsOf(text[language])[1]),
     known: last?.known ?? false,
     view: step.view,
   }
@@ -72,7 +100,7 @@ export function questionsAfter(
   steps: readonly LessonStep[],
   index: number,
 ): readonly Chapter['questions'][number][] {
-  const ids = index === 0 ? [OPENING] : steps[index]?.milestones.map(({ id }) => id)
+  const ids = steps[index]?.ids
   return chapters.flatMap(({ questions }) => questions).filter(({ after }) => ids?.includes(after))
 }
 
@@ -80,6 +108,7 @@ export function questionsAfter(
 export const beginsChapter = ({ chapter, milestones }: LessonStep): boolean =>
   chapter !== null && chapter.do.length > 0 && chapter.milestones[0] === milestones[0]
 
-/** True if the step begins with a command or a fault, and not only with a wait. */
+/** True if the step begins with a command or a fault. A wait counts only where it is the step's subject. */
 export const beginsWithAction = (step: LessonStep): boolean =>
-  beginsChapter(step) && step.chapter?.do.some((one) => !('wait' in one || 'until' in one)) === true
+  beginsChapter(step) &&
+  (wholeChapterOf(step) !== undefined || step.chapter?.do.some((one) => !isWait(one)) === true)

@@ -3,25 +3,28 @@
 // separate branch, and the lesson keeps its place.
 
 import { CommandError } from '../../../session/input/command-error.ts'
+import type { ClockView } from '../../../session/protocol/frame.ts'
 import type { LessonAction, LessonPlace, LessonView, Proof } from '../../../session/protocol/lesson-view.ts'
-import { resolveNames } from '../../../session/scenarios/expectations.ts'
-import { OPENING } from '../../../session/scenarios/opening.ts'
+import { resolveNames } from '../../../session/scenarios/placeholders.ts'
 import type { Chapter, Scenario } from '../../../session/scenarios/scenario.ts'
 import { durationMicros } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
 import { Challenge } from './challenge.ts'
 import type { LessonStep } from './lesson-steps.ts'
-import { beginsWithAction, lessonStepsOf, looksOf, questionsAfter } from './lesson-steps.ts'
-import type { Score } from './motion.ts'
+import { beginsWithAction, lessonStepsOf, looksOf, questionsAfter, wholeChapterOf } from './lesson-steps.ts'
 import { momentAt } from './motion.ts'
 import { nextAction } from './next-action.ts'
 import { packetStopOf } from './packet-steps.ts'
 import { roomNeeded } from './seats.ts'
-import { endsWithOutput, proofOf } from './step-proof.ts'
-import { STILL, simulateStep, startOf } from './step-timing.ts'
+import { endsWithOutput, hasCommands, proofOf } from './step-proof.ts'
+import type { StepTiming } from './step-timing.ts'
+import { simulateAhead, simulateStep, startOf, stillAt } from './step-timing.ts'
 
 /** A milestone that isn't reached within this time is never reached. */
 const MAX_AHEAD_MICROS = 900_000_000
+
+/** A step that the rehearsal hasn't finished is simulated in pieces of this many events, so that the page can say so. */
+const EVENTS_PER_TICK = 3_000
 
 type Phase = LessonView['phase']
 
@@ -33,7 +36,9 @@ export class Lesson {
   private home: string
   private index = 0
   private phase: Phase = 'words'
-  private score: Score = STILL
+  private timing: StepTiming
+  /** True while the current step is still being simulated. Its motion begins after that. */
+  private isSimulating = false
   /** Screen milliseconds of the motion that have passed. */
   millis = 0
   /** True while the motion is paused, for example behind a blank screen. */
@@ -54,6 +59,7 @@ export class Lesson {
     this.looks = looksOf(session.scenario, this.steps)
     this.home = session.branch.id
     this.end = session.cursor
+    this.timing = stillAt(session.cursor)
     session.lesson.scriptBranch = this.steps.length > 1 ? this.home : null
   }
 
@@ -128,7 +134,7 @@ export class Lesson {
    * none.
    */
   enter(milestone: string): boolean {
-    const index = this.steps.findIndex(({ milestones }) => (milestones.at(-1)?.id ?? OPENING) === milestone)
+    const index = this.steps.findIndex(({ ids }) => ids.at(-1) === milestone)
     if (index < 0) return false
     this.standAt(index)
     return true
@@ -146,7 +152,7 @@ export class Lesson {
   /** The index of the step that shows a milestone, or begins a chapter; -1: there is none. */
   private stepWith(milestone: string): number {
     return this.steps.findIndex(
-      ({ chapter, milestones }) => chapter?.id === milestone || milestones.some(({ id }) => id === milestone),
+      ({ chapter, ids }) => chapter !== null && [chapter.id, ...ids].includes(milestone),
     )
   }
 
@@ -164,7 +170,7 @@ export class Lesson {
     const text = session.scenario.challenges.find((one) => one.id === id)
     if (text === undefined) throw new CommandError('NoSuchChallenge', `this lesson has no challenge "${id}"`)
     const wasOver = this.phase === 'end' || this.wasOver
-    this.goTo(1 + this.steps.findIndex(({ milestones }) => milestones.some((one) => one.id === text.from)))
+    this.goTo(1 + this.steps.findIndex(({ ids }) => ids.includes(text.from)))
     this.wasOver = wasOver
     session.goFree(id)
     this.begin(text)
@@ -195,6 +201,11 @@ export class Lesson {
       left: away ? this.session.branch.freeSince : null,
       challenge: challenge?.id ?? null,
     }
+  }
+
+  /** True if the current step has come to a milestone that no event reached. */
+  get isStranded(): boolean {
+    return this.timing.trouble !== null && this.timing.since === null
   }
 
   /** Goes to a position from a link. The reader's own commands must be replayed afterwards. */
@@ -230,28 +241,32 @@ export class Lesson {
 
   /** Advances the motion by `millis` of screen time. */
   tick(millis: number): void {
+    if (this.isSimulating) return this.beginMotion(this.index)
     if (!this.isHeld) this.millis += millis
-    if (this.millis >= this.score.motion.millis) return this.finish()
+    if (this.millis >= this.timing.score.motion.millis) return this.finish()
     this.session.cursor = this.momentOf(this.millis)
   }
 
   /**
-   * Simulates the next step while the reader reads, so that it starts at once. Does nothing if the step begins with a command.
+   * Simulates the next step while the reader reads, so that it starts at once. A step that begins with a command is short,
+   * unless it is a whole chapter.
    * Returns true when nothing is left to do.
    */
   rehearse(isTired: () => boolean): boolean {
     const { session, index } = this
     const next = this.steps[index + 1]
-    if (this.phase === 'moving' || this.away || next === undefined || beginsWithAction(next)) return true
+    if (this.phase === 'moving' || this.away || next === undefined) return true
+    if (beginsWithAction(next) && wholeChapterOf(next) === undefined) return true
     if (session.branch.head >= session.cursor + MAX_AHEAD_MICROS) return true
     let isStopped = false
     const stops = (): boolean => (isStopped = isTired())
-    next.milestones.every(({ id }) => session.reach(id, stops) !== undefined)
+    simulateAhead(session, next, stops)
     return !isStopped
   }
 
   private finish(): void {
-    this.millis = this.score.motion.millis
+    if (this.isSimulating) this.perform(this.index, this.session.cursor)
+    this.millis = this.timing.score.motion.millis
     this.phase = 'words'
     this.session.goTo(this.end)
     this.shown = null
@@ -262,15 +277,31 @@ export class Lesson {
       this.phase = 'end'
       return
     }
-    this.perform(this.index + 1, this.session.cursor)
+    this.beginMotion(this.index + 1)
+  }
+
+  private beginMotion(index: number): void {
+    const { session } = this
+    const step = this.steps[index]
+    const enough = session.branch.recording.length + EVENTS_PER_TICK
+    let isLong = false
+    if (step !== undefined && wholeChapterOf(step) !== undefined)
+      simulateAhead(session, step, () => (isLong = session.branch.recording.length > enough))
+    if (isLong && this.isSimulating) return
+    if (isLong) {
+      this.index = index
+      this.isSimulating = true
+      this.timing = { ...stillAt(session.cursor), since: session.cursor + 1 }
+    } else this.perform(index, session.cursor)
     this.phase = 'moving'
     this.millis = 0
-    this.session.cursor = this.momentOf(0)
+    session.cursor = this.momentOf(0)
+    this.shown = null
   }
 
   /** The shown moment is never before the story's start, even if the motion shows earlier events. */
   private momentOf(millis: number): number {
-    return Math.max(this.session.start, momentAt(this.score, millis))
+    return Math.max(this.session.start, momentAt(this.timing.score, millis))
   }
 
   private standAt(index: number): void {
@@ -279,20 +310,20 @@ export class Lesson {
   }
 
   private settle(index: number, end: number): void {
-    if (index !== this.index) this.perform(index)
+    if (index !== this.index || this.isSimulating) this.perform(index)
     this.index = index
     this.end = end
     this.phase = 'words'
-    this.millis = this.score.motion.millis
+    this.millis = this.timing.score.motion.millis
     this.session.goTo(end)
     this.shown = null
   }
 
   private perform(index: number, from = startOf(this.session, this.steps, index)): void {
-    const { score, end } = simulateStep(this.session, this.steps, index, from)
+    this.timing = simulateStep(this.session, this.steps, index, from)
+    this.isSimulating = false
     this.index = index
-    this.score = score
-    this.end = end
+    this.end = this.timing.end
   }
 
   /** The question between this step and the next. */
@@ -317,6 +348,16 @@ export class Lesson {
     return { question: question.id, option: this.answers.get(question.id) ?? null }
   }
 
+  /** The wait that the motion of a whole chapter is passing. Null: there is none. */
+  get skipping(): ClockView['skipping'] {
+    const { score, since } = this.timing
+    if (!this.moving || since === null) return null
+    const wait = score.motion.hops.find(
+      ({ kind, from, to }) => kind === 'wait' && from <= this.millis && this.millis < to,
+    )
+    return wait === undefined ? null : { from: this.momentOf(wait.from), to: this.momentOf(wait.to) }
+  }
+
   // ── the lesson's view ─────────────────────────────────────────────────────────────────────────────────────────
 
   /** Returns the same object until something changes. Null if the scenario has no lesson. */
@@ -337,7 +378,8 @@ export class Lesson {
   }
 
   private makeView(): LessonView {
-    const { index, phase, score } = this
+    const { index, phase } = this
+    const { score, since, trouble } = this.timing
     const asked = phase === 'question' || phase === 'answer' ? this.question() : undefined
     const proof = this.proof(index)
     // A lesson that begins inside a Pod opens with that view.
@@ -353,7 +395,12 @@ export class Lesson {
       proof,
       // Windows on the stage show their output themselves.
       readsOutput:
-        proof.kind === 'output' || (endsWithOutput(this.steps[index]) && proof.kind !== 'conversations'),
+        proof.kind === 'output' ||
+        hasCommands(this.steps[index]) ||
+        (endsWithOutput(this.steps[index]) && proof.kind !== 'conversations'),
+      ...(this.isSimulating ? { isSimulating: true } : {}),
+      since,
+      trouble,
       question: asked === undefined ? null : { id: asked.id, option: this.answers.get(asked.id) ?? null },
       guess: phase === 'words' ? this.guess() : null,
       action: this.isNextAction() ? this.nextAction() : null,
@@ -378,18 +425,23 @@ export class Lesson {
 
   private look(): readonly string[] {
     const given = this.looks[this.index] ?? []
-    if (given.length > 0) return given.map((name) => this.resolve(name))
+    if (given.length > 0 || this.timing.since !== null) return given.map((name) => this.resolve(name))
     return [
-      ...new Set(this.score.motion.hops.flatMap(({ ways }) => ways.flatMap(({ from, to }) => [from, to]))),
+      ...new Set(
+        this.timing.score.motion.hops.flatMap(({ ways }) => ways.flatMap(({ from, to }) => [from, to])),
+      ),
     ]
   }
 
   private proof(index: number): Proof {
-    return proofOf(this.steps[index]?.milestones ?? [], this.score.motion.hops, (text) => this.resolve(text))
+    if (wholeChapterOf(this.steps[index]) !== undefined) return { kind: 'log' }
+    return proofOf(this.steps[index]?.milestones ?? [], this.timing.score.motion.hops, (text) =>
+      this.resolve(text),
+    )
   }
 
   private resolve(text: string, gone: readonly string[] = []): string {
     const { branch } = this.session
-    return text.includes('$') ? resolveNames(text, branch.stage.at(branch.lengthAt(this.end)), gone) : text
+    return resolveNames(text, branch, branch.lengthAt(this.end), gone)
   }
 }

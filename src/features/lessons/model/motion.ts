@@ -1,5 +1,5 @@
 // The timing of a lesson step: each hop's time on the screen, and the virtual time for each millisecond. Only one thing moves at
-// a time. A step takes 2 to 8 seconds, or at most 3 if an earlier lesson has taught it.
+// a time. A step takes 2 to 8 seconds, or at most 3 if an earlier lesson has taught it. A step that shows all it causes takes longer.
 
 import { isRequest } from '../../../cluster/api/messages.ts'
 import type { TrafficAnswer, TrafficRequest } from '../../../cluster/network/traffic.ts'
@@ -16,11 +16,13 @@ import type { EventGroup, Span } from './hops.ts'
 import { mergeSimilar } from './hops.ts'
 
 const MIN_MILLIS = 2_000
-const MAX_MILLIS = 8_000
-const MAX_KNOWN_MILLIS = 3_000
-/** Nobody can follow more steps in a row. */
-const MAX_STEPS = 9
-const MAX_KNOWN_STEPS = 4
+/** The most screen time and the most hops of a step. `usual`: nobody can follow more hops in a row. */
+export const PACES = {
+  usual: { maxMillis: 8_000, maxHops: 9 },
+  known: { maxMillis: 3_000, maxHops: 4 },
+  outline: { maxMillis: 9_000, maxHops: 11 },
+  thorough: { maxMillis: 20_000, maxHops: 34 },
+} as const
 /** A pause before the first step, so the eye finds the place, and one after the last, so it sees the result. */
 const LEAD_MILLIS = 900
 const REST_MILLIS = 450
@@ -34,6 +36,9 @@ const LONG_WAIT_MILLIS = 2_800
 const LONG_WAIT_MICROS = 40_000_000
 /** The shortest wait that is shown as a step of its own. */
 const WAIT_MICROS = 2_000_000
+
+/** The shortest such wait at the end. A cluster needs a few silent seconds to count as settled. */
+const LAST_WAIT_MICROS = 5_000_000
 
 const WORK_MILLIS: Readonly<Record<string, number>> = {
   reconcile: 1_100,
@@ -51,7 +56,7 @@ export interface Score {
 }
 
 export interface Tempo {
-  readonly known: boolean
+  readonly pace: keyof typeof PACES
   /** The milestone that an event reached, by the event's `seq`. */
   readonly milestones: ReadonlyMap<number, string>
 }
@@ -60,9 +65,12 @@ export function scoreOf(
   recording: Recording,
   span: Span,
   groups: readonly EventGroup[],
-  { known, milestones }: Tempo,
+  { pace, milestones }: Tempo,
 ): Score {
-  const shown = fewer(recording, groups, known ? MAX_KNOWN_STEPS : MAX_STEPS)
+  const { maxMillis, maxHops } = PACES[pace]
+  const isWhole = pace === 'outline' || pace === 'thorough'
+  const isMerged = groups.length <= maxHops
+  const shown = fewer(isMerged ? groups : mergeSimilar(recording, groups), maxHops)
   const hops: Hop[] = []
   // Events from before the story are shown from the first step on.
   let at = span.from === 0 ? (shown[0]?.from ?? 0) : span.from
@@ -72,19 +80,15 @@ export function scoreOf(
     at = Math.min(span.until, Math.max(at, to))
     points.push([millis, at])
   }
+  const waitUntil = (to: number): void => {
+    if (to - at < WAIT_MICROS) return
+    const length = waitMillis(to - at)
+    hops.push({ ...noWays, from: millis, to: millis + length, label: waitWords(to - at), kind: 'wait' })
+    pass(at)
+    millis += length
+  }
   for (const group of shown) {
-    if (group.from - at >= WAIT_MICROS) {
-      const length = waitMillis(group.from - at)
-      hops.push({
-        ...noWays,
-        from: millis,
-        to: millis + length,
-        label: waitWords(group.from - at),
-        kind: 'wait',
-      })
-      pass(at)
-      millis += length
-    }
+    waitUntil(group.from)
     // The result of a probe appears when its answer is back.
     pass(isProbe(group.events[0]) ? group.from - 1 : group.from)
     const length = millisOf(group)
@@ -100,9 +104,13 @@ export function scoreOf(
     pass(group.until)
     millis += BREATH_MILLIS
   }
+  if (isWhole && span.until - at >= LAST_WAIT_MICROS) {
+    waitUntil(span.until)
+    pass(span.until)
+  }
   millis += REST_MILLIS
   pass(span.until)
-  return stretched({ motion: { millis, hops }, points }, known ? MAX_KNOWN_MILLIS : MAX_MILLIS)
+  return stretched({ motion: { millis, hops }, points }, maxMillis)
 }
 
 const waitMillis = (micros: number): number =>
@@ -116,9 +124,9 @@ const earlier = (label: LocalizedText): LocalizedText => ({
 
 const noWays = { ways: [], count: 0, milestone: null, lost: false, decision: null } as const
 
-/** Reduces the steps to `most`: groups recurring steps, then leaves out the least important. The last step always stays. */
-function fewer(recording: Recording, groups: readonly EventGroup[], most: number): readonly EventGroup[] {
-  const left = [...(groups.length > most ? mergeSimilar(recording, groups) : groups)]
+/** Reduces the hops to `most`: leaves out the least important. The last one always stays. */
+function fewer(groups: readonly EventGroup[], most: number): readonly EventGroup[] {
+  const left = [...groups]
   while (left.length > most) {
     const least = Math.min(...left.slice(0, -1).map(({ weight }) => weight))
     left.splice(

@@ -5,9 +5,19 @@ import { asTyped } from '../../../session/commands/typed-line.ts'
 import { same } from '../../../session/projections/phrases/phrase.ts'
 import type { LessonAction } from '../../../session/protocol/lesson-view.ts'
 import type { Operation } from '../../../session/scenarios/scenario.ts'
+import { isWait, waitedIn } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
-import { ADD_NODE, ADD_OLD_NODE, forMore, networkWords, requestWords } from './action-words.ts'
+import {
+  ADD_NODE,
+  ADD_OLD_NODE,
+  forMore,
+  networkWords,
+  requestWords,
+  stopWords,
+  waitingWords,
+} from './action-words.ts'
 import type { LessonStep } from './lesson-steps.ts'
+import { wholeChapterOf } from './lesson-steps.ts'
 
 /** Replaces `$…` by names of this cluster. Machines in `gone` are skipped. */
 type Resolve = (text: string, gone?: readonly string[]) => string
@@ -21,7 +31,7 @@ interface Hit {
 /** The first command or fault of the chapter that begins with the step. */
 const firstAction = ({ chapter, milestones }: LessonStep): Operation | undefined =>
   chapter !== null && chapter.milestones[0] === milestones[0]
-    ? chapter.do.find((operation) => !('wait' in operation) && !('until' in operation))
+    ? chapter.do.find((operation) => !isWait(operation))
     : undefined
 
 /** Null if the next step begins without an action, or if there is no next step. */
@@ -31,7 +41,7 @@ export function nextAction(
   resolve: Resolve,
 ): LessonAction | null {
   const first = next === undefined ? undefined : firstAction(next)
-  if (next === undefined || first === undefined) return null
+  if (next === undefined || first === undefined) return waitOf(next)
   const button = next.chapter?.button
   if (button !== undefined) return { kind: 'own', label: button }
   const own = hitBy(session, first, resolve)
@@ -46,6 +56,12 @@ export function nextAction(
   }
   const others = hit.slice(1)
   return others.length === 0 ? action : { ...action, label: forMore(action.label, own.target, others) }
+}
+
+/** Names the wait of a step that does nothing else. */
+function waitOf(step: LessonStep | undefined): LessonAction | null {
+  const micros = waitedIn(wholeChapterOf(step)?.do ?? [])
+  return micros === 0 ? null : { kind: 'own', label: waitingWords(micros) }
 }
 
 function hitBy(
@@ -72,6 +88,8 @@ function hitBy(
 function actionOf(operation: Operation, hit: Hit | null, resolve: Resolve): LessonAction | null {
   if ('kubectl' in operation) return { kind: 'kubectl', label: same(asTyped(resolve(operation.kubectl))) }
   if ('requests' in operation) return { kind: 'requests', label: requestWords(operation.requests.service) }
+  if ('stop' in operation) return { kind: 'own', label: stopWords(operation.stop) }
+  if ('interrupt' in operation) return { kind: 'own', label: same('Ctrl+C') }
   if ('add' in operation) return { kind: 'add', label: operation.add === 'node' ? ADD_NODE : ADD_OLD_NODE }
   if ('network' in operation) return { kind: 'own', label: networkWords(operation.network) }
   if (hit === null) return null

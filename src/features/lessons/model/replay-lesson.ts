@@ -16,7 +16,7 @@ export interface LessonSession {
 }
 
 /**
- * Replays a link. Throws `CommandError` if the lesson can't reach the link's step on this cluster.
+ * Replays a link.
  * @param start starts the link's scenario; it is called again if the lesson's recorded commands don't fit any more
  */
 export function restore(
@@ -31,6 +31,9 @@ export function restore(
     first.lesson.leave()
     return { ...first, replay: log.report(digest, cursor) }
   }
+  // The link of a lesson that nobody has begun has no history that could differ.
+  if (cursor === first.session.began && commands.length === 0)
+    return { ...first, replay: { history: 'same', skipped: [] } }
   const log = replayRecordedLesson(first, link, place)
   if (log !== null) return { ...first, replay: log.report(digest, cursor) }
   const second = start()
@@ -55,6 +58,7 @@ function replayRecordedLesson(
     if (error instanceof CommandError) return null
     throw error
   }
+  if (lesson.isStranded) return null
   const own = commands.filter((command) => !isTaught(command))
   return away ? replay(session, own, cursor, log) : log
 }

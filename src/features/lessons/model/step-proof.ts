@@ -2,6 +2,11 @@
 import type { Hop, Proof } from '../../../session/protocol/lesson-view.ts'
 import type { Milestone } from '../../../session/scenarios/scenario.ts'
 import type { LessonStep } from './lesson-steps.ts'
+import { wholeChapterOf } from './lesson-steps.ts'
+
+/** True for a step that is a whole chapter with command lines. */
+export const hasCommands = (step: LessonStep | undefined): boolean =>
+  wholeChapterOf(step)?.do.some((one) => 'kubectl' in one) === true
 
 export function endsWithOutput(step: LessonStep | undefined): boolean {
   const last = step?.milestones.at(-1)

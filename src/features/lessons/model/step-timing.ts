@@ -1,28 +1,41 @@
 // Simulates the steps of a lesson, and finds when each begins and ends, and what moves in between. Times are microseconds of
 // virtual time. It doesn't know where the reader is, and leaves the cursor alone.
 
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { endOf } from '../../../session/history/event-end.ts'
-import { CommandError } from '../../../session/input/command-error.ts'
 import type { Chapter } from '../../../session/scenarios/scenario.ts'
+import type { ChapterResult } from '../../../session/scenarios/script.ts'
 import type { Session } from '../../../session/session.ts'
 import type { Span } from './hops.ts'
 import { groupsBy, groupsTo } from './hops.ts'
 import type { LessonStep } from './lesson-steps.ts'
-import { beginsChapter } from './lesson-steps.ts'
+import { beginsChapter, wholeChapterOf } from './lesson-steps.ts'
 import type { Score } from './motion.ts'
 import { scoreOf } from './motion.ts'
 import { packetScore, packetStopOf } from './packet-steps.ts'
+import { groupsIn } from './step-groups.ts'
+import { unreachedWords } from './step-trouble.ts'
 
 /** While the reader reads, the cluster gets at most this long to settle and to show the effect on its clients. */
 const SETTLE_MICROS = 13_000_000
 
-export const STILL: Score = { motion: { millis: 0, hops: [] }, points: [] }
-
-interface StepTiming {
+export interface StepTiming {
   readonly score: Score
   /** The moment that the text of the step describes. */
   readonly end: number
+  /** The first moment of a step that is a whole chapter. Null for all other steps. */
+  readonly since: number | null
+  /** Says why the step didn't go as its script says. Null: it did. */
+  readonly trouble: LocalizedText | null
 }
+
+/** A step in which nothing moves. */
+export const stillAt = (end: number): StepTiming => ({
+  score: { motion: { millis: 0, hops: [] }, points: [[0, end]] },
+  end,
+  since: null,
+  trouble: null,
+})
 
 /**
  * The end of the previous step. Simulates all earlier steps in order, because a chapter begins at the end of the step before
@@ -31,14 +44,14 @@ interface StepTiming {
 export function startOf(session: Session, steps: readonly LessonStep[], index: number): number {
   let { start } = session
   for (const [before, step] of steps.slice(0, index).entries()) {
-    const { until } = reach(session, step)
+    const { until } = reach(session, step, start)
     settledAt(session, steps, before, until)
     start = Math.max(session.start, until)
   }
   return start
 }
 
-/** Simulates a step and computes its motion. Throws `CommandError` if one of its milestones is not reached. */
+/** Simulates a step and computes its motion. */
 export function simulateStep(
   session: Session,
   steps: readonly LessonStep[],
@@ -46,8 +59,15 @@ export function simulateStep(
   from: number,
 ): StepTiming {
   const step = steps[index]
-  if (step === undefined || step.chapter === null) return { score: STILL, end: session.start }
-  const { until, targets } = reach(session, step)
+  if (step === undefined || step.chapter === null) return stillAt(session.start)
+  const { until, targets, trouble } = reach(session, step, from)
+  if (wholeChapterOf(step) !== undefined) {
+    const span = { from: (begunAt(session, step.chapter) ?? until + 1) - 1, until }
+    const pace = step.view === 'architecture' ? 'thorough' : 'outline'
+    const groups = groupsIn(session.branch, span, pace)
+    const score = scoreOf(session.branch.recording, span, groups, { pace, milestones: targets })
+    return { ...stillAt(until), ...(span.from < until ? { score } : {}), since: span.from + 1, trouble }
+  }
   const { recording } = session.branch
   const begun = begunAt(session, step.chapter)
   const isFirst = step.chapter.milestones[0] === step.milestones[0]
@@ -68,10 +88,11 @@ export function simulateStep(
   const score =
     packetScore(session.branch, stop, span) ??
     scoreOf(recording, span, groups, {
-      known: step.milestones.some(({ known }) => known),
+      pace: step.milestones.some(({ known }) => known) ? 'known' : 'usual',
       milestones: targets,
     })
-  return { score, end: Math.max(session.start, settledAt(session, steps, index, until)) }
+  const end = Math.max(session.start, settledAt(session, steps, index, until))
+  return { score, end, since: null, trouble }
 }
 
 /** The last words of a chapter describe a cluster at rest, if the cluster gets there soon enough. */
@@ -93,27 +114,58 @@ function settledAt(session: Session, steps: readonly LessonStep[], index: number
   return at !== undefined && at > until && at <= limit ? at : until
 }
 
-/**
- * Simulates until all milestones of a step have had their effect. Returns that moment, and the events that reached them by
- * `seq`.
- */
-function reach(
-  session: Session,
-  { milestones }: LessonStep,
-): { readonly until: number; readonly targets: ReadonlyMap<number, string> } {
+/** The result of the chapter whose operations lead to a step. Undefined: it still runs, or no operations come before the step. */
+function resultBefore(
+  { scenario, script, branch }: Session,
+  { chapter }: LessonStep,
+): ChapterResult | undefined {
+  const last = chapter === null ? -1 : scenario.chapters.indexOf(chapter)
+  const acting = scenario.chapters.findLast((one, index) => index <= last && one.do.length > 0)
+  return acting === undefined ? undefined : script.resultOf(branch, acting.id)
+}
+
+/** Simulates until a step has happened, or can't happen any more. The cursor stays where it is. */
+export function simulateAhead(session: Session, step: LessonStep, isTired?: () => boolean): void {
+  const isWhole = wholeChapterOf(step) !== undefined
+  const isReached = (): boolean =>
+    step.milestones.every(({ id }) => session.reachedMilestone(id) !== undefined)
+  if (step.chapter === null || (isWhole && step.chapter.do.length === 0)) return
+  session.runStory(() => (!isWhole && isReached()) || resultBefore(session, step) !== undefined, isTired)
+}
+
+interface Reached {
+  /** The moment at which all of the step has had its effect. */
+  readonly until: number
+  /** The ids of its milestones, by the `seq` of their events. */
+  readonly targets: ReadonlyMap<number, string>
+  readonly trouble: LocalizedText | null
+}
+
+/** @param from the end of the step before */
+function reach(session: Session, step: LessonStep, from: number): Reached {
+  simulateAhead(session, step)
+  const result = resultBefore(session, step)
   const targets = new Map<number, string>()
+  if (wholeChapterOf(step) !== undefined) {
+    const own = result?.chapter === step.chapter?.id ? result : undefined
+    return { until: own?.at ?? from, targets, trouble: own?.failures[0]?.text ?? null }
+  }
   let until = 0
-  for (const { id } of milestones) {
-    const reached = session.reach(id)
-    if (reached === undefined)
-      throw new CommandError('NotReached', `step "${id}" is not reached on this cluster`)
-    targets.set(reached.seq, id)
+  let trouble: LocalizedText | null = null
+  for (const milestone of step.milestones) {
+    const reached = session.reachedMilestone(milestone.id)
+    if (reached === undefined) {
+      trouble ??= unreachedWords(milestone, result)
+      until = Math.max(until, from, begunAt(session, step.chapter) ?? 0)
+      continue
+    }
+    targets.set(reached.seq, milestone.id)
     const event = session.branch.recording.find(reached.seq)
     until = Math.max(until, event === undefined ? reached.at : endOf(event))
   }
   while (session.branch.head < until) session.simulate(until)
-  return { until, targets }
+  return { until, targets, trouble }
 }
 
-const begunAt = ({ branch }: Session, chapter: Chapter): number | undefined =>
-  branch.commands.find(({ command }) => command.do === 'chapter' && command.chapter === chapter.id)?.at
+const begunAt = ({ branch }: Session, chapter: Chapter | null): number | undefined =>
+  branch.commands.find(({ command }) => command.do === 'chapter' && command.chapter === chapter?.id)?.at

@@ -2,8 +2,8 @@
 // how much is missing.
 
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
-import type { OutputView } from '../../../session/protocol/calls.ts'
 import type { CheckView } from '../../../session/protocol/exercise-view.ts'
+import type { OutputView } from '../../../session/protocol/page-api.ts'
 import type { Session } from '../../../session/session.ts'
 import type { Heard } from './bench.ts'
 import { Bench, TOO_LATE } from './bench.ts'

@@ -1,7 +1,7 @@
 // The terminal's requests to the host, and the data that the page keeps by itself.
 
 import { beforeEach, expect, test } from 'vitest'
-import type { OutputView } from '../../../session/protocol/calls.ts'
+import type { OutputView } from '../../../session/protocol/page-api.ts'
 import { connect } from '../../store/host.ts'
 import type { HostConnection } from '../../store/host-connection.ts'
 import { select, useSelection } from '../../store/selection.ts'

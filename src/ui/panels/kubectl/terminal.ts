@@ -2,7 +2,7 @@
 // commands belongs to the moment at the cursor; see `store/terminal.ts`.
 
 import { create } from 'zustand'
-import type { OutputView } from '../../../session/protocol/calls.ts'
+import type { OutputView } from '../../../session/protocol/page-api.ts'
 import type { Subject } from '../../../session/protocol/views.ts'
 import { filesForCommand, putFile, useFiles } from '../../store/files.ts'
 import { call } from '../../store/host.ts'

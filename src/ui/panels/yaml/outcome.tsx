@@ -1,6 +1,6 @@
 // The result of applying a manifest: the output, or the error with the line that caused it.
 
-import type { OutputView } from '../../../session/protocol/calls.ts'
+import type { OutputView } from '../../../session/protocol/page-api.ts'
 import { Button } from '../../design/controls/button.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useTerminal } from '../../store/terminal.ts'

@@ -2,7 +2,7 @@
 
 import { useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import type { OutputView } from '../../../session/protocol/calls.ts'
+import type { OutputView } from '../../../session/protocol/page-api.ts'
 import { CodeEditor } from '../../design/code-editor.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { filesForCommand, putFile, removeFile, useFiles } from '../../store/files.ts'

@@ -1,9 +1,9 @@
 // Steps through the start page's Pod by hand, for a reader who wants more time than the playing clock gives.
 
 import { useEffect } from 'react'
-import type { Direction } from '../../../../session/protocol/calls.ts'
 import type { StepId } from '../../../../session/protocol/creation-steps.ts'
 import { isNumbered } from '../../../../session/protocol/creation-steps.ts'
+import type { Direction } from '../../../../session/protocol/page-api.ts'
 import { creationOf } from '../../../../ui/architecture/followed-pod.ts'
 import { jumpTo } from '../../../../ui/architecture/rail.tsx'
 import { Button } from '../../../../ui/design/controls/button.tsx'

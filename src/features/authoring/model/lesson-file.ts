@@ -1,0 +1,52 @@
+// A draft as a file or a link, and a file as a draft.
+
+import { Document, isMap, isScalar, visit } from 'yaml'
+import { CommandError } from '../../../session/input/command-error.ts'
+import type { LeftOut, LessonDraft } from '../../../session/protocol/lesson-draft.ts'
+import { parseAsWritten, parseScenario } from '../../../session/scenarios/scenario-file.ts'
+import { packedLesson } from '../../../session/share-links/packed-link.ts'
+
+/** Small mappings that read best on one line. */
+const ONE_LINE: readonly unknown[] = ['topology', 'fault', 'requests', 'network']
+
+/** The keys of a step in the order in which it is played. */
+const inOrder = ({ ask, do: operations, say, view, ...others }: LessonDraft['steps'][number]) => ({
+  ask,
+  do: operations,
+  say,
+  view,
+  ...others,
+})
+
+/** Returns YAML. Throws `ScenarioError` if no page would open it. */
+export function lessonFile({ steps, ...others }: LessonDraft, leftOut: readonly LeftOut[] = []): string {
+  const document = new Document({ ...others, steps: steps.map(inOrder) })
+  visit(document, {
+    Pair(_, { key, value }) {
+      if (isScalar(key) && ONE_LINE.includes(key.value) && isMap(value)) value.flow = true
+    },
+  })
+  const notes = leftOut.map(
+    ({ what, why }) => ` Left out, because ${why.en}: ${what.replaceAll(/\s+/g, ' ')}`,
+  )
+  if (notes.length > 0) document.commentBefore = notes.join('\n')
+  const file = document.toString({ lineWidth: 0 })
+  parseScenario(file)
+  return file
+}
+
+/** What stands behind the `#` of a page that opens the lesson at its first step. Throws if the draft is invalid or too long. */
+export function lessonLink(draft: LessonDraft): string {
+  const file = lessonFile(draft)
+  return packedLesson(parseScenario(file), file)
+}
+
+/** Throws `ScenarioError` for an invalid file, and `CommandError` for one without steps. */
+export function readDraft(file: string): LessonDraft {
+  const { steps, ...others } = parseAsWritten(file)
+  if (steps !== undefined) return { ...others, steps }
+  throw new CommandError('NoSteps', {
+    en: 'this scenario has no steps, so the editor can’t open it; Share opens any scenario file',
+    'zh-CN': '这个场景没有 steps，编辑器打不开；可以在“分享”里打开任何场景文件',
+  })
+}

@@ -1,0 +1,157 @@
+// Makes a lesson in steps from a session: each command, switch and skip becomes a step.
+
+import type { KubeObject } from '../../../cluster/api/objects.ts'
+import type { LazyCode } from '../../../kernel/lazy-code.ts'
+import type { ClusterView } from '../../../session/diagnosis/cluster-view.ts'
+import { clusterAt } from '../../../session/diagnosis/cluster-view.ts'
+import { REPLICATED, readinessOf, subjectOf } from '../../../session/diagnosis/health.ts'
+import { objectsOf } from '../../../session/diagnosis/inventory.ts'
+import { playToEnd } from '../../../session/headless.ts'
+import { CommandError } from '../../../session/input/command-error.ts'
+import { LIMITS } from '../../../session/input/limits.ts'
+import { registryKeyOf } from '../../../session/projections/facts.ts'
+import type {
+  DraftOperation,
+  DraftStep,
+  LessonDraft,
+  RecordedLesson,
+  RecordedSteps,
+} from '../../../session/protocol/lesson-draft.ts'
+import { parseScenario } from '../../../session/scenarios/scenario-file.ts'
+import { Session } from '../../../session/session.ts'
+import { worldFor } from '../../../session/world.ts'
+import type { Gap } from './gaps.ts'
+import { durationsOf, gapsOf, SECOND } from './gaps.ts'
+import type { SessionRecording } from './recording.ts'
+import { recordSession } from './recording.ts'
+
+/**
+ * From the easiest to read to the most faithful. `brief` leaves out the user's time to think, and lets each step settle. The others
+ * keep every gap, in whole seconds or to the microsecond, for a session in which an action came amid the consequences of another.
+ */
+const TIMINGS = ['brief', 'seconds', 'exact'] as const
+type Timing = (typeof TIMINGS)[number]
+
+/** The operations of a gap: those of its action, and then those of each further step. */
+function operationsOf(gap: Gap, timing: Timing, recording: SessionRecording): readonly DraftOperation[][] {
+  const { action, isBackground, from, quiet, cuts, until } = gap
+  const isExact = timing === 'exact'
+  const waits = (start: number, end: number): DraftOperation[] => {
+    // A step begins a microsecond after the one before it has ended.
+    const durations = isExact ? durationsOf(start + 1, end, 1) : durationsOf(start, end, SECOND)
+    return (durations.length > 0 ? durations : [isExact ? '0s' : '1s']).map((wait) => ({ wait }))
+  }
+  const ends = [quiet, ...cuts]
+  const isKept = timing !== 'brief' || gap.isTimed
+  if (isKept) ends[cuts.length] = until
+  // A cluster in trouble may never settle, so its step needs an end.
+  const settles = !isKept && !recording.hasTrouble(until - 1)
+  const operation = isBackground ? { ...action.operation, background: true } : action.operation
+  return ends.map((end, index) =>
+    index === 0 ? [operation, ...(settles ? [] : waits(from, end))] : waits(ends[index - 1] ?? from, end),
+  )
+}
+
+function stepsOf(recording: SessionRecording, timing: Timing): DraftStep[] {
+  const steps: DraftOperation[][] = []
+  for (const gap of gapsOf(recording)) {
+    const [own = [], ...later] = operationsOf(gap, timing, recording)
+    // Ctrl+C belongs to the step before it.
+    const begun = 'interrupt' in gap.action.operation ? (steps.pop() ?? []) : []
+    steps.push([...begun, ...own], ...later)
+  }
+  if (steps.length > LIMITS.chapters)
+    throw new CommandError('TooManySteps', {
+      en: `this would be ${steps.length} steps, and a lesson has ${LIMITS.chapters} at most: go back on the time bar, and make a lesson of the first part`,
+      'zh-CN': `这样会有 ${steps.length} 步，而一课最多 ${LIMITS.chapters} 步：请在时间轴上退回一些，先把前一部分做成课`,
+    })
+  return steps.map((operations) => ({ do: operations }))
+}
+
+/** The steps for what the user has done since leaving the open lesson. */
+export function recordSteps(session: Session): RecordedSteps {
+  const { scenario, branch, cursor } = session
+  // A draft without steps has no script to leave.
+  const since = scenario.chapters.length === 0 ? undefined : (branch.freeSince ?? cursor + 1)
+  const recording = recordSession(session, since)
+  return { steps: stepsOf(recording, 'brief'), leftOut: recording.leftOut }
+}
+
+/** @param idle the time before the first step, in microseconds */
+function draftOf({ scenario, seed, settled, began }: Session, steps: DraftStep[], idle: number): LessonDraft {
+  const { controlPlanes, etcd, ...others } = scenario.topology
+  const isRest = scenario.prepare.length === 0 && settled + idle - began <= LIMITS.settleMicros
+  const [settle = '20s'] = durationsOf(began, settled + (isRest ? idle : 0), 1)
+  return {
+    name: 'my-lesson',
+    title: '',
+    ...(seed === 1 ? {} : { seed }),
+    topology: {
+      ...others,
+      ...(etcd === 3 ? {} : { etcd }),
+      ...(controlPlanes === 1 ? {} : { controlPlanes }),
+    },
+    ...(settle === '20s' ? {} : { settle }),
+    ...(scenario.prepare.length === 0 ? {} : { prepare: scenario.prepare }),
+    steps,
+  }
+}
+
+/**
+ * For each workload: its spec, its ready Pods, and how many Pods it has ever had. The last tells stories apart that end alike, such
+ * as a dead node with one of its Pods and one without.
+ */
+function outcomeOf(cluster: ClusterView): ReadonlyMap<string, string> {
+  const workloads = [...REPLICATED, 'Pod']
+    .flatMap((kind) => objectsOf(cluster.objects, kind))
+    .filter(({ metadata }) => metadata.ownerReferences === undefined)
+  const keys = cluster.objects.keys()
+  const describe = (object: KubeObject & { readonly spec?: unknown }): string => {
+    const { namespace, name } = object.metadata
+    const pods =
+      namespace === 'kube-system'
+        ? []
+        : keys.filter((key) => key.startsWith(registryKeyOf(`pods/${namespace}/${name}-`)))
+    // The time of a restart differs, and so does the generated name of a Pod's volume.
+    const spec = JSON.stringify(object.spec).replaceAll(/restartedAt":"[^"]*|kube-api-access-\w+/g, '')
+    return JSON.stringify([spec, readinessOf(cluster, object).recorded, pods.length])
+  }
+  return new Map(workloads.map((object) => [subjectOf(object), describe(object)]))
+}
+
+/** Plays a draft, and returns the workloads that end otherwise than wanted. */
+function differencesOf(draft: LessonDraft, wanted: ClusterView, lazyCode: LazyCode): readonly string[] {
+  const scenario = parseScenario(JSON.stringify(draft))
+  const session = new Session({
+    scenario,
+    seed: scenario.seed,
+    world: worldFor(scenario, scenario.seed, lazyCode),
+  })
+  playToEnd(session)
+  const [before, after] = [
+    outcomeOf(wanted),
+    outcomeOf(clusterAt(session.branch, session.length, session.cursor)),
+  ]
+  return [...new Set([...before.keys(), ...after.keys()])].filter((key) => before.get(key) !== after.get(key))
+}
+
+/** Makes the briefest lesson that ends as the session did. Throws `CommandError` if it would have too many steps. */
+export function recordLesson(session: Session, lazyCode: LazyCode): RecordedLesson {
+  const recording = recordSession(session)
+  const { leftOut, actions, end } = recording
+  const made = (timing: Timing): RecordedLesson => {
+    const idle = timing === 'exact' ? (actions[0]?.at ?? end) - session.start - 1 : 0
+    const draft = draftOf(session, stepsOf(recording, timing), Math.max(0, idle))
+    // A large cluster takes too long to play twice.
+    const isChecked = actions.length > 0 && session.branch.world.scale.isLogged
+    return {
+      draft,
+      leftOut,
+      different: isChecked ? differencesOf(draft, recording.clusterAt(end), lazyCode) : [],
+    }
+  }
+  if (!session.branch.world.scale.isLogged) return made('seconds')
+  const attempts: RecordedLesson[] = []
+  for (const timing of TIMINGS) if (attempts.at(-1)?.different.length !== 0) attempts.push(made(timing))
+  return attempts.reduce((best, one) => (one.different.length < best.different.length ? one : best))
+}

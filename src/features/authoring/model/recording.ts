@@ -1,0 +1,178 @@
+// What was done in a session, as operations that another cluster can repeat. A lesson and a test are both made from it.
+
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
+import type { SessionCommand, StampedCommand } from '../../../session/commands/commands.ts'
+import { asTyped } from '../../../session/commands/typed-line.ts'
+import type { ClusterView } from '../../../session/diagnosis/cluster-view.ts'
+import { clusterAt } from '../../../session/diagnosis/cluster-view.ts'
+import { diagnose } from '../../../session/diagnosis/diagnose.ts'
+import { actionLabel } from '../../../session/frames/action-labels.ts'
+import type { Branch } from '../../../session/history/branch.ts'
+import { hasSettled } from '../../../session/history/settled.ts'
+import { entriesUpTo } from '../../../session/log/branch-log.ts'
+import { isAction } from '../../../session/log/entry.ts'
+import { text } from '../../../session/projections/phrases/phrase.ts'
+import type { DraftOperation, LeftOut } from '../../../session/protocol/lesson-draft.ts'
+import type { Session } from '../../../session/session.ts'
+import { withPlaceholders } from './generated-names.ts'
+import type { Converted, Files } from './typed-lines.ts'
+import { convertTypedLines } from './typed-lines.ts'
+
+/** Times are microseconds of virtual time. */
+export interface Action {
+  readonly at: number
+  /** The end of its command line. Infinite if the line still runs. */
+  readonly end: number
+  readonly operation: DraftOperation
+  /** True for a command line with an exit code other than 0. */
+  readonly hasFailed: boolean
+}
+
+export interface SessionRecording {
+  readonly actions: readonly Action[]
+  readonly leftOut: readonly LeftOut[]
+  /** The last moment: the cursor, or the moment soon after it at which the cluster settles. */
+  readonly end: number
+  /** The moments to which the user has skipped. */
+  readonly skips: readonly number[]
+  /** The moments at which the log tells of something that the cluster did. */
+  readonly news: readonly number[]
+  clusterAt(at: number): ClusterView
+  /** True if a fault lasts, or if the diagnosis finds a problem. */
+  hasTrouble(at: number): boolean
+}
+
+const FROM_OUTSIDE = text('a program outside the page did this', '这是页面之外的程序做的')
+const ONE_MESSAGE = text('it names one message of this history', '它针对的是这段历史里的某一条消息')
+
+const SETTLE_MICROS = 60_000_000
+const TICK_MICROS = 500_000
+
+/** A name for `heal` that says what it heals. */
+const nameOfFault = (fault: string, target: string): string =>
+  `${fault}-${target}`
+    .toLowerCase()
+    .replaceAll(/[^a-z0-9]+/g, '-')
+    .slice(0, 63)
+    .replace(/-$/, '')
+
+/** Undefined for a command that changes nothing. A text says why the command is left out. */
+function operationOf(
+  branch: Branch,
+  { at, command }: StampedCommand,
+): DraftOperation | LocalizedText | undefined {
+  const faults = branch.commands.flatMap((one) =>
+    one.command.do === 'fault' ? [{ ...one.command, at: one.at }] : [],
+  )
+  const named = ({ spec, as, at: since }: (typeof faults)[number]) => {
+    const target = withPlaceholders(spec.target, branch, since - 1)
+    return { fault: { ...spec, target }, as: as ?? nameOfFault(spec.fault, target) }
+  }
+  switch (command.do) {
+    case 'fault':
+      return command.spec.fault === 'message-dropped' ? ONE_MESSAGE : named({ ...command, at })
+    case 'heal': {
+      const fault = faults[Number(command.id.replace('fault-', '')) - 1]
+      return fault === undefined ? undefined : { heal: named(fault).as }
+    }
+    case 'add-node':
+      return { add: command.isOld === true ? 'old-node' : 'node' }
+    case 'set-network':
+      return { network: command.modes }
+    case 'send-requests': {
+      const { service, from, perSecond, path } = command
+      const origin = from === undefined ? {} : { from: withPlaceholders(from, branch, at - 1) }
+      return { requests: { service, ...origin, ...(perSecond && { perSecond }), ...(path && { path }) } }
+    }
+    case 'stop-requests':
+      return { stop: command.service }
+    default:
+      return isForeign(command) && actionLabel(command, branch) !== null ? FROM_OUTSIDE : undefined
+  }
+}
+
+const isForeign = ({ do: kind }: SessionCommand): boolean => kind === 'request' || kind === 'script'
+
+/** True if a line names the file, its folder, or all files. */
+function mentions(line: string, name: string): boolean {
+  const [top = name] = name.split('/')
+  return line.includes(top) || /\*|\s-[fk]\s+\.\/?(?:\s|$)/.test(line)
+}
+
+/** Gives each line the files that it names, so that it still has them if an earlier step is dropped. */
+function lineActions(branch: Branch, converted: readonly Converted[]): readonly Action[] {
+  const files = new Map<string, string>()
+  let given: Files = {}
+  let unnamed: string[] = []
+  return converted.flatMap((one, index): Action[] => {
+    if (one.kind === 'interrupt')
+      return [{ at: one.at, end: one.at, operation: { interrupt: true }, hasFailed: false }]
+    if (one.kind === 'saved') {
+      files.set(one.name, one.text)
+      // A file that no line names may be read by a script, so the next line gets it.
+      if (!converted.slice(index).some((next) => next.kind === 'line' && mentions(next.line, one.name)))
+        unnamed.push(one.name)
+    }
+    if (one.kind !== 'line') return []
+    // The page sends all its files with each line. An unchanged one doesn't replace what an editor has saved.
+    for (const [name, content] of Object.entries(one.files))
+      if (given[name] !== content) files.set(name, content)
+    given = { ...given, ...one.files }
+    const needed = [...files].filter(([name]) => unnamed.includes(name) || mentions(one.line, name))
+    unnamed = []
+    const shell = withPlaceholders(asTyped(one.line), branch, one.at - 1)
+    const operation = needed.length === 0 ? { shell } : { shell, files: Object.fromEntries(needed) }
+    return [
+      { at: one.at, end: one.end ?? Number.POSITIVE_INFINITY, operation, hasFailed: one.exitCode !== 0 },
+    ]
+  })
+}
+
+/** Somebody who has just typed a command means its outcome, too. A cluster in trouble may never settle, so it gets no more time. */
+function endOf(session: Session, hasTrouble: (at: number) => boolean): number {
+  const { branch, cursor } = session
+  if (hasTrouble(cursor) || branch.commands.some(({ at }) => at > cursor)) return cursor
+  const limit = session.reachable(cursor + SETTLE_MICROS)
+  const since = branch.commands.at(-1)?.at ?? 0
+  while (branch.head < limit && !hasSettled(branch, since))
+    session.simulate(Math.min(limit, branch.head + TICK_MICROS))
+  return hasSettled(branch, since) && branch.head <= limit ? branch.head : cursor
+}
+
+/** @param since only the commands from this moment on. Default: all since the start of the story. */
+export function recordSession(session: Session, since = session.start): SessionRecording {
+  const { branch, cursor } = session
+  const cluster = (at: number): ClusterView => clusterAt(branch, branch.lengthAt(at), at)
+  const hasTrouble = (at: number): boolean =>
+    cluster(at).stage.faults.size > 0 || diagnose(cluster(at)).length > 0
+  const commands = session.actions.filter(({ at }) => at >= since && at <= cursor)
+  const end = endOf(session, hasTrouble)
+  const converted = convertTypedLines(branch, commands)
+  const actions = [...lineActions(branch, converted)]
+  const leftOut = converted.flatMap((one) =>
+    one.kind === 'left-out' ? [{ what: one.line, why: one.why }] : [],
+  )
+  for (const stamped of commands) {
+    const { at, command } = stamped
+    const operation = operationOf(branch, stamped)
+    if (operation === undefined) continue
+    if ('en' in operation)
+      leftOut.push({ what: actionLabel(command, branch)?.en ?? command.do, why: operation })
+    else actions.push({ at, end: at, operation, hasFailed: false })
+  }
+  const isInterrupted = (at: number): boolean => actions.some((one) => one.at < at && one.end >= at)
+  return {
+    // Ctrl+C at an empty prompt does nothing.
+    actions: actions
+      .filter(({ at, operation }) => !('interrupt' in operation) || isInterrupted(at))
+      .toSorted((a, b) => a.at - b.at),
+    leftOut,
+    end,
+    skips: branch.skips.filter((at) => at > since && at <= cursor),
+    news: entriesUpTo(session, end).flatMap((entry) =>
+      isAction(entry) || entry.at <= since ? [] : [entry.at],
+    ),
+    clusterAt: cluster,
+    hasTrouble,
+  }
+}

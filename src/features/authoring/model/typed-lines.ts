@@ -1,0 +1,176 @@
+// Turns what was typed at the terminal into command lines that need nobody at the keyboard. Lines for a program that waited for input
+// become its input, a text that was saved in an editor becomes a file, and `kubectl edit` becomes `kubectl patch`.
+
+import { CONTENT_MERGE_PATCH } from '../../../cluster/api/http.ts'
+import { isRequest } from '../../../cluster/api/messages.ts'
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
+import { END_OF_INPUT, INTERRUPT } from '../../../linux/shell/system.ts'
+import type { StampedCommand } from '../../../session/commands/commands.ts'
+import type { Branch } from '../../../session/history/branch.ts'
+import type { OutputEvent } from '../../../session/history/command-output.ts'
+import { outputOf } from '../../../session/history/command-output.ts'
+import { parseApiPath } from '../../../session/projections/facts.ts'
+import { text } from '../../../session/projections/phrases/phrase.ts'
+
+export type Files = Readonly<Record<string, string>>
+
+/** One line as it was typed. */
+interface Typed {
+  readonly at: number
+  readonly line: string
+  readonly files: Files
+  /** The event with which it ended, or began to wait. Null: it still runs. */
+  readonly last: OutputEvent | null
+}
+
+export type Converted =
+  /** `end` and `exitCode` are null for a line that still runs. */
+  | {
+      readonly kind: 'line'
+      readonly at: number
+      readonly line: string
+      readonly files: Files
+      readonly end: number | null
+      readonly exitCode: number | null
+    }
+  | { readonly kind: 'interrupt'; readonly at: number }
+  | { readonly kind: 'saved'; readonly at: number; readonly name: string; readonly text: string }
+  | { readonly kind: 'left-out'; readonly at: number; readonly line: string; readonly why: LocalizedText }
+
+const NO_INPUT = text('nothing was typed into it', '没有在里面输入任何内容')
+const NESTED = text(
+  'it opened an editor or another program that waited for input',
+  '其中又打开了编辑器或别的交互程序',
+)
+const NOT_SAVED = text('nothing was saved', '没有保存任何修改')
+const NO_PATCH = text('its edit can’t be written as a command', '这次编辑无法改写成命令')
+
+/** The shell's prompt for the rest of an incomplete command. */
+const MORE = '> '
+const EDITOR = /^\s*(?:vim?|nano)\s[^;&|]*(?:&&|;|$)\s*/
+const SHELL_IN_POD = /^(.*\bexec\b.*\s--\s+)((?:\/\w+)*\/?(?:ba|a)?sh)\s*$/
+const LOGIN = /^ssh(?:\s+\S+){1,3}\s*$/
+/** These change the shell that runs them, so later lines need them, too. */
+const KEEPS = /^(?:cd|export)\s[^;&|]*$|^\w+=\S*$/
+
+export const quoted = (word: string): string => `'${word.replaceAll("'", String.raw`'\''`)}'`
+
+const asLine = ({ at, files, last }: Typed, line: string): Converted => ({
+  kind: 'line',
+  at,
+  line,
+  files,
+  end: last?.at ?? null,
+  exitCode: last === null ? null : (last.exitCode ?? 0),
+})
+
+const leftOut = ({ at, line }: Typed, why: LocalizedText): readonly Converted[] => [
+  { kind: 'left-out', at, line, why },
+]
+
+/** Removes the option for a terminal, and keeps or removes the one for input. */
+const withoutTerminal = (line: string, input: string): string =>
+  line.replace(/\s(?:-it|-ti|-i\s+-t|-t\s+-i|--stdin\s+--tty|--tty\s+--stdin|-i|--stdin)(?=\s)/, input)
+
+/** Groups the lines: each exchange is a command, and all that was typed until the terminal's own shell was back. */
+function exchangesOf(branch: Branch, commands: readonly StampedCommand[]): readonly (readonly Typed[])[] {
+  const exchanges: Typed[][] = []
+  let open: Typed[] | undefined
+  for (const stamped of commands) {
+    const { at, command } = stamped
+    if (command.do !== 'kubectl') continue
+    const output = outputOf(branch, stamped)
+    output.update()
+    const typed = { at, line: command.line, files: command.files, last: output.last }
+    const exchange = (command.typed === true ? open : undefined) ?? []
+    if (exchange.length === 0) exchanges.push(exchange)
+    const begun = exchange.at(-1)
+    const isContinued = begun?.last?.prompt === MORE && typed.line !== INTERRUPT
+    if (isContinued) exchange.pop()
+    exchange.push(isContinued ? { ...typed, line: `${begun.line}\n${typed.line}` } : typed)
+    if (command.typed === true) open = output.last?.prompt === undefined ? undefined : exchange
+  }
+  return exchanges
+}
+
+/** The patches that `kubectl edit` has sent, as commands. A refused patch is followed by a better one. */
+function patchesIn({ recording }: Branch, from: number, until: number): readonly string[] {
+  const lines = new Map<string, string>()
+  for (let index = recording.lengthAt(from); index < recording.lengthAt(until); index++) {
+    const event = recording.event(index)
+    if (event === undefined || !isRequest(event) || event.from !== 'kubectl') continue
+    const { method, path, query, headers, body } = event.message.request
+    if (method !== 'PATCH' || query.fieldManager !== 'kubectl-edit') continue
+    const { resource, namespace, name, subresource } = parseApiPath(path)
+    const options = [
+      ...(namespace === '' || namespace === 'default' ? [] : [`-n ${namespace}`]),
+      ...(subresource === '' ? [] : [`--subresource=${subresource}`]),
+      ...(headers['content-type'] === CONTENT_MERGE_PATCH ? ['--type=merge'] : []),
+    ]
+    // The order of a list only matters to a patch that lists all of it.
+    const patch = JSON.stringify(body, (key, value) =>
+      key.startsWith('$setElementOrder') ? undefined : value,
+    )
+    lines.set(path, ['kubectl patch', resource, name, ...options, '-p', quoted(patch)].join(' '))
+  }
+  return [...lines.values()]
+}
+
+function convertEdit(branch: Branch, first: Typed, last: Typed, name: string): readonly Converted[] {
+  if (!EDITOR.test(first.line)) {
+    const patches = last.last?.exitCode === 0 ? patchesIn(branch, first.at, last.last.at) : []
+    if (patches.length > 0) return [asLine({ ...last, files: {} }, patches.join('\n'))]
+    return leftOut(first, /\s--edit\b/.test(first.line) ? NO_PATCH : NOT_SAVED)
+  }
+  const saved = last === first ? undefined : last.files[name]
+  const rest = first.line.replace(EDITOR, '')
+  const isSaved = saved !== undefined && !last.line.startsWith('q')
+  return [
+    ...(isSaved ? [{ kind: 'saved', at: last.at, name, text: saved } as const] : []),
+    ...(rest === '' || last === first ? [] : [asLine({ ...last, files: {} }, rest)]),
+  ]
+}
+
+/** Each line for a shell on a machine or in a Pod becomes a command of its own, so that it keeps its moment. */
+function convertLogin(inputs: readonly Typed[], wrap: (script: string) => string): readonly Converted[] {
+  const kept: string[] = []
+  return inputs.flatMap((input) => {
+    if (!KEEPS.test(input.line)) return [asLine(input, wrap(quoted([...kept, input.line].join('; '))))]
+    kept.push(input.line)
+    return []
+  })
+}
+
+function convert(branch: Branch, exchange: readonly Typed[]): readonly Converted[] {
+  const [first] = exchange
+  const last = exchange.at(-1)
+  if (first === undefined || last === undefined) return []
+  if (first.line === INTERRUPT) return [{ kind: 'interrupt', at: first.at }]
+  const { prompt, editor } = first.last ?? {}
+  if (prompt === undefined) return first.line.trim() === '' ? [] : [asLine(first, first.line)]
+  if (editor !== undefined) return convertEdit(branch, first, last, editor.name)
+  const typed = exchange
+    .slice(1)
+    .filter(({ line }) => ![INTERRUPT, END_OF_INPUT, 'exit', 'logout'].includes(line))
+  const inputs = typed.filter(({ line }) => line.trim() !== '')
+  if (inputs.length === 0 || prompt === MORE) return leftOut(first, NO_INPUT)
+  const [, exec, shell] = SHELL_IN_POD.exec(first.line) ?? []
+  const isShell = exec !== undefined || LOGIN.test(first.line)
+  const waitsAgain = ({ last: end }: Typed): boolean =>
+    end?.editor !== undefined || (isShell && end?.prompt !== undefined && !/[$#] ?$/.test(end.prompt))
+  if (inputs.some(waitsAgain)) return leftOut(first, NESTED)
+  if (exec !== undefined)
+    return convertLogin(inputs, (script) => `${withoutTerminal(exec, '')}${shell} -c ${script}`)
+  if (isShell) return convertLogin(inputs, (script) => `${first.line.trim()} ${script}`)
+  const lines = [`${withoutTerminal(first.line, ' -i')} <<'END'`, ...typed.map(({ line }) => line), 'END']
+  return [asLine({ ...first, last: last.last }, lines.join('\n'))]
+}
+
+/** Converts the command lines among these commands. The result is in the order of their times. */
+export const convertTypedLines = (
+  branch: Branch,
+  commands: readonly StampedCommand[],
+): readonly Converted[] =>
+  exchangesOf(branch, commands)
+    .flatMap((exchange) => convert(branch, exchange))
+    .toSorted((a, b) => a.at - b.at)

@@ -1,0 +1,203 @@
+// Lessons in steps, as the page plays them, and lessons whose script doesn't come true.
+
+import { describe, expect, test } from 'vitest'
+import { errorOf } from '../../../hosts/session-host/call-error.ts'
+import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
+import { AskedHost } from '../../../hosts/session-host/testing/asked-host.ts'
+import { playScenario } from '../../../session/headless.ts'
+import { factsOf } from '../../../session/projections/facts.ts'
+import { parseScenario } from '../../../session/scenarios/scenario-file.ts'
+
+const DRAIN = `
+name: drain
+title: 预算挡住了腾空
+topology: { nodes: 3 }
+steps:
+  - say: 先部署三个副本，再规定三个都必须在。
+    do:
+      - shell: kubectl create deployment web --image=nginx:1.29 --replicas=3
+      - shell: kubectl create pdb web --selector=app=web --min-available=3
+  - ask: { question: 腾空 node-1 会怎样？, options: [Pod 搬走, 一直等], right: 2 }
+    do: [{ shell: kubectl drain node-1 --ignore-daemonsets --timeout=20s }]
+    say: 预算不允许驱逐。
+    view: architecture
+  - do: [{ fault: { fault: host-down, target: node-2 } }, { wait: 6m }]
+    say: 断电可不看预算。
+`
+
+const withSteps = (steps: string): string =>
+  `name: own\ntitle: Own\ntopology: { nodes: 2, etcd: 1 }\nsteps: ${steps}`
+const open = (file: string): Promise<AskedHost> => AskedHost.open({ scenario: 'file', file })
+
+const terminalOf = ({ host: { session } }: AskedHost) =>
+  session.branch.stage
+    .at(session.length)
+    .terminal.values()
+    .map(({ line, exitCode, printed }) => ({
+      line,
+      exitCode,
+      printed: printed.map(({ text }) => text).join(''),
+    }))
+
+test('a lesson in steps asks, acts, settles and goes back, and a failed command does not stop it', async () => {
+  const page = await open(DRAIN)
+  const readyPods = async () =>
+    (await page.ask('state')).pods.filter(({ ready }) => ready).map(({ node }) => node)
+  expect(page.lesson).toMatchObject({ step: 1, steps: 4, action: { kind: 'kubectl' } })
+
+  const first = await page.goOn()
+  expect(first).toMatchObject({ step: 2, phase: 'words', readsOutput: true, trouble: null })
+  expect(await readyPods()).toHaveLength(3)
+  const moments = [page.host.session.cursor]
+
+  expect(await page.goOn()).toMatchObject({ step: 2, phase: 'question', question: { id: 'step-2' } })
+  expect(await page.goOn()).toMatchObject({
+    step: 3,
+    phase: 'words',
+    guess: { question: 'step-2' },
+    trouble: null,
+  })
+  expect(terminalOf(page).at(-1)).toMatchObject({
+    exitCode: 1,
+    printed: expect.stringContaining('disruption budget'),
+  })
+  moments.push(page.host.session.cursor)
+
+  const last = await page.goOn()
+  expect(page.host.session.cursor - (last.since ?? 0)).toBe(360_000_000)
+  expect(last.motion.hops.filter(({ kind }) => kind === 'wait').map(({ label }) => label.en)).toContainEqual(
+    expect.stringMatching(/^[45] min.* pass$/),
+  )
+  expect(await readyPods()).not.toContain('node-2')
+  const digest = await page.ask('digest')
+
+  await page.ask('back')
+  expect(page.host.session.cursor).toBe(moments[1])
+  await page.ask('fault', { fault: 'host-down', target: 'node-3' })
+  expect(page.lesson.away).toBe(true)
+  expect(await page.goOn()).toMatchObject({ step: 3, away: false })
+  const copy = await AskedHost.open({ scenario: 'file', shared: await page.ask('share') })
+  for (const one of [page, copy]) {
+    await one.goOn()
+    expect(await one.ask('digest')).toBe(digest)
+  }
+  expect((await page.goOn()).phase).toBe('end')
+  expect(playScenario(parseScenario(DRAIN), lazyCode).result.failures).toEqual([])
+})
+
+test('a wait counts from the end of a command, a step may be words alone, and placeholders find Pods', async () => {
+  const page = await open(
+    withSteps(`
+  - do: [{ shell: sleep 20 }, { wait: 10s }]
+  - say: Words alone.
+  - do: [{ shell: export N=2 }, { shell: 'kubectl create deployment web --image=nginx:1.29 --replicas=$N' }]
+  - do: [{ shell: 'kubectl label pod $pod(web-) $pod(web-, 2) seen=yes' }]`),
+  )
+  const { session } = page.host
+  await page.goOn()
+  expect(Math.round((session.cursor - session.start) / 1e6)).toBe(30)
+  const before = session.cursor
+  expect(await page.goOn()).toMatchObject({ step: 3, phase: 'words' })
+  expect(session.cursor).toBe(before)
+  await page.ask('goToStep', 5)
+  expect(
+    new Set(
+      terminalOf(page)
+        .at(-1)
+        ?.printed.match(/web-\S+ labeled/g),
+    ).size,
+  ).toBe(2)
+})
+
+test('a step in the Architecture view shows each watch event that its command causes', async () => {
+  const create = 'kubectl create deployment web --image=nginx:1.29 --replicas=2'
+  const page = await open(withSteps(`[{ view: architecture, do: [{ shell: ${create} }] }]`))
+  const { motion } = await page.goOn()
+  const { branch, start, length } = page.host.session
+  const nameOf = (seq: number): string => {
+    const event = branch.recording.find(seq)
+    const { to, kind, event: type } = event === undefined ? {} : factsOf(event, branch.recording.requestOf)
+    return `${type} ${kind} for ${to}`
+  }
+  const sent = new Set<string>()
+  for (let index = branch.lengthAt(start); index < length; index++) {
+    const event = branch.recording.event(index)
+    if (event?.type === 'watch' && branch.isFollowed(index)) sent.add(nameOf(event.seq))
+  }
+  const shown = motion.hops.flatMap(({ ways }) =>
+    ways.flatMap(({ seq, watchEvent }) => (watchEvent ? [nameOf(seq)] : [])),
+  )
+  expect(sent).toContain('ADDED Pod for kube-scheduler-1')
+  expect(new Set(shown)).toEqual(sent)
+})
+
+describe('a lesson never stalls without a word', () => {
+  test.each([
+    ['a command that never ends', '{ shell: kubectl get pods -w }', 'still running after 10 min'],
+    ['a command that reads its input', '{ shell: cat }', 'waited for input'],
+    ['an editor', '{ shell: vi web.yaml }', 'waited for input'],
+    [
+      'a Pod that is not there',
+      "{ shell: 'kubectl logs $pod(web-)' }",
+      'nothing in the cluster fits $pod(web-)',
+    ],
+    ['a machine that is not there', '{ fault: { fault: host-down, target: node-9 } }', 'node-9'],
+    ['a fault that never began', '{ heal: gone }', 'no active fault'],
+    ['a state that never comes', '{ until: [{ pods: { prefix: web } }] }', '"prefix":"web"'],
+  ])('%s', async (_what, operation, says) => {
+    const file = withSteps(
+      `[{ do: [${operation}, { shell: echo skipped }] }, { do: [{ shell: echo next }] }]`,
+    )
+    const page = await open(file)
+    expect((await page.goOn()).trouble?.en).toContain(says)
+    expect(await page.goOn()).toMatchObject({ step: 3, phase: 'words', trouble: null })
+    expect(terminalOf(page).at(-1)).toMatchObject({ exitCode: 0, printed: 'next\n' })
+    expect(page.host.session.script.resultsOf(page.host.session.branch).map(({ ok }) => ok)).toEqual([
+      false,
+      true,
+    ])
+  })
+
+  test('a loop that never rests is simulated in pieces, and the reader can go back meanwhile', async () => {
+    const page = await open(withSteps("[{ do: [{ shell: 'while true; do :; done' }] }]"))
+    await page.ask('next')
+    page.host.tick(16)
+    expect(page.lesson).toMatchObject({ step: 2, phase: 'moving', isSimulating: true })
+    await page.ask('back')
+    expect(page.lesson).toMatchObject({ step: 1, phase: 'words' })
+  })
+
+  test('a milestone that matches nothing', async () => {
+    const milestone = (id: string, resource: string): string =>
+      `{ id: ${id}, short: ${id}, title: ${id}, text: ${id}, on: { type: storage, resource: ${resource} } }`
+    const page = await open(`
+name: own
+title: Own
+topology: { nodes: 1, etcd: 1 }
+chapters:
+  - id: only
+    title: Only
+    intro: Only
+    within: 1m
+    do: [{ kubectl: run web --image=nginx:1.29 }]
+    milestones: [${milestone('misspelt', 'pod')}, ${milestone('stored', 'pods')}]`)
+    expect((await page.goOn()).trouble?.en).toMatch(/`misspelt`.*"resource":"pod"/)
+    expect(await page.goOn()).toMatchObject({ step: 3, trouble: null })
+  })
+})
+
+test.each([
+  [`[${'{ say: a },'.repeat(10_000)}]`, 'steps: Too big', 'steps：数值过大'],
+  [`[${'{ do: [{ wait: 2h }] },'.repeat(4)}]`, 'more than 6 hours', '超过了 6 小时'],
+  ['[{ do: [{ wait: soon }] }]', 'steps.0.do.0.wait: isn’t a duration', 'steps.0.do.0.wait：不是时长'],
+  ['[{ do: [{ shel: ls }] }]', 'steps.0.do.0: has to be one operation', '必须是一个操作'],
+  [
+    '[{ ask: { question: a, options: [b, c], right: 3 } }]',
+    'steps.0.ask.right: there are only 2',
+    '只有 2 个选项',
+  ],
+  ['[{ do: [{ fault: { fault: meteor, target: a } }] }]', 'steps.0: there is no fault', '没有故障 meteor'],
+])('wrong steps are refused in both languages, with their place (%#)', async (steps, en, chinese) => {
+  const { texts } = errorOf(await open(withSteps(steps)).catch((error: unknown) => error))
+  expect(texts).toEqual({ en: expect.stringContaining(en), 'zh-CN': expect.stringContaining(chinese) })
+})

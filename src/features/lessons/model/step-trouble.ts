@@ -1,0 +1,20 @@
+// Tells the reader what a step has waited for in vain. The lesson goes on after it.
+
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
+import type { Milestone } from '../../../session/scenarios/scenario.ts'
+import type { ChapterResult } from '../../../session/scenarios/script.ts'
+
+/** @param result of the chapter that should have reached the milestone */
+export function unreachedWords(
+  { id, on, from, after }: Milestone,
+  result: ChapterResult | undefined,
+): LocalizedText {
+  const pattern = JSON.stringify({ on, from, after }).replaceAll('`', '')
+  // If the chapter has ended early, its first failure is the reason.
+  const [first] = result?.failures ?? []
+  const reason = first === undefined || first.expected.startsWith('{"milestone"') ? undefined : first.text
+  return {
+    en: `This step waits for the milestone \`${id}\`, but no event fits \`${pattern}\`. ${reason?.en ?? ''}`.trimEnd(),
+    'zh-CN': `这一步在等 milestone \`${id}\`，但没有事件符合 \`${pattern}\`。${reason?.['zh-CN'] ?? ''}`,
+  }
+}

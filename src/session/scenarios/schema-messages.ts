@@ -1,0 +1,24 @@
+// The schema's own messages in both languages. A schema has room for one, so the English one stands there and names its translation.
+
+import { text } from '../projections/phrases/phrase.ts'
+
+const OPERATIONS = 'shell, kubectl, interrupt, fault, heal, add, requests, stop, network, wait, settle, until'
+
+export const MESSAGES = {
+  text: text(
+    'has to be a text: one string, or { en: …, zh-CN: … } with at least one of the languages',
+    '必须是文字：一个字符串，或者至少含一种语言的 { en: …, zh-CN: … }',
+  ),
+  identifier: text('has to be lower-case letters, digits, "-" and "."', '只能用小写字母、数字、“-”和“.”'),
+  duration: text('isn’t a duration such as "40s" or "1m30s"', '不是时长，应该写成 40s 或 1m30s 这样'),
+  longWait: text('is longer than 2h', '不能超过 2h'),
+  longRest: text('is longer than 10m', '不能超过 10m'),
+  operation: text(
+    `has to be one operation, with one of the keys ${OPERATIONS}`,
+    `必须是一个操作，键是以下之一：${OPERATIONS}`,
+  ),
+} as const
+
+/** A message without a translation stays as it is. */
+export const inChinese = (message: string): string =>
+  Object.values(MESSAGES).find(({ en }) => en === message)?.['zh-CN'] ?? message
