@@ -28,6 +28,19 @@ function restore() {
   rmSync(built, { recursive: true, force: true })
 }
 
+/** The types of objects come with the package, so that it needs no other. */
+function includeKubernetesTypes() {
+  const folder = join(built, 'hosts', 'test-cluster')
+  cpSync(join(root, 'node_modules', 'kubernetes-types'), join(folder, 'kubernetes-types'), {
+    recursive: true,
+  })
+  const objects = join(folder, 'objects.d.ts')
+  writeFileSync(
+    objects,
+    readFileSync(objects, 'utf8').replaceAll(/'(kubernetes-types\/[^']+)'/g, "'./$1.js'"),
+  )
+}
+
 function prepare() {
   restore()
   ensureInstalled()
@@ -45,8 +58,10 @@ function prepare() {
     '--declaration',
     '--emitDeclarationOnly',
     '--allowImportingTsExtensions',
+    '--rootDir',
+    'src',
     '--outDir',
-    'lib/hosts/test-cluster',
+    'lib',
     '--target',
     'es2023',
     '--module',
@@ -57,6 +72,7 @@ function prepare() {
     'node',
     '--skipLibCheck',
   )
+  includeKubernetesTypes()
   const text = readFileSync(manifest, 'utf8')
   const { scripts: _scripts, dependencies: _own, devDependencies: _others, ...kept } = JSON.parse(text)
   mkdirSync(join(root, '.cache'), { recursive: true })

@@ -1,6 +1,6 @@
 // The package as others use it: packed, installed in an empty folder without a network, and run.
 import { execFile } from 'node:child_process'
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -46,4 +46,27 @@ await cluster.stop()`,
   const { stdout } = await run('node', ['try.js'], { cwd: folder })
   expect(stdout).toContain('Ready is Unknown: NodeStatusUnknown: Kubelet stopped posting node status.')
   expect(stdout).toContain('Faults that last: cut the power to node-1')
+})
+
+test('the types of the kit know objects, faults, matchers and the page', async () => {
+  await mkdir(join(folder, 'node_modules', '@playwright'))
+  for (const name of ['@playwright/test', '@types'])
+    await symlink(join(root, 'node_modules', name), join(folder, 'node_modules', name))
+  await writeFile(
+    join(folder, 'typed.ts'),
+    `import { expect, test } from 'vitrine/playwright'
+test('typed', async ({ cluster, clusterPage }) => {
+  const ready: number | undefined = (await cluster.get('deployment/web')).status.readyReplicas
+  await expect(cluster).toHaveReady('deployment/web', ready ?? 0, { within: '1m' })
+  const digest: string | undefined = await clusterPage.evaluate(() => window.vitrine?.digest())
+  // @ts-expect-error
+  await cluster.fault({ fault: 'host-dwon', target: digest ?? '' })
+  // @ts-expect-error
+  for (const pod of await cluster.list('pods')) pod.spec.replicas
+})`,
+  )
+  const compiler = join(root, 'node_modules', 'typescript', 'bin', 'tsc')
+  const options = ['--noEmit', '--strict', '--skipLibCheck', '--module', 'nodenext', '--types', 'node']
+  const checked = run(process.execPath, [compiler, 'typed.ts', ...options], { cwd: folder })
+  expect(await checked.catch((error: { readonly stdout: string }) => error)).toMatchObject({ stdout: '' })
 })

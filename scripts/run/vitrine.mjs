@@ -109,7 +109,7 @@ if (!existsSync(directory)) {
     process.exit(1)
   }
 }
-if (!isPackage && process.argv[2] === 'serve')
+if (!isPackage && ['serve', 'open'].includes(process.argv[2] ?? ''))
   process.env.VITRINE_PAGE = (await import('./built-page.mjs')).builtPage()
 // V8 learns for each allocation site if its objects live long, and then allocates them in the old generation. The start of a
 // large cluster, with thousands of waiting requests, teaches it wrongly, and it never learns again. Collecting short-lived

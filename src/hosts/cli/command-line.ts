@@ -6,11 +6,12 @@ import type { Command } from './command.ts'
 import { UsageError } from './command.ts'
 import { exercise } from './exercise.ts'
 import { fuzz } from './fuzz.ts'
+import { open } from './open.ts'
 import { run } from './run.ts'
 import { serve } from './serve.ts'
 import type { Terminal } from './terminal.ts'
 
-const commands: readonly Command[] = [run, exercise, serve, fuzz, bench]
+const commands: readonly Command[] = [run, exercise, serve, open, fuzz, bench]
 /** Commands that are planned but not implemented. They get another message than a typing error. */
 const laterCommands = ['kubectl']
 

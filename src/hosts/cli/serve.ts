@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { inspect } from 'node:util'
 import { CommandError } from '../../session/input/command-error.ts'
-import { ETCD_SIZES, LIMITS } from '../../session/input/limits.ts'
+import { ETCD_SIZES, LIMITS, MASTERS } from '../../session/input/limits.ts'
 import { ScenarioError } from '../../session/scenarios/scenario-error.ts'
 import type { TlsOptions } from '../server/access/secure.ts'
 import type { RunningServer } from '../server/server.ts'
@@ -28,7 +28,7 @@ line of JSON: {"ready":true,"server":URL,"kubeconfig":FILE,"ui":URL,"control":UR
 
   --scenario S         whose cluster to run; default: lab, which is empty
   --nodes N            how many nodes it has
-  --control-planes N   1; several are not part of this version yet
+  --control-planes N   how many machines the control plane has: ${MASTERS.join(', ')}
   --etcd N             how many members etcd has: ${ETCD_SIZES.join(', ')}
   --seed N             the seed of the simulation
   --speed X            how many times as fast as the wall clock its time goes; default: 1. With 0 it stands, but for what
@@ -65,8 +65,9 @@ Exit code: 0 it was interrupted, 1 the simulation failed or survived a bug, 2 th
     if (extra !== undefined) throw new UsageError(`unexpected "${extra}"`)
     const number = (name: 'nodes' | 'seed' | 'port', least: number, most: number): number | undefined =>
       values[name] === undefined ? undefined : readInteger(`--${name}`, values[name], least, most)
-    if ((values['control-planes'] ?? '1') !== '1')
-      throw new UsageError('--control-planes: several control planes are not part of this version yet')
+    const masters = MASTERS.find((count) => String(count) === values['control-planes'])
+    if (values['control-planes'] !== undefined && masters === undefined)
+      throw new UsageError(`--control-planes ${values['control-planes']}: expected ${MASTERS.join(', ')}`)
     const { kubeconfig } = values
     if (kubeconfig !== undefined && isForeign(kubeconfig))
       throw new UsageError(`--kubeconfig ${kubeconfig}: there is a file of somebody else; name another`)
@@ -92,6 +93,7 @@ Exit code: 0 it was interrupted, 1 the simulation failed or survived a bug, 2 th
       ...(values.images === undefined ? {} : { images: textOf(values.images) }),
       ...(nodes === undefined ? {} : { nodes }),
       ...(etcd === undefined ? {} : { etcd }),
+      ...(masters === undefined ? {} : { masters }),
       ...(seed === undefined ? {} : { seed }),
     })
     await serveUntilInterrupted(server, kubeconfig, terminal)

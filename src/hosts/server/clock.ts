@@ -65,20 +65,24 @@ export class ServerClock {
     this.schedule()
   }
 
-  /** Advances virtual time as fast as possible. The server accepts requests meanwhile. */
-  async advance(micros: number): Promise<void> {
+  /**
+   * Advances virtual time as fast as possible. The server accepts requests meanwhile.
+   * @param isDone ends it earlier; it is asked after each event
+   */
+  async advance(micros: number, isDone = (): boolean => false): Promise<void> {
     const target = this.cluster.now + micros
     let last = performance.now()
-    while (!this.hasEnded && this.cluster.now < target) {
+    while (!this.hasEnded && this.cluster.now < target && !isDone()) {
       const now = performance.now()
-      if (!this.cluster.isCalling) this.move(target)
+      if (!this.cluster.isCalling) this.move(target, isDone)
       else if (this.isStanding)
-        this.move(Math.min(target, this.cluster.now + Math.round((now - last) * 1_000)))
+        this.move(Math.min(target, this.cluster.now + Math.round((now - last) * 1_000)), isDone)
       last = now
       await new Promise((resolve) =>
         this.cluster.isCalling ? setTimeout(resolve, 1) : setImmediate(resolve),
       )
     }
+    this.guard(() => this.cluster.finishMoment())
     this.last = performance.now()
     this.behind = 0
   }
@@ -124,9 +128,9 @@ export class ServerClock {
     this.behind += target - this.cluster.now - late
   }
 
-  private move(at: number): void {
+  private move(at: number, isDone = (): boolean => false): void {
     const end = performance.now() + SLICE_MILLIS
-    this.guard(() => this.cluster.moveTo(at, () => performance.now() > end))
+    this.guard(() => this.cluster.moveTo(at, () => isDone() || performance.now() > end))
   }
 
   private guard(work: () => void): void {

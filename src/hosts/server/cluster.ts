@@ -5,6 +5,7 @@ import type { HttpResponse, WatchEvent } from '../../cluster/api/http.ts'
 import type { StreamMessage } from '../../cluster/api/messages.ts'
 import type { RecordedEvent } from '../../kernel/trace.ts'
 import type { NetworkAnswer, NetworkRequest } from '../../linux/sockets/requests.ts'
+import type { RequestCount } from '../../session/exports/request-count.ts'
 import type { ForwardedRequest } from '../../session/input/forwarded-request.ts'
 import type { OutsideRequest } from '../../session/input/outside-request.ts'
 import type { ProgramAnswer } from '../../session/input/program-answer.ts'
@@ -43,6 +44,8 @@ const LONGEST_ANSWER_MICROS = 90_000_000
 
 export class Cluster {
   readonly session: Session
+  /** The request streams that a test counts, by the `seq` of their command. */
+  readonly counts = new Map<number, RequestCount>()
   private readonly exchanges = new Map<number, Exchange>()
   /** Callbacks for the answers of Pods, by the `seq` of the command. */
   private readonly forwarded = new Map<number, (answer: NetworkAnswer) => void>()
@@ -136,6 +139,12 @@ export class Cluster {
     this.pass()
   }
 
+  /** Handles the other events of this microsecond. An attached page shows only whole ones. */
+  finishMoment(): void {
+    this.session.settleNow()
+    this.pass()
+  }
+
   /** Advances time until all requests have an answer, and all watches their first events. */
   answerAll(): void {
     const limit = this.now + LONGEST_ANSWER_MICROS
@@ -166,6 +175,7 @@ export class Cluster {
     const { recording } = this.session.branch
     while (this.read < recording.length) {
       const event = recording.event(this.read++)
+      if (event !== undefined) for (const count of this.counts.values()) count.read(event)
       if (event?.type === 'passed-on' && 'part' in event) this.tell(event)
       else if (event?.type === 'program-call' && 'call' in event) this.call(event)
     }

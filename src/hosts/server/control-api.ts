@@ -1,7 +1,6 @@
 // The control API of a served cluster, for everything that Kubernetes has no API for: the clock, faults, the trace and the digest.
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import * as z from 'zod'
-import { parseDuration } from '../../cluster/api/formats/duration.ts'
 import type { RemoteAnswer } from '../../session/attached/attached-history.ts'
 import type { SessionCommand } from '../../session/commands/commands.ts'
 import { explain } from '../../session/exports/explain.ts'
@@ -10,21 +9,20 @@ import { CommandError } from '../../session/input/command-error.ts'
 import { LIMITS } from '../../session/input/limits.ts'
 import type { OpenOptions } from '../../session/protocol/calls.ts'
 import type { FaultSpec } from '../../session/protocol/views.ts'
+import { resolveToRun } from '../../session/scenarios/placeholders.ts'
 import { readersCommand } from '../../session/share-links/read-link.ts'
 import { errorOf } from '../session-host/call-error.ts'
 import type { SessionHost } from '../session-host/session-host.ts'
 import { send } from './answers.ts'
 import type { ServerClock } from './clock.ts'
-import type { Cluster } from './cluster.ts'
 import { sendHistory } from './history-lines.ts'
 import { sendPageFile } from './page-files.ts'
 import { bodyOf } from './request-body.ts'
+import type { Tested } from './test-api.ts'
+import { answerTest, checked, microsOf } from './test-api.ts'
 import { sendTrace } from './trace-lines.ts'
 
-export interface Controlled {
-  readonly host: SessionHost
-  readonly cluster: Cluster
-  readonly clock: ServerClock
+export interface Controlled extends Tested {
   /** The options with which the cluster was opened. */
   readonly options: OpenOptions
   /** The folder of the built page. Null: there is none. */
@@ -33,6 +31,9 @@ export interface Controlled {
 
 /** The place of the page below the address of the control API. */
 export const PAGE = '/page/'
+
+/** A command line with its files, as JSON. */
+const MAX_BODY = 2 * LIMITS.allFiles
 
 /** The body of `POST /clock`. */
 const clockOrder = z.strictObject({
@@ -67,13 +68,16 @@ export async function serveControl(
         `${explanation ?? `there has been no ${kind} ${name}`}\n`,
       )
     }
-    const answer = await answerTo(controlled, `${request.method} ${pathname}`, () => jsonOf(request))
+    const route = `${request.method} ${pathname}`
+    const body = (): Promise<unknown> => jsonOf(request)
+    const answer =
+      (await answerTo(controlled, route, body)) ?? (await answerTest(controlled, route, searchParams, body))
     if (answer === undefined)
       return send(response, 404, { code: 'NotFound', message: `there is no ${request.method} ${pathname}` })
     send(response, 200, answer)
   } catch (error) {
     if (!(error instanceof CommandError)) throw error
-    send(response, error.code === 'NoSuchFault' ? 404 : 400, errorOf(error))
+    send(response, error.code === 'NoSuchFault' || error.code === 'NotFound' ? 404 : 400, errorOf(error))
   }
 }
 
@@ -99,7 +103,9 @@ async function answerTo(
     case 'POST /faults': {
       // The host checks the body.
       const spec = (await body()) as FaultSpec
-      return clock.perform(() => host.call('fault', [spec]))
+      const target =
+        typeof spec?.target === 'string' ? { target: resolveToRun(spec.target, host.session.branch) } : {}
+      return clock.perform(() => host.call('fault', [{ ...spec, ...target }]))
     }
     case 'POST /acts':
       return performIn(host, clock, await body())
@@ -122,15 +128,8 @@ function performIn(host: SessionHost, clock: ServerClock, body: unknown): Remote
 }
 
 async function tellClock(clock: ServerClock, body: unknown): Promise<unknown> {
-  const order = clockOrder.safeParse(body)
-  if (!order.success) {
-    const [issue] = order.error.issues
-    throw new CommandError('BadArguments', `clock: ${issue?.path.join('.') ?? ''} ${issue?.message ?? ''}`)
-  }
-  const { advance, speed, pause } = order.data
-  const micros = advance === undefined ? 0 : parseDuration(advance)
-  if (micros === undefined || micros < 0 || micros > LIMITS.aheadMicros)
-    throw new CommandError('BadArguments', `clock: advance: expected a duration such as 40s, at most 2h`)
+  const { advance = '0', speed, pause } = checked('clock', clockOrder, body)
+  const micros = microsOf('clock: advance', advance)
   if (speed !== undefined) clock.setSpeed(speed)
   if (pause !== undefined) clock.pause(pause)
   await clock.advance(micros)
@@ -138,11 +137,11 @@ async function tellClock(clock: ServerClock, body: unknown): Promise<unknown> {
 }
 
 async function jsonOf(request: IncomingMessage): Promise<unknown> {
-  const body = await bodyOf(request, LIMITS.line)
+  const body = await bodyOf(request, MAX_BODY)
   try {
     return JSON.parse(String(body ?? ''))
   } catch {
-    throw new CommandError('BadArguments', `expected JSON of at most ${LIMITS.line} bytes`)
+    throw new CommandError('BadArguments', `expected JSON of at most ${MAX_BODY} bytes`)
   }
 }
 

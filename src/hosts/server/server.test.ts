@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { ClusterState } from '../../session/protocol/calls.ts'
+import type { ClusterState } from '../../session/protocol/page-api.ts'
 import { SessionHost } from '../session-host/session-host.ts'
 import { ServedCluster } from '../worker/served-cluster.ts'
 import type { RunningServer } from './server.ts'

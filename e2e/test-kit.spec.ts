@@ -1,0 +1,62 @@
+// The fixtures of `vitrine/playwright`, in Playwright itself: the attached page, and the report of a failure.
+
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { createInterface } from 'node:readline'
+import { expect, test } from '../src/hosts/test-cluster/playwright.ts'
+import { runPlaywright } from './test-kit/run-playwright.ts'
+
+test('a node dies, and the page shows each moment as soon as its call has returned', async ({
+  cluster,
+  clusterPage,
+}) => {
+  await cluster.kubectl('create deployment web --image=nginx:1.29 --replicas=3')
+  await cluster.kubectl('expose deployment web --port=80')
+  await expect(cluster).toHaveReady('deployment/web', 3)
+  const requests = await cluster.sendRequests({ service: 'web', perSecond: 1 })
+  await expect(clusterPage.getByRole('region', { name: 'Now', exact: true })).toContainText('All is well')
+
+  await cluster.fault({ fault: 'host-down', target: 'node-1' })
+  await expect(cluster).toHaveReady('deployment/web', 2)
+  // These don't wait, as a screenshot doesn't.
+  const shown = await clusterPage.locator('body').innerText()
+  expect(shown).toContain('node-1 has no power')
+  expect(shown).toContain('Live')
+  expect(await clusterPage.evaluate(() => window.vitrine!.digest())).toBe(await cluster.digest())
+  const { failed, downSeconds } = await requests.stop()
+  expect(failed).toBeGreaterThan(0)
+  expect(downSeconds).toBe(0)
+})
+
+test('the report of a failed test names the cause, and its history opens in a browser', async ({ page }) => {
+  const result = await runPlaywright('e2e/test-kit')
+  expect(result?.errors[0]?.message).toMatch(
+    /Received[\s\S]*The cluster at 0:2\d: the diagnosis says[\s\S]*nginx:1\.999/,
+  )
+  expect(result?.steps?.map(({ title }) => title.split(' ')[0])).toEqual([
+    'kubectl',
+    'until',
+    'advance',
+    'get',
+  ])
+  const [log, history] = ['cluster log', 'cluster history'].map((name) =>
+    result?.attachments.find((one) => one.name === name),
+  )
+  expect(Buffer.from(log?.body ?? '', 'base64').toString()).toContain('failed to pull')
+
+  const server = spawn(process.execPath, [
+    'scripts/run/vitrine.mjs',
+    'open',
+    history?.path ?? '',
+    '--no-browser',
+  ])
+  try {
+    const [address] = await once(createInterface({ input: server.stdout }), 'line')
+    await page.goto(address)
+    await expect(page.getByRole('region', { name: 'Now', exact: true })).toContainText('nginx:1.999')
+    await expect(page.getByRole('main')).toContainText('deployment.apps/web created')
+    await expect(page.getByRole('alert')).toBeEmpty()
+  } finally {
+    server.kill()
+  }
+})

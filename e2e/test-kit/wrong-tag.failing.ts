@@ -1,0 +1,12 @@
+// A test that fails, as a tester would write it. `../test-kit.spec.ts` runs it, and reads its report.
+
+import { expect, test } from '../../src/hosts/test-cluster/playwright.ts'
+
+test.use({ clusterOptions: { nodes: 1, etcd: 1 } })
+
+test('web runs', async ({ cluster }) => {
+  await cluster.kubectl('create deployment web --image=nginx:1.999')
+  await cluster.until(async () => (await cluster.list('pods')).length > 0)
+  await cluster.advance('20s')
+  expect((await cluster.get('deployment/web')).status.readyReplicas).toBe(1)
+})

@@ -1,0 +1,85 @@
+// `vitrine open`: shows a link, a history or a scenario file in a browser, with a page that is served on the loopback.
+
+import { spawn } from 'node:child_process'
+import { existsSync, readFileSync } from 'node:fs'
+import { CommandError } from '../../session/input/command-error.ts'
+import { HISTORY_MARK } from '../../session/protocol/calls.ts'
+import { ScenarioError } from '../../session/scenarios/scenario-error.ts'
+import { parseScenario } from '../../session/scenarios/scenario-file.ts'
+import { readPacked } from '../../session/share-links/packed-link.ts'
+import { readHistory, readShared } from '../../session/share-links/read-link.ts'
+import { PACKED } from '../../session/share-links/write-link.ts'
+import type { Shown } from '../server/page-server.ts'
+import { servePage } from '../server/page-server.ts'
+import type { Command } from './command.ts'
+import { readArguments, readInteger, UsageError } from './command.ts'
+
+const LINK = /^(?:[^\s#]*#)?(~?[\w-]{24,})\s*$/
+
+export const open: Command = {
+  name: 'open',
+  summary: 'shows a link, a history or a scenario file in a browser',
+  help: `Usage: vitrine open LINK|FILE [OPTIONS]
+
+Serves the page on 127.0.0.1 until it is interrupted, prints its address, and opens it in your browser.
+LINK is what cluster.link() returns, or a whole address with a #. FILE is a history, such as the one that a failed test
+attaches, a lesson or another scenario, or a text file with a link.
+
+  --port P       default: a free one
+  --no-browser   only prints the address
+
+Exit code: 0 it was interrupted, 2 the link, the file or the command line is wrong.`,
+
+  async run(args, terminal) {
+    const { values, positionals } = readArguments(args, {
+      port: { type: 'string' },
+      'no-browser': { type: 'boolean' },
+    })
+    const [given, extra] = positionals
+    if (given === undefined) throw new UsageError('open what? Name a link or a file')
+    if (extra !== undefined) throw new UsageError(`unexpected "${extra}"`)
+    const shown = readShown(given)
+    const port = values.port === undefined ? 0 : readInteger('--port', values.port, 0, 65_535)
+    const server = await servePage(process.env.VITRINE_PAGE ?? '', shown, port).catch((error: Error) => {
+      throw new UsageError(`--port ${port}: ${error.message}`)
+    })
+    terminal.print(server.address)
+    if (values['no-browser'] !== true) openBrowser(server.short)
+    await new Promise((resolve) => {
+      process.once('SIGINT', resolve)
+      process.once('SIGTERM', resolve)
+    })
+    await server.close()
+    return 0
+  },
+}
+
+/** Checks the input here, where its error can be read. */
+function readShown(given: string): Shown {
+  const isFile = given.length < 1_000 && existsSync(given)
+  try {
+    const text = isFile ? readFileSync(given, 'utf8') : given
+    const [, link] = LINK.exec(text) ?? []
+    if (link !== undefined) {
+      const { scenario } = link.startsWith(PACKED) ? readPacked(link) : readShared(link)
+      return { link, scenario }
+    }
+    if (!isFile) throw new UsageError(`"${given.slice(0, 80)}" is neither a file nor a link`)
+    if (text.startsWith(HISTORY_MARK)) readHistory(text)
+    else parseScenario(text)
+    return { file: text }
+  } catch (error) {
+    const isRefused = error instanceof CommandError || error instanceof ScenarioError
+    if (!isRefused && !(error instanceof Error && 'code' in error)) throw error
+    throw new UsageError(`${isFile ? `${given}: ` : ''}${error.message}`)
+  }
+}
+
+/** The address is printed anyway, so a computer without a browser needs no error. */
+function openBrowser(address: string): void {
+  const program =
+    process.platform === 'darwin' ? 'open' : process.platform === 'win32' ? 'explorer' : 'xdg-open'
+  spawn(program, [address], { stdio: 'ignore', detached: true })
+    .on('error', () => {})
+    .unref()
+}

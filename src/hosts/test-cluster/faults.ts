@@ -1,0 +1,55 @@
+// The faults that a test can begin, each with its parameters. A test compares this list with the cluster's catalogue.
+
+type None = Record<never, never>
+interface OneWay {
+  /** Only from the left side of the target to the right one. */
+  oneWay?: boolean
+}
+
+export interface FaultParameters {
+  // The target is a machine (`node-1`, `etcd-2`, `control-plane-1`) or a process (`node-1/kubelet`, `kube-scheduler-1`).
+  'host-down': None
+  'process-down': None
+  'process-crash': { restartSeconds?: number }
+  'process-frozen': None
+  'process-slow': { milliseconds?: number }
+  'clock-skew': { seconds?: number }
+  'disk-slow': { milliseconds?: number }
+  'disk-full': None
+  'disk-lost': None
+  'apiserver-overload': { percent?: number }
+  'certificate-expired': None
+  'watch-event-lost': { kind?: string }
+  // The target is a link: `a~b`, `a,b~c`, or `a` against everything.
+  partition: OneWay
+  latency: OneWay & { milliseconds?: number }
+  'packet-loss': OneWay & { percent?: number }
+  'connections-cut': None
+  'message-duplication': OneWay & { percent?: number }
+  'message-reordering': OneWay & { milliseconds?: number }
+  // The target is the number of a message.
+  'message-dropped': None
+  // The target is a node.
+  'image-pull-failing': None
+  'image-pull-slow': { factor?: number }
+  'cni-failing': None
+  'node-memory-pressure': { availableMebibytes?: number }
+  'node-disk-pressure': { availableMebibytes?: number }
+  'vxlan-blocked': None
+  'flanneld-down': None
+  'br-netfilter-off': None
+  // The target is a Pod, `namespace/name`, or one of its containers, `namespace/name/container`.
+  'container-crash': { exitCode?: number }
+  'container-oom': None
+  'probe-failing': { probe?: 'any' | 'readiness' | 'liveness' | 'startup' }
+}
+
+/** A fault, such as `{ fault: 'host-down', target: 'node-1', for: '2m' }`. */
+export type Fault = {
+  [Name in keyof FaultParameters]: FaultParameters[Name] & {
+    fault: Name
+    target: string
+    /** Heals the fault after this time. Default: it lasts until `heal` is called. */
+    for?: string
+  }
+}[keyof FaultParameters]

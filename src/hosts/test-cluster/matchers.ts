@@ -1,0 +1,96 @@
+// Matchers that let the cluster's time pass until they hold. They fit `expect.extend` of Playwright, Vitest and Jest.
+
+import type { InNamespace, Within } from './cluster.ts'
+import type { Internals } from './connect.ts'
+import { DEFAULT_WITHIN, INTERNALS, queryFor } from './connect.ts'
+import type { Health } from './report.ts'
+import { reportOf } from './report.ts'
+
+/** For the types of Vitest and Jest: let their `Matchers` extend this. */
+export interface ClusterMatchers<Result = Promise<void>> {
+  toBeHealthy(options?: Within): Result
+  toHaveReady(name: string, count: number, options?: Within & InNamespace): Result
+}
+
+export interface MatcherContext {
+  readonly isNot?: boolean
+}
+
+export interface MatcherResult {
+  readonly pass: boolean
+  message(): string
+}
+
+interface Check {
+  readonly title: string
+  readonly within: string | undefined
+  /** True if the matcher holds now. */
+  holds(internals: Internals): Promise<boolean>
+  /** What was found last. */
+  found(): string
+}
+
+async function resultOf(
+  { isNot = false }: MatcherContext,
+  cluster: unknown,
+  check: Check,
+): Promise<MatcherResult> {
+  const internals = (cluster as { readonly [INTERNALS]?: Internals } | null)?.[INTERNALS]
+  if (internals === undefined) throw new Error(`${check.title}: expect() needs the cluster itself`)
+  const { title, within = DEFAULT_WITHIN } = check
+  const expected = `expect(cluster).${isNot ? 'not.' : ''}${title}`
+  return internals.call('', async () => {
+    const seconds = await internals.waitFor(async () => (await check.holds(internals)) !== isNot, within)
+    if (seconds !== null) return { pass: !isNot, message: () => expected }
+    const report = await reportOf(internals.server)
+    return {
+      pass: isNot,
+      message: () => `${expected} failed: after ${within}, ${check.found()}.\n\n${report}`,
+    }
+  })
+}
+
+export const matchers = {
+  /** The diagnosis finds no problem, each workload is rolled out, and each Pod is ready or has ended. */
+  toBeHealthy(this: MatcherContext, cluster: unknown, { within }: Within = {}): Promise<MatcherResult> {
+    let isHealthy = false
+    return resultOf(this, cluster, {
+      title: 'toBeHealthy()',
+      within,
+      async holds({ server }) {
+        const { problems, unfinished } = await server.json<Health>('GET /health')
+        isHealthy = problems.length === 0 && unfinished.length === 0
+        return isHealthy
+      },
+      found: () => `the cluster is ${isHealthy ? 'still' : 'not'} healthy`,
+    })
+  },
+
+  /**
+   * Exactly so many Pods of a workload such as `deployment/web` are ready, both by its status and on the machines. So it doesn't hold
+   * while the status still counts the Pod of a dead node.
+   */
+  toHaveReady(
+    this: MatcherContext,
+    cluster: unknown,
+    name: string,
+    count: number,
+    options: Within & InNamespace = {},
+  ): Promise<MatcherResult> {
+    if (!Number.isInteger(count))
+      throw new Error(`toHaveReady: name the number of Pods, as in toHaveReady('${name}', 3)`)
+    let found = ''
+    return resultOf(this, cluster, {
+      title: `toHaveReady('${name}', ${count})`,
+      within: options.within,
+      async holds({ server }) {
+        found = `there is no ${name}`
+        const route = `GET /readiness?${queryFor(name, options)}`
+        const { recorded, running } = await server.json<{ recorded: number; running: number }>(route)
+        found = `its status counts ${recorded} ready${running === recorded ? '' : `, and ${running} really run`}`
+        return recorded === count && running === count
+      },
+      found: () => found,
+    })
+  },
+}

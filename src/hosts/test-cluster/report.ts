@@ -1,0 +1,73 @@
+// The state of the cluster in sentences, for the message of a failed test.
+
+import type { LogEntry } from '../../session/protocol/log-view.ts'
+import type { Problem } from '../../session/protocol/problem-view.ts'
+import type { ServerProcess } from './server-process.ts'
+
+export interface Health {
+  /** Since the start of the test. */
+  readonly seconds: number
+  readonly problems: readonly Problem[]
+  /** Workloads that are not rolled out, and Pods that are not ready. */
+  readonly unfinished: readonly string[]
+  /** The failed requests of the test's streams, in groups. `at` is in microseconds. */
+  readonly losses: readonly { readonly at: number; readonly text: string }[]
+}
+
+/** Each report has these words, so that a message never gets a second one. */
+export const REPORT_MARK = 'The cluster at '
+
+const MAX_LINES = 10
+
+/** `5:40`. */
+const clockOf = (seconds: number): string =>
+  `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`
+
+const plain = ({ en }: Problem['text']): string => en.replaceAll(/[`*]/g, '')
+
+function linesOf({ text, detail, causes, reveal }: Problem, depth: number): readonly string[] {
+  const sentence = [text, detail].flatMap((one) => (one === undefined ? [] : [plain(one)])).join('. ')
+  const indent = '  '.repeat(depth)
+  return [
+    `${indent}${depth === 0 ? '-' : 'because'} ${sentence}`,
+    ...(causes.length === 0 && reveal !== undefined ? [`${indent}  (to see it: ${reveal})`] : []),
+    ...causes.flatMap((cause) => linesOf(cause, depth + 1)),
+  ]
+}
+
+/** An action is a whole sentence. Other entries need their actor. */
+const entryLine = ({ at, actor, text }: LogEntry, start: number): string =>
+  `${clockOf((at - start) / 1e6)}  ${actor === 'you' || actor === 'script' ? '' : `${actor}: `}${plain(text)}`
+
+const logOf = (server: ServerProcess) =>
+  server.json<{ start: number; entries: readonly LogEntry[] }>('GET /log')
+
+/** The whole log, an entry a line. */
+export async function logText(server: ServerProcess): Promise<string> {
+  const { start, entries } = await logOf(server)
+  return entries.map((entry) => `${entryLine(entry, start)}\n`).join('')
+}
+
+const section = (title: string, lines: readonly string[]): readonly string[] =>
+  lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)]
+
+/** What is wrong and why, what is not finished, which requests failed, and the end of the log. */
+export async function reportOf(server: ServerProcess): Promise<string> {
+  const { seconds, problems, unfinished, losses } = await server.json<Health>('GET /health')
+  const { start, entries } = await logOf(server)
+  // A test that fails before time has passed sees no problem yet. The forecast does.
+  const isEarly = problems.length === 0 && unfinished.length > 0
+  const coming = isEarly ? await server.json<readonly LogEntry[]>('GET /forecast') : []
+  const lines = (some: readonly LogEntry[]): readonly string[] => some.map((entry) => entryLine(entry, start))
+  return [
+    `${REPORT_MARK}${clockOf(seconds)}: ${problems.length === 0 ? 'the diagnosis finds no problem now.' : 'the diagnosis says'}`,
+    ...problems.flatMap((problem) => linesOf(problem, 0)).map((line) => `  ${line}`),
+    ...section('Not finished:', unfinished.slice(0, MAX_LINES)),
+    ...section(
+      'Failed requests:',
+      losses.slice(0, MAX_LINES).map(({ at, text }) => `${clockOf((at - start) / 1e6)}  ${text}`),
+    ),
+    ...section('The end of its log:', lines(entries.slice(-MAX_LINES))),
+    ...section('Next, if time passes:', lines(coming.slice(0, MAX_LINES))),
+  ].join('\n')
+}

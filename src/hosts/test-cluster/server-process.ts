@@ -1,0 +1,77 @@
+// Starts `vitrine serve` as a process of its own, and asks its control API.
+
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { createInterface } from 'node:readline'
+import { fileURLToPath } from 'node:url'
+import type { Cluster, ClusterOptions } from './cluster.ts'
+
+/** Both in the sources and in the package. */
+const PROGRAM = fileURLToPath(new URL('../../../scripts/run/vitrine.mjs', import.meta.url))
+
+/** The control API has refused a call. */
+export class Refusal extends Error {
+  /** Such as `NotFound`. Empty: the answer had none. */
+  readonly code: string
+
+  constructor(answer: string) {
+    const { code = '', message = answer.trim() } = answer.startsWith('{') ? JSON.parse(answer) : {}
+    super(message)
+    this.code = code
+  }
+}
+
+export interface ServerProcess extends Pick<Cluster, 'server' | 'kubeconfig' | 'control' | 'ui' | 'stop'> {
+  /** @param route such as `GET /state` */
+  text(route: string, body?: object): Promise<string>
+  json<Answer>(route: string, body?: object): Promise<Answer>
+}
+
+export async function startProcess(options: ClusterOptions): Promise<ServerProcess> {
+  const flags = Object.entries(options).flatMap(([name, value]) =>
+    value === undefined
+      ? []
+      : [`--${name.replace(/[A-Z]/g, (capital) => `-${capital.toLowerCase()}`)}`, String(value)],
+  )
+  const child = spawn(process.execPath, [PROGRAM, 'serve', ...flags], {
+    stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
+  })
+  let complaints = ''
+  child.stderr?.setEncoding('utf8').on('data', (text: string) => {
+    complaints = (complaints + text).slice(-10_000)
+  })
+  const ended = once(child, 'exit')
+  const ready = await new Promise<string | undefined>((resolve) => {
+    if (child.stdout !== null) createInterface({ input: child.stdout }).once('line', resolve)
+    void ended.then(() => resolve(undefined))
+  })
+  if (ready === undefined) throw new Error(`the cluster has not started: ${complaints.trim()}`)
+  // A test that forgets to stop its cluster can end all the same.
+  child.unref()
+  child.channel?.unref()
+  for (const stream of [child.stdout, child.stderr]) (stream as { unref?(): void } | null)?.unref?.()
+
+  const stop = async (): Promise<void> => {
+    child.ref()
+    if (child.exitCode === null && child.signalCode === null) child.kill('SIGTERM')
+    await ended
+  }
+  return serverAt({ ...JSON.parse(ready), stop }, () => complaints)
+}
+
+/** @param complaints the errors that the server has printed */
+export function serverAt(
+  addresses: Omit<ServerProcess, 'text' | 'json'>,
+  complaints = (): string => '',
+): ServerProcess {
+  const text = async (route: string, body?: object): Promise<string> => {
+    const [method = 'GET', path] = route.split(' ')
+    const sent = body === undefined ? {} : { body: JSON.stringify(body) }
+    const answer = await fetch(addresses.control + path, { method, ...sent }).catch((cause: unknown) => {
+      throw new Error(`the cluster has ended. ${complaints()}`.trim(), { cause })
+    })
+    if (answer.ok) return answer.text()
+    throw new Refusal(await answer.text())
+  }
+  return { ...addresses, text, json: async (route, body) => JSON.parse(await text(route, body)) }
+}
