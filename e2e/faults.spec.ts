@@ -1,6 +1,6 @@
 // Causes and heals faults by mouse. The page then shows the errors of a real cluster, and the difference between recorded and real state.
 
-import type { ClusterState } from '../src/session/protocol/calls.ts'
+import type { ClusterState } from '../src/session/protocol/page-api.ts'
 import type { VitrinePage } from './vitrine-page.ts'
 import { expect, literally, test } from './vitrine-page.ts'
 

@@ -152,7 +152,7 @@ export const App = () => (
 
 function Page() {
   const texts = useTexts().app
-  const { present, embed, blank, typing } = useMode()
+  const { present, embed, blank, typing, draft } = useMode()
   const opened = useView((view) => view.opened)
   const lost = useView((view) => view.lost)
   const isAway = useView(({ lesson }) => lesson?.away === true)
@@ -167,6 +167,8 @@ function Page() {
   const isBand = useIsBand()
   // A switch in the figure leaves the lesson, too. The figure keeps its room until the reader asks for the terminal.
   const isOwnWay = isAway && (isTask || shown !== 'architecture')
+  // The steps of one's own lesson are its commands, so a frame shows them, too.
+  const hasSteps = useView(({ scenario }) => scenario?.hasSteps === true)
   const hasDock = !embed && !isPractising && (isLab || isOwnWay || typing)
   useDocumentAttributes()
   useKeys()
@@ -189,6 +191,7 @@ function Page() {
         className="work"
         data-view={shown}
         data-band={isBand}
+        data-editing={draft !== null}
         data-timeline={isLab || isAway}
         data-tools={isLab || isPractising || typing}
         data-practice={isPractising ? (hasMap ? 'map' : 'terminal') : undefined}
@@ -206,7 +209,11 @@ function Page() {
           <PassedBanner />
           {hasColumn ? null : <PastNotice className="stage-notice" />}
           {present ? <LeavePresent /> : null}
-          {embed || isStoryShown || hasDock ? null : isPractising ? <TerminalStrip /> : <LastCommand />}
+          {(embed && !hasSteps) || isStoryShown || hasDock ? null : isPractising ? (
+            <TerminalStrip />
+          ) : (
+            <LastCommand />
+          )}
         </div>
         {hasColumn ? <Column /> : null}
         <Suspense fallback={null}>

@@ -202,7 +202,26 @@ async function attach(): Promise<void> {
   }
 }
 
+/** Opens a file that the page's own server has. If that fails, the page says why and shows the lab. */
+async function openServedFile(path: string): Promise<void> {
+  const { app } = await loadTexts(useSettings.getState().language)
+  try {
+    const [response, { openFile }] = await Promise.all([
+      fetch(`./${path}`),
+      import('../../ui/page-frame/open-file.ts'),
+    ])
+    if (!response.ok) throw new Error(`${path}: ${response.status}`)
+    await openFile(path, await response.blob())
+  } catch (error) {
+    notify(app.openFailed(reasonOf(error)))
+    await call('open', { scenario: 'lab' })
+  }
+}
+
 async function open(given: PageAddress): Promise<void> {
+  if (given.file !== null) return openServedFile(given.file)
+  if (given.draft !== null)
+    return (await import('../../features/authoring/ui/editing.ts')).resumeDraft(given.draft)
   if (given.exercise !== null || given.incident !== null)
     return openExercise(given).catch((error: unknown) => {
       useView.setState({ lost: reasonOf(error) })

@@ -12,6 +12,7 @@ import { panels } from '../../ui/panels/index.ts'
 import { PanelBody } from '../../ui/panels/shared/panel-body.tsx'
 import { useHasIncident, usePractice } from '../../ui/store/exercise.ts'
 import { comeBack, useFollowed } from '../../ui/store/lesson.ts'
+import { useMode } from '../../ui/store/mode.ts'
 import { select, useSelection } from '../../ui/store/selection.ts'
 import { useBrowsesPackets, useShownView } from '../../ui/store/shown-view.ts'
 import { isInPast, useView } from '../../ui/store/view.ts'
@@ -28,6 +29,11 @@ const LabColumn = lazy(() =>
 const IncidentPanel = lazy(() =>
   import('../../features/practice/ui/incident/index.tsx').then((module) => ({
     default: module.IncidentPanel,
+  })),
+)
+const LessonEditor = lazy(() =>
+  import('../../features/authoring/ui/lesson-editor.tsx').then((module) => ({
+    default: module.LessonEditor,
   })),
 )
 const PacketColumn = lazy(() =>
@@ -71,6 +77,7 @@ function Content() {
   const practice = usePractice()
   const hasIncident = useHasIncident()
   const browsesPackets = useBrowsesPackets()
+  const isEditing = useMode(({ draft }) => draft !== null)
   if (isLooking && inspector !== undefined)
     return (
       <>
@@ -86,6 +93,7 @@ function Content() {
         </div>
       </>
     )
+  if (isEditing) return <LessonEditor />
   if (browsesPackets && opened)
     return (
       <>

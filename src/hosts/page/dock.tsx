@@ -7,9 +7,10 @@ import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { panels } from '../../ui/panels/index.ts'
 import type { Panel } from '../../ui/panels/shared/panel.ts'
 import { PanelBody } from '../../ui/panels/shared/panel-body.tsx'
-import { openDrawerTab, useMode } from '../../ui/store/mode.ts'
+import { openDialog, openDrawerTab, useMode } from '../../ui/store/mode.ts'
 import { usePane } from '../../ui/store/pane.ts'
 import { showTools, useSettings } from '../../ui/store/settings.ts'
+import { useView } from '../../ui/store/view.ts'
 import { Resizer } from './resizer.tsx'
 import { TerminalStrip } from './terminal-strip.tsx'
 
@@ -19,6 +20,8 @@ const TOOLS = panels.filter(({ place }) => place === 'drawer')
 export function Dock({ hasTools }: { readonly hasTools: boolean }) {
   const { app, kubectl } = useTexts()
   const wanted = useMode((mode) => mode.drawerTab)
+  // The test kit starts the lab's cluster, and repeats what was typed and pressed here.
+  const isLab = useView(({ scenario }) => scenario?.name === 'lab') && hasTools
   const isOpened = useSettings(({ tools }) => tools)
   const isPane = usePane(({ pane }) => pane === 'tools')
   const open =
@@ -33,6 +36,11 @@ export function Dock({ hasTools }: { readonly hasTools: boolean }) {
           </svg>
           {kubectl.title}
         </b>
+        {isLab ? (
+          <Button variant="quiet" size="small" className="dock-test" onClick={() => openDialog('test')}>
+            {app.copyTest}
+          </Button>
+        ) : null}
       </div>
       <TerminalStrip />
       {hasTools ? <ToolTabs open={open} /> : null}

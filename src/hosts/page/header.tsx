@@ -21,11 +21,16 @@ const ClusterSize = lazy(() =>
   import('../../features/lab/ui/cluster-size.tsx').then((module) => ({ default: module.ClusterSize })),
 )
 
+const EditorButton = lazy(() =>
+  import('../../features/authoring/ui/entry-button.tsx').then((module) => ({ default: module.EditorButton })),
+)
+
 export function Header() {
   const texts = useTexts().app
   const translated = useTranslated()
   const scenario = useView((view) => view.scenario)
-  const { present } = useMode()
+  const { present, attached, draft } = useMode()
+  const isEditing = draft !== null
   const teaches = useView(({ lesson }) => lesson !== null)
   const isLab = useIsLab()
   const address = useLessonAddress()
@@ -48,11 +53,11 @@ export function Header() {
         {scenario === null ? null : (
           <>
             <span aria-hidden="true">/</span>
-            <h1>{translated(scenario.title)}</h1>
+            <h1>{isEditing ? texts.editingLesson : translated(scenario.title)}</h1>
           </>
         )}
       </HeaderPath>
-      {scenario === null || scenario.chapters.length > 0 || present ? null : (
+      {scenario === null || scenario.chapters.length > 0 || present || isEditing ? null : (
         <Suspense fallback={null}>
           <ClusterSize />
         </Suspense>
@@ -60,7 +65,12 @@ export function Header() {
       {scenario === null ? null : <ViewSwitch />}
       <LanguageSwitch />
       <ThemeSwitch />
-      {scenario !== null && !present ? (
+      {scenario !== null && !present && !isEditing && !attached && (isLab || scenario.hasSteps === true) ? (
+        <Suspense fallback={null}>
+          <EditorButton className="editor-button" hasSteps={scenario.hasSteps === true} />
+        </Suspense>
+      ) : null}
+      {scenario !== null && !present && !isEditing ? (
         <Button variant="quiet" onClick={() => openDialog('share')}>
           {texts.share}
         </Button>
@@ -75,7 +85,7 @@ export function Header() {
       >
         {present ? texts.endPresent : texts.present}
       </Button>
-      {teaches && !present ? (
+      {teaches && !present && !isEditing ? (
         <Button className="lab-button" aria-pressed={isLab} onClick={() => setLab(!isLab)}>
           {isLab ? texts.lessonOnly : texts.lab}
         </Button>

@@ -11,7 +11,14 @@ import { creationOf } from './followed-pod.ts'
 function saysLittle(view: View): boolean {
   const { lesson } = view
   if (lesson === null || lesson.challenge !== null) return false
-  return lesson.away ? creationOf(view) !== null : lesson.phase !== 'end' && !lesson.readsOutput
+  if (lesson.away) return creationOf(view) !== null
+  // The commands and sentences of one's own lesson can have any length.
+  return (
+    view.scenario?.hasSteps !== true &&
+    lesson.phase !== 'end' &&
+    !lesson.readsOutput &&
+    lesson.trouble === null
+  )
 }
 
 export function useIsBand(): boolean {

@@ -5,8 +5,8 @@ import type { ScenarioView } from '../../session/protocol/scenario.ts'
 import { call } from '../store/host.ts'
 import type { PictureFormat } from './view-image.ts'
 
-/** Formats that the host writes. */
-type TextFormat = CallArguments<'export'>[0]
+/** Formats that the host writes. A test has a dialog of its own. */
+type TextFormat = Exclude<CallArguments<'export'>[0], 'test'>
 export type ExportFormat = TextFormat | PictureFormat
 
 export const exportFormats: readonly ExportFormat[] = [
@@ -16,6 +16,7 @@ export const exportFormats: readonly ExportFormat[] = [
   'ndjson',
   'chrome-trace',
   'scenario',
+  'history',
 ]
 
 const endings: Readonly<Record<ExportFormat, string>> = {
@@ -23,6 +24,7 @@ const endings: Readonly<Record<ExportFormat, string>> = {
   'chrome-trace': 'trace.json',
   mermaid: 'mmd',
   scenario: 'yaml',
+  history: 'history.json',
   svg: 'svg',
   png: 'png',
 }

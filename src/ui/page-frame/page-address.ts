@@ -1,10 +1,11 @@
 // Parses the page's address: ?scenario= &seed= &nodes= &etcd= &masters= &step=|at= &lang= &view= &present=1 &embed=1, or
-// ?exercise= &exercises=, or ?attached=1, and a shared session or a student's result in the fragment. Invalid values are reported
+// ?exercise= &exercises=, ?file=, ?draft= or ?attached=1, and a shared session or a student's result in the fragment. Invalid values are reported
 // and ignored, and the page still works.
 
 import type { Language } from '../../kernel/localized-text.ts'
-import type { OpenOptions, Position } from '../../session/protocol/calls.ts'
+import type { OpenOptions } from '../../session/protocol/calls.ts'
 import { LEVELS } from '../../session/protocol/incident-request.ts'
+import type { Position } from '../../session/protocol/page-api.ts'
 import type { Catalogue } from '../i18n/catalogue.ts'
 import type { ViewName } from '../store/mode.ts'
 import { VIEWS } from '../store/mode.ts'
@@ -13,6 +14,10 @@ export interface PageAddress {
   readonly scenario: string | null
   /** The path of an exercise: below `exercises`, or else below the page. */
   readonly exercise: string | null
+  /** The path of a scenario file or a history, below the page. */
+  readonly file: string | null
+  /** The id of a lesson draft in this browser. */
+  readonly draft: string | null
   /** The number of an incident, from 1. */
   readonly incident: number | null
   /** The level of that incident, from 1. */
@@ -100,6 +105,8 @@ export function parseAddress(search: string, hash: string): PageAddress {
     scenario: given('scenario'),
     exercise: read('exercise', 'validPath', parsePath),
     exercises: read('exercises', 'validPath', parsePath),
+    file: read('file', 'validPath', parsePath),
+    draft: given('draft'),
     incident: read('night', 'validSeed', parseSeed),
     level: read('level', 'validLevel', oneOf(LEVELS)),
     exam: given('exam'),
@@ -173,6 +180,8 @@ export const asksForNothing = ({ embed, attached, ...given }: PageAddress): bool
     given.scenario,
     given.exercise,
     given.exercises,
+    given.file,
+    given.draft,
     given.exam,
     given.incident,
     given.shared,

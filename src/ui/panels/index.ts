@@ -28,6 +28,8 @@ const share = lazy(() =>
   import('./share/share-panel.tsx').then(({ SharePanel }) => ({ default: SharePanel })),
 )
 
+const test = lazy(() => import('./test/test-panel.tsx').then(({ TestPanel }) => ({ default: TestPanel })))
+
 export const panels: readonly Panel[] = checkPanels([
   { id: 'inspector', place: 'inspector', title: (texts) => texts.app.inspector, component: inspector },
   { id: 'kubectl', place: 'terminal', title: (texts) => texts.kubectl.title, component: KubectlPanel },
@@ -37,6 +39,7 @@ export const panels: readonly Panel[] = checkPanels([
   { id: 'traffic', place: 'drawer', title: (texts) => texts.traffic.title, component: traffic },
   { id: 'checks', place: 'drawer', title: (texts) => texts.app.checks, component: checks },
   { id: 'share', place: 'dialog', title: (texts) => texts.share.title, component: share },
+  { id: 'test', place: 'dialog', title: (texts) => texts.app.copyTest, component: test },
   { id: 'faults-dialog', place: 'dialog', title: (texts) => texts.faults.title, component: faults },
   { id: 'help', place: 'dialog', title: (texts) => texts.app.help, component: help },
 ])

@@ -20,11 +20,12 @@ export function ClusterSize() {
   const texts = useLateTexts().scale
   const [isOpen, setOpen] = useState(false)
   const isAttached = useMode(({ attached }) => attached)
+  const isBehind = useView(({ clock }) => clock.isBehind === true)
   return (
     <div className="cluster-size" data-beside-path>
       {isAttached ? (
-        <p className="attached" title={texts.attachedHint}>
-          {texts.attached}
+        <p className="attached" data-behind={isBehind} title={texts.attachedHint}>
+          {isBehind ? texts.behind : texts.attached}
         </p>
       ) : null}
       <Button variant="quiet" title={texts.addNodeHint} onClick={() => void addNode()}>

@@ -61,6 +61,7 @@ export const course = {
     backToCluster: 'Back to your cluster',
     startOver: 'A new cluster',
   },
+  makeLesson: 'Make your own lesson',
   readResults: 'Read students’ results',
   teachers: 'For teachers',
   lessonToShow: 'Lesson to show',

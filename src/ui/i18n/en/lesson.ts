@@ -6,6 +6,8 @@ export const lesson = {
   youGuessed: (option: string) => `You guessed “${option}”.`,
   stepOf: (step: number, steps: number) => `${step} of ${steps}`,
   goTo: (step: number, title: string) => `${step}: ${title}`,
+  trouble: (step: number, title: string) => `Step ${step}${title && `, “${title}”,`} didn’t go as planned.`,
+  simulating: (step: number) => `Step ${step} takes long in the cluster. It’s being simulated…`,
   begin: 'Start',
   goOn: 'Continue',
   finish: 'Finish',

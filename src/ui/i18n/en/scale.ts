@@ -2,6 +2,7 @@
 
 export const scale = {
   attached: 'Live',
+  behind: 'Behind the cluster',
   attachedHint: 'This cluster runs in `vitrine serve`. You see what anybody does there.',
   addNode: 'Add a node',
   addNodeHint: 'Another machine joins the cluster while it runs',

@@ -6,6 +6,9 @@ export const share = {
   linkHint:
     'It opens at this step, in the same cluster and with what you did. A scenario file of your own goes along.',
   stepHint: 'It opens the lesson at this step, without the experiments that you made on the way.',
+  lessonLink: 'Link to this lesson',
+  lessonHint: 'It opens the lesson at its start, in any browser. The whole lesson is in the link.',
+  lessonFile: 'Save the lesson as a file',
   presents: 'Open as a presentation',
   making: 'Making the link…',
   copy: 'Copy link',
@@ -19,13 +22,15 @@ export const share = {
     'chrome-trace': 'Chrome trace (opens in Perfetto)',
     mermaid: 'Message sequence (Mermaid)',
     scenario: 'What was done, as a scenario (YAML)',
+    history: 'This session, whatever its size (opens here again)',
   },
   download: 'Download',
   preparing: 'Preparing…',
-  scenarioFile: 'Open a scenario file',
-  scenarioHint: 'A YAML file with a topology, chapters and texts. It replaces the session on this page.',
+  scenarioFile: 'Open a file',
+  scenarioHint: 'A lesson, another scenario, or a saved session. It replaces the session on this page.',
   open: 'Open file…',
   opened: (name: string) => `${name} is open.`,
-  tooLarge: (name: string, mib: number) => `${name} is larger than ${mib} MiB; a scenario is smaller.`,
+  tooLarge: (name: string, mib: number) =>
+    `${name} is larger than ${mib} MiB, which is the most for such a file.`,
   failed: (reason: string) => `That didn’t work: ${reason}`,
 }

@@ -52,6 +52,7 @@ export const course: Texts<typeof english> = {
     backToCluster: '回到你的集群',
     startOver: '换一个新集群',
   },
+  makeLesson: '自己做一课',
   readResults: '查看学生的成绩',
   teachers: '给老师',
   lessonToShow: '要展示的课程',

@@ -1,5 +1,6 @@
 // The large sections in Simplified Chinese that are read in panels only.
 
+import { authoring } from './authoring.ts'
 import { autoscalers } from './autoscalers.ts'
 import { contents } from './contents.ts'
 import { disk } from './disk.ts'
@@ -16,6 +17,7 @@ import { topics } from './topics.ts'
 import { vitals } from './vitals.ts'
 
 export const lateZhCN = {
+  authoring,
   autoscalers,
   contents,
   disk,

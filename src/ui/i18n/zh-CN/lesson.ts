@@ -9,6 +9,8 @@ export const lesson: Texts<typeof english> = {
   youGuessed: (option) => `你猜的是“${option}”。`,
   stepOf: (step, steps) => `${step} / ${steps}`,
   goTo: (step, title) => `${step}：${title}`,
+  trouble: (step, title) => `第 ${step} 步${title && `“${title}”`}没有按计划进行。`,
+  simulating: (step) => `第 ${step} 步在集群里耗时较长，正在模拟……`,
   begin: '开始',
   goOn: '继续',
   finish: '完成',

@@ -5,6 +5,7 @@ import type { Texts } from '../texts.ts'
 
 export const scale: Texts<typeof english> = {
   attached: '实时',
+  behind: '落后于集群',
   attachedHint: '这个集群运行在 `vitrine serve` 里，谁在那里做了什么，这里都看得到。',
   addNode: '添加节点',
   addNodeHint: '集群运行时，再加入一台机器',

@@ -8,6 +8,7 @@ import { isSystem } from '../../cluster-state/system-pods.ts'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { PowerSwitch } from '../../diagram/power-switch.tsx'
 import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
+import { useMode } from '../../store/mode.ts'
 import { useIsLab } from '../../store/use-is-lab.ts'
 import { useView } from '../../store/view.ts'
 import { useIsNow } from '../active-component.ts'
@@ -16,10 +17,11 @@ import type { ProcessNode } from './edge-handles.tsx'
 import { Ends } from './edge-handles.tsx'
 import { useDownWord, useNodeWords } from './node-words.ts'
 
-/** A lesson cuts the power itself, so its machines have no switch. */
+/** A lesson cuts the power itself, so its machines have no switch, except for its author. */
 function Power({ host }: { readonly host: string }) {
   const isAway = useView(({ lesson }) => lesson?.away === true)
-  return useIsLab() || isAway ? <PowerSwitch host={host} /> : null
+  const isEdited = useMode(({ draft }) => draft !== null)
+  return useIsLab() || isAway || isEdited ? <PowerSwitch host={host} /> : null
 }
 
 export function Machine({ data: { id } }: NodeProps<ProcessNode>) {

@@ -32,7 +32,7 @@ const useTopologyKey = (): string =>
 const useHidesDocker = (): boolean =>
   useView(
     ({ scenario, stage }) =>
-      scenario?.chapters.length === 0 &&
+      (scenario?.chapters.length === 0 || scenario?.hasSteps === true) &&
       !Object.values(stage.pods).some(({ node }) => stage.hosts[node ?? '']?.role === 'docker'),
   )
 
@@ -212,10 +212,14 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
   }
 })
 
+/** The lesson that chooses what the picture shows. One's own lesson doesn't: it has the picture that its author had in the lab. */
+const directing = (view: View, isLab: boolean): LessonView | null =>
+  isLab || view.scenario?.hasSteps === true ? null : followed(view)
+
 function needsIn(view: View, isLab: boolean, key: string): Needs {
-  const lesson = followed(view)
+  const lesson = directing(view, isLab)
   if (view.practice !== null) return PRACTICE
-  return lesson === null || isLab ? ALL : needsOf(lesson, key)
+  return lesson === null ? ALL : needsOf(lesson, key)
 }
 
 const textOf = (needs: Needs): string => JSON.stringify(needs)
@@ -287,7 +291,7 @@ export function usePlan(width: number, height: number): Plan {
   const isLab = useMode((mode) => mode.lab)
   const needs = useView((view) => textOf(needsIn(view, isLab, key)))
   const isPractising = useView((view) => view.practice !== null)
-  const isFreePlay = useView((view) => followed(view) === null || isLab) && !isPractising
+  const isFreePlay = useView((view) => directing(view, isLab) === null) && !isPractising
   const chosen = useSelection(({ selected }) =>
     selected?.kind === 'object' && selected.key.startsWith('services/') ? selected.key.slice(9) : null,
   )

@@ -2,13 +2,14 @@
 
 import type { ChangeEvent } from 'react'
 import { useContext, useEffect, useRef, useState } from 'react'
-import { MAX_FILE_BYTES, MAX_FILE_MIB } from '../../../session/protocol/calls.ts'
 import { Button } from '../../design/controls/button.tsx'
 import { Checkbox, Field, Input } from '../../design/controls/field.tsx'
+import { copyText } from '../../design/copy-text.ts'
 import { FrameLine } from '../../design/frame-line.tsx'
 import type { ExportFormat } from '../../exports/export-files.ts'
 import { contentOf, exportFormats, fileNameFor, saveFile } from '../../exports/export-files.ts'
-import { useTexts } from '../../i18n/use-texts.ts'
+import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
+import { openFile } from '../../page-frame/open-file.ts'
 import { call } from '../../store/host.ts'
 import { useMode } from '../../store/mode.ts'
 import { reasonOf } from '../../store/reason-of.ts'
@@ -26,19 +27,23 @@ export function SharePanel() {
     waitBehind(true)
     return () => waitBehind(false)
   }, [])
+  // A file that is opened below replaces the session, and so its link.
+  const [files, setFiles] = useState(0)
   return (
     <div className="share">
-      <ShareLink />
+      <ShareLink key={files} />
       <Exports />
-      <ScenarioFile />
+      <ScenarioFile onOpen={() => setFiles(files + 1)} />
     </div>
   )
 }
 
+const bringIntoSight = (box: HTMLElement | null): void => box?.scrollIntoView({ block: 'nearest' })
+
 function Failed({ error }: { readonly error: string | null }) {
   const texts = useTexts().share
   return error === null ? null : (
-    <p className="share-error" role="alert">
+    <p ref={bringIntoSight} className="share-error" role="alert">
       {texts.failed(error)}
     </p>
   )
@@ -49,6 +54,15 @@ function isAtStep(isBuiltInLesson: (scenario: string) => boolean): boolean {
   const { lesson, scenario } = useView.getState()
   return lesson !== null && !lesson.away && scenario !== null && isBuiltInLesson(scenario.name)
 }
+
+/** True for one's own lesson in steps, unless the user has left it. Its link holds the lesson, and no session. */
+function isOwnLesson(): boolean {
+  const { lesson, scenario } = useView.getState()
+  return scenario?.hasSteps === true && lesson?.away === false
+}
+
+const ownLessonAs = async (as: 'file' | 'link'): Promise<string> =>
+  call('writeDraft', { draft: await call('readDraft', null), as })
 
 /** Shows the link and also puts it into the address bar, for bookmarks and the browser's own sharing. */
 function ShareLink() {
@@ -61,7 +75,9 @@ function ShareLink() {
   const field = useRef<HTMLInputElement>(null)
   useEffect(() => {
     let isOver = false
-    call('share').then(
+    const isOwn = isOwnLesson()
+    const making = isOwn ? ownLessonAs('link') : call('share')
+    making.then(
       (session) => {
         if (isOver) return
         const { scenario, lesson } = useView.getState()
@@ -72,11 +88,11 @@ function ShareLink() {
         const step = lessonStep?.milestones.at(-1) ?? lessonStep?.id
         const { language } = useSettings.getState()
         const made = {
-          session: isAtStep(isBuiltInLesson) ? null : session,
+          session: isAtStep(isBuiltInLesson) && !isOwn ? null : session,
           scenario: name,
           seed,
           language,
-          step: step ?? null,
+          step: isOwn ? null : (step ?? null),
         }
         setParts(made)
         // Keeps the presentation mode if the user reloads the page. An attached page stays with its cluster.
@@ -95,25 +111,28 @@ function ShareLink() {
   const link = parts === null ? null : linkTo(window.location.href, parts, presents ? 'present' : null)
   const copy = (): void => {
     field.current?.select()
-    if (link === null) return
-    const clipboard = navigator.clipboard as Clipboard | undefined
-    const copying = clipboard === undefined ? Promise.reject(new Error()) : clipboard.writeText(link)
-    copying.then(
-      () => setState('copied'),
-      () => setState('refused'),
-    )
+    if (link !== null) void copyText(link).then((isCopied) => setState(isCopied ? 'copied' : 'refused'))
   }
+  const title = useTranslated()(useView.getState().scenario?.title ?? { en: '', 'zh-CN': '' })
+  const save = (): void =>
+    void ownLessonAs('file').then(
+      (file) => saveFile(`${title.slice(0, 60)}.yaml`, file),
+      (reason: unknown) => setError(reasonOf(reason)),
+    )
+  const [name, hint] = isOwnLesson()
+    ? [texts.lessonLink, texts.lessonHint]
+    : [texts.link, isAtStep(isBuiltInLesson) ? texts.stepHint : texts.linkHint]
   return (
     <section aria-labelledby="share-link">
-      <h3 id="share-link">{texts.link}</h3>
-      <p className="share-hint">{isAtStep(isBuiltInLesson) ? texts.stepHint : texts.linkHint}</p>
+      <h3 id="share-link">{name}</h3>
+      <p className="share-hint">{hint}</p>
       <div className="share-line">
         <Input
           ref={field}
           readOnly
           className="mono"
-          aria-label={texts.link}
-          value={link ?? texts.making}
+          aria-label={name}
+          value={link ?? (error === null ? texts.making : '')}
           onFocus={({ target }) => target.select()}
         />
         <Button variant="primary" disabled={link === null} onClick={copy}>
@@ -136,6 +155,7 @@ function ShareLink() {
         {state === 'copied' && <span className="visually-hidden">{texts.copied}</span>}
       </p>
       <Failed error={error} />
+      {isOwnLesson() ? <Button onClick={save}>{texts.lessonFile}</Button> : null}
     </section>
   )
 }
@@ -176,7 +196,7 @@ function Exports() {
   )
 }
 
-function ScenarioFile() {
+function ScenarioFile({ onOpen }: { onOpen(): void }) {
   const texts = useTexts().share
   const picker = useRef<HTMLInputElement>(null)
   const [error, setError] = useState<string | null>(null)
@@ -187,8 +207,8 @@ function ScenarioFile() {
     setError(null)
     setOpened(null)
     try {
-      if (file.size > MAX_FILE_BYTES) throw new Error(texts.tooLarge(file.name, MAX_FILE_MIB))
-      await call('open', { scenario: 'file', file: await file.text() })
+      await openFile(file.name, file)
+      onOpen()
       setOpened(file.name)
     } catch (reason) {
       setError(reasonOf(reason))
@@ -200,7 +220,13 @@ function ScenarioFile() {
       <h3 id="share-scenario">{texts.scenarioFile}</h3>
       <p className="share-hint">{texts.scenarioHint}</p>
       <Button onClick={() => picker.current?.click()}>{texts.open}</Button>
-      <input ref={picker} type="file" accept=".yaml,.yml" hidden onChange={(event) => void open(event)} />
+      <input
+        ref={picker}
+        type="file"
+        accept=".yaml,.yml,.json"
+        hidden
+        onChange={(event) => void open(event)}
+      />
       <p role="status" className="share-hint">
         {opened !== null && texts.opened(opened)}
       </p>

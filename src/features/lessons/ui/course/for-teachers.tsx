@@ -40,6 +40,7 @@ export function ForTeachers({ first }: { readonly first: string }) {
       <Button variant="plain" onClick={presentWithNotes}>
         {texts.presentWithNotes}
       </Button>
+      <a href={addressWith({ draft: 'new' })}>{texts.makeLesson}</a>
       <a href={addressWith({ results: '1' })}>{texts.readResults}</a>
       <FrameLine address={embedded} />
     </section>

@@ -14,6 +14,7 @@ import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { SaveFigure } from '../../../../ui/exports/save-figure.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { useMode } from '../../../../ui/store/mode.ts'
 import { hopAt, useMotion } from '../../../../ui/store/motion-clock.ts'
 import { useShownView } from '../../../../ui/store/shown-view.ts'
 import { useView } from '../../../../ui/store/view.ts'
@@ -21,6 +22,7 @@ import { GoOn } from './go-on.tsx'
 import { LessonEnd, ProofView } from './late-parts.ts'
 import { LessonProgress } from './progress.tsx'
 import { Guess, Question } from './question.tsx'
+import { stepNumber } from './step-number.ts'
 import { StepProse } from './step-prose.tsx'
 import { useReadingPause } from './use-reading-pause.ts'
 
@@ -49,10 +51,12 @@ interface BodyProps {
 }
 
 function Body({ scenario, lesson, step }: BodyProps) {
+  const number = stepNumber(scenario, lesson.step)
   if (lesson.phase === 'moving') {
     const isFirst = scenario.steps.findIndex(({ chapter }) => chapter === step.chapter) === lesson.step - 1
     const chapter = isFirst ? scenario.chapters.find(({ id }) => id === step.chapter) : undefined
-    return <Happening lesson={lesson} lead={chapter?.intro} />
+    // A teacher talks while the step plays, so the sentence of one's own lesson is there from its start.
+    return <Happening lesson={lesson} number={number} lead={step.isUntitled ? step.words : chapter?.intro} />
   }
   const questions = scenario.chapters.flatMap((chapter) => chapter.questions)
   const question = questions.find(({ id }) => id === lesson.question?.id)
@@ -66,7 +70,7 @@ function Body({ scenario, lesson, step }: BodyProps) {
     )
   const guessed = questions.find(({ id }) => id === lesson.guess?.question)
   return (
-    <Words lesson={lesson} step={step}>
+    <Words lesson={lesson} step={step} number={number}>
       {guessed === undefined || lesson.guess === null ? null : (
         <Guess question={guessed} option={lesson.guess.option} />
       )}
@@ -74,34 +78,44 @@ function Body({ scenario, lesson, step }: BodyProps) {
   )
 }
 
+/** A longer list would scroll the current line out of sight. */
+const MAX_HAPPENING = { usual: 8, inClass: 3 } as const
+
 /** Describes each step while it happens, so that the reader knows where to look. */
 function Happening({
   lesson,
+  number,
   lead,
 }: {
   readonly lesson: LessonView
+  readonly number: number
   readonly lead: LocalizedText | undefined
 }) {
   const texts = useTexts().lesson
   const translated = useTranslated()
   const now = useMotion(hopAt)
   const { hops } = lesson.motion
+  const most = useMode(({ present }) => MAX_HAPPENING[present ? 'inClass' : 'usual'])
   return (
     <>
-      {lead === undefined ? null : (
+      {lead === undefined || translated(lead) === '' ? null : (
         <div className="lesson-lead">
           <Prose source={translated(lead)} />
         </div>
       )}
       <ol className="lesson-happening" aria-live="polite">
-        {hops.slice(0, now === null ? 0 : hops.indexOf(now) + 1).map((hop) => (
-          <li key={hop.from} data-now={hop === now || undefined}>
-            <small>
-              <WholeWords>{wayOf(hop, texts.clients)}</WholeWords>
-            </small>
-            {hop.decision === null ? translated(hop.label) : texts.compares}
-          </li>
-        ))}
+        {lesson.isSimulating ? <li data-now>{texts.simulating(number)}</li> : null}
+        {hops
+          .slice(0, now === null ? 0 : hops.indexOf(now) + 1)
+          .slice(-most)
+          .map((hop) => (
+            <li key={hop.from} data-now={hop === now || undefined}>
+              <small>
+                <WholeWords>{wayOf(hop, texts.clients)}</WholeWords>
+              </small>
+              {hop.decision === null ? translated(hop.label) : texts.compares}
+            </li>
+          ))}
       </ol>
     </>
   )
@@ -120,11 +134,12 @@ function wayOf({ kind, ways: [way, ...others] }: Hop, clients: string): string {
 }
 
 interface WordsProps extends Omit<BodyProps, 'scenario'> {
+  readonly number: number
   /** The reader's guess that this step has answered. */
   readonly children: ReactNode
 }
 
-function Words({ lesson, step, children }: WordsProps) {
+function Words({ lesson, step, number, children }: WordsProps) {
   const texts = useTexts().lesson
   const translated = useTranslated()
   const more = translated(step.more)
@@ -132,11 +147,19 @@ function Words({ lesson, step, children }: WordsProps) {
   const isComplete = useShownView() === 'architecture' && isReported
   return (
     <article className="lesson-words">
-      <h2>
-        <WholeWords>{translated(step.title)}</WholeWords>
-      </h2>
+      {step.isUntitled ? null : (
+        <h2>
+          <WholeWords>{translated(step.title)}</WholeWords>
+        </h2>
+      )}
       {children}
-      <ReadingProse aria-live="polite">
+      {lesson.trouble === null ? null : (
+        <div className="lesson-trouble" role="alert">
+          <strong>{texts.trouble(number, translated(step.title))}</strong>
+          <Prose source={translated(lesson.trouble)} />
+        </div>
+      )}
+      <ReadingProse className={step.isUntitled ? 'lesson-sentence' : undefined} aria-live="polite">
         <StepProse source={translated(step.words)} />
       </ReadingProse>
       {isComplete ? <SaveFigure className="lesson-save" /> : null}

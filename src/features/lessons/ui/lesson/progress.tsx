@@ -6,6 +6,7 @@ import { Rail } from '../../../../ui/architecture/rail.tsx'
 import { Progress, RailProgress, StepMark, StepMarks } from '../../../../ui/column/progress.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { request } from '../../../../ui/store/host.ts'
+import { stepNumber } from './step-number.ts'
 
 export function LessonProgress({
   scenario,
@@ -32,7 +33,11 @@ export function LessonProgress({
       </RailProgress>
     )
   return (
-    <Progress label={texts.progress} where={where} count={texts.stepOf(lesson.step, steps)}>
+    <Progress
+      label={texts.progress}
+      where={where}
+      count={texts.stepOf(stepNumber(scenario, lesson.step), stepNumber(scenario, steps))}
+    >
       <StepMarks>
         {scenario.steps.map((step, index) => (
           <StepMark
@@ -40,7 +45,7 @@ export function LessonProgress({
             state={index + 1 < lesson.step ? 'done' : index + 1 === lesson.step ? 'now' : 'next'}
             beginsGroup={index > 0 && step.chapter !== chapterOf(index - 1)}
             data-step-mark
-            aria-label={texts.goTo(index + 1, translated(step.title))}
+            aria-label={texts.goTo(stepNumber(scenario, index + 1), translated(step.title))}
             aria-current={index + 1 === lesson.step ? 'step' : undefined}
             title={translated(step.title)}
             onClick={() => request('goToStep', index + 1)}

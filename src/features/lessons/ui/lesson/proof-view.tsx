@@ -33,6 +33,10 @@ const AddressHistory = lazy(() =>
   import('../../../../ui/packet/address-history.tsx').then((module) => ({ default: module.AddressHistory })),
 )
 
+const LogExcerpt = lazy(() =>
+  import('../../../../ui/column/log-excerpt.tsx').then((module) => ({ default: module.LogExcerpt })),
+)
+
 export function ProofView({ proof, lesson }: { readonly proof: Proof; readonly lesson: LessonView }) {
   switch (proof.kind) {
     case 'decision': {
@@ -74,6 +78,14 @@ export function ProofView({ proof, lesson }: { readonly proof: Proof; readonly l
       return (
         <Suspense fallback={null}>
           <AddressHistory />
+        </Suspense>
+      )
+    case 'log':
+      return (
+        <Suspense fallback={null}>
+          <div className="proof-log">
+            <LogExcerpt since={lesson.since ?? 0} />
+          </div>
         </Suspense>
       )
     // The stage and the terminal show these.

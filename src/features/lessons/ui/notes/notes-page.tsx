@@ -9,6 +9,7 @@ import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { keyCommandOf } from '../../../../ui/keyboard/keys.ts'
 import { useDocumentAttributes } from '../../../../ui/page-frame/document-attributes.ts'
+import { stepNumber } from '../lesson/step-number.ts'
 import type { Drive, NotesChannel, Shown } from './notes-channel.ts'
 import { drives, openChannel } from './notes-channel.ts'
 import { notesOf } from './notes-of.ts'
@@ -87,11 +88,18 @@ function StepNotes({ shown }: { readonly shown: Shown }) {
     <main>
       <section className="notes-now" aria-live="polite">
         <p className="notes-place">
-          {[translated(scenario.title), lessonTexts.stepOf(lesson.step, scenario.steps.length)]
+          {[
+            translated(scenario.title),
+            lessonTexts.stepOf(
+              stepNumber(scenario, lesson.step),
+              stepNumber(scenario, scenario.steps.length),
+            ),
+          ]
             .filter((part) => part !== '')
             .join(' · ')}
         </p>
-        <h1>
+
+        <h1 className={step.isUntitled ? 'visually-hidden' : undefined}>
           <WholeWords>{translated(step.title)}</WholeWords>
         </h1>
         <Prose source={translated(step.words)} />
@@ -108,9 +116,11 @@ function StepNotes({ shown }: { readonly shown: Shown }) {
           <p>{texts.end}</p>
         ) : (
           <>
-            <h3>
-              <WholeWords>{translated(next.title)}</WholeWords>
-            </h3>
+            {next.isUntitled ? null : (
+              <h3>
+                <WholeWords>{translated(next.title)}</WholeWords>
+              </h3>
+            )}
             <Prose source={translated(next.words)} />
           </>
         )}

@@ -1,0 +1,144 @@
+// One's own lesson: made in the lab, edited, handed out, and given with a clicker.
+
+import { readFile, writeFile } from 'node:fs/promises'
+import type { Page } from '@playwright/test'
+import { expectAccessible } from './accessible.ts'
+import { runPlaywright } from './test-kit/run-playwright.ts'
+import type { VitrinePage } from './vitrine-page.ts'
+import { expect, test } from './vitrine-page.ts'
+
+const fileOf = (text: string) => ({ name: 'lesson.yaml', mimeType: 'text/yaml', buffer: Buffer.from(text) })
+
+const stepOf = ({ page, texts }: VitrinePage, number: number) =>
+  page.getByRole('listitem', { name: texts.authoring.step(number), exact: true })
+
+const lessonOf = async (page: Page) => (await page.evaluate(() => window.vitrine!.state())).lesson
+
+test('a teacher makes a lesson of what he did, and gives it from its link with a clicker', async ({
+  page,
+  open,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  const vitrine = await open({ language: 'zh-CN', query: { scenario: 'lab', nodes: '2', etcd: '1' } })
+  const { app, authoring, share } = vitrine.texts
+  const status = vitrine.column.getByRole('status')
+  await page.evaluate(() => window.vitrine!.kubectl('create deployment web --image=nginx:1.29 --replicas=2'))
+  await vitrine.pass(8)
+  const pod = (await vitrine.state()).pods.find(({ name }) => name.startsWith('web-'))?.name
+  await page.evaluate((name) => window.vitrine!.kubectl(`delete pod ${name}`), pod)
+  await vitrine.pass(8)
+
+  await test.step('the same session is a test, too', async () => {
+    await vitrine.button(app.copyTest).click()
+    const source = page.getByRole('textbox', { name: authoring.test.source })
+    await expect(source).toHaveValue(/toHaveReady\('deployment\/web', 2\)/)
+    const kit = new URL('../src/hosts/test-cluster/playwright.ts', import.meta.url).href
+    const copied = (await source.inputValue()).replace('vitrine/playwright', kit)
+    await writeFile(test.info().outputPath('copied.spec.ts'), copied)
+    expect(await runPlaywright(test.info().outputDir)).toMatchObject({ status: 'passed' })
+    await page.keyboard.press('Escape')
+  })
+
+  await test.step('each command is a step, and takes a sentence and a question', async () => {
+    await vitrine.button(app.makeLesson).click()
+    await page.getByRole('textbox', { name: authoring.title }).fill('删不掉的 Pod')
+    await expect(stepOf(vitrine, 2).getByRole('textbox', { name: authoring.command })).toHaveValue(
+      'kubectl delete pod $pod(web-)',
+    )
+    await page.getByRole('textbox', { name: authoring.say(1) }).fill('两个副本。')
+    await page.getByRole('textbox', { name: authoring.say(2) }).fill('又补了一个。')
+    await vitrine.column.getByRole('button', { name: authoring.ask.add }).last().click()
+    await page.keyboard.type('还剩几个？')
+    await page.getByRole('textbox', { name: authoring.ask.option('A') }).fill('一个')
+    await page.getByRole('textbox', { name: authoring.ask.option('B') }).fill('两个')
+    await expect(status).toHaveText(authoring.failing('2'))
+    await page.getByRole('radio', { name: authoring.ask.isRight('B') }).check()
+    await expect(status).toContainText(authoring.allPlay(2))
+    await expectAccessible(page, '.column')
+  })
+
+  await test.step('a step that fails after a change says so, and the change can be undone', async () => {
+    await stepOf(vitrine, 2).getByRole('button', { name: authoring.up }).click()
+    await expect(stepOf(vitrine, 1)).toContainText('没有与 $pod(web-) 对应的对象')
+    await vitrine.button(authoring.undo).click()
+    await expect(status).toContainText(authoring.allPlay(2))
+  })
+
+  await test.step('a switch on the stage becomes a further step', async () => {
+    await page.getByRole('textbox', { name: authoring.say(2) }).click()
+    await expect.poll(async () => (await lessonOf(page))?.beat).toBe(3)
+    await vitrine.switchOf('node-2').click()
+    await vitrine.button(authoring.keepActions).click()
+    await expect(stepOf(vitrine, 3)).toContainText('切断 node-2 的电源')
+  })
+
+  await test.step('the draft outlives a reload, and a file that is refused', async () => {
+    await page.reload()
+    await expect(page.getByRole('textbox', { name: authoring.say(2) })).toHaveValue('又补了一个。')
+    await vitrine.button(authoring.drafts).click()
+    const endless = `name: a\ntitle: a\nsteps: [${'{ say: a },'.repeat(10_000)}]`
+    await page.getByRole('dialog').locator('input[type="file"]').setInputFiles(fileOf(endless))
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('steps：数值过大')
+    await page.keyboard.press('Escape')
+    await expect(status).toContainText(authoring.allPlay(3))
+  })
+
+  await vitrine.button(authoring.share).click()
+  const field = page.getByRole('textbox', { name: share.lessonLink })
+  await expect(field).toHaveValue(/#~/)
+  await page.getByRole('checkbox', { name: share.presents }).check()
+  const link = await field.inputValue()
+  const download = page.waitForEvent('download')
+  await vitrine.button(share.lessonFile).click()
+  expect(await readFile(await (await download).path(), 'utf8')).toContain('question: 还剩几个？')
+
+  await test.step('a browser without the draft plays the link, forwards and backwards', async () => {
+    await page.evaluate(() => localStorage.clear())
+    await page.goto(link)
+    await page.evaluate(() => window.vitrine!.ready)
+    await expect(vitrine.notices).toBeEmpty()
+    const press = (key: string, shown: string) =>
+      expect(async () => {
+        if (!(await vitrine.column.innerText()).includes(shown)) await page.keyboard.press(key)
+        await expect(vitrine.column).toContainText(shown, { timeout: 10_000 })
+      }).toPass()
+    await press('PageDown', '两个副本。')
+    await expect.poll(async () => (await lessonOf(page))?.waiting).toBe(true)
+    await expect(page.getByRole('main')).toContainText('deployment.apps/web created')
+    await press('PageDown', '还剩几个？')
+    // The question ignores a press that comes at once, which was meant for the step before it.
+    await press('PageDown', '又补了一个。')
+    await expect(page.getByRole('main')).toContainText(/pod "web-\S+" deleted/)
+    await expect.poll(async () => (await lessonOf(page))?.waiting).toBe(true)
+    await expectAccessible(page)
+    await press('PageUp', '两个副本。')
+    await page.keyboard.press('Escape')
+    await vitrine.button(app.editLesson).click()
+    await expect(page.getByRole('textbox', { name: authoring.ask.question })).toHaveValue('还剩几个？')
+  })
+})
+
+test('a file with markup and a command that never ends does no harm, and the link is that of the file', async ({
+  page,
+  open,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  const vitrine = await open({ query: { scenario: 'lab', nodes: '1', etcd: '1' } })
+  const { app, share, lesson, authoring } = vitrine.texts
+  const markup = '<img src=x onerror="document.title=1">'
+  await vitrine.button(app.share).click()
+  await expect(page.getByRole('textbox', { name: share.link })).toHaveValue(/scenario=lab/)
+  const steps = [{ do: [{ shell: 'kubectl get pods -w' }], say: markup }]
+  const file = JSON.stringify({ name: 'hostile', title: markup, topology: { nodes: 1, etcd: 1 }, steps })
+  await page.getByRole('dialog').locator('input[type="file"]').setInputFiles(fileOf(file))
+  await expect(page.getByRole('textbox', { name: share.lessonLink })).toHaveValue(/scenario=hostile/)
+  await page.keyboard.press('Escape')
+  await vitrine.goOn.click()
+  await expect(vitrine.column.getByRole('alert')).toContainText('was still running after 10 min')
+  await expect(vitrine.column).toContainText(markup)
+  await vitrine.button(`${lesson.finish} ${lesson.space}`).click()
+  await expect(vitrine.recap).toBeVisible()
+  await vitrine.button(app.editLesson).click()
+  await expect(page.getByRole('textbox', { name: authoring.title })).toHaveValue(markup)
+  await expect(page.locator('img[src="x"]')).toHaveCount(0)
+})
