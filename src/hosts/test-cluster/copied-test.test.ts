@@ -70,7 +70,8 @@ test.each(sampled(SEEDS, 10, 1))(
     const lines = source.split('\n')
     for (const change of sampled(lasting, lasting.length)) {
       const place = lines.findLastIndex(
-        (line) => /cluster\.(kubectl|fault)\(/.test(line) && line.includes(change),
+        (line) =>
+          /cluster\.(kubectl|fault)\(/.test(line) && line.includes(change) && !line.includes('check: false'),
       )
       expect(place, change).toBeGreaterThan(0)
       await expect(
