@@ -6,11 +6,13 @@ import type { Kernel } from '../kernel/kernel.ts'
 import type { HostName, Message, ProcessDefinition, ProcessId } from '../kernel/process.ts'
 import { hostName, processId } from '../kernel/process.ts'
 import type { AddedNode } from './api/added-node.ts'
+import { INSTANCE_TYPE_LABEL } from './api/labels.ts'
 import type { Machine, Naming } from './api/machine-names.ts'
-import { addressOfMachine, DOCKER_HOST, machineName } from './api/machine-names.ts'
+import { addressOfMachine, DOCKER_HOST, machineName, machineNamed } from './api/machine-names.ts'
 import type { ClusterProfile } from './api/profile.ts'
 import { DEFAULT_PROFILE } from './api/profile.ts'
 import { componentImage } from './api/release.ts'
+import { zoneLabels, zoneOfNode } from './api/zones.ts'
 import { apiserver } from './apiserver/index.ts'
 import { EXTRA_KINDS, KINDS } from './apiserver/kinds/index.ts'
 import type { ServerConfig } from './apiserver/server-state.ts'
@@ -88,15 +90,11 @@ export const definitions: Readonly<Record<string, ProcessDefinition>> = Object.f
   ),
 )
 
-function capacityOf({ machineSize }: ClusterProfile): KubeletConfig['capacity'] {
-  const { cpus, gibibytes } = machineSize
-  return {
-    cpu: String(cpus),
-    memory: `${gibibytes}Gi`,
-    pods: '110',
-    'ephemeral-storage': `${DISK_GIBIBYTES}Gi`,
-  }
-}
+const capacityOf = ({ machineSize }: ClusterProfile): KubeletConfig['capacity'] => ({
+  ...machineSize,
+  pods: '110',
+  'ephemeral-storage': `${DISK_GIBIBYTES}Gi`,
+})
 
 const MASTER_ROLE = 'node-role.kubernetes.io/control-plane'
 /** `kubeadm init` gives these labels and taints to the nodes of the control plane. */
@@ -106,7 +104,14 @@ const MASTER_MARKS = {
 }
 /** Without nodes, an administrator lets the control plane take Pods. */
 const ONLY_NODE_MARKS = { labels: { [MASTER_ROLE]: '' }, taints: [] }
-const NODE_MARKS = { labels: {}, taints: [] }
+
+function workerMarks(name: string, { zones, instanceType }: ClusterProfile): NonNullable<NodeSite['marks']> {
+  const labels = {
+    ...(zones !== undefined && zoneLabels(zoneOfNode(machineNamed(name)?.number ?? 1, zones))),
+    ...(instanceType !== undefined && { [INSTANCE_TYPE_LABEL]: instanceType }),
+  }
+  return { labels, taints: [] }
+}
 
 /** Every node has it: it comes with the installation of the runtime. */
 const PAUSE_IMAGE = 'registry.k8s.io/pause:3.10'
@@ -301,7 +306,7 @@ function buildNode(kernel: Kernel, name: string, site: NodeSite, boot: number): 
     apiserver: address,
     isKubeadm,
     manifests,
-    marks = NODE_MARKS,
+    marks = workerMarks(name, site.profile),
     isOld = false,
     imageOverrides,
     profile,

@@ -1,10 +1,13 @@
-// The profiles that a scenario's topology can choose: the default one, and those of the platforms that exercises are written for.
+// The profiles that a scenario's topology can choose: the default one, a cloud, and those of the platforms that exercises are written for.
+
+import { canonicalQuantity } from '../cluster/api/formats/quantity.ts'
 import { INSTANCE_TYPE_LABEL } from '../cluster/api/labels.ts'
 import type { ClusterProfile } from '../cluster/api/profile.ts'
 import { DEFAULT_PROFILE } from '../cluster/api/profile.ts'
 import type { Topology } from '../cluster/world.ts'
+import type { MachineOptions } from './protocol/machines.ts'
 
-export interface ScenarioTopology extends Topology {
+export interface ScenarioTopology extends Topology, MachineOptions {
   /** True for a cluster like those of practice platforms and exams. */
   readonly practice?: boolean | undefined
   /** True if the cluster identifies itself as k3s. */
@@ -18,7 +21,7 @@ export interface ScenarioTopology extends Topology {
 export const PRACTICE_PROFILE: ClusterProfile = {
   ...DEFAULT_PROFILE,
   naming: 'compact',
-  machineSize: { cpus: 1, gibibytes: 2 },
+  machineSize: { cpu: '1', memory: '2Gi' },
   networkDevice: 'enp1s0',
   hasSyslog: true,
   firstMachineAliases: ['host01'],
@@ -43,19 +46,57 @@ const K3S_PROFILE: ClusterProfile = {
   loadBalancers: 'node-address',
 }
 
-export function profileFor({
-  practice,
-  k3s,
-  proxyMode,
-  podNetwork,
-  coreDns,
-}: Omit<ScenarioTopology, keyof Topology>): ClusterProfile {
-  const ofPlatform = k3s === true ? K3S_PROFILE : PRACTICE_PROFILE
-  const profile = practice === true ? ofPlatform : DEFAULT_PROFILE
+/** A managed cluster. The provider runs the control plane and DNS, so they are on no node and in no zone. */
+const CLOUD_PROFILE: ClusterProfile = {
+  ...DEFAULT_PROFILE,
+  machineSize: { cpu: '4', memory: '16Gi' },
+  zones: 1,
+  instanceType: 'standard',
+  standIns: { startSeconds: 10 },
+  hasNetworkDisks: true,
+  proxyMode: 'iptables',
+  coreDns: false,
+}
+
+type Choices = Omit<ScenarioTopology, keyof Topology>
+
+function namedProfile({ profile, practice, k3s }: Choices): ClusterProfile {
+  if (profile === 'cloud') return CLOUD_PROFILE
+  if (practice !== true) return DEFAULT_PROFILE
+  return k3s === true ? K3S_PROFILE : PRACTICE_PROFILE
+}
+
+export function profileFor(choices: Choices): ClusterProfile {
+  const { proxyMode, podNetwork, coreDns, zones, nodeCpu, nodeMemory, startSeconds } = choices
+  const profile = namedProfile(choices)
+  const { cpu, memory } = profile.machineSize
   return {
     ...profile,
+    machineSize: {
+      cpu: canonicalQuantity(String(nodeCpu ?? cpu)) ?? cpu,
+      memory: canonicalQuantity(nodeMemory ?? memory) ?? memory,
+    },
+    ...(zones !== undefined && { zones }),
+    ...(profile.standIns !== undefined && startSeconds !== undefined && { standIns: { startSeconds } }),
     ...(proxyMode && { proxyMode }),
     ...(podNetwork && { podNetwork }),
     ...(coreDns !== undefined && { coreDns }),
   }
+}
+
+/**
+ * The parts of a topology that the world builds. They enter the digest as they are written, so the options that the profile has taken
+ * over are left out. A managed cluster has no machine but its nodes.
+ */
+export function builtTopology(topology: ScenarioTopology): Topology {
+  const {
+    profile,
+    zones: _zones,
+    nodeCpu: _cpu,
+    nodeMemory: _memory,
+    startSeconds: _start,
+    ...built
+  } = topology
+  const { kubeadm: _kubeadm, docker: _docker, ...managed } = built
+  return profile === 'cloud' ? managed : built
 }

@@ -9,7 +9,7 @@ import { hostName, processId } from '../kernel/process.ts'
 import { runLine } from '../tools/terminal/line.ts'
 import { terminalProcess } from '../tools/terminal/terminal-process.ts'
 import type { ScenarioTopology } from './cluster-profiles.ts'
-import { profileFor } from './cluster-profiles.ts'
+import { builtTopology, profileFor } from './cluster-profiles.ts'
 import type { BranchWorld } from './history/branch.ts'
 import { remake } from './history/rewinder.ts'
 import { apiQpsFor, scaleOf } from './scale.ts'
@@ -36,7 +36,7 @@ export function worldFor(
     },
     build(kernel) {
       kernel.now = begin
-      const boot = buildCluster(kernel, { ...apiQpsFor(topology.nodes), ...topology }, profile)
+      const boot = buildCluster(kernel, { ...apiQpsFor(topology.nodes), ...builtTopology(topology) }, profile)
       kernel.addHost(hostName(LAPTOP), 'client')
       kernel.spawn(
         processId('kubectl'),

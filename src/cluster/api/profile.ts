@@ -4,14 +4,23 @@
 import { deepFreeze } from '../../kernel/plain-data.ts'
 import type { Effect, Task } from '../../kernel/task.ts'
 import { perform } from '../../kernel/task.ts'
+import { unitValue } from './formats/quantity.ts'
 import type { Naming } from './machine-names.ts'
 import type { Labels } from './objects.ts'
 
 export interface ClusterProfile {
   /** The names of the machines. Their addresses follow from the names, and nothing else does. */
   readonly naming: Naming
-  /** The processors and the memory of each machine. */
-  readonly machineSize: { readonly cpus: number; readonly gibibytes: number }
+  /** The processors and the memory of each machine, as quantities. */
+  readonly machineSize: { readonly cpu: string; readonly memory: string }
+  /** The number of zones that the nodes are dealt out to. Absent: they have no zone. The control plane never has one. */
+  readonly zones?: number
+  /** The value of each node's label for its instance type. Absent: it has none. */
+  readonly instanceType?: string
+  /** Present if every image exists and every container is a stand-in (`images/stand-in.ts`). */
+  readonly standIns?: { readonly startSeconds: number }
+  /** True if the default class, and any class that nobody has defined, gives a disk that belongs to a zone and is attached to a node. */
+  readonly hasNetworkDisks?: true
   /** The name of each machine's network device, as `ip addr` shows it. */
   readonly networkDevice: string
   /** The mode of kube-proxy. Absent: iptables in a cluster from kubeadm, and IPVS in others. */
@@ -58,7 +67,7 @@ export interface ClusterProfile {
 /** A cluster like one that kind makes, with a cloud provider. */
 export const DEFAULT_PROFILE: ClusterProfile = deepFreeze({
   naming: 'numbered',
-  machineSize: { cpus: 2, gibibytes: 4 },
+  machineSize: { cpu: '2', memory: '4Gi' },
   networkDevice: 'eth0',
   hasSyslog: false,
   firstMachineAliases: [],
@@ -78,8 +87,7 @@ export const DEFAULT_PROFILE: ClusterProfile = deepFreeze({
   missingTagPattern: 'typo|exist|invalid|wrong|broken|nope|missing|fake|\\bbad|bogus|not-?found|oops|mistake',
 })
 
-export const memoryBytesOf = ({ machineSize }: ClusterProfile): number =>
-  machineSize.gibibytes * 1024 * 1024 * 1024
+export const memoryBytesOf = ({ machineSize }: ClusterProfile): number => unitValue(machineSize.memory)
 
 /** The process that runs a task answers this effect with the profile in its config. */
 export const ASK_PROFILE: Effect = Object.freeze({ effect: 'cluster-profile', isConstant: true })

@@ -12,6 +12,7 @@ import { startServer } from '../server/server.ts'
 import type { Command } from './command.ts'
 import { readArguments, readInteger, UsageError } from './command.ts'
 import { isForeign, removeTemporary, writeKubeconfig } from './kubeconfig.ts'
+import { MACHINE_FLAGS, MACHINES_HELP, readMachines } from './machine-flags.ts'
 import type { Terminal } from './terminal.ts'
 
 const MAX_SPEED = 10_000
@@ -30,6 +31,7 @@ line of JSON: {"ready":true,"server":URL,"kubeconfig":FILE,"ui":URL,"control":UR
   --nodes N            how many nodes it has
   --control-planes N   how many machines the control plane has: ${MASTERS.join(', ')}
   --etcd N             how many members etcd has: ${ETCD_SIZES.join(', ')}
+${MACHINES_HELP}
   --seed N             the seed of the simulation
   --speed X            how many times as fast as the wall clock its time goes; default: 1. With 0 it stands, but for what
                        answers take and what the control API asks for. Above 1 the cluster's clock runs ahead of yours, so a
@@ -51,6 +53,7 @@ Exit code: 0 it was interrupted, 1 the simulation failed or survived a bug, 2 th
       nodes: { type: 'string' },
       'control-planes': { type: 'string' },
       etcd: { type: 'string' },
+      ...MACHINE_FLAGS,
       seed: { type: 'string' },
       speed: { type: 'string' },
       'start-time': { type: 'string' },
@@ -89,6 +92,7 @@ Exit code: 0 it was interrupted, 1 the simulation failed or survived a bug, 2 th
       speed: readSpeed(values.speed ?? '1'),
       page: process.env.VITRINE_PAGE ?? null,
       ...tlsFor(values),
+      ...readMachines(values),
       ...(values['start-time'] === undefined ? {} : { startTime: values['start-time'] }),
       ...(values.images === undefined ? {} : { images: textOf(values.images) }),
       ...(nodes === undefined ? {} : { nodes }),

@@ -14,7 +14,7 @@ import type { ClockMode } from '../../session/protocol/frame.ts'
 import { startIn } from '../../session/scenarios/start-time.ts'
 import { wantedScenario } from '../../session/scenarios/wanted-scenario.ts'
 import { beginFor, Session } from '../../session/session.ts'
-import type { GivenTexts } from '../../session/share-links/write-link.ts'
+import type { GivenOptions } from '../../session/share-links/write-link.ts'
 import { worldFor } from '../../session/world.ts'
 import { findScenario } from './built-in-scenarios.ts'
 import type { WorldSettings } from './host-options.ts'
@@ -25,7 +25,7 @@ import type { LoadedCode } from './loaded-code.ts'
 export interface OpenedSession {
   readonly session: Session
   readonly lesson: Lesson
-  readonly texts: GivenTexts
+  readonly texts: GivenOptions
   /** Null: the user has opened no exercise. */
   readonly practice: Practice | null
 }
@@ -52,12 +52,12 @@ export function openScenario(
 ): Opening {
   const fromFile = options.history === undefined ? null : code.parts.readHistory(options.history)
   const shared = options.shared === undefined ? fromFile : code.readLink(options.shared)
-  const { file, startTime, images: imageOverrides } = shared ?? options
+  const { file, startTime, images: imageOverrides, machines } = shared ?? options
   const own =
     file === undefined ? findScenario(shared?.scenario ?? options.scenario) : code.parts.parseScenario(file)
   const { topology } = own
   const scenario = wantedScenario(own, {
-    size: { ...options, ...shared },
+    size: { ...options, ...shared, machines: machines ?? {} },
     images: imageOverrides === undefined ? undefined : code.parts.parseImages(imageOverrides),
     isTimed: startTime !== undefined,
     // Nobody teaches on a cluster that others use.
@@ -81,7 +81,7 @@ export function openScenario(
   const { session, lesson, ...replayed } = shared === null ? start() : code.parts.restore(start, shared)
   if (options.position !== undefined) beginAt(options.position, session, lesson)
   if (attached !== null) catchUp(session, attached, onOpening)
-  const texts = { file, startTime, images: imageOverrides }
+  const texts = { file, startTime, images: imageOverrides, machines }
   // An attached page is there to watch messages, so it begins in slow motion, like a lesson.
   const mode = attached === null ? firstModeOf(own) : 'teaching'
   return { session, lesson, texts, practice: null, mode, plays: attached !== null, replayed }

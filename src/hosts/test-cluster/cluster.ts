@@ -2,12 +2,13 @@
 // may have placeholders: `$pod(web-)` is the first Pod with this prefix, and `$nodeOf(web-)` its node.
 
 import type { LogEntry } from '../../session/protocol/log-view.ts'
+import type { MachineOptions } from '../../session/protocol/machines.ts'
 import type { ClusterState, RequestCounts } from '../../session/protocol/page-api.ts'
 import type { Problem } from '../../session/protocol/problem-view.ts'
 import type { Fault } from './faults.ts'
 import type { ObjectOf } from './objects.ts'
 
-export interface ClusterOptions {
+export interface ClusterOptions extends MachineOptions {
   /** The number of worker nodes, which are named `node-1`, `node-2` and so on. Default: 3. */
   nodes?: number
   /** The number of members of etcd, which are named `etcd-1`, `etcd-2` and so on: 1, 3, 5 or 7. Default: 3. */

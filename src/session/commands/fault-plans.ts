@@ -5,6 +5,7 @@ import { faults } from '../../cluster/faults/index.ts'
 import type { Fault } from '../../cluster/faults/shared/fault.ts'
 import { checkParameters } from '../../cluster/faults/shared/fault.ts'
 import { machinesOf } from '../../cluster/faults/shared/machines-of.ts'
+import { planIn } from '../../cluster/faults/shared/zone-targets.ts'
 import type { Kernel } from '../../kernel/kernel.ts'
 import { CommandError } from '../input/command-error.ts'
 import type { FaultEntry } from '../protocol/calls.ts'
@@ -13,9 +14,9 @@ import { faultButton } from './fault-words.ts'
 
 export function injectFault(kernel: Kernel, spec: FaultSpec): string {
   const { fault, forMicros } = checkFault(spec)
-  const plan = fault.plan(spec.target, spec, machinesOf(kernel))
+  const { target, plan } = planIn(machinesOf(kernel), fault, spec)
   if (!plan.ok) throw new CommandError('BadTarget', plan.error)
-  return kernel.inject(fault.name, spec.target, plan.primitives, plan.heal, forMicros)
+  return kernel.inject(fault.name, target, plan.primitives, plan.heal, forMicros)
 }
 
 /** Checks the parts of a fault that don't depend on the cluster. */

@@ -6,6 +6,7 @@ import { LEVELS } from '../protocol/incident-request.ts'
 import { files, hasProtoMember, upTo, within } from './basic-schemas.ts'
 import { CommandError } from './command-error.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from './limits.ts'
+import { machineOptions } from './machine-options.ts'
 import { requestStreamSpec } from './request-stream-spec.ts'
 
 const hopRef = z.strictObject({ seq: z.int(), index: z.int() })
@@ -45,6 +46,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
       nodes: z.optional(within(1, LIMITS.nodes)),
       etcd: z.optional(z.literal(ETCD_SIZES)),
       masters: z.optional(z.literal(MASTERS)),
+      machines: z.optional(machineOptions),
       startTime: z.optional(upTo(64)),
       images: z.optional(upTo(LIMITS.file)),
       position: z.optional(position),

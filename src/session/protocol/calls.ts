@@ -14,6 +14,7 @@ import type { IncidentRequest } from './incident-request.ts'
 import type { LessonDraft, RecordedLesson, RecordedSteps, StepReport } from './lesson-draft.ts'
 import type { BenchmarkView } from './lesson-view.ts'
 import type { LogEntry, LogView } from './log-view.ts'
+import type { MachineOptions } from './machines.ts'
 import type { PacketPath, PacketStop, RequestSummary } from './packet-view.ts'
 import type {
   ClusterState,
@@ -85,6 +86,8 @@ export interface OpenOptions {
   readonly etcd?: 1 | 3 | 5 | 7
   /** The number of machines of the control plane. Default: as in the scenario. */
   readonly masters?: 1 | 2 | 3
+  /** Zones, the size of nodes, and the profile. Default: as in the scenario. */
+  readonly machines?: MachineOptions
   /** The moment at which the story starts by the cluster's clock, as in RFC 3339. Default: soon after the start of 2026. */
   readonly startTime?: string
   /** The text of an `images.yaml`, which says what unknown images do. Default: as in the scenario. */

@@ -4,6 +4,7 @@
 import * as z from 'zod/mini'
 import { files, upTo, within } from '../input/basic-schemas.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from '../input/limits.ts'
+import { machineOptions } from '../input/machine-options.ts'
 import { networkModes } from '../input/network-modes.ts'
 import { requestStreamSpec } from '../input/request-stream-spec.ts'
 import { milestoneHop } from './hop-schema.ts'
@@ -377,6 +378,7 @@ export const scenarioFile = z
             ),
           ),
         images: z.optional(imageOverrides),
+        ...machineOptions.shape,
       }),
       {},
     ),

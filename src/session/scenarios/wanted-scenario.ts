@@ -2,7 +2,7 @@
 import type { OpenOptions } from '../protocol/calls.ts'
 import type { Scenario } from './scenario-schema.ts'
 
-type Size = Pick<OpenOptions, 'nodes' | 'etcd' | 'masters'>
+type Size = Pick<OpenOptions, 'nodes' | 'etcd' | 'masters' | 'machines'>
 
 interface Wanted {
   readonly size: Size
@@ -20,6 +20,7 @@ export function wantedScenario(own: Scenario, { size, images, isTimed, isFree }:
     ...own,
     topology: {
       ...topology,
+      ...size.machines,
       controlPlanes: masters,
       nodes,
       etcd,

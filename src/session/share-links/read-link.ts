@@ -5,6 +5,7 @@ import { files, hasProtoMember, upTo, within } from '../input/basic-schemas.ts'
 import { CommandError } from '../input/command-error.ts'
 import { forwardedRequest } from '../input/forwarded-request.ts'
 import { ETCD_SIZES, LIMITS, MASTERS } from '../input/limits.ts'
+import { machineOptions } from '../input/machine-options.ts'
 import { networkModes } from '../input/network-modes.ts'
 import { outsideRequest } from '../input/outside-request.ts'
 import { programAnswer } from '../input/program-answer.ts'
@@ -72,6 +73,7 @@ const sharedSession = z.strictObject({
   nodes: z.optional(within(1, LIMITS.nodes)),
   etcd: z.optional(z.literal(ETCD_SIZES)),
   masters: z.optional(z.literal(MASTERS)),
+  machines: z.optional(machineOptions),
   cursor: within(0, LIMITS.historyMicros),
   commands: z.array(stamped).check(z.maxLength(LIMITS.historyCommands)),
   lesson: z.optional(

@@ -5,6 +5,7 @@ import type { StampedCommand } from '../commands/commands.ts'
 import type { EtcdSize, MASTERS } from '../input/limits.ts'
 import { LIMITS } from '../input/limits.ts'
 import type { LessonPlace } from '../protocol/lesson-view.ts'
+import type { MachineOptions } from '../protocol/machines.ts'
 import type { Session } from '../session.ts'
 
 /** The prefix of packed links; see `packed-link.ts`. */
@@ -19,6 +20,7 @@ export interface SharedSession {
   readonly nodes?: number
   readonly etcd?: EtcdSize
   readonly masters?: (typeof MASTERS)[number]
+  readonly machines?: MachineOptions
   readonly cursor: number
   readonly commands: readonly StampedCommand[]
   /** The reader's position in the lesson. Missing if the scenario has no lesson. */
@@ -31,8 +33,10 @@ export interface SharedSession {
   readonly images?: string
 }
 
-/** The texts with which the cluster was opened. Undefined: it was opened without this one. */
-export type GivenTexts = { readonly [Name in 'file' | 'startTime' | 'images']?: string | undefined }
+/** The options with which the cluster was opened, and which a link repeats as they are. Undefined: it was opened without this one. */
+export type GivenOptions = {
+  readonly [Name in 'file' | 'startTime' | 'images' | 'machines']?: SharedSession[Name] | undefined
+}
 
 /** True for the options of `open` with a packed link. They are not checked yet. */
 export function hasPacked(options: unknown): boolean {
@@ -67,11 +71,14 @@ export function movedBy<L extends Pick<SharedSession, 'cursor' | 'commands' | 'l
 export const digestBefore = ({ branch }: Session, at: number): string =>
   branch.recording.digestAt(branch.lengthAt(at - 1))
 
-export const share = (session: Session, lesson: LessonPlace | null = null, texts: GivenTexts = {}): string =>
-  toBase64(new TextEncoder().encode(sharedText(session, lesson, texts)))
+export const share = (
+  session: Session,
+  lesson: LessonPlace | null = null,
+  texts: GivenOptions = {},
+): string => toBase64(new TextEncoder().encode(sharedText(session, lesson, texts)))
 
 /** What a link holds, as JSON. */
-export function sharedText(session: Session, lesson: LessonPlace | null, texts: GivenTexts): string {
+export function sharedText(session: Session, lesson: LessonPlace | null, texts: GivenOptions): string {
   const { scenario, seed, cursor, actions, own, began } = session
   const { nodes, etcd, controlPlanes } = scenario.topology
   const size = {

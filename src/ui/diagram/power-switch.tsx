@@ -17,7 +17,8 @@ const useThrown = create<Readonly<Record<string, { readonly isOn: boolean } | un
 
 const powerCutOf = ({ stage }: View, host: string): string | undefined =>
   Object.values(stage.faults).find(
-    ({ fault, target }) => fault === 'host-down' && (stage.processes[target]?.host ?? target) === host,
+    ({ fault, target }) =>
+      fault === 'host-down' && (stage.processes[target]?.host ?? target).split(',').includes(host),
   )?.id
 
 let earlier: Promise<void> = Promise.resolve()

@@ -3,6 +3,7 @@
 
 import type { CowMap } from '../../../kernel/collections/cow-map.ts'
 import type { Node } from '../../api/objects.ts'
+import { REGION_LABEL, ZONE_LABEL } from '../../api/zones.ts'
 import type { ReadyStatus } from './health.ts'
 
 type ZoneState = 'Initial' | 'Normal' | 'PartialDisruption' | 'FullDisruption'
@@ -24,8 +25,8 @@ const EXCLUDED = 'node.kubernetes.io/exclude-disruption'
 
 function zoneNameOf(node: Node): string {
   const { labels } = node.metadata
-  const region = labels?.['topology.kubernetes.io/region'] ?? ''
-  const zone = labels?.['topology.kubernetes.io/zone'] ?? ''
+  const region = labels?.[REGION_LABEL] ?? ''
+  const zone = labels?.[ZONE_LABEL] ?? ''
   return region === '' && zone === '' ? '' : `${region}:\u0000:${zone}`
 }
 

@@ -15,6 +15,8 @@ export interface Machines {
     readonly host: string
     readonly up: boolean
   }[]
+  /** The nodes of each zone. Absent: nobody knows. */
+  zones?(): ReadonlyMap<string, readonly string[]>
   /** True while the message is on its way. Absent: nobody knows, and every number is accepted. */
   isInFlight?(message: number): boolean
   /** The messages between hosts that are on their way, listed in the error for a message that isn't. */

@@ -5,9 +5,10 @@ import { processId } from '../../../kernel/process.ts'
 import type { Slot } from '../../../kernel/slot.ts'
 import { KERNEL } from '../../../kernel/trace-recorder.ts'
 import { DOCKER_HOST } from '../../api/machine-names.ts'
+import { ZONE_LABEL } from '../../api/zones.ts'
 import type { MemberState } from '../../etcd/member-state.ts'
 import type { RaftDisk } from '../../etcd/raft/index.ts'
-import type { KubeletState } from '../../node/kubelet/kubelet-state.ts'
+import type { KubeletConfig, KubeletState } from '../../node/kubelet/kubelet-state.ts'
 import type { ContainerdState } from '../../node/runtime/runtime-state.ts'
 import type { Machines, PodOnNode } from './fault.ts'
 
@@ -15,6 +16,7 @@ export function machinesOf(kernel: Kernel): Machines {
   return {
     hosts: kernel.hosts(),
     processes: kernel.slots().map(({ id, kind, host, up }) => ({ id, kind, host, up })),
+    zones: () => zonesOf(kernel),
     isInFlight: (message) => kernel.isInFlight(message),
     messagesInFlight: () =>
       kernel
@@ -26,6 +28,18 @@ export function machinesOf(kernel: Kernel): Machines {
     hasLostDisk: (member) => hasLostDisk(kernel.slotOf(processId(member))),
     findPod: (name) => findPod(kernel, name),
   }
+}
+
+function zonesOf(kernel: Kernel): ReadonlyMap<string, readonly string[]> {
+  const zones = new Map<string, string[]>()
+  for (const { kind, host, config } of kernel.slots()) {
+    const zone = kind === 'kubelet' ? (config as KubeletConfig).labels?.[ZONE_LABEL] : undefined
+    if (zone === undefined) continue
+    const nodes = zones.get(zone) ?? []
+    nodes.push(host)
+    zones.set(zone, nodes)
+  }
+  return zones
 }
 
 function hasLostDisk({ state, disk }: Slot): boolean {

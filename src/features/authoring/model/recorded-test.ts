@@ -150,12 +150,17 @@ export function recordTest(session: Session): string {
     ...machineAssertions(branch, recording),
     ...requestAssertions(recording, variables),
   ]
-  const { nodes, etcd, controlPlanes } = scenario.topology
+  const { nodes, etcd, controlPlanes, profile, zones, nodeCpu, nodeMemory, startSeconds } = scenario.topology
   const clusterOptions = {
     scenario: scenario.name === 'lab' ? undefined : scenario.name,
     nodes,
     etcd: etcd === 3 ? undefined : etcd,
     controlPlanes: controlPlanes === 1 ? undefined : controlPlanes,
+    profile,
+    zones,
+    nodeCpu,
+    nodeMemory,
+    startSeconds,
     seed: seed === 1 ? undefined : seed,
   }
   const notes = recording.leftOut.map(

@@ -1,6 +1,7 @@
 // The test kit on a server in the test's own process, which needs no build of the command line.
 
 import { expect, onTestFinished } from 'vitest'
+import type { MachineOptions } from '../../../session/protocol/machines.ts'
 import { startServer } from '../../server/server.ts'
 import type { Cluster, ClusterOptions } from '../cluster.ts'
 import { connect } from '../connect.ts'
@@ -13,15 +14,19 @@ declare module 'vitest' {
 }
 expect.extend(matchers)
 
-/** Its time stands, as in the fixture. It stops when the test ends. */
+/** Its time stands, as in the fixture. It stops when the test ends. `images` is the text of the file, and not its path. */
 export async function ownCluster({
   nodes = 3,
   seed = 1,
-}: Pick<ClusterOptions, 'nodes' | 'seed'> = {}): Promise<Cluster> {
+  images,
+  ...machines
+}: Pick<ClusterOptions, 'nodes' | 'seed' | 'images' | keyof MachineOptions> = {}): Promise<Cluster> {
   const server = await startServer({
     scenario: 'lab',
     nodes,
     seed,
+    machines,
+    ...(images === undefined ? {} : { images }),
     port: 0,
     speed: 0,
     startTime: '2026-03-02T09:00:00Z',

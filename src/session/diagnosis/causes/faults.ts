@@ -32,9 +32,11 @@ function sidesOf(cluster: Cluster, target: string): readonly [readonly string[],
 const faultsNamed = ({ faults }: Cluster, names: readonly string[]): readonly FaultView[] =>
   faults.filter(({ fault }) => names.includes(fault))
 
-export function faultRoot(cluster: Cluster, { fault, target }: FaultView): Finding {
+/** @param hit the part of the target that matters, if a fault has hit all nodes of a zone */
+export function faultRoot(cluster: Cluster, { fault, target: whole }: FaultView, hit?: string): Finding {
+  const target = hit ?? whole
   // The same fault may be in force twice. A fix has to end both.
-  const same = faultsNamed(cluster, [fault]).filter((one) => one.target === target)
+  const same = faultsNamed(cluster, [fault]).filter((one) => one.target === whole)
   const names =
     fault === 'probe-failing' ? [`Pod/${target}`] : target.split(/[~,]/).filter((name) => name !== '*')
   const [subject = target] = names
@@ -51,7 +53,7 @@ export const faultsOn = (
   ...targets: readonly string[]
 ): Findings =>
   faultsNamed(cluster, names).flatMap((one) =>
-    targets.includes(one.target) ? [faultRoot(cluster, one)] : [],
+    one.target.split(',').flatMap((hit) => (targets.includes(hit) ? [faultRoot(cluster, one, hit)] : [])),
   )
 
 function linkFaults(cluster: Cluster, names: readonly string[], one: string, other: string): Findings {

@@ -1,0 +1,49 @@
+// The flags for a cluster's zones, the size of its nodes and its profile.
+
+import { machineOptions } from '../../session/input/machine-options.ts'
+import type { MachineOptions } from '../../session/protocol/machines.ts'
+import { UsageError } from './command.ts'
+
+export const MACHINE_FLAGS = {
+  profile: { type: 'string' },
+  zones: { type: 'string' },
+  'node-cpu': { type: 'string' },
+  'node-memory': { type: 'string' },
+  'start-seconds': { type: 'string' },
+} as const
+
+export const MACHINES_HELP = `  --profile cloud      a managed cluster: every image exists, every container is a stand-in, and disks belong to a zone
+  --zones N            deals the nodes out in turn to zone-a, zone-b …; default: 1 in the profile cloud, else none
+  --node-cpu Q         the processors of each node; default: 4 in the profile cloud, else 2
+  --node-memory Q      the memory of each node; default: 16Gi in the profile cloud, else 4Gi
+  --start-seconds N    how long a stand-in needs until it listens; default: 10`
+
+type Flag = keyof typeof MACHINE_FLAGS
+
+const OPTIONS: readonly {
+  readonly flag: Flag
+  readonly name: keyof MachineOptions
+  readonly expected: string
+}[] = [
+  { flag: 'profile', name: 'profile', expected: 'cloud' },
+  { flag: 'zones', name: 'zones', expected: 'a whole number from 1 to 26' },
+  { flag: 'node-cpu', name: 'nodeCpu', expected: 'processors from 100m to 1024, such as 4' },
+  { flag: 'node-memory', name: 'nodeMemory', expected: 'memory from 512Mi to 16Ti, such as 16Gi' },
+  { flag: 'start-seconds', name: 'startSeconds', expected: 'a number from 0 to 3600' },
+]
+
+/** Empty if no flag is given. Throws `UsageError`, which names the flag. */
+export function readMachines(values: { readonly [Name in Flag]?: string }): {
+  readonly machines?: MachineOptions
+} {
+  let machines: MachineOptions | undefined
+  for (const { flag, name, expected } of OPTIONS) {
+    const text = values[flag]
+    if (text === undefined) continue
+    const isNumber = (name === 'zones' || name === 'startSeconds') && /^[\d.]+$/.test(text)
+    const { data } = machineOptions.safeParse({ [name]: isNumber ? Number(text) : text })
+    if (data === undefined) throw new UsageError(`--${flag} ${text}: expected ${expected}`)
+    machines = { ...machines, ...data }
+  }
+  return machines === undefined ? {} : { machines }
+}

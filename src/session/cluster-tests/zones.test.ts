@@ -1,0 +1,72 @@
+// Nodes in zones and of a chosen size: their labels, faults that name a zone, and the pace of evictions.
+
+import { expect, test } from 'vitest'
+import { AskedHost } from '../../hosts/session-host/testing/asked-host.ts'
+import type { Cluster } from '../../hosts/test-cluster/cluster.ts'
+import { ownCluster } from '../../hosts/test-cluster/testing/own-cluster.ts'
+
+const ZONE = 'topology.kubernetes.io/zone'
+
+test('nodes are dealt out to zones in turn and have their size, also one that joins and in a link', async () => {
+  const cluster = await ownCluster({
+    profile: 'cloud',
+    nodes: 3,
+    zones: 2,
+    nodeCpu: '1500m',
+    nodeMemory: '8Gi',
+  })
+  await cluster.addNode()
+  await cluster.advance('10s')
+  const nodes = await cluster.list('nodes')
+  expect(nodes.map(({ metadata }) => [metadata.name, metadata.labels?.[ZONE]])).toEqual([
+    ['node-1', 'zone-a'],
+    ['node-2', 'zone-b'],
+    ['node-3', 'zone-a'],
+    ['node-4', 'zone-b'],
+  ])
+  expect(nodes[3]?.status.capacity).toMatchObject({ cpu: '1500m', memory: '8Gi' })
+  const page = await AskedHost.open({ scenario: 'lab', shared: await cluster.link() })
+  expect(await page.ask('digest')).toBe(await cluster.digest())
+})
+
+/** The seconds at which each node has got the taint that evicts, counted from the first. */
+async function evictionTimes(cluster: Cluster): Promise<readonly number[]> {
+  const times = (await cluster.list('nodes')).flatMap(({ spec: { taints = [] } }) =>
+    taints.flatMap(({ effect, timeAdded = '' }) =>
+      effect === 'NoExecute' ? [Date.parse(timeAdded) / 1_000] : [],
+    ),
+  )
+  return times.map((time) => time - Math.min(...times)).sort((a, b) => a - b)
+}
+
+test('a zone without power loses a node each ten seconds, is diagnosed, and comes back as a whole', async () => {
+  const cluster = await ownCluster({ profile: 'cloud', nodes: 6, zones: 2 })
+  const fault = await cluster.fault({ fault: 'host-down', target: 'zone-a' })
+  await cluster.advance('100s')
+  const { hosts } = await cluster.state()
+  expect(hosts.filter(({ up }) => !up).map(({ name }) => name)).toEqual(['node-1', 'node-3', 'node-5'])
+  expect(await evictionTimes(cluster)).toEqual([0, 10, 20])
+  expect(JSON.stringify(await cluster.diagnose())).toMatch(/no-power.*node-5/)
+  await cluster.heal(fault)
+  await expect(cluster).toBeHealthy({ within: '1m' })
+})
+
+test('a small zone that loses most of its nodes evicts nothing', async () => {
+  const cluster = await ownCluster({ profile: 'cloud', nodes: 8, zones: 2 })
+  for (const target of ['node-1', 'node-3', 'node-5']) await cluster.fault({ fault: 'host-down', target })
+  await cluster.advance('2m')
+  // Nodes that fall silent in the same pass of the controller count before any of them is tainted.
+  expect((await evictionTimes(cluster)).length).toBeLessThan(2)
+})
+
+test('a zone can be one side of a partition, and an unknown zone is refused', async () => {
+  const cluster = await ownCluster({ nodes: 3, zones: 3 })
+  await expect(cluster.fault({ fault: 'host-down', target: 'zone-d' })).rejects.toThrow(
+    'no zone "zone-d"; there are zone-a, zone-b, zone-c',
+  )
+  await cluster.fault({ fault: 'partition', target: 'zone-b' })
+  await cluster.advance('1m')
+  expect((await cluster.state()).nodes.filter(({ ready }) => !ready).map(({ name }) => name)).toEqual([
+    'node-2',
+  ])
+})

@@ -1,0 +1,58 @@
+// The schema for a cluster's zones, the size of its nodes and its profile, for calls, links and scenario files.
+import * as z from 'zod/mini'
+import { canonicalQuantity, milliValue, unitValue } from '../../cluster/api/formats/quantity.ts'
+import { MAX_ZONES } from '../../cluster/api/zones.ts'
+import { within } from './basic-schemas.ts'
+
+const GIBIBYTE = 1024 ** 3
+
+function isBetween(
+  amount: unknown,
+  amountOf: (quantity: string) => number,
+  least: number,
+  most: number,
+): boolean {
+  const text = String(amount)
+  if (text.length > 32 || canonicalQuantity(text) === undefined) return false
+  return amountOf(text) >= least && amountOf(text) <= most
+}
+
+export const machineOptions = z.strictObject({
+  zones: z
+    .optional(within(1, MAX_ZONES))
+    .check(z.describe('The nodes are dealt out in turn to zone-a, zone-b and so on.')),
+  nodeCpu: z
+    .optional(
+      z
+        .union([z.number(), z.string()])
+        .check(
+          z.refine(
+            (cpu) => isBetween(cpu, milliValue, 100, 1_024_000),
+            'expected processors from 100m to 1024, such as 4',
+          ),
+        ),
+    )
+    .check(z.describe('The processors of each node. Absent: 2, and 4 in the profile cloud.')),
+  nodeMemory: z
+    .optional(
+      z
+        .string()
+        .check(
+          z.refine(
+            (memory) => isBetween(memory, unitValue, GIBIBYTE / 2, 16_384 * GIBIBYTE),
+            'expected memory from 512Mi to 16Ti, such as 16Gi',
+          ),
+        ),
+    )
+    .check(z.describe('The memory of each node. Absent: 4Gi, and 16Gi in the profile cloud.')),
+  profile: z
+    .optional(z.literal('cloud'))
+    .check(
+      z.describe(
+        'A managed cluster, with stand-ins for all images, and network disks that belong to a zone.',
+      ),
+    ),
+  startSeconds: z
+    .optional(z.number().check(z.minimum(0), z.maximum(3_600)))
+    .check(z.describe('The time that a stand-in needs until it listens. Absent: 10.')),
+})
