@@ -53,6 +53,7 @@ const CLOUD_PROFILE: ClusterProfile = {
   zones: 1,
   instanceType: 'standard',
   standIns: { startSeconds: 10 },
+  hasManagedIngress: true,
   hasNetworkDisks: true,
   proxyMode: 'iptables',
   coreDns: false,

@@ -34,6 +34,7 @@ export function worldFor(
       seed,
       lazyCode,
     },
+    profile,
     build(kernel) {
       kernel.now = begin
       const boot = buildCluster(kernel, { ...apiQpsFor(topology.nodes), ...builtTopology(topology) }, profile)

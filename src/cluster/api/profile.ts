@@ -19,6 +19,8 @@ export interface ClusterProfile {
   readonly instanceType?: string
   /** Present if every image exists and every container is a stand-in (`images/stand-in.ts`). */
   readonly standIns?: { readonly startSeconds: number }
+  /** True if a balancer of the provider serves all Ingresses, whatever their class. */
+  readonly hasManagedIngress?: true
   /** True if the default class, and any class that nobody has defined, gives a disk that belongs to a zone and is attached to a node. */
   readonly hasNetworkDisks?: true
   /** The name of each machine's network device, as `ip addr` shows it. */

@@ -1,13 +1,16 @@
 // Writes the address of each Ingress into its status. Stands for that part of an ingress controller; the network applies the rules
 // (`node/network/ingress.ts`). Without the Pod of a controller an Ingress gets no address and no Event, as in a real cluster.
+// In a managed cluster, the provider's balancer serves every class.
 
 import type { Task } from '../../kernel/task.ts'
 import type { Pod, Service } from '../api/objects.ts'
 import { objectKey } from '../api/objects.ts'
+import { clusterProfile } from '../api/profile.ts'
 import { PODS, SERVICES } from '../api/resources.ts'
 import type { Ingress } from '../apiserver/kinds/index.ts'
 import { INGRESS_CLASSES, INGRESSES } from '../apiserver/kinds/index.ts'
 import { api, failedWith, recordEvent, sleep } from '../client/index.ts'
+import { INGRESS_ADDRESS } from '../network/addresses.ts'
 import type { Controller, SyncResult } from './shared/controller.ts'
 import { cache } from './shared/effects.ts'
 import { podInformer, serviceInformer } from './shared/informers.ts'
@@ -47,6 +50,7 @@ export const ingressAddressController: Controller = {
  * runs.
  */
 function* addressFor(ingress: Ingress): Task<string | number | undefined> {
+  if ((yield* clusterProfile()).hasManagedIngress === true) return INGRESS_ADDRESS
   const pod = (yield* cache.list(PODS)).find(isController)
   if (pod === undefined) return undefined
   const name = ingress.spec.ingressClassName ?? ingress.metadata.annotations?.['kubernetes.io/ingress.class']

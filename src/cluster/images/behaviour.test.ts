@@ -42,8 +42,8 @@ test.each([
   [{ 'run-seconds': '3' }, { runSeconds: 3, exitCode: 0 }],
   [{ 'run-seconds': '1m' }, { runSeconds: 60 }],
   [{ 'exit-code': '2' }, { runSeconds: 1, exitCode: 2 }],
-  [{ 'start-seconds': '4.5' }, { startSeconds: 4.5, readinessAnnotated: true, ready: true }],
-  [{ ready: 'false' }, { ready: false, readinessAnnotated: true }],
+  [{ 'start-seconds': '4.5' }, { startSeconds: 4.5, ready: true }],
+  [{ ready: 'false' }, { ready: false }],
   [{ pull: 'fail' }, { pull: 'fail' }],
   [{ log: 'one\ntwo' }, { log: [{ line: 'one' }, { line: 'two' }] }],
   [

@@ -17,6 +17,8 @@ import { nginxPorts } from './nginx-configuration.ts'
 import { isUsualNginx, nginxProblem } from './nginx-problem.ts'
 import { readsEnvironment, refusalOf } from './refusals.ts'
 import { CLIENTS, ENTRYPOINTS, isKnownProgram, onlyServes } from './servers.ts'
+import type { StandIn, StandIns } from './stand-in.ts'
+import { completed, isReplaced, STAND_IN_PROFILE, standInFor, standInLine, WORK_SECONDS } from './stand-in.ts'
 import type { LogLine } from './start-lines.ts'
 import { nginxWithoutPort, startLines } from './start-lines.ts'
 
@@ -41,10 +43,8 @@ export interface Behaviour {
   readonly exitCode: number
   /** The reason when it ends by itself, if the exit code doesn't show it; otherwise empty. */
   readonly endReason: string
-  /** False: it never answers a readiness probe well. */
+  /** False: it is never ready. */
   readonly ready: boolean
-  /** True if an annotation sets the readiness, which then counts even without a readiness probe. */
-  readonly readinessAnnotated: boolean
   readonly usage: Usage
   /** Processor time that a request to it takes, in microseconds. */
   readonly requestMicros: number
@@ -64,6 +64,8 @@ export interface Behaviour {
   readonly isProgram: boolean
   /** The behaviour that `images.yaml` gives its image. */
   readonly imageOverride?: ImageOverride
+  /** Present if the process stands in for a program, whose command, probes and hooks then don't run. */
+  readonly standIn?: StandIn
 }
 
 export type ContainerShape = Pick<
@@ -78,11 +80,9 @@ export type ContainerShape = Pick<
 
 const PREFIX = 'vitrine.sim/'
 
-/** True if annotations set when the Pod is ready, for containers without a probe. */
-export const isReadinessAnnotated = (annotations: Labels | undefined): boolean =>
-  annotations !== undefined &&
-  (secondsOf(annotations[`${PREFIX}start-seconds`]) !== undefined ||
-    annotations[`${PREFIX}ready`] !== undefined)
+/** True if an annotation says that the Pod's containers are never ready, with a probe or without. */
+export const isNeverReady = (annotations: Labels | undefined): boolean =>
+  annotations?.[`${PREFIX}ready`] === 'false'
 
 /** True if annotations say how much CPU or memory the Pod's containers use. */
 export const isUsageAnnotated = (annotations: Labels | undefined): boolean =>
@@ -91,8 +91,17 @@ export const isUsageAnnotated = (annotations: Labels | undefined): boolean =>
 // cache: the default behaviour of an image, by its profile. An estimated 2 % of a large start.
 const usualBehaviours = new WeakMap<ImageProfile, Behaviour>()
 
-/** Frozen. */
-export function containerBehaviour(container: ContainerShape, annotations: Labels | undefined): Behaviour {
+/**
+ * Frozen.
+ * @param standIns that of the cluster's profile
+ */
+export function containerBehaviour(
+  container: ContainerShape,
+  annotations: Labels | undefined,
+  standIns?: StandIns,
+): Behaviour {
+  if (standIns !== undefined && isReplaced(container.image ?? ''))
+    return deepFreeze(standInBehaviour(container, annotations, standIns))
   if (container.command !== undefined || container.args !== undefined || isAnnotated(annotations))
     return deepFreeze(ownBehaviour(container, annotations))
   const { registry, repository, name } = parseImage(container.image ?? '')
@@ -105,6 +114,23 @@ export function containerBehaviour(container: ContainerShape, annotations: Label
   const usual = deepFreeze(ownBehaviour({ image: name }, undefined))
   usualBehaviours.set(profile, usual)
   return usual
+}
+
+/** Nothing of the container counts but its memory limit, and whether it should end. */
+function standInBehaviour(
+  { image = '', memoryLimit, ends }: ContainerShape,
+  annotations: Labels | undefined,
+  standIns: NonNullable<StandIns>,
+): Behaviour {
+  const startSeconds = secondsOf(annotations?.[`${PREFIX}start-seconds`]) ?? standIns.startSeconds
+  const run: OwnRun = {
+    runSeconds: ends === true ? WORK_SECONDS : null,
+    exitCode: 0,
+    log: linesOf(standInLine(ends === true, startSeconds)),
+  }
+  const bare = { image: parseImage(image).name, ...(memoryLimit !== undefined && { memoryLimit }) }
+  const behaviour = annotated(bare, annotations, { profile: STAND_IN_PROFILE, command: null, run })
+  return { ...behaviour, startSeconds, ports: undefined, standIn: { startSeconds } }
 }
 
 /** True if annotations say what the Pod's containers do. */
@@ -123,16 +149,32 @@ const SHELL: readonly string[] = ['sh']
 
 function ownBehaviour(container: ContainerShape, annotations: Labels | undefined): Behaviour {
   const image = container.image ?? ''
-  const { name, registry } = parseImage(image)
+  const { name } = parseImage(image)
   const profile = imageProfile(image)
+  const command = commandOf(container, profile, name)
+  return annotated(container, annotations, { profile, command, run: runOf(container, profile, name) })
+}
+
+/** What a container does without annotations. */
+interface Unannotated {
+  readonly profile: ImageProfile
+  /** Null: the image's own server, or its own job. */
+  readonly command: readonly string[] | null
+  readonly run: OwnRun
+}
+
+function annotated(
+  container: ContainerShape,
+  annotations: Labels | undefined,
+  { profile, command, run }: Unannotated,
+): Behaviour {
+  const { name, registry } = parseImage(container.image ?? '')
   const read = (key: string): string | undefined => annotations?.[PREFIX + key]
   const log = read('log')
   const runSeconds = secondsOf(read('run-seconds'))
   const exitCode = integerOf(read('exit-code'))
   const isConfigured = log !== undefined || runSeconds !== undefined || exitCode !== undefined
-  const command = commandOf(container, profile, name)
   const isProgram = command !== null && !isConfigured && !LOOP_ALONE.test(command.join(' '))
-  const run = runOf(container, profile, name)
   const endsAnyway = runSeconds !== undefined || (exitCode !== undefined && run.runSeconds === null)
   const endsAfter = endsAnyway ? (runSeconds ?? 1) : isProgram ? null : run.runSeconds
   const memory = usageSteps(read('memory') ?? stressedMemory(container), unitValue)
@@ -143,8 +185,7 @@ function ownBehaviour(container: ContainerShape, annotations: Labels | undefined
     runSeconds: isKilled ? killedAfter : endsAfter,
     exitCode: isKilled ? 137 : (exitCode ?? run.exitCode),
     endReason: isKilled ? 'OOMKilled' : '',
-    ready: read('ready') !== 'false',
-    readinessAnnotated: isReadinessAnnotated(annotations),
+    ready: !isNeverReady(annotations),
     usage: {
       cpu: usageSteps(read('cpu') ?? stressedCpu(container), milliValue) ?? [
         { afterSeconds: 0, value: profile.cpuMilli },
@@ -186,22 +227,33 @@ function portsOf(
 export function withOverride(
   usual: Behaviour,
   override: ImageOverride,
-  memoryLimit: number | undefined,
+  { memoryLimit, ends }: ContainerShape,
 ): Behaviour {
-  const { memory: written, lingers, command: _command, ...orders } = override
-  const running =
-    (written ?? lingers) !== undefined && Object.keys(orders).length === 0
-      ? usual
-      : {
-          ...usual,
-          imageOverride: override,
-          isProgram: true,
-          ports: [],
-          log: [],
-          startSeconds: 0,
-          runSeconds: null,
-          exitCode: 0,
-        }
+  const {
+    memory: written,
+    lingers,
+    ready = usual.ready,
+    command: _command,
+    missing: _missing,
+    ...orders
+  } = override
+  const keepsProgram =
+    (written ?? lingers ?? override.ready) !== undefined && Object.keys(orders).length === 0
+  const whole = usual.standIn === undefined ? override : completed(override, usual.standIn, ends === true)
+  const running: Behaviour = keepsProgram
+    ? { ...usual, ready }
+    : {
+        ...usual,
+        ready,
+        imageOverride: whole,
+        ...(usual.standIn !== undefined && { standIn: standInFor(whole) }),
+        isProgram: true,
+        ports: [],
+        log: [],
+        startSeconds: 0,
+        runSeconds: null,
+        exitCode: 0,
+      }
   const stopSeconds = secondsOf(lingers)
   const behaviour: Behaviour =
     stopSeconds === undefined ? running : { ...running, stopSeconds, lingers: true }

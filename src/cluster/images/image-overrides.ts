@@ -18,6 +18,10 @@ import { parseImage } from './image-reference.ts'
 export interface ImageOverride {
   /** Counts only for containers whose command line has this text. */
   readonly command?: string | undefined
+  /** True if its registry doesn't have it. */
+  readonly missing?: boolean | undefined
+  /** False: it fails its readiness probe. Like `memory`, it leaves the image its usual program. */
+  readonly ready?: boolean | undefined
   /** The time until it is ready or ends, such as `3s`. */
   readonly after?: string | undefined
   /** It ends with this exit code. Absent: it serves until it is stopped. */

@@ -6,7 +6,7 @@ export {
   asConfigured,
   containerBehaviour,
   isAnnotated,
-  isReadinessAnnotated,
+  isNeverReady,
   isUsageAnnotated,
   TERMINATION_LOG,
   usageAt,
@@ -23,9 +23,11 @@ export { ORDERS, OVERRIDE_PROGRAM, overrideFor } from './image-overrides.ts'
 export { fullImageName, imageNameError, imageRepository, parseImage } from './image-reference.ts'
 export type { Onward } from './nginx-configuration.ts'
 export type { ProbeAnswer, ProbeKind } from './probes.ts'
-export { answerProbe, portNumber, refusal } from './probes.ts'
+export { answerProbe, portNumber, refusal, timeOut, unreadiness } from './probes.ts'
 export { missingVariable } from './refusals.ts'
 export { askRegistry, isAssumed, isPublicRegistry, nearestImage } from './registry.ts'
 export { CONTAINER_PROGRAMS, isKnownProgram } from './servers.ts'
+export type { StandIns } from './stand-in.ts'
+export { sleepSecondsOf } from './stand-in.ts'
 export { withUnwritableRoot } from './unwritable-root.ts'
 export { readPage } from './web-pages.ts'

@@ -67,7 +67,16 @@ export function refusal({ httpGet, grpc, timeoutSeconds = 1 }: Probe, address: s
   return `timeout: failed to connect service "${address}" within ${within}: context deadline exceeded`
 }
 
-function unreadiness(probe: Probe, address: string): string {
+/** The error of an HTTP or gRPC probe whose answer comes too late. */
+export function timeOut({ httpGet, timeoutSeconds = 1 }: Probe, address: string): string {
+  if (httpGet === undefined)
+    return `timeout: health rpc did not complete within ${formatDuration(timeoutSeconds * 1_000_000)}`
+  const { scheme = 'HTTP', path = '/' } = httpGet
+  return `Get "${scheme.toLowerCase()}://${address}${path}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`
+}
+
+/** The error of a readiness probe when the program says that it isn't ready. */
+export function unreadiness(probe: Probe, address: string): string {
   if (probe.httpGet !== undefined) return 'HTTP probe failed with statuscode: 503'
   return probe.grpc === undefined
     ? refusal(probe, address)

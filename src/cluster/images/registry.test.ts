@@ -43,6 +43,16 @@ test.each([
     'nginxdemos/hello:plain-text',
   ],
   ['traefik:v3.7.11', 'nats:2.14.2-alpine', 'influxdb:2', 'nginx:1.31.2', 'vault:1.13', 'nextcloud:fpm'],
+  [
+    'postgres:18.4',
+    'postgres:17.9',
+    'postgres:19',
+    'nginx:1.30',
+    'redis:8.6',
+    'python:3.15',
+    'node:26',
+    'ubuntu:26.04',
+  ],
   ['gcr.io/google-samples/hello-app:1.0', 'registry.k8s.io/pause:3.10', 'bitnami/nginx:latest', 'me/shop:v2'],
 ])('there is %s, %s, %s, ...', (...images) => {
   expect(images.filter((image) => image !== undefined && askRegistry(image) !== 'found')).toEqual([])
@@ -60,7 +70,17 @@ test.each([
     'ubuntu:22.05',
     'httpd:2.3',
   ],
-  ['nginx:v1', 'postgres:19', 'mysql:8.9', 'python:3.99', 'node:3'],
+  [
+    'nginx:v1',
+    'postgres:21',
+    'postgres:16.99',
+    'nginx:2',
+    'redis:7.9',
+    'nginx:1.92',
+    'mysql:8.9',
+    'python:3.99',
+    'node:3',
+  ],
   ['nginx:1.27-typo-does-not-exist', 'nginx:1.27-xyz', 'redis:7-nope', 'nginxdemos/hello:plain-text-typo'],
 ])('of a known image there is no %s, %s, %s, ...', (...images) => {
   expect(images.filter((image) => image !== undefined && askRegistry(image) !== 'no-tag')).toEqual([])

@@ -15,6 +15,8 @@ interface Official {
   readonly versions: string
   /** Tags without a number, besides `latest`. */
   readonly words?: string
+  /** True: each of its lines gets further minor versions, and not only the newest. */
+  readonly keepsLines?: true
   /** True: there is also `v1.2` for each 1.2. */
   readonly hasPrefix?: true
 }
@@ -69,6 +71,7 @@ const OFFICIAL: Readonly<Record<string, Official>> = {
   php: { versions: '5.2-6 7.0-4 8.0-5', words: 'apache fpm cli alpine zts' },
   postgres: {
     versions: '9.0-6 10.0-23 11.0-22 12.0-22 13.0-23 14.0-20 15.0-15 16.0-11 17.0-7 18.0-1',
+    keepsLines: true,
     words: 'alpine bookworm trixie',
   },
   python: { versions: '2.7 3.2-14', words: `alpine slim ${DEBIAN_NAMES}` },
@@ -80,7 +83,7 @@ const OFFICIAL: Readonly<Record<string, Official>> = {
   tomcat: { versions: '6.0 7.0 8.0 8.5 9.0 10.0-1 11.0', words: 'jdk8 jdk11 jdk17 jdk21' },
   traefik: { versions: '1.0-7 2.0-11 3.0-6', hasPrefix: true },
   ubuntu: {
-    versions: '12.04 14.04 16.04 18.04 20.04 22.04 24.04 25.04 25.10',
+    versions: '12.04 14.04 16.04 18.04 20.04 22.04 24.04 25.04 25.10 26.04 26.10',
     words: `rolling ${UBUNTU_NAMES}`,
   },
   wordpress: { versions: '4-6', words: 'apache fpm cli php8.1 php8.2 php8.3' },
@@ -116,10 +119,15 @@ const isVariant = (suffix: string, words: string): boolean =>
     .split('-')
     .map((part) => part.replace(/[\d.]+\w?$/, ''))
     .every((part) => part === '' || VARIANTS.has(part) || words.split(' ').includes(part))
-/** Charts name full versions, which may be newer than the list. Who mistypes a version seldom writes all of it. */
-const NEWER = 10
+/**
+ * The list ages, so a version exists if it is plausibly newer: by so many minor versions, or major ones for a project that has had
+ * several. Charts name full versions, and who mistypes a version seldom writes all of it.
+ */
+const NEWER = { minors: 5, minorsIfFull: 10, majors: 2 }
+/** A project with fewer major versions, such as nginx, won't have another soon. */
+const MANY_MAJORS = 4
 
-function hasTag({ versions, words = '', hasPrefix }: Official, tag: string): boolean {
+function hasTag({ versions, words = '', hasPrefix, keepsLines }: Official, tag: string): boolean {
   const [, major, minor, patch, suffix = ''] =
     VERSION.exec(hasPrefix === true ? tag.replace(/^v/, '') : tag) ?? []
   if (major === undefined) {
@@ -130,14 +138,23 @@ function hasTag({ versions, words = '', hasPrefix }: Official, tag: string): boo
   }
   if (!isVariant(suffix, words)) return false
   const ranges = rangesOf(versions)
-  const newest = ranges.at(-1)
-  const isNewer = (range: Range): boolean => range === newest && patch !== ''
-  return ranges.some(
+  const [oldest, newest] = [ranges[0], ranges.at(-1)]
+  if (oldest === undefined || newest === undefined) return false
+  const minors = patch === '' ? NEWER.minors : NEWER.minorsIfFull
+  const coming: Range = {
+    major: newest.lastMajor + 1,
+    lastMajor: newest.lastMajor + NEWER.majors,
+    minor: 0,
+    lastMinor: minors,
+  }
+  const grown = ranges.map((range) =>
+    range === newest || keepsLines === true ? { ...range, lastMinor: range.lastMinor + minors } : range,
+  )
+  return [...grown, ...(newest.lastMajor - oldest.major >= MANY_MAJORS ? [coming] : [])].some(
     (range) =>
       Number(major) >= range.major &&
       Number(major) <= range.lastMajor &&
-      (minor === undefined ||
-        (Number(minor) >= range.minor && Number(minor) <= range.lastMinor + (isNewer(range) ? NEWER : 0))),
+      (minor === undefined || (Number(minor) >= range.minor && Number(minor) <= range.lastMinor)),
   )
 }
 
@@ -155,7 +172,11 @@ export const isPublicRegistry = (registry: string): boolean =>
   )
 
 /** The registry's answer to a pull of the image. For images that aren't listed here, the profile has the guess. */
-export function askRegistry(image: string, { missingTagPattern } = DEFAULT_PROFILE): RegistryAnswer {
+export function askRegistry(
+  image: string,
+  { missingTagPattern, standIns } = DEFAULT_PROFILE,
+): RegistryAnswer {
+  if (standIns !== undefined) return 'found'
   const { registry, repository, name, tag, digest } = parseImage(image)
   if (registry === 'registry.k8s.io' && /^kube-[\w-]+$/.test(repository)) return askForComponent(name, tag)
   if (registry === 'registry.k8s.io' && repository === 'etcd')

@@ -13,6 +13,8 @@ import { hasTls, nginxWay, speaksTls } from './nginx-configuration.ts'
 /** A container that serves, as far as its pages depend on it. */
 export interface WebServer {
   readonly image: string
+  /** True if it answers every request alike, whatever its image is. */
+  readonly isStandIn?: boolean
   /** The container's host name: the name of its Pod. */
   readonly hostname: string
   readonly address: string
@@ -255,9 +257,11 @@ function offered(server: WebServer, offer: Offer, { path, body: sent = '' }: Web
 export function readPage(server: WebServer, request: WebRequest): WebPage | null {
   if (server.offer !== null) return offered(server, server.offer, request)
   const { name, tag } = parseImage(server.image)
+  const ownPage = (): WebPage => page(`${name}:${tag} on ${server.hostname}\n`)
+  if (server.isStandIn === true) return ownPage()
   if (OTHER_PROTOCOLS.has(name)) return null
   const answer = Object.hasOwn(ANSWERS, name) ? ANSWERS[name] : undefined
   // A user's own application answers with its name and host, so that readers see which Pod served them.
   if (answer === undefined && HEALTH.test(request.path)) return page('{"status":"UP"}\n', 'application/json')
-  return answer?.(server, request) ?? page(`${name}:${tag} on ${server.hostname}\n`)
+  return answer?.(server, request) ?? ownPage()
 }

@@ -35,8 +35,10 @@ export const isOfUsersComputer = (host: string): boolean =>
 
 /** The provider gives load balancers addresses that documents use for examples: `203.0.113.1` to `203.0.113.254`. */
 const BALANCERS = '203.0.113.'
-export const MAX_BALANCERS = 254
+export const MAX_BALANCERS = 253
 export const balancerAddress = (number: number): string => `${BALANCERS}${number}`
+/** The last of them belongs to the balancer that serves the Ingresses of a managed cluster. */
+export const INGRESS_ADDRESS: string = balancerAddress(MAX_BALANCERS + 1)
 
 /** The machines of the control plane that are nodes, too. */
 export const mastersThere = (context: Context): readonly string[] =>

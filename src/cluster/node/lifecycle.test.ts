@@ -295,9 +295,9 @@ test('probes decide readiness and restart a container that does not live', () =>
   expect(container(world.pod('ready'))?.ready).toBe(true)
   expect(container(world.pod('deaf'))?.ready).toBe(false)
   expect(container(world.pod('never'))?.ready).toBe(false)
-  expect(container(world.pod('late'))?.ready).toBe(false)
-  world.runFor(6)
+  // Without a probe, nothing holds back a Pod that doesn't serve yet.
   expect(container(world.pod('late'))?.ready).toBe(true)
+  world.runFor(6)
   expect(container(world.pod('never'))?.ready).toBe(false)
   expect(container(world.pod('dead'))?.restartCount).toBeGreaterThan(0)
   expect(world.eventTexts('dead')).toContain(

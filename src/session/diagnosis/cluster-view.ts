@@ -3,6 +3,7 @@
 // from several actions together.
 
 import type { KubeObject } from '../../cluster/api/objects.ts'
+import type { ClusterProfile } from '../../cluster/api/profile.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import type { Branch } from '../history/branch.ts'
@@ -24,6 +25,8 @@ import type { Table } from '../projections/tables.ts'
 export interface ClusterView {
   /** Microseconds of virtual time. */
   readonly now: number
+  /** The kind of installation. It never changes. */
+  readonly profile: ClusterProfile
   /** Machines, processes, etcd members, the real state of Pods, and the active faults. */
   readonly stage: Omit<StageState, 'terminal'>
   /** The newest write to each object, by etcd's key. */
@@ -43,8 +46,9 @@ export interface ClusterSnapshot extends ClusterView {
 }
 
 /** The cluster after the first `length` events of a branch. */
-export const clusterAt = ({ projections }: Branch, length: number, now: number): ClusterSnapshot => ({
+export const clusterAt = ({ projections, world }: Branch, length: number, now: number): ClusterSnapshot => ({
   now,
+  profile: world.profile,
   stage: projections.stage.at(length),
   objects: projections.objects.at(length),
   services: projections.services.at(length),
@@ -70,7 +74,7 @@ export function reduceCluster(before: ClusterSnapshot, event: TraceEvent): Clust
     errors === before.errors
   if (isSame) return before
   const now = isMessage(event) ? event.deliveredAt : event.at
-  return { now, stage, objects, services, serviceRequests, paths, errors }
+  return { now, profile: before.profile, stage, objects, services, serviceRequests, paths, errors }
 }
 
 /** The stored object, if there is one. `key` is like `pods/default/web`. */

@@ -1,6 +1,8 @@
 // A `ClusterView` with indexes, so that a diagnosis reads each object once. It lives for one diagnosis.
 
-import type { Event, KubeObject, Pod, Service } from '../../cluster/api/objects.ts'
+import type { Container, Event, KubeObject, Labels, Pod, Service } from '../../cluster/api/objects.ts'
+import type { Behaviour } from '../../cluster/images/index.ts'
+import { containerBehaviour } from '../../cluster/images/index.ts'
 import { parseTime } from '../../linux/encodings/time.ts'
 import type { FaultView, ProcessView } from '../projections/stage-view.ts'
 import type { ClusterView } from './cluster-view.ts'
@@ -44,6 +46,11 @@ export class Cluster {
     this.view = view
     this.faults = view.stage.faults.values()
     this.pods = sortPods(this.all<Pod>('Pod'), view.stage.pods)
+  }
+
+  /** What a container does by its spec. */
+  behaviourOf(container: Container, annotations?: Labels): Behaviour {
+    return containerBehaviour(container, annotations, this.view.profile.standIns)
   }
 
   all<T extends KubeObject>(kind: string): readonly T[] {

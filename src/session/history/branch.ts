@@ -1,6 +1,7 @@
 // One line of history: a kernel, its recording, and checkpoints for going back. An action in the past makes a new branch from
 // the nearest checkpoint. The old branch stays unchanged.
 
+import type { ClusterProfile } from '../../cluster/api/profile.ts'
 import { assert } from '../../kernel/assert.ts'
 import { Kernel } from '../../kernel/kernel.ts'
 import type { KernelOptions } from '../../kernel/kernel-options.ts'
@@ -49,6 +50,7 @@ const SLOW_MOTION_DENSITY = 10
 /** The world of a branch: its options, its limits, and functions to build it. */
 export interface BranchWorld {
   readonly options: KernelOptions
+  readonly profile: ClusterProfile
   /** Builds the cluster in a fresh kernel. */
   build(kernel: Kernel): void
   readonly milestones: readonly MilestonePattern[]

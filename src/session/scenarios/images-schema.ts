@@ -7,7 +7,11 @@ import { duration, list, name, prose } from './scenario-values.ts'
 const texts = z.record(name, upTo(LIMITS.file))
 const imageOverride = z.strictObject({
   command: z.optional(name).check(z.describe('Counts only for containers whose command line has this text.')),
-  after: z.optional(duration).check(z.describe('The time until it is ready or ends. Absent: none.')),
+  missing: z.optional(z.boolean()).check(z.describe('True: its registry does not have it.')),
+  ready: z.optional(z.boolean()).check(z.describe('False: it fails its readiness probe.')),
+  after: z
+    .optional(duration)
+    .check(z.describe('The time until it is ready or ends. Absent: none, or that of a stand-in.')),
   exits: z
     .optional(within(0, 255))
     .check(z.describe('It ends with this exit code. Absent: it serves until it is stopped.')),

@@ -52,6 +52,7 @@ export type KubeletEffect =
       readonly image: string
       readonly config: PodSandboxConfig
     }
+  | { readonly effect: 'cluster-profile' }
   | { readonly effect: 'view'; readonly uid: string }
   | { readonly effect: 'rest'; readonly uid: string; readonly seconds: number }
   | { readonly effect: 'report-and-view'; readonly uid: string }

@@ -9,7 +9,7 @@ import type { Labels, Lease, Node, Pod, PodStatus, Taint } from '../../api/objec
 import type { ClusterProfile } from '../../api/profile.ts'
 import type { RelayedStream } from '../../api/stream-relay.ts'
 import type { ClientState, EventRecorderState, InformerSpec } from '../../client/index.ts'
-import type { Behaviour } from '../../images/index.ts'
+import type { Behaviour, ProbeKind } from '../../images/index.ts'
 import type { Asking } from '../../network/pending-requests.ts'
 import type { CriCall, CriEventMessage, PodSandboxConfig, RuntimeImage } from '../runtime/cri.ts'
 import type { BackOff } from './containers/back-off.ts'
@@ -38,11 +38,9 @@ export interface KubeletConfig {
   readonly taints?: readonly Taint[]
 }
 
-export type ProbeKindOrAnnotation = 'startup' | 'liveness' | 'readiness' | 'annotation'
-
 /** A probe of a container. A restarted container gets a new one. */
 export interface ProbeState {
-  readonly kind: ProbeKindOrAnnotation
+  readonly kind: ProbeKind
   readonly containerId: string
   readonly behaviour: Behaviour
   /** Null until the first threshold is reached. */

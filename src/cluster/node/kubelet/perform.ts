@@ -3,6 +3,7 @@ import { seconds } from '../../../kernel/micros.ts'
 import { deepFreeze } from '../../../kernel/plain-data.ts'
 import type { Context } from '../../../kernel/process.ts'
 import type { Outcome, TaskState, Token } from '../../../kernel/task.ts'
+import { DEFAULT_PROFILE } from '../../api/profile.ts'
 import { machineParts } from '../lazy-machine.ts'
 import { openAtRuntime } from '../runtime/open-at-runtime.ts'
 import { backOffDelay, backOffDelaySinceStep, stepBackOff } from './containers/back-off.ts'
@@ -51,6 +52,8 @@ export function performEffect(
       callRuntime(state, effect.call, token, context)
       return 'pending'
     }
+    case 'cluster-profile':
+      return { value: state.config.profile ?? DEFAULT_PROFILE }
     case 'hook-over':
       workerOf(state, effect.uid).resting = null
       return NOTHING

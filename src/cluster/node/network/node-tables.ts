@@ -23,7 +23,7 @@ import type { NetworkDisk, NodeNetwork } from './network-state.ts'
 
 const diskOf = (kind: string, context: Context): unknown =>
   context.diskOf(processId(`${context.host}/${kind}`))
-const runtimeOf = (context: Context) => diskOf('containerd', context) as ContainerdDisk
+export const runtimeOf = (context: Context) => diskOf('containerd', context) as ContainerdDisk
 const proxyOf = (context: Context) => diskOf('kube-proxy', context) as KubeProxyState['disk'] | undefined
 
 function settingsOf(disk: NetworkDisk, context: Context): MachineNetwork {

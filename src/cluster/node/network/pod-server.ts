@@ -122,6 +122,7 @@ function answerOf(
   const page = readPage(
     {
       image: baseImageOf(container),
+      isStandIn: container.behaviour.standIn !== undefined,
       hostname: sandbox.config.hostname,
       address: sandbox.status.ip,
       files: filesToRead(disk, container, context.now),

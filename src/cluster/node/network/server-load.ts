@@ -73,6 +73,10 @@ const loadsHere = (context: Context): ServerLoads['loads'] =>
 /** True if a container of this machine has ever worked on a request. */
 export const hasLoads = (context: Context): boolean => loadsHere(context) !== null
 
+/** The time for which a request that arrives now would wait for its turn. */
+export const waitMicrosAt = (container: string, context: Context): number =>
+  Math.max(0, (loadsHere(context)?.get(container)?.busyUntil ?? 0) - context.now)
+
 /** The time that the container's newest request took; 0: it has had none for a whole window. */
 export function answerMicrosOf(container: string, context: Context): number {
   const load = loadsHere(context)?.get(container)

@@ -8,6 +8,7 @@ import { answerFromOutside, isNameServer } from '../../../linux/sockets/internet
 import type { DnsAnswer, NetworkAnswer, NetworkRequest } from '../../../linux/sockets/requests.ts'
 import { addressOfMachine } from '../../api/machine-names.ts'
 import { routerOf } from '../../api/pod-resolver.ts'
+import { INGRESS_ADDRESS } from '../../network/addresses.ts'
 import type { DropReason } from '../../network/datapath/hops.ts'
 import { machineRange } from '../../network/datapath/tables.ts'
 import type { DnsQuery, InFlight, RequestPacket } from '../../network/traffic.ts'
@@ -19,7 +20,7 @@ import { directoryOf, hold, watch } from './directory.ts'
 import { dnsBytes, lookUp } from './dns.ts'
 import type { Arrival, NodeNetwork, RequestArrival } from './network-state.ts'
 import { askDaemon } from './node-daemons.ts'
-import { machineOf } from './node-tables.ts'
+import { machineOf, runtimeOf } from './node-tables.ts'
 import type { Served } from './pod-server.ts'
 import { fileOf, serve } from './pod-server.ts'
 import { proxyRequest } from './proxies.ts'
@@ -93,6 +94,15 @@ export function acceptRequest(node: NodeNetwork, arrival: RequestArrival): void 
   else context.timer(micros(ready - context.now), done, { continues: true })
 }
 
+function isForManagedIngress({ context }: NodeNetwork, { message }: RequestArrival): boolean {
+  const { destination, destinationPort } = message.flight.packet
+  return (
+    destination === INGRESS_ADDRESS &&
+    [80, 443].includes(destinationPort) &&
+    runtimeOf(context).profile.hasManagedIngress === true
+  )
+}
+
 function acceptOutside(node: NodeNetwork, arrival: RequestArrival): void {
   const { request, target, flight } = arrival.message
   const { destination, destinationPort: port } = flight.packet
@@ -100,6 +110,12 @@ function acceptOutside(node: NodeNetwork, arrival: RequestArrival): void {
   const machine = machineOf(node)
   if (flight.packet.ttl <= 1 && !isInRange(destination, machineRange(machine)))
     return refuse(node, arrival.message, arrival.host, { type: 'time-exceeded', reporter: machine.gateway })
+  if (isForManagedIngress(node, arrival)) {
+    arrivesOutside(node, arrival, true)
+    if (request.protocol !== 'http') return void transport(node, answerPacket(node, arrival, ECHO, null))
+    // The balancer's connections to Pods enter by this machine.
+    return proxyRequest(node, arrival, { by: 'Ingress', asker: { address: machine.address, pod: '' } }, '')
+  }
   const isRouter = request.protocol === 'icmp' && destination === machine.gateway
   const answer = isRouter ? ECHO : answerFromOutside({ ...request, port }, destination)
   arrivesOutside(node, arrival, apiserver !== null || answer !== null)

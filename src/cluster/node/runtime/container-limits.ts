@@ -24,7 +24,7 @@ export function updateResources(
     ...(cpuLimit === undefined ? {} : { cpuLimit }),
   }
   const annotations = disk.sandboxes.get(status.sandboxId)?.config.annotations
-  const { runSeconds, exitCode, endReason } = containerBehaviour(config, annotations)
+  const { runSeconds, exitCode, endReason } = containerBehaviour(config, annotations, disk.profile.standIns)
   // Only the kernel's killing for want of memory depends on limits.
   if (stopping || (endReason === '' && behaviour.endReason === '')) {
     disk.containers.set(id, deepFreeze({ ...record, config }))

@@ -88,7 +88,7 @@ export function containerMade(
   const { repoDigest } = state.disk.images[fullImageName(image)] ?? imageRecord(image)
   const built = state.disk.built?.[fullImageName(image)]
   const config = built === undefined ? call.config : deepFreeze(asBuilt(call.config, built))
-  const made = newContainer(id, call, context.now, repoDigest, config)
+  const made = newContainer(id, call, context.now, repoDigest, config, state.disk.profile.standIns)
   if (built !== undefined) programsOf(state).files.set(id, new Map(built.files))
   const override = isAnnotated(call.sandboxConfig.annotations)
     ? undefined
@@ -96,7 +96,7 @@ export function containerMade(
   const container =
     override === undefined
       ? made
-      : Object.freeze({ ...made, behaviour: withOverride(made.behaviour, override, call.config.memoryLimit) })
+      : Object.freeze({ ...made, behaviour: withOverride(made.behaviour, override, call.config) })
   makeMounts(state, call.config)
   if (state.disk.programs !== null) reportMounted(state.disk.programs, call.config.mounts ?? [], context)
   putContainer(state, container, context)
@@ -132,7 +132,8 @@ export function containerReady(
   if (container === undefined) return notThere(state, id, caller, context)
   if (isGone(state, caller)) return startFails(state, container, sandbox, '', caller, context)
   // The control plane's, or kube-proxy.
-  const component = componentOf(container.status.image, context)
+  const isStandIn = container.behaviour.standIn !== undefined
+  const component = isStandIn ? undefined : componentOf(container.status.image, context)
   const mistake = component === undefined ? null : machineParts(context).mistakeOf(state, container, context)
   const launch: Launch =
     mistake === null || mistake.startError === ''
@@ -170,6 +171,7 @@ const writableMounts = ({ mounts = [] }: ContainerConfig): readonly string[] =>
 /** A server whose configuration isn't the usual one does what is written there. */
 function configured(state: ContainerdState, container: ContainerRecord, { clock }: Context): Behaviour {
   const { config } = container
+  if (container.behaviour.standIn !== undefined) return container.behaviour
   const image = baseImageOf(container)
   const isReadOnly = config?.readOnlyRoot === true
   const behaviour =

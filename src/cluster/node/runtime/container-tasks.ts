@@ -1,6 +1,7 @@
 // The end of a container in the runtime, and the pull of its image. Models containerd's internal/cri/server/container_stop.go,
 // container_remove.go and image_pull.go. Leaves out exec streams, devices and resources.
 import type { Task } from '../../../kernel/task.ts'
+import { clusterProfile } from '../../api/profile.ts'
 import { containerBehaviour } from '../../images/index.ts'
 import type { CriResult, PodSandboxConfig } from './cri.ts'
 import { containerOf, DONE, done, pullFromRegistry, removeRecord, stopProcess, work } from './effects.ts'
@@ -25,7 +26,11 @@ export function* removeContainer(containerId: string): Task<CriResult> {
 }
 
 export function* pullImage(image: string, sandboxConfig: PodSandboxConfig): Task<CriResult> {
-  const { pull } = containerBehaviour({ image }, sandboxConfig.annotations)
+  const { pull } = containerBehaviour(
+    { image },
+    sandboxConfig.annotations,
+    (yield* clusterProfile()).standIns,
+  )
   const outcome = yield* pullFromRegistry(image, pull === 'fail', identityOf(sandboxConfig))
   if (!outcome.ok) return { ok: false, error: outcome.error }
   return done({ imageRef: outcome.imageRef, sizeBytes: outcome.sizeBytes })

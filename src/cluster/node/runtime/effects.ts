@@ -18,6 +18,7 @@ export interface PodIdentity {
 export type RuntimeEffect =
   /** Work that takes at least `base`, and at random up to `spread` more. */
   | { readonly effect: 'work'; readonly base: number; readonly spread: number }
+  | { readonly effect: 'cluster-profile' }
   | { readonly effect: 'cni'; readonly call: CniCall }
   | {
       readonly effect: 'image'

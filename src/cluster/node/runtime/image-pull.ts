@@ -7,7 +7,8 @@ import type { Outcome, Token } from '../../../kernel/task.ts'
 import type { LocalEvent } from '../../../kernel/trace.ts'
 import { addressIn, HOSTS } from '../../../linux/files/hosts-file.ts'
 import { formatDuration } from '../../api/formats/duration.ts'
-import { askRegistry, fullImageName, isPublicRegistry, parseImage } from '../../images/index.ts'
+import type { ImageOverrides } from '../../images/index.ts'
+import { askRegistry, fullImageName, isPublicRegistry, overrideFor, parseImage } from '../../images/index.ts'
 import { findPushed } from './built-images.ts'
 import type { BuiltImage } from './cri.ts'
 import type { ImageOutcome, PodIdentity } from './effects.ts'
@@ -40,6 +41,7 @@ export interface PulledMessage extends Message {
 interface PullingState {
   readonly pulls: Record<string, Pull>
   readonly disk: ContainerdDisk
+  readonly imageOverrides?: ImageOverrides | undefined
 }
 
 /** Answers at once if the image is stored and needn't be checked. Otherwise joins its pull, or begins one. */
@@ -69,6 +71,7 @@ export function requestImage(
   const built = findPushed(name, context)
   const fails =
     want.fails ||
+    overrideFor(state.imageOverrides, { image: want.image })?.missing === true ||
     isUnreachable(context) ||
     misled !== null ||
     (built === undefined && askRegistry(want.image, state.disk.profile) !== 'found')

@@ -25,6 +25,8 @@ export function performEffect(
 ): Outcome {
   const { disk } = state
   switch (effect.effect) {
+    case 'cluster-profile':
+      return { value: disk.profile }
     case 'work': {
       const worked: WorkedMessage = { type: 'worked', token }
       context.timer(workMicros(effect, context), worked, CONTINUES)

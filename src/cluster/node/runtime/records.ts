@@ -3,6 +3,7 @@
 import type { Micros } from '../../../kernel/micros.ts'
 import { micros } from '../../../kernel/micros.ts'
 import type { LocalEvent } from '../../../kernel/trace.ts'
+import type { StandIns } from '../../images/index.ts'
 import { containerBehaviour, fullImageName } from '../../images/index.ts'
 import type { CniAddResult } from '../cni/messages.ts'
 import type { ContainerConfig, ContainerStatus, CriMethods, PodSandboxConfig } from './cri.ts'
@@ -59,6 +60,7 @@ export function newContainer(
   createdAt: Micros,
   imageRef: string,
   config = asked,
+  standIns?: StandIns,
 ): ContainerRecord {
   const status: ContainerStatus = {
     id,
@@ -75,7 +77,7 @@ export function newContainer(
     image: fullImageName(asked.image),
     imageRef,
   }
-  const behaviour = containerBehaviour(config, sandboxConfig.annotations)
+  const behaviour = containerBehaviour(config, sandboxConfig.annotations, standIns)
   return Object.freeze({
     status: Object.freeze(status),
     behaviour,

@@ -1,7 +1,6 @@
 // Why a request that has reached a running Pod got no page: the Pod refused it, answered with an error, or was too slow.
 
 import type { KubeObject, Pod, PodSpec, Service } from '../../../cluster/api/objects.ts'
-import { containerBehaviour } from '../../../cluster/images/behaviour.ts'
 import type { Forward, RequestPath } from '../../projections/request-paths.ts'
 import type { Cluster } from '../cluster.ts'
 import { conditionOf, labelsText, SECOND } from '../cluster.ts'
@@ -102,22 +101,27 @@ const OPENING_MICROS = 10 * SECOND
 
 /** A rollback helps only if the other revision has a server on the port. */
 const listensOn =
-  (port: number) =>
+  (cluster: Cluster, port: number) =>
   (spec: PodSpec): boolean =>
     spec.containers.some((container) => {
-      const { isProgram, ports, runSeconds } = containerBehaviour(container, undefined)
+      const { isProgram, ports, runSeconds } = cluster.behaviourOf(container)
       return !isProgram && runSeconds === null && ports?.includes(port) !== false
     })
 
 function whyRefuses(cluster: Cluster, service: Service, pod: Pod, port: number): Findings {
   const own = service.spec.ports?.find((one) => targetPortOf(one, pod) === port)
   if (own === undefined) return []
+  const startSeconds = Math.max(
+    ...pod.spec.containers.map((one) => cluster.behaviourOf(one, pod.metadata.annotations).startSeconds),
+  )
   const isOpening = pod.status.containerStatuses?.some(
-    ({ state }) => cluster.since(state?.running?.startedAt) < OPENING_MICROS,
+    ({ state }) =>
+      cluster.since(state?.running?.startedAt) < OPENING_MICROS + Math.floor(startSeconds) * SECOND,
   )
   const causes = firstOf(
     () => whyWrongPort(cluster, service, own, [pod], true),
-    () => (isOpening === true ? [] : inTemplate(cluster, pod, listensOn(port), ['no-server', { port }])),
+    () =>
+      isOpening === true ? [] : inTemplate(cluster, pod, listensOn(cluster, port), ['no-server', { port }]),
   )
   return effect(
     'pod-refuses',

@@ -7,7 +7,6 @@ import type {
   Pod,
   PodSpec,
 } from '../../../cluster/api/objects.ts'
-import { containerBehaviour } from '../../../cluster/images/behaviour.ts'
 import type { ProbeKind } from '../../../cluster/images/index.ts'
 import { answerProbe, imageProfile, missingVariable } from '../../../cluster/images/index.ts'
 import type { Cluster } from '../cluster.ts'
@@ -149,9 +148,16 @@ function whyEnds(
   { state, lastState }: ContainerStatus,
 ): Findings {
   const { name, image = '', resources } = container
-  const { reason, exitCode = 0, message, startedAt } = state?.terminated ?? lastState?.terminated ?? {}
+  const {
+    reason,
+    exitCode = 0,
+    message,
+    startedAt,
+    finishedAt,
+  } = state?.terminated ?? lastState?.terminated ?? {}
   const crashes = (causes: Findings) => effect('pod-crashes', subjectOf(pod), {}, causes)
   const aspect = behaviourOf(name)
+  const { standIn } = cluster.behaviourOf(container, pod.metadata.annotations)
   if (reason === 'OOMKilled') {
     const limit = resources?.limits?.memory === undefined ? null : String(resources.limits.memory)
     return crashes(
@@ -166,10 +172,21 @@ function whyEnds(
   for (const probe of ['liveness', 'startup'] as const) {
     const failure = probeFailure(cluster, pod, probe)
     const isOfLastRun = cluster.since(failure?.lastTimestamp) <= cluster.since(startedAt)
-    if (failure !== undefined && (isOfLastRun || STOPPED_CODES.includes(exitCode)))
-      return effect('pod-killed', subjectOf(pod), {}, whyProbeFails(cluster, pod, name, probe, failure))
+    if (failure === undefined || !(isOfLastRun || STOPPED_CODES.includes(exitCode))) continue
+    const ran = cluster.since(startedAt) - cluster.since(finishedAt)
+    // The times of a status are whole seconds.
+    const causes =
+      standIn !== undefined &&
+      ran <= (standIn.startSeconds + 1) * SECOND &&
+      injectedInto(cluster, pod).length === 0
+        ? inTemplate(cluster, pod, (spec) => containerNamed(spec, name)?.[`${probe}Probe`], [
+            'stand-in-killed',
+            { probe, seconds: standIn.startSeconds },
+          ])
+        : whyProbeFails(cluster, pod, name, probe, failure)
+    return effect('pod-killed', subjectOf(pod), {}, causes)
   }
-  const variable = missingVariable(container)
+  const variable = standIn === undefined ? missingVariable(container) : null
   if (variable !== null)
     return crashes(
       inTemplate(cluster, pod, aspect, ['needs-variable', { variable }], (workload) => [
@@ -202,12 +219,15 @@ const injectedInto = (cluster: Cluster, { metadata }: Pod): Findings =>
   faultsOn(cluster, ['probe-failing'], `${metadata.namespace}/${metadata.name}`)
 
 /** True if the container's spec alone makes the probe fail, as with a wrong port or path. */
-function cannotPass({ metadata, spec }: Pod, name: string, kind: ProbeKind): boolean {
+function cannotPass(cluster: Cluster, { metadata, spec }: Pod, name: string, kind: ProbeKind): boolean {
   const container = containerNamed(spec, name)
   const probe = container?.[`${kind}Probe`]
   if (container === undefined || probe === undefined || probe.exec !== undefined) return false
-  const behaviour = containerBehaviour(container, metadata.annotations)
-  return !answerProbe(behaviour, container, kind, probe, '', Number.POSITIVE_INFINITY).ok
+  const behaviour = cluster.behaviourOf(container, metadata.annotations)
+  return (
+    behaviour.standIn === undefined &&
+    !answerProbe(behaviour, container, kind, probe, '', Number.POSITIVE_INFINITY).ok
+  )
 }
 
 function whyProbeFails(cluster: Cluster, pod: Pod, name: string, probe: ProbeKind, failure: Event): Findings {
@@ -217,10 +237,10 @@ function whyProbeFails(cluster: Cluster, pod: Pod, name: string, probe: ProbeKin
       .replace(/^\w+ probe \w+: ?(?:Get "[^"]*": )?/, '')
       .replace(/dial tcp [\d.]+:(\d+): connect/, 'port $1'),
   )
-  const isHopeless = cannotPass(pod, name, probe)
+  const isHopeless = cannotPass(cluster, pod, name, probe)
   const aspect = (spec: PodSpec) =>
     isHopeless
-      ? cannotPass({ ...pod, spec }, name, probe)
+      ? cannotPass(cluster, { ...pod, spec }, name, probe)
       : [containerNamed(spec, name)?.[`${probe}Probe`], behaviourOf(name)(spec)]
   // Events are rate-limited, so an old one may still hold. It does if the container has had time for a probe since the last repair.
   const { state, lastState } = pod.status.containerStatuses?.find((one) => one.name === name) ?? {}
@@ -244,9 +264,9 @@ function whyUnready(
 ): Findings {
   const subject = subjectOf(pod)
   const { annotations = {} } = pod.metadata
-  const ran =
-    cluster.since(state?.running?.startedAt) -
-    (Number(annotations['vitrine.sim/start-seconds']) || 0) * SECOND
+  const startSeconds =
+    Number(annotations['vitrine.sim/start-seconds']) || cluster.view.profile.standIns?.startSeconds
+  const ran = cluster.since(state?.running?.startedAt) - (startSeconds ?? 0) * SECOND
   const unready = (causes: Findings) => effect('pod-not-ready', subject, {}, causes)
   // An init container often waits for a Service.
   if (pod.spec.initContainers?.includes(container) === true)

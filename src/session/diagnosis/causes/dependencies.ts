@@ -61,6 +61,8 @@ function dependenciesOf(cluster: Cluster, pod: Pod): readonly Dependency[] {
 }
 
 export function whyDependenciesFail(cluster: Cluster, pod: Pod): Findings {
+  // A stand-in calls no Service.
+  if (cluster.view.profile.standIns !== undefined) return []
   return dependenciesOf(cluster, pod).flatMap(({ namespace, name, service }) => {
     const own =
       service === undefined

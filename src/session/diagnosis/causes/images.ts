@@ -39,7 +39,8 @@ export function whyNoImage(cluster: Cluster, pod: Pod, container: Container, mes
   // After a Pod has got another image, its kubelet repeats the failure of the earlier one for a moment.
   if (/image "/.test(said) && !said.includes(image.replace(/^.*\//, ''))) return []
   const cut = faultsOn(cluster, ['image-pull-failing'], node)
-  if (!isPublished(image) || (cut.length === 0 && !/dial tcp|i\/o timeout/.test(said)))
+  const isUnknown = cluster.view.profile.standIns === undefined && !isPublished(image)
+  if (isUnknown || (cut.length === 0 && !/dial tcp|i\/o timeout/.test(said)))
     return [...whyImageMissing(cluster, pod, container), ...cut]
   return firstOf(
     () => cut,

@@ -83,9 +83,9 @@ const portsOf = (container: Container): readonly number[] | undefined =>
 
 /** The ports of a container, and the ConfigMap that sets them. Undefined: only the running program knows. */
 function listeningOf(cluster: Cluster, pod: Pod, container: Container) {
-  const { isProgram } = containerBehaviour(container, pod.metadata.annotations)
+  const { isProgram, standIn } = cluster.behaviourOf(container, pod.metadata.annotations)
   const ports = portsOf(container)
-  if (isProgram || ports === undefined) return undefined
+  if (isProgram || standIn !== undefined || ports === undefined) return undefined
   if (!(container.volumeMounts ?? []).some(({ mountPath }) => /^\/etc\/|\/conf/.test(mountPath)))
     return { ports, setBy: undefined }
   for (const setBy of mountedConfigMaps(cluster, pod)) {

@@ -88,6 +88,18 @@ export const WORKLOAD_ROOTS = {
     ),
     reveal: warnings(who.flag),
   }),
+  'stand-in-killed': (who, { probe, seconds }: { probe: keyof typeof PROBES; seconds: number }) => ({
+    text: text(
+      `the ${probe} probe of ${who.en} doesn’t wait ${seconds} s for its start`,
+      `${who.zh} 的${PROBES[probe]}等不了 ${seconds} 秒的启动时间`,
+    ),
+    detail: text('That start time is assumed, not measured.', '这个启动时间是假定的，不是实测的。'),
+    why: text(
+      'A stand-in listens only after this time. If your program is faster, set startSeconds. If it isn’t, it needs a startup probe.',
+      '替身要过这么久才开始监听。你的程序启动更快，就调小 startSeconds；否则它需要一个启动探针。',
+    ),
+    reveal: warnings(who.flag),
+  }),
   'pod-failed': (who, { reason }: { reason: string }) => ({
     text: text(`${who.en} has ended for good`, `${who.zh} 已经结束，不会再运行`),
     detail: same(reason),

@@ -1,10 +1,12 @@
 // The hooks of a container's life: they run right after its start, and before it is stopped. Models pkg/kubelet/lifecycle
-// and executePreStopHook of kuberuntime. HTTP hooks always succeed.
+// and executePreStopHook of kuberuntime. HTTP hooks always succeed. Of a stand-in's command only `sleep` counts.
 
 import { micros, seconds } from '../../../../kernel/micros.ts'
 import type { Task } from '../../../../kernel/task.ts'
 import type { Container, Pod } from '../../../api/objects.ts'
+import { clusterProfile } from '../../../api/profile.ts'
 import { recordEvent, sleep } from '../../../client/index.ts'
+import { sleepSecondsOf } from '../../../images/index.ts'
 import type { CriResult } from '../../runtime/cri.ts'
 import { criErrorText } from '../../runtime/cri.ts'
 import { cri, hookResult, time } from '../effects.ts'
@@ -33,17 +35,24 @@ function outcomeOf(result: CriResult<'ExecSync'>, command: readonly string[]): H
   }
 }
 
+/** The seconds for which a hook only waits. Undefined: there is none, or its command has to run. */
+function* restOf(hook: Hook, container: Container): Task<number | undefined> {
+  if (hook?.exec === undefined) return hook?.sleep?.seconds
+  const { standIns } = yield* clusterProfile()
+  return standIns === undefined ? undefined : sleepSecondsOf(hook.exec.command ?? [], container)
+}
+
 /** While it runs, nothing is done for the Pod but to stop it. */
 export function* runPostStart(
   { metadata: { uid } }: Pod,
-  hook: Hook,
+  container: Container,
   containerId: string,
 ): Task<HookOutcome> {
-  const command = hook?.exec?.command ?? []
-  if (hook?.exec === undefined) {
-    if (hook?.sleep !== undefined) yield* sleep(seconds(hook.sleep.seconds))
-    return WELL
-  }
+  const hook = container.lifecycle?.postStart
+  const rest = yield* restOf(hook, container)
+  if (rest !== undefined) yield* sleep(seconds(rest))
+  if (rest !== undefined || hook?.exec === undefined) return WELL
+  const { command = [] } = hook.exec
   const result = yield* hookResult(uid, { method: 'ExecSync', containerId, command, timeoutSeconds: 0 })
   return result === null ? { ok: false, why: null } : outcomeOf(result, command)
 }
@@ -63,9 +72,10 @@ export function* stopAfterHook(
 ): Task<CriResult> {
   const began = yield* time()
   const left = Math.max(0, graceSeconds - waitedSeconds)
-  const { exec, sleep: rest } = container.lifecycle?.preStop ?? {}
-  if (rest !== undefined) yield* sleep(seconds(Math.min(rest.seconds, left)))
-  if (exec !== undefined && left > 0) {
+  const { exec } = container.lifecycle?.preStop ?? {}
+  const rest = yield* restOf(container.lifecycle?.preStop, container)
+  if (rest !== undefined) yield* sleep(seconds(Math.min(rest, left)))
+  else if (exec !== undefined && left > 0) {
     const { command = [] } = exec
     const result = yield* cri<'ExecSync'>('', {
       method: 'ExecSync',

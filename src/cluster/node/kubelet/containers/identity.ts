@@ -1,8 +1,10 @@
 // Finds the user and groups of a container in its security context and in its Pod's. Models verifyRunAsNonRoot and
 // determineEffectiveSecurityContext of pkg/securitycontext.
 
+import type { Task } from '../../../../kernel/task.ts'
 import type { Identity } from '../../../../linux/files/identity.ts'
 import type { Container, Pod } from '../../../api/objects.ts'
+import { clusterProfile } from '../../../api/profile.ts'
 import { runsAsRoot } from '../../../images/index.ts'
 
 interface ContainerIdentity {
@@ -29,14 +31,14 @@ export function identityOf({ spec }: Pod, container: Container): ContainerIdenti
 }
 
 /** The reason why `runAsNonRoot` forbids the container to start; empty: it may start. */
-export function refusedAsRoot(pod: Pod, container: Container): string {
+export function* refusedAsRoot(pod: Pod, container: Container): Task<string> {
   const { securityContext: own = {}, image = '', name } = container
   const { securityContext: shared = {} } = pod.spec
   if ((own.runAsNonRoot ?? shared.runAsNonRoot) !== true) return ''
   const uid = own.runAsUser ?? shared.runAsUser
   const where = `(pod: "${pod.metadata.name}_${pod.metadata.namespace}(${pod.metadata.uid})", container: ${name})`
   if (uid === 0) return `container's runAsUser breaks non-root policy ${where}`
-  return uid === undefined && runsAsRoot(image)
+  return uid === undefined && runsAsRoot(image) && (yield* clusterProfile()).standIns === undefined
     ? `container has runAsNonRoot and image will run as root ${where}`
     : ''
 }

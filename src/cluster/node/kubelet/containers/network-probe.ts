@@ -1,12 +1,14 @@
 // Network probes of containers that have programs, files or settings of their own: they are answered like any other request.
-// Most containers are just as their image made them, and `answerProbe` answers for those.
+// Most containers are just as their image made them, and `answerProbe` answers for those. A stand-in answers by its one rule, and
+// a busy server may not answer in time.
 
 import type { Context, ProcessId } from '../../../../kernel/process.ts'
 import type { NetworkRequest } from '../../../../linux/sockets/requests.ts'
 import type { Container, Probe } from '../../../api/objects.ts'
-import type { ProbeAnswer } from '../../../images/index.ts'
-import { portNumber, refusal } from '../../../images/index.ts'
+import type { ProbeAnswer, ProbeKind } from '../../../images/index.ts'
+import { portNumber, refusal, timeOut, unreadiness } from '../../../images/index.ts'
 import { serve } from '../../network/pod-server.ts'
+import { waitMicrosAt } from '../../network/server-load.ts'
 import type { ContainerdDisk } from '../../runtime/store.ts'
 
 const KUBELET = Object.freeze({ address: '', pod: '' })
@@ -14,6 +16,47 @@ const KUBELET = Object.freeze({ address: '', pod: '' })
 export function byStatus(status: number): ProbeAnswer {
   const ok = status >= 200 && status < 400
   return { ok, output: ok ? '' : `HTTP probe failed with statuscode: ${status}` }
+}
+
+const addressOf = (container: Container, { httpGet, tcpSocket, grpc }: Probe, ip: string): string =>
+  `${ip}:${portNumber(container, (httpGet ?? tcpSocket ?? grpc)?.port)}`
+
+/** A probe's request waits behind those of the clients. Null: it gets its turn in time. The kernel accepts a connection by itself. */
+export function askQueue(
+  containerId: string,
+  container: Container,
+  probe: Probe,
+  ip: string,
+  context: Context,
+): ProbeAnswer | null {
+  const { httpGet, grpc, timeoutSeconds = 1 } = probe
+  if ((httpGet ?? grpc) === undefined || waitMicrosAt(containerId, context) <= timeoutSeconds * 1_000_000)
+    return null
+  return { ok: false, output: timeOut(probe, addressOf(container, probe, ip)) }
+}
+
+/** Null: the container is no stand-in. */
+export function askStandIn(
+  runtime: ProcessId,
+  containerId: string,
+  container: Container,
+  kind: ProbeKind,
+  probe: Probe,
+  ip: string,
+  context: Context,
+): ProbeAnswer | null {
+  const { behaviour, status } = (context.diskOf(runtime) as ContainerdDisk).containers.get(containerId) ?? {}
+  if (behaviour?.standIn === undefined || status === undefined) return null
+  const { startSeconds, ports } = behaviour.standIn
+  const { exec, httpGet, tcpSocket, grpc } = probe
+  const hasStarted = context.now >= status.startedAt + startSeconds * 1_000_000
+  const isWell = kind !== 'readiness' || behaviour.ready
+  if (exec !== undefined)
+    return { ok: hasStarted && isWell, output: hasStarted ? '' : 'the stand-in is still starting' }
+  const address = addressOf(container, probe, ip)
+  const listens = ports?.includes(portNumber(container, (httpGet ?? tcpSocket ?? grpc)?.port)) !== false
+  if (!hasStarted || !listens) return { ok: false, output: refusal(probe, address) }
+  return { ok: isWell, output: isWell ? '' : unreadiness(probe, address) }
 }
 
 /**

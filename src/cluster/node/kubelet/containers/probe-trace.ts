@@ -32,7 +32,6 @@ export function traceProbe(
   answer: ProbeAnswer | null,
   context: Context,
 ): number {
-  if (kind === 'annotation') return context.cause
   const isHeld = kind !== 'startup' && container.startupProbe !== undefined
   return context.trace({
     type: 'probe',

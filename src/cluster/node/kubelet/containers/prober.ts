@@ -1,7 +1,6 @@
 // Probes of running containers. Models pkg/kubelet/prober: a worker for each probe, with delay, period and thresholds;
 // liveness and readiness wait for the startup probe. The runtime runs the commands of probes; answers through the network
-// follow from the simulated process, so only a proxy gets a packet. A readiness annotation on the Pod counts like a probe
-// if the container has none.
+// follow from the simulated process, so only a proxy gets a packet.
 
 import { own } from '../../../../kernel/json.ts'
 import { micros } from '../../../../kernel/micros.ts'
@@ -12,24 +11,24 @@ import type { NetworkRequest } from '../../../../linux/sockets/requests.ts'
 import { formatDuration } from '../../../api/formats/duration.ts'
 import { holds, named } from '../../../api/frozen-lists.ts'
 import type { Container, Pod, Probe } from '../../../api/objects.ts'
-import type { ProbeAnswer } from '../../../images/index.ts'
-import { answerProbe, containerBehaviour, isReadinessAnnotated } from '../../../images/index.ts'
+import type { ProbeAnswer, ProbeKind } from '../../../images/index.ts'
+import { answerProbe, containerBehaviour, isNeverReady } from '../../../images/index.ts'
 import { machineParts } from '../../lazy-machine.ts'
 import { componentOf } from '../../runtime/components.ts'
 import type { ContainerStatus } from '../../runtime/cri.ts'
 import { criErrorText } from '../../runtime/cri.ts'
 import { cri } from '../effects.ts'
-import type { PodWorker, ProbeKindOrAnnotation, ProbeState } from '../kubelet-state.ts'
+import type { PodWorker, ProbeState } from '../kubelet-state.ts'
 import type { ProbeFindings } from '../pods/pod-actions.ts'
 import { allContainers, latestContainer } from '../pods/pod-runtime.ts'
-import { askContainer } from './network-probe.ts'
+import { askContainer, askQueue, askStandIn } from './network-probe.ts'
 import { traceProbe } from './probe-trace.ts'
 
 export interface ProbeMessage extends Message {
   readonly type: 'probe'
   readonly uid: string
   readonly container: string
-  readonly kind: ProbeKindOrAnnotation
+  readonly kind: ProbeKind
   readonly containerId: string
 }
 
@@ -62,9 +61,9 @@ export function* execProbe(
 const KINDS = ['startup', 'liveness', 'readiness'] as const
 const NO_TURN: ProbeTurn = { sync: false, unhealthy: '' }
 
-const keyOf = (container: string, kind: ProbeKindOrAnnotation): string => `${kind}/${container}`
+const keyOf = (container: string, kind: ProbeKind): string => `${kind}/${container}`
 
-function probeOf(container: Container, kind: ProbeKindOrAnnotation): Probe | undefined {
+function probeOf(container: Container, kind: ProbeKind): Probe | undefined {
   switch (kind) {
     case 'startup':
       return container.startupProbe
@@ -72,8 +71,6 @@ function probeOf(container: Container, kind: ProbeKindOrAnnotation): Probe | und
       return container.livenessProbe
     case 'readiness':
       return container.readinessProbe
-    case 'annotation':
-      return undefined
   }
 }
 
@@ -84,9 +81,9 @@ const hasProbes = ({ startupProbe, livenessProbe, readinessProbe }: Container): 
 export function startProbes(worker: PodWorker, status: ContainerStatus, context: Context): void {
   const container = named(allContainers(worker.pod), status.metadata.name)
   const { annotations } = worker.pod.metadata
-  if (container === undefined || !(hasProbes(container) || isReadinessAnnotated(annotations))) return
+  if (container === undefined || !hasProbes(container)) return
   const behaviour = containerBehaviour(container, annotations)
-  const create = (kind: ProbeKindOrAnnotation): ProbeState => {
+  const create = (kind: ProbeKind): ProbeState => {
     const probe: ProbeState = {
       kind,
       containerId: status.id,
@@ -107,12 +104,6 @@ export function startProbes(worker: PodWorker, status: ContainerStatus, context:
     if (kind === 'startup' || container.startupProbe === undefined)
       tick(worker, container.name, probe, firstDelay(definition, status, context), context)
   }
-  if (container.readinessProbe !== undefined || !behaviour.readinessAnnotated) return
-  const probe = create('annotation')
-  const servesAt = status.startedAt + behaviour.startSeconds * 1_000_000
-  if (!behaviour.ready) probe.result = false
-  else if (servesAt <= context.now) probe.result = true
-  else tick(worker, container.name, probe, servesAt - context.now, context)
 }
 
 const firstDelay = (probe: Probe, status: ContainerStatus, context: Context): number =>
@@ -155,10 +146,6 @@ export function runProbe(
   const found = probed(worker, message)
   if (found === null) return NO_TURN
   const { probe, status } = found
-  if (probe.kind === 'annotation') {
-    probe.result = true
-    return { sync: true, unhealthy: '' }
-  }
   const container = named(allContainers(worker.pod), message.container)
   const definition = container === undefined ? undefined : probeOf(container, probe.kind)
   if (container === undefined || definition === undefined) return NO_TURN
@@ -166,14 +153,18 @@ export function runProbe(
   const runs = (context.now - status.startedAt) / 1_000_000
   const wrong = context.impairment(`probe-failing ${worker.uid}`)
   const isWrong = wrong === 'any' || wrong === probe.kind
-  if (!isWrong && definition.exec !== undefined) {
+  const early = isWrong
+    ? wrongAnswer(definition, ip)
+    : (askQueue(status.id, container, definition, ip, context) ??
+      askStandIn(runtime, status.id, container, probe.kind, definition, ip, context))
+  if (early !== null) return countProbe(worker, message, early, context)
+  if (definition.exec !== undefined) {
     const { timeoutSeconds = 1, exec } = definition
     return { command: exec.command ?? [], timeoutSeconds }
   }
   const component = componentOf(container.image ?? '', context)
-  const answer = isWrong
-    ? wrongAnswer(definition, ip)
-    : component !== undefined
+  const answer =
+    component !== undefined
       ? machineParts(context).askComponent(
           component,
           { container, kind: probe.kind, probe: definition, ip },
@@ -274,12 +265,7 @@ function startWaiting(
   }
 }
 
-const resultOf = (
-  worker: PodWorker,
-  container: string,
-  kind: ProbeKindOrAnnotation,
-  id: string,
-): boolean | null => {
+const resultOf = (worker: PodWorker, container: string, kind: ProbeKind, id: string): boolean | null => {
   const probe = worker.probes?.[keyOf(container, kind)]
   return probe?.containerId === id ? probe.result : null
 }
@@ -294,9 +280,7 @@ export function isStarted(worker: PodWorker, container: Container, status: Conta
 export function isReady(worker: PodWorker, container: Container, status: ContainerStatus): boolean {
   if (container.readinessProbe !== undefined)
     return resultOf(worker, container.name, 'readiness', status.id) === true
-  if (worker.probes === null) return true
-  const annotated = worker.probes[keyOf(container.name, 'annotation')]
-  return annotated?.containerId === status.id ? annotated.result === true : true
+  return !isNeverReady(worker.pod.metadata.annotations)
 }
 
 const mayBeStarting = (pod: Pod): boolean =>

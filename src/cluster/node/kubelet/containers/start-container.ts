@@ -79,7 +79,7 @@ export function* startContainer(
   const environment = yield* environmentFor(pod, container, sandboxId)
   if (typeof environment === 'string')
     return yield* failed(pod, container, object, 'CreateContainerConfigError', environment)
-  const refusal = refusedAsRoot(pod, container)
+  const refusal = yield* refusedAsRoot(pod, container)
   if (refusal !== '') return yield* failed(pod, container, object, 'CreateContainerConfigError', refusal)
   const attempt = latest === undefined ? 0 : latest.metadata.attempt + 1
   const config = containerConfig(pod, container, attempt, environment)
@@ -121,7 +121,7 @@ function* afterStart(
 ): Task<StartOutcome> {
   const { uid } = pod.metadata
   const hook = container.lifecycle?.postStart
-  const outcome = yield* runPostStart(pod, hook, containerId)
+  const outcome = yield* runPostStart(pod, container, containerId)
   if (outcome.ok) return STARTED
   if (outcome.why === null) return FAILED
   yield* recordEvent({

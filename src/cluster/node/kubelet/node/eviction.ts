@@ -1,7 +1,6 @@
 // Eviction when the node itself runs short. Models pkg/kubelet/eviction with its default hard thresholds: a look every
 // 10 s, a condition that stays for 5 min, images nobody uses, then one Pod at a time.
 
-import type { Micros } from '../../../../kernel/micros.ts'
 import { seconds } from '../../../../kernel/micros.ts'
 import { deepFreeze } from '../../../../kernel/plain-data.ts'
 import type { Context } from '../../../../kernel/process.ts'
@@ -9,7 +8,7 @@ import { formatTime } from '../../../../linux/encodings/time.ts'
 import { formatQuantity, quantity, unitValue } from '../../../api/formats/quantity.ts'
 import type { Container, Pod, PodCondition } from '../../../api/objects.ts'
 import { tolerationFor } from '../../../api/selectors/tolerations.ts'
-import { containerBehaviour, usageAt } from '../../../images/index.ts'
+import { usageAt } from '../../../images/index.ts'
 import type { DiskUse } from '../../disk.ts'
 import { sumOf } from '../../disk.ts'
 import { freeImages } from '../images/image-garbage.ts'
@@ -20,6 +19,7 @@ import { allContainers, isRunning, latestContainer } from '../pods/pod-runtime.t
 import { failPod } from '../pods/pod-workers.ts'
 import type { Rejection } from './admission.ts'
 import { leftOf, SHORTAGES, THRESHOLDS, writtenHere } from './shortages.ts'
+import { plannedUsage } from './stats-summary.ts'
 
 interface Signal {
   readonly resource: 'memory' | 'ephemeral-storage'
@@ -119,7 +119,7 @@ function nextVictim(state: KubeletState, shortage: Shortage, context: Context): 
       const { pod, uid, requests } = worker
       const volumes = shortage === 'disk' ? Object.values(written.get(uid)?.volumes ?? {}) : []
       const used = allContainers(pod)
-        .map((container) => usageOf(worker, written.get(uid), container, shortage, context.now))
+        .map((container) => usageOf(worker, written.get(uid), container, shortage, context))
         .concat(volumes)
         .reduce((sum, bytes) => sum + bytes, 0)
       const beyond = used - requests[resource]
@@ -136,13 +136,12 @@ function usageOf(
   written: DiskUse | undefined,
   container: Container,
   shortage: Shortage,
-  now: Micros,
+  context: Context,
 ): number {
   const status = latestContainer(runtime, container.name)
   if (status === undefined || !isRunning(status)) return 0
   if (shortage === 'disk') return LOG_BYTES + (written?.containers[container.name] ?? 0)
-  const { usage } = containerBehaviour(container, pod.metadata.annotations)
-  return usageAt(usage.memory, (now - status.startedAt) / 1_000_000)
+  return usageAt(plannedUsage(pod, container, context).memory, (context.now - status.startedAt) / 1_000_000)
 }
 
 const priorityOf = (pod: Pod): number => pod.spec.priority ?? 0
@@ -163,7 +162,7 @@ function evictForShortage(
     usageText(
       container,
       resource,
-      usageOf(worker, writtenHere(state, context).get(worker.uid), container, shortage, context.now),
+      usageOf(worker, writtenHere(state, context).get(worker.uid), container, shortage, context),
     ),
   )
   evict(state, worker, start + texts.join(''), context, runner)

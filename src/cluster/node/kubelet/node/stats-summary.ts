@@ -2,13 +2,16 @@
 // metrics. Models pkg/kubelet/server/stats; leaves out the network, disks and the earlier use of containers.
 
 import type { Context, ProcessId } from '../../../../kernel/process.ts'
+import { processId } from '../../../../kernel/process.ts'
 import { milliValue } from '../../../api/formats/quantity.ts'
 import { CONTENT_JSON } from '../../../api/http.ts'
 import type { RequestMessage, ResponseMessage } from '../../../api/messages.ts'
 import type { Container, Pod } from '../../../api/objects.ts'
 import type { StatsSummary } from '../../../api/stats.ts'
+import type { Behaviour } from '../../../images/index.ts'
 import { containerBehaviour, isUsageAnnotated, usageAt } from '../../../images/index.ts'
 import { loadOf } from '../../network/server-load.ts'
+import type { ContainerdDisk } from '../../runtime/store.ts'
 import type { KubeletState, PodWorker } from '../kubelet-state.ts'
 import { isRunning, latestContainer } from '../pods/pod-runtime.ts'
 
@@ -24,6 +27,12 @@ const usage = (cpuMilli: number, memory: number): Usage => ({
   memory: { workingSetBytes: memory },
 })
 
+/** What a container uses over time, without the work on requests. */
+export function plannedUsage({ metadata }: Pod, container: Container, context: Context): Behaviour['usage'] {
+  const runtime = context.diskOf(processId(`${context.host}/containerd`)) as ContainerdDisk | undefined
+  return containerBehaviour(container, metadata.annotations, runtime?.profile.standIns).usage
+}
+
 /** In thousandths of a core, and in bytes. Null: the container doesn't run. */
 export function containerUsage(
   { pod, runtime }: PodWorker,
@@ -32,7 +41,7 @@ export function containerUsage(
 ): { readonly cpu: number; readonly memory: number } | null {
   const status = latestContainer(runtime, container.name)
   if (status === undefined || !isRunning(status)) return null
-  const { cpu, memory } = containerBehaviour(container, pod.metadata.annotations).usage
+  const { cpu, memory } = plannedUsage(pod, container, context)
   const seconds = (context.now - status.startedAt) / 1_000_000
   const limit = container.resources?.limits?.cpu
   const used = usageAt(cpu, seconds) + loadOf(status.id, context)

@@ -1,0 +1,29 @@
+// A probe's request waits in the same line as those of the clients.
+
+import { expect, test } from 'vitest'
+import { ownCluster } from '../../hosts/test-cluster/testing/own-cluster.ts'
+
+test.each([
+  ['httpGet', false],
+  ['tcpSocket', true],
+])('the %s probe of a Pod whose requests queue says ready: %s', async (kind, ready) => {
+  const cluster = await ownCluster({ nodes: 1 })
+  const container = {
+    name: 'app',
+    image: 'registry.k8s.io/hpa-example',
+    resources: { limits: { cpu: '100m' } },
+    readinessProbe: { [kind]: { port: 80 }, periodSeconds: 2 },
+  }
+  await cluster.apply({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'web', labels: { app: 'web' } },
+    spec: { containers: [container] },
+  })
+  await cluster.kubectl('expose pod web --port=80')
+  await expect(cluster).toBeHealthy()
+  await cluster.sendRequests({ service: 'web', perSecond: 10 })
+  await cluster.advance('12s')
+  expect((await cluster.get('pod/web')).status.containerStatuses?.[0]?.ready).toBe(ready)
+  expect((await cluster.kubectl('get events')).stdout.includes('Client.Timeout exceeded')).toBe(!ready)
+})

@@ -1,0 +1,180 @@
+// In the profile `cloud` every image exists and every container is a stand-in, while Kubernetes' own rules hold as ever.
+
+import { expect, test } from 'vitest'
+import type { Cluster } from '../../hosts/test-cluster/cluster.ts'
+import { ownCluster } from '../../hosts/test-cluster/testing/own-cluster.ts'
+
+const cloud = (options: Parameters<typeof ownCluster>[0] = {}) =>
+  ownCluster({ profile: 'cloud', nodes: 1, ...options })
+
+const podOf = (name: string, container: object, spec: object = {}, annotations: object = {}) => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name, labels: { app: name }, annotations },
+  spec: { containers: [{ name: 'app', image: 'acme/app:1', ...container }], ...spec },
+})
+
+const statusOf = async (cluster: Cluster, name: string) =>
+  (await cluster.get(`pod/${name}`)).status.containerStatuses?.[0]
+
+/** The seconds from the start of a Pod's container until it is ready. */
+async function secondsUntilReady(cluster: Cluster, name: string): Promise<number> {
+  await cluster.until(async () => (await statusOf(cluster, name))?.ready, { within: '2m' })
+  const ready = (await cluster.get(`pod/${name}`)).status.conditions?.find(({ type }) => type === 'Ready')
+  const started = (await statusOf(cluster, name))?.state?.running?.startedAt
+  return (Date.parse(ready?.lastTransitionTime ?? '') - Date.parse(started ?? '')) / 1_000
+}
+
+const each = { periodSeconds: 1 }
+
+/** Each of these fails outside the profile. */
+const HOPELESS = {
+  'no-such-image': { image: 'ngnix:99', readinessProbe: { tcpSocket: { port: 1 }, ...each } },
+  'no-registry': { image: 'example.invalid/app:typo', readinessProbe: { grpc: { port: 9 }, ...each } },
+  'no-password': {
+    image: 'postgres:18',
+    readinessProbe: { exec: { command: ['/no/such/script'] }, ...each },
+  },
+  'script-fails': {
+    image: 'busybox',
+    command: ['sh', '-c', 'exit 1'],
+    readinessProbe: { exec: { command: ['false'] }, ...each },
+  },
+  'wrong-page': {
+    image: 'nginx',
+    securityContext: { runAsNonRoot: true, readOnlyRootFilesystem: true },
+    lifecycle: { postStart: { exec: { command: ['false'] } } },
+    readinessProbe: { httpGet: { port: 8443, path: '/nowhere', scheme: 'HTTPS' }, ...each },
+  },
+}
+
+test('whatever its image and command, a container passes its probes after the start time', async () => {
+  const cluster = await cloud({ startSeconds: 20 })
+  await cluster.apply(Object.entries(HOPELESS).map(([name, container]) => podOf(name, container)))
+  for (const name of Object.keys(HOPELESS)) {
+    expect(await secondsUntilReady(cluster, name), name).toSatisfy(
+      (seconds: number) => seconds >= 20 && seconds <= 22,
+    )
+    expect((await statusOf(cluster, name))?.restartCount, name).toBe(0)
+  }
+  expect((await cluster.kubectl('logs script-fails')).stdout).toMatch(/stand-in.*after 20 s/)
+  await expect(cluster).toBeHealthy({ within: '0s' })
+})
+
+test.each([
+  ['a stand-in', { profile: 'cloud' }, {}],
+  ['a Pod with vitrine.sim/start-seconds', {}, { 'vitrine.sim/start-seconds': '10' }],
+] as const)(
+  'without a probe, %s is ready at once, and refuses requests until it has started',
+  async (_, options, annotations) => {
+    const cluster = await ownCluster({ nodes: 1, ...options })
+    await cluster.apply(podOf('web', { image: 'nginx' }, {}, annotations))
+    await cluster.kubectl('expose pod web --port=80')
+    expect(await secondsUntilReady(cluster, 'web')).toBeLessThan(3)
+    const requests = await cluster.sendRequests({ service: 'web', perSecond: 2 })
+    await cluster.advance('15s')
+    const { served, downSeconds } = await requests.stop()
+    expect(downSeconds).toSatisfy((seconds: number) => seconds > 5 && seconds <= 10)
+    expect(served).toBeGreaterThan(5)
+  },
+)
+
+test('init containers and Jobs succeed, and native sidecars keep running', async () => {
+  const cluster = await cloud()
+  const forEver = { image: 'busybox', command: ['sh', '-c', 'until nslookup db; do sleep 1; done'] }
+  const initContainers = [
+    { name: 'sidecar', image: 'busybox', command: ['true'], restartPolicy: 'Always' },
+    { name: 'wait', ...forEver },
+  ]
+  await cluster.apply(podOf('web', {}, { initContainers }))
+  await cluster.kubectl('create job migrate --image=nginx')
+  await expect(cluster).toBeHealthy({ within: '1m' })
+  expect((await cluster.get('job/migrate')).status.succeeded).toBe(1)
+  expect((await cluster.get('pod/web')).status.initContainerStatuses).toMatchObject([
+    { state: { running: {} }, restartCount: 0 },
+    { state: { terminated: { exitCode: 0 } } },
+  ])
+})
+
+test.each([
+  [undefined, 0],
+  [{ exec: { command: ['/bin/sleep', '7'] } }, 7],
+  [{ exec: { command: ['sh', '-c', './drain.sh; sleep 4 && sleep $MORE; kill 1'] } }, 9],
+  [{ exec: { command: ['sh', '-c', 'while ./busy; do :; done'] } }, 0],
+  [{ exec: { command: ['sleep', '5m'] } }, 30],
+  [{ sleep: { seconds: 3 } }, 3],
+])('with the preStop hook %j it ends after %i s', async (preStop, seconds) => {
+  const cluster = await cloud()
+  await cluster.apply(podOf('web', { env: [{ name: 'MORE', value: '5' }], lifecycle: { preStop } }))
+  await expect(cluster).toBeHealthy()
+  await cluster.kubectl('delete pod web --wait=false')
+  const took = await cluster.until(async () => (await cluster.list('pods')).length === 0)
+  expect(took).toSatisfy((passed: number) => passed >= seconds && passed <= seconds + 3)
+})
+
+const IMAGES = `
+acme/gone: { missing: true }
+acme/slow: { after: 30s }
+acme/chatty: { log: hello }
+acme/deaf: { answers: { 9090: hello } }
+acme/unready: { ready: false }
+acme/broken: { exits: 3 }
+`
+
+test('images.yaml overrides each part of the rule, and leaves the others', async () => {
+  const cluster = await cloud({ images: IMAGES })
+  const readinessProbe = { httpGet: { port: 80 }, ...each }
+  const names = ['gone', 'slow', 'chatty', 'deaf', 'unready']
+  await cluster.apply(names.map((name) => podOf(name, { image: `acme/${name}`, readinessProbe })))
+  for (const name of ['broken', 'chatty'])
+    await cluster.kubectl(`create job ${name}-job --image=acme/${name}`)
+  expect(await secondsUntilReady(cluster, 'chatty')).toBeCloseTo(10.5, -0.5)
+  expect(await secondsUntilReady(cluster, 'slow')).toBeCloseTo(30.5, -0.5)
+  expect((await statusOf(cluster, 'gone'))?.state?.waiting?.reason).toMatch(/ErrImagePull|ImagePullBackOff/)
+  for (const name of ['deaf', 'unready'])
+    expect(await statusOf(cluster, name)).toMatchObject({ started: true, ready: false })
+  expect((await cluster.get('job/chatty-job')).status.succeeded).toBe(1)
+  expect((await cluster.get('job/broken-job')).status.failed).toBeGreaterThan(0)
+})
+
+test('a probe that kills a stand-in during its start is diagnosed, and the time is called assumed', async () => {
+  const cluster = await cloud()
+  await cluster.apply(podOf('web', { livenessProbe: { tcpSocket: { port: 80 }, ...each } }))
+  await cluster.advance('1m')
+  expect(JSON.stringify(await cluster.diagnose())).toMatch(/stand-in-killed.*assumed/)
+})
+
+test('what is Kubernetes’ own still goes wrong', async () => {
+  const cluster = await cloud()
+  await cluster.apply([
+    podOf('large', { resources: { requests: { cpu: '5' } } }),
+    podOf('secretive', { envFrom: [{ secretRef: { name: 'nowhere' } }] }),
+    podOf('root', { securityContext: { runAsNonRoot: true, runAsUser: 0 } }),
+  ])
+  await cluster.advance('20s')
+  const { stdout } = await cluster.kubectl('get pods')
+  expect(stdout).toMatch(
+    /large .* Pending.*\nroot .* CreateContainerConfigError.*\nsecretive .* CreateContainerConfigError/,
+  )
+})
+
+test('load balancers and Ingresses of any class get addresses and lead to the Pods, and there are metrics', async () => {
+  const cluster = await cloud({ nodes: 2 })
+  await cluster.kubectl('create deployment web --image=acme/web:2')
+  await cluster.kubectl('expose deployment web --port=80 --target-port=3000 --type=LoadBalancer')
+  await cluster.kubectl('create ingress web --class=alb --rule=shop.example.com/*=web:80')
+  await cluster.advance('1m')
+  const [balancer, ingress] = [await cluster.get('service/web'), await cluster.get('ingress/web')].map(
+    ({ status }) => status.loadBalancer?.ingress?.[0]?.ip,
+  )
+  const curl = async (line: string) => (await cluster.kubectl(line)).stdout
+  expect(await curl(`curl -s ${balancer}`)).toMatch(/^web:2 on web-/)
+  expect(await curl(`curl -s -H 'Host: shop.example.com' ${ingress}/cart`)).toMatch(/^web:2 on web-/)
+  expect(await curl(`curl -s -H 'Host: other.example.com' ${ingress}`)).toContain('404')
+  await cluster.kubectl('run client --image=curlimages/curl')
+  await expect(cluster).toBeHealthy()
+  expect(await curl(`kubectl exec client -- curl -s -H 'Host: shop.example.com' ${ingress}`)).toMatch(
+    /^web:2/,
+  )
+  expect(await curl('kubectl top pods')).toMatch(/web-\S+ +1m/)
+})
