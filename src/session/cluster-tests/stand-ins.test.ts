@@ -158,6 +158,40 @@ test('what is Kubernetes’ own still goes wrong', async () => {
   )
 })
 
+const apart = { labelSelector: { matchLabels: { app: 'proxy' } }, topologyKey: 'kubernetes.io/hostname' }
+
+const setOf = (kind: string, name: string, pod: object) => ({
+  apiVersion: 'apps/v1',
+  kind,
+  metadata: { name },
+  spec: { replicas: 3, selector: { matchLabels: { app: name } }, template: pod },
+})
+
+test('a rollout of three Pods that keep apart sticks on three nodes, and the diagnosis names the rule', async () => {
+  const cluster = await cloud({ nodes: 3 })
+  const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [apart] } }
+  const { metadata, spec } = podOf('proxy', {}, { affinity })
+  await cluster.apply(setOf('Deployment', 'proxy', { metadata, spec }))
+  await expect(cluster).toBeHealthy()
+  await cluster.kubectl('rollout restart deployment/proxy')
+  await cluster.advance('40s')
+  expect(JSON.stringify(await cluster.diagnose())).toMatch(/rollout-stuck.*placement-rule.*anti-affinity/)
+})
+
+test('a Service for one member of a StatefulSet has no wrong selector while that Pod is still to come', async () => {
+  const cluster = await cloud()
+  const { metadata, spec } = podOf('db', { readinessProbe: { tcpSocket: { port: 1 } } })
+  const services = ['db-2', 'db-3'].map((name) => ({
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name },
+    spec: { selector: { app: 'db', 'statefulset.kubernetes.io/pod-name': name }, ports: [{ port: 80 }] },
+  }))
+  await cluster.apply([setOf('StatefulSet', 'db', { metadata, spec }), ...services])
+  await cluster.advance('8s')
+  expect((await cluster.diagnose()).map(({ subject }) => subject)).toEqual(['Service/default/db-3'])
+})
+
 test('load balancers and Ingresses of any class get addresses and lead to the Pods, and there are metrics', async () => {
   const cluster = await cloud({ nodes: 2 })
   await cluster.kubectl('create deployment web --image=acme/web:2')

@@ -46,10 +46,22 @@ const NEW_MICROS = 2 * SECOND
 
 const labelsOf = ({ spec }: Workload): Labels => spec.template?.metadata?.labels ?? {}
 
+const POD_NAME = 'statefulset.kubernetes.io/pod-name'
+const POD_INDEX = 'apps.kubernetes.io/pod-index'
+
+/** The labels that a StatefulSet adds to the one Pod that a Service asks for, if it has or will have that Pod. */
+function memberLabels({ spec: { selector = {} } }: Service, { kind, metadata, spec }: Workload): Labels {
+  const index = selector[POD_INDEX] ?? selector[POD_NAME]?.slice(metadata.name.length + 1)
+  const isMember = kind === 'StatefulSet' && Number(index) < (spec.replicas ?? 1)
+  return isMember ? { [POD_NAME]: `${metadata.name}-${index}`, [POD_INDEX]: String(index) } : {}
+}
+
 function whyNoPodServes(cluster: Cluster, service: Service, pods: readonly Pod[]): Findings {
   const { namespace, name, creationTimestamp } = service.metadata
   const neighbours = allWorkloads(cluster).filter(({ metadata }) => metadata.namespace === namespace)
-  const workloads = neighbours.filter((one) => matches(service, labelsOf(one)))
+  const workloads = neighbours.filter((one) =>
+    matches(service, { ...labelsOf(one), ...memberLabels(service, one) }),
+  )
   if (workloads.length > 0 || pods.length > 0)
     return [
       ...workloads.flatMap((workload) => whyNoPods(cluster, workload)),
