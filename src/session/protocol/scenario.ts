@@ -2,6 +2,7 @@
 
 import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { AdviceText, ChallengeText, LessonStepText } from './lesson-view.ts'
+import type { MachineOptions } from './machines.ts'
 
 export interface MilestoneText {
   readonly id: string
@@ -45,7 +46,7 @@ export interface ScenarioSummary {
 
 export interface ScenarioView extends ScenarioSummary {
   readonly seed: number
-  readonly topology: {
+  readonly topology: MachineOptions & {
     readonly controlPlanes: number
     readonly etcd: number
     readonly nodes: number

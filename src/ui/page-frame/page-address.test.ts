@@ -26,6 +26,16 @@ test('the lab in a size of its own', () => {
   expect(openOptions(address, 'x')).toEqual({ scenario: 'lab', nodes: 5, etcd: 1, masters: 3 })
 })
 
+test('the lab as a cloud', () => {
+  const address = parseAddress('?scenario=lab&profile=cloud&zones=3&nodeCpu=1500m&nodeMemory=8Gi', '')
+  expect(openOptions(address, 'x').machines).toEqual({
+    profile: 'cloud',
+    zones: 3,
+    nodeCpu: '1500m',
+    nodeMemory: '8Gi',
+  })
+})
+
 test.each([
   ['?seed=-1', 'seed', 'validSeed'],
   ['?seed=eleven', 'seed', 'validSeed'],

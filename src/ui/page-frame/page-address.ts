@@ -1,10 +1,11 @@
-// Parses the page's address: ?scenario= &seed= &nodes= &etcd= &masters= &step=|at= &lang= &view= &present=1 &embed=1, or
+// Parses the page's address: ?scenario= &seed= &nodes= &etcd= &masters= &profile= &zones= &step=|at= &lang= &view= &present=1 &embed=1, or
 // ?exercise= &exercises=, ?file=, ?draft= or ?attached=1, and a shared session or a student's result in the fragment. Invalid values are reported
 // and ignored, and the page still works.
 
 import type { Language } from '../../kernel/localized-text.ts'
 import type { OpenOptions } from '../../session/protocol/calls.ts'
 import { LEVELS } from '../../session/protocol/incident-request.ts'
+import type { MachineOptions } from '../../session/protocol/machines.ts'
 import type { Position } from '../../session/protocol/page-api.ts'
 import type { Catalogue } from '../i18n/catalogue.ts'
 import type { ViewName } from '../store/mode.ts'
@@ -30,6 +31,8 @@ export interface PageAddress {
   readonly nodes: number | null
   readonly etcd: EtcdSize | null
   readonly masters: Masters | null
+  /** Null if the address names none of these options. The host checks their values. */
+  readonly machines: MachineOptions | null
   readonly position: Position | null
   readonly language: Language | null
   readonly view: ViewName | null
@@ -69,6 +72,14 @@ const MAX_VALUE = 100
 /** Paths may be longer. */
 const MAX_PATH = 400
 
+const MACHINE_PARAMETERS: readonly (keyof MachineOptions)[] = [
+  'profile',
+  'zones',
+  'nodeCpu',
+  'nodeMemory',
+  'startSeconds',
+]
+
 export const defaultScenario = 'pod-creation'
 
 /** The cluster of the start page: that of the default lesson, without the lesson. */
@@ -101,6 +112,14 @@ export function parseAddress(search: string, hash: string): PageAddress {
   const language = read('lang', 'validLanguage', (value): Language | null =>
     value === 'en' || value === 'zh-CN' ? value : null,
   )
+  const machines: MachineOptions = Object.fromEntries(
+    MACHINE_PARAMETERS.flatMap((name) => {
+      const value = given(name)
+      return value === null
+        ? []
+        : [[name, /^[\d.]+$/.test(value) && name !== 'nodeMemory' ? Number(value) : value]]
+    }),
+  )
   return {
     scenario: given('scenario'),
     exercise: read('exercise', 'validPath', parsePath),
@@ -114,6 +133,7 @@ export function parseAddress(search: string, hash: string): PageAddress {
     nodes: read('nodes', 'validNodes', parseNodes),
     etcd: read('etcd', 'validEtcd', oneOf(etcdSizes)),
     masters: read('masters', 'validMasters', oneOf(masterCounts)),
+    machines: Object.keys(machines).length === 0 ? null : machines,
     position: step !== null ? { step } : at !== null ? { at } : null,
     language,
     view: read('view', 'validView', oneOf(VIEWS)),
@@ -189,6 +209,7 @@ export const asksForNothing = ({ embed, attached, ...given }: PageAddress): bool
     given.nodes,
     given.etcd,
     given.masters,
+    given.machines,
     given.position,
   ].every((one) => one === null) &&
   !embed &&
@@ -201,6 +222,7 @@ export const openOptions = (address: PageAddress, fallback: string): OpenOptions
   ...(address.nodes === null ? {} : { nodes: address.nodes }),
   ...(address.etcd === null ? {} : { etcd: address.etcd }),
   ...(address.masters === null ? {} : { masters: address.masters }),
+  ...(address.machines === null ? {} : { machines: address.machines }),
   ...(address.position === null ? {} : { position: address.position }),
   ...(address.shared === null ? {} : { shared: address.shared }),
 })

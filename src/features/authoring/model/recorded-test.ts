@@ -5,6 +5,7 @@ import { objectAt } from '../../../session/diagnosis/cluster-view.ts'
 import { isHealthy } from '../../../session/diagnosis/health.ts'
 import type { Branch } from '../../../session/history/branch.ts'
 import type { DraftOperation } from '../../../session/protocol/lesson-draft.ts'
+import { machinesIn } from '../../../session/protocol/machines.ts'
 import type { Session } from '../../../session/session.ts'
 import type { Gap } from './gaps.ts'
 import { durationsOf, gapsOf, SECOND } from './gaps.ts'
@@ -150,17 +151,13 @@ export function recordTest(session: Session): string {
     ...machineAssertions(branch, recording),
     ...requestAssertions(recording, variables),
   ]
-  const { nodes, etcd, controlPlanes, profile, zones, nodeCpu, nodeMemory, startSeconds } = scenario.topology
+  const { nodes, etcd, controlPlanes } = scenario.topology
   const clusterOptions = {
     scenario: scenario.name === 'lab' ? undefined : scenario.name,
     nodes,
     etcd: etcd === 3 ? undefined : etcd,
     controlPlanes: controlPlanes === 1 ? undefined : controlPlanes,
-    profile,
-    zones,
-    nodeCpu,
-    nodeMemory,
-    startSeconds,
+    ...machinesIn(scenario.topology),
     seed: seed === 1 ? undefined : seed,
   }
   const notes = recording.leftOut.map(

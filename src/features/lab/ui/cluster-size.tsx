@@ -3,6 +3,7 @@
 
 import './cluster-size.css'
 import { useState } from 'react'
+import { machinesIn } from '../../../session/protocol/machines.ts'
 import { Button } from '../../../ui/design/controls/button.tsx'
 import { Field, Radio, Select } from '../../../ui/design/controls/field.tsx'
 import { Popover, PopoverDescription } from '../../../ui/design/controls/popover.tsx'
@@ -64,7 +65,7 @@ function Choice({ done }: { readonly done: () => void }) {
     <form
       onSubmit={(event) => {
         event.preventDefault()
-        request('open', { scenario: name, nodes, etcd, masters })
+        request('open', { scenario: name, nodes, etcd, masters, machines: machinesIn(topology ?? {}) })
         done()
       }}
     >
