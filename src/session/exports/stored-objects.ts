@@ -9,7 +9,7 @@ import {
   selectorMatches,
 } from '../../cluster/api/selectors/label-selector.ts'
 import type { CustomResourceDefinition } from '../../cluster/apiserver/kinds/custom-resource-definition.ts'
-import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
+import { EXTRA_KINDS, KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import type { ClusterView } from '../diagnosis/cluster-view.ts'
 import { objectsOf } from '../diagnosis/inventory.ts'
 import { CommandError } from '../input/command-error.ts'
@@ -25,7 +25,11 @@ export interface ObjectQuery {
 
 /** The resource as in etcd's keys: a custom one has its group. */
 function resourceOf({ objects }: ClusterView, type: string): string {
-  const builtIn = KINDS.find(type)
+  const builtIn =
+    KINDS.find(type) ??
+    EXTRA_KINDS.find(({ resource, singular, shortNames }) =>
+      [resource, singular, ...shortNames].includes(type.toLowerCase()),
+    )
   if (builtIn !== undefined) return builtIn.resource
   const definitions = objectsOf(objects, 'CustomResourceDefinition') as readonly CustomResourceDefinition[]
   const custom = definitions.find(({ spec: { group, names } }) =>
