@@ -18,6 +18,7 @@ import { EXTRA_KINDS, KINDS } from './apiserver/kinds/index.ts'
 import type { ServerConfig } from './apiserver/server-state.ts'
 import { controllerManagerFor } from './controllers/index.ts'
 import { DNS_ADDON, DNS_IMAGE, KUBEADM_ADDONS } from './controllers/kubeadm-addons.ts'
+import { DISK_KINDS, diskControllers } from './controllers/network-disks/index.ts'
 import { etcdMember } from './etcd/member.ts'
 import type { ImageOverrides } from './images/index.ts'
 import { networkModesOf } from './network-modes.ts'
@@ -202,16 +203,21 @@ function buildControlPlane(kernel: Kernel, host: HostName, index: number, site: 
   const limits = apiQps === undefined ? {} : { qps: apiQps, burst: apiQps }
   const address = topology.controlPlanes === 1 ? apiAddress(kernel) : server
   const client = { apiserver: address, ...limits }
-  const follows = topology.watchesAllKinds === true ? { follows: extraKinds } : {}
+  const disks = profile.hasNetworkDisks === true ? { hasNetworkDisks: true } : null
+  const follows = topology.watchesAllKinds === true ? extraKinds : disks && DISK_KINDS
   const addons = topology.kubeadm === true ? KUBEADM_ADDONS : profile.coreDns === true ? DNS_ADDON : null
+  const optional = [
+    ...(addons === null ? [] : [addons]),
+    ...(disks === null ? [] : diskControllers.map(({ name }) => name)),
+  ]
   const manager = {
     ...client,
-    ...follows,
+    ...(follows && { follows }),
     profile,
-    ...(addons === null ? {} : { controllers: ['*', addons] }),
+    ...(optional.length > 0 && { controllers: ['*', ...optional] }),
   }
   kernel.spawn(processId(`kube-controller-manager-${index}`), controllerManager.kind, host, manager, boot)
-  kernel.spawn(processId(`kube-scheduler-${index}`), scheduler.kind, host, client, boot)
+  kernel.spawn(processId(`kube-scheduler-${index}`), scheduler.kind, host, { ...client, ...disks }, boot)
   if (topology.kubeadm !== true) return
   const hasEtcd = kernel.slots().some((slot) => slot.host === host && slot.kind === etcdMember.kind)
   const manifests = machineParts(kernel).controlPlaneManifests({

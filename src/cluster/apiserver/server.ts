@@ -254,7 +254,11 @@ function start(state: ServerState, context: Context): void {
   runner.start(
     state,
     'bootstrap',
-    [addressOfMachine(context.host), state.profile.defaultStorageClass],
+    [
+      addressOfMachine(context.host),
+      state.profile.defaultStorageClass,
+      state.profile.hasNetworkDisks === true,
+    ],
     context,
   )
   startCompaction(state, context)

@@ -1,4 +1,5 @@
 // The controllers of kube-controller-manager. Adding one is one file and one line here.
+
 import type { KubeObject } from '../api/objects.ts'
 import type { ResourceRef } from '../api/resources.ts'
 import { certificateCleaner } from './certificates/cleaner.ts'
@@ -19,6 +20,7 @@ import { jobController } from './job/index.ts'
 import { dnsAddon, kubeadmAddons } from './kubeadm-addons.ts'
 import { localPathProvisioner } from './local-path-provisioner.ts'
 import { namespaceController } from './namespace/namespace.ts'
+import { diskControllers } from './network-disks/index.ts'
 import { nodeIpamController } from './node-ipam.ts'
 import { nodeLifecycleController } from './node-lifecycle/node-lifecycle.ts'
 import { persistentVolumeController } from './persistent-volume/index.ts'
@@ -81,6 +83,7 @@ export const controllersFor = (
     volumeProtectionController,
     taintEvictionController,
     ttlAfterFinishedController,
+    ...diskControllers,
   ])
 
 export const controllerManagerFor = (

@@ -7,6 +7,7 @@ import { isConditionTrue } from '../api/conditions.ts'
 import type { Node, Pod } from '../api/objects.ts'
 import { asObjectKey, objectKey, splitKey } from '../api/objects.ts'
 import { NODES, PODS } from '../api/resources.ts'
+import { OUT_OF_SERVICE } from '../api/volumes/disks.ts'
 import { api, failedWith } from '../client/index.ts'
 import type { ChangeTools, Controller, SyncResult } from './shared/controller.ts'
 import { cache, explain, memory, wallClock } from './shared/effects.ts'
@@ -16,7 +17,6 @@ import { isTerminal } from './shared/pod-state.ts'
 const PERIOD_MICROS = 20_000_000
 const QUARANTINE_MICROS = 40_000_000
 const TERMINATED_THRESHOLD = 12_500
-const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service'
 
 /** Keys of the memory: since when a node is missed, which nodes may be, and which Pods are to be looked at. */
 const MISSING = 'missing/'

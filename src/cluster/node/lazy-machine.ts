@@ -1,5 +1,5 @@
-// The parts of machines that only logins, clusters from kubeadm, direct questions to a kubelet and Pods with new resources or a
-// hostPath need. The host loads their code (`machine/index.ts`) before any of these.
+// The parts of machines that only logins, clusters from kubeadm, direct questions to a kubelet and Pods with new resources, a
+// hostPath or a network disk need. The host loads their code (`machine/index.ts`) before any of these.
 
 import type { LazyCode } from '../../kernel/lazy-code.ts'
 import { lazyPart } from '../../kernel/lazy-code.ts'
@@ -9,12 +9,14 @@ import type { askComponent } from './kubelet/containers/component-probe.ts'
 import type { configuredAddress } from './kubelet/node/kubeconfig.ts'
 import type { answerOfNode } from './kubelet/node/node-api.ts'
 import type * as resizing from './kubelet/pods/pod-resize.ts'
+import type * as networkDisks from './kubelet/volumes/network-disks.ts'
 import type { firstFiles } from './machine/installation.ts'
 import type { controlPlaneManifests } from './machine/kubeadm-manifests.ts'
 import type { SystemdState } from './machine/machine-state.ts'
 import { systemdState } from './machine/machine-state.ts'
 import type { filesBelowDisk } from './machine/systemd.ts'
 import type { mistakeOf, startComponent } from './runtime/component-command.ts'
+import type * as diskFiles from './runtime/programs/disk-files.ts'
 
 type Systemd = ProcessDefinition<SystemdState, object, Message>
 
@@ -30,6 +32,8 @@ export interface MachineParts {
   readonly configuredAddress: typeof configuredAddress
   readonly answerOfNode: typeof answerOfNode
   readonly resizing: typeof resizing
+  readonly networkDisks: typeof networkDisks
+  readonly diskFiles: typeof diskFiles
 }
 
 export const LAZY_MACHINE = lazyPart<MachineParts>('the parts of machines')

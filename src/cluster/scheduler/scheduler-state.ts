@@ -26,6 +26,8 @@ export interface SchedulerConfig {
   readonly burst?: number
   /** Null or absent: adaptive. */
   readonly percentageOfNodesToScore?: number | null
+  /** As in the cluster's profile. */
+  readonly hasNetworkDisks?: boolean
 }
 
 export interface Attempt {
@@ -40,6 +42,7 @@ export interface SchedulerState {
   readonly tasks: TaskTable
   readonly recorder: EventRecorderState
   readonly percentageOfNodesToScore: number | null
+  readonly hasNetworkDisks: boolean
   election: LeaderElectionState
   queue: SchedulingQueue
   cache: Cache

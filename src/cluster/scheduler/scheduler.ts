@@ -98,6 +98,7 @@ const host: SchedulerHost = {
     snapshotOf(state.cache, () => client.list(state, PODS), {
       get: (ref, key) => client.get(state, ref, asObjectKey(key)),
       list: (ref) => client.list(state, ref),
+      hasNetworkDisks: state.hasNetworkDisks,
       promised: state.promised.size === 0 ? NOTHING_PROMISED : new Set([...state.promised.values()].flat()),
     }),
   send: (state, request, token, context) => void client.perform(state, request, token, context),
@@ -138,6 +139,7 @@ function init(config: SchedulerConfig): SchedulerState {
     tasks: taskTable(),
     recorder: eventRecorderState(SCHEDULER_NAME, ''),
     percentageOfNodesToScore,
+    hasNetworkDisks: config.hasNetworkDisks === true,
     election: leaderElectionState(LEASE_NAMESPACE, LEASE_NAME, ''),
     queue: schedulingQueue(),
     cache: createCache(),

@@ -5,6 +5,7 @@
 import { SHOP_OPERATOR } from '../../cluster/api/pod-processes.ts'
 import { LAZY_HANDLERS } from '../../cluster/apiserver/lazy-handlers.ts'
 import { LAZY_RULES } from '../../cluster/apiserver/lazy-rules.ts'
+import { LAZY_DISK_CONTROLLERS } from '../../cluster/controllers/network-disks/index.ts'
 import {
   GATEWAY_CONTROLLER,
   LAZY_IMAGE_PROGRAMS,
@@ -33,17 +34,20 @@ async function loadContainerPrograms(): Promise<void> {
 
 /** The user's own programs run those of the shell, too. */
 async function loadPrograms(): Promise<void> {
-  const [{ TOOLS }, { MACHINE_PARTS }, { RULE_PARTS }, { EXTRA_HANDLERS }] = await Promise.all([
-    import('../../tools/programs/tools.ts'),
-    import('../../cluster/node/machine/index.ts'),
-    import('../../cluster/apiserver/rules/index.ts'),
-    import('../../cluster/apiserver/extra-handlers/index.ts'),
-    loadContainerPrograms(),
-  ])
+  const [{ TOOLS }, { MACHINE_PARTS }, { RULE_PARTS }, { EXTRA_HANDLERS }, { DISK_CONTROLLER_CODE }] =
+    await Promise.all([
+      import('../../tools/programs/tools.ts'),
+      import('../../cluster/node/machine/index.ts'),
+      import('../../cluster/apiserver/rules/index.ts'),
+      import('../../cluster/apiserver/extra-handlers/index.ts'),
+      import('../../cluster/controllers/network-disks/code.ts'),
+      loadContainerPrograms(),
+    ])
   lazyCode.set(LAZY_TOOLS, TOOLS).set(LAZY_MACHINE, MACHINE_PARTS).set(LAZY_INSTALLED, TOOLS.installedOn)
   lazyCode
     .set(LAZY_RULES, RULE_PARTS)
     .set(LAZY_HANDLERS, EXTRA_HANDLERS)
+    .set(LAZY_DISK_CONTROLLERS, DISK_CONTROLLER_CODE)
     .set(LAZY_NETWORK_TOOLS, TOOLS.network)
 }
 

@@ -5,7 +5,7 @@ import { compareQuantities, quantity } from '../formats/quantity.ts'
 import { selectorFromObject, selectorMatches } from '../selectors/label-selector.ts'
 import type { NamedNode } from '../selectors/node-affinity.ts'
 import { compileTerm, termMatches } from '../selectors/node-affinity.ts'
-import type { PersistentVolume, PersistentVolumeClaim } from './objects.ts'
+import type { ClassRules, PersistentVolume, PersistentVolumeClaim } from './objects.ts'
 import { classOf, isFor } from './objects.ts'
 
 const capacityOf = ({ spec }: PersistentVolume) => quantity(spec.capacity?.storage ?? '0')
@@ -19,6 +19,13 @@ export function isReachable({ spec }: PersistentVolume, node: NamedNode): boolea
     required === undefined || required.nodeSelectorTerms.some((term) => termMatches(compileTerm(term), node))
   )
 }
+
+/** True if a class may make a volume for Pods on the node. */
+export const allowsNode = ({ allowedTopologies: terms = [] }: ClassRules, { metadata }: NamedNode): boolean =>
+  terms.length === 0 ||
+  terms.some(({ matchLabelExpressions: labels = [] }) =>
+    labels.every(({ key, values }) => values.includes(metadata.labels?.[key] ?? '')),
+  )
 
 /** The reason why a claim can't have the volume that it names; null: it can. */
 export function mismatch(volume: PersistentVolume, claim: PersistentVolumeClaim): string | null {

@@ -20,6 +20,12 @@ export interface PersistentVolumeClaim extends Stored<'v1', 'PersistentVolumeCla
 
 export type StorageClass = KubeObject & Immutable<Omit<storageV1.StorageClass, 'metadata'>>
 
+/** The part of a class that says how its volumes are made. */
+export type ClassRules = Pick<
+  StorageClass,
+  'provisioner' | 'volumeBindingMode' | 'reclaimPolicy' | 'allowedTopologies'
+>
+
 export const PERSISTENT_VOLUMES = resourceRef<PersistentVolume>(
   '',
   'persistentvolumes',
@@ -56,7 +62,7 @@ export const VOLUME_PROTECTION = 'kubernetes.io/pv-protection'
 export const classOf = ({ spec }: PersistentVolume | PersistentVolumeClaim): string =>
   spec.storageClassName ?? ''
 
-export const waitsForConsumer = (storageClass: StorageClass | undefined): boolean =>
+export const waitsForConsumer = (storageClass: ClassRules | undefined): boolean =>
   storageClass?.volumeBindingMode === 'WaitForFirstConsumer'
 
 export const isDefaultClass = ({ metadata }: StorageClass): boolean =>
@@ -97,6 +103,13 @@ export function isFor(
   if (claimRef?.name !== metadata.name || claimRef.namespace !== metadata.namespace) return false
   return claimRef.uid === undefined || claimRef.uid === '' || claimRef.uid === metadata.uid
 }
+
+export const LOCAL_PATH = 'rancher.io/local-path'
+export const MINIKUBE_HOST_PATH = 'k8s.io/minikube-hostpath'
+
+/** True for the provisioners whose volumes are directories of a node. */
+export const isLocalProvisioner = (name: string): boolean =>
+  name === LOCAL_PATH || name === MINIKUBE_HOST_PATH
 
 /** The folder of a node in which the local-path-provisioner makes its volumes. */
 export const PROVISIONED = '/var/local-path-provisioner'

@@ -6,6 +6,7 @@ import { isIPv4, isIPv6 } from '../../api/formats/ip-formats.ts'
 import type { Endpoints, KubeObject } from '../../api/objects.ts'
 import type { ResourceRef } from '../../api/resources.ts'
 import { FieldPath } from '../../api/schema/field-errors.ts'
+import type { CSIDriver, VolumeAttachment } from '../../api/volumes/disks.ts'
 import type { KindNames } from '../kinds/extra-kinds.ts'
 import { EXTRA_KINDS } from '../kinds/extra-kinds.ts'
 import {
@@ -28,7 +29,6 @@ import type { KindDefinition, KindSource } from '../strategy/kind-definition.ts'
 import { bumpGeneration, defineKind, withMeta } from '../strategy/kind-definition.ts'
 import { ENDPOINTS_SOURCE } from './endpoints.ts'
 import type {
-  CSIDriver,
   CSINode,
   CSIStorageCapacity,
   FlowSchema,
@@ -37,7 +37,6 @@ import type {
   PriorityLevelConfiguration,
   RuntimeClass,
   ServiceCIDR,
-  VolumeAttachment,
   VolumeAttributesClass,
 } from './types.ts'
 

@@ -13,18 +13,12 @@ export interface PodTemplate extends Stored<'v1', 'PodTemplate', NamespacedMeta>
 export interface RuntimeClass
   extends Stored<'node.k8s.io/v1', 'RuntimeClass', ObjectMeta>,
     Model<nodeV1.RuntimeClass> {}
-export interface CSIDriver
-  extends Stored<'storage.k8s.io/v1', 'CSIDriver', ObjectMeta>,
-    Model<storageV1.CSIDriver> {}
 export interface CSINode
   extends Stored<'storage.k8s.io/v1', 'CSINode', ObjectMeta>,
     Model<storageV1.CSINode> {}
 export interface CSIStorageCapacity
   extends Stored<'storage.k8s.io/v1', 'CSIStorageCapacity', NamespacedMeta>,
     Model<storageV1.CSIStorageCapacity> {}
-export interface VolumeAttachment
-  extends Stored<'storage.k8s.io/v1', 'VolumeAttachment', ObjectMeta>,
-    Model<storageV1.VolumeAttachment> {}
 export interface VolumeAttributesClass
   extends Stored<'storage.k8s.io/v1', 'VolumeAttributesClass', ObjectMeta> {
   readonly driverName: string

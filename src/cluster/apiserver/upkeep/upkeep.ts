@@ -7,7 +7,9 @@ import type { Task } from '../../../kernel/task.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'
 import type { EndpointSlice, KubeObject, Namespace } from '../../api/objects.ts'
 import { notFound } from '../../api/status.ts'
+import { DISK_CLASS } from '../../api/volumes/disks.ts'
 import type { StorageClass } from '../../api/volumes/objects.ts'
+import { LOCAL_PATH } from '../../api/volumes/objects.ts'
 import { DEFAULT_ACCESS } from '../authorization/default-roles.ts'
 import { callEtcdStore, currentTime, installList, lookup, sleep, step, untilReady } from '../effects.ts'
 import type { PriorityClass } from '../kinds/priority-class.ts'
@@ -50,11 +52,11 @@ export function* syncKind(kind: string): Task<null> {
  * Creates missing objects that every cluster has, and adds this server's address to the endpoints of the API.
  * @param usualClass the name of the default StorageClass
  */
-export function* bootstrap(address: string, usualClass: string): Task<null> {
+export function* bootstrap(address: string, usualClass: string, hasNetworkDisks: boolean): Task<null> {
   yield* untilReady('namespaces')
   // kind installs the default class only once: a user who deletes it later is rid of it.
   if ((yield* lookup('namespaces', keyInEtcd(servedKind('namespaces'), 'default'))) === null)
-    yield* ensure(STORAGE_CLASSES, usualClass, storageClass(usualClass))
+    yield* ensure(STORAGE_CLASSES, usualClass, storageClass(usualClass, hasNetworkDisks))
   for (const name of SYSTEM_NAMESPACES) yield* ensure('namespaces', name, namespaceNamed(name))
   for (const [name, value, description] of SYSTEM_CLASSES)
     yield* ensure(PRIORITY_CLASSES, name, systemClass(name, value, description))
@@ -125,8 +127,8 @@ function systemClass(name: string, value: number, description: string): KubeObje
   return made
 }
 
-/** The default class of a kind cluster: a directory on the node that the scheduler chose. */
-function storageClass(name: string): KubeObject {
+/** The default class: a disk in the zone of the node that the scheduler chose or, as in kind, a directory on that node. */
+function storageClass(name: string, hasNetworkDisks: boolean): KubeObject {
   const made: StorageClass = {
     apiVersion: 'storage.k8s.io/v1',
     kind: 'StorageClass',
@@ -135,7 +137,7 @@ function storageClass(name: string): KubeObject {
       annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' },
       ...UNSTORED,
     },
-    provisioner: 'rancher.io/local-path',
+    provisioner: hasNetworkDisks ? DISK_CLASS.provisioner : LOCAL_PATH,
     volumeBindingMode: 'WaitForFirstConsumer',
   }
   return made

@@ -1,12 +1,14 @@
 // Handles a claim: binds it to the best volume, asks a provisioner for one, or waits for a Pod. Models syncUnboundClaim and
 // syncBoundClaim of pv_controller.go.
 
-import { deepEqual, extended } from '../../../kernel/json.ts'
+import { deepEqual, extended, own } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
 import { compareQuantities, quantity } from '../../api/formats/quantity.ts'
+import { clusterProfile } from '../../api/profile.ts'
 import { PODS } from '../../api/resources.ts'
+import { impliedClass } from '../../api/volumes/disks.ts'
 import { bestVolume, mismatch } from '../../api/volumes/matching.ts'
-import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../api/volumes/objects.ts'
+import type { ClassRules, PersistentVolume, PersistentVolumeClaim } from '../../api/volumes/objects.ts'
 import {
   BIND_COMPLETED,
   claimsOf,
@@ -27,6 +29,16 @@ import { cache, explain, memory } from '../shared/effects.ts'
 import { annotated, bind, outcomeOf, setClaimPhase } from './writes.ts'
 
 const BUILT_IN = 'kubernetes.io/'
+/** CSI drivers have taken over the provisioners that Kubernetes once had for clouds. */
+const MIGRATED: Readonly<Record<string, string>> = {
+  'kubernetes.io/aws-ebs': 'ebs.csi.aws.com',
+  'kubernetes.io/azure-disk': 'disk.csi.azure.com',
+  'kubernetes.io/azure-file': 'file.csi.azure.com',
+  'kubernetes.io/cinder': 'cinder.csi.openstack.org',
+  'kubernetes.io/gce-pd': 'pd.csi.storage.gke.io',
+  'kubernetes.io/portworx-volume': 'pxd.portworx.com',
+  'kubernetes.io/vsphere-volume': 'csi.vsphere.vmware.com',
+}
 
 const tell = (
   object: PersistentVolumeClaim,
@@ -54,10 +66,9 @@ export function* syncClaim(key: string): Task<SyncResult> {
 }
 
 function* findVolume(claim: PersistentVolumeClaim, key: string): Task<SyncResult> {
-  const storageClass = yield* cache.get(STORAGE_CLASSES, classOf(claim))
-  const waits = waitsForConsumer(storageClass)
+  const defined = yield* cache.get(STORAGE_CLASSES, classOf(claim))
   const volumes = yield* cache.list(PERSISTENT_VOLUMES)
-  const volume = bestVolume(volumes, { claim, node: null, onlyReserved: waits })
+  const volume = bestVolume(volumes, { claim, node: null, onlyReserved: waitsForConsumer(defined) })
   if (volume !== undefined) {
     yield* explain({ did: 'bind-claim', claim: key, volume: volume.metadata.name, named: false })
     return yield* bind(volume, claim)
@@ -71,7 +82,8 @@ function* findVolume(claim: PersistentVolumeClaim, key: string): Task<SyncResult
       return outcomeOf(yield* api.update(PERSISTENT_VOLUME_CLAIMS, given))
     }
   }
-  if (waits && claim.metadata.annotations?.[SELECTED_NODE] === undefined) {
+  const storageClass = defined ?? impliedClass(claim, (yield* clusterProfile()).hasNetworkDisks === true)
+  if (waitsForConsumer(storageClass) && claim.metadata.annotations?.[SELECTED_NODE] === undefined) {
     yield* explainOnce(key, { did: 'wait-for-consumer', claim: key })
     yield* tellWhomItWaitsFor(claim)
   } else if (classOf(claim) !== '') return yield* provision(claim, key, storageClass)
@@ -105,9 +117,10 @@ function* tellWhomItWaitsFor(claim: PersistentVolumeClaim): Task<void> {
 function* provision(
   claim: PersistentVolumeClaim,
   key: string,
-  storageClass: StorageClass | undefined,
+  storageClass: ClassRules | undefined,
 ): Task<SyncResult> {
-  const provisioner = storageClass?.provisioner ?? ''
+  const named = storageClass?.provisioner ?? ''
+  const provisioner = own(MIGRATED, named) ?? named
   if (storageClass === undefined || provisioner.startsWith(BUILT_IN)) {
     const why =
       storageClass === undefined

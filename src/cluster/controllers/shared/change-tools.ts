@@ -51,6 +51,10 @@ export class Tools<S> implements ChangeTools {
     return this.context.now
   }
 
+  get lazyCode() {
+    return this.context.lazyCode
+  }
+
   get expectations() {
     return this.own.expectations
   }

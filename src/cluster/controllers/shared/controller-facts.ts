@@ -149,6 +149,14 @@ export type NodeFact =
       readonly why: 'orphaned' | 'out-of-service' | 'unscheduled' | 'terminated'
     }
 
+/** Why a disk may leave a node. Only `unmounted` is the kubelet's own word. */
+export type DetachReason = 'unmounted' | 'timeout' | 'out-of-service'
+
+interface VolumeAndNode {
+  readonly volume: string
+  readonly node: string
+}
+
 /** A claim mostly has its namespace, `namespace/name`. */
 export type StorageFact =
   | { readonly did: 'bind-claim'; readonly claim: string; readonly volume: string; readonly named: boolean }
@@ -171,6 +179,13 @@ export type StorageFact =
   | { readonly did: 'unbind-volume'; readonly volume: string; readonly other: string }
   | { readonly did: 'recycle-volume'; readonly volume: string }
   | { readonly did: 'delete-volume'; readonly volume: string }
+  | ({ readonly did: 'attach-volume' } & VolumeAndNode)
+  | ({ readonly did: 'attach-disk' } & VolumeAndNode)
+  | ({ readonly did: 'detach-disk' } & VolumeAndNode)
+  | ({ readonly did: 'wait-for-unmount' } & VolumeAndNode)
+  | ({ readonly did: 'detach-volume'; readonly why: DetachReason } & VolumeAndNode)
+  | ({ readonly did: 'wait-for-detach'; readonly holder: string } & VolumeAndNode)
+  | ({ readonly did: 'report-attachment'; readonly isAttached: boolean } & VolumeAndNode)
   | { readonly did: 'protect-claim'; readonly claim: string; readonly pod: string }
   | { readonly did: 'protect-volume'; readonly volume: string }
   | { readonly did: 'end-protection'; readonly name: string; readonly finalizer: string }

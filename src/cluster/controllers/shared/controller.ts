@@ -2,6 +2,7 @@
 // runtime does the rest: informers, queues, workers, retries, traces.
 
 import type { CowMap } from '../../../kernel/collections/cow-map.ts'
+import type { LazyCode } from '../../../kernel/lazy-code.ts'
 import type { Task } from '../../../kernel/task.ts'
 import type { KubeObject, ObjectKey } from '../../api/objects.ts'
 import { RELEASE } from '../../api/release.ts'
@@ -24,6 +25,7 @@ export interface Change {
 /** The functions and data that a controller can use while it handles a change. */
 export interface ChangeTools {
   readonly now: number
+  readonly lazyCode: LazyCode
   readonly expectations: Expectations
   readonly memory: CowMap<unknown>
   /** Objects whose change is left to the next tick, which empties the list. */
@@ -41,7 +43,7 @@ export interface ChangeTools {
 export interface Controller {
   /** The name for kube-controller-manager's `--controllers`: `replicaset-controller`. */
   readonly name: string
-  /** True if the controller only runs when `--controllers` names it. It watches no kinds that others don't. */
+  /** True if the controller only runs when `--controllers` names it. It starts no informers of its own. */
   readonly isOptional?: boolean
   /** The service account whose rights it uses, in kube-system. */
   readonly serviceAccount: string

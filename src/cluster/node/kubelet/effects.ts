@@ -17,6 +17,7 @@ export interface NodeFacts {
   readonly ip: string
   readonly node: NamedNode
   readonly capacity: Readonly<Record<string, string>>
+  readonly hasNetworkDisks: boolean
 }
 
 /** The state of a Pod as a sync sees it. */
@@ -63,6 +64,7 @@ export type KubeletEffect =
       readonly container: string
       readonly problem: Problem | null
     }
+  | { readonly effect: 'declare-disks'; readonly uid: string; readonly disks: readonly string[] }
   | { readonly effect: 'resized'; readonly uid: string; readonly container: string }
   | { readonly effect: 'resize-failed'; readonly uid: string; readonly error: string }
   | {
@@ -155,6 +157,9 @@ export function* hookResult(
 export const openRuntimeStream = (call: CriCall, client: StreamEnd): Task<void> =>
   ask({ effect: 'runtime-stream', call, client })
 
+/** Declares the network disks of a Pod. True if they may be mounted. */
+export const declareDisks = (uid: string, disks: readonly string[]): Task<boolean> =>
+  ask({ effect: 'declare-disks', uid, disks })
 /** The node's address and resources. */
 export const nodeFacts = (): Task<NodeFacts> => ask({ effect: 'node-facts' })
 /** The present moment. */

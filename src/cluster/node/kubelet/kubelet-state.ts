@@ -230,5 +230,10 @@ export interface KubeletState {
   nodeReportedAt: number
   wasReady: boolean | null
   readonly booted: boolean
-  readonly disk: { bootID: string; said: readonly JournalLine[] }
+  readonly disk: {
+    bootID: string
+    said: readonly JournalLine[]
+    /** The network disks of each Pod, by its uid. A real kubelet finds them in its Pods' folders. Absent: no Pod has had one. */
+    mounts?: Readonly<Record<string, readonly string[]>>
+  }
 }

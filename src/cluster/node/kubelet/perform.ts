@@ -104,6 +104,8 @@ export function performEffect(
       if (effect.problem !== null) sayProblem(state, worker, effect.container, effect.problem, context)
       return NOTHING
     }
+    case 'declare-disks':
+      return { value: machineParts(context).networkDisks.noteDisks(state, effect.uid, effect.disks) }
     case 'resized': {
       const worker = workerOf(state, effect.uid)
       machineParts(context).resizing.containerResized(worker, effect.container)
@@ -170,7 +172,12 @@ function performForNode(state: KubeletState, effect: NodeEffect, context: Contex
       const { ip, config, nodeName: name, apiNode } = state
       const { labels = {} } = apiNode?.metadata ?? config
       return {
-        value: deepFreeze({ ip, node: { metadata: { name, labels } }, capacity: { ...config.capacity } }),
+        value: deepFreeze({
+          ip,
+          node: { metadata: { name, labels } },
+          capacity: { ...config.capacity },
+          hasNetworkDisks: config.profile?.hasNetworkDisks === true,
+        }),
       }
     }
     case 'lease':

@@ -1,11 +1,14 @@
 // The code of `lazy-machine.ts`.
+
 import { withProblem } from '../../images/component-problem.ts'
 import { askComponent } from '../kubelet/containers/component-probe.ts'
 import { configuredAddress } from '../kubelet/node/kubeconfig.ts'
 import { answerOfNode } from '../kubelet/node/node-api.ts'
 import * as resizing from '../kubelet/pods/pod-resize.ts'
+import * as networkDisks from '../kubelet/volumes/network-disks.ts'
 import type { MachineParts } from '../lazy-machine.ts'
 import { mistakeOf, startComponent } from '../runtime/component-command.ts'
+import * as diskFiles from '../runtime/programs/disk-files.ts'
 import { firstFiles } from './installation.ts'
 import { controlPlaneManifests } from './kubeadm-manifests.ts'
 import { filesBelowDisk, handleSystemd } from './systemd.ts'
@@ -22,4 +25,6 @@ export const MACHINE_PARTS: MachineParts = {
   configuredAddress,
   answerOfNode,
   resizing,
+  networkDisks,
+  diskFiles,
 }

@@ -12,6 +12,7 @@ import type { CancelMessage, StreamMessage } from '../../api/messages.ts'
 import { DEFAULT_PROFILE } from '../../api/profile.ts'
 import { fullImageName } from '../../images/index.ts'
 import type { CniResult, CniResultMessage } from '../cni/messages.ts'
+import { machineParts } from '../lazy-machine.ts'
 import type { MachineResultMessage } from '../machine/machine-calls.ts'
 import type { WrittenMessage } from '../network/access-log.ts'
 import type { StoredMessage } from '../network/pod-server.ts'
@@ -35,6 +36,7 @@ import { performEffect } from './perform.ts'
 import { endPodProcess, endPodProcesses, losePodProcess } from './pod-processes.ts'
 import { handleProgramRequests } from './program-requests.ts'
 import { storeFile } from './programs/container-system.ts'
+import type { SharedFilesMessage } from './programs/disk-files.ts'
 import { noteDiskUse, OF_NODE, tellDisk } from './programs/disk-use.ts'
 import type { ExecTimeoutMessage } from './programs/exec.ts'
 import {
@@ -60,6 +62,7 @@ import {
 } from './programs/node-disk.ts'
 import { writeLog } from './programs/output.ts'
 import { noPrograms } from './programs/program-state.ts'
+import { programsOf } from './programs/programs-of.ts'
 import type { SignalMessage } from './programs/runner.ts'
 import {
   endProgramsOf,
@@ -116,6 +119,7 @@ type Incoming =
   | WrittenMessage
   | StoredMessage
   | NodeFilesMessage
+  | SharedFilesMessage
   | StreamMessage
   | CancelMessage
   | { readonly type: 'impairments-changed' }
@@ -221,6 +225,8 @@ export const containerd: ProcessDefinition<ContainerdState, ContainerdConfig, Me
       case 'node-files':
         writeNodeFiles(state, delivery as Delivery<NodeFilesMessage>, context)
         return noteDiskUse(state, OF_NODE, context)
+      case 'shared-files':
+        return machineParts(context).diskFiles.takeChanges(programsOf(state), message, context)
       case 'written':
         return writeLog(state, message.container, message.text, context)
       case 'stream':
@@ -289,6 +295,9 @@ function serve(
     }
     case 'MountDirectory':
       return reply(state, caller, mountDirectory(state, call, context), context)
+    case 'MountDisk':
+      machineParts(context).diskFiles.mountDisk(programsOf(state), call, context)
+      return reply(state, caller, DONE, context)
     case 'GetContainerEvents':
       if (!state.subscribers.includes(caller.from)) state.subscribers = [...state.subscribers, caller.from]
       return reply(state, caller, DONE, context)

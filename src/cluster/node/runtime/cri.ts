@@ -262,6 +262,11 @@ export interface CriMethods {
     readonly call: { readonly volume: string; readonly path: string; readonly type: string }
     readonly result: object
   }
+  /** The same for a network disk, which the node mounts in `folder`. It stands for the calls to a CSI driver. */
+  MountDisk: {
+    readonly call: { readonly volume: string; readonly folder: string; readonly isShared: boolean }
+    readonly result: object
+  }
   ListContainers: {
     readonly call: object
     readonly result: { readonly containers: readonly ContainerStatus[] }

@@ -64,6 +64,7 @@ export const NO_OBJECTS: ObjectView = {
   get: () => undefined,
   list: () => [],
   promised: NOTHING_PROMISED,
+  hasNetworkDisks: false,
 }
 
 export const snapshotOf = (

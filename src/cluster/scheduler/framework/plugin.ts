@@ -27,6 +27,8 @@ export interface ObjectView {
   list<T extends KubeObject>(ref: ResourceRef<T>): readonly T[]
   /** The names of volumes that claims are about to get. */
   readonly promised: ReadonlySet<string>
+  /** True if a class that nobody has defined gives a network disk. */
+  readonly hasNetworkDisks: boolean
 }
 
 export interface PlacedPod {

@@ -1,10 +1,12 @@
 // Keeps a Pod from running where its volumes cannot be reached, and waiting while there are none. For claims that wait for their
 // first consumer it finds a volume on the node, or has one made there. Models plugins/volumebinding; leaves out the capacity
 // that storage drivers tell of, and scores by free space.
+
 import type { Node, Pod } from '../../api/objects.ts'
 import { keyOf } from '../../api/objects.ts'
-import { bestVolume, isReachable } from '../../api/volumes/matching.ts'
-import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../api/volumes/objects.ts'
+import { impliedClass } from '../../api/volumes/disks.ts'
+import { allowsNode, bestVolume, isReachable } from '../../api/volumes/matching.ts'
+import type { ClassRules, PersistentVolume, PersistentVolumeClaim } from '../../api/volumes/objects.ts'
 import {
   BIND_COMPLETED,
   claimsOf,
@@ -63,7 +65,7 @@ function readClaims(pod: Pod, names: readonly string[], objects: ObjectView): Cl
     if (claim === undefined || problem !== null) return unresolvable(problem ?? '')
     const isNamed = (claim.spec.volumeName ?? '') !== ''
     if (isNamed && claim.metadata.annotations?.[BIND_COMPLETED] !== undefined) bound.push(claim)
-    else if (!isNamed && waitsForConsumer(objects.get(STORAGE_CLASSES, classOf(claim)))) waiting.push(claim)
+    else if (!isNamed && waitsForConsumer(rulesOf(claim, objects))) waiting.push(claim)
     else isUnbound = true
   }
   return isUnbound
@@ -86,22 +88,17 @@ function planFor({ waiting, objects }: Claims, node: Node): VolumePlan | null {
     if (volume !== undefined) {
       taken.add(volume.metadata.name)
       bindings.push({ volume, claim })
-    } else if (canBeMade(objects.get(STORAGE_CLASSES, classOf(claim)), node)) toMake.push(claim)
+    } else if (canBeMade(rulesOf(claim, objects), node)) toMake.push(claim)
     else return null
   }
   return { node: node.metadata.name, bindings, toMake }
 }
 
-function canBeMade(storageClass: StorageClass | undefined, { metadata }: Node): boolean {
-  if (storageClass === undefined || storageClass.provisioner === NO_PROVISIONER) return false
-  const { allowedTopologies: terms = [] } = storageClass
-  return (
-    terms.length === 0 ||
-    terms.some(({ matchLabelExpressions: labels = [] }) =>
-      labels.every(({ key, values }) => values.includes(metadata.labels?.[key] ?? '')),
-    )
-  )
-}
+const rulesOf = (claim: PersistentVolumeClaim, objects: ObjectView): ClassRules | undefined =>
+  objects.get(STORAGE_CLASSES, classOf(claim)) ?? impliedClass(claim, objects.hasNetworkDisks)
+
+const canBeMade = (rules: ClassRules | undefined, node: Node): boolean =>
+  rules !== undefined && rules.provisioner !== NO_PROVISIONER && allowsNode(rules, node)
 
 export const volumeBinding: Plugin<Claims> = {
   name: 'VolumeBinding',

@@ -55,6 +55,41 @@ export const STORAGE: Phrases<StorageFact> = {
     ),
   'delete-volume': ({ volume }) =>
     text(`volume ${volume} has no claim any more: deleting it`, `不再需要卷 ${volume}：删除它`),
+  'attach-volume': ({ volume, node }) =>
+    text(
+      `a Pod on ${node} needs volume ${volume}: asking to attach it`,
+      `${node} 上的 Pod 需要卷 ${volume}：请求挂接`,
+    ),
+  'attach-disk': ({ volume, node }) =>
+    text(`attaching volume ${volume} to ${node}`, `正在把卷 ${volume} 挂接到 ${node}`),
+  'detach-disk': ({ volume, node }) =>
+    text(`detaching volume ${volume} from ${node}`, `正在解除卷 ${volume} 与 ${node} 的挂接`),
+  'wait-for-unmount': ({ volume, node }) =>
+    text(`waiting for ${node} to unmount volume ${volume}`, `等待 ${node} 卸载卷 ${volume}`),
+  'detach-volume': ({ volume, node, why }) =>
+    ({
+      unmounted: text(
+        `${node} has unmounted volume ${volume}: asking to detach it`,
+        `${node} 已卸载卷 ${volume}：请求解除挂接`,
+      ),
+      timeout: text(
+        `${node} isn’t ready, and 6 minutes are over: detaching volume ${volume} by force`,
+        `${node} 未就绪，且已等了 6 分钟：强制解除卷 ${volume} 的挂接`,
+      ),
+      'out-of-service': text(
+        `${node} is out of service: detaching volume ${volume} by force`,
+        `${node} 已停止服务：强制解除卷 ${volume} 的挂接`,
+      ),
+    })[why],
+  'wait-for-detach': ({ volume, node, holder }) =>
+    text(
+      `${node} can’t have volume ${volume}: it’s attached to ${holder}`,
+      `卷 ${volume} 还挂接在 ${holder} 上：${node} 无法使用`,
+    ),
+  'report-attachment': ({ volume, node, isAttached }) =>
+    isAttached
+      ? text(`${node} may mount volume ${volume}`, `${node} 可以挂载卷 ${volume} 了`)
+      : text(`${node} may no longer mount volume ${volume}`, `${node} 不能再挂载卷 ${volume}`),
   'protect-claim': ({ claim, pod }) =>
     text(`claim ${claim} is kept: Pod ${pod} uses it`, `保留 PVC ${claim}：Pod ${pod} 正在使用它`),
   'protect-volume': ({ volume }) =>

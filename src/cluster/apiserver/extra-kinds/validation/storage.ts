@@ -5,6 +5,7 @@ import { isDNS1123Subdomain, isQualifiedName } from '../../../api/formats/name-f
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { FieldPath, invalid, isNonNegative, required } from '../../../api/schema/field-errors.ts'
 import { validateLabelSelector } from '../../../api/selectors/label-selector.ts'
+import type { CSIDriver, VolumeAttachment } from '../../../api/volumes/disks.ts'
 import { validateDriverName } from '../../pod-spec/storage-sources.ts'
 import {
   eachOf,
@@ -17,13 +18,7 @@ import {
 } from '../../strategy/choices.ts'
 import { SPEC } from '../../strategy/kind-definition.ts'
 import { immutableField, immutableFields } from '../../strategy/object-meta.ts'
-import type {
-  CSIDriver,
-  CSINode,
-  CSIStorageCapacity,
-  VolumeAttachment,
-  VolumeAttributesClass,
-} from '../types.ts'
+import type { CSINode, CSIStorageCapacity, VolumeAttributesClass } from '../types.ts'
 
 export function driverErrors({ spec }: CSIDriver, old?: CSIDriver): readonly FieldError[] {
   const { fsGroupPolicy, volumeLifecycleModes = [], tokenRequests = [] } = spec

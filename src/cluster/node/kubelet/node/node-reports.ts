@@ -6,6 +6,7 @@ import type { Context, Message } from '../../../../kernel/process.ts'
 import { hashString } from '../../../../kernel/random.ts'
 import { hex32 } from '../../../../linux/encodings/hex.ts'
 import type { Node } from '../../../api/objects.ts'
+import { machineParts } from '../../lazy-machine.ts'
 import type { NodeReport } from '../effects.ts'
 import { collectImages } from '../images/image-garbage.ts'
 import type { KubeletRunner } from '../kubelet-runner.ts'
@@ -51,6 +52,7 @@ function factsOf(state: KubeletState, { now, clock }: Times): NodeFacts {
     notReady: notReadyReason(state, now),
     memoryPressure: isPressed(state, 'memory'),
     diskPressure: isPressed(state, 'disk'),
+    volumesInUse: [...new Set(Object.values(state.disk.mounts ?? {}).flat())].sort(),
     now: clock,
   }
 }
@@ -68,6 +70,7 @@ export function statusTick(state: KubeletState, context: Context, runner: Kubele
   if (isShort(state, context))
     for (const reason of watchPressure(state, context, runner)) nodeEvent(state, reason, context, runner)
   enforceDiskLimits(state, context, runner)
+  if (state.disk.mounts !== undefined) machineParts(context).networkDisks.releaseDisks(state)
   const complaint = collectImages(state, context, runner)
   if (complaint !== '') nodeEvent(state, 'FreeDiskSpaceFailed', context, runner, complaint, 'Warning')
   if (state.imagesChanged) {

@@ -51,6 +51,8 @@ export interface NodeFacts {
   readonly notReady: string
   readonly memoryPressure: boolean
   readonly diskPressure: boolean
+  /** The network disks that its Pods have mounted or wait for, in order. */
+  readonly volumesInUse: readonly string[]
   /** The time on the node's clock. */
   readonly now: Micros
 }
@@ -118,6 +120,10 @@ export function nodeStatus(facts: NodeFacts, previous: NodeStatus | undefined): 
       osImage: OS_IMAGE,
       systemUUID: facts.machineID,
     },
+    // An empty list removes the stored one.
+    ...((facts.volumesInUse.length > 0 || previous?.volumesInUse !== undefined) && {
+      volumesInUse: facts.volumesInUse,
+    }),
   }
 }
 

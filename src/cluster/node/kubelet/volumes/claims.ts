@@ -11,7 +11,7 @@ import { rest } from '../effects.ts'
 
 const RETRY_SECONDS = 2
 /** The time after which a waiting Pod reports its problem, and its worker begins again. */
-const PATIENCE_SECONDS = 123
+export const PATIENCE_SECONDS = 123
 
 /** Keyed by the names that the Pod gives them. */
 type ClaimedVolumes = ReadonlyMap<string, PersistentVolume>

@@ -3,13 +3,14 @@
 
 import { micros } from '../../../../kernel/micros.ts'
 import type { Task } from '../../../../kernel/task.ts'
-import { perform } from '../../../../kernel/task.ts'
+import { loadedCode, perform } from '../../../../kernel/task.ts'
 import type { LocalEvent } from '../../../../kernel/trace.ts'
 import type { Pod, Volume } from '../../../api/objects.ts'
 import { isAccount } from '../../../api/service-account.ts'
 import type { PersistentVolume } from '../../../api/volumes/objects.ts'
 import { recordEvent } from '../../../client/index.ts'
-import { rest, tell } from '../effects.ts'
+import { LAZY_MACHINE } from '../../lazy-machine.ts'
+import { nodeFacts, rest, tell } from '../effects.ts'
 import { waitForClaims } from './claims.ts'
 import { setUp } from './setup.ts'
 
@@ -30,7 +31,7 @@ export function* mountVolumes(pod: Pod): Task<boolean> {
   if (volumes.length === 0) return true
   if (!volumes.every(needsNothing)) {
     const claimed = yield* waitForClaims(pod, volumes)
-    if (claimed === null) return false
+    if (claimed === null || !(yield* areAttached(pod, [...claimed.values()]))) return false
     for (const volume of volumes) {
       if (needsNothing(volume)) continue
       const isReady = yield* untilReady(pod, volume, claimed.get(volume.name))
@@ -40,6 +41,12 @@ export function* mountVolumes(pod: Pod): Task<boolean> {
   yield* perform(MOUNT)
   yield* tell(() => volumesMounted(pod))
   return true
+}
+
+function* areAttached(pod: Pod, volumes: readonly PersistentVolume[]): Task<boolean> {
+  if (volumes.every(({ spec }) => spec.csi === undefined) || !(yield* nodeFacts()).hasNetworkDisks)
+    return true
+  return yield* (yield* loadedCode()).get(LAZY_MACHINE).networkDisks.waitForAttachments(pod, volumes)
 }
 
 function* untilReady(pod: Pod, volume: Volume, claimed: PersistentVolume | undefined): Task<boolean> {

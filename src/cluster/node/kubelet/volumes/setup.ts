@@ -1,9 +1,10 @@
 // Makes one volume ready on this node. Models the plugins of pkg/volume for files that the kubelet writes, and for
-// directories of the node. There are no storage drivers here, so a volume that needs one is never ready, and the Pod's
-// Events show the reason.
+// directories of the node. A cluster with network disks has every CSI driver. Any other volume that needs a driver is never
+// ready, and the Pod's Events show the reason.
 
 import type { Task } from '../../../../kernel/task.ts'
 import type { Pod, Volume } from '../../../api/objects.ts'
+import { diskFolderOf, isShared } from '../../../api/volumes/disks.ts'
 import { isReachable } from '../../../api/volumes/matching.ts'
 import type { PersistentVolume } from '../../../api/volumes/objects.ts'
 import { cri, nodeFacts, time } from '../effects.ts'
@@ -29,12 +30,13 @@ export function* setUp(pod: Pod, volume: Volume, claimed: PersistentVolume | und
     const filled = yield* fill(pod, volume, '')
     return 'missing' in filled ? failed(filled.missing) : null
   }
-  const { hostPath } = claimed?.spec ?? volume
+  const { hostPath, csi } = claimed?.spec ?? volume
+  if (csi !== undefined && (yield* nodeFacts()).hasNetworkDisks)
+    return yield* mountByDriver(pod, volume, claimed, failed)
   const local = claimed?.spec.local
   const path = hostPath?.path ?? local?.path
   if (path === undefined) return failed(whyUnreachable(claimed?.spec ?? volume))
-  if (claimed !== undefined && !isReachable(claimed, (yield* nodeFacts()).node))
-    return `MountVolume.NodeAffinity check failed for volume "${name}" : no matching NodeSelectorTerms`
+  if (claimed !== undefined && !isReachable(claimed, (yield* nodeFacts()).node)) return outOfReach(claimed)
   const type = local === undefined ? (hostPath?.type ?? '') : 'Directory'
   const place = placeOf(pod, volume.name)
   const mounted = yield* cri(pod.metadata.uid, { method: 'MountDirectory', volume: place, path, type })
@@ -43,6 +45,28 @@ export function* setUp(pod: Pod, volume: Volume, claimed: PersistentVolume | und
   return local === undefined
     ? failed(mounted.error.message)
     : `MountVolume.NewMounter initialization failed for volume "${name}" : path "${path}" does not exist`
+}
+
+const outOfReach = ({ metadata }: PersistentVolume): string =>
+  `MountVolume.NodeAffinity check failed for volume "${metadata.name}" : no matching NodeSelectorTerms`
+
+function* mountByDriver(
+  pod: Pod,
+  volume: Volume,
+  claimed: PersistentVolume | undefined,
+  failed: (why: string) => string,
+): Task<string | null> {
+  // A volume that the Pod itself describes begins empty, and ends with the Pod.
+  if (claimed?.spec.csi === undefined) return null
+  if (!isReachable(claimed, (yield* nodeFacts()).node)) return outOfReach(claimed)
+  const disk = {
+    volume: placeOf(pod, volume.name),
+    folder: diskFolderOf(claimed.spec.csi),
+    isShared: isShared(claimed),
+  }
+  const mounted = yield* cri(pod.metadata.uid, { method: 'MountDisk', ...disk })
+  if (mounted.ok) return null
+  return mounted.error.code === 'Canceled' ? '' : failed(mounted.error.message)
 }
 
 function whyUnreachable(source: Volume | PersistentVolume['spec']): string {

@@ -1,7 +1,9 @@
 // Records in the trace what a container's own layer, a volume or a directory of the node holds, after its files have changed.
+
 import type { Context } from '../../../../kernel/process.ts'
 import type { LocalEvent } from '../../../../kernel/trace.ts'
 import type { FileEntry } from '../../../../linux/files/files.ts'
+import { machineParts } from '../../lazy-machine.ts'
 import type { ContainerMount } from '../cri.ts'
 import type { ContainerdState } from '../runtime-state.ts'
 import type { ContainerRecord } from '../store.ts'
@@ -71,8 +73,11 @@ export function reportWritten(
     if (mount === undefined) {
       const files = newestIn(programs.files.get(status.id), '', status.createdAt)
       report({ uid: status.podUid, place: 'container', name, writer: name }, files, context)
-    } else if (directory !== undefined) reportDirectory(programs, directory, name, context)
-    else report(placeOfVolume(mount.volume, name), newestIn(programs.volumes.get(mount.volume)), context)
+    } else if (directory !== undefined) {
+      reportDirectory(programs, directory, name, context)
+      if (programs.diskCopies.has(directory))
+        machineParts(context).diskFiles.shareChanges(programs, directory, context)
+    } else report(placeOfVolume(mount.volume, name), newestIn(programs.volumes.get(mount.volume)), context)
   }
 }
 

@@ -5,7 +5,7 @@ import type { Micros } from '../../../../kernel/micros.ts'
 import type { ProcessId } from '../../../../kernel/process.ts'
 import type { TaskTable, Token } from '../../../../kernel/task.ts'
 import { taskTable } from '../../../../kernel/task.ts'
-import type { FileTree } from '../../../../linux/files/files.ts'
+import type { FileEntry, FileTree } from '../../../../linux/files/files.ts'
 import type { Dispositions, FatalSignal, Offer, Signal } from '../../../../linux/shell/system.ts'
 import type { LogPieces } from '../../../images/index.ts'
 import type { DiskUse } from '../../disk.ts'
@@ -95,6 +95,14 @@ export interface Credit {
   readonly at: Micros
 }
 
+/** A node's copy of a network disk. Frozen. */
+export interface DiskCopy {
+  /** When the node last mounted the disk or, if it is shared, wrote to it. */
+  readonly at: Micros
+  /** The files as the other nodes know them, by their paths. Null: the disk isn't shared. */
+  readonly shared: Readonly<Record<string, FileEntry>> | null
+}
+
 export interface Programs {
   /** Keyed by container. A container without an entry has not been busy yet. */
   readonly credits: Map<string, Credit>
@@ -109,6 +117,8 @@ export interface Programs {
   readonly volumes: Map<string, FileTree>
   /** The same for volumes that are directories of the node: their paths there. */
   readonly directories: Map<string, string>
+  /** Keyed by the folders in which the node has mounted them. */
+  readonly diskCopies: Map<string, DiskCopy>
   /** Large amounts of data that Pods have written, by their uids. */
   readonly diskUse: Map<string, DiskUse>
 }
@@ -123,16 +133,25 @@ export const noPrograms = (): Programs => ({
   files: new Map(),
   volumes: new Map(),
   directories: new Map(),
+  diskCopies: new Map(),
   diskUse: new Map(),
 })
 
 /** After a power cut the files are there, and the logs. */
-export const withoutProcesses = ({ files, logs, volumes, directories, diskUse }: Programs): Programs => ({
+export const withoutProcesses = ({
+  files,
+  logs,
+  volumes,
+  directories,
+  diskCopies,
+  diskUse,
+}: Programs): Programs => ({
   ...noPrograms(),
   files,
   logs,
   volumes,
   directories,
+  diskCopies,
   diskUse,
 })
 

@@ -1,0 +1,12 @@
+// The code of the controllers in `index.ts`.
+import { attachDetach } from './attach-detach.ts'
+import { csiAttacher } from './csi-attacher.ts'
+import { csiProvisioner } from './csi-provisioner.ts'
+import { enqueueDisks } from './desired-state.ts'
+import type { DiskControllerCode } from './index.ts'
+
+export const DISK_CONTROLLER_CODE: DiskControllerCode = {
+  'persistentvolume-attach-detach-controller': { changed: enqueueDisks, sync: attachDetach },
+  'csi-provisioner': csiProvisioner,
+  'csi-attacher': csiAttacher,
+}

@@ -1,0 +1,67 @@
+// Makes a network disk for a claim, in one zone, or a shared file system in none. Models kubernetes-csi/external-provisioner before
+// a cloud's driver, whatever driver the class names. Leaves out the class's parameters, snapshots, clones and resizing.
+
+import { hashString } from '../../../kernel/random.ts'
+import type { Node } from '../../api/objects.ts'
+import { DISK_CLASS, isShared, VOLUME_ATTACHMENTS } from '../../api/volumes/disks.ts'
+import { allowsNode } from '../../api/volumes/matching.ts'
+import type { ClassRules, PersistentVolumeClaim } from '../../api/volumes/objects.ts'
+import {
+  isLocalProvisioner,
+  PROVISIONED_BY,
+  SELECTED_NODE,
+  STORAGE_PROVISIONER,
+} from '../../api/volumes/objects.ts'
+import { ZONE_LABEL } from '../../api/zones.ts'
+import { cache } from '../shared/effects.ts'
+import type { Placement } from '../shared/provisioner.ts'
+import { provisioning } from '../shared/provisioner.ts'
+
+export const csiProvisioner = provisioning({
+  serves: (name) => !isLocalProvisioner(name),
+  impliedClass: DISK_CLASS,
+  place,
+  *whyKept({ metadata: { name } }) {
+    const attachments = yield* cache.list(VOLUME_ATTACHMENTS)
+    const node = attachments.find(({ spec }) => spec.source.persistentVolumeName === name)?.spec.nodeName
+    return node === undefined ? null : `persistentvolume ${name} is still attached to node ${node}`
+  },
+})
+
+function place(
+  claim: PersistentVolumeClaim,
+  rules: ClassRules,
+  name: string,
+  nodes: readonly Node[],
+): Placement | string {
+  if (claim.spec.selector !== undefined) return 'claim Selector is not supported'
+  const provisioner = claim.metadata.annotations?.[STORAGE_PROVISIONER] ?? rules.provisioner
+  const annotations = { [PROVISIONED_BY]: provisioner }
+  // A provisioner's name may have a slash, and a driver's may not.
+  const csi = { driver: provisioner.replace('/', '.'), volumeHandle: name.replace('pvc', 'vol') }
+  if (isShared(claim)) return { annotations, source: { csi } }
+  const zone = zoneFor(claim, rules, nodes)
+  if (zone === undefined) return 'error generating accessibility requirements: no available topology found'
+  const isThere = { key: ZONE_LABEL, operator: 'In', values: [zone] }
+  const nodeAffinity = { required: { nodeSelectorTerms: [{ matchExpressions: [isThere] }] } }
+  return { annotations, source: { csi, nodeAffinity } }
+}
+
+/**
+ * The zone of the node that the scheduler has selected. Without one, the claim's name decides, and the claims of a StatefulSet
+ * take the zones in turn.
+ */
+function zoneFor(
+  { metadata }: PersistentVolumeClaim,
+  rules: ClassRules,
+  nodes: readonly Node[],
+): string | undefined {
+  const selected = metadata.annotations?.[SELECTED_NODE]
+  const allowed = nodes.filter((node) =>
+    selected === undefined ? allowsNode(rules, node) : node.metadata.name === selected,
+  )
+  const zones = [...new Set(allowed.flatMap((node) => node.metadata.labels?.[ZONE_LABEL] ?? []))].sort()
+  // All claims of one Pod, such as `data-db-0` and `logs-db-0`, must be in the same zone.
+  const [, set = metadata.name, ordinal = '0'] = /([^-]+)-(\d{1,9})$/.exec(metadata.name) ?? []
+  return zones[((hashString(set) >>> 0) + Number(ordinal)) % zones.length]
+}

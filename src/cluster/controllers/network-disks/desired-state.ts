@@ -1,0 +1,116 @@
+// The nodes that should have a disk: those with a Pod that uses it. Models the desired state of the world in
+// pkg/controller/volume/attachdetach, but reads it from the informers each time. A disk's key is its name in a Node's status.
+
+import type { Task } from '../../../kernel/task.ts'
+import type { Node, Pod } from '../../api/objects.ts'
+import { keyOf } from '../../api/objects.ts'
+import { NODES, PODS } from '../../api/resources.ts'
+import type { VolumeAttachment } from '../../api/volumes/disks.ts'
+import {
+  CSI_DRIVERS,
+  CSI_PLUGIN,
+  diskNameOf,
+  needsAttachment,
+  VOLUME_ATTACHMENTS,
+} from '../../api/volumes/disks.ts'
+import type { PersistentVolume, PersistentVolumeClaim } from '../../api/volumes/objects.ts'
+import { claimsOf, isFor, PERSISTENT_VOLUME_CLAIMS, PERSISTENT_VOLUMES } from '../../api/volumes/objects.ts'
+import type { Change, ChangeTools } from '../shared/controller.ts'
+import { cache } from '../shared/effects.ts'
+import { BY_NODE } from '../shared/informers.ts'
+import { isTerminal } from '../shared/pod-state.ts'
+
+const MANAGED = 'volumes.kubernetes.io/controller-managed-attach-detach'
+
+/** The prefix in the memory for the disks that a deleted Node had in use. */
+export const LAST_IN_USE = 'in-use/'
+
+/**
+ * The node on which a Pod needs its disks; empty: on none. A deleted Pod needs them for as long as its status says that a container
+ * runs. A dead node never says otherwise, so its Pods keep their disks until somebody removes them by force.
+ */
+function needsDisksOn(pod: Pod): string {
+  const { containerStatuses = [], initContainerStatuses = [], ephemeralContainerStatuses = [] } = pod.status
+  const hasStopped =
+    pod.metadata.deletionTimestamp !== undefined &&
+    [...containerStatuses, ...initContainerStatuses, ...ephemeralContainerStatuses].every(
+      ({ state }) => state?.terminated !== undefined || state?.waiting !== undefined,
+    )
+  return hasStopped || isTerminal(pod) ? '' : (pod.spec.nodeName ?? '')
+}
+
+export interface Demand {
+  readonly volume: PersistentVolume
+  readonly pods: Pod[]
+}
+
+/**
+ * By node. A node whose Pods are all being deleted comes last, so that another one gets a free disk.
+ * @param volumes all that stand for one disk
+ */
+export function* demandsFor(volumes: readonly PersistentVolume[]): Task<ReadonlyMap<string, Demand>> {
+  const demands = new Map<string, Demand>()
+  for (const volume of volumes) {
+    const { csi, claimRef: { namespace = '', name = '' } = {} } = volume.spec
+    const claim = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, keyOf(namespace, name))
+    if (claim?.status.phase !== 'Bound' || claim.spec.volumeName !== volume.metadata.name) continue
+    if (!isFor(volume, claim) || !needsAttachment(yield* cache.get(CSI_DRIVERS, csi?.driver ?? ''))) continue
+    const users = (yield* cache.list(PODS)).filter(
+      (pod) => pod.metadata.namespace === namespace && claimsOf(pod).includes(name),
+    )
+    const rank = ({ metadata }: Pod): number => Number(metadata.deletionTimestamp !== undefined)
+    for (const pod of users.sort((a, b) => rank(a) - rank(b))) {
+      const node = needsDisksOn(pod)
+      if ((yield* cache.get(NODES, node))?.metadata.annotations?.[MANAGED] === undefined) continue
+      demands.set(node, { volume, pods: [...(demands.get(node)?.pods ?? []), pod] })
+    }
+  }
+  return demands
+}
+
+export function enqueueDisks(change: Change, tools: ChangeTools): void {
+  if (change.ref === NODES) rememberUse(change, tools)
+  for (const disk of findDisks(change, tools)) if (disk?.startsWith(CSI_PLUGIN)) tools.enqueue(disk)
+}
+
+/** Deleting a Node unmounts nothing, so its last report still counts. */
+function rememberUse({ type, object }: Change, { memory }: ChangeTools): void {
+  const { metadata, status } = object as Node
+  if (type === 'delete' && status.volumesInUse !== undefined)
+    memory.set(LAST_IN_USE + metadata.name, status.volumesInUse)
+  else memory.delete(LAST_IN_USE + metadata.name)
+}
+
+function findDisks({ ref, type, object, previous }: Change, tools: ChangeTools): (string | undefined)[] {
+  const ofVolume = (name = ''): string | undefined => {
+    const volume = tools.get(PERSISTENT_VOLUMES, name)
+    return volume && diskNameOf(volume)
+  }
+  const ofPod = (pod: Pod) =>
+    claimsOf(pod).map((name) =>
+      ofVolume(tools.get(PERSISTENT_VOLUME_CLAIMS, keyOf(pod.metadata.namespace, name))?.spec.volumeName),
+    )
+  const versions = previous === undefined ? [object] : [object, previous]
+  switch (ref.resource) {
+    case PODS.resource: {
+      const pods = (versions as Pod[]).filter((pod) => claimsOf(pod).length > 0)
+      const needs = new Set(pods.map((pod) => pod.metadata.uid + needsDisksOn(pod)))
+      return type === 'update' && pods.length === 2 && needs.size === 1 ? [] : pods.flatMap(ofPod)
+    }
+    case NODES.resource:
+      return [
+        ...(versions as Node[]).flatMap(({ status }) =>
+          (status.volumesAttached ?? []).map(({ name }) => name),
+        ),
+        ...tools.byIndex(PODS, BY_NODE, object.metadata.name).flatMap(ofPod),
+      ]
+    case PERSISTENT_VOLUMES.resource:
+      return [diskNameOf(object as PersistentVolume)]
+    case PERSISTENT_VOLUME_CLAIMS.resource:
+      return [ofVolume((object as PersistentVolumeClaim).spec.volumeName)]
+    case VOLUME_ATTACHMENTS.resource:
+      return [ofVolume((object as VolumeAttachment).spec.source.persistentVolumeName)]
+    default:
+      return tools.list(PERSISTENT_VOLUMES).map(diskNameOf)
+  }
+}

@@ -1,0 +1,106 @@
+// The files of network disks. No process stands for the storage, so each node that has mounted a disk keeps a copy in a folder. A
+// node that mounts the disk takes the newest copy, even from a node without power. On a shared volume a node also sends its changes
+// to the others. The host loads this with `machine/index.ts`.
+
+import { deepEqual } from '../../../../kernel/json.ts'
+import { deepFreeze } from '../../../../kernel/plain-data.ts'
+import type { Context, Message, ProcessId } from '../../../../kernel/process.ts'
+import { processId } from '../../../../kernel/process.ts'
+import type { FileEntry } from '../../../../linux/files/files.ts'
+import { nodesThere } from '../../../network/addresses.ts'
+import type { CriMethods } from '../cri.ts'
+import type { ContainerdDisk } from '../store.ts'
+import { reportChanged } from './file-reports.ts'
+import { diskOf, makeDirectories } from './node-disk.ts'
+import type { DiskCopy, Programs } from './program-state.ts'
+import { NODE_FILES } from './program-state.ts'
+
+type Entries = Readonly<Record<string, FileEntry>>
+
+/** Another node has written files of a shared volume, or removed them (null). */
+export interface SharedFilesMessage extends Message {
+  readonly type: 'shared-files'
+  readonly folder: string
+  readonly changes: Readonly<Record<string, FileEntry | null>>
+}
+
+const entriesIn = ({ volumes }: Programs, folder: string): Entries =>
+  Object.fromEntries(
+    [...(volumes.get(NODE_FILES) ?? [])].filter(([path]) => `${path}/`.startsWith(`${folder}/`)),
+  )
+
+function changesBetween(before: Entries, after: Entries): SharedFilesMessage['changes'] {
+  const paths = Object.keys({ ...before, ...after }).filter((path) => !deepEqual(before[path], after[path]))
+  return Object.fromEntries(paths.map((path) => [path, after[path] ?? null]))
+}
+
+function apply(files: Map<string, FileEntry>, changes: SharedFilesMessage['changes']): void {
+  for (const [path, entry] of Object.entries(changes)) {
+    if (entry === null) files.delete(path)
+    else files.set(path, entry)
+  }
+}
+
+interface Holder {
+  readonly runtime: ProcessId
+  readonly programs: Programs
+  readonly copy: DiskCopy
+}
+
+function otherHolders(folder: string, context: Context): Holder[] {
+  return nodesThere(context, Number.POSITIVE_INFINITY).flatMap((node) => {
+    const runtime = processId(`${node}/containerd`)
+    const programs = (context.diskOf(runtime) as ContainerdDisk | undefined)?.programs
+    const copy = programs?.diskCopies.get(folder)
+    return runtime === context.self || programs == null || copy === undefined
+      ? []
+      : [{ runtime, programs, copy }]
+  })
+}
+
+export function mountDisk(
+  programs: Programs,
+  { volume, folder, isShared }: CriMethods['MountDisk']['call'],
+  context: Context,
+): void {
+  const files = diskOf(programs)
+  const own = programs.diskCopies.get(folder)
+  if (own === undefined) {
+    makeDirectories(files, folder)
+    files.set(folder, Object.freeze({ kind: 'directory', mode: 0o777, at: context.clock }))
+  }
+  const [newest] = otherHolders(folder, context).sort((a, b) => b.copy.at - a.copy.at)
+  if (newest !== undefined && newest.copy.at > (own?.at ?? -1))
+    apply(files, changesBetween(entriesIn(programs, folder), entriesIn(newest.programs, folder)))
+  const shared = isShared ? entriesIn(programs, folder) : null
+  programs.diskCopies.set(folder, deepFreeze({ at: context.now, shared }))
+  programs.directories.set(volume, folder)
+}
+
+/** Call this after a program has written in the folder of a disk. */
+export function shareChanges(programs: Programs, folder: string, context: Context): void {
+  const before = programs.diskCopies.get(folder)?.shared
+  if (before == null) return
+  const shared = entriesIn(programs, folder)
+  programs.diskCopies.set(folder, deepFreeze({ at: context.now, shared }))
+  const message: SharedFilesMessage = {
+    type: 'shared-files',
+    folder,
+    changes: changesBetween(before, shared),
+  }
+  for (const { runtime } of otherHolders(folder, context)) context.send(runtime, deepFreeze(message))
+}
+
+export function takeChanges(
+  programs: Programs,
+  { folder, changes }: SharedFilesMessage,
+  context: Context,
+): void {
+  const copy = programs.diskCopies.get(folder)
+  if (copy?.shared == null) return
+  const shared = new Map(Object.entries(copy.shared))
+  apply(shared, changes)
+  apply(diskOf(programs), changes)
+  programs.diskCopies.set(folder, deepFreeze({ ...copy, shared: Object.fromEntries(shared) }))
+  reportChanged(programs, Object.keys(changes), context)
+}

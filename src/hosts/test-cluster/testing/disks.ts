@@ -1,0 +1,48 @@
+// Builders and questions for tests of network disks. All Pods mount the claim `data` at /data.
+
+import type { VolumeAttachment } from 'kubernetes-types/storage/v1'
+import type { Cluster } from '../cluster.ts'
+import { ownCluster } from './own-cluster.ts'
+
+/** A cluster of three nodes that has these objects. */
+export async function cloudWith(objects: readonly object[], zones = 1): Promise<Cluster> {
+  const cluster = await ownCluster({ profile: 'cloud', zones })
+  await cluster.apply(objects)
+  return cluster
+}
+
+export const claim = (spec: object = {}) => ({
+  apiVersion: 'v1',
+  kind: 'PersistentVolumeClaim',
+  metadata: { name: 'data' },
+  spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } }, ...spec },
+})
+
+export const podOn = (name: string, node: string, container: object = {}, spec: object = {}) => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name },
+  spec: {
+    nodeSelector: { 'kubernetes.io/hostname': node },
+    containers: [
+      { name: 'web', image: 'nginx', volumeMounts: [{ name: 'data', mountPath: '/data' }], ...container },
+    ],
+    volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }],
+    ...spec,
+  },
+})
+
+export async function untilRunning(cluster: Cluster, pod: string): Promise<void> {
+  await cluster.until(async () => (await cluster.get(`pod/${pod}`)).status.phase === 'Running', {
+    within: '90s',
+  })
+}
+
+/** The nodes of all VolumeAttachments. */
+export const attachedTo = async (cluster: Cluster): Promise<readonly string[]> =>
+  (await cluster.list('volumeattachments')).map(({ spec }) => (spec as VolumeAttachment['spec']).nodeName)
+
+export const eventsOf = async (cluster: Cluster, pod: string, reason: string): Promise<readonly string[]> =>
+  (await cluster.list('events')).flatMap((event) =>
+    event.involvedObject.name === pod && event.reason === reason ? (event.message ?? '') : [],
+  )

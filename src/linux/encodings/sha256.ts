@@ -1,0 +1,6 @@
+// The SHA-256 of a text, for names that Kubernetes derives from it.
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex } from '@noble/hashes/utils.js'
+import { bytesOfText } from './byte-text.ts'
+
+export const sha256Hex = (text: string): string => bytesToHex(sha256(bytesOfText(text)))

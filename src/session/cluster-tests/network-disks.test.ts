@@ -1,0 +1,239 @@
+// Network disks in the profile `cloud`: which claims get one and where, and how a disk follows its Pod or fails to.
+
+import { describe, expect, test } from 'vitest'
+import type { Cluster } from '../../hosts/test-cluster/cluster.ts'
+import {
+  attachedTo,
+  claim,
+  cloudWith,
+  eventsOf,
+  podOn,
+  untilRunning,
+} from '../../hosts/test-cluster/testing/disks.ts'
+
+const ZONE = 'topology.kubernetes.io/zone'
+
+const storageClass = (provisioner: string, rest: object = {}) => ({
+  apiVersion: 'storage.k8s.io/v1',
+  kind: 'StorageClass',
+  metadata: { name: 'own' },
+  provisioner,
+  ...rest,
+})
+
+const zonesOf = async (cluster: Cluster): Promise<readonly (string | undefined)[]> =>
+  (await cluster.list('pv')).map(
+    ({ spec }) => spec.nodeAffinity?.required?.nodeSelectorTerms[0]?.matchExpressions?.[0]?.values?.[0],
+  )
+
+const phaseOf = async (cluster: Cluster, pod: string) => (await cluster.get(`pod/${pod}`)).status.phase
+
+describe('provisioning', () => {
+  test.each([undefined, 'gp3'])('the class %s gives a disk in the zone of its first Pod', async (name) => {
+    const cluster = await cloudWith([claim({ storageClassName: name })], 2)
+    await cluster.advance('30s')
+    expect(await cluster.list('pv')).toEqual([])
+    await cluster.apply(podOn('a', 'node-2'))
+    await untilRunning(cluster, 'a')
+    expect(await zonesOf(cluster)).toEqual(['zone-b'])
+    const { status } = await cluster.get('node/node-2')
+    expect(status.volumesInUse).toEqual([expect.stringContaining('kubernetes.io/csi/disk.csi.vitrine.sim^')])
+    expect(status.volumesAttached).toEqual([{ name: status.volumesInUse?.[0], devicePath: '' }])
+    expect(await eventsOf(cluster, 'a', 'SuccessfulAttachVolume')).toHaveLength(1)
+
+    await cluster.apply(podOn('b', 'node-1'))
+    await cluster.advance('5s')
+    expect((await eventsOf(cluster, 'b', 'FailedScheduling'))[0]).toContain(
+      "1 node(s) didn't match PersistentVolume's node affinity",
+    )
+  })
+
+  test.each([
+    ['pd.csi.storage.gke.io', 'pd.csi.storage.gke.io'],
+    ['kubernetes.io/aws-ebs', 'ebs.csi.aws.com'],
+  ])('a class of %s binds at once, in a zone that it allows', async (provisioner, driver) => {
+    const allowedTopologies = [{ matchLabelExpressions: [{ key: ZONE, values: ['zone-c'] }] }]
+    const cluster = await cloudWith(
+      [storageClass(provisioner, { allowedTopologies }), claim({ storageClassName: 'own' })],
+      3,
+    )
+    await cluster.advance('10s')
+    expect(await zonesOf(cluster)).toEqual(['zone-c'])
+    expect(await cluster.list('pv')).toMatchObject([
+      { spec: { csi: { driver } }, status: { phase: 'Bound' } },
+    ])
+  })
+
+  test.each(['', 'own'])('the class "%s" asks for no provisioner, and gets no disk', async (name) => {
+    const own = storageClass('kubernetes.io/no-provisioner')
+    const cluster = await cloudWith([own, claim({ storageClassName: name }), podOn('a', 'node-1')])
+    await cluster.advance('1m')
+    expect(await cluster.list('pv')).toEqual([])
+  })
+
+  test.each([
+    ['Delete', []],
+    ['Retain', ['Released']],
+  ])('the policy %s leaves %j', async (reclaimPolicy, phases) => {
+    const own = storageClass('ebs.csi.aws.com', { reclaimPolicy })
+    const cluster = await cloudWith([own, claim({ storageClassName: 'own' }), podOn('a', 'node-1')])
+    await untilRunning(cluster, 'a')
+    await cluster.kubectl('delete pod/a pvc/data')
+    await cluster.advance('1m')
+    expect((await cluster.list('pv')).map(({ status }) => status.phase)).toEqual(phases)
+    expect(await attachedTo(cluster)).toEqual([])
+    const { status } = await cluster.get('node/node-1')
+    expect([status.volumesAttached, status.volumesInUse]).toEqual([undefined, undefined])
+  })
+
+  test('ReadWriteMany gives a volume that Pods in two zones write to', async () => {
+    const shared = claim({ accessModes: ['ReadWriteMany'] })
+    const cluster = await cloudWith([shared, podOn('a', 'node-1')], 2)
+    await untilRunning(cluster, 'a')
+    await cluster.kubectl('exec a -- touch /data/first /data/second')
+    await cluster.apply(podOn('b', 'node-2'))
+    await untilRunning(cluster, 'b')
+    await cluster.kubectl('exec a -- touch /data/third')
+    await cluster.kubectl('exec b -- rm /data/first /data/third')
+    expect((await cluster.kubectl('exec a -- ls /data')).stdout).toBe('second\n')
+    expect(await zonesOf(cluster)).toEqual([undefined])
+  })
+
+  test('a driver that needs no attachment gets none', async () => {
+    const driver = {
+      apiVersion: 'storage.k8s.io/v1',
+      kind: 'CSIDriver',
+      metadata: { name: 'efs.csi.aws.com' },
+      spec: { attachRequired: false },
+    }
+    const own = [driver, storageClass('efs.csi.aws.com'), claim({ storageClassName: 'own' })]
+    const cluster = await cloudWith([...own, podOn('a', 'node-1'), podOn('b', 'node-2')])
+    await untilRunning(cluster, 'a')
+    await untilRunning(cluster, 'b')
+    expect(await attachedTo(cluster)).toEqual([])
+  })
+})
+
+describe('a ReadWriteOnce disk', () => {
+  /** Pod `a` runs on node-1, and has written a file. */
+  async function withDisk(): Promise<Cluster> {
+    const cluster = await cloudWith([claim(), podOn('a', 'node-1')])
+    await untilRunning(cluster, 'a')
+    await cluster.kubectl(`exec a -- sh -c 'echo 42 > /data/orders'`)
+    return cluster
+  }
+
+  /** The same, a minute after node-1 has lost power. */
+  async function onDeadNode(): Promise<{ cluster: Cluster; fault: string }> {
+    const cluster = await withDisk()
+    const fault = await cluster.fault({ fault: 'host-down', target: 'node-1' })
+    await cluster.advance('1m')
+    return { cluster, fault }
+  }
+
+  test('serves two Pods on one node, and follows a third to another node once they are gone', async () => {
+    const cluster = await withDisk()
+    await cluster.apply([podOn('b', 'node-1'), podOn('c', 'node-2')])
+    await untilRunning(cluster, 'b')
+    await cluster.advance('1m')
+    expect(await eventsOf(cluster, 'c', 'FailedAttachVolume')).toEqual([
+      expect.stringMatching(
+        /^Multi-Attach error for volume "pvc-\S+" Volume is already used by pod\(s\) a, b$/,
+      ),
+    ])
+    await cluster.kubectl('delete pod a')
+    await cluster.advance('8m')
+    expect((await cluster.kubectl('get pod c')).stdout).toContain('ContainerCreating')
+    await cluster.kubectl('delete pod b')
+    await untilRunning(cluster, 'c')
+    expect(await attachedTo(cluster)).toEqual(['node-2'])
+    expect((await cluster.kubectl('exec c -- cat /data/orders')).stdout).toBe('42\n')
+  })
+
+  test('leaves a dead node six minutes after its Pod is gone, and the node can have it again', async () => {
+    const { cluster, fault } = await onDeadNode()
+    await cluster.kubectl('delete pod a --force')
+    await cluster.apply(podOn('b', 'node-2'))
+    await cluster.advance('355s')
+    expect(await attachedTo(cluster)).toEqual(['node-1'])
+    expect(await eventsOf(cluster, 'b', 'FailedAttachVolume')).toEqual([
+      expect.stringContaining(
+        "Volume is already exclusively attached to one node and can't be attached to another",
+      ),
+    ])
+    await untilRunning(cluster, 'b')
+    await cluster.kubectl(`exec b -- sh -c 'echo 43 >> /data/orders'`)
+
+    await cluster.heal(fault)
+    await cluster.advance('1m')
+    expect((await cluster.get('node/node-1')).status.volumesInUse).toBeUndefined()
+    await cluster.kubectl('delete pod b')
+    await cluster.apply(podOn('c', 'node-1'))
+    await untilRunning(cluster, 'c')
+    expect((await cluster.kubectl('exec c -- cat /data/orders')).stdout).toBe('42\n43\n')
+  })
+
+  test('stays with a Pod that is Terminating on a dead node, until the node is out of service', async () => {
+    const { cluster } = await onDeadNode()
+    await cluster.apply(podOn('b', 'node-2'))
+    await cluster.advance('15m')
+    expect((await cluster.get('pod/a')).metadata.deletionTimestamp).toBeDefined()
+    expect(await attachedTo(cluster)).toEqual(['node-1'])
+    await cluster.kubectl('taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute')
+    await untilRunning(cluster, 'b')
+  })
+
+  test('waits the six minutes for a Node that was deleted, too', async () => {
+    const { cluster } = await onDeadNode()
+    await cluster.kubectl('delete node node-1')
+    await cluster.apply(podOn('b', 'node-2'))
+    await cluster.advance('355s')
+    expect(await phaseOf(cluster, 'b')).toBe('Pending')
+    await untilRunning(cluster, 'b')
+  })
+
+  test('is never taken from a ready node that has it mounted', async () => {
+    const cluster = await withDisk()
+    // The container takes a quarter of an hour to stop.
+    const lifecycle = { preStop: { sleep: { seconds: 900 } } }
+    await cluster.apply(podOn('slow', 'node-1', { lifecycle }, { terminationGracePeriodSeconds: 1_000 }))
+    await untilRunning(cluster, 'slow')
+    await cluster.kubectl('delete pod a slow --wait=false')
+    await cluster.advance('5s')
+    await cluster.kubectl('delete pod slow --force')
+    await cluster.apply(podOn('b', 'node-2'))
+    await cluster.advance('8m')
+    expect(await attachedTo(cluster)).toEqual(['node-1'])
+  })
+
+  test.each(['kube-controller-manager-1', 'node-1/kubelet'])(
+    'stays in place when %s restarts',
+    async (target) => {
+      const cluster = await withDisk()
+      await cluster.apply(podOn('b', 'node-2'))
+      const before = await cluster.list('volumeattachments')
+      await cluster.fault({ fault: 'process-crash', target })
+      await cluster.advance('1m')
+      expect(await cluster.list('volumeattachments')).toEqual(before)
+      expect((await cluster.get('node/node-1')).status.volumesInUse).toHaveLength(1)
+      await cluster.kubectl('delete pod a')
+      await untilRunning(cluster, 'b')
+    },
+  )
+
+  test('is refused by the cloud to a VolumeAttachment for a second node', async () => {
+    const cluster = await withDisk()
+    const persistentVolumeName = (await cluster.get('pvc/data')).spec.volumeName
+    await cluster.apply({
+      apiVersion: 'storage.k8s.io/v1',
+      kind: 'VolumeAttachment',
+      metadata: { name: 'by-hand' },
+      spec: { attacher: 'disk.csi.vitrine.sim', nodeName: 'node-2', source: { persistentVolumeName } },
+    })
+    await cluster.advance('20s')
+    expect((await cluster.get('volumeattachment/by-hand')).status).toEqual({
+      attached: false,
+      attachError: { message: expect.stringContaining('attached to node-1') },
+    })
+  })
+})
