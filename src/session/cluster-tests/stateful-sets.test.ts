@@ -141,3 +141,23 @@ test('each Pod has its own claims, which stay when it goes, unless the policy sa
   page.wait(20)
   expect(kept()).toBe('data-db-2\n')
 })
+
+test.each(['OrderedReady', 'Parallel'])(
+  '%s: a Pending Pod whose claim is deleted gets a new one',
+  async (policy) => {
+    const claim =
+      '{metadata: {name: data}, spec: {storageClassName: none, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}'
+    const { page, apply } = await withDatabase(
+      `  podManagementPolicy: ${policy}\n  volumeClaimTemplates: [${claim}]`,
+    )
+    const name = policy === 'Parallel' ? 'data-db-2' : 'data-db-0'
+    const uid = (): string => page.type(`get pvc ${name} --ignore-not-found -o jsonpath='{.metadata.uid}'`)
+    apply('nginx:1.27')
+    page.wait(5)
+    const first = uid()
+    page.type(`delete pvc ${name} --wait=false`)
+    page.wait(1)
+    expect(uid()).toMatch(/^[\da-f-]{36}$/)
+    expect(uid()).not.toBe(first)
+  },
+)

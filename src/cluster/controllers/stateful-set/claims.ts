@@ -21,7 +21,12 @@ const templatesOf = ({ spec }: StatefulSet): readonly Template[] => spec.volumeC
 /** `data-db-0` */
 const nameOf = ({ metadata }: Template, pod: string): string => `${metadata?.name ?? ''}-${pod}`
 
-/** Creates the missing claims for a new Pod. Returns the error, or null. */
+/** True if the claim has a name that the set gives to those of its Pods. */
+export const isClaimOf = (set: StatefulSet, { metadata }: KubeObject): boolean =>
+  metadata.namespace === set.metadata.namespace &&
+  templatesOf(set).some((template) => metadata.name.startsWith(nameOf(template, `${set.metadata.name}-`)))
+
+/** Creates the missing claims for a Pod. Returns the error, or null. */
 export function* createClaims(set: StatefulSet, pod: string): Task<string | null> {
   const { namespace, name } = set.metadata
   for (const template of templatesOf(set)) {

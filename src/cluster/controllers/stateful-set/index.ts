@@ -1,4 +1,5 @@
 // Keeps Pods with fixed names, one after the other. Models pkg/controller/statefulset.
+import { objectKey } from '../../api/objects.ts'
 import { PODS } from '../../api/resources.ts'
 import { PERSISTENT_VOLUME_CLAIMS } from '../../api/volumes/objects.ts'
 import { STATEFUL_SETS } from '../../apiserver/kinds/stateful-set.ts'
@@ -6,6 +7,7 @@ import type { Controller } from '../shared/controller.ts'
 import { podInformer } from '../shared/informers.ts'
 import { changesOfPods, podChanged, workloadChanged, workloadInformer } from '../workload/owners.ts'
 import { revisionInformer } from '../workload/revisions.ts'
+import { isClaimOf } from './claims.ts'
 import { syncStatefulSet } from './sync-stateful-set.ts'
 
 export const statefulSetController: Controller = {
@@ -19,11 +21,16 @@ export const statefulSetController: Controller = {
     podInformer,
     { ref: PERSISTENT_VOLUME_CLAIMS },
   ],
-  // Only this controller writes the revisions, and changes of claims need no sync.
-  hears: [STATEFUL_SETS, PODS],
+  // Only this controller writes the revisions.
+  hears: [STATEFUL_SETS, PODS, PERSISTENT_VOLUME_CLAIMS],
   changed(change, tools) {
     if (change.ref === STATEFUL_SETS) workloadChanged(change, tools)
-    else for (const one of changesOfPods(change)) podChanged(STATEFUL_SETS, one, tools)
+    else if (change.ref === PODS)
+      for (const one of changesOfPods(change)) podChanged(STATEFUL_SETS, one, tools)
+    // Upstream learns of a deleted claim a moment later, when the scheduler says so in the Pod's status.
+    else if (change.type === 'delete')
+      for (const set of tools.list(STATEFUL_SETS))
+        if (isClaimOf(set, change.object)) tools.enqueue(objectKey(set))
   },
   sync: syncStatefulSet,
 }

@@ -70,6 +70,17 @@ export function planNext(members: Members): Plan {
   return (isOrdered ? inOrder(places, members) : atOnce(places)) ?? planUpdate(places, members)
 }
 
+/** The Pending Pods that a pass comes to. In order, it ends at the first Pod that isn't available. */
+export function pendingPods(members: Members): readonly Pod[] {
+  const pending: Pod[] = []
+  for (const pod of placesOf(members).wanted) {
+    if (pod?.status.phase === 'Pending') pending.push(pod)
+    const isAwaited = pod === undefined || waitingFor(pod, members) !== null
+    if (isAwaited && members.set.spec.podManagementPolicy !== 'Parallel') break
+  }
+  return pending
+}
+
 /** One Pod at a time: each waits until all before it are available. Null: no Pod is missing, and none is surplus. */
 function inOrder({ wanted, first, surplus }: Places, members: Members): Plan | null {
   for (const [index, pod] of wanted.entries()) {

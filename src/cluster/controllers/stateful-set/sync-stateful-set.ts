@@ -21,7 +21,7 @@ import { writeStatus } from '../workload/status.ts'
 import { createClaims, keepOwners } from './claims.ts'
 import { ordinalOf, POD_NAME, podFor, revisionOf } from './identity.ts'
 import type { Members, Plan } from './plan.ts'
-import { planNext } from './plan.ts'
+import { pendingPods, planNext } from './plan.ts'
 import { countStatus } from './status.ts'
 
 /** On a revision: the hash of its template. */
@@ -45,13 +45,14 @@ export function* syncStatefulSet(key: string): Task<SyncResult> {
   const members: Members = { set, pods: claimed, update, now: yield* wallClock() }
   const current = currentOf(set, history)
   const plan = isDeleted ? null : planNext(members)
+  const unclaimed = isDeleted ? null : yield* restoreClaims(members)
   const unowned = isDeleted ? null : yield* keepOwners(set, claimed)
   const failure =
     plan === null || unowned !== null ? null : yield* carryOut(plan, set, current, history.current)
   const unnamed = isDeleted ? null : yield* restoreNames(claimed)
   const unwritten = yield* reportStatus(members, current, history, plan?.waits)
   const left = yield* trim(set, claimed, current, history)
-  const problem = unowned ?? failure?.message ?? unnamed ?? unwritten ?? left
+  const problem = unclaimed ?? unowned ?? failure?.message ?? unnamed ?? unwritten ?? left
   return problem === null ? undefined : { error: problem }
 }
 
@@ -91,6 +92,15 @@ function staysBehind({ spec, status }: StatefulSet, ordinal: number): boolean {
   const first = spec.ordinals?.start ?? 0
   if (rollingUpdate !== undefined) return ordinal < first + (rollingUpdate.partition ?? 0)
   return type === 'RollingUpdate' && ordinal < first + (status.currentReplicas ?? 0)
+}
+
+/** A Pending Pod whose claim was deleted gets a new one. That is how a Pod leaves a node that is gone with its volume. */
+function* restoreClaims(members: Members): Task<string | null> {
+  for (const { metadata } of pendingPods(members)) {
+    const error = yield* createClaims(members.set, metadata.name)
+    if (error !== null) return error
+  }
+  return null
 }
 
 /** A Service may choose a single Pod by the label with its name, so the label is kept right. */
