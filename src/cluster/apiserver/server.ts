@@ -24,7 +24,6 @@ import { joinLine, leaveLines, leaveSeat, nextInLine, takeSeat, timedOut } from 
 import { overloaded } from './handlers/gate.ts'
 import { routeOrAnswer } from './handlers/route-or-answer.ts'
 import { admitCall, serve } from './handlers/serve.ts'
-import { requestTimedOut } from './http/failures.ts'
 import { Rejection } from './http/rejection.ts'
 import { answer, respondStatus } from './http/responses.ts'
 import type { ResourceRoute, Route } from './http/router.ts'
@@ -37,9 +36,11 @@ import { isReady, performEffect } from './perform.ts'
 import { recovered, recoveryOf } from './requests/panic.ts'
 import type { Call, ResourceCall } from './requests/request.ts'
 import { respondTo } from './requests/request.ts'
+import { deadlineOf, lateAnswer } from './requests/time-limit.ts'
 import { SERVED_KINDS } from './served-kinds/served-kinds.ts'
 import type { ServerConfig, ServerState } from './server-state.ts'
 import { answeredKey, cacheOf, serverState, watchPlaceKey } from './server-state.ts'
+import { WRITE_MICROS } from './storage/storage.ts'
 import { RECONCILE_MICROS, reconcileApiservers } from './upkeep/living-apiservers.ts'
 import type { CompactionResult } from './upkeep/upkeep.ts'
 import { bootstrap, compact, restoreKubernetesService, syncKind } from './upkeep/upkeep.ts'
@@ -57,7 +58,6 @@ import {
 import { endWatch, forgetWatch, forgetWatchesOf } from './watches/open-watches.ts'
 import { calledBy } from './webhooks/webhook-client.ts'
 
-const REQUEST_MICROS = seconds(60)
 const COMPACTION_MICROS = minutes(5)
 const RESTART_MICROS = seconds(1)
 
@@ -339,7 +339,7 @@ function callOn(
 function begin(state: ServerState, call: Call, routed: Route, context: Context): void {
   const resource = admitted(state, call, routed, context)
   if (resource !== null) startServing(state, call, resource, context)
-  armSweep(state, call.begunAt + REQUEST_MICROS, context)
+  armSweep(state, call.begunAt + WRITE_MICROS, context)
 }
 
 function startServing(state: ServerState, call: Call, resource: ResourceCall, context: Context): void {
@@ -415,20 +415,25 @@ function armSweep(state: ServerState, at: number, context: Context): void {
   context.timer((at - context.now) as Micros, { type: 'sweep' })
 }
 
-/** Answers the requests that have taken too long. Tasks are in the order in which they began. */
+/** Answers the requests that have taken too long. */
 function sweep(state: ServerState, context: Context): void {
   state.sweepAt = 0
+  let next = Number.POSITIVE_INFINITY
   for (const task of state.tasks.running.values()) {
     const call = callOf(task)
     if (call === undefined) continue
-    const deadline = call.begunAt + REQUEST_MICROS
-    if (deadline > context.now) return armSweep(state, deadline, context)
+    const route = task.args[1] as ResourceRoute
+    const deadline = deadlineOf(call, route)
+    if (deadline > context.now) {
+      next = Math.min(next, deadline)
+      continue
+    }
     drop(state, task, call)
     context.cause = task.cause
-    const { kind } = task.args[1] as ResourceRoute
-    const { method } = call.request
-    respondTo(call, respondStatus(requestTimedOut(method.toLowerCase(), kind)), context)
+    respondTo(call, respondStatus(lateAnswer(call, route)), context)
   }
+  // A write that begins now must find a sweep that comes in time.
+  if (Number.isFinite(next)) armSweep(state, Math.min(next, context.now + WRITE_MICROS), context)
 }
 
 // ── connections ─────────────────────────────────────────────────────────────────────────────────────────────────────

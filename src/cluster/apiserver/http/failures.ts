@@ -13,10 +13,11 @@ export const NO_LEADER = 'context deadline exceeded'
 export function etcdFailure(error: string): Status {
   if (error.includes('mvcc: required revision has been compacted'))
     return resourceExpired('The resourceVersion for the provided list is too old.')
-  return error === NO_LEADER
-    ? timeout(`Timeout: request did not complete within requested timeout - ${error}`)
-    : plainFailure(error)
+  return error === NO_LEADER ? writeTimedOut() : plainFailure(error)
 }
+
+export const writeTimedOut = (): Status =>
+  timeout('Timeout: request did not complete within requested timeout - context deadline exceeded')
 
 const timeout = (message: string): Status => ({
   kind: 'Status',

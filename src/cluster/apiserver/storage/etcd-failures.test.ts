@@ -34,13 +34,16 @@ test.each([
   expect(harness.call('GET', `${PODS}/web`).status).toBe(200)
 })
 
-test('a request that etcd never answers times out after 60 s', () => {
+test.each([
+  ['POST', PODS, 34],
+  ['GET', `${PODS}/web`, 60],
+] as const)('a %s %s that etcd never answers times out after %i s', (method, path, limit) => {
   const harness = new ApiserverHarness()
   harness.order('etcd-1', { type: 'mute', mute: true })
   const start = harness.kernel.now
-  const response = harness.call('POST', PODS, { body: makePod('web') })
+  const response = harness.call(method, path, method === 'POST' ? { body: makePod('web') } : {})
   expect(response).toMatchObject({ status: 504, body: { reason: 'Timeout', code: 504 } })
-  expect((harness.kernel.now - start) / 1_000_000).toBeCloseTo(60, 1)
+  expect((harness.kernel.now - start) / 1_000_000).toBeCloseTo(limit, 1)
   expect(Object.values(harness.server.seats.levels).every(({ taken }) => taken === 0)).toBe(true)
 })
 

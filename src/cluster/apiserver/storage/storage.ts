@@ -24,8 +24,8 @@ import { newUid } from './object-identity.ts'
 
 const MAX_TRANSACTION_ATTEMPTS = 8
 const RETRY_MICROS = milliseconds(250)
-/** The longest time that a write may take: `requestTimeoutUpperBound` in endpoints/handlers/rest.go. */
-const WRITE_MICROS = milliseconds(34_000)
+/** The longest time that a write may take, with all its webhooks: `requestTimeoutUpperBound` in endpoints/handlers/rest.go. */
+export const WRITE_MICROS = milliseconds(34_000)
 
 export type Stored<T> =
   | { readonly ok: true; readonly value: T }

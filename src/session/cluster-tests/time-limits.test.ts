@@ -1,0 +1,54 @@
+// A write whose webhooks take longer than the apiserver allows is answered with a time-out, and changes nothing.
+
+import { expect, test } from 'vitest'
+import { openPage } from '../testing/page.ts'
+
+const webhooks = (count: number): string =>
+  JSON.stringify({
+    apiVersion: 'admissionregistration.k8s.io/v1',
+    kind: 'MutatingWebhookConfiguration',
+    metadata: { name: 'silent' },
+    webhooks: Array.from({ length: count }, (_, index) => ({
+      name: `hook-${index}.example.com`,
+      clientConfig: { url: 'https://10.255.255.1/' },
+      rules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['*'], resources: ['configmaps'] }],
+      failurePolicy: 'Ignore',
+      sideEffects: 'None',
+      admissionReviewVersions: ['v1'],
+    })),
+  })
+
+async function write(line: string, count: number) {
+  const page = await openPage('lab')
+  page.wait(20)
+  page.type('create configmap old --from-literal=a=1')
+  const stored = (): string => page.type('get configmaps -o yaml | grep -v resourceVersion')
+  const before = stored()
+  page.type('apply -f hooks.json', { 'hooks.json': webhooks(count) })
+  const start = page.session.cursor
+  const said = page.type(line, {}, 70)
+  const seconds = Math.round((page.session.cursor - start) / 1e6)
+  page.wait(30)
+  return { said, seconds, isChanged: stored() !== before }
+}
+
+test.each([
+  'create configmap new',
+  `patch configmap old -p '{"data":{"a":"2"}}'`,
+  'create configmap old --dry-run=client -o yaml | kubectl replace -f -',
+  'delete configmap old',
+])('%s ends after 34 seconds', async (line) => {
+  expect(await write(line, 4)).toEqual({
+    said: expect.stringContaining('Timeout: request did not complete within requested timeout'),
+    seconds: 34,
+    isChanged: false,
+  })
+})
+
+test('three silent webhooks only make a write slow', async () => {
+  expect(await write('create configmap new', 3)).toEqual({
+    said: 'configmap/new created\n',
+    seconds: 30,
+    isChanged: true,
+  })
+})
