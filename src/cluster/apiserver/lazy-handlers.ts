@@ -7,6 +7,7 @@ import { loadedCode } from '../../kernel/task.ts'
 import type { HttpResponse } from '../api/http.ts'
 import type { KubeObject } from '../api/objects.ts'
 import type { EtcdEvent } from '../etcd/messages.ts'
+import type { GroupVersion } from './kinds/api-service.ts'
 import type { ResourceCall } from './requests/request.ts'
 import type { ServedKind } from './served-kinds/served-kinds.ts'
 import type { ServerState } from './server-state.ts'
@@ -17,6 +18,7 @@ export interface ExtraHandlers {
   withNewResources(call: ResourceCall, wanted: KubeObject, current: KubeObject): KubeObject
   /** Brings the cluster's own objects of a kind up to date. */
   keepOwnObjects(kind: string): Task<void>
+  unavailableApis(state: ServerState): readonly GroupVersion[]
   inAskedVersion(served: ServedKind, serving: Task<HttpResponse | null>): Task<HttpResponse | null>
   convertEvents(kind: string, events: readonly EtcdEvent[]): Task<readonly EtcdEvent[] | string>
 }

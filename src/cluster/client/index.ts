@@ -18,7 +18,7 @@ export {
   leaderElectionTasks,
   RESTART_MICROS,
 } from './leader-election.ts'
-export { type ContainerUsages, hasMetrics, measure, summaryOf } from './metrics.ts'
+export { type ContainerUsages, hasMetrics, METRICS_API, measure, summaryOf } from './metrics.ts'
 export { type ChangeType, displaced, type InformerChange, type InformerSpec } from './reflector.ts'
 export {
   type ApiResult,

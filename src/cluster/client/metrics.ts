@@ -8,11 +8,16 @@ import type { StatsSummary, Usage } from '../api/stats.ts'
 import { usageIn } from '../api/stats.ts'
 import { api } from './requests.ts'
 
-const METRICS_SERVICE = '/apis/apiregistration.k8s.io/v1/apiservices/v1beta1.metrics.k8s.io'
+/** The name of metrics-server's APIService. */
+export const METRICS_API = 'v1beta1.metrics.k8s.io'
+const METRICS_SERVICE = `/apis/apiregistration.k8s.io/v1/apiservices/${METRICS_API}`
 
-/** True if the Metrics API answers: from the start, or once metrics-server runs, as the cluster's profile says. */
-export function* hasMetrics(): Task<boolean> {
-  if (!(yield* clusterProfile()).needsMetricsServer) return true
+/**
+ * True if the Metrics API answers: from the start, or once metrics-server runs, as the cluster's profile says.
+ * @param isInstalled true if the caller knows of metrics-server's APIService, which takes the place of the cluster's own metrics
+ */
+export function* hasMetrics(isInstalled = false): Task<boolean> {
+  if (!isInstalled && !(yield* clusterProfile()).needsMetricsServer) return true
   const found = yield* api.raw({ method: 'GET', path: METRICS_SERVICE, query: {}, headers: {} })
   const { status } = (found.ok ? found.object : {}) as {
     readonly status?: { readonly conditions?: readonly { readonly status: string }[] }

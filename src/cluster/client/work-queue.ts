@@ -146,12 +146,13 @@ export function addKeyRateLimited(
   key: string,
   context: Context,
   firstMicros = BASE_DELAY_MICROS,
+  longestMicros = MAX_DELAY_MICROS,
 ): void {
   const failures = queue.failures.get(key) ?? 0
   queue.failures.set(key, failures + 1)
   let delay = firstMicros
-  for (let i = 0; i < failures && delay < MAX_DELAY_MICROS; i++) delay *= 2
-  addKeyAfter(queue, key, Math.min(delay, MAX_DELAY_MICROS), context)
+  for (let i = 0; i < failures && delay < longestMicros; i++) delay *= 2
+  addKeyAfter(queue, key, Math.min(delay, longestMicros), context)
 }
 
 /** The key was worked on without an error: its next failure starts from the shortest delay. */

@@ -80,8 +80,9 @@ export function* typeOfKind(apiVersion: string, kind: string): Task<ResourceType
 /**
  * Asks the server for all its resource types, group by group. A type that the preferred version lacks comes from another
  * version.
+ * @param unavailable gets the versions whose servers don't answer, such as `metrics.k8s.io/v1beta1`
  */
-export function* discover(): Task<readonly ResourceType[]> {
+export function* discover(unavailable: string[] = []): Task<readonly ResourceType[]> {
   const core = yield* resourcesOf('/api/v1', '', 'v1')
   const groups = yield* get('/apis')
   const found = [...core]
@@ -92,7 +93,7 @@ export function* discover(): Task<readonly ResourceType[]> {
     const others = items(entry, 'versions').map((one) => text(one, 'version'))
     const own: ResourceType[] = []
     for (const version of new Set([preferred, ...others])) {
-      const served = yield* resourcesOf(`/apis/${entry.name}/${version}`, entry.name, version)
+      const served = yield* resourcesOf(`/apis/${entry.name}/${version}`, entry.name, version, unavailable)
       own.push(...served.filter(({ resource }) => !own.some((one) => one.resource === resource)))
     }
     found.push(...own)
@@ -107,15 +108,21 @@ export function* servedVersions(): Task<readonly string[]> {
   return ['v1', ...versions.map((version) => text(version, 'groupVersion'))]
 }
 
-function* get(path: string): Task<unknown> {
+function* get(path: string, unavailable?: string[]): Task<unknown> {
   const result = yield* api.raw({ method: 'GET', path, query: {}, headers: { accept: 'application/json' } })
   if (result.ok) return result.object
-  if (result.status.code === 404) return {}
-  throw apiFailure(result.status)
+  if (result.status.code === 503 && unavailable !== undefined) unavailable.push(path.replace('/apis/', ''))
+  else if (result.status.code !== 404) throw apiFailure(result.status)
+  return {}
 }
 
-function* resourcesOf(path: string, group: string, version: string): Task<readonly ResourceType[]> {
-  const body = yield* get(path)
+function* resourcesOf(
+  path: string,
+  group: string,
+  version: string,
+  unavailable?: string[],
+): Task<readonly ResourceType[]> {
+  const body = yield* get(path, unavailable)
   const entries = isJsonObject(body) && isJsonArray(body.resources) ? body.resources : []
   return entries.flatMap((entry) => {
     if (!isJsonObject(entry) || typeof entry.name !== 'string' || entry.name.includes('/')) return []

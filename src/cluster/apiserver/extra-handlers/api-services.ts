@@ -1,9 +1,14 @@
 // The APIServices of the groups that the apiserver serves itself, and the condition of those that name another server. Models
 // kube-aggregator's registration and its controllers for availability. Metrics are the only API that others serve here.
-import type { EndpointSlice, KubeObject, ObjectMeta } from '../../api/objects.ts'
-import type { APIService } from '../kinds/api-service.ts'
+import { SERVICE_NAME_LABEL } from '../../api/labels.ts'
+import type { EndpointSlice, KubeObject, ObjectMeta, Service } from '../../api/objects.ts'
+import type { APIService, GroupVersion } from '../kinds/api-service.ts'
 import type { CustomResourceDefinition } from '../kinds/custom-resource-definition.ts'
+import { keyOfObject, servedKind } from '../served-kinds/served-kinds.ts'
+import type { ServerState } from '../server-state.ts'
+import { cacheOf } from '../server-state.ts'
 import { UNSTORED } from '../services/kubernetes-service.ts'
+import { cachedObject, objectsUnder } from '../watch-cache/watch-cache.ts'
 
 /** The priority of each group and, where it isn't 15, of its version. */
 const PRIORITIES: Readonly<Record<string, readonly [group: number, version?: number]>> = {
@@ -69,27 +74,49 @@ export const ownApiServices = (
 
 export const isOwnApiService = ({ metadata }: KubeObject): boolean => metadata.labels?.[MANAGED] !== undefined
 
-/** An APIService with its condition: another server answers as long as its Service has a Pod that is ready. */
-export function withAvailability(
-  given: APIService,
-  hasService: boolean,
-  slices: readonly EndpointSlice[],
-  now: string,
-): APIService {
-  const { namespace = '', name = '' } = given.spec.service ?? {}
+const SERVICES = servedKind('services')
+
+/** Another server answers as long as its Service has a Pod that is ready. Null: it answers, or the API is a local one. */
+function whyUnavailable(
+  state: ServerState,
+  { spec }: APIService,
+): readonly [reason: string, message: string] | null {
+  if (spec.service === undefined) return null
+  const { namespace = '', name = '', port } = spec.service
   const place = `service/${name} in "${namespace}"`
-  const isReady = slices.some(({ endpoints }) =>
-    endpoints?.some(({ conditions }) => conditions?.ready !== false),
-  )
-  const status = !hasService
-    ? available(now, 'ServiceNotFound', `${place} is not present`, 'False')
-    : isReady
-      ? available(now, 'Passed', 'all checks passed')
-      : available(
-          now,
-          'MissingEndpoints',
-          `endpoints for ${place} have no addresses with port name "https"`,
-          'False',
-        )
+  const service = cachedObject(
+    cacheOf(state, SERVICES.id),
+    keyOfObject(SERVICES, namespace, name),
+  ) as Service | null
+  if (service === null) return ['ServiceNotFound', `${place} is not present`]
+  if (service.spec.type === 'ExternalName') return null
+  const wanted = service.spec.ports?.find((one) => one.port === port)
+  if (wanted === undefined) return ['ServicePortError', `${place} is not listening on port ${port}`]
+  let isReady = false
+  objectsUnder(cacheOf(state, 'endpointslices.discovery.k8s.io'), `${namespace}/`, (_key, slice) => {
+    isReady ||=
+      slice.metadata.labels?.[SERVICE_NAME_LABEL] === name &&
+      (slice as EndpointSlice).endpoints?.some(({ conditions }) => conditions?.ready !== false)
+  })
+  return isReady
+    ? null
+    : ['MissingEndpoints', `endpoints for ${place} have no addresses with port name "${wanted.name ?? ''}"`]
+}
+
+/** An APIService of another server, with its condition. */
+export function withAvailability(state: ServerState, given: APIService, now: string): APIService {
+  const problem = whyUnavailable(state, given)
+  const status =
+    problem === null ? available(now, 'Passed', 'all checks passed') : available(now, ...problem, 'False')
   return given.status?.conditions?.[0]?.reason === status.conditions[0]?.reason ? given : { ...given, status }
+}
+
+/** The versions of groups whose servers don't answer now. */
+export function unavailableApis(state: ServerState): readonly GroupVersion[] {
+  const found: GroupVersion[] = []
+  objectsUnder(cacheOf(state, 'apiservices.apiregistration.k8s.io'), '', (_key, object) => {
+    const { group = '', version = '' } = (object as APIService).spec
+    if (whyUnavailable(state, object as APIService) !== null) found.push({ group, version })
+  })
+  return found
 }

@@ -1,6 +1,7 @@
 // The code of `lazy-handlers.ts`.
 import { convertEvents, inAskedVersion } from '../custom-objects/stored-versions.ts'
 import type { ExtraHandlers } from '../lazy-handlers.ts'
+import { unavailableApis } from './api-services.ts'
 import { metricsOf } from './metrics.ts'
 import { keepOwnObjects } from './own-objects.ts'
 import { withNewResources } from './pod-resize.ts'
@@ -11,6 +12,7 @@ export const EXTRA_HANDLERS: ExtraHandlers = {
   passOnByProxy,
   withNewResources,
   keepOwnObjects,
+  unavailableApis,
   inAskedVersion,
   convertEvents,
 }

@@ -7,7 +7,6 @@ import { own } from '../../../kernel/json.ts'
 import type { Context } from '../../../kernel/process.ts'
 import type { Task } from '../../../kernel/task.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'
-import { SERVICE_NAME_LABEL } from '../../api/labels.ts'
 import type { EndpointSlice, Endpoints, KubeObject, ObjectMeta, Service } from '../../api/objects.ts'
 import { callEtcdStore, step } from '../effects.ts'
 import { objectOf } from '../etcd/versioned.ts'
@@ -214,16 +213,10 @@ const OWN: Readonly<Record<string, (state: ServerState) => Own>> = {
       ),
     ],
     follows: isOwnApiService,
-    renewed: (present, _wanted, now) => {
-      const { namespace = '', name = '' } = (present as APIService).spec.service ?? {}
-      if (name === '') return present
-      const slices = (all(state, 'endpointslices.discovery.k8s.io') as readonly EndpointSlice[]).filter(
-        ({ metadata }) => metadata.namespace === namespace && metadata.labels?.[SERVICE_NAME_LABEL] === name,
-      )
-      const services = servedKind('services')
-      const service = cachedObject(cacheOf(state, services.id), keyOfObject(services, namespace, name))
-      return withAvailability(present as APIService, service !== null, slices, now)
-    },
+    renewed: (present, _wanted, now) =>
+      (present as APIService).spec.service === undefined
+        ? present
+        : withAvailability(state, present as APIService, now),
   }),
   'servicecidrs.networking.k8s.io': (state) => ({ objects: serviceRanges(startOf(state)) }),
   'ipaddresses.networking.k8s.io': (state) => ({

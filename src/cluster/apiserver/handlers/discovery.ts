@@ -8,6 +8,7 @@ import { pathNotFound } from '../../api/status.ts'
 import { REVIEW_KINDS } from '../authorization/review-kinds.ts'
 import { EXTRA_DEFINITIONS } from '../extra-kinds/definitions.ts'
 import { respond, respondStatus } from '../http/responses.ts'
+import type { GroupVersion } from '../kinds/api-service.ts'
 import type { KindNames } from '../kinds/extra-kinds.ts'
 import { EXTRA_KINDS } from '../kinds/extra-kinds.ts'
 import { FORMER_KINDS, KINDS, VIEWS } from '../kinds/index.ts'
@@ -37,11 +38,18 @@ const SUBRESOURCE_VERBS: Readonly<Record<string, readonly string[]>> = {
 }
 const TEXT: Readonly<Record<string, string>> = Object.freeze({ 'content-type': 'text/plain; charset=utf-8' })
 
-/** @param problems the names of the health checks that fail
- * @param added kinds that are not there from the start */
+interface ServerFacts {
+  readonly release: string
+  /** The names of the health checks that fail. */
+  readonly problems: readonly string[]
+  /** The APIs of other servers that don't answer. They are listed, so clients notice that discovery is incomplete. */
+  readonly unavailable: readonly GroupVersion[]
+}
+
+/** @param added kinds that are not there from the start */
 export function servePlainPath(
   { path: requested, query }: Pick<HttpRequest, 'path' | 'query'>,
-  { release, problems }: { readonly release: string; readonly problems: readonly string[] },
+  { release, problems, unavailable }: ServerFacts,
   added: () => readonly KindDefinition[],
   lazyCode: LazyCode,
 ): HttpResponse {
@@ -52,7 +60,7 @@ export function servePlainPath(
     case '/api':
       return respond({ kind: 'APIVersions', versions: ['v1'], serverAddressByClientCIDRs: [] })
     case '/apis': {
-      const own = added()
+      const own = [...added(), ...unavailable]
       return respond({
         kind: 'APIGroupList',
         apiVersion: 'v1',
@@ -135,7 +143,7 @@ function respondGroup(path: string, added: readonly KindDefinition[]): HttpRespo
   return second !== undefined && parts.length === 3 ? resourceList(first, second, added) : undefined
 }
 
-function groups(added: readonly KindDefinition[]): readonly string[] {
+function groups(added: readonly GroupVersion[]): readonly string[] {
   const all = [...SERVED, ...REVIEW_KINDS, ...added]
   return [...new Set(all.map((kind) => kind.group))].filter((group) => group !== '')
 }
@@ -147,7 +155,7 @@ const SERVED: readonly KindNames[] = [...STORED_AND_FORMER, ...EXTRA_KINDS, ...V
 const MATURITY = ['alpha', 'beta', '']
 
 /** Stable versions come before betas and alphas, higher numbers first, and other names last. Models CompareKubeAwareVersionStrings. */
-function byPriority({ version: a }: KindNames, { version: b }: KindNames): number {
+function byPriority({ version: a }: GroupVersion, { version: b }: GroupVersion): number {
   const [left = [], right = []] = [a, b].map((version) => {
     const [, major, maturity = '', minor = 0] = /^v(\d+)(?:(alpha|beta)(\d+))?$/.exec(version) ?? []
     return major === undefined ? [-1, 0, 0] : [MATURITY.indexOf(maturity), Number(major), Number(minor)]
@@ -157,7 +165,7 @@ function byPriority({ version: a }: KindNames, { version: b }: KindNames): numbe
   )
 }
 
-function groupDocument(group: string, added: readonly KindDefinition[]): object {
+function groupDocument(group: string, added: readonly GroupVersion[]): object {
   const versions = [
     ...new Set(
       [...SERVED, ...REVIEW_KINDS, ...[...added].sort(byPriority)]

@@ -3,6 +3,7 @@
 import type { Context } from '../../../kernel/process.ts'
 import type { HttpResponse } from '../../api/http.ts'
 import type { RequestMessage } from '../../api/messages.ts'
+import { serviceUnavailable } from '../../api/status.ts'
 import { isAdministrator } from '../authentication/users.ts'
 import { identify, refusalOfPath } from '../authorization/authorize.ts'
 import { answerReview } from '../authorization/reviews.ts'
@@ -10,10 +11,12 @@ import { customKinds, routeIn } from '../custom-objects/custom-routes.ts'
 import { isEtcdSilent } from '../etcd/etcd-client.ts'
 import { respondStatus } from '../http/responses.ts'
 import type { Route } from '../http/router.ts'
+import type { GroupVersion } from '../kinds/api-service.ts'
 import { LAZY_HANDLERS } from '../lazy-handlers.ts'
 import { isReady } from '../perform.ts'
 import { recovered } from '../requests/panic.ts'
 import type { ServerState } from '../server-state.ts'
+import { cacheOf } from '../server-state.ts'
 import { servePlainPath } from './discovery.ts'
 import { turnedAway } from './gate.ts'
 
@@ -25,8 +28,15 @@ export function routeOrAnswer(
   context: Context,
 ): Route | HttpResponse {
   try {
+    const unavailable = message.request.path.startsWith('/apis') ? unavailableApis(state, context) : NONE
+    if (
+      unavailable.some(({ group, version }) =>
+        `${message.request.path}/`.startsWith(`/apis/${group}/${version}/`),
+      )
+    )
+      return respondStatus(serviceUnavailable('the server is currently unable to handle the request'))
     const routed = routeIn(state, message.request)
-    if (routed.type === 'plain') return plainAnswer(state, message, context)
+    if (routed.type === 'plain') return plainAnswer(state, message, unavailable, context)
     const refusal = turnedAway(message, seq, context)
     if (refusal !== null) return respondStatus(refusal)
     return (routed.type === 'not-found' ? answerReview(state, message, context.clock) : undefined) ?? routed
@@ -35,7 +45,20 @@ export function routeOrAnswer(
   }
 }
 
-function plainAnswer(state: ServerState, message: RequestMessage, context: Context): HttpResponse {
+const NONE: readonly GroupVersion[] = Object.freeze([])
+
+/** Nearly always there is no APIService, and then their code isn't loaded. */
+const unavailableApis = (state: ServerState, { lazyCode }: Context): readonly GroupVersion[] =>
+  cacheOf(state, 'apiservices.apiregistration.k8s.io').objects.size === 0
+    ? NONE
+    : lazyCode.get(LAZY_HANDLERS).unavailableApis(state)
+
+function plainAnswer(
+  state: ServerState,
+  message: RequestMessage,
+  unavailable: readonly GroupVersion[],
+  context: Context,
+): HttpResponse {
   const { request } = message
   const known = isAdministrator(message) ? null : identify(state, message)
   if (known !== null) {
@@ -45,7 +68,7 @@ function plainAnswer(state: ServerState, message: RequestMessage, context: Conte
   }
   if (request.path === '/metrics') return context.lazyCode.get(LAZY_HANDLERS).metrics(state)
   const problems = problemsOf(state, context)
-  const health = { release: state.release, problems }
+  const health = { release: state.release, problems, unavailable }
   return servePlainPath(request, health, () => customKinds(state), context.lazyCode)
 }
 

@@ -22,27 +22,37 @@ export interface APIService extends Stored<'apiregistration.k8s.io/v1', 'APIServ
   }
 }
 
-const NOT_PASSED_ON = 'this APIService has no effect: the API server of this cluster passes no requests on'
+/** The part of the API that one APIService names. */
+export interface GroupVersion {
+  readonly group: string
+  readonly version: string
+}
+
+const NOT_PASSED_ON = 'this APIService serves nothing: the API server of this cluster passes no requests on'
 /** Its Pods count, though the apiserver answers for them. */
 const METRICS = 'metrics.k8s.io'
 
-export const apiServiceKind = defineKind(
-  resourceRef<APIService>('apiregistration.k8s.io', 'apiservices', 'APIService', false),
-  {
-    columns: [NAME_COLUMN, text('Service'), text('Available'), AGE_COLUMN],
-    nameRule: isValidPathSegment,
-    applyDefaults: (given) => {
-      const { spec = {} } = given
-      return change(given, 'spec', change(spec, 'service', spec.service && fill(spec.service, { port: 443 })))
-    },
-    validateByRules: (rules, given) => rules.extraErrors(given),
-    warnings: ({ spec }) => (spec.group === METRICS ? [] : [NOT_PASSED_ON]),
-    row: (given, now) => {
-      const { service } = given.spec
-      const where = service === undefined ? 'Local' : `${service.namespace}/${service.name}`
-      const [{ status, reason } = { status: 'Unknown', reason: '' }] = given.status?.conditions ?? []
-      const isAvailable = status === 'True' || status === 'Unknown' ? status : `${status} (${reason})`
-      return [given.metadata.name, where, isAvailable, ageOf(given, now)]
-    },
-  },
+export const API_SERVICES = resourceRef<APIService>(
+  'apiregistration.k8s.io',
+  'apiservices',
+  'APIService',
+  false,
 )
+
+export const apiServiceKind = defineKind(API_SERVICES, {
+  columns: [NAME_COLUMN, text('Service'), text('Available'), AGE_COLUMN],
+  nameRule: isValidPathSegment,
+  applyDefaults: (given) => {
+    const { spec = {} } = given
+    return change(given, 'spec', change(spec, 'service', spec.service && fill(spec.service, { port: 443 })))
+  },
+  validateByRules: (rules, given) => rules.extraErrors(given),
+  warnings: ({ spec }) => (spec.group === METRICS ? [] : [NOT_PASSED_ON]),
+  row: (given, now) => {
+    const { service } = given.spec
+    const where = service === undefined ? 'Local' : `${service.namespace}/${service.name}`
+    const [{ status, reason } = { status: 'Unknown', reason: '' }] = given.status?.conditions ?? []
+    const isAvailable = status === 'True' || status === 'Unknown' ? status : `${status} (${reason})`
+    return [given.metadata.name, where, isAvailable, ageOf(given, now)]
+  },
+})

@@ -46,6 +46,7 @@ import { mutatingWebhooksKind, validatingWebhooksKind } from './webhook-configur
 
 export { accessModesText } from '../pod-spec/claim-spec.ts'
 export type { Rollout } from '../strategy/kind-definition.ts'
+export { API_SERVICES } from './api-service.ts'
 export { signingState } from './certificate-signing-request.ts'
 export { CONTROLLER_REVISIONS } from './controller-revision.ts'
 export type { CustomResourceDefinition } from './custom-resource-definition.ts'

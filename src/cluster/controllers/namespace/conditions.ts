@@ -8,7 +8,8 @@ type Conditions = NonNullable<Namespace['status']['conditions']>
 
 /** The result of a pass over the namespace. */
 export interface Findings {
-  readonly discoveryError: string | null
+  /** One for each version of a group that could not be discovered. */
+  readonly discoveryErrors: readonly string[]
   readonly contentErrors: readonly string[]
   /** The number of remaining objects, by resource such as `deployments.apps`. */
   readonly remaining: Readonly<Record<string, number>>
@@ -22,7 +23,12 @@ interface Saying {
   readonly bad: readonly [reason: string, message: string] | null
 }
 
-function journalLines({ discoveryError, contentErrors, remaining, finalizers }: Findings): readonly Saying[] {
+function journalLines({
+  discoveryErrors,
+  contentErrors,
+  remaining,
+  finalizers,
+}: Findings): readonly Saying[] {
   const resources = counted(remaining, (name, count) => `${name} has ${count} resource instances`)
   const held = counted(finalizers, (name, count) => `${name} in ${count} resource instances`)
   return [
@@ -30,9 +36,12 @@ function journalLines({ discoveryError, contentErrors, remaining, finalizers }: 
       type: 'NamespaceDeletionDiscoveryFailure',
       good: ['ResourcesDiscovered', 'All resources successfully discovered'],
       bad:
-        discoveryError === null
+        discoveryErrors.length === 0
           ? null
-          : ['DiscoveryFailed', `Discovery failed for some groups, 1 failing: ${discoveryError}`],
+          : [
+              'DiscoveryFailed',
+              `Discovery failed for some groups, ${discoveryErrors.length} failing: unable to retrieve the complete list of server APIs: ${discoveryErrors.join(', ')}`,
+            ],
     },
     {
       type: 'NamespaceDeletionGroupVersionParsingFailure',

@@ -20,7 +20,7 @@ export interface Pass extends Findings {
 const FINALIZER_SECONDS = 15
 
 export function* deleteContent(namespace: string): Task<Pass> {
-  const { resources, error } = yield* discover()
+  const { resources, errors: discoveryErrors } = yield* discover()
   const contentErrors: string[] = []
   const remaining: Record<string, number> = {}
   const finalizers: Record<string, number> = {}
@@ -38,7 +38,7 @@ export function* deleteContent(namespace: string): Task<Pass> {
       if (ref.resource === 'pods') break
     }
   }
-  return { discoveryError: error, contentErrors, remaining, finalizers, estimateSeconds }
+  return { discoveryErrors, contentErrors, remaining, finalizers, estimateSeconds }
 }
 
 function estimate(ref: ResourceRef<KubeObject>, left: readonly KubeObject[]): number {
@@ -71,7 +71,7 @@ function* deleteCollection(
 
 interface Discovered {
   readonly resources: readonly ResourceRef<KubeObject>[]
-  readonly error: string | null
+  readonly errors: readonly string[]
 }
 
 /** Lists every namespaced resource of this cluster that can be listed and deleted; Pods come first. */
@@ -79,15 +79,21 @@ function* discover(): Task<Discovered> {
   const groups = yield* api.raw({ method: 'GET', path: '/apis', query: {}, headers: {} })
   const versions = groups.ok ? groupVersions(groups.object) : []
   const resources: ResourceRef<KubeObject>[] = []
-  let error = groups.ok ? null : (groups.status.message ?? 'discovery failed')
+  const errors = groups.ok ? [] : [groups.status.message ?? 'discovery failed']
   for (const [group, version] of [['', 'v1'] as const, ...versions]) {
     const path = group === '' ? `/api/${version}` : `/apis/${group}/${version}`
     const found = yield* api.raw({ method: 'GET', path, query: {}, headers: {} })
-    if (found.ok) resources.push(...resourcesOf(found.object, group, version))
-    else error = found.status.message ?? 'discovery failed'
+    const name = path.replace(/^\/apis?\//, '')
+    const isNew = ({ resource }: ResourceRef<KubeObject>): boolean =>
+      !resources.some((one) => one.group === group && one.resource === resource)
+    if (found.ok) resources.push(...resourcesOf(found.object, group, version).filter(isNew))
+    else
+      errors.push(
+        `${name}: ${found.status.code === 503 ? `stale GroupVersion discovery: ${name}` : found.status.message}`,
+      )
   }
   const pods = resources.filter(({ resource, group }) => resource === 'pods' && group === '')
-  return { resources: [...pods, ...resources.filter((ref) => !pods.includes(ref))], error }
+  return { resources: [...pods, ...resources.filter((ref) => !pods.includes(ref))], errors: errors.sort() }
 }
 
 const member = (value: unknown, name: string): Json | undefined =>
@@ -102,11 +108,11 @@ function text(value: unknown, name: string): string {
   return typeof found === 'string' ? found : ''
 }
 
+/** The preferred version of a group comes first. Another one may have resources that it lacks. */
 function groupVersions(document: unknown): readonly (readonly [string, string])[] {
-  return items(member(document, 'groups')).map((group) => {
-    const preferred = text(member(group, 'preferredVersion'), 'version')
-    return [text(group, 'name'), preferred] as const
-  })
+  return items(member(document, 'groups')).flatMap((group) =>
+    items(member(group, 'versions')).map((one) => [text(group, 'name'), text(one, 'version')] as const),
+  )
 }
 
 function resourcesOf(document: unknown, group: string, version: string): readonly ResourceRef<KubeObject>[] {

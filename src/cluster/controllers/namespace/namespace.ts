@@ -22,6 +22,7 @@ export const namespaceController: Controller = {
   haste: { qps: 20, burst: 100 },
   component: 'namespace-controller',
   workers: 10,
+  longestRetryMicros: 60_000_000,
   informers: [namespaceInformer],
   changed({ type, object }, tools) {
     if (type === 'delete' || object.metadata.deletionTimestamp === undefined) return
@@ -41,7 +42,7 @@ function* sync(key: string): Task<SyncResult> {
   const pass = yield* deleteContent(key)
   const noted = yield* noteFindings(namespace, pass)
   if (typeof noted === 'string') return { error: noted }
-  const error = pass.discoveryError ?? pass.contentErrors[0]
+  const error = pass.discoveryErrors[0] ?? pass.contentErrors[0]
   if (error !== undefined) return { error }
   if (pass.estimateSeconds > 0) {
     const seconds = Math.floor(pass.estimateSeconds / 2) + 1

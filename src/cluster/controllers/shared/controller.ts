@@ -65,6 +65,7 @@ export interface Controller {
   readonly maxRetries?: number
   /** The delay of the first retry after an error; each later one takes twice as long. */
   readonly firstRetryMicros?: number
+  readonly longestRetryMicros?: number
 }
 
 export function identityOf({

@@ -33,7 +33,7 @@ export function traceEnd(sync: Sync, outcome: SyncResult, context: Context): voi
 
 export function settle(
   { queue }: ControllerState,
-  { maxRetries, firstRetryMicros }: Controller,
+  { maxRetries, firstRetryMicros, longestRetryMicros }: Controller,
   key: string,
   outcome: SyncResult,
   context: Context,
@@ -41,7 +41,7 @@ export function settle(
   doneKeyAfter(queue, key, TURNAROUND_MICROS, context)
   if (outcome !== undefined && 'error' in outcome) {
     if (maxRetries !== undefined && requeues(queue, key) >= maxRetries) forgetKey(queue, key)
-    else addKeyRateLimited(queue, key, context, firstRetryMicros)
+    else addKeyRateLimited(queue, key, context, firstRetryMicros, longestRetryMicros)
     return
   }
   forgetKey(queue, key)

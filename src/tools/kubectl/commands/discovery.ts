@@ -61,7 +61,8 @@ export const apiResources: Command = {
     if (!['', 'name', 'kind'].includes(sortBy)) throw failure('--sort-by accepts only name or kind')
     const has = (list: readonly string[] = [], wanted: readonly string[]): boolean =>
       wanted.every((one) => list.includes(one))
-    const types = (yield* discover())
+    const unavailable: string[] = []
+    const types = (yield* discover(unavailable))
       .filter((type) => !flags.has('namespaced') || type.namespaced === flags.bool('namespaced'))
       .filter((type) => !flags.has('api-group') || type.group === flags.text('api-group'))
       .filter(
@@ -70,10 +71,6 @@ export const apiResources: Command = {
     const key = ({ group, kind, resource }: ResourceType): string =>
       `${sortBy === 'name' ? '' : sortBy === 'kind' ? kind : group}\0${resource}`
     const sorted = [...types].sort((a, b) => (key(a) < key(b) ? -1 : 1))
-    if (output === 'name') {
-      yield* print(sorted.map((type) => `${withGroup(type.resource, type.group)}\n`).join(''))
-      return
-    }
     const wide = output === 'wide'
     const head = [
       'NAME',
@@ -92,7 +89,14 @@ export const apiResources: Command = {
       ...(wide ? [(type.verbs ?? []).join(','), type.categories.join(',')] : []),
     ])
     const lines = [...(flags.bool('no-headers') ? [] : [head]), ...rows]
-    yield* print(alignTabs(lines.map((cells) => `${cells.join('\t')}\n`).join(''), TABLE_TABS))
+    yield* print(
+      output === 'name'
+        ? sorted.map((type) => `${withGroup(type.resource, type.group)}\n`).join('')
+        : alignTabs(lines.map((cells) => `${cells.join('\t')}\n`).join(''), TABLE_TABS),
+    )
+    const errors = unavailable.sort().map((name) => `${name}: stale GroupVersion discovery: ${name}`)
+    if (errors.length > 0)
+      throw failure(`unable to retrieve the complete list of server APIs: ${errors.join(', ')}`)
   },
 }
 
