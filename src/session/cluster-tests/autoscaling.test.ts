@@ -92,3 +92,20 @@ test('manifests of autoscaling/v1 are taken, changed and shown in both versions'
   expect(old).toMatch(/^apiVersion: autoscaling\/v1\n[\s\S]*\n {2}targetCPUUtilizationPercentage: 60\n/)
   expect(page.type('api-versions')).toContain('autoscaling/v1\nautoscaling/v2\n')
 })
+
+test('two for the same Pods both stop, until one of them is deleted', async () => {
+  const page = await lab()
+  const reasons = (): string =>
+    page.type(`get hpa -o jsonpath='{.items[*].status.conditions[?(@.type=="ScalingActive")].reason}'`)
+  page.type('apply -f https://k8s.io/examples/application/php-apache.yaml')
+  for (const name of ['one', 'two'])
+    page.type(`autoscale deployment php-apache --name=${name} --cpu=50% --max=3`)
+  page.wait(60)
+  expect(reasons()).toBe('AmbiguousSelector AmbiguousSelector')
+  expect(page.type('describe hpa one')).toMatch(
+    /Warning +AmbiguousSelector .* pods by selector run=php-apache are controlled by multiple HPAs: \[default\/one default\/two\]/,
+  )
+  page.type('delete hpa two')
+  page.wait(20)
+  expect(reasons()).toBe('ValidMetricFound')
+})

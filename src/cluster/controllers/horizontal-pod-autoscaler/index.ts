@@ -3,6 +3,7 @@
 import { objectKey } from '../../api/objects.ts'
 import type { HorizontalPodAutoscaler } from '../../apiserver/kinds/horizontal-pod-autoscaler.ts'
 import { AUTOSCALERS } from '../../apiserver/kinds/horizontal-pod-autoscaler.ts'
+import { API_SERVICES } from '../../apiserver/kinds/index.ts'
 import type { Controller } from '../shared/controller.ts'
 import { podInformer } from '../shared/informers.ts'
 import { PERIOD_MICROS, syncAutoscaler } from './sync-autoscaler.ts'
@@ -12,7 +13,7 @@ export const horizontalPodAutoscalerController: Controller = {
   serviceAccount: 'horizontal-pod-autoscaler',
   component: 'horizontal-pod-autoscaler',
   workers: 5,
-  informers: [{ ref: AUTOSCALERS }, podInformer],
+  informers: [{ ref: AUTOSCALERS }, podInformer, { ref: API_SERVICES }],
   hears: [AUTOSCALERS],
   changed({ type, object, previous }, tools) {
     const before = previous as HorizontalPodAutoscaler | undefined

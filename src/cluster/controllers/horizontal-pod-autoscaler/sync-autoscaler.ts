@@ -5,25 +5,24 @@ import { semanticEqual } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
 import { formatTime } from '../../../linux/encodings/time.ts'
 import { setCondition } from '../../api/conditions.ts'
-import type { KubeObject } from '../../api/objects.ts'
+import type { KubeObject, Pod } from '../../api/objects.ts'
 import { parseGroupVersion } from '../../api/objects.ts'
 import type { ResourceRef } from '../../api/resources.ts'
 import { resourcePath } from '../../api/resources.ts'
-import { parseLabelSelector } from '../../api/selectors/label-selector.ts'
 import type { AutoscalerStatus } from '../../apiserver/autoscaler-spec/index.ts'
 import type { HorizontalPodAutoscaler } from '../../apiserver/kinds/horizontal-pod-autoscaler.ts'
 import { AUTOSCALERS } from '../../apiserver/kinds/horizontal-pod-autoscaler.ts'
-import { KINDS } from '../../apiserver/kinds/index.ts'
-import { api, hasMetrics, measure, recordEvent } from '../../client/index.ts'
+import { API_SERVICES, KINDS } from '../../apiserver/kinds/index.ts'
+import { api, hasMetrics, METRICS_API, measure, recordEvent } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
 import type { ReplicaDecision } from '../shared/controller-facts.ts'
 import { customKinds, DEFINITIONS } from '../shared/custom-kinds.ts'
 import { cache, explain, look, memory, remind, wallClock } from '../shared/effects.ts'
-import { selectedPods } from '../shared/selected-pods.ts'
 import type { History, Limited } from './limits.ts'
 import { limited, NO_HISTORY, withChange } from './limits.ts'
 import type { Proposals } from './metrics.ts'
 import { askMetrics } from './metrics.ts'
+import { forgetSelector, targetPods } from './target-pods.ts'
 
 export const PERIOD_MICROS = 15_000_000
 
@@ -31,6 +30,7 @@ export function* syncAutoscaler(key: string): Task<SyncResult> {
   const autoscaler = yield* cache.get(AUTOSCALERS, key)
   if (autoscaler === undefined) {
     yield* memory.delete(key)
+    yield* forgetSelector(key)
     return undefined
   }
   yield* look({ did: 'measure-load', target: targetOf(autoscaler) })
@@ -47,7 +47,7 @@ const targetOf = ({ spec }: HorizontalPodAutoscaler): string =>
 /** autoscaling/v1, as every workload answers at `scale`. */
 interface Scale {
   readonly spec: { readonly replicas: number }
-  readonly status: { readonly replicas: number; readonly selector: string }
+  readonly status: { readonly replicas: number; readonly selector?: string }
 }
 
 interface Target {
@@ -107,7 +107,13 @@ function* followMetrics(
   key: string,
 ): Task<void> {
   const present = target.scale.spec.replicas
-  const proposals = yield* measured(autoscaler, target.scale, draft.now)
+  const pods = yield* targetPods(key, autoscaler.metadata.namespace, target.scale.status.selector)
+  if ('reason' in pods) {
+    yield* warn(autoscaler, pods.reason, pods.message)
+    draft.deactivate(pods.reason, pods.message)
+    return yield* warn(autoscaler, 'FailedComputeMetricsReplicas', pods.message)
+  }
+  const proposals = yield* measured(autoscaler, present, pods, draft.now)
   const { highest, statuses, problems } = proposals
   for (const { reason, error } of problems) yield* warn(autoscaler, reason, error)
   if (highest === null) return yield* tellUnreadable(autoscaler, proposals, draft)
@@ -160,10 +166,7 @@ function* tellUnreadable(
   const [first] = problems
   if (first === undefined) return
   const message = `the HPA was unable to compute the replica count: ${first.error}`
-  draft.set('ScalingActive', false, first.reason, message)
-  // Without the old figures, kubectl shows `<unknown>`.
-  const { currentMetrics: _old, ...status } = draft.status
-  draft.status = status
+  draft.deactivate(first.reason, message)
   const { length } = problems
   const all = `invalid metrics (${length} invalid out of ${length}), first error is: ${first.among}`
   yield* warn(autoscaler, 'FailedComputeMetricsReplicas', all)
@@ -171,13 +174,13 @@ function* tellUnreadable(
 
 function* measured(
   { spec, metadata }: HorizontalPodAutoscaler,
-  { spec: { replicas }, status }: Scale,
+  replicas: number,
+  pods: readonly Pod[],
   now: number,
 ): Task<Proposals> {
-  const selector = parseLabelSelector(status.selector)
-  const pods = 'error' in selector ? [] : yield* selectedPods(metadata.namespace, selector.value)
   const nodes = pods.flatMap(({ spec: { nodeName } }) => (nodeName === undefined ? [] : [nodeName]))
-  const usages = nodes.length === 0 || (yield* hasMetrics()) ? yield* measure(nodes) : null
+  const isInstalled = (yield* cache.get(API_SERVICES, METRICS_API)) !== undefined
+  const usages = nodes.length === 0 || (yield* hasMetrics(isInstalled)) ? yield* measure(nodes) : null
   return askMetrics(spec, metadata.namespace, replicas, pods, usages, now)
 }
 
@@ -244,6 +247,13 @@ class StatusDraft {
   constructor(status: AutoscalerStatus, now: number) {
     this.status = status
     this.now = now
+  }
+
+  /** Without the old figures, kubectl shows `<unknown>`. */
+  deactivate(reason: string, message: string): void {
+    const { currentMetrics: _old, ...status } = this.status
+    this.status = status
+    this.set('ScalingActive', false, reason, message)
   }
 
   set(type: string, isTrue: boolean, reason: string, message: string): void {
