@@ -29,6 +29,8 @@ export interface HostAlias {
 export interface PodSandboxConfig {
   readonly metadata: PodSandboxMetadata
   readonly hostname: string
+  /** Its name with the domain, for /etc/hosts; absent: it has no subdomain. */
+  readonly fullName?: string
   readonly labels: Labels
   readonly annotations: Labels
   /** The sandbox stays in the node's network namespace; CNI is not called. */
@@ -250,6 +252,8 @@ export interface CriMethods {
       readonly volume: string
       readonly files: Labels
       readonly mode: number
+      /** The files that have another mode, by their paths. */
+      readonly modes?: Readonly<Record<string, number>>
       /** The group that may read the files, too. */
       readonly group?: number
     }

@@ -64,7 +64,9 @@ export function sandboxMade(
   { caller, id, config }: SandboxMadeMessage,
   context: Context,
 ): void {
-  const sandbox = newSandbox(config, id, context.now)
+  // With the node's network, a sandbox has the node's name.
+  const own = config.hostNetwork ? Object.freeze({ ...config, hostname: context.host }) : config
+  const sandbox = newSandbox(own, id, context.now)
   tell(context, () => tellSandboxCreated(sandbox))
   if (!config.hostNetwork) return callCni(state, 'ADD', { sandbox, caller, failure: null }, context)
   putSandbox(state, sandbox, context)

@@ -1,5 +1,6 @@
 // Programs that report on the computer, its processes and its environment.
 import { groupName, identityOf, identityText, userName } from '../../files/accounts.ts'
+import { HOSTS, lineIn } from '../../files/hosts-file.ts'
 import { readOptions } from '../options.ts'
 import { readPattern } from '../pattern.ts'
 import type { Call, Program } from '../program.ts'
@@ -18,9 +19,29 @@ const printenv: Program = (call) => {
   return values.includes(undefined) ? 1 : 0
 }
 
+const HOSTNAME_OPTIONS = {
+  fqdn: 'f',
+  long: 'f',
+  domain: 'd',
+  short: 's',
+  'ip-address': 'i',
+  'all-ip-addresses': 'I',
+}
+
 const hostname: Program = (call) => {
-  const { system } = call
-  call.out = `${call.args.includes('-i') || call.args.includes('-I') ? system.address : system.hostname}\n`
+  const { hostname: name, address, files } = call.system
+  const options = readOptions(call.args, 'fdsiI', HOSTNAME_OPTIONS)
+  const [listed = '', fullName = name] = lineIn(files.find(HOSTS), name)
+  const answers = {
+    f: fullName,
+    d: fullName.split('.').slice(1).join('.'),
+    s: name.split('.')[0],
+    i: address || listed,
+    I: address || listed,
+  }
+  const [, answer = name] = Object.entries(answers).find(([letter]) => options.has(letter)) ?? []
+  // Without a domain, not even an empty line is printed.
+  call.out = answer === '' && options.has('d') ? '' : `${answer}\n`
   return 0
 }
 

@@ -30,6 +30,7 @@ import { mountVolumes } from '../volumes/mounts.ts'
 import { limitsOf, restartsToResize } from './container-resources.ts'
 import type { ContainerToKill, PodActions } from './pod-actions.ts'
 import { computePodActions } from './pod-actions.ts'
+import { hostnameError, namesOf } from './pod-hostname.ts'
 import { anythingRuns, isRestartableInit, isRunning, latestContainer } from './pod-runtime.ts'
 
 /** `retryMicros` null: after the usual time. */
@@ -132,7 +133,7 @@ function sandboxConfigOf(pod: Pod, attempt: number): PodSandboxConfig {
   const dnsConfig = ownResolver(pod)
   return {
     metadata: { name, uid, namespace, attempt },
-    hostname: pod.spec.hostname ?? name,
+    ...namesOf(pod),
     labels: labels ?? NO_LABELS,
     annotations: annotations ?? NO_LABELS,
     hostNetwork: pod.spec.hostNetwork === true,
@@ -159,11 +160,16 @@ function* createSandbox(pod: Pod, config: PodSandboxConfig, again: boolean): Tas
     const message = 'Pod sandbox changed, it will be killed and re-created.'
     yield* recordEvent({ object: pod, type: 'Normal', reason: 'SandboxChanged', message })
   }
+  const invalid = hostnameError(config)
+  if (invalid !== null) return yield* sandboxFailed(pod, invalid)
   const whole = { ...config, ...(yield* handlerFor(pod)) }
   const sandbox = yield* cri(pod.metadata.uid, { method: 'RunPodSandbox', config: whole })
   if (sandbox.ok) return sandbox.value.sandboxId
-  if (sandbox.error.code === 'Canceled') return null
-  const message = `Failed to create pod sandbox: ${criErrorText(sandbox.error)}`
+  return sandbox.error.code === 'Canceled' ? null : yield* sandboxFailed(pod, criErrorText(sandbox.error))
+}
+
+function* sandboxFailed(pod: Pod, why: string): Task<null> {
+  const message = `Failed to create pod sandbox: ${why}`
   yield* recordEvent({ object: pod, type: 'Warning', reason: 'FailedCreatePodSandBox', message })
   return null
 }

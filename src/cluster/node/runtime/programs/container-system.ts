@@ -28,6 +28,7 @@ import type {
 import { resolvConfText } from '../../../../linux/sockets/resolv-conf.ts'
 import { AUDIENCE, boundToken } from '../../../api/account-token.ts'
 import { CLUSTER_CERTIFICATE } from '../../../api/cluster-authority.ts'
+import { addressOfMachine } from '../../../api/machine-names.ts'
 import { clusterResolver } from '../../../api/pod-resolver.ts'
 import { memoryBytesOf } from '../../../api/profile.ts'
 import { SERVICE_ACCOUNT_PATH } from '../../../api/service-account.ts'
@@ -51,14 +52,21 @@ const podMounts = new WeakMap<SandboxRecord, readonly Mount[]>()
 
 /** /etc/hosts, as the kubelet writes it. */
 function hostsOf({ config, status }: SandboxRecord): string {
-  const own = `# Kubernetes-managed hosts file.
+  const { hostname, fullName, hostNetwork } = config
+  const names =
+    fullName === undefined
+      ? hostname
+      : `${fullName}\t${hostname === fullName ? fullName.split('.')[0] : hostname}`
+  const own = hostNetwork
+    ? `# Kubernetes-managed hosts file (host network).\n127.0.0.1\tlocalhost\n${addressOfMachine(hostname)}\t${hostname}\n`
+    : `# Kubernetes-managed hosts file.
 127.0.0.1\tlocalhost
 ::1\tlocalhost ip6-localhost ip6-loopback
 fe00::0\tip6-localnet
 fe00::0\tip6-mcastprefix
 fe00::1\tip6-allnodes
 fe00::2\tip6-allrouters
-${status.ip}\t${config.hostname}
+${status.ip}\t${names}
 `
   const aliases = (config.hostAliases ?? []).map(
     ({ ip = '', hostnames = [] }) => `${[ip, ...hostnames].join('\t')}\n`,

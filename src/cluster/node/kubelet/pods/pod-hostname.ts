@@ -1,0 +1,32 @@
+// The name of a Pod's computer. Models GeneratePodHostNameAndDomain and GetNodenameForKernel of pkg/kubelet. A Pod in the network
+// of its node has the node's name, which the runtime sets.
+
+import type { Pod, PodSpec } from '../../../api/objects.ts'
+import type { PodSandboxConfig } from '../../runtime/cri.ts'
+
+const MAX_LABEL_LENGTH = 63
+/** The kernel's limit. */
+const MAX_HOSTNAME_LENGTH = 64
+
+type PodNames = Pick<PodSandboxConfig, 'hostname' | 'fullName'>
+
+export function namesOf({ metadata, spec }: Pod): PodNames {
+  const {
+    hostname,
+    hostnameOverride,
+    subdomain = '',
+  }: PodSpec & { readonly hostnameOverride?: string } = spec
+  if (hostnameOverride !== undefined) return { hostname: hostnameOverride }
+  const whole = hostname || metadata.name
+  const short =
+    whole.length > MAX_LABEL_LENGTH ? whole.slice(0, MAX_LABEL_LENGTH).replace(/[-.]+$/, '') : whole
+  if (subdomain === '') return { hostname: short }
+  const fullName = `${short}.${subdomain}.${metadata.namespace}.svc.cluster.local`
+  return { hostname: spec.setHostnameAsFQDN === true ? fullName : short, fullName }
+}
+
+/** Null: the kernel takes the name. */
+export const hostnameError = ({ hostname }: PodNames): string | null =>
+  hostname.length > MAX_HOSTNAME_LENGTH
+    ? `failed to construct FQDN from pod hostname and cluster domain, FQDN ${hostname} is too long (${MAX_HOSTNAME_LENGTH} characters is the max, ${hostname.length} characters requested)`
+    : null

@@ -1,0 +1,50 @@
+// The names that a Pod's programs find for their computer.
+
+import { beforeAll, expect, test } from 'vitest'
+import { openPage } from '../testing/page.ts'
+
+let page: Awaited<ReturnType<typeof openPage>>
+beforeAll(async () => {
+  page = await openPage('lab')
+  page.wait(20)
+})
+
+function run(name: string, spec: object): void {
+  const containers = [{ name: 'c', image: 'debian', command: ['sleep', '9999'] }]
+  const overrides = JSON.stringify({ spec: { nodeName: 'node-1', containers, ...spec } })
+  page.type(`run ${name} --image=debian --labels=a=b --overrides='${overrides}'`)
+  page.wait(15)
+}
+
+const FULL = 'db.sub.default.svc.cluster.local'
+const DOMAIN = 'sub.default.svc.cluster.local'
+const NAMED = { hostname: 'db', subdomain: 'sub' }
+const CUT = 'a'.repeat(62)
+
+test.each<[pod: string, spec: object, names: readonly string[], hosts: string]>([
+  ['plain', {}, ['plain', 'plain', 'plain'], 'plain'],
+  ['named', NAMED, ['db', 'db', FULL, DOMAIN], `${FULL}\tdb`],
+  ['full', { ...NAMED, setHostnameAsFQDN: true }, [FULL, 'db', FULL, DOMAIN], `${FULL}\tdb`],
+  [
+    'other',
+    { ...NAMED, hostnameOverride: 'mail.example' },
+    ['mail.example', 'mail', 'mail.example', 'example'],
+    'mail.example',
+  ],
+  ['on-node', { hostNetwork: true }, ['node-1', 'node-1', 'node-1'], 'node-1'],
+  [`${CUT}-long`, {}, [CUT, CUT, CUT], CUT],
+])('%s', (name, spec, names, hosts) => {
+  run(name, spec)
+  const inside = (script: string): string => page.type(`exec ${name} -- sh -c '${script}'`)
+  expect(inside('hostname; hostname -s; hostname -f; hostname -d')).toBe(`${names.join('\n')}\n`)
+  expect(inside('echo $HOSTNAME; cat /etc/hostname')).toBe(`${names[0]}\n`.repeat(2))
+  const address = page.type(`get pod ${name} -o jsonpath='{.status.podIP}'`)
+  expect(inside('tail -1 /etc/hosts; hostname -i')).toBe(`${address}\t${hosts}\n${address}\n`)
+})
+
+test('a full name that is too long for the kernel keeps the Pod from starting', () => {
+  run('too-long', { hostname: 'a'.repeat(40), subdomain: 'sub', setHostnameAsFQDN: true })
+  expect(page.type('describe pod too-long')).toMatch(
+    /Status: +Pending[\s\S]*FailedCreatePodSandBox .* is too long \(64 characters is the max, 70 characters requested\)/,
+  )
+})
