@@ -24,12 +24,21 @@ export const isFilled = ({ configMap, secret, projected, downwardAPI }: Volume):
 const modeOf = ({ configMap, secret, projected, downwardAPI }: Volume): number =>
   (configMap ?? secret ?? projected ?? downwardAPI)?.defaultMode ?? DEFAULT_MODE
 
+/** The modes that single files ask for, by their paths. */
+function ownModes({ configMap, secret, projected, downwardAPI }: Volume): Pick<Filling, 'modes'> {
+  const modes = (projected?.sources ?? [{ configMap, secret, downwardAPI }])
+    .flatMap((source) => [...((source.configMap ?? source.secret ?? source.downwardAPI)?.items ?? [])])
+    .flatMap(({ path, mode }) => (mode === undefined ? [] : [[`/${path}`, mode] as const]))
+  return modes.length === 0 ? {} : { modes: Object.fromEntries(modes) }
+}
+
 /** The files that the runtime should write into a volume. */
 export interface Filling {
   readonly volume: string
   /** Texts by their paths in the volume. */
   readonly files: Labels
   readonly mode: number
+  readonly modes?: Readonly<Record<string, number>>
   /** The Pod's `fsGroup`. */
   readonly group?: number
 }
@@ -43,7 +52,7 @@ export function fillingOf(
 ): Filling {
   const files = Object.fromEntries([...filesOf(pod, volume, data, addresses), ...tokensOf(pod, volume, now)])
   const group = pod.spec.securityContext?.fsGroup
-  const filling = { volume: placeOf(pod, volume.name), files, mode: modeOf(volume) }
+  const filling = { volume: placeOf(pod, volume.name), files, mode: modeOf(volume), ...ownModes(volume) }
   return group === undefined ? filling : { ...filling, group }
 }
 

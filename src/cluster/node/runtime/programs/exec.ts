@@ -187,14 +187,17 @@ function leave(state: ContainerdState, isIt: (listener: Listener) => boolean, co
 /** DONE for a volume that is written. */
 export function writeVolume(
   state: ContainerdState,
-  { volume, files, mode, group }: CriMethods['WriteVolume']['call'],
+  { volume, files, mode, modes = {}, group }: CriMethods['WriteVolume']['call'],
   caller: Caller,
   context: Context,
 ): void {
-  const tree = treeOf(files, group === undefined ? mode : mode | GROUP_READS, context.clock)
-  if (group !== undefined)
-    for (const [path, entry] of tree)
-      if (entry.kind === 'file') tree.set(path, Object.freeze({ ...entry, uid: 0, gid: group }))
+  const tree = treeOf(files, mode, context.clock)
+  for (const [path, entry] of tree) {
+    if (entry.kind !== 'file') continue
+    const own = modes[path] ?? mode
+    const rights = group === undefined ? { mode: own } : { mode: own | GROUP_READS, uid: 0, gid: group }
+    tree.set(path, Object.freeze({ ...entry, ...rights }))
+  }
   programsOf(state).volumes.set(volume, tree)
   reportFilled(programsOf(state), volume, 'kubelet', context)
   reply(state, caller, DONE, context)
