@@ -59,7 +59,7 @@ export const matchers = {
       within,
       async holds({ server }) {
         const { problems, unfinished } = await server.json<Health>('GET /health')
-        isHealthy = problems.length === 0 && unfinished.length === 0
+        isHealthy = problems.every(({ isUnknown }) => isUnknown) && unfinished.length === 0
         return isHealthy
       },
       found: () => `the cluster is ${isHealthy ? 'still' : 'not'} healthy`,

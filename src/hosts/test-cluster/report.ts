@@ -56,7 +56,7 @@ export async function reportOf(server: ServerProcess): Promise<string> {
   const { seconds, problems, unfinished, losses } = await server.json<Health>('GET /health')
   const { start, entries } = await logOf(server)
   // A test that fails before time has passed sees no problem yet. The forecast does.
-  const isEarly = problems.length === 0 && unfinished.length > 0
+  const isEarly = problems.every(({ isUnknown }) => isUnknown) && unfinished.length > 0
   const coming = isEarly ? await server.json<readonly LogEntry[]>('GET /forecast') : []
   const lines = (some: readonly LogEntry[]): readonly string[] => some.map((entry) => entryLine(entry, start))
   return [

@@ -14,11 +14,19 @@ import {
   whyNoWrites,
 } from './causes/control-plane.ts'
 import { whyDependenciesFail } from './causes/dependencies.ts'
+import { whyDrainRefused } from './causes/drains.ts'
 import { cutsBetween, faultRoot } from './causes/faults.ts'
 import { whyNodeBlocked, whyNoPodNetwork, whyNotReady, whyPressure } from './causes/nodes.ts'
 import { whyPodFails, works } from './causes/pods.ts'
 import { whyLost, whyProxyFails } from './causes/requests.ts'
-import { whyServiceFails } from './causes/services.ts'
+import {
+  ofGatewayApi,
+  unansweredIngress,
+  unansweredRoute,
+  whyNoAddress,
+  whyRouteRefused,
+} from './causes/routes.ts'
+import { unknownPods, whyServiceFails } from './causes/services.ts'
 import type { Workload } from './causes/workloads.ts'
 import {
   allWorkloads,
@@ -167,7 +175,20 @@ const clients: Check = (cluster) =>
 const ingresses: Check = (cluster) =>
   cluster
     .all<Ingress>('Ingress')
-    .flatMap((ingress) => effect('ingress-down', subjectOf(ingress), {}, whyIngressFails(cluster, ingress)))
+    .flatMap((ingress) => [
+      ...effect('ingress-unserved', subjectOf(ingress), {}, whyNoAddress(cluster, ingress)),
+      ...effect('ingress-down', subjectOf(ingress), {}, whyIngressFails(cluster, ingress)),
+    ])
+
+const routes: Check = (cluster) =>
+  ofGatewayApi(cluster, 'HTTPRoute').flatMap((route) =>
+    effect('route-down', subjectOf(route), {}, whyRouteRefused(cluster, route)),
+  )
+
+const drains: Check = (cluster) =>
+  cluster
+    .all<Node>('Node')
+    .flatMap((node) => effect('drain-blocked', subjectOf(node), {}, whyDrainRefused(cluster, node)))
 
 /** The first numbers of a new Pod take a minute. */
 const METRICS_MICROS = 120 * SECOND
@@ -189,11 +210,13 @@ const autoscalers: Check = (cluster) =>
     const hasPods = workload !== undefined && cluster.podsOf(workload).some((pod) => works(cluster, pod))
     const isBlind = status === 'False' && reason !== 'ScalingDisabled' && isOverdue && hasPods
     const isMissing = workload === undefined && conditionOf(autoscaler, 'AbleToScale')?.status === 'False'
-    const causes = isMissing
-      ? [root('object-missing', target, {})]
-      : isBlind
-        ? [root('no-metrics', target, { message: briefly(message.replace(/ of Pod \S+/, '')) })]
-        : []
+    const names = /\[(.*)\]$/.exec(message)?.[1] ?? ''
+    const causes = firstOf(
+      () => (isMissing ? [root('object-missing', target, {})] : []),
+      () => (reason === 'AmbiguousSelector' ? [root('autoscalers-overlap', target, { names })] : []),
+      () =>
+        isBlind ? [root('no-metrics', target, { message: briefly(message.replace(/ of Pod \S+/, '')) })] : [],
+    )
     return effect('autoscaler-blind', subjectOf(autoscaler), {}, causes)
   })
 
@@ -268,6 +291,13 @@ export function otherFaults(cluster: Cluster, healed: ReadonlySet<string>): Find
   ).map((one) => ({ ...one, subject: one.causes[0]?.subject ?? '' }))
 }
 
+/** What only a program could tell that doesn't run here. */
+export const unknowns: Check = (cluster) => [
+  ...cluster.all<Service>('Service').flatMap((service) => unknownPods(cluster, service)),
+  ...cluster.all<Ingress>('Ingress').flatMap((ingress) => unansweredIngress(cluster, ingress)),
+  ...ofGatewayApi(cluster, 'HTTPRoute').flatMap((route) => unansweredRoute(cluster, route)),
+]
+
 /** Symptoms that a user notices. Each is shown, even if an earlier one has named its roots. */
 export const USER_CHECKS: readonly Check[] = [lostRequests, workloads((object) => !isSystem(object)), kubectl]
 
@@ -276,6 +306,7 @@ export const EXTRA_CHECKS: readonly Check[] = [
   services,
   clients,
   ingresses,
+  routes,
   components,
   nodes,
   proxies,
@@ -283,4 +314,5 @@ export const EXTRA_CHECKS: readonly Check[] = [
   reserves,
   autoscalers,
   deletions,
+  drains,
 ]

@@ -3,7 +3,7 @@
 
 import type { Fix, Problem } from '../protocol/problem-view.ts'
 import { whyServiceFails } from './causes/services.ts'
-import { EXTRA_CHECKS, otherFaults, USER_CHECKS } from './checks.ts'
+import { EXTRA_CHECKS, otherFaults, USER_CHECKS, unknowns } from './checks.ts'
 import { Cluster } from './cluster.ts'
 import type { ClusterView } from './cluster-view.ts'
 import type { Finding, Findings } from './finding.ts'
@@ -51,9 +51,10 @@ function descendants(
 
 const isRoot = ({ causes }: Finding): boolean => causes.length === 0
 
-/** Empty when all is well. */
+/** The problems, and after them what is unknown. Empty when all is well. */
 export function diagnose(view: ClusterView): readonly Problem[] {
-  const symptoms = findSymptoms(new Cluster(view, whyServiceFails))
+  const cluster = new Cluster(view, whyServiceFails)
+  const symptoms = findSymptoms(cluster)
   const roots = mergeRoots([...descendants(symptoms)].filter(isRoot))
   const blockers = symptoms.flatMap(({ kind, causes }) => (kind === 'kubectl-fails' ? causes : []))
   if (blockers.length > 0) postponeCommands(roots, blockers)
@@ -61,7 +62,11 @@ export function diagnose(view: ClusterView): readonly Problem[] {
   const headings = groupBy(symptoms, (one) =>
     /^(?:node-unusable|rules-frozen|deletion-stuck)$/.test(one.kind) ? one.kind : rootKey(one),
   )
-  return headings.slice(0, MAX_SYMPTOMS).flatMap((group) => problemOf(group, roots))
+  const open = groupBy(unknowns(cluster), sentenceKey).slice(0, MAX_SYMPTOMS).flatMap(lineOf)
+  return [
+    ...headings.slice(0, MAX_SYMPTOMS).flatMap((group) => problemOf(group, roots)),
+    ...open.map((line) => ({ ...line, isUnknown: true as const })),
+  ]
 }
 
 function findSymptoms(cluster: Cluster): Findings {

@@ -1,7 +1,7 @@
 // A problem as checks find it: a kind and its facts, without words, numbers or merging.
 
 import type { Fix, ProblemNote } from '../protocol/problem-view.ts'
-import type { ProblemArgs, ProblemKind, RootKind } from './texts/index.ts'
+import type { ProblemArgs, ProblemKind, RootKind, UnknownKind } from './texts/index.ts'
 
 export interface Finding {
   readonly kind: ProblemKind
@@ -28,8 +28,23 @@ export function root<Kind extends RootKind>(
   return { kind, subject, args, causes: [], notes: [], fixes: fixes.filter((fix) => fix !== undefined), pins }
 }
 
+/** Something that the simulation can't tell. It stands beside the trees, and is no cause of anything. */
+export const unknown = <Kind extends UnknownKind>(
+  kind: Kind,
+  subject: string,
+  args: ProblemArgs<Kind>,
+): Finding => ({
+  kind,
+  subject,
+  args,
+  causes: [],
+  notes: [],
+  fixes: [],
+  pins: [],
+})
+
 /** A symptom, or a line between a symptom and a root. Without causes the work is merely in progress, so there is no finding. */
-export function effect<Kind extends Exclude<ProblemKind, RootKind>>(
+export function effect<Kind extends Exclude<ProblemKind, RootKind | UnknownKind>>(
   kind: Kind,
   subject: string,
   args: ProblemArgs<Kind>,

@@ -93,4 +93,4 @@ export function unfinishedIn(cluster: ClusterView): readonly string[] {
 }
 
 export const isHealthy = (cluster: ClusterView): boolean =>
-  unfinishedIn(cluster).length === 0 && diagnose(cluster).length === 0
+  unfinishedIn(cluster).length === 0 && diagnose(cluster).every(({ isUnknown }) => isUnknown)

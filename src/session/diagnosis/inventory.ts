@@ -9,6 +9,8 @@ import type { ClusterView } from './cluster-view.ts'
 export const WARNINGS = 'warnings'
 /** The group of deleted objects, in their last state. */
 export const DELETED = 'deleted'
+/** The group of the objects of all custom kinds. Their definitions may come from anybody, so their fields may have any type. */
+export const CUSTOM = 'custom'
 
 interface Group {
   readonly writes: Map<string, StorageEvent>
@@ -26,8 +28,9 @@ const objectOf = ({ op, object, previous }: StorageEvent) =>
 
 function groupNameOf(write: StorageEvent): string | undefined {
   const stored = objectOf(write)
+  if (stored?.metadata === undefined) return undefined
   // A custom kind may have the name of a built-in one. Its key begins with its group.
-  if (stored?.metadata === undefined || /^\/registry\/[^/]*\./.test(write.key)) return undefined
+  if (/^\/registry\/[^/]*\./.test(write.key)) return write.op === 'put' ? CUSTOM : undefined
   if (stored.kind === 'Event')
     return write.op === 'put' && (stored as Event).type === 'Warning' ? WARNINGS : undefined
   if (write.op === 'put') return stored.kind

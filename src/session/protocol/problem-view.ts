@@ -20,7 +20,7 @@ export interface ProblemNote {
   readonly look: 'timer' | 'default' | 'good'
 }
 
-/** One line of the diagnosis. A problem without `causes` is a root cause. */
+/** One line of the diagnosis. A problem without `causes` is a root cause, unless it `isUnknown`. */
 export interface Problem {
   readonly kind: string
   /** A machine (`node-1`), a process (`node-1/kubelet`), `etcd`, or an object (`Deployment/default/web`, `PersistentVolume/data`). */
@@ -36,6 +36,8 @@ export interface Problem {
   readonly reveal?: string
   readonly causes: readonly Problem[]
   readonly notes: readonly ProblemNote[]
+  /** The simulation can't tell whether this would work. Such a line stands alone, and the cluster may be healthy all the same. */
+  readonly isUnknown?: true
   /** Root causes are numbered from 1. One that several symptoms share has the same number in each tree. */
   readonly number?: number
   /** The things that get the root's pin on the stage: like `subject`, but with Pods in place of a workload. */

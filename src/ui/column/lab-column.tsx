@@ -15,6 +15,7 @@ import { Motion } from './motion.tsx'
 import { Next } from './next.tsx'
 import { AskNow, Now } from './now.tsx'
 import { PaneTabs } from './pane-tabs.tsx'
+import { hasTrouble } from './trees.ts'
 
 /** A projector's letters leave room for little. */
 const CLASS_ROWS = 2
@@ -39,7 +40,7 @@ export function LabColumn() {
       <LookedBackBar />
       <ComparisonBar />
       <div className="lab-column">
-        <PaneTabs hasTrouble={problems !== null && problems.length > 0} />
+        <PaneTabs hasTrouble={hasTrouble(problems)} />
         {showsNow ? (
           <Now
             problems={problems}

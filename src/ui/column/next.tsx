@@ -23,7 +23,7 @@ import { FADING } from './motion.tsx'
 import { perform } from './perform.ts'
 import { SkipButton } from './skip-button.tsx'
 import { Starters } from './starters.tsx'
-import { rootsOf } from './trees.ts'
+import { hasTrouble, rootsOf } from './trees.ts'
 
 interface NextProps {
   readonly view: LogView
@@ -96,7 +96,7 @@ function Offer({ view: { experiments, isComplete }, problems, isUntouched }: Nex
   // Ten minutes with client traffic take seconds to simulate. An experiment needn't wait for that.
   if (!isComplete && !hasExperiment) return <p aria-busy="true">{texts.lookingAhead}</p>
   if (nextActionAt !== undefined) return <p>{texts.untilYourAction(clock(nextActionAt))}</p>
-  if (problems !== null && problems.length > 0) {
+  if (problems !== null && hasTrouble(problems)) {
     const [fix] = rootsOf(problems).flatMap((root) => root.fix ?? [])
     return (
       <>

@@ -18,6 +18,13 @@ export function ProblemTree({ tree, toggle }: { readonly tree: Tree; readonly to
   const texts = useTexts().column
   const { problem, collapse, notes } = tree
   const headline = <Sentence text={translated(problem.text)} />
+  if (problem.isUnknown)
+    return (
+      <ProblemLine about={problem} look="cause">
+        <span>{headline}</span>
+        <Detail problem={problem} />
+      </ProblemLine>
+    )
   return (
     <>
       {isRoot(problem) ? (

@@ -23,7 +23,11 @@ const MANY_ROOTS = 3
 
 export const keyOf = ({ kind, subject, number }: Problem): string => `${kind} ${subject} ${number ?? ''}`
 
-export const isRoot = ({ causes }: Problem): boolean => causes.length === 0
+export const isRoot = ({ causes, isUnknown }: Problem): boolean => causes.length === 0 && !isUnknown
+
+/** False if the diagnosis has nothing, or only what is unknown. */
+export const hasTrouble = (problems: readonly Problem[] | null): boolean =>
+  problems?.some(({ isUnknown }) => !isUnknown) === true
 
 /** The root causes below the problems, each once, in the order in which they are drawn. */
 export function rootsOf(problems: readonly Problem[]): readonly Problem[] {

@@ -3,9 +3,9 @@
 
 import type * as policyV1 from 'kubernetes-types/policy/v1'
 import { extended, semanticEqual } from '../../../kernel/json.ts'
-import { setCondition } from '../../api/conditions.ts'
+import { isConditionTrue, setCondition } from '../../api/conditions.ts'
 import { isValidPathSegment } from '../../api/formats/name-formats.ts'
-import type { Immutable, Stored } from '../../api/objects.ts'
+import type { Immutable, Pod, Stored } from '../../api/objects.ts'
 import { resourceRef } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { addErrors, invalid, notSupported } from '../../api/schema/field-errors.ts'
@@ -96,4 +96,11 @@ function validateBudget({ spec }: PodDisruptionBudget): FieldError[] {
   if (policy !== undefined && !EVICTION_POLICIES.includes(policy))
     errors.push(notSupported(SPEC.child('unhealthyPodEvictionPolicy'), policy, EVICTION_POLICIES))
   return errors
+}
+
+/** True for a Pod that isn't ready and that the budget lets go without counting it. */
+export function isFreeToEvict({ spec, status }: PodDisruptionBudget, pod: Pod): boolean {
+  if (isConditionTrue(pod.status.conditions, 'Ready')) return false
+  if (spec.unhealthyPodEvictionPolicy === 'AlwaysAllow') return true
+  return status.currentHealthy >= status.desiredHealthy && status.desiredHealthy > 0
 }

@@ -3,7 +3,6 @@
 
 import { extended } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
-import { isConditionTrue } from '../../api/conditions.ts'
 import type { KubeObject, Pod } from '../../api/objects.ts'
 import { selectorFromObject, selectorMatches } from '../../api/selectors/label-selector.ts'
 import { resourceText, tooManyEvictions } from '../../api/status.ts'
@@ -12,7 +11,7 @@ import { plainFailure } from '../http/failures.ts'
 import { routeOf } from '../http/router.ts'
 import { parseSelection } from '../http/selection.ts'
 import type { PodDisruptionBudget } from '../kinds/pod-disruption-budget.ts'
-import { DISRUPTION_BUDGETS, withAllowed } from '../kinds/pod-disruption-budget.ts'
+import { DISRUPTION_BUDGETS, isFreeToEvict, withAllowed } from '../kinds/pod-disruption-budget.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { reject, resourceCall, timestamp } from '../requests/request.ts'
 import { servedKind } from '../served-kinds/served-kinds.ts'
@@ -37,7 +36,7 @@ export function* askBudget(call: ResourceCall, dryRun: boolean): Task<void> {
       'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.'
     reject(plainFailure(message, 500))
   }
-  if (isFree(budget as PodDisruptionBudget, pod)) return
+  if (isFreeToEvict(budget as PodDisruptionBudget, pod)) return
   const { name } = budget.metadata
   const route = routeOf('update', { served: BUDGETS, namespace, name, subresource: 'status' })
   const change: ResourceCall = { ...resourceCall(call, route, BUDGETS), dryRun }
@@ -50,13 +49,6 @@ const isOver = ({ metadata, status: { phase = '' } }: Pod): boolean =>
 
 const covers = ({ spec }: PodDisruptionBudget, { metadata }: Pod): boolean =>
   selectorMatches(selectorFromObject(spec.selector), metadata.labels)
-
-/** True for a Pod that isn't ready and that the budget lets go without counting it. */
-function isFree({ spec, status }: PodDisruptionBudget, pod: Pod): boolean {
-  if (isConditionTrue(pod.status.conditions, 'Ready')) return false
-  if (spec.unhealthyPodEvictionPolicy === 'AlwaysAllow') return true
-  return status.currentHealthy >= status.desiredHealthy && status.desiredHealthy > 0
-}
 
 function withDisruption(call: ResourceCall, current: KubeObject, pod: Pod): KubeObject {
   const budget = current as PodDisruptionBudget

@@ -144,7 +144,7 @@ export function recordSession(session: Session, since = session.start): SessionR
   const { branch, cursor } = session
   const cluster = (at: number): ClusterView => clusterAt(branch, branch.lengthAt(at), at)
   const hasTrouble = (at: number): boolean =>
-    cluster(at).stage.faults.size > 0 || diagnose(cluster(at)).length > 0
+    cluster(at).stage.faults.size > 0 || diagnose(cluster(at)).some(({ isUnknown }) => !isUnknown)
   const commands = session.actions.filter(({ at }) => at >= since && at <= cursor)
   const end = endOf(session, hasTrouble)
   const converted = convertTypedLines(branch, commands)

@@ -177,7 +177,10 @@ class History {
             (phase === 'Succeeded' || (ready && containers.every(({ restarts }) => restarts < 2))),
         ) &&
       Object.keys(services.types).every((service) => service === 'default/kubernetes' || served.has(service))
-    if (isHealthy) this.check('healthy', diagnose(this.view).length === 0, 'a healthy cluster has a problem')
+    // All Pods may be ready while a budget keeps one of them on a cordoned node.
+    const isDue = ({ kind, subject }: Problem): boolean =>
+      kind === 'drain-blocked' && stage.nodes.get(subject)?.unschedulable === true
+    if (isHealthy) this.check('healthy', diagnose(this.view).every(isDue), 'a healthy cluster has a problem')
   }
 }
 

@@ -27,7 +27,9 @@ interface Backend {
 }
 
 export interface Ingress extends KubeObject {
+  readonly status?: Service['status']
   readonly spec: {
+    readonly ingressClassName?: string
     readonly defaultBackend?: Backend
     readonly tls?: readonly { readonly secretName?: string }[]
     readonly rules?: readonly {
@@ -43,6 +45,9 @@ export interface Autoscaler extends KubeObject {
   }
 }
 
+export const isIngressController = ({ spec }: Pod): boolean =>
+  spec.containers.some(({ image = '' }) => /ingress|traefik/.test(image))
+
 export function whyBadAnswer(
   cluster: Cluster,
   path: RequestPath,
@@ -50,7 +55,6 @@ export function whyBadAnswer(
   service: Service,
   pod: Pod,
 ): Findings {
-  const isGateway = pod.spec.containers.some(({ image = '' }) => /ingress|traefik/.test(image))
   const { machine, target } = forward
   const delays = () => [
     ...delaysBetween(cluster, machine, target.node),
@@ -60,7 +64,7 @@ export function whyBadAnswer(
     () => whyPodFails(cluster, pod),
     () => whyDependenciesFail(cluster, pod),
     () =>
-      isGateway
+      isIngressController(pod)
         ? cluster.all<Ingress>('Ingress').flatMap((ingress) => whyIngressFails(cluster, ingress))
         : [],
     () => (path.end?.kind === 'timed-out' ? effect('pod-unreachable', subjectOf(pod), {}, delays()) : []),

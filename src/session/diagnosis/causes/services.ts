@@ -5,12 +5,13 @@ import { isUnprivileged } from '../../../cluster/images/index.ts'
 import type { Cluster } from '../cluster.ts'
 import { labelsText, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
-import { effect, firstOf, root } from '../finding.ts'
+import { effect, firstOf, root, unknown } from '../finding.ts'
 import { subjectOf } from '../subject.ts'
 import { fixes } from '../texts/fixes.ts'
 import { whyControllersCannot } from './control-plane.ts'
 import { mountedConfigMaps } from './dependencies.ts'
 import { endpointsOf, matches, selectedBy } from './endpoints.ts'
+import { awaitedObject } from './operators.ts'
 import { whyPodFails, works } from './pods.ts'
 import { targetPortOf } from './policies.ts'
 import { rollBack } from './revisions.ts'
@@ -67,7 +68,7 @@ function whyNoPodServes(cluster: Cluster, service: Service, pods: readonly Pod[]
       ...workloads.flatMap((workload) => whyNoPods(cluster, workload)),
       ...pods.flatMap((pod) => whyPodFails(cluster, pod)),
     ]
-  if (cluster.since(creationTimestamp) < NEW_MICROS) return []
+  if (cluster.since(creationTimestamp) < NEW_MICROS || unknownPods(cluster, service).length > 0) return []
   const sharesLabel = (one: Workload) =>
     Object.entries(labelsOf(one)).some(([key, value]) => service.spec.selector?.[key] === value)
   const meant = neighbours.find(({ metadata }) => metadata.name === name) ?? neighbours.find(sharesLabel)
@@ -81,6 +82,20 @@ function whyNoPodServes(cluster: Cluster, service: Service, pods: readonly Pod[]
       { fixes: [fix] },
     ),
   ]
+}
+
+/** A Service that has nothing to select but the Pods that an operator would create. */
+export function unknownPods(cluster: Cluster, service: Service): Findings {
+  const { namespace, name } = service.metadata
+  const object = service.spec.selector === undefined ? undefined : awaitedObject(cluster, service)
+  if (object === undefined || selectedBy(cluster, service).length > 0) return []
+  const hasWorkload = allWorkloads(cluster).some(
+    (one) =>
+      one.metadata.namespace === namespace && (one.metadata.name === name || matches(service, labelsOf(one))),
+  )
+  return hasWorkload
+    ? []
+    : [unknown('pods-unknown', subjectOf(service), { kind: object.kind, name: object.metadata.name })]
 }
 
 function whyNoPods(cluster: Cluster, workload: Workload): Findings {

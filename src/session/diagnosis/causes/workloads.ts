@@ -1,5 +1,6 @@
 // Why a workload has fewer working Pods than it asks for: Pods that fail, and Pods that are never created or never removed.
 import type { KubeObject, Pod, PodTemplateSpec, Service } from '../../../cluster/api/objects.ts'
+import type { APIService } from '../../../cluster/apiserver/kinds/api-service.ts'
 import type { Cluster } from '../cluster.ts'
 import { briefly, conditionOf, controllerOf, isLeaving, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
@@ -7,6 +8,7 @@ import { effect, firstOf, root } from '../finding.ts'
 import { namespaceFlag, objectSubject, subjectOf } from '../subject.ts'
 import { fixes } from '../texts/fixes.ts'
 import { leaderOf, whyControllersCannot, whyLate } from './control-plane.ts'
+import { endpointsOf } from './endpoints.ts'
 import { kubeletOf, whyNodeBlocked } from './nodes.ts'
 import { whyPodFails, works } from './pods.ts'
 
@@ -180,7 +182,32 @@ export function whyNotGone(cluster: Cluster, object: KubeObject): Findings {
         root('finalizer', subject, { finalizer }, { fixes: [fixes.removeFinalizers(subject)] }),
       ),
       ...(node === undefined ? [] : whyNodeBlocked(cluster, node)),
+      ...(object.kind === 'Namespace' ? whyDiscoveryFails(cluster, object) : []),
     ],
     () => (node === undefined ? [] : whyLate(cluster, kubeletOf(cluster, node), overdue)),
   )
+}
+
+/** The APIs that the namespace controller has found unavailable. If one is back or deleted, the controller only has to try again. */
+function whyDiscoveryFails(cluster: Cluster, namespace: KubeObject): Findings {
+  const { message = '' } = conditionOf(namespace, 'NamespaceDeletionDiscoveryFailure') ?? {}
+  return cluster.all<APIService>('APIService').flatMap((api) => {
+    const { group, version, service: place } = api.spec
+    if (place === undefined || !message.includes(` ${group}/${version}: `)) return []
+    const subject = subjectOf(api)
+    const service = cluster.get<Service>('Service', place.namespace, place.name ?? '')
+    const isOpen = service?.spec.ports?.some(({ port }) => port === place.port) === true
+    if (isOpen && endpointsOf(cluster, service).length > 0) return []
+    // Only an API that has lost its Service is surely a leftover.
+    const fix = service === undefined ? fixes.deleteObject(subject) : undefined
+    return [
+      root(
+        'api-unavailable',
+        subject,
+        { service: `${place.namespace}/${place.name}:${place.port}` },
+        { fixes: [fix] },
+      ),
+      ...(service === undefined ? [] : cluster.whyServiceFails(service)),
+    ]
+  })
 }

@@ -4,6 +4,6 @@ import type { Problem } from '../../protocol/problem-view.ts'
 /** Each root once, in the order of their numbers. */
 export const rootsOf = (problems: readonly Problem[]): readonly Problem[] => [
   ...new Set(
-    problems.flatMap((problem) => (problem.causes.length === 0 ? [problem] : rootsOf(problem.causes))),
+    problems.flatMap((problem) => (problem.number !== undefined ? [problem] : rootsOf(problem.causes))),
   ),
 ]

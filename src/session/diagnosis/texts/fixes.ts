@@ -96,6 +96,8 @@ export const fixes = {
     ),
   deletePod: (pod: string): Fix =>
     command(text('Delete Pod', '删除 Pod'), pod, `kubectl delete ${kubectlName(pod)} --wait=false`),
+  deleteObject: (object: string): Fix =>
+    command(text('Delete it', '删除'), object, `kubectl delete ${kubectlName(object)}`),
   removeFinalizers: (object: string): Fix =>
     command(
       text('Remove it', '去掉 finalizer'),

@@ -1,17 +1,21 @@
 // The catalogue of problems: each kind with its sentence, its "why?" and its revealing command.
 import type { Who } from '../who.ts'
+import { BLOCKING_ROOTS } from './blocking-roots.ts'
 import type { ProblemWords } from './entry.ts'
 import { LINKS } from './links.ts'
 import { MACHINE_ROOTS } from './machine-roots.ts'
+import { ROUTE_ROOTS } from './route-roots.ts'
 import { SERVICE_ROOTS } from './service-roots.ts'
 import { SYMPTOMS } from './symptoms.ts'
+import { UNKNOWNS } from './unknowns.ts'
 import { WORKLOAD_ROOTS } from './workload-roots.ts'
 
-const ROOTS = { ...MACHINE_ROOTS, ...WORKLOAD_ROOTS, ...SERVICE_ROOTS }
-const PROBLEMS = { ...SYMPTOMS, ...LINKS, ...ROOTS }
+const ROOTS = { ...MACHINE_ROOTS, ...WORKLOAD_ROOTS, ...SERVICE_ROOTS, ...ROUTE_ROOTS, ...BLOCKING_ROOTS }
+const PROBLEMS = { ...SYMPTOMS, ...LINKS, ...ROOTS, ...UNKNOWNS }
 
 export type ProblemKind = keyof typeof PROBLEMS
 export type RootKind = keyof typeof ROOTS
+export type UnknownKind = keyof typeof UNKNOWNS
 
 /** The facts that a kind's sentence needs. */
 export type ProblemArgs<Kind extends ProblemKind> =

@@ -44,6 +44,30 @@ export const SYMPTOMS = {
     ),
     reveal: `kubectl describe ${who.ref}`,
   }),
+  'ingress-unserved': (who) => ({
+    text: text(`Ingress ${who.en} has no address`, `Ingress ${who.zh} 没有地址`),
+    why: text(
+      'The controller that serves an Ingress writes its address into the status.',
+      '控制器接手 Ingress 以后，才会把地址写进状态。',
+    ),
+    reveal: `kubectl get ${who.ref}`,
+  }),
+  'route-down': (who) => ({
+    text: text(`HTTPRoute ${who.en} doesn’t work`, `HTTPRoute ${who.zh} 不起作用`),
+    why: text(
+      'A route works only if its Gateway accepts it and finds its backends.',
+      'Gateway 接受了路由，又找得到后端，路由才起作用。',
+    ),
+    reveal: `kubectl describe ${who.ref}`,
+  }),
+  'drain-blocked': (who) => ({
+    text: text(`${who.en} can’t be drained`, `${who.zh} 无法排空`),
+    why: text(
+      'A drain first cordons the node, and then asks to evict each Pod. kube-apiserver may say no.',
+      'drain 先禁止往节点上调度，再逐个申请驱逐 Pod。kube-apiserver 可以拒绝。',
+    ),
+    reveal: `kubectl drain ${who.name} --ignore-daemonsets --dry-run=server --timeout=3s`,
+  }),
   'client-cut-off': (who, { service }: { service: string }) => ({
     text: text(`${who.en} can’t reach ${service}`, `${who.zh} 连不上 ${service}`),
     why: text(

@@ -27,7 +27,7 @@ function usePast(at: number, since = 0): Past {
     Promise.all([call('logView'), call('diagnose')]).then(
       ([view, problems]) => {
         const lines = view.lines.filter((line) => line.at >= since && line.at <= at)
-        if (isCurrent) setPast({ lines, hasProblems: problems.length > 0 })
+        if (isCurrent) setPast({ lines, hasProblems: problems.some(({ isUnknown }) => !isUnknown) })
       },
       // The check stands without them.
       () => undefined,
