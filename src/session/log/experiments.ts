@@ -61,9 +61,14 @@ function withDeployment(now: ClusterSnapshot, deployment: WorkloadView): readonl
           experiment('delete', { line: `kubectl delete pod ${pod.name}${flag} --wait=false` }),
         ]),
     experiment('scale', { line: `kubectl scale deployment ${name}${flag} --replicas=${more}` }, more),
-    experiment('image', {
-      line: `kubectl set image deployment/${name}${flag} '*=registry.invalid/${name}:2'`,
-    }),
+    // With stand-ins, every image exists.
+    ...(now.profile.standIns === undefined
+      ? [
+          experiment('image', {
+            line: `kubectl set image deployment/${name}${flag} '*=registry.invalid/${name}:2'`,
+          }),
+        ]
+      : []),
   ]
 }
 

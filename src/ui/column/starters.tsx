@@ -2,14 +2,16 @@
 
 import { Button } from '../design/controls/button.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
+import { useView } from '../store/view.ts'
 import type { Starter } from './perform.ts'
 import { STARTERS, start } from './perform.ts'
 
 export function Starters() {
   const texts = useTexts().column
+  const hasAllImages = useView(({ scenario }) => scenario?.topology.profile === 'cloud')
   return (
     <div className="starters" data-action>
-      {STARTERS.map((starter) => (
+      {STARTERS.filter((starter) => starter !== 'image' || !hasAllImages).map((starter) => (
         <Button shape="lines" key={starter} onClick={() => start(starter)}>
           <Thumbnail starter={starter} />
           {texts.starters[starter]}

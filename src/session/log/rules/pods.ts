@@ -87,7 +87,9 @@ export const containers: LogRule<Recorded<'runtime'>> = (event, before, after) =
     case 'pull-failed':
       return [fact('pull-failed', subject, { name: imageOf(event), message: event.text })]
     case 'pull-finished':
-      return pullOf(event, subject)
+      return after.profile.standIns === undefined
+        ? pullOf(event, subject)
+        : [fact('stand-in-pulled', subject, { name: imageOf(event) })]
     case 'container-started': {
       if (pod.containers.some(({ name, restarts }) => name === event.container && restarts > 0))
         return [fact('restarted', subject)]

@@ -24,6 +24,9 @@ const READINESS = text(
 )
 const EVICTION = text('eviction', '驱逐')
 
+const pulledStandIn: Wording['say'] = ({ name, t }) =>
+  text(`${t('pulled', 'pulls')} a stand-in for \`${name}\``, `拉取${t('了')} \`${name}\` 的替身`)
+
 export const PODS = {
   scheduled: {
     actor: 'scheduler',
@@ -99,10 +102,17 @@ export const PODS = {
       '镜像到了节点上，容器才能启动。这个节点上之后的 Pod 就不用再等了。',
     ),
   },
+  'stand-in-pulled': {
+    actor: 'kubelet',
+    say: pulledStandIn,
+    why: text(
+      'In this cluster every image exists, and no container runs its real program. A stand-in listens on every port after a while, and passes its probes.',
+      '在这个集群里，所有镜像都存在，容器里运行的不是真实程序，而是替身：过一会儿就在所有端口上监听，探针都能通过。',
+    ),
+  },
   'image-assumed': {
     actor: 'kubelet',
-    say: ({ name, t }) =>
-      text(`${t('pulled', 'pulls')} a stand-in for \`${name}\``, `拉取${t('了')} \`${name}\` 的替身`),
+    say: pulledStandIn,
     why: text(
       'This page can’t look up images on the internet, and knows only Docker Hub’s official ones. It pretends that all others exist. If there’s no such image, a real cluster says ErrImagePull.',
       '本页面无法上网查找镜像，只认得 Docker Hub 的官方镜像，其他镜像一律假定存在。如果其实没有这个镜像，真实的集群会报 ErrImagePull。',
