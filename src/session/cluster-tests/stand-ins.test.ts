@@ -193,6 +193,20 @@ test('a Service for one member of a StatefulSet has no wrong selector while that
   expect((await cluster.diagnose()).map(({ subject }) => subject)).toEqual(['Service/default/db-3'])
 })
 
+test('a Service for the leader is unknown only if its Pods may label themselves', async () => {
+  const cluster = await cloud()
+  const { metadata, spec } = podOf('db', {}, { serviceAccountName: 'db' })
+  await cluster.kubectl('create serviceaccount db')
+  await cluster.apply(setOf('StatefulSet', 'db', { metadata, spec }))
+  await cluster.kubectl('create service clusterip leader --tcp=80')
+  await cluster.kubectl('set selector service leader app=db,role=leader')
+  await cluster.advance('20s')
+  expect(JSON.stringify(await cluster.diagnose())).toContain('selector-matches-nothing')
+  await cluster.kubectl('create role labels --verb=get,patch --resource=pods')
+  await cluster.kubectl('create rolebinding db --role=labels --serviceaccount=default:db')
+  expect(await cluster.diagnose()).toMatchObject([{ kind: 'labels-unknown' }])
+})
+
 test('load balancers and Ingresses of any class get addresses and lead to the Pods, and there are metrics', async () => {
   const cluster = await cloud({ nodes: 2 })
   await cluster.kubectl('create deployment web --image=acme/web:2')

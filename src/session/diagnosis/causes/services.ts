@@ -11,7 +11,7 @@ import { fixes } from '../texts/fixes.ts'
 import { whyControllersCannot } from './control-plane.ts'
 import { mountedConfigMaps } from './dependencies.ts'
 import { endpointsOf, matches, selectedBy } from './endpoints.ts'
-import { awaitedObject } from './operators.ts'
+import { awaitedObject, labelsItself } from './operators.ts'
 import { whyPodFails, works } from './pods.ts'
 import { targetPortOf } from './policies.ts'
 import { rollBack } from './revisions.ts'
@@ -57,21 +57,23 @@ function memberLabels({ spec: { selector = {} } }: Service, { kind, metadata, sp
   return isMember ? { [POD_NAME]: `${metadata.name}-${index}`, [POD_INDEX]: String(index) } : {}
 }
 
+const isSelected = (service: Service, workload: Workload): boolean =>
+  matches(service, { ...labelsOf(workload), ...memberLabels(service, workload) })
+
 function whyNoPodServes(cluster: Cluster, service: Service, pods: readonly Pod[]): Findings {
   const { namespace, name, creationTimestamp } = service.metadata
   const neighbours = allWorkloads(cluster).filter(({ metadata }) => metadata.namespace === namespace)
-  const workloads = neighbours.filter((one) =>
-    matches(service, { ...labelsOf(one), ...memberLabels(service, one) }),
-  )
+  const workloads = neighbours.filter((one) => isSelected(service, one))
   if (workloads.length > 0 || pods.length > 0)
     return [
       ...workloads.flatMap((workload) => whyNoPods(cluster, workload)),
       ...pods.flatMap((pod) => whyPodFails(cluster, pod)),
     ]
   if (cluster.since(creationTimestamp) < NEW_MICROS || unknownPods(cluster, service).length > 0) return []
-  const sharesLabel = (one: Workload) =>
-    Object.entries(labelsOf(one)).some(([key, value]) => service.spec.selector?.[key] === value)
-  const meant = neighbours.find(({ metadata }) => metadata.name === name) ?? neighbours.find(sharesLabel)
+  const shared = (one: Workload): number =>
+    Object.entries(labelsOf(one)).filter(([key, value]) => service.spec.selector?.[key] === value).length
+  const [nearest] = neighbours.filter((one) => shared(one) > 0).sort((a, b) => shared(b) - shared(a))
+  const meant = neighbours.find(({ metadata }) => metadata.name === name) ?? nearest
   const near = meant === undefined ? null : labelsText(labelsOf(meant))
   const fix = near === null ? undefined : fixes.setSelector(subjectOf(service), near)
   return [
@@ -84,16 +86,19 @@ function whyNoPodServes(cluster: Cluster, service: Service, pods: readonly Pod[]
   ]
 }
 
-/** A Service that has nothing to select but the Pods that an operator would create. */
+/** A Service that has nothing to select but Pods that a program would create or label. */
 export function unknownPods(cluster: Cluster, service: Service): Findings {
   const { namespace, name } = service.metadata
-  const object = service.spec.selector === undefined ? undefined : awaitedObject(cluster, service)
-  if (object === undefined || selectedBy(cluster, service).length > 0) return []
-  const hasWorkload = allWorkloads(cluster).some(
-    (one) =>
-      one.metadata.namespace === namespace && (one.metadata.name === name || matches(service, labelsOf(one))),
-  )
-  return hasWorkload
+  if (service.spec.selector === undefined || selectedBy(cluster, service).length > 0) return []
+  const neighbours = allWorkloads(cluster).filter(({ metadata }) => metadata.namespace === namespace)
+  if (neighbours.some((one) => isSelected(service, one))) return []
+  const labelling = neighbours.find((one) => labelsItself(cluster, service, one))
+  if (labelling !== undefined)
+    return [unknown('labels-unknown', subjectOf(service), { name: labelling.metadata.name })]
+  const object = neighbours.some(({ metadata }) => metadata.name === name)
+    ? undefined
+    : awaitedObject(cluster, service)
+  return object === undefined
     ? []
     : [unknown('pods-unknown', subjectOf(service), { kind: object.kind, name: object.metadata.name })]
 }

@@ -15,6 +15,18 @@ export const UNKNOWNS = {
     ),
     reveal: `kubectl get ${kind.toLowerCase()}/${name}${who.flag} -o yaml`,
   }),
+  'labels-unknown': (who, { name }: { name: string }) => ({
+    text: text(`Unknown: whether Service ${who.en} would get Pods`, `未知：Service ${who.zh} 会不会有 Pod`),
+    detail: text(
+      `The program of ${name} may add the missing labels to its Pods, and it doesn’t run here`,
+      `${name} 的程序可能会给自己的 Pod 加上缺少的标签，而这个程序在这里不运行`,
+    ),
+    why: text(
+      'Some programs elect a leader and label its Pod, so that a Service finds it. Vitrine doesn’t run other people’s programs.',
+      '有些程序选出 Leader 后会给它的 Pod 打标签，好让 Service 找到它。Vitrine 不运行第三方程序。',
+    ),
+    reveal: `kubectl get pods${who.flag} --show-labels`,
+  }),
   'address-unknown': (who) => ({
     text: text(
       `Unknown: whether Ingress ${who.en} would get an address`,
