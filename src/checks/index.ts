@@ -11,6 +11,7 @@ import { certificatesApproved } from './certificates-approved.ts'
 import type { Check } from './check.ts'
 import { cronJobsApart } from './cron-jobs-apart.ts'
 import { desiredState } from './desired-state.ts'
+import { disksAttachedOnce } from './disks-attached-once.ts'
 import { endpointsAgree } from './endpoints-agree.ts'
 import { etcdDurable } from './etcd-durable.ts'
 import { etcdLinearizable } from './etcd-linearizable.ts'
@@ -56,6 +57,7 @@ export const checks: readonly Check[] = [
   podRunsOnce,
   podAddressesUnique,
   hostPortsFree,
+  disksAttachedOnce,
   nodeNotOvercommitted,
   uidsUnique,
   rolloutLimits,

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { disksAttachedOnce } from './disks-attached-once.ts'
 import { podBoundOnce } from './pod-bound-once.ts'
 import { terminatingNotReady } from './terminating-not-ready.ts'
 import { History, object } from './testing/history.ts'
@@ -58,4 +59,23 @@ test('an endpoint that terminates is not ready, unless its Service publishes eve
   expect(stored({ ready: true, terminating: true }).found).toEqual([
     `${key} says that 10.0.0.1 is ready while it terminates`,
   ])
+})
+
+test.each([
+  ['ReadWriteOnce', ['the volume data is attached to node-2 and node-3']],
+  ['ReadWriteMany', []],
+])('a %s disk that moves, waits, and is then attached twice', (mode, found) => {
+  const history = new History(disksAttachedOnce)
+  const attach = (nodeName: string, attached: boolean): void => {
+    const spec = { nodeName, source: { persistentVolumeName: 'data' } }
+    history.store(`/registry/volumeattachments/${nodeName}`, object(nodeName, { spec, status: { attached } }))
+  }
+  history.store('/registry/persistentvolumes/data', object('data', { spec: { accessModes: [mode] } }))
+  attach('node-1', true)
+  history.store('/registry/volumeattachments/node-1', null)
+  attach('node-2', true)
+  attach('node-3', false)
+  expect(history.found).toEqual([])
+  attach('node-3', true)
+  expect(history.found).toEqual(found)
 })

@@ -1,0 +1,33 @@
+// Checks that no disk for a single node is attached to two.
+import type { VolumeAttachment } from '../cluster/api/volumes/disks.ts'
+import type { PersistentVolume } from '../cluster/api/volumes/objects.ts'
+import type { Check, Complaints } from './check.ts'
+import { fine } from './check.ts'
+import type { Change, Recorded } from './recorded.ts'
+
+const ATTACHMENTS = 'volumeattachments'
+
+function attachedTwice(recorded: Recorded, { resource, object }: Change): Complaints {
+  if (resource !== ATTACHMENTS || object === null) return fine
+  const name = (object as VolumeAttachment).spec.source.persistentVolumeName
+  const volume = recorded.get(`/registry/persistentvolumes/${name}`)?.object as PersistentVolume | undefined
+  const isForOneNode = volume?.spec.accessModes?.every((mode) => mode.startsWith('ReadWriteOnce'))
+  if (isForOneNode !== true) return fine
+  const nodes = new Set<string>()
+  // An attachment that is being deleted still counts: the disk is there until the object is gone.
+  for (const stored of recorded.of(ATTACHMENTS).values()) {
+    const { spec, status } = stored.object as VolumeAttachment
+    if (spec.source.persistentVolumeName === name && status?.attached === true) nodes.add(spec.nodeName)
+  }
+  return nodes.size < 2 ? fine : [`the volume ${name} is attached to ${[...nodes].sort().join(' and ')}`]
+}
+
+export const disksAttachedOnce: Check = {
+  name: 'disks-attached-once',
+  title: { en: 'A disk has one node', 'zh-CN': '一块磁盘只挂接一个节点' },
+  explains: {
+    en: 'A ReadWriteOnce disk is never attached to two nodes: two kernels that write to one file system would destroy it.',
+    'zh-CN': 'ReadWriteOnce 的磁盘不会同时挂接到两个节点，因为两个内核同时写一个文件系统，会把它写坏。',
+  },
+  start: (recorded) => ({ changed: (change) => attachedTwice(recorded, change) }),
+}
