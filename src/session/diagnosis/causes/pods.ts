@@ -1,4 +1,5 @@
 // Why a Pod doesn't work: it has no node, its node is out, or its containers don't start, stay up or get ready.
+
 import type { Node, Pod } from '../../../cluster/api/objects.ts'
 import type { Cluster } from '../cluster.ts'
 import { briefly, conditionOf, controllerOf, isLeaving, isReady, SECOND } from '../cluster.ts'
@@ -8,6 +9,7 @@ import { subjectOf } from '../subject.ts'
 import { notes } from '../texts/notes.ts'
 import { isUnstable, whyContainersFail } from './containers.ts'
 import { whyControllersCannot, whyLate, whyNoPower } from './control-plane.ts'
+import { waitedWithDisks, whyNoDisks } from './disks.ts'
 import { whyNextObstacles } from './next-obstacles.ts'
 import { kubeletOf, whyNodeBlocked, whyNoPodNetwork, whyNotReady } from './nodes.ts'
 import { whyNoOtherNode, whyUnscheduled } from './scheduling.ts'
@@ -81,8 +83,9 @@ function whyNotStarted(cluster: Cluster, pod: Pod, name: string): Findings {
     pod.status.initContainerStatuses?.some(({ state }) => state?.running !== undefined)
   return firstOf(
     () => whyNotReady(cluster, node),
+    () => whyNoDisks(cluster, pod),
     () =>
-      whyLate(cluster, kubeletOf(cluster, name), waited).filter(
+      whyLate(cluster, kubeletOf(cluster, name), waitedWithDisks(cluster, pod, waited)).filter(
         ({ kind }) => kind !== 'lagging' || isBusy !== true,
       ),
   )

@@ -1,8 +1,10 @@
 // Why a Pod has no node. The scheduler's message only counts nodes. This names each node, and the change that would let it take
 // the Pod.
+
 import type { Node, Pod, PodSpec, Taint } from '../../../cluster/api/objects.ts'
 import { affinityMatches, requiredAffinity } from '../../../cluster/api/selectors/node-affinity.ts'
 import { taintText, tolerationFor } from '../../../cluster/api/selectors/tolerations.ts'
+import { isReachable } from '../../../cluster/api/volumes/matching.ts'
 import type { Cluster } from '../cluster.ts'
 import { briefly, conditionOf, controllerOf, labelsText, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
@@ -14,7 +16,7 @@ import { leaderOf, whyLate, whyNoLeaderOf } from './control-plane.ts'
 import { whyNotReady, whyPressure } from './nodes.ts'
 import { hasRoom, whyFull } from './resources.ts'
 import { inTemplate } from './revisions.ts'
-import { claimNames, volumePlaces, whyNoVolumes } from './volumes.ts'
+import { boundVolumes, claimNames, tiedBy, tyingVolumes, whyNoVolumes, whyOutOfReach } from './volumes.ts'
 
 const CONTROL_PLANE_TAINT = 'node-role.kubernetes.io/control-plane'
 /** A second scheduler would have taken the Pod by then. */
@@ -84,19 +86,28 @@ const isReserved = (node: Node, pod: Pod): boolean =>
 
 function whyUnfit(cluster: Cluster, pod: Pod): Findings {
   const volumes = whyNoVolumes(cluster, pod)
-  const required = [requiredAffinity(pod.spec), ...volumePlaces(cluster, pod)]
-  const matching = cluster
+  const required = requiredAffinity(pod.spec)
+  const wanted = cluster
     .all<Node>('Node')
-    .filter((node) => required.every((one) => one === null || affinityMatches(one, node)))
-  if (matching.length === 0) return [...volumes, ...whyNoMatch(cluster, pod)]
+    .filter((node) => required === null || affinityMatches(required, node))
+  if (wanted.length === 0) return [...volumes, ...whyNoMatch(cluster, pod)]
+  const bound = boundVolumes(cluster, pod)
+  const matching = wanted.filter((node) => bound.every(({ volume }) => isReachable(volume, node)))
+  if (matching.length === 0) return [...volumes, ...whyOutOfReach(cluster, pod, wanted)]
   // Nodes that the Pod doesn't want, and the control plane, are no obstacle while there are others.
   const workers = matching.filter((node) => !isReserved(node, pod))
   const candidates = workers.length > 0 ? workers : matching
   const open = candidates.filter((node) => barriers(node, pod).length === 0)
-  const others = () => [
-    ...whyFull(cluster, pod, open, candidates),
-    ...candidates.flatMap((node) => whyClosed(cluster, node, pod)),
-  ]
+  const [tying] = tyingVolumes(
+    cluster,
+    pod,
+    wanted.filter((node) => barriers(node, pod).length === 0),
+  )
+  const others = () =>
+    tiedBy(tying, [
+      ...whyFull(cluster, pod, open, candidates),
+      ...candidates.flatMap((node) => whyClosed(cluster, node, pod)),
+    ])
   if (!open.some((node) => hasRoom(cluster, node, pod))) return [...volumes, ...others()]
   // A node has room, and the scheduler hasn't taken it. Either a rule of the Pod forbids it, or the Pod is about to be tried again.
   const { message = '', reason } = conditionOf(pod, 'PodScheduled') ?? {}

@@ -1,32 +1,19 @@
 // Why a Pod doesn't get its persistent volumes, and which nodes its volumes allow.
-import type { KubeObject, NodeSelectorTerm, Pod } from '../../../cluster/api/objects.ts'
-import type { RequiredAffinity } from '../../../cluster/api/selectors/node-affinity.ts'
-import { requiredAffinity } from '../../../cluster/api/selectors/node-affinity.ts'
+import type { Node, Pod } from '../../../cluster/api/objects.ts'
+import { impliedClass } from '../../../cluster/api/volumes/disks.ts'
+import { allowsNode, isReachable } from '../../../cluster/api/volumes/matching.ts'
+import type {
+  PersistentVolume,
+  PersistentVolumeClaim,
+  StorageClass,
+} from '../../../cluster/api/volumes/objects.ts'
+import { claimsOf } from '../../../cluster/api/volumes/objects.ts'
 import type { Cluster } from '../cluster.ts'
 import { SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { effect, firstOf, root } from '../finding.ts'
 import { objectSubject, subjectOf } from '../subject.ts'
 import { whyNoLeaderOf } from './control-plane.ts'
-
-interface Claim extends KubeObject {
-  readonly spec: { readonly volumeName?: string; readonly storageClassName?: string }
-  readonly status?: { readonly phase?: string }
-}
-
-interface Volume extends KubeObject {
-  readonly spec: {
-    readonly storageClassName?: string
-    readonly nodeAffinity?: {
-      readonly required?: { readonly nodeSelectorTerms: readonly NodeSelectorTerm[] }
-    }
-  }
-}
-
-interface StorageClass extends KubeObject {
-  readonly provisioner: string
-  readonly volumeBindingMode?: string
-}
 
 const BINDING_MICROS = 20 * SECOND
 
@@ -38,17 +25,20 @@ export function whyNoVolumes(cluster: Cluster, pod: Pod): Findings {
   const pins = [subjectOf(pod)]
   return claimNames(pod).flatMap((name) => {
     const subject = objectSubject('PersistentVolumeClaim', namespace, name)
-    const claim = cluster.get<Claim>('PersistentVolumeClaim', namespace, name)
+    const claim = cluster.get<PersistentVolumeClaim>('PersistentVolumeClaim', namespace, name)
     if (claim === undefined) return [root('object-missing', subject, {}, { pins })]
     if (claim.status?.phase === 'Bound') return []
     const { storageClassName = '' } = claim.spec
-    const storageClass = cluster.get<StorageClass>('StorageClass', '', storageClassName)
+    const storageClass =
+      cluster.get<StorageClass>('StorageClass', '', storageClassName) ??
+      impliedClass(claim, cluster.view.profile.hasNetworkDisks === true)
     const waitsForNode =
       storageClass?.volumeBindingMode === 'WaitForFirstConsumer' &&
-      !storageClass.provisioner.endsWith('no-provisioner')
+      !storageClass.provisioner.endsWith('no-provisioner') &&
+      cluster.all<Node>('Node').some((node) => allowsNode(storageClass, node))
     const isOverdue = cluster.since(claim.metadata.creationTimestamp) > BINDING_MICROS && !waitsForNode
     const hasStatic = cluster
-      .all<Volume>('PersistentVolume')
+      .all<PersistentVolume>('PersistentVolume')
       .some(({ spec }) => spec.storageClassName === storageClassName)
     const lacksClass = storageClassName !== '' && storageClass === undefined && !hasStatic
     const causes = firstOf(
@@ -60,15 +50,46 @@ export function whyNoVolumes(cluster: Cluster, pod: Pod): Findings {
   })
 }
 
-/** For each bound volume of a Pod, the nodes that can reach it. */
-export const volumePlaces = (cluster: Cluster, pod: Pod): readonly (RequiredAffinity | null)[] =>
-  claimNames(pod).map((name) => {
-    const claim = cluster.get<Claim>('PersistentVolumeClaim', pod.metadata.namespace, name)
-    const required = cluster.get<Volume>('PersistentVolume', '', claim?.spec.volumeName ?? '')?.spec
-      .nodeAffinity?.required
-    if (required === undefined) return null
-    return requiredAffinity({
-      containers: [],
-      affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required } },
-    })
+export interface BoundVolume {
+  readonly claim: PersistentVolumeClaim
+  readonly volume: PersistentVolume
+}
+
+export const boundVolumes = (cluster: Cluster, pod: Pod): readonly BoundVolume[] =>
+  claimsOf(pod).flatMap((name) => {
+    const claim = cluster.get<PersistentVolumeClaim>('PersistentVolumeClaim', pod.metadata.namespace, name)
+    const volume = cluster.get<PersistentVolume>('PersistentVolume', '', claim?.spec.volumeName ?? '')
+    return claim === undefined || volume === undefined ? [] : [{ claim, volume }]
   })
+
+/** For example `kubernetes.io/hostname In node-1`. */
+const affinityText = ({ spec }: PersistentVolume): string =>
+  (spec.nodeAffinity?.required?.nodeSelectorTerms ?? [])
+    .map(({ matchExpressions = [], matchFields = [] }) =>
+      [...matchExpressions, ...matchFields]
+        .map(({ key, operator, values = [] }) => `${key} ${operator} ${values.join(',')}`.trim())
+        .join(', '),
+    )
+    .join(' | ')
+
+/** The volumes of a Pod that rule out some of these nodes. */
+export const tyingVolumes = (cluster: Cluster, pod: Pod, nodes: readonly Node[]): readonly BoundVolume[] =>
+  boundVolumes(cluster, pod).filter(({ volume }) => !nodes.every((node) => isReachable(volume, node)))
+
+/** Why none of the nodes that a Pod wants reaches all its volumes. If each volume alone can be reached, they are in different places. */
+export function whyOutOfReach(cluster: Cluster, pod: Pod, wanted: readonly Node[]): Findings {
+  const tying = tyingVolumes(cluster, pod, wanted)
+  const reaches = (nodes: readonly Node[], volume: PersistentVolume): boolean =>
+    nodes.some((node) => isReachable(volume, node))
+  const lost = tying.filter(({ volume }) => !reaches(wanted, volume))
+  return (lost.length > 0 ? lost : tying).map(({ claim, volume }) => {
+    const args = { affinity: affinityText(volume), isGone: !reaches(cluster.all<Node>('Node'), volume) }
+    return root('volume-out-of-reach', subjectOf(claim), args, { pins: [subjectOf(pod)] })
+  })
+}
+
+/** Says that a volume is the reason why only these obstacles count. Without a volume, the obstacles stand alone. */
+export const tiedBy = (bound: BoundVolume | undefined, obstacles: Findings): Findings =>
+  bound === undefined
+    ? obstacles
+    : effect('volume-ties-pod', subjectOf(bound.claim), { affinity: affinityText(bound.volume) }, obstacles)

@@ -1,5 +1,6 @@
 // The fixes for root causes: the words of each button, and what it does.
 
+import { OUT_OF_SERVICE } from '../../../cluster/api/volumes/disks.ts'
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { faultPhrase } from '../../commands/fault-words.ts'
 import { text } from '../../projections/phrases/phrase.ts'
@@ -47,6 +48,18 @@ export const fixes = {
   uncordon: (node: string): Fix => command(text('Uncordon', '恢复调度'), node, `kubectl uncordon ${node}`),
   untaint: (node: string, taint: string): Fix =>
     command(text('Remove taint', '去掉污点'), node, `kubectl taint node ${node} ${taint}-`),
+  outOfService: (node: string): Fix =>
+    command(
+      text('Mark it out of service', '标为停止服务'),
+      node,
+      `kubectl taint node ${node} ${OUT_OF_SERVICE}=nodeshutdown:NoExecute`,
+    ),
+  recreate: (deployment: string): Fix =>
+    command(
+      text('Use Recreate', '改用 Recreate'),
+      deployment,
+      patchLine(deployment, { spec: { strategy: { type: 'Recreate', rollingUpdate: null } } }),
+    ),
   labelNode: (node: string, labels: string): Fix =>
     command(text('Add the label', '加上标签'), node, `kubectl label node ${node} ${labels} --overwrite`),
   rollBack(workload: string, revision: string | null, isPaused: boolean): Fix {

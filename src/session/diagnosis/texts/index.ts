@@ -1,4 +1,5 @@
 // The catalogue of problems: each kind with its sentence, its "why?" and its revealing command.
+
 import type { Who } from '../who.ts'
 import { BLOCKING_ROOTS } from './blocking-roots.ts'
 import type { ProblemWords } from './entry.ts'
@@ -8,9 +9,17 @@ import { ROUTE_ROOTS } from './route-roots.ts'
 import { SERVICE_ROOTS } from './service-roots.ts'
 import { SYMPTOMS } from './symptoms.ts'
 import { UNKNOWNS } from './unknowns.ts'
+import { VOLUME_ROOTS } from './volume-roots.ts'
 import { WORKLOAD_ROOTS } from './workload-roots.ts'
 
-const ROOTS = { ...MACHINE_ROOTS, ...WORKLOAD_ROOTS, ...SERVICE_ROOTS, ...ROUTE_ROOTS, ...BLOCKING_ROOTS }
+const ROOTS = {
+  ...MACHINE_ROOTS,
+  ...WORKLOAD_ROOTS,
+  ...SERVICE_ROOTS,
+  ...VOLUME_ROOTS,
+  ...ROUTE_ROOTS,
+  ...BLOCKING_ROOTS,
+}
 const PROBLEMS = { ...SYMPTOMS, ...LINKS, ...ROOTS, ...UNKNOWNS }
 
 export type ProblemKind = keyof typeof PROBLEMS

@@ -1,5 +1,5 @@
 // The lines between a symptom and its root causes. Each follows the word "because".
-import { text } from '../../projections/phrases/phrase.ts'
+import { same, text } from '../../projections/phrases/phrase.ts'
 import type { ProblemEntries } from './entry.ts'
 
 const TASKS = {
@@ -190,6 +190,27 @@ export const LINKS = {
       '就绪探针失败的 Pod 照常运行，只是收不到请求。',
     ),
     reveal: `kubectl describe ${who.ref}`,
+  }),
+  'volume-ties-pod': (who, { affinity }: { affinity: string }) => ({
+    text: text(
+      `the node affinity of the volume of ${who.en} excludes the other nodes`,
+      `PVC ${who.zh} 的卷的节点亲和性排除了其他节点`,
+    ),
+    detail: same(`\`${affinity}\``),
+    why: text(
+      'A local volume stays on its node, and a network disk in its zone. The Pod has to go there.',
+      '本地卷留在它的节点上，网络磁盘留在它的可用区里。Pod 只能去那里。',
+    ),
+    reveal: 'kubectl describe pv | grep -A3 Affinity',
+  }),
+  'disk-elsewhere': (who, { node }: { node: string }) => ({
+    text: text(`the disk of ${who.en} is attached to ${node}`, `${who.zh} 的磁盘还挂接在 ${node} 上`),
+    detail: same('Multi-Attach error'),
+    why: text(
+      'A ReadWriteOnce disk is attached to one node at a time. The scheduler doesn’t look which one that is.',
+      'ReadWriteOnce 的磁盘同一时间只能挂接到一个节点。调度器并不看它在哪个节点上。',
+    ),
+    reveal: 'kubectl get volumeattachments',
   }),
   'claim-waits': (who) => ({
     text: text(`the claim ${who.en} has no volume`, `PVC ${who.zh} 还没有卷`),
