@@ -11,6 +11,7 @@ import type { FactKind } from '../texts/index.ts'
 import type { Change, Recorded } from './change.ts'
 import { isSystem } from './change.ts'
 import { election, leadership, panic, processes, quorum } from './control-plane.ts'
+import { attachment } from './disks.ts'
 import { faultEnd, nodeStatus, power } from './machines.ts'
 import { containers, podEnd, podStart, podTrouble } from './pods.ts'
 import { endpoints, forwarding, losses } from './services.ts'
@@ -24,6 +25,7 @@ const BY_RESOURCE: Readonly<Record<string, readonly LogRule<Change<never>>[]>> =
   jobs: [job],
   horizontalpodautoscalers: [autoscaler],
   persistentvolumeclaims: [claim],
+  volumeattachments: [attachment],
   endpointslices: [endpoints],
   nodes: [nodeStatus],
   events: [reported],

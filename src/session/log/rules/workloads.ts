@@ -93,6 +93,8 @@ export const reported: LogRule<Change<Event>> = ({ object, previous }) => {
     case 'FailedMount':
     case 'FailedCreatePodSandBox':
       return [fact('cannot-start', subject, { reason, message })]
+    case 'FailedAttachVolume':
+      return [fact('disk-held', subject, { message })]
     case 'WaitForFirstConsumer':
       return [fact('claim-waits', subject)]
     case 'FailedBinding':

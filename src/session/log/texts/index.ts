@@ -6,13 +6,14 @@ import { whoOf } from '../../diagnosis/who.ts'
 import { text } from '../../projections/phrases/phrase.ts'
 import type { LogLine } from '../../protocol/log-view.ts'
 import { CONTROL_PLANE } from './control-plane.ts'
+import { DISKS } from './disks.ts'
 import { MACHINES } from './machines.ts'
 import { PODS } from './pods.ts'
 import { SERVICES } from './services.ts'
 import type { Args, Merged, Tense, Wording } from './wording.ts'
 import { WORKLOADS } from './workloads.ts'
 
-const WORDINGS = { ...PODS, ...WORKLOADS, ...SERVICES, ...MACHINES, ...CONTROL_PLANE }
+const WORDINGS = { ...PODS, ...WORKLOADS, ...DISKS, ...SERVICES, ...MACHINES, ...CONTROL_PLANE }
 
 export type FactKind = keyof typeof WORDINGS
 

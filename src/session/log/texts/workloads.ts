@@ -163,8 +163,8 @@ export const WORKLOADS = {
     say: ({ who, t }) =>
       text(`${t('left', 'leave')} ${who.en} Pending until a Pod uses it`, `让 ${who.zh} 等到有 Pod 使用`),
     why: text(
-      'The volume is a directory on a node. If it’s created too early, it could end up on a node that has no room for the Pod.',
-      '这种卷是节点上的一个目录。建得太早，可能落在放不下 Pod 的节点上。',
+      'The volume will belong to one node or zone. If it’s created too early, it could end up where there’s no room for the Pod.',
+      '这种卷只属于一个节点或可用区。建得太早，可能落在放不下 Pod 的地方。',
     ),
   },
   'claim-unbound': {
