@@ -12,6 +12,8 @@ export interface ScenarioTopology extends Topology, MachineOptions {
   readonly practice?: boolean | undefined
   /** True if the cluster identifies itself as k3s. */
   readonly k3s?: boolean | undefined
+  /** True if the claims of a practice cluster get network disks. */
+  readonly networkDisks?: boolean | undefined
   readonly proxyMode?: ClusterProfile['proxyMode']
   readonly podNetwork?: ClusterProfile['podNetwork']
   readonly coreDns?: ClusterProfile['coreDns']
@@ -46,6 +48,14 @@ const K3S_PROFILE: ClusterProfile = {
   loadBalancers: 'node-address',
 }
 
+/** The same on a cloud's machines, with its storage driver. */
+const PRACTICE_WITH_DISKS: ClusterProfile = {
+  ...PRACTICE_PROFILE,
+  zones: 1,
+  hasNetworkDisks: true,
+  defaultStorageClass: 'standard',
+}
+
 /** A managed cluster. The provider runs the control plane and DNS, so they are on no node and in no zone. */
 const CLOUD_PROFILE: ClusterProfile = {
   ...DEFAULT_PROFILE,
@@ -61,9 +71,10 @@ const CLOUD_PROFILE: ClusterProfile = {
 
 type Choices = Omit<ScenarioTopology, keyof Topology>
 
-function namedProfile({ profile, practice, k3s }: Choices): ClusterProfile {
+function namedProfile({ profile, practice, k3s, networkDisks }: Choices): ClusterProfile {
   if (profile === 'cloud') return CLOUD_PROFILE
   if (practice !== true) return DEFAULT_PROFILE
+  if (networkDisks === true) return PRACTICE_WITH_DISKS
   return k3s === true ? K3S_PROFILE : PRACTICE_PROFILE
 }
 

@@ -68,6 +68,8 @@ export interface Cause {
 /** `none`: a single Linux machine with containers, and no cluster. */
 export interface Machines {
   readonly cluster: 'kubeadm' | 'k3s' | 'none'
+  /** Present if claims get network disks. */
+  readonly networkDisks?: true
   /** The number of nodes beside the control plane. */
   readonly nodes: number
 }

@@ -5,7 +5,7 @@ import type { Exercise } from './format/exercise.ts'
 
 /** The usual set-up of practice platforms: one control plane node with etcd on it, where the reader is root. */
 export function topologyFor({
-  machines: { cluster, nodes },
+  machines: { cluster, nodes, networkDisks },
   incident,
 }: Pick<Exercise, 'machines' | 'incident'>) {
   const images = Object.entries(incident?.memory ?? {}).map(([image, memory]) => [image, { memory }] as const)
@@ -17,6 +17,7 @@ export function topologyFor({
     kubeadm: true,
     practice: true,
     ...(cluster === 'k3s' ? { k3s: true } : {}),
+    ...(networkDisks && { networkDisks }),
     ...(images.length > 0 ? { images: Object.fromEntries(images) } : {}),
   } as const satisfies ScenarioTopology
 }

@@ -10,7 +10,16 @@ import type { Harm } from '../../../session/protocol/exercise-view.ts'
 export type MadeObjects = ReadonlyMap<string, KubeObject>
 
 /** They come and go by themselves. */
-const PASSING = new Set(['Event', 'Lease', 'Endpoints', 'EndpointSlice', 'Node', 'CSINode', 'IPAddress'])
+const PASSING = new Set([
+  'Event',
+  'Lease',
+  'Endpoints',
+  'EndpointSlice',
+  'Node',
+  'CSINode',
+  'IPAddress',
+  'VolumeAttachment',
+])
 
 /** Leaves out objects that controllers created, because controllers recreate them. */
 export function objectsMadeByPeople(writes: Table<StorageEvent>): MadeObjects {

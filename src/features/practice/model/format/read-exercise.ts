@@ -75,7 +75,11 @@ function machinesOf(imageid: string): Machines {
   if (/^(?:ubuntu|debian|docker|linux)/.test(imageid)) return { cluster: 'none', nodes: 0 }
   // The number counts the control plane, too.
   const machines = Number(/-([2-5])nodes/.exec(imageid)?.[1] ?? (imageid.includes('cluster') ? 2 : 1))
-  return { cluster: 'kubeadm', nodes: machines - 1 }
+  return {
+    cluster: 'kubeadm',
+    nodes: machines - 1,
+    ...(imageid.endsWith('-disks') && { networkDisks: true }),
+  }
 }
 
 function incidentOf({ night: incident }: Index): Incident | null {

@@ -1,0 +1,1 @@
+kubectl taint node node01 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute

@@ -1,0 +1,2 @@
+# got no page.
+kubectl -n shop rollout restart deployment shop
