@@ -308,11 +308,11 @@ chapters:
           en: |-
             Dead node-1 is marked with a **taint**, which keeps Pods away. node-2 has room, but the PV's **node affinity** allows only node-1. So the Pod stays `Pending`. With network storage, such as NFS or a cloud disk, it could find C from another node.
 
-            A cloud disk has to be detached from the dead node first, which takes minutes or an admin's help, and it usually stays within its zone.
+            A cloud's network disk stays in its zone, and is attached to one node at a time. Until an admin frees it from the dead node, the new Pod waits with a `Multi-Attach error`.
           zh-CN: |-
             断电的 node-1 有**污点**，不收 Pod；PV 的**节点亲和性**却只允许 node-1，新 Pod 只好一直 `Pending`。换成 NFS、云盘这类网络存储，Pod 就能带着 C 去 node-2。
 
-            云盘要先从故障节点上卸载，这要等几分钟，或者由管理员处理；而且云盘通常不能跨可用区。
+            云盘这种网络磁盘不能跨可用区，同一时间也只能挂接到一个节点。管理员把它从故障节点上释放之前，新 Pod 会一直等，报 `Multi-Attach error`。
         look: [contents, node-1]
         proof: { kind: decision }
         hops:
