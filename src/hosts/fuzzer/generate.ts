@@ -1,6 +1,8 @@
 // Generates a story from a seed: a cluster, the actions of its user, and faults at the same time. At the end all faults heal,
 // and the cluster gets time to come to rest.
+
 import { seconds } from '../../kernel/micros.ts'
+import { diskSteps, inCloud, widenToZone } from './disk-steps.ts'
 import { chooseFault, faultNames, machinesOf, recoveryByRestart, weightsOf } from './fault-choice.ts'
 import { FLAVOURS } from './manifests.ts'
 import type { Profile } from './profiles.ts'
@@ -32,13 +34,18 @@ export const SHORTEST_MICROS = seconds(REST_MILLIS / 1000 + 30)
 /** @param durationMicros the longest duration of the story, in virtual time */
 export function generateStory(seed: number, profile: Profile, durationMicros: number): Story {
   const random = new Random(seed, profile.name)
-  const topology: Topology = {
+  const machines: Topology = {
     controlPlanes: profile.controlPlanes ?? 1,
     etcd: random.pick(profile.members) ?? 3,
     nodes: random.integer(...profile.nodes),
   }
+  const isInCloud = profile.isInCloud?.(seed) === true
+  const topology = isInCloud ? inCloud(random, machines) : machines
   const active = Math.floor(durationMicros / 1000) - REST_MILLIS
-  const actions = userSteps(random, topology, active)
+  const actions = [
+    ...userSteps(random, topology, active),
+    ...(isInCloud ? diskSteps(random, topology, active) : []),
+  ]
   const troubles = faultSteps(random, topology, profile, active)
   const steps = inOrder([...actions, ...troubles])
   const healed = Math.min(active, healedAt({ steps }))
@@ -91,8 +98,9 @@ function faultSteps(random: Random, topology: Topology, profile: Profile, active
   const steps: Step[] = []
   for (let number = 0; number < count; number++) {
     const name = random.weighted(weights)
-    const fault = name === undefined ? undefined : chooseFault(random, name, machines, profile.places)
-    if (fault === undefined) continue
+    const chosen = name === undefined ? undefined : chooseFault(random, name, machines, profile.places)
+    if (chosen === undefined) continue
+    const fault = widenToZone(random, topology, chosen)
     steps.push(endingBy(active, { at: moment(), action: { fault, ...recoveryByRestart(fault) } }))
   }
   return steps

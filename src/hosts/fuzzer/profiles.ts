@@ -15,6 +15,8 @@ export interface Profile {
   readonly nodes: readonly [number, number]
   /** The number of control plane machines. Default: 1. */
   readonly controlPlanes?: 3
+  /** True for a seed whose story plays in a cloud, with zones and network disks. Default: none does. */
+  isInCloud?(seed: number): boolean
 }
 
 const everywhere: readonly Place[] = ['etcd', 'control-plane', 'node']
@@ -27,6 +29,8 @@ const PROFILES: readonly Profile[] = [
     count: [0, 12],
     members: [1, 3, 3, 3, 5],
     nodes: [1, 5],
+    // The seeds that find planted bugs keep their stories, and so do those in `found-seeds.test.ts`.
+    isInCloud: (seed) => seed > 1_000 && seed % 6 === 0,
   },
   {
     name: 'raft',
@@ -69,6 +73,15 @@ const PROFILES: readonly Profile[] = [
     members: [3],
     nodes: [1, 4],
     controlPlanes: 3,
+  },
+  {
+    name: 'disks',
+    about: 'network disks in zones, with faults at nodes, zones and the control plane',
+    places: ['node', 'control-plane'],
+    count: [0, 10],
+    members: [1],
+    nodes: [2, 4],
+    isInCloud: () => true,
   },
   {
     name: 'calm',

@@ -12,6 +12,7 @@ describe('nothing is violated', () => {
     ['network', [101, 102, 103]],
     ['api', [101, 102, 103]],
     ['masters', [101, 102, 103]],
+    ['disks', [101, 102, 103]],
     ['calm', [101, 102]],
   ] as const
   const table = profiles.map(([profile, seeds]) => [profile, sampled<number>(seeds, 6)] as const)

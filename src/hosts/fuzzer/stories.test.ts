@@ -45,7 +45,12 @@ test('every fault of the catalogue is chosen sooner or later, but for those that
   expect([...chosen, ...aimed, ...PACKET_FAULTS].sort()).toEqual([...faults.keys()].sort())
 })
 
-test.each(sampled([2, 6, 14], 3))(
+test('among the stories in a cloud are faults that hit a zone', () => {
+  const steps = Array.from({ length: 60 }, (_, index) => story(1_001 + index)).flatMap((one) => one.steps)
+  expect(steps.some(({ action }) => 'fault' in action && action.fault.target.startsWith('zone-'))).toBe(true)
+})
+
+test.each(sampled([2, 6, 14, 1_002], 4))(
   'seed %i is the same history played alone and as a scenario',
   { timeout: 300_000 },
   (seed) => {

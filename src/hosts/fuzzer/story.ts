@@ -3,10 +3,11 @@
 
 import { parseDuration } from '../../cluster/api/formats/duration.ts'
 import type { LocalizedText } from '../../kernel/localized-text.ts'
+import type { MachineOptions } from '../../session/protocol/machines.ts'
 import type { FaultSpec } from '../../session/protocol/views.ts'
 import type { Operation, Scenario } from '../../session/scenarios/scenario.ts'
 
-export interface Topology {
+export interface Topology extends MachineOptions {
   readonly controlPlanes: number
   readonly etcd: 1 | 3 | 5 | 7
   readonly nodes: number

@@ -1,9 +1,24 @@
-// Planted bugs in the controllers of sets, Jobs, budgets, autoscalers, priorities and certificates, and in the masters' leader election.
+// Planted bugs in the controllers of sets, Jobs, budgets, autoscalers, priorities, certificates and disks, and in the masters' leader
+// election.
 import type { PlantedBug } from './planted-bug.ts'
 
 const controllers = 'src/cluster/controllers'
 
 export const kindBugs: readonly PlantedBug[] = [
+  {
+    name: 'disk-is-shared',
+    about: 'A ReadWriteOnce disk is attached to every node that has a Pod for it.',
+    changes: [
+      {
+        file: 'src/cluster/api/volumes/disks.ts',
+        find: "mode.endsWith('Many')",
+        replace: "mode.startsWith('ReadWrite')",
+      },
+    ],
+    checks: ['disks-attached-once'],
+    profile: 'disks',
+    seeds: 10,
+  },
   {
     name: 'stateful-set-keeps-surplus',
     about: 'A StatefulSet that is scaled down keeps the Pods that are too many.',

@@ -1,0 +1,89 @@
+// The parts of a story in a cloud: zones, faults that hit a whole zone, and a user who moves Pods with network disks about.
+import { OUT_OF_SERVICE } from '../../cluster/api/volumes/disks.ts'
+import { zoneOfNode } from '../../cluster/api/zones.ts'
+import type { FaultSpec } from '../../session/protocol/views.ts'
+import { chooseImage, withFile } from './manifests.ts'
+import type { Random } from './random.ts'
+import type { Step, StoryAction, Topology } from './story.ts'
+
+/** The nodes keep their usual size, so that heavy workloads still fill them. */
+export const inCloud = (random: Random, topology: Topology): Topology => ({
+  ...topology,
+  profile: 'cloud',
+  zones: random.integer(1, Math.min(3, topology.nodes)),
+  nodeCpu: 2,
+  nodeMemory: '4Gi',
+  startSeconds: random.integer(0, 10),
+})
+
+/** Sometimes widens a fault from a node, or from a link that begins with one, to that node's zone. */
+export function widenToZone(random: Random, { zones }: Topology, fault: FaultSpec): FaultSpec {
+  const number = /^node-(\d+)(?:$|[,~])/.exec(fault.target)?.[1]
+  if (zones === undefined || number === undefined || !random.chance(0.4)) return fault
+  return { ...fault, target: zoneOfNode(Number(number), zones) }
+}
+
+/** Each is a Deployment with a claim of its name. */
+const STORES = {
+  orders: { accessModes: ['ReadWriteOnce'] },
+  stock: { accessModes: ['ReadWriteOnce'], storageClassName: 'undefined-class' },
+  pictures: { accessModes: ['ReadWriteMany'] },
+} as const
+type Store = keyof typeof STORES
+
+/** The strategy is Recreate, because a rolling update may wait for its disk for ever. */
+function store(random: Random, name: Store): object {
+  const metadata = { name, labels: { app: name } }
+  const claim = { ...STORES[name], resources: { requests: { storage: '1Gi' } } }
+  const container = { name: 'main', image: chooseImage(random), volumeMounts: [{ name, mountPath: '/data' }] }
+  const spec = {
+    replicas: random.integer(1, 3),
+    strategy: { type: 'Recreate' },
+    selector: { matchLabels: metadata.labels },
+    template: {
+      metadata: { labels: metadata.labels },
+      spec: { containers: [container], volumes: [{ name, persistentVolumeClaim: { claimName: name } }] },
+    },
+  }
+  const items = [
+    { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec: claim },
+    { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec },
+  ]
+  return { apiVersion: 'v1', kind: 'List', items }
+}
+
+/** Replicas on several nodes can't all have the disk, so one is left in the end. */
+const create = (random: Random, name: Store): StoryAction => ({
+  ...withFile('apply', name, store(random, name)),
+  recovery: { kubectl: `scale deployment ${name} --replicas=1` },
+})
+
+function disturb(random: Random, name: Store, node: string): StoryAction {
+  return random.pick<StoryAction>([
+    create(random, name),
+    { kubectl: `rollout restart deployment ${name}` },
+    { kubectl: `delete pods -l app=${name} --wait=false` },
+    { kubectl: `delete pods -l app=${name} --force` },
+    { kubectl: 'delete volumeattachments --all --wait=false' },
+    // No kubelet starts a Pod whose claim is being deleted.
+    {
+      kubectl: `delete deployment,pvc ${name} --wait=false`,
+      recovery: { kubectl: `delete deployment ${name} --wait=false --ignore-not-found` },
+    },
+    { kubectl: `cordon ${node}`, recovery: { kubectl: `uncordon ${node}` } },
+    {
+      kubectl: `taint node ${node} ${OUT_OF_SERVICE}=nodeshutdown:NoExecute --overwrite`,
+      recovery: { kubectl: `taint node ${node} ${OUT_OF_SERVICE}-` },
+    },
+  ])
+}
+
+/** @param active the time for actions, in milliseconds */
+export function diskSteps(random: Random, { nodes }: Topology, active: number): readonly Step[] {
+  const names: [Store, ...Store[]] = ['orders', ...random.subset(['stock', 'pictures'] as const, 0.5)]
+  const later = Array.from({ length: random.integer(2, 10) }, () => ({
+    at: random.integer(1_000, active - 1),
+    action: disturb(random, random.pick(names), `node-${random.integer(1, nodes)}`),
+  }))
+  return [...names.map((name, index) => ({ at: 200 + index, action: create(random, name) })), ...later]
+}
