@@ -16,7 +16,6 @@ import type { SystemdState } from './machine/machine-state.ts'
 import { systemdState } from './machine/machine-state.ts'
 import type { filesBelowDisk } from './machine/systemd.ts'
 import type { mistakeOf, startComponent } from './runtime/component-command.ts'
-import type * as diskFiles from './runtime/programs/disk-files.ts'
 
 type Systemd = ProcessDefinition<SystemdState, object, Message>
 
@@ -33,7 +32,6 @@ export interface MachineParts {
   readonly answerOfNode: typeof answerOfNode
   readonly resizing: typeof resizing
   readonly networkDisks: typeof networkDisks
-  readonly diskFiles: typeof diskFiles
 }
 
 export const LAZY_MACHINE = lazyPart<MachineParts>('the parts of machines')

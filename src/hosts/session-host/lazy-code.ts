@@ -14,6 +14,7 @@ import {
 } from '../../cluster/images/lazy-programs.ts'
 import { LAZY_INSTALLED } from '../../cluster/node/lazy-installed.ts'
 import { LAZY_MACHINE } from '../../cluster/node/lazy-machine.ts'
+import { LAZY_DISK_FILES } from '../../cluster/node/runtime/programs/lazy-disk-files.ts'
 import { LAZY_OPERATOR } from '../../cluster/operators/process.ts'
 import { LazyCode } from '../../kernel/lazy-code.ts'
 import { LAZY_SHELL_PROGRAMS, mayRunRareProgram } from '../../linux/shell/programs/lazy.ts'
@@ -34,20 +35,28 @@ async function loadContainerPrograms(): Promise<void> {
 
 /** The user's own programs run those of the shell, too. */
 async function loadPrograms(): Promise<void> {
-  const [{ TOOLS }, { MACHINE_PARTS }, { RULE_PARTS }, { EXTRA_HANDLERS }, { DISK_CONTROLLER_CODE }] =
-    await Promise.all([
-      import('../../tools/programs/tools.ts'),
-      import('../../cluster/node/machine/index.ts'),
-      import('../../cluster/apiserver/rules/index.ts'),
-      import('../../cluster/apiserver/extra-handlers/index.ts'),
-      import('../../cluster/controllers/network-disks/code.ts'),
-      loadContainerPrograms(),
-    ])
+  const [
+    { TOOLS },
+    { MACHINE_PARTS },
+    { RULE_PARTS },
+    { EXTRA_HANDLERS },
+    { DISK_CONTROLLER_CODE },
+    { DISK_FILES },
+  ] = await Promise.all([
+    import('../../tools/programs/tools.ts'),
+    import('../../cluster/node/machine/index.ts'),
+    import('../../cluster/apiserver/rules/index.ts'),
+    import('../../cluster/apiserver/extra-handlers/index.ts'),
+    import('../../cluster/controllers/network-disks/code.ts'),
+    import('../../cluster/node/runtime/programs/disk-files.ts'),
+    loadContainerPrograms(),
+  ])
   lazyCode.set(LAZY_TOOLS, TOOLS).set(LAZY_MACHINE, MACHINE_PARTS).set(LAZY_INSTALLED, TOOLS.installedOn)
   lazyCode
     .set(LAZY_RULES, RULE_PARTS)
     .set(LAZY_HANDLERS, EXTRA_HANDLERS)
     .set(LAZY_DISK_CONTROLLERS, DISK_CONTROLLER_CODE)
+    .set(LAZY_DISK_FILES, DISK_FILES)
     .set(LAZY_NETWORK_TOOLS, TOOLS.network)
 }
 

@@ -31,8 +31,8 @@ const MAX_UNMOUNT_MICROS = 360_000_000
 interface Note {
   /** Since when no Pod there needs the disk. */
   readonly unwantedSince?: number
-  /** The obstacle that the Pods there were told of last. */
-  readonly told?: string
+  /** The obstacle that was last reported to the Pods there. */
+  readonly reported?: string
 }
 
 interface Disk {
@@ -207,9 +207,9 @@ function* createAttachment(disk: Disk, nodeName: string, demand: Demand): Task<F
 }
 
 /** The Pods of a node hear of each obstacle once. */
-function isNews(disk: Disk, node: string, told: string): boolean {
-  disk.notes[node] = { told }
-  return disk.before[node]?.told !== told
+function isNews(disk: Disk, node: string, reported: string): boolean {
+  disk.notes[node] = { reported }
+  return disk.before[node]?.reported !== reported
 }
 
 function* reportMultiAttach(disk: Disk, node: string, demand: Demand, holder: string): Task<void> {

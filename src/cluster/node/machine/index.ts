@@ -8,7 +8,6 @@ import * as resizing from '../kubelet/pods/pod-resize.ts'
 import * as networkDisks from '../kubelet/volumes/network-disks.ts'
 import type { MachineParts } from '../lazy-machine.ts'
 import { mistakeOf, startComponent } from '../runtime/component-command.ts'
-import * as diskFiles from '../runtime/programs/disk-files.ts'
 import { firstFiles } from './installation.ts'
 import { controlPlaneManifests } from './kubeadm-manifests.ts'
 import { filesBelowDisk, handleSystemd } from './systemd.ts'
@@ -26,5 +25,4 @@ export const MACHINE_PARTS: MachineParts = {
   answerOfNode,
   resizing,
   networkDisks,
-  diskFiles,
 }

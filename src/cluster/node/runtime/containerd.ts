@@ -12,7 +12,6 @@ import type { CancelMessage, StreamMessage } from '../../api/messages.ts'
 import { DEFAULT_PROFILE } from '../../api/profile.ts'
 import { fullImageName } from '../../images/index.ts'
 import type { CniResult, CniResultMessage } from '../cni/messages.ts'
-import { machineParts } from '../lazy-machine.ts'
 import type { MachineResultMessage } from '../machine/machine-calls.ts'
 import type { WrittenMessage } from '../network/access-log.ts'
 import type { StoredMessage } from '../network/pod-server.ts'
@@ -36,7 +35,6 @@ import { performEffect } from './perform.ts'
 import { endPodProcess, endPodProcesses, losePodProcess } from './pod-processes.ts'
 import { handleProgramRequests } from './program-requests.ts'
 import { storeFile } from './programs/container-system.ts'
-import type { SharedFilesMessage } from './programs/disk-files.ts'
 import { noteDiskUse, OF_NODE, tellDisk } from './programs/disk-use.ts'
 import type { ExecTimeoutMessage } from './programs/exec.ts'
 import {
@@ -52,6 +50,8 @@ import {
   writeVolume,
 } from './programs/exec.ts'
 import { mountDirectory } from './programs/host-path.ts'
+import type { SharedFilesMessage } from './programs/lazy-disk-files.ts'
+import { diskFiles } from './programs/lazy-disk-files.ts'
 import type { NodeFilesMessage } from './programs/node-disk.ts'
 import {
   diskOf,
@@ -226,7 +226,7 @@ export const containerd: ProcessDefinition<ContainerdState, ContainerdConfig, Me
         writeNodeFiles(state, delivery as Delivery<NodeFilesMessage>, context)
         return noteDiskUse(state, OF_NODE, context)
       case 'shared-files':
-        return machineParts(context).diskFiles.takeChanges(programsOf(state), message, context)
+        return diskFiles(context).takeChanges(programsOf(state), message, context)
       case 'written':
         return writeLog(state, message.container, message.text, context)
       case 'stream':
@@ -296,7 +296,7 @@ function serve(
     case 'MountDirectory':
       return reply(state, caller, mountDirectory(state, call, context), context)
     case 'MountDisk':
-      machineParts(context).diskFiles.mountDisk(programsOf(state), call, context)
+      diskFiles(context).mountDisk(programsOf(state), call, context)
       return reply(state, caller, DONE, context)
     case 'GetContainerEvents':
       if (!state.subscribers.includes(caller.from)) state.subscribers = [...state.subscribers, caller.from]

@@ -1,28 +1,22 @@
 // The files of network disks. No process stands for the storage, so each node that has mounted a disk keeps a copy in a folder. A
 // node that mounts the disk takes the newest copy, even from a node without power. On a shared volume a node also sends its changes
-// to the others. The host loads this with `machine/index.ts`.
+// to the others.
 
 import { deepEqual } from '../../../../kernel/json.ts'
 import { deepFreeze } from '../../../../kernel/plain-data.ts'
-import type { Context, Message, ProcessId } from '../../../../kernel/process.ts'
+import type { Context, ProcessId } from '../../../../kernel/process.ts'
 import { processId } from '../../../../kernel/process.ts'
 import type { FileEntry } from '../../../../linux/files/files.ts'
 import { nodesThere } from '../../../network/addresses.ts'
 import type { CriMethods } from '../cri.ts'
 import type { ContainerdDisk } from '../store.ts'
 import { reportChanged } from './file-reports.ts'
+import type { SharedFilesMessage } from './lazy-disk-files.ts'
 import { diskOf, makeDirectories } from './node-disk.ts'
 import type { DiskCopy, Programs } from './program-state.ts'
 import { NODE_FILES } from './program-state.ts'
 
 type Entries = Readonly<Record<string, FileEntry>>
-
-/** Another node has written files of a shared volume, or removed them (null). */
-export interface SharedFilesMessage extends Message {
-  readonly type: 'shared-files'
-  readonly folder: string
-  readonly changes: Readonly<Record<string, FileEntry | null>>
-}
 
 const entriesIn = ({ volumes }: Programs, folder: string): Entries =>
   Object.fromEntries(
@@ -58,7 +52,7 @@ function otherHolders(folder: string, context: Context): Holder[] {
   })
 }
 
-export function mountDisk(
+function mountDisk(
   programs: Programs,
   { volume, folder, isShared }: CriMethods['MountDisk']['call'],
   context: Context,
@@ -77,8 +71,7 @@ export function mountDisk(
   programs.directories.set(volume, folder)
 }
 
-/** Call this after a program has written in the folder of a disk. */
-export function shareChanges(programs: Programs, folder: string, context: Context): void {
+function shareChanges(programs: Programs, folder: string, context: Context): void {
   const before = programs.diskCopies.get(folder)?.shared
   if (before == null) return
   const shared = entriesIn(programs, folder)
@@ -91,11 +84,7 @@ export function shareChanges(programs: Programs, folder: string, context: Contex
   for (const { runtime } of otherHolders(folder, context)) context.send(runtime, deepFreeze(message))
 }
 
-export function takeChanges(
-  programs: Programs,
-  { folder, changes }: SharedFilesMessage,
-  context: Context,
-): void {
+function takeChanges(programs: Programs, { folder, changes }: SharedFilesMessage, context: Context): void {
   const copy = programs.diskCopies.get(folder)
   if (copy?.shared == null) return
   const shared = new Map(Object.entries(copy.shared))
@@ -104,3 +93,5 @@ export function takeChanges(
   programs.diskCopies.set(folder, deepFreeze({ ...copy, shared: Object.fromEntries(shared) }))
   reportChanged(programs, Object.keys(changes), context)
 }
+
+export const DISK_FILES = { mountDisk, shareChanges, takeChanges }

@@ -3,10 +3,10 @@
 import type { Context } from '../../../../kernel/process.ts'
 import type { LocalEvent } from '../../../../kernel/trace.ts'
 import type { FileEntry } from '../../../../linux/files/files.ts'
-import { machineParts } from '../../lazy-machine.ts'
 import type { ContainerMount } from '../cri.ts'
 import type { ContainerdState } from '../runtime-state.ts'
 import type { ContainerRecord } from '../store.ts'
+import { diskFiles } from './lazy-disk-files.ts'
 import type { Programs, RunningProgram } from './program-state.ts'
 import { NODE_FILES } from './program-state.ts'
 
@@ -75,8 +75,7 @@ export function reportWritten(
       report({ uid: status.podUid, place: 'container', name, writer: name }, files, context)
     } else if (directory !== undefined) {
       reportDirectory(programs, directory, name, context)
-      if (programs.diskCopies.has(directory))
-        machineParts(context).diskFiles.shareChanges(programs, directory, context)
+      if (programs.diskCopies.has(directory)) diskFiles(context).shareChanges(programs, directory, context)
     } else report(placeOfVolume(mount.volume, name), newestIn(programs.volumes.get(mount.volume)), context)
   }
 }
