@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { OWN_WARNING } from '../../cluster/api/ignored-fields.ts'
 import { shareDone, translateLines } from '../../features/practice/model/format/answers.ts'
 import type { Exercise } from '../../features/practice/model/format/exercise.ts'
 import { readExercise } from '../../features/practice/model/format/read-exercise.ts'
@@ -74,6 +75,7 @@ describe.each(exercises)('$name', (own) => {
   test.each(toPlay(right, solved))('accepts $name', ({ lines }) => {
     const { before, after, shareAtFirst, inChinese, log } = answerTo(exercise, lines)
     expect([before === 0, after, shareAtFirst], log).toEqual([false, 0, 0])
+    expect(log).not.toContain(OWN_WARNING)
     expect(inChinese).toMatch(CHINESE)
   })
 

@@ -131,7 +131,7 @@ function* runVerb(
     if (!isNow || (verb !== 'enable' && verb !== 'disable')) return exitCode
     return yield* runVerb(run, verb === 'enable' ? 'start' : 'stop', unit, { hostname, isNow, isOwn })
   }
-  yield* answerOf(HERE, { method: 'Manage', unit: name, order: verb })
+  yield* manage(run, name, verb)
   if (verb !== 'enable' && verb !== 'disable') return 0
   const link = `/etc/systemd/system/multi-user.target.wants/${name}.service`
   if (isEnabled !== (verb === 'enable'))
@@ -140,9 +140,14 @@ function* runVerb(
         ? `Created symlink '${link}' → '/usr/lib/systemd/system/${name}.service'.\n`
         : `Removed '${link}'.\n`,
     )
-  if (isNow)
-    yield* answerOf(HERE, { method: 'Manage', unit: name, order: verb === 'enable' ? 'start' : 'stop' })
+  if (isNow) yield* manage(run, name, verb === 'enable' ? 'start' : 'stop')
   return 0
+}
+
+/** The real systemctl is silent. But few would look in the journal of a service that seems to work. */
+function* manage({ streams }: Run, unit: string, order: UnitOrder): Task<void> {
+  const { warnings } = yield* answerOf(HERE, { method: 'Manage', unit, order })
+  for (const warning of warnings) yield* streams.stderr.write(`Warning: ${warning}\n`)
 }
 
 const ACTIVE: Readonly<Record<Unit['state'], string>> = {

@@ -5,6 +5,7 @@ import type { Task } from '../../../kernel/task.ts'
 import type { KubeObject } from '../../api/objects.ts'
 import type { Status } from '../../api/status.ts'
 import { notFound } from '../../api/status.ts'
+import { ignoredFieldWarnings } from '../admission/ignored-fields.ts'
 import { ADMISSION } from '../admission/index.ts'
 import type { Claim } from '../admission/shared/chain.ts'
 import {
@@ -155,6 +156,18 @@ export const validateAdmission = (call: ResourceCall, request: AdmissionRequest)
 /** Upstream limits the size of all warnings instead. */
 const MAX_WARNINGS = 100
 
+/** The cluster's own components only copy what a user has written, and was warned of. */
+const COMPONENT = /^system:(?:node:|kube-|serviceaccount:kube-system:)/
+
+/** The warnings about fields without effect that the object didn't have before. */
+const newlyIgnored = (object: KubeObject, old: KubeObject | null): Task<readonly string[]> =>
+  step(({ profile }) => {
+    const before = old === null ? [] : ignoredFieldWarnings(old, profile)
+    return ignoredFieldWarnings(object, profile)
+      .filter((one) => !before.includes(one))
+      .slice(0, MAX_WARNINGS)
+  })
+
 /** Collects the warnings of the kind and of the plugins about an accepted object. A write to a subresource gets none. */
 export function* warn(
   call: ResourceCall,
@@ -165,6 +178,7 @@ export function* warn(
   if (call.asked !== '') return
   const own = call.definition.warnings?.(object, old ?? undefined, sent)
   if (own !== undefined && own.length > 0) call.warnings.push(...own.slice(0, MAX_WARNINGS))
+  if (!COMPONENT.test(call.user)) call.warnings.push(...(yield* newlyIgnored(sent ?? object, old)))
   const request = admissionRequest(call, old === null ? 'CREATE' : 'UPDATE', object, old)
   const plugins = warningPlugins(ADMISSION, request)
   if (plugins.length === 0) return

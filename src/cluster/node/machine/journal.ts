@@ -81,7 +81,7 @@ function klog(
 }
 
 function wordsOf(
-  { name, pid: current, bornAt, changes }: Unit,
+  { name, pid: current, bornAt, changes, warned }: Unit,
   runtime: ContainerdDisk | null,
   context: Context,
 ): readonly JournalEntry[] {
@@ -89,11 +89,11 @@ function wordsOf(
   const starts = [bornAt, ...changes.filter(({ step }) => step === 'up').map(({ at }) => at)]
   const place = current - pidAt(starts.at(-1) ?? bornAt, 0)
   const pidThen = (at: Micros): number => pidAt(starts.findLast((start) => start <= at) ?? bornAt, place)
-  const say = (at: Micros, klogPlace: string, text: string): JournalEntry => {
+  const say = (at: Micros, klogPlace: string, text: string, severity: 'I' | 'W' = 'I'): JournalEntry => {
     const pid = pidThen(at)
     const line =
       name === 'kubelet'
-        ? klog('I', { at, pid }, klogPlace, text)
+        ? klog(severity, { at, pid }, klogPlace, text)
         : `time="${formatTime(at)}" level=info msg=${JSON.stringify(text)}`
     return { at, source: name, pid, text: line }
   }
@@ -111,6 +111,7 @@ function wordsOf(
   const release = packagedKubelet(runtime ?? undefined) ?? RELEASE
   return [
     ...starts.map((at) => say(at, 'server.go:525', `"Kubelet version" kubeletVersion="${release}"`)),
+    ...(warned?.texts.map((text) => say(warned.at, 'server.go:530', text, 'W')) ?? []),
     ...(said ?? []).map(({ at, severity, place: line, text }) => ({
       at,
       source: name,

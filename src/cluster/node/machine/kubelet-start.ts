@@ -1,7 +1,8 @@
 // Decides whether a kubelet can start. It reads its files once, and exits when one is wrong. Models the checks of cmd/kubelet for the
-// files that learners break and repair.
+// files that learners break and repair. It also finds the settings that have no effect here.
 
 import type { FileTree } from '../../../linux/files/files.ts'
+import { IGNORED_FIELDS, ignoredWarning, pathAndDefault } from '../../api/ignored-fields.ts'
 import { KUBELET_CONFIG_PATH } from '../../api/kubelet-config.ts'
 import { KUBELET_KUBECONFIG_PATH } from '../runtime/programs/node-texts.ts'
 
@@ -68,3 +69,33 @@ export function problemOfKubelet(files: FileTree): string {
 }
 
 const missing = (path: string): string => `open ${path}: no such file or directory`
+
+/** A value without its YAML: the quotes, brackets, dashes and comments. */
+const bare = (value: string): string => value.replace(/#.*|^\s*- |["'[\]{}]/gm, '').trim()
+
+/** kubeadm writes `0s` for each duration that it leaves at its default. */
+const UNSET = ['', '0s', 'null']
+
+/** The top-level fields of the configuration and the flags of the service, each with its value. */
+function settingsOf(files: FileTree): readonly (readonly [name: string, value: string])[] {
+  const fields = (textAt(files, KUBELET_CONFIG_PATH) ?? '').matchAll(/^(\w+):(.*(?:\n[ #-].*)*)/gm)
+  const flags = [...serviceFiles(files), ...FLAG_FILES].flatMap((path) => [
+    ...(textAt(files, path) ?? '').replace(/^#.*/gm, '').matchAll(/(--[\w-]+)(?:(?:=| (?!-))([^\s"']*))?/g),
+  ])
+  return [...fields, ...flags].map(([, name = '', value = 'true']) => [name, bare(value)])
+}
+
+/** `maxPods` and `--max-pods` are the same setting. */
+const spelling = (name: string): string => name.replaceAll('-', '').toLowerCase()
+
+/** The warnings about settings that the simulated kubelet ignores. */
+export function warningsOfKubelet(files: FileTree): readonly string[] {
+  const rows = IGNORED_FIELDS.filter(({ of }) => of === 'kubelet')
+  return settingsOf(files).flatMap(([name, value]) => {
+    const matters = ([path, harmless]: ReturnType<typeof pathAndDefault>): boolean =>
+      spelling(path) === spelling(name) && value !== harmless && !UNSET.includes(value)
+    return rows
+      .filter(({ fields }) => fields.map(pathAndDefault).some(matters))
+      .map((row) => ignoredWarning(name, row))
+  })
+}

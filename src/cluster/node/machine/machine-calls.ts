@@ -9,6 +9,11 @@ import type { Passage } from '../../network/datapath/hops.ts'
 import type { NetworkTables } from '../../network/datapath/tables.ts'
 import type { CriCall, CriResult } from '../runtime/cri.ts'
 
+export interface StartWarnings {
+  readonly at: Micros
+  readonly texts: readonly string[]
+}
+
 /** A service that systemd looks after. */
 export interface Unit {
   readonly name: string
@@ -27,6 +32,8 @@ export interface Unit {
   readonly problem: string
   readonly bornAt: Micros
   readonly changes: readonly ProcessChange[]
+  /** The warnings of its last start, about settings that have no effect here. */
+  readonly warned?: StartWarnings
 }
 
 /** With the container or the service that it belongs to, if any. */
@@ -94,7 +101,10 @@ interface MachineMethods {
   Look: { readonly call: object; readonly result: MachineView }
   /** Answers with the machine as it is then. */
   Write: { readonly call: { readonly changes: FileChanges }; readonly result: MachineView }
-  Manage: { readonly call: { readonly unit: string; readonly order: UnitOrder }; readonly result: object }
+  Manage: {
+    readonly call: { readonly unit: string; readonly order: UnitOrder }
+    readonly result: { readonly warnings: readonly string[] }
+  }
   PowerOff: { readonly call: object; readonly result: object }
   Reboot: { readonly call: object; readonly result: object }
   Signal: {

@@ -2,7 +2,7 @@
 import type { Micros } from '../../../kernel/micros.ts'
 import type { ProcessId, StartConditions } from '../../../kernel/process.ts'
 import type { FileEntry } from '../../../linux/files/files.ts'
-import type { CapturedPassage, MachineMethod } from './machine-calls.ts'
+import type { CapturedPassage, MachineMethod, StartWarnings } from './machine-calls.ts'
 
 export interface Failure {
   readonly problem: string
@@ -19,6 +19,8 @@ export interface SystemdDisk {
    * it, too. Null: the file was removed.
    */
   readonly files: Map<string, FileEntry | null>
+  /** Of the kubelet's last start. */
+  warned?: StartWarnings
   /** The machine's network reads this, and sends its packets here until then. */
   capturesUntil?: Micros
 }

@@ -3,6 +3,7 @@
 
 import type { Micros } from '../../../kernel/micros.ts'
 import { micros, seconds } from '../../../kernel/micros.ts'
+import { deepFreeze } from '../../../kernel/plain-data.ts'
 import type { Context, Delivery, Message, ProcessId } from '../../../kernel/process.ts'
 import { processId } from '../../../kernel/process.ts'
 import type { FileTree } from '../../../linux/files/files.ts'
@@ -21,7 +22,7 @@ import { answerReaders, readCapture, storeCaptured } from './capture.ts'
 import { etcdMembers } from './etcd-members.ts'
 import { installationFor } from './installation.ts'
 import { journalOf, RESTART_MICROS } from './journal.ts'
-import { problemOfKubelet } from './kubelet-start.ts'
+import { problemOfKubelet, warningsOfKubelet } from './kubelet-start.ts'
 import type {
   CapturedPassage,
   MachineCall,
@@ -124,9 +125,12 @@ function answerTo(
       noteWritten(state.disk, call.changes)
       saveFiles(state, context)
       return viewOf(state, context)
-    case 'Manage':
+    case 'Manage': {
+      const before = state.disk.warned
       manage(state, call.unit, call.order, context)
-      return {}
+      const { warned } = state.disk
+      return { warnings: warned === before ? [] : (warned?.texts ?? []) }
+    }
     case 'Reboot':
     case 'PowerOff':
       context.reboot(call.method === 'Reboot' ? BOOT_MICROS : null)
@@ -198,9 +202,16 @@ function manage(state: SystemdState, unit: string, order: UnitOrder, context: Co
   delete disk.failing[unit]
   if (order === 'stop') return
   const problem = unit === 'kubelet' ? problemOfKubelet(filesOfMachine(disk, runtimeOf(context))) : ''
-  if (problem === '') return context.manage(process.id, 'start')
-  if (process.up && order === 'start') return
-  restartLater(state, unit, problem, context)
+  const isRunning = process.up && order === 'start'
+  if (problem === '') {
+    if (unit === 'kubelet' && !isRunning) noteWarnings(state, context)
+    context.manage(process.id, 'start')
+  } else if (!isRunning) restartLater(state, unit, problem, context)
+}
+
+function noteWarnings({ disk }: SystemdState, context: Context): void {
+  const texts = warningsOfKubelet(filesOfMachine(disk, runtimeOf(context)))
+  disk.warned = deepFreeze({ at: context.now, texts })
 }
 
 function restartLater({ disk }: SystemdState, unit: string, problem: string, context: Context): void {
@@ -215,6 +226,7 @@ function afterBoot(state: SystemdState, context: Context): void {
   const { disk } = state
   if (problemOfKubelet(filesOfMachine(disk, runtimeOf(context))) !== '')
     manage(state, 'kubelet', 'restart', context)
+  else noteWarnings(state, context)
   for (const unit of disk.disabled) manage(state, unit, 'stop', context)
 }
 

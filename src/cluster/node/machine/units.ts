@@ -100,7 +100,7 @@ function servicesHere(context: Context): readonly Neighbour[] {
 export const processOfUnit = (name: string, context: Context): Neighbour | undefined =>
   servicesHere(context).find(({ kind }) => SERVICES[kind]?.name === name)
 
-export function unitsOf({ disabled, failing }: SystemdDisk, context: Context): readonly Unit[] {
+export function unitsOf({ disabled, failing, warned }: SystemdDisk, context: Context): readonly Unit[] {
   return servicesHere(context).flatMap(({ kind, up, bornAt, changes }, place) => {
     const service = SERVICES[kind]
     if (service === undefined) return []
@@ -122,6 +122,7 @@ export function unitsOf({ disabled, failing }: SystemdDisk, context: Context): r
         state: up ? 'running' : problem === '' ? 'stopped' : 'failing',
         pid: pidAt(lastStart?.at ?? bornAt, place),
         since: last?.at ?? bornAt,
+        ...(name === 'kubelet' && warned !== undefined ? { warned } : {}),
       },
     ]
   })

@@ -1,5 +1,7 @@
 // Sends cases to one apiserver, as dry runs with strict field validation, so that no case changes what the next one meets.
+
 import { setTimeout as sleep } from 'node:timers/promises'
+import { OWN_WARNING } from '../../../cluster/api/ignored-fields.ts'
 import type { Json, JsonObject } from '../../../kernel/json.ts'
 import { asJson, isJsonArray, isJsonObject } from '../../../kernel/json.ts'
 import type { ApiAnswer, RequestOptions } from '../api-client.ts'
@@ -47,6 +49,7 @@ function outcomeOf({ status, body, warnings }: ApiAnswer): Outcome {
   const texts = warnings
     .flatMap((header) => header.match(/"(?:[^"\\]|\\.)*"/g) ?? [])
     .map((text) => text.slice(1, -1).replace(/\\(.)/g, '$1'))
+    .filter((text) => !text.startsWith(OWN_WARNING))
   return { status, fields, warnings: texts.sort(), body: isJsonObject(body) ? body : {} }
 }
 

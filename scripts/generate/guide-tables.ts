@@ -1,0 +1,54 @@
+// `npm run guides`: writes the tables of lessons and of ignored fields into the guide for learners, in each language.
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { IGNORED_FIELDS, pathAndDefault } from '../../src/cluster/api/ignored-fields.ts'
+import { partsOf } from '../../src/features/lessons/ui/course/parts.ts'
+import type { Language } from '../../src/kernel/localized-text.ts'
+import { course as english } from '../../src/ui/i18n/en/course.ts'
+import { course as chinese } from '../../src/ui/i18n/zh-CN/course.ts'
+import { LANGUAGES } from '../build/course/page-frame.ts'
+import { readScenarios } from '../build/read-scenarios.ts'
+import { root } from '../run/install.mjs'
+
+const GUIDES = { en: 'for-learners.md', 'zh-CN': 'for-learners.zh-CN.md' }
+const PART_TITLES = { en: english.parts, 'zh-CN': chinese.parts }
+
+export const guideFile = (language: Language): string => join(root, 'docs', GUIDES[language])
+
+async function lessonRows(language: Language): Promise<readonly string[]> {
+  return partsOf(await readScenarios()).flatMap(({ name: part, lessons }) =>
+    lessons.map(({ scenario: { name, title } }, at) => {
+      const heading = at === 0 ? `${PART_TITLES[language][part]} ` : ''
+      return `| ${heading}| \`${name}\` | ${title[language]} |\n`
+    }),
+  )
+}
+
+const CHINESE_OWNERS: Readonly<Record<string, string>> = { container: '容器', claim: 'PVC' }
+
+const ignoredRows = (language: Language): readonly string[] =>
+  IGNORED_FIELDS.map(({ of, fields, instead }, at) => {
+    const owner = language === 'en' ? of : (CHINESE_OWNERS[of] ?? of)
+    const paths = fields.map((field) => `\`${pathAndDefault(field)[0].replaceAll(',', ', ')}\``)
+    const heading = of === IGNORED_FIELDS[at - 1]?.of ? '' : `${owner} `
+    return `| ${heading}| ${paths.join(language === 'en' ? ', ' : '、')} | ${instead[language]} |\n`
+  })
+
+/** The comment and the table's two head lines stay. The rows are replaced. */
+function withRows(guide: string, name: string, rows: readonly string[]): string {
+  const table = new RegExp(
+    `(<!-- npm run guides writes the rows of this table of ${name}\\. -->\\n\\n.*\\n.*\\n)(?:\\|.*\\n)*`,
+  )
+  if (!table.test(guide)) throw new Error(`A guide has no comment that marks the table of ${name}.`)
+  return guide.replace(table, (_table, head: string) => head + rows.join(''))
+}
+
+/** The guide's text with the rows that its tables should have now. */
+export async function currentGuide(language: Language): Promise<string> {
+  const guide = withRows(readFileSync(guideFile(language), 'utf8'), 'lessons', await lessonRows(language))
+  return withRows(guide, 'fields', ignoredRows(language))
+}
+
+if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href)
+  for (const language of LANGUAGES) writeFileSync(guideFile(language), await currentGuide(language))

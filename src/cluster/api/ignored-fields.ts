@@ -1,0 +1,252 @@
+// The fields that would change whether, where or when a Pod runs or is reached, and that have no effect here. The apiserver and the
+// kubelet warn of them, and `npm run guides` writes them into the guides. Whoever implements a field deletes it here.
+
+import type { Json, JsonObject } from '../../kernel/json.ts'
+import type { LocalizedText } from '../../kernel/localized-text.ts'
+import { HAS_NO_EFFECT } from './add-ons.ts'
+import { DNS_ADDRESS } from './kubelet-config.ts'
+import type { ClusterProfile } from './profile.ts'
+
+export interface IgnoredField {
+  /** `Pod` is any Pod's spec, also in a template, and `claim` is any claim's spec. Other kinds stand for the whole object. */
+  readonly of:
+    | 'Pod'
+    | 'container'
+    | 'claim'
+    | 'StatefulSet'
+    | 'Service'
+    | 'HorizontalPodAutoscaler'
+    | 'RuntimeClass'
+    | 'kubelet'
+  /**
+   * Paths, with `[]` for each item of a list and `{a,b}` for either name. A harmless value, such as the default, follows `=`.
+   * A field of the kubelet also stands for the flag of the same name.
+   */
+  readonly fields: readonly string[]
+  /** False for further harmless values. `around` is the object that `of` names, or the Pod's spec for a container. */
+  readonly matters?: (value: Json, around: JsonObject, profile: ClusterProfile) => boolean
+  /** What happens here in its place. */
+  readonly instead: LocalizedText
+}
+
+const row = (
+  of: IgnoredField['of'],
+  fields: string,
+  en: string,
+  zh: string,
+  matters?: IgnoredField['matters'],
+): IgnoredField => ({
+  of,
+  fields: fields.split(' '),
+  instead: { en, 'zh-CN': zh },
+  ...(matters && { matters }),
+})
+
+/** Those that every kubelet allows. */
+const SAFE_SYSCTL =
+  /^(?:kernel.shm_rmid_forced|net.ipv4.(?:ip_local_(?:port_range|reserved_ports)|ip_unprivileged_port_start|ping_group_range|tcp_(?:syncookies|keepalive_(?:time|intvl|probes)|fin_timeout|[rw]mem)))$/
+
+const APP_ARMOR = 'securityContext.appArmorProfile.localhostProfile'
+const WITHOUT_PROFILE = [
+  'containers start even if the node lacks the profile',
+  '节点上没有这份 AppArmor 配置，容器也照样启动',
+] as const
+
+export const IGNORED_FIELDS: readonly IgnoredField[] = [
+  row(
+    'Pod',
+    'resources.{requests,limits}',
+    'only the resources of containers count',
+    '只计算各容器的资源请求和限制',
+  ),
+  row('Pod', 'resourceClaims', 'the Pod runs without waiting for devices', 'Pod 不等待设备，直接运行'),
+  row(
+    'Pod',
+    'os.name=linux',
+    'the Pod runs on Linux nodes, whose real kubelets would reject it',
+    'Pod 照样在 Linux 节点上运行，真实的 kubelet 会拒绝',
+  ),
+  row(
+    'Pod',
+    'securityContext.sysctls[].name',
+    'the Pod runs, though a real kubelet rejects unsafe sysctls by default',
+    'Pod 照样运行，真实的 kubelet 会拒绝未经允许的不安全 sysctl',
+    (name) => !SAFE_SYSCTL.test(String(name)),
+  ),
+  row('Pod', APP_ARMOR, ...WITHOUT_PROFILE),
+  row('Pod', 'volumes[].image', 'it is never mounted, so the Pod waits', '卷挂载不上，Pod 一直等待'),
+  row(
+    'Pod',
+    'volumes[].{csi,nfs,iscsi,fc,flexVolume,awsElasticBlockStore,azureDisk,azureFile,cinder,gcePersistentDisk,portworxVolume,vsphereVolume}',
+    'there is no driver or server for it, so the Pod waits',
+    '没有对应的驱动或服务器，Pod 一直等待',
+  ),
+  row('container', APP_ARMOR, ...WITHOUT_PROFILE),
+  row(
+    'container',
+    'env[].valueFrom.fileKeyRef',
+    'the container starts without the value from the file',
+    '容器启动时没有文件里的这个值',
+  ),
+  row(
+    'container',
+    '{startupProbe,livenessProbe,readinessProbe}.{httpGet,tcpSocket}.host',
+    'the probe goes to the address of the Pod',
+    '探针总是访问 Pod 的地址',
+    (host, { hostNetwork }) => hostNetwork !== true || !['127.0.0.1', 'localhost'].includes(String(host)),
+  ),
+  row(
+    'container',
+    'lifecycle.{postStart,preStop}.{httpGet,tcpSocket}',
+    'no request is sent, and the hook succeeds at once',
+    '不发送请求，钩子立即成功',
+  ),
+  row(
+    'container',
+    'ports[].hostIP=0.0.0.0',
+    'the host port is open at the address of the node',
+    '主机端口总是开在节点的地址上',
+    (_, { hostNetwork }) => hostNetwork !== true,
+  ),
+  row(
+    'claim',
+    '{dataSource,dataSourceRef}',
+    'the volume is created empty, without waiting for its source',
+    '不等待数据源，创建的是空卷',
+  ),
+  row(
+    'claim',
+    'volumeAttributesClassName',
+    'the claim is bound even if there is no such class',
+    '没有这个类，PVC 也照样绑定',
+  ),
+  row(
+    'StatefulSet',
+    'spec.updateStrategy.rollingUpdate.maxUnavailable=1',
+    'it is dropped, and Pods are updated one at a time',
+    '字段不会保存，Pod 逐个更新',
+  ),
+  row(
+    'Service',
+    'spec.trafficDistribution metadata.annotations[service.kubernetes.io/topology-mode]=Disabled',
+    'requests go to endpoints on all nodes and in all zones',
+    '请求发往所有节点、所有可用区的端点',
+  ),
+  row(
+    'Service',
+    'spec.loadBalancerSourceRanges',
+    'the load balancer admits every client',
+    '负载均衡器接受所有客户端',
+    (ranges) => !String(ranges).includes('0.0.0.0/0'),
+  ),
+  row(
+    'Service',
+    'spec.loadBalancerIP',
+    'the load balancer gets another address, unless it comes from a pool of MetalLB',
+    '负载均衡器得到的是别的地址，MetalLB 的地址池除外',
+    (_ip, _service, { loadBalancers }) => loadBalancers !== 'address-pools',
+  ),
+  row(
+    'HorizontalPodAutoscaler',
+    'spec.metrics[].{pods,object,external}',
+    'only CPU and memory are measured, so this metric stays unknown',
+    '只有 CPU 和内存指标，这个指标一直是未知',
+  ),
+  row(
+    'RuntimeClass',
+    'handler=runc',
+    'its Pods start on every node, whether or not the node has that runtime',
+    '不管节点有没有这个运行时，Pod 都能启动',
+  ),
+  row(
+    'kubelet',
+    'serverTLSBootstrap=false tlsCertFile',
+    'no certificate is requested or checked, so logs and exec keep working',
+    '不申请也不检查证书，logs 和 exec 照常可用',
+  ),
+  row(
+    'kubelet',
+    'address=0.0.0.0 port=10250 enableServer=true enableDebuggingHandlers=true',
+    'the kubelet keeps serving logs and exec at port 10250',
+    'kubelet 仍在 10250 端口提供 logs 和 exec',
+  ),
+  row(
+    'kubelet',
+    'maxPods=110 podsPerCore=0 kubeReserved systemReserved reservedSystemCPUs reservedMemory',
+    'the node keeps its allocatable resources',
+    '节点的可分配资源不变',
+  ),
+  row(
+    'kubelet',
+    'evictionHard evictionSoft evictionMinimumReclaim evictionPressureTransitionPeriod=5m0s localStorageCapacityIsolation=true',
+    'Pods are evicted by the default rules',
+    '仍按默认规则驱逐 Pod',
+  ),
+  row(
+    'kubelet',
+    'cpuManagerPolicy=none memoryManagerPolicy=None topologyManagerPolicy=none cpuCFSQuota=true podPidsLimit=-1 singleProcessOOMKill=false',
+    'containers are admitted and limited as by default',
+    '容器的准入和资源限制仍按默认方式',
+  ),
+  row(
+    'kubelet',
+    'allowedUnsafeSysctls seccompDefault=false protectKernelDefaults=false',
+    'neither Pods nor the kernel are checked',
+    '不检查 Pod，也不检查内核设置',
+  ),
+  row(
+    'kubelet',
+    `clusterDNS=${DNS_ADDRESS} clusterDomain=cluster.local resolvConf=/etc/resolv.conf hairpinMode=promiscuous-bridge`,
+    'the resolver and the network of Pods stay as they are',
+    'Pod 的 DNS 配置和网络不变',
+  ),
+  row(
+    'kubelet',
+    'registerNode=true registerWithTaints --node-labels --node-ip --hostname-override --cloud-provider',
+    'the Node keeps its name, address, labels and taints',
+    '节点的名字、地址、标签和污点不变',
+  ),
+  row(
+    'kubelet',
+    'nodeStatusUpdateFrequency=10s nodeStatusReportFrequency=5m0s nodeLeaseDurationSeconds=40',
+    'the node renews its Lease every 10 seconds',
+    '节点仍然每 10 秒续约一次',
+  ),
+  row(
+    'kubelet',
+    'shutdownGracePeriod shutdownGracePeriodByPodPriority',
+    'Pods get no time to stop when the machine shuts down',
+    '关机时 Pod 没有优雅终止的时间',
+  ),
+  row(
+    'kubelet',
+    'serializeImagePulls=true maxParallelImagePulls=1 registryPullQPS=5 imageGCHighThresholdPercent=85 imageGCLowThresholdPercent=80 imageMaximumGCAge --image-gc-high-threshold=85 --image-gc-low-threshold=80 --image-credential-provider-config',
+    'images are pulled and removed as by default',
+    '镜像的拉取和清理仍按默认方式',
+  ),
+  row(
+    'kubelet',
+    'crashLoopBackOff syncFrequency=1m0s fileCheckFrequency=20s runtimeRequestTimeout=2m0s',
+    'the kubelet keeps its default intervals and time-outs',
+    'kubelet 仍用默认的间隔和超时',
+  ),
+  row(
+    'kubelet',
+    'staticPodURL --pod-manifest-path=/etc/kubernetes/manifests --config-dir --root-dir=/var/lib/kubelet',
+    'only config.yaml and its staticPodPath are read',
+    '只读取 config.yaml 和其中的 staticPodPath',
+  ),
+  row('kubelet', 'featureGates', 'features stay as they are by default', '特性开关保持默认'),
+]
+
+/** The path of one of a row's fields, and its harmless value. */
+export function pathAndDefault(field: string): readonly [path: string, harmless: string | undefined] {
+  const [path = '', harmless] = field.split('=')
+  return [path, harmless]
+}
+
+/** Tells these warnings from those that a real cluster gives, too. */
+export const OWN_WARNING = 'Vitrine: '
+
+export const ignoredWarning = (path: string, { instead }: IgnoredField): string =>
+  `${OWN_WARNING}${path} ${HAS_NO_EFFECT}: ${instead.en}`

@@ -1,0 +1,48 @@
+// The manifests of our own lessons and exercises use no field that has no effect here. `own-exercises.test.ts` checks the same for
+// what the exercises' commands make.
+
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { parseAllDocuments } from 'yaml'
+import type { KubeObject } from '../../cluster/api/objects.ts'
+import { DEFAULT_PROFILE } from '../../cluster/api/profile.ts'
+import { ignoredFieldWarnings } from '../../cluster/apiserver/admission/ignored-fields.ts'
+
+/** The objects in a value, also in texts that are YAML themselves, or scripts with here-documents. */
+function objectsIn(value: unknown): readonly KubeObject[] {
+  if (typeof value === 'string') {
+    if (!/\bapiVersion"?:/.test(value)) return []
+    const inside = [...value.matchAll(/<<-? *['"]?(\w+)['"]?.*\n([\s\S]*?)\n\s*\1$/gm)].map(
+      ([, , text]) => text,
+    )
+    return inside.length > 0 ? objectsIn(inside) : objectsIn(documentsIn(value))
+  }
+  if (typeof value !== 'object' || value === null) return []
+  return 'apiVersion' in value && 'kind' in value
+    ? [value as KubeObject]
+    : Object.values(value).flatMap(objectsIn)
+}
+
+const documentsIn = (text: string): readonly unknown[] =>
+  [...parseAllDocuments(text)].map((one) => one.toJS()).filter((one) => typeof one === 'object')
+
+test.each([
+  ['src/features/lessons/scenarios', 40],
+  ['public/practice', 150],
+])('%s', (folder, atLeast) => {
+  const objects = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.(?:yaml|sh|md)$/.test(file))
+    .flatMap((file) => {
+      const text = readFileSync(join(folder, file), 'utf8')
+      const blocks = [...text.matchAll(/```\w*\n([\s\S]*?)```/g)].map(([, block]) => block)
+      const content = file.endsWith('.md') ? blocks : file.endsWith('.sh') ? text : documentsIn(text)
+      return objectsIn(content).map((object) => ({ file, object }))
+    })
+  expect(objects.length).toBeGreaterThan(atLeast)
+  expect(
+    objects.flatMap(({ file, object }) =>
+      ignoredFieldWarnings(object, DEFAULT_PROFILE).map((one) => `${file}: ${one}`),
+    ),
+  ).toEqual([])
+})
