@@ -4,7 +4,7 @@ import type { Labels } from './objects.ts'
 
 export const ZONE_LABEL = 'topology.kubernetes.io/zone'
 export const REGION_LABEL = 'topology.kubernetes.io/region'
-export const REGION = 'region-1'
+const REGION = 'region-1'
 
 /** One for each letter. */
 export const MAX_ZONES = 26
