@@ -33,7 +33,7 @@ heals, and the cluster has to come to rest. What fails is made small, explained,
   --from S          the first seed (default 1)
   --jobs J          how many at a time (default: one a processor)
   --duration D      virtual time of a seed, at most (default 10m)
-  --profile P       what to look at (default all):
+  --profile P       what to look at (default all, or that of the planted bug):
 ${profileLines.join('\n')}
   --out DIR         where to write scenario files (default fuzz-findings)
   --planted NAME    puts in a bug on purpose and looks until it is found; "all" does so for each of
@@ -58,7 +58,7 @@ Exit code: 0 nothing was violated (with --planted: every bug was found), 1 somet
       from: readInteger('--from', values.from, 0, MAX_SEED),
       jobs: readInteger('--jobs', values.jobs, 1, MAX_JOBS),
       durationMicros: readDuration('--duration', values.duration),
-      profile: values.profile ?? 'all',
+      profile: values.profile ?? plantedBugs.find(({ name }) => name === values.planted)?.profile ?? 'all',
       out: values.out,
       planted: values.planted,
       json: values.json,
