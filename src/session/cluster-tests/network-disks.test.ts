@@ -59,6 +59,9 @@ describe('provisioning', () => {
     )
     await cluster.advance('10s')
     expect(await zonesOf(cluster)).toEqual(['zone-c'])
+    expect((await cluster.kubectl('describe pv')).stdout).toMatch(
+      new RegExp(`Driver: +${driver}\\n.*\\n +VolumeHandle: +vol-`),
+    )
     expect(await cluster.list('pv')).toMatchObject([
       { spec: { csi: { driver } }, status: { phase: 'Bound' } },
     ])
@@ -97,6 +100,13 @@ describe('provisioning', () => {
     await cluster.kubectl('exec b -- rm /data/first /data/third')
     expect((await cluster.kubectl('exec a -- ls /data')).stdout).toBe('second\n')
     expect(await zonesOf(cluster)).toEqual([undefined])
+  })
+
+  test('a CSI volume in the Pod itself is an empty folder', async () => {
+    const volumes = [{ name: 'data', csi: { driver: 'secrets-store.csi.k8s.io' } }]
+    const cluster = await cloudWith([podOn('a', 'node-1', {}, { volumes })])
+    await untilRunning(cluster, 'a')
+    expect((await cluster.kubectl('exec a -- ls /data')).stdout).toBe('')
   })
 
   test('a driver that needs no attachment gets none', async () => {

@@ -1,8 +1,8 @@
 // Volumes in the descriptions of Pods and Pod templates. Models describeVolumes of kubectl/pkg/describe. Among the types with
-// external storage, only claims are described in detail.
+// external storage, only claims, NFS and CSI are described in detail.
 import type { Json, JsonObject } from '../../../kernel/json.ts'
-import { at, items, text } from '../../shared/fields.ts'
-import { line } from './sheet.ts'
+import { at, items, members, text } from '../../shared/fields.ts'
+import { labelLines, line } from './sheet.ts'
 
 /** @param level 1 for a template, whose names are indented by one more space */
 export function volumeLines(spec: JsonObject, level = 0): string {
@@ -43,6 +43,18 @@ export function sourceLines(volume: Json): string {
       line(2, `Server:\t${text(volume, 'nfs', 'server')}`) +
       line(2, `Path:\t${text(volume, 'nfs', 'path')}`) +
       line(2, `ReadOnly:\t${flagText(at(volume, 'nfs', 'readOnly'))}`)
+    )
+  if (of('csi') !== undefined)
+    return (
+      typeLine('CSI (a Container Storage Interface (CSI) volume source)') +
+      line(2, `Driver:\t${text(volume, 'csi', 'driver')}`) +
+      line(2, `FSType:\t${text(volume, 'csi', 'fsType')}`) +
+      // A Pod's own CSI volume has no handle.
+      (at(volume, 'csi', 'volumeHandle') === undefined
+        ? ''
+        : line(2, `VolumeHandle:\t${text(volume, 'csi', 'volumeHandle')}`)) +
+      line(2, `ReadOnly:\t${flagText(at(volume, 'csi', 'readOnly'))}`) +
+      labelLines('VolumeAttributes', members(volume, 'csi', 'volumeAttributes'), 2)
     )
   if (of('emptyDir') !== undefined)
     return (
