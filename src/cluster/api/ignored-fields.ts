@@ -77,7 +77,13 @@ export const IGNORED_FIELDS: readonly IgnoredField[] = [
   row('Pod', 'volumes[].image', 'it is never mounted, so the Pod waits', '卷挂载不上，Pod 一直等待'),
   row(
     'Pod',
-    'volumes[].{csi,nfs,iscsi,fc,flexVolume,awsElasticBlockStore,azureDisk,azureFile,cinder,gcePersistentDisk,portworxVolume,vsphereVolume}',
+    'volumes[].csi',
+    'no driver fills it: the Pod waits, or gets an empty folder in the profile cloud',
+    '没有驱动来填充它：Pod 一直等待；在 cloud 配置里得到一个空目录',
+  ),
+  row(
+    'Pod',
+    'volumes[].{nfs,iscsi,fc,flexVolume,awsElasticBlockStore,azureDisk,azureFile,cinder,gcePersistentDisk,portworxVolume,vsphereVolume}',
     'there is no driver or server for it, so the Pod waits',
     '没有对应的驱动或服务器，Pod 一直等待',
   ),

@@ -99,6 +99,7 @@ const EXAMPLES: readonly (readonly [path: string, matters: object, harmless: obj
   ['spec.securityContext.sysctls[0].name', sysctl('net.core.somaxconn'), sysctl('net.ipv4.tcp_syncookies')],
   ['spec.securityContext.appArmorProfile.localhostProfile', pod(OWN_PROFILE), pod(USUAL_PROFILE)],
   ['spec.volumes[0].image', volume({ image: { reference: 'nginx' } }), volume({ emptyDir: {} })],
+  ['spec.volumes[0].csi', volume({ csi: { driver: 'secrets-store.csi.k8s.io' } }), volume({ emptyDir: {} })],
   [
     'spec.volumes[0].nfs',
     volume({ nfs: { server: 'files', path: '/' } }),
