@@ -70,3 +70,14 @@ test('a zone can be one side of a partition, and an unknown zone is refused', as
     'node-2',
   ])
 })
+
+test('a node sends the traffic of a Service that prefers its zone only to the Pods there', async () => {
+  const cluster = await ownCluster({ profile: 'cloud', nodes: 3, zones: 2 })
+  await cluster.kubectl('create deployment web --image=nginx --replicas=3')
+  await cluster.kubectl('expose deployment web --port=80')
+  await cluster.kubectl(`patch service web -p '{"spec":{"trafficDistribution":"PreferSameZone"}}'`)
+  await cluster.advance('40s')
+  const { stdout: rules } = await cluster.kubectl('ssh node-2 sudo iptables-save')
+  const reached = (await cluster.list('pods')).filter(({ status }) => rules.includes(`${status.podIP}:80`))
+  expect(reached.map(({ spec }) => spec.nodeName)).toEqual(['node-2'])
+})

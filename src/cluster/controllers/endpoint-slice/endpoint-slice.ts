@@ -1,12 +1,12 @@
 // Keeps the EndpointSlices of each Service with a selector. Models pkg/controller/endpointslice; IPv4 only, and without
-// topology hints, trigger-time annotations and the batching of Pod changes (which is off by default).
+// trigger-time annotations and the batching of Pod changes (which is off by default).
 
 import { deepEqual } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
 import { SERVICE_NAME_LABEL } from '../../api/labels.ts'
-import type { KubeObject, Pod } from '../../api/objects.ts'
+import type { KubeObject, Node, Pod } from '../../api/objects.ts'
 import { objectKey } from '../../api/objects.ts'
-import { ENDPOINT_SLICES, PODS, SERVICES } from '../../api/resources.ts'
+import { ENDPOINT_SLICES, NODES, PODS, SERVICES } from '../../api/resources.ts'
 import { selectorFromMap, selectorMatches } from '../../api/selectors/label-selector.ts'
 import { displaced } from '../../client/index.ts'
 import type { Change, ChangeTools, Controller, SyncResult } from '../shared/controller.ts'
@@ -22,6 +22,7 @@ import {
   serviceInformer,
 } from '../shared/informers.ts'
 import { endpointChanged } from './endpoint-changed.ts'
+import { isAutomatic, weightOf } from './hints.ts'
 import { isKept } from './slice-labels.ts'
 import { syncService } from './sync-endpoint-slices.ts'
 
@@ -40,15 +41,29 @@ export const endpointSliceController: Controller = {
     if (change.ref === SERVICES) serviceChanged(change, tools)
     else if (change.ref === PODS) podChanged(change, tools)
     else if (change.ref === ENDPOINT_SLICES) sliceChanged(change, tools)
+    else if (change.ref === NODES) nodeChanged(change, tools)
   },
   sync,
 }
 
 function serviceChanged(change: Change, tools: ChangeTools): void {
   const { type, object } = change
-  if (type === 'delete' || displaced(change) !== undefined)
+  if (type === 'delete' || displaced(change) !== undefined) {
     forgetExpectations(tools.expectations, objectKey(object))
+    tools.memory.delete(objectKey(object))
+  }
   if (type !== 'delete') tools.enqueue(objectKey(object))
+}
+
+/** Automatic hints follow the processors of each zone. */
+function nodeChanged({ type, object, previous }: Change, tools: ChangeTools): void {
+  if (
+    type === 'update' &&
+    previous !== undefined &&
+    deepEqual(weightOf(previous as Node), weightOf(object as Node))
+  )
+    return
+  for (const service of tools.list(SERVICES)) if (isAutomatic(service)) tools.enqueue(objectKey(service))
 }
 
 function podChanged({ type, object, previous }: Change, tools: ChangeTools): void {

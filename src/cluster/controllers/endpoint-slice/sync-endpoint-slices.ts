@@ -5,22 +5,24 @@ import { deepEqual } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
 import { all } from '../../../kernel/task.ts'
 import { SERVICE_NAME_LABEL } from '../../api/labels.ts'
-import type { EndpointSlice, KubeObject, Node, Pod, Service } from '../../api/objects.ts'
+import type { Endpoint, EndpointSlice, KubeObject, Node, Pod, Service } from '../../api/objects.ts'
 import { controllerRef } from '../../api/owner-references.ts'
 import { ENDPOINT_SLICES, NODES, PODS } from '../../api/resources.ts'
 import { selectorFromMap, selectorMatches } from '../../api/selectors/label-selector.ts'
+import { ZONE_LABEL } from '../../api/zones.ts'
 import type { ApiResult } from '../../client/index.ts'
 import { failedWith, recordEvent, requests } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
-import { cache, expectations, explain } from '../shared/effects.ts'
+import { cache, expectations, explain, memory } from '../shared/effects.ts'
 import { BY_LABEL, BY_SERVICE } from '../shared/informers.ts'
 import { belongsInEndpoints, endpointOf, endpointPorts } from './endpoints.ts'
+import type { Hints } from './hints.ts'
+import { balancedHints, isAutomatic, nearHints } from './hints.ts'
 import type { NewSlice, Plan, PortGroup } from './plan.ts'
 import { planSlices } from './plan.ts'
 import { isKept, KEPT } from './slice-labels.ts'
 
 const HEADLESS = 'service.kubernetes.io/headless'
-const ZONE = 'topology.kubernetes.io/zone'
 
 /** @param label one of those that the Service selects by, as the index has it */
 export function* syncService(service: Service, key: string, label: string): Task<SyncResult> {
@@ -30,7 +32,7 @@ export function* syncService(service: Service, key: string, label: string): Task
   const pods = candidates.filter((pod) => selectorMatches(selector, pod.metadata.labels))
   const slices = (yield* cache.byIndex(ENDPOINT_SLICES, BY_SERVICE, key)).filter(isOwn)
   const { groups, skipped } = yield* portGroups(service, key, pods)
-  const plan = planFor(service, groups, slices)
+  const plan = planFor(service, yield* withHints(service, key, groups), slices)
   const writes = plan.create.length + plan.update.length + plan.delete.length
   const failed = writes === 0 ? [] : yield* carryOut(service, key, plan, groups)
   const errors = [...skipped, ...failed]
@@ -70,9 +72,42 @@ function* portGroups(service: Service, key: string, pods: readonly Pod[]): Task<
       group = { ports, endpoints: [] }
       groups.push(group)
     }
-    group.endpoints.push(endpointOf(pod, service, node?.metadata.labels?.[ZONE]))
+    group.endpoints.push(endpointOf(pod, service, node?.metadata.labels?.[ZONE_LABEL]))
   }
   return { groups, skipped }
+}
+
+function* withHints(service: Service, key: string, groups: readonly PortGroup[]): Task<readonly PortGroup[]> {
+  const endpoints = groups.flatMap((group) => group.endpoints)
+  const hints = (yield* automaticHints(service, key, endpoints)) ?? nearHints(service, endpoints)
+  if (hints.size === 0) return groups
+  const hinted = (endpoint: Endpoint): Endpoint => {
+    const own = hints.get(endpoint)
+    return own === undefined ? endpoint : { ...endpoint, hints: own }
+  }
+  return groups.map((group) => ({ ...group, endpoints: group.endpoints.map(hinted) }))
+}
+
+/** Null if the Service doesn't ask for them. The memory has the Services that have such hints, so that an Event marks each change. */
+function* automaticHints(service: Service, key: string, endpoints: readonly Endpoint[]): Task<Hints | null> {
+  const hadHints = (yield* memory.get(key)) !== undefined
+  const found = isAutomatic(service) ? balancedHints(endpoints, yield* cache.list(NODES)) : null
+  const report = (type: 'Normal' | 'Warning', state: string, text: string): Task<void> =>
+    recordEvent({
+      object: service,
+      type,
+      reason: `TopologyAwareHints${state}`,
+      message: `${text}, addressType: IPv4`,
+    })
+  if (found !== null && typeof found !== 'string') {
+    yield* memory.set(key, true)
+    if (!hadHints) yield* report('Normal', 'Enabled', 'Topology Aware Hints has been enabled')
+    return found
+  }
+  if (found === null && !hadHints) return null
+  yield* memory.delete(key)
+  yield* report('Warning', 'Disabled', found ?? 'Topology Aware Hints has been disabled')
+  return found === null ? null : new Map()
 }
 
 /** A Service's labels are its slices' labels too, so a new label updates slices whose endpoints stay. */

@@ -15,6 +15,7 @@ import type { EndpointSlice, KubeObject, Node, Service } from '../../api/objects
 import { objectKey } from '../../api/objects.ts'
 import { RELEASE } from '../../api/release.ts'
 import { ENDPOINT_SLICES, NODES, SERVICES } from '../../api/resources.ts'
+import { ZONE_LABEL } from '../../api/zones.ts'
 import type { ClientState, InformerChange, InformerSpec, TransportOptions } from '../../client/index.ts'
 import { Client } from '../../client/index.ts'
 import type { HealthAnswer, HealthCheck } from '../../network/balancer.ts'
@@ -34,6 +35,7 @@ export interface KubeProxyState {
   readonly informers: readonly InformerSpec[]
   /** The node's own address, for NodePorts. */
   nodeIP: string
+  zone: string
   /** Services whose rules may be out of date, each with the `seq` of the change. */
   pending: Record<string, number>
   lastSyncAt: Micros | null
@@ -95,6 +97,7 @@ export const kubeProxy: ProcessDefinition<KubeProxyState, KubeProxyConfig, Messa
       client: client.init(apiserver, USER, CLIENT_OPTIONS),
       informers: [{ ref: NODES, fieldSelector: `metadata.name=${node}` }],
       nodeIP: '',
+      zone: '',
       pending: {},
       lastSyncAt: null,
       syncAt: null,
@@ -146,14 +149,17 @@ function noteChange(state: KubeProxyState, change: InformerChange, context: Cont
   if (client.synced(state)) scheduleSync(state, context)
 }
 
-/** NodePorts listen on the node's own address. */
+/** NodePorts listen on the node's own address, and hints name its zone. */
 function noteNode(state: KubeProxyState, object: KubeObject, cause: number): void {
   const addresses = (object as Node).status.addresses ?? []
   const ip = addresses.find(({ type }) => type === 'InternalIP')?.address ?? ''
-  if (ip === state.nodeIP) return
+  const zone = object.metadata.labels?.[ZONE_LABEL] ?? ''
+  const hasMoved = zone !== state.zone
+  if (ip === state.nodeIP && !hasMoved) return
   state.nodeIP = ip
+  state.zone = zone
   for (const service of client.list(state, SERVICES))
-    if (service.spec.ports?.some(({ nodePort }) => (nodePort ?? 0) > 0) === true)
+    if (hasMoved || service.spec.ports?.some(({ nodePort }) => (nodePort ?? 0) > 0) === true)
       state.pending[objectKey(service)] = cause
 }
 
@@ -206,7 +212,7 @@ function rulesOf(state: KubeProxyState, key: string): readonly VirtualServer[] {
   const service: Service | undefined = client.get(state, SERVICES, key)
   if (service === undefined) return []
   const slices: readonly EndpointSlice[] = client.byIndex(state, ENDPOINT_SLICES, BY_SERVICE, key)
-  const node: ProxyNode = { name: state.node, ip: state.nodeIP }
+  const node: ProxyNode = { name: state.node, ip: state.nodeIP, zone: state.zone }
   return deepFreeze(serviceRules(service, slices, node, state.disk.mode === 'ipvs' ? 'rr' : 'random'))
 }
 

@@ -3,7 +3,7 @@ import type { EndpointSlice, Service } from '../../api/objects.ts'
 import { asResourceVersion, asUid } from '../../api/objects.ts'
 import { ruleText, serviceRules } from './rules.ts'
 
-const NODE = { name: 'node-1', ip: '10.0.0.11' }
+const NODE = { name: 'node-1', ip: '10.0.0.11', zone: 'a' }
 const metadata = (name: string) => ({
   name,
   namespace: 'default',
@@ -109,4 +109,19 @@ test.each([
   ],
 ])('%s', (_name, service, slice, expected) => {
   expect(textOf(service, slice)).toEqual(expected)
+})
+
+const forZone = (name: string) => ({ forZones: [{ name }] })
+const forNode = (name: string) => ({ ...forZone('a'), forNodes: [{ name }] })
+
+test.each([
+  ['its zone', [forZone('a'), forZone('b')], [0]],
+  ['its node', [forNode('node-2'), forNode('node-1')], [1]],
+  ['its zone, if none is for its node', [forNode('node-2'), { ...forNode('node-3'), ...forZone('b') }], [0]],
+  ['all, if none is for its zone', [forZone('b'), forZone('c')], [0, 1]],
+  ['all, if one has no hint', [forZone('a'), {}], [0, 1]],
+])('with hints, a node takes the endpoints for %s', (_title, all, chosen) => {
+  const slice = makeSlice(...all.map((hints, index) => ({ ...endpoint(`10.1.0.${index}`), hints })))
+  const [rule] = serviceRules(makeService(), [slice], NODE, 'rr')
+  expect(rule?.realServers.map(({ address }) => address)).toEqual(chosen.map((index) => `10.1.0.${index}`))
 })

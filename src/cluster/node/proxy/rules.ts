@@ -1,5 +1,5 @@
 // The rules of a node for one Service: virtual servers and the real servers behind them. Pure. Models the IPVS proxier of
-// pkg/proxy/ipvs with endpoint categories of pkg/proxy/topology.go; leaves out topology hints, source ranges, health
+// pkg/proxy/ipvs with endpoint categories of pkg/proxy/topology.go; leaves out source ranges, health
 // check ports and dual stack.
 import type { Endpoint, EndpointSlice, Service, ServicePort } from '../../api/objects.ts'
 import type { RealServer, VirtualServer } from '../../network/datapath/virtual-servers.ts'
@@ -7,6 +7,8 @@ import type { RealServer, VirtualServer } from '../../network/datapath/virtual-s
 export interface ProxyNode {
   readonly name: string
   readonly ip: string
+  /** Empty if the node is in none. */
+  readonly zone: string
 }
 
 const DEFAULT_AFFINITY_SECONDS = 10_800
@@ -24,9 +26,9 @@ export function serviceRules(
   return (spec.ports ?? []).flatMap((port) => {
     const all = endpointsOf(slices, port)
     const staysInside = spec.internalTrafficPolicy === 'Local'
-    const inside = chooseEndpoints(all, staysInside, node.name)
+    const inside = chooseEndpoints(all, staysInside, node)
     const isLocal = spec.externalTrafficPolicy === 'Local'
-    const outside = chooseEndpoints(all, isLocal, node.name)
+    const outside = chooseEndpoints(all, isLocal, node)
     const server = (
       kind: VirtualServer['kind'],
       address: string,
@@ -42,7 +44,7 @@ export function serviceRules(
       affinitySeconds: affinityOf(service),
       realServers,
       ...((kind === 'ClusterIP' ? staysInside : isLocal)
-        ? { everywhere: chooseEndpoints(all, false, node.name) }
+        ? { everywhere: chooseEndpoints(all, false, node) }
         : {}),
     })
     const rules = [server('ClusterIP', clusterIP, port.port, inside)]
@@ -70,6 +72,7 @@ interface Candidate {
   readonly ready: boolean
   /** True if the Pod is being stopped but still serves. */
   readonly lastResort: boolean
+  readonly hints: Endpoint['hints']
 }
 
 /** The endpoints that are ready, for a proxy that connects to Pods by itself. */
@@ -101,15 +104,34 @@ function candidate(endpoint: Endpoint, address: string, port: number): Candidate
     server: { address, port, node: endpoint.nodeName ?? '', pod },
     ready: ready !== false,
     lastResort: serving !== false && terminating === true,
+    hints: endpoint.hints,
   }
 }
 
 /** The ready ones; while there are none, those that still serve though they are being stopped. */
-function chooseEndpoints(all: readonly Candidate[], localOnly: boolean, node: string): readonly RealServer[] {
-  const near = localOnly ? all.filter(({ server }) => server.node === node) : all
+function chooseEndpoints(
+  all: readonly Candidate[],
+  localOnly: boolean,
+  node: ProxyNode,
+): readonly RealServer[] {
+  const near = localOnly ? all.filter(({ server }) => server.node === node.name) : all
   const ready = near.filter((endpoint) => endpoint.ready)
-  const chosen = ready.length > 0 ? ready : near.filter((endpoint) => endpoint.lastResort)
+  const hinted = localOnly
+    ? undefined
+    : (meantFor(ready, 'forNodes', node.name) ?? meantFor(ready, 'forZones', node.zone))
+  const chosen = ready.length > 0 ? (hinted ?? ready) : near.filter((endpoint) => endpoint.lastResort)
   return chosen.map(({ server }) => server)
+}
+
+/** Hints count only if every endpoint has one, and one of them names this place. */
+function meantFor(
+  ready: readonly Candidate[],
+  list: 'forNodes' | 'forZones',
+  place: string,
+): readonly Candidate[] | undefined {
+  if (ready.some(({ hints }) => (hints?.[list]?.length ?? 0) === 0)) return undefined
+  const meant = ready.filter(({ hints }) => hints?.[list]?.some(({ name }) => name === place))
+  return meant.length > 0 ? meant : undefined
 }
 
 /** `10.96.0.10:80 → 10.244.1.2:8080, 10.244.2.3:8080 (rr)`. */

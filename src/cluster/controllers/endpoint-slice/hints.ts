@@ -1,0 +1,91 @@
+// Hints that tell kube-proxy which zone or node an endpoint is for. `trafficDistribution` keeps each endpoint for its own place, and the
+// topology mode `Auto` shares the endpoints among the zones by their processors. Models trafficdist and topologycache of
+// k8s.io/endpointslice. Upstream keeps hints that are good enough; here they follow each change.
+
+import { isConditionTrue } from '../../api/conditions.ts'
+import { milliValue } from '../../api/formats/quantity.ts'
+import type { Endpoint, Node, Service } from '../../api/objects.ts'
+import { ZONE_LABEL } from '../../api/zones.ts'
+
+/** An endpoint may get a fifth more than its share of the traffic. */
+const MAX_LOAD = 1.2
+
+export function isAutomatic({ metadata: { annotations } }: Service): boolean {
+  const mode =
+    annotations?.['service.kubernetes.io/topology-aware-hints'] ??
+    annotations?.['service.kubernetes.io/topology-mode']
+  return mode === 'Auto' || mode === 'auto'
+}
+
+const isReady = ({ conditions }: Endpoint): boolean => conditions?.ready === true
+
+/** The hints that `trafficDistribution` asks for, by endpoint. */
+export function nearHints({ spec }: Service, endpoints: readonly Endpoint[]): Hints {
+  const hints = new Map<Endpoint, Endpoint['hints']>()
+  if (spec.trafficDistribution === undefined) return hints
+  for (const endpoint of endpoints.filter(isReady)) {
+    const { zone, nodeName } = endpoint
+    const node = spec.trafficDistribution === 'PreferSameNode' ? nodeName : undefined
+    if (zone !== undefined || node !== undefined)
+      hints.set(endpoint, {
+        ...(zone !== undefined && { forZones: [{ name: zone }] }),
+        ...(node !== undefined && { forNodes: [{ name: node }] }),
+      })
+  }
+  return hints
+}
+
+export type Hints = ReadonlyMap<Endpoint, Endpoint['hints']>
+
+/** What a node adds to its zone. Null: it doesn't count. */
+export function weightOf({ metadata: { labels = {} }, status }: Node): { zone: string; cpu: number } | null {
+  if ('node-role.kubernetes.io/control-plane' in labels || !isConditionTrue(status.conditions, 'Ready'))
+    return null
+  return { zone: labels[ZONE_LABEL] ?? '', cpu: milliValue(status.allocatable?.cpu ?? '0') }
+}
+
+/** The hints of the mode `Auto`, or why there can be none. */
+export function balancedHints(endpoints: readonly Endpoint[], nodes: readonly Node[]): Hints | string {
+  const ready = endpoints.filter(isReady)
+  const surplus = new Map<string, number>()
+  const targets = targetsOf(ready.length, nodes)
+  if (typeof targets === 'string') return targets
+  if (ready.some(({ zone }) => zone === undefined))
+    return 'One or more endpoints do not have a zone specified'
+  for (const [name, target] of targets)
+    surplus.set(name, ready.filter(({ zone }) => zone === name).length - target)
+  const zones = new Map(ready.map((endpoint) => [endpoint, endpoint.zone ?? '']))
+  for (;;) {
+    const sorted = [...surplus].sort(([, a], [, b]) => b - a)
+    const [[giver, spare] = ['', 0], [taker, balance] = ['', 0]] = [sorted[0], sorted.at(-1)]
+    const given = ready.find((endpoint) => zones.get(endpoint) === giver)
+    // Moving a whole endpoint must come closer to the targets.
+    if (given === undefined || Math.min(spare, -balance) < 0.5 || Math.max(spare, -balance) < 1) break
+    zones.set(given, taker)
+    surplus.set(giver, spare - 1).set(taker, balance + 1)
+  }
+  return new Map([...zones].map(([endpoint, name]) => [endpoint, { forZones: [{ name }] }]))
+}
+
+/** The endpoints that each zone should have. With 8 and 4 processors, 3 endpoints are shared 2 to 1, and 2 cannot be shared. */
+function targetsOf(count: number, nodes: readonly Node[]): ReadonlyMap<string, number> | string {
+  const weights = nodes.flatMap((node) => weightOf(node) ?? [])
+  const cpus = new Map<string, number>()
+  for (const { zone, cpu } of weights) cpus.set(zone, (cpus.get(zone) ?? 0) + cpu)
+  if (cpus.size < 2 || weights.some(({ zone, cpu }) => zone === '' || cpu === 0))
+    return 'Insufficient Node information: allocatable CPU or zone not specified on one or more nodes'
+  const figures = `(${count} endpoints, ${cpus.size} zones)`
+  if (count < cpus.size) return `Insufficient number of endpoints ${figures}`
+  const total = weights.reduce((sum, { cpu }) => sum + cpu, 0)
+  const targets = new Map<string, number>()
+  let needed = 0
+  for (const [zone, cpu] of cpus) {
+    const share = (cpu / total) * count
+    const minimum = Math.ceil(share * (1 / MAX_LOAD))
+    needed += minimum
+    targets.set(zone, Math.max(share, minimum))
+  }
+  return needed <= count
+    ? targets
+    : `Unable to allocate minimum required endpoints to each zone without exceeding overload threshold ${figures}`
+}
