@@ -28,6 +28,16 @@ const zonesOf = async (cluster: Cluster): Promise<readonly (string | undefined)[
 
 const phaseOf = async (cluster: Cluster, pod: string) => (await cluster.get(`pod/${pod}`)).status.phase
 
+test('a ReadWriteOncePod claim serves one Pod at a time, and the diagnosis says so', async () => {
+  const cluster = await cloudWith([claim({ accessModes: ['ReadWriteOncePod'] }), podOn('a', 'node-1')])
+  await untilRunning(cluster, 'a')
+  await cluster.apply(podOn('b', 'node-1'))
+  await cluster.advance('30s')
+  expect(JSON.stringify(await cluster.diagnose())).toMatch(/placement-rule.*ReadWriteOncePod/)
+  await cluster.kubectl('delete pod a')
+  await untilRunning(cluster, 'b')
+})
+
 describe('provisioning', () => {
   test.each([undefined, 'gp3'])('the class %s gives a disk in the zone of its first Pod', async (name) => {
     const cluster = await cloudWith([claim({ storageClassName: name })], 2)

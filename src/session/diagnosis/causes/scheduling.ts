@@ -22,6 +22,10 @@ const CONTROL_PLANE_TAINT = 'node-role.kubernetes.io/control-plane'
 /** A second scheduler would have taken the Pod by then. */
 const OTHER_SCHEDULER_MICROS = 5 * SECOND
 
+/** The scheduler's words for a rule that keeps a Pod from a node with room. */
+const RULE =
+  /node\(s\) (?:didn't (?:match pod|satisfy existing|have free ports)|had no available volume zone|unavailable due to PersistentVolumeClaim)[^,.]*/
+
 const placement = (spec: PodSpec) => [
   spec.nodeSelector,
   spec.affinity,
@@ -111,10 +115,7 @@ function whyUnfit(cluster: Cluster, pod: Pod): Findings {
   if (!open.some((node) => hasRoom(cluster, node, pod))) return [...volumes, ...others()]
   // A node has room, and the scheduler hasn't taken it. Either a rule of the Pod forbids it, or the Pod is about to be tried again.
   const { message = '', reason } = conditionOf(pod, 'PodScheduled') ?? {}
-  const rule =
-    reason === 'SchedulingGated'
-      ? message
-      : /node\(s\) didn't (?:match pod|satisfy existing|have free ports)[^,.]*/.exec(message)?.[0]
+  const rule = reason === 'SchedulingGated' ? message : RULE.exec(message)?.[0]
   if (rule === undefined) return volumes
   return [
     ...volumes,

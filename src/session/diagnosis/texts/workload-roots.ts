@@ -154,8 +154,8 @@ export const WORKLOAD_ROOTS = {
     text: text(`a rule of ${who.en} excludes the free nodes`, `${who.zh} 的规则排除了可用的节点`),
     detail: same(message),
     why: text(
-      'Required affinities, spread constraints, host ports and gates are hard rules. The scheduler would rather wait than break one.',
-      '必须满足的亲和性、分布约束、主机端口和调度门控都是硬规则。调度器宁可等，也不违反。',
+      'Required affinities, spread constraints, host ports, gates and the limits of volumes are hard rules. The scheduler would rather wait than break one.',
+      '必须满足的亲和性、分布约束、主机端口、调度门控和卷的限制都是硬规则。调度器宁可等，也不违反。',
     ),
     reveal: warnings(who.flag),
   }),
