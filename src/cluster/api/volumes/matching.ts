@@ -56,6 +56,10 @@ export function bestVolume(
   { claim, node, onlyReserved, taken }: Wanted,
 ): PersistentVolume | undefined {
   const selector = claim.spec.selector === undefined ? null : selectorFromObject(claim.spec.selector)
+  // The controller spares volumes with more access modes for the claims that need them. The scheduler goes by size alone.
+  const modes = ({ spec }: PersistentVolume): number => (node === null ? (spec.accessModes?.length ?? 0) : 0)
+  const isBetter = (one: PersistentVolume, other: PersistentVolume): boolean =>
+    (modes(one) - modes(other) || compareQuantities(capacityOf(one), capacityOf(other))) < 0
   let smallest: PersistentVolume | undefined
   for (const volume of volumes) {
     if (taken?.has(volume.metadata.name) === true || volume.metadata.deletionTimestamp !== undefined) continue
@@ -69,8 +73,7 @@ export function bestVolume(
     if (onlyReserved || !reaches || volume.spec.claimRef !== undefined) continue
     if (volume.status.phase !== 'Available' || mismatch(volume, claim) !== null) continue
     if (selector !== null && !selectorMatches(selector, volume.metadata.labels)) continue
-    if (smallest === undefined || compareQuantities(capacityOf(volume), capacityOf(smallest)) < 0)
-      smallest = volume
+    if (smallest === undefined || isBetter(volume, smallest)) smallest = volume
   }
   return smallest
 }
