@@ -14,7 +14,9 @@ export function countStatus(members: Members, current: string, collisionCount: n
   const ready = pods.filter((pod) => pod.status.phase === 'Running' && isReady(pod)).length
   const updated = of(update)
   const isRolling = set.spec.updateStrategy?.type === 'RollingUpdate'
-  const isComplete = isRolling && updated === pods.length && ready === pods.length
+  // While a Pod is missing, those that are left don't show that the update has reached all.
+  const isComplete =
+    isRolling && [pods.length, updated, ready].every((count) => count === (set.spec.replicas ?? 1))
   const currentReplicas = isComplete ? updated : of(current)
   const status: Open<StatefulSetStatus> = {
     replicas: pods.length,
