@@ -5,7 +5,7 @@ import { NODES, PODS } from '../../api/resources.ts'
 import { DAEMON_SETS } from '../../apiserver/kinds/daemon-set.ts'
 import type { Change, ChangeTools, Controller } from '../shared/controller.ts'
 import { nodeInformer, podInformer } from '../shared/informers.ts'
-import { changesOfPods, podChanged, workloadChanged, workloadInformer } from '../workload/owners.ts'
+import { changesOfPods, ownerIn, podChanged, workloadChanged, workloadInformer } from '../workload/owners.ts'
 import { revisionInformer } from '../workload/revisions.ts'
 import { placementOf } from './placement.ts'
 import { syncDaemonSet } from './sync-daemon-set.ts'
@@ -16,14 +16,19 @@ export const daemonSetController: Controller = {
   component: 'daemonset-controller',
   workers: 2,
   informers: [workloadInformer(DAEMON_SETS), revisionInformer, podInformer, nodeInformer],
-  // Only this controller writes the revisions.
-  hears: [DAEMON_SETS, PODS, NODES],
   changed(change, tools) {
     if (change.ref === NODES) nodeChanged(change, tools)
     else if (change.ref === DAEMON_SETS) workloadChanged(change, tools)
+    else if (change.ref !== PODS) revisionChanged(change, tools)
     else for (const one of changesOfPods(change)) podChanged(DAEMON_SETS, one, tools)
   },
   sync: syncDaemonSet,
+}
+
+/** Only this controller writes the revisions, but anybody may delete one. */
+function revisionChanged({ type, object }: Change, tools: ChangeTools): void {
+  const owner = type === 'delete' ? ownerIn(DAEMON_SETS, object, tools) : undefined
+  if (owner !== undefined) tools.enqueue(objectKey(owner))
 }
 
 /** A node joined, or its labels or taints now say something else. When it goes, the end of its Pod tells of it. */

@@ -18,7 +18,7 @@ import { createPods, deletePods } from '../workload/pods.ts'
 import { syncHistory, trimHistory } from '../workload/revisions.ts'
 import { writeStatus } from '../workload/status.ts'
 import { dueAmong } from './failures.ts'
-import { placementOf, podFor, REVISION_HASH } from './placement.ts'
+import { nodeOf, placementOf, podFor, REVISION_HASH } from './placement.ts'
 import type { Fleet, Plan } from './plan.ts'
 import { byNode, isAvailable, isNew, planPlaces, planUpdate } from './plan.ts'
 
@@ -75,8 +75,9 @@ function* carryOut({ create, remove }: Plan, fleet: Fleet): Task<PodFailure | nu
   return yield* createPods(daemonSet, pods)
 }
 
-function* reportEnd(daemonSet: DaemonSet, { metadata, spec, status }: Pod): Task<void> {
-  const pod = `daemon pod ${metadata.namespace}/${metadata.name} on node ${spec.nodeName ?? ''}`
+function* reportEnd(daemonSet: DaemonSet, ended: Pod): Task<void> {
+  const { metadata, status } = ended
+  const pod = `daemon pod ${metadata.namespace}/${metadata.name} on node ${nodeOf(ended) ?? ''}`
   if (status.phase === 'Failed') {
     const message = `Found failed ${pod}, will try to kill it`
     yield* recordEvent({ object: daemonSet, type: 'Warning', reason: 'FailedDaemonPod', message })
