@@ -114,3 +114,14 @@ test.each([
   expect(due).toEqual({ last: last === 'none' ? null : at(last), missedTooMany })
   expect(untilNext(schedule, timeZone('UTC')!, at(now))).toBeGreaterThan(0)
 })
+
+test('a new schedule begins at its next time, and makes up for no earlier one', () => {
+  const cluster = new JobCluster()
+  cluster.createCronJob({ schedule: '0 0 1 6 *' })
+  cluster.runFor(90)
+  cluster.change('cronjobs/tick', { schedule: '* * * * *' })
+  cluster.runFor(10)
+  expect(cluster.jobs()).toEqual([])
+  cluster.runFor(30)
+  expect(cluster.cronJob().status.lastScheduleTime).toBe('2026-01-01T00:02:00Z')
+})

@@ -5,7 +5,11 @@ import { CRON_JOBS } from '../../apiserver/kinds/cron-job.ts'
 import { JOBS } from '../../apiserver/kinds/job.ts'
 import type { Controller } from '../shared/controller.ts'
 import { ownerIn, workloadInformer } from '../workload/owners.ts'
-import { syncCronJob } from './sync-cron-job.ts'
+import { RESCHEDULED, syncCronJob } from './sync-cron-job.ts'
+
+const isRescheduled = ({ metadata, spec }: CronJob, before: CronJob | undefined): boolean =>
+  before?.metadata.uid === metadata.uid &&
+  (before.spec.schedule !== spec.schedule || before.spec.timeZone !== spec.timeZone)
 
 export const cronJobController: Controller = {
   name: 'cronjob-controller',
@@ -14,7 +18,11 @@ export const cronJobController: Controller = {
   workers: 5,
   informers: [workloadInformer(CRON_JOBS), workloadInformer(JOBS)],
   changed({ ref, object, previous }, tools) {
-    if (ref === CRON_JOBS) return tools.enqueue(objectKey(object))
+    if (ref === CRON_JOBS)
+      return tools.enqueue(
+        objectKey(object) +
+          (isRescheduled(object as CronJob, previous as CronJob | undefined) ? RESCHEDULED : ''),
+      )
     for (const one of [object, previous]) {
       const owner: CronJob | undefined = one && ownerIn(CRON_JOBS, one, tools)
       if (owner !== undefined) tools.enqueue(objectKey(owner))

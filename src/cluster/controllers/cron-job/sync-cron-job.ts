@@ -21,7 +21,11 @@ import { dueNow, untilNext } from './times.ts'
 type Draft = Open<CronJobStatus>
 type Reference = NonNullable<CronJobStatus['active']>[number]
 
+/** At the end of a key: the schedule is new. The controller then waits for its next time, and makes up for no earlier one. */
+export const RESCHEDULED = ' rescheduled'
+
 export function* syncCronJob(key: string): Task<SyncResult> {
+  if (key.endsWith(RESCHEDULED)) return yield* waitForNext(key.slice(0, -RESCHEDULED.length))
   const cached = yield* cache.get(CRON_JOBS, key)
   if (cached === undefined) return undefined
   const jobs = yield* cache.byIndex(JOBS, BY_CONTROLLER, cached.metadata.uid)
@@ -42,6 +46,21 @@ export function* syncCronJob(key: string): Task<SyncResult> {
     if (!written.ok) return { error: written.status.message ?? 'status update failed' }
   }
   return error === null ? undefined : { error }
+}
+
+function* waitForNext(key: string): Task<undefined> {
+  const cronJob = yield* cache.get(CRON_JOBS, key)
+  const times = cronJob && timesOf(cronJob)
+  const wait = times === undefined ? null : untilNext(times.schedule, times.zone, yield* wallClock())
+  if (wait !== null) yield* remind(key, wait)
+  return undefined
+}
+
+/** Both were valid when they were written. */
+function timesOf({ spec }: CronJob) {
+  const zone = timeZone(spec.timeZone ?? 'UTC')
+  const schedule = parseSchedule(spec.schedule)
+  return zone === undefined || 'error' in schedule ? undefined : { zone, schedule }
 }
 
 const isActive = ({ active = [] }: CronJobStatus, { metadata }: Job): boolean =>
@@ -94,10 +113,9 @@ function* noteJobs(cronJob: CronJob, status: Draft, jobs: readonly Job[]): Task<
 /** Makes the Job that is due, unless something speaks against it, and looks again when the next one is. */
 function* start(cronJob: CronJob, status: Draft, key: string): Task<string | null> {
   const { spec } = cronJob
-  const zone = timeZone(spec.timeZone ?? 'UTC')
-  const schedule = parseSchedule(spec.schedule)
-  // Both were valid when they were written.
-  if (spec.suspend === true || zone === undefined || 'error' in schedule) return null
+  const times = timesOf(cronJob)
+  if (spec.suspend === true || times === undefined) return null
+  const { zone, schedule } = times
   const now = yield* wallClock()
   const wait = untilNext(schedule, zone, now)
   if (wait !== null) yield* remind(key, wait)
