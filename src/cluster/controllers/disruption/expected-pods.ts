@@ -3,11 +3,14 @@
 
 import type { Task } from '../../../kernel/task.ts'
 import type { KubeObject, Pod } from '../../api/objects.ts'
+import { parseGroupVersion } from '../../api/objects.ts'
 import type { ResourceRef } from '../../api/resources.ts'
-import { DEPLOYMENTS, REPLICA_SETS } from '../../api/resources.ts'
+import { DEPLOYMENTS, REPLICA_SETS, resourcePath } from '../../api/resources.ts'
 import { KINDS } from '../../apiserver/kinds/index.ts'
 import { REPLICATION_CONTROLLERS } from '../../apiserver/kinds/replication-controller.ts'
 import { STATEFUL_SETS } from '../../apiserver/kinds/stateful-set.ts'
+import { api, failedWith } from '../../client/index.ts'
+import { customKinds, DEFINITIONS } from '../shared/custom-kinds.ts'
 import { cache } from '../shared/effects.ts'
 import type { Owner } from '../shared/owner.ts'
 import { ownerOf } from '../shared/owner.ts'
@@ -37,15 +40,41 @@ export function* expectedPods(pods: readonly Pod[]): Task<number | string> {
 }
 
 /** The Deployment of a ReplicaSet that has one, since two of its ReplicaSets share its Pods in a rollout. */
-function* scaledBy({ reference, key }: Owner): Task<Scaled | string | undefined> {
-  const ref = SCALED.find(({ kind }) => kind === reference.kind)
+function* scaledBy(owner: Owner): Task<Scaled | string | undefined> {
+  const { kind, apiVersion } = owner.reference
+  const { group } = parseGroupVersion(apiVersion)
+  const isOwner = (one: ResourceRef<KubeObject>): boolean => one.kind === kind && one.group === group
+  const ref = SCALED.find(isOwner)
   if (ref === undefined) {
-    const kind = KINDS.all.find((one) => one.kind === reference.kind)
-    const name = kind === undefined ? reference.kind : `${kind.resource}.${kind.group}`
-    return `${name} does not implement the scale subresource`
+    const builtIn = KINDS.all.find(isOwner)
+    if (builtIn !== undefined) return withoutScale(builtIn)
+    const custom = customKinds(yield* cache.list(DEFINITIONS)).find(isOwner)
+    return custom === undefined
+      ? `no matches for kind "${kind}" in group "${group}"`
+      : yield* askScale(custom, owner)
   }
-  const found = yield* cache.get(ref, key)
+  const found = yield* cache.get(ref, owner.key)
   const above = found === undefined ? undefined : ownerOf(found)
   if (above === undefined || above.reference.kind !== DEPLOYMENTS.kind) return found
   return yield* cache.get(DEPLOYMENTS, above.key)
+}
+
+const withoutScale = ({ resource, group }: ResourceRef<KubeObject>): string =>
+  `${resource}${group === '' ? '' : `.${group}`} does not implement the scale subresource`
+
+/** An operator's object, such as a Rollout, tells its replicas at `scale`. */
+function* askScale(
+  ref: ResourceRef<KubeObject>,
+  { reference, namespace }: Owner,
+): Task<Scaled | string | undefined> {
+  const path = resourcePath(ref, namespace, reference.name, 'scale')
+  const read = yield* api.raw({ method: 'GET', path, query: {}, headers: { accept: 'application/json' } })
+  if (read.ok) {
+    const scale = read.object as Scaled
+    return scale.metadata.uid === reference.uid
+      ? { ...scale, spec: { replicas: scale.spec.replicas ?? 0 } }
+      : undefined
+  }
+  if (!failedWith(read, 'NotFound')) return read.status.message ?? 'get failed'
+  return (yield* api.get(ref, namespace, reference.name)).ok ? withoutScale(ref) : undefined
 }

@@ -3,6 +3,7 @@
 import { semanticEqual } from '../../../kernel/json.ts'
 import type { Task } from '../../../kernel/task.ts'
 import { formatTime, parseTime } from '../../../linux/encodings/time.ts'
+import { setCondition } from '../../api/conditions.ts'
 import { goSelector } from '../../api/formats/go-value.ts'
 import { scaledValue } from '../../api/formats/int-or-string.ts'
 import type { Pod } from '../../api/objects.ts'
@@ -103,12 +104,17 @@ function statusOf(
 }
 
 /** Allows no disruption while the number of expected Pods is unknown. */
-function failedStatus({ metadata, status }: PodDisruptionBudget, why: string, now: number): BudgetStatus {
-  const { conditions = [], ...closed } = withAllowed(status, 0, metadata.generation ?? 0, formatTime(now))
-  return {
-    ...closed,
-    conditions: conditions.map((one) => ({ ...one, reason: 'SyncFailed', message: why })),
+function failedStatus({ status }: PodDisruptionBudget, message: string, now: number): BudgetStatus {
+  const { observedGeneration } = status
+  const condition = {
+    type: 'DisruptionAllowed',
+    status: 'False',
+    reason: 'SyncFailed',
+    message,
+    ...(observedGeneration !== undefined && { observedGeneration }),
+    lastTransitionTime: formatTime(now),
   }
+  return { ...status, disruptionsAllowed: 0, conditions: setCondition(status.conditions, condition) }
 }
 
 function* store(budget: PodDisruptionBudget, status: BudgetStatus): Task<SyncResult> {
