@@ -109,3 +109,19 @@ test('two for the same Pods both stop, until one of them is deleted', async () =
   page.wait(20)
   expect(reasons()).toBe('ValidMetricFound')
 })
+
+test('one with an unreadable metric takes no Pod away', async () => {
+  const page = await lab()
+  page.type('apply -f https://k8s.io/examples/application/php-apache.yaml')
+  page.type('scale deployment php-apache --replicas=2')
+  page.type('autoscale deployment php-apache --cpu=50% --max=3')
+  const queue = {
+    type: 'External',
+    external: { metric: { name: 'queue' }, target: { type: 'Value', value: '5' } },
+  }
+  const patch = [{ op: 'add', path: '/spec/metrics/0', value: queue }]
+  page.type(`patch hpa php-apache --type=json -p '${JSON.stringify(patch)}'`)
+  page.wait(400)
+  expect(page.type('get hpa')).toMatch(/<unknown>\/5, cpu: 0%\/50% +1 +3 +2 /)
+  expect(page.type('describe hpa php-apache')).toContain('invalid metrics (1 invalid out of 2)')
+})

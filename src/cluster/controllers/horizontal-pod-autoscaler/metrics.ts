@@ -25,6 +25,7 @@ interface Proposal extends Pick<Need, 'replicas' | 'formula' | 'keptBy'> {
 export interface Proposals {
   /** The metric that calls for the most Pods; null: none could be read. */
   readonly highest: Proposal | null
+  /** One for each metric of the spec. That of an unreadable one is empty. */
   readonly statuses: readonly MetricStatus[]
   readonly problems: readonly Unreadable[]
 }
@@ -60,7 +61,7 @@ export function askMetrics(
       (most, one) => (most === null || one.replicas > most.replicas ? one : most),
       first,
     ),
-    statuses: proposals.map(({ status }) => status),
+    statuses: answers.map((answer) => ('status' in answer ? answer.status : { type: '' })),
     problems: answers.filter((answer) => 'error' in answer),
   }
 }
@@ -81,7 +82,11 @@ function questionOf(metric: MetricSpec, { behavior }: AutoscalerSpec): Question 
 
 function proposalOf(metric: MetricSpec, { resource, container }: Question, need: Need): Proposal {
   const { utilization, average, ...found } = need
-  const averageValue = formatQuantity({ nano: BigInt(average) * 1_000_000n, format: 'DecimalSI' })
+  const averageValue = formatQuantity(
+    resource === 'memory'
+      ? { nano: (BigInt(average) / 1_000n) * 1_000_000_000n, format: 'BinarySI' }
+      : { nano: BigInt(average) * 1_000_000n, format: 'DecimalSI' },
+  )
   const current =
     utilization === undefined ? { averageValue } : { averageUtilization: utilization, averageValue }
   const { type } = metric
@@ -109,8 +114,8 @@ function unmeasured({ type }: MetricSpec, { resource, container }: Question, why
   }
 }
 
-const unregistered = (group: 'custom' | 'external'): string =>
-  `unable to fetch metrics from ${group} metrics API: no ${group} metrics API (${group}.metrics.k8s.io) registered`
+const NO_CUSTOM_API =
+  'unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered'
 
 /** The error for metrics that need an adapter, such as the one for Prometheus. */
 function unserved({ type, pods, object, external }: MetricSpec, namespace: string): Unreadable {
@@ -120,18 +125,15 @@ function unserved({ type, pods, object, external }: MetricSpec, namespace: strin
     among: `failed to get ${what} metric value: ${error}`,
   })
   if (pods !== undefined)
-    return unreadable(`unable to get metric ${pods.metric.name}: ${unregistered('custom')}`, 'pods')
+    return unreadable(`unable to get metric ${pods.metric.name}: ${NO_CUSTOM_API}`, 'pods')
   if (object !== undefined) {
     const { kind, name } = object.describedObject
     const where = `${kind} on ${namespace} ${name}`
-    return unreadable(
-      `unable to get metric ${object.metric.name}: ${where}/${unregistered('custom')}`,
-      'object',
-    )
+    return unreadable(`unable to get metric ${object.metric.name}: ${where}/${NO_CUSTOM_API}`, 'object')
   }
   const { name = '', selector } = external?.metric ?? {}
   return unreadable(
-    `unable to get external metric ${namespace}/${name}/${selector === undefined ? 'nil' : goSelector(selector)}: ${unregistered('external')}`,
+    `unable to get external metric ${namespace}/${name}/${selector === undefined ? 'nil' : goSelector(selector)}: unable to fetch metrics from external metrics API: the server could not find the requested resource (get ${name}.external.metrics.k8s.io)`,
     'external',
   )
 }

@@ -116,7 +116,9 @@ function* followMetrics(
   const proposals = yield* measured(autoscaler, present, pods, draft.now)
   const { highest, statuses, problems } = proposals
   for (const { reason, error } of problems) yield* warn(autoscaler, reason, error)
-  if (highest === null) return yield* tellUnreadable(autoscaler, proposals, draft)
+  // An unreadable metric might call for the Pods that the others would do without.
+  if (highest === null || (problems.length > 0 && highest.replicas < present))
+    return yield* tellUnreadable(autoscaler, proposals, draft)
   const found = `the HPA was able to successfully calculate a replica count from ${highest.name}`
   draft.set('ScalingActive', true, 'ValidMetricFound', found)
   const next = limited(autoscaler.spec, present, highest.replicas, history, draft.now)
@@ -160,15 +162,15 @@ const READY = { reason: 'ReadyForNewScale', message: 'recommended size matches c
 
 function* tellUnreadable(
   autoscaler: HorizontalPodAutoscaler,
-  { problems }: Proposals,
+  { problems, statuses }: Proposals,
   draft: StatusDraft,
 ): Task<void> {
   const [first] = problems
   if (first === undefined) return
   const message = `the HPA was unable to compute the replica count: ${first.error}`
   draft.deactivate(first.reason, message)
-  const { length } = problems
-  const all = `invalid metrics (${length} invalid out of ${length}), first error is: ${first.among}`
+  draft.status = { ...draft.status, currentMetrics: statuses }
+  const all = `invalid metrics (${problems.length} invalid out of ${statuses.length}), first error is: ${first.among}`
   yield* warn(autoscaler, 'FailedComputeMetricsReplicas', all)
 }
 
