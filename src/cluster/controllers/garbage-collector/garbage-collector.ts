@@ -7,7 +7,7 @@ import type { KubeObject, OwnerReference } from '../../api/objects.ts'
 import type { ResourceRef } from '../../api/resources.ts'
 import { ENDPOINTS } from '../../api/resources.ts'
 import type { ApiResult, DeleteOptions } from '../../client/index.ts'
-import { api, displaced, failedWith } from '../../client/index.ts'
+import { api, displaced, failedWith, recordEvent } from '../../client/index.ts'
 import type { Change, ChangeTools, Controller, SyncResult } from '../shared/controller.ts'
 import { customKinds, DEFINITIONS } from '../shared/custom-kinds.ts'
 import { cache, enqueue, explain, memory } from '../shared/effects.ts'
@@ -230,13 +230,19 @@ function* classify(graph: Graph, object: KubeObject): Task<Owners | string> {
   return { solid, dangling, waiting }
 }
 
-/** The owner; null: it doesn't exist; undefined: its kind is unknown; a text: the error. */
+/** The owner; null: it doesn't exist; undefined: it cannot be looked up; a text: the error. */
 function* lookUp(
   graph: Graph,
   owner: OwnerReference,
   dependent: KubeObject,
 ): Task<KubeObject | null | undefined | string> {
   const ref = graph.refOf(owner)
+  if (ref?.namespaced === true && dependent.metadata.namespace === undefined) {
+    // Nobody can tell in which namespace to look, so the object is never collected.
+    const message = `ownerRef [${owner.apiVersion}/${owner.kind}, namespace: , name: ${owner.name}, uid: ${owner.uid}] does not exist in namespace ""`
+    yield* recordEvent({ object: dependent, type: 'Warning', reason: 'OwnerRefInvalidNamespace', message })
+    return undefined
+  }
   if ((yield* memory.get<boolean>(ABSENT + owner.uid)) === true) return null
   if (ref === undefined) return undefined
   const namespace = ref.namespaced ? (dependent.metadata.namespace ?? null) : null
