@@ -83,7 +83,7 @@ function* finalize(call: ResourceCall): Task<HttpResponse> {
     return {
       ...namespace,
       metadata: { ...namespace.metadata, resourceVersion },
-      spec: { ...namespace.spec, finalizers },
+      spec: finalizers.length === 0 ? {} : { finalizers },
     } as Namespace
   })
   return respond(changed)

@@ -40,7 +40,11 @@ function* sync(key: string): Task<SyncResult> {
   if (namespace.metadata.deletionTimestamp === undefined || (namespace.spec.finalizers ?? []).length === 0)
     return undefined
   const pass = yield* deleteContent(key)
-  const noted = yield* noteFindings(namespace, pass)
+  // While Pods are left, upstream ends its pass before it counts. The conditions then say that nothing is left.
+  const noted = yield* noteFindings(
+    namespace,
+    'pods.' in pass.remaining ? { ...pass, remaining: {}, finalizers: {} } : pass,
+  )
   if (typeof noted === 'string') return { error: noted }
   const error = pass.discoveryErrors[0] ?? pass.contentErrors[0]
   if (error !== undefined) return { error }
