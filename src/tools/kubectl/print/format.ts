@@ -1,6 +1,7 @@
 // The formats of `-o`: an object, or a list of them, as text. Models cli-runtime's print flags. Left out: KYAML.
 
 import { withManagedFields } from '../../../cluster/api/managed-fields/managers.ts'
+import { withNullLists } from '../../../cluster/api/null-lists.ts'
 import { parseGroupVersion } from '../../../cluster/api/objects.ts'
 import type { Json, JsonObject } from '../../../kernel/json.ts'
 import { isJsonArray, isJsonObject } from '../../../kernel/json.ts'
@@ -54,7 +55,11 @@ export function printerOf(invocation: Invocation, others: readonly string[] = []
   if (name === 'kyaml') throw failure('the output format "kyaml" is not available here: try yaml')
   const shown = (value: JsonObject): Json => {
     spendOn(newRoom(), value)
-    return flags.bool('show-managed-fields') ? json(withManagedFields(value)) : withoutManagedFields(value)
+    return json(
+      withNullLists(
+        flags.bool('show-managed-fields') ? withManagedFields(value) : withoutManagedFields(value),
+      ),
+    )
   }
   if (name === 'json') return (value) => toJsonText(shown(value))
   if (name === 'yaml') {
