@@ -64,6 +64,19 @@ export class ApiClient {
     }
   }
 
+  /**
+   * Hands over each new or changed object of a collection, one after another, until the signal makes it reject. The apiserver ends
+   * a watch that falls behind, and the next one begins with all objects.
+   */
+  async follow<T>(path: string, signal: AbortSignal, see: (object: T) => unknown): Promise<never> {
+    for (;;)
+      for await (const { type, object } of this.lines<{ type: string; object: T }>(
+        `${path}?watch=true`,
+        signal,
+      ))
+        if (type === 'ADDED' || type === 'MODIFIED') await see(object)
+  }
+
   /** Resolves with any status. Rejects only if no answer comes. */
   async request<Body = unknown>(
     method: string,

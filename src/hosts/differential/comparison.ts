@@ -2,10 +2,12 @@
 
 export interface ComparisonOptions {
   readonly seed: number
-  /** Only cases whose names contain this text are played. */
+  /** Only cases whose names match this regular expression are played. */
   readonly match: string
   /** True to write the sample of real answers that `npm test` replays. */
   readonly isRecording: boolean
+  /** True to take the real endings of unchanged stories from earlier runs. */
+  readonly isReusing: boolean
 }
 
 export interface ComparisonResult {

@@ -3,9 +3,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Container, Node, Pod } from '../../cluster/api/objects.ts'
 import type { ApiClient } from './api-client.ts'
+import { FakeMounts, runFakeDriver } from './fake-disks.ts'
 
 /** As with a real kubelet, the controllers have time to see a Pod before it runs or stops. */
 const CONTAINER_MILLIS = 700
+const HEARTBEAT_MILLIS = 3_000
+const LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases'
 const STRATEGIC = 'application/strategic-merge-patch+json'
 
 /** Undefined for a container that runs until it is stopped. */
@@ -14,6 +17,8 @@ function exitCodeOf({ command = [] }: Container, { metadata }: Pod): number | un
   const [, code] = /^exit (\d+)$/.exec(command.at(-1)?.replace('$JOB_COMPLETION_INDEX', index) ?? '') ?? []
   return code === undefined ? undefined : Number(code)
 }
+
+const CREATING = { phase: 'Pending', ready: false, state: { waiting: { reason: 'ContainerCreating' } } }
 
 function statusOf(pod: Pod, container: Container) {
   const now = new Date().toISOString()
@@ -35,11 +40,18 @@ export class FakeKubelets {
   /** The work for each Pod, by its uid. A deletion waits for the start. */
   private readonly workers = new Map<string, Promise<void>>()
   private readonly deleted = new Set<string>()
+  /** The nodes as they registered, by their names. */
+  private readonly nodes = new Map<string, Node>()
+  private readonly powered = new Set<string>()
+  /** The Pods that wait for a disk, by their uids. */
+  private readonly waiting = new Map<string, Pod>()
+  private readonly mounts: FakeMounts
   private pending = 0
   private failure: unknown
 
   constructor(api: ApiClient) {
     this.api = api
+    this.mounts = new FakeMounts(api)
   }
 
   /** Throws if the kubelets have failed. */
@@ -48,13 +60,33 @@ export class FakeKubelets {
     return this.pending === 0
   }
 
-  /** Registers copies of the nodes. */
+  /** Registers copies of the nodes, and starts their driver of disks. */
   async start(nodes: readonly Node[]): Promise<void> {
-    for (const { metadata, spec, status } of nodes) {
-      const { name, labels } = metadata
-      await this.api.succeed('POST', '/api/v1/nodes', { body: { metadata: { name, labels }, spec, status } })
+    for (const node of nodes) {
+      const { name, labels, annotations } = node.metadata
+      const body = { ...node, metadata: { name, labels, annotations } }
+      await this.api.succeed('POST', '/api/v1/nodes', { body })
+      await this.api.succeed('POST', LEASES, { body: { metadata: { name } } })
+      this.nodes.set(name, node)
+      this.powered.add(name)
     }
-    this.watch().catch(this.fail)
+    const { signal } = this.stopping
+    this.api.follow<Pod>('/api/v1/pods', signal, (pod) => this.see(pod)).catch(this.fail)
+    this.api.follow<Node>('/api/v1/nodes', signal, (node) => this.wake(node)).catch(this.fail)
+    runFakeDriver(this.api, signal).catch(this.fail)
+    this.sendHeartbeats().catch(this.fail)
+  }
+
+  /** A kubelet that returns reports its node and all its Pods again. */
+  async setPower(name: string, isOn: boolean): Promise<void> {
+    if (!isOn) return void this.powered.delete(name)
+    this.powered.add(name)
+    const lastHeartbeatTime = new Date().toISOString()
+    const conditions = this.nodes.get(name)?.status.conditions?.map((one) => ({ ...one, lastHeartbeatTime }))
+    const body = { status: { conditions } }
+    await this.api.succeed('PATCH', `/api/v1/nodes/${name}/status`, { body, contentType: STRATEGIC })
+    const path = `/api/v1/pods?fieldSelector=spec.nodeName=${name}`
+    for (const pod of (await this.api.succeed<{ items: Pod[] }>('GET', path)).items) this.work(pod)
   }
 
   stop(): void {
@@ -65,21 +97,31 @@ export class FakeKubelets {
     this.failure ??= error
   }
 
-  /** The apiserver ends a watch that falls behind. The next one begins with all Pods. */
-  private async watch(): Promise<void> {
-    const path = '/api/v1/pods?watch=true&fieldSelector=spec.nodeName!='
-    for (;;)
-      for await (const { type, object } of this.api.lines<{ type: string; object: Pod }>(
-        path,
-        this.stopping.signal,
-      ))
-        if (type === 'ADDED' || type === 'MODIFIED') this.see(object)
+  private async sendHeartbeats(): Promise<void> {
+    for (;;) {
+      const body = { spec: { renewTime: new Date().toISOString().replace('Z', '000Z') } }
+      for (const name of this.powered)
+        await this.api.succeed('PATCH', `${LEASES}/${name}`, { body, contentType: STRATEGIC })
+      await sleep(HEARTBEAT_MILLIS, undefined, { signal: this.stopping.signal })
+    }
   }
 
   private see(pod: Pod): void {
     const { uid, deletionTimestamp } = pod.metadata
+    if (!this.powered.has(pod.spec.nodeName ?? '')) return
     if (deletionTimestamp === undefined ? this.workers.has(uid) : this.deleted.has(uid)) return
     if (deletionTimestamp !== undefined) this.deleted.add(uid)
+    this.work(pod)
+  }
+
+  private wake({ metadata: { name } }: Node): void {
+    for (const pod of this.waiting.values())
+      if (pod.spec.nodeName === name && this.powered.has(name)) this.work(pod)
+  }
+
+  private work(pod: Pod): void {
+    const { uid } = pod.metadata
+    this.waiting.delete(uid)
     this.pending++
     const work = (this.workers.get(uid) ?? Promise.resolve()).then(() => this.sync(pod))
     this.workers.set(
@@ -94,10 +136,16 @@ export class FakeKubelets {
     const path = `/api/v1/namespaces/${namespace}/pods/${name}`
     const [container] = pod.spec.containers
     if (container === undefined) return
-    const count = this.workers.size
-    const podIP = `10.244.${count >> 7}.${(count & 127) + 1}`
     await sleep(CONTAINER_MILLIS)
-    const { phase, ready, state } = statusOf(pod, container)
+    // A Pod that is reported again keeps its address.
+    const count = [...this.workers.keys()].indexOf(uid)
+    const podIP = `10.244.${count >> 7}.${(count & 127) + 1}`
+    // The Pod is noted first, because the node may change while it is read.
+    if (!this.deleted.has(uid)) this.waiting.set(uid, pod)
+    const canStart = deletionTimestamp !== undefined || (await this.mounts.mount(pod))
+    if (canStart) this.waiting.delete(uid)
+    const { phase, ready, state } = canStart ? statusOf(pod, container) : CREATING
+    if ('terminated' in state) await this.mounts.unmount(pod)
     const now = new Date().toISOString()
     const status = {
       phase,

@@ -42,14 +42,7 @@ export const KNOWN_IN_MANIFESTS: readonly KnownDifference[] = [
 
 // ── with controllers ────────────────────────────────────────────────────────────────────────────────────────────────
 
-export const KNOWN_IN_STORIES: readonly KnownDifference[] = [
-  {
-    pattern: /EndpointSlice\.(endpoints|ports): (null|\[\])$/,
-    cause: 'chosen',
-    reason:
-      'Go writes the empty lists of an EndpointSlice as null. Ours are empty lists, which clients read alike.',
-  },
-]
+export const KNOWN_IN_STORIES: readonly KnownDifference[] = []
 
 export const KNOWN_IN_WRITES: readonly KnownDifference[] = [
   {

@@ -10,7 +10,7 @@ import { writes } from './writes/index.ts'
 const COMPARISONS: readonly Comparison[] = [manifests, stories, writes, proxy]
 
 const NAMES = COMPARISONS.map(({ name }) => name)
-const USAGE = `Usage: npm run test:differential -- [--only ${NAMES.join(',')}] [--seed N] [--match TEXT] [--record]`
+const USAGE = `Usage: npm run test:differential -- [--only ${NAMES.join(',')}] [--seed N] [--match PATTERN] [--record] [--reuse]`
 
 function readOptions() {
   const { values } = parseArgs({
@@ -18,13 +18,20 @@ function readOptions() {
       only: { type: 'string', default: NAMES.join(',') },
       seed: { type: 'string', default: '1' },
       match: { type: 'string', default: '' },
+      reuse: { type: 'boolean', default: false },
       record: { type: 'boolean', default: false },
     },
   })
   const only = values.only.split(',')
   if (!only.every((name) => NAMES.includes(name))) throw new Error(`--only ${values.only}: no such part`)
   if (!/^\d{1,9}$/.test(values.seed)) throw new Error(`--seed ${values.seed}: expected a whole number`)
-  return { only, seed: Number(values.seed), match: values.match, isRecording: values.record }
+  return {
+    only,
+    seed: Number(values.seed),
+    match: values.match,
+    isRecording: values.record,
+    isReusing: values.reuse,
+  }
 }
 
 /** Ends the program with exit code 2 if `read` throws. */

@@ -28,6 +28,10 @@ export interface RealControlPlane {
   readonly kubeletApi: ApiClient
   /** The path of the audit log, which has one JSON event a line. */
   readonly auditLog: string
+  /** The apiserver's own, which another server on the loopback may use, too. */
+  readonly certificate: { readonly cert: Buffer; readonly key: Buffer }
+  /** Resolves when the apiserver answers this path with 200. */
+  until(path: string): Promise<void>
   stop(): Promise<void>
 }
 
@@ -127,7 +131,14 @@ export async function startRealControlPlane(options: RealOptions): Promise<RealC
   const processes = new Processes()
   try {
     const clients = await startIn(processes, options)
-    return { ...clients, auditLog: processes.path('audit.log'), stop: () => processes.stop() }
+    const read = (ending: string) => readFileSync(processes.path(`certificates/apiserver.${ending}`))
+    return {
+      ...clients,
+      auditLog: processes.path('audit.log'),
+      certificate: { cert: read('crt'), key: read('key') },
+      until: (path) => processes.until(clients.api, path),
+      stop: () => processes.stop(),
+    }
   } catch (error) {
     await processes.stop()
     throw error
@@ -192,8 +203,9 @@ async function startIn(processes: Processes, { hasControllers, isAudited }: Real
   processes.start('kube-controller-manager', {
     ...client('controllers', USERS.controllers),
     'use-service-account-credentials': true,
-    // The fake kubelets send no heartbeats, which a busy machine could delay.
-    'node-monitor-grace-period': '2h',
+    // Stories wait for these two, so they are shorter than usual.
+    'node-monitor-grace-period': '25s',
+    'horizontal-pod-autoscaler-sync-period': '1s',
     'service-account-private-key-file': key,
     'root-ca-file': processes.path('certificates/apiserver.crt'),
   })

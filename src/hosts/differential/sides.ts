@@ -1,9 +1,11 @@
-// The two clusters on which stories are played, behind one interface. Both have a control plane node and three workers.
+// The two clusters on which stories are played, behind one interface. Both have three workers.
 import { closeSync, openSync, readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Node } from '../../cluster/api/objects.ts'
+import type { KubeObject, Node } from '../../cluster/api/objects.ts'
+import type { MachineOptions } from '../../session/protocol/machines.ts'
 import type { ApiClient } from './api-client.ts'
 import { FakeKubelets } from './fake-kubelets.ts'
+import { startFakeMetrics } from './fake-metrics.ts'
 import { startRealControlPlane } from './real-control-plane.ts'
 import { startSimulatedCluster } from './simulated-cluster.ts'
 
@@ -20,11 +22,21 @@ export interface Side {
   readonly api: ApiClient
   /** Resolves when the cluster has done all that it does without a long timer. */
   settle(): Promise<void>
+  setPower(node: string, isOn: boolean): Promise<void>
   /** The writes since the last call, in the order of their arrival. */
   takeWrites(): Promise<readonly Write[]>
 }
 
 const WORKERS = 3
+
+/** `plain` has a control plane node, too. `cloud` has none, and its nodes 1 and 3 share a zone. */
+export const CLUSTERS = ['plain', 'cloud'] as const
+export type ClusterName = (typeof CLUSTERS)[number]
+
+const MACHINES: Readonly<Record<ClusterName, MachineOptions>> = {
+  plain: {},
+  cloud: { profile: 'cloud', zones: 2, startSeconds: 1 },
+}
 
 // ── the simulation ──────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -66,8 +78,17 @@ function writesIn(trace: readonly TraceLine[]): readonly Write[] {
   })
 }
 
-export async function onSimulatedSide<T>(play: (side: Side) => Promise<T>): Promise<T> {
-  const { api, control, advance, stop } = await startSimulatedCluster(WORKERS)
+export async function onSimulatedSide<T>(
+  play: (side: Side) => Promise<T>,
+  cluster: ClusterName = 'plain',
+): Promise<T> {
+  const { api, control, advance, stop } = await startSimulatedCluster(WORKERS, MACHINES[cluster])
+  const faults = new Map<string, string>()
+  async function setPower(target: string, isOn: boolean): Promise<void> {
+    if (isOn) return await control.succeed('DELETE', `/faults/${faults.get(target)}`)
+    const body = { fault: 'host-down', target }
+    faults.set(target, (await control.succeed<{ id: string }>('POST', '/faults', { body })).id)
+  }
   let since = 0
   async function takeWrites(): Promise<readonly Write[]> {
     const trace: TraceLine[] = []
@@ -76,7 +97,7 @@ export async function onSimulatedSide<T>(play: (side: Side) => Promise<T>): Prom
     return writesIn(trace)
   }
   try {
-    return await play({ api, settle: () => advance('15s'), takeWrites })
+    return await play({ api, settle: () => advance('15s'), setPower, takeWrites })
   } finally {
     await stop()
   }
@@ -136,6 +157,7 @@ class AuditLog {
 const QUIET_PROBES = 10
 const PROBE_MILLIS = 200
 const PATIENCE_MILLIS = 300_000
+const CLASSES = '/apis/storage.k8s.io/v1/storageclasses'
 const PROBED = 'kube-public'
 
 /** Controllers repeat some writes for as long as a story waits, such as the status of a claim or an Event about a refused Pod. */
@@ -151,12 +173,19 @@ async function probe(api: ApiClient, deadline: number): Promise<void> {
   } while ((await api.request('DELETE', path)).status !== 200)
 }
 
-export async function onRealSide<T>(play: (side: Side) => Promise<T>): Promise<T> {
-  const nodes = await onSimulatedSide(({ api }) => api.succeed<{ items: Node[] }>('GET', '/api/v1/nodes'))
-  const { api, kubeletApi, auditLog, stop } = await startRealControlPlane({
-    hasControllers: true,
-    isAudited: true,
-  })
+export async function onRealSide<T>(
+  play: (side: Side) => Promise<T>,
+  cluster: ClusterName = 'plain',
+): Promise<T> {
+  const { nodes, classes } = await onSimulatedSide(
+    async ({ api }) => ({
+      nodes: await api.succeed<{ items: Node[] }>('GET', '/api/v1/nodes'),
+      classes: await api.succeed<{ items: KubeObject[] }>('GET', CLASSES),
+    }),
+    cluster,
+  )
+  const controlPlane = await startRealControlPlane({ hasControllers: true, isAudited: true })
+  const { api, kubeletApi, auditLog, stop } = controlPlane
   const log = new AuditLog(auditLog)
   const kubelets = new FakeKubelets(kubeletApi)
   async function settle(): Promise<void> {
@@ -167,14 +196,22 @@ export async function onRealSide<T>(play: (side: Side) => Promise<T>): Promise<T
     }
   }
   const takeWrites = async () => log.writes.splice(0).sort((a, b) => a.at.localeCompare(b.at))
+  let stopMetrics = (): void => {}
   try {
+    stopMetrics = await startFakeMetrics(controlPlane)
+    for (const {
+      metadata: { name, annotations },
+      ...rules
+    } of classes.items)
+      await api.succeed('POST', CLASSES, { body: { ...rules, metadata: { name, annotations } } })
     await kubelets.start(nodes.items)
     // A new node has a taint until the node controller has seen that it is ready.
     do await settle()
     while (JSON.stringify(await api.succeed('GET', '/api/v1/nodes')).includes('node.kubernetes.io/not-ready'))
-    return await play({ api, settle, takeWrites })
+    return await play({ api, settle, setPower: (node, isOn) => kubelets.setPower(node, isOn), takeWrites })
   } finally {
     kubelets.stop()
+    stopMetrics()
     log.close()
     await stop()
   }

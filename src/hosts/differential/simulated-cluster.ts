@@ -1,4 +1,5 @@
 // Starts the server of `vitrine serve` in this process. Its clock stands, but for answers and for `advance`.
+import type { MachineOptions } from '../../session/protocol/machines.ts'
 import { startServer } from '../server/server.ts'
 import { loadAllCode } from '../session-host/lazy-code.ts'
 import { ApiClient } from './api-client.ts'
@@ -13,9 +14,12 @@ export interface SimulatedCluster {
   stop(): Promise<void>
 }
 
-export async function startSimulatedCluster(nodes: number): Promise<SimulatedCluster> {
+export async function startSimulatedCluster(
+  nodes: number,
+  machines: MachineOptions = {},
+): Promise<SimulatedCluster> {
   await loadAllCode()
-  const server = await startServer({ scenario: 'lab', nodes, etcd: 1, seed: 1, speed: 0, port: 0 })
+  const server = await startServer({ scenario: 'lab', nodes, machines, etcd: 1, seed: 1, speed: 0, port: 0 })
   // `stop` reports a failure.
   server.closed.catch(() => {})
   const control = new ApiClient(server.control)

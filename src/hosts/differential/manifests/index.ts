@@ -81,7 +81,7 @@ function figure(all: readonly Differences[], respect: keyof Differences): string
 async function run({ seed, match, isRecording }: ComparisonOptions): Promise<ComparisonResult> {
   const { needed, manifests: valid } = readCorpus()
   const drawn = isRecording ? sampleOf(valid) : drawCases(valid, seed, CASES)
-  const cases = inOrder(drawn.filter(({ name }) => isRecording || name.includes(match)))
+  const cases = inOrder(drawn.filter(({ name }) => isRecording || new RegExp(match).test(name)))
   const [real, ours] = await Promise.all([playOnReal(needed, cases), playOnOurs(needed, cases)])
   if (isRecording) writeSample(cases, real)
   const failures: string[] = []

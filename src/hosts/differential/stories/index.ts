@@ -1,22 +1,23 @@
 // Plays stories with controllers and the scheduler on both sides, and compares the objects and Events at their ends.
 import { writeFileSync } from 'node:fs'
 import type { Comparison } from '../comparison.ts'
-import { onRealSide, onSimulatedSide } from '../sides.ts'
+import { onSimulatedSide } from '../sides.ts'
 import { differencesBetween, outcomeOf } from './outcome.ts'
 import { NEVER_SHOWED, playStories } from './play.ts'
+import { realEndings } from './real-endings.ts'
 import { compact, isUnknown, RECORDING } from './recording.ts'
 import { readLibrary } from './story.ts'
 
-const MIN_SHARE_ALIKE = 0.95
+const MIN_SHARE_ALIKE = 0.97
 
 export const stories: Comparison = {
   name: 'stories',
-  async run({ match, isRecording }) {
+  async run({ match, isRecording, isReusing }) {
     if (isRecording && match !== '') throw new Error('--record needs all stories, so it takes no --match.')
     const all = readLibrary()
-    const library = { ...all, stories: all.stories.filter(({ name }) => name.includes(match)) }
-    const real = await onRealSide((side) => playStories(side, library))
-    const ours = await onSimulatedSide((side) => playStories(side, library))
+    const library = { ...all, stories: all.stories.filter(({ name }) => new RegExp(match).test(name)) }
+    const real = await realEndings(library, isReusing)
+    const ours = await playStories(onSimulatedSide, library)
     const results = library.stories.map((story) => {
       const outcome = outcomeOf(story, real)
       // Such a story is wrong, even if both sides wait in vain.

@@ -1,5 +1,6 @@
 // The outcome of a story: its ending without what is random, a matter of timing, or written by a kubelet. All such rules are here.
 import type { KubeObject, Pod } from '../../../cluster/api/objects.ts'
+import { DISK_CLASS } from '../../../cluster/api/volumes/disks.ts'
 import type { Endings } from './play.ts'
 import type { Story } from './story.ts'
 
@@ -17,6 +18,7 @@ interface Event extends KubeObject {
 /** Random parts of any text. */
 const RANDOM: readonly (readonly [RegExp, string])[] = [
   [/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, 'UID'],
+  [/\bcsi-[0-9a-f]{64}/g, 'csi-HASH'],
   [/\d{4}-\d\d-\d\dT[\d:.]+(Z|\+00:00)/g, 'TIME'],
   [/\b10\.\d+\.\d+\.\d+/g, 'ADDRESS'],
   // The minute in the name of a CronJob's Job, and then generated suffixes.
@@ -32,10 +34,13 @@ const TIMED_FIELDS =
   /\.managedFields$|^EndpointSlice\.metadata\.generation$|\.endpoints\.kubernetes\.io\/last-change-trigger-time$/
 
 /** Lists whose order depends on who came first. */
-const UNORDERED = /\.(conditions|endpoints|subsets|addresses|notReadyAddresses)$|^ClusterRole\.rules$/
+const UNORDERED = /\.(conditions|endpoints|subsets|addresses|notReadyAddresses|taints)$|^ClusterRole\.rules$/
 
 /** Events about a lost race, which the controller's next attempt wins. */
-const LOST_RACE = /the object has been modified|StorageError: invalid object/
+const LOST_RACE = /the object has been modified|StorageError: invalid object|is not allocated; repairing/
+
+/** Beside the real control plane these components are fakes, which record no Events. */
+const FAKED = ['kubelet', DISK_CLASS.provisioner]
 
 /** Which of these Events a waiting claim gets depends on whether its controller has seen the Pod yet. */
 const WAITING_CLAIM = /WaitFor(FirstConsumer|PodScheduled): .*/
@@ -79,13 +84,16 @@ function linesOf(value: unknown, path: string, clean: (text: string) => string):
 export function outcomeOf({ name, placesPods }: Story, endings: Endings): Outcome {
   const ending = endings[name]
   if (ending === undefined) throw new Error(`The story ${name} was not played.`)
-  const { answers, objects } = ending
+  const { answers, looks, objects } = ending
   const tied = placesPods ? [] : [[/\bnode-\d\b/g, 'WORKER'] as const]
   const rules = [...revisionsByHash(objects), ...RANDOM, ...tied]
   const clean = (text: string): string => rules.reduce((result, [from, to]) => result.replace(from, to), text)
   const events = new Map<string, string>()
   const outcome: Record<string, string[]> = {
-    answers: answers.map((text, index) => `${index} ${clean(text)}`),
+    answers: [
+      ...answers.map((text, index) => `${index} ${clean(text)}`),
+      ...looks.flatMap(({ at, value }, index) => linesOf(value, `look ${index} ${at}`, clean)),
+    ],
   }
   for (const object of objects) {
     if (object.kind === 'Event') {
@@ -95,7 +103,7 @@ export function outcomeOf({ name, placesPods }: Story, endings: Endings): Outcom
         WAITING_CLAIM,
         'waits for a Pod',
       )
-      if (source?.component !== 'kubelet' && !LOST_RACE.test(message))
+      if (!FAKED.includes(source?.component ?? '') && !LOST_RACE.test(message))
         events.set(`${about.uid} ${text}`, text)
       continue
     }

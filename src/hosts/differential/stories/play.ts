@@ -1,14 +1,20 @@
 // Plays stories on one side. They advance in rounds: each takes one step, and then the cluster settles.
-import type { KubeObject } from '../../../cluster/api/objects.ts'
-import type { ApiClient } from '../api-client.ts'
-import type { Side } from '../sides.ts'
+import type { KubeObject, Node } from '../../../cluster/api/objects.ts'
+import type { ClusterName, Side } from '../sides.ts'
+import { CLUSTERS } from '../sides.ts'
 import type { Library, Resources, Step, Story } from './story.ts'
 import { pathOf, requestOf } from './story.ts'
+
+interface Look {
+  readonly at: string
+  readonly value: unknown
+}
 
 /** How a story has ended, as the cluster tells it. */
 interface Ending {
   /** The status of each request, with the message of a refusal. */
   readonly answers: readonly string[]
+  readonly looks: readonly Look[]
   /** With the Events. */
   readonly objects: readonly KubeObject[]
 }
@@ -16,23 +22,40 @@ interface Ending {
 /** By the stories' names. */
 export type Endings = Readonly<Record<string, Ending>>
 
-/** A round takes at least two seconds, and the garbage collector may take 30 to find a new kind. */
-const MAX_WAITING_ROUNDS = 45
+/** A round takes at least two seconds, and the collector of Pods may take 80 to give up on a node. */
+const MAX_WAITING_ROUNDS = 50
 
 /** In the answer to a step that has waited in vain. */
 export const NEVER_SHOWED = 'never showed'
 
+const listNodes = async ({ api }: Side): Promise<readonly Node[]> =>
+  (await api.succeed<{ items: Node[] }>('GET', '/api/v1/nodes')).items
+
+interface VolumePart extends KubeObject {
+  readonly spec?: {
+    readonly claimRef?: { readonly namespace?: string }
+    readonly source?: { readonly persistentVolumeName?: string }
+  }
+}
+
+/** True for a volume that is claimed in this namespace, and for an attachment of a known volume. */
+const isOfVolumes = ({ spec }: VolumePart, namespace: string, known: readonly KubeObject[]): boolean =>
+  spec?.claimRef?.namespace === namespace ||
+  known.some(({ metadata }) => metadata.name === spec?.source?.persistentVolumeName)
+
 /** One story on one side. */
 export class Player {
   readonly answers: string[] = []
-  private readonly api: ApiClient
+  readonly looks: Look[] = []
+  private readonly side: Side
+  private readonly unpowered = new Set<string>()
   private readonly resources: Resources
   private readonly namespace: string
   private readonly steps: Step[]
   private waitedRounds = 0
 
-  constructor(api: ApiClient, resources: Resources, { name, steps }: Story) {
-    this.api = api
+  constructor(side: Side, resources: Resources, { name, steps }: Story) {
+    this.side = side
     this.resources = JSON.parse(JSON.stringify(resources).replaceAll('$NS', name))
     this.namespace = name
     this.steps = [{ create: 'namespaces/$NS' }, ...steps]
@@ -43,7 +66,7 @@ export class Player {
     const [next] = this.steps
     if (next === undefined) return false
     const step = await this.resolve(next)
-    if (step.until === undefined) await this.send(step)
+    if (step.until === undefined) await this.perform(step)
     else if (!new RegExp(step.shows ?? '').test(JSON.stringify(await this.get(step.until)))) {
       if (this.waitedRounds++ < MAX_WAITING_ROUNDS) return true
       this.answers.push(`${step.until} ${NEVER_SHOWED} ${step.shows}`)
@@ -53,25 +76,59 @@ export class Player {
     return true
   }
 
-  /** The objects in the story's namespace, and those outside that have its name in theirs. */
+  /** The objects in the story's namespace, those outside that have its name in theirs, and its claims' volumes and attachments. */
   async objects(): Promise<readonly KubeObject[]> {
     const objects: KubeObject[] = []
-    for (const [resource, { apiVersion, kind, isClusterWide }] of Object.entries(this.resources))
-      for (const item of await this.list(resource))
-        if (!isClusterWide || item.metadata.name.split(/[.:]/).includes(this.namespace))
-          objects.push({ ...item, apiVersion, kind })
+    const isOwn = (item: KubeObject): boolean =>
+      item.metadata.name.split(/[.:]/).includes(this.namespace) || isOfVolumes(item, this.namespace, objects)
+    for (const [name, resource] of Object.entries(this.resources)) {
+      const { apiVersion, kind, isClusterWide, isCompared = true } = resource
+      for (const item of isCompared ? await this.list(name) : [])
+        if (!isClusterWide || isOwn(item)) objects.push({ ...item, apiVersion, kind })
+    }
     return objects
+  }
+
+  /** Leaves the nodes as the story has found them. */
+  async restore(nodes: readonly Node[]): Promise<void> {
+    for (const node of this.unpowered) await this.side.setPower(node, true)
+    const keysOf = (some: readonly Node[]): string =>
+      some.map(({ spec }) => spec.taints?.map(({ key }) => key)).join()
+    for (let round = 0; keysOf(await listNodes(this.side)) !== keysOf(nodes); round++) {
+      if (round > MAX_WAITING_ROUNDS) throw new Error(`The story ${this.namespace} has left a node changed.`)
+      for (const { metadata, spec } of nodes)
+        await this.side.api.succeed('PATCH', `/api/v1/nodes/${metadata.name}`, {
+          body: { spec: { taints: spec.taints ?? null, unschedulable: null } },
+          contentType: 'application/merge-patch+json',
+        })
+      await this.side.settle()
+    }
+  }
+
+  private async perform(step: Step): Promise<void> {
+    const { look, at = '', powerOff, powerOn } = step
+    if (look !== undefined) {
+      const member = at.split('.').reduce((value, key) => Object(value)[key], await this.get(look))
+      this.looks.push({ at: `${look} ${at}`, value: member ?? null })
+    } else if (powerOff !== undefined) {
+      this.unpowered.add(powerOff)
+      await this.side.setPower(powerOff, false)
+    } else if (powerOn !== undefined) {
+      this.unpowered.delete(powerOn)
+      await this.side.setPower(powerOn, true)
+    } else await this.send(step)
   }
 
   private async send(step: Step): Promise<void> {
     const { method, target, ...options } = requestOf(this.resources, step)
     const path = pathOf(this.resources, this.namespace, target)
-    const { status, body } = await this.api.request<{ message?: string }>(method, path, options)
+    const { status, body } = await this.side.api.request<{ message?: string }>(method, path, options)
     this.answers.push(`${method} ${target}: ${status}${status < 300 ? '' : ` ${body.message}`}`)
   }
 
   private async get<Body>(target: string, query = ''): Promise<Partial<Body>> {
-    return (await this.api.request<Body>('GET', pathOf(this.resources, this.namespace, target) + query)).body
+    return (await this.side.api.request<Body>('GET', pathOf(this.resources, this.namespace, target) + query))
+      .body
   }
 
   private async list(resource: string, query = ''): Promise<readonly KubeObject[]> {
@@ -83,27 +140,46 @@ export class Player {
     let text = JSON.stringify(step).replaceAll('$NS', this.namespace)
     for (const [placeholder, target = ''] of text.matchAll(/\$UID\((.*?)\)/g))
       text = text.replace(placeholder, (await this.get<KubeObject>(target)).metadata?.uid ?? '')
-    for (const [placeholder, app] of text.matchAll(/@(\w+)/g)) {
-      const [pod] = await this.list('pods', `?labelSelector=app%3D${app}`)
-      text = text.replace(placeholder, pod?.metadata.name ?? 'none')
+    for (const [placeholder, resource = '', app] of text.matchAll(/(\w+)\/@(\w+)/g)) {
+      const [object] = await this.list(resource, `?labelSelector=app%3D${app}`)
+      text = text.replace(placeholder, `${resource}/${object?.metadata.name ?? 'none'}`)
     }
     return JSON.parse(text)
   }
 }
 
-export async function playStories(side: Side, { resources, stories }: Library): Promise<Endings> {
+type OnEnding = (story: Story, ending: Ending) => void
+
+async function playOn(side: Side, { resources, stories }: Library, onEnding: OnEnding): Promise<Endings> {
+  const nodes = await listNodes(side)
   const endings: Record<string, Ending> = {}
   const alone = stories.filter(({ isAlone }) => isAlone).map((story) => [story])
   for (const group of [stories.filter(({ isAlone }) => !isAlone), ...alone]) {
-    const players = new Map(group.map((story) => [story.name, new Player(side.api, resources, story)]))
+    const players = new Map(group.map((story) => [story, new Player(side, resources, story)]))
     while (players.size > 0) {
-      for (const [name, player] of players) {
+      for (const [story, player] of players) {
         if (await player.takeStep()) continue
-        endings[name] = { answers: player.answers, objects: await player.objects() }
-        players.delete(name)
+        const ending = { answers: player.answers, looks: player.looks, objects: await player.objects() }
+        endings[story.name] = ending
+        onEnding(story, ending)
+        if (alone.includes(group)) await player.restore(nodes)
+        players.delete(story)
       }
       if (players.size > 0) await side.settle()
     }
   }
   return endings
+}
+
+/** Starts each cluster that a story needs. They run side by side, because a real one mostly waits. */
+export async function playStories(
+  onSide: (play: (side: Side) => Promise<Endings>, cluster: ClusterName) => Promise<Endings>,
+  library: Library,
+  onEnding: OnEnding = () => {},
+): Promise<Endings> {
+  const endings = CLUSTERS.map((name) => {
+    const stories = library.stories.filter(({ cluster = 'plain' }) => cluster === name)
+    return stories.length === 0 ? {} : onSide((side) => playOn(side, { ...library, stories }, onEnding), name)
+  })
+  return Object.assign({}, ...(await Promise.all(endings)))
 }

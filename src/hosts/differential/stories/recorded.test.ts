@@ -13,23 +13,37 @@ import { readLibrary } from './story.ts'
 const ALWAYS = [
   'account-deleted',
   'account-missing',
+  'autoscaler-at-zero',
+  'autoscaler-one-metric-fails',
+  'budget-custom-scale',
+  'budget-owner-without-scale',
   'budget-unmanaged-pod',
+  'collect-across-namespaces',
   'cronjob-history-limit',
+  'daemonset-ended-pods',
+  'daemonset-loses-revision',
   'definition-held',
+  'namespace-own-finalizer',
+  'namespace-pods-first',
   'replicationcontroller-orphans',
   'service-named-port',
+  'statefulset-partition-loses-pod',
   'statefulset-stuck',
   'volume-claim-missing',
+  'volume-modes',
+  'volume-one-pod',
+  'zone-hints-change',
+  'zone-volume-label',
 ]
 
 const recorded: Readonly<Record<string, readonly string[]>> = JSON.parse(readFileSync(RECORDING, 'utf8'))
 const library = readLibrary()
-const names = new Set([...ALWAYS, ...sampled(Object.keys(recorded), 12)])
+const names = new Set([...ALWAYS, ...sampled(Object.keys(recorded), 30)])
 const stories = library.stories.filter(({ name }) => names.has(name))
 let endings: Endings
 
 beforeAll(async () => {
-  endings = await onSimulatedSide((side) => playStories(side, { ...library, stories }))
+  endings = await playStories(onSimulatedSide, { ...library, stories })
 }, 300_000)
 
 test('each recorded story still exists', () => {

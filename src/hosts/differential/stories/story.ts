@@ -6,9 +6,10 @@ import { parse } from 'yaml'
 import { applyMergePatch } from '../../../cluster/api/patches/merge-patch.ts'
 import type { Json, JsonObject } from '../../../kernel/json.ts'
 import type { RequestOptions } from '../api-client.ts'
+import type { ClusterName } from '../sides.ts'
 
 /**
- * A target is `RESOURCE/NAME`, with a subresource if need be. The name `@web` stands for a Pod with the label `app: web`.
+ * A target is `RESOURCE/NAME`, with a subresource if need be. The name `@web` stands for an object with the label `app: web`.
  * Anywhere, `$NS` stands for the story's namespace, and `$UID(TARGET)` for an object's uid.
  */
 export interface Step {
@@ -20,6 +21,12 @@ export interface Step {
   /** Waits until the JSON of this object or collection matches `shows`. A missing object shows `NotFound`. */
   readonly until?: string
   readonly shows?: string
+  /** Adds the member `at` of this object to what is compared, as in `at: spec.taints`. */
+  readonly look?: string
+  readonly at?: string
+  /** The name of a node. */
+  readonly powerOff?: string
+  readonly powerOn?: string
   /** Short for the members of the Pod's spec, in a Pod or in a workload's template. */
   readonly pod?: JsonObject
   /** Short for the members of the one container. */
@@ -31,7 +38,9 @@ export interface Story {
   readonly name: string
   /** True if the story decides where its Pods run. Otherwise the workers are tied. */
   readonly placesPods?: boolean
-  /** True if the story taints or cordons a node, so that no other story can run beside it. */
+  /** Default: `plain`. */
+  readonly cluster?: ClusterName
+  /** True if the story changes a node, so that no other story can run beside it. The node is restored afterwards. */
   readonly isAlone?: boolean
   readonly steps: readonly Step[]
 }
@@ -41,6 +50,10 @@ interface Resource {
   readonly kind: string
   readonly isClusterWide?: boolean
   readonly isCustom?: boolean
+  /** The name in paths, if it is not the name in stories. */
+  readonly plural?: string
+  /** False if stories only wait for it. */
+  readonly isCompared?: boolean
   /** The path to the Pod's spec. */
   readonly podAt?: string
   /** A new object, in which `$NAME` stands for its name. */
@@ -73,9 +86,10 @@ function resourceOf(resources: Resources, target: string): Resource {
 }
 
 export function pathOf(resources: Resources, namespace: string, target: string): string {
-  const { apiVersion, isClusterWide } = resourceOf(resources, target)
+  const { apiVersion, isClusterWide, plural } = resourceOf(resources, target)
+  const path = plural === undefined ? target : target.replace(/^\w+/, plural)
   const root = apiVersion === 'v1' ? '/api/v1' : `/apis/${apiVersion}`
-  return isClusterWide ? `${root}/${target}` : `${root}/namespaces/${namespace}/${target}`
+  return isClusterWide ? `${root}/${path}` : `${root}/namespaces/${namespace}/${path}`
 }
 
 interface StepRequest extends RequestOptions {
@@ -90,7 +104,7 @@ export function requestOf(resources: Resources, step: Step): StepRequest {
   const { apiVersion, kind, isCustom, podAt, usual = {} } = resourceOf(resources, target)
   if (deleted !== undefined) return { method: 'DELETE', target, body: members }
   if (evict !== undefined) {
-    const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } }
+    const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name }, ...members }
     return { method: 'POST', target: `${target}/eviction`, body }
   }
   const withPod = (spec: JsonObject): Json =>

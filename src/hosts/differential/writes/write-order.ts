@@ -57,7 +57,7 @@ function describe(writes: readonly Write[]): Outcome {
 
 /** For each phase: the `order` of the writes that cause each other, the `counts` of writes, and each writer's own sequence. */
 export async function playPhases(side: Side): Promise<Readonly<Record<string, Outcome>>> {
-  const player = new Player(side.api, readLibrary().resources, {
+  const player = new Player(side, readLibrary().resources, {
     name: NAMESPACE,
     steps: Object.values(PHASES),
   })

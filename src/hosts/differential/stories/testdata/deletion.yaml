@@ -89,3 +89,83 @@
         ownerReferences: [{ apiVersion: $NS.example.com/v1, kind: Widget, name: owner, uid: $UID(widgets/owner) }]
     - { delete: widgets/owner }
     - { until: configmaps/part, shows: NotFound }
+- name: collect-missing-owner
+  steps:
+    - { create: configmaps/owner }
+    - { create: configmaps/stale, metadata: { ownerReferences: [{ <<: *owner, uid: earlier }] } }
+    - { create: configmaps/foreign, metadata: { ownerReferences: [{ apiVersion: example.com/v1, kind: Unknown, name: owner, uid: unknown }] } }
+- name: collect-across-namespaces
+  steps:
+    - { create: configmaps/owner }
+    - { create: clusterroles/$NS, metadata: { ownerReferences: [*owner] } }
+    - { create: priorityclasses/$NS, value: 1 }
+    - create: configmaps/part
+      metadata: { ownerReferences: [{ apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, name: $NS, uid: $UID(priorityclasses/$NS) }] }
+    - { delete: configmaps/owner }
+    - { delete: priorityclasses/$NS }
+- name: collect-solid-owner
+  steps:
+    - { create: configmaps/owner }
+    - { create: secrets/other }
+    - create: configmaps/shared
+      metadata: { ownerReferences: [*owner, { apiVersion: v1, kind: Secret, name: other, uid: $UID(secrets/other) }] }
+    - &foreground { delete: configmaps/owner, propagationPolicy: Foreground }
+- name: collect-not-blocking
+  steps:
+    - { create: configmaps/owner }
+    - { create: configmaps/held, metadata: { finalizers: *held, ownerReferences: [{ <<: *owner, blockOwnerDeletion: false }] } }
+    - *foreground
+- name: collect-policy-changes
+  steps:
+    - { create: configmaps/owner, metadata: { finalizers: *held } }
+    - { create: configmaps/part, metadata: { ownerReferences: [*owner] } }
+    - { delete: configmaps/owner, propagationPolicy: Background }
+    - { delete: configmaps/owner, propagationPolicy: Orphan }
+- name: collect-cycle
+  steps:
+    - { create: configmaps/owner }
+    - { create: configmaps/part, metadata: { ownerReferences: [*owner] } }
+    - { patch: configmaps/owner, metadata: { ownerReferences: [{ <<: *owner, name: part, uid: $UID(configmaps/part) }] } }
+    - *foreground
+- name: collect-with-definition
+  steps:
+    - *define
+    - { create: widgets/owner }
+    - create: configmaps/part
+      metadata:
+        ownerReferences: [{ apiVersion: $NS.example.com/v1, kind: Widget, name: owner, uid: $UID(widgets/owner) }]
+    # The collector has to know the kind before it goes.
+    - { create: widgets/gone, metadata: { ownerReferences: [{ apiVersion: v1, kind: ConfigMap, name: gone, uid: gone }] } }
+    - { until: widgets/gone, shows: NotFound }
+    - *undefine
+    - { until: configmaps/part, shows: NotFound }
+- name: namespace-pods-first
+  steps:
+    - { create: pods/held, metadata: { finalizers: *held } }
+    - { create: configmaps/settings }
+    - { delete: namespaces/$NS }
+    - { until: namespaces/$NS, shows: NamespaceDeletionContentFailure }
+- name: namespace-released
+  steps:
+    - { create: configmaps/held, metadata: { finalizers: *held } }
+    - { delete: namespaces/$NS }
+    - { until: namespaces/$NS, shows: SomeFinalizersRemain }
+    - { delete: namespaces/$NS }
+    - { patch: configmaps/held, metadata: *released }
+    - { until: namespaces/$NS, shows: NotFound }
+- name: namespace-own-finalizer
+  steps:
+    - { patch: namespaces/$NS, metadata: { finalizers: *held } }
+    - { create: configmaps/settings }
+    - { delete: namespaces/$NS }
+    - { until: namespaces/$NS, shows: '"spec":\{\}' }
+- name: namespace-protected
+  steps:
+    - { patch: namespaces/$NS, metadata: { labels: { kubernetes.io/metadata.name: other } }, spec: { finalizers: [] } }
+    - { delete: namespaces/kube-public }
+- name: namespace-releases-volume
+  steps:
+    - { create: persistentvolumes/$NS, spec: { storageClassName: $NS } }
+    - { create: persistentvolumeclaims/data, spec: { storageClassName: $NS } }
+    - { delete: namespaces/$NS }
+    - { until: namespaces/$NS, shows: NotFound }

@@ -102,3 +102,73 @@
   steps:
     - { create: deployments/web, spec: { template: { metadata: { finalizers: [example.com/hold] } } } }
     - { delete: pods/@web }
+- name: deployment-selector-immutable
+  steps:
+    - { create: deployments/web, spec: { replicas: 0 } }
+    - { patch: deployments/web, spec: &relabelled { selector: { matchLabels: { app: next } }, template: { metadata: { labels: { app: next } } } } }
+    - { create: replicasets/other, spec: { replicas: 0 } }
+    - { patch: replicasets/other, spec: *relabelled }
+- name: deployment-hash-collision
+  steps:
+    - { create: deployments/web, spec: { replicas: 0 } }
+    - { patch: replicasets/@web, pod: { terminationGracePeriodSeconds: 5 } }
+- name: deployment-overlapping
+  steps:
+    - { create: deployments/web }
+    - { create: deployments/twin, spec: &likeWeb { selector: { matchLabels: { app: web } }, template: { metadata: { labels: { app: web } } } } }
+    - { patch: deployments/web/scale, spec: { replicas: 2 } }
+- name: deployment-releases-replicaset
+  steps:
+    - { create: deployments/web }
+    - { patch: replicasets/@web, metadata: { labels: { app: debug } } }
+- name: deployment-adopts-again
+  steps:
+    - { create: deployments/web }
+    - { patch: replicasets/@web, metadata: &ownerless { ownerReferences: null } }
+    - { patch: replicasets/@web/scale, spec: { replicas: 0 } }
+- name: deployment-becomes-available
+  steps:
+    - { create: deployments/web, spec: { minReadySeconds: 3600, progressDeadlineSeconds: 7200 } }
+    - { patch: deployments/web, spec: { minReadySeconds: 0 } }
+- name: deployment-recreate-held
+  steps:
+    - { create: deployments/web, spec: { strategy: { type: Recreate }, template: { metadata: &held { finalizers: [example.com/hold] } } } }
+    - *second
+- name: deployment-failure-ends
+  steps:
+    - { create: deployments/web, pod: { serviceAccountName: robot } }
+    - { create: serviceaccounts/robot }
+    - { until: deployments/web, shows: '"availableReplicas":1' }
+- name: replicaset-other-owners
+  steps:
+    - { create: configmaps/owner }
+    - create: pods/shared
+      metadata: { labels: &web { app: web }, ownerReferences: [&owner { apiVersion: v1, kind: ConfigMap, name: owner, uid: $UID(configmaps/owner) }] }
+    - { create: pods/taken, metadata: { labels: *web, ownerReferences: [{ <<: *owner, controller: true }] } }
+    - { create: replicasets/web, spec: { replicas: 2 } }
+- name: replicaset-failed-pod
+  steps:
+    - { create: replicasets/web, pod: { schedulerName: nobody } }
+    - { patch: pods/@web/status, status: { phase: Failed } }
+- name: replicaset-deletion-cost
+  steps:
+    - { create: pods/cheap, metadata: { labels: *web, annotations: { controller.kubernetes.io/pod-deletion-cost: '-5' } } }
+    - { create: pods/dear, metadata: { labels: *web, annotations: { controller.kubernetes.io/pod-deletion-cost: '100' } } }
+    - { create: pods/web }
+    - { create: replicasets/web }
+- name: replicaset-overlapping
+  steps:
+    - { create: replicasets/web }
+    - { create: replicasets/twin, spec: *likeWeb }
+    - { delete: replicasets/web, propagationPolicy: Orphan }
+- name: replicaset-fully-labelled
+  steps:
+    - { create: pods/web }
+    - { create: replicasets/web, spec: { replicas: 2, template: { metadata: { labels: { tier: front } } } } }
+    - { patch: pods/web, metadata: *ownerless }
+- name: replicaset-deleted-adopts-nothing
+  steps:
+    - { create: replicasets/web, metadata: *held }
+    - { delete: replicasets/web }
+    - { delete: pods/@web }
+    - { create: pods/web }

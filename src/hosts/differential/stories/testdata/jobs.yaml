@@ -80,3 +80,98 @@
       spec: { completions: 2, completionMode: Indexed, successPolicy: { rules: [{ succeededIndexes: '0' }] } }
       container: *succeeds
     - *complete
+- name: job-ignores-disruption
+  steps:
+    - create: jobs/work
+      spec:
+        backoffLimit: 0
+        podFailurePolicy: { rules: [{ action: Ignore, onPodConditions: [{ type: DisruptionTarget }] }] }
+        template: &labelled { metadata: { labels: { app: work } } }
+      pod: &unscheduled { schedulerName: nobody }
+    - { evict: pods/@work }
+    # The Pod collector fails the Pod, and the Job's controller then backs off.
+    - { until: events, shows: 'Created pod.*Created pod' }
+- name: job-fails-index
+  steps:
+    - create: jobs/work
+      spec:
+        completions: 2
+        parallelism: 2
+        completionMode: Indexed
+        backoffLimitPerIndex: 3
+        podFailurePolicy: { rules: [{ action: FailIndex, onExitCodes: { operator: NotIn, values: [7] } }] }
+      container: &failsByIndex { image: 'busybox:1.36', command: [sh, -c, exit $JOB_COMPLETION_INDEX] }
+    - *failed
+- name: job-max-failed-indexes
+  steps:
+    - create: jobs/work
+      spec: { completions: 4, completionMode: Indexed, backoffLimitPerIndex: 0, maxFailedIndexes: 1 }
+      container: *failsByIndex
+    - *failed
+- name: job-index-retried
+  steps:
+    - { create: jobs/work, spec: { completions: 1, completionMode: Indexed, backoffLimitPerIndex: 1 }, container: *fails }
+    - *failed
+- name: job-managed-by-another
+  steps:
+    - { create: jobs/work, spec: { managedBy: example.com/queue } }
+    - { patch: jobs/work, spec: { managedBy: kubernetes.io/job-controller } }
+- name: job-elastic
+  steps:
+    - { create: jobs/work, spec: { completions: 3, parallelism: 3, completionMode: Indexed } }
+    - { patch: jobs/work, spec: { completions: 1, parallelism: 1 } }
+    - { patch: jobs/work, spec: { completions: 2 } }
+- name: job-work-queue
+  steps:
+    - { create: jobs/work, spec: { parallelism: 2, template: *labelled }, pod: *unscheduled }
+    - { patch: pods/@work/status, status: { phase: Succeeded } }
+- name: job-failure-stops-others
+  steps:
+    - { create: jobs/work, spec: { parallelism: 2, completions: 2, backoffLimit: 0, template: *labelled }, pod: *unscheduled }
+    - { patch: pods/@work/status, status: { phase: Failed } }
+    - *failed
+- name: job-placed-while-suspended
+  placesPods: true
+  steps:
+    - { create: jobs/work, spec: { suspend: true } }
+    - { patch: jobs/work, pod: { nodeSelector: { kubernetes.io/hostname: node-1 } } }
+    - { patch: jobs/work, spec: { suspend: false } }
+- name: job-deleted-with-pods
+  steps:
+    - { create: jobs/work, spec: { parallelism: 2 } }
+    - { delete: jobs/work, propagationPolicy: Foreground }
+- name: cronjob-forbids
+  steps:
+    - { create: cronjobs/report, spec: { schedule: *yearly, concurrencyPolicy: Forbid } }
+    - *late
+    - &dueAgain { patch: cronjobs/report, spec: { schedule: '1 0 1 1 *' } }
+    # A new schedule alone makes the controller wait for its next time.
+    - &touched { patch: cronjobs/report, metadata: { labels: { team: shop } } }
+- name: cronjob-replaces
+  steps:
+    - { create: cronjobs/report, spec: { schedule: *yearly, concurrencyPolicy: Replace } }
+    - *late
+    - *dueAgain
+    - *touched
+- name: cronjob-too-late
+  steps:
+    - { create: cronjobs/report, spec: { schedule: *yearly, startingDeadlineSeconds: 10 } }
+    - *late
+- name: cronjob-failed-history
+  steps:
+    - { create: cronjobs/report, spec: { schedule: *yearly, jobTemplate: { spec: { backoffLimit: 0 } } }, container: *fails }
+    - *late
+    - *dueAgain
+    - *touched
+- name: cronjob-loses-job
+  steps:
+    - { create: cronjobs/report, spec: { schedule: *yearly, timeZone: Asia/Shanghai, jobTemplate: *labelled } }
+    - *late
+    - { look: cronjobs/report, at: status.active.0.kind }
+    - { delete: jobs/@work, propagationPolicy: Background }
+- name: cronjob-manual-job
+  steps:
+    - { create: cronjobs/report, spec: { schedule: *yearly } }
+    - create: jobs/manual
+      metadata:
+        ownerReferences: [{ apiVersion: batch/v1, kind: CronJob, name: report, uid: $UID(cronjobs/report), controller: true }]

@@ -76,3 +76,13 @@ customresourcedefinitions:
           storage: true
           schema: { openAPIV3Schema: { type: object, x-kubernetes-preserve-unknown-fields: true } }
 widgets: { apiVersion: $NS.example.com/v1, kind: Widget, isCustom: true }
+horizontalpodautoscalers:
+  apiVersion: autoscaling/v2
+  kind: HorizontalPodAutoscaler
+  usual:
+    spec:
+      scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: $NAME }
+      metrics: [{ type: Resource, resource: { name: cpu, target: { type: Utilization, averageUtilization: 50 } } }]
+podmetrics: { apiVersion: metrics.k8s.io/v1beta1, kind: PodMetrics, plural: pods, isCompared: false }
+csidrivers: { apiVersion: storage.k8s.io/v1, kind: CSIDriver, isClusterWide: true }
+volumeattachments: { apiVersion: storage.k8s.io/v1, kind: VolumeAttachment, isClusterWide: true }

@@ -66,3 +66,38 @@
     - { create: pods/web }
     - { create: services/web, spec: { type: NodePort, externalTrafficPolicy: Local } }
     - { patch: services/web, spec: { type: ClusterIP, sessionAffinity: ClientIP } }
+- name: service-leaves-external-name
+  steps:
+    - { create: pods/web }
+    - { create: services/web, spec: { type: ExternalName, externalName: web.example.com } }
+    - { look: endpoints/web, at: reason }
+    - { patch: services/web, spec: { type: ClusterIP, externalName: null } }
+- name: service-gains-selector
+  steps:
+    - { create: pods/web }
+    - { create: services/web, spec: { selector: null } }
+    - &manual { create: endpoints/web, subsets: [{ addresses: [{ ip: 192.0.2.7 }], ports: [{ port: 80 }] }] }
+    - { patch: services/web, spec: { selector: { app: web } } }
+- name: service-loses-selector
+  steps:
+    - { create: pods/web }
+    - { create: services/web }
+    - { patch: services/web, spec: { selector: null } }
+- name: service-mirror-follows
+  steps:
+    - { create: services/web, spec: { selector: null } }
+    - *manual
+    - patch: endpoints/web
+      metadata: { labels: { tier: back }, annotations: { team: shop } }
+      subsets: [{ addresses: [{ ip: 192.0.2.8 }, { ip: '2001:db8::8' }], ports: [{ port: 81 }] }]
+- name: service-mirror-skipped
+  steps:
+    - { create: services/web, spec: { selector: null } }
+    - *manual
+    - { patch: endpoints/web, metadata: { labels: { endpointslice.kubernetes.io/skip-mirror: 'true' } } }
+- name: service-slice-returns
+  steps:
+    - { create: pods/web }
+    - { create: services/web, metadata: { labels: { app: web, tier: front } } }
+    - { delete: endpointslices/@web }
+    - { patch: services/web, metadata: { labels: { tier: null, team: shop } } }

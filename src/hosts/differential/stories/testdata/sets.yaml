@@ -75,3 +75,82 @@
     - { create: statefulsets/db }
     - { delete: statefulsets/db, propagationPolicy: Orphan }
     - { create: statefulsets/db }
+- name: statefulset-ended-pods
+  steps:
+    - { create: statefulsets/db, spec: { replicas: 2, podManagementPolicy: Parallel }, pod: &unscheduled { schedulerName: nobody } }
+    - { patch: pods/db-0/status, status: { phase: Failed } }
+    - { patch: pods/db-1/status, status: { phase: Succeeded } }
+- name: statefulset-min-ready
+  steps:
+    - { create: statefulsets/db, spec: { replicas: 2, minReadySeconds: 3600 } }
+- name: statefulset-refused-pod
+  steps:
+    - { create: resourcequotas/limit, spec: { hard: { pods: '1' } } }
+    - { create: statefulsets/db, spec: { replicas: 3 } }
+- name: statefulset-claims-scaled
+  steps:
+    - &class { create: storageclasses/$NS, volumeBindingMode: WaitForFirstConsumer }
+    - create: statefulsets/db
+      pod: *unscheduled
+      spec: &claiming
+        replicas: 2
+        podManagementPolicy: Parallel
+        persistentVolumeClaimRetentionPolicy: { whenScaled: Delete }
+        volumeClaimTemplates:
+          - metadata: { name: data }
+            spec: { storageClassName: $NS, accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+    - { patch: statefulsets/db/scale, spec: { replicas: 1 } }
+- name: statefulset-retention-changed
+  steps:
+    - *class
+    - { create: statefulsets/db, pod: *unscheduled, spec: *claiming }
+    - { patch: statefulsets/db, spec: { persistentVolumeClaimRetentionPolicy: { whenScaled: Retain, whenDeleted: Delete } } }
+    - { patch: statefulsets/db, spec: { volumeClaimTemplates: [] } }
+- name: statefulset-partition-loses-pod
+  steps:
+    - { create: statefulsets/db, spec: { replicas: 2, updateStrategy: { rollingUpdate: { partition: 1 } } } }
+    - *second
+    - { delete: pods/db-0 }
+- name: statefulset-start-moves
+  steps:
+    - { create: statefulsets/db, spec: { replicas: 2 } }
+    - { patch: statefulsets/db, spec: { ordinals: { start: 1 } } }
+- name: statefulset-broken-rollout-undone
+  steps:
+    - { create: statefulsets/db }
+    - { patch: statefulsets/db, container: { image: 'busybox:0.404' } }
+    - { patch: statefulsets/db, container: { image: 'registry.k8s.io/pause:3.8' } }
+- name: daemonset-node-affinity
+  placesPods: true
+  steps:
+    - create: daemonsets/agent
+      pod:
+        affinity:
+          nodeAffinity:
+            requiredDuringSchedulingIgnoredDuringExecution:
+              nodeSelectorTerms:
+                - { matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [node-1] }] }
+                - { matchFields: [{ key: metadata.name, operator: In, values: [node-2] }] }
+- name: daemonset-too-large
+  placesPods: true
+  steps:
+    - { create: daemonsets/agent, pod: *one, container: { resources: { requests: { memory: 1Ti } } } }
+- name: daemonset-ended-pods
+  placesPods: true
+  steps:
+    - { create: daemonsets/agent, pod: { <<: [*one, *unscheduled] } }
+    - { patch: pods/@agent/status, status: { phase: Failed } }
+    - { patch: pods/@agent/status, status: { phase: Succeeded } }
+- name: daemonset-refused-pods
+  steps:
+    - { create: daemonsets/agent, pod: { serviceAccountName: robot } }
+- name: daemonset-second-pod
+  placesPods: true
+  steps:
+    - { create: daemonsets/agent, pod: { <<: *one, hostNetwork: true } }
+    - { create: pods/agent, pod: { nodeName: node-1 } }
+- name: daemonset-loses-revision
+  placesPods: true
+  steps:
+    - { create: daemonsets/agent, spec: { minReadySeconds: 3600 }, pod: *one }
+    - { delete: controllerrevisions/@agent }

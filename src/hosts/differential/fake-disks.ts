@@ -1,0 +1,110 @@
+// A cloud's CSI driver for the real control plane: it makes a volume where the scheduler wants one, and says yes to each
+// VolumeAttachment. The kubelets' part is here, too. Binding, attaching and detaching are decided by the real controllers.
+
+import type { Node, Pod } from '../../cluster/api/objects.ts'
+import type { CSIDriver, VolumeAttachment } from '../../cluster/api/volumes/disks.ts'
+import { DISK_CLASS, diskNameOf, isShared, needsAttachment } from '../../cluster/api/volumes/disks.ts'
+import type { PersistentVolume, PersistentVolumeClaim } from '../../cluster/api/volumes/objects.ts'
+import { PROVISIONED_BY, SELECTED_NODE, STORAGE_PROVISIONER } from '../../cluster/api/volumes/objects.ts'
+import { ZONE_LABEL } from '../../cluster/api/zones.ts'
+import type { ApiClient } from './api-client.ts'
+
+const DRIVER = DISK_CLASS.provisioner
+const ATTACHMENTS = '/apis/storage.k8s.io/v1/volumeattachments'
+const FINALIZER = `external-attacher/${DRIVER.replaceAll('.', '-')}`
+const MERGE = 'application/merge-patch+json'
+
+async function provision(api: ApiClient, claim: PersistentVolumeClaim): Promise<void> {
+  const { name, namespace, uid, resourceVersion, annotations = {} } = claim.metadata
+  const { accessModes, resources, storageClassName, volumeName } = claim.spec
+  if (annotations[STORAGE_PROVISIONER] !== DRIVER || volumeName !== undefined) return
+  const node = await api.succeed<Node>('GET', `/api/v1/nodes/${annotations[SELECTED_NODE]}`)
+  const isThere = { key: ZONE_LABEL, operator: 'In', values: [node.metadata.labels?.[ZONE_LABEL]] }
+  const spec = {
+    accessModes,
+    capacity: resources?.requests,
+    claimRef: { apiVersion: 'v1', kind: 'PersistentVolumeClaim', name, namespace, uid, resourceVersion },
+    csi: { driver: DRIVER, volumeHandle: `vol-${uid}` },
+    ...(!isShared(claim) && {
+      nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [isThere] }] } },
+    }),
+    persistentVolumeReclaimPolicy: 'Delete',
+    storageClassName,
+  }
+  const metadata = { name: `pvc-${uid}`, annotations: { [PROVISIONED_BY]: DRIVER } }
+  // The volume exists if the claim has changed twice.
+  await api.request('POST', '/api/v1/persistentvolumes', { body: { metadata, spec } })
+}
+
+async function attach(api: ApiClient, { metadata, status }: VolumeAttachment): Promise<void> {
+  const patch = (part: string, body: object) =>
+    api.request('PATCH', `${ATTACHMENTS}/${metadata.name}${part}`, { body, contentType: MERGE })
+  if (metadata.deletionTimestamp !== undefined) await patch('', { metadata: { finalizers: null } })
+  else if (metadata.finalizers === undefined) await patch('', { metadata: { finalizers: [FINALIZER] } })
+  else if (status?.attached !== true) await patch('/status', { status: { attached: true } })
+}
+
+/** Rejects when the signal is given, or if a request fails. */
+export const runFakeDriver = (api: ApiClient, signal: AbortSignal): Promise<unknown> =>
+  Promise.all([
+    api.follow<PersistentVolumeClaim>('/api/v1/persistentvolumeclaims', signal, (claim) =>
+      provision(api, claim),
+    ),
+    api.follow<VolumeAttachment>(ATTACHMENTS, signal, (attachment) => attach(api, attachment)),
+  ])
+
+/** Reports the disks that each node's Pods use, so that the real controller leaves them attached. */
+export class FakeMounts {
+  private readonly api: ApiClient
+  /** By the Pods' uids. */
+  private readonly used = new Map<string, { readonly node: string; readonly disks: readonly string[] }>()
+  private reported: Promise<unknown> = Promise.resolve()
+
+  constructor(api: ApiClient) {
+    this.api = api
+  }
+
+  /** False if a disk is not attached to the Pod's node. */
+  async mount(pod: Pod): Promise<boolean> {
+    const disks = await this.disksOf(pod)
+    if (disks.length === 0) return true
+    const node = pod.spec.nodeName ?? ''
+    this.used.set(pod.metadata.uid, { node, disks })
+    await this.report(node)
+    const { volumesAttached = [] } = (await this.api.succeed<Node>('GET', `/api/v1/nodes/${node}`)).status
+    return disks.every((disk) => volumesAttached.some(({ name }) => name === disk))
+  }
+
+  async unmount({ metadata, spec }: Pod): Promise<void> {
+    if (this.used.delete(metadata.uid)) await this.report(spec.nodeName ?? '')
+  }
+
+  /** One report at a time, so that an old list never overtakes a new one. */
+  private report(name: string): Promise<unknown> {
+    this.reported = this.reported.then(() => {
+      const disks = [...this.used.values()].flatMap(({ node, disks }) => (node === name ? disks : []))
+      const body = { status: { volumesInUse: [...new Set(disks)].sort() } }
+      return this.api.succeed('PATCH', `/api/v1/nodes/${name}/status`, { body, contentType: MERGE })
+    })
+    return this.reported
+  }
+
+  private async disksOf({ metadata, spec }: Pod): Promise<readonly string[]> {
+    const get = async <T>(path: string): Promise<T | undefined> => {
+      const { status, body } = await this.api.request<T>('GET', path)
+      return status === 200 ? body : undefined
+    }
+    const disks: string[] = []
+    for (const { claimName } of (spec.volumes ?? []).flatMap((one) => one.persistentVolumeClaim ?? [])) {
+      const claim = await get<PersistentVolumeClaim>(
+        `/api/v1/namespaces/${metadata.namespace}/persistentvolumeclaims/${claimName}`,
+      )
+      const volume = await get<PersistentVolume>(`/api/v1/persistentvolumes/${claim?.spec.volumeName}`)
+      const disk = volume && diskNameOf(volume)
+      if (disk === undefined) continue
+      const driver = await get<CSIDriver>(`/apis/storage.k8s.io/v1/csidrivers/${volume?.spec.csi?.driver}`)
+      if (needsAttachment(driver)) disks.push(disk)
+    }
+    return disks
+  }
+}
