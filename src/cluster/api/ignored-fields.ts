@@ -134,12 +134,6 @@ export const IGNORED_FIELDS: readonly IgnoredField[] = [
   ),
   row(
     'Service',
-    'spec.trafficDistribution metadata.annotations[service.kubernetes.io/topology-mode]=Disabled',
-    'requests go to endpoints on all nodes and in all zones',
-    '请求发往所有节点、所有可用区的端点',
-  ),
-  row(
-    'Service',
     'spec.loadBalancerSourceRanges',
     'the load balancer admits every client',
     '负载均衡器接受所有客户端',

@@ -49,10 +49,10 @@ const claim = (spec: object) => ({
   metadata,
   spec: claimSpec(spec),
 })
-const service = (spec: object, annotations = {}) => ({
+const service = (spec: object) => ({
   apiVersion: 'v1',
   kind: 'Service',
-  metadata: { ...metadata, annotations },
+  metadata,
   spec: { type: 'LoadBalancer', selector: metadata.labels, ports: [{ port: 80 }], ...spec },
 })
 const autoscaler = (metric: object) => ({
@@ -85,7 +85,6 @@ const FROM_FILE = { name: 'A', valueFrom: { fileKeyRef: { volumeName: 'data', pa
 const CLONE = { dataSource: { kind: 'PersistentVolumeClaim', name: 'other' } }
 const TARGET = { type: 'AverageValue', averageValue: '1' }
 const WINDOWS = { os: { name: 'windows' } }
-const TOPOLOGY = 'service.kubernetes.io/topology-mode'
 
 /** In the order of the table. */
 const EXAMPLES: readonly (readonly [path: string, matters: object, harmless: object])[] = [
@@ -133,11 +132,6 @@ const EXAMPLES: readonly (readonly [path: string, matters: object, harmless: obj
     claim({ volumeAttributesClassName: '' }),
   ],
   ['spec.updateStrategy.rollingUpdate.maxUnavailable', rolling(2), rolling(1)],
-  [
-    `metadata.annotations[${TOPOLOGY}]`,
-    service({}, { [TOPOLOGY]: 'Auto' }),
-    service({}, { [TOPOLOGY]: 'Disabled' }),
-  ],
   [
     'spec.loadBalancerSourceRanges',
     service({ loadBalancerSourceRanges: ['10.0.0.0/8'] }),
@@ -188,11 +182,11 @@ describe('the apiserver', () => {
   })
 
   test('warns of a field when it is added, and not at each later change', () => {
-    const near = { type: 'ClusterIP', trafficDistribution: 'PreferSameNode' }
-    const versions = [{ type: 'ClusterIP' }, near, { ...near, sessionAffinity: 'ClientIP' }]
+    const guarded = { loadBalancerSourceRanges: ['10.0.0.0/8'] }
+    const versions = [{}, guarded, { ...guarded, sessionAffinity: 'ClientIP' }]
     expect(versions.map((spec) => pathsIn(send(service(spec), 'apply')))).toEqual([
       [],
-      ['spec.trafficDistribution'],
+      ['spec.loadBalancerSourceRanges'],
       [],
     ])
   })

@@ -10,18 +10,18 @@ import type { ClusterProfile } from '../../api/profile.ts'
 /** A value with its path in the object. */
 type Found = readonly [path: string, value: Json]
 
-/** `[]`, `[key]`, `{a,b}` or a name. */
-const STEP = /\[[^\]]*\]|\{[^}]*\}|\w+/g
+/** `[]`, `{a,b}` or a name. */
+const STEP = /\[\]|\{[^}]*\}|\w+/g
 
 function follow([path, value]: Found, step: string): readonly Found[] {
   if (step === '[]') return isJsonArray(value) ? value.map((item, index) => [`${path}[${index}]`, item]) : []
   if (!isJsonObject(value)) return []
   return step
-    .replace(/^[[{]|[\]}]$/g, '')
+    .replace(/[{}]/g, '')
     .split(',')
     .flatMap((name): readonly Found[] => {
       const member = own(value, name)
-      const place = step.startsWith('[') ? path + step : path === '' ? name : `${path}.${name}`
+      const place = path === '' ? name : `${path}.${name}`
       return member === undefined ? [] : [[place, member]]
     })
 }
