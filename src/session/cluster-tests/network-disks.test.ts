@@ -39,6 +39,32 @@ test('a ReadWriteOncePod claim serves one Pod at a time, and the diagnosis says 
 })
 
 describe('provisioning', () => {
+  test('a class of a file system gives even ReadWriteOnce no zone, and no attachment', async () => {
+    const cluster = await cloudWith([storageClass('efs.csi.aws.com'), claim({ storageClassName: 'own' })], 2)
+    await cluster.apply([podOn('a', 'node-1'), podOn('b', 'node-2')])
+    for (const pod of ['a', 'b']) await untilRunning(cluster, pod)
+    expect([await zonesOf(cluster), await attachedTo(cluster)]).toEqual([[undefined], []])
+  })
+
+  test('a class of block devices refuses ReadWriteMany', async () => {
+    const many = claim({ storageClassName: 'own', accessModes: ['ReadWriteMany'] })
+    const cluster = await cloudWith([storageClass('ebs.csi.aws.com'), many, podOn('a', 'node-1')])
+    await cluster.advance('30s')
+    expect((await eventsOf(cluster, 'data', 'ProvisioningFailed'))[0]).toContain(
+      'Volume capabilities not supported',
+    )
+    expect(JSON.stringify(await cluster.diagnose())).toContain('PersistentVolumeClaim/default/data')
+  })
+
+  test('a disk grows when its claim asks for more', async () => {
+    const cluster = await cloudWith([claim(), podOn('a', 'node-1')])
+    await untilRunning(cluster, 'a')
+    await cluster.apply(claim({ resources: { requests: { storage: '5Gi' } } }))
+    await cluster.advance('15s')
+    expect((await cluster.get('pvc/data')).status.capacity).toEqual({ storage: '5Gi' })
+    expect((await cluster.list('pv'))[0]?.spec.capacity).toEqual({ storage: '5Gi' })
+  })
+
   test.each([undefined, 'gp3'])('the class %s gives a disk in the zone of its first Pod', async (name) => {
     const cluster = await cloudWith([claim({ storageClassName: name })], 2)
     await cluster.advance('30s')

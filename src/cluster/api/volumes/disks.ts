@@ -47,9 +47,19 @@ export const diskNameOf = ({ spec: { csi } }: PersistentVolume): string | undefi
 export const isShared = ({ spec }: PersistentVolume | PersistentVolumeClaim): boolean =>
   spec.accessModes?.some((mode) => mode.endsWith('Many')) === true
 
-/** A driver without an object needs attachments, too. */
-export const needsAttachment = (driver: CSIDriver | undefined): boolean =>
-  driver?.spec.attachRequired !== false
+/** The drivers of the large clouds, and common others, by what they give. Any other driver gives what its claim asks for. */
+const FILE_SYSTEMS = /\b(?:efs|fsx|s3|filestore|gcsfuse|file|blob|nfs|smb|cephfs)\b/
+const BLOCK_DEVICES = /^(?:ebs\.csi\.aws\.com|pd\.csi\.storage\.gke\.io|disk\.csi\.azure\.com)$/
+
+/** True if the driver's volumes are in no zone and attached to no node, whatever their access modes. */
+export const givesFileSystems = (driver: string): boolean => FILE_SYSTEMS.test(driver)
+
+/** True if the driver's volumes can't hold one file system for several nodes. */
+export const givesBlockDevices = (driver: string): boolean => BLOCK_DEVICES.test(driver)
+
+/** A driver without an object needs attachments, too, unless its real object would say otherwise. */
+export const needsAttachment = (name: string, driver: CSIDriver | undefined): boolean =>
+  driver === undefined ? !givesFileSystems(name) : driver.spec.attachRequired !== false
 
 /** An administrator's word that a node is off. Its Pods are deleted and its disks detached without waiting for its kubelet. */
 export const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service'

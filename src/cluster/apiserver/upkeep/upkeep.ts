@@ -139,6 +139,7 @@ function storageClass(name: string, hasNetworkDisks: boolean): KubeObject {
     },
     provisioner: hasNetworkDisks ? DISK_CLASS.provisioner : LOCAL_PATH,
     volumeBindingMode: 'WaitForFirstConsumer',
+    ...(hasNetworkDisks && { allowVolumeExpansion: true }),
   }
   return made
 }

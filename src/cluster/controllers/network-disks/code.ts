@@ -2,6 +2,7 @@
 import { attachDetach } from './attach-detach.ts'
 import { csiAttacher } from './csi-attacher.ts'
 import { csiProvisioner } from './csi-provisioner.ts'
+import { csiResizer } from './csi-resizer.ts'
 import { enqueueDisks } from './desired-state.ts'
 import type { DiskControllerCode } from './index.ts'
 
@@ -9,4 +10,5 @@ export const DISK_CONTROLLER_CODE: DiskControllerCode = {
   'persistentvolume-attach-detach-controller': { changed: enqueueDisks, sync: attachDetach },
   'csi-provisioner': csiProvisioner,
   'csi-attacher': csiAttacher,
+  'csi-resizer': csiResizer,
 }

@@ -1,9 +1,15 @@
 // Makes a network disk for a claim, in one zone, or a shared file system in none. Models kubernetes-csi/external-provisioner before
-// a cloud's driver, whatever driver the class names. Leaves out the class's parameters, snapshots, clones and resizing.
+// a cloud's driver, whatever driver the class names. Leaves out the class's parameters, snapshots and clones.
 
 import { hashString } from '../../../kernel/random.ts'
 import type { Node } from '../../api/objects.ts'
-import { DISK_CLASS, isShared, VOLUME_ATTACHMENTS } from '../../api/volumes/disks.ts'
+import {
+  DISK_CLASS,
+  givesBlockDevices,
+  givesFileSystems,
+  isShared,
+  VOLUME_ATTACHMENTS,
+} from '../../api/volumes/disks.ts'
 import { allowsNode } from '../../api/volumes/matching.ts'
 import type { ClassRules, PersistentVolumeClaim } from '../../api/volumes/objects.ts'
 import {
@@ -39,7 +45,11 @@ function place(
   const annotations = { [PROVISIONED_BY]: provisioner }
   // A provisioner's name may have a slash, and a driver's may not.
   const csi = { driver: provisioner.replace('/', '.'), volumeHandle: name.replace('pvc', 'vol') }
-  if (isShared(claim)) return { annotations, source: { csi } }
+  const isWrittenByMany =
+    claim.spec.accessModes?.includes('ReadWriteMany') === true && claim.spec.volumeMode !== 'Block'
+  if (isWrittenByMany && givesBlockDevices(csi.driver))
+    return 'rpc error: code = InvalidArgument desc = Volume capabilities not supported'
+  if (isShared(claim) || givesFileSystems(csi.driver)) return { annotations, source: { csi } }
   const zone = zoneFor(claim, rules, nodes)
   if (zone === undefined) return 'error generating accessibility requirements: no available topology found'
   const isThere = { key: ZONE_LABEL, operator: 'In', values: [zone] }

@@ -54,7 +54,8 @@ export function* demandsFor(volumes: readonly PersistentVolume[]): Task<Readonly
     const { csi, claimRef: { namespace = '', name = '' } = {} } = volume.spec
     const claim = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, keyOf(namespace, name))
     if (claim?.status.phase !== 'Bound' || claim.spec.volumeName !== volume.metadata.name) continue
-    if (!isFor(volume, claim) || !needsAttachment(yield* cache.get(CSI_DRIVERS, csi?.driver ?? ''))) continue
+    const driver = csi?.driver ?? ''
+    if (!isFor(volume, claim) || !needsAttachment(driver, yield* cache.get(CSI_DRIVERS, driver))) continue
     const users = (yield* cache.list(PODS)).filter(
       (pod) => pod.metadata.namespace === namespace && claimsOf(pod).includes(name),
     )

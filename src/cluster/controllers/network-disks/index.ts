@@ -1,4 +1,4 @@
-// The controllers of a cluster with network disks: Kubernetes' own attach/detach controller, and the two sidecars of a cloud's CSI
+// The controllers of a cluster with network disks: Kubernetes' own attach/detach controller, and the sidecars of a cloud's CSI
 // driver, which stand for every driver here. Other clusters don't run them, so the host loads their code (`code.ts`) on demand.
 
 import { lazyPart } from '../../../kernel/lazy-code.ts'
@@ -8,7 +8,7 @@ import { CSI_DRIVERS, DISK_CLASS, VOLUME_ATTACHMENTS } from '../../api/volumes/d
 import { PERSISTENT_VOLUME_CLAIMS, PERSISTENT_VOLUMES } from '../../api/volumes/objects.ts'
 import type { Controller } from '../shared/controller.ts'
 
-type Name = 'persistentvolume-attach-detach-controller' | 'csi-provisioner' | 'csi-attacher'
+type Name = 'persistentvolume-attach-detach-controller' | 'csi-provisioner' | 'csi-attacher' | 'csi-resizer'
 export type DiskControllerCode = Readonly<Record<Name, Pick<Controller, 'changed' | 'sync'>>>
 
 export const LAZY_DISK_CONTROLLERS = lazyPart<DiskControllerCode>('the controllers of network disks')
@@ -46,4 +46,5 @@ export const diskControllers: readonly Controller[] = [
     hears: [PERSISTENT_VOLUME_CLAIMS, PERSISTENT_VOLUMES],
   }),
   lazy('csi-attacher', { ...SIDECAR, serviceAccount: 'csi-controller', hears: [VOLUME_ATTACHMENTS] }),
+  lazy('csi-resizer', { ...SIDECAR, serviceAccount: 'csi-controller', hears: [PERSISTENT_VOLUME_CLAIMS] }),
 ]

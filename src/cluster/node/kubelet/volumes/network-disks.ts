@@ -9,7 +9,7 @@ import type { Pod } from '../../../api/objects.ts'
 import { CSI_DRIVERS, diskNameOf, needsAttachment } from '../../../api/volumes/disks.ts'
 import type { PersistentVolume } from '../../../api/volumes/objects.ts'
 import { api, failedWith } from '../../../client/index.ts'
-import { rest, declareDisks } from '../effects.ts'
+import { declareDisks, rest } from '../effects.ts'
 import type { KubeletState } from '../kubelet-state.ts'
 import { PATIENCE_SECONDS } from './claims.ts'
 
@@ -22,7 +22,8 @@ export function* waitForAttachments(pod: Pod, volumes: readonly PersistentVolume
     if (name === undefined) continue
     const driver = yield* api.get(CSI_DRIVERS, null, volume.spec.csi?.driver ?? '')
     if (!driver.ok && !failedWith(driver, 'NotFound')) return false
-    if (needsAttachment(driver.ok ? driver.object : undefined)) disks.push(name)
+    if (needsAttachment(volume.spec.csi?.driver ?? '', driver.ok ? driver.object : undefined))
+      disks.push(name)
   }
   if (disks.length === 0) return true
   for (let waited = 0; waited < PATIENCE_SECONDS; waited++) {

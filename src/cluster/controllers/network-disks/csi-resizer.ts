@@ -1,0 +1,55 @@
+// Grows a disk whose claim asks for more. Models kubernetes-csi/external-resizer before a cloud's driver. The file system grows
+// with the disk: this leaves out the kubelet's part, and the conditions of the claim meanwhile.
+
+import { compareQuantities, quantity } from '../../api/formats/quantity.ts'
+import { objectKey } from '../../api/objects.ts'
+import type { PersistentVolumeClaim } from '../../api/volumes/objects.ts'
+import { PERSISTENT_VOLUME_CLAIMS, PERSISTENT_VOLUMES } from '../../api/volumes/objects.ts'
+import { api, recordEvent, sleep } from '../../client/index.ts'
+import type { Controller } from '../shared/controller.ts'
+import { cache } from '../shared/effects.ts'
+
+/** The time that the cloud takes to grow a disk. */
+const WORK_MICROS = 5_000_000
+
+/** Undefined: the claim has no volume yet, or as much as it asks for. */
+function wantedSize({ spec, status }: PersistentVolumeClaim): string | undefined {
+  const [wanted, given] = [spec.resources?.requests?.storage, status.capacity?.storage]
+  if (wanted === undefined || given === undefined) return undefined
+  return compareQuantities(quantity(wanted), quantity(given)) > 0 ? wanted : undefined
+}
+
+export const csiResizer: Pick<Controller, 'changed' | 'sync'> = {
+  changed({ type, object }, tools) {
+    if (type !== 'delete' && wantedSize(object as PersistentVolumeClaim) !== undefined)
+      tools.enqueue(objectKey(object))
+  },
+  *sync(key) {
+    const claim = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, key)
+    const storage = claim && wantedSize(claim)
+    const volume = yield* cache.get(PERSISTENT_VOLUMES, claim?.spec.volumeName ?? '')
+    if (claim === undefined || storage === undefined || volume?.spec.csi === undefined) return undefined
+    const { namespace = null, name } = claim.metadata
+    const report = (reason: string, message: string) =>
+      recordEvent({ object: claim, type: 'Normal', reason, message })
+    yield* report('Resizing', `External resizer is resizing volume ${volume.metadata.name}`)
+    yield* sleep(WORK_MICROS)
+    const capacity = { storage }
+    const grown = yield* api.patch(PERSISTENT_VOLUMES, null, volume.metadata.name, 'merge', {
+      spec: { capacity },
+    })
+    const written = grown.ok
+      ? yield* api.patch(
+          PERSISTENT_VOLUME_CLAIMS,
+          namespace,
+          name,
+          'merge',
+          { status: { capacity } },
+          'status',
+        )
+      : grown
+    if (!written.ok) return { error: written.status.message ?? 'patch failed' }
+    yield* report('VolumeResizeSuccessful', 'Resize volume succeeded')
+    return undefined
+  },
+}
