@@ -159,6 +159,17 @@ test('what is Kubernetes’ own still goes wrong', async () => {
   )
 })
 
+test('the diagnosis says where a stand-in may be the reason', async () => {
+  const cluster = await cloud()
+  await cluster.kubectl('create deployment second --image=registry.k8s.io/kube-scheduler:v1.35.0')
+  await cluster.apply([
+    podOf('secretive', { envFrom: [{ secretRef: { name: 'from-a-job' } }] }),
+    podOf('waiting', {}, { schedulerName: 'second' }),
+  ])
+  await cluster.advance('20s')
+  expect(JSON.stringify(await cluster.diagnose())).toMatch(/stand-ins-write-nothing.*doesn’t work in Vitrine/)
+})
+
 const apart = { labelSelector: { matchLabels: { app: 'proxy' } }, topologyKey: 'kubernetes.io/hostname' }
 
 const setOf = (kind: string, name: string, pod: object) => ({

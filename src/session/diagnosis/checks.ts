@@ -105,8 +105,13 @@ function workloadSymptom(cluster: Cluster, workload: Workload): Findings {
   const causes = whyWorkloadFails(cluster, workload)
   if (causes.length === 0) return []
   const subject = subjectOf(workload)
-  const wanted = wantedBy(workload)
-  const ready = cluster.podsOf(workload).filter((pod) => works(cluster, pod)).length
+  const pods = cluster.podsOf(workload)
+  // A DaemonSet stops counting a silent node, and leaves its Pod there.
+  const wanted = Math.max(
+    wantedBy(workload),
+    workload.kind === 'DaemonSet' ? pods.filter((pod) => !isLeaving(pod)).length : 0,
+  )
+  const ready = pods.filter((pod) => works(cluster, pod)).length
   const { replicas = 0, updatedReplicas = 0 } = workload.status ?? {}
   const isRolling = workload.kind === 'Deployment' && ready > 0 && updatedReplicas < replicas
   if (isRolling || (isUnseen(workload) && ready >= wanted))

@@ -15,6 +15,7 @@ import type { Findings } from '../finding.ts'
 import { effect, firstOf, root } from '../finding.ts'
 import { objectSubject, subjectOf } from '../subject.ts'
 import { fixes } from '../texts/fixes.ts'
+import { notes } from '../texts/notes.ts'
 import { whyDependenciesFail } from './dependencies.ts'
 import { faultsOn } from './faults.ts'
 import { lacksImage, whyNoImage } from './images.ts'
@@ -67,6 +68,11 @@ export const servingAspect = (pod: Pod) => (spec: PodSpec) =>
 
 export function whyContainersFail(cluster: Cluster, pod: Pod): Findings {
   const subject = subjectOf(pod)
+  const cannotStart = (causes: Findings): Findings => {
+    const mayBeMade =
+      cluster.view.profile.standIns !== undefined && causes.some(({ kind }) => kind === 'object-missing')
+    return effect('pod-cannot-start', subject, {}, causes, mayBeMade ? [notes.standInsWriteNothing()] : [])
+  }
   const { initContainerStatuses = [], containerStatuses = [] } = pod.status
   const each = [...initContainerStatuses, ...containerStatuses].flatMap((status): Findings => {
     const container = containerNamed(pod.spec, status.name)
@@ -74,8 +80,7 @@ export function whyContainersFail(cluster: Cluster, pod: Pod): Findings {
     const { reason = '', message = '' } = status.state?.waiting ?? {}
     if (lacksImage(cluster, pod, container, status))
       return effect('pod-no-image', subject, {}, whyNoImage(cluster, pod, container, message))
-    if (/Error$/.test(reason))
-      return effect('pod-cannot-start', subject, {}, whyRefused(cluster, pod, container.name, message))
+    if (/Error$/.test(reason)) return cannotStart(whyRefused(cluster, pod, container.name, message))
     if (keepsEnding(cluster, status)) return whyEnds(cluster, pod, container, status)
     return status.state?.running === undefined || status.ready
       ? []
@@ -83,7 +88,7 @@ export function whyContainersFail(cluster: Cluster, pod: Pod): Findings {
   })
   return firstOf(
     () => each,
-    () => effect('pod-cannot-start', subject, {}, whyNoSandbox(cluster, pod)),
+    () => cannotStart(whyNoSandbox(cluster, pod)),
   )
 }
 

@@ -43,7 +43,12 @@ export function whyUnscheduled(cluster: Cluster, pod: Pod): Findings {
   if (scheduler !== 'default-scheduler' && !isRejected)
     return waited < OTHER_SCHEDULER_MICROS
       ? []
-      : waits(inTemplate(cluster, pod, (spec) => spec.schedulerName, ['unknown-scheduler', { scheduler }]))
+      : waits(
+          inTemplate(cluster, pod, (spec) => spec.schedulerName, [
+            'unknown-scheduler',
+            { scheduler, isInstalled: hasOtherScheduler(cluster) },
+          ]),
+        )
   // The Pods of one ReplicaSet are alike, so a thousand nodes are looked at once for all of them.
   const owner = controllerOf(pod)
   const alike = owner?.kind === 'ReplicaSet' && claimNames(pod).length === 0 ? owner.uid : subject
@@ -56,6 +61,16 @@ export function whyUnscheduled(cluster: Cluster, pod: Pod): Findings {
     () => waits(whyLate(cluster, leaderOf(cluster, 'kube-scheduler'), waited)),
   )
 }
+
+/** True if a workload's Pod has the image of a scheduler. Only the cluster's own scheduler works here. */
+const hasOtherScheduler = (cluster: Cluster): boolean =>
+  cluster
+    .all<Pod>('Pod')
+    .some(
+      (pod) =>
+        controllerOf(pod)?.kind === 'ReplicaSet' &&
+        pod.spec.containers.some(({ image = '' }) => image.includes('scheduler')),
+    )
 
 /** Why no other node would take the replacement of a Pod. */
 export function whyNoOtherNode(cluster: Cluster, pod: Pod): Findings {

@@ -7,7 +7,8 @@ import type { Findings } from '../finding.ts'
 import { effect, firstOf, root } from '../finding.ts'
 import { namespaceFlag, objectSubject, subjectOf } from '../subject.ts'
 import { fixes } from '../texts/fixes.ts'
-import { leaderOf, whyControllersCannot, whyLate } from './control-plane.ts'
+import { notes } from '../texts/notes.ts'
+import { leaderOf, whyControllersCannot, whyLate, whyNoPower } from './control-plane.ts'
 import { endpointsOf } from './endpoints.ts'
 import { kubeletOf, whyNodeBlocked } from './nodes.ts'
 import { whyPodFails, works } from './pods.ts'
@@ -58,7 +59,7 @@ export function whyWorkloadFails(cluster: Cluster, workload: Workload): Findings
       () => [
         ...failing,
         ...whyNotCreated(cluster, workload),
-        ...(isShort ? pods.flatMap((pod) => whyNotGone(cluster, pod)) : []),
+        ...(isShort ? pods.flatMap((pod) => whyNotReplaced(cluster, workload, pod)) : []),
         ...(isPaused ? [root('paused', subject, {}, { fixes: [fixes.resume(subject)] })] : []),
       ],
       () =>
@@ -67,6 +68,16 @@ export function whyWorkloadFails(cluster: Cluster, workload: Workload): Findings
           : whyLate(cluster, leaderOf(cluster, 'kube-controller-manager'), cluster.unchangedFor(workload)),
     )
   })
+}
+
+/** A Pod on a dead node won't go, however long its grace period is. A StatefulSet can't replace it until then. */
+function whyNotReplaced(cluster: Cluster, { kind }: Workload, pod: Pod): Findings {
+  const { nodeName } = pod.spec
+  const dark = isLeaving(pod) && nodeName !== undefined ? whyNoPower(cluster, nodeName) : []
+  return firstOf(
+    () => effect('pod-node-out', subjectOf(pod), {}, dark, kind === 'StatefulSet' ? [notes.nameInUse()] : []),
+    () => whyNotGone(cluster, pod),
+  )
 }
 
 /** Why the controller of a workload or a Job doesn't create its Pods. */

@@ -22,6 +22,27 @@ export const notes = {
       'Pod 默认容忍节点失联 300 秒，万一节点还会回来。',
     ),
   }),
+  nameInUse: (): ProblemNote => ({
+    kind: 'name-in-use',
+    look: 'default',
+    text: text('it stays Terminating, and gets no replacement', '它会一直 Terminating，不会被替换'),
+    why: text(
+      'A StatefulSet never runs two Pods of one name. If the node is surely off, the taint `node.kubernetes.io/out-of-service` lets the Pod go.',
+      'StatefulSet 绝不同时运行两个同名的 Pod。确定节点已经关机的话，加上污点 `node.kubernetes.io/out-of-service`，这个 Pod 就会被删除。',
+    ),
+  }),
+  standInsWriteNothing: (): ProblemNote => ({
+    kind: 'stand-ins-write-nothing',
+    look: 'default',
+    text: text(
+      'a Job or an operator may create it in a real cluster',
+      '在真实集群里，它可能由某个 Job 或 Operator 创建',
+    ),
+    why: text(
+      'Here their containers are stand-ins, which write nothing. `images.yaml` can say what an image creates.',
+      '在这里，它们的容器都是替身，什么都不写。可以在 `images.yaml` 里说明镜像会创建什么。',
+    ),
+  }),
   controlPlaneTaint: (node: string): ProblemNote => ({
     kind: 'control-plane-taint',
     look: 'default',

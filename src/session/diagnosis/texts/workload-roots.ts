@@ -159,8 +159,19 @@ export const WORKLOAD_ROOTS = {
     ),
     reveal: warnings(who.flag),
   }),
-  'unknown-scheduler': (who, { scheduler }: { scheduler: string }) => ({
-    text: text(`no scheduler is called \`${scheduler}\``, `没有名叫 \`${scheduler}\` 的调度器`),
+  'unknown-scheduler': (who, { scheduler, isInstalled }: { scheduler: string; isInstalled: boolean }) => ({
+    text: isInstalled
+      ? text(
+          `the scheduler \`${scheduler}\` doesn’t work in Vitrine`,
+          `调度器 \`${scheduler}\` 在 Vitrine 里不工作`,
+        )
+      : text(`no scheduler is called \`${scheduler}\``, `没有名叫 \`${scheduler}\` 的调度器`),
+    ...(isInstalled && {
+      detail: text(
+        'A second scheduler has a Pod. In a real cluster, it may place this one.',
+        '第二个调度器有自己的 Pod。在真实集群里，它可能会调度这个 Pod。',
+      ),
+    }),
     why: text(
       'Each scheduler only takes Pods with its own `schedulerName`.',
       '每个调度器只处理 `schedulerName` 是自己的 Pod。',
