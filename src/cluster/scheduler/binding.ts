@@ -84,8 +84,7 @@ export function requestBinding(
   if ('status' in answer) return bindingFailed(state, queued, node, answer, host, context)
   const { task, argument } = answer.work
   const { pod } = queued.info
-  const volumes = (argument as VolumePlan).bindings.map(({ volume }) => volume.metadata.name)
-  state.promised.set(pod.metadata.uid, volumes)
+  state.volumePlans.set(pod.metadata.uid, argument as VolumePlan)
   host.startTask(state, task, [pod, argument, queued], context)
 }
 
@@ -98,7 +97,7 @@ export function volumesBound(
   context: Context,
 ): void {
   const [pod, { node }, queued] = args as readonly [Pod, VolumePlan, QueuedPod]
-  state.promised.delete(pod.metadata.uid)
+  state.volumePlans.delete(pod.metadata.uid)
   if (problem === null) return sendBinding(state, { queued, node }, host, context)
   const status = { code: 'Error', reasons: [problem] } as const
   const refusal = { point: 'PreBind', plugin: 'VolumeBinding', status } as const

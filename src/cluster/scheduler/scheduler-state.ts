@@ -18,6 +18,7 @@ import { createFramework } from './framework/registry.ts'
 import { defaultPlugins } from './plugins/index.ts'
 import type { QueuedPod } from './queue/queued-pod.ts'
 import type { SchedulingQueue } from './queue/scheduling-queue.ts'
+import type { VolumePlan } from './volumes.ts'
 
 export interface SchedulerConfig {
   readonly apiserver: Address
@@ -48,8 +49,8 @@ export interface SchedulerState {
   cache: Cache
   /** The nodes of the Pods that wait for the room which preemption made for them, keyed by uid. */
   readonly nominations: CowMap<NominatedPod>
-  /** The names of volumes that claims are about to get, by the uid of the Pod that waits for them. */
-  readonly promised: Map<string, readonly string[]>
+  /** The volumes that claims are about to get, by the uid of the Pod that waits for them. */
+  readonly volumePlans: Map<string, VolumePlan>
   /** The present scheduling cycle. */
   current: Attempt | null
   /** The position where the next search for nodes starts. */

@@ -50,7 +50,6 @@ const QPS = 50
 const BURST = 100
 const LEADER_ELECTION: Identity = { user: USER, userAgent: `${USER_AGENT}/leader-election` }
 const EVENTS: Identity = { user: USER, userAgent: `${USER_AGENT}/events` }
-const NOTHING_PROMISED: ReadonlySet<string> = new Set()
 const LEASE_NAMESPACE = 'kube-system'
 const LEASE_NAME = 'kube-scheduler'
 
@@ -99,7 +98,7 @@ const host: SchedulerHost = {
       get: (ref, key) => client.get(state, ref, asObjectKey(key)),
       list: (ref) => client.list(state, ref),
       hasNetworkDisks: state.hasNetworkDisks,
-      promised: state.promised.size === 0 ? NOTHING_PROMISED : new Set([...state.promised.values()].flat()),
+      volumePlans: state.volumePlans,
     }),
   send: (state, request, token, context) => void client.perform(state, request, token, context),
   startTask,
@@ -144,7 +143,7 @@ function init(config: SchedulerConfig): SchedulerState {
     queue: schedulingQueue(),
     cache: createCache(),
     nominations: cowMap(),
-    promised: new Map(),
+    volumePlans: new Map(),
     current: null,
     nextStart: 0,
     flushAt: 0,

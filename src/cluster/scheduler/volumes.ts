@@ -7,7 +7,8 @@ import { perform } from '../../kernel/task.ts'
 import type { KubeObject, Pod } from '../api/objects.ts'
 import { objectKey } from '../api/objects.ts'
 import type { ResourceRef } from '../api/resources.ts'
-import { PODS } from '../api/resources.ts'
+import { NODES, PODS } from '../api/resources.ts'
+import { isReachable } from '../api/volumes/matching.ts'
 import type { PersistentVolume, PersistentVolumeClaim } from '../api/volumes/objects.ts'
 import {
   BIND_COMPLETED,
@@ -65,7 +66,13 @@ export function* bindVolumes(pod: Pod, plan: VolumePlan): Task<string | null> {
     for (const key of keys) {
       const claim = yield* cached(PERSISTENT_VOLUME_CLAIMS, key)
       if (claim === undefined) return `binding volumes: failed to get PVC "${key}" from cache`
-      if (claim.metadata.annotations?.[BIND_COMPLETED] === undefined) isDone = false
+      const isBound = claim.metadata.annotations?.[BIND_COMPLETED] !== undefined
+      const volume = isBound ? yield* cached(PERSISTENT_VOLUMES, claim.spec.volumeName ?? '') : undefined
+      const target = yield* cached(NODES, node)
+      if (volume === undefined) isDone = false
+      // The claim may have got a volume for another of its Pods.
+      else if (target !== undefined && !isReachable(volume, target))
+        return `binding volumes: pv "${volume.metadata.name}" node affinity doesn't match node "${node}": no matching NodeSelectorTerms`
     }
     if (isDone) return null
   }

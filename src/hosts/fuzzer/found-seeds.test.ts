@@ -41,6 +41,7 @@ const found = [
     2343,
     'a Pod waited for ever for a container that a power cut had kept from starting, as it does in Kubernetes (issue 118321)',
   ],
+  ['disks', 680195, 'two Pods of one new claim were bound to nodes in different zones'],
   ['raft', 2043, 'a member lost its disk, and with it its vote, while it was down'],
   ['raft', 2052, 'a deletion waited for minutes until etcd had a majority again'],
   ['raft', 11, 'a member that had lost its disk told the newest revision a second time'],

@@ -59,11 +59,10 @@ export function namesOf(cache: Cache): readonly string[] {
 export type KnownPods = () => readonly Pod[]
 
 const NOBODY: readonly PlacedPod[] = Object.freeze([])
-const NOTHING_PROMISED: ReadonlySet<string> = new Set()
 export const NO_OBJECTS: ObjectView = {
   get: () => undefined,
   list: () => [],
-  promised: NOTHING_PROMISED,
+  volumePlans: new Map(),
   hasNetworkDisks: false,
 }
 

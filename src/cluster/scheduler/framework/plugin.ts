@@ -1,7 +1,9 @@
 // The extension points, as pkg/scheduler/framework has them. A plugin is an object of pure functions; what it works out
 // for a Pod once (PreFilter, PreScore) is handed to its Filter and Score as `prepared`.
+
 import type { KubeObject, Pod } from '../../api/objects.ts'
 import type { ResourceRef } from '../../api/resources.ts'
+import type { VolumePlan } from '../volumes.ts'
 import type { ClusterEvent, QueueingHint } from './cluster-event.ts'
 import type { SchedulableNode } from './node-info.ts'
 import type { PodInfo } from './pod-info.ts'
@@ -25,8 +27,8 @@ export interface Snapshot {
 export interface ObjectView {
   get<T extends KubeObject>(ref: ResourceRef<T>, key: string): T | undefined
   list<T extends KubeObject>(ref: ResourceRef<T>): readonly T[]
-  /** The names of volumes that claims are about to get. */
-  readonly promised: ReadonlySet<string>
+  /** The volumes that claims are about to get, by the uid of a Pod. The informers may not show them yet. */
+  readonly volumePlans: ReadonlyMap<string, VolumePlan>
   /** True if a class that nobody has defined gives a network disk. */
   readonly hasNetworkDisks: boolean
 }

@@ -75,11 +75,14 @@ function readClaims(pod: Pod, names: readonly string[], objects: ObjectView): Cl
 
 /** Volumes that the waiting claims would get on a node; null: there it does not work. */
 function planFor({ waiting, objects }: Claims, node: Node): VolumePlan | null {
-  const taken = new Set(objects.promised)
+  const plans = [...objects.volumePlans.values()]
+  const taken = new Set(plans.flatMap((plan) => plan.bindings.map(({ volume }) => volume.metadata.name)))
   const bindings: VolumePlan['bindings'][number][] = []
   const toMake: PersistentVolumeClaim[] = []
   for (const claim of waiting) {
-    const selected = claim.metadata.annotations?.[SELECTED_NODE]
+    const selected =
+      claim.metadata.annotations?.[SELECTED_NODE] ??
+      plans.find((plan) => plan.toMake.some(({ metadata }) => metadata.uid === claim.metadata.uid))?.node
     if (selected !== undefined && selected !== node.metadata.name) return null
     const volume =
       selected === undefined
