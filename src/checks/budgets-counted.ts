@@ -1,8 +1,10 @@
 // Once the cluster is quiet, the status of each PodDisruptionBudget has the right number of healthy Pods. Evictions depend on it.
+
 import type { KubeObject, Labels, Pod } from '../cluster/api/objects.ts'
 import type { Check, Complaints } from './check.ts'
+import { fine } from './check.ts'
 import { hasCondition } from './conditions.ts'
-import type { Recorded } from './recorded.ts'
+import type { Change, Recorded } from './recorded.ts'
 import { hasLabels } from './selection.ts'
 
 type Budget = KubeObject & {
@@ -13,16 +15,35 @@ type Budget = KubeObject & {
 const isWell = (pod: Pod): boolean =>
   pod.metadata.deletionTimestamp === undefined && hasCondition(pod, 'Ready')
 
-function miscounted(recorded: Recorded): Complaints {
+const selects = ({ metadata, spec }: Budget, pod: KubeObject | null | undefined): boolean =>
+  pod != null && pod.metadata.namespace === metadata.namespace && hasLabels(pod, spec.selector?.matchLabels)
+
+/**
+ * Kubernetes' controller looks for the budget of a changed Pod by its new labels only (updatePod in pkg/controller/disruption). So a
+ * budget misses a Pod that is labelled away, until another of its Pods changes. `uninformed` has the uids of such budgets.
+ */
+function noteRelabelling(
+  recorded: Recorded,
+  { resource, object, previous }: Change,
+  uninformed: Set<string>,
+): Complaints {
+  if (resource !== 'pods') return fine
+  for (const stored of recorded.of('poddisruptionbudgets').values()) {
+    const budget = stored.object as Budget
+    if (selects(budget, object ?? previous?.object)) uninformed.delete(budget.metadata.uid)
+    else if (selects(budget, previous?.object)) uninformed.add(budget.metadata.uid)
+  }
+  return fine
+}
+
+function miscounted(recorded: Recorded, uninformed: ReadonlySet<string>): Complaints {
   return [...recorded.of('poddisruptionbudgets').values()].flatMap(({ key, object }) => {
-    const { metadata, spec, status } = object as Budget
+    const budget = object as Budget
+    if (uninformed.has(budget.metadata.uid)) return []
     const well = [...recorded.of('pods').values()].filter(
-      ({ object: pod }) =>
-        pod.metadata.namespace === metadata.namespace &&
-        hasLabels(pod, spec.selector?.matchLabels) &&
-        isWell(pod as Pod),
+      ({ object: pod }) => selects(budget, pod) && isWell(pod as Pod),
     ).length
-    const reported = status?.currentHealthy ?? 0
+    const reported = budget.status?.currentHealthy ?? 0
     return reported === well ? [] : [`${key} says that ${reported} Pods are well, where ${well} are`]
   })
 }
@@ -35,5 +56,11 @@ export const budgetsCounted: Check = {
     'zh-CN': '平静之后，PodDisruptionBudget 记录的健康 Pod 数等于实际就绪的 Pod 数。能否驱逐取决于这个数字。',
   },
   settles: true,
-  start: (recorded) => ({ settled: () => miscounted(recorded) }),
+  start(recorded) {
+    const uninformed = new Set<string>()
+    return {
+      changed: (change) => noteRelabelling(recorded, change, uninformed),
+      settled: () => miscounted(recorded, uninformed),
+    }
+  },
 }

@@ -42,6 +42,7 @@ const found = [
     'a Pod waited for ever for a container that a power cut had kept from starting, as it does in Kubernetes (issue 118321)',
   ],
   ['disks', 680195, 'two Pods of one new claim were bound to nodes in different zones'],
+  ['disks', 681054, 'a budget went on counting Pods that were labelled away, as it does in Kubernetes'],
   ['raft', 2043, 'a member lost its disk, and with it its vote, while it was down'],
   ['raft', 2052, 'a deletion waited for minutes until etcd had a majority again'],
   ['raft', 11, 'a member that had lost its disk told the newest revision a second time'],
