@@ -103,7 +103,7 @@ export class FakeMounts {
       const disk = volume && diskNameOf(volume)
       if (disk === undefined) continue
       const driver = await get<CSIDriver>(`/apis/storage.k8s.io/v1/csidrivers/${volume?.spec.csi?.driver}`)
-      if (needsAttachment(driver)) disks.push(disk)
+      if (needsAttachment(volume?.spec.csi?.driver ?? '', driver)) disks.push(disk)
     }
     return disks
   }
