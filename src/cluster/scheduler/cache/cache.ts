@@ -59,10 +59,11 @@ export function namesOf(cache: Cache): readonly string[] {
 export type KnownPods = () => readonly Pod[]
 
 const NOBODY: readonly PlacedPod[] = Object.freeze([])
+const NO_PLANS: ReadonlyMap<string, never> = new Map<string, never>()
 export const NO_OBJECTS: ObjectView = {
   get: () => undefined,
   list: () => [],
-  volumePlans: new Map(),
+  volumePlans: NO_PLANS,
   hasNetworkDisks: false,
 }
 
