@@ -64,7 +64,9 @@ const lineOrder = z.strictObject({
 async function runLine({ cluster: { session }, clock }: Tested, body: unknown) {
   const { line, files: given = {}, within = '10m' } = checked('kubectl', lineOrder, body)
   const patience = microsOf('kubectl: within', within)
-  const seq = clock.perform(() => session.kubectl(resolveToRun(line, session.branch), given))
+  // The terminal knows kubectl's commands without the word, but not its flags, as in `-n shop get pods`.
+  const typed = line.trim().startsWith('-') ? `kubectl ${line}` : line
+  const seq = clock.perform(() => session.kubectl(resolveToRun(typed, session.branch), given))
   const output = new CommandOutput(session.branch.recording, seq)
   await clock.advance(patience, () => output.update())
   const { last } = output
