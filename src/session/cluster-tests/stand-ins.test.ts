@@ -170,6 +170,25 @@ test('the diagnosis says where a stand-in may be the reason', async () => {
   expect(JSON.stringify(await cluster.diagnose())).toMatch(/stand-ins-write-nothing.*doesn’t work in Vitrine/)
 })
 
+test('a probe of a port name that the container lacks has no result, and is diagnosed', async () => {
+  const cluster = await cloud()
+  const probe = { httpGet: { port: 'nosuch' }, ...each }
+  await cluster.apply(
+    ['readiness', 'liveness', 'startup'].map((kind) => podOf(kind, { [`${kind}Probe`]: probe })),
+  )
+  await cluster.advance('40s')
+  expect(await statusOf(cluster, 'readiness')).toMatchObject({ ready: false })
+  expect(await statusOf(cluster, 'liveness')).toMatchObject({ ready: true, restartCount: 0 })
+  expect(await statusOf(cluster, 'startup')).toMatchObject({ started: false, restartCount: 0 })
+  expect((await cluster.kubectl('get events')).stdout).toContain(
+    'probe errored and resulted in unknown state: strconv.Atoi',
+  )
+  expect((await cluster.diagnose()).map(({ subject }) => subject)).toEqual([
+    'Pod/default/readiness',
+    'Pod/default/startup',
+  ])
+})
+
 const apart = { labelSelector: { matchLabels: { app: 'proxy' } }, topologyKey: 'kubernetes.io/hostname' }
 
 const setOf = (kind: string, name: string, pod: object) => ({

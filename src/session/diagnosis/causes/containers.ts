@@ -8,7 +8,7 @@ import type {
   PodSpec,
 } from '../../../cluster/api/objects.ts'
 import type { ProbeKind } from '../../../cluster/images/index.ts'
-import { answerProbe, imageProfile, missingVariable } from '../../../cluster/images/index.ts'
+import { answerProbe, imageProfile, missingVariable, portNumber } from '../../../cluster/images/index.ts'
 import type { Cluster } from '../cluster.ts'
 import { briefly, isReady, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
@@ -228,6 +228,7 @@ function cannotPass(cluster: Cluster, { metadata, spec }: Pod, name: string, kin
   const container = containerNamed(spec, name)
   const probe = container?.[`${kind}Probe`]
   if (container === undefined || probe === undefined || probe.exec !== undefined) return false
+  if (Number.isNaN(portNumber(container, (probe.httpGet ?? probe.tcpSocket)?.port))) return true
   const behaviour = cluster.behaviourOf(container, metadata.annotations)
   return (
     behaviour.standIn === undefined &&
@@ -239,7 +240,7 @@ function whyProbeFails(cluster: Cluster, pod: Pod, name: string, probe: ProbeKin
   // The Pod's address would keep equal roots apart.
   const message = briefly(
     (failure.message ?? '')
-      .replace(/^\w+ probe \w+: ?(?:Get "[^"]*": )?/, '')
+      .replace(/^\w+ probe [\w ]+: ?(?:Get "[^"]*": )?/, '')
       .replace(/dial tcp [\d.]+:(\d+): connect/, 'port $1'),
   )
   const isHopeless = cannotPass(cluster, pod, name, probe)
@@ -278,9 +279,16 @@ function whyUnready(
     return ran < STARTING.micros
       ? []
       : effect('pod-cannot-start', subject, {}, whyDependenciesFail(cluster, pod))
-  // While a startup probe has attempts left, the program is only starting.
-  if (isReady(pod) || (started === false && container.startupProbe !== undefined))
-    return unready(injectedInto(cluster, pod))
+  if (isReady(pod)) return unready(injectedInto(cluster, pod))
+  if (started === false && container.startupProbe !== undefined) {
+    // While a startup probe has attempts left, the program is only starting. One that can't be made never uses them up.
+    const error = probeFailure(cluster, pod, 'startup')
+    return unready(
+      error?.message?.includes('probe errored') === true
+        ? whyProbeFails(cluster, pod, container.name, 'startup', error)
+        : injectedInto(cluster, pod),
+    )
+  }
   if (annotations['vitrine.sim/ready'] === 'false')
     return unready(inTemplate(cluster, pod, () => null, ['probe-fails', { probe: 'readiness', message: '' }]))
   const failure = probeFailure(cluster, pod, 'readiness')

@@ -12,7 +12,7 @@ import { formatDuration } from '../../../api/formats/duration.ts'
 import { holds, named } from '../../../api/frozen-lists.ts'
 import type { Container, Pod, Probe } from '../../../api/objects.ts'
 import type { ProbeAnswer, ProbeKind } from '../../../images/index.ts'
-import { answerProbe, containerBehaviour, isNeverReady } from '../../../images/index.ts'
+import { answerProbe, containerBehaviour, isNeverReady, portNumber } from '../../../images/index.ts'
 import { machineParts } from '../../lazy-machine.ts'
 import { componentOf } from '../../runtime/components.ts'
 import type { ContainerStatus } from '../../runtime/cri.ts'
@@ -59,7 +59,10 @@ export function* execProbe(
 }
 
 const KINDS = ['startup', 'liveness', 'readiness'] as const
+const NAMES = { startup: 'Startup', liveness: 'Liveness', readiness: 'Readiness' } as const
 const NO_TURN: ProbeTurn = { sync: false, unhealthy: '' }
+
+const periodOf = ({ periodSeconds = 10 }: Probe): number => periodSeconds * 1_000_000
 
 const keyOf = (container: string, kind: ProbeKind): string => `${kind}/${container}`
 
@@ -149,6 +152,16 @@ export function runProbe(
   const container = named(allContainers(worker.pod), message.container)
   const definition = container === undefined ? undefined : probeOf(container, probe.kind)
   if (container === undefined || definition === undefined) return NO_TURN
+  const { port } = definition.httpGet ?? definition.tcpSocket ?? {}
+  if (Number.isNaN(portNumber(container, port))) {
+    // The probe can't be made, and so it has no result: the container never gets ready, and is never killed.
+    tick(worker, container.name, probe, periodOf(definition), context)
+    const error = `strconv.Atoi: parsing "${port}": invalid syntax`
+    return {
+      sync: false,
+      unhealthy: `${NAMES[probe.kind]} probe errored and resulted in unknown state: ${error}`,
+    }
+  }
   const ip = worker.runtime.sandboxes[0]?.ip ?? ''
   const runs = (context.now - status.startedAt) / 1_000_000
   const wrong = context.impairment(`probe-failing ${worker.uid}`)
@@ -215,7 +228,7 @@ function counted(
   const over = probe.kind === 'startup' && probe.result === true
   const failed = probe.kind !== 'readiness' && probe.result === false
   if (over) startWaiting(worker, container, status, context)
-  else if (!failed) tick(worker, container.name, probe, (definition.periodSeconds ?? 10) * 1_000_000, context)
+  else if (!failed) tick(worker, container.name, probe, periodOf(definition), context)
   // The next turn is set already, so it doesn't follow from this one.
   context.cause = traceProbe(worker, container, probe, definition, answer, context)
   return turn
@@ -239,8 +252,7 @@ function count(
   const step = answer.ok ? 1 : -1
   probe.streak = Math.sign(probe.streak) === step ? probe.streak + step : step
   const threshold = answer.ok ? (definition.successThreshold ?? 1) : (definition.failureThreshold ?? 3)
-  const name = probe.kind === 'startup' ? 'Startup' : probe.kind === 'liveness' ? 'Liveness' : 'Readiness'
-  const unhealthy = answer.ok ? '' : `${name} probe failed: ${answer.output}`
+  const unhealthy = answer.ok ? '' : `${NAMES[probe.kind]} probe failed: ${answer.output}`
   // A container counts as not ready until a probe says otherwise, so a first failure changes nothing.
   const before = probe.result ?? probe.kind === 'liveness'
   if (Math.abs(probe.streak) < threshold) return { sync: false, unhealthy }
