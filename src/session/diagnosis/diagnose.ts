@@ -77,8 +77,8 @@ function findSymptoms(cluster: Cluster): Findings {
   const consider = (symptom: Finding, isNoticed: boolean): void => {
     const all = [...descendants([symptom])]
     const isNew = all.some((one) => isRoot(one) && !roots.has(rootKey(one)))
-    // A workload whose Pods an earlier tree has shown needs no tree of its own.
-    const isShown = all.some(
+    // A workload whose Pods an earlier tree has shown needs no tree of its own. Pods further down, such as a webhook's, are not its own.
+    const isShown = [symptom, ...symptom.causes].some(
       ({ kind, subject }) => subjects.has(subject) && (subject.startsWith('Pod/') || kind === symptom.kind),
     )
     if (!isNew && (!isNoticed || isShown)) return

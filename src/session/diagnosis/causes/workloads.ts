@@ -1,5 +1,5 @@
 // Why a workload has fewer working Pods than it asks for: Pods that fail, and Pods that are never created or never removed.
-import type { KubeObject, Pod, PodTemplateSpec, Service } from '../../../cluster/api/objects.ts'
+import type { Event, KubeObject, Pod, PodTemplateSpec, Service } from '../../../cluster/api/objects.ts'
 import type { APIService } from '../../../cluster/apiserver/kinds/api-service.ts'
 import type { Cluster } from '../cluster.ts'
 import { briefly, conditionOf, controllerOf, isLeaving, SECOND } from '../cluster.ts'
@@ -9,7 +9,7 @@ import { namespaceFlag, objectSubject, subjectOf } from '../subject.ts'
 import { fixes } from '../texts/fixes.ts'
 import { notes } from '../texts/notes.ts'
 import { leaderOf, whyControllersCannot, whyLate, whyNoPower } from './control-plane.ts'
-import { endpointsOf } from './endpoints.ts'
+import { endpointsOf, selectedBy } from './endpoints.ts'
 import { kubeletOf, whyNodeBlocked } from './nodes.ts'
 import { whyPodFails, works } from './pods.ts'
 
@@ -94,7 +94,7 @@ export function whyNotCreated(cluster: Cluster, workload: KubeObject): Findings 
       .podsOf(owner)
       .some(({ metadata }) => cluster.since(metadata.creationTimestamp) < cluster.since(event?.lastTimestamp))
     const message = (isOutdated ? undefined : event?.message) ?? conditionOf(owner, 'ReplicaFailure')?.message
-    return message === undefined ? [] : whyAdmissionRefuses(cluster, workload, message)
+    return message === undefined ? [] : whyAdmissionRefuses(cluster, workload, message, event)
   })
   return [
     ...effect('pods-refused', subjectOf(workload), {}, refused),
@@ -110,7 +110,12 @@ interface WebhookConfiguration extends KubeObject {
 }
 
 /** Finds the object behind a refusal. If that object is gone or has come since, the controller only has to try again. */
-function whyAdmissionRefuses(cluster: Cluster, workload: KubeObject, said: string): Findings {
+function whyAdmissionRefuses(
+  cluster: Cluster,
+  workload: KubeObject,
+  said: string,
+  event: Event | undefined,
+): Findings {
   const { namespace } = workload.metadata
   const pins = [subjectOf(workload)]
   // The Pod's generated name would keep equal roots apart.
@@ -141,7 +146,7 @@ function whyAdmissionRefuses(cluster: Cluster, workload: KubeObject, said: strin
   const webhook = named(/webhook "([^"]+)"/)
   if (webhook !== undefined)
     return configurationsOf(cluster, webhook).flatMap((one) =>
-      /failed calling/.test(said) ? whyWebhookSilent(cluster, one, webhook, pins) : refuses(one),
+      /failed calling/.test(said) ? whyWebhookSilent(cluster, one, webhook, pins, event) : refuses(one),
     )
   const policy = named(/ValidatingAdmissionPolicy '([^']+)'/)
   if (policy !== undefined) return refuses(cluster.get('ValidatingAdmissionPolicy', '', policy))
@@ -164,10 +169,15 @@ function whyWebhookSilent(
   configuration: WebhookConfiguration,
   webhook: string,
   pins: readonly string[],
+  refusal: Event | undefined,
 ): Findings {
   const { namespace, name = '' } =
     configuration.webhooks?.find((one) => one.name === webhook)?.clientConfig.service ?? {}
   const service = cluster.get<Service>('Service', namespace, name)
+  const isBack = (pod: Pod): boolean =>
+    works(cluster, pod) &&
+    cluster.since(conditionOf(pod, 'Ready')?.lastTransitionTime) < cluster.since(refusal?.lastTimestamp)
+  if (refusal !== undefined && service !== undefined && selectedBy(cluster, service).some(isBack)) return []
   return [
     root('webhook-required', subjectOf(configuration), {}, { pins }),
     ...(service === undefined ? [] : cluster.whyServiceFails(service)),
