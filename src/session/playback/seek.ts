@@ -33,8 +33,7 @@ function momentAtTime(session: Session, time: number, rests: boolean): number {
       `${time} is not a time between 0 and ${last}, in microseconds: a step goes two hours ahead at most`,
     )
   }
-  // Only an event of the boot leads to a moment before the story.
-  const at = Math.max(session.start, Math.round(time))
+  const at = Math.round(time)
   if (!rests) return at
   session.simulate(session.reachable(at + MOMENT_MICROS))
   return restAfter(session.branch, at)

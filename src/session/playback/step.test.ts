@@ -24,11 +24,6 @@ test.each(['message', 'write', 'chapter', 'until-quiet'] as const)(
   },
 )
 
-test('a time before the start leads to the start', () => {
-  seek(session, { at: start - 1 })
-  expect(session.cursor).toBe(start)
-})
-
 test('in a lab, chapters lead from action to action, and on to what follows the last one', () => {
   const secondsAfter = (direction: Direction): number => {
     session.forgetSteps()
