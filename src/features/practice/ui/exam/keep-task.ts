@@ -19,10 +19,13 @@ export interface KeptTask {
   readonly isLast: boolean
 }
 
-async function tell(isLast = false): Promise<void> {
-  const kept: KeptTask = { type: 'vitrine:task-kept', record: await call('share').catch(() => null), isLast }
-  window.parent.postMessage(kept, window.location.origin)
-}
+const post = (record: string | null, isLast: boolean): void =>
+  window.parent.postMessage(
+    { type: 'vitrine:task-kept', record, isLast } satisfies KeptTask,
+    window.location.origin,
+  )
+
+const tell = async (isLast = false): Promise<void> => post(await call('share').catch(() => null), isLast)
 
 /** A line that was entered counts, also if it still waits for the one before it. */
 async function close(): Promise<void> {
@@ -33,7 +36,8 @@ async function close(): Promise<void> {
 
 /** From now on, reports the student's actions to the exam. */
 export function keepTask(): void {
-  void tell()
+  // The first record waits for the cluster. The exam must know before then that this page can answer.
+  post(null, false)
   whileItGoesOn(({ practice }) => practice !== null, tell)
   window.addEventListener('message', ({ origin, source, data }) => {
     if (origin === window.location.origin && source === window.parent && data === CLOSING) void close()
