@@ -129,8 +129,11 @@ test('the log leads back in time', async ({ page, open }) => {
     await expect(now).toContainText('node-1')
     const at = (await vitrine.state()).now
     const action = log.getByRole('listitem').filter({ hasText: /You .* node-1/ })
-    await action.hover()
-    await action.getByRole('button', { name: texts.replayWithout }).click()
+    // The button shows on hover, and a late line of the log can move its row away from the pointer.
+    await expect(async () => {
+      await action.hover()
+      await action.getByRole('button', { name: texts.replayWithout }).click({ timeout: 5_000 })
+    }).toPass()
     await expect(vitrine.button(texts.withoutIt)).toHaveAttribute('aria-pressed', 'true')
     await expect(now).toContainText(texts.well)
     await expect(action).toHaveCount(0)
