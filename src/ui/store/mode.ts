@@ -31,6 +31,8 @@ export interface Mode {
   readonly hint: string | null
   /** The view that the reader or the address has chosen. Null: the lesson chooses. */
   readonly view: ViewName | null
+  /** The reader's choice between etcd's log and the figure, and the step at which they made it. Null: the lesson chooses. */
+  readonly etcdLog: { readonly isOpen: boolean; readonly place: string } | null
   /** True if the screen is blank, after the clicker's B. */
   readonly blank: boolean
   /** The panel id of the drawer's open tab. */
@@ -56,6 +58,7 @@ export const useMode = create<Mode>(() => ({
   given: null,
   hint: null,
   view: null,
+  etcdLog: null,
   blank: false,
   drawerTab: null,
   dialog: null,

@@ -24,7 +24,7 @@ export function useShownView(): ViewName {
 
 /** A reader who returns to the lesson's view lets the lesson choose again. */
 export const chooseView = (view: ViewName): void =>
-  useMode.setState({ view: view === namedView(useView.getState()) ? null : view })
+  useMode.setState({ view: view === namedView(useView.getState()) ? null : view, etcdLog: null })
 
 /** True if the Packet view is shown, and no lesson leads through it. It has its own column then. */
 export function useBrowsesPackets(): boolean {
