@@ -7,6 +7,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ensureChromium } from './chromium.mjs'
 import { countCheck, countPlaywright, countVitest } from './counts.mjs'
+import { failedInPlaywright, failedInVitest } from './failed-tests.mjs'
 import { ensureInstalled, root } from './install.mjs'
 import { listSlowest, timesOfPlaywright, timesOfVitest } from './slowest.mjs'
 import { readTestOptions } from './test-options.mjs'
@@ -120,6 +121,8 @@ for (const group of groups) {
 writeFileSync(join(reports, 'summary.json'), `${JSON.stringify(results, null, 2)}\n`)
 const slowest = listSlowest([...timesOfVitest(read(unitReport), root), ...timesOfPlaywright(read(e2eReport))])
 if (slowest.length > 0) console.log(`\n=== Slowest files\n${slowest.join('\n')}`)
+const failedTests = [...failedInVitest(read(unitReport)), ...failedInPlaywright(read(e2eReport))]
+if (failedTests.length > 0) console.log(`\n=== Failed tests\n${failedTests.join('\n')}`)
 console.log('\n=== Summary')
 for (const { title, seconds, passed, failed } of results)
   console.log(
