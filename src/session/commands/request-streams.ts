@@ -2,6 +2,7 @@
 
 import { addressOfMachine, DOCKER_HOST } from '../../cluster/api/machine-names.ts'
 import type { Service } from '../../cluster/api/objects.ts'
+import type { Ingress } from '../../cluster/apiserver/kinds/index.ts'
 import type { MemberState } from '../../cluster/etcd/member-state.ts'
 import type { BalancerSpec } from '../../cluster/network/balancer.ts'
 import type {
@@ -34,8 +35,8 @@ const PATIENCE_SECONDS = 1
 
 /** Returns the `seq` of the command. */
 export function sendRequests(kernel: Kernel, spec: RequestStreamSpec): number {
-  const { perSecond = USUAL_RATE, path = '/', https } = spec
   const { from, entry } = wayTo(kernel, spec)
+  const { perSecond = USUAL_RATE, path = entry.path ?? '/', https } = spec
   const isPod = from.includes('/')
   // The user's computer controls the clients on nodes. It tells each node when to send its next request.
   const process = isPod ? runtimeOf(kernel, from) : LAPTOP
@@ -87,7 +88,7 @@ function balancerFor(kernel: Kernel, { service, doors: entryNodes }: RequestStre
 
 interface Way {
   readonly from: string
-  readonly entry: { readonly host: string; readonly port: number }
+  readonly entry: Pick<NetworkRequest, 'host' | 'port' | 'headers' | 'path'>
 }
 
 function wayTo(kernel: Kernel, spec: RequestStreamSpec): Way {
@@ -98,7 +99,8 @@ function wayTo(kernel: Kernel, spec: RequestStreamSpec): Way {
   }
   const service = findService(kernel, name)
   const from = wanted ?? usualPlace(service)
-  return { from, entry: entryOf(service, from) }
+  const routed = from === 'outside' && spec.doors === undefined ? ingressEntry(kernel, service) : undefined
+  return { from, entry: routed ?? entryOf(service, from) }
 }
 
 /** Returns the first port that a Docker container publishes. */
@@ -135,13 +137,40 @@ function streamsOf({ kind, state }: Slot): Streams {
   return kind === 'containerd' ? ((state as ContainerdState).programs?.streams ?? {}) : {}
 }
 
-/** Reads the Service from the etcd member that has applied the most writes. */
-function findService(kernel: Kernel, name: string): Service {
+/** The objects of the etcd member that has applied the most writes. */
+function storedIn(kernel: Kernel): MemberState['store']['live'] | undefined {
   const members = kernel
     .slots()
     .flatMap(({ kind, state }) => (kind === 'etcd' && state !== undefined ? [state as MemberState] : []))
-  const newest = members.sort((a, b) => b.store.revision - a.store.revision)[0]
-  const found = newest?.store.live.get(`/registry/services/specs/${name}`)
+  return members.sort((a, b) => b.store.revision - a.store.revision)[0]?.store.live
+}
+
+/** The way to a Service that only an Ingress opens to the outside. Undefined: it has another way, or none. */
+function ingressEntry(kernel: Kernel, { metadata, spec }: Service): Way['entry'] | undefined {
+  if (spec.type !== 'ClusterIP') return undefined
+  const prefix = `/registry/ingresses/${metadata.namespace}/`
+  const ingresses: Ingress[] = []
+  storedIn(kernel)?.forRange(
+    prefix,
+    `${prefix}~`,
+    false,
+    (_key, { value }) => void ingresses.push(value as Ingress),
+  )
+  for (const { spec: routes, status } of ingresses) {
+    const address = status.loadBalancer?.ingress?.[0]?.ip
+    for (const { host = address, http } of routes.rules ?? []) {
+      const rule = http?.paths.find(({ backend }) => backend.service?.name === metadata.name)
+      if (rule === undefined || address === undefined || host === undefined) continue
+      // The plain beginning of a pattern such as `/api(/|$)(.*)` matches it.
+      const [path = '/'] = /^\/[\w/-]*/.exec(rule.path ?? '') ?? []
+      return { host: address, port: 80, headers: { host: host.replace('*', 'www') }, path }
+    }
+  }
+  return undefined
+}
+
+function findService(kernel: Kernel, name: string): Service {
+  const found = storedIn(kernel)?.get(`/registry/services/specs/${name}`)
   if (found !== undefined) return found.value as Service
   throw new CommandError('NoSuchService', {
     en: `there is no Service ${name}`,
