@@ -303,7 +303,7 @@ export function resultOf({ status: code, headers, body }: HttpResponse): ApiResu
 }
 
 /** The texts of a `Warning` header: `299 - "text", 299 - "text"`. */
-const warningsIn = (header: string): readonly string[] =>
+export const warningsIn = (header: string): readonly string[] =>
   Array.from(header.matchAll(/299 - ("(?:[^"\\]|\\.)*")/g), ([, text = '""']) => JSON.parse(text) as string)
 
 function unknownFailure(code: number): FailureStatus {

@@ -101,6 +101,12 @@ export function installAutomation(opened: Promise<void>): void {
     ready,
     kubectl: (line, files, ...more: unknown[]) =>
       shown('kubectl', files === undefined ? { line } : { line, files }, ...more),
+    openApplication: async (files, machines) => {
+      checkOpen()
+      const report = await (await import('./own-application.ts')).openGiven(files, machines)
+      await painted()
+      return report
+    },
     step: async (size = 'message', direction = 1, ...more: unknown[]) => {
       await shown('step', { size, direction }, ...more)
     },

@@ -32,6 +32,7 @@ import { installAutomation } from './automation.ts'
 import { ArchitectureView, MapView } from './diagram-views.ts'
 import { keepForOffline } from './offline.ts'
 import { loadPracticeParts } from './practice-parts.ts'
+import { whenLabIsShown } from './shown-page.tsx'
 
 /**
  * Resolves with the component to draw, when its texts are loaded. The simulation starts at the same time, and the start page
@@ -129,6 +130,10 @@ async function showCourse(startHost: () => HostConnection): Promise<ComponentTyp
     .then(keepForOffline)
   const { StartPage, showStoredCluster } = await page
   showStoredCluster()
+  whenLabIsShown(() => {
+    window.addEventListener('popstate', openPasted)
+    keepCluster()
+  })
   return StartPage
 }
 
@@ -139,7 +144,9 @@ async function showCourse(startHost: () => HostConnection): Promise<ComponentTyp
 function openPasted(): void {
   const { search, hash } = window.location
   const address = parseAddress(search, hash)
-  if (address.exercise !== null || address.incident !== null) return window.location.reload()
+  // The lab may have taken the start page's place, and Back returns there.
+  const isOtherPage = address.exercise !== null || address.incident !== null || asksForNothing(address)
+  if (isOtherPage) return window.location.reload()
   if (address.shared === null || document.getElementById(address.shared) !== null) return
   openAndReport(openOptions({ ...address, position: null }, defaultScenario)).catch((error: unknown) => {
     if (useView.getState().lost === null) notify(reasonOf(error))
@@ -228,6 +235,8 @@ async function open(given: PageAddress): Promise<void> {
       throw error
     })
   const address = { ...given, shared: sharedOrKept(given) }
+  if (address.application !== null && address.shared === null)
+    return (await import('./own-application.ts')).openAddressed(address.application)
   try {
     // A shared session contains its own moment.
     const asked = address.shared === null ? address : { ...address, position: null }

@@ -8,6 +8,7 @@ import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
 import { connectWorker } from '../../ui/store/host-connection.ts'
 import { boot } from './boot.ts'
+import { ShownPage } from './shown-page.tsx'
 import { startWorker } from './start-worker.ts'
 
 const root = document.getElementById('root')
@@ -17,7 +18,7 @@ const startHost = () => connectWorker(startWorker())
 boot(startHost).then((Page) =>
   createRoot(root).render(
     <StrictMode>
-      <Page />
+      <ShownPage first={Page} />
     </StrictMode>,
   ),
 )

@@ -10,6 +10,7 @@ import type { Session } from '../../session/session.ts'
 import type * as PackedLink from '../../session/share-links/packed-link.ts'
 import type { SharedSession } from '../../session/share-links/write-link.ts'
 import { hasPacked, isShort } from '../../session/share-links/write-link.ts'
+import type * as Applications from './application-calls.ts'
 import { isFromKubeadm, loadScenarios, ownOperations } from './built-in-scenarios.ts'
 import { loadCodeFor } from './lazy-code.ts'
 import type { LazyParts } from './lazy-parts.ts'
@@ -21,6 +22,7 @@ export class LoadedCode {
   private exerciseCode: typeof OpenExercise | null = null
   private authoringCode: typeof Authoring | null = null
   private packetCode: typeof Packets | null = null
+  private applicationCode: typeof Applications | null = null
   private packer: typeof PackedLink | null = null
 
   /** The arguments are not checked yet. */
@@ -33,6 +35,8 @@ export class LoadedCode {
       this.authoringCode ??= await import('../../features/authoring/model/authoring-calls.ts')
     if (name === 'share' || name === 'export' || hasPacked(args[0]))
       this.packer ??= await import('../../session/share-links/packed-link.ts')
+    if (name === 'openApplication') await loadScenarios(['lab'])
+    if (name.endsWith('Application')) this.applicationCode ??= await import('./application-calls.ts')
     if (name.startsWith('packet')) this.packetCode ??= await import('../../session/packets/packet-calls.ts')
   }
 
@@ -69,6 +73,10 @@ export class LoadedCode {
 
   get authoring(): typeof Authoring {
     return loaded(this.authoringCode)
+  }
+
+  get applications(): typeof Applications {
+    return loaded(this.applicationCode)
   }
 
   get packets(): typeof Packets {

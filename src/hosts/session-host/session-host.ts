@@ -35,6 +35,8 @@ const REAL_TIME_FRAME_MILLIS = 80
 interface Opened extends OpenedSession {
   readonly player: Player
   readonly screen: Screen
+  /** Is called before each tick of the running clock, until it returns true. */
+  pending?: (() => boolean) | undefined
 }
 
 /** A cluster that runs elsewhere, when `open` is about to repeat its history. */
@@ -57,6 +59,12 @@ export class SessionHost {
   private current: Opened | null = null
   private readonly handlers: Handlers = {
     open: (options) => this.open(options),
+    openApplication: (options) =>
+      this.code.applications.openApplication(options, this.onOpening, (cluster) => {
+        this.open(cluster)
+        return this.opened
+      }),
+    applyApplication: (files) => this.code.applications.applyAgain(files, this.onOpening, this.actionTarget),
     scenarios: () => scenarioSummaries(),
     catalogue: () => faultCatalogue(),
     checks: () => this.code.parts.checkEntries,
@@ -135,6 +143,7 @@ export class SessionHost {
   /** Loads the code and the scenarios for a call. Await it before `call`. The arguments are not checked yet. */
   async prepare(name: string, args: readonly unknown[]): Promise<void> {
     await this.code.loadFor(name, args)
+    if (name === 'openApplication') this.attached = null
     if (name !== 'open') return
     const { attached } = (args[0] ?? {}) as Partial<OpenOptions>
     this.attached = typeof attached === 'string' ? await this.attachTo(attached) : null
@@ -196,6 +205,7 @@ export class SessionHost {
         player.jumped()
         return true
       }
+      if (this.current.pending?.() === true) this.current.pending = undefined
       if (!lesson.moving) return player.tick(millis)
       lesson.tick(millis)
       return true

@@ -58,6 +58,20 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
       free: z.optional(z.literal(true)),
     }),
   ]),
+  openApplication: z.tuple([
+    z.strictObject({
+      files: folder,
+      machines: z.optional(
+        z.strictObject({
+          nodes: z.optional(within(1, LIMITS.nodes)),
+          zones: machineOptions.shape.zones,
+          nodeCpu: machineOptions.shape.nodeCpu,
+          nodeMemory: machineOptions.shape.nodeMemory,
+        }),
+      ),
+    }),
+  ]),
+  applyApplication: z.tuple([folder]),
   scenarios: nothing,
   catalogue: nothing,
   checks: nothing,

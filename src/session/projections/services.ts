@@ -147,7 +147,7 @@ function listsIn({ slices }: ServicesState): ReadonlyMap<string, Pods> {
   return lists
 }
 
-function showServices(state: ServicesState): ServiceViews {
+export function showServices(state: ServicesState): ServiceViews {
   const lists = listsIn(state)
   return Object.fromEntries(
     Object.entries(state.types).map(([key, type]) => {

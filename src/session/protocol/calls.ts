@@ -5,6 +5,7 @@ import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { FleetFocus } from '../projections/fleet-patch.ts'
 import type { Inspection, Subject } from '../projections/inspection.ts'
 import type { RowPage, RowQuery } from '../projections/row-page.ts'
+import type { ApplicationReport, WantedMachines } from './application-report.ts'
 import type { FollowOptions } from './creation-view.ts'
 import type { CourseItem, ExerciseView } from './exercise-view.ts'
 import type { FaultSpec } from './fault-spec.ts'
@@ -114,6 +115,16 @@ export interface OpenOptions {
 export interface Calls {
   /** With `shared`, the answer also says how the replay went. */
   open(options: OpenOptions): ScenarioView & { readonly replay?: ReplayReport }
+  /**
+   * Opens a lab of the profile `cloud`, applies the reader's files there, and plays. If the files have no object to apply, the
+   * session stays as it is.
+   */
+  openApplication(options: {
+    readonly files: FolderFiles
+    readonly machines?: WantedMachines
+  }): ApplicationReport
+  /** Applies the reader's files to the running cluster, and plays. */
+  applyApplication(files: FolderFiles): ApplicationReport
   scenarios(): readonly ScenarioSummary[]
   catalogue(): readonly FaultEntry[]
   checks(): readonly CheckEntry[]

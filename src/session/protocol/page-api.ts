@@ -2,6 +2,7 @@
 // file as types, so it imports only files that import nothing more.
 
 import type { RowPage, RowQuery } from '../projections/row-page.ts'
+import type { ApplicationReport, WantedMachines } from './application-report.ts'
 import type { FaultSpec } from './fault-spec.ts'
 import type { LogEntry } from './log-view.ts'
 import type { Problem } from './problem-view.ts'
@@ -113,6 +114,14 @@ export interface VitrineApi {
   /** Resolves when the scenario is visible. Rejects if the simulation cannot start. */
   readonly ready: Promise<void>
   kubectl(line: string, files?: Readonly<Record<string, string>>): Promise<OutputView>
+  /**
+   * Does the same as dropping these files, by their names: opens a new cluster and applies them. Their Pods start after it has resolved.
+   * Rejects if the files have no object to apply.
+   */
+  openApplication(
+    files: Readonly<Record<string, string>>,
+    machines?: WantedMachines,
+  ): Promise<ApplicationReport>
   step(size?: StepSize, direction?: Direction): Promise<void>
   /** A position of the protocol, a milestone's id, or microseconds of virtual time; `{at}` also takes "40s", "1m30s". */
   seek(position: GivenPosition): Promise<void>

@@ -1,5 +1,5 @@
 // Parses the page's address: ?scenario= &seed= &nodes= &etcd= &masters= &profile= &zones= &step=|at= &lang= &view= &present=1 &embed=1, or
-// ?exercise= &exercises=, ?file=, ?draft= or ?attached=1, and a shared session or a student's result in the fragment. Invalid values are reported
+// ?exercise= &exercises=, ?file=, ?application=, ?draft= or ?attached=1, and a shared session or a student's result in the fragment. Invalid values are reported
 // and ignored, and the page still works.
 
 import type { Language } from '../../kernel/localized-text.ts'
@@ -17,6 +17,8 @@ export interface PageAddress {
   readonly exercise: string | null
   /** The path of a scenario file or a history, below the page. */
   readonly file: string | null
+  /** `new` for the screen that takes the reader's own files, or the name of an example application. */
+  readonly application: string | null
   /** The id of a lesson draft in this browser. */
   readonly draft: string | null
   /** The number of an incident, from 1. */
@@ -125,6 +127,7 @@ export function parseAddress(search: string, hash: string): PageAddress {
     exercise: read('exercise', 'validPath', parsePath),
     exercises: read('exercises', 'validPath', parsePath),
     file: read('file', 'validPath', parsePath),
+    application: given('application'),
     draft: given('draft'),
     incident: read('night', 'validSeed', parseSeed),
     level: read('level', 'validLevel', oneOf(LEVELS)),
@@ -201,6 +204,7 @@ export const asksForNothing = ({ embed, attached, ...given }: PageAddress): bool
     given.exercise,
     given.exercises,
     given.file,
+    given.application,
     given.draft,
     given.exam,
     given.incident,

@@ -38,7 +38,7 @@ export function call<Name extends CallName>(
   return new Promise((resolve, reject) => {
     const send = (): void => void host.call(name, ...args).then(answered, refused)
     const answered = (answer: CallAnswer<Name>): void => {
-      if (name === 'open') sendEarlyCalls()
+      if (name.startsWith('open')) sendEarlyCalls()
       resolve(answer)
     }
     const refused = (error: unknown): void => {

@@ -19,6 +19,8 @@ export interface Mode {
   readonly course: boolean
   /** The id of the lesson draft that the column edits. Null: there is none. */
   readonly draft: string | null
+  /** True while the screen that takes the reader's own files stands in the cluster's place. */
+  readonly dropScreen: boolean
   /** True in the lab, which shows the clock, the terminal and the button for all other tools. */
   readonly lab: boolean
   /** True if the terminal is open where it is closed at first: in a lesson, and in a presentation. */
@@ -52,6 +54,7 @@ export const useMode = create<Mode>(() => ({
   attached: false,
   course: false,
   draft: null,
+  dropScreen: false,
   lab: false,
   typing: false,
   typed: '',

@@ -15,21 +15,31 @@ import { renameAll } from './names.ts'
 import type { Resource } from './resource.ts'
 import { kindOf } from './resource.ts'
 
-const FILE_NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
+export const FILE_NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
 const DEEPEST = 20
 /** The most folders in a build. A folder counts each time that another one lists it. */
 const MAX_LAYERS = 500
 
-const ADDRESS = /^(?:https?:\/\/|github\.com\/)/
+export const ADDRESS = /^(?:https?:\/\/|github\.com\/)/
 
-export function buildFolder(files: Files, folder: string): readonly JsonObject[] {
+export const buildFolder = (files: Files, folder: string): readonly JsonObject[] =>
+  buildResources(files, folder, (object) => object).map(({ object }) => object)
+
+/** @param hashed returns the content whose hash a generated object gets in its name */
+export function buildResources(
+  files: Files,
+  folder: string,
+  hashed: (object: JsonObject) => JsonObject,
+): readonly Resource[] {
   const built = ADDRESS.test(folder)
     ? resourcesOf(folder, pageAt(folder, files))
     : layerOf(files, joinPath(files.directory, folder), 0, { layers: 0 })
   const named = renameAll(built, (one) =>
-    one.hashed ? `${nameOf(one.object)}-${hashOf(one)}` : nameOf(one.object),
+    one.hashed
+      ? `${nameOf(one.object)}-${hashOf({ ...one, object: hashed(one.object) })}`
+      : nameOf(one.object),
   )
-  return named.toSorted(inOrder).map(({ object }) => object)
+  return named.toSorted(inOrder)
 }
 
 const kustomizationIn = (files: Files, folder: string): string | undefined =>

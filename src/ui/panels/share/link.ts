@@ -14,7 +14,7 @@ export interface LinkParts {
 }
 
 /** Parameters that are removed from the address. They describe the sender's own view, or another position. */
-const OWN = ['present', 'embed', 'notes', 'step', 'at', 'attached', 'draft', 'file'] as const
+const OWN = ['present', 'embed', 'notes', 'step', 'at', 'attached', 'draft', 'file', 'application'] as const
 
 /**
  * @param page the current address

@@ -1,0 +1,85 @@
+// Writes an application as lines of `kubectl apply` with their files, within the limits of a link. So its history is an ordinary one.
+
+import type { JsonObject } from '../../kernel/json.ts'
+import { toYamlText } from '../../tools/shared/print/yaml-text.ts'
+import { LIMITS } from '../input/limits.ts'
+import { isDefinition } from './known-kinds.ts'
+import type { LoadedObject } from './loaded-object.ts'
+import { subjectOf } from './loaded-object.ts'
+import type { Notes } from './notes.ts'
+import { HUGE_OBJECT } from './texts.ts'
+
+export interface ApplyLine {
+  readonly line: string
+  readonly files: Readonly<Record<string, string>>
+  readonly objects: readonly LoadedObject[]
+  readonly hasOnlyDefinitions: boolean
+}
+
+/** A client-side apply copies the object into an annotation, and annotations may have 256 KiB. */
+const MAX_CLIENT_SIDE_LENGTH = 80_000
+/** Objects share a file up to this length, which is far from the YAML reader's limit of tokens. */
+const FILE_LENGTH = 256 * 1024
+const SEPARATOR = '---\n'
+
+/** JSON allows some characters that YAML wants escaped. */
+const jsonOf = (object: JsonObject): string =>
+  `${JSON.stringify(object).replace(
+    /[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  )}\n`
+
+interface Batch {
+  readonly name: 'definitions' | 'large' | 'application'
+  readonly texts: string[]
+  readonly objects: LoadedObject[]
+  length: number
+}
+
+function batchesOf(loaded: readonly LoadedObject[], notes: Notes): readonly Batch[] {
+  const batches: Batch[] = []
+  for (const one of loaded) {
+    const json = jsonOf(one.object)
+    const name = isDefinition(one.object)
+      ? 'definitions'
+      : json.length > MAX_CLIENT_SIDE_LENGTH
+        ? 'large'
+        : 'application'
+    // People read a test that was copied from the history. A CRD's YAML is mostly indentation.
+    const text = SEPARATOR + (name === 'application' ? toYamlText(one.object) : json)
+    if (text.length > LIMITS.file) {
+      notes.mistake(one.origin, subjectOf(one.object), HUGE_OBJECT)
+      continue
+    }
+    let batch = batches.at(-1)
+    if (batch?.name !== name || batch.length + text.length > LIMITS.allFiles) {
+      batch = { name, texts: [], objects: [], length: 0 }
+      batches.push(batch)
+    }
+    const last = batch.texts.at(-1)
+    if (last !== undefined && last.length + text.length <= FILE_LENGTH) batch.texts.splice(-1, 1, last + text)
+    else batch.texts.push(text)
+    batch.objects.push(one)
+    batch.length += text.length
+  }
+  return batches
+}
+
+export function applyLinesOf(loaded: readonly LoadedObject[], notes: Notes): readonly ApplyLine[] {
+  const counts = new Map<string, number>()
+  const nextFile = (name: string): string => {
+    const count = (counts.get(name) ?? 0) + 1
+    counts.set(name, count)
+    return count === 1 ? `${name}.yaml` : `${name}-${count}.yaml`
+  }
+  return batchesOf(loaded, notes).map(({ name, texts, objects }) => {
+    const files = Object.fromEntries(texts.map((text) => [nextFile(name), text]))
+    const hasOnlyDefinitions = name === 'definitions'
+    const line = [
+      name === 'application' ? 'kubectl apply' : 'kubectl apply --server-side --force-conflicts',
+      ...Object.keys(files).map((file) => `-f ${file}`),
+    ].join(' ')
+    const wait = hasOnlyDefinitions ? '; kubectl wait --for=condition=Established crd --all' : ''
+    return { line: line + wait, files, objects, hasOnlyDefinitions }
+  })
+}

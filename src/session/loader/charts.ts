@@ -1,0 +1,98 @@
+// Renders the charts among the files as `helm template` does: each under its own name, and with its own values.
+
+import { RELEASE } from '../../cluster/api/release.ts'
+import { EXTRA_KINDS, KINDS } from '../../cluster/apiserver/kinds/index.ts'
+import { micros } from '../../kernel/micros.ts'
+import { advanceStream, streamValue } from '../../kernel/random.ts'
+import type { Chart } from '../../tools/helm/chart/chart.ts'
+import { archivedChart, chartOf } from '../../tools/helm/chart/chart.ts'
+import { crdsIn } from '../../tools/helm/chart/crds.ts'
+import { rendered } from '../../tools/helm/chart/render.ts'
+import { missingIn } from '../../tools/helm/chart-lookup.ts'
+import { HelmError } from '../../tools/helm/errors.ts'
+import { apiVersion } from '../../tools/kubectl/objects.ts'
+import { objectsIn } from './documents.ts'
+import type { LoadedObject } from './loaded-object.ts'
+import type { Notes } from './notes.ts'
+
+export type Texts = ReadonlyMap<string, string>
+
+/** The folder of a path, with its slash. Empty at the top. */
+export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1)
+
+/** The folders of charts, and packed charts, without those that are part of another chart. */
+export function chartsIn(texts: Texts): readonly string[] {
+  const paths = [...texts.keys()]
+  const folders = paths.filter((path) => /(?:^|\/)Chart\.yaml$/.test(path)).map(folderOf)
+  return [...folders, ...paths.filter((path) => path.endsWith('.tgz'))].filter(
+    (place) => !folders.some((outer) => outer !== place && place.startsWith(outer)),
+  )
+}
+
+const CAPABILITIES = {
+  kubeVersion: RELEASE,
+  apiVersions: [...KINDS.all, ...EXTRA_KINDS].flatMap((type) => [
+    apiVersion(type),
+    `${apiVersion(type)}/${type.kind}`,
+  ]),
+}
+
+function chartAt(place: string, texts: Texts): Chart {
+  if (place.endsWith('.tgz')) return archivedChart(texts.get(place) ?? '')
+  return chartOf(
+    [...texts].flatMap(([path, text]) =>
+      path.startsWith(place) ? [{ name: path.slice(place.length), text }] : [],
+    ),
+  )
+}
+
+/** The results by the paths of their templates. Chance and time are fixed, so that the same chart never causes a rollout. */
+function outputOf(chart: Chart, namespace: string): readonly (readonly [path: string, text: string])[] {
+  let stream = 1
+  const random = (): number => {
+    stream = advanceStream(stream)
+    return streamValue(stream)
+  }
+  const release = { name: chart.name.toLowerCase(), namespace, revision: 1, isUpgrade: false }
+  const world = { now: micros(0), random, isLint: false, lookup: () => ({}) }
+  const { files, chart: enabled } = rendered(chart, {}, release, CAPABILITIES, world)
+  const manifests = [...files].filter(([path]) => !path.endsWith('/NOTES.txt'))
+  return [
+    ...crdsIn(enabled, chart.name).map(({ path, text }) => [path, text] as const),
+    ...manifests.reverse(),
+  ]
+}
+
+/** @param place a folder or an archive that `chartsIn` has returned */
+export function renderChart(
+  place: string,
+  texts: Texts,
+  namespace: string,
+  notes: Notes,
+): readonly LoadedObject[] {
+  const head = place.endsWith('.tgz') ? place : `${place}Chart.yaml`
+  // Helm's paths begin with the chart's name, which may differ from its folder's.
+  const fileOf = (path: string): string =>
+    [place + path.slice(path.indexOf('/') + 1)].find((file) => texts.has(file)) ?? head
+  try {
+    const chart = chartAt(place, texts)
+    if (chart.metadata.type === 'library') return []
+    for (const name of missingIn(chart)) notes.assume('missing-subchart', name)
+    const output = outputOf(chart, namespace)
+    notes.assume('chart', chart.name)
+    const renderer = { tool: 'helm', folder: place } as const
+    return output
+      .flatMap(([path, text]) => objectsIn(fileOf(path), text, notes, true))
+      .map(({ object, origin }) => ({ object, origin: { ...origin, renderer } }))
+  } catch (error) {
+    if (!(error instanceof HelmError)) throw error
+    const [, path = '', line] =
+      /([^\s(]+\/templates\/[^\s:]+):(\d+)/.exec(error.message) ??
+      /^cannot load (\S+): .*?line (\d+)/.exec(error.message) ??
+      []
+    const file = fileOf(path)
+    const isPlaced = line !== undefined && (file !== head || path === 'Chart.yaml')
+    notes.mistake({ file, line: isPlaced ? Number(line) : null }, null, error.message)
+    return []
+  }
+}

@@ -1,0 +1,119 @@
+// Turns the reader's files into an application: its objects in an order that works, its machines, what was assumed, and the mistakes.
+// It needs neither a page nor a cluster. The same files always give the same application.
+
+import { textOfBytes } from '../../linux/encodings/byte-text.ts'
+import { byBytes } from '../../linux/files/files.ts'
+import { MAX_OBJECTS } from '../../tools/kubectl/manifests/manifest.ts'
+import { CommandError } from '../input/command-error.ts'
+import type {
+  ApplicationMachines,
+  Assumption,
+  Mistake,
+  WantedMachines,
+} from '../protocol/application-report.ts'
+import { MAX_APPLICATION_FILES, MAX_APPLICATION_MIB } from '../protocol/application-report.ts'
+import type { FolderFiles } from '../protocol/calls.ts'
+import { isOfTools } from '../protocol/folder-files.ts'
+import type { Texts } from './charts.ts'
+import { chartsIn, renderChart } from './charts.ts'
+import { objectsIn } from './documents.ts'
+import { isCustom, knownKinds, rankOf } from './known-kinds.ts'
+import { buildKustomizations } from './kustomizations.ts'
+import type { LoadedObject } from './loaded-object.ts'
+import { isWorkload, kindOf } from './loaded-object.ts'
+import { chooseMachines } from './machines.ts'
+import { withNamespaces } from './namespaces.ts'
+import { withoutForeignRules } from './node-rules.ts'
+import { Notes } from './notes.ts'
+import { missingObjects } from './references.ts'
+import { replaceSecrets } from './secrets.ts'
+import { selectObjects, withoutDuplicates } from './selection.ts'
+import { TOO_MUCH, tooManyObjects } from './texts.ts'
+
+/** What the files say, whatever the machines. No object holds the value of a Secret, but the documents of the origins do. */
+export interface ReadApplication {
+  readonly objects: readonly LoadedObject[]
+  readonly assumptions: readonly Assumption[]
+  readonly mistakes: readonly Mistake[]
+}
+
+export interface Application extends ReadApplication {
+  readonly machines: ApplicationMachines
+}
+
+interface ReadOptions {
+  /** For objects that name none. Default: the one that the files imply, or else `default`. */
+  readonly namespace?: string
+  /** Gets the share of the files that is read, from 0 to 1. */
+  readonly onProgress?: (share: number) => void
+}
+
+function textsOf(files: FolderFiles): Texts {
+  const entries = Object.entries(files).filter(([path]) => !isOfTools(path))
+  const length = entries.reduce((all, [, content]) => all + content.length, 0)
+  if (entries.length > MAX_APPLICATION_FILES || length > MAX_APPLICATION_MIB * 1024 * 1024)
+    throw new CommandError('TooLarge', TOO_MUCH)
+  return new Map(
+    entries
+      .sort(([a], [b]) => byBytes(a, b))
+      .map(([path, content]) => [path, typeof content === 'string' ? content : textOfBytes(content)]),
+  )
+}
+
+/** A file that comes alone is meant, whatever its name. Many programs keep their settings in JSON, even with comments. */
+const isManifest = (path: string, content: string, isAlone: boolean): boolean =>
+  isAlone || /\.ya?ml$/i.test(path) || (/\.json$/i.test(path) && content.includes('"apiVersion"'))
+
+function objectsOf(
+  texts: Texts,
+  { namespace, onProgress }: ReadOptions,
+  notes: Notes,
+): readonly LoadedObject[] {
+  const charts = chartsIn(texts)
+  const others = new Map([...texts].filter(([path]) => !charts.some((chart) => path.startsWith(chart))))
+  const { objects: built, owns } = buildKustomizations(others, notes)
+  const plain = [...others].filter(
+    ([path, content]) => !owns(path) && isManifest(path, content, texts.size === 1),
+  )
+  const tasks = [
+    ...charts.map((chart) => () => renderChart(chart, texts, namespace ?? 'default', notes)),
+    ...plain.map(
+      ([path, content]) =>
+        () =>
+          objectsIn(path, content, notes),
+    ),
+  ]
+  const read = tasks.flatMap((task, index) => {
+    onProgress?.(index / tasks.length)
+    return task()
+  })
+  return [...built, ...read]
+}
+
+/** Throws `CommandError` if the files are too large. Any other flaw is a mistake in the result. */
+export function readApplication(files: FolderFiles, options: ReadOptions = {}): ReadApplication {
+  const notes = new Notes()
+  const found = objectsOf(textsOf(files), options, notes)
+  if (found.length > MAX_OBJECTS) throw new CommandError('TooLarge', tooManyObjects(MAX_OBJECTS))
+  const kinds = knownKinds(found.map(({ object }) => object))
+  const selected = replaceSecrets(selectObjects(found, kinds, notes), notes)
+  const own = withoutDuplicates(withNamespaces(selected, kinds, options.namespace, notes), notes)
+  const objects = [...missingObjects(own, notes), ...own].sort((a, b) => rankOf(a.object) - rankOf(b.object))
+  for (const { object } of objects) {
+    if (isCustom(object)) notes.assume('no-operator', kindOf(object))
+    if (isWorkload(object)) notes.assume('stand-ins')
+  }
+  return { objects, assumptions: notes.assumptions, mistakes: notes.mistakes }
+}
+
+/** Chooses the machines that `wanted` leaves open, and adapts the objects to them. */
+export function fitApplication(read: ReadApplication, wanted: WantedMachines = {}): Application {
+  const notes = new Notes(read)
+  const machines = chooseMachines(
+    read.objects.map(({ object }) => object),
+    wanted,
+    notes,
+  )
+  const objects = withoutForeignRules(read.objects, machines, notes)
+  return { objects, machines, assumptions: notes.assumptions, mistakes: notes.mistakes }
+}

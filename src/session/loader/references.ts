@@ -1,0 +1,141 @@
+// Finds the objects that an object needs by name, and makes up those that the files lack. People keep their Secrets elsewhere.
+
+import type { Json, JsonObject } from '../../kernel/json.ts'
+import { at, items, nameOf, namespaceOf, text } from '../../tools/shared/fields.ts'
+import type { LoadedObject } from './loaded-object.ts'
+import { kindOf, podSpecOf, subjectOf } from './loaded-object.ts'
+import type { Notes } from './notes.ts'
+import { placeholderFor } from './secrets.ts'
+
+export interface Reference {
+  readonly kind: string
+  readonly name: string
+  /** The keys that a Secret or a ConfigMap must have. */
+  readonly keys: readonly string[]
+  /** The type that a Secret must have. */
+  readonly type?: string
+}
+
+export const containersOf = (spec: JsonObject): readonly Json[] => [
+  ...items(spec, 'initContainers'),
+  ...items(spec, 'containers'),
+]
+
+/** @param source a field such as `secretKeyRef`, which names its object in `field` */
+function needed(kind: string, source: Json | undefined, field = 'name'): readonly Reference[] {
+  const keys = [source, ...items(source, 'items')].map((one) => text(one, 'key')).filter((key) => key !== '')
+  return at(source, 'optional') === true ? [] : [{ kind, name: text(source, field), keys }]
+}
+
+function neededByVolume(volume: Json, spec: JsonObject): readonly Reference[] {
+  const files = containersOf(spec)
+    .flatMap((container) => items(container, 'volumeMounts'))
+    .filter((mount) => text(mount, 'name') === text(volume, 'name'))
+    .map((mount) => text(mount, 'subPath'))
+    .filter((path) => /^[\w.-]+$/.test(path))
+  return [
+    ...needed('Secret', at(volume, 'secret'), 'secretName'),
+    ...needed('PersistentVolumeClaim', at(volume, 'persistentVolumeClaim'), 'claimName'),
+    ...needed('ConfigMap', at(volume, 'configMap')),
+    ...items(volume, 'projected', 'sources').flatMap((source) => [
+      ...needed('Secret', at(source, 'secret')),
+      ...needed('ConfigMap', at(source, 'configMap')),
+    ]),
+  ].map((one) => (one.keys.length > 0 ? one : { ...one, keys: files }))
+}
+
+export function referencesOf(object: JsonObject): readonly Reference[] {
+  const spec = podSpecOf(object)
+  const secret = (name: string, type: string, ...keys: readonly string[]) => ({
+    kind: 'Secret',
+    name,
+    type,
+    keys,
+  })
+  const claimed = items(object, 'spec', 'volumeClaimTemplates').map((claim) =>
+    text(claim, 'metadata', 'name'),
+  )
+  return [
+    ...containersOf(spec).flatMap((container) => [
+      ...items(container, 'env').flatMap((variable) => [
+        ...needed('Secret', at(variable, 'valueFrom', 'secretKeyRef')),
+        ...needed('ConfigMap', at(variable, 'valueFrom', 'configMapKeyRef')),
+      ]),
+      ...items(container, 'envFrom').flatMap((source) => [
+        ...needed('Secret', at(source, 'secretRef')),
+        ...needed('ConfigMap', at(source, 'configMapRef')),
+      ]),
+    ]),
+    // A StatefulSet replaces a volume that has the name of one of its claims.
+    ...items(spec, 'volumes')
+      .filter((volume) => !claimed.includes(text(volume, 'name')))
+      .flatMap((volume) => neededByVolume(volume, spec)),
+    ...items(spec, 'imagePullSecrets').map((one) =>
+      secret(text(one, 'name'), 'kubernetes.io/dockerconfigjson', '.dockerconfigjson'),
+    ),
+    ...(kindOf(object) === 'Ingress' ? items(object, 'spec', 'tls') : []).map((one) =>
+      secret(text(one, 'secretName'), 'kubernetes.io/tls', 'tls.crt', 'tls.key'),
+    ),
+    ...needed('ServiceAccount', spec, 'serviceAccountName' in spec ? 'serviceAccountName' : 'serviceAccount'),
+    ...needed('PriorityClass', spec, 'priorityClassName'),
+    ...needed('RuntimeClass', spec, 'runtimeClassName'),
+  ].filter(({ name }) => name !== '')
+}
+
+/** Each cluster has these. */
+const BUILT_IN = [
+  'ServiceAccount default',
+  'ConfigMap kube-root-ca.crt',
+  'PriorityClass system-cluster-critical',
+  'PriorityClass system-node-critical',
+]
+
+/** The Secrets that kube-webhook-certgen writes. It really runs here, and would keep a made-up one. */
+const writtenBy = (object: JsonObject): readonly string[] =>
+  containersOf(podSpecOf(object))
+    .filter((container) => text(container, 'image').includes('kube-webhook-certgen'))
+    .flatMap((container) => items(container, 'args'))
+    .flatMap((argument) => /^--secret-name=(.+)/.exec(text(argument))?.slice(1) ?? [])
+    .map((name) => `Secret ${name}`)
+
+function madeUp({ kind, name, keys, type }: Reference, namespace: string): JsonObject {
+  const head = { apiVersion: 'v1', kind, metadata: { name, namespace } }
+  const values = (valueFor: (key: string) => string) =>
+    Object.fromEntries(keys.map((key) => [key, valueFor(key)]))
+  switch (kind) {
+    case 'Secret':
+      return { ...head, type: type ?? 'Opaque', stringData: values(placeholderFor) }
+    case 'ConfigMap':
+      return { ...head, data: values(() => 'made-up-by-vitrine') }
+    case 'PersistentVolumeClaim':
+      return {
+        ...head,
+        spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+      }
+    case 'PriorityClass':
+      return { apiVersion: 'scheduling.k8s.io/v1', kind, metadata: { name }, value: 0 }
+    case 'RuntimeClass':
+      return { apiVersion: 'node.k8s.io/v1', kind, metadata: { name }, handler: 'runc' }
+    default:
+      return head
+  }
+}
+
+/** The objects must have their namespaces. A key that an existing object lacks is a true mistake, which the cluster shows. */
+export function missingObjects(loaded: readonly LoadedObject[], notes: Notes): readonly LoadedObject[] {
+  const placeOf = (object: JsonObject): string => `${namespaceOf(object)} ${subjectOf(object)}`
+  const present = new Set(loaded.map(({ object }) => placeOf(object)))
+  const provided = new Set([...BUILT_IN, ...loaded.flatMap(({ object }) => writtenBy(object))])
+  const missing = new Map<string, LoadedObject & { readonly reference: Reference }>()
+  for (const { object, origin } of loaded)
+    for (const wanted of referencesOf(object)) {
+      const namespace = namespaceOf(object) ?? ''
+      const sample = madeUp(wanted, namespace)
+      if (present.has(placeOf(sample)) || provided.has(subjectOf(sample))) continue
+      const known = missing.get(placeOf(sample))?.reference
+      const reference = { ...known, ...wanted, keys: [...(known?.keys ?? []), ...wanted.keys] }
+      missing.set(placeOf(sample), { object: madeUp(reference, namespace), origin, reference })
+      notes.assume('missing-object', `${wanted.kind} ${nameOf(sample)}`)
+    }
+  return [...missing.values()].map(({ object, origin }) => ({ object, origin, isMadeUp: true }))
+}

@@ -1,0 +1,106 @@
+// The loader's sentences. An assumption is followed by the names that it applies to.
+
+import { text } from '../projections/phrases/phrase.ts'
+import { MAX_APPLICATION_FILES, MAX_APPLICATION_MIB } from '../protocol/application-report.ts'
+
+/** In the order of the report: first what can change the outcome. */
+export const ASSUMPTIONS = {
+  'too-large': text(
+    'These Pods request more than a node has, so they stay Pending.',
+    '这些 Pod 请求的资源超过了一个节点的总量，会一直处于 Pending。',
+  ),
+  'more-machines': text(
+    'Three nodes of 4 CPUs in one zone may not hold these Pods, so the cluster is larger.',
+    '一个可用区里的 3 个 4 核节点可能放不下这些 Pod，所以集群更大。',
+  ),
+  'node-rule': text(
+    'No node here meets these rules. They’re left out, so any node will do.',
+    '这里没有节点满足这些规则。规则已去掉，任何节点都可以用。',
+  ),
+  'unknown-kind': text(
+    'Left out, because the files have no CRD for these kinds.',
+    '文件里没有这些种类的 CRD，所以没有创建。',
+  ),
+  'no-operator': text(
+    'These are stored, but no operator runs here to act on them.',
+    '这些对象已存进 etcd，但这里没有运行 Operator 来处理。',
+  ),
+  'missing-object': text('Named but missing, so they’re made up.', '文件里引用了却没有定义，已自动补上。'),
+  'implied-namespace': text(
+    'Objects without a namespace go where the others look for them.',
+    '没写命名空间的对象，放进了其他对象所指的命名空间。',
+  ),
+  'missing-namespace': text('These namespaces were created.', '已创建这些命名空间。'),
+  chart: text(
+    'Rendered as by helm template, with the chart’s own values.yaml.',
+    '已按 helm template 的方式渲染，用的是 Chart 自带的 values.yaml。',
+  ),
+  'missing-subchart': text(
+    'These subcharts are missing. Run helm dependency build to get them.',
+    '缺少这些子 Chart，可以运行 helm dependency build 下载。',
+  ),
+  kustomization: text('Built as by kubectl kustomize.', '已按 kubectl kustomize 的方式构建。'),
+  'other-overlay': text(
+    'Left out, because they’re other overlays of the same base.',
+    '这些是同一个 base 的其他 overlay，没有使用。',
+  ),
+  'kustomize-field': text(
+    'Vitrine’s kustomize ignores these fields. Paste what kubectl kustomize prints instead.',
+    'Vitrine 的 kustomize 不支持这些字段，可以改为粘贴 kubectl kustomize 的输出。',
+  ),
+  hook: text(
+    'Left out, because helm install doesn’t run these hooks and tests.',
+    'helm install 不运行这些钩子和测试，所以没有创建。',
+  ),
+  exported: text(
+    'Exported from a cluster. What that cluster had added is left out.',
+    '这些对象是从集群导出的，原集群添加的内容已去掉。',
+  ),
+  duplicate: text('Defined more than once. The last one counts.', '定义了不止一次，以最后一次为准。'),
+  'ignored-field': text('These fields have no effect here.', '这些字段在这里不起作用。'),
+  'other-file': text('These files are no manifests.', '这些文件不是清单。'),
+  'secret-values': text(
+    'The values of these Secrets were replaced, so no link or export has them.',
+    '这些 Secret 的值已替换，链接和导出的文件里都不会有原值。',
+  ),
+  'stand-ins': text(
+    'No image is pulled. Each container is a stand-in that starts, listens and passes its probes.',
+    '不会拉取镜像。每个容器都是替身：会启动、监听端口、通过探针。',
+  ),
+}
+
+export type AssumptionKind = keyof typeof ASSUMPTIONS
+
+export const TOO_MUCH = text(
+  `an application may have ${MAX_APPLICATION_MIB} MiB in ${MAX_APPLICATION_FILES} files at most`,
+  `一个应用最多 ${MAX_APPLICATION_FILES} 个文件，共 ${MAX_APPLICATION_MIB} MiB`,
+)
+
+export const tooManyObjects = (most: number) =>
+  text(`an application may have ${most} objects at most`, `一个应用最多 ${most} 个对象`)
+
+export const NO_OBJECT = text(
+  'This is no Kubernetes object: it needs apiVersion and kind.',
+  '这不是 Kubernetes 对象：需要 apiVersion 和 kind。',
+)
+
+export const NO_NAME = text('metadata.name is missing.', '缺少 metadata.name。')
+
+export const HUGE_OBJECT = text('The object is larger than 1 MiB.', '这个对象超过了 1 MiB。')
+
+/** @param served the apiVersion that has this kind. Undefined: none has. */
+export function noSuchKind(kind: string, apiVersion: string, served: string | undefined) {
+  const message = `no matches for kind "${kind}" in version "${apiVersion}"`
+  return served === undefined
+    ? text(message, message)
+    : text(`${message}. Use ${served}.`, `${message}。请改用 ${served}。`)
+}
+
+export const notBase64 = (key: string) =>
+  text(
+    `data.${key} isn’t base64. Encode it, or move it to stringData.`,
+    `data.${key} 不是 base64。请先编码，或者改写到 stringData 里。`,
+  )
+
+export const notText = (field: string) =>
+  text(`${field} must be a string. Put it in quotes.`, `${field} 必须是字符串，请加上引号。`)

@@ -1,0 +1,86 @@
+// The reader's own application: its files as they were written, and the host's report about them. The files have the real values of
+// Secrets, so they are stored nowhere, and no command line gets them.
+
+import { create } from 'zustand'
+import type { ApplicationReport, Mistake, WantedMachines } from '../../session/protocol/application-report.ts'
+import type { FolderFiles } from '../../session/protocol/calls.ts'
+import type { ScenarioView } from '../../session/protocol/scenario.ts'
+import { call } from './host.ts'
+import { useView } from './view.ts'
+
+export interface OwnApplication {
+  /** With the reader's edits. */
+  readonly files: FolderFiles
+  /** The files that the report is about. */
+  readonly applied: FolderFiles
+  readonly report: ApplicationReport
+  /** The machines that the reader has asked for. */
+  readonly wanted: WantedMachines
+  /** Identifies the cluster that was opened for it. */
+  readonly scenario: ScenarioView | null
+}
+
+/** Files that no cluster has yet: pasted text, or files of which nothing could be applied. */
+export interface Unopened {
+  readonly files: FolderFiles
+  /** Null: the host hasn't seen them. */
+  readonly report: ApplicationReport | null
+}
+
+interface OwnFiles {
+  readonly application: OwnApplication | null
+  readonly unopened: Unopened | null
+  /** The machines that the reader has set for the next application. */
+  readonly wanted: WantedMachines
+  readonly work: 'opening' | 'applying' | null
+  /** The place that the editor should show. */
+  readonly place: Pick<Mistake, 'file' | 'line'> | null
+}
+
+export const useOwnFiles = create<OwnFiles>(() => ({
+  application: null,
+  unopened: null,
+  wanted: {},
+  work: null,
+  place: null,
+}))
+
+/** Null if the cluster on the page is not that of an application. */
+export function useOwnApplication(): OwnApplication | null {
+  const shown = useView(({ scenario }) => scenario)
+  return useOwnFiles(({ application }) => (application?.scenario === shown ? application : null))
+}
+
+async function working<T>(work: OwnFiles['work'], action: () => Promise<T>): Promise<T> {
+  useView.setState({ opening: 0 })
+  useOwnFiles.setState({ work })
+  try {
+    return await action()
+  } finally {
+    useOwnFiles.setState({ work: null })
+  }
+}
+
+/** Opens a new cluster with the files. If they have nothing to apply, the cluster and its application stay. */
+export const openOwnFiles = (files: FolderFiles, wanted: WantedMachines): Promise<ApplicationReport> =>
+  working('opening', async () => {
+    const report = await call('openApplication', { files, machines: wanted })
+    if (report.machines === null) return report
+    const { scenario } = useView.getState()
+    const application = { files, applied: files, report, wanted, scenario }
+    useOwnFiles.setState({ application, unopened: null, place: null, wanted: {} })
+    return report
+  })
+
+const change = (part: Partial<OwnApplication>): void =>
+  useOwnFiles.setState(({ application }) => ({ application: application && { ...application, ...part } }))
+
+export const editOwnFile = (name: string, text: string): void =>
+  change({ files: { ...useOwnFiles.getState().application?.files, [name]: text } })
+
+/** Applies the edited files to the running cluster. */
+export const applyOwnFiles = ({ files, report: before }: OwnApplication): Promise<void> =>
+  working('applying', async () => {
+    const report = await call('applyApplication', files)
+    change({ applied: files, report: { ...report, machines: report.machines ?? before.machines } })
+  })
