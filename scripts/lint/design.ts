@@ -15,6 +15,7 @@ const PART = /^src\/(?:ui\/panels\/[^/]+|ui\/[^/]+|features\/[^/]+\/ui|hosts\/pa
 export const pictures = [
   'src/ui/architecture/architecture.css',
   'src/ui/architecture/boxes/records.css',
+  'src/ui/architecture/etcd-log/',
   'src/ui/architecture/messages/messages.css',
   'src/ui/architecture/operators/operators.css',
   'src/ui/diagram/diagnosis-pins/pin.css',

@@ -24,7 +24,7 @@ import {
 const SNAPSHOT_TICKS = 50
 
 /** etcd's tick: the heartbeat interval. */
-const TICK = milliseconds(100)
+export const TICK = milliseconds(100)
 
 type OwnMessage = { readonly type: 'tick' } | { readonly type: 'flushed' } | { readonly type: 'catch-up' }
 type MemberMessage = EtcdMessage | KernelMessage | OwnMessage

@@ -12,6 +12,7 @@ import { ScrollBox } from '../../ui/design/scroll-box.tsx'
 import { WholeWords } from '../../ui/design/whole-words.tsx'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { shortcut } from '../../ui/keyboard/keys.ts'
+import { useShowsEtcdLog } from '../../ui/store/etcd-log.ts'
 import { openTerminal, useMode } from '../../ui/store/mode.ts'
 import { useShownView } from '../../ui/store/shown-view.ts'
 import { fullLine, INTERRUPTED, useTerminal } from '../../ui/store/terminal.ts'
@@ -49,11 +50,12 @@ export function LastCommand() {
     if (view !== 'map' && lesson?.phase === 'end') return false
     return lesson?.readsOutput === true && lesson.phase !== 'moving' && !lesson.away
   })
-  const legend = view === 'architecture' ? <Legend className="last-command-legend" /> : null
+  const showsLog = useShowsEtcdLog()
+  const legend = view === 'architecture' && !showsLog ? <Legend className="last-command-legend" /> : null
   const isAwaited = useView(({ lesson }) => since !== null && lesson?.readsOutput === true)
   // The strip stands from the start, so that the figure doesn't move when the first command comes.
   if (commands.length === 0)
-    return legend === null && !isAwaited ? null : <div className="last-command">{legend}</div>
+    return view !== 'architecture' && !isAwaited ? null : <div className="last-command">{legend}</div>
   const rows = commands.map((command, index) => (
     <CommandRow
       key={command.seq}

@@ -3,6 +3,7 @@
 
 import type * as Authoring from '../../features/authoring/model/authoring-calls.ts'
 import type * as OpenExercise from '../../features/practice/model/open-exercise.ts'
+import type * as EtcdLog from '../../session/etcd-log/etcd-log.ts'
 import { isPlain } from '../../session/input/plain-calls.ts'
 import type * as Packets from '../../session/packets/packet-calls.ts'
 import type { OpenOptions } from '../../session/protocol/calls.ts'
@@ -23,6 +24,7 @@ export class LoadedCode {
   private authoringCode: typeof Authoring | null = null
   private packetCode: typeof Packets | null = null
   private applicationCode: typeof Applications | null = null
+  private etcdLogCode: typeof EtcdLog | null = null
   private packer: typeof PackedLink | null = null
 
   /** The arguments are not checked yet. */
@@ -38,6 +40,7 @@ export class LoadedCode {
     if (name === 'openApplication') await loadScenarios(['lab'])
     if (name.endsWith('Application')) this.applicationCode ??= await import('./application-calls.ts')
     if (name.startsWith('packet')) this.packetCode ??= await import('../../session/packets/packet-calls.ts')
+    if (name === 'etcdLog') this.etcdLogCode ??= await import('../../session/etcd-log/etcd-log.ts')
   }
 
   /** Loads the scenarios that `open` would look up with these (unchecked) options, and the code of their commands. */
@@ -81,6 +84,10 @@ export class LoadedCode {
 
   get packets(): typeof Packets {
     return loaded(this.packetCode)
+  }
+
+  get etcdLog(): typeof EtcdLog {
+    return loaded(this.etcdLogCode)
   }
 
   /** Undefined until the parts are loaded: the first frames have no checks. */

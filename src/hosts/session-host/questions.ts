@@ -36,6 +36,7 @@ const QUESTIONS: ReadonlySet<string> = new Set<CallName>([
   'sequence',
   'packetRequests',
   'packetPath',
+  'etcdLog',
   'digest',
   'share',
   ...AUTHORING_QUESTIONS,

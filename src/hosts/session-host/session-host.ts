@@ -122,6 +122,7 @@ export class SessionHost {
     sequence: () => this.code.parts.sequenceOf(this.opened.session, this.opened.lesson),
     packetRequests: () => this.code.packets.recentRequests(this.opened.session),
     packetPath: (of) => this.code.packets.packetPathOf(this.opened.session, of),
+    etcdLog: () => this.code.etcdLog.etcdLogOf(this.opened.session),
     digest: () => this.opened.session.branch.recording.digestAt(this.opened.session.length),
     switchBranch: (id) => this.moved(() => this.actionTarget.session.switchBranch(id)),
     share: () => this.code.packIfLong(this.opened.session, this.link),

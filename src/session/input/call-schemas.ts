@@ -165,6 +165,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   benchmarks: nothing,
   diagnose: nothing,
   sequence: nothing,
+  etcdLog: nothing,
   packetRequests: nothing,
   packetPath: z.tuple([z.union([z.int(), z.strictObject({ from: z.nullable(hopRef), to: hopRef })])]),
   digest: nothing,

@@ -8,6 +8,7 @@ const WITHOUT_ARGUMENTS: ReadonlySet<string> = new Set<CallName>([
   'pause',
   'catalogue',
   'kinds',
+  'etcdLog',
 ])
 const MAX_CHARACTERS = 64
 

@@ -7,6 +7,7 @@ import type { Inspection, Subject } from '../projections/inspection.ts'
 import type { RowPage, RowQuery } from '../projections/row-page.ts'
 import type { ApplicationReport, WantedMachines } from './application-report.ts'
 import type { FollowOptions } from './creation-view.ts'
+import type { EtcdLogView } from './etcd-log-view.ts'
 import type { CourseItem, ExerciseView } from './exercise-view.ts'
 import type { FaultSpec } from './fault-spec.ts'
 import type { ClockMode, Frame } from './frame.ts'
@@ -219,6 +220,8 @@ export interface Calls {
   packetRequests(): readonly RequestSummary[]
   /** The hops of a request up to the cursor, by its `seq`, or up to a lesson's stop. Null: the trace has none. */
   packetPath(of: number | PacketStop): PacketPath | null
+  /** etcd's members and their logs at the cursor. Null: the host has replayed only a part of the way, and the next call continues. */
+  etcdLog(): EtcdLogView | null
   digest(): string
   switchBranch(id: string): null
   /** The session as text for the address's fragment. For an exercise, it holds only the reader's actions. */

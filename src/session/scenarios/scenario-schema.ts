@@ -192,7 +192,7 @@ const milestone = z.strictObject({
     .optional(list(name))
     .check(
       z.describe(
-        'What to look at: processes, nodes, `etcd`, `control-plane`, `nodes`, `pods/NAMESPACE/NAME`; `owners`: Pods stand beside what they belong to; `permissions`: how kube-apiserver authorizes and admits a request; `rules`: the list by which each machine forwards requests; `records`: what the records say, above each machine; `programs`: the programs inside the named machines; `contents`: the variables, files and volumes of their Pods; `usage`: what containers use, beside their requests and limits; `probes`: their probes. Absent: whoever takes part.',
+        'What to look at: processes, nodes, `etcd`, `control-plane`, `nodes`, `pods/NAMESPACE/NAME`; `etcd-log`: in the Architecture view, the log of each member of etcd; `owners`: Pods stand beside what they belong to; `permissions`: how kube-apiserver authorizes and admits a request; `rules`: the list by which each machine forwards requests; `records`: what the records say, above each machine; `programs`: the programs inside the named machines; `contents`: the variables, files and volumes of their Pods; `usage`: what containers use, beside their requests and limits; `probes`: their probes. Absent: whoever takes part.',
       ),
     ),
   view: z

@@ -9,13 +9,15 @@ import './messages/messages.css'
 import './rail.css'
 import { ReactFlow, ViewportPortal } from '@xyflow/react'
 import type { CSSProperties } from 'react'
-import { useEffect, useMemo, useRef } from 'react'
+import { Suspense, useEffect, useMemo, useRef } from 'react'
+import { loadable } from '../design/loadable.tsx'
 import { useSize } from '../design/use-size.ts'
 import { moveFocus } from '../diagram/arrow-focus.ts'
 import { ContextMenuLayer } from '../diagram/context-menu/menu-layer.tsx'
 import { openMenu } from '../diagram/context-menu/menu-state.ts'
 import { READ_ONLY_FLOW } from '../diagram/react-flow-options.ts'
 import { useTexts } from '../i18n/use-texts.ts'
+import { openEtcdLog, teachesEtcdLog, useShowsEtcdLog } from '../store/etcd-log.ts'
 import { call } from '../store/host.ts'
 import { useMode } from '../store/mode.ts'
 import { hover, select } from '../store/selection.ts'
@@ -36,12 +38,16 @@ const FULL = { width: 954, height: 666 }
 const MAX_SCALE = 1.7
 const PRESENT_FONT = 16
 
+const EtcdLog = loadable(async () => (await import('./etcd-log/etcd-log.tsx')).EtcdLog)
+
 /** @param restMillis how long a playing clock rests after each step of the followed Pod */
 export function ArchitectureView({ restMillis }: { readonly restMillis: number }) {
   const texts = useTexts().architecture
   const box = useRef<HTMLElement>(null)
   const size = useSize(box)
+  const showsLog = useShowsEtcdLog()
   useFollowing(restMillis)
+  useLogInAdvance()
   return (
     <>
       <section
@@ -51,7 +57,7 @@ export function ArchitectureView({ restMillis }: { readonly restMillis: number }
         aria-label={texts.figure}
         onKeyDown={(event) => moveFocus(event.nativeEvent, event.currentTarget)}
       >
-        {size === null ? null : <Diagram {...size} />}
+        <Suspense>{size === null ? null : showsLog ? <EtcdLog {...size} /> : <Diagram {...size} />}</Suspense>
         {/* A saved figure has its legend, even if the page around it has none. */}
         <div hidden data-saved-legend>
           <Legend />
@@ -60,6 +66,14 @@ export function ArchitectureView({ restMillis }: { readonly restMillis: number }
       <ContextMenuLayer />
     </>
   )
+}
+
+/** A lesson that shows etcd's log loads its code while the reader reads the opening, in the page and in the host. */
+function useLogInAdvance(): void {
+  const isNeeded = useView(teachesEtcdLog)
+  useEffect(() => {
+    if (isNeeded) Promise.all([EtcdLog.load(), call('etcdLog')]).catch(() => undefined)
+  }, [isNeeded])
 }
 
 /** Asks the host to follow a Pod for as long as the view is shown, and again in each new session. */
@@ -119,7 +133,9 @@ function Diagram({ width, height }: { readonly width: number; readonly height: n
           zoomActivationKeyCode={null}
           onPaneClick={() => select(null)}
           onNodeClick={({ target }, { data }) => {
-            if (target instanceof Element && target.closest('button') === null) selectMachine(data.box)
+            if (!(target instanceof Element) || target.closest('button') !== null) return
+            if (data.box.type === 'etcd' || data.box.type === 'records') openEtcdLog()
+            else selectMachine(data.box)
           }}
           onNodeContextMenu={(event, { data: { box } }) => {
             if (box.type !== 'machine' || box.host === undefined) return

@@ -4,7 +4,7 @@ const NAMESPACE = 'http://www.w3.org/2000/svg'
 const STROKES = ['fill', 'stroke', 'stroke-width', 'stroke-dasharray', 'stroke-linecap', 'opacity']
 
 /** A picture has no use for controls. */
-export const CONTROLS = '[role="switch"], .stage-tools'
+export const CONTROLS = '[role="switch"], .stage-tools, [data-unsaved]'
 
 /** The room around the legend, in pixels. */
 const MARGIN = 14

@@ -8,11 +8,14 @@ import type { View } from './view.ts'
 import { useView } from './view.ts'
 
 /** The value of a step's `look` that asks for the log. */
-export const ETCD_LOG = 'etcd-log'
+const ETCD_LOG = 'etcd-log'
 
 const placeOf = ({ scenario, lesson }: View): string => `${scenario?.name} ${lesson?.step}`
 
 const isNamed = ({ lesson }: View): boolean => lesson?.looks[lesson.step - 1]?.includes(ETCD_LOG) === true
+
+export const teachesEtcdLog = ({ lesson }: View): boolean =>
+  lesson?.looks.some((look) => look.includes(ETCD_LOG)) === true
 
 function choose(isOpen: boolean): void {
   useMode.setState({ etcdLog: { isOpen, place: placeOf(useView.getState()) } })

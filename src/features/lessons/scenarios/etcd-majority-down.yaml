@@ -42,7 +42,7 @@ chapters:
             You know this from the last lesson: two of three are still a majority, the **quorum** of **Raft**, so etcd keeps saving. But that was the spare one.
           zh-CN: |-
             上一课讲过：3 个里还有 2 个，仍然满足 **Raft** 要求的**过半数**（quorum），etcd 照常写入。不过，现在没有余量了。
-        look: [etcd, nodes]
+        look: [etcd-log, etcd]
         on: { type: process, step: down, target: '/^etcd-/' }
     questions:
       - id: what-stops
@@ -94,14 +94,14 @@ chapters:
         title: { en: The last one stops leading, zh-CN: 最后一个成员主动退位 }
         text:
           en: |-
-            The last member has everything, but without a quorum it no longer writes. For all it knows, the other two are fine and writing without it. Two versions of the truth are worse than none.
+            The last member has everything, but without a quorum its newest entries aren't committed. For all it knows, the other two are fine and writing without it. Two versions of the truth are worse than none.
 
             A leader that doesn't hear from a majority for about a second stops leading. That's called **check quorum**.
           zh-CN: |-
-            Leader 的数据是完整的，一两秒后却主动退位。它分不清另外两个是停了，还是断了网、已经另选 Leader。怕写出两份不同的数据，干脆不写。
+            新条目凑不够过半数，提交不了，Leader 一两秒后就主动退位。它分不清另外两个是停了，还是断了网、已经另选 Leader。怕写出两份不同的数据，干脆不写。
 
             一段时间（选举超时）内联系不上过半数成员，Leader 就会退位，这叫 **check quorum**。
-        look: [etcd]
+        look: [etcd-log, etcd]
         hops:
           - { type: process, step: down, target: '/^etcd-/' }
           - { type: raft, inner: MsgHeartbeat }
@@ -145,19 +145,22 @@ chapters:
         on: { type: process, step: down, target: kube-controller-manager-1 }
         after: steps-down
       - id: write-fails
-        view: map
         short: { en: write fails, zh-CN: 写入失败 }
         title: { en: "You can't change anything any more", zh-CN: 现在什么也改不了 }
         text:
           en: |-
-            kube-apiserver took your request, but etcd has no leader to save it. After 34 seconds it gives up: `context deadline exceeded`. The kubelets' heartbeats fail, too. Yet no node will become `Unknown`: marking one takes a running controller, and a write.
+            kube-apiserver took your request, but etcd has no leader to save it. The last member keeps asking for votes, and gets only its own. After 34 seconds kube-apiserver gives up: `context deadline exceeded`.
+
+            The kubelets' heartbeats fail, too. Yet no node will become `Unknown`: marking one takes a running controller, and a write.
 
             Such an error never tells whether something was saved. Look before you repeat the command.
           zh-CN: |-
-            etcd 没有 Leader，存不进去。kube-apiserver 等了 34 秒，只好报错：`context deadline exceeded`。心跳同样写不进去，节点却不会变成 `Unknown`，因为负责标记的控制器停了，何况标记也得写入。
+            etcd 没有 Leader，存不进去。剩下的成员一遍遍请求投票，却只有自己这一票。kube-apiserver 等了 34 秒，只好报错：`context deadline exceeded`。
+
+            节点的心跳同样写不进去，节点却不会变成 `Unknown`，因为负责标记的控制器停了，何况标记也得写入。
 
             超时不等于没写进去，只说明结果未知。重试之前，先看一眼。
-        look: [kubectl, etcd, nodes]
+        look: [etcd-log, etcd, nodes]
         proof: { kind: output }
         on: { type: output, stderr: /context deadline exceeded/ }
         after: controllers-stop
@@ -195,6 +198,7 @@ chapters:
       - kubectl: get deployments
     milestones:
       - id: read-fails
+        view: map
         short: { en: read fails, zh-CN: 读取失败 }
         title: { en: "You're blind, your shop is open", zh-CN: 你什么也看不到，小店还开着 }
         text:
@@ -249,7 +253,7 @@ chapters:
             Two of three make a majority, and within a second or two they have a leader. Nothing is lost: whatever was saved went to two members at least, so one of these two has it.
           zh-CN: |-
             3 个里又有了 2 个，一两秒内就选出 Leader。数据也没丢，因为每次写入至少存进了两个成员，现在这两个里总有一个存着。
-        look: [etcd, nodes]
+        look: [etcd-log, etcd]
         on: { type: raft-entry, step: committed }
         after: elected
   - id: write-again
@@ -317,7 +321,7 @@ chapters:
             The quorum is more than half. So three members survive the loss of one, and five the loss of two. Four survive no more than three do, so use an odd number.
           zh-CN: |-
             只要过半数还在就行，所以 3 个成员可以坏 1 个，5 个可以坏 2 个。4 个也只能坏 1 个，因此成员数最好是奇数。
-        look: [etcd, nodes]
+        look: [etcd-log, etcd]
         hops:
           - { type: process, step: up, target: '/^etcd-/' }
           - { type: raft, inner: MsgApp }

@@ -34,14 +34,18 @@ chapters:
         title: { en: One of the three leads, zh-CN: 三个成员，一个 Leader }
         text:
           en: |-
-            If all three wrote as they liked, they'd soon disagree. So every write goes to the **leader**, and the leader copies it to the two **followers**. It was elected, with a majority of the votes. These rules are called **Raft**.
+            If all three wrote as they liked, they'd soon disagree. So they elected a **leader**. It numbers each write, adds it to its log, and copies that entry to the two **followers**. These rules are called **Raft**.
 
             At the start, each member waits for a leader's heartbeat, for a random time. The first one to run out of patience asks for votes. Since then it sends a heartbeat every 100 ms.
+
+            Why so many Leases? Nodes, controllers and the scheduler check in by renewing one, so the log grows while you do nothing.
           zh-CN: |-
-            三个成员各写各的，很快就对不上了。所以每次写入都先到 **Leader**，再由它复制给两个 **Follower**。Leader 要得到过半数的票才能当选。这套规则叫 **Raft**。
+            三个成员各写各的，很快就对不上了。所以先选出一个 **Leader**，由它给每次写入编号，追加到日志里，再复制给两个 **Follower**。这套规则叫 **Raft**。
 
             启动时，每个成员随机等一段时间，看有没有 Leader 的心跳。最先等完的请求投票。当选之后，它每 100 毫秒发一次心跳。
-        look: [etcd, nodes]
+
+            日志里为什么这么多 Lease？节点、控制器和调度器靠给租约续期来报平安，所以你什么都不做，日志也在变长。
+        look: [etcd-log, etcd]
         on: { type: raft-state, role: leader }
   - id: follower-fails
     title: { en: One is gone, zh-CN: 停一个 }
@@ -58,10 +62,10 @@ chapters:
         title: { en: 'A follower stops, two members are left', zh-CN: 一个 Follower 停了，还剩两个 }
         text:
           en: |-
-            The leader doesn't do anything about it. It just keeps sending, in case the member comes back.
+            Its log ends here, and the other two go on. The leader doesn't do anything about it. It just keeps sending, in case the member comes back.
           zh-CN: |-
-            Leader 不用处理什么，只管继续发数据，等它恢复。
-        look: [etcd, nodes]
+            它的日志停在这里，另外两个继续往下写。Leader 不用处理什么，只管继续发数据，等它恢复。
+        look: [etcd-log, etcd]
         on: { type: process, step: down, target: '/^etcd-/' }
     questions:
       - id: still-writes
@@ -101,14 +105,14 @@ chapters:
         title: { en: Two of three are enough, zh-CN: 三个里有两个就够 }
         text:
           en: |-
-            Two of three are a majority, the **quorum**, so your write counts as saved. Why a majority? Any two majorities share a member, so there's always one that remembers.
+            Two of three are a majority, the **quorum**, so your entry is committed: saved for good. Why a majority? Any two majorities share a member, so there's always one that remembers.
 
             Lose one more, and nothing can be saved. That's the next lesson.
           zh-CN: |-
-            3 个里有 2 个存好，达到**过半数**（quorum），写入就算成功。为什么要过半？因为任意两个“过半”必有重合，总有一个成员存着最新的数据。
+            3 个里有 2 个存好，达到**过半数**（quorum），这一条就算提交，不会再丢。为什么要过半？因为任意两个“过半”必有重合，总有一个成员存着最新的数据。
 
             再停一个，就什么也写不进去了。下一课会试。
-        look: [kubectl, etcd]
+        look: [etcd-log, etcd]
         proof: { kind: none }
         on: { type: storage, op: put, resource: configmaps, object: default/first }
         after: follower-down
@@ -135,14 +139,14 @@ chapters:
         title: { en: It gets what it missed, zh-CN: 落下的部分补上了 }
         text:
           en: |-
-            Its old copy is still on its disk, with a log of the writes, in order. The leader asks how far that goes and sends the rest: **log replication**. There's nothing for you to repair.
+            Its old log is still on its disk. The leader asks how far that goes and sends the rest: **log replication**. There's nothing for you to repair.
 
             After a long time away, that would be too much. Then the member gets a **snapshot** of everything instead.
           zh-CN: |-
-            以前的写入都按顺序记在日志里，还在它的磁盘上。Leader 问清记到了哪一条，把后面的补发过去，这叫**日志复制**。不用你动手修。
+            原来的日志还在磁盘上。Leader 问清记到了哪一条，把后面的补发过去，这叫**日志复制**。不用你动手修。
 
             如果离开太久，要补的太多，就直接发一份完整的**快照**。
-        look: [etcd, nodes]
+        look: [etcd-log, etcd]
         on: { type: raft-entry, step: persisted, process: $follower-down.target }
         after: follower-back
     questions:
@@ -196,10 +200,10 @@ chapters:
         title: { en: 'No leader, so kubectl waits', zh-CN: 没有 Leader，kubectl 只好等着 }
         text:
           en: |-
-            Two of three members are left, and that's still a majority. But neither of them may take the write before they agree on a new leader.
+            Two of three members are left, and that's still a majority. But neither of them may take the write before they agree on a new leader. No heartbeat refills their timers now, and the shorter one runs out first.
           zh-CN: |-
-            3 个成员还剩 2 个，仍然过半数。但要先选出新的 Leader，才能写入。
-        look: [kubectl, etcd]
+            3 个成员还剩 2 个，仍然过半数。但要先选出新的 Leader，才能写入。没有心跳，两个选举计时都在倒数，短的先到。
+        look: [etcd-log, etcd]
         hops:
           - { type: process, step: down, target: '/^etcd-/' }
           - { type: request, from: kubectl, method: POST, resource: configmaps }
@@ -230,12 +234,12 @@ chapters:
           en: |-
             For a second, no heartbeat came. So one of the two starts a **leader election** for a new **term**. Its own vote and the other's make a quorum. Only a member that has everything can win, so nothing is lost.
 
-            First it asks whether it *would* get a vote (a pre-vote). So a member that was only cut off doesn't disturb the others. Terms are numbered, and in each term a member votes once.
+            First it asks whether it *would* get a vote (a pre-vote). So a member that was only cut off doesn't disturb the others. Terms are numbered, and in each term a member votes once. The winner begins its term with an empty entry.
           zh-CN: |-
             一秒没收到心跳，其中一个就发起 **Leader 选举**，进入新的**任期**（term）。自己一票，对方一票，正好过半数。数据不全的成员选不上，所以什么也不会丢。
 
-            正式投票前，先问对方会不会投它（预投票），免得只是断了网的成员回来打扰别人。任期依次编号，每个成员在一个任期里只投一票。
-        look: [etcd, nodes]
+            正式投票前，先问对方会不会投它（预投票），免得只是断了网的成员回来打扰别人。任期依次编号，每个成员在一个任期里只投一票。当选者先写一个空条目，作为任期的开头。
+        look: [etcd-log, etcd]
         on: { type: raft-state, role: leader }
         from: vote
       - id: goes-on
@@ -250,7 +254,7 @@ chapters:
             选举只用了 1 秒，可 Follower 已经把写入转给了停掉的 Leader。等到 7 秒超时，kube-apiserver 重试才成功。Pod 一直在运行，它们用不着 etcd。
 
             也可能没这么顺利，kubectl 会报 `etcdserver: request timed out`，再执行一次就行。
-        look: [kubectl, etcd, nodes]
+        look: [etcd-log, etcd]
         proof: { kind: none }
         on: { type: storage, op: put, resource: configmaps, object: default/second }
         after: new-leader
@@ -312,7 +316,7 @@ chapters:
             新的 Leader 把落下的部分补发过去，又有了三份完整的数据。再坏一个也不怕。
 
             如果旧 Leader 独自写过什么，没有过半数成员存好，现在就会丢掉。kubectl 也从没收到过“已保存”。
-        look: [etcd, nodes]
+        look: [etcd-log, etcd]
         on: { type: raft-entry, step: persisted, process: $leader-down.target }
         after: old-back
     expect:

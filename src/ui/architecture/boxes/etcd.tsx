@@ -62,7 +62,7 @@ export function Member({ box: { id, rect } }: BoxProps) {
       className="figure-member"
       data-look={look}
       data-role={isLeaderless && role !== 'dead' ? 'follower' : role}
-      data-dark={!hasPower}
+      data-dark={role === 'dead'}
     >
       <DiagramItem
         subject={{ kind: 'member', id }}

@@ -1,9 +1,13 @@
 // The frames, and the cards of the machines with their names and switches.
 
+import { useEffect, useRef } from 'react'
+import { Button } from '../../design/controls/button.tsx'
 import { Pin } from '../../diagram/diagnosis-pins/pin.tsx'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { PowerSwitch } from '../../diagram/power-switch.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
+import { openEtcdLog } from '../../store/etcd-log.ts'
+import { useMode } from '../../store/mode.ts'
 import { select } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
 import { firstFitting, widthOf } from '../fit-text.ts'
@@ -21,12 +25,30 @@ export const Frame = ({ box }: BoxProps) => <div className={`figure-${box.type}`
 
 export function Label({ box: { id, rect } }: BoxProps) {
   const texts = useTexts().architecture
-  if (id === 'label etcd') return <b className="figure-label is-etcd">etcd</b>
+  if (id === 'label etcd') return <EtcdLabel />
   if (id === 'label workers') return <b className="figure-label">{texts.workers}</b>
   return (
     <b className="figure-label" data-lines={rect.height > 30 ? 2 : 1}>
       {texts.controlPlane} <span>{texts.master}</span>
     </b>
+  )
+}
+
+/** The way into etcd's log. A reader who comes back from there finds the focus on it. */
+function EtcdLabel() {
+  const texts = useTexts().architecture
+  const button = useRef<HTMLButtonElement>(null)
+  useEffect(() => {
+    if (useMode.getState().etcdLog?.isOpen === false && document.activeElement === document.body)
+      button.current?.focus()
+  }, [])
+  return (
+    <Button ref={button} variant="plain" className="figure-label is-etcd" onClick={openEtcdLog}>
+      <b>etcd</b>{' '}
+      <span>
+        {texts.log} <span aria-hidden="true">›</span>
+      </span>
+    </Button>
   )
 }
 

@@ -52,7 +52,7 @@ export function etcdPart(area: Rect, { members, custom }: Scene): Part {
           {
             id: 'label etcd',
             type: 'label',
-            rect: rect(area.x + inset + 4, row.y + 9, title - 6, 20),
+            rect: rect(area.x + inset + 4, row.y, title - 6, 38),
             parent: ETCD,
           } as const,
         ]),

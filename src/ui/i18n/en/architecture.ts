@@ -16,6 +16,7 @@ const reported = (): string => 'The kubelet reports that the Pod runs. That’s 
 
 export const architecture = {
   figure: 'Architecture of the cluster',
+  log: 'log',
   controlPlane: 'Control plane',
   master: '(master)',
   workers: 'Worker nodes',

@@ -114,6 +114,7 @@ export const inspector = {
   frozen: 'frozen',
   onlyDisk: 'It’s stopped. Its disk is intact, and it will go on from there.',
   log: 'Log',
+  allLogs: 'Compare all members’ logs',
   logIndex: 'index',
   logTerm: 'term',
   logEntry: 'entry',

@@ -9,6 +9,7 @@ const reported = (): string => 'kubelet 上报 Pod 已经运行。这一条同�
 
 export const architecture: Texts<typeof english> = {
   figure: '集群架构图',
+  log: '日志',
   controlPlane: '控制平面',
   master: '（Master）',
   workers: '工作节点',

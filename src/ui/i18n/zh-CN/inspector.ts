@@ -117,6 +117,7 @@ export const inspector: Texts<typeof english> = {
   frozen: '卡住',
   onlyDisk: '已停止。磁盘上的内容还在，重启后从那里继续。',
   log: '日志',
+  allLogs: '对比各成员的日志',
   logIndex: '序号',
   logTerm: '任期',
   logEntry: '内容',

@@ -5,6 +5,7 @@ import { Button } from '../../design/controls/button.tsx'
 import { DiskUse } from '../../disk/node-disk.tsx'
 import type { LateCatalogue } from '../../i18n/catalogue.ts'
 import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'
+import { openEtcdLog } from '../../store/etcd-log.ts'
 import { select } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
 import { formatCpu, formatMemory } from './amounts.ts'
@@ -38,6 +39,9 @@ export function MemberBody({ inspection: { member, log } }: Of<'member'>) {
       {!member.up && <p className="inspector-empty">{texts.onlyDisk}</p>}
       <Section title={texts.log}>
         {log.length === 0 ? <p className="inspector-empty">{texts.logEmpty}</p> : <LogTable log={log} />}
+        <Button variant="link" onClick={openEtcdLog}>
+          {texts.allLogs}
+        </Button>
       </Section>
     </>
   )

@@ -81,6 +81,7 @@ function isOnStage({ branch, cursor }: Session, name: string): boolean {
       'nodes',
       'owners',
       'permissions',
+      'etcd-log',
       'programs',
       'records',
       'rules',

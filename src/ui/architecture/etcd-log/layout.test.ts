@@ -1,0 +1,22 @@
+// The log's layout in the rooms that the page gives it.
+
+import { expect, test } from 'vitest'
+import { layOutLog } from './layout.ts'
+
+test.each([
+  ['a lesson on a laptop', 954, 666, 3, false, 'full', 5],
+  ['the lab on a laptop', 954, 440, 3, false, 'brief', 6],
+  ['seven members in the lab', 954, 440, 7, false, 'tight', 5],
+  ['a projector', 1024, 550, 3, true, 'brief', 4],
+  ['a phone', 390, 520, 3, false, 'stacked', 3],
+] as const)('%s', (_room, width, height, members, isPresent, density, columns) => {
+  expect(layOutLog({ width, height, members, isPresent })).toMatchObject({ density, columns })
+})
+
+test('rows get lower as members are added, until the picture scrolls, and letters stay legible', () => {
+  const layouts = [1, 3, 5, 7].map((members) =>
+    layOutLog({ width: 640, height: 200, members, isPresent: false }),
+  )
+  expect(layouts.map(({ row }) => row.toFixed(1))).toEqual(['5.8', '3.7', '3.7', '3.7'])
+  expect(layouts.map(({ fontPixels }) => fontPixels)).toEqual([13, 13, 13, 13])
+})
