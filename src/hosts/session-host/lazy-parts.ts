@@ -45,6 +45,7 @@ export async function loadLazyParts() {
     lineHint: hints.lineHint,
     hintFor: hints.hintFor,
     diagnose: diagnosis.diagnoseAtCursor,
+    headlines: diagnosis.summarizeAtCursor,
     benchmarksOf: benchmarks.benchmarksOf,
     sequenceOf: sequence.sequenceOf,
     inspect: inspector.inspect,

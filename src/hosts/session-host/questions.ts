@@ -33,6 +33,7 @@ const QUESTIONS: ReadonlySet<string> = new Set<CallName>([
   'logView',
   'benchmarks',
   'diagnose',
+  'headlines',
   'sequence',
   'packetRequests',
   'packetPath',

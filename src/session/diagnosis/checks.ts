@@ -159,7 +159,9 @@ const workloads =
       .flatMap((pod) => effect('pod-down', subjectOf(pod), {}, whyPodFails(cluster, pod))),
   ]
 
-const services: Check = (cluster) =>
+export const userWorkloads = workloads((object) => !isSystem(object))
+
+export const services: Check = (cluster) =>
   cluster
     .all<Service>('Service')
     .flatMap((service) => effect('service-down', subjectOf(service), {}, whyServiceFails(cluster, service)))
@@ -304,7 +306,7 @@ export const unknowns: Check = (cluster) => [
 ]
 
 /** Symptoms that a user notices. Each is shown, even if an earlier one has named its roots. */
-export const USER_CHECKS: readonly Check[] = [lostRequests, workloads((object) => !isSystem(object)), kubectl]
+export const USER_CHECKS: readonly Check[] = [lostRequests, userWorkloads, kubectl]
 
 /** Symptoms that a user would notice next. Each is shown only if it leads to a root that hasn't been named. */
 export const EXTRA_CHECKS: readonly Check[] = [

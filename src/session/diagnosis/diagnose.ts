@@ -7,21 +7,17 @@ import { EXTRA_CHECKS, otherFaults, USER_CHECKS, unknowns } from './checks.ts'
 import { Cluster } from './cluster.ts'
 import type { ClusterView } from './cluster-view.ts'
 import type { Finding, Findings } from './finding.ts'
+import { descendants, isRoot, rootKey, sentenceKey } from './finding.ts'
+import { headlinesOf } from './headlines.ts'
 import { allOf } from './texts/fixes.ts'
 import { wordsOf } from './texts/index.ts'
 import { whoOf } from './who.ts'
 
 /** Equal roots with a fix of their own each stay apart up to this number. */
 const MAX_APART = 3
-/** A large cluster may have thousands of equal symptoms. The rest shows when these are fixed. */
+/** A large cluster may have thousands of equal symptoms. The rest is gathered under headlines. */
 const MAX_SYMPTOMS = 20
 const MAX_PINS = 12
-
-/** Equal for findings whose sentences differ only by their subjects. */
-const sentenceKey = ({ kind, args }: Finding): string => `${kind} ${JSON.stringify(args)}`
-/** Equal for two ways to the same root. */
-const rootKey = (root: Finding): string =>
-  `${root.subject} ${root.kind === 'fault' ? sentenceKey(root) : root.kind}`
 
 function groupBy(findings: Iterable<Finding>, keyOf: (finding: Finding) => string): readonly Findings[] {
   const groups = new Map<string, Finding[]>()
@@ -34,39 +30,52 @@ function groupBy(findings: Iterable<Finding>, keyOf: (finding: Finding) => strin
 
 const unique = <T>(things: readonly T[]): readonly T[] => [...new Set(things)]
 
-/** All findings of these trees, each once. Many Pods share one list of causes. */
-function descendants(
-  findings: Findings,
-  seen = new Set<Finding>(),
-  lists = new Set<Findings>(),
-): ReadonlySet<Finding> {
-  if (lists.has(findings)) return seen
-  lists.add(findings)
-  for (const finding of findings) {
-    seen.add(finding)
-    descendants(finding.causes, seen, lists)
-  }
-  return seen
-}
+/** The problems, a tree for each symptom, and after them what is unknown. Empty when all is well. */
+export const diagnose = (view: ClusterView): readonly Problem[] => problemsOf(view, MAX_SYMPTOMS)
 
-const isRoot = ({ causes }: Finding): boolean => causes.length === 0
+/** The same for a reader: symptoms that share a root have one tree. */
+export const summarize = (view: ClusterView): readonly Problem[] => problemsOf(view, 0)
 
-/** The problems, and after them what is unknown. Empty when all is well. */
-export function diagnose(view: ClusterView): readonly Problem[] {
+/** @param apart this many symptoms keep a tree of their own. The others are gathered under headlines */
+function problemsOf(view: ClusterView, apart: number): readonly Problem[] {
   const cluster = new Cluster(view, whyServiceFails)
   const symptoms = findSymptoms(cluster)
   const roots = mergeRoots([...descendants(symptoms)].filter(isRoot))
   const blockers = symptoms.flatMap(({ kind, causes }) => (kind === 'kubectl-fails' ? causes : []))
   if (blockers.length > 0) postponeCommands(roots, blockers)
-  // Symptoms of workloads keep a heading each. Those of nodes and of single Pods merge.
-  const headings = groupBy(symptoms, (one) =>
-    /^(?:node-unusable|rules-frozen|deletion-stuck)$/.test(one.kind) ? one.kind : rootKey(one),
-  )
+  const headings = groupBy(symptoms, headingKey)
+  const own = headings.slice(0, apart)
+  const rest = new Set(headings.slice(apart).flat())
+  const headlines = (
+    rest.size === 0 ? [] : headlinesOf(cluster, symptoms, (key) => roots.get(key)?.number)
+  ).filter(({ parts }) => parts.some((part) => rest.has(part)))
+  const partsOf = new Map(headlines.map(({ symptom, parts }) => [symptom, parts]))
+  const gathered = groupBy(partsOf.keys(), headingKey)
+    .slice(0, MAX_SYMPTOMS)
+    .flatMap((group) =>
+      problemOf(group, roots).map((problem) =>
+        standingFor(
+          problem,
+          group.flatMap((one) => partsOf.get(one) ?? []),
+        ),
+      ),
+    )
   const open = groupBy(unknowns(cluster), sentenceKey).slice(0, MAX_SYMPTOMS).flatMap(lineOf)
   return [
-    ...headings.slice(0, MAX_SYMPTOMS).flatMap((group) => problemOf(group, roots)),
+    ...own.flatMap((group) => problemOf(group, roots)),
+    ...gathered,
     ...open.map((line) => ({ ...line, isUnknown: true as const })),
   ]
+}
+
+/** Symptoms of workloads keep a heading each. Those of nodes and of single Pods merge. */
+const headingKey = (one: Finding): string =>
+  /^(?:node-unusable|rules-frozen|deletion-stuck)$/.test(one.kind) ? one.kind : rootKey(one)
+
+function standingFor(problem: Problem, parts: Findings): Problem {
+  if (problem.kind !== 'many-symptoms') return problem
+  const subjects = unique(parts.map(({ subject }) => subject)).toSorted()
+  return { ...problem, subjects, kinds: unique(parts.map(({ kind }) => kind)) }
 }
 
 function findSymptoms(cluster: Cluster): Findings {

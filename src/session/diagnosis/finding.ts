@@ -62,3 +62,26 @@ export function firstOf(...explanations: readonly (() => Findings)[]): Findings 
   }
   return []
 }
+
+/** Equal for findings whose sentences differ only by their subjects. */
+export const sentenceKey = ({ kind, args }: Finding): string => `${kind} ${JSON.stringify(args)}`
+/** Equal for two ways to the same root. */
+export const rootKey = (root: Finding): string =>
+  `${root.subject} ${root.kind === 'fault' ? sentenceKey(root) : root.kind}`
+
+/** All findings of these trees, each once. Many Pods share one list of causes. */
+export function descendants(
+  findings: Findings,
+  seen = new Set<Finding>(),
+  lists = new Set<Findings>(),
+): ReadonlySet<Finding> {
+  if (lists.has(findings)) return seen
+  lists.add(findings)
+  for (const finding of findings) {
+    seen.add(finding)
+    descendants(finding.causes, seen, lists)
+  }
+  return seen
+}
+
+export const isRoot = ({ causes }: Finding): boolean => causes.length === 0

@@ -164,6 +164,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   replayWithout: z.tuple([z.int()]),
   benchmarks: nothing,
   diagnose: nothing,
+  headlines: nothing,
   sequence: nothing,
   etcdLog: nothing,
   packetRequests: nothing,

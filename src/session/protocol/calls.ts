@@ -212,6 +212,8 @@ export interface Calls {
   replayWithout(seq: number): null
   /** What is wrong at the cursor: each symptom with its causes. Empty when all is well. */
   diagnose(): readonly Problem[]
+  /** The same for Now: symptoms that share a root cause have one headline. */
+  headlines(): readonly Problem[]
   /** The current results of the lesson's benchmarks. Each call continues them. */
   benchmarks(): readonly BenchmarkView[]
   /** The history up to the cursor, as messages between lanes. */

@@ -27,6 +27,8 @@ export interface Problem {
   readonly subject: string
   /** The subject, and those of equal problems that were merged into this one. */
   readonly subjects: readonly string[]
+  /** For a headline that stands for several symptoms: their kinds. `subjects` then has theirs. */
+  readonly kinds?: readonly string[]
   readonly text: LocalizedText
   /** A second, smaller line: "Did you mean nginx?" */
   readonly detail?: LocalizedText

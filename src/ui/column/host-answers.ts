@@ -18,7 +18,7 @@ const usePauseMillis = (): number =>
   useView(({ fleet }) => (fleet === null ? PAUSE_MILLIS : FLEET_PAUSE_MILLIS))
 
 // The page reports a lost host elsewhere.
-const askProblems = (): Promise<readonly Problem[] | null> => call('diagnose').catch(() => null)
+const askProblems = (): Promise<readonly Problem[] | null> => call('headlines').catch(() => null)
 const askLog = (): Promise<LogView | null> => call('logView').catch(() => null)
 const askNothing = (): Promise<null> => Promise.resolve(null)
 const isPartial = (view: LogView | null): boolean => view?.isComplete === false

@@ -31,7 +31,7 @@ export function Now({ problems, isUntouched = false, hide }: NowProps) {
   const texts = useTexts().column
   const translated = useTranslated()
   const roots = rootsOf(problems ?? []).map(({ text }) => withoutMarks(translated(text)))
-  const losesRequests = problems?.some(({ kind }) => kind === 'requests-lost')
+  const losesRequests = problems?.some(({ kind, kinds = [kind] }) => kinds.includes('requests-lost'))
   return (
     <section className="column-part now" aria-label={texts.panes.now} aria-busy={problems === null}>
       <header>

@@ -3,6 +3,7 @@
 import type { Who } from '../who.ts'
 import { BLOCKING_ROOTS } from './blocking-roots.ts'
 import type { ProblemWords } from './entry.ts'
+import { HEADLINES } from './headline.ts'
 import { LINKS } from './links.ts'
 import { MACHINE_ROOTS } from './machine-roots.ts'
 import { ROUTE_ROOTS } from './route-roots.ts'
@@ -20,7 +21,7 @@ const ROOTS = {
   ...ROUTE_ROOTS,
   ...BLOCKING_ROOTS,
 }
-const PROBLEMS = { ...SYMPTOMS, ...LINKS, ...ROOTS, ...UNKNOWNS }
+const PROBLEMS = { ...SYMPTOMS, ...HEADLINES, ...LINKS, ...ROOTS, ...UNKNOWNS }
 
 export type ProblemKind = keyof typeof PROBLEMS
 export type RootKind = keyof typeof ROOTS

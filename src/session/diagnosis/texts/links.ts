@@ -18,7 +18,10 @@ export const LINKS = {
     reveal: `kubectl get endpointslices${who.flag}`,
   }),
   'no-endpoints': (who) => ({
-    text: text(`Service ${who.en} has no endpoints`, `Service ${who.zh} 没有端点`),
+    text:
+      who.count === 1
+        ? text(`Service ${who.en} has no endpoints`, `Service ${who.zh} 没有端点`)
+        : text(`${who.en} have no endpoints`, `${who.zh} 没有端点`),
     why: text(
       'An endpoint is a ready Pod that matches the Service’s selector. Without one, every request is refused.',
       '端点就是符合标签选择器的就绪 Pod。一个端点也没有，请求就全部被拒绝。',
@@ -100,8 +103,11 @@ export const LINKS = {
     ),
     reveal: 'kubectl get lease kube-controller-manager -n kube-system -o yaml',
   }),
-  'pods-refused': () => ({
-    text: text('kube-apiserver refuses its new Pods', 'kube-apiserver 拒绝创建新 Pod'),
+  'pods-refused': (who) => ({
+    text: text(
+      `kube-apiserver refuses ${who.verb('its', 'their')} new Pods`,
+      'kube-apiserver 拒绝创建新 Pod',
+    ),
     why: text(
       'A refused Pod never exists, so `get pods` shows nothing. The reason is in the events of its owner.',
       '被拒绝的 Pod 根本不存在，`get pods` 看不到。原因写在属主的事件里。',

@@ -2,6 +2,7 @@
 
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { text } from '../../projections/phrases/phrase.ts'
+import type { Who } from '../who.ts'
 import type { ProblemEntries } from './entry.ts'
 
 /** @param percent the share of lost requests */
@@ -14,6 +15,11 @@ function lostShare(percent: number): LocalizedText {
   return text(`1 request in ${every}`, `每 ${every} 个请求丢 1 个`)
 }
 
+export function losesRequests({ en, zh }: Pick<Who, 'en' | 'zh'>, percent: number): LocalizedText {
+  const share = lostShare(percent)
+  return text(`${en} loses ${share.en}`, `${zh} ${share['zh-CN']}`)
+}
+
 const KEEPS_COUNT = text(
   'A controller keeps the number of Pods that you asked for. It can create them, but it can’t make them run.',
   '控制器保持你要求的 Pod 数量。它只负责创建，不保证 Pod 能运行起来。',
@@ -21,7 +27,7 @@ const KEEPS_COUNT = text(
 
 export const SYMPTOMS = {
   'requests-lost': (who, { percent }: { percent: number }) => ({
-    text: text(`${who.en} loses ${lostShare(percent).en}`, `${who.zh} ${lostShare(percent)['zh-CN']}`),
+    text: losesRequests(who, percent),
     why: text(
       'A request follows its node’s rules to one of the Service’s endpoints. If that Pod doesn’t answer, Kubernetes tries no other.',
       '请求按节点上的转发规则，发往 Service 的某个端点。那个 Pod 不响应，Kubernetes 也不会换一个重试。',
