@@ -20,6 +20,8 @@ const SHARED_BY = { least: 18, most: 36 }
 /** With more Pods a share counts more requests, so that each of three machines has sent one to every Pod. */
 const sharedBy = (targets = 0): number =>
   Math.min(SHARED_BY.most, Math.max(SHARED_BY.least, 3 * (targets + 1)))
+/** So many losses in a row are no bad luck. */
+const LOSSES_IN_A_ROW = 8
 /** A loss counts this much longer if no request has been sent to its address since. */
 const UNREFUTED_MICROS = 5_000_000
 
@@ -57,7 +59,22 @@ export function answeredShare(
         at > oldest - UNREFUTED_MICROS &&
         recent.every((one) => one.address !== address),
     )
-  return { share: shareOf([...unrefuted, ...recent]), kept: [...unrefuted, ...clients.slice(first)] }
+  return {
+    share: hasStopped(recent) ? 0 : shareOf([...unrefuted, ...recent]),
+    kept: [...unrefuted, ...clients.slice(first)],
+  }
+}
+
+/**
+ * True if the newest requests were all lost, also at each Pod that answered before, as when the Pods lose their database. No rule
+ * changes then, so the earlier answers aren't outdated, and the share would only sink with the seconds.
+ */
+function hasStopped(recent: readonly ClientRequest[]): boolean {
+  const losses = recent.slice(recent.findLastIndex(({ ok }) => ok) + 1)
+  return (
+    losses.length >= LOSSES_IN_A_ROW &&
+    recent.every(({ ok, address }) => !ok || losses.some((loss) => loss.address === address))
+  )
 }
 
 /**

@@ -61,8 +61,10 @@ export function requestAt(seen: Seen, name: string, index: number): RequestView 
   const lost = present.filter(({ end }) => end?.ok !== true)
   const fresh = present.filter(({ end }) => end?.ok === true)
   const answered = fresh.length > 0 ? fresh : earlierAnswers(seen, name)
-  const share = (seen.views.serviceRequests?.services?.[name]?.share ?? 0) / 100
-  if (lost.length === 0 || answered.length === 0 || share === 0) return present.at(index % present.length)
+  const percent = seen.views.serviceRequests?.services?.[name]?.share ?? null
+  if (lost.length === 0 || answered.length === 0 || percent === null)
+    return present.at(index % present.length)
+  const share = percent / 100
   const before = Math.floor(index * share)
   return Math.floor((index + 1) * share) > before
     ? answered.at(before % answered.length)

@@ -352,9 +352,9 @@ chapters:
         title: { en: 'The database is back, and so is shop-a', zh-CN: 数据库一恢复，shop-a 就开门 }
         text:
           en: |-
-            shop-a passes its next probe, and serves again within seconds. shop-b has to go through its whole slow start, so shop-a carries all visitors alone. The liveness probe has made the outage longer.
+            shop-a passes its next probe, and serves again within seconds. shop-b has to go through its whole slow start, so shop-a carries all visitors alone. With that liveness probe on both, the shop would still be closed.
           zh-CN: |-
-            shop-a 下一次探测就通过了，几秒钟就恢复营业。shop-b 却得从头慢慢启动，访客全压在 shop-a 身上。存活探针反而拖长了故障。
+            shop-a 下一次探测就通过了，几秒钟就恢复营业。shop-b 却得从头慢慢启动，访客全压在 shop-a 身上。要是两个都配了这种存活探针，小店现在还关着门。
         look: [probes, nodes]
         hops:
           - { type: request, fromKind: kubectl, method: PATCH }
