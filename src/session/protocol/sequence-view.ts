@@ -46,6 +46,8 @@ export interface SequenceRow {
   readonly known: boolean
   /** The number of repetitions in this row. */
   readonly count: number
+  /** The time that the repetitions took: "in 12 s". Absent: less than a second. */
+  readonly spread?: LocalizedText
   /** `open`: the answer is still missing. Null: the step has no answer. */
   readonly answer: 'ok' | 'failed' | 'open' | null
   /** The row of the write that the answer waits for. */

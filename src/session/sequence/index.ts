@@ -14,6 +14,7 @@ import { plannedStep } from './planned.ts'
 import type { Marks } from './reducer.ts'
 import { SequenceReducer } from './reducer.ts'
 import type { CollectedRow } from './row-collector.ts'
+import { spreadWords } from './words.ts'
 
 // cache: the part of each branch that was read. The cursor mostly moves forward.
 const reducers = new WeakMap<Branch, SequenceReducer>()
@@ -192,6 +193,7 @@ interface Moment {
 function rowOf(row: CollectedRow, lanes: Lanes, { cursor, members, newest }: Moment): SequenceRow {
   const { id, seq, seqs, at, milestone, group, shape, label, count, votes, power } = row
   const from = idsOf(row.from.values(), lanes)
+  const spread = count > 1 ? spreadWords(row.lastAt - at) : null
   return {
     id,
     seq,
@@ -201,6 +203,7 @@ function rowOf(row: CollectedRow, lanes: Lanes, { cursor, members, newest }: Mom
     group,
     shape,
     count,
+    ...(spread === null ? {} : { spread }),
     power: isAlone(from, lanes) ? (power ?? null) : null,
     from,
     known: row.isKnown && milestone === null,

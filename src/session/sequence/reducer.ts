@@ -142,7 +142,9 @@ export class SequenceReducer {
         ? words.pathLabel(method, path)
         : words.requestLabel({ method, resource, subresource, by, node })
     const target = resource === '' ? path.split('/')[1] : `${resource}/${subresource}`
-    return opened(asked, add(messageOf(event, `${method} ${target} ${by}`, label)))
+    const step = messageOf(event, `${method} ${target} ${by}`, label)
+    const keepsPods = target === 'pods/' && by === 'kube-controller-manager' && step !== null
+    return opened(asked, add(keepsPods ? inTurn(step, requestIn(event)) : step))
   }
 
   private readAnswer(event: Delivery): null {
@@ -236,6 +238,14 @@ export class SequenceReducer {
 type Add = (step: Step | null, isMilestone?: boolean) => CollectedRow | null
 
 const requestIn = (event: Delivery): HttpRequest => (event.message as RequestMessage).request
+
+/** A StatefulSet's Pod ends with its ordinal. The names of all other controllers' Pods end with five characters. */
+function inTurn(step: Step, { method, path, body }: HttpRequest): Step {
+  const pod = (body as { readonly metadata?: { readonly name?: string } } | null)?.metadata?.name ?? path
+  const [name, set] = /([^/]+)-\d{1,4}$/.exec(pod) ?? []
+  if (name === undefined || set === undefined) return step
+  return { ...step, label: words.ordinalLabel(method, name, step.label), turnOf: set }
+}
 
 /** Counts a request of this row that has no answer yet. */
 function opened(asked: Asked, row: CollectedRow | null): CollectedRow | null {

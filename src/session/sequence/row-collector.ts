@@ -1,5 +1,5 @@
 // Collects the rows of the sequence view. A repeated step joins the row of the previous one if that is recent. So a rolling
-// update of many Pods looks like an update of one, with counts.
+// update of many Pods looks like an update of one, with counts. A StatefulSet's order matters, so each of its turns gets new rows.
 
 import type { Label } from '../projections/phrases/phrase.ts'
 import type { RowShape, SequenceRow } from '../protocol/sequence-view.ts'
@@ -19,6 +19,8 @@ export interface Step {
   readonly own?: readonly Place[]
   /** True for a part of another step. The view shows it only once. */
   readonly isPart?: boolean
+  /** The name of the StatefulSet, if this step creates or deletes one of its Pods. */
+  readonly turnOf?: string
 }
 
 export interface CollectedRow extends Omit<Step, 'from' | 'to' | 'label' | 'seq'> {
@@ -51,6 +53,8 @@ export interface CollectedRow extends Omit<Step, 'from' | 'to' | 'label' | 'seq'
 
 /** After this pause a repeated step gets a new row. */
 const TOGETHER_MICROS = 10_000_000
+/** Requests within this time belong to one turn, also those of several StatefulSets. */
+const SAME_TURN_MICROS = 200_000
 /** The most rows to keep. The oldest are removed. */
 const MAX_ROWS = 300
 /** The most events of a row that can be selected. */
@@ -65,9 +69,13 @@ export class RowCollector {
   private readonly recent = new Map<string, CollectedRow>()
   /** The first group that showed a kind of step, keyed by the kind. */
   private readonly firstSeen = new Map<string, string>()
+  /** The time of each StatefulSet's newest request, and the beginning of the newest turn that got new rows. */
+  private readonly actedAt = new Map<string, number>()
+  private turnAt = 0
 
   /** Adds a step. A milestone always gets a new row, and later repetitions join that row. */
   add(step: Step, group: string, milestone: string | null): CollectedRow {
+    if (step.turnOf !== undefined) this.beginTurn(step.turnOf, step.at)
     const key = `${group}\n${step.kind}`
     const known = this.recent.get(key)
     if (known !== undefined && milestone === null && step.at - known.lastAt < TOGETHER_MICROS) {
@@ -102,6 +110,14 @@ export class RowCollector {
     this.recent.set(key, row)
     this.touch(row, step)
     return row
+  }
+
+  private beginTurn(set: string, at: number): void {
+    const before = Math.max(this.actedAt.get(set) ?? at, this.turnAt)
+    this.actedAt.set(set, at)
+    if (at - before < SAME_TURN_MICROS) return
+    this.recent.clear()
+    this.turnAt = at
   }
 
   /** Marks a receiver that acts on the row's watch event. */

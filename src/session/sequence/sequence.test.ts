@@ -3,6 +3,7 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { loadScenarios } from '../../hosts/session-host/built-in-scenarios.ts'
 import { SessionHost } from '../../hosts/session-host/session-host.ts'
+import { AskedHost } from '../../hosts/session-host/testing/asked-host.ts'
 import { seek } from '../playback/seek.ts'
 import type { SequenceRow, SequenceView } from '../protocol/sequence-view.ts'
 import type { Session } from '../session.ts'
@@ -141,10 +142,43 @@ test('a rolling update reads like one Pod, with counts', () => {
   const update = rows.filter(({ group, known }) => group === 'update' && !known)
   expect(update.length).toBeLessThan(45)
   expect(update.find(({ milestone }) => milestone === 'handover')).toMatchObject({ count: 3 })
-  expect(update.find(({ label }) => label.en === 'delete the Pod')).toMatchObject({ count: 3 })
+  expect(update.find(({ label }) => label.en === 'delete the Pod')).toMatchObject({
+    count: 3,
+    spread: { en: expect.stringMatching(/^in \d+ s$/) },
+  })
   // Three nodes share their lanes.
   expect(lanes.at(-1)).toMatchObject({ kind: 'runtime', node: null, nodes: 3 })
 })
+
+test.each([
+  [
+    'OrderedReady',
+    [
+      'ask for Pod db-0 ×1',
+      'reports: Running, ready ×1',
+      'ask for Pod db-1 ×1',
+      'reports: Running, ready ×1',
+    ],
+  ],
+  ['Parallel', ['ask for a Pod ×2', 'reports: Running, ready ×2']],
+])(
+  'the Pods of a StatefulSet with the policy %s are asked for in these rows',
+  async (podManagementPolicy, expected) => {
+    const page = await AskedHost.open({ scenario: 'lab' })
+    const metadata = { labels: { app: 'db' } }
+    const template = { metadata, spec: { containers: [{ name: 'db', image: 'nginx' }] } }
+    const spec = { replicas: 2, podManagementPolicy, selector: { matchLabels: metadata.labels }, template }
+    const set = { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec }
+    await page.ask('kubectl', {
+      line: 'kubectl create -f db.json',
+      files: { 'db.json': JSON.stringify(set) },
+    })
+    await page.ask('seek', { at: page.host.session.cursor + 30_000_000 })
+    const { rows } = await page.ask('sequence')
+    const shown = rows.filter(({ label }) => /^ask for (a )?Pod|^reports: .*ready/.test(label.en))
+    expect(shown.map(({ label, count }) => `${label.en} ×${count}`)).toEqual(expected)
+  },
+)
 
 test('whoever leaves the script gets groups of his own, and nothing that has not happened', async () => {
   const host = new SessionHost()

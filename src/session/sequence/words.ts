@@ -1,5 +1,6 @@
 // Labels of the sequence view, short and in both languages. The labels for controllers' work are in the phrase book.
 
+import type { LocalizedText } from '../../kernel/localized-text.ts'
 import { faultTitle } from '../commands/fault-words.ts'
 import { kindOf, POWER, pathWords } from '../projections/hop-words.ts'
 import type { Label } from '../projections/phrases/phrase.ts'
@@ -75,6 +76,21 @@ export function scheduleLabel(node: string | null | undefined): Label {
   if (node === null) return label(text('filter: no node fits', '预选：没有合适的节点'))
   const common = text('filter, score', '预选，优选')
   return label(node === undefined ? common : text(`filter, score: ${node}`, `预选，优选：${node}`), common)
+}
+
+/** The label of a request for a StatefulSet's Pod, whose name tells its place in the order. */
+export const ordinalLabel = (method: string, pod: string, { common }: Label): Label =>
+  label(
+    method === 'POST'
+      ? text(`ask for Pod ${pod}`, `请求创建 Pod ${pod}`)
+      : text(`delete Pod ${pod}`, `请求删除 Pod ${pod}`),
+    common,
+  )
+
+/** The time over which the repetitions of a row are spread. Null: they are as good as simultaneous. */
+export function spreadWords(micros: number): LocalizedText | null {
+  const seconds = Math.round(micros / 1_000_000)
+  return micros < 1_000_000 ? null : text(`in ${seconds} s`, `历时 ${seconds} 秒`)
 }
 
 export const RECONCILE = label(text('reconcile', '调谐'))

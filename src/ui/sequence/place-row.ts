@@ -3,7 +3,7 @@
 import type { Language } from '../../kernel/localized-text.ts'
 import type { LaneKind, SequenceRow } from '../../session/protocol/views.ts'
 import { textWidth } from '../design/text-width.ts'
-import { numberOf } from './words.ts'
+import { numberOf, repeatsOf } from './words.ts'
 
 export interface PlacedRow {
   readonly row: SequenceRow
@@ -112,7 +112,7 @@ export function placeRow(
 const distance = (a: number, b: number | undefined): number => Math.abs(a - (b ?? a))
 
 function labelWidth(row: SequenceRow, { text, language }: Columns): number {
-  const count = row.count > 1 ? ` ×${row.count}` : ''
+  const count = repeatsOf(row, language)
   return textWidth(row.label[language] + count, labelSize(row, text)) * (row.state === 'now' ? 1.06 : 1)
 }
 

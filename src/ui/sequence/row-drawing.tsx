@@ -5,7 +5,7 @@ import type { Language } from '../../kernel/localized-text.ts'
 import type { LateCatalogue } from '../i18n/catalogue.ts'
 import type { PlacedRow } from './place-row.ts'
 import { fineSize, labelSize, numberSize, signRadius } from './place-row.ts'
-import { numberOf } from './words.ts'
+import { numberOf, repeatsOf } from './words.ts'
 
 interface Props {
   readonly placed: PlacedRow
@@ -35,7 +35,7 @@ export function RowDrawing(props: Props) {
       <title>{sentence}</title>
       <text className="sequence-label" x={label.x} y={label.y} textAnchor={label.anchor} fontSize={size}>
         {row.label[language]}
-        {row.count > 1 ? <tspan className="sequence-count">{` ×${row.count}`}</tspan> : null}
+        {row.count > 1 ? <tspan className="sequence-count">{repeatsOf(row, language)}</tspan> : null}
       </text>
       {end === x ? null : <Arrow placed={placed} text={text} />}
       {others.map((one) => (

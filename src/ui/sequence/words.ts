@@ -33,6 +33,10 @@ export const momentOf = ({ at }: SequenceRow, start: number): string =>
 export const numberOf = ({ milestone }: SequenceRow): string | null =>
   milestone !== null && /^\d+(\.\d+)?$/.test(milestone) ? milestone : null
 
+/** The end of the label of a row with repetitions: " ×3 in 12 s". */
+export const repeatsOf = ({ count, spread }: SequenceRow, language: Language): string =>
+  count < 2 ? '' : ` ×${count}${spread === undefined ? '' : ` ${spread[language]}`}`
+
 export function sentenceOf(row: SequenceRow, view: SequenceView, texts: Texts, language: Language): string {
   const number = numberOf(row)
   const namesOf = (ids: readonly string[]): string =>
@@ -46,6 +50,7 @@ export function sentenceOf(row: SequenceRow, view: SequenceView, texts: Texts, l
     ...(number === null ? [] : [texts.step(number)]),
     texts.says(way, row.label[language]),
     ...(row.count > 1 ? [texts.times(row.count)] : []),
+    ...(row.spread === undefined ? [] : [row.spread[language]]),
     ...(row.answer === null ? [] : [answers[row.answer]]),
     ...(row.state === 'coming' ? [texts.coming] : []),
   ].join(texts.comma)
