@@ -32,6 +32,10 @@ function render(template: string): string | { readonly error: string } {
   }
 }
 
+test('htpasswd and bcrypt give texts of the real form, which no recording can hold', () => {
+  expect(render('{{ htpasswd "ann" "x" }} {{ bcrypt "x" }}')).toMatch(/^ann:(?:\$2a\$10\$[\w./]{53} ?){2}$/)
+})
+
 test.each(recorded.cases)('%s', (template, result) => {
   if (failing.has(template)) expect(render(template)).not.toEqual(result)
   else expect(render(template)).toEqual(result)

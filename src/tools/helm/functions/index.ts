@@ -1,4 +1,4 @@
-// All functions of Helm's templates. Left out: bcrypt, htpasswd, derivePassword, encryptAES, TOML, and certificates from given keys.
+// All functions of Helm's templates. Left out: derivePassword, encryptAES, TOML, and certificates from given keys.
 
 import { TemplateError } from '../../../cluster/api/json-path/template-error.ts'
 import type { Micros } from '../../../kernel/micros.ts'

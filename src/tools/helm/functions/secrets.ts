@@ -2,7 +2,7 @@
 
 import { TemplateError } from '../../../cluster/api/json-path/template-error.ts'
 import type { Micros } from '../../../kernel/micros.ts'
-import { encodeBase64 } from '../../../linux/encodings/base64.ts'
+import { decodeBase64, encodeBase64 } from '../../../linux/encodings/base64.ts'
 import { certificateText, publicKeyOf, signatureOf } from '../../../linux/encodings/x509.ts'
 import { GoStruct } from '../../go-template/execution.ts'
 import type { GoFunction } from '../../go-template/function.ts'
@@ -63,7 +63,19 @@ export function secretFunctions(random: () => number, now: Micros): Readonly<Rec
     })
     return new KeyPair(certificate, key)
   }
+  // It has the form of a hash at sprig's cost. No program here checks a password against it.
+  const bcrypt = (room: Room): string => `$2a$10$${chosen(53, `./${LETTERS}${DIGITS}`, room)}`
   return {
+    bcrypt: takes(['string'], (_password, { room }) => bcrypt(room)),
+    htpasswd: takes(['string', 'string'], ([user], { room }) =>
+      user.includes(':') ? `invalid username: ${user}` : `${user}:${bcrypt(room)}`,
+    ),
+    buildCustomCert: takes(['string', 'string'], ([certificate, key]) => {
+      const [cert, own] = [certificate, key].map(decodeBase64)
+      if (cert === undefined) throw new TemplateError('unable to decode base64 certificate')
+      if (own === undefined) throw new TemplateError('unable to decode base64 private key')
+      return new KeyPair(cert, own)
+    }),
     randAlphaNum: randomText(LETTERS + DIGITS),
     randAlpha: randomText(LETTERS),
     randNumeric: randomText(DIGITS),
