@@ -1,9 +1,11 @@
 // Finds the Service by which clients enter an application, and starts a request stream to it once it is up.
 
-import type { Service } from '../../cluster/api/objects.ts'
+import type { Pod, Service } from '../../cluster/api/objects.ts'
 import type { Ingress } from '../../cluster/apiserver/kinds/index.ts'
 import type { JsonObject } from '../../kernel/json.ts'
+import { parseTime } from '../../linux/encodings/time.ts'
 import { at, items, members, nameOf, namespaceOf, text } from '../../tools/shared/fields.ts'
+import type { ClusterView } from '../diagnosis/cluster-view.ts'
 import { clusterAt, objectAt } from '../diagnosis/cluster-view.ts'
 import type { Player } from '../playback/player.ts'
 import { showServices } from '../projections/services.ts'
@@ -48,10 +50,18 @@ export function entranceOf({ objects }: Application): Entrance | null {
         addressed: `ingresses/${idOf(ingress)}`,
       })),
   )
-  const balanced = services
+  // The Service of an ingress controller answers 404 until there is an Ingress.
+  const balanced = (ofKind('IngressClass').length > 0 ? [] : services)
     .filter((service) => text(service, 'spec', 'type') === 'LoadBalancer')
     .map((service) => ({ service: idOf(service), addressed: `services/${idOf(service)}` }))
   return [...routed, ...balanced].find(({ service }) => services.some((one) => idOf(one) === service)) ?? null
+}
+
+/** A Pod without a readiness probe is ready before its stand-in listens. Its start is recorded in whole seconds. */
+function listens(cluster: ClusterView, pod: string): boolean {
+  const since = cluster.now - ((cluster.profile.standIns?.startSeconds ?? 0) + 1) * 1_000_000
+  const statuses = objectAt<Pod>(cluster, `pods/${pod}`)?.status.containerStatuses ?? []
+  return statuses.every(({ state }) => (parseTime(state?.running?.startedAt ?? '') ?? since) < since)
 }
 
 /** Starts the requests if the entrance is up at the cursor, and all nodes know it. Returns false otherwise. */
@@ -66,6 +76,7 @@ export function enter(session: Session, { service, addressed }: Entrance, player
     addresses.length === 0
   )
     return false
+  if (!view.listed.every((pod) => listens(cluster, pod))) return false
   player.catchUp()
   session.perform({ do: 'send-requests', service, from: 'outside', perSecond: REQUESTS_PER_SECOND })
   return true

@@ -1,5 +1,7 @@
 // Finds the objects that an object needs by name, and makes up those that the files lack. People keep their Secrets elsewhere.
 
+import { overrideFor } from '../../cluster/images/image-overrides.ts'
+import { isReplaced } from '../../cluster/images/stand-in.ts'
 import type { Json, JsonObject } from '../../kernel/json.ts'
 import { at, items, nameOf, namespaceOf, text } from '../../tools/shared/fields.ts'
 import type { LoadedObject } from './loaded-object.ts'
@@ -90,13 +92,13 @@ const BUILT_IN = [
   'PriorityClass system-node-critical',
 ]
 
-/** The Secrets that kube-webhook-certgen writes. It really runs here, and would keep a made-up one. */
-const writtenBy = (object: JsonObject): readonly string[] =>
-  containersOf(podSpecOf(object))
-    .filter((container) => text(container, 'image').includes('kube-webhook-certgen'))
-    .flatMap((container) => items(container, 'args'))
-    .flatMap((argument) => /^--secret-name=(.+)/.exec(text(argument))?.slice(1) ?? [])
-    .map((name) => `Secret ${name}`)
+/** The Secrets that a container writes here, as the real one does. It would keep a made-up one. */
+function writtenBy(container: Json): readonly string[] {
+  const image = text(container, 'image')
+  const args = [...items(container, 'command'), ...items(container, 'args')].map((word) => text(word))
+  if (isReplaced(image)) return Object.keys(overrideFor(undefined, { image, args })?.secrets ?? {})
+  return args.flatMap((word) => /^--secret-name=(.+)/.exec(word)?.slice(1) ?? [])
+}
 
 function madeUp({ kind, name, keys, type }: Reference, namespace: string): JsonObject {
   const head = { apiVersion: 'v1', kind, metadata: { name, namespace } }
@@ -125,7 +127,8 @@ function madeUp({ kind, name, keys, type }: Reference, namespace: string): JsonO
 export function missingObjects(loaded: readonly LoadedObject[], notes: Notes): readonly LoadedObject[] {
   const placeOf = (object: JsonObject): string => `${namespaceOf(object)} ${subjectOf(object)}`
   const present = new Set(loaded.map(({ object }) => placeOf(object)))
-  const provided = new Set([...BUILT_IN, ...loaded.flatMap(({ object }) => writtenBy(object))])
+  const written = loaded.flatMap(({ object }) => containersOf(podSpecOf(object))).flatMap(writtenBy)
+  const provided = new Set([...BUILT_IN, ...written.map((name) => `Secret ${name}`)])
   const missing = new Map<string, LoadedObject & { readonly reference: Reference }>()
   for (const { object, origin } of loaded)
     for (const wanted of referencesOf(object)) {

@@ -1,0 +1,278 @@
+import { describe, expect, test } from 'vitest'
+import { fitApplication, readApplication } from './load-application.ts'
+import {
+  assumed,
+  avoiding,
+  found,
+  object,
+  placesOf,
+  requesting,
+  subjectsOf,
+  workload,
+  yamlOf,
+} from './testing/manifests.ts'
+
+const read = (...objects: readonly object[]) => readApplication({ 'app.yaml': yamlOf(...objects) })
+
+const widgets = object(
+  'CustomResourceDefinition',
+  'widgets.example.com',
+  {
+    spec: {
+      group: 'example.com',
+      scope: 'Namespaced',
+      names: { kind: 'Widget', plural: 'widgets' },
+      versions: [{ name: 'v1' }],
+    },
+  },
+  'apiextensions.k8s.io/v1',
+)
+
+describe('files', () => {
+  test('objects come in an order that works', () => {
+    const application = read(
+      object('ValidatingWebhookConfiguration', 'gate', {}, 'admissionregistration.k8s.io/v1'),
+      object('Widget', 'one', {}, 'example.com/v1'),
+      workload('web', { namespace: 'shop' }),
+      object('PersistentVolumeClaim', 'disk'),
+      object('StorageClass', 'fast', {}, 'storage.k8s.io/v1'),
+      widgets,
+    )
+    expect(subjectsOf(application)).toEqual([
+      'CustomResourceDefinition widgets.example.com',
+      'Namespace shop',
+      'StorageClass fast',
+      'PersistentVolumeClaim disk',
+      'Deployment web',
+      'Widget one',
+      'ValidatingWebhookConfiguration gate',
+    ])
+  })
+
+  test('a mistake has its file and line, and costs one document', () => {
+    const application = readApplication({
+      'a.yaml': `${yamlOf(object('ConfigMap', 'first'))}---\nkind: ConfigMap\n  x: 1\n---\n${yamlOf(object('ConfigMap', 'last'))}`,
+      'b.yaml':
+        '# old\nkind: Ingress\napiVersion: extensions/v1beta1\nmetadata: { name: old }\n---\nkind: Service\n',
+      'values.yaml': 'replicas: 3\n',
+      'README.md': '# : :',
+    })
+    expect(subjectsOf(application)).toEqual(['ConfigMap first', 'ConfigMap last'])
+    expect(placesOf(application)).toEqual(['a.yaml:7', 'b.yaml:3', 'b.yaml:6'])
+    expect(application.mistakes[1]?.text.en).toContain('networking.k8s.io/v1')
+    expect(assumed(application, 'other-file')).toEqual(['values.yaml'])
+    expect(application.objects.map(({ origin }) => origin.line)).toEqual([1, 9])
+  })
+
+  test('unknown kinds and Helm’s tests are left out, and install hooks stay', () => {
+    const hook = (name: string, events: string) =>
+      object('ConfigMap', name, { metadata: { name, annotations: { 'helm.sh/hook': events } } })
+    const application = read(
+      object('Widget', 'one', {}, 'example.com/v1'),
+      hook('check', 'test'),
+      hook('seed', 'pre-install'),
+    )
+    expect(subjectsOf(application)).toEqual(['ConfigMap seed'])
+    expect([assumed(application, 'unknown-kind'), assumed(application, 'hook')]).toEqual([
+      ['Widget one'],
+      ['ConfigMap check'],
+    ])
+  })
+
+  test('an export loses what its cluster had added', () => {
+    const owned = {
+      name: 'web-1',
+      uid: '2',
+      ownerReferences: [{ kind: 'Deployment', name: 'web', controller: true }],
+    }
+    const items = [
+      {
+        ...workload('web'),
+        metadata: { name: 'web', uid: '1', resourceVersion: '7' },
+        status: { replicas: 1 },
+      },
+      object('ReplicaSet', '', { metadata: owned }, 'apps/v1'),
+      object('Service', '', { metadata: { name: 'web', uid: '3' }, spec: { clusterIP: '172.20.0.9' } }),
+    ]
+    const application = read({ apiVersion: 'v1', kind: 'List', items })
+    expect(subjectsOf(application)).toEqual(['Service web', 'Deployment web'])
+    expect(JSON.stringify(application.objects.map((one) => one.object))).not.toMatch(
+      /uid|resourceVersion|status|172/,
+    )
+  })
+
+  test('too many files are refused', () => {
+    const files = Object.fromEntries(Array.from({ length: 501 }, (_, index) => [`${index}.yaml`, '']))
+    expect(() => readApplication(files)).toThrow('500 files')
+  })
+})
+
+describe('references', () => {
+  test('what is named and missing is made up, with the keys that are read', () => {
+    const variable = (key: string, more = {}) => ({
+      name: key,
+      valueFrom: { secretKeyRef: { name: 'keys', key, ...more } },
+    })
+    const container = {
+      env: [variable('a'), variable('b'), variable('c', { name: 'extra', optional: true })],
+      envFrom: [{ configMapRef: { name: 'settings' } }, { configMapRef: { name: 'present' } }],
+    }
+    const application = read(
+      workload('web', { container, pod: { serviceAccountName: 'robot' } }),
+      object('ConfigMap', 'present'),
+    )
+    expect(assumed(application, 'missing-object')).toEqual([
+      'Secret keys',
+      'ConfigMap settings',
+      'ServiceAccount robot',
+    ])
+    expect(Object.keys(found(application, 'Secret keys')?.stringData ?? {})).toEqual(['a', 'b'])
+  })
+
+  const binding = object(
+    'ClusterRoleBinding',
+    'robot',
+    { subjects: [{ kind: 'ServiceAccount', name: 'robot', namespace: 'tools' }] },
+    'rbac.authorization.k8s.io/v1',
+  )
+  const account = object('ServiceAccount', 'robot')
+  const placed = { ...account, metadata: { name: 'robot', namespace: 'tools' } }
+
+  test.each([
+    ['a binding names the account there', [binding, account], 'tools'],
+    [
+      'the Pods’ account is there',
+      [placed, workload('agent', { pod: { serviceAccountName: 'robot' } })],
+      'tools',
+    ],
+    ['nothing refers to them', [binding, placed], 'default'],
+  ])('objects without a namespace: %s', (_case, others, namespace) => {
+    expect(found(read(workload('web'), ...others), 'Deployment web')).toMatchObject({
+      metadata: { namespace },
+    })
+  })
+})
+
+describe('tools', () => {
+  const chart = {
+    'c/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
+    'c/values.yaml': 'colour: red\n',
+    'c/templates/settings.yaml':
+      'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ .Release.Name }}-{{ .Values.colour }}\n',
+  }
+
+  test('a chart is rendered, and its objects know their templates', () => {
+    const application = readApplication(chart)
+    expect(subjectsOf(application)).toEqual(['ConfigMap shop-red'])
+    expect(application.objects[0]?.origin).toMatchObject({
+      file: 'c/templates/settings.yaml',
+      renderer: { tool: 'helm', folder: 'c/' },
+    })
+  })
+
+  test('a broken template is a mistake at its line, and other files still load', () => {
+    const application = readApplication({
+      ...chart,
+      'c/templates/bad.yaml': '\n\n{{ nope }}',
+      'web.yaml': yamlOf(workload('web')),
+    })
+    expect([placesOf(application), subjectsOf(application)]).toEqual([
+      ['c/templates/bad.yaml:3'],
+      ['Deployment web'],
+    ])
+  })
+
+  const overlays = {
+    'k/base/kustomization.yaml': 'resources: [web.yaml]\n',
+    'k/base/web.yaml': `# web\n${yamlOf(workload('web'))}`,
+    'k/dev/kustomization.yaml': 'resources: [../base]\nnamePrefix: dev-\n',
+    'k/prod/kustomization.yaml': 'resources: [../base]\nnamePrefix: prod-\npatches: [{ path: more.yaml }]\n',
+    'k/prod/more.yaml': yamlOf(object('Deployment', 'web', { spec: { replicas: 4 } }, 'apps/v1')),
+  }
+
+  test('one overlay is built, and its objects know their lines in the base', () => {
+    const application = readApplication(overlays)
+    expect(application.objects).toMatchObject([
+      {
+        object: { metadata: { name: 'prod-web' }, spec: { replicas: 4 } },
+        origin: { file: 'k/base/web.yaml', line: 2 },
+      },
+    ])
+    expect(assumed(application, 'other-overlay')).toEqual(['k/dev/kustomization.yaml'])
+  })
+
+  test('a kustomization that lists a missing file loads its other files', () => {
+    const application = readApplication({
+      ...overlays,
+      'k/base/kustomization.yaml': 'resources:\n  - web.yaml\n  - gone.yaml\n',
+    })
+    expect([placesOf(application), subjectsOf(application)]).toEqual([
+      ['k/base/kustomization.yaml:3'],
+      ['Deployment web'],
+    ])
+  })
+})
+
+describe('machines', () => {
+  const hostPort = { ports: [{ containerPort: 80, hostPort: 80 }] }
+  const agent = workload('agent', { kind: 'DaemonSet', container: requesting('1') })
+
+  test.each([
+    [
+      'twelve CPUs fill three nodes',
+      [workload('a', { replicas: 12, container: requesting('1') })],
+      [3, 1, 4],
+    ],
+    ['thirteen need a fourth', [workload('a', { replicas: 13, container: requesting('1') })], [4, 1, 4]],
+    [
+      'a DaemonSet takes from each',
+      [workload('a', { replicas: 12, container: requesting('1') }), agent],
+      [4, 1, 4],
+    ],
+    ['a large Pod needs large nodes', [workload('a', { container: requesting('1', '16Gi') })], [3, 1, 8]],
+    [
+      'many Pods get larger nodes, not a fleet',
+      [workload('a', { replicas: 80, container: requesting('1') })],
+      [10, 1, 8],
+    ],
+    [
+      'Pods that avoid each other',
+      [workload('a', { replicas: 5, pod: avoiding('a', 'kubernetes.io/hostname') })],
+      [5, 1, 4],
+    ],
+    ['a host port', [workload('a', { replicas: 4, container: hostPort })], [4, 1, 4]],
+    [
+      'a zone for each',
+      [workload('a', { replicas: 3, pod: avoiding('a', 'topology.kubernetes.io/zone') })],
+      [3, 3, 4],
+    ],
+    [
+      'a Pod that fits no machine counts for nothing',
+      [workload('a', { container: requesting('500') })],
+      [3, 1, 4],
+    ],
+  ])('%s', (_case, objects, expected) => {
+    const { nodes, zones, nodeCpu } = fitApplication(read(...objects)).machines
+    expect([nodes, zones, nodeCpu]).toEqual(expected)
+  })
+
+  test('what the reader sets stays, and the rest follows', () => {
+    const application = read(workload('a', { replicas: 12, container: requesting('1') }))
+    expect(fitApplication(application, { nodes: 1 }).machines).toMatchObject({ nodes: 1, nodeCpu: 16 })
+    expect(fitApplication(application, { nodeCpu: 2 }).machines).toMatchObject({ nodes: 6, nodeCpu: 2 })
+    expect(assumed(fitApplication(application, { nodeCpu: '500m' }), 'too-large')).toEqual(['Deployment a'])
+  })
+
+  test('a rule that no node meets is left out, and others stay', () => {
+    const nodeSelector = { pool: 'fast', 'kubernetes.io/os': 'linux' }
+    const windows = workload('agent', {
+      kind: 'DaemonSet',
+      pod: { nodeSelector: { 'kubernetes.io/os': 'windows' } },
+    })
+    const application = fitApplication(read(workload('a', { pod: { nodeSelector } }), windows))
+    expect(assumed(application, 'node-rule')).toEqual(['Deployment a: pool=fast'])
+    expect(JSON.stringify(found(application, 'Deployment a'))).toContain(
+      '"nodeSelector":{"kubernetes.io/os":"linux"}',
+    )
+  })
+})
