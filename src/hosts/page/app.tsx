@@ -30,6 +30,7 @@ import { Dialog, DialogPanel } from './dialog-panel.tsx'
 import { Failure, HostFailed, PageFailed } from './failure.tsx'
 import { Header } from './header.tsx'
 import { LastCommand } from './last-command.tsx'
+import { DropLayer, OwnFilesScreen } from './own-files-parts.ts'
 import { panelSlots } from './panel-slots.ts'
 import { PracticeBar } from './practice-parts.ts'
 import { TerminalStrip } from './terminal-strip.tsx'
@@ -152,7 +153,7 @@ export const App = () => (
 
 function Page() {
   const texts = useTexts().app
-  const { present, embed, blank, typing, draft } = useMode()
+  const { present, embed, blank, typing, draft, dropScreen } = useMode()
   const opened = useView((view) => view.opened)
   const lost = useView((view) => view.lost)
   const isAway = useView(({ lesson }) => lesson?.away === true)
@@ -187,7 +188,9 @@ function Page() {
       {embed ? null : <Header />}
       <Notices />
       <Failure />
+      <Suspense fallback={null}>{dropScreen ? <OwnFilesScreen /> : null}</Suspense>
       <main
+        hidden={dropScreen}
         className="work"
         data-view={shown}
         data-band={isBand}
@@ -199,7 +202,11 @@ function Page() {
         <div className="stage-place">
           {embed || present ? <Title /> : null}
           <Suspense fallback={null}>
-            {!opened ? <Waiting /> : isPractising && !hasMap && !isStoryShown ? null : <MainView />}
+            {!opened ? (
+              <Waiting />
+            ) : dropScreen || (isPractising && !hasMap && !isStoryShown) ? null : (
+              <MainView />
+            )}
           </Suspense>
           {isPractising && !isStoryShown ? (
             <Suspense fallback={null}>
@@ -223,6 +230,9 @@ function Page() {
       </main>
       <Transcript />
       <DialogPanel />
+      <Suspense fallback={null}>
+        {dropScreen || (opened && !teaches && !isPractising) ? <DropLayer /> : null}
+      </Suspense>
       {blank ? <div className="blank" role="status" aria-label={texts.blank} /> : null}
     </div>
   )

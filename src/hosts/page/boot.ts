@@ -30,9 +30,10 @@ import { overrideSettings, useSettings } from '../../ui/store/settings.ts'
 import { useView } from '../../ui/store/view.ts'
 import { installAutomation } from './automation.ts'
 import { ArchitectureView, MapView } from './diagram-views.ts'
+import { watchDrops } from './drops.ts'
 import { keepForOffline } from './offline.ts'
 import { loadPracticeParts } from './practice-parts.ts'
-import { whenLabIsShown } from './shown-page.tsx'
+import { offerLab } from './shown-page.tsx'
 
 /**
  * Resolves with the component to draw, when its texts are loaded. The simulation starts at the same time, and the start page
@@ -48,6 +49,7 @@ export async function boot(startHost: () => HostConnection): Promise<ComponentTy
     present: address.present,
     embed: address.embed,
     attached: address.attached,
+    dropScreen: address.application === 'new' && sharedOrKept(address) === null,
     course: address.notes || address.results || isList || address.exam !== null,
   })
   const page = address.notes
@@ -83,6 +85,8 @@ async function showCluster(address: PageAddress, connection: HostConnection): Pr
   if (address.attached) return loadApp(address)
   opened.then(fetchOtherLanguages, () => {}).then(keepForOffline)
   window.addEventListener('popstate', openPasted)
+  // An exercise isn't known as one before its files have come.
+  if (address.exercise === null && address.incident === null) watchDrops()
   if (!address.embed) {
     recordProgress()
     keepCluster()
@@ -123,6 +127,7 @@ async function showCourse(startHost: () => HostConnection): Promise<ComponentTyp
   const page = import('./start-page/start-page.tsx')
   // The simulation starts while the page loads, so that switches respond soon after the stored frame is shown.
   connect(startHost())
+  watchDrops()
   const opened = call('open', START_CLUSTER).then(() => {})
   installAutomation(Promise.all([opened, page]).then(() => {}))
   opened
@@ -130,9 +135,12 @@ async function showCourse(startHost: () => HostConnection): Promise<ComponentTyp
     .then(keepForOffline)
   const { StartPage, showStoredCluster } = await page
   showStoredCluster()
-  whenLabIsShown(() => {
-    window.addEventListener('popstate', openPasted)
-    keepCluster()
+  offerLab({
+    load: async () => (await import('./app.tsx')).App,
+    begin() {
+      window.addEventListener('popstate', openPasted)
+      keepCluster()
+    },
   })
   return StartPage
 }

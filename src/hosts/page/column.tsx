@@ -2,6 +2,7 @@
 // Log and Next.
 
 import { lazy, Suspense } from 'react'
+import { OwnFilesReport } from '../../features/lab/ui/own-files/lazy-report.ts'
 import { ChallengeCard } from '../../features/lessons/ui/lesson/late-parts.ts'
 import { LessonColumn } from '../../features/lessons/ui/lesson/lesson-column.tsx'
 import { useIsBand } from '../../ui/architecture/use-is-band.ts'
@@ -133,10 +134,12 @@ function OwnWay() {
   const lesson = useView((view) => view.lesson)
   const isArchitecture = useShownView() === 'architecture'
   const isBand = useIsBand()
+  const isClass = useMode(({ present }) => present)
   return (
     <>
       <BackToLesson />
       {lesson?.challenge == null ? null : <ChallengeCard challenge={lesson.challenge} />}
+      <Suspense fallback={null}>{lesson === null && !isClass ? <OwnFilesReport /> : null}</Suspense>
       {isArchitecture ? <CreationPanel /> : null}
       {isBand ? (
         <ClickerButton />

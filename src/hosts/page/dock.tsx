@@ -22,6 +22,7 @@ export function Dock({ hasTools }: { readonly hasTools: boolean }) {
   const wanted = useMode((mode) => mode.drawerTab)
   // The test kit starts the lab's cluster, and repeats what was typed and pressed here.
   const isLab = useView(({ scenario }) => scenario?.name === 'lab') && hasTools
+  const isAttached = useMode(({ attached }) => attached)
   const isOpened = useSettings(({ tools }) => tools)
   const isPane = usePane(({ pane }) => pane === 'tools')
   const open =
@@ -39,6 +40,15 @@ export function Dock({ hasTools }: { readonly hasTools: boolean }) {
         {isLab ? (
           <Button variant="quiet" size="small" className="dock-test" onClick={() => openDialog('test')}>
             {app.copyTest}
+          </Button>
+        ) : null}
+        {isLab && !isAttached ? (
+          <Button
+            size="small"
+            className="dock-own-files"
+            onClick={() => useMode.setState({ dropScreen: true })}
+          >
+            {app.ownFiles}
           </Button>
         ) : null}
       </div>

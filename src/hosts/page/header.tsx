@@ -28,8 +28,8 @@ const EditorButton = lazy(() =>
 export function Header() {
   const texts = useTexts().app
   const translated = useTranslated()
-  const scenario = useView((view) => view.scenario)
-  const { present, attached, draft } = useMode()
+  const { present, attached, draft, dropScreen } = useMode()
+  const scenario = useView((view) => (dropScreen ? null : view.scenario))
   const isEditing = draft !== null
   const teaches = useView(({ lesson }) => lesson !== null)
   const isLab = useIsLab()

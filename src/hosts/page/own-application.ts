@@ -1,24 +1,27 @@
 // Opens the reader's own files in the lab, from wherever they were given: a drop, a script, or the address of an example.
 
 import { EXAMPLES } from '../../features/lab/ui/own-files/examples.ts'
+import { OwnFilesReport } from '../../features/lab/ui/own-files/lazy-report.ts'
 import type { ApplicationReport, WantedMachines } from '../../session/protocol/application-report.ts'
 import type { FolderFiles } from '../../session/protocol/calls.ts'
 import { lateTexts } from '../../ui/i18n/load-texts.ts'
 import { call } from '../../ui/store/host.ts'
 import { CallRefused } from '../../ui/store/host-connection.ts'
 import { useMode } from '../../ui/store/mode.ts'
-import { openOwnFiles } from '../../ui/store/own-files.ts'
+import { notify } from '../../ui/store/notices.ts'
+import { openOwnFiles, useOwnFiles } from '../../ui/store/own-files.ts'
+import { reasonOf } from '../../ui/store/reason-of.ts'
 import { select } from '../../ui/store/selection.ts'
 import { useSettings } from '../../ui/store/settings.ts'
 import { MapView } from './diagram-views.ts'
-import { showLab } from './shown-page.tsx'
+import { loadLab } from './shown-page.tsx'
 
 /** The parameters of the address that still hold for the new cluster. */
 const KEPT = ['lang', 'view', 'present', 'embed']
 
 /** @param application the value for the address, which a reload then opens. Null: a reload opens the empty lab. */
 export async function enterLab(application: string | null): Promise<void> {
-  const { App } = await import('./app.tsx')
+  const showLab = await loadLab()
   const before = new URLSearchParams(window.location.search)
   const query = new URLSearchParams({ scenario: 'lab', ...(application === null ? {} : { application }) })
   for (const [name, value] of before) if (KEPT.includes(name)) query.set(name, value)
@@ -26,25 +29,40 @@ export async function enterLab(application: string | null): Promise<void> {
   window.history[isInLab ? 'replaceState' : 'pushState'](null, '', `?${query}`)
   select(null)
   useMode.setState({ dropScreen: false, draft: null, dialog: null })
-  if (!isInLab) showLab(App)
+  showLab()
 }
 
 /** @param name that of an example, for the address */
-export async function openInLab(
+async function openInLab(
   files: FolderFiles,
   wanted: WantedMachines,
   name = 'new',
 ): Promise<ApplicationReport> {
   const [report] = await Promise.all([
     openOwnFiles(files, wanted),
-    import('./app.tsx'),
+    loadLab(),
     MapView.load(),
+    OwnFilesReport.load(),
     lateTexts(useSettings.getState().language),
   ])
   if (report.machines === null) return report
   useMode.setState({ view: null })
   await enterLab(name)
   return report
+}
+
+/** For the reader, who gets files that have nothing to apply back in an editor. Never rejects. */
+export async function openOrShow(
+  files: FolderFiles,
+  wanted = useOwnFiles.getState().wanted,
+  name?: string,
+): Promise<void> {
+  try {
+    const report = await openInLab(files, wanted, name)
+    if (report.machines === null) useOwnFiles.setState({ unopened: { files, report }, isUnopenedShown: true })
+  } catch (error) {
+    notify(reasonOf(error))
+  }
 }
 
 /** For scripts. The host checks the arguments. */

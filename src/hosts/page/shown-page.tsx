@@ -4,15 +4,29 @@
 import type { ComponentType } from 'react'
 import { create } from 'zustand'
 
-const useLab = create<{ readonly lab: ComponentType | null }>(() => ({ lab: null }))
+interface Offer {
+  readonly load: () => Promise<ComponentType>
+  /** Does what the page does at its start if it begins as the lab. */
+  readonly begin: () => void
+}
 
-export const showLab = (lab: ComponentType): void => useLab.setState({ lab })
+const useLab = create<{ readonly offer: Offer | null; readonly lab: ComponentType | null }>(() => ({
+  offer: null,
+  lab: null,
+}))
 
-export function whenLabIsShown(action: () => void): void {
-  const stop = useLab.subscribe(() => {
-    stop()
-    action()
-  })
+/** Only the start page calls it. */
+export const offerLab = (offer: Offer): void => useLab.setState({ offer })
+
+/** Resolves with a function that shows the lab. It does nothing if the page is not the start page. */
+export async function loadLab(): Promise<() => void> {
+  const { offer } = useLab.getState()
+  const lab = await offer?.load()
+  return () => {
+    if (lab === undefined) return
+    useLab.setState({ offer: null, lab })
+    offer?.begin()
+  }
 }
 
 export function ShownPage({ first }: { readonly first: ComponentType }) {

@@ -2,6 +2,7 @@
 // and lines scroll together.
 
 import type { KeyboardEvent, Ref } from 'react'
+import { memo } from 'react'
 import './code-editor.css'
 
 interface CodeEditorProps {
@@ -16,9 +17,28 @@ interface CodeEditorProps {
   readonly onSubmit: () => void
 }
 
+/** In pixels, as in the stylesheet. */
+const topOf = (line: number): number => 6 + (line - 1) * 20
+
+/** One text, because a dropped file may have 30,000 lines. */
+const Numbers = memo(({ lines }: { readonly lines: number }) =>
+  Array.from({ length: lines }, (_, index) => index + 1).join('\n'),
+)
+
+/** Selects a line, from 1, and scrolls it to the middle. */
+export function showLine(area: HTMLTextAreaElement | null, line: number): void {
+  if (area === null) return
+  const start = area.value.split('\n', line - 1).reduce((sum, { length }) => sum + length + 1, 0)
+  const end = area.value.indexOf('\n', start)
+  area.focus({ preventScroll: true })
+  area.setSelectionRange(start, end < 0 ? area.value.length : end)
+  const box = area.closest('.code')
+  box?.scrollTo({ top: topOf(line) - box.clientHeight / 2 })
+}
+
 export function CodeEditor(props: CodeEditorProps) {
   const { text, label, placeholder, marked, editor, indents = false, onChange, onSubmit } = props
-  const numbers = text.split('\n').map((_line, index) => index + 1)
+  const lines = text.split('\n').length
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
       event.preventDefault()
@@ -40,9 +60,10 @@ export function CodeEditor(props: CodeEditorProps) {
     <div className="code mono">
       <div className="code-sheet">
         <div className="code-gutter" aria-hidden="true">
-          {numbers.map((number) => (
-            <div key={number} data-marked={marked.has(number) || undefined}>
-              {number}
+          <Numbers lines={lines} />
+          {[...marked].map((line) => (
+            <div key={line} data-marked style={{ top: topOf(line) }}>
+              {line}
             </div>
           ))}
         </div>
@@ -52,7 +73,7 @@ export function CodeEditor(props: CodeEditorProps) {
           className="code-text"
           aria-label={label}
           placeholder={placeholder}
-          rows={Math.max(numbers.length, 3)}
+          rows={Math.max(lines, 3)}
           value={text}
           wrap="off"
           spellCheck={false}

@@ -18,12 +18,22 @@ export function keptCluster(): string | null {
   }
 }
 
+/** The link of a large application takes a while to make. Keeping it may take this share of the worker's time. */
+const MAX_SHARE = 1 / 50
+const SLOW_MILLIS = 50
+let restsUntil = 0
+
 async function keep(): Promise<void> {
+  const start = performance.now()
+  if (start < restsUntil) return
   try {
     globalThis.sessionStorage?.setItem(storageKey, await call('share'))
   } catch {
     // The link is too long, or storage is full. The older version stays.
   }
+  const millis = performance.now() - start
+  if (useView.getState().scenario?.topology.profile === 'cloud' && millis > SLOW_MILLIS)
+    restsUntil = start + millis / MAX_SHARE
 }
 
 /** Calls `action` while time passes in such a cluster, at most once a second. */

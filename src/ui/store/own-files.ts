@@ -2,7 +2,12 @@
 // Secrets, so they are stored nowhere, and no command line gets them.
 
 import { create } from 'zustand'
-import type { ApplicationReport, Mistake, WantedMachines } from '../../session/protocol/application-report.ts'
+import type {
+  ApplicationMachines,
+  ApplicationReport,
+  Mistake,
+  WantedMachines,
+} from '../../session/protocol/application-report.ts'
 import type { FolderFiles } from '../../session/protocol/calls.ts'
 import type { ScenarioView } from '../../session/protocol/scenario.ts'
 import { call } from './host.ts'
@@ -14,8 +19,7 @@ export interface OwnApplication {
   /** The files that the report is about. */
   readonly applied: FolderFiles
   readonly report: ApplicationReport
-  /** The machines that the reader has asked for. */
-  readonly wanted: WantedMachines
+  readonly machines: ApplicationMachines
   /** Identifies the cluster that was opened for it. */
   readonly scenario: ScenarioView | null
 }
@@ -29,7 +33,9 @@ export interface Unopened {
 
 interface OwnFiles {
   readonly application: OwnApplication | null
+  /** They stay when their editor is closed. */
   readonly unopened: Unopened | null
+  readonly isUnopenedShown: boolean
   /** The machines that the reader has set for the next application. */
   readonly wanted: WantedMachines
   readonly work: 'opening' | 'applying' | null
@@ -40,6 +46,7 @@ interface OwnFiles {
 export const useOwnFiles = create<OwnFiles>(() => ({
   application: null,
   unopened: null,
+  isUnopenedShown: false,
   wanted: {},
   work: null,
   place: null,
@@ -67,8 +74,8 @@ export const openOwnFiles = (files: FolderFiles, wanted: WantedMachines): Promis
     const report = await call('openApplication', { files, machines: wanted })
     if (report.machines === null) return report
     const { scenario } = useView.getState()
-    const application = { files, applied: files, report, wanted, scenario }
-    useOwnFiles.setState({ application, unopened: null, place: null, wanted: {} })
+    const application = { files, applied: files, report, machines: report.machines, scenario }
+    useOwnFiles.setState({ application, unopened: null, isUnopenedShown: false, place: null, wanted: {} })
     return report
   })
 
@@ -79,8 +86,14 @@ export const editOwnFile = (name: string, text: string): void =>
   change({ files: { ...useOwnFiles.getState().application?.files, [name]: text } })
 
 /** Applies the edited files to the running cluster. */
-export const applyOwnFiles = ({ files, report: before }: OwnApplication): Promise<void> =>
-  working('applying', async () => {
-    const report = await call('applyApplication', files)
-    change({ applied: files, report: { ...report, machines: report.machines ?? before.machines } })
-  })
+export const applyOwnFiles = ({ files }: OwnApplication): Promise<void> =>
+  working('applying', async () => change({ applied: files, report: await call('applyApplication', files) }))
+
+/** All but packed charts, in order. */
+export const editableNames = (files: FolderFiles): readonly string[] =>
+  Object.keys(files)
+    .filter((path) => typeof files[path] === 'string')
+    .sort()
+
+export const markedLines = (mistakes: readonly Mistake[], name: string): ReadonlySet<number> =>
+  new Set(mistakes.flatMap(({ file, line }) => (file === name && line !== null ? [line] : [])))

@@ -1,5 +1,5 @@
 // Controls for the size of the lab's cluster. The user can add a node to the running cluster, or open a new cluster with a
-// chosen number of nodes, masters and etcd members.
+// chosen number of nodes, masters and etcd members, or with the user's own files.
 
 import './cluster-size.css'
 import { useState } from 'react'
@@ -13,13 +13,25 @@ import { etcdSizes, masterCounts } from '../../../ui/page-frame/page-address.ts'
 import { request } from '../../../ui/store/host.ts'
 import { addNode } from '../../../ui/store/inject-fault.ts'
 import { useMode } from '../../../ui/store/mode.ts'
+import { useOwnApplication } from '../../../ui/store/own-files.ts'
 import { useView } from '../../../ui/store/view.ts'
+import { OtherMachines } from './own-files/machine-choice.tsx'
 
 const nodeCounts = [1, 2, 3, 4, 5, 8, 12, 100, 1_000, 5_000]
 
 export function ClusterSize() {
-  const texts = useLateTexts().scale
+  const { scale: texts, ownFiles } = useLateTexts()
   const [isOpen, setOpen] = useState(false)
+  const application = useOwnApplication()
+  const close = (): void => setOpen(false)
+  const showDropScreen = (): void => {
+    close()
+    useMode.setState({ dropScreen: true })
+  }
+  const openEmpty = (): void => {
+    request('open', { scenario: 'lab' })
+    close()
+  }
   const isAttached = useMode(({ attached }) => attached)
   const isBehind = useView(({ clock }) => clock.isBehind === true)
   return (
@@ -37,14 +49,28 @@ export function ClusterSize() {
           label={texts.anotherTitle}
           side="bottom"
           align="start"
-          className="cluster-form"
+          className={application === null ? 'cluster-form' : 'cluster-form is-wide'}
           open={isOpen}
           onOpenChange={setOpen}
           trigger={<Button variant="quiet">{texts.another}</Button>}
         >
           <h2>{texts.anotherTitle}</h2>
-          <PopoverDescription>{texts.anotherHint}</PopoverDescription>
-          <Choice done={() => setOpen(false)} />
+          {application === null ? (
+            <>
+              <PopoverDescription>{texts.anotherHint}</PopoverDescription>
+              <Choice done={close} />
+            </>
+          ) : (
+            <>
+              <OtherMachines application={application} done={close} />
+              <Button variant="quiet" className="cluster-other" onClick={openEmpty}>
+                {ownFiles.emptyCluster}
+              </Button>
+            </>
+          )}
+          <Button variant="quiet" className="cluster-other" onClick={showDropScreen}>
+            {application === null ? ownFiles.fromFiles : ownFiles.fromOtherFiles}
+          </Button>
         </Popover>
       )}
     </div>

@@ -1,4 +1,4 @@
-// The entry links to practice on the start page: an incident, the exercises, an exam, and the lab.
+// The entry links to practice on the start page: an incident, the exercises, an exam, the lab, and the reader's own files.
 
 import type { ReactNode } from 'react'
 import { lab } from '../../../features/lessons/ui/course/lessons.ts'
@@ -46,6 +46,11 @@ export function PracticeLinks() {
         {lab === null ? null : (
           <EntryLink to={address(lab.name)} note={texts.labNote}>
             {kept === null ? texts.lab : texts.startOver}
+          </EntryLink>
+        )}
+        {lab === null ? null : (
+          <EntryLink to={`${address(lab.name)}&application=new`} note={texts.ownFilesNote}>
+            {texts.ownFiles}
           </EntryLink>
         )}
       </ul>

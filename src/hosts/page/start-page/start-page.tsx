@@ -8,13 +8,16 @@ import { lessons } from '../../../features/lessons/ui/course/lessons.ts'
 import { LiveCluster } from '../../../features/lessons/ui/course/live-cluster.tsx'
 import { invitationOf } from '../../../features/lessons/ui/course/next-lesson.ts'
 import { partsOf } from '../../../features/lessons/ui/course/parts.ts'
+import { ButtonLink } from '../../../ui/design/controls/button.tsx'
 import { useLanguage, useTexts } from '../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../ui/page-frame/document-attributes.ts'
 import { ListPage, ListPageHeader, ListPart } from '../../../ui/page-frame/list-page.tsx'
 import { Notices } from '../../../ui/page-frame/notices.tsx'
 import { LanguageSwitch, ThemeSwitch } from '../../../ui/page-frame/switches.tsx'
 import { useProgress } from '../../../ui/store/progress.ts'
+import { useLessonAddress } from '../../../ui/store/use-lesson-address.ts'
 import { useView } from '../../../ui/store/view.ts'
+import { DropLayer } from '../own-files-parts.ts'
 
 const PracticeLinks = lazy(() =>
   import('./practice-links.tsx').then((module) => ({ default: module.PracticeLinks })),
@@ -37,6 +40,7 @@ export function StartPage() {
   const { app } = useTexts()
   const invitation = invitationOf(lessons, useProgress())
   const language = useLanguage()
+  const address = useLessonAddress()
   // The parts that load later leave the processor to the simulation until its own first frames are drawn.
   const hasStarted = useDeferredValue(useView(({ frames, lost }) => frames > 1 || lost !== null))
   useDocumentAttributes()
@@ -47,6 +51,9 @@ export function StartPage() {
         <div className="course-search" data-search="floating">
           <Suspense fallback={null}>{hasStarted ? <SearchBox /> : null}</Suspense>
         </div>
+        <ButtonLink variant="quiet" className="course-own-files" href={`${address('lab')}&application=new`}>
+          {app.ownFiles}
+        </ButtonLink>
         <LanguageSwitch />
         <ThemeSwitch />
       </ListPageHeader>
@@ -64,6 +71,7 @@ export function StartPage() {
         </div>
       </main>
       <Suspense fallback={null}>{hasStarted ? <OpenExercises /> : null}</Suspense>
+      <Suspense fallback={null}>{hasStarted ? <DropLayer /> : null}</Suspense>
       <footer>
         {invitation === null ? null : <ForTeachers first={invitation.lesson.name} />}
         <a className="course-as-text" href={`./course/${language}/index.html`}>

@@ -14,6 +14,7 @@ export const app = {
   makingLesson: 'Making a lesson…',
   editLesson: 'Edit',
   editingLesson: 'Edit a lesson',
+  ownFiles: 'Drop your YAML',
   copyTest: 'Copy as a test',
   present: 'Present',
   endPresent: 'Stop presenting',

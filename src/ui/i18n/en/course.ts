@@ -58,6 +58,8 @@ export const course = {
     examNote: '30 min',
     lab: 'The lab, an empty cluster',
     labNote: 'free play',
+    ownFiles: 'Run your own YAML',
+    ownFilesNote: 'drop it here',
     backToCluster: 'Back to your cluster',
     startOver: 'A new cluster',
   },

@@ -40,6 +40,5 @@ export const exercise = {
   tooLarge: 'This folder is too large: 64 MB and 20,000 files are the most. Open one of the folders in it.',
   unreadable: 'The browser couldn’t read or keep this folder.',
   notThere: (path: string) => `No exercise was found at “${path}”.`,
-  drop: 'Drop the folder here',
   forget: (name: string) => `Remove ${name}`,
 }

@@ -17,6 +17,7 @@ export const app: Texts<typeof english> = {
   makingLesson: '正在生成……',
   editLesson: '编辑',
   editingLesson: '编辑这一课',
+  ownFiles: '拖入你的 YAML',
   copyTest: '复制为测试',
   present: '演示',
   endPresent: '退出演示',

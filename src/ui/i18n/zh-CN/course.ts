@@ -49,6 +49,8 @@ export const course: Texts<typeof english> = {
     examNote: '30 分钟',
     lab: '实验室：一个空集群',
     labNote: '随便试',
+    ownFiles: '运行你自己的 YAML',
+    ownFilesNote: '拖进来就行',
     backToCluster: '回到你的集群',
     startOver: '换一个新集群',
   },

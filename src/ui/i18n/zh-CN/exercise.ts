@@ -43,6 +43,5 @@ export const exercise: Texts<typeof english> = {
   tooLarge: '这个文件夹太大了，最多 64 MB、20,000 个文件。可以打开其中的一个子文件夹。',
   unreadable: '浏览器无法读取或保存这个文件夹。',
   notThere: (path: string) => `在“${path}”里没有找到练习。`,
-  drop: '把文件夹放到这里',
   forget: (name: string) => `移除 ${name}`,
 }

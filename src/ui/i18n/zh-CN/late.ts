@@ -7,6 +7,7 @@ import { disk } from './disk.ts'
 import { help } from './help.ts'
 import { inspector } from './inspector.ts'
 import { menu } from './menu.ts'
+import { ownFiles } from './own-files.ts'
 import { past } from './past.ts'
 import { podInside } from './pod-inside.ts'
 import { replay } from './replay.ts'
@@ -24,6 +25,7 @@ export const lateZhCN = {
   help,
   inspector,
   menu,
+  ownFiles,
   past,
   podInside,
   replay,

@@ -3,9 +3,10 @@
 import { useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { OutputView } from '../../../session/protocol/page-api.ts'
-import { CodeEditor } from '../../design/code-editor.tsx'
+import { CodeEditor, showLine } from '../../design/code-editor.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { filesForCommand, putFile, removeFile, useFiles } from '../../store/files.ts'
+import { useOwnApplication } from '../../store/own-files.ts'
 import { reasonOf } from '../../store/reason-of.ts'
 import { runCommand } from '../../store/run-command.ts'
 import { useView } from '../../store/view.ts'
@@ -14,11 +15,17 @@ import { FileBar } from './file-bar.tsx'
 import { chapterFilesOf, textOf } from './manifests.ts'
 import type { Outcome } from './outcome.tsx'
 import { OutcomeView } from './outcome.tsx'
+import { OwnFilesEditor } from './own-files-editor.tsx'
 import './yaml.css'
 
 const none: ReadonlySet<number> = new Set()
 
 export function YamlPanel() {
+  const application = useOwnApplication()
+  return application === null ? <ManifestEditor /> : <OwnFilesEditor application={application} />
+}
+
+function ManifestEditor() {
   const texts = useTexts().yaml
   const { own } = useFiles()
   const scenario = useView((view) => view.scenario)
@@ -50,21 +57,7 @@ export function YamlPanel() {
     const isUnchanged = editor.current?.value === text
     if (output.exitCode !== 0 && first && isUnchanged) goToLine(first.line)
   }
-  const goToLine = (line: number): void => {
-    const area = editor.current
-    if (area === null) return
-    const start =
-      text
-        .split('\n')
-        .slice(0, line - 1)
-        .join('\n').length + (line > 1 ? 1 : 0)
-    const end = text.indexOf('\n', start)
-    area.focus()
-    area.setSelectionRange(start, end < 0 ? text.length : end)
-    area.parentElement
-      ?.querySelector(`.code-gutter > :nth-child(${line})`)
-      ?.scrollIntoView({ block: 'center' })
-  }
+  const goToLine = (line: number): void => showLine(editor.current, line)
 
   return (
     <div className="yaml">

@@ -1,21 +1,15 @@
-// The entry point to practice on the start page. The user chooses or drops a folder or a ZIP file, or returns to one that was
+// The entry point to practice on the start page. The user chooses a folder or a ZIP file, or returns to one that was
 // opened before.
 
 import './open-exercises.css'
 import { useEffect, useRef, useState } from 'react'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
-import { notify } from '../../../../ui/store/notices.ts'
+import { pickedFiles } from '../../../../ui/page-frame/given-files.ts'
 import { addressOf, placeOfOpened } from './folders/index.ts'
+import { openExercises } from './folders/open-given.ts'
 import type { Given } from './folders/opened.ts'
-import { forgetFolder, fromDrop, fromPicker, fromZip, keepFolder, openedNames } from './folders/opened.ts'
-
-declare module 'react' {
-  interface InputHTMLAttributes<T> {
-    /** Lets the reader pick a folder. Every browser has it, but React's types don't. */
-    webkitdirectory?: ''
-  }
-}
+import { forgetFolder, fromFolder, fromZip, openedNames } from './folders/opened.ts'
 
 export function OpenExercises() {
   const texts = usePracticeTexts().exercise
@@ -26,27 +20,14 @@ export function OpenExercises() {
   useEffect(() => {
     openedNames().then(setNames)
   }, [])
-  const open = async (reads: Promise<Given | null>): Promise<void> => {
+  const open = async (reads: Promise<Given>): Promise<void> => {
     setReading(true)
-    try {
-      const given = await reads
-      if (
-        given === null ||
-        !Object.keys(given.files).some((path) => /(?:^|\/)(?:index|structure)\.json$/.test(path))
-      )
-        return notify(texts.noExercise)
-      await keepFolder(given)
-      window.location.assign(addressOf(placeOfOpened(given.name), null))
-    } catch (error) {
-      notify(error instanceof RangeError ? texts.tooLarge : texts.unreadable)
-    } finally {
-      setReading(false)
-    }
+    await openExercises(reads)
+    setReading(false)
   }
-  const isOver = useDrop((data) => open(fromDrop(data)))
   return (
-    <section className="open-exercises" aria-label={texts.exercises} data-over={isOver}>
-      <p>{isReading ? texts.reading : isOver ? texts.drop : texts.openAbout}</p>
+    <section className="open-exercises" aria-label={texts.exercises}>
+      <p>{isReading ? texts.reading : texts.openAbout}</p>
       <div>
         <Button onClick={() => folder.current?.click()}>{texts.open}</Button>
         <Button variant="quiet" onClick={() => zip.current?.click()}>
@@ -59,7 +40,7 @@ export function OpenExercises() {
         hidden
         webkitdirectory=""
         onChange={({ target: { files } }) => {
-          if (files !== null && files.length > 0) void open(fromPicker(files))
+          if (files !== null && files.length > 0) void open(fromFolder(pickedFiles(files)))
         }}
       />
       <input
@@ -91,36 +72,4 @@ export function OpenExercises() {
       )}
     </section>
   )
-}
-
-/** Takes what is dropped anywhere on the page. Returns true while something is held over it. */
-function useDrop(take: (data: DataTransfer) => void): boolean {
-  const [isOver, setOver] = useState(false)
-  const taker = useRef(take)
-  taker.current = take
-  useEffect(() => {
-    const onDrag = (event: DragEvent): void => {
-      if (event.dataTransfer?.types.includes('Files') !== true) return
-      event.preventDefault()
-      setOver(true)
-    }
-    const onLeave = ({ relatedTarget }: DragEvent): void => {
-      if (relatedTarget === null) setOver(false)
-    }
-    const onDrop = (event: DragEvent): void => {
-      setOver(false)
-      if (event.dataTransfer === null || event.dataTransfer.files.length === 0) return
-      event.preventDefault()
-      taker.current(event.dataTransfer)
-    }
-    document.addEventListener('dragover', onDrag)
-    document.addEventListener('dragleave', onLeave)
-    document.addEventListener('drop', onDrop)
-    return () => {
-      document.removeEventListener('dragover', onDrag)
-      document.removeEventListener('dragleave', onLeave)
-      document.removeEventListener('drop', onDrop)
-    }
-  }, [])
-  return isOver
 }

@@ -9,9 +9,8 @@ export interface ExerciseFolder {
   read(paths: readonly string[]): Promise<FolderFiles>
 }
 
-/** The limits on bytes and files for a folder that the user opens. */
+/** The limit on bytes for a folder that the user opens. */
 export const MAX_BYTES = 64 * 1024 * 1024
-export const MAX_FILES = 20_000
 
 /** The files of one exercise, by their paths below its folder. */
 export async function readBelow(folder: ExerciseFolder, path: string): Promise<FolderFiles> {

@@ -5,8 +5,10 @@ import { unzip } from 'fflate'
 import { del, get, keys, set } from 'idb-keyval'
 import type { FolderFiles } from '../../../../../session/protocol/calls.ts'
 import { isOfTools, withLinks } from '../../../../../session/protocol/folder-files.ts'
+import type { GivenFile } from '../../../../../ui/page-frame/given-files.ts'
+import { MAX_GIVEN_FILES } from '../../../../../ui/page-frame/given-files.ts'
 import type { ExerciseFolder } from './folder.ts'
-import { MAX_BYTES, MAX_FILES } from './folder.ts'
+import { MAX_BYTES } from './folder.ts'
 
 /** Keys of other things in the same store begin otherwise. */
 const PREFIX = 'exercises '
@@ -44,29 +46,13 @@ export async function keepFolder({ name, files }: Given): Promise<void> {
   await set(PREFIX + name, files)
 }
 
-class Basket {
-  readonly files: Record<string, Uint8Array> = {}
-  private bytes = 0
-  private count = 0
-
-  /** Throws `RangeError` if the folder is too large. */
-  async add(
-    path: string,
-    file: { readonly size: number; arrayBuffer(): Promise<ArrayBuffer> },
-  ): Promise<void> {
-    if (isOfTools(path)) return
-    this.bytes += file.size
-    if (this.bytes > MAX_BYTES || ++this.count > MAX_FILES) throw new RangeError(path)
-    this.files[path] = new Uint8Array(await file.arrayBuffer())
-  }
-}
-
-/** Reads the files of a folder picker. */
-export async function fromPicker(list: FileList): Promise<Given> {
-  const basket = new Basket()
-  const [first] = list
-  for (const file of list) await basket.add(withoutFirst(file.webkitRelativePath), file)
-  return { name: first?.webkitRelativePath.split('/')[0] ?? '', files: basket.files }
+/** Reads a folder that was picked or dropped. Rejects with `RangeError` if it is too large. */
+export async function fromFolder(given: readonly GivenFile[]): Promise<Given> {
+  if (given.length > MAX_GIVEN_FILES || given.reduce((bytes, { file }) => bytes + file.size, 0) > MAX_BYTES)
+    throw new RangeError('the folder is too large')
+  const files: Record<string, Uint8Array> = {}
+  for (const { path, file } of given) files[withoutFirst(path)] = new Uint8Array(await file.arrayBuffer())
+  return { name: given[0]?.path.split('/')[0] ?? '', files }
 }
 
 const withoutFirst = (path: string): string => path.slice(path.indexOf('/') + 1)
@@ -97,39 +83,3 @@ export async function fromZip(file: File): Promise<Given> {
     : all
   return { name: file.name.replace(/\.zip$/i, ''), files: withLinks(files) }
 }
-
-/** Reads a dropped folder or ZIP file. Null: something else was dropped. */
-export async function fromDrop({ items }: DataTransfer): Promise<Given | null> {
-  const [item] = items
-  const entry = item?.webkitGetAsEntry() ?? null
-  if (entry === null) return null
-  if (entry.isFile) {
-    const file = item?.getAsFile() ?? null
-    return file !== null && /\.zip$/i.test(file.name) ? fromZip(file) : null
-  }
-  const basket = new Basket()
-  await walk(entry as FileSystemDirectoryEntry, '', basket)
-  return { name: entry.name, files: basket.files }
-}
-
-async function walk(directory: FileSystemDirectoryEntry, below: string, basket: Basket): Promise<void> {
-  const reader = directory.createReader()
-  // A browser gives a hundred entries at a time.
-  for (;;) {
-    const entries = await new Promise<readonly FileSystemEntry[]>((resolve, reject) => {
-      reader.readEntries(resolve, reject)
-    })
-    if (entries.length === 0) return
-    for (const entry of entries) {
-      const path = `${below}${entry.name}`
-      if (isOfTools(path)) continue
-      if (entry.isDirectory) await walk(entry as FileSystemDirectoryEntry, `${path}/`, basket)
-      else await basket.add(path, await fileOf(entry as FileSystemFileEntry))
-    }
-  }
-}
-
-const fileOf = (entry: FileSystemFileEntry): Promise<File> =>
-  new Promise((resolve, reject) => {
-    entry.file(resolve, reject)
-  })

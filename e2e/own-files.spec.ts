@@ -1,0 +1,94 @@
+// The reader's own files: dropped on the start page or pasted, mended in the editor, and opened on other machines.
+
+import { mkdir, writeFile } from 'node:fs/promises'
+import { fileURLToPath } from 'node:url'
+import type { Page } from '@playwright/test'
+import { expectAccessible } from './accessible.ts'
+import { expect, test, VitrinePage } from './vitrine-page.ts'
+
+const deployment = (name: string, field: string): string => `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: ${name} }
+spec:
+  ${field}: 2
+  selector: { matchLabels: { app: ${name} } }
+  template:
+    metadata: { labels: { app: ${name} } }
+    spec:
+      containers: [{ name: main, image: ${name}, envFrom: [{ secretRef: { name: keys } }] }]
+`
+
+async function drop(page: Page, files: Readonly<Record<string, string>>): Promise<void> {
+  const dataTransfer = await page.evaluateHandle((given) => {
+    const transfer = new DataTransfer()
+    for (const [name, text] of Object.entries(given)) transfer.items.add(new File([text], name))
+    return transfer
+  }, files)
+  await page.locator('body').dispatchEvent('drop', { dataTransfer })
+}
+
+const countOf = (vitrine: VitrinePage, what: 'pods' | 'nodes') => async () =>
+  (await vitrine.state())[what].length
+
+test('dropped files open in the lab, where a mistake leads to its line', async ({ page }) => {
+  await page.goto('./?lang=en')
+  await page.evaluate(() => window.vitrine!.ready)
+  const vitrine = new VitrinePage(page, 'en')
+  const { ownFiles, yaml } = vitrine.texts
+  await drop(page, { 'web.yaml': deployment('web', 'replicas'), 'api.yaml': deployment('api', 'replica') })
+  const report = page.getByRole('region', { name: ownFiles.title })
+  await expect(report).toContainText('Secret keys', { timeout: 30_000 })
+  await expect.poll(countOf(vitrine, 'pods')).toBe(2)
+
+  await vitrine.button('api.yaml:5').click()
+  const editor = page.getByRole('textbox', { name: yaml.editor('api.yaml') })
+  await expect(editor).toBeFocused()
+  await expectAccessible(page, '.own-report')
+  await page.keyboard.insertText('  replicas: 3')
+  await vitrine.button(ownFiles.applyAgain).click()
+  await expect(report).toContainText(ownFiles.workloads(2))
+  await expect.poll(countOf(vitrine, 'pods')).toBe(5)
+
+  await vitrine.button(ownFiles.change).click()
+  await vitrine.button(ownFiles.more(ownFiles.nodes)).click()
+  await vitrine.button(ownFiles.openAgain).click()
+  await expect.poll(countOf(vitrine, 'nodes')).toBe(4)
+  await expect.poll(countOf(vitrine, 'pods')).toBe(5)
+
+  await drop(page, { 'lesson.yaml': 'name: mine\ntitle: My lesson\nsteps:\n  - say: Hello\n' })
+  await expect(page.getByRole('heading', { name: 'My lesson', level: 1 })).toBeVisible()
+  await expect(report).toHaveCount(0)
+})
+
+test('pasted text that is broken stays, and a chosen folder is a chart or exercises', async ({
+  page,
+  open,
+}) => {
+  const vitrine = await open({ language: 'zh-CN', query: { scenario: 'lab', application: 'new' } })
+  const { ownFiles } = vitrine.texts
+  await vitrine.button(ownFiles.more(ownFiles.zones)).click()
+  await expectAccessible(page)
+  await vitrine.button(ownFiles.paste).click()
+  const editor = page.getByRole('dialog').getByRole('textbox')
+  await editor.fill('kind: Pod\n  name: web')
+  await vitrine.button(ownFiles.open).click()
+  await expect(vitrine.button('pasted.yaml:2')).toBeVisible({ timeout: 30_000 })
+  await expect(editor).toHaveValue('kind: Pod\n  name: web')
+  await editor.fill(deployment('web', 'replicas'))
+  await vitrine.button(ownFiles.open).click()
+  const report = page.getByRole('region', { name: ownFiles.title })
+  await expect(report).toContainText(ownFiles.machines(3, 4, '16Gi', 2))
+
+  const choose = async (folder: string): Promise<void> => {
+    await vitrine.button(vitrine.texts.app.ownFiles).click()
+    await page.locator('input[webkitdirectory]').setInputFiles(folder)
+  }
+  const chart = test.info().outputPath('chart')
+  await mkdir(`${chart}/templates`, { recursive: true })
+  await writeFile(`${chart}/Chart.yaml`, 'apiVersion: v2\nname: bakery\nversion: 1.0.0\n')
+  await writeFile(`${chart}/templates/web.yaml`, deployment('{{ .Release.Name }}', 'replicas'))
+  await choose(chart)
+  await expect(report).toContainText('bakery')
+  await choose(fileURLToPath(new URL('../public/practice/first-steps', import.meta.url)))
+  await expect(page).toHaveURL(/exercises=opened(?::|%3A)first-steps/)
+})

@@ -1,0 +1,46 @@
+// Reads those of the given files that can belong to an application. A whole repository may be dropped, so only they count against the limits.
+
+import {
+  MAX_APPLICATION_FILES,
+  MAX_APPLICATION_MIB,
+} from '../../../../session/protocol/application-report.ts'
+import type { FolderFiles } from '../../../../session/protocol/calls.ts'
+import type { GivenFile } from '../../../../ui/page-frame/given-files.ts'
+
+const MAX_BYTES = MAX_APPLICATION_MIB * 1024 * 1024
+
+const KUSTOMIZATION = /(?:^|\/)(?:kustomization\.ya?ml|Kustomization)$/
+/** Templates can read any other file of their chart. */
+const NOT_RENDERED = /\.(?:md|png|jpe?g|gif|svg|pdf)$|^(?:tests?|ci|docs)\//i
+
+/** PowerShell writes what `helm template` prints as UTF-16. */
+async function textOf(file: File): Promise<string> {
+  const bytes = new Uint8Array(await file.arrayBuffer())
+  return new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8').decode(bytes)
+}
+
+async function belonging(given: readonly GivenFile[]): Promise<readonly GivenFile[]> {
+  if (given.length === 1) return given
+  const charts = given.flatMap(({ path }) => /^(.*\/|)Chart\.yaml$/.exec(path)?.slice(1) ?? [])
+  const kustomizations = given.filter(({ path }) => KUSTOMIZATION.test(path))
+  const named = (await Promise.all(kustomizations.map(({ file }) => textOf(file)))).join('\n')
+  const belongs = async ({ path, file }: GivenFile): Promise<boolean> => {
+    const around = charts.filter((chart) => path.startsWith(chart))
+    if (around.length > 0) return !around.some((chart) => NOT_RENDERED.test(path.slice(chart.length)))
+    if (/\.ya?ml$/i.test(path) || KUSTOMIZATION.test(path) || named.includes(file.name)) return true
+    return /\.json$/i.test(path) && (await file.slice(0, MAX_BYTES).text()).includes('"apiVersion"')
+  }
+  const verdicts = await Promise.all(given.map(belongs))
+  return given.filter((_one, index) => verdicts[index])
+}
+
+/** Throws `RangeError` if they are too many or too large. */
+export async function applicationFilesIn(given: readonly GivenFile[]): Promise<FolderFiles> {
+  const own = await belonging(given)
+  const bytes = own.reduce((sum, { file }) => sum + file.size, 0)
+  if (own.length > MAX_APPLICATION_FILES || bytes > MAX_BYTES)
+    throw new RangeError('the application is too large')
+  const read = async ({ path, file }: GivenFile) =>
+    [path, path.endsWith('.tgz') ? new Uint8Array(await file.arrayBuffer()) : await textOf(file)] as const
+  return Object.fromEntries(await Promise.all(own.map(read)))
+}
