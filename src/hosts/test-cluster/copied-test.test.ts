@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { LabUser, randomSession } from '../../features/authoring/model/testing/lab-user.ts'
+import shop from '../../features/lab/ui/own-files/shop.yaml?raw'
 import { sampled } from '../../session/testing/sample.ts'
 import type { Cluster, ClusterOptions } from './cluster.ts'
 import { ownCluster } from './testing/own-cluster.ts'
@@ -57,6 +58,15 @@ test('what was done in the lab', async ({ cluster }) => {
   expect((await requests.result()).failed).toBeGreaterThan(0)
 })
 `)
+})
+
+test('the test of a dropped application passes', async () => {
+  const user = await LabUser.open()
+  await user.page.ask('openApplication', { files: { 'shop.yaml': shop }, machines: { zones: 2 } })
+  user.think(40)
+  const source = await user.page.ask('export', 'test')
+  expect(source).toContain("toHaveReady('deployment/shop', 3)")
+  await expect(run(source), source).resolves.toBeUndefined()
 })
 
 const SEEDS = Array.from({ length: 10 }, (_, index) => index + 1)

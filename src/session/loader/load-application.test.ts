@@ -101,6 +101,35 @@ describe('files', () => {
     )
   })
 
+  test.each<[unknown]>([[null], [7], ['text'], [[null]], [{ a: [1] }], [-1e308]])(
+    'any field may be %j, which the apiserver judges',
+    (wrong) => {
+      const pod = {
+        ...avoiding('web', 'kubernetes.io/hostname'),
+        volumes: [{ name: 'a', secret: { secretName: 'b' } }],
+      }
+      const whole = [
+        workload('web', { replicas: 2, pod, container: requesting('1') }),
+        widgets,
+        object('Secret', 'a', { data: { a: 'YQ==' } }),
+      ]
+      const variants = (value: unknown): readonly unknown[] =>
+        typeof value !== 'object' || value === null
+          ? [wrong]
+          : [
+              wrong,
+              ...Object.entries(value).flatMap(([key, inner]) =>
+                variants(inner).map((one) => Object.assign(structuredClone(value), { [key]: one })),
+              ),
+            ]
+      for (const variant of whole.flatMap(variants)) {
+        const { machines } = fitApplication(readApplication({ 'app.json': JSON.stringify(variant) }))
+        expect(machines.nodes).toBeGreaterThanOrEqual(3)
+        expect(machines.nodes).toBeLessThan(10)
+      }
+    },
+  )
+
   test('too many files are refused', () => {
     const files = Object.fromEntries(Array.from({ length: 501 }, (_, index) => [`${index}.yaml`, '']))
     expect(() => readApplication(files)).toThrow('500 files')
