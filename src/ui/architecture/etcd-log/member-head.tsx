@@ -28,6 +28,7 @@ const isStanding = ({ role }: LogMember): boolean => role === 'candidate' || rol
 function doingOf({ member, log }: Props, { doing }: EtcdLogTexts): readonly [text: string, isBad: boolean] {
   const { id, state, role, leader, vote, confirmed } = member
   const isElection = log.outlook === 'electing' || log.outlook === 'no-majority'
+  if (isDown(member) && member.lastIndex === 0) return [doing.empty, false]
   if (isDown(member)) return [isElection ? doing.cannotVote : doing.down, false]
   if (state === 'frozen' || state === 'joining') return [doing[state], true]
   if (isIsolated({ member, log })) return [role === 'leader' ? doing.cutOffLeader : doing.cutOff, true]

@@ -30,6 +30,7 @@ const en = {
   states: { off: 'no power', stopped: 'stopped', frozen: 'frozen', joining: 'lost its disk' },
   doing: {
     down: 'doesn’t answer, keeps its log',
+    empty: 'doesn’t answer, has no log',
     cannotVote: 'can’t vote',
     frozen: 'doesn’t answer',
     joining: 'doesn’t count until it has rejoined',
@@ -119,6 +120,7 @@ const zhCN: EtcdLogTexts = {
   states: { off: '已断电', stopped: '已停止', frozen: '卡住了', joining: '磁盘丢失' },
   doing: {
     down: '不响应，日志还在',
+    empty: '不响应，磁盘上没有日志',
     cannotVote: '无法投票',
     frozen: '不响应',
     joining: '重新加入后才算数',

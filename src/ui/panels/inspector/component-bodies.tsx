@@ -38,10 +38,10 @@ export function MemberBody({ inspection: { member, log } }: Of<'member'>) {
       <Facts facts={facts} />
       {!member.up && <p className="inspector-empty">{texts.onlyDisk}</p>}
       <Section title={texts.log}>
-        {log.length === 0 ? <p className="inspector-empty">{texts.logEmpty}</p> : <LogTable log={log} />}
         <Button variant="link" onClick={openEtcdLog}>
           {texts.allLogs}
         </Button>
+        {log.length === 0 ? <p className="inspector-empty">{texts.logEmpty}</p> : <LogTable log={log} />}
       </Section>
     </>
   )
