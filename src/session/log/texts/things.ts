@@ -10,7 +10,7 @@ import type { Merged } from './wording.ts'
 /** `1 node`, `3 Pods`. */
 export const count = (number: number, noun: string, chinese = ` ${noun}`): LocalizedText =>
   text(
-    `${number} ${noun}${number === 1 ? '' : /(s|x|ch)$/.test(noun) ? 'es' : 's'}`,
+    `${number} ${number === 1 ? noun : `${noun.replace(/(?<=[^aeiou])y$/, 'ie').replace(/(s|x|ch)$/, '$1e')}s`}`,
     `${number} 个${chinese}`,
   )
 
