@@ -104,9 +104,10 @@ function pressPrinted(key: Arrow): void {
   else if (!isAgain) void alongActions(key === 'ArrowRight' ? 1 : -1)
 }
 
-/** Stops the selected thing, or cuts the selected connection. */
+/** Stops the selected thing, or else the one with the focus. Cuts a connection. */
 function kill(): void {
-  const { selected } = useSelection.getState()
+  const { selected: chosen, hovered } = useSelection.getState()
+  const selected = chosen ?? (document.activeElement?.hasAttribute('data-stage-item') ? hovered : null)
   if (selected === null) return
   if (selected.kind === 'link') return cut(selected)
   const found = killOf(selected, useView.getState().stage, useCatalogue.getState().faults)
