@@ -141,12 +141,12 @@ test.each([
   [
     'pods',
     { metadata: {}, spec: { nodeName: 'n' }, status: { phase: 'Running', conditions: [ready('True')] } },
-    { phase: 'Running', ready: 'True', node: 'n', deleting: 'false' },
+    { phase: 'Running', ready: 'True', scheduled: '', waiting: '', node: 'n', deleting: 'false' },
   ],
   [
     'pods',
     { metadata: { deletionTimestamp: 'now' }, spec: {}, status: {} },
-    { phase: '', ready: '', node: '', deleting: 'true' },
+    { phase: '', ready: '', scheduled: '', waiting: '', node: '', deleting: 'true' },
   ],
   [
     'nodes',

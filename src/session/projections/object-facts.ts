@@ -19,6 +19,9 @@ interface Stored {
   readonly status?: {
     readonly phase?: string
     readonly conditions?: readonly Condition[]
+    readonly containerStatuses?: readonly {
+      readonly state?: { readonly waiting?: { readonly reason?: string } }
+    }[]
   }
 }
 
@@ -30,6 +33,8 @@ export function objectFacts(resource: string, stored: unknown): Readonly<Record<
       return {
         phase: status?.phase ?? '',
         ready: readyOf(status?.conditions),
+        scheduled: status?.conditions?.find(({ type }) => type === 'PodScheduled')?.status ?? '',
+        waiting: status?.containerStatuses?.[0]?.state?.waiting?.reason ?? '',
         node: spec?.nodeName ?? '',
         deleting: String(metadata?.deletionTimestamp !== undefined),
       }
