@@ -210,8 +210,8 @@ const drawings = {
     moving: '.react-flow__viewport, .figure-ticket, .figure-trail > *, .figure-mark',
     travelled: '.figure-ticket, .figure-mark:is([data-state="now"], [data-step="report-notify"])',
   },
-  map: {
-    scenario: 'who-keeps-it',
+  application: {
+    scenario: 'why-this-node',
     moving: '.react-flow__viewport, .hop, .hop circle, .pod-place',
     travelled: '.hop[data-state="done"], .hop[data-state="lost"], .node-verdict-text, .is-finding',
   },

@@ -195,7 +195,7 @@ test('in the lab the right arrow does what its button says, and the left arrow r
 test('the keys of the lab', async ({ page, open, context }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
 
-  await test.step('an etcd member is stopped with Alt+K and restored from its menu', async () => {
+  await test.step('an etcd member is stopped and restored from its menu', async () => {
     const { texts, stage } = vitrine
     await page.keyboard.press('Tab')
     await expect(page.getByRole('link', { name: texts.app.skipToStage })).toBeFocused()
@@ -203,36 +203,47 @@ test('the keys of the lab', async ({ page, open, context }) => {
     const leader = stage.getByRole('button', { name: new RegExp(`, ${texts.stage.roles.leader},`) })
     // The stage has a single tab stop. The arrow keys move within it.
     await tabTo(page, stage.locator('[data-stage-item][tabindex="0"]'))
-    // From kube-apiserver's line up to those who stand on it.
+    // From the first node up to the strip of the control plane, and along it from its start.
     await page.keyboard.press('ArrowUp')
-    for (let presses = 0; presses < 5; presses++) {
-      if (await leader.evaluate((element) => element === document.activeElement)) break
-      await page.keyboard.press('ArrowLeft')
-    }
+    const hasFocus = (thing: Locator) => thing.evaluate((element) => element === document.activeElement)
+    for (const [thing, key] of [
+      [vitrine.thing('etcd-1'), 'ArrowLeft'],
+      [leader, 'ArrowRight'],
+    ] as const)
+      for (let presses = 0; presses < 5 && !(await hasFocus(thing)); presses++) await page.keyboard.press(key)
     await expect(leader).toBeFocused()
     const name = (await leader.getAttribute('aria-label'))?.split(',')[0] ?? ''
     const member = vitrine.thing(name)
-    await page.keyboard.press('Enter')
-    await expect(member).toHaveAttribute('aria-pressed', 'true')
-    await page.keyboard.press('Alt+k')
+    const choose = async (item: RegExp): Promise<void> => {
+      await expect(member).toBeFocused()
+      await page.keyboard.press('Shift+F10')
+      const wanted = page.getByRole('menuitem', { name: item })
+      await expect(wanted).toBeVisible()
+      for (let presses = 0; presses < 10 && !(await hasFocus(wanted)); presses++)
+        await page.keyboard.press('ArrowDown')
+      await expect(wanted).toBeFocused()
+      await page.keyboard.press('Enter')
+      await expect(page.getByRole('menu')).toHaveCount(0)
+    }
+    await choose(/^Stop it/)
     await expect(member).toHaveAccessibleName(new RegExp(texts.stage.roles.dead))
     expect((await vitrine.state()).etcd.find(({ id }) => id === name)?.up).toBe(false)
 
-    await expect(member).toBeFocused()
-    await page.keyboard.press('Shift+F10')
-    const menu = page.getByRole('menu')
-    await expect(menu).toBeVisible()
-    const restore = menu.getByRole('menuitem', { name: `Start ${name} again` })
-    for (let presses = 0; presses < 10; presses++) {
-      if (await restore.evaluate((element) => element === document.activeElement)) break
-      await page.keyboard.press('ArrowDown')
-    }
-    await expect(restore).toBeFocused()
-    await page.keyboard.press('Enter')
-    await expect(menu).toHaveCount(0)
+    await choose(new RegExp(`^Start ${name} again`))
     await expect(member).toBeFocused()
     await expect(member).not.toHaveAccessibleName(new RegExp(texts.stage.roles.dead))
     expect((await vitrine.state()).faults).toEqual([])
+  })
+
+  await test.step('a node is selected with Enter, and loses its power with Alt+K', async () => {
+    const node = vitrine.thing('node-3')
+    await node.focus()
+    await page.keyboard.press('Enter')
+    await expect(node).toHaveAttribute('aria-pressed', 'true')
+    await page.keyboard.press('Alt+k')
+    await expect(node).toHaveAccessibleName(new RegExp(vitrine.texts.stage.powerless))
+    await vitrine.switchOf('node-3').press('Enter')
+    await expect.poll(async () => (await vitrine.state()).faults).toEqual([])
   })
 
   await test.step('a command runs as it was typed, however fast, and Space goes on once the line is empty', async () => {
@@ -240,7 +251,7 @@ test('the keys of the lab', async ({ page, open, context }) => {
     const { texts } = vitrine
     const output = page.getByRole('log', { name: texts.kubectl.output })
     const before = await vitrine.state()
-    await vitrine.clickThing('kube-controller-manager-1')
+    await vitrine.clickThing('node-2')
     await page.keyboard.type('kubectl get podz')
     await page.keyboard.press('Backspace')
     await page.keyboard.type('s\n')

@@ -143,7 +143,7 @@ test('the newest event and what comes next are in sight, and no mark of the past
 test('the lab explains what would surprise', async ({ page, open }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
 
-  await test.step('the map names the fourth node, and a log explains its clock', async () => {
+  await test.step('the strip names the fourth node, and a log explains its clock', async () => {
     await expect(vitrine.thing('control-plane-1')).toBeVisible()
     await vitrine.openShop(1)
     expect(await vitrine.kubectl('kubectl logs deployment/web')).toMatch(

@@ -119,10 +119,9 @@ test('a scenario file of one’s own goes along with the link', async ({ open, b
 })
 
 test('a line of the Map is pointed at, chosen, and broken from its menu', async ({ page, open }) => {
-  const vitrine = await open({ query: { view: 'map' } })
-  await vitrine.toLab()
+  const vitrine = await open({ query: { scenario: 'service-requests', step: 'lost', view: 'map' } })
   await vitrine.settled()
-  const line = vitrine.stage.locator('.link').filter({ hasText: 'node-3/kubelet – kube-apiserver-1' })
+  const line = vitrine.stage.locator('.link').filter({ hasText: 'node-1/kube-proxy – kube-apiserver-1' })
   const grip = line.locator('.link-grip')
   // Things cover the ends of the line, and names may cover other parts. So click the middle of its free part.
   const middle = await grip.evaluate((path: SVGPathElement) => {
@@ -139,5 +138,10 @@ test('a line of the Map is pointed at, chosen, and broken from its menu', async 
   await expect(line).toHaveAttribute('data-emphasis', 'selected')
   await page.mouse.click(middle.x, middle.y, { button: 'right' })
   await page.getByRole('menuitem', { name: 'Cut the network' }).click()
-  await expect(line).toHaveAttribute('data-cut', 'true')
+  // The reader has left the lesson, so the grid has taken the Map's place.
+  await expect
+    .poll(async () => (await vitrine.state()).faults)
+    .toContainEqual(
+      expect.objectContaining({ fault: 'partition', target: expect.stringMatching(/node-1.*~/) }),
+    )
 })

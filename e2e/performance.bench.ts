@@ -268,7 +268,7 @@ const timeGetPods = async ({ page }: VitrinePage): Promise<number> => {
   })
 }
 
-for (const view of ['map', 'packet'])
+for (const view of ['application', 'packet'])
   test(`the lab keeps 50 frames a second with 20 requests a second, in the ${view} view`, async ({
     open,
     page,
@@ -359,4 +359,47 @@ test('an exercise from a folder can be read after a second, and its terminal ans
   report('median of 5', figures)
   expect(figures['task, ms']).toBeLessThan(1_000)
   expect(figures['answer, ms']).toBeLessThan(2_000)
+})
+
+test('the Application view keeps 50 frames a second with 64 workloads in a rollout', async ({
+  open,
+  page,
+}) => {
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  const objects = Array.from({ length: 64 }, (_, index) => {
+    const labels = { app: `service-${index}` }
+    const metadata = { name: labels.app }
+    const env = [{ name: 'NEXT_HOST', value: `service-${index + 1}` }]
+    const template = {
+      metadata: { labels },
+      spec: { containers: [{ name: 'app', image: 'example.com/app:1', env }] },
+    }
+    return [
+      {
+        apiVersion: 'apps/v1',
+        kind: 'Deployment',
+        metadata,
+        spec: { selector: { matchLabels: labels }, template },
+      },
+      { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: labels, ports: [{ port: 80 }] } },
+    ]
+  })
+  const text = objects
+    .flat()
+    .map((object) => JSON.stringify(object))
+    .join('\n---\n')
+  await page.evaluate((all) => window.vitrine!.openApplication({ 'all.yaml': all }, { nodes: 6 }), text)
+  await vitrine.pass(120)
+  const figures = await page.evaluate(async () => {
+    const api = window.vitrine!
+    await api.kubectl('rollout restart deployment')
+    await api.play(1)
+    const [{ now }, began] = [await api.state(), performance.now()]
+    let frames = 0
+    while ((await new Promise(requestAnimationFrame)) - began < 30_000) frames++
+    return { 'mean frames/s': frames / 30, 'virtual seconds': ((await api.state()).now - now) / 1e6 }
+  })
+  report('64 workloads', figures)
+  expect(figures['mean frames/s']).toBeGreaterThanOrEqual(50)
+  expect(figures['virtual seconds']).toBeGreaterThan(27)
 })

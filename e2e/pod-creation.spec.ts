@@ -121,8 +121,8 @@ test('each step can be gone to in the progress, and is then the one that is repo
   await expectSpaceContinues(vitrine)
 })
 
-test('in the lab packets travel along the lines, each a message of the simulation', async ({ open }) => {
-  const vitrine = await open({ query: { view: 'map' } })
+test('in the lab packets travel along the wires, each a message of the simulation', async ({ open }) => {
+  const vitrine = await open({ query: { view: 'architecture' } })
   const { page, texts } = vitrine
   await vitrine.toLab()
   // This reads the drawing itself. It has no role, because it is hidden from assistive technology.
@@ -133,9 +133,9 @@ test('in the lab packets travel along the lines, each a message of the simulatio
       const started = performance.now()
       while (performance.now() - started < time) {
         await new Promise(requestAnimationFrame)
-        for (const packet of document.querySelectorAll('.packets .packet:not(.is-spare)'))
-          places.add(packet.getAttribute('transform') ?? '')
-        for (const label of document.querySelectorAll<HTMLElement>('.packets .pill:not(.is-spare)'))
+        for (const packet of document.querySelectorAll('.figure-trail circle'))
+          places.add(`${packet.getAttribute('cx')} ${packet.getAttribute('cy')}`)
+        for (const label of document.querySelectorAll<HTMLElement>('.figure-ticket'))
           messages.add(Number(label.dataset.seq))
       }
       return { places: places.size, messages: [...messages] }

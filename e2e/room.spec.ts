@@ -3,7 +3,7 @@
 import type { Locator } from '@playwright/test'
 import { overlap } from '../src/ui/map/layout/geometry.ts'
 import type { VitrinePage } from './vitrine-page.ts'
-import { expect, hiddenNames, test, unreadable } from './vitrine-page.ts'
+import { expect, hiddenNames, literally, test, unreadable } from './vitrine-page.ts'
 
 const CREATE = 'kubectl create deployment web --image=nginx:1.29 --replicas=3'
 
@@ -90,7 +90,7 @@ test('the lab shows machines without power', async ({ page, open }) => {
   const vitrine = await open({ query: { scenario: 'lab' } })
   await vitrine.openShop()
 
-  await test.step('the time bar counts the requests, and the Map has no chart', async () => {
+  await test.step('the time bar counts the requests, and the grid has no chart', async () => {
     const { timeBar } = partsOf(vitrine)
     await vitrine.pass(10)
     await expect(timeBar).toContainText(/[1-9]\d served0 lost/)
@@ -105,11 +105,11 @@ test('the lab shows machines without power', async ({ page, open }) => {
     const { texts } = vitrine
     await expect(vitrine.map.getByRole('switch')).toHaveCount(7)
     for (const host of ['etcd-1', 'etcd-2']) await vitrine.switchOf(host).click()
-    await expect(vitrine.map).toContainText(texts.stage.noQuorum(1, 3))
+    await expect(vitrine.thing('etcd-3')).toHaveAccessibleName(literally(texts.stage.noLeader))
     await vitrine.pass(30)
-    await expect(vitrine.thing('kube-scheduler-1')).toContainText(texts.stage.waitsFor.etcd)
+    await expect(vitrine.thing('control-plane-1')).toContainText(texts.stage.waitsFor.etcd)
     await expect(vitrine.thing('node-1').locator('.pin')).toHaveText(/^\d$/)
-    await expect(vitrine.map.locator('.lab-etcd .pin')).toHaveText(/^\d$/)
+    await expect(vitrine.map.locator('.control-strip .pin')).toHaveText(/^\d$/)
     await vitrine.button(texts.app.views.architecture).click()
     await expect(page.locator('.figure-machine[data-dark="true"] .pin')).toHaveCount(1)
   })

@@ -73,7 +73,7 @@ test('a phone opens it by its address, and shows the current step', async ({ ope
   const sequence = page.getByRole('region', { name: vitrine.texts.sequence.title, exact: true })
   await expect(sequence.locator('[aria-current="step"]')).toBeInViewport({ ratio: 1 })
   expect(await smallestText(sequence)).toBeGreaterThanOrEqual(12)
-  await vitrine.button(vitrine.texts.app.views.map).click()
+  await vitrine.button(vitrine.texts.app.views.application).click()
   await expect(vitrine.map).toBeVisible()
 })
 

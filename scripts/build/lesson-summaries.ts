@@ -34,7 +34,8 @@ async function summaryOf({ scenario, part }: BuiltInScenario): Promise<LessonSum
     title,
     steps: steps.map((step) => lessonStepText(scenario, step).id),
     ends: steps.map((step) => step.milestones.at(-1)?.id ?? lessonStepText(scenario, step).id),
-    firstView: steps[0] === undefined ? 'map' : lessonStepText(scenario, steps[0]).view,
+    firstView: steps[0] === undefined ? 'application' : lessonStepText(scenario, steps[0]).view,
+    hasGrid: steps[0] === undefined || lessonStepText(scenario, steps[0]).hasGrid,
     minutes: { en: minutes('en'), 'zh-CN': minutes('zh-CN') },
   }
 }

@@ -25,7 +25,7 @@ function largestChunk(...beginnings: readonly string[]): string {
 
 const language = largestChunk(...languages.map((one) => `${one}-`))
 const always = [language, largestChunk('first-frame-')]
-/** A lesson begins in one of these, and loads the other after its first frame. */
+/** A lesson begins in one of these, and loads the other after its first frame. One with the grid needs no Map. */
 const views = ['map-view', 'architecture-view']
 
 /**
@@ -33,7 +33,7 @@ const views = ['map-view', 'architecture-view']
  * 900 are the shell, because containers run their commands from the first Pod on.
  */
 const budgets = [
-  ...views.map((view) => ({
+  ...[...views, 'application-view'].map((view) => ({
     until: `a lesson is seen in its ${view}`,
     kilobytes: 250,
     files: [...firstLoad(dist, ['app', view], false), ...always],

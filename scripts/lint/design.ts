@@ -13,6 +13,7 @@ const PART = /^src\/(?:ui\/panels\/[^/]+|ui\/[^/]+|features\/[^/]+\/ui|hosts\/pa
 
 /** Drawings. Their text and corners scale with the drawing, or have to fit a computed box. */
 export const pictures = [
+  'src/ui/application/',
   'src/ui/architecture/architecture.css',
   'src/ui/architecture/boxes/records.css',
   'src/ui/architecture/etcd-log/',
@@ -28,7 +29,7 @@ export const pictures = [
 ]
 
 /** The Map still restyles these classes of `diagram/` and `contents/`. The list may only get shorter. */
-export const borrowedByMap = ['stage-item', 'fault-mark', 'power-switch', 'held', 'setting', 'value']
+export const borrowedByMap = ['stage-item', 'fault-mark', 'held', 'setting', 'value']
 const MAP = 'src/ui/map/'
 
 /** React Flow and CodeMirror write these. */

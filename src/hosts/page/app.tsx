@@ -24,8 +24,9 @@ import { useShownView } from '../../ui/store/shown-view.ts'
 import { useIsLab } from '../../ui/store/use-is-lab.ts'
 import { useView } from '../../ui/store/view.ts'
 import { PassedBanner } from '../../ui/timeline/passed-banner.tsx'
+import { ApplicationTab } from './application-tab.tsx'
 import { ClickerButton, Column, CreationPanel, PastNotice } from './column.tsx'
-import { ArchitectureView, MapView } from './diagram-views.ts'
+import { ApplicationView, ArchitectureView, MapView } from './diagram-views.ts'
 import { Dialog, DialogPanel } from './dialog-panel.tsx'
 import { Failure, HostFailed, PageFailed } from './failure.tsx'
 import { Header } from './header.tsx'
@@ -54,8 +55,10 @@ const PacketView = lazy(() =>
 
 /** A lesson begins without these parts. If one can't be loaded now, it is tried again when it is drawn. */
 function loadLateParts(): void {
+  const steps = useView.getState().scenario?.steps ?? []
   const parts = [
-    MapView,
+    ...(steps.some(({ hasGrid }) => hasGrid) ? [ApplicationView] : []),
+    ...(steps.some(({ hasGrid }) => !hasGrid) ? [MapView] : []),
     ArchitectureView,
     ProofView,
     LessonEnd,
@@ -92,7 +95,7 @@ function MainView() {
   const restMillis = useIsBand() && isAway ? CLASS_REST_MILLIS : REST_MILLIS
   if (hasIncident && view !== 'packet') return <IncidentScene />
   if (view === 'architecture') return <ArchitectureView restMillis={restMillis} />
-  if (view === 'map') return <MapView />
+  if (view === 'application') return <ApplicationTab />
   return view === 'packet' ? <PacketView /> : <SequenceView />
 }
 
@@ -174,7 +177,9 @@ function Page() {
   useDocumentAttributes()
   useKeys()
   useAutoplayEnds()
-  useEffect(loadLateParts, [])
+  useEffect(() => {
+    if (opened) loadLateParts()
+  }, [opened])
   useEffect(() => {
     import('../../ui/store/steady-presses.ts').then(({ watchPresses }) => watchPresses())
   }, [])

@@ -29,7 +29,7 @@ import { reasonOf } from '../../ui/store/reason-of.ts'
 import { overrideSettings, useSettings } from '../../ui/store/settings.ts'
 import { useView } from '../../ui/store/view.ts'
 import { installAutomation } from './automation.ts'
-import { ArchitectureView, MapView } from './diagram-views.ts'
+import { ApplicationView, ArchitectureView, MapView } from './diagram-views.ts'
 import { watchDrops } from './drops.ts'
 import { keepForOffline } from './offline.ts'
 import { loadPracticeParts } from './practice-parts.ts'
@@ -96,10 +96,10 @@ async function showCluster(address: PageAddress, connection: HostConnection): Pr
 
 /** Loads the page together with the view of its first frame, so that both appear at once. */
 async function loadApp({ view, scenario }: PageAddress): Promise<ComponentType> {
-  const first = view ?? lessonNamed(scenario ?? defaultScenario)?.firstView
+  const { firstView = 'application', hasGrid = true } = lessonNamed(scenario ?? defaultScenario) ?? {}
   const [{ App }] = await Promise.all([
     import('./app.tsx'),
-    (first === 'architecture' ? ArchitectureView : MapView).load(),
+    ((view ?? firstView) === 'architecture' ? ArchitectureView : hasGrid ? ApplicationView : MapView).load(),
   ])
   return App
 }

@@ -2,6 +2,7 @@
 
 import './dock.css'
 import type { KeyboardEvent } from 'react'
+import { useState } from 'react'
 import { Button } from '../../ui/design/controls/button.tsx'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { panels } from '../../ui/panels/index.ts'
@@ -16,6 +17,9 @@ import { TerminalStrip } from './terminal-strip.tsx'
 
 const TOOLS = panels.filter(({ place }) => place === 'drawer')
 
+/** A larger application needs the terminal's room, until the reader uses the terminal. */
+const MANY_ROWS = 8
+
 /** @param hasTools false for the terminal alone, as in a lesson */
 export function Dock({ hasTools }: { readonly hasTools: boolean }) {
   const { app, kubectl } = useTexts()
@@ -27,8 +31,19 @@ export function Dock({ hasTools }: { readonly hasTools: boolean }) {
   const isPane = usePane(({ pane }) => pane === 'tools')
   const open =
     hasTools && (isOpened || isPane) ? (TOOLS.find(({ id }) => id === wanted) ?? TOOLS[0]) : undefined
+  const [isUsed, setUsed] = useState(false)
+  const hasManyRows = useView(({ application }) => (application?.workloads.length ?? 0) > MANY_ROWS)
+  const use = (): void => setUsed(true)
   return (
-    <div className="dock" data-theme="dark" data-docked data-tool={open !== undefined}>
+    <div
+      className="dock"
+      data-theme="dark"
+      data-docked
+      data-tool={open !== undefined}
+      data-low={hasManyRows && !isUsed && open === undefined}
+      onInputCapture={use}
+      onClickCapture={use}
+    >
       <Resizer place={open === undefined ? 'dock' : 'dockWithTool'} />
       <div className="dock-bar">
         <b aria-hidden="true">

@@ -112,7 +112,7 @@ function HelpButton() {
 
 const VIEW_ICONS = {
   architecture: 'M2 2h5v4H2ZM9 10h5v4H9ZM4.5 6v6H9',
-  map: 'M2 2.5h12M2 13.5h12M3.5 6h3v4h-3ZM9.5 6h3v4h-3Z',
+  application: 'M1.500 5H9M1.500 11H5M9 3h4v4H9ZM5 9h4v4H5Z',
   sequence: 'M3 2v12M13 2v12M3 5.5h7M6 10.5h7',
   packet: 'M2 3.5h12v9H2ZM2.5 4.5 8 9l5.5-4.5',
 } as const

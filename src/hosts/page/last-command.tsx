@@ -47,7 +47,7 @@ export function LastCommand() {
   const view = useShownView()
   const isProof = useView(({ lesson }) => {
     // Beside the summary of a lesson, the figure and the sequence need the room to show all steps.
-    if (view !== 'map' && lesson?.phase === 'end') return false
+    if (view !== 'application' && lesson?.phase === 'end') return false
     return lesson?.readsOutput === true && lesson.phase !== 'moving' && !lesson.away
   })
   const showsLog = useShowsEtcdLog()

@@ -13,7 +13,7 @@ import { openOwnFiles, useOwnFiles } from '../../ui/store/own-files.ts'
 import { reasonOf } from '../../ui/store/reason-of.ts'
 import { select } from '../../ui/store/selection.ts'
 import { useSettings } from '../../ui/store/settings.ts'
-import { MapView } from './diagram-views.ts'
+import { ApplicationView } from './diagram-views.ts'
 import { loadLab } from './shown-page.tsx'
 
 /** The parameters of the address that still hold for the new cluster. */
@@ -41,7 +41,7 @@ async function openInLab(
   const [report] = await Promise.all([
     openOwnFiles(files, wanted),
     loadLab(),
-    MapView.load(),
+    ApplicationView.load(),
     OwnFilesReport.load(),
     lateTexts(useSettings.getState().language),
   ])

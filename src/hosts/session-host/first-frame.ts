@@ -11,6 +11,7 @@ import { MACHINE_PARTS } from '../../cluster/node/machine/index.ts'
 import { Lesson } from '../../features/lessons/model/lesson.ts'
 import { LazyCode } from '../../kernel/lazy-code.ts'
 import { LAZY_SHELL_PROGRAMS } from '../../linux/shell/programs/lazy.ts'
+import { ApplicationReader } from '../../session/application/index.ts'
 import { firstModeOf, Player } from '../../session/playback/player.ts'
 import type { Frame } from '../../session/protocol/frame.ts'
 import type { Scenario } from '../../session/scenarios/scenario.ts'
@@ -21,7 +22,7 @@ import { LAZY_COMMANDS } from '../../tools/kubectl/commands/lazy.ts'
 import { LAZY_TOOLS } from '../../tools/programs/lazy.ts'
 import { TOOLS } from '../../tools/programs/tools.ts'
 import { IMAGE_PROGRAMS, RARE } from './container-programs.ts'
-import { Screen } from './screen.ts'
+import { Screen, scenarioView } from './screen.ts'
 
 /** The build can't import modules while it runs this one, so all code is here from the start. */
 const lazyCode = new LazyCode()
@@ -43,5 +44,10 @@ export function firstFrame(own: Scenario, isFree: boolean): Frame {
   const player = new Player(session, firstModeOf(own))
   // The start page looks back at step 0 before its simulation has started.
   if (isFree) player.follower.follow({ pod: null, restMillis: null })
-  return new Screen(session, player, new Lesson(session)).frame()
+  const hasGrid =
+    !isFree && (scenarioView(session).steps[0]?.hasGrid === true || scenario.chapters.length === 0)
+  return new Screen(session, player, new Lesson(session)).frame(
+    undefined,
+    hasGrid ? new ApplicationReader() : undefined,
+  )
 }

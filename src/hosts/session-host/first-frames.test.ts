@@ -10,6 +10,8 @@ test.each(sampled(Object.entries(firstFrames), 8))(
     const host = new SessionHost()
     await host.prepare('open', [{ scenario }])
     host.call('open', [{ scenario }])
-    expect(structuredClone(host.frame())).toEqual((await load()).default)
+    const stored = (await load()).default
+    if (stored.application !== undefined) await host.prepare('showGrid', [])
+    expect(structuredClone(host.frame())).toEqual(stored)
   },
 )

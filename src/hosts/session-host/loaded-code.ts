@@ -3,6 +3,7 @@
 
 import type * as Authoring from '../../features/authoring/model/authoring-calls.ts'
 import type * as OpenExercise from '../../features/practice/model/open-exercise.ts'
+import type { ApplicationReader } from '../../session/application/index.ts'
 import type * as EtcdLog from '../../session/etcd-log/etcd-log.ts'
 import { isPlain } from '../../session/input/plain-calls.ts'
 import type * as Packets from '../../session/packets/packet-calls.ts'
@@ -26,6 +27,8 @@ export class LoadedCode {
   private applicationCode: typeof Applications | null = null
   private etcdLogCode: typeof EtcdLog | null = null
   private packer: typeof PackedLink | null = null
+  /** Undefined until the page shows the Application view. */
+  application: ApplicationReader | undefined
 
   /** The arguments are not checked yet. */
   async loadFor(name: string, args: readonly unknown[]): Promise<void> {
@@ -39,6 +42,8 @@ export class LoadedCode {
       this.packer ??= await import('../../session/share-links/packed-link.ts')
     if (name === 'openApplication') await loadScenarios(['lab'])
     if (name.endsWith('Application')) this.applicationCode ??= await import('./application-calls.ts')
+    if (name === 'showGrid')
+      this.application ??= new (await import('../../session/application/index.ts')).ApplicationReader()
     if (name.startsWith('packet')) this.packetCode ??= await import('../../session/packets/packet-calls.ts')
     if (name === 'etcdLog') this.etcdLogCode ??= await import('../../session/etcd-log/etcd-log.ts')
   }

@@ -7,6 +7,7 @@ import type { Practice } from '../../features/practice/model/practice.ts'
 import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { Delivery } from '../../kernel/process.ts'
 import { isMessage } from '../../kernel/trace.ts'
+import type { ApplicationReader } from '../../session/application/index.ts'
 import { asTyped } from '../../session/commands/typed-line.ts'
 import { actionLabel, branchLabel, shortLabel, targetOf } from '../../session/frames/action-labels.ts'
 import type { checksAt as Checks } from '../../session/frames/checks-at.ts'
@@ -104,8 +105,8 @@ export class Screen {
     this.taught = undefined
   }
 
-  /** @param checksAt undefined until the checks are loaded */
-  frame(checksAt?: typeof Checks): Frame {
+  /** Both parameters are undefined until their code is loaded. */
+  frame(checksAt?: typeof Checks, application?: ApplicationReader): Frame {
     const { session, player } = this
     const isOtherBranch = this.branch !== session.branch
     this.turnRows()
@@ -132,6 +133,7 @@ export class Screen {
       ...this.ifChanged('story', () => this.story()),
       ...this.lessonIfOther(),
       ...this.ifChanged('architecture', () => player.follower.view()),
+      ...(application && this.applicationIfOther(application)),
       ...this.ifChanged('practice', () => this.practice?.view ?? null),
       ...this.ifOthers('recent', this.recent(length)),
       ...this.ifOthers('current', this.current()),
@@ -156,6 +158,15 @@ export class Screen {
     }
     const { stage: tables, fleet } = this.fleet.frame(stage)
     return fleet === null ? { stage: tables } : { stage: tables, fleet }
+  }
+
+  private applicationIfOther(reader: ApplicationReader): Pick<Frame, 'application'> {
+    const lesson = this.lesson.view()
+    const since = lesson === null || lesson.away ? undefined : lesson.beganAt
+    const application = this.fleet === null ? reader.read(this.session, since) : null
+    if (this.viewed.get('application') === application) return {}
+    this.viewed.set('application', application)
+    return this.ifChanged('application', () => application)
   }
 
   private lessonIfOther(): Pick<Frame, 'lesson'> {
@@ -440,6 +451,7 @@ export function scenarioView({ scenario, seed }: Pick<Session, 'scenario' | 'see
     seed,
     topology: scenario.topology,
     toScale: scenario.toScale,
+    parts: scenario.parts,
     ...(scenario.hasSteps ? { hasSteps: true } : {}),
     chapters: scenario.chapters.map((chapter) => {
       const command = chapter.do.find((operation) => 'kubectl' in operation)

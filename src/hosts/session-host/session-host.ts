@@ -110,6 +110,7 @@ export class SessionHost {
     events: (query) => queryRows(this.opened.session, query),
     focus: (focus) => this.done(() => this.opened.screen.focus(focus)),
     follow: (options) => this.done(() => this.opened.player.follower.follow(options)),
+    showGrid: () => null,
     skipRest: () => this.done(() => this.opened.player.pacer.skipRest()),
     inspect: (subject) => this.code.parts.inspect(this.opened.session, subject, this.code.parts.hintFor),
     log: () => this.code.parts.log(this.opened.session),
@@ -223,7 +224,7 @@ export class SessionHost {
   }
 
   frame(): Frame | undefined {
-    return this.current?.screen.frame(this.code.checksAt)
+    return this.current?.screen.frame(this.code.checksAt, this.code.application)
   }
 
   get playing(): boolean {

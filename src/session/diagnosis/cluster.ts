@@ -5,6 +5,7 @@ import type { Behaviour } from '../../cluster/images/index.ts'
 import { containerBehaviour } from '../../cluster/images/index.ts'
 import { parseTime } from '../../linux/encodings/time.ts'
 import type { FaultView, ProcessView } from '../projections/stage-view.ts'
+import { groupBy } from '../protocol/group-by.ts'
 import type { ClusterView } from './cluster-view.ts'
 import type { Findings } from './finding.ts'
 import { DELETED, objectsOf, WARNINGS, writtenAt } from './inventory.ts'
@@ -13,21 +14,6 @@ import { sortPods } from './sorted-pods.ts'
 import { objectSubject } from './subject.ts'
 
 export const SECOND = 1_000_000
-
-function groupBy<T>(
-  things: Iterable<T>,
-  keyOf: (thing: T) => string | undefined,
-): ReadonlyMap<string, readonly T[]> {
-  const groups = new Map<string, T[]>()
-  for (const thing of things) {
-    const key = keyOf(thing)
-    if (key === undefined) continue
-    const group = groups.get(key)
-    if (group === undefined) groups.set(key, [thing])
-    else group.push(thing)
-  }
-  return groups
-}
 
 export class Cluster {
   readonly view: ClusterView
@@ -38,7 +24,7 @@ export class Cluster {
    */
   readonly whyServiceFails: (service: Service) => Findings
   readonly pods: SortedPods
-  private readonly indexes = new Map<string, ReadonlyMap<string, readonly unknown[]>>()
+  private readonly indexes = new Map<string, ReadonlyMap<string | undefined, readonly unknown[]>>()
   private readonly known = new Map<string, Findings>()
 
   constructor(view: ClusterView, explainService: (cluster: Cluster, service: Service) => Findings) {

@@ -165,6 +165,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   benchmarks: nothing,
   diagnose: nothing,
   headlines: nothing,
+  showGrid: nothing,
   sequence: nothing,
   etcdLog: nothing,
   packetRequests: nothing,

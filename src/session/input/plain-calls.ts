@@ -9,6 +9,7 @@ const WITHOUT_ARGUMENTS: ReadonlySet<string> = new Set<CallName>([
   'catalogue',
   'kinds',
   'etcdLog',
+  'showGrid',
 ])
 const MAX_CHARACTERS = 64
 

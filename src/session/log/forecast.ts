@@ -2,8 +2,11 @@
 // events. It leaves no branch or recording behind. Its events have the same numbers as the later real ones.
 import { Kernel } from '../../kernel/kernel.ts'
 import type { Micros } from '../../kernel/micros.ts'
+import { keyOfPod, lastPodObject } from '../application/owners.ts'
+import { Cluster } from '../diagnosis/cluster.ts'
 import { clusterAt } from '../diagnosis/cluster-view.ts'
 import type { Branch } from '../history/branch.ts'
+import type { Arrival } from '../protocol/application-view.ts'
 import type { Session } from '../session.ts'
 import { entriesUpTo } from './branch-log.ts'
 import type { Entry } from './entry.ts'
@@ -70,6 +73,16 @@ export class Forecast {
   after(cursor: number): readonly FactEntry[] {
     const isAhead = ({ at }: Entry): boolean => at > cursor && at <= cursor + AHEAD_MICROS
     return this.writer.entries.filter((entry): entry is FactEntry => isAhead(entry) && !isAction(entry))
+  }
+
+  arrivalsAfter(cursor: number): readonly Arrival[] {
+    const scheduled = this.after(cursor).filter(({ kind }) => kind === 'scheduled')
+    if (scheduled.length === 0) return []
+    const cluster = new Cluster(this.writer.cluster, () => [])
+    return scheduled.flatMap(({ subject, args, at }) => {
+      const pod = lastPodObject(cluster, subject.slice('Pod/'.length))
+      return pod === undefined ? [] : [{ workload: keyOfPod(cluster, pod), node: String(args.node), at }]
+    })
   }
 }
 

@@ -55,12 +55,14 @@ export function forecast(session: Session): readonly LogEntry[] {
 export function logView(session: Session): LogView {
   const { branch, cursor, length } = session
   const lines = linesOf(entriesUpTo(session, cursor), 'past')
-  if (!branch.world.scale.isLogged) return { lines, next: [], isComplete: true, experiments: [] }
+  if (!branch.world.scale.isLogged)
+    return { lines, next: [], arrivals: [], isComplete: true, experiments: [] }
   const future = futureOf(session)
   future.forecast.advance(cursor)
   return {
     lines,
     next: linesOf(shownOf(future, cursor).after(cursor), 'present'),
+    arrivals: shownOf(future, cursor).arrivalsAfter(cursor),
     isComplete: future.forecast.isComplete(cursor),
     experiments: experimentsIn(clusterAt(branch, length, cursor)),
   }

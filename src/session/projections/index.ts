@@ -11,6 +11,7 @@ import { milestoneReducer, noMilestones } from './milestones.ts'
 import { newestWrites } from './newest-writes.ts'
 import { permissionsView } from './permissions.ts'
 import { requestPaths } from './request-paths.ts'
+import { seenCalls } from './seen-calls.ts'
 import { serviceRequestsView } from './service-requests.ts'
 import { servicesView } from './services.ts'
 import type { StageSeed } from './stage.ts'
@@ -50,6 +51,7 @@ export const projectionsOver = ({ milestones, events, seed }: Trace) => ({
   /** The newest write to each object. */
   objects: newestWrites,
   paths: requestPaths,
+  calls: seenCalls,
   apiErrors,
   milestones: { initial: noMilestones, reduce: milestoneReducer(milestones, events, events.requestOf) },
   ...views,

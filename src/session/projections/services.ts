@@ -48,6 +48,8 @@ export interface ServicesState {
   readonly types: Readonly<Record<string, string>>
   /** Keyed by the slice's `namespace/name`. */
   readonly slices: Readonly<Record<string, Slice>>
+  /** The Services that have had a ready endpoint since they were created. */
+  readonly hadEndpoints: Readonly<Record<string, true>>
   /** The addresses of the last Pods that left a slice. */
   readonly oldAddresses: Readonly<Record<string, string>>
   /** Keyed by machine, then by Service. The kernel keeps the rules while kube-proxy is down, and loses them with the power. */
@@ -55,7 +57,7 @@ export interface ServicesState {
 }
 
 export const servicesView: View<ServicesState, ServiceViews> = {
-  initial: { types: {}, slices: {}, rules: {}, oldAddresses: {} },
+  initial: { types: {}, slices: {}, rules: {}, oldAddresses: {}, hadEndpoints: {} },
   reduce: reduceServices,
   show: showServices,
 }
@@ -83,12 +85,20 @@ function reduceStorage(state: ServicesState, event: RecordedEvent & { type: 'sto
   if (resource === 'services') {
     const type = event.op === 'put' ? ((event.object as Service).spec.type ?? 'ClusterIP') : null
     if (type === state.types[key]) return state
-    return { ...state, types: type === null ? without(state.types, key) : { ...state.types, [key]: type } }
+    if (type !== null) return { ...state, types: { ...state.types, [key]: type } }
+    return { ...state, types: without(state.types, key), hadEndpoints: without(state.hadEndpoints, key) }
   }
   if (resource !== 'endpointslices') return state
   const slices =
     event.op === 'put' ? { ...state.slices, [key]: sliceOf(event.object) } : without(state.slices, key)
-  return { ...state, slices, oldAddresses: oldAddressesAfter(state, state.slices[key], slices[key]) }
+  const { service = '', addresses = {} } = slices[key] ?? {}
+  const isFirst = !(service in state.hadEndpoints) && Object.keys(addresses).length > 0
+  return {
+    ...state,
+    slices,
+    oldAddresses: oldAddressesAfter(state, state.slices[key], slices[key]),
+    ...(isFirst && { hadEndpoints: { ...state.hadEndpoints, [service]: true } }),
+  }
 }
 
 function oldAddressesAfter(

@@ -85,7 +85,12 @@ function changed(pod: PodView, event: RuntimeEvent): PodView {
     case 'container-created':
       return withContainers(pod, event, { state: 'created', exitCode: null })
     case 'container-started':
-      return withContainers(pod, event, { state: 'running', exitCode: null })
+      // Docker's container has no record that would name its image.
+      return withContainers(pod, event, {
+        state: 'running',
+        exitCode: null,
+        ...(pod.isDocker && { image: event.image ?? '' }),
+      })
     case 'container-exited':
     case 'container-killed':
       return withContainers(pod, event, {

@@ -199,6 +199,8 @@ export interface Calls {
   focus(focus: FleetFocus): null
   /** Lets frames describe the creation of a Pod, and paces a playing clock by its steps. Null ends both. */
   follow(options: FollowOptions | null): null
+  /** Lets frames describe the application from now on, also those of later sessions. */
+  showGrid(): null
   /** Ends the rest after a step of the followed Pod. */
   skipRest(): null
   inspect(subject: Subject): Inspection

@@ -6,6 +6,7 @@ import type { FleetPatch } from '../projections/fleet-patch.ts'
 import type { ViewStates } from '../projections/index.ts'
 import type { Level, Row } from '../projections/rows.ts'
 import type { StageView } from '../projections/stage-view.ts'
+import type { ApplicationView } from './application-view.ts'
 import type { ArchitectureView, MessageLabel } from './creation-view.ts'
 import type { PracticeView } from './exercise-view.ts'
 import type { LessonView } from './lesson-view.ts'
@@ -178,6 +179,8 @@ export interface Frame {
   readonly lesson?: LessonView | null
   /** Null until the call `follow` asks for it. */
   readonly architecture?: ArchitectureView | null
+  /** Missing until the call `showGrid` asks for it. Null in a cluster that is too large for a grid. */
+  readonly application?: ApplicationView | null
   /** Null if no exercise is open. */
   readonly practice?: PracticeView | null
   /** The newest rows of level `story` up to the cursor, newest last. The events panel asks for more with `events`. */

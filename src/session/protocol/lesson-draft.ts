@@ -23,7 +23,7 @@ export type DraftOperation =
   | { readonly settle: string }
   | { readonly until: readonly unknown[] }
 
-export type DraftView = 'architecture' | 'map' | 'packet'
+export type DraftView = 'architecture' | 'application' | 'packet'
 
 export interface DraftStep {
   /** `right` counts from 1. */

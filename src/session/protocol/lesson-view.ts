@@ -3,7 +3,6 @@
 import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { DecisionView } from '../projections/inspection.ts'
 import type { MessageLabel } from './creation-view.ts'
-import type { OwnerView } from './owner-view.ts'
 import type { PacketStop } from './packet-view.ts'
 
 /** The proof of a step, shown under its words. */
@@ -52,7 +51,9 @@ export interface LessonStepText {
   /** True if an earlier lesson has taught this step. */
   readonly known: boolean
   /** The view that shows it, unless the reader has chosen another. */
-  readonly view: 'architecture' | 'map' | 'packet'
+  readonly view: 'architecture' | 'application' | 'packet'
+  /** True if the Application view shows the grid in this step, and not a close-up of the Map. */
+  readonly hasGrid: boolean
 }
 
 /** One hop of a step's motion: messages that travel together, or something that a component does by itself. */
@@ -172,8 +173,8 @@ export interface LessonView {
   readonly looks: readonly (readonly string[])[]
   /** The number of slots that the fullest machine needs in this step. The stage makes room for them before anything moves. */
   readonly seats: number
-  /** The owners with their Pods, if the step is about them. Otherwise empty. */
-  readonly owners: readonly OwnerView[]
+  /** The first moment that the step shows, in microseconds. */
+  readonly beganAt: number
   /** The Pod that the stage shows from inside, `namespace/name`, and its machine. */
   readonly opened: { readonly pod: string; readonly node: string } | null
   /** Null: the step doesn't follow a packet. */

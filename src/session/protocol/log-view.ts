@@ -1,6 +1,7 @@
 // The log and the forecast as the page and scripts get them.
 
 import type { LocalizedText } from '../../kernel/localized-text.ts'
+import type { Arrival } from './application-view.ts'
 import type { FaultSpec } from './fault-spec.ts'
 
 /** One thing that a component or the user did. Later events never change an entry. */
@@ -50,6 +51,8 @@ export interface LogView {
   readonly lines: readonly LogLine[]
   /** The lines of the next ten minutes if nobody acts, in the present tense, soonest first. */
   readonly next: readonly LogLine[]
+  /** The Pods that get a node in that time, soonest first. */
+  readonly arrivals: readonly Arrival[]
   /** False: a later call will know more of the future. */
   readonly isComplete: boolean
   /** The most instructive one comes first. */

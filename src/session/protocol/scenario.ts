@@ -55,6 +55,8 @@ export interface ScenarioView extends ScenarioSummary {
   }
   /** True if Pods on the Map are as wide as their share of the machine's CPU. */
   readonly toScale?: boolean | undefined
+  /** The parts of the program in a Docker container, by the container's name. They are only labels. */
+  readonly parts?: Readonly<Record<string, readonly string[]>> | undefined
   readonly chapters: readonly ChapterText[]
   readonly steps: readonly LessonStepText[]
   /** True if its file is a lesson in steps, which the editor can open. */

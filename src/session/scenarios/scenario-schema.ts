@@ -130,7 +130,11 @@ const operation = z.union(
   MESSAGES.operation.en,
 )
 
-const view = z.enum(['architecture', 'map', 'packet'])
+/** Older files call the Application view `map`. */
+const view = z.pipe(
+  z.enum(['architecture', 'application', 'map', 'packet']),
+  z.transform((name) => (name === 'map' ? 'application' : name)),
+)
 
 const proof = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('decision') }).check(z.describe("The scheduler's table.")),
@@ -192,7 +196,7 @@ const milestone = z.strictObject({
     .optional(list(name))
     .check(
       z.describe(
-        'What to look at: processes, nodes, `etcd`, `control-plane`, `nodes`, `pods/NAMESPACE/NAME`; `etcd-log`: in the Architecture view, the log of each member of etcd; `owners`: Pods stand beside what they belong to; `permissions`: how kube-apiserver authorizes and admits a request; `rules`: the list by which each machine forwards requests; `records`: what the records say, above each machine; `programs`: the programs inside the named machines; `contents`: the variables, files and volumes of their Pods; `usage`: what containers use, beside their requests and limits; `probes`: their probes. Absent: whoever takes part.',
+        'What to look at: processes, nodes, `etcd`, `control-plane`, `nodes`, `pods/NAMESPACE/NAME`; `etcd-log`: in the Architecture view, the log of each member of etcd; `application` (or `owners`): the grid of Services and nodes, for the whole lesson if its own `look` says so; `replicasets`: the grid, with a band for each ReplicaSet; `permissions`: how kube-apiserver authorizes and admits a request; `rules`: the list by which each machine forwards requests; `records`: what the records say, above each machine; `programs`: the programs inside the named machines; `contents`: the variables, files and volumes of their Pods; `usage`: what containers use, beside their requests and limits; `probes`: the grid, with their probes. Absent: whoever takes part.',
       ),
     ),
   view: z
@@ -388,13 +392,22 @@ export const scenarioFile = z
     prepare: z
       ._default(list(operation), [])
       .check(z.describe('What is done before the story starts, so that the cluster is not empty.')),
-    view: z.optional(view).check(z.describe('The view that the lesson begins with. Absent: the map.')),
+    view: z
+      .optional(view)
+      .check(z.describe('The view that the lesson begins with. Absent: the Application view.')),
     look: z
       .optional(list(name))
       .check(z.describe('What matters before anything happens, as in a milestone. Absent: everything.')),
     toScale: z
       .optional(z.boolean())
       .check(z.describe('For lessons about room: Pods on the Map are as wide as their share of the CPU.')),
+    parts: z
+      .optional(z.record(name, list(name)))
+      .check(
+        z.describe(
+          'For a monolith in a Docker container, by its name: its parts. The grid draws them as labels, level with the Services of the same names.',
+        ),
+      ),
     steps: z
       .optional(z.array(step).check(z.maxLength(LIMITS.chapters)))
       .check(z.describe('A lesson in steps: the short form, in place of `chapters`.')),

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { ContainerView, PodView } from '../../session/protocol/views.ts'
 import { stage } from '../i18n/en/stage.ts'
-import { podWords } from '../map/pods/pod-words.ts'
 import { podState, shortPodName } from './pod-state.ts'
+import { podWords } from './pod-words.ts'
 
 const container = (state: ContainerView['state']): ContainerView => ({
   name: 'web',

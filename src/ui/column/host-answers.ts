@@ -57,10 +57,19 @@ export function useLogView(): LogView | null {
   if (isCatchingUp === isComplete) setCatchingUp(!isComplete)
   const end = useNextActionAt() ?? Number.POSITIVE_INFINITY
   const view = useMemo(
-    () => answer && { ...answer, isComplete, next: answer.next.filter(({ at }) => at < end) },
+    () =>
+      answer && {
+        ...answer,
+        isComplete,
+        next: answer.next.filter(({ at }) => at < end),
+        arrivals: answer.arrivals.filter(({ at }) => at < end),
+      },
     [answer, isComplete, end],
   )
-  useEffect(() => useDiagnosis.setState({ lines: view?.lines ?? [], next: view?.next ?? [] }), [view])
-  useEffect(() => () => useDiagnosis.setState({ lines: [], next: [] }), [])
+  useEffect(() => {
+    const { lines = [], next = [], arrivals = [] } = view ?? {}
+    useDiagnosis.setState({ lines, next, arrivals })
+  }, [view])
+  useEffect(() => () => useDiagnosis.setState({ lines: [], next: [], arrivals: [] }), [])
   return view
 }

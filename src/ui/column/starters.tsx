@@ -21,39 +21,35 @@ export function Starters() {
   )
 }
 
-const NODE_PLACES = [1, 32, 63]
+const NODE_PLACES = [27, 49, 71]
 
+/** As the Application view draws it: a Service's line, and a Pod where it crosses each node. */
 function Thumbnail({ starter }: { readonly starter: Starter }) {
-  const isDead = starter === 'node'
+  const isDead = (index: number): boolean => starter === 'node' && index === 0
   return (
     <svg viewBox="0 0 92 52" aria-hidden="true">
-      <rect x={1} y={1} width={90} height={7} rx={3} fill="var(--api-bg)" stroke="var(--api)" />
+      {NODE_PLACES.map((x, index) => (
+        <rect
+          key={x}
+          x={x}
+          y={2}
+          width={19}
+          height={48}
+          rx={4}
+          fill={isDead(index) ? 'var(--dark)' : 'var(--glass)'}
+          stroke="var(--edge)"
+        />
+      ))}
+      <path d="M20 22H80" stroke="var(--ok)" strokeWidth={1.5} />
+      <rect x={1} y={16} width={20} height={12} rx={6} fill="var(--ok-bg)" stroke="var(--ok)" />
       {NODE_PLACES.map((x, index) =>
-        isDead && index === 0 ? (
-          <g key={x}>
-            <rect x={x} y={13} width={28} height={24} rx={4} fill="var(--dark)" stroke="var(--edge)" />
-            <path d={`M${x + 8} 37V44`} stroke="var(--bad)" strokeWidth={2} />
-          </g>
-        ) : (
-          <g key={x}>
-            <rect x={x} y={13} width={28} height={24} rx={4} fill="var(--glass)" stroke="var(--edge)" />
-            <path d={`M${x + 8} 33V44`} stroke="var(--ok)" strokeWidth={2} />
-            <rect x={x + 3} y={23} width={10} height={10} rx={2} fill="var(--ok)" />
-          </g>
+        isDead(index) ? null : (
+          <rect key={x} x={x + 4} y={16.5} width={11} height={11} rx={2} fill="var(--ok)" />
         ),
       )}
       {starter === 'image' ? (
-        <rect className="starter-stuck" x={16.5} y={23.5} width={9} height={9} rx={2} />
+        <rect className="starter-stuck" x={53.5} y={33} width={10} height={10} rx={2} />
       ) : null}
-      <rect
-        x={1}
-        y={44}
-        width={90}
-        height={7}
-        rx={3}
-        fill="var(--ok-bg)"
-        stroke={isDead ? 'var(--bad)' : 'var(--ok)'}
-      />
     </svg>
   )
 }

@@ -32,6 +32,8 @@ export interface DiagramItemProps {
   readonly title?: string
   /** Handles keys that have a special meaning on this item. */
   readonly onKeyDown?: (event: KeyboardEvent<HTMLElement>) => void
+  /** What a click does, if it shall not select the item. */
+  readonly onOpen?: () => void
   readonly children: ReactNode
 }
 
@@ -93,6 +95,7 @@ export function DiagramItem({
   style,
   title,
   onKeyDown,
+  onOpen,
   children,
 }: DiagramItemProps) {
   const key = subjectKey(subject)
@@ -141,7 +144,7 @@ export function DiagramItem({
       className={`stage-item ${className}`}
       style={style}
       title={title}
-      onClick={() => select(subject)}
+      onClick={onOpen ?? (() => select(subject))}
       onMouseEnter={() => hover(subject)}
       onMouseLeave={() => hover(null)}
       onFocus={() => {

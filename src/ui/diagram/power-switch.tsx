@@ -6,9 +6,11 @@ import { classNames } from '../design/class-names.ts'
 import { Switch } from '../design/controls/switch.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
 import { call, playAfter } from '../store/host.ts'
+import { useMode } from '../store/mode.ts'
 import { notify } from '../store/notices.ts'
 import { reasonOf } from '../store/reason-of.ts'
 import { select } from '../store/selection.ts'
+import { useIsLab } from '../store/use-is-lab.ts'
 import type { View } from '../store/view.ts'
 import { useView } from '../store/view.ts'
 
@@ -43,6 +45,13 @@ export function setPower(host: string, isOn: boolean): void {
 
 /** Resolves when all presses so far have been carried out. */
 export const switchesSettled = (): Promise<void> => earlier
+
+/** A lesson cuts the power itself, so its machines have no switch, except for its author. */
+export function useHasSwitches(): boolean {
+  const isAway = useView(({ lesson }) => lesson?.away === true)
+  const isEdited = useMode(({ draft }) => draft !== null)
+  return useIsLab() || isAway || isEdited
+}
 
 export function PowerSwitch({ host, className }: { readonly host: string; readonly className?: string }) {
   const texts = useTexts().architecture

@@ -1,5 +1,4 @@
-// The active component, the only one drawn in the `--now` colour. In a lesson it holds the message that the step follows.
-// Otherwise it is where the newest event at the cursor happened.
+// The active component, the only one drawn in the `--now` colour. It holds the message that a lesson's step follows.
 
 import { create } from 'zustand'
 import type { LocalizedText } from '../../kernel/localized-text.ts'
@@ -21,18 +20,7 @@ export function setHolders(ids: readonly string[], hops: number): void {
   if (!isSame || known.hops !== hops) useHolders.setState({ ids: isSame ? known.ids : ids, hops })
 }
 
-export function useIsNow(id: string): boolean {
-  const isHolder = useHolders(({ ids }) => ids.includes(id))
-  const isTaught = useFollowed() !== null
-  const isNewest = useView(({ current, stage }) => {
-    const row = current.at(-1)
-    // The balancer's events are recorded outside the cluster, but they aren't the reader's.
-    if (row?.type === 'network' && row.process === 'kubectl') return false
-    // A stopped program receives no messages, so it doesn't light up.
-    return row !== undefined && (row.to ?? row.process) === id && stage.processes[id]?.up !== false
-  })
-  return isTaught ? isHolder : isNewest
-}
+export const useIsNow = (id: string): boolean => useHolders(({ ids }) => ids.includes(id))
 
 /** The motion's short label for a component that works alone in this step. */
 export function useWorkSaid(id: string): LocalizedText | null {

@@ -1,11 +1,12 @@
-// The Map view draws the cluster between two lines, from the view store alone. It is laid out for the available space, and the
-// reader controls zoom and pan. Arrow keys move from item to item.
+// The Map draws a lesson's close-ups and a fleet: the cluster between two lines, from the view store alone. It is laid out for the
+// available space, and the reader controls zoom and pan. Arrow keys move from item to item.
 
 import '@xyflow/react/dist/base.css'
 import '../diagram/diagram-item.css'
 import './map-view.css'
 import type { Node } from '@xyflow/react'
-import { Panel, ReactFlow, ReactFlowProvider, useReactFlow, ViewportPortal } from '@xyflow/react'
+import { ReactFlow, ReactFlowProvider, useReactFlow, ViewportPortal } from '@xyflow/react'
+import type { ReactNode } from 'react'
 import { lazy, Suspense, useEffect, useMemo, useRef } from 'react'
 import type { Size } from '../design/use-size.ts'
 import { useSize } from '../design/use-size.ts'
@@ -19,14 +20,13 @@ import { useView } from '../store/view.ts'
 import { nodeTypes } from './components/flow-nodes.tsx'
 import { Silence } from './components/node-lease.tsx'
 import type { Rect } from './layout/geometry.ts'
-import { contains, EVERY_POD, PHONE } from './layout/geometry.ts'
+import { EVERY_POD, PHONE } from './layout/geometry.ts'
 import type { Layout, Topology } from './layout/scene.ts'
 import type { Plan } from './layout/topology.ts'
 import { usePlan } from './layout/topology.ts'
 import type { Focus } from './lesson-focus.ts'
 import { useFocus } from './lesson-focus.ts'
 import { HopLayer } from './messages/hop-layer.tsx'
-import { PacketLayer } from './messages/request-and-watch-event-layer.tsx'
 import { SchedulingLayer } from './messages/scheduling-layer.tsx'
 import { edgeTypes, linkHandlers, useLinks } from './messages/watch-and-request-lines.tsx'
 import { PodLayer } from './pods/pods.tsx'
@@ -37,10 +37,6 @@ const ServiceRequestLayer = lazy(() =>
   import('./service-requests/service-request-layer.tsx').then((module) => ({
     default: module.ServiceRequestLayer,
   })),
-)
-// Only a few steps are about owners.
-const OwnerLayer = lazy(() =>
-  import('./pods/owner-layer.tsx').then((module) => ({ default: module.OwnerLayer })),
 )
 // Only a few steps are about volumes and configuration.
 const ContentsLayer = lazy(() =>
@@ -60,34 +56,34 @@ const AutoscalerStrip = lazy(() =>
 const AUTOSCALER = 82
 const STAGE_PER_AUTOSCALER = 260
 
-export function MapView() {
+/** @param children what stands above the picture */
+export function MapView({ children }: { readonly children?: ReactNode }) {
   const texts = useTexts().stage
-  const box = useRef<HTMLElement>(null)
+  const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)
-  // The Map of an exercise is too low for them.
-  const autoscalers = useView(({ views, practice }) =>
-    practice === null ? Object.keys(views.autoscalers ?? {}).length : 0,
-  )
+  const autoscalers = useView(({ views }) => Object.keys(views.autoscalers ?? {}).length)
   const rows = Math.min(autoscalers, Math.floor((size?.height ?? 0) / STAGE_PER_AUTOSCALER))
   const top = rows * AUTOSCALER
   return (
     <>
       <section
-        ref={box}
         id="stage"
         className="stage"
         aria-label={texts.stage}
         onKeyDown={(event) => moveFocus(event.nativeEvent, event.currentTarget)}
       >
-        {rows === 0 ? null : (
-          <Suspense fallback={null}>
-            <AutoscalerStrip rows={rows} height={top} />
-          </Suspense>
-        )}
-        <div className="stage-canvas" style={{ top }}>
-          <ReactFlowProvider>
-            {size === null ? null : <StageCanvas width={size.width} height={size.height - top} />}
-          </ReactFlowProvider>
+        {children}
+        <div ref={box} className="stage-room">
+          {rows === 0 ? null : (
+            <Suspense fallback={null}>
+              <AutoscalerStrip rows={rows} height={top} />
+            </Suspense>
+          )}
+          <div className="stage-canvas" style={{ top }}>
+            <ReactFlowProvider>
+              {size === null ? null : <StageCanvas width={size.width} height={size.height - top} />}
+            </ReactFlowProvider>
+          </div>
         </div>
       </section>
       <ContextMenuLayer />
@@ -104,25 +100,21 @@ function StageCanvas({ width, height }: Size) {
   const edges = useLinks(layout, focus)
   const flow = useReactFlow()
   const step = useView(({ lesson }) => lesson?.step)
-  const isPractising = useView(({ practice }) => practice !== null)
-  const zoom = layout.lab?.zoom ?? 1
   // The Map is laid out for its space. The reader's own zoom lasts until the layout changes.
   useEffect(() => {
-    flow.setViewport({ x: 0, y: 0, zoom })
-  }, [flow, width, height, step, zoom])
-  const hasServiceRequests =
-    Object.keys(layout.bands).length > 0 || Object.keys(layout.trafficLanes).length > 0
+    flow.setViewport({ x: 0, y: 0, zoom: 1 })
+  }, [flow, width, height, step])
+  const hasServiceRequests = layout.band !== null || Object.keys(layout.trafficLanes).length > 0
   return (
     <ReactFlow
-      className={classesOf(layout, isPractising)}
+      className={classesOf(layout)}
       nodes={nodes}
       edges={edges}
       nodeTypes={nodeTypes}
       edgeTypes={edgeTypes}
       {...linkHandlers}
       {...READ_ONLY_FLOW}
-      defaultViewport={{ x: 0, y: 0, zoom }}
-      minZoom={layout.fleet === null ? zoom : 0.2}
+      minZoom={layout.fleet === null ? 1 : 0.2}
       maxZoom={layout.fleet === null ? 4 : 24}
       onPaneClick={() => select(null)}
     >
@@ -132,11 +124,6 @@ function StageCanvas({ width, height }: Size) {
             <ServiceRequestLayer layout={layout} />
           </Suspense>
         ) : null}
-        {layout.owners === null ? null : (
-          <Suspense fallback={null}>
-            <OwnerLayer places={layout.owners} />
-          </Suspense>
-        )}
         <PodLayer layout={layout} />
         {layout.opened === EVERY_POD ? (
           <Suspense fallback={null}>
@@ -149,18 +136,14 @@ function StageCanvas({ width, height }: Size) {
             <SchedulingLayer layout={layout} />
             <HopLayer layout={layout} />
           </>
-        ) : (
-          <PacketLayer layout={layout} />
-        )}
+        ) : null}
       </ViewportPortal>
       {layout.fleet === null ? null : (
         <Suspense fallback={null}>
           <FleetLayer layout={layout} fleet={layout.fleet} />
         </Suspense>
       )}
-      <Panel position="bottom-left" className="stage-tools">
-        <ZoomButtons />
-      </Panel>
+      {layout.fleet === null ? null : <ZoomButtons below={layout.fleet.rect} />}
     </ReactFlow>
   )
 }
@@ -170,19 +153,9 @@ const lookOf = ({ clientBoxes, masters, isMemory }: Layout, kind: string): strin
   return kind === 'etcd' && isMemory ? 'subject' : 'open'
 }
 
-function lineLookOf({ balancer, records, lab }: Layout): string {
+function lineLookOf({ balancer, records }: Layout): string {
   if (balancer !== null) return 'piece'
-  if (lab !== null) return 'lab'
   return Object.keys(records).length > 0 ? 'records' : 'whole'
-}
-
-/** In the lab, a box needs this height for a second line. */
-const WITH_SUBTITLE = 44
-
-/** The lab's frame has its name above its members, before them (`tab`), or nowhere. */
-function etcdLookOf({ processes }: Layout, frame: Rect): string {
-  const { x, y } = Object.values(processes).find((rect) => contains(frame, rect)) ?? frame
-  return y - frame.y > 20 ? 'lab' : x - frame.x > 20 ? 'tab' : 'low'
 }
 
 const timingOf = ({ isMemory, opened }: Layout): string =>
@@ -194,7 +167,6 @@ const still = (node: Node): Node => ({ ...node, className: '', style: { pointerE
 /** In the line there is one row of records. */
 const PAPER_HEIGHT = 29
 const MIN_PAPER = 150
-const MIN_CHIP = 190
 
 function nodesOf({ topology, layout }: Plan, focus: Focus | null): Node[] {
   const isAside = (id: string): boolean => focus !== null && !focus.has(id)
@@ -211,17 +183,9 @@ function nodesOf({ topology, layout }: Plan, focus: Focus | null): Node[] {
     style: { pointerEvents: zIndex === -2 ? 'none' : 'all' },
     data: { id, ...data },
   })
-  const { etcd, lab } = layout
-  const [master] = Object.keys(layout.masters)
+  const { etcd, service, band } = layout
   return [
-    ...(lab?.hull == null ? [] : [still(node('hull', 'hull', lab.hull, -2, { id: master }))]),
-    ...(etcd === null
-      ? []
-      : [
-          node('etcd', lab === null ? 'etcd' : 'lab-etcd', etcd, -2, {
-            look: etcdLookOf(layout, etcd),
-          }),
-        ]),
+    ...(etcd === null ? [] : [node('etcd', 'etcd', etcd, -2)]),
     ...(layout.balancer === null
       ? []
       : [{ ...node('balancer', 'balancer', layout.balancer, -2), className: '' }]),
@@ -243,21 +207,14 @@ function nodesOf({ topology, layout }: Plan, focus: Focus | null): Node[] {
       node(`host ${host}`, 'machine', rect, -1, { id: host }),
     ),
     // If machines have lists, the lists replace the Service's line.
-    ...(layout.lists === null ? Object.entries(layout.bands) : []).map(([name, rect], index) => ({
-      ...node(`band ${name}`, 'band', rect, 0, {
-        id: name,
-        look: index === 0 || layout.isSideBySide ? 'open' : 'thin',
-        isLab: lab !== null,
-      }),
-      className: '',
-    })),
+    ...(service === null || band === null || layout.lists !== null
+      ? []
+      : [{ ...node(`band ${service}`, 'band', band, 0, { id: service }), className: '' }]),
     ...topology.processes.flatMap((process) => {
       const rect = layout.processes[process.id]
       const drawn = rect === undefined ? null : drawnAs(layout, process, rect)
       if (rect === undefined || drawn === null) return []
       const { type, look } = drawn
-      // React Flow draws no line to a node without size.
-      if (type === 'anchor') return [still(node(process.id, type, { ...rect, width: 1, height: 1 }, 0))]
       const own = node(process.id, type, rect, type === 'line' ? 0 : 1, { look })
       return [type === 'line' || type === 'windows' ? { ...own, className: '' } : own]
     }),
@@ -270,42 +227,34 @@ function drawnAs(
   { id, kind, host }: Topology['processes'][number],
   rect: Rect,
 ): { readonly type: string; readonly look?: string } | null {
-  const isLab = layout.lab !== null
-  if (rect.width === 0 || rect.height === 0) return isLab && kind === 'kubelet' ? { type: 'anchor' } : null
+  if (rect.width === 0 || rect.height === 0) return null
   if (kind === 'kube-apiserver') return { type: 'line', look: lineLookOf(layout) }
   if (kind === 'kubectl' && layout.windows.length > 0) return { type: 'windows' }
-  const type =
-    kind === 'etcd' ? (isLab ? 'lab-member' : 'member') : id.includes('/') ? 'program' : 'client-box'
-  if (isLab) return { type, look: rect.height >= WITH_SUBTITLE ? 'lab' : 'low' }
+  const type = kind === 'etcd' ? 'member' : id.includes('/') ? 'program' : 'client-box'
   const isStacked = host in layout.stacks && rect.y > (layout.nodes[host]?.y ?? 0)
   return { type, look: isStacked ? 'stacked' : lookOf(layout, kind) }
 }
 
-const classesOf = (layout: Layout, isPractising: boolean): string =>
+const classesOf = (layout: Layout): string =>
   Object.entries({
     'is-large': layout.large,
     'is-memory': layout.isMemory,
     'is-line-open':
       layout.admission !== null || layout.opened === EVERY_POD || Object.keys(layout.records).length > 0,
     'has-masters': layout.balancer !== null,
-    'is-side-by-side': layout.isSideBySide,
-    'is-practice': isPractising,
-    'is-lab': layout.lab !== null,
-    'is-low': layout.lab?.isLow === true,
-    'has-hull': layout.lab?.hull != null,
   })
     .flatMap(([name, isSo]) => (isSo ? [name] : []))
     .join(' ')
 
-function recordRowData({ recordRow, clientBoxes, large, width, lab }: Layout): object {
+function recordRowData({ recordRow, clientBoxes, large, width, service }: Layout): object {
   const rows = Math.max(1, Math.floor((recordRow.height + 4) / PAPER_HEIGHT))
-  const columns = Math.max(1, Math.floor(recordRow.width / (lab === null ? MIN_PAPER : MIN_CHIP)))
+  const columns = Math.max(1, Math.floor(recordRow.width / MIN_PAPER))
   return {
     rows,
     columns,
     width: recordRow.width,
     isOnLine: clientBoxes !== 'open',
-    isLab: lab !== null,
+    service,
     letter: large && width > PHONE ? 16 : 13,
   }
 }

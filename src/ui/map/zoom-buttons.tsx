@@ -1,18 +1,16 @@
-// The zoom buttons of a large cluster.
+// The zoom buttons of a fleet. A small cluster is laid out for its space.
 
-import { useReactFlow } from '@xyflow/react'
+import { Panel, useReactFlow } from '@xyflow/react'
 import { Button } from '../design/controls/button.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
-import { useView } from '../store/view.ts'
+import type { Rect } from './layout/geometry.ts'
 
-export function ZoomButtons() {
+/** @param below the place of the tiles before any zoom */
+export function ZoomButtons({ below }: { readonly below: Rect }) {
   const texts = useTexts().stage
-  const isFleet = useView(({ fleet }) => fleet !== null)
   const flow = useReactFlow()
-  // A small cluster is laid out for its space.
-  if (!isFleet) return null
   return (
-    <div className="zoom">
+    <Panel position="top-left" className="stage-tools" style={{ left: below.x, top: below.y + below.height }}>
       <Button
         size="small"
         shape="square"
@@ -40,6 +38,6 @@ export function ZoomButtons() {
       >
         +
       </Button>
-    </div>
+    </Panel>
   )
 }

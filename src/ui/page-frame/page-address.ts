@@ -139,7 +139,7 @@ export function parseAddress(search: string, hash: string): PageAddress {
     machines: Object.keys(machines).length === 0 ? null : machines,
     position: step !== null ? { step } : at !== null ? { at } : null,
     language,
-    view: read('view', 'validView', oneOf(VIEWS)),
+    view: read('view', 'validView', (text) => oneOf(VIEWS)(text === 'map' ? 'application' : text)),
     present: flag('present'),
     embed: flag('embed'),
     attached: flag('attached'),

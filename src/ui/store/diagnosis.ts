@@ -2,7 +2,7 @@
 // The column fills the store only while it is shown, so a hidden diagnosis gives nothing away.
 
 import { create } from 'zustand'
-import type { LogLine, Problem } from '../../session/protocol/views.ts'
+import type { Arrival, LogLine, Problem } from '../../session/protocol/views.ts'
 
 /** The line of the diagnosis under the pointer, or with the focus. */
 export interface HoveredProblem {
@@ -16,8 +16,15 @@ export interface Diagnosis {
   readonly hovered: HoveredProblem | null
   /** The forecast, soonest first. */
   readonly next: readonly LogLine[]
+  readonly arrivals: readonly Arrival[]
   /** The log up to the cursor, oldest first. */
   readonly lines: readonly LogLine[]
 }
 
-export const useDiagnosis = create<Diagnosis>(() => ({ problems: [], hovered: null, next: [], lines: [] }))
+export const useDiagnosis = create<Diagnosis>(() => ({
+  problems: [],
+  hovered: null,
+  next: [],
+  arrivals: [],
+  lines: [],
+}))

@@ -6,8 +6,8 @@ import { showPane } from './pane.ts'
 import { showTools, useSettings } from './settings.ts'
 import { teaches, useView } from './view.ts'
 
-/** `architecture`: components and their messages. `map`: Pods and their clients. `sequence`: messages over time. `packet`: one request. */
-export const VIEWS = ['architecture', 'map', 'sequence', 'packet'] as const
+/** `architecture`: components and their messages. `application`: Services, nodes and Pods. `sequence`: messages over time. `packet`: one request. */
+export const VIEWS = ['architecture', 'application', 'sequence', 'packet'] as const
 export type ViewName = (typeof VIEWS)[number]
 
 export interface Mode {

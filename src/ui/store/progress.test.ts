@@ -37,7 +37,8 @@ const step = (id: string): LessonStepText => ({
   words: tiny,
   more: tiny,
   known: false,
-  view: 'map',
+  view: 'application',
+  hasGrid: false,
 })
 const scenario: ScenarioView = {
   name: 'tiny',

@@ -11,10 +11,10 @@ const PHONE_WIDTH = 760
 function namedView({ scenario, lesson }: View): ViewName {
   // A phone has no room for the figure and a command's output together. The Map collapses to any size.
   const showsOutput = lesson?.readsOutput === true && lesson.phase !== 'end' && !lesson.away
-  if (showsOutput && window.innerWidth <= PHONE_WIDTH) return 'map'
-  const named = scenario?.steps[(lesson?.step ?? 0) - 1]?.view ?? 'map'
+  if (showsOutput && window.innerWidth <= PHONE_WIDTH) return 'application'
+  const named = scenario?.steps[(lesson?.step ?? 0) - 1]?.view ?? 'application'
   // The Packet view has nothing to show before the first hop, and a task is about the whole cluster.
-  return named === 'packet' && (lesson?.packet === null || lesson?.challenge !== null) ? 'map' : named
+  return named === 'packet' && (lesson?.packet === null || lesson?.challenge !== null) ? 'application' : named
 }
 
 export function useShownView(): ViewName {
@@ -33,7 +33,7 @@ export function useBrowsesPackets(): boolean {
 }
 
 export const leavePacketView = (): void =>
-  useMode.setState({ view: namedView(useView.getState()) === 'packet' ? 'map' : null })
+  useMode.setState({ view: namedView(useView.getState()) === 'packet' ? 'application' : null })
 
 export function nextView(): void {
   const shown = useMode.getState().view ?? namedView(useView.getState())

@@ -16,6 +16,7 @@ import type {
 } from '../../session/protocol/frame.ts'
 import type { ScenarioView } from '../../session/protocol/scenario.ts'
 import type {
+  ApplicationView,
   ArchitectureView,
   FleetPatch,
   LessonView,
@@ -57,6 +58,8 @@ export interface View {
   readonly lesson: LessonView | null
   /** Null while no view follows a Pod. */
   readonly architecture: ArchitectureView | null
+  /** Null until the Application view has asked for it, and in a fleet. */
+  readonly application: ApplicationView | null
   /** Null if the page was opened without an exercise. */
   readonly practice: PracticeView | null
   readonly recent: readonly Row[]
@@ -114,6 +117,7 @@ const emptyView: View = {
   story: { chapter: null, milestone: null, reached: [], commandReady: false },
   lesson: null,
   architecture: null,
+  application: null,
   practice: null,
   recent: [],
   current: [],
@@ -163,6 +167,8 @@ export function applyFrame(view: View, frame: Frame, receivedAt: number): View {
     story: frame.story ?? before.story,
     lesson: frame.lesson === undefined ? before.lesson : frame.lesson,
     architecture: frame.architecture === undefined ? before.architecture : frame.architecture,
+    // The stored first frame has it before the host was asked for it.
+    application: frame.application === undefined ? view.application : frame.application,
     practice: frame.practice === undefined ? before.practice : frame.practice,
     recent: frame.recent ?? before.recent,
     current: frame.current ?? before.current,

@@ -2,7 +2,7 @@
 
 import { Document, isMap, isScalar, visit } from 'yaml'
 import { CommandError } from '../../../session/input/command-error.ts'
-import type { LeftOut, LessonDraft } from '../../../session/protocol/lesson-draft.ts'
+import type { DraftView, LeftOut, LessonDraft } from '../../../session/protocol/lesson-draft.ts'
 import { parseAsWritten, parseScenario } from '../../../session/scenarios/scenario-file.ts'
 import { packedLesson } from '../../../session/share-links/packed-link.ts'
 
@@ -41,10 +41,18 @@ export function lessonLink(draft: LessonDraft): string {
   return packedLesson(parseScenario(file), file)
 }
 
+/** Older files call the Application view `map`. */
+function withNewView<Part extends { readonly view?: DraftView | 'map' | undefined }>({
+  view,
+  ...others
+}: Part) {
+  return { ...others, ...(view !== undefined && { view: view === 'map' ? ('application' as const) : view }) }
+}
+
 /** Throws `ScenarioError` for an invalid file, and `CommandError` for one without steps. */
 export function readDraft(file: string): LessonDraft {
   const { steps, ...others } = parseAsWritten(file)
-  if (steps !== undefined) return { ...others, steps }
+  if (steps !== undefined) return { ...withNewView(others), steps: steps.map(withNewView) }
   throw new CommandError('NoSteps', {
     en: 'this scenario has no steps, so the editor can’t open it; Share opens any scenario file',
     'zh-CN': '这个场景没有 steps，编辑器打不开；可以在“分享”里打开任何场景文件',

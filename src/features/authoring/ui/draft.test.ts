@@ -23,7 +23,7 @@ test('a step keeps its view when it moves, and the file names a view only where 
   expect(stepsOf(all)).toEqual([{ say: 'a' }, { say: 'b', view: 'architecture' }, { say: 'c' }])
   expect(stepsOf(moved(moved(all, 2, -1), 1, -1))).toEqual([
     { say: 'c' },
-    { say: 'a', view: 'map' },
+    { say: 'a', view: 'application' },
     { say: 'b', view: 'architecture' },
   ])
 })

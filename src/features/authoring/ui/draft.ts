@@ -108,7 +108,7 @@ export function lessonOf(
   untitled: string,
 ): LessonDraft {
   // The opening has the view of the first step.
-  const first = entries[0]?.step.view ?? own ?? 'map'
+  const first = entries[0]?.step.view ?? own ?? 'application'
   let shown = first
   const steps = entries.map(({ step }): DraftStep => {
     const { ask, say, view = shown, do: _all, ...others } = step
@@ -128,7 +128,7 @@ export function lessonOf(
     ...head,
     title: isBlank(head.title) ? untitled : head.title,
     ...(isBlank(about) ? {} : { about }),
-    ...(first === 'map' ? {} : { view: first }),
+    ...(first === 'application' ? {} : { view: first }),
     steps,
   }
 }
@@ -140,7 +140,7 @@ export function scriptOf(draft: Draft): string {
 }
 
 /** Each step names its view, so that it keeps it when it moves. */
-export function entriesOf({ steps, view: first = 'map' }: LessonDraft): readonly Entry[] {
+export function entriesOf({ steps, view: first = 'application' }: LessonDraft): readonly Entry[] {
   let view = first
   return steps.map((step, index) => {
     view = step.view ?? view

@@ -217,7 +217,7 @@ export async function resumeDraft(id: string): Promise<void> {
 export async function keepActions(): Promise<void> {
   const { chosen, draft } = useEditing.getState()
   const { steps, leftOut } = await call('recordSteps')
-  const view = draft?.entries[chosen]?.step.view ?? draft?.head.view ?? 'map'
+  const view = draft?.entries[chosen]?.step.view ?? draft?.head.view ?? 'application'
   // The author may want to record more.
   useMode.setState({ typing: true })
   change((now) => ({ leftOut: [...now.leftOut, ...leftOut] }))
@@ -256,7 +256,12 @@ export async function playDraft(): Promise<void> {
 // The header's choice of a view holds for the chosen step.
 useMode.subscribe(({ view, draft }, before) => {
   const { chosen } = useEditing.getState()
-  if (draft === null || chosen < 0 || view === before.view || (view !== 'map' && view !== 'architecture'))
+  if (
+    draft === null ||
+    chosen < 0 ||
+    view === before.view ||
+    (view !== 'application' && view !== 'architecture')
+  )
     return
   useMode.setState({ view: null })
   change(({ entries }) => ({

@@ -22,7 +22,7 @@ export function EditorButton({
     setBusy(true)
     try {
       const { editOpenLesson, makeLesson } = await import('./editing.ts')
-      await (hasSteps ? editOpenLesson() : makeLesson(view === 'architecture' ? view : 'map'))
+      await (hasSteps ? editOpenLesson() : makeLesson(view === 'architecture' ? view : 'application'))
     } catch (error) {
       notify(reasonOf(error))
     }

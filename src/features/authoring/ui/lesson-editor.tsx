@@ -137,7 +137,7 @@ function Steps({ draft: { entries, head } }: DraftProps) {
   const list = useRef<HTMLOListElement>(null)
   const surroundings = { catalogue, operations: entries.flatMap(({ step }) => step.do ?? []) }
   const add = (name: string, operation: DraftOperation) => {
-    const view = entries.at(-1)?.step.view ?? head.view ?? 'map'
+    const view = entries.at(-1)?.step.view ?? head.view ?? 'application'
     const press = (): void => {
       flushSync(() =>
         rearrange(entries.length, (all) => inserted(all, all.length, [{ do: [operation], view }])),

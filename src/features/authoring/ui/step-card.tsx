@@ -14,7 +14,7 @@ import { OperationRow } from './operation-row.tsx'
 import { NEW_QUESTION, QuestionForm } from './question-form.tsx'
 
 /** The Packet view needs a script that names a request. */
-const VIEWS = ['map', 'architecture'] as const
+const VIEWS = ['application', 'architecture'] as const
 
 interface CardProps {
   readonly entry: Entry
@@ -136,7 +136,7 @@ function StepTools({ step, index, isLast, set }: ToolsProps) {
         size="small"
         aria-label={texts.view}
         title={texts.view}
-        value={step.view ?? 'map'}
+        value={step.view ?? 'application'}
         onChange={({ target }) => chooseView(target.value)}
       >
         {VIEWS.map((view) => (

@@ -17,7 +17,7 @@ export interface LessonStep {
 
 export function lessonStepsOf({
   chapters,
-  view = 'map',
+  view = 'application',
 }: Pick<Scenario, 'chapters' | 'view'>): readonly LessonStep[] {
   const steps: LessonStep[] = [{ chapter: null, milestones: [], ids: [OPENING], view }]
   for (const chapter of chapters) {
@@ -55,11 +55,27 @@ function beginningOf(words: string): string {
   return plain.length <= MAX_TITLE ? plain : `${plain.slice(0, MAX_TITLE - 1)}…`
 }
 
+/** In a `look`, these ask for the grid. Older files say `owners`. */
+const OF_GRID = ['application', 'owners', 'replicasets', 'probes']
+/** These ask for a close-up, which the Map draws. */
+const OF_MAP = ['permissions', 'contents', 'records', 'programs', 'rules', 'usage']
+
+/** What the lesson's own `look` asks for holds in each step that doesn't ask for something else. */
+function hasGrid(
+  { look = [], hasSteps }: Pick<Scenario, 'look' | 'hasSteps'>,
+  { milestones }: LessonStep,
+): boolean {
+  const own = milestones.findLast((milestone) => milestone.look !== undefined)?.look ?? []
+  const isCloseUp = own.some((name) => OF_MAP.includes(name))
+  return hasSteps === true || (!isCloseUp && [...look, ...own].some((name) => OF_GRID.includes(name)))
+}
+
 /** The texts of a step are those of its last milestone. The first step describes the lesson. */
 export function lessonStepText(
-  { title, about }: Pick<Scenario, 'title' | 'about'>,
+  scenario: Pick<Scenario, 'title' | 'about' | 'look' | 'hasSteps'>,
   step: LessonStep,
 ): LessonStepText {
+  const { title, about } = scenario
   const last = step.milestones.at(-1)
   const both = (take: (language: 'en' | 'zh-CN') => string) => ({ en: take('en'), 'zh-CN': take('zh-CN') })
   const say = wholeChapterOf(step)?.say
@@ -75,6 +91,7 @@ export function lessonStepText(
     more: both((language) => partsOf(text[language])[1]),
     known: last?.known ?? false,
     view: step.view,
+    hasGrid: hasGrid(scenario, step),
   }
 }
 

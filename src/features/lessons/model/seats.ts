@@ -3,10 +3,6 @@
 import type { LessonView, Proof } from '../../../session/protocol/lesson-view.ts'
 import { MAX_CARDS } from '../../../session/scale.ts'
 import type { Session } from '../../../session/session.ts'
-import { ownersIn } from './owners.ts'
-
-/** In a lesson's `look`: its Pods stand beside those that own them. */
-const OWNERS = 'owners'
 
 /** @param moments the times that the step shows, in microseconds */
 export const roomNeeded = (
@@ -14,10 +10,10 @@ export const roomNeeded = (
   look: readonly string[],
   proof: Proof,
   moments: readonly number[],
-): Pick<LessonView, 'look' | 'seats' | 'owners' | 'opened'> => ({
+): Pick<LessonView, 'look' | 'seats' | 'beganAt' | 'opened'> => ({
   look,
   seats: seatsNeeded(session, moments),
-  owners: look.includes(OWNERS) ? ownersIn(session, moments) : [],
+  beganAt: Math.min(...moments),
   opened: proof.kind === 'pod' ? openedIn(session, proof.pod, moments) : null,
 })
 

@@ -12,7 +12,7 @@ moment: list
 seed: 4
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
-look: [nodes]
+look: [application, nodes]
 prepare:
   - kubectl: apply -f bakery.yaml
     files:
@@ -119,7 +119,7 @@ chapters:
             `STATUS` doesn't say why. It says how far each Pod got before it was stuck, and that tells you where to look. Take them one by one.
           zh-CN: |-
             `STATUS` 不写原因，只写每个 Pod 走到哪一步卡住了。知道卡在哪一步，就知道该去哪里找。一个一个来。
-        look: [kubectl, nodes]
+        look: [nodes]
         proof: { kind: output }
         on: { type: output, stdout: '/ImagePull/' }
     questions:
@@ -167,7 +167,7 @@ chapters:
             `nginx:1.299: not found`，版本号多打了一个 9，Pod 就卡在 **ImagePullBackOff**。容器没启动过，原因就在**事件**里，也就是 `kubectl describe` 的最后几行。
 
             事件只保留一小时。`kubectl get events` 能看到所有对象的事件。
-        look: [kubectl, pods/default/$pod(menu-)]
+        look: [pods/default/$pod(menu-)]
         proof: { kind: output }
         on: { type: output, stdout: '/not found/' }
         after: list
@@ -241,7 +241,7 @@ chapters:
             Kubernetes 不懂数据库，只看到程序退出，就重新启动：先是马上，再等 10 秒、20 秒、40 秒。每次失败后等待时间加倍，**CrashLoopBackOff** 就是这个意思。
 
             如果容器又在运行了，`kubectl logs --previous` 能看到上一次打印的内容。
-        look: [kubectl, pods/default/$pod(orders-)]
+        look: [pods/default/$pod(orders-)]
         proof: { kind: output }
         on: { type: output, stdout: '/PASSWORD/' }
         after: menu-runs
@@ -286,7 +286,7 @@ chapters:
             `0/3 nodes are available: 3 Insufficient cpu.` Its **resource request** is 8 CPUs, and each machine has 2. It could stay **Pending** forever.
           zh-CN: |-
             `0/3 nodes are available: 3 Insufficient cpu.` `oven` 的**资源请求**是 8 个 CPU，而每台机器只有 2 个，只能一直 **Pending**。
-        look: [kubectl, kube-scheduler-1, nodes]
+        look: [nodes]
         proof: { kind: output }
         on: { type: output, stdout: '/Insufficient cpu/' }
         after: orders-run
@@ -361,7 +361,7 @@ chapters:
             **Service** 的 `TargetPort` 是 8080，而 nginx 用的是 80，所以访客到了 Pod 门口，全被拒绝。
 
             另一个常见的错误，是 Service 要找的标签和 Pod 对不上。那样的话，端点列表是空的。
-        look: [kubectl, nodes]
+        look: [nodes]
         proof: { kind: output }
         hops:
           - { type: traffic-request, from: kubectl }

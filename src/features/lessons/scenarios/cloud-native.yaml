@@ -23,7 +23,8 @@ topology:
     'shop.example/reviews': &graceful { lingers: 2s }
     'shop.example/catalog': *graceful
 settle: 20s
-look: [docker-host]
+look: [application, docker-host]
+parts: { monolith: [checkout, catalog, reviews] }
 prepare:
   - kubectl: create -f services.yaml
     files:
@@ -66,7 +67,7 @@ chapters:
     do:
       - kubectl: apply -f shop.yaml
         files:
-          # Each service has a machine of its own, so that it stands above its Service in the picture.
+          # Each service has a machine of its own, so that a broken link parts two of them.
           shop.yaml: |
             apiVersion: apps/v1
             kind: Deployment

@@ -10,7 +10,7 @@ about:
 moment: dnat
 seed: 1
 topology: { etcd: 1, nodes: 2, proxyMode: iptables }
-look: [nodes]
+look: [application, nodes]
 prepare:
   - kubectl: run client --image=nicolaka/netshoot --overrides='{"spec":{"nodeName":"node-1"}}' -- sleep infinity
   - kubectl: apply -f shop.yaml
@@ -157,7 +157,7 @@ chapters:
             Each line names the Pod that answered. iptables doesn't take turns, and doesn't know which Pod is busy. The load only evens out over many connections.
           zh-CN: |-
             每一行都写着是哪个 Pod 响应的。iptables 不轮询，也不管哪个 Pod 忙，全凭概率。连接多了，才大致均匀。
-        view: map
+        view: application
         look: [nodes]
         proof: { kind: output }
         on: { type: output, stdout: '/^Hostname: \S+\n$/' }
@@ -248,7 +248,7 @@ chapters:
             每个 Pod 正好两次，这是**轮询**（rr）。不过默认模式仍是 iptables，IPVS 模式从 1.35 起已弃用。接替两者的是 **nftables**，查表匹配，随机选 Pod。
 
             IPVS 还支持最少连接（lc）、源地址哈希（sh）等算法。不管哪种模式，一条连接都只落在一个 Pod 上。
-        view: map
+        view: application
         look: [nodes]
         proof: { kind: output }
         on: { type: output, stdout: '/^Hostname: \S+\n$/' }

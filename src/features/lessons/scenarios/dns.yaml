@@ -10,7 +10,7 @@ about:
 moment: ndots
 seed: 1
 topology: { etcd: 1, nodes: 2, proxyMode: iptables, coreDns: true }
-look: [nodes]
+look: [application, nodes]
 prepare:
   - kubectl: run client --image=nicolaka/netshoot --overrides='{"spec":{"nodeName":"node-1"}}' -- sleep infinity
   - kubectl: create namespace lab

@@ -12,7 +12,7 @@ moment: one-level-up
 seed: 16
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
-look: [owners, nodes]
+look: [application, nodes]
 prepare:
   - kubectl: create namespace shop
   - kubectl: create namespace lab
@@ -79,12 +79,12 @@ chapters:
             Each team has a **namespace** of its own, so both can call something `web` without a clash. But that only divides names, not machines. The lab came first and took them all.
           zh-CN: |-
             两个团队各有一个**命名空间**（namespace），同名也不冲突。但命名空间只管名字，不划分机器。实验室先来，就把机器占满了。
-        look: [kube-scheduler-1, owners, nodes]
+        look: [nodes]
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: schedule, message: '/^0.3 nodes/' }
-        on: { type: schedule, pod: '/^shop\/web-/', message: '/^0.3 nodes/' }
+        on: { type: storage, op: put, resource: pods, object: '/^shop\/web-/', scheduled: 'False' }
     questions:
       - id: over-quota
         after: no-room
@@ -128,7 +128,7 @@ chapters:
             A **ResourceQuota** holds for one namespace. It can limit Pods, CPU, memory, disks and more. From now on, kube-apiserver counts each new Pod before it's saved. Such a check is called **admission control**.
           zh-CN: |-
             **ResourceQuota**（资源配额）管一个命名空间，可以限制 Pod、CPU、内存、磁盘等。从现在起，每新建一个 Pod，kube-apiserver 都先查配额，超了就拒绝。这类检查叫**准入控制**。
-        look: [kubectl, owners, nodes]
+        look: [nodes]
         proof: { kind: output }
         hops:
           - { type: request, from: kubectl, method: POST, resource: resourcequotas }
@@ -151,7 +151,7 @@ chapters:
             You didn't have to ask again. The scheduler kept the shop's Pod in its queue and tried again as soon as there was room.
           zh-CN: |-
             小店不用重新提交。它的 Pod 一直在调度器那里排队，一有地方就再试一次。
-        look: [owners, nodes]
+        look: [nodes]
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
@@ -204,7 +204,7 @@ chapters:
             kubectl said `scaled`, and yet there are only four Pods. The ReplicaSet was refused the fifth, and an **event** says why. So if Pods are missing and none is pending, look at what should create them.
           zh-CN: |-
             kubectl 显示 `scaled`（已扩缩），却只有 4 个 Pod。第 5 个被拒绝了，原因写在 ReplicaSet 的**事件**里。Pod 少了，又没有 Pending 的，就往上一层查。
-        look: [kubectl, kube-controller-manager-1, owners, nodes]
+        look: [nodes]
         proof: { kind: output }
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }

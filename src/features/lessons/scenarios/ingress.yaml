@@ -10,7 +10,7 @@ about:
 moment: second
 seed: 1
 topology: { etcd: 1, nodes: 2, proxyMode: iptables, balancer: [node-1] }
-look: [nodes]
+look: [application, nodes]
 prepare:
   - kubectl: run shop --labels=app=shop --image=traefik/whoami --overrides='{"spec":{"nodeName":"node-2"}}'
   - kubectl: run bakery --labels=app=bakery --image=traefik/whoami --overrides='{"spec":{"nodeName":"node-2"}}'
@@ -112,7 +112,7 @@ chapters:
             Every HTTP request names its site, in the `Host` header. An **Ingress** is a list of rules about that: `shop.example`, with any path, goes to the Service `shop`. So many sites can share one address.
           zh-CN: |-
             每个 HTTP 请求都在 `Host` 头里带着域名。**Ingress** 就是按域名和路径写的规则，比如 `shop.example` 转给 `shop`。这样多个网站就能共用一个 IP。
-        view: map
+        view: application
         look: [nodes]
         proof: { kind: file, name: ingress.yaml, fields: ['- host'] }
         on: { type: storage, op: put, resource: ingresses }
@@ -312,7 +312,7 @@ chapters:
             常见的架构就是这样，只有控制器对外。Ingress 的下一代是 **Gateway API**，把配置拆成两部分：**Gateway** 定义入口，**HTTPRoute** 定义路由。同样要装控制器。
 
             Ingress 还能继续用，只是不再加新功能。按请求头匹配、按权重灰度，HTTPRoute 直接支持，Ingress 则要靠各家控制器自己的注解。
-        view: map
+        view: application
         look: [nodes]
         proof: { kind: output }
         on: { type: output, stdout: '/EXTERNAL-IP/' }

@@ -70,6 +70,6 @@ describe('the lessons about the control plane', () => {
     ['etcd-speed', 'slow'],
     ['masters-down', 'none-left'],
   ])('%s shows %s on the Map, which alone draws clients, windows and disks', (name, id) => {
-    expect(stepsOf(name).find(({ milestones }) => milestones[0]?.id === id)?.view).toBe('map')
+    expect(stepsOf(name).find(({ milestones }) => milestones[0]?.id === id)?.view).toBe('application')
   })
 })

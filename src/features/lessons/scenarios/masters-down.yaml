@@ -198,7 +198,7 @@ chapters:
       - kubectl: get pods --request-timeout=5s
     milestones:
       - id: none-left
-        view: map
+        view: application
         short: { en: none left, zh-CN: 全部断电 }
         title: { en: 'The control plane is dead, the shop is open', zh-CN: 控制平面全部断电，小店照常营业 }
         text:

@@ -10,7 +10,7 @@ about:
 moment: dropped
 seed: 1
 topology: { etcd: 1, nodes: 2, proxyMode: iptables, coreDns: true }
-look: [nodes]
+look: [application, nodes]
 prepare:
   - kubectl: create namespace lab
   - kubectl: run shop --labels=app=shop --image=nginx:1.29-alpine --overrides='{"spec":{"nodeName":"node-1"}}'
@@ -74,7 +74,7 @@ chapters:
             **NetworkPolicy**（网络策略）相当于按标签写的防火墙规则。这一条选中 `api`，放行来自小店的连接。`ingress` 指入站，和上一课的 Ingress 无关。
 
             只写 `podSelector`，匹配的是策略所在命名空间里的 Pod。要匹配别的命名空间，得加上 `namespaceSelector`。
-        view: map
+        view: application
         look: [nodes]
         proof: { kind: file, name: api-in.yaml, fields: [spec] }
         on: { type: storage, op: put, resource: networkpolicies }
@@ -195,7 +195,7 @@ chapters:
             策略也能限制**出站**（egress）。这样就算小店被攻破，也只能连到 `api`。入站和出站分开计算，所以访问小店不受影响。
 
             有些网络插件仍允许 Pod 访问自己所在的节点。
-        view: map
+        view: application
         look: [nodes]
         proof: { kind: file, name: shop-out.yaml, fields: [spec] }
         on: { type: storage, op: put, object: default/shop-out }

@@ -10,7 +10,7 @@ about:
 moment: wire
 seed: 1
 topology: { etcd: 1, nodes: 2, proxyMode: iptables }
-look: [nodes]
+look: [application, nodes]
 prepare:
   - kubectl: run client --image=nicolaka/netshoot --overrides='{"spec":{"nodeName":"node-1"}}' -- sleep infinity
   - kubectl: run cart --image=nginx:1.29 --overrides='{"spec":{"nodeName":"node-1"}}'

@@ -361,7 +361,7 @@ chapters:
           - { type: runtime, step: container-started, container: db }
           - { type: probe, probe: readiness, step: passed }
           - { type: traffic-answer, to: kubectl, answer: answered }
-        on: { type: traffic-answer, to: kubectl, answer: answered, status: '200' }
+        on: { type: probe, probe: startup, step: failed, failures: '4' }
         after: restarted
       - id: b-back
         known: true
@@ -467,7 +467,7 @@ challenges:
       - never: { type: probe, probe: liveness, result: failure }
 tests:
   # Client requests need no cause.
-  withoutCause: [no-traffic, a-back]
+  withoutCause: [no-traffic]
   solutions:
     slow-starter:
       - kubectl: patch deployment shop-b -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","startupProbe":{"tcpSocket":{"port":80},"failureThreshold":6}}]}}}}'

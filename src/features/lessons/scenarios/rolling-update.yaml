@@ -12,7 +12,7 @@ moment: handover
 seed: 8
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
-look: [nodes]
+look: [replicasets, nodes]
 prepare:
   # Each Pod has a readiness probe, and waits before it stops, until no rule leads to it.
   - kubectl: apply -f web.yaml
@@ -73,7 +73,7 @@ chapters:
             你创建的是 **Deployment**，写明了版本和副本数。Pod 不由它直接创建，每个版本各有一个 **ReplicaSet** 负责数量。现在只有一个版本，也就只有一个 ReplicaSet。
 
             ReplicaSet 的名字末尾是 Pod 模板的哈希，它的 Pod 也带着同样的哈希，所以两个版本不会弄混。
-        look: [kube-controller-manager-1, nodes]
+        look: [nodes]
         hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: replicasets }
@@ -106,7 +106,7 @@ chapters:
             The record says 1.29 now, and that's all you have to do. The three Pods still run 1.28. Who replaces them?
           zh-CN: |-
             记录里的镜像已经是 1.29，你要做的就这么多。三个 Pod 还在运行 1.28 版。谁来换掉它们？
-        look: [kubectl, kube-apiserver-1, etcd, nodes]
+        look: [nodes]
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: etcd-request, op: txn, key: /deployments.default.web/ }
@@ -125,7 +125,7 @@ chapters:
             控制器**调谐**时发现 1.29 版还没有 ReplicaSet，就新建一个。旧的仍要 3 个 Pod，新的先要 1 个，因为这里最多只能多出 1 个（**maxSurge**），而且一个也不能少（**maxUnavailable**）。
 
             两者默认都是 25%。`maxSurge` 向上取整，3 的 25% 算作 1；`maxUnavailable` 向下取整，算作 0。
-        look: [kube-apiserver-1, kube-controller-manager-1]
+        look: [nodes]
         hops:
           - { type: watch, resource: deployments, toKind: kube-controller-manager }
           - { type: reconcile, step: start, controller: deployment-controller }
@@ -156,11 +156,11 @@ chapters:
         title: { en: First one more, zh-CN: 先多一个 }
         text:
           en: |-
-            The new Pod, in light green, took a few seconds to get **ready**, that is, able to take visitors. No old Pod stops before that. Once the nodes know, visitors get either version, so both have to work side by side.
+            The new Pod took a few seconds to get **ready**, that is, able to take visitors. No old Pod stops before that. Once the nodes know, visitors get either version, so both have to work side by side.
 
             With four copies or more, one old Pod may stop right away: by default, a quarter may be missing.
           zh-CN: |-
-            浅色的新 Pod 过了几秒才**就绪**（能接待访客）。在这之前，旧 Pod 一个也不停。新 Pod 开始接待以后，访客可能看到新版，也可能看到旧版，两个版本要能同时使用。
+            新 Pod 过了几秒才**就绪**（能接待访客）。在这之前，旧 Pod 一个也不停。新 Pod 开始接待以后，访客可能看到新版，也可能看到旧版，两个版本要能同时使用。
 
             副本有 4 个以上时，可以马上停掉一个旧的：默认允许少四分之一。
         look: [nodes]
@@ -181,7 +181,7 @@ chapters:
             就绪的有 4 个了，旧 ReplicaSet 就从 3 个减到 2 个。要停的 Pod 先等 3 秒（**preStop**），直到各节点不再往它这里转发。这期间它照常响应，所以一个访客也不会丢。
 
             `preStop` 是这个 Deployment 里专门写的，默认没有。不写，就可能丢掉几个访客。要停的 Pod 一共有 30 秒把手上的事做完。
-        look: [kube-controller-manager-1, nodes]
+        look: [nodes]
         hops:
           - { type: reconcile, step: start, controller: replicaset-controller, did: delete-pods, have: '3', want: '2' }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
@@ -266,7 +266,7 @@ chapters:
             副本数已经是 0，为什么还留着？因为 1.28 版的配置都在里面，这是一个**历史版本**（revision）。想退回去，就靠它。
 
             默认保留十个旧的，由 `revisionHistoryLimit` 决定。
-        look: [kubectl, kube-apiserver-1, nodes]
+        look: [nodes]
         proof: { kind: output }
         on: { type: output, stdout: /web-/ }
         after: rolled-out
@@ -332,7 +332,7 @@ chapters:
           - { type: runtime, step: pull-started }
           - { type: runtime, step: pull-failed }
         proof: { kind: none }
-        on: { type: runtime, step: pull-failed, pod: '/^default\/web-/' }
+        on: { type: storage, op: put, resource: pods, object: '/^default\/web-/', waiting: ErrImagePull }
         from: third-set
   - id: undo
     title: { en: Back again, zh-CN: 回滚 }
@@ -359,7 +359,7 @@ chapters:
             kubectl reads version 1.29 from its ReplicaSet and writes it back into the Deployment. This is called a **rollback**, and to Kubernetes it's an update like any other.
           zh-CN: |-
             kubectl 从 1.29 版的 ReplicaSet 里读出镜像，写回 Deployment。这叫**回滚**，对 Kubernetes 来说和普通更新没有两样。
-        look: [kubectl, kube-apiserver-1, etcd, nodes]
+        look: [nodes]
         hops:
           - { type: request, from: kubectl, method: GET, resource: replicasets }
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
@@ -383,7 +383,7 @@ chapters:
             Three Pods of version 1.29 are there already, so nothing has to start. And your visitors? They never knew.
           zh-CN: |-
             1.29 版的 3 个 Pod 本来就在，不用再启动新的。整个过程，访客一点也不受影响。
-        look: [kube-controller-manager-1, nodes]
+        look: [nodes]
         hops:
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
         proof: { kind: none }

@@ -353,7 +353,7 @@ chapters:
       - wait: 4s
     milestones:
       - id: still-sells
-        view: map
+        view: application
         short: { en: still open, zh-CN: 照常营业 }
         title: { en: The shop keeps selling, zh-CN: 小店照常营业 }
         text:

@@ -11,7 +11,7 @@ moment: rings
 seed: 12
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
-look: [owners, nodes]
+look: [application, nodes]
 prepare:
   - kubectl: create deployment shop --image=nginx:1.29 --replicas=2
   - kubectl: apply -f others.yaml
@@ -83,7 +83,7 @@ chapters:
           en: |-
             You made `note` by hand, so no controller looks after it. That's why people hardly ever create Pods themselves. They create a **workload**, such as a Deployment, and its controller makes the Pods.
           zh-CN: '`note` 是你手工创建的，没有控制器管它，删了就没有了。所以大家几乎不直接创建 Pod，而是创建 Deployment 这样的**工作负载**，由控制器去建 Pod。'
-        look: [owners, nodes]
+        look: [nodes]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
           - { type: runtime, step: container-killed }
@@ -129,7 +129,7 @@ chapters:
           en: |-
             The **Deployment** has a **ReplicaSet**, whose controller **reconciles**: two wanted, one left. The new Pod has another name and address. For a **stateless** shop, one copy is as good as the other.
           zh-CN: '**Deployment** 靠 **ReplicaSet** 保持副本数，控制器**调谐**时发现少了一个，马上补上。名字和地址都变了，不过小店是**无状态**的，哪个副本都一样。'
-        look: [kube-controller-manager-1, owners, nodes]
+        look: [nodes]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
           - { type: watch, event: MODIFIED, kind: Pod, toKind: kube-controller-manager }
@@ -189,7 +189,7 @@ chapters:
             **StatefulSet** 通过 **PVC**（持久卷声明）给每个名字配一块磁盘，所以周六的订单还在。这次要等旧 Pod 完全停掉，新的才启动，因为两个 Pod 同时写一块磁盘，会弄坏数据。
 
             Pod 删除后，名为 `data-db-0` 的 PVC 还在，后面讲卷的那一课会细说。不管数据库在哪台机器上，别的程序都能按名字找到它。
-        look: [owners, nodes]
+        look: [nodes]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
           - { type: runtime, step: container-killed }
@@ -218,7 +218,7 @@ chapters:
             第四个 `guard` 不是你加的。它们归 **DaemonSet** 管，每个节点上都要有一个，新加入的也不例外。
 
             每台机器都需要的程序就这样运行，比如收集日志、监控、配置网络。网络插件通常就是这样部署的。
-        look: [owners, nodes]
+        look: [nodes]
         hops:
           - { type: request, fromKind: kubelet, method: POST, resource: nodes }
           - { type: watch, kind: Node, toKind: kube-controller-manager, event: ADDED }
@@ -241,7 +241,7 @@ chapters:
           en: |-
             Shops should run for ever, a bill is written once. That's what a **Job** is for. It creates another Pod only if one fails. This one is `Completed`, and that's not an error.
           zh-CN: 小店要一直运行，账单只写一次，这种活交给 **Job**。Pod 失败了，它才会再建一个。这次做好了，状态是 `Completed`（已完成），不是错误。
-        look: [owners, nodes]
+        look: [nodes]
         hops:
           - { type: request, from: kubectl, method: POST, resource: jobs }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -264,7 +264,7 @@ chapters:
           en: |-
             A **CronJob** creates a Job when it's time. Its five stars stand for minute, hour, day, month and weekday, and a star means “every”. `0 7 * * 1` rings on Mondays at seven.
           zh-CN: '**CronJob** 到点就创建一个 Job。五个星号依次是分钟、小时、日期、月份和星期，`*` 表示“每”。`0 7 * * 1` 就是每周一早上七点。'
-        look: [kube-controller-manager-1, owners, nodes]
+        look: [nodes]
         hops:
           - { type: request, from: kubectl, method: POST, resource: cronjobs }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: jobs }
@@ -327,7 +327,7 @@ chapters:
             Pod 的**属主**是 ReplicaSet，ReplicaSet 的属主是 Deployment。属主删除后，**垃圾回收**会一层层跟着删，这叫**级联删除**。所以想关掉小店，要删 Deployment，光删 Pod 没用。
 
             属主写在对象的 `ownerReferences` 字段里。垃圾回收器也是一个控制器。
-        look: [kube-controller-manager-1, owners, nodes]
+        look: [nodes]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: replicasets }

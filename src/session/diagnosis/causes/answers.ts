@@ -33,7 +33,8 @@ export interface Ingress extends KubeObject {
     readonly defaultBackend?: Backend
     readonly tls?: readonly { readonly secretName?: string }[]
     readonly rules?: readonly {
-      readonly http?: { readonly paths: readonly { readonly backend: Backend }[] }
+      readonly host?: string
+      readonly http?: { readonly paths: readonly { readonly path?: string; readonly backend: Backend }[] }
     }[]
   }
 }

@@ -1,6 +1,7 @@
 // Finds the NetworkPolicies that forbid a connection. The verdict comes from the simulation's own code.
 import type { Pod, ServicePort } from '../../../cluster/api/objects.ts'
 import type { NetworkPolicy } from '../../../cluster/apiserver/kinds/index.ts'
+import type { PolicyVerdict } from '../../../cluster/network/datapath/hops.ts'
 import type { Party } from '../../../cluster/node/network/policy-rules.ts'
 import { verdictOn } from '../../../cluster/node/network/policy-rules.ts'
 import type { Cluster } from '../cluster.ts'
@@ -14,12 +15,13 @@ export function targetPortOf({ port, targetPort = port }: ServicePort, { spec }:
     ?.containerPort
 }
 
-export function whyDenied(
+/** The verdicts that forbid a connection, the client's side first. */
+export function denialsOf(
   cluster: Cluster,
   client: Pick<Party, 'address' | 'pod'>,
   server: Pod,
   port: ServicePort,
-): Findings {
+): readonly PolicyVerdict[] {
   const policies = cluster.all<NetworkPolicy>('NetworkPolicy')
   if (policies.length === 0) return []
   const party = ({ address, pod }: Pick<Party, 'address' | 'pod'>): Party => ({
@@ -36,10 +38,13 @@ export function whyDenied(
   }
   return (['Egress', 'Ingress'] as const).flatMap((direction) => {
     const verdict = verdictOn(policies, direction, connection)
-    if (verdict?.allowedBy !== null) return []
-    const pins = [`Pod/${verdict.pod}`]
-    return verdict.policies.map((key) =>
-      root('policy-denies', `NetworkPolicy/${key}`, { direction }, { pins }),
-    )
+    return verdict?.allowedBy === null ? [verdict] : []
   })
 }
+
+export const whyDenied = (...connection: Parameters<typeof denialsOf>): Findings =>
+  denialsOf(...connection).flatMap(({ direction, pod, policies }) =>
+    policies.map((key) =>
+      root('policy-denies', `NetworkPolicy/${key}`, { direction }, { pins: [`Pod/${pod}`] }),
+    ),
+  )

@@ -6,8 +6,6 @@ export const serviceRequests = {
   title: (service: string) => `Requests to ${service}`,
   served: 'served',
   lost: 'lost',
-  calls: 'calls',
-  noAnswer: 'no answer',
   notCounting: 'Time is paused, so these visitors don’t count.',
   answered: (percent: number) => `${percent}% answered`,
   answeredNow: (percent: number) => `lately ${percent}% answered`,

@@ -19,7 +19,7 @@ export const yaml: Texts<typeof english> = {
   revert: '还原',
   changed: '已修改',
   empty: '在这里写一份清单，选一个示例，或打开文件。',
-  applied: '已应用。请看集群图。',
+  applied: '已应用。请看上面的图。',
   checked: '检查通过，可以应用。集群没有任何改动。',
   failed: 'kube-apiserver 拒绝了。集群没有任何改动。',
   at: (line, column) => `第 ${line} 行，第 ${column} 列`,

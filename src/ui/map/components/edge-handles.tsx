@@ -8,22 +8,9 @@ export type ProcessNode = Node<{
   readonly id: string
   /**
    * The amount of detail: `open` or `tab` for the boxes on the line, `subject` for etcd's members when the step is about them,
-   * `whole`, `records` or `piece` for the line, `open` or `thin` for a Service, `stacked` for a program inside its machine. In
-   * the lab, `lab` has room for a subtitle and `low` hasn't.
+   * `whole`, `records` or `piece` for the line, `stacked` for a program inside its machine.
    */
-  readonly look:
-    | 'open'
-    | 'tab'
-    | 'subject'
-    | 'whole'
-    | 'records'
-    | 'piece'
-    | 'thin'
-    | 'stacked'
-    | 'lab'
-    | 'low'
-  /** For a Service: true on the lab's Map. */
-  readonly isLab?: boolean
+  readonly look: 'open' | 'tab' | 'subject' | 'whole' | 'records' | 'piece' | 'stacked'
 }>
 
 export function Ends() {

@@ -1,6 +1,7 @@
 // etcd on kube-apiserver's line: its members with the newest record that they have, and whether a majority has it.
 
 import type { NodeProps } from '@xyflow/react'
+import { useDownWord } from '../../cluster-state/node-words.ts'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
@@ -9,7 +10,6 @@ import type { ProcessNode } from './edge-handles.tsx'
 import { Ends } from './edge-handles.tsx'
 import { MemberFace } from './etcd-member.tsx'
 import { useNewestWrite } from './newest-write.ts'
-import { useDownWord } from './node-words.ts'
 
 export function EtcdFrame() {
   const texts = useTexts().stage

@@ -1,22 +1,19 @@
-// The nodes of the flow graph: kube-apiserver's line, the boxes on it, the machines under it, and the Services' lines. Each
+// The nodes of the flow graph: kube-apiserver's line, the boxes on it, the machines under it, and the Service's line. Each
 // reads its own entry of the view.
 
 import type { NodeProps, NodeTypes } from '@xyflow/react'
 import type { ComponentType } from 'react'
 import { lazy, Suspense } from 'react'
-import { lacksMajority } from '../../cluster-state/etcd-state.ts'
+import { useDownWord } from '../../cluster-state/node-words.ts'
 import { WholeWords } from '../../design/whole-words.tsx'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
-import { useIsLab } from '../../store/use-is-lab.ts'
 import { useView } from '../../store/view.ts'
 import { useIsNow, useWorkSaid } from '../active-component.ts'
-import { Hull, LabEtcd, LabMember } from '../lab/lab-control-plane.tsx'
 import type { ProcessNode } from './edge-handles.tsx'
 import { Ends } from './edge-handles.tsx'
 import { EtcdFrame, Member } from './etcd.tsx'
 import { Machine, Master, Program } from './machine.tsx'
-import { useDownWord } from './node-words.ts'
 import { RecordRow } from './record-row.tsx'
 import { ServiceBand } from './service-band.tsx'
 
@@ -39,14 +36,11 @@ function useComponentWords(id: string) {
   const isAlone = useView(
     ({ stage }) => Object.values(stage.processes).filter(({ kind }) => kind === process?.kind).length < 2,
   )
-  const isLab = useIsLab()
-  const said = useWorkSaid(id)
+  const text = useWorkSaid(id)
   const down = useDownWord(id)
   const translated = useTranslated()
   if (process === undefined) return null
   const { kind, up, frozen, leader, waitsFor } = process
-  // In the lab, the log says what a component has done.
-  const text = isLab ? null : said
   const waits = waitsFor === null ? null : texts.waitsFor[waitsFor]
   const says = waits ?? (text === null ? null : translated(text))
   const gloss = isKnownKind(texts.kinds, kind) ? texts.kinds[kind] : texts.kinds.other
@@ -64,19 +58,15 @@ function useComponentWords(id: string) {
   }
 }
 
-/** The least width for `kube-controller-manager`. */
-const FULL_NAME = 196
-
 /** You, the controllers or the scheduler. */
-function ClientBox({ data: { id, look }, width = 0 }: NodeProps<ProcessNode>) {
+function ClientBox({ data: { id, look } }: NodeProps<ProcessNode>) {
   const texts = useTexts().stage
   const words = useComponentWords(id)
   const now = useIsNow(id)
   if (words === null) return null
   const { process, isAlone, says, gloss, state, role, down } = words
   const { kind, up, frozen, leader } = process
-  const hasFullName = look === 'lab' && width >= FULL_NAME
-  const title = isKnownKind(texts.short, kind) && !hasFullName ? texts.short[kind] : kind
+  const title = isKnownKind(texts.short, kind) ? texts.short[kind] : kind
   return (
     <>
       <Ends />
@@ -89,7 +79,7 @@ function ClientBox({ data: { id, look }, width = 0 }: NodeProps<ProcessNode>) {
       >
         <strong>{title}</strong>
         {role === null ? null : <em className={leader ? 'leads' : ''}>{role}</em>}
-        {look === 'tab' || look === 'low' ? null : (
+        {look === 'tab' ? null : (
           <span
             className={`client-box-says${up && says === null ? ' is-gloss' : ''}${up && words.isFinding ? ' is-finding' : ''}`}
           >
@@ -112,7 +102,6 @@ function ApiLine({ data: { id, look } }: NodeProps<ProcessNode>) {
         ({ server, client }) => server === id && (fleet === null || !client.includes('/')),
       ).length + (fleet?.watches ?? 0),
   )
-  const isCutOff = useView(({ stage }) => lacksMajority(stage)) && look === 'lab'
   if (words === null) return null
   const { process, isAlone, state, gloss, down } = words
   return (
@@ -130,7 +119,6 @@ function ApiLine({ data: { id, look } }: NodeProps<ProcessNode>) {
         {process.up && look === 'records' ? (
           <span className="api-line-says">{texts.records.title}</span>
         ) : null}
-        {process.up && isCutOff ? <b className="warns">{texts.cannotStore}</b> : null}
       </DiagramItem>
     </>
   )
@@ -160,9 +148,6 @@ const seldom = (Part: ComponentType<NodeProps<ProcessNode>>) => (props: NodeProp
 
 const Calls = () => <i className="calls" />
 
-/** Lines to a program end here while the program isn't drawn. */
-const Anchor = () => <Ends />
-
 const Balancer = () => <i className="balancer" />
 
 export const nodeTypes: NodeTypes = {
@@ -171,10 +156,6 @@ export const nodeTypes: NodeTypes = {
   balancer: Balancer,
   etcd: EtcdFrame,
   member: Member,
-  'lab-etcd': LabEtcd,
-  'lab-member': LabMember,
-  hull: Hull,
-  anchor: Anchor,
   'record-row': RecordRow,
   writes: seldom(WritesChart),
   admission: seldom(AdmissionBox),

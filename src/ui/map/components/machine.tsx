@@ -4,35 +4,19 @@
 import './stacked-programs.css'
 import type { NodeProps } from '@xyflow/react'
 import { Suspense } from 'react'
-import { isSystem } from '../../cluster-state/system-pods.ts'
+import { useDownWord, useNodeWords } from '../../cluster-state/node-words.ts'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
-import { PowerSwitch } from '../../diagram/power-switch.tsx'
 import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
-import { useMode } from '../../store/mode.ts'
-import { useIsLab } from '../../store/use-is-lab.ts'
 import { useView } from '../../store/view.ts'
 import { useIsNow } from '../active-component.ts'
 import { NodeMemory, useShowsVitals, vitalsId } from '../vitals/lazy-vitals.ts'
 import type { ProcessNode } from './edge-handles.tsx'
 import { Ends } from './edge-handles.tsx'
-import { useDownWord, useNodeWords } from './node-words.ts'
-
-/** A lesson cuts the power itself, so its machines have no switch, except for its author. */
-function Power({ host }: { readonly host: string }) {
-  const isAway = useView(({ lesson }) => lesson?.away === true)
-  const isEdited = useMode(({ draft }) => draft !== null)
-  return useIsLab() || isAway || isEdited ? <PowerSwitch host={host} /> : null
-}
 
 export function Machine({ data: { id } }: NodeProps<ProcessNode>) {
   const texts = useTexts().stage
   const words = useNodeWords(id)
   const now = useIsNow(id)
-  const systemPods = useView(({ practice, stage }) =>
-    practice === null
-      ? 0
-      : Object.values(stage.pods).filter((pod) => pod.node === id && pod.recorded && isSystem(pod)).length,
-  )
   const isCutOff = useView(({ stage }) =>
     Object.values(stage.faults).some(({ fault, target }) => fault === 'partition' && target === id),
   )
@@ -41,39 +25,35 @@ export function Machine({ data: { id } }: NodeProps<ProcessNode>) {
   const { host, node, notes, said } = words
   const memory = showsVitals && host.up ? host.memory : undefined
   return (
-    <>
-      <DiagramItem
-        subject={{ kind: 'host', name: id }}
-        name={said}
-        describedBy={memory && vitalsId(id)}
-        className={`machine${host.up ? '' : ' is-dark'}`}
-        now={now}
-      >
-        <span className="machine-head">
-          <strong>{id}</strong>
-          {host.up ? null : <b>{texts.powerless}</b>}
-          {host.up && isCutOff ? <b className="ready-False">{texts.cutOff}</b> : null}
-          {systemPods === 0 || !host.up ? null : <small>{texts.systemPods(systemPods)}</small>}
-          {host.role === 'docker' && host.up ? <small>{texts.besideCluster}</small> : null}
-          {host.role === 'node' && host.up && node === undefined ? <small>{texts.notInCluster}</small> : null}
-          {node === undefined || notes.length === 0 ? null : (
-            <span className={`ready ready-${node.isNew ? 'new' : node.ready}`}>
-              {(host.up ? notes : notes.slice(0, 1)).join(' · ')}
-            </span>
-          )}
-          {memory === undefined ? null : (
-            <Suspense fallback={null}>
-              <NodeMemory id={vitalsId(id)} {...memory} />
-            </Suspense>
-          )}
-        </span>
-      </DiagramItem>
-      <Power host={id} />
-    </>
+    <DiagramItem
+      subject={{ kind: 'host', name: id }}
+      name={said}
+      describedBy={memory && vitalsId(id)}
+      className={`machine${host.up ? '' : ' is-dark'}`}
+      now={now}
+    >
+      <span className="machine-head">
+        <strong>{id}</strong>
+        {host.up ? null : <b>{texts.powerless}</b>}
+        {host.up && isCutOff ? <b className="ready-False">{texts.cutOff}</b> : null}
+        {host.role === 'docker' && host.up ? <small>{texts.besideCluster}</small> : null}
+        {host.role === 'node' && host.up && node === undefined ? <small>{texts.notInCluster}</small> : null}
+        {node === undefined || notes.length === 0 ? null : (
+          <span className={`ready ready-${node.isNew ? 'new' : node.ready}`}>
+            {(host.up ? notes : notes.slice(0, 1)).join(' · ')}
+          </span>
+        )}
+        {memory === undefined ? null : (
+          <Suspense fallback={null}>
+            <NodeMemory id={vitalsId(id)} {...memory} />
+          </Suspense>
+        )}
+      </span>
+    </DiagramItem>
   )
 }
 
-/** A control plane machine with its components inside. It is drawn in the lab, or if there are several. */
+/** A control plane machine with its components inside. It is drawn if there are several. */
 export function Master({ data: { id } }: NodeProps<ProcessNode>) {
   const texts = useTexts().stage
   const words = useNodeWords(id)
@@ -82,23 +62,20 @@ export function Master({ data: { id } }: NodeProps<ProcessNode>) {
   const { host, said } = words
   const cut = id.lastIndexOf('-') + 1
   return (
-    <>
-      <DiagramItem
-        subject={{ kind: 'host', name: id }}
-        name={said}
-        className={`machine is-master${host.up ? '' : ' is-dark'}`}
-        now={now}
-      >
-        <span className="machine-head">
-          <strong>
-            <span className="master-kind">{id.slice(0, cut)}</span>
-            {id.slice(cut)}
-          </strong>
-          {host.up ? null : <b>{texts.powerless}</b>}
-        </span>
-      </DiagramItem>
-      <Power host={id} />
-    </>
+    <DiagramItem
+      subject={{ kind: 'host', name: id }}
+      name={said}
+      className={`machine is-master${host.up ? '' : ' is-dark'}`}
+      now={now}
+    >
+      <span className="machine-head">
+        <strong>
+          <span className="master-kind">{id.slice(0, cut)}</span>
+          {id.slice(cut)}
+        </strong>
+        {host.up ? null : <b>{texts.powerless}</b>}
+      </span>
+    </DiagramItem>
   )
 }
 

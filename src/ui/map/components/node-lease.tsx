@@ -1,7 +1,6 @@
 // Shows a silent machine's Lease, which hangs from kube-apiserver's line and ages because the machine doesn't renew it.
 // kube-apiserver doesn't check the age; a controller does.
 
-import { lacksMajority } from '../../cluster-state/etcd-state.ts'
 import { useHowLong } from '../../design/moment.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
@@ -12,8 +11,7 @@ const SILENT_MICROS = 11_000_000
 
 export function Silence({ layout }: { readonly layout: Layout }) {
   const silent = useView(({ stage, clock }) =>
-    // Without a quorum no Lease is renewed, and the lab's Map says why.
-    Object.keys(layout.lab !== null && lacksMajority(stage) ? {} : layout.nodes)
+    Object.keys(layout.nodes)
       .filter((name) => {
         const renewedAt = stage.nodes[name]?.renewedAt ?? null
         return (

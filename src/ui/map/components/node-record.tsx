@@ -3,12 +3,12 @@
 
 import './node-record.css'
 import type { NodeProps } from '@xyflow/react'
+import { useNodeWords } from '../../cluster-state/node-words.ts'
 import { isSystem } from '../../cluster-state/system-pods.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import { namesOf } from '../pods/pods.tsx'
 import type { ProcessNode } from './edge-handles.tsx'
-import { useNodeWords } from './node-words.ts'
 
 /** A paper has room for so many. */
 const MAX_PODS = 2

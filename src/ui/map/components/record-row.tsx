@@ -2,16 +2,14 @@
 // kube-apiserver's line if etcd is collapsed.
 
 import type { PodView, StageView, WorkloadView } from '../../../session/protocol/views.ts'
-import { lacksMajority } from '../../cluster-state/etcd-state.ts'
 import { podState, shortPodName } from '../../cluster-state/pod-state.ts'
+import { podWords } from '../../cluster-state/pod-words.ts'
 import { isReaders, isSystem } from '../../cluster-state/system-pods.ts'
 import { textWidth } from '../../design/text-width.ts'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import type { Catalogue } from '../../i18n/catalogue.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
-import { podWords } from '../pods/pod-words.ts'
-import { useVersions } from '../pods/versions.ts'
 
 /** `2 of 3 ready`, `1 of 1 done`, a CronJob's schedule; null: there is nothing to say. */
 function stateOf({ progress, note }: WorkloadView, texts: Catalogue['stage']): string | null {
@@ -41,8 +39,8 @@ interface RecordRowProps {
     readonly width: number
     /** True if etcd is collapsed. The line has room only for the objects that users asked for. */
     readonly isOnLine: boolean
-    /** In the lab each record is as wide as its words. */
-    readonly isLab: boolean
+    /** The Service that has a line of its own, `namespace/name`. */
+    readonly service: string | null
     /** The size of letters in pixels. */
     readonly letter: number
   }
@@ -63,20 +61,15 @@ const WITH_NODE = 150
 const WITH_SOURCE = 400
 
 export function RecordRow({
-  data: { rows, columns: most, width: whole, isOnLine, isLab, letter },
+  data: { rows, columns: most, width: whole, isOnLine, service, letter },
 }: RecordRowProps) {
   const texts = useTexts().stage
-  const hasSource = isOnLine && !isLab && rows === 1 && whole >= WITH_SOURCE
+  const hasSource = isOnLine && rows === 1 && whole >= WITH_SOURCE
   const width = hasSource ? whole - textWidth(texts.fromEtcd, letter) : whole
   const workloads = useView(({ stage }) => stage.workloads)
   const pods = useView(({ stage }) => stage.pods)
-  const hasBands = useView(({ views }) => Object.keys(views.services ?? {}).length > 0)
-  const isPractising = useView(({ practice }) => practice !== null)
-  const versions = useVersions()
-  const isServed = useView(
-    ({ stage }) =>
-      Object.values(stage.processes).some(({ kind, up }) => kind === 'kube-apiserver' && up) &&
-      !(isLab && lacksMajority(stage)),
+  const isServed = useView(({ stage }) =>
+    Object.values(stage.processes).some(({ kind, up }) => kind === 'kube-apiserver' && up),
   )
   // A line that is down says so, and nothing else.
   if (isOnLine && (!isServed || width < MIN_ON_LINE)) return null
@@ -90,15 +83,13 @@ export function RecordRow({
   const squares = (workload: WorkloadView) => (isOnLine ? squaresOf(workload, { pods, workloads }) : null)
   // A Service has its own line, and an autoscaler its formula.
   const written = Object.values(workloads)
-    .filter(({ kind }) => isPractising || kind !== 'HorizontalPodAutoscaler')
-    .filter(
-      (one) => isReaders(one) && !(hasBands && one.kind === 'Service') && !(isOnLine && one.owner !== null),
-    )
+    .filter(({ kind, key }) => kind !== 'HorizontalPodAutoscaler' && key !== `services/${service}`)
+    .filter((one) => isReaders(one) && !(isOnLine && one.owner !== null))
     .sort((a, b) => rankOf(a) - rankOf(b) || (a.key < b.key ? -1 : 1))
     .map((one) => countingSquares(one, squares(one)))
   const count = waiting.length + written.length
   const columnsFor = (papers: number): number =>
-    isOnLine && !isLab ? most : Math.max(1, Math.min(most, Math.ceil(papers / rows)))
+    isOnLine ? most : Math.max(1, Math.min(most, Math.ceil(papers / rows)))
   const fits = (more: readonly PodView[], least: number): boolean => {
     const both = count + more.length
     return both <= rows * columnsFor(both) && width / columnsFor(both) >= least
@@ -122,9 +113,7 @@ export function RecordRow({
   const shownState = (workload: WorkloadView): string => {
     const long = stateOf(workload, texts) ?? ''
     const { progress } = workload
-    return progress === null || (!isLab && hasRoomFor(workload, long))
-      ? long
-      : `${progress.ready}/${progress.wanted}`
+    return progress === null || hasRoomFor(workload, long) ? long : `${progress.ready}/${progress.wanted}`
   }
   const papers = [
     ...waiting.map((pod) => <WaitingPod key={pod.uid} pod={pod} width={width / columns} letter={letter} />),
@@ -140,11 +129,6 @@ export function RecordRow({
           {hasRoomFor(workload, shownState(workload)) ? <small>{workload.kind} </small> : null}
           {workload.name}
         </span>
-        {versions.has(`${workload.namespace}/${workload.kind}/${workload.name}`) ? (
-          <i className="version">
-            {versions.get(`${workload.namespace}/${workload.kind}/${workload.name}`)?.version}
-          </i>
-        ) : null}
         <Squares pods={squares(workload)} />
         {stateOf(workload, texts) === null ? null : <b>{shownState(workload)}</b>}
       </DiagramItem>
@@ -154,7 +138,7 @@ export function RecordRow({
     <div
       className="papers"
       style={{
-        gridTemplateColumns: `${hasSource ? 'auto ' : ''}repeat(${columns}, minmax(0, ${isLab ? 'max-content' : '1fr'}))`,
+        gridTemplateColumns: `${hasSource ? 'auto ' : ''}repeat(${columns}, minmax(0, 1fr))`,
       }}
     >
       {hasSource && count > 0 ? <small className="more">{texts.fromEtcd}</small> : null}
@@ -224,15 +208,11 @@ function countingSquares(workload: WorkloadView, squares: readonly PodView[] | n
 
 /** A square is filled when its Pod is ready. */
 function Squares({ pods }: { readonly pods: readonly PodView[] | null }) {
-  const versions = useVersions()
   if (pods === null) return null
   return (
     <span className="squares" aria-hidden="true">
-      {pods.map(({ uid, ready, namespace, owner }) => (
-        <i
-          key={uid}
-          className={`${ready ? 'is-ready' : ''}${versions.get(`${namespace}/${owner}`)?.isLight === true ? ' is-light' : ''}`}
-        />
+      {pods.map(({ uid, ready }) => (
+        <i key={uid} className={ready ? 'is-ready' : ''} />
       ))}
     </span>
   )

@@ -8,7 +8,7 @@ import { useIsLosing } from '../../service-requests/is-losing.ts'
 import { useView } from '../../store/view.ts'
 import type { ProcessNode } from './edge-handles.tsx'
 
-export function ServiceBand({ data: { id, look, isLab = false } }: NodeProps<ProcessNode>) {
+export function ServiceBand({ data: { id } }: NodeProps<ProcessNode>) {
   const texts = useTexts().stage
   const service = useView(({ views }) => views.services?.[id])
   const isLosing = useIsLosing(id)
@@ -19,22 +19,16 @@ export function ServiceBand({ data: { id, look, isLab = false } }: NodeProps<Pro
   )
   const isEmpty = service === undefined || service.listed.length === 0
   const says =
-    service === undefined
-      ? texts.owners.deleted
-      : isLab
-        ? texts.endpoints(service.listed.length)
-        : isBehind
-          ? texts.oldLists
-          : texts.onList(service.listed.length)
+    service === undefined ? texts.deleted : isBehind ? texts.oldLists : texts.onList(service.listed.length)
   return (
     <DiagramItem
       subject={{ kind: 'object', key: `services/${id}` }}
       name={`${texts.service(name)}, ${says}`}
-      className={`band is-${look}${isEmpty ? ' is-empty' : ''}${service === undefined ? ' is-deleted' : ''}${isLosing ? ' is-losing' : ''}`}
+      className={`band${isEmpty ? ' is-empty' : ''}${service === undefined ? ' is-deleted' : ''}${isLosing ? ' is-losing' : ''}`}
       title={texts.service(id)}
     >
       <strong>{name}</strong>
-      {look === 'open' ? <span>{texts.serviceKind}</span> : null}
+      <span>{texts.serviceKind}</span>
       <b>{says}</b>
     </DiagramItem>
   )

@@ -65,7 +65,6 @@ function Pod({ opened: { pod, rect, containers, emptyDirs } }: { readonly opened
         place={{ rect, shape: 'open', port: rect }}
         names={namesOf(pod)}
         hasPort={false}
-        hasCome={false}
         isOther={false}
         isServing={false}
         isBesideOpened={false}

@@ -54,7 +54,7 @@ export const mastersOf = ({ processes }: Topology): readonly string[] => [
 export function placeControlPlane(space: ControlPlaneSpace): Placed {
   const { topology, x, width, lineY, lineHeight } = space
   const servers = topology.processes.filter(({ kind }) => kind === 'kube-apiserver')
-  if (servers.length > 1) return placeMasters(space)
+  if (servers.length > 1) return space.clientBoxes === 'collapsed' ? placePieces(space) : placeMasters(space)
   if (servers.length === 0) return placeYou(space)
   const line: Rect = { x, y: lineY, width, height: lineHeight }
   const own = Object.fromEntries(servers.map(({ id }) => [id, line]))
@@ -200,6 +200,30 @@ function recordRowIn(frame: Rect, space: ControlPlaneSpace): Rect {
 
 const MASTER_HEAD = 28
 const ROWS = ['kube-controller-manager', 'kube-scheduler', 'etcd', 'kube-apiserver'] as const
+
+/** The share of the line that the records get beside its pieces. */
+const RECORDS_SHARE = 0.5
+
+/** Collapsed, only the apiservers are left, side by side on their balancer. */
+function placePieces({ topology, x, width, lineY, lineHeight, gap }: ControlPlaneSpace): Placed {
+  const servers = topology.processes.filter(({ kind }) => kind === 'kube-apiserver')
+  const others = topology.processes.filter(({ id, kind }) => kind !== 'kube-apiserver' && !id.includes('/'))
+  const records = width < PHONE ? 0 : width * RECORDS_SHARE
+  const step = (width - records + (records === 0 ? gap : 0)) / servers.length
+  const row: Rect = { x, y: lineY, width: step - gap, height: lineHeight - BALANCER - 4 }
+  return {
+    line: { x, y: lineY, width, height: lineHeight },
+    balancer: { x, y: lineY + lineHeight - BALANCER, width, height: BALANCER },
+    etcd: null,
+    recordRow: { ...row, x: x + width - records, width: records },
+    masters: {},
+    processes: Object.fromEntries([
+      ...others.map(({ id }): [string, Rect] => [id, { ...row, width: 0, height: 0 }]),
+      ...servers.map(({ id }, index): [string, Rect] => [id, { ...row, x: x + index * step }]),
+    ]),
+    windows: [],
+  }
+}
 
 function placeMasters(space: ControlPlaneSpace): Placed {
   const { topology, x, width, top, lineY, lineHeight, gap } = space

@@ -19,10 +19,9 @@ export interface Sizes {
   /** Below the Pods of a machine, where their ports are. */
   readonly foot: number
   readonly band: number
-  readonly thinBand: number
   readonly trafficLane: number
   readonly chart: number
-  /** Between the lower edge of a machine and the first Service's line. */
+  /** Between the lower edge of a machine and the Service's line. */
   readonly lane: number
 }
 
@@ -38,7 +37,6 @@ const USUAL: Sizes = {
   head: 40,
   foot: 22,
   band: 42,
-  thinBand: 26,
   trafficLane: 42,
   chart: 94,
   lane: 32,
@@ -55,26 +53,14 @@ const LARGE: Sizes = {
   head: 42,
   foot: 20,
   band: 42,
-  thinBand: 28,
   trafficLane: 42,
   chart: 92,
   lane: 32,
 }
-/** The map of an exercise is low, and shows no programs between the line and the machines. */
-const LOW: Sizes = {
-  ...USUAL,
-  pad: 10,
-  line: 36,
-  hang: 14,
-  head: 34,
-  foot: 14,
-  band: 34,
-  lane: 22,
-}
 /** The sizes for a phone's low Map, which has no programs between the line and the machines. */
 const SMALLEST: Sizes = { ...LARGE, pad: 10, line: 42, hang: 16 }
 const MIN_MACHINE = 118
-/** A machine whose Pods show their use or their probes. */
+/** A machine whose Pods show their use. */
 const WITH_VITALS = { least: 200, most: 310 }
 const SMALL = 400
 const ROOMY = 560
@@ -117,12 +103,12 @@ export interface Heights {
   /** kube-apiserver's line. */
   readonly line: number
   readonly machine: number
-  readonly bands: number
+  readonly band: number
   readonly trafficLane: number
   readonly chart: number
   /** The part of a machine that has its list of Pods. */
   readonly list: number
-  /** Between the machines and the Services' lines. */
+  /** Between the machines and the Service's line. */
   readonly lane: number
   /** The timing chart of the subject. */
   readonly timing: number
@@ -130,14 +116,14 @@ export interface Heights {
   readonly top: number
 }
 
-export const sizesOf = ({ large, isLow, height, programs }: Scene): Sizes =>
-  large ? (height < SMALL && programs.length === 0 ? SMALLEST : LARGE) : isLow ? LOW : USUAL
+export const sizesOf = ({ large, height, programs }: Scene): Sizes =>
+  large ? (height < SMALL && programs.length === 0 ? SMALLEST : LARGE) : USUAL
 
 /** Parts that don't fit are collapsed, the chart first. */
 export function heightsOf(scene: Scene, sizes: Sizes): Heights {
-  if (!scene.hasLists || scene.services.length === 0) return usualHeights(scene, sizes)
+  if (!scene.hasLists || scene.service === null) return usualHeights(scene, sizes)
   // The lists are the Service's line in pieces, one in each machine.
-  const whole = usualHeights({ ...scene, services: [] }, sizes)
+  const whole = usualHeights({ ...scene, service: null }, sizes)
   if (whole.machine < MIN_WITH_LIST) return usualHeights(scene, sizes)
   return { ...whole, machine: whole.machine + whole.lane, lane: 0, list: LIST }
 }
@@ -145,8 +131,7 @@ export function heightsOf(scene: Scene, sizes: Sizes): Heights {
 function usualHeights(scene: Scene, sizes: Sizes): Heights {
   const several = mastersOf(scene.topology).length > 1
   const rows = Math.ceil(machinesOf(scene).length / MAX_COLUMNS) || 1
-  const thinBands = scene.isSideBySide ? 0 : scene.services.length - 1
-  let bands = scene.services.length === 0 ? 0 : sizes.band + thinBands * (sizes.thinBand + 6)
+  let band = scene.service === null ? 0 : sizes.band
   // Without client traffic there is room for two records in etcd, at any font size.
   const open = scene.hasRequests || scene.height < ROOMY ? sizes.open : USUAL.open
   const full = {
@@ -156,12 +141,11 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
   }
   // On a phone, the subject needs all the room.
   const isCrowded =
-    scene.height < SMALL &&
-    (scene.owners.length > 0 || scene.inLine !== null || scene.hasVitals === true || scene.closeUp.length > 0)
+    scene.height < SMALL && (scene.inLine !== null || scene.hasVitals === true || scene.closeUp.length > 0)
   let clientBoxes = isCrowded ? 'collapsed' : scene.clientBoxes
   let chart = scene.hasRequests ? sizes.chart : 0
   let trafficLane = scene.hasTrafficLane ? sizes.trafficLane : 0
-  const lane = scene.services.length > 0 || scene.hasRequests ? sizes.lane : 0
+  const lane = scene.service !== null || scene.hasRequests ? sizes.lane : 0
   let line = sizes.line + (several ? 0 : (PAPERS[scene.inLine ?? ''] ?? 0))
   const rest = (): number =>
     scene.height -
@@ -172,7 +156,7 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
     sizes.hang -
     ROW_GAP * (rows - 1) -
     lane -
-    bands -
+    band -
     trafficLane -
     chart
   // On a low Map, client traffic matters more than the insides of Pods.
@@ -198,7 +182,7 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
   if (isTight()) chart = 0
   if (isTight()) trafficLane = 0
   if (scene.isMemory) collapse()
-  if (rest() / rows < LOWEST_MACHINE) bands = 0
+  if (rest() / rows < LOWEST_MACHINE) band = 0
   // As the subject, etcd gets the room that the machines do not need.
   const isWide = scene.isMemory && clientBoxes === 'open'
   const hasLives = scene.opened !== null && scene.inLine === null && rest() - TIMING >= MIN_ABOVE_LIVES
@@ -220,7 +204,7 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
   const above = full[clientBoxes]
   const own =
     (above > 0 ? above + CLIENT_STEM : 0) + line + sizes.hang + machine * rows + ROW_GAP * (rows - 1)
-  const below = lane + bands + trafficLane + chart + timing
+  const below = lane + band + trafficLane + chart + timing
   // Client boxes come and go between two steps. Their space is reserved, so the machines' lower edge doesn't move.
   const withClientBoxes = full.open + CLIENT_STEM + sizes.line + sizes.hang + MAX_MACHINE
   const kept = scene.introduced === 'never' ? own : Math.max(own, withClientBoxes)
@@ -236,7 +220,7 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
     line,
     machine,
     list: 0,
-    bands,
+    band,
     trafficLane,
     chart: chart + more,
     lane,
@@ -245,18 +229,17 @@ function usualHeights(scene: Scene, sizes: Sizes): Heights {
 }
 
 /** Machines, and nothing that needs more room than they do. */
-const isPlain = ({ isMemory, inLine, hasLists, hasWindows, owners, closeUp }: Scene): boolean =>
-  !isMemory && inLine === null && closeUp.length === 0 && !hasLists && !hasWindows && owners.length === 0
+const isPlain = ({ isMemory, inLine, hasLists, hasWindows, closeUp }: Scene): boolean =>
+  !isMemory && inLine === null && closeUp.length === 0 && !hasLists && !hasWindows
 
 function maxMachine(scene: Scene, least: number): number {
-  const { isMemory, areMachinesCollapsed, seats, services, owners, hasLists } = scene
-  if (hasLists && services.length === 0) return MAX_WITH_LIST
-  if (owners.length > 0) return Number.POSITIVE_INFINITY
+  const { isMemory, areMachinesCollapsed, seats, service, hasLists } = scene
+  if (hasLists && service === null) return MAX_WITH_LIST
   if (scene.closeUp.length > 0) return MAX_CLOSE_UP
   if (scene.hasWindows) return LOWEST_MACHINE
   if (!isMemory) return scene.hasVitals === true ? WITH_VITALS.most : MAX_MACHINE
   if (!areMachinesCollapsed) return BESIDE_MEMORY
-  return services.length > 0 || seats > MAX_IN_A_ROW ? least : LOWEST_MACHINE
+  return service !== null || seats > MAX_IN_A_ROW ? least : LOWEST_MACHINE
 }
 
 /** Between the components and kube-apiserver's line. */

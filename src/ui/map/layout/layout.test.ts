@@ -22,12 +22,12 @@ const sizes: readonly Size[] = [
 const clientBoxes: readonly ClientBoxes[] = ['open', 'tabs', 'collapsed']
 
 /** Rectangles that hold something to read. */
-const thingsOf = ({ processes, nodes, bands, charts, timing }: Layout): [string, Layout['line']][] =>
+const thingsOf = ({ processes, nodes, band, charts, timing }: Layout): [string, Layout['line']][] =>
   [
     ...(timing === null ? [] : [['timing', timing] as [string, Layout['line']]]),
     ...Object.entries(processes).filter(([id]) => !id.includes('/')),
     ...Object.entries(nodes),
-    ...Object.entries(bands),
+    ...(band === null ? [] : [['band', band] as [string, Layout['line']]]),
     ...Object.entries(charts).map(([name, rect]): [string, Layout['line']] => [`floor ${name}`, rect]),
   ].filter(([, { width, height }]) => width > 0 && height > 0)
 
@@ -51,8 +51,7 @@ const variants: readonly Partial<Scene>[] = [
   ...clientBoxes.map((who) => ({ clientBoxes: who })),
   { isMemory: true },
   { inLine: 'admission' },
-  { services: ['default/c', 'default/a', 'default/b'], isSideBySide: true },
-  { isMemory: true, areMachinesCollapsed: true, services: [], hasRequests: false, hasTrafficLane: false },
+  { isMemory: true, areMachinesCollapsed: true, service: null, hasRequests: false, hasTrafficLane: false },
 ]
 
 test.each(
@@ -81,6 +80,19 @@ test('each machine of the control plane holds its own components', () => {
     expect(contains(layout.masters[`control-plane-${id.at(-1)}`]!, rect), id).toBe(true)
   for (const [index, [a, rect]] of own.entries())
     for (const [b, other] of own.slice(index + 1)) expect(overlap(rect, other), `${a} ${b}`).toBe(false)
+})
+
+test('collapsed, several apiservers stand side by side, and leave a fleet the room of their machines', () => {
+  const topology = { ...makeTopology({ controlPlanes: 3, nodes: 0 }), fleet: ['node-1', 'node-2'] }
+  const { masters, line, processes, recordRow } = layOut(
+    scene({}, { topology, clientBoxes: 'collapsed', introduced: 'never' }),
+  )
+  const row = [...[1, 2, 3].map((number) => processes[`kube-apiserver-${number}`]!), recordRow]
+  expect(masters).toEqual({})
+  for (const [index, rect] of row.entries()) {
+    expect(contains(line, rect) && rect.width > 100).toBe(true)
+    for (const other of row.slice(index + 1)) expect(overlap(rect, other)).toBe(false)
+  }
 })
 
 test('the order stays when a step needs less', () => {
@@ -128,7 +140,7 @@ test('there is no way to a process that is not on the stage', () => {
 })
 
 test('etcd as the subject gets the room that collapsed machines leave, and its writes are timed', () => {
-  const fields = { services: [], hasRequests: false, hasTrafficLane: false, areMachinesCollapsed: true }
+  const fields = { service: null, hasRequests: false, hasTrafficLane: false, areMachinesCollapsed: true }
   const heightOf = (isMemory: boolean): number => layOut(scene({}, { ...fields, isMemory })).etcd?.height ?? 0
   expect(heightOf(true)).toBeGreaterThan(1.5 * heightOf(false))
   expect(layOut(scene({}, { ...fields, isMemory: true })).timing).not.toBeNull()
@@ -157,7 +169,7 @@ test('a single subject is wider than the others where Pods would be too narrow t
 })
 
 test.each(spaces)('your windows are the largest things in %o, and cover nothing', (space) => {
-  const quiet = { services: [], hasRequests: false, hasTrafficLane: false }
+  const quiet = { service: null, hasRequests: false, hasTrafficLane: false }
   const layout = layOut(scene({}, { ...space, ...quiet, clientBoxes: 'tabs', hasWindows: true }))
   const things = thingsOf(layout).filter(([id]) => id !== 'kubectl')
   expect(layout.windows).toHaveLength(2)
@@ -193,15 +205,3 @@ test.each(spaces)(
     }
   },
 )
-
-test('Services side by side stand in the order of their names, each with its clients and its chart', () => {
-  const services = ['default/reviews', 'default/catalog', 'default/checkout']
-  const { bands, trafficLanes, charts, nodes } = layOut(scene({}, { services, isSideBySide: true }))
-  for (const [index, name] of services.toSorted().entries()) {
-    const { x, width } = nodes[`node-${index + 1}`]!
-    const column = { x: expect.closeTo(x), width: expect.closeTo(width) }
-    expect(bands[name]).toMatchObject({ ...column, y: bands['default/reviews']!.y })
-    expect(charts[name]).toMatchObject(column)
-    expect(trafficLanes[name]?.entryX).toBeCloseTo(x + width / 2)
-  }
-})

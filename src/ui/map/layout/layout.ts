@@ -1,5 +1,5 @@
 // Lays out the stage, in pixels. A Pod hangs between two lines: its desired state comes from kube-apiserver's line above, and
-// its clients come from the Services' lines below. The user, etcd, the controllers and the scheduler sit on the upper line, and
+// its clients come from a Service's line below. The user, etcd, the controllers and the scheduler sit on the upper line, and
 // machines hang under it. So every connection is short and vertical. The order never changes; a step's subject gets the space.
 // The layout depends only on the moment, and not on how the reader got there. Pure.
 
@@ -10,11 +10,12 @@ import type { Rect } from './geometry.ts'
 import { PHONE } from './geometry.ts'
 import type { Heights, Sizes } from './heights.ts'
 import { CLIENT_STEM, heightsOf, MAX_COLUMNS, machinesOf, ROW_GAP, sizesOf } from './heights.ts'
-import { placeOwners } from './owner-places.ts'
 import type { Layout, Scene, TrafficLane } from './scene.ts'
 
 /** Between the machines and the timing chart. */
 const TIMING_GAP = 20
+/** Below a fleet's tiles. */
+const ZOOM_BUTTONS = 32
 const DOCKER_SHARE = 0.21
 
 /** Programs on a machine's upper edge, always in this order. */
@@ -24,7 +25,7 @@ const PROGRAM_HEIGHT = 26
 /** A letter of a program's name is about so wide. */
 const MAX_LETTER = 7.6
 
-export interface Column {
+interface Column {
   readonly x: number
   readonly width: number
 }
@@ -61,9 +62,7 @@ export function layOut(scene: Scene): Layout {
   const machineY = lineY + heights.line + sizes.hang
   const rowHeight = heights.machine
   const inLine = heights.line > sizes.line ? scene.inLine : null
-  const hasOwners = scene.owners.length > 0 && heights.machine >= sizes.head + MIN_ROW * scene.owners.length
-  const [names, field] = hasOwners ? besideOwners(scene, cluster, sizes.gap) : [null, cluster]
-  const grid = machineGrid(scene, field, { y: machineY, height: rowHeight, ...sizes })
+  const grid = machineGrid(scene, cluster, { y: machineY, height: rowHeight, ...sizes })
   const nodes: Record<string, Rect> = { ...grid }
   if (docker !== undefined && beside !== null)
     nodes[docker] = { x: beside.x, y: machineY, width: beside.width, height: machines }
@@ -80,8 +79,8 @@ export function layOut(scene: Scene): Layout {
             height -
               machineY -
               fleetHead -
-              heights.lane -
-              heights.bands -
+              Math.max(heights.lane, ZOOM_BUTTONS) -
+              heights.band -
               heights.trafficLane -
               heights.chart -
               8,
@@ -94,7 +93,6 @@ export function layOut(scene: Scene): Layout {
     docker,
     low,
     heights,
-    sizes,
     entrance: nodes[scene.entrance ?? ''],
   })
   const lists =
@@ -109,15 +107,14 @@ export function layOut(scene: Scene): Layout {
   }
   const { podSlots, stacks, programs } = placeInMachines(scene, nodes, sizes, heights.list)
   return {
-    lab: null,
     width,
     height,
     large,
     clientBoxes: heights.clientBoxes,
     isMemory: scene.isMemory,
     ...control,
-    // Owners have rows of their own, and an open line is full.
-    recordRow: hasOwners || inLine !== null ? { ...control.recordRow, width: 0 } : control.recordRow,
+    // An open line is full.
+    recordRow: inLine !== null ? { ...control.recordRow, width: 0 } : control.recordRow,
     nodes,
     fleet,
     podSlots,
@@ -127,15 +124,6 @@ export function layOut(scene: Scene): Layout {
     lists,
     admission: inLine === 'admission' ? inside : null,
     records: inLine === 'records' ? recordsAbove(grid, inside) : {},
-    owners:
-      names === null
-        ? null
-        : placeOwners(scene.owners, nodes, {
-            x: names.x,
-            y: machineY + sizes.head,
-            width: names.width,
-            large,
-          }),
     timing:
       heights.timing === 0
         ? null
@@ -145,7 +133,6 @@ export function layOut(scene: Scene): Layout {
     // Strips beside a close-up are too narrow to be compared.
     isToScale: scene.isToScale && scene.closeUp.length === 0,
     processes: { ...programs, ...control.processes },
-    isSideBySide: scene.isSideBySide,
     ...below,
   }
 }
@@ -176,7 +163,7 @@ function placeInMachines(scene: Scene, nodes: Layout['nodes'], sizes: Sizes, lis
 }
 
 /** Docker's machine stands on the left, outside the cluster. */
-export function columnsOf(
+function columnsOf(
   { width, isDockerAlone }: Scene,
   whole: Column,
   docker: string | undefined,
@@ -195,25 +182,6 @@ export function columnsOf(
   ]
 }
 
-/** Lower rows could not be read, so Pods stand on their machines as usual. */
-const MIN_ROW = 34
-/** Owners stand on the left of the machines. */
-const OWNERS_SHARE = 0.23
-/** Several namespaces have more to tell, such as a quota. */
-const TEAMS_SHARE = 0.31
-function besideOwners(
-  { owners }: Scene,
-  { x, width }: Column,
-  gap: number,
-): readonly [owners: Column, machines: Column] {
-  const namespaces = new Set(owners.map(({ namespace }) => namespace))
-  const own = width * (namespaces.size > 1 ? TEAMS_SHARE : OWNERS_SHARE)
-  return [
-    { x, width: own },
-    { x: x + own + gap, width: width - own - gap },
-  ]
-}
-
 interface Row {
   readonly y: number
   readonly height: number
@@ -226,7 +194,7 @@ const MIN_POD = 130
 const SUBJECT_WIDTH = 1.7
 
 /** Machines are equally wide, so that their Pods can be compared. If space is short, a single subject gets more of it. */
-export function machineGrid(scene: Scene, { x, width }: Column, row: Row): Record<string, Rect> {
+function machineGrid(scene: Scene, { x, width }: Column, row: Row): Record<string, Rect> {
   const { seats, subject } = scene
   const names = machinesOf(scene)
   const rows = Math.ceil(names.length / MAX_COLUMNS)
@@ -279,7 +247,7 @@ const listOf = (card: Rect, height: number): Rect => ({
 })
 
 /** If the names of all programs don't fit, the stage hides these programs, in this order. */
-export const FIRST_TO_GO = ['cni', 'containerd', 'kube-proxy']
+const FIRST_TO_GO = ['cni', 'containerd', 'kube-proxy']
 
 function legible<Named extends { readonly kind: string }>(
   programs: readonly Named[],
@@ -333,46 +301,23 @@ interface Below {
   /** The lower edge of the machines. */
   readonly low: number
   readonly heights: Heights
-  readonly sizes: Sizes
   /** The machine at which all requests enter, if machines show their lists. */
   readonly entrance: Rect | undefined
 }
 
-/** The columns of the open Services, by name. Side by side they are sorted by name, so a selection moves none. */
-export function openColumns(
-  services: Scene['services'],
-  isSideBySide: boolean,
-  { x, width }: Column,
-  gap: number,
-): Readonly<Record<string, Column>> {
-  const names = isSideBySide ? services.toSorted() : services.slice(0, 1)
-  const step = (width + gap) / names.length
-  return Object.fromEntries(names.map((name, index) => [name, { x: x + index * step, width: step - gap }]))
-}
-
-/** Places the Services' lines, the traffic lane under them, and the chart. */
+/** Places the Service's line, the traffic lane under it, and the chart. */
 function placeBelow(
-  { services, isSideBySide }: Scene,
-  { cluster, beside, docker, low, heights, sizes, entrance }: Below,
-): Pick<Layout, 'bands' | 'trafficLanes' | 'charts'> {
-  const bands: Record<string, Rect> = {}
-  const opened = openColumns(services, isSideBySide, cluster, sizes.gap)
-  let y = low + heights.lane
-  for (const name of heights.bands > 0 ? services : []) {
-    const height = name in opened ? sizes.band : sizes.thinBand
-    bands[name] = { ...(opened[name] ?? cluster), y, height }
-    if (!isSideBySide) y += height + 6
-  }
-  const [open] = services
-  if (open !== undefined && heights.list > 0)
-    bands[open] = {
-      x: cluster.x,
-      y: low - heights.list - 10,
-      width: cluster.width,
-      height: heights.list + 10,
-    }
+  { service }: Scene,
+  { cluster, beside, docker, low, heights, entrance }: Below,
+): Pick<Layout, 'service' | 'band' | 'trafficLanes' | 'charts'> {
+  const band =
+    heights.list > 0
+      ? { ...cluster, y: low - heights.list - 10, height: heights.list + 10 }
+      : heights.band > 0
+        ? { ...cluster, y: low + heights.lane, height: heights.band }
+        : null
   const trafficLaneY =
-    low + heights.lane + heights.bands + (heights.trafficLane > 0 ? heights.trafficLane - 14 : -14)
+    low + heights.lane + heights.band + (heights.trafficLane > 0 ? heights.trafficLane - 14 : -14)
   const chartY = trafficLaneY + 30
   const trafficLanes: Record<string, TrafficLane> = {}
   const charts: Record<string, Rect> = {}
@@ -382,9 +327,9 @@ function placeBelow(
     if (heights.trafficLane > 0) trafficLanes[name] = { from: x, to: x + width, entryX, y: trafficLaneY }
     if (heights.chart > 0) charts[name] = { x, y: chartY, width, height: heights.chart - 30 }
   }
-  for (const [name, column] of Object.entries(opened)) add(name, column)
+  if (service !== null) add(service, cluster)
   if (docker !== undefined && beside !== null) add(docker, beside)
-  return { bands, trafficLanes, charts }
+  return { service, band, trafficLanes, charts }
 }
 
 /** The space above the tiles for their summary line. */

@@ -35,10 +35,8 @@ function wayOf(layout: Layout, [idA, a]: Thing, [idB, b]: Thing, turn: number | 
   return beside(a, b)
 }
 
-/** A program inside its machine stands under the machine's name. So its line begins at its right end, and in the lab all lines end at one point of the machine's edge. */
-function besideName({ stacks, lab, nodes }: Layout, id: string, rect: Rect): Rect {
-  const card = nodes[hostOf(id)]
-  if (lab !== null && card !== undefined) return { ...card, width: Math.min(card.width, 84), height: 0 }
+/** A program inside its machine stands under the machine's name. So its line begins at its right end. */
+function besideName({ stacks }: Layout, id: string, rect: Rect): Rect {
   return hostOf(id) in stacks ? { ...rect, x: rect.x + rect.width - 24, width: 24 } : rect
 }
 

@@ -1,9 +1,7 @@
 // The stage as data. The scene is the input that determines all positions, and the layout has the positions. See `layout.ts`.
 
-import type { OwnerView } from '../../../session/protocol/views.ts'
 import type { Fleet } from '../fleet/fleet-places.ts'
 import type { Rect } from './geometry.ts'
-import type { OwnerPlaces } from './owner-places.ts'
 
 export interface Topology {
   readonly hosts: readonly { readonly name: string; readonly role: string }[]
@@ -31,8 +29,6 @@ export interface Scene {
   readonly large: boolean
   readonly clientBoxes: ClientBoxes
   readonly introduced: Introduced
-  /** True for a low Map above a terminal. */
-  readonly isLow: boolean
   /** etcd's members are the subject, and get more room. */
   readonly isMemory: boolean
   /** The kinds of programs that machines show on their upper edge. */
@@ -41,18 +37,14 @@ export interface Scene {
   readonly seats: number
   /** The only machine that the step is about. Null: there are several, or none. */
   readonly subject: string | null
-  /** Services with a line, by `namespace/name`; the first one is open. */
-  readonly services: readonly string[]
-  /** True if several Services are open to clients from outside. Then all lines stand side by side. */
-  readonly isSideBySide: boolean
-  /** True if a Service gets requests, so the chart counts them. */
+  /** The Service that has a line, `namespace/name`. */
+  readonly service: string | null
+  /** True if a lesson's Service gets requests, so the chart counts them. */
   readonly hasRequests: boolean
-  /** True if clients come from outside. They move below the lines. */
+  /** True if clients come from outside. They move below the Service's line. */
   readonly hasTrafficLane: boolean
   /** Machines without Pods collapse to their names. */
   readonly areMachinesCollapsed: boolean
-  /** The owners with their Pods. Each owner has a row. Empty: no step is about owners. */
-  readonly owners: readonly OwnerView[]
   /** Each machine shows the list by which it forwards requests. */
   readonly hasLists: boolean
   /** The machine at which all requests enter. Null: they enter at different machines. */
@@ -67,7 +59,7 @@ export interface Scene {
   readonly hasWindows: boolean
   /** Only Docker's machine is there: the cluster comes later. */
   readonly isDockerAlone: boolean
-  /** Pods show their use or their probes, and need room for that. */
+  /** Pods show their use, and need room for that. */
   readonly hasVitals?: boolean
   /** Machines and Pods are as wide as their CPU. */
   readonly isToScale: boolean
@@ -81,19 +73,7 @@ export interface TrafficLane {
   readonly y: number
 }
 
-/** The parts that only the lab's Map has. */
-export interface LabPlaces {
-  /** Positions are in the Map's own pixels. The window magnifies them by this factor. */
-  readonly zoom: number
-  /** True if the Map has no room for subtitles. */
-  readonly isLow: boolean
-  /** The part of a single master that surrounds kube-apiserver's line; null: the master is a plain box. */
-  readonly hull: Rect | null
-}
-
 export interface Layout {
-  /** Null for the Map of a lesson or an exercise. */
-  readonly lab: LabPlaces | null
   readonly width: number
   readonly height: number
   readonly large: boolean
@@ -116,7 +96,7 @@ export interface Layout {
   /** The room for Pods inside each machine. Their ports are on its lower edge. */
   readonly podSlots: Readonly<Record<string, Rect>>
   /**
-   * Each machine's own list of the open Service's Pods, by machine. The Service's line has the height of the lists, and is not
+   * Each machine's own list of the Service's Pods, by machine. The Service's line has the height of the lists, and is not
    * drawn.
    */
   readonly lists: Readonly<Record<string, Rect>> | null
@@ -128,8 +108,6 @@ export interface Layout {
   readonly stacks: Readonly<Record<string, Rect>>
   readonly closeUp: Scene['closeUp']
   readonly opened: Scene['opened']
-  /** The rows of the Pods' owners. Null: each Pod has a place on its machine. */
-  readonly owners: OwnerPlaces | null
   /**
    * The timing chart of the subject: etcd's newest write, the terminal windows' requests, or the lifetimes in a Pod. Null: there
    * is none.
@@ -142,9 +120,9 @@ export interface Layout {
   readonly isToScale: boolean
   /** Processes by id. For a fleet's processes, see `placeOf`. */
   readonly processes: Readonly<Record<string, Rect>>
-  readonly isSideBySide: boolean
-  /** Services' lines, by `namespace/name`. */
-  readonly bands: Readonly<Record<string, Rect>>
+  readonly service: Scene['service']
+  /** The Service's line. Null: there is no Service, or no room. */
+  readonly band: Rect | null
   /** Keyed by the requested Service, or by Docker's machine. */
   readonly trafficLanes: Readonly<Record<string, TrafficLane>>
   /** The request charts, with the same keys as `trafficLanes`. */

@@ -9,7 +9,6 @@ import { rememberLast } from '../../store/remember-last.ts'
 import { useSelection } from '../../store/selection.ts'
 import type { View } from '../../store/view.ts'
 import { followed, useView } from '../../store/view.ts'
-import { layOutLab } from '../lab/lab-layout.ts'
 import { isAboutVitals } from '../vitals/lazy-vitals.ts'
 import { EVERY_POD } from './geometry.ts'
 import { layOut, PROGRAMS } from './layout.ts'
@@ -28,35 +27,16 @@ const useTopologyKey = (): string =>
     fleet === null ? keyOf(stage.hosts, stage.processes) : fleetKey(stage.processes),
   )
 
-/** The lab always has Docker's machine. The stage draws it there only while it has containers. */
-const useHidesDocker = (): boolean =>
-  useView(
-    ({ scenario, stage }) =>
-      (scenario?.chapters.length === 0 || scenario?.hasSteps === true) &&
-      !Object.values(stage.pods).some(({ node }) => stage.hosts[node ?? '']?.role === 'docker'),
-  )
-
 const fleetKey = rememberLast((processes: StageView['processes']): string =>
   keyOf({}, Object.fromEntries(Object.entries(processes).filter(([id]) => !id.includes('/')))),
 )
 
-/**
- * The machines of the control plane are drawn as such, also where kubectl lists them as nodes. In an exercise one sits at the control
- * plane, and it may run Pods, so it is drawn as a machine.
- */
-function shownOf({ hosts, processes }: Topology, hidesDocker: boolean, isPractising: boolean): Topology {
-  if (isPractising)
-    return {
-      hosts: hosts.map((host) => (host.role === 'control-plane' ? { ...host, role: 'node' } : host)),
-      processes,
-    }
+/** The machines of the control plane are drawn as such, also where kubectl lists them as nodes. */
+function shownOf({ hosts, processes }: Topology): Topology {
   const masters = new Set(processes.filter(({ kind }) => kind === 'kube-apiserver').map(({ host }) => host))
-  const docker = hidesDocker ? hosts.find(({ role }) => role === 'docker')?.name : undefined
   return {
-    hosts: hosts.filter(({ name }) => name !== docker),
-    processes: processes.filter(
-      ({ id, host }) => host !== docker && !(masters.has(host) && id.startsWith(`${host}/`)),
-    ),
+    hosts,
+    processes: processes.filter(({ id, host }) => !(masters.has(host) && id.startsWith(`${host}/`))),
   }
 }
 
@@ -89,7 +69,6 @@ type Needs = Pick<
   | 'programs'
   | 'seats'
   | 'subject'
-  | 'owners'
   | 'hasLists'
   | 'hasWindows'
   | 'hasVitals'
@@ -97,15 +76,14 @@ type Needs = Pick<
   | 'isDockerAlone'
 >
 
-/** In free play each part is there to be pointed at. */
-const ALL: Needs = {
-  clientBoxes: 'open',
-  introduced: 'already',
+/** A fleet that no lesson directs. A strip above the Map has the control plane, so the tiles get its room. */
+const FREE_PLAY: Needs = {
+  clientBoxes: 'collapsed',
+  introduced: 'never',
   isMemory: false,
-  programs: PROGRAMS,
-  seats: 3,
+  programs: [],
+  seats: 0,
   subject: null,
-  owners: [],
   inLine: null,
   closeUp: [],
   opened: null,
@@ -114,9 +92,6 @@ const ALL: Needs = {
   areMachinesCollapsed: false,
   isDockerAlone: false,
 }
-
-/** The map of an exercise is low, and speaks of Pods and Services. */
-const PRACTICE: Needs = { ...ALL, clientBoxes: 'collapsed', introduced: 'never', programs: [] }
 
 const isApiClient = (id: string): boolean =>
   /^(etcd|control-plane|kube-controller-manager|kube-scheduler)/.test(id)
@@ -175,12 +150,9 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
       .map((id) => id.split('/')[1] ?? ''),
   )
   return {
-    // Rows of owners, lists and windows need the room.
+    // Lists and windows need the room.
     clientBoxes:
-      isDockerAlone ||
-      hasWindows ||
-      hasContents ||
-      ((lesson.owners.length > 0 || hasLists) && clientBoxes === 'open')
+      isDockerAlone || hasWindows || hasContents || (hasLists && clientBoxes === 'open')
         ? 'tabs'
         : clientBoxes,
     introduced: isDockerAlone ? 'never' : introducedIn(lesson),
@@ -189,7 +161,6 @@ const needsOf = rememberLast((lesson: LessonView, key: string): Needs => {
     programs: PROGRAMS.filter((kind) => kinds.has(kind) || (hasLists && kind === 'kube-proxy')),
     seats: lesson.seats,
     subject,
-    owners: lesson.owners,
     inLine: lesson.look.includes('permissions')
       ? 'admission'
       : lesson.look.includes('records')
@@ -218,16 +189,13 @@ const directing = (view: View, isLab: boolean): LessonView | null =>
 
 function needsIn(view: View, isLab: boolean, key: string): Needs {
   const lesson = directing(view, isLab)
-  if (view.practice !== null) return PRACTICE
-  return lesson === null ? ALL : needsOf(lesson, key)
+  return lesson === null ? FREE_PLAY : needsOf(lesson, key)
 }
 
 const textOf = (needs: Needs): string => JSON.stringify(needs)
 
 // ── Services ────────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** More lines would cover the machines. */
-const MAX_BANDS = 3
 /** A Service counts as requested for this long after its last request. */
 const MEMORY_SECONDS = 30
 
@@ -242,17 +210,8 @@ function requestedNow({ views, clock }: Pick<View, 'views' | 'clock'>): readonly
     .map(([name]) => name)
 }
 
-/** True if several of the shown Services have clients from outside, or a load balancer for them. */
-const hasSeveralEntries = (view: View): boolean =>
-  view.practice === null &&
-  servicesIn(view, null).filter(
-    (name) =>
-      view.views.services?.[name]?.type === 'LoadBalancer' ||
-      (view.views.serviceRequests?.services[name]?.machines === null && requestedNow(view).includes(name)),
-  ).length > 1
-
-/** The selected or requested Service is open, and comes first. */
-function servicesIn(view: View, chosen: string | null): readonly string[] {
+/** The Service that gets the line: the selected one, or else a requested one. The others are in the row of records. */
+function serviceIn(view: View, chosen: string | null): string | null {
   const requested = requestedNow(view)
   // A deleted Service keeps its place while requests arrive. Docker's ports are not Services.
   const asked = requested.filter((name) => view.stage.hosts[name.split('/')[0] ?? '']?.role !== 'docker')
@@ -260,7 +219,7 @@ function servicesIn(view: View, chosen: string | null): readonly string[] {
     isReaders({ key: `services/${name}`, namespace: name.split('/')[0] ?? '' }),
   )
   const rank = (name: string): number => (name === chosen ? 0 : requested.includes(name) ? 1 : 2)
-  return own.sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1)).slice(0, MAX_BANDS)
+  return own.sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1))[0] ?? null
 }
 
 /** The machine through which the current requests enter. Null: there are none, or they enter everywhere. */
@@ -277,75 +236,53 @@ export interface Plan {
   readonly layout: Layout
 }
 
-/** The contents of Pods need the room of the Services and their clients. */
-const WITHOUT_CLIENTS = { services: [], hasRequests: false, hasTrafficLane: false }
+/** The contents of Pods need the room of the Service and its clients. */
+const WITHOUT_CLIENTS = { service: null, hasRequests: false, hasTrafficLane: false }
 
 /** A phone's width, or a small window's. */
 const NARROW = 620
 
 export function usePlan(width: number, height: number): Plan {
   const key = useTopologyKey()
-  const hidesDocker = useHidesDocker()
   const fleet = useView((view) => view.fleet?.names)
   const present = useMode((mode) => mode.present)
   const isLab = useMode((mode) => mode.lab)
   const needs = useView((view) => textOf(needsIn(view, isLab, key)))
-  const isPractising = useView((view) => view.practice !== null)
-  const isFreePlay = useView((view) => directing(view, isLab) === null) && !isPractising
   const chosen = useSelection(({ selected }) =>
     selected?.kind === 'object' && selected.key.startsWith('services/') ? selected.key.slice(9) : null,
   )
-  const services = useView((view) => servicesIn(view, chosen).join(' '))
-  const isSideBySide = useView(hasSeveralEntries)
-  const hasRequests = useView((view) => requestedNow(view).length > 0)
+  const service = useView((view) => serviceIn(view, chosen))
+  // In free play the time bar has the chart.
+  const hasRequests = useView((view) => directing(view, isLab) !== null && requestedNow(view).length > 0)
+  // A fleet's Pods have no ports between which a request could travel.
   const hasTrafficLane = useView((view) =>
-    requestedNow(view).some((name) => view.views.serviceRequests?.services[name]?.machines === null),
+    requestedNow(view).some(
+      (name) => view.fleet !== null || view.views.serviceRequests?.services[name]?.machines === null,
+    ),
   )
   const entrance = useView(entranceIn)
   const isToScale = useView((view) => view.scenario?.toScale === true)
   const large = present || width < NARROW
   return useMemo(() => {
     const given = JSON.parse(needs) as Needs
-    const everybody = shownOf(parseKey(key), hidesDocker, isPractising)
+    const everybody = shownOf(parseKey(key))
     const topology = {
       ...(given.isDockerAlone ? dockerIn(everybody) : everybody),
       ...(fleet === undefined ? {} : { fleet }),
     }
-    // On a phone, gauges and probes need the room of the closed Services.
-    const bands = given.hasVitals === true && width < NARROW ? 1 : MAX_BANDS
     const scene: Scene = {
       topology,
       width,
       height,
       large,
       ...given,
-      services: services === '' || given.isDockerAlone ? [] : services.split(' ', bands),
-      isSideBySide: isSideBySide && !given.hasLists,
+      service: given.isDockerAlone ? null : service,
       hasRequests,
-      // In an exercise the user sends requests from a machine, and not from the traffic lane.
-      hasTrafficLane: hasTrafficLane && !isPractising,
+      hasTrafficLane,
       isToScale,
-      isLow: isPractising,
       entrance,
       ...(given.opened === EVERY_POD && WITHOUT_CLIENTS),
     }
-    return { topology, layout: isFreePlay ? layOutLab(scene, present) : layOut(scene) }
-  }, [
-    key,
-    hidesDocker,
-    isPractising,
-    fleet,
-    needs,
-    services,
-    isSideBySide,
-    hasRequests,
-    hasTrafficLane,
-    isToScale,
-    entrance,
-    width,
-    height,
-    large,
-    isFreePlay,
-    present,
-  ])
+    return { topology, layout: layOut(scene) }
+  }, [key, fleet, needs, service, hasRequests, hasTrafficLane, isToScale, entrance, width, height, large])
 }

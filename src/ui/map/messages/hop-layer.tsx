@@ -13,11 +13,9 @@ import { centre, pointAlong } from '../layout/geometry.ts'
 import { placeOf } from '../layout/layout.ts'
 import { isServer, routeBetween } from '../layout/routes.ts'
 import type { Layout } from '../layout/scene.ts'
-import { probeRoute } from '../pods/probe-route.ts'
 import { trafficRoute } from '../service-requests/ways.ts'
 import { namesOn } from './label-obstacles.ts'
 import { placeLabel } from './label-places.ts'
-import { breaksAt } from './packets-in-flight.ts'
 
 interface Way {
   readonly key: string
@@ -80,10 +78,13 @@ export function HopLayer({ layout }: { readonly layout: Layout }) {
           ),
         )}
       </svg>
-      <div ref={label} className="pill hop-label" />
+      <div ref={label} className="pill" />
     </div>
   )
 }
+
+/** The fraction of its route at which a lost message stops. */
+const BREAKS_AT = 0.55
 
 /** The most lines at once. More of them would cover the things to which they lead. */
 const MANY = 12
@@ -103,7 +104,6 @@ function drawnOf(layout: Layout, hop: Hop, turn: number | undefined): Drawn {
   const { stage, views } = useView.getState()
   const routeOf = ({ from, to, command }: Hop['ways'][number]): Path | null => {
     if (hop.kind === 'traffic') return trafficRoute(layout, stage, from, to)
-    if (hop.kind === 'probe') return probeRoute(layout, stage, from, to)
     // A command's window comes after those of the commands that began before it.
     const own = layout.windows[views.conversations?.filter((one) => one.command < (command ?? 0)).length ?? 0]
     const places =
@@ -158,7 +158,7 @@ function draw({ svg, label }: Parts, drawn: readonly Drawn[], layout: Layout, mo
     const share = ease((millis - hop.from) / (hop.to - hop.from))
     const path = entry.ways[Number(group.dataset.way)]?.path
     if (path == null) continue
-    const at = pointAlong(path, hop.lost ? Math.min(breaksAt, share) : share)
+    const at = pointAlong(path, hop.lost ? Math.min(BREAKS_AT, share) : share)
     for (const circle of group.querySelectorAll('circle')) {
       circle.setAttribute('cx', at.x.toFixed(1))
       circle.setAttribute('cy', at.y.toFixed(1))
@@ -188,7 +188,6 @@ function draw({ svg, label }: Parts, drawn: readonly Drawn[], layout: Layout, mo
     width: layout.width,
     height: layout.height,
     things: namesOn(layout, stage.pods, stage.nodes),
-    labels: [],
   }
   const before = label.dataset.side === undefined ? null : Number(label.dataset.side)
   const place = placeLabel(spot, label.offsetWidth, space, before)

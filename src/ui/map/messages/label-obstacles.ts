@@ -15,7 +15,7 @@ export const namesOn = rememberLast(
     ...(layout.etcd === null ? [] : [{ ...layout.etcd, height: HEAD }]),
     layout.recordRow,
     { ...layout.line, width: 150 },
-    ...Object.values(layout.bands),
+    ...(layout.band === null ? [] : [layout.band]),
     ...[...placePods(layout, pods, nodes).places.values()].map(({ rect }) => ({
       ...rect,
       height: Math.min(rect.height, 64),

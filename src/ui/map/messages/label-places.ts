@@ -1,4 +1,4 @@
-// The place of a packet's label: on the side of the packet where it covers the least of names and other labels. It keeps its side
+// The place of a packet's label: on the side of the packet where it covers the least of names. It keeps its side
 // while that is nearly as good as the best one, so it doesn't jump as the packet moves.
 
 import type { Point, Rect } from '../layout/geometry.ts'
@@ -14,8 +14,6 @@ export interface LabelSpace {
   readonly height: number
   /** The boxes of the names that labels should not cover. */
   readonly things: readonly Rect[]
-  /** Labels that were placed before. */
-  readonly labels: readonly Rect[]
 }
 
 const labelHeight = 27
@@ -42,7 +40,7 @@ const aboveAndBelow = (width: number, distance: number): readonly Point[] =>
 const preference = 36
 /** And this much to be worth a jump. */
 const inertia = 420
-/** The penalty for covering another label or leaving the Map. */
+/** The penalty for leaving the Map. */
 const forbidden = 30
 
 const covered = (a: Rect, b: Rect): number => {
@@ -63,13 +61,9 @@ export function placeLabel(at: Point, width: number, space: LabelSpace, last: nu
   return best ?? { ...at, width, height: labelHeight, side: 0 }
 }
 
-function costOf(place: Rect, { width, height, things, labels }: LabelSpace): number {
+function costOf(place: Rect, { width, height, things }: LabelSpace): number {
   const inside = covered(place, { x: 0, y: 0, width, height })
   let cost = (place.width * place.height - inside) * forbidden
   for (const thing of things) cost += covered(place, thing)
-  // With a hair of room around each label, so that two of them do not touch.
-  for (const { x, y, ...label } of labels)
-    cost +=
-      covered(place, { x: x - 3, y: y - 2, width: label.width + 6, height: label.height + 4 }) * forbidden
   return cost
 }

@@ -7,8 +7,8 @@ import type { Point, Rect } from '../layout/geometry.ts'
 import { EVERY_POD, PHONE } from '../layout/geometry.ts'
 import type { Layout } from '../layout/scene.ts'
 
-/** `open`: its inside; `card`: its name, its state and its containers; `chip`: two lines of text; `row`: one; `square`: only its colour. */
-export type PodShape = 'open' | 'card' | 'chip' | 'row' | 'square'
+/** `open`: its inside; `card`: its name, its state and its containers; `row`: one line of text; `square`: only its colour. */
+export type PodShape = 'open' | 'card' | 'row' | 'square'
 
 export interface PodPlace {
   readonly rect: Rect
@@ -28,7 +28,7 @@ const GAP = 8
 const WIDEST = 190
 const WIDEST_WITH_VITALS = 320
 const NARROWEST = { usual: 70, large: 80 } as const
-const ROW = { usual: 26, large: 27, lab: 24 } as const
+const ROW = { usual: 26, large: 27 } as const
 const SQUARE = 16
 /** A Pod's name must stay readable, however little CPU the Pod requests. */
 export const MIN_TO_SCALE = 64
@@ -44,14 +44,8 @@ export function placePods(
   const places = new Map<string, PodPlace>()
   const more: Record<string, number> = {}
   if (layout.fleet !== null) return { places, more }
-  if (layout.owners !== null) {
-    for (const [uid, { rect }] of Object.entries(layout.owners.pods))
-      if (pods[uid] !== undefined) places.set(uid, inRowOfOwner(rect))
-    return { places, more }
-  }
   // All machines have equally many places, so that their Pods are equally wide.
   const seats = Math.max(layout.seats, seatsOf(Object.values(pods).filter(isSeen)))
-  const most = mostOnOne(Object.values(pods).filter(isSeen))
   for (const [host, slot] of Object.entries(layout.podSlots)) {
     // The layer of contents draws these Pods.
     if (layout.opened === EVERY_POD && layout.closeUp.includes(host)) continue
@@ -65,49 +59,11 @@ export function placePods(
         ? aroundOpened(slot, own, opened)
         : layout.isToScale && allocatable > 0
           ? toScale(slot, own, allocatable, MIN_TO_SCALE)
-          : layout.lab !== null
-            ? inChips(slot, own, most)
-            : layout.isSideBySide
-              ? inSeats(slot, closedUp(own), Math.max(1, own.length), layout)
-              : inSeats(slot, own, layout.closeUp.length > 0 ? seatsOf(own) : seats, layout)
+          : inSeats(slot, own, layout.closeUp.length > 0 ? seatsOf(own) : seats, layout)
     for (const [uid, place] of found) places.set(uid, place)
     if (own.length > found.length) more[host] = own.length - found.length
   }
   return { places, more }
-}
-
-/** Services side by side are compared by name, so their Pods take all the room of their machine. */
-const closedUp = (pods: readonly PodView[]): readonly PodView[] => pods.map((pod, seat) => ({ ...pod, seat }))
-
-function mostOnOne(pods: readonly PodView[]): number {
-  const counts = new Map<string | null, number>()
-  for (const { node } of pods) counts.set(node, (counts.get(node) ?? 0) + 1)
-  return Math.max(1, ...counts.values())
-}
-
-const CHIP = { width: 133, least: 104, height: 52, lowest: 40 }
-
-/**
- * In the lab all Pods have one size, so the fullest machine decides their shape.
- * @param most the number of its Pods
- */
-function inChips(slot: Rect, pods: readonly PodView[], most: number): Found {
-  const columns = Math.floor((slot.width + GAP) / (CHIP.least + GAP))
-  if (most > columns || slot.height < CHIP.lowest) return inTiers(slot, pods, most)
-  const width = Math.min(CHIP.width, (slot.width + GAP) / columns - GAP)
-  const height = Math.min(CHIP.height, slot.height)
-  const keepsSeats = seatsOf(pods) <= columns
-  return pods.map(({ uid, seat }, index) => {
-    const x = slot.x + (keepsSeats ? (seat ?? index) : index) * (width + GAP)
-    return [uid, { ...card({ x, y: slot.y + slot.height - height, width, height }), shape: 'chip' }]
-  })
-}
-
-/** Chips that don't fit side by side stand above each other. Only if that fails, too, they lose their second line. */
-function inTiers(slot: Rect, pods: readonly PodView[], most: number): Found {
-  const height = Math.min(CHIP.height, Math.floor((slot.height + 4) / most) - 4)
-  if (height < CHIP.lowest || slot.width - LANE_ROOM < CHIP.least) return inRows(slot, pods, ROW.lab, most)
-  return inRows(slot, pods, height, most).map(([uid, place]) => [uid, { ...place, shape: 'chip' }])
 }
 
 const seatsOf = (pods: readonly PodView[]): number =>
@@ -128,13 +84,6 @@ function aroundOpened(slot: Rect, pods: readonly PodView[], opened: PodView): Fo
     return [pod.uid, pod === opened ? { ...place, shape: 'open' } : place]
   })
 }
-
-/** Lower than this it has one line of text. */
-const MIN_IN_ROW = 44
-const inRowOfOwner = (rect: Rect): PodPlace => ({
-  ...card(rect),
-  shape: rect.height < MIN_IN_ROW ? 'row' : 'card',
-})
 
 type Found = readonly (readonly [uid: string, place: PodPlace])[]
 
@@ -172,10 +121,9 @@ const LANE_ROOM = 18
 const MIN_ROW = 44
 const MIN_IN_COLUMNS = 72
 
-/** @param count the number of Pods to make room for */
-function inRows(slot: Rect, pods: readonly PodView[], height: number, count = pods.length): Found {
+function inRows(slot: Rect, pods: readonly PodView[], height: number): Found {
   const rows = Math.max(1, Math.floor((slot.height + 4) / (height + 4)))
-  const columns = Math.max(1, Math.ceil(count / rows))
+  const columns = Math.max(1, Math.ceil(pods.length / rows))
   const step = (slot.width + GAP) / columns
   const width = step - GAP - LANE_ROOM
   if (slot.height < height || width < (columns > 1 ? MIN_IN_COLUMNS : MIN_ROW)) return inSquares(slot, pods)

@@ -5,6 +5,7 @@ import { lazy, Suspense, useMemo } from 'react'
 import type { ContainerView, PodView } from '../../../session/protocol/views.ts'
 import type { PodState } from '../../cluster-state/pod-state.ts'
 import { podState, shortPodName } from '../../cluster-state/pod-state.ts'
+import { podWords } from '../../cluster-state/pod-words.ts'
 import { isSystem } from '../../cluster-state/system-pods.ts'
 import { breakable } from '../../design/breakable.tsx'
 import { textWidth } from '../../design/text-width.ts'
@@ -18,8 +19,6 @@ import { useFocus } from '../lesson-focus.ts'
 import { hasVitals, PodVitals, useShowsVitals, vitalsId } from '../vitals/lazy-vitals.ts'
 import type { PodPlace } from './pod-places.ts'
 import { placePods } from './pod-places.ts'
-import { podWords } from './pod-words.ts'
-import { useVersionOf } from './versions.ts'
 
 // Only a few steps show the inside of a Pod.
 const OpenPodFace = lazy(() => import('./open-pod.tsx').then((module) => ({ default: module.OpenPodFace })))
@@ -30,16 +29,11 @@ export function PodLayer({ layout }: { readonly layout: Layout }) {
   const nodes = useView(({ stage }) => stage.nodes)
   const { places, more } = placePods(layout, pods, nodes)
   const open = useOpenWorkloads(layout)
-  const untouched = untouchedIn(layout)
   const alike = useAlike()
   const services = useView(({ views }) => views.services)
   const serving = useMemo(() => new Set(Object.values(services ?? {}).flatMap(({ led }) => led)), [services])
   // Ports matter as soon as somebody may come.
-  const hasPorts = Object.keys(layout.bands).length > 0 || Object.keys(layout.trafficLanes).length > 0
-  // The chips of a machine share one lane, which leads to the first Service. A port on it would look like an endpoint of that Service.
-  const [first = ''] = Object.keys(layout.bands)
-  const isOfLaterService = (pod: string): boolean =>
-    !layout.isSideBySide && serving.has(pod) && services?.[first]?.led.includes(pod) === false
+  const hasPorts = layout.band !== null || Object.keys(layout.trafficLanes).length > 0
   return (
     <div className="pods">
       {Object.values(pods).map((pod) => {
@@ -49,16 +43,11 @@ export function PodLayer({ layout }: { readonly layout: Layout }) {
             key={pod.uid}
             pod={pod}
             place={place}
-            hasPort={
-              hasPorts && !(place.shape === 'chip' && isOfLaterService(`${pod.namespace}/${pod.name}`))
-            }
+            hasPort={hasPorts}
             isBesideOpened={layout.opened !== null}
-            names={layout.owners?.pods[pod.uid]?.names ?? namesAmong(alike, pod)}
-            hasCome={layout.owners?.pods[pod.uid]?.isNew === true}
+            names={namesAmong(alike, pod)}
             isServing={serving.has(`${pod.namespace}/${pod.name}`)}
-            isOther={
-              untouched.has(pod.uid) || (open !== null && pod.isDocker !== true && !open.has(workloadOf(pod)))
-            }
+            isOther={open !== null && pod.isDocker !== true && !open.has(workloadOf(pod))}
           />
         )
       })}
@@ -111,9 +100,7 @@ interface PodProps {
   readonly place: PodPlace
   readonly hasPort: boolean
   readonly names: readonly [name: string, own: string]
-  /** True if the Pod appeared in this step, and the step is about that. */
-  readonly hasCome: boolean
-  /** It belongs to another Service than the open one. */
+  /** Its workload isn't on the Service's list. */
   readonly isOther: boolean
   /** It gets requests. Without its colours it would look switched off. */
   readonly isServing: boolean
@@ -148,25 +135,14 @@ function namesAmong(alike: string, pod: PodView): ReturnType<typeof namesOf> {
   return alike.split('\n').includes(name) ? [`${pod.namespace}/${name}`, own] : [name, own]
 }
 
-/** The workloads on the open Service's list. They are drawn in full, and others in outline. Null: all are drawn in full. */
-function useOpenWorkloads({ bands, isSideBySide }: Layout): ReadonlySet<string> | null {
-  const [name = ''] = Object.keys(bands)
-  const service = useView(({ views }) => views.services?.[name])
+/** The workloads on the Service's list. They are drawn in full, and others in outline. Null: all are drawn in full. */
+function useOpenWorkloads({ service: name, band }: Layout): ReadonlySet<string> | null {
+  const service = useView(({ views }) => views.services?.[name ?? ''])
   const pods = useView(({ stage }) => stage.pods)
   const all = Object.values(pods).filter((pod) => !isSystem(pod) && pod.isDocker !== true)
   const listed = new Set([...(service?.listed ?? []), ...(service?.led ?? [])])
   const own = all.filter((pod) => listed.has(`${pod.namespace}/${pod.name}`))
-  return own.length > 0 && !isSideBySide ? new Set(own.map(workloadOf)) : null
-}
-
-/**
- * In the owners' rows, Pods that come or go in this step are drawn in full, and others in outline. If none comes or goes, all
- * look alike.
- */
-function untouchedIn({ owners }: Layout): ReadonlySet<string> {
-  const cast = Object.values(owners?.pods ?? {})
-  const untouched = cast.filter(({ isNew, goes }) => !isNew && !goes)
-  return new Set(untouched.length < cast.length ? untouched.map(({ uid }) => uid) : [])
+  return own.length > 0 && band !== null ? new Set(own.map(workloadOf)) : null
 }
 
 export function PodCard({
@@ -174,7 +150,6 @@ export function PodCard({
   place: { rect, shape, port },
   names,
   hasPort,
-  hasCome,
   isOther,
   isServing,
   isBesideOpened,
@@ -188,7 +163,6 @@ export function PodCard({
   const focus = useFocus()
   const key = `pods/${pod.namespace}/${pod.name}`
   const isNow = useIsNow(key)
-  const version = useVersionOf(pod)
   const isMeant = focus === null || focus.has(pod.node ?? 'etcd') || focus.has(key) || isServing
   const showsVitals = useShowsVitals() && hostUp && shape !== 'open' && shape !== 'square' && hasVitals(pod)
   const isAside = shape !== 'open' && (!isMeant || isBesideOpened)
@@ -206,7 +180,7 @@ export function PodCard({
           says.join(', '),
           pod.node === null ? texts.withoutNode : texts.onNode(pod.node),
         )}
-        className={`${classOf(state, shape)}${hostUp ? '' : ' is-dark'}${isNow ? ' is-now' : ''}${version?.isLight === true ? ' is-light' : ''}${isOther ? ' is-other' : ''}${hasCome ? ' has-come' : ''}`}
+        className={`${classOf(state, shape)}${hostUp ? '' : ' is-dark'}${isNow ? ' is-now' : ''}${isOther ? ' is-other' : ''}`}
         title={`${pod.namespace}/${pod.name}`}
       >
         {shape === 'open' ? (
@@ -219,20 +193,7 @@ export function PodCard({
             />
           </Suspense>
         ) : shape === 'card' ? (
-          <PodFace
-            pod={pod}
-            names={names}
-            state={state}
-            says={says}
-            width={rect.width}
-            version={version?.version ?? null}
-          />
-        ) : shape === 'chip' ? (
-          <PodChip
-            names={names}
-            says={isPlain(state) ? null : fittingWords(says, rect.width)}
-            image={pod.containers[0]?.image}
-          />
+          <PodFace pod={pod} names={names} state={state} says={says} width={rect.width} />
         ) : shape === 'row' ? (
           <>
             <strong>
@@ -252,10 +213,7 @@ export function PodCard({
         ) : null}
       </DiagramItem>
       {hasPort &&
-      (shape === 'card' ||
-        shape === 'chip' ||
-        shape === 'open' ||
-        (shape === 'row' && (isServing || state.isDocker))) ? (
+      (shape === 'card' || shape === 'open' || (shape === 'row' && (isServing || state.isDocker))) ? (
         <i
           className={`port${pod.ready || (state.isDocker && state.reality === 'running') ? ' is-open' : ''}${hostUp ? '' : ' is-dark'}`}
           style={{ left: port.x - rect.x, top: port.y - rect.y }}
@@ -311,20 +269,14 @@ interface FaceProps {
   readonly state: PodState
   readonly says: readonly string[]
   readonly width: number
-  readonly version: string | null
 }
 
-function PodFace({ pod, names: [name, own], state, says, width, version }: FaceProps) {
-  // Commands such as `kubectl set image` need the names of containers.
-  const isPractising = useView(({ practice }) => practice !== null)
+function PodFace({ pod, names: [name, own], state, says, width }: FaceProps) {
   const [said = ''] = says
   return (
     <>
       <strong>{shortPodName(name, width + 20)}</strong>
-      <span className="pod-own">
-        {own === '' ? null : <code>{own}</code>}
-        {version === null ? null : <i className="version">{breakable(version.split(/(?=:)/))}</i>}
-      </span>
+      <span className="pod-own">{own === '' ? null : <code>{own}</code>}</span>
       {isPlain(state) ? null : (
         <small className={`pod-says${said.length > LONG_STATE ? ' is-long' : ''}`}>
           {/^\w+$/.test(said) ? breakable(said.split(BETWEEN_WORDS)) : <WholeWords>{said}</WholeWords>}
@@ -338,33 +290,13 @@ function PodFace({ pod, names: [name, own], state, says, width, version }: FaceP
                 key={container.name}
                 container={container}
                 isReal={state.reality !== 'nothing'}
-                isAlone={pod.containers.length === 1 && !isPractising}
+                isAlone={pod.containers.length === 1}
               />
             ))}
       </span>
     </>
   )
 }
-
-/** The first of a Pod's states that a chip has room for. */
-const fittingWords = (says: readonly string[], width: number): string | null =>
-  says.find((words) => textWidth(words, 12.5) + 14 <= width) ?? says[0] ?? null
-
-interface ChipProps {
-  readonly names: PodProps['names']
-  /** Null: the Pod runs, and shows its image instead. */
-  readonly says: string | null
-  readonly image: string | undefined
-}
-
-const PodChip = ({ names: [name, own], says, image = '' }: ChipProps) => (
-  <>
-    <span className="pod-names">
-      <strong>{name}</strong> {own === '' ? null : <code>{own}</code>}
-    </span>
-    <small className={says === null ? 'pod-image' : 'pod-says'}>{says ?? image.replace(/^.*\//, '')}</small>
-  </>
-)
 
 const imageName = (image: string): string => image.replace(/^.*\//, '').replace(/[:@].*$/, '')
 

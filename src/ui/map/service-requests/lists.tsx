@@ -10,11 +10,10 @@ interface ListsProps {
   readonly lists: NonNullable<Layout['lists']>
 }
 
-export function Lists({ layout: { bands }, lists }: ListsProps) {
+export function Lists({ layout: { service: name, band }, lists }: ListsProps) {
   const texts = useTexts().stage
-  const [[name = '', band] = []] = Object.entries(bands)
-  const service = useView(({ views }) => views.services?.[name])
-  if (service === undefined || band === undefined) return null
+  const service = useView(({ views }) => views.services?.[name ?? ''])
+  if (name === null || service === undefined || band === null) return null
   return (
     <>
       <i className="lists-network" style={{ left: band.x + 20, top: band.y, width: band.width - 40 }} />

@@ -2,14 +2,13 @@
 // are above the axis, and lost ones below it. Each column covers the same length of time.
 
 import { useShallow } from 'zustand/react/shallow'
-import type { RequestColumn, RequestColumns } from '../../../session/protocol/views.ts'
+import type { RequestColumns } from '../../../session/protocol/views.ts'
 import { textWidth } from '../../design/text-width.ts'
 import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'
 import { useTaskStart } from '../../service-requests/task-start.ts'
 import { isPausedByUser, useView } from '../../store/view.ts'
 import type { Rect } from '../layout/geometry.ts'
 import type { Layout } from '../layout/scene.ts'
-import { useLightPods } from '../pods/versions.ts'
 import { changeIn, namePlaces } from './mark-names.ts'
 import { requestedName } from './ways.ts'
 
@@ -32,26 +31,14 @@ export function RequestCharts({ layout }: { readonly layout: Layout }) {
   return (
     <svg className="map-charts" width="1" height="1" aria-hidden="true">
       {Object.entries(layout.charts).map(([name, rect]) => (
-        <RequestChart
-          key={name}
-          name={name}
-          rect={rect}
-          others={layout.isSideBySide ? Object.keys(layout.bands).filter((one) => one !== name) : []}
-          letter={LETTER[layout.large ? 'large' : 'usual']}
-        />
+        <RequestChart key={name} name={name} rect={rect} letter={LETTER[layout.large ? 'large' : 'usual']} />
       ))}
     </svg>
   )
 }
 
-function RequestChart({
-  name,
-  others,
-  rect,
-  letter,
-}: Pick<MarksProps, 'name' | 'others' | 'rect' | 'letter'>) {
+function RequestChart({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' | 'letter'>) {
   const texts = useLateTexts().serviceRequests
-  const isLight = useLightPods()
   const service = useView((view) => view.views.serviceRequests?.services[requestedName(view, name)])
   const start = useTaskStart()
   const stands = useView((view) => (!view.clock.playing || view.clock.held) && !isPausedByUser(view))
@@ -71,29 +58,24 @@ function RequestChart({
   const down = room * (1 - ABOVE) - 3
   const step = width / Math.max(MIN_COLUMNS, columns.length)
   const bar = step > 7 ? step - 2.5 : step > 3 ? step - 1 : step
-  const lightOf = ({ pods }: RequestColumn): number =>
-    Object.entries(pods).reduce((sum, [pod, count]) => sum + (isLight(pod) ? count : 0), 0)
-  const paths = { now: '', light: '', lost: '' }
+  const paths = { now: '', lost: '' }
   columns.forEach((column, index) => {
     const left = (x + index * step).toFixed(1)
-    const light = (lightOf(column) / most) * up
     const all = (column.ok / most) * up
     const bad = (column.lost / most) * down
     const box = (top: number, height: number): string =>
       height <= 0
         ? ''
         : `M${left} ${top.toFixed(1)}h${bar.toFixed(1)}v${height.toFixed(1)}h${(-bar).toFixed(1)}z`
-    paths.now += box(axis - 2 - all + light, all - light)
-    paths.light += box(axis - 2 - all, light)
+    paths.now += box(axis - 2 - all, all)
     paths.lost += box(axis + 2, bad)
   })
   return (
     <g className="map-chart">
       <path className="map-chart-now" d={paths.now} />
-      <path className="map-chart-light" d={paths.light} />
       <path className="map-chart-lost" d={paths.lost} />
       <path className="map-chart-axis" d={`M${x} ${axis}H${x + width}`} />
-      <Marks name={name} others={others} rect={rect} letter={letter} step={step} whole={whole} note={note} />
+      <Marks name={name} rect={rect} letter={letter} step={step} whole={whole} note={note} />
       <text x={x + width} y={rect.y + 14} className="map-chart-sum">
         {note === '' ? null : <tspan>{note}</tspan>}
         <tspan dx={note === '' ? 0 : 8} className="map-chart-served">
@@ -118,8 +100,6 @@ function since({ from, length, columns }: RequestColumns, second: number): Reque
 interface MarksProps {
   /** The chart's Service, or Docker's machine. */
   readonly name: string
-  /** The Services beside it. A command that names one of them has no mark here. */
-  readonly others: readonly string[]
   readonly rect: Rect
   /** The size of the letters in pixels. */
   readonly letter: number
@@ -130,7 +110,7 @@ interface MarksProps {
 }
 
 /** Faults, their ends, and commands that change what runs, each at its second. */
-function Marks({ name, others, rect, letter, step, whole, note }: MarksProps) {
+function Marks({ name, rect, letter, step, whole, note }: MarksProps) {
   const translated = useTranslated()
   const marks = useView(
     useShallow(({ timeline, clock }) => timeline.marks.filter(({ at }) => at <= clock.now)),
@@ -143,8 +123,6 @@ function Marks({ name, others, rect, letter, step, whole, note }: MarksProps) {
     const isOfCommand = kind === 'command' && brief !== undefined
     if (kind !== 'fault' && kind !== 'heal' && !isOfCommand) return []
     if ((target.split('/')[0] === docker) !== (name === docker)) return []
-    const named = label.en.split(/[ /=]/)
-    if (isOfCommand && others.some((one) => named.includes(one.slice(one.indexOf('/') + 1)))) return []
     const x = rect.x + ((at / 1_000_000 - whole.from) / whole.length) * step
     if (x < rect.x || x > rect.x + rect.width) return []
     const text = brief ?? translated(label)

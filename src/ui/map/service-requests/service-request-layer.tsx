@@ -4,14 +4,12 @@ import type { Layout } from '../layout/scene.ts'
 import { Lanes } from './lanes.tsx'
 import { Lists } from './lists.tsx'
 import { RequestCharts } from './request-chart.tsx'
-import { ServiceCalls } from './service-calls.tsx'
 import { TrafficLaneLayer } from './traffic-lane-layer.tsx'
 
 export const ServiceRequestLayer = ({ layout }: { readonly layout: Layout }) => (
   <>
     {layout.lists === null ? null : <Lists layout={layout} lists={layout.lists} />}
     <Lanes layout={layout} />
-    {layout.isSideBySide ? <ServiceCalls layout={layout} /> : null}
     <RequestCharts layout={layout} />
     <TrafficLaneLayer layout={layout} />
   </>

@@ -48,9 +48,9 @@ export function TrafficLaneLayer({ layout }: { readonly layout: Layout }) {
           <ServiceLane key={name} name={name} trafficLane={trafficLane} layout={layout} />
         ) : null,
       )}
-      {Object.keys(layout.bands).map((name) => (
-        <Called key={name} name={name} layout={layout} />
-      ))}
+      {layout.service === null || layout.band === null ? null : (
+        <Called name={layout.service} layout={layout} />
+      )}
     </svg>
   )
 }
@@ -120,7 +120,7 @@ function usePainted(shape: 'lane-client' | 'request', walkersNow: (clock: number
 function Called({ name, layout }: Omit<ServiceLaneProps, 'trafficLane'>) {
   const requestsNow = useMemo(() => {
     const errands = makeErrands(name, layout)
-    return (clock: number) => (isCalledFrom(name, 'inside', layout) ? callersAt(clock, errands) : [])
+    return (clock: number) => (isCalledFrom(name, 'inside') ? callersAt(clock, errands) : [])
   }, [name, layout])
   return <g ref={usePainted('request', requestsNow)} />
 }
@@ -128,12 +128,11 @@ function Called({ name, layout }: Omit<ServiceLaneProps, 'trafficLane'>) {
 function ServiceLane({ name, trafficLane, layout }: ServiceLaneProps) {
   const peopleNow = useMemo(() => {
     const errands = makeErrands(name, layout)
-    return (clock: number) =>
-      isCalledFrom(name, 'outside', layout) ? walkersAt(trafficLane, clock, errands) : []
+    return (clock: number) => (isCalledFrom(name, 'outside') ? walkersAt(trafficLane, clock, errands) : [])
   }, [name, trafficLane, layout])
   const { from, to, entryX, y } = trafficLane
-  const band = layout.bands[name]
-  const top = band === undefined ? crossingOf(layout, name) : band.y + band.height
+  const band = name === layout.service ? layout.band : null
+  const top = band === null ? crossingOf(layout, name) : band.y + band.height
   return (
     <>
       <path
@@ -145,12 +144,11 @@ function ServiceLane({ name, trafficLane, layout }: ServiceLaneProps) {
   )
 }
 
-function isCalledFrom(name: string, place: 'inside' | 'outside', { lab, trafficLanes }: Layout): boolean {
+function isCalledFrom(name: string, place: 'inside' | 'outside'): boolean {
   const view = useView.getState()
   const service = view.views.serviceRequests?.services[requestedName(view, name)]
   if (service === undefined || service.perSecond === 0 || isSilent(service, view.stage)) return false
-  const isOnTrafficLane = lab === null ? service.machines === null : name in trafficLanes
-  return isOnTrafficLane === (place === 'outside')
+  return (service.machines === null || view.fleet !== null) === (place === 'outside')
 }
 
 type Ways = readonly [there: Path | null, back: Path | null]
@@ -198,8 +196,8 @@ function makeErrands(name: string, layout: Layout): (index: number) => Errand | 
     const sample = requestAt(view, requestedName(view, name), index)
     if (sample === undefined) return null
     const { entrance, via } = sample
-    // A client stops at the Pod that calls another Service. Side by side, an arrow shows that call.
-    const to = (layout.isSideBySide || sample.callsService === true ? via : undefined) ?? sample.to
+    // A client stops at the Pod that calls another Service.
+    const to = (sample.callsService === true ? via : undefined) ?? sample.to
     const ok = sample.end?.ok ?? false
     if (layout.trafficLanes[name] === undefined) {
       const [there, back] = wayFrom(entrance, to?.pod)

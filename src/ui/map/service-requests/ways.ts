@@ -38,14 +38,13 @@ export const portsOf = rememberLast(
 )
 
 /**
- * The height at which requests turn towards their machine: the upper edge of the open Service's line.
+ * The height at which requests turn towards their machine: the upper edge of the Service's line.
  * @param name of the Service, or of Docker's machine, which has no such line
  */
-export function crossingOf({ bands, nodes }: Layout, name: string | null = null): number {
-  const [band] = Object.values(bands)
+export function crossingOf({ band, nodes }: Layout, name: string | null = null): number {
   const own = name === null ? undefined : nodes[name]
   if (own !== undefined) return own.y + own.height + 16
-  if (band !== undefined) return band.y - 2
+  if (band !== null) return band.y - 2
   return Math.max(0, ...Object.values(nodes).map(({ y, height }) => y + height)) + 14
 }
 

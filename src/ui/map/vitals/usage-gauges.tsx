@@ -1,8 +1,8 @@
 // The gauges of one container. A small Pod shows only their bars, so each has its figures in its accessible name.
 
 import type { ContainerView } from '../../../session/protocol/views.ts'
+import type { Gauge } from '../../cluster-state/gauges.ts'
 import { useLateTexts } from '../../i18n/use-texts.ts'
-import type { Gauge } from './gauges.ts'
 
 export const percent = (share: number): string => `${(share * 100).toFixed(1)}%`
 

@@ -1,12 +1,10 @@
-// What a Pod shows of its containers' health, and a machine of its memory. Only some steps and some Pods need this code.
+// What a Pod shows of its containers' use, and a machine of its memory. Only some steps and some Pods need this code.
 
 import './vitals.css'
-import './probe-rows.css'
 import type { HostView, PodView } from '../../../session/protocol/views.ts'
+import { gaugesOf, memoryText } from '../../cluster-state/gauges.ts'
 import { useLateTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
-import { gaugesOf, memoryText } from './gauges.ts'
-import { ProbeRow } from './probe-rows.tsx'
 import { percent, UsageGauge } from './usage-gauges.tsx'
 
 export function PodVitals({ id, pod: { containers, node } }: { readonly id: string; readonly pod: PodView }) {
@@ -28,9 +26,6 @@ export function PodVitals({ id, pod: { containers, node } }: { readonly id: stri
             {containers.length > 1 ? <span className="vitals-name">{container.name}</span> : null}
             {gaugesOf(container, nodeBytes).map((gauge) => (
               <UsageGauge key={gauge.resource} gauge={gauge} container={container} />
-            ))}
-            {container.probes?.map((probe) => (
-              <ProbeRow key={probe.kind} probe={probe} isRunning={container.state === 'running'} />
             ))}
           </span>
         ))}

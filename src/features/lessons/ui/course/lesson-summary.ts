@@ -16,5 +16,7 @@ export interface LessonSummary {
   readonly ends: readonly string[]
   /** The view of the first step. The page loads it first. */
   readonly firstView: LessonStepText['view']
+  /** True if the Application view shows the grid in the first step. */
+  readonly hasGrid: boolean
   readonly minutes: Readonly<Record<Language, number>>
 }

@@ -10,7 +10,8 @@ const lesson = (name: string): LessonSummary => ({
   title: text,
   steps: ['opening', 'middle', 'last'],
   ends: ['opening', 'middle', 'last'],
-  firstView: 'map',
+  firstView: 'application',
+  hasGrid: false,
   minutes: { en: 1, 'zh-CN': 1 },
 })
 const lessons = [lesson('one'), lesson('two'), lesson('three')]

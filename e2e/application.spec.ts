@@ -1,0 +1,106 @@
+// The Application view in a browser. src/ui/application/layout/ tests where its marks stand.
+
+import { readFileSync } from 'node:fs'
+import { randomApplication } from '../src/session/testing/random-application.ts'
+import { sampled } from '../src/session/testing/sample.ts'
+import { applicationTexts } from '../src/ui/application/texts.ts'
+import { expectAccessible } from './accessible.ts'
+import { textFaults } from './texts-apart.ts'
+import { expect, test } from './vitrine-page.ts'
+
+const SCREENS = [
+  { name: 'a laptop', width: 1366, height: 768, least: 12 },
+  { name: 'a phone', width: 390, height: 844, least: 12 },
+  { name: 'a projector', width: 1024, height: 768, least: 16 },
+]
+
+const seeds = Array.from({ length: 20 }, (_, index) => index + 1)
+
+for (const seed of sampled(seeds, 11, 3))
+  test(`random cluster ${seed} has no text on another, and none too small, on any screen`, async ({
+    page,
+    open,
+  }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    let vitrine = await open({ query: { scenario: 'lab' } })
+    await page.evaluate(async ({ files, machines, story }) => {
+      const api = window.vitrine!
+      await api.openApplication(files, machines)
+      for (const { does, seconds } of story) {
+        await api.pause()
+        await ('line' in does ? api.kubectl(does.line) : api.fault(does.fault))
+        await api.seek((await api.state()).now + seconds * 1_000_000)
+      }
+    }, randomApplication(seed))
+    const found: string[] = []
+    for (const isSecond of [false, true]) {
+      await page.setViewportSize(SCREENS[0]!)
+      if (isSecond) vitrine = await vitrine.inOtherLanguage()
+      for (const screen of SCREENS) {
+        await page.setViewportSize(screen)
+        if (screen.least === 16) await vitrine.button(vitrine.texts.app.present).click()
+        await vitrine.settled()
+        const faults = await textFaults(vitrine.map, screen.least)
+        found.push(...faults.map((fault) => `${screen.name}, ${vitrine.language}: ${fault}`))
+      }
+      await vitrine.button(vitrine.texts.app.endPresent).click()
+    }
+    expect(found).toEqual([])
+  })
+
+const tickets = readFileSync(
+  new URL('../src/features/lab/ui/own-files/tickets.yaml', import.meta.url),
+  'utf8',
+)
+
+test('the grid has rows and columns for a screen reader, works by keyboard, and axe finds nothing', async ({
+  page,
+  open,
+}) => {
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  const texts = applicationTexts.en
+  await page.evaluate(async (text) => {
+    await window.vitrine!.openApplication({ 'tickets.yaml': text }, { nodes: 6, zones: 3 })
+    await window.vitrine!.pause()
+  }, tickets)
+  await vitrine.pass(60)
+  const grid = vitrine.map.getByRole('grid')
+  await expect(grid.getByRole('columnheader')).toHaveCount(6)
+  const ledger = grid.getByRole('row', { name: 'ledger' })
+  await expect(ledger.getByRole('gridcell').getByRole('button', { name: /^Pod ledger-\d/ })).toHaveCount(3)
+
+  // The grid is one stop of Tab, beside the switches.
+  await expect(vitrine.map.locator('[data-stage-item][tabindex="0"]')).toHaveAccessibleName(/^node-1,/)
+  await ledger.getByRole('button', { name: /^Pod ledger-0/ }).focus()
+  const service = ledger.getByRole('button', { name: /^Service ledger,/ })
+  await expect(async () => {
+    await page.keyboard.press('ArrowLeft')
+    await expect(service).toBeFocused({ timeout: 100 })
+  }).toPass()
+  await page.keyboard.press('Enter')
+  await expect(ledger).toContainText(texts.details.allows(2, 3, 1))
+  await expect(ledger).toContainText('stays in zone-a')
+
+  await vitrine.switchOf('node-1').press('Space')
+  await expect(grid.getByRole('columnheader', { name: 'node-1' })).toHaveAccessibleName(/no power/)
+  await page.evaluate(() => window.vitrine!.pause())
+  await expect(grid.getByRole('row', { name: texts.notes.down }).first()).toBeVisible()
+  await service.press('Enter')
+  await expectAccessible(page, '#stage')
+
+  await vitrine.map.getByRole('searchbox').fill('mailer')
+  await expect(grid.getByRole('row', { name: 'mailer' })).toBeVisible()
+  await expect(grid.getByRole('row', { name: 'daily-report' })).toHaveCount(0)
+})
+
+test('a lesson that does not use the grid does not load it', async ({ page, open }) => {
+  const loaded: string[] = []
+  page.on('request', (request) => loaded.push(request.url()))
+  const isLoaded = (): boolean => loaded.some((url) => url.includes('/application-view-'))
+  const vitrine = await open({ query: { scenario: 'why-this-node' } })
+  await vitrine.finishLesson()
+  expect(isLoaded()).toBe(false)
+  await vitrine.toLab()
+  await expect(vitrine.map.getByRole('grid')).toBeVisible()
+  expect(isLoaded()).toBe(true)
+})

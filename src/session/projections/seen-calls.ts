@@ -1,0 +1,92 @@
+// The calls that Pods have made: for each Pod and callee, the newest connection and its outcome. The Application view draws them as lanes.
+
+import type { Hop, Passage, Target } from '../../cluster/network/datapath/hops.ts'
+import type { RequestResult } from '../../cluster/network/traffic.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
+import { isMessage } from '../../kernel/trace.ts'
+import { Table } from './tables.ts'
+import type { View } from './view.ts'
+
+export interface SeenCall {
+  /** Pods and the Service are `namespace/name`. `service` or `pod` may be empty. */
+  readonly from: string
+  readonly service: string
+  readonly pod: string
+  readonly port: number
+  readonly isDns: boolean
+  /** The newest outcome, and the newest failure, in microseconds. */
+  readonly endedAt: number
+  readonly failedAt: number | null
+  readonly droppedBy: 'Ingress' | 'Egress' | null
+}
+
+export interface SeenCalls {
+  readonly calls: Table<SeenCall>
+  /** The keys of the calls of each request in flight, by the request's `seq`. A proxy's call comes after its client's. */
+  readonly open: Table<readonly string[]>
+}
+
+const MAX_CALLS = 400
+
+export const seenCalls: View<SeenCalls> = {
+  initial: { calls: Table.of(), open: Table.of() },
+  reduce: reduceCalls,
+}
+
+function reduceCalls(state: SeenCalls, event: TraceEvent): SeenCalls {
+  if (isMessage(event)) return state
+  if (event.type === 'hops') return follow(state, event.passage as Passage, event.at)
+  const hasEnded = event.type === 'packet' && event.step !== 'routed'
+  return hasEnded ? end(state, event.packet as RequestResult, event.at) : state
+}
+
+function putBounded<T>(table: Table<T>, key: string, value: T): Table<T> {
+  const [oldest] = table.size < MAX_CALLS || table.has(key) ? [] : table.first(1)
+  return (oldest === undefined ? table : table.remove(oldest)).put(key, value)
+}
+
+/** A question to DNS has no target in the trace, and neither has a request that finds no endpoint. */
+function targetByRule(hops: readonly Hop[]): Partial<Target> | undefined {
+  const hop = hops.find((one) => one.kind === 'dnat' || one.kind === 'no-endpoints')
+  if (hop === undefined) return undefined
+  return { ...(hop.kind === 'dnat' && hop.candidates[0]), service: hop.rule.name.split(':')[0] ?? '' }
+}
+
+function follow(state: SeenCalls, passage: Passage, at: number): SeenCalls {
+  const { request, flow, direction, hops, target } = passage
+  if (direction === 'reply') return state
+  const last = hops.at(-1)
+  const droppedBy = last?.kind === 'policy' && last.fate !== undefined ? last.direction : null
+  // Each Pod asks for names, so only a question that a policy has dropped is worth a lane.
+  if (flow === 'dns' && droppedBy === null) return state
+  const keys = state.open.get(String(request)) ?? []
+  const send = hops.find((hop) => hop.kind === 'send')
+  if (send?.host.kind !== 'pod') {
+    const key = keys.at(-1) ?? ''
+    const call = droppedBy === null ? undefined : state.calls.get(key)
+    return call === undefined ? state : { ...state, calls: state.calls.put(key, { ...call, droppedBy }) }
+  }
+  const from = send.host.port.pod
+  const { service = '', pod = '', port = 0 } = target ?? targetByRule(hops) ?? {}
+  if (service === '' && pod === '') return state
+  const key = `${from} ${service || pod}`
+  const { endedAt = at, failedAt = null } = state.calls.get(key) ?? {}
+  const call = { from, service, pod, port, isDns: flow === 'dns', endedAt, failedAt, droppedBy }
+  return {
+    calls: putBounded(state.calls, key, call),
+    open: putBounded(state.open, String(request), [...keys, key]),
+  }
+}
+
+function end(state: SeenCalls, { visit: request, kind, status }: RequestResult, at: number): SeenCalls {
+  const keys = state.open.get(String(request))
+  if (keys === undefined) return state
+  const hasFailed = kind !== 'answered' || status >= 500
+  let { calls } = state
+  for (const key of keys) {
+    const call = calls.get(key)
+    if (call !== undefined)
+      calls = calls.put(key, { ...call, endedAt: at, ...(hasFailed && { failedAt: at }) })
+  }
+  return { calls, open: state.open.remove(String(request)) }
+}

@@ -1,0 +1,37 @@
+// A gate before a Service: the card of an entrance, or the wall of its policies with one opening.
+
+import { DiagramItem } from '../diagram/diagram-item.tsx'
+import type { Gate, Point } from './layout/grid.ts'
+import { styleOf, units } from './places.ts'
+
+export function GateCard({ gate, origin }: { readonly gate: Gate; readonly origin: Point }) {
+  const { box, key, name, caption, title, fontSize, look, wall } = gate
+  return (
+    <DiagramItem
+      subject={{ kind: 'object', key }}
+      name={name}
+      className={`${wall === null ? 'grid-gate' : 'grid-wall'} is-${look}${gate.isRule ? ' is-rule' : ''}`}
+      style={styleOf(box, origin)}
+    >
+      <small>{caption}</small>
+      <strong style={{ fontSize: units(fontSize) }}>{title}</strong>
+      {wall === null ? null : (
+        <>
+          {wall.rules.map((rule) => (
+            <span key={rule} className="grid-rule">
+              {rule}
+            </span>
+          ))}
+          <span className="grid-rest" data-tone={wall.rest.tone}>
+            {wall.rest.text}
+          </span>
+          <i
+            className="grid-post"
+            style={{ top: 0, height: wall.rules.length === 0 ? '100%' : units(wall.openingY - 10) }}
+          />
+          <i className="grid-post" style={{ top: units(wall.openingY + 10), bottom: 0 }} />
+        </>
+      )}
+    </DiagramItem>
+  )
+}

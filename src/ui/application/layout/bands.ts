@@ -1,0 +1,191 @@
+// The rows of one line with large marks. Each workload has a band, or one for each of its ReplicaSets. The Service's line forks
+// into the bands, so a version is a place and not a colour.
+
+import { groupBy } from '../../../session/protocol/group-by.ts'
+import type { ReplicaSetView } from '../../../session/protocol/views.ts'
+import type { CardSize } from './cells.ts'
+import { arcsOf, bottomOf, cellsOf, marksIn, wiresOf } from './cells.ts'
+import { openedIn } from './details.ts'
+import type { Cell, Column, Head, Row, Wire, Words } from './grid.ts'
+import type { Item, Line, Member, Outline } from './lines.ts'
+import { isPod } from './lines.ts'
+import { firstFitting, shortened } from './names.ts'
+import { memberNote, rowName } from './notes.ts'
+import type { Scene } from './scene.ts'
+import { EMPTY_ROW } from './small-marks.ts'
+
+export interface BandFrame {
+  readonly scene: Scene
+  readonly outline: Outline
+  readonly columns: readonly Column[]
+  readonly card: CardSize
+  /** The most cards in a cell. */
+  readonly cards: number
+  /** `all`: a band for each ReplicaSet. `rolling`: only during a rollout. */
+  readonly sets: 'all' | 'rolling' | 'none'
+  /** The right edge of the labels, the left edge of the heads, and the left edge of the columns. Heads may have no width. */
+  readonly labelRight: number
+  readonly headX: number
+  readonly headWidth: number
+  readonly columnsX: number
+}
+
+interface Band {
+  readonly set: ReplicaSetView | null
+  readonly items: readonly Item[]
+}
+
+const MAX_SETS = 4
+const BAND_GAP = 10
+
+/** On a phone, three bands have to fit. */
+const isTight = ({ height }: CardSize): boolean => height < 44
+
+export function bandsOf({ workload, items }: Member, sets: BandFrame['sets']): readonly Band[] {
+  const itemsOf = ({ name }: ReplicaSetView) => items.filter(({ facts }) => facts?.replicaSet === name)
+  const active = workload.replicaSets.filter((set) => set.wanted > 0 || itemsOf(set).length > 0)
+  const shown = sets === 'all' && workload.replicaSets.length <= MAX_SETS ? workload.replicaSets : active
+  const bands = shown.map((set) => ({ set, items: itemsOf(set) }))
+  const isWhole = bands.flatMap((band) => band.items).length === items.length
+  const splits = sets !== 'none' && isWhole && bands.length > (sets === 'all' ? 0 : 1)
+  return splits ? bands : [{ set: null, items }]
+}
+
+type HeadWords = Pick<Head, 'key' | 'name' | 'above' | 'below'>
+
+function setWords(
+  { scene: { texts }, headWidth, card }: BandFrame,
+  set: ReplicaSetView,
+  items: readonly Item[],
+): HeadWords {
+  const pods = items.filter(isPod)
+  const has = texts.sets.has(
+    pods.length,
+    pods.filter(({ look }) => look === 'running' || look === 'terminating').length,
+  )
+  const room = headWidth - 14
+  const version = texts.sets.version(set.version)
+  return {
+    key: set.key,
+    name: `ReplicaSet ${set.name}, ${version}, ${texts.notes.wants(set.wanted)}, ${has}`,
+    above: [
+      'ReplicaSet',
+      firstFitting([version], room, card.titleSize + 4) || shortened(set.version, room, card.titleSize + 4),
+    ],
+    below: isTight(card)
+      ? []
+      : [
+          {
+            text: firstFitting([has, texts.sets.has(pods.length, pods.length)], room, card.textSize),
+            tone: 'plain',
+          },
+        ],
+  }
+}
+
+function workloadWords(
+  { scene, outline, headWidth, card }: BandFrame,
+  line: Line,
+  member: Member,
+): HeadWords {
+  const { texts } = scene
+  const { key, kind, name, progress, quota, refusal, isDeleted } = member.workload
+  const fitted = (...wordings: readonly string[]): string =>
+    firstFitting(wordings, headWidth - 14, card.textSize) ||
+    shortened(wordings.at(-1) ?? '', headWidth - 14, card.textSize)
+  const keeps: Readonly<Record<string, string | undefined>> = { ...texts.notes.keeps, Pod: texts.byHand }
+  const wants = isDeleted
+    ? ''
+    : (keeps[kind] ?? (progress === null ? '' : texts.notes.wants(progress.wanted)))
+  const count = member.items.filter(isPod).length
+  const own = line.name === name ? [texts.withPods(kind, count), kind] : [`${kind} ${name}`, name]
+  // A label without a Service already names the workload.
+  const title = line.service === null ? fitted(wants) : kind === 'Pod' ? '' : fitted(...own)
+  const note = memberNote(line, member, outline, texts)
+  const below: Words[] = [
+    ...(quota === null
+      ? []
+      : [{ text: fitted(texts.notes.quota(quota)), tone: refusal === null ? 'plain' : 'bad' } as const]),
+    ...(note === null ? [] : [{ text: fitted(...note.wordings), tone: note.tone }]),
+    ...(refusal === null ? [] : [{ text: fitted(refusal), tone: 'bad' } as const]),
+  ]
+  const said = [wants, ...below.map(({ text }) => text)].filter((text) => text !== '')
+  return { key, name: [`${kind} ${name}`, ...said].join(', '), above: title === '' ? [] : [title], below }
+}
+
+/** The room above and below the line that a head needs. */
+function headRoom(
+  { card }: BandFrame,
+  { above, below }: HeadWords,
+  isSet: boolean,
+): readonly [number, number] {
+  const line = card.textSize * 1.3
+  const extra = isSet ? card.titleSize * 2.2 : 0
+  return [above.length * line + (isSet ? card.titleSize + 10 : 5), below.length * line + extra + 8]
+}
+
+function mergeCells(cells: readonly Cell[]): readonly Cell[] {
+  return [...groupBy(cells, ({ column }) => column)]
+    .sort(([a], [b]) => a - b)
+    .map(([column, own]) => ({ column, marks: marksIn(own) }))
+}
+
+/**
+ * @param spare the height that each band may add to what it needs
+ * @returns the row, and the heights of its lines
+ */
+export function bandRow(frame: BandFrame, line: Line, member: Member, top: number, spare: number) {
+  const { scene, outline, columns, card, cards, labelRight, headX, headWidth, columnsX } = frame
+  const { workload } = member
+  const bands = bandsOf(member, frame.sets)
+  const isShared = line.members.length > 1
+  const forks = isShared || bands.length > 1
+  const hasVitals = scene.hasVitals || (openedIn(scene, line) === member && !scene.hasAllNodes)
+  const options = {
+    hasVitals,
+    workload,
+    isShared,
+    hasService: line.service !== null,
+    cards,
+    card,
+    lines: 4,
+    hasNames: true,
+  }
+  const [heads, wires, cells, lineYs]: [Head[], Wire[], Cell[], number[]] = [[], [], [], []]
+  let y = top
+  for (const { set, items } of bands) {
+    const words = set === null ? workloadWords(frame, line, member) : setWords(frame, set, items)
+    const [above, below] = headWidth === 0 ? [0, 0] : headRoom(frame, words, set !== null)
+    const padding = set === null ? 0 : (isTight(card) ? 0 : 6) + spare / 2
+    const lineY = Math.ceil(y + padding + Math.max(card.height / 2, above))
+    const own = cellsOf(scene, items, columns, lineY, options)
+    const bottom = Math.max(lineY + Math.max(card.height / 2, below), ...marksIn(own).map(bottomOf)) + padding
+    const band = { x: headX, y, width: (columns.at(-1)?.x ?? 0) - headX - 2, height: bottom - y }
+    const box = { x: headX, y: lineY - above, width: headWidth, height: above + below }
+    if (headWidth > 0 && words.above.length + words.below.length > 0)
+      heads.push({
+        ...words,
+        box,
+        lineY,
+        set: set && { band, wanted: set.wanted, before: set.wantedBefore ?? null },
+      })
+    wires.push(
+      ...wiresOf(line, marksIn(own), forks ? (labelRight + headX) / 2 : labelRight, columnsX - 6, lineY),
+    )
+    cells.push(...own)
+    lineYs.push(lineY)
+    y = bottom + BAND_GAP
+  }
+  const row: Row = {
+    ...EMPTY_ROW,
+    id: workload.key,
+    name: rowName(line, member, outline, scene.texts),
+    y: top,
+    height: y - BAND_GAP - top,
+    heads,
+    wires,
+    cells: mergeCells(cells),
+    arcs: arcsOf(scene, member.items, marksIn(cells)),
+  }
+  return { row, lineYs }
+}

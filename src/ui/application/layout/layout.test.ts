@@ -1,0 +1,107 @@
+import { expect, test } from 'vitest'
+import { AskedHost } from '../../../hosts/session-host/testing/asked-host.ts'
+import { randomApplication } from '../../../session/testing/random-application.ts'
+import { sampled } from '../../../session/testing/sample.ts'
+import type { View } from '../../store/view.ts'
+import { sceneOf, viewOf } from '../testing/scenes.ts'
+import type { Box, Grid } from './grid.ts'
+import { layOut } from './index.ts'
+import type { Scene } from './scene.ts'
+
+const SPACES = [
+  { width: 954, height: 372, isPresent: false },
+  { width: 1508, height: 700, isPresent: false },
+  { width: 656, height: 480, isPresent: true },
+  { width: 390, height: 300, isPresent: false },
+]
+
+const overlap = (a: Box, b: Box): boolean =>
+  Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > 0.5 &&
+  Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > 0.5
+
+function overlapsIn({ rows }: Grid): readonly string[] {
+  const things = rows
+    .flatMap(({ id, label, note, heads, gates, cells, details }) =>
+      [
+        label,
+        note,
+        ...heads,
+        ...gates,
+        details,
+        ...cells.flatMap(({ marks }) => marks.flatMap((mark) => [mark, mark.disk])),
+      ].flatMap((thing) => (thing === null ? [] : [{ id, box: thing.box }])),
+    )
+    .sort((a, b) => a.box.y - b.box.y)
+  const found: string[] = []
+  for (const [index, a] of things.entries())
+    for (const b of things.slice(index + 1, index + 80))
+      if (overlap(a.box, b.box)) found.push(`overlap: ${JSON.stringify([a, b])}`)
+  return found
+}
+
+/** Finds each Pod's workload by the stage's own table of owners, and not by the application's view. */
+function misplacedIn({ rows, columns }: Grid, { stage }: View): readonly string[] {
+  const places = rows.flatMap((row) =>
+    row.cells.flatMap(({ column, marks }) =>
+      marks.flatMap(({ uids, box }) => uids.map((uid) => ({ uid, row, column: columns[column]!, box }))),
+    ),
+  )
+  const owners = new Map(
+    Object.values(stage.workloads).map((one) => [`${one.namespace}/${one.kind}/${one.name}`, one.owner]),
+  )
+  return Object.values(stage.pods)
+    .filter(({ namespace }) => !namespace.startsWith('kube-'))
+    .flatMap(({ uid, name, namespace, node, owner }) => {
+      const own = places.filter((place) => place.uid === uid)
+      if (own.length !== 1) return [`${name} is there ${own.length} times`]
+      const { row, column, box } = own[0]!
+      const [kind, workload] = (owners.get(`${namespace}/${owner}`) ?? owner ?? `Pod/${name}`).split('/')
+      const isInRow = [`${kind!.toLowerCase()}s/${namespace}/${workload}`, `namespace ${namespace}`].includes(
+        row.id,
+      )
+      const isInside =
+        box.x >= column.x - 0.5 &&
+        box.x + box.width <= column.x + column.width + 0.5 &&
+        box.y >= row.y &&
+        box.y + box.height <= row.y + row.height
+      return isInRow && column.node === node && isInside
+        ? []
+        : [`${name} is in ${row.id} and ${column.node}, at ${JSON.stringify(box)}`]
+    })
+}
+
+const seeds = Array.from({ length: 200 }, (_, index) => index + 1)
+
+test.each(sampled(seeds, 25, 81))(
+  'random cluster %i has each Pod once, in its row and its column, and no mark on another',
+  async (seed) => {
+    const { files, machines, story } = randomApplication(seed)
+    const asked = await AskedHost.open({ scenario: 'lab' })
+    await asked.ask('showGrid')
+    expect((await asked.ask('openApplication', { files, machines })).mistakes).toEqual([])
+    for (const { does, seconds } of story) {
+      await asked.ask('pause')
+      await ('line' in does ? asked.ask('kubectl', does) : asked.ask('fault', does.fault))
+      await asked.ask('seek', { at: asked.host.session.cursor + seconds * 1_000_000 })
+      const view = viewOf(asked)
+      const { workloads } = view.application!
+      const readers: readonly Partial<Scene>[] = [
+        {},
+        { opened: workloads[seed % workloads.length]!.key },
+        { filter: 'web', arrivals: workloads.map(({ key }) => ({ workload: key, node: 'node-1', at: 0 })) },
+        { folds: Object.fromEntries(workloads.map(({ namespace }) => [namespace, true])) },
+        { direction: { hasReplicaSets: true, parts: {}, isDockerAlone: false }, hasVitals: true },
+      ]
+      for (const [index, space] of SPACES.entries())
+        for (const reader of readers) {
+          const scene = sceneOf(view, { ...space, ...reader }, (seed + index) % 2 === 0 ? 'en' : 'zh-CN')
+          const grid = layOut(scene)
+          expect(
+            [...misplacedIn(grid, view), ...overlapsIn(grid)],
+            JSON.stringify({ space, reader: Object.keys(reader) }),
+          ).toEqual([])
+        }
+    }
+  },
+  120_000,
+)

@@ -1,0 +1,71 @@
+// The way of one request through the grid: along its lanes and lines to the Pod that it reached. Pure.
+
+import type { RequestView } from '../../session/protocol/views.ts'
+import type { Grid, Point } from './layout/grid.ts'
+import { CLIENTS } from './layout/grid.ts'
+
+/** The points of each connection. A request that a Pod passes on has two. */
+export type Way = readonly (readonly Point[])[]
+
+function connectionOf(
+  { lanes, starts, rows }: Grid,
+  from: string,
+  to: string | undefined,
+  uid: string | undefined,
+): readonly Point[] {
+  const start = starts[to ?? '']
+  if (start === undefined) return []
+  const lane = lanes.find((one) => one.from === from && one.to === to && !one.isNamed)
+  if (lane?.isDropped) return lane.points
+  const before = [...(lane?.points ?? []), start]
+  for (const { cells, wires } of rows) {
+    const mark = cells
+      .flatMap(({ marks }) => marks)
+      .find(({ uids }) => uid !== undefined && uids.includes(uid))
+    if (mark === undefined) continue
+    const end = mark.socket ?? { x: mark.box.x, y: mark.box.y + Math.min(mark.box.height, 66) / 2 }
+    // The Pod's line is the lowest one that is not below it.
+    const line =
+      wires.filter(({ height, y }) => height === 0 && y <= end.y + 1).sort((a, b) => b.y - a.y)[0] ?? end
+    const turn =
+      line.y === start.y
+        ? []
+        : [
+            { x: line.x, y: start.y },
+            { x: line.x, y: line.y },
+          ]
+    return [...before, ...turn, { x: end.x, y: line.y }, end]
+  }
+  return before
+}
+
+/** @param uidOf the uid of a Pod, by `namespace/name` */
+export function wayOf(
+  grid: Grid,
+  { pod, service, via, to }: RequestView,
+  uidOf: (pod: string) => string | undefined,
+): Way {
+  const lineOfPod = (id: string | undefined): string | undefined => grid.lineOf[uidOf(id ?? '') ?? '']
+  const first = (via ?? to)?.pod
+  const entered = lineOfPod(first) ?? grid.lineOf[service]
+  const connections = [connectionOf(grid, lineOfPod(pod) ?? CLIENTS, entered, uidOf(first ?? ''))]
+  if (via !== undefined && to !== null)
+    connections.push(connectionOf(grid, entered ?? '', lineOfPod(to.pod), uidOf(to.pod)))
+  return connections.filter(({ length }) => length > 1)
+}
+
+const distance = (a: Point, b: Point): number => Math.hypot(b.x - a.x, b.y - a.y)
+
+/** The point at a share of the way, from 0 to 1. */
+export function pointOn(way: Way, share: number): Point | undefined {
+  const pieces = way.flatMap((points) =>
+    points.slice(1).map((to, index) => [points[index] ?? to, to] as const),
+  )
+  let left = share * pieces.reduce((length, [from, to]) => length + distance(from, to), 0)
+  for (const [from, to] of pieces) {
+    const part = left / (distance(from, to) || 1)
+    if (part <= 1) return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part }
+    left -= distance(from, to)
+  }
+  return pieces.at(-1)?.[1]
+}
