@@ -68,6 +68,8 @@ test('pasted text that is broken stays, and a chosen folder is a chart or exerci
   const { ownFiles } = vitrine.texts
   await vitrine.button(ownFiles.more(ownFiles.zones)).click()
   await expectAccessible(page)
+  // The terminal is hidden here, and must get nothing that is typed or pasted.
+  await page.keyboard.type('secret')
   await vitrine.button(ownFiles.paste).click()
   const editor = page.getByRole('dialog').getByRole('textbox')
   await editor.fill('kind: Pod\n  name: web')
@@ -78,6 +80,7 @@ test('pasted text that is broken stays, and a chosen folder is a chart or exerci
   await vitrine.button(ownFiles.open).click()
   const report = page.getByRole('region', { name: ownFiles.title })
   await expect(report).toContainText(ownFiles.machines(3, 4, '16Gi', 2))
+  await expect(page.locator('#terminal-line')).toHaveValue('')
 
   const choose = async (folder: string): Promise<void> => {
     await vitrine.button(vitrine.texts.app.ownFiles).click()

@@ -18,8 +18,8 @@ export const terminalField = (): HTMLElement | null =>
   document.querySelector('[data-panel="kubectl"] [data-autofocus]')
 
 export function terminalLine(): LineState {
-  const { embed, course, blank, typed } = useMode.getState()
-  if (embed || course || blank) return 'none'
+  const { embed, course, blank, dropScreen, typed } = useMode.getState()
+  if (embed || course || blank || dropScreen) return 'none'
   // In an exercise the user types all the time, so no key leads to another moment.
   // Its first frame may come before its text.
   const isExercise = useExerciseText.getState().text !== null || useView.getState().practice !== null
