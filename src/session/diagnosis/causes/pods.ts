@@ -63,7 +63,10 @@ function whyNodeFails(cluster: Cluster, pod: Pod, name: string): Findings {
     subject,
     {},
     [...out, ...stopped, ...(isReplaced ? whyNoOtherNode(cluster, pod) : [])],
-    isReplaced && stopped.length === 0 ? [notes.evictionPending()] : [],
+    [
+      ...(isReplaced && stopped.length === 0 ? [notes.evictionPending()] : []),
+      ...(controllerOf(pod)?.kind === 'StatefulSet' ? [notes.nameInUse()] : []),
+    ],
   )
 }
 

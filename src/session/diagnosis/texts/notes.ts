@@ -25,7 +25,7 @@ export const notes = {
   nameInUse: (): ProblemNote => ({
     kind: 'name-in-use',
     look: 'default',
-    text: text('it stays Terminating, and gets no replacement', '它会一直 Terminating，不会被替换'),
+    text: text('a StatefulSet’s Pod there gets no replacement', '那里的 StatefulSet Pod 不会被替换'),
     why: text(
       'A StatefulSet never runs two Pods of one name. If the node is surely off, the taint `node.kubernetes.io/out-of-service` lets the Pod go.',
       'StatefulSet 绝不同时运行两个同名的 Pod。确定节点已经关机的话，加上污点 `node.kubernetes.io/out-of-service`，这个 Pod 就会被删除。',
