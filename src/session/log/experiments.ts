@@ -2,7 +2,9 @@
 
 import { imageProfile } from '../../cluster/images/index.ts'
 import { usualPort } from '../../cluster/images/usual-port.ts'
+import type { Ingress } from '../diagnosis/causes/answers.ts'
 import type { ClusterSnapshot } from '../diagnosis/cluster-view.ts'
+import { objectsOf } from '../diagnosis/inventory.ts'
 import { namespaceFlag } from '../diagnosis/subject.ts'
 import { leadingMember } from '../projections/leaders.ts'
 import { missingIn } from '../projections/outage.ts'
@@ -73,11 +75,19 @@ function withDeployment(now: ClusterSnapshot, deployment: WorkloadView): readonl
 }
 
 /** Offers requests only once every machine has rules for the Service, so that a quick click loses no request. */
-function serviceRequests({ services, serviceRequests: requested }: ClusterSnapshot): readonly Experiment[] {
+function serviceRequests({
+  services,
+  serviceRequests: requested,
+  objects,
+}: ClusterSnapshot): readonly Experiment[] {
   const machines = Object.values(services.rules)
-  const service = Object.keys(services.types).findLast(
-    (key) => !isSystem(key) && key !== 'default/kubernetes',
+  const own = Object.keys(services.types).filter((key) => !isSystem(key) && key !== 'default/kubernetes')
+  const behindIngress = (objectsOf(objects, 'Ingress') as readonly Ingress[]).map(
+    ({ metadata, spec }) => `${metadata.namespace}/${spec.rules?.[0]?.http?.paths[0]?.backend.service?.name}`,
   )
+  // Clients come to an entrance, if there is one.
+  const service =
+    own.findLast((key) => services.types[key] !== 'ClusterIP' || behindIngress.includes(key)) ?? own.at(-1)
   if (service === undefined || (requested.services[service]?.perSecond ?? 0) > 0) return []
   const works = machines.length > 0 && machines.every((rules) => (rules[service]?.length ?? 0) > 0)
   return works
