@@ -41,8 +41,8 @@ export function Dock({ hasTools }: { readonly hasTools: boolean }) {
       data-docked
       data-tool={open !== undefined}
       data-low={hasManyRows && !isUsed && open === undefined}
-      onInputCapture={use}
-      onClickCapture={use}
+      onInput={use}
+      onPointerUp={use}
     >
       <Resizer place={open === undefined ? 'dock' : 'dockWithTool'} />
       <div className="dock-bar">
