@@ -76,7 +76,7 @@ test('the grid has rows and columns for a screen reader, works by keyboard, and 
   await expect(async () => {
     await page.keyboard.press('ArrowLeft')
     await expect(service).toBeFocused({ timeout: 100 })
-  }).toPass()
+  }).toPass({ timeout: 20_000 })
   await page.keyboard.press('Enter')
   await expect(ledger).toContainText(texts.details.allows(2, 3, 1))
   await expect(ledger).toContainText('stays in zone-a')

@@ -54,15 +54,16 @@ export function describeService({ cluster }: Snapshot, { service, members }: Sel
   const hasPower = ({ node }: PodView): boolean => stage.hosts.get(node ?? '')?.up !== false
   const answers = (pod: PodView | undefined): boolean =>
     pod !== undefined && hasPower(pod) && pod.containers.some(({ state }) => state === 'running')
+  const pods = members.flatMap((one) => one.pods).flatMap(({ uid }) => stage.pods.get(uid) ?? [])
+  const isOnItsWay = (pod: PodView): boolean => hasPower(pod) && !pod.deleting && ON_ITS_WAY.test(pod.status)
   const healthOf = (): ApplicationService['health'] => {
     if (endpoints.some((uid) => answers(stage.pods.get(uid)))) return 'answers'
     if (service.spec.selector === undefined || service.spec.type === 'ExternalName') return 'unknown'
     if (id in services.hadEndpoints) return 'down'
     if (members.length === 0) return 'empty'
-    const pods = members.flatMap((one) => one.pods).flatMap(({ uid }) => stage.pods.get(uid) ?? [])
-    return pods.every((pod) => hasPower(pod) && (pod.deleting || ON_ITS_WAY.test(pod.status)))
-      ? 'starting'
-      : 'down'
+    return pods.every((pod) => isOnItsWay(pod) || (hasPower(pod) && pod.deleting)) ? 'starting' : 'down'
   }
-  return { ...nameOf(service), id, namespace: service.metadata.namespace, health: healthOf(), endpoints }
+  const health = healthOf()
+  const isRecovering = health === 'down' && pods.some((pod) => pod.node !== null && isOnItsWay(pod))
+  return { ...nameOf(service), id, namespace: service.metadata.namespace, health, isRecovering, endpoints }
 }

@@ -117,6 +117,11 @@ const isRollingOut = (pods: readonly KubeObject[]): boolean =>
   new Set(pods.map(({ metadata: { labels = {} } }) => REVISION_LABELS.map((label) => labels[label]).join()))
     .size > 1
 
+function updatedOf({ object }: Owner): number {
+  const { status = {} } = (object ?? {}) as { readonly status?: Readonly<Record<string, number | undefined>> }
+  return status.updatedReplicas ?? status.updatedNumberScheduled ?? 0
+}
+
 /** `… is forbidden: exceeded quota: fair, requested: pods=1, …` */
 const REASON = /forbidden: ([^,]+)/
 
@@ -160,7 +165,9 @@ export function describeWorkload(
     createdAt: last?.metadata.creationTimestamp ?? '',
     isDeleted,
     progress: own?.progress ?? null,
-    isRollingOut: isRollingOut(recorded.filter(({ status }) => status.phase !== 'Failed')),
+    updated: isRollingOut(recorded.filter(({ status }) => status.phase !== 'Failed'))
+      ? updatedOf(owner)
+      : null,
     pods: pods.map((pod) => podOf(snapshot, pod, budget)),
     replicaSets: replicaSetsOf(snapshot, owner),
     services,

@@ -18,6 +18,8 @@ export interface ApplicationService extends ObjectName {
    * `empty`: it has never selected a Pod. `unknown`: it has no selector, so it leads to something that is not drawn.
    */
   readonly health: 'answers' | 'starting' | 'down' | 'empty' | 'unknown'
+  /** True if it is down, and a Pod that is on its way may end that. */
+  readonly isRecovering: boolean
   /** The uids of its ready endpoints, as recorded. */
   readonly endpoints: readonly string[]
 }
@@ -82,7 +84,8 @@ export interface ApplicationWorkload extends ObjectName {
   readonly isDeleted: boolean
   /** Null: it wants no number of Pods. `ends`: the Pods are to finish, and `ready` counts those that have. */
   readonly progress: { readonly ready: number; readonly wanted: number; readonly ends?: true } | null
-  readonly isRollingOut: boolean
+  /** During a rollout, the number of its Pods that have the newest template. Else null. */
+  readonly updated: number | null
   readonly pods: readonly ApplicationPod[]
   /** A Deployment's, oldest first. */
   readonly replicaSets: readonly ReplicaSetView[]

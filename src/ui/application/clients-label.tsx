@@ -73,7 +73,13 @@ export function ClientsLabel({ box, trunk, textSize, isCounted }: Props) {
         </svg>
         <span>
           <b>{firstFitting(wordings, room, textSize + 2)}</b>
-          <small>{firstFitting([counts], room + 8, textSize)}</small>
+          <small>
+            {firstFitting(
+              isLosingSome && counts !== '' ? [texts.soFar(counts), counts] : [counts],
+              room + 8,
+              textSize,
+            )}
+          </small>
         </span>
       </p>
       {trunk === null ? null : (

@@ -71,7 +71,7 @@ function useSlide(uid: string, node: string | null, x: number) {
 
 function Pod({ mark, node, origin, className }: MarkProps & { readonly className: string }) {
   const texts = useApplicationTexts()
-  const { box, shape, title, subtitle, name, isPlugged, isRecent, isHeld, socket, hasVitals } = mark
+  const { box, shape, look, title, subtitle, name, isPlugged, isRecent, isHeld, socket, hasVitals } = mark
   const [uid = ''] = mark.uids
   const id = useView(({ stage }) => `${stage.pods[uid]?.namespace}/${stage.pods[uid]?.name}`)
   const place = useSlide(uid, node, box.x)
@@ -99,6 +99,11 @@ function Pod({ mark, node, origin, className }: MarkProps & { readonly className
           </Suspense>
         ) : null}
       </DiagramItem>
+      {isRecent && shape === 'card' && (look === 'running' || look === 'done') ? (
+        <small className="grid-new" aria-hidden="true">
+          {texts.marks.recent}
+        </small>
+      ) : null}
       {socket === null ? null : (
         <span
           className="grid-socket"

@@ -56,7 +56,7 @@ function Probe({
     state === 'failed'
       ? texts.consequences[kind]
       : state === 'failing'
-        ? `${failures} / ${threshold}`
+        ? `✕ ${failures} / ${threshold}`
         : texts.probeStates[state]
   const exchange =
     state === 'failing' || state === 'failed' || state === 'passing' ? `${question} → ${answer}` : question

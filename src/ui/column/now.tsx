@@ -54,6 +54,7 @@ export function Now({ problems, isUntouched = false, hide }: NowProps) {
       </div>
       {problems === null || problems.length === 0 ? null : <Trees problems={problems} />}
       {problems?.length && !losesRequests ? <PassingLosses /> : null}
+      {problems === null ? null : <Recovering />}
     </section>
   )
 }
@@ -95,7 +96,12 @@ const STARTING = /^(?:Pending|ContainerCreating|PodInitializing|Init:\d)/
 const RECENT_MICROS = 2_000_000
 
 /** A change in progress is not a problem, but "All is well" would contradict the diagram. */
-function changeIn({ stage, views, clock }: View): 'losing' | 'resuming' | 'starting' | 'stopping' | null {
+function changeIn({
+  stage,
+  views,
+  clock,
+  application,
+}: View): 'losing' | 'resuming' | 'starting' | 'stopping' | null {
   const isLosing = (views.serviceRequests?.latest ?? []).some(
     ({ service, end }) =>
       end?.ok === false &&
@@ -107,6 +113,7 @@ function changeIn({ stage, views, clock }: View): 'losing' | 'resuming' | 'start
   if (Object.values(stage.processes).some((one) => ELECTED.includes(one.kind) && isResuming(one)))
     return 'resuming'
   const pods = Object.values(stage.pods).filter((pod) => pod.recorded && !isSystem(pod))
+  if (application?.services.some(({ isRecovering }) => isRecovering)) return 'starting'
   if (pods.some(({ status, ready }) => STARTING.test(status) || (status === 'Running' && !ready)))
     return 'starting'
   return pods.some(({ status }) => status === 'Terminating') ? 'stopping' : null
@@ -117,6 +124,15 @@ function PassingLosses() {
   const texts = useTexts().column
   const isLosing = useView((view) => changeIn(view) === 'losing')
   return isLosing ? <p className="now-invitation">{texts.stillLosing}</p> : null
+}
+
+/** The diagnosis is silent about what is on its way, but the picture shows these Services in red. */
+function Recovering() {
+  const texts = useTexts().column
+  const names = useView(({ application }) =>
+    (application?.services ?? []).flatMap(({ name, isRecovering }) => (isRecovering ? [name] : [])).join(' '),
+  )
+  return names === '' ? null : <p className="now-invitation">{texts.recovering(names.split(' '))}</p>
 }
 
 function NoProblem({ isUntouched, isHint }: { readonly isUntouched: boolean; readonly isHint: boolean }) {

@@ -35,7 +35,9 @@ export function moveFocus(event: KeyboardEvent, stage: HTMLElement): void {
   const focused = document.activeElement
   if (direction === undefined || event.shiftKey || event.ctrlKey || event.metaKey || event.altKey) return
   if (!(focused instanceof HTMLElement) || focused.dataset.stageItem === undefined) return
-  const items = [...stage.querySelectorAll<HTMLElement>('[data-stage-item]')].filter(
+  // In a grid, left and right stay within the row.
+  const scope = (direction[1] === 0 ? focused.closest('tr') : null) ?? stage
+  const items = [...scope.querySelectorAll<HTMLElement>('[data-stage-item]')].filter(
     (item) => item !== focused,
   )
   const spot = (item: HTMLElement): Spot => {

@@ -29,6 +29,8 @@ function focusOf(target: Element): Place['focus'] {
   if (target === terminalField() && target instanceof HTMLInputElement) return 'terminal'
   if (takesLetters(target)) return 'field'
   if (target.closest('[data-stage-item], [data-step-mark]') !== null) return 'item'
+  // The stage may be a grid, and its switches are still buttons.
+  if (target.closest('#stage button') !== null) return 'button'
   if (target.closest('[role="grid"], [role="tree"], [role="listbox"]') !== null) return 'list'
   return target.closest('button, input, select, a, summary, [role="tab"], [role="option"]') === null
     ? 'page'

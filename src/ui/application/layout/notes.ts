@@ -29,13 +29,14 @@ export function serviceNote({ service }: Line, { notes }: ApplicationTexts): Not
 }
 
 function countNote(
-  { workload: { progress, isRollingOut }, items }: Member,
+  { workload: { progress, updated }, items }: Member,
   { notes }: ApplicationTexts,
 ): Note | null {
   if (progress === null || progress.ends) return null
   const running = items.filter(({ look }) => look === 'running').length
   const count = notes.some(running, progress.wanted)
-  if (isRollingOut) return note('now', `${notes.rollingOut} · ${count}`, notes.rollingOut, count)
+  const isNew = notes.updated(updated ?? 0, progress.wanted)
+  if (updated !== null) return note('now', `${notes.rollingOut} · ${isNew}`, isNew, notes.rollingOut)
   return running < progress.wanted ? note('now', count) : null
 }
 
@@ -58,7 +59,7 @@ function othersNote(
   if (first === undefined) return null
   return note(
     'plain',
-    ...(second === undefined ? [notes.namesOne(first.name)] : []),
+    second === undefined ? notes.namesOne(first.name) : notes.namesSeveral(named.length),
     notes.namesSome(named.length),
   )
 }

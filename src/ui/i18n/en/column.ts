@@ -14,6 +14,8 @@ export const column = {
     stopping: 'Pods are stopping',
   },
   catchingUp: 'Nothing blocks the cluster. It’s catching up.',
+  recovering: (services: readonly string[]) =>
+    `Down until a Pod is ready: ${services.length > 3 ? `${services.length} Services` : services.join(', ')}.`,
   stillLosing: 'Some requests are still lost.',
   cordoned: (nodes: readonly string[]) =>
     `Still cordoned: ${nodes.length > 3 ? `${nodes.length} nodes` : nodes.join(', ')}.`,

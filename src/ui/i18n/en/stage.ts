@@ -47,10 +47,10 @@ export const stage = {
   committed: (index: number) => `committed ${index}`,
   watches: (count: number) => `${count} ${count === 1 ? 'watch' : 'watches'}`,
   leads: 'leads',
-  standsBy: 'waits',
+  standsBy: 'waiting',
   waitsFor: {
-    etcd: 'waits for etcd',
-    'kube-apiserver': 'waits for kube-apiserver',
+    etcd: 'waiting for etcd',
+    'kube-apiserver': 'waiting for kube-apiserver',
     lease: 'starts work in a moment',
   },
   anyApiserver: 'all of them answer',

@@ -21,6 +21,8 @@ export const column: Texts<typeof english> = {
     stopping: 'Pod 正在停止',
   },
   catchingUp: '现在没有故障，集群正在恢复。',
+  recovering: (services) =>
+    `Pod 就绪之前不可用：${services.length > 3 ? `${services.length} 个 Service` : services.join('、')}。`,
   stillLosing: '仍有请求丢失。',
   cordoned: (nodes) => `仍然禁止调度：${nodes.length > 3 ? `${nodes.length} 个节点` : nodes.join('、')}。`,
   fixFirst: '先修',
