@@ -59,10 +59,16 @@ async function typeAfterEachClick(vitrine: VitrinePage): Promise<{ tried: number
     if (!(await thing.isVisible()) || (await isGone())) continue
     const box = await thing.boundingBox({ timeout: 1_000 }).catch(() => null)
     if (box === null) continue
-    await thing.click({
-      force: true,
-      position: { x: Math.min(12, box.width / 2), y: Math.min(9, box.height / 2) },
-    })
+    const position = { x: Math.min(12, box.width / 2), y: Math.min(9, box.height / 2) }
+    // A view that an earlier click has asked for may take this one's place even now.
+    const isClicked = await thing.click({ force: true, position, timeout: 5_000 }).then(
+      () => true,
+      async (error: unknown) => {
+        if ((await thing.count()) > 0) throw error
+        return false
+      },
+    )
+    if (!isClicked) continue
     // An open list wants all keys for itself.
     if (kind.startsWith('SELECT')) await page.keyboard.press('Escape')
     await page.evaluate(() => window.vitrine!.pause())
