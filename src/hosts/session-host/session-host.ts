@@ -31,6 +31,8 @@ import { openExercise, openScenario } from './open-session.ts'
 import { Screen, scenarioView } from './screen.ts'
 
 const REAL_TIME_FRAME_MILLIS = 80
+/** With more Pods, a frame takes the page long to draw, so it gets half as many. */
+const MANY_PODS = 50
 
 interface Opened extends OpenedSession {
   readonly player: Player
@@ -245,7 +247,8 @@ export class SessionHost {
   get frameMillis(): number {
     const { player, lesson, session } = this.current ?? {}
     const isRealTime = player?.mode === 'real' && lesson?.moving === false
-    return isRealTime && session?.branch.world.scale.taught === true ? REAL_TIME_FRAME_MILLIS : 0
+    if (!isRealTime || session?.branch.world.scale.taught !== true) return 0
+    return REAL_TIME_FRAME_MILLIS * (session.branch.stage.at(session.length).pods.size > MANY_PODS ? 2 : 1)
   }
 
   /** Direct access to the session, for a host whose programs need more than the protocol offers. */

@@ -4,7 +4,7 @@
 import '../diagram/diagram-item.css'
 import './application.css'
 import type { CSSProperties, UIEvent } from 'react'
-import { useCallback, useEffect, useRef, useState } from 'react'
+import { memo, useCallback, useEffect, useRef, useState } from 'react'
 import { Input } from '../design/controls/field.tsx'
 import { useSize } from '../design/use-size.ts'
 import { moveFocus } from '../diagram/arrow-focus.ts'
@@ -57,6 +57,7 @@ export function ApplicationView() {
         aria-label={name}
         aria-busy={grid === null}
         data-size={grid?.size}
+        data-strip={hasTools}
         data-fault-marks=""
         style={{ '--unit': `${grid?.scale ?? 1}px` } as CSSProperties}
         onKeyDown={(event) => moveFocus(event.nativeEvent, event.currentTarget)}
@@ -101,13 +102,16 @@ export function ApplicationView() {
   )
 }
 
+/** With more rows, the browser paints only those in sight. */
+const MANY_ROWS = 30
+
 interface SheetProps {
   readonly grid: Grid
   onFold(namespace: string, isOpen: boolean): void
 }
 
 /** ARIA lets a table be a grid, which gets the arrow keys from a screen reader. Biome doesn't know that, so its rule is off here. */
-function Sheet({ grid, onFold }: SheetProps) {
+const Sheet = memo(function Sheet({ grid, onFold }: SheetProps) {
   const texts = useApplicationTexts()
   const { width, bodyHeight, columns, rows, zones, side } = grid
   const hosts = useView(({ stage }) => stage.hosts)
@@ -160,7 +164,7 @@ function Sheet({ grid, onFold }: SheetProps) {
             aria-readonly="true"
           >
             <GridHead grid={grid} />
-            <tbody style={{ height: units(bodyHeight) }}>
+            <tbody data-many={rows.length > MANY_ROWS} style={{ height: units(bodyHeight) }}>
               {rows.map((row) => (
                 <GridRow key={row.id} row={row} columns={columns} width={width} onFold={onFold} />
               ))}
@@ -176,7 +180,7 @@ function Sheet({ grid, onFold }: SheetProps) {
       )}
     </div>
   )
-}
+})
 
 function clearOnGround(target: EventTarget): void {
   if (target instanceof Element && target.closest('button, .grid-details') === null) select(null)

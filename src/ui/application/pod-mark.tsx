@@ -24,7 +24,7 @@ export function PodMark(props: MarkProps) {
   const { mark, node, origin } = props
   const { shape, look, box, title, subtitle, name, disk, uids } = mark
   const isDark = useView(({ stage }) => stage.hosts[node ?? '']?.up === false)
-  const className = `grid-mark is-${shape} is-${look}${isDark ? ' is-dark' : ''}${box.width < 72 ? ' is-narrow' : ''}`
+  const className = `grid-mark is-${shape} is-${look}${isDark ? ' is-dark' : ''}${box.width < 72 ? ' is-narrow' : ''}${node === null ? ' is-waiting' : ''}`
   if (look === 'coming') return <Coming {...props} className={className} />
   return (
     <>

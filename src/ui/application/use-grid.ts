@@ -1,6 +1,6 @@
 // Gathers the scene from the stores, and lays it out.
 
-import { useMemo, useState } from 'react'
+import { useDeferredValue, useMemo, useState } from 'react'
 import type { ApplicationView } from '../../session/protocol/views.ts'
 import type { Size } from '../design/use-size.ts'
 import { useTexts } from '../i18n/use-texts.ts'
@@ -74,11 +74,11 @@ export function useGrid(size: Size | null, { filter, folds }: Pick<Scene, 'filte
   const hasVitals = useView((view) => lookOf(view).some((name) => name === 'probes' || name === 'usage'))
   const hasAllNodes = useView(({ practice }) => practice !== null)
   const opened = useOpened(known ?? NOTHING)
-  return useMemo(() => {
+  const scene = useMemo((): Scene | null => {
     if (size === null || known === null) return null
     const stage = { hosts, nodes, pods, processes }
     const reader = { isPresent, opened, filter, folds, texts, stageTexts }
-    return layOut({
+    return {
       application: known,
       stage,
       arrivals,
@@ -88,7 +88,7 @@ export function useGrid(size: Size | null, { filter, folds }: Pick<Scene, 'filte
       hasAllNodes,
       ...size,
       ...reader,
-    })
+    }
   }, [
     size,
     known,
@@ -108,4 +108,9 @@ export function useGrid(size: Size | null, { filter, folds }: Pick<Scene, 'filte
     texts,
     stageTexts,
   ])
+  // While the clock runs, a large grid is drawn between the browser's frames. When it stands, the picture is exact at once.
+  const deferred = useDeferredValue(scene)
+  const isRunning = useView(({ clock, lesson }) => clock.playing && lesson?.phase !== 'moving')
+  const shown = isRunning ? (deferred ?? scene) : scene
+  return useMemo(() => shown && layOut(shown), [shown])
 }

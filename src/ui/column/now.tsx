@@ -130,7 +130,13 @@ function PassingLosses() {
 function Recovering() {
   const texts = useTexts().column
   const names = useView(({ application }) =>
-    (application?.services ?? []).flatMap(({ name, isRecovering }) => (isRecovering ? [name] : [])).join(' '),
+    (application?.services ?? [])
+      .filter(
+        ({ id, isRecovering }) =>
+          isRecovering && application?.workloads.some(({ services }) => services[0] === id),
+      )
+      .map(({ name }) => name)
+      .join(' '),
   )
   return names === '' ? null : <p className="now-invitation">{texts.recovering(names.split(' '))}</p>
 }

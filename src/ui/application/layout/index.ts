@@ -2,6 +2,7 @@
 // largest marks first, and takes the first style that fits the space.
 
 import { planColumns } from './columns.ts'
+import { hasGates } from './gates.ts'
 import type { Grid, Size } from './grid.ts'
 import { clamp } from './grid.ts'
 import { layOutLarge } from './large-marks.ts'
@@ -31,7 +32,7 @@ const scaled = (scene: Scene, scale: number): Scene => ({
   height: Math.floor(scene.height / scale),
 })
 
-function stylesOf({ direction }: Scene): readonly Style[] {
+function stylesOf({ direction }: Scene, needsGates: boolean): readonly Style[] {
   const sets =
     direction === null
       ? (['rolling', 'none'] as const)
@@ -43,7 +44,12 @@ function stylesOf({ direction }: Scene): readonly Style[] {
     'medium',
     ...(direction === null ? [] : (['tight'] as const)),
   ]
-  return sizes.flatMap((size) => sets.flatMap((each) => [2, 1].map((cards) => ({ size, cards, sets: each }))))
+  const gates = needsGates && direction === null ? [true, false] : [needsGates]
+  return gates.flatMap((isGated) =>
+    sizes.flatMap((size) =>
+      sets.flatMap((each) => [2, 1].map((cards) => ({ size, cards, sets: each, isGated }))),
+    ),
+  )
 }
 
 export function layOut(scene: Scene): Grid {
@@ -55,7 +61,7 @@ export function layOut(scene: Scene): Grid {
   ])
   const isFew =
     Math.max(outline.lines.length, scene.application.workloads.length, plan.nodes.length) <= MAX_LARGE
-  const styles = scene.direction !== null || isFew ? stylesOf(scene) : []
+  const styles = scene.direction !== null || isFew ? stylesOf(scene, hasGates(outline)) : []
   for (const [index, style] of styles.entries()) {
     const scale = scaleOf(scene, sizeOf(style))
     const inUnits = scaled(scene, scale)

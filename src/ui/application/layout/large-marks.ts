@@ -7,7 +7,7 @@ import type { ColumnPlan } from './columns.ts'
 import { NARROW_COLUMN, placeColumns } from './columns.ts'
 import { detailsOf, openedIn } from './details.ts'
 import type { Slot } from './gates.ts'
-import { hasGates, slotsOf } from './gates.ts'
+import { slotsOf } from './gates.ts'
 import type { Box, Gate, Grid, Label, Lane, Point, Row, Wire } from './grid.ts'
 import { CLIENTS, clamp, sum } from './grid.ts'
 import type { Line, Link, Outline } from './lines.ts'
@@ -217,7 +217,7 @@ export function layOutLarge(
   const metrics = SIZES[style.size]
   const { edge, track, gaps } = metrics
   const { lines } = outline
-  const isGated = hasGates(outline)
+  const { isGated } = style
   const links = outline.links.filter(({ droppedBy }) => !isGated || droppedBy !== 'Egress')
   const placeOf = (key: string): number => lines.findIndex((line) => line.key === key)
   const hasWall = (key: string, side: 'ingress' | 'egress'): boolean =>

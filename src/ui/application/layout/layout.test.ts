@@ -87,7 +87,7 @@ test.each(sampled(seeds, 25, 81))(
       const { workloads } = view.application!
       const readers: readonly Partial<Scene>[] = [
         {},
-        { opened: workloads[seed % workloads.length]!.key },
+        { opened: workloads[seed % workloads.length]?.key ?? null },
         { filter: 'web', arrivals: workloads.map(({ key }) => ({ workload: key, node: 'node-1', at: 0 })) },
         { folds: Object.fromEntries(workloads.map(({ namespace }) => [namespace, true])) },
         { direction: { hasReplicaSets: true, parts: {}, isDockerAlone: false }, hasVitals: true },

@@ -4,7 +4,6 @@ import type { BandFrame } from './bands.ts'
 import { bandsOf } from './bands.ts'
 import type { ColumnPlan } from './columns.ts'
 import { pitchFor, widthOfColumns } from './columns.ts'
-import { hasGates } from './gates.ts'
 import type { Size } from './grid.ts'
 import { clamp, sum } from './grid.ts'
 import type { Line, Outline } from './lines.ts'
@@ -51,6 +50,8 @@ export const SIZES = {
 
 export interface Style extends Pick<BandFrame, 'cards' | 'sets'> {
   readonly size: keyof typeof SIZES
+  /** False: entrances are only named in the head, and policies only when a row is unfolded. */
+  readonly isGated: boolean
 }
 
 export const sizeOf = ({ size }: Style): Size => (size === 'tight' ? 'medium' : size)
@@ -68,7 +69,7 @@ export function widthsOf(scene: Scene, outline: Outline, plan: ColumnPlan, style
   const needsHead = members.some(
     (one) => bandsOf(one, style.sets)[0]?.set != null || one.workload.quota !== null,
   )
-  const isGated = hasGates(outline)
+  const { isGated } = style
   const names = outline.lines.flatMap((line) => [
     boldWidth(line.name, label.fontSizes[1]),
     boldWidth(line.service === null ? (line.members[0]?.workload.kind ?? '') : '', card.textSize),
