@@ -41,6 +41,14 @@ test.each([
     const requests = branch.projections.serviceRequests.at(length).services[service]
     expect(requests?.lost).toBe(0)
     expect(requests?.whole.columns.some(({ ok }) => ok > 0)).toBe(true)
+    // The balancer stops using a dead node, and the Service its Pods.
+    const lost = () =>
+      branch.projections.serviceRequests.at(asked.host.session.length).services[service]?.lost
+    await asked.ask('fault', { fault: 'host-down', target: 'node-1' })
+    play(60)
+    const before = lost()
+    play(10)
+    expect([before, lost()]).toEqual([expect.toSatisfy((count: number) => count > 0), before])
   },
 )
 

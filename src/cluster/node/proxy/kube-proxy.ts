@@ -122,10 +122,11 @@ function setMode(state: KubeProxyState, { mode }: SetProxyModeMessage, context: 
 
 /** True if this node accepts requests for a Service: its rules are up to date, and lead to a Pod if there is one anywhere. */
 export function acceptsRequests({ lastSyncAt, disk }: KubeProxyState, service: string): boolean {
+  const servers = disk.rules.get(service)?.servers ?? []
+  // The balancer of an Ingress leads to a Service that has no rule for the outside.
+  if (servers.every(({ kind }) => kind === 'ClusterIP')) return lastSyncAt !== null
   const leads = (isOutside: boolean): boolean =>
-    (disk.rules.get(service)?.servers ?? []).some(
-      ({ kind, realServers }) => (kind !== 'ClusterIP') === isOutside && realServers.length > 0,
-    )
+    servers.some(({ kind, realServers }) => (kind !== 'ClusterIP') === isOutside && realServers.length > 0)
   // With `externalTrafficPolicy: Local` only Pods of this node count.
   return lastSyncAt !== null && (leads(true) || !leads(false))
 }
