@@ -16,7 +16,7 @@ export const notes = {
   evictionPending: (): ProblemNote => ({
     kind: 'eviction-pending',
     look: 'timer',
-    text: text('replacing waits 5 minutes', '5 分钟后才换新 Pod'),
+    text: text('replacing waits 5 minutes', '换新 Pod 要等满 5 分钟'),
     why: text(
       'By default a Pod tolerates a silent node for 300 seconds, in case the node comes back.',
       'Pod 默认容忍节点失联 300 秒，万一节点还会回来。',

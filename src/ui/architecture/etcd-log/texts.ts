@@ -27,7 +27,7 @@ const en = {
     down: 'is down',
   },
   roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', 'pre-candidate': 'candidate' },
-  states: { off: 'no power', stopped: 'stopped', frozen: 'frozen', joining: 'lost its disk' },
+  states: { off: 'no power', stopped: 'program stopped', frozen: 'frozen', joining: 'lost its disk' },
   doing: {
     down: 'doesn’t answer, keeps its log',
     empty: 'doesn’t answer, has no log',
@@ -117,7 +117,7 @@ const zhCN: EtcdLogTexts = {
     down: '已停止',
   },
   roles: { leader: 'Leader', follower: 'Follower', candidate: '候选人', 'pre-candidate': '候选人' },
-  states: { off: '已断电', stopped: '已停止', frozen: '卡住了', joining: '磁盘丢失' },
+  states: { off: '已断电', stopped: '程序已停止', frozen: '卡住了', joining: '磁盘丢失' },
   doing: {
     down: '不响应，日志还在',
     empty: '不响应，磁盘上没有日志',
