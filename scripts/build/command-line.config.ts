@@ -1,5 +1,5 @@
-// The Vite configuration for the command line. It has two entries in the same folder, because `vitrine fuzz` starts its worker
-// threads from the second one.
+// The Vite configuration for the command line. Its entries stay in one folder, because `vitrine fuzz` and `vitrine experiment`
+// start their worker threads from there.
 
 import { fileURLToPath } from 'node:url'
 import { defineConfig, normalizePath } from 'vite'
@@ -19,7 +19,11 @@ export default defineConfig({
     target: 'node20',
     sourcemap: true,
     rollupOptions: {
-      input: { main: 'src/hosts/cli/main.ts', 'fuzz-worker': 'src/hosts/cli/fuzz-worker.ts' },
+      input: {
+        main: 'src/hosts/cli/main.ts',
+        'fuzz-worker': 'src/hosts/cli/fuzz-worker.ts',
+        'run-thread': 'src/hosts/cli/run-thread.ts',
+      },
       output: { entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' },
     },
   },

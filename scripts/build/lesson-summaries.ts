@@ -13,7 +13,7 @@ const MOTION_MILLIS = 5_000
 async function summaryOf({ scenario, part }: BuiltInScenario): Promise<LessonSummary> {
   const { lessonStepsOf, lessonStepText } = await lessonSteps()
   const { readingMillis } = await readingTime()
-  const { name, title } = scenario
+  const { name, title, experiment } = scenario
   const steps = lessonStepsOf(scenario)
   const questions = scenario.chapters.flatMap((chapter) => chapter.questions)
   const minutes = (language: 'en' | 'zh-CN'): number => {
@@ -36,6 +36,7 @@ async function summaryOf({ scenario, part }: BuiltInScenario): Promise<LessonSum
     ends: steps.map((step) => step.milestones.at(-1)?.id ?? lessonStepText(scenario, step).id),
     firstView: steps[0] === undefined ? 'application' : lessonStepText(scenario, steps[0]).view,
     hasGrid: steps[0] === undefined || lessonStepText(scenario, steps[0]).hasGrid,
+    ...(experiment === undefined ? {} : { experiment: { question: experiment.question } }),
     minutes: { en: minutes('en'), 'zh-CN': minutes('zh-CN') },
   }
 }

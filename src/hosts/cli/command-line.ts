@@ -5,13 +5,14 @@ import { bench } from './bench.ts'
 import type { Command } from './command.ts'
 import { UsageError } from './command.ts'
 import { exercise } from './exercise.ts'
+import { experiment } from './experiment.ts'
 import { fuzz } from './fuzz.ts'
 import { open } from './open.ts'
 import { run } from './run.ts'
 import { serve } from './serve.ts'
 import type { Terminal } from './terminal.ts'
 
-const commands: readonly Command[] = [run, exercise, serve, open, fuzz, bench]
+const commands: readonly Command[] = [run, experiment, exercise, serve, open, fuzz, bench]
 /** Commands that are planned but not implemented. They get another message than a typing error. */
 const laterCommands = ['kubectl']
 
@@ -62,7 +63,7 @@ const overview = (): string =>
     '',
     'Usage: vitrine COMMAND [OPTIONS]',
     '',
-    ...commands.map(({ name, summary }) => `  ${name.padEnd(10)}${summary}`),
+    ...commands.map(({ name, summary }) => `  ${name.padEnd(12)}${summary}`),
     '',
     'Run "vitrine COMMAND --help" for the options of a command, and "vitrine --version" for the version.',
   ].join('\n')

@@ -1,19 +1,16 @@
 // `vitrine run`: plays scenarios headless at full speed, and says whether each came out as it expects.
-import { readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { exportNdjson } from '../../session/exports/exports.ts'
 import type { HeadlessRun, RunResult } from '../../session/headless.ts'
 import { playScenario } from '../../session/headless.ts'
 import type { Scenario } from '../../session/scenarios/scenario.ts'
-import { ScenarioError } from '../../session/scenarios/scenario-error.ts'
-import { parseScenario } from '../../session/scenarios/scenario-file.ts'
-import { findScenario, scenarioNames } from '../session-host/built-in-scenarios.ts'
+import { scenarioNames } from '../session-host/built-in-scenarios.ts'
 import { lazyCode } from '../session-host/lazy-code.ts'
 import type { Command } from './command.ts'
 import { readArguments, readDuration, readInteger, UsageError } from './command.ts'
 import { checkedRun, readExtent } from './run-checks.ts'
+import { codeOf, MAX_SEED, openScenario } from './scenario-argument.ts'
 import type { Terminal } from './terminal.ts'
-
-const MAX_SEED = 4_294_967_295
 
 export const run: Command = {
   name: 'run',
@@ -45,7 +42,7 @@ Exit code: 0 every scenario came out as expected, 1 one did not, 2 the command l
       throw new UsageError(`which scenario? There are ${scenarioNames().join(', ')}, or name a YAML file`)
     if (values.trace !== undefined && positionals.length > 1)
       throw new UsageError('--trace takes one scenario: run them one by one to trace each')
-    const scenarios = positionals.map(openScenario)
+    const scenarios = positionals.map((given) => openScenario(given).scenario)
     let ok = true
     for (const scenario of scenarios) {
       const played = play(scenario, seed, until, terminal)
@@ -74,27 +71,6 @@ function play(
   return played
 }
 
-/** A name comes first: a file of the same name is reached as `./name`. */
-function openScenario(nameOrPath: string): Scenario {
-  try {
-    if (scenarioNames().includes(nameOrPath)) return findScenario(nameOrPath)
-    return parseScenario(readFile(nameOrPath))
-  } catch (error) {
-    if (error instanceof ScenarioError) throw new UsageError(`${nameOrPath}: ${error.message}`)
-    throw error
-  }
-}
-
-function readFile(path: string): string {
-  try {
-    return readFileSync(path, 'utf8')
-  } catch (error) {
-    const isPath = /[/\\]|\.ya?ml$/.test(path)
-    const known = isPath ? '' : `; there is no scenario of this name either: ${scenarioNames().join(', ')}`
-    throw new UsageError(`cannot read ${path} (${codeOf(error)})${known}`)
-  }
-}
-
 function writeTrace(path: string, { session }: HeadlessRun): void {
   try {
     writeFileSync(path, exportNdjson(session))
@@ -102,9 +78,6 @@ function writeTrace(path: string, { session }: HeadlessRun): void {
     throw new UsageError(`cannot write the trace to ${path} (${codeOf(error)})`)
   }
 }
-
-const codeOf = (error: unknown): string =>
-  error instanceof Error && 'code' in error ? String(error.code) : String(error)
 
 /** "1m05.2s" of a time in microseconds. */
 function clock(micros: number): string {

@@ -7,12 +7,14 @@ import '../../ui/design/base.css'
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
 import { connectWorker } from '../../ui/store/host-connection.ts'
+import { provideWorkers } from '../../ui/store/side-workers.ts'
 import { boot } from './boot.ts'
 import { ShownPage } from './shown-page.tsx'
-import { startWorker } from './start-worker.ts'
+import { newWorker, startWorker } from './start-worker.ts'
 
 const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has no #root.')
+provideWorkers(newWorker)
 const startHost = () => connectWorker(startWorker())
 // Without a top-level await: a chunk that is loaded for the start may import this one.
 boot(startHost).then((Page) =>

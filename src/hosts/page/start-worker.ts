@@ -3,6 +3,9 @@
 
 import type { MessageEnd } from '../../ui/store/host-connection.ts'
 
+export const newWorker = (name = ''): Worker =>
+  new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module', name })
+
 /** The worker starts as soon as the running code has ended. If that code posts messages, the first must survive JSON. */
 export function startWorker(): MessageEnd {
   let worker: Worker | undefined
@@ -10,7 +13,7 @@ export function startWorker(): MessageEnd {
   const listeners: Parameters<MessageEnd['addEventListener']>[] = []
   queueMicrotask(() => {
     const name = JSON.stringify(early.shift() ?? null)
-    worker = new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module', name })
+    worker = newWorker(name)
     for (const [type, listener] of listeners) worker.addEventListener(type, listener)
     for (const message of early) worker.postMessage(message)
   })

@@ -453,6 +453,7 @@ export function scenarioView({ scenario, seed }: Pick<Session, 'scenario' | 'see
     toScale: scenario.toScale,
     parts: scenario.parts,
     ...(scenario.hasSteps ? { hasSteps: true } : {}),
+    ...(scenario.experiment === undefined ? {} : { hasExperiment: true }),
     chapters: scenario.chapters.map((chapter) => {
       const command = chapter.do.find((operation) => 'kubectl' in operation)
       return {

@@ -1,6 +1,7 @@
 // The page's host in a worker. It has the wall clock, runs the simulation outside the page's main thread, answers calls and sends frames.
 
 import type { CallMessage, FromHost } from '../../session/protocol/calls.ts'
+import type { FromRunner, ToRunner } from '../../session/protocol/runs.ts'
 import { errorOf } from '../session-host/call-error.ts'
 import { isQuestion } from '../session-host/questions.ts'
 import { SessionHost } from '../session-host/session-host.ts'
@@ -13,7 +14,7 @@ const MAX_TICK_MILLIS = 100
 /** The page has the processor for this long to draw the first frame, and the answers to the calls that waited for it. */
 const DRAWING_MILLIS = 200
 
-const post = (message: FromHost): void => postMessage(message)
+const post = (message: FromHost | FromRunner): void => postMessage(message)
 const host = new SessionHost({
   onOpening: (share) => post({ type: 'opening', share }),
   remote: new ServedCluster(),
@@ -93,7 +94,23 @@ async function answer({ id, name, arguments: args }: CallMessage): Promise<void>
 // Calls are answered in order. The first waits until this module has ended, because only then the browser sends the others.
 let earlier = new Promise<void>((resolve) => setTimeout(resolve))
 
+/** The page starts more of these workers to play scenarios on the side. They have the same files, which the browser has by then. */
+let runServer: Promise<(message: ToRunner) => void> | undefined
+
+function serveRun(message: ToRunner): void {
+  runServer ??= import('../session-host/run-server.ts').then(({ serveRuns }) =>
+    serveRuns(post, () => new Promise((resolve) => setTimeout(resolve))),
+  )
+  runServer.then(
+    (serve) => serve(message),
+    (error: unknown) => post({ type: 'run-failed', id: message.id, error: errorOf(error) }),
+  )
+}
+
+const isForRunner = (value: unknown): value is ToRunner => ['run', 'cancel-run'].includes(Object(value).type)
+
 function receive(call: unknown): void {
+  if (isForRunner(call)) return serveRun(call)
   // Ignore anything that is no call, because there is nobody to answer.
   if (!isCall(call)) return
   earlier = earlier

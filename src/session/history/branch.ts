@@ -56,6 +56,8 @@ export interface BranchWorld {
   readonly milestones: readonly MilestonePattern[]
   /** The memory limits for the size of this cluster. */
   readonly scale: Scale
+  /** True if nobody will look at the history or go back in it. Then there are no checkpoints, and a projection runs only when it is read. */
+  readonly isUnwatched?: true
   /** Simulates the events of a dropped segment again. Returns the first segment that may have been restored. */
   remake(branch: Branch, segment: Segment): Segment
 }
@@ -225,6 +227,7 @@ export class Branch {
   /** Handles the next delivery. Returns false if nothing is pending. */
   step(): boolean {
     const handled = this.kernel.step() !== undefined
+    if (this.world.isUnwatched) return handled
     if (this.recording.length - this.projected >= PROJECTION_BATCH) this.project()
     const distance = this.world.scale.deliveries / (this.isInSlowMotion ? SLOW_MOTION_DENSITY : 1)
     if (this.kernel.delivered - this.recording.cutAt >= distance) this.keepCheckpoint()

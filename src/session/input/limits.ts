@@ -45,6 +45,10 @@ export const LIMITS = {
   /** Chapters or steps of a scenario, and options of a step's question. */
   chapters: 64,
   options: 6,
+  /** An experiment: its knobs, the combinations of their values, and the length of its story in microseconds. */
+  knobs: 4,
+  tries: 60,
+  storyMicros: HOUR_MICROS / 2,
   /** Nodes of a cluster. Kubernetes supports the same number. */
   nodes: 5_000,
   /** Nodes, and Pods, of a large cluster that a page may look at closely. */

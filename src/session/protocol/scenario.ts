@@ -61,6 +61,8 @@ export interface ScenarioView extends ScenarioSummary {
   readonly steps: readonly LessonStepText[]
   /** True if its file is a lesson in steps, which the editor can open. */
   readonly hasSteps?: true | undefined
+  /** True if it has an experiment, which `openTries` plays. */
+  readonly hasExperiment?: true | undefined
   /** True if its milestones are the numbered steps of a Pod's creation. */
   readonly teachesCreationSteps: boolean
   /** The results of the lesson: a few words such as "50 s", and a sentence. */

@@ -29,6 +29,16 @@ const attempt = z.strictObject({
   do: actions,
 })
 
+const claim = z.strictObject({
+  that: name.check(z.describe('What this try shows, for the title of the test.')),
+  set: z.record(name, z.union([z.number(), name])).check(z.describe('The other knobs are as they start.')),
+  goal: z._default(z.boolean(), false),
+  measures: z
+    ._default(z.record(name, z.nullable(z.tuple([z.number(), z.number()]))), {})
+    .check(z.describe('The lowest and the highest value; null: its end never comes.')),
+  says: z.optional(name).check(z.describe('A part of its English sentence.')),
+})
+
 export const lessonTests = z.strictObject({
   solutions: z
     ._default(z.record(identifier, actions), {})
@@ -36,6 +46,9 @@ export const lessonTests = z.strictObject({
   attempts: z
     ._default(list(attempt), [])
     .check(z.describe('Other ways, right or wrong, with their verdicts.')),
+  tries: z
+    ._default(list(claim), [])
+    .check(z.describe('Tries of the experiment: its surprise first, and one that reaches the goal.')),
   withoutCause: z
     ._default(list(name), [])
     .check(z.describe('The milestones that follow from a timer or a client, not from a command or a fault.')),

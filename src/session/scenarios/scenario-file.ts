@@ -11,6 +11,7 @@ import { profileFor } from '../cluster-profiles.ts'
 import { hasProtoMember } from '../input/basic-schemas.ts'
 import { LIMITS } from '../input/limits.ts'
 import { same, text } from '../projections/phrases/phrase.ts'
+import { checkExperiment, countExpressions } from './experiment/check-experiment.ts'
 import { imageOverrides } from './images-schema.ts'
 import { withCurrentKeys } from './old-keys.ts'
 import { OPENING } from './opening.ts'
@@ -35,6 +36,7 @@ function checked(value: unknown): ScenarioFile {
   const scenario = scenarioOf(file)
   checkPatterns(scenario)
   checkReferences(scenario)
+  if (file.experiment !== undefined) checkExperiment(file, file.experiment, checked)
   return file
 }
 
@@ -126,8 +128,8 @@ function checkSteps(steps: readonly ShortStep[], { chapters }: ScenarioFile): vo
 }
 
 /** Limits the number of patterns, because every event is compared with each of them. */
-function checkPatterns({ chapters }: Scenario): void {
-  let count = 0
+function checkPatterns({ chapters, experiment }: Scenario): void {
+  let count = experiment === undefined ? 0 : countExpressions(experiment)
   for (const { milestones, expect, do: operations } of chapters) {
     const facts = milestones.flatMap(({ on }) => [on].flat())
     const expected = [...expect, ...operations.flatMap((one) => ('until' in one ? one.until : []))]

@@ -2,133 +2,16 @@
 // milestones, questions and expectations.
 
 import * as z from 'zod/mini'
-import { files, upTo, within } from '../input/basic-schemas.ts'
-import { ETCD_SIZES, LIMITS, MASTERS } from '../input/limits.ts'
-import { machineOptions } from '../input/machine-options.ts'
-import { networkModes } from '../input/network-modes.ts'
+import { upTo, within } from '../input/basic-schemas.ts'
+import { ETCD_SIZES, LIMITS } from '../input/limits.ts'
 import { requestStreamSpec } from '../input/request-stream-spec.ts'
+import { experiment } from './experiment/experiment-schema.ts'
 import { milestoneHop } from './hop-schema.ts'
-import { imageOverrides } from './images-schema.ts'
 import { coursePlace, lessonTests } from './lesson-schema.ts'
 import { allowOldKeys } from './old-keys.ts'
-import { patternProblem } from './pattern-cost.ts'
+import { expectation, factPattern, operation } from './operation-schema.ts'
 import { duration, fault, identifier, list, name, restDuration, text } from './scenario-values.ts'
-import { MESSAGES } from './schema-messages.ts'
-
-/** A regular expression that can't run for long on any text. */
-const regularExpression = z.string().check((context) => refusePattern(context, context.value))
-const fact = z.string().check(z.maxLength(LIMITS.pattern + 2), (context) => {
-  const { value } = context
-  if (value.length > 1 && value.startsWith('/') && value.endsWith('/'))
-    refusePattern(context, value.slice(1, -1))
-})
-
-function refusePattern(context: z.core.ParsePayload<string>, source: string): void {
-  const problem = patternProblem(source)
-  if (problem !== undefined)
-    context.issues.push({
-      code: 'custom',
-      input: context.value,
-      message: `the pattern ${problem}`,
-      // Marks the issue as minor, so a union reports the errors of this shape: everything else in it fits.
-      continue: true,
-    })
-}
-const factPattern = z
-  .record(name, z.union([fact, list(fact)]))
-  .check(
-    z.describe(
-      'Facts of a trace event: each equals the text, is one of the texts, or matches /a regular expression/. In a milestone `$id.fact` is a fact of the event that reached milestone `id`.',
-    ),
-  )
-
-const expectation = z.union([
-  z.strictObject({ milestone: name }),
-  z.strictObject({
-    pods: z.strictObject({
-      namespace: z._default(name, 'default'),
-      prefix: z._default(name, ''),
-      phase: z.optional(name),
-      ready: z.optional(z.boolean()),
-      deleting: z.optional(z.boolean()),
-      node: z
-        .optional(name)
-        .check(z.describe('A node; `!name` is any other; `$nodeOf(prefix)` names one by a Pod.')),
-      count: z
-        .optional(z.int().check(z.minimum(0)))
-        .check(z.describe('Exactly so many; absent: at least one.')),
-    }),
-  }),
-  z.strictObject({ node: z.strictObject({ name, ready: z.enum(['True', 'False', 'Unknown']) }) }),
-  z.strictObject({
-    host: z.strictObject({ name, up: z.boolean().check(z.describe('Whether the machine has power.')) }),
-  }),
-  z.strictObject({ etcdLeader: z.boolean().check(z.describe('Whether a live member leads.')) }),
-  z.strictObject({
-    etcdMembers: z.array(z.int()).check(z.describe('How many members may be running, such as [0, 1].')),
-  }),
-  z.strictObject({
-    output: z.strictObject({
-      exitCode: z.optional(z.int()),
-      stdout: z.optional(regularExpression).check(z.describe('A regular expression.')),
-      stderr: z.optional(regularExpression).check(z.describe('A regular expression.')),
-    }),
-  }),
-  z.strictObject({ event: factPattern.check(z.describe('An event that happens in this chapter.')) }),
-  z.strictObject({ never: factPattern.check(z.describe('An event that has not happened in this chapter.')) }),
-  z.strictObject({
-    answered: requestStreamSpec.shape.service.check(
-      z.describe('A Service that has lost none of its visitors in this chapter.'),
-    ),
-  }),
-  z.strictObject({ quiet: z.literal(true).check(z.describe('Nothing is left to happen but heartbeats.')) }),
-])
-
-const line = upTo(LIMITS.line).check(z.describe('A command line, with or without the word kubectl.'))
-const besideLine = {
-  files: z._default(files, {}),
-  background: z
-    ._default(z.boolean(), false)
-    .check(z.describe('Go on without waiting for the command to end.')),
-}
-
-const operation = z.union(
-  [
-    z.strictObject({ kubectl: line, ...besideLine }),
-    z.pipe(
-      z.strictObject({ shell: line, ...besideLine }),
-      z.transform(({ shell, ...others }) => ({ kubectl: shell, ...others })),
-    ),
-    z.strictObject({
-      interrupt: z
-        .literal(true)
-        .check(z.describe('Presses Ctrl+C, which ends the newest command in the background.')),
-    }),
-    z.strictObject({
-      fault,
-      as: z.optional(identifier).check(z.describe('A name, for `heal`.')),
-    }),
-    z.strictObject({ heal: identifier }),
-    z.strictObject({
-      add: z
-        .enum(['node', 'old-node'])
-        .check(z.describe('Another machine joins the cluster; an old one has Kubernetes 1.23 and Docker.')),
-    }),
-    z.strictObject({
-      requests: requestStreamSpec.check(z.describe('Somebody visits a Service, so many times a second.')),
-    }),
-    z.strictObject({
-      stop: requestStreamSpec.shape.service.check(z.describe('The Service whose visitors go.')),
-    }),
-    z.strictObject({ network: networkModes.check(z.describe('All nodes change to these modes.')) }),
-    z.strictObject({ wait: duration }),
-    z.strictObject({
-      settle: duration.check(z.describe('Waits until the cluster has settled, but no longer than this.')),
-    }),
-    z.strictObject({ until: list(expectation).check(z.minLength(1)) }),
-  ],
-  MESSAGES.operation.en,
-)
+import { topology } from './topology-schema.ts'
 
 /** Older files call the Application view `map`. */
 const view = z.pipe(
@@ -341,51 +224,7 @@ export const scenarioFile = z
       .optional(identifier)
       .check(z.describe("The milestone that stays in mind. Its picture stands on the lesson's static page.")),
     seed: z._default(within(0, 4294967295), 1),
-    topology: z.prefault(
-      z.strictObject({
-        controlPlanes: z._default(within(1, MASTERS.length), 1),
-        etcd: z._default(z.literal(ETCD_SIZES), 3),
-        stacked: z
-          .optional(z.boolean())
-          .check(
-            z.describe('Members of etcd are on the machines of the control plane, and go down with them.'),
-          ),
-        nodes: z._default(within(1, LIMITS.nodes), 3),
-        kubeadm: z
-          .optional(z.boolean())
-          .check(z.describe('kubeadm has installed the cluster, whose own parts have Pods in kube-system.')),
-        proxyMode: z
-          .optional(z.enum(['iptables', 'ipvs']))
-          .check(z.describe('The mode of kube-proxy. Absent: iptables with `kubeadm`, else IPVS.')),
-        podNetwork: z
-          .optional(z.enum(['vxlan', 'host-gw']))
-          .check(z.describe('The way of packets between nodes: wrapped, or by plain routes. Absent: vxlan.')),
-        coreDns: z
-          .optional(z.boolean())
-          .check(z.describe('Pods of CoreDNS answer for names, not each node. Absent: true with `kubeadm`.')),
-        watchesAllKinds: z.optional(z.boolean()).check(z.describe('Garbage of all kinds is collected.')),
-        docker: z
-          .optional(z.boolean())
-          .check(z.describe('There is another machine beside the cluster, with Docker alone.')),
-        practice: z
-          .optional(z.boolean())
-          .check(
-            z.describe(
-              'The machines are those of practice platforms: the user is root on controlplane, nodes are node01, node02 and so on, and each has 1 CPU and 2 GB.',
-            ),
-          ),
-        balancer: z
-          .optional(list(name).check(z.minLength(1)))
-          .check(
-            z.describe(
-              'The nodes by which visitors from outside come in: a balancer sends them to each in turn, and leaves out those that do not answer. Absent: all nodes.',
-            ),
-          ),
-        images: z.optional(imageOverrides),
-        ...machineOptions.shape,
-      }),
-      {},
-    ),
+    topology: z.prefault(topology, {}),
     settle: z
       ._default(restDuration, '20s')
       .check(z.describe('How long the cluster has to come to rest before the story starts.')),
@@ -423,6 +262,13 @@ export const scenarioFile = z
     benchmarks: z
       .optional(benchmarks)
       .check(z.describe('Clusters that nobody sees, built in other ways, which do the same, to compare.')),
+    experiment: z
+      .optional(experiment)
+      .check(
+        z.describe(
+          'The reader changes a few fields, and the same story plays again on a cluster of its own.',
+        ),
+      ),
     challenges: z
       ._default(list(challenge), [])
       .check(z.describe('Tasks after the lesson. The cluster grades them.')),

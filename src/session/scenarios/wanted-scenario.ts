@@ -27,6 +27,6 @@ export function wantedScenario(own: Scenario, { size, images, isTimed, isFree }:
       ...(images === undefined ? {} : { images }),
       ...(isTimed ? { watchesAllKinds: true } : {}),
     },
-    ...(isFree ? { chapters: [], challenges: [] } : {}),
+    ...(isFree ? { chapters: [], challenges: [], experiment: undefined } : {}),
   }
 }

@@ -412,6 +412,88 @@ recap:
     text:
       en: Every visitor got a page, even while the update was stuck.
       zh-CN: 更新卡住的时候，每个访客也都能打开页面。
+experiment:
+  question: { en: Can you update fast and lose no visitor?, zh-CN: 更新能不能又快，又不丢访客？ }
+  story:
+    en: The shop has four Pods, and it takes three to keep up with the visitors. A new Pod needs 8 seconds to start.
+    zh-CN: 小店有 4 个 Pod，至少要 3 个才接待得过来。新 Pod 启动要 8 秒。
+  lesson:
+    en: 'One Pod extra, one missing: two start at once while three keep serving. With four replicas, that’s the default. It only works with a probe.'
+    zh-CN: 多 1 个，少 1 个：两个同时启动，三个继续接待。副本数是 4 时，这正是默认值。前提是有就绪探针。
+  reached: { en: 'Every visitor got a page, and the update took {took} seconds.', zh-CN: '每位访客都打开了页面，更新用了 {took} 秒。' }
+  knobs:
+    - { file: web.yaml, field: spec.strategy.rollingUpdate.maxSurge, values: [0, 1, 2, 3], start: 1 }
+    - { file: web.yaml, field: spec.strategy.rollingUpdate.maxUnavailable, values: [0, 1, 2, 3] }
+    - { file: web.yaml, field: 'spec.template.spec.containers[web].readinessProbe', values: [off, on] }
+  yaml: |
+    replicas: 4
+    strategy:
+      rollingUpdate:
+        maxSurge:
+        maxUnavailable:
+    …
+    readinessProbe:
+      httpGet: { path: /, port: 80 }
+  seed: 8
+  topology: { etcd: 1, nodes: 3, balancer: [node-2] }
+  prepare:
+    - kubectl: apply -f web.yaml
+      files:
+        web.yaml: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: web }
+          spec:
+            replicas: 4
+            selector: { matchLabels: { app: web } }
+            strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
+            template:
+              metadata:
+                labels: { app: web }
+                annotations: { vitrine.sim/start-seconds: '8' }
+              spec:
+                containers:
+                  - name: web
+                    image: registry.k8s.io/hpa-example:1
+                    resources: { requests: { cpu: 200m }, limits: { cpu: 250m } }
+                    readinessProbe: { httpGet: { path: /, port: 80 }, periodSeconds: 1 }
+                    lifecycle: { preStop: { sleep: { seconds: 3 } } }
+    - kubectl: create service loadbalancer web --tcp=80:80
+    - until: [{ pods: { prefix: web-, phase: Running, ready: true, count: 4 } }]
+    - wait: 12s
+  do:
+    - requests: { service: default/web, perSecond: 6 }
+    - wait: 5s
+    - { mark: { en: kubectl set image, zh-CN: kubectl set image }, as: update }
+    - kubectl: set image deployment/web web=registry.k8s.io/hpa-example:2
+    - wait: 55s
+  milestones:
+    - { id: begun, after: update, on: { type: storage, resource: deployments, updatedReplicas: ['0', '1', '2', '3'] } }
+    - { id: done, after: begun, on: { type: storage, resource: deployments, replicas: '4', updatedReplicas: '4', availableReplicas: '4' } }
+  lanes: [{ pods: web-, by: version }]
+  rows: 8
+  measures:
+    lost: { count: lost, atMost: 0, unit: { en: visitors lost, zh-CN: 位访客流失 } }
+    took:
+      from: update
+      to: done
+      atMost: 30
+      unit: { en: s to finish, zh-CN: 秒完成 }
+      missed: { en: 'New Pods start only {starting} at a time, so the update takes {took} seconds.', zh-CN: '新 Pod 一次只启动 {starting} 个，所以更新要 {took} 秒。' }
+    pods:
+      peak: [recorded, starting, ready, unready]
+      atMost: 5
+      unit: { en: Pods at once, zh-CN: 个 Pod 并存 }
+      missed: { en: 'It’s quick, but the nodes need room for {pods} Pods at once.', zh-CN: '快是快，可节点要同时放下 {pods} 个 Pod。' }
+    starting: { peak: [starting] }
+  tour:
+    - set: { maxSurge: 1, maxUnavailable: 0, readinessProbe: off }
+      say: { en: 'No Pod may be missing, and yet visitors are lost. Why?', zh-CN: 一个 Pod 也不许少，却还是丢了访客。为什么？ }
+    - set: { maxSurge: 1, maxUnavailable: 0, readinessProbe: on }
+      say: { en: 'With a probe, an old Pod stays until the new one really serves. That’s safe, and slow.', zh-CN: 有了探针，新 Pod 真能接待了，旧的才停。稳是稳，就是慢。 }
+    - set: { maxSurge: 1, maxUnavailable: 2, readinessProbe: on }
+      say: { en: 'Two may be missing. That’s quick, but two Pods can’t keep up.', zh-CN: 允许少 2 个就快了，可剩下的 2 个接待不过来。 }
+    - set: { maxSurge: 1, maxUnavailable: 1, readinessProbe: on }
 challenges:
   - id: first-version
     title:
@@ -450,6 +532,18 @@ challenges:
     goal:
       - event: { type: storage, op: put, resource: replicasets, fresh: 'true', wanted: '2' }
 tests:
+  tries:
+    - that: without a probe, visitors are lost although no Pod may be missing
+      set: { maxSurge: 1, maxUnavailable: 0, readinessProbe: off }
+      measures: { lost: [20, 80] }
+      says: still starting
+    - that: the default is quick and safe
+      set: { maxSurge: 1, maxUnavailable: 1, readinessProbe: on }
+      goal: true
+    - that: one at a time is safe and slow
+      set: { maxSurge: 1, maxUnavailable: 0, readinessProbe: on }
+      measures: { lost: [0, 0], took: [40, 55] }
+      says: only 1 at a time
   solutions:
     first-version:
       - kubectl: rollout undo deployment/web --to-revision=1

@@ -18,5 +18,7 @@ export interface LessonSummary {
   readonly firstView: LessonStepText['view']
   /** True if the Application view shows the grid in the first step. */
   readonly hasGrid: boolean
+  /** Absent: the lesson has no experiment. */
+  readonly experiment?: { readonly question: LocalizedText }
   readonly minutes: Readonly<Record<Language, number>>
 }

@@ -1,0 +1,40 @@
+// What a worker of the runner does for each kind of job: it makes the scenario, and chooses the recorder.
+
+import { describeExperiment } from '../../session/experiments/describe-experiment.ts'
+import { TryRecorder } from '../../session/experiments/try-recorder.ts'
+import { CommandError } from '../../session/input/command-error.ts'
+import type { Job, JobView, ScenarioSource } from '../../session/protocol/runs.ts'
+import { playRecorded } from '../../session/runner/play-recorded.ts'
+import { tryFile } from '../../session/scenarios/experiment/try-file.ts'
+import { parseScenario } from '../../session/scenarios/scenario-file.ts'
+import { findScenario, loadScenarios } from './built-in-scenarios.ts'
+import { lazyCode, loadAllCode } from './lazy-code.ts'
+
+/** Each call of `next` does a slice of the work. */
+export type Work = Iterator<JobView, JobView>
+
+const finished = (value: JobView): Work => ({ next: () => ({ done: true, value }) })
+
+async function openExperiment(source: ScenarioSource, seed?: number) {
+  if ('scenario' in source) await loadScenarios([source.scenario])
+  const scenario = 'file' in source ? parseScenario(source.file) : findScenario(source.scenario)
+  const { name, experiment } = scenario
+  if (experiment !== undefined)
+    return { scenario, experiment: { ...experiment, seed: seed ?? experiment.seed } }
+  throw new CommandError('NoExperiment', { en: `${name} has no experiment`, 'zh-CN': `${name} 没有实验` })
+}
+
+/** Loads what the job needs. Rejects with `CommandError` or `ScenarioError` if the job is wrong. */
+export async function workFor(job: Job): Promise<Work> {
+  if (job.kind === 'experiment')
+    return finished(describeExperiment((await openExperiment(job.source)).experiment))
+  const { scenario, experiment } = await openExperiment(job.source, job.seed)
+  const file = tryFile(scenario, experiment, job.setting)
+  if (job.kind === 'try-file') return finished(file)
+  await loadAllCode()
+  return playRecorded(
+    parseScenario(file),
+    lazyCode,
+    (session) => new TryRecorder(session, experiment, job.setting),
+  )
+}

@@ -1,0 +1,154 @@
+// The lanes of Pods: each shows what is recorded and what really runs, from the stage's state.
+
+import type { LocalizedText } from '../../kernel/localized-text.ts'
+import { same, text } from '../projections/phrases/phrase.ts'
+import type { StageState } from '../projections/stage-state.ts'
+import type { PodView } from '../projections/stage-view.ts'
+import type { LaneView } from '../protocol/experiment-view.ts'
+import type { Look } from './lane.ts'
+import { Lane } from './lane.ts'
+
+const PODS = text('Pods', 'Pod')
+const OLD = text('Old Pods', '旧 Pod')
+const NEW = text('New Pods', '新 Pod')
+const STARTS = text('Starts', '每次启动')
+const NO_NODE = text('No node', '没有节点')
+const UNNOTICED = text('unnoticed', '还没发现')
+const EVICTED = text('evicted', '已驱逐')
+
+/** What is known of a Pod's present containers. */
+interface Life {
+  readonly lane: Lane
+  /** The moment at which the newest of them started; 0: none has. */
+  readonly since: number
+  wasReady: boolean
+  hasServed: boolean
+}
+
+/** A Pod at the moment at which a request has failed. */
+export interface PodFacts {
+  readonly pod: PodView
+  readonly isDark: boolean
+  readonly runs: boolean
+  /** True if its present containers have answered a request. */
+  readonly hasServed: boolean
+  /** True if any of its containers has ever been ready. */
+  readonly wasEverReady: boolean
+}
+
+const runs = ({ containers }: PodView): boolean => containers.every(({ state }) => state === 'running')
+
+const startOf = ({ containers }: PodView): number =>
+  Math.max(0, ...containers.flatMap(({ lives }) => lives.filter((_, index) => index % 2 === 0)))
+
+function lookOf(pod: PodView, isDark: boolean, wasReady: boolean): Look | null {
+  const { deleting, recorded, ready, status, containers } = pod
+  if (isDark) return { state: 'dark', ...(deleting ? { label: EVICTED } : ready ? { label: UNNOTICED } : {}) }
+  if (deleting || !recorded) return runs(pod) ? { state: 'leaving' } : null
+  if (runs(pod)) return { state: ready ? 'ready' : wasReady ? 'unready' : 'starting' }
+  if (pod.phase === 'Succeeded') return null
+  if (/BackOff|Err|Evicted/.test(status)) return { state: 'failed', label: same(status) }
+  const ended = containers.find(({ state }) => state === 'exited')
+  if (ended !== undefined)
+    return { state: 'failed', ...(ended.endReason ? { label: same(ended.endReason) } : {}) }
+  return { state: 'recorded', ...(pod.node === null ? { label: same('Pending') } : {}) }
+}
+
+export class PodLanes {
+  private readonly prefix: string
+  private readonly by: 'version' | 'node' | 'container' | undefined
+  private readonly lanes: Lane[] = []
+  /** By the Pod's uid. */
+  private readonly lives = new Map<string, Life>()
+  private readonly everReady = new Set<string>()
+  private firstOwner: string | null | undefined
+  private stage: StageState | undefined
+
+  /** @param prefix of `name`, or of `namespace/name` */
+  constructor(prefix: string, by: PodLanes['by']) {
+    this.prefix = prefix.includes('/') ? prefix : `default/${prefix}`
+    this.by = by
+  }
+
+  update(stage: StageState, at: number): void {
+    if (stage.pods === this.stage?.pods && stage.hosts === this.stage.hosts) return
+    this.stage = stage
+    for (const [uid, { lane }] of this.lives) {
+      if (stage.pods.has(uid)) continue
+      lane.show(null, at)
+      this.lives.delete(uid)
+    }
+    for (const pod of this.pods()) {
+      const life = this.lifeOf(pod, at)
+      life.wasReady ||= pod.ready && runs(pod)
+      if (life.wasReady) this.everReady.add(pod.uid)
+      if (this.by === 'node' && pod.node !== null) life.lane.group = same(pod.node)
+      life.lane.show(lookOf(pod, this.isDark(pod), life.wasReady), at)
+    }
+  }
+
+  /** Notes the end of a request that went to a Pod, which is named as `namespace/name`. */
+  noteRequest(name: string, isLost: boolean, at: number): void {
+    const pod = this.pods().findLast((one) => `${one.namespace}/${one.name}` === name)
+    const life = this.lives.get(pod?.uid ?? '')
+    if (life === undefined) return
+    if (isLost) life.lane.dots.push({ at, isBad: true })
+    else life.hasServed = true
+  }
+
+  facts(): readonly PodFacts[] {
+    return this.pods().map((pod) => ({
+      pod,
+      isDark: this.isDark(pod),
+      runs: runs(pod),
+      hasServed: this.lives.get(pod.uid)?.hasServed === true,
+      wasEverReady: this.everReady.has(pod.uid),
+    }))
+  }
+
+  view(now: number): readonly LaneView[] {
+    const lanes = this.lanes.map((lane) => lane.view(now)).filter(({ spans }) => spans.length > 0)
+    const rank = ({ group }: LaneView): number =>
+      group === NEW || group === NO_NODE ? Number.MAX_SAFE_INTEGER : Number(/\d+$/.exec(group.en)?.[0] ?? 0)
+    return lanes.sort((a, b) => rank(a) - rank(b))
+  }
+
+  private pods(): readonly PodView[] {
+    return (
+      this.stage?.pods.values().filter((pod) => `${pod.namespace}/${pod.name}`.startsWith(this.prefix)) ?? []
+    )
+  }
+
+  private isDark({ node }: PodView): boolean {
+    return this.stage?.hosts.get(node ?? '')?.up === false
+  }
+
+  private lifeOf(pod: PodView, at: number): Life {
+    const known = this.lives.get(pod.uid)
+    const since = startOf(pod)
+    if (known !== undefined && since <= known.since) return known
+    const isRestart = this.by === 'container' && known !== undefined && known.since > 0
+    if (isRestart) known.lane.show(null, at)
+    const lane = known === undefined || isRestart ? this.laneFor(pod) : known.lane
+    // A Pod that was ready before the story has had its start.
+    const life = { lane, since, wasReady: false, hasServed: at === 0 && pod.ready }
+    this.lives.set(pod.uid, life)
+    return life
+  }
+
+  private laneFor({ owner }: PodView): Lane {
+    const { by, lanes } = this
+    const taken = new Set([...this.lives.values()].map(({ lane }) => lane))
+    const free = by === undefined ? lanes.find((lane) => !taken.has(lane)) : undefined
+    if (free !== undefined) return free
+    if (this.firstOwner === undefined) this.firstOwner = owner
+    const groups: Readonly<Record<NonNullable<typeof by>, LocalizedText>> = {
+      version: owner === this.firstOwner ? OLD : NEW,
+      node: NO_NODE,
+      container: STARTS,
+    }
+    const lane = new Lane(`${this.prefix}${lanes.length + 1}`, by === undefined ? PODS : groups[by])
+    lanes.push(lane)
+    return lane
+  }
+}

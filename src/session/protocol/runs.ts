@@ -1,0 +1,37 @@
+// The jobs of the runner, and the messages between its pool and its workers. To add a kind of job, add it here and to
+// `hosts/session-host/run-jobs.ts`.
+
+import type { CallError } from './calls.ts'
+import type { ExperimentView, Setting, TryView } from './experiment-view.ts'
+
+/** The name of a built-in scenario, or the text of a file. */
+export type ScenarioSource = { readonly scenario: string } | { readonly file: string }
+
+interface OfTry {
+  readonly source: ScenarioSource
+  readonly setting: Setting
+  /** Absent: the experiment's own. */
+  readonly seed?: number
+}
+
+interface Kinds {
+  experiment: { job: { readonly source: ScenarioSource }; view: ExperimentView }
+  'try-file': { job: OfTry; view: string }
+  try: { job: OfTry; view: TryView }
+}
+
+export type JobKind = keyof Kinds
+export type Job<Kind extends JobKind = JobKind> = {
+  [One in Kind]: { readonly kind: One } & Kinds[One]['job']
+}[Kind]
+export type JobView<Kind extends JobKind = JobKind> = Kinds[Kind]['view']
+
+export type ToRunner =
+  | { readonly type: 'run'; readonly id: number; readonly job: Job }
+  | { readonly type: 'cancel-run'; readonly id: number }
+
+export type FromRunner =
+  /** `slices` counts the pieces of work so far. They are the same in each run of a job. */
+  | { readonly type: 'run-grown'; readonly id: number; readonly view: JobView; readonly slices: number }
+  | { readonly type: 'run-ended'; readonly id: number; readonly view: JobView }
+  | { readonly type: 'run-failed'; readonly id: number; readonly error: CallError }

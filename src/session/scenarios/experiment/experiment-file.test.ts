@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest'
+import { parse } from 'yaml'
+import { SMALL_EXPERIMENT } from '../../experiments/testing/small-experiment.ts'
+import { parseScenario } from '../scenario-file.ts'
+import { tryFile } from './try-file.ts'
+import { yamlLinesOf } from './yaml-lines.ts'
+
+function read(source: string) {
+  const scenario = parseScenario(source)
+  return { scenario, experiment: scenario.experiment! }
+}
+
+test.each([
+  [[0, 0, 0], 1, 1, 0],
+  [[1, 0, 1], 2, 1, 1],
+  [[0, 1, 1], 1, 2, 1],
+])('the setting %j has %i replicas, %i nodes and %i deletions', (setting, replicas, nodes, deletions) => {
+  const { scenario, experiment } = read(SMALL_EXPERIMENT)
+  const { prepare, topology, chapters } = parseScenario(tryFile(scenario, experiment, setting))
+  const [manifest = ''] = prepare.flatMap((one) => ('files' in one ? Object.values(one.files) : []))
+  expect(parse(manifest).spec.replicas).toBe(replicas)
+  expect(topology.nodes).toBe(nodes)
+  expect(chapters[0]?.do.filter((one) => 'kubectl' in one)).toHaveLength(deletions)
+})
+
+test('a switch removes its field, and the lines below it count only while it is on', () => {
+  const { scenario, experiment } = read(
+    SMALL_EXPERIMENT.replace(
+      'spec.replicas, values: [1, 2]',
+      "'spec.template.spec.containers[web].readinessProbe', values: [off, on]",
+    ).replace(
+      '  prepare:',
+      '  yaml: "readinessProbe:\\n  tcpSocket: {}\\nimage: nginx\\nnodes:\\ndelete:\\nnothing # off"\n  prepare:',
+    ),
+  )
+  expect(
+    [0, 1].map((value) => tryFile(scenario, experiment, [value, 0, 0]).includes('readinessProbe')),
+  ).toEqual([false, true])
+  expect(yamlLinesOf(experiment)).toEqual([
+    { depth: 0, text: 'readinessProbe:', knob: 0 },
+    { depth: 1, text: 'tcpSocket: {}', onlyWith: { knob: 0, values: [1] } },
+    { depth: 0, text: 'image: nginx' },
+    { depth: 0, text: 'nodes:', knob: 1 },
+    { depth: 0, text: 'delete:', knob: 2 },
+    { depth: 0, text: 'nothing', onlyWith: { knob: 2, values: [0] } },
+  ])
+})
+
+test.each([
+  ['spec.replicas', 'spec.replica', 'web.yaml has no field spec.replica'],
+  ['topology.nodes', 'topology.constructor.name', 'has no field topology.constructor.name'],
+  ['nodes, values: [1, 2]', 'nodes, values: [1, 0]', 'nodes=0 delete=on): topology.nodes: '],
+  ['nodes, values: [1, 2]', 'nodes, values: [1, 5000]', 'at most 15 nodes'],
+  ['values: [1, 2]', 'values: [1, 2, 3, 4, 5, 6]', 'they make 72 tries'],
+  ['start: on', 'start: maybe', 'delete has no value "maybe"; it has off, on'],
+  ['when: { delete', 'when: { remove', 'there is no knob "remove"'],
+  ['name: delete', 'name: nodes', 'a name of its own'],
+  ['to: back', 'to: later', 'there is no milestone "later"'],
+  ['wait: 7s', 'wait: 1h', 'at most 30 minutes'],
+  ['wait: 7s', 'settle: 7s', 'one time axis'],
+  ['atMost: 20, ', '', 'the goal needs a limit'],
+  ['kind: Deployment', 'kind: [', 'a file is no YAML'],
+  ['  prepare:', '  yaml: "replicas:"\n  prepare:', 'it needs one line "nodes:"'],
+  ['{ when: { delete: on },', '{ repeat: 200,', 'more than 200 operations'],
+])('a file with %s as %s is refused', (right, wrong, complaint) => {
+  expect(() => parseScenario(SMALL_EXPERIMENT.replaceAll(right, wrong))).toThrow(complaint)
+})

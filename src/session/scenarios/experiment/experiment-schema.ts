@@ -1,0 +1,166 @@
+// The schema of a scenario's `experiment`: knobs, a story, the lanes of its chart, and measures whose limits are the goal.
+
+import * as z from 'zod/mini'
+import { within } from '../../input/basic-schemas.ts'
+import { LIMITS } from '../../input/limits.ts'
+import { factPattern, operation } from '../operation-schema.ts'
+import { duration, identifier, list, name, prose, text } from '../scenario-values.ts'
+import { topology } from '../topology-schema.ts'
+
+const word = z.string().check(z.regex(/^[a-zA-Z][\w-]{0,62}$/, 'has to be a word, such as maxSurge'))
+const value = z.union([z.number(), name])
+const values = z.record(word, value)
+/** Each event is compared with each of these. */
+const few = <Item extends z.ZodMiniType>(item: Item) => z.array(item).check(z.maxLength(12))
+
+const knob = z.strictObject({
+  name: z.optional(word).check(z.describe('Absent: the last part of its field.')),
+  file: z
+    .optional(name)
+    .check(z.describe('A file of a command. Absent: the field begins with `topology`, `prepare` or `do`.')),
+  field: z
+    .optional(z.union([name, few(name)]))
+    .check(
+      z.describe(
+        'A path such as `spec.containers[web].image`, or several that get the same value. Absent: the knob chooses among variants, which `when` names.',
+      ),
+    ),
+  values: few(value).check(z.minLength(2), z.describe('`[off, on]` is a switch: `off` removes the field.')),
+  start: z.optional(value).check(z.describe('Absent: the first value.')),
+})
+
+const block = z.strictObject({
+  when: z._default(values, {}).check(z.describe('Only in tries whose knobs have these values.')),
+  repeat: z._default(within(1, LIMITS.entries), 1),
+  do: list(operation),
+})
+
+const mark = z.strictObject({
+  mark: text.check(z.describe('Names this moment in the chart.')),
+  as: z.optional(identifier).check(z.describe('Makes it a milestone.')),
+})
+
+const milestone = z.strictObject({
+  id: identifier,
+  on: factPattern,
+  after: z.optional(identifier),
+  mark: z.optional(text).check(z.describe('Names this moment in the chart.')),
+})
+
+const state = z.enum(['recorded', 'starting', 'ready', 'unready', 'leaving', 'failed', 'dark'])
+
+const lanes = z.union([
+  z.strictObject({
+    pods: name.check(z.describe('The prefix of their names.')),
+    by: z
+      .optional(z.enum(['version', 'node', 'container']))
+      .check(z.describe('`container`: a lane for each start. Absent: a new Pod takes the first free lane.')),
+  }),
+  z.strictObject({ members: z.literal('etcd') }),
+  z.strictObject({
+    name: text,
+    spans: z
+      ._default(
+        few(
+          z.strictObject({
+            from: z.optional(identifier),
+            to: z.optional(identifier),
+            state,
+            label: z.optional(text),
+          }),
+        ),
+        [],
+      )
+      .check(z.describe('From one milestone to another. Absent: the start and the end of the story.')),
+    dots: z._default(few(z.strictObject({ on: factPattern, bad: z._default(z.boolean(), false) })), []),
+  }),
+])
+
+const requests = z.union([
+  z.strictObject({
+    title: text,
+    on: factPattern.check(z.describe('Requests to kube-apiserver.')),
+    within: z._default(duration, '1s').check(z.describe('Without a success by then, a request is lost.')),
+  }),
+  z.strictObject({ title: text, ok: factPattern, lost: factPattern }),
+])
+
+const sentence = z.optional(text)
+const ofAnyMeasure = {
+  unit: z.optional(text).check(z.describe('The words after the number. Absent: it is only for sentences.')),
+  atMost: z.optional(z.number()),
+  atLeast: z.optional(z.number()),
+  missed: sentence.check(z.describe('Explains a missed limit. `{NAME}` stands for a measure or a knob.')),
+}
+
+const measure = z.union([
+  z.strictObject({
+    count: z.union([z.enum(['lost', 'requests']), factPattern]),
+    distinct: z.optional(name).check(z.describe('Events with the same value of this fact count once.')),
+    from: z.optional(identifier),
+    to: z.optional(identifier),
+    ...ofAnyMeasure,
+  }),
+  z.strictObject({
+    from: identifier,
+    to: identifier,
+    in: z._default(z.enum(['s', 'ms']), 's'),
+    never: sentence.check(z.describe('The sentence if the end never comes.')),
+    ...ofAnyMeasure,
+  }),
+  z.strictObject({
+    peak: few(state).check(z.describe('The most lanes in these states at once.')),
+    ...ofAnyMeasure,
+  }),
+  z.strictObject({
+    last: few(state).check(z.describe('The lanes that end in these states.')),
+    ...ofAnyMeasure,
+  }),
+  z.strictObject({
+    sum: few(state).check(z.describe('The minutes of all lanes in these states.')),
+    ...ofAnyMeasure,
+  }),
+  z.strictObject({ slowest: z.literal('requests').check(z.describe('In milliseconds.')), ...ofAnyMeasure }),
+  z.strictObject({
+    knob: word.check(z.describe('The number with which its value begins.')),
+    ...ofAnyMeasure,
+  }),
+])
+
+export const experiment = z.strictObject({
+  question: text,
+  story: text.check(z.describe('What happens in each try.')),
+  lesson: text.check(z.describe('What the reader has found, once the goal is reached.')),
+  reached: sentence.check(
+    z.describe('The sentence of a try that reaches the goal. `{NAME}` stands for a measure or a knob.'),
+  ),
+  knobs: z.array(knob).check(z.minLength(1), z.maxLength(LIMITS.knobs)),
+  yaml: z
+    .optional(prose)
+    .check(
+      z.describe(
+        'The lines that the reader sees. A knob stands in the line `NAME:`. A line that ends with `# VALUE` counts only with that value of the knob above it.',
+      ),
+    ),
+  seed: z.optional(within(0, 4294967295)).check(z.describe("Absent: the scenario's.")),
+  topology: z.optional(topology).check(z.describe("Absent: the scenario's.")),
+  prepare: z._default(list(z.union([operation, block])), []),
+  do: list(z.union([operation, block, mark])).check(
+    z.describe('The story. Its waits add up to the time axis.'),
+  ),
+  milestones: z._default(few(milestone), []),
+  requests: z.optional(requests).check(z.describe('The row of dots. Absent: the visitors of all Services.')),
+  lanes: few(lanes),
+  rows: z._default(within(1, 40), 8).check(z.describe('The most lanes that any try has.')),
+  measures: z
+    .record(word, measure)
+    .check(z.describe('The first is the large number. All limits together are the goal.')),
+  tour: z
+    ._default(few(z.strictObject({ set: values, say: z.optional(text) })), [])
+    .check(z.describe('Tries to show to a class. The other knobs are as they start.')),
+})
+
+export type Experiment = z.infer<typeof experiment>
+export type Knob = Experiment['knobs'][number]
+export type KnobValue = Knob['values'][number]
+export type Measure = Experiment['measures'][string]
