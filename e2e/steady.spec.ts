@@ -160,7 +160,7 @@ test('the clock of an empty lab', async ({ page, open }) => {
     await page.evaluate(() => window.vitrine!.pause())
   })
 
-  await test.step('in slow motion time waits while a command is typed, and after a press on an experiment it does not', async () => {
+  await test.step('in slow motion time waits while a command is typed, and after a press on a suggestion it does not', async () => {
     const { timeline } = vitrine.texts
     const status = page.getByRole('status')
     await vitrine.openSettings()
@@ -176,11 +176,11 @@ test('the clock of an empty lab', async ({ page, open }) => {
     await page.keyboard.press('Control+c')
     await expect(status.getByText(timeline.heldTyping)).toHaveCount(0)
 
-    const experiment = vitrine.next.getByRole('button', { name: /nginx/ })
-    await experiment.hover()
+    const suggestion = vitrine.next.getByRole('button', { name: /nginx/ })
+    await suggestion.hover()
     await expect(status.getByText(timeline.held)).toBeVisible()
-    const box = (await experiment.boundingBox())!
-    await experiment.click()
+    const box = (await suggestion.boundingBox())!
+    await suggestion.click()
     // The hand rests, and is never quite still.
     await page.mouse.move(box.x + box.width * 0.8, box.y + box.height / 2, { steps: 5 })
     await page.waitForTimeout(500)

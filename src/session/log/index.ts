@@ -4,9 +4,9 @@ import type { LogEntry, LogView } from '../protocol/log-view.ts'
 import type { Session } from '../session.ts'
 import { entriesUpTo } from './branch-log.ts'
 import { isAction } from './entry.ts'
-import { experimentsIn } from './experiments.ts'
 import { Forecast } from './forecast.ts'
 import { linesOf, logEntryOf } from './lines.ts'
+import { suggestionsIn } from './suggestions.ts'
 
 export { replayWithout } from './replay-without.ts'
 
@@ -56,7 +56,7 @@ export function logView(session: Session): LogView {
   const { branch, cursor, length } = session
   const lines = linesOf(entriesUpTo(session, cursor), 'past')
   if (!branch.world.scale.isLogged)
-    return { lines, next: [], arrivals: [], isComplete: true, experiments: [] }
+    return { lines, next: [], arrivals: [], isComplete: true, suggestions: [] }
   const future = futureOf(session)
   future.forecast.advance(cursor)
   return {
@@ -64,6 +64,6 @@ export function logView(session: Session): LogView {
     next: linesOf(shownOf(future, cursor).after(cursor), 'present'),
     arrivals: shownOf(future, cursor).arrivalsAfter(cursor),
     isComplete: future.forecast.isComplete(cursor),
-    experiments: experimentsIn(clusterAt(branch, length, cursor)),
+    suggestions: suggestionsIn(clusterAt(branch, length, cursor)),
   }
 }

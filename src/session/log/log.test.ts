@@ -179,12 +179,12 @@ test('repeated attempts are one line that counts them', () => {
 })
 
 describe('a new lab', () => {
-  test('begins with two lines, and its first three experiments take 8 lines and lose no request', async () => {
+  test('begins with two lines, and its first three suggestions take 8 lines and lose no request', async () => {
     const { session, wait } = await openLab()
     expect(logView(session).lines.map(({ kind }) => kind)).toEqual(['etcd-elected', 'node-joined'])
     const taken: string[] = []
     while (taken.length < 3) {
-      const [first] = logView(session).experiments
+      const [first] = logView(session).suggestions
       if (first !== undefined && 'line' in first.does) session.kubectl(first.does.line, {})
       if (first !== undefined && 'serviceRequests' in first.does)
         session.perform({ do: 'send-requests', service: first.does.serviceRequests })
@@ -206,7 +206,7 @@ describe('a new lab', () => {
     session.kubectl('create deployment web --image=nginx:1.29', {})
     wait(0.1)
     session.kubectl('expose deployment web --port=80', {})
-    const isOffered = (): boolean => logView(session).experiments.some(({ id }) => id === 'serviceRequests')
+    const isOffered = (): boolean => logView(session).suggestions.some(({ id }) => id === 'serviceRequests')
     for (let attempts = 0; attempts < 100 && !isOffered(); attempts++) wait(0.1)
     expect(isOffered()).toBe(true)
     session.perform({ do: 'send-requests', service: 'default/web' })

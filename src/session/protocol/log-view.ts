@@ -33,7 +33,7 @@ export interface LogLine extends LogEntry {
 }
 
 /** Something to try when nothing is wrong and the forecast is empty. */
-export interface Experiment {
+export interface Suggestion {
   readonly id: string
   /** The label of its button: "Power off node-1". */
   readonly text: LocalizedText
@@ -56,5 +56,5 @@ export interface LogView {
   /** False: a later call will know more of the future. */
   readonly isComplete: boolean
   /** The most instructive one comes first. */
-  readonly experiments: readonly Experiment[]
+  readonly suggestions: readonly Suggestion[]
 }

@@ -1,9 +1,9 @@
-// Next: what will happen if nobody acts, and the button that skips to it. If the forecast is empty, it offers a fix or an
-// experiment.
+// Next: what will happen if nobody acts, and the button that skips to it. If the forecast is empty, it offers a fix or a
+// suggestion.
 
 import './next.css'
 import * as m from 'framer-motion/m'
-import type { Experiment, Fix, LogLine, LogView, Problem } from '../../session/protocol/views.ts'
+import type { Fix, LogLine, LogView, Problem, Suggestion } from '../../session/protocol/views.ts'
 import { Button } from '../design/controls/button.tsx'
 import { clockAt } from '../design/format-time.ts'
 import { useClock } from '../design/moment.ts'
@@ -83,18 +83,18 @@ function Coming({ line, now }: { readonly line: LogLine; readonly now: number })
   )
 }
 
-function Offer({ view: { experiments, isComplete }, problems, isUntouched }: NextProps) {
+function Offer({ view: { suggestions, isComplete }, problems, isUntouched }: NextProps) {
   const texts = useTexts().column
   const clock = useClock()
   const nextActionAt = useNextActionAt()
   // A task says itself what to do next.
   const hasTask = useView(({ lesson }) => lesson?.challenge?.outcome === 'open')
   const isAttached = useMode(({ attached }) => attached)
-  const [experiment] = experiments
-  const hasExperiment =
-    problems?.length === 0 && !hasTask && experiment !== undefined && nextActionAt === undefined
-  // Ten minutes with client traffic take seconds to simulate. An experiment needn't wait for that.
-  if (!isComplete && !hasExperiment) return <p aria-busy="true">{texts.lookingAhead}</p>
+  const [suggestion] = suggestions
+  const hasSuggestion =
+    problems?.length === 0 && !hasTask && suggestion !== undefined && nextActionAt === undefined
+  // Ten minutes with client traffic take seconds to simulate. A suggestion needn't wait for that.
+  if (!isComplete && !hasSuggestion) return <p aria-busy="true">{texts.lookingAhead}</p>
   if (nextActionAt !== undefined) return <p>{texts.untilYourAction(clock(nextActionAt))}</p>
   if (problems !== null && hasTrouble(problems)) {
     const [fix] = rootsOf(problems).flatMap((root) => root.fix ?? [])
@@ -105,19 +105,19 @@ function Offer({ view: { experiments, isComplete }, problems, isUntouched }: Nex
       </>
     )
   }
-  if (!hasExperiment) return <p>{texts.nothing}</p>
+  if (!hasSuggestion) return <p>{texts.nothing}</p>
   const hasStarters = isUntouched && !isAttached
   const invitation = isComplete ? texts.nothingTryThis : texts.tryThis
   return (
     <>
       <p aria-busy={!isComplete}>{hasStarters ? texts.startWith : invitation}</p>
       {hasStarters ? <Starters /> : null}
-      <BlackButton text={experiment.text} does={experiment.does} icon={iconOf(experiment)} />
+      <BlackButton text={suggestion.text} does={suggestion.does} icon={iconOf(suggestion)} />
     </>
   )
 }
 
-function iconOf({ does }: Experiment): IconName | null {
+function iconOf({ does }: Suggestion): IconName | null {
   if ('line' in does) return 'shell'
   if ('fault' in does) return does.fault.fault === 'host-down' ? 'power' : null
   return 'plus'
@@ -130,7 +130,7 @@ function FixOffer({ fix }: { readonly fix: Fix }) {
 
 interface BlackButtonProps {
   readonly text: Fix['title']
-  readonly does: Fix['does'] | Experiment['does']
+  readonly does: Fix['does'] | Suggestion['does']
   readonly icon: IconName | null
 }
 

@@ -1,6 +1,6 @@
 // The actions that the column's buttons perform on the cluster.
 
-import type { Experiment, Fix } from '../../session/protocol/views.ts'
+import type { Fix, Suggestion } from '../../session/protocol/views.ts'
 import { runLine } from '../panels/kubectl/terminal.ts'
 import { call, request } from '../store/host.ts'
 import { addNode, injectFault, restore, sendRequests } from '../store/inject-fault.ts'
@@ -12,7 +12,7 @@ export function typeLine(line: string): void {
   runLine(line, null).catch(() => undefined)
 }
 
-export function perform(does: Fix['does'] | Experiment['does']): void {
+export function perform(does: Fix['does'] | Suggestion['does']): void {
   if ('line' in does) typeLine(does.line)
   else if ('heal' in does) for (const id of does.heal) void restore(id)
   else if ('fault' in does) void injectFault(does.fault)

@@ -9,21 +9,21 @@ import { namespaceFlag } from '../diagnosis/subject.ts'
 import { leadingMember } from '../projections/leaders.ts'
 import { missingIn } from '../projections/outage.ts'
 import type { WorkloadView } from '../projections/stage-view.ts'
-import type { Experiment } from '../protocol/log-view.ts'
+import type { Suggestion } from '../protocol/log-view.ts'
 import { isSystem } from './rules/change.ts'
-import { EXPERIMENTS } from './texts/experiments.ts'
+import { SUGGESTIONS } from './texts/suggestions.ts'
 
 /** With this many nodes, another one is nothing new. */
 const MANY_NODES = 6
 
-const experiment = (
-  id: keyof typeof EXPERIMENTS,
-  does: Experiment['does'],
+const suggestion = (
+  id: keyof typeof SUGGESTIONS,
+  does: Suggestion['does'],
   name: string | number = '',
-): Experiment => ({ id, text: EXPERIMENTS[id](name), does })
+): Suggestion => ({ id, text: SUGGESTIONS[id](name), does })
 
 /** The most instructive one comes first. */
-export function experimentsIn(now: ClusterSnapshot): readonly Experiment[] {
+export function suggestionsIn(now: ClusterSnapshot): readonly Suggestion[] {
   // While the control plane is down, another change would show nothing.
   if (missingIn(now.stage) !== null) return []
   const deployment = now.stage.workloads
@@ -33,15 +33,15 @@ export function experimentsIn(now: ClusterSnapshot): readonly Experiment[] {
   return [...first, ...withCluster(now)]
 }
 
-function toBegin({ stage }: ClusterSnapshot): readonly Experiment[] {
-  const run = experiment('run', { line: 'kubectl create deployment web --image=nginx:1.29 --replicas=3' })
+function toBegin({ stage }: ClusterSnapshot): readonly Suggestion[] {
+  const run = suggestion('run', { line: 'kubectl create deployment web --image=nginx:1.29 --replicas=3' })
   // Only clusters from kubeadm have Pods of their own.
   return stage.pods.values().some(({ namespace }) => isSystem(namespace))
-    ? [run, experiment('own', { line: 'kubectl get pods --all-namespaces' })]
+    ? [run, suggestion('own', { line: 'kubectl get pods --all-namespaces' })]
     : [run]
 }
 
-function withDeployment(now: ClusterSnapshot, deployment: WorkloadView): readonly Experiment[] {
+function withDeployment(now: ClusterSnapshot, deployment: WorkloadView): readonly Suggestion[] {
   const { pods, hosts, nodes } = now.stage
   const { namespace, name, progress, image } = deployment
   const flag = namespaceFlag(namespace)
@@ -55,18 +55,18 @@ function withDeployment(now: ClusterSnapshot, deployment: WorkloadView): readonl
     ...serviceRequests(now),
     ...(`${namespace}/${name}` in now.services.types || imageProfile(image ?? '').role !== 'server'
       ? []
-      : [experiment('expose', { line: expose }, name)]),
+      : [suggestion('expose', { line: expose }, name)]),
     ...(pod?.node == null
       ? []
       : [
-          experiment('power', { fault: { fault: 'host-down', target: pod.node } }, pod.node),
-          experiment('delete', { line: `kubectl delete pod ${pod.name}${flag} --wait=false` }),
+          suggestion('power', { fault: { fault: 'host-down', target: pod.node } }, pod.node),
+          suggestion('delete', { line: `kubectl delete pod ${pod.name}${flag} --wait=false` }),
         ]),
-    experiment('scale', { line: `kubectl scale deployment ${name}${flag} --replicas=${more}` }, more),
+    suggestion('scale', { line: `kubectl scale deployment ${name}${flag} --replicas=${more}` }, more),
     // With stand-ins, every image exists.
     ...(now.profile.standIns === undefined
       ? [
-          experiment('image', {
+          suggestion('image', {
             line: `kubectl set image deployment/${name}${flag} '*=registry.invalid/${name}:2'`,
           }),
         ]
@@ -79,7 +79,7 @@ function serviceRequests({
   services,
   serviceRequests: requested,
   objects,
-}: ClusterSnapshot): readonly Experiment[] {
+}: ClusterSnapshot): readonly Suggestion[] {
   const machines = Object.values(services.rules)
   const own = Object.keys(services.types).filter((key) => !isSystem(key) && key !== 'default/kubernetes')
   const behindIngress = (objectsOf(objects, 'Ingress') as readonly Ingress[]).map(
@@ -91,20 +91,20 @@ function serviceRequests({
   if (service === undefined || (requested.services[service]?.perSecond ?? 0) > 0) return []
   const works = machines.length > 0 && machines.every((rules) => (rules[service]?.length ?? 0) > 0)
   return works
-    ? [experiment('serviceRequests', { serviceRequests: service }, service.replace(/^.*\//, ''))]
+    ? [suggestion('serviceRequests', { serviceRequests: service }, service.replace(/^.*\//, ''))]
     : []
 }
 
-function withCluster({ stage }: ClusterSnapshot): readonly Experiment[] {
+function withCluster({ stage }: ClusterSnapshot): readonly Suggestion[] {
   const scheduler = stage.processes.values().find(({ kind, up }) => kind === 'kube-scheduler' && up)?.id
   const leader = stage.members.size < 3 ? undefined : leadingMember(stage)?.id
   return [
-    ...(stage.nodes.size < MANY_NODES ? [experiment('node', { adds: 'node' })] : []),
+    ...(stage.nodes.size < MANY_NODES ? [suggestion('node', { adds: 'node' })] : []),
     ...(scheduler === undefined
       ? []
-      : [experiment('scheduler', { fault: { fault: 'process-down', target: scheduler } })]),
+      : [suggestion('scheduler', { fault: { fault: 'process-down', target: scheduler } })]),
     ...(leader === undefined
       ? []
-      : [experiment('member', { fault: { fault: 'host-down', target: leader } }, leader)]),
+      : [suggestion('member', { fault: { fault: 'host-down', target: leader } }, leader)]),
   ]
 }

@@ -1,8 +1,8 @@
-// The labels of the buttons that offer an experiment.
+// The labels of the buttons that offer a suggestion.
 
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { text } from '../../projections/phrases/phrase.ts'
-export const EXPERIMENTS = {
+export const SUGGESTIONS = {
   run: () => text('Run 3 copies of nginx', '运行 3 个 nginx'),
   own: () => text('List the cluster’s own Pods', '列出集群自己的 Pod'),
   expose: (name) => text(`Give ${name} a Service`, `给 ${name} 创建 Service`),
