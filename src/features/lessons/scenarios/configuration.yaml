@@ -359,6 +359,126 @@ recap:
     text:
       en: A Secret works like a ConfigMap. It's only encoded, so limit who may read it.
       zh-CN: Secret 的用法和 ConfigMap 一样。内容只是编码，所以要限制读取权限。
+experiment:
+  question: { en: When does a change arrive?, zh-CN: 改了配置，什么时候生效？ }
+  story:
+    en: You change the price in the ConfigMap from 4 to 5. The shop looks it up every three seconds. Can it get the new one without a restart?
+    zh-CN: 你把 ConfigMap 里的价格从 4 改成 5。小店每 3 秒读一次价格。不重启，能不能读到新的？
+  lesson:
+    en: Only a whole volume follows its ConfigMap, and the kubelet may take a minute or more. A variable and a `subPath` stay as they were when the container started.
+    zh-CN: 只有整个挂载的卷会跟着 ConfigMap 变，而且 kubelet 可能要 1 分钟甚至更久才更新。环境变量和 `subPath` 在容器启动时就定下了。
+  reached: { en: 'The kubelet rewrote the file after {delay} seconds, in the running Pod.', zh-CN: '{delay} 秒后，kubelet 更新了文件，Pod 一直在运行。' }
+  knobs:
+    - { name: from, values: [env, subPath, volume] }
+    - { name: restart, values: [off, on] }
+  yaml: |
+    from:
+      valueFrom: { configMapKeyRef: … } # env
+      mountPath: /config/price # subPath
+      subPath: price # subPath
+      mountPath: /config # volume
+    restart:
+      kubectl rollout restart deploy/shop
+  topology: { etcd: 1, nodes: 1 }
+  prepare:
+    - kubectl: create configmap prices --from-literal=price=4
+    - when: { from: env }
+      do:
+        - kubectl: apply -f shop.yaml
+          files:
+            shop.yaml: |
+              apiVersion: apps/v1
+              kind: Deployment
+              metadata: { name: shop }
+              spec:
+                selector: { matchLabels: { app: shop } }
+                template:
+                  metadata: { labels: { app: shop } }
+                  spec:
+                    containers:
+                      - name: web
+                        image: nginx:1.29
+                        env: [{ name: PRICE, valueFrom: { configMapKeyRef: { name: prices, key: price } } }]
+    - when: { from: subPath }
+      do:
+        - kubectl: apply -f shop.yaml
+          files:
+            shop.yaml: |
+              apiVersion: apps/v1
+              kind: Deployment
+              metadata: { name: shop }
+              spec:
+                selector: { matchLabels: { app: shop } }
+                template:
+                  metadata: { labels: { app: shop } }
+                  spec:
+                    volumes: [{ name: prices, configMap: { name: prices } }]
+                    containers:
+                      - name: web
+                        image: nginx:1.29
+                        volumeMounts: [{ name: prices, mountPath: /config/price, subPath: price }]
+    - when: { from: volume }
+      do:
+        - kubectl: apply -f shop.yaml
+          files:
+            shop.yaml: |
+              apiVersion: apps/v1
+              kind: Deployment
+              metadata: { name: shop }
+              spec:
+                selector: { matchLabels: { app: shop } }
+                template:
+                  metadata: { labels: { app: shop } }
+                  spec:
+                    volumes: [{ name: prices, configMap: { name: prices } }]
+                    containers:
+                      - name: web
+                        image: nginx:1.29
+                        volumeMounts: [{ name: prices, mountPath: /config }]
+    - until: [{ pods: { prefix: shop-, phase: Running, ready: true } }]
+    - wait: 5s
+  do:
+    - wait: 6s
+    - { mark: { en: 'price: 5', zh-CN: 'price: 5' }, as: changed }
+    - kubectl: patch configmap prices -p '{"data":{"price":"5"}}'
+    - { when: { restart: on }, do: [{ kubectl: rollout restart deployment shop }] }
+    - repeat: 38
+      do:
+        - { kubectl: "exec deploy/shop -- sh -c 'echo costs ${PRICE:-$(cat /config/price)}'", background: true }
+        - wait: 3s
+  milestones:
+    - { id: arrived, after: changed, on: { type: output, stdout: /costs 5/ } }
+  requests:
+    title: { en: Prices, zh-CN: 读到的价格 }
+    ok: { type: output, stdout: /costs 5/ }
+    lost: { type: output, stdout: /costs 4/ }
+  lanes:
+    - { pods: shop-, by: version }
+    - name: { en: Price, zh-CN: 价格 }
+      spans:
+        - { to: changed, state: ready, label: { en: '4', zh-CN: '4' } }
+        - { from: changed, to: arrived, state: failed, label: { en: still 4, zh-CN: 还是 4 } }
+        - { from: arrived, state: ready, label: { en: '5', zh-CN: '5' } }
+  rows: 3
+  measures:
+    delay:
+      from: changed
+      to: arrived
+      atMost: 90
+      unit: { en: s until it arrives, zh-CN: 秒后生效 }
+      never: { en: 'With {from}, the container keeps the price that it started with.', zh-CN: '用 {from}，容器读到的一直是启动时的价格。' }
+    restarts:
+      count: { type: runtime, step: container-started }
+      atMost: 0
+      unit: { en: × restarted, zh-CN: 次重启 }
+      missed: { en: 'That’s quick, but only because a new Pod reads everything again.', zh-CN: 快是快，可靠的是换一个新 Pod，重新读一遍。 }
+  tour:
+    - set: { from: env }
+      say: { en: A variable is set when the container starts., zh-CN: 环境变量在容器启动时就定下了。 }
+    - set: { from: subPath }
+      say: { en: 'This is a file, and still it never changes.', zh-CN: 这回是文件了，却还是不会变。 }
+    - set: { from: subPath, restart: on }
+    - set: { from: volume }
 challenges:
   - id: new-price
     title:
@@ -397,6 +517,13 @@ challenges:
       - event: { type: request, from: kubectl, subresource: exec }
       - event: { type: output, stdout: '/rye42/' }
 tests:
+  tries:
+    - that: a subPath never follows
+      set: { from: subPath }
+      measures: { delay: null }
+    - that: a volume follows without a restart
+      set: { from: volume }
+      goal: true
   # The kubelet syncs volumes by its own clock.
   withoutCause: [file-follows]
   solutions:

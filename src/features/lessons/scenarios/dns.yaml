@@ -296,6 +296,82 @@ recap:
     text:
       en: With `ndots:5`, an outside name tries three search domains first. A final dot skips them.
       zh-CN: 因为 `ndots:5`，外部域名要先试三个搜索域。末尾加个点就能跳过。
+experiment:
+  question: { en: How many queries does a name cost?, zh-CN: 解析一个名字要查几次？ }
+  story:
+    en: A Pod calls `shop.lab`, a Service in another namespace, and then `example.com`. Both names have one dot. Can you find both with three queries?
+    zh-CN: 一个 Pod 先访问另一个命名空间里的 Service `shop.lab`，再访问 `example.com`。两个名字都只有 1 个点。能不能一共只查 3 次？
+  lesson:
+    en: '`ndots` only decides what’s tried first, so helping one kind of name slows the other. A final dot says that a name is complete, and skips the search.'
+    zh-CN: '`ndots` 只决定先试哪一种，帮了集群外的名字，就拖慢集群里的。末尾加一个点，表示名字已经完整，就不用再逐个去试。'
+  reached: { en: 'The search list finds the Service, and the outside name skips it.', zh-CN: Service 靠搜索域找到，集群外的名字一次就查到。 }
+  knobs:
+    - { name: ndots, file: client.yaml, field: 'spec.dnsConfig.options[ndots].value', values: ['1', '2', '5'], start: '5' }
+    - { name: finalDot, values: [off, on] }
+  yaml: |
+    /etc/resolv.conf:
+      ndots:
+    finalDot:
+      curl example.com # off
+      curl example.com. # on
+  topology: { etcd: 1, nodes: 1, proxyMode: iptables, coreDns: true }
+  prepare:
+    - kubectl: create namespace lab
+    - kubectl: create deployment shop --namespace=lab --image=nginx:1.29
+    - kubectl: expose deployment shop --namespace=lab --port=80
+    - kubectl: apply -f client.yaml
+      files:
+        client.yaml: |
+          apiVersion: v1
+          kind: Pod
+          metadata: { name: client }
+          spec:
+            dnsConfig: { options: [{ name: ndots, value: '5' }] }
+            containers: [{ name: client, image: nginx:1.29 }]
+    - until: [{ pods: { ready: true } }, { pods: { namespace: lab, ready: true } }]
+    - wait: 3s
+  do:
+    - wait: 1.4s
+    - { mark: { en: shop.lab, zh-CN: shop.lab }, as: inside }
+    - kubectl: exec client -- curl -sI shop.lab
+    - wait: 3s
+    - { mark: { en: example.com, zh-CN: example.com }, as: outside }
+    - { when: { finalDot: off }, do: [{ kubectl: exec client -- curl -sI example.com }] }
+    - { when: { finalDot: on }, do: [{ kubectl: exec client -- curl -sI example.com. }] }
+    - wait: 1.6s
+  requests:
+    title: { en: Queries, zh-CN: 查询 }
+    ok: { type: hops, flow: dns, direction: reply, pod: default/client }
+    lost: { type: hops, flow: dns, direction: reply, pod: default/client, answer: NXDOMAIN }
+  lanes:
+    - name: { en: As written, zh-CN: 原样查询 }
+      dots:
+        - { on: { type: hops, flow: dns, direction: reply, pod: default/client, name: shop.lab }, bad: true }
+        - { on: { type: hops, flow: dns, direction: reply, pod: default/client, name: example.com } }
+    - name: { en: + default.svc…, zh-CN: + default.svc… }
+      dots: [{ on: { type: hops, flow: dns, direction: reply, pod: default/client, name: '/\.default\.svc\./' }, bad: true }]
+    - name: { en: + svc…, zh-CN: + svc… }
+      dots:
+        - { on: { type: hops, flow: dns, direction: reply, pod: default/client, name: shop.lab.svc.cluster.local } }
+        - { on: { type: hops, flow: dns, direction: reply, pod: default/client, name: example.com.svc.cluster.local }, bad: true }
+    - name: { en: + cluster.local, zh-CN: + cluster.local }
+      dots: [{ on: { type: hops, flow: dns, direction: reply, pod: default/client, name: example.com.cluster.local }, bad: true }]
+  rows: 4
+  measures:
+    queries:
+      count: requests
+      atMost: 3
+      unit: { en: queries, zh-CN: 次查询 }
+      missed: { en: '{wasted} of them ask for a name that doesn’t exist.', zh-CN: '其中 {wasted} 次，查的名字根本不存在。' }
+    inside: { count: requests, from: inside, to: outside, unit: { en: for shop.lab, zh-CN: 次查 shop.lab } }
+    outside: { count: requests, from: outside, unit: { en: for example.com, zh-CN: 次查 example.com } }
+    wasted: { count: lost }
+  tour:
+    - set: { ndots: '5', finalDot: off }
+      say: { en: 'This is the default: an outside name goes through the whole search list first.', zh-CN: 这是默认值。集群外的名字，也要先把搜索域试一遍。 }
+    - set: { ndots: '1', finalDot: off }
+      say: { en: 'Now the outside name is quick, and the Service takes one query more.', zh-CN: 现在集群外的名字快了，Service 却要多查一次。 }
+    - set: { ndots: '5', finalDot: on }
 challenges:
   - id: without-names
     title: { en: CoreDNS is gone. Reach the shop all the same, zh-CN: CoreDNS 停了，照样访问小店 }
@@ -327,6 +403,14 @@ challenges:
         when:
           - event: { type: packet, step: answered, pod: '/^default\/shop-/', asker: lab/guest, summary: '/\/shop\/ /' }
 tests:
+  tries:
+    - that: helping the outside name slows the Service
+      set: { ndots: '1', finalDot: off }
+      measures: { inside: [3, 3], outside: [1, 1] }
+    - that: a final dot helps without harm
+      set: { ndots: '5', finalDot: on }
+      goal: true
+      measures: { inside: [2, 2], outside: [1, 1] }
   solutions:
     without-names:
       - kubectl: exec client -- curl -I 10.96.0.80

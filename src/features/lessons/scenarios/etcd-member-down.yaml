@@ -334,6 +334,63 @@ recap:
     text:
       en: Every saved write is still there, and both members have caught up.
       zh-CN: 写入全都还在，恢复的成员也补齐了落下的部分。
+experiment:
+  question: { en: Can two members crash and delay no write?, zh-CN: 两个成员崩溃，写入能不能不受影响？ }
+  story:
+    en: A follower crashes, and then another member. You pick which, and the size of etcd. A client writes twice a second, and waits one second at most.
+    zh-CN: 一个 Follower 崩溃了，随后又崩溃一个成员。是哪一个，etcd 有几个成员，由你来定。有个客户端每秒写入 2 次，每次最多等 1 秒。
+  lesson:
+    en: Five members can lose two. But even with a majority, no write succeeds until a lost leader is replaced. More members don’t prevent that pause.
+    zh-CN: 5 个成员可以少 2 个。但 Leader 一停，即使剩下的过半数，也要等选出新 Leader 才能写入。成员再多，也免不了这次停顿。
+  reached: { en: 'The leader stayed, and three of five are a majority.', zh-CN: Leader 还在，5 个里剩下 3 个，仍然过半数。 }
+  knobs:
+    - { field: topology.etcd, values: [3, 5, 7] }
+    - { name: second, values: [leader, follower] }
+  yaml: |
+    topology:
+      etcd:
+    crashes:
+      first: follower
+      second:
+  topology: { etcd: 3, nodes: 1 }
+  do:
+    - repeat: 10
+      do: &write
+        - { kubectl: create -f note.yaml, files: { note.yaml: '{ apiVersion: v1, kind: ConfigMap, metadata: { generateName: note- } }' }, background: true }
+        - wait: 500ms
+    - mark: { en: first crash, zh-CN: 第一次崩溃 }
+    - fault: { fault: process-down, target: $follower }
+    - { repeat: 20, do: *write }
+    - mark: { en: second crash, zh-CN: 第二次崩溃 }
+    - { when: { second: leader }, do: [{ fault: { fault: process-down, target: $leader } }] }
+    - { when: { second: follower }, do: [{ fault: { fault: process-down, target: $follower } }] }
+    - { repeat: 28, do: *write }
+    - wait: 1s
+  requests:
+    title: { en: Writes, zh-CN: 写入 }
+    on: { type: request, from: kubectl, method: POST, resource: configmaps }
+  lanes: [{ members: etcd }]
+  rows: 7
+  measures:
+    late:
+      count: lost
+      atMost: 0
+      unit: { en: writes late or failed, zh-CN: 次写入超时 }
+      missed:
+        en: '{left} of {etcd} members are left. A write needs a majority of all, and one of them has to lead.'
+        zh-CN: '{etcd} 个成员还剩 {left} 个。写入既要过半数，也要有 Leader。'
+    members:
+      knob: etcd
+      atMost: 5
+      unit: { en: members, zh-CN: 个成员 }
+      missed: { en: 'It works, but {etcd} machines are more than two failures need.', zh-CN: '管用是管用，可只为了少 2 个，用不着 {etcd} 台机器。' }
+    left: { last: [ready, unready] }
+  tour:
+    - set: { etcd: 3, second: follower }
+      say: { en: 'One of three is no majority, even if it’s the leader.', zh-CN: 3 个只剩 1 个，就算是 Leader 也不过半数。 }
+    - set: { etcd: 5, second: leader }
+      say: { en: 'Three of five are a majority, and still writes pause for the election.', zh-CN: 5 个剩 3 个，过半数了，可选举期间写入还是要停。 }
+    - set: { etcd: 5, second: follower }
 challenges:
   - id: make-one-lead
     title:
@@ -382,6 +439,13 @@ challenges:
           - event: { type: process, step: up, target: etcd-1 }
           - event: { type: storage, op: put, resource: '/^(configmaps|secrets|deployments|services|namespaces)$/', process: etcd-1 }
 tests:
+  tries:
+    - that: an election pauses writes despite a majority
+      set: { etcd: 5, second: leader }
+      measures: { late: [1, 20] }
+    - that: five members can lose two followers
+      set: { etcd: 5, second: follower }
+      goal: true
   # A follower detects the dead leader by its own clock.
   withoutCause: [elected, pre-vote, vote, new-leader]
   solutions:

@@ -309,6 +309,67 @@ recap:
     text:
       en: If its checks get no reply for that long, a component drops the line, reads the list again, and is up to date.
       zh-CN: 这么久连检查都没有响应，组件就放弃旧连接，再 list 一遍，就又是最新的了。
+experiment:
+  question: { en: How often should you ask?, zh-CN: 多久问一次才合适？ }
+  story:
+    en: Your program wants to know of each new Pod within a second. But kube-apiserver has other clients, so it may send only ten requests.
+    zh-CN: 你的程序要在 1 秒之内知道有新 Pod。可 kube-apiserver 还有别的客户端，所以最多只能发 10 个请求。
+  lesson:
+    en: Polling is either late or wasteful. A watch lists once, and then kube-apiserver sends each change as it happens.
+    zh-CN: 轮询不是太慢，就是太费。watch 先 list 一次，之后一有变化，kube-apiserver 就推送过来。
+  reached: { en: 'One list and one watch, and the news came after {delay} ms.', zh-CN: '一次 list，一次 watch，{delay} 毫秒就收到了通知。' }
+  knobs:
+    - { name: ask, values: [20s, 10s, 5s, 2s, 1s, watch], start: 10s }
+  yaml: |
+    ask:
+    watch -n SECONDS kubectl get pods # 20s, 10s, 5s, 2s, 1s
+    kubectl get pods --watch # watch
+  topology: { etcd: 1, nodes: 1 }
+  prepare:
+    - kubectl: run old --image=nginx:1.29
+    - until: [{ pods: { prefix: old, ready: true } }]
+  do:
+    - { when: { ask: 20s }, do: [{ shell: watch -n 20 kubectl get pods, background: true }] }
+    - { when: { ask: 10s }, do: [{ shell: watch -n 10 kubectl get pods, background: true }] }
+    - { when: { ask: 5s }, do: [{ shell: watch -n 5 kubectl get pods, background: true }] }
+    - { when: { ask: 2s }, do: [{ shell: watch -n 2 kubectl get pods, background: true }] }
+    - { when: { ask: 1s }, do: [{ shell: watch -n 1 kubectl get pods, background: true }] }
+    - { when: { ask: watch }, do: [{ shell: kubectl get pods --watch, background: true }] }
+    - wait: 20.6s
+    - mark: { en: a new Pod, zh-CN: 新 Pod }
+    - kubectl: run news --image=nginx:1.29
+    - wait: 24.4s
+  milestones:
+    - { id: saved, on: { type: storage, resource: pods, object: default/news } }
+    - { id: known, after: saved, on: { type: output, stdout: '/news  /' } }
+  requests:
+    title: { en: Requests, zh-CN: 请求 }
+    on: { type: request, from: kubectl, method: GET, resource: pods }
+  lanes:
+    - pods: news
+    - name: { en: Your program, zh-CN: 你的程序 }
+      spans:
+        - { to: saved, state: ready, label: { en: up to date, zh-CN: 是最新的 } }
+        - { from: saved, to: known, state: failed, label: { en: doesn’t know, zh-CN: 还不知道 } }
+        - { from: known, state: ready, label: { en: knows, zh-CN: 知道了 } }
+  rows: 2
+  measures:
+    delay:
+      from: saved
+      to: known
+      in: ms
+      atMost: 1000
+      unit: { en: ms late, zh-CN: 毫秒后才知道 }
+      missed: { en: 'The Pod came just after a request, and your program asks only every {ask}.', zh-CN: '刚问完，新 Pod 就来了，而你的程序每 {ask} 才问一次。' }
+    requests:
+      count: requests
+      atMost: 10
+      unit: { en: requests, zh-CN: 个请求 }
+      missed: { en: 'That’s quick, but it took {requests} requests to learn of one Pod.', zh-CN: '快是快，可为了 1 个 Pod，发了 {requests} 个请求。' }
+  tour:
+    - set: { ask: 10s }
+    - set: { ask: 1s }
+    - set: { ask: watch }
 challenges:
   - id: deaf
     title:
@@ -356,6 +417,13 @@ challenges:
         when:
           - pods: { prefix: shop-, count: 0 }
 tests:
+  tries:
+    - that: polling that is quick enough is wasteful
+      set: { ask: 1s }
+      measures: { delay: [0, 1000], requests: [40, 46] }
+    - that: a watch is quick and cheap
+      set: { ask: watch }
+      goal: true
   solutions:
     deaf:
       - fault: { fault: partition, target: node-2 }

@@ -428,6 +428,74 @@ recap:
     text:
       en: 'A full node first evicts Pods above their requests: usually `BestEffort`, then `Burstable`, and `Guaranteed` last.'
       zh-CN: 节点内存不足时，先驱逐超过请求的 Pod：通常先是 `BestEffort`，再是 `Burstable`，最后是 `Guaranteed`。
+experiment:
+  question: { en: Which limits does the shop need?, zh-CN: 小店的资源限制该设多大？ }
+  story:
+    en: The shop runs in two Pods, and fills a cache after half a minute. Your team’s quota for limits is 1 CPU and 512Mi in all.
+    zh-CN: 小店有 2 个 Pod，半分钟后缓存会填满。团队的配额规定，资源限制合计不能超过 1 个 CPU 和 512Mi 内存。
+  lesson:
+    en: Too little CPU makes a container slow, and too little memory kills it. But generous limits use up the quota, and then the second Pod is never created.
+    zh-CN: CPU 给少了，容器变慢；内存给少了，容器被杀。给得太多又会用光配额，第二个 Pod 就创建不出来。
+  reached: { en: 'Both Pods fit the quota, and each has enough.', zh-CN: 两个 Pod 都在配额之内，资源也都够用。 }
+  knobs:
+    - { file: web.yaml, field: 'spec.template.spec.containers[web].resources.limits.cpu', values: [200m, 300m, 400m, 600m] }
+    - { file: web.yaml, field: 'spec.template.spec.containers[web].resources.limits.memory', values: [128Mi, 256Mi, 384Mi] }
+  yaml: |
+    replicas: 2
+    …
+    resources:
+      requests: { cpu: 200m, memory: 128Mi }
+      limits:
+        cpu:
+        memory:
+  topology: { etcd: 1, nodes: 1 }
+  prepare:
+    - kubectl: create quota team --hard=limits.cpu=1,limits.memory=512Mi
+    - wait: 2s
+    - kubectl: apply -f web.yaml
+      files:
+        web.yaml: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: web }
+          spec:
+            replicas: 2
+            selector: { matchLabels: { app: web } }
+            template:
+              metadata:
+                labels: { app: web }
+                annotations: { vitrine.sim/memory: '90Mi,180Mi@33s', vitrine.sim/start-seconds: '2' }
+              spec:
+                containers:
+                  - name: web
+                    image: registry.k8s.io/hpa-example
+                    resources: { requests: { cpu: 200m, memory: 128Mi }, limits: { cpu: 200m, memory: 128Mi } }
+    - kubectl: create service loadbalancer web --tcp=80:80
+    - until: [{ pods: { prefix: web-, phase: Running, ready: true } }]
+    - wait: 4s
+  do:
+    - requests: { service: default/web, perSecond: 7 }
+    - wait: 45s
+  lanes: [{ pods: web- }]
+  rows: 2
+  measures:
+    lost: { count: lost, atMost: 0, unit: { en: visitors lost, zh-CN: 位访客流失 } }
+    killed:
+      count: { type: runtime, step: container-exited, reason: OOMKilled }
+      atMost: 0
+      unit: { en: × OOMKilled, zh-CN: 次 OOMKilled }
+    pods:
+      peak: [ready]
+      atLeast: 2
+      unit: { en: of 2 Pods fit the quota, zh-CN: 个 Pod 在配额内 }
+  tour:
+    - set: { cpu: 200m, memory: 256Mi }
+      say: { en: 'With too little CPU, nothing crashes. The shop is only slow.', zh-CN: CPU 不够，容器不会崩溃，只是变慢。 }
+    - set: { cpu: 400m, memory: 128Mi }
+      say: { en: 'With too little memory, all is well until the kernel kills it.', zh-CN: 内存不够，起初一切正常，然后容器就被内核杀掉。 }
+    - set: { cpu: 600m, memory: 384Mi }
+      say: { en: 'With plenty of both, the quota has room for one Pod only.', zh-CN: 两样都给足，配额就只够 1 个 Pod。 }
+    - set: { cpu: 400m, memory: 256Mi }
 challenges:
   - id: last-to-go
     title:
@@ -466,6 +534,16 @@ challenges:
         when:
           - event: { type: runtime, step: container-exited, container: shop, reason: OOMKilled }
 tests:
+  tries:
+    - that: too little CPU loses visitors and kills nothing
+      set: { cpu: 200m, memory: 256Mi }
+      measures: { lost: [200, 320], killed: [0, 0] }
+    - that: too little memory kills
+      set: { cpu: 400m, memory: 128Mi }
+      measures: { killed: [2, 4] }
+    - that: both Pods fit the quota and have enough
+      set: { cpu: 400m, memory: 256Mi }
+      goal: true
   # The kubelet measures by its own clock, and so does its eviction manager.
   withoutCause: [above-request, throttled, fast-again, best-effort, node-full, evicted]
   solutions:

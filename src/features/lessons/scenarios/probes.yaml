@@ -423,6 +423,84 @@ recap:
     text:
       en: The startup probe holds the other two back until a slow app has started.
       zh-CN: 启动探针通过之前，另外两个都先等着，启动慢的程序才不会被误杀。
+experiment:
+  question: { en: How patient should a liveness probe be?, zh-CN: 存活探针该有多大耐心？ }
+  story:
+    en: The shop takes 35 seconds to start. Later it stumbles for 8 seconds. Then it breaks, and only a restart helps.
+    zh-CN: 小店启动要 35 秒。后来出错 8 秒，自己好了。最后彻底坏掉，只有重启才管用。
+  lesson:
+    en: One probe can’t be both patient and quick. The startup probe does the waiting, so the liveness probe can be strict.
+    zh-CN: 一个探针没法又耐心又果断。启动探针负责等，存活探针才能严格。
+  reached: { en: 'The probe sat out the stumble, and restarted the shop soon after it broke.', zh-CN: 一时出错，探针没有理会；真坏了，很快就重启。 }
+  knobs:
+    - { file: web.yaml, field: 'spec.template.spec.containers[web].livenessProbe.periodSeconds', values: [1, 5, 10, 20], start: 10 }
+    - { file: web.yaml, field: 'spec.template.spec.containers[web].livenessProbe.failureThreshold', values: [1, 3, 5], start: 3 }
+    - { file: web.yaml, field: 'spec.template.spec.containers[web].startupProbe', values: [off, on] }
+  yaml: |
+    livenessProbe:
+      httpGet: { path: /, port: 80 }
+      periodSeconds:
+      failureThreshold:
+    startupProbe:
+      httpGet: { path: /, port: 80 }
+      periodSeconds: 2
+      failureThreshold: 30
+  seed: 2
+  topology: { etcd: 1, nodes: 1 }
+  prepare:
+    - kubectl: create service loadbalancer web --tcp=80:80
+    - wait: 2s
+  do:
+    - kubectl: apply -f web.yaml
+      files:
+        web.yaml: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: web }
+          spec:
+            selector: { matchLabels: { app: web } }
+            template:
+              metadata:
+                labels: { app: web }
+                annotations: { vitrine.sim/start-seconds: '35' }
+              spec:
+                containers:
+                  - name: web
+                    image: nginx:1.29
+                    readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 }
+                    livenessProbe: { httpGet: { path: /, port: 80 }, periodSeconds: 10, failureThreshold: 3 }
+                    startupProbe: { httpGet: { path: /, port: 80 }, periodSeconds: 2, failureThreshold: 30 }
+    - wait: 45s
+    - requests: { service: default/web, perSecond: 1 }
+    - wait: 30s
+    - mark: { en: it stumbles, zh-CN: 出错 8 秒 }
+    - { kubectl: exec deploy/web -- mv /usr/share/nginx/html/index.html /tmp/, background: true }
+    - wait: 8s
+    - { kubectl: exec deploy/web -- mv /tmp/index.html /usr/share/nginx/html/, background: true }
+    - wait: 47s
+    - mark: { en: it breaks, zh-CN: 彻底坏掉 }
+    - { kubectl: exec deploy/web -- rm /usr/share/nginx/html/index.html, background: true }
+    - wait: 110s
+  lanes:
+    - { pods: web-, by: container }
+    - name: { en: Failed probes, zh-CN: 探测失败 }
+      dots: [{ on: { type: probe, probe: liveness, step: failed }, bad: true }]
+  rows: 8
+  measures:
+    lost: { count: lost, atMost: 65, unit: { en: visitors lost, zh-CN: 位访客流失 } }
+    restarts:
+      count: { type: runtime, step: [container-killed, container-exited], container: web }
+      atMost: 1
+      unit: { en: × killed, zh-CN: 次被杀 }
+      missed: { en: 'The shop broke once, but the kubelet killed it {restarts} times.', zh-CN: '小店只坏了 1 次，kubelet 却杀了 {restarts} 次。' }
+  tour:
+    - set: { periodSeconds: 10, failureThreshold: 3, startupProbe: off }
+      say: { en: 'These are the defaults. The shop is healthy, and never opens.', zh-CN: 这是默认值。小店明明没坏，却一直开不了门。 }
+    - set: { periodSeconds: 10, failureThreshold: 5, startupProbe: off }
+      say: { en: 'More patience lets it start. But the probe is just as patient when the shop is broken.', zh-CN: 多等一会儿，小店就能启动。可真坏了的时候，探针也一样慢。 }
+    - set: { periodSeconds: 1, failureThreshold: 3, startupProbe: on }
+      say: { en: 'A startup probe protects the start. But now a short stumble costs a whole restart.', zh-CN: 启动探针护住了启动。可现在一时出错，也要重启一次。 }
+    - set: { periodSeconds: 5, failureThreshold: 3, startupProbe: on }
 challenges:
   - id: slow-starter
     title:
@@ -466,6 +544,14 @@ challenges:
     keep:
       - never: { type: probe, probe: liveness, result: failure }
 tests:
+  tries:
+    - that: the defaults never let a healthy shop start
+      set: { periodSeconds: 10, failureThreshold: 3, startupProbe: off }
+      measures: { lost: [190, 200], restarts: [4, 6] }
+      says: before it had started
+    - that: a startup probe lets the liveness probe be strict
+      set: { periodSeconds: 5, failureThreshold: 3, startupProbe: on }
+      goal: true
   # Client requests need no cause.
   withoutCause: [no-traffic]
   solutions:

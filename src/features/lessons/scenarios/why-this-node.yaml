@@ -446,6 +446,76 @@ recap:
     text:
       en: A Pod gets its node once. Only a new Pod can go elsewhere.
       zh-CN: Pod 的节点只定一次。想换地方，只能换新的 Pod。
+experiment:
+  question: { en: How much CPU should you request?, zh-CN: 资源请求该写多少 CPU？ }
+  story:
+    en: The shop has four Pods, and each node has one CPU. A Pod’s limit is the same as its request. You can afford two nodes.
+    zh-CN: 小店有 4 个 Pod，每个节点有 1 个 CPU。Pod 的资源限制和资源请求一样大。你的预算只够 2 个节点。
+  lesson:
+    en: The scheduler adds up requests, not use. A node can be half idle and still be full, so request little more than a Pod really needs.
+    zh-CN: 调度器只看资源请求，不看实际用量。节点闲着一半，也可能已经满了，所以请求比实际需要略多一点就好。
+  reached: { en: 'Two Pods fit on each node, and each has enough CPU.', zh-CN: 每个节点正好放下 2 个 Pod，CPU 也都够用。 }
+  knobs:
+    - file: web.yaml
+      field: ['spec.template.spec.containers[web].resources.requests.cpu', 'spec.template.spec.containers[web].resources.limits.cpu']
+      values: [200m, 400m, 600m, 800m]
+      start: 800m
+    - { field: topology.nodes, values: [1, 2, 3, 4], start: 2 }
+  yaml: |
+    replicas: 4
+    …
+    resources:
+      requests:
+        cpu:
+    ---
+    topology:
+      nodes:
+  topology: { etcd: 1, nodes: 2, nodeCpu: 1, balancer: [node-1] }
+  prepare:
+    - kubectl: create service loadbalancer web --tcp=80:80
+  do:
+    - kubectl: apply -f web.yaml
+      files:
+        web.yaml: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: web }
+          spec:
+            replicas: 4
+            selector: { matchLabels: { app: web } }
+            template:
+              metadata: { labels: { app: web } }
+              spec:
+                containers:
+                  - name: web
+                    image: registry.k8s.io/hpa-example
+                    resources: { requests: { cpu: 800m }, limits: { cpu: 800m } }
+    - wait: 12s
+    - mark: { en: the shop opens, zh-CN: 小店开门 }
+    - requests: { service: default/web, perSecond: 10 }
+    - wait: 18s
+  lanes: [{ pods: web-, by: node }]
+  rows: 4
+  measures:
+    pending:
+      last: [recorded]
+      atMost: 0
+      unit: { en: of 4 Pods Pending, zh-CN: 个 Pod 处于 Pending }
+      missed: { en: 'No node has another {cpu} that isn’t promised already, however idle it is.', zh-CN: '不管节点多闲，还没分出去的 CPU 都不够 {cpu} 了。' }
+    lost: { count: lost, atMost: 0, unit: { en: visitors lost, zh-CN: 位访客流失 } }
+    machines:
+      knob: nodes
+      atMost: 2
+      unit: { en: × node, zh-CN: 个节点 }
+      missed: { en: 'It works, but you pay for {nodes} nodes. The visitors need only one CPU in all.', zh-CN: '能用是能用，可要付 {nodes} 个节点的钱。访客一共只用得了 1 个 CPU。' }
+  tour:
+    - set: { cpu: 800m, nodes: 2 }
+      say: { en: 'Both nodes are half idle, and two Pods find no room.', zh-CN: 两个节点都闲着一半，却有 2 个 Pod 放不下。 }
+    - set: { cpu: 800m, nodes: 4 }
+      say: { en: 'More nodes help, and three quarters of their CPU do nothing.', zh-CN: 加节点管用，可四分之三的 CPU 都闲着。 }
+    - set: { cpu: 200m, nodes: 1 }
+      say: { en: 'Small Pods fit anywhere, but they can’t keep up.', zh-CN: Pod 小了，哪里都放得下，却接待不过来。 }
+    - set: { cpu: 400m, nodes: 2 }
 challenges:
   - id: let-it-run
     title:
@@ -474,6 +544,13 @@ challenges:
     goal:
       - pods: { prefix: photos-, phase: Running, ready: true, node: '!node-1' }
 tests:
+  tries:
+    - that: nodes that serve every visitor with room to spare are full
+      set: { cpu: 800m, nodes: 2 }
+      measures: { pending: [2, 2], lost: [0, 0] }
+    - that: a modest request fits twice on a node
+      set: { cpu: 400m, nodes: 2 }
+      goal: true
   solutions:
     let-it-run:
       - kubectl: scale deployment report --replicas=1
