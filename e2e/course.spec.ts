@@ -43,6 +43,21 @@ test('somebody new begins the first lesson, and later goes on where he left it',
   await expect(page.getByRole('button', { name: lesson.playByItself })).toBeVisible()
 })
 
+test('a lesson’s picture is fetched when it comes into sight, and a missing one leaves its frame', async ({
+  page,
+  expectedErrors,
+}) => {
+  expectedErrors.push('etcd-speed.jpg')
+  await page.route(/etcd-speed\.jpg$/, (route) => route.abort())
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await openStart(page)
+  await expect(page.getByRole('main').locator('img')).toHaveCount(0)
+  const card = (lesson: string) => page.locator(`.lesson-list-card[href*="${lesson}"]`)
+  await card('masters-down').scrollIntoViewIfNeeded()
+  await expect(card('masters-down').locator('img')).toHaveAttribute('data-loaded', 'true')
+  await expect(card('etcd-speed').locator('img')).toHaveCSS('opacity', '0')
+})
+
 test('the start page fits its window and is accessible, in both languages', async ({ page }) => {
   await openStart(page)
   for (const language of languages) {

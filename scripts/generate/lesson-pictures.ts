@@ -1,4 +1,5 @@
-// `npm run pictures [-- LESSON…]`: photographs the stage at each lesson's `moment`, in both languages, for the static pages.
+// `npm run pictures [-- LESSON…]`: photographs the stage at each lesson's `moment`, in both languages, for the start page
+// and the static pages.
 import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { Page } from '@playwright/test'

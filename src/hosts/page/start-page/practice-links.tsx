@@ -17,7 +17,7 @@ export function PracticeLinks() {
   const address = useLessonAddress()
   const kept = keptCluster()
   return (
-    <>
+    <div className="practice-links">
       <a className="incident-link" href={addressOfIncident(nextIncident(useFixed()))}>
         <svg viewBox="164 52 620 236" preserveAspectRatio="xMaxYMax slice" aria-hidden="true">
           <Shop name="" />
@@ -54,7 +54,7 @@ export function PracticeLinks() {
           </EntryLink>
         )}
       </ul>
-    </>
+    </div>
   )
 }
 

@@ -1,4 +1,4 @@
-// A part of the course: its lessons in order, each with its terms, and its duration or the reader's progress.
+// A part of the course: its lessons in order, each with its picture, its terms, and its duration or the reader's progress.
 
 import './lesson-list.css'
 import { inPlace } from '../../../../ui/design/in-place.ts'
@@ -8,6 +8,7 @@ import { ListPart, ListRow, ListRowState } from '../../../../ui/page-frame/list-
 import { useProgress } from '../../../../ui/store/progress.ts'
 import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
 import terms from '../../../../ui/topics/course-index.ts?terms'
+import { LessonPicture } from './lesson-picture.tsx'
 import type { LessonSummary } from './lesson-summary.ts'
 import { minutesLeft, stepReached } from './next-lesson.ts'
 
@@ -22,7 +23,7 @@ export function LessonList({ title, lessons, first }: LessonListProps) {
   return (
     <ListPart>
       <h2>{title}</h2>
-      <ol>
+      <ol className="lesson-list-cards">
         {lessons.map((lesson, index) => (
           <LessonListItem key={lesson.name} lesson={lesson} number={first + index} />
         ))}
@@ -44,7 +45,8 @@ function LessonListItem({ lesson, number }: { readonly lesson: LessonSummary; re
   const count = lesson.steps.length
   return (
     <ListRow>
-      <a href={address(lesson.name)} data-done={isDone}>
+      <a href={address(lesson.name)} className="lesson-list-card" data-done={isDone}>
+        <LessonPicture lesson={lesson.name} />
         <span className="lesson-list-number" aria-hidden="true">
           {number}
         </span>
