@@ -4,7 +4,7 @@
 import '@xyflow/react/dist/base.css'
 import '../diagram/diagram-item.css'
 import './map-view.css'
-import type { Node } from '@xyflow/react'
+import type { CoordinateExtent, Node } from '@xyflow/react'
 import { ReactFlow, ReactFlowProvider, useReactFlow, ViewportPortal } from '@xyflow/react'
 import type { ReactNode } from 'react'
 import { lazy, Suspense, useEffect, useMemo, useRef } from 'react'
@@ -104,6 +104,15 @@ function StageCanvas({ width, height }: Size) {
   useEffect(() => {
     flow.setViewport({ x: 0, y: 0, zoom: 1 })
   }, [flow, width, height, step])
+  // Only a fleet has a button that brings the picture back, so no other picture can be dragged past its edges.
+  const [right, bottom] = [Math.max(width, layout.width), Math.max(height, layout.height)]
+  const extent = useMemo(
+    (): CoordinateExtent => [
+      [0, 0],
+      [right, bottom],
+    ],
+    [right, bottom],
+  )
   const hasServiceRequests = layout.band !== null || Object.keys(layout.trafficLanes).length > 0
   return (
     <ReactFlow
@@ -116,6 +125,7 @@ function StageCanvas({ width, height }: Size) {
       {...READ_ONLY_FLOW}
       minZoom={layout.fleet === null ? 1 : 0.2}
       maxZoom={layout.fleet === null ? 4 : 24}
+      {...(layout.fleet === null ? { translateExtent: extent } : {})}
       onPaneClick={() => select(null)}
     >
       <ViewportPortal>
