@@ -117,7 +117,9 @@ export class Screen {
     const clock = {
       ...player.clock(),
       stepMillis: this.lesson.millis,
-      ...(this.lesson.moving ? { playing: true, skipping: this.lesson.skipping } : {}),
+      ...(this.lesson.moving
+        ? { playing: true, held: this.lesson.isHeld, skipping: this.lesson.skipping }
+        : {}),
     }
     // A new branch is checked from its beginning. The answer to a command doesn't wait for that if another frame follows.
     const checksLater = isOtherBranch && !reset && clock.playing && !clock.held

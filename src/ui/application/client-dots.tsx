@@ -1,26 +1,31 @@
-// Draws the clients as dots, directly into the DOM. Each stands for a recent request, with that request's Pod and outcome. So
-// they keep moving while the reader reads a lesson, and they stop if the reader has paused the cluster.
+// Draws the clients as dots, directly into the DOM. Each stands for a recent request, with that request's Pod and outcome. They
+// move only while the cluster's time moves.
 
 import { useEffect, useEffectEvent, useRef } from 'react'
-import { requestAt } from '../service-requests/recent-requests.ts'
+import type { RequestView } from '../../session/protocol/views.ts'
+import type { CrowdMoment } from '../service-requests/crowd.ts'
+import { crowdMoment, gapOf } from '../service-requests/crowd.ts'
+import { clientRequests, missedRequest } from '../service-requests/recent-requests.ts'
 import type { View } from '../store/view.ts'
-import { isPausedByUser, useView } from '../store/view.ts'
+import { useView } from '../store/view.ts'
 import type { Grid, Point } from './layout/grid.ts'
+import type { Way } from './request-ways.ts'
 import { pointOn, wayOf } from './request-ways.ts'
 
-/** In screen seconds: between two dots, the way of one, and how long a lost one stays at its end. */
-const EVERY = 0.8
+/** In screen seconds: the way of a dot, and how long a lost one stays at its end. */
 const WAY = 2
 const STAY = 0.5
-/** Whoever asked for less motion sees the dots of this moment. */
-const STILL_SECONDS = 100.3
+/** Dots are small, so they follow each other this much closer than figures do. Even the thinnest stream has two on its way. */
+const CLOSER = 1.7
 const MAX_STREAMS = 8
 
 interface Dot extends Point {
   readonly isLost: boolean
 }
 
-function dotsAt(grid: Grid, view: View, seconds: number): readonly Dot[] {
+const hasFailed = ({ end }: RequestView): boolean => end?.ok === false
+
+function dotsAt(grid: Grid, view: View, { seconds, isStill }: CrowdMoment): readonly Dot[] {
   const streams = Object.entries(view.views.serviceRequests?.services ?? {}).filter(
     ([id, { perSecond }]) => perSecond > 0 && id in grid.lineOf,
   )
@@ -28,30 +33,36 @@ function dotsAt(grid: Grid, view: View, seconds: number): readonly Dot[] {
   const uids = new Map(
     Object.values(view.stage.pods).map(({ namespace, name, uid }) => [`${namespace}/${name}`, uid]),
   )
-  return streams.slice(0, MAX_STREAMS).flatMap(([id], place) => {
-    const clock = seconds + (place * EVERY) / streams.length
-    const dots: Dot[] = []
-    for (let index = Math.floor(clock / EVERY); clock - index * EVERY < WAY + STAY; index--) {
-      const request = requestAt(view, id, index)
-      const share = (clock - index * EVERY) / WAY
-      const isLost = request?.end?.ok === false
-      if (request === undefined || (share > 1 && !isLost)) continue
-      const at = pointOn(
-        wayOf(grid, request, (pod) => uids.get(pod)),
-        Math.min(1, share),
-      )
-      if (at !== undefined) dots.push({ ...at, isLost })
+  return streams.slice(0, MAX_STREAMS).flatMap(([id, { perSecond }], place) => {
+    const gap = gapOf(perSecond) / CLOSER
+    const clock = seconds + (place * gap) / streams.length
+    const requestAt = clientRequests(view, id)
+    const clients: { readonly request: RequestView; readonly share: number }[] = []
+    for (let index = Math.floor(clock / gap); clock - index * gap < WAY + STAY; index--) {
+      const request = requestAt(index)
+      const share = (clock - index * gap) / WAY
+      if (request !== undefined && (share <= 1 || hasFailed(request))) clients.push({ request, share })
     }
-    return dots
+    const shown = clients.map(({ request }) => !hasFailed(request))
+    const missed = isStill ? missedRequest(view, id, shown) : undefined
+    const ways = new Map<RequestView, Way>()
+    return clients.flatMap((client, index) => {
+      const request = (index === Math.floor(clients.length / 2) ? missed : undefined) ?? client.request
+      const way = ways.get(request) ?? wayOf(grid, request, (pod) => uids.get(pod))
+      ways.set(request, way)
+      const at = pointOn(way, Math.min(1, client.share))
+      return at === undefined ? [] : [{ ...at, isLost: hasFailed(request) }]
+    })
   })
 }
 
 export function ClientDots({ grid }: { readonly grid: Grid }) {
   const layer = useRef<HTMLDivElement>(null)
-  const paint = useEffectEvent((seconds: number) => {
+  const paint = useEffectEvent((screenMillis: number) => {
     const box = layer.current
     if (box === null) return
-    const dots = dotsAt(grid, useView.getState(), seconds)
+    const view = useView.getState()
+    const dots = dotsAt(grid, view, crowdMoment(view.clock, screenMillis))
     while (box.children.length > dots.length) box.lastChild?.remove()
     for (const [index, { x, y, isLost }] of dots.entries()) {
       const dot = box.children[index] ?? box.appendChild(document.createElement('i'))
@@ -66,13 +77,9 @@ export function ClientDots({ grid }: { readonly grid: Grid }) {
     Object.values(views.serviceRequests?.services ?? {}).some(({ perSecond }) => perSecond > 0),
   )
   useEffect(() => {
-    if (!hasStreams) return paint(0)
-    const still = window.matchMedia('(prefers-reduced-motion: reduce)')
-    let [last, seconds] = [performance.now(), STILL_SECONDS]
+    if (!hasStreams) return layer.current?.replaceChildren()
     let request = requestAnimationFrame(function next(now) {
-      if (!still.matches && !isPausedByUser(useView.getState())) seconds += (now - last) / 1000
-      last = now
-      paint(seconds)
+      paint(now)
       request = requestAnimationFrame(next)
     })
     return () => cancelAnimationFrame(request)

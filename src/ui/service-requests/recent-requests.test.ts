@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { RequestView } from '../../session/protocol/views.ts'
-import { recentRequests, requestAt } from './recent-requests.ts'
+import { clientRequests, missedRequest, recentRequests } from './recent-requests.ts'
 
 const SERVICE = 'default/web'
 const request = (node: string, how: string): RequestView => ({
@@ -40,6 +40,16 @@ test.each([
 ])('the traffic lane loses the share that the percentage says: %s', (_case, latest) => {
   const stage = { hosts: { 'node-1': { up: false }, 'node-2': { up: true } } }
   const seen = { views: { serviceRequests: { latest, services: { [SERVICE]: { share: 50 } } } }, stage }
-  const trafficLane = [-2, -1, 0, 1, 2, 3].map((index) => requestAt(seen, SERVICE, index)?.end?.ok)
+  const trafficLane = [-2, -1, 0, 1, 2, 3].map((index) => clientRequests(seen, SERVICE)(index)?.end?.ok)
   expect(trafficLane).toEqual([false, true, false, true, false, true])
+})
+
+test.each<[string, readonly RequestView[], readonly boolean[], RequestView | undefined]>([
+  ['a rare loss', [SERVED, SERVED, LOST], [true, true], LOST],
+  ['a rare answer', [LOST, LOST, SERVED], [false, false], SERVED],
+  ['nothing, if it has both', [SERVED, LOST], [true, false], undefined],
+  ['nothing, if all is well', [SERVED], [true, true], undefined],
+])('a still picture is given %s', (_case, latest, shown, missed) => {
+  const stage = { hosts: { 'node-1': { up: false }, 'node-2': { up: true } } }
+  expect(missedRequest({ views: { serviceRequests: { latest } }, stage }, SERVICE, shown)).toBe(missed)
 })

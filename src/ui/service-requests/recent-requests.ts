@@ -52,24 +52,38 @@ function oneRound(serviceRequests: readonly RequestView[]): readonly RequestView
 }
 
 /**
- * The request that the client with this number represents. The newest requests are too few to show the Service's percentage. So
- * the percentage decides which clients are lost, and spreads them evenly.
- * @param index negative for clients that entered before the page opened
+ * Returns the request that the client with each number represents. The newest requests are too few to show the Service's
+ * percentage. So the percentage decides which clients are lost, and spreads them evenly.
  */
-export function requestAt(seen: Seen, name: string, index: number): RequestView | undefined {
+export function clientRequests(seen: Seen, name: string): (index: number) => RequestView | undefined {
   const present = recentRequests(seen, name)
   const lost = present.filter(({ end }) => end?.ok !== true)
   const fresh = present.filter(({ end }) => end?.ok === true)
   const answered = fresh.length > 0 ? fresh : earlierAnswers(seen, name)
   const percent = seen.views.serviceRequests?.services?.[name]?.share ?? null
   if (lost.length === 0 || answered.length === 0 || percent === null)
-    return present.at(index % present.length)
+    return (index) => present.at(index % present.length)
   const share = percent / 100
-  const before = Math.floor(index * share)
-  return Math.floor((index + 1) * share) > before
-    ? answered.at(before % answered.length)
-    : lost.at((index - before) % lost.length)
+  return (index) => {
+    const before = Math.floor(index * share)
+    return Math.floor((index + 1) * share) > before
+      ? answered.at(before % answered.length)
+      : lost.at((index - before) % lost.length)
+  }
 }
+
+/**
+ * The few clients of a still picture can miss a rare outcome. Returns a request with that outcome, for one of them to represent.
+ * @param shown for each of these clients, whether it is served
+ */
+export const missedRequest = (
+  seen: Seen,
+  name: string,
+  shown: readonly boolean[],
+): RequestView | undefined =>
+  shown.length < 2
+    ? undefined
+    : recentRequests(seen, name).find(({ end }) => !shown.includes(end?.ok === true))
 
 /** Right after new rules, the only answers are those by the old ones. */
 const earlierAnswers = ({ views, stage }: Seen, name: string): readonly RequestView[] =>

@@ -6,7 +6,6 @@ export const serviceRequests = {
   title: (service: string) => `Requests to ${service}`,
   served: 'served',
   lost: 'lost',
-  notCounting: 'Time is paused, so these visitors don’t count.',
   answered: (percent: number) => `${percent}% answered`,
   answeredNow: (percent: number) => `lately ${percent}% answered`,
   chart: (ok: number, lost: number) =>

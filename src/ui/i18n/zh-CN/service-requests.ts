@@ -9,7 +9,6 @@ export const serviceRequests: Texts<typeof english> = {
   title: (service) => `发往 ${service} 的请求`,
   served: '已接待',
   lost: '流失',
-  notCounting: '时间已暂停，这些访客不计入统计。',
   answered: (percent) => `${percent}% 有响应`,
   answeredNow: (percent) => `最近 ${percent}% 有响应`,
   chart: (ok, lost) => `最近一分钟，${ok} 个请求得到响应，${lost} 个失败。`,

@@ -6,7 +6,7 @@ import type { RequestColumns } from '../../../session/protocol/views.ts'
 import { textWidth } from '../../design/text-width.ts'
 import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'
 import { useTaskStart } from '../../service-requests/task-start.ts'
-import { isPausedByUser, useView } from '../../store/view.ts'
+import { useView } from '../../store/view.ts'
 import type { Rect } from '../layout/geometry.ts'
 import type { Layout } from '../layout/scene.ts'
 import { changeIn, namePlaces } from './mark-names.ts'
@@ -16,7 +16,6 @@ import { requestedName } from './ways.ts'
 const MIN_COLUMNS = 40
 /** Narrower charts show only the two numbers. */
 const MIN_FOR_WORDS = 185
-const MIN_FOR_NOTE = 480
 /** The fraction of the height above the axis. The rest is for lost requests. */
 const ABOVE = 0.58
 const HEAD = 26
@@ -41,7 +40,6 @@ function RequestChart({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' |
   const texts = useLateTexts().serviceRequests
   const service = useView((view) => view.views.serviceRequests?.services[requestedName(view, name)])
   const start = useTaskStart()
-  const stands = useView((view) => (!view.clock.playing || view.clock.held) && !isPausedByUser(view))
   if (service === undefined || service.whole.columns.length === 0) return null
   const whole = since(service.whole, start)
   const { columns } = whole
@@ -50,8 +48,6 @@ function RequestChart({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' |
   const most = Math.max(1, ...columns.map(({ ok, lost: bad }) => ok + bad))
   const { x, width } = rect
   const isWide = width > MIN_FOR_WORDS
-  // Clients keep moving while a lesson or a button holds the clock, so a number that doesn't grow would look like a fault.
-  const note = stands && service.perSecond > 0 && width > MIN_FOR_NOTE ? texts.notCounting : ''
   const room = rect.height - HEAD - FOOT
   const axis = rect.y + HEAD + room * ABOVE
   const up = room * ABOVE - 3
@@ -75,12 +71,9 @@ function RequestChart({ name, rect, letter }: Pick<MarksProps, 'name' | 'rect' |
       <path className="map-chart-now" d={paths.now} />
       <path className="map-chart-lost" d={paths.lost} />
       <path className="map-chart-axis" d={`M${x} ${axis}H${x + width}`} />
-      <Marks name={name} rect={rect} letter={letter} step={step} whole={whole} note={note} />
+      <Marks name={name} rect={rect} letter={letter} step={step} whole={whole} />
       <text x={x + width} y={rect.y + 14} className="map-chart-sum">
-        {note === '' ? null : <tspan>{note}</tspan>}
-        <tspan dx={note === '' ? 0 : 8} className="map-chart-served">
-          {served}
-        </tspan>
+        <tspan className="map-chart-served">{served}</tspan>
         {isWide ? <tspan dx="5">{texts.served}</tspan> : null}
         <tspan dx="12" className={lost > 0 ? 'map-chart-missed' : 'map-chart-none'}>
           {lost}
@@ -105,12 +98,10 @@ interface MarksProps {
   readonly letter: number
   readonly step: number
   readonly whole: RequestColumns
-  /** The text before the sums; it may be empty. */
-  readonly note: string
 }
 
 /** Faults, their ends, and commands that change what runs, each at its second. */
-function Marks({ name, rect, letter, step, whole, note }: MarksProps) {
+function Marks({ name, rect, letter, step, whole }: MarksProps) {
   const translated = useTranslated()
   const marks = useView(
     useShallow(({ timeline, clock }) => timeline.marks.filter(({ at }) => at <= clock.now)),
@@ -136,7 +127,7 @@ function Marks({ name, rect, letter, step, whole, note }: MarksProps) {
       },
     ]
   })
-  const places = namePlaces(shown, { ...rect, sums: SUMS * letter + textWidth(note, letter + 2) })
+  const places = namePlaces(shown, { ...rect, sums: SUMS * letter })
   const bottom = rect.y + rect.height
   return shown.map((mark) => {
     const place = places.get(mark)

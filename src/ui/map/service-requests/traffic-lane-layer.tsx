@@ -1,11 +1,12 @@
 // The traffic lane below a Service's line, with its clients. They are drawn directly into the DOM on each animation frame. They
-// keep moving while the reader reads a lesson. A pause in the lab stops them, because readers took moving clients for a running
-// clock.
+// move only while the cluster's time moves.
 
 import './service-requests.css'
 import { useEffect, useMemo, useRef } from 'react'
+import type { CrowdMoment } from '../../service-requests/crowd.ts'
+import { crowdMoment, gapOf } from '../../service-requests/crowd.ts'
 import { isSilent } from '../../service-requests/is-silent.ts'
-import { requestAt } from '../../service-requests/recent-requests.ts'
+import { clientRequests, missedRequest } from '../../service-requests/recent-requests.ts'
 import { isPausedByUser, useView } from '../../store/view.ts'
 import type { Path, Point } from '../layout/geometry.ts'
 import { placeOf } from '../layout/layout.ts'
@@ -15,8 +16,8 @@ import { callersAt, walkersAt } from './walkers.ts'
 import { crossingOf, HALF_ENTRY, portsOf, requestedName, trafficRoute, wayToPort } from './ways.ts'
 
 const SVG = 'http://www.w3.org/2000/svg'
-/** The time of the traffic lane that a still image shows. */
-const STILL_SECONDS = 10.3
+/** More clients than the widest traffic lane holds. */
+const MAX_ERRANDS = 400
 /** The cluster's clock runs on for less than this while a pause reaches it. */
 const SAME_MOMENT_MICROS = 500_000
 
@@ -72,30 +73,22 @@ interface ServiceLaneProps {
   readonly layout: Layout
 }
 
-/** The screen's time of the last frame, and how much of it was paused. Both are in milliseconds. */
-const screen = { last: 0, paused: 0 }
-
-/** The traffic lane's own clock. It runs while a reader reads a lesson, and stops if the user has paused the cluster. */
-function trafficLaneSeconds(now: number): number {
-  if (isPausedByUser(useView.getState())) screen.paused += now - screen.last
-  screen.last = now
-  return (now - screen.paused) / 1000
-}
-
 /**
  * Draws clients or requests.
- * @param walkersNow returns the walkers at a screen time in seconds. A new function starts a new drawing.
+ * @param walkersNow returns the walkers at a moment. A new function starts a new drawing.
  */
-function usePainted(shape: 'lane-client' | 'request', walkersNow: (clock: number) => readonly Walker[]) {
+function usePainted(
+  shape: 'lane-client' | 'request',
+  walkersNow: (moment: CrowdMoment) => readonly Walker[],
+) {
   const box = useRef<SVGGElement>(null)
   useEffect(() => {
     const group = box.current
     if (group === null) return
-    const still = window.matchMedia('(prefers-reduced-motion: reduce)')
     const marks: SVGUseElement[] = []
     let request = 0
     const paint = (now: number): void => {
-      const walkers = walkersNow(still.matches ? STILL_SECONDS : trafficLaneSeconds(now))
+      const walkers = walkersNow(crowdMoment(useView.getState().clock, now))
       walkers.forEach(({ at, fate, opacity }, index) => {
         marks[index] ??= group.appendChild(document.createElementNS(SVG, 'use'))
         const mark = marks[index]
@@ -116,20 +109,39 @@ function usePainted(shape: 'lane-client' | 'request', walkersNow: (clock: number
   return box
 }
 
+const useGap = (name: string): number =>
+  useView((view) => gapOf(view.views.serviceRequests?.services[requestedName(view, name)]?.perSecond ?? 0))
+
+/** The client who has left last takes an outcome that the others would miss. */
+function withMissedOutcome(name: string, people: readonly Walker[]): readonly Walker[] {
+  const view = useView.getState()
+  const leaving = people.filter(({ isLeaving }) => isLeaving)
+  const shown = leaving.map(({ fate }) => fate === 'ok')
+  const missed = missedRequest(view, requestedName(view, name), shown)
+  if (missed === undefined) return people
+  return people.map((one) => (one === leaving.at(-1) ? { ...one, fate: missed.end?.ok ? 'ok' : 'bad' } : one))
+}
+
 /** Requests from inside the cluster are square: no people. */
 function Called({ name, layout }: Omit<ServiceLaneProps, 'trafficLane'>) {
+  const gap = useGap(name)
   const requestsNow = useMemo(() => {
     const errands = makeErrands(name, layout)
-    return (clock: number) => (isCalledFrom(name, 'inside') ? callersAt(clock, errands) : [])
-  }, [name, layout])
+    return ({ seconds }: CrowdMoment) =>
+      isCalledFrom(name, 'inside') ? callersAt(seconds, gap, errands) : []
+  }, [name, layout, gap])
   return <g ref={usePainted('request', requestsNow)} />
 }
 
 function ServiceLane({ name, trafficLane, layout }: ServiceLaneProps) {
+  const gap = useGap(name)
   const peopleNow = useMemo(() => {
     const errands = makeErrands(name, layout)
-    return (clock: number) => (isCalledFrom(name, 'outside') ? walkersAt(trafficLane, clock, errands) : [])
-  }, [name, trafficLane, layout])
+    return ({ seconds, isStill }: CrowdMoment) => {
+      const people = isCalledFrom(name, 'outside') ? walkersAt(trafficLane, seconds, gap, errands) : []
+      return isStill ? withMissedOutcome(name, people) : people
+    }
+  }, [name, trafficLane, layout, gap])
   const { from, to, entryX, y } = trafficLane
   const band = name === layout.service ? layout.band : null
   const top = band === null ? crossingOf(layout, name) : band.y + band.height
@@ -193,7 +205,7 @@ function makeErrands(name: string, layout: Layout): (index: number) => Errand | 
   const errandFor = (index: number): Errand | null => {
     const view = useView.getState()
     const { stage } = view
-    const sample = requestAt(view, requestedName(view, name), index)
+    const sample = clientRequests(view, requestedName(view, name))(index)
     if (sample === undefined) return null
     const { entrance, via } = sample
     // A client stops at the Pod that calls another Service.
@@ -225,7 +237,7 @@ function makeErrands(name: string, layout: Layout): (index: number) => Errand | 
     if (before !== undefined) return before
     const errand = errandFor(index)
     if (errand !== null) known.set(index, errand)
-    for (const old of known.keys()) if (old < index - 80) known.delete(old)
+    for (const old of known.keys()) if (old < index - MAX_ERRANDS) known.delete(old)
     return errand
   }
 }

@@ -1,18 +1,19 @@
-// Computes the position and outcome of each client in the traffic lane. A client appears every 0.8 seconds of screen time. It
-// represents a recent request, and has that request's Pod and outcome. So clients keep moving while the user reads a lesson and
-// the cluster's clock is stopped. Pure.
+// Computes the position and outcome of each client in the traffic lane. Each represents a recent request, and has that
+// request's Pod and outcome. All walk equally fast, so more requests make a denser crowd. Pure.
 
 import type { Path, Point } from '../layout/geometry.ts'
 import { pointAlong } from '../layout/geometry.ts'
 import type { TrafficLane } from '../layout/scene.ts'
 import { HALF_ENTRY } from './ways.ts'
 
-/** Screen seconds between two clients, and for one trip between the traffic lane and a Pod. */
-const EVERY = 0.8
+/** Screen seconds for one trip between the traffic lane and a Pod. */
 const WAY = 1
 const STAY = 0.2
-/** Pixels between two clients in the traffic lane. */
-const APART = 46
+/** Pixels a screen second in the traffic lane. */
+const SPEED = 57.5
+/** Clients who are closer than their width walk in two rows, each this far from the lane's middle. All in pixels. */
+const WIDTH = 26
+const ROW = 7
 
 export type Fate = 'walk' | 'in' | 'ok' | 'bad'
 
@@ -20,6 +21,8 @@ export interface Walker {
   readonly at: Point
   readonly fate: Fate
   readonly opacity: number
+  /** True if the client is back in the traffic lane. */
+  readonly isLeaving?: true
 }
 
 /** One client's request, and its paths to the Pod and back. A null path means that the request finds no Pod. */
@@ -31,21 +34,25 @@ export interface Errand {
 
 /**
  * @param clock screen seconds
+ * @param gap screen seconds between two clients
  * @param errandOf the errand of the client with this number; null: no request has ended yet, so no client has entered
  */
 export function walkersAt(
   trafficLane: TrafficLane,
   clock: number,
+  gap: number,
   errandOf: (index: number) => Errand | null,
 ): readonly Walker[] {
-  const { from, to, entryX, y } = trafficLane
-  const newest = Math.ceil(clock / EVERY + (to - entryX - HALF_ENTRY) / APART)
-  const oldest = Math.floor((clock - 2 * WAY - STAY) / EVERY - (entryX - HALF_ENTRY - from) / APART)
+  const { from, to, entryX } = trafficLane
+  const newest = Math.ceil((clock + (to - entryX - HALF_ENTRY) / SPEED) / gap)
+  const oldest = Math.floor((clock - 2 * WAY - STAY - (entryX - HALF_ENTRY - from) / SPEED) / gap)
+  const aside = gap * SPEED < WIDTH ? ROW : 0
   const found: Walker[] = []
   for (let index = oldest; index <= newest; index++) {
-    const since = clock - index * EVERY
+    const since = clock - index * gap
+    const y = trafficLane.y + (index % 2 === 0 ? aside : -aside)
     if (since < 0) {
-      const x = entryX + HALF_ENTRY + (-since / EVERY) * APART
+      const x = entryX + HALF_ENTRY - since * SPEED
       if (x < to - 6) found.push({ at: { x, y }, fate: 'walk', opacity: Math.min(1, (to - x) / 40) })
       continue
     }
@@ -57,9 +64,14 @@ export function walkersAt(
       if (walker !== null) found.push(walker)
       continue
     }
-    const x = entryX - HALF_ENTRY - (over / EVERY) * APART
+    const x = entryX - HALF_ENTRY - over * SPEED
     if (x > from + 6)
-      found.push({ at: { x, y }, fate: errand.ok ? 'ok' : 'bad', opacity: Math.min(1, (x - from) / 60) })
+      found.push({
+        at: { x, y },
+        fate: errand.ok ? 'ok' : 'bad',
+        opacity: Math.min(1, (x - from) / 60),
+        isLeaving: true,
+      })
   }
   return found
 }
@@ -86,12 +98,17 @@ function onWay(since: number, ok: boolean, there: Path, back: Path): Walker {
 /**
  * Requests of programs inside the cluster: each sets out from its machine, and is over when its answer is back.
  * @param clock screen seconds
+ * @param gap screen seconds between two requests
  */
-export function callersAt(clock: number, errandOf: (index: number) => Errand | null): readonly Walker[] {
-  const newest = Math.floor(clock / EVERY)
+export function callersAt(
+  clock: number,
+  gap: number,
+  errandOf: (index: number) => Errand | null,
+): readonly Walker[] {
+  const newest = Math.floor(clock / gap)
   const found: Walker[] = []
-  for (let index = newest; index > newest - (2 * WAY + STAY) / EVERY - 1; index--) {
-    const since = clock - index * EVERY
+  for (let index = newest; index > newest - (2 * WAY + STAY) / gap - 1; index--) {
+    const since = clock - index * gap
     const errand = errandOf(index)
     if (errand === null || errand.there === null || errand.back === null || since > 2 * WAY + STAY) continue
     found.push(onWay(since, errand.ok, errand.there, errand.back))
