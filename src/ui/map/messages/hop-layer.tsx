@@ -174,6 +174,11 @@ function draw({ svg, label }: Parts, drawn: readonly Drawn[], layout: Layout, mo
     drawn.filter(({ hop }) => hop.to <= millis).length,
   )
   spot ??= entry?.ways.find(({ at }) => at !== null)?.at ?? null
+  // Nothing travels during a wait, so its label stands below kube-apiserver's line, and fills up.
+  const waited =
+    entry?.hop.kind === 'wait' ? (millis - entry.hop.from) / (entry.hop.to - entry.hop.from) : null
+  if (waited !== null) spot = { x: layout.width / 2, y: layout.line.y + layout.line.height }
+  label.style.setProperty('--waited', `${((waited ?? 0) * 100).toFixed(1)}%`)
   // The node verdicts explain a scheduling decision, so it needs no label.
   if (entry === undefined || spot === null || !isMoving || entry.hop.decision !== null) {
     label.classList.add('is-spare')

@@ -114,6 +114,9 @@ function Happening({
                 <WholeWords>{wayOf(hop, texts.clients)}</WholeWords>
               </small>
               {hop.decision === null ? translated(hop.label) : texts.compares}
+              {hop === now && hop.kind === 'wait' ? (
+                <i className="lesson-wait" style={{ animationDuration: `${hop.to - hop.from}ms` }} />
+              ) : null}
             </li>
           ))}
       </ol>
