@@ -42,8 +42,10 @@ export function useNodeWords(id: string): NodeWords | null {
   // A cordoned node has a taint that says the same.
   const keys = taints.map((taint) => taint.slice(0, taint.lastIndexOf(':')))
   const own = keys.filter((key) => cordoned.length === 0 || key !== 'unschedulable')
-  // A node that is back keeps this taint for some seconds, and its name would contradict "Ready". Only a lesson explains it.
-  const words = own.flatMap((key) => (key !== 'unreachable' ? [key] : isTaught ? [texts.stillTainted] : []))
+  // A node that is back keeps two such taints for some seconds, and their name would contradict "Ready". Only a lesson explains
+  // them. Pods tolerate the one with NoExecute, so only the other keeps them away.
+  const isShunned = isTaught && taints.includes('unreachable:NoSchedule')
+  const words = own.flatMap((key) => (key !== 'unreachable' ? [key] : isShunned ? [texts.stillTainted] : []))
   const endsPods = taints.some((taint) => taint.endsWith(':NoExecute'))
   const notes =
     node === undefined || node.ready === 'True'
