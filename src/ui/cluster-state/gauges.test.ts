@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { ContainerView, UsageView } from '../../session/protocol/views.ts'
-import { gaugesOf } from './gauges.ts'
+import { gaugesOf, podGauges } from './gauges.ts'
 
 const Mi = 2 ** 20
 const NODE = 4096 * Mi
@@ -54,4 +54,13 @@ test('an ended container uses nothing, but one that was killed for its memory st
     { used: null, usedAt: 0, outcome: null },
     { used: '128Mi', usedAt: 1, outcome: 'killed' },
   ])
+})
+
+test.each([
+  ['says that it has no request', 200, [{ resource: 'cpu', request: null }]],
+  ['says nothing if the Pod requests more, because it may be about to start', 300, []],
+])('a container that is not measured %s', (_case, cpu, gauges) => {
+  const { usage: _none, ...cache } = container({})
+  const containers = [container({ cpu: { used: 80, request: 200, limit: 250 } }), cache]
+  expect(podGauges({ containers, requests: { cpu, memory: 0 } }, NODE)[1]?.gauges).toMatchObject(gauges)
 })

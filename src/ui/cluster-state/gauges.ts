@@ -1,6 +1,6 @@
 // A container's use as gauges: a bar for the use, a mark for the request, and a wall at the limit. Pure.
 
-import type { ContainerView, ResourceUse } from '../../session/protocol/views.ts'
+import type { ContainerView, PodView, ResourceUse } from '../../session/protocol/views.ts'
 
 export interface Gauge {
   readonly resource: 'cpu' | 'memory'
@@ -55,4 +55,32 @@ export function gaugesOf({ usage, state, endReason }: ContainerView, nodeBytes: 
     ...(cpu.request > 0 ? [gauge('cpu', cpu, throttled && state === 'running' ? 'throttled' : null)] : []),
     ...(memory.request > 0 || cpu.request === 0 ? [gauge('memory', memory, isKilled ? 'killed' : null)] : []),
   ]
+}
+
+const NO_CPU_REQUEST: Gauge = {
+  resource: 'cpu',
+  used: null,
+  request: null,
+  limit: null,
+  usedAt: 0,
+  requestAt: 0,
+  outcome: null,
+}
+
+/**
+ * The gauges of each container of a Pod. A container without requests isn't measured. Beside containers that request CPU it gets
+ * an empty gauge, which says what is missing.
+ */
+export function podGauges(
+  { containers, requests }: Pick<PodView, 'containers' | 'requests'>,
+  nodeBytes: number,
+): readonly { readonly container: ContainerView; readonly gauges: readonly Gauge[] }[] {
+  const measured = containers.reduce((sum, { usage }) => sum + (usage?.cpu.request ?? 0), 0)
+  // Otherwise a container with a request has yet to start.
+  const hasAllRequests = measured > 0 && measured === requests.cpu
+  return containers.map((container) => ({
+    container,
+    gauges:
+      container.usage === undefined && hasAllRequests ? [NO_CPU_REQUEST] : gaugesOf(container, nodeBytes),
+  }))
 }

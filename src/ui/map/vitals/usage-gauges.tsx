@@ -12,9 +12,12 @@ const NOTICED_MILLIS = 100
 export function UsageGauge({
   gauge,
   container,
+  isNamed,
 }: {
   readonly gauge: Gauge
   readonly container: ContainerView
+  /** True if the gauge has to say whose it is. */
+  readonly isNamed: boolean
 }) {
   const texts = useLateTexts().vitals
   const { resource, used, request, limit, usedAt, requestAt, outcome } = gauge
@@ -23,13 +26,17 @@ export function UsageGauge({
   const result = outcome === 'killed' ? texts.killed(container.exitCode ?? 0) : outcome && texts.throttled
   const asked = request === null ? texts.noRequest : `${texts.request} ${request}`
   const allowed = limit === null ? texts.noLimit : `${texts.limit} ${limit}`
-  const name = [`${texts.resources[resource]} ${used ?? '–'}`, asked, allowed, result, time]
+  const title = `${isNamed ? `${container.name} ` : ''}${texts.resources[resource]}`
+  const name = [`${title} ${used ?? '–'}`, asked, allowed, result, time]
     .filter((part) => part !== null)
     .join(', ')
   return (
     <span className={`gauge is-${outcome ?? 'within'}`} role="img" aria-label={name} title={name}>
       <span className="gauge-head">
-        <span className="gauge-name">{texts.resources[resource]}</span>
+        <span className="gauge-name">
+          {isNamed ? `${container.name} ` : null}
+          <span>{texts.resources[resource]}</span>
+        </span>
         <span className="gauge-used">{used ?? '–'}</span>
       </span>
       <span className={`gauge-bar${limit === null ? '' : ' has-limit'}`}>
@@ -37,7 +44,7 @@ export function UsageGauge({
         {request === null ? null : <i className="gauge-request" style={{ left: percent(requestAt) }} />}
       </span>
       <span className="gauge-marks">
-        <span className={request === null ? '' : 'is-request'}>{asked}</span>
+        <span className={request === null ? 'is-missing' : 'is-request'}>{asked}</span>
         <span className={limit === null ? 'is-none' : 'is-limit'}>{allowed}</span>
       </span>
       {result === null && time === null ? null : (

@@ -2,18 +2,20 @@
 
 import './vitals.css'
 import type { HostView, PodView } from '../../../session/protocol/views.ts'
-import { gaugesOf, memoryText } from '../../cluster-state/gauges.ts'
+import { memoryText, podGauges } from '../../cluster-state/gauges.ts'
 import { useLateTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import { percent, UsageGauge } from './usage-gauges.tsx'
 
-export function PodVitals({ id, pod: { containers, node } }: { readonly id: string; readonly pod: PodView }) {
+export function PodVitals({ id, pod }: { readonly id: string; readonly pod: PodView }) {
   const texts = useLateTexts().vitals
+  const { containers, node } = pod
   const nodeBytes = useView(({ stage }) => stage.nodes[node ?? '']?.memory.allocatable ?? 0)
   const restarts = containers.reduce((sum, container) => sum + container.restarts, 0)
   const qosClass = containers.find(({ usage }) => usage !== undefined)?.usage?.qosClass
+  const measured = podGauges(pod, nodeBytes)
   // The class follows from both resources, so it says nothing about a Pod that shows only its CPU.
-  const hasMemory = containers.some((one) => gaugesOf(one, nodeBytes).at(-1)?.resource === 'memory')
+  const hasMemory = measured.some(({ gauges }) => gauges.at(-1)?.resource === 'memory')
   return (
     <>
       <span className="vitals-tags">
@@ -21,11 +23,15 @@ export function PodVitals({ id, pod: { containers, node } }: { readonly id: stri
         {hasMemory ? <span className="vitals-class">{qosClass}</span> : null}
       </span>
       <span id={id} className="vitals">
-        {containers.map((container) => (
+        {measured.map(({ container, gauges }) => (
           <span key={container.name} className="vitals-container">
-            {containers.length > 1 ? <span className="vitals-name">{container.name}</span> : null}
-            {gaugesOf(container, nodeBytes).map((gauge) => (
-              <UsageGauge key={gauge.resource} gauge={gauge} container={container} />
+            {gauges.map((gauge) => (
+              <UsageGauge
+                key={gauge.resource}
+                gauge={gauge}
+                container={container}
+                isNamed={containers.length > 1}
+              />
             ))}
           </span>
         ))}
