@@ -54,6 +54,8 @@ const WITH_KIND = 190
 /** The room around a record's words, and for each square. */
 const PAPER_FRAME = 42
 const SQUARE = 19
+/** The least room around a name, its squares and their number. */
+const SQUARES_FRAME = 36
 /** The least width for a Pod's name and its node. */
 const WITH_NODE = 150
 
@@ -88,8 +90,12 @@ export function RecordRow({
     .sort((a, b) => rankOf(a) - rankOf(b) || (a.key < b.key ? -1 : 1))
     .map((one) => countingSquares(one, squares(one)))
   const count = waiting.length + written.length
+  const widthWithSquares = (workload: WorkloadView): number =>
+    textWidth(`${workload.name}0/0`, letter) + (squares(workload)?.length ?? 0) * SQUARE + SQUARES_FRAME
+  // On the line, records are as narrow as their names and squares allow.
+  const narrowest = isOnLine ? Math.floor(width / Math.max(1, ...written.map(widthWithSquares))) : 1
   const columnsFor = (papers: number): number =>
-    isOnLine ? most : Math.max(1, Math.min(most, Math.ceil(papers / rows)))
+    Math.max(1, Math.min(most, Math.max(narrowest, Math.ceil(papers / rows))))
   const fits = (more: readonly PodView[], least: number): boolean => {
     const both = count + more.length
     return both <= rows * columnsFor(both) && width / columnsFor(both) >= least
@@ -129,7 +135,7 @@ export function RecordRow({
           {hasRoomFor(workload, shownState(workload)) ? <small>{workload.kind} </small> : null}
           {workload.name}
         </span>
-        <Squares pods={squares(workload)} />
+        <Squares pods={widthWithSquares(workload) <= width / columns ? squares(workload) : null} />
         {stateOf(workload, texts) === null ? null : <b>{shownState(workload)}</b>}
       </DiagramItem>
     )),
