@@ -126,7 +126,18 @@ export function machineOf(
     stations: stationsOf(network).filter(
       ({ kind }) => used.has(kind) || (kind !== 'socket' && kind !== 'policy'),
     ),
+    stoppedWriters: stoppedWritersOf(name, book),
   }
+}
+
+function stoppedWritersOf(machine: string, { stage }: AddressBook): readonly string[] {
+  if (stage.hosts.get(machine)?.up === false) return []
+  // flanneld is a part of the process `cni`, so only its fault says that it has stopped.
+  const lacksFlanneld = stage.faults
+    .values()
+    .some(({ fault, target }) => fault === 'flanneld-down' && target === machine)
+  const lacksProxy = stage.processes.get(`${machine}/kube-proxy`)?.up === false
+  return [...(lacksFlanneld ? ['flanneld'] : []), ...(lacksProxy ? ['kube-proxy'] : [])]
 }
 
 function stationsOf({

@@ -122,3 +122,11 @@ test('visitors never push the reader’s own request off the list', () => {
     expect.stringMatching(/^ping /),
   ])
 })
+
+test('a machine names the writers that have stopped', () => {
+  inject('flanneld-down', 'node-1')()
+  const { machines } = follow('curl far')
+  expect(
+    machines.flatMap(({ name, stoppedWriters }) => stoppedWriters.map((one) => `${name}/${one}`)),
+  ).toEqual(['node-1/flanneld'])
+})

@@ -72,6 +72,8 @@ export interface PacketMachine {
     readonly address?: string
     readonly writer?: string
   }[]
+  /** The writers that don't run. What they have written stays. */
+  readonly stoppedWriters: readonly string[]
 }
 
 export interface PacketHop {

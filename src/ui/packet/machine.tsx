@@ -80,8 +80,12 @@ export function Machine({ layout, hop: { place, packet }, hasArrived, writers, i
             className="packet-writer"
             style={styleOf(writerBox)}
             data-now={kind === current && writers.some((name) => name.startsWith(writer))}
+            data-stopped={machine.stoppedWriters.includes(writer)}
           >
-            <span>{writer}</span>
+            <span>
+              {writer}
+              {machine.stoppedWriters.includes(writer) ? <b>{texts.stopped}</b> : null}
+            </span>
             <Pencil />
           </div>
         ),

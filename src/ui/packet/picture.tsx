@@ -65,6 +65,13 @@ export function Picture({ path, step, frame }: PictureProps) {
   const { service, packet } = hop
   const { width, height, wireY, mode } = frame
   const layer = { viewBox: `0 0 ${width} ${height}`, style: styleOf({ x: 0, y: 0, width, height }) }
+  // Only a wide picture has the writers beside their tables.
+  const stopped =
+    mode === 'wide'
+      ? []
+      : path.machines.flatMap(({ name, stoppedWriters }) =>
+          stoppedWriters.map((writer) => `${name} · ${writer}`),
+        )
   const writers = step.evidence.flatMap(({ writer }) => writer?.name ?? [])
   return (
     <div
@@ -117,6 +124,11 @@ export function Picture({ path, step, frame }: PictureProps) {
         </span>
       )}
       <div className="packet-centre" style={styleOf(frame.centre)}>
+        {stopped.map((writer) => (
+          <p key={writer} className="packet-stopped">
+            {writer} <b>{texts.stopped}</b>
+          </p>
+        ))}
         {service === null ? null : (
           <div className="packet-service">
             <p>
