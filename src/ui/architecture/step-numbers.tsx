@@ -122,8 +122,13 @@ export const Marks = memo(function Marks({ taken }: { readonly taken: string }) 
   const creation = useCreation()
   const marks: readonly Placed[] = JSON.parse(useView((view) => JSON.stringify(marksOf(view))))
   const isLooking = useLookBack(({ since }) => since !== null)
+  const hosts = useView(({ stage }) => stage.hosts)
   if (creation === null || isLooking) return null
   const { scale } = figure
+  const darkMachines = figure.boxes.filter(
+    ({ type, host = '' }) => type === 'machine' && hosts[host]?.up === false,
+  )
+  const isDark = (at: Point): boolean => darkMachines.some((box) => overlap(box.rect, rect(at.x, at.y, 1, 1)))
   const tickets = JSON.parse(taken) as readonly Taken[]
   const placed = marks.flatMap((mark) => {
     const place = placeOf(figure, creation, mark)
@@ -160,6 +165,7 @@ export const Marks = memo(function Marks({ taken }: { readonly taken: string }) 
           data-from={from}
           data-to={to}
           data-covered={isCovered}
+          data-dark={isDark(spot)}
           role="img"
           aria-label={stepName(id, texts)}
           style={{ translate: `${x * scale}px ${y * scale}px` }}
@@ -170,6 +176,7 @@ export const Marks = memo(function Marks({ taken }: { readonly taken: string }) 
           <span
             className="figure-caption"
             data-on-wire={caption.y === at.y && caption.isTall !== true}
+            data-dark={isDark(caption)}
             data-lines={caption.isTall === true ? 2 : 1}
             style={{ translate: `${caption.x * scale}px ${caption.y * scale}px` }}
           >

@@ -14,6 +14,8 @@ const FOOT = 26
 const COLLAPSED = 30
 export const LABEL = 20
 export const MIN_WATCHER_WIDTH = 130
+/** Three lines. */
+const MIN_WATCHER_HEIGHT = 66
 /** The part of a watcher's wires that lies inside its node, and their places as shares of its width. */
 export const WATCHER_LEAD = 26
 export const WATCHER_PORTS = { watch: 0.24, request: 0.76 } as const
@@ -72,7 +74,14 @@ export function workersPart(scene: Scene, frame: Rect, row: Rect): NodePart {
       return { ...machine(host, card, { ...card, x: card.x + 4, width: card.width - 10 }), ports: [] }
     const own = watchers.filter((id) => id.startsWith(`${host}/`))
     shift += own.length * column
-    return withWatchers((host === opened ? openedNode : closedNode)(host, card), host, card, own, column)
+    return withWatchers(
+      (host === opened ? openedNode : closedNode)(host, card),
+      host,
+      card,
+      own,
+      column,
+      host !== opened,
+    )
   })
   const label = rect(
     row.x + 6,
@@ -97,21 +106,23 @@ export function workersPart(scene: Scene, frame: Rect, row: Rect): NodePart {
   return { ...joined({ boxes, wires: [] }, ...parts), ports: parts.flatMap(({ ports }) => ports) }
 }
 
-/** Widens a node by a column for each of its watchers. */
+/** Widens a node by a column for each of its watchers. The node's name and switch span them, so they are seen to be inside it. */
 function withWatchers(
   node: NodePart,
   host: string,
   card: Rect,
   ids: readonly string[],
   column: number,
+  isClosed: boolean,
 ): NodePart {
   const parent = machineBox(host)
+  const foot = isClosed && card.height - WATCHER_LEAD - FOOT - 10 >= MIN_WATCHER_HEIGHT ? FOOT + 4 : 0
   const own = ids.map((id, index): Box => {
     const place = rect(
       right(card) + index * column,
       card.y + WATCHER_LEAD,
       column - 6,
-      card.height - WATCHER_LEAD - 6,
+      card.height - WATCHER_LEAD - 6 - foot,
     )
     return { id, type: 'watcher', rect: place, parent, host }
   })
@@ -122,10 +133,14 @@ function withWatchers(
       end: point(x + width * WATCHER_PORTS[type], y),
     })),
   )
-  const wide = { ...card, width: card.width + ids.length * column }
+  const isWidened = ({ id, type }: Box): boolean => id === parent || (type === 'name' && foot > 0)
+  const widened = (box: Box): Box => ({
+    ...box,
+    rect: { ...box.rect, width: box.rect.width + ids.length * column },
+  })
   return {
     ...node,
-    boxes: [...node.boxes.map((box) => (box.id === parent ? { ...box, rect: wide } : box)), ...own],
+    boxes: [...node.boxes.map((box) => (isWidened(box) ? widened(box) : box)), ...own],
     ports: node.ports.map((ports) => ({ ...ports, watchers })),
   }
 }
