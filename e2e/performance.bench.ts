@@ -403,3 +403,27 @@ test('the Application view keeps 50 frames a second with 64 workloads in a rollo
   expect(figures['mean frames/s']).toBeGreaterThanOrEqual(50)
   expect(figures['virtual seconds']).toBeGreaterThan(27)
 })
+
+test('an experiment keeps 50 frames a second while a slider is dragged', async ({ open, page }) => {
+  await open({ query: { scenario: 'rolling-update', experiment: '1' } })
+  const box = (await page.getByRole('slider').first().boundingBox())!
+  const moveTo = (share: number) => page.mouse.move(box.x + box.width * share, box.y + box.height / 2)
+  await moveTo(0.5)
+  await page.mouse.down()
+  // The drag begins before any try is played, so it covers both growing tries and kept ones.
+  let isDragging = true
+  const measured = page
+    .evaluate(async () => {
+      const times = [await new Promise(requestAnimationFrame)]
+      while (times.at(-1)! - times[0]! < 10_000) times.push(await new Promise(requestAnimationFrame))
+      return times.slice(1).map((time, index) => time - times[index]!)
+    })
+    .finally(() => {
+      isDragging = false
+    })
+  for (let move = 0; isDragging; move++) await moveTo(0.5 + Math.sin(move / 10) / 2)
+  await page.mouse.up()
+  const frames = await measured
+  report('dragging', { 'mean frames/s': frames.length / 10, 'longest frame, ms': Math.max(...frames) })
+  expect(frames.length / 10).toBeGreaterThanOrEqual(50)
+})

@@ -1,8 +1,10 @@
 // Starts the page: reads the address, opens the session and installs `window.vitrine`. Runs once, before the first frame.
 
 import type { ComponentType } from 'react'
+import { lazy } from 'react'
 import { lab, lessonNamed } from '../../features/lessons/ui/course/lessons.ts'
 import { stepReached } from '../../features/lessons/ui/course/next-lesson.ts'
+import { ExperimentPage } from '../../features/lessons/ui/experiment/lazy-page.ts'
 import { showFirstFrame } from '../../features/lessons/ui/lesson/first-frame.ts'
 import { isTaskOfExam } from '../../features/practice/ui/exercise/quiet.ts'
 import type { OpenOptions } from '../../session/protocol/calls.ts'
@@ -49,30 +51,33 @@ export async function boot(startHost: () => HostConnection): Promise<ComponentTy
     present: address.present,
     embed: address.embed,
     attached: address.attached,
+    experiment: address.experiment,
     dropScreen: address.application === 'new' && sharedOrKept(address) === null,
     course: address.notes || address.results || isList || address.exam !== null,
   })
-  const page = address.notes
-    ? showNotes()
-    : address.results || (address.exam !== null && address.shared !== null)
-      ? showPractice(
-          startHost,
-          async () => (await import('../../features/practice/ui/results/results-page.tsx')).ResultsPage,
-        )
-      : address.exam !== null
+  const page = address.experiment
+    ? showExperiment(address, startHost)
+    : address.notes
+      ? showNotes()
+      : address.results || (address.exam !== null && address.shared !== null)
         ? showPractice(
             startHost,
-            async () => (await import('../../features/practice/ui/exam/exam-page.tsx')).ExamPage,
+            async () => (await import('../../features/practice/ui/results/results-page.tsx')).ResultsPage,
           )
-        : isList
+        : address.exam !== null
           ? showPractice(
               startHost,
-              async () =>
-                (await import('../../features/practice/ui/exercise/exercises-page.tsx')).ExercisesPage,
+              async () => (await import('../../features/practice/ui/exam/exam-page.tsx')).ExamPage,
             )
-          : course
-            ? showCourse(startHost)
-            : showCluster(address, startHost())
+          : isList
+            ? showPractice(
+                startHost,
+                async () =>
+                  (await import('../../features/practice/ui/exercise/exercises-page.tsx')).ExercisesPage,
+              )
+            : course
+              ? showCourse(startHost)
+              : showCluster(address, startHost())
   const { app } = await loadTexts(useSettings.getState().language)
   for (const problem of address.problems) notify(explain(problem, app))
   return page
@@ -102,6 +107,21 @@ async function loadApp({ view, scenario }: PageAddress): Promise<ComponentType> 
     ((view ?? firstView) === 'architecture' ? ArchitectureView : hasGrid ? ApplicationView : MapView).load(),
   ])
   return App
+}
+
+/** Shows an experiment alone. The simulator and its page are loaded when the reader opens a moment. */
+async function showExperiment(address: PageAddress, startHost: () => HostConnection): Promise<ComponentType> {
+  const { file, scenario } = address
+  const page = ExperimentPage.load()
+  const opened = import('../../features/lessons/ui/experiment/navigation.ts').then(({ openAlone }) =>
+    openAlone(file === null ? { scenario: scenario ?? defaultScenario } : { file }, () =>
+      connect(startHost()),
+    ),
+  )
+  installAutomation(Promise.all([opened, page]).then(() => {}))
+  opened.then(fetchOtherLanguages, () => {}).then(keepForOffline)
+  await page
+  return lazy(async () => ({ default: await loadApp(address) }))
 }
 
 /** Shows the teacher's notes. The cluster runs in another window. */

@@ -1,8 +1,10 @@
 // The page that is drawn. The start page gives way to the lab when the reader drops files on it. Loading the lab by its address
-// would lose the files, which are stored nowhere.
+// would lose the files, which are stored nowhere. An experiment takes the whole page, and shows that page again for one moment.
 
 import type { ComponentType } from 'react'
 import { create } from 'zustand'
+import { ExperimentPage } from '../../features/lessons/ui/experiment/lazy-page.ts'
+import { useMode } from '../../ui/store/mode.ts'
 
 interface Offer {
   readonly load: () => Promise<ComponentType>
@@ -31,5 +33,11 @@ export async function loadLab(): Promise<() => void> {
 
 export function ShownPage({ first }: { readonly first: ComponentType }) {
   const Page = useLab(({ lab }) => lab) ?? first
-  return <Page />
+  return useMode(({ experiment }) => experiment) ? (
+    <ExperimentPage>
+      <Page />
+    </ExperimentPage>
+  ) : (
+    <Page />
+  )
 }

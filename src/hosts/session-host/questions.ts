@@ -40,6 +40,7 @@ const QUESTIONS: ReadonlySet<string> = new Set<CallName>([
   'etcdLog',
   'digest',
   'share',
+  'ownFile',
   ...AUTHORING_QUESTIONS,
   ...EXERCISE_QUESTIONS,
   'objection',

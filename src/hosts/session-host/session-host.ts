@@ -130,6 +130,7 @@ export class SessionHost {
     digest: () => this.opened.session.branch.recording.digestAt(this.opened.session.length),
     switchBranch: (id) => this.moved(() => this.actionTarget.session.switchBranch(id)),
     share: () => this.code.packIfLong(this.opened.session, this.link),
+    ownFile: () => this.opened.texts.file ?? null,
     export: (format) => this.export(format),
     recordLesson: () => this.code.authoring.recordLesson(this.opened.session, lazyCode),
     recordSteps: () => this.code.authoring.recordSteps(this.opened.session),

@@ -171,6 +171,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   packetRequests: nothing,
   packetPath: z.tuple([z.union([z.int(), z.strictObject({ from: z.nullable(hopRef), to: hopRef })])]),
   digest: nothing,
+  ownFile: nothing,
   switchBranch: z.tuple([upTo(64)]),
   share: nothing,
   export: z.tuple([z.enum(['ndjson', 'chrome-trace', 'mermaid', 'scenario', 'test', 'history'])]),

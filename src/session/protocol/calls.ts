@@ -230,6 +230,8 @@ export interface Calls {
   switchBranch(id: string): null
   /** The session as text for the address's fragment. For an exercise, it holds only the reader's actions. */
   share(): string
+  /** The text of the reader's own scenario file. Null for one of Vitrine's scenarios. */
+  ownFile(): string | null
   /**
    * `scenario`: what was done, as a lesson in steps. `test`: the same as a Playwright test. `history`: what a link holds, as a file
    * without the link's limits.

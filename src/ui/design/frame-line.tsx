@@ -1,18 +1,27 @@
 // The HTML for embedding the page, and the permissions that the outer page must give.
 
 import { useTexts } from '../i18n/use-texts.ts'
+import type { Size } from './use-size.ts'
+
+const FOR_LESSON: Size = { width: 960, height: 600 }
 
 /** @param address with `embed=1` */
-const frameLine = (address: string): string =>
-  `<iframe src="${address.replaceAll('&', '&amp;')}" title="Vitrine" width="960" height="600" allow="clipboard-write; fullscreen"></iframe>`
+const frameLine = (address: string, { width, height }: Size): string =>
+  `<iframe src="${address.replaceAll('&', '&amp;')}" title="Vitrine" width="${width}" height="${height}" allow="clipboard-write; fullscreen"></iframe>`
 
-export function FrameLine({ address }: { readonly address: string }) {
+export function FrameLine({
+  address,
+  size = FOR_LESSON,
+}: {
+  readonly address: string
+  readonly size?: Size
+}) {
   const texts = useTexts().course
   return (
     <details>
       <summary>{texts.embed}</summary>
       <p>{texts.embedHint}</p>
-      <code>{frameLine(address)}</code>
+      <code>{frameLine(address, size)}</code>
       <p>{texts.embedAllow(new URL(address).origin)}</p>
     </details>
   )

@@ -1,6 +1,6 @@
-// Parses the page's address: ?scenario= &seed= &nodes= &etcd= &masters= &profile= &zones= &step=|at= &lang= &view= &present=1 &embed=1, or
-// ?exercise= &exercises=, ?file=, ?application=, ?draft= or ?attached=1, and a shared session or a student's result in the fragment. Invalid values are reported
-// and ignored, and the page still works.
+// Parses the page's address: ?scenario= &seed= &nodes= &etcd= &masters= &profile= &zones= &step=|at= &lang= &view= &present=1 &embed=1
+// &experiment=1, or ?exercise= &exercises=, ?file=, ?application=, ?draft= or ?attached=1, and a shared session or a student's result in the
+// fragment. Invalid values are reported and ignored, and the page still works.
 
 import type { Language } from '../../kernel/localized-text.ts'
 import type { OpenOptions } from '../../session/protocol/calls.ts'
@@ -40,6 +40,8 @@ export interface PageAddress {
   readonly view: ViewName | null
   readonly present: boolean
   readonly embed: boolean
+  /** True for the experiment of the scenario or the file. Its page reads the knobs from the address. */
+  readonly experiment: boolean
   /** True for the cluster of the `vitrine serve` that has sent the page. */
   readonly attached: boolean
   /** True for the window with the teacher's notes. */
@@ -142,6 +144,7 @@ export function parseAddress(search: string, hash: string): PageAddress {
     view: read('view', 'validView', (text) => oneOf(VIEWS)(text === 'map' ? 'application' : text)),
     present: flag('present'),
     embed: flag('embed'),
+    experiment: flag('experiment') && (query.has('scenario') || query.has('file')),
     attached: flag('attached'),
     notes: flag('notes'),
     results: flag('results'),

@@ -58,6 +58,7 @@ export const keepCluster = (): void =>
       scenario?.chapters.length === 0 &&
       practice === null &&
       !useMode.getState().attached &&
+      !useMode.getState().experiment &&
       timeline.marks.length > 0,
     keep,
   )

@@ -17,6 +17,8 @@ export interface Mode {
   readonly attached: boolean
   /** True on pages that have no cluster to act on, such as the teacher's notes. */
   readonly course: boolean
+  /** True while an experiment, or a moment of one of its tries, stands in the lesson's place. */
+  readonly experiment: boolean
   /** The id of the lesson draft that the column edits. Null: there is none. */
   readonly draft: string | null
   /** True while the screen that takes the reader's own files stands in the cluster's place. */
@@ -53,6 +55,7 @@ export const useMode = create<Mode>(() => ({
   embed: false,
   attached: false,
   course: false,
+  experiment: false,
   draft: null,
   dropScreen: false,
   lab: false,

@@ -75,12 +75,18 @@ const reach = (name: string, at: string, isEnd: boolean): void =>
     last: name,
   }))
 
+export function recordWin(task: string): void {
+  if (!useProgress.getState().won.includes(task)) changeProgress(({ won }) => ({ won: [...won, task] }))
+}
+
+/** The goal of a lesson's experiment counts as a task with this id. */
+export const experimentId = (lesson: string): string => `${lesson}.experiment`
+
 /** Starts to save the reader's current step and each solved task. After the end, a lesson starts at its first step again. */
 export function recordProgress(): void {
   useView.subscribe(({ lesson, scenario }, before) => {
     const challenge = lesson?.challenge
-    if (challenge?.outcome === 'reached' && !useProgress.getState().won.includes(challenge.id))
-      changeProgress(({ won }) => ({ won: [...won, challenge.id] }))
+    if (challenge?.outcome === 'reached') recordWin(challenge.id)
     if (lesson === null || scenario === null || lesson.away || scenario.hasSteps === true) return
     if (before.lesson === lesson && before.scenario === scenario) return
     const isEnd = lesson.phase === 'end'

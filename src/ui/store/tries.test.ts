@@ -33,9 +33,12 @@ test('a try grows, ends as it does on the command line, and opens at one of its 
   expect(times).toEqual(times.toSorted((a, b) => a - b))
   expect(tries.tryOf(start)).toBe(last)
   expect(last.marks).toEqual([{ at: expect.closeTo(1), label: { en: 'Deleted', 'zh-CN': 'Deleted' } }])
-  expect(last.lanes.at(-1)?.spans.map(({ state, label }) => label?.en ?? state).join()).toBe(
-    'Pending,recorded,starting,ready',
-  )
+  expect(
+    last.lanes
+      .at(-1)
+      ?.spans.map(({ state, label }) => label?.en ?? state)
+      .join(),
+  ).toBe('Pending,recorded,starting,ready')
   expect(last.requests?.lost.reduce((sum, count) => sum + count)).toBe(last.measures[0]?.value)
   expect(last.result?.sentence.en).toContain('found no ready Pod')
 

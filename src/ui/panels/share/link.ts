@@ -14,7 +14,18 @@ export interface LinkParts {
 }
 
 /** Parameters that are removed from the address. They describe the sender's own view, or another position. */
-const OWN = ['present', 'embed', 'notes', 'step', 'at', 'attached', 'draft', 'file', 'application'] as const
+const OWN = [
+  'present',
+  'embed',
+  'notes',
+  'step',
+  'at',
+  'attached',
+  'draft',
+  'file',
+  'application',
+  'experiment',
+] as const
 
 /**
  * @param page the current address
@@ -23,6 +34,9 @@ const OWN = ['present', 'embed', 'notes', 'step', 'at', 'attached', 'draft', 'fi
 export function linkTo(page: string, parts: LinkParts, way: 'present' | 'embed' | null = null): string {
   const address = new URL(page)
   for (const parameter of OWN) address.searchParams.delete(parameter)
+  // These hold the knobs of an experiment.
+  for (const parameter of [...address.searchParams.keys()])
+    if (parameter.startsWith('set.')) address.searchParams.delete(parameter)
   address.searchParams.set('scenario', parts.scenario)
   // Without a session, the seed in the page's address stays, if there is one.
   if (parts.session !== null) address.searchParams.set('seed', String(parts.seed))

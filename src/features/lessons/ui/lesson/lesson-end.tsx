@@ -1,4 +1,4 @@
-// The end of a lesson: a recap in three sentences, challenges that are graded by the cluster's state, its exercises
+// The end of a lesson: a recap in three sentences, its experiment, challenges that are graded by the cluster's state, its exercises
 // and incidents, and the next lesson.
 
 import './lesson-end.css'
@@ -17,14 +17,16 @@ import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { request } from '../../../../ui/store/host.ts'
 import { goBack } from '../../../../ui/store/lesson.ts'
 import { openTerminal } from '../../../../ui/store/mode.ts'
-import { useWon } from '../../../../ui/store/progress.ts'
+import { experimentId, useWon } from '../../../../ui/store/progress.ts'
 import { ExercisesOfLesson } from '../../../../ui/topics/course-links.tsx'
+import { ExperimentOffer } from '../experiment/offer.tsx'
 import { Advice } from './advice.tsx'
 import { NextLesson } from './next-lesson.tsx'
 
 export function LessonEnd({ scenario }: { readonly scenario: ScenarioView }) {
   const texts = useTexts().lesson
   const translated = useTranslated()
+  const isWon = useWon(experimentId(scenario.name))
   return (
     <ReadingColumn className="lesson-end" data-phase="end">
       <ReadingScroll>
@@ -44,6 +46,7 @@ export function LessonEnd({ scenario }: { readonly scenario: ScenarioView }) {
             </div>
           ))}
         </dl>
+        {scenario.hasExperiment ? <ExperimentOffer lesson={scenario.name} isWon={isWon} /> : null}
         {scenario.advice === undefined ? null : <Advice advice={scenario.advice} />}
         {scenario.challenges.length === 0 ? null : (
           <section className="challenges" aria-label={texts.tryYourself}>
@@ -56,7 +59,7 @@ export function LessonEnd({ scenario }: { readonly scenario: ScenarioView }) {
         <ExercisesOfLesson lesson={scenario.name} />
       </ReadingScroll>
       <GoOnFooter>
-        <NextLesson after={scenario.name} />
+        <NextLesson after={scenario.name} isNext={!scenario.hasExperiment || isWon} />
         <GoOnOthers>
           <Button variant="quiet" onClick={goBack}>
             <span aria-hidden="true">←</span> {texts.back}

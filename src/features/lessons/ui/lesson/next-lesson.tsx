@@ -6,19 +6,21 @@ import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
 import { lessons } from '../course/lessons.ts'
 
-export function NextLesson({ after }: { readonly after: string }) {
+/** @param isNext false while something else is the next thing to do */
+export function NextLesson({ after, isNext = true }: { readonly after: string; readonly isNext?: boolean }) {
+  const variant = isNext ? 'primary' : 'secondary'
   const texts = useTexts().lesson
   const translated = useTranslated()
   const address = useLessonAddress()
   const index = lessons.findIndex(({ name }) => name === after)
   const next = index < 0 ? undefined : lessons[index + 1]
   return next === undefined ? (
-    <GoOnLink href={address(null)}>
+    <GoOnLink variant={variant} href={address(null)}>
       {texts.allLessons}
       <span aria-hidden="true">›</span>
     </GoOnLink>
   ) : (
-    <GoOnLink href={address(next.name)}>
+    <GoOnLink variant={variant} href={address(next.name)}>
       <span>
         <small>{texts.nextLesson}</small>
         <WholeWords>{translated(next.title)}</WholeWords>

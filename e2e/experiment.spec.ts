@@ -1,0 +1,68 @@
+// An experiment in the page: alone by its address, and between the end of its lesson and the challenges.
+
+import type { Page } from '@playwright/test'
+import { experimentTexts } from '../src/features/lessons/ui/experiment/texts.ts'
+import { expectAccessible } from './accessible.ts'
+import { lessons } from './lesson-list.ts'
+import { expect, test } from './vitrine-page.ts'
+
+const LESSON = 'rolling-update'
+/** A try is played while other tests use the machine. */
+const PLAYED = { timeout: 60_000 }
+
+async function outcome(page: Page): Promise<string> {
+  const status = page.getByRole('status')
+  await expect(status).toHaveAttribute('aria-busy', 'false', PLAYED)
+  return status.innerText()
+}
+
+test('the keyboard alone reaches the goal, opens a moment, and comes back', async ({ page, open }) => {
+  const texts = experimentTexts.en
+  const vitrine = await open({ query: { scenario: LESSON, experiment: '1' } })
+  expect(await outcome(page)).not.toContain(texts.reached)
+  const cursor = page.getByRole('button', { name: texts.openMoment })
+  await cursor.press('Home')
+  for (let second = 0; second < 12; second++) await page.keyboard.press('ArrowRight')
+  await page.keyboard.press('Enter')
+  await expect(vitrine.stage).toBeVisible(PLAYED)
+  // Old and new Pods run side by side then.
+  const { pods } = await vitrine.state()
+  const versions = pods.flatMap(({ namespace, name }) =>
+    namespace === 'default' ? name.split('-').at(-2) : [],
+  )
+  expect(new Set(versions).size).toBe(2)
+  await page.keyboard.press('Escape')
+
+  await page.getByRole('switch', { name: 'readinessProbe' }).press(' ')
+  await page.getByRole('slider', { name: 'maxUnavailable' }).press('ArrowRight')
+  expect(await outcome(page)).toContain(texts.reached)
+  await expect(page.getByRole('button', { name: texts.before })).toContainText('maxUnavailable: 0')
+  await expect(page).toHaveURL(/set\.maxUnavailable=1&set\.readinessProbe=on/)
+  await expectAccessible(page)
+  await page.keyboard.press('PageDown')
+  await expect(page.getByRole('table', { name: texts.everyTry })).toBeVisible()
+})
+
+test('a clicker goes from a lesson into its experiment, and the lesson outlasts a moment of a try', async ({
+  page,
+  open,
+}) => {
+  const texts = experimentTexts['zh-CN']
+  const step = lessons
+    .find(({ name }) => name === LESSON)!
+    .steps.at(-1)!
+    .milestones.at(-1)!.id
+  const vitrine = await open({ language: 'zh-CN', query: { scenario: LESSON, step } })
+  await vitrine.finishLesson()
+  const digest = await vitrine.digest()
+  expect(page.workers()).toHaveLength(1)
+  await page.keyboard.press('PageDown')
+  await outcome(page)
+  await page.getByRole('button', { name: texts.openMoment }).click()
+  await page.getByRole('button', { name: texts.backToChart }).click(PLAYED)
+  expect(await vitrine.digest()).not.toBe(digest)
+  await vitrine.button(texts.skip).click()
+  await expect(vitrine.recap).toBeVisible(PLAYED)
+  expect(await vitrine.digest()).toBe(digest)
+  await expect(page).not.toHaveURL(/experiment/)
+})

@@ -1,0 +1,47 @@
+// The keys of an experiment. They are a lesson's keys, but a control that has the focus keeps those that it uses itself.
+
+import { useCallback, useEffect, useRef } from 'react'
+import type { KeyCommand } from '../../../../ui/keyboard/keys.ts'
+import { keyCommandOf } from '../../../../ui/keyboard/keys.ts'
+import { setPresent, useMode } from '../../../../ui/store/mode.ts'
+import { useNotes } from '../notes/use-notes.ts'
+
+interface Moves {
+  goOn(): void
+  goBack(): void
+}
+
+/** PageDown and PageUp are never a control's: a clicker sends them, wherever the teacher has left the focus. */
+function isOfControl({ key, target }: KeyboardEvent): boolean {
+  if (!(target instanceof Element)) return false
+  if (target.closest('[role="dialog"]') !== null) return true
+  return key === ' ' ? target.matches('button') : key.startsWith('Arrow') && target.matches('input')
+}
+
+/** False if the command means nothing here. */
+function run(command: KeyCommand | null, { goOn, goBack }: Moves): boolean {
+  const { present, blank } = useMode.getState()
+  if (blank) useMode.setState({ blank: false })
+  else if (command === 'play-pause' || command === 'next' || command === 'next-milestone') goOn()
+  else if (command === 'previous' || command === 'previous-milestone') goBack()
+  else if (command === 'blank') useMode.setState({ blank: true })
+  else if (command === 'present' || (command === 'escape' && present)) setPresent(!present)
+  else return false
+  return true
+}
+
+export function useClicker(moves: Moves): void {
+  const latest = useRef(moves)
+  useEffect(() => {
+    latest.current = moves
+  })
+  useNotes(useCallback((command) => void run(command, latest.current), []))
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      if (event.defaultPrevented || event.repeat || isOfControl(event)) return
+      if (run(keyCommandOf(event, useMode.getState().present), latest.current)) event.preventDefault()
+    }
+    document.addEventListener('keydown', onKey)
+    return () => document.removeEventListener('keydown', onKey)
+  }, [])
+}
