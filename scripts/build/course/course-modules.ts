@@ -37,6 +37,7 @@ export function indexOf({ topics, lessons, exercises }: Course, language: Langua
       name,
       number: at + 1,
       title: scenario.title[language],
+      experiment: scenario.experiment?.question[language] ?? null,
     })),
     exercises: exercises.map(({ path, title, isIncident, topics }) => ({
       path,
@@ -65,29 +66,41 @@ function documentsOf({ topics, lessons, exercises }: Course, language: Language)
         text: topic.text[language],
       }),
     ),
-    ...lessons.flatMap(({ name, scenario: { title, about, recap }, steps }, at): SearchDocument[] => {
-      const own = topics.filter(({ lesson }) => lesson === name)
-      return [
-        {
-          kind: 'lesson',
-          key: name,
-          title: title[language],
-          note: `${texts.lesson(at + 1)} · ${shown(own)}`,
-          names: own.flatMap(namesOf),
-          text: [about, ...recap.map(({ text }) => text)].map((text) => text[language]).join('\n'),
-        },
-        ...steps.slice(1).map(
-          (step): SearchDocument => ({
-            kind: 'step',
-            key: `${name}/${step.milestones.at(-1)}`,
-            title: step.title[language],
-            note: texts.inLesson(at + 1, title[language]),
-            names: own.filter((topic) => step.milestones.includes(topic.step)).flatMap(namesOf),
-            text: `${step.words[language]}\n${step.more[language]}`,
-          }),
-        ),
-      ]
-    }),
+    ...lessons.flatMap(
+      ({ name, scenario: { title, about, recap, experiment }, steps }, at): SearchDocument[] => {
+        const own = topics.filter(({ lesson }) => lesson === name)
+        return [
+          {
+            kind: 'lesson',
+            key: name,
+            title: title[language],
+            note: `${texts.lesson(at + 1)} · ${shown(own)}`,
+            names: own.flatMap(namesOf),
+            text: [about, ...recap.map(({ text }) => text)].map((text) => text[language]).join('\n'),
+          },
+          ...(experiment === undefined ? [] : [experiment]).map(
+            ({ question, story, lesson, knobs }): SearchDocument => ({
+              kind: 'experiment',
+              key: name,
+              title: question[language],
+              note: texts.inLesson(at + 1, title[language]),
+              names: [...knobs.flatMap((knob) => knob.name ?? knob.field ?? []), ...own.flatMap(namesOf)],
+              text: `${texts.kinds.experiment}\n${story[language]}\n${lesson[language]}`,
+            }),
+          ),
+          ...steps.slice(1).map(
+            (step): SearchDocument => ({
+              kind: 'step',
+              key: `${name}/${step.milestones.at(-1)}`,
+              title: step.title[language],
+              note: texts.inLesson(at + 1, title[language]),
+              names: own.filter((topic) => step.milestones.includes(topic.step)).flatMap(namesOf),
+              text: `${step.words[language]}\n${step.more[language]}`,
+            }),
+          ),
+        ]
+      },
+    ),
     ...exercises.map(({ path, title, description, closing, isIncident, topics: ids }): SearchDocument => {
       const own = ids.flatMap((id) => topics.filter((topic) => topic.id === id))
       return {

@@ -11,6 +11,7 @@ import type { CourseIndex, LessonEntry, Topic } from '../../../src/ui/topics/cou
 import {
   exerciseParameters,
   exercisesOf,
+  experimentParameters,
   lessonOf,
   stepParameters,
   synonymsOf,
@@ -81,6 +82,14 @@ function exerciseLinks(context: Context, topics: readonly Topic[]): Markup | nul
   )}</ul>`
 }
 
+function experimentLink(context: Context, { name, scenario: { experiment } }: LessonSource): Markup | null {
+  const { language, texts } = context
+  if (experiment === undefined) return null
+  return html`<h2>${texts.kinds.experiment}</h2>
+<p><a href="${liveAddress(context, experimentParameters(name))}">${inline(experiment.question[language])}</a></p>
+${prose(context, experiment.story[language])}`
+}
+
 /** The questions that follow a step, each with its answer folded away. */
 function questions(context: Context, { scenario }: LessonSource, step: LessonStepText): Markup {
   const { language, texts } = context
@@ -136,6 +145,7 @@ ${steps.map((step) => section(context, lesson, step))}
 <h2>${texts.pages.recap}</h2>
 <dl>${scenario.recap.map(({ lead, text }) => html`<dt>${lead[language]}</dt><dd>${inline(text[language])}</dd>\n`)}</dl>
 ${play}
+${experimentLink(context, lesson)}
 ${exerciseLinks(context, topics)}
 <nav>${neighbour(context, index.lessons[at - 1], 'prev')}${neighbour(context, index.lessons[at + 1], 'next')}</nav>`,
   }
@@ -167,6 +177,7 @@ ${synonyms.length === 0 ? null : html`<p class="kind">${texts.also(synonyms)}</p
 ${quoted}
 ${picture(context, lesson)}
 ${topicLinks(topicsOf(index, lesson.name).filter((other) => other !== topic))}
+${experimentLink(context, lesson)}
 ${exerciseLinks(context, [topic])}`,
   }
 }

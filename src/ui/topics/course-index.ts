@@ -26,6 +26,8 @@ export interface LessonEntry {
   /** Its place in the course, from 1. */
   readonly number: number
   readonly title: string
+  /** The question of its experiment. Null if it has none. */
+  readonly experiment: string | null
 }
 
 export interface ExerciseEntry {
@@ -52,6 +54,12 @@ const OPENING = 'opening'
 /** The parameters of the page's address that open a lesson at a step. */
 export const stepParameters = (scenario: string, step: string): Readonly<Record<string, string>> =>
   step === OPENING ? { scenario } : { scenario, step }
+
+/** The parameters of the page's address that open a lesson's experiment alone. */
+export const experimentParameters = (scenario: string): Readonly<Record<string, string>> => ({
+  scenario,
+  experiment: '1',
+})
 
 /** The parameters of the page's address that open a built-in exercise or incident. */
 export const exerciseParameters = (path: string): Readonly<Record<string, string>> => ({

@@ -10,7 +10,14 @@ import { WholeWords } from '../design/whole-words.tsx'
 import { useLateTexts } from '../i18n/use-texts.ts'
 import { addressWith } from '../store/address-with.ts'
 import type { ExerciseEntry, Topic } from './course-index.ts'
-import { exerciseParameters, exercisesOf, lessonOf, stepParameters, topicsOf } from './course-index.ts'
+import {
+  exerciseParameters,
+  exercisesOf,
+  experimentParameters,
+  lessonOf,
+  stepParameters,
+  topicsOf,
+} from './course-index.ts'
 import { useCourseIndex } from './use-course-index.ts'
 
 /** The end of a lesson or an exercise doesn't wait for its links, and stands without them if the index can't be loaded. */
@@ -38,6 +45,12 @@ export function LessonLinks({ topic }: { readonly topic: Topic }) {
       <a className="topic-aside" href={addressWith(stepParameters(lesson.name, topic.step))}>
         {texts.toStep}
       </a>
+      {lesson.experiment === null ? null : (
+        <a className="lesson-link" href={addressWith(experimentParameters(lesson.name))}>
+          <small>{texts.kinds.experiment}</small>
+          <Sentence text={lesson.experiment} />
+        </a>
+      )}
     </>
   )
 }

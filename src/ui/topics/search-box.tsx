@@ -11,7 +11,7 @@ import { Sentence } from '../design/sentence.tsx'
 import { loadOnce } from '../i18n/load-texts.ts'
 import { useLanguage, useLateTexts } from '../i18n/use-texts.ts'
 import { addressWith } from '../store/address-with.ts'
-import { exerciseParameters, stepParameters } from './course-index.ts'
+import { exerciseParameters, experimentParameters, stepParameters } from './course-index.ts'
 import type { Search, SearchDocument } from './search.ts'
 import { TopicCard } from './topic-card.tsx'
 
@@ -48,6 +48,7 @@ function useSearch(isWanted: boolean): Search | 'loading' | 'failed' {
 
 function addressOf({ kind, key }: SearchDocument): string {
   if (kind === 'exercise' || kind === 'incident') return addressWith(exerciseParameters(key))
+  if (kind === 'experiment') return addressWith(experimentParameters(key))
   const [scenario = '', step] = key.split('/')
   return addressWith(step === undefined ? { scenario } : stepParameters(scenario, step))
 }

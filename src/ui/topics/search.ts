@@ -1,13 +1,13 @@
-// Finds topics, lessons, steps and exercises for a word or a whole question, in English and in Chinese. MiniSearch ranks them;
+// Finds topics, lessons, experiments, steps and exercises for a word or a whole question, in English and in Chinese. MiniSearch ranks them;
 // this file says what a word is, and how many results of each kind are shown.
 
 import MiniSearch from 'minisearch'
 
-export type SearchKind = 'topic' | 'lesson' | 'step' | 'exercise' | 'incident'
+export type SearchKind = 'topic' | 'lesson' | 'experiment' | 'step' | 'exercise' | 'incident'
 
 export interface SearchDocument {
   readonly kind: SearchKind
-  /** A topic's id, a lesson's name, `LESSON/MILESTONE`, or an exercise's path. */
+  /** A topic's id, a lesson's name (for its experiment, too), `LESSON/MILESTONE`, or an exercise's path. */
   readonly key: string
   readonly title: string
   /** The line below the title. */
@@ -21,6 +21,7 @@ export interface SearchDocument {
 const MAX_RESULTS: readonly (readonly [SearchKind, number])[] = [
   ['topic', 4],
   ['lesson', 2],
+  ['experiment', 1],
   ['step', 3],
   ['exercise', 2],
   ['incident', 1],

@@ -1,4 +1,4 @@
-// The start page: the search, a live cluster, and below it the lessons, the exercises and the lab.
+// The start page: the search, a live cluster, and below it the lessons, the experiments, the exercises and the lab.
 
 import './start-page.css'
 import { lazy, Suspense, useDeferredValue } from 'react'
@@ -21,6 +21,12 @@ import { DropLayer } from '../own-files-parts.ts'
 
 const PracticeLinks = lazy(() =>
   import('./practice-links.tsx').then((module) => ({ default: module.PracticeLinks })),
+)
+
+const ExperimentList = lazy(() =>
+  import('../../../features/lessons/ui/experiment/experiment-list.tsx').then((module) => ({
+    default: module.ExperimentList,
+  })),
 )
 
 const OpenExercises = lazy(() =>
@@ -64,6 +70,7 @@ export function StartPage() {
           {partsOf(lessons).map(({ name, first, lessons: ofPart }) => (
             <LessonList key={name} title={texts.parts[name]} lessons={ofPart} first={first} />
           ))}
+          <Suspense fallback={null}>{hasStarted ? <ExperimentList /> : null}</Suspense>
           <ListPart>
             <h2>{texts.practice.title}</h2>
             <Suspense fallback={null}>{hasStarted ? <PracticeLinks /> : null}</Suspense>
