@@ -300,6 +300,61 @@ recap:
     text:
       en: They survive three failures instead of one, but they're no faster.
       zh-CN: 7 个成员可以坏 3 个，比 3 个成员更可靠，但不会更快。
+experiment:
+  question: { en: How far apart can members be?, zh-CN: 成员之间可以隔多远？ }
+  story:
+    en: You want a copy of etcd’s data in another region, at least 20 ms away. Move one follower there, or both. Writes have to stay quick.
+    zh-CN: 你想在另一个地域存一份 etcd 的数据，单程至少 20 毫秒。可以搬去 1 个 Follower，也可以搬 2 个。写入不能变慢。
+  lesson:
+    en: A write waits for the nearest majority. One distant follower costs nothing, as long as both near members work and kube-apiserver talks to them. With two, every write travels there and back.
+    zh-CN: 写入只等最近的过半数成员。只要近处的 2 个都正常，kube-apiserver 连的也是近处的，远处放 1 个 Follower 不花时间。放 2 个，每次写入都要跑一个来回。
+  reached: { en: 'The two near members are a majority, so no write waits for the distant one.', zh-CN: 近处的 2 个成员已经过半数，写入不用等远处的。 }
+  knobs:
+    - { name: followers, values: [1, 2], start: 2 }
+    - { field: 'do[far].fault.milliseconds', values: [1, 5, 20, 50], start: 20 }
+  yaml: |
+    topology:
+      etcd: 3
+    far-away:
+      followers:
+      milliseconds:
+  topology: { etcd: 3, nodes: 1 }
+  prepare:
+    # After this, etcd-3 is a follower with every seed, and kube-apiserver talks to another member.
+    - fault: { fault: process-down, target: etcd-3, for: 10s }
+    - wait: 15s
+  do:
+    - repeat: 6
+      do: &write
+        - { kubectl: create -f note.yaml, files: { note.yaml: '{ apiVersion: v1, kind: ConfigMap, metadata: { generateName: note- } }' }, background: true }
+        - wait: 500ms
+    - mark: { en: the move, zh-CN: 搬到远处 }
+    - when: { followers: 1 }
+      do: [{ fault: { fault: latency, target: 'etcd-3~etcd-1,etcd-2', milliseconds: 20 }, as: far }]
+    - when: { followers: 2 }
+      do: [{ fault: { fault: latency, target: '$leader~etcd-1,etcd-2,etcd-3', milliseconds: 20 }, as: far }]
+    - { repeat: 14, do: *write }
+  requests:
+    title: { en: Writes, zh-CN: 写入 }
+    on: { type: request, from: kubectl, method: POST, resource: configmaps }
+    within: 25ms
+  lanes: [{ members: etcd }]
+  rows: 3
+  measures:
+    slowest:
+      slowest: requests
+      atMost: 25
+      unit: { en: ms for the slowest write, zh-CN: 毫秒，最慢的写入 }
+      missed: { en: 'A write has to reach a distant member: {milliseconds} ms there, and as many back.', zh-CN: '写入要经过远处的成员，去 {milliseconds} 毫秒，回来也一样。' }
+    distance:
+      knob: milliseconds
+      atLeast: 20
+      unit: { en: ms away, zh-CN: 毫秒的距离 }
+      missed: { en: 'Writes are quick, but {milliseconds} ms away is still the same region.', zh-CN: '写入很快，可只隔 {milliseconds} 毫秒，还在同一个地域。' }
+  tour:
+    - set: { followers: 2, milliseconds: 20 }
+    - set: { followers: 2, milliseconds: 50 }
+    - set: { followers: 1, milliseconds: 50 }
 challenges:
   - id: fifty-sooner
     title:
@@ -333,6 +388,13 @@ challenges:
     keep:
       - never: { type: fault, step: injected, target: etcd-1 }
 tests:
+  tries:
+    - that: two distant followers cost each write a round trip
+      set: { followers: 2, milliseconds: 50 }
+      measures: { slowest: [100, 220] }
+    - that: one distant follower is free
+      set: { followers: 1, milliseconds: 50 }
+      goal: true
   # Heartbeats.
   withoutCause: [signs-of-life]
   solutions:
