@@ -440,6 +440,87 @@ recap:
     text:
       en: The old Pod is given up, and a new one runs on another machine.
       zh-CN: 旧 Pod 被驱逐，新 Pod 在别的机器上启动，小店重新开门。
+experiment:
+  question: { en: How long should a Pod wait for its node?, zh-CN: 节点失联，Pod 该等多久？ }
+  story:
+    en: A node reboots and is back in 70 seconds. Later, one dies for good. To the cluster, both look the same.
+    zh-CN: 一个节点重启，70 秒后回来。后来又有一个彻底断电。在集群看来，两次一模一样。
+  lesson:
+    en: 'It’s the second Pod that saves visitors. No toleration shortens the time until a silent node is noticed, about 50 seconds: it only starts counting after that.'
+    zh-CN: 留住访客的是第二个 Pod。发现节点失联要 50 秒左右，容忍时间再短也省不掉，因为之后才开始计时。
+  reached: { en: 'The Pod sat out the reboot, and was replaced {replaced} seconds after the power cut.', zh-CN: 'Pod 等过了重启，断电后 {replaced} 秒就补齐了。' }
+  knobs:
+    - { file: web.yaml, field: spec.replicas, values: [1, 2, 3] }
+    - { file: web.yaml, field: 'spec.template.spec.tolerations[NoExecute].tolerationSeconds', values: [0, 30, 60, 120, 300], start: 300 }
+  yaml: |
+    replicas:
+    …
+    tolerations:
+    - key: node.kubernetes.io/unreachable
+      operator: Exists
+      effect: NoExecute
+      tolerationSeconds:
+  seed: 6
+  topology: { etcd: 1, nodes: 3 }
+  prepare:
+    - kubectl: apply -f web.yaml
+      files:
+        web.yaml: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: web }
+          spec:
+            replicas: 1
+            selector: { matchLabels: { app: web } }
+            template:
+              metadata: { labels: { app: web } }
+              spec:
+                tolerations:
+                  - { key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 300 }
+                containers: [{ name: web, image: nginx:1.29 }]
+    - kubectl: create service loadbalancer web --tcp=80:80
+    - kubectl: rollout status deployment/web
+    - wait: 15s
+  do:
+    - requests: { service: default/web, perSecond: 1 }
+    - wait: 15s
+    - { mark: { en: a reboot, zh-CN: 重启 }, as: reboot }
+    - fault: { fault: host-down, target: $nodeOf(web-), for: 70s }
+    - wait: 105s
+    - { mark: { en: a power cut, zh-CN: 断电 }, as: cut }
+    - fault: { fault: host-down, target: $nodeOf(web-) }
+    - wait: 390s
+  milestones:
+    - { id: created, after: cut, on: { type: storage, op: put, resource: pods, fresh: 'true' } }
+    - { id: replaced, after: created, on: { type: storage, op: put, object: $created.object, ready: 'True' } }
+  lanes: [{ pods: web-, by: node }]
+  rows: 6
+  measures:
+    lost: { count: lost, atMost: 70, unit: { en: visitors lost, zh-CN: 位访客流失 } }
+    evicted:
+      count: { type: storage, resource: pods, deleting: 'true' }
+      distinct: object
+      from: reboot
+      to: cut
+      atMost: 0
+      unit: { en: evicted needlessly, zh-CN: 个误驱逐 }
+      missed: { en: 'The node came back, but its Pod was already evicted.', zh-CN: 节点回来了，上面的 Pod 却已经被驱逐。 }
+    replaced:
+      from: cut
+      to: replaced
+      atMost: 100
+      unit: { en: s to replace, zh-CN: 秒补齐 }
+      missed:
+        en: Once the node is given up, its Pod waits another {tolerationSeconds} seconds for it.
+        zh-CN: 节点标为失联以后，Pod 又白等了 {tolerationSeconds} 秒。
+  tour:
+    - set: { replicas: 1, tolerationSeconds: 300 }
+      say: { en: 'These are the defaults: one Pod, and five minutes of patience.', zh-CN: 这是默认值，1 个 Pod，等 5 分钟。 }
+    - set: { replicas: 2, tolerationSeconds: 300 }
+      say: { en: 'A second Pod keeps the shop open, but it’s alone for a long time.', zh-CN: 有了第二个 Pod，小店不关门，只是很久都没有补齐。 }
+    - set: { replicas: 2, tolerationSeconds: 0 }
+      say: { en: 'No patience at all still takes a minute, and now a reboot costs a Pod.', zh-CN: 一秒也不等，仍然要 1 分钟，而且重启一次就驱逐一个 Pod。 }
+    - set: { replicas: 2, tolerationSeconds: 30 }
 challenges:
   - id: stay-open
     title:
@@ -491,6 +572,13 @@ challenges:
         when:
           - pods: { prefix: web-, phase: Running, ready: true, deleting: false, count: 1 }
 tests:
+  tries:
+    - that: no patience at all still takes about a minute
+      set: { replicas: 2, tolerationSeconds: 0 }
+      measures: { evicted: [1, 2], replaced: [45, 75] }
+    - that: two Pods and half a minute are enough
+      set: { replicas: 2, tolerationSeconds: 30 }
+      goal: true
   # The controller's clock detects the missing heartbeats. All later steps follow from that.
   withoutCause: [unknown, not-ready, out-of-service, none-ready, no-execute, evicted, terminating, replacement, elsewhere, running-again, ready-again]
   solutions:
