@@ -406,6 +406,104 @@ recap:
     text:
       en: An HPA scales up at once, but waits that long before it scales down.
       zh-CN: 扩容立即执行，缩容要先等这么久。
+experiment:
+  question: { en: How few Pods get you through two rushes?, zh-CN: 两次高峰，最少要多少 Pod？ }
+  story:
+    en: A crowd builds up and leaves. 90 seconds later it’s back, all at once. You pay for every minute of every Pod.
+    zh-CN: 访客渐渐变多，又散去。90 秒后，他们一下子全回来了。每个 Pod 都按分钟收费。
+  lesson:
+    en: An HPA is always late. Only the Pods that are left from the first rush are in time for the second.
+    zh-CN: HPA 总是慢一步。第二次高峰，全靠第一次留下的 Pod 接住。
+  reached: { en: 'Every visitor got a page, with at most {pods} Pods.', zh-CN: '每位访客都打开了页面，最多用了 {pods} 个 Pod。' }
+  knobs:
+    - { file: hpa.yaml, field: 'spec.metrics[Resource].resource.target.averageUtilization', values: [30, 50, 70, 90], start: 70 }
+    - { file: hpa.yaml, field: spec.behavior.scaleDown.stabilizationWindowSeconds, values: [0, 60, 120, 300] }
+  yaml: |
+    minReplicas: 2
+    maxReplicas: 10
+    …
+    target:
+      type: Utilization
+      averageUtilization:
+    …
+    scaleDown:
+      stabilizationWindowSeconds:
+  seed: 6
+  topology: { etcd: 1, nodes: 3, balancer: [node-2] }
+  prepare:
+    - kubectl: apply -f web.yaml
+      files:
+        web.yaml: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: web }
+          spec:
+            replicas: 2
+            selector: { matchLabels: { app: web } }
+            template:
+              metadata: { labels: { app: web } }
+              spec:
+                containers:
+                  - name: web
+                    image: registry.k8s.io/hpa-example
+                    resources: { requests: { cpu: 200m }, limits: { cpu: 250m } }
+                    lifecycle: { preStop: { sleep: { seconds: 2 } } }
+    - kubectl: create service loadbalancer web --tcp=80:80
+    - until: [{ pods: { prefix: web-, phase: Running, ready: true, count: 2 } }]
+    - wait: 3s
+    - requests: { service: default/web, perSecond: 1.1 }
+    - wait: 30s
+  do:
+    - kubectl: apply -f hpa.yaml
+      files:
+        hpa.yaml: |
+          apiVersion: autoscaling/v2
+          kind: HorizontalPodAutoscaler
+          metadata: { name: web }
+          spec:
+            scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: web }
+            minReplicas: 2
+            maxReplicas: 10
+            metrics:
+              - type: Resource
+                resource: { name: cpu, target: { type: Utilization, averageUtilization: 70 } }
+            behavior: { scaleDown: { stabilizationWindowSeconds: 0 } }
+    - wait: 30s
+    - mark: { en: first rush, zh-CN: 第一次高峰 }
+    - stop: default/web
+    - requests: { service: default/web, perSecond: 3.6 }
+    - wait: 45s
+    - stop: default/web
+    - requests: { service: default/web, perSecond: 7 }
+    - wait: 75s
+    - stop: default/web
+    - requests: { service: default/web, perSecond: 1.1 }
+    - wait: 90s
+    - mark: { en: second rush, zh-CN: 第二次高峰 }
+    - stop: default/web
+    - requests: { service: default/web, perSecond: 7 }
+    - wait: 75s
+    - stop: default/web
+    - requests: { service: default/web, perSecond: 1.1 }
+    - wait: 345s
+  lanes: [{ pods: web- }]
+  rows: 10
+  measures:
+    lost: { count: lost, atMost: 0, unit: { en: visitors lost, zh-CN: 位访客流失 } }
+    minutes:
+      sum: [recorded, starting, ready, unready]
+      atMost: 45
+      unit: { en: Pod-minutes, zh-CN: Pod·分钟 }
+      missed: { en: 'The shop holds, but you pay for up to {pods} Pods, long after the rush.', zh-CN: '小店撑住了，可最多有 {pods} 个 Pod，高峰过后还在花钱。' }
+    pods: { peak: [recorded, starting, ready, unready] }
+  tour:
+    - set: { averageUtilization: 70, stabilizationWindowSeconds: 0 }
+      say: { en: The first rush builds up slowly enough. The second one doesn’t., zh-CN: 第一次高峰来得慢，HPA 跟得上。第二次就跟不上了。 }
+    - set: { averageUtilization: 30, stabilizationWindowSeconds: 0 }
+      say: { en: 'A lower target buys more Pods, but they’re gone before the second rush.', zh-CN: 目标调低，Pod 是多了，可第二次高峰之前又都删掉了。 }
+    - set: { averageUtilization: 70, stabilizationWindowSeconds: 300 }
+      say: { en: 'The default window of five minutes keeps them, and you pay for it.', zh-CN: 默认的窗口是 5 分钟，Pod 留住了，钱也多花了。 }
+    - set: { averageUtilization: 70, stabilizationWindowSeconds: 120 }
 challenges:
   - id: find-the-cause
     title:
@@ -445,6 +543,14 @@ challenges:
         when:
           - pods: { prefix: shop-, phase: Running, ready: true, deleting: false, count: 4 }
 tests:
+  tries:
+    - that: the lowest target alone doesn't save the second rush
+      set: { averageUtilization: 30, stabilizationWindowSeconds: 0 }
+      measures: { lost: [30, 400] }
+      says: gave up waiting
+    - that: the Pods of the first rush serve the second
+      set: { averageUtilization: 70, stabilizationWindowSeconds: 120 }
+      goal: true
   # The autoscaler decides by its own clock.
   withoutCause: [doubled, four-run, settled, ceiling, six-run, waits, scaled-down, two-again]
   solutions:
