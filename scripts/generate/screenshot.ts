@@ -1,5 +1,5 @@
-// `npm run screenshot`: records the animated images of the READMEs from the real start page. Run it on an idle machine, or they
-// stutter.
+// `npm run screenshot`: records the animated images of the READMEs from the real start page, and photographs an experiment.
+// Run it on an idle machine, or the images stutter.
 import { join } from 'node:path'
 import { root } from '../run/install.mjs'
 import { recordLivingPicture } from './animated-screenshot.ts'
@@ -16,6 +16,15 @@ await withBuiltPage(async (browser, address) => {
     await page.goto(`${address}?lang=${language}`)
     await page.evaluate('document.fonts.ready')
     await recordLivingPicture(page, join(root, 'docs', 'images', file))
+    await page.goto(`${address}?scenario=rolling-update&experiment=1&set.readinessProbe=on&lang=${language}`)
+    const played = page.locator('[role="status"][aria-busy="false"]')
+    await played.waitFor()
+    await page.getByRole('switch').click()
+    await played.waitFor()
+    await page.screenshot({
+      path: join(root, 'docs', 'images', `experiment-${language}.png`),
+      animations: 'disabled',
+    })
     await page.close()
   }
 })
