@@ -15,7 +15,7 @@ import { cpuOf, summary } from './measure.ts'
 
 const MAX_RATIO = 0.75
 /** The compiler is still at work in the first rounds. */
-const WARM_UPS = 2
+const WARM_UPS = 6
 const ROUNDS = 5
 
 const [name = 'rolling-update'] = process.argv.slice(2)
