@@ -37,7 +37,7 @@ test.each([
   [['rolling-update', 'more'], 'unexpected "more"'],
   [['rolling-update', '--set', 'maxSurge'], 'expected KNOB=VALUE'],
   [['rolling-update', '--set', 'surge=1'], '--set: there is no knob "surge"; there are maxSurge, '],
-  [['rolling-update', '--set', 'maxSurge=9'], 'maxSurge has no value "9"; it has 0, 1, '],
+  [['rolling-update', '--set', 'maxSurge=9'], 'maxSurge has no value "9"; it has 1, 2, '],
 ])('experiment %j is refused', async (args, complaint) => {
   expect(await vitrine('experiment', ...args)).toEqual({
     code: 2,
