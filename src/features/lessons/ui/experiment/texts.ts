@@ -30,7 +30,8 @@ const en = {
     dark: 'no power',
   },
   chart: (length: string) => `A chart of this try, from 0:00 to ${length}. The list after it says the same.`,
-  requestsInWords: (title: string, ok: number, lost: number) => `${title}: ${ok} succeeded, ${lost} failed.`,
+  requestsInWords: (title: string, ok: number, lost: number) =>
+    `${title}: ${ok} succeeded, ${lost} failed or were too slow.`,
   spanInWords: (state: string, from: string, to: string) => `${state} from ${from} to ${to}`,
   laneInWords: (name: string, spans: readonly string[]) => `${name}: ${spans.join(', ')}.`,
   failures: (count: number, from: string, to: string) => `Failures here: ${count}, from ${from} to ${to}.`,
@@ -78,7 +79,7 @@ const zhCN: Texts<typeof en> = {
     dark: '断电',
   },
   chart: (length) => `这组设置的结果图，从 0:00 到 ${length}。后面的列表是同样的内容。`,
-  requestsInWords: (title, ok, lost) => `${title}：成功 ${ok}，失败 ${lost}。`,
+  requestsInWords: (title, ok, lost) => `${title}：成功 ${ok}，失败或太慢 ${lost}。`,
   spanInWords: (state, from, to) => `${from} 到 ${to} ${state}`,
   laneInWords: (name, spans) => `${name}：${spans.join('，')}。`,
   failures: (count, from, to) => `${from} 到 ${to}，这里失败了 ${count} 次。`,
