@@ -1,6 +1,7 @@
 // The diagnosis: a pure function from the present state to trees of problems. The checks find symptoms and causes. This file
 // merges equal findings, drops redundant ones, numbers the roots, and adds the texts.
 
+import { groupBy } from '../protocol/group-by.ts'
 import type { Fix, Problem } from '../protocol/problem-view.ts'
 import { whyServiceFails } from './causes/services.ts'
 import { EXTRA_CHECKS, otherFaults, USER_CHECKS, unknowns } from './checks.ts'
@@ -19,14 +20,9 @@ const MAX_APART = 3
 const MAX_SYMPTOMS = 20
 const MAX_PINS = 12
 
-function groupBy(findings: Iterable<Finding>, keyOf: (finding: Finding) => string): readonly Findings[] {
-  const groups = new Map<string, Finding[]>()
-  for (const finding of findings) {
-    const key = keyOf(finding)
-    groups.get(key)?.push(finding) ?? groups.set(key, [finding])
-  }
-  return [...groups.values()]
-}
+const groupsOf = (findings: Iterable<Finding>, keyOf: (finding: Finding) => string): readonly Findings[] => [
+  ...groupBy(findings, keyOf).values(),
+]
 
 const unique = <T>(things: readonly T[]): readonly T[] => [...new Set(things)]
 
@@ -43,14 +39,14 @@ function problemsOf(view: ClusterView, apart: number): readonly Problem[] {
   const roots = mergeRoots([...descendants(symptoms)].filter(isRoot))
   const blockers = symptoms.flatMap(({ kind, causes }) => (kind === 'kubectl-fails' ? causes : []))
   if (blockers.length > 0) postponeCommands(roots, blockers)
-  const headings = groupBy(symptoms, headingKey)
+  const headings = groupsOf(symptoms, headingKey)
   const own = headings.slice(0, apart)
   const rest = new Set(headings.slice(apart).flat())
   const headlines = (
     rest.size === 0 ? [] : headlinesOf(cluster, symptoms, (key) => roots.get(key)?.number)
   ).filter(({ parts }) => parts.some((part) => rest.has(part)))
   const partsOf = new Map(headlines.map(({ symptom, parts }) => [symptom, parts]))
-  const gathered = groupBy(partsOf.keys(), headingKey)
+  const gathered = groupsOf(partsOf.keys(), headingKey)
     .slice(0, MAX_SYMPTOMS)
     .flatMap((group) =>
       problemOf(group, roots).map((problem) =>
@@ -60,7 +56,7 @@ function problemsOf(view: ClusterView, apart: number): readonly Problem[] {
         ),
       ),
     )
-  const open = groupBy(unknowns(cluster), sentenceKey).slice(0, MAX_SYMPTOMS).flatMap(lineOf)
+  const open = groupsOf(unknowns(cluster), sentenceKey).slice(0, MAX_SYMPTOMS).flatMap(lineOf)
   return [
     ...own.flatMap((group) => problemOf(group, roots)),
     ...gathered,
@@ -105,9 +101,9 @@ function findSymptoms(cluster: Cluster): Findings {
 
 /** Each root's problem, by `rootKey`. Roots are numbered in the order in which a reader meets them. */
 function mergeRoots(found: Findings): Map<string, Problem> {
-  const ways = new Map(groupBy(found, rootKey).map((same) => [same[0], same]))
+  const ways = new Map(groupsOf(found, rootKey).map((same) => [same[0], same]))
   const distinct = [...ways.keys()].filter((root) => root !== undefined)
-  const groups = groupBy(distinct, sentenceKey).flatMap((alike) => {
+  const groups = groupsOf(distinct, sentenceKey).flatMap((alike) => {
     const isOneFix = unique(alike.map(({ fixes }) => JSON.stringify(fixes[0]?.does))).length === 1
     return alike.length > MAX_APART || isOneFix ? [alike] : alike.map((root) => [root])
   })
@@ -171,7 +167,7 @@ function lineOf(group: Findings): readonly Problem[] {
 
 function problemOf(group: Findings, roots: ReadonlyMap<string, Problem>): readonly Problem[] {
   const below = unique(unique(group.map(({ causes }) => causes)).flat())
-  const lines = groupBy(below, (one) => (isRoot(one) ? rootKey(one) : sentenceKey(one)))
+  const lines = groupsOf(below, (one) => (isRoot(one) ? rootKey(one) : sentenceKey(one)))
   const causes = lines.flatMap((line) =>
     line[0] !== undefined && isRoot(line[0]) ? (roots.get(rootKey(line[0])) ?? []) : problemOf(line, roots),
   )
