@@ -45,7 +45,7 @@ export function servicesOf(members: Members, all: readonly Selection[]): readonl
     .map(({ service }) => objectKey(service))
 }
 
-const ON_ITS_WAY = /^(?:Running|ContainerCreating|PodInitializing|Pending|Init:\d+\/\d+)$/
+const MAY_BECOME_READY = /^(?:Running|ContainerCreating|PodInitializing|Pending|Init:\d+\/\d+)$/
 
 export function describeService({ cluster }: Snapshot, { service, members }: Selection): ApplicationService {
   const { stage, services } = cluster.view
@@ -55,7 +55,8 @@ export function describeService({ cluster }: Snapshot, { service, members }: Sel
   const answers = (pod: PodView | undefined): boolean =>
     pod !== undefined && hasPower(pod) && pod.containers.some(({ state }) => state === 'running')
   const pods = members.flatMap((one) => one.pods).flatMap(({ uid }) => stage.pods.get(uid) ?? [])
-  const isOnItsWay = (pod: PodView): boolean => hasPower(pod) && !pod.deleting && ON_ITS_WAY.test(pod.status)
+  const isOnItsWay = (pod: PodView): boolean =>
+    hasPower(pod) && !pod.deleting && MAY_BECOME_READY.test(pod.status)
   const healthOf = (): ApplicationService['health'] => {
     if (endpoints.some((uid) => answers(stage.pods.get(uid)))) return 'answers'
     if (service.spec.selector === undefined || service.spec.type === 'ExternalName') return 'unknown'

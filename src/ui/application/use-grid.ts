@@ -72,7 +72,7 @@ export function useGrid(size: Size | null, { filter, folds }: Pick<Scene, 'filte
   const direction = useJson((view) => directionIn(view, isLab))
   const requested = useJson(requestedIn)
   const hasVitals = useView((view) => lookOf(view).some((name) => name === 'probes' || name === 'usage'))
-  const hasAllNodes = useView(({ practice }) => practice !== null)
+  const isExercise = useView(({ practice }) => practice !== null)
   const opened = useOpened(known ?? NOTHING)
   const scene = useMemo((): Scene | null => {
     if (size === null || known === null) return null
@@ -85,7 +85,7 @@ export function useGrid(size: Size | null, { filter, folds }: Pick<Scene, 'filte
       requested,
       direction,
       hasVitals,
-      hasAllNodes,
+      isExercise,
       ...size,
       ...reader,
     }
@@ -100,7 +100,7 @@ export function useGrid(size: Size | null, { filter, folds }: Pick<Scene, 'filte
     requested,
     direction,
     hasVitals,
-    hasAllNodes,
+    isExercise,
     isPresent,
     opened,
     filter,

@@ -140,7 +140,7 @@ export function bandRow(frame: BandFrame, line: Line, member: Member, top: numbe
   const bands = bandsOf(member, frame.sets)
   const isShared = line.members.length > 1
   const forks = isShared || bands.length > 1
-  const hasVitals = scene.hasVitals || (openedIn(scene, line) === member && !scene.hasAllNodes)
+  const hasVitals = scene.hasVitals || (openedIn(scene, line) === member && !scene.isExercise)
   const options = {
     hasVitals,
     workload,

@@ -26,12 +26,12 @@ export interface ColumnPlan {
 const inOrder = new Intl.Collator('en', { numeric: true })
 
 export function planColumns(
-  { stage, application, hasAllNodes, direction }: Scene,
+  { stage, application, isExercise, direction }: Scene,
   lines: readonly Line[],
 ): ColumnPlan {
   const items = lines.flatMap(itemsOf)
   const machines = Object.values(stage.hosts)
-    .filter(({ role }) => role === 'node' || (hasAllNodes && role === 'control-plane'))
+    .filter(({ role }) => role === 'node' || (isExercise && role === 'control-plane'))
     .map(({ name }) => name)
   const names =
     direction?.isDockerAlone === true ? [] : [...machines, ...items.flatMap(({ node }) => node ?? [])]

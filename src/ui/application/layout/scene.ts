@@ -29,7 +29,7 @@ export interface Scene {
   /** Large Pods show their probes and their use. Those of a selected row do so anyway, except in an exercise. */
   readonly hasVitals: boolean
   /** In an exercise, the machines of the control plane are nodes like the others. */
-  readonly hasAllNodes: boolean
+  readonly isExercise: boolean
   /** The key of the workload or Service whose row is unfolded. */
   readonly opened: string | null
   readonly filter: string

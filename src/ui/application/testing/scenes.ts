@@ -34,7 +34,7 @@ export function sceneOf(
     isPresent: false,
     direction: null,
     hasVitals: false,
-    hasAllNodes: false,
+    isExercise: false,
     opened: null,
     filter: '',
     folds: {},
