@@ -29,7 +29,7 @@ function lookupsOf(object: JsonObject): readonly (readonly [subject: string, nam
   ]
 }
 
-/** The namespace that mends the most references between objects that name one and objects that don't. */
+/** The namespace that resolves the most references between objects that name one and objects that don't. */
 function impliedNamespace(objects: readonly JsonObject[], namespaced: readonly JsonObject[]): string {
   const homes = new Map<string, (string | null)[]>()
   for (const object of namespaced)
