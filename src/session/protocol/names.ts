@@ -32,7 +32,9 @@ function targetName(target: string): LocalizedText {
   const [left = '', right] = target.split('~')
   const side = (things: string): LocalizedText => listOfTexts(things.split(',').map(nameOf))
   if (right === undefined || right === '*') return side(left)
-  const [from, to] = [side(left), side(right)]
+  // `a~a,b` is the link from a to b: a has no link to itself.
+  const others = right.split(',').filter((name) => name !== left)
+  const [from, to] = [side(left), side(others.join(',') || right)]
   return text(`${from.en} to ${to.en}`, `${from['zh-CN']} 与 ${to['zh-CN']} 之间`)
 }
 
