@@ -1,14 +1,14 @@
 // The start page: the search, a live cluster, and below it the lessons, the experiments, the exercises and the lab.
 
 import './start-page.css'
-import { lazy, Suspense, useDeferredValue } from 'react'
+import { lazy, Suspense, useDeferredValue, useRef } from 'react'
 import { ForTeachers } from '../../../features/lessons/ui/course/for-teachers.tsx'
 import { LessonList } from '../../../features/lessons/ui/course/lesson-list.tsx'
 import { lessons } from '../../../features/lessons/ui/course/lessons.ts'
 import { LiveCluster } from '../../../features/lessons/ui/course/live-cluster.tsx'
 import { invitationOf } from '../../../features/lessons/ui/course/next-lesson.ts'
 import { partsOf } from '../../../features/lessons/ui/course/parts.ts'
-import { ButtonLink } from '../../../ui/design/controls/button.tsx'
+import { Button, ButtonLink } from '../../../ui/design/controls/button.tsx'
 import { useLanguage, useTexts } from '../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../ui/page-frame/document-attributes.ts'
 import { ListPage, ListPageHeader, ListPart } from '../../../ui/page-frame/list-page.tsx'
@@ -49,6 +49,12 @@ export function StartPage() {
   const address = useLessonAddress()
   // The parts that load later leave the processor to the simulation until its own first frames are drawn.
   const hasStarted = useDeferredValue(useView(({ frames, lost }) => frames > 1 || lost !== null))
+  const experiments = useRef<HTMLDivElement>(null)
+  // The address's fragment holds shared histories, so this is not a link.
+  const showExperiments = (): void => {
+    experiments.current?.focus({ preventScroll: true })
+    experiments.current?.scrollIntoView()
+  }
   useDocumentAttributes()
   return (
     <ListPage className="start-page">
@@ -57,6 +63,9 @@ export function StartPage() {
         <div className="course-search" data-search="floating">
           <Suspense fallback={null}>{hasStarted ? <SearchBox /> : null}</Suspense>
         </div>
+        <Button variant="quiet" className="course-experiments" onClick={showExperiments}>
+          {texts.experiments}
+        </Button>
         <ButtonLink variant="quiet" className="course-own-files" href={`${address('lab')}&application=new`}>
           {app.ownFiles}
         </ButtonLink>
@@ -67,10 +76,15 @@ export function StartPage() {
       <main>
         <LiveCluster invitation={invitation} />
         <div className="course-way">
+          <Button className="course-experiments-below" onClick={showExperiments}>
+            {texts.experiments} <span aria-hidden="true">↓</span>
+          </Button>
           {partsOf(lessons).map(({ name, first, lessons: ofPart }) => (
             <LessonList key={name} title={texts.parts[name]} lessons={ofPart} first={first} />
           ))}
-          <Suspense fallback={null}>{hasStarted ? <ExperimentList /> : null}</Suspense>
+          <div ref={experiments} className="course-experiment-list" tabIndex={-1}>
+            <Suspense fallback={null}>{hasStarted ? <ExperimentList /> : null}</Suspense>
+          </div>
           <ListPart>
             <h2>{texts.practice.title}</h2>
             <Suspense fallback={null}>{hasStarted ? <PracticeLinks /> : null}</Suspense>

@@ -5,6 +5,7 @@ export const course = {
   about:
     'Create a Pod, the unit that runs your containers, and follow its 13 steps. Then switch off a node or an etcd member, and see where it gets stuck. Nothing to install.',
   button: { create: 'Create a Pod', creating: 'Creating…', pause: 'Pause', goOn: 'Continue' },
+  experiments: 'Experiments',
   newToThis: 'New to this?',
   stepBack: '← Back',
   nextStep: 'Next step →',

@@ -8,6 +8,7 @@ export const course: Texts<typeof english> = {
   about:
     '创建一个 Pod（运行容器的单位），跟着看完 13 步。再关掉一个节点或 etcd 成员，看看卡在哪里。无需安装。',
   button: { create: '创建一个 Pod', creating: '正在创建……', pause: '暂停', goOn: '继续' },
+  experiments: '做实验',
   newToThis: '第一次接触？',
   stepBack: '← 上一步',
   nextStep: '下一步 →',
