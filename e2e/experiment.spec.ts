@@ -41,6 +41,11 @@ test('the keyboard alone reaches the goal, opens a moment, and comes back', asyn
   await expectAccessible(page)
   await page.keyboard.press('PageDown')
   await expect(page.getByRole('table', { name: texts.everyTry })).toBeVisible()
+  // A script walks the same way.
+  await page.evaluate(() => window.vitrine!.back())
+  await expect(cursor).toBeVisible()
+  await page.evaluate(() => window.vitrine!.next())
+  await expect(page.getByRole('table', { name: texts.everyTry })).toBeVisible()
 })
 
 test('a clicker goes from a lesson into its experiment, and the lesson outlasts a moment of a try', async ({

@@ -93,6 +93,13 @@ function lastOutput(): OutputView {
   return { stdout: textOf('stdout'), stderr: textOf('stderr'), exitCode }
 }
 
+/** False if the page shows no experiment's chart. */
+async function pressInExperiment(move: 'goOn' | 'goBack'): Promise<boolean> {
+  if (!useMode.getState().experiment) return false
+  const { pressClicker } = await import('../../features/lessons/ui/experiment/use-clicker.ts')
+  return pressClicker(move)
+}
+
 export function installAutomation(opened: Promise<void>): void {
   const ready = opened.then(painted)
   // Callers that await `ready` get the error. Without this line, the browser would also report it as an unhandled rejection.
@@ -123,10 +130,11 @@ export function installAutomation(opened: Promise<void>): void {
     },
     next: async (...more: unknown[]) => {
       checkOpen()
-      await goOnAndWait(...(more as CallArguments<'next'>))
+      if (!(await pressInExperiment('goOn'))) await goOnAndWait(...(more as CallArguments<'next'>))
       await painted()
     },
     back: async (...more: unknown[]) => {
+      if (await pressInExperiment('goBack')) return painted()
       await shown('back', ...more)
       select(null)
     },

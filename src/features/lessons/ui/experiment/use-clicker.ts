@@ -1,6 +1,8 @@
 // The keys of an experiment. They are a lesson's keys, but a control that has the focus keeps those that it uses itself.
 
+import type { RefObject } from 'react'
 import { useCallback, useEffect, useRef } from 'react'
+import { flushSync } from 'react-dom'
 import type { KeyCommand } from '../../../../ui/keyboard/keys.ts'
 import { keyCommandOf } from '../../../../ui/keyboard/keys.ts'
 import { setPresent, useMode } from '../../../../ui/store/mode.ts'
@@ -9,6 +11,19 @@ import { useNotes } from '../notes/use-notes.ts'
 interface Moves {
   goOn(): void
   goBack(): void
+  /** Resolves when the try that is shown has been played to its end. */
+  played(): Promise<void>
+}
+
+/** The moves of the chart that the page shows. Null: it shows none. */
+let shown: RefObject<Moves> | null = null
+
+/** Presses the clicker for a script, and waits for the try that it leads to. False if no chart is shown. */
+export async function pressClicker(move: 'goOn' | 'goBack'): Promise<boolean> {
+  if (shown === null) return false
+  flushSync(shown.current[move])
+  await shown?.current.played()
+  return true
 }
 
 /** PageDown and PageUp are never a control's: a clicker sends them, wherever the teacher has left the focus. */
@@ -42,6 +57,10 @@ export function useClicker(moves: Moves): void {
       if (run(keyCommandOf(event, useMode.getState().present), latest.current)) event.preventDefault()
     }
     document.addEventListener('keydown', onKey)
-    return () => document.removeEventListener('keydown', onKey)
+    shown = latest
+    return () => {
+      shown = null
+      document.removeEventListener('keydown', onKey)
+    }
   }, [])
 }

@@ -43,3 +43,14 @@ export function usePeak(tries: Tries): number {
   }
   return useSyncExternalStore(useSubscribe(tries), () => Math.max(...settings.map(peakAt)))
 }
+
+export const whenPlayed = (tries: Tries, setting: Setting): Promise<void> =>
+  new Promise((resolve) => {
+    const check = (): void => {
+      if (tries.tryOf(setting)?.result == null) return
+      stop()
+      resolve()
+    }
+    const stop = tries.subscribe(check)
+    check()
+  })

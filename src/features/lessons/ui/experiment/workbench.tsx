@@ -24,7 +24,7 @@ import { openMoment, returnToLesson, useExperiment } from './navigation.ts'
 import { parametersOf } from './settings.ts'
 import { useExperimentTexts } from './texts.ts'
 import { useClicker } from './use-clicker.ts'
-import { usePeak, useTry } from './use-tries.ts'
+import { usePeak, useTry, whenPlayed } from './use-tries.ts'
 
 interface Props {
   readonly tries: Tries
@@ -61,7 +61,7 @@ export function Workbench({ tries, exploration, onChange }: Props) {
   const goOn = (): void =>
     'to' in move ? change(() => move.to) : move.kind === 'leave' ? leave() : undefined
   const goBack = (): void => (back === null ? void returnToLesson() : change(() => back))
-  useClicker({ goOn, goBack })
+  useClicker({ goOn, goBack, played: () => whenPlayed(tries, setting) })
   useWin(isGoal)
   const said = isOverview ? undefined : stopShown(experiment.tour, exploration)?.say
   return (
