@@ -2,7 +2,7 @@
 
 import type { ExperimentView } from '../protocol/experiment-view.ts'
 import { allSettings } from '../protocol/settings.ts'
-import type { Experiment } from '../scenarios/experiment/experiment-schema.ts'
+import type { Experiment, Measure } from '../scenarios/experiment/experiment-schema.ts'
 import { nameOf, settingOf } from '../scenarios/experiment/knobs.ts'
 import { entriesOf, operationsOf } from '../scenarios/experiment/try-file.ts'
 import { yamlLinesOf } from '../scenarios/experiment/yaml-lines.ts'
@@ -16,21 +16,36 @@ export function secondsOf({ knobs, do: story }: Experiment): number {
   return Math.ceil(Math.max(...lengths) / 1_000_000)
 }
 
+function momentViewOf({ lanes, requests }: Experiment): ExperimentView['momentView'] {
+  if (lanes.some((lane) => 'members' in lane)) return 'etcd-log'
+  return requests !== undefined && 'on' in requests ? 'architecture' : 'application'
+}
+
+function skipsLeaving(measure: Measure): boolean {
+  const states = 'peak' in measure ? measure.peak : 'sum' in measure ? measure.sum : undefined
+  return measure.unit !== undefined && states?.includes('leaving') === false
+}
+
 export function describeExperiment(experiment: Experiment): ExperimentView {
   const { question, story, lesson, knobs, measures, rows, tour } = experiment
   return {
     question,
     story,
     lesson,
-    knobs: knobs.map((knob) => ({ name: nameOf(knob), values: knob.values.map(String) })),
+    knobs: knobs.map((knob) => ({
+      name: nameOf(knob),
+      values: knob.values.map(String),
+      ...(knob.help === undefined ? {} : { help: knob.help }),
+    })),
     yaml: yamlLinesOf(experiment),
-    measures: Object.entries(measures).flatMap(([name, { unit, atMost, atLeast }]) =>
+    measures: Object.entries(measures).flatMap(([name, { unit, singular, atMost, atLeast }]) =>
       unit === undefined
         ? []
         : [
             {
               name,
               unit,
+              ...(singular === undefined ? {} : { singular }),
               ...(atMost === undefined ? {} : { atMost }),
               ...(atLeast === undefined ? {} : { atLeast }),
             },
@@ -38,6 +53,8 @@ export function describeExperiment(experiment: Experiment): ExperimentView {
     ),
     seconds: secondsOf(experiment),
     lanes: rows,
+    skipsLeaving: Object.values(measures).some(skipsLeaving),
+    momentView: momentViewOf(experiment),
     start: settingOf(knobs),
     tour: tour.map(({ set, say = null }) => ({ setting: settingOf(knobs, set), say })),
   }

@@ -3,7 +3,7 @@
 import type { LocalizedText } from '../../kernel/localized-text.ts'
 import type { LaneView, Span } from '../protocol/experiment-view.ts'
 
-export type Look = Pick<Span, 'state' | 'label'>
+export type Look = Pick<Span, 'state' | 'label' | 'isDistant'>
 
 export class Lane {
   readonly id: string

@@ -12,6 +12,10 @@ const CAUSES = {
     '被转给了还在启动、却已算作就绪的 Pod。',
   ),
   busy: text('gave up waiting: the ready Pods couldn’t keep up.', '等不及走了，因为就绪的 Pod 忙不过来。'),
+  refused: text(
+    'gave up waiting: a Pod was refused, and the rest couldn’t keep up.',
+    '等不及走了，因为有 Pod 被拒绝创建，剩下的忙不过来。',
+  ),
   dark: text(
     'went to a Pod whose machine was off, before the cluster knew.',
     '被转给了断电机器上的 Pod，那时集群还没发现。',
@@ -45,15 +49,23 @@ const wasKilledForMemory = ({ pod }: PodFacts): boolean =>
 const hasRestarted = ({ pod }: PodFacts): boolean =>
   pod.containers.some(({ restarts, state }) => restarts > 0 || state === 'exited')
 
-/** @param target the Pod to which the rules sent it, as `namespace/name`; empty: none */
-export function causeOfLoss({ kind }: RequestResult, target: string, pods: readonly PodFacts[]): LossCause {
+/**
+ * @param target the Pod to which the rules sent it, as `namespace/name`; empty: none
+ * @param isShort true if a Pod is missing because it was refused
+ */
+export function causeOfLoss(
+  { kind }: RequestResult,
+  target: string,
+  pods: readonly PodFacts[],
+  isShort: boolean,
+): LossCause {
   if (kind === 'answered') return 'error'
   if (target !== '') {
     const hit = pods.findLast(({ pod }) => `${pod.namespace}/${pod.name}` === target)
     if (hit?.isDark) return 'dark'
     if (hit === undefined || !hit.runs)
       return hit !== undefined && wasKilledForMemory(hit) ? 'memory' : 'stopped'
-    if (kind === 'timed-out') return 'busy'
+    if (kind === 'timed-out') return isShort ? 'refused' : 'busy'
     return hit.hasServed ? 'stopped' : 'early'
   }
   const present = pods.filter(({ pod }) => pod.recorded && !pod.deleting)

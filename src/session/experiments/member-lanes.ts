@@ -1,4 +1,4 @@
-// The lanes of etcd's members: who leads, who follows, and who has no leader.
+// The lanes of etcd's members: who leads, who follows, who is far from the leader, and who has no leader.
 
 import { same, text } from '../projections/phrases/phrase.ts'
 import type { StageState } from '../projections/stage-state.ts'
@@ -9,13 +9,33 @@ import { Lane } from './lane.ts'
 
 const LEADER: Look = { state: 'ready', label: text('leader', 'Leader') }
 const FOLLOWER: Look = { state: 'ready', label: text('follower', 'Follower') }
+const DISTANT: Look = {
+  state: 'ready',
+  label: text('follower, far from the leader', 'Follower，离 Leader 很远'),
+  isDistant: true,
+}
 const STOPPED: Look = { state: 'failed', label: text('stopped', '已停止') }
 const LEADERLESS: Look = { state: 'unready', label: text('no leader', '没有 Leader') }
 
-function lookOf({ id, up, role, leader }: MemberView, { members, hosts, processes }: StageState): Look {
+/** True if a fault delays the messages between two members. Its target names hosts or processes, as in `a,b~c`. */
+function areApart(one: string, other: string, { faults, processes }: StageState): boolean {
+  const hostOf = (name: string): string => processes.get(name)?.host ?? name
+  const has = (side: string, member: string): boolean =>
+    side.split(',').some((name) => name === '*' || hostOf(name) === hostOf(member))
+  return faults.values().some(({ fault, target }) => {
+    const [left = '', right = '*'] = target.split('~')
+    return (
+      fault === 'latency' && ((has(left, one) && has(right, other)) || (has(left, other) && has(right, one)))
+    )
+  })
+}
+
+function lookOf({ id, up, role, leader }: MemberView, stage: StageState): Look {
+  const { members, hosts, processes } = stage
   if (!up) return hosts.get(processes.get(id)?.host ?? '')?.up === false ? { state: 'dark' } : STOPPED
   if (role === 'leader') return LEADER
-  return members.get(leader)?.up === true ? FOLLOWER : LEADERLESS
+  if (members.get(leader)?.up !== true) return LEADERLESS
+  return areApart(id, leader, stage) ? DISTANT : FOLLOWER
 }
 
 export class MemberLanes {

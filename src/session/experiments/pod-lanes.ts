@@ -3,7 +3,7 @@
 import type { LocalizedText } from '../../kernel/localized-text.ts'
 import { same, text } from '../projections/phrases/phrase.ts'
 import type { StageState } from '../projections/stage-state.ts'
-import type { PodView } from '../projections/stage-view.ts'
+import type { PodView, WorkloadView } from '../projections/stage-view.ts'
 import type { LaneView } from '../protocol/experiment-view.ts'
 import type { Look } from './lane.ts'
 import { Lane } from './lane.ts'
@@ -13,6 +13,7 @@ const OLD = text('Old Pods', '旧 Pod')
 const NEW = text('New Pods', '新 Pod')
 const STARTS = text('Starts', '每次启动')
 const NO_NODE = text('No node', '没有节点')
+const NOT_CREATED = text('Not created', '未创建')
 const UNNOTICED = text('unnoticed', '还没发现')
 const EVICTED = text('evicted', '已驱逐')
 
@@ -54,12 +55,26 @@ function lookOf(pod: PodView, isDark: boolean, wasReady: boolean): Look | null {
   return { state: 'recorded', ...(pod.node === null ? { label: same('Pending') } : {}) }
 }
 
+/** The owners that keep a number of Pods. */
+export const POD_OWNERS = ['replicasets', 'statefulsets']
+
+function refusalOf({ refusal = '' }: WorkloadView, missing: number): Look {
+  const pods = `${missing} ${missing === 1 ? 'Pod' : 'Pods'}`
+  const label = refusal.includes('exceeded quota')
+    ? text(`${pods} refused: over the quota`, `${missing} 个 Pod 超出配额，被拒绝`)
+    : text(`${pods} refused`, `${missing} 个 Pod 被拒绝`)
+  return { state: 'refused', label }
+}
+
 export class PodLanes {
   private readonly prefix: string
   private readonly by: 'version' | 'node' | 'container' | undefined
   private readonly lanes: Lane[] = []
   /** By the Pod's uid. */
   private readonly lives = new Map<string, Life>()
+  /** The Pods that kube-apiserver has refused to create: a lane for each owner, by its key. */
+  private readonly refused = new Map<string, Lane>()
+  private isShort = false
   private readonly everReady = new Set<string>()
   private firstOwner: string | null | undefined
   private stage: StageState | undefined
@@ -71,8 +86,10 @@ export class PodLanes {
   }
 
   update(stage: StageState, at: number): void {
-    if (stage.pods === this.stage?.pods && stage.hosts === this.stage.hosts) return
+    const before = this.stage
     this.stage = stage
+    if (stage.pods !== before?.pods || stage.workloads !== before.workloads) this.updateRefused(stage, at)
+    if (stage.pods === before?.pods && stage.hosts === before.hosts) return
     for (const [uid, { lane }] of this.lives) {
       if (stage.pods.has(uid)) continue
       lane.show(null, at)
@@ -96,6 +113,11 @@ export class PodLanes {
     else life.hasServed = true
   }
 
+  /** True while a Pod is missing because it was refused. */
+  lacksRefusedPod(): boolean {
+    return this.isShort
+  }
+
   facts(): readonly PodFacts[] {
     return this.pods().map((pod) => ({
       pod,
@@ -110,7 +132,28 @@ export class PodLanes {
     const lanes = this.lanes.map((lane) => lane.view(now)).filter(({ spans }) => spans.length > 0)
     const rank = ({ group }: LaneView): number =>
       group === NEW || group === NO_NODE ? Number.MAX_SAFE_INTEGER : Number(/\d+$/.exec(group.en)?.[0] ?? 0)
-    return lanes.sort((a, b) => rank(a) - rank(b))
+    return [
+      ...lanes.sort((a, b) => rank(a) - rank(b)),
+      ...[...this.refused.values()].map((lane) => lane.view(now)),
+    ]
+  }
+
+  private updateRefused({ workloads }: StageState, at: number): void {
+    const looks = new Map<string, Look>()
+    for (const owner of workloads.values()) {
+      const { key, kind, namespace, name, progress, refusal } = owner
+      if (refusal === undefined || !POD_OWNERS.some((resource) => key.startsWith(`${resource}/`))) continue
+      if (!`${namespace}/${name}-`.startsWith(this.prefix)) continue
+      const own = this.pods().filter(
+        (pod) => pod.owner === `${kind}/${name}` && pod.recorded && !pod.deleting,
+      )
+      const missing = (progress?.wanted ?? 0) - own.length
+      if (missing <= 0) continue
+      looks.set(key, refusalOf(owner, missing))
+      if (!this.refused.has(key)) this.refused.set(key, new Lane(key, NOT_CREATED))
+    }
+    for (const [key, lane] of this.refused) lane.show(looks.get(key) ?? null, at)
+    this.isShort = looks.size > 0
   }
 
   private pods(): readonly PodView[] {

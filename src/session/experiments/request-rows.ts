@@ -20,6 +20,8 @@ import type { PodLanes } from './pod-lanes.ts'
 export interface EndedRequest {
   readonly at: number
   readonly isLost: boolean
+  /** True if it is lost only because its success came too late. */
+  readonly isSlow?: boolean
   /** The time until its end, or so far. */
   readonly seconds: number
   readonly cause?: LossCause
@@ -66,8 +68,9 @@ function streamRow({ pods }: Sources): RequestRow {
     const isLost = result.kind !== 'answered' || result.status >= 400
     for (const lanes of pods) lanes.noteRequest(target, isLost, at)
     const facts = isLost ? pods.flatMap((lanes) => lanes.facts()) : []
+    const isShort = pods.some((lanes) => lanes.lacksRefusedPod())
     // Without lanes of Pods, nothing is known of the cause.
-    const cause = isLost && pods.length > 0 ? { cause: causeOfLoss(result, target, facts) } : {}
+    const cause = isLost && pods.length > 0 ? { cause: causeOfLoss(result, target, facts, isShort) } : {}
     ended.push({ at, isLost, seconds: now - at, ...cause })
   }
   return {
@@ -109,7 +112,8 @@ function apiRow(
       if (at === undefined) return
       open.delete(seq)
       const { status } = (event.message as ApiMessage & { type: 'response' }).response
-      ended.push({ at, isLost: status >= 400 || now - at > patience, seconds: now - at })
+      const isSlow = status < 400 && now - at > patience
+      ended.push({ at, isLost: status >= 400 || isSlow, isSlow, seconds: now - at })
     },
     ended: (now) => [
       ...ended,

@@ -20,7 +20,7 @@ import { failureOf } from './failed-try.ts'
 import type { Recorded } from './measures.ts'
 import { measuresOf, sentenceOf } from './measures.ts'
 import { MemberLanes } from './member-lanes.ts'
-import { PodLanes } from './pod-lanes.ts'
+import { POD_OWNERS, PodLanes } from './pod-lanes.ts'
 import type { EndedRequest, RequestRow } from './request-rows.ts'
 import { requestRowOf } from './request-rows.ts'
 
@@ -30,11 +30,13 @@ type Lanes =
   | MemberLanes
   | { readonly declared: OwnLane; readonly dots: LaneView['dots'][number][] }
 
-const POD_KEYS = registryKeyOf('pods/')
-const OF_LANES: ReadonlySet<string> = new Set(['runtime', 'host', 'process', 'raft-state'])
+/** Only an Event tells of a Pod that was refused. */
+const LANE_KEYS = ['pods', 'events', ...POD_OWNERS].map((resource) => registryKeyOf(`${resource}/`))
+const OF_LANES: ReadonlySet<string> = new Set(['runtime', 'host', 'process', 'raft-state', 'fault'])
 
 const changesLanes = (event: TraceEvent): boolean =>
-  !isMessage(event) && (event.type === 'storage' ? event.key.startsWith(POD_KEYS) : OF_LANES.has(event.type))
+  !isMessage(event) &&
+  (event.type === 'storage' ? LANE_KEYS.some((key) => event.key.startsWith(key)) : OF_LANES.has(event.type))
 
 export class TryRecorder implements Recorder<TryView> {
   private readonly session: Session
@@ -205,11 +207,18 @@ const clipped = (lane: LaneView, end: number): LaneView => ({
   spans: lane.spans.filter(({ from }) => from < end).map((span) => ({ ...span, to: Math.min(span.to, end) })),
 })
 
-function bySecond(requests: readonly EndedRequest[], seconds: number): { ok: number[]; lost: number[] } {
-  const [ok, lost] = [new Array<number>(seconds).fill(0), new Array<number>(seconds).fill(0)]
-  for (const { at, isLost } of requests) {
-    const [counts, second] = [isLost ? lost : ok, Math.min(Math.floor(at), seconds - 1)]
-    counts[second] = (counts[second] ?? 0) + 1
+function bySecond(requests: readonly EndedRequest[], seconds: number) {
+  const count = (fits: (request: EndedRequest) => boolean): number[] => {
+    const counts = new Array<number>(seconds).fill(0)
+    for (const { at } of requests.filter(fits)) {
+      const second = Math.min(Math.floor(at), seconds - 1)
+      counts[second] = (counts[second] ?? 0) + 1
+    }
+    return counts
   }
-  return { ok, lost }
+  return {
+    ok: count(({ isLost }) => !isLost),
+    lost: count(({ isLost }) => isLost),
+    slow: count(({ isSlow }) => isSlow === true),
+  }
 }

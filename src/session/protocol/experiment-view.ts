@@ -11,6 +11,8 @@ export interface KnobView {
   readonly name: string
   /** As the YAML has them. A knob with exactly `off` and `on` is a switch. */
   readonly values: readonly string[]
+  /** One short line that says what it means. */
+  readonly help?: LocalizedText
 }
 
 /** A line of the YAML that the knobs stand in. */
@@ -28,6 +30,8 @@ export interface MeasureView {
   readonly name: string
   /** The words after the number: "visitors lost", "s to finish". */
   readonly unit: LocalizedText
+  /** The words after the number 1, if they differ. */
+  readonly singular?: LocalizedText
   /** The limits of all measures together are the goal. */
   readonly atMost?: number
   readonly atLeast?: number
@@ -47,13 +51,28 @@ export interface ExperimentView {
   readonly seconds: number
   /** The most lanes that any try has. */
   readonly lanes: number
+  /** True if a measure counts lanes, but not those that are leaving. */
+  readonly skipsLeaving: boolean
+  /** Where the simulator shows what the chart is about. A moment opens there. */
+  readonly momentView: 'application' | 'architecture' | 'etcd-log'
   readonly start: Setting
   /** The author's tour, for the clicker. */
   readonly tour: readonly { readonly setting: Setting; readonly say: LocalizedText | null }[]
 }
 
-/** `recorded` is dashed, `starting` hollow, `ready` filled, `leaving` thin, `failed` crimson, and `dark` has no power. */
-export type SpanState = 'recorded' | 'starting' | 'ready' | 'unready' | 'leaving' | 'failed' | 'dark'
+/**
+ * `recorded` is dashed, `starting` hollow, `ready` filled, `leaving` thin, `failed` crimson, and `dark` has no power.
+ * A `refused` Pod was never created.
+ */
+export type SpanState =
+  | 'recorded'
+  | 'starting'
+  | 'ready'
+  | 'unready'
+  | 'leaving'
+  | 'failed'
+  | 'dark'
+  | 'refused'
 
 export interface Span {
   readonly from: number
@@ -61,6 +80,8 @@ export interface Span {
   readonly state: SpanState
   /** Names the state in place, if the usual word won't do: "leader", "OOMKilled". */
   readonly label?: LocalizedText
+  /** It works, but behind a slow link. */
+  readonly isDistant?: true
 }
 
 /** One bar of the chart: a Pod, a member of etcd, or a command. */
@@ -86,6 +107,8 @@ export interface TryView {
     /** For each second, by the moment at which they began. */
     readonly ok: readonly number[]
     readonly lost: readonly number[]
+    /** The part of `lost` that succeeded, but too late. */
+    readonly slow: readonly number[]
   } | null
   readonly lanes: readonly LaneView[]
   /** Operations and milestones of the story. */

@@ -416,8 +416,8 @@ experiment:
     zh-CN: HPA 总是慢一步。第二次高峰，全靠第一次留下的 Pod 接住。
   reached: { en: 'Every visitor got a page, with at most {pods} Pods.', zh-CN: '每位访客都打开了页面，最多用了 {pods} 个 Pod。' }
   knobs:
-    - { file: hpa.yaml, field: 'spec.metrics[Resource].resource.target.averageUtilization', values: [30, 50, 70, 90], start: 70 }
-    - { file: hpa.yaml, field: spec.behavior.scaleDown.stabilizationWindowSeconds, values: [0, 60, 120, 300] }
+    - { file: hpa.yaml, field: 'spec.metrics[Resource].resource.target.averageUtilization', values: [30, 50, 70, 90], start: 70, help: { en: 'CPU use to aim for, in % of the request', zh-CN: '目标 CPU 用量，占资源请求的百分比' } }
+    - { file: hpa.yaml, field: spec.behavior.scaleDown.stabilizationWindowSeconds, values: [0, 60, 120, 300], help: { en: 'How long to wait before removing Pods', zh-CN: '负载降下来后，等多久再缩容' } }
   yaml: |
     minReplicas: 2
     maxReplicas: 10

@@ -306,7 +306,7 @@ experiment:
     zh-CN: '`ndots` 只决定先试哪一种，帮了集群外的名字，就拖慢集群里的。末尾加一个点，表示名字已经完整，就不用再逐个去试。'
   reached: { en: 'The search list finds the Service, and the outside name skips it.', zh-CN: Service 靠搜索域找到，集群外的名字一次就查到。 }
   knobs:
-    - { name: ndots, file: client.yaml, field: 'spec.dnsConfig.options[ndots].value', values: ['1', '2', '5'], start: '5' }
+    - { name: ndots, file: client.yaml, field: 'spec.dnsConfig.options[ndots].value', values: ['1', '2', '5'], start: '5', help: { en: 'With fewer dots, the search list comes first', zh-CN: '名字里的点少于这个数，就先试搜索域' } }
     - { name: finalDot, values: [off, on] }
   yaml: |
     /etc/resolv.conf:

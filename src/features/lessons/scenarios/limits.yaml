@@ -438,8 +438,8 @@ experiment:
     zh-CN: CPU 给少了，容器变慢；内存给少了，容器被杀。给得太多又会用光配额，第二个 Pod 就创建不出来。
   reached: { en: 'Both Pods fit the quota, and each has enough.', zh-CN: 两个 Pod 都在配额之内，资源也都够用。 }
   knobs:
-    - { file: web.yaml, field: 'spec.template.spec.containers[web].resources.limits.cpu', values: [200m, 300m, 400m, 600m] }
-    - { file: web.yaml, field: 'spec.template.spec.containers[web].resources.limits.memory', values: [128Mi, 256Mi, 384Mi] }
+    - { file: web.yaml, field: 'spec.template.spec.containers[web].resources.limits.cpu', values: [200m, 300m, 400m, 600m], help: { en: '1000m is one CPU, so 200m is a fifth', zh-CN: '1000m 是 1 个 CPU，200m 是 0.2 个' } }
+    - { file: web.yaml, field: 'spec.template.spec.containers[web].resources.limits.memory', values: [128Mi, 256Mi, 384Mi], help: { en: '1Mi is about one megabyte', zh-CN: '1Mi 约等于 1 MB' } }
   yaml: |
     replicas: 2
     …

@@ -451,7 +451,7 @@ experiment:
   reached: { en: 'The Pod sat out the reboot, and was replaced {replaced} seconds after the power cut.', zh-CN: 'Pod 等过了重启，断电后 {replaced} 秒就补齐了。' }
   knobs:
     - { file: web.yaml, field: spec.replicas, values: [1, 2, 3] }
-    - { file: web.yaml, field: 'spec.template.spec.tolerations[NoExecute].tolerationSeconds', values: [0, 30, 60, 120, 300], start: 300 }
+    - { file: web.yaml, field: 'spec.template.spec.tolerations[NoExecute].tolerationSeconds', values: [0, 30, 60, 120, 300], start: 300, help: { en: 'How long a Pod waits for a silent node', zh-CN: '节点失联后，Pod 等多久才被驱逐' } }
   yaml: |
     replicas:
     …

@@ -433,8 +433,8 @@ experiment:
     zh-CN: 一个探针没法又耐心又果断。启动探针负责等，存活探针才能严格。
   reached: { en: 'The probe sat out the stumble, and restarted the shop soon after it broke.', zh-CN: 一时出错，探针没有理会；真坏了，很快就重启。 }
   knobs:
-    - { file: web.yaml, field: 'spec.template.spec.containers[web].livenessProbe.periodSeconds', values: [1, 5, 10, 20], start: 10 }
-    - { file: web.yaml, field: 'spec.template.spec.containers[web].livenessProbe.failureThreshold', values: [1, 3, 5], start: 3 }
+    - { file: web.yaml, field: 'spec.template.spec.containers[web].livenessProbe.periodSeconds', values: [1, 5, 10, 20], start: 10, help: { en: 'Seconds between two probes', zh-CN: '每隔几秒探测一次' } }
+    - { file: web.yaml, field: 'spec.template.spec.containers[web].livenessProbe.failureThreshold', values: [1, 3, 5], start: 3, help: { en: 'Failures in a row before a restart', zh-CN: '连续失败几次就重启' } }
     - { file: web.yaml, field: 'spec.template.spec.containers[web].startupProbe', values: [off, on] }
   yaml: |
     livenessProbe:

@@ -422,9 +422,9 @@ experiment:
     zh-CN: 多 1 个，少 1 个：两个同时启动，三个继续接待。副本数是 4 时，这正是默认值。前提是有就绪探针。
   reached: { en: 'Every visitor got a page, and the update took {took} seconds.', zh-CN: '每位访客都打开了页面，更新用了 {took} 秒。' }
   knobs:
-    - { file: web.yaml, field: spec.strategy.rollingUpdate.maxSurge, values: [1, 2, 3] }
-    - { file: web.yaml, field: spec.strategy.rollingUpdate.maxUnavailable, values: [0, 1, 2, 3] }
-    - { file: web.yaml, field: 'spec.template.spec.containers[web].readinessProbe', values: [off, on] }
+    - { file: web.yaml, field: spec.strategy.rollingUpdate.maxSurge, values: [1, 2, 3], help: { en: 'How many extra Pods there may be', zh-CN: '最多可以多出几个 Pod' } }
+    - { file: web.yaml, field: spec.strategy.rollingUpdate.maxUnavailable, values: [0, 1, 2, 3], help: { en: 'How many of the four may be missing', zh-CN: '4 个里最多可以少几个' } }
+    - { file: web.yaml, field: 'spec.template.spec.containers[web].readinessProbe', values: [off, on], help: { en: 'No visitors until the Pod answers', zh-CN: '探测通过了，才把访客转过来' } }
   yaml: |
     replicas: 4
     strategy:

@@ -460,6 +460,7 @@ experiment:
       field: ['spec.template.spec.containers[web].resources.requests.cpu', 'spec.template.spec.containers[web].resources.limits.cpu']
       values: [200m, 400m, 600m, 800m]
       start: 800m
+      help: { en: '1000m is one CPU, so 200m is a fifth', zh-CN: '1000m 是 1 个 CPU，200m 是 0.2 个' }
     - { field: topology.nodes, values: [1, 2, 3, 4], start: 2 }
   yaml: |
     replicas: 4
@@ -506,7 +507,8 @@ experiment:
     machines:
       knob: nodes
       atMost: 2
-      unit: { en: × node, zh-CN: 个节点 }
+      unit: { en: nodes, zh-CN: 个节点 }
+      singular: { en: node, zh-CN: 个节点 }
       missed: { en: 'It works, but you pay for {nodes} nodes. The visitors need only one CPU in all.', zh-CN: '能用是能用，可要付 {nodes} 个节点的钱。访客一共只用得了 1 个 CPU。' }
   tour:
     - set: { cpu: 800m, nodes: 2 }

@@ -27,6 +27,7 @@ const knob = z.strictObject({
     ),
   values: few(value).check(z.minLength(2), z.describe('`[off, on]` is a switch: `off` removes the field.')),
   start: z.optional(value).check(z.describe('Absent: the first value.')),
+  help: z.optional(text).check(z.describe('One short line that says what it means.')),
 })
 
 const block = z.strictObject({
@@ -88,6 +89,7 @@ const requests = z.union([
 const sentence = z.optional(text)
 const ofAnyMeasure = {
   unit: z.optional(text).check(z.describe('The words after the number. Absent: it is only for sentences.')),
+  singular: z.optional(text).check(z.describe('The words after the number 1. Absent: its unit.')),
   atMost: z.optional(z.number()),
   atLeast: z.optional(z.number()),
   missed: sentence.check(z.describe('Explains a missed limit. `{NAME}` stands for a measure or a knob.')),

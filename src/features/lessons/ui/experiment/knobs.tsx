@@ -6,6 +6,7 @@ import { Field } from '../../../../ui/design/controls/field.tsx'
 import { Slider } from '../../../../ui/design/controls/slider.tsx'
 import { Switch } from '../../../../ui/design/controls/switch.tsx'
 import { inPlace } from '../../../../ui/design/in-place.ts'
+import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { isSwitch } from './settings.ts'
 import { useExperimentTexts } from './texts.ts'
 
@@ -58,9 +59,10 @@ interface KnobProps extends Props {
 }
 
 function Knob({ experiment, setting, ghost, onTurn, onHold, line, index, counts }: KnobProps) {
+  const translated = useTranslated()
   const knob = experiment.knobs[index]
   if (knob === undefined) return null
-  const { name, values } = knob
+  const { name, values, help } = knob
   const value = setting[index] ?? 0
   const turn = (to: number): void => onTurn(setting.with(index, to))
   const isOff = !counts || values[value] === 'off'
@@ -101,6 +103,12 @@ function Knob({ experiment, setting, ghost, onTurn, onHold, line, index, counts 
           onChange={turn}
           onHold={onHold}
         />
+      )}
+      {help === undefined ? null : (
+        <span className="knob-help">
+          <Indent depth={line.depth} />
+          <span>{translated(help)}</span>
+        </span>
       )}
     </Field>
   )

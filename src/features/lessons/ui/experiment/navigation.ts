@@ -3,11 +3,13 @@
 
 import { create } from 'zustand'
 import type { TryView } from '../../../../session/protocol/experiment-view.ts'
+import { openEtcdLog } from '../../../../ui/store/etcd-log.ts'
 import { call, request } from '../../../../ui/store/host.ts'
 import { closeTerminal, useMode } from '../../../../ui/store/mode.ts'
 import { notify } from '../../../../ui/store/notices.ts'
 import { reasonOf } from '../../../../ui/store/reason-of.ts'
 import { select } from '../../../../ui/store/selection.ts'
+import { chooseView } from '../../../../ui/store/shown-view.ts'
 import type { Tries } from '../../../../ui/store/tries.ts'
 import { openTries } from '../../../../ui/store/tries.ts'
 import { useView } from '../../../../ui/store/view.ts'
@@ -131,6 +133,9 @@ export async function openMoment(tries: Tries, { setting, startMicros }: TryView
     clearDesk()
     await call('open', { scenario: 'file', file, position: { at: startMicros + at * 1_000_000 } })
     if (move !== moves) return
+    const { momentView } = tries.experiment
+    if (momentView === 'etcd-log') openEtcdLog()
+    else chooseView(momentView)
     enter('moment')
     useExperiment.setState({ moment: { at, isOpen: true } })
   } catch (error) {

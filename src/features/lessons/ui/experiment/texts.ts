@@ -20,6 +20,8 @@ const en = {
   met: 'met',
   missed: 'missed',
   perDot: (count: number) => `1 dot = ${count}`,
+  tooSlow: '○ slow',
+  notCounted: (state: string) => `${state}, not counted`,
   states: {
     recorded: 'waiting',
     starting: 'starting',
@@ -28,10 +30,11 @@ const en = {
     leaving: 'leaving',
     failed: 'failed',
     dark: 'no power',
+    refused: 'refused',
   },
   chart: (length: string) => `A chart of this try, from 0:00 to ${length}. The list after it says the same.`,
-  requestsInWords: (title: string, ok: number, lost: number) =>
-    `${title}: ${ok} succeeded, ${lost} failed or were too slow.`,
+  requestsInWords: (title: string, ok: number, slow: number, failed: number) =>
+    `${title}: ${ok} succeeded in time, ${slow} too late, and ${failed} failed.`,
   spanInWords: (state: string, from: string, to: string) => `${state} from ${from} to ${to}`,
   laneInWords: (name: string, spans: readonly string[]) => `${name}: ${spans.join(', ')}.`,
   failures: (count: number, from: string, to: string) => `Failures here: ${count}, from ${from} to ${to}.`,
@@ -69,6 +72,8 @@ const zhCN: Texts<typeof en> = {
   met: '已达到',
   missed: '未达到',
   perDot: (count) => `每点 ${count} 个`,
+  tooSlow: '○ 太慢',
+  notCounted: (state) => `${state}，不计入`,
   states: {
     recorded: '等待',
     starting: '启动中',
@@ -77,9 +82,10 @@ const zhCN: Texts<typeof en> = {
     leaving: '终止中',
     failed: '失败',
     dark: '断电',
+    refused: '被拒绝',
   },
   chart: (length) => `这组设置的结果图，从 0:00 到 ${length}。后面的列表是同样的内容。`,
-  requestsInWords: (title, ok, lost) => `${title}：成功 ${ok}，失败或太慢 ${lost}。`,
+  requestsInWords: (title, ok, slow, failed) => `${title}：按时成功 ${ok}，太慢 ${slow}，失败 ${failed}。`,
   spanInWords: (state, from, to) => `${from} 到 ${to} ${state}`,
   laneInWords: (name, spans) => `${name}：${spans.join('，')}。`,
   failures: (count, from, to) => `${from} 到 ${to}，这里失败了 ${count} 次。`,

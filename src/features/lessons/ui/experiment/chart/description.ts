@@ -27,7 +27,14 @@ export function tryInWords({ requests, marks, lanes }: TryView, language: Langua
   return [
     ...(requests === null
       ? []
-      : [texts.requestsInWords(requests.title[language], sumOf(requests.ok), sumOf(requests.lost))]),
+      : [
+          texts.requestsInWords(
+            requests.title[language],
+            sumOf(requests.ok),
+            sumOf(requests.slow),
+            sumOf(requests.lost) - sumOf(requests.slow),
+          ),
+        ]),
     ...marks.map(({ at, label }) => `${clockOf(at)} ${label[language]}`),
     ...ofLanes,
   ]

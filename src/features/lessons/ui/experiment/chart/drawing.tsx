@@ -18,18 +18,19 @@ const pathOf = (dots: readonly Dot[]): string =>
 
 const Dots = ({ dots, className }: { readonly dots: readonly Dot[]; readonly className: string }) => (
   <g className={className}>
-    <path d={pathOf(dots.filter(({ isBad }) => !isBad))} />
-    <path d={pathOf(dots.filter(({ isBad }) => isBad))} data-bad />
+    <path d={pathOf(dots.filter(({ outcome }) => outcome === 'ok'))} />
+    <path d={pathOf(dots.filter(({ outcome }) => outcome === 'slow'))} data-slow />
+    <path d={pathOf(dots.filter(({ outcome }) => outcome === 'bad'))} data-bad />
   </g>
 )
 
-const bar = ({ span, isNew, ...box }: Bar) => (
+const bar = ({ span, isLight, ...box }: Bar) => (
   <rect
     className="try-bar"
     {...box}
     rx={Math.min(4, box.height / 4)}
     data-state={span.state}
-    data-new={isNew}
+    data-light={isLight}
   />
 )
 
@@ -79,11 +80,12 @@ export const Thumbnail = memo(({ experiment: { seconds, lanes }, played, peak }:
   const axis = { left: 0, right: SMALL.width, seconds }
   const top = peak === 0 ? 0 : SMALL.losses + 3
   const room = { top, height: SMALL.height - top, lanes, maxRowHeight: SMALL.maxRowHeight }
-  const losses = columnsOf(played, seconds).map(({ from, to, lost }) => {
+  const columns = columnsOf(played, seconds)
+  const pillar = (from: number, to: number, lost: number): string => {
     const height = Math.max(3, (SMALL.losses * lost) / peak)
     const width = (xOf(axis, to) - xOf(axis, from)) * 0.88
     return lost === 0 ? '' : `M${xOf(axis, from)} ${SMALL.losses}v${-height}h${width}v${height}z`
-  })
+  }
   const bars = layOutLanes(played.lanes, axis, room).flatMap((row) => row.bars)
   return (
     <svg
@@ -92,15 +94,19 @@ export const Thumbnail = memo(({ experiment: { seconds, lanes }, played, peak }:
       preserveAspectRatio="none"
       aria-hidden="true"
     >
-      <path d={losses.join('')} />
-      {inPlace(bars.map(({ span, isNew, ...box }) => smallBar(span.state, isNew, box)))}
+      <path
+        d={columns.map(({ from, to, lost, slow }) => (slow === 0 ? '' : pillar(from, to, lost))).join('')}
+        data-slow
+      />
+      <path d={columns.map(({ from, to, lost, slow }) => pillar(from, to, lost - slow)).join('')} />
+      {inPlace(bars.map(({ span, isLight, ...box }) => smallBar(span.state, isLight, box)))}
     </svg>
   )
 })
 
 /** An outline would fill a bar of this size, so what doesn't serve is a line. */
-function smallBar(state: Bar['span']['state'], isNew: boolean, box: Omit<Bar, 'span' | 'isNew'>) {
-  const isLine = state === 'recorded' || state === 'starting' || state === 'unready'
+function smallBar(state: Bar['span']['state'], isLight: boolean, box: Omit<Bar, 'span' | 'isLight'>) {
+  const isLine = state === 'recorded' || state === 'starting' || state === 'unready' || state === 'refused'
   const line = { y: box.y + box.height / 2 - 0.6, height: 1.2 }
-  return <rect {...box} {...(isLine ? line : {})} data-state={state} data-new={isNew} />
+  return <rect {...box} {...(isLine ? line : {})} data-state={state} data-light={isLight} />
 }

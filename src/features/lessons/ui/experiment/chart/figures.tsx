@@ -24,6 +24,9 @@ function limitOf({ atLeast, atMost }: MeasureView, texts: ExperimentTexts): stri
   return atLeast === undefined ? texts.atMost(atMost) : texts.between(atLeast, atMost)
 }
 
+const unitOf = ({ unit, singular = unit }: MeasureView, number: number | string) =>
+  number === 1 ? singular : unit
+
 const SIGNS = { open: 'M4 7h6', met: 'M2 7.5 5.5 11 12 3', missed: 'M3 3l8 8M11 3l-8 8' }
 
 export function Figures({ measures, played, isOverview }: Props & { readonly isOverview: boolean }) {
@@ -40,7 +43,7 @@ export function Figures({ measures, played, isOverview }: Props & { readonly isO
           return (
             <div key={measure.name} className="try-figure" data-grade={grade}>
               <p>
-                <b>{number}</b> {translated(measure.unit)}{' '}
+                <b>{number}</b> {translated(unitOf(measure, number))}{' '}
               </p>
               {limit === null ? null : (
                 <p className="try-limit">
@@ -78,12 +81,12 @@ export function Totals({ measures, played }: Props) {
   const translated = useTranslated()
   return (
     <span className="try-totals">
-      {measures.map(({ name, unit }, index) => {
+      {measures.map((measure, index) => {
         const { number, grade } = readingOf(played, index)
         return (
-          <span key={name} data-grade={grade}>
+          <span key={measure.name} data-grade={grade}>
             {number}
-            <span className="try-unit"> {translated(unit)}</span>
+            <span className="try-unit"> {translated(unitOf(measure, number))}</span>
             <span className="visually-hidden">{grade === 'missed' ? ` (${texts.missed}) ` : ' '}</span>
           </span>
         )

@@ -12,6 +12,8 @@ export interface Lettering {
   readonly font: number
   readonly translated: (text: LocalizedText) => string
   readonly states: Readonly<Record<SpanState, string>>
+  readonly tooSlow: string
+  readonly notCounted: (state: string) => string
   readonly perDot: (count: number) => string
 }
 
@@ -21,7 +23,7 @@ export interface Label {
   readonly x: number
   readonly y: number
   /** `name` is bold and `bad` crimson. A state is the bar that the text lies on. */
-  readonly look: 'name' | 'note' | 'mark' | 'bad' | 'new' | SpanState
+  readonly look: 'name' | 'note' | 'mark' | 'bad' | 'slow' | 'light' | SpanState
 }
 
 /** Bold letters are wider than the estimate. */
@@ -73,14 +75,15 @@ function stretchesOf({ x, width }: Bar, dots: readonly number[], margin: number)
   ]
 }
 
-/** Each state is named once, where it first has room. A span's own word stands wherever it has room. */
+/** Each state is named once, where it first has room. A span's own word stands wherever it has room, or above a short failure. */
 export function stateLabels(rows: readonly Row[], axis: TimeAxis, words: Lettering): Label[] {
   const { font } = words
   const padding = font * 0.5
   const named = new Map<string, Label>()
-  for (const { lane, bars, middle: y, barHeight } of rows) {
+  for (const { lane, bars, middle: y, barHeight, gap } of rows) {
     if (barHeight < font) continue
     const dots = lane.dots.map(({ at }) => xOf(axis, at))
+    let takenAbove = axis.left
     for (const [index, bar] of bars.entries()) {
       const { state, label } = bar.span
       const text = label === undefined ? words.states[state] : words.translated(label)
@@ -90,12 +93,18 @@ export function stateLabels(rows: readonly Row[], axis: TimeAxis, words: Letteri
         to - from >= widthOf(text, font) + padding * 1.3
       const inside = state === 'leaving' ? undefined : stretchesOf(bar, dots, padding).find(fits)
       const end = Math.max(bar.x + bar.width, ...dots.map((dot) => dot + padding))
-      const look = state === 'ready' && bar.isNew ? 'new' : state
+      const look = state === 'ready' && bar.isLight ? 'light' : state
       // Behind a lane, a word reads as the way in which the lane has ended.
       const isEnd = index === bars.length - 1 && (state === 'leaving' || state === 'failed')
       if (inside !== undefined) named.set(key, { text, x: inside[0] + padding, y, look })
       else if (isEnd && fits([end, axis.right]))
         named.set(key, { text, x: end + padding, y, look: state === 'failed' ? 'bad' : 'note' })
+      else if (state === 'failed' && label !== undefined && gap >= font) {
+        const x = Math.min(bar.x, axis.right - widthOf(text, font))
+        if (x < takenAbove) continue
+        named.set(key, { text, x, y: y - (barHeight + gap) / 2, look: 'bad' })
+        takenAbove = x + widthOf(text, font) + padding
+      }
     }
   }
   return [...named.values()]

@@ -13,8 +13,8 @@ export interface Box {
 
 export interface Bar extends Box {
   readonly span: Span
-  /** True in a lane that began during the story. It is lighter than those that were there before. */
-  readonly isNew: boolean
+  /** True in a lane that began during the story, and for a distant member. */
+  readonly isLight: boolean
 }
 
 export interface Row {
@@ -23,6 +23,8 @@ export interface Row {
   readonly isFirst: boolean
   readonly middle: number
   readonly barHeight: number
+  /** The free height between its bars and those of the row above. */
+  readonly gap: number
   readonly bars: readonly Bar[]
 }
 
@@ -62,13 +64,13 @@ export function layOutLanes(lanes: readonly LaneView[], axis: TimeAxis, room: La
         // A span of milliseconds is still seen.
         return {
           span,
-          isNew,
+          isLight: isNew || span.isDistant === true,
           x,
           y: middle - height / 2,
           width: Math.max(xOf(axis, span.to) - x, 1.5),
           height,
         }
       })
-      return { lane, isFirst, middle, barHeight, bars }
+      return { lane, isFirst, middle, barHeight, gap: rowHeight - barHeight, bars }
     })
 }

@@ -16,6 +16,7 @@ const requestsOf = (perSecond: number, lostAt: number): TryView['requests'] => (
   title: inBoth('Visitors'),
   ok: Array.from({ length: 60 }, (_, at) => perSecond - (at === lostAt ? 1 : 0)),
   lost: Array.from({ length: 60 }, (_, at) => (at === lostAt ? 1 : 0)),
+  slow: [],
 })
 
 const layOut = (played: TryView, lanes = 4, { font, ...size } = DESK) =>
@@ -61,7 +62,7 @@ test('one lost request among hundreds is seen, above the lanes and on the lane t
   const played = makeTry({ requests: requestsOf(300, 25), lanes: [makeLane('a', 'Pods'), failing] })
   const { requests, laneDots, bars, axis } = layOut(played)
   const x = expect.closeTo(xOf(axis, 25.5))
-  expect(requests.filter(({ isBad }) => isBad)).toMatchObject([{ x }])
+  expect(requests.filter(({ outcome }) => outcome === 'bad')).toMatchObject([{ x }])
   expect(laneDots).toMatchObject([{ x, y: expect.closeTo(bars[4]!.y + bars[4]!.height / 2) }])
   expect(tryInWords(played, 'en').at(-1)).toMatch(/^Pods \(2\): starting from 0:00 to 0:20, .* 1, from 0:25/)
 })
@@ -80,4 +81,23 @@ test('a bracket turns crimson where its limit is passed', () => {
   const measures = [{ value: 48, isMet: false, span: { from: 5, to: 53 } }]
   const { brackets, axis } = layOut(makeTry({ measures }))
   expect(brackets.map(({ limit }) => secondAt(axis, limit))).toEqual([35])
+})
+
+test('a slow request is not drawn as a failed one', () => {
+  const requests = { title: inBoth('Writes'), ok: [1, 0], lost: [0, 2], slow: [0, 1] }
+  const { requests: dots, labels } = layOut(makeTry({ requests }))
+  expect(dots.map(({ outcome }) => outcome)).toEqual(['ok', 'bad', 'slow'])
+  expect(labels.filter(({ look }) => look === 'slow')).toHaveLength(1)
+})
+
+test('a failure too short for its word is named above its bar', () => {
+  const spans = [
+    { from: 0, to: 30, state: 'ready' },
+    { from: 30, to: 30.5, state: 'failed', label: inBoth('OOMKilled') },
+    { from: 30.5, to: 60, state: 'ready' },
+  ] as const
+  const { labels, bars } = layOut(makeTry({ lanes: [makeLane('a', 'Pods', { spans })] }))
+  const word = labels.find(({ text }) => text === 'OOMKilled')
+  expect(word?.x).toBe(bars[1]!.x)
+  expect(word?.y).toBeLessThan(bars[1]!.y)
 })

@@ -6,6 +6,7 @@ import type { Label, Lettering } from './labels.ts'
 import { groupLabels, markLabels, nameLabels, stateLabels, widthOf } from './labels.ts'
 import type { Bar, Row } from './lanes.ts'
 import { layOutLanes } from './lanes.ts'
+import type { Outcome } from './requests.ts'
 import { columnSeconds, columnsOf, dotsOf, requestsPerDot } from './requests.ts'
 import type { TimeAxis } from './time-axis.ts'
 import { clockOf, ticksOf, timeAxisOf, xOf } from './time-axis.ts'
@@ -14,7 +15,7 @@ export interface Dot {
   readonly x: number
   readonly y: number
   readonly radius: number
-  readonly isBad: boolean
+  readonly outcome: Outcome
 }
 
 /** A duration. The part after `limit` is more than the goal allows. */
@@ -50,6 +51,8 @@ const EMS = { marks: 1.8, gap: 0.6, bracket: 1.5, axis: 1.7, row: 4.6, dot: 0.92
 /** The share of the chart's height that the requests may take. */
 const MAX_REQUESTS_SHARE = 0.19
 const MIN_DOT_ROWS = 3
+/** Shares of the room for one dot. A slow request is a ring, whose line needs room, too. */
+const RADII: Readonly<Record<Outcome, number>> = { ok: 0.25, slow: 0.36, bad: 0.46 }
 
 function layOutRequests(played: TryView, axis: TimeAxis, top: number, room: ChartRoom, words: Lettering) {
   const { font } = words
@@ -60,18 +63,24 @@ function layOutRequests(played: TryView, axis: TimeAxis, top: number, room: Char
   const height = room.peak === 0 ? 0 : rows * step
   const size = Math.min(pitch, step)
   const dots = columnsOf(played, axis.seconds).flatMap((column) => {
-    const { all, bad } = dotsOf(column, unit)
     const x = Math.min(xOf(axis, column.from) + pitch / 2, axis.right - size / 2)
-    return Array.from({ length: all }, (_, row): Dot => {
-      const isBad = row < bad
-      return { x, y: top + height - (row + 0.5) * step, radius: size * (isBad ? 0.46 : 0.25), isBad }
-    })
+    return dotsOf(column, unit).map(
+      (outcome, row): Dot => ({
+        x,
+        y: top + height - (row + 0.5) * step,
+        radius: size * RADII[outcome],
+        outcome,
+      }),
+    )
   })
   const title = played.requests === null || height === 0 ? '' : words.translated(played.requests.title)
   const labels = nameLabels(title, top + font * 0.6, height - (unit > 1 ? font : 0), axis, font)
   const last = labels.at(-1)
   if (last !== undefined && unit > 1)
     labels.push({ text: words.perDot(unit), x: 0, y: last.y + font * 1.25, look: 'note' })
+  const y = (labels.at(-1)?.y ?? top) + font * 1.25
+  if (dots.some(({ outcome }) => outcome === 'slow') && y < top + height)
+    labels.push({ text: words.tooSlow, x: 0, y, look: 'slow' })
   return { dots, labels, height }
 }
 
@@ -85,7 +94,7 @@ function laneDotsOf({ lane, middle, barHeight }: Row, axis: TimeAxis, font: numb
     const dots: Dot[] = []
     for (const x of places.toSorted((a, b) => a - b))
       if (x - (dots.at(-1)?.x ?? Number.NEGATIVE_INFINITY) > radius * 2.3)
-        dots.push({ x, y: middle, radius: isBad ? radius : radius * 0.8, isBad })
+        dots.push({ x, y: middle, radius: isBad ? radius : radius * 0.8, outcome: isBad ? 'bad' : 'ok' })
     return dots
   })
 }
@@ -141,6 +150,8 @@ export function layOutChart(
     maxRowHeight: font * EMS.row,
   })
   const durations = layOutBrackets(experiment, played, axis, (bottom + axisY) / 2, words)
+  const { leaving } = words.states
+  const states = { ...words.states, leaving: experiment.skipsLeaving ? words.notCounted(leaving) : leaving }
   const ticks = ticksOf(axis, font)
   const tickLabels = ticks.map((at): Label => {
     const text = clockOf(at)
@@ -161,7 +172,7 @@ export function layOutChart(
       ...markLabels(played.marks, marksY, axis, words),
       ...requests.labels,
       ...groupLabels(rows, axisY, axis, words),
-      ...stateLabels(rows, axis, words),
+      ...stateLabels(rows, axis, { ...words, states }),
       ...durations.labels,
       ...tickLabels,
     ],

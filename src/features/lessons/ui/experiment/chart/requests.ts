@@ -13,6 +13,8 @@ interface Column {
   readonly to: number
   readonly ok: number
   readonly lost: number
+  /** The part of `lost` that was only slow. */
+  readonly slow: number
 }
 
 export const sumOf = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0)
@@ -22,7 +24,8 @@ export function columnsOf({ requests }: TryView, seconds: number): readonly Colu
   const width = columnSeconds(seconds)
   return Array.from({ length: Math.ceil(seconds / width) }, (_, index) => {
     const [from, to] = [index * width, (index + 1) * width]
-    return { from, to, ok: sumOf(requests.ok.slice(from, to)), lost: sumOf(requests.lost.slice(from, to)) }
+    const within = (counts: readonly number[]): number => sumOf(counts.slice(from, to))
+    return { from, to, ok: within(requests.ok), lost: within(requests.lost), slow: within(requests.slow) }
   })
 }
 
@@ -38,8 +41,13 @@ export function requestsPerDot(peak: number): number {
   }
 }
 
-/** Rounding never hides a lost request, or a column that has any. */
-export function dotsOf({ ok, lost }: Column, unit: number): { readonly all: number; readonly bad: number } {
+export type Outcome = 'ok' | 'slow' | 'bad'
+
+/** The dots of a column, from below. Rounding never hides a lost request, or a column that has any. */
+export function dotsOf({ ok, lost, slow }: Column, unit: number): readonly Outcome[] {
   const rounded = (count: number): number => (count === 0 ? 0 : Math.max(1, Math.round(count / unit)))
-  return { all: rounded(ok + lost), bad: rounded(lost) }
+  const [failed, late] = [rounded(lost - slow), rounded(lost)]
+  return Array.from({ length: rounded(ok + lost) }, (_, row) =>
+    row < failed ? 'bad' : row < late ? 'slow' : 'ok',
+  )
 }

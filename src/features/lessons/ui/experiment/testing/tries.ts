@@ -16,6 +16,8 @@ export const makeExperiment = (given: Partial<ExperimentView> = {}): ExperimentV
   measures: [{ name: 'took', unit: inBoth('s to finish'), atMost: 30 }],
   seconds: 60,
   lanes: 4,
+  skipsLeaving: false,
+  momentView: 'application',
   start: [0, 0],
   tour: [],
   ...given,

@@ -1,0 +1,30 @@
+// What the charts of two experiments show beside their measures: a refused Pod, a distant member, and slow writes.
+import { expect, test } from 'vitest'
+import { findScenario, loadScenarios } from '../../../hosts/session-host/built-in-scenarios.ts'
+import { workFor } from '../../../hosts/session-host/run-jobs.ts'
+import type { TryView } from '../../../session/protocol/experiment-view.ts'
+import { settingOf } from '../../../session/scenarios/experiment/knobs.ts'
+
+await loadScenarios()
+
+async function play(scenario: string, values: Record<string, string | number>): Promise<TryView> {
+  const setting = settingOf(findScenario(scenario).experiment!.knobs, values)
+  const work = await workFor({ kind: 'try', source: { scenario }, setting })
+  let slice = work.next()
+  while (slice.done !== true) slice = work.next()
+  return slice.value as TryView
+}
+
+test('a Pod that the quota refuses has a lane, and the sentence names it', async () => {
+  const { lanes, result } = await play('limits', { cpu: '200m', memory: '384Mi' })
+  expect(lanes.map(({ spans }) => spans.map(({ state }) => state))).toEqual([['ready'], ['refused']])
+  expect(result?.sentence.en).toContain('refused')
+})
+
+test('members behind a slow link are distant, and the writes that wait for them are slow, not failed', async () => {
+  const { lanes, requests } = await play('etcd-speed', { followers: 2, milliseconds: 50 })
+  const moved = lanes.filter(({ spans }) => spans.at(-1)?.isDistant)
+  expect(moved.map(({ spans }) => spans[0]?.label?.en)).toEqual(['follower', 'follower'])
+  expect(requests?.lost.at(-1)).toBeGreaterThan(0)
+  expect(requests?.slow).toEqual(requests?.lost)
+})
