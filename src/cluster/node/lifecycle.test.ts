@@ -308,6 +308,18 @@ test('probes decide readiness and restart a container that does not live', () =>
   )
 })
 
+test('a liveness probe keeps its period when its container restarts', () => {
+  const world = new NodeWorld({ images: ['nginx', 'registry.k8s.io/pause:3.10'] })
+  const livenessProbe = { tcpSocket: { port: 8080 }, periodSeconds: 20, failureThreshold: 1 }
+  world.createPod('web', {
+    containers: [{ name: 'app', image: 'nginx', imagePullPolicy: 'IfNotPresent', livenessProbe }],
+  })
+  world.runFor(18)
+  expect(container(world.pod('web'))).toMatchObject({ restartCount: 1, ready: true })
+  world.runFor(20)
+  expect(container(world.pod('web'))?.restartCount).toBe(2)
+})
+
 test("Events of a sidecar's probe say where in the Pod it stands", () => {
   const world = new NodeWorld({ images: ['nginx', 'registry.k8s.io/pause:3.10'] })
   const readinessProbe = { tcpSocket: { port: 8080 }, periodSeconds: 1 }

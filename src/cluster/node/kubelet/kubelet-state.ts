@@ -49,6 +49,8 @@ export interface ProbeState {
   streak: number
   /** True while its timer is running. */
   ticking: boolean
+  /** The time of its newest turn, which may have been for an earlier container. Null: it has had none. */
+  dueAt: number | null
 }
 
 /** A probe whose request is on its way. */

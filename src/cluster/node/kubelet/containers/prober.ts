@@ -94,6 +94,7 @@ export function startProbes(worker: PodWorker, status: ContainerStatus, context:
       result: null,
       streak: 0,
       ticking: false,
+      dueAt: worker.probes?.[keyOf(container.name, kind)]?.dueAt ?? null,
     }
     worker.probes ??= {}
     worker.probes[keyOf(container.name, kind)] = probe
@@ -105,12 +106,22 @@ export function startProbes(worker: PodWorker, status: ContainerStatus, context:
     const probe = create(kind)
     traceProbe(worker, container, probe, definition, null, context)
     if (kind === 'startup' || container.startupProbe === undefined)
-      tick(worker, container.name, probe, firstDelay(definition, status, context), context)
+      tick(worker, container.name, probe, firstDelay(probe, definition, status, context), context)
   }
 }
 
-const firstDelay = (probe: Probe, status: ContainerStatus, context: Context): number =>
-  Math.max(0, status.startedAt + (probe.initialDelaySeconds ?? 0) * 1_000_000 - context.now)
+/** A worker's ticker runs on when its container restarts. Only readiness is also asked at once. */
+function firstDelay(
+  { kind, dueAt }: ProbeState,
+  probe: Probe,
+  status: ContainerStatus,
+  context: Context,
+): number {
+  const earliest = Math.max(context.now, status.startedAt + (probe.initialDelaySeconds ?? 0) * 1_000_000)
+  if (dueAt === null || kind === 'readiness') return earliest - context.now
+  const period = periodOf(probe)
+  return dueAt + Math.ceil((earliest - dueAt) / period) * period - context.now
+}
 
 function tick(
   worker: PodWorker,
@@ -120,6 +131,7 @@ function tick(
   context: Context,
 ): void {
   probe.ticking = true
+  probe.dueAt = context.now + after
   const { kind, containerId } = probe
   const message: ProbeMessage = { type: 'probe', uid: worker.uid, container, kind, containerId }
   context.timer(micros(after), message, { continues: true })
@@ -273,7 +285,7 @@ function startWaiting(
     const probe = worker.probes?.[keyOf(container.name, kind)]
     const definition = probeOf(container, kind)
     if (probe === undefined || definition === undefined || probe.ticking) continue
-    tick(worker, container.name, probe, firstDelay(definition, status, context), context)
+    tick(worker, container.name, probe, firstDelay(probe, definition, status, context), context)
   }
 }
 
