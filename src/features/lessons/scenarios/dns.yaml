@@ -299,8 +299,8 @@ recap:
 experiment:
   question: { en: How many queries does a name cost?, zh-CN: 解析一个名字要查几次？ }
   story:
-    en: A Pod calls `shop.lab`, a Service in another namespace, and then `example.com`. Both names have one dot. Can you find both with three queries?
-    zh-CN: 一个 Pod 先访问另一个命名空间里的 Service `shop.lab`，再访问 `example.com`。两个名字都只有 1 个点。能不能一共只查 3 次？
+    en: A Pod calls `shop.lab`, a Service in another namespace, and then `example.com`. Both names have one dot, and it asks only for IPv4. Can you find both with three queries?
+    zh-CN: 一个 Pod 先访问另一个命名空间里的 Service `shop.lab`，再访问 `example.com`。两个名字都只有 1 个点，都只查 IPv4。能不能一共只查 3 次？
   lesson:
     en: '`ndots` only decides what’s tried first, so helping one kind of name slows the other. A final dot says that a name is complete, and skips the search.'
     zh-CN: '`ndots` 只决定先试哪一种，帮了集群外的名字，就拖慢集群里的。末尾加一个点，表示名字已经完整，就不用再逐个去试。'
@@ -312,8 +312,8 @@ experiment:
     /etc/resolv.conf:
       ndots:
     finalDot:
-      curl example.com # off
-      curl example.com. # on
+      curl -4 example.com # off
+      curl -4 example.com. # on
   topology: { etcd: 1, nodes: 1, proxyMode: iptables, coreDns: true }
   prepare:
     - kubectl: create namespace lab
@@ -333,11 +333,11 @@ experiment:
   do:
     - wait: 1.4s
     - { mark: { en: shop.lab, zh-CN: shop.lab }, as: inside }
-    - kubectl: exec client -- curl -sI shop.lab
+    - kubectl: exec client -- curl -4sI shop.lab
     - wait: 3s
     - { mark: { en: example.com, zh-CN: example.com }, as: outside }
-    - { when: { finalDot: off }, do: [{ kubectl: exec client -- curl -sI example.com }] }
-    - { when: { finalDot: on }, do: [{ kubectl: exec client -- curl -sI example.com. }] }
+    - { when: { finalDot: off }, do: [{ kubectl: exec client -- curl -4sI example.com }] }
+    - { when: { finalDot: on }, do: [{ kubectl: exec client -- curl -4sI example.com. }] }
     - wait: 1.6s
   requests:
     title: { en: Queries, zh-CN: 查询 }

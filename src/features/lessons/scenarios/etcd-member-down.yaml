@@ -377,8 +377,8 @@ experiment:
       atMost: 0
       unit: { en: writes late or failed, zh-CN: 次写入超时 }
       missed:
-        en: '{left} of {etcd} members are left. A write needs a majority of all, and one of them has to lead.'
-        zh-CN: '{etcd} 个成员还剩 {left} 个。写入既要过半数，也要有 Leader。'
+        en: 'Writes wait for a leader, and only a majority can elect one. {left} of {etcd} members are left.'
+        zh-CN: '写入要等 Leader，而过半数才选得出 Leader。{etcd} 个成员还剩 {left} 个。'
     members:
       knob: etcd
       atMost: 5

@@ -303,7 +303,7 @@ recap:
 experiment:
   question: { en: How far apart can members be?, zh-CN: 成员之间可以隔多远？ }
   story:
-    en: You want a copy of etcd’s data in another region, at least 20 ms away. Move one follower there, or both. Writes have to stay quick.
+    en: You want a copy of etcd’s data in another region, at least 20 ms away, one way. Move one follower there, or both. Writes have to stay quick.
     zh-CN: 你想在另一个地域存一份 etcd 的数据，单程至少 20 毫秒。可以搬去 1 个 Follower，也可以搬 2 个。写入不能变慢。
   lesson:
     en: A write waits for the nearest majority. One distant follower costs nothing, as long as both near members work and kube-apiserver talks to them. With two, every write travels there and back.

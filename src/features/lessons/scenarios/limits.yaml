@@ -490,7 +490,7 @@ experiment:
       unit: { en: of 2 Pods fit the quota, zh-CN: 个 Pod 在配额内 }
   tour:
     - set: { cpu: 200m, memory: 256Mi }
-      say: { en: 'With too little CPU, nothing crashes. The shop is only slow.', zh-CN: CPU 不够，容器不会崩溃，只是变慢。 }
+      say: { en: 'With too little CPU, nothing crashes. The shop gets so slow that visitors give up.', zh-CN: CPU 不够，容器不会崩溃，却慢得访客等不及。 }
     - set: { cpu: 400m, memory: 128Mi }
       say: { en: 'With too little memory, all is well until the kernel kills it.', zh-CN: 内存不够，起初一切正常，然后容器就被内核杀掉。 }
     - set: { cpu: 600m, memory: 384Mi }

@@ -437,6 +437,8 @@ experiment:
     - { file: web.yaml, field: 'spec.template.spec.containers[web].livenessProbe.failureThreshold', values: [1, 3, 5], start: 3, help: { en: 'Failures in a row before a restart', zh-CN: '连续失败几次就重启' } }
     - { file: web.yaml, field: 'spec.template.spec.containers[web].startupProbe', values: [off, on] }
   yaml: |
+    readinessProbe:
+      { tcpSocket: { port: 80 }, periodSeconds: 1 }
     livenessProbe:
       httpGet: { path: /, port: 80 }
       periodSeconds:

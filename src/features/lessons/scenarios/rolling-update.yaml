@@ -432,8 +432,11 @@ experiment:
         maxSurge:
         maxUnavailable:
     …
+    lifecycle:
+      preStop: { sleep: { seconds: 3 } }
     readinessProbe:
       httpGet: { path: /, port: 80 }
+      periodSeconds: 1
   seed: 8
   topology: { etcd: 1, nodes: 3, balancer: [node-2] }
   prepare:
@@ -484,7 +487,7 @@ experiment:
       peak: [recorded, starting, ready, unready]
       atMost: 5
       unit: { en: Pods at once, zh-CN: 个 Pod 并存 }
-      missed: { en: 'It’s quick, but the nodes need room for {pods} Pods at once.', zh-CN: '快是快，可节点要同时放下 {pods} 个 Pod。' }
+      missed: { en: 'It’s quick, but the nodes need room for {pods} Pods, plus those that are leaving.', zh-CN: '快是快，可节点要同时放下 {pods} 个 Pod，还不算正在退出的。' }
     starting: { peak: [starting] }
   tour:
     - set: { maxSurge: 1, maxUnavailable: 0, readinessProbe: off }

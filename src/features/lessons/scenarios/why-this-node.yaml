@@ -516,7 +516,7 @@ experiment:
     - set: { cpu: 800m, nodes: 4 }
       say: { en: 'More nodes help, and three quarters of their CPU do nothing.', zh-CN: 加节点管用，可四分之三的 CPU 都闲着。 }
     - set: { cpu: 200m, nodes: 1 }
-      say: { en: 'Small Pods fit anywhere, but they can’t keep up.', zh-CN: Pod 小了，哪里都放得下，却接待不过来。 }
+      say: { en: 'Small Pods fit anywhere, but with so low a limit they can’t keep up.', zh-CN: Pod 小了，哪里都放得下，可限制太低，接待不过来。 }
     - set: { cpu: 400m, nodes: 2 }
 challenges:
   - id: let-it-run
