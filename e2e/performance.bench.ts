@@ -427,3 +427,43 @@ test('an experiment keeps 50 frames a second while a slider is dragged', async (
   report('dragging', { 'mean frames/s': frames.length / 10, 'longest frame, ms': Math.max(...frames) })
   expect(frames.length / 10).toBeGreaterThanOrEqual(50)
 })
+
+test('a try that was played ahead is shown in the next frame', async ({ open, page }) => {
+  await open({ query: { scenario: 'limits', experiment: '1', 'set.cpu': '400m', 'set.memory': '256Mi' } })
+  await expect(page.getByRole('status')).toHaveAttribute('aria-busy', 'false')
+  // After the goal comes the overview, which plays all tries. The chart has shown none of the others.
+  await page.evaluate(() => window.vitrine!.next())
+  await expect(page.getByRole('table')).toBeVisible()
+  await expect(page.locator('.try-cell:not(:has(.try-totals))')).toHaveCount(0, { timeout: 120_000 })
+  await page.evaluate(() => window.vitrine!.back())
+  const frames: number[] = []
+  for (const [name, key] of [
+    ['cpu', 'End'],
+    ['cpu', 'Home'],
+    ['memory', 'Home'],
+    ['memory', 'End'],
+  ] as const) {
+    const counting = await page.evaluateHandle(() => {
+      const parts = () =>
+        ['[role="status"]', '.try-chart svg'].map((part) => document.querySelector(part)?.innerHTML)
+      const before = parts()
+      const isShown = () =>
+        document.querySelector('[role="status"][aria-busy="false"]') !== null &&
+        parts().every((part, at) => part !== before[at])
+      const count = async () => {
+        await new Promise((resolve) =>
+          window.addEventListener('input', resolve, { once: true, capture: true }),
+        )
+        let passed = 0
+        do await new Promise(requestAnimationFrame)
+        while (++passed < 100 && !isShown())
+        return passed
+      }
+      return { frames: count() }
+    })
+    await page.getByRole('slider', { name }).press(key)
+    frames.push(await counting.evaluate((counted) => counted.frames))
+  }
+  report('a try played ahead', { 'most frames until it is shown': Math.max(...frames) })
+  expect(frames).toEqual([1, 1, 1, 1])
+})
