@@ -180,6 +180,18 @@ test('an answer stands below its question, also after a link that leads past the
   )
 })
 
+test('other workers play the clusters that a lesson compares', async ({ open }) => {
+  test.slow()
+  const { column } = await open({ query: { scenario: 'etcd-speed', step: 'side-by-side' } })
+  const rows = column.getByRole('row', { name: /members/ })
+  await expect(rows).toHaveText(
+    [/^3 members1\d\.\d s\d+$/, /^7 members1\d\.\d s\d+$/, /slow disks2\d\.\d s\d+$/],
+    {
+      timeout: 45_000,
+    },
+  )
+})
+
 /** Names, states and positions of everything on the stage, except the clients, which keep moving while the user reads. */
 const pictureOf = async (vitrine: VitrinePage): Promise<readonly string[]> => {
   await vitrine.settled()

@@ -7,36 +7,22 @@ import { loadAllCode } from './lazy-code.ts'
 export type LazyParts = Awaited<ReturnType<typeof loadLazyParts>>
 
 export async function loadLazyParts() {
-  const [
-    log,
-    hints,
-    diagnosis,
-    benchmarks,
-    sequence,
-    inspector,
-    state,
-    exports,
-    checks,
-    files,
-    links,
-    replay,
-    calls,
-  ] = await Promise.all([
-    import('../../session/log/index.ts'),
-    import('../../features/lab/model/hints/line-hint.ts'),
-    import('../../session/diagnosis/index.ts'),
-    import('../../features/lessons/model/benchmarks.ts'),
-    import('../../session/sequence/index.ts'),
-    import('../../session/inspector/inspect.ts'),
-    import('../../session/exports/cluster-state.ts'),
-    import('../../session/exports/exports.ts'),
-    import('../../session/frames/checks-at.ts'),
-    import('../../session/scenarios/scenario-file.ts'),
-    import('../../session/share-links/read-link.ts'),
-    import('../../features/lessons/model/replay-lesson.ts'),
-    import('../../session/input/call-schemas.ts'),
-    loadAllCode(),
-  ])
+  const [log, hints, diagnosis, sequence, inspector, state, exports, checks, files, links, replay, calls] =
+    await Promise.all([
+      import('../../session/log/index.ts'),
+      import('../../features/lab/model/hints/line-hint.ts'),
+      import('../../session/diagnosis/index.ts'),
+      import('../../session/sequence/index.ts'),
+      import('../../session/inspector/inspect.ts'),
+      import('../../session/exports/cluster-state.ts'),
+      import('../../session/exports/exports.ts'),
+      import('../../session/frames/checks-at.ts'),
+      import('../../session/scenarios/scenario-file.ts'),
+      import('../../session/share-links/read-link.ts'),
+      import('../../features/lessons/model/replay-lesson.ts'),
+      import('../../session/input/call-schemas.ts'),
+      loadAllCode(),
+    ])
   return {
     log: log.log,
     forecast: log.forecast,
@@ -46,7 +32,6 @@ export async function loadLazyParts() {
     hintFor: hints.hintFor,
     diagnose: diagnosis.diagnoseAtCursor,
     headlines: diagnosis.summarizeAtCursor,
-    benchmarksOf: benchmarks.benchmarksOf,
     sequenceOf: sequence.sequenceOf,
     inspect: inspector.inspect,
     clusterState: state.clusterState,

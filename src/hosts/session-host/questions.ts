@@ -31,7 +31,6 @@ const QUESTIONS: ReadonlySet<string> = new Set<CallName>([
   'log',
   'forecast',
   'logView',
-  'benchmarks',
   'diagnose',
   'headlines',
   'sequence',

@@ -1,12 +1,17 @@
 // What a worker of the runner does for each kind of job: it makes the scenario, and chooses the recorder.
 
+import { BenchmarkRecorder, benchmarkFile } from '../../features/lessons/model/benchmark-run.ts'
+import { assert } from '../../kernel/assert.ts'
 import { describeExperiment } from '../../session/experiments/describe-experiment.ts'
 import { TryRecorder } from '../../session/experiments/try-recorder.ts'
 import { CommandError } from '../../session/input/command-error.ts'
 import type { Job, JobView, ScenarioSource } from '../../session/protocol/runs.ts'
+import type { Recorder } from '../../session/runner/play-recorded.ts'
 import { playRecorded } from '../../session/runner/play-recorded.ts'
 import { tryFile } from '../../session/scenarios/experiment/try-file.ts'
+import type { Scenario } from '../../session/scenarios/scenario.ts'
 import { parseScenario } from '../../session/scenarios/scenario-file.ts'
+import type { Session } from '../../session/session.ts'
 import { findScenario, loadScenarios } from './built-in-scenarios.ts'
 import { lazyCode, loadAllCode } from './lazy-code.ts'
 
@@ -15,9 +20,28 @@ export type Work = Iterator<JobView, JobView>
 
 const finished = (value: JobView): Work => ({ next: () => ({ done: true, value }) })
 
+async function openScenario(source: ScenarioSource): Promise<Scenario> {
+  if ('file' in source) return parseScenario(source.file)
+  await loadScenarios([source.scenario])
+  return findScenario(source.scenario)
+}
+
+async function playFile(file: string, recorderOf: (session: Session) => Recorder<JobView>): Promise<Work> {
+  await loadAllCode()
+  return playRecorded(parseScenario(file), lazyCode, recorderOf)
+}
+
+async function playBenchmark({ source, cluster: index, seed }: Job<'benchmark'>): Promise<Work> {
+  const scenario = await openScenario(source)
+  const { name, benchmarks } = scenario
+  const cluster = benchmarks?.clusters[index]
+  assert(benchmarks !== undefined && cluster !== undefined, `${name} has the benchmark ${index}`)
+  const file = benchmarkFile({ ...scenario, seed }, benchmarks, cluster)
+  return playFile(file, (session) => new BenchmarkRecorder(session, benchmarks))
+}
+
 async function openExperiment(source: ScenarioSource, seed?: number) {
-  if ('scenario' in source) await loadScenarios([source.scenario])
-  const scenario = 'file' in source ? parseScenario(source.file) : findScenario(source.scenario)
+  const scenario = await openScenario(source)
   const { name, experiment } = scenario
   if (experiment !== undefined)
     return { scenario, experiment: { ...experiment, seed: seed ?? experiment.seed } }
@@ -26,15 +50,11 @@ async function openExperiment(source: ScenarioSource, seed?: number) {
 
 /** Loads what the job needs. Rejects with `CommandError` or `ScenarioError` if the job is wrong. */
 export async function workFor(job: Job): Promise<Work> {
+  if (job.kind === 'benchmark') return playBenchmark(job)
   if (job.kind === 'experiment')
     return finished(describeExperiment((await openExperiment(job.source)).experiment))
   const { scenario, experiment } = await openExperiment(job.source, job.seed)
   const file = tryFile(scenario, experiment, job.setting)
   if (job.kind === 'try-file') return finished(file)
-  await loadAllCode()
-  return playRecorded(
-    parseScenario(file),
-    lazyCode,
-    (session) => new TryRecorder(session, experiment, job.setting),
-  )
+  return playFile(file, (session) => new TryRecorder(session, experiment, job.setting))
 }

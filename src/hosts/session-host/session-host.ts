@@ -122,7 +122,6 @@ export class SessionHost {
       this.moved((session) => this.code.parts.replayWithout(session, seq, this.opened.practice !== null)),
     diagnose: () => this.code.parts.diagnose(this.opened.session),
     headlines: () => this.code.parts.headlines(this.opened.session),
-    benchmarks: () => this.code.parts.benchmarksOf(this.opened.session),
     sequence: () => this.code.parts.sequenceOf(this.opened.session, this.opened.lesson),
     packetRequests: () => this.code.packets.recentRequests(this.opened.session),
     packetPath: (of) => this.code.packets.packetPathOf(this.opened.session, of),

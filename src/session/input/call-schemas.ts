@@ -162,7 +162,6 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   forecast: nothing,
   logView: nothing,
   replayWithout: z.tuple([z.int()]),
-  benchmarks: nothing,
   diagnose: nothing,
   headlines: nothing,
   showGrid: nothing,

@@ -14,7 +14,6 @@ import type { ClockMode, Frame } from './frame.ts'
 import type { LineHint } from './hint-view.ts'
 import type { IncidentRequest } from './incident-request.ts'
 import type { LessonDraft, RecordedLesson, RecordedSteps, StepReport } from './lesson-draft.ts'
-import type { BenchmarkView } from './lesson-view.ts'
 import type { LogEntry, LogView } from './log-view.ts'
 import type { MachineOptions } from './machines.ts'
 import type { PacketPath, PacketStop, RequestSummary } from './packet-view.ts'
@@ -216,8 +215,6 @@ export interface Calls {
   diagnose(): readonly Problem[]
   /** The same for Now: symptoms that share a root cause have one headline. */
   headlines(): readonly Problem[]
-  /** The current results of the lesson's benchmarks. Each call continues them. */
-  benchmarks(): readonly BenchmarkView[]
   /** The history up to the cursor, as messages between lanes. */
   sequence(): SequenceView
   /** The newest requests up to the cursor that the Packet view offers, newest first. */

@@ -103,7 +103,6 @@ export interface LessonAction {
 
 /** The current result of a benchmark. */
 export interface BenchmarkView {
-  readonly label: LocalizedText
   /** Virtual microseconds from the command to the newest write, or to the end of a finished benchmark. */
   readonly micros: number
   /** Writes to etcd since the command. */

@@ -3,6 +3,7 @@
 
 import type { CallError } from './calls.ts'
 import type { ExperimentView, Setting, TryView } from './experiment-view.ts'
+import type { BenchmarkView } from './lesson-view.ts'
 
 /** The name of a built-in scenario, or the text of a file. */
 export type ScenarioSource = { readonly scenario: string } | { readonly file: string }
@@ -14,7 +15,15 @@ interface OfTry {
   readonly seed?: number
 }
 
+interface OfBenchmark {
+  readonly source: ScenarioSource
+  /** An index into the scenario's `benchmarks.clusters`. */
+  readonly cluster: number
+  readonly seed: number
+}
+
 interface Kinds {
+  benchmark: { job: OfBenchmark; view: BenchmarkView }
   experiment: { job: { readonly source: ScenarioSource }; view: ExperimentView }
   'try-file': { job: OfTry; view: string }
   try: { job: OfTry; view: TryView }

@@ -3,18 +3,22 @@ import './benchmarks.css'
 import type { BenchmarkView } from '../../../../session/protocol/views.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useLateTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
-import { call } from '../../../../ui/store/host.ts'
-import { useAnswer } from '../../../../ui/store/use-answer.ts'
+import { useView } from '../../../../ui/store/view.ts'
+import { useBenchmarks } from './use-benchmarks.ts'
 
-// Other code reports a lost host.
-const ask = (): Promise<readonly BenchmarkView[] | null> => call('benchmarks').catch(() => null)
-const isPartial = (benchmarks: readonly BenchmarkView[] | null): boolean =>
-  benchmarks?.some(({ isOver }) => !isOver) ?? false
+const NOT_BEGUN: BenchmarkView = { micros: 0, writes: 0, isOver: false }
 
 export function Benchmarks() {
   const texts = useLateTexts().serviceRequests.benchmarks
   const translated = useTranslated()
-  const benchmarks = useAnswer({ ask, pauseMillis: 10, isPartial }) ?? []
+  const scenario = useView((view) => view.scenario)
+  const outcomes = useBenchmarks(scenario)
+  const benchmarks = (scenario?.benchmarks ?? []).map((label, index) => {
+    const outcome = outcomes[index]
+    if (outcome?.is !== 'failed') return { label, ...(outcome?.view ?? NOT_BEGUN), status: texts.running }
+    const { message, texts: reason } = outcome.error
+    return { label, ...NOT_BEGUN, status: reason === undefined ? message : translated(reason) }
+  })
   const longest = Math.max(1, ...benchmarks.map(({ micros }) => micros))
   return (
     <table className="proof proof-benchmarks">
@@ -29,7 +33,7 @@ export function Benchmarks() {
         </tr>
       </thead>
       <tbody>
-        {benchmarks.map(({ label, micros, writes, isOver }) => (
+        {benchmarks.map(({ label, micros, writes, isOver, status }) => (
           <tr key={label.en}>
             <th scope="row">{translated(label)}</th>
             <td>
@@ -38,7 +42,7 @@ export function Benchmarks() {
                 style={{ width: `${(micros / longest) * 100}%` }}
                 data-over={isOver}
               />
-              {isOver ? texts.seconds(micros / 1_000_000) : texts.running}
+              {isOver ? texts.seconds(micros / 1_000_000) : status}
             </td>
             <td>{isOver ? Math.round(writes / (micros / 1_000_000)) : ''}</td>
           </tr>

@@ -1,0 +1,73 @@
+// One cluster of a lesson's `benchmarks`, for the runner: an ordinary scenario that runs the command, and a recorder that measures
+// the time until the awaited write, and counts the writes to etcd.
+
+import type { TraceEvent } from '../../../kernel/trace.ts'
+import { isMessage } from '../../../kernel/trace.ts'
+import { factsOf } from '../../../session/projections/facts.ts'
+import { matches } from '../../../session/projections/milestones.ts'
+import type { BenchmarkView } from '../../../session/protocol/views.ts'
+import { echoFinder } from '../../../session/runner/echoes.ts'
+import type { Recorder } from '../../../session/runner/play-recorded.ts'
+import type { Scenario } from '../../../session/scenarios/scenario.ts'
+import type { Session } from '../../../session/session.ts'
+
+type Benchmarks = NonNullable<Scenario['benchmarks']>
+
+/**
+ * The time before the faults and the command. Kubelets look at their containers once a second, so a few milliseconds can change
+ * a result by a whole second. The figures that `etcd-speed` describes are those with this pause.
+ */
+const PAUSE_MILLIS = 200
+
+/** The text of a scenario file: the cluster comes to rest, its faults begin, and the command runs until the write happens. */
+export const benchmarkFile = (
+  { name, seed, topology, settle }: Scenario,
+  { kubectl, until }: Benchmarks,
+  { label, etcd, faults }: Benchmarks['clusters'][number],
+): string =>
+  JSON.stringify({
+    name,
+    title: label,
+    seed,
+    topology: { ...topology, etcd },
+    settle,
+    chapters: [
+      {
+        id: 'benchmark',
+        title: label,
+        intro: label,
+        within: '10m',
+        do: [
+          { wait: `${PAUSE_MILLIS}ms` },
+          ...faults.map((fault) => ({ fault })),
+          { kubectl, background: true },
+        ],
+        expect: [{ event: { ...until, type: 'storage' } }],
+      },
+    ],
+  })
+
+export class BenchmarkRecorder implements Recorder<BenchmarkView> {
+  private readonly start: number
+  private readonly until: Benchmarks['until']
+  private readonly isEcho: (event: TraceEvent) => boolean
+  private measured: BenchmarkView = { micros: 0, writes: 0, isOver: false }
+
+  constructor({ start, branch }: Session, { until }: Benchmarks) {
+    this.start = start + PAUSE_MILLIS * 1_000
+    this.until = until
+    this.isEcho = echoFinder(branch)
+  }
+
+  read(event: TraceEvent): void {
+    const { writes, isOver } = this.measured
+    if (isOver || isMessage(event) || event.type !== 'storage' || this.isEcho(event)) return
+    if (event.at < this.start) return
+    const facts = factsOf(event, () => undefined)
+    this.measured = { micros: event.at - this.start, writes: writes + 1, isOver: matches(this.until, facts) }
+  }
+
+  view(isOver: boolean): BenchmarkView {
+    return { ...this.measured, isOver }
+  }
+}

@@ -1,0 +1,48 @@
+// Plays a lesson's benchmarks in the page's pool of workers, while their table is shown.
+import { useEffect, useState } from 'react'
+import type { Outcome } from '../../../../session/protocol/run-pool.ts'
+import type { Job } from '../../../../session/protocol/runs.ts'
+import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
+import type { BenchmarkView } from '../../../../session/protocol/views.ts'
+import { call } from '../../../../ui/store/host.ts'
+import { workerPool } from '../../../../ui/store/worker-pool.ts'
+
+/** One for each cluster. Undefined: nothing of it has been played. */
+type Outcomes = readonly (Outcome<BenchmarkView> | undefined)[]
+
+// cache: the results of each scenario, for a reader who returns to the step.
+const finished = new WeakMap<ScenarioView, Outcomes>()
+
+/** Returns the function that stops the workers. */
+function play(scenario: ScenarioView, show: (outcomes: Outcomes) => void): () => void {
+  const { name, seed, benchmarks = [] } = scenario
+  const pool = workerPool()
+  const begin = (file: string | null): void => {
+    const source = file === null ? { scenario: name } : { file }
+    const jobs = benchmarks.map(
+      (_, cluster): Job<'benchmark'> => ({ kind: 'benchmark', source, cluster, seed }),
+    )
+    pool.subscribe(() => {
+      const outcomes = jobs.map((job) => pool.outcomeOf(job))
+      show(outcomes)
+      if (!outcomes.every((outcome) => outcome?.is === 'ended')) return
+      finished.set(scenario, outcomes)
+      pool.close()
+    })
+    pool.want(jobs)
+  }
+  // Other code reports a lost host.
+  call('ownFile').then(begin, () => {})
+  return () => pool.close()
+}
+
+export function useBenchmarks(scenario: ScenarioView | null): Outcomes {
+  const [outcomes, setOutcomes] = useState<Outcomes>([])
+  useEffect(() => {
+    if (scenario === null) return
+    const known = finished.get(scenario)
+    setOutcomes(known ?? [])
+    return known === undefined ? play(scenario, setOutcomes) : undefined
+  }, [scenario])
+  return outcomes
+}
