@@ -1,12 +1,14 @@
 // Compares the processor time of a try with that of the same scenario in a full session: `npx tsx bench/tries.ts [LESSON]`. Both
-// are played in turns, so a busy machine slows both. It fails if the try costs more than three quarters.
+// are played in turns, so a busy machine slows both. It fails if a try costs more than three quarters. It measures a worker's later
+// tries, each with another setting and in the page's order: they share what they can with earlier ones, and a first try can't.
 
 import { readFileSync } from 'node:fs'
 import { lazyCode } from '../src/hosts/session-host/lazy-code.ts'
+import { describeExperiment } from '../src/session/experiments/describe-experiment.ts'
 import { TryRecorder } from '../src/session/experiments/try-recorder.ts'
 import { playScenario } from '../src/session/headless.ts'
+import { allSettings, nearestFirst } from '../src/session/protocol/settings.ts'
 import { playRecorded } from '../src/session/runner/play-recorded.ts'
-import { settingOf } from '../src/session/scenarios/experiment/knobs.ts'
 import { tryFile } from '../src/session/scenarios/experiment/try-file.ts'
 import { parseScenario } from '../src/session/scenarios/scenario-file.ts'
 import { COMMANDS } from '../src/tools/kubectl/commands/index.ts'
@@ -14,9 +16,7 @@ import { LAZY_COMMANDS } from '../src/tools/kubectl/commands/lazy.ts'
 import { cpuOf, summary } from './measure.ts'
 
 const MAX_RATIO = 0.75
-/** The compiler is still at work in the first rounds. */
-const WARM_UPS = 6
-const ROUNDS = 5
+const MAX_ROUNDS = 12
 
 const [name = 'rolling-update'] = process.argv.slice(2)
 const lesson = parseScenario(
@@ -24,19 +24,24 @@ const lesson = parseScenario(
 )
 const { experiment } = lesson
 if (experiment === undefined) throw new Error(`${name} has no experiment.`)
-const setting = settingOf(experiment.knobs)
-const scenario = parseScenario(tryFile(lesson, experiment, setting))
+const { knobs, start } = describeExperiment(experiment)
+const settings = nearestFirst(allSettings(knobs), start, true).slice(0, MAX_ROUNDS)
 lazyCode.set(LAZY_COMMANDS, COMMANDS)
 
-const rounds = Array.from({ length: WARM_UPS + ROUNDS }, () => ({
-  light: cpuOf(() => {
-    Array.from(playRecorded(scenario, lazyCode, (session) => new TryRecorder(session, experiment, setting)))
-  }),
-  full: cpuOf(() => playScenario(scenario, lazyCode)),
-})).slice(WARM_UPS)
+const played = settings.map((setting) => {
+  const scenario = parseScenario(tryFile(lesson, experiment, setting))
+  return {
+    light: cpuOf(() => {
+      Array.from(playRecorded(scenario, lazyCode, (session) => new TryRecorder(session, experiment, setting)))
+    }),
+    full: cpuOf(() => playScenario(scenario, lazyCode)),
+  }
+})
+// The compiler is still at work in the first half.
+const rounds = played.slice(played.length >> 1)
 const light = summary(rounds.map((round) => round.light)).median
 const full = summary(rounds.map((round) => round.full)).median
-const ratio = light / full
+const ratio = summary(rounds.map((round) => round.light / round.full)).median
 console.log(
   `${name}: a try ${light.toFixed(0)} ms, a full session ${full.toFixed(0)} ms, ratio ${ratio.toFixed(2)}`,
 )

@@ -47,6 +47,11 @@ export interface SessionOptions {
   readonly own?: ClusterSize
   /** The time at which the story starts. Default: as soon as the cluster is prepared. */
   readonly startsAt?: number
+  /**
+   * A session whose story hasn't begun, with the same world and `settle`, and with the same `prepare` or none. This session goes on
+   * from a copy of its cluster. The history is the same as without it.
+   */
+  readonly from?: Session
   /** Called now and then with the progress towards the story's start, from 0 to 1. */
   readonly onOpening?: (share: number) => void
 }
@@ -83,14 +88,15 @@ export class Session {
   /** The history of the cluster that this session repeats. Null: the session has a cluster of its own. */
   attached: AttachedHistory | null = null
 
-  constructor({ scenario, seed, world, own, startsAt, onOpening }: SessionOptions) {
+  constructor({ scenario, seed, world, own, startsAt, from, onOpening }: SessionOptions) {
     this.scenario = scenario
     this.seed = seed
     this.own = own ?? scenario.topology
     this.script = new Script(scenario)
-    this.branch = Branch.root(world)
+    this.branch = from?.branch.copy() ?? Branch.root(world)
+    if (from !== undefined) this.script.inherit(from.branch, this.branch, from.start, from.script)
     this.branches.set(this.branch.id, this.branch)
-    this.began = this.branch.head
+    this.began = from?.began ?? this.branch.head
     this.open(settleMicros(scenario, this.own.nodes), onOpening ?? (() => {}))
     if (startsAt !== undefined) this.simulate(startsAt)
     this.start = this.branch.head
@@ -102,15 +108,14 @@ export class Session {
   /** Lets the cluster come to rest, and runs the commands that prepare it. */
   private open(settled: number, tell: (share: number) => void): void {
     let reported = 0
-    const { branch, scenario } = this
-    const begin = branch.head
-    this.simulate(begin + settled, () => {
+    const { branch, scenario, began } = this
+    this.simulate(began + settled, () => {
       if (branch.recording.length - reported < EVENTS_BETWEEN_WORDS) return false
       reported = branch.recording.length
-      tell((branch.head - begin) / settled)
+      tell((branch.head - began) / settled)
       return false
     })
-    if (scenario.prepare.length === 0) return
+    if (scenario.prepare.length === 0 || this.script.resultOf(branch, PREPARATION) !== undefined) return
     this.script.begin(branch, PREPARATION)
     this.settleNow()
     while (this.script.resultOf(branch, PREPARATION) === undefined)

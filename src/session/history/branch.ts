@@ -56,7 +56,7 @@ export interface BranchWorld {
   readonly milestones: readonly MilestonePattern[]
   /** The memory limits for the size of this cluster. */
   readonly scale: Scale
-  /** True if nobody will look at the history or go back in it. Then there are no checkpoints, and a projection runs only when it is read. */
+  /** True if nobody will look at the history or go back in it. Then only `copy` takes checkpoints, and a projection runs only when it is read. */
   readonly isUnwatched?: true
   /** Simulates the events of a dropped segment again. Returns the first segment that may have been restored. */
   remake(branch: Branch, segment: Segment): Segment
@@ -199,6 +199,19 @@ export class Branch {
     return twin
   }
 
+  /** The first branch of another session, which goes on from this head. Unlike `fork`, it handles no delivery. */
+  copy(): Branch {
+    const { recording, kernel, world, id, parent, forkedAt, label } = this
+    const { before } = recording.segmentAt(recording.length)
+    if (before.length < recording.length || before.delivered < kernel.delivered || before.now < kernel.now)
+      this.keepCheckpoint()
+    return new Branch(world, { id, parent, forkedAt, label }, new SegmentCache(world.scale.events), {
+      parent: this,
+      segment: recording.segmentAt(recording.length),
+      commands: [...this.commands],
+    })
+  }
+
   get stage(): Timeline<StageState> {
     return this.projections.stage
   }
@@ -306,6 +319,12 @@ export class Branch {
 
   private keepCheckpoint(): void {
     const { recording, kernel } = this
+    if (this.world.isUnwatched) {
+      // Each copy reads the stage.
+      this.stage.keep(recording.length)
+      recording.cut(kernel.checkpoint(), this.teaching.mark())
+      return
+    }
     // All projections, the checker and the teaching time must read these events before they may be dropped.
     for (const timeline of this.timelines) timeline.keep(recording.length)
     this.checker?.at(recording.length)

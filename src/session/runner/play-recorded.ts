@@ -1,12 +1,12 @@
 // Plays a scenario that nobody watches, in slices, and hands its events to a recorder. It runs the session's own script, so the
-// history and its digest are those of `vitrine run` and the page. It takes no checkpoints, and reduces no views.
+// history and its digest are those of `vitrine run` and the page. It takes no checkpoints in the story, and reduces no views.
 
 import { forgetClusters } from '../../cluster/etcd/mvcc/index.ts'
 import type { LazyCode } from '../../kernel/lazy-code.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Scenario } from '../scenarios/scenario.ts'
-import { Session } from '../session.ts'
-import { worldFor } from '../world.ts'
+import type { Session } from '../session.ts'
+import { openPrepared } from './prepared-clusters.ts'
 
 export interface Recorder<View> {
   /** Gets each event since the start of the story, in order. */
@@ -28,12 +28,7 @@ export function* playRecorded<View>(
   recorderOf: (session: Session) => Recorder<View>,
 ): Generator<View, View> {
   forgetClusters()
-  const { seed } = scenario
-  const session = new Session({
-    scenario,
-    seed,
-    world: { ...worldFor(scenario, seed, lazyCode), isUnwatched: true },
-  })
+  const session = openPrepared(scenario, lazyCode)
   const { branch, script } = session
   const { recording } = branch
   const recorder = recorderOf(session)

@@ -81,9 +81,12 @@ export class Script {
     this.advance(branch)
   }
 
-  /** A fork keeps the results that its parent had at that moment. */
-  inherit(parent: Branch, fork: Branch, at: number): void {
-    const kept = this.resultsOf(parent).filter((result) => result.at <= at)
+  /**
+   * A fork keeps the results that its parent had at that moment.
+   * @param script the one that ran on the parent
+   */
+  inherit(parent: Branch, fork: Branch, at: number, script: Script = this): void {
+    const kept = script.resultsOf(parent).filter((result) => result.at <= at)
     this.results.set(fork, new Map(kept.map((result) => [result.chapter, result])))
   }
 
