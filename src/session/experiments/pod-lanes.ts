@@ -22,6 +22,8 @@ interface Life {
   readonly lane: Lane
   /** The moment at which the newest of them started; 0: none has. */
   readonly since: number
+  /** After a restart, the `seq` of the Pod's record that still describes the containers before. */
+  readonly staleSeq: number | null
   wasReady: boolean
   hasServed: boolean
 }
@@ -42,11 +44,14 @@ const runs = ({ containers }: PodView): boolean => containers.every(({ state }) 
 const startOf = ({ containers }: PodView): number =>
   Math.max(0, ...containers.flatMap(({ lives }) => lives.filter((_, index) => index % 2 === 0)))
 
-function lookOf(pod: PodView, isDark: boolean, wasReady: boolean): Look | null {
-  const { deleting, recorded, ready, status, containers } = pod
+const isReady = ({ ready, seq }: PodView, { staleSeq }: Life): boolean => ready && seq !== staleSeq
+
+function lookOf(pod: PodView, isDark: boolean, life: Life): Look | null {
+  const { deleting, recorded, status, containers } = pod
+  const ready = isReady(pod, life)
   if (isDark) return { state: 'dark', ...(deleting ? { label: EVICTED } : ready ? { label: UNNOTICED } : {}) }
   if (deleting || !recorded) return runs(pod) ? { state: 'leaving' } : null
-  if (runs(pod)) return { state: ready ? 'ready' : wasReady ? 'unready' : 'starting' }
+  if (runs(pod)) return { state: ready ? 'ready' : life.wasReady ? 'unready' : 'starting' }
   if (pod.phase === 'Succeeded') return null
   if (/BackOff|Err|Evicted/.test(status)) return { state: 'failed', label: same(status) }
   const ended = containers.find(({ state }) => state === 'exited')
@@ -97,10 +102,10 @@ export class PodLanes {
     }
     for (const pod of this.pods()) {
       const life = this.lifeOf(pod, at)
-      life.wasReady ||= pod.ready && runs(pod)
+      life.wasReady ||= isReady(pod, life) && runs(pod)
       if (life.wasReady) this.everReady.add(pod.uid)
       if (this.by === 'node' && pod.node !== null) life.lane.group = same(pod.node)
-      life.lane.show(lookOf(pod, this.isDark(pod), life.wasReady), at)
+      life.lane.show(lookOf(pod, this.isDark(pod), life), at)
     }
   }
 
@@ -174,7 +179,8 @@ export class PodLanes {
     if (isRestart) known.lane.show(null, at)
     const lane = known === undefined || isRestart ? this.laneFor(pod) : known.lane
     // A Pod that was ready before the story has had its start.
-    const life = { lane, since, wasReady: false, hasServed: at === 0 && pod.ready }
+    const staleSeq = known !== undefined && known.since > 0 ? pod.seq : null
+    const life = { lane, since, staleSeq, wasReady: false, hasServed: at === 0 && pod.ready }
     this.lives.set(pod.uid, life)
     return life
   }

@@ -309,7 +309,7 @@ experiment:
     - { name: ndots, file: client.yaml, field: 'spec.dnsConfig.options[ndots].value', values: ['1', '2', '5'], start: '5', help: { en: 'With fewer dots, the search list comes first', zh-CN: '名字里的点少于这个数，就先试搜索域' } }
     - { name: finalDot, values: [off, on] }
   yaml: |
-    /etc/resolv.conf:
+    options:
       ndots:
     finalDot:
       curl -4 example.com # off

@@ -28,3 +28,8 @@ test('members behind a slow link are distant, and the writes that wait for them 
   expect(requests?.lost.at(-1)).toBeGreaterThan(0)
   expect(requests?.slow).toEqual(requests?.lost)
 })
+
+test('a restarted container is starting, although the record still calls its Pod ready', async () => {
+  const { lanes } = await play('probes', { periodSeconds: 5, failureThreshold: 3, startupProbe: 'on' })
+  expect(lanes[1]?.spans.map(({ state }) => state)).toEqual(['starting', 'ready'])
+})

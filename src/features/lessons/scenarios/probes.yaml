@@ -435,7 +435,7 @@ experiment:
   knobs:
     - { file: web.yaml, field: 'spec.template.spec.containers[web].livenessProbe.periodSeconds', values: [1, 5, 10, 20], start: 10, help: { en: 'Seconds between two probes', zh-CN: '每隔几秒探测一次' } }
     - { file: web.yaml, field: 'spec.template.spec.containers[web].livenessProbe.failureThreshold', values: [1, 3, 5], start: 3, help: { en: 'Failures in a row before a restart', zh-CN: '连续失败几次就重启' } }
-    - { file: web.yaml, field: 'spec.template.spec.containers[web].startupProbe', values: [off, on] }
+    - { file: web.yaml, field: 'spec.template.spec.containers[web].startupProbe', values: [off, on], help: { en: 'Holds the other probes until the shop is up', zh-CN: '启动完成之前，其他探针先不探测' } }
   yaml: |
     readinessProbe:
       { tcpSocket: { port: 80 }, periodSeconds: 1 }

@@ -486,7 +486,7 @@ experiment:
     pods:
       peak: [recorded, starting, ready, unready]
       atMost: 5
-      unit: { en: Pods at once, zh-CN: 个 Pod 并存 }
+      unit: { en: Pods (plus leaving), zh-CN: 个 Pod（不含退出中） }
       missed: { en: 'It’s quick, but the nodes need room for {pods} Pods, plus those that are leaving.', zh-CN: '快是快，可节点要同时放下 {pods} 个 Pod，还不算正在退出的。' }
     starting: { peak: [starting] }
   tour:
