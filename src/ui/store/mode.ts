@@ -19,6 +19,8 @@ export interface Mode {
   readonly course: boolean
   /** True while an experiment, or a moment of one of its tries, stands in the lesson's place. */
   readonly experiment: boolean
+  /** True while the report of "Will it survive?", or a moment of one of its rehearsals, stands in the cluster's place. */
+  readonly report: boolean
   /** The id of the lesson draft that the column edits. Null: there is none. */
   readonly draft: string | null
   /** True while the screen that takes the reader's own files stands in the cluster's place. */
@@ -56,6 +58,7 @@ export const useMode = create<Mode>(() => ({
   attached: false,
   course: false,
   experiment: false,
+  report: false,
   draft: null,
   dropScreen: false,
   lab: false,
