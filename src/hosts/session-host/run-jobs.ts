@@ -51,6 +51,10 @@ async function openExperiment(source: ScenarioSource, seed?: number) {
 /** Loads what the job needs. Rejects with `CommandError` or `ScenarioError` if the job is wrong. */
 export async function workFor(job: Job): Promise<Work> {
   if (job.kind === 'benchmark') return playBenchmark(job)
+  if (job.kind === 'edit-files') {
+    const { editFiles } = await import('../../session/loader/edit-files.ts')
+    return finished(editFiles(job.files, job.changes))
+  }
   if (job.kind === 'experiment')
     return finished(describeExperiment((await openExperiment(job.source)).experiment))
   const { scenario, experiment } = await openExperiment(job.source, job.seed)

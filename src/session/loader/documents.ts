@@ -16,13 +16,16 @@ function linesIn(content: string, end = content.length): number {
 }
 
 /** In YAML, `---` at the start of a line begins a document even within a string. */
-function documentsIn(content: string): readonly SourceDocument[] {
+export function documentsIn(content: string): readonly SourceDocument[] {
   let firstLine = 1
-  return content.split(/^(?=---(?:\s|$))/m).map((piece) => {
-    const document = { text: piece, firstLine, path: [] }
-    firstLine += linesIn(piece)
-    return document
-  })
+  return content
+    .replace(/^\ufeff/, '')
+    .split(/^(?=---(?:\s|$))/m)
+    .map((piece) => {
+      const document = { text: piece, firstLine, path: [] }
+      firstLine += linesIn(piece)
+      return document
+    })
 }
 
 /** Other programs keep their settings in YAML, too. A manifest with a mistake still has one of these. */
@@ -52,7 +55,7 @@ export function objectsIn(
     else if (value !== null)
       strangers.push({ origin: originOf(document, line), isObject: looksLikeObject(value) })
   }
-  const documents = documentsIn(content.replace(/^\ufeff/, ''))
+  const documents = documentsIn(content)
   if (documents.length > YAML_LIMITS.documents) {
     notes.mistake({ file, line: null }, null, tooManyObjects(YAML_LIMITS.documents))
     return []

@@ -12,7 +12,7 @@ import { groupOf, kindOf, subjectOf } from './loaded-object.ts'
 import type { Notes } from './notes.ts'
 import { notBase64, notText } from './texts.ts'
 
-const REPLACED = 'replaced-by-vitrine'
+export const REPLACED = 'replaced-by-vitrine'
 
 /** The apiserver parses the values of these keys. */
 const PARSED: Readonly<Record<string, string>> = { '.dockerconfigjson': '{"auths":{}}', '.dockercfg': '{}' }

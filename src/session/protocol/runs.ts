@@ -1,9 +1,10 @@
 // The jobs of the runner, and the messages between its pool and its workers. To add a kind of job, add it here and to
 // `hosts/session-host/run-jobs.ts`.
 
-import type { CallError } from './calls.ts'
+import type { CallError, FolderFiles } from './calls.ts'
 import type { ExperimentView, Setting, TryView } from './experiment-view.ts'
 import type { BenchmarkView } from './lesson-view.ts'
+import type { Change } from './rehearsals/report.ts'
 
 /** The name of a built-in scenario, or the text of a file. */
 export type ScenarioSource = { readonly scenario: string } | { readonly file: string }
@@ -22,8 +23,21 @@ interface OfBenchmark {
   readonly seed: number
 }
 
+export interface EditedFiles {
+  /** All files, edited or not. */
+  readonly files: FolderFiles
+  /** The paths of those that have changed. One may be new, since a JSON file can't take a further object. */
+  readonly edited: readonly string[]
+  /** The changes that the reader has to make, such as those to a chart. */
+  readonly left: readonly Change[]
+}
+
 interface Kinds {
   benchmark: { job: OfBenchmark; view: BenchmarkView }
+  'edit-files': {
+    job: { readonly files: FolderFiles; readonly changes: readonly Change[] }
+    view: EditedFiles
+  }
   experiment: { job: { readonly source: ScenarioSource }; view: ExperimentView }
   'try-file': { job: OfTry; view: string }
   try: { job: OfTry; view: TryView }
