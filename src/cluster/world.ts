@@ -8,7 +8,7 @@ import { hostName, processId } from '../kernel/process.ts'
 import type { AddedNode } from './api/added-node.ts'
 import { INSTANCE_TYPE_LABEL } from './api/labels.ts'
 import type { Machine, Naming } from './api/machine-names.ts'
-import { addressOfMachine, DOCKER_HOST, machineName, machineNamed } from './api/machine-names.ts'
+import { addressOfMachine, DOCKER_HOST, machineName, machineNamed, PROBER_HOST } from './api/machine-names.ts'
 import type { ClusterProfile } from './api/profile.ts'
 import { DEFAULT_PROFILE } from './api/profile.ts'
 import { componentImage } from './api/release.ts'
@@ -33,6 +33,7 @@ import { kubeProxy } from './node/proxy/index.ts'
 import { containerd } from './node/runtime/index.ts'
 import type { ContainerdConfig } from './node/runtime/runtime-state.ts'
 import { operator } from './operators/process.ts'
+import { PROBER_RANGE, prober } from './prober.ts'
 import { scheduler } from './scheduler/index.ts'
 
 export interface Topology {
@@ -87,6 +88,7 @@ export const definitions: Readonly<Record<string, ProcessDefinition>> = Object.f
       dockershim,
       systemd,
       operator,
+      prober,
     ].map((definition) => [definition.kind, definition as ProcessDefinition]),
   ),
 )
@@ -160,6 +162,22 @@ export function addNode(kernel: Kernel, isOld = false): string {
   const added: AddedNode = { type: 'add-node', node, processes }
   buildNode(kernel, node, { ...siteOf(kernel), isOld }, kernel.announce(added))
   return node
+}
+
+/** Adds the prober with its machine, unless it is there. */
+export function addProber(kernel: Kernel): void {
+  if (kernel.hosts().some(({ name }) => name === PROBER_HOST)) return
+  const { apiserver, profile } = siteOf(kernel)
+  const { podNetwork = 'vxlan', proxyMode: mode = 'iptables' } = profile
+  const boot = kernel.announce({ type: 'add-prober' })
+  const host = hostName(PROBER_HOST)
+  const start = ({ kind }: Pick<ProcessDefinition, 'kind'>, config: object): void =>
+    kernel.spawn(processId(`${host}/${kind}`), kind, host, { node: host, apiserver, ...config }, boot)
+  kernel.addHost(host, 'prober')
+  start(cni, { podNetwork, podCIDR: PROBER_RANGE })
+  start(containerd, { cni: `${host}/cni`, profile })
+  start(kubeProxy, { mode })
+  start(prober, {})
 }
 
 const named = (naming: Naming, role: Machine['role'], count: number): readonly string[] =>

@@ -9,16 +9,19 @@ export const NAMINGS: readonly Naming[] = ['numbered', 'compact']
 
 export interface Machine {
   readonly naming: Naming
-  readonly role: 'control-plane' | 'node' | 'etcd' | 'docker'
+  readonly role: 'control-plane' | 'node' | 'etcd' | 'docker' | 'prober'
   /** From 1, for each role. */
   readonly number: number
 }
 
 /** A machine beside the cluster, with Docker alone. */
 export const DOCKER_HOST = 'docker-host'
+/** The machine from which a rehearsal's requests come. */
+export const PROBER_HOST = 'prober'
 
 export function machineName({ naming, role, number }: Machine): string {
   if (role === 'docker') return DOCKER_HOST
+  if (role === 'prober') return PROBER_HOST
   if (naming === 'numbered' || role === 'etcd') return `${role}-${number}`
   if (role === 'node') return `node${twoDigits(number)}`
   return number === 1 ? 'controlplane' : `controlplane${twoDigits(number)}`
@@ -29,6 +32,7 @@ const twoDigits = (number: number): string => String(number).padStart(2, '0')
 /** The machine of this name. Null if no cluster calls a machine so. */
 export function machineNamed(name: string): Machine | null {
   if (name === DOCKER_HOST) return { naming: 'numbered', role: 'docker', number: 1 }
+  if (name === PROBER_HOST) return { naming: 'numbered', role: 'prober', number: 1 }
   const [, role, dash, digits] = /^(control-?plane|node|etcd)(-?)(\d*)$/.exec(name) ?? []
   if (role === undefined) return null
   const machine: Machine = {
@@ -47,7 +51,7 @@ const IN_ONE_OCTET = 250
 const FIRST = 2
 
 /** The addresses of numbered machines follow each other. These are the first ones of each role. */
-const STARTS = { 'control-plane': 0, etcd: 4, docker: 9, node: 10 } as const
+const STARTS = { 'control-plane': 0, prober: 3, etcd: 4, docker: 9, node: 10 } as const
 const MAX_MASTERS = 3
 
 const numberedPlace = (index: number): Place => [
@@ -57,7 +61,8 @@ const numberedPlace = (index: number): Place => [
 
 function numberedAt([third, fourth]: Place): Machine | null {
   const index = third * IN_ONE_OCTET + fourth - FIRST
-  const role = index >= STARTS.node ? 'node' : index === STARTS.docker ? 'docker' : 'control-plane'
+  const single = (['docker', 'prober'] as const).find((role) => STARTS[role] === index)
+  const role = index >= STARTS.node ? 'node' : (single ?? 'control-plane')
   const number = index - STARTS[role] + 1
   const isThere = number > 0 && (role !== 'control-plane' || number <= MAX_MASTERS)
   return isThere ? { naming: 'numbered', role, number } : null

@@ -15,7 +15,7 @@ import type { RequestStreamSpec } from '../protocol/page-api.ts'
 import type { FaultSpec } from '../protocol/views.ts'
 import { MAX_CARDS } from '../scale.ts'
 import { injectFault } from './fault-plans.ts'
-import { sendRequests, stopRequests } from './request-streams.ts'
+import { probeServices, sendRequests, stopRequests } from './request-streams.ts'
 
 export type SessionCommand =
   | {
@@ -55,6 +55,8 @@ export type SessionCommand =
   /** Starts a request stream to a Service. It runs until `stop-requests`. */
   | ({ readonly do: 'send-requests' } & RequestStreamSpec)
   | { readonly do: 'stop-requests'; readonly service: string }
+  /** The prober of a rehearsal asks these Services, each named as `namespace/name`. */
+  | { readonly do: 'probe-services'; readonly services: readonly string[] }
   /** The story continues with a chapter that has operations. */
   | { readonly do: 'chapter'; readonly chapter: string }
   /** The `wait` or `until` operation of the chapter has ended. */
@@ -126,6 +128,9 @@ export function perform(kernel: Kernel, command: SessionCommand): number | strin
     }
     case 'stop-requests':
       return stopRequests(kernel, command.service)
+    case 'probe-services':
+      probeServices(kernel, command.services)
+      return 0
     case 'chapter':
     case 'waited':
       return 0

@@ -6,6 +6,7 @@ import type { Ingress } from '../../cluster/apiserver/kinds/index.ts'
 import type { MemberState } from '../../cluster/etcd/member-state.ts'
 import type { BalancerSpec } from '../../cluster/network/balancer.ts'
 import type {
+  ProbeServiceMessage,
   SendRequestsMessage,
   StopRequestsMessage,
   Streams,
@@ -16,6 +17,9 @@ import { acceptsRequests } from '../../cluster/node/proxy/index.ts'
 import { aPodOf, askerOf } from '../../cluster/node/runtime/program-requests.ts'
 import { filesOfNode } from '../../cluster/node/runtime/programs/node-disk.ts'
 import type { ContainerdState } from '../../cluster/node/runtime/runtime-state.ts'
+import type { ProberState } from '../../cluster/prober.ts'
+import { PROBER } from '../../cluster/prober.ts'
+import { addProber } from '../../cluster/world.ts'
 import type { Kernel } from '../../kernel/kernel.ts'
 import type { ProcessId } from '../../kernel/process.ts'
 import { processId } from '../../kernel/process.ts'
@@ -57,6 +61,23 @@ export function sendRequests(kernel: Kernel, spec: RequestStreamSpec): number {
     balancer: from === 'outside' && !isOfDocker(spec) ? balancerFor(kernel, spec) : null,
   }
   return kernel.command(process, message)
+}
+
+/** Has the prober ask these Services. Those that it asks already, it asks often for a moment. */
+export function probeServices(kernel: Kernel, names: readonly string[]): void {
+  const services = names.map((name) => [name, findService(kernel, name).spec] as const)
+  addProber(kernel)
+  const known = Object.values((kernel.stateOf(PROBER) as ProberState | undefined)?.targets ?? {})
+  for (const [service, { clusterIP = '', ports = [], selector = {} }] of services) {
+    const { port = 80 } = ports.find(({ protocol = 'TCP' }) => protocol === 'TCP') ?? {}
+    const message: ProbeServiceMessage = {
+      type: known.some((target) => target.service === service) ? 'probe-service-now' : 'probe-service',
+      service,
+      request: { host: clusterIP, port, protocol: 'http', path: '/', timeoutSeconds: PATIENCE_SECONDS },
+      selector,
+    }
+    kernel.command(PROBER, message)
+  }
 }
 
 /** The part of a browser's request that encrypts it. */

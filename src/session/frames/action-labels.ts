@@ -43,6 +43,7 @@ export function actionLabel(
         en: `stopped the requests to ${command.service}`,
         'zh-CN': `停止向 ${command.service} 发送请求`,
       }
+    case 'probe-services':
     case 'forward':
     case 'pass-input':
     case 'hang-up':

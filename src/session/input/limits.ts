@@ -57,6 +57,8 @@ export const LIMITS = {
   waitMicros: 2 * HOUR_MICROS,
   settleMicros: HOUR_MICROS / 6,
   requestsPerSecond: 50,
+  /** Services that a rehearsal asks. */
+  services: 5_000,
   /** The folder of an exercise: its files, their total size in bytes, and the steps. */
   exerciseFiles: 1_000,
   exerciseBytes: 16 * 1024 * 1024,

@@ -3,7 +3,11 @@
 
 import { PROBE_STREAM } from '../../cluster/api/probe-stream.ts'
 import type { Passage } from '../../cluster/network/datapath/hops.ts'
-import type { SendRequestsMessage, StopRequestsMessage } from '../../cluster/network/request-streams.ts'
+import type {
+  ProbeServiceMessage,
+  SendRequestsMessage,
+  StopRequestsMessage,
+} from '../../cluster/network/request-streams.ts'
 import type { RequestResult, Target, TrafficRequest } from '../../cluster/network/traffic.ts'
 import type { Delivery, Message } from '../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
@@ -314,7 +318,14 @@ function noteClients(
   requests: ServiceRequestsState,
   { command, seq, to }: RecordedEvent & { readonly type: 'command' },
 ): ServiceRequestsState {
-  const { type, service } = command as SendRequestsMessage | StopRequestsMessage
+  const { type, service } = command as SendRequestsMessage | StopRequestsMessage | ProbeServiceMessage
+  // The prober's rate varies around this one.
+  if (type === 'probe-service')
+    return come({ ...requests, streams: { ...requests.streams, [seq]: service } }, service, {
+      perSecond: 1,
+      from: to,
+      machines: [machineOf(to)],
+    })
   if (type !== 'send-requests' && type !== 'stop-requests') return requests
   const sent = type === 'send-requests' ? (command as SendRequestsMessage) : null
   const perSecond = sent?.perSecond ?? 0

@@ -58,6 +58,10 @@ const stamped = z.strictObject({
     z.strictObject({ do: z.literal('reach-programs') }),
     z.strictObject({ do: z.literal('answer-call'), ...programAnswer.shape }),
     z.strictObject({ do: z.literal('set-network'), modes: networkModes }),
+    z.strictObject({
+      do: z.literal('probe-services'),
+      services: z.array(requestStreamSpec.shape.service).check(z.maxLength(LIMITS.services)),
+    }),
     z.strictObject({ do: z.literal('chapter'), chapter: z.string() }),
     z.strictObject({ do: z.literal('waited') }),
   ]),

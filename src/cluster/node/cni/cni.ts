@@ -25,6 +25,8 @@ export interface CniConfig {
   readonly podNetwork?: PodNetwork
   /** `cni0` when absent. */
   readonly bridge?: string
+  /** For a machine without a kubelet, which would tell it. */
+  readonly podCIDR?: string
 }
 
 export interface CniState {
@@ -65,8 +67,10 @@ const emptyDisk = ({
   bridge = USUAL_BRIDGE,
   hasLocalDns = false,
   podNetwork,
+  podCIDR,
 }: CniConfig): CniState['disk'] => ({
   ...hostLocal(),
+  ...(podCIDR !== undefined && { podCIDR }),
   bridge,
   hasLocalDns,
   leasedAt: 0,

@@ -3,7 +3,7 @@
 // rows, and a daemon learns of new nodes even if it can't reach the apiserver.
 
 import type { Context } from '../../../kernel/process.ts'
-import { addressOfMachine } from '../../api/machine-names.ts'
+import { addressOfMachine, PROBER_HOST } from '../../api/machine-names.ts'
 import { mastersThere, networkOf, nodesThere } from '../../network/addresses.ts'
 import type { Peer, PodNetwork } from '../../network/datapath/tables.ts'
 import { CLUSTER_CIDR, podMtu, vxlanMac } from '../../network/datapath/tables.ts'
@@ -65,6 +65,7 @@ function peerOf(own: Lease, node: string, context: Context): Peer | undefined {
 
 const allNodes = (context: Context): readonly string[] => [
   ...new Set([...mastersThere(context), ...nodesThere(context, Number.POSITIVE_INFINITY)]),
+  ...(context.diskOf(networkOf(PROBER_HOST)) === undefined ? [] : [PROBER_HOST]),
 ]
 
 export const peersOf = (own: Lease, context: Context): readonly Peer[] =>

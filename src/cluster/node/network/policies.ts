@@ -3,6 +3,7 @@
 
 import { milliseconds } from '../../../kernel/micros.ts'
 import type { Packet } from '../../../linux/network/packet.ts'
+import { addressOfMachine, PROBER_HOST } from '../../api/machine-names.ts'
 import { NAMESPACES, PODS } from '../../api/resources.ts'
 import { NETWORK_POLICIES } from '../../apiserver/kinds/index.ts'
 import type { PolicyVerdict } from '../../network/datapath/hops.ts'
@@ -39,7 +40,8 @@ export function checkPolicies(
   sender: Asker,
 ): PolicyVerdict | undefined {
   const policies = client.list(state, NETWORK_POLICIES)
-  if (policies.length === 0) return undefined
+  // The prober stands for whoever may call a Service.
+  if (policies.length === 0 || sender.address === addressOfMachine(PROBER_HOST)) return undefined
   const partyAt = (address: string): Party => {
     const name = [port, sender].find((one) => one.address === address)?.pod
     const pod = name === undefined ? podAt(state, address) : client.get(state, PODS, name)
