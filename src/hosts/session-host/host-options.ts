@@ -4,7 +4,7 @@ import type { RemoteCluster } from '../../session/attached/remote-cluster.ts'
 import type { BranchWorld } from '../../session/history/branch.ts'
 import type { Scale } from '../../session/scale.ts'
 
-export interface WorldSettings extends Pick<KernelOptions, 'onPanic'> {
+export interface WorldSettings extends Pick<KernelOptions, 'onPanic'>, Pick<BranchWorld, 'isUnwatched'> {
   /** Memory limits that replace those of a page. */
   readonly scale?: Partial<Scale>
 }
@@ -16,8 +16,12 @@ export interface HostOptions extends WorldSettings {
   readonly remote?: RemoteCluster
 }
 
-export const withSettings = (world: BranchWorld, { scale, onPanic }: WorldSettings): BranchWorld => ({
+export const withSettings = (
+  world: BranchWorld,
+  { scale, onPanic, isUnwatched }: WorldSettings,
+): BranchWorld => ({
   ...world,
+  ...(isUnwatched && { isUnwatched }),
   options: { ...world.options, onPanic },
   scale: { ...world.scale, ...scale },
 })

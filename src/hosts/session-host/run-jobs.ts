@@ -50,6 +50,8 @@ async function openExperiment(source: ScenarioSource, seed?: number) {
 
 /** Loads what the job needs. Rejects with `CommandError` or `ScenarioError` if the job is wrong. */
 export async function workFor(job: Job): Promise<Work> {
+  if (job.kind === 'rehearsal' || job.kind === 'rehearsal-plan')
+    return (await import('./rehearsal-jobs.ts')).rehearsalWork(job)
   if (job.kind === 'benchmark') return playBenchmark(job)
   if (job.kind === 'edit-files') {
     const { editFiles } = await import('../../session/loader/edit-files.ts')

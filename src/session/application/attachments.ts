@@ -84,7 +84,10 @@ interface Scaler extends Autoscaler {
   readonly status?: { readonly desiredReplicas?: number }
 }
 
-export function autoscalerOf(cluster: Cluster, { namespace, kind, name }: Owner): ScalerView | null {
+export function autoscalerOf(
+  cluster: Cluster,
+  { namespace, kind, name }: Pick<Owner, 'namespace' | 'kind' | 'name'>,
+): ScalerView | null {
   const scaler = cluster
     .inNamespace<Scaler>('HorizontalPodAutoscaler', namespace)
     .find(({ spec: { scaleTargetRef: target } }) => target.kind === kind && target.name === name)

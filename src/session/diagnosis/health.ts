@@ -65,7 +65,7 @@ export function readinessOf(cluster: ClusterView, object: KubeObject): Readiness
 }
 
 /** Undefined if the workload has as many Pods as it wants, all of them ready and of its newest template. */
-function lackOf(workload: Workload): string | undefined {
+export function lackOf(workload: Workload): string | undefined {
   const { kind, metadata, spec = {}, status = {} } = workload
   if ((status.observedGeneration ?? 0) < (metadata.generation ?? 0))
     return 'its controller has not seen its last change'

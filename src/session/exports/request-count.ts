@@ -5,6 +5,7 @@ import type { RequestResult, TrafficRequest } from '../../cluster/network/traffi
 import type { Message } from '../../kernel/process.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
+import type { ClusterView } from '../diagnosis/cluster-view.ts'
 import type { Branch } from '../history/branch.ts'
 import { backendsIn } from '../projections/services.ts'
 import type { RequestCounts } from '../protocol/page-api.ts'
@@ -31,26 +32,46 @@ export interface Loss {
   readonly text: string
 }
 
+/** In microseconds of virtual time. */
+export interface Outage {
+  readonly from: number
+  readonly to: number
+}
+
 /**
- * The sum of the outages, in microseconds. An outage is a row of failed requests that lasts a second or more, and in which each Pod
- * behind the Service has failed. With two dead Pods of three, rows of failures are chance: the third Pod was not asked.
+ * An outage is a row of failed requests that lasts a second or more, and in which each Pod behind the Service has failed. With two
+ * dead Pods of three, rows of failures are chance: the third Pod was not asked.
  * @param end the moment at which an outage that still lasts ends
  */
-export function downMicros(requests: readonly CountedRequest[], end: number): number {
-  let sum = 0
+export function outagesIn(requests: readonly CountedRequest[], end: number): readonly Outage[] {
+  const outages: Outage[] = []
   let row: CountedRequest[] = []
-  const close = (until: number): void => {
+  const close = (to: number): void => {
     const failed = new Set(row.map(({ pod }) => pod))
-    const length = until - (row[0]?.at ?? until)
-    if (length >= SECOND && row.some(({ behind }) => behind.every((pod) => failed.has(pod)))) sum += length
+    const from = row[0]?.at ?? to
+    if (to - from >= SECOND && row.some(({ behind }) => behind.every((pod) => failed.has(pod))))
+      outages.push({ from, to })
     row = []
   }
   for (const request of requests) {
-    if (request.isServed === true) close(request.at)
-    else if (request.isServed === false) row.push(request)
+    if (request.isServed === false) row.push(request)
+    else if (request.isServed === true && row.length > 0) close(request.at)
   }
   close(end)
-  return sum
+  return outages
+}
+
+/** The sum of the outages. */
+export const downMicros = (requests: readonly CountedRequest[], end: number): number =>
+  outagesIn(requests, end).reduce((sum, { from, to }) => sum + to - from, 0)
+
+/** The names of the Pods that are listed behind a Service, and whose machines have power. */
+export function podsBehind(
+  { stage: { pods, hosts }, services }: Pick<ClusterView, 'stage' | 'services'>,
+  service: string,
+): readonly string[] {
+  const dark = pods.values().filter(({ node }) => hosts.get(node ?? '')?.up === false)
+  return backendsIn(services, service, []).listed.filter((name) => !dark.some((pod) => pod.name === name))
 }
 
 const endingOf = ({ kind, status }: RequestResult): string =>
@@ -144,9 +165,9 @@ export class RequestCount {
   private podsBehind(at: number): readonly string[] {
     const { projections } = this.branch
     const length = this.branch.lengthAt(at)
-    const { pods, hosts } = projections.stage.at(length)
-    const dark = pods.values().filter(({ node }) => hosts.get(node ?? '')?.up === false)
-    const { listed } = backendsIn(projections.services.at(length), this.service, [])
-    return listed.filter((name) => !dark.some((pod) => pod.name === name))
+    return podsBehind(
+      { stage: projections.stage.at(length), services: projections.services.at(length) },
+      this.service,
+    )
   }
 }

@@ -2,7 +2,7 @@
 
 import type { LocalizedText } from '../../kernel/localized-text.ts'
 
-const text = (en: string, chinese: string): LocalizedText => ({ en, 'zh-CN': chinese })
+export const text = (en: string, chinese: string): LocalizedText => ({ en, 'zh-CN': chinese })
 
 /** `a`, `a and b`, `a, b and c`. */
 export function listOf(names: readonly string[]): LocalizedText {

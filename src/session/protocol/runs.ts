@@ -4,7 +4,8 @@
 import type { CallError, FolderFiles } from './calls.ts'
 import type { ExperimentView, Setting, TryView } from './experiment-view.ts'
 import type { BenchmarkView } from './lesson-view.ts'
-import type { Change } from './rehearsals/report.ts'
+import type { Plan, Played, Setup } from './rehearsals/jobs.ts'
+import type { Change, Rehearsal } from './rehearsals/report.ts'
 
 /** The name of a built-in scenario, or the text of a file. */
 export type ScenarioSource = { readonly scenario: string } | { readonly file: string }
@@ -32,6 +33,12 @@ export interface EditedFiles {
   readonly left: readonly Change[]
 }
 
+interface OfRehearsal {
+  readonly setup: Setup
+  readonly rehearsal: Rehearsal
+  readonly restartSeconds: number
+}
+
 interface Kinds {
   benchmark: { job: OfBenchmark; view: BenchmarkView }
   'edit-files': {
@@ -39,6 +46,9 @@ interface Kinds {
     view: EditedFiles
   }
   experiment: { job: { readonly source: ScenarioSource }; view: ExperimentView }
+  /** The views of these two are null until they have ended. */
+  'rehearsal-plan': { job: { readonly setup: Setup }; view: Plan | null }
+  rehearsal: { job: OfRehearsal; view: Played | null }
   'try-file': { job: OfTry; view: string }
   try: { job: OfTry; view: TryView }
 }

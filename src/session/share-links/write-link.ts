@@ -68,7 +68,7 @@ export function movedBy<L extends Pick<SharedSession, 'cursor' | 'commands' | 'l
  * The digest of all events before a moment. The moment's own events are left out, because a session may stand between two events
  * of the same microsecond.
  */
-export const digestBefore = ({ branch }: Session, at: number): string =>
+export const digestBefore = ({ branch }: Pick<Session, 'branch'>, at: number): string =>
   branch.recording.digestAt(branch.lengthAt(at - 1))
 
 export const share = (

@@ -11,7 +11,8 @@ async function outcome(cluster: number, seed = findScenario('etcd-speed').seed):
   const work = await workFor({ kind: 'benchmark', source: { scenario: 'etcd-speed' }, cluster, seed })
   for (;;) {
     const { done = false, value } = work.next()
-    if (typeof value === 'string' || !('writes' in value)) throw new Error('This is not a benchmark.')
+    if (typeof value === 'string' || value === null || !('writes' in value))
+      throw new Error('This is not a benchmark.')
     expect(value.isOver).toBe(done)
     if (done) return value
   }

@@ -41,6 +41,8 @@ export interface Rehearsal {
 
 /** A moment in the history of a rehearsal. `RehearsalRun.historyOf` makes a history of it that a page opens. */
 export interface Moment {
+  /** The id of its healthy cluster. */
+  readonly setup: string
   readonly seed: number
   readonly commands: readonly StampedCommand[]
   readonly cursor: number

@@ -1,0 +1,59 @@
+// What a report says of every application: what would happen to any, and what it assumes.
+
+import type { LocalizedText } from '../../../kernel/localized-text.ts'
+import { text } from '../names.ts'
+import type { Note } from './jobs.ts'
+import type { RehearsalReport } from './report.ts'
+
+export const NOTES: Readonly<Record<Note, LocalizedText>> = {
+  'dead-node': text(
+    'For about 50 s after a power cut, requests still go to the Pods on that node. That’s true of any application, and only a client that retries hides it.',
+    '断电后大约 50 秒内，请求还会发给那个节点上的 Pod。任何应用都是这样，只有客户端重试才能掩盖。',
+  ),
+  'member-stays': text(
+    'A StatefulSet’s Pod on a dead node isn’t replaced until somebody deletes the Node. That’s true of any StatefulSet.',
+    '断电节点上的 StatefulSet Pod，要等有人删掉这个 Node 才会被替换。所有 StatefulSet 都是这样。',
+  ),
+  'member-service': text(
+    'A Service for one member of a StatefulSet is down whenever that member is. Those are left out.',
+    '只指向 StatefulSet 某个成员的 Service，成员一停它就中断，所以不计入。',
+  ),
+  'by-endpoints': text(
+    'Headless, node-local and UDP Services got no requests. They count as down while they have no ready Pod.',
+    '无头、节点本地和 UDP 的 Service 没有收到请求。没有就绪的 Pod 时，就算它们中断。',
+  ),
+}
+
+export function assumptionsOf({
+  start,
+  restart,
+}: RehearsalReport['assumedSeconds']): RehearsalReport['assumptions'] {
+  const programs = {
+    title: text('It can’t see inside your images.', '它看不到镜像里面。'),
+    text: text(
+      `Each program is taken to listen after ${start} s, and to stop at once.`,
+      `假定每个程序 ${start} 秒后开始监听，说停就停。`,
+    ),
+  }
+  return [
+    ...(start === null ? [] : [programs]),
+    {
+      title: text('Some seconds are Kubernetes’ own.', '有些时间是 Kubernetes 定的。'),
+      text: text(
+        `It notices a dead node after about 50 s, waits 5 min for it, and 6 more for a disk. Assumed are pulls, attaching a disk, and ${restart} s for a node’s restart.`,
+        `约 50 秒发现节点失联，再等节点 5 分钟、等磁盘 6 分钟。拉镜像、挂磁盘的时间和节点重启的 ${restart} 秒是假定的。`,
+      ),
+    },
+    {
+      title: text('Only what was measured counts.', '只算实测到的。'),
+      text: text(
+        'Each Service is asked on its own, so a caller doesn’t fail with what it only names. Nothing adds machines.',
+        '每个 Service 单独测，只在配置里提到的调用不会连累调用方。不会自动加机器。',
+      ),
+    },
+    {
+      title: text('Any replica can do the job.', '任何副本都能干活。'),
+      text: text('Leaders, quorums and load aren’t played.', '不模拟 Leader、法定人数和负载。'),
+    },
+  ]
+}

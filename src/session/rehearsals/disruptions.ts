@@ -1,0 +1,121 @@
+// What each kind of rehearsal does to its cluster, and how long it waits.
+
+import type { Node } from '../../cluster/api/objects.ts'
+import { objectKey } from '../../cluster/api/objects.ts'
+import { overrideFor } from '../../cluster/images/index.ts'
+import type { Cluster } from '../diagnosis/cluster.ts'
+import { isReady, SECOND } from '../diagnosis/cluster.ts'
+import { kubectlName } from '../diagnosis/subject.ts'
+import type { Rehearsal } from '../protocol/rehearsals/report.ts'
+import type { Baseline } from './baseline.ts'
+import type { Player, Work } from './player.ts'
+import { MAX_MICROS } from './player.ts'
+import { isProbed } from './service-recorder.ts'
+import { podSpecOf, servingPods, workloadNamed } from './workloads.ts'
+
+/** One disruption. An upgrade has one for each node. */
+export interface Step {
+  /** A node or a zone. Empty in a rollout. */
+  readonly place: string
+  readonly nodes: readonly string[]
+  /** The cluster just before it. */
+  readonly before: Cluster
+}
+
+export interface Course {
+  readonly steps: readonly Step[]
+  /** The node whose drain has failed or never ended. */
+  readonly undrained?: string
+  /** False: the time was over while something was still on its way. */
+  readonly isAtRest: boolean
+}
+
+/** A kubelet has reported by then, so what its Node says is new. */
+const BOOT_MICROS = 5 * SECOND
+
+/** Nothing in the API tells the prober of a power cut. */
+function cutPower(player: Player, { services }: Baseline, nodes: readonly string[], seconds?: number): void {
+  const { cluster } = player
+  const affected = services.filter(
+    (service) =>
+      isProbed(service) &&
+      servingPods(cluster, service).some(({ spec }) => nodes.includes(spec.nodeName ?? '')),
+  )
+  for (const target of nodes)
+    player.perform({
+      do: 'fault',
+      spec: { fault: 'host-down', target, ...(seconds !== undefined && { for: `${seconds}s` }) },
+      as: null,
+    })
+  if (affected.length > 0) player.perform({ do: 'probe-services', services: affected.map(objectKey) })
+}
+
+/** Returns true if kubectl has succeeded. */
+function* drain(player: Player, node: string): Work<boolean> {
+  const line = player.kubectl(`kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data --force`)
+  yield* player.runUntil(() => line.update() || player.isAtRest(line))
+  return line.exitCode === 0
+}
+
+function isBack({ cluster }: Player, name: string): boolean {
+  const node = cluster.get<Node>('Node', '', name)
+  return (
+    node !== undefined &&
+    isReady(node) &&
+    !(node.spec.taints ?? []).some(({ key }) => /\/(?:not-ready|unreachable)$/.test(key))
+  )
+}
+
+function* restart(player: Player, baseline: Baseline, node: string, seconds: number): Work {
+  cutPower(player, baseline, [node], seconds)
+  yield* player.runUntil(() => false, seconds * SECOND + BOOT_MICROS)
+  yield* player.runUntil(() => isBack(player, node))
+  const line = player.kubectl(`kubectl uncordon ${node}`)
+  yield* player.runUntil(() => line.update())
+}
+
+/** A new tag exists only where every image does, and must not change what the image does. Elsewhere a restart makes the new Pods. */
+function rolloutLine(cluster: Cluster, { images }: Baseline, subject: string): string {
+  const workload = workloadNamed(cluster, subject)
+  const [container] = (workload && podSpecOf(workload)?.containers) ?? []
+  const [name = ''] = container?.image?.split('@') ?? []
+  const image = /:[^/]+$/.test(name) ? `${name}-next` : `${name}:next`
+  const isAlike =
+    container !== undefined && overrideFor(images, { ...container, image }) === overrideFor(images, container)
+  return isAlike && cluster.view.profile.standIns !== undefined && /^[\w./:-]+$/.test(image)
+    ? `kubectl set image ${kubectlName(subject)} ${container.name}=${image}`
+    : `kubectl rollout restart ${kubectlName(subject)}`
+}
+
+/** @param restartSeconds the time for which a node is off in an upgrade */
+export function* disrupt(
+  player: Player,
+  baseline: Baseline,
+  { kind, target }: Rehearsal,
+  restartSeconds: number,
+): Work<Course> {
+  const steps: Step[] = []
+  const begin = (place: string, nodes = [place]): void =>
+    void steps.push({ place, nodes, before: player.cluster })
+  const workers = baseline.plan.nodes
+  let undrained: string | undefined
+  if (kind === 'rollout') {
+    begin('', [])
+    player.kubectl(rolloutLine(player.cluster, baseline, target))
+  } else if (kind === 'node-loss' || kind === 'zone-loss') {
+    const nodes = workers
+      .filter(({ name, zone }) => (kind === 'zone-loss' ? zone : name) === target)
+      .map(({ name }) => name)
+    begin(target, nodes)
+    cutPower(player, baseline, nodes)
+  } else
+    for (const node of kind === 'drain' ? [target] : workers.map(({ name }) => name)) {
+      begin(node)
+      if (!(yield* drain(player, node))) undrained = node
+      if (undrained !== undefined) break
+      if (kind === 'upgrade') yield* restart(player, baseline, node, restartSeconds)
+    }
+  const left = (steps.at(-1)?.before.view.now ?? 0) + MAX_MICROS - player.branch.head
+  const isAtRest = yield* player.runUntil(() => player.isAtRest(), left)
+  return { steps, isAtRest, ...(undrained !== undefined && { undrained }) }
+}
