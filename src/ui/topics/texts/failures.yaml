@@ -166,3 +166,45 @@
   lesson: masters-down
   step: takes-over
   docs: concepts/architecture/leases/#leader-election
+
+- id: drain
+  name: { en: Drain, zh-CN: 腾空节点 }
+  also:
+    en: [kubectl drain, cordon, uncordon, SchedulingDisabled, node maintenance, node upgrade]
+    zh-CN: [drain, kubectl drain, 腾空, 排空, 隔离, cordon, uncordon, SchedulingDisabled, 节点维护, 节点升级]
+  text:
+    en: >-
+      `kubectl drain` empties a node for maintenance: it cordons the node, so that no new Pod lands there, and then evicts its Pods, all at once. Their controllers create replacements elsewhere, but only a PodDisruptionBudget makes the drain wait for them. `kubectl uncordon` opens the node again, and no Pod moves back.
+    zh-CN: >-
+      维护节点之前用 `kubectl drain` 腾空：先隔离（cordon）节点，不再接收新 Pod，再同时驱逐上面的 Pod。控制器会在别处新建替补，但只有设置了 PDB，腾空才会等替补就绪。`kubectl uncordon` 解除隔离，Pod 不会自己搬回来。
+  lesson: drain
+  step: both-evicted
+  docs: tasks/administer-cluster/safely-drain-node/
+
+- id: pod-disruption-budget
+  name: { en: PodDisruptionBudget, zh-CN: Pod 干扰预算 }
+  also:
+    en: [PDB, disruption budget, minAvailable, voluntary disruption, Cannot evict pod]
+    zh-CN: [PodDisruptionBudget, PDB, 干扰预算, 中断预算, minAvailable, 自愿干扰, Cannot evict pod]
+  text:
+    en: >-
+      A PodDisruptionBudget says how many Pods of an application must stay ready, and kube-apiserver refuses an eviction that would leave fewer. If it leaves no Pod to spare, as `minAvailable: 1` does with one replica, it blocks every drain. It doesn’t protect against a dead node, `kubectl delete` or a rolling update.
+    zh-CN: >-
+      Pod 干扰预算（PDB）规定一个应用至少要有几个 Pod 保持就绪，会让数量不够的驱逐请求，kube-apiserver 一律拒绝。如果一个也匀不出来，比如只有 1 个副本却写 `minAvailable: 1`，腾空就会一直卡住。节点宕机、`kubectl delete` 和滚动更新都不受预算限制。
+  lesson: drain
+  step: held
+  docs: concepts/workloads/pods/disruptions/
+
+- id: topology-spread
+  name: { en: Topology spread constraint, zh-CN: 拓扑分布约束 }
+  also:
+    en: [topologySpreadConstraints, maxSkew, topologyKey, whenUnsatisfiable]
+    zh-CN: [topologySpreadConstraints, 拓扑分布, maxSkew, topologyKey, whenUnsatisfiable]
+  text:
+    en: >-
+      A topology spread constraint limits how unevenly Pods are spread over nodes or zones, so that one failure doesn’t take them all. With `DoNotSchedule` a Pod that would break it stays `Pending`, while `ScheduleAnyway` is only a preference. It counts only when a Pod is placed, so running Pods are never moved to restore the balance.
+    zh-CN: >-
+      拓扑分布约束限制各节点或各可用区的 Pod 数最多相差几个，免得一次故障带走所有副本。写 `DoNotSchedule`，不满足约束的 Pod 会一直 `Pending`；写 `ScheduleAnyway`，就只是尽量满足。约束只在调度时起作用，已经运行的 Pod 不会重新分布。
+  lesson: drain
+  step: apart
+  docs: concepts/scheduling-eviction/topology-spread-constraints/

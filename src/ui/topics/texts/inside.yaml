@@ -58,8 +58,8 @@
 - id: affinity
   name: { en: Affinity, zh-CN: 亲和性 }
   also:
-    en: [nodeSelector, node selector, node affinity, anti-affinity, podAntiAffinity, topology spread constraint, topologySpreadConstraints]
-    zh-CN: [节点亲和性, 反亲和性, 节点选择器, nodeSelector, podAntiAffinity, 拓扑分布约束, topologySpreadConstraints]
+    en: [nodeSelector, node selector, node affinity, anti-affinity, podAntiAffinity]
+    zh-CN: [节点亲和性, 反亲和性, 节点选择器, nodeSelector, podAntiAffinity]
   text:
     en: >-
       Affinity tells the scheduler where a Pod should go, as a hard rule or a preference. `nodeSelector` and node affinity choose nodes by label, while anti-affinity and topology spread constraints keep copies apart. Without a hard rule, spreading is only one score among several, so all copies can land on one node.
@@ -100,8 +100,8 @@
 - id: eviction
   name: { en: Eviction, zh-CN: 驱逐 }
   also:
-    en: [evicted, evict, node-pressure eviction, DiskPressure, MemoryPressure, drain, PodDisruptionBudget, PDB]
-    zh-CN: [节点压力驱逐, 逐出, Evicted, DiskPressure, MemoryPressure, drain, 排空, 腾空, PodDisruptionBudget, PDB, Pod 干扰预算]
+    en: [evicted, evict, node-pressure eviction, DiskPressure, MemoryPressure]
+    zh-CN: [节点压力驱逐, 逐出, Evicted, DiskPressure, MemoryPressure]
   text:
     en: >-
       An eviction ends a Pod to get it off its node, and its controller, if any, creates a new one. It happens when the node runs low on memory or disk (`MemoryPressure`, `DiskPressure`), stays unreachable, or is emptied with `kubectl drain`. Of these, only the drain respects a PodDisruptionBudget, which limits simultaneous losses.
