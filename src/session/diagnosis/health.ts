@@ -76,7 +76,10 @@ export function lackOf(workload: Workload): string | undefined {
   const isHeld = spec.paused === true || type === 'OnDelete' || (rollingUpdate?.partition ?? 0) > 0
   const updated = status.updatedReplicas ?? status.updatedNumberScheduled ?? 0
   if (isHeld || kind.startsWith('Replica')) return undefined
-  return updated === wanted ? undefined : `${updated} of ${wanted} Pods are updated`
+  if (updated !== wanted) return `${updated} of ${wanted} Pods are updated`
+  // The ready Pods may be the old ones, beside as many new ones that never start.
+  const old = kind === 'Deployment' ? (status.replicas ?? 0) - updated : 0
+  return old > 0 ? `${old} of its Pods are still old` : undefined
 }
 
 /** A sentence for each workload that is not rolled out, and for each Pod that is starting or stopping. */
