@@ -66,9 +66,7 @@ export function objectsIn(
         take(value as Json, document, document.firstLine + line - 1)
     } catch (error) {
       if (!(error instanceof YamlRefusal)) throw error
-      // The name of an alias may be a password that begins with a star.
-      const message = error.message.replace(/^(Unresolved alias[^:]*):.*/s, '$1')
-      notes.mistake(originOf(document, document.firstLine + Math.max(error.line, 1) - 1), null, message)
+      notes.mistake(originOf(document, document.firstLine + Math.max(error.line, 1) - 1), null, error.message)
     }
   }
   if (objects.length > 0 || strangers.some(({ isObject }) => isObject))

@@ -5,6 +5,25 @@ import type { Assumption, Mistake } from '../protocol/application-report.ts'
 import type { AssumptionKind } from './texts.ts'
 import { ASSUMPTIONS } from './texts.ts'
 
+/**
+ * Messages of the YAML parser and of kustomize that quote their input, each with what is left of it. The input may be a password that
+ * begins with a star, or a line of a private key.
+ */
+const QUOTING: readonly (readonly [RegExp, string])[] = [
+  [
+    /(Unresolved alias[^:]*|includes extra characters|YAML (?:token|stream|document)|(?:valid|resolved?) tag):.*/s,
+    '$1',
+  ],
+  [/(Invalid escape sequence|Verbatim tags aren't resolved|Unsupported YAML version).*/s, '$1'],
+  [/The \S+ tag has no suffix/, 'A tag has no suffix'],
+  [/(invalid literal source) .*(, expected key=value)/s, '$1$2'],
+]
+
+function withoutQuotes(message: string): LocalizedText {
+  const left = QUOTING.reduce((text, [pattern, kept]) => text.replace(pattern, kept), message)
+  return { en: left, 'zh-CN': left }
+}
+
 export class Notes {
   private readonly subjects = new Map<string, Set<string>>()
   private readonly found: Mistake[] = []
@@ -31,7 +50,7 @@ export class Notes {
       file,
       line,
       subject,
-      text: typeof text === 'string' ? { en: text, 'zh-CN': text } : text,
+      text: typeof text === 'string' ? withoutQuotes(text) : text,
     })
   }
 
