@@ -12,6 +12,9 @@ const OF_TOOLS: ReadonlySet<string> = new Set([
   'node_modules',
 ])
 
+/** Somebody who gives a home folder shouldn't wait for all of it. */
+export const MAX_GIVEN_FILES = 20_000
+
 export const isOfTools = (path: string): boolean => path.split('/').some((part) => OF_TOOLS.has(part))
 
 const LINK = /^\.\.?\/[^\n]{1,200}$/

@@ -1,6 +1,6 @@
 // Lists the files that the reader has dropped or picked, with those in folders. Nothing is read yet.
 
-import { isOfTools } from '../../session/protocol/folder-files.ts'
+import { isOfTools, MAX_GIVEN_FILES } from '../../session/protocol/folder-files.ts'
 
 declare module 'react' {
   interface InputHTMLAttributes<T> {
@@ -17,9 +17,6 @@ export interface GivenFile {
 
 /** One dropped thing. A file that has no place on a disk comes without an entry. */
 export type Dropped = FileSystemEntry | File
-
-/** Somebody who drops a home folder shouldn't wait for all of it. */
-export const MAX_GIVEN_FILES = 20_000
 
 export const pickedFiles = (list: FileList): readonly GivenFile[] =>
   [...list]

@@ -4,9 +4,8 @@
 import { unzip } from 'fflate'
 import { del, get, keys, set } from 'idb-keyval'
 import type { FolderFiles } from '../../../../../session/protocol/calls.ts'
-import { isOfTools, withLinks } from '../../../../../session/protocol/folder-files.ts'
+import { isOfTools, MAX_GIVEN_FILES, withLinks } from '../../../../../session/protocol/folder-files.ts'
 import type { GivenFile } from '../../../../../ui/page-frame/given-files.ts'
-import { MAX_GIVEN_FILES } from '../../../../../ui/page-frame/given-files.ts'
 import type { ExerciseFolder } from './folder.ts'
 import { MAX_BYTES } from './folder.ts'
 

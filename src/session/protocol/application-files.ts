@@ -1,11 +1,20 @@
 // Reads those of the given files that can belong to an application. A whole repository may be dropped, so only they count against the limits.
 
-import {
-  MAX_APPLICATION_FILES,
-  MAX_APPLICATION_MIB,
-} from '../../../../session/protocol/application-report.ts'
-import type { FolderFiles } from '../../../../session/protocol/calls.ts'
-import type { GivenFile } from '../../../../ui/page-frame/given-files.ts'
+import { MAX_APPLICATION_FILES, MAX_APPLICATION_MIB } from './application-report.ts'
+import type { FolderFiles } from './calls.ts'
+
+/** The part of a browser's `File` that the command line has, too. */
+export interface ReadableFile {
+  readonly name: string
+  readonly size: number
+  arrayBuffer(): Promise<ArrayBuffer>
+  slice(start: number, end: number): { text(): Promise<string> }
+}
+
+export interface CandidateFile {
+  readonly path: string
+  readonly file: ReadableFile
+}
 
 const MAX_BYTES = MAX_APPLICATION_MIB * 1024 * 1024
 
@@ -14,17 +23,17 @@ const KUSTOMIZATION = /(?:^|\/)(?:kustomization\.ya?ml|Kustomization)$/
 const NOT_RENDERED = /\.(?:md|png|jpe?g|gif|svg|pdf)$|^(?:tests?|ci|docs)\//i
 
 /** PowerShell writes what `helm template` prints as UTF-16. */
-async function textOf(file: File): Promise<string> {
+async function textOf(file: ReadableFile): Promise<string> {
   const bytes = new Uint8Array(await file.arrayBuffer())
   return new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8').decode(bytes)
 }
 
-async function belonging(given: readonly GivenFile[]): Promise<readonly GivenFile[]> {
+async function belonging(given: readonly CandidateFile[]): Promise<readonly CandidateFile[]> {
   if (given.length === 1) return given
   const charts = given.flatMap(({ path }) => /^(.*\/|)Chart\.yaml$/.exec(path)?.slice(1) ?? [])
   const kustomizations = given.filter(({ path }) => KUSTOMIZATION.test(path))
   const named = (await Promise.all(kustomizations.map(({ file }) => textOf(file)))).join('\n')
-  const belongs = async ({ path, file }: GivenFile): Promise<boolean> => {
+  const belongs = async ({ path, file }: CandidateFile): Promise<boolean> => {
     const around = charts.filter((chart) => path.startsWith(chart))
     if (around.length > 0) return !around.some((chart) => NOT_RENDERED.test(path.slice(chart.length)))
     if (/\.ya?ml$/i.test(path) || KUSTOMIZATION.test(path) || named.includes(file.name)) return true
@@ -35,12 +44,12 @@ async function belonging(given: readonly GivenFile[]): Promise<readonly GivenFil
 }
 
 /** Throws `RangeError` if they are too many or too large. */
-export async function applicationFilesIn(given: readonly GivenFile[]): Promise<FolderFiles> {
+export async function applicationFilesIn(given: readonly CandidateFile[]): Promise<FolderFiles> {
   const own = await belonging(given)
   const bytes = own.reduce((sum, { file }) => sum + file.size, 0)
   if (own.length > MAX_APPLICATION_FILES || bytes > MAX_BYTES)
     throw new RangeError('the application is too large')
-  const read = async ({ path, file }: GivenFile) =>
+  const read = async ({ path, file }: CandidateFile) =>
     [path, path.endsWith('.tgz') ? new Uint8Array(await file.arrayBuffer()) : await textOf(file)] as const
   return Object.fromEntries(await Promise.all(own.map(read)))
 }
