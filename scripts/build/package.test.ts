@@ -59,6 +59,9 @@ test('typed', async ({ cluster, clusterPage }) => {
   const ready: number | undefined = (await cluster.get('deployment/web')).status.readyReplicas
   await expect(cluster).toHaveReady('deployment/web', ready ?? 0, { within: '1m' })
   const digest: string | undefined = await clusterPage.evaluate(() => window.vitrine?.digest())
+  const { findings } = await cluster.rehearse({ only: ['drain'] })
+  // @ts-expect-error
+  findings.some(({ cause }) => cause === 'single-replcia')
   // @ts-expect-error
   await cluster.fault({ fault: 'host-dwon', target: digest ?? '' })
   // @ts-expect-error

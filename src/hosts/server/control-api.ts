@@ -19,7 +19,7 @@ import { sendHistory } from './history-lines.ts'
 import { sendPageFile } from './page-files.ts'
 import { bodyOf } from './request-body.ts'
 import type { Tested } from './test-api.ts'
-import { answerTest, checked, microsOf } from './test-api.ts'
+import { answerTest, checked, microsOf, rehearseCluster } from './test-api.ts'
 import { sendTrace } from './trace-lines.ts'
 
 export interface Controlled extends Tested {
@@ -70,6 +70,11 @@ export async function serveControl(
     }
     const route = `${request.method} ${pathname}`
     const body = (): Promise<unknown> => jsonOf(request)
+    if (route === 'POST /rehearsals') {
+      const gone = new AbortController()
+      response.once('close', () => gone.abort())
+      return send(response, 200, await rehearseCluster(controlled, await body(), gone.signal))
+    }
     const answer =
       (await answerTo(controlled, route, body)) ?? (await answerTest(controlled, route, searchParams, body))
     if (answer === undefined)

@@ -1,4 +1,4 @@
-// The part of the control API that the test kit needs: command lines, a look at objects, counted requests, and the history.
+// The part of the control API that the test kit needs: command lines, a look at objects, counted requests, rehearsals, and the history.
 
 import * as z from 'zod'
 import { parseDuration } from '../../cluster/api/formats/duration.ts'
@@ -17,10 +17,15 @@ import { CommandError } from '../../session/input/command-error.ts'
 import { LIMITS } from '../../session/input/limits.ts'
 import { requestStreamSpec } from '../../session/input/request-stream-spec.ts'
 import type { RequestCounts } from '../../session/protocol/page-api.ts'
+import { RehearsalRun } from '../../session/protocol/rehearsals/rehearsal-run.ts'
+import type { RehearsalSummary } from '../../session/protocol/rehearsals/summary.ts'
+import { REHEARSAL_KINDS, USUAL_RESTART_SECONDS } from '../../session/protocol/rehearsals/terms.ts'
 import { resolveToRun } from '../../session/scenarios/placeholders.ts'
 import type { SessionHost } from '../session-host/session-host.ts'
 import type { ServerClock } from './clock.ts'
 import type { Cluster } from './cluster.ts'
+import { localPool } from './local-pool.ts'
+import { MAX_RESTART_SECONDS, summaryOf, withFixes } from './rehearsal-summary.ts'
 
 export interface Tested {
   readonly host: SessionHost
@@ -126,6 +131,38 @@ function look(cluster: Cluster, route: string, query: URLSearchParams): unknown 
     'BadArguments',
     `a ${object.kind} has no ready Pods; name a Pod, or one of ${REPLICATED.join(', ')}`,
   )
+}
+
+const rehearsalOrder = z.strictObject({
+  only: z
+    .array(z.enum(REHEARSAL_KINDS))
+    .min(1)
+    .default([...REHEARSAL_KINDS]),
+  restartSeconds: z.int().min(1).max(MAX_RESTART_SECONDS).default(USUAL_RESTART_SECONDS),
+})
+
+/** Rehearses copies of the cluster, which replay its history. The signal cancels them. */
+export async function rehearseCluster(
+  { host }: Tested,
+  body: unknown,
+  signal: AbortSignal,
+): Promise<RehearsalSummary> {
+  const options = checked('rehearse', rehearsalOrder, body)
+  await host.prepare('export', ['history'])
+  const pool = localPool()
+  try {
+    const run = new RehearsalRun(pool, { history: host.call('export', ['history']) }, options)
+    signal.addEventListener('abort', () => run.cancel())
+    const report = await run.finished()
+    if (report.state !== 'over')
+      throw new CommandError(
+        report.error?.code ?? 'Cancelled',
+        `rehearse: ${report.error?.message ?? report.state}`,
+      )
+    return summaryOf(report, await withFixes(run))
+  } finally {
+    pool.close()
+  }
 }
 
 /** Undefined if there is no such route. */

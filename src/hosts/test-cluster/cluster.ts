@@ -5,6 +5,8 @@ import type { LogEntry } from '../../session/protocol/log-view.ts'
 import type { MachineOptions } from '../../session/protocol/machines.ts'
 import type { ClusterState, RequestCounts } from '../../session/protocol/page-api.ts'
 import type { Problem } from '../../session/protocol/problem-view.ts'
+import type { RehearsalSummary } from '../../session/protocol/rehearsals/summary.ts'
+import type { RehearsalKind } from '../../session/protocol/rehearsals/terms.ts'
 import type { Fault } from './faults.ts'
 import type { ObjectOf } from './objects.ts'
 
@@ -71,6 +73,13 @@ export interface RequestStream {
   stop(): Promise<RequestCounts>
 }
 
+export interface RehearseOptions {
+  /** Default: all kinds. */
+  only?: readonly RehearsalKind[]
+  /** The time for which each node is off in an upgrade, from 1 to 600. Default: 60. */
+  restartSeconds?: number
+}
+
 export interface NamedObject {
   kind?: string
   metadata?: { name?: string; namespace?: string }
@@ -114,6 +123,11 @@ export interface Cluster {
   heal(id: string): Promise<void>
   /** Another machine joins. Answers its name. */
   addNode(): Promise<string>
+  /**
+   * Rehearses lost nodes, drains, an upgrade and rollouts, each on a copy of the cluster as it is now. Answers what
+   * `vitrine rehearse --json` prints. It makes no history, and lets no time pass. Rejects if the cluster has no workload.
+   */
+  rehearse(options?: RehearseOptions): Promise<RehearsalSummary>
 
   /** The machines, processes, members of etcd, nodes, Pods and faults, as `window.vitrine.state()` has them. */
   state(): Promise<ClusterState>

@@ -163,6 +163,7 @@ export function connect(server: ServerProcess, around: Around = (_call, run) => 
     heal: (id) =>
       call(`heal ${id}`, async () => void (await json(`DELETE /faults/${encodeURIComponent(id)}`))),
     addNode: () => call('add a node', async () => (await json<{ name: string }>('POST /nodes')).name),
+    rehearse: (options = {}) => call('rehearse', () => json('POST /rehearsals', options)),
     state: () => call('state', () => json('GET /state')),
     diagnose: () => call('diagnose', () => json('GET /diagnosis')),
     log: () => call('log', async () => (await json<{ entries: LogEntry[] }>('GET /log')).entries),

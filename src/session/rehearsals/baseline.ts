@@ -191,6 +191,7 @@ export function* prepareBaseline(
     selecting.some(isOfMember) && 'member-service',
     !services.every(isProbed) && 'by-endpoints',
   ]
+  const history = sharedText(session, null, texts)
   const plan: Plan = {
     seed: session.seed,
     loaded,
@@ -219,10 +220,12 @@ export function* prepareBaseline(
     ],
     notes: notes.filter((note) => note !== false),
     startSeconds: cluster.view.profile.standIns?.startSeconds ?? null,
+    // The loader has replaced the values in the files. A history also has Secrets that were deleted or refused.
     holdsSecrets:
-      loaded === null &&
-      cluster.all('Secret').some(({ metadata }) => metadata.name.startsWith('bootstrap-token-') === false),
-    history: JSON.parse(sharedText(session, null, texts)) as SharedSession,
+      /secret/i.test(loaded === null ? history : (texts.images ?? '')) ||
+      (loaded === null &&
+        cluster.all('Secret').some(({ metadata }) => !metadata.name.startsWith('bootstrap-token-'))),
+    history: JSON.parse(history) as SharedSession,
   }
   const { stage, objects, services: endpoints, serviceRequests, paths, apiErrors } = branch.projections
   for (const timeline of [stage, objects, endpoints, serviceRequests, paths, apiErrors])

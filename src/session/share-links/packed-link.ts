@@ -49,6 +49,20 @@ export function packedLesson({ name, seed }: Scenario, file: string): string {
 export const historyFile = (shared: string): string => `${HISTORY_MARK}${shared}}
 `
 
+/** The link for the text of a history file. Null if no page would open it. */
+export function packedHistory(history: string): string | null {
+  const bytes = new TextEncoder().encode(history.slice(HISTORY_MARK.length, history.lastIndexOf('}')))
+  if (bytes.length > LIMITS.file) return null
+  const link = pack(bytes)
+  try {
+    readPacked(link)
+    return link
+  } catch (error) {
+    if (error instanceof CommandError) return null
+    throw error
+  }
+}
+
 /** Throws `CommandError` as `readShared` does. */
 export const readPacked = (link: string): SharedSession =>
   // A small text can hold a huge one, and what goes beyond the limit is cut off.

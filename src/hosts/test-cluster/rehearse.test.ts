@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest'
+import { readPacked } from '../../session/share-links/packed-link.ts'
+import { ownCluster } from './testing/own-cluster.ts'
+
+test('it rehearses the cluster as it is now, and leaves its history and its clock alone', async () => {
+  const cluster = await ownCluster({ nodes: 2, profile: 'cloud' })
+  await cluster.kubectl('create deployment web --image=web:1')
+  await cluster.kubectl('expose deployment web --port=80')
+  await expect(cluster).toHaveReady('deployment/web', 1)
+  const [pod] = await cluster.list('pods')
+  const before = [await cluster.state(), await cluster.history()]
+  const { workloads, rehearsals, findings } = await cluster.rehearse({ only: ['drain'] })
+  expect([await cluster.state(), await cluster.history()]).toEqual(before)
+  expect(workloads).toEqual([{ subject: 'Deployment/default/web', ready: true }])
+  expect(rehearsals.map(({ target, outcome }) => [target, outcome])).toEqual(
+    ['node-1', 'node-2'].map((node) => [node, node === pod?.spec.nodeName ? 'outage' : 'survives']),
+  )
+  const finding = findings.find(({ cause }) => cause === 'single-replica')
+  expect(finding?.patch).toContain('replicas: 2')
+  expect(JSON.stringify(readPacked(finding?.link?.slice(1) ?? '').commands)).toContain('kubectl drain')
+
+  await cluster.kubectl('create secret generic db --from-literal=password=hunter2-hunter2')
+  await cluster.kubectl('delete secret db')
+  const withSecret = await cluster.rehearse({ only: ['drain'] })
+  expect(withSecret.findings.map(({ link }) => link)).toEqual(findings.map(() => undefined))
+})
+
+test('it rejects wrong options, and a cluster without workloads', async () => {
+  const cluster = await ownCluster({ nodes: 1, profile: 'cloud' })
+  await expect(cluster.rehearse({ restartSeconds: -1 })).rejects.toThrow('rehearse: restartSeconds: ')
+  await expect(cluster.rehearse()).rejects.toMatchObject({ code: 'NoWorkloads' })
+})
