@@ -8,11 +8,12 @@ import { exercise } from './exercise.ts'
 import { experiment } from './experiment.ts'
 import { fuzz } from './fuzz.ts'
 import { open } from './open.ts'
+import { rehearse } from './rehearse/index.ts'
 import { run } from './run.ts'
 import { serve } from './serve.ts'
 import type { Terminal } from './terminal.ts'
 
-const commands: readonly Command[] = [run, experiment, exercise, serve, open, fuzz, bench]
+const commands: readonly Command[] = [run, rehearse, experiment, exercise, serve, open, fuzz, bench]
 /** Commands that are planned but not implemented. They get another message than a typing error. */
 const laterCommands = ['kubectl']
 

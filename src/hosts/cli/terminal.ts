@@ -1,12 +1,15 @@
-// The output of a command: results, error messages, and a line of progress that only people see, not log files.
+// The output of a command: results, error messages, and a line of progress, of which log files get little or nothing.
 
 export interface Terminal {
   /** Prints a line of the result to standard output. */
   print(line: string): void
   /** Prints a message for the user to standard error. */
   complain(line: string): void
-  /** Replaces the line of progress. An empty text removes it. Does nothing unless standard error is a terminal. */
-  progress(text: string): void
+  /**
+   * Replaces the line of progress. An empty text removes it.
+   * @param isLogged true: the text is printed as a line if standard error is no terminal. Other progress is left out there.
+   */
+  progress(text: string, isLogged?: boolean): void
 }
 
 interface Stream {
@@ -67,8 +70,9 @@ export function terminalOf({
       clear()
       stderr.write(`${line}\n`)
     },
-    progress(text) {
+    progress(text, isLogged = false) {
       clear()
+      if (!watched && isLogged) stderr.write(`${text}\n`)
       if (!watched || text === '') return
       stderr.write(text.slice(0, (stderr.columns ?? DEFAULT_COLUMNS) - 1))
       shown = true

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest'
+import { counts } from './gate.ts'
+import { readOptions } from './options.ts'
+
+const blames = [
+  { cause: 'disruption-budget', subject: 'StatefulSet/shop/db', outcome: 'stuck' },
+  { cause: 'single-replica', subject: 'Deployment/shop/web', outcome: 'outage' },
+  { cause: 'no-graceful-stop', subject: 'Deployment/shop/api', outcome: 'degraded' },
+] as const
+const gateOf = (flags: string) => readOptions(['app.yaml', ...flags.split(' ')]).gate
+
+test.each([
+  ['--ignore disruption-budget', true],
+  ['--ignore disruption-budget --ignore single-replica', false],
+  ['--ignore disruption-budget --ignore single-replica --fail-on degraded', true],
+  ['--ignore disruption-budget:StatefulSet/shop/db --fail-on stuck', false],
+  ['--ignore disruption-budget:StatefulSet/db --fail-on stuck', false],
+  ['--ignore disruption-budget:db --fail-on stuck', false],
+  ['--ignore disruption-budget:web --fail-on stuck', true],
+  ['--ignore disruption-budget:StatefulSet/default/db --fail-on stuck', true],
+  ['--ignore single-replica:db --fail-on stuck', true],
+])('with %s, a stuck drain counts: %s', (flags, expected) => {
+  expect(counts(gateOf(flags), { outcome: 'stuck', blames })).toBe(expected)
+})
+
+test('a rehearsal that no finding explains counts if it is bad enough', () => {
+  const gate = gateOf('--ignore no-graceful-stop')
+  expect(counts(gate, { outcome: 'outage', blames: blames.slice(2) })).toBe(true)
+  expect(counts(gate, { outcome: 'degraded', blames: [] })).toBe(false)
+})

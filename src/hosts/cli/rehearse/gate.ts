@@ -1,0 +1,43 @@
+// Decides the exit code: which rehearsals count against `--fail-on`, when `--ignore` has accepted some findings.
+
+import type { RehearsalReport, RehearsalResult } from '../../../session/protocol/rehearsals/report.ts'
+import type { Cause, RehearsalOutcome } from '../../../session/protocol/rehearsals/terms.ts'
+import { severityOf } from '../../../session/protocol/rehearsals/terms.ts'
+
+export interface Accepted {
+  readonly cause: Cause
+  /** `Deployment/default/web`, `Deployment/web`, `default/web` or `web`. Null: any. */
+  readonly subject: string | null
+}
+
+export interface Gate {
+  readonly failOn: RehearsalOutcome
+  readonly accepted: readonly Accepted[]
+}
+
+function spellingsOf(subject: string): readonly string[] {
+  const [kind, namespace, name = ''] = subject.toLowerCase().split('/')
+  return [`${kind}/${namespace}/${name}`, `${kind}/${name}`, `${namespace}/${name}`, name]
+}
+
+export const accepts = (one: Accepted, cause: Cause, subject: string): boolean =>
+  one.cause === cause && (one.subject === null || spellingsOf(subject).includes(one.subject.toLowerCase()))
+
+export const isAccepted = ({ accepted }: Gate, cause: Cause, subject: string): boolean =>
+  accepted.some((one) => accepts(one, cause, subject))
+
+/** A rehearsal that is bad enough counts unless findings explain that, and all of them are accepted. */
+export function counts(
+  gate: Gate,
+  { outcome, blames }: Pick<RehearsalResult, 'outcome' | 'blames'>,
+): boolean {
+  const isBad = (one: RehearsalOutcome): boolean => severityOf(one) >= severityOf(gate.failOn)
+  const bad = blames.filter((blame) => isBad(blame.outcome))
+  return (
+    isBad(outcome) &&
+    (bad.length === 0 || bad.some(({ cause, subject }) => !isAccepted(gate, cause, subject)))
+  )
+}
+
+export const passes = (gate: Gate, { workloads, rehearsals }: RehearsalReport): boolean =>
+  workloads.every(({ ready }) => ready) && !rehearsals.some((one) => counts(gate, one))

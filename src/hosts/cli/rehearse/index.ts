@@ -1,0 +1,141 @@
+// `vitrine rehearse`: loads the user's manifests as the page does, plays all rehearsals and the fixes of their findings, and prints the report.
+
+import { availableParallelism } from 'node:os'
+import { CommandError } from '../../../session/input/command-error.ts'
+import { readApplication } from '../../../session/loader/load-application.ts'
+import { isWorkload } from '../../../session/loader/loaded-object.ts'
+import type { Mistake } from '../../../session/protocol/application-report.ts'
+import { RehearsalRun } from '../../../session/protocol/rehearsals/rehearsal-run.ts'
+import type { RehearsalReport } from '../../../session/protocol/rehearsals/report.ts'
+import { summaryOf, withFixes } from '../../server/rehearsal-summary.ts'
+import type { Command } from '../command.ts'
+import { UsageError } from '../command.ts'
+import { threadPool } from '../run-threads.ts'
+import type { Terminal } from '../terminal.ts'
+import { asMarkdown, asText, printable } from './blocks.ts'
+import type { Gate } from './gate.ts'
+import { accepts, passes } from './gate.ts'
+import type { GivenApplication } from './given-paths.ts'
+import { namesOf, readPaths } from './given-paths.ts'
+import { HELP, readOptions } from './options.ts'
+import { reportBlocks, verdictOf } from './report-blocks.ts'
+
+/** Each thread loads and warms up the simulation, and prepares the cluster again. So many workloads, times seeds, make up for that. */
+const WORKLOADS_PER_THREAD = 16
+const MAX_USUAL_THREADS = 4
+const MAX_MISTAKES = 20
+const MAX_MISTAKE_LENGTH = 600
+/** A log gets about so many lines of progress. */
+const LOGGED_STEPS = 5
+/** The codes of errors that are Vitrine's own, and not the input's. */
+const OWN_ERRORS = ['Failure', 'Unexpected', 'HostLost']
+
+export const rehearse: Command = {
+  name: 'rehearse',
+  summary: 'shows whether your manifests survive a lost node, a drain and a rollout',
+  help: HELP,
+  run: (args, terminal) =>
+    play(args, terminal).catch((error: unknown) => {
+      // A message may name a file, and a file may have any name.
+      throw error instanceof UsageError || error instanceof CommandError
+        ? new UsageError(printable(error.message))
+        : error
+    }),
+}
+
+async function play(args: readonly string[], terminal: Terminal): Promise<number> {
+  const { paths, loading, playing, gate, site, jobs, format } = readOptions(args)
+  const given = await readPaths(paths)
+  // The run reads the files, too, but tells of their mistakes only when the cluster has come up.
+  const { objects, mistakes } = readApplication(given.files, loading)
+  if (mistakes.length > 0) return refuse(mistakes, given, terminal)
+  const workloads = objects.filter(({ object }) => isWorkload(object)).length
+  const pool = threadPool(jobs ?? usualThreads(workloads * playing.seeds))
+  try {
+    const run = new RehearsalRun(pool, { files: given.files, ...loading }, playing)
+    const report = await follow(run, terminal)
+    const { loaded, error, unknown } = report
+    if (loaded !== null && loaded.mistakes.length > 0) return refuse(loaded.mistakes, given, terminal)
+    if (error !== null && error.code !== 'NoWorkloads') {
+      if (!OWN_ERRORS.includes(error.code)) throw new UsageError(error.message)
+      terminal.complain(`vitrine rehearse: the simulation failed: ${printable(error.message)}`)
+      return 1
+    }
+    if (report.workloads.length === 0) {
+      for (const { subject, why } of unknown) terminal.complain(printable(`${subject}: ${why.en}`))
+      throw new UsageError(`${namesOf(paths)}: there is no workload to rehearse, such as a Deployment`)
+    }
+    const findings = await withFixes(run, {
+      site,
+      onFix: (count, total) => terminal.progress(`Rehearsing fix ${count} of ${total}`, count === 1),
+    })
+    if (format === 'json') terminal.print(printable(JSON.stringify(summaryOf(report, findings))))
+    else terminal.print((format === 'text' ? asText : asMarkdown)(reportBlocks(report, findings, gate)))
+    for (const line of unusedIn(gate, report)) terminal.complain(printable(line))
+    terminal.complain(`\n${verdictOf(report, gate)}.`)
+    return passes(gate, report) ? 0 : 1
+  } finally {
+    pool.close()
+  }
+}
+
+const usualThreads = (workloads: number): number =>
+  Math.max(
+    1,
+    Math.min(Math.floor(workloads / WORKLOADS_PER_THREAD), availableParallelism(), MAX_USUAL_THREADS),
+  )
+
+/** Shows the progress, and ends the run if the apiserver has refused an object. */
+async function follow(run: RehearsalRun, terminal: Terminal): Promise<RehearsalReport> {
+  let logged = -1
+  terminal.progress('Starting the application', true)
+  const unsubscribe = run.subscribe(() => {
+    const { state, loaded, planned, rehearsals } = run.report
+    if (state !== 'preparing' && state !== 'playing') return
+    if (loaded !== null && loaded.mistakes.length > 0) return run.cancel()
+    if (planned.length === 0) return
+    const step = Math.floor((LOGGED_STEPS * rehearsals.length) / planned.length)
+    terminal.progress(`Played ${rehearsals.length} of ${planned.length} rehearsals`, step > logged)
+    logged = step
+  })
+  const report = await run.finished()
+  unsubscribe()
+  return report
+}
+
+/** Returns the exit code. */
+function refuse(
+  mistakes: readonly Mistake[],
+  { files, paths }: GivenApplication,
+  terminal: Terminal,
+): number {
+  const shown = mistakes.slice(0, MAX_MISTAKES)
+  const lines = shown.map(({ file, line, subject, text }) => {
+    const place = `${paths.get(file) ?? file}${line === null ? '' : `:${line}`}`
+    const message = [subject ?? [], text.en.replace(/\s*\n\s*/g, ' ')].flat().join(': ')
+    return `${place}: ${message.length > MAX_MISTAKE_LENGTH ? `${message.slice(0, MAX_MISTAKE_LENGTH)}…` : message}`
+  })
+  const hasChart = Object.keys(files).some((name) => name.endsWith('Chart.yaml'))
+  const isTemplate =
+    !hasChart &&
+    shown.some(({ file }) => /\{\{-? *(?:\.Values|\.Release|include) ?/.test(String(files[file])))
+  const count = `${mistakes.length} mistake${mistakes.length === 1 ? '' : 's'}`
+  for (const line of lines) terminal.complain(printable(line))
+  if (isTemplate)
+    terminal.complain(
+      'This looks like a template. Name the folder of its chart, or run: helm template . | vitrine rehearse -',
+    )
+  terminal.complain(`vitrine rehearse: the files have ${count}, so nothing was rehearsed`)
+  return 2
+}
+
+/** A typing error in a subject would otherwise go unnoticed. */
+const unusedIn = ({ accepted }: Gate, { findings }: RehearsalReport): readonly string[] =>
+  accepted
+    .filter(
+      (one) =>
+        !findings.some(({ cause, subjects }) => subjects.some((subject) => accepts(one, cause, subject))),
+    )
+    .map(
+      ({ cause, subject }) => `--ignore ${cause}${subject === null ? '' : `:${subject}`} matches no finding`,
+    )
