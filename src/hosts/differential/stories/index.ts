@@ -5,7 +5,7 @@ import { onSimulatedSide } from '../sides.ts'
 import { differencesBetween, outcomeOf } from './outcome.ts'
 import { NEVER_SHOWED, playStories } from './play.ts'
 import { realEndings } from './real-endings.ts'
-import { compact, isUnknown, RECORDING } from './recording.ts'
+import { compact, isUnknown, RECORDING, readRecording } from './recording.ts'
 import { readLibrary } from './story.ts'
 
 const MIN_SHARE_ALIKE = 0.97
@@ -13,7 +13,6 @@ const MIN_SHARE_ALIKE = 0.97
 export const stories: Comparison = {
   name: 'stories',
   async run({ match, isRecording, isReusing }) {
-    if (isRecording && match !== '') throw new Error('--record needs all stories, so it takes no --match.')
     const all = readLibrary()
     const library = { ...all, stories: all.stories.filter(({ name }) => new RegExp(match).test(name)) }
     const real = await realEndings(library, isReusing)
@@ -31,7 +30,9 @@ export const stories: Comparison = {
     const alike = results.filter(({ lines }) => lines.length === 0)
     const unknown = results.filter(({ lines }) => lines.some(isUnknown))
     if (isRecording) {
-      const recorded = results.map(({ name, outcome }) => [name, compact(outcome)])
+      const played = new Map(results.map(({ name, outcome }) => [name, compact(outcome)]))
+      const earlier = readRecording()
+      const recorded = all.stories.map(({ name }) => [name, played.get(name) ?? earlier[name]])
       writeFileSync(RECORDING, `${JSON.stringify(Object.fromEntries(recorded), null, 2)}\n`)
     }
     const known = results.length - alike.length - unknown.length

@@ -2,6 +2,7 @@
 import type { KubeObject, Node } from '../../../cluster/api/objects.ts'
 import type { ClusterName, Side } from '../sides.ts'
 import { CLUSTERS } from '../sides.ts'
+import { rehearse } from './rehearsal.ts'
 import type { Library, Resources, Step, Story } from './story.ts'
 import { pathOf, requestOf } from './story.ts'
 
@@ -53,6 +54,7 @@ export class Player {
   private readonly namespace: string
   private readonly steps: Step[]
   private waitedRounds = 0
+  private rehearsal: AsyncGenerator<void, string> | null = null
 
   constructor(side: Side, resources: Resources, { name, steps }: Story) {
     this.side = side
@@ -66,7 +68,9 @@ export class Player {
     const [next] = this.steps
     if (next === undefined) return false
     const step = await this.resolve(next)
-    if (step.until === undefined) await this.perform(step)
+    if ((step.drain ?? step.rollOut) !== undefined) {
+      if (!(await this.continueRehearsal(step))) return true
+    } else if (step.until === undefined) await this.perform(step)
     else if (!new RegExp(step.shows ?? '').test(JSON.stringify(await this.get(step.until)))) {
       if (this.waitedRounds++ < MAX_WAITING_ROUNDS) return true
       this.answers.push(`${step.until} ${NEVER_SHOWED} ${step.shows}`)
@@ -116,14 +120,28 @@ export class Player {
     } else if (powerOn !== undefined) {
       this.unpowered.delete(powerOn)
       await this.side.setPower(powerOn, true)
-    } else await this.send(step)
+    } else this.answers.push(await this.send(step))
   }
 
-  private async send(step: Step): Promise<void> {
+  /** Plays one round. Returns true if the rehearsal has ended. */
+  private async continueRehearsal(step: Step): Promise<boolean> {
+    this.rehearsal ??= rehearse(step, {
+      list: (resource) => this.list(resource),
+      send: (one) => this.send(one),
+    })
+    const { done, value: verdict } = await this.rehearsal.next()
+    if (done !== true) return false
+    this.answers.push(verdict)
+    this.rehearsal = null
+    return true
+  }
+
+  /** Returns the answer as a line. */
+  private async send(step: Step): Promise<string> {
     const { method, target, ...options } = requestOf(this.resources, step)
     const path = pathOf(this.resources, this.namespace, target)
     const { status, body } = await this.side.api.request<{ message?: string }>(method, path, options)
-    this.answers.push(`${method} ${target}: ${status}${status < 300 ? '' : ` ${body.message}`}`)
+    return `${method} ${target}: ${status}${status < 300 ? '' : ` ${body.message}`}`
   }
 
   private async get<Body>(target: string, query = ''): Promise<Partial<Body>> {
@@ -131,8 +149,8 @@ export class Player {
       .body
   }
 
-  private async list(resource: string, query = ''): Promise<readonly KubeObject[]> {
-    return (await this.get<{ items: KubeObject[] }>(resource, query)).items ?? []
+  private async list<Item = KubeObject>(resource: string, query = ''): Promise<readonly Item[]> {
+    return (await this.get<{ items: Item[] }>(resource, query)).items ?? []
   }
 
   /** Replaces the placeholders. */

@@ -1,12 +1,11 @@
 // Stories with the outcomes that they had on a real control plane (1.34). `npm run test:differential` says which fields differ.
-import { readFileSync } from 'node:fs'
 import { beforeAll, expect, test } from 'vitest'
 import { sampled } from '../../../session/testing/sample.ts'
 import { onSimulatedSide } from '../sides.ts'
 import { outcomeOf } from './outcome.ts'
 import type { Endings } from './play.ts'
 import { playStories } from './play.ts'
-import { compact, RECORDING } from './recording.ts'
+import { compact, readRecording } from './recording.ts'
 import { readLibrary } from './story.ts'
 
 /** Each of these has found a bug, so every sample has them. */
@@ -36,7 +35,7 @@ const ALWAYS = [
   'zone-volume-label',
 ]
 
-const recorded: Readonly<Record<string, readonly string[]>> = JSON.parse(readFileSync(RECORDING, 'utf8'))
+const recorded = readRecording()
 const library = readLibrary()
 const names = new Set([...ALWAYS, ...sampled(Object.keys(recorded), 30)])
 const stories = library.stories.filter(({ name }) => names.has(name))

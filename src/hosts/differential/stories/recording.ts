@@ -1,11 +1,16 @@
 // The real outcomes that `npm test` compares with. An object is recorded as a digest; the differential test shows its fields.
 import { createHash } from 'node:crypto'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { KNOWN_IN_STORIES } from '../known-differences.ts'
 import type { Outcome } from './outcome.ts'
 import { STORIES_FOLDER } from './story.ts'
 
 export const RECORDING = join(STORIES_FOLDER, 'recorded.json')
+
+/** By the stories' names. */
+export const readRecording = (): Readonly<Record<string, readonly string[]>> =>
+  JSON.parse(readFileSync(RECORDING, 'utf8'))
 
 export const isUnknown = (line: string): boolean =>
   !KNOWN_IN_STORIES.some(({ pattern }) => pattern.test(line))

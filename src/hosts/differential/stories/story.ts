@@ -27,6 +27,9 @@ export interface Step {
   /** The name of a node. */
   readonly powerOff?: string
   readonly powerOn?: string
+  /** A rehearsal, whose verdict is the step's answer: the name of a node, or a Deployment as a target. */
+  readonly drain?: string
+  readonly rollOut?: string
   /** Short for the members of the Pod's spec, in a Pod or in a workload's template. */
   readonly pod?: JsonObject
   /** Short for the members of the one container. */

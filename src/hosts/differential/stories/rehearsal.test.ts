@@ -1,0 +1,44 @@
+// The engine of `vitrine rehearse` gets the manifests of each rehearsal's story, and must come to the verdict of the real control plane.
+import { expect, onTestFinished, test } from 'vitest'
+import { RehearsalRun } from '../../../session/protocol/rehearsals/rehearsal-run.ts'
+import { localPool } from '../../server/local-pool.ts'
+import { readRecording } from './recording.ts'
+import { verdictOf } from './rehearsal.ts'
+import { readLibrary, requestOf } from './story.ts'
+
+const recorded = readRecording()
+const { resources, stories } = readLibrary()
+const rehearsed = stories.flatMap(({ name, steps }) =>
+  steps.flatMap(({ drain, rollOut }) => ((drain ?? rollOut) === undefined ? [] : [{ name, steps, drain }])),
+)
+
+test('the real control plane has ended at least ten rehearsals, in each possible way', () => {
+  const verdicts = rehearsed.flatMap(({ name }) =>
+    recorded[name]?.flatMap((line) => /rehearsal: .*/.exec(line) ?? []),
+  )
+  expect(verdicts.length).toBeGreaterThanOrEqual(10)
+  expect(new Set(verdicts)).toEqual(
+    new Set([true, false].flatMap((isStuck) => [0, 1].map((count) => verdictOf(isStuck, count)))),
+  )
+})
+
+test.each(rehearsed)('$name has the verdict of a real control plane', async ({ name, steps, drain }) => {
+  const manifests = steps
+    .filter(({ create }) => create !== undefined)
+    .map((step) => JSON.stringify(requestOf(resources, step).body))
+  const kind = drain === undefined ? 'rollout' : 'drain'
+  const machines = { nodes: 3, zones: 2, nodeCpu: 4, nodeMemory: '16Gi' }
+  const pool = localPool()
+  onTestFinished(() => pool.close())
+  const files = { 'story.yaml': manifests.join('\n---\n') }
+  const run = new RehearsalRun(pool, { files, machines, startSeconds: 1 }, { only: [kind], seeds: 1 })
+  const verdicts = (await run.finished()).rehearsals
+    .filter(({ target }) => target === (drain ?? 'Deployment/default/web'))
+    .map(({ outcome, pending }) =>
+      verdictOf(
+        outcome === 'stuck',
+        pending.reduce((sum, { count }) => sum + count, 0),
+      ),
+    )
+  expect(verdicts).toEqual(recorded[name]?.flatMap((line) => /rehearsal: .*/.exec(line) ?? []))
+})
