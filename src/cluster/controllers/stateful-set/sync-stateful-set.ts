@@ -48,7 +48,7 @@ export function* syncStatefulSet(key: string): Task<SyncResult> {
   const unclaimed = isDeleted ? null : yield* restoreClaims(members)
   const unowned = isDeleted ? null : yield* keepOwners(set, claimed)
   const failure =
-    plan === null || unowned !== null ? null : yield* carryOut(plan, set, current, history.current)
+    plan === null || unowned !== null ? null : yield* carryOut(plan, members, current, history.current)
   const unnamed = isDeleted ? null : yield* restoreNames(claimed)
   const unwritten = yield* reportStatus(members, current, history, plan?.waits)
   const left = yield* trim(set, claimed, current, history)
@@ -62,10 +62,11 @@ const currentOf = ({ status }: StatefulSet, { current, old }: History): Controll
 
 function* carryOut(
   plan: Plan,
-  set: StatefulSet,
+  members: Members,
   current: ControllerRevision,
   update: ControllerRevision,
 ): Task<PodFailure | null> {
+  const { set } = members
   const { name } = set.metadata
   const words: PodWords = (verb, pod, why) =>
     `${verb} Pod ${pod} in StatefulSet ${name} ${why === undefined ? 'successful' : `failed error: ${why}`}`
@@ -73,7 +74,9 @@ function* carryOut(
   const remove = plan.remove.slice(0, BURST)
   if (create.length > 0) {
     yield* explain({ did: 'create-ordinals', pods: create.map((ordinal) => `${name}-${ordinal}`) })
-    const revision = (ordinal: number) => (staysBehind(set, ordinal) ? current : update)
+    // The stored status still counts the Pod that the update has just deleted.
+    const { currentReplicas = 0 } = countStatus(members, current.metadata.name, 0)
+    const revision = (ordinal: number) => (staysBehind(set, currentReplicas, ordinal) ? current : update)
     const pods = create.map((ordinal) => podFor(set, revision(ordinal), ordinal))
     for (const pod of pods) {
       const message = yield* createClaims(set, pod.metadata.name ?? '')
@@ -87,11 +90,11 @@ function* carryOut(
 }
 
 /** True if the update hasn't reached this number yet. A lost Pod is then replaced with the old template. */
-function staysBehind({ spec, status }: StatefulSet, ordinal: number): boolean {
+function staysBehind({ spec }: StatefulSet, currentReplicas: number, ordinal: number): boolean {
   const { type, rollingUpdate } = spec.updateStrategy ?? {}
   const first = spec.ordinals?.start ?? 0
   if (rollingUpdate !== undefined) return ordinal < first + (rollingUpdate.partition ?? 0)
-  return type === 'RollingUpdate' && ordinal < first + (status.currentReplicas ?? 0)
+  return type === 'RollingUpdate' && ordinal < first + currentReplicas
 }
 
 /** A Pending Pod whose claim was deleted gets a new one. That is how a Pod leaves a node that is gone with its volume. */
