@@ -28,7 +28,7 @@ function openCluster(code: LoadedCode, { source, seed, changes }: Setup): GivenC
     const { session, texts } = open({ scenario: 'lab', history: source.history })
     // A lesson may have simulated ahead.
     if (session.branch.head > session.cursor) session.branchOffAt(session.cursor, '')
-    return { session, texts, loaded: null, changes }
+    return { session, texts, loaded: null, leftOut: [], changes }
   }
   const { files, machines: wanted, startSeconds, namespace, images } = source
   const application = fitApplication(
@@ -46,7 +46,13 @@ function openCluster(code: LoadedCode, { source, seed, changes }: Setup): GivenC
     machines,
     ...(images !== undefined && { images }),
   })
-  return { session, texts, loaded: applyApplication(session, withChanges(application, changes)), changes: [] }
+  return {
+    session,
+    texts,
+    loaded: applyApplication(session, withChanges(application, changes)),
+    leftOut: application.leftOut,
+    changes: [],
+  }
 }
 
 function* baselineOf(code: LoadedCode, setup: Setup): Work<Baseline> {

@@ -4,6 +4,7 @@
 import { textOfBytes } from '../../linux/encodings/byte-text.ts'
 import { byBytes } from '../../linux/files/files.ts'
 import { MAX_OBJECTS } from '../../tools/kubectl/manifests/manifest.ts'
+import { nameOf, namespaceOf } from '../../tools/shared/fields.ts'
 import { CommandError } from '../input/command-error.ts'
 import type {
   ApplicationMachines,
@@ -17,7 +18,7 @@ import { isOfTools } from '../protocol/folder-files.ts'
 import type { Texts } from './charts.ts'
 import { chartsIn, renderChart } from './charts.ts'
 import { objectsIn } from './documents.ts'
-import { isCustom, knownKinds, rankOf } from './known-kinds.ts'
+import { findKind, isCustom, knownKinds, rankOf } from './known-kinds.ts'
 import { buildKustomizations } from './kustomizations.ts'
 import type { LoadedObject } from './loaded-object.ts'
 import { isWorkload, kindOf } from './loaded-object.ts'
@@ -33,6 +34,8 @@ import { TOO_MUCH, tooManyObjects } from './texts.ts'
 /** What the files say, whatever the machines. No object holds the value of a Secret, but the documents of the origins do. */
 export interface ReadApplication {
   readonly objects: readonly LoadedObject[]
+  /** The custom objects that are left out for want of a CRD, each as `Kind/namespace/name`. */
+  readonly leftOut: readonly string[]
   readonly assumptions: readonly Assumption[]
   readonly mistakes: readonly Mistake[]
 }
@@ -103,7 +106,12 @@ export function readApplication(files: FolderFiles, options: ReadOptions = {}): 
     if (isCustom(object)) notes.assume('no-operator', kindOf(object))
     if (isWorkload(object)) notes.assume('stand-ins')
   }
-  return { objects, assumptions: notes.assumptions, mistakes: notes.mistakes }
+  const leftOut = found.flatMap(({ object }) =>
+    isCustom(object) && findKind(kinds, object) === undefined
+      ? [`${kindOf(object)}/${namespaceOf(object) ?? options.namespace ?? 'default'}/${nameOf(object)}`]
+      : [],
+  )
+  return { objects, leftOut, assumptions: notes.assumptions, mistakes: notes.mistakes }
 }
 
 /** Chooses the machines that `wanted` leaves open, and adapts the objects to them. */
@@ -115,5 +123,5 @@ export function fitApplication(read: ReadApplication, wanted: WantedMachines = {
     notes,
   )
   const objects = withoutForeignRules(read.objects, machines, notes)
-  return { objects, machines, assumptions: notes.assumptions, mistakes: notes.mistakes }
+  return { ...read, objects, machines, assumptions: notes.assumptions, mistakes: notes.mistakes }
 }

@@ -38,6 +38,8 @@ export interface GivenCluster {
   readonly texts: GivenOptions
   /** Null for a running cluster. */
   readonly loaded: ApplicationReport | null
+  /** The subjects of the custom objects that the cluster didn't get. */
+  readonly leftOut: readonly string[]
   /** Those that are still to be made. */
   readonly changes: readonly Change[]
 }
@@ -148,7 +150,7 @@ function withoutOperator(cluster: Cluster): readonly KubeObject[] {
 
 export function* prepareBaseline(
   id: string,
-  { session, texts, loaded, changes }: GivenCluster,
+  { session, texts, loaded, leftOut, changes }: GivenCluster,
 ): Work<Baseline> {
   const { branch } = session
   let recorder: ServiceRecorder | undefined
@@ -216,7 +218,10 @@ export function* prepareBaseline(
         subject: subjectOf(service),
         why: selectedBy(cluster, service).length === 0 ? UNKNOWN.noPods : UNKNOWN.silent,
       })),
-      ...withoutOperator(cluster).map((object) => ({ subject: subjectOf(object), why: UNKNOWN.noOperator })),
+      ...[...withoutOperator(cluster).map(subjectOf), ...leftOut].map((subject) => ({
+        subject,
+        why: UNKNOWN.noOperator,
+      })),
     ],
     notes: notes.filter((note) => note !== false),
     startSeconds: cluster.view.profile.standIns?.startSeconds ?? null,

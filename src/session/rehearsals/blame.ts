@@ -1,7 +1,7 @@
 // Finds the reasons for all that went wrong in a rehearsal: from the placement before the disruption, from the Pods that the failed
 // requests went to, and from the diagnosis at the end. What did no harm gets no reason.
 
-import type { Node, Pod } from '../../cluster/api/objects.ts'
+import type { Node } from '../../cluster/api/objects.ts'
 import { sleepSecondsOf } from '../../cluster/images/index.ts'
 import { whyDrainRefused } from '../diagnosis/causes/drains.ts'
 import { selectedBy } from '../diagnosis/causes/endpoints.ts'
@@ -18,7 +18,6 @@ import type { Rehearsal } from '../protocol/rehearsals/report.ts'
 import type { Course, Step } from './disruptions.ts'
 import { explain, obstaclesOf } from './obstacles.ts'
 import type { Failure, ServiceRecord } from './service-recorder.ts'
-import type { Waits } from './timeline.ts'
 import { isWithin, secondsOf } from './timeline.ts'
 import { UNKNOWN } from './unknown-texts.ts'
 import type { Workload } from './workloads.ts'
@@ -29,7 +28,6 @@ export interface Evidence extends Course {
   /** The workloads that were up, as they were before the first step. */
   readonly workloads: readonly Workload[]
   readonly records: readonly ServiceRecord[]
-  readonly waits: Waits
   readonly end: Cluster
 }
 
@@ -43,7 +41,7 @@ export interface Verdict extends Pick<Played, 'pending' | 'notes' | 'unknown'> {
 /** By then the first requests of an outage have failed, and the page shows them. */
 export const SHOWN_MICROS = 2 * SECOND
 
-export const stepAt = (steps: readonly Step[], at: number): Step | undefined =>
+const stepAt = (steps: readonly Step[], at: number): Step | undefined =>
   steps.findLast(({ before }) => before.view.now <= at)
 
 const hasProbe = (workload: Workload): boolean =>
@@ -99,10 +97,19 @@ class Inquiry {
     })
   }
 
+  /** True if the time was over while the workload was still making progress. */
+  private isOnlySlow(subject: string): boolean {
+    const { isAtRest, end } = this.evidence
+    const workload = workloadNamed(end, subject)
+    if (isAtRest || workload === undefined || explain(end, workload) !== undefined) return false
+    this.unknown.set(subject, { subject, why: UNKNOWN.slow })
+    return true
+  }
+
   checkRollout(): void {
     const { rehearsal, end } = this.evidence
     const workload = rehearsal.kind === 'rollout' ? workloadNamed(end, rehearsal.target) : undefined
-    if (workload === undefined || lackOf(workload) === undefined) return
+    if (workload === undefined || lackOf(workload) === undefined || this.isOnlySlow(rehearsal.target)) return
     const what = { outcome: 'stuck', effect: 'blocked', service: null, amount: 0 } as const
     if (!this.blameObstacles(rehearsal.target, what))
       this.blameAtEnd({ ...what, reason: 'other', subject: rehearsal.target })
@@ -125,6 +132,7 @@ class Inquiry {
       // A sound budget refuses, too, while the replacement of the last Pod finds no place.
       const isShort = workload !== undefined && missingPods(end, workload) > 0
       if (isShort && this.blameObstacles(subject, what)) continue
+      if ((isShort || refusal === undefined) && this.isOnlySlow(subject)) continue
       if (refusal === undefined || isShort) this.blameAtEnd({ ...what, reason: 'other', subject })
       else
         this.blameAtEnd({
@@ -163,37 +171,35 @@ class Inquiry {
   }
 
   checkOutage(record: ServiceRecord, outage: Outage): void {
-    const { steps, end, isAtRest, waits, rehearsal } = this.evidence
+    const { steps, end, isAtRest, rehearsal } = this.evidence
     const step = stepAt(steps, outage.from)
     const failures = new Set(
       record.requests.flatMap(({ at, loss }) => (loss && isWithin(at, [outage]) ? [loss.failure] : [])),
     )
     // Its own Pods have answered. What they call has its own finding.
     if (step === undefined || (failures.size === 1 && failures.has('error'))) return
-    const { before, place } = step
-    const pods = selectedBy(steps[0]?.before ?? before, record.service)
-    const subjectOfPod = (pod: Pod): string => subjectOf((steps[0]?.before ?? before).workloadOf(pod))
-    const own = [...new Set(pods.map(subjectOfPod))].flatMap((subject) => this.workloads.get(subject) ?? [])
+    const { before } = steps[0] ?? step
+    const subjects = new Set(
+      selectedBy(before, record.service).map((pod) => subjectOf(before.workloadOf(pod))),
+    )
+    const own = [...subjects].flatMap((subject) => this.workloads.get(subject) ?? [])
     const reason = this.reasonOf(record, step, own, failures)
     const isOpen = outage.to >= end.view.now
     const effect = isOpen ? (isAtRest ? 'stays-down' : 'still-down') : 'down'
     const what = { effect, service: record.id, amount: secondsOf(outage.to - outage.from) } as const
-    const isPowerLoss = rehearsal.kind === 'node-loss' || rehearsal.kind === 'zone-loss'
     for (const subject of own.map(subjectOf)) {
       if (rehearsal.kind === 'rollout' && subject !== rehearsal.target) continue
       const isHeld = isOpen && this.blameObstacles(subject, { ...what, outcome: 'stuck' })
       if (isHeld && reason === 'bare-pod') continue
-      const detachedAt = pods
-        .flatMap((pod) => (subjectOfPod(pod) === subject ? (waits.detachedAt(before, pod) ?? []) : []))
-        .at(0)
-      const hasWaited = isPowerLoss && !isOpen && detachedAt !== undefined && detachedAt < outage.to
-      const shared = { ...what, subject, place, outcome: isOpen && !isHeld ? 'stuck' : 'outage' } as const
-      if (hasWaited) this.blames.push({ ...shared, reason: 'volume-attached', at: detachedAt - SHOWN_MICROS })
+      const outcome = isOpen && !isHeld ? 'stuck' : 'outage'
       this.blames.push({
-        ...shared,
+        ...what,
         reason,
+        subject,
+        outcome,
+        place: step.place,
         at: outage.from + SHOWN_MICROS,
-        ...((isHeld || hasWaited) && { isShared: true }),
+        ...(isHeld && { isShared: true }),
       })
     }
   }
@@ -246,7 +252,7 @@ class Inquiry {
       const now = workloadNamed(end, subject)
       const waiting = now === undefined ? 0 : waitingPods(end, now).length
       const count = now === undefined ? 1 : Math.max(waiting, missingPods(end, now))
-      if (count === 0) return []
+      if (count === 0 || (before.kind !== 'Pod' && waiting > 0 && this.isOnlySlow(subject))) return []
       if (this.blames.some((one) => one.subject === subject && one.outcome === 'stuck'))
         return [{ subject, count }]
       const what = {

@@ -30,6 +30,8 @@ export interface Course {
   readonly isAtRest: boolean
 }
 
+/** Assumed: the new packages are installed before the restart. The disks of the evicted Pods are detached meanwhile. */
+const INSTALL_MICROS = 20 * SECOND
 /** A kubelet has reported by then, so what its Node says is new. */
 const BOOT_MICROS = 5 * SECOND
 
@@ -67,6 +69,7 @@ function isBack({ cluster }: Player, name: string): boolean {
 }
 
 function* restart(player: Player, baseline: Baseline, node: string, seconds: number): Work {
+  yield* player.runUntil(() => false, INSTALL_MICROS)
   cutPower(player, baseline, [node], seconds)
   yield* player.runUntil(() => false, seconds * SECOND + BOOT_MICROS)
   yield* player.runUntil(() => isBack(player, node))

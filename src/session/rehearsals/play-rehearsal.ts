@@ -34,7 +34,8 @@ function momentsOf({ id, plan, began, branch: healthy }: Baseline, branch: Branc
 
 function resultOf(
   record: ServiceRecord,
-  { steps: [step], end, waits, rehearsal }: Evidence,
+  { steps: [step], end, rehearsal }: Evidence,
+  waits: Waits,
   momentAt: (at: number) => Moment,
 ): ServiceResult {
   const { id, requests, service } = record
@@ -81,7 +82,7 @@ export function* playRehearsal(
       ready && !/^(?:Cron)?Job\//.test(subject) ? (workloadNamed(healthy, subject) ?? []) : [],
     )
     .filter((workload) => podsOf(healthy, workload).length > 0)
-  const evidence = { ...course, rehearsal, workloads, records: recorder.records, waits, end: player.cluster }
+  const evidence = { ...course, rehearsal, workloads, records: recorder.records, end: player.cluster }
   const { blames, ...verdict } = findBlames(evidence)
   const momentAt = momentsOf(baseline, branch)
   const harms = blames.map(({ at, ...blame }): Harm => {
@@ -91,7 +92,7 @@ export function* playRehearsal(
       workload && remedyFor(blame.reason, { cluster: healthy, workload, kind: rehearsal.kind, service })
     return { ...blame, moment: momentAt(at), remedy: remedy ?? { limit: 'unknown' } }
   })
-  const services = recorder.records.map((record) => resultOf(record, evidence, momentAt))
+  const services = recorder.records.map((record) => resultOf(record, evidence, waits, momentAt))
   const [worst] = harms.toSorted((a, b) => severityOf(b.outcome) - severityOf(a.outcome))
   return {
     ...rehearsal,
@@ -99,7 +100,7 @@ export function* playRehearsal(
     outcome: worstOf([
       ...services.map(outcomeOf),
       ...harms.map(({ outcome }) => outcome),
-      course.undrained !== undefined ? 'stuck' : verdict.pending.length > 0 ? 'degraded' : 'survives',
+      verdict.pending.length > 0 ? 'degraded' : 'survives',
     ]),
     seconds: secondsOf(branch.head - healthy.view.now),
     services,

@@ -8,6 +8,7 @@ import type { SessionCommand } from '../commands/commands.ts'
 import { whyPodFails } from '../diagnosis/causes/pods.ts'
 import { whyServiceFails } from '../diagnosis/causes/services.ts'
 import { Cluster, controllerOf, hasEnded, isLeaving, isReady, SECOND } from '../diagnosis/cluster.ts'
+import type { Finding } from '../diagnosis/finding.ts'
 import { descendants } from '../diagnosis/finding.ts'
 import { lackOf } from '../diagnosis/health.ts'
 import { subjectOf } from '../diagnosis/subject.ts'
@@ -23,8 +24,6 @@ const STALL_MICROS = 20 * SECOND
 const SLICE_EVENTS = 3_000
 
 const UNREACHABLE = { key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' }
-/** The roots of the diagnosis for a disk that a running Pod will keep. */
-const HELD_DISK: ReadonlySet<string> = new Set(['rollout-needs-disk', 'disk-in-use'])
 
 /** Each `yield` ends a slice of the work. */
 export type Work<Result = void> = Generator<null, Result>
@@ -54,6 +53,12 @@ export function lazyClusterAt({ projections, world }: Branch, length: number, no
 
 const isOfJob = (pod: Pod): boolean => controllerOf(pod)?.kind === 'Job'
 
+/** True if another Pod has the disk, and will keep it. On a dead node it does so until somebody deletes it by force. */
+const keepsDisk = ({ kind, args }: Finding): boolean =>
+  kind === 'rollout-needs-disk' ||
+  kind === 'disk-in-use' ||
+  (kind === 'disk-on-silent-node' && 'hasPod' in args && args.hasPod === true)
+
 /** True if time alone will change the Pod. */
 function isOnItsWay(cluster: Cluster, pod: Pod): boolean {
   if (pod.spec.nodeName === undefined || hasEnded(pod)) return false
@@ -64,7 +69,7 @@ function isOnItsWay(cluster: Cluster, pod: Pod): boolean {
   }
   if (isLeaving(pod)) return true
   if (isReady(pod) || isOfJob(pod)) return false
-  return ![...descendants(whyPodFails(cluster, pod))].some(({ kind }) => HELD_DISK.has(kind))
+  return ![...descendants(whyPodFails(cluster, pod))].some(keepsDisk)
 }
 
 export class Player {

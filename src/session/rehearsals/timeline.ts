@@ -1,11 +1,8 @@
 // The times of a Service's troubles in a rehearsal, and the parts that its longest outage consists of.
 
 import type { Node, Pod } from '../../cluster/api/objects.ts'
-import type { VolumeAttachment } from '../../cluster/api/volumes/disks.ts'
-import { claimsOf } from '../../cluster/api/volumes/objects.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
-import { boundVolumes } from '../diagnosis/causes/volumes.ts'
 import type { Cluster } from '../diagnosis/cluster.ts'
 import { isLeaving, isReady, SECOND } from '../diagnosis/cluster.ts'
 import type { Outage } from '../exports/request-count.ts'
@@ -19,7 +16,6 @@ const GAP_MICROS = 10 * SECOND
 const PHASES = {
   unnoticed: text('until the node is noticed', '直到发现节点失联'),
   toleration: text('waiting for the node', '等节点回来'),
-  disk: text('waiting for the disk', '等磁盘释放'),
   start: text('new Pod', '新 Pod 启动'),
   never: text('no new Pod', '没有新 Pod'),
 }
@@ -57,28 +53,17 @@ export function spansOf(
     .sort((a, b) => a.from - b.from)
 }
 
-/** The first moments at which the cluster gave up on a node, a Pod or a disk. */
+/** The first moments at which the cluster gave up on a node or a Pod. */
 export class Waits {
-  /** By the name of the node, the uid of the Pod, or the name of the volume. */
+  /** By the name of the node, or the uid of the Pod. */
   private readonly ended = new Map<string, number>()
 
   read(event: TraceEvent): void {
     if (isMessage(event) || event.type !== 'storage') return
-    const object = (event.object ?? event.previous) as Node | Pod | VolumeAttachment | null
-    const end = (key = ''): void => void this.ended.set(key, this.ended.get(key) ?? event.at)
+    const object = (event.object ?? event.previous) as Node | Pod | null
+    const end = (key: string): void => void this.ended.set(key, this.ended.get(key) ?? event.at)
     if (object?.kind === 'Node' && !isReady(object)) end(object.metadata.name)
     else if (object?.kind === 'Pod' && isLeaving(object)) end(object.metadata.uid)
-    else if (object?.kind === 'VolumeAttachment' && event.op === 'delete')
-      end((object as VolumeAttachment).spec.source.persistentVolumeName)
-  }
-
-  /** The moment at which the last of a Pod's disks left its node. Undefined: none has. */
-  detachedAt(before: Cluster, pod: Pod): number | undefined {
-    if (claimsOf(pod).length === 0) return undefined
-    const times = boundVolumes(before, pod).flatMap(
-      ({ volume }) => this.ended.get(volume.metadata.name) ?? [],
-    )
-    return times.length === 0 ? undefined : Math.max(...times)
   }
 
   /** @param lost a Pod whose node has lost its power for good; undefined if the outage has another reason */
@@ -86,7 +71,6 @@ export class Waits {
     const ends = [
       ['unnoticed', this.ended.get(lost?.spec.nodeName ?? '-')],
       ['toleration', this.ended.get(lost?.metadata.uid ?? '-')],
-      ['disk', lost && this.detachedAt(before, lost)],
       [isOver ? 'start' : 'never', to],
     ] as const
     const start = before.view.now

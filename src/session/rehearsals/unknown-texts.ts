@@ -14,6 +14,10 @@ export const UNKNOWN = {
     'Its operator doesn’t run here, so any Pods that it would create aren’t rehearsed.',
     '它的 Operator 不在这里运行，所以它可能创建的 Pod 没有参加演练。',
   ),
+  slow: text(
+    'Its Pods were still being replaced when a rehearsal ended after 15 minutes.',
+    '演练 15 分钟后结束时，它的 Pod 还没替换完。',
+  ),
   hook: text(
     'Its `preStop` hook can’t run here, so whether it loses requests when it stops is unknown.',
     '它的 `preStop` 钩子在这里运行不了，所以不知道它停止时会不会丢请求。',

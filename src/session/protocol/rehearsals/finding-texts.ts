@@ -143,8 +143,8 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
       text(`The ${isOne ? 'disk' : 'disks'} of ${en} can’t follow a new Pod`, `${zh}的磁盘跟不上新 Pod`),
     tag: text('disk in use', '磁盘被占'),
     why: text(
-      'A `ReadWriteOnce` disk is attached to one node. A Pod on another node waits until the old Pod has let go, or for six more minutes if its node is dead.',
-      '`ReadWriteOnce` 磁盘只能挂在一个节点上。别的节点上的 Pod 要等旧 Pod 放手；旧节点断电的话，要再等 6 分钟。',
+      'A `ReadWriteOnce` disk is attached to one node. A Pod on another node waits until the old Pod has let go, which it never does on a dead node.',
+      '`ReadWriteOnce` 磁盘只能挂在一个节点上。别的节点上的 Pod 要等旧 Pod 放手，可旧节点断电了，就永远等不到。',
     ),
     lesson: 'volumes',
   },
@@ -237,10 +237,11 @@ function conditionOf({ kind, target }: Rehearsal): LocalizedText {
 /** The subject of the sentence, and what it says about it. */
 function effectOf(
   { effect, service, subject, amount, place }: Harm,
-  { kind }: Rehearsal,
+  { kind, target }: Rehearsal,
 ): readonly [LocalizedText, LocalizedText] {
   const name = nameOf(service ?? subject)
-  const named = text(`${name} `, `${name} `)
+  const named =
+    kind === 'rollout' && name === nameOf(target) ? text('it ', '它') : text(`${name} `, `${name} `)
   const pods = text(
     `${amount === 1 ? 'a Pod' : `${amount} Pods`} of ${name} `,
     `${name} 有 ${amount} 个 Pod `,

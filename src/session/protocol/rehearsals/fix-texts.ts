@@ -114,8 +114,8 @@ const LIMITS: Readonly<Record<Limit, LocalizedText>> = {
     '得用跨可用区的存储，或者在磁盘旁边留备用节点，或者让程序自己复制数据。',
   ),
   'disk-wait': text(
-    'only the taint `node.kubernetes.io/out-of-service` on the dead node frees a disk sooner.',
-    '只有给断电的节点加上 `node.kubernetes.io/out-of-service` 污点，磁盘才能早点释放。',
+    'after a power cut, somebody has to free the disk: with the taint `node.kubernetes.io/out-of-service`, or by deleting the Node.',
+    '断电之后，得有人来释放磁盘：给节点加上 `node.kubernetes.io/out-of-service` 污点，或者删掉这个 Node。',
   ),
   'disk-shared': text(
     'Pods that share one disk must share its node. Give each a disk, or use `ReadWriteMany` storage.',

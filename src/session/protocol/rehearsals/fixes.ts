@@ -10,7 +10,7 @@ import { helpedText, REMEDY_WORDS, USELESS } from './fix-texts.ts'
 import type { Remedy } from './jobs.ts'
 import type { Change, FixResult, Rehearsal, RehearsalReport } from './report.ts'
 import type { RehearsalKind } from './terms.ts'
-import { severityOf } from './terms.ts'
+import { severityOf, worstOf } from './terms.ts'
 
 /** The remedies of one finding, by subject. */
 export type Cure = ReadonlyMap<string, Extract<Remedy, { kind: unknown }>>
@@ -52,23 +52,24 @@ export interface Comparison {
   readonly isCompared: (rehearsal: Rehearsal) => boolean
 }
 
-const severities = (cases: readonly Case[]): readonly number[] =>
-  cases.map(({ harm }) => severityOf(harm.outcome))
-const total = (cases: readonly Case[]): number => severities(cases).reduce((sum, one) => sum + one, 0)
+/** Counts each reason once for each rehearsal. */
+const countFrom = (severity: number, cases: readonly Case[]): number =>
+  new Set(
+    cases.flatMap(({ harm, rehearsal: { kind, seed, target } }) =>
+      severityOf(harm.outcome) >= severity ? [`${harm.reason} ${kind} ${seed} ${target}`] : [],
+    ),
+  ).size
 
-/** The part of the cure whose subjects take less harm for this reason, and none that is worse than before. */
+/** The part of the cure whose subjects take less harm. Harm that is as bad, and only has another reason now, is no gain. */
 export function helpingPart({ reason, cure, before, after, isCompared }: Comparison): Cure {
   const helps = (subject: string): boolean => {
     const [old = [], fresh = []] = [before, after].map(({ cases }) =>
       cases.filter(({ harm, rehearsal }) => harm.subject === subject && isCompared(rehearsal)),
     )
-    const own = (cases: readonly Case[]) => cases.filter(({ harm }) => harm.reason === reason)
+    const own = old.filter(({ harm }) => harm.reason === reason)
+    const severity = severityOf(worstOf(own.map(({ harm }) => harm.outcome)))
     const isUp = after.report.workloads.some((one) => one.subject === subject && one.ready)
-    return (
-      isUp &&
-      total(own(fresh)) < total(own(old)) &&
-      Math.max(0, ...severities(fresh)) <= Math.max(...severities(old))
-    )
+    return isUp && countFrom(severity, fresh) < countFrom(severity, old)
   }
   return new Map([...cure].filter(([subject]) => helps(subject)))
 }

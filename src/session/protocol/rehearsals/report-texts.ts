@@ -40,15 +40,15 @@ export function assumptionsOf({
     {
       title: text('Some seconds are Kubernetes’ own.', '有些时间是 Kubernetes 定的。'),
       text: text(
-        `It notices a dead node after about 50 s, waits 5 min for it, and 6 more for a disk. Assumed are pulls, attaching a disk, and ${restart} s for a node’s restart.`,
-        `约 50 秒发现节点失联，再等节点 5 分钟、等磁盘 6 分钟。拉镜像、挂磁盘的时间和节点重启的 ${restart} 秒是假定的。`,
+        `It notices a dead node after about 50 s, and waits 5 min for it. Assumed are pulls, attaching a disk, and ${restart} s for a node’s restart.`,
+        `约 50 秒发现节点失联，再等节点 5 分钟。拉镜像、挂磁盘的时间和节点重启的 ${restart} 秒是假定的。`,
       ),
     },
     {
       title: text('Only what was measured counts.', '只算实测到的。'),
       text: text(
-        'Each Service is asked on its own, so a caller doesn’t fail with what it only names. Nothing adds machines.',
-        '每个 Service 单独测，只在配置里提到的调用不会连累调用方。不会自动加机器。',
+        'Each Service is asked on its own, so a caller doesn’t fail with what it only names. Nothing adds machines, or deletes a dead Node, as a cloud may.',
+        '每个 Service 单独测，只在配置里提到的调用不会连累调用方。不会像云那样自动加机器、删掉断电的 Node。',
       ),
     },
     {
