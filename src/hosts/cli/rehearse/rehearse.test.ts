@@ -112,7 +112,13 @@ test('it reads the standard input, prints a table, and passes if the finding is 
   )
   expect(code).toBe(0)
   expect(stdout).toMatch(/^ +drain +node-\d +outage +down \d+ s: web$/m)
-  for (const part of ['Accepted with --ignore', 'Rehearsed fix', 'Cost: ', 'replicas: 2', 'were replaced'])
+  for (const part of [
+    'Accepted with --ignore',
+    'A change that helps',
+    'Cost: ',
+    'replicas: 2',
+    'were replaced',
+  ])
     expect(stdout).toContain(part)
   expect(stderr).toContain('--ignore recreate matches no finding')
   expectNoSecret(stdout + stderr)
@@ -131,7 +137,7 @@ test('--markdown has a table, absolute links and folded patches, also for files 
   expect(code).toBe(0)
   expect(stdout).toMatch(/^\| drain \| `node-\d` \| outage \|/m)
   expect(stdout).toContain('(<https://example.org/v/#~')
-  expect(stdout).toMatch(/<details><summary>Rehearsed fix.*```yaml/s)
+  expect(stdout).toMatch(/<details><summary>A change that helps.*```yaml/s)
   expectNoSecret(stdout)
 })
 

@@ -80,7 +80,7 @@ function fixBlocks(fix: FixResult | null): readonly Block[] {
   return [
     {
       is: 'details',
-      summary: `Rehearsed fix: ${title.en}`,
+      summary: `A change that helps: ${title.en}`,
       blocks: [
         { is: 'list', items },
         { is: 'yaml', text: patch },
