@@ -100,9 +100,6 @@ spec:
           image: example.com/tickets/search:1.0
           resources:
             requests: { cpu: 500m, memory: 1Gi }
-          readinessProbe:
-            httpGet: { path: /healthz, port: 8080 }
-            periodSeconds: 5
 ---
 apiVersion: v1
 kind: Service
@@ -270,6 +267,15 @@ spec:
           readinessProbe:
             httpGet: { path: /healthz, port: 8080 }
             periodSeconds: 5
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: seats
+spec:
+  minAvailable: 2
+  selector:
+    matchLabels: { app: seats }
 ---
 apiVersion: v1
 kind: ConfigMap
