@@ -1,4 +1,4 @@
-// `npm run screenshot`: records the animated images of the READMEs from the real start page, and photographs an experiment.
+// `npm run screenshot`: records the animated images of the READMEs from the real start page, and photographs an experiment and a report.
 // Run it on an idle machine, or the images stutter.
 import { join } from 'node:path'
 import { root } from '../run/install.mjs'
@@ -6,6 +6,7 @@ import { recordLivingPicture } from './animated-screenshot.ts'
 import { withBuiltPage } from './built-page-browser.ts'
 
 const START = { width: 1366, height: 768 }
+const REPORT_MILLIS = 600_000
 
 await withBuiltPage(async (browser, address) => {
   for (const [language, file] of [
@@ -23,6 +24,15 @@ await withBuiltPage(async (browser, address) => {
     await played.waitFor()
     await page.screenshot({
       path: join(root, 'docs', 'images', `experiment-${language}.png`),
+      animations: 'disabled',
+    })
+    await page.goto(`${address}?scenario=lab&application=tickets&lang=${language}`)
+    await page.locator('.own-rehearse button').click()
+    await page.locator('.report-head [aria-busy="true"]').waitFor()
+    await page.locator('.report-head [aria-busy="false"]').waitFor({ timeout: REPORT_MILLIS })
+    await page.mouse.move(0, 0)
+    await page.screenshot({
+      path: join(root, 'docs', 'images', `report-${language}.png`),
       animations: 'disabled',
     })
     await page.close()

@@ -25,6 +25,7 @@ export const pictures = [
   'src/ui/packet/machine.css',
   'src/ui/packet/packet-card.css',
   'src/ui/packet/packet-view.css',
+  'src/features/lab/ui/rehearsals/picture/',
   'src/features/lessons/ui/experiment/chart/',
   'src/features/practice/ui/incident/shop.css',
 ]

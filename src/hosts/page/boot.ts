@@ -170,6 +170,8 @@ async function showCourse(startHost: () => HostConnection): Promise<ComponentTyp
  * changes. Links within the page have a fragment, too.
  */
 function openPasted(): void {
+  // The report has its own entries in the browser's history.
+  if (useMode.getState().report && window.history.state !== null) return
   const { search, hash } = window.location
   const address = parseAddress(search, hash)
   // The lab may have taken the start page's place, and Back returns there.

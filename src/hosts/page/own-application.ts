@@ -28,7 +28,7 @@ export async function enterLab(application: string | null): Promise<void> {
   const isInLab = before.get('scenario') === 'lab' || before.has('application')
   window.history[isInLab ? 'replaceState' : 'pushState'](null, '', `?${query}`)
   select(null)
-  useMode.setState({ dropScreen: false, draft: null, dialog: null })
+  useMode.setState({ dropScreen: false, report: false, draft: null, dialog: null })
   showLab()
 }
 

@@ -1,8 +1,11 @@
 // The page that is drawn. The start page gives way to the lab when the reader drops files on it. Loading the lab by its address
-// would lose the files, which are stored nowhere. An experiment takes the whole page, and shows that page again for one moment.
+// would lose the files, which are stored nowhere. An experiment or a report takes the whole page, and shows that page again for
+// one moment.
 
 import type { ComponentType } from 'react'
+import { Suspense } from 'react'
 import { create } from 'zustand'
+import { ReportPage } from '../../features/lab/ui/rehearsals/lazy-page.ts'
 import { ExperimentPage } from '../../features/lessons/ui/experiment/lazy-page.ts'
 import { useMode } from '../../ui/store/mode.ts'
 
@@ -33,7 +36,17 @@ export async function loadLab(): Promise<() => void> {
 
 export function ShownPage({ first }: { readonly first: ComponentType }) {
   const Page = useLab(({ lab }) => lab) ?? first
-  return useMode(({ experiment }) => experiment) ? (
+  const isReport = useMode(({ report }) => report)
+  const isExperiment = useMode(({ experiment }) => experiment)
+  if (isReport)
+    return (
+      <Suspense fallback={null}>
+        <ReportPage>
+          <Page />
+        </ReportPage>
+      </Suspense>
+    )
+  return isExperiment ? (
     <ExperimentPage>
       <Page />
     </ExperimentPage>

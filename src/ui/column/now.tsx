@@ -10,7 +10,10 @@ import { isSystem } from '../cluster-state/system-pods.ts'
 import { Button } from '../design/controls/button.tsx'
 import { withoutMarks } from '../design/sentence.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { useMode } from '../store/mode.ts'
+import { useOwnApplication } from '../store/own-files.ts'
 import { openPacketView } from '../store/packet-choice.ts'
+import { openReport } from '../store/rehearsals.ts'
 import type { View } from '../store/view.ts'
 import { useView } from '../store/view.ts'
 import { Icon } from './icon.tsx'
@@ -41,6 +44,7 @@ export function Now({ problems, isUntouched = false, hide }: NowProps) {
             {texts.followLost}
           </Button>
         ) : null}
+        {problems?.length === 0 ? <ReportButton /> : null}
         {hide === undefined ? null : (
           <Button variant="link" className="column-link" onClick={hide}>
             {texts.hideNow}
@@ -57,6 +61,25 @@ export function Now({ problems, isUntouched = false, hide }: NowProps) {
       {problems === null ? null : <Recovering />}
     </section>
   )
+}
+
+/** For a cluster that is the reader's alone, and small enough to be copied. Their own files have this button in their section. */
+function ReportButton() {
+  const texts = useTexts().column
+  const hasFiles = useOwnApplication() !== null
+  const isFree = useMode(
+    ({ attached, experiment, report, draft, present }) =>
+      !attached && !experiment && !report && draft === null && (present || !hasFiles),
+  )
+  const hasPods = useView(
+    ({ lesson, practice, fleet, stage }) =>
+      lesson === null && practice === null && fleet === null && !Object.values(stage.pods).every(isSystem),
+  )
+  return isFree && hasPods ? (
+    <Button variant="strong" size="small" onClick={openReport}>
+      {texts.willItSurvive}
+    </Button>
+  ) : null
 }
 
 /** Replaces Now in a task or an exercise, until the reader asks for the hint. */

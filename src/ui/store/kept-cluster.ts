@@ -59,6 +59,7 @@ export const keepCluster = (): void =>
       practice === null &&
       !useMode.getState().attached &&
       !useMode.getState().experiment &&
+      !useMode.getState().report &&
       timeline.marks.length > 0,
     keep,
   )

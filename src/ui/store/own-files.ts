@@ -18,6 +18,8 @@ export interface OwnApplication {
   readonly files: FolderFiles
   /** The files that the report is about. */
   readonly applied: FolderFiles
+  /** The paths of the files that kept fixes have changed. */
+  readonly fixed: readonly string[]
   readonly report: ApplicationReport
   readonly machines: ApplicationMachines
   /** Identifies the cluster that was opened for it. */
@@ -58,6 +60,12 @@ export function useOwnApplication(): OwnApplication | null {
   return useOwnFiles(({ application }) => (application?.scenario === shown ? application : null))
 }
 
+/** The same, for code outside of components. */
+export function shownApplication(): OwnApplication | null {
+  const { application } = useOwnFiles.getState()
+  return application?.scenario === useView.getState().scenario ? application : null
+}
+
 async function working<T>(work: OwnFiles['work'], action: () => Promise<T>): Promise<T> {
   useView.setState({ opening: 0 })
   useOwnFiles.setState({ work })
@@ -74,7 +82,9 @@ export const openOwnFiles = (files: FolderFiles, wanted: WantedMachines): Promis
     const report = await call('openApplication', { files, machines: wanted })
     if (report.machines === null) return report
     const { scenario } = useView.getState()
-    const application = { files, applied: files, report, machines: report.machines, scenario }
+    const before = useOwnFiles.getState().application
+    const fixed = before?.files === files ? before.fixed : []
+    const application = { files, applied: files, fixed, report, machines: report.machines, scenario }
     useOwnFiles.setState({ application, unopened: null, isUnopenedShown: false, place: null, wanted: {} })
     return report
   })
@@ -88,6 +98,17 @@ export const editOwnFile = (name: string, text: string): void =>
 /** Applies the edited files to the running cluster. */
 export const applyOwnFiles = ({ files }: OwnApplication): Promise<void> =>
   working('applying', async () => change({ applied: files, report: await call('applyApplication', files) }))
+
+/** Says that the cluster on the page is the application's, after it has been replayed. */
+export const adoptShownCluster = (): void => change({ scenario: useView.getState().scenario })
+
+/** Takes the files with a fix in place of the reader's, and applies them. */
+export async function keepFixedFiles(files: FolderFiles, edited: readonly string[]): Promise<void> {
+  const application = shownApplication()
+  if (application === null) return
+  change({ files, fixed: [...new Set([...application.fixed, ...edited])] })
+  await applyOwnFiles({ ...application, files })
+}
 
 /** All but packed charts, in order. */
 export const editableNames = (files: FolderFiles): readonly string[] =>

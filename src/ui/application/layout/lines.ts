@@ -109,7 +109,11 @@ function memberOf(scene: Scene, workload: ApplicationWorkload, service: Applicat
   return { workload, items: [...present, ...coming] }
 }
 
-function linesIn(scene: Scene): readonly Line[] {
+/** What decides the lines and their order. Pods don't. */
+type Relations = Pick<Scene, 'application' | 'requested' | 'direction'>
+type MakeMember = (workload: ApplicationWorkload, service: ApplicationService | null) => Member
+
+function linesIn(scene: Relations, makeMember: MakeMember): readonly Line[] {
   const { workloads, services, entrances, calls } = scene.application
   const byId = new Map(services.map((service) => [service.id, service]))
   const shown = workloads.filter(
@@ -128,7 +132,7 @@ function linesIn(scene: Scene): readonly Line[] {
       namespace,
       name,
       service,
-      members: own.map((workload) => memberOf(scene, workload, service)),
+      members: own.map((workload) => makeMember(workload, service)),
       services: [...ids].flatMap((id) => byId.get(id) ?? []),
       entrances: entrances.filter((entrance) => ids.has(entrance.service)),
       calls: own.flatMap((workload) => callsFrom.get(workload.key) ?? []),
@@ -145,7 +149,7 @@ function indexOf(lines: readonly Line[]): ReadonlyMap<string, Line> {
   ])
 }
 
-function linksOf({ application, requested }: Scene, lineOf: ReadonlyMap<string, Line>): readonly Link[] {
+function linksOf({ application, requested }: Relations, lineOf: ReadonlyMap<string, Line>): readonly Link[] {
   const links = new Map<string, Link>()
   const add = (caller: string | null, callee: string, more: Partial<Link>): void => {
     const from = caller === null ? CLIENTS : lineOf.get(caller)?.key
@@ -167,7 +171,11 @@ function linksOf({ application, requested }: Scene, lineOf: ReadonlyMap<string, 
 }
 
 /** Depth first from the entrances, so that what a Service calls stands near it. A line waits until its callers have their places. */
-function inCallOrder({ direction }: Scene, lines: readonly Line[], links: readonly Link[]): readonly Line[] {
+function inCallOrder(
+  { direction }: Relations,
+  lines: readonly Line[],
+  links: readonly Link[],
+): readonly Line[] {
   const byKey = new Map(lines.map((line) => [line.key, line]))
   // A worker that only names a Service stays at the end.
   const counted = links.filter(({ from, isNamed }) => !isNamed || byKey.get(from)?.service !== null)
@@ -199,12 +207,18 @@ export interface Outline {
   readonly lineOf: ReadonlyMap<string, Line>
 }
 
-export function outlineOf(scene: Scene): Outline {
-  const lines = scene.direction?.isDockerAlone === true ? [] : linesIn(scene)
+function outlineWith(scene: Relations, makeMember: MakeMember): Outline {
+  const lines = scene.direction?.isDockerAlone === true ? [] : linesIn(scene, makeMember)
   const lineOf = indexOf(lines)
   const links = linksOf(scene, lineOf)
   return { lines: inCallOrder(scene, lines, links), links, lineOf }
 }
+
+export const outlineOf = (scene: Scene): Outline =>
+  outlineWith(scene, (workload, service) => memberOf(scene, workload, service))
+
+export const outlineWithoutPods = (application: Scene['application']): Outline =>
+  outlineWith({ application, requested: [], direction: null }, (workload) => ({ workload, items: [] }))
 
 export const itemsOf = ({ members }: Line): readonly Item[] => members.flatMap(({ items }) => items)
 

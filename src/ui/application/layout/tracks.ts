@@ -54,9 +54,16 @@ export function laneOf(
 }
 
 /** The clients' corner of the head. Its box names the first entrance, and counts the others. */
-export function clientsOf({ application }: Scene, x: number, right: number, hasEntrance: boolean): Clients {
+export function clientsOf(
+  { application, stage }: Scene,
+  x: number,
+  right: number,
+  hasEntrance: boolean,
+): Clients {
   const served = application.entrances.filter(({ isServed }) => isServed)
-  const [first] = hasEntrance ? served : []
+  // A rehearsal's requests go straight to each Service.
+  const isProbed = Object.values(stage.hosts).some(({ role }) => role === 'prober')
+  const [first] = hasEntrance && !isProbed ? served : []
   const left = Math.max(4, x - 14)
   const box = { x: left, y: 4, width: right - left, height: 36 }
   if (first === undefined) return { box, x, entrance: null }

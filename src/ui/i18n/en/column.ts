@@ -28,6 +28,7 @@ export const column = {
   rootCauses: (sentences: readonly string[]) => `What is wrong: ${sentences.join('; ')}`,
   or: 'or',
   reveal: (line: string) => `Run ${line}`,
+  willItSurvive: 'Will it survive?',
   followLost: 'Follow a lost request',
   askNow: 'Hint: what is wrong now?',
   hideNow: 'Hide',

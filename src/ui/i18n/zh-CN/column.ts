@@ -34,6 +34,7 @@ export const column: Texts<typeof english> = {
   rootCauses: (sentences) => `现在的问题：${sentences.join('；')}`,
   or: '或',
   reveal: (line) => `运行 ${line}`,
+  willItSurvive: '扛得住吗？',
   followLost: '跟踪一个丢失的请求',
   askNow: '提示：现在哪里有问题？',
   hideNow: '收起',

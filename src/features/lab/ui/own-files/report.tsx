@@ -5,14 +5,16 @@ import { useState } from 'react'
 import type { Mistake } from '../../../../session/protocol/application-report.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Popover } from '../../../../ui/design/controls/popover.tsx'
-import { useLateTexts } from '../../../../ui/i18n/use-texts.ts'
+import { useLateTexts, useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { openDrawerTab } from '../../../../ui/store/mode.ts'
 import type { OwnApplication } from '../../../../ui/store/own-files.ts'
 import { useOwnApplication, useOwnFiles } from '../../../../ui/store/own-files.ts'
 import { showPane } from '../../../../ui/store/pane.ts'
+import { openReport } from '../../../../ui/store/rehearsals.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { OtherMachines } from './machine-choice.tsx'
 import { AssumptionList, MistakeList } from './report-lists.tsx'
+import { SaveButton } from './save-button.tsx'
 
 function edit(place: Pick<Mistake, 'file' | 'line'> | null): void {
   if (place !== null) useOwnFiles.setState({ place: { ...place } })
@@ -27,6 +29,7 @@ export function OwnFilesReport() {
 
 function Report({ application }: { readonly application: OwnApplication }) {
   const texts = useLateTexts().ownFiles
+  const { column } = useTexts()
   const { report, machines } = application
   const { mistakes, assumptions } = report
   const [chosen, choose] = useState<boolean | null>(null)
@@ -81,6 +84,15 @@ function Report({ application }: { readonly application: OwnApplication }) {
           </AssumptionList>
         </div>
       ) : null}
+      {report.workloads === 0 ? null : (
+        <div className="own-rehearse">
+          <Button variant="strong" title={texts.rehearseAbout} onClick={openReport}>
+            {column.willItSurvive}
+          </Button>
+          <SaveButton application={application} />
+          {application.fixed.length === 0 ? <span>{texts.rehearseAbout}</span> : null}
+        </div>
+      )}
     </section>
   )
 }

@@ -1,0 +1,94 @@
+// "Will it survive?" in the page: the report, a moment of a rehearsal, and a fix that is tried, kept and saved.
+
+import { readFile } from 'node:fs/promises'
+import { reportTexts } from '../src/features/lab/ui/rehearsals/texts.ts'
+import { expectAccessible } from './accessible.ts'
+import { expect, test } from './vitrine-page.ts'
+
+const PLAYED = { timeout: 90_000 }
+
+const web = `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: web }
+spec:
+  # One is enough, we thought.
+  replicas: 1
+  selector: { matchLabels: { app: web } }
+  template:
+    metadata: { labels: { app: web } }
+    spec:
+      containers:
+        - name: web
+          image: example.com/web:1
+          readinessProbe: { tcpSocket: { port: 80 } }
+          lifecycle: { preStop: { sleep: { seconds: 5 } } }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: web }
+spec: { selector: { app: web }, ports: [{ port: 80 }] }
+`
+
+test('a finding is watched, and its fix goes into the files and the cluster', async ({ page, open }) => {
+  test.setTimeout(240_000)
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  const texts = reportTexts.en
+  await page.evaluate((text) => window.vitrine!.openApplication({ 'web.yaml': text }, { nodes: 2 }), web)
+  await vitrine.button(texts.title).click()
+  await vitrine.button(texts.details).click()
+  await page.getByLabel(texts.seeds).fill('1')
+  await page.getByRole('dialog').getByRole('button', { name: texts.again }).click()
+  await expect(vitrine.button(texts.tryFirst)).toBeVisible(PLAYED)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(texts.headlines.fails(3, 6))
+  await expectAccessible(page)
+
+  const mark = page.getByRole('table').getByRole('button', { name: /loses power: web, down/ })
+  await mark.press('Enter')
+  await expect(vitrine.button(texts.toReport)).toBeFocused(PLAYED)
+  expect((await vitrine.state()).faults).toHaveLength(1)
+  await page.goBack()
+  await expect(mark).toBeFocused()
+
+  await vitrine.button(texts.tryFirst).click()
+  await expect(vitrine.button(texts.keep)).toBeVisible(PLAYED)
+  await expect(
+    page.getByRole('table', { name: texts.after }).getByRole('button', { name: /loses power: web, down/ }),
+  ).toHaveCount(0)
+  await expectAccessible(page)
+  await vitrine.button(texts.keep).click()
+  await expect(page.getByText(texts.kept)).toBeVisible(PLAYED)
+  await vitrine.button(texts.toCluster).click()
+  await expect.poll(async () => (await vitrine.state()).pods.length, PLAYED).toBeGreaterThan(1)
+  expect((await vitrine.state()).faults).toEqual([])
+  const download = page.waitForEvent('download')
+  await vitrine.button(vitrine.texts.ownFiles.saveOne('web.yaml')).click()
+  expect(await readFile(await (await download).path(), 'utf8')).toContain(
+    '# One is enough, we thought.\n  replicas: 2',
+  )
+})
+
+test('a running cluster is rehearsed on a phone, and comes back as it was', async ({ page, open }) => {
+  test.setTimeout(180_000)
+  await page.setViewportSize({ width: 390, height: 844 })
+  const vitrine = await open({ language: 'zh-CN', query: { scenario: 'lab', nodes: '2' } })
+  const texts = reportTexts['zh-CN']
+  await page.evaluate(async () => {
+    await window.vitrine!.kubectl('kubectl run web --image=nginx --port=80 --expose')
+    await window.vitrine!.pause()
+  })
+  await vitrine.pass(30)
+  const digest = () => page.evaluate(() => window.vitrine!.digest())
+  const before = await digest()
+  await vitrine.button(texts.title).click()
+  await expect(vitrine.button(texts.watch).first()).toBeVisible(PLAYED)
+  await expect(vitrine.button(texts.cancel)).toBeHidden(PLAYED)
+  await expect(page.getByRole('table')).toBeHidden()
+  await expectAccessible(page)
+  await vitrine.button(texts.watch).first().click()
+  await expect(vitrine.button(texts.toReport)).toBeVisible(PLAYED)
+  expect(await digest()).not.toBe(before)
+  await vitrine.button(texts.toReport).click()
+  await vitrine.button(texts.toCluster).click()
+  await expect(vitrine.now).toBeVisible(PLAYED)
+  expect(await digest()).toBe(before)
+})
