@@ -261,8 +261,9 @@ class Inquiry {
         service: null,
         amount: count,
       } as const
-      if (before.kind === 'StatefulSet' && waiting === 0 && count < wantedBy(before))
-        this.notes.add('member-stays')
+      const othersServe = now !== undefined && count < wantedBy(now)
+      if (othersServe && before.kind === 'StatefulSet' && waiting === 0) this.notes.add('member-stays')
+      else if (othersServe && obstaclesOf(end, now).join() === 'placement-rule') this.notes.add('rule-holds')
       else if (!this.blameObstacles(subject, what)) this.blameAtEnd({ ...what, reason: 'other', subject })
       return [{ subject, count }]
     })

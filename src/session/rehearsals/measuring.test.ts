@@ -152,6 +152,25 @@ test('a disk stays with its Pod on a dead node', async () => {
   expect(findings[0]?.consequences[0].stress.en).toBe('stays down')
 })
 
+test('a replacement that waits for its rule is no finding, while the other Pods serve', async () => {
+  const { findings, rehearsals, notes } = await rehearse([...WEAKNESSES['placement-rule'].cured, service()], {
+    only: ['drain'],
+  }).finished()
+  expect(findings).toEqual([])
+  expect(rehearsals[0]).toMatchObject({ outcome: 'degraded', pending: [{ count: 1 }] })
+  expect(notes[0]?.en).toContain('stays Pending')
+})
+
+test('a database is not offered a second Pod', async () => {
+  const database = web({ spec: { replicas: 1 }, container: { image: 'postgres:17' } })
+  const [finding] = (await rehearse([database, service()], { only: ['drain'] }).finished()).findings
+  expect(finding).toMatchObject({
+    cause: 'single-replica',
+    field: null,
+    noFix: { en: expect.stringContaining('replication') },
+  })
+})
+
 test('a change that does not help is not offered', async () => {
   const pinned = web({ spec: { replicas: 1 }, pod: { nodeSelector: { 'kubernetes.io/hostname': 'node-1' } } })
   const run = rehearse([pinned, service()], { only: ['upgrade'] })

@@ -100,7 +100,9 @@ export function* playRehearsal(
     outcome: worstOf([
       ...services.map(outcomeOf),
       ...harms.map(({ outcome }) => outcome),
-      verdict.pending.length > 0 ? 'degraded' : 'survives',
+      course.undrained !== undefined && course.isAtRest ? 'stuck' : 'survives',
+      // What the time limit has cut short hasn't passed.
+      verdict.pending.length > 0 || !course.isAtRest ? 'degraded' : 'survives',
     ]),
     seconds: secondsOf(branch.head - healthy.view.now),
     services,

@@ -34,7 +34,7 @@ export interface Case {
 const PRE_STOP_SECONDS = 5
 /** A second Pod of these would be a second, separate database. A stand-in can't show that, so the name has to. */
 const DATABASE =
-  /redis|valkey|postgres|mysql|mariadb|mongo|rabbitmq|kafka|zookeeper|etcd|cassandra|elasticsearch|opensearch|minio|clickhouse|influx|prometheus$|jaeger|all-in-one/
+  /(?:^|-)(?:redis|valkey|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|rabbitmq|kafka|zookeeper|etcd|cassandra|elasticsearch|opensearch|minio|clickhouse|influxdb|prometheus|jaeger)(?:-server|-alpine)?$/
 
 const no = (limit: Limit): Remedy => ({ limit })
 
@@ -86,10 +86,11 @@ const sharesDisk = ({ cluster, workload }: Case): boolean =>
       ?.spec.accessModes?.every((mode) => mode.startsWith('ReadWriteOnce')),
   )
 
-const keepsData = (one: Case): boolean =>
-  sharesDisk(one) ||
-  one.workload.kind === 'StatefulSet' ||
-  DATABASE.test(parseImage(podSpecOf(one.workload)?.containers[0]?.image ?? '').name)
+function keepsData(one: Case): boolean {
+  const { name = '', image = '' } = podSpecOf(one.workload)?.containers[0] ?? {}
+  const isDatabase = DATABASE.test(name) || DATABASE.test(parseImage(image).name)
+  return isDatabase || sharesDisk(one) || one.workload.kind === 'StatefulSet'
+}
 
 function twoReplicas(one: Case): Remedy {
   const { cluster, workload } = one

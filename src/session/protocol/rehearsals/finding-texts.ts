@@ -5,8 +5,6 @@ import { listOf, text } from '../names.ts'
 import type { Harm, Reason } from './jobs.ts'
 import type { Rehearsal } from './report.ts'
 
-const MAX_NAMED = 3
-
 export interface Who {
   readonly en: string
   readonly zh: string
@@ -16,7 +14,8 @@ export interface Who {
 /** The last part of a subject, or of a Service's id. */
 const nameOf = (subject: string): string => subject.slice(subject.lastIndexOf('/') + 1)
 
-export function whoOf(subjects: readonly string[]): Who {
+/** @param most a longer list has two names and a number */
+export function whoOf(subjects: readonly string[], most = 3): Who {
   const names = subjects.map(nameOf)
   // Equal names in different namespaces keep these.
   const clear = names.map((name, index) =>
@@ -24,7 +23,7 @@ export function whoOf(subjects: readonly string[]): Who {
   )
   const [first, second] = clear
   const list =
-    clear.length <= MAX_NAMED
+    clear.length <= most
       ? listOf(clear)
       : text(
           `${first}, ${second} and ${clear.length - 2} more`,
@@ -50,8 +49,8 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
       text(isOne ? `${en} has one Pod` : `${en} have one Pod each`, `${zh}${isOne ? '' : '都'}只有 1 个 Pod`),
     tag: text('1 Pod', '1 个 Pod'),
     why: text(
-      'While the only Pod is replaced, nobody answers. After a power cut, Kubernetes waits about six minutes before it even starts.',
-      '唯一的 Pod 被替换时，没有谁来接请求。如果是断电，Kubernetes 要等大约 6 分钟才开始替换。',
+      'While the only Pod is replaced, the Service is down. After a power cut, Kubernetes waits about six minutes before it even starts.',
+      '唯一的 Pod 被替换时，Service 就中断了。如果是断电，Kubernetes 要等大约 6 分钟才开始替换。',
     ),
     lesson: 'node-down',
   },
@@ -167,7 +166,7 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
     tag: text('bare Pod', '没有属主'),
     why: text(
       'Only a controller makes a new Pod. One that you create directly is gone for good.',
-      '只有控制器会补上新 Pod。直接创建的 Pod，没了就是没了。',
+      '只有控制器会补上新 Pod。直接创建的 Pod，删除了就不会再有。',
     ),
     lesson: 'who-keeps-it',
   },

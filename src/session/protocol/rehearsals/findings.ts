@@ -9,6 +9,9 @@ import { causeOf } from './jobs.ts'
 import type { Consequence, RehearsalFinding, RehearsalResult } from './report.ts'
 import { REHEARSAL_KINDS, severityOf } from './terms.ts'
 
+/** So many workloads without a fix are all named. */
+const MAX_WITHOUT_FIX = 8
+
 /** A harm in its rehearsal. */
 export interface Case {
   readonly harm: Harm
@@ -67,7 +70,13 @@ function findingOf(reason: Reason, all: readonly Case[], seeds: readonly number[
     'limit' in remedy ? [{ subject, limit: remedy.limit }] : [],
   )
   const limits = [...groupBy(limited, ({ limit }) => limit)].map(([limit, own]) =>
-    limitText(whoOf(own.map(({ subject }) => subject)), limit),
+    limitText(
+      whoOf(
+        own.map(({ subject }) => subject),
+        MAX_WITHOUT_FIX,
+      ),
+      limit,
+    ),
   )
   const remedy = [...remedies.values()].find((one) => 'kind' in one)
   const title = titleOf(whoOf(subjects), worst.harm)

@@ -69,7 +69,7 @@ export const REMEDY_WORDS: Readonly<Record<RemedyKind, RemedyWords>> = {
     field: 'strategy',
     title: text('Start a new Pod first', '先启动新 Pod'),
     cost: text(
-      'It needs room for one more Pod, and two versions run at once. Somebody may have had a reason to avoid that.',
+      'It needs room for one more Pod, and two versions run at once. The author may have had a reason to avoid that.',
       '要多留 1 个 Pod 的位置，新旧版本还会同时运行。当初也许正是为了避免这个。',
     ),
   },
@@ -114,7 +114,7 @@ const LIMITS: Readonly<Record<Limit, LocalizedText>> = {
     '得用跨可用区的存储，或者在磁盘旁边留备用节点，或者让程序自己复制数据。',
   ),
   'disk-wait': text(
-    'after a power cut, somebody has to free the disk: with the taint `node.kubernetes.io/out-of-service`, or by deleting the Node.',
+    'after a power cut, an admin has to free the disk: with the taint `node.kubernetes.io/out-of-service`, or by deleting the Node.',
     '断电之后，得有人来释放磁盘：给节点加上 `node.kubernetes.io/out-of-service` 污点，或者删掉这个 Node。',
   ),
   'disk-shared': text(
@@ -123,7 +123,7 @@ const LIMITS: Readonly<Record<Limit, LocalizedText>> = {
   ),
   'one-disk': text('with one disk, the old Pod has to stop first.', '只有一块磁盘，旧 Pod 必须先停。'),
   identity: text(
-    'somebody has to delete the Node, or taint it `node.kubernetes.io/out-of-service`.',
+    'an admin has to delete the Node, or taint it `node.kubernetes.io/out-of-service`.',
     '得有人删掉这个 Node，或者给它加上 `node.kubernetes.io/out-of-service` 污点。',
   ),
   'no-owner': text('put the Pod into a Deployment.', '把这个 Pod 放进 Deployment。'),
@@ -148,5 +148,5 @@ export const USELESS = {
     text(`With the change, ${en} didn’t come up on these machines.`, `改过之后，${zh}在这些机器上启动不了。`),
   worse: text('With the change, more rehearsals got stuck.', '改过之后，卡住的演练反而更多了。'),
   same: text('The usual change was rehearsed, and didn’t help.', '常用的改法演练过了，没有用。'),
-  unplayed: text('The change could not be rehearsed.', '这个改动没能演练。'),
+  unplayed: text('The change couldn’t be rehearsed.', '这个改动没能演练。'),
 }

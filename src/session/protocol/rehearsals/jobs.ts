@@ -35,7 +35,7 @@ export interface Plan
 }
 
 /** What would be true of any application. */
-export type Note = 'dead-node' | 'member-stays' | 'member-service' | 'by-endpoints'
+export type Note = 'dead-node' | 'member-stays' | 'rule-holds' | 'member-service' | 'by-endpoints'
 
 /** A missing budget has its own sentences. Its public cause is `other`. */
 export type Reason = Cause | 'no-budget'

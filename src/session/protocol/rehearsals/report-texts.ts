@@ -11,8 +11,12 @@ export const NOTES: Readonly<Record<Note, LocalizedText>> = {
     '断电后大约 50 秒内，请求还会发给那个节点上的 Pod。任何应用都是这样，只有客户端重试才能掩盖。',
   ),
   'member-stays': text(
-    'A StatefulSet’s Pod on a dead node isn’t replaced until somebody deletes the Node. That’s true of any StatefulSet.',
+    'A StatefulSet’s Pod on a dead node isn’t replaced until an admin deletes the Node. That’s true of any StatefulSet.',
     '断电节点上的 StatefulSet Pod，要等有人删掉这个 Node 才会被替换。所有 StatefulSet 都是这样。',
+  ),
+  'rule-holds': text(
+    'While a node is out, a replacement stays Pending if its rules allow no other node. That’s what such a rule asks for, and the other Pods serve.',
+    '少一个节点时，如果规则不允许去别的节点，替换的 Pod 就一直是 Pending。规则要的就是这样，其余的 Pod 照常服务。',
   ),
   'member-service': text(
     'A Service for one member of a StatefulSet is down whenever that member is. Those are left out.',
@@ -53,7 +57,7 @@ export function assumptionsOf({
     },
     {
       title: text('Any replica can do the job.', '任何副本都能干活。'),
-      text: text('Leaders, quorums and load aren’t played.', '不模拟 Leader、法定人数和负载。'),
+      text: text('Leaders, quorums and load aren’t played.', '不模拟 Leader、是否过半数，也不模拟负载。'),
     },
   ]
 }
