@@ -456,6 +456,7 @@ export function scenarioView({ scenario, seed }: Pick<Session, 'scenario' | 'see
     parts: scenario.parts,
     ...(scenario.hasSteps ? { hasSteps: true } : {}),
     ...(scenario.experiment === undefined ? {} : { hasExperiment: true }),
+    ...(scenario.endsInReport ? { endsInReport: true } : {}),
     benchmarks: scenario.benchmarks?.clusters.map(({ label }) => label),
     chapters: scenario.chapters.map((chapter) => {
       const command = chapter.do.find((operation) => 'kubectl' in operation)

@@ -63,6 +63,8 @@ export interface ScenarioView extends ScenarioSummary {
   readonly hasSteps?: true | undefined
   /** True if it has an experiment, which `openTries` plays. */
   readonly hasExperiment?: true | undefined
+  /** True if its end leads to the report of its cluster's rehearsals. */
+  readonly endsInReport?: true | undefined
   /** The labels of the clusters that it compares. The runner plays each as a job. */
   readonly benchmarks?: readonly LocalizedText[] | undefined
   /** True if its milestones are the numbered steps of a Pod's creation. */

@@ -259,6 +259,13 @@ export const scenarioFile = z
     advice: z
       .optional(advice)
       .check(z.describe("Questions about the reader's own case at the end, and what follows for him.")),
+    endsInReport: z
+      .optional(z.boolean())
+      .check(
+        z.describe(
+          'Its end offers "Will it survive?" for its cluster, and then the screen for one’s own files.',
+        ),
+      ),
     benchmarks: z
       .optional(benchmarks)
       .check(z.describe('Clusters that nobody sees, built in other ways, which do the same, to compare.')),

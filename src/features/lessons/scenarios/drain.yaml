@@ -10,6 +10,7 @@ about:
   zh-CN: >-
     两台机器都要重启，一台一台来。没有故障，小店也有两个 Pod，都在 node-1 上。只要先把 Pod 挪开就行，还能出什么事？
 moment: held
+endsInReport: true
 seed: 3
 topology: { controlPlanes: 1, etcd: 3, nodes: 2 }
 settle: 20s

@@ -1,4 +1,4 @@
-// The button at a lesson's end that opens its experiment. Until the goal is reached, it is the next thing to do, also for a clicker.
+// The button at a lesson's end that opens its experiment. While it is the next thing to do, a clicker presses it, too.
 
 import './offer.css'
 import { useEffect } from 'react'
@@ -21,7 +21,13 @@ async function begin(): Promise<void> {
   }
 }
 
-export function ExperimentOffer({ lesson, isWon }: { readonly lesson: string; readonly isWon: boolean }) {
+interface ExperimentOfferProps {
+  readonly lesson: string
+  readonly isWon: boolean
+  readonly isNext: boolean
+}
+
+export function ExperimentOffer({ lesson, isWon, isNext }: ExperimentOfferProps) {
   const texts = useExperimentTexts()
   const { space } = useTexts().lesson
   const translated = useTranslated()
@@ -30,15 +36,15 @@ export function ExperimentOffer({ lesson, isWon }: { readonly lesson: string; re
   return (
     <GoOnButton
       className="experiment-offer"
-      variant={isWon ? 'secondary' : 'primary'}
-      data-key-commands={isWon ? undefined : 'play-pause next next-milestone'}
+      variant={isNext ? 'primary' : 'secondary'}
+      data-key-commands={isNext ? 'play-pause next next-milestone' : undefined}
       onClick={() => void begin()}
     >
       <span>
         <small>{isWon ? `${texts.experiment} ✓` : texts.experiment}</small>
         <Sentence text={question === undefined ? texts.invitation : translated(question)} />
       </span>
-      {isWon ? <span aria-hidden="true">›</span> : <kbd>{space}</kbd>}
+      {isNext ? <kbd>{space}</kbd> : <span aria-hidden="true">›</span>}
     </GoOnButton>
   )
 }

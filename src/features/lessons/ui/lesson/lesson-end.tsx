@@ -1,5 +1,5 @@
 // The end of a lesson: a recap in three sentences, its experiment, challenges that are graded by the cluster's state, its exercises
-// and incidents, and the next lesson.
+// and incidents, and the next lesson or the report.
 
 import './lesson-end.css'
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
@@ -22,11 +22,13 @@ import { ExercisesOfLesson } from '../../../../ui/topics/course-links.tsx'
 import { ExperimentOffer } from '../experiment/offer.tsx'
 import { Advice } from './advice.tsx'
 import { NextLesson } from './next-lesson.tsx'
+import { OwnFilesLink, ReportOffer } from './report-offer.tsx'
 
 export function LessonEnd({ scenario }: { readonly scenario: ScenarioView }) {
   const texts = useTexts().lesson
   const translated = useTranslated()
   const isWon = useWon(experimentId(scenario.name))
+  const isExperimentNext = scenario.hasExperiment === true && !isWon && !scenario.endsInReport
   return (
     <ReadingColumn className="lesson-end" data-phase="end">
       <ReadingScroll>
@@ -46,7 +48,9 @@ export function LessonEnd({ scenario }: { readonly scenario: ScenarioView }) {
             </div>
           ))}
         </dl>
-        {scenario.hasExperiment ? <ExperimentOffer lesson={scenario.name} isWon={isWon} /> : null}
+        {scenario.hasExperiment ? (
+          <ExperimentOffer lesson={scenario.name} isWon={isWon} isNext={isExperimentNext} />
+        ) : null}
         {scenario.advice === undefined ? null : <Advice advice={scenario.advice} />}
         {scenario.challenges.length === 0 ? null : (
           <section className="challenges" aria-label={texts.tryYourself}>
@@ -59,11 +63,16 @@ export function LessonEnd({ scenario }: { readonly scenario: ScenarioView }) {
         <ExercisesOfLesson lesson={scenario.name} />
       </ReadingScroll>
       <GoOnFooter>
-        <NextLesson after={scenario.name} isNext={!scenario.hasExperiment || isWon} />
+        {scenario.endsInReport ? (
+          <ReportOffer />
+        ) : (
+          <NextLesson after={scenario.name} isNext={!isExperimentNext} />
+        )}
         <GoOnOthers>
           <Button variant="quiet" onClick={goBack}>
             <span aria-hidden="true">←</span> {texts.back}
           </Button>
+          {scenario.endsInReport ? <OwnFilesLink /> : null}
         </GoOnOthers>
       </GoOnFooter>
     </ReadingColumn>

@@ -1,0 +1,19 @@
+// The last step of the lesson on drains makes a promise about its report.
+
+import { expect, test } from 'vitest'
+import { serveRuns } from '../../../hosts/session-host/run-server.ts'
+import { AskedHost } from '../../../hosts/session-host/testing/asked-host.ts'
+import { RehearsalRun } from '../../../session/protocol/rehearsals/rehearsal-run.ts'
+import { RunPool } from '../../../session/protocol/run-pool.ts'
+
+test('the cluster survives its drains, and the report finds the one line of the cart', async () => {
+  const asked = await AskedHost.open({ scenario: 'drain' })
+  await asked.ask('seek', { step: 'cart' })
+  const history = await asked.ask('export', 'history')
+  const pool = new RunPool((post) => ({ send: serveRuns(post, async () => {}), stop: () => {} }), 1)
+  const run = new RehearsalRun(pool, { history }, { only: ['drain', 'rollout'] })
+  const { rehearsals, findings } = await run.finished()
+  const drains = rehearsals.filter(({ kind }) => kind === 'drain')
+  expect(drains.map(({ outcome }) => outcome)).toEqual(['survives', 'survives'])
+  expect(findings).toMatchObject([{ cause: 'recreate', subjects: ['Deployment/default/cart'] }])
+}, 180_000)
