@@ -46,7 +46,7 @@ export const podsOf = (cluster: Cluster, workload: KubeObject): readonly Pod[] =
 export const isDark = ({ view }: Cluster, { spec }: Pod): boolean =>
   view.stage.hosts.get(spec.nodeName ?? '')?.up === false
 
-export const serves = (cluster: Cluster, pod: Pod): boolean =>
+const serves = (cluster: Cluster, pod: Pod): boolean =>
   isReady(pod) && !isLeaving(pod) && !isDark(cluster, pod)
 
 export const servingPods = (cluster: Cluster, service: Service): readonly Pod[] =>

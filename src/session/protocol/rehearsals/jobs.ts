@@ -1,7 +1,6 @@
 // What the runner's workers get and answer for rehearsals. A report is put together from these answers.
 
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
-import type { SharedSession } from '../../share-links/write-link.ts'
 import type {
   Change,
   Moment,
@@ -30,8 +29,8 @@ export interface Plan
   readonly rehearsals: readonly Rehearsal[]
   readonly notes: readonly Note[]
   readonly startSeconds: number | null
-  /** The history up to the healthy cluster. */
-  readonly history: SharedSession
+  /** The history up to the healthy cluster, as a link has it. */
+  readonly history: Pick<Moment, 'commands'>
 }
 
 /** What would be true of any application. */

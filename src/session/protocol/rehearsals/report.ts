@@ -3,7 +3,6 @@
 
 import type { JsonObject } from '../../../kernel/json.ts'
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
-import type { StampedCommand } from '../../commands/commands.ts'
 import type { ApplicationReport, WantedMachines } from '../application-report.ts'
 import type { ApplicationView } from '../application-view.ts'
 import type { CallError, FolderFiles } from '../calls.ts'
@@ -44,7 +43,8 @@ export interface Moment {
   /** The id of its healthy cluster. */
   readonly setup: string
   readonly seed: number
-  readonly commands: readonly StampedCommand[]
+  /** Those of the rehearsal, as a link has them. */
+  readonly commands: readonly { readonly at: number }[]
   readonly cursor: number
   readonly digest: string
 }

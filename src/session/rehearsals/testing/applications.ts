@@ -16,7 +16,7 @@ interface Parts {
   readonly container?: JsonObject
 }
 
-export const spreadOver = (topologyKey: string, whenUnsatisfiable = 'ScheduleAnyway'): JsonObject => ({
+const spreadOver = (topologyKey: string, whenUnsatisfiable = 'ScheduleAnyway'): JsonObject => ({
   topologySpreadConstraints: [{ topologyKey, maxSkew: 1, whenUnsatisfiable, labelSelector: selector }],
 })
 
