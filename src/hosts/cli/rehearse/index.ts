@@ -61,7 +61,8 @@ async function play(args: readonly string[], terminal: Terminal): Promise<number
       terminal.complain(`vitrine rehearse: the simulation failed: ${printable(error.message)}`)
       return 1
     }
-    if (report.workloads.length === 0) {
+    // Files whose Pods an operator would create are no mistake. Their report says what is unknown.
+    if (report.workloads.length === 0 && unknown.every(({ subject }) => subject.startsWith('Service/'))) {
       for (const { subject, why } of unknown) terminal.complain(printable(`${subject}: ${why.en}`))
       throw new UsageError(`${namesOf(paths)}: there is no workload to rehearse, such as a Deployment`)
     }

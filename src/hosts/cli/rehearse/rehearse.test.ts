@@ -227,3 +227,12 @@ test.each([
 ])('rehearse %j is refused', async (args, complaint) => {
   expect(await rehearse(...args)).toEqual({ code: 2, stdout: '', stderr: expect.stringContaining(complaint) })
 })
+
+test('files that only an operator would act on are unknown, and have not passed', async () => {
+  const folder = folderWith({
+    'db.yaml': 'apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: { name: db }\n',
+  })
+  const { code, stdout, stderr } = await rehearse(folder, '--json')
+  expect([code, stderr]).toEqual([0, expect.stringContaining('Nothing could be rehearsed')])
+  expect(JSON.parse(stdout)).toMatchObject({ rehearsals: [], unknown: [{ subject: 'Cluster/default/db' }] })
+})

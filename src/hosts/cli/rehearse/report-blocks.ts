@@ -132,7 +132,9 @@ export function verdictOf(report: RehearsalReport, gate: Gate): string {
   const down = workloads.filter(({ ready }) => !ready).length
   const threshold = gate.failOn === 'stuck' ? 'stuck' : `${gate.failOn} or worse`
   return [
-    `${passes(gate, report) ? 'Passed' : 'Failed'}: ${failed} of ${counted(rehearsals.length, 'rehearsal')} ended as ${threshold}`,
+    rehearsals.length === 0
+      ? 'Nothing could be rehearsed'
+      : `${passes(gate, report) ? 'Passed' : 'Failed'}: ${failed} of ${counted(rehearsals.length, 'rehearsal')} ended as ${threshold}`,
     ...(bad.length > failed ? [`not counting ${bad.length - failed} with accepted findings`] : []),
     ...(down > 0 ? [`${counted(down, 'workload')} never came up`] : []),
     ...(unknown.length > 0 ? [`${counted(unknown.length, 'object')} unknown`] : []),
