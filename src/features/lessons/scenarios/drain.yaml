@@ -143,8 +143,9 @@ chapters:
         hops:
           - { type: request, fromKind: kubelet, method: DELETE, resource: pods }
           - { type: traffic-answer, to: kubectl, answer: refused }
+        look: [nodes]
         proof: { kind: output }
-        on: { type: traffic-answer, answer: refused }
+        on: { type: probe, probe: readiness, step: failed, failures: '4' }
         after: drained
       - id: open-again
         known: true
@@ -713,8 +714,6 @@ tests:
       set: { replicas: 3, minAvailable: 2, readinessProbe: off }
       measures: { lost: [10, 80] }
       says: still starting
-  # A visitor meets the closed shop.
-  withoutCause: [closed]
   solutions:
     keep-the-budget:
       - kubectl: scale deployment web --replicas=3
