@@ -67,6 +67,15 @@ const DIFFS: readonly (readonly [string, readonly Change[], string])[] = [
    template: {}`,
   ],
   [
+    'the comment of a deleted line stays',
+    [patch({ minReadySeconds: null })],
+    `
+ spec:
+-  minReadySeconds: 2 # never less!
++  # never less!
+   paused: no`,
+  ],
+  [
     'null deletes',
     [recreate],
     `

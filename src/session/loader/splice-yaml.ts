@@ -183,6 +183,12 @@ class Splicer {
     return this.text[line + column] === '#' ? column : -1
   }
 
+  /** The comment at the end of a line that is removed, as a line of its own. Empty: it has none. */
+  private commentAfter(end: number, column: number): string {
+    const rest = this.text.slice(end, this.nextLine(end)).trim()
+    return rest.startsWith('#') ? `${' '.repeat(column)}${rest}\n` : ''
+  }
+
   private block(value: Json, column: number): string {
     return yamlLike(this.text, value).replace(/^(?=.)/gm, ' '.repeat(column))
   }
@@ -220,7 +226,8 @@ class Splicer {
       if (kept.has(index)) continue
       // The first member of an item shares its line with the dash.
       if (this.indentBefore(start) === null) this.splice(start, entries[index + 1]?.start ?? end)
-      else this.splice(this.lineStart(start), this.nextLine(end))
+      else
+        this.splice(this.lineStart(start), this.nextLine(end), this.commentAfter(end, this.columnOf(start)))
     }
     const last = entries.at(-1)
     if (last === undefined || !hasEntries(added)) return

@@ -60,8 +60,8 @@ export const ASSUMPTIONS = {
   'ignored-field': text('These fields have no effect here.', '这些字段在这里不起作用。'),
   'other-file': text('These files are no manifests.', '这些文件不是清单。'),
   'secret-values': text(
-    'The values of these Secrets were replaced, so no link or export has them.',
-    '这些 Secret 的值已替换，链接和导出的文件里都不会有原值。',
+    'The values of these Secrets were replaced, so no link or history has them.',
+    '这些 Secret 的值已替换，链接和历史里都不会有原值。',
   ),
   'stand-ins': text(
     'No image is pulled. Each container is a stand-in that starts, listens and passes its probes.',
