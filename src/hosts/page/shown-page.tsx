@@ -2,11 +2,13 @@
 // would lose the files, which are stored nowhere. An experiment or a report takes the whole page, and shows that page again for
 // one moment.
 
+import './shown-page.css'
 import type { ComponentType } from 'react'
 import { Suspense } from 'react'
 import { create } from 'zustand'
 import { ReportPage } from '../../features/lab/ui/rehearsals/lazy-page.ts'
 import { ExperimentPage } from '../../features/lessons/ui/experiment/lazy-page.ts'
+import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { useMode } from '../../ui/store/mode.ts'
 
 interface Offer {
@@ -34,13 +36,21 @@ export async function loadLab(): Promise<() => void> {
   }
 }
 
+function Loading() {
+  return (
+    <p role="status" className="page-loading">
+      {useTexts().app.loading}
+    </p>
+  )
+}
+
 export function ShownPage({ first }: { readonly first: ComponentType }) {
   const Page = useLab(({ lab }) => lab) ?? first
   const isReport = useMode(({ report }) => report)
   const isExperiment = useMode(({ experiment }) => experiment)
   if (isReport)
     return (
-      <Suspense fallback={null}>
+      <Suspense fallback={<Loading />}>
         <ReportPage>
           <Page />
         </ReportPage>
