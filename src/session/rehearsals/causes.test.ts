@@ -40,7 +40,9 @@ test('a sound application loses no request, except to a dead node, and has no fi
   const { rehearsals, findings, unknown, notes } = await rehearse(SOUND, {}).finished()
   expect({ findings, unknown }).toEqual({ findings: [], unknown: [] })
   expect(rehearsals).toHaveLength(8)
-  for (const { kind, outcome, services } of rehearsals) {
+  for (const { kind, outcome, services, tookSeconds } of rehearsals) {
+    // A drain waits for the hook's five seconds, and not for the replacement.
+    if (kind === 'drain') expect(Math.abs(tookSeconds - 6.5)).toBeLessThan(1.5)
     expect(services[0]?.served).toBeGreaterThan(20)
     if (kind === 'node-loss') expect([outcome, services[0]?.downSeconds]).toEqual(['degraded', 0])
     else expect([kind, outcome, services[0]?.failed]).toEqual([kind, 'survives', 0])

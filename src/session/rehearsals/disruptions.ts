@@ -26,6 +26,8 @@ export interface Course {
   readonly steps: readonly Step[]
   /** The node whose drain has failed or never ended. */
   readonly undrained?: string
+  /** The end of the last drain, or of the rollout. For a power cut, its moment. */
+  readonly doneAt: number
   /** False: the time was over while something was still on its way. */
   readonly isAtRest: boolean
 }
@@ -52,11 +54,11 @@ function cutPower(player: Player, { services }: Baseline, nodes: readonly string
   if (affected.length > 0) player.perform({ do: 'probe-services', services: affected.map(objectKey) })
 }
 
-/** Returns true if kubectl has succeeded. */
-function* drain(player: Player, node: string): Work<boolean> {
+/** Returns the moment at which kubectl has succeeded. Undefined: it hasn't. */
+function* drain(player: Player, node: string): Work<number | undefined> {
   const line = player.kubectl(`kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data --force`)
   yield* player.runUntil(() => line.update() || player.isAtRest(line))
-  return line.exitCode === 0
+  return line.exitCode === 0 ? line.last?.at : undefined
 }
 
 function isBack({ cluster }: Player, name: string): boolean {
@@ -102,6 +104,7 @@ export function* disrupt(
     void steps.push({ place, nodes, before: player.cluster })
   const workers = baseline.plan.nodes
   let undrained: string | undefined
+  let doneAt: number | undefined = player.branch.head
   if (kind === 'rollout') {
     begin('', [])
     player.kubectl(rolloutLine(player.cluster, baseline, target))
@@ -114,11 +117,18 @@ export function* disrupt(
   } else
     for (const node of kind === 'drain' ? [target] : workers.map(({ name }) => name)) {
       begin(node)
-      if (!(yield* drain(player, node))) undrained = node
+      doneAt = yield* drain(player, node)
+      if (doneAt === undefined) undrained = node
       if (undrained !== undefined) break
       if (kind === 'upgrade') yield* restart(player, baseline, node, restartSeconds)
     }
   const left = (steps.at(-1)?.before.view.now ?? 0) + MAX_MICROS - player.branch.head
   const isAtRest = yield* player.runUntil(() => player.isAtRest(), left)
-  return { steps, isAtRest, ...(undrained !== undefined && { undrained }) }
+  if (kind === 'rollout') doneAt = player.changedAt
+  return {
+    steps,
+    isAtRest,
+    doneAt: doneAt ?? player.branch.head,
+    ...(undrained !== undefined && { undrained }),
+  }
 }

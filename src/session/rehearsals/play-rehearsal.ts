@@ -105,6 +105,7 @@ export function* playRehearsal(
       verdict.pending.length > 0 || !course.isAtRest ? 'degraded' : 'survives',
     ]),
     seconds: secondsOf(branch.head - healthy.view.now),
+    tookSeconds: secondsOf(course.doneAt - healthy.view.now),
     services,
     blocked: [...new Set(harms.filter(({ effect }) => effect === 'blocked').map(({ subject }) => subject))],
     harms,

@@ -142,7 +142,6 @@ function freeDisk(one: Case): Remedy {
 
 function roll(one: Case): Remedy {
   if (hasDisk(one.workload)) return no('one-disk')
-  if (keepsData(one)) return no('own-data')
   return patch('roll', one, {
     strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } },
   })
@@ -152,7 +151,7 @@ function roll(one: Case): Remedy {
 function inContainer(
   kind: RemedyKind,
   one: Case,
-  fields: (port: number | string) => JsonObject,
+  fields: (port: number | string, container: Container) => JsonObject,
   podFields: JsonObject = {},
 ): Remedy {
   const wanted = one.service?.spec.ports?.find(({ protocol = 'TCP' }) => protocol === 'TCP')
@@ -163,8 +162,15 @@ function inContainer(
   const container = containers.find(declares) ?? containers[0]
   if (container === undefined || port === undefined) return no('unknown')
   return patch(kind, one, {
-    template: { spec: { ...podFields, containers: [{ name: container.name, ...fields(port) }] } },
+    template: { spec: { ...podFields, containers: [{ name: container.name, ...fields(port, container) }] } },
   })
+}
+
+/** A liveness probe may know a better question than whether the port is open. */
+function questionOf(port: number | string, { httpGet, grpc }: Container['livenessProbe'] = {}): JsonObject {
+  return asJson(
+    httpGet === undefined ? (grpc === undefined ? { tcpSocket: { port } } : { grpc }) : { httpGet },
+  )
 }
 
 function sleepFirst(one: Case): Remedy {
@@ -197,7 +203,9 @@ const REMEDIES: Readonly<Record<Reason, (one: Case) => Remedy>> = {
   'bare-pod': () => no('no-owner'),
   recreate: roll,
   'no-readiness-probe': (one) =>
-    inContainer('probe', one, (port) => ({ readinessProbe: { tcpSocket: { port } } })),
+    inContainer('probe', one, (port, { livenessProbe }) => ({
+      readinessProbe: questionOf(port, livenessProbe),
+    })),
   'no-graceful-stop': sleepFirst,
   other: () => no('unknown'),
 }

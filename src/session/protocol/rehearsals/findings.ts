@@ -20,10 +20,14 @@ export interface Case {
 
 const secondsOf = ({ effect, amount }: Harm): number => (effect.endsWith('down') ? amount : 0)
 
+/** Rounded, so that among harms that are nearly alike the first seed's is the example. */
+const lengthOf = ({ effect, amount }: Harm): number =>
+  effect !== 'down' ? 0 : amount < 90 ? Math.round(amount / 10) * 10 : Math.round(amount / 60) * 60
+
 const worstFirst = ({ harm: a }: Case, { harm: b }: Case): number =>
   Number(a.isShared ?? false) - Number(b.isShared ?? false) ||
   severityOf(b.outcome) - severityOf(a.outcome) ||
-  secondsOf(b) - secondsOf(a)
+  lengthOf(b) - lengthOf(a)
 
 /** For each subject of a finding: the remedy of its worst harm that has one, or else why its worst harm has none. */
 export function remediesOf(cases: readonly Case[]): ReadonlyMap<string, Remedy> {

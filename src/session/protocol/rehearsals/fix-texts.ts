@@ -75,10 +75,10 @@ export const REMEDY_WORDS: Readonly<Record<RemedyKind, RemedyWords>> = {
   },
   probe: {
     field: 'readinessProbe',
-    title: text('Wait until the port is open', '等端口打开再接请求'),
+    title: text('Wait until the program answers', '等程序响应了再接请求'),
     cost: text(
-      'Rollouts take longer. An open port is the least that a probe can ask: use a health path if there’s one.',
-      '更新会变慢。端口开着只是最低要求，有健康检查路径就用它。',
+      'Rollouts take longer. Check that the probe asks what “ready” means for your program.',
+      '更新会变慢。请确认探针问的正是你的程序怎样才算就绪。',
     ),
   },
   'pre-stop': {
@@ -91,7 +91,7 @@ export const REMEDY_WORDS: Readonly<Record<RemedyKind, RemedyWords>> = {
   },
 }
 
-/** Each follows "No field helps web:". */
+/** Each follows "No field prevents this for web:". */
 const LIMITS: Readonly<Record<Limit, LocalizedText>> = {
   'own-data': text(
     'a Pod that seems to keep data or an identity of its own can’t simply be doubled. That takes replication in the program itself.',
@@ -135,12 +135,15 @@ const LIMITS: Readonly<Record<Limit, LocalizedText>> = {
 }
 
 export const limitText = ({ en, zh }: Who, limit: Limit): LocalizedText =>
-  text(`No field helps ${en}: ${LIMITS[limit].en}`, `${zh}改哪个字段都没用：${LIMITS[limit]['zh-CN']}`)
+  text(
+    `No field prevents this for ${en}: ${LIMITS[limit].en}`,
+    `改字段避免不了 ${zh}的这个问题：${LIMITS[limit]['zh-CN']}`,
+  )
 
 export const helpedText = (before: number, after: number, all: number): LocalizedText =>
   text(
-    `Rehearsed: this cause did harm in ${before} of ${all} rehearsals, and with the change in ${after === 0 ? 'none' : after}.`,
-    `演练过了：${all} 次里，这个原因造成了 ${before} 次问题，改过之后${after === 0 ? '一次也没有' : `是 ${after} 次`}。`,
+    `Rehearsed: this cause showed in ${before} of ${all} rehearsals, and with the change in ${after === 0 ? 'none' : after}.`,
+    `演练过了：${all} 次里，这个问题出现了 ${before} 次，改过之后${after === 0 ? '一次也没有' : `是 ${after} 次`}。`,
   )
 
 export const USELESS = {

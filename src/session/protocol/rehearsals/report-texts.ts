@@ -35,8 +35,8 @@ export function assumptionsOf({
   const programs = {
     title: text('It can’t see inside your images.', '它看不到镜像里面。'),
     text: text(
-      `Each program is taken to listen after ${start} s, and to stop at once.`,
-      `假定每个程序 ${start} 秒后开始监听，说停就停。`,
+      `Each program is taken to listen after ${start} s, and to stop at once. The annotation \`vitrine.sim/start-seconds\` gives one Pod its own time.`,
+      `假定每个程序 ${start} 秒后开始监听，说停就停。注解 \`vitrine.sim/start-seconds\` 可以给单个 Pod 另设时间。`,
     ),
   }
   return [
@@ -51,13 +51,16 @@ export function assumptionsOf({
     {
       title: text('Only what was measured counts.', '只算实测到的。'),
       text: text(
-        'Each Service is asked on its own, so a caller doesn’t fail with what it only names. Nothing adds machines, or deletes a dead Node, as a cloud may.',
-        '每个 Service 单独测，只在配置里提到的调用不会连累调用方。不会像云那样自动加机器、删掉断电的 Node。',
+        'Each Service is asked on its own, so a caller doesn’t fail with what it only names. A workload without a Service counts only if its Pods don’t come back. Nothing adds machines, or deletes a dead Node, as a cloud may.',
+        '每个 Service 单独测，只在配置里提到的调用不会连累调用方。没有 Service 的工作负载，只有 Pod 回不来才算问题。不会像云那样自动加机器、删掉断电的 Node。',
       ),
     },
     {
       title: text('Any replica can do the job.', '任何副本都能干活。'),
-      text: text('Leaders, quorums and load aren’t played.', '不模拟 Leader、是否过半数，也不模拟负载。'),
+      text: text(
+        'Leaders, quorums and load aren’t played. Nor is data: a Pod that’s replaced loses its `emptyDir` unnoticed.',
+        '不模拟 Leader、是否过半数，也不模拟负载和数据：Pod 被替换时丢掉的 `emptyDir` 不会报告。',
+      ),
     },
   ]
 }

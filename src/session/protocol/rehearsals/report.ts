@@ -86,7 +86,10 @@ export interface ServiceResult {
 
 export interface RehearsalResult extends Rehearsal {
   readonly outcome: RehearsalOutcome
+  /** Until nothing more changed. */
   readonly seconds: number
+  /** Until the last drain had ended, or the last Pod of a rollout had changed. 0 for a power cut. */
+  readonly tookSeconds: number
   /** Each Service that answered before the disruption. */
   readonly services: readonly ServiceResult[]
   /** The workloads that lack Pods at the end, each with their number. */

@@ -2,6 +2,7 @@
 
 import { Fragment, useEffect, useState } from 'react'
 import type {
+  Change,
   FixResult,
   RehearsalFinding,
   RehearsalReport,
@@ -19,7 +20,7 @@ import { ColumnHead, ConsequenceLine, LessonLink, MainButton, Progress, useWatch
 import type { Rehearsing } from './navigation.ts'
 import { keepFix, showFinding, tryFix } from './navigation.ts'
 import { useReportTexts } from './texts.ts'
-import { failuresIn, nameOf } from './words.ts'
+import { failuresIn } from './words.ts'
 
 type Helped = Extract<FixResult, { state: 'helped' }>
 type Edit = JobView<'edit-files'>
@@ -138,6 +139,10 @@ interface FixProps {
   readonly hasFiles: boolean
 }
 
+/** A change of a budget is for a workload, but names another object. */
+const headingOf = ({ object: { kind, metadata } }: Change): string =>
+  `${kind} · ${(metadata as { readonly name: string }).name}`
+
 function Fix({ fix: { title, text, cost, remains, patch, changes }, edit, hasFiles }: FixProps) {
   const texts = useReportTexts()
   const translated = useTranslated()
@@ -168,10 +173,7 @@ function Fix({ fix: { title, text, cost, remains, patch, changes }, edit, hasFil
       <ScrollBox as="section" className="report-patch" aria-label={texts.patch}>
         {changes.map((change) => (
           <Fragment key={change.text}>
-            <b>
-              {change.isNew ? `${change.object.kind} · ` : null}
-              {nameOf(change.subject)}
-            </b>
+            <b>{headingOf(change)}</b>
             <pre>{change.text.replace(IDENTITY, '')}</pre>
           </Fragment>
         ))}

@@ -58,6 +58,7 @@ const result = (
   seed: 1,
   outcome: 'survives',
   seconds: 60,
+  tookSeconds: 10,
   services: [service()],
   pending: [],
   blocked: [],

@@ -90,7 +90,7 @@ function Course({
     if (rehearsal.blocked.some((one) => subjects.includes(one))) return ['bad', texts.neverEnds]
     if (service?.recovered === false) return ['bad', texts.marks.lasting]
     if (service !== null && service.downSeconds > 0) return ['bad', texts.downFor(long(service.downSeconds))]
-    if (isAboutEnding) return ['good', texts.endsAfter(long(rehearsal.seconds))]
+    if (isAboutEnding) return ['good', texts.endsAfter(long(rehearsal.tookSeconds))]
     if (rehearsal.pending.some(({ subject }) => subjects.includes(subject)))
       return ['bad', texts.marks.pending]
     if (service === null) return ['good', texts.nonePending]
