@@ -196,21 +196,38 @@ function findListener(
   context: Context,
 ): Listener | null {
   for (const container of disk.containers.values()) {
-    const { status, behaviour, config, stopping } = container
+    const { status, behaviour, stopping } = container
     const sandbox = sandboxes.find((one) => one.status.id === status.sandboxId)
     if (sandbox === undefined || status.state !== 'CONTAINER_RUNNING') continue
     if (stopping && behaviour.stopSeconds !== null && behaviour.lingers !== true) continue
     const servesAt = status.startedAt + behaviour.startSeconds * 1_000_000
-    // Nobody knows the ports of an unlisted image. On the machine's own address, it has those that it declares.
-    const declares = config?.ports?.some(({ containerPort }) => containerPort === port) === true
     // Among the listed images, only a name server takes UDP.
     const ports = protocol === 'udp' ? behaviour.ports?.filter((one) => one === DNS_PORT) : behaviour.ports
-    const listens = ports?.includes(port) ?? (declares || !sandbox.status.hostNetwork)
+    const listens = ports?.includes(port) ?? mayListen(disk, container, sandbox, port)
     if (servesAt <= context.now && listens) return { container, sandbox, offer: null }
     const program = listenerIn(disk, status.id, port)
     if (program !== undefined) return { container, sandbox, offer: program.offer }
   }
   return null
+}
+
+const declares = ({ config }: ContainerRecord, port: number): boolean =>
+  config?.ports?.some(({ containerPort }) => containerPort === port) === true
+
+/**
+ * Nobody knows the ports of an unlisted image. It has those that it declares, and on a Pod's own address all others that no container
+ * beside it declares.
+ */
+function mayListen(
+  disk: ContainerdDisk,
+  container: ContainerRecord,
+  { status }: SandboxRecord,
+  port: number,
+): boolean {
+  if (declares(container, port)) return true
+  const isTaken = (other: ContainerRecord): boolean =>
+    other.status.sandboxId === status.id && declares(other, port)
+  return !status.hostNetwork && ![...disk.containers.values()].some(isTaken)
 }
 
 /** A program in the container that listens on the port, such as a server that a script has started. */

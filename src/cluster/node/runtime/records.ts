@@ -81,7 +81,8 @@ export function newContainer(
   return Object.freeze({
     status: Object.freeze(status),
     behaviour,
-    config: isPlain(config) ? null : config,
+    // A program whose ports nobody knows has those that it declares.
+    config: isPlain(config) && (behaviour.ports !== undefined || config.ports === undefined) ? null : config,
     endsAt: null,
     endCode: 0,
     stopping: false,
