@@ -63,6 +63,12 @@ function outputOf(chart: Chart, namespace: string): readonly (readonly [path: st
   ]
 }
 
+/** Go's messages end with the value that they stumbled over, which may be a password. */
+const withoutValues = (message: string): string =>
+  message
+    .replace(/(error calling (?!include:)\w+): .*/s, '$1')
+    .replace(/(can't iterate over) .*/s, '$1 this value')
+
 /** @param place a folder or an archive that `chartsIn` has returned */
 export function renderChart(
   place: string,
@@ -92,7 +98,7 @@ export function renderChart(
       []
     const file = fileOf(path)
     const isPlaced = line !== undefined && (file !== head || path === 'Chart.yaml')
-    notes.mistake({ file, line: isPlaced ? Number(line) : null }, null, error.message)
+    notes.mistake({ file, line: isPlaced ? Number(line) : null }, null, withoutValues(error.message))
     return []
   }
 }

@@ -211,6 +211,19 @@ describe('tools', () => {
     ])
   })
 
+  test.each(['{{ range .Values.word }}{{ end }}', '{{ tpl (printf "{{ %s }}" .Values.word) . }}'])(
+    'the mistake in %s quotes no value',
+    (template) => {
+      const { mistakes } = readApplication({
+        ...chart,
+        'c/values.yaml': 'word: hunter22',
+        'c/templates/bad.yaml': template,
+      })
+      expect(mistakes.map(({ file }) => file)).toContain('c/templates/bad.yaml')
+      expect(JSON.stringify(mistakes)).not.toContain('hunter22')
+    },
+  )
+
   const overlays = {
     'k/base/kustomization.yaml': 'resources: [web.yaml]\n',
     'k/base/web.yaml': `# web\n${yamlOf(workload('web'))}`,

@@ -1,5 +1,5 @@
 // Replaces the values of Secrets before the simulation sees them, so that no history holds one. A Secret keeps its keys and its type,
-// and stays valid. A value that is repeated in a variable, an argument or a ConfigMap is replaced there, too.
+// and stays valid. A value that is repeated in a variable, an argument, a probe or a ConfigMap is replaced there, too.
 
 import type { Json, JsonObject } from '../../kernel/json.ts'
 import { isJsonArray, isJsonObject, own } from '../../kernel/json.ts'
@@ -70,8 +70,9 @@ function checkValues({ object, origin }: LoadedObject, notes: Notes): void {
     }
 }
 
-/** Shorter values, such as `true` or `5432`, occur elsewhere by chance. */
+/** Shorter values, such as `true` or `5432`, occur elsewhere by chance. They count only as the whole value of a variable with such a name. */
 const MIN_REPEATED_LENGTH = 8
+const CONFIDENTIAL = /pass|pwd|secret|token|key|auth/i
 
 /** The values in both spellings, the longest first. A user's or a host's name that an object has, too, is no secret. */
 function valuesIn(objects: readonly JsonObject[]): readonly string[] {
@@ -86,26 +87,37 @@ function valuesIn(objects: readonly JsonObject[]): readonly string[] {
     ])
     .map((value) => value.trim())
   return [...new Set(values)]
-    .filter((value) => value.length >= MIN_REPEATED_LENGTH && !names.includes(value))
+    .filter((value) => value !== '' && !names.includes(value))
     .sort((a, b) => b.length - a.length)
 }
 
 /** Fields with free text, whose content doesn't matter to a stand-in. */
-const FREE_TEXT = ['value', 'args', 'command', 'data', 'annotations']
+const FREE_TEXT = ['value', 'args', 'command', 'data', 'annotations', 'httpGet']
 /** A chart notes the hash of its Secret in the Pods, and a weak password can be guessed from it. */
 const isChecksum = (key: string, value: Json): boolean =>
   /secret/i.test(key) && typeof value === 'string' && /^[\da-f]{64}$/.test(value)
 
 function scrubbed(value: Json, values: readonly string[], isFreeText: boolean): Json {
   if (typeof value === 'string')
-    return isFreeText ? values.reduce((left, secret) => left.replaceAll(secret, REPLACED), value) : value
+    return isFreeText
+      ? values.reduce(
+          (left, secret) => (secret.length < MIN_REPEATED_LENGTH ? left : left.replaceAll(secret, REPLACED)),
+          value,
+        )
+      : value
   if (isJsonArray(value)) return value.map((item) => scrubbed(item, values, isFreeText))
   if (!isJsonObject(value)) return value
   // A custom resource may hold a whole Secret. A reference to one has the same kind, but no values.
   if (isSecret(value) && ('data' in value || 'stringData' in value)) return replacedSecret(value)
   return mapped(value, (member, key) => {
     if (key === LAST_APPLIED) return undefined
-    return isChecksum(key, member)
+    const name = key === 'value' && typeof value.name === 'string' ? value.name : key
+    const isCopy =
+      typeof member === 'string' &&
+      (isFreeText || key === 'value') &&
+      CONFIDENTIAL.test(name) &&
+      values.includes(member)
+    return isCopy || isChecksum(key, member)
       ? REPLACED
       : scrubbed(member, values, isFreeText || FREE_TEXT.includes(key))
   })
