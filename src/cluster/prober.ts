@@ -7,7 +7,7 @@ import type { Context, Delivery, Message, ProcessDefinition } from '../kernel/pr
 import { processId } from '../kernel/process.ts'
 import type { NetworkAnswer, NetworkRequest } from '../linux/sockets/requests.ts'
 import { addressOfMachine, PROBER_HOST } from './api/machine-names.ts'
-import type { Labels, Pod } from './api/objects.ts'
+import type { Labels, Pod, Service } from './api/objects.ts'
 import { PODS } from './api/resources.ts'
 import type { ClientState, InformerChange } from './client/index.ts'
 import { Client } from './client/index.ts'
@@ -48,6 +48,12 @@ export interface ProberState {
 interface DueMessage extends Message {
   readonly type: 'probe-due'
   readonly stream: number
+}
+
+/** The one port of a Service that the prober asks: the first for TCP that doesn't look like a side entrance. */
+export function probedPort({ ports = [] }: Service['spec']) {
+  const all = ports.filter(({ protocol = 'TCP' }) => protocol === 'TCP')
+  return all.find(({ name = '' }) => !/metrics|prom|health|admin|status/.test(name)) ?? all[0]
 }
 
 const ASKER: Asker = Object.freeze({ address: addressOfMachine(PROBER_HOST), pod: '' })

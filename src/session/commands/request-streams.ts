@@ -18,7 +18,7 @@ import { aPodOf, askerOf } from '../../cluster/node/runtime/program-requests.ts'
 import { filesOfNode } from '../../cluster/node/runtime/programs/node-disk.ts'
 import type { ContainerdState } from '../../cluster/node/runtime/runtime-state.ts'
 import type { ProberState } from '../../cluster/prober.ts'
-import { PROBER } from '../../cluster/prober.ts'
+import { PROBER, probedPort } from '../../cluster/prober.ts'
 import { addProber } from '../../cluster/world.ts'
 import type { Kernel } from '../../kernel/kernel.ts'
 import type { ProcessId } from '../../kernel/process.ts'
@@ -68,8 +68,9 @@ export function probeServices(kernel: Kernel, names: readonly string[]): void {
   const services = names.map((name) => [name, findService(kernel, name).spec] as const)
   addProber(kernel)
   const known = Object.values((kernel.stateOf(PROBER) as ProberState | undefined)?.targets ?? {})
-  for (const [service, { clusterIP = '', ports = [], selector = {} }] of services) {
-    const { port = 80 } = ports.find(({ protocol = 'TCP' }) => protocol === 'TCP') ?? {}
+  for (const [service, spec] of services) {
+    const { clusterIP = '', selector = {} } = spec
+    const { port = 80 } = probedPort(spec) ?? {}
     const message: ProbeServiceMessage = {
       type: known.some((target) => target.service === service) ? 'probe-service-now' : 'probe-service',
       service,

@@ -3,9 +3,10 @@
 import type { KubeObject, Node, Pod, Service } from '../../cluster/api/objects.ts'
 import { objectKey } from '../../cluster/api/objects.ts'
 import { ZONE_LABEL } from '../../cluster/api/zones.ts'
+import { autoscalerOf } from '../application/attachments.ts'
 import { ApplicationReader } from '../application/index.ts'
 import { selectedBy } from '../diagnosis/causes/endpoints.ts'
-import { whyNotCreated } from '../diagnosis/causes/workloads.ts'
+import { wantedBy, whyNotCreated } from '../diagnosis/causes/workloads.ts'
 import type { Cluster } from '../diagnosis/cluster.ts'
 import { conditionOf, hasEnded, SECOND } from '../diagnosis/cluster.ts'
 import { lackOf } from '../diagnosis/health.ts'
@@ -24,12 +25,21 @@ import { Player } from './player.ts'
 import { isProbed, ServiceRecorder } from './service-recorder.ts'
 import { UNKNOWN } from './unknown-texts.ts'
 import type { Workload } from './workloads.ts'
-import { missingPods, podsOf, servingPods, waitingPods, workloadNamed } from './workloads.ts'
+import {
+  lastingWorkloads,
+  missingPods,
+  podsOf,
+  servingPods,
+  waitingPods,
+  workloadNamed,
+} from './workloads.ts'
 
 /** An autoscaler raises a workload to its minimum within its period of 15 seconds. */
 const FIRST_REST_MICROS = 16 * SECOND
 /** A program that is ready before it listens gets this long. */
 const LISTEN_MICROS = 120 * SECOND
+/** An autoscaler waits five minutes by default before it removes a Pod. */
+const SHRINK_MICROS = 360 * SECOND
 const MARGIN_MICROS = 3 * SECOND
 
 /** A cluster as the reader has given it. */
@@ -71,6 +81,14 @@ const slowestStart = (cluster: Cluster): number =>
         spec.containers.map((one) => cluster.behaviourOf(one, metadata.annotations).startSeconds),
       ),
   )
+
+/** Files are rehearsed as they run without load, with each autoscaler at its minimum. One that has no metrics stays where it is. */
+const mayShrink = (cluster: Cluster): boolean =>
+  lastingWorkloads(cluster).some((workload) => {
+    const { kind, metadata } = workload
+    const scaler = autoscalerOf(cluster, { kind, name: metadata.name, namespace: metadata.namespace ?? '' })
+    return scaler !== null && wantedBy(workload) > scaler.min
+  })
 
 function isUp(cluster: Cluster, workload: Workload): boolean {
   if (workload.kind === 'CronJob') return true
@@ -160,6 +178,11 @@ export function* prepareBaseline(
   yield* player.runUntil(() => true)
   yield* makeChanges(player, changes)
   yield* player.runUntil(() => player.isAtRest())
+  if (loaded !== null && mayShrink(player.cluster)) {
+    yield* player.runUntil(() => !mayShrink(player.cluster), SHRINK_MICROS)
+    yield* player.runUntil(() => false, MARGIN_MICROS)
+    yield* player.runUntil(() => player.isAtRest())
+  }
   player.patienceMicros = slowestStart(player.cluster) * SECOND + MARGIN_MICROS
   yield* player.runUntil(() => player.isAtRest(), player.patienceMicros)
 

@@ -3,11 +3,10 @@
 
 import type { Node } from '../../cluster/api/objects.ts'
 import { sleepSecondsOf } from '../../cluster/images/index.ts'
-import { whyDrainRefused } from '../diagnosis/causes/drains.ts'
 import { selectedBy } from '../diagnosis/causes/endpoints.ts'
 import { wantedBy } from '../diagnosis/causes/workloads.ts'
 import type { Cluster } from '../diagnosis/cluster.ts'
-import { controllerOf, hasEnded, SECOND } from '../diagnosis/cluster.ts'
+import { controllerOf, hasEnded, isLeaving, SECOND } from '../diagnosis/cluster.ts'
 import { lackOf } from '../diagnosis/health.ts'
 import { parseSubject, subjectOf } from '../diagnosis/subject.ts'
 import type { Outage } from '../exports/request-count.ts'
@@ -21,13 +20,15 @@ import type { Failure, ServiceRecord } from './service-recorder.ts'
 import { isWithin, secondsOf } from './timeline.ts'
 import { UNKNOWN } from './unknown-texts.ts'
 import type { Workload } from './workloads.ts'
-import { missingPods, podSpecOf, servingPods, waitingPods, workloadNamed } from './workloads.ts'
+import { budgetsOver, missingPods, podSpecOf, servingPods, waitingPods, workloadNamed } from './workloads.ts'
 
 export interface Evidence extends Course {
   readonly rehearsal: Rehearsal
   /** The workloads that were up, as they were before the first step. */
   readonly workloads: readonly Workload[]
   readonly records: readonly ServiceRecord[]
+  /** The uids of the Pods that had to make room for more urgent ones. */
+  readonly preempted: ReadonlySet<string>
   readonly end: Cluster
 }
 
@@ -123,23 +124,22 @@ class Inquiry {
     const left = end
       .podsOn(node.metadata.name)
       .filter((pod) => !hasEnded(pod) && controllerOf(pod)?.kind !== 'DaemonSet')
-    const refusals = whyDrainRefused(end, node).filter(
-      ({ kind }) => kind === 'budget-refuses' || kind === 'budgets-overlap',
-    )
     for (const [subject, pods] of groupBy(left, (pod) => subjectOf(end.workloadOf(pod)))) {
-      const refusal = refusals.find(({ pins }) => pods.some((pod) => pins.includes(subjectOf(pod))))
+      const [budget] = pods.flatMap((pod) =>
+        isLeaving(pod) ? [] : budgetsOver(end, pod.metadata.namespace, pod.metadata.labels),
+      )
       const workload = workloadNamed(end, subject)
       // A sound budget refuses, too, while the replacement of the last Pod finds no place.
       const isShort = workload !== undefined && missingPods(end, workload) > 0
       if (isShort && this.blameObstacles(subject, what)) continue
-      if ((isShort || refusal === undefined) && this.isOnlySlow(subject)) continue
-      if (refusal === undefined || isShort) this.blameAtEnd({ ...what, reason: 'other', subject })
+      if ((isShort || budget === undefined) && this.isOnlySlow(subject)) continue
+      if (budget === undefined || isShort) this.blameAtEnd({ ...what, reason: 'other', subject })
       else
         this.blameAtEnd({
           ...what,
           reason: 'disruption-budget',
           subject,
-          detail: same(parseSubject(refusal.subject).name),
+          detail: same(budget.metadata.name),
         })
     }
   }
@@ -151,18 +151,20 @@ class Inquiry {
     own: readonly Workload[],
     failures: ReadonlySet<Failure>,
   ): Reason {
-    const { kind } = this.evidence.rehearsal
+    const { rehearsal, preempted } = this.evidence
+    const { kind } = rehearsal
+    const serving = servingPods(step.before, record.service)
+    if (serving.some(({ metadata }) => preempted.has(metadata.uid))) return 'no-room'
     const wanted = own.reduce((sum, workload) => sum + wantedBy(workload), 0)
     const isEarly = failures.has('starting') && !own.every(hasProbe)
     if (kind === 'rollout') {
       if (own.some(({ spec }) => spec.strategy?.type === 'Recreate')) return 'recreate'
       if (isEarly && !failures.has('none')) return 'no-readiness-probe'
       if (wanted === 1) return 'single-replica'
-      return own.every((workload) => workload.kind === 'Deployment') ? 'recreate' : 'other'
+      return own.some((workload) => workload.kind === 'StatefulSet') ? 'other' : 'recreate'
     }
     if (own.every((workload) => workload.kind === 'Pod')) return 'bare-pod'
     if (wanted === 1) return 'single-replica'
-    const serving = servingPods(step.before, record.service)
     if (!serving.every(({ spec }) => step.nodes.includes(spec.nodeName ?? '')))
       return isEarly ? 'no-readiness-probe' : 'other'
     if (kind === 'zone-loss') return 'same-zone'
@@ -188,7 +190,7 @@ class Inquiry {
     const effect = isOpen ? (isAtRest ? 'stays-down' : 'still-down') : 'down'
     const what = { effect, service: record.id, amount: secondsOf(outage.to - outage.from) } as const
     for (const subject of own.map(subjectOf)) {
-      if (rehearsal.kind === 'rollout' && subject !== rehearsal.target) continue
+      if (rehearsal.kind === 'rollout' && subject !== rehearsal.target && reason !== 'no-room') continue
       const isHeld = isOpen && this.blameObstacles(subject, { ...what, outcome: 'stuck' })
       if (isHeld && reason === 'bare-pod') continue
       const outcome = isOpen && !isHeld ? 'stuck' : 'outage'

@@ -1,6 +1,6 @@
 // What keeps a workload from its Pods, in the terms of a report. The diagnosis finds the roots.
 
-import type { Node } from '../../cluster/api/objects.ts'
+import type { Node, Pod } from '../../cluster/api/objects.ts'
 import { requiredAffinity } from '../../cluster/api/selectors/node-affinity.ts'
 import { isReachable } from '../../cluster/api/volumes/matching.ts'
 import type { LocalizedText } from '../../kernel/localized-text.ts'
@@ -8,11 +8,13 @@ import { whyPodFails } from '../diagnosis/causes/pods.ts'
 import { boundVolumes } from '../diagnosis/causes/volumes.ts'
 import { whyWorkloadFails } from '../diagnosis/causes/workloads.ts'
 import type { Cluster } from '../diagnosis/cluster.ts'
-import type { Findings } from '../diagnosis/finding.ts'
+import { isLeaving } from '../diagnosis/cluster.ts'
+import type { Finding, Findings } from '../diagnosis/finding.ts'
 import { descendants, isRoot } from '../diagnosis/finding.ts'
 import type { ProblemKind } from '../diagnosis/texts/index.ts'
 import { wordsOf } from '../diagnosis/texts/index.ts'
 import { whoOf } from '../diagnosis/who.ts'
+import { text } from '../projections/phrases/phrase.ts'
 import type { Reason } from '../protocol/rehearsals/jobs.ts'
 import type { Workload } from './workloads.ts'
 import { isDark, podsOf, waitingPods } from './workloads.ts'
@@ -30,6 +32,13 @@ const REASONS: Readonly<Partial<Record<ProblemKind, Reason>>> = {
   'too-large': 'no-room',
 }
 
+/** The scheduler's rules for disks are none of the Pod's own. */
+function reasonOf({ kind, args }: Finding): Reason | undefined {
+  const message = kind === 'placement-rule' && 'message' in args ? String(args.message) : ''
+  if (message.includes('PersistentVolumeClaim')) return 'volume-attached'
+  return message.includes('volume zone') ? 'volume-zone' : REASONS[kind]
+}
+
 const problemsOf = (cluster: Cluster, workload: Workload): Findings => [
   ...descendants(
     workload.kind === 'Pod'
@@ -38,8 +47,15 @@ const problemsOf = (cluster: Cluster, workload: Workload): Findings => [
   ),
 ]
 
+const TOLERATES = text(
+  'its `tolerations` keep its Pod on the dead node',
+  '它的 `tolerations` 让 Pod 一直留在断电的节点上',
+)
+
 /** The diagnosis' sentence for the first root that is not the rehearsal's own disruption. */
 export function explain(cluster: Cluster, workload: Workload): LocalizedText | undefined {
+  const isKept = (pod: Pod): boolean => isDark(cluster, pod) && !isLeaving(pod)
+  if (workload.kind !== 'DaemonSet' && podsOf(cluster, workload).some(isKept)) return TOLERATES
   const root = problemsOf(cluster, workload).find(
     (one) => isRoot(one) && one.kind !== 'fault' && one.kind !== 'cordoned',
   )
@@ -65,7 +81,7 @@ function whyMemberStays(cluster: Cluster, workload: Workload): readonly Reason[]
 /** Empty: it has none of the known obstacles. */
 export function obstaclesOf(cluster: Cluster, workload: Workload): readonly Reason[] {
   const problems = problemsOf(cluster, workload)
-  const found = problems.flatMap(({ kind }) => REASONS[kind] ?? [])
+  const found = problems.flatMap((problem) => reasonOf(problem) ?? [])
   const unplaced = waitingPods(cluster, workload).find(({ spec }) => spec.nodeName === undefined)
   // All nodes that the Pod would take are closed, or without power.
   if (found.length === 0 && unplaced !== undefined)

@@ -82,7 +82,14 @@ export function* playRehearsal(
       ready && !/^(?:Cron)?Job\//.test(subject) ? (workloadNamed(healthy, subject) ?? []) : [],
     )
     .filter((workload) => podsOf(healthy, workload).length > 0)
-  const evidence = { ...course, rehearsal, workloads, records: recorder.records, end: player.cluster }
+  const evidence = {
+    ...course,
+    rehearsal,
+    workloads,
+    records: recorder.records,
+    preempted: waits.preempted,
+    end: player.cluster,
+  }
   const { blames, ...verdict } = findBlames(evidence)
   const momentAt = momentsOf(baseline, branch)
   const harms = blames.map(({ at, ...blame }): Harm => {

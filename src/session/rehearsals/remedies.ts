@@ -1,25 +1,26 @@
 // The change of the YAML that may cure a harm, or why no field will. A change is only a candidate until it has been rehearsed.
 
 import type { Container, KubeObject, Service } from '../../cluster/api/objects.ts'
-import { selectorFromObject, selectorMatches } from '../../cluster/api/selectors/label-selector.ts'
 import { requiredAffinity } from '../../cluster/api/selectors/node-affinity.ts'
 import type { PersistentVolumeClaim } from '../../cluster/api/volumes/objects.ts'
 import { ZONE_LABEL } from '../../cluster/api/zones.ts'
 import type { PodDisruptionBudget } from '../../cluster/apiserver/kinds/pod-disruption-budget.ts'
 import { parseImage } from '../../cluster/images/index.ts'
+import { probedPort } from '../../cluster/prober.ts'
 import type { JsonObject } from '../../kernel/json.ts'
 import { asJson } from '../../kernel/json.ts'
 import { toYamlText } from '../../tools/shared/print/yaml-text.ts'
 import { autoscalerOf } from '../application/attachments.ts'
 import { wantedBy } from '../diagnosis/causes/workloads.ts'
 import type { Cluster } from '../diagnosis/cluster.ts'
+import { conditionOf } from '../diagnosis/cluster.ts'
 import { subjectOf } from '../diagnosis/subject.ts'
 import { HOSTNAME_LABEL } from '../loader/node-rules.ts'
 import type { Limit, Reason, Remedy, RemedyKind } from '../protocol/rehearsals/jobs.ts'
 import type { Change } from '../protocol/rehearsals/report.ts'
 import type { RehearsalKind } from '../protocol/rehearsals/terms.ts'
 import type { Workload } from './workloads.ts'
-import { hasDisk, podSpecOf } from './workloads.ts'
+import { budgetsOver, hasDisk, podSpecOf } from './workloads.ts'
 
 export interface Case {
   /** The healthy cluster. */
@@ -50,11 +51,7 @@ const patch = (kind: RemedyKind, one: Case, spec: JsonObject, ...more: readonly 
 })
 
 const budgetsOf = ({ cluster, workload }: Case): readonly PodDisruptionBudget[] =>
-  cluster
-    .inNamespace<PodDisruptionBudget>('PodDisruptionBudget', workload.metadata.namespace)
-    .filter(({ spec }) =>
-      selectorMatches(selectorFromObject(spec.selector), workload.spec.template?.metadata?.labels),
-    )
+  budgetsOver(cluster, workload.metadata.namespace, workload.spec.template?.metadata?.labels)
 
 /** Empty if it has one. */
 function newBudget(one: Case): readonly Change[] {
@@ -94,10 +91,9 @@ function keepsData(one: Case): boolean {
 
 function twoReplicas(one: Case): Remedy {
   const { cluster, workload } = one
-  const { kind, metadata, spec } = workload
+  const { kind, metadata } = workload
   if (kind === 'DaemonSet') return no('machines')
   if (keepsData(one)) return no('own-data')
-  if (spec.strategy?.type === 'Recreate') return no('singleton')
   const spread = spreadOver(HOSTNAME_LABEL, one)
   const scaler = autoscalerOf(cluster, { kind, name: metadata.name, namespace: metadata.namespace ?? '' })
   const object = cluster.get('HorizontalPodAutoscaler', metadata.namespace, scaler?.name ?? '')
@@ -122,6 +118,11 @@ function loosenBudget(one: Case): Remedy {
   if (budget === undefined || other !== undefined) return no('budgets')
   const second = wantedBy(one.workload) === 1 && budget.spec.minAvailable === 1 ? twoReplicas(one) : undefined
   if (second !== undefined && 'changes' in second) return second
+  // It can't count its Pods if one of them belongs to a Job. Then only a plain minimum works.
+  if (conditionOf(budget, 'DisruptionAllowed')?.reason === 'SyncFailed') {
+    const minimum = { maxUnavailable: null, minAvailable: wantedBy(one.workload) - 1 }
+    return { kind: 'loosen-budget', changes: [change(one, budget, minimum)] }
+  }
   const least = budget.spec.minAvailable === undefined ? {} : { minAvailable: null }
   return { kind: 'loosen-budget', changes: [change(one, budget, { ...least, maxUnavailable: 1 })] }
 }
@@ -142,6 +143,8 @@ function freeDisk(one: Case): Remedy {
 
 function roll(one: Case): Remedy {
   if (hasDisk(one.workload)) return no('one-disk')
+  if (one.workload.kind === 'DaemonSet')
+    return patch('stop-first', one, { updateStrategy: { rollingUpdate: { maxUnavailable: 1 } } })
   return patch('roll', one, {
     strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } },
   })
@@ -154,7 +157,7 @@ function inContainer(
   fields: (port: number | string, container: Container) => JsonObject,
   podFields: JsonObject = {},
 ): Remedy {
-  const wanted = one.service?.spec.ports?.find(({ protocol = 'TCP' }) => protocol === 'TCP')
+  const wanted = one.service && probedPort(one.service.spec)
   const port = wanted?.targetPort ?? wanted?.port
   const containers = podSpecOf(one.workload)?.containers ?? []
   const declares = ({ ports = [] }: Container): boolean =>

@@ -4,7 +4,7 @@ import type { Pod, Service } from '../../cluster/api/objects.ts'
 import { objectKey } from '../../cluster/api/objects.ts'
 import type { Passage } from '../../cluster/network/datapath/hops.ts'
 import type { RequestResult, TrafficRequest } from '../../cluster/network/traffic.ts'
-import { PROBER } from '../../cluster/prober.ts'
+import { PROBER, probedPort } from '../../cluster/prober.ts'
 import type { Message } from '../../kernel/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
@@ -31,9 +31,7 @@ export interface Request extends CountedRequest {
 
 /** The prober reaches a Service that has an address for all nodes, and a TCP port. The others are judged by their ready Pods. */
 export const isProbed = ({ spec }: Service): boolean =>
-  spec.clusterIP !== 'None' &&
-  spec.internalTrafficPolicy !== 'Local' &&
-  (spec.ports ?? []).some(({ protocol = 'TCP' }) => protocol === 'TCP')
+  spec.clusterIP !== 'None' && spec.internalTrafficPolicy !== 'Local' && probedPort(spec) !== undefined
 
 export class ServiceRecord {
   readonly service: Service

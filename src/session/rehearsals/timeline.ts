@@ -4,7 +4,7 @@ import type { Node, Pod } from '../../cluster/api/objects.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import type { Cluster } from '../diagnosis/cluster.ts'
-import { isLeaving, isReady, SECOND } from '../diagnosis/cluster.ts'
+import { conditionOf, isLeaving, isReady, SECOND } from '../diagnosis/cluster.ts'
 import type { Outage } from '../exports/request-count.ts'
 import { text } from '../projections/phrases/phrase.ts'
 import type { Phase, Span } from '../protocol/rehearsals/report.ts'
@@ -40,7 +40,7 @@ export function spansOf(
     else groups.push({ from: at, to: at })
   }
   const losing = groups.map(({ from, to }) => {
-    const all = requests.filter(({ at }) => from <= at && at <= to)
+    const all = requests.filter(({ at }) => from - SECOND <= at && at <= to + SECOND)
     return {
       from,
       to,
@@ -57,11 +57,15 @@ export function spansOf(
 export class Waits {
   /** By the name of the node, or the uid of the Pod. */
   private readonly ended = new Map<string, number>()
+  /** The uids of the Pods that had to make room for more urgent ones. */
+  readonly preempted = new Set<string>()
 
   read(event: TraceEvent): void {
     if (isMessage(event) || event.type !== 'storage') return
     const object = (event.object ?? event.previous) as Node | Pod | null
     const end = (key: string): void => void this.ended.set(key, this.ended.get(key) ?? event.at)
+    if (object?.kind === 'Pod' && conditionOf(object, 'DisruptionTarget')?.reason === 'PreemptionByScheduler')
+      this.preempted.add(object.metadata.uid)
     if (object?.kind === 'Node' && !isReady(object)) end(object.metadata.name)
     else if (object?.kind === 'Pod' && isLeaving(object)) end(object.metadata.uid)
   }

@@ -135,7 +135,7 @@ export class Batch {
       findings: findingsOf(this.cases, complete),
       unknown: [...new Map(parts.flatMap((part) => part.unknown).map((one) => [one.subject, one])).values()],
       notes: Object.entries(NOTES).flatMap(([note, words]) => (notes.has(note as Note) ? [words] : [])),
-      assumptions: assumptionsOf(assumedSeconds),
+      assumptions: assumptionsOf(assumedSeconds, new Set(first?.nodes.map(({ zone }) => zone)).size),
       assumedSeconds,
       holdsSecrets: plans.some(({ holdsSecrets }) => holdsSecrets),
     }

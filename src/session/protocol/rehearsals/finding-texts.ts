@@ -87,8 +87,8 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
           ),
     tag: text('budget', '预算'),
     why: text(
-      'A drain evicts a Pod only if its PodDisruptionBudget can spare it. A budget that needs all its Pods never can.',
-      '腾空节点时，PodDisruptionBudget 允许才能驱逐 Pod。预算要求一个都不能少，就永远不会允许。',
+      'A drain evicts a Pod only if its PodDisruptionBudget can spare it. It never can if it needs all its Pods, or can’t count them because one is a Job’s.',
+      '腾空节点时，PodDisruptionBudget 允许才能驱逐 Pod。预算要求一个都不能少，或者因为混进了 Job 的 Pod 而数不清，就永远不会允许。',
     ),
     lesson: 'drain',
   },

@@ -97,10 +97,6 @@ const LIMITS: Readonly<Record<Limit, LocalizedText>> = {
     'a Pod that seems to keep data or an identity of its own can’t simply be doubled. That takes replication in the program itself.',
     'Pod 看起来有自己的数据或身份，不能简单加一份。得靠程序自己做复制。',
   ),
-  singleton: text(
-    'the strategy `Recreate` says that two Pods must never run at once.',
-    '`Recreate` 策略说明，两个 Pod 不能同时运行。',
-  ),
   pinned: text(
     'the rules allow too few nodes. Allow more, or add some that match.',
     '规则允许的节点太少。要么放宽，要么加几个符合条件的节点。',
@@ -123,8 +119,8 @@ const LIMITS: Readonly<Record<Limit, LocalizedText>> = {
   ),
   'one-disk': text('with one disk, the old Pod has to stop first.', '只有一块磁盘，旧 Pod 必须先停。'),
   identity: text(
-    'an admin has to delete the Node, or taint it `node.kubernetes.io/out-of-service`.',
-    '得有人删掉这个 Node，或者给它加上 `node.kubernetes.io/out-of-service` 污点。',
+    'an admin has to delete the Node, or taint it `node.kubernetes.io/out-of-service`. Then the Pod starts on a node that reaches its disk, if there’s one.',
+    '得有人删掉这个 Node，或者给它加上 `node.kubernetes.io/out-of-service` 污点。之后还得有节点用得了它的磁盘，Pod 才能启动。',
   ),
   'no-owner': text('put the Pod into a Deployment.', '把这个 Pod 放进 Deployment。'),
   budgets: text(
@@ -150,6 +146,11 @@ export const USELESS = {
   broken: ({ en, zh }: Who) =>
     text(`With the change, ${en} didn’t come up on these machines.`, `改过之后，${zh}在这些机器上启动不了。`),
   worse: text('With the change, more rehearsals got stuck.', '改过之后，卡住的演练反而更多了。'),
+  lasting: ({ en, zh }: Who) =>
+    text(
+      `The usual change was rehearsed, and ${en} then stayed down.`,
+      `常用的改法演练过了，结果 ${zh}一直恢复不了。`,
+    ),
   same: text('The usual change was rehearsed, and didn’t help.', '常用的改法演练过了，没有用。'),
   unplayed: text('The change couldn’t be rehearsed.', '这个改动没能演练。'),
 }

@@ -60,6 +60,9 @@ const countFrom = (severity: number, cases: readonly Case[]): number =>
     ),
   ).size
 
+const lasting = (cases: readonly Case[]): number =>
+  new Set(cases.flatMap(({ harm, rehearsal }) => (harm.effect === 'stays-down' ? [rehearsal] : []))).size
+
 /** The part of the cure whose subjects take less harm. Harm that is as bad, and only has another reason now, is no gain. */
 export function helpingPart({ reason, cure, before, after, isCompared }: Comparison): Cure {
   const helps = (subject: string): boolean => {
@@ -69,7 +72,7 @@ export function helpingPart({ reason, cure, before, after, isCompared }: Compari
     const own = old.filter(({ harm }) => harm.reason === reason)
     const severity = severityOf(worstOf(own.map(({ harm }) => harm.outcome)))
     const isUp = after.report.workloads.some((one) => one.subject === subject && one.ready)
-    return isUp && countFrom(severity, fresh) < countFrom(severity, old)
+    return isUp && lasting(fresh) <= lasting(old) && countFrom(severity, fresh) < countFrom(severity, old)
   }
   return new Map([...cure].filter(([subject]) => helps(subject)))
 }
@@ -86,6 +89,16 @@ export function verdictOn(comparison: Comparison): FixResult {
     before.report.workloads.some((one) => one.subject === subject && one.ready)
   const broken = after.workloads.flatMap(({ subject, ready }) => (!ready && wasUp(subject) ? [subject] : []))
   if (broken.length > 0) return { state: 'useless', after, text: USELESS.broken(whoOf(broken)) }
+  // A drain that ends is no gain if it leaves its Service down for good.
+  const lostIn = ({ rehearsals }: RehearsalReport): readonly string[] =>
+    rehearsals
+      .filter(isCompared)
+      .flatMap(({ services }) => services.flatMap(({ service, recovered }) => (recovered ? [] : [service])))
+  const lostBefore = groupBy(lostIn(before.report), String)
+  const lost = [...groupBy(lostIn(after), String)].flatMap(([service, times]) =>
+    times.length > (lostBefore.get(service)?.length ?? 0) ? [service] : [],
+  )
+  if (lost.length > 0) return { state: 'useless', after, text: USELESS.lasting(whoOf(lost)) }
   const stuckIn = ({ rehearsals }: RehearsalReport): number =>
     rehearsals.filter((one) => isCompared(one) && one.outcome === 'stuck').length
   if (stuckIn(after) > stuckIn(before.report)) return { state: 'useless', after, text: USELESS.worse }
@@ -96,7 +109,9 @@ export function verdictOn(comparison: Comparison): FixResult {
   const harmful = (one: Batch): number =>
     new Set(own(one).flatMap(({ harm, rehearsal }) => (harm.reason === reason ? [rehearsal] : []))).size
   const words = [...new Set([...cure.values()].map(({ kind }) => REMEDY_WORDS[kind]))]
-  const left = findingsOf(own(batch), []).map(({ consequences: [worst] }) => worst.text)
+  const left = [
+    ...new Map(findingsOf(own(batch), []).map(({ consequences: [{ text }] }) => [text.en, text])).values(),
+  ]
   const changes = changesOf(cure)
   return {
     state: 'helped',

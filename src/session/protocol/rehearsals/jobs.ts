@@ -56,7 +56,6 @@ export type RemedyKind =
 /** Why no field helps. */
 export type Limit =
   | 'own-data'
-  | 'singleton'
   | 'pinned'
   | 'machines'
   | 'disk-zone'

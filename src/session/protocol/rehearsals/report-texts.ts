@@ -2,6 +2,7 @@
 
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
 import { text } from '../names.ts'
+import { joined } from './finding-texts.ts'
 import type { Note } from './jobs.ts'
 import type { RehearsalReport } from './report.ts'
 
@@ -15,8 +16,8 @@ export const NOTES: Readonly<Record<Note, LocalizedText>> = {
     '断电节点上的 StatefulSet Pod，要等有人删掉这个 Node 才会被替换。所有 StatefulSet 都是这样。',
   ),
   'rule-holds': text(
-    'While a node is out, a replacement stays Pending if its rules allow no other node. That’s what such a rule asks for, and the other Pods serve.',
-    '少一个节点时，如果规则不允许去别的节点，替换的 Pod 就一直是 Pending。规则要的就是这样，其余的 Pod 照常服务。',
+    'While a node is out, a replacement stays Pending if its rules allow no other node. That’s what such a rule asks for, and the other Pods serve. A spread with `nodeTaintsPolicy: Honor` leaves that node out.',
+    '少一个节点时，如果规则不允许去别的节点，替换的 Pod 就一直是 Pending。规则要的就是这样，其余的 Pod 照常服务。分布约束加上 `nodeTaintsPolicy: Honor`，就不再算那个节点。',
   ),
   'member-service': text(
     'A Service for one member of a StatefulSet is down whenever that member is. Those are left out.',
@@ -28,10 +29,19 @@ export const NOTES: Readonly<Record<Note, LocalizedText>> = {
   ),
 }
 
-export function assumptionsOf({
-  start,
-  restart,
-}: RehearsalReport['assumedSeconds']): RehearsalReport['assumptions'] {
+const DISKS = text(
+  'A class that your files don’t define gives network disks, each in one zone.',
+  '文件里没定义的存储类，都当作网络磁盘，每块属于一个可用区。',
+)
+const ONE_ZONE = text(
+  'There’s only one zone, so none is lost. Choose more zones to rehearse that.',
+  '只有一个可用区，所以不演练可用区断电。想演练，就多选几个可用区。',
+)
+
+export function assumptionsOf(
+  { start, restart }: RehearsalReport['assumedSeconds'],
+  zones: number,
+): RehearsalReport['assumptions'] {
   const programs = {
     title: text('It can’t see inside your images.', '它看不到镜像里面。'),
     text: text(
@@ -49,17 +59,28 @@ export function assumptionsOf({
       ),
     },
     {
+      title: text('The machines stay as they are.', '机器保持不变。'),
+      text: joined([
+        text(
+          'Nothing adds one, or deletes a dead Node, as a cloud may.',
+          '不会像云那样自动加机器、删掉断电的 Node。',
+        ),
+        ...(start === null ? [] : [DISKS]),
+        ...(zones > 1 ? [] : [ONE_ZONE]),
+      ]),
+    },
+    {
       title: text('Only what was measured counts.', '只算实测到的。'),
       text: text(
-        'Each Service is asked on its own, so a caller doesn’t fail with what it only names. A workload without a Service counts only if its Pods don’t come back. Nothing adds machines, or deletes a dead Node, as a cloud may.',
-        '每个 Service 单独测，只在配置里提到的调用不会连累调用方。没有 Service 的工作负载，只有 Pod 回不来才算问题。不会像云那样自动加机器、删掉断电的 Node。',
+        'Each Service is asked on its own, on one port, so a caller doesn’t fail with what it only names. A workload without a Service counts only if its Pods don’t come back. Requests are dense only while something changes, so their counts are no rate.',
+        '每个 Service 单独测一个端口，只在配置里提到的调用不会连累调用方。没有 Service 的工作负载，只有 Pod 回不来才算问题。只在有变化时才密集发请求，所以请求数不能当比例看。',
       ),
     },
     {
       title: text('Any replica can do the job.', '任何副本都能干活。'),
       text: text(
-        'Leaders, quorums and load aren’t played. Nor is data: a Pod that’s replaced loses its `emptyDir` unnoticed.',
-        '不模拟 Leader、是否过半数，也不模拟负载和数据：Pod 被替换时丢掉的 `emptyDir` 不会报告。',
+        'Leaders, quorums and load aren’t played, so autoscalers go to their minimum. Nor is data: a Pod that’s replaced loses its `emptyDir` unnoticed.',
+        '不模拟 Leader、是否过半数，也不模拟负载，所以 HPA 会缩到最小。数据同样不管：Pod 被替换时丢掉的 `emptyDir` 不会报告。',
       ),
     },
   ]

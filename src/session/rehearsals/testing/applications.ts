@@ -61,7 +61,7 @@ export const budget = (spec: JsonObject): JsonObject => ({
   spec: { selector, ...spec },
 })
 
-const claim = (mode: string): JsonObject => ({
+export const claim = (mode: string): JsonObject => ({
   apiVersion: 'v1',
   kind: 'PersistentVolumeClaim',
   metadata: { name: 'data' },
@@ -70,7 +70,7 @@ const claim = (mode: string): JsonObject => ({
 
 const one = { replicas: 1 }
 const unspread = { topologySpreadConstraints: null }
-const disk = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] }
+export const disk = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] }
 const terms = (topologyKey: string) => [{ topologyKey, labelSelector: selector }]
 const apart = {
   affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: terms(HOSTNAME) } },
