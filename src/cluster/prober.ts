@@ -22,9 +22,9 @@ export const PROBER = processId(`${PROBER_HOST}/prober`)
 export const PROBER_RANGE = '10.255.255.0/24'
 
 /** A Pod that stops gets requests for up to a second, until the next sync of kube-proxy. Such a gap must not be missed. */
-const DENSE = { every: milliseconds(100), lasts: seconds(2) }
+const DENSE = { every: milliseconds(100), lasts: milliseconds(1_500) }
 /** After a change, and after each request that a Pod has failed. */
-const ALERT = { every: milliseconds(500), lasts: seconds(8) }
+const ALERT = { every: milliseconds(800), lasts: seconds(8) }
 const IDLE_EVERY = seconds(10)
 
 interface Target {
@@ -100,16 +100,21 @@ function noteOrder(
   plan(context.cause, target, seconds(1), context)
 }
 
-const standingOf = ({ metadata, status }: Pod): string =>
-  `${metadata.deletionTimestamp !== undefined} ${status.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') === true}`
+const isServing = ({ metadata, status }: Pod): boolean =>
+  metadata.deletionTimestamp === undefined &&
+  status.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') === true
 
 function notePod(state: ProberState, { type, object, previous }: InformerChange, context: Context): void {
   if (previous === undefined) return
-  if (type !== 'delete' && standingOf(object as Pod) === standingOf(previous as Pod)) return
+  const hasTurned = (type !== 'delete' && isServing(object as Pod)) !== isServing(previous as Pod)
+  // A Pod that is leaving may serve until its containers end.
+  if (!hasTurned && object.metadata.deletionTimestamp === undefined) return
   const { namespace, labels = {} } = object.metadata
   for (const [stream, target] of entriesOf(state)) {
     const isSelected = Object.entries(target.selector).every(([key, value]) => labels[key] === value)
-    if (isSelected && target.service.startsWith(`${namespace}/`)) hurry(stream, target, context)
+    if (!isSelected || !target.service.startsWith(`${namespace}/`)) continue
+    if (hasTurned) hurry(stream, target, context)
+    else plan(stream, target, ALERT.every, context)
   }
 }
 
