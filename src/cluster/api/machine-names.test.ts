@@ -5,6 +5,7 @@ describe('the names and addresses of machines', () => {
   it.each([
     ['control-plane-1', '172.18.0.2'],
     ['control-plane-3', '172.18.0.4'],
+    ['prober', '172.18.0.5'],
     ['docker-host', '172.18.0.11'],
     ['node-1', '172.18.0.12'],
     ['node-241', '172.18.1.2'],
@@ -30,7 +31,7 @@ describe('the names and addresses of machines', () => {
     },
   )
 
-  it.each(['172.18.0.5', '172.30.0.2', '10.0.0.1'])('no machine has %s', (address) => {
+  it.each(['172.18.0.6', '172.30.0.2', '10.0.0.1'])('no machine has %s', (address) => {
     expect(machineNameAt(address)).toBeNull()
   })
 })
