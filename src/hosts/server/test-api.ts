@@ -138,6 +138,7 @@ const rehearsalOrder = z.strictObject({
     .array(z.enum(REHEARSAL_KINDS))
     .min(1)
     .default([...REHEARSAL_KINDS]),
+  seeds: z.int().min(1).default(1),
   restartSeconds: z.int().min(1).max(MAX_RESTART_SECONDS).default(USUAL_RESTART_SECONDS),
 })
 

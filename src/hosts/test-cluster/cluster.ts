@@ -76,6 +76,8 @@ export interface RequestStream {
 export interface RehearseOptions {
   /** Default: all kinds. */
   only?: readonly RehearsalKind[]
+  /** As for the command. It changes nothing here, since a running cluster has its own placement. */
+  seeds?: number
   /** The time for which each node is off in an upgrade, from 1 to 600. Default: 60. */
   restartSeconds?: number
 }

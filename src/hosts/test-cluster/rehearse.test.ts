@@ -25,6 +25,25 @@ test('it rehearses the cluster as it is now, and leaves its history and its cloc
   expect(withSecret.findings.map(({ link }) => link)).toEqual(findings.map(() => undefined))
 })
 
+test('it rehearses a cluster from kubeadm, whose own Pods are no subjects', async () => {
+  const cluster = await ownCluster({ nodes: 2 })
+  await cluster.kubectl('create deployment web --image=nginx:1.29')
+  await cluster.kubectl('expose deployment web --port=80')
+  await expect(cluster).toHaveReady('deployment/web', 1)
+  const { rehearsals, findings, unknown } = await cluster.rehearse({
+    only: ['node-loss', 'upgrade', 'rollout'],
+    seeds: 1,
+  })
+  expect(
+    rehearsals
+      .map(({ outcome }) => outcome)
+      .slice(0, 3)
+      .sort(),
+  ).toEqual(['outage', 'outage', 'survives'])
+  expect(findings[0]).toMatchObject({ cause: 'single-replica', subjects: ['Deployment/default/web'] })
+  expect([findings.filter(({ cause }) => cause === 'other'), unknown]).toEqual([[], []])
+})
+
 test('it rejects wrong options, and a cluster without workloads', async () => {
   const cluster = await ownCluster({ nodes: 1, profile: 'cloud' })
   await expect(cluster.rehearse({ restartSeconds: -1 })).rejects.toThrow('rehearse: restartSeconds: ')
