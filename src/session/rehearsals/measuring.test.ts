@@ -171,6 +171,13 @@ test('a database is not offered a second Pod', async () => {
   })
 })
 
+test('a fix says so if only some kinds were played with it', async () => {
+  const run = rehearse([single, service()], { only: ['drain', 'rollout'] })
+  expect(await run.tryFix('single-replica', 'sample')).toMatchObject({
+    text: { en: expect.stringContaining('played again: drain.') },
+  })
+})
+
 test('a change that does not help is not offered', async () => {
   const pinned = web({ spec: { replicas: 1 }, pod: { nodeSelector: { 'kubernetes.io/hostname': 'node-1' } } })
   const run = rehearse([pinned, service()], { only: ['upgrade'] })

@@ -142,6 +142,9 @@ export const helpedText = (before: number, after: number, all: number): Localize
     `演练过了：${all} 次里，这个问题出现了 ${before} 次，改过之后${after === 0 ? '一次也没有' : `是 ${after} 次`}。`,
   )
 
+export const onlyText = (kinds: readonly string[]): LocalizedText =>
+  text(`Only these were played again: ${kinds.join(', ')}.`, `只重演了这几种：${kinds.join('、')}。`)
+
 export const USELESS = {
   broken: ({ en, zh }: Who) =>
     text(`With the change, ${en} didn’t come up on these machines.`, `改过之后，${zh}在这些机器上启动不了。`),

@@ -6,7 +6,7 @@ import type { Batch } from './batch.ts'
 import { joined, whoOf } from './finding-texts.ts'
 import type { Case } from './findings.ts'
 import { findingsOf } from './findings.ts'
-import { helpedText, REMEDY_WORDS, USELESS } from './fix-texts.ts'
+import { helpedText, onlyText, REMEDY_WORDS, USELESS } from './fix-texts.ts'
 import type { Remedy } from './jobs.ts'
 import type { Change, FixResult, Rehearsal, RehearsalReport } from './report.ts'
 import type { RehearsalKind } from './terms.ts'
@@ -113,11 +113,16 @@ export function verdictOn(comparison: Comparison): FixResult {
     ...new Map(findingsOf(own(batch), []).map(({ consequences: [{ text }] }) => [text.en, text])).values(),
   ]
   const changes = changesOf(cure)
+  const kinds = [...new Set(after.rehearsals.map(({ kind }) => kind))]
+  const isPartial = before.report.rehearsals.some(({ kind }) => !kinds.includes(kind))
   return {
     state: 'helped',
     after,
     title: listOfTexts(words.map(({ title }) => title)),
-    text: helpedText(harmful(before), harmful(batch), after.rehearsals.length),
+    text: joined([
+      helpedText(harmful(before), harmful(batch), after.rehearsals.length),
+      ...(isPartial ? [onlyText(kinds)] : []),
+    ]),
     cost: joined(words.map(({ cost }) => cost)),
     remains: left.length === 0 ? null : joined(left),
     subjects: [...cure.keys()],
