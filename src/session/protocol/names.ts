@@ -15,8 +15,8 @@ export function listOf(names: readonly string[]): LocalizedText {
 export const listOfTexts = (texts: readonly LocalizedText[]): LocalizedText =>
   text(listOf(texts.map(({ en }) => en)).en, listOf(texts.map((one) => one['zh-CN']))['zh-CN'])
 
-/** The part of `namespace/name` that a reader knows a thing by. */
-const shortName = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
+/** The part of `namespace/name`, or of `Kind/namespace/name`, that a reader knows a thing by. */
+export const shortName = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
 
 /** The programs on a node, by their kinds. */
 const ON_NODES: ReadonlySet<string> = new Set(['kubelet', 'containerd', 'kube-proxy', 'cni'])

@@ -1,6 +1,7 @@
 // What a printed report says, and in which order: the verdict, the table of outcomes, the findings, and what was assumed.
 
 import { groupBy } from '../../../session/protocol/group-by.ts'
+import { shortName } from '../../../session/protocol/names.ts'
 import type {
   FixResult,
   RehearsalReport,
@@ -19,7 +20,6 @@ const MAX_IN_SENTENCE = 12
 
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
 const paragraph = (text: string): Block => ({ is: 'paragraph', text })
-const shortName = (subject: string): string => subject.slice(subject.lastIndexOf('/') + 1)
 
 function named(names: readonly string[], most = MAX_IN_SENTENCE): string {
   const shown = names.slice(0, most).map(code).join(', ')

@@ -1,7 +1,7 @@
 // The sentences of findings: for each reason its title, its rule and its lesson, and for each harm its consequence.
 
 import type { LocalizedText } from '../../../kernel/localized-text.ts'
-import { listOf, text } from '../names.ts'
+import { listOf, shortName, text } from '../names.ts'
 import type { Harm, Reason } from './jobs.ts'
 import type { Rehearsal } from './report.ts'
 
@@ -11,12 +11,9 @@ export interface Who {
   readonly isOne: boolean
 }
 
-/** The last part of a subject, or of a Service's id. */
-const nameOf = (subject: string): string => subject.slice(subject.lastIndexOf('/') + 1)
-
 /** @param most a longer list has two names and a number */
 export function whoOf(subjects: readonly string[], most = 3): Who {
-  const names = subjects.map(nameOf)
+  const names = subjects.map(shortName)
   // Equal names in different namespaces keep these.
   const clear = names.map((name, index) =>
     names.filter((one) => one === name).length > 1 ? (subjects[index] ?? '').replace(/^\w+\//, '') : name,
@@ -226,7 +223,7 @@ function durationOf(seconds: number): LocalizedText {
 }
 
 function conditionOf({ kind, target }: Rehearsal): LocalizedText {
-  if (kind === 'rollout') return text(`If you roll out ${nameOf(target)}`, `更新 ${nameOf(target)} 时`)
+  if (kind === 'rollout') return text(`If you roll out ${shortName(target)}`, `更新 ${shortName(target)} 时`)
   if (kind === 'upgrade') return text('In an upgrade of all nodes', '升级所有节点时')
   return kind === 'drain'
     ? text(`If ${target} is drained`, `腾空 ${target} 时`)
@@ -238,9 +235,9 @@ function effectOf(
   { effect, service, subject, amount, place }: Harm,
   { kind, target }: Rehearsal,
 ): readonly [LocalizedText, LocalizedText] {
-  const name = nameOf(service ?? subject)
+  const name = shortName(service ?? subject)
   const named =
-    kind === 'rollout' && name === nameOf(target) ? text('it ', '它') : text(`${name} `, `${name} `)
+    kind === 'rollout' && name === shortName(target) ? text('it ', '它') : text(`${name} `, `${name} `)
   const pods = text(
     `${amount === 1 ? 'a Pod' : `${amount} Pods`} of ${name} `,
     `${name} 有 ${amount} 个 Pod `,
@@ -286,7 +283,7 @@ export function consequenceOf(
 }
 
 export function luckOf(subject: string | null, count: number, all: number): LocalizedText {
-  const [en, zh] = subject === null ? ['', ''] : [` to ${nameOf(subject)}`, `${nameOf(subject)} `]
+  const [en, zh] = subject === null ? ['', ''] : [` to ${shortName(subject)}`, `${shortName(subject)} `]
   return text(
     `That’s chance: it happens${en} in ${count} of ${all} tries.`,
     `这要看运气：${all} 次里，${zh}有 ${count} 次是这样。`,

@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { useState } from 'react'
 import { groupBy } from '../../../../session/protocol/group-by.ts'
+import { shortName } from '../../../../session/protocol/names.ts'
 import type { RehearsalFinding, RehearsalReport } from '../../../../session/protocol/rehearsals/report.ts'
 import { Button, ButtonLink } from '../../../../ui/design/controls/button.tsx'
 import { ScrollBox } from '../../../../ui/design/scroll-box.tsx'
@@ -15,7 +16,7 @@ import { ColumnHead, ConsequenceLine, LessonLink, MainButton, Progress, useWatch
 import type { Rehearsing } from './navigation.ts'
 import { fixOf, leaveReport, playAgain, showFinding, tryFix } from './navigation.ts'
 import { useReportTexts } from './texts.ts'
-import { headlineOf, isPlaying, nameOf, seedsOf } from './words.ts'
+import { headlineOf, isPlaying, seedsOf } from './words.ts'
 
 interface Props {
   readonly rehearsing: Rehearsing
@@ -165,7 +166,7 @@ function Unknown({ report }: Pick<Props, 'report'>) {
   const texts = useReportTexts()
   const translated = useTranslated()
   return [...groupBy(report.unknown, ({ why }) => translated(why))].map(([why, group]) => {
-    const [name = '', other] = new Set(group.map(({ subject }) => nameOf(subject)))
+    const [name = '', other] = new Set(group.map(({ subject }) => shortName(subject)))
     return (
       <Unmeasured
         key={why}
@@ -192,7 +193,7 @@ interface UnmeasuredProps {
 function Unmeasured({ sign, title, subjects, children }: UnmeasuredProps) {
   const texts = useReportTexts()
   const [showsAll, setShowsAll] = useState(false)
-  const names = [...new Set(subjects.map(nameOf))]
+  const names = [...new Set(subjects.map(shortName))]
   const shown = showsAll ? names : names.slice(0, MAX_NAMES)
   return (
     <li className="report-finding">

@@ -1,17 +1,15 @@
 // Puts the parts of a report into words.
 
+import { shortName } from '../../../../session/protocol/names.ts'
 import type { Rehearsal, RehearsalReport } from '../../../../session/protocol/rehearsals/report.ts'
 import { hasFailed } from '../../../../session/protocol/rehearsals/terms.ts'
 import type { ReportTexts } from './texts.ts'
-
-/** `web` of `Deployment/default/web`. */
-export const nameOf = (subject: string): string => subject.slice(subject.lastIndexOf('/') + 1)
 
 /** "node-2 loses power" */
 export const rehearsalInWords = (
   { kind, target }: Pick<Rehearsal, 'kind' | 'target'>,
   texts: ReportTexts,
-): string => texts.rehearsals[kind](nameOf(target))
+): string => texts.rehearsals[kind](shortName(target))
 
 export const failuresIn = ({ rehearsals }: RehearsalReport): number => rehearsals.filter(hasFailed).length
 

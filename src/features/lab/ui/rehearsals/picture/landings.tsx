@@ -1,10 +1,10 @@
 // Where the Pods of a finding's worst subject land in each try, before and after its fix.
 
 import { Fragment } from 'react'
+import { shortName } from '../../../../../session/protocol/names.ts'
 import type { RehearsalFinding, RehearsalReport } from '../../../../../session/protocol/rehearsals/report.ts'
 import { inPlace } from '../../../../../ui/design/in-place.ts'
 import { useReportTexts } from '../texts.ts'
-import { nameOf } from '../words.ts'
 import type { Landing } from './difference.ts'
 import { landingsOf } from './difference.ts'
 
@@ -39,7 +39,7 @@ export function Landings({ finding: { cause, subjects }, report, after }: Props)
   if (before.every(({ nodes }) => nodes.every(({ pods }) => pods === 0))) return null
   return (
     <>
-      <h2>{texts.landing(nameOf(subject))}</h2>
+      <h2>{texts.landing(shortName(subject))}</h2>
       <p className="rehearsal-landings is-head" style={tries} aria-hidden="true">
         {before.length > 1 ? before.map(({ seed }) => <span key={seed}>{texts.try(seed)}</span>) : null}
       </p>
