@@ -70,10 +70,18 @@ export function settingsOf(namespace: string, template: Template): readonly Obje
   ]
 }
 
-export function budgetOf(cluster: Cluster, namespace: string, labels: Labels): BudgetView | null {
-  const budget = cluster
+/** The budgets that select a Pod with these labels. */
+export const budgetsOver = (
+  cluster: Cluster,
+  namespace: string | undefined,
+  labels: Labels | undefined,
+): readonly PodDisruptionBudget[] =>
+  cluster
     .inNamespace<PodDisruptionBudget>('PodDisruptionBudget', namespace)
-    .find(({ spec }) => selectorMatches(selectorFromObject(spec.selector), labels))
+    .filter(({ spec }) => selectorMatches(selectorFromObject(spec.selector), labels))
+
+export function budgetOf(cluster: Cluster, namespace: string, labels: Labels): BudgetView | null {
+  const [budget] = budgetsOver(cluster, namespace, labels)
   if (budget === undefined) return null
   const { expectedPods, desiredHealthy, disruptionsAllowed } = budget.status
   return { ...nameOf(budget), expected: expectedPods, needed: desiredHealthy, allowed: disruptionsAllowed }

@@ -3,6 +3,7 @@
 
 import type { Node } from '../../cluster/api/objects.ts'
 import { sleepSecondsOf } from '../../cluster/images/index.ts'
+import { budgetsOver } from '../application/attachments.ts'
 import { selectedBy } from '../diagnosis/causes/endpoints.ts'
 import { wantedBy } from '../diagnosis/causes/workloads.ts'
 import type { Cluster } from '../diagnosis/cluster.ts'
@@ -20,7 +21,7 @@ import type { Failure, ServiceRecord } from './service-recorder.ts'
 import { isWithin, secondsOf } from './timeline.ts'
 import { UNKNOWN } from './unknown-texts.ts'
 import type { Workload } from './workloads.ts'
-import { budgetsOver, missingPods, podSpecOf, servingPods, waitingPods, workloadNamed } from './workloads.ts'
+import { missingPods, podSpecOf, servingPods, waitingPods, workloadNamed } from './workloads.ts'
 
 export interface Evidence extends Course {
   readonly rehearsal: Rehearsal

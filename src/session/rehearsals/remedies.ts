@@ -10,7 +10,7 @@ import { probedPort } from '../../cluster/prober.ts'
 import type { JsonObject } from '../../kernel/json.ts'
 import { asJson } from '../../kernel/json.ts'
 import { toYamlText } from '../../tools/shared/print/yaml-text.ts'
-import { autoscalerOf } from '../application/attachments.ts'
+import { autoscalerOf, budgetsOver } from '../application/attachments.ts'
 import { wantedBy } from '../diagnosis/causes/workloads.ts'
 import type { Cluster } from '../diagnosis/cluster.ts'
 import { conditionOf } from '../diagnosis/cluster.ts'
@@ -20,7 +20,7 @@ import type { Limit, Reason, Remedy, RemedyKind } from '../protocol/rehearsals/j
 import type { Change } from '../protocol/rehearsals/report.ts'
 import type { RehearsalKind } from '../protocol/rehearsals/terms.ts'
 import type { Workload } from './workloads.ts'
-import { budgetsOver, hasDisk, podSpecOf } from './workloads.ts'
+import { hasDisk, podSpecOf } from './workloads.ts'
 
 export interface Case {
   /** The healthy cluster. */

@@ -1,8 +1,6 @@
 // What rehearsals ask about workloads and their Pods.
 
-import type { KubeObject, Labels, Pod, PodSpec, PodTemplateSpec, Service } from '../../cluster/api/objects.ts'
-import { selectorFromObject, selectorMatches } from '../../cluster/api/selectors/label-selector.ts'
-import type { PodDisruptionBudget } from '../../cluster/apiserver/kinds/pod-disruption-budget.ts'
+import type { KubeObject, Pod, PodSpec, PodTemplateSpec, Service } from '../../cluster/api/objects.ts'
 import { selectedBy } from '../diagnosis/causes/endpoints.ts'
 import { allWorkloads, wantedBy } from '../diagnosis/causes/workloads.ts'
 import type { Cluster } from '../diagnosis/cluster.ts'
@@ -73,12 +71,3 @@ export const hasDisk = (workload: Workload): boolean =>
   (podSpecOf(workload)?.volumes ?? []).some(
     ({ persistentVolumeClaim }) => persistentVolumeClaim !== undefined,
   )
-
-export const budgetsOver = (
-  cluster: Cluster,
-  namespace: string | undefined,
-  labels: Labels | undefined,
-): readonly PodDisruptionBudget[] =>
-  cluster
-    .inNamespace<PodDisruptionBudget>('PodDisruptionBudget', namespace)
-    .filter(({ spec }) => selectorMatches(selectorFromObject(spec.selector), labels))
