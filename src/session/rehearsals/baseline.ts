@@ -19,9 +19,9 @@ import type { Change, Rehearsal } from '../protocol/rehearsals/report.ts'
 import type { Session } from '../session.ts'
 import type { GivenOptions, SharedSession } from '../share-links/write-link.ts'
 import { sharedText } from '../share-links/write-link.ts'
+import type { Work } from './driver.ts'
+import { Driver } from './driver.ts'
 import { explain } from './obstacles.ts'
-import type { Work } from './player.ts'
-import { Player } from './player.ts'
 import { isProbed, ServiceRecorder } from './service-recorder.ts'
 import { UNKNOWN } from './unknown-texts.ts'
 import type { Workload } from './workloads.ts'
@@ -107,32 +107,32 @@ const rollsOut = ({ kind, spec }: Workload): boolean =>
   spec.updateStrategy?.type !== 'OnDelete' &&
   spec.paused !== true
 
-function* makeChanges(player: Player, changes: readonly Change[]): Work {
+function* makeChanges(driver: Driver, changes: readonly Change[]): Work {
   for (const { object, isNew, text } of changes) {
     const line = isNew
-      ? player.kubectl('kubectl apply -f new.yaml', { 'new.yaml': text })
-      : player.kubectl(`kubectl patch -f patch.yaml -p '${JSON.stringify(object)}'`, { 'patch.yaml': text })
-    yield* player.runUntil(() => line.update())
+      ? driver.kubectl('kubectl apply -f new.yaml', { 'new.yaml': text })
+      : driver.kubectl(`kubectl patch -f patch.yaml -p '${JSON.stringify(object)}'`, { 'patch.yaml': text })
+    yield* driver.runUntil(() => line.update())
   }
 }
 
 /** Returns the Services that answer. */
-function* warmUp(player: Player, recorder: ServiceRecorder): Work<readonly Service[]> {
+function* warmUp(driver: Driver, recorder: ServiceRecorder): Work<readonly Service[]> {
   const { records } = recorder
   const services = records.filter(({ service }) => isProbed(service)).map(({ id }) => id)
-  const { changedAt } = player
+  const { changedAt } = driver
   const answering = () =>
     records.filter(
       ({ service, requests }) =>
         !isProbed(service) || requests.findLast(({ isServed }) => isServed !== null)?.isServed,
     )
-  player.perform({ do: 'probe-services', services })
-  yield* player.runUntil(() => false, MARGIN_MICROS)
+  driver.perform({ do: 'probe-services', services })
+  yield* driver.runFor(MARGIN_MICROS)
   if (
     answering().length < records.length &&
-    (yield* player.runUntil(() => answering().length === records.length, LISTEN_MICROS))
+    (yield* driver.runUntil(() => answering().length === records.length, LISTEN_MICROS))
   )
-    player.patienceMicros = player.branch.head - changedAt + MARGIN_MICROS
+    driver.patienceMicros = driver.branch.head - changedAt + MARGIN_MICROS
   return answering().map(({ service }) => service)
 }
 
@@ -172,23 +172,23 @@ export function* prepareBaseline(
 ): Work<Baseline> {
   const { branch } = session
   let recorder: ServiceRecorder | undefined
-  const player = new Player(branch, FIRST_REST_MICROS, new Set(), (event, length) =>
+  const driver = new Driver(branch, FIRST_REST_MICROS, new Set(), (event, length) =>
     recorder?.read(event, length),
   )
-  yield* player.runUntil(() => true)
-  yield* makeChanges(player, changes)
-  yield* player.runUntil(() => player.isAtRest())
-  if (loaded !== null && mayShrink(player.cluster)) {
-    yield* player.runUntil(() => !mayShrink(player.cluster), SHRINK_MICROS)
-    yield* player.runUntil(() => false, MARGIN_MICROS)
-    yield* player.runUntil(() => player.isAtRest())
+  yield* driver.runFor(SECOND)
+  yield* makeChanges(driver, changes)
+  yield* driver.runUntil(() => driver.isAtRest())
+  if (loaded !== null && mayShrink(driver.cluster)) {
+    yield* driver.runUntil(() => !mayShrink(driver.cluster), SHRINK_MICROS)
+    yield* driver.runFor(MARGIN_MICROS)
+    yield* driver.runUntil(() => driver.isAtRest())
   }
-  player.patienceMicros = slowestStart(player.cluster) * SECOND + MARGIN_MICROS
-  yield* player.runUntil(() => player.isAtRest(), player.patienceMicros)
+  driver.patienceMicros = slowestStart(driver.cluster) * SECOND + MARGIN_MICROS
+  yield* driver.runUntil(() => driver.isAtRest(), driver.patienceMicros)
 
   session.goTo(branch.head)
   const application = new ApplicationReader().read(session, branch.head)
-  const { cluster } = player
+  const { cluster } = driver
   const selecting = application.services
     .flatMap(({ namespace, name }) => cluster.get<Service>('Service', namespace, name) ?? [])
     .filter(({ spec }) => spec.selector !== undefined && spec.type !== 'ExternalName')
@@ -197,7 +197,7 @@ export function* prepareBaseline(
     branch,
     shared.filter((service) => servingPods(cluster, service).length > 0),
   )
-  const services = yield* warmUp(player, recorder)
+  const services = yield* warmUp(driver, recorder)
   session.goTo(branch.head)
 
   const own = application.workloads.flatMap(({ kind, namespace, name, key }) => {
@@ -266,6 +266,6 @@ export function* prepareBaseline(
     plan,
     services,
     broken: new Set(broken.map(subjectOf)),
-    patienceMicros: player.patienceMicros,
+    patienceMicros: driver.patienceMicros,
   }
 }

@@ -8,8 +8,8 @@ import { isReady, SECOND } from '../diagnosis/cluster.ts'
 import { kubectlName } from '../diagnosis/subject.ts'
 import type { Rehearsal } from '../protocol/rehearsals/report.ts'
 import type { Baseline } from './baseline.ts'
-import type { Player, Work } from './player.ts'
-import { MAX_MICROS } from './player.ts'
+import type { Driver, Work } from './driver.ts'
+import { MAX_MICROS } from './driver.ts'
 import { isProbed } from './service-recorder.ts'
 import { podSpecOf, servingPods, workloadNamed } from './workloads.ts'
 
@@ -38,30 +38,30 @@ const INSTALL_MICROS = 20 * SECOND
 const BOOT_MICROS = 5 * SECOND
 
 /** Nothing in the API tells the prober of a power cut. */
-function cutPower(player: Player, { services }: Baseline, nodes: readonly string[], seconds?: number): void {
-  const { cluster } = player
+function cutPower(driver: Driver, { services }: Baseline, nodes: readonly string[], seconds?: number): void {
+  const { cluster } = driver
   const affected = services.filter(
     (service) =>
       isProbed(service) &&
       servingPods(cluster, service).some(({ spec }) => nodes.includes(spec.nodeName ?? '')),
   )
   for (const target of nodes)
-    player.perform({
+    driver.perform({
       do: 'fault',
       spec: { fault: 'host-down', target, ...(seconds !== undefined && { for: `${seconds}s` }) },
       as: null,
     })
-  if (affected.length > 0) player.perform({ do: 'probe-services', services: affected.map(objectKey) })
+  if (affected.length > 0) driver.perform({ do: 'probe-services', services: affected.map(objectKey) })
 }
 
 /** Returns the moment at which kubectl has succeeded. Undefined: it hasn't. */
-function* drain(player: Player, node: string): Work<number | undefined> {
-  const line = player.kubectl(`kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data --force`)
-  yield* player.runUntil(() => line.update() || player.isAtRest(line))
+function* drain(driver: Driver, node: string): Work<number | undefined> {
+  const line = driver.kubectl(`kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data --force`)
+  yield* driver.runUntil(() => line.update() || driver.isAtRest(line))
   return line.exitCode === 0 ? line.last?.at : undefined
 }
 
-function isBack({ cluster }: Player, name: string): boolean {
+function isBack({ cluster }: Driver, name: string): boolean {
   const node = cluster.get<Node>('Node', '', name)
   return (
     node !== undefined &&
@@ -70,13 +70,13 @@ function isBack({ cluster }: Player, name: string): boolean {
   )
 }
 
-function* restart(player: Player, baseline: Baseline, node: string, seconds: number): Work {
-  yield* player.runUntil(() => false, INSTALL_MICROS)
-  cutPower(player, baseline, [node], seconds)
-  yield* player.runUntil(() => false, seconds * SECOND + BOOT_MICROS)
-  yield* player.runUntil(() => isBack(player, node))
-  const line = player.kubectl(`kubectl uncordon ${node}`)
-  yield* player.runUntil(() => line.update())
+function* restart(driver: Driver, baseline: Baseline, node: string, seconds: number): Work {
+  yield* driver.runFor(INSTALL_MICROS)
+  cutPower(driver, baseline, [node], seconds)
+  yield* driver.runFor(seconds * SECOND + BOOT_MICROS)
+  yield* driver.runUntil(() => isBack(driver, node))
+  const line = driver.kubectl(`kubectl uncordon ${node}`)
+  yield* driver.runUntil(() => line.update())
 }
 
 /** A new tag exists only where every image does, and must not change what the image does. Elsewhere a restart makes the new Pods. */
@@ -94,41 +94,41 @@ function rolloutLine(cluster: Cluster, { images }: Baseline, subject: string): s
 
 /** @param restartSeconds the time for which a node is off in an upgrade */
 export function* disrupt(
-  player: Player,
+  driver: Driver,
   baseline: Baseline,
   { kind, target }: Rehearsal,
   restartSeconds: number,
 ): Work<Course> {
   const steps: Step[] = []
   const begin = (place: string, nodes = [place]): void =>
-    void steps.push({ place, nodes, before: player.cluster })
+    void steps.push({ place, nodes, before: driver.cluster })
   const workers = baseline.plan.nodes
   let undrained: string | undefined
-  let doneAt: number | undefined = player.branch.head
+  let doneAt: number | undefined = driver.branch.head
   if (kind === 'rollout') {
     begin('', [])
-    player.kubectl(rolloutLine(player.cluster, baseline, target))
+    driver.kubectl(rolloutLine(driver.cluster, baseline, target))
   } else if (kind === 'node-loss' || kind === 'zone-loss') {
     const nodes = workers
       .filter(({ name, zone }) => (kind === 'zone-loss' ? zone : name) === target)
       .map(({ name }) => name)
     begin(target, nodes)
-    cutPower(player, baseline, nodes)
+    cutPower(driver, baseline, nodes)
   } else
     for (const node of kind === 'drain' ? [target] : workers.map(({ name }) => name)) {
       begin(node)
-      doneAt = yield* drain(player, node)
+      doneAt = yield* drain(driver, node)
       if (doneAt === undefined) undrained = node
       if (undrained !== undefined) break
-      if (kind === 'upgrade') yield* restart(player, baseline, node, restartSeconds)
+      if (kind === 'upgrade') yield* restart(driver, baseline, node, restartSeconds)
     }
-  const left = (steps.at(-1)?.before.view.now ?? 0) + MAX_MICROS - player.branch.head
-  const isAtRest = yield* player.runUntil(() => player.isAtRest(), left)
-  if (kind === 'rollout') doneAt = player.changedAt
+  const left = (steps.at(-1)?.before.view.now ?? 0) + MAX_MICROS - driver.branch.head
+  const isAtRest = yield* driver.runUntil(() => driver.isAtRest(), left)
+  if (kind === 'rollout') doneAt = driver.changedAt
   return {
     steps,
     isAtRest,
-    doneAt: doneAt ?? player.branch.head,
+    doneAt: doneAt ?? driver.branch.head,
     ...(undrained !== undefined && { undrained }),
   }
 }

@@ -12,12 +12,12 @@ import type { Baseline } from './baseline.ts'
 import type { Evidence } from './blame.ts'
 import { findBlames, SHOWN_MICROS } from './blame.ts'
 import { disrupt } from './disruptions.ts'
-import type { Work } from './player.ts'
-import { Player } from './player.ts'
+import type { Work } from './driver.ts'
+import { Driver } from './driver.ts'
 import { remedyFor } from './remedies.ts'
 import type { ServiceRecord } from './service-recorder.ts'
 import { ServiceRecorder } from './service-recorder.ts'
-import { secondsOf, spansOf, Waits } from './timeline.ts'
+import { Evictions, secondsOf, spansOf } from './timeline.ts'
 import { podsOf, servingPods, workloadNamed } from './workloads.ts'
 
 /** Each moment has all commands of the rehearsal, so its history plays on to the end. */
@@ -35,7 +35,7 @@ function momentsOf({ id, plan, began, branch: healthy }: Baseline, branch: Branc
 function resultOf(
   record: ServiceRecord,
   { steps: [step], end, rehearsal }: Evidence,
-  waits: Waits,
+  evictions: Evictions,
   momentAt: (at: number) => Moment,
 ): ServiceResult {
   const { id, requests, service } = record
@@ -54,7 +54,7 @@ function resultOf(
     recovered,
     isIndirect: failed.length > 0 && failed.every(({ loss }) => loss?.failure === 'error'),
     spans: spansOf(record, outages, start),
-    phases: longest === undefined ? [] : waits.phasesOf(longest, longest.to < end.view.now, before, lost),
+    phases: longest === undefined ? [] : evictions.phasesOf(longest, longest.to < end.view.now, before, lost),
     moment: momentAt((outages[0]?.from ?? failed[0]?.at ?? start) + SHOWN_MICROS),
   }
 }
@@ -70,13 +70,13 @@ export function* playRehearsal(
 ): Work<Played> {
   const branch = baseline.branch.copy()
   const recorder = new ServiceRecorder(branch, baseline.services)
-  const waits = new Waits()
-  const player = new Player(branch, baseline.patienceMicros, baseline.broken, (event, length) => {
+  const evictions = new Evictions()
+  const driver = new Driver(branch, baseline.patienceMicros, baseline.broken, (event, length) => {
     recorder.read(event, length)
-    waits.read(event)
+    evictions.read(event)
   })
-  const healthy = player.cluster
-  const course = yield* disrupt(player, baseline, rehearsal, restartSeconds)
+  const healthy = driver.cluster
+  const course = yield* disrupt(driver, baseline, rehearsal, restartSeconds)
   const workloads = baseline.plan.workloads
     .flatMap(({ subject, ready }) =>
       ready && !/^(?:Cron)?Job\//.test(subject) ? (workloadNamed(healthy, subject) ?? []) : [],
@@ -87,8 +87,8 @@ export function* playRehearsal(
     rehearsal,
     workloads,
     records: recorder.records,
-    preempted: waits.preempted,
-    end: player.cluster,
+    preempted: evictions.preempted,
+    end: driver.cluster,
   }
   const { blames, ...verdict } = findBlames(evidence)
   const momentAt = momentsOf(baseline, branch)
@@ -99,7 +99,7 @@ export function* playRehearsal(
       workload && remedyFor(blame.reason, { cluster: healthy, workload, kind: rehearsal.kind, service })
     return { ...blame, moment: momentAt(at), remedy: remedy ?? { limit: 'unknown' } }
   })
-  const services = recorder.records.map((record) => resultOf(record, evidence, waits, momentAt))
+  const services = recorder.records.map((record) => resultOf(record, evidence, evictions, momentAt))
   const [worst] = harms.toSorted((a, b) => severityOf(b.outcome) - severityOf(a.outcome))
   return {
     ...rehearsal,

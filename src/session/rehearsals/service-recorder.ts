@@ -16,7 +16,7 @@ import { subjectOf } from '../diagnosis/subject.ts'
 import type { CountedRequest, Outage } from '../exports/request-count.ts'
 import { outagesIn, podsBehind } from '../exports/request-count.ts'
 import type { Branch } from '../history/branch.ts'
-import { lazyClusterAt } from './player.ts'
+import { lazyClusterAt } from './driver.ts'
 import { isDark, servingPods } from './workloads.ts'
 
 /** The state of the Pod that a failed request went to. `none`: the rules had no Pod. `error`: it answered with one. */

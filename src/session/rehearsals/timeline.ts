@@ -53,8 +53,8 @@ export function spansOf(
     .sort((a, b) => a.from - b.from)
 }
 
-/** The first moments at which the cluster gave up on a node or a Pod. */
-export class Waits {
+/** When the cluster first gave up on each node and Pod, and which Pods were preempted. */
+export class Evictions {
   /** By the name of the node, or the uid of the Pod. */
   private readonly ended = new Map<string, number>()
   /** The uids of the Pods that had to make room for more urgent ones. */

@@ -18,7 +18,7 @@ export interface Case {
   readonly rehearsal: RehearsalResult
 }
 
-const secondsOf = ({ effect, amount }: Harm): number => (effect.endsWith('down') ? amount : 0)
+const downSecondsOf = ({ effect, amount }: Harm): number => (effect.endsWith('down') ? amount : 0)
 
 /** Rounded, so that among harms that are nearly alike the first seed's is the example. */
 const lengthOf = ({ effect, amount }: Harm): number =>
@@ -113,7 +113,7 @@ function findingOf(reason: Reason, all: readonly Case[], seeds: readonly number[
 export function findingsOf(cases: readonly Case[], seeds: readonly number[]): readonly RehearsalFinding[] {
   const byReason = groupBy(cases, ({ harm }) => harm.reason)
   const weightOf = (reason: Reason): number =>
-    (byReason.get(reason) ?? []).reduce((sum, { harm }) => sum + 1 + secondsOf(harm), 0)
+    (byReason.get(reason) ?? []).reduce((sum, { harm }) => sum + 1 + downSecondsOf(harm), 0)
   return [...byReason.keys()]
     .sort((a, b) => weightOf(b) - weightOf(a))
     .flatMap((reason) => findingOf(reason, byReason.get(reason) ?? [], seeds))

@@ -72,7 +72,7 @@ function isOnItsWay(cluster: Cluster, pod: Pod): boolean {
   return ![...descendants(whyPodFails(cluster, pod))].some(keepsDisk)
 }
 
-export class Player {
+export class Driver {
   readonly branch: Branch
   /** The time after the last change of a Pod in which a program may still begin to listen. */
   patienceMicros: number
@@ -89,7 +89,7 @@ export class Player {
     branch: Branch,
     patienceMicros: number,
     broken: ReadonlySet<string>,
-    onEvent: Player['onEvent'],
+    onEvent: Driver['onEvent'],
   ) {
     this.branch = branch
     this.patienceMicros = patienceMicros
@@ -111,6 +111,10 @@ export class Player {
 
   kubectl(line: string, files: Readonly<Record<string, string>> = {}): CommandOutput {
     return new CommandOutput(this.branch.recording, Number(this.perform({ do: 'kubectl', line, files })))
+  }
+
+  *runFor(micros: number): Work {
+    yield* this.runUntil(() => false, micros)
   }
 
   /** Asks `isDone` after each second. Returns false if the time was over first. */
