@@ -4,7 +4,6 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { tsImport } from 'tsx/esm/api'
 import { build } from 'vite'
 import type * as steps from '../../src/features/lessons/model/lesson-steps.ts'
 import type { readingMillis } from '../../src/features/lessons/ui/lesson/reading-time.ts'
@@ -15,11 +14,8 @@ import type * as commands from '../../src/tools/kubectl/commands/index.ts'
 // cache: each import would run the modules again.
 const loaded = new Map<string, Promise<unknown>>()
 
-function load<Module>(
-  path: string,
-  read = (source: string) => tsImport(source, import.meta.url),
-): Promise<Module> {
-  const known = loaded.get(path) ?? read(path)
+function load<Module>(path: string): Promise<Module> {
+  const known = loaded.get(path) ?? bundled(path)
   loaded.set(path, known)
   return known as Promise<Module>
 }
@@ -28,8 +24,8 @@ export const scenarioReader = (): Promise<typeof scenarioFile> =>
   load('../../src/session/scenarios/scenario-file.ts')
 
 /**
- * Vite bundles this module, because the user's programs import files as text (`?raw`), which Node.js can't do. Its module
- * runner would need several times as long for the thousand files of the simulation.
+ * Vite bundles the module, because the user's programs import files as text (`?raw`), which Node.js can't do. Loading the
+ * thousand files of the simulation one by one would also take several times as long.
  */
 async function bundled(path: string): Promise<unknown> {
   const outDir = mkdtempSync(join(tmpdir(), 'vitrine-bundle-'))
@@ -52,7 +48,7 @@ async function bundled(path: string): Promise<unknown> {
 }
 
 export const camera = (): Promise<{ readonly firstFrame: typeof firstFrame }> =>
-  load('../../src/hosts/session-host/first-frame.ts', bundled)
+  load('../../src/hosts/session-host/first-frame.ts')
 
 export const lessonSteps = (): Promise<typeof steps> =>
   load('../../src/features/lessons/model/lesson-steps.ts')

@@ -24,15 +24,16 @@ export const scenarioFiles = (folder = SCENARIOS): readonly string[] =>
     .sort()
     .map((file) => join(folder, file))
 
-// cache: by a file's text. A build reads each scenario many times, and parsing all of them takes a second.
-const parsed = new Map<string, BuiltInScenario>()
+// cache: by a file's text. A build reads each scenario many times, often at the same time, and parsing all of them takes a second.
+const parsed = new Map<string, Promise<BuiltInScenario>>()
 
 /** @throws with the file's name, if the file doesn't fit the schema or the course */
 export async function readScenario(path: string): Promise<BuiltInScenario> {
   const source = readFileSync(path, 'utf8')
   try {
-    const read = parsed.get(source) ?? (await parse(source))
-    parsed.set(source, read)
+    const parsing = parsed.get(source) ?? parse(source)
+    parsed.set(source, parsing)
+    const read = await parsing
     if (read.scenario.name !== basename(path, '.yaml'))
       throw new Error('name: has to be the name of the file')
     return read
