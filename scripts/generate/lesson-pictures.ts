@@ -3,6 +3,7 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { Page } from '@playwright/test'
+import { thumbnailPath } from '../../src/ui/store/page-files.ts'
 import { LANGUAGES, PICTURE, picturePath } from '../build/course/page-frame.ts'
 import { readCourse } from '../build/course/read-course.ts'
 import { root } from '../run/install.mjs'
@@ -16,8 +17,33 @@ const WINDOW = { width: 1366, height: 820 }
 const REST_MILLIS = 500
 const MAX_ATTEMPTS = 20
 
-async function photograph(page: Page, address: string, path: string): Promise<void> {
-  await mkdir(dirname(path), { recursive: true })
+/** Twice the size of a card on the start page. All of them together are small enough for the single file. */
+const THUMBNAIL = { width: 440, height: 330, quality: 0.75 }
+
+async function save(path: string, picture: Buffer): Promise<void> {
+  const file = join(root, 'public', path)
+  await mkdir(dirname(file), { recursive: true })
+  await writeFile(file, picture)
+}
+
+/** The browser scales the picture, and encodes it as WebP. */
+async function thumbnailOf(page: Page, picture: Buffer): Promise<Buffer> {
+  const bytes = await page.evaluate(
+    async ({ jpeg, width, height, quality }) => {
+      const size = { resizeWidth: width, resizeHeight: height, resizeQuality: 'high' } as const
+      const canvas = new OffscreenCanvas(width, height)
+      canvas
+        .getContext('2d')
+        ?.drawImage(await createImageBitmap(new Blob([Uint8Array.from(jpeg)]), size), 0, 0)
+      const webp = await canvas.convertToBlob({ type: 'image/webp', quality })
+      return [...new Uint8Array(await webp.arrayBuffer())]
+    },
+    { jpeg: [...picture], ...THUMBNAIL },
+  )
+  return Buffer.from(bytes)
+}
+
+async function photograph(page: Page, address: string): Promise<Buffer> {
   await page.setViewportSize(WINDOW)
   await page.goto(address)
   await page.evaluate('window.vitrine.ready')
@@ -36,7 +62,7 @@ async function photograph(page: Page, address: string, path: string): Promise<vo
     })
     await page.waitForTimeout(REST_MILLIS)
     const picture = await page.screenshot({ type: 'jpeg', quality: 80, clip: { ...box, ...STAGE } })
-    if (before?.equals(picture)) return writeFile(path, picture)
+    if (before?.equals(picture)) return picture
     before = picture
   }
   throw new Error(`The picture of ${address} doesn't come to rest.`)
@@ -59,7 +85,9 @@ await withBuiltPage(async (browser, address) => {
     if (scenario.moment === undefined) throw new Error(`${name}.yaml names no moment.`)
     for (const lang of LANGUAGES) {
       const query = new URLSearchParams({ scenario: name, step: scenario.moment, lang })
-      await photograph(page, `${address}?${query}`, join(root, 'public', picturePath(lang, name)))
+      const picture = await photograph(page, `${address}?${query}`)
+      await save(picturePath(lang, name), picture)
+      await save(thumbnailPath(lang, name), await thumbnailOf(page, picture))
     }
     console.log(name)
   }

@@ -10,6 +10,7 @@ import { isTaskOfExam } from '../../features/practice/ui/exercise/quiet.ts'
 import type { OpenOptions } from '../../session/protocol/calls.ts'
 import { lateTexts, loadTexts } from '../../ui/i18n/load-texts.ts'
 import { fetchOtherLanguages } from '../../ui/i18n/switch-language.ts'
+import { readAddressedFile } from '../../ui/page-frame/addressed-file.ts'
 import type { PageAddress } from '../../ui/page-frame/page-address.ts'
 import {
   asksForNothing,
@@ -19,6 +20,7 @@ import {
   parseAddress,
   START_CLUSTER,
 } from '../../ui/page-frame/page-address.ts'
+import { pageWith, START_PAGE } from '../../ui/store/address-with.ts'
 import { useExerciseText } from '../../ui/store/exercise.ts'
 import { call, connect } from '../../ui/store/host.ts'
 import type { HostConnection } from '../../ui/store/host-connection.ts'
@@ -26,6 +28,7 @@ import { CallRefused } from '../../ui/store/host-connection.ts'
 import { keepCluster, keptCluster } from '../../ui/store/kept-cluster.ts'
 import { useMode } from '../../ui/store/mode.ts'
 import { notify } from '../../ui/store/notices.ts'
+import { hasPackedLesson, isSingleFile, PACKED_LESSON } from '../../ui/store/page-files.ts'
 import { recordProgress, useProgress } from '../../ui/store/progress.ts'
 import { reasonOf } from '../../ui/store/reason-of.ts'
 import { overrideSettings, useSettings } from '../../ui/store/settings.ts'
@@ -42,7 +45,7 @@ import { offerLab } from './shown-page.tsx'
  * doesn't wait for it.
  */
 export async function boot(startHost: () => HostConnection): Promise<ComponentType> {
-  const address = parseAddress(window.location.search, window.location.hash)
+  const address = firstAddress()
   if (address.language !== null) overrideSettings({ language: address.language })
   const course = asksForNothing(address)
   const isList = address.exercises !== null && address.exercise === null
@@ -81,6 +84,17 @@ export async function boot(startHost: () => HostConnection): Promise<ComponentTy
   const { app } = await loadTexts(useSettings.getState().language)
   for (const problem of address.problems) notify(explain(problem, app))
   return page
+}
+
+/** A single file that was saved with a lesson opens at that lesson, unless its address asks for something else. */
+function firstAddress(): PageAddress {
+  const query = new URLSearchParams(window.location.search)
+  const given = parseAddress(window.location.search, window.location.hash)
+  const isStartPage = asksForNothing({ ...given, embed: false }) && !given.notes && !given.results
+  if (!hasPackedLesson || !isStartPage || query.has(START_PAGE)) return given
+  query.set('file', PACKED_LESSON)
+  window.history.replaceState(null, '', pageWith(query))
+  return { ...given, file: PACKED_LESSON }
 }
 
 async function showCluster(address: PageAddress, connection: HostConnection): Promise<ComponentType> {
@@ -148,6 +162,7 @@ async function showCourse(startHost: () => HostConnection): Promise<ComponentTyp
   // The simulation starts while the page loads, so that switches respond soon after the stored frame is shown.
   connect(startHost())
   watchDrops()
+  window.addEventListener('hashchange', leaveForLink)
   const opened = call('open', START_CLUSTER).then(() => {})
   installAutomation(Promise.all([opened, page]).then(() => {}))
   opened
@@ -158,12 +173,16 @@ async function showCourse(startHost: () => HostConnection): Promise<ComponentTyp
   offerLab({
     load: async () => (await import('./app.tsx')).App,
     begin() {
+      window.removeEventListener('hashchange', leaveForLink)
       window.addEventListener('popstate', openPasted)
       keepCluster()
     },
   })
   return StartPage
 }
+
+/** The start page can't show a session, so it loads again when a link's fragment is added to its address. */
+const leaveForLink = (): void => window.location.reload()
 
 /**
  * Opens a shared link that was pasted into the address bar. The browser doesn't load the page again if only the fragment
@@ -229,6 +248,7 @@ async function openExercise(address: PageAddress): Promise<void> {
 /** Shows the cluster of the server that has sent this page. */
 async function attach(): Promise<void> {
   try {
+    if (isSingleFile) throw new Error((await loadTexts(useSettings.getState().language)).app.cannotAttach)
     await call('open', {
       scenario: 'lab',
       attached: new URL('..', window.location.href).href.replace(/\/$/, ''),
@@ -239,16 +259,15 @@ async function attach(): Promise<void> {
   }
 }
 
-/** Opens a file that the page's own server has. If that fails, the page says why and shows the lab. */
+/** Opens one of the page's own files. If that fails, the page says why and shows the lab. */
 async function openServedFile(path: string): Promise<void> {
   const { app } = await loadTexts(useSettings.getState().language)
   try {
-    const [response, { openFile }] = await Promise.all([
-      fetch(`./${path}`),
+    const [file, { openFile }] = await Promise.all([
+      readAddressedFile(path),
       import('../../ui/page-frame/open-file.ts'),
     ])
-    if (!response.ok) throw new Error(`${path}: ${response.status}`)
-    await openFile(path, await response.blob())
+    await openFile(path, file)
   } catch (error) {
     notify(app.openFailed(reasonOf(error)))
     await call('open', { scenario: 'lab' })

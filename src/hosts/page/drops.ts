@@ -1,5 +1,5 @@
 // Takes files that are dropped anywhere on the start page or the lab. It listens from the start, because a browser leaves the page for
-// a file that nothing takes. What reads the files loads later.
+// a file that nothing takes. What reads the files loads later. A link that is pasted outside of a field opens, too.
 
 import { create } from 'zustand'
 import { useMode } from '../../ui/store/mode.ts'
@@ -16,7 +16,18 @@ function isTaken({ dataTransfer }: DragEvent): boolean {
   return isFree && dataTransfer?.types.includes('Files') === true
 }
 
+async function takePasted({ target, clipboardData }: ClipboardEvent): Promise<void> {
+  const isInField = target instanceof Element && target.closest('input, textarea, [contenteditable]') !== null
+  const text = clipboardData?.getData('text/plain').trim() ?? ''
+  // A manifest may mention a link, so only a link that stands alone counts.
+  if (isInField || text === '' || /\s/.test(text) || useMode.getState().embed) return
+  const { addressOfLink, openLink } = await import('../../ui/page-frame/pasted-link.ts')
+  const address = addressOfLink(text)
+  if (address !== null) openLink(address)
+}
+
 export function watchDrops(): void {
+  document.addEventListener('paste', takePasted)
   document.addEventListener('dragover', (event) => {
     if (!isTaken(event)) return
     event.preventDefault()

@@ -2,9 +2,12 @@
 // and at the start that thread is busy with the first picture. So the first call travels as the worker's name.
 
 import type { MessageEnd } from '../../ui/store/host-connection.ts'
+import { isSingleFile, PACKED_WORKER, pageFileUrl } from '../../ui/store/page-files.ts'
 
 export const newWorker = (name = ''): Worker =>
-  new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module', name })
+  isSingleFile
+    ? new Worker(pageFileUrl(PACKED_WORKER), { name })
+    : new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module', name })
 
 /** The worker starts as soon as the running code has ended. If that code posts messages, the first must survive JSON. */
 export function startWorker(): MessageEnd {

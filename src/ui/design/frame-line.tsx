@@ -17,12 +17,19 @@ export function FrameLine({
   readonly size?: Size
 }) {
   const texts = useTexts().course
+  const { protocol, origin } = new URL(address)
   return (
     <details>
       <summary>{texts.embed}</summary>
-      <p>{texts.embedHint}</p>
-      <code>{frameLine(address, size)}</code>
-      <p>{texts.embedAllow(new URL(address).origin)}</p>
+      {protocol === 'file:' ? (
+        <p>{texts.embedNeedsServer}</p>
+      ) : (
+        <>
+          <p>{texts.embedHint}</p>
+          <code>{frameLine(address, size)}</code>
+          <p>{texts.embedAllow(origin)}</p>
+        </>
+      )}
     </details>
   )
 }

@@ -1,6 +1,7 @@
 // The addresses that lead from lesson to lesson, and to the start page. They keep the page's language and presentation mode.
 
 import type { Language } from '../../kernel/localized-text.ts'
+import { pageWith, startPageWith } from './address-with.ts'
 import { useMode } from './mode.ts'
 import { useSettings } from './settings.ts'
 
@@ -18,7 +19,7 @@ export function lessonAddress(
   // Without it the browser's own settings say which language it is.
   if (new URLSearchParams(search).has('lang')) query.set('lang', language)
   if (present) query.set('present', '1')
-  return query.size === 0 ? './' : `./?${query}`
+  return scenario === null ? startPageWith(query) : pageWith(query)
 }
 
 export function useLessonAddress(): (scenario: string | null) => string {

@@ -10,6 +10,7 @@ import { Input } from '../design/controls/field.tsx'
 import { Sentence } from '../design/sentence.tsx'
 import { loadOnce } from '../i18n/load-texts.ts'
 import { useLanguage, useLateTexts } from '../i18n/use-texts.ts'
+import { addressOfLink, openLink } from '../page-frame/pasted-link.ts'
 import { addressWith } from '../store/address-with.ts'
 import { exerciseParameters, experimentParameters, stepParameters } from './course-index.ts'
 import type { Search, SearchDocument } from './search.ts'
@@ -46,6 +47,9 @@ function useSearch(isWanted: boolean): Search | 'loading' | 'failed' {
   return search
 }
 
+/** A pasted link is the only result. Its key is its address for this page. */
+type Result = SearchDocument | (Pick<SearchDocument, 'key' | 'title' | 'note'> & { readonly kind: 'link' })
+
 function addressOf({ kind, key }: SearchDocument): string {
   if (kind === 'exercise' || kind === 'incident') return addressWith(exerciseParameters(key))
   if (kind === 'experiment') return addressWith(experimentParameters(key))
@@ -54,13 +58,17 @@ function addressOf({ kind, key }: SearchDocument): string {
 }
 
 export function SearchBox() {
-  const texts = useLateTexts().topics
+  const { topics: texts, singleFile } = useLateTexts()
   const box = useRef<HTMLElement>(null)
   const [query, setQuery] = useState('')
   const [topic, setTopic] = useState<string | null>(null)
   const [isOpen, setOpen] = useState(false)
   const search = useSearch(isOpen)
-  const results = useMemo(() => (typeof search === 'string' ? [] : search(query)), [search, query])
+  const results = useMemo((): readonly Result[] => {
+    const key = addressOfLink(query)
+    if (key !== null) return [{ kind: 'link', key, title: singleFile.openLink, note: singleFile.linkNote }]
+    return typeof search === 'string' ? [] : search(query)
+  }, [search, query, singleFile])
   const isListed = isOpen && topic === null && query.trim() !== ''
   useEffect(() => {
     const closeOutside = ({ target }: Event): void => {
@@ -79,8 +87,11 @@ export function SearchBox() {
       document.removeEventListener('keydown', closeByKey, true)
     }
   }, [])
-  const choose = (result: SearchDocument): void =>
-    result.kind === 'topic' ? setTopic(result.key) : window.location.assign(addressOf(result))
+  const choose = (result: Result): void => {
+    if (result.kind === 'link') openLink(result.key)
+    else if (result.kind === 'topic') setTopic(result.key)
+    else window.location.assign(addressOf(result))
+  }
   return (
     <search ref={box} className="search">
       <Autocomplete.Root
@@ -90,7 +101,7 @@ export function SearchBox() {
         autoHighlight="always"
         items={isListed ? results : []}
         value={query}
-        itemToStringValue={({ title }: SearchDocument) => title}
+        itemToStringValue={({ title }: Result) => title}
         onValueChange={(value, { reason }) => {
           // A chosen result doesn't replace the reader's question.
           if (reason === 'item-press' || reason === 'escape-key') return
@@ -115,7 +126,7 @@ export function SearchBox() {
         />
         <Card floats className="search-panel" hidden={!isListed && (!isOpen || topic === null)}>
           <Autocomplete.List aria-label={texts.results} hidden={!isListed || results.length === 0}>
-            {(result: SearchDocument) => (
+            {(result: Result) => (
               <Autocomplete.Item
                 key={`${result.kind} ${result.key}`}
                 className="search-result"
@@ -125,7 +136,7 @@ export function SearchBox() {
                 <strong>
                   <Sentence text={result.title} />
                 </strong>
-                <small>{texts.kinds[result.kind]}</small>
+                <small>{result.kind === 'link' ? singleFile.linkKind : texts.kinds[result.kind]}</small>
                 <span>
                   <Sentence text={result.note} />
                 </span>

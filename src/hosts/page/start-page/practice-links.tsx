@@ -9,6 +9,7 @@ import { Shop } from '../../../features/practice/ui/incident/shop.tsx'
 import { WholeWords } from '../../../ui/design/whole-words.tsx'
 import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import { ListRow, ListRowState } from '../../../ui/page-frame/list-page.tsx'
+import { addressWith } from '../../../ui/store/address-with.ts'
 import { keptCluster } from '../../../ui/store/kept-cluster.ts'
 import { useLessonAddress } from '../../../ui/store/use-lesson-address.ts'
 
@@ -35,7 +36,7 @@ export function PracticeLinks() {
         <EntryLink to={addressOf(OWN, null)} note={texts.yearNote}>
           {texts.year}
         </EntryLink>
-        <EntryLink to="./?exam=developer" note={texts.examNote}>
+        <EntryLink to={addressWith({ exam: 'developer' })} note={texts.examNote}>
           {texts.exam}
         </EntryLink>
         {lab === null || kept === null ? null : (

@@ -9,7 +9,7 @@ import { LiveCluster } from '../../../features/lessons/ui/course/live-cluster.ts
 import { invitationOf } from '../../../features/lessons/ui/course/next-lesson.ts'
 import { partsOf } from '../../../features/lessons/ui/course/parts.ts'
 import { Button, ButtonLink } from '../../../ui/design/controls/button.tsx'
-import { useLanguage, useTexts } from '../../../ui/i18n/use-texts.ts'
+import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../ui/page-frame/document-attributes.ts'
 import { ListPage, ListPageHeader, ListPart } from '../../../ui/page-frame/list-page.tsx'
 import { Notices } from '../../../ui/page-frame/notices.tsx'
@@ -35,6 +35,8 @@ const OpenExercises = lazy(() =>
   })),
 )
 
+const FileLinks = lazy(() => import('./file-links.tsx').then((module) => ({ default: module.FileLinks })))
+
 const SearchBox = lazy(() =>
   import('../../../ui/topics/search-box.tsx').then((module) => ({ default: module.SearchBox })),
 )
@@ -45,7 +47,6 @@ export function StartPage() {
   const texts = useTexts().course
   const { app } = useTexts()
   const invitation = invitationOf(lessons, useProgress())
-  const language = useLanguage()
   const address = useLessonAddress()
   // The parts that load later leave the processor to the simulation until its own first frames are drawn.
   const hasStarted = useDeferredValue(useView(({ frames, lost }) => frames > 1 || lost !== null))
@@ -95,9 +96,7 @@ export function StartPage() {
       <Suspense fallback={null}>{hasStarted ? <DropLayer /> : null}</Suspense>
       <footer>
         {invitation === null ? null : <ForTeachers first={invitation.lesson.name} />}
-        <a className="course-as-text" href={`./course/${language}/index.html`}>
-          {texts.asText}
-        </a>
+        <Suspense fallback={null}>{hasStarted ? <FileLinks /> : null}</Suspense>
       </footer>
     </ListPage>
   )

@@ -79,6 +79,10 @@ export const app = {
   validStepOrAt: 'either step or at, not both',
   validConnect: 'this version can’t connect to a cluster elsewhere',
   validPath: 'expected a folder below this page',
+  notOnServer: (path: string) => `The server has no file ${path}.`,
+  notInSingleFile: (path: string) =>
+    `Vitrine as one file can’t read ${path} beside it. Drop it on the start page instead.`,
+  cannotAttach: 'Vitrine as one file can’t attach to a cluster. Open the address that vitrine serve prints.',
   openFailed: (reason: string) =>
     `This address couldn’t be opened: ${reason.replace(/\.?$/, '.')} Here’s the closest match.`,
 }

@@ -72,6 +72,8 @@ export const course = {
   presentWithNotes: 'Present, with notes in a second window',
   embed: 'Embed',
   embedHint: 'Paste this into your page:',
+  embedNeedsServer:
+    'A site can’t embed a file on your disk. Put this file on a web server, and open it there.',
   embedAllow: (origin: string) =>
     `If the frame stays empty, one of two sites forbids it: yours has to allow frames from ${origin} (frame-src), and that server must not send X-Frame-Options.`,
 }

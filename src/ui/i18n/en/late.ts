@@ -14,6 +14,7 @@ import { replay } from './replay.ts'
 import { scale } from './scale.ts'
 import { sequence } from './sequence.ts'
 import { serviceRequests } from './service-requests.ts'
+import { singleFile } from './single-file.ts'
 import { topics } from './topics.ts'
 import { vitals } from './vitals.ts'
 
@@ -32,6 +33,7 @@ export const lateEn = {
   scale,
   sequence,
   serviceRequests,
+  singleFile,
   topics,
   vitals,
 }

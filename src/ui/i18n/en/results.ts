@@ -43,6 +43,8 @@ export const results = {
   madeBy: (name: string) => `made under the name ${name}`,
   pasted: (times: number) => `pasted ${times} times`,
   linkAbout: 'For your students: they start here, and can copy a result for you at the end.',
+  linkIsLocal:
+    'This link opens only on this computer. Students can paste it into the search of any Vitrine, such as the file from the foot of the start page.',
   copyLink: 'Copy link',
   points: (points: number) => `${points} of 100`,
   unplayable: (reason: string) => `This page can’t play it again: ${reason}`,

@@ -7,8 +7,8 @@ export const share = {
     'It opens at this step, in the same cluster and with what you did. A scenario file of your own goes along.',
   stepHint: 'It opens the lesson at this step, without the experiments that you made on the way.',
   lessonLink: 'Link to this lesson',
-  lessonHint: 'It opens the lesson at its start, in any browser. The whole lesson is in the link.',
-  lessonFile: 'Save the lesson as a file',
+  lessonHint: 'It opens the lesson at its start. The whole lesson is in the link.',
+  lessonFile: 'Save only the lesson (YAML)',
   presents: 'Open as a presentation',
   making: 'Making the link…',
   copy: 'Copy link',
@@ -26,8 +26,8 @@ export const share = {
   },
   download: 'Download',
   preparing: 'Preparing…',
-  scenarioFile: 'Open a file',
-  scenarioHint: 'A lesson, another scenario, or a saved session. It replaces the session on this page.',
+  scenarioHint:
+    'A link, a lesson, another scenario, or a saved session. It replaces the session on this page.',
   open: 'Open file…',
   opened: (name: string) => `${name} is open.`,
   tooLarge: (name: string, mib: number) =>

@@ -79,5 +79,8 @@ export const app: Texts<typeof english> = {
   validStepOrAt: '二选一：step 或 at',
   validConnect: '此版本还不能连接别处的集群',
   validPath: '应为本页面下的文件夹',
+  notOnServer: (path) => `服务器上没有文件 ${path}。`,
+  notInSingleFile: (path) => `单文件版 Vitrine 读不到旁边的 ${path}，请把它拖到首页上。`,
+  cannotAttach: '单文件版 Vitrine 不能连接集群。请打开 vitrine serve 输出的地址。',
   openFailed: (reason) => `无法按地址打开：${reason}。现在显示最接近的内容。`,
 }

@@ -63,6 +63,7 @@ export const course: Texts<typeof english> = {
   presentWithNotes: '投影讲解，讲稿另开窗口',
   embed: '嵌入课件',
   embedHint: '把这一行放进你的网页，就能嵌入这一课：',
+  embedNeedsServer: '网站不能嵌入你磁盘上的文件。请把这个文件放到 Web 服务器上，再从那里打开。',
   embedAllow: (origin: string) =>
     `如果框架里是空白，请检查两处：你的网站要允许嵌入 ${origin}（frame-src），那边的服务器不能发送 X-Frame-Options。`,
 }

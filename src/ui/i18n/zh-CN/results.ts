@@ -43,6 +43,8 @@ export const results: Texts<typeof english> = {
   madeBy: (name) => `原来的署名是“${name}”`,
   pasted: (times) => `粘贴了 ${times} 次`,
   linkAbout: '发给学生：打开就从头做，做完可以复制成绩交给你。',
+  linkIsLocal:
+    '这个链接只能在这台电脑上打开。学生可以把它粘贴到任意 Vitrine 的搜索框里，比如首页底部下载的单文件版。',
   copyLink: '复制链接',
   points: (points) => `${points} / 100`,
   unplayable: (reason) => `无法重新演示：${reason}`,

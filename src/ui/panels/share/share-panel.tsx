@@ -1,6 +1,5 @@
-// Shares and exports: a link that replays the session, files of the trace, and scenarios from disk.
+// Shares and exports: a link that replays the session, a lesson as a file, and files of the trace.
 
-import type { ChangeEvent } from 'react'
 import { useContext, useEffect, useRef, useState } from 'react'
 import { Button } from '../../design/controls/button.tsx'
 import { Checkbox, Field, Input } from '../../design/controls/field.tsx'
@@ -8,8 +7,8 @@ import { copyText } from '../../design/copy-text.ts'
 import { FrameLine } from '../../design/frame-line.tsx'
 import type { ExportFormat } from '../../exports/export-files.ts'
 import { contentOf, exportFormats, fileNameFor, saveFile } from '../../exports/export-files.ts'
-import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
-import { openFile } from '../../page-frame/open-file.ts'
+import { LocalLinkNote, SingleFileButton } from '../../exports/single-file.tsx'
+import { useLateTexts, useTexts, useTranslated } from '../../i18n/use-texts.ts'
 import { call } from '../../store/host.ts'
 import { useMode } from '../../store/mode.ts'
 import { reasonOf } from '../../store/reason-of.ts'
@@ -17,8 +16,10 @@ import { useSettings } from '../../store/settings.ts'
 import { waitBehind } from '../../store/steady-presses.ts'
 import { useView } from '../../store/view.ts'
 import { PanelSlotsContext } from '../shared/panel-slots.ts'
+import { Failed } from './failed.tsx'
 import type { LinkParts } from './link.ts'
 import { linkTo } from './link.ts'
+import { OpenSection } from './open-section.tsx'
 import './share.css'
 
 export function SharePanel() {
@@ -32,20 +33,10 @@ export function SharePanel() {
   return (
     <div className="share">
       <ShareLink key={files} />
+      <LessonFiles key={`lesson ${files}`} />
+      <OpenSection onOpen={() => setFiles(files + 1)} />
       <Exports />
-      <ScenarioFile onOpen={() => setFiles(files + 1)} />
     </div>
-  )
-}
-
-const bringIntoSight = (box: HTMLElement | null): void => box?.scrollIntoView({ block: 'nearest' })
-
-function Failed({ error }: { readonly error: string | null }) {
-  const texts = useTexts().share
-  return error === null ? null : (
-    <p ref={bringIntoSight} className="share-error" role="alert">
-      {texts.failed(error)}
-    </p>
   )
 }
 
@@ -113,12 +104,6 @@ function ShareLink() {
     field.current?.select()
     if (link !== null) void copyText(link).then((isCopied) => setState(isCopied ? 'copied' : 'refused'))
   }
-  const title = useTranslated()(useView.getState().scenario?.title ?? { en: '', 'zh-CN': '' })
-  const save = (): void =>
-    void ownLessonAs('file').then(
-      (file) => saveFile(`${title.slice(0, 60)}.yaml`, file),
-      (reason: unknown) => setError(reasonOf(reason)),
-    )
   const [name, hint] = isOwnLesson()
     ? [texts.lessonLink, texts.lessonHint]
     : [texts.link, isAtStep(isBuiltInLesson) ? texts.stepHint : texts.linkHint]
@@ -139,6 +124,7 @@ function ShareLink() {
           {state === 'copied' ? texts.copied : texts.copy}
         </Button>
       </div>
+      <LocalLinkNote link={window.location.href} />
       <Field className="share-hint">
         <Checkbox
           checked={presents}
@@ -155,7 +141,36 @@ function ShareLink() {
         {state === 'copied' && <span className="visually-hidden">{texts.copied}</span>}
       </p>
       <Failed error={error} />
-      {isOwnLesson() ? <Button onClick={save}>{texts.lessonFile}</Button> : null}
+    </section>
+  )
+}
+
+/** The longest name of a lesson's file, in characters. */
+const MAX_NAME = 60
+
+/** Saves a lesson of one's own: with Vitrine around it, or alone. */
+function LessonFiles() {
+  const texts = useTexts().share
+  const { singleFile } = useLateTexts()
+  const { scenario } = useView.getState()
+  const name = useTranslated()(scenario?.title ?? { en: '', 'zh-CN': '' }).slice(0, MAX_NAME)
+  const [file, setFile] = useState<string | null>(null)
+  const [error, setError] = useState<string | null>(null)
+  useEffect(() => {
+    const { scenario: opened } = useView.getState()
+    if (opened === null || opened.chapters.length === 0) return
+    const reading = opened.hasSteps === true ? ownLessonAs('file') : call('ownFile')
+    reading.then(setFile, (reason: unknown) => setError(reasonOf(reason)))
+  }, [])
+  if (file === null) return <Failed error={error} />
+  return (
+    <section aria-labelledby="share-lesson">
+      <h3 id="share-lesson">{singleFile.lessonTitle}</h3>
+      <p className="share-hint">{singleFile.aboutLesson}</p>
+      <div className="share-buttons">
+        <SingleFileButton lesson={{ name, file }}>{singleFile.saveLesson}</SingleFileButton>
+        <Button onClick={() => saveFile(`${name}.yaml`, file)}>{texts.lessonFile}</Button>
+      </div>
     </section>
   )
 }
@@ -191,45 +206,6 @@ function Exports() {
           </li>
         ))}
       </ul>
-      <Failed error={error} />
-    </section>
-  )
-}
-
-function ScenarioFile({ onOpen }: { onOpen(): void }) {
-  const texts = useTexts().share
-  const picker = useRef<HTMLInputElement>(null)
-  const [error, setError] = useState<string | null>(null)
-  const [opened, setOpened] = useState<string | null>(null)
-  const open = async ({ target }: ChangeEvent<HTMLInputElement>): Promise<void> => {
-    const file = target.files?.[0]
-    if (file === undefined) return
-    setError(null)
-    setOpened(null)
-    try {
-      await openFile(file.name, file)
-      onOpen()
-      setOpened(file.name)
-    } catch (reason) {
-      setError(reasonOf(reason))
-    }
-    target.value = ''
-  }
-  return (
-    <section aria-labelledby="share-scenario">
-      <h3 id="share-scenario">{texts.scenarioFile}</h3>
-      <p className="share-hint">{texts.scenarioHint}</p>
-      <Button onClick={() => picker.current?.click()}>{texts.open}</Button>
-      <input
-        ref={picker}
-        type="file"
-        accept=".yaml,.yml,.json"
-        hidden
-        onChange={(event) => void open(event)}
-      />
-      <p role="status" className="share-hint">
-        {opened !== null && texts.opened(opened)}
-      </p>
       <Failed error={error} />
     </section>
   )

@@ -7,7 +7,7 @@ import { Select } from '../../../../ui/design/controls/field.tsx'
 import { FrameLine } from '../../../../ui/design/frame-line.tsx'
 import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { openNotes } from '../../../../ui/page-frame/open-notes.ts'
-import { addressWith } from '../../../../ui/store/address-with.ts'
+import { addressWith, pageWith } from '../../../../ui/store/address-with.ts'
 import { lessonAddress } from '../../../../ui/store/use-lesson-address.ts'
 import { lessons } from './lessons.ts'
 
@@ -16,7 +16,7 @@ export function ForTeachers({ first }: { readonly first: string }) {
   const translated = useTranslated()
   const [lesson, choose] = useState(first)
   const presented = lessonAddress(lesson, window.location.search, useLanguage(), true)
-  const embedded = new URL(`./?scenario=${lesson}&embed=1`, window.location.href).href
+  const embedded = new URL(pageWith(`scenario=${lesson}&embed=1`), window.location.href).href
   const presentWithNotes = (): void => {
     openNotes()
     window.location.assign(presented)

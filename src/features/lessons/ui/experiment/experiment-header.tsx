@@ -6,7 +6,7 @@ import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-te
 import { shortcut } from '../../../../ui/keyboard/keys.ts'
 import { HeaderPath, PageHeader } from '../../../../ui/page-frame/page-header.tsx'
 import { LanguageSwitch, ThemeSwitch } from '../../../../ui/page-frame/switches.tsx'
-import { addressWith } from '../../../../ui/store/address-with.ts'
+import { addressWith, pageWith } from '../../../../ui/store/address-with.ts'
 import { setPresent, useMode } from '../../../../ui/store/mode.ts'
 import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
 import { lessonNamed } from '../course/lessons.ts'
@@ -27,7 +27,7 @@ export function useExperimentAddress(): (parameters: AddressParameters) => strin
   return (parameters) =>
     origin === null
       ? null
-      : `./?${new URLSearchParams({ ...origin, experiment: '1', ...parameters, ...language })}`
+      : pageWith(new URLSearchParams({ ...origin, experiment: '1', ...parameters, ...language }))
 }
 
 /** Goes back to the end of the lesson, or to its beginning if the reader hasn't come from there. */

@@ -3,6 +3,7 @@
 
 import { create } from 'zustand'
 import type { TryView } from '../../../../session/protocol/experiment-view.ts'
+import { readAddressedFile } from '../../../../ui/page-frame/addressed-file.ts'
 import { openEtcdLog } from '../../../../ui/store/etcd-log.ts'
 import { call, request } from '../../../../ui/store/host.ts'
 import { closeTerminal, useMode } from '../../../../ui/store/mode.ts'
@@ -68,11 +69,7 @@ async function open(source: () => Promise<Parameters<typeof openTries>[0]>): Pro
   }
 }
 
-async function fetchFile(path: string): Promise<string> {
-  const response = await fetch(`./${path}`)
-  if (!response.ok) throw new Error(`${path}: ${response.status}`)
-  return response.text()
-}
+const fetchFile = async (path: string): Promise<string> => (await readAddressedFile(path)).text()
 
 /** Opens the experiment that the address names. Resolves when its knobs are there, or the page says why they aren't. */
 export function openAlone(origin: Origin, connect: () => void): Promise<void> {

@@ -6,6 +6,7 @@ import { Dialog } from '../../../../ui/design/controls/dialog.tsx'
 import { Input } from '../../../../ui/design/controls/field.tsx'
 import { copyText } from '../../../../ui/design/copy-text.ts'
 import { FrameLine } from '../../../../ui/design/frame-line.tsx'
+import { LocalLinkNote } from '../../../../ui/exports/single-file.tsx'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { useExperimentTexts } from './texts.ts'
 
@@ -30,6 +31,7 @@ export function ShareDialog({ address, onClose }: { readonly address: string; on
         <Button variant="primary" onClick={() => void copyText(link).then(setCopied)}>
           {isCopied ? app.copied : app.copy}
         </Button>
+        <LocalLinkNote link={link} />
         <FrameLine address={`${link}&embed=1`} size={FRAME} />
       </div>
     </Dialog>

@@ -9,6 +9,7 @@ import { inPlace } from '../../../../ui/design/in-place.ts'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { pageWith } from '../../../../ui/store/address-with.ts'
 import { setPresent, useMode } from '../../../../ui/store/mode.ts'
 import { experimentId, recordWin } from '../../../../ui/store/progress.ts'
 import type { Tries } from '../../../../ui/store/tries.ts'
@@ -168,7 +169,13 @@ function Footer({ move: { kind }, parameters, canGoBack, goOn, goBack }: FooterP
             {texts.everyTry}
           </Button>
         ) : null}
-        <ButtonLink variant="quiet" size="small" href={address ?? './'} target="_blank" rel="noreferrer">
+        <ButtonLink
+          variant="quiet"
+          size="small"
+          href={address ?? pageWith('')}
+          target="_blank"
+          rel="noreferrer"
+        >
           {texts.home} <span aria-hidden="true">↗</span>
         </ButtonLink>
       </div>

@@ -1,13 +1,15 @@
 // An exam: tasks from the exercises of the page, each in a frame with a cluster of its own, a clock, and the results.
 
 import './exam.css'
-import { useEffect, useState } from 'react'
+import { Suspense, useEffect, useState } from 'react'
 import { Button } from '../../../../ui/design/controls/button.tsx'
+import { LocalLinkNote } from '../../../../ui/exports/single-file.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useLanguage, useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../../ui/page-frame/document-attributes.ts'
 import { ListPage, ListPageHeader } from '../../../../ui/page-frame/list-page.tsx'
 import { LanguageSwitch, ThemeSwitch } from '../../../../ui/page-frame/switches.tsx'
+import { pageWith } from '../../../../ui/store/address-with.ts'
 import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
 import { OWN } from '../exercise/folders/index.ts'
 import { exercisesIn, useCourse } from '../exercise/use-course.ts'
@@ -26,7 +28,7 @@ const addressOf = ({ track, seed, isLong }: ExamName): string => {
   address.set('seed', String(seed))
   if (isLong) address.set('tasks', String(LONG.tasks))
   else address.delete('tasks')
-  return `./?${address}`
+  return pageWith(address)
 }
 
 const MAX_SEED = 10_000
@@ -81,6 +83,7 @@ function Before({ name, isReady }: BeforeProps) {
   const length = isLong ? LONG : SHORT
   const other = isLong ? SHORT : LONG
   const address = addressOf(name)
+  const link = new URL(address, window.location.href).href
   // The tasks may still be on their way.
   const [isAsked, setAsked] = useState(false)
   useEffect(() => {
@@ -133,8 +136,11 @@ function Before({ name, isReady }: BeforeProps) {
           </a>
         </p>
         <p>
-          {texts.forClass} <a href={address}>{new URL(address, window.location.href).href}</a>
+          {texts.forClass} <a href={address}>{link}</a>
         </p>
+        <Suspense fallback={null}>
+          <LocalLinkNote link={link} />
+        </Suspense>
       </main>
     </ListPage>
   )
@@ -237,7 +243,7 @@ function TaskPage({ index, exercise, isQuiet }: TaskPageProps) {
   const [address] = useState(() => {
     const query = new URLSearchParams({ exercises: OWN, exercise, quiet: isQuiet ? '1' : '0', lang })
     const record = useExam.getState().records[index]
-    return `./?${query}${record === undefined ? '' : `#did=${record}`}`
+    return `${pageWith(query)}${record === undefined ? '' : `#did=${record}`}`
   })
   return <iframe title={texts.task(index + 1)} onLoad={focusTask} src={address} />
 }

@@ -5,6 +5,7 @@ import { Button, ButtonLink } from '../../../../ui/design/controls/button.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { addressWith } from '../../../../ui/store/address-with.ts'
 import { HandIn } from '../results/hand-in.tsx'
 import type { Task } from './choose-tasks.ts'
 import { openTask, useExam } from './exam.ts'
@@ -59,7 +60,7 @@ export function ExamResults({ search, areas, tasks, exercises }: ResultsProps) {
           />
         ))}
       </ol>
-      <ButtonLink href={`./?exam=${new URLSearchParams(window.location.search).get('exam')}`}>
+      <ButtonLink href={addressWith({ exam: new URLSearchParams(window.location.search).get('exam') ?? '' })}>
         {texts.again}
       </ButtonLink>{' '}
       <HandIn

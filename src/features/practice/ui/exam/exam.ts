@@ -5,7 +5,7 @@ import { create } from 'zustand'
 import type { Task } from './choose-tasks.ts'
 import { gradeTask } from './grade-task.ts'
 import type { KeptTask } from './keep-task.ts'
-import { CLOSING } from './keep-task.ts'
+import { CLOSING, isOwnOrigin, OWN_ORIGIN } from './keep-task.ts'
 import type { Exam, ExamName } from './kept-exam.ts'
 import { keepAsText } from './kept-exam.ts'
 
@@ -62,7 +62,7 @@ function noteTask({ source, origin, data }: MessageEvent<Partial<KeptTask>>): vo
   const { phase, open, records } = useExam.getState()
   // After the exam the student may try more in a task. The result that is handed in doesn't change.
   if (phase === 'over') return
-  if (open === null || source !== openPage() || origin !== window.location.origin) return
+  if (open === null || source !== openPage() || !isOwnOrigin(origin)) return
   if (data.type !== 'vitrine:task-kept') return
   if (typeof data.record === 'string') useExam.setState({ records: { ...records, [open]: data.record } })
   canAnswer = true
@@ -81,7 +81,7 @@ async function keepOpenTask(): Promise<void> {
         clearTimeout(timer)
         resolve()
       }
-      openPage()?.postMessage(CLOSING, window.location.origin)
+      openPage()?.postMessage(CLOSING, OWN_ORIGIN)
     })
   canAnswer = false
   await kept

@@ -19,11 +19,13 @@ export interface KeptTask {
   readonly isLast: boolean
 }
 
+/** Pages on a disk have no origin that a message could name. No site can put them into a frame, so the window says enough. */
+export const OWN_ORIGIN = window.location.protocol === 'file:' ? '*' : window.location.origin
+
+export const isOwnOrigin = (origin: string): boolean => OWN_ORIGIN === '*' || origin === OWN_ORIGIN
+
 const post = (record: string | null, isLast: boolean): void =>
-  window.parent.postMessage(
-    { type: 'vitrine:task-kept', record, isLast } satisfies KeptTask,
-    window.location.origin,
-  )
+  window.parent.postMessage({ type: 'vitrine:task-kept', record, isLast } satisfies KeptTask, OWN_ORIGIN)
 
 const tell = async (isLast = false): Promise<void> => post(await call('share').catch(() => null), isLast)
 
@@ -40,6 +42,6 @@ export function keepTask(): void {
   post(null, false)
   whileItGoesOn(({ practice }) => practice !== null, tell)
   window.addEventListener('message', ({ origin, source, data }) => {
-    if (origin === window.location.origin && source === window.parent && data === CLOSING) void close()
+    if (isOwnOrigin(origin) && source === window.parent && data === CLOSING) void close()
   })
 }

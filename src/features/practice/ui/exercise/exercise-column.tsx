@@ -18,6 +18,7 @@ import { useHowLong } from '../../../../ui/design/moment.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { startPageWith } from '../../../../ui/store/address-with.ts'
 import { useExerciseText } from '../../../../ui/store/exercise.ts'
 import { call } from '../../../../ui/store/host.ts'
 import { useView } from '../../../../ui/store/view.ts'
@@ -278,7 +279,7 @@ function AfterTheLast({ found, isSolved }: { readonly found: Found; readonly isS
   const next = useNextExercise(exercises ?? '', found, exercise)
   if (exercises === null || next === undefined)
     return (
-      <GoOnLink href={exercises === null ? './' : addressOf(exercises, null)}>
+      <GoOnLink href={exercises === null ? startPageWith(new URLSearchParams()) : addressOf(exercises, null)}>
         <span>{texts.others}</span>
       </GoOnLink>
     )

@@ -81,7 +81,7 @@ function Invitations() {
           </li>
         ))}
       </ul>
-      <a className="exam-invitation" href="./?exam=developer">
+      <a className="exam-invitation" href={addressWith({ exam: 'developer' })}>
         <strong>{exam.invitation}</strong> {exam.invitationAbout}
       </a>
       <a className="exam-invitation" href={addressWith({ results: '1' })}>

@@ -6,6 +6,7 @@ import { Button } from '../../../../ui/design/controls/button.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { HeaderPath, PageHeader } from '../../../../ui/page-frame/page-header.tsx'
+import { isLocal, pageWith } from '../../../../ui/store/address-with.ts'
 import { useExerciseText, useHasIncident } from '../../../../ui/store/exercise.ts'
 import { notify } from '../../../../ui/store/notices.ts'
 import { reasonOf } from '../../../../ui/store/reason-of.ts'
@@ -51,7 +52,9 @@ function CopyLink() {
   const texts = usePracticeTexts().results
   const [isCopied, setCopied] = useState(false)
   const copy = (): void => {
-    navigator.clipboard.writeText(new URL(`./?${searchOfPage()}`, window.location.href).href).then(
+    const link = new URL(pageWith(searchOfPage()), window.location.href).href
+    if (isLocal(link)) notify(texts.linkIsLocal)
+    navigator.clipboard.writeText(link).then(
       () => setCopied(true),
       (error: unknown) => notify(reasonOf(error)),
     )

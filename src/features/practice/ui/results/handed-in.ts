@@ -1,5 +1,7 @@
 // A result that a student hands in. It's an address: the student's actions follow the `#`, which browsers send to no server.
 
+import { pageWith } from '../../../../ui/store/address-with.ts'
+
 /** The part of an address that says what was done. */
 export interface HandedIn {
   /** The part that names the exercise, the incident or the exam. */
@@ -44,7 +46,7 @@ export const addressOfResult = ({
     ...(seconds > 0 ? { seconds: String(seconds) } : {}),
     [DID]: records.join('.'),
   })
-  return `./?${search}#${fragment}`
+  return `${pageWith(search)}#${fragment}`
 }
 
 /** A result as the teacher has got it. `by` is the name that stands above its address, if there is one. */

@@ -1,6 +1,7 @@
-// Exercises that the page's own server has, at an address below the page.
+// Exercises among the page's own files, at an address below the page.
 
 import type { FolderFiles } from '../../../../../session/protocol/calls.ts'
+import { readPageFile } from '../../../../../ui/store/page-files.ts'
 import type { ExerciseFolder } from './folder.ts'
 
 /** The list of a folder's files, which `npm start -- --exercises` makes. */
@@ -10,8 +11,8 @@ const LIST = 'files.json'
 const AT_ONCE = 12
 
 async function load(path: string): Promise<Uint8Array | null> {
-  const answer = await fetch(path.split('/').map(encodeURIComponent).join('/'))
-  return answer.ok ? new Uint8Array(await answer.arrayBuffer()) : null
+  const file = await readPageFile(path)
+  return file === null ? null : new Uint8Array(await file.arrayBuffer())
 }
 
 /** Files that are missing are left out. */

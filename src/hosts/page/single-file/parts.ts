@@ -1,0 +1,12 @@
+// The names of the single file's parts. The build writes these parts, and `unpack.ts` reads them.
+
+/** The id of the element that holds all files, as a ZIP archive in base64. */
+export const ARCHIVE_ID = 'archive'
+/** The id of the message for a file that can't be unpacked. */
+export const UNREADABLE_ID = 'unreadable'
+
+export const PAGE_SCRIPT = 'page.js'
+export const PAGE_STYLES = 'page.css'
+/** The single file's own HTML, before and after its archive. With these, the file can write a copy of itself. */
+export const HTML_START = 'start.html'
+export const HTML_END = 'end.html'

@@ -1,0 +1,22 @@
+// The single file, and links that are passed on with it.
+
+import type { singleFile as english } from '../en/single-file.ts'
+import type { Texts } from '../texts.ts'
+
+export const singleFile: Texts<typeof english> = {
+  download: '下载单文件版 Vitrine',
+  preparing: '正在准备文件，第一次可能需要一分钟。',
+  notThere: '没有从服务器取到文件。请检查网络后重试。',
+  isLocal: '这个链接只能在这台电脑上打开。',
+  sendTheFile: '请把单文件版一起发过去。对方双击打开文件，再把链接粘贴到搜索框里。',
+  lessonTitle: '这一课的文件',
+  saveLesson: '把这一课存成文件（HTML）',
+  aboutLesson: 'HTML 文件里带着整个 Vitrine。双击就从第 1 步开始，不需要联网。',
+  openTitle: '打开链接或文件',
+  linkField: '任意 Vitrine 生成的链接',
+  openLink: '打开链接',
+  linkKind: '链接',
+  linkNote: '别处的 Vitrine 生成的链接，可以在这里打开。',
+  noLink: '这不是 Vitrine 的链接。请粘贴完整的链接，包括 # 后面的部分。',
+  noText: '单文件版不含文字版课程。',
+}
