@@ -1,17 +1,21 @@
-// How the page is built: from any sub-path (`base: './'`), with the simulation in a module worker.
+// How the page is built, in three modes. By default it is a site for any sub-path, with `vitrine.html` among its files. `single-file`
+// builds only that file. `quick` is the site without what a first look doesn't need: the single file, the static pages and the lessons'
+// first frames. Its preview server makes the first two when they are requested.
 
 import { fileURLToPath } from 'node:url'
-import type { Plugin } from 'vite'
-import { defineConfig } from 'vite'
-import { VitePWA } from 'vite-plugin-pwa'
-import { contentSecurityMeta, securityHeaders } from './scripts/build/content-security.mjs'
-import { COURSE } from './scripts/build/course/page-frame.ts'
+import type { Plugin, UserConfig } from 'vite'
+import { defineConfig, mergeConfig } from 'vite'
+import { contentSecurityMeta, FROM_DISK_SCRIPT, securityHeaders } from './scripts/build/content-security.mjs'
 import { staticPages } from './scripts/build/course/static-pages.ts'
 import { earlyStage } from './scripts/build/early-stage.ts'
+import { offline } from './scripts/build/offline.ts'
 import { pageChunks } from './scripts/build/page-chunks.ts'
 import { scenarioModules } from './scripts/build/scenario-modules.ts'
 import { listExercises } from './scripts/build/serve-exercises.mjs'
+import { offerSingleFile, packSingleFile, SINGLE_FILE_MODE } from './scripts/build/single-file/plugin.ts'
 import { sourcePlugins } from './scripts/build/source-plugins.ts'
+import { PAGE_SCRIPT, PAGE_STYLES } from './src/hosts/page/single-file/parts.ts'
+import { PACKED_WORKER } from './src/ui/store/page-files.ts'
 
 /** What comes with zooming and is of no use here. */
 const standIns = {
@@ -31,6 +35,7 @@ const contentSecurity: Plugin = {
       attrs: { 'http-equiv': 'Content-Security-Policy', content: contentSecurityMeta },
       injectTo: 'head-prepend',
     },
+    { tag: 'script', children: FROM_DISK_SCRIPT, injectTo: 'body' },
   ],
 }
 
@@ -45,79 +50,76 @@ const keptAssets: Plugin = {
   },
 }
 
-/** The page can be installed, and works without a network: src/hosts/page/offline/ says how. */
-const offline = VitePWA({
-  strategies: 'injectManifest',
-  srcDir: 'src/hosts/page/offline',
-  filename: 'service-worker.ts',
-  injectRegister: false,
-  injectManifest: {
-    // The page registers a classic script. The plugin builds its default, a module, with an option that Vite has deprecated.
-    rollupFormat: 'iife',
-    globPatterns: ['**/*.{html,js,css,svg,png,woff2}', 'practice/**/*'],
-    // The static pages repeat what the live page has, and their pictures are large.
-    globIgnores: [`${COURSE}/**`],
-    // The simulation is one large file.
-    maximumFileSizeToCacheInBytes: 8_000_000,
-  },
-  manifest: {
-    name: 'Vitrine: a Kubernetes cluster under glass',
-    short_name: 'Vitrine',
-    start_url: './',
-    scope: './',
-    display: 'standalone',
-    background_color: '#f6f5f0',
-    theme_color: '#f6f5f0',
-    icons: [
-      { src: 'icon-192.png', sizes: '192x192', type: 'image/png' },
-      { src: 'icon-512.png', sizes: '512x512', type: 'image/png' },
-      { src: 'icon-maskable-512.png', sizes: '512x512', type: 'image/png', purpose: 'maskable' },
-    ],
-  },
-})
-
-/** The simulation begins with one file instead of forty: each costs some milliseconds, and the first picture waits for them. */
-const codeSplitting = { groups: [{ name: 'simulation', tags: ['$initial' as const] }] }
-
-export default defineConfig({
+const common: UserConfig = {
   base: './',
-  // A path that does not exist answers 404 instead of the page, so that a broken link is seen.
-  appType: 'mpa',
-  plugins: [
-    sourcePlugins(),
-    contentSecurity,
-    earlyStage,
-    listExercises('practice'),
-    staticPages(),
-    keptAssets,
-    offline,
-  ],
-  worker: {
-    format: 'es',
-    plugins: () => [scenarioModules()],
-    rolldownOptions: { output: { codeSplitting } },
-  },
+  worker: { plugins: () => [scenarioModules()] },
   resolve: { alias: standIns },
   build: {
     target: 'es2023',
-    // Fonts as data: URIs would be refused by the policy, and cannot be cached on their own.
-    assetsInlineLimit: 0,
     // The budget in scripts/lint/bundle-size.ts measures what matters; a second, cruder limit only adds noise.
-    chunkSizeWarningLimit: 2000,
+    chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
     reportCompressedSize: false,
     rolldownOptions: {
       // On a slow machine the bundler would tell a newcomer, at length, that plugins take time.
       checks: { pluginTimings: false },
+      // What React makes of a component is not needed where the component is not: React Flow has several that are not used here.
+      treeshake: { manualPureFunctions: ['memo', 'forwardRef', 'createContext'] },
+    },
+  },
+}
+
+/** The simulation begins with one file instead of forty: each costs some milliseconds, and the first picture waits for them. */
+const workerChunks = { groups: [{ name: 'simulation', tags: ['$initial' as const] }] }
+
+const site = (isComplete: boolean): UserConfig => ({
+  // A path that does not exist answers 404 instead of the page, so that a broken link is seen.
+  appType: 'mpa',
+  plugins: [
+    sourcePlugins({ hasFirstFrames: isComplete }),
+    contentSecurity,
+    earlyStage,
+    listExercises(),
+    staticPages(isComplete),
+    keptAssets,
+    offline,
+    offerSingleFile(isComplete),
+  ],
+  worker: { format: 'es', rolldownOptions: { output: { codeSplitting: workerChunks } } },
+  build: {
+    // Fonts as data: URIs would be refused by the policy, and cannot be cached on their own.
+    assetsInlineLimit: 0,
+    rolldownOptions: {
       output: {
         codeSplitting: pageChunks,
         // So that scripts/lint/bundle-size.ts can count them.
         chunkFileNames: ({ facadeModuleId }) =>
           `assets/${facadeModuleId?.endsWith('?first-frame') ? 'first-frame-' : ''}[name]-[hash].js`,
       },
-      // What React makes of a component is not needed where the component is not: React Flow has several that are not used here.
-      treeshake: { manualPureFunctions: ['memo', 'forwardRef', 'createContext'] },
     },
   },
   preview: { host: '127.0.0.1', port: 4173, headers: securityHeaders },
   server: { host: '127.0.0.1' },
 })
+
+/** One script for the page, one for the worker, and one stylesheet with the fonts in it. Lazy modules still run at their first import. */
+const singleFile = (): UserConfig => ({
+  plugins: [sourcePlugins({ hasFirstFrames: false }), packSingleFile()],
+  worker: {
+    format: 'iife',
+    rolldownOptions: { output: { codeSplitting: false, entryFileNames: PACKED_WORKER } },
+  },
+  build: {
+    write: false,
+    assetsInlineLimit: Number.POSITIVE_INFINITY,
+    cssCodeSplit: false,
+    modulePreload: false,
+    rolldownOptions: {
+      input: 'src/hosts/page/main.tsx',
+      output: { codeSplitting: false, entryFileNames: PAGE_SCRIPT, assetFileNames: PAGE_STYLES },
+    },
+  },
+})
+
+export default defineConfig(({ mode }) =>
+  mergeConfig(common, mode === SINGLE_FILE_MODE ? singleFile() : site(mode !== 'quick')),
+)

@@ -15,6 +15,7 @@ const types: Readonly<Record<string, string>> = {
   '.svg': 'image/svg+xml',
   '.jpg': 'image/jpeg',
   '.png': 'image/png',
+  '.webp': 'image/webp',
   '.woff2': 'font/woff2',
   '.webmanifest': 'application/manifest+json',
 }
@@ -49,10 +50,8 @@ export async function serveInFolder(dist: string, folder: string): Promise<Stati
     address: `http://127.0.0.1:${port}${folder}`,
     release: async (title) => {
       await change('index.html', (page) => page.replace('<html ', `<html data-release="${title}" `))
-      // The list of files has a digest of the page.
-      await change('service-worker.js', (code) =>
-        code.replace(/"revision":"\w+","url":"index.html"/, `"revision":"${title}","url":"index.html"`),
-      )
+      // The list of files has a digest of their contents.
+      await change('service-worker.js', (code) => code.replace(/"version":"\w+"/, `"version":"${title}"`))
     },
     close: async () => {
       server.closeAllConnections()

@@ -16,7 +16,8 @@ const asText = (frame: unknown): string =>
 const REVIVER =
   '(key, value) => value?.typedArray === undefined ? value : new globalThis[value.typedArray](value.numbers)'
 
-export const firstFrames = (): Plugin => ({
+/** @param hasLessons false to store only the start page's frame. A lesson then appears when its simulation has started. */
+export const firstFrames = (hasLessons: boolean): Plugin => ({
   name: 'vitrine:first-frames',
   load: {
     filter: {
@@ -25,7 +26,7 @@ export const firstFrames = (): Plugin => ({
     async handler(id) {
       const file = id.replace(/\?.*$/, '')
       if (id.endsWith('?first-frames')) {
-        const entries = (await readScenarios()).map(
+        const entries = (hasLessons ? await readScenarios() : []).map(
           ({ scenario: { name } }) => `${JSON.stringify(name)}: () => import('./${name}.yaml?first-frame')`,
         )
         return {

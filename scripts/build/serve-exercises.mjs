@@ -6,14 +6,16 @@ import { securityHeaders } from './content-security.mjs'
 
 /** The folder's place below the page's address. */
 export const EXERCISES = 'exercises'
-const LIST = 'files.json'
+/** The folder of `public/` with the built-in exercises. */
+export const PRACTICE = 'practice'
+export const LIST = 'files.json'
 
 /**
  * The files of a folder by their paths below it. Hidden folders such as `.git` are left out, and so are links that lead out of `root`.
  * @param {string} folder
  * @returns {string[]}
  */
-const filesIn = (folder, root = realpathSync(folder)) =>
+export const filesIn = (folder, root = realpathSync(folder)) =>
   readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     if (entry.name.startsWith('.')) return []
     const path = join(folder, entry.name)
@@ -50,20 +52,24 @@ export function serveExercises(folder) {
 }
 
 /**
- * Adds the list to a folder of `public/`, which the build copies as it is.
- * @param {string} name
+ * The folder `tries/` of a built-in exercise has answers for the tests, which the page doesn't need.
+ * @param {readonly string[]} paths
+ */
+export const withoutAnswers = (paths) => paths.filter((path) => !path.includes('/tries/'))
+
+/**
+ * Adds the list to the built-in exercises, which the build copies as they are.
  * @returns {import('vite').Plugin}
  */
-export function listExercises(name) {
-  // `tries/` has answers for the tests.
-  const list = () => JSON.stringify(filesIn(join('public', name)).filter((path) => !path.includes('/tries/')))
+export function listExercises() {
+  const list = () => JSON.stringify(withoutAnswers(filesIn(join('public', PRACTICE))))
   return {
     name: 'vitrine:exercise-list',
     generateBundle() {
-      this.emitFile({ type: 'asset', fileName: `${name}/${LIST}`, source: list() })
+      this.emitFile({ type: 'asset', fileName: `${PRACTICE}/${LIST}`, source: list() })
     },
     configureServer({ middlewares }) {
-      middlewares.use(`/${name}/${LIST}`, (_, response) => {
+      middlewares.use(`/${PRACTICE}/${LIST}`, (_, response) => {
         response.end(list())
       })
     },

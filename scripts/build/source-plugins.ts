@@ -7,11 +7,11 @@ import { firstFrames } from './first-frames.ts'
 import { lessonSummaries } from './lesson-summaries.ts'
 import { scenarioModules } from './scenario-modules.ts'
 
-export const sourcePlugins = (): PluginOption[] => [
+export const sourcePlugins = ({ hasFirstFrames = true } = {}): PluginOption[] => [
   react(),
   scenarioModules(),
   lessonSummaries(),
   courseModules(),
   commandNames(),
-  firstFrames(),
+  firstFrames(hasFirstFrames),
 ]

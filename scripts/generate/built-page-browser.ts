@@ -15,7 +15,7 @@ export async function withBuiltPage(
   const browserPath = findChromium()
   if (browserPath === undefined)
     throw new Error('There is no Chromium. Run npm test once, which installs one.')
-  await build({ root, logLevel: 'warn' })
+  await build({ root, logLevel: 'warn', mode: 'quick' })
   const server = await preview({ root, logLevel: 'warn', preview: { port: 0 } })
   const address = server.httpServer.address()
   if (address === null || typeof address === 'string') throw new Error('The server has no port.')

@@ -2,7 +2,7 @@
 // `npm run pictures` has put the lessons' pictures into `public/`.
 
 import { readFileSync } from 'node:fs'
-import type { Plugin } from 'vite'
+import type { Connect, Plugin } from 'vite'
 import { html } from './html.ts'
 import { COURSE, framed, LANGUAGES, pagePath, picturePath } from './page-frame.ts'
 import { pagesOf } from './pages.ts'
@@ -57,11 +57,24 @@ export function staticFiles(course: Course, site: string | null): ReadonlyMap<st
   return files
 }
 
-export function staticPages(site = parseSite(process.env.VITRINE_SITE)): Plugin {
+/** Makes a static page when it is requested. */
+const sendPage =
+  (site: string | null): Connect.NextHandleFunction =>
+  async ({ url = '' }, response, next) => {
+    const path = url.slice(1).split('?')[0] ?? ''
+    const isPage = path.startsWith(`${COURSE}/`) && /\.(html|css)$/.test(path)
+    const course = isPage ? await readCourse().catch(next) : undefined
+    const source = course === undefined ? undefined : staticFiles(course, site).get(path)
+    if (source === undefined) return next()
+    response.setHeader('Content-Type', `text/${path.split('.').at(-1)}; charset=utf-8`).end(source)
+  }
+
+/** @param isEager true to write the pages with the site. Otherwise the preview server makes them. */
+export function staticPages(isEager: boolean, site = parseSite(process.env.VITRINE_SITE)): Plugin {
   return {
     name: 'vitrine:static-pages',
     async generateBundle() {
-      for (const [fileName, source] of staticFiles(await readCourse(), site))
+      for (const [fileName, source] of isEager ? staticFiles(await readCourse(), site) : [])
         this.emitFile({ type: 'asset', fileName, source })
     },
     transformIndexHtml: () => [
@@ -72,14 +85,10 @@ export function staticPages(site = parseSite(process.env.VITRINE_SITE)): Plugin 
       },
     ],
     configureServer({ middlewares }) {
-      middlewares.use(async ({ url = '' }, response, next) => {
-        const path = url.slice(1).split('?')[0] ?? ''
-        const isPage = path.startsWith(`${COURSE}/`) && /\.(html|css)$/.test(path)
-        const course = isPage ? await readCourse().catch(next) : undefined
-        const source = course === undefined ? undefined : staticFiles(course, site).get(path)
-        if (source === undefined) return next()
-        response.setHeader('Content-Type', `text/${path.split('.').at(-1)}; charset=utf-8`).end(source)
-      })
+      middlewares.use(sendPage(site))
+    },
+    configurePreviewServer({ middlewares }) {
+      if (!isEager) middlewares.use(sendPage(site))
     },
   }
 }

@@ -1,25 +1,25 @@
 // Makes the page work offline. The first page load stores all files of this version. The newest page is always requested first,
 // so users never stay on an old version. The previous version's files are kept, because a tab may still use them.
 
-declare const self: ServiceWorkerGlobalScope & {
-  /** All files of the build, inserted by the build. A file without a revision has a hash in its name. */
-  readonly __WB_MANIFEST: readonly { readonly url: string; readonly revision: string | null }[]
-}
+declare const self: ServiceWorkerGlobalScope
+/** The files to store, and a hash of their contents. scripts/build/offline.ts writes this before the code. */
+declare const BUILD: { readonly version: string; readonly paths: readonly string[] }
 
 const PREFIX = 'vitrine '
 const PAGE = 'index.html'
 /** A network that is there and does not answer is as good as none. */
 const PATIENCE_MILLIS = 4_000
 
-const files = self.__WB_MANIFEST
-// The page names its scripts by their hashes, and they name all others: it changes with any of them.
-const version = PREFIX + (files.find(({ url }) => url === PAGE)?.revision ?? '')
+/** The files of this folder have a hash in their names, so an earlier version's copy is still right. */
+const HASHED = 'assets/'
+
+const version = PREFIX + BUILD.version
 
 async function store(): Promise<void> {
   const cache = await caches.open(version)
   await Promise.all(
-    files.map(async ({ url, revision }) => {
-      const known = revision === null ? await caches.match(url, { ignoreVary: true }) : undefined
+    BUILD.paths.map(async (url) => {
+      const known = url.startsWith(HASHED) ? await caches.match(url, { ignoreVary: true }) : undefined
       if (known === undefined) await cache.add(new Request(url, { cache: 'no-cache' }))
       else await cache.put(url, known)
     }),

@@ -1,0 +1,300 @@
+// `vitrine.html`, alone in an empty folder and without a network: all that a reader does in it, and how it is passed on.
+
+import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises'
+import { dirname, resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import type { Locator, Page } from '@playwright/test'
+import { strFromU8, unzipSync } from 'fflate'
+import { reportTexts } from '../src/features/lab/ui/rehearsals/texts.ts'
+import { experimentTexts } from '../src/features/lessons/ui/experiment/texts.ts'
+import { catalogues } from '../src/ui/i18n/catalogue.ts'
+import { expectAccessible } from './accessible.ts'
+import { playHeadless } from './headless.ts'
+import { test as base, expect, VitrinePage, watchFaults } from './vitrine-page.ts'
+
+const BUILT = 'dist/vitrine.html'
+const PLAYED = { timeout: 90_000 }
+const { en } = catalogues
+
+interface Fixtures {
+  /** Opens a file from the disk, in a browser that has never seen Vitrine and has no network. */
+  readonly openFile: (path: string, address?: string) => Promise<VitrinePage>
+  /** Opens a copy of the built file, under a name that a download might give it. */
+  readonly openCopy: (address?: string) => Promise<VitrinePage>
+}
+
+const test = base.extend<Fixtures>({
+  openFile: async ({ browser, expectedErrors }, use) => {
+    const context = await browser.newContext({ offline: true, reducedMotion: 'reduce' })
+    const faults: string[][] = []
+    const requested = new Set<string>()
+    const opened = new Set<string>()
+    context.on('page', (page) => faults.push(watchFaults(page, 'null')))
+    context.on('request', (request) => requested.add(request.url().replace(/[?#].*/, '')))
+    await use(async (path, address = '') => {
+      const page = await context.newPage()
+      const { href } = pathToFileURL(resolve(path))
+      opened.add(href)
+      await page.goto(href + address)
+      await page.evaluate(() => window.vitrine?.ready.catch(() => {}))
+      return new VitrinePage(page, 'en')
+    })
+    await context.close()
+    expect(faults.flat().filter((fault) => !expectedErrors.some((known) => fault.includes(known)))).toEqual(
+      [],
+    )
+    expect([...requested].filter((url) => !opened.has(url) && !/^(blob|data):/.test(url))).toEqual([])
+  },
+  openCopy: async ({ openFile }, use, info) => {
+    const path = info.outputPath('课堂', 'vitrine (1).html')
+    await mkdir(dirname(path), { recursive: true })
+    await copyFile(BUILT, path)
+    await use((address) => openFile(path, address))
+  },
+})
+
+async function typeLine(page: Page, line: string): Promise<void> {
+  await page.keyboard.type(line)
+  await page.keyboard.press('Enter')
+}
+
+/** Presses a button, and returns the path of the file that it saves. */
+async function saveBy(button: Locator): Promise<string> {
+  const [download] = await Promise.all([button.page().waitForEvent('download'), button.click()])
+  const path = test.info().outputPath('saved', download.suggestedFilename())
+  await download.saveAs(path)
+  return path
+}
+
+test('the start page plays the 13 steps, leads to a lesson, and remembers how far one came', async ({
+  openCopy,
+}) => {
+  expect((await readFile(BUILT)).length).toBeLessThanOrEqual(8_000_000)
+  const vitrine = await openCopy()
+  const { page } = vitrine
+  await vitrine.button(en.course.button.create).click()
+  await expect(page.locator('.step-line')).toContainText(/Step [1-9]/, PLAYED)
+  await page.evaluate(() => window.vitrine!.play(8))
+  await expect(page.locator('.step-line')).toContainText('started on node-1', PLAYED)
+
+  const card = page.getByRole('link', { name: /What happens when you create a Pod/ })
+  await card.scrollIntoViewIfNeeded()
+  await expect(card.locator('img')).toHaveAttribute('data-loaded', 'true')
+  await expect(page.getByText(en.singleFile.noText)).toBeVisible()
+  await page.getByText(en.course.embed, { exact: true }).click()
+  await expect(page.getByText(en.course.embedNeedsServer)).toBeVisible()
+  const copy = await saveBy(vitrine.button(en.singleFile.download))
+  expect((await readFile(copy)).equals(await readFile(BUILT))).toBe(true)
+
+  await card.click()
+  await page.waitForURL(/\.html\?scenario=pod-creation/)
+  await page.evaluate(() => window.vitrine!.ready)
+  await vitrine.finishLesson()
+  await page.getByRole('link', { name: en.app.name, exact: true }).click()
+  await expect(card).toContainText(en.course.done)
+  await page.reload()
+  await expect(card).toContainText(en.course.done)
+})
+
+test('it makes the history that Node.js makes, exports its picture, and lets no other script run', async ({
+  openCopy,
+  expectedErrors,
+}) => {
+  const node = await playHeadless('pod-creation', 12345)
+  const vitrine = await openCopy('?scenario=pod-creation&step=seen&seed=12345')
+  const { page } = vitrine
+  await page.evaluate((at) => window.vitrine!.seek(at), node.virtualMicros)
+  expect(await vitrine.digest()).toBe(node.digest)
+
+  await vitrine.button(en.app.share).click()
+  const row = page.getByRole('listitem').filter({ hasText: en.share.formats.svg })
+  expect(await readFile(await saveBy(row.getByRole('button')), 'utf8')).toContain('font/woff2')
+
+  expectedErrors.push('Content Security Policy')
+  await page.evaluate(() => {
+    document.head.append(Object.assign(document.createElement('script'), { text: 'document.title = "ran"' }))
+  })
+  await expect(page).not.toHaveTitle('ran')
+})
+
+test('Present opens its notes, which drive it', async ({ openCopy }) => {
+  const { page } = await openCopy('?scenario=pod-creation&present=1')
+  const [notes] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('Alt+n')])
+  const coming = await notes.getByRole('complementary').getByRole('heading', { level: 3 }).innerText()
+  await notes.getByRole('button', { name: en.notes.goOn }).click()
+  await expect(page.getByRole('heading', { level: 2, name: coming })).toBeVisible()
+})
+
+test('an experiment and “Will it survive?” play in workers of their own', async ({ openCopy }) => {
+  const { page } = await openCopy('?scenario=rolling-update&experiment=1')
+  await page.getByRole('switch', { name: 'readinessProbe' }).press(' ')
+  await page.getByRole('slider', { name: 'maxUnavailable' }).press('ArrowRight')
+  await expect(page.getByRole('status')).toContainText(experimentTexts.en.reached, PLAYED)
+  await page.close()
+
+  const lab = await openCopy('?scenario=lab&nodes=2&etcd=1')
+  await lab.page.evaluate(() => window.vitrine!.kubectl('run web --image=nginx --port=80 --expose'))
+  await lab.pass(30)
+  await lab.button(reportTexts.en.title).click()
+  await expect(lab.button(reportTexts.en.watch).first()).toBeVisible(PLAYED)
+})
+
+test('an exercise is solved with its editor, and a night begins', async ({ openCopy }) => {
+  const { page, column } = await openCopy('?exercises=practice&exercise=first-steps/one-address')
+  const terminal = page.getByRole('log', { name: en.kubectl.output })
+  await expect(column).toContainText('http://shop')
+  await typeLine(page, 'vi fix.sh')
+  await expect(page.getByRole('textbox', { name: en.kubectl.editing('fix.sh') })).toBeFocused()
+  await page.keyboard.type('ikubectl -n shop expose deploy web --name shop --port 80')
+  await page.keyboard.press('Escape')
+  await typeLine(page, ':wq')
+  await typeLine(page, 'sh fix.sh && kubectl -n shop get svc shop -o json | jq .spec.type')
+  await expect(terminal).toContainText('"ClusterIP"')
+  await page.keyboard.press('Control+Enter')
+  await expect(column.getByRole('heading', { name: en.exercise.done })).toBeVisible()
+  await page.close()
+
+  const night = await openCopy('?night=1')
+  await expect(night.column).toContainText(en.incident.fails(1, 1, 'shop'), PLAYED)
+})
+
+test('an exam grades what was done in its frame', async ({ openCopy }) => {
+  const { page } = await openCopy('?exam=developer&seed=7')
+  await expect(page.getByRole('note')).toContainText(en.singleFile.isLocal)
+  await page.getByRole('button', { name: en.exam.start(5) }).click()
+  const task = page.frameLocator('iframe:not([hidden])')
+  await expect(task.getByRole('complementary')).toContainText('port 80', PLAYED)
+  await typeLine(page, 'kubectl -n shop run page --image=nginx')
+  await expect(task.getByRole('log').first()).toContainText('pod/page created')
+  await page.getByRole('button', { name: en.exam.finish }).click()
+  await page.getByRole('button', { name: en.exam.reallyFinish }).click()
+  await expect(page.getByText(en.exam.points(20))).toBeVisible(PLAYED)
+})
+
+test('a link from the loopback says so, and opens in the file wherever it is pasted', async ({
+  open,
+  openCopy,
+}) => {
+  test.setTimeout(300_000)
+  const served = await open({ query: { scenario: 'lab', nodes: '1', etcd: '1' } })
+  await served.page.evaluate(() => window.vitrine!.kubectl('run sent --image=nginx'))
+  await served.page.evaluate(() => window.vitrine!.pause())
+  await served.button(en.app.share).click()
+  const field = served.page.getByRole('textbox', { name: en.share.link })
+  await expect(field).toHaveValue(/#/)
+  await expect(served.page.getByRole('note')).toContainText(en.singleFile.isLocal)
+  await expectAccessible(served.page)
+  const [link, digest] = [await field.inputValue(), await served.digest()]
+  const downloaded = await saveBy(served.button(en.singleFile.download))
+  expect((await readFile(downloaded)).equals(await readFile(BUILT))).toBe(true)
+
+  const ways: Readonly<Record<string, (vitrine: VitrinePage) => Promise<unknown>>> = {
+    async search({ page }) {
+      await page.getByRole('combobox', { name: en.topics.search }).fill(`Look: ${link}.`)
+      await page.getByRole('option', { name: en.singleFile.openLink }).click()
+    },
+    page: ({ page }) =>
+      page.evaluate((text) => {
+        const clipboardData = new DataTransfer()
+        clipboardData.setData('text/plain', text)
+        document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+      }, link),
+    addressBar: ({ page }) => page.evaluate((hash) => location.assign(hash), new URL(link).hash),
+    async share(vitrine) {
+      await vitrine.page.goto(`${vitrine.page.url()}?scenario=pod-creation`)
+      await vitrine.button(en.app.share).click()
+      const pasted = vitrine.page.getByRole('textbox', { name: en.singleFile.linkField })
+      await pasted.fill('https://example.org/#top')
+      await pasted.press('Enter')
+      await expect(vitrine.page.getByRole('dialog')).toContainText(en.singleFile.noLink)
+      await pasted.fill(link)
+      await pasted.press('Enter')
+    },
+  }
+  for (const [name, paste] of Object.entries(ways))
+    await test.step(name, async () => {
+      const vitrine = await openCopy()
+      await paste(vitrine)
+      await expect(async () => expect(await vitrine.digest()).toBe(digest)).toPass(PLAYED)
+      await vitrine.page.close()
+    })
+})
+
+const PASSWORD = 'correct-horse-battery'
+const APPLICATION = `apiVersion: v1
+kind: Secret
+metadata: { name: keys }
+stringData: { password: ${PASSWORD} }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: web }
+spec:
+  containers: [{ name: main, image: nginx, env: [{ name: URL, value: "db://me:${PASSWORD}@db" }] }]
+`
+
+/** All that a single file holds, unpacked. */
+function textsIn(html: string): readonly string[] {
+  const [lesson = '', archive = ''] = [...html.matchAll(/type="text\/plain">([^<]*)</g)].map(
+    ([, text]) => text,
+  )
+  const files = Object.values(unzipSync(Buffer.from(archive, 'base64')))
+  return [Buffer.from(lesson, 'base64').toString(), html, ...files.map((bytes) => strFromU8(bytes))]
+}
+
+test('a teacher’s lesson plays from its file: markup stays text, and a dropped Secret stays behind', async ({
+  open,
+  openFile,
+}) => {
+  const markup = `</script><script>document.title='ran'</script><img src=x onerror="document.title='ran'"> $& <!--`
+  const teacher = await open({ query: { scenario: 'lab' } })
+  const { authoring, singleFile } = en
+  await teacher.page.evaluate((text) => window.vitrine!.openApplication({ 'app.yaml': text }), APPLICATION)
+  await teacher.page.evaluate(() => window.vitrine!.kubectl('get pods'))
+  await teacher.button(en.app.makeLesson).click()
+  await teacher.page.getByRole('textbox', { name: authoring.title }).fill('课 <b>1</b>')
+  await teacher.page.getByRole('textbox', { name: authoring.say(1) }).fill(markup)
+  await teacher.button(authoring.share).click()
+  const saved = await saveBy(teacher.button(singleFile.saveLesson))
+  const texts = textsIn(await readFile(saved, 'utf8'))
+  expect(texts[0]).toContain('kind: Secret')
+  for (const secret of [PASSWORD, btoa(PASSWORD)])
+    expect(texts.filter((text) => text.includes(secret))).toEqual([])
+
+  const student = await openFile(saved)
+  const { page } = student
+  await expect(page.getByRole('banner')).toContainText('课 <b>1</b>')
+  expect((await student.state()).lesson).toMatchObject({ beat: 1 })
+  await student.goOn.click()
+  await expect(student.column).toContainText(markup, PLAYED)
+  await student.finishLesson()
+  await expect(page.locator('img[src="x"]')).toHaveCount(0)
+  await expect(page).not.toHaveTitle('ran')
+
+  await test.step('the file is all of Vitrine, too, and hands out a copy without the lesson', async () => {
+    await page.getByRole('link', { name: en.app.name, exact: true }).click()
+    await expect(page.getByRole('heading', { level: 1, name: en.course.headline })).toBeVisible()
+    const copy = await saveBy(student.button(singleFile.download))
+    expect((await readFile(copy)).equals(await readFile(BUILT))).toBe(true)
+  })
+})
+
+test('what can’t work from a disk says so', async ({ page, openCopy, openFile, expectedErrors }) => {
+  await expect((await openCopy('?file=beside.yaml')).notices).toContainText(
+    en.app.notInSingleFile('beside.yaml'),
+  )
+  expectedErrors.push(en.app.cannotAttach)
+  await expect((await openCopy('?attached=1')).page.getByText(en.app.cannotAttach)).toBeVisible()
+
+  const half = test.info().outputPath('half.html')
+  await writeFile(half, (await readFile(BUILT)).subarray(0, 3_000_000))
+  expectedErrors.push('uncaught')
+  await expect((await openFile(half)).notices).toContainText('incomplete')
+
+  // The browser refuses all scripts of the site here.
+  expectedErrors.push('file:')
+  await page.goto(`${pathToFileURL(resolve('dist/index.html')).href}?scenario=node-down`)
+  await page.getByRole('link', { name: 'vitrine.html' }).first().click()
+  await expect(page).toHaveURL(/vitrine\.html\?scenario=node-down/)
+  await expect(new VitrinePage(page, 'en').goOn).toBeVisible()
+})

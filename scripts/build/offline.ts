@@ -1,0 +1,34 @@
+// A Vite plugin that writes the service worker, with the list of files that it stores. src/hosts/page/offline/ says how it works.
+
+import { createHash } from 'node:crypto'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Plugin } from 'vite'
+import { SINGLE_FILE } from '../../src/ui/store/page-files.ts'
+import { classicScript } from './classic-script.ts'
+import { COURSE } from './course/page-frame.ts'
+import { filesIn, withoutAnswers } from './serve-exercises.mjs'
+
+const SERVICE_WORKER = 'service-worker.js'
+
+/** These repeat what the live page has, or serve other programs. */
+const NOT_STORED = [`${COURSE}/`, SINGLE_FILE, SERVICE_WORKER, 'sitemap.xml', 'scenario.schema.json']
+
+/** The paths that the service worker stores, and a version that changes with the contents of any of them. */
+function storedFiles(folder: string): { readonly version: string; readonly paths: readonly string[] } {
+  const paths = withoutAnswers(filesIn(folder))
+    .filter((path) => !NOT_STORED.some((start) => path.startsWith(start)))
+    .sort()
+  const hash = createHash('sha256')
+  for (const path of paths) hash.update(`${path}\n`).update(readFileSync(join(folder, path)))
+  return { version: hash.digest('hex').slice(0, 16), paths }
+}
+
+export const offline: Plugin = {
+  name: 'vitrine:offline',
+  apply: 'build',
+  async writeBundle({ dir = '' }) {
+    const code = await classicScript('src/hosts/page/offline/service-worker.ts')
+    writeFileSync(join(dir, SERVICE_WORKER), `const BUILD = ${JSON.stringify(storedFiles(dir))};\n${code}`)
+  },
+}

@@ -1,0 +1,57 @@
+// Packs the built page into one HTML file. Its files stand in it as a ZIP archive, which `src/hosts/page/single-file/unpack.ts` reads.
+
+import { zipSync } from 'fflate'
+import {
+  ARCHIVE_ID,
+  HTML_END,
+  HTML_START,
+  PAGE_SCRIPT,
+  UNREADABLE_ID,
+} from '../../../src/hosts/page/single-file/parts.ts'
+import { lessonElement } from '../../../src/ui/exports/lesson-element.ts'
+import { singleFilePolicy } from '../content-security.mjs'
+
+export interface Contents {
+  /** The code of `unpack.ts`. */
+  readonly unpacker: string
+  /** The page's icon, as SVG. */
+  readonly icon: string
+  /** By their paths below the page. */
+  readonly files: Readonly<Record<string, Buffer>>
+}
+
+/** A fixed date, so that the same sources give the same file. */
+const PACKED_AT = new Date(2000, 0, 1)
+
+const MESSAGE_STYLE = 'position: fixed; inset: 24px; font: 18px/1.6 system-ui'
+
+const start = (policy: string, { unpacker, icon }: Contents): string => `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<meta name="referrer" content="no-referrer">
+<link rel="icon" href="data:image/svg+xml,${encodeURIComponent(icon)}">
+<title>Vitrine: a Kubernetes cluster under glass</title>
+<script>${unpacker}</script>
+</head>
+<body>
+<div id="root"></div>
+<noscript><p style="${MESSAGE_STYLE}">Vitrine needs JavaScript, which a preview doesn’t run. Save this file, and open it in a browser.<br>
+<span lang="zh-CN">Vitrine 需要 JavaScript，预览里无法运行。请先保存这个文件，再用浏览器打开。</span></p></noscript>
+<p id="${UNREADABLE_ID}" role="alert" hidden style="${MESSAGE_STYLE}">This file is incomplete or damaged. Download or copy it again.<br>
+<span lang="zh-CN">这个文件不完整，或者已经损坏。请重新下载或复制。</span></p>
+${lessonElement('')}
+<script id="${ARCHIVE_ID}" type="text/plain">`
+
+const END = '</script>\n</body>\n</html>\n'
+
+export function singleFileHtml(contents: Contents): string {
+  const { unpacker, files } = contents
+  if (/<\/script|<!--/i.test(unpacker)) throw new Error('The code of unpack.ts would end its own element.')
+  const before = start(singleFilePolicy([unpacker, String(files[PAGE_SCRIPT])]), contents)
+  const all = { ...files, [HTML_START]: Buffer.from(before), [HTML_END]: Buffer.from(END) }
+  return before + Buffer.from(zipSync(all, { level: 9, mtime: PACKED_AT })).toString('base64') + END
+}

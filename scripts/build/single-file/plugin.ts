@@ -1,0 +1,122 @@
+// Two Vite plugins for `vitrine.html`. One turns a build without code splitting into that file. The other adds the file to a site:
+// after the site's build, or at the first request.
+
+import { spawn } from 'node:child_process'
+import { createReadStream, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import type { Connect, Plugin, ResolvedConfig, Rolldown } from 'vite'
+import { PAGE_SCRIPT, PAGE_STYLES } from '../../../src/hosts/page/single-file/parts.ts'
+import { PACKED_WORKER, SINGLE_FILE, THUMBNAILS } from '../../../src/ui/store/page-files.ts'
+import { classicScript } from '../classic-script.ts'
+import { filesIn, LIST, PRACTICE, withoutAnswers } from '../serve-exercises.mjs'
+import { singleFileHtml } from './html.ts'
+
+/** The mode of the build that writes only the single file. */
+export const SINGLE_FILE_MODE = 'single-file'
+
+/** @throws if the build has split its code, because the single file could not load the other parts */
+function builtFiles(bundle: Rolldown.OutputBundle): Record<string, Buffer> {
+  const wanted = [PAGE_SCRIPT, PAGE_STYLES, PACKED_WORKER]
+  const names = Object.keys(bundle)
+  if (String(names.toSorted()) !== String(wanted.toSorted()))
+    throw new Error(`The single file needs ${wanted.join(', ')}, but the build has ${names.join(', ')}.`)
+  return Object.fromEntries(
+    Object.values(bundle).map((file) => [
+      file.fileName,
+      Buffer.from(file.type === 'chunk' ? file.code : file.source),
+    ]),
+  )
+}
+
+function publicFiles(folder: string): Record<string, Buffer> {
+  const exercises = withoutAnswers(filesIn(join(folder, PRACTICE)))
+  const paths = [
+    ...exercises.map((path) => `${PRACTICE}/${path}`),
+    ...filesIn(join(folder, THUMBNAILS)).map((path) => `${THUMBNAILS}/${path}`),
+  ]
+  return {
+    [`${PRACTICE}/${LIST}`]: Buffer.from(JSON.stringify(exercises)),
+    ...Object.fromEntries(paths.map((path) => [path, readFileSync(join(folder, path))])),
+  }
+}
+
+export function packSingleFile(): Plugin {
+  let config: ResolvedConfig
+  return {
+    name: 'vitrine:pack-single-file',
+    configResolved(resolved) {
+      config = resolved
+    },
+    generateBundle: {
+      order: 'post',
+      async handler(_options, bundle) {
+        const html = singleFileHtml({
+          unpacker: await classicScript('src/hosts/page/single-file/unpack.ts'),
+          icon: readFileSync(join(config.publicDir, 'icon.svg'), 'utf8'),
+          files: { ...builtFiles(bundle), ...publicFiles(config.publicDir) },
+        })
+        const folder = resolve(config.root, config.build.outDir)
+        const unfinished = join(folder, `.${SINGLE_FILE}.${process.pid}`)
+        mkdirSync(folder, { recursive: true })
+        // A server may be waiting for the file, and must not find half of it.
+        writeFileSync(unfinished, html)
+        renameSync(unfinished, join(folder, SINGLE_FILE))
+      },
+    },
+  }
+}
+
+/** The build needs about a gigabyte. A process of its own gives all of it back. */
+const buildInto = (folder: string, { root }: ResolvedConfig): Promise<void> =>
+  new Promise((done, fail) => {
+    const vite = join(root, 'node_modules', 'vite', 'bin', 'vite.js')
+    const args = [vite, 'build', '--mode', SINGLE_FILE_MODE, '--outDir', folder, '--logLevel', 'warn']
+    // The development server has set NODE_ENV, and the build would then keep React's checks.
+    const env = { ...process.env, NODE_ENV: 'production' }
+    spawn(process.execPath, args, { cwd: root, env, stdio: 'inherit' })
+      .on('error', fail)
+      .on('close', (code) => (code === 0 ? done() : fail(new Error(`${SINGLE_FILE} could not be built.`))))
+  })
+
+/**
+ * Sends the file without the site's headers: it has a policy of its own, and a browser would enforce both.
+ * @param isKept false if the sources may change while the server runs
+ */
+function sendSingleFile(folder: string, config: ResolvedConfig, isKept: boolean): Connect.NextHandleFunction {
+  const file = join(folder, SINGLE_FILE)
+  let building: Promise<void> | undefined
+  return async (_request, response, next) => {
+    try {
+      if (!isKept || !existsSync(file)) building ??= buildInto(folder, config)
+      await building
+      createReadStream(file).on('error', next).pipe(response.setHeader('Content-Type', 'text/html'))
+    } catch (error) {
+      next(error)
+    } finally {
+      building = undefined
+    }
+  }
+}
+
+/** @param isEager true to build the file with the site */
+export function offerSingleFile(isEager: boolean): Plugin {
+  let config: ResolvedConfig
+  const site = (): string => resolve(config.root, config.build.outDir)
+  return {
+    name: 'vitrine:offer-single-file',
+    configResolved(resolved) {
+      config = resolved
+    },
+    writeBundle: {
+      order: 'post',
+      sequential: true,
+      handler: () => (isEager ? buildInto(site(), config) : undefined),
+    },
+    configurePreviewServer({ middlewares }) {
+      middlewares.use(`/${SINGLE_FILE}`, sendSingleFile(site(), config, true))
+    },
+    configureServer({ middlewares }) {
+      middlewares.use(`/${SINGLE_FILE}`, sendSingleFile(join(config.root, '.cache'), config, false))
+    },
+  }
+}
