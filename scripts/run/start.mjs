@@ -1,12 +1,19 @@
 // `npm start [-- --port N] [--exercises FOLDER]`: on a fresh clone, installs, builds and serves the page on this machine only.
+// It makes the quick build of vite.config.ts, and only when a source has changed.
 
 import { spawnSync } from 'node:child_process'
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { fingerprint } from './fingerprint.mjs'
 import { ensureInstalled, root } from './install.mjs'
 
 const preferredPort = 4173
+/** Not `dist/`, where somebody may take this build for a site to publish. */
+const page = join(root, '.cache', 'page')
+/** Has the key of the sources that the page was built from. */
+const keyFile = join(page, '.sources')
 
 const usage = 'Usage: npm start -- [--port N] [--exercises FOLDER]'
 
@@ -40,12 +47,37 @@ const isFree = (port) =>
     probe.listen(port, '127.0.0.1', () => probe.close(() => resolve(true)))
   })
 
+/** What the page is made of. Tests are no part of it. */
+function keyOfSources() {
+  const paths = [
+    'src',
+    'public',
+    'scripts/build',
+    'index.html',
+    'vite.config.ts',
+    'package.json',
+    'package-lock.json',
+  ]
+  const settings = Object.entries(process.env).filter(([name]) => name.startsWith('VITRINE_'))
+  return fingerprint(
+    paths.map((path) => join(root, path)),
+    /(?<!\.test\.tsx?)$/,
+    String(settings.sort()),
+  )
+}
+
 /** The build needs about a gigabyte. A process of its own gives all of it back. */
-function buildPage() {
-  const args = [join(root, 'node_modules', 'vite', 'bin', 'vite.js'), 'build', '--logLevel', 'warn']
-  // Warnings and errors go to stderr. On stdout, the service worker's build reports its progress at any log level.
-  const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] })
+function ensureBuilt() {
+  const key = keyOfSources()
+  if (existsSync(keyFile) && readFileSync(keyFile, 'utf8') === key) return
+  console.log('Building the page…')
+  // A build that fails or is interrupted must not pass for the one before it.
+  rmSync(keyFile, { force: true })
+  const vite = join(root, 'node_modules', 'vite', 'bin', 'vite.js')
+  const args = [vite, 'build', '--mode', 'quick', '--outDir', page, '--logLevel', 'warn']
+  const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' })
   if (status !== 0) throw new Error('The page could not be built.')
+  writeFileSync(keyFile, key)
 }
 
 const given = readArgs(process.argv.slice(3))
@@ -54,8 +86,7 @@ if (asked !== undefined && !(await isFree(asked)))
   throw new Error(`Port ${asked} is in use. Stop what uses it, or choose another: npm start -- --port N`)
 
 ensureInstalled()
-console.log('Building the page…')
-buildPage()
+ensureBuilt()
 const { preview } = await import('vite')
 const { EXERCISES, serveExercises } = await import('../build/serve-exercises.mjs')
 const plugins = given.exercises === undefined ? [] : [serveExercises(given.exercises)]
@@ -63,6 +94,8 @@ const port = asked ?? ((await isFree(preferredPort)) ? preferredPort : 0)
 const server = await preview({
   root,
   logLevel: 'warn',
+  mode: 'quick',
+  build: { outDir: page },
   plugins,
   preview: { port, strictPort: asked !== undefined },
 })

@@ -3,7 +3,6 @@
 // and runs it. A bundle is kept in .cache under a key made from the sources' names, sizes and times. The package has no sources, but
 // a bundle and the page (see package.mjs).
 
-import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -39,23 +38,13 @@ function isPlanted(name) {
 }
 
 /** @param {string | undefined} planted */
-function keyOfSources(planted) {
-  const hash = createHash('sha256').update(`${planted ?? ''}\n`)
-  /** @param {string} path */
-  const add = (path) => {
-    const { mtimeMs, size } = statSync(path)
-    hash.update(`${path}\n${size}\n${mtimeMs}\n`)
-  }
-  for (const name of configuration) add(join(root, name))
-  for (const source of sources) {
-    const directory = join(root, 'src', source)
-    const entries = readdirSync(directory, { recursive: true, withFileTypes: true })
-    const files = entries.filter(
-      (entry) => entry.isFile() && /(?<!\.test)\.(ts|yaml|tpl|txt)$/.test(entry.name),
-    )
-    for (const path of files.map(({ parentPath, name }) => join(parentPath, name)).sort()) add(path)
-  }
-  return hash.digest('hex').slice(0, 16)
+async function keyOfSources(planted) {
+  // The package has no sources, and lacks this module.
+  const { fingerprint } = await import('./fingerprint.mjs')
+  const paths = [...configuration, ...sources.map((source) => `src/${source}`)].map((path) =>
+    join(root, path),
+  )
+  return fingerprint(paths, /(?<!\.test)\.(ts|yaml|tpl|txt)$/, planted ?? '')
 }
 
 /**
@@ -98,7 +87,7 @@ const isPackage = !existsSync(join(root, 'src'))
 if (isPackage) process.env.VITRINE_PAGE = join(root, 'lib', 'page')
 else ensureInstalled()
 const planted = isPackage ? undefined : plantedBug()
-const directory = isPackage ? join(root, 'lib', 'cli') : join(kept, keyOfSources(planted))
+const directory = isPackage ? join(root, 'lib', 'cli') : join(kept, await keyOfSources(planted))
 if (!existsSync(directory)) {
   if (process.stderr.isTTY) process.stderr.write('Building the command line…\n')
   try {
