@@ -9,6 +9,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 
 const run = promisify(execFile)
 const root = fileURLToPath(new URL('../..', import.meta.url))
+const COMMAND = 'node_modules/.bin/vitrine'
 let folder: string
 
 beforeAll(async () => {
@@ -22,13 +23,13 @@ beforeAll(async () => {
 }, 600_000)
 afterAll(() => rm(folder, { recursive: true, force: true }))
 
-test('npx vitrine runs without a build', async () => {
-  const { stdout } = await run('npx', ['vitrine', 'run', 'pod-creation', '--json'], { cwd: folder })
+test('the command runs without a build', async () => {
+  const { stdout } = await run(COMMAND, ['run', 'pod-creation', '--json'], { cwd: folder })
   expect(JSON.parse(stdout)).toMatchObject({ ok: true })
 })
 
 test('vitrine --version prints the newest version of the changelog', async () => {
-  const { stdout } = await run('npx', ['vitrine', '--version'], { cwd: folder })
+  const { stdout } = await run(COMMAND, ['--version'], { cwd: folder })
   const changelog = await readFile(join(root, 'CHANGELOG.md'), 'utf8')
   expect(stdout.trim()).toBe(/^## (\d\S+)/m.exec(changelog)?.[1])
 })

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// `npm run vitrine -- …` and `npx vitrine …`: bundles the command line when a source has changed since the last time,
+// `npm run vitrine -- …` and the package's `vitrine …`: bundles the command line when a source has changed since the last time,
 // and runs it. A bundle is kept in .cache under a key made from the sources' names, sizes and times. The package has no sources, but
 // a bundle and the page (see package.mjs).
 

@@ -84,7 +84,7 @@ async function explainFailure(server: ServerProcess, testInfo: TestInfo): Promis
   if (error?.message === undefined) return
   const { message, stack } = error
   const report = message.includes(REPORT_MARK) ? '' : `\n\n${await reportOf(server)}`
-  const longer = `${message}${report}\n\nTo replay it in a browser: npx vitrine open ${JSON.stringify(history)}`
+  const longer = `${message}${report}\n\nTo replay it in a browser: node_modules/.bin/vitrine open ${JSON.stringify(history)}`
   error.message = longer
   if (stack !== undefined) error.stack = stack.replace(message, () => longer)
 }

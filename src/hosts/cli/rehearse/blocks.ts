@@ -126,7 +126,7 @@ function markdownOf(block: Block): string {
       return fenced('yaml', block.text)
     case 'link':
       return isRelative(block.link)
-        ? folded('Watch it', fenced('sh', `npx vitrine open '${block.link}'`))
+        ? folded('Watch it', fenced('sh', `vitrine open '${block.link}'`))
         : `[Watch it](<${block.link}>)`
     case 'details':
       return folded(block.summary, block.blocks.map(markdownOf).join('\n\n'))
