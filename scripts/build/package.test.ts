@@ -1,27 +1,55 @@
-// The package as others use it: packed, installed in an empty folder without a network, and run.
+// The release as others use it: its files are checked, and its package is installed in an empty folder without a network, and run.
 import { execFile } from 'node:child_process'
+import { createHash } from 'node:crypto'
 import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
+import { unzipSync } from 'fflate'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
 const run = promisify(execFile)
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const COMMAND = 'node_modules/.bin/vitrine'
+const manifest = await readFile(join(root, 'package.json'), 'utf8')
+const { version } = JSON.parse(manifest) as { version: string }
 let folder: string
 
+const release = (env = {}) =>
+  run('npm', ['run', 'release', '--', folder], { cwd: root, env: { ...process.env, ...env } })
+
 beforeAll(async () => {
-  const manifest = await readFile(join(root, 'package.json'), 'utf8')
   folder = await mkdtemp(join(tmpdir(), 'package-'))
-  await run('npm', ['pack', '--silent', '--pack-destination', folder], { cwd: root })
+  await release()
   expect(await readFile(join(root, 'package.json'), 'utf8')).toBe(manifest)
   await writeFile(join(folder, 'package.json'), '{"type":"module"}')
-  const { version } = JSON.parse(manifest) as { version: string }
   await run('npm', ['install', '--offline', `./vitrine-${version}.tgz`], { cwd: folder })
 }, 600_000)
 afterAll(() => rm(folder, { recursive: true, force: true }))
+
+test('the checksums fit the files of the release', async () => {
+  const lines = ['vitrine.html', `vitrine-${version}-site.zip`, `vitrine-${version}.tgz`].map(
+    async (name) => {
+      const sum = createHash('sha256').update(await readFile(join(folder, name)))
+      return `${sum.digest('hex')}  ${name}\n`
+    },
+  )
+  expect(await readFile(join(folder, 'SHA256SUMS'), 'utf8')).toBe((await Promise.all(lines)).join(''))
+})
+
+test('the site and the package have the same page, with the single file', async () => {
+  const site = unzipSync(await readFile(join(folder, `vitrine-${version}-site.zip`)))
+  for (const name of ['index.html', 'vitrine.html']) {
+    const packed = await readFile(join(folder, 'node_modules/vitrine/lib/page', name))
+    expect(packed.equals(site[`vitrine/${name}`]!), name).toBe(true)
+  }
+})
+
+test('there is no release without the single file', async () => {
+  const failed = release({ VITRINE_BUILT_PAGE: join(root, 'public') })
+  await expect(failed).rejects.toThrow('vitrine.html is missing')
+})
 
 test('the command runs without a build', async () => {
   const { stdout } = await run(COMMAND, ['run', 'pod-creation', '--json'], { cwd: folder })

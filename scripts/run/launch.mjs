@@ -1,5 +1,5 @@
-// The entry of `npm start`, `npm test` and `npm run test:full`. It runs before anything is installed, and on any Node.js
-// with modules, so it uses only old syntax. Code for a newer Node.js is imported after the version check.
+// The entry of `npm start`, `npm test`, `npm run test:full` and `npm run release`. It runs before anything is installed, and on
+// any Node.js with modules, so it uses only old syntax. Code for a newer Node.js is imported after the version check.
 
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
 const supported = (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22
@@ -12,8 +12,8 @@ if (!supported) {
 }
 
 const command = process.argv[2]
-if (command !== 'start' && command !== 'test') {
-  console.error('Usage: node scripts/run/launch.mjs start|test')
+if (command !== 'start' && command !== 'test' && command !== 'release') {
+  console.error('Usage: node scripts/run/launch.mjs start|test|release')
   process.exit(2)
 }
 

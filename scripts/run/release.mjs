@@ -1,0 +1,98 @@
+// `npm run release [-- FOLDER]`: builds the page once, and writes the files of a release into `release/` or FOLDER: the single
+// file, the site as a ZIP, the npm tarball and their checksums. `VITRINE_BUILT_PAGE` names a page that is already built.
+
+import { spawnSync } from 'node:child_process'
+import { createHash } from 'node:crypto'
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
+import { join, relative, resolve } from 'node:path'
+import { ensureInstalled, root } from './install.mjs'
+
+const SINGLE_FILE = 'vitrine.html'
+
+/**
+ * @param {readonly string[]} args
+ * @param {Record<string, string>} env
+ */
+function npm(args, env = {}) {
+  const { status } = spawnSync('npm', args, {
+    cwd: root,
+    env: { ...process.env, ...env },
+    stdio: ['ignore', 'ignore', 'inherit'],
+    shell: process.platform === 'win32',
+  })
+  if (status !== 0) throw new Error(`npm ${args.join(' ')} failed, so there is no release.`)
+}
+
+/** Returns the folder of the page. */
+function buildPage() {
+  const built = process.env.VITRINE_BUILT_PAGE
+  if (built !== undefined) return resolve(built)
+  console.log('Building the page…')
+  npm(['run', 'build'])
+  return join(root, 'dist')
+}
+
+/**
+ * @param {string} page
+ * @param {string} folder gets the tarball
+ */
+function pack(page, folder) {
+  console.log('Packing the npm tarball…')
+  // npm packs a rewritten package.json, and restores ours only after a success. So this process has to outlive a Ctrl+C.
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => {})
+  try {
+    npm(['pack', '--loglevel=error'], { VITRINE_BUILT_PAGE: page, npm_config_pack_destination: folder })
+  } finally {
+    spawnSync(process.execPath, [join(root, 'scripts', 'build', 'package.mjs'), 'restore'], {
+      stdio: 'inherit',
+    })
+  }
+}
+
+/**
+ * The ZIP unpacks into one folder. Its files have the present time: with a fixed one, a web server would tell browsers that a
+ * new index.html hasn't changed.
+ * @param {string} page
+ */
+async function zipOf(page) {
+  // On a fresh clone, fflate is installed only after this file has been loaded.
+  const { zipSync } = await import('fflate')
+  const files = readdirSync(page, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => join(parentPath, name))
+    .map((path) => [`vitrine/${relative(page, path).replaceAll('\\', '/')}`, readFileSync(path)])
+  return zipSync(Object.fromEntries(files))
+}
+
+/** @param {string} path */
+const sha256Of = (path) => createHash('sha256').update(readFileSync(path)).digest('hex')
+
+const given = process.argv[3]
+const folder = given === undefined ? join(root, 'release') : resolve(given)
+if (given === undefined) rmSync(folder, { recursive: true, force: true })
+
+ensureInstalled()
+const page = buildPage()
+if (!existsSync(join(page, SINGLE_FILE)))
+  throw new Error(`${join(page, SINGLE_FILE)} is missing, so there is no release. "npm run build" writes it.`)
+
+const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+const site = `vitrine-${version}-site.zip`
+const names = [SINGLE_FILE, site, `vitrine-${version}.tgz`]
+mkdirSync(folder, { recursive: true })
+pack(page, folder)
+copyFileSync(join(page, SINGLE_FILE), join(folder, SINGLE_FILE))
+writeFileSync(join(folder, site), await zipOf(page))
+writeFileSync(
+  join(folder, 'SHA256SUMS'),
+  names.map((name) => `${sha256Of(join(folder, name))}  ${name}\n`).join(''),
+)
+console.log(`${folder} has ${names.join(', ')} and SHA256SUMS.`)
