@@ -1,0 +1,61 @@
+# Attaches the files of `npm run release` to a tag such as v1.2.3. docs/PUBLISHING.md has the steps around it.
+name: Release
+
+on:
+  push:
+    tags: ['v*']
+
+permissions: {}
+
+jobs:
+  # This job runs the code of our dependencies, so it may not write.
+  build:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          package-manager-cache: false
+      - name: Check that the tag is the version
+        run: |
+          version=$(jq -r .version package.json)
+          if [ "$GITHUB_REF_NAME" != "v$version" ]; then
+            echo "::error::The tag is $GITHUB_REF_NAME, but package.json has the version $version."
+            exit 1
+          fi
+      - run: npm run release
+      - uses: actions/upload-artifact@v4
+        with:
+          name: release
+          path: release
+          if-no-files-found: error
+
+  attach:
+    needs: build
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          name: release
+      - run: sha256sum -c SHA256SUMS
+      # The release is already there if the tag was made on GitHub's page for releases.
+      - run: |
+          if gh release view "$GITHUB_REF_NAME" > /dev/null 2>&1; then
+            gh release upload "$GITHUB_REF_NAME" ./*
+          else
+            gh release create "$GITHUB_REF_NAME" ./* --verify-tag --title "Vitrine ${GITHUB_REF_NAME#v}" \
+              --notes "[What is new]($FILES/CHANGELOG.md) · [Which file to take, and how to host it]($FILES/docs/PUBLISHING.md)"
+          fi
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+          FILES: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.ref_name }}
