@@ -1,7 +1,7 @@
 // Makes the address to share. It has the session in its fragment, and a step for versions that can't read the session. A lesson
 // step without any user actions needs no session, so its address is short enough to read out to a class.
 
-import type { Language } from '../../../kernel/localized-text.ts'
+import type { Language } from '../../kernel/localized-text.ts'
 
 export interface LinkParts {
   /** The encoded session from the host. Null: the step is enough. */

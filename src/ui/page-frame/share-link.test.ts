@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { linkTo } from './link.ts'
+import { linkTo } from './share-link.ts'
 
 const parts = { session: 'abc', scenario: 'pod-creation', seed: 11, language: 'en', step: '7' } as const
 
