@@ -1,7 +1,7 @@
 // Tests the package in the test runners of other projects. It is packed, and installed beside them in a copy of
 // `examples/operator-test`.
 import { exec } from 'node:child_process'
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -59,13 +59,6 @@ const launchOptions = {
   ...(found === undefined || found === 'playwright' ? {} : { executablePath: found }),
   args: ['--disable-background-networking', '--no-sandbox'],
 }
-
-test.each(['README.md', 'README.zh-CN.md'])('the Playwright test in %s passes', async (name) => {
-  const [, example = ''] = /```js\n(.*?)```/s.exec(readFileSync(join(root, name), 'utf8')) ?? []
-  const browser = `test.use({ launchOptions: ${JSON.stringify(launchOptions)} })\n`
-  writeFileSync(join(folder, 'readme.spec.js'), example + browser)
-  expect(await runWell('npx playwright test readme.spec --timeout 300000')).toMatch(/1 passed/)
-})
 
 test('Playwright gets a cluster and its page as fixtures', async () => {
   writeFileSync(

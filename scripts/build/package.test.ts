@@ -1,13 +1,15 @@
 // The release as others use it: its files are checked, and its package is installed in an empty folder without a network, and run.
+// The examples of the README and of the guide for testers run against it as they are printed.
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { unzipSync } from 'fflate'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { parse } from 'yaml'
 
 const run = promisify(execFile)
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -23,8 +25,12 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'package-'))
   await release()
   expect(await readFile(join(root, 'package.json'), 'utf8')).toBe(manifest)
-  await writeFile(join(folder, 'package.json'), '{"type":"module"}')
+  await writeFile(join(folder, 'package.json'), '{}')
   await run('npm', ['install', '--offline', `./vitrine-${version}.tgz`], { cwd: folder })
+  // These come from the project, so that the test needs no registry.
+  await mkdir(join(folder, 'node_modules', '@playwright'))
+  for (const name of ['@playwright/test', '@types'])
+    await symlink(join(root, 'node_modules', name), join(folder, 'node_modules', name))
 }, 600_000)
 afterAll(() => rm(folder, { recursive: true, force: true }))
 
@@ -64,7 +70,7 @@ test('vitrine --version prints the newest version of the changelog', async () =>
 
 test('a test can start a cluster, break it, and learn why an object is as it is', async () => {
   await writeFile(
-    join(folder, 'try.js'),
+    join(folder, 'try.mjs'),
     `import { startCluster } from 'vitrine/testing'
 const cluster = await startCluster({ nodes: 1, speed: 0 })
 await cluster.fault({ fault: 'host-down', target: 'node-1' })
@@ -72,17 +78,14 @@ await cluster.advance('1m')
 console.log(await cluster.explain({ kind: 'Node', metadata: { name: 'node-1' } }))
 await cluster.stop()`,
   )
-  const { stdout } = await run('node', ['try.js'], { cwd: folder })
+  const { stdout } = await run('node', ['try.mjs'], { cwd: folder })
   expect(stdout).toContain('Ready is Unknown: NodeStatusUnknown: Kubelet stopped posting node status.')
   expect(stdout).toContain('Faults that last: cut the power to node-1')
 })
 
 test('the types of the kit know objects, faults, matchers and the page', async () => {
-  await mkdir(join(folder, 'node_modules', '@playwright'))
-  for (const name of ['@playwright/test', '@types'])
-    await symlink(join(root, 'node_modules', name), join(folder, 'node_modules', name))
   await writeFile(
-    join(folder, 'typed.ts'),
+    join(folder, 'typed.mts'),
     `import { expect, test } from 'vitrine/playwright'
 test('typed', async ({ cluster, clusterPage }) => {
   const ready: number | undefined = (await cluster.get('deployment/web')).status.readyReplicas
@@ -99,6 +102,87 @@ test('typed', async ({ cluster, clusterPage }) => {
   )
   const compiler = join(root, 'node_modules', 'typescript', 'bin', 'tsc')
   const options = ['--noEmit', '--strict', '--skipLibCheck', '--module', 'nodenext', '--types', 'node']
-  const checked = run(process.execPath, [compiler, 'typed.ts', ...options], { cwd: folder })
+  const checked = run(process.execPath, [compiler, 'typed.mts', ...options], { cwd: folder })
   expect(await checked.catch((error: { readonly stdout: string }) => error)).toMatchObject({ stdout: '' })
+})
+
+/** The first code block of a kind in an English document. The Chinese one may differ only in its comments. */
+async function printedIn(document: string, kind: string): Promise<string> {
+  const [english = '', chinese = ''] = await Promise.all(
+    ['md', 'zh-CN.md'].map(async (ending) => {
+      const text = await readFile(join(root, `${document}.${ending}`), 'utf8')
+      return new RegExp(`^\`{3}${kind}\n(.*?)^\`{3}`, 'ms').exec(text)?.[1]
+    }),
+  )
+  const withoutComments = (code: string): string => code.replaceAll(/ (\/\/|#) .*/g, '')
+  expect(withoutComments(chinese)).toBe(withoutComments(english))
+  return english
+}
+
+test('the scenario of the README passes', async () => {
+  await writeFile(join(folder, 'readme.spec.js'), await printedIn('README', 'js'))
+  const playwright = join(folder, 'node_modules', '@playwright', 'test', 'cli.js')
+  const { stdout } = await run(process.execPath, [playwright, 'test'], { cwd: folder })
+  expect(stdout).toContain('1 passed')
+})
+
+describe('the guide’s example for CI', () => {
+  interface Workflow {
+    readonly jobs: { readonly rehearse: { readonly steps: readonly { readonly run?: string }[] } }
+  }
+
+  const scripts = async (): Promise<readonly string[]> => {
+    const workflow: Workflow = parse(await printedIn('docs/for-testers', 'yaml'))
+    return workflow.jobs.rehearse.steps.flatMap((step) => step.run ?? [])
+  }
+
+  /**
+   * Runs the scripts as GitHub does, in bash without pipefail, and returns the job's summary.
+   * @param fakes the shell script for each program that is replaced
+   */
+  async function runJob(steps: readonly string[], fakes: Readonly<Record<string, string>>): Promise<string> {
+    const prefix = await mkdtemp(join(folder, 'runner-'))
+    await mkdir(join(prefix, 'bin'))
+    for (const [name, script] of Object.entries(fakes))
+      await writeFile(join(prefix, 'bin', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+    const env = {
+      ...process.env,
+      PATH: [join(prefix, 'bin'), process.env.PATH].join(delimiter),
+      GITHUB_STEP_SUMMARY: join(prefix, 'summary.md'),
+      npm_config_prefix: prefix,
+      npm_config_offline: 'true',
+    }
+    for (const step of steps) await run('bash', ['-e', '-c', step], { cwd: folder, env })
+    return readFile(env.GITHUB_STEP_SUMMARY, 'utf8')
+  }
+
+  const REDIS = `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: redis }
+spec:
+  selector: { matchLabels: { app: redis } }
+  template:
+    metadata: { labels: { app: redis } }
+    spec:
+      containers:
+        - name: redis
+          image: redis:7
+          readinessProbe: { tcpSocket: { port: 6379 } }
+          lifecycle: { preStop: { sleep: { seconds: 5 } } }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: redis }
+spec: { selector: { app: redis }, ports: [{ port: 6379 }] }`
+
+  test('installs the package, and passes with a finding that it accepts', async () => {
+    expect(await runJob(await scripts(), { helm: `echo '${REDIS}'` })).toContain('single-replica')
+  })
+
+  test.each([
+    { helm: 'exit 1', vitrine: 'exit 0' },
+    { helm: 'exit 0', vitrine: 'exit 1' },
+  ])('fails with %j', async (fakes) => {
+    await expect(runJob((await scripts()).slice(-1), fakes)).rejects.toMatchObject({ code: 1 })
+  })
 })
