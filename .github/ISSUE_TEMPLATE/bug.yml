@@ -10,7 +10,7 @@ body:
     attributes:
       label: Share link
       description: >-
-        Press "Share" on the page at the moment when it goes wrong, and paste the link. It lets us replay what you saw.
+        When it goes wrong, press "?" on the page and then "Report a mistake", and paste the text. Its link lets us replay what you saw.
         The link contains your commands and files, so make sure that they hold no secret.
         If you used the command line, paste the command and its output instead.
     validations:

@@ -39,6 +39,7 @@ jobs:
       - run: npm run build
         env:
           VITRINE_SITE: ${{ steps.pages.outputs.base_url }}
+          VITRINE_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
       - uses: actions/upload-pages-artifact@v4
         with:
           path: dist

@@ -30,6 +30,8 @@ jobs:
             exit 1
           fi
       - run: npm run release
+        env:
+          VITRINE_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
       - uses: actions/upload-artifact@v4
         with:
           name: release

@@ -1,6 +1,7 @@
 // The Vite plugins without which `src` can't be loaded. The page, the tests and the compiled tests all use them.
 import react from '@vitejs/plugin-react'
 import type { PluginOption } from 'vite'
+import { aboutModule } from './about-module.ts'
 import { commandNames } from './command-names.ts'
 import { courseModules } from './course/course-modules.ts'
 import { firstFrames } from './first-frames.ts'
@@ -14,4 +15,5 @@ export const sourcePlugins = ({ hasFirstFrames = true } = {}): PluginOption[] =>
   courseModules(),
   commandNames(),
   firstFrames(hasFirstFrames),
+  aboutModule(),
 ]

@@ -41,6 +41,10 @@ const SearchBox = lazy(() =>
   import('../../../ui/topics/search-box.tsx').then((module) => ({ default: module.SearchBox })),
 )
 
+const AboutLine = lazy(() =>
+  import('../../../ui/about/about-line.tsx').then((module) => ({ default: module.AboutLine })),
+)
+
 export { showStoredCluster } from '../../../features/lessons/ui/course/start-cluster.ts'
 
 export function StartPage() {
@@ -97,6 +101,9 @@ export function StartPage() {
       <footer>
         {invitation === null ? null : <ForTeachers first={invitation.lesson.name} />}
         <Suspense fallback={null}>{hasStarted ? <FileLinks /> : null}</Suspense>
+        <div className="course-about">
+          <Suspense fallback={null}>{hasStarted ? <AboutLine /> : null}</Suspense>
+        </div>
       </footer>
     </ListPage>
   )

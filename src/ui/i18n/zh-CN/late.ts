@@ -1,5 +1,6 @@
 // The large sections in Simplified Chinese that are read in panels only.
 
+import { about } from './about.ts'
 import { authoring } from './authoring.ts'
 import { autoscalers } from './autoscalers.ts'
 import { contents } from './contents.ts'
@@ -19,6 +20,7 @@ import { topics } from './topics.ts'
 import { vitals } from './vitals.ts'
 
 export const lateZhCN = {
+  about,
   authoring,
   autoscalers,
   contents,

@@ -1,5 +1,6 @@
-// Help: the search, keys, the symbols of the diagram, and the topics.
+// Help: the search, the versions, keys, the symbols of the diagram, and the topics.
 
+import { AboutLine } from '../../about/about-line.tsx'
 import { Sentence } from '../../design/sentence.tsx'
 import { useLateTexts, useTexts } from '../../i18n/use-texts.ts'
 import { useExerciseText } from '../../store/exercise.ts'
@@ -15,8 +16,9 @@ export function HelpPanel() {
   const text = useExerciseText((exercise) => exercise.text)
   return (
     <div className="help">
-      <div className="help-wide">
+      <div className="help-wide help-top">
         <SearchBox />
+        <AboutLine />
       </div>
       {text === null ? null : (
         <section aria-labelledby="help-practice">

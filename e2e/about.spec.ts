@@ -1,0 +1,55 @@
+// The page says which Vitrine it is, and prepares the report of a mistake.
+
+import manifest from '../package.json' with { type: 'json' }
+import { RELEASE } from '../src/cluster/api/release.ts'
+import { expectAccessible } from './accessible.ts'
+import { expect, test } from './vitrine-page.ts'
+
+test('the help and the start page show the versions, and a report whose link replays the session', async ({
+  open,
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  const { about, app } = vitrine.texts
+  const versions = about.versions(manifest.version, /\d+\.\d+/.exec(RELEASE)![0])
+  const field = page.getByRole('textbox', { name: about.text })
+  const clipboard = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText())
+
+  async function copyAndReplay(): Promise<void> {
+    await page.evaluate(() => navigator.clipboard.writeText('untouched'))
+    await expect(page.getByText(versions)).toBeVisible()
+    await vitrine.button(about.report).press('Enter')
+    await expect(field).toHaveValue(/^Session: /m)
+    const text = await field.inputValue()
+    expect(text).toContain(`Vitrine ${manifest.version}`)
+    expect(text).toContain(`Address: ${page.url()}\n`)
+    expect(await clipboard()).toBe('untouched')
+    for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key)
+    await expect.poll(clipboard).toBe(text)
+    await expectAccessible(page, '.about')
+
+    const digest = await page.evaluate(() => window.vitrine!.digest())
+    await page.goto('about:blank')
+    await page.goto(/^Session: (.*)/m.exec(text)![1]!)
+    await page.evaluate(() => window.vitrine!.ready)
+    expect(await page.evaluate(() => window.vitrine!.digest())).toBe(digest)
+  }
+
+  const createPod = (): Promise<void> =>
+    page.evaluate(async () => {
+      await window.vitrine!.ready
+      await window.vitrine!.kubectl('run web --image=nginx:1.29')
+      await window.vitrine!.pause()
+    })
+
+  await createPod()
+  await vitrine.button(app.help).click()
+  await copyAndReplay()
+
+  await page.goto('./?lang=en')
+  await expect(page.getByText(versions)).toBeVisible()
+  await createPod()
+  await copyAndReplay()
+})

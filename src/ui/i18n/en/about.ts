@@ -1,0 +1,15 @@
+// What the page says about itself, and the report of a mistake.
+
+export const about = {
+  versions: (version: string, kubernetes: string) => `Vitrine ${version} models Kubernetes ${kubernetes}.`,
+  report: 'Report a mistake',
+  copyHint: 'Copy this text, add what went wrong, and send it to the person who gave you Vitrine.',
+  issueHint: 'Open an issue with this text, and add what went wrong. Nothing is sent before you open it.',
+  pasteHint: 'This text is too long for a link. Copy it, paste it into an issue, and add what went wrong.',
+  text: 'Text of the report',
+  linkNote: 'The session’s link holds your commands and files. Pass it on only if they have no secrets.',
+  noLink: 'There’s no link to this session, so describe what you did.',
+  copy: 'Copy text',
+  copyFailed: 'The browser didn’t allow copying. The text is selected: press Ctrl+C.',
+  openIssue: 'Open an issue',
+}
