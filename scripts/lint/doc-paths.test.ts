@@ -8,7 +8,14 @@ import { topFolders } from './import-rules.ts'
 const GUIDES = ['learners', 'authors', 'testers'].flatMap((reader) =>
   ['', '.zh-CN'].map((language) => `docs/for-${reader}${language}.md`),
 )
-const DOCUMENTS = ['README.md', 'README.zh-CN.md', 'CONTRIBUTING.md', 'docs/ARCHITECTURE.md', ...GUIDES]
+const DOCUMENTS = [
+  'README.md',
+  'README.zh-CN.md',
+  'CONTRIBUTING.md',
+  'docs/ARCHITECTURE.md',
+  'docs/PUBLISHING.md',
+  ...GUIDES,
+]
 /** A path in backticks, without a placeholder such as NAME. */
 const PATH = new RegExp(`\`((?:src|scripts|e2e|public|${topFolders.join('|')})/[a-z0-9./-]*)\``, 'g')
 const LINK = /\]\((?!https?:)([^)#]+)/g
