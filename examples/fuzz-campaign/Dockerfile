@@ -8,7 +8,7 @@ RUN npm ci --no-audit --no-fund
 COPY tsconfig.json ./
 COPY scripts scripts
 COPY src src
-RUN npx vite build --config scripts/command-line.config.ts --outDir /bundle \
+RUN npx vite build --config scripts/build/command-line.config.ts --outDir /bundle \
   && cp package.json /bundle/
 
 FROM node:22-slim
