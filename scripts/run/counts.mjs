@@ -33,7 +33,7 @@ export function countVitest(json, status) {
 }
 
 /**
- * A test that passes at its second attempt counts as passed. Playwright's own report lists it as flaky.
+ * A test that passes at its second attempt counts as passed. The run lists it at its end.
  * @param {string | undefined} json of Playwright's JSON reporter
  * @param {number | null} status
  */

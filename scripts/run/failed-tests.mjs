@@ -17,19 +17,39 @@ export function failedInVitest(json) {
 }
 
 /**
- * @typedef {object} Suite
- * @property {readonly { file: string, title: string, ok: boolean }[]} [specs]
- * @property {readonly Suite[]} [suites]
+ * @typedef {object} Spec
+ * @property {string} file
+ * @property {string} title
+ * @property {boolean} ok
+ * @property {readonly string[]} tags
+ * @property {readonly { status: string }[]} tests
  */
+
+/** @typedef {{ specs?: readonly Spec[], suites?: readonly Suite[] }} Suite */
 
 /**
  * @param {Suite} suite
- * @returns {string[]}
+ * @returns {Spec[]}
  */
-const failedIn = ({ specs = [], suites = [] }) => [
-  ...specs.filter(({ ok }) => !ok).map(({ file, title }) => `${file}: ${title}`),
-  ...suites.flatMap(failedIn),
-]
+const specsIn = ({ specs = [], suites = [] }) => [...specs, ...suites.flatMap(specsIn)]
 
 /** @param {string | undefined} json of Playwright's JSON reporter */
-export const failedInPlaywright = (json) => failedIn(JSON.parse(json ?? '{}'))
+export const specsOf = (json) => specsIn(JSON.parse(json ?? '{}'))
+
+/** @param {Spec} spec */
+const nameOf = ({ file, title }) => `${file}: ${title}`
+
+/** @param {string | undefined} json of Playwright's JSON reporter */
+export const failedInPlaywright = (json) =>
+  specsOf(json)
+    .filter(({ ok }) => !ok)
+    .map(nameOf)
+
+/**
+ * The tests that failed, and then passed when they were retried.
+ * @param {string | undefined} json of Playwright's JSON reporter
+ */
+export const flakyInPlaywright = (json) =>
+  specsOf(json)
+    .filter(({ tests }) => tests.some(({ status }) => status === 'flaky'))
+    .map(nameOf)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { failedInPlaywright, failedInVitest } from './failed-tests.mjs'
+import { failedInPlaywright, failedInVitest, flakyInPlaywright } from './failed-tests.mjs'
 
 test('a failed unit test is named with its file, and a file that does not load alone', () => {
   const assertionResults = [
@@ -24,4 +24,13 @@ test('a failed browser test is found at any depth', () => {
     'lab.spec.ts: closes',
   ])
   expect(failedInPlaywright(undefined)).toEqual([])
+})
+
+test('a browser test that passed only when it was retried is named', () => {
+  const specs = ['expected', 'flaky', 'unexpected'].map((status) => ({
+    file: 'lab.spec.ts',
+    title: status,
+    tests: [{ status }],
+  }))
+  expect(flakyInPlaywright(JSON.stringify({ suites: [{ specs }] }))).toEqual(['lab.spec.ts: flaky'])
 })

@@ -7,7 +7,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ensureChromium } from './chromium.mjs'
 import { countCheck, countPlaywright, countVitest } from './counts.mjs'
-import { failedInPlaywright, failedInVitest } from './failed-tests.mjs'
+import { failedInPlaywright, failedInVitest, flakyInPlaywright } from './failed-tests.mjs'
 import { ensureInstalled, root } from './install.mjs'
 import { listSlowest, timesOfPlaywright, timesOfVitest } from './slowest.mjs'
 import { readTestOptions } from './test-options.mjs'
@@ -123,6 +123,8 @@ const slowest = listSlowest([...timesOfVitest(read(unitReport), root), ...timesO
 if (slowest.length > 0) console.log(`\n=== Slowest files\n${slowest.join('\n')}`)
 const failedTests = [...failedInVitest(read(unitReport)), ...failedInPlaywright(read(e2eReport))]
 if (failedTests.length > 0) console.log(`\n=== Failed tests\n${failedTests.join('\n')}`)
+const flakyTests = flakyInPlaywright(read(e2eReport))
+if (flakyTests.length > 0) console.log(`\n=== Passed only when retried\n${flakyTests.join('\n')}`)
 console.log('\n=== Summary')
 for (const { title, seconds, passed, failed } of results)
   console.log(
