@@ -17,26 +17,25 @@ test('a second press in haste does not give the answer away', async ({ page, ope
   await page.emulateMedia({ reducedMotion: 'reduce' })
   const { texts, column } = await open()
   const question = column.getByRole('region', { name: texts.lesson.guess })
-  // Press the key inside the page as soon as the question appears, however slow this machine is.
-  await page.evaluate((name) => {
-    const watcher = new MutationObserver(() => {
-      if (document.querySelector(`[aria-label="${name}"]`) === null) return
-      watcher.disconnect()
-      document.body.dispatchEvent(new KeyboardEvent('keydown', { key: ' ', bubbles: true }))
-      document.body.setAttribute('data-pressed', 'twice')
-    })
-    watcher.observe(document.body, { childList: true, subtree: true })
-  }, texts.lesson.guess)
-  while (!(await question.isVisible())) {
-    const before = await column.innerText()
+  const options = question.getByRole('button')
+  // The page measures haste by `performance.now()`. Here that clock moves only with a press, however slow this machine is.
+  const pressAfter = async (millis: number): Promise<void> => {
+    await page.evaluate((passed) => {
+      const now = performance.now() + passed
+      performance.now = () => now
+    }, millis)
     await page.keyboard.press(' ')
-    await expect.poll(() => column.innerText()).not.toBe(before)
+    // The host answers in order, so the page has then shown whatever the press has done.
+    await page.evaluate(() => window.vitrine!.state())
   }
-  await expect(page.locator('body')).toHaveAttribute('data-pressed', 'twice')
-  await page.waitForTimeout(600)
-  await expect(question.getByRole('button').first()).toBeVisible()
-  await page.keyboard.press(' ')
-  await expect(question.getByRole('button')).toHaveCount(0)
+  // A question follows this step.
+  await page.evaluate(() => window.vitrine!.seek('5'))
+  await pressAfter(1_000)
+  await expect(options.first()).toBeVisible()
+  await pressAfter(400)
+  await expect(options.first()).toBeVisible()
+  await pressAfter(200)
+  await expect(options).toHaveCount(0)
 })
 
 test('a lesson with its questions, a challenge and the way back', async ({ page, open }) => {
