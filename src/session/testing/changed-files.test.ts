@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { findChangedFiles } from './changed-files.ts'
+import { findChangedFiles, findUnpushedFiles, readUnpushedLines } from './changed-files.ts'
 
 function makeFolder() {
   const folder = mkdtempSync(join(tmpdir(), 'vitrine-changed-'))
@@ -21,7 +21,9 @@ function makeFolder() {
     git('add', '.')
     git('commit', '-m', 'a commit')
   }
-  return { write, commit, changed: () => findChangedFiles(folder).toSorted() }
+  const changed = () => findChangedFiles(folder).toSorted()
+  const unpushed = () => findUnpushedFiles(folder).toSorted()
+  return { folder, git, write, commit, changed, unpushed }
 }
 
 test('the last commit, uncommitted changes and new files count, and earlier commits do not', () => {
@@ -41,7 +43,41 @@ test('without a parent, only what is uncommitted counts', () => {
 })
 
 test('outside a repository, nothing has changed', () => {
-  const { write, changed } = makeFolder()
+  const { write, changed, unpushed } = makeFolder()
   write('new.yaml')
   expect(changed()).toEqual([])
+  expect(unpushed()).toEqual([])
+})
+
+test('without an upstream branch, what is staged, edited or new is unpushed', () => {
+  const { git, write, commit, unpushed } = makeFolder()
+  commit('staged.ts', 'edited.ts')
+  commit('last.ts')
+  expect(unpushed()).toEqual([])
+  for (const path of ['staged.ts', 'edited.ts', 'new.ts']) write(path, 'second')
+  git('add', 'staged.ts')
+  expect(unpushed()).toEqual(['edited.ts', 'new.ts', 'staged.ts'])
+})
+
+test('the commits that the upstream branch lacks are unpushed, and its own newer ones are not', () => {
+  const { git, commit, unpushed } = makeFolder()
+  commit('old.ts')
+  commit('theirs.ts')
+  git('branch', 'shared')
+  git('checkout', '-b', 'mine', 'HEAD^')
+  git('branch', '--set-upstream-to', 'shared')
+  commit('first.ts')
+  commit('second.ts')
+  expect(unpushed()).toEqual(['first.ts', 'second.ts'])
+})
+
+test('the lines of a change are those near it, or all of a new file', () => {
+  const { folder, write, commit } = makeFolder()
+  write('edited.ts', `far\n${'near\n'.repeat(20)}before\n`)
+  commit()
+  write('edited.ts', `far\n${'near\n'.repeat(20)}after\n`)
+  write('new.ts', 'whole')
+  expect(readUnpushedLines(folder, 'edited.ts')).toMatch(/near\n-before\n\+after\n$/)
+  expect(readUnpushedLines(folder, 'edited.ts')).not.toContain('far')
+  expect(readUnpushedLines(folder, 'new.ts')).toBe('whole')
 })

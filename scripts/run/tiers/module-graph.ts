@@ -1,0 +1,72 @@
+// Which module loads which, at once or lazily. It reads only the parser's list of imports, which is several times faster than the
+// syntax trees that scripts/lint/import-graph.ts needs for its rules.
+
+import { posix } from 'node:path'
+import { parseSync } from 'vite'
+import type { SourceFile } from '../../lint/source-tree.ts'
+import { isCode } from '../../lint/source-tree.ts'
+
+/**
+ * What each module loads: paths from the root, and names of packages. A query counts as `?query`, beside its file. Each name that
+ * is imported from a package also counts as `package#name`, and an import of all names as `package#*`.
+ */
+export type ModuleGraph = ReadonlyMap<string, readonly string[]>
+
+interface Request {
+  readonly specifier: string
+  readonly names: readonly string[]
+}
+
+function requestsOf({ path, text }: SourceFile): readonly Request[] {
+  // A file with a syntax error still has a list. The tests and the type check report the error.
+  const { staticImports, staticExports, dynamicImports } = parseSync(path, text).module
+  const imported = staticImports.flatMap(({ moduleRequest, entries }) => {
+    const names = entries.filter(({ isType }) => !isType).map(({ importName }) => importName.name ?? '*')
+    return entries.length > 0 && names.length === 0 ? [] : [{ specifier: moduleRequest.value, names }]
+  })
+  const exported = staticExports
+    .flatMap(({ entries }) => entries)
+    .flatMap(({ moduleRequest, importName, isType }) =>
+      moduleRequest === null || isType
+        ? []
+        : [{ specifier: moduleRequest.value, names: [importName.name ?? '*'] }],
+    )
+  const lazy = dynamicImports.map(({ moduleRequest: { start, end } }) => ({
+    specifier: /^'([^']+)'$/.exec(text.slice(start, end))?.[1] ?? COMPUTED_IMPORT,
+    names: ['*'],
+  }))
+  return [...imported, ...exported, ...lazy]
+}
+
+/** Stands for the target of an `import()` whose argument is no plain string. */
+export const COMPUTED_IMPORT = 'import(…)'
+
+function targetsOf(from: string, { specifier, names }: Request): readonly string[] {
+  if (!specifier.startsWith('.')) return [specifier, ...names.map((name) => `${specifier}#${name}`)]
+  const [file = '', query] = specifier.split('?')
+  return [posix.join(posix.dirname(from), file), ...(query === undefined ? [] : [`?${query}`])]
+}
+
+export const readModuleGraph = (files: readonly SourceFile[]): ModuleGraph =>
+  new Map(
+    files
+      .filter(({ path }) => isCode(path))
+      .map((file) => [file.path, requestsOf(file).flatMap((request) => targetsOf(file.path, request))]),
+  )
+
+/** Every module that loads one of `targets`, directly or not, with the number of imports on the shortest way. */
+export function findImporters(graph: ModuleGraph, targets: readonly string[]): ReadonlyMap<string, number> {
+  const importers = new Map<string, string[]>()
+  for (const [from, loaded] of graph)
+    for (const to of loaded) {
+      const known = importers.get(to)
+      if (known === undefined) importers.set(to, [from])
+      else known.push(from)
+    }
+  // A Map's iterator also visits the entries that are added meanwhile, so this is a breadth-first search.
+  const distances = new Map(targets.map((target) => [target, 0]))
+  for (const [path, distance] of distances)
+    for (const importer of importers.get(path) ?? [])
+      if (!distances.has(importer)) distances.set(importer, distance + 1)
+  return distances
+}
