@@ -43,6 +43,8 @@ const page = { browserName: 'chromium', viewport: { width: 1440, height: 900 } }
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '*.spec.ts',
+  // The quick tier chooses its tests by this pattern (scripts/run/tiers/browser-tests.mjs).
+  grep: new RegExp(process.env.VITRINE_E2E_PATTERN ?? ''),
   fullyParallel: true,
   forbidOnly: true,
   workers: 2,

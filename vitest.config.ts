@@ -4,7 +4,7 @@
 
 import { defineConfig } from 'vitest/config'
 import { sourcePlugins } from './scripts/build/source-plugins.ts'
-import { compiled, ISOLATED, NEVER_COMPILED, SETUP } from './scripts/build/unit-tests.ts'
+import { compiled, ISOLATED, LEFT_OUT, NEVER_COMPILED, SETUP } from './scripts/build/unit-tests.ts'
 
 export default defineConfig(({ mode }) => {
   // This is asked again for each project, where the mode is another one: the first answer counts.
@@ -21,6 +21,7 @@ export default defineConfig(({ mode }) => {
       testTimeout: 180_000,
       hookTimeout: 180_000,
       passWithNoTests: false,
+      exclude: [...LEFT_OUT],
       projects: [
         {
           name: 'shared',

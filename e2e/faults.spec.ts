@@ -88,7 +88,9 @@ test('faults are made and ended by mouse', async ({ page, open }) => {
   })
 })
 
-test('with two of three etcd members down the terminal shows what kubectl really says', async ({ open }) => {
+test('with two of three etcd members down the terminal shows what kubectl really says', {
+  tag: '@quick-lost-quorum',
+}, async ({ open }) => {
   const vitrine = await open()
   for (const member of ['etcd-2', 'etcd-3']) await vitrine.choose(member, words['process-down'].action.en)
   // While the last member still takes itself for the leader, the error is another one.

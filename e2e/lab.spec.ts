@@ -7,7 +7,9 @@ import { expect, test } from './vitrine-page.ts'
 
 const late = { en: lateEn, 'zh-CN': lateZhCN }
 
-test('a node joins, loses its power and gets it back, in both languages', async ({ open, page }) => {
+test('a node joins, loses its power and gets it back, in both languages', {
+  tag: '@quick-dead-node',
+}, async ({ open, page }) => {
   const english = await open({ query: { scenario: 'lab' } })
   await page.getByRole('button', { name: late.en.scale.addNode, exact: true }).click()
   await expect(english.log).toContainText('node-4')

@@ -14,7 +14,9 @@ async function expectSpaceContinues(vitrine: VitrinePage): Promise<void> {
   await expect.poll(async () => (await vitrine.state()).lesson?.beat).toBe(before + 1)
 }
 
-test('the first lesson, from its first screen to the cause of its last step', async ({ page, open }) => {
+test('the first lesson, from its first screen to the cause of its last step', {
+  tag: '@quick-13-steps',
+}, async ({ page, open }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   const vitrine = await open()
 

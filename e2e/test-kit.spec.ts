@@ -6,10 +6,9 @@ import { createInterface } from 'node:readline'
 import { expect, test } from '../src/hosts/test-cluster/playwright.ts'
 import { runPlaywright } from './test-kit/run-playwright.ts'
 
-test('a node dies, and the page shows each moment as soon as its call has returned', async ({
-  cluster,
-  clusterPage,
-}) => {
+test('a node dies, and the page shows each moment as soon as its call has returned', {
+  tag: '@quick-test-kit',
+}, async ({ cluster, clusterPage }) => {
   await cluster.kubectl('create deployment web --image=nginx:1.29 --replicas=3')
   await cluster.kubectl('expose deployment web --port=80')
   await expect(cluster).toHaveReady('deployment/web', 3)

@@ -1,4 +1,4 @@
-# Runs `npm test` for each change. It installs the packages and a browser by itself.
+# Runs `npm test -- --all` for each change. It installs the packages and a browser by itself.
 name: Test
 
 on:
@@ -28,7 +28,7 @@ jobs:
           node-version: 20
           cache: npm
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-noto-cjk
-      - run: npm test
+      - run: npm test -- --all
       - uses: actions/upload-artifact@v4
         if: ${{ !cancelled() }}
         with:

@@ -7,13 +7,13 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import type { Plugin } from 'vite'
 import { defineConfig, normalizePath } from 'vite'
 import { sourcePlugins } from './source-plugins.ts'
-import { COMPILED, NEVER_COMPILED, SETUP } from './unit-tests.ts'
+import { COMPILED, LEFT_OUT, NEVER_COMPILED, SETUP } from './unit-tests.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
 const tests = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
   .map((file) => normalizePath(join('src', file)))
-  .filter((file) => /\.test\.tsx?$/.test(file) && !NEVER_COMPILED.includes(file))
+  .filter((file) => /\.test\.tsx?$/.test(file) && !NEVER_COMPILED.includes(file) && !LEFT_OUT.includes(file))
 
 /** Tests find their data beside their sources. */
 const sourcePaths: Plugin = {

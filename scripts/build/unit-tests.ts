@@ -1,5 +1,17 @@
 // The lists of unit tests, for vitest.config.ts and for the build that compiles them.
 
+import { readFileSync } from 'node:fs'
+import type { Plan } from '../run/tiers/plan.ts'
+
+function readLeftOut(planFile: string | undefined): readonly string[] {
+  if (planFile === undefined) return []
+  const plan: Plan = JSON.parse(readFileSync(planFile, 'utf8'))
+  return plan.leftOut
+}
+
+/** The files that the quick tier neither compiles nor runs. Any other run leaves out none. */
+export const LEFT_OUT = readLeftOut(process.env.VITRINE_QUICK_PLAN)
+
 /**
  * The page keeps its state in modules, and the worker in globals. So each test of these folders gets a new thread. The tests of the
  * other views compute layouts from their arguments.

@@ -5,7 +5,7 @@ import { join, relative, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { normalizePath } from 'vite'
 import { expect, test } from 'vitest'
-import { COMPILED } from '../build/unit-tests.ts'
+import { COMPILED, LEFT_OUT } from '../build/unit-tests.ts'
 
 const root = join(import.meta.dirname, '../..')
 /** An example is a project of its own, which e2e/clients/package.test.ts installs and tests. */
@@ -30,8 +30,10 @@ const filesInTree = (): readonly string[] =>
     .filter((file) => /\.(test|spec)\.[cm]?[jt]sx?$/.test(file))
 
 async function jsonFrom(script: string, ...args: readonly string[]): Promise<string> {
-  // The sample of `npm test` must reach every file, so a full run asks about the sample, too.
-  const env = { ...process.env, VITRINE_FULL: 'false' }
+  // The sample of `npm test -- --all` must reach every file, so a full run asks about the sample, too.
+  // The quick tier has compiled only some files, so it asks about the sources.
+  const sources = LEFT_OUT.length > 0 ? { VITRINE_QUICK_PLAN: undefined, VITRINE_COMPILED: 'false' } : {}
+  const env = { ...process.env, VITRINE_FULL: 'false', ...sources }
   const options = { cwd: root, env, maxBuffer: 16 * 1024 * 1024 }
   const { stdout } = await promisify(execFile)(process.execPath, [`node_modules/${script}`, ...args], options)
   return stdout
@@ -52,7 +54,7 @@ async function filesOfPlaywright(): Promise<readonly string[]> {
   return suites.map(({ file }) => resolve(root, 'e2e', file))
 }
 
-test('npm test runs every test file, except those of the real clients, which run every incident', async () => {
+test('npm test -- --all runs every test file, except those of the real clients, which run every incident', async () => {
   const clients = await filesOfVitest('--config', 'e2e/clients/vitest.config.ts')
   const run = new Set([...(await filesOfVitest()), ...(await filesOfPlaywright()), ...clients].map(nameOf))
   const all = filesInTree().map(nameOf)

@@ -2,10 +2,10 @@
 
 import { parseArgs } from 'node:util'
 
-/** `static` has the checks that run no test: format, types, import rules, dead code and bundle size. */
+/** `static` has the checks that run no test: format, types and import rules, and with `--all` dead code and bundle size. */
 const PARTS = ['static', 'unit', 'e2e']
 
-const usage = `Usage: npm test -- [--only ${PARTS.join(',')}] [--shard N/M], and the same for npm run test:full`
+const usage = `Usage: npm test -- [--all] [--only ${PARTS.join(',')}] [--shard N/M], and the same for npm run test:full`
 
 /** @param {string} text */
 function checkShard(text) {
@@ -18,6 +18,7 @@ function checkShard(text) {
 function parse(args) {
   try {
     const options = /** @type {const} */ ({
+      all: { type: 'boolean' },
       full: { type: 'boolean' },
       only: { type: 'string' },
       shard: { type: 'string' },
@@ -31,14 +32,17 @@ function parse(args) {
 /**
  * The static checks can't be divided, so the first shard runs them all.
  * @param {readonly string[]} args
- * @returns {{ isFull: boolean, parts: readonly string[], shard: string | undefined }}
+ * @returns {{ isAll: boolean, isFull: boolean, parts: readonly string[], shard: string | undefined }}
  */
 export function readTestOptions(args) {
-  const { full = false, only, shard } = parse(args)
+  const { all = false, full = false, only, shard } = parse(args)
   if (shard !== undefined) checkShard(shard)
+  const isAll = all || full
+  if (shard !== undefined && !isAll)
+    throw new Error(`--shard ${shard}: the quick tier is not divided. Add --all.`)
   const isFirstShard = shard === undefined || shard.startsWith('1/')
   const parts = only?.split(',') ?? PARTS.filter((part) => part !== 'static' || isFirstShard)
   if (!parts.every((part) => PARTS.includes(part)))
     throw new Error(`--only ${only}: expected one or more of ${PARTS.join(', ')}, as in "--only unit,e2e".`)
-  return { isFull: full, parts, shard }
+  return { isAll, isFull: full, parts, shard }
 }

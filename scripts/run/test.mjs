@@ -1,5 +1,6 @@
 // `npm test` and `npm run test:full`: installs missing packages, runs every check even if one fails, and ends with one line of counts.
-// Both run the same files. `npm test` runs a sample of each large table, and `npm run test:full` all of its rows.
+// `npm test` is the quick tier (see tiers/). `npm test -- --all` runs every file with a sample of each large table, and
+// `npm run test:full` all of its rows.
 // Reports with the duration of each test are left in .cache/reports/.
 
 import { spawn } from 'node:child_process'
@@ -11,11 +12,14 @@ import { failedInPlaywright, failedInVitest, flakyInPlaywright } from './failed-
 import { ensureInstalled, root } from './install.mjs'
 import { listSlowest, timesOfPlaywright, timesOfVitest } from './slowest.mjs'
 import { readTestOptions } from './test-options.mjs'
+import { findMissingTags, quickPattern } from './tiers/browser-tests.mjs'
+import { describeAdded, describeLeftOut } from './tiers/describe-plan.mjs'
 
-const { isFull, parts, shard } = readTestOptions(process.argv.slice(3))
+const { isAll, isFull, parts, shard } = readTestOptions(process.argv.slice(3))
 const shardArgs = shard === undefined ? [] : [`--shard=${shard}`]
 const page = join(root, 'dist')
-const reports = join(root, '.cache', 'reports', isFull ? 'full' : 'sample')
+const reports = join(root, '.cache', 'reports', isFull ? 'full' : isAll ? 'sample' : 'quick')
+const planFile = join(reports, 'plan.json')
 const unitReport = join(reports, 'unit.json')
 const e2eReport = join(reports, 'e2e.json')
 
@@ -55,19 +59,32 @@ function read(file) {
   }
 }
 
+/** @returns {Promise<import('./tiers/plan.ts').Plan>} */
+async function planQuickTier() {
+  const status = await npm('unit:plan', [planFile])
+  if (status !== 0) throw new Error('The quick tier could not choose its tests. Run npm test -- --all.')
+  return JSON.parse(readFileSync(planFile, 'utf8'))
+}
+
 async function unit() {
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`]
   // The simulation makes much short-lived garbage. The command line gives it a young generation of this size, too.
   const nodeOptions = `${process.env.NODE_OPTIONS ?? ''} --max-semi-space-size=64`
-  const env = { VITRINE_BUILT_PAGE: page, NODE_OPTIONS: nodeOptions }
+  // The quick tier has no complete page. If it runs the package's test, that test builds one.
+  const tier = isAll ? { VITRINE_BUILT_PAGE: page } : { VITRINE_QUICK_PLAN: planFile }
+  const env = { ...tier, NODE_OPTIONS: nodeOptions }
   const status = await npm('unit', [...reporters, ...shardArgs], env)
   return countVitest(read(unitReport), status)
 }
 
 async function endToEnd() {
-  const env = { VITRINE_CHROMIUM: ensureChromium(), PLAYWRIGHT_JSON_OUTPUT_FILE: e2eReport }
+  const tier = plan === undefined ? {} : { VITRINE_E2E_PATTERN: quickPattern(plan.changedSpecs) }
+  const env = { ...tier, VITRINE_CHROMIUM: ensureChromium(), PLAYWRIGHT_JSON_OUTPUT_FILE: e2eReport }
   const status = await npm('e2e:built', ['--reporter=list,json', ...shardArgs], env)
-  return countPlaywright(read(e2eReport), status)
+  const { passed, failed } = countPlaywright(read(e2eReport), status)
+  const missing = isAll ? [] : findMissingTags(read(e2eReport))
+  for (const tag of missing) console.error(`No browser test with the tag ${tag} has run.`)
+  return { passed, failed: failed + missing.length }
 }
 
 /** @typedef {{ readonly title: string, readonly part?: string, readonly run: () => Promise<Counts> }} Check */
@@ -78,7 +95,7 @@ const alone = (script) => async () => countCheck(await npm(script))
 const besideOthers = (script) => async () => countCheck(await npm(script, [], {}, 'pipe'))
 
 /**
- * The checks of a group run at the same time. Every part needs the build.
+ * The checks of a group run at the same time. With `--all` every part needs the build, and in the quick tier only the browser.
  * @type {readonly (readonly Check[])[]}
  */
 const groups = [
@@ -86,10 +103,14 @@ const groups = [
     { title: 'Format and lint', part: 'static', run: besideOthers('lint') },
     { title: 'Types', part: 'static', run: besideOthers('typecheck') },
     { title: 'Import rules', part: 'static', run: besideOthers('imports') },
-    { title: 'Dead code', part: 'static', run: besideOthers('deadcode') },
-    { title: 'Build', run: besideOthers('build') },
+    ...(isAll
+      ? [
+          { title: 'Dead code', part: 'static', run: besideOthers('deadcode') },
+          { title: 'Build', run: besideOthers('build') },
+        ]
+      : [{ title: 'Build', part: 'e2e', run: besideOthers('build:quick') }]),
   ],
-  [{ title: 'Bundle size', part: 'static', run: alone('size') }],
+  isAll ? [{ title: 'Bundle size', part: 'static', run: alone('size') }] : [],
   [{ title: 'Unit tests', part: 'unit', run: unit }],
   [{ title: 'End-to-end tests', part: 'e2e', run: endToEnd }],
 ]
@@ -110,8 +131,13 @@ async function runCheck({ title, run }) {
 
 ensureInstalled()
 // The page and the reports of an earlier run must not stand in for those that this run fails to write.
-for (const folder of [page, reports]) rmSync(folder, { recursive: true, force: true })
+const isPageBuilt = isAll || parts.includes('e2e')
+for (const folder of isPageBuilt ? [page, reports] : [reports])
+  rmSync(folder, { recursive: true, force: true })
 mkdirSync(reports, { recursive: true })
+
+const plan = isAll ? undefined : await planQuickTier()
+if (plan !== undefined) console.log(describeAdded(plan).join('\n'))
 
 const results = []
 for (const group of groups) {
@@ -131,6 +157,7 @@ for (const { title, seconds, passed, failed } of results)
     `${failed === 0 ? 'pass' : 'FAIL'}  ${title.padEnd(18)}${seconds.padStart(7)} s`.padEnd(36),
     `${passed} passed, ${failed} failed`,
   )
+if (plan !== undefined) console.log(`\n${describeLeftOut(plan, read(e2eReport)).join('\n')}`)
 const passed = results.reduce((sum, result) => sum + result.passed, 0)
 const failed = results.reduce((sum, result) => sum + result.failed, 0)
 console.log(`\n${passed} passed, ${failed} failed`)

@@ -1,7 +1,8 @@
 // Large tables of test cases: `npm test` runs a sample of each, and `npm run test:full` runs all rows.
 
+import { readFileSync } from 'node:fs'
 import { relative, resolve, sep } from 'node:path'
-import { findChangedFiles } from './changed-files.ts'
+import { findChangedFiles, findUnpushedFiles } from './changed-files.ts'
 
 /** `npm run test:full` sets this variable. Set it yourself to run one file with all rows. */
 export const isFullRun = process.env.VITRINE_FULL === 'true'
@@ -14,17 +15,27 @@ export function sampled<Row>(rows: readonly Row[], every: number, first = 0): re
   return sample
 }
 
+/** The quick tier names the file of its plan here (scripts/run/tiers/plan.ts). */
+const planFile = process.env.VITRINE_QUICK_PLAN
+
+/** The quick tier plays only the lessons of its plan. Any other run plays all. */
+export function lessonsToPlay(names: readonly string[]): readonly string[] {
+  if (planFile === undefined) return names
+  const { lessons }: { lessons: readonly string[] } = JSON.parse(readFileSync(planFile, 'utf8'))
+  return names.filter((name) => lessons.includes(name))
+}
+
 const ROOT = resolve(import.meta.dirname, '../../..')
 let changedFiles: readonly string[] | undefined
 
 /** @param path of a file or a folder, absolute or relative to the repository's root */
 export function hasChanged(path: string): boolean {
-  changedFiles ??= findChangedFiles(ROOT)
+  changedFiles ??= planFile === undefined ? findChangedFiles(ROOT) : findUnpushedFiles(ROOT)
   const own = relative(ROOT, resolve(ROOT, path)).replaceAll(sep, '/')
   return changedFiles.some((file) => file === own || file.startsWith(`${own}/`))
 }
 
-/** Like `sampled`, and also each row whose file or folder differs from the last commit's parent. */
+/** Like `sampled`, and also each row whose file or folder differs from the last commit's parent, or in the quick tier is unpushed. */
 export function sampledWithChanged<Row>(
   rows: readonly Row[],
   every: number,

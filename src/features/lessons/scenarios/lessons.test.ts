@@ -4,6 +4,7 @@ import { findScenario, loadScenarios } from '../../../hosts/session-host/built-i
 import { lazyCode } from '../../../hosts/session-host/lazy-code.ts'
 import { playScenario } from '../../../session/headless.ts'
 import { findViolations } from '../../../session/testing/find-violations.ts'
+import { lessonsToPlay } from '../../../session/testing/sample.ts'
 import { lessonStepsOf } from '../model/lesson-steps.ts'
 import { lessonNames } from '../model/testing/lesson-names.ts'
 import { testChallenges } from './testing/challenge-tests.ts'
@@ -15,7 +16,7 @@ import { testStory } from './testing/story-tests.ts'
 
 await loadScenarios()
 
-describe.each(lessonNames())('%s', (name) => {
+describe.each(lessonsToPlay(lessonNames()))('%s', (name) => {
   const scenario = findScenario(name)
   let run: PlayedLesson | undefined
   const lesson = { scenario, tests: testsOf(name), played: () => (run ??= playLesson(scenario)) }

@@ -1,0 +1,27 @@
+// What the quick tier says about itself: which slow tests it adds and why, and what it has left out.
+
+import { specsOf } from '../failed-tests.mjs'
+
+/** @typedef {import('./plan.ts').Plan} Plan */
+
+/** @param {Plan} plan */
+export const describeAdded = ({ added, overLimit, changedSpecs }) => [
+  `Slow tests that run because of your changes: ${added.length + changedSpecs.length}`,
+  ...added.map(({ path, why }) => `  ${path} ${why}`),
+  ...changedSpecs.map((path) => `  ${path} has changed`),
+  ...(overLimit > 0 ? [`${overLimit} more are related, but over the limit.`] : []),
+]
+
+/**
+ * @param {Plan} plan
+ * @param {string | undefined} e2eJson of Playwright's JSON reporter
+ */
+export function describeLeftOut({ leftOut, unitFiles, specFiles, lessons }, e2eJson) {
+  const specsRun = new Set(specsOf(e2eJson).map(({ file }) => file)).size
+  return [
+    `This was the quick tier. It left out ${leftOut.length} of ${unitFiles} files of unit tests, ` +
+      `and ${specFiles - specsRun} of ${specFiles} files of browser tests.`,
+    `It played ${lessons.length} of the lessons, and checked neither dead code nor the bundle's size.`,
+    'To run everything: npm test -- --all',
+  ]
+}
