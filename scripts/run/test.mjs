@@ -94,6 +94,9 @@ const alone = (script) => async () => countCheck(await npm(script))
 /** @param {string} script */
 const besideOthers = (script) => async () => countCheck(await npm(script, [], {}, 'pipe'))
 
+/** A changed file of browser tests may need what the quick build leaves out. */
+const buildOfQuickTier = () => (plan?.changedSpecs.length === 0 ? 'build:quick' : 'build')
+
 /**
  * The checks of a group run at the same time. With `--all` every part needs the build, and in the quick tier only the browser.
  * @type {readonly (readonly Check[])[]}
@@ -108,7 +111,7 @@ const groups = [
           { title: 'Dead code', part: 'static', run: besideOthers('deadcode') },
           { title: 'Build', run: besideOthers('build') },
         ]
-      : [{ title: 'Build', part: 'e2e', run: besideOthers('build:quick') }]),
+      : [{ title: 'Build', part: 'e2e', run: () => besideOthers(buildOfQuickTier())() }]),
   ],
   isAll ? [{ title: 'Bundle size', part: 'static', run: alone('size') }] : [],
   [{ title: 'Unit tests', part: 'unit', run: unit }],
