@@ -25,7 +25,7 @@ export default defineConfig(({ mode }) => {
       projects: [
         {
           name: 'shared',
-          include: toRun(['src/**/*.test.ts']),
+          include: toRun(['src/**/*.test.{ts,tsx}']),
           exclude: toRun([...ISOLATED, ...NEVER_COMPILED]),
           isolate: false,
           setupFiles: toRun([SETUP]),
