@@ -51,7 +51,7 @@ test.each([
 ])('a slow test is added if it %s the changed file', (why, files) => {
   const [path = ''] = Object.keys(files)
   // These tests stand nearer and share more words, unless that is the rule under test.
-  const words = why === 'shares words with' ? '' : 'sync job'
+  const words = why === 'shares words with' ? '' : 'sync job backoff-limit'
   const rivals = Object.assign({}, ...[...'abcdef'].map((at) => booting(`src/cluster/${at}.test.ts`, words)))
   const changed = { 'src/cluster/job/sync.ts': 'spec.backoffLimit' }
   const { added, leftOut } = plan({ ...(why === 'stands beside' ? {} : rivals), ...files }, changed)

@@ -19,7 +19,12 @@ export type Search = (query: string) => ReadonlyMap<string, number>
 export function indexTexts(texts: ReadonlyMap<string, string>): Search {
   const index = new MiniSearch({ fields: ['text'], tokenize: wordsOf })
   index.addAll([...texts].map(([id, text]) => ({ id, text })))
-  // MiniSearch multiplies a score by the number of matching words, which would prefer long texts.
-  return (query) =>
-    new Map(index.search(query).map(({ id, score, queryTerms }) => [id, score / queryTerms.length]))
+  return (query) => {
+    const words = wordsOf(query)
+    // A word that the query repeats counts more, but not in proportion.
+    const boostTerm = (term: string): number => Math.sqrt(words.filter((word) => word === term).length)
+    const found = index.search(query, { tokenize: () => [...new Set(words)], boostTerm })
+    // MiniSearch multiplies a score by the number of matching words, which would prefer long texts.
+    return new Map(found.map(({ id, score, queryTerms }) => [id, score / queryTerms.length]))
+  }
 }
