@@ -34,14 +34,24 @@ export function isInstalled(directory) {
   )
 }
 
+/**
+ * @param {readonly string[]} flags
+ * @param {'ignore' | 'inherit'} stderr
+ */
+const cleanInstall = (flags, stderr) =>
+  spawnSync('npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error', ...flags], {
+    cwd: root,
+    stdio: ['inherit', 'inherit', stderr],
+    shell: process.platform === 'win32',
+  })
+
 export function ensureInstalled() {
   if (isInstalled(root)) return
   console.log('Installing the dependencies (npm ci)…')
-  const { status, error } = spawnSync('npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error'], {
-    cwd: root,
-    stdio: 'inherit',
-    shell: process.platform === 'win32',
-  })
+  // The lock file names no registry, so npm would fetch each package's list of versions again, which takes 40 % of the time.
+  // It fails if a list in its cache is older than the locked version, and only then it has to ask.
+  if (cleanInstall(['--prefer-offline'], 'ignore').status === 0) return
+  const { status, error } = cleanInstall([], 'inherit')
   if (status !== 0)
     throw new Error(`npm ci failed${error ? `: ${error.message}` : ''}. Is the package registry reachable?`)
 }
