@@ -154,8 +154,8 @@ test('an exercise is solved with its editor, and a night begins', async ({ openC
   await expect(column.getByRole('heading', { name: en.exercise.done })).toBeVisible()
   await page.close()
 
-  const night = await openCopy('?night=1')
-  await expect(night.column).toContainText(en.incident.fails(1, 1, 'shop'), PLAYED)
+  const incident = await openCopy('?night=1')
+  await expect(incident.column).toContainText(en.incident.fails(1, 1, 'shop'), PLAYED)
 })
 
 test('an exam grades what was done in its frame', async ({ openCopy }) => {

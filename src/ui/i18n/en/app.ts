@@ -61,8 +61,7 @@ export const app = {
   pageFailedTitle: 'A part of this page couldn’t be shown',
   pageFailedAbout: 'The connection may be down, or the page may have been updated meanwhile.',
   hostFailedTitle: 'The simulation couldn’t start',
-  hostFailedAbout:
-    'Vitrine runs the whole cluster in your browser. It needs a browser from 2023 or later.',
+  hostFailedAbout: 'Vitrine runs the whole cluster in your browser. It needs a browser from 2023 or later.',
   notFoundScenario: (name: string, valid: string) =>
     `There’s no scenario “${name}”. Valid names: ${valid}. Here’s the default one.`,
   badParameter: (name: string, value: string, valid: string) =>

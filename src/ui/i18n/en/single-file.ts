@@ -17,5 +17,5 @@ export const singleFile = {
   linkKind: 'Link',
   linkNote: 'It was made in another Vitrine, and opens in this one.',
   noLink: 'This is no link of Vitrine. Paste all of it, with the part after its #.',
-  noText: 'The course as text is not in this file.',
+  noText: 'The course as text isn’t in this file.',
 }

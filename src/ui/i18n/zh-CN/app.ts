@@ -63,8 +63,7 @@ export const app: Texts<typeof english> = {
   pageFailedTitle: '页面有一部分无法显示',
   pageFailedAbout: '可能是网络断了，也可能是网站刚刚更新过。',
   hostFailedTitle: '模拟无法启动',
-  hostFailedAbout:
-    'Vitrine 在你的浏览器里运行整个集群。需要 2023 年以后的浏览器。',
+  hostFailedAbout: 'Vitrine 在你的浏览器里运行整个集群。需要 2023 年以后的浏览器。',
   notFoundScenario: (name, valid) => `没有名为“${name}”的场景。可用的有：${valid}。现在显示默认场景。`,
   badParameter: (name, value, valid) => `地址里的 ${name}=${value} 无效，应为${valid}。已忽略。`,
   validNodes: ' 1 到 5000 的整数',
