@@ -103,7 +103,7 @@ const site = (isComplete: boolean): UserConfig => ({
 
 /** One script for the page, one for the worker, and one stylesheet with the fonts in it. Lazy modules still run at their first import. */
 const singleFile = (): UserConfig => ({
-  plugins: [sourcePlugins({ hasFirstFrames: false }), packSingleFile()],
+  plugins: [sourcePlugins(), packSingleFile()],
   worker: {
     format: 'iife',
     rolldownOptions: { output: { codeSplitting: false, entryFileNames: PACKED_WORKER } },
