@@ -100,10 +100,10 @@ export const readShared = (fragment: string): SharedSession => readLink(fragment
 /** @param bytes the link's content; throws if there is none */
 export function readLink(fragment: string, bytes: () => Uint8Array): SharedSession {
   const damaged = (why: string): CommandError =>
-    new CommandError(
-      'BadLink',
-      `this link is damaged (${why}); ask for it again, or open the scenario without it`,
-    )
+    new CommandError('BadLink', {
+      en: `this link is damaged (${why}); ask for it again, or open the scenario without it`,
+      'zh-CN': `这个链接不完整或已损坏（${why}），请对方重新发送，或者不用链接直接打开场景`,
+    })
   if (fragment.length > LIMITS.link) throw damaged('it is too long')
   let value: unknown
   try {

@@ -65,7 +65,10 @@ export const linesIn = (text: string): readonly { readonly at: number; readonly 
 
 function parse(text: string): z.infer<typeof schema> {
   const damaged = (why: string): CommandError =>
-    new CommandError('BadLink', `this result is damaged (${why}); ask for it again`)
+    new CommandError('BadLink', {
+      en: `this result is damaged (${why}); ask for it again`,
+      'zh-CN': `这份成绩不完整或已损坏（${why}），请对方重新发送`,
+    })
   let value: unknown
   try {
     // A small text can hold a huge one, and what goes beyond the limit is cut off.
