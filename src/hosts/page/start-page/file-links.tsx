@@ -11,6 +11,7 @@ export function FileLinks() {
   return (
     <div className="course-files">
       <SingleFileButton variant="plain" />
+      <small>{singleFile.about}</small>
       {isSingleFile ? (
         <small>{singleFile.noText}</small>
       ) : (

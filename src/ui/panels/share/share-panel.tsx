@@ -32,8 +32,8 @@ export function SharePanel() {
   const [files, setFiles] = useState(0)
   return (
     <div className="share">
-      <ShareLink key={files} />
       <LessonFiles key={`lesson ${files}`} />
+      <ShareLink key={files} />
       <OpenSection onOpen={() => setFiles(files + 1)} />
       <Exports />
     </div>
