@@ -3,7 +3,8 @@
 export const about = {
   versions: (version: string, kubernetes: string) => `Vitrine ${version} models Kubernetes ${kubernetes}.`,
   report: 'Report a mistake',
-  copyHint: 'Copy this text into a message to whoever gave you Vitrine, and say there what went wrong.',
+  copyHint:
+    'Copy this text into a message to the person who gave you Vitrine, and say there what went wrong.',
   issueHint: 'Open an issue with this text, and add what went wrong. Nothing is sent before you open it.',
   pasteHint: 'This text is too long for a link. Copy it, paste it into an issue, and add what went wrong.',
   text: 'Text of the report',
