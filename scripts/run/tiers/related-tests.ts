@@ -79,10 +79,10 @@ function chooseFor({ files, graph }: Project, changed: string, ranked: readonly 
     certain: pick(ranked.filter(isNamesake), 2, 'has the name of'),
     likely: interleave([
       pick(folder === undefined ? [] : below(folder), 6, 'stands beside'),
-      pick(tests, 5, 'shares words with'),
+      pick(tests, 10, 'shares words with'),
       pick(
         tests.filter(({ module }) => distances.get(module) === nearest),
-        3,
+        6,
         'is a nearest importer of',
       ),
       pick(
