@@ -23,7 +23,8 @@ test('an image is in use as long as a Pod of the node has it, and the parts make
   const { bytes, free, parts } = diskOfNode(page, 'node-1')
   const system = bytes - free - parts.reduce((sum, part) => sum + part.bytes, 0)
   expect(system / 1024 ** 3).toBe(4)
-  page.type('delete deployment web')
+  page.type('drain node-1 --ignore-daemonsets')
   page.wait(60)
+  // The other nodes still run it.
   expect(nginx()).toBe(false)
 })

@@ -49,6 +49,14 @@ test('a Pod needs its RuntimeClass, and gets its overhead and its nodes', () => 
   harness.call('POST', CLASSES, { body: given })
   const { spec } = objectIn<Pod>(harness.call('POST', PODS, { body }))
   expect(spec).toMatchObject({ overhead: { memory: '64Mi' }, nodeSelector: { sandbox: 'yes' } })
+  const selecting = (sandbox: string) => ({
+    body: makePod(sandbox, { runtimeClassName: 'gvisor', nodeSelector: { sandbox } }),
+  })
+  expect(harness.call('POST', PODS, selecting('yes')).status).toBe(201)
+  expect(harness.call('POST', PODS, selecting('no')).body).toMatchObject({
+    message:
+      'pods "no" is forbidden: conflict: runtimeClass.scheduling.nodeSelector[sandbox] = yes; pod.spec.nodeSelector[sandbox] = no',
+  })
   const heavy = makePod('heavy', { overhead: { memory: '1Gi' } })
   expect(harness.call('POST', PODS, { body: heavy }).body).toMatchObject({
     message:

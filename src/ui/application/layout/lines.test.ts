@@ -94,6 +94,17 @@ test('the forecast marks the replacement in the same row', async () => {
   expect(cart?.arcs).toHaveLength(1)
 })
 
+test('a Pod that no node takes waits in the last column, as unschedulable', async () => {
+  await asked.ask('kubectl', {
+    line: `kubectl run huge --image=nginx --overrides='{"spec":{"nodeSelector":{"a":"b"}}}'`,
+  })
+  await pass(5)
+  const { rows, columns } = gridNow()
+  expect(rows.find(({ label }) => label?.text === 'huge')?.cells).toMatchObject([
+    { column: columns.length - 1, marks: [{ look: 'unschedulable' }] },
+  ])
+})
+
 test('a long name loses the prefix that all share, and then its middle', () => {
   const prefix = sharedPrefix(['harbor-prod-core', 'harbor-prod-jobservice', 'harbor-prod-registry'])
   expect(shortName('harbor-prod-registry', prefix, 200, 13)).toBe('harbor-prod-registry')
