@@ -37,7 +37,7 @@ const smallTexts = ({ page }: VitrinePage, least: typeof inClass): Promise<strin
     return [...found]
   }, least)
 
-// `npm test` plays in one language in front of a class and in the other on a phone; `npm run test:full` in both.
+// `npm test -- --all` plays in one language in front of a class and in the other on a phone; `npm run test:full` in both.
 for (const language of sampled(languages, 2))
   test(`at 1024 × 768 a clicker alone plays a lesson, and no word is smaller than 20 px, or 16 px in the picture (${language})`, async ({
     page,

@@ -38,7 +38,7 @@ const kindsOfThings = (page: Page): Promise<string[]> =>
 /** Letters that meant something once and digits, signs, and those that a command needs. The clicks take turns with these groups. */
 const SIGNS = ['kwxpnvb 0123456789', '/. []?,;:!|&$#@%^*+-=_~', '(){}<>\'"\\ kubectl get pods']
 
-/** `npm test` clicks every third kind of thing. */
+/** `npm test -- --all` clicks every third kind of thing. */
 const EVERY = 3
 const SHARE_TRIED = isFullRun ? 1 : 1 / EVERY
 

@@ -1,5 +1,5 @@
 // Each process of a node is killed after every single delivery of a Pod's life. Once it is back, the Pod must still reach
-// its goal. `npm test` tries every fifth delivery.
+// its goal. `npm test -- --all` tries every fifth delivery.
 import { expect, test } from 'vitest'
 import type { Checkpoint } from '../../kernel/checkpoint.ts'
 import type { FaultPrimitive } from '../../kernel/fault-primitives.ts'

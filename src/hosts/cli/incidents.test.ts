@@ -1,6 +1,6 @@
 // Plays each incident of the page: requests fail before the user acts, the named command shows the clue, each right solution
 // ends the incident without harm, and no trap counts as a fix. The same holds for the incidents that are generated from numbers.
-// `npm test` runs a few of both.
+// `npm test -- --all` runs a few of both.
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename } from 'node:path'

@@ -1,5 +1,5 @@
 // Tests the exercises of the page. Each accepts its solution and an alternative, and refuses the usual wrong answers with an
-// explanation. `npm test` runs some solutions and some wrong answers, and `npm run test:full` runs all.
+// explanation. `npm test -- --all` runs some solutions and some wrong answers, and `npm run test:full` runs all.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'

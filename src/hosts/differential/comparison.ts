@@ -4,7 +4,7 @@ export interface ComparisonOptions {
   readonly seed: number
   /** Only cases whose names match this regular expression are played. */
   readonly match: string
-  /** True to write the sample of real answers that `npm test` replays. */
+  /** True to write the sample of real answers that `npm test -- --all` replays. */
   readonly isRecording: boolean
   /** True to take the real endings of unchanged stories from earlier runs. */
   readonly isReusing: boolean

@@ -1,5 +1,5 @@
 // Regression tests for seeds that once found a bug. Each bug is described here, because a seed gives another story once the
-// generator changes. `npm run test:full` plays all seeds, and `npm test` a sample.
+// generator changes. `npm run test:full` plays all seeds, and `npm test -- --all` a sample.
 import { expect, test } from 'vitest'
 import { sampled } from '../../session/testing/sample.ts'
 import { violationOf } from './testing/violation-of.ts'

@@ -1,4 +1,4 @@
-// A fixed set of seeds for each profile: `npm run test:full` plays all, and `npm test` a sample. Seeds that once found a bug are
+// A fixed set of seeds for each profile: `npm run test:full` plays all, and `npm test -- --all` a sample. Seeds that once found a bug are
 // in `found-seeds.test.ts`, so that both threads have work. `npm run vitrine -- fuzz` runs a campaign of any size.
 import { describe, expect, test } from 'vitest'
 import { sampled } from '../../session/testing/sample.ts'

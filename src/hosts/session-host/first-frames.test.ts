@@ -1,4 +1,4 @@
-// The build stores the first frame of each scenario. `npm test` compares a sample of them.
+// The build stores the first frame of each scenario. `npm test -- --all` compares a sample of them.
 import { expect, test } from 'vitest'
 import firstFrames from '../../features/lessons/scenarios/index.ts?first-frames'
 import { sampled } from '../../session/testing/sample.ts'

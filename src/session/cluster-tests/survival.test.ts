@@ -65,7 +65,7 @@ function runUntil(branch: Branch, limit: number, holds: () => boolean): boolean 
   return holds()
 }
 
-/** `count` of the moments, evenly spread. `npm test` takes every sixth of these. */
+/** `count` of the moments, evenly spread. `npm test -- --all` takes every sixth of these. */
 function spread(moments: readonly number[], count: number): readonly number[] {
   const chosen = Array.from({ length: count }, (_, index) =>
     Math.floor(((index + 0.5) * moments.length) / count),

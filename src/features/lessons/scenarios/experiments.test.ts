@@ -1,4 +1,4 @@
-// The experiments of the lessons. `npm test` plays a sample of the tries that their files make claims about; a full run plays all
+// The experiments of the lessons. `npm test -- --all` plays a sample of the tries that their files make claims about; a full run plays all
 // tries, and the claims with three more seeds.
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
