@@ -9,8 +9,10 @@ const now = { fill: 'var(--now)', stroke: 'none' }
 const pod = { x: -17, y: -8, width: 34, height: 16, rx: 4, fill: 'none', stroke: 'var(--edge)' }
 
 const signs: Readonly<Record<SignName, ReactNode>> = {
-  watch: <path d="M-20 0H20" stroke="var(--ghost)" strokeWidth="1.6" strokeDasharray="2 4" />,
-  request: <path d="M-20 0H20" stroke="var(--api)" strokeWidth="2" />,
+  watch: (
+    <path d="M-18 0H20" stroke="var(--api)" strokeWidth="2.6" strokeDasharray="0 6" strokeLinecap="round" />
+  ),
+  request: <path d="M-20 0H20" stroke="var(--walk)" strokeWidth="1.6" />,
   packet: (
     <>
       <path d="M-20 0H20" stroke="var(--now)" strokeWidth="1.6" />
@@ -37,7 +39,7 @@ const signs: Readonly<Record<SignName, ReactNode>> = {
   ),
   ghost: <rect {...pod} strokeWidth="1.6" strokeDasharray="4 3" />,
   sandbox: <rect {...pod} stroke="var(--node)" strokeWidth="1.8" />,
-  running: <rect {...pod} fill="var(--ok-bg)" stroke="var(--ok)" strokeWidth="1.8" />,
+  running: <rect {...pod} fill="var(--pod)" stroke="none" />,
   gap: (
     <>
       <rect {...pod} stroke="var(--bad)" strokeWidth="1.6" strokeDasharray="4 3" />
