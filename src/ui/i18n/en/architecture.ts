@@ -81,7 +81,7 @@ export const architecture = {
   verbs: { write: 'write', store: 'store', notify: 'notify', act: 'act' },
   rounds: { pod: 'Pod', binding: 'Pod gets a node', node: 'On the node', report: 'Report' },
   stepName: (id: string) => `Step ${id}`,
-  stepOf: (id: string) => `Step ${id} of 13`,
+  stepOf: (id: string) => (id.includes('.') ? `Step ${id}` : `Step ${id} of 13`),
   before: 'Before step 1',
   after: 'After step 13',
   stepZero: 'When it started, each component asked what exists (list), then for all changes (watch).',

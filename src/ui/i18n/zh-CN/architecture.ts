@@ -73,7 +73,7 @@ export const architecture: Texts<typeof english> = {
   verbs: { write: '写入', store: '存储', notify: '通知', act: '行动' },
   rounds: { pod: 'Pod', binding: 'Pod 分到节点', node: '在节点上', report: '上报' },
   stepName: (id: string) => `第 ${id} 步`,
-  stepOf: (id: string) => `第 ${id} 步，共 13 步`,
+  stepOf: (id: string) => (id.includes('.') ? `第 ${id} 步` : `第 ${id} 步，共 13 步`),
   before: '第 1 步之前',
   after: '13 步之后',
   stepZero: '准备工作：每个组件启动时，先问一遍现在有什么（list），再保持连接，监听变化（watch）。',
