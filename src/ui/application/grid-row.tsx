@@ -9,6 +9,7 @@ import type { Arc, Column, Details, Head, Label, Point, Row } from './layout/gri
 import { arrowHead, styleOf, units } from './places.ts'
 import { PodMark } from './pod-mark.tsx'
 import { useApplicationTexts } from './texts.ts'
+import { Wires } from './wires.tsx'
 
 interface RowProps {
   readonly row: Row
@@ -20,6 +21,7 @@ interface RowProps {
 function Drawn({ row, columns, width, onFold }: RowProps) {
   const { y, height, label, fold, note, heads, gates, wires, cells, arcs, details } = row
   const origin = { x: 0, y }
+  const drawing = { viewBox: `0 ${y} ${width} ${height}`, style: styleOf({ x: 0, y: 0, width, height }) }
   return (
     <tr
       aria-label={row.name}
@@ -41,14 +43,11 @@ function Drawn({ row, columns, width, onFold }: RowProps) {
             style={styleOf({ ...fold.box, width: (columns.at(-1)?.x ?? 0) - fold.box.x }, origin)}
           />
         )}
-        {wires.map((wire) => (
-          <i
-            key={`${wire.look} ${wire.x} ${wire.y} ${wire.height}`}
-            className="grid-wire"
-            data-look={wire.look}
-            style={styleOf(wire, origin)}
-          />
-        ))}
+        {wires.every(({ look }) => look === 'unlisted') ? null : (
+          <svg className="grid-wires" aria-hidden="true" {...drawing}>
+            <Wires wires={wires} />
+          </svg>
+        )}
         {fold === null ? null : (
           <Button
             variant="plain"
@@ -68,16 +67,15 @@ function Drawn({ row, columns, width, onFold }: RowProps) {
           <BandHead key={head.key} head={head} origin={origin} />
         ))}
         {note === null ? null : (
-          <span
-            className="grid-note"
-            data-tone={note.tone}
-            data-bare={fold !== null}
-            style={styleOf(note.box, origin)}
-          >
-            <span>{note.text}</span>
+          <span className="grid-note" data-tone={note.tone} style={styleOf(note.box, origin)}>
+            {note.text}
           </span>
         )}
-        {arcs.length === 0 ? null : <Arcs arcs={arcs} y={y} width={width} height={height} />}
+        {arcs.length === 0 ? null : (
+          <svg className="grid-arcs" aria-hidden="true" {...drawing}>
+            {arcs.map(drawArc)}
+          </svg>
+        )}
         {details === null ? null : <RowDetails details={details} origin={origin} />}
       </th>
       {cells.map(({ column: index, marks }) => {
@@ -127,7 +125,7 @@ function RowLabel({ label, origin }: { readonly label: Label; readonly origin: P
 }
 
 function BandHead({
-  head: { box, lineY, key, name, above, below, set },
+  head: { box, centreY, key, name, above, below, set },
   origin,
 }: {
   readonly head: Head
@@ -140,7 +138,7 @@ function BandHead({
       name={name}
       className={set === null ? 'grid-words' : 'grid-words is-set'}
       hasPin={false}
-      style={{ ...styleOf(box, origin), gridTemplateRows: `${units(lineY - box.y)} 1fr` }}
+      style={{ ...styleOf(box, origin), gridTemplateRows: `${units(centreY - box.y)} 1fr` }}
     >
       <span>
         {above.map((text) => (
@@ -167,34 +165,13 @@ function BandHead({
 
 const ARC_RISE = 16
 
-function Arcs({
-  arcs,
-  y,
-  width,
-  height,
-}: {
-  readonly arcs: readonly Arc[]
-  readonly y: number
-  readonly width: number
-  readonly height: number
-}) {
+function drawArc({ from, to, tone }: Arc) {
+  const bend = { x: (from.x + to.x) / 2, y: Math.min(from.y, to.y) - ARC_RISE }
   return (
-    <svg
-      className="grid-arcs"
-      viewBox={`0 ${y} ${width} ${height}`}
-      style={styleOf({ x: 0, y: 0, width, height })}
-      aria-hidden="true"
-    >
-      {arcs.map(({ from, to, tone }) => {
-        const bend = { x: (from.x + to.x) / 2, y: Math.min(from.y, to.y) - ARC_RISE }
-        return (
-          <g key={`${from.x} ${from.y} ${to.x} ${to.y}`} data-tone={tone}>
-            <path d={`M${from.x} ${from.y}Q${bend.x} ${bend.y} ${to.x} ${to.y}`} />
-            <path d={arrowHead(bend, to, 7)} />
-          </g>
-        )
-      })}
-    </svg>
+    <g key={`${from.x} ${from.y} ${to.x} ${to.y}`} data-tone={tone}>
+      <path d={`M${from.x} ${from.y}Q${bend.x} ${bend.y} ${to.x} ${to.y}`} />
+      <path d={arrowHead(bend, to, 7)} />
+    </g>
   )
 }
 

@@ -1,4 +1,4 @@
-// Draws the lanes in the margin. A solid one was seen or is stated, a dotted one is only named, and only a solid one turns red.
+// Draws the lanes in the margin, and a proxy's calls. A solid one was seen or is stated, a dotted one is only named, and only a solid one turns red.
 
 import type { Grid, Lane } from './layout/grid.ts'
 import { CLIENTS } from './layout/grid.ts'
@@ -19,12 +19,12 @@ export function Lanes({ grid: { lanes, width, bodyHeight, size } }: { readonly g
       >
         {lanes
           .toSorted((a, b) => layerOf(a) - layerOf(b))
-          .map(({ from, to, points, isNamed, fails, isDim, isDropped }) => {
+          .map(({ from, to, pods, points, isNamed, fails, isDim, isDropped }) => {
             const [first, before, last] = [points[0], points.at(-2), points.at(-1)]
             if (first === undefined || before === undefined || last === undefined) return null
             return (
               <g
-                key={`${from} ${to}`}
+                key={`${from} ${to} ${pods}`}
                 data-named={isNamed}
                 data-tone={fails ? 'bad' : 'plain'}
                 data-dim={isDim}

@@ -8,7 +8,7 @@ import { DiagramItem } from '../diagram/diagram-item.tsx'
 import { useView } from '../store/view.ts'
 import type { Mark, Point } from './layout/grid.ts'
 import { firstFitting } from './layout/names.ts'
-import { styleOf } from './places.ts'
+import { styleOf, units } from './places.ts'
 import { useApplicationTexts } from './texts.ts'
 
 // Few Pods show their probes or their use.
@@ -71,18 +71,13 @@ function useSlide(uid: string, node: string | null, x: number) {
 
 function Pod({ mark, node, origin, className }: MarkProps & { readonly className: string }) {
   const texts = useApplicationTexts()
-  const { box, shape, look, title, subtitle, name, isPlugged, isRecent, isHeld, socket, hasVitals } = mark
+  const { box, shape, look, title, subtitle, name, isPlugged, isRecent, isHeld, socket, note, hasVitals } =
+    mark
   const [uid = ''] = mark.uids
   const id = useView(({ stage }) => `${stage.pods[uid]?.namespace}/${stage.pods[uid]?.name}`)
   const place = useSlide(uid, node, box.x)
   return (
-    <div
-      ref={place}
-      className="grid-pod"
-      data-plugged={isPlugged && socket === null}
-      data-shape={shape}
-      style={styleOf(box, origin)}
-    >
+    <div ref={place} className="grid-pod" style={styleOf(box, origin)}>
       <DiagramItem
         subject={{ kind: 'pod', uid }}
         object={`pods/${id}`}
@@ -104,14 +99,13 @@ function Pod({ mark, node, origin, className }: MarkProps & { readonly className
           {texts.marks.recent}
         </small>
       ) : null}
-      {socket === null ? null : (
-        <span
-          className="grid-socket"
-          data-plugged={isPlugged}
-          style={styleOf({ ...socket, width: box.x + box.width - socket.x, height: box.y - socket.y }, box)}
-        >
-          {isPlugged ? null : <small>{firstFitting([texts.marks.unplugged], box.width - 44, 14)}</small>}
-        </span>
+      {isPlugged && shape === 'card' ? (
+        <i className="grid-socket" data-look={look} style={{ left: units(socket.x - box.x) }} />
+      ) : null}
+      {note === '' ? null : (
+        <small className="grid-pod-note" style={{ left: units(socket.x - box.x) }}>
+          {note}
+        </small>
       )}
     </div>
   )

@@ -1,4 +1,4 @@
-// The way of one request through the grid: along its lanes and lines to the Pod that it reached. Pure.
+// The way of one request through the grid: along its lanes and wires to the Pod that it reached. Pure.
 
 import type { RequestView } from '../../session/protocol/views.ts'
 import type { Grid, Point } from './layout/grid.ts'
@@ -15,28 +15,13 @@ function connectionOf(
 ): readonly Point[] {
   const start = starts[to ?? '']
   if (start === undefined) return []
-  const lane = lanes.find((one) => one.from === from && one.to === to && !one.isNamed)
+  const lane = lanes.find(
+    (one) => one.from === from && one.to === to && !one.isNamed && one.pods.length === 0,
+  )
   if (lane?.isDropped) return lane.points
   const before = [...(lane?.points ?? []), start]
-  for (const { cells, wires } of rows) {
-    const mark = cells
-      .flatMap(({ marks }) => marks)
-      .find(({ uids }) => uid !== undefined && uids.includes(uid))
-    if (mark === undefined) continue
-    const end = mark.socket ?? { x: mark.box.x, y: mark.box.y + Math.min(mark.box.height, 66) / 2 }
-    // The Pod's line is the lowest one that is not below it.
-    const line =
-      wires.filter(({ height, y }) => height === 0 && y <= end.y + 1).sort((a, b) => b.y - a.y)[0] ?? end
-    const turn =
-      line.y === start.y
-        ? []
-        : [
-            { x: line.x, y: start.y },
-            { x: line.x, y: line.y },
-          ]
-    return [...before, ...turn, { x: end.x, y: line.y }, end]
-  }
-  return before
+  const wire = rows.flatMap(({ wires }) => wires).find(({ uids }) => uids.includes(uid ?? ''))
+  return [...before, ...(wire?.points ?? [])]
 }
 
 /** @param uidOf the uid of a Pod, by `namespace/name` */
@@ -49,8 +34,12 @@ export function wayOf(
   const first = (via ?? to)?.pod
   const entered = lineOfPod(first) ?? grid.lineOf[service]
   const connections = [connectionOf(grid, lineOfPod(pod) ?? CLIENTS, entered, uidOf(first ?? ''))]
-  if (via !== undefined && to !== null)
-    connections.push(connectionOf(grid, entered ?? '', lineOfPod(to.pod), uidOf(to.pod)))
+  if (via !== undefined && to !== null) {
+    const direct = grid.lanes.find(
+      ({ pods }) => pods[0] === (uidOf(via.pod) ?? '') && pods[1] === uidOf(to.pod),
+    )
+    connections.push(direct?.points ?? connectionOf(grid, entered ?? '', lineOfPod(to.pod), uidOf(to.pod)))
+  }
   return connections.filter(({ length }) => length > 1)
 }
 

@@ -81,7 +81,6 @@ const en = {
   },
   gates: {
     kinds: { LoadBalancer: 'Load balancer', NodePort: 'NodePort' },
-    picks: 'picks a rule by the host',
     noAddress: 'no address yet',
     unserved: 'only a record',
     policy: { Ingress: 'NetworkPolicy, ingress', Egress: 'NetworkPolicy, egress' },
@@ -199,7 +198,6 @@ const zhCN: Texts<typeof en> = {
   },
   gates: {
     kinds: { LoadBalancer: '负载均衡器', NodePort: 'NodePort' },
-    picks: '按域名挑一条规则',
     noAddress: '还没有地址',
     unserved: '只是一条记录',
     policy: { Ingress: 'NetworkPolicy，入站', Egress: 'NetworkPolicy，出站' },

@@ -4,9 +4,9 @@
 import { groupBy } from '../../../session/protocol/group-by.ts'
 import type { ReplicaSetView } from '../../../session/protocol/views.ts'
 import type { CardSize } from './cells.ts'
-import { arcsOf, bottomOf, cellsOf, marksIn, wiresOf } from './cells.ts'
+import { arcsOf, CHIP_HEIGHT, cellsOf, marksIn } from './cells.ts'
 import { openedIn } from './details.ts'
-import type { Cell, Column, Head, Row, Wire, Words } from './grid.ts'
+import type { Cell, Column, Head, Row, Words } from './grid.ts'
 import type { Item, Line, Member, Outline } from './lines.ts'
 import { isPod } from './lines.ts'
 import { firstFitting, shortened } from './names.ts'
@@ -23,16 +23,19 @@ export interface BandFrame {
   readonly cards: number
   /** `all`: a band for each ReplicaSet. `rolling`: only during a rollout. */
   readonly sets: 'all' | 'rolling' | 'none'
-  /** The right edge of the labels, the left edge of the heads, and the left edge of the columns. Heads may have no width. */
-  readonly labelRight: number
+  /** The left edge of the heads. They may have no width. */
   readonly headX: number
   readonly headWidth: number
-  readonly columnsX: number
 }
 
 interface Band {
   readonly set: ReplicaSetView | null
   readonly items: readonly Item[]
+}
+
+interface Level {
+  readonly centreY: number
+  readonly lineY: number
 }
 
 const MAX_SETS = 4
@@ -113,7 +116,7 @@ function workloadWords(
   return { key, name: [`${kind} ${name}`, ...said].join(', '), above: title === '' ? [] : [title], below }
 }
 
-/** The room above and below the line that a head needs. */
+/** The room above and below its middle that a head needs. */
 function headRoom(
   { card }: BandFrame,
   { above, below }: HeadWords,
@@ -132,14 +135,13 @@ function mergeCells(cells: readonly Cell[]): readonly Cell[] {
 
 /**
  * @param spare the height that each band may add to what it needs
- * @returns the row, and the heights of its lines
+ * @returns the row without its wires, and for each band the heights of its middle and its first line
  */
 export function bandRow(frame: BandFrame, line: Line, member: Member, top: number, spare: number) {
-  const { scene, outline, columns, card, cards, labelRight, headX, headWidth, columnsX } = frame
+  const { scene, outline, columns, card, cards, headX, headWidth } = frame
   const { workload } = member
   const bands = bandsOf(member, frame.sets)
   const isShared = line.members.length > 1
-  const forks = isShared || bands.length > 1
   const hasVitals = scene.hasVitals || (openedIn(scene, line) === member && !scene.isExercise)
   const options = {
     hasVitals,
@@ -148,32 +150,31 @@ export function bandRow(frame: BandFrame, line: Line, member: Member, top: numbe
     hasService: line.service !== null,
     cards,
     card,
-    lines: 4,
+    tiers: 4,
+    chipHeight: CHIP_HEIGHT,
     hasNames: true,
   }
-  const [heads, wires, cells, lineYs]: [Head[], Wire[], Cell[], number[]] = [[], [], [], []]
+  const [heads, cells, levels]: [Head[], Cell[], Level[]] = [[], [], []]
   let y = top
   for (const { set, items } of bands) {
     const words = set === null ? workloadWords(frame, line, member) : setWords(frame, set, items)
     const [above, below] = headWidth === 0 ? [0, 0] : headRoom(frame, words, set !== null)
     const padding = set === null ? 0 : (isTight(card) ? 0 : 6) + spare / 2
-    const lineY = Math.ceil(y + padding + Math.max(card.height / 2, above))
-    const own = cellsOf(scene, items, columns, lineY, options)
-    const bottom = Math.max(lineY + Math.max(card.height / 2, below), ...marksIn(own).map(bottomOf)) + padding
+    const centreY = Math.ceil(y + padding + Math.max(card.height / 2, above))
+    const wordsBottom = centreY + Math.max(card.height / 2, below - card.drop / 2)
+    const own = cellsOf(scene, items, columns, [centreY, wordsBottom], options)
+    const bottom = Math.max(centreY + below, own.bottom + (set === null ? 2 : 6)) + padding
     const band = { x: headX, y, width: (columns.at(-1)?.x ?? 0) - headX - 2, height: bottom - y }
-    const box = { x: headX, y: lineY - above, width: headWidth, height: above + below }
+    const box = { x: headX, y: centreY - above, width: headWidth, height: above + below }
     if (headWidth > 0 && words.above.length + words.below.length > 0)
       heads.push({
         ...words,
         box,
-        lineY,
+        centreY,
         set: set && { band, wanted: set.wanted, before: set.wantedBefore ?? null },
       })
-    wires.push(
-      ...wiresOf(line, marksIn(own), forks ? (labelRight + headX) / 2 : labelRight, columnsX - 6, lineY),
-    )
-    cells.push(...own)
-    lineYs.push(lineY)
+    cells.push(...own.cells)
+    levels.push({ centreY, lineY: own.lineY })
     y = bottom + BAND_GAP
   }
   const row: Row = {
@@ -183,9 +184,8 @@ export function bandRow(frame: BandFrame, line: Line, member: Member, top: numbe
     y: top,
     height: y - BAND_GAP - top,
     heads,
-    wires,
     cells: mergeCells(cells),
     arcs: arcsOf(scene, member.items, marksIn(cells)),
   }
-  return { row, lineYs }
+  return { row, levels }
 }

@@ -1,11 +1,12 @@
 // Puts the Pods of one band into their columns. In a crowded cell they lose their cards, then their names, and then merge by state.
-// Each mark has a place of its own, so none can overlap another.
+// Each mark has a place of its own, so none can overlap another. Marks that don't fit side by side form further tiers, and each tier
+// has a line beneath it.
 
 import { groupBy } from '../../../session/protocol/group-by.ts'
 import type { ApplicationWorkload } from '../../../session/protocol/views.ts'
 import { gaugesOf } from '../../cluster-state/gauges.ts'
-import type { Arc, Box, Cell, Column, Look, Mark, Wire } from './grid.ts'
-import type { Item, Line } from './lines.ts'
+import type { Arc, Box, Cell, Column, Look, Mark } from './grid.ts'
+import type { Item } from './lines.ts'
 import { isPod } from './lines.ts'
 import { boldWidth, firstFitting, monoWidth, shortened } from './names.ts'
 import type { Scene } from './scene.ts'
@@ -16,6 +17,8 @@ export interface CardSize {
   readonly textSize: number
   /** The height of a probe or a gauge. */
   readonly vitalHeight: number
+  /** The least length of a branch. */
+  readonly drop: number
 }
 
 export interface CellOptions {
@@ -26,19 +29,24 @@ export interface CellOptions {
   /** The most cards in a cell. A band with a fuller cell has no cards. */
   readonly cards: number
   readonly card: CardSize
-  /** The most lines of chips or squares. */
-  readonly lines: number
+  /** The most tiers of chips or squares. */
+  readonly tiers: number
+  readonly chipHeight: number
   readonly hasNames: boolean
   readonly hasVitals: boolean
 }
 
 /** A pointer needs this much room for each target. */
 export const PITCH = 24
-const CHIP = { height: 22, least: 56, most: 94 }
-const CARD_GAP = 8
+export const CHIP_HEIGHT = 22
+const CHIP = { least: 56, most: 94 }
+/** Between a line and the tier below it. */
+const TIER_GAP = 6
 const DISK_HEIGHT = 24
-/** Between the line and a card with vitals. */
-const HANG = 34
+/** A branch ends this far from a mark's left edge. */
+const SOCKET_X = 14
+/** A card with vitals has words beside its branch. */
+const NOTE_DROP = 24
 const MIN_CARD = 44
 
 /** From the worst to the least urgent. */
@@ -59,12 +67,24 @@ function ownName({ name }: Item, { kind }: ApplicationWorkload): string {
   return kind === 'Pod' || kind === 'Container' || /^\d{1,3}$/.test(ending) ? name : ending.slice(-5)
 }
 
+/** The row names the StatefulSet, so a Pod's number says more than a part of its name. */
+function byOrdinal(name: string, { kind }: ApplicationWorkload): readonly string[] {
+  const [, ordinal] = /-(\d+)$/.exec(name) ?? []
+  return kind !== 'StatefulSet' || ordinal === undefined ? [] : [`Pod ${ordinal}`, `#${ordinal}`]
+}
+
 function nameOf({ stageTexts: texts }: Scene, { name, says, node, pod }: Item): string {
   const place = node === null ? texts.withoutNode : texts.onNode(node)
   return (pod?.isDocker ? texts.dockerName : texts.podName)(name, says.join(', '), place)
 }
 
-function markOf(scene: Scene, items: readonly [Item, ...Item[]], box: Box, shape: Mark['shape']): Mark {
+/** A mark before its tier has a place. Its top is at 0. */
+type Unplaced = Omit<Mark, 'socket' | 'lineY'>
+
+/** The marks of one cell, tier by tier. */
+type Tiers = readonly (readonly Unplaced[])[]
+
+function markOf(scene: Scene, items: readonly [Item, ...Item[]], box: Box, shape: Mark['shape']): Unplaced {
   const [first] = items
   const place = first.node === null ? scene.stageTexts.withoutNode : scene.stageTexts.onNode(first.node)
   const states = [...new Set(items.flatMap(({ says }) => says.slice(0, 1)))]
@@ -86,7 +106,7 @@ function markOf(scene: Scene, items: readonly [Item, ...Item[]], box: Box, shape
     at: first.at,
     disk: null,
     hasVitals: false,
-    socket: null,
+    note: '',
   }
 }
 
@@ -108,7 +128,7 @@ function cardWords(scene: Scene, item: Item, width: number, { workload, isShared
   const widest = own.length === 5 ? 'Pod qmbdw' : `Pod ${own}`
   const kind = item.pod?.isDocker || boldWidth(widest, card.titleSize) > room ? [] : [`Pod ${own}`]
   const cut = own.length > 5 && room > 50 ? shortened(own, room, card.titleSize) : ''
-  const title = firstFitting([...kind, own], room, card.titleSize) || cut
+  const title = firstFitting([...kind, own, ...byOrdinal(own, workload)], room, card.titleSize) || cut
   const image = imageOf(item)
   const tag = image.slice(image.indexOf(':') + 1)
   const short: Readonly<Record<string, string | undefined>> = scene.texts.legend
@@ -125,41 +145,33 @@ function cardWords(scene: Scene, item: Item, width: number, { workload, isShared
   return { title, subtitle: firstFitting(wordings, room + 2, card.textSize) }
 }
 
-function asCards(
-  scene: Scene,
-  items: readonly Item[],
-  column: Column,
-  lineY: number,
-  options: CellOptions,
-): readonly Mark[] {
+function asCards(scene: Scene, items: readonly Item[], column: Column, options: CellOptions): Tiers {
   const { card, workload, hasService } = options
   const inset = column.width < 70 ? 1 : column.width < 100 ? 3 : column.width < 160 ? 8 : 12
   const [x, width] = [column.x + inset, column.width - 2 * inset]
-  let y = lineY - card.height / 2
-  return items.map((item, index) => {
+  return items.map((item) => {
     const vitals = options.hasVitals ? Math.min(MAX_VITALS, vitalsOf(item)) : 0
-    const hangs = vitals > 0 && hasService && index === 0
-    if (hangs) y = lineY + HANG
-    const box = { x, y, width, height: card.height + vitals * card.vitalHeight }
+    const box = { x, y: 0, width, height: card.height + vitals * card.vitalHeight }
     const claim = workload.claims.find(({ name }) => name === item.facts?.claim)
-    const diskBox = { x, y: y + box.height + 4, width, height: DISK_HEIGHT }
-    const text = claim && firstFitting([claim.name, claim.size], width - 30, card.textSize)
+    const indent = Math.min(width / 2, SOCKET_X) + 6
+    const diskBox = { x: x + indent, y: box.height + 4, width: width - indent, height: DISK_HEIGHT }
     const disk = claim && {
       key: claim.key,
       kind: claim.kind,
       name: claim.name,
       box: diskBox,
-      text: text ?? '',
+      text: firstFitting([claim.name, claim.size], diskBox.width - 30, card.textSize),
     }
-    y += box.height + (disk === undefined ? 0 : DISK_HEIGHT + 4) + CARD_GAP
-    const socket = hangs ? { x: x + Math.min(24, width / 2), y: lineY } : null
-    return {
-      ...markOf(scene, [item], box, 'card'),
-      ...cardWords(scene, item, width, options),
-      disk: disk ?? null,
-      hasVitals: vitals > 0,
-      socket,
-    }
+    const isOffList = vitals > 0 && hasService && !item.isPlugged && disk === undefined
+    return [
+      {
+        ...markOf(scene, [item], box, 'card'),
+        ...cardWords(scene, item, width, options),
+        disk: disk ?? null,
+        hasVitals: vitals > 0,
+        note: isOffList ? firstFitting([scene.texts.marks.unplugged], width - SOCKET_X - 6, card.textSize) : '',
+      },
+    ]
   })
 }
 
@@ -169,8 +181,7 @@ function chipTitle({ texts }: Scene, item: Item, width: number, { workload, card
   if (item.look === 'done') return firstFitting([texts.marks.done], width - 6, size)
   const own = ownName(item, workload)
   const room = width - (item.facts?.isHeld ? 26 : 12)
-  const ordinal = own.replace(/^.*(?=-\d+$)/, '…')
-  const wordings = [`Pod ${own}`, own, `Pod ${ordinal}`, ordinal]
+  const wordings = [`Pod ${own}`, own, ...byOrdinal(own, workload)]
   return wordings.find((text) => monoWidth(text, size) <= room) ?? shortened(own, room, size, monoWidth)
 }
 
@@ -186,84 +197,95 @@ function merged(items: readonly Item[], places: number): readonly (readonly Item
   return byLook.length <= places ? byLook : [byLook.flat()]
 }
 
-function asSmallMarks(
-  scene: Scene,
-  items: readonly Item[],
-  column: Column,
-  lineY: number,
-  options: CellOptions,
-): readonly Mark[] {
+function asSmallMarks(scene: Scene, items: readonly Item[], column: Column, options: CellOptions): Tiers {
   const room = column.width - 8
-  const chipsInLine = Math.ceil(items.length / options.lines)
+  const chipsInTier = Math.ceil(items.length / options.tiers)
   const chipWidth = Math.min(
     CHIP.most + (options.cards > 0 ? 40 : 0),
-    Math.floor((room + 4) / chipsInLine) - 6,
+    Math.floor((room + 4) / chipsInTier) - 6,
   )
   const isChip = options.hasNames && chipWidth >= CHIP.least
-  const perLine = isChip ? chipsInLine : Math.max(1, Math.floor(column.width / PITCH))
-  const groups = merged(items, perLine * options.lines)
-  const across = Math.min(perLine, groups.length)
+  const perTier = isChip ? chipsInTier : Math.max(1, Math.floor(column.width / PITCH))
+  const groups = merged(items, perTier * options.tiers)
+  const across = Math.min(perTier, groups.length)
   const pitch = isChip ? chipWidth + 6 : PITCH
   const left = column.x + (column.width - across * pitch) / 2
-  return groups.flatMap(([first, ...others], index) => {
+  const marks = groups.flatMap(([first, ...others], index) => {
     if (first === undefined) return []
     const count = others.length === 0 ? 0 : Math.min(PITCH - 2, boldWidth(String(others.length + 1), 12) + 10)
-    const [width, height] = isChip ? [chipWidth, CHIP.height] : count > 0 ? [count, 18] : [14, 14]
-    const x = left + ((index % across) + 0.5) * pitch - width / 2
-    const box = { x, y: lineY + Math.floor(index / across) * (PITCH + 2) - height / 2, width, height }
+    const [width, height] = isChip ? [chipWidth, options.chipHeight] : count > 0 ? [count, 18] : [14, 14]
+    const box = { x: left + ((index % across) + 0.5) * pitch - width / 2, y: 0, width, height }
     const mark = markOf(scene, [first, ...others], box, isChip ? 'chip' : 'square')
     return [isChip ? { ...mark, title: chipTitle(scene, first, width, options) } : mark]
   })
+  return Array.from({ length: Math.ceil(marks.length / across) }, (_, tier) =>
+    marks.slice(tier * across, (tier + 1) * across),
+  )
 }
 
+const bottomOf = ({ box, disk }: Unplaced): number => (disk?.box ?? box).y + (disk?.box ?? box).height
+
+function movedDown(mark: Unplaced, by: number): Unplaced {
+  const moved = (box: Box): Box => ({ ...box, y: box.y + by })
+  return { ...mark, box: moved(mark.box), disk: mark.disk && { ...mark.disk, box: moved(mark.disk.box) } }
+}
+
+export interface PlacedCells {
+  readonly cells: readonly Cell[]
+  /** The height of the first tier's line, and of the last one's. */
+  readonly lineY: number
+  readonly bottom: number
+}
+
+/**
+ * @param centreY the middle of the first tier, which is level with the words beside it
+ * @param wordsBottom the first line passes beneath those words, too
+ */
 export function cellsOf(
   scene: Scene,
   items: readonly Item[],
   columns: readonly Column[],
-  lineY: number,
+  [centreY, wordsBottom]: readonly [number, number],
   options: CellOptions,
-): readonly Cell[] {
+): PlacedCells {
+  const { card, cards, hasService } = options
   const byNode = groupBy(items, ({ node }) => node)
-  const hasCards = [...byNode.values()].every((own) => own.filter(isPod).length <= options.cards)
-  return columns.flatMap((column, index) => {
+  const hasCards = cards > 0 && [...byNode.values()].every((own) => own.filter(isPod).length <= cards)
+  const cells = columns.flatMap((column, index) => {
     const own = byNode.get(column.node)
     if (own === undefined) return []
-    const asMarks = hasCards && options.cards > 0 && column.width >= MIN_CARD ? asCards : asSmallMarks
-    const shown =
-      asMarks === asCards
-        ? [...own.filter(isPod), ...own.filter((item) => !isPod(item))].slice(0, options.cards)
-        : own
-    return [{ column: index, marks: asMarks(scene, shown, column, lineY, options) }]
+    const podsFirst = [...own.filter(isPod), ...own.filter((item) => !isPod(item))]
+    const tiers =
+      hasCards && column.width >= MIN_CARD
+        ? asCards(scene, podsFirst.slice(0, cards), column, options)
+        : asSmallMarks(scene, own, column, options)
+    return [{ column: index, tiers, marks: [] as Mark[] }]
   })
+  const lineYs: number[] = []
+  for (let tier = 0; tier === 0 || cells.some(({ tiers }) => tier < tiers.length); tier++) {
+    const above = lineYs.at(-1)
+    const topOf = ({ shape, box }: Unplaced): number =>
+      above === undefined ? centreY - (shape === 'card' ? card.height : box.height) / 2 : above + TIER_GAP
+    const placed = cells.map(({ tiers }) => (tiers[tier] ?? []).map((mark) => movedDown(mark, topOf(mark))))
+    const drop = !hasService ? 2 : placed.flat().some(({ hasVitals }) => hasVitals) ? NOTE_DROP : card.drop
+    // Marks of two tiers are targets for a pointer, however low they are.
+    const least = above === undefined ? wordsBottom : above + PITCH - drop + 2
+    const lineY = Math.max(least, ...placed.flat().map(bottomOf)) + drop
+    for (const [index, { marks }] of cells.entries())
+      for (const mark of placed[index] ?? []) {
+        const { x, y, width, height } = mark.box
+        marks.push({ ...mark, socket: { x: x + Math.min(width / 2, SOCKET_X), y: y + height }, lineY })
+      }
+    lineYs.push(lineY)
+  }
+  return {
+    cells: cells.map(({ column, marks }) => ({ column, marks })),
+    lineY: lineYs[0] ?? 0,
+    bottom: lineYs.at(-1) ?? 0,
+  }
 }
 
 export const marksIn = (cells: readonly Cell[]): readonly Mark[] => cells.flatMap(({ marks }) => marks)
-
-export const bottomOf = ({ box, disk }: Mark): number => (disk?.box ?? box).y + (disk?.box ?? box).height
-
-/** The line of a band: strong as far as its last endpoint, and faint as far as its last Pod. That of a Service that is down ends at `stopX`. */
-export function wiresOf(
-  { service }: Line,
-  marks: readonly Mark[],
-  from: number,
-  stopX: number,
-  lineY: number,
-): readonly Wire[] {
-  const xOf = ({ box, socket }: Mark): number => socket?.x ?? box.x
-  const across = (to: number, look: Wire['look']): readonly Wire[] =>
-    to > from ? [{ x: from, y: lineY, width: to - from, height: 0, look }] : []
-  const faint = across(Math.max(stopX, ...marks.filter(isPod).map(xOf)), 'faint')
-  if (service?.health === 'down') return [...faint, ...across(stopX, 'down')]
-  if (service?.health !== 'answers')
-    return service?.health === 'starting' ? [...faint, ...across(stopX, 'starting')] : faint
-  const plugged = marks.filter(({ isPlugged }) => isPlugged)
-  const stems = plugged.flatMap((mark): readonly Wire[] => {
-    const height =
-      (mark.socket === null ? mark.box.y + Math.min(mark.box.height, 66) / 2 : mark.box.y) - lineY
-    return height > 1 ? [{ x: xOf(mark), y: lineY, width: 0, height, look: 'live' }] : []
-  })
-  return [...faint, ...across(Math.max(from, ...plugged.map(xOf)), 'live'), ...stems]
-}
 
 /** Pairs each Pod that is lost or evicted with a replacement in another column. */
 export function arcsOf({ stage }: Scene, items: readonly Item[], marks: readonly Mark[]): readonly Arc[] {

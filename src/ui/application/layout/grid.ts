@@ -56,8 +56,11 @@ export interface Mark {
   readonly at: number | null
   readonly disk: (ObjectName & { readonly box: Box; readonly text: string }) | null
   readonly hasVitals: boolean
-  /** A card with vitals hangs below this point of its Service's line. */
-  readonly socket: Point | null
+  /** The point on its lower edge at which a branch ends, and the height of the line beneath it. */
+  readonly socket: Point
+  readonly lineY: number
+  /** Words between the mark and its line. */
+  readonly note: string
 }
 
 export interface Cell {
@@ -78,10 +81,11 @@ export interface Label {
   readonly below: string
 }
 
-/** The words on a line, between its label and the columns. */
+/** The words of a band, between its label and the columns. */
 export interface Head {
   readonly box: Box
-  readonly lineY: number
+  /** The height at which `above` ends and `below` begins. */
+  readonly centreY: number
   readonly key: string
   readonly name: string
   readonly above: readonly string[]
@@ -90,8 +94,16 @@ export interface Head {
   readonly set: { readonly band: Box; readonly wanted: number; readonly before: number | null } | null
 }
 
-export interface Wire extends Box {
-  readonly look: 'live' | 'faint' | 'down' | 'starting'
+/** A way from a label, beneath the Pods. */
+export interface Wire {
+  readonly points: readonly Point[]
+  /**
+   * A branch to an endpoint is `live`, or `lost` if nothing runs there. An `unlisted` one isn't drawn: only a request that takes an
+   * old list, or no Service, goes that way. The others are lines without a branch.
+   */
+  readonly look: 'live' | 'lost' | 'unlisted' | 'faint' | 'down' | 'starting'
+  /** The Pods at its end. */
+  readonly uids: readonly string[]
 }
 
 /** From a Pod that goes to its replacement. */
@@ -169,6 +181,8 @@ export interface Lane {
   readonly from: string
   readonly to: string
   readonly points: readonly Point[]
+  /** For a call from one Pod to another: their uids. Empty for a lane between two labels. */
+  readonly pods: readonly string[]
   readonly isNamed: boolean
   readonly fails: boolean
   readonly isDim: boolean

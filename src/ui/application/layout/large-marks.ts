@@ -3,22 +3,25 @@
 
 import type { BandFrame } from './bands.ts'
 import { bandRow, bandsOf } from './bands.ts'
+import { marksIn } from './cells.ts'
 import type { ColumnPlan } from './columns.ts'
 import { NARROW_COLUMN, placeColumns } from './columns.ts'
 import { detailsOf, openedIn } from './details.ts'
 import type { Slot } from './gates.ts'
 import { slotsOf } from './gates.ts'
-import type { Box, Gate, Grid, Label, Lane, Point, Row, Wire } from './grid.ts'
+import type { Box, Gate, Grid, Label, Lane, Point, Row } from './grid.ts'
 import { CLIENTS, clamp, sum } from './grid.ts'
 import type { Line, Link, Outline } from './lines.ts'
 import { boldWidth, firstFitting, fittingSize, shortened } from './names.ts'
 import { lookOfLine, rowName, serviceNote } from './notes.ts'
+import { proxyCalls } from './proxy-calls.ts'
 import type { Scene } from './scene.ts'
 import { sideOf } from './side.ts'
 import { EMPTY_ROW } from './small-marks.ts'
 import type { Style } from './styles.ts'
 import { isAbroad, SIZES, sizeOf, widthsOf } from './styles.ts'
 import { clientsOf, laneOf, tracksOf } from './tracks.ts'
+import { wiresOf } from './wires.ts'
 
 interface Frame extends BandFrame {
   readonly metrics: (typeof SIZES)[Style['size']]
@@ -28,6 +31,7 @@ interface Frame extends BandFrame {
   /** 0: there are no gates. */
   readonly gateWidth: number
   readonly labelX: number
+  readonly labelRight: number
 }
 
 function labelOf(
@@ -76,28 +80,6 @@ interface PlacedLine {
 
 const SLOT_GAP = 8
 
-/** Joins the label to the lines of its bands, which begin at `x`. Each branch looks like its line. */
-function forkOf(label: Point, x: number, wires: readonly Wire[]): readonly Wire[] {
-  const lines = wires.filter((wire) => wire.x === x && wire.height === 0)
-  const look = lines.some((wire) => wire.look === 'live') ? 'live' : 'faint'
-  return [
-    { ...label, width: x - label.x, height: 0, look },
-    ...lines.flatMap((wire) =>
-      wire.y === label.y || (wire.look !== 'live' && wire.look !== 'faint')
-        ? []
-        : [
-            {
-              x,
-              y: Math.min(wire.y, label.y),
-              width: 0,
-              height: Math.abs(wire.y - label.y),
-              look: wire.look,
-            },
-          ],
-    ),
-  ]
-}
-
 /** The rows of a line, beginning at `top`. Its stack of gates is level with its label. */
 function placeLine(frame: Frame, line: Line, top: number, spare: number): PlacedLine {
   const { scene, outline, metrics, gateX, gateWidth, labelX, labelRight, headX } = frame
@@ -112,8 +94,12 @@ function placeLine(frame: Frame, line: Line, top: number, spare: number): Placed
       return placed
     })
   }
-  const centreOf = (some: ReturnType<typeof rowsFrom>): number =>
-    some.length === 0 ? top : ((some[0]?.lineYs[0] ?? 0) + (some.at(-1)?.lineYs.at(-1) ?? 0)) / 2
+  // The label is level with the Pods of one band. With more bands, it is level with a line between them.
+  const centreOf = (some: ReturnType<typeof rowsFrom>): number => {
+    const levels = some.flatMap((one) => one.levels)
+    const middle = levels[Math.ceil(levels.length / 2) - 1]
+    return (levels.length > 1 ? middle?.lineY : middle?.centreY) ?? top
+  }
   const needed = Math.max(stackAbove, metrics.label.height / 2 + 3)
   const shift = Math.max(0, top + needed - centreOf(rowsFrom(top)))
   const placed = rowsFrom(top + shift)
@@ -127,16 +113,9 @@ function placeLine(frame: Frame, line: Line, top: number, spare: number): Placed
   const gates = slots.flatMap(({ gate, y: at, height }): readonly Gate[] =>
     gate === null ? [] : [{ ...gate, box: { x: gateX, y: at, width: gateWidth, height } }],
   )
-  const lineYs = placed.flatMap((one) => one.lineYs)
   const forkX = (labelRight + headX) / 2
-  const fork =
-    lineYs.length < 2
-      ? []
-      : forkOf(
-          { x: labelRight, y: centreY },
-          forkX,
-          placed.flatMap(({ row }) => row.wires),
-        )
+  const fork = [labelRight, forkX].map((x) => ({ x, y: centreY }))
+  const wired = placed.map(({ row }) => ({ ...row, wires: wiresOf(line, marksIn(row.cells), fork) }))
   const alone = {
     ...EMPTY_ROW,
     id: line.key,
@@ -144,8 +123,8 @@ function placeLine(frame: Frame, line: Line, top: number, spare: number): Placed
     y: top,
     height: 0,
   }
-  const [lead = alone, ...others] = placed.map(({ row }) => row)
-  const rows = [{ ...lead, label, gates, wires: [...fork, ...lead.wires] }, ...others]
+  const [lead = alone, ...others] = wired
+  const rows = [{ ...lead, label, gates }, ...others]
   const bottom = Math.max(
     y - SLOT_GAP,
     label.box.y + label.box.height,
@@ -207,6 +186,15 @@ function straightLane({ scene: { texts } }: Frame, link: Link, from: PlacedLine,
   return { ...laneOf(link, x, [], [], false), points, label }
 }
 
+/** The record of a rule names its Service. No request takes this lane. */
+function ruleLane(frame: Frame, link: Link, to: PlacedLine): readonly Lane[] {
+  const slot = to.slots.find(({ takes }) => takes(link))
+  if (slot?.gate == null) return []
+  const start = { x: frame.gateX + frame.gateWidth, y: slot.y + slot.laneY }
+  const points = [start, ...tailOf(frame, to, link, -1).toReversed()]
+  return [{ ...laneOf(link, 0, [], [], false), points, isNamed: true, fails: false }]
+}
+
 /** Null: the width is too small. A body that is higher than the space scrolls. */
 export function layOutLarge(
   scene: Scene,
@@ -260,7 +248,6 @@ export function layOutLarge(
     labelRight,
     headX,
     headWidth,
-    columnsX,
   }
   const clients = hasClients
     ? clientsOf(scene, clientsX, (hasSide ? scene.width : columnsX) - 8, !isGated && scene.direction === null)
@@ -297,6 +284,14 @@ export function layOutLarge(
     const [from, to] = [placed[placeOf(link.from)], placed[placeOf(link.to)]]
     if (to === undefined) return []
     if (from !== undefined && isStraight(link)) return [straightLane(frame, link, from, to)]
+    // A call that a wall may drop has to pass that wall, in the margin.
+    const isProxied =
+      from !== undefined &&
+      link.entrance !== null &&
+      !hasWall(link.from, 'egress') &&
+      !hasWall(link.to, 'ingress')
+    const calls = isProxied ? proxyCalls(link, columns, [from.rows, to.rows]) : null
+    if (calls !== null) return [...calls, ...ruleLane(frame, link, to)]
     const x = from === undefined ? clientsX : gateX - edge - (isGated ? 14 : 8) - tracks.of(link) * track
     const lane = laneOf(
       link,
@@ -305,16 +300,7 @@ export function layOutLarge(
       tailOf(frame, to, link, -1),
       false,
     )
-    // A proxy's lane says what it does, once.
-    const isNamed =
-      from !== undefined &&
-      isGated &&
-      links.find((one) => one.from === link.from && one.entrance !== null) === link
-    const text = isNamed ? firstFitting([scene.texts.gates.picks], widths.gate, metrics.card.textSize) : ''
-    const y = (lane.points.find((point) => point.x === x)?.y ?? 0) + metrics.card.textSize
-    const hasRoom = (to.slots[0]?.y ?? 0) - y > metrics.card.textSize * 0.8
-    const label = text === '' || !hasRoom ? null : { at: { x: gateX, y }, text }
-    return [{ ...lane, label, isDropped: isGated && link.droppedBy === 'Ingress' }]
+    return [{ ...lane, isDropped: isGated && link.droppedBy === 'Ingress' }]
   })
   const centreOf = ({ label }: PlacedLine): Point => ({
     x: label.x + label.width / 2,

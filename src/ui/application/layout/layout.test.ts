@@ -4,7 +4,7 @@ import { randomApplication } from '../../../session/testing/random-application.t
 import { sampled } from '../../../session/testing/sample.ts'
 import type { View } from '../../store/view.ts'
 import { sceneOf, viewOf } from '../testing/scenes.ts'
-import type { Box, Grid } from './grid.ts'
+import type { Box, Grid, Point } from './grid.ts'
 import { layOut } from './index.ts'
 import type { Scene } from './scene.ts'
 
@@ -70,10 +70,50 @@ function misplacedIn({ rows, columns }: Grid, { stage }: View): readonly string[
     })
 }
 
+/** True if a piece of a wire, which is level or upright, runs through the inside of the box. */
+const crosses = (a: Point, b: Point, { x, y, width, height }: Box): boolean =>
+  Math.max(a.x, b.x) > x + 0.5 &&
+  Math.min(a.x, b.x) < x + width - 0.5 &&
+  Math.max(a.y, b.y) > y + 0.5 &&
+  Math.min(a.y, b.y) < y + height - 0.5
+
+/** Compares what is drawn with the Services' lists. It finds the end of a branch by its place, and not by what the wire says. */
+function miswiredIn({ rows, lanes }: Grid, { application }: View): readonly string[] {
+  const marks = rows.flatMap(({ cells }) => cells.flatMap((cell) => cell.marks))
+  const boxes = marks.flatMap(({ name, box, disk }) => [{ name, box }, ...(disk === null ? [] : [disk])])
+  const crossedBy = (ways: readonly { readonly points: readonly Point[] }[]) =>
+    boxes.filter(({ box }) =>
+      ways.some(({ points }) => points.slice(1).some((to, index) => crosses(points[index]!, to, box))),
+    )
+  const ofLanes = crossedBy(lanes).map(({ name }) => `a lane crosses ${name}`)
+  return ofLanes.concat(
+    rows.flatMap(({ id, wires, cells }) => {
+      const { services: [first] = [] } = application!.workloads.find(({ key }) => key === id) ?? {}
+      const { endpoints = [] } = application!.services.find((service) => service.id === first) ?? {}
+      const ends = wires
+        .filter(({ look }) => look === 'live' || look === 'lost')
+        .map(({ points }) => {
+          const { x, y } = points.at(-1)!
+          return marks.find(({ box }) => x > box.x && x < box.x + box.width && y === box.y + box.height)
+        })
+      const listed = cells
+        .flatMap((cell) => cell.marks)
+        .filter(({ uids }) => uids.some((uid) => endpoints.includes(uid)))
+      return [
+        ...ends.flatMap((end) => (listed.includes(end!) ? [] : `${id}: a branch ends at ${end?.name}`)),
+        ...listed.flatMap((mark) =>
+          ends.filter((end) => end === mark).length === 1 ? [] : `${mark.name} hasn't one branch`,
+        ),
+        ...crossedBy(wires).map(({ name }) => `${id}: a wire crosses ${name}`),
+      ]
+    }),
+  )
+}
+
 const seeds = Array.from({ length: 200 }, (_, index) => index + 1)
 
 test.each(sampled(seeds, 25, 81))(
-  'random cluster %i has each Pod once, in its row and its column, and no mark on another',
+  'random cluster %i has each Pod once, in its row and its column, no mark on another, and a branch to each endpoint',
   async (seed) => {
     const { files, machines, story } = randomApplication(seed)
     const asked = await AskedHost.open({ scenario: 'lab' })
@@ -97,7 +137,7 @@ test.each(sampled(seeds, 25, 81))(
           const scene = sceneOf(view, { ...space, ...reader }, (seed + index) % 2 === 0 ? 'en' : 'zh-CN')
           const grid = layOut(scene)
           expect(
-            [...misplacedIn(grid, view), ...overlapsIn(grid)],
+            [...misplacedIn(grid, view), ...overlapsIn(grid), ...miswiredIn(grid, view)],
             JSON.stringify({ space, reader: Object.keys(reader) }),
           ).toEqual([])
         }

@@ -2,7 +2,7 @@
 // doesn't fit then scrolls.
 
 import { groupBy } from '../../../session/protocol/group-by.ts'
-import { arcsOf, bottomOf, cellsOf, marksIn, PITCH, wiresOf } from './cells.ts'
+import { arcsOf, CHIP_HEIGHT, cellsOf, marksIn, PITCH } from './cells.ts'
 import type { ColumnPlan } from './columns.ts'
 import { NARROW_COLUMN, pitchFor, placeColumns, widthOfColumns } from './columns.ts'
 import { detailsOf, openedIn } from './details.ts'
@@ -19,6 +19,7 @@ import type { Scene } from './scene.ts'
 import { isPhone } from './scene.ts'
 import type { Tracks } from './tracks.ts'
 import { clientsOf, laneOf, tracksOf } from './tracks.ts'
+import { wiresOf } from './wires.ts'
 
 const ROW = { least: 26, most: 40 }
 const NAME_SIZE = 13
@@ -26,6 +27,10 @@ const NOTE_SIZE = 12
 const LABEL_PADDING = 20
 const INDENT = 22
 const CARD = { height: 0, titleSize: 0, textSize: 12, vitalHeight: 0 }
+/** Names and chips stand this far above the middle of their row, to leave room for the line. */
+const LIFT = 2
+/** Rows below this pitch have lower chips. */
+const LOW = { pitch: 32, chipHeight: 18 }
 
 export const EMPTY_ROW = {
   isDim: false,
@@ -95,47 +100,62 @@ function lineLabel(frame: Frame, line: Line, prefix: string, y: number): Label {
   return labelOf(frame, { key, name, look: lookOfLine(line) }, text, prefix, { x: frame.labelX, y })
 }
 
-function memberRow(frame: Frame, line: Line, member: Member, prefix: string, top: number): Row {
-  const { scene, outline, columns, columnsX, labelX, pitch } = frame
+/** @param service the label of a Service that has a row of its own, above those of its workloads */
+function memberRow(
+  frame: Frame,
+  line: Line,
+  member: Member,
+  prefix: string,
+  top: number,
+  service: Box | undefined,
+): Row {
+  const { scene, outline, columns, labelX, pitch } = frame
   const { workload, items } = member
   const { key, kind, name } = workload
-  const lineY = top + pitch / 2
+  const centreY = top + pitch / 2 - LIFT
   const isShared = line.members.length > 1
   const isOpened = openedIn(scene, line) === member
   const isDim = frame.related !== null && !frame.related.has(line.key)
   const label = isShared
     ? labelOf(frame, { key, name: `${kind} ${name}`, look: 'workload' }, name, prefix, {
         x: labelX + INDENT,
-        y: lineY,
+        y: centreY,
       })
-    : lineLabel(frame, line, prefix, lineY)
+    : lineLabel(frame, line, prefix, centreY)
   const note = noteAt(
     frame,
     memberNote(line, member, outline, scene.texts) ?? kindNote(line, member, isShared),
     label,
   )
   const hasNames = !isDim && !isPhone(scene)
+  const chipHeight = pitch < LOW.pitch ? LOW.chipHeight : CHIP_HEIGHT
   const options = {
     workload,
     isShared,
     hasService: line.service !== null,
     cards: 0,
-    card: CARD,
-    lines: isOpened ? 4 : 1,
+    card: { ...CARD, drop: clamp((pitch - chipHeight) / 2, 4, 8) },
+    tiers: isOpened ? 4 : 1,
+    chipHeight,
     hasNames,
     hasVitals: false,
   }
-  const cells = cellsOf(scene, items, columns, lineY, options)
+  const { cells, bottom: lastLineY } = cellsOf(
+    scene,
+    items,
+    columns,
+    [centreY, centreY + chipHeight / 2],
+    options,
+  )
   const marks = marksIn(cells)
-  const bottom = Math.max(top + pitch, ...marks.map((mark) => bottomOf(mark) + 2))
+  const bottom = Math.max(top + pitch, lastLineY + 2)
   const width = Math.min(scene.width, (columns.at(-1)?.x ?? 0) + 10) - labelX
   const details = isOpened ? detailsOf(scene, line, member, { x: labelX - 4, y: bottom, width }, 12) : null
-  const wires = wiresOf(line, marks, label.box.x + label.box.width, (note?.box.x ?? columnsX - 4) - 2, lineY)
-  const look = line.service?.health === 'answers' ? 'live' : 'faint'
-  const fork = [
-    { x: labelX + 12, y: lineY - pitch, width: 0, height: pitch, look },
-    { x: labelX + 12, y: lineY, width: INDENT - 12, height: 0, look },
-  ] as const
+  const right = label.box.x + label.box.width
+  const lead =
+    service === undefined
+      ? [right, right + 8].map((x) => ({ x, y: centreY }))
+      : [{ x: labelX + 12, y: service.y + service.height }]
   return {
     ...EMPTY_ROW,
     id: key,
@@ -145,7 +165,7 @@ function memberRow(frame: Frame, line: Line, member: Member, prefix: string, top
     isDim,
     label,
     note,
-    wires: isShared ? [...fork, ...wires] : wires,
+    wires: wiresOf(line, marks, lead),
     cells,
     arcs: arcsOf(scene, items, marks),
     details,
@@ -155,7 +175,7 @@ function memberRow(frame: Frame, line: Line, member: Member, prefix: string, top
 /** The row of a Service without a workload, or with several. */
 function serviceRow(frame: Frame, line: Line, prefix: string, top: number): Row {
   const { scene, outline, pitch, related } = frame
-  const label = lineLabel(frame, line, prefix, top + pitch / 2)
+  const label = lineLabel(frame, line, prefix, top + pitch / 2 - LIFT)
   const name = rowName(line, undefined, outline, scene.texts)
   const note = noteAt(frame, serviceNote(line, scene.texts), label)
   return {
@@ -189,7 +209,9 @@ function countCells({ scene, columns }: Frame, folded: readonly Line[], lineY: n
       at: null,
       disk: null,
       hasVitals: false,
-      socket: null,
+      socket: { x, y: lineY },
+      lineY,
+      note: '',
     }
     return uids.length === 0 ? [] : [{ column, marks: [mark] }]
   })
@@ -336,7 +358,8 @@ export function layOutSmall(
     for (const line of section.shown) {
       const first = rows.length
       if (line.members.length !== 1) rows.push(serviceRow(frame, line, prefix, top()))
-      for (const member of line.members) rows.push(memberRow(frame, line, member, prefix, top()))
+      const service = rows[first]?.label?.box
+      for (const member of line.members) rows.push(memberRow(frame, line, member, prefix, top(), service))
       const box = rows[first]?.label?.box
       if (box !== undefined) labels.set(line.key, box)
     }

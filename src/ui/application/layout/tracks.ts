@@ -50,7 +50,7 @@ export function laneOf(
 ): Lane {
   const { from, to, isNamed, fails } = link
   const points = [...out, { x, y: out.at(-1)?.y ?? 0 }, { x, y: into.at(-1)?.y ?? 0 }, ...into.toReversed()]
-  return { from, to, points, isNamed, fails, isDim, isDropped: false, label: null }
+  return { from, to, points, pods: [], isNamed, fails, isDim, isDropped: false, label: null }
 }
 
 /** The clients' corner of the head. Its box names the first entrance, and counts the others. */
