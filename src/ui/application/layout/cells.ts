@@ -169,7 +169,9 @@ function asCards(scene: Scene, items: readonly Item[], column: Column, options: 
         ...cardWords(scene, item, width, options),
         disk: disk ?? null,
         hasVitals: vitals > 0,
-        note: isOffList ? firstFitting([scene.texts.marks.unplugged], width - SOCKET_X - 6, card.textSize) : '',
+        note: isOffList
+          ? firstFitting([scene.texts.marks.unplugged], width - SOCKET_X - 6, card.textSize)
+          : '',
       },
     ]
   })
