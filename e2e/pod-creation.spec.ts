@@ -79,7 +79,9 @@ test('the first lesson, from its first screen to the cause of its last step', {
     for (const step of ['5', '3', '13.2', '0']) {
       if (step === '5') await page.evaluate(() => window.vitrine!.seek('5'))
       else await page.getByRole('button', { name: step === '0' ? /^0/ : `Step ${step}`, exact: true }).click()
-      await expect(vitrine.column).toContainText(`Step ${step} of 13`)
+      await expect(
+        vitrine.column.getByText(vitrine.texts.architecture.stepOf(step), { exact: true }),
+      ).toBeVisible()
       await expect(vitrine.column.locator('[aria-current="step"] i')).toHaveText(step)
     }
     await page.evaluate(() => window.vitrine!.seek('3'))
