@@ -3,14 +3,13 @@
 
 import type { ApiMessage } from '../../cluster/api/messages.ts'
 import { PROBE_STREAM } from '../../cluster/api/probe-stream.ts'
-import type { RequestResult, TrafficRequest } from '../../cluster/network/traffic.ts'
 import type { LocalizedText } from '../../kernel/localized-text.ts'
-import type { Message } from '../../kernel/process.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import type { Pattern, RequestOf } from '../projections/milestones.ts'
-import { passageOf } from '../projections/passage-facts.ts'
 import { text } from '../projections/phrases/phrase.ts'
+import type { LoggedRequest } from '../projections/request-log.ts'
+import { isServed, RequestLog, streamOf } from '../projections/request-log.ts'
 import type { Experiment } from '../scenarios/experiment/experiment-schema.ts'
 import { durationMicros } from '../scenarios/scenario.ts'
 import type { LossCause } from './lost-requests.ts'
@@ -58,37 +57,29 @@ export function requestRowOf(declared: Experiment['requests'], sources: Sources)
 /** The requests of all request streams. A lost one is also a dot on the Pod to which it was sent. */
 function streamRow({ pods }: Sources): RequestRow {
   const commands = new Set<number>()
-  const open = new Map<number, { readonly at: number; target: string }>()
+  const log = new RequestLog(
+    (sent) =>
+      sent.message.stream !== PROBE_STREAM && (sent.message.stream !== 0 || commands.has(streamOf(sent))),
+  )
+  const begunAt = new Map<LoggedRequest, number>()
   const ended: EndedRequest[] = []
-  const end = (result: RequestResult, now: number): void => {
-    const request = open.get(result.visit)
-    if (request === undefined) return
-    open.delete(result.visit)
-    const { at, target } = request
-    const isLost = result.kind !== 'answered' || result.status >= 400
-    for (const lanes of pods) lanes.noteRequest(target, isLost, at)
-    const facts = isLost ? pods.flatMap((lanes) => lanes.facts()) : []
-    const isShort = pods.some((lanes) => lanes.lacksRefusedPod())
-    // Without lanes of Pods, nothing is known of the cause.
-    const cause = isLost && pods.length > 0 ? { cause: causeOfLoss(result, target, facts, isShort) } : {}
-    ended.push({ at, isLost, seconds: now - at, ...cause })
-  }
   return {
     title: text('Visitors', '访客'),
-    read(event, at) {
-      if (isMessage(event)) {
-        if (event.type !== 'traffic-request') return
-        const { visit, stream } = event.message as Message & TrafficRequest
-        // A stream's first request has no number. Its cause is the command.
-        const isOfStream = stream === 0 ? commands.has(event.cause) : stream !== PROBE_STREAM
-        if (visit === 0 && isOfStream) open.set(event.seq, { at, target: '' })
-      } else if (event.type === 'command' && event.command.type === 'send-requests') commands.add(event.seq)
-      else if (event.type === 'packet' && event.step !== 'routed') end(event.packet as RequestResult, at)
-      else if (event.type === 'hops') {
-        const { request = 0, target } = passageOf(event) ?? {}
-        const known = open.get(request)
-        if (known !== undefined && target !== undefined && target.pod !== '') known.target = target.pod
-      }
+    read(event, now) {
+      if (!isMessage(event) && event.type === 'command' && event.command.type === 'send-requests')
+        commands.add(event.seq)
+      const request = log.read(event)
+      if (request === null) return
+      const { lastPod, result } = request
+      if (result === null) return void begunAt.set(request, now)
+      const at = begunAt.get(request) ?? now
+      const isLost = !isServed(result)
+      for (const lanes of pods) lanes.noteRequest(lastPod, isLost, at)
+      const facts = isLost ? pods.flatMap((lanes) => lanes.facts()) : []
+      const isShort = pods.some((lanes) => lanes.lacksRefusedPod())
+      // Without lanes of Pods, nothing is known of the cause.
+      const cause = isLost && pods.length > 0 ? { cause: causeOfLoss(result, lastPod, facts, isShort) } : {}
+      ended.push({ at, isLost, seconds: now - at, ...cause })
     },
     ended: () => ended,
   }

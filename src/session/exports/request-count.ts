@@ -1,29 +1,30 @@
 // Counts the results of one request stream, and the time in which its Service was down. It reads the events as they happen.
 
-import type { Passage } from '../../cluster/network/datapath/hops.ts'
-import type { RequestResult, TrafficRequest } from '../../cluster/network/traffic.ts'
-import type { Message } from '../../kernel/process.ts'
+import type { RequestResult } from '../../cluster/network/traffic.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { isMessage } from '../../kernel/trace.ts'
 import type { ClusterView } from '../diagnosis/cluster-view.ts'
 import type { Branch } from '../history/branch.ts'
+import type { EndedRequest, LoggedRequest } from '../projections/request-log.ts'
+import { hasEnded, isServed, RequestLog } from '../projections/request-log.ts'
 import { backendsIn } from '../projections/services.ts'
+import { groupBy } from '../protocol/group-by.ts'
 import type { RequestCounts } from '../protocol/page-api.ts'
 
 const SECOND = 1_000_000
 
+/** A request with its verdict. */
 export interface CountedRequest {
   /** Microseconds of virtual time. */
   readonly at: number
   /** The name of the Pod that it was sent to. Null: no rule has chosen one. */
-  pod: string | null
+  readonly pod: string | null
   /** Null while it is on its way. */
-  isServed: boolean | null
+  readonly isServed: boolean | null
   /** For a failed request: the Pods that were listed behind the Service, and whose machines had power. */
-  behind: readonly string[]
-  /** For a failed request: how it ended, and the state of its Pod. */
-  failure?: string
+  readonly behind: readonly string[]
 }
+
+export const podNameOf = ({ target }: LoggedRequest): string | null => target?.pod.replace(/.*\//, '') ?? null
 
 /** Failed requests that went the same way. */
 export interface Loss {
@@ -83,75 +84,59 @@ export class RequestCount {
   /** The moment at which the stream was stopped. Null: it runs. */
   stoppedAt: number | null = null
   private readonly branch: Branch
-  private readonly stream: number
-  /** By the `seq` of their first message, oldest first. */
-  private readonly requests = new Map<number, CountedRequest>()
+  private readonly log: RequestLog
+  /** For each failed request: the Pods behind the Service, and how it ended in words. */
+  private readonly failures = new Map<LoggedRequest, { behind: readonly string[]; text: string }>()
 
   /** @param stream the `seq` of the command that has started it */
   constructor(branch: Branch, stream: number, service: string) {
     this.branch = branch
-    this.stream = stream
     this.service = service
+    // The first request of a stream has no number, and follows the command.
+    this.log = new RequestLog(
+      ({ seq, message }) =>
+        message.stream === stream || (message.stream === 0 && this.log.requests.length === 0 && seq > stream),
+    )
   }
 
   read(event: TraceEvent): void {
-    if (isMessage(event)) {
-      if (event.type !== 'traffic-request') return
-      const { visit: firstSeq, stream } = event.message as Message & TrafficRequest
-      // The first request of a stream has no number, and follows from the command.
-      const isOwn =
-        stream === this.stream || (stream === 0 && this.requests.size === 0 && event.seq > this.stream)
-      if (firstSeq === 0 && isOwn)
-        this.requests.set(event.seq, { at: event.at, pod: null, isServed: null, behind: [] })
-    } else if (event.type === 'hops') {
-      const { request, target, flow } = event.passage as Passage
-      const known = this.requests.get(request)
-      if (known !== undefined && target !== undefined && flow === 'client')
-        known.pod = target.pod.replace(/.*\//, '')
-    } else if (event.type === 'packet' && event.step !== 'routed') {
-      const result = event.packet as RequestResult
-      const { visit: firstSeq, status } = result
-      const known = this.requests.get(firstSeq)
-      if (known === undefined) return
-      known.isServed = event.step === 'answered' && status < 400
-      if (known.isServed) return
-      known.behind = this.podsBehind(event.at)
-      known.failure = `${endingOf(result)}; ${this.targetOf(known)}`
-    }
+    const request = this.log.read(event)
+    if (!hasEnded(request) || isServed(request.result)) return
+    const text = `${endingOf(request.result)}; ${this.targetOf(request)}`
+    this.failures.set(request, { behind: this.podsBehind(event.at), text })
   }
 
   /** True while a request is on its way. */
   get isOpen(): boolean {
-    return [...this.requests.values()].some(({ isServed }) => isServed === null)
+    return this.log.isOpen
   }
 
   get counts(): RequestCounts {
-    const all = [...this.requests.values()]
-    const countOf = (isServed: boolean): number => all.filter((one) => one.isServed === isServed).length
+    const all = this.log.requests.map((request) => ({
+      at: request.at,
+      pod: podNameOf(request),
+      isServed: request.result && isServed(request.result),
+      behind: this.failures.get(request)?.behind ?? [],
+    }))
     const down = downMicros(all, this.stoppedAt ?? this.branch.head)
     return {
-      served: countOf(true),
-      failed: countOf(false),
+      served: all.filter((one) => one.isServed).length,
+      failed: this.failures.size,
       downSeconds: Math.round(down / (SECOND / 10)) / 10,
     }
   }
 
   /** In English, for the report of a test. */
   get losses(): readonly Loss[] {
-    const groups = new Map<string, { readonly at: number; count: number }>()
-    for (const { at, failure } of this.requests.values()) {
-      if (failure === undefined) continue
-      const group = groups.get(failure) ?? { at, count: 0 }
-      group.count++
-      groups.set(failure, group)
-    }
-    return [...groups].map(([failure, { at, count }]) => ({
-      at,
-      text: `${count} to ${this.service}: ${failure}`,
+    const failed = this.log.requests.filter((request) => this.failures.has(request))
+    return [...groupBy(failed, (request) => this.failures.get(request)?.text)].map(([text, group]) => ({
+      at: group[0]?.at ?? 0,
+      text: `${group.length} to ${this.service}: ${text}`,
     }))
   }
 
-  private targetOf({ at, pod: name }: CountedRequest): string {
+  private targetOf(request: EndedRequest): string {
+    const [{ at }, name] = [request, podNameOf(request)]
     if (name === null) return 'no Pod was chosen'
     const { pods, hosts } = this.branch.projections.stage.at(this.branch.lengthAt(at))
     const pod = pods.values().find((one) => one.name === name)

@@ -8,8 +8,7 @@ import type {
   SendRequestsMessage,
   StopRequestsMessage,
 } from '../../cluster/network/request-streams.ts'
-import type { RequestResult, Target, TrafficRequest } from '../../cluster/network/traffic.ts'
-import type { Delivery, Message } from '../../kernel/process.ts'
+import type { RequestResult, Target } from '../../cluster/network/traffic.ts'
 import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import type { ClientRequest } from './answered-share.ts'
@@ -17,6 +16,8 @@ import { answeredShare } from './answered-share.ts'
 import { parseRegistryKey, registryKeyOf } from './facts.ts'
 import type { RequestColumn, RequestColumns } from './request-columns.ts'
 import { countClient, noColumns, withClient } from './request-columns.ts'
+import type { SentRequest } from './request-log.ts'
+import { isServed, requestEventOf, streamOf } from './request-log.ts'
 import type { VirtualServer } from './services.ts'
 import type { View } from './view.ts'
 
@@ -106,9 +107,11 @@ export const serviceRequestsView: View<ServiceRequestsState, ServiceRequests> = 
 }
 
 function reduceServiceRequests(requests: ServiceRequestsState, event: TraceEvent): ServiceRequestsState {
-  if (isMessage(event)) return event.type === 'traffic-request' ? begin(requests, event) : requests
-  if (event.type === 'hops') return aim(requests, event.passage as Passage)
-  if (event.type === 'packet' && event.step !== 'routed') return arrive(requests, event)
+  const news = requestEventOf(event)
+  if (news?.step === 'sent') return begin(requests, news.sent)
+  if (news?.step === 'routed') return aim(requests, news.passage)
+  if (news?.step === 'ended') return arrive(requests, news.result, event.at)
+  if (isMessage(event)) return requests
   if (event.type === 'process' && event.step === 'down') return takeAlong(requests, event.target)
   if (event.type === 'host' && event.step === 'down') return losePower(requests, event.target)
   if (event.type === 'network' && event.step === 'rules-synced') return followRules(requests, event)
@@ -132,14 +135,12 @@ function noteService(
   }
 }
 
-function begin(requests: ServiceRequestsState, event: Delivery): ServiceRequestsState {
-  // Only machines have a part for their network, such as `node-1/cni`. This request is for a program beside the cluster.
-  if (!event.to.includes('/')) return requests
-  const { asker, visit: firstSeq, stream } = event.message as Message & TrafficRequest
-  if (firstSeq !== 0 || stream === PROBE_STREAM) return requests
-  const { seq, sentAt: at, from, to, cause } = event
-  // The first request is caused by the command, whose `seq` is the number of the stream.
-  const service = requests.streams[stream === 0 ? cause : stream] ?? ''
+function begin(requests: ServiceRequestsState, sent: SentRequest): ServiceRequestsState {
+  const { seq, sentAt: at, from, to, message } = sent
+  const { asker, stream } = message
+  // Only machines have a part for their network, such as `node-1/cni`. Other requests are for a program beside the cluster.
+  if (!to.includes('/') || stream === PROBE_STREAM) return requests
+  const service = requests.streams[streamOf(sent)] ?? ''
   const entrance = machineOf(to)
   const request: RequestView = { seq, at, from, pod: asker.pod, entrance, service, to: null, end: null }
   const next = { ...requests, latest: [...requests.latest, request] }
@@ -256,18 +257,14 @@ const changeRequest = (
   latest: requests.latest.map((one) => (one.seq === seq ? { ...one, ...change } : one)),
 })
 
-function arrive(
-  requests: ServiceRequestsState,
-  event: RecordedEvent & { readonly type: 'packet' },
-): ServiceRequestsState {
-  const { visit: firstSeq, status, service: named, pod, distrust } = event.packet as RequestResult
+function arrive(requests: ServiceRequestsState, result: RequestResult, at: number): ServiceRequestsState {
+  const { visit: firstSeq, kind, status, service: named, pod, distrust } = result
   const request = requests.latest.find(({ seq }) => seq === firstSeq)
   if (request === undefined) return requests
-  // A client that gets "403 Forbidden" has not been served.
-  const ok = event.step === 'answered' && status < 400
+  const ok = isServed(result)
   const service = request.service === '' ? named : request.service
-  const how = event.step === 'answered' && status !== 0 ? String(status) : (distrust ?? event.step)
-  const next = changeRequest(requests, firstSeq, { service, end: { at: event.at, ok, how } })
+  const how = kind === 'answered' && status !== 0 ? String(status) : (distrust ?? kind)
+  const next = changeRequest(requests, firstSeq, { service, end: { at, ok, how } })
   const ended = next.latest.filter(({ end }) => end !== null)
   const oldest = ended.length > MAX_ENDED ? ended[0] : undefined
   const kept = { ...next, latest: next.latest.filter((one) => one !== oldest) }

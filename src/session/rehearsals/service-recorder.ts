@@ -2,11 +2,8 @@
 
 import type { Pod, Service } from '../../cluster/api/objects.ts'
 import { objectKey } from '../../cluster/api/objects.ts'
-import type { Passage } from '../../cluster/network/datapath/hops.ts'
-import type { RequestResult, TrafficRequest } from '../../cluster/network/traffic.ts'
 import { PROBER, probedPort } from '../../cluster/prober.ts'
-import type { Message } from '../../kernel/process.ts'
-import type { RecordedEvent, TraceEvent } from '../../kernel/trace.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
 import { isMessage } from '../../kernel/trace.ts'
 import { lastPodObject } from '../application/owners.ts'
 import { selects } from '../diagnosis/causes/endpoints.ts'
@@ -14,8 +11,10 @@ import type { Cluster } from '../diagnosis/cluster.ts'
 import { isLeaving, SECOND } from '../diagnosis/cluster.ts'
 import { subjectOf } from '../diagnosis/subject.ts'
 import type { CountedRequest, Outage } from '../exports/request-count.ts'
-import { outagesIn, podsBehind } from '../exports/request-count.ts'
+import { outagesIn, podNameOf, podsBehind } from '../exports/request-count.ts'
 import type { Branch } from '../history/branch.ts'
+import type { EndedRequest, LoggedRequest } from '../projections/request-log.ts'
+import { hasEnded, RequestLog } from '../projections/request-log.ts'
 import { lazyClusterAt } from './driver.ts'
 import { isDark, servingPods } from './workloads.ts'
 
@@ -23,10 +22,8 @@ import { isDark, servingPods } from './workloads.ts'
 export type Failure = 'none' | 'dark' | 'stopping' | 'starting' | 'error' | 'other'
 
 export interface Request extends CountedRequest {
-  /** The address that the rules chose. */
-  address?: string
   /** For a failed request. `subject` is the workload of its Pod, or empty. */
-  loss?: { readonly failure: Failure; readonly subject: string }
+  readonly loss?: { readonly failure: Failure; readonly subject: string }
 }
 
 /** The prober reaches a Service that has an address for all nodes, and a TCP port. The others are judged by their ready Pods. */
@@ -62,8 +59,11 @@ export class ServiceRecorder {
   private readonly branch: Branch
   private readonly byAddress: ReadonlyMap<string | undefined, ServiceRecord>
   private readonly unprobed: readonly ServiceRecord[]
-  /** By the `seq` of their first message. */
-  private readonly open = new Map<number, { readonly record: ServiceRecord; readonly request: Request }>()
+  private readonly log = new RequestLog(
+    ({ from, message }) => from === PROBER && this.byAddress.has(message.request.host),
+  )
+  /** The place of each open request in its Service's record. */
+  private readonly places = new Map<LoggedRequest, number>()
   /** The uids of the Pods that have been on a node without power. Their records may be outdated after its start, too. */
   private readonly interrupted = new Set<string>()
 
@@ -76,15 +76,10 @@ export class ServiceRecorder {
 
   /** @param length the number of events up to this one */
   read(event: TraceEvent, length: number): void {
-    if (isMessage(event)) {
-      if (event.from !== PROBER || event.type !== 'traffic-request') return
-      const record = this.byAddress.get((event.message as Message & TrafficRequest).request.host)
-      const request = { at: event.at, pod: null, isServed: null, behind: [] }
-      record?.requests.push(request)
-      if (record !== undefined) this.open.set(event.seq, { record, request })
-    } else if (event.type === 'hops') this.noteTarget(event.passage as Passage)
-    else if (event.type === 'packet' && event.step !== 'routed') this.noteEnd(event, length)
-    else if (event.type === 'host') {
+    const request = this.log.read(event)
+    if (request !== null) this.note(request, length, event.at)
+    if (isMessage(event)) return
+    if (event.type === 'host') {
       const cluster = lazyClusterAt(this.branch, length, event.at)
       if (event.step === 'down')
         for (const pod of cluster.podsOn(event.target)) this.interrupted.add(pod.metadata.uid)
@@ -103,39 +98,36 @@ export class ServiceRecorder {
     }
   }
 
-  private noteTarget({ request: firstSeq, target, flow }: Passage): void {
-    const { request } = this.open.get(firstSeq) ?? {}
-    if (request === undefined || target === undefined || flow !== 'client') return
-    request.pod = target.pod.replace(/.*\//, '')
-    request.address = target.address
+  private note(request: LoggedRequest, length: number, now: number): void {
+    const record = this.byAddress.get(request.host)
+    if (record === undefined) return
+    const begun = { at: request.at, pod: podNameOf(request), isServed: null, behind: [] }
+    if (!hasEnded(request)) return void this.places.set(request, record.requests.push(begun) - 1)
+    // The prober doesn't know an application's paths. A Pod that says "not found" to it has answered.
+    const isServed = request.result.kind === 'answered' && request.result.status < 500
+    const why = isServed ? {} : this.lossOf(record, request, lazyClusterAt(this.branch, length, now))
+    record.requests[this.places.get(request) ?? 0] = { ...begun, isServed, ...why }
+    this.places.delete(request)
   }
 
-  private noteEnd(event: RecordedEvent & { readonly type: 'packet' }, length: number): void {
-    const result = event.packet as RequestResult
-    const { record, request } = this.open.get(result.visit) ?? {}
-    if (record === undefined || request === undefined) return
-    this.open.delete(result.visit)
-    // A Pod that says "not found" to our path has answered.
-    request.isServed = result.kind === 'answered' && result.status < 500
-    if (request.isServed) return
-    const cluster = lazyClusterAt(this.branch, length, event.at)
-    const { namespace } = record.service.metadata
-    const pod = request.pod === null ? undefined : lastPodObject(cluster, `${namespace}/${request.pod}`)
-    request.behind = podsBehind(cluster.view, record.id)
-    request.loss =
-      pod === undefined
-        ? { failure: 'none', subject: '' }
-        : {
-            failure: this.failureOf(cluster, pod, request, result),
-            subject: subjectOf(cluster.workloadOf(pod)),
-          }
+  private lossOf(record: ServiceRecord, request: EndedRequest, cluster: Cluster): Partial<Request> {
+    const name = podNameOf(request)
+    const pod =
+      name === null ? undefined : lastPodObject(cluster, `${record.service.metadata.namespace}/${name}`)
+    return {
+      behind: podsBehind(cluster.view, record.id),
+      loss:
+        pod === undefined
+          ? { failure: 'none', subject: '' }
+          : { failure: this.failureOf(cluster, pod, request), subject: subjectOf(cluster.workloadOf(pod)) },
+    }
   }
 
-  private failureOf(cluster: Cluster, pod: Pod, { address }: Request, { kind }: RequestResult): Failure {
+  private failureOf(cluster: Cluster, pod: Pod, { target, result: { kind } }: EndedRequest): Failure {
     if (kind === 'answered') return 'error'
     if (isDark(cluster, pod) || this.interrupted.has(pod.metadata.uid)) return 'dark'
     // A StatefulSet's next Pod has the same name.
-    if (isLeaving(pod) || pod.status.podIP !== address) return 'stopping'
+    if (isLeaving(pod) || pod.status.podIP !== target?.address) return 'stopping'
     return kind === 'refused' ? 'starting' : 'other'
   }
 }
