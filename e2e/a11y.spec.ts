@@ -212,8 +212,8 @@ const drawings = {
   },
   application: {
     scenario: 'why-this-node',
-    moving: '.react-flow__viewport, .hop, .hop circle, .pod-place',
-    travelled: '.hop[data-state="done"], .hop[data-state="lost"], .node-verdict-text, .is-finding',
+    moving: '.hop, .hop-dot, .scores-pod',
+    travelled: '.hop[data-state="done"], .hop[data-state="lost"], .verdict, .program-news',
   },
 }
 

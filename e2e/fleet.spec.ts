@@ -65,7 +65,7 @@ test('a lesson can be opened in a cluster of another size', async ({ open }) => 
   expect((await vitrine.state()).nodes).toHaveLength(40)
 })
 
-test('a fleet in the lab has the switches of its control plane, and a line for the chosen Service', async ({
+test('a fleet in the lab has the switches of its control plane, and the names of its Services', async ({
   open,
 }) => {
   const vitrine = await open({ query: { scenario: 'lab', nodes: '20' } })
@@ -74,10 +74,10 @@ test('a fleet in the lab has the switches of its control plane, and a line for t
     for (const name of ['api', 'web'])
       await window.vitrine!.kubectl(`create service clusterip ${name} --tcp=80`)
   })
-  const line = vitrine.map.locator('.band')
-  await expect(line).toHaveAccessibleName(`${stage.service('api')}, ${stage.onList(0)}`)
-  await vitrine.thing('Service web').click()
-  await expect(line).toHaveAccessibleName(`${stage.service('web')}, ${stage.onList(0)}`)
+  for (const name of ['api', 'web'])
+    await expect(vitrine.thing(stage.service(name))).toHaveAccessibleName(
+      `${stage.service(name)}, ${stage.onList(0)}`,
+    )
   await vitrine.switchOf('etcd-2').click()
   await expect(vitrine.thing('etcd-2')).toHaveAccessibleName(new RegExp(stage.powerless))
 })

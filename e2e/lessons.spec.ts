@@ -244,9 +244,13 @@ test('a task begins without the losses of its lesson, and keeps its hint and its
   const vitrine = await open({ query: { scenario: 'node-down' } })
   const { column, texts } = vitrine
   await vitrine.finishLesson()
-  await expect(page.locator('.map-chart-missed')).toBeVisible()
+  await expect(vitrine.stage.getByRole('figure', { name: texts.timeline.strip })).toContainText(/\d{4} lost/)
   await column.getByRole('article').first().getByRole('button').click()
   await expect(page.locator('.request-totals')).toContainText(/\D0 lost/)
+  await expect(
+    vitrine.stage.getByRole('img', { name: /^Record of node-1/ }),
+    'the lesson’s picture',
+  ).toBeVisible()
   await vitrine.kubectl('scale deployment web --replicas=2')
   await vitrine.pass(10)
   await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-1' }))

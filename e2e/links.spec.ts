@@ -118,30 +118,7 @@ test('a scenario file of one’s own goes along with the link', async ({ open, b
   await other.context().close()
 })
 
-test('a line of the Map is pointed at, chosen, and broken from its menu', async ({ page, open }) => {
+test('a link with the older name of the Application view opens its step there', async ({ open }) => {
   const vitrine = await open({ query: { scenario: 'service-requests', step: 'lost', view: 'map' } })
-  await vitrine.settled()
-  const line = vitrine.stage.locator('.link').filter({ hasText: 'node-1/kube-proxy – kube-apiserver-1' })
-  const grip = line.locator('.link-grip')
-  // Things cover the ends of the line, and names may cover other parts. So click the middle of its free part.
-  const middle = await grip.evaluate((path: SVGPathElement) => {
-    const free = Array.from({ length: 50 }, (_, place) => {
-      const point = path.getPointAtLength((path.getTotalLength() * place) / 50)
-      const { x, y } = point.matrixTransform(path.getScreenCTM() ?? undefined)
-      return { x: Math.round(x), y: Math.round(y) }
-    }).filter(({ x, y }) => document.elementFromPoint(x, y) === path)
-    return free[free.length >> 1] ?? { x: 0, y: 0 }
-  })
-  await page.mouse.move(middle.x, middle.y)
-  await expect(line).toHaveAttribute('data-emphasis', 'hovered')
-  await page.mouse.click(middle.x, middle.y)
-  await expect(line).toHaveAttribute('data-emphasis', 'selected')
-  await page.mouse.click(middle.x, middle.y, { button: 'right' })
-  await page.getByRole('menuitem', { name: 'Cut the network' }).click()
-  // The reader has left the lesson, so the grid has taken the Map's place.
-  await expect
-    .poll(async () => (await vitrine.state()).faults)
-    .toContainEqual(
-      expect.objectContaining({ fault: 'partition', target: expect.stringMatching(/node-1.*~/) }),
-    )
+  await expect(vitrine.map).toContainText(vitrine.texts.stage.oldList)
 })

@@ -1,7 +1,7 @@
 // The lab left of the column: the stage, the time bar, and the dock with the terminal and the tools.
 
 import type { Locator } from '@playwright/test'
-import { overlap } from '../src/ui/map/layout/geometry.ts'
+import { overlap } from '../src/ui/marks/paths.ts'
 import type { VitrinePage } from './vitrine-page.ts'
 import { expect, hiddenNames, literally, test, unreadable } from './vitrine-page.ts'
 
@@ -98,7 +98,7 @@ test('the lab shows machines without power', async ({ page, open }) => {
     await vitrine.pass(30)
     await expect(timeBar).toContainText(/[1-9]\d lost/)
     await expect(timeBar).toContainText('node-1 off')
-    await expect(page.locator('.map-chart')).toHaveCount(0)
+    await expect(page.locator('.request-strip')).toHaveCount(0)
   })
 
   await test.step('each machine has a switch, and a root cause has its pin in both views', async () => {

@@ -218,7 +218,7 @@ test('clients stand still while the user has paused the lab', async ({ page, ope
   await vitrine.openShop()
   await vitrine.pass(5)
   await page.evaluate(() => window.vitrine!.pause())
-  const clients = page.locator('.grid-dots i')
+  const clients = page.locator('.walking-clients i')
   const places = () => clients.evaluateAll((all) => all.map((one) => one.getAttribute('style')))
   await expect(clients.first()).toBeAttached()
   await page.waitForTimeout(1_000)
@@ -229,14 +229,14 @@ test('clients stand still while the user has paused the lab', async ({ page, ope
   await expect.poll(places).not.toEqual(paused)
 })
 
-for (const [picture, scenario, selector] of [
-  ['Map', 'limits', '.traffic-lanes use'],
-  ['grid', 'rolling-update', '.grid-dots i'],
+for (const [picture, scenario] of [
+  ['close-up', 'limits'],
+  ['grid', 'rolling-update'],
 ] as const)
   test(`clients in the ${picture} move only while a lesson's step moves`, async ({ page, open }) => {
     await page.emulateMedia({ reducedMotion: 'no-preference' })
     await open({ query: { scenario } })
-    const clients = page.locator(selector)
+    const clients = page.locator('.walking-clients i')
     const places = () => clients.evaluateAll((all) => all.map((one) => one.outerHTML))
     await expect(clients.first()).toBeAttached()
     await page.waitForTimeout(1_000)
@@ -246,18 +246,6 @@ for (const [picture, scenario, selector] of [
     await page.locator('.go-on-button').click()
     await expect.poll(places).not.toEqual(still)
   })
-
-test('a drag leaves the Map on the stage', async ({ page, open }) => {
-  const vitrine = await open({ query: { scenario: 'limits' } })
-  const gauge = vitrine.stage.getByRole('img', { name: /^CPU / })
-  await gauge.hover()
-  await vitrine.settled()
-  const before = await gauge.boundingBox()
-  await page.mouse.down()
-  await page.mouse.move(20, 800, { steps: 3 })
-  await page.mouse.up()
-  expect(await gauge.boundingBox()).toEqual(before)
-})
 
 test('presses of Continue while a lesson loads count as one', async ({ page, open }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })

@@ -47,13 +47,13 @@ export class VitrinePage {
 
   async settled(): Promise<void> {
     // The first step about a subject fetches the code that draws it.
-    await expect(this.stage.locator('.react-flow__node-windows:empty, .pod-open:empty')).toHaveCount(0)
+    await expect(this.stage.locator('.close-up-room:empty')).toHaveCount(0)
     await isSettled(this.page)
   }
 
   // ── the stage ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** The Map, the Architecture view or the Packet view, whichever is shown. */
+  /** The Application view, the Architecture view or the Packet view, whichever is shown. */
   get stage(): Locator {
     return this.map.or(this.figure).or(this.packet)
   }
@@ -257,7 +257,7 @@ export class VitrinePage {
   }
 }
 
-/** Finds things in the lesson's focus whose names are outside the stage, covered, or crossed by a lane. */
+/** Finds things whose names are outside the stage, or covered. */
 export const hiddenNames = ({ stage }: VitrinePage): Promise<string[]> =>
   stage.evaluate((box) => {
     const room = box.getBoundingClientRect()
@@ -270,13 +270,8 @@ export const hiddenNames = ({ stage }: VitrinePage): Promise<string[]> =>
       }
       return null
     }
-    // `elementFromPoint` ignores packets and their numbers, so compare their positions.
-    const above = [...box.querySelectorAll('.pill:not(.is-spare), .hop-number rect')]
-      .map((element) => element.getBoundingClientRect())
-      .filter(({ width }) => width > 0)
-    const lanes = [...box.querySelectorAll('.lane')].map((lane) => lane.getBoundingClientRect())
     return [...box.querySelectorAll('[data-stage-item]')].flatMap((item) => {
-      const name = item.closest('.is-aside, [inert]') === null ? nameOf(item) : null
+      const name = item.closest('[inert]') === null ? nameOf(item) : null
       if (name === null) return []
       const { left, top, bottom, ...text } = name.getBoundingClientRect().toJSON() as DOMRect
       // A long name is cut off at the edge of its thing.
@@ -286,26 +281,19 @@ export const hiddenNames = ({ stage }: VitrinePage): Promise<string[]> =>
       const isFree = [0.1, 0.5, 0.9].every((share) => {
         const x = left + (right - left) * share
         const seen = document.elementFromPoint(x, middle)
-        const isUnder = above.some(
-          (cover) => x > cover.left && x < cover.right && middle > cover.top && middle < cover.bottom,
-        )
-        return seen !== null && item.contains(seen) && !isUnder
+        return seen !== null && item.contains(seen)
       })
-      const isCrossed = lanes.some(
-        (lane) => lane.left < right && lane.right > left && lane.top < bottom && lane.bottom > top,
-      )
-      if (isInside && isFree && !isCrossed) return []
-      const fault = isInside ? (isFree ? 'crossed by a lane' : 'covered') : 'outside'
-      return [`${item.getAttribute('aria-label')}: ${fault}`]
+      if (isInside && isFree) return []
+      return [`${item.getAttribute('aria-label')}: ${isInside ? 'covered' : 'outside'}`]
     })
   })
 
-/** Finds truncated names on the stage, and text too small to read. Things that the step doesn't mention may be truncated. */
+/** Finds truncated names on the stage, and text too small to read. */
 export const unreadable = ({ stage }: VitrinePage, least = 11.5): Promise<string[]> =>
   stage.evaluate((box, pixels) => {
     const found: string[] = []
     for (const item of box.querySelectorAll<HTMLElement>('[data-stage-item]')) {
-      if (item.closest('.is-aside, [inert]') !== null) continue
+      if (item.closest('[inert]') !== null) continue
       const name = item.querySelector<HTMLElement>('strong, b, .member-name') ?? item
       const said = item.getAttribute('aria-label') ?? ''
       if (name.scrollWidth > name.clientWidth + 1 && getComputedStyle(name).textOverflow === 'ellipsis')

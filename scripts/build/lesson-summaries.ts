@@ -35,7 +35,7 @@ async function summaryOf({ scenario, part }: BuiltInScenario): Promise<LessonSum
     steps: steps.map((step) => lessonStepText(scenario, step).id),
     ends: steps.map((step) => step.milestones.at(-1)?.id ?? lessonStepText(scenario, step).id),
     firstView: steps[0] === undefined ? 'application' : lessonStepText(scenario, steps[0]).view,
-    hasGrid: steps[0] === undefined || lessonStepText(scenario, steps[0]).hasGrid,
+    firstCloseUp: steps[0] === undefined ? null : lessonStepText(scenario, steps[0]).closeUp,
     ...(experiment === undefined ? {} : { experiment: { question: experiment.question } }),
     minutes: { en: minutes('en'), 'zh-CN': minutes('zh-CN') },
   }

@@ -5,7 +5,7 @@ import type { Rolldown } from 'vite'
 
 const APP = '/src/hosts/page/app.tsx'
 const START_PAGE = '/src/hosts/page/start-page/start-page.tsx'
-const MAP = '/src/ui/map/map-view.tsx'
+const CLOSE_UP = '/src/ui/close-ups/close-up-view.tsx'
 const GRID = '/src/ui/application/application-view.tsx'
 const ARCHITECTURE = '/src/ui/architecture/architecture-view.tsx'
 
@@ -24,10 +24,9 @@ function isImportedBy(root: string, id: string, context: Rolldown.ChunkingContex
 const CHUNKS = [
   { name: 'shared-parts', importers: [APP, START_PAGE] },
   { name: 'lesson-parts', importers: [APP] },
-  { name: 'item-parts', importers: [MAP, ARCHITECTURE, GRID] },
-  { name: 'diagram-parts', importers: [MAP, ARCHITECTURE] },
-  { name: 'pod-parts', importers: [MAP, GRID] },
-  { name: 'map-parts', importers: [MAP] },
+  { name: 'item-parts', importers: [CLOSE_UP, ARCHITECTURE, GRID] },
+  { name: 'pod-parts', importers: [CLOSE_UP, GRID] },
+  { name: 'frame-parts', importers: [CLOSE_UP] },
 ]
 
 const partsOf = (id: string, context: Rolldown.ChunkingContext): string | undefined =>

@@ -25,8 +25,8 @@ function largestChunk(...beginnings: readonly string[]): string {
 
 const language = largestChunk(...languages.map((one) => `${one}-`))
 const always = [language, largestChunk('first-frame-')]
-/** A lesson begins in one of these, and loads the other after its first frame. One with the grid needs no Map. */
-const views = ['map-view', 'architecture-view']
+/** A lesson begins in one of these, and loads the other after its first frame. One with the grid needs no close-up. */
+const views = ['close-up-view', 'architecture-view']
 
 /**
  * On a slow phone connection (1.6 Mbit/s), 250 KB take a little more than a second, and 900 KB four and a half. About 60 KB of the

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { root } from '../run/install.mjs'
-import { borrowedByMap, classesIn, findDesignFaults, pictures } from './design.ts'
+import { findDesignFaults, pictures } from './design.ts'
 import { readSources } from './source-tree.ts'
 
 const sources = readSources(root, 'src')
@@ -13,8 +13,6 @@ test('the page keeps to its design', () => {
 
 test('no exception is stale', () => {
   expect(pictures.filter((start) => !sources.some(({ path }) => path.startsWith(start)))).toEqual([])
-  const ofMap = sources.filter(({ path }) => /^src\/ui\/map\/.*\.css$/.test(path)).flatMap(classesIn)
-  expect(borrowedByMap.filter((borrowed) => !ofMap.some(({ name }) => name === borrowed))).toEqual([])
 })
 
 test.each([
@@ -33,8 +31,8 @@ test.each([
 })
 
 test('a picture may have its own sizes, but no raw button', () => {
-  expect(faultsOf({ 'src/ui/map/a.tsx': '<text fontSize={12} />' })).toEqual([])
-  expect(faultsOf({ 'src/ui/map/a.tsx': '<button />' })).toHaveLength(1)
+  expect(faultsOf({ 'src/ui/marks/a.tsx': '<text fontSize={12} />' })).toEqual([])
+  expect(faultsOf({ 'src/ui/marks/a.tsx': '<button />' })).toHaveLength(1)
 })
 
 test.each([
@@ -50,7 +48,7 @@ test.each([
 ])('%s is refused outside the design and the pictures', (declaration) => {
   const text = `p {\n${declaration} }`
   expect(faultsOf({ 'src/ui/a/a.css': text })).toEqual([expect.stringContaining(`a.css:2: ${declaration}`)])
-  expect(faultsOf({ 'src/ui/design/a.css': text, 'src/ui/map/a.css': text })).toEqual([])
+  expect(faultsOf({ 'src/ui/design/a.css': text, 'src/ui/marks/a.css': text })).toEqual([])
 })
 
 test.each([

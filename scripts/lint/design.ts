@@ -19,20 +19,20 @@ export const pictures = [
   'src/ui/architecture/etcd-log/',
   'src/ui/architecture/messages/messages.css',
   'src/ui/architecture/operators/operators.css',
+  'src/ui/close-ups/',
+  'src/ui/contents/values.css',
   'src/ui/diagram/diagnosis-pins/pin.css',
   'src/ui/diagram/diagram-item.css',
-  'src/ui/map/',
+  'src/ui/marks/',
   'src/ui/packet/machine.css',
   'src/ui/packet/packet-card.css',
   'src/ui/packet/packet-view.css',
+  'src/ui/service-requests/request-chart.css',
+  'src/ui/service-requests/clients.css',
   'src/features/lab/ui/rehearsals/picture/',
   'src/features/lessons/ui/experiment/chart/',
   'src/features/practice/ui/incident/shop.css',
 ]
-
-/** The Map still restyles these classes of `diagram/` and `contents/`. The list may only get shorter. */
-export const borrowedByMap = ['stage-item', 'fault-mark', 'held', 'setting', 'value']
-const MAP = 'src/ui/map/'
 
 /** React Flow and CodeMirror write these. */
 const LIBRARY_CLASS = /^(?:react-flow|cm-|dragging$)/
@@ -115,7 +115,7 @@ interface StyledClass {
   readonly place: string
 }
 
-export function classesIn({ path, text }: SourceFile): readonly StyledClass[] {
+function classesIn({ path, text }: SourceFile): readonly StyledClass[] {
   const found: StyledClass[] = []
   parseCss(text).walkRules((rule) => {
     for (const [, name = ''] of rule.selector.replace(/"[^"]*"/g, '').matchAll(/\.([a-zA-Z][\w-]*)/g))
@@ -135,9 +135,7 @@ function checkClasses(sheets: readonly SourceFile[], code: readonly SourceFile[]
   // The design also has classes for everyone to write, such as `visually-hidden`.
   const isWritten = ({ name, part }: StyledClass): boolean =>
     part === DESIGN || [name, ...beginningsOf(name)].some((word) => written.get(part)?.has(word))
-  const styled = sheets
-    .flatMap(classesIn)
-    .filter(({ name, part }) => !LIBRARY_CLASS.test(name) && !(part === MAP && borrowedByMap.includes(name)))
+  const styled = sheets.flatMap(classesIn).filter(({ name }) => !LIBRARY_CLASS.test(name))
   const owned = styled.filter((one) => isWritten(one) && !STATE_CLASS.test(one.name))
   const advice = 'Pass a class of your own, or set an attribute or custom property that the owner reads.'
   return styled.flatMap((one) => {

@@ -26,7 +26,7 @@ import { useView } from '../../ui/store/view.ts'
 import { PassedBanner } from '../../ui/timeline/passed-banner.tsx'
 import { ApplicationTab } from './application-tab.tsx'
 import { ClickerButton, Column, CreationPanel, PastNotice } from './column.tsx'
-import { ApplicationView, ArchitectureView, MapView } from './diagram-views.ts'
+import { ArchitectureView, loadApplication } from './diagram-views.ts'
 import { Dialog, DialogPanel } from './dialog-panel.tsx'
 import { Failure, HostFailed, PageFailed } from './failure.tsx'
 import { Header } from './header.tsx'
@@ -56,18 +56,11 @@ const PacketView = lazy(() =>
 /** A lesson begins without these parts. If one can't be loaded now, it is tried again when it is drawn. */
 function loadLateParts(): void {
   const steps = useView.getState().scenario?.steps ?? []
-  const parts = [
-    ...(steps.some(({ hasGrid }) => hasGrid) ? [ApplicationView] : []),
-    ...(steps.some(({ hasGrid }) => !hasGrid) ? [MapView] : []),
-    ArchitectureView,
-    ProofView,
-    LessonEnd,
-    ChallengeCard,
-    CreationPanel,
-    ClickerButton,
-    Dialog,
-  ]
-  Promise.all([...parts.map((part) => part.load()), loadTimeline(), loadDock()]).catch(() => undefined)
+  const parts = [ArchitectureView, ProofView, LessonEnd, ChallengeCard, CreationPanel, ClickerButton, Dialog]
+  const pictures = [...new Set(steps.map(({ closeUp }) => closeUp))].map(loadApplication)
+  Promise.all([...pictures, ...parts.map((part) => part.load()), loadTimeline(), loadDock()]).catch(
+    () => undefined,
+  )
 }
 
 /** Outside a lesson, the clock rests this long after each step of the followed Pod. */

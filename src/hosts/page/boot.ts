@@ -34,7 +34,7 @@ import { reasonOf } from '../../ui/store/reason-of.ts'
 import { overrideSettings, useSettings } from '../../ui/store/settings.ts'
 import { useView } from '../../ui/store/view.ts'
 import { installAutomation } from './automation.ts'
-import { ApplicationView, ArchitectureView, MapView } from './diagram-views.ts'
+import { ArchitectureView, loadApplication } from './diagram-views.ts'
 import { watchDrops } from './drops.ts'
 import { keepForOffline } from './offline.ts'
 import { loadPracticeParts } from './practice-parts.ts'
@@ -58,6 +58,7 @@ export async function boot(startHost: () => HostConnection): Promise<ComponentTy
     dropScreen: address.application === 'new' && sharedOrKept(address) === null,
     course: address.notes || address.results || isList || address.exam !== null,
   })
+  if (address.marks) return (await import('../../ui/marks/gallery.tsx')).Gallery
   const page = address.experiment
     ? showExperiment(address, startHost)
     : address.notes
@@ -115,10 +116,10 @@ async function showCluster(address: PageAddress, connection: HostConnection): Pr
 
 /** Loads the page together with the view of its first frame, so that both appear at once. */
 async function loadApp({ view, scenario }: PageAddress): Promise<ComponentType> {
-  const { firstView = 'application', hasGrid = true } = lessonNamed(scenario ?? defaultScenario) ?? {}
+  const { firstView = 'application', firstCloseUp = null } = lessonNamed(scenario ?? defaultScenario) ?? {}
   const [{ App }] = await Promise.all([
     import('./app.tsx'),
-    ((view ?? firstView) === 'architecture' ? ArchitectureView : hasGrid ? ApplicationView : MapView).load(),
+    (view ?? firstView) === 'architecture' ? ArchitectureView.load() : loadApplication(firstCloseUp),
   ])
   return App
 }

@@ -45,7 +45,7 @@ export function firstFrame(own: Scenario, isFree: boolean): Frame {
   // The start page looks back at step 0 before its simulation has started.
   if (isFree) player.follower.follow({ pod: null, restMillis: null })
   const hasGrid =
-    !isFree && (scenarioView(session).steps[0]?.hasGrid === true || scenario.chapters.length === 0)
+    !isFree && (scenarioView(session).steps[0]?.closeUp === null || scenario.chapters.length === 0)
   return new Screen(session, player, new Lesson(session)).frame(
     undefined,
     hasGrid ? new ApplicationReader() : undefined,

@@ -452,7 +452,6 @@ export function scenarioView({ scenario, seed }: Pick<Session, 'scenario' | 'see
     about: scenario.about,
     seed,
     topology: scenario.topology,
-    toScale: scenario.toScale,
     parts: scenario.parts,
     ...(scenario.hasSteps ? { hasSteps: true } : {}),
     ...(scenario.experiment === undefined ? {} : { hasExperiment: true }),

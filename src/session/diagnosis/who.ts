@@ -22,7 +22,7 @@ export interface Who extends SubjectParts {
 /** Longer lists show only their length. */
 const MAX_NAMED = 3
 
-/** The end of a generated name, which the Map shows, too. Kubernetes draws these five characters without vowels. */
+/** The end of a generated name, which a Pod's mark shows, too. Kubernetes draws these five characters without vowels. */
 export const shortPodName = (name: string): string => /-([b-df-hj-np-tv-z2-9]{5})$/.exec(name)?.[1] ?? name
 
 export function whoOf(subjects: readonly string[]): Who {

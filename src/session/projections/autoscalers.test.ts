@@ -57,7 +57,14 @@ test('the wait before scaling down counts down to the change', async () => {
 
 test('one without figures says why, until it is deleted', async () => {
   const { page, shown } = await scaled('10m', '--cpu=50% --max=9', '')
-  expect(shown()).toEqual({ min: 1, max: 9, goal: '50%', decision: 'no-request' })
+  expect(shown()).toEqual({
+    min: 1,
+    max: 9,
+    goal: '50%',
+    decision: 'no-request',
+    target: 'default/web',
+    history: [],
+  })
   page.type('set resources deployment web --requests=cpu=20m')
   page.wait(60)
   expect(shown()?.decision).toMatchObject({ use: 50 })

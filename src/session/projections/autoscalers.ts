@@ -20,6 +20,7 @@ type SourceName = 'resource' | 'containerResource' | 'pods' | 'object' | 'extern
 /** The parts of the stored object that matter here. */
 interface HorizontalPodAutoscaler {
   readonly spec: {
+    readonly scaleTargetRef: { readonly name: string }
     readonly minReplicas?: number
     readonly maxReplicas: number
     readonly metrics?: readonly Readonly<Partial<Record<SourceName, MetricSource>>>[]
@@ -40,7 +41,14 @@ export interface AutoscalerView {
   /** The target of its first metric, as the manifest has it: `50%`, `200m`. */
   readonly goal: string
   readonly decision: ReplicaDecision | AutoscalerProblem
+  /** The workload that it scales, as `namespace/name`. */
+  readonly target: string
+  /** Its newest decisions, oldest first: the moment in microseconds, the load in Pods at their target, and the Pods that it had. */
+  readonly history: readonly { readonly at: number; readonly load: number; readonly have: number }[]
 }
+
+/** Ten minutes, at one decision in 15 seconds. */
+const MAX_HISTORY = 40
 
 /** Keyed by `namespace/name`. */
 type Autoscalers = Readonly<Record<string, AutoscalerView>>
@@ -57,7 +65,9 @@ function reduce(all: Autoscalers, event: TraceEvent): Autoscalers {
   const known = all[event.key]
   if (fact.did !== 'compute-replicas' || known === undefined) return all
   const { did: _did, target: _target, ...decision } = fact
-  return { ...all, [event.key]: { ...known, decision } }
+  const { pods, use, goal, have } = decision
+  const history = [...known.history.slice(1 - MAX_HISTORY), { at: event.at, load: (pods * use) / goal, have }]
+  return { ...all, [event.key]: { ...known, decision, history } }
 }
 
 function store(all: Autoscalers, event: RecordedEvent & { readonly type: 'storage' }): Autoscalers {
@@ -76,6 +86,8 @@ function store(all: Autoscalers, event: RecordedEvent & { readonly type: 'storag
       max: spec.maxReplicas,
       goal: averageValue ?? value ?? `${averageUtilization}%`,
       decision: problemIn(status) ?? known?.decision ?? 'new',
+      target: key.replace(/[^/]*$/, spec.scaleTargetRef.name),
+      history: known?.history ?? [],
     },
   }
 }

@@ -2,7 +2,7 @@
 import type { RecordedEvent } from '../../kernel/trace.ts'
 import type { StageState } from './stage-state.ts'
 import { change } from './stage-state.ts'
-import type { ContainerView } from './stage-view.ts'
+import type { ContainerView, UsageSample } from './stage-view.ts'
 
 /** Changes one container. The cluster's own Pods aren't drawn, so they stay as they are. */
 export function changeContainer(
@@ -25,7 +25,30 @@ export function reduceUsage(
   const { throttled, answerMillis, qosClass } = event
   const cpu = { used: event.cpu, request: event.cpuRequest, limit: event.cpuLimit }
   const memory = { used: event.memory, request: event.memoryRequest, limit: event.memoryLimit }
-  return changeContainer(stage, event, () => ({ usage: { cpu, memory, throttled, answerMillis, qosClass } }))
+  const sample = { at: event.at, cpu: event.cpu, memory: event.memory, throttled }
+  return changeContainer(stage, event, ({ usage }) => ({
+    usage: {
+      cpu,
+      memory,
+      throttled,
+      answerMillis,
+      qosClass,
+      samples: withSample(usage?.samples ?? [], sample),
+    },
+  }))
+}
+
+const KEPT_MICROS = 60_000_000
+/** Of the figures within such a span, only the last one is kept. */
+const SAMPLE_MICROS = 2_000_000
+
+function withSample(samples: readonly UsageSample[], sample: UsageSample): readonly UsageSample[] {
+  const spanOf = ({ at }: UsageSample): number => Math.ceil(at / SAMPLE_MICROS)
+  const first = Math.max(
+    0,
+    samples.findLastIndex(({ at }) => at < sample.at - KEPT_MICROS),
+  )
+  return [...samples.slice(first).filter((one) => spanOf(one) < spanOf(sample)), sample]
 }
 
 export function reduceNodeMemory(

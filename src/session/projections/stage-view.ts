@@ -95,6 +95,16 @@ export interface ResourceUse {
 export interface UsageView extends Pick<ContainerUsage, 'throttled' | 'answerMillis' | 'qosClass'> {
   readonly cpu: ResourceUse
   readonly memory: ResourceUse
+  /** The use of about the last minute, oldest first. Each holds until the next one, and the last one is the newest figure. */
+  readonly samples: readonly UsageSample[]
+}
+
+export interface UsageSample {
+  /** In microseconds. */
+  readonly at: number
+  readonly cpu: number
+  readonly memory: number
+  readonly throttled: boolean
 }
 
 export interface ProbeView extends ProbeTurnFacts {

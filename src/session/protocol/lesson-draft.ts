@@ -1,6 +1,7 @@
 // A lesson in steps while somebody edits it, and what the host says about it.
 
 import type { GivenText, LocalizedText } from '../../kernel/localized-text.ts'
+import type { CloseUp } from './close-ups.ts'
 import type { FaultSpec } from './fault-spec.ts'
 
 interface BesideLine {
@@ -23,7 +24,7 @@ export type DraftOperation =
   | { readonly settle: string }
   | { readonly until: readonly unknown[] }
 
-export type DraftView = 'architecture' | 'application' | 'packet'
+export type DraftView = 'architecture' | 'application' | 'packet' | CloseUp
 
 export interface DraftStep {
   /** `right` counts from 1. */

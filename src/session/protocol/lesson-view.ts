@@ -1,7 +1,10 @@
 // The data of a lesson for the page: the texts of its steps are sent once, the current position with each frame.
 
 import type { LocalizedText } from '../../kernel/localized-text.ts'
+import type { PodContents } from '../projections/contents-view.ts'
 import type { DecisionView } from '../projections/inspection.ts'
+import type { PodView } from '../projections/stage-view.ts'
+import type { CloseUp } from './close-ups.ts'
 import type { MessageLabel } from './creation-view.ts'
 import type { PacketStop } from './packet-view.ts'
 
@@ -52,8 +55,8 @@ export interface LessonStepText {
   readonly known: boolean
   /** The view that shows it, unless the reader has chosen another. */
   readonly view: 'architecture' | 'application' | 'packet'
-  /** True if the Application view shows the grid in this step, and not a close-up of the Map. */
-  readonly hasGrid: boolean
+  /** What the Application view shows in this step. Null: the whole grid. */
+  readonly closeUp: CloseUp | null
 }
 
 /** One hop of a step's motion: messages that travel together, or something that a component does by itself. */
@@ -174,8 +177,10 @@ export interface LessonView {
   readonly seats: number
   /** The first moment that the step shows, in microseconds. */
   readonly beganAt: number
-  /** The Pod that the stage shows from inside, `namespace/name`, and its machine. */
-  readonly opened: { readonly pod: string; readonly node: string } | null
+  /** The Pod that the stage shows from inside, at its last moment in this step. */
+  readonly opened: PodView | null
+  /** For a close-up of files: what each Pod held when the step began, by uid. Else null. */
+  readonly heldBefore: Readonly<Record<string, PodContents>> | null
   /** Null: the step doesn't follow a packet. */
   readonly packet: PacketStop | null
   readonly proof: Proof

@@ -53,8 +53,6 @@ export interface ScenarioView extends ScenarioSummary {
     /** True if the members of etcd run on the control plane machines. */
     readonly stacked?: boolean | undefined
   }
-  /** True if Pods on the Map are as wide as their share of the machine's CPU. */
-  readonly toScale?: boolean | undefined
   /** The parts of the program in a Docker container, by the container's name. They are only labels. */
   readonly parts?: Readonly<Record<string, readonly string[]>> | undefined
   readonly chapters: readonly ChapterText[]

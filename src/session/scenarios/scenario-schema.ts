@@ -5,6 +5,7 @@ import * as z from 'zod/mini'
 import { upTo, within } from '../input/basic-schemas.ts'
 import { ETCD_SIZES, LIMITS } from '../input/limits.ts'
 import { requestStreamSpec } from '../input/request-stream-spec.ts'
+import { CLOSE_UPS } from '../protocol/close-ups.ts'
 import { experiment } from './experiment/experiment-schema.ts'
 import { milestoneHop } from './hop-schema.ts'
 import { coursePlace, lessonTests } from './lesson-schema.ts'
@@ -13,9 +14,9 @@ import { expectation, factPattern, operation } from './operation-schema.ts'
 import { duration, fault, identifier, list, name, restDuration, text } from './scenario-values.ts'
 import { topology } from './topology-schema.ts'
 
-/** Older files call the Application view `map`. */
+/** A close-up is shown in the Application view. Older files call that view `map`. */
 const view = z.pipe(
-  z.enum(['architecture', 'application', 'map', 'packet']),
+  z.enum(['architecture', 'application', 'map', 'packet', ...CLOSE_UPS]),
   z.transform((name) => (name === 'map' ? 'application' : name)),
 )
 
@@ -79,7 +80,7 @@ const milestone = z.strictObject({
     .optional(list(name))
     .check(
       z.describe(
-        'What to look at: processes, nodes, `etcd`, `control-plane`, `nodes`, `pods/NAMESPACE/NAME`; `etcd-log`: in the Architecture view, the log of each member of etcd; `application` (or `owners`): the grid of Services and nodes, for the whole lesson if its own `look` says so; `replicasets`: the grid, with a band for each ReplicaSet; `permissions`: how kube-apiserver authorizes and admits a request; `rules`: the list by which each machine forwards requests; `records`: what the records say, above each machine; `programs`: the programs inside the named machines; `contents`: the variables, files and volumes of their Pods; `usage`: what containers use, beside their requests and limits; `probes`: the grid, with their probes. Absent: whoever takes part.',
+        'What to look at: processes, nodes, `etcd`, `control-plane`, `nodes`, `pods/NAMESPACE/NAME`; `etcd-log`: in the Architecture view, the log of each member of etcd; `application` (or `owners`): the grid of Services and nodes, for the whole lesson if its own `look` says so; `replicasets`: the grid, with a band for each ReplicaSet; `probes`: the grid, with the probes of its Pods. In `view: row`, the control plane opens for `records`: what they say about each node; `quota`: how a ResourceQuota refuses a Pod; or `permissions`: how a request is authorized. `contents`, `programs`, `rules` and `usage` are older spellings of the views `files`, `programs`, `lists` and `gauges`. Absent: whoever takes part.',
       ),
     ),
   view: z
@@ -233,13 +234,15 @@ export const scenarioFile = z
       .check(z.describe('What is done before the story starts, so that the cluster is not empty.')),
     view: z
       .optional(view)
-      .check(z.describe('The view that the lesson begins with. Absent: the Application view.')),
+      .check(
+        z.describe(
+          'The view that the lesson begins with. Absent: the Application view. It can show a close-up: `row` (the nodes above one Service), `pod`, `files`, `gauges`, `load` (an autoscaler), `lists` (of endpoints), `terminals`, `scores` (of the scheduler), `programs` (of a node) or `disks` (of etcd).',
+        ),
+      ),
     look: z
       .optional(list(name))
       .check(z.describe('What matters before anything happens, as in a milestone. Absent: everything.')),
-    toScale: z
-      .optional(z.boolean())
-      .check(z.describe('For lessons about room: Pods on the Map are as wide as their share of the CPU.')),
+    toScale: z.optional(z.boolean()).check(z.describe('The older spelling of `view: scores`.')),
     parts: z
       .optional(z.record(name, list(name)))
       .check(

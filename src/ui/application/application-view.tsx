@@ -5,26 +5,33 @@ import '../diagram/diagram-item.css'
 import './application.css'
 import type { CSSProperties, UIEvent } from 'react'
 import { memo, useCallback, useEffect, useRef, useState } from 'react'
+import type { StageView } from '../../session/protocol/views.ts'
 import { Input } from '../design/controls/field.tsx'
 import { useSize } from '../design/use-size.ts'
 import { moveFocus } from '../diagram/arrow-focus.ts'
 import { ContextMenuLayer } from '../diagram/context-menu/menu-layer.tsx'
 import { FirstTabStop } from '../diagram/tab-stop.ts'
 import { useTexts } from '../i18n/use-texts.ts'
+import { nodeLookOf } from '../marks/looks.ts'
+import { NodeMark } from '../marks/marks.tsx'
+import { RequestStrip } from '../service-requests/request-strip.tsx'
+import { WalkingClients } from '../service-requests/walking-clients.tsx'
 import { request } from '../store/host.ts'
 import { useMode } from '../store/mode.ts'
+import { rememberLast } from '../store/remember-last.ts'
 import { select, subjectKey } from '../store/selection.ts'
 import { followed, useView } from '../store/view.ts'
-import { ClientDots } from './client-dots.tsx'
 import { ControlStrip } from './control-strip.tsx'
 import { GridHead } from './grid-head.tsx'
 import { GridRow } from './grid-row.tsx'
 import { HopCaption } from './hop-caption.tsx'
 import { Lanes } from './lanes.tsx'
-import type { Grid } from './layout/grid.ts'
+import type { Column, Grid } from './layout/grid.ts'
 import { Legend } from './legend.tsx'
 import { Monolith } from './monolith.tsx'
+import { useCutFrom } from './network-cuts.ts'
 import { styleOf, units } from './places.ts'
+import { wayOf } from './request-ways.ts'
 import { useApplicationTexts } from './texts.ts'
 import { useGrid } from './use-grid.ts'
 
@@ -96,6 +103,7 @@ export function ApplicationView() {
             {below === 0 ? null : <b className="application-more">{texts.moreRows(below)}</b>}
           </div>
         ) : null}
+        <RequestStrip isLow />
       </section>
       <ContextMenuLayer />
     </>
@@ -104,6 +112,12 @@ export function ApplicationView() {
 
 /** With more rows, the browser paints only those in sight. */
 const MANY_ROWS = 30
+
+/** By `namespace/name`. */
+const uidsOf = rememberLast(
+  (pods: StageView['pods']) =>
+    new Map(Object.values(pods).map(({ namespace, name, uid }) => [`${namespace}/${name}`, uid])),
+)
 
 interface SheetProps {
   readonly grid: Grid
@@ -135,26 +149,27 @@ const Sheet = memo(function Sheet({ grid, onFold }: SheetProps) {
                 style={styleOf({ ...zone, y: 0, height: bodyHeight })}
               />
             ))}
-            {columns.map(({ node, x, width: own }) =>
-              node === null && own < 40 ? null : (
-                <i
-                  key={node}
-                  className="grid-column is-foot"
-                  data-state={
-                    node === null
-                      ? 'none'
-                      : hosts[node]?.up === false
-                        ? 'dark'
-                        : nodes[node]?.unschedulable
-                          ? 'cordoned'
-                          : 'up'
-                  }
-                  style={styleOf({ x, width: own, y: 0, height: bodyHeight - 3 })}
-                />
-              ),
-            )}
+            {columns.map(({ node, ...column }) => {
+              const style = styleOf({ ...column, y: 0, height: bodyHeight - 3 })
+              if (node === null)
+                return column.width < 40 ? null : (
+                  <i key="" className="grid-column is-foot is-empty" style={style} />
+                )
+              const look = nodeLookOf(hosts[node]?.up !== false, nodes[node])
+              return <NodeMark key={node} look={look} className="grid-column is-foot" style={style} />
+            })}
+            {columns.map((column, index) => (
+              <Cut key={column.node} column={column} next={columns[index + 1]} height={bodyHeight} />
+            ))}
             <Lanes grid={grid} />
-            <ClientDots grid={grid} />
+            <WalkingClients
+              size={grid.size === 'large' ? 'medium' : 'small'}
+              scale={grid.scale}
+              isDrawn={(service) => service in grid.lineOf}
+              wayOf={(request) =>
+                wayOf(grid, request, (pod) => uidsOf(useView.getState().stage.pods).get(pod))
+              }
+            />
           </div>
           <table
             role="grid"
@@ -181,6 +196,23 @@ const Sheet = memo(function Sheet({ grid, onFold }: SheetProps) {
     </div>
   )
 })
+
+/** A red wall between two neighbours that can't reach each other. Other pairs say so only in their heads. */
+function Cut({
+  column,
+  next,
+  height,
+}: {
+  readonly column: Column
+  readonly next: Column | undefined
+  readonly height: number
+}) {
+  const isCut = useCutFrom(column.node ?? '').includes(next?.node ?? '')
+  const x = (column.x + column.width + (next?.x ?? 0)) / 2
+  return isCut ? (
+    <i className="grid-cut" style={styleOf({ x: x - 4, y: 0, width: 8, height: height - 3 })} />
+  ) : null
+}
 
 function clearOnGround(target: EventTarget): void {
   if (target instanceof Element && target.closest('button, .grid-details') === null) select(null)

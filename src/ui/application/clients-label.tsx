@@ -3,7 +3,7 @@
 import type { ServiceTraffic } from '../../session/protocol/views.ts'
 import { isLosing } from '../service-requests/is-losing.ts'
 import type { View } from '../store/view.ts'
-import { followed, useView } from '../store/view.ts'
+import { useView } from '../store/view.ts'
 import type { Box } from './layout/grid.ts'
 import { sum } from './layout/grid.ts'
 import { firstFitting } from './layout/names.ts'
@@ -44,12 +44,6 @@ const ICON_WIDTH = 52
 export function ClientsLabel({ box, trunk, textSize, isCounted }: Props) {
   const texts = useApplicationTexts()
   const share = useView((view) => shareIn(view, isCounted))
-  // The lab counts on its time bar.
-  const counts = useView((view) => {
-    const columns = streamsIn(view, isCounted).flatMap(([, { whole }]) => whole.columns)
-    if (followed(view) === null || columns.length === 0) return ''
-    return texts.counts(sum(columns.map(({ ok }) => ok)), sum(columns.map(({ lost }) => lost)))
-  })
   const isLosingSome = share !== null && share < 100
   const hasIcon = box.width > 150
   const room = box.width - (hasIcon ? ICON_WIDTH : 20)
@@ -71,16 +65,7 @@ export function ClientsLabel({ box, trunk, textSize, isCounted }: Props) {
             />
           ))}
         </svg>
-        <span>
-          <b>{firstFitting(wordings, room, textSize + 2)}</b>
-          <small>
-            {firstFitting(
-              isLosingSome && counts !== '' ? [texts.soFar(counts), counts] : [counts],
-              room + 8,
-              textSize,
-            )}
-          </small>
-        </span>
+        <b>{firstFitting(wordings, room, textSize + 2)}</b>
       </p>
       {trunk === null ? null : (
         <i className="grid-trunk" data-tone={share === 0 ? 'bad' : 'plain'} style={styleOf(trunk)} />

@@ -18,7 +18,8 @@ import { useApplicationTexts } from './texts.ts'
 
 const toArchitecture = (): void => chooseView('architecture')
 
-export function ControlStrip() {
+/** @param hasTitle false inside the control plane's band, which has the title */
+export function ControlStrip({ hasTitle = true }: { readonly hasTitle?: boolean }) {
   const texts = useApplicationTexts()
   const members = useView(useShallow(({ stage }) => Object.keys(stage.members)))
   const machines = useView(
@@ -28,9 +29,11 @@ export function ControlStrip() {
   )
   return (
     <div className="control-strip" data-crowded={members.length + machines.length > 4}>
-      <Button variant="plain" className="control-strip-title" onClick={toArchitecture}>
-        {texts.controlPlane} ›
-      </Button>
+      {hasTitle ? (
+        <Button variant="plain" className="control-strip-title" onClick={toArchitecture}>
+          {texts.controlPlane} ›
+        </Button>
+      ) : null}
       {members.map((id) => (
         <Member key={id} id={id} />
       ))}

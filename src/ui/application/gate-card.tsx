@@ -1,20 +1,37 @@
 // A gate before a Service: the card of an entrance, or the wall of its policies with one opening.
 
 import { DiagramItem } from '../diagram/diagram-item.tsx'
+import { RecordMark } from '../marks/marks.tsx'
 import type { Gate, Point } from './layout/grid.ts'
 import { styleOf, units } from './places.ts'
 
 export function GateCard({ gate, origin }: { readonly gate: Gate; readonly origin: Point }) {
   const { box, key, name, caption, title, fontSize, look, wall } = gate
+  const words = (
+    <>
+      <small>{caption}</small>
+      <strong style={{ fontSize: units(fontSize) }}>{title}</strong>
+    </>
+  )
+  if (gate.isRule)
+    return (
+      <RecordMark
+        item={{ subject: { kind: 'object', key }, name }}
+        isWaiting={look === 'recorded'}
+        className="grid-rule-card"
+        style={styleOf(box, origin)}
+      >
+        {words}
+      </RecordMark>
+    )
   return (
     <DiagramItem
       subject={{ kind: 'object', key }}
       name={name}
-      className={`${wall === null ? 'grid-gate' : 'grid-wall'} is-${look}${gate.isRule ? ' is-rule' : ''}`}
+      className={`${wall === null ? 'grid-gate' : 'grid-wall'} is-${look}`}
       style={styleOf(box, origin)}
     >
-      <small>{caption}</small>
-      <strong style={{ fontSize: units(fontSize) }}>{title}</strong>
+      {words}
       {wall === null ? null : (
         <>
           {wall.rules.map((rule) => (

@@ -4,11 +4,14 @@ import { useNodeWords } from '../cluster-state/node-words.ts'
 import { DiagramItem } from '../diagram/diagram-item.tsx'
 import { PowerSwitch, useHasSwitches } from '../diagram/power-switch.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
+import { nodeLookOf } from '../marks/looks.ts'
+import { NodeMark } from '../marks/marks.tsx'
 import { useView } from '../store/view.ts'
 import { ClientsLabel } from './clients-label.tsx'
 import { NARROW_COLUMN } from './layout/columns.ts'
 import type { Clients, Column, Grid } from './layout/grid.ts'
 import { firstFitting, fittingSize } from './layout/names.ts'
+import { useCutFrom } from './network-cuts.ts'
 import { styleOf, units } from './places.ts'
 import { useApplicationTexts } from './texts.ts'
 
@@ -55,8 +58,7 @@ export function GridHead({ grid }: { readonly grid: Grid }) {
           <th
             scope="col"
             aria-colindex={last + 2}
-            className={waiting.width < 40 ? 'visually-hidden' : 'grid-column grid-waiting'}
-            data-state="none"
+            className={waiting.width < 40 ? 'visually-hidden' : 'grid-column grid-waiting is-empty'}
             style={waiting.width < 40 ? undefined : styleOf({ ...waiting, y: columnsY, height })}
           >
             {texts.noNode}
@@ -119,6 +121,7 @@ function NodeHead({ node: name, x, width, text, index, y, height, textSize }: No
   const isCutOff = useView(({ stage }) =>
     Object.values(stage.faults).some(({ fault, target }) => fault === 'partition' && target === name),
   )
+  const cutFrom = useCutFrom(name)
   const stopped = useView(({ stage }) =>
     Object.values(stage.processes).find(({ host, up, frozen }) => host === name && (!up || frozen)),
   )
@@ -127,6 +130,7 @@ function NodeHead({ node: name, x, width, text, index, y, height, textSize }: No
   const troubles = [
     ...(isUp ? [] : [texts.powerless]),
     ...(isUp && isCutOff ? [texts.cutOff] : []),
+    ...cutFrom.map(own.cutFrom),
     ...(words?.host.role === 'docker'
       ? [texts.besideCluster]
       : node === undefined
@@ -138,7 +142,12 @@ function NodeHead({ node: name, x, width, text, index, y, height, textSize }: No
   const isNarrow = width < NARROW_COLUMN
   const room = width - (isNarrow ? 4 : 20)
   const said = firstFitting(
-    [troubles.slice(0, 2).join(' · '), ...troubles.slice(0, 1), ...(isUp ? [] : [own.off])],
+    [
+      troubles.slice(0, 2).join(' · '),
+      ...troubles.slice(0, 1),
+      ...(isUp ? [] : [own.off]),
+      ...(cutFrom.length > 0 ? [texts.cutOff] : []),
+    ],
     room,
     textSize,
   )
@@ -146,14 +155,16 @@ function NodeHead({ node: name, x, width, text, index, y, height, textSize }: No
     node === undefined ? 0 : Math.round((100 * node.cpu.requested) / Math.max(1, node.cpu.allocatable))
   const load = firstFitting([own.cpu(share), `${share}%`], room - 30, textSize)
   const isLow = height < LOW_HEAD
-  const isBad = !isUp || isCutOff || (node !== undefined && node.ready !== 'True' && !node.isNew)
+  const isBad =
+    !isUp || isCutOff || cutFrom.length > 0 || (node !== undefined && node.ready !== 'True' && !node.isNew)
   return (
-    <th
+    <NodeMark
+      as="th"
+      look={nodeLookOf(isUp, node)}
       scope="col"
       aria-colindex={index + 2}
       aria-label={[words?.said ?? name, ...(zone === undefined ? [] : [zone])].join(', ')}
       className="grid-column grid-node"
-      data-state={!isUp ? 'dark' : node?.unschedulable ? 'cordoned' : 'up'}
       data-narrow={isNarrow}
       data-low={isLow}
       style={styleOf({ x, y, width, height })}
@@ -168,7 +179,7 @@ function NodeHead({ node: name, x, width, text, index, y, height, textSize }: No
           {text}
         </strong>
         {said !== '' ? (
-          <small data-tone={isBad ? 'bad' : node?.unschedulable ? 'now' : 'plain'}>{said}</small>
+          <small data-tone={isBad ? 'bad' : 'plain'}>{said}</small>
         ) : isLow || !isUp || node === undefined ? null : (
           <small className="grid-load" title={own.reserved}>
             <i>
@@ -181,6 +192,6 @@ function NodeHead({ node: name, x, width, text, index, y, height, textSize }: No
       {hasSwitch && words !== null && !(isLow && isNarrow) ? (
         <PowerSwitch host={name} className={isNarrow ? 'grid-switch is-round' : 'grid-switch'} />
       ) : null}
-    </th>
+    </NodeMark>
   )
 }

@@ -4,12 +4,14 @@ import './rows.css'
 import { memo, useEffect, useRef } from 'react'
 import { Button } from '../design/controls/button.tsx'
 import { DiagramItem } from '../diagram/diagram-item.tsx'
+import { ServiceMark } from '../marks/marks.tsx'
+import { arrowHead } from '../marks/paths.ts'
+import { ServiceWires } from '../marks/wires.tsx'
 import { GateCard } from './gate-card.tsx'
+import { GridPod } from './grid-pod.tsx'
 import type { Arc, Column, Details, Head, Label, Point, Row } from './layout/grid.ts'
-import { arrowHead, styleOf, units } from './places.ts'
-import { PodMark } from './pod-mark.tsx'
+import { styleOf, units } from './places.ts'
 import { useApplicationTexts } from './texts.ts'
-import { Wires } from './wires.tsx'
 
 interface RowProps {
   readonly row: Row
@@ -44,9 +46,7 @@ function Drawn({ row, columns, width, onFold }: RowProps) {
           />
         )}
         {wires.every(({ look }) => look === 'unlisted') ? null : (
-          <svg className="grid-wires" aria-hidden="true" {...drawing}>
-            <Wires wires={wires} />
-          </svg>
+          <ServiceWires className="grid-wires" wires={wires} {...drawing} />
         )}
         {fold === null ? null : (
           <Button
@@ -83,7 +83,7 @@ function Drawn({ row, columns, width, onFold }: RowProps) {
         return (
           <td key={node} aria-colindex={index + 2} style={styleOf({ x, y, width: own, height }, origin)}>
             {marks.map((mark) => (
-              <PodMark key={mark.id} mark={mark} node={node} origin={{ x, y }} />
+              <GridPod key={mark.id} mark={mark} node={node} origin={{ x, y }} />
             ))}
           </td>
         )
@@ -108,19 +108,33 @@ export const GridRow = memo(
 
 function RowLabel({ label, origin }: { readonly label: Label; readonly origin: Point }) {
   const { box, key, name, look, text, fontSize, above, below } = label
-  return (
-    <DiagramItem
-      subject={{ kind: 'object', key }}
-      name={name}
-      className={`grid-label is-${look}`}
-      {...(text.includes('…') && { title: key.slice(key.lastIndexOf('/') + 1) })}
-      hasPin={!key.startsWith('pods/')}
-      style={styleOf(box, origin)}
-    >
+  const item = {
+    subject: { kind: 'object', key } as const,
+    name,
+    ...(text.includes('…') && { title: key.slice(key.lastIndexOf('/') + 1) }),
+    hasPin: !key.startsWith('pods/'),
+  }
+  const words = (
+    <>
       {above === '' ? null : <small>{above}</small>}
       <strong style={{ fontSize: units(fontSize) }}>{text}</strong>
       {below === '' ? null : <small>{below}</small>}
+    </>
+  )
+  return look === 'workload' || look === 'deleted' ? (
+    <DiagramItem {...item} className={`grid-label grid-workload is-${look}`} style={styleOf(box, origin)}>
+      {words}
     </DiagramItem>
+  ) : (
+    <ServiceMark
+      item={item}
+      look={look}
+      size={box.height > 40 ? 'medium' : 'small'}
+      className="grid-label"
+      style={styleOf(box, origin)}
+    >
+      {words}
+    </ServiceMark>
   )
 }
 

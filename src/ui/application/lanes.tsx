@@ -1,8 +1,9 @@
 // Draws the lanes in the margin, and a proxy's calls. A solid one was seen or is stated, a dotted one is only named, and only a solid one turns red.
 
+import { arrowHead, pathThrough } from '../marks/paths.ts'
 import type { Grid, Lane } from './layout/grid.ts'
 import { CLIENTS } from './layout/grid.ts'
-import { arrowHead, pathThrough, styleOf, units } from './places.ts'
+import { styleOf, units } from './places.ts'
 
 /** Lanes of one caller share a track. What works is drawn last, so that the shared part has its colour. */
 const layerOf = ({ isDim, isNamed, fails }: Lane): number => (isDim ? 0 : isNamed ? 1 : fails ? 2 : 3)

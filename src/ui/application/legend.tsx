@@ -1,5 +1,6 @@
 // The legend below the grid. It explains only what the picture has right now, trouble first.
 
+import { PodMark, ServiceMark } from '../marks/marks.tsx'
 import type { Grid } from './layout/grid.ts'
 import type { ApplicationTexts } from './texts.ts'
 import { useApplicationTexts } from './texts.ts'
@@ -18,10 +19,19 @@ const SIGNS: readonly Sign[] = [
   'named',
   'calls',
   'count',
+  'pending',
   'starting',
   'unready',
   'terminating',
 ]
+
+function SignMark({ sign }: { readonly sign: Sign }) {
+  if (sign === 'count' || sign === 'calls' || sign === 'named')
+    return <i data-sign={sign}>{sign === 'count' ? 7 : null}</i>
+  if (sign === 'answers' || sign === 'down' || sign === 'failing')
+    return <ServiceMark look={sign} size="small" className="grid-sign" />
+  return <PodMark look={sign} size="small" isDark={sign === 'recorded'} className="grid-sign" />
+}
 
 export function Legend({ grid: { rows, lanes } }: { readonly grid: Grid }) {
   const texts = useApplicationTexts().legend
@@ -35,7 +45,7 @@ export function Legend({ grid: { rows, lanes } }: { readonly grid: Grid }) {
     <p className="grid-legend" aria-hidden="true">
       {SIGNS.filter((sign) => present.has(sign)).map((sign) => (
         <span key={sign}>
-          <i data-sign={sign}>{sign === 'count' ? 7 : null}</i>
+          <SignMark sign={sign} />
           {texts[sign]}
         </span>
       ))}

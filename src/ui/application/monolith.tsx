@@ -4,6 +4,7 @@ import { podState } from '../cluster-state/pod-state.ts'
 import { podWords } from '../cluster-state/pod-words.ts'
 import { DiagramItem } from '../diagram/diagram-item.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
+import { NodeMark, PodMark } from '../marks/marks.tsx'
 import { useView } from '../store/view.ts'
 import { ClientsLabel } from './clients-label.tsx'
 import type { Side, Size } from './layout/grid.ts'
@@ -41,9 +42,9 @@ export function Monolith({ side, size }: { readonly side: Side; readonly size: S
         textSize={textSize}
         isCounted={(id) => id.startsWith(`${host}/`)}
       />
-      <div
+      <NodeMark
+        look={isUp ? 'up' : 'dark'}
         className="grid-column grid-node is-whole"
-        data-state={isUp ? 'up' : 'dark'}
         data-low="true"
         style={styleOf(column)}
       >
@@ -57,18 +58,23 @@ export function Monolith({ side, size }: { readonly side: Side; readonly size: S
             {host}
           </strong>
         </DiagramItem>
-      </div>
+      </NodeMark>
       <i
         className="grid-elbow"
         data-tone={look === 'running' ? 'plain' : 'bad'}
         style={styleOf({ x, y: 36, width: container.x - x, height: container.y - 14 })}
       />
       {pod === undefined ? null : (
-        <DiagramItem
-          subject={{ kind: 'pod', uid: pod.uid }}
-          object={`pods/${pod.namespace}/${pod.name}`}
-          name={texts.dockerName(name, says.join(', '), texts.onNode(host))}
-          className={`grid-mark is-card is-${look} is-monolith`}
+        <PodMark
+          item={{
+            subject: { kind: 'pod', uid: pod.uid },
+            object: `pods/${pod.namespace}/${pod.name}`,
+            name: texts.dockerName(name, says.join(', '), texts.onNode(host)),
+          }}
+          look={look}
+          size="medium"
+          isContainer
+          className="grid-mark is-card is-monolith"
           style={styleOf(container)}
         >
           <strong style={{ fontSize: units(fittingSize(name, container.width - 16, textSize, titleSize)) }}>
@@ -91,7 +97,7 @@ export function Monolith({ side, size }: { readonly side: Side; readonly size: S
               </small>
             </span>
           ))}
-        </DiagramItem>
+        </PodMark>
       )}
     </div>
   )

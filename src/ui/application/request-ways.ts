@@ -1,11 +1,9 @@
 // The way of one request through the grid: along its lanes and wires to the Pod that it reached. Pure.
 
 import type { RequestView } from '../../session/protocol/views.ts'
+import type { Way } from '../marks/paths.ts'
 import type { Grid, Point } from './layout/grid.ts'
 import { CLIENTS } from './layout/grid.ts'
-
-/** The points of each connection. A request that a Pod passes on has two. */
-export type Way = readonly (readonly Point[])[]
 
 function connectionOf(
   { lanes, starts, rows }: Grid,
@@ -41,20 +39,4 @@ export function wayOf(
     connections.push(direct?.points ?? connectionOf(grid, entered ?? '', lineOfPod(to.pod), uidOf(to.pod)))
   }
   return connections.filter(({ length }) => length > 1)
-}
-
-const distance = (a: Point, b: Point): number => Math.hypot(b.x - a.x, b.y - a.y)
-
-/** The point at a share of the way, from 0 to 1. */
-export function pointOn(way: Way, share: number): Point | undefined {
-  const pieces = way.flatMap((points) =>
-    points.slice(1).map((to, index) => [points[index] ?? to, to] as const),
-  )
-  let left = share * pieces.reduce((length, [from, to]) => length + distance(from, to), 0)
-  for (const [from, to] of pieces) {
-    const part = left / (distance(from, to) || 1)
-    if (part <= 1) return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part }
-    left -= distance(from, to)
-  }
-  return pieces.at(-1)?.[1]
 }

@@ -9,7 +9,7 @@ import './messages/messages.css'
 import './rail.css'
 import { ReactFlow, ViewportPortal } from '@xyflow/react'
 import type { CSSProperties } from 'react'
-import { Suspense, useEffect, useMemo, useRef } from 'react'
+import { Suspense, useEffect, useMemo, useRef, useState } from 'react'
 import { loadable } from '../design/loadable.tsx'
 import { useSize } from '../design/use-size.ts'
 import { moveFocus } from '../diagram/arrow-focus.ts'
@@ -29,7 +29,7 @@ import { endLookBack, useChosenPod } from './followed-pod.ts'
 import { clamp, FONT } from './layout/geometry.ts'
 import { Legend } from './legend.tsx'
 import { MessageLayer } from './messages/request-and-watch-event-layer.tsx'
-import { FigureContext, useLaidOutFigure } from './use-figure.ts'
+import { FigureContext, lineIn, useLaidOutFigure } from './use-figure.ts'
 import type { WireEdge } from './watch-and-request-lines.tsx'
 import { edgesOf, edgeTypes, linkOf } from './watch-and-request-lines.tsx'
 
@@ -40,24 +40,38 @@ const PRESENT_FONT = 16
 
 const EtcdLog = loadable(async () => (await import('./etcd-log/etcd-log.tsx')).EtcdLog)
 
+// The start page and a Pod's creation have no clients.
+const RequestStrip = loadable(
+  async () => (await import('../service-requests/request-strip.tsx')).RequestStrip,
+)
+const ServiceLine = loadable(async () => (await import('./service-line.tsx')).ServiceLine)
+
+/** The height of a Service's line below the figure, in units. */
+const LINE_HEIGHT = 32
+
 /** @param restMillis how long a playing clock rests after each step of the followed Pod */
 export function ArchitectureView({ restMillis }: { readonly restMillis: number }) {
   const texts = useTexts().architecture
-  const box = useRef<HTMLElement>(null)
+  const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)
   const showsLog = useShowsEtcdLog()
+  const service = useView(lineIn)
   useFollowing(restMillis)
   useLogInAdvance()
   return (
     <>
       <section
-        ref={box}
         id="stage"
         className="architecture"
         aria-label={texts.figure}
         onKeyDown={(event) => moveFocus(event.nativeEvent, event.currentTarget)}
       >
-        <Suspense>{size === null ? null : showsLog ? <EtcdLog {...size} /> : <Diagram {...size} />}</Suspense>
+        <div ref={box} className="architecture-room">
+          <Suspense>
+            {size === null ? null : showsLog ? <EtcdLog {...size} /> : <Diagram {...size} />}
+          </Suspense>
+        </div>
+        <Suspense>{service === null ? null : <RequestStrip isLow />}</Suspense>
         {/* A saved figure has its legend, even if the page around it has none. */}
         <div hidden data-saved-legend>
           <Legend />
@@ -102,70 +116,73 @@ function Diagram({ width, height }: { readonly width: number; readonly height: n
   const isPresent = useMode((mode) => mode.present)
   // On a wide projector the figure needs less height than it can use, so its letters grow sooner.
   const fitting = Math.min(width / FULL.width, height / (isPresent ? 500 : FULL.height))
-  const figure = useLaidOutFigure(
-    width,
-    height,
-    clamp(fitting, isPresent ? PRESENT_FONT / FONT : 1, MAX_SCALE),
-  )
+  const scale = clamp(fitting, isPresent ? PRESENT_FONT / FONT : 1, MAX_SCALE)
+  const service = useView(lineIn)
+  const [picture, setPicture] = useState<HTMLElement | null>(null)
+  const figure = useLaidOutFigure(width, height - (service === null ? 0 : LINE_HEIGHT * scale), scale)
   const nodes = useMemo(() => nodesOf(figure), [figure])
   const edges = useMemo(() => edgesOf(figure, linkName), [figure, linkName])
-  const { scale } = figure
-  const style = {
-    width: figure.width * scale,
-    height: figure.height * scale,
-    '--unit': `${scale}px`,
-  } as CSSProperties
+  const style = { width: figure.width * scale, height: figure.height * scale }
   return (
     <FigureContext value={figure}>
-      <div className="figure" data-fault-marks="weakened" style={style}>
-        <ReactFlow<BoxNode, WireEdge>
-          {...READ_ONLY_FLOW}
-          nodes={nodes}
-          edges={edges}
-          nodeTypes={nodeTypes}
-          edgeTypes={edgeTypes}
-          zIndexMode="manual"
-          panOnDrag={false}
-          zoomOnScroll={false}
-          zoomOnPinch={false}
-          preventScrolling={false}
-          panActivationKeyCode={null}
-          zoomActivationKeyCode={null}
-          onPaneClick={() => select(null)}
-          onNodeClick={({ target }, { data }) => {
-            if (!(target instanceof Element) || target.closest('button') !== null) return
-            if (data.box.type === 'etcd' || data.box.type === 'records') openEtcdLog()
-            else selectMachine(data.box)
-          }}
-          onNodeContextMenu={(event, { data: { box } }) => {
-            if (box.type !== 'machine' || box.host === undefined) return
-            event.preventDefault()
-            openMenu({
-              subject: { kind: 'host', name: box.host },
-              name: box.host,
-              x: event.clientX,
-              y: event.clientY,
-            })
-          }}
-          onEdgeClick={(_event, edge) => select(linkAt(edge))}
-          onEdgeMouseEnter={(_event, edge) => hover(linkAt(edge))}
-          onEdgeMouseLeave={() => hover(null)}
-          onEdgeContextMenu={(event, edge) => {
-            const subject = linkAt(edge)
-            if (subject === null) return
-            event.preventDefault()
-            openMenu({
-              subject,
-              name: linkName(subject.from, subject.to),
-              x: event.clientX,
-              y: event.clientY,
-            })
-          }}
-        >
-          <ViewportPortal>
-            <MessageLayer />
-          </ViewportPortal>
-        </ReactFlow>
+      <div
+        ref={setPicture}
+        className="architecture-picture"
+        style={{ '--unit': `${scale}px` } as CSSProperties}
+      >
+        <div className="figure" data-fault-marks="weakened" style={style}>
+          <ReactFlow<BoxNode, WireEdge>
+            {...READ_ONLY_FLOW}
+            nodes={nodes}
+            edges={edges}
+            nodeTypes={nodeTypes}
+            edgeTypes={edgeTypes}
+            zIndexMode="manual"
+            panOnDrag={false}
+            zoomOnScroll={false}
+            zoomOnPinch={false}
+            preventScrolling={false}
+            panActivationKeyCode={null}
+            zoomActivationKeyCode={null}
+            onPaneClick={() => select(null)}
+            onNodeClick={({ target }, { data }) => {
+              if (!(target instanceof Element) || target.closest('button') !== null) return
+              if (data.box.type === 'etcd' || data.box.type === 'records') openEtcdLog()
+              else selectMachine(data.box)
+            }}
+            onNodeContextMenu={(event, { data: { box } }) => {
+              if (box.type !== 'machine' || box.host === undefined) return
+              event.preventDefault()
+              openMenu({
+                subject: { kind: 'host', name: box.host },
+                name: box.host,
+                x: event.clientX,
+                y: event.clientY,
+              })
+            }}
+            onEdgeClick={(_event, edge) => select(linkAt(edge))}
+            onEdgeMouseEnter={(_event, edge) => hover(linkAt(edge))}
+            onEdgeMouseLeave={() => hover(null)}
+            onEdgeContextMenu={(event, edge) => {
+              const subject = linkAt(edge)
+              if (subject === null) return
+              event.preventDefault()
+              openMenu({
+                subject,
+                name: linkName(subject.from, subject.to),
+                x: event.clientX,
+                y: event.clientY,
+              })
+            }}
+          >
+            <ViewportPortal>
+              <div data-overlay="">
+                <MessageLayer />
+              </div>
+            </ViewportPortal>
+          </ReactFlow>
+        </div>
+        <Suspense>{service === null ? null : <ServiceLine service={service} picture={picture} />}</Suspense>
       </div>
     </FigureContext>
   )

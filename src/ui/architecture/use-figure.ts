@@ -2,6 +2,7 @@
 
 import { createContext, use, useEffect, useMemo } from 'react'
 import type { StageView } from '../../session/protocol/views.ts'
+import { requestedService } from '../service-requests/entrances.ts'
 import { call } from '../store/host.ts'
 import { rememberLast } from '../store/remember-last.ts'
 import type { View } from '../store/view.ts'
@@ -62,6 +63,9 @@ function subjectOf(view: View): Scene['subject'] {
   return isTaught ? 'etcd' : null
 }
 
+/** The Service whose line runs beneath the nodes. The lab's figure has no room for one. */
+export const lineIn = (view: View): string | null => (followed(view) === null ? null : requestedService(view))
+
 const hostOf = (process: string): string => process.split('/')[0] ?? ''
 
 /** The nodes that take part: the followed Pod's, those that a lesson names, and those with a fault. */
@@ -94,6 +98,7 @@ function sceneText(view: View, width: number, height: number): string {
     moreNodes: all.length - nodes.length,
     opened: nodes.find((host) => isOpened && host === creation?.node) ?? null,
     subject: subjectOf(view),
+    hasTraffic: lineIn(view) !== null,
     watchers: watchers.filter((id) => nodes.includes(hostOf(id))),
     custom: view.views.customResources?.kinds[0] && (creation === null ? 'wide' : 'narrow'),
   }

@@ -13,7 +13,15 @@ const container = (usage: Partial<UsageView>, fields: Partial<ContainerView> = {
   exitCode: null,
   restarts: 0,
   lives: [],
-  usage: { cpu: NONE, memory: NONE, throttled: false, answerMillis: 0, qosClass: 'Burstable', ...usage },
+  usage: {
+    cpu: NONE,
+    memory: NONE,
+    throttled: false,
+    answerMillis: 0,
+    qosClass: 'Burstable',
+    samples: [],
+    ...usage,
+  },
   ...fields,
 })
 
@@ -27,6 +35,7 @@ test('the limit is the end of the bar, and only resources with a request have on
       limit: '500m',
       usedAt: 0.5,
       requestAt: 0.2,
+      end: 500,
       outcome: null,
     },
   ])

@@ -11,6 +11,8 @@ export interface Gauge {
   /** Places on the bar, from 0 to 1. A limit is always its end. */
   readonly usedAt: number
   readonly requestAt: number
+  /** The amount at the end of the bar, in thousandths of a core or in bytes. */
+  readonly end: number
   /** What the limit has done. */
   readonly outcome: 'throttled' | 'killed' | null
 }
@@ -47,6 +49,7 @@ export function gaugesOf({ usage, state, endReason }: ContainerView, nodeBytes: 
       limit: limit === 0 ? null : text(limit),
       usedAt: (used ?? 0) / end,
       requestAt: request / end,
+      end,
       outcome,
     }
   }
@@ -64,6 +67,7 @@ const NO_CPU_REQUEST: Gauge = {
   limit: null,
   usedAt: 0,
   requestAt: 0,
+  end: 1,
   outcome: null,
 }
 

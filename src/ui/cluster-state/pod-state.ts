@@ -1,6 +1,6 @@
 // The two states of a Pod: the one in its record, and the one on its node. Many lessons are about the difference.
 
-import type { PodView } from '../../session/protocol/views.ts'
+import type { ContainerView, PodView } from '../../session/protocol/views.ts'
 
 /** The progress of the real Pod on its node. */
 export type Reality = 'nothing' | 'sandbox' | 'networked' | 'pulling' | 'starting' | 'running' | 'exited'
@@ -108,3 +108,10 @@ export function shortPodName(name: string, room: number): string {
   if (name.length <= longest) return name
   return longest < SHORTEST ? `…${name.slice(-5)}` : `${name.slice(0, longest - 6)}…${name.slice(-5)}`
 }
+
+/** Counts what has really happened, which the record may not know yet, and which Docker records nowhere. */
+export const restartsOf = (containers: readonly Pick<ContainerView, 'restarts' | 'lives'>[]): number =>
+  containers.reduce(
+    (sum, { restarts, lives }) => sum + Math.max(restarts, Math.ceil(lives.length / 2) - 1),
+    0,
+  )

@@ -1,4 +1,4 @@
-// A container's setting beside its source's value, and the files of a place. The Map and the inspector use them.
+// A container's setting beside its source's value, and the files of a place. A close-up and the inspector use them.
 
 import './values.css'
 import type { FileView, SettingView } from '../../session/protocol/views.ts'

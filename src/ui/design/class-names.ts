@@ -1,4 +1,4 @@
-// Joins a component's own class and the one that its caller adds.
+// Joins a component's own class with those that apply now, and the one that its caller adds.
 
-export const classNames = (own: string, added: string | undefined): string =>
-  added === undefined ? own : `${own} ${added}`
+export const classNames = (...names: readonly (string | false | undefined)[]): string =>
+  names.filter(Boolean).join(' ')

@@ -1,4 +1,4 @@
-// An item of the Map or the Architecture view that the user can hover, select and act on. All views share one selection.
+// An item of a picture that the user can hover, select and act on. All views share one selection.
 
 import type { CSSProperties, KeyboardEvent, MouseEvent, PointerEvent, ReactNode } from 'react'
 import { useRef } from 'react'

@@ -18,13 +18,19 @@ const kindOf = ({ kind, used }: DiskPartView): 'files' | 'image' | 'unused' =>
 const shortName = ({ kind, name }: DiskPartView): string =>
   kind === 'image' ? (name.split('/').at(-1) ?? name) : name.replace(/^default\//, '')
 
-export function NodeDisk({ node }: { readonly node: string }) {
-  const { inspection } = useInspection({ kind: 'host', name: node })
-  if (inspection?.kind !== 'host' || inspection.disk === null) return null
-  return <DiskUse node={node} disk={inspection.disk} />
+interface Props {
+  readonly node: string
+  /** Only the bar, without the list of what it holds. */
+  readonly isBrief?: boolean
 }
 
-export function DiskUse({ node, disk }: { readonly node: string; readonly disk: DiskView }) {
+export function NodeDisk({ node, isBrief = false }: Props) {
+  const { inspection } = useInspection({ kind: 'host', name: node })
+  if (inspection?.kind !== 'host' || inspection.disk === null) return null
+  return <DiskUse node={node} isBrief={isBrief} disk={inspection.disk} />
+}
+
+export function DiskUse({ node, disk, isBrief }: Props & { readonly disk: DiskView }) {
   const texts = useLateTexts().disk
   const parts = [...disk.parts].sort((a, b) => b.bytes - a.bytes)
   const system = disk.bytes - disk.free - parts.reduce((sum, { bytes }) => sum + bytes, 0)
@@ -43,20 +49,22 @@ export function DiskUse({ node, disk }: { readonly node: string; readonly disk: 
         <i style={{ left: `${disk.crowdedPercent}%` }} />
       </div>
       <p className="disk-limit">{texts.limit}</p>
-      <ul>
-        {parts.slice(0, MAX_ROWS).map((part) => (
-          <li key={part.name} data-kind={kindOf(part)}>
-            <strong>{shortName(part)}</strong>
-            <span>{texts[kindOf(part)]}</span>
-            <span className="mono">{amount(part.bytes)}</span>
+      {isBrief ? null : (
+        <ul>
+          {parts.slice(0, MAX_ROWS).map((part) => (
+            <li key={part.name} data-kind={kindOf(part)}>
+              <strong>{shortName(part)}</strong>
+              <span>{texts[kindOf(part)]}</span>
+              <span className="mono">{amount(part.bytes)}</span>
+            </li>
+          ))}
+          <li data-kind="system">
+            <strong>{texts.system}</strong>
+            <span />
+            <span className="mono">{amount(system)}</span>
           </li>
-        ))}
-        <li data-kind="system">
-          <strong>{texts.system}</strong>
-          <span />
-          <span className="mono">{amount(system)}</span>
-        </li>
-      </ul>
+        </ul>
+      )}
     </Card>
   )
 }

@@ -1,6 +1,7 @@
 // A machine in the Packet view: its Pods, the interfaces and tables of its kernel, and beside the kernel the programs that wrote them.
 
 import type { PacketHop } from '../../session/protocol/views.ts'
+import { NodeMark, PodMark } from '../marks/marks.tsx'
 import type { MachineLayout } from './layout.ts'
 import { isInterface, styleOf } from './layout.ts'
 import { usePacketTexts } from './texts.ts'
@@ -32,10 +33,10 @@ export function Machine({ layout, hop: { place, packet }, hasArrived, writers, i
   const ends = [packet.source.address, packet.destination.address]
   return (
     <div className="packet-machine" data-side={side} data-idle={!isHere} data-up={machine.isUp}>
-      <div className="packet-case" style={styleOf(box)}>
+      <NodeMark look={machine.isUp ? 'up' : 'dark'} className="packet-case" style={styleOf(box)}>
         <b>{machine.name}</b>
         {!machine.isUp ? <span>{texts.off}</span> : isWide ? <code>{machine.podCIDR}</code> : null}
-      </div>
+      </NodeMark>
       <div className="packet-kernel" style={styleOf(kernel)}>
         {isWide ? (
           <>
@@ -45,16 +46,18 @@ export function Machine({ layout, hop: { place, packet }, hasArrived, writers, i
         ) : null}
       </div>
       {pods.map(({ name, address, box: room }) => (
-        <div
+        <PodMark
           key={address}
-          className="packet-pod"
+          look="running"
+          size="small"
+          isDark={!machine.isUp}
+          className={`packet-pod${ends.includes(address) ? ' is-end' : ''}`}
           style={styleOf(room)}
-          data-now={ends.includes(address)}
-          title={name}
+          label={`${name} ${address}`}
         >
           <b>{name}</b>
           {room.width < MIN_ADDRESS_WIDTH ? null : <code>{address}</code>}
-        </div>
+        </PodMark>
       ))}
       {pods.length === 0 ? null : (
         <div className="packet-veth" style={styleOf(layout.vethLabel)}>

@@ -48,6 +48,8 @@ export interface PageAddress {
   readonly notes: boolean
   /** True for the page that reads results of students. */
   readonly results: boolean
+  /** True for the developers' page with all marks. */
+  readonly marks: boolean
   readonly shared: string | null
   readonly problems: readonly AddressProblem[]
 }
@@ -148,6 +150,7 @@ export function parseAddress(search: string, hash: string): PageAddress {
     attached: flag('attached'),
     notes: flag('notes'),
     results: flag('results'),
+    marks: flag('marks'),
     shared: hash.length > 1 ? (new URLSearchParams(hash.slice(1)).get('did') ?? hash.slice(1)) : null,
     problems,
   }

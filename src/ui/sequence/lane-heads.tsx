@@ -1,5 +1,5 @@
 // The names of the lanes, which stay visible while the rows scroll. If space is short, a name breaks at its hyphens, and
-// neighbours use two levels. A click inspects the component, as on the Map.
+// neighbours use two levels. A click inspects the component, as in the other views.
 
 import type { SequenceLane } from '../../session/protocol/views.ts'
 import { Button } from '../design/controls/button.tsx'

@@ -1,4 +1,4 @@
-// The crowd of clients in a picture: when it moves, and how dense it is. The Map's traffic lane and the grid's dots share it.
+// The crowd of clients in a picture: when it moves, and how dense it is.
 // Clients walk at the screen's pace, because the cluster's pace goes from microseconds to minutes in one step of a lesson.
 
 import type { ClockView } from '../../session/protocol/frame.ts'

@@ -38,7 +38,7 @@ const step = (id: string): LessonStepText => ({
   more: tiny,
   known: false,
   view: 'application',
-  hasGrid: false,
+  closeUp: null,
 })
 const scenario: ScenarioView = {
   name: 'tiny',

@@ -7,9 +7,9 @@ import { followed, useView } from './view.ts'
 
 const PHONE_WIDTH = 760
 
-/** A task keeps the view of the step that it starts from. Without a lesson it is the Map. */
+/** A task keeps the view of the step that it starts from. Without a lesson it is the grid. */
 function namedView({ scenario, lesson }: View): ViewName {
-  // A phone has no room for the figure and a command's output together. The Map collapses to any size.
+  // A phone has no room for the figure and a command's output together. A close-up needs less.
   const showsOutput = lesson?.readsOutput === true && lesson.phase !== 'end' && !lesson.away
   if (showsOutput && window.innerWidth <= PHONE_WIDTH) return 'application'
   const named = scenario?.steps[(lesson?.step ?? 0) - 1]?.view ?? 'application'

@@ -16,7 +16,7 @@ import { atShare, railOf, shareOf } from './axis.ts'
 import { Future } from './future.tsx'
 import { Histories } from './histories.tsx'
 import { Marks, useShownMarks } from './marks.tsx'
-import { RequestChart } from './request-chart.tsx'
+import { TimelineRequests } from './requests.tsx'
 import { throttleSeeks } from './seek-throttle.ts'
 
 /** The key that does the same. */
@@ -86,7 +86,7 @@ export function Scrubber() {
         <span className="rail" />
         <span className="rail rail-known" style={{ width: `${shareOf(rail, timeline.head) * 100}%` }} />
         <span className="rail rail-gone" />
-        <RequestChart rail={rail} width={width} />
+        <TimelineRequests rail={rail} width={width} />
         <Chapters rail={rail} />
         <span className="cursor" />
         <output className="cursor-time" style={{ ['--clear' as string]: `${clear}px` }} />

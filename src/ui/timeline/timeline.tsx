@@ -9,7 +9,7 @@ import { playPause, step } from '../keyboard/actions.ts'
 import { useMode } from '../store/mode.ts'
 import { useIsLab } from '../store/use-is-lab.ts'
 import { useView } from '../store/view.ts'
-import { RequestTotals } from './request-chart.tsx'
+import { RequestTotals } from './requests.tsx'
 import { Scrubber } from './scrubber.tsx'
 
 // Lessons don't have them.

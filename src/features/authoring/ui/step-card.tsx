@@ -1,5 +1,6 @@
 // One step in the editor, in the order in which it plays: its question, its operations with their outcome, and its words.
 
+import { CLOSE_UPS } from '../../../session/protocol/close-ups.ts'
 import type { DraftStep, StepReport } from '../../../session/protocol/lesson-draft.ts'
 import { Button } from '../../../ui/design/controls/button.tsx'
 import { Select, TextArea } from '../../../ui/design/controls/field.tsx'
@@ -128,7 +129,7 @@ function StepTools({ step, index, isLast, set }: ToolsProps) {
   )
   const chooseView = (name: string): void => {
     useMode.setState({ view: null })
-    set({ ...step, view: VIEWS.find((view) => view === name) })
+    set({ ...step, view: [...VIEWS, ...CLOSE_UPS].find((view) => view === name) })
   }
   return (
     <div className="editor-tools">
@@ -144,6 +145,13 @@ function StepTools({ step, index, isLast, set }: ToolsProps) {
             {views[view]}
           </option>
         ))}
+        <optgroup label={texts.closeUp}>
+          {CLOSE_UPS.map((view) => (
+            <option key={view} value={view}>
+              {texts.closeUps[view]}
+            </option>
+          ))}
+        </optgroup>
       </Select>
       <Button variant="quiet" size="small" onClick={() => void show(index, true)}>
         {texts.watch}

@@ -1,5 +1,7 @@
 // A lesson's steps, from its scenario: an opening, then one step for each milestone, or for several that are shown together. A
 // chapter that says something itself is one step.
+import type { CloseUp } from '../../../session/protocol/close-ups.ts'
+import { isCloseUp } from '../../../session/protocol/close-ups.ts'
 import type { LessonStepText } from '../../../session/protocol/lesson-view.ts'
 import { OPENING } from '../../../session/scenarios/opening.ts'
 import type { Chapter, Milestone, Scenario } from '../../../session/scenarios/scenario.ts'
@@ -12,7 +14,7 @@ export interface LessonStep {
   /** The names by which questions, tasks and addresses refer to it: those of its milestones, or else one of its own. */
   readonly ids: readonly string[]
   /** The view that the step names, or else the view of the previous step. */
-  readonly view: LessonStepText['view']
+  readonly view: LessonStepText['view'] | CloseUp
 }
 
 export function lessonStepsOf({
@@ -57,22 +59,35 @@ function beginningOf(words: string): string {
 
 /** In a `look`, these ask for the grid. Older files say `owners`. */
 const OF_GRID = ['application', 'owners', 'replicasets', 'probes']
-/** These ask for a close-up, which the Map draws. */
-const OF_MAP = ['permissions', 'contents', 'records', 'programs', 'rules', 'usage']
+/** Older files ask for a close-up by a word in `look`, or by the kind of a proof. */
+const ASKED_BY: Readonly<Record<string, CloseUp | undefined>> = {
+  contents: 'files',
+  conversations: 'terminals',
+  disk: 'programs',
+  permissions: 'row',
+  pod: 'pod',
+  programs: 'programs',
+  records: 'row',
+  rules: 'lists',
+  usage: 'gauges',
+}
 
 /** What the lesson's own `look` asks for holds in each step that doesn't ask for something else. */
-function hasGrid(
-  { look = [], hasSteps }: Pick<Scenario, 'look' | 'hasSteps'>,
-  { milestones }: LessonStep,
-): boolean {
-  const own = milestones.findLast((milestone) => milestone.look !== undefined)?.look ?? []
-  const isCloseUp = own.some((name) => OF_MAP.includes(name))
-  return hasSteps === true || (!isCloseUp && [...look, ...own].some((name) => OF_GRID.includes(name)))
+function closeUpOf(
+  { look = [], hasSteps, toScale }: Pick<Scenario, 'look' | 'hasSteps' | 'toScale'>,
+  { view, chapter, milestones }: LessonStep,
+): CloseUp | null {
+  if (isCloseUp(view)) return view
+  if (hasSteps === true) return null
+  const own = chapter === null ? look : (milestones.findLast((one) => one.look !== undefined)?.look ?? [])
+  const asked = [...own, milestones.at(-1)?.proof?.kind ?? ''].flatMap((name) => ASKED_BY[name] ?? [])
+  const isOfGrid = [...look, ...own].some((name) => OF_GRID.includes(name))
+  return asked[0] ?? (isOfGrid ? null : toScale === true ? 'scores' : 'row')
 }
 
 /** The texts of a step are those of its last milestone. The first step describes the lesson. */
 export function lessonStepText(
-  scenario: Pick<Scenario, 'title' | 'about' | 'look' | 'hasSteps'>,
+  scenario: Pick<Scenario, 'title' | 'about' | 'look' | 'hasSteps' | 'toScale'>,
   step: LessonStep,
 ): LessonStepText {
   const { title, about } = scenario
@@ -90,8 +105,8 @@ export function lessonStepText(
     words,
     more: both((language) => partsOf(text[language])[1]),
     known: last?.known ?? false,
-    view: step.view,
-    hasGrid: hasGrid(scenario, step),
+    view: isCloseUp(step.view) ? 'application' : step.view,
+    closeUp: closeUpOf(scenario, step),
   }
 }
 

@@ -15,7 +15,7 @@ import { beginsWithAction, lessonStepsOf, looksOf, questionsAfter, wholeChapterO
 import { momentAt } from './motion.ts'
 import { nextAction } from './next-action.ts'
 import { packetStopOf } from './packet-steps.ts'
-import { roomNeeded } from './seats.ts'
+import { heldAt, roomNeeded } from './seats.ts'
 import { endsWithOutput, hasCommands, proofOf } from './step-proof.ts'
 import type { StepTiming } from './step-timing.ts'
 import { simulateAhead, simulateStep, startOf, stillAt } from './step-timing.ts'
@@ -384,13 +384,17 @@ export class Lesson {
     const proof = this.proof(index)
     // A lesson that begins inside a Pod opens with that view.
     const pictured = index === 0 ? this.proof(1) : proof
+    const room = roomNeeded(this.session, pictured, [...score.points.map(([, at]) => at), this.end])
     return {
       step: index + 1,
       steps: this.steps.length,
       phase,
       motion: score.motion,
       looks: this.looks,
-      ...roomNeeded(this.session, this.look(), pictured, [...score.points.map(([, at]) => at), this.end]),
+      look: this.look(),
+      ...room,
+      heldBefore:
+        this.steps[index]?.view === 'files' && index > 0 ? heldAt(this.session, room.beganAt) : null,
       packet: packetStopOf(this.session.branch, this.steps.slice(0, index + 1)),
       proof,
       // Windows on the stage show their output themselves.

@@ -29,7 +29,7 @@ test('a Pod that goes during a step is opened on the machine that it had', () =>
     return session.cursor
   })
   const opened = (...moments: number[]) =>
-    roomNeeded(session, [], { kind: 'pod', pod: 'default/bakery' }, moments).opened
-  expect(opened(before!, after!)).toEqual({ pod: 'default/bakery', node: 'node-1' })
+    roomNeeded(session, { kind: 'pod', pod: 'default/bakery' }, moments).opened
+  expect(opened(before!, after!)).toMatchObject({ name: 'bakery', node: 'node-1' })
   expect(opened(0)).toBeNull()
 })

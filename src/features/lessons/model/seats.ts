@@ -1,5 +1,7 @@
-// Slots for Pods on each machine, read ahead for a whole step, so that the stage makes room once, before anything moves.
+// What a step's picture has to know ahead or afterwards: the slots for Pods on each machine, so that the stage makes room once before
+// anything moves, and what goes away during the step.
 
+import { contentsView } from '../../../session/projections/contents.ts'
 import type { LessonView, Proof } from '../../../session/protocol/lesson-view.ts'
 import { MAX_CARDS } from '../../../session/scale.ts'
 import type { Session } from '../../../session/session.ts'
@@ -7,11 +9,9 @@ import type { Session } from '../../../session/session.ts'
 /** @param moments the times that the step shows, in microseconds */
 export const roomNeeded = (
   session: Session,
-  look: readonly string[],
   proof: Proof,
   moments: readonly number[],
-): Pick<LessonView, 'look' | 'seats' | 'beganAt' | 'opened'> => ({
-  look,
+): Pick<LessonView, 'seats' | 'beganAt' | 'opened'> => ({
   seats: seatsNeeded(session, moments),
   beganAt: Math.min(...moments),
   opened: proof.kind === 'pod' ? openedIn(session, proof.pod, moments) : null,
@@ -19,10 +19,18 @@ export const roomNeeded = (
 
 /** The Pod may be created or deleted during the step. */
 function openedIn({ branch }: Session, pod: string, moments: readonly number[]): LessonView['opened'] {
-  for (const at of new Set(moments))
-    for (const { namespace, name, node } of branch.stage.at(branch.lengthAt(at)).pods.values())
-      if (node !== null && `${namespace}/${name}` === pod) return { pod, node }
+  for (const at of new Set(moments.toSorted((a, b) => b - a)))
+    for (const one of branch.stage.at(branch.lengthAt(at)).pods.values())
+      if (one.node !== null && `${one.namespace}/${one.name}` === pod) return one
   return null
+}
+
+/** @param at in microseconds */
+export function heldAt({ branch }: Session, at: number): LessonView['heldBefore'] {
+  const length = branch.lengthAt(at - 1)
+  const { pods } = branch.stage.at(length)
+  const held = contentsView.show?.(branch.projections.contents.at(length)).pods ?? {}
+  return Object.fromEntries(Object.entries(held).filter(([uid]) => pods.has(uid)))
 }
 
 function seatsNeeded({ branch, scenario }: Session, moments: readonly number[]): number {

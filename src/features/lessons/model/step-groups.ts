@@ -1,5 +1,5 @@
 // Finds the hops of a step that names no milestone: all that its operations cause, and all that components discover meanwhile. The
-// Architecture view gets each watch event, and the Map only the outline.
+// Architecture view gets each watch event, and a close-up only the outline.
 
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import type { Branch } from '../../../session/history/branch.ts'

@@ -17,7 +17,8 @@ topology:
   balancer: [node-2]
   images: { registry.k8s.io/hpa-example: { lingers: 2s } }
 settle: 20s
-look: [nodes, usage]
+view: load
+look: [nodes]
 prepare:
   # Each request to this image costs 100 ms of one core.
   - kubectl: create -f shop.yaml
@@ -72,7 +73,7 @@ chapters:
             每个 Pod 用了约 100m CPU，是**资源请求**（▲，预留的 200m）的一半。数据来自插件 **metrics-server**，由它向各个 kubelet 收集。不装它，就没法按 CPU 自动扩缩。
 
             metrics-server 大约每 15 秒收集一次，不保存历史，`kubectl top` 也靠它。很多集群默认不带，比如 kubeadm 装的。这个模拟集群内置了 Metrics API，所以图上没有它的 Pod。
-        look: [kubectl, nodes, usage]
+        look: [kubectl, nodes]
         hops:
           - { type: request, from: kubectl, path: '/stats.summary/' }
           - { type: response, to: kubectl, path: '/stats.summary/' }
@@ -100,7 +101,7 @@ chapters:
             这就是 **HPA**（HorizontalPodAutoscaler，水平自动扩缩）。它增减 Pod，让平均 CPU 用量接近目标值，即资源请求的 50%。副本数最少 2 个，最多 6 个。
 
             “水平”指增减 Pod。给每个 Pod 加 CPU 叫垂直扩缩，由插件 VPA 负责。HPA 也能看内存；装上适配器，还能看队列长度之类的指标。有多个指标时，取最大的结果。
-        look: [kubectl, nodes, usage]
+        look: [kubectl, nodes]
         hops:
           - { type: request, from: kubectl, method: POST, resource: horizontalpodautoscalers }
         proof: { kind: none }
@@ -118,7 +119,7 @@ chapters:
             HPA 控制器每 15 秒算一次：副本数 × 当前用量 ÷ 目标值，再向上取整（`ceil`）。现在是 2 × 48% ÷ 50% = 1.92，取整还是 2，不用调整。
 
             这个控制器在 kube-controller-manager 里。它不知道有多少访客，也不管现在几点，只看 Pod 刚才的用量。
-        look: [kube-controller-manager-1, nodes, usage]
+        look: [kube-controller-manager-1, nodes]
         hops:
           - { type: request, fromKind: kube-controller-manager, path: '/stats.summary/' }
           - { type: reconcile, step: look, did: compute-replicas }
@@ -177,7 +178,7 @@ chapters:
             两个 Pod 的用量都接近资源请求的 100%，约是目标值的两倍，所以算出 4。HPA 一算出来就扩容，从访客变多算起，通常不到 1 分钟。
 
             用量可以超过 100%，因为分母是资源请求，不是资源限制，也不是整个节点。每次扩容的幅度也有上限：默认最多翻一倍，副本很少时可以再多一些。
-        look: [kube-controller-manager-1, nodes, usage]
+        look: [kube-controller-manager-1, nodes]
         hops:
           - { type: request, fromKind: kube-controller-manager, path: '/stats.summary/' }
           - { type: reconcile, step: start, did: scale-to-load }
@@ -196,7 +197,7 @@ chapters:
             HPA 不创建 Pod，只把 Deployment 的 `replicas` 改成 4，和 `kubectl scale` 一样。剩下的事照旧由 ReplicaSet、调度器和 kubelet 完成。
 
             所以清单里一开始就别写 `replicas`，否则每次 `kubectl apply` 都会把副本数改回去；事后再删这个字段，副本数会先降到 1。手动设的副本数也会被 HPA 改掉，设成 0 除外。
-        look: [kube-controller-manager-1, nodes, usage]
+        look: [kube-controller-manager-1, nodes]
         hops:
           - { type: request, fromKind: kube-controller-manager, method: PUT, subresource: scale }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -216,7 +217,7 @@ chapters:
             4 个 Pod 分担访客，用量又回到 50% 左右。小幅波动不会触发扩缩：和目标值相差不到一成，也就是在 45% 到 55% 之间，HPA 就不调整。
 
             这个范围叫容差（tolerance）。HPA 对新 Pod 也很谨慎：还没就绪或还没有指标的，在判断要不要扩容时，用量按 0 计算。
-        look: [kube-controller-manager-1, nodes, usage]
+        look: [kube-controller-manager-1, nodes]
         hops:
           - { type: reconcile, step: look, did: compute-replicas, pods: '4', guessed: '0', use: '/^(4[5-9]|5[0-5])$/' }
         proof: { kind: none }
@@ -248,7 +249,7 @@ chapters:
             Pod 的 CPU 达到了资源限制，访客等不及，纷纷离开。公式算出 10 个，但 `maxReplicas` 是 6。而且 HPA 总是慢一步：负载先上来，它才扩容。
 
             所以目标值要留出余量。事先知道有高峰，就提前调大 `minReplicas`。
-        look: [kube-controller-manager-1, nodes, usage]
+        look: [kube-controller-manager-1, nodes]
         hops:
           - { type: request, fromKind: kube-controller-manager, path: '/stats.summary/' }
           - { type: reconcile, step: start, did: scale-to-load }
@@ -267,7 +268,7 @@ chapters:
             访客又都能打开页面了，只是没多少余量。设上限，是为了不让费用失控、不压垮数据库。HPA 也不会加机器：节点满了，新 Pod 只能停在 `Pending`。
 
             加节点是另一类程序的事，比如 Cluster Autoscaler 或 Karpenter。发现有 Pod 放不下，它们才加节点。
-        look: [kube-controller-manager-1, nodes, usage]
+        look: [kube-controller-manager-1, nodes]
         hops:
           - { type: request, fromKind: kube-controller-manager, method: PUT, subresource: scale }
           - { type: runtime, step: container-started }
@@ -325,7 +326,7 @@ chapters:
             缩容之前，HPA 会回看最近 5 分钟，取其中最大的结果，这叫**稳定窗口**。否则访客稍一减少就删 Pod，转眼又得重建。
 
             这 5 分钟可以用 `behavior.scaleDown.stabilizationWindowSeconds` 修改。扩容默认没有稳定窗口。
-        look: [kube-controller-manager-1, nodes, usage]
+        look: [kube-controller-manager-1, nodes]
         hops:
           - { type: reconcile, step: look, did: compute-replicas, result: '2' }
         proof: { kind: none }
@@ -348,7 +349,7 @@ chapters:
             The last high result has left the window, so the Deployment is back at two. Up fast, down slowly: a Pod too many costs a little money, and a Pod too few costs visitors.
           zh-CN: |-
             高峰时的结果已经移出窗口，副本数回到 2。扩容快，缩容慢：多一个 Pod 只是多花点钱，少一个却会丢访客。
-        look: [kube-controller-manager-1, nodes, usage]
+        look: [kube-controller-manager-1, nodes]
         hops:
           - { type: reconcile, step: start, did: scale-to-load }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
@@ -385,7 +386,7 @@ chapters:
             `<unknown>` 表示 HPA 算不出用量，也就不再扩缩。常见原因有两个：没装 metrics-server，或者容器没写 CPU 资源请求。Pod 里有一个容器没写就不行。
 
             小店照常营业，所以往往到下一次高峰才发现。`kubectl describe hpa` 会写明原因。
-        look: [kubectl, nodes, usage]
+        look: [kubectl, nodes]
         hops:
           - { type: request, from: kubectl, method: PATCH }
           - { type: runtime, step: container-started }

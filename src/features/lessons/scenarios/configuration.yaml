@@ -12,7 +12,8 @@ moment: file-follows
 seed: 3
 topology: { controlPlanes: 1, etcd: 3, nodes: 1 }
 settle: 20s
-look: [contents, node-1]
+view: files
+look: [node-1]
 prepare:
   - kubectl: create configmap prices --from-literal=price=4
 chapters:
@@ -87,7 +88,7 @@ chapters:
             ConfigMap 存的是键值对，和镜像分开。这个 Pod 把它声明成一个**卷**，于是 kubelet 在启动容器之前先取来内容，每个键写成一个文件。
 
             ConfigMap 不存在，Pod 就一直等着。它必须和 Pod 在同一个命名空间，最多存 1 MiB。
-        look: [contents, node-1]
+        look: [node-1]
         proof: { kind: file, name: shop.yaml, fields: ['volumes:'] }
         hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
@@ -107,7 +108,7 @@ chapters:
             容器拿到了三份价格：一个**环境变量**，挂载卷里的一个文件，还有用 **subPath** 单独挂载的一个文件。应用照常读取，不用懂 Kubernetes。
 
             挂载整个卷，会盖住镜像中该目录下原有的文件；只想添一个文件，就用 `subPath`。`envFrom` 能把所有的键一次变成环境变量。
-        look: [contents, node-1]
+        look: [node-1]
         proof: { kind: file, name: shop.yaml, fields: ['env:', 'volumeMounts:'] }
         hops:
           - { type: runtime, step: container-created }
@@ -156,7 +157,7 @@ chapters:
           en: |-
             The new price is saved, and that's all. No Pod restarts. The Deployment holds only the ConfigMap's name, and the name is the same, so there's nothing to roll out.
           zh-CN: 新价格存好了，仅此而已，Pod 不会重启。Deployment 里只写着 ConfigMap 的名字，名字没变，就不会触发滚动更新。
-        look: [contents, node-1, kubectl]
+        look: [node-1, kubectl]
         hops:
           - { type: request, from: kubectl, method: PATCH }
           - { type: etcd-request, op: txn, key: '/configmaps/' }
@@ -175,7 +176,7 @@ chapters:
             kubelet 大约每分钟同步一次挂载的卷，所以容器没有重启，文件也变成了 5。不过应用得自己重新读：很多程序只在启动时读一次。
 
             kubelet 每 60 到 90 秒同步一次 Pod，所以最多要等这么久。新文件先全部写进新目录，再切换一个符号链接，不会读到写了一半的文件。
-        look: [contents, node-1, node-1/kubelet]
+        look: [node-1, node-1/kubelet]
         hops:
           - { type: files, writer: kubelet, text: '/price: 5/' }
         on: { type: files, writer: kubelet, text: '/price: 5/' }
@@ -202,7 +203,7 @@ chapters:
             环境变量只在进程启动时设定一次。`subPath` 挂载的是当时的文件，kubelet 换上新文件，它仍指着旧的。容器不重启，这两份就一直是 4。
 
             重启也可能是意外。三个副本里有一个半夜崩溃，重启后用的是新价格，另外两个还是旧价格。
-        look: [contents, node-1, kubectl]
+        look: [node-1, kubectl]
         proof: { kind: output }
         hops:
           - { type: request, from: kubectl, subresource: exec }
@@ -230,7 +231,7 @@ chapters:
           en: |-
             `kubectl rollout restart` starts a rolling update with the same image. The new container gets what the ConfigMap says now: 5, all three ways. The old one keeps its 4 to the end.
           zh-CN: '`kubectl rollout restart` 用原来的镜像做一次滚动更新。新容器拿到的是 ConfigMap 现在的值，三份都是 5。旧容器到最后还是 4。'
-        look: [contents, node-1]
+        look: [node-1]
         hops:
           - { type: request, from: kubectl, method: PATCH }
           - { type: watch, resource: pods, toKind: kubelet, event: ADDED }
@@ -250,8 +251,8 @@ chapters:
             改配置通常就是这两步：先改 ConfigMap，再重启 Deployment。这里只有一个副本，新 Pod 就绪了，旧 Pod 才停。
 
             第二步可以交给工具。Kustomize 把内容的哈希写进 ConfigMap 的名字，很多 Helm chart 把哈希写进 Pod 模板。哈希一变，就会滚动更新。
-        look: [contents, node-1]
-        proof: { kind: requests, service: default/shop }
+        look: [node-1]
+        proof: { kind: none }
         hops:
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
           - { type: runtime, step: container-killed }
@@ -285,7 +286,7 @@ chapters:
             密码、令牌和密钥放进 **Secret**。用法和 ConfigMap 一样，可以做环境变量，也可以挂载成文件，更新的规则也相同。容器拿到的是明文。
 
             `kubectl set env` 把变量加进了 Pod 模板，所以触发了滚动更新。挂载成文件更稳妥：环境变量容易混进日志，而 Secret 的卷只放在节点的内存里。
-        look: [contents, node-1]
+        look: [node-1]
         hops:
           - { type: request, from: kubectl, method: POST, resource: secrets }
           - { type: request, from: kubectl, method: PATCH }
@@ -339,7 +340,7 @@ chapters:
             这是 **base64**，人人都能解码；etcd 默认也不加密。Secret 好在是一类独立资源：可以用 **RBAC** 只让少数人读取，还可以开启静态加密。
 
             能在某个命名空间里创建 Pod，就能挂载并读到那里的 Secret。另外，别把 Secret 的 YAML 提交到 Git。
-        look: [contents, node-1, kubectl]
+        look: [node-1, kubectl]
         proof: { kind: output }
         hops:
           - { type: request, from: kubectl, resource: secrets }

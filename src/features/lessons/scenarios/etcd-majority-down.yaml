@@ -105,7 +105,7 @@ chapters:
         hops:
           - { type: process, step: down, target: '/^etcd-/' }
           - { type: raft, inner: MsgHeartbeat }
-        proof: { kind: requests, service: default/web }
+        proof: { kind: none }
         on: { type: raft-state, role: [follower, pre-candidate], process: '/^etcd-/', leader: '' }
         after: second-down
   - id: stuck
@@ -198,7 +198,6 @@ chapters:
       - kubectl: get deployments
     milestones:
       - id: read-fails
-        view: map
         short: { en: read fails, zh-CN: 读取失败 }
         title: { en: "You're blind, your shop is open", zh-CN: 你什么也看不到，小店还开着 }
         text:
@@ -227,7 +226,6 @@ chapters:
       - heal: one
     milestones:
       - id: first-back
-        view: architecture
         short: { en: 2 of 3, zh-CN: 2 / 3 }
         title: { en: A second member is back, zh-CN: 第二个成员恢复 }
         text:

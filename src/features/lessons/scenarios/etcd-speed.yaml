@@ -49,7 +49,7 @@ chapters:
       - kubectl: time kubectl create configmap one
     milestones:
       - id: asked
-        view: application
+        view: disks
         short: { en: asked, zh-CN: 请求 }
         title: { en: You save something, zh-CN: 发出请求 }
         text:

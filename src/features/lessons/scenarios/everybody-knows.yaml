@@ -11,6 +11,7 @@ moment: told
 seed: 5
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
+view: row
 look: [kubectl, nodes]
 prepare:
   - kubectl: create deployment shop --image=nginx:1.29 --replicas=3
@@ -36,6 +37,7 @@ chapters:
           zh-CN: 它收到完整的列表。
         on: { type: output, stdout: /Running/ }
       - id: asks
+        view: terminals
         joins: true
         short: { en: asks again, zh-CN: 反复问 }
         title: { en: One window asks every two seconds, zh-CN: 一个窗口每两秒问一次 }

@@ -197,6 +197,7 @@ chapters:
       - kubectl: events --types=Warning --namespace=lab
     milestones:
       - id: one-level-up
+        view: row
         short: { en: one level up, zh-CN: 上一层 }
         title: { en: The reason stands one level up, zh-CN: 原因写在上一层 }
         text:
@@ -204,7 +205,7 @@ chapters:
             kubectl said `scaled`, and yet there are only four Pods. The ReplicaSet was refused the fifth, and an **event** says why. So if Pods are missing and none is pending, look at what should create them.
           zh-CN: |-
             kubectl 显示 `scaled`（已扩缩），却只有 4 个 Pod。第 5 个被拒绝了，原因写在 ReplicaSet 的**事件**里。Pod 少了，又没有 Pending 的，就往上一层查。
-        look: [nodes]
+        look: [quota, kube-controller-manager-1, nodes]
         proof: { kind: output }
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }

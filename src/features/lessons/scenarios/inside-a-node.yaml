@@ -12,6 +12,7 @@ moment: detour
 seed: 7
 topology: { controlPlanes: 1, etcd: 3, nodes: 2 }
 settle: 20s
+view: programs
 look: [nodes]
 prepare:
   - kubectl: apply -f old.yaml
@@ -104,7 +105,7 @@ chapters:
             Every node has a **kubelet**. It starts the node's containers, watches over them and reports to kube-apiserver. For a restart, it doesn't have to ask.
           zh-CN: |-
             每个节点上都有一个 **kubelet**，负责启动本节点的容器，照看它们，并向 kube-apiserver 上报状态。重启容器，它自己就能决定。
-        look: [programs, node-1]
+        look: [node-1]
         hops:
           - { type: runtime, step: container-exited }
           - { type: cri, from: node-1/kubelet, call: StartContainer }
@@ -168,7 +169,7 @@ chapters:
             kubectl 也还显示 `Ready`（就绪），因为要连着几次收不到**心跳**，集群才会起疑。
 
             就连启动容器的 containerd 也可以停。每个 Pod 有一个小进程（**shim**）守着容器。
-        look: [programs, node-1, node-1/kubelet]
+        look: [node-1, node-1/kubelet]
         proof: { kind: output }
         on: { type: output, stdout: '/ Ready /' }
         after: stopped
@@ -215,7 +216,7 @@ chapters:
             Restarting and reporting were both the kubelet's job. You only miss it when something happens.
           zh-CN: |-
             重启和上报，都是 kubelet 的活儿。平时感觉不到它，一出事才知道缺了它。
-        look: [programs, node-1, node-1/kubelet]
+        look: [node-1, node-1/kubelet]
         proof: { kind: output }
         hops:
           - { type: runtime, step: container-exited }
@@ -242,7 +243,7 @@ chapters:
             The kubelet **reconciles**, too. kube-apiserver says what should run here, and containerd says what does. One container is missing, so it has to be started. That's what a kubelet does all day.
           zh-CN: |-
             kubelet 也在**调谐**：该运行什么，看 kube-apiserver；实际在运行什么，看 containerd。少一个，就启动一个。它整天忙的就是这件事。
-        look: [programs, node-1]
+        look: [node-1]
         hops:
           - { type: process, step: up, target: node-1/kubelet }
           - { type: response, to: node-1/kubelet }
@@ -266,7 +267,7 @@ chapters:
             The **container runtime** here is **containerd**. The kubelet calls it through **CRI**, the Container Runtime Interface. Images that you build with Docker work all the same, because images follow a common standard, **OCI**.
           zh-CN: |-
             这里的**容器运行时**是 **containerd**，kubelet 通过 **CRI**（容器运行时接口）调用它。用 Docker 构建的镜像照样能用，因为镜像都遵循 **OCI** 标准。
-        look: [programs, node-1, node-1/containerd]
+        look: [node-1, node-1/containerd]
         proof: { kind: object, key: nodes/node-1, fields: [status.nodeInfo.containerRuntimeVersion] }
         on: { type: output, stdout: '/containerd:/' }
         after: compared
@@ -296,7 +297,7 @@ chapters:
             Docker 不支持 CRI，所以这里的 kubelet 先找适配器 **dockershim**，再经 Docker 找到 containerd。当时也可以不绕路；从 1.24 起，dockershim 移除了。容器还是一样的。
 
             现在的控制平面已不支持这么旧的节点，放在这里只为让你看看。
-        look: [programs, node-1, node-3]
+        look: [node-1, node-3]
         proof: { kind: output }
         hops:
           - { type: cri, from: node-3/kubelet, call: StartContainer }

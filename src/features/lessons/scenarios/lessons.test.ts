@@ -64,13 +64,10 @@ describe('the lessons about the control plane', () => {
     expect(views.filter((view) => view === 'architecture').length).toBeGreaterThan(views.length / 2)
   })
 
-  test.each([
-    ['who-is-who', 'still-sells'],
-    ['everybody-knows', 'counted'],
-    ['etcd-majority-down', 'read-fails'],
-    ['etcd-speed', 'slow'],
-    ['masters-down', 'none-left'],
-  ])('%s shows %s on the Map, which alone draws clients, windows and disks', (name, id) => {
-    expect(stepsOf(name).find(({ milestones }) => milestones[0]?.id === id)?.view).toBe('application')
-  })
+  test.each(['who-is-who', 'etcd-majority-down', 'masters-down'])(
+    '%s never leaves its view to show clients',
+    (name) => {
+      expect(new Set(viewsOf(name))).toEqual(new Set(['architecture']))
+    },
+  )
 })

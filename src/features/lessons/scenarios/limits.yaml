@@ -12,7 +12,8 @@ moment: killed
 seed: 3
 topology: { controlPlanes: 1, etcd: 1, nodes: 1 }
 settle: 20s
-look: [usage, nodes]
+view: gauges
+look: [nodes]
 prepare:
   - kubectl: create -f shop.yaml
     files:
@@ -107,7 +108,7 @@ chapters:
             **资源请求**（request）是容器预留的量。调度器只看请求值加起来放不放得下，不看实际用量。这个缓存请求了 `128Mi` 内存和 `100m` CPU，也就是 0.1 个核。
 
             `m` 是千分之一个核，`Mi` 约等于 1 MB。节点的 CPU 用满时，各容器按请求的比例分配。
-        look: [usage, nodes]
+        look: [nodes]
         hops:
           - { type: request, fromKind: kubectl, method: POST }
           - { type: watch, event: ADDED, resource: pods, toKind: kubelet }
@@ -127,7 +128,7 @@ chapters:
             缓存的内存超过了请求，却安然无恙：节点有空闲，容器就可以多用。**资源限制**（limit）才是上限，由节点的 Linux 内核对每个容器强制执行。
 
             内核靠 cgroup 做到这一点。一个节点上，各容器的限制加起来可以超过节点的容量。
-        look: [usage, nodes]
+        look: [nodes]
         hops:
           - { type: usage, container: cache, memory: '167772160' }
         on: { type: usage, container: cache, memory: '167772160' }
@@ -144,7 +145,7 @@ chapters:
             访客多了，小店要用的 CPU 超过了限制。内核就让它等一等再运行，这叫 **CPU 限流**（throttling）。访客排起了队，很快就会有人等不及，但容器不会被杀。
 
             `400m` 就是每 100 毫秒里最多用 40 毫秒 CPU。用完就暂停，节点再空闲也一样。限流不会产生 Event。
-        look: [usage, nodes]
+        look: [nodes]
         hops:
           - { type: usage, container: shop, throttled: 'true' }
         on: { type: usage, container: shop, throttled: 'true' }
@@ -161,7 +162,7 @@ chapters:
             CPU 不够可以等，泄漏的内存却收不回来。所以内核直接杀掉了缓存，这就是 **OOMKilled**（内存不足被杀），退出码是 137。节点上空闲的内存再多也没用。
 
             137 是 128 加 9，9 是信号 SIGKILL 的编号。程序连收尾的机会都没有。
-        look: [usage, nodes]
+        look: [nodes]
         hops:
           - { type: runtime, step: container-exited }
         on: { type: runtime, step: container-exited, reason: OOMKilled, exitCode: '137' }
@@ -178,7 +179,7 @@ chapters:
             kubelet 在原来的 Pod 里重启容器，内存用量又降了下来。可是这个缓存有内存泄漏，还会一次次被杀。上次退出的原因，留在 Pod 的状态里。
 
             `kubectl describe pod` 的 Last State 里能看到。每次重启前等得更久，最长 5 分钟，这时显示 `CrashLoopBackOff`。
-        look: [usage, nodes]
+        look: [nodes]
         hops:
           - { type: cri, call: StartContainer }
           - { type: request, fromKind: kubelet, resource: pods, subresource: status }
@@ -245,7 +246,7 @@ chapters:
             小店的 CPU 用量几乎没变，只是不用再停下来等，访客也就不再流失。所以，节点很空闲，应用却很慢，就该查一查 CPU 限制。
 
             这里直接调整了运行中的 Pod，这个功能从 Kubernetes 1.35 起正式可用。新建的 Pod 仍以 Deployment 为准，所以那里也要改。不少团队对 CPU 只设请求，不设限制。
-        look: [usage, nodes]
+        look: [nodes]
         hops:
           - { type: request, fromKind: kubectl, method: PATCH }
           - { type: watch, resource: pods, toKind: kubelet, object: '/^default\/shop-/' }
@@ -305,7 +306,7 @@ chapters:
             请求和限制决定了 Pod 的 **QoS 类**（服务质量）。各容器 CPU 和内存的请求都等于限制，就是 `Guaranteed`，比如新的缓存。小店的请求低于限制，是 `Burstable`。
 
             QoS 类不用自己写，创建 Pod 时由 kube-apiserver 算出。只写限制、不写请求，请求就默认等于限制。
-        look: [usage, nodes]
+        look: [nodes]
         hops:
           - { type: request, fromKind: kubectl, method: PATCH }
           - { type: watch, event: ADDED, resource: pods, toKind: kubelet }
@@ -343,7 +344,7 @@ chapters:
             A Pod without any requests or limits is `BestEffort`, the third class. Nothing is reserved for it, so it's easy to place. And no limit stops it from taking all the memory that's free.
           zh-CN: |-
             请求和限制都不写的 Pod 是第三类：`BestEffort`。它什么都不预留，所以很容易调度。它也没有上限，空闲的内存有多少就能用多少。
-        look: [usage, nodes]
+        look: [nodes]
         hops:
           - { type: request, fromKind: kubectl, method: POST }
           - { type: watch, event: ADDED, resource: pods, toKind: kubelet }
@@ -363,7 +364,7 @@ chapters:
             没有容器超过限制，可节点的内存只剩不到 `100Mi` 了。kubelet 每 10 秒检查一次，必须赶在整台机器卡住之前腾出内存。
 
             节点会上报 `MemoryPressure`，不再接收新的 `BestEffort` Pod。如果 kubelet 还没来得及检查，内存就耗尽了，内核会自己杀容器，通常先杀 `BestEffort` 的。
-        look: [usage, nodes]
+        look: [nodes]
         hops:
           - { type: usage, container: report, memory: '3523215360' }
         on: { type: usage, container: report, memory: '3523215360' }
@@ -380,7 +381,7 @@ chapters:
             kubelet 终止了整个 Pod，这叫**驱逐**（eviction）。先驱逐用量超过请求的：先看谁优先级低，再看谁超得多。所以通常 `BestEffort` 最先，`Guaranteed` 最后。
 
             小店也超过了请求，下一个就是它。kubelet 排序看的是这些数，不是 QoS 类：没超过请求的 `Burstable` Pod，和 `Guaranteed` 一样晚被驱逐。被驱逐的 Pod 不会重启；如果属于 Deployment，会另建一个。
-        look: [usage, nodes]
+        look: [nodes]
         hops:
           - { type: cri, call: StopContainer }
           - { type: request, fromKind: kubelet, resource: pods, subresource: status }

@@ -198,7 +198,6 @@ chapters:
       - kubectl: get pods --request-timeout=5s
     milestones:
       - id: none-left
-        view: application
         short: { en: none left, zh-CN: 全部断电 }
         title: { en: 'The control plane is dead, the shop is open', zh-CN: 控制平面全部断电，小店照常营业 }
         text:
@@ -232,7 +231,6 @@ chapters:
       - heal: second
     milestones:
       - id: power
-        view: architecture
         short: { en: power, zh-CN: 恢复供电 }
         title: { en: One machine is back, zh-CN: 一台机器恢复 }
         text:

@@ -12,7 +12,8 @@ moment: record-lies
 seed: 6
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
-look: [nodes]
+view: row
+look: [records, nodes]
 prepare:
   - kubectl: create -f web.yaml
     files:
@@ -325,7 +326,7 @@ chapters:
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: schedule, pod: '/web-/' }
           - { type: request, fromKind: kube-scheduler, method: POST, subresource: binding }
-        look: [kube-controller-manager-1, kube-scheduler-1, nodes]
+        look: [records, kube-controller-manager-1, kube-scheduler-1, nodes]
         proof: { kind: decision }
         on: { type: storage, op: put, resource: pods, object: '/^default\/web-/', node: '/^node-/' }
         from: replacement

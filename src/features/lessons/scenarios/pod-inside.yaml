@@ -11,6 +11,7 @@ moment: same-address
 seed: 2
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
+view: pod
 look: [pods/default/bakery]
 prepare:
   - kubectl: create -f bakery.yaml

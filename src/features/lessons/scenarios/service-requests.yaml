@@ -11,6 +11,7 @@ moment: lost
 seed: 3
 topology: { controlPlanes: 1, etcd: 3, nodes: 3, balancer: [node-3] }
 settle: 20s
+view: row
 look: [nodes]
 prepare:
   - kubectl: create deployment shop --image=nginx:1.29 --replicas=3
@@ -53,6 +54,7 @@ chapters:
         on: { type: storage, op: put, resource: endpointslices, object: '/^default\/shop-/' }
         after: address
       - id: rules
+        view: lists
         joins: true
         short: { en: rules, zh-CN: 规则 }
         title: { en: Every node gets the list of Pods, zh-CN: 每个节点都有一份端点列表 }
@@ -69,7 +71,7 @@ chapters:
             未就绪的 Pod 也可能在列表里，只是标着 `ready: false`，不会有访客转过去。
 
             这里用的是 IPVS，几个 Pod 轮流接待。IPVS 已经弃用，多数集群用 iptables 或 nftables，随机选一个 Pod。
-        look: [rules, nodes]
+        look: [nodes]
         proof: { kind: none }
         hops:
           - { type: watch, kind: EndpointSlice, toKind: kube-proxy }
@@ -95,7 +97,7 @@ chapters:
             The kernel passes the request on, and the page comes back the same way. The control plane isn't asked, so visitors don't depend on it. The next visitor gets the next Pod.
           zh-CN: |-
             转发请求的是内核，页面沿原路返回，整个过程不经过控制平面。下一个访客，轮到下一个 Pod。
-        look: [rules, nodes]
+        look: [nodes]
         proof: { kind: none }
         hops:
           - { type: traffic-request, from: kubectl }
@@ -132,7 +134,7 @@ chapters:
             The controller changed the EndpointSlice, and every node changed its rules. That takes about a second. A visitor who comes in that second may still be sent to the old Pod, and get nothing.
           zh-CN: |-
             控制器更新了 EndpointSlice，各节点的 kube-proxy 跟着改了规则，前后大约一秒。这一秒里进来的访客，还可能转到旧 Pod，打不开页面。
-        look: [kube-controller-manager-1, rules, nodes]
+        look: [kube-controller-manager-1, nodes]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
           - { type: request, fromKind: kube-controller-manager, method: [PUT, PATCH], resource: endpointslices }
@@ -185,7 +187,7 @@ chapters:
           en: |-
             Whatever its name says, no request ever went through kube-proxy. It writes the rules, and the kernel follows them. But who updates them now?
           zh-CN: 访客不受影响。kube-proxy 只写规则，转发请求的是内核。但 node-3 的规则从此不再更新。
-        look: [rules, nodes]
+        look: [nodes]
         proof: { kind: none }
         on: { type: process, step: down, target: node-3/kube-proxy }
         after: replaced
@@ -229,7 +231,7 @@ chapters:
         text:
           en: node-3 still works from the old list. The other two nodes have the new one, but no visitor comes in there.
           zh-CN: node-3 还在用旧的端点列表，把访客往已经删除的 Pod 那里送。另外两个节点的列表是新的，可访客不从那里进来。
-        look: [rules, nodes]
+        look: [nodes]
         proof: { kind: none }
         hops:
           - { type: runtime, step: sandbox-stopped }
@@ -257,7 +259,7 @@ chapters:
             它重新 **list-watch**，读到最新的 EndpointSlice，马上改好了规则。规则总比列表慢一点，平时大约一秒。
 
             这一秒可以靠 Pod 来补：设置 `preStop`，停止前先等几秒，期间照常响应。
-        look: [rules, nodes]
+        look: [nodes]
         proof: { kind: none }
         hops:
           - { type: process, step: up, target: node-3/kube-proxy }
@@ -305,7 +307,7 @@ chapters:
           en: |-
             No Pod has the label `app=shopp`, so the controller clears the EndpointSlice. Nothing shows an error. Visitors still get in, until the nodes get the new list.
           zh-CN: 没有 Pod 带标签 `app=shopp`，控制器就把端点列表清空了。哪里都没有报错。访客这会儿还进得来，等各节点拿到新列表，就进不来了。
-        look: [kube-controller-manager-1, rules, nodes]
+        look: [kube-controller-manager-1, nodes]
         proof: { kind: backends, service: default/shop }
         on: { type: storage, op: put, resource: endpointslices, object: '/^default\/shop-/' }
         after: followed
@@ -316,7 +318,7 @@ chapters:
           en: |-
             Three healthy Pods, and nobody can reach them. If this happens to you, check the labels first: `kubectl get endpointslices` shows if the list is empty.
           zh-CN: 三个 Pod 都正常，访客却一个也进不来。碰到这种情况，先查标签。`kubectl get endpointslices` 能看出端点列表是不是空的。
-        look: [rules, nodes]
+        look: [nodes]
         proof: { kind: none }
         hops:
           - { type: traffic-request, from: kubectl }
@@ -339,7 +341,7 @@ chapters:
           en: |-
             Selector, EndpointSlice, kube-proxy's rules, request: each step follows from the one before. When visitors can't find a Pod, go along this chain and see where it breaks.
           zh-CN: 标签选择器、EndpointSlice、kube-proxy 的规则、请求，一环接一环。访客找不到 Pod 时，就沿着这条链查，看断在哪一环。
-        look: [rules, nodes]
+        look: [nodes]
         proof: { kind: none }
         hops:
           - { type: watch, kind: EndpointSlice, toKind: kube-proxy }

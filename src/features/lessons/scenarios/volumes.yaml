@@ -12,7 +12,8 @@ moment: new-pod
 seed: 1
 topology: { controlPlanes: 1, etcd: 3, nodes: 2 }
 settle: 20s
-look: [contents, node-1]
+view: files
+look: [node-1]
 prepare:
   # The shop begins on node-1. Its next Pod goes there, too, because that node has the image.
   - kubectl: cordon node-2
@@ -65,7 +66,7 @@ chapters:
             **PVC**（持久卷声明）只说要多大，不管盘在哪。它指定的 **StorageClass**（存储类）决定用哪种存储、由哪个程序创建。这里要等有 Pod 使用它才建盘，所以先是 `Pending`。
 
             这个类设置了 `volumeBindingMode: WaitForFirstConsumer`，好把存储建在 Pod 要去的地方。`ReadWriteOnce` 表示同一时间只能由一个节点挂载；`ReadWriteMany` 需要 NFS 这类共享存储。
-        look: [contents, node-1, kubectl]
+        look: [node-1, kubectl]
         proof: { kind: file, name: claim.yaml, fields: ['storageClassName:', 'resources:'] }
         hops:
           - { type: request, from: kubectl, method: POST }
@@ -123,7 +124,7 @@ chapters:
             存储类的制备程序在 node-1 上建好目录，登记为 **PV**（持久卷），再与 PVC 一对一绑定（`Bound`）。这叫**动态制备**。管理员也可以事先手工创建 PV。
 
             PVC 属于某个命名空间，PV 和 StorageClass 属于整个集群。真实集群里，制备程序（provisioner）运行在单独的 Pod 里，通常是 **CSI** 驱动的一部分。
-        look: [contents, node-1]
+        look: [node-1]
         hops:
           - { type: request, from: kubectl, method: POST }
           - { type: runtime, step: container-killed }
@@ -139,7 +140,7 @@ chapters:
           en: |-
             To the container, a **volume** is just a folder. `/cache` is an **emptyDir**, which the kubelet makes for this one Pod. `/data` is the PV, outside the Pod. The Pod names only the claim, so this YAML fits any storage.
           zh-CN: 在容器看来，**卷**就是一个目录。`/cache` 是 **emptyDir**，kubelet 专为这个 Pod 建的空目录。`/data` 是 Pod 外面的 PV。Pod 只写 PVC 的名字，不用管背后是哪种存储。
-        look: [contents, node-1]
+        look: [node-1]
         proof: { kind: file, name: shop.yaml, fields: ['volumes:'] }
         hops:
           - { type: watch, resource: pods, toKind: kubelet }
@@ -163,7 +164,7 @@ chapters:
           en: |-
             A is in the container's own files, its writable layer on top of the image. B is in the emptyDir, and C is on the PV. From inside, all three look alike.
           zh-CN: A 在容器自己的文件里，也就是镜像上面的可写层。B 在 emptyDir 里，C 在 PV 上。从容器里看，三个文件没有区别。
-        look: [contents, node-1, kubectl]
+        look: [node-1, kubectl]
         hops:
           - { type: request, from: kubectl, subresource: exec }
           - { type: request, toKind: kubelet }
@@ -213,7 +214,7 @@ chapters:
           en: |-
             A restart is a new container, fresh from the image. Whatever the old one wrote outside its volumes is lost. Both volumes are mounted again, with B and C in them.
           zh-CN: 所谓重启，其实是用镜像新建一个容器，旧容器写在卷以外的文件全部丢失。两个卷重新挂载进来，B 和 C 都还在。
-        look: [contents, node-1]
+        look: [node-1]
         hops:
           - { type: request, from: kubectl, subresource: exec }
           - { type: runtime, step: container-exited }
@@ -244,7 +245,7 @@ chapters:
             emptyDir 和 Pod 同生共死，新 Pod 拿到的是空目录。PVC 和 PV 是独立的对象，不随 Pod 删除。新 Pod 用的还是这个 PVC，所以 C 还在。
 
             删除 PVC 以后，C 的去留由 PV 的**回收策略**决定：`Delete` 连数据一起删除，是动态制备的默认值；`Retain` 保留数据。
-        look: [contents, node-1]
+        look: [node-1]
         hops:
           - { type: request, from: kubectl, method: DELETE }
           - { type: runtime, step: container-killed }
@@ -296,7 +297,7 @@ chapters:
           en: |-
             This PV is local storage: a folder on one machine's disk. The note is still there, but no other node can reach it. After about six minutes, the cluster will give up on the Pod and make a new one.
           zh-CN: 这个 PV 是本地存储，只是一台机器磁盘上的目录。便条还在，别的节点却读不到。大约 6 分钟后，集群会放弃这个 Pod，另建一个。
-        look: [contents, node-1]
+        look: [node-1]
         hops:
           - { type: host, step: down }
         on: { type: host, step: down }
@@ -313,7 +314,7 @@ chapters:
             断电的 node-1 有**污点**，不收 Pod；PV 的**节点亲和性**却只允许 node-1，新 Pod 只好一直 `Pending`。换成 NFS、云盘这类网络存储，Pod 就能带着 C 去 node-2。
 
             云盘这种网络磁盘不能跨可用区，同一时间也只能挂接到一个节点。管理员把它从故障节点上释放之前，新 Pod 会一直等，报 `Multi-Attach error`。
-        look: [contents, node-1]
+        look: [node-1]
         proof: { kind: decision }
         hops:
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods }
@@ -345,7 +346,7 @@ chapters:
             node-1 恢复了，Pod 在上面启动，C 完好无损。但这段时间小店一直关着；要是磁盘坏了，C 也保不住。PV 比 Pod 活得久，却不是备份。
 
             Deployment 的所有副本共用同一个 PVC。数据库需要每个副本各有一个，这就要用 **StatefulSet** 的 `volumeClaimTemplates`。
-        look: [contents, node-1]
+        look: [node-1]
         hops:
           - { type: host, step: up }
           - { type: request, subresource: binding }

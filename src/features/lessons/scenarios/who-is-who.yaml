@@ -38,7 +38,7 @@ chapters:
             You type a command, and **kubectl** takes it to **kube-apiserver**. Everyone else goes there, too: they hardly ever talk to each other. A machine of the cluster is called a **node**.
           zh-CN: 你敲的命令，由 **kubectl** 交给 **kube-apiserver**。别的组件也都只找它。集群里的机器叫**节点**。
         look: [kubectl, kube-apiserver-1, nodes]
-        on: { type: output, stdout: '/node-1/' }
+        on: { type: request, from: kubectl, method: POST, resource: deployments }
       - id: memory
         short: { en: records, zh-CN: 记录 }
         title: { en: etcd keeps the records, zh-CN: 记录都存在 etcd 里 }
@@ -353,7 +353,6 @@ chapters:
       - wait: 4s
     milestones:
       - id: still-sells
-        view: application
         short: { en: still open, zh-CN: 照常营业 }
         title: { en: The shop keeps selling, zh-CN: 小店照常营业 }
         text:
@@ -397,7 +396,6 @@ chapters:
       - kubectl: get pods
     milestones:
       - id: open
-        view: architecture
         short: { en: open, zh-CN: 开门 }
         title: { en: 'kube-apiserver is back, and knows everything', zh-CN: kube-apiserver 恢复，数据都还在 }
         text:

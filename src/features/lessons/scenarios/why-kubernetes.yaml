@@ -19,6 +19,7 @@ topology:
   # A shop that closes at once would lose a request to one drain in ten. The lesson about Services teaches that.
   images: { 'nginx:1.29': { lingers: 2s } }
 settle: 20s
+view: row
 look: [docker-host]
 prepare:
   - kubectl: create service loadbalancer shop --tcp=80:80
@@ -194,7 +195,7 @@ chapters:
             Each node sends a **heartbeat** to the **control plane**, drawn above them, every 10 seconds. node-1 missed five in a row, so it's off the list. Every visitor gets a page again, and your phone never rang.
           zh-CN: |-
             每个节点每 10 秒向上方的**控制平面**（Master）发一次**心跳**，node-1 却一连 50 秒没有消息。绕开它以后，访客又都能打开页面了，你的手机一声都没响。
-        look: [docker-host, kube-controller-manager-1, nodes]
+        look: [docker-host, nodes]
         hops:
           - { type: request, fromKind: kube-controller-manager, method: [PUT, PATCH], resource: nodes }
           - { type: request, fromKind: kube-controller-manager, method: PUT, resource: endpointslices }
@@ -225,7 +226,7 @@ chapters:
             After five minutes, Kubernetes stops waiting for node-1 and starts a new Pod elsewhere. You asked for three once. That's the **desired state**, and Kubernetes keeps restoring it: **self-healing**. The shop on Docker is still closed.
           zh-CN: |-
             5 分钟后，集群不再等 node-1，在别的节点上补了一个 Pod。当初说好三份，这就是**期望状态**；少了自动补上，叫**自愈**。Docker 那家店还关着。
-        look: [docker-host, kube-controller-manager-1, nodes]
+        look: [docker-host, nodes]
         hops:
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: request, fromKind: kube-scheduler, method: POST, subresource: binding }

@@ -12,6 +12,7 @@ moment: ninety-percent
 seed: 2
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
+view: scores
 look: [nodes]
 prepare:
   - kubectl: taint node node-3 only=db:NoSchedule
@@ -33,7 +34,6 @@ prepare:
                   resources: { requests: { cpu: 1800m } }
   - until:
       - pods: { prefix: report-, phase: Running, ready: true, count: 2 }
-toScale: true
 chapters:
   - id: idle
     title: { en: Next to nothing to do, zh-CN: 几乎没活干 }

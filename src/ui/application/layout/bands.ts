@@ -15,6 +15,8 @@ import type { Scene } from './scene.ts'
 import { EMPTY_ROW } from './small-marks.ts'
 
 export interface BandFrame {
+  /** True if the last clients stand beneath the Pods. */
+  readonly hasClients: boolean
   readonly scene: Scene
   readonly outline: Outline
   readonly columns: readonly Column[]
@@ -145,6 +147,7 @@ export function bandRow(frame: BandFrame, line: Line, member: Member, top: numbe
   const hasVitals = scene.hasVitals || (openedIn(scene, line) === member && !scene.isExercise)
   const options = {
     hasVitals,
+    hasClients: frame.hasClients && scene.requested.includes(line.service?.id ?? ''),
     workload,
     isShared,
     hasService: line.service !== null,

@@ -5,7 +5,8 @@
 import { groupBy } from '../../../session/protocol/group-by.ts'
 import type { ApplicationWorkload } from '../../../session/protocol/views.ts'
 import { gaugesOf } from '../../cluster-state/gauges.ts'
-import type { Arc, Box, Cell, Column, Look, Mark } from './grid.ts'
+import type { PodLook } from '../../marks/looks.ts'
+import type { Arc, Box, Cell, Column, Mark } from './grid.ts'
 import type { Item } from './lines.ts'
 import { isPod } from './lines.ts'
 import { boldWidth, firstFitting, monoWidth, shortened } from './names.ts'
@@ -34,6 +35,8 @@ export interface CellOptions {
   readonly chipHeight: number
   readonly hasNames: boolean
   readonly hasVitals: boolean
+  /** Cards have room beneath them for their last clients. */
+  readonly hasClients: boolean
 }
 
 /** A pointer needs this much room for each target. */
@@ -45,17 +48,21 @@ const TIER_GAP = 6
 const DISK_HEIGHT = 24
 /** A branch ends this far from a mark's left edge. */
 const SOCKET_X = 14
-/** A card with vitals has words beside its branch. */
-const NOTE_DROP = 24
+/** A card with vitals has words beside its branch, and others may have clients there. */
+const NOTE_DROP = 27
 const MIN_CARD = 44
+/** Narrower cards stand in tiers, and not side by side. */
+const MIN_BESIDE = 72
+const CARD_GAP = 6
 
 /** From the worst to the least urgent. */
-const LOOKS: readonly Look[] = [
+const LOOKS: readonly PodLook[] = [
   'recorded',
   'failed',
   'unschedulable',
   'terminating',
   'unready',
+  'pending',
   'starting',
   'running',
   'done',
@@ -106,6 +113,8 @@ function markOf(scene: Scene, items: readonly [Item, ...Item[]], box: Box, shape
     at: first.at,
     disk: null,
     hasVitals: false,
+    hasClients: false,
+    isNewer: false,
     note: '',
   }
 }
@@ -148,8 +157,11 @@ function cardWords(scene: Scene, item: Item, width: number, { workload, isShared
 function asCards(scene: Scene, items: readonly Item[], column: Column, options: CellOptions): Tiers {
   const { card, workload, hasService } = options
   const inset = column.width < 70 ? 1 : column.width < 100 ? 3 : column.width < 160 ? 8 : 12
-  const [x, width] = [column.x + inset, column.width - 2 * inset]
-  return items.map((item) => {
+  const shared = (column.width - CARD_GAP) / items.length - CARD_GAP
+  const isBeside = items.length > 1 && shared >= MIN_BESIDE && !options.hasVitals
+  const width = isBeside ? shared : column.width - 2 * inset
+  const cards = items.map((item, index) => {
+    const x = column.x + (isBeside ? CARD_GAP + index * (width + CARD_GAP) : inset)
     const vitals = options.hasVitals ? Math.min(MAX_VITALS, vitalsOf(item)) : 0
     const box = { x, y: 0, width, height: card.height + vitals * card.vitalHeight }
     const claim = workload.claims.find(({ name }) => name === item.facts?.claim)
@@ -163,18 +175,23 @@ function asCards(scene: Scene, items: readonly Item[], column: Column, options: 
       text: firstFitting([claim.name, claim.size], diskBox.width - 30, card.textSize),
     }
     const isOffList = vitals > 0 && hasService && !item.isPlugged && disk === undefined
-    return [
-      {
-        ...markOf(scene, [item], box, 'card'),
-        ...cardWords(scene, item, width, options),
-        disk: disk ?? null,
-        hasVitals: vitals > 0,
-        note: isOffList
-          ? firstFitting([scene.texts.marks.unplugged], width - SOCKET_X - 6, card.textSize)
-          : '',
-      },
-    ]
+    return {
+      ...markOf(scene, [item], box, 'card'),
+      ...cardWords(scene, item, width, options),
+      disk: disk ?? null,
+      hasVitals: vitals > 0,
+      hasClients: options.hasClients && disk === undefined && !isOffList && isPod(item),
+      isNewer: isNewer(item, workload),
+      note: isOffList ? firstFitting([scene.texts.marks.unplugged], width - SOCKET_X - 6, card.textSize) : '',
+    }
   })
+  return isBeside ? [cards] : cards.map((one) => [one])
+}
+
+function isNewer({ facts }: Item, { replicaSets, pods }: ApplicationWorkload): boolean {
+  const present = replicaSets.filter(({ name }) => pods.some((pod) => pod.replicaSet === name && !pod.gone))
+  const newest = present.at(-1)
+  return newest?.name === facts?.replicaSet && present.some(({ version }) => version !== newest?.version)
 }
 
 function chipTitle({ texts }: Scene, item: Item, width: number, { workload, card }: CellOptions): string {
@@ -269,7 +286,11 @@ export function cellsOf(
     const topOf = ({ shape, box }: Unplaced): number =>
       above === undefined ? centreY - (shape === 'card' ? card.height : box.height) / 2 : above + TIER_GAP
     const placed = cells.map(({ tiers }) => (tiers[tier] ?? []).map((mark) => movedDown(mark, topOf(mark))))
-    const drop = !hasService ? 2 : placed.flat().some(({ hasVitals }) => hasVitals) ? NOTE_DROP : card.drop
+    const drop = !hasService
+      ? 2
+      : placed.flat().some(({ hasVitals, hasClients }) => hasVitals || hasClients)
+        ? NOTE_DROP
+        : card.drop
     // Marks of two tiers are targets for a pointer, however low they are.
     const least = above === undefined ? wordsBottom : above + PITCH - drop + 2
     const lineY = Math.max(least, ...placed.flat().map(bottomOf)) + drop

@@ -2,16 +2,11 @@
 // A row's boxes are measured from the top of the body, which scrolls below the head.
 
 import type { ObjectName } from '../../../session/protocol/views.ts'
+import type { PodLook, ServiceLook } from '../../marks/looks.ts'
+import type { Box, Point } from '../../marks/paths.ts'
+import type { Wire } from '../../marks/wires.tsx'
 
-export interface Point {
-  readonly x: number
-  readonly y: number
-}
-
-export interface Box extends Point {
-  readonly width: number
-  readonly height: number
-}
+export type { Box, Point, Wire }
 
 export type Size = 'large' | 'medium' | 'small'
 
@@ -23,25 +18,12 @@ export interface Words {
   readonly tone: Tone
 }
 
-/** `recorded`: only its record is left. `gone` and `coming` are no Pods: one was there a moment ago, and the forecast sees the other. */
-export type Look =
-  | 'recorded'
-  | 'failed'
-  | 'unschedulable'
-  | 'terminating'
-  | 'unready'
-  | 'starting'
-  | 'running'
-  | 'done'
-  | 'gone'
-  | 'coming'
-
 export interface Mark {
   readonly id: string
   readonly box: Box
   /** `count`: the Pods of a folded row. */
   readonly shape: 'card' | 'chip' | 'square' | 'count'
-  readonly look: Look
+  readonly look: PodLook
   /** The Pods that it stands for, the worst first. */
   readonly uids: readonly string[]
   /** The text for screen readers. */
@@ -56,6 +38,10 @@ export interface Mark {
   readonly at: number | null
   readonly disk: (ObjectName & { readonly box: Box; readonly text: string }) | null
   readonly hasVitals: boolean
+  /** True if its last clients have room beneath it. */
+  readonly hasClients: boolean
+  /** True if other Pods of its workload have an older version. */
+  readonly isNewer: boolean
   /** The point on its lower edge at which a branch ends, and the height of the line beneath it. */
   readonly socket: Point
   readonly lineY: number
@@ -74,7 +60,7 @@ export interface Label {
   readonly box: Box
   readonly key: string
   readonly name: string
-  readonly look: 'answers' | 'starting' | 'down' | 'failing' | 'idle' | 'workload' | 'deleted'
+  readonly look: ServiceLook | 'workload' | 'deleted'
   readonly text: string
   readonly fontSize: number
   readonly above: string
@@ -92,18 +78,6 @@ export interface Head {
   readonly below: readonly Words[]
   /** For a ReplicaSet: the band around its Pods, and its number. */
   readonly set: { readonly band: Box; readonly wanted: number; readonly before: number | null } | null
-}
-
-/** A way from a label, beneath the Pods. */
-export interface Wire {
-  readonly points: readonly Point[]
-  /**
-   * A branch to an endpoint is `live`, or `lost` if nothing runs there. An `unlisted` one isn't drawn: only a request that takes an
-   * old list, or no Service, goes that way. The others are lines without a branch.
-   */
-  readonly look: 'live' | 'lost' | 'unlisted' | 'faint' | 'down' | 'starting'
-  /** The Pods at its end. */
-  readonly uids: readonly string[]
 }
 
 /** From a Pod that goes to its replacement. */
@@ -228,8 +202,5 @@ export interface Grid {
   readonly clients: Clients | null
   readonly side: Side | null
 }
-
-export const clamp = (value: number, least: number, most: number): number =>
-  Math.max(least, Math.min(most, value))
 
 export const sum = (values: readonly number[]): number => values.reduce((all, value) => all + value, 0)

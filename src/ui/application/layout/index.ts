@@ -1,10 +1,10 @@
 // Lays out the Application view: a Service is a line, a node is a column, and a Pod sits where they cross. Pure. It tries the
 // largest marks first, and takes the first style that fits the space.
 
+import { clamp } from '../../marks/paths.ts'
 import { planColumns } from './columns.ts'
 import { hasGates } from './gates.ts'
 import type { Grid, Size } from './grid.ts'
-import { clamp } from './grid.ts'
 import { layOutLarge } from './large-marks.ts'
 import { itemsOf, outlineOf } from './lines.ts'
 import type { Scene } from './scene.ts'
@@ -47,7 +47,17 @@ function stylesOf({ direction }: Scene, needsGates: boolean): readonly Style[] {
   const gates = needsGates && direction === null ? [true, false] : [needsGates]
   return gates.flatMap((isGated) =>
     sizes.flatMap((size) =>
-      sets.flatMap((each) => [2, 1].map((cards) => ({ size, cards, sets: each, isGated }))),
+      sets.flatMap((each) =>
+        [2, 1].flatMap((cards) =>
+          (size === 'tight' ? [false] : [true, false]).map((hasClients) => ({
+            size,
+            cards,
+            sets: each,
+            isGated,
+            hasClients,
+          })),
+        ),
+      ),
     ),
   )
 }

@@ -1,6 +1,7 @@
 // The grid with large marks, for a lesson or a few workloads. From left to right: the lanes, the gates, the labels, the heads of
 // the bands, and the columns.
 
+import { clamp } from '../../marks/paths.ts'
 import type { BandFrame } from './bands.ts'
 import { bandRow, bandsOf } from './bands.ts'
 import { marksIn } from './cells.ts'
@@ -10,7 +11,7 @@ import { detailsOf, openedIn } from './details.ts'
 import type { Slot } from './gates.ts'
 import { slotsOf } from './gates.ts'
 import type { Box, Gate, Grid, Label, Lane, Point, Row } from './grid.ts'
-import { CLIENTS, clamp, sum } from './grid.ts'
+import { CLIENTS, sum } from './grid.ts'
 import type { Line, Link, Outline } from './lines.ts'
 import { boldWidth, firstFitting, fittingSize, shortened } from './names.ts'
 import { lookOfLine, rowName, serviceNote } from './notes.ts'

@@ -10,17 +10,16 @@ import type {
   Entrance,
   PodView,
 } from '../../../session/protocol/views.ts'
-import type { PodState } from '../../cluster-state/pod-state.ts'
-import { podState } from '../../cluster-state/pod-state.ts'
 import { podWords } from '../../cluster-state/pod-words.ts'
-import type { Look } from './grid.ts'
+import type { PodLook } from '../../marks/looks.ts'
+import { podLookOf, podStateIn } from '../../marks/looks.ts'
 import { CLIENTS } from './grid.ts'
 import type { Scene } from './scene.ts'
 
 /** A Pod, one that has gone, or one that is coming. */
 export interface Item {
   readonly id: string
-  readonly look: Look
+  readonly look: PodLook
   readonly node: string | null
   readonly name: string
   /** Its state: first as recorded, then as it really is, if that differs. */
@@ -60,18 +59,6 @@ export interface Link {
   readonly entrance: Entrance | null
 }
 
-function lookOf(state: PodState, { isUnschedulable }: ApplicationPod, { ready }: PodView): Look {
-  if (state.gap) return 'recorded'
-  if (!state.bound) return isUnschedulable ? 'unschedulable' : 'starting'
-  if (state.terminating || state.remains) return 'terminating'
-  if (state.isWrong) return 'failed'
-  if (state.ended) return 'done'
-  if (state.reality === 'exited') return 'failed'
-  if (state.reality !== 'running') return 'starting'
-  if (state.isUnready) return 'unready'
-  return ready || state.isDocker ? 'running' : 'starting'
-}
-
 function itemOf(scene: Scene, facts: ApplicationPod, service: ApplicationService | null): readonly Item[] {
   const { stage, texts, stageTexts } = scene
   const { uid: id, gone } = facts
@@ -82,21 +69,17 @@ function itemOf(scene: Scene, facts: ApplicationPod, service: ApplicationService
   }
   const pod = stage.pods[id]
   if (pod === undefined) return []
-  const hasPower = stage.hosts[pod.node ?? '']?.up ?? true
-  const state = podState(pod, hasPower, hasPower && stage.processes[`${pod.node}/kubelet`]?.up !== false)
+  const state = podStateIn(stage, pod)
+  const look = !state.bound && facts.isUnschedulable ? 'unschedulable' : podLookOf(state, pod)
   const says = [...podWords(state, stageTexts), ...(facts.isHeld ? [texts.marks.held] : [])]
   const isPlugged = service?.endpoints.includes(id) === true
-  return [
-    { ...common, look: lookOf(state, facts, pod), node: pod.node, name: pod.name, says, isPlugged, pod },
-  ]
+  return [{ ...common, look, node: pod.node, name: pod.name, says, isPlugged, pod }]
 }
 
 function memberOf(scene: Scene, workload: ApplicationWorkload, service: ApplicationService | null): Member {
   const present = workload.pods.flatMap((facts) => itemOf(scene, facts, service))
   // A rollout and a CronJob bring new Pods, too. Only those that replace a lost one are worth a mark.
-  const running = present.filter(
-    ({ look }) => look === 'running' || look === 'starting' || look === 'unready',
-  )
+  const running = present.filter(({ look }) => ['running', 'pending', 'starting', 'unready'].includes(look))
   const lost = present.filter(({ look }) => look === 'recorded').length
   const missing = Math.min(lost, (workload.progress?.wanted ?? 0) - running.length)
   const coming = scene.arrivals

@@ -95,7 +95,8 @@ export function troubleOf(line: Line): 'wrong' | 'busy' | null {
     items.some(({ look, facts }) => ['recorded', 'failed', 'unschedulable'].includes(look) || facts?.isHeld)
   if (isWrong) return 'wrong'
   const isBusy = items.some(
-    ({ look, facts }) => ['terminating', 'unready', 'starting'].includes(look) || facts?.gone?.isEvicted,
+    ({ look, facts }) =>
+      ['terminating', 'unready', 'pending', 'starting'].includes(look) || facts?.gone?.isEvicted,
   )
   return isBusy ? 'busy' : null
 }

@@ -2,6 +2,7 @@
 // doesn't fit then scrolls.
 
 import { groupBy } from '../../../session/protocol/group-by.ts'
+import { clamp } from '../../marks/paths.ts'
 import { arcsOf, CHIP_HEIGHT, cellsOf, marksIn, PITCH } from './cells.ts'
 import type { ColumnPlan } from './columns.ts'
 import { NARROW_COLUMN, pitchFor, placeColumns, widthOfColumns } from './columns.ts'
@@ -9,7 +10,7 @@ import { detailsOf, openedIn } from './details.ts'
 import type { Section } from './folds.ts'
 import { rowCountOf, sectionsOf } from './folds.ts'
 import type { Box, Cell, Column, Grid, Label, Lane, Mark, Point, Row } from './grid.ts'
-import { CLIENTS, clamp, sum } from './grid.ts'
+import { CLIENTS, sum } from './grid.ts'
 import type { Line, Link, Member, Outline } from './lines.ts'
 import { isPod, itemsOf } from './lines.ts'
 import { boldWidth, firstFitting, sharedPrefix, shortened, shortName } from './names.ts'
@@ -139,6 +140,7 @@ function memberRow(
     chipHeight,
     hasNames,
     hasVitals: false,
+    hasClients: false,
   }
   const { cells, bottom: lastLineY } = cellsOf(
     scene,
@@ -209,6 +211,8 @@ function countCells({ scene, columns }: Frame, folded: readonly Line[], lineY: n
       at: null,
       disk: null,
       hasVitals: false,
+      hasClients: false,
+      isNewer: false,
       socket: { x, y: lineY },
       lineY,
       note: '',

@@ -1,11 +1,12 @@
 // The styles of large marks, and how each shares the width out among gates, labels, heads and columns.
 
+import { clamp } from '../../marks/paths.ts'
 import type { BandFrame } from './bands.ts'
 import { bandsOf } from './bands.ts'
 import type { ColumnPlan } from './columns.ts'
 import { pitchFor, widthOfColumns } from './columns.ts'
 import type { Size } from './grid.ts'
-import { clamp, sum } from './grid.ts'
+import { sum } from './grid.ts'
 import type { Line, Outline } from './lines.ts'
 import { boldWidth } from './names.ts'
 import type { Scene } from './scene.ts'
@@ -48,7 +49,7 @@ export const SIZES = {
   },
 } as const
 
-export interface Style extends Pick<BandFrame, 'cards' | 'sets'> {
+export interface Style extends Pick<BandFrame, 'cards' | 'sets' | 'hasClients'> {
   readonly size: keyof typeof SIZES
   /** False: entrances are only named in the head, and policies only when a row is unfolded. */
   readonly isGated: boolean

@@ -2,13 +2,14 @@
 // to one mark, so a request follows exactly what is drawn.
 
 import { groupBy } from '../../../session/protocol/group-by.ts'
+import { isDead } from '../../marks/looks.ts'
 import type { Mark, Point, Wire } from './grid.ts'
 import type { Line } from './lines.ts'
 import { isPod } from './lines.ts'
 
 function lookOf({ service }: Line, { isPlugged, look }: Mark): Wire['look'] {
   if (!isPlugged) return 'unlisted'
-  return service?.health === 'down' || look === 'recorded' || look === 'failed' ? 'lost' : 'live'
+  return service?.health === 'down' || isDead(look) ? 'lost' : 'live'
 }
 
 /**

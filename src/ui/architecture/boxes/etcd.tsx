@@ -9,6 +9,7 @@ import { Pin } from '../../diagram/diagnosis-pins/pin.tsx'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { PowerSwitch } from '../../diagram/power-switch.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
+import { RecordMark } from '../../marks/marks.tsx'
 import type { View } from '../../store/view.ts'
 import { useView } from '../../store/view.ts'
 import { firstFitting, nameForms, objectText, widthOf } from '../fit-text.ts'
@@ -177,6 +178,12 @@ function usePlace(area: Rect, place: Rect): CSSProperties {
   return { left: (place.x - area.x) * scale, width: place.width * scale }
 }
 
+const OtherSheet = ({ area, place, children }: Pick<PlacedProps, 'area' | 'place' | 'children'>) => (
+  <RecordMark className="figure-sheet is-other" style={usePlace(area, place)}>
+    {children}
+  </RecordMark>
+)
+
 const Placed = ({ area, place, className, isBad = false, children }: PlacedProps) => (
   <div className={className} style={usePlace(area, place)} data-bad={isBad}>
     {children}
@@ -196,10 +203,10 @@ function OtherRecords({ area, place }: SheetProps) {
   const room = Math.floor(place.width / MIN_SHEET)
   if (room < 2)
     return (
-      <Placed area={area} place={place} className="figure-sheet is-other">
+      <OtherSheet area={area} place={place}>
         <span>{texts.nodeRecords},</span>
         <span>{texts.podRecords}, …</span>
-      </Placed>
+      </OtherSheet>
     )
   const pods = Object.values(all).filter((pod) => pod.recorded && !isSystem(pod))
   const unbound = pods.filter(({ node }) => node === null).length
@@ -223,10 +230,10 @@ function OtherRecords({ area, place }: SheetProps) {
   return sheets.map(({ key, title, values }, index) => {
     const column = places[index] ?? place
     return (
-      <Placed key={key} area={area} place={column} className="figure-sheet is-other">
+      <OtherSheet key={key} area={area} place={column}>
         <b>{firstFitting(column.width - 12, title)}</b>
         <span>{firstFitting(column.width - 12, ...values)}</span>
-      </Placed>
+      </OtherSheet>
     )
   })
 }
@@ -273,16 +280,14 @@ function WorkloadSheet({
   const field = ['Job', 'CronJob', 'DaemonSet'].includes(kind) ? '' : `replicas: ${wanted}`
   const hasField = isNumbered && field !== '' && field.length * MONO <= room
   return (
-    <DiagramItem
-      subject={{ kind: 'object', key }}
-      object={key}
-      name={texts.record(kind, name)}
+    <RecordMark
+      item={{ subject: { kind: 'object', key }, object: key, name: texts.record(kind, name) }}
       className={`figure-sheet${isNumbered ? ' has-number' : ''}`}
       style={style}
     >
       <b>{hasField ? firstFitting(room, `${kind} ${name}`, kind) : firstFitting(room, kind)}</b>
       {hasField ? <code>{field}</code> : <span>{firstFitting(room, ...nameForms(name))}</span>}
-    </DiagramItem>
+    </RecordMark>
   )
 }
 
@@ -297,10 +302,8 @@ function PodSheet({ uid, area, place }: SheetProps & { readonly uid: string }) {
   const phase = pod.deleting ? pod.status : pod.phase
   const title = objectText(room - widthOf(phase) - 10, 'Pod', pod.name)
   return (
-    <DiagramItem
-      subject={{ kind: 'object', key }}
-      object={key}
-      name={texts.record('Pod', pod.name)}
+    <RecordMark
+      item={{ subject: { kind: 'object', key }, object: key, name: texts.record('Pod', pod.name) }}
       className="figure-sheet has-number"
       style={style}
     >
@@ -318,6 +321,6 @@ function PodSheet({ uid, area, place }: SheetProps & { readonly uid: string }) {
           <b>{(pod.node.length + 10) * MONO <= room + MARGIN ? pod.node : nameForms(pod.node)[1]}</b>
         )}
       </code>
-    </DiagramItem>
+    </RecordMark>
   )
 }

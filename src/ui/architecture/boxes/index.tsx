@@ -9,7 +9,7 @@ import type { ScaledFigure } from '../use-figure.ts'
 import { Etcd, Member, Records } from './etcd.tsx'
 import type { BoxProps } from './machines.tsx'
 import { Balancer, Frame, Label, Machine, MachineName, Stack } from './machines.tsx'
-import { OpenedPod, Pods } from './pods.tsx'
+import { OpenedPod, Pods, Seats } from './pods.tsx'
 import { Apiserver, Chip, Client } from './processes.tsx'
 
 export type BoxNode = Node<{ readonly box: Box }>
@@ -40,6 +40,7 @@ const BOXES: Readonly<Record<BoxType, readonly [ComponentType<BoxProps>, layer: 
   chip: [Chip, 4],
   balancer: [Balancer, 4],
   pods: [Pods, 4],
+  seats: [Seats, 4],
   stack: [Stack, 4],
   watcher: [OperatorBox, 4],
   custom: [OperatorBox, 4],

@@ -6,6 +6,9 @@ import { Pin } from '../../diagram/diagnosis-pins/pin.tsx'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { PowerSwitch } from '../../diagram/power-switch.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
+import { nodeLookOf } from '../../marks/looks.ts'
+import { NodeMark } from '../../marks/marks.tsx'
+import { nodeAnchor } from '../../service-requests/branches.ts'
 import { openEtcdLog } from '../../store/etcd-log.ts'
 import { useMode } from '../../store/mode.ts'
 import { select } from '../../store/selection.ts'
@@ -53,11 +56,16 @@ function EtcdLabel() {
 }
 
 /** The card of a machine. Its name is the button that selects the machine. */
-export const Machine = ({ box }: BoxProps) => (
-  <div className="figure-machine" data-dark={!useHasPower(box.host)}>
-    {box.host === undefined ? null : <Pin subject={box.host} />}
-  </div>
-)
+export function Machine({ box: { host } }: BoxProps) {
+  const look = useView(({ stage }) =>
+    nodeLookOf(stage.hosts[host ?? '']?.up !== false, stage.nodes[host ?? '']),
+  )
+  return (
+    <NodeMark look={look} className="figure-machine" data-anchor={nodeAnchor(host ?? '')}>
+      {host === undefined ? null : <Pin subject={host} />}
+    </NodeMark>
+  )
+}
 
 /** The room that the switch takes beside a name. */
 const SWITCH = 44
@@ -103,7 +111,7 @@ export function Balancer() {
   )
 }
 
-/** The nodes that have no card. The Map shows them all. */
+/** The nodes that have no card. The Application view shows them all. */
 export function Stack() {
   const texts = useTexts().architecture
   const { moreNodes } = useFigure()

@@ -1,10 +1,14 @@
-// Draws a node's Pods as capsules. The followed Pod is opened, and shows its pause container, its address and its container.
+// Draws a node's Pods. The followed Pod is opened, and shows its pause container, its address and its container.
 
 import type { PodView } from '../../../session/protocol/views.ts'
-import { podState } from '../../cluster-state/pod-state.ts'
+import { podNames } from '../../cluster-state/pod-names.ts'
+import { restartsOf } from '../../cluster-state/pod-state.ts'
 import { isSystem } from '../../cluster-state/system-pods.ts'
-import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
+import { containerLookOf, podLookOf, podStateIn } from '../../marks/looks.ts'
+import { ContainerMark, OpenPodMark, PodMark } from '../../marks/marks.tsx'
+import { seatAnchor } from '../../service-requests/branches.ts'
+import { StandingClients } from '../../service-requests/standing-clients.tsx'
 import { useView } from '../../store/view.ts'
 import { firstFitting, objectText, widthOf } from '../fit-text.ts'
 import { useCreation } from '../followed-pod.ts'
@@ -13,29 +17,25 @@ import { useFigure } from '../use-figure.ts'
 import type { BoxProps } from './machines.tsx'
 import { useHasPower } from './machines.tsx'
 
-/** Solid where something runs, dashed where there is only a record, crimson where it is wrong. */
-function lookOf(pod: PodView, hasPower: boolean): string {
-  const { reality, isWrong } = podState(pod, hasPower)
-  return `${reality === 'running' ? 'is-running' : 'is-recorded'}${isWrong ? ' is-wrong' : ''}${pod.deleting ? ' is-deleted' : ''}${hasPower ? '' : ' is-dark'}`
-}
-
-function usePodItem(pod: PodView, host: string) {
+function usePodMark(pod: PodView, host: string) {
   const texts = useTexts().stage
   const hasPower = useHasPower(host)
+  const look = useView(({ stage }) => podLookOf(podStateIn(stage, pod), pod))
   const state = hasPower ? pod.status : `${texts.pod.gap(pod.status)}, ${texts.pod.gapReal}`
-  return {
+  const item = {
     subject: { kind: 'pod', uid: pod.uid } as const,
     object: `pods/${pod.namespace}/${pod.name}`,
     name: texts.podName(pod.name, state, texts.onNode(host)),
     title: `${pod.name}: ${state}`,
-    look: lookOf(pod, hasPower),
   }
+  return { item, look, isDark: !hasPower }
 }
 
 const CAPSULE_PADDING = 20
 const COUNT = 34
 
-export function Pods({ box: { host = '', rect } }: BoxProps) {
+/** Those that have no box of their own. */
+function usePodsOn(host: string): readonly PodView[] {
   const { boxes } = useFigure()
   const opened = useCreation()?.uid
   const isOpened = boxes.some((box) => box.type === 'pod' && box.host === host)
@@ -43,9 +43,70 @@ export function Pods({ box: { host = '', rect } }: BoxProps) {
   const all = useView(({ stage }) => stage.pods)
   const processes = useView(({ stage }) => stage.processes)
   const hasBox = (uid: string): boolean => boxes.some(({ id }) => processes[id]?.pod === uid)
-  const pods = (uids ?? [])
+  return (uids ?? [])
     .flatMap((uid) => all[uid] ?? [])
     .filter((pod) => pod.accepted && !isSystem(pod) && !(isOpened && pod.uid === opened) && !hasBox(pod.uid))
+}
+
+const MIN_SEAT = 40
+/** A lower Pod has one line. */
+const TWO_LINES = 58
+
+export function Seats({ box: { host = '', rect } }: BoxProps) {
+  const pods = usePodsOn(host)
+  const fitting = Math.floor(rect.width / MIN_SEAT)
+  const shown = pods.slice(0, pods.length > fitting ? fitting - 1 : fitting)
+  return (
+    <div className="figure-seats">
+      {shown.map((pod) => (
+        <Seat
+          key={pod.uid}
+          pod={pod}
+          host={host}
+          room={rect.width / Math.min(fitting, pods.length) - 8}
+          isTall={rect.height >= TWO_LINES}
+        />
+      ))}
+      {shown.length < pods.length ? <span>+{pods.length - shown.length}</span> : null}
+    </div>
+  )
+}
+
+interface PodProps {
+  readonly pod: PodView
+  readonly host: string
+  /** The width for its words. */
+  readonly room: number
+}
+
+function Seat({ pod, host, room, isTall }: PodProps & { readonly isTall: boolean }) {
+  const id = `${pod.namespace}/${pod.name}`
+  const [name, own] = podNames(pod)
+  const restarts = restartsOf(pod.containers)
+  const again = restarts === 0 ? '' : ` ↻${restarts}`
+  return (
+    <div className="figure-seat">
+      <div data-anchor={seatAnchor(id)}>
+        <PodMark
+          {...usePodMark(pod, host)}
+          size="medium"
+          className={`figure-seated${restarts > 0 ? ' is-restarted' : ''}`}
+        >
+          <b>
+            {isTall
+              ? firstFitting(room, name)
+              : firstFitting(room, `${name} ${own}${again}`, name + again, name)}
+          </b>
+          {isTall ? <span>{firstFitting(room, own + again, again || own)}</span> : null}
+        </PodMark>
+      </div>
+      <StandingClients at={{ pod: id }} size="medium" className="figure-clients" />
+    </div>
+  )
+}
+
+export function Pods({ box: { host = '', rect } }: BoxProps) {
+  const pods = usePodsOn(host)
   const rows = Math.max(1, Math.floor((rect.height + 4) / 26))
   const perRow = Math.max(1, Math.floor(rect.width / 62))
   const isFull = pods.length > rows * perRow
@@ -62,23 +123,14 @@ export function Pods({ box: { host = '', rect } }: BoxProps) {
   )
 }
 
-function Capsule({
-  pod,
-  host,
-  room,
-}: {
-  readonly pod: PodView
-  readonly host: string
-  readonly room: number
-}) {
+function Capsule({ pod, host, room }: PodProps) {
   const { podKind } = useTexts().stage
-  const { look, ...item } = usePodItem(pod, host)
   // Pods of one workload look alike, so the workload's name says more than the generated end.
   const forms = [pod.name, ...(pod.owner === null ? [] : [pod.name.split('-')[0] ?? ''])]
   return (
-    <DiagramItem {...item} className={`figure-capsule ${look}`}>
+    <PodMark {...usePodMark(pod, host)} size="small" className="figure-capsule">
       {firstFitting(room, ...forms.map((form) => `Pod ${form}`), ...forms) || podKind}
-    </DiagramItem>
+    </PodMark>
   )
 }
 
@@ -91,21 +143,27 @@ export function OpenedPod({ box }: BoxProps) {
 function Inside({ pod, box: { host = '', rect } }: BoxProps & { readonly pod: PodView }) {
   const texts = useTexts().architecture
   const { scale } = useFigure()
-  const { look: _look, ...item } = usePodItem(pod, host)
+  const mark = usePodMark(pod, host)
   const hasPower = useHasPower(host)
   const [pause, address, container] = podRows(rect).map((y) => ({ top: (y - rect.y) * scale }))
   const first = pod.containers.find(({ state }) => state !== 'absent') ?? pod.containers[0]
   const room = rect.width - 22
   const more = pod.containers.length > 1 ? ` +${pod.containers.length - 1}` : ''
   const name = firstFitting(room, `${first?.name}${more}`, texts.container)
-  const look = pod.sandbox === 'absent' ? 'is-recorded' : 'is-running'
+  // Before its sandbox, the Pod is only a record that the kubelet has taken.
+  const look = pod.sandbox === 'absent' && mark.look === 'starting' ? 'pending' : mark.look
+  const head = <b className="figure-pod-name">{objectText(rect.width - 10, 'Pod', pod.name)}</b>
   return (
-    <DiagramItem {...item} className={`figure-pod ${look}${hasPower ? '' : ' is-dark'}`}>
-      <b>{objectText(rect.width - 10, 'Pod', pod.name)}</b>
+    <OpenPodMark {...mark} look={look} size="medium" className="figure-pod" head={head}>
       {pod.sandbox === 'absent' ? null : (
-        <span className="figure-container" style={pause} data-state="running">
+        <ContainerMark
+          as="span"
+          look={hasPower ? 'running' : 'dark'}
+          className="figure-container"
+          style={pause}
+        >
           {texts.pause}
-        </span>
+        </ContainerMark>
       )}
       {pod.sandboxIp === null ? null : (
         <span className="figure-address" style={address} data-tight={widthOf(pod.sandboxIp) > room}>
@@ -113,10 +171,15 @@ function Inside({ pod, box: { host = '', rect } }: BoxProps & { readonly pod: Po
         </span>
       )}
       {first === undefined || first.state === 'absent' ? null : (
-        <span className="figure-container" style={container} data-state={first.state}>
+        <ContainerMark
+          as="span"
+          look={containerLookOf(first, hasPower)}
+          className="figure-container"
+          style={container}
+        >
           {first.state === 'pulling' ? texts.pulling : name}
-        </span>
+        </ContainerMark>
       )}
-    </DiagramItem>
+    </OpenPodMark>
   )
 }

@@ -23,6 +23,8 @@ export interface Scene {
   readonly watchers?: readonly string[]
   /** The room of custom resources in etcd: most of it, or a part beside a followed Pod's records. */
   readonly custom?: 'wide' | 'narrow' | undefined
+  /** True if a Service's line runs beneath the nodes. Their Pods then have nothing below them. */
+  readonly hasTraffic?: boolean
   /** The part that gets the spare space. */
   readonly subject: 'etcd' | 'scheduler' | null
 }
@@ -41,6 +43,7 @@ export type BoxType =
   | 'chip'
   | 'balancer'
   | 'pods'
+  | 'seats'
   | 'pod'
   | 'stack'
   | 'watcher'

@@ -10,6 +10,8 @@ export const MIN_OPENED_WIDTH = 340
 export const STACK_WIDTH = 66
 export const GAP = 8
 const FOOT = 26
+/** The width of a node's name and chips, where its Pods stand beside them. */
+const BESIDE_SEATS = 124
 /** The height of the row in which the other nodes wait while the opened one needs the whole width. */
 const COLLAPSED = 30
 export const LABEL = 20
@@ -75,7 +77,7 @@ export function workersPart(scene: Scene, frame: Rect, row: Rect): NodePart {
     const own = watchers.filter((id) => id.startsWith(`${host}/`))
     shift += own.length * column
     return withWatchers(
-      (host === opened ? openedNode : closedNode)(host, card),
+      host === opened ? openedNode(host, card) : closedNode(host, card, scene.hasTraffic === true),
       host,
       card,
       own,
@@ -204,7 +206,7 @@ function portsOf(host: string, card: Rect, kubelet: Rect, proxy: Rect, proxyX: n
   }
 }
 
-function closedNode(host: string, card: Rect): NodePart {
+function closedNode(host: string, card: Rect, hasTraffic: boolean): NodePart {
   const pad = card.height < 130 || card.width < 130 ? 5 : 9
   const inner = rect(card.x + pad, card.y + pad, card.width - 2 * pad, card.height - 2 * pad - FOOT)
   const gap = card.height < 130 ? 4 : 7
@@ -226,11 +228,13 @@ function closedNode(host: string, card: Rect): NodePart {
     : []
   const podsTop = hasOwnRow ? top + 22 + (isWide ? gap : 4) : top
   const podsLeft = hasChips && !hasOwnRow ? inner.x + 128 : inner.x
-  const pods = podsBox(
-    host,
-    rect(podsLeft, podsTop, right(inner) - podsLeft, Math.max(bottom(inner) - podsTop, 20)),
-  )
-  const { boxes } = machine(host, card, rect(inner.x, bottom(card) - pad - FOOT + 2, inner.width, FOOT))
+  const hasSeats = hasTraffic && isWide
+  const seats = rect(inner.x + BESIDE_SEATS + 6, top, inner.width - BESIDE_SEATS - 6, bottom(card) - top - 3)
+  const pods: readonly Box[] = hasSeats
+    ? [{ id: `pods ${host}`, type: 'seats', rect: seats, parent: machineBox(host), host }]
+    : podsBox(host, rect(podsLeft, podsTop, right(inner) - podsLeft, Math.max(bottom(inner) - podsTop, 20)))
+  const name = rect(inner.x, bottom(card) - pad - FOOT + 2, hasSeats ? BESIDE_SEATS : inner.width, FOOT)
+  const { boxes } = machine(host, card, name)
   return {
     boxes: [
       ...boxes,
@@ -268,8 +272,15 @@ function openedNode(host: string, card: Rect): NodePart {
   const runtimeWidth = mix(82, 92, room)
   const gaps = pod.x - right(kubelet) - runtimeWidth
   const after = Math.min(gaps / 2, 104)
-  const runtime = rect(pod.x - after - runtimeWidth, inner.y + 23, runtimeWidth, bottom(pod) - inner.y - 23)
-  const proxy = { ...runtime, y: inner.y, height: 20 }
+  // kube-proxy stands clear of containerd and to its side, or it would read as that box's title.
+  const below = isTall ? 30 : 24
+  const runtime = rect(
+    pod.x - after - runtimeWidth,
+    inner.y + below,
+    runtimeWidth,
+    bottom(pod) - inner.y - below,
+  )
+  const proxy = rect(runtime.x + Math.min(40, after - 8), inner.y, 82, 20)
   const hasRoomForCni = after >= 92
   const cni = hasRoomForCni
     ? rect(pod.x - 48, second - 11, 38, 22)

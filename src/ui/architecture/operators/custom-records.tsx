@@ -7,8 +7,8 @@ import type {
   StageView,
   WorkloadView,
 } from '../../../session/protocol/views.ts'
-import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
+import { RecordMark } from '../../marks/marks.tsx'
 import { useView } from '../../store/view.ts'
 import type { BoxProps } from '../boxes/machines.tsx'
 import { firstFitting, widthOf } from '../fit-text.ts'
@@ -65,16 +65,14 @@ function DefinitionSheet({ kind: { resource, kind } }: { readonly kind: CustomKi
   const key = `customresourcedefinitions/${resource}`
   const room = WIDTHS.definition - MARGIN
   return (
-    <DiagramItem
-      subject={{ kind: 'object', key }}
-      object={key}
-      name={texts.definition(kind)}
+    <RecordMark
+      item={{ subject: { kind: 'object', key }, object: key, name: texts.definition(kind) }}
       className="figure-sheet"
       style={useWidth(WIDTHS.definition)}
     >
       <b>{firstFitting(room, `CRD ${kind}`, 'CRD')}</b>
       <em>{firstFitting(room, texts.newKind)}</em>
-    </DiagramItem>
+    </RecordMark>
   )
 }
 
@@ -90,10 +88,12 @@ function ResourceSheet({ resource: { key, kind, name, spec, phase }, width, hasM
   const room = width - MARGIN
   const field = firstFitting(room, spec)
   return (
-    <DiagramItem
-      subject={{ kind: 'object', key }}
-      object={key}
-      name={[record(kind, name), spec, phase ?? texts.noStatus].filter((part) => part !== '').join(', ')}
+    <RecordMark
+      item={{
+        subject: { kind: 'object', key },
+        object: key,
+        name: [record(kind, name), spec, phase ?? texts.noStatus].filter((part) => part !== '').join(', '),
+      }}
       className="figure-sheet is-custom"
       style={useWidth(width)}
     >
@@ -104,7 +104,7 @@ function ResourceSheet({ resource: { key, kind, name, spec, phase }, width, hasM
       <span className="figure-sheet-row">
         <span>{field}</span> <em>{firstFitting(room - widthOf(field) - GAP, phase ?? texts.noStatus)}</em>
       </span>
-    </DiagramItem>
+    </RecordMark>
   )
 }
 
@@ -112,16 +112,14 @@ function OwnedSheet({ workload: { key, kind, name, progress } }: { readonly work
   const { record } = useTexts().architecture
   const room = WIDTHS.owned - MARGIN
   return (
-    <DiagramItem
-      subject={{ kind: 'object', key }}
-      object={key}
-      name={record(kind, name)}
+    <RecordMark
+      item={{ subject: { kind: 'object', key }, object: key, name: record(kind, name) }}
       className="figure-sheet is-owned"
       style={useWidth(WIDTHS.owned)}
     >
       <b>{firstFitting(room, kind)}</b>
       <em>{firstFitting(room, progress === null ? name : `replicas: ${progress.wanted}`)}</em>
-    </DiagramItem>
+    </RecordMark>
   )
 }
 

@@ -1,7 +1,6 @@
-// The formula of a HorizontalPodAutoscaler on the Map.
+// The formula of a HorizontalPodAutoscaler.
 
 export const autoscalers = {
-  title: 'Autoscalers',
   range: (min: number, max: number) => `min ${min} · max ${max}`,
   replicas: 'replicas',
   use: { cpu: 'CPU use', memory: 'memory use', unknown: 'use' },
@@ -30,5 +29,4 @@ export const autoscalers = {
     'no-target': 'it can’t find its workload',
     'no-replicas': 'it’s off at 0 replicas',
   },
-  more: (count: number) => `and ${count} more`,
 }

@@ -9,6 +9,8 @@ export const timeline = {
   stepBack: 'Step back',
   toHead: 'To the newest moment',
   future: 'What comes next',
+  strip: 'Visitors over time',
+  entrances: { docker: 'Docker', cluster: 'Kubernetes' },
   served: 'served',
   lost: 'lost',
   stepSize: 'Step size',

@@ -1,4 +1,4 @@
-// What a Pod on the Map shows of its containers: their use of CPU and memory, and their probes.
+// What a Pod shows of its containers: their use of CPU and memory, and their probes.
 
 export const vitals = {
   resources: { cpu: 'CPU', memory: 'memory' },

@@ -1,10 +1,9 @@
-// The formula of a HorizontalPodAutoscaler on the Map.
+// The formula of a HorizontalPodAutoscaler.
 
 import type { autoscalers as english } from '../en/autoscalers.ts'
 import type { Texts } from '../texts.ts'
 
 export const autoscalers: Texts<typeof english> = {
-  title: '自动扩缩',
   range: (min, max) => `最少 ${min} · 最多 ${max}`,
   replicas: '副本数',
   use: { cpu: 'CPU 用量', memory: '内存用量', unknown: '用量' },
@@ -32,5 +31,4 @@ export const autoscalers: Texts<typeof english> = {
     'no-target': '找不到要扩缩的对象',
     'no-replicas': '副本数为 0，不再扩缩',
   },
-  more: (count) => `另有 ${count} 个`,
 }

@@ -10,7 +10,6 @@ import { inspector } from './inspector.ts'
 import { menu } from './menu.ts'
 import { ownFiles } from './own-files.ts'
 import { past } from './past.ts'
-import { podInside } from './pod-inside.ts'
 import { replay } from './replay.ts'
 import { scale } from './scale.ts'
 import { sequence } from './sequence.ts'
@@ -30,7 +29,6 @@ export const lateZhCN = {
   menu,
   ownFiles,
   past,
-  podInside,
   replay,
   scale,
   sequence,

@@ -12,6 +12,8 @@ export const timeline: Texts<typeof english> = {
   stepBack: '后退一步',
   toHead: '到最新时刻',
   future: '接下来',
+  strip: '访客随时间的变化',
+  entrances: { docker: 'Docker', cluster: 'Kubernetes' },
   served: '已接待',
   lost: '流失',
   stepSize: '步长',

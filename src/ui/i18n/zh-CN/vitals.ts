@@ -1,4 +1,4 @@
-// What a Pod on the Map shows of its containers: their use of CPU and memory, and their probes.
+// What a Pod shows of its containers: their use of CPU and memory, and their probes.
 
 import type { vitals as english } from '../en/vitals.ts'
 import type { Texts } from '../texts.ts'

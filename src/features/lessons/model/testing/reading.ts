@@ -75,17 +75,14 @@ function isOnStage({ branch, cursor }: Session, name: string): boolean {
   const stage = branch.stage.at(branch.lengthAt(cursor))
   if (
     [
-      'contents',
       'etcd',
       'control-plane',
       'nodes',
       'owners',
       'permissions',
       'etcd-log',
-      'programs',
+      'quota',
       'records',
-      'rules',
-      'usage',
       'probes',
     ].includes(name)
   )

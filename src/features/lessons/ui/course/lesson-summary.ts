@@ -16,8 +16,8 @@ export interface LessonSummary {
   readonly ends: readonly string[]
   /** The view of the first step. The page loads it first. */
   readonly firstView: LessonStepText['view']
-  /** True if the Application view shows the grid in the first step. */
-  readonly hasGrid: boolean
+  /** What the Application view shows in the first step. */
+  readonly firstCloseUp: LessonStepText['closeUp']
   /** Absent: the lesson has no experiment. */
   readonly experiment?: { readonly question: LocalizedText }
   readonly minutes: Readonly<Record<Language, number>>

@@ -11,7 +11,7 @@ const lesson = (name: string): LessonSummary => ({
   steps: ['opening', 'middle', 'last'],
   ends: ['opening', 'middle', 'last'],
   firstView: 'application',
-  hasGrid: false,
+  firstCloseUp: null,
   minutes: { en: 1, 'zh-CN': 1 },
 })
 const lessons = [lesson('one'), lesson('two'), lesson('three')]

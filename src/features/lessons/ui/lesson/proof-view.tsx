@@ -23,10 +23,6 @@ const RequestsCard = lazy(() =>
 
 const Backends = lazy(() => import('./backends.tsx').then((module) => ({ default: module.Backends })))
 
-const NodeDisk = lazy(() =>
-  import('../../../../ui/disk/node-disk.tsx').then((module) => ({ default: module.NodeDisk })),
-)
-
 const Benchmarks = lazy(() => import('./benchmarks.tsx').then((module) => ({ default: module.Benchmarks })))
 
 const AddressHistory = lazy(() =>
@@ -62,12 +58,6 @@ export function ProofView({ proof, lesson }: { readonly proof: Proof; readonly l
           <Backends name={proof.service} />
         </Suspense>
       )
-    case 'disk':
-      return (
-        <Suspense fallback={null}>
-          <NodeDisk node={proof.node} />
-        </Suspense>
-      )
     case 'benchmarks':
       return (
         <Suspense fallback={null}>
@@ -90,6 +80,7 @@ export function ProofView({ proof, lesson }: { readonly proof: Proof; readonly l
       )
     // The stage and the terminal show these.
     case 'conversations':
+    case 'disk':
     case 'pod':
     case 'output':
     case 'none':

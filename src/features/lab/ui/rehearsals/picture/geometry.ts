@@ -1,11 +1,12 @@
 // The sizes of the report's table, and the lanes in its margin, in pixels before the picture is magnified. Pure.
 
 import type { Point } from '../../../../../ui/application/layout/grid.ts'
-import { CLIENTS, clamp } from '../../../../../ui/application/layout/grid.ts'
+import { CLIENTS } from '../../../../../ui/application/layout/grid.ts'
 import type { Link } from '../../../../../ui/application/layout/lines.ts'
 import { boldWidth } from '../../../../../ui/application/layout/names.ts'
 import { tracksOf } from '../../../../../ui/application/layout/tracks.ts'
 import type { Size } from '../../../../../ui/design/use-size.ts'
+import { clamp } from '../../../../../ui/marks/paths.ts'
 import type { Column, Rows } from './table.ts'
 
 /** The space before the first column of a kind. */

@@ -1,0 +1,90 @@
+// Each step of a lesson can be read on a laptop, a projector and a phone, in both languages.
+
+import { sampledWithChanged } from '../src/session/testing/sample.ts'
+import { POD_LOOKS } from '../src/ui/marks/looks.ts'
+import { lessons } from './lesson-list.ts'
+import { pictureFaults } from './picture-faults.ts'
+import type { VitrinePage } from './vitrine-page.ts'
+import { expect, test } from './vitrine-page.ts'
+
+const LAPTOP = { width: 1366, height: 768 }
+const SCREENS = [
+  { name: 'laptop', size: LAPTOP, minPixels: 11.5 },
+  { name: 'phone', size: { width: 390, height: 844 }, minPixels: 11.5 },
+  { name: 'projector', size: { width: 1024, height: 768 }, minPixels: 15.5 },
+]
+
+/** A picture is measured, laid out, and then wired, which takes a few frames. */
+const drawn = ({ page }: VitrinePage): Promise<void> =>
+  page.evaluate(async () => {
+    for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame)
+  })
+
+async function faultsOnEachScreen(vitrine: VitrinePage): Promise<readonly string[]> {
+  const { page, stage, texts, language } = vitrine
+  const found: string[] = []
+  for (const { name, size, minPixels } of SCREENS) {
+    await page.setViewportSize(size)
+    if (name === 'projector') await vitrine.button(texts.app.present).dispatchEvent('click')
+    await drawn(vitrine)
+    // A part that is still loading passes at the second look.
+    if ((await pictureFaults(stage, minPixels)).length === 0) continue
+    await vitrine.settled()
+    found.push(...(await pictureFaults(stage, minPixels)).map((fault) => `${name}, ${language}: ${fault}`))
+  }
+  await vitrine.button(texts.app.endPresent).dispatchEvent('click')
+  await page.setViewportSize(LAPTOP)
+  return found
+}
+
+for (const { name, steps } of sampledWithChanged(lessons, 31, ({ path }) => path, 1))
+  test(`each picture of ${name} can be read`, async ({ page, open }) => {
+    test.setTimeout(400_000)
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    await page.setViewportSize(LAPTOP)
+    let vitrine = await open({ query: { scenario: name } })
+    const found: string[] = []
+    for (let step = 1; step <= steps.length; step++) {
+      while ((await vitrine.state()).lesson?.beat !== step) await page.evaluate(() => window.vitrine!.next())
+      const faults = [...(await faultsOnEachScreen(vitrine))]
+      vitrine = await vitrine.inOtherLanguage()
+      faults.push(...(await faultsOnEachScreen(vitrine)))
+      found.push(...faults.map((fault) => `step ${step}, ${fault}`))
+    }
+    expect(found).toEqual([])
+  })
+
+test('the page for developers has every state of every mark, in both themes', async ({ page }) => {
+  await page.goto('./?marks=1')
+  const fills: string[] = []
+  for (const theme of ['light', 'dark']) {
+    const marks = page.getByRole('region', { name: theme, exact: true })
+    for (const look of POD_LOOKS) await expect(marks.locator(`.pod-mark.is-${look}.is-small`)).toBeVisible()
+    fills.push(
+      await marks.locator('.node-mark.is-up').evaluate((node) => getComputedStyle(node).backgroundColor),
+    )
+  }
+  expect(fills[0]).not.toBe(fills[1])
+})
+
+test('a message travels in a close-up, and its sender appears only meanwhile', async ({ page, open }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  const vitrine = await open({ query: { scenario: 'why-kubernetes', step: 'off-the-list' } })
+  await expect(vitrine.thing('kube-scheduler-1')).toHaveCount(0)
+  const seen = await page.evaluate(async () => {
+    const places = new Set<string | null | undefined>()
+    const labels = new Set<string | null | undefined>()
+    const look = setInterval(() => {
+      places.add(document.querySelector('.hop-dot')?.getAttribute('d'))
+      labels.add(
+        document.querySelector('.is-kube-scheduler') && document.querySelector('.hop-label')?.textContent,
+      )
+    }, 20)
+    await window.vitrine!.next()
+    clearInterval(look)
+    return { places: [...places].filter(Boolean).length, labels: [...labels].join() }
+  })
+  expect(seen.places).toBeGreaterThan(2)
+  expect(seen.labels).toContain('bind the Pod')
+  await expect(vitrine.thing('kube-scheduler-1')).toHaveCount(0)
+})

@@ -1,0 +1,32 @@
+// The picture that a step asks for, in today's words and in those of older files.
+
+import { expect, test } from 'vitest'
+import { parseScenario } from '../../../session/scenarios/scenario-file.ts'
+import { lessonStepsOf, lessonStepText } from './lesson-steps.ts'
+
+const TEXT = '{en: a, zh-CN: a}'
+const HEAD = `name: a\ntitle: ${TEXT}\nabout: ${TEXT}\n`
+
+function picturesOf(file: string): readonly string[] {
+  const scenario = parseScenario(HEAD + file)
+  return lessonStepsOf(scenario).map((step) => {
+    const { view, closeUp } = lessonStepText(scenario, step)
+    return view === 'application' ? (closeUp ?? 'grid') : view
+  })
+}
+
+const withMilestone = (fields: string): string =>
+  `chapters: [{id: c, title: ${TEXT}, intro: ${TEXT}, milestones: [{id: m, short: a, title: ${TEXT}, text: ${TEXT}, on: {type: output}, ${fields}}]}]`
+
+test.each([
+  [
+    'steps: [{say: a}, {say: b, view: files}, {say: c}, {say: d, view: map}]',
+    ['grid', 'grid', 'files', 'files', 'grid'],
+  ],
+  [`view: load\n${withMilestone('view: architecture')}`, ['load', 'architecture']],
+  [`look: [application]\n${withMilestone('look: [permissions]')}`, ['grid', 'row']],
+  [`look: [contents]\n${withMilestone('look: [rules], view: map')}`, ['files', 'lists']],
+  [`toScale: true\n${withMilestone('proof: {kind: conversations}')}`, ['scores', 'terminals']],
+])('%s', (file, pictures) => {
+  expect(picturesOf(file)).toEqual(pictures)
+})

@@ -1,0 +1,207 @@
+// What the Pods of a node hold. Each thing stands where it lies: a container's variables and files in the container, an emptyDir in
+// the Pod, and a directory of the node beside the Pods. The records that they come from stand in the band.
+
+import './files.css'
+import type { CSSProperties } from 'react'
+import type { ContentsView, FileView, PodContents, PodView } from '../../../session/protocol/views.ts'
+import { Files as Held, Setting } from '../../contents/values.tsx'
+import { useLateTexts } from '../../i18n/use-texts.ts'
+import { followed, useView } from '../../store/view.ts'
+import { Band } from '../frame/band.tsx'
+import { idOf, useCloseNodes, usePods } from '../frame/cast.ts'
+import { Frame } from '../frame/frame.tsx'
+import type { Link } from '../frame/links.tsx'
+import { Machines } from '../frame/machines.tsx'
+import { Container, OpenPod, Seat } from '../frame/pods.tsx'
+import { useRoom } from '../frame/room.ts'
+import { podAnchor } from '../frame/routes.ts'
+import { useCloseUpTexts } from '../texts.ts'
+import { Records } from './records.tsx'
+
+/** More of them could not be read. */
+const MAX = { pods: 3, volumes: 2, settings: 5, files: 2 }
+const NOTHING: PodContents = { containers: {}, volumes: [] }
+
+const settingAnchor = (uid: string, container: string, name: string): string =>
+  `setting ${uid} ${container} ${name}`
+const diskAnchor = (id: string): string => `disk ${id}`
+
+/**
+ * A mounted file follows its source. A variable and a subPath got their value once.
+ * @param isCrowded links to the values would cross the names above them, so each source has one link to the Pod
+ */
+function linksOf({ pods, claims, nodeVolumes }: ContentsView, isCrowded: boolean): readonly Link[] {
+  const names = (from: string | null, to: string): readonly Link[] =>
+    from === null ? [] : [{ from, to, look: 'names' }]
+  const record = (key: string | null): string | null => key && `object ${key}`
+  return [
+    ...Object.entries(pods).flatMap(([uid, { containers, volumes }]) => [
+      ...Object.entries(containers).flatMap(([container, { settings }]) =>
+        settings.map(
+          ({ source, name, via }): Link =>
+            isCrowded
+              ? { from: `object ${source}`, to: podAnchor(uid), look: 'watch' }
+              : {
+                  from: `object ${source}`,
+                  to: settingAnchor(uid, container, name),
+                  look: via === 'file' ? 'watch' : 'once',
+                },
+        ),
+      ),
+      ...volumes.flatMap(({ claim }) => (claim === null ? [] : names(podAnchor(uid), `object ${claim}`))),
+      ...volumes.flatMap(({ onNode }): readonly Link[] =>
+        onNode === null ? [] : [{ from: podAnchor(uid), to: diskAnchor(onNode), look: 'calls' }],
+      ),
+    ]),
+    ...claims.flatMap(({ key, volume, storageClass }) =>
+      names(record(key), record(volume ?? storageClass) ?? ''),
+    ),
+    ...nodeVolumes.flatMap(({ id, volume }) => names(record(volume), diskAnchor(id))),
+  ]
+}
+
+export function Files() {
+  const pods = usePods()
+  const contents = useView(({ views }) => views.contents)
+  const close = useCloseNodes((host) =>
+    pods.some(({ node, uid }) => node === host && contents?.pods[uid] !== undefined),
+  )
+  if (contents === undefined) return null
+  return (
+    <Frame
+      links={({ isNarrow }) => linksOf(contents, isNarrow || pods.length > 1)}
+      band={
+        <Band aside={null}>
+          <Records contents={contents} />
+        </Band>
+      }
+    >
+      <Machines close={close}>{(host) => <Holdings host={host} contents={contents} />}</Machines>
+    </Frame>
+  )
+}
+
+function Holdings({ host, contents }: { readonly host: string; readonly contents: ContentsView }) {
+  const texts = useLateTexts().contents
+  const pods = usePods()
+    .filter(({ node }) => node === host)
+    .slice(-MAX.pods)
+  const { isNarrow } = useRoom()
+  const mounted = pods.flatMap(({ uid }) => contents.pods[uid]?.volumes ?? [])
+  return (
+    <div
+      className="holdings"
+      data-crowded={pods.length > 1}
+      data-values={isNarrow && pods.length > 1 ? 'rows' : undefined}
+    >
+      {pods.map((pod) => (
+        <Seat key={pod.uid} id={idOf(pod)} style={{ flexGrow: 2.4 }}>
+          <Inside pod={pod} held={contents.pods[pod.uid] ?? NOTHING} />
+        </Seat>
+      ))}
+      {contents.nodeVolumes
+        .filter(({ node }) => node === host)
+        .slice(0, MAX.volumes)
+        .map(({ id, files }) => (
+          <div key={id} className="cylinder holding is-of-node" data-anchor={diskAnchor(id)}>
+            <p>
+              <b>{texts.disk}</b> {host}
+            </p>
+            <Held
+              files={files}
+              place={texts.onNode(host)}
+              root={mounted.find(({ onNode }) => onNode === id)?.path ?? ''}
+              most={MAX.files}
+            />
+          </div>
+        ))}
+    </div>
+  )
+}
+
+/** The files that a place had when the step began, and that went with its container or its Pod. */
+function useLost(pod: PodView, filesIn: (held: PodContents) => readonly FileView[] | null | undefined) {
+  const before = useView((view) => followed(view)?.heldBefore)
+  const [uid, held] = Object.entries(before ?? {}).find(([, one]) => (filesIn(one)?.length ?? 0) > 0) ?? []
+  const [file] = (held && filesIn(held)) ?? []
+  return file && { file, isSamePod: uid === pod.uid }
+}
+
+interface PlaceProps {
+  readonly pod: PodView
+  readonly held: PodContents
+  filesIn(held: PodContents): readonly FileView[] | null | undefined
+  readonly place: string
+  readonly root?: string
+}
+
+function Place({ pod, held, filesIn, place, root }: PlaceProps) {
+  const texts = useCloseUpTexts().files
+  const files = filesIn(held) ?? []
+  const lost = useLost(pod, filesIn)
+  if (files.length > 0 || lost === undefined)
+    return <Held files={files} place={place} most={MAX.files} {...(root !== undefined && { root })} />
+  return (
+    <div className="lost-file">
+      <code>{(root ?? '') + lost.file.path}</code>
+      <s>{lost.file.text.trim().slice(0, 3)}</s>
+      <b>{lost.isSamePod ? texts.wentWithContainer : texts.wentWithPod}</b>
+    </div>
+  )
+}
+
+function Inside({ pod, held }: { readonly pod: PodView; readonly held: PodContents }) {
+  const texts = useLateTexts().contents
+  return (
+    <OpenPod pod={pod}>
+      {pod.containers.map((container) => {
+        const { settings: all = [], files = [] } = held.containers[container.name] ?? {}
+        // Those of one source stand together, so that their links don't cross.
+        const settings = all.slice(0, MAX.settings).toSorted((a, b) => a.source.localeCompare(b.source))
+        return (
+          <Container
+            key={container.name}
+            pod={pod}
+            container={container}
+            style={{ flexGrow: Math.max(1, settings.length) } as CSSProperties}
+          >
+            <div className="slips">
+              {settings.map((setting) => (
+                <div key={setting.name} data-anchor={settingAnchor(pod.uid, container.name, setting.name)}>
+                  <Setting setting={setting} />
+                </div>
+              ))}
+              {settings.length > 0 && files.length === 0 ? null : (
+                <div>
+                  <Place
+                    pod={pod}
+                    held={held}
+                    filesIn={(one) => one.containers[container.name]?.files}
+                    place={texts.inContainer(container.name)}
+                  />
+                </div>
+              )}
+            </div>
+          </Container>
+        )
+      })}
+      {held.volumes
+        .filter(({ files }) => files !== null)
+        .slice(0, MAX.volumes)
+        .map(({ name, path }) => (
+          <div key={name} className="cylinder holding">
+            <p>
+              <b>{texts.emptyDir}</b> {name}
+            </p>
+            <Place
+              pod={pod}
+              held={held}
+              filesIn={(one) => one.volumes.find((volume) => volume.name === name)?.files}
+              place={texts.inPod(name)}
+              root={path}
+            />
+          </div>
+        ))}
+    </OpenPod>
+  )
+}

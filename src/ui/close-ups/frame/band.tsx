@@ -1,0 +1,116 @@
+// The control plane's band. Its first row has whoever writes or reads in this step, and it opens for the records that a step names.
+
+import type { ReactNode } from 'react'
+import { useShallow } from 'zustand/react/shallow'
+import { useDownWord } from '../../cluster-state/node-words.ts'
+import { isReaders } from '../../cluster-state/system-pods.ts'
+import { DiagramItem } from '../../diagram/diagram-item.tsx'
+import { useTexts } from '../../i18n/use-texts.ts'
+import { BandMark } from '../../marks/marks.tsx'
+import { useView } from '../../store/view.ts'
+import { useCloseUpTexts } from '../texts.ts'
+import { usePods, usePrograms } from './cast.ts'
+import { Pod } from './pods.tsx'
+import { Program } from './program.tsx'
+import { BAND_ANCHOR, HUB_ANCHOR } from './routes.ts'
+
+const IN_ORDER = ['kubectl', 'kube-controller-manager', 'kube-scheduler', 'etcd']
+const MAX_WAITING = 2
+
+interface BandProps {
+  /** The records of an open band. */
+  readonly children?: ReactNode
+  /** What ends the first row. Absent: the Pods without a node, and the count of the newest workload. */
+  readonly aside?: ReactNode
+  /** The kinds of programs that the close-up draws elsewhere. */
+  readonly without?: readonly string[]
+}
+
+export function Band({ children, aside, without = [] }: BandProps) {
+  const programs = usePrograms()
+  const processes = useView(({ stage }) => stage.processes)
+  const writers = IN_ORDER.filter((kind) => !without.includes(kind)).flatMap((kind) =>
+    programs.filter((id) => processes[id]?.kind === kind),
+  )
+  return (
+    <BandMark className="band" data-anchor={BAND_ANCHOR}>
+      <div className="band-head">
+        <Title />
+        {writers.map((id) => (
+          <Program key={id} id={id} />
+        ))}
+        <div className="band-aside">{aside === undefined ? <Summary /> : aside}</div>
+      </div>
+      {children}
+    </BandMark>
+  )
+}
+
+/** It stands for kube-apiserver, which it names once the lesson has come to the parts of the control plane. */
+function Title() {
+  const texts = useTexts().architecture
+  const server = useView(({ stage }) => {
+    const all = Object.values(stage.processes).filter(({ kind }) => kind === 'kube-apiserver')
+    return all.find(({ up }) => up) ?? all[0]
+  })
+  const isNamed = useView(({ lesson }) =>
+    (lesson?.looks.slice(0, lesson.step).flat() ?? []).some((name) =>
+      /^(kube|etcd|records|permissions)/.test(name),
+    ),
+  )
+  const down = useDownWord(server?.id ?? '')
+  if (server === undefined) return null
+  return (
+    <div data-anchor={HUB_ANCHOR}>
+      <DiagramItem
+        subject={{ kind: 'process', id: server.id }}
+        name={[server.id, texts.controlPlane, ...(server.up ? [] : [down])].join(', ')}
+        className="band-title"
+      >
+        <strong>{texts.controlPlane}</strong>
+        {isNamed ? <small>{server.kind}</small> : null}
+        {server.up ? null : <em>{down}</em>}
+      </DiagramItem>
+    </div>
+  )
+}
+
+export function WaitingPods() {
+  const texts = useTexts().stage
+  const waiting = usePods().filter(({ node }) => node === null)
+  return (
+    <>
+      {waiting.slice(0, MAX_WAITING).map((pod) => (
+        <Pod key={pod.uid} pod={pod} size="small" hasState />
+      ))}
+      {waiting.length > MAX_WAITING ? <span>{texts.morePods(waiting.length - MAX_WAITING)}</span> : null}
+    </>
+  )
+}
+
+export function Counts() {
+  const texts = useCloseUpTexts().band
+  const newest = useView(
+    useShallow(({ stage }) =>
+      Object.values(stage.workloads)
+        .filter((one) => isReaders(one) && one.owner === null && one.progress !== null && !one.progress.ends)
+        .sort((a, b) => b.since - a.since)
+        .at(0),
+    ),
+  )
+  if (newest?.progress == null) return null
+  const { wanted, ready } = newest.progress
+  return (
+    <span className="band-counts">
+      <span>{newest.name}</span> {texts.wanted} <b>{wanted}</b> · {texts.counted}{' '}
+      <b data-tone={ready === wanted ? undefined : 'now'}>{ready}</b>
+    </span>
+  )
+}
+
+const Summary = () => (
+  <>
+    <WaitingPods />
+    <Counts />
+  </>
+)

@@ -1,0 +1,109 @@
+// The plain frame of every close-up: the control plane's band above, a Service's line below, the strip of requests, and the step's
+// messages on top. All sizes are in em, and the room decides how large one is.
+
+import './frame.css'
+import type { ReactNode } from 'react'
+import { useRef, useState } from 'react'
+import { useSize } from '../../design/use-size.ts'
+import { moveFocus } from '../../diagram/arrow-focus.ts'
+import { ContextMenuLayer } from '../../diagram/context-menu/menu-layer.tsx'
+import { FirstTabStop } from '../../diagram/tab-stop.ts'
+import type { Boxes } from '../../diagram/use-boxes.ts'
+import { useBoxes } from '../../diagram/use-boxes.ts'
+import { useTexts } from '../../i18n/use-texts.ts'
+import { NODES_ANCHOR } from '../../service-requests/branches.ts'
+import { requestedService } from '../../service-requests/entrances.ts'
+import { RequestStrip } from '../../service-requests/request-strip.tsx'
+import type { Traffic } from '../../service-requests/service-line.tsx'
+import { ServiceFoot, TrafficLayer, useTraffic } from '../../service-requests/service-line.tsx'
+import { useMode } from '../../store/mode.ts'
+import { select } from '../../store/selection.ts'
+import { useView } from '../../store/view.ts'
+import type { Link } from './links.tsx'
+import { Links } from './links.tsx'
+import { Messages } from './messages.tsx'
+import type { Room } from './room.ts'
+import { RoomContext, roomOf } from './room.ts'
+
+interface FrameProps {
+  /** Null: the cluster comes later. */
+  readonly band: ReactNode
+  readonly children: ReactNode
+  links?(room: Room): readonly Link[]
+  /** A machine outside the cluster, and the name under which its requests are counted. */
+  readonly beside?: { readonly picture: ReactNode; readonly service: string | null } | undefined
+  /** A close-up that wires its Service itself, or not at all, replaces the line beneath the nodes. */
+  trafficOf?(boxes: Boxes): Traffic | null
+  /** True if the clients are the subject. They are larger then, and so is the strip. */
+  readonly isAboutClients?: boolean
+}
+
+export function Frame({ band, children, links, beside, trafficOf, isAboutClients = false }: FrameProps) {
+  const name = useTexts().stage.stage
+  const box = useRef<HTMLDivElement>(null)
+  const size = useSize(box)
+  const isPresent = useMode(({ present }) => present)
+  const [picture, setPicture] = useState<HTMLElement | null>(null)
+  const boxes = useBoxes(picture)
+  const service = useView((view) =>
+    trafficOf === undefined && band !== null ? requestedService(view) : null,
+  )
+  const line = useTraffic(boxes, service)
+  const traffic = trafficOf?.(boxes) ?? line
+  const outside = useTraffic(boxes, beside?.service ?? null)
+  const room = size && roomOf(size, isPresent, isAboutClients)
+  const footSize = room?.isLow ? 'medium' : 'large'
+  return (
+    <>
+      <section
+        id="stage"
+        className="close-up"
+        aria-label={name}
+        data-close-up=""
+        data-fault-marks=""
+        onKeyDown={(event) => moveFocus(event.nativeEvent, event.currentTarget)}
+      >
+        <div ref={box} className="close-up-room">
+          {room === null ? null : (
+            <div
+              ref={setPicture}
+              className="close-up-picture"
+              data-narrow={room.isNarrow}
+              data-low={room.isLow}
+              data-beside={beside === undefined ? undefined : band === null ? 'alone' : 'cluster'}
+              style={{ fontSize: room.letter }}
+              onPointerDown={({ target }) =>
+                target instanceof Element && target.closest('button') === null && select(null)
+              }
+            >
+              <RoomContext value={room}>
+                <FirstTabStop value={[...boxes.keys()].find((key) => /^(process|host) /.test(key)) ?? null}>
+                  {beside?.picture}
+                  {beside?.service == null ? null : (
+                    <div className="beside-foot">
+                      <ServiceFoot service={beside.service} size={footSize} />
+                    </div>
+                  )}
+                  {band}
+                  <div className="close-up-body" data-anchor={NODES_ANCHOR}>
+                    {children}
+                  </div>
+                  <div className="close-up-foot">
+                    {service === null ? null : <ServiceFoot service={service} size={footSize} />}
+                  </div>
+                </FirstTabStop>
+              </RoomContext>
+              <Links links={links?.(room) ?? []} boxes={boxes} />
+              {[traffic, outside].map(
+                (one) => one && <TrafficLayer key={one.service} traffic={one} size={room.clients} />,
+              )}
+              <Messages boxes={boxes} traffic={traffic} />
+            </div>
+          )}
+        </div>
+        <RequestStrip isLow={!isAboutClients || room?.isNarrow === true} />
+      </section>
+      <ContextMenuLayer />
+    </>
+  )
+}

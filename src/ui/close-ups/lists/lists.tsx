@@ -1,0 +1,205 @@
+// A Service is no program: each node has its own list of the Pods, which its kube-proxy writes from the EndpointSlice. Clients come
+// in at one node, so only that node's list is wired, each entry to its Pod. An old list leads to a Pod that is gone.
+
+import './lists.css'
+import type { CSSProperties } from 'react'
+import type { PodView, ViewStates } from '../../../session/protocol/views.ts'
+import { isReaders } from '../../cluster-state/system-pods.ts'
+import { useTexts } from '../../i18n/use-texts.ts'
+import { isDead, podLookOf, podStateIn } from '../../marks/looks.ts'
+import { PodMark, RecordMark, ServiceMark } from '../../marks/marks.tsx'
+import type { Endpoint } from '../../service-requests/branches.ts'
+import { requestedService } from '../../service-requests/entrances.ts'
+import { ServiceName } from '../../service-requests/service-line.tsx'
+import { StandingClients } from '../../service-requests/standing-clients.tsx'
+import type { View } from '../../store/view.ts'
+import { useView } from '../../store/view.ts'
+import { Band } from '../frame/band.tsx'
+import { idOf, useHosts, usePods } from '../frame/cast.ts'
+import { Frame } from '../frame/frame.tsx'
+import type { Link } from '../frame/links.tsx'
+import { Machines } from '../frame/machines.tsx'
+import { Pod, Seat } from '../frame/pods.tsx'
+import { BAND_ANCHOR } from '../frame/routes.ts'
+import { Row } from '../row/row.tsx'
+import { useCloseUpTexts } from '../texts.ts'
+import { entryAnchor, listAnchor, listTraffic } from './list-wires.ts'
+
+type ServiceView = ViewStates['services'][string]
+
+/** More entries would need more wires than a reader can follow. */
+const MAX_ENTRIES = 6
+const PROXY = 'kube-proxy'
+
+const ownName = (pod: string): string => pod.slice(Math.max(pod.lastIndexOf('-'), pod.indexOf('/')) + 1)
+const listOf = (service: ServiceView, host: string): readonly string[] =>
+  service.behind[host] ?? service.listed
+
+const serviceIn = (view: View): string | undefined =>
+  requestedService(view) ??
+  Object.keys(view.views.services ?? {}).find((id) =>
+    isReaders({ key: `services/${id}`, namespace: id.split('/')[0] ?? '' }),
+  )
+
+export function Lists() {
+  const id = useView(serviceIn)
+  const service = useView(({ views }) => views.services?.[id ?? ''])
+  const isShort =
+    service !== undefined &&
+    [service.listed, ...Object.values(service.behind)].every(({ length }) => length <= MAX_ENTRIES)
+  return id !== undefined && isShort ? <WiredLists id={id} service={service} /> : <Row />
+}
+
+function WiredLists({ id, service }: { readonly id: string; readonly service: ServiceView }) {
+  const texts = useCloseUpTexts().lists
+  const hosts = useHosts('node')
+  const pods = usePods()
+  const stage = useView((view) => view.stage)
+  const entrance =
+    useView(({ views }) =>
+      hosts.find((host) =>
+        views.serviceRequests?.latest.some(
+          (one) => one.service === id && one.entrance === host && !one.isOutdated,
+        ),
+      ),
+    ) ??
+    hosts.at(-1) ??
+    ''
+  // The address of a Pod that is gone still says on which node it was.
+  const nodeOf = (pod: string): string =>
+    hosts.find((host) =>
+      service.addresses[pod]?.startsWith(stage.nodes[host]?.podCIDR?.replace(/\d+\/\d+$/, '') ?? '-'),
+    ) ?? ''
+  const endpoints = listOf(service, entrance).map((name): Endpoint => {
+    const pod = pods.find((one) => idOf(one) === name)
+    const look = pod === undefined || isDead(podLookOf(podStateIn(stage, pod), pod)) ? 'lost' : 'live'
+    return { pod: name, node: pod?.node ?? nodeOf(name), look }
+  })
+  const stale = endpoints.filter(({ pod }) => !pods.some((one) => idOf(one) === pod))
+  const links = hosts.map((host): Link => {
+    const proxy = `${host}/${PROXY}`
+    return {
+      from: BAND_ANCHOR,
+      to: `process ${proxy}`,
+      look: stage.processes[proxy]?.up === false ? 'broken' : 'watch',
+    }
+  })
+  const weightOf = (host: string): number => (host === entrance ? 1.35 : 1)
+  return (
+    <Frame
+      band={<Slice id={id} service={service} />}
+      links={() => links}
+      isAboutClients
+      trafficOf={(boxes) => listTraffic(boxes, id, entrance, endpoints)}
+    >
+      <Machines programs={[PROXY]} weightOf={weightOf}>
+        {(host) => (
+          <>
+            <Pods
+              pods={pods.filter(({ node }) => node === host)}
+              stale={stale.filter(({ node }) => node === host)}
+            />
+            <List host={host} service={service} isUsed={host === entrance} wires={endpoints.length} />
+          </>
+        )}
+      </Machines>
+      <div className="lists-foot">
+        <div>
+          <ServiceName service={id} note={texts.noProgram} />
+        </div>
+        <StandingClients at={{ service: id }} size="medium" className="lists-refused" />
+        <span>{texts.entrance(entrance)}</span>
+      </div>
+    </Frame>
+  )
+}
+
+function Slice({
+  id,
+  service: { listed, addresses },
+}: {
+  readonly id: string
+  readonly service: ServiceView
+}) {
+  const texts = useTexts().stage
+  return (
+    <Band
+      aside={
+        <RecordMark kind="EndpointSlice" name={id.slice(id.indexOf('/') + 1)} className="slice-record">
+          {listed.length === 0 ? <b data-tone="bad">{texts.emptyList}</b> : null}
+          {listed.map((pod) => (
+            <code key={pod} title={addresses[pod]}>
+              {ownName(pod)}
+            </code>
+          ))}
+        </RecordMark>
+      }
+    />
+  )
+}
+
+function Pods({ pods, stale }: { readonly pods: readonly PodView[]; readonly stale: readonly Endpoint[] }) {
+  const texts = useTexts().stage
+  return (
+    <div className="listed-pods">
+      {stale.map(({ pod }) => (
+        <Seat key={pod} id={pod}>
+          <PodMark look="stale" size="medium" className="close-pod" label={`${pod}, ${texts.deleted}`}>
+            <strong>{pod.replace(/^.*\/|-.*$/g, '')}</strong>
+            <s>{ownName(pod)}</s>
+            <em className="pod-state">{texts.deleted}</em>
+          </PodMark>
+        </Seat>
+      ))}
+      {pods.map((pod) => (
+        <Seat key={pod.uid} id={idOf(pod)}>
+          <Pod pod={pod} size="medium" />
+        </Seat>
+      ))}
+    </div>
+  )
+}
+
+interface ListProps {
+  readonly host: string
+  readonly service: ServiceView
+  /** True if the clients come in at this node. */
+  readonly isUsed: boolean
+  /** The number of wires that pass above it. */
+  readonly wires: number
+}
+
+function List({ host, service, isUsed, wires }: ListProps) {
+  const { stage } = useTexts()
+  const texts = useCloseUpTexts().lists
+  const entries = listOf(service, host)
+  const isOld = service.behind[host] !== undefined
+  return (
+    <div
+      className="node-list-place"
+      data-used={isUsed}
+      data-anchor={listAnchor(host)}
+      style={{ '--wires': Math.max(3, wires) } as CSSProperties}
+    >
+      <ServiceMark
+        look={entries.length === 0 ? 'down' : isOld ? 'failing' : 'answers'}
+        size={isUsed ? 'medium' : 'small'}
+        className="node-list"
+      >
+        <b data-tone={isOld && entries.length > 0 ? 'bad' : undefined}>
+          {isOld ? stage.oldList : texts.rules}
+        </b>
+        {entries.length === 0 ? <strong>{stage.emptyList}</strong> : null}
+        {entries.map((pod) => (
+          <code
+            key={pod}
+            data-anchor={entryAnchor(host, pod)}
+            data-tone={service.listed.includes(pod) ? undefined : 'bad'}
+          >
+            <b>{ownName(pod)}</b> <span>{service.addresses[pod]}</span>
+          </code>
+        ))}
+      </ServiceMark>
+    </div>
+  )
+}

@@ -1,0 +1,16 @@
+// The chart of an autoscaler has one bar for each Pod, and marks the load that none carries.
+
+import { expect, test } from 'vitest'
+import { chartOf } from './load-chart.ts'
+
+const history = [
+  { at: 0, load: 1.9, have: 2 },
+  { at: 15_000_000, load: 12, have: 6 },
+]
+
+test('the load above the maximum is in excess', () => {
+  const { levels, bars, excess, load } = chartOf(history, 30_000_000, 6)
+  expect([bars.match(/z/g)?.length, load]).toEqual([2 + 6, 12])
+  expect(excess).toBe(`M0.5 ${levels - 6}H1V${levels - 12}H0.5z`)
+  expect(levels).toBeGreaterThan(12)
+})

@@ -1,0 +1,40 @@
+// Where the branches of a measured picture end.
+
+import { expect, test } from 'vitest'
+import type { Endpoint } from './branches.ts'
+import { branchesOf, nodeAnchor, seatAnchor } from './branches.ts'
+
+const box = (x: number, y: number) => ({ x, y, width: 100, height: 40 })
+const boxes = new Map([
+  [seatAnchor('a'), box(200, 0)],
+  [nodeAnchor('node-2'), box(400, 20)],
+])
+const branches = (...endpoints: readonly (readonly [string, string, Endpoint['look']])[]) =>
+  branchesOf(
+    boxes,
+    box(0, 100),
+    endpoints.map(([pod, node, look]) => ({ pod, node, look })),
+  )
+
+test('a branch leaves the line beneath its Pod, and rises to it', () => {
+  const points = [
+    { x: 50, y: 120 },
+    { x: 220, y: 120 },
+    { x: 220, y: 40 },
+  ]
+  expect(branches(['a', 'node-1', 'lost'])).toEqual([{ points, look: 'lost', uids: ['a'] }])
+})
+
+test('Pods without a seat share one branch to their node, which lives while one of them does', () => {
+  const [branch, other] = branches(['b', 'node-2', 'lost'], ['c', 'node-2', 'live'])
+  expect([branch?.points.at(-1), branch?.look, branch?.uids, other]).toEqual([
+    { x: 484, y: 60 },
+    'live',
+    ['b', 'c'],
+    undefined,
+  ])
+})
+
+test('a Pod on a node that is not drawn has no branch', () => {
+  expect(branches(['d', 'node-9', 'live'])).toEqual([])
+})

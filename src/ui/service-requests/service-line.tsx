@@ -1,0 +1,135 @@
+// The foot of a picture with one Service: its name, the line beneath the nodes, and the clients on it. The close-ups and the
+// Architecture view share it. Docker's machine has such a line, too, but no name in front of it.
+
+import './clients.css'
+import { useMemo } from 'react'
+import type { RequestView } from '../../session/protocol/views.ts'
+import { isSystem } from '../cluster-state/system-pods.ts'
+import type { Boxes } from '../diagram/use-boxes.ts'
+import { useTexts } from '../i18n/use-texts.ts'
+import type { ServiceLook } from '../marks/looks.ts'
+import { isDead, podLookOf, podStateIn } from '../marks/looks.ts'
+import type { MarkSize } from '../marks/marks.tsx'
+import { ServiceMark } from '../marks/marks.tsx'
+import type { Point, Way } from '../marks/paths.ts'
+import { arrowHead, centre, pathThrough } from '../marks/paths.ts'
+import type { Wire } from '../marks/wires.tsx'
+import { ServiceWires } from '../marks/wires.tsx'
+import type { View } from '../store/view.ts'
+import { useView } from '../store/view.ts'
+import type { Endpoint } from './branches.ts'
+import { branchesOf } from './branches.ts'
+import { isOfDocker } from './entrances.ts'
+import { useIsLosing } from './is-losing.ts'
+import { StandingClients } from './standing-clients.tsx'
+import { WalkingClients } from './walking-clients.tsx'
+
+type Seen = Pick<View, 'stage' | 'views'>
+
+/** Every Pod that a request could reach. A fleet's Pods are known only by their names. */
+function endpointsIn({ stage, views }: Seen, service: string): readonly Endpoint[] {
+  const isDocker = isOfDocker({ stage }, service)
+  const listed = new Set(views.services?.[service]?.listed)
+  const known = Object.values(stage.pods)
+    .filter((pod) => pod.node !== null && !isSystem(pod) && (pod.isDocker === true) === isDocker)
+    .map((pod): Endpoint => {
+      const id = `${pod.namespace}/${pod.name}`
+      const look = isDead(podLookOf(podStateIn(stage, pod), pod)) ? 'lost' : 'live'
+      return { pod: id, node: pod.node ?? '', look: listed.delete(id) || isDocker ? look : 'unlisted' }
+    })
+  return [...known, ...[...listed].map((pod): Endpoint => ({ pod, node: '', look: 'live' }))]
+}
+
+const startAnchor = (service: string): string => `start ${service}`
+
+/** @param note replaces the number of its endpoints */
+export function ServiceName({ service, note }: { readonly service: string; readonly note?: string }) {
+  const texts = useTexts().stage
+  const count = useView(({ views }) => views.services?.[service]?.listed.length)
+  const answers = useView((view) => endpointsIn(view, service).some(({ look }) => look === 'live'))
+  const isLosing = useIsLosing(service)
+  const isAsked = useView(({ views }) => (views.serviceRequests?.services[service]?.share ?? 100) < 100)
+  const look: ServiceLook = answers ? (isLosing ? 'failing' : 'answers') : isAsked ? 'down' : 'idle'
+  const name = service.slice(service.indexOf('/') + 1)
+  const state = count === undefined ? texts.deleted : texts.onList(count)
+  return (
+    <ServiceMark
+      look={look}
+      size="medium"
+      className="service-name"
+      item={{
+        subject: { kind: 'object', key: `services/${service}` },
+        name: `${texts.service(name)}, ${state}`,
+      }}
+    >
+      <strong>
+        <span>{texts.serviceKind}</span> {name}
+      </strong>
+      <small>{note ?? state}</small>
+    </ServiceMark>
+  )
+}
+
+/** The row below the nodes. Those whom the Service had no Pod for stand beside its name. */
+export function ServiceFoot({ service, size }: { readonly service: string; readonly size: MarkSize }) {
+  const isDocker = useView((view) => isOfDocker(view, service))
+  return (
+    <div className="service-foot" data-size={size}>
+      <div className="service-start" data-anchor={startAnchor(service)}>
+        {isDocker ? null : <ServiceName service={service} />}
+      </div>
+      <StandingClients at={{ service }} size={size} className="service-refused" />
+    </div>
+  )
+}
+
+/** The ways of one Service's requests. */
+export interface Traffic {
+  readonly service: string
+  /** From outside to the place at which a Pod is chosen. */
+  readonly lead: readonly Point[]
+  readonly wires: readonly Wire[]
+}
+
+/** Null until the Service's foot has been measured. */
+export function useTraffic(boxes: Boxes, service: string | null): Traffic | null {
+  const stage = useView((view) => view.stage)
+  const services = useView(({ views }) => views.services)
+  return useMemo(() => {
+    const start = boxes.get(startAnchor(service ?? ''))
+    if (service === null || start === undefined) return null
+    const wires = branchesOf(
+      boxes,
+      start,
+      endpointsIn({ stage, views: { ...(services && { services }) } }, service),
+    )
+    return { service, lead: [start.x - LEAD, start.x].map((x) => ({ x, y: centre(start).y })), wires }
+  }, [boxes, service, stage, services])
+}
+
+/** The length of the arrow that brings clients in, in pixels. */
+const LEAD = 20
+
+/** @param pod `namespace/name`; undefined: the request gets no further than the choice */
+export const wayTo = ({ lead, wires }: Traffic, pod: string | undefined): readonly Point[] => [
+  ...lead,
+  ...(wires.find(({ uids }) => uids.includes(pod ?? ''))?.points ?? []),
+]
+
+export function TrafficLayer({ traffic, size }: { readonly traffic: Traffic; readonly size: MarkSize }) {
+  const { service, lead, wires } = traffic
+  const [from, tip] = lead.slice(-2)
+  const wayOf = ({ via, to }: RequestView): Way => [wayTo(traffic, (via ?? to)?.pod)]
+  return (
+    <>
+      <ServiceWires className="traffic-layer" wires={wires} socket={4.5} data-overlay="" />
+      {from === undefined || tip === undefined ? null : (
+        <svg className="traffic-layer traffic-lead" aria-hidden="true" data-overlay="">
+          <path d={pathThrough(lead, 8)} />
+          <path d={arrowHead(from, tip, 9)} />
+        </svg>
+      )}
+      <WalkingClients size={size} isDrawn={(id) => id === service} wayOf={wayOf} />
+    </>
+  )
+}
