@@ -138,17 +138,22 @@ export function layOutChart(
 ): ChartLayout {
   const { font } = words
   const axis = timeAxisOf(experiment.seconds, room.width, font)
-  const axisY = Math.round(room.height - font * EMS.axis)
   const marksY = font * 0.7
   const requests = layOutRequests(played, axis, font * EMS.marks, room, words)
   const top = font * EMS.marks + (requests.height === 0 ? 0 : requests.height + font * EMS.gap)
-  const bottom = axisY - font * EMS.bracket
+  const floor = room.height - font * (EMS.axis + EMS.bracket)
   const rows = layOutLanes(played.lanes, axis, {
     top,
-    height: Math.max(bottom - top, 0),
+    height: Math.max(floor - top, 0),
     lanes: experiment.lanes,
     maxRowHeight: font * EMS.row,
   })
+  // The axis stands right beneath the bars, however much room is left.
+  const bottom = Math.min(
+    floor,
+    Math.max(top, ...rows.map(({ middle, barHeight }) => middle + barHeight / 2)) + font * EMS.gap,
+  )
+  const axisY = Math.round(bottom + font * EMS.bracket)
   const durations = layOutBrackets(experiment, played, axis, (bottom + axisY) / 2, words)
   const { leaving } = words.states
   const states = { ...words.states, leaving: experiment.skipsLeaving ? words.notCounted(leaving) : leaving }
