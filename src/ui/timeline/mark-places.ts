@@ -23,6 +23,8 @@ export interface Crowd<Mark> {
 
 /** The size of a mark that can be hit, in pixels. */
 const MARK = 24
+/** The badge of several marks, such as `×3`, is wider. */
+const BADGE = 34
 /** The cursor's time stands in the same row, and reaches this far to the left and to the right. */
 const TIME = [-38, 80] as const
 
@@ -43,7 +45,8 @@ export function placeMarks<Mark extends Placed>(
   const past = marks.filter(({ isAhead }) => !isAhead).toReversed()
   const ahead = marks.filter(({ isAhead }) => isAhead)
   const crowds = [...join(past, width), ...join(ahead, width)]
-  const taken = crowds.map(([lead]) => extent(lead.share * width, -MARK / 2, MARK / 2))
+  const reachOf = ({ length }: readonly Mark[]): number => (length > 1 ? BADGE : MARK) / 2
+  const taken = crowds.map((crowd) => extent(crowd[0].share * width, -reachOf(crowd), reachOf(crowd)))
   taken.push(extent(cursor * width, ...TIME))
   const isFree = ([left, right]: readonly [number, number]): boolean =>
     left >= 0 && right <= width && taken.every(([from, to]) => right <= from || to <= left)
@@ -51,9 +54,9 @@ export function placeMarks<Mark extends Placed>(
     .map((crowd) => {
       const [lead] = crowd
       const at = lead.share * width
-      const wide = textWidth(lead.short, LETTER) + MARK / 2
-      const after = extent(at, MARK / 2, wide)
-      const name = [after, extent(at, -wide, -MARK / 2)].find(isFree)
+      const wide = textWidth(lead.short, LETTER) + reachOf(crowd)
+      const after = extent(at, reachOf(crowd), wide)
+      const name = [after, extent(at, -wide, -reachOf(crowd))].find(isFree)
       const isNamed = name !== undefined
       if (isNamed) taken.push(name)
       const side = isNamed && name !== after ? ('before' as const) : ('after' as const)
