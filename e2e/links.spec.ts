@@ -122,3 +122,11 @@ test('a link with the older name of the Application view opens its step there', 
   const vitrine = await open({ query: { scenario: 'service-requests', step: 'lost', view: 'map' } })
   await expect(vitrine.map).toContainText(vitrine.texts.stage.oldList)
 })
+
+test('a link into a lesson loads the code that its earlier steps need', async ({ page, open }) => {
+  await open({ query: { scenario: 'limits', step: 'fast-again' } })
+  const resized = await page.evaluate(async () =>
+    (await window.vitrine!.log()).map(({ text }) => text.en).filter((text) => text.includes('patch pod')),
+  )
+  expect(resized).toEqual([expect.not.stringContaining('refused')])
+})

@@ -86,6 +86,8 @@ export async function loadCodeFor(
   if (
     isFromKubeadm ||
     needTools(lines) ||
+    // kube-apiserver's handlers of rare subresources, such as `resize`, load with these programs.
+    lines.some((line) => line.includes('--subresource')) ||
     [...lines, objects].some(mayRunNetworkTool) ||
     WRITES_RULES.test(objects) ||
     MOUNTS_NODE.test(objects) ||
