@@ -15,6 +15,17 @@ export const pictureFaults = (stage: Locator, minPixels: number): Promise<string
       inner.right <= outer.right + 1 &&
       inner.top >= outer.top - 1 &&
       inner.bottom <= outer.bottom + 1
+    /** The part that no ancestor hides or scrolls away. */
+    const clipped = (box: DOMRect, element: Element | null): DOMRect => {
+      if (element === null) return box
+      const outer = getComputedStyle(element).overflow === 'visible' ? box : element.getBoundingClientRect()
+      const [left, top] = [Math.max(box.left, outer.left), Math.max(box.top, outer.top)]
+      const [width, height] = [
+        Math.min(box.right, outer.right) - left,
+        Math.min(box.bottom, outer.bottom) - top,
+      ]
+      return clipped(new DOMRect(left, top, Math.max(0, width), Math.max(0, height)), element.parentElement)
+    }
     const walker = document.createTreeWalker(picture, NodeFilter.SHOW_TEXT)
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
       const [owner, name] = [node.parentElement, node.textContent?.trim() ?? '']
@@ -24,8 +35,12 @@ export const pictureFaults = (stage: Locator, minPixels: number): Promise<string
         !owner.checkVisibility({ opacityProperty: true, visibilityProperty: true })
       )
         continue
-      // Signs hang over the corners of their marks, and a grid's rows scroll beneath its head.
-      if (owner.closest('title, .fault-mark, .pin, .visually-hidden, .figure-ticket, .figure-mark') !== null)
+      // Signs and tickets lie on top of marks by design.
+      if (
+        owner.closest(
+          'title, .fault-mark, .pin, .visually-hidden, .figure-ticket, .figure-mark, .figure-loop-mark',
+        ) !== null
+      )
         continue
       const size = Number.parseFloat(getComputedStyle(owner).fontSize)
       if (size < min - 0.01) faults.push(`"${name}" has ${size} px`)
@@ -40,10 +55,11 @@ export const pictureFaults = (stage: Locator, minPixels: number): Promise<string
         const holder = owner.closest(MARKS) ?? owner.closest('.close-up, .request-strip')
         if (holder !== null && !isInside(box, holder.getBoundingClientRect()))
           faults.push(`"${name}" leaves its mark`)
-        const room = owner.closest('.application-room, .architecture-room')?.getBoundingClientRect()
-        if (room === undefined || box.bottom <= room.bottom) texts.push({ name, box, node })
+        const shown = clipped(box, owner)
+        if (shown.width > 2 && shown.height > 2) texts.push({ name, box: shown, node })
       }
       if (
+        owner.closest(MARKS) !== null &&
         /^[\w.-]{2,12}$/.test(name) &&
         !name.includes('-') &&
         new Set([...range.getClientRects()].map(({ top }) => top)).size > 1

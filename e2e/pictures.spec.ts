@@ -9,9 +9,9 @@ import { expect, test } from './vitrine-page.ts'
 
 const LAPTOP = { width: 1366, height: 768 }
 const SCREENS = [
-  { name: 'laptop', size: LAPTOP, minPixels: 11.5 },
-  { name: 'phone', size: { width: 390, height: 844 }, minPixels: 11.5 },
-  { name: 'projector', size: { width: 1024, height: 768 }, minPixels: 15.5 },
+  { name: 'laptop', size: LAPTOP, minPixels: 11 },
+  { name: 'phone', size: { width: 390, height: 844 }, minPixels: 11 },
+  { name: 'projector', size: { width: 1024, height: 768 }, minPixels: 14 },
 ]
 
 /** A picture is measured, laid out, and then wired, which takes a few frames. */

@@ -53,7 +53,12 @@ const en = {
     time: 'time',
     ended: (place: number) => `ended ${['first', 'second', 'third'][place - 1] ?? 'later'}`,
   },
-  files: { wentWithContainer: 'went with the container', wentWithPod: 'went with the Pod' },
+  files: {
+    follows: 'follows',
+    once: 'once',
+    wentWithContainer: 'went with the container',
+    wentWithPod: 'went with the Pod',
+  },
   gauges: {
     nodeMemory: 'Node’s memory',
     inUse: (amount: string) => `${amount} in use`,
@@ -160,7 +165,12 @@ const zhCN: Texts<typeof en> = {
     time: '时间',
     ended: (place) => `第 ${place} 个结束`,
   },
-  files: { wentWithContainer: '随容器消失', wentWithPod: '随 Pod 消失' },
+  files: {
+    follows: '一直跟随',
+    once: '只读一次',
+    wentWithContainer: '随容器消失',
+    wentWithPod: '随 Pod 消失',
+  },
   gauges: {
     nodeMemory: '节点的内存',
     inUse: (amount) => `已用 ${amount}`,

@@ -22,8 +22,8 @@ function merged(causes: readonly Cause[]): readonly Cause[] {
   const all: Cause[] = []
   for (const cause of causes) {
     const last = cause.x - (all.at(-1)?.x ?? Number.NEGATIVE_INFINITY) > GAP ? undefined : all.pop()
-    const both = [...new Set([last?.wordings.at(-1), cause.wordings.at(-1)])].join(', ')
-    const wordings = [both, ...cause.wordings.slice(-1)]
+    const both = [...new Set([last, cause].map((one) => one?.wordings[1] ?? one?.wordings[0]))].join(', ')
+    const wordings = [both, ...cause.wordings.slice(1)]
     all.push(last === undefined ? cause : { x: last.x, isFault: last.isFault || cause.isFault, wordings })
   }
   return all

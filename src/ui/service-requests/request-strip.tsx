@@ -115,7 +115,9 @@ function Causes({ xOf, width, letter }: CausesProps) {
     const x = xOf(at / 1_000_000)
     if (x < 0 || (kind !== 'fault' && kind !== 'heal' && change === undefined)) return []
     const wordings =
-      change === undefined ? [label, short].map(translated) : [change, change.replace(/ .*/, '')]
+      change === undefined
+        ? [translated(label), translated(short), translated(label).replace(/ .*/, '')]
+        : [change, change.replace(/ .*/, '')]
     return [{ x, isFault: kind === 'fault', wordings }]
   })
   return nameCauses(causes, width, (text) => textWidth(text, letter) * 1.04).map(

@@ -381,7 +381,7 @@ chapters:
             kubelet 终止了整个 Pod，这叫**驱逐**（eviction）。先驱逐用量超过请求的：先看谁优先级低，再看谁超得多。所以通常 `BestEffort` 最先，`Guaranteed` 最后。
 
             小店也超过了请求，下一个就是它。kubelet 排序看的是这些数，不是 QoS 类：没超过请求的 `Burstable` Pod，和 `Guaranteed` 一样晚被驱逐。被驱逐的 Pod 不会重启；如果属于 Deployment，会另建一个。
-        look: [nodes]
+        look: [nodes, node-1/kubelet]
         hops:
           - { type: cri, call: StopContainer }
           - { type: request, fromKind: kubelet, resource: pods, subresource: status }

@@ -131,7 +131,8 @@ const imageOf = ({ pod }: Item): string =>
   pod?.containers[0]?.image.replace(/^.*\//, '').replace(/@.*/, '') ?? ''
 
 function cardWords(scene: Scene, item: Item, width: number, { workload, isShared, card }: CellOptions) {
-  const room = width - (width < 64 ? 3 : width < 100 ? 9 : 20)
+  const room =
+    width - (width < 64 ? 3 : width < 100 ? (card.textSize > 12 && width >= MIN_BESIDE ? 16 : 9) : 20)
   const own = isShared ? workload.name : ownName(item, workload)
   // All Pods of a row are named alike, however wide their random letters are.
   const widest = own.length === 5 ? 'Pod qmbdw' : `Pod ${own}`

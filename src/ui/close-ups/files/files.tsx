@@ -3,7 +3,13 @@
 
 import './files.css'
 import type { CSSProperties } from 'react'
-import type { ContentsView, FileView, PodContents, PodView } from '../../../session/protocol/views.ts'
+import type {
+  ContentsView,
+  FileView,
+  PodContents,
+  PodView,
+  SettingView,
+} from '../../../session/protocol/views.ts'
 import { Files as Held, Setting } from '../../contents/values.tsx'
 import { useLateTexts } from '../../i18n/use-texts.ts'
 import { followed, useView } from '../../store/view.ts'
@@ -29,38 +35,41 @@ const diskAnchor = (id: string): string => `disk ${id}`
 /**
  * A mounted file follows its source. A variable and a subPath got their value once.
  * @param isCrowded links to the values would cross the names above them, so each source has one link to the Pod
+ * @param words null: the links have no room for any
  */
-function linksOf({ pods, claims, nodeVolumes }: ContentsView, isCrowded: boolean): readonly Link[] {
-  const names = (from: string | null, to: string): readonly Link[] =>
-    from === null ? [] : [{ from, to, look: 'names' }]
+function linksOf(
+  { pods, claims, nodeVolumes }: ContentsView,
+  isCrowded: boolean,
+  words: Readonly<Record<'follows' | 'once', string>> | null,
+): readonly Link[] {
+  const link = (from: string | null, to: string | null, look: Link['look']): readonly Link[] =>
+    from === null || to === null ? [] : [{ from, to, look }]
   const record = (key: string | null): string | null => key && `object ${key}`
-  return [
+  const settingLink = (uid: string, container: string, { source, name, via }: SettingView): Link => {
+    const [from, look] = [`object ${source}`, via === 'file' ? 'follows' : 'once'] as const
+    if (isCrowded) return { from, to: podAnchor(uid), look: 'names' }
+    return { from, to: settingAnchor(uid, container, name), look, ...(words && { label: words[look] }) }
+  }
+  const all = [
     ...Object.entries(pods).flatMap(([uid, { containers, volumes }]) => [
       ...Object.entries(containers).flatMap(([container, { settings }]) =>
-        settings.map(
-          ({ source, name, via }): Link =>
-            isCrowded
-              ? { from: `object ${source}`, to: podAnchor(uid), look: 'watch' }
-              : {
-                  from: `object ${source}`,
-                  to: settingAnchor(uid, container, name),
-                  look: via === 'file' ? 'watch' : 'once',
-                },
-        ),
+        settings.map((setting) => settingLink(uid, container, setting)),
       ),
-      ...volumes.flatMap(({ claim }) => (claim === null ? [] : names(podAnchor(uid), `object ${claim}`))),
-      ...volumes.flatMap(({ onNode }): readonly Link[] =>
-        onNode === null ? [] : [{ from: podAnchor(uid), to: diskAnchor(onNode), look: 'calls' }],
-      ),
+      ...volumes.flatMap(({ claim, onNode }) => [
+        ...link(podAnchor(uid), record(claim), 'names'),
+        ...link(podAnchor(uid), onNode && diskAnchor(onNode), 'calls'),
+      ]),
     ]),
     ...claims.flatMap(({ key, volume, storageClass }) =>
-      names(record(key), record(volume ?? storageClass) ?? ''),
+      link(record(key), record(volume ?? storageClass), 'names'),
     ),
-    ...nodeVolumes.flatMap(({ id, volume }) => names(record(volume), diskAnchor(id))),
+    ...nodeVolumes.flatMap(({ id, volume }) => link(record(volume), diskAnchor(id), 'names')),
   ]
+  return all.toSorted((a, b) => Number(a.look === 'follows') - Number(b.look === 'follows'))
 }
 
 export function Files() {
+  const texts = useCloseUpTexts().files
   const pods = usePods()
   const contents = useView(({ views }) => views.contents)
   const close = useCloseNodes((host) =>
@@ -69,7 +78,7 @@ export function Files() {
   if (contents === undefined) return null
   return (
     <Frame
-      links={({ isNarrow }) => linksOf(contents, isNarrow || pods.length > 1)}
+      links={({ isNarrow, isLow }) => linksOf(contents, isNarrow || pods.length > 1, isLow ? null : texts)}
       band={
         <Band aside={null}>
           <Records contents={contents} />

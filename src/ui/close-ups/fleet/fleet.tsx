@@ -56,6 +56,9 @@ function Summary() {
 /** The marks of faults stand out from the corners of their tiles. */
 const MARGIN = 8
 
+/** A Service's branch ends at a rim around all tiles. */
+const RIM = 5
+
 function Tiles() {
   const room = useRef<HTMLDivElement>(null)
   const size = useSize(room)
@@ -63,7 +66,14 @@ function Tiles() {
   const step = useView(({ lesson }) => lesson?.step)
   const fleet = useMemo(
     () =>
-      size && names && fleetIn(names, { x: 0, y: MARGIN, width: size.width, height: size.height - MARGIN }),
+      size &&
+      names &&
+      fleetIn(names, {
+        x: MARGIN,
+        y: MARGIN,
+        width: size.width - 2 * MARGIN,
+        height: size.height - 2 * MARGIN,
+      }),
     [size, names],
   )
   const flow = useReactFlow()
@@ -95,6 +105,8 @@ function Tiles() {
 function Anchors({ fleet }: { readonly fleet: Fleet }) {
   const [x, y, zoom] = useStore(useShallow(({ transform }) => transform))
   const hops = useView((view) => followed(view)?.motion.hops)
+  const hasLine = useView((view) => requestedService(view) !== null)
+  const { x: left, y: top, width, height } = fleet.rect
   const hosts = new Set(
     hops?.flatMap(({ ways }) => ways.flatMap(({ from, to }) => [from, to].map((id) => id.split('/')[0]))),
   )
@@ -104,9 +116,9 @@ function Anchors({ fleet }: { readonly fleet: Fleet }) {
   return [
     <i
       key="all"
-      className="fleet-anchor"
+      className={`fleet-anchor${hasLine ? ' is-wired' : ''}`}
       data-anchor={NODES_ANCHOR}
-      style={{ left: fleet.rect.x, top: fleet.rect.y, width: fleet.rect.width, height: fleet.rect.height }}
+      style={{ left: left - RIM, top: top - RIM, width: width + 2 * RIM, height: height + 2 * RIM }}
     />,
     ...tiles.map(([anchor, box]) => (
       <i

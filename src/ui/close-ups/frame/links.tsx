@@ -1,52 +1,68 @@
 // The standing lines of a close-up, between the measured boxes of its marks.
 
 import type { Boxes } from '../../diagram/use-boxes.ts'
-import { arrowHead, connect, pathThrough, pointOn } from '../../marks/paths.ts'
+import { arrowHead, bottom, connect, overlap, pathThrough, pointOn } from '../../marks/paths.ts'
+import { BAND_ANCHOR } from './routes.ts'
 
 export interface Link {
   /** The anchors of two marks. */
   readonly from: string
   readonly to: string
   /**
-   * `watch`: news follows it. `broken`: it would, but its end is stopped. `once`: a value came this way at the start. `names`: a record
-   * names another. `calls`: a program calls another, or a container reaches a volume.
+   * `watch`: news follows it. `broken`: it would, but its end is stopped. `follows`: a value is kept up to date. `once`: it came this
+   * way at the start. `names`: a record names another. `calls`: a program calls another, or a container reaches a volume.
    */
-  readonly look: 'watch' | 'broken' | 'once' | 'names' | 'calls'
+  readonly look: 'watch' | 'broken' | 'follows' | 'once' | 'names' | 'calls'
   readonly label?: string
 }
 
-export function Links({ links, boxes }: { readonly links: readonly Link[]; readonly boxes: Boxes }) {
+/** A link from the band bends this far below it, in pixels, so that it crosses the marks beneath only from above. */
+const BEND = 14
+
+function LinkLine({
+  link: { from, to, look, label },
+  boxes,
+}: {
+  readonly link: Link
+  readonly boxes: Boxes
+}) {
+  const [start, end, band] = [from, to, BAND_ANCHOR].map((anchor) => boxes.get(anchor))
+  if (start === undefined || end === undefined) return null
+  const bend =
+    band !== undefined && overlap(band, start) && !overlap(band, end) ? bottom(band) + BEND : undefined
+  const points = connect(start, end).map((point, index, all) =>
+    all.length === 4 && (index === 1 || index === 2) ? { ...point, y: bend ?? point.y } : point,
+  )
+  const [before, tip, middle] = [points.at(-2), points.at(-1), pointOn([points], 0.5)]
+  if (before === undefined || tip === undefined || middle === undefined) return null
+  const beside =
+    before.x === tip.x ? { x: middle.x + 7, y: middle.y + 3 } : { x: middle.x - 12, y: middle.y - 7 }
+  const words = bend === undefined ? beside : { x: tip.x + 9, y: bend + 2.6 * BEND }
   return (
-    <svg className="close-up-links" aria-hidden="true" data-overlay="">
-      {[...new Map(links.map((link) => [`${link.from} ${link.to}`, link])).values()].map(
-        ({ from, to, look, label }) => {
-          const [start, end] = [boxes.get(from), boxes.get(to)]
-          const points = start === undefined || end === undefined ? [] : connect(start, end)
-          const [before, tip, middle] = [points.at(-2), points.at(-1), pointOn([points], 0.5)]
-          if (before === undefined || tip === undefined || middle === undefined) return null
-          return (
-            <g key={`${from} ${to}`} data-look={look}>
-              {look === 'broken' ? null : <path className="link-halo" d={pathThrough(points, 8)} />}
-              <path className="link-line" d={pathThrough(points, 8)} />
-              <path
-                d={
-                  look === 'broken'
-                    ? `M${middle.x - 7} ${middle.y}l14-6m-14 12l14-6`
-                    : arrowHead(before, tip, 8)
-                }
-              />
-              {label === undefined ? null : (
-                <text
-                  x={middle.x + (before.x === tip.x ? 7 : -12)}
-                  y={middle.y + (before.x === tip.x ? 3 : -7)}
-                >
-                  {label}
-                </text>
-              )}
-            </g>
-          )
-        },
+    <g data-look={look}>
+      {look === 'broken' ? null : <path className="link-halo" d={pathThrough(points, 8)} />}
+      <path className="link-line" d={pathThrough(points, 8)} />
+      <path
+        d={
+          look === 'broken'
+            ? `M${middle.x - 7} ${middle.y}l14-6m-14 12l14-6`
+            : arrowHead(before, tip, look === 'follows' ? 13 : 9)
+        }
+      />
+      {label === undefined ? null : (
+        <text x={words.x} y={words.y}>
+          {label}
+        </text>
       )}
-    </svg>
+    </g>
   )
 }
+
+/** Links that share a way are drawn in their order, and only one between the same two marks. */
+export const Links = ({ links, boxes }: { readonly links: readonly Link[]; readonly boxes: Boxes }) => (
+  <svg className="close-up-links" aria-hidden="true" data-overlay="">
+    {[...new Map(links.map((link) => [`${link.from} ${link.to}`, link]))].map(([key, link]) => (
+      <LinkLine key={key} link={link} boxes={boxes} />
+    ))}
+  </svg>
+)

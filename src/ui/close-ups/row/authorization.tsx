@@ -35,7 +35,7 @@ export function Authorization() {
   if (asked == null) return null
   const { user, verb, resource, namespace, role, binding, isAllowed } = asked
   return (
-    <ol className="admission">
+    <ol className="admission is-chain">
       <li className="admission-asker">
         <b className="admission-large">{user}</b>
         <span>{texts.asks(verb, resource)}</span>

@@ -9,13 +9,15 @@ import { Band, WaitingPods } from '../frame/band.tsx'
 import { useHosts, useLook, usePods } from '../frame/cast.ts'
 import { Frame } from '../frame/frame.tsx'
 import { Machine, Machines } from '../frame/machines.tsx'
-import { PodSeats } from '../frame/pods.tsx'
+import { PodChips, PodSeats } from '../frame/pods.tsx'
 import { useRoom } from '../frame/room.ts'
 import { useCloseUpTexts } from '../texts.ts'
 import { NodeRecords } from './node-records.tsx'
 
 const Authorization = lazy(async () => ({ default: (await import('./authorization.tsx')).Authorization }))
 const Quota = lazy(async () => ({ default: (await import('./quota.tsx')).Quota }))
+
+const OF_ADMISSION = ['permissions', 'quota']
 
 /** Docker's machine has this share of the width, as in the style sheet. */
 const DOCKER_SHARE = 0.23
@@ -29,7 +31,11 @@ export function Row() {
     docker === undefined ? undefined : { picture: <Docker host={docker} isAlone={isAlone} />, service }
   return (
     <Frame band={isAlone ? null : <RowBand look={look} />} beside={beside} isAboutClients>
-      {isAlone ? null : <Nodes share={docker === undefined ? 1 : 1 - DOCKER_SHARE} />}
+      {isAlone ? null : look.some((name) => OF_ADMISSION.includes(name)) ? (
+        <QuietNodes />
+      ) : (
+        <Nodes share={docker === undefined ? 1 : 1 - DOCKER_SHARE} />
+      )}
     </Frame>
   )
 }
@@ -53,8 +59,14 @@ function RowBand({ look }: { readonly look: readonly string[] }) {
   )
 }
 
+/** While the band is the subject. */
+function QuietNodes() {
+  const pods = usePods()
+  return <Machines>{(host) => <PodChips pods={pods.filter(({ node }) => node === host)} />}</Machines>
+}
+
 /** @param share of the picture's width */
-export function Nodes({ share = 1 }: { readonly share?: number }) {
+function Nodes({ share }: { readonly share: number }) {
   const pods = usePods()
   const width = (useRoom().width * share) / useHosts('node').length - 1
   // The lesson has read ahead, so the seats are made before anything moves.
