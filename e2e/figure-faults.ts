@@ -50,7 +50,7 @@ export const figureFaults = (page: Page, minPixels: number): Promise<string[]> =
         if (!cover.contains(owner) && overlaps(box, cover.getBoundingClientRect()))
           faults.push(`"${name}" is under ${cover.getAttribute('aria-label')}`)
     }
-    const stage = document.querySelector('.architecture')
+    const stage = document.querySelector('.architecture-room')
     if (stage === null || texts.length < 20) faults.push('there is no figure')
     else if (stage.scrollHeight > stage.clientHeight + 1 || stage.scrollWidth > stage.clientWidth + 1)
       faults.push(

@@ -8,10 +8,12 @@ import type { VitrinePage } from './vitrine-page.ts'
 import { expect, test } from './vitrine-page.ts'
 
 const LAPTOP = { width: 1366, height: 768 }
+/** `in-class.spec.ts` checks the larger texts of a presentation. */
+const MIN_PIXELS = 11
 const SCREENS = [
-  { name: 'laptop', size: LAPTOP, minPixels: 11 },
-  { name: 'phone', size: { width: 390, height: 844 }, minPixels: 11 },
-  { name: 'projector', size: { width: 1024, height: 768 }, minPixels: 14 },
+  { name: 'laptop', size: LAPTOP },
+  { name: 'phone', size: { width: 390, height: 844 } },
+  { name: 'projector', size: { width: 1024, height: 768 } },
 ]
 
 /** A picture is measured, laid out, and then wired, which takes a few frames. */
@@ -23,14 +25,14 @@ const drawn = ({ page }: VitrinePage): Promise<void> =>
 async function faultsOnEachScreen(vitrine: VitrinePage): Promise<readonly string[]> {
   const { page, stage, texts, language } = vitrine
   const found: string[] = []
-  for (const { name, size, minPixels } of SCREENS) {
+  for (const { name, size } of SCREENS) {
     await page.setViewportSize(size)
     if (name === 'projector') await vitrine.button(texts.app.present).dispatchEvent('click')
     await drawn(vitrine)
     // A part that is still loading passes at the second look.
-    if ((await pictureFaults(stage, minPixels)).length === 0) continue
+    if ((await pictureFaults(stage, MIN_PIXELS)).length === 0) continue
     await vitrine.settled()
-    found.push(...(await pictureFaults(stage, minPixels)).map((fault) => `${name}, ${language}: ${fault}`))
+    found.push(...(await pictureFaults(stage, MIN_PIXELS)).map((fault) => `${name}, ${language}: ${fault}`))
   }
   await vitrine.button(texts.app.endPresent).dispatchEvent('click')
   await page.setViewportSize(LAPTOP)
