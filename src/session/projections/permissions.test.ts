@@ -27,6 +27,7 @@ const role = save('roles/lab/reader', {
   rules: [{ verbs: ['get', 'list'], resources: ['pods'] }],
 })
 const binding = save('rolebindings/lab/ann-reads', {
+  roleRef: { name: 'reader' },
   metadata: { name: 'ann-reads' },
   subjects: [{ name: 'ann' }],
 })
@@ -63,4 +64,12 @@ test('a validation is open again after the rules have changed', () => {
     binding: 'ann-reads',
     isAllowed: null,
   })
+})
+
+test('a RoleBinding of another Role gives nothing', () => {
+  const other = save('rolebindings/lab/ann-cleans', {
+    roleRef: { name: 'cleaner' },
+    subjects: [{ name: 'ann' }],
+  })
+  expect(shown(role, other, ask('lab'))).toMatchObject({ role: { name: 'reader' }, binding: null })
 })

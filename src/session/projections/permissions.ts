@@ -13,6 +13,7 @@ interface Role extends KubeObject {
   readonly rules?: readonly { readonly verbs: readonly string[]; readonly resources?: readonly string[] }[]
 }
 interface RoleBinding extends KubeObject {
+  readonly roleRef?: { readonly name: string }
   readonly subjects?: readonly { readonly name: string }[]
 }
 
@@ -37,7 +38,7 @@ export interface PermissionsState {
 export interface PermissionView extends Omit<Asked, 'id'> {
   /** A Role of this namespace that allows the request. */
   readonly role: { readonly name: string; readonly verbs: readonly string[] } | null
-  /** A RoleBinding of this namespace that names the user. */
+  /** A RoleBinding of this namespace that gives that Role to the user, or any that names the user if there is no such Role. */
   readonly binding: string | null
 }
 
@@ -102,15 +103,18 @@ function show({ roles, bindings, asked }: PermissionsState): PermissionView | nu
   const isNear = ([key]: readonly [string, unknown]): boolean => key.startsWith(`${asked.namespace}/`)
   const has = (list: readonly string[] | undefined, wanted: string): boolean =>
     list?.some((one) => one === wanted || one === '*') === true
-  const role = Object.entries(roles)
+  const allowing = Object.entries(roles)
     .filter(isNear)
     .flatMap(([, { metadata, rules = [] }]) =>
       rules
         .filter(({ verbs, resources }) => has(verbs, asked.verb) && has(resources, asked.resource))
         .map(({ verbs }) => ({ name: metadata.name, verbs })),
-    )[0]
-  const binding = Object.entries(bindings)
+    )
+  const own = Object.entries(bindings)
     .filter(isNear)
-    .find(([, { subjects = [] }]) => subjects.some(({ name }) => name === asked.user))
-  return { ...question, role: role ?? null, binding: binding?.[1].metadata.name ?? null }
+    .flatMap(([, one]) => (one.subjects?.some(({ name }) => name === asked.user) ? one : []))
+  const bindingOf = (name: string) => own.find(({ roleRef }) => roleRef?.name === name)
+  const role = allowing.find(({ name }) => bindingOf(name) !== undefined) ?? allowing[0]
+  const binding = role === undefined ? own[0] : bindingOf(role.name)
+  return { ...question, role: role ?? null, binding: binding?.metadata.name ?? null }
 }
