@@ -11,6 +11,7 @@ import { ReactFlow, ViewportPortal } from '@xyflow/react'
 import type { CSSProperties } from 'react'
 import { Suspense, useEffect, useMemo, useRef, useState } from 'react'
 import { loadable } from '../design/loadable.tsx'
+import type { Size } from '../design/use-size.ts'
 import { useSize } from '../design/use-size.ts'
 import { moveFocus } from '../diagram/arrow-focus.ts'
 import { ContextMenuLayer } from '../diagram/context-menu/menu-layer.tsx'
@@ -29,7 +30,8 @@ import { endLookBack, useChosenPod } from './followed-pod.ts'
 import { clamp, FONT } from './layout/geometry.ts'
 import { Legend } from './legend.tsx'
 import { MessageLayer } from './messages/request-and-watch-event-layer.tsx'
-import { FigureContext, lineIn, useLaidOutFigure } from './use-figure.ts'
+import { FigureContext, lineIn, useLaidOutFigure, useLeastHeight } from './use-figure.ts'
+import { useIsBand } from './use-is-band.ts'
 import type { WireEdge } from './watch-and-request-lines.tsx'
 import { edgesOf, edgeTypes, linkOf } from './watch-and-request-lines.tsx'
 
@@ -46,38 +48,53 @@ const RequestStrip = loadable(
 )
 const ServiceLine = loadable(async () => (await import('./service-line.tsx')).ServiceLine)
 
-/** The height of a Service's line below the figure, in units. */
-const LINE_HEIGHT = 32
+/** In units: a Service's line below the figure, the strip, and the last command where it lies over the stage's lower edge. */
+const HEIGHTS = { line: 32, strip: 58, command: 26 }
 
 /** @param restMillis how long a playing clock rests after each step of the followed Pod */
 export function ArchitectureView({ restMillis }: { readonly restMillis: number }) {
   const texts = useTexts().architecture
-  const box = useRef<HTMLDivElement>(null)
+  const box = useRef<HTMLElement>(null)
   const size = useSize(box)
-  const showsLog = useShowsEtcdLog()
-  const service = useView(lineIn)
   useFollowing(restMillis)
   useLogInAdvance()
   return (
     <>
       <section
+        ref={box}
         id="stage"
         className="architecture"
         aria-label={texts.figure}
         onKeyDown={(event) => moveFocus(event.nativeEvent, event.currentTarget)}
       >
-        <div ref={box} className="architecture-room">
-          <Suspense>
-            {size === null ? null : showsLog ? <EtcdLog {...size} /> : <Diagram {...size} />}
-          </Suspense>
-        </div>
-        <Suspense>{service === null ? null : <RequestStrip isLow />}</Suspense>
+        {size === null ? null : <Picture {...size} />}
         {/* A saved figure has its legend, even if the page around it has none. */}
         <div hidden data-saved-legend>
           <Legend />
         </div>
       </section>
       <ContextMenuLayer />
+    </>
+  )
+}
+
+/** The figure never scrolls for the sake of its clients. Of the room that is left, the strip gets its share first, and then the line. */
+function Picture({ width, height }: Size) {
+  const showsLog = useShowsEtcdLog()
+  const service = useView(lineIn)
+  const unit = useMode(({ present }) => (present ? PRESENT_FONT / FONT : 1))
+  const covered = useIsBand() ? HEIGHTS.command * unit : 0
+  const spare = height - covered - useLeastHeight(width, unit)
+  const hasStrip = service !== null && (showsLog || spare >= HEIGHTS.strip * unit)
+  const taken = hasStrip ? HEIGHTS.strip * unit : 0
+  const line = spare - taken >= HEIGHTS.line * unit ? service : null
+  const room = { width, height: height - taken - (hasStrip || line !== null ? covered : 0) }
+  return (
+    <>
+      <div className="architecture-room" style={{ height: room.height }}>
+        <Suspense>{showsLog ? <EtcdLog {...room} /> : <Diagram {...room} service={line} />}</Suspense>
+      </div>
+      <Suspense>{hasStrip ? <RequestStrip isLow /> : null}</Suspense>
     </>
   )
 }
@@ -111,15 +128,15 @@ function useFollowing(wanted: number): void {
 
 const linkAt = ({ data }: WireEdge) => (data === undefined ? null : linkOf(useView.getState(), data.wire))
 
-function Diagram({ width, height }: { readonly width: number; readonly height: number }) {
+/** @param service the one whose line runs beneath the nodes */
+function Diagram({ width, height, service }: Size & { readonly service: string | null }) {
   const { linkName } = useTexts().stage
   const isPresent = useMode((mode) => mode.present)
   // On a wide projector the figure needs less height than it can use, so its letters grow sooner.
   const fitting = Math.min(width / FULL.width, height / (isPresent ? 500 : FULL.height))
   const scale = clamp(fitting, isPresent ? PRESENT_FONT / FONT : 1, MAX_SCALE)
-  const service = useView(lineIn)
   const [picture, setPicture] = useState<HTMLElement | null>(null)
-  const figure = useLaidOutFigure(width, height - (service === null ? 0 : LINE_HEIGHT * scale), scale)
+  const figure = useLaidOutFigure(width, height - (service === null ? 0 : HEIGHTS.line * scale), scale)
   const nodes = useMemo(() => nodesOf(figure), [figure])
   const edges = useMemo(() => edgesOf(figure, linkName), [figure, linkName])
   const style = { width: figure.width * scale, height: figure.height * scale }

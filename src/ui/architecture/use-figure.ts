@@ -105,6 +105,12 @@ function sceneText(view: View, width: number, height: number): string {
   return JSON.stringify(scene)
 }
 
+/** The height in pixels below which the figure scrolls. */
+export function useLeastHeight(width: number, scale: number): number {
+  const text = useView((view) => sceneText(view, Math.floor(width / scale), 0))
+  return useMemo(() => layOut(JSON.parse(text) as Scene).height * scale, [text, scale])
+}
+
 /** The size of the room in pixels. */
 export function useLaidOutFigure(width: number, height: number, scale: number): ScaledFigure {
   const text = useView((view) => sceneText(view, Math.floor(width / scale), Math.floor(height / scale)))

@@ -369,6 +369,7 @@ chapters:
     intro:
       en: Of all times, a container crashes now.
       zh-CN: 偏偏这时候，有个容器崩溃了。
+    button: { en: Crash a container, zh-CN: 弄崩一个容器 }
     do:
       - fault: { fault: container-crash, target: default/$pod(shop-) }
     milestones:
