@@ -159,6 +159,7 @@ function Page() {
   const isStoryShown = useIsStoryShown()
   const isLab = useIsLab() && !isPractising
   const isTask = useView(({ lesson }) => lesson?.challenge != null)
+  const readsOutput = useView(({ lesson }) => lesson?.readsOutput === true)
   const shown = useShownView()
   const hasColumn = !embed || teaches || shown === 'packet'
   const isBand = useIsBand()
@@ -192,6 +193,7 @@ function Page() {
         className="work"
         data-view={shown}
         data-band={isBand}
+        data-output={readsOutput}
         data-editing={draft !== null}
         data-timeline={isLab || isAway}
         data-tools={isLab || isPractising || typing}

@@ -16,7 +16,7 @@ const ControlStrip = lazy(() =>
 /** More nodes don't fit side by side. */
 const MAX_NODES = 5
 
-/** A close-up has one line, so a cluster with several Services needs the grid. */
+/** The grid of one row has one line, so a cluster with several Services needs the grid. */
 function closeUpIn({ scenario, lesson, stage }: View): CloseUp | null {
   const nodes = Object.values(stage.hosts).filter(({ role }) => role === 'node')
   const named = scenario?.steps[(lesson?.step ?? 0) - 1]?.closeUp ?? null

@@ -1,6 +1,6 @@
 // The line of a requested Service beneath the figure's nodes. It shows that clients pass through none of the components above.
 
-import { useBoxes } from '../diagram/use-boxes.ts'
+import { useBoxes } from '../marks/use-boxes.ts'
 import { ServiceFoot, TrafficLayer, useTraffic } from '../service-requests/service-line.tsx'
 
 interface Props {

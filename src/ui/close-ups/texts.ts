@@ -33,7 +33,7 @@ const en = {
     what: 'What may be done?',
     who: 'Who may do it?',
     noRole: (namespace: string) => `no Role in ${namespace} allows it`,
-    noBinding: (namespace: string, user: string) => `no RoleBinding in ${namespace} names ${user}`,
+    noBinding: (namespace: string, user: string) => `no RoleBinding in ${namespace} gives it to ${user}`,
     allowed: 'Allowed',
   },
   quota: {
@@ -145,7 +145,7 @@ const zhCN: Texts<typeof en> = {
     what: '能做什么？',
     who: '谁能做？',
     noRole: (namespace) => `${namespace} 里没有 Role 允许这样做`,
-    noBinding: (namespace, user) => `${namespace} 里没有给 ${user} 的 RoleBinding`,
+    noBinding: (namespace, user) => `${namespace} 里没有 RoleBinding 把它给 ${user}`,
     allowed: '允许',
   },
   quota: {

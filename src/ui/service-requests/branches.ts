@@ -1,9 +1,9 @@
 // A Service's line and branches in a picture that the browser has laid out: from its name, beneath the nodes, up to each Pod. Pure.
 
 import { groupBy } from '../../session/protocol/group-by.ts'
-import type { Boxes } from '../diagram/use-boxes.ts'
 import type { Box, Point } from '../marks/paths.ts'
 import { bottom, centre, right } from '../marks/paths.ts'
+import type { Boxes } from '../marks/use-boxes.ts'
 import type { Wire } from '../marks/wires.tsx'
 
 /** The anchor of a Pod that has nothing beneath it but its clients. Only such a Pod gets a branch of its own. */

@@ -5,7 +5,6 @@ import './clients.css'
 import { useMemo } from 'react'
 import type { RequestView } from '../../session/protocol/views.ts'
 import { isSystem } from '../cluster-state/system-pods.ts'
-import type { Boxes } from '../diagram/use-boxes.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import type { ServiceLook } from '../marks/looks.ts'
 import { isDead, podLookOf, podStateIn } from '../marks/looks.ts'
@@ -13,6 +12,7 @@ import type { MarkSize } from '../marks/marks.tsx'
 import { ServiceMark } from '../marks/marks.tsx'
 import type { Point, Way } from '../marks/paths.ts'
 import { arrowHead, centre, pathThrough } from '../marks/paths.ts'
+import type { Boxes } from '../marks/use-boxes.ts'
 import type { Wire } from '../marks/wires.tsx'
 import { ServiceWires } from '../marks/wires.tsx'
 import type { View } from '../store/view.ts'
@@ -24,10 +24,10 @@ import { useIsLosing } from './is-losing.ts'
 import { StandingClients } from './standing-clients.tsx'
 import { WalkingClients } from './walking-clients.tsx'
 
-type Seen = Pick<View, 'stage' | 'views'>
+type Seen = Pick<View, 'stage' | 'views' | 'fleet'>
 
-/** Every Pod that a request could reach. A fleet's Pods are known only by their names. */
-function endpointsIn({ stage, views }: Seen, service: string): readonly Endpoint[] {
+/** The reader's Pods, listed or not, and the listed names without a Pod. In a fleet, those are Pods that the page has no details of. */
+function endpointsIn({ stage, views, fleet }: Seen, service: string): readonly Endpoint[] {
   const isDocker = isOfDocker({ stage }, service)
   const listed = new Set(views.services?.[service]?.listed)
   const known = Object.values(stage.pods)
@@ -37,7 +37,10 @@ function endpointsIn({ stage, views }: Seen, service: string): readonly Endpoint
       const look = isDead(podLookOf(podStateIn(stage, pod), pod)) ? 'lost' : 'live'
       return { pod: id, node: pod.node ?? '', look: listed.delete(id) || isDocker ? look : 'unlisted' }
     })
-  return [...known, ...[...listed].map((pod): Endpoint => ({ pod, node: '', look: 'live' }))]
+  return [
+    ...known,
+    ...[...listed].map((pod): Endpoint => ({ pod, node: '', look: fleet === null ? 'lost' : 'live' })),
+  ]
 }
 
 const startAnchor = (service: string): string => `start ${service}`
@@ -48,8 +51,8 @@ export function ServiceName({ service, note }: { readonly service: string; reado
   const count = useView(({ views }) => views.services?.[service]?.listed.length)
   const answers = useView((view) => endpointsIn(view, service).some(({ look }) => look === 'live'))
   const isLosing = useIsLosing(service)
-  const isAsked = useView(({ views }) => (views.serviceRequests?.services[service]?.share ?? 100) < 100)
-  const look: ServiceLook = answers ? (isLosing ? 'failing' : 'answers') : isAsked ? 'down' : 'idle'
+  const hasLosses = useView(({ views }) => (views.serviceRequests?.services[service]?.share ?? 100) < 100)
+  const look: ServiceLook = answers ? (isLosing ? 'failing' : 'answers') : hasLosses ? 'down' : 'idle'
   const name = service.slice(service.indexOf('/') + 1)
   const state = count === undefined ? texts.deleted : texts.onList(count)
   return (
@@ -95,16 +98,17 @@ export interface Traffic {
 export function useTraffic(boxes: Boxes, service: string | null): Traffic | null {
   const stage = useView((view) => view.stage)
   const services = useView(({ views }) => views.services)
+  const fleet = useView((view) => view.fleet)
   return useMemo(() => {
     const start = boxes.get(startAnchor(service ?? ''))
     if (service === null || start === undefined) return null
     const wires = branchesOf(
       boxes,
       start,
-      endpointsIn({ stage, views: { ...(services && { services }) } }, service),
+      endpointsIn({ stage, fleet, views: { ...(services && { services }) } }, service),
     )
     return { service, lead: [start.x - LEAD, start.x].map((x) => ({ x, y: centre(start).y })), wires }
-  }, [boxes, service, stage, services])
+  }, [boxes, service, stage, services, fleet])
 }
 
 /** The length of the arrow that brings clients in, in pixels. */

@@ -137,9 +137,6 @@ export const teaches = ({ opened, lesson }: View): boolean => !opened || lesson 
 export const followed = ({ lesson }: Pick<View, 'lesson'>): LessonView | null =>
   lesson === null || lesson.away ? null : lesson
 
-/** True if the clock is stopped in the lab or in a task. A lesson stops the clock by itself at each step. */
-export const isPausedByUser = (view: View): boolean => followed(view) === null && !view.clock.playing
-
 /**
  * True if the user looks at an earlier moment than the newest one seen so far. Always false in a lesson, which has its own way
  * back.

@@ -72,8 +72,8 @@ const ASKED_BY: Readonly<Record<string, CloseUp | undefined>> = {
   usage: 'gauges',
 }
 
-/** What the lesson's own `look` asks for holds in each step that doesn't ask for something else. */
-function closeUpOf(
+/** If the lesson's own `look` asks for the grid, that holds in each step that doesn't ask for a close-up. */
+export function closeUpOf(
   { look = [], hasSteps, toScale }: Pick<Scenario, 'look' | 'hasSteps' | 'toScale'>,
   { view, chapter, milestones }: LessonStep,
 ): CloseUp | null {

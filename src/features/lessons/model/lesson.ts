@@ -11,7 +11,14 @@ import { durationMicros } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
 import { Challenge } from './challenge.ts'
 import type { LessonStep } from './lesson-steps.ts'
-import { beginsWithAction, lessonStepsOf, looksOf, questionsAfter, wholeChapterOf } from './lesson-steps.ts'
+import {
+  beginsWithAction,
+  closeUpOf,
+  lessonStepsOf,
+  looksOf,
+  questionsAfter,
+  wholeChapterOf,
+} from './lesson-steps.ts'
 import { momentAt } from './motion.ts'
 import { nextAction } from './next-action.ts'
 import { packetStopOf } from './packet-steps.ts'
@@ -384,6 +391,8 @@ export class Lesson {
     const proof = this.proof(index)
     // A lesson that begins inside a Pod opens with that view.
     const pictured = index === 0 ? this.proof(1) : proof
+    const step = this.steps[index]
+    const showsFiles = index > 0 && step !== undefined && closeUpOf(this.session.scenario, step) === 'files'
     const room = roomNeeded(this.session, pictured, [...score.points.map(([, at]) => at), this.end])
     return {
       step: index + 1,
@@ -393,8 +402,7 @@ export class Lesson {
       looks: this.looks,
       look: this.look(),
       ...room,
-      heldBefore:
-        this.steps[index]?.view === 'files' && index > 0 ? heldAt(this.session, room.beganAt) : null,
+      heldBefore: showsFiles ? heldAt(this.session, room.beganAt) : null,
       packet: packetStopOf(this.session.branch, this.steps.slice(0, index + 1)),
       proof,
       // Windows on the stage show their output themselves.

@@ -11,7 +11,8 @@ import type {
   SettingView,
 } from '../../../session/protocol/views.ts'
 import { Files as Held, Setting } from '../../contents/values.tsx'
-import { useLateTexts } from '../../i18n/use-texts.ts'
+import { useLateTexts, useTexts } from '../../i18n/use-texts.ts'
+import { requestedService } from '../../service-requests/entrances.ts'
 import { followed, useView } from '../../store/view.ts'
 import { Band } from '../frame/band.tsx'
 import { idOf, useCloseNodes, usePods } from '../frame/cast.ts'
@@ -92,14 +93,16 @@ export function Files() {
 
 function Holdings({ host, contents }: { readonly host: string; readonly contents: ContentsView }) {
   const texts = useLateTexts().contents
-  const pods = usePods()
-    .filter(({ node }) => node === host)
-    .slice(-MAX.pods)
+  const { morePods } = useTexts().stage
+  const all = usePods().filter(({ node }) => node === host)
+  const pods = all.slice(-MAX.pods)
   const { isNarrow } = useRoom()
+  const hasRequests = useView((view) => requestedService(view) !== null)
   const mounted = pods.flatMap(({ uid }) => contents.pods[uid]?.volumes ?? [])
   return (
     <div
       className="holdings"
+      data-requested={hasRequests}
       data-crowded={pods.length > 1}
       data-values={isNarrow && pods.length > 1 ? 'rows' : undefined}
     >
@@ -108,6 +111,7 @@ function Holdings({ host, contents }: { readonly host: string; readonly contents
           <Inside pod={pod} held={contents.pods[pod.uid] ?? NOTHING} />
         </Seat>
       ))}
+      {all.length > pods.length ? <span>{morePods(all.length - pods.length)}</span> : null}
       {contents.nodeVolumes
         .filter(({ node }) => node === host)
         .slice(0, MAX.volumes)
@@ -130,8 +134,12 @@ function Holdings({ host, contents }: { readonly host: string; readonly contents
 
 /** The files that a place had when the step began, and that went with its container or its Pod. */
 function useLost(pod: PodView, filesIn: (held: PodContents) => readonly FileView[] | null | undefined) {
+  const pods = useView(({ stage }) => stage.pods)
   const before = useView((view) => followed(view)?.heldBefore)
-  const [uid, held] = Object.entries(before ?? {}).find(([, one]) => (filesIn(one)?.length ?? 0) > 0) ?? []
+  const [uid, held] =
+    Object.entries(before ?? {}).find(
+      ([own, one]) => (own === pod.uid || !(own in pods)) && (filesIn(one)?.length ?? 0) > 0,
+    ) ?? []
   const [file] = (held && filesIn(held)) ?? []
   return file && { file, isSamePod: uid === pod.uid }
 }

@@ -88,7 +88,7 @@ export function WaitingPods() {
   )
 }
 
-export function Counts() {
+function Counts() {
   const texts = useCloseUpTexts().band
   const newest = useView(
     useShallow(({ stage }) =>

@@ -10,7 +10,7 @@ import { followed, useView } from '../../store/view.ts'
 const NOTHING: readonly string[] = []
 
 /** What the step names. A task keeps the names of the step that it starts from. */
-export const lookIn = ({ lesson }: View): readonly string[] => lesson?.looks[lesson.step - 1] ?? NOTHING
+const lookIn = ({ lesson }: View): readonly string[] => lesson?.looks[lesson.step - 1] ?? NOTHING
 
 export const useLook = (): readonly string[] => useView(lookIn)
 

@@ -8,9 +8,9 @@ import { useSize } from '../../design/use-size.ts'
 import { moveFocus } from '../../diagram/arrow-focus.ts'
 import { ContextMenuLayer } from '../../diagram/context-menu/menu-layer.tsx'
 import { FirstTabStop } from '../../diagram/tab-stop.ts'
-import type { Boxes } from '../../diagram/use-boxes.ts'
-import { useBoxes } from '../../diagram/use-boxes.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
+import type { Boxes } from '../../marks/use-boxes.ts'
+import { useBoxes } from '../../marks/use-boxes.ts'
 import { NODES_ANCHOR } from '../../service-requests/branches.ts'
 import { requestedService } from '../../service-requests/entrances.ts'
 import { RequestStrip } from '../../service-requests/request-strip.tsx'
@@ -59,7 +59,6 @@ export function Frame({ band, children, links, beside, trafficOf, isAboutClients
         id="stage"
         className="close-up"
         aria-label={name}
-        data-close-up=""
         data-fault-marks=""
         onKeyDown={(event) => moveFocus(event.nativeEvent, event.currentTarget)}
       >

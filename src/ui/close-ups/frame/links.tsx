@@ -1,7 +1,7 @@
 // The standing lines of a close-up, between the measured boxes of its marks.
 
-import type { Boxes } from '../../diagram/use-boxes.ts'
 import { arrowHead, bottom, connect, overlap, pathThrough, pointOn } from '../../marks/paths.ts'
+import type { Boxes } from '../../marks/use-boxes.ts'
 import { BAND_ANCHOR } from './routes.ts'
 
 export interface Link {

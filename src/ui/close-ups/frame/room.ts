@@ -21,13 +21,15 @@ export interface Room {
 const USUAL = { dense: { width: 64, height: 33 }, sparse: { width: 56, height: 29.5 } }
 const LETTER = { least: 12, inClass: 16, most: 22 }
 const NARROW = 44
-const LOW = 27
+/** Words wrap more often in a narrow room, so it is low sooner. */
+const LOW = { usual: 27, narrow: 33 }
 
 export function roomOf({ width, height }: Size, isPresent: boolean, isAboutClients: boolean): Room {
   const usual = USUAL[isAboutClients ? 'sparse' : 'dense']
   const fitting = Math.floor(Math.min(width / usual.width, height / usual.height))
   const letter = clamp(fitting, isPresent ? LETTER.inClass : LETTER.least, LETTER.most)
-  const [isNarrow, isLow] = [width / letter < NARROW, height / letter < LOW]
+  const isNarrow = width / letter < NARROW
+  const isLow = height / letter < (isNarrow ? LOW.narrow : LOW.usual)
   return {
     letter,
     width: width / letter,

@@ -2,9 +2,9 @@
 // holds it: a program by its node, and a part of the control plane by the band. Pure.
 
 import type { Hop } from '../../../session/protocol/views.ts'
-import type { Boxes } from '../../diagram/use-boxes.ts'
 import type { Box, Point } from '../../marks/paths.ts'
 import { bottom, centre, connect, overlap } from '../../marks/paths.ts'
+import type { Boxes } from '../../marks/use-boxes.ts'
 import { NODES_ANCHOR, nodeAnchor, seatAnchor } from '../../service-requests/branches.ts'
 
 export const BAND_ANCHOR = 'band'

@@ -2,7 +2,7 @@
 
 import { useCallback } from 'react'
 import type { DecisionView, NodeDecisionView } from '../../../session/protocol/views.ts'
-import { refusalOf } from '../../cluster-state/node-decision.ts'
+import { refusalOf, roomOf } from '../../cluster-state/node-decision.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { useFollowed } from '../../store/lesson.ts'
 import { useMotion } from '../../store/motion-clock.ts'
@@ -45,11 +45,12 @@ export function Verdict({
   const { lesson, stage } = useTexts()
   const { decision, isDecided } = verdicts
   const isChosen = isDecided && node.node === decision.chosen
-  const hasChoice = decision.nodes.filter(({ feasible }) => feasible).length > 1
+  const others = decision.nodes.filter((one) => one.feasible && one.node !== node.node)
+  const hasMostRoom = others.length > 0 && others.every((one) => (roomOf(one) ?? 0) < (roomOf(node) ?? 0))
   return (
     <span className={`verdict${isChosen ? ' is-chosen' : node.feasible ? '' : ' is-refused'}`}>
       {node.feasible
-        ? `✓ ${isChosen && hasChoice ? stage.mostRoom : lesson.fits}`
+        ? `✓ ${isChosen && hasMostRoom ? stage.mostRoom : lesson.fits}`
         : `✕ ${lesson.refusal(refusalOf(node))}`}
     </span>
   )

@@ -80,6 +80,7 @@ function MeasuredPod({ pod, most }: { readonly pod: PodView; readonly most: numb
         {hit?.gauge.outcome === 'throttled' ? <b data-tone="now">{texts.throttled}</b> : null}
         {hit?.gauge.outcome === 'killed' ? <b data-tone="bad">{hit.container.endReason}</b> : null}
         {restarts > 0 && hit === undefined ? <b data-tone="now">{texts.restarts(restarts)}</b> : null}
+        {all.length === 0 && pod.requests.cpu === 0 ? <span>{texts.noRequest}</span> : null}
         {millis < NOTICED_MILLIS ? null : <span>{texts.answersIn((millis / 1000).toFixed(1))}</span>}
       </p>
       <div className="vessels">

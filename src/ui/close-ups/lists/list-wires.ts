@@ -1,8 +1,8 @@
 // The wires from the entries of one node's list to their Pods. They leave the list at its left, pass above all lists, and rise to
 // the Pods. Each has a track of its own. Pure.
 
-import type { Boxes } from '../../diagram/use-boxes.ts'
 import { bottom, centre, right } from '../../marks/paths.ts'
+import type { Boxes } from '../../marks/use-boxes.ts'
 import type { Wire } from '../../marks/wires.tsx'
 import type { Endpoint } from '../../service-requests/branches.ts'
 import { socketOf } from '../../service-requests/branches.ts'

@@ -65,6 +65,7 @@ function WiredLists({ id, service }: { readonly id: string; readonly service: Se
     ) ??
     hosts.at(-1) ??
     ''
+  const isRequested = useView((view) => requestedService(view) === id)
   // The address of a Pod that is gone still says on which node it was.
   const nodeOf = (pod: string): string =>
     hosts.find((host) =>
@@ -108,7 +109,7 @@ function WiredLists({ id, service }: { readonly id: string; readonly service: Se
           <ServiceName service={id} note={texts.noProgram} />
         </div>
         <StandingClients at={{ service: id }} size="medium" className="lists-refused" />
-        <span>{texts.entrance(entrance)}</span>
+        <span>{isRequested ? texts.entrance(entrance) : null}</span>
       </div>
     </Frame>
   )

@@ -40,6 +40,10 @@ export function Load() {
   )
 }
 
+/** A Deployment's Pods have its name, and a StatefulSet owns its Pods itself. */
+const isOf = (target: string, pod: PodView): boolean =>
+  [podNames(pod)[0], pod.owner?.split('/')[1]].some((name) => `${pod.namespace}/${name}` === target)
+
 const startOf = ({ sandboxLife }: PodView): number => sandboxLife[0] ?? Number.MAX_SAFE_INTEGER
 const percent = (share: number): string => `${(share * 100).toFixed(2)}%`
 
@@ -53,7 +57,7 @@ function Chart({
   const texts = useCloseUpTexts().load
   const now = useView(({ clock }) => Math.ceil(clock.now / 1_000_000) * 1_000_000)
   const pods = usePods()
-    .filter((pod) => `${pod.namespace}/${podNames(pod)[0]}` === target && !pod.deleting && pod.recorded)
+    .filter((pod) => isOf(target, pod) && !pod.deleting && pod.recorded)
     .sort((a, b) => startOf(a) - startOf(b))
   const { levels, bars, line, excess, load } = chartOf(history, now, Math.max(want, pods.length))
   const row = (level: number) => ({ bottom: percent(level / levels), height: percent(1 / levels) })
@@ -87,7 +91,7 @@ function Chart({
             <LoadedPod pod={pod} />
           </div>
         ))}
-        {ticksBetween(pods.length, want).map((level) => (
+        {levelsBetween(pods.length, want).map((level) => (
           <div key={level} style={row(level)}>
             <PodMark look="pending" size="small" className="load-pod" label={texts.askedFor}>
               <span>{texts.askedFor}</span>
@@ -104,7 +108,7 @@ function Chart({
   )
 }
 
-const ticksBetween = (from: number, to: number): readonly number[] =>
+const levelsBetween = (from: number, to: number): readonly number[] =>
   Array.from({ length: Math.max(0, to - from) }, (_, index) => from + index)
 
 function LoadedPod({ pod }: { readonly pod: PodView }) {

@@ -41,17 +41,24 @@ export function Row() {
 }
 
 function RowBand({ look }: { readonly look: readonly string[] }) {
+  const hasQuota = useView(({ stage }) =>
+    Object.values(stage.workloads).some(({ maxPods }) => maxPods !== undefined),
+  )
   if (look.includes('records'))
     return (
       <Band aside={<WaitingPods />}>
         <NodeRecords />
       </Band>
     )
-  const Opened = look.includes('permissions') ? Authorization : look.includes('quota') ? Quota : null
+  const Opened = look.includes('permissions')
+    ? Authorization
+    : look.includes('quota') && hasQuota
+      ? Quota
+      : null
   return Opened === null ? (
     <Band />
   ) : (
-    <Band aside={null}>
+    <Band aside={<WaitingPods />}>
       <Suspense fallback={null}>
         <Opened />
       </Suspense>

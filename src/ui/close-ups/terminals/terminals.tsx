@@ -5,8 +5,10 @@ import './terminals.css'
 import type { CommandView, Conversation } from '../../../session/protocol/views.ts'
 import { useView } from '../../store/view.ts'
 import { Band } from '../frame/band.tsx'
+import { usePods } from '../frame/cast.ts'
 import { Frame } from '../frame/frame.tsx'
 import { windowAnchor } from '../frame/routes.ts'
+import { Row } from '../row/row.tsx'
 import { useCloseUpTexts } from '../texts.ts'
 import type { PrintedRow } from './printed-rows.ts'
 import { printedRows } from './printed-rows.ts'
@@ -19,6 +21,8 @@ const MAX_ROWS = 5
 export function Terminals() {
   const conversations = useView(({ views }) => views.conversations)
   const terminal = useView(({ stage }) => stage.terminal)
+  const pods = usePods()
+  const isMoving = useView(({ lesson }) => lesson?.phase === 'moving')
   const windows = WINDOWS.map((index) => {
     const conversation = conversations?.[index]
     const typed = terminal[conversation?.command ?? '']
@@ -30,8 +34,12 @@ export function Terminals() {
     }
   })
   const known = windows.filter(({ rows }) => rows.length > 0)
-  const isNews = (name: string): boolean => known.some(({ rows }) => !rows.some((row) => row.name === name))
+  // A watch keeps the rows of a Pod that has gone.
+  const isNews = (name: string): boolean =>
+    pods.some((pod) => pod.name === name) && known.some(({ rows }) => !rows.some((row) => row.name === name))
   const hasNews = known.some(({ rows }) => rows.some(({ name }) => isNews(name)))
+  // An author's lesson may have no command that keeps running. A built-in one begins its first during the step.
+  if (!isMoving && windows.every(({ conversation }) => conversation === undefined)) return <Row />
   return (
     <Frame band={<Band />} trafficOf={() => null}>
       <div className="terminals">

@@ -2,7 +2,7 @@
 // its `data-anchor`, or else by the `subjectKey` of its thing.
 
 import { useLayoutEffect, useState } from 'react'
-import type { Box } from '../marks/paths.ts'
+import type { Box } from './paths.ts'
 
 /** In pixels, from the corner of the picture. The key `PICTURE` has the picture itself. */
 export type Boxes = ReadonlyMap<string, Box>
