@@ -39,18 +39,19 @@ export const idOf = ({ namespace, name }: Pick<PodView, 'namespace' | 'name'>): 
 
 /**
  * A program is drawn if the step names it, or if somebody has stopped it. One that sends or gets a message appears while the step
- * moves, so a picture at rest has nothing that the lesson hasn't named.
+ * moves, so a picture at rest has nothing that the lesson hasn't named. The reader's own kubectl stays.
  */
 export const usePrograms = (): readonly string[] =>
   useView(
     useShallow((view) => {
       const { processes, hosts } = view.stage
       const lesson = followed(view)
-      const partakers = (lesson?.phase === 'moving' ? lesson.motion.hops : [])
+      const partakers = (lesson?.motion.hops ?? [])
         .filter(({ kind }) => kind !== 'traffic')
         .flatMap(({ ways }) =>
           ways.flatMap(({ from, to }) => (from === to && from.includes('/') ? [] : [from, to])),
         )
+        .filter((id) => lesson?.phase === 'moving' || id === 'kubectl')
       const drawn = new Set([...(lesson === null ? [] : lookIn(view)), ...partakers])
       return Object.values(processes)
         .filter(({ id, up, frozen, host }) => drawn.has(id) || ((!up || frozen) && hosts[host]?.up === true))

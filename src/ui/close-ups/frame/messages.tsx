@@ -74,8 +74,10 @@ export function Messages(props: Props) {
   const millis = useMillis(isMoving)
   const hops = lesson?.motion.hops ?? []
   const current = isMoving ? hops.find(({ from, to }) => millis >= from && millis < to) : undefined
-  // At rest, only the last message leaves a trace.
-  const messages = hops.filter(({ kind, to }) => kind === 'message' && to <= millis)
+  // At rest, only the last message between marks that are still there leaves a trace.
+  const messages = hops.filter(
+    (hop) => hop.kind === 'message' && hop.to <= millis && routesOf(props, hop).length > 0,
+  )
   return (
     <div className="messages" aria-hidden="true" data-overlay="">
       <svg aria-hidden="true">
