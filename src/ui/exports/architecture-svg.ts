@@ -51,14 +51,14 @@ export function drawingOfFigure(figure: Element, fonts: string): SVGSVGElement {
     picture.setAttribute(name, String(value))
   const faces = shape('style', {})
   faces.textContent = fonts
-  const paper = plain(getComputedStyle(figure.parentElement ?? figure).backgroundColor)
+  const paper = plain(getComputedStyle(figure.closest('#stage') ?? figure).backgroundColor)
   picture.append(faces, shape('rect', { width, height, fill: paper }), ...shapes, below)
   return picture
 }
 
 /** The legend is shown only while it is measured, so the screen never paints it. */
 function legendOf(figure: Element, plain: (colour: string) => string) {
-  const legend = figure.parentElement?.querySelector<HTMLElement>('[data-saved-legend]')
+  const legend = figure.closest('#stage')?.querySelector<HTMLElement>('[data-saved-legend]')
   if (legend == null) return { shapes: [], height: 0 }
   legend.hidden = false
   const drawn = { shapes: shapesOf(legend, plain), height: legend.offsetHeight }
