@@ -82,7 +82,9 @@ test('a message travels in a close-up, and its sender appears only meanwhile', a
         document.querySelector('.is-kube-scheduler') && document.querySelector('.hop-label')?.textContent,
       )
     }, 20)
-    await window.vitrine!.next()
+    // A question may come first.
+    const stepNow = async () => (await window.vitrine!.state()).lesson?.beat
+    for (const step = await stepNow(); (await stepNow()) === step; ) await window.vitrine!.next()
     clearInterval(look)
     return { places: [...places].filter(Boolean).length, labels: [...labels].join() }
   })

@@ -111,6 +111,6 @@ test('the lab shows machines without power', async ({ page, open }) => {
     await expect(vitrine.thing('node-1').locator('.pin')).toHaveText(/^\d$/)
     await expect(vitrine.map.locator('.control-strip .pin')).toHaveText(/^\d$/)
     await vitrine.button(texts.app.views.architecture).click()
-    await expect(page.locator('.figure-machine[data-dark="true"] .pin')).toHaveCount(1)
+    await expect(page.locator('.figure-machine.is-dark .pin')).toHaveCount(1)
   })
 })
