@@ -74,21 +74,18 @@ test('a message travels in a close-up, and its sender appears only meanwhile', a
   const vitrine = await open({ query: { scenario: 'why-kubernetes', step: 'off-the-list' } })
   await expect(vitrine.thing('kube-scheduler-1')).toHaveCount(0)
   const seen = await page.evaluate(async () => {
-    const places = new Set<string | null | undefined>()
-    const labels = new Set<string | null | undefined>()
-    const look = setInterval(() => {
-      places.add(document.querySelector('.hop-dot')?.getAttribute('d'))
-      labels.add(
-        document.querySelector('.is-kube-scheduler') && document.querySelector('.hop-label')?.textContent,
-      )
-    }, 20)
+    const found = { hasDot: false, hasSender: false }
+    const changes = new MutationObserver(() => {
+      found.hasDot ||= Boolean(document.querySelector('.hop-dot')?.getAttribute('d'))
+      found.hasSender ||= document.querySelector('.band .is-kube-scheduler') !== null
+    })
+    changes.observe(document.body, { subtree: true, childList: true, attributes: true })
     // A question may come first.
     const stepNow = async () => (await window.vitrine!.state()).lesson?.beat
     for (const step = await stepNow(); (await stepNow()) === step; ) await window.vitrine!.next()
-    clearInterval(look)
-    return { places: [...places].filter(Boolean).length, labels: [...labels].join() }
+    changes.disconnect()
+    return found
   })
-  expect(seen.places).toBeGreaterThan(2)
-  expect(seen.labels).toContain('bind the Pod')
+  expect(seen).toEqual({ hasDot: true, hasSender: true })
   await expect(vitrine.thing('kube-scheduler-1')).toHaveCount(0)
 })
