@@ -84,8 +84,7 @@ async function timeStartPage(browser: Browser, address: string, throwsSwitch: bo
         if (isThrown) document.querySelector<HTMLElement>('[role="switch"][aria-label*="node-1"]')?.click()
       }
       // The machine turns dark only when the simulation has said so.
-      if (document.querySelector('.figure-machine.is-dark') !== null)
-        times.answer ??= performance.now()
+      if (document.querySelector('.figure-machine.is-dark') !== null) times.answer ??= performance.now()
       requestAnimationFrame(look)
     }
     look()
