@@ -47,14 +47,16 @@ test('a lesson’s picture is fetched when it comes into sight, and a missing on
   page,
   expectedErrors,
 }) => {
-  expectedErrors.push('etcd-speed.jpg')
-  await page.route(/etcd-speed\.jpg$/, (route) => route.abort())
+  expectedErrors.push('etcd-speed.webp')
+  await page.route(/etcd-speed\.webp$/, (route) => route.abort())
+  const refused = page.waitForEvent('requestfailed')
   await page.setViewportSize({ width: 1366, height: 768 })
   await openStart(page)
   await expect(page.getByRole('main').locator('img')).toHaveCount(0)
   const card = (lesson: string) => page.locator(`.lesson-list-card[href*="${lesson}"]`)
   await card('masters-down').scrollIntoViewIfNeeded()
   await expect(card('masters-down').locator('img')).toHaveAttribute('data-loaded', 'true')
+  await refused
   await expect(card('etcd-speed').locator('img')).toHaveCSS('opacity', '0')
 })
 
