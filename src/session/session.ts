@@ -370,6 +370,13 @@ export class Session {
     this.forgetSteps()
   }
 
+  /** Goes to another branch, and forgets the current one. */
+  dropBranch(next: string): void {
+    const { id } = this.branch
+    this.switchBranch(next)
+    if (id !== next) this.branches.delete(id)
+  }
+
   forgetSteps(): void {
     this.stepsTaken.length = 0
   }

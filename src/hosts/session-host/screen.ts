@@ -473,10 +473,11 @@ export function scenarioView({ scenario, seed }: Pick<Session, 'scenario' | 'see
     teachesCreationSteps: teachesCreationSteps(scenario),
     recap: scenario.recap,
     advice: scenario.advice,
-    challenges: scenario.challenges.map(({ id, title, compare, goal, broken = null, within }) => {
+    challenges: scenario.challenges.map((challenge) => {
+      const { id, title, compare, goal, broken = null, gap = null, solved = null, within } = challenge
       const steps = goal.flatMap((one) => ('says' in one ? [one.says] : []))
       const time = within === undefined ? null : durationMicros(within)
-      return { id, title, steps, compare, broken, within: time }
+      return { id, title, steps, compare, broken, gap, solved, within: time }
     }),
   }
 }

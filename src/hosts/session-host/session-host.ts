@@ -74,6 +74,7 @@ export class SessionHost {
       KINDS.all.map((one) => ({ kind: one.kind, names: [one.resource, one.singular, ...one.shortNames] })),
     next: () => this.taught((lesson) => lesson.next()),
     back: () => this.taught((lesson) => lesson.back()),
+    takeTurn: (action) => this.inLesson((lesson) => lesson.takeTurn(action)),
     challenge: (id) => this.taught((lesson) => lesson.take(id)),
     goToStep: (number) => this.taught((lesson) => lesson.goTo(number)),
     play: ({ speed, mode }) => this.done(() => this.byHand.player.play(speed, mode)),
@@ -297,11 +298,15 @@ export class SessionHost {
   }
 
   private taught(action: (lesson: Lesson) => void): null {
+    return this.done(() => this.inLesson(action))
+  }
+
+  private inLesson<T>(action: (lesson: Lesson) => T): T {
     const { lesson, player } = this.opened
     player.endReplay()
-    action(lesson)
+    const result = action(lesson)
     player.moved()
-    return null
+    return result
   }
 
   private seek(position: Position): null {

@@ -38,6 +38,8 @@ const incidentRequest = {
   number: within(0, 0xffff_ffff),
 }
 
+const faultSpec = z.looseObject({ fault: upTo(64), target: upTo(1024), for: z.optional(upTo(32)) })
+
 const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   open: z.tuple([
     z.strictObject({
@@ -94,6 +96,13 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   seek: z.tuple([position]),
   next: nothing,
   back: nothing,
+  takeTurn: z.tuple([
+    z.union([
+      z.strictObject({ line: upTo(LIMITS.line), files: z.optional(files) }),
+      z.strictObject({ fault: faultSpec }),
+      z.strictObject({ heal: upTo(64) }),
+    ]),
+  ]),
   challenge: z.tuple([upTo(64)]),
   goToStep: z.tuple([z.int()]),
   runChapter: nothing,
@@ -118,13 +127,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   linesOf: z.tuple([upTo(LIMITS.link)]),
   turnTo: z.tuple([within(0, LIMITS.exerciseSteps + 1)]),
   check: z.tuple([z.strictObject({ dryRun: z.optional(z.boolean()) })]),
-  fault: z.tuple([
-    z.looseObject({
-      fault: upTo(64),
-      target: upTo(1024),
-      for: z.optional(upTo(32)),
-    }),
-  ]),
+  fault: z.tuple([faultSpec]),
   heal: z.tuple([upTo(64)]),
   addNode: nothing,
   sendRequests: z.tuple([requestStreamSpec]),

@@ -1,5 +1,5 @@
-// Facts about stored objects that milestones can ask for: the state of a Pod, the condition and taints of a node, the progress of
-// a workload.
+// Facts about stored objects that milestones can ask for: the state of a Pod, the condition and taints of a node, the progress and
+// the images of a workload, and the data of a ConfigMap.
 
 import type { KubeObject } from '../../cluster/api/objects.ts'
 import { structFields } from '../../cluster/api/schema/schema.ts'
@@ -10,9 +10,15 @@ interface Condition {
   readonly status: string
 }
 
+interface PodSpec {
+  readonly containers?: readonly { readonly image?: string }[]
+}
+
 interface Stored {
+  readonly data?: Readonly<Record<string, string>>
   readonly metadata?: { readonly deletionTimestamp?: string; readonly generation?: number }
-  readonly spec?: {
+  readonly spec?: PodSpec & {
+    readonly template?: { readonly spec?: PodSpec }
     readonly nodeName?: string
     readonly taints?: readonly { readonly key: string; readonly effect: string }[]
   }
@@ -27,7 +33,7 @@ interface Stored {
 
 /** The facts of a stored object. Empty for kinds that no scenario needs. */
 export function objectFacts(resource: string, stored: unknown): Readonly<Record<string, string>> {
-  const { metadata, spec, status } = (stored ?? {}) as Stored
+  const { metadata, data, spec, status } = (stored ?? {}) as Stored
   switch (resource) {
     case 'pods':
       return {
@@ -36,12 +42,20 @@ export function objectFacts(resource: string, stored: unknown): Readonly<Record<
         scheduled: status?.conditions?.find(({ type }) => type === 'PodScheduled')?.status ?? '',
         waiting: status?.containerStatuses?.[0]?.state?.waiting?.reason ?? '',
         node: spec?.nodeName ?? '',
+        images: imagesOf(spec),
         deleting: String(metadata?.deletionTimestamp !== undefined),
       }
     case 'nodes':
       return {
         ready: readyOf(status?.conditions),
         taints: (spec?.taints ?? []).map(({ key, effect }) => `${key}:${effect}`).join(' '),
+      }
+    case 'configmaps':
+      return {
+        data: Object.entries(data ?? {})
+          .map((entry) => entry.join('='))
+          .toSorted()
+          .join(' '),
       }
     case 'persistentvolumeclaims':
     case 'persistentvolumes':
@@ -62,11 +76,17 @@ function workloadFacts(resource: string, stored: unknown): Readonly<Record<strin
   const kind = KINDS.find(resource)
   if (kind?.progress === undefined || stored === null || stored === undefined) return {}
   const { status = {} } = stored as { readonly status?: Readonly<Record<string, unknown>> }
-  const facts: Record<string, string> = { wanted: String(kind.progress(stored as KubeObject).wanted) }
+  const facts: Record<string, string> = {
+    wanted: String(kind.progress(stored as KubeObject).wanted),
+    images: imagesOf((stored as Stored).spec?.template?.spec),
+  }
   for (const [field, type] of structFields(`${kind.kind}Status`) ?? [])
     if (type.form === 'scalar' && type.scalar === 'int32') facts[field] = String(status[field] ?? 0)
   return facts
 }
+
+const imagesOf = (spec: PodSpec | undefined): string =>
+  spec?.containers?.map(({ image }) => image).join(' ') ?? ''
 
 const readyOf = (conditions: readonly Condition[] | undefined): string =>
   conditions?.find(({ type }) => type === 'Ready')?.status ?? ''

@@ -29,6 +29,7 @@ import type { Problem } from './problem-view.ts'
 import type { ReplayReport } from './replay-report.ts'
 import type { ScenarioSummary, ScenarioView } from './scenario.ts'
 import type { SequenceView } from './sequence-view.ts'
+import type { TurnAction } from './turn-view.ts'
 
 /** The largest manifest or scenario file in a call: bytes in the page, and characters in its host. */
 export const MAX_FILE_MIB = 1
@@ -144,6 +145,8 @@ export interface Calls {
   next(): null
   /** Returns to the previous words, without motion. */
   back(): null
+  /** Acts in the turn that waits, and returns what a line has printed. If that reaches the turn's goal, the next step begins. */
+  takeTurn(action: TurnAction): OutputView
   /** Starts one of the lesson's tasks on a branch of its own. */
   challenge(id: string): null
   /** Goes to a step of the lesson, counted from 1, and shows its words. */

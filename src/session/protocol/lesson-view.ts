@@ -7,6 +7,7 @@ import type { PodView } from '../projections/stage-view.ts'
 import type { CloseUp } from './close-ups.ts'
 import type { MessageLabel } from './creation-view.ts'
 import type { PacketStop } from './packet-view.ts'
+import type { TakenTurn, TurnView } from './turn-view.ts'
 
 /** The proof of a step, shown under its words. */
 export type Proof =
@@ -134,6 +135,10 @@ export interface ChallengeText {
   readonly compare: LocalizedText
   /** The page shows this text if a condition that had to hold the whole time fails. */
   readonly broken: LocalizedText | null
+  /** The part of the task's line that the reader fills in. Null: its last value. */
+  readonly gap: string | null
+  /** The page shows this text when the goal is reached. */
+  readonly solved: LocalizedText | null
   /** The time limit, in microseconds; null: there is none. */
   readonly within: number | null
 }
@@ -143,6 +148,8 @@ export interface ChallengeView {
   readonly id: string
   /** A hint with the current names of this cluster, so its commands can be run unchanged. */
   readonly hint: LocalizedText
+  /** The line with which the command line begins, before its gap is cut out. Null: it begins empty. */
+  readonly line: string | null
   /** The moment at which the reader took the task. Earlier events belong to the lesson. */
   readonly takenAt: number
   /** The start of the task's clock. Null: a command starts it. */
@@ -198,7 +205,15 @@ export interface LessonView {
    */
   readonly guess: { readonly question: string; readonly option: string | null } | null
   readonly action: LessonAction | null
-  /** True if the reader has left the script. */
+  /** The turn that waits in place of that action. A page that plays to a class leaves it out. */
+  readonly turn: TurnView | null
+  /** Null unless the learner has caused the current step himself. */
+  readonly taken: TakenTurn | null
+  /** The number of the current step and the next one that begin with a turn: 0, 1 or 2. */
+  readonly turnsNear: number
+  /** Regular expressions for the lines of the last output that the step is about. */
+  readonly marks: readonly string[]
+  /** True if the reader has left the script. A turn doesn't count. */
   readonly away: boolean
   /** The reader's current task. */
   readonly challenge: ChallengeView | null

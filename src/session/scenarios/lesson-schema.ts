@@ -17,17 +17,26 @@ const action = z.union([
     heal: identifier.check(z.describe("`fault-3` is the third fault, counted with the lesson's own.")),
   }),
   z.strictObject({ wait: duration }),
+  z.strictObject({
+    edit: z
+      .strictObject({ from: upTo(LIMITS.line), to: upTo(LIMITS.line) })
+      .check(z.describe('Replaces a text in the open editor, and saves the file.')),
+  }),
 ])
 const actions = list(action).check(z.describe('What a reader does. A second passes after all but a wait.'))
 
-const attempt = z.strictObject({
-  challenge: identifier,
+const verdict = {
   if: name.check(z.describe('What is special about it, for the title of the test.')),
   outcome: z
     .enum(['reached', 'open', 'late', 'broken'])
     .check(z.describe('`open`: still after a minute. `broken`: at once.')),
   do: actions,
-})
+}
+
+const attempt = z.union([
+  z.strictObject({ challenge: identifier, ...verdict }),
+  z.strictObject({ turn: name, ...verdict }),
+])
 
 const claim = z.strictObject({
   that: name.check(z.describe('What this try shows, for the title of the test.')),
@@ -41,8 +50,8 @@ const claim = z.strictObject({
 
 export const lessonTests = z.strictObject({
   solutions: z
-    ._default(z.record(identifier, actions), {})
-    .check(z.describe('For each challenge, by its id.')),
+    ._default(z.record(name, actions), {})
+    .check(z.describe('For each challenge, and for each turn that opens an editor, by its id.')),
   attempts: z
     ._default(list(attempt), [])
     .check(z.describe('Other ways, right or wrong, with their verdicts.')),

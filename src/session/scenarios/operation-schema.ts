@@ -10,7 +10,7 @@ import { duration, fault, identifier, list, name } from './scenario-values.ts'
 import { MESSAGES } from './schema-messages.ts'
 
 /** A regular expression that can't run for long on any text. */
-const regularExpression = z.string().check((context) => refusePattern(context, context.value))
+export const regularExpression = z.string().check((context) => refusePattern(context, context.value))
 const fact = z.string().check(z.maxLength(LIMITS.pattern + 2), (context) => {
   const { value } = context
   if (value.length > 1 && value.startsWith('/') && value.endsWith('/'))

@@ -15,7 +15,8 @@ import { checkExperiment, countExpressions } from './experiment/check-experiment
 import { imageOverrides } from './images-schema.ts'
 import { withCurrentKeys } from './old-keys.ts'
 import { OPENING } from './opening.ts'
-import { waitedIn } from './scenario.ts'
+import type { Chapter } from './scenario.ts'
+import { isWait, waitedIn } from './scenario.ts'
 import { ScenarioError } from './scenario-error.ts'
 import type { Scenario, ScenarioFile, ShortStep, WrittenScenario } from './scenario-schema.ts'
 import { scenarioFile } from './scenario-schema.ts'
@@ -171,7 +172,8 @@ function checkReferences(scenario: Scenario): void {
   for (const { label, faults: specs } of scenario.benchmarks?.clusters ?? [])
     for (const spec of specs) checkFaultOf(`benchmarks: ${label.en}`, spec)
   const injected = new Set<string>()
-  for (const [index, { id, say, milestones, questions, expect, do: operations }] of chapters.entries()) {
+  for (const [index, chapter] of chapters.entries()) {
+    const { id, say, milestones, questions, expect, do: operations } = chapter
     const place = hasSteps ? `steps.${index}` : `chapters.${id}`
     if (say !== undefined && milestones.length > 0)
       throw at(place, text('a chapter has say or milestones, not both', 'say 和 milestones 只能有一个'))
@@ -180,6 +182,7 @@ function checkReferences(scenario: Scenario): void {
       ...questions.map((one) => one.after).filter((name) => name !== OPENING),
       ...expect.flatMap((one) => ('milestone' in one ? [one.milestone] : [])),
     ]
+    checkTurns(place, chapter)
     const stranger = named.find((name) => !known.has(name))
     if (stranger !== undefined)
       throw at(place, text(`there is no milestone "${stranger}"`, `没有名为 ${stranger} 的 milestone`))
@@ -195,6 +198,31 @@ function checkReferences(scenario: Scenario): void {
           text(`no fault before this is named "${operation.heal}"`, `前面没有名为 ${operation.heal} 的故障`),
         )
     }
+  }
+}
+
+/** A turn needs something to show: its own line, or the operation with which its chapter begins. */
+function checkTurns(place: string, chapter: Chapter): void {
+  const first = chapter.do.find((operation) => !isWait(operation)) ?? {}
+  for (const { turn } of [chapter, ...chapter.milestones]) {
+    if (turn === undefined) continue
+    const begins = turn === chapter.turn || turn === chapter.milestones[0]?.turn
+    if (turn.form === 'switch' && !(begins && ('fault' in first || 'heal' in first)))
+      throw at(
+        `${place}.turn`,
+        text(
+          'a switch needs a step that begins with fault or heal',
+          'switch 要求这一步以 fault 或 heal 开始',
+        ),
+      )
+    if (turn.form !== 'switch' && turn.line === undefined && !(begins && 'kubectl' in first))
+      throw at(
+        `${place}.turn`,
+        text(
+          'it needs a line, or a step that begins with a command',
+          '需要写 line，或者让这一步以一条命令开始',
+        ),
+      )
   }
 }
 

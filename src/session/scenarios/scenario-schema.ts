@@ -10,9 +10,10 @@ import { experiment } from './experiment/experiment-schema.ts'
 import { milestoneHop } from './hop-schema.ts'
 import { coursePlace, lessonTests } from './lesson-schema.ts'
 import { allowOldKeys } from './old-keys.ts'
-import { expectation, factPattern, operation } from './operation-schema.ts'
+import { expectation, factPattern, operation, regularExpression } from './operation-schema.ts'
 import { duration, fault, identifier, list, name, restDuration, text } from './scenario-values.ts'
 import { topology } from './topology-schema.ts'
+import { gap, goal, shownLine, turn } from './turn-schema.ts'
 
 /** A close-up is shown in the Application view. Older files call that view `map`. */
 const view = z.pipe(
@@ -86,6 +87,10 @@ const milestone = z.strictObject({
   view: z
     .optional(view)
     .check(z.describe('The view that shows it. Absent: the view of the milestone before it.')),
+  turn: z.optional(turn),
+  marks: z
+    .optional(list(regularExpression))
+    .check(z.describe('The lines of the last output that the step is about, as regular expressions.')),
   hop: milestoneHop,
   proof: z.optional(proof).check(z.describe('What proves it. Absent: what fits its event.')),
   hops: z
@@ -124,6 +129,7 @@ const chapter = z.strictObject({
       z.describe('Only for a chapter without milestones: it is one step of the lesson, with these words.'),
     ),
   view: z.optional(view).check(z.describe('The view of that step. Absent: the view of the step before it.')),
+  turn: z.optional(turn).check(z.describe('The turn with which that step begins.')),
   button: z
     .optional(text)
     .check(z.describe('What the button that begins it says. Absent: its first command or fault.')),
@@ -148,6 +154,7 @@ const step = z.strictObject({
     .check(
       z.describe('The step ends when these have ended and the cluster has settled, or after a last `wait`.'),
     ),
+  turn: z.optional(turn),
   say: z.optional(text).check(z.describe('The words after the operations. Paragraphs, `code` and **bold**.')),
   view: z.optional(view).check(z.describe('Absent: the view of the step before it.')),
   expect: z
@@ -155,26 +162,16 @@ const step = z.strictObject({
     .check(z.describe('What `vitrine run` checks at the end of the step.')),
 })
 
-const goalStep = z.strictObject({
-  says: text.check(z.describe('What the reader is told of it.')),
-  when: list(expectation).check(z.minLength(1)),
-  lasts: z.optional(duration).check(z.describe('How long it has to be so without a break.')),
-  follows: z
-    ._default(z.boolean(), false)
-    .check(z.describe('It counts only what happens after the step before it has come true.')),
-  stays: z._default(z.boolean(), false).check(z.describe('Once it has come true, it counts from then on.')),
-})
-
 const challenge = z.strictObject({
   id: identifier,
   title: text,
   hint: text,
+  line: z.optional(shownLine).check(z.describe('A line with a gap, with which the command line begins.')),
+  gap,
+  solved: z.optional(text).check(z.describe('What the reader is told when the goal is reached.')),
   from: name.check(z.describe('The milestone after which it starts.')),
   compare: text.check(z.describe('What it took in the lesson: the result to beat.')),
-  goal: list(z.union([goalStep, expectation])).check(
-    z.minLength(1),
-    z.describe('All of it has to hold at one moment. What `says` something is shown, and ticked off.'),
-  ),
+  goal,
   keep: z._default(list(expectation), []).check(z.describe('All of it has to hold the whole time.')),
   broken: z
     .optional(text)

@@ -42,6 +42,7 @@ export const chaptersOf = (steps: readonly ShortStep[], title: LocalizedText): C
       intro: NOTHING,
       say: step.say ?? NOTHING,
       ...(step.view === undefined ? {} : { view: step.view }),
+      ...(step.turn === undefined ? {} : { turn: step.turn }),
       do: [...operations],
       milestones: [],
       questions: questionsOf(step, index),

@@ -1,5 +1,6 @@
 // A task after a lesson, graded by the cluster's state. The goal is checked after each event, so moments that the user never
 // sees count, too.
+import { asTyped } from '../../../session/commands/typed-line.ts'
 import type { Branch } from '../../../session/history/branch.ts'
 import type { ChallengeView } from '../../../session/protocol/lesson-view.ts'
 import { holds } from '../../../session/scenarios/expectations.ts'
@@ -8,7 +9,9 @@ import type { Expectation, Scenario } from '../../../session/scenarios/scenario.
 import { durationMicros } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
 
-type Given = Scenario['challenges'][number]
+type Task = Scenario['challenges'][number]
+/** A turn has only a goal. */
+type Given = Pick<Task, 'id' | 'goal' | 'keep'> & Partial<Pick<Task, 'hint' | 'line' | 'within' | 'since'>>
 
 interface Progress {
   readonly at: number
@@ -48,6 +51,10 @@ export class Challenge {
     return this.text.id
   }
 
+  get isReached(): boolean {
+    return this.verdictOn(this.session.branch)?.outcome === 'reached'
+  }
+
   /** Checks the goal. Call it after each event that may have changed the stage state. */
   grade(branch: Branch): void {
     // This verdict is from a future that a user action has replaced.
@@ -68,7 +75,7 @@ export class Challenge {
     const { branch, cursor } = this.session
     const verdict = this.verdictOn(branch)
     const known = verdict !== undefined && verdict.at <= cursor ? verdict : undefined
-    const { goal, hint } = this.text
+    const { goal, hint = { en: '', 'zh-CN': '' }, line } = this.text
     const resolve = (text: string): string => resolveNames(text, branch, branch.lengthAt(cursor))
     const progress = this.progressOn(branch, cursor)
     const reached = progress?.reached
@@ -79,6 +86,7 @@ export class Challenge {
     return {
       id: this.text.id,
       hint: { en: resolve(hint.en), 'zh-CN': resolve(hint['zh-CN']) },
+      line: line === undefined ? null : asTyped(resolve(line)),
       takenAt: this.takenAt,
       begunAt: this.timedFrom(branch, cursor) ?? null,
       held: goal.flatMap((one, index) => ('says' in one ? [reached?.[index] === true] : [])),

@@ -49,6 +49,12 @@ export function lessonStepsOf({
 export const wholeChapterOf = (step: LessonStep | undefined): Chapter | undefined =>
   step?.chapter?.say === undefined ? undefined : step.chapter
 
+export type TurnText = NonNullable<Milestone['turn']>
+
+/** The turn with which the step begins. */
+export const turnOf = (step: LessonStep | undefined): TurnText | undefined =>
+  wholeChapterOf(step)?.turn ?? step?.milestones.find(({ turn }) => turn !== undefined)?.turn
+
 const MAX_TITLE = 40
 
 /** Stands for a step without a title in lists. */

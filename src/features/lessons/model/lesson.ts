@@ -5,6 +5,8 @@
 import { CommandError } from '../../../session/input/command-error.ts'
 import type { ClockView } from '../../../session/protocol/frame.ts'
 import type { LessonAction, LessonPlace, LessonView, Proof } from '../../../session/protocol/lesson-view.ts'
+import type { OutputView } from '../../../session/protocol/page-api.ts'
+import type { TakenTurn, TurnAction } from '../../../session/protocol/turn-view.ts'
 import { resolveNames } from '../../../session/scenarios/placeholders.ts'
 import type { Chapter, Scenario } from '../../../session/scenarios/scenario.ts'
 import { durationMicros } from '../../../session/scenarios/scenario.ts'
@@ -17,6 +19,7 @@ import {
   lessonStepsOf,
   looksOf,
   questionsAfter,
+  turnOf,
   wholeChapterOf,
 } from './lesson-steps.ts'
 import { momentAt } from './motion.ts'
@@ -26,6 +29,7 @@ import { heldAt, roomNeeded } from './seats.ts'
 import { endsWithOutput, hasCommands, proofOf } from './step-proof.ts'
 import type { StepTiming } from './step-timing.ts'
 import { simulateAhead, simulateStep, startOf, stillAt } from './step-timing.ts'
+import { Turn } from './turn.ts'
 
 /** A milestone that isn't reached within this time is never reached. */
 const MAX_AHEAD_MICROS = 900_000_000
@@ -57,6 +61,9 @@ export class Lesson {
   private left = false
   private shown: LessonView | null = null
   private challenge: Challenge | null = null
+  /** The turn before the next step, from the moment at which it waits. */
+  private turn: Turn | null = null
+  private taken: TakenTurn | null = null
   /** The lesson was at its end when the reader's own actions began. The reader returns to that end. */
   private wasOver = false
 
@@ -75,7 +82,7 @@ export class Lesson {
   }
 
   get away(): boolean {
-    return this.left || this.session.branch.id !== this.home
+    return this.left || (this.session.branch.id !== this.home && this.turn?.isBegun !== true)
   }
 
   // ── the reader's actions ──────────────────────────────────────────────────────────────────────────────────────
@@ -83,7 +90,7 @@ export class Lesson {
   /** Continue: each press does one thing. */
   next(): void {
     if (this.away) return this.comeBack()
-    this.shown = null
+    this.endTurn()
     switch (this.phase) {
       case 'moving':
         return this.finish()
@@ -108,11 +115,45 @@ export class Lesson {
   /** Returns to the previous words or question, without motion. The way forward leads through the question again. */
   back(): void {
     if (this.away) return this.comeBack()
+    this.endTurn()
     if (this.phase === 'answer') this.phase = 'question'
     else if (this.phase === 'question' || this.phase === 'end') this.phase = 'words'
     else this.standAt(Math.max(0, this.index - 1))
     for (const { id } of questionsAfter(this.session.scenario, this.steps, this.index))
       this.answers.delete(id)
+    this.shown = null
+  }
+
+  /** The learner acts in the turn that waits. If that reaches its goal, the next step begins. */
+  takeTurn(action: TurnAction): OutputView {
+    const turn = this.waitingTurn()
+    if (turn === null) throw new CommandError('NoTurn', 'no turn waits at this moment of the lesson')
+    this.shown = null
+    const output = turn.take(action)
+    if (turn.taken !== null) {
+      this.next()
+      this.taken = turn.taken
+    }
+    return output
+  }
+
+  private waitingTurn(): Turn | null {
+    const step = this.steps[this.index + 1]
+    const text = turnOf(step)
+    if (step === undefined || text === undefined || this.away || !this.isNextAction()) return null
+    this.turn ??= new Turn(this.session, step, text, (name, gone) => this.resolve(name, gone))
+    return this.turn
+  }
+
+  /** Undoes what the learner has done in a turn. */
+  private endTurn(): void {
+    const { session } = this
+    if (this.turn?.isBegun === true) {
+      session.lesson.onChange = null
+      session.dropBranch(this.home)
+      session.goTo(this.end)
+    }
+    this.turn = null
     this.shown = null
   }
 
@@ -152,6 +193,7 @@ export class Lesson {
     const index = this.stepWith(milestone)
     if (index < 0 || this.session.branch.id !== this.home) return false
     this.left = false
+    this.turn = null
     this.settle(index, this.session.cursor)
     return true
   }
@@ -167,6 +209,9 @@ export class Lesson {
   leave(): void {
     if (this.steps.length < 2 || this.left) return
     if (this.phase === 'moving') this.finish()
+    // What the learner has done in a turn stays, and is no longer graded.
+    if (this.turn !== null) this.session.lesson.onChange = null
+    this.turn = null
     this.left = true
     this.shown = null
   }
@@ -199,8 +244,10 @@ export class Lesson {
 
   /** Null if the scenario has no lesson. */
   place(): LessonPlace | null {
-    const { away, challenge } = this
     if (this.steps.length < 2) return null
+    const { challenge } = this
+    // A link holds what was done in a turn like any other action of the reader.
+    const away = this.away || this.turn?.isBegun === true
     return {
       beat: this.index + 1,
       over: this.phase === 'end' || this.wasOver,
@@ -262,7 +309,7 @@ export class Lesson {
   rehearse(isTired: () => boolean): boolean {
     const { session, index } = this
     const next = this.steps[index + 1]
-    if (this.phase === 'moving' || this.away || next === undefined) return true
+    if (this.phase === 'moving' || this.away || this.turn?.isBegun || next === undefined) return true
     if (beginsWithAction(next) && wholeChapterOf(next) === undefined) return true
     if (session.branch.head >= session.cursor + MAX_AHEAD_MICROS) return true
     let isStopped = false
@@ -296,6 +343,7 @@ export class Lesson {
       simulateAhead(session, step, () => (isLong = session.branch.recording.length > enough))
     if (isLong && this.isSimulating) return
     if (isLong) {
+      this.taken = null
       this.index = index
       this.isSimulating = true
       this.timing = { ...stillAt(session.cursor), since: session.cursor + 1 }
@@ -312,6 +360,7 @@ export class Lesson {
   }
 
   private standAt(index: number): void {
+    this.endTurn()
     this.perform(index)
     this.settle(index, this.end)
   }
@@ -327,6 +376,7 @@ export class Lesson {
   }
 
   private perform(index: number, from = startOf(this.session, this.steps, index)): void {
+    if (index !== this.index) this.taken = null
     this.timing = simulateStep(this.session, this.steps, index, from)
     this.isSimulating = false
     this.index = index
@@ -393,7 +443,11 @@ export class Lesson {
     const pictured = index === 0 ? this.proof(1) : proof
     const step = this.steps[index]
     const showsFiles = index > 0 && step !== undefined && closeUpOf(this.session.scenario, step) === 'files'
-    const room = roomNeeded(this.session, pictured, [...score.points.map(([, at]) => at), this.end])
+    const room = roomNeeded(this.session, pictured, [
+      ...score.points.map(([, at]) => at),
+      this.end,
+      this.session.cursor,
+    ])
     return {
       step: index + 1,
       steps: this.steps.length,
@@ -416,6 +470,10 @@ export class Lesson {
       question: asked === undefined ? null : { id: asked.id, option: this.answers.get(asked.id) ?? null },
       guess: phase === 'words' ? this.guess() : null,
       action: this.isNextAction() ? this.nextAction() : null,
+      turn: this.waitingTurn()?.view() ?? null,
+      taken: this.taken,
+      turnsNear: [step, this.steps[index + 1]].filter((one) => turnOf(one) !== undefined).length,
+      marks: step?.milestones.flatMap(({ marks }) => marks ?? []) ?? [],
       away: this.away,
       challenge: this.challenge?.view() ?? null,
     }

@@ -4,6 +4,7 @@ import { faultButton, faultPhrase, faultTitle } from '../../../session/commands/
 import { asTyped } from '../../../session/commands/typed-line.ts'
 import { same } from '../../../session/projections/phrases/phrase.ts'
 import type { LessonAction } from '../../../session/protocol/lesson-view.ts'
+import type { TurnSwitch } from '../../../session/protocol/turn-view.ts'
 import type { Operation } from '../../../session/scenarios/scenario.ts'
 import { isWait, waitedIn } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
@@ -20,7 +21,7 @@ import type { LessonStep } from './lesson-steps.ts'
 import { wholeChapterOf } from './lesson-steps.ts'
 
 /** Replaces `$…` by names of this cluster. Machines in `gone` are skipped. */
-type Resolve = (text: string, gone?: readonly string[]) => string
+export type Resolve = (text: string, gone?: readonly string[]) => string
 
 /** A fault to inject or heal, with its target. */
 interface Hit {
@@ -29,7 +30,7 @@ interface Hit {
 }
 
 /** The first command or fault of the chapter that begins with the step. */
-const firstAction = ({ chapter, milestones }: LessonStep): Operation | undefined =>
+export const firstAction = ({ chapter, milestones }: LessonStep): Operation | undefined =>
   chapter !== null && chapter.milestones[0] === milestones[0]
     ? chapter.do.find((operation) => !isWait(operation))
     : undefined
@@ -56,6 +57,27 @@ export function nextAction(
   }
   const others = hit.slice(1)
   return others.length === 0 ? action : { ...action, label: forMore(action.label, own.target, others) }
+}
+
+/** The faults and repairs with which a step begins, up to its first other operation. */
+export function switchesOf(session: Session, step: LessonStep, resolve: Resolve): readonly TurnSwitch[] {
+  const faults = session.branch.stage.at(session.length).faults.values()
+  const operations = step.chapter?.do ?? []
+  const switches: TurnSwitch[] = []
+  for (const operation of operations.slice(operations.findIndex((one) => !isWait(one)))) {
+    const gone = switches.map(({ target }) => target)
+    const hit = hitBy(session, operation, resolve, gone)
+    const label = actionOf(operation, hit, resolve)?.label
+    if (hit === null || label === undefined) break
+    const { target } = hit
+    const heal = faults.find((one) => one.fault === hit.fault && one.target === target)?.id ?? ''
+    switches.push({
+      target,
+      label,
+      action: 'fault' in operation ? { fault: { ...operation.fault, target } } : { heal },
+    })
+  }
+  return switches
 }
 
 /** Names the wait of a step that does nothing else. */

@@ -13,6 +13,7 @@ import type { PlayedLesson } from './testing/played-lesson.ts'
 import { playLesson, testsOf } from './testing/played-lesson.ts'
 import { testSteps } from './testing/step-tests.ts'
 import { testStory } from './testing/story-tests.ts'
+import { testTurns } from './testing/turn-tests.ts'
 
 await loadScenarios()
 
@@ -28,6 +29,7 @@ describe.each(lessonsToPlay(lessonNames()))('%s', (name) => {
   testStory(lesson)
   testSteps(lesson)
   testChallenges(lesson)
+  testTurns(lesson)
   OWN_TESTS[name]?.(lesson)
 })
 

@@ -25,7 +25,7 @@ export function testChallenges({ scenario, tests, played }: LessonUnderTest): vo
   const sample = sampledWithChanged(lessonNames(), 9, lessonPath).includes(scenario.name) ? ids : []
 
   test('tests.solutions has a solution for each challenge', () => {
-    expect(Object.keys(tests.solutions).sort()).toEqual(ids.toSorted())
+    expect(Object.keys(tests.solutions)).toEqual(expect.arrayContaining(ids))
   })
 
   test.each(sample)('%s can be reached', (id) => {
@@ -41,7 +41,8 @@ export function testChallenges({ scenario, tests, played }: LessonUnderTest): vo
     expect(verdictWithin(reader, LONG_ENOUGH_MICROS - 2_000_000).outcome).not.toBe('reached')
   })
 
-  for (const { challenge, if: what, outcome, do: actions } of tests.attempts)
+  const attempts = tests.attempts.flatMap((one) => ('challenge' in one ? [one] : []))
+  for (const { challenge, if: what, outcome, do: actions } of attempts)
     test(`${challenge} is ${outcome} if ${what}`, () => {
       expect(attempt(played().reader, challenge, actions, PATIENCE_MICROS[outcome]).outcome).toBe(outcome)
     })

@@ -1,0 +1,88 @@
+import { expect, test } from 'vitest'
+import { loadAllCode } from '../../../hosts/session-host/lazy-code.ts'
+import { parseScenario } from '../../../session/scenarios/scenario-file.ts'
+import { openLesson } from './testing/reader.ts'
+import { attemptTurn, goToTurn, typeTurn } from './testing/turns.ts'
+
+await loadAllCode()
+
+const scenario = parseScenario(`
+name: own
+title: Own
+topology: { nodes: 2, etcd: 1 }
+prepare:
+  - kubectl: create deployment shop --image=nginx:1.29
+steps:
+  - turn:
+      ask: Run two copies.
+      goal: [{ event: { type: storage, object: default/shop, wanted: '2' } }]
+    do: [{ kubectl: scale deployment shop --replicas=2 }]
+  - turn:
+      ask: Switch both nodes off.
+      form: switch
+      goal: [{ host: { name: node-1, up: false } }, { host: { name: node-2, up: false } }]
+    do:
+      - fault: { fault: host-down, target: node-1 }
+      - fault: { fault: host-down, target: node-2 }
+      - wait: 1s
+`)
+
+const digestOf = ({ session }: ReturnType<typeof openLesson>): string =>
+  session.branch.recording.digestAt(session.length)
+
+function watched(): string {
+  const reader = openLesson(scenario)
+  reader.lesson.goTo(2)
+  return digestOf(reader)
+}
+
+test('a wrong line really runs, and the turn stays open', () => {
+  const reader = openLesson(scenario)
+  const { lesson } = reader
+  expect(lesson.takeTurn({ line: 'kubectl get deploy' }).stdout).toContain('/1')
+  expect(lesson.view()).toMatchObject({ away: false, turn: { hasStrayed: false } })
+  lesson.takeTurn({ line: 'kubectl scale deploy shop --replicas=5' })
+  expect(lesson.takeTurn({ line: 'kubectl get deploy' }).stdout).toContain('/5')
+  expect(lesson.view()).toMatchObject({ step: 1, turn: { hasStrayed: true } })
+})
+
+test('another right way passes, other changes are undone, and the history is the lesson’s', () => {
+  const reader = openLesson(scenario)
+  const edit = { from: 'replicas: 1', to: 'replicas: 2' }
+  const actions = [{ kubectl: 'create namespace x' }, { kubectl: 'edit deploy shop' }, { edit }]
+  expect(attemptTurn(reader, actions)).toBe(true)
+  expect(reader.lesson.view()?.taken).toEqual({
+    usual: 'kubectl scale deployment shop --replicas=2',
+    hasUndone: true,
+  })
+  expect(digestOf(reader)).toBe(watched())
+  expect(reader.session.branches.size).toBe(1)
+})
+
+test('Continue does it for the learner, whatever he has done', () => {
+  const reader = openLesson(scenario)
+  reader.lesson.takeTurn({ line: 'kubectl delete deploy shop' })
+  reader.lesson.next()
+  reader.lesson.next()
+  expect(reader.lesson.view()).toMatchObject({ step: 2, taken: null })
+  expect(digestOf(reader)).toBe(watched())
+})
+
+test('a dry run on the server does not pass', () => {
+  const actions = [{ kubectl: 'scale deployment shop --replicas=2 --dry-run=server' }]
+  expect(attemptTurn(openLesson(scenario), actions)).toBe(false)
+})
+
+test('a turn with two switches waits for both, in any order', () => {
+  const reader = openLesson(scenario)
+  goToTurn(reader, 'step-2')
+  expect(attemptTurn(reader, [{ fault: { fault: 'host-down', target: 'node-2' } }])).toBe(false)
+  expect(reader.lesson.view()?.turn).toMatchObject({ switches: [{ target: 'node-1' }], hasStrayed: false })
+  expect(typeTurn(reader, { solutions: {} })).toBe(true)
+  expect(reader.lesson.view()?.taken).toEqual({ usual: null, hasUndone: false })
+})
+
+test('a turn without anything to show is refused', () => {
+  const file = 'name: a\ntitle: A\nsteps: [{ turn: { ask: Go, goal: [{ quiet: true }] } }]'
+  expect(() => parseScenario(file)).toThrow('steps.0.turn: it needs a line')
+})

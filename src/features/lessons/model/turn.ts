@@ -1,0 +1,155 @@
+// A turn: the learner causes the next step himself. What he does really happens, on a branch of his own, and a `Challenge` grades its
+// effect. The lesson never goes on from there: it returns to its script, so that later steps, names and links stay as tested.
+
+import { asTyped } from '../../../session/commands/typed-line.ts'
+import { CommandOutput } from '../../../session/history/command-output.ts'
+import { hasChanged } from '../../../session/history/has-changed.ts'
+import type { OutputView } from '../../../session/protocol/page-api.ts'
+import type { TakenTurn, TurnAction, TurnSwitch, TurnView } from '../../../session/protocol/turn-view.ts'
+import type { Session } from '../../../session/session.ts'
+import { Challenge } from './challenge.ts'
+import type { LessonStep, TurnText } from './lesson-steps.ts'
+import type { Resolve } from './next-action.ts'
+import { firstAction, switchesOf } from './next-action.ts'
+
+/** A command that takes longer is left running. Deleting a Pod may take 30 seconds. */
+const COMMAND_MICROS = 35_000_000
+/** After a change, the cluster gets this long to show the effect that the goal names. */
+const EFFECT_MICROS = 5_000_000
+
+const NO_OUTPUT: OutputView = { stdout: '', stderr: '', exitCode: 0 }
+
+/** The words of a line in an order of their own, so that two spellings of one line are equal. */
+const wordsOf = (line: string): string =>
+  line
+    .trim()
+    .split(/[\s=]+/)
+    .toSorted()
+    .join(' ')
+
+const isSameSwitch = (a: TurnAction, b: TurnAction): boolean =>
+  ('heal' in a && 'heal' in b && a.heal === b.heal) ||
+  ('fault' in a && 'fault' in b && a.fault.fault === b.fault.fault && a.fault.target === b.fault.target)
+
+export class Turn {
+  private readonly session: Session
+  private readonly id: string
+  private readonly text: TurnText
+  private readonly files: Readonly<Record<string, string>>
+  private readonly lines: readonly string[]
+  /** The number of the lesson's lines that the learner has typed, in their order. It only selects the line that is shown. */
+  private typed = 0
+  private switches: readonly TurnSwitch[]
+  private challenge: Challenge | null = null
+  private missed: TurnView['missed'] = null
+  private hasStrayed = false
+  /** Null until the goal is reached. */
+  taken: TakenTurn | null = null
+
+  /** The session stands at the end of the step before `step`. */
+  constructor(session: Session, step: LessonStep, text: TurnText, resolve: Resolve) {
+    const first = firstAction(step)
+    const command = first !== undefined && 'kubectl' in first ? first : undefined
+    this.session = session
+    this.id = step.ids[0] ?? ''
+    this.text = text
+    this.files = command?.files ?? {}
+    this.lines = [text.line ?? command?.kubectl ?? []].flat().map((line) => asTyped(resolve(line)))
+    this.switches = text.form === 'switch' ? switchesOf(session, step, resolve) : []
+  }
+
+  /** True once the learner has a branch of his own. */
+  get isBegun(): boolean {
+    return this.challenge !== null
+  }
+
+  private get isReached(): boolean {
+    return this.challenge?.isReached === true
+  }
+
+  /** Performs an action, and simulates until its effect is known. Throws `CommandError` if the action is refused. */
+  take(action: TurnAction): OutputView {
+    const { session } = this
+    if (this.challenge === null) {
+      // `goFree` would move the script's branch on by a microsecond, and so change its history.
+      session.goFreeAt(session.cursor, this.id)
+      const challenge = new Challenge(session, { id: this.id, goal: this.text.goal, keep: [] })
+      session.lesson.onChange = (branch) => challenge.grade(branch)
+      this.challenge = challenge
+    }
+    const isUsual = this.isUsual(action)
+    const { output, isChange } = 'line' in action ? this.run(action) : this.throwSwitch(action)
+    this.challenge.grade(session.branch)
+    if (isChange) this.simulate(EFFECT_MICROS, () => false)
+    session.goTo(session.branch.head)
+    if (isUsual && 'line' in action && output.exitCode === 0) this.typed++
+    this.switches = this.switches.filter((one) => !isSameSwitch(one.action, action))
+    const isLeft = this.switches.length > 0 || this.typed < this.lines.length
+    const answersProgram = 'line' in action && action.files !== undefined
+    if (this.isReached) {
+      const usual = isUsual || this.typed === this.lines.length ? null : (this.lines.at(-1) ?? null)
+      this.taken = { usual, hasUndone: this.hasStrayed }
+    } else {
+      this.missed = { isOnTheWay: (isUsual || (answersProgram && !isChange)) && isLeft, isChange }
+      this.hasStrayed ||= isChange && !this.missed.isOnTheWay
+    }
+    return output
+  }
+
+  view(): TurnView {
+    const { id, text, lines, switches, missed, hasStrayed } = this
+    return {
+      id,
+      ask: text.ask,
+      form: text.form,
+      // After the whole way without success, it begins again.
+      line: lines[this.typed % lines.length] ?? null,
+      gap: text.gap ?? null,
+      files: [...new Set([...this.givenFiles(), ...Object.keys(this.files)])],
+      switches,
+      missed,
+      hasStrayed,
+    }
+  }
+
+  private isUsual(action: TurnAction): boolean {
+    return 'line' in action
+      ? wordsOf(asTyped(action.line)) === wordsOf(this.lines[this.typed % this.lines.length] ?? '')
+      : this.switches.some((one) => isSameSwitch(one.action, action))
+  }
+
+  private givenFiles(): readonly string[] {
+    const { branch, cursor } = this.session
+    return branch.commands.flatMap(({ at, command }) =>
+      at <= cursor && command.do === 'kubectl' ? Object.keys(command.files) : [],
+    )
+  }
+
+  private run({ line, files }: Extract<TurnAction, { line: string }>) {
+    const { session } = this
+    // A file that is there stays as it is: the script's own copy may hold the change that the turn asks for.
+    const given = this.givenFiles()
+    const missing = Object.entries(this.files).filter(([name]) => !given.includes(name))
+    const seq = session.kubectl(line, { ...Object.fromEntries(missing), ...files }, true)
+    const { recording } = session.branch
+    const printed = new CommandOutput(recording, seq)
+    this.simulate(COMMAND_MICROS, () => printed.update())
+    printed.update()
+    const { stdout, stderr, exitCode } = printed
+    return { output: { stdout, stderr, exitCode }, isChange: hasChanged(recording, seq) }
+  }
+
+  private throwSwitch(action: Exclude<TurnAction, { line: string }>) {
+    if ('fault' in action) this.session.fault(action.fault)
+    else this.session.perform({ do: 'heal', id: action.heal })
+    return { output: NO_OUTPUT, isChange: true }
+  }
+
+  /** Simulates for at most `micros`, and no further than to the goal. */
+  private simulate(micros: number, isOver: () => boolean): void {
+    const { session } = this
+    const isEnough = (): boolean => this.isReached || isOver()
+    const end = session.branch.head + micros
+    while (!isEnough() && session.branch.head < end) session.simulate(end, isEnough)
+  }
+}

@@ -1,0 +1,52 @@
+// The schema of what a learner does himself: the goal of a task, and a turn.
+
+import * as z from 'zod/mini'
+import { upTo } from '../input/basic-schemas.ts'
+import { LIMITS } from '../input/limits.ts'
+import { expectation } from './operation-schema.ts'
+import { duration, list, name, text } from './scenario-values.ts'
+
+const goalStep = z.strictObject({
+  says: text.check(z.describe('What the reader is told of it.')),
+  when: list(expectation).check(z.minLength(1)),
+  lasts: z.optional(duration).check(z.describe('How long it has to be so without a break.')),
+  follows: z
+    ._default(z.boolean(), false)
+    .check(z.describe('It counts only what happens after the step before it has come true.')),
+  stays: z._default(z.boolean(), false).check(z.describe('Once it has come true, it counts from then on.')),
+})
+
+export const goal = list(z.union([goalStep, expectation])).check(
+  z.minLength(1),
+  z.describe('All of it has to hold at one moment. What `says` something is shown, and ticked off.'),
+)
+
+export const shownLine = upTo(LIMITS.line)
+
+export const gap = z
+  .optional(name)
+  .check(z.describe('The part of the line that the learner fills in: its last occurrence.'))
+
+export const turn = z
+  .strictObject({
+    ask: text.check(z.describe('One sentence that names the object and the value.')),
+    form: z
+      ._default(z.enum(['copy', 'blank', 'goal', 'switch']), 'goal')
+      .check(
+        z.describe(
+          'What the learner gets: the line to type over, the line with a gap, only the sentence, or a mark on the target of each fault.',
+        ),
+      ),
+    line: z
+      .optional(z.union([shownLine, list(shownLine).check(z.minLength(1))]))
+      .check(
+        z.describe('One right way. It is shown, and never compared. Absent: the first command of the step.'),
+      ),
+    gap,
+    goal,
+  })
+  .check(
+    z.describe(
+      'The learner causes the step himself. Present mode, autoplay and embedded pages play it without him.',
+    ),
+  )
