@@ -1,7 +1,6 @@
 // The start page: it appears at once, offers the next lesson, and shows the finished ones.
 
 import type { Page } from '@playwright/test'
-import { minutesLeft } from '../src/features/lessons/ui/course/next-lesson.ts'
 import { catalogues } from '../src/ui/i18n/catalogue.ts'
 import { expectAccessible } from './accessible.ts'
 import { expect, languages, test } from './vitrine-page.ts'
@@ -37,7 +36,7 @@ test('somebody new begins the first lesson, and later goes on where he left it',
 
   await page.getByRole('link', { name: app.name, exact: true }).click()
   const goOn = page.getByRole('link', { name: course.invite.continue(title) })
-  await expect(listItem).toHaveText(course.left(minutesLeft(minutes, 3, steps)))
+  await expect(listItem).toHaveText(course.left(Math.round((minutes * (steps - 2)) / steps)))
   await goOn.click()
   await standsAt(page, 3, steps)
   await expect(page.getByRole('button', { name: lesson.playByItself })).toBeVisible()

@@ -27,7 +27,7 @@ export const firstFrames = (hasLessons: boolean): Plugin => ({
       const file = id.replace(/\?.*$/, '')
       if (id.endsWith('?first-frames')) {
         const entries = (hasLessons ? await readScenarios() : []).map(
-          ({ scenario: { name } }) => `${JSON.stringify(name)}: () => import('./${name}.yaml?first-frame')`,
+          ({ name }) => `${JSON.stringify(name)}: () => import('./${name}.yaml?first-frame')`,
         )
         return {
           code: `export default { ${entries.join(', ')} }\n`,
@@ -36,7 +36,7 @@ export const firstFrames = (hasLessons: boolean): Plugin => ({
         }
       }
       this.addWatchFile(file)
-      const { scenario } = await readScenario(file)
+      const scenario = await readScenario(file)
       const { firstFrame } = await camera()
       const text = JSON.stringify(asText(firstFrame(scenario, id.endsWith('?free-frame'))))
       return { code: `export default JSON.parse(${text}, ${REVIVER})\n`, map: null, moduleType: 'js' }

@@ -3,14 +3,14 @@
 
 import type { Plugin } from 'vite'
 import type { LessonSummary } from '../../src/features/lessons/ui/course/lesson-summary.ts'
+import type { Scenario } from '../../src/session/scenarios/scenario.ts'
 import { lessonSteps, readingTime } from './page-sources.ts'
-import type { BuiltInScenario } from './read-scenarios.ts'
 import { readScenarios, scenarioFiles } from './read-scenarios.ts'
 
 /** The average length of a step's motion, before its text appears. */
 const MOTION_MILLIS = 5_000
 
-async function summaryOf({ scenario, part }: BuiltInScenario): Promise<LessonSummary> {
+async function summaryOf(scenario: Scenario): Promise<LessonSummary> {
   const { lessonStepsOf, lessonStepText } = await lessonSteps()
   const { readingMillis } = await readingTime()
   const { name, title, experiment } = scenario
@@ -30,7 +30,6 @@ async function summaryOf({ scenario, part }: BuiltInScenario): Promise<LessonSum
   }
   return {
     name,
-    part,
     title,
     steps: steps.map((step) => lessonStepText(scenario, step).id),
     ends: steps.map((step) => step.milestones.at(-1)?.id ?? lessonStepText(scenario, step).id),

@@ -8,7 +8,7 @@ import { scenarioModules } from './scenario-modules.ts'
 const directory = mkdtempSync(join(tmpdir(), 'scenario-modules-'))
 afterAll(() => rmSync(directory, { recursive: true }))
 
-const lesson = (name: string, more = 'course: { part: basics, order: 10 }'): string => `
+const lesson = (name: string, more = ''): string => `
 name: ${name}
 title: { en: Tiny, zh-CN: 小 }
 about: Tiny
@@ -54,7 +54,6 @@ test('a scenario becomes data with its defaults filled in', async () => {
 
 test('solutions and the other fields for tests reach no bundle', async () => {
   const more = `
-course: { part: basics, order: 10 }
 tests:
   withoutCause: [secret]
   solutions: { task: [{ kubectl: get secret }] }
@@ -62,24 +61,23 @@ tests:
   const folder = await bundle({ tiny: lesson('tiny', more), 'pod-creation': lesson('pod-creation', more) })
   const code = readdirSync(folder).map((file) => readFileSync(join(folder, file), 'utf8'))
   expect(code.filter((text) => text.includes('Tiny'))).toHaveLength(2)
-  expect(code.join()).not.toMatch(/secret|solutions|maxSteps|basics/)
+  expect(code.join()).not.toMatch(/secret|solutions|maxSteps/)
 })
 
-test('the index has the lessons by part and order, and then the other scenarios', async () => {
+test('the index has the lessons in the order of the path, and then the other scenarios', async () => {
   const sources = await sourcesOf({
     a: '{ name: a, title: Lab, about: Lab }',
-    b: lesson('b', 'course: { part: networking, order: 1 }'),
-    c: lesson('c', 'course: { part: basics, order: 100 }'),
-    d: lesson('d', 'course: { part: basics, order: 9 }'),
+    dns: lesson('dns'),
+    // Earlier versions placed a lesson by this field.
+    probes: lesson('probes', 'course: { part: basics, order: 1 }'),
+    'why-kubernetes': lesson('why-kubernetes'),
   })
-  expect(Object.keys(sources)).toEqual(['d', 'pod-creation', 'c', 'b', 'a'])
+  expect(Object.keys(sources)).toEqual(['why-kubernetes', 'pod-creation', 'probes', 'dns', 'a'])
 })
 
 test.each([
   [lesson('wrong', 'topology: { controlPlanes: 9 }'), 'wrong.yaml: topology.controlPlanes: '],
   ['name: [', 'wrong.yaml: '],
-  [lesson('wrong', ''), 'wrong.yaml: course: '],
-  [lesson('wrong', 'course: { part: basic, order: 1 }'), 'the parts are basics, '],
   [lesson('copied'), 'wrong.yaml: name: '],
 ])('a wrong file fails the build with what is wrong and where (%#)', async (wrong, complaint) => {
   await expect(bundle({ wrong })).rejects.toThrow(complaint)

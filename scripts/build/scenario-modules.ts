@@ -1,6 +1,6 @@
 // A Vite plugin. `import sources from '…/scenarios/index.ts?sources'` returns a loader for each scenario of that folder. A file
 // that doesn't fit the schema fails the build with the schema's error. So the page needs neither a YAML parser nor the schema for
-// its own scenarios. A file's `course` and `tests` are left out.
+// its own scenarios. A file's `tests` are left out.
 
 import { dirname } from 'node:path'
 import type { Plugin } from 'vite'
@@ -14,7 +14,7 @@ export const moduleOf = (value: unknown): string =>
 const FLAGSHIP = 'pod-creation'
 
 async function sourcesIn(folder: string): Promise<string> {
-  const entries = (await readScenarios(folder)).map(({ scenario: { name } }) =>
+  const entries = (await readScenarios(folder)).map(({ name }) =>
     name === FLAGSHIP ? `'${name}': async () => flagship` : `'${name}': () => import('./${name}.yaml')`,
   )
   return `import * as flagship from './${FLAGSHIP}.yaml'\nexport default { ${entries.join(', ')} }\n`
@@ -27,7 +27,7 @@ export const scenarioModules = (): Plugin => ({
     async handler(id) {
       const isIndex = id.endsWith('?sources')
       for (const file of isIndex ? scenarioFiles(dirname(id)) : [id]) this.addWatchFile(file)
-      const code = isIndex ? await sourcesIn(dirname(id)) : moduleOf((await readScenario(id)).scenario)
+      const code = isIndex ? await sourcesIn(dirname(id)) : moduleOf(await readScenario(id))
       return { code, map: null, moduleType: 'js' }
     },
   },

@@ -3,25 +3,25 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { IGNORED_FIELDS, pathAndDefault } from '../../src/cluster/api/ignored-fields.ts'
-import { partsOf } from '../../src/features/lessons/ui/course/parts.ts'
 import type { Language } from '../../src/kernel/localized-text.ts'
-import { course as english } from '../../src/ui/i18n/en/course.ts'
-import { course as chinese } from '../../src/ui/i18n/zh-CN/course.ts'
+import { PARTS, stopNamed } from '../../src/ui/path/path.ts'
 import { LANGUAGES } from '../build/course/page-frame.ts'
 import { readScenarios } from '../build/read-scenarios.ts'
 import { root } from '../run/install.mjs'
 
 const GUIDES = { en: 'for-learners.md', 'zh-CN': 'for-learners.zh-CN.md' }
-const PART_TITLES = { en: english.parts, 'zh-CN': chinese.parts }
 
 export const guideFile = (language: Language): string => join(root, 'docs', GUIDES[language])
 
 async function lessonRows(language: Language): Promise<readonly string[]> {
-  return partsOf(await readScenarios()).flatMap(({ name: part, lessons }) =>
-    lessons.map(({ scenario: { name, title } }, at) => {
-      const heading = at === 0 ? `${PART_TITLES[language][part]} ` : ''
-      return `| ${heading}| \`${name}\` | ${title[language]} |\n`
-    }),
+  const scenarios = await readScenarios()
+  return PARTS.flatMap((part) =>
+    scenarios
+      .filter(({ name }) => stopNamed(name)?.part === part.number)
+      .map(({ name, title }, at) => {
+        const heading = at === 0 ? `${part.number} ${part.title[language]} ` : ''
+        return `| ${heading}| \`${name}\` | ${title[language]} |\n`
+      }),
   )
 }
 

@@ -1,6 +1,6 @@
 // A Vite plugin. `…/course-index.ts?language=en&index` is the course's index in one language, and `…&documents` what the search
 // looks through. The page imports each when it needs it, so neither counts against its first load. `…?terms` has the
-// few words that the start page shows below the lessons' titles.
+// few words that the start page shows below the lessons' titles. `…/path.ts?language=en&stops` is the index of the path.
 
 import type { Plugin } from 'vite'
 import type { Language } from '../../../src/kernel/localized-text.ts'
@@ -9,6 +9,7 @@ import { topics as chinese } from '../../../src/ui/i18n/zh-CN/topics.ts'
 import type { CourseIndex, LessonTerms } from '../../../src/ui/topics/course-index.ts'
 import type { SearchDocument } from '../../../src/ui/topics/search.ts'
 import { moduleOf } from '../scenario-modules.ts'
+import { pathIndexOf } from './path-index.ts'
 import type { Course } from './read-course.ts'
 import { courseFiles, readCourse } from './read-course.ts'
 import type { TopicSource } from './read-topics.ts'
@@ -131,13 +132,14 @@ const termsOf = ({ lessons, topics }: Course): LessonTerms =>
 function requested(course: Course, query: URLSearchParams): unknown {
   if (query.has('terms')) return termsOf(course)
   const language = query.get('language') === 'en' ? 'en' : 'zh-CN'
+  if (query.has('stops')) return pathIndexOf(course, language)
   return query.has('documents') ? documentsOf(course, language) : indexOf(course, language)
 }
 
 export const courseModules = (): Plugin => ({
   name: 'vitrine:course-modules',
   load: {
-    filter: { id: /\/src\/ui\/topics\/course-index\.ts\?(language=|terms)/ },
+    filter: { id: /\/src\/ui\/(topics\/course-index|path\/path)\.ts\?(language=|terms)/ },
     async handler(id) {
       for (const file of courseFiles()) this.addWatchFile(file)
       const value = requested(await readCourse(), new URLSearchParams(id.slice(id.indexOf('?'))))

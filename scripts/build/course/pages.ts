@@ -1,12 +1,10 @@
 // The static pages of the course in one language: one for each lesson, one for each topic, and a list of all. They have no
 // script. Each leads to the live lesson with one click.
 
-import { partsOf } from '../../../src/features/lessons/ui/course/parts.ts'
 import type { Language } from '../../../src/kernel/localized-text.ts'
 import type { LessonStepText } from '../../../src/session/protocol/lesson-view.ts'
 import { parseLightMarkdown } from '../../../src/ui/design/light-markdown.ts'
-import { course as english } from '../../../src/ui/i18n/en/course.ts'
-import { course as chinese } from '../../../src/ui/i18n/zh-CN/course.ts'
+import { PARTS, stopNamed } from '../../../src/ui/path/path.ts'
 import type { CourseIndex, LessonEntry, Topic } from '../../../src/ui/topics/course-index.ts'
 import {
   exerciseParameters,
@@ -183,7 +181,6 @@ ${exerciseLinks(context, [topic])}`,
 }
 
 function listPage({ language, index, texts }: Context, course: Course): Page {
-  const { parts } = language === 'en' ? english : chinese
   const about = texts.pages.about(index.lessons.length, index.topics.length)
   const entry = ({ name, scenario }: LessonSource): Markup =>
     html`<li><a href="${lessonPath(name)}">${scenario.title[language]}</a>${topicLinks(topicsOf(index, name), '')}</li>\n`
@@ -196,10 +193,11 @@ function listPage({ language, index, texts }: Context, course: Course): Page {
     main: html`<h1>${texts.pages.title}</h1>
 <p class="lead">${about}</p>
 <p><a class="play" href="${rootFrom('index.html')}?lang=${language}">${texts.pages.open}</a></p>
-${partsOf(course.lessons).map(
-  ({ name, first, lessons }) =>
-    html`<h2>${parts[name]}</h2>\n<ol start="${first}">${lessons.map(entry)}</ol>\n`,
-)}`,
+${PARTS.map(({ number, title }) => {
+  const isOfPart = ({ name }: LessonSource): boolean => stopNamed(name)?.part === number
+  const first = course.lessons.findIndex(isOfPart) + 1
+  return html`<h2>${title[language]}</h2>\n<ol start="${first}">${course.lessons.filter(isOfPart).map(entry)}</ol>\n`
+})}`,
   }
 }
 

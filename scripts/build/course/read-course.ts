@@ -2,9 +2,9 @@
 
 import { existsSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import type { PartName } from '../../../src/features/lessons/ui/course/parts.ts'
 import type { Index } from '../../../src/features/practice/model/format/index-schema.ts'
 import type { LocalizedText } from '../../../src/kernel/localized-text.ts'
+import type { IncidentItem } from '../../../src/session/protocol/incident-request.ts'
 import type { LessonStepText } from '../../../src/session/protocol/lesson-view.ts'
 import type { Scenario } from '../../../src/session/scenarios/scenario.ts'
 import { lessonSteps } from '../page-sources.ts'
@@ -14,7 +14,6 @@ import { readTopics, topicFiles } from './read-topics.ts'
 
 export interface LessonSource {
   readonly name: string
-  readonly part: PartName
   readonly scenario: Scenario
   readonly steps: readonly LessonStepText[]
 }
@@ -29,6 +28,8 @@ export interface ExerciseSource {
   /** The texts of its introduction, its steps and an incident's cause, by their places. */
   readonly texts: Readonly<Record<string, LocalizedText>>
   readonly isIncident: boolean
+  /** An incident's level. Null for an exercise. */
+  readonly level: number | null
   readonly topics: readonly string[]
 }
 
@@ -47,9 +48,9 @@ export const courseFiles = (): readonly string[] => [...topicFiles, ...scenarioF
 
 async function readLessons(): Promise<readonly LessonSource[]> {
   const { lessonStepsOf, lessonStepText } = await lessonSteps()
-  return (await readScenarios()).flatMap(({ scenario, part }) => {
+  return (await readScenarios()).flatMap((scenario) => {
     const steps = lessonStepsOf(scenario).map((step) => lessonStepText(scenario, step))
-    return part === null ? [] : [{ name: scenario.name, part, scenario, steps }]
+    return scenario.chapters.length === 0 ? [] : [{ name: scenario.name, scenario, steps }]
   })
 }
 
@@ -66,6 +67,13 @@ const fieldText = (from: Readonly<Record<string, unknown>>, field: string): Loca
   en: String(from[field] ?? ''),
   'zh-CN': String(from[`${field}.zh-CN`] ?? ''),
 })
+
+function levelOf(path: string): number | null {
+  const { items }: { readonly items: readonly IncidentItem[] } = JSON.parse(
+    read(`${PRACTICE}nights/structure.json`),
+  )
+  return items.find((item) => `nights/${item.path}` === path)?.level ?? null
+}
 
 function readExercise(path: string): ExerciseSource {
   const index: Index = JSON.parse(read(`${PRACTICE}${path}/index.json`))
@@ -89,6 +97,7 @@ function readExercise(path: string): ExerciseSource {
         : { was: fieldText(incident, 'was'), clue: fieldText(incident, 'clue') }),
     },
     isIncident: incident !== undefined,
+    level: levelOf(path),
     topics: index.topics ?? [],
   }
 }

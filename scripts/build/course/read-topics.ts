@@ -1,10 +1,9 @@
-// Reads the topics from their YAML files, one for each part of the course.
+// Reads the topics from their YAML files, one for each field of knowledge.
 
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { parse } from 'yaml'
 import * as z from 'zod'
-import { PART_NAMES } from '../../../src/features/lessons/ui/course/parts.ts'
 
 const inBothLanguages = <Value extends z.ZodType>(value: Value) =>
   z.strictObject({ en: value, 'zh-CN': value })
@@ -24,8 +23,10 @@ const topicSchema = z.strictObject({
 
 export type TopicSource = z.infer<typeof topicSchema>
 
-export const topicFiles = PART_NAMES.map((part) =>
-  fileURLToPath(new URL(`../../../src/ui/topics/texts/${part}.yaml`, import.meta.url)),
+const FIELDS = ['basics', 'applications', 'networking', 'inside', 'failures']
+
+export const topicFiles = FIELDS.map((field) =>
+  fileURLToPath(new URL(`../../../src/ui/topics/texts/${field}.yaml`, import.meta.url)),
 )
 
 /** @throws with the file and the field, if a topic doesn't fit the schema */

@@ -215,7 +215,7 @@ export const scenarioFile = z
     name: identifier,
     course: z
       .optional(coursePlace)
-      .check(z.describe("Only for a built-in lesson: its place in Vitrine's course.")),
+      .check(z.describe('Has no effect. Earlier versions placed a built-in lesson by it.')),
     title: text,
     about: z.prefault(text, ''),
     moment: z

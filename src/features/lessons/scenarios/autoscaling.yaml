@@ -1,6 +1,5 @@
 # Visitors come in two waves and leave. A HorizontalPodAutoscaler follows them by one formula: up at once, and down after five minutes.
 name: autoscaling
-course: { part: applications, order: 60 }
 title: { en: How does autoscaling pick a number?, zh-CN: 自动扩缩怎么算出副本数？ }
 about:
   en: >-

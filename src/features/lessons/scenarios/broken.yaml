@@ -1,6 +1,5 @@
 # Six things that do not work, four of them mended with the reader: where the reason stands depends on how far a Pod has come.
 name: broken
-course: { part: failures, order: 10 }
 title: { en: It's broken. Where do you look first?, zh-CN: 出故障了，先看哪里？ }
 about:
   en: >-

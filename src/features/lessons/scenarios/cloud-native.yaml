@@ -1,6 +1,5 @@
 # The same shop as one program and as three services. Both get a good release and a bad one. Then the network between two services fails.
 name: cloud-native
-course: { part: basics, order: 20 }
 title: { en: What does cloud native mean?, zh-CN: 云原生到底是什么意思？ }
 about:
   en: >-

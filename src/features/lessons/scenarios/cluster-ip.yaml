@@ -1,6 +1,5 @@
 # A ClusterIP answers no ping; iptables rewrites it once for each connection; then IPVS does the same.
 name: cluster-ip
-course: { part: networking, order: 30 }
 title: { en: What's behind a Service's address?, zh-CN: Service 的 IP 背后是什么？ }
 about:
   en: |-

@@ -1,6 +1,5 @@
 # One price in a ConfigMap reaches a container in three ways. Only one of them follows a change. Then a Secret.
 name: configuration
-course: { part: applications, order: 20 }
 title: { en: How does a ConfigMap reach your app?, zh-CN: ConfigMap 怎样送到应用手里？ }
 about:
   en: >-

@@ -1,6 +1,5 @@
 # A name becomes a ClusterIP; search domains help and cost; a headless Service names Pods; CoreDNS is gone.
 name: dns
-course: { part: networking, order: 40 }
 title: { en: How does a name find its Service?, zh-CN: Service 的名字是怎么解析的？ }
 about:
   en: |-

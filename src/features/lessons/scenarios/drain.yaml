@@ -1,7 +1,6 @@
 # Two nodes are drained in turn: without a budget, with one that blocks, and with one that protects. Then the Pods are spread.
 # The cart's strategy Recreate is left for the report to find.
 name: drain
-course: { part: failures, order: 70 }
 title: { en: Will it survive a drain?, zh-CN: 腾空节点，小店扛得住吗？ }
 about:
   en: >-

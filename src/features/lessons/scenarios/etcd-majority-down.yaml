@@ -1,7 +1,6 @@
 # Two of three etcd members fail: nothing can be written or surely read, controller-manager and scheduler give up their lead,
 # and running Pods do not care.
 name: etcd-majority-down
-course: { part: failures, order: 40 }
 title: { en: What if etcd loses two?, zh-CN: etcd 坏了两台，会怎样？ }
 about:
   en: >-

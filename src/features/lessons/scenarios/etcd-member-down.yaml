@@ -1,6 +1,5 @@
 # One of three etcd members fails: first a follower, then the leader. Writes go on.
 name: etcd-member-down
-course: { part: failures, order: 30 }
 title: { en: What if etcd loses a machine?, zh-CN: etcd 坏了一台，会怎样？ }
 about:
   en: >-

@@ -1,6 +1,5 @@
 # The disks of etcd become slow, one after the other, and the same command is timed; then fifty Pods are started at once.
 name: etcd-speed
-course: { part: failures, order: 50 }
 title: { en: What makes etcd slow?, zh-CN: etcd 为什么会变慢？ }
 about:
   en: >-

@@ -1,6 +1,5 @@
 # A program that polls beside one that watches; then a line is cut, and the kubelet finds out what it missed.
 name: everybody-knows
-course: { part: inside, order: 10 }
 title: { en: How does news travel in a cluster?, zh-CN: 集群里，消息怎么传开？ }
 about:
   en: >-

@@ -1,6 +1,5 @@
 # Two teams, one cluster: namespaces, a quota whose refusal stands one level up, and who may do what.
 name: fair-shares
-course: { part: inside, order: 40 }
 title: { en: How do two teams share a cluster?, zh-CN: 两个团队怎么共用一个集群？ }
 about:
   en: >-

@@ -1,6 +1,5 @@
 # A cluster of a hundred nodes: a wish for two hundred Pods, and a machine that dies among many.
 name: hundred-nodes
-course: { part: inside, order: 60 }
 title: { en: Does this work with 100 machines?, zh-CN: 100 台机器，也能这样管吗？ }
 about:
   en: >-

@@ -1,6 +1,5 @@
 # Three ways in: a NodePort, a LoadBalancer, and an Ingress, which does nothing until a controller runs.
 name: ingress
-course: { part: networking, order: 50 }
 title: { en: How do requests get in from outside?, zh-CN: 集群外的请求怎么进来？ }
 about:
   en: |-

@@ -1,6 +1,5 @@
 # What the kubelet does: it starts again what crashes, is missed only when something happens, and makes room on a full disk.
 name: inside-a-node
-course: { part: inside, order: 30 }
 title: { en: What does a node do all day?, zh-CN: 节点上整天在忙什么？ }
 about:
   en: >-

@@ -1,6 +1,5 @@
 # Two containers reach their limits: one is throttled, the other killed. Then the node runs out of memory, and evicts a Pod.
 name: limits
-course: { part: applications, order: 50 }
 title: { en: What happens when a Pod hits its limit?, zh-CN: Pod 达到资源限制，会怎样？ }
 about:
   en: >-

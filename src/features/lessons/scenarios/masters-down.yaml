@@ -1,6 +1,5 @@
 # A control plane of three machines loses the one that leads, and then the other two. What runs keeps running.
 name: masters-down
-course: { part: failures, order: 60 }
 title: { en: What if the control plane dies?, zh-CN: 控制平面宕机了会怎样？ }
 about:
   en: >-

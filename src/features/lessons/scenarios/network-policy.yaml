@@ -1,6 +1,5 @@
 # Every Pod reaches every Pod, until a policy selects it. An egress policy then breaks DNS.
 name: network-policy
-course: { part: networking, order: 60 }
 title: { en: Who may talk to my Pod?, zh-CN: 怎么限制谁能访问我的 Pod？ }
 about:
   en: |-

@@ -1,6 +1,5 @@
 # A node loses power: how the record and the machine drift apart, and what closes the gap, minutes later.
 name: node-down
-course: { part: failures, order: 20 }
 title: { en: What happens when a machine dies?, zh-CN: 一台机器断电了，会怎样？ }
 about:
   en: >-

@@ -1,6 +1,5 @@
 # A new kind is stored, and nothing happens. Then an operator starts in a Pod, and runs the usual loop for that kind.
 name: operators
-course: { part: inside, order: 50 }
 title: { en: How does an operator work?, zh-CN: Operator 是怎么工作的？ }
 about:
   en: >-

@@ -2,7 +2,6 @@
 # in use already, one of them too full, so that the scheduler's choice can be seen. Each numbered step is a lesson step of its
 # own. A step about a message rests just before the message arrives.
 name: pod-creation
-course: { part: basics, order: 40 }
 title: { en: What happens when you create a Pod?, zh-CN: 创建一个 Pod，要经过哪些步骤？ }
 about:
   en: >-

@@ -1,6 +1,5 @@
 # Two containers share an address, a volume and their fate: what pause holds, what is shared, what not, and for how long.
 name: pod-inside
-course: { part: basics, order: 50 }
 title: { en: 'What''s inside a Pod?', zh-CN: Pod 里面有什么？ }
 about:
   en: >-

@@ -1,6 +1,5 @@
 # One packet crosses a bridge, then a VXLAN tunnel; flanneld stops, the port is blocked, and plain routes take over.
 name: pod-to-pod
-course: { part: networking, order: 20 }
 title: { en: How do Pods on different nodes talk?, zh-CN: 不同节点上的 Pod 怎么通信？ }
 about:
   en: |-

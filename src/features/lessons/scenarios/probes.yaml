@@ -1,7 +1,6 @@
 # The three probes. One hiccup of the database meets two copies of the shop: one only has a readiness probe, the other also a
 # liveness probe with the same check.
 name: probes
-course: { part: applications, order: 40 }
 title: { en: 'It runs. Do its probes say it''s ready?', zh-CN: Pod 运行了，探针说它就绪了吗？ }
 about:
   en: >-

@@ -1,6 +1,5 @@
 # A Deployment changes its image under load: two ReplicaSets, one growing, one shrinking. Then an image that doesn't exist, and the way back.
 name: rolling-update
-course: { part: applications, order: 10 }
 title: { en: How do you update without downtime?, zh-CN: 怎样更新，小店不用关门？ }
 about:
   en: >-

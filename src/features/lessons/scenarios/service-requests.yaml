@@ -1,6 +1,5 @@
 # A Service gets an address, endpoints and rules; requests come; a Pod dies under load; a selector has a typo.
 name: service-requests
-course: { part: networking, order: 10 }
 title: { en: How do visitors reach your Pods?, zh-CN: 访客怎么找到你的 Pod？ }
 about:
   en: >-

@@ -1,6 +1,5 @@
 # Three notes: in the container, in an emptyDir, on a claim. A crash takes one, a new Pod the next, and a dead node locks up the last.
 name: volumes
-course: { part: applications, order: 30 }
 title: { en: Which volumes outlive a Pod?, zh-CN: Pod 删了，哪些数据还在？ }
 about:
   en: >-

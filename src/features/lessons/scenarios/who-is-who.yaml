@@ -1,6 +1,5 @@
 # Who does what: a tour of a cluster at work, then each part of the control plane is stopped once, to see what no longer happens.
 name: who-is-who
-course: { part: basics, order: 30 }
 title: { en: Who does what in a cluster?, zh-CN: 集群里，谁负责什么？ }
 about:
   en: >-

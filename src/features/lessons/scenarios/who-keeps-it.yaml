@@ -1,6 +1,5 @@
 # Five controllers, and what each does when its Pod goes: nothing, another, the same name, one for each machine, until it is done.
 name: who-keeps-it
-course: { part: basics, order: 60 }
 title: { en: I deleted a Pod. Why is there a new one?, zh-CN: 删了一个 Pod，怎么又来一个？ }
 about:
   en: >-

@@ -1,6 +1,5 @@
 # The same small shop twice: with Docker on one machine, and with Kubernetes on three. Then a container crashes, and machines lose power.
 name: why-kubernetes
-course: { part: basics, order: 10 }
 title: { en: Docker works. Why Kubernetes?, zh-CN: 有了 Docker，为什么还要 Kubernetes？ }
 about:
   en: >-

@@ -1,6 +1,5 @@
 # What the scheduler goes by: requests and not use, taints, labels, room, and copies that had better be apart.
 name: why-this-node
-course: { part: inside, order: 20 }
 title: { en: Why did my Pod land on this node?, zh-CN: 我的 Pod 为什么在这个节点上？ }
 about:
   en: >-

@@ -6,15 +6,12 @@ import { ForTeachers } from '../../../features/lessons/ui/course/for-teachers.ts
 import { LessonList } from '../../../features/lessons/ui/course/lesson-list.tsx'
 import { lessons } from '../../../features/lessons/ui/course/lessons.ts'
 import { LiveCluster } from '../../../features/lessons/ui/course/live-cluster.tsx'
-import { invitationOf } from '../../../features/lessons/ui/course/next-lesson.ts'
-import { partsOf } from '../../../features/lessons/ui/course/parts.ts'
 import { Button, ButtonLink } from '../../../ui/design/controls/button.tsx'
 import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../ui/page-frame/document-attributes.ts'
 import { ListPage, ListPageHeader, ListPart } from '../../../ui/page-frame/list-page.tsx'
 import { Notices } from '../../../ui/page-frame/notices.tsx'
 import { LanguageSwitch, ThemeSwitch } from '../../../ui/page-frame/switches.tsx'
-import { useProgress } from '../../../ui/store/progress.ts'
 import { useLessonAddress } from '../../../ui/store/use-lesson-address.ts'
 import { useView } from '../../../ui/store/view.ts'
 import { DropLayer } from '../own-files-parts.ts'
@@ -50,7 +47,6 @@ export { showStoredCluster } from '../../../features/lessons/ui/course/start-clu
 export function StartPage() {
   const texts = useTexts().course
   const { app } = useTexts()
-  const invitation = invitationOf(lessons, useProgress())
   const address = useLessonAddress()
   // The parts that load later leave the processor to the simulation until its own first frames are drawn.
   const hasStarted = useDeferredValue(useView(({ frames, lost }) => frames > 1 || lost !== null))
@@ -79,14 +75,12 @@ export function StartPage() {
       </ListPageHeader>
       <Notices />
       <main>
-        <LiveCluster invitation={invitation} />
+        <LiveCluster />
         <div className="course-way">
           <Button className="course-experiments-below" onClick={showExperiments}>
             {texts.experiments} <span aria-hidden="true">↓</span>
           </Button>
-          {partsOf(lessons).map(({ name, first, lessons: ofPart }) => (
-            <LessonList key={name} title={texts.parts[name]} lessons={ofPart} first={first} />
-          ))}
+          <LessonList title={app.allLessons} lessons={lessons} first={1} />
           <div ref={experiments} className="course-experiment-list" tabIndex={-1}>
             <Suspense fallback={null}>{hasStarted ? <ExperimentList /> : null}</Suspense>
           </div>
@@ -99,7 +93,7 @@ export function StartPage() {
       <Suspense fallback={null}>{hasStarted ? <OpenExercises /> : null}</Suspense>
       <Suspense fallback={null}>{hasStarted ? <DropLayer /> : null}</Suspense>
       <footer>
-        {invitation === null ? null : <ForTeachers first={invitation.lesson.name} />}
+        <ForTeachers first="why-kubernetes" />
         <Suspense fallback={null}>{hasStarted ? <FileLinks /> : null}</Suspense>
         <div className="course-about">
           <Suspense fallback={null}>{hasStarted ? <AboutLine /> : null}</Suspense>

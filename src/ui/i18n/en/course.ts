@@ -41,13 +41,6 @@ export const course = {
   left: (minutes: number) => `${minutes} min left`,
   minutes: (minutes: number) => `${minutes} min`,
   done: '✓ done',
-  parts: {
-    basics: 'The basics',
-    applications: 'Running applications',
-    networking: 'Networking',
-    inside: 'Inside the cluster',
-    failures: 'When things fail',
-  },
   asText: 'Read the course as text',
   practice: {
     title: 'Try it yourself',

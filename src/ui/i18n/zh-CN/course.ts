@@ -32,13 +32,6 @@ export const course: Texts<typeof english> = {
   left: (minutes: number) => `还剩 ${minutes} 分钟`,
   minutes: (minutes: number) => `${minutes} 分钟`,
   done: '✓ 已学完',
-  parts: {
-    basics: '入门',
-    applications: '运行应用',
-    networking: '网络',
-    inside: '集群内部',
-    failures: '出故障时',
-  },
   asText: '阅读文字版课程',
   practice: {
     title: '自己动手',

@@ -5,12 +5,12 @@ import { inPlace } from '../../../../ui/design/in-place.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { ListPart, ListRow, ListRowState } from '../../../../ui/page-frame/list-page.tsx'
-import { useProgress } from '../../../../ui/store/progress.ts'
+import { stepReached } from '../../../../ui/path/progress.ts'
+import { useProgress } from '../../../../ui/path/progress-store.ts'
 import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
 import terms from '../../../../ui/topics/course-index.ts?terms'
 import { LessonPicture } from './lesson-picture.tsx'
 import type { LessonSummary } from './lesson-summary.ts'
-import { minutesLeft, stepReached } from './next-lesson.ts'
 
 interface LessonListProps {
   readonly title: string
@@ -57,7 +57,7 @@ function LessonListItem({ lesson, number }: { readonly lesson: LessonSummary; re
           {isDone
             ? texts.done
             : step > 1
-              ? texts.left(minutesLeft(lesson.minutes[language], step, count))
+              ? texts.left(Math.max(1, Math.round((lesson.minutes[language] * (count - step + 1)) / count)))
               : texts.minutes(lesson.minutes[language])}
         </ListRowState>
         <span className="lesson-list-terms">

@@ -2,12 +2,9 @@
 
 import type { Language, LocalizedText } from '../../../../kernel/localized-text.ts'
 import type { LessonStepText } from '../../../../session/protocol/views.ts'
-import type { PartName } from './parts.ts'
 
 export interface LessonSummary {
   readonly name: string
-  /** Null for the lab. */
-  readonly part: PartName | null
   /** The question that the lesson answers. */
   readonly title: LocalizedText
   /** The ids of the steps, in order. With fewer than two the scenario has no lesson, and is for free play. */

@@ -1,14 +1,8 @@
 import { expect, test } from 'vitest'
 import terms from '../../../../ui/topics/course-index.ts?terms'
 import { lessons } from './lessons.ts'
-import { partsOf } from './parts.ts'
 
-test('the parts number all lessons in their order, and each lesson has its terms', () => {
-  const parts = partsOf(lessons)
-  expect(parts.filter((part) => part.lessons.length === 0)).toEqual([])
-  expect(parts.flatMap((part) => part.lessons.map(({ name }, at) => [part.first + at, name]))).toEqual(
-    lessons.map(({ name }, at) => [at + 1, name]),
-  )
+test('each lesson has its terms', () => {
   expect(lessons.filter(({ name }) => (terms[name] ?? []).length === 0)).toEqual([])
 })
 

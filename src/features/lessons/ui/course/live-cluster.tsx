@@ -12,15 +12,14 @@ import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Card } from '../../../../ui/design/controls/card.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { SaveFigure } from '../../../../ui/exports/save-figure.tsx'
-import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { ContinueButton } from '../../../../ui/path/path-button.tsx'
 import { request } from '../../../../ui/store/host.ts'
 import { notify } from '../../../../ui/store/notices.ts'
 import { reasonOf } from '../../../../ui/store/reason-of.ts'
 import { useSelection } from '../../../../ui/store/selection.ts'
-import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
 import type { View } from '../../../../ui/store/view.ts'
 import { useView } from '../../../../ui/store/view.ts'
-import type { Invitation } from './next-lesson.ts'
 import { createPod, resendFailedCommands, startOver, useStartCluster } from './start-cluster.ts'
 import { StepButtons } from './step-buttons.tsx'
 
@@ -29,7 +28,7 @@ const Details = lazy(() => import('./details.tsx').then((module) => ({ default: 
 /** With the time of its message, a step takes about four seconds: enough for its line. */
 const REST_MILLIS = 3_000
 
-export function LiveCluster({ invitation }: { readonly invitation: Invitation | null }) {
+export function LiveCluster() {
   const texts = useTexts().course
   const hasBegun = useStartCluster(({ sent }) => sent > 0)
   const isLooking = useSelection(({ selected }) => selected !== null)
@@ -43,7 +42,7 @@ export function LiveCluster({ invitation }: { readonly invitation: Invitation | 
         </h1>
         <p>{texts.about}</p>
         <MainButton />
-        {invitation === null ? null : <LessonLink invitation={invitation} />}
+        <ContinueButton variant="secondary" />
       </div>
       <div className="live-steps">{hasBegun ? <Steps /> : null}</div>
       <Card floats className="live-figure">
@@ -104,20 +103,6 @@ function MainButton() {
       </svg>
       {texts.button[action]}
     </Button>
-  )
-}
-
-function LessonLink({ invitation: { lesson, kind } }: { readonly invitation: Invitation }) {
-  const texts = useTexts().course
-  const translated = useTranslated()
-  const address = useLessonAddress()
-  return (
-    <p className="live-lesson">
-      {kind === 'begin' ? texts.newToThis : null}{' '}
-      <a href={address(lesson.name)}>
-        <WholeWords>{texts.invite[kind](translated(lesson.title))}</WholeWords>
-      </a>
-    </p>
   )
 }
 

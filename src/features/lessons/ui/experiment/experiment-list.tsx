@@ -4,7 +4,9 @@ import './experiment-list.css'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { ListPart, ListRow, ListRowState } from '../../../../ui/page-frame/list-page.tsx'
-import { experimentId, useProgress } from '../../../../ui/store/progress.ts'
+import { EXPERIMENT } from '../../../../ui/path/path.ts'
+import { goalId } from '../../../../ui/path/progress.ts'
+import { useProgress } from '../../../../ui/path/progress-store.ts'
 import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
 import { lessons } from '../course/lessons.ts'
 import { useExperimentTexts } from './texts.ts'
@@ -20,7 +22,7 @@ export function ExperimentList() {
       <h2>{texts.list}</h2>
       <ul className="experiment-list">
         {lessons.map(({ name, experiment }, index) => {
-          const isWon = won.includes(experimentId(name))
+          const isWon = won.includes(goalId({ id: name, goal: EXPERIMENT }))
           return experiment === undefined ? null : (
             <ListRow key={name}>
               <a href={`${address(name)}&experiment=1`} data-done={isWon}>

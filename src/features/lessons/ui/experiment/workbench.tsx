@@ -9,9 +9,11 @@ import { inPlace } from '../../../../ui/design/in-place.ts'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { EXPERIMENT } from '../../../../ui/path/path.ts'
+import { goalId, withTask } from '../../../../ui/path/progress.ts'
+import { changeProgress } from '../../../../ui/path/progress-store.ts'
 import { pageWith } from '../../../../ui/store/address-with.ts'
 import { setPresent, useMode } from '../../../../ui/store/mode.ts'
-import { experimentId, recordWin } from '../../../../ui/store/progress.ts'
 import type { Tries } from '../../../../ui/store/tries.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { Chart } from './chart/chart.tsx'
@@ -39,7 +41,8 @@ function useWin(isGoal: boolean): void {
     const { origin, lessonAddress, moment } = useExperiment.getState()
     const open = lessonAddress !== null && moment === null ? useView.getState().scenario?.name : undefined
     const lesson = origin !== null && 'scenario' in origin ? origin.scenario : open
-    if (isGoal && lesson !== undefined) recordWin(experimentId(lesson))
+    if (isGoal && lesson !== undefined)
+      changeProgress((progress) => withTask(progress, goalId({ id: lesson, goal: EXPERIMENT })))
   }, [isGoal])
 }
 

@@ -10,11 +10,11 @@ import { useDuration, useHowLong } from '../../../../ui/design/moment.ts'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { NextStopButton } from '../../../../ui/path/path-button.tsx'
+import { useProgress } from '../../../../ui/path/progress-store.ts'
 import { request } from '../../../../ui/store/host.ts'
 import { fillTerminal, openTerminal, useMode } from '../../../../ui/store/mode.ts'
-import { useProgress } from '../../../../ui/store/progress.ts'
 import { useView } from '../../../../ui/store/view.ts'
-import { NextLesson } from './next-lesson.tsx'
 
 /** The goal is checked at the cluster's next event, which comes within this time. */
 const GRADED_MICROS = 2_000_000
@@ -29,7 +29,6 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
   const howLong = useHowLong()
   const text = useView(({ scenario }) => scenario?.challenges.find(({ id }) => id === challenge.id))
   const now = useView(({ clock }) => clock.now)
-  const lesson = useView(({ scenario }) => scenario?.name ?? '')
   // The stage goes back to that step, so the lesson's last actions are undone.
   const step = useView(({ lesson: view }) => (view !== null && view.step < view.steps ? view.step : null))
   const isTyping = useMode(({ typing }) => typing)
@@ -92,7 +91,7 @@ export function ChallengeCard({ challenge }: { readonly challenge: ChallengeView
             {isDone ? (
               <>
                 <OtherTasks />
-                <NextLesson after={lesson} />
+                <NextStopButton />
               </>
             ) : null}
           </div>

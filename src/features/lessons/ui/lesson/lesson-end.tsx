@@ -14,20 +14,22 @@ import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { EXPERIMENT } from '../../../../ui/path/path.ts'
+import { NextStopButton } from '../../../../ui/path/path-button.tsx'
+import { goalId } from '../../../../ui/path/progress.ts'
+import { useProgress } from '../../../../ui/path/progress-store.ts'
 import { request } from '../../../../ui/store/host.ts'
 import { goBack } from '../../../../ui/store/lesson.ts'
 import { openTerminal } from '../../../../ui/store/mode.ts'
-import { experimentId, useWon } from '../../../../ui/store/progress.ts'
 import { ExercisesOfLesson } from '../../../../ui/topics/course-links.tsx'
 import { ExperimentOffer } from '../experiment/offer.tsx'
 import { Advice } from './advice.tsx'
-import { NextLesson } from './next-lesson.tsx'
 import { OwnFilesLink, ReportOffer } from './report-offer.tsx'
 
 export function LessonEnd({ scenario }: { readonly scenario: ScenarioView }) {
   const texts = useTexts().lesson
   const translated = useTranslated()
-  const isWon = useWon(experimentId(scenario.name))
+  const isWon = useProgress(({ won }) => won.includes(goalId({ id: scenario.name, goal: EXPERIMENT })))
   const isExperimentNext = scenario.hasExperiment === true && !isWon && !scenario.endsInReport
   return (
     <ReadingColumn className="lesson-end" data-phase="end">
@@ -66,7 +68,7 @@ export function LessonEnd({ scenario }: { readonly scenario: ScenarioView }) {
         {scenario.endsInReport ? (
           <ReportOffer />
         ) : (
-          <NextLesson after={scenario.name} isNext={!isExperimentNext} />
+          <NextStopButton variant={isExperimentNext ? 'secondary' : 'primary'} />
         )}
         <GoOnOthers>
           <Button variant="quiet" onClick={goBack}>
@@ -88,7 +90,7 @@ function begin(challenge: string): void {
 function Offer({ challenge }: { readonly challenge: ChallengeText }) {
   const texts = useTexts().lesson
   const translated = useTranslated()
-  const isWon = useWon(challenge.id)
+  const isWon = useProgress(({ won }) => won.includes(challenge.id))
   return (
     <article data-won={isWon}>
       <h4>

@@ -18,24 +18,24 @@ import { useHowLong } from '../../../../ui/design/moment.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { NextStopButton } from '../../../../ui/path/path-button.tsx'
 import { startPageWith } from '../../../../ui/store/address-with.ts'
 import { useExerciseText } from '../../../../ui/store/exercise.ts'
 import { call } from '../../../../ui/store/host.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { LessonOfExercise } from '../../../../ui/topics/course-links.tsx'
 import { HandIn } from '../results/hand-in.tsx'
-import { isReplay } from '../results/handed-in.ts'
 import { outcomeOf } from '../results/outcome.ts'
 import { CheckResult } from './check-result.tsx'
 import { Blocks } from './document.tsx'
 import { checkNow, openPage, useChecking } from './exercise-actions.ts'
-import { addressOf } from './folders/index.ts'
+import { addressOf, OWN } from './folders/index.ts'
 import { helpOpened } from './help-opened.ts'
+import { useNoteSolved } from './note-solved.ts'
 import { NowHint } from './now-hint.tsx'
 import { isQuiet, isTaskOfExam } from './quiet.ts'
 import { SetUpNote } from './set-up-note.tsx'
 import { Solution } from './solution.tsx'
-import { noteSolved, placeOf } from './solved.ts'
 import { useTimeNeeded } from './time-needed.ts'
 import type { Found } from './use-course.ts'
 import { useCourse, useNextExercise } from './use-course.ts'
@@ -266,17 +266,16 @@ function HandInExercise({ text, practice }: Pick<NextActionProps, 'text' | 'prac
   )
 }
 
-/** The next exercise of the same folder, or else the list from which this one was opened. */
+/** The path's next stop. In another folder: its next exercise, or else the list from which this one was opened. */
 function AfterTheLast({ found, isSolved }: { readonly found: Found; readonly isSolved: boolean }) {
   const texts = usePracticeTexts().exercise
   const translated = useTranslated()
   const address = new URLSearchParams(window.location.search)
   const exercises = address.get('exercises')
   const exercise = address.get('exercise') ?? ''
-  useEffect(() => {
-    if (isSolved && exercises !== null && !isReplay) noteSolved(placeOf(exercises, exercise))
-  }, [isSolved, exercises, exercise])
+  useNoteSolved(isSolved)
   const next = useNextExercise(exercises ?? '', found, exercise)
+  if (exercises === OWN) return <NextStopButton />
   if (exercises === null || next === undefined)
     return (
       <GoOnLink href={exercises === null ? startPageWith(new URLSearchParams()) : addressOf(exercises, null)}>

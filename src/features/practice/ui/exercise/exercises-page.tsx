@@ -12,12 +12,13 @@ import { useDocumentAttributes } from '../../../../ui/page-frame/document-attrib
 import { ListPage, ListPageHeader } from '../../../../ui/page-frame/list-page.tsx'
 import { Notices } from '../../../../ui/page-frame/notices.tsx'
 import { LanguageSwitch, ThemeSwitch } from '../../../../ui/page-frame/switches.tsx'
+import { placeOf } from '../../../../ui/path/progress.ts'
+import { useProgress } from '../../../../ui/path/progress-store.ts'
 import { addressWith } from '../../../../ui/store/address-with.ts'
 import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
 import { addressOfIncident } from '../incident/incident.ts'
 import { nextIncident, openLevel, useFixed } from '../incident/levels.ts'
 import { addressOf, nameOf, OWN } from './folders/index.ts'
-import { placeOf, useSolved } from './solved.ts'
 import { useTimeNeeded } from './time-needed.ts'
 import { exercisesIn, useCourse, useNextExercise } from './use-course.ts'
 
@@ -103,7 +104,7 @@ function Lead({ course, exercises, next }: LeadProps) {
   const invite = useTexts().course.invite
   const translated = useTranslated()
   const duration = useTimeNeeded()
-  const solved = useSolved()
+  const solved = useProgress((progress) => progress.exercises)
   const all = exercisesIn(course)
   const done = all.filter(({ path }) => solved.includes(placeOf(exercises, path))).length
   return (
@@ -156,7 +157,7 @@ function Item({ item, exercises }: { readonly item: CourseItem; readonly exercis
   const texts = usePracticeTexts().exercise
   const translated = useTranslated()
   const duration = useTimeNeeded()
-  const isDone = useSolved().includes(placeOf(exercises, item.path))
+  const isDone = useProgress((progress) => progress.exercises).includes(placeOf(exercises, item.path))
   return (
     <li>
       <a href={addressOf(exercises, item.path)} data-done={isDone}>

@@ -3,11 +3,12 @@
 import { useEffect, useState } from 'react'
 import type { CourseItem } from '../../../../session/protocol/views.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { placeOf } from '../../../../ui/path/progress.ts'
+import { useProgress } from '../../../../ui/path/progress-store.ts'
 import { call } from '../../../../ui/store/host.ts'
 import { reasonOf } from '../../../../ui/store/reason-of.ts'
 import { indexesIn } from './folders/folder.ts'
 import { findFolder, nameOf } from './folders/index.ts'
-import { placeOf, useSolved } from './solved.ts'
 
 /** The exercises of the folder, or the reason why there are none. Null: the folder is loading, or was not requested. */
 export type Found = { readonly course: CourseItem } | { readonly problem: string } | null
@@ -35,7 +36,7 @@ export const exercisesIn = (item: CourseItem): readonly CourseItem[] =>
 
 /** The first exercise that isn't solved, from this one on and then from the start. Undefined: all are solved. */
 export function useNextExercise(exercises: string, found: Found, after = ''): CourseItem | undefined {
-  const solved = useSolved()
+  const solved = useProgress((progress) => progress.exercises)
   if (found === null || 'problem' in found) return undefined
   const all = exercisesIn(found.course)
   const at = all.findIndex(({ path }) => path === after) + 1

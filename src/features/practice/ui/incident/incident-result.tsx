@@ -18,6 +18,7 @@ import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { NextStopButton } from '../../../../ui/path/path-button.tsx'
 import { useExerciseText } from '../../../../ui/store/exercise.ts'
 import { call } from '../../../../ui/store/host.ts'
 import { LessonOfExercise } from '../../../../ui/topics/course-links.tsx'
@@ -79,7 +80,7 @@ export function IncidentResult() {
         <LessonOfExercise topics={topics ?? []} />
       </ReadingScroll>
       <GoOnFooter>
-        <NextIncident />
+        {place.number === 0 ? <NextStopButton /> : <NextIncident />}
         <GoOnOthers>
           <Button variant="quiet" onClick={backToTerminal}>
             {texts.backToTerminal}

@@ -2,13 +2,14 @@
 
 import { useEffect } from 'react'
 import type { IncidentView, ServiceTraffic } from '../../../../session/protocol/views.ts'
+import type { IncidentId } from '../../../../ui/path/path.ts'
 import { addressWith } from '../../../../ui/store/address-with.ts'
 import { useExerciseText, usePractice } from '../../../../ui/store/exercise.ts'
 import { request } from '../../../../ui/store/host.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { helpOpened, noteSolution } from '../exercise/help-opened.ts'
+import { useNoteSolved } from '../exercise/note-solved.ts'
 import { isReplay } from '../results/handed-in.ts'
-import type { IncidentId } from './levels.ts'
 import { noteFixed } from './levels.ts'
 import type { Losses } from './losses.ts'
 import { lossesNow } from './losses.ts'
@@ -68,6 +69,7 @@ export function useNoteFixed(): void {
   const incident = useIncident()
   const over = incident?.over ?? null
   const micros = over === null || incident === null ? null : over.fixedAt - incident.alarmAt
+  useNoteSolved(over !== null)
   useEffect(() => {
     const place = currentIncidentId()
     if (micros !== null && place.number > 0 && !helpOpened().sawSolution && !isReplay)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { IncidentId } from './levels.ts'
-import { nextIncident, openLevel, parseFixed } from './levels.ts'
+import type { IncidentId } from '../../../../ui/path/path.ts'
+import { nextIncident, openLevel } from './levels.ts'
 
 const fixed = (...places: readonly (readonly [number, number, boolean])[]) => places
 
@@ -18,8 +18,4 @@ test('after the last level it goes on', () => {
   const all = [1, 2, 3, 4].flatMap((level) => [1, 2, 3].map((number) => [level, number, true] as const))
   expect(openLevel(all)).toBe(4)
   expect(nextIncident(all)).toEqual({ level: 4, number: 4 })
-})
-
-test.each([null, '{', '{}', '[3, "a", [1], [1, 2, 3]]'])('%s in storage counts as nothing', (text) => {
-  expect(parseFixed(text)).toEqual([])
 })

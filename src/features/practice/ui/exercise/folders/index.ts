@@ -1,6 +1,7 @@
 // Finds the folder that the page's address names, and writes such addresses.
 
 import type { FolderFiles } from '../../../../../session/protocol/calls.ts'
+import { BUILT_IN_EXERCISES } from '../../../../../ui/path/path.ts'
 import { addressWith } from '../../../../../ui/store/address-with.ts'
 import type { ExerciseFolder } from './folder.ts'
 import { readBelow } from './folder.ts'
@@ -8,8 +9,7 @@ import { openedFolder } from './opened.ts'
 import { servedExercise, servedFolder } from './served.ts'
 
 const OPENED = 'opened:'
-/** The exercises that come with the page. */
-export const OWN = 'practice'
+export const OWN = BUILT_IN_EXERCISES
 
 export interface Place {
   readonly exercise: string | null

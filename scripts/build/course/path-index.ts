@@ -1,0 +1,50 @@
+// Makes the index of the path: the titles of its stops and goals, and the part under which each other exercise stands.
+
+import type { Language } from '../../../src/kernel/localized-text.ts'
+import type { Stop } from '../../../src/ui/path/path.ts'
+import { EXPERIMENT, PARTS, STOPS, stopNamed } from '../../../src/ui/path/path.ts'
+import type { MeasureEntry, PathIndex, StopEntry } from '../../../src/ui/path/path-index.ts'
+import type { Course, ExerciseSource } from './read-course.ts'
+
+/** The incidents of this level break what only the later parts explain. */
+const HARD = { level: 3, firstPart: 6 }
+
+/** The latest part that teaches one of the exercise's topics. */
+export function partOfPractice({ topics }: Course, { path, level, topics: ids }: ExerciseSource): number {
+  if (path.startsWith('installation/')) return PARTS.length
+  const taught = topics.filter(({ id }) => ids.includes(id)).map(({ lesson }) => stopNamed(lesson)?.part ?? 1)
+  return Math.max(level === HARD.level ? HARD.firstPart : 1, ...taught)
+}
+
+function entryOf({ lessons, exercises }: Course, stop: Stop, language: Language): StopEntry {
+  if (stop.kind === 'incident') return { title: null }
+  if (stop.kind === 'exercise')
+    return { title: exercises.find(({ path }) => path === stop.id)?.title[language] ?? null }
+  const { title, challenges = [], experiment } = lessons.find(({ name }) => name === stop.id)?.scenario ?? {}
+  const entry = { title: title?.[language] ?? null }
+  const task = challenges.find(({ id }) => id === stop.goal)
+  if (task !== undefined) return { ...entry, goal: task.title[language] }
+  if (stop.goal !== EXPERIMENT || experiment === undefined) return entry
+  const measures = Object.entries(experiment.measures).flatMap(
+    ([name, { unit, atMost, atLeast }]): [string, MeasureEntry][] => {
+      const limits = {
+        ...(atMost === undefined ? {} : { atMost }),
+        ...(atLeast === undefined ? {} : { atLeast }),
+      }
+      return unit === undefined ? [] : [[name, { unit: unit[language], ...limits }]]
+    },
+  )
+  return { ...entry, goal: experiment.question[language], measures: Object.fromEntries(measures) }
+}
+
+export const pathIndexOf = (course: Course, language: Language): PathIndex => ({
+  stops: Object.fromEntries(STOPS.map((stop) => [stop.id, entryOf(course, stop, language)])),
+  morePractice: course.exercises
+    .filter(({ path }) => stopNamed(path) === undefined)
+    .map((exercise) => ({
+      id: exercise.path,
+      kind: exercise.isIncident ? 'incident' : 'exercise',
+      title: exercise.title[language],
+      part: partOfPractice(course, exercise),
+    })),
+})

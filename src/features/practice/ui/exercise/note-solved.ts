@@ -1,0 +1,24 @@
+// Records the exercise or incident of the page's address as solved.
+
+import { useEffect } from 'react'
+import { addressedStop } from '../../../../ui/path/here.ts'
+import { placeOf, withExercise, withSolved } from '../../../../ui/path/progress.ts'
+import { changeProgress } from '../../../../ui/path/progress-store.ts'
+import { isReplay } from '../results/handed-in.ts'
+import { helpOpened } from './help-opened.ts'
+
+function noteSolved(): void {
+  const stop = addressedStop()
+  const address = new URLSearchParams(window.location.search)
+  const exercises = address.get('exercises')
+  if (stop !== undefined) changeProgress((progress) => withSolved(progress, stop, helpOpened().sawSolution))
+  else if (exercises !== null)
+    changeProgress((progress) => withExercise(progress, placeOf(exercises, address.get('exercise') ?? '')))
+}
+
+/** A teacher who replays a student's result has solved nothing. */
+export function useNoteSolved(isSolved: boolean): void {
+  useEffect(() => {
+    if (isSolved && !isReplay) noteSolved()
+  }, [isSolved])
+}

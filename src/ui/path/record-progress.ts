@@ -1,0 +1,27 @@
+// Records what the reader does in the page's session.
+
+import { useView } from '../store/view.ts'
+import { addressedStop } from './here.ts'
+import { withLessonChange } from './lesson-progress.ts'
+import { withLast } from './progress.ts'
+import { changeProgress } from './progress-store.ts'
+
+/** The tasks whose answer was shown since the page loaded. */
+const answered = new Set<string>()
+
+/** A task that is solved after this is listed as "Try again". */
+export const noteTaskAnswer = (task: string): void => {
+  answered.add(task)
+}
+
+export function recordProgress(): void {
+  const stop = addressedStop()
+  if (stop !== undefined && stop.kind !== 'lesson') changeProgress((progress) => withLast(progress, stop))
+  useView.subscribe(({ lesson, scenario }, earlier) => {
+    if (lesson === null || scenario === null) return
+    if (earlier.lesson === lesson && earlier.scenario === scenario) return
+    const before = earlier.scenario?.name === scenario.name ? earlier.lesson : null
+    const sawAnswer = answered.has(lesson.challenge?.id ?? '')
+    changeProgress((progress) => withLessonChange(progress, { scenario, lesson, before, sawAnswer }))
+  })
+}
