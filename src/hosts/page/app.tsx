@@ -2,7 +2,7 @@
 
 import './page.css'
 import { lazy, Suspense, useEffect } from 'react'
-import { ChallengeCard, LessonEnd, ProofView } from '../../features/lessons/ui/lesson/late-parts.ts'
+import { LessonEnd, ProofView, TaskColumn } from '../../features/lessons/ui/lesson/late-parts.ts'
 import { useAutoplayEnds } from '../../features/lessons/ui/lesson/use-reading-pause.ts'
 import { useNotes } from '../../features/lessons/ui/notes/use-notes.ts'
 import { useIsStoryShown } from '../../features/practice/ui/incident/story-place.ts'
@@ -16,15 +16,18 @@ import { useKeys } from '../../ui/keyboard/use-keys.ts'
 import { useDocumentAttributes } from '../../ui/page-frame/document-attributes.ts'
 import { Notices } from '../../ui/page-frame/notices.tsx'
 import { openNotes } from '../../ui/page-frame/open-notes.ts'
+import { CommandBar } from '../../ui/panels/index.ts'
 import { PanelSlotsContext } from '../../ui/panels/shared/panel-slots.ts'
 import { useHasIncident, usePractice } from '../../ui/store/exercise.ts'
 import { openDialog, setPresent, useMode } from '../../ui/store/mode.ts'
 import { useSettings } from '../../ui/store/settings.ts'
 import { useShownView } from '../../ui/store/shown-view.ts'
+import { useTakesTurns } from '../../ui/store/turn.ts'
 import { useIsLab } from '../../ui/store/use-is-lab.ts'
 import { useView } from '../../ui/store/view.ts'
 import { PassedBanner } from '../../ui/timeline/passed-banner.tsx'
 import { ApplicationTab } from './application-tab.tsx'
+import { BarStrip, useLessonBar } from './bar-strip.tsx'
 import { ClickerButton, Column, CreationPanel, PastNotice } from './column.tsx'
 import { ArchitectureView, loadApplication } from './diagram-views.ts'
 import { Dialog, DialogPanel } from './dialog-panel.tsx'
@@ -33,8 +36,6 @@ import { Header } from './header.tsx'
 import { LastCommand } from './last-command.tsx'
 import { DropLayer, OwnFilesScreen } from './own-files-parts.ts'
 import { panelSlots } from './panel-slots.ts'
-import { PracticeBar } from './practice-parts.ts'
-import { TerminalStrip } from './terminal-strip.tsx'
 import { Transcript } from './transcript.tsx'
 
 const IncidentScene = lazy(() =>
@@ -56,7 +57,16 @@ const PacketView = lazy(() =>
 /** A lesson begins without these parts. If one can't be loaded now, it is tried again when it is drawn. */
 function loadLateParts(): void {
   const steps = useView.getState().scenario?.steps ?? []
-  const parts = [ArchitectureView, ProofView, LessonEnd, ChallengeCard, CreationPanel, ClickerButton, Dialog]
+  const parts = [
+    ArchitectureView,
+    ProofView,
+    LessonEnd,
+    TaskColumn,
+    CommandBar,
+    CreationPanel,
+    ClickerButton,
+    Dialog,
+  ]
   const pictures = [...new Set(steps.map(({ closeUp }) => closeUp))].map(loadApplication)
   Promise.all([...pictures, ...parts.map((part) => part.load()), loadTimeline(), loadDock()]).catch(
     () => undefined,
@@ -167,7 +177,11 @@ function Page() {
   const isOwnWay = isAway && (isTask || shown !== 'architecture')
   // The steps of one's own lesson are its commands, so a frame shows them, too.
   const hasSteps = useView(({ scenario }) => scenario?.hasSteps === true)
-  const hasDock = !embed && !isPractising && (isLab || isOwnWay || typing)
+  const bar = useLessonBar()
+  const hasDock = !embed && !isPractising && bar === null && (isLab || isOwnWay || typing)
+  const hasTimeline = isLab || (isAway && bar === null)
+  const hasTurns = useView(({ lesson }) => lesson?.turns === 'some' && !lesson.away)
+  const keepsRoom = useTakesTurns() && hasTurns && !hasDock
   useDocumentAttributes()
   useKeys()
   useAutoplayEnds()
@@ -195,8 +209,9 @@ function Page() {
         data-band={isBand}
         data-output={readsOutput}
         data-editing={draft !== null}
-        data-timeline={isLab || isAway}
-        data-tools={isLab || isPractising || typing}
+        data-timeline={hasTimeline}
+        data-bar={bar ?? undefined}
+        data-tools={isLab || isPractising || (typing && bar === null)}
         data-practice={isPractising ? (hasMap ? 'map' : 'terminal') : undefined}
       >
         <div className="stage-place">
@@ -208,23 +223,20 @@ function Page() {
               <MainView />
             )}
           </Suspense>
-          {isPractising && !isStoryShown ? (
-            <Suspense fallback={null}>
-              <PracticeBar />
-            </Suspense>
-          ) : null}
           <PassedBanner />
           {hasColumn ? null : <PastNotice className="stage-notice" />}
           {present ? <LeavePresent /> : null}
-          {(embed && !hasSteps) || isStoryShown || hasDock ? null : isPractising ? (
-            <TerminalStrip />
-          ) : (
-            <LastCommand />
+          {isPractising && !isStoryShown && !embed ? <BarStrip /> : null}
+          {(embed && !hasSteps) || isPractising || hasDock || bar !== null ? null : (
+            <div className="last-command-place" data-keeps-room={keepsRoom}>
+              <LastCommand />
+            </div>
           )}
         </div>
+        {bar === null ? null : <BarStrip />}
         {hasColumn ? <Column /> : null}
         <Suspense fallback={null}>
-          {isLab || isAway ? <Timeline /> : null}
+          {hasTimeline ? <Timeline /> : null}
           {hasDock ? <Dock hasTools={(isLab || isAway) && !present} /> : null}
         </Suspense>
       </main>

@@ -4,7 +4,7 @@ import type { CallAnswer, CallArguments, CallName } from '../../session/protocol
 import type { GivenPosition, OutputView, Position } from '../../session/protocol/page-api.ts'
 import type { CommandView } from '../../session/protocol/views.ts'
 import { defaultScenario, parseMicros } from '../../ui/page-frame/page-address.ts'
-import { KubectlPanel } from '../../ui/panels/index.ts'
+import { CommandBar, KubectlPanel } from '../../ui/panels/index.ts'
 import { call } from '../../ui/store/host.ts'
 import { CallRefused } from '../../ui/store/host-connection.ts'
 import { goOnAndWait } from '../../ui/store/lesson.ts'
@@ -59,12 +59,13 @@ async function typeLine(line: string): Promise<OutputView> {
   const [{ readyLine, runLine }] = await Promise.all([
     import('../../ui/panels/kubectl/terminal.ts'),
     KubectlPanel.load(),
+    CommandBar.load(),
   ])
   const view = useView.getState()
   const before = lastCommand()?.seq ?? 0
   const output = await runLine(line, readyLine(view))
   // A lesson shows its terminal only to a reader who types.
-  if (output !== null && view.lesson !== null) useMode.setState({ typing: true })
+  if (output !== null && useView.getState().lesson?.away === true) useMode.setState({ typing: true })
   // `clear` runs no command, so there is nothing to wait for.
   if (line.trim() === 'clear') return output ?? lastOutput()
   await isShown(

@@ -3,7 +3,7 @@
 
 import { lazy, Suspense } from 'react'
 import { OwnFilesReport } from '../../features/lab/ui/own-files/lazy-report.ts'
-import { ChallengeCard } from '../../features/lessons/ui/lesson/late-parts.ts'
+import { TaskColumn } from '../../features/lessons/ui/lesson/late-parts.ts'
 import { LessonColumn } from '../../features/lessons/ui/lesson/lesson-column.tsx'
 import { useIsBand } from '../../ui/architecture/use-is-band.ts'
 import { BackButton } from '../../ui/column/reading-column.tsx'
@@ -82,7 +82,6 @@ function Content() {
   if (isLooking && inspector !== undefined)
     return (
       <>
-        {challenge == null ? null : <ChallengeCard challenge={challenge} />}
         <BackButton onClick={() => select(null)}>
           <span aria-hidden="true">‹</span> {lesson === null ? app.backFromLook : app.backToLesson}
         </BackButton>
@@ -117,6 +116,7 @@ function Content() {
       </Suspense>
     )
   if (!opened) return null
+  if (challenge != null) return <TaskColumn task={challenge} />
   return lesson === null ? <OwnWay /> : <LessonColumn lesson={lesson} />
 }
 
@@ -129,7 +129,7 @@ function BackToLesson() {
   ) : null
 }
 
-/** The column in free play: the user's task, Now, Log and Next, and the way back to the lesson. */
+/** The column in free play: Now, Log and Next, and the way back to the lesson. */
 function OwnWay() {
   const lesson = useView((view) => view.lesson)
   const isArchitecture = useShownView() === 'architecture'
@@ -138,7 +138,6 @@ function OwnWay() {
   return (
     <>
       <BackToLesson />
-      {lesson?.challenge == null ? null : <ChallengeCard challenge={lesson.challenge} />}
       <Suspense fallback={null}>{lesson === null && !isClass ? <OwnFilesReport /> : null}</Suspense>
       {isArchitecture ? <CreationPanel /> : null}
       {isBand ? (

@@ -7,7 +7,7 @@ import type { CommandView } from '../../session/protocol/views.ts'
 import { Legend } from '../../ui/architecture/legend.tsx'
 import { Button } from '../../ui/design/controls/button.tsx'
 import { inPlace } from '../../ui/design/in-place.ts'
-import { fitPrinted, isTable } from '../../ui/design/printed.ts'
+import { fitPrinted, isMarked, isTable } from '../../ui/design/printed.ts'
 import { ScrollBox } from '../../ui/design/scroll-box.tsx'
 import { WholeWords } from '../../ui/design/whole-words.tsx'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
@@ -29,7 +29,7 @@ const MAX_BESIDE = 60
 const MAX_COLUMNS = 80
 const MAX_IN_CLASS = 50
 
-const asLine = (line: string) => <span>{`${line}\n`}</span>
+const NO_MARKS: readonly string[] = []
 
 /** The errors of a failed command, each once. The first one says why, and the last ones only that it gave up. */
 function errorsOf({ exitCode, printed }: CommandView): string {
@@ -89,6 +89,8 @@ interface RowProps {
 function CommandRow({ command, isProof, isOwn, isAlone, children }: RowProps) {
   const texts = useTexts().app
   const present = useMode((mode) => mode.present)
+  const marks = useView(({ lesson }) => lesson?.marks ?? NO_MARKS)
+  const asLine = (line: string) => <span data-marked={isMarked(line, marks)}>{`${line}\n`}</span>
   const errors = isOwn && isProof ? errorsOf(command) : ''
   const printed =
     errors ||
@@ -125,7 +127,7 @@ function CommandRow({ command, isProof, isOwn, isAlone, children }: RowProps) {
       {children}
       {isWhole ? (
         <ScrollBox as="pre" data-wraps={!isTabular} data-errors={errors !== ''}>
-          <code>{inPlace(fitPrinted(printed, room).map(asLine))}</code>
+          <code>{inPlace(fitPrinted(printed, room, marks).map(asLine))}</code>
         </ScrollBox>
       ) : null}
     </section>

@@ -1,13 +1,10 @@
 // The parts that the first frame of an exercise needs. They are fetched while the worker starts.
 
 import { loadable } from '../../ui/design/loadable.tsx'
-import { KubectlPanel } from '../../ui/panels/index.ts'
+import { CommandBar } from '../../ui/panels/index.ts'
 
 export const ExerciseColumn = loadable(
   async () => (await import('../../features/practice/ui/exercise/exercise-column.tsx')).ExerciseColumn,
-)
-export const PracticeBar = loadable(
-  async () => (await import('../../features/practice/ui/exercise/practice-bar.tsx')).PracticeBar,
 )
 export const PracticeHeader = loadable(
   async () => (await import('../../features/practice/ui/exercise/practice-header.tsx')).PracticeHeader,
@@ -15,4 +12,4 @@ export const PracticeHeader = loadable(
 
 /** Never rejects: a part that could not be fetched reports that in its own place. */
 export const loadPracticeParts = (): Promise<unknown> =>
-  Promise.allSettled([ExerciseColumn, KubectlPanel, PracticeHeader, PracticeBar].map((part) => part.load()))
+  Promise.allSettled([ExerciseColumn, CommandBar, PracticeHeader].map((part) => part.load()))

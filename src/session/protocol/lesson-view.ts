@@ -209,8 +209,8 @@ export interface LessonView {
   readonly turn: TurnView | null
   /** Null unless the learner has caused the current step himself. */
   readonly taken: TakenTurn | null
-  /** The number of the current step and the next one that begin with a turn: 0, 1 or 2. */
-  readonly turnsNear: number
+  /** Which of the lesson's steps begin with a turn. */
+  readonly turns: 'none' | 'some' | 'all'
   /** Regular expressions for the lines of the last output that the step is about. */
   readonly marks: readonly string[]
   /** True if the reader has left the script. A turn doesn't count. */

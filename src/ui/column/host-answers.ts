@@ -20,15 +20,11 @@ const usePauseMillis = (): number =>
 // The page reports a lost host elsewhere.
 const askProblems = (): Promise<readonly Problem[] | null> => call('headlines').catch(() => null)
 const askLog = (): Promise<LogView | null> => call('logView').catch(() => null)
-const askNothing = (): Promise<null> => Promise.resolve(null)
 const isPartial = (view: LogView | null): boolean => view?.isComplete === false
 
-/** The diagnosis at the cursor. Null until the first answer, and while it isn't shown. */
-export function useProblems(isShown: boolean): readonly Problem[] | null {
-  const answer = useSteady(
-    useAnswer({ ask: isShown ? askProblems : askNothing, pauseMillis: usePauseMillis() }),
-  )
-  const problems = isShown ? answer : null
+/** The diagnosis at the cursor. Null until the first answer. */
+export function useProblems(): readonly Problem[] | null {
+  const problems = useSteady(useAnswer({ ask: askProblems, pauseMillis: usePauseMillis() }))
   useEffect(() => useDiagnosis.setState({ problems: problems ?? [] }), [problems])
   useEffect(() => () => useDiagnosis.setState({ problems: [], hovered: null }), [])
   return problems

@@ -1,7 +1,6 @@
 // The column outside a lesson: what is wrong now, what has happened, and what comes next.
 
 import './column.css'
-import { useState } from 'react'
 import { isSystem } from '../cluster-state/system-pods.ts'
 import { upcoming } from '../store/log-moments.ts'
 import { useMode } from '../store/mode.ts'
@@ -13,7 +12,7 @@ import { useLogView, useProblems } from './host-answers.ts'
 import { Log } from './log.tsx'
 import { Motion } from './motion.tsx'
 import { Next } from './next.tsx'
-import { AskNow, Now } from './now.tsx'
+import { Now } from './now.tsx'
 import { PaneTabs } from './pane-tabs.tsx'
 import { hasTrouble } from './trees.ts'
 
@@ -22,11 +21,7 @@ const CLASS_ROWS = 2
 
 export function LabColumn() {
   const isClass = useMode(({ present }) => present)
-  // In a task the diagnosis would give the answer away, so the reader has to ask for it.
-  const task = useView(({ lesson }) => (lesson?.challenge?.outcome === 'open' ? lesson.challenge.id : null))
-  const [askedIn, setAskedIn] = useState<string | null>(null)
-  const showsNow = task === null || askedIn === task
-  const problems = useProblems(showsNow)
+  const problems = useProblems()
   const view = useLogView()
   const isEmpty = useView(
     ({ lesson, practice, stage }) =>
@@ -41,15 +36,7 @@ export function LabColumn() {
       <ComparisonBar />
       <div className="lab-column">
         <PaneTabs hasTrouble={hasTrouble(problems)} />
-        {showsNow ? (
-          <Now
-            problems={problems}
-            isUntouched={isUntouched}
-            hide={task === null ? undefined : () => setAskedIn(null)}
-          />
-        ) : (
-          <AskNow show={() => setAskedIn(task)} />
-        )}
+        <Now problems={problems} isUntouched={isUntouched} />
         {view === null ? null : (
           <Motion>
             <Log

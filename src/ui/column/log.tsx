@@ -5,6 +5,7 @@ import { AnimatePresence } from 'framer-motion'
 import * as m from 'framer-motion/m'
 import { useState } from 'react'
 import type { LogLine } from '../../session/protocol/views.ts'
+import { bringIntoSight } from '../design/bring-into-sight.ts'
 import { Button } from '../design/controls/button.tsx'
 import { useClock } from '../design/moment.ts'
 import { Sentence, withoutMarks } from '../design/sentence.tsx'
@@ -148,8 +149,6 @@ function showTriggers({ seq }: LogLine): void {
   select({ kind: 'event', seq })
   askWhy()
 }
-
-const bringIntoSight = (box: HTMLElement | null): void => box?.scrollIntoView({ block: 'nearest' })
 
 function Reason({ line }: { readonly line: LogLine }) {
   const texts = useTexts().column

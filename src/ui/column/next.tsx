@@ -39,7 +39,7 @@ export function Next({ view, problems, isUntouched, maxLines }: NextProps & { re
   // Nobody can skip the time of a cluster that others use.
   const isAttached = useMode(({ attached }) => attached)
   const isClass = useMode(({ present }) => present)
-  const isDetour = useView(({ lesson }) => lesson !== null && lesson.challenge === null)
+  const isDetour = useView(({ lesson }) => lesson !== null)
   // After a mere typo the future is still the lesson's. The clicker then returns to the lesson, and gives nothing away.
   const isSecret = isClass && isDetour && !hasOwnFuture(view.lines)
   const lines = isSecret ? [] : upcoming(view.next, now).slice(0, maxLines)
@@ -87,12 +87,9 @@ function Offer({ view: { suggestions, isComplete }, problems, isUntouched }: Nex
   const texts = useTexts().column
   const clock = useClock()
   const nextActionAt = useNextActionAt()
-  // A task says itself what to do next.
-  const hasTask = useView(({ lesson }) => lesson?.challenge?.outcome === 'open')
   const isAttached = useMode(({ attached }) => attached)
   const [suggestion] = suggestions
-  const hasSuggestion =
-    problems?.length === 0 && !hasTask && suggestion !== undefined && nextActionAt === undefined
+  const hasSuggestion = problems?.length === 0 && suggestion !== undefined && nextActionAt === undefined
   // Ten minutes with client traffic take seconds to simulate. A suggestion needn't wait for that.
   if (!isComplete && !hasSuggestion) return <p aria-busy="true">{texts.lookingAhead}</p>
   if (nextActionAt !== undefined) return <p>{texts.untilYourAction(clock(nextActionAt))}</p>

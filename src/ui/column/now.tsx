@@ -26,11 +26,11 @@ interface NowProps {
   readonly problems: readonly Problem[] | null
   /** True in a cluster that nobody has touched. */
   readonly isUntouched?: boolean
-  /** Closes the section. Absent: it is always open. */
-  readonly hide?: (() => void) | undefined
+  /** True while a task is unsolved. */
+  readonly isHint?: boolean
 }
 
-export function Now({ problems, isUntouched = false, hide }: NowProps) {
+export function Now({ problems, isUntouched = false, isHint = false }: NowProps) {
   const texts = useTexts().column
   const translated = useTranslated()
   const roots = rootsOf(problems ?? []).map(({ text }) => withoutMarks(translated(text)))
@@ -45,15 +45,10 @@ export function Now({ problems, isUntouched = false, hide }: NowProps) {
           </Button>
         ) : null}
         {problems?.length === 0 ? <ReportButton /> : null}
-        {hide === undefined ? null : (
-          <Button variant="link" className="column-link" onClick={hide}>
-            {texts.hideNow}
-          </Button>
-        )}
       </header>
       {/* A screen reader announces the roots only, because the numbers in a symptom keep changing. */}
       <div aria-live="polite">
-        {problems?.length === 0 ? <NoProblem isUntouched={isUntouched} isHint={hide !== undefined} /> : null}
+        {problems?.length === 0 ? <NoProblem isUntouched={isUntouched} isHint={isHint} /> : null}
         {roots.length === 0 ? null : <p className="visually-hidden">{texts.rootCauses(roots)}</p>}
       </div>
       {problems === null || problems.length === 0 ? null : <Trees problems={problems} />}
@@ -80,18 +75,6 @@ function ReportButton() {
       {texts.willItSurvive}
     </Button>
   ) : null
-}
-
-/** Replaces Now in a task or an exercise, until the reader asks for the hint. */
-export function AskNow({ show }: { readonly show: () => void }) {
-  const texts = useTexts().column
-  return (
-    <div className="column-part now-ask">
-      <Button size="small" shape="lines" onClick={show}>
-        {texts.askNow}
-      </Button>
-    </div>
-  )
 }
 
 function Trees({ problems }: { readonly problems: readonly Problem[] }) {
@@ -173,8 +156,9 @@ function NoProblem({ isUntouched, isHint }: { readonly isUntouched: boolean; rea
       .flatMap(({ name, unschedulable }) => (unschedulable ? [name] : []))
       .join(' '),
   )
-  // "All is well" would sound as if the task was solved.
-  const calm = isHint ? texts.nothingBroken : isUntouched ? texts.ready : texts.well
+  // A green tick would look as if the task was solved.
+  if (isHint && change === null) return <p className="now-invitation">{texts.nothingBroken}</p>
+  const calm = isUntouched ? texts.ready : texts.well
   return (
     <>
       <h3 className="now-calm" data-changing={change !== null}>

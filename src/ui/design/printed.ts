@@ -13,22 +13,30 @@ export function isTable(printed: string): boolean {
   return HEAD.test(head) && !head.trimEnd().endsWith(' MESSAGE')
 }
 
+/** @param marks regular expressions, which the reader of scenario files has checked */
+export const isMarked = (line: string, marks: readonly string[]): boolean =>
+  marks.some((mark) => new RegExp(mark).test(line))
+
 /**
  * Shortens a command's output.
+ * @param marks select the lines that must stay
  * @param most the number of lines, and of characters in each line of a table. Other lines may be longer, because they wrap.
  */
 export function fitPrinted(
   printed: string,
   most: { readonly lines: number; readonly columns: number },
+  marks: readonly string[] = [],
 ): readonly string[] {
   const lines = printed.trimEnd().split('\n')
   if (isTable(printed)) {
     const table = fitTable(lines.slice(0, most.lines), FIRST_TO_GO, most.columns)
     return widthOf(table) > most.columns ? closer(table) : table
   }
+  const marked = lines.findIndex((line) => isMarked(line, marks))
+  const from = marked < 0 ? -most.lines : Math.max(0, Math.min(marked - 1, lines.length - most.lines))
   return HEAD.test(printed)
     ? fitTable(lines.slice(0, most.lines), MIN_OF_EVENTS, most.columns)
-    : lines.slice(-most.lines)
+    : lines.slice(from).slice(0, most.lines)
 }
 
 const widthOf = (table: readonly string[]): number => Math.max(...table.map((line) => line.trimEnd().length))

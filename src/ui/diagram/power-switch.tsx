@@ -5,11 +5,11 @@ import { create } from 'zustand'
 import { classNames } from '../design/class-names.ts'
 import { Switch } from '../design/controls/switch.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
-import { call, playAfter } from '../store/host.ts'
 import { useMode } from '../store/mode.ts'
 import { notify } from '../store/notices.ts'
 import { reasonOf } from '../store/reason-of.ts'
 import { select } from '../store/selection.ts'
+import { throwSwitch, useTurn } from '../store/turn.ts'
 import { useIsLab } from '../store/use-is-lab.ts'
 import type { View } from '../store/view.ts'
 import { useView } from '../store/view.ts'
@@ -28,7 +28,7 @@ let earlier: Promise<void> = Promise.resolve()
 async function carryOut(host: string, isOn: boolean): Promise<void> {
   const cut = powerCutOf(useView.getState(), host)
   if (isOn === (cut === undefined)) return
-  await playAfter(cut === undefined ? call('fault', { fault: 'host-down', target: host }) : call('heal', cut))
+  await throwSwitch(cut === undefined ? { fault: { fault: 'host-down', target: host } } : { heal: cut })
 }
 
 export function setPower(host: string, isOn: boolean): void {
@@ -46,12 +46,15 @@ export function setPower(host: string, isOn: boolean): void {
 /** Resolves when all presses so far have been carried out. */
 export const switchesSettled = (): Promise<void> => earlier
 
-/** A lesson cuts the power itself, so its machines have no switch, except for its author. */
+/** A lesson cuts the power itself, so its machines have no switch, except for its author and in a turn. */
 export function useHasSwitches(): boolean {
   const isAway = useView(({ lesson }) => lesson?.away === true)
   const isEdited = useMode(({ draft }) => draft !== null)
-  return useIsLab() || isAway || isEdited
+  const isAsked = useTurn()?.form === 'switch'
+  return useIsLab() || isAway || isEdited || isAsked
 }
+
+export const powerAnchor = (host: string): string => `power ${host}`
 
 export function PowerSwitch({ host, className }: { readonly host: string; readonly className?: string }) {
   const texts = useTexts().architecture
@@ -62,6 +65,7 @@ export function PowerSwitch({ host, className }: { readonly host: string; readon
     <Switch
       className={classNames('power-switch', className)}
       isOn={isOn}
+      data-anchor={powerAnchor(host)}
       aria-label={texts.power(host)}
       title={isOn ? texts.powerOff(host) : texts.powerOn(host)}
       // A machine that another fault keeps down comes back with that fault's end.

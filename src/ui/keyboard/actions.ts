@@ -6,6 +6,7 @@ import type { MilestoneText } from '../../session/protocol/scenario.ts'
 import { killOf, openMenu, useCatalogue } from '../diagram/context-menu/menu-state.ts'
 import { openNotes } from '../page-frame/open-notes.ts'
 import { call, request } from '../store/host.ts'
+import { injectFault } from '../store/inject-fault.ts'
 import { comeBack, goBack, pressGoOn } from '../store/lesson.ts'
 import { isAtOnce } from '../store/log-moments.ts'
 import { closeTerminal, openDialog, openTerminal, setPresent, useMode } from '../store/mode.ts'
@@ -16,6 +17,8 @@ import { useSettings } from '../store/settings.ts'
 import { nextView } from '../store/shown-view.ts'
 import { useHeld } from '../store/steady.ts'
 import { waitBehind } from '../store/steady-presses.ts'
+import { terminalField } from '../store/terminal-line.ts'
+import { turnNow } from '../store/turn.ts'
 import { isInPast, useView } from '../store/view.ts'
 import { hasOwnFuture, isOwnAction, momentInDetour } from './detour.ts'
 import type { KeyCommand } from './keys.ts'
@@ -111,7 +114,10 @@ function kill(): void {
   if (selected === null) return
   if (selected.kind === 'link') return cut(selected)
   const found = killOf(selected, useView.getState().stage, useCatalogue.getState().faults)
-  if (found !== null) request('fault', { fault: found.entry.name, target: found.target })
+  if (found === null) return
+  const fault = { fault: found.entry.name, target: found.target }
+  if (turnNow()?.form === 'switch') void injectFault(fault)
+  else request('fault', fault)
 }
 
 function cut({ from, to }: { readonly from: string; readonly to: string }): void {
@@ -162,7 +168,8 @@ function goOnByKey(): void {
 
 /** Actions during a lesson: every key and every clicker either continues or goes back. */
 const taught: Partial<Record<KeyCommand, () => void>> = {
-  'play-pause': goOnByKey,
+  // The space bar doesn't pass a turn.
+  'play-pause': () => (turnNow() === null ? goOnByKey() : terminalField()?.focus()),
   next: goOnByKey,
   'next-milestone': goOnByKey,
   previous: goBack,

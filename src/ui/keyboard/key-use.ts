@@ -19,6 +19,8 @@ export interface Place {
    */
   readonly line: 'none' | 'empty' | 'ready' | 'begun'
   readonly presents: boolean
+  /** True while a lesson's turn waits, or its command line stands ready for the next one. */
+  readonly isTurn?: boolean
 }
 
 /** Null: the browser handles the key. `type`: the terminal gets the key as text. */
@@ -36,9 +38,11 @@ export function keyUse(press: KeyPress, place: Place): KeyUse {
     return writesText(press) && command !== 'blank' && place.line !== 'none' ? 'type' : null
   if (command === 'escape') return command
   if (press.altKey) return isTextPlace(focus) && writesSign(press) ? null : command
-  if (focus === 'field') return null
   // A clicker sends them, and a line of text has no pages.
-  if (place.presents && (press.key === 'PageUp' || press.key === 'PageDown')) return command
+  const isPageKey = press.key === 'PageUp' || press.key === 'PageDown'
+  if (isPageKey && place.isTurn === true) return command
+  if (focus === 'field') return null
+  if (isPageKey && place.presents) return command
   if (focus === 'terminal') return inTerminal(press, command, place.line)
   return outside(press, command, place)
 }

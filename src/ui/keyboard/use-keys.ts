@@ -5,7 +5,8 @@ import { endReplay, isReplay } from '../architecture/slow-replay.ts'
 import { openMenu } from '../diagram/context-menu/menu-state.ts'
 import { BACKSPACE, ENTER, openDialog, typeInTerminal, useMode } from '../store/mode.ts'
 import { terminalField, terminalLine } from '../store/terminal-line.ts'
-import { useView } from '../store/view.ts'
+import { takesTurns, turnNow } from '../store/turn.ts'
+import { followed, useView } from '../store/view.ts'
 import { runKeyCommand, setBlank } from './actions.ts'
 import type { Place } from './key-use.ts'
 import { keyUse } from './key-use.ts'
@@ -42,6 +43,7 @@ const placeOf = (target: Element): Place => ({
   isPointed,
   line: terminalLine(),
   presents: useMode.getState().present,
+  isTurn: turnNow() !== null || (takesTurns() && followed(useView.getState())?.turns === 'all'),
 })
 
 const IN_WORDS: Readonly<Record<string, string>> = { Enter: ENTER, Backspace: BACKSPACE }

@@ -5,8 +5,9 @@ import { loadable } from '../design/loadable.tsx'
 import type { Panel } from './shared/panel.ts'
 import { checkPanels } from './shared/panel.ts'
 
-/** An exercise loads it ahead, while the worker starts. */
 export const KubectlPanel = loadable(async () => (await import('./kubectl/kubectl-panel.tsx')).KubectlPanel)
+/** An exercise loads it ahead, while the worker starts. */
+export const CommandBar = loadable(async () => (await import('./kubectl/bar/command-bar.tsx')).CommandBar)
 const events = lazy(() =>
   import('./events/events-panel.tsx').then(({ EventsPanel }) => ({ default: EventsPanel })),
 )
@@ -29,6 +30,14 @@ const share = lazy(() =>
 )
 
 const test = lazy(() => import('./test/test-panel.tsx').then(({ TestPanel }) => ({ default: TestPanel })))
+
+/** Takes the terminal's place, and so has its id. */
+export const commandBar: Panel = {
+  id: 'kubectl',
+  place: 'terminal',
+  title: (texts) => texts.kubectl.title,
+  component: CommandBar,
+}
 
 export const panels: readonly Panel[] = checkPanels([
   { id: 'inspector', place: 'inspector', title: (texts) => texts.app.inspector, component: inspector },

@@ -1,6 +1,7 @@
 // Manifests for command lines: the files in the YAML editor, and those of the scenario's chapters.
 
 import { create } from 'zustand'
+import { turnNow } from './turn.ts'
 import { useView } from './view.ts'
 
 interface Files {
@@ -26,8 +27,8 @@ function chapterFiles(): Readonly<Record<string, string>> {
   return chapter?.files ?? {}
 }
 
-/** All files that a command line can name now. */
+/** All files that a command line can name now. A turn has the lesson's files already, and the learner may have edited them. */
 export const filesForCommand = (): Readonly<Record<string, string>> => ({
-  ...chapterFiles(),
+  ...(turnNow() === null ? chapterFiles() : {}),
   ...useFiles.getState().own,
 })

@@ -6,26 +6,29 @@ import { call, playAfter } from './host.ts'
 import { notify } from './notices.ts'
 import { reasonOf } from './reason-of.ts'
 import { select } from './selection.ts'
+import { throwSwitch } from './turn.ts'
 
 async function watch(action: Promise<unknown>): Promise<void> {
   // Close the inspector, so that the column shows the effects.
   select(null)
   try {
-    await playAfter(action)
+    await action
   } catch (error) {
     notify(reasonOf(error))
   }
 }
 
-export const injectFault = (spec: FaultSpec): Promise<void> => watch(call('fault', spec))
+export const injectFault = (spec: FaultSpec): Promise<void> => watch(throwSwitch({ fault: spec }))
 
 /** @param fault its id */
-export const restore = (fault: string): Promise<void> => watch(call('heal', fault))
+export const restore = (fault: string): Promise<void> => watch(throwSwitch({ heal: fault }))
 
-export const sendRequests = (spec: RequestStreamSpec): Promise<void> => watch(call('sendRequests', spec))
+export const sendRequests = (spec: RequestStreamSpec): Promise<void> =>
+  watch(playAfter(call('sendRequests', spec)))
 
 /** @param service `namespace/name` */
-export const stopRequests = (service: string): Promise<void> => watch(call('stopRequests', service))
+export const stopRequests = (service: string): Promise<void> =>
+  watch(playAfter(call('stopRequests', service)))
 
 /** Adds a node to the cluster. */
-export const addNode = (): Promise<void> => watch(call('addNode'))
+export const addNode = (): Promise<void> => watch(playAfter(call('addNode')))

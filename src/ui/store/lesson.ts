@@ -13,16 +13,21 @@ export const useFollowed = (): LessonView | null => useView(followed)
 
 const isCalm = (): boolean => window.matchMedia('(prefers-reduced-motion: reduce)').matches
 
+/** Call it when a step may have begun. With reduced motion, its end is shown at once. */
+export async function settleMotion(): Promise<void> {
+  select(null)
+  if (useView.getState().lesson?.phase === 'moving' && isCalm()) await call('next')
+}
+
 /** The number of calls of `goOn` that the host has yet to answer. */
 let unanswered = 0
 
-/** Shows the end of a motion, reveals an answer, or plays the next step. With reduced motion, the end is shown at once. */
+/** Shows the end of a motion, reveals an answer, or plays the next step. */
 export async function goOn(...given: CallArguments<'next'>): Promise<void> {
   unanswered++
   try {
     await call('next', ...given)
-    select(null)
-    if (useView.getState().lesson?.phase === 'moving' && isCalm()) await call('next')
+    await settleMotion()
   } finally {
     unanswered--
   }

@@ -33,8 +33,6 @@ export interface Mode {
   readonly typed: string
   /** A line for the terminal, such as a hint. Null: the terminal has taken it, or there is none. */
   readonly given: string | null
-  /** The id of the task whose hint is open. */
-  readonly hint: string | null
   /** The view that the reader or the address has chosen. Null: the lesson chooses. */
   readonly view: ViewName | null
   /** The reader's choice between etcd's log and the figure, and the step at which they made it. Null: the lesson chooses. */
@@ -65,7 +63,6 @@ export const useMode = create<Mode>(() => ({
   typing: false,
   typed: '',
   given: null,
-  hint: null,
   view: null,
   etcdLog: null,
   blank: false,

@@ -3,6 +3,7 @@
 import type { OutputView } from '../../session/protocol/page-api.ts'
 import { call } from './host.ts'
 import { expectJump } from './passed-time.ts'
+import { takeTurn, turnNow } from './turn.ts'
 
 /** People run such commands for their output, and not for a change in the diagram. */
 const OUTPUT_ONLY =
@@ -17,6 +18,8 @@ export function runCommand(
   files: Readonly<Record<string, string>>,
   typed = false,
 ): Promise<OutputView> {
+  if (typed && turnNow() !== null)
+    return takeTurn(Object.keys(files).length === 0 ? { line } : { line, files })
   const answer = call('kubectl', { line, files, follow: true, ...(typed ? { typed } : {}) })
   expectJump('command', answer)
   return answer

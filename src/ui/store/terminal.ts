@@ -31,6 +31,9 @@ export const EDITOR_SIGN = ':'
 export const MORE_SIGN = '>'
 const SEAT_SIGN = 'root@controlplane:~#'
 
+/** A prompt is spelled out only where it says that the reader is somewhere else than at the start. */
+export const shortSign = (sign: string): string => (sign.trimEnd() === SEAT_SIGN ? SIGN : sign)
+
 /** The command runs, and waits neither for the user nor for something from outside. */
 export const isBusy = ({ exitCode, prompt, editor, rests }: CommandView): boolean =>
   exitCode === null && prompt === null && editor === null && !rests

@@ -2,7 +2,7 @@
 // chapter that says something itself is one step.
 import type { CloseUp } from '../../../session/protocol/close-ups.ts'
 import { isCloseUp } from '../../../session/protocol/close-ups.ts'
-import type { LessonStepText } from '../../../session/protocol/lesson-view.ts'
+import type { LessonStepText, LessonView } from '../../../session/protocol/lesson-view.ts'
 import { OPENING } from '../../../session/scenarios/opening.ts'
 import type { Chapter, Milestone, Scenario } from '../../../session/scenarios/scenario.ts'
 import { isWait } from '../../../session/scenarios/scenario.ts'
@@ -54,6 +54,11 @@ export type TurnText = NonNullable<Milestone['turn']>
 /** The turn with which the step begins. */
 export const turnOf = (step: LessonStep | undefined): TurnText | undefined =>
   wholeChapterOf(step)?.turn ?? step?.milestones.find(({ turn }) => turn !== undefined)?.turn
+
+export function turnsIn([, ...steps]: readonly LessonStep[]): LessonView['turns'] {
+  const count = steps.filter((step) => turnOf(step) !== undefined).length
+  return count === 0 ? 'none' : count === steps.length ? 'all' : 'some'
+}
 
 const MAX_TITLE = 40
 

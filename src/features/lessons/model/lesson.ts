@@ -20,6 +20,7 @@ import {
   looksOf,
   questionsAfter,
   turnOf,
+  turnsIn,
   wholeChapterOf,
 } from './lesson-steps.ts'
 import { momentAt } from './motion.ts'
@@ -442,6 +443,7 @@ export class Lesson {
     // A lesson that begins inside a Pod opens with that view.
     const pictured = index === 0 ? this.proof(1) : proof
     const step = this.steps[index]
+    const marks = step?.milestones.flatMap((milestone) => milestone.marks ?? []) ?? []
     const showsFiles = index > 0 && step !== undefined && closeUpOf(this.session.scenario, step) === 'files'
     const room = roomNeeded(this.session, pictured, [
       ...score.points.map(([, at]) => at),
@@ -462,6 +464,7 @@ export class Lesson {
       // Windows on the stage show their output themselves.
       readsOutput:
         proof.kind === 'output' ||
+        marks.length > 0 ||
         hasCommands(this.steps[index]) ||
         (endsWithOutput(this.steps[index]) && proof.kind !== 'conversations'),
       ...(this.isSimulating ? { isSimulating: true } : {}),
@@ -472,8 +475,8 @@ export class Lesson {
       action: this.isNextAction() ? this.nextAction() : null,
       turn: this.waitingTurn()?.view() ?? null,
       taken: this.taken,
-      turnsNear: [step, this.steps[index + 1]].filter((one) => turnOf(one) !== undefined).length,
-      marks: step?.milestones.flatMap(({ marks }) => marks ?? []) ?? [],
+      turns: turnsIn(this.steps),
+      marks,
       away: this.away,
       challenge: this.challenge?.view() ?? null,
     }

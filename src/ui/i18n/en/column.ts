@@ -5,7 +5,8 @@ export const column = {
   hasTrouble: 'something is wrong',
   ready: 'Your cluster is ready',
   invitation: 'Break anything. You can always go back.',
-  nothingBroken: 'Nothing is broken',
+  nothingBroken:
+    'The task isn’t solved, but nothing is broken. Compare the cluster with what the task asks for.',
   well: 'All is well',
   changing: {
     losing: 'Some requests are lost',
@@ -31,7 +32,6 @@ export const column = {
   willItSurvive: 'Will it survive?',
   followLost: 'Follow a lost request',
   askNow: 'Hint: what is wrong now?',
-  hideNow: 'Hide',
   why: 'why?',
   whyOf: (sentence: string) => `Why? ${sentence}`,
   triggers: 'See the events that led to it',

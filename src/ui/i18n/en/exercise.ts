@@ -30,7 +30,6 @@ export const exercise = {
   skipWait: 'Skip the wait',
   hideMap: 'Hide the picture',
   showMap: 'Show the picture',
-  podsReady: (ready: number, all: number) => `${ready} of ${all} Pods ready`,
   open: 'Open a folder with exercises',
   openZip: 'or a ZIP file',
   openAbout:

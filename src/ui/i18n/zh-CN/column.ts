@@ -12,7 +12,7 @@ export const column: Texts<typeof english> = {
   hasTrouble: '有问题',
   ready: '集群已就绪',
   invitation: '随便折腾，随时可以回到过去。',
-  nothingBroken: '没有发现故障',
+  nothingBroken: '还没通过，但集群里没有故障。请对照题目，看看还差什么。',
   well: '一切正常',
   changing: {
     losing: '有请求丢失',
@@ -37,7 +37,6 @@ export const column: Texts<typeof english> = {
   willItSurvive: '扛得住吗？',
   followLost: '跟踪一个丢失的请求',
   askNow: '提示：现在哪里有问题？',
-  hideNow: '收起',
   why: '为什么？',
   whyOf: (sentence) => `为什么？${sentence}`,
   triggers: '查看起因事件',

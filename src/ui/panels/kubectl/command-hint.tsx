@@ -3,6 +3,7 @@
 import './command-hint.css'
 import { useEffect, useState } from 'react'
 import type { LineHint } from '../../../session/protocol/views.ts'
+import { bringIntoSight } from '../../design/bring-into-sight.ts'
 import { CommandLine } from '../../design/command-line.tsx'
 import { Button } from '../../design/controls/button.tsx'
 import { Sentence } from '../../design/sentence.tsx'
@@ -10,18 +11,23 @@ import { useTranslated } from '../../i18n/use-texts.ts'
 import { call } from '../../store/host.ts'
 import { runInTerminal } from '../../store/terminal-lines.ts'
 
-/** The hint arrives after the output has scrolled to its end. */
-const bringIntoSight = (box: HTMLElement | null): void => box?.scrollIntoView({ block: 'nearest' })
-
-/** @param command the `seq` of the newest command, which has ended */
-export function CommandHint({ command }: { readonly command: number }) {
-  const translated = useTranslated()
-  const [hint, setHint] = useState<LineHint | null>(null)
+/**
+ * Undefined until the host has answered. The caller sets another key for another command.
+ * @param command the `seq` of the newest command, which has ended
+ */
+export function useHint(command: number): LineHint | null | undefined {
+  const [hint, setHint] = useState<LineHint | null>()
   useEffect(() => {
     // The error stands without a hint.
-    call('hint').then(setHint, () => undefined)
+    call('hint').then(setHint, () => setHint(null))
   }, [])
-  if (hint?.command !== command) return null
+  return hint && (hint.command === command ? hint : null)
+}
+
+export function CommandHint({ command }: { readonly command: number }) {
+  const translated = useTranslated()
+  const hint = useHint(command)
+  if (hint == null) return null
   return (
     <div ref={bringIntoSight} className="command-hint">
       <p>

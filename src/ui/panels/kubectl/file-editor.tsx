@@ -6,8 +6,9 @@ import { Button } from '../../design/controls/button.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { keepDraft, keptDraft } from '../../store/kept-draft.ts'
 import { useMode } from '../../store/mode.ts'
+import { useTerminal } from '../../store/terminal.ts'
 import { NanoEditor } from './nano-editor.tsx'
-import { closeEditor, TERMINAL_LINE } from './terminal.ts'
+import { closeEditor, TERMINAL_LINE, useTyping } from './terminal.ts'
 
 const VimEditor = lazy(() => import('./vim-editor.tsx').then((module) => ({ default: module.VimEditor })))
 
@@ -16,6 +17,13 @@ function refusalIn(text: string): string | null {
   const [head = ''] = text.split(/^(?!#)/m)
   const reasons = [...head.matchAll(/^# \* (.*)$/gm)].map(([, reason = '']) => reason)
   return reasons.length === 0 ? null : reasons.join('\n')
+}
+
+/** The file that the newest command has opened, with that command's `seq`. Null once the reader has closed it. */
+export function useOpenFile() {
+  const isAsked = useTyping(({ asked }) => asked.length > 0)
+  const { seq = 0, editor = null } = useTerminal().at(-1) ?? {}
+  return editor === null || isAsked ? null : { seq, editor }
 }
 
 /** @param file the file when the editor opened. The caller sets another key for another file. */

@@ -10,7 +10,7 @@ import { ScrollBox } from '../../design/scroll-box.tsx'
 import { WholeWords } from '../../design/whole-words.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { usePractice } from '../../store/exercise.ts'
-import { EDITOR_SIGN, fullLine, SIGN, useTerminal } from '../../store/terminal.ts'
+import { EDITOR_SIGN, fullLine, SIGN, shortSign, useTerminal } from '../../store/terminal.ts'
 import { useView } from '../../store/view.ts'
 import { PanelSlotsContext } from '../shared/panel-slots.ts'
 import { CommandAside } from './command-aside.tsx'
@@ -22,10 +22,10 @@ import { useTyping } from './terminal.ts'
 type Entry = CommandView | Stray
 
 /** The lines in the terminal at the cursor, sorted by time. */
-function useEntries(): readonly Entry[] {
+function useEntries(since: number): readonly Entry[] {
   const commands = useTerminal()
   const strays = useTyping((typing) => typing.strays)
-  const clearedUntil = useTyping((typing) => typing.clearedUntil)
+  const clearedUntil = useTyping((typing) => Math.max(typing.clearedUntil, since - 1))
   const seen = useView(({ clock }) => strays.filter(({ at }) => at <= clock.now).length)
   return useMemo(
     () =>
@@ -36,12 +36,13 @@ function useEntries(): readonly Entry[] {
   )
 }
 
-export function TerminalOutput() {
+/** @param since the moment before which commands are left out, in microseconds */
+export function TerminalOutput({ since = 0 }: { readonly since?: number }) {
   const texts = useTexts().kubectl
-  const entries = useEntries()
+  const entries = useEntries(since)
   const asked = useTyping((typing) => typing.asked)
   // The dock has no line to spare once there is output.
-  const showsKeys = entries.length + asked.length === (usePractice() === null ? 0 : 1)
+  const showsKeys = entries.length + asked.length === (usePractice() === null ? 0 : 1) && since === 0
   const box = useRef<HTMLDivElement>(null)
   // The newest command is at the end, as in every terminal.
   useEffect(() => {
@@ -84,7 +85,7 @@ function Line({ line, sign = SIGN, note, aside, children, hint }: LineProps) {
       {sign === EDITOR_SIGN ? null : (
         <p className="terminal-command">
           <span className="terminal-sign" aria-hidden="true">
-            {sign}{' '}
+            {shortSign(sign)}{' '}
           </span>
           <WholeWords>{line}</WholeWords>
         </p>
@@ -99,6 +100,8 @@ function Line({ line, sign = SIGN, note, aside, children, hint }: LineProps) {
 function Command({ command, isNewest }: { readonly command: CommandView; readonly isNewest: boolean }) {
   const texts = useTexts().kubectl
   const isPractising = usePractice() !== null
+  // A task has no time bar.
+  const isTask = useView(({ lesson }) => lesson?.challenge != null)
   const { BesideCommand, showsHints } = useContext(PanelSlotsContext)
   const { printed, exitCode } = command
   const clockNote = useClockNote(command)
@@ -117,7 +120,7 @@ function Command({ command, isNewest }: { readonly command: CommandView; readonl
       sign={command.sign}
       note={note}
       hint={hint}
-      aside={isPractising ? null : <CommandAside command={command} />}
+      aside={isPractising || isTask ? null : <CommandAside command={command} />}
     >
       {isPractising ? (
         <Suspense fallback={null}>

@@ -12,6 +12,7 @@ import { reasonOf } from '../../store/reason-of.ts'
 import { runCommand } from '../../store/run-command.ts'
 import { select, useSelection } from '../../store/selection.ts'
 import { isBusy, signNow, takesLine } from '../../store/terminal.ts'
+import { takesTurns, turnNow } from '../../store/turn.ts'
 import type { View } from '../../store/view.ts'
 import { isShown, useView } from '../../store/view.ts'
 
@@ -127,7 +128,7 @@ export function runLine(
     history: line === SAVE || line === QUIT || history.at(-1) === line ? history : [...history, line],
     asked: [...asked, { id: (asked.at(-1)?.id ?? 0) + 1, line }],
   }))
-  const run = answered.then(() => answer(line, ready, files()))
+  const run = answered.then(() => answer(line, ready, files))
   answered = run.catch(() => undefined)
   return run
 }
@@ -138,7 +139,7 @@ const CLEARS = /^clear\s*($|;|&&)/
 async function answer(
   line: string,
   ready: string | null,
-  files: Readonly<Record<string, string>>,
+  files: () => Readonly<Record<string, string>>,
 ): Promise<OutputView | null> {
   try {
     await isShown(takesLine)
@@ -146,8 +147,12 @@ async function answer(
     if (line === 'clear') return NOTHING
     // The user may have gone back to a moment before the last `clear`. Without this, the terminal would hide the new command.
     useTyping.setState(({ clearedUntil }) => ({ clearedUntil: Math.min(clearedUntil, now()) }))
+    // A line that is typed ahead in a typed lesson is meant for the next turn.
+    const { phase, turns } = useView.getState().lesson ?? {}
+    if (phase === 'moving' && turns === 'all' && takesTurns()) await call('next')
+    if (turnNow() !== null) return await runCommand(line, files(), true)
     const isReady = ready !== null && withoutKubectl(line) === withoutKubectl(ready)
-    if (!isReady) return await runByHand(line, files)
+    if (!isReady) return await runByHand(line, files())
     await goOn()
     return null
   } catch (error) {

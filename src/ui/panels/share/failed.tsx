@@ -1,8 +1,7 @@
 // The error of one of the panel's sections. The panel scrolls, so the error comes into sight by itself.
 
+import { bringIntoSight } from '../../design/bring-into-sight.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
-
-const bringIntoSight = (box: HTMLElement | null): void => box?.scrollIntoView({ block: 'nearest' })
 
 export function Failed({ error }: { readonly error: string | null }) {
   const texts = useTexts().share

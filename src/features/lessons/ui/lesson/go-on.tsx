@@ -1,4 +1,4 @@
-// The one black button, whose label names the next thing to do. Below it are the controls to go back and to autoplay.
+// The one black button, whose label names the next thing to do. Below it are the controls to go back and to stop autoplay.
 
 import type { LessonView } from '../../../../session/protocol/views.ts'
 import { GoOnButton, GoOnFooter, GoOnOthers } from '../../../../ui/column/reading-column.tsx'
@@ -9,10 +9,12 @@ import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { goBack, pressGoOn, setAutoplay, useAutoplay } from '../../../../ui/store/lesson.ts'
 import { closeTerminal, useMode } from '../../../../ui/store/mode.ts'
 import { terminalLine } from '../../../../ui/store/terminal-line.ts'
+import { useTurn } from '../../../../ui/store/turn.ts'
 
 export function GoOn({ lesson }: { readonly lesson: LessonView }) {
   const texts = useTexts().lesson
   const on = useAutoplay((state) => state.on)
+  const turn = useTurn()
   const press = (): void => {
     // A stray letter there would keep the space bar from going on.
     if (useMode.getState().typing && terminalLine() === 'begun') closeTerminal()
@@ -20,21 +22,26 @@ export function GoOn({ lesson }: { readonly lesson: LessonView }) {
   }
   return (
     <GoOnFooter>
-      <GoOnButton
-        data-phase={lesson.phase}
-        variant={lesson.phase === 'moving' ? 'muted' : 'primary'}
-        onClick={press}
-      >
-        <Label lesson={lesson} />
-        <kbd>{texts.space}</kbd>
-      </GoOnButton>
+      {/* In a turn, the black button stands at the thing to do. */}
+      {turn === null ? (
+        <GoOnButton
+          data-phase={lesson.phase}
+          variant={lesson.phase === 'moving' ? 'muted' : 'primary'}
+          onClick={press}
+        >
+          <Label lesson={lesson} />
+          <kbd>{texts.space}</kbd>
+        </GoOnButton>
+      ) : null}
       <GoOnOthers>
         <Button variant="quiet" disabled={lesson.step === 1} onClick={goBack}>
           <span aria-hidden="true">←</span> {texts.back}
         </Button>
-        <Button variant="quiet" aria-pressed={on} onClick={() => setAutoplay(!on)}>
-          <span aria-hidden="true">{on ? '❚❚' : '▷'}</span> {on ? texts.stopPlaying : texts.playByItself}
-        </Button>
+        {on ? (
+          <Button variant="quiet" onClick={() => setAutoplay(false)}>
+            <span aria-hidden="true">❚❚</span> {texts.stopPlaying}
+          </Button>
+        ) : null}
       </GoOnOthers>
     </GoOnFooter>
   )

@@ -4,4 +4,4 @@ import { loadable } from '../../../../ui/design/loadable.tsx'
 
 export const ProofView = loadable(async () => (await import('./proof-view.tsx')).ProofView)
 export const LessonEnd = loadable(async () => (await import('./lesson-end.tsx')).LessonEnd)
-export const ChallengeCard = loadable(async () => (await import('./challenge-card.tsx')).ChallengeCard)
+export const TaskColumn = loadable(async () => (await import('./task-column.tsx')).TaskColumn)

@@ -6,6 +6,7 @@ import type { ReactNode } from 'react'
 import { Suspense } from 'react'
 import type { LocalizedText } from '../../../../kernel/localized-text.ts'
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
+import type { TakenTurn } from '../../../../session/protocol/turn-view.ts'
 import type { Hop, LessonStepText, LessonView } from '../../../../session/protocol/views.ts'
 import { useCreation } from '../../../../ui/architecture/followed-pod.ts'
 import { ReadingColumn, ReadingProse, ReadingScroll } from '../../../../ui/column/reading-column.tsx'
@@ -37,10 +38,22 @@ export function LessonColumn({ lesson }: { readonly lesson: LessonView }) {
     <ReadingColumn data-phase={lesson.phase}>
       <LessonProgress scenario={scenario} lesson={lesson} />
       <ReadingScroll>
+        {lesson.taken === null || lesson.question !== null ? null : <Taken taken={lesson.taken} />}
         <Body key={`${lesson.step} ${lesson.phase}`} scenario={scenario} lesson={lesson} step={step} />
       </ReadingScroll>
       <GoOn lesson={lesson} />
     </ReadingColumn>
+  )
+}
+
+/** Says where the lesson's cluster differs from what the learner has just made. */
+function Taken({ taken: { usual, hasUndone } }: { readonly taken: TakenTurn }) {
+  const texts = useTexts().lesson
+  const notes = [usual === null ? [] : texts.worksToo(usual), hasUndone ? texts.undone : []].flat()
+  return notes.length === 0 ? null : (
+    <div className="lesson-taken" role="status">
+      <Prose source={notes.join(' ')} />
+    </div>
   )
 }
 

@@ -17,7 +17,7 @@ import { isQuiet } from './quiet.ts'
 export const Blocks = ({ blocks }: { readonly blocks: readonly Block[] }): ReactNode =>
   inPlace(blocks.map(blockOf))
 
-const Inlines = ({ content }: { readonly content: readonly Inline[] }): ReactNode =>
+export const Inlines = ({ content }: { readonly content: readonly Inline[] }): ReactNode =>
   inPlace(content.map(inlineOf))
 
 const blockOf = (block: Block): ReactNode => <OneBlock block={block} />

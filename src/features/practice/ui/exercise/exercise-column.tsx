@@ -2,8 +2,14 @@
 
 import './exercise.css'
 import type { ReactNode } from 'react'
-import { useEffect, useRef } from 'react'
-import type { CheckView, ExerciseView, PageView, PracticeView } from '../../../../session/protocol/views.ts'
+import { useEffect, useRef, useState } from 'react'
+import type {
+  Block,
+  CheckView,
+  ExerciseView,
+  PageView,
+  PracticeView,
+} from '../../../../session/protocol/views.ts'
 import { Progress, StepMark, StepMarks } from '../../../../ui/column/progress.tsx'
 import {
   GoOnButton,
@@ -31,11 +37,10 @@ import { Blocks } from './document.tsx'
 import { checkNow, openPage, useChecking } from './exercise-actions.ts'
 import { addressOf, OWN } from './folders/index.ts'
 import { helpOpened } from './help-opened.ts'
+import { Diagnosis, HintLink, Hints, taskAndHelp } from './hints.tsx'
 import { useNoteSolved } from './note-solved.ts'
-import { NowHint } from './now-hint.tsx'
 import { isQuiet, isTaskOfExam } from './quiet.ts'
 import { SetUpNote } from './set-up-note.tsx'
-import { Solution } from './solution.tsx'
 import { useTimeNeeded } from './time-needed.ts'
 import type { Found } from './use-course.ts'
 import { useCourse, useNextExercise } from './use-course.ts'
@@ -53,6 +58,9 @@ const pagesOf = (text: ExerciseView): readonly number[] =>
 
 export function ExerciseColumn({ practice: given }: { readonly practice: PracticeView }) {
   const text = useExerciseText((store) => store.text)
+  const language = useLanguage()
+  /** The number of hints that are shown, by page. */
+  const [hints, setHints] = useState<Readonly<Record<string, number>>>({})
   if (text === null) return null
   // An exercise without an introduction opens at its first step, and one can read that before the machines are there.
   const [first = 0] = pagesOf(text)
@@ -61,10 +69,23 @@ export function ExerciseColumn({ practice: given }: { readonly practice: Practic
   if (page === undefined) return null
   const check = practice.checks[practice.page]
   const isOver = practice.page === pagesOf(text).at(-1) && (!page.hasCheck || check?.exitCode === 0)
+  const { task, stages } = taskAndHelp(page.blocks[language], page)
+  const isSolved = check?.exitCode === 0
+  // Whoever has solved the task may want to compare it with the solution, and needs nothing else.
+  const offered = isSolved ? stages.filter(({ kind }) => kind === 'solution') : stages
+  const place = `${practice.page} ${isSolved}`
+  const shown = hints[place] ?? 0
+  const stage = offered[shown]
   return (
     <ReadingColumn>
       <ExerciseProgress text={text} practice={practice} />
-      <Task key={practice.page} page={page} check={check}>
+      <Task
+        key={practice.page}
+        page={page}
+        blocks={task}
+        check={check}
+        help={<Hints stages={offered.slice(0, shown)} />}
+      >
         {isOver ? <Closing text={text} page={isSingleTask(text) ? text.pages.at(-1) : undefined} /> : null}
       </Task>
       {isQuiet ? (
@@ -72,7 +93,11 @@ export function ExerciseColumn({ practice: given }: { readonly practice: Practic
           <SetUpNote setUp={practice.setUp} />
         </GoOnFooter>
       ) : (
-        <NextAction text={text} practice={practice} page={page} isDone={check?.exitCode === 0} />
+        <NextAction text={text} practice={practice} page={page} isDone={isSolved}>
+          {stage === undefined ? null : (
+            <HintLink stage={stage} show={() => setHints({ ...hints, [place]: shown + 1 })} />
+          )}
+        </NextAction>
       )}
     </ReadingColumn>
   )
@@ -80,22 +105,20 @@ export function ExerciseColumn({ practice: given }: { readonly practice: Practic
 
 interface TaskProps {
   readonly page: PageView
+  readonly blocks: readonly Block[]
   readonly check: CheckView | undefined
+  readonly help: ReactNode
   /** The end of the exercise. It follows the verdict, or the text of a page without a check. */
   readonly children: ReactNode
 }
 
-function Task({ page, check, children }: TaskProps) {
+function Task({ page, blocks, check, help, children }: TaskProps) {
   const translated = useTranslated()
-  const language = useLanguage()
   // The introduction has no title of its own.
   const whole = useExerciseText(({ text }) => text?.title)
   const title = translated(page.title) || (whole === undefined ? '' : translated(whole))
   const scroller = useRef<HTMLDivElement>(null)
   const at = check?.at
-  const isFailed = check !== undefined && check.exitCode !== 0
-  // An exam gives no hints, and shows the diagnosis when it is over.
-  const now = isQuiet || !page.hasCheck ? null : <NowHint isOver={isTaskOfExam} />
   // The verdict stands above the task, so it is seen wherever the reader has scrolled to.
   useEffect(() => {
     if (at !== undefined) scroller.current?.scrollTo({ top: 0 })
@@ -103,18 +126,18 @@ function Task({ page, check, children }: TaskProps) {
   return (
     <ReadingScroll ref={scroller} className="exercise-scroll">
       {check === undefined ? null : <CheckResult check={check}>{children}</CheckResult>}
-      {isFailed ? now : null}
       <article className="exercise-text">
         {title === '' ? null : (
           <h2>
             <WholeWords>{title}</WholeWords>
           </h2>
         )}
-        <Blocks blocks={withoutTitle(page.blocks[language], title)} />
+        <Blocks blocks={withoutTitle(blocks, title)} />
       </article>
       {page.hasCheck ? null : children}
-      {isFailed ? null : now}
-      {page.solution === null || isQuiet ? null : <Solution lines={page.solution} />}
+      {/* An exam gives no hints, and shows the diagnosis when it is over. */}
+      {isQuiet ? null : help}
+      {isTaskOfExam && !isQuiet && page.hasCheck ? <Diagnosis /> : null}
     </ReadingScroll>
   )
 }
@@ -190,9 +213,11 @@ interface NextActionProps {
   readonly practice: PracticeView
   readonly page: PageView
   readonly isDone: boolean
+  /** The link to the next hint. */
+  readonly children: ReactNode
 }
 
-function NextAction({ text, practice, page, isDone }: NextActionProps) {
+function NextAction({ text, practice, page, isDone, children }: NextActionProps) {
   const texts = usePracticeTexts().exercise
   const isChecking = useChecking()
   const pages = pagesOf(text)
@@ -244,6 +269,7 @@ function NextAction({ text, practice, page, isDone }: NextActionProps) {
             {texts.leaveOut}
           </Button>
         ) : null}
+        {children}
       </GoOnOthers>
     </GoOnFooter>
   )

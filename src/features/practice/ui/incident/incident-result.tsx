@@ -23,7 +23,7 @@ import { useExerciseText } from '../../../../ui/store/exercise.ts'
 import { call } from '../../../../ui/store/host.ts'
 import { LessonOfExercise } from '../../../../ui/topics/course-links.tsx'
 import { helpOpened } from '../exercise/help-opened.ts'
-import { NowHint } from '../exercise/now-hint.tsx'
+import { Diagnosis } from '../exercise/hints.tsx'
 import { OwnWay } from '../exercise/own-actions.tsx'
 import { HandIn } from '../results/hand-in.tsx'
 import {
@@ -56,7 +56,7 @@ export function IncidentResult() {
         </h2>
         <p className="incident-about">{texts.cost(lost)}</p>
         <Levels />
-        <NowHint isOver />
+        <Diagnosis />
         {over === null ? null : (
           <section>
             <OwnWay at={over.at} since={alarmAt} />

@@ -1,0 +1,90 @@
+// The help of an exercise, behind one link that gives more with each press: the author's hints, the diagnosis, and the solution.
+
+import type { ReactNode } from 'react'
+import type { Block, PageView } from '../../../../session/protocol/views.ts'
+import { useProblems } from '../../../../ui/column/host-answers.ts'
+import { Now } from '../../../../ui/column/now.tsx'
+import { bringIntoSight } from '../../../../ui/design/bring-into-sight.ts'
+import { Button } from '../../../../ui/design/controls/button.tsx'
+import { inPlace } from '../../../../ui/design/in-place.ts'
+import { CodeLines } from '../../../../ui/design/prose.tsx'
+import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { runInTerminal } from '../../../../ui/store/terminal-lines.ts'
+import { Blocks, Inlines } from './document.tsx'
+import { noteHint, noteSolution } from './help-opened.ts'
+
+type Stage = Extract<Block, { kind: 'details' }> | { kind: 'diagnosis' } | { kind: 'solution'; lines: string }
+
+/** Splits a page into its task and its help. A folded part in the middle of the text stays where it is. */
+export function taskAndHelp(blocks: readonly Block[], { hasCheck, solution }: PageView) {
+  const end = hasCheck ? blocks.findLastIndex(({ kind }) => kind !== 'details') + 1 : blocks.length
+  const stages: readonly Stage[] = [
+    ...blocks.slice(end).filter((block) => block.kind === 'details'),
+    ...(hasCheck ? [{ kind: 'diagnosis' } as const] : []),
+    ...(solution === null ? [] : [{ kind: 'solution', lines: solution } as const]),
+  ]
+  return { task: blocks.slice(0, end), stages }
+}
+
+export function HintLink({ stage, show }: { readonly stage: Stage; show(): void }) {
+  const { askNow } = useTexts().column
+  const texts = usePracticeTexts().exercise
+  const press = (): void => {
+    if (stage.kind === 'solution') noteSolution(stage.lines)
+    else noteHint(stage.kind === 'details' ? JSON.stringify(stage.blocks) : stage.kind)
+    show()
+  }
+  return (
+    <Button variant="quiet" shape="lines" className="exercise-hint-link" onClick={press}>
+      {stage.kind === 'details' ? (
+        <Inlines content={stage.summary} />
+      ) : stage.kind === 'solution' ? (
+        texts.solution
+      ) : (
+        askNow
+      )}
+    </Button>
+  )
+}
+
+const hintOf = (stage: Stage): ReactNode => (
+  <div ref={bringIntoSight} className="exercise-text exercise-hint">
+    {stage.kind === 'details' ? (
+      <Blocks blocks={stage.blocks} />
+    ) : stage.kind === 'solution' ? (
+      <Solution lines={stage.lines.trimEnd()} />
+    ) : (
+      <Diagnosis isHint />
+    )}
+  </div>
+)
+
+export const Hints = ({ stages }: { readonly stages: readonly Stage[] }) => (
+  <div aria-live="polite">{inPlace(stages.map(hintOf))}</div>
+)
+
+/** @param isHint true while the task is unsolved, so that a healthy cluster doesn't look like a success */
+export function Diagnosis({ isHint = false }: { readonly isHint?: boolean }) {
+  return (
+    <div className="now-hint">
+      <Now problems={useProblems()} isHint={isHint} />
+    </div>
+  )
+}
+
+function Solution({ lines }: { readonly lines: string }) {
+  const texts = usePracticeTexts().exercise
+  return (
+    <Button
+      shape="lines"
+      className="exercise-listing"
+      data-action
+      title={texts.run}
+      onClick={() => runInTerminal(lines, false)}
+    >
+      <CodeLines text={lines} />
+      <span aria-hidden="true">⏎</span>
+    </Button>
+  )
+}

@@ -1,0 +1,27 @@
+// The command bar's place below the picture, and when a lesson has it.
+
+import { useTexts } from '../../ui/i18n/use-texts.ts'
+import { commandBar } from '../../ui/panels/index.ts'
+import { PanelBody } from '../../ui/panels/shared/panel-body.tsx'
+import { useTakesTurns } from '../../ui/store/turn.ts'
+import { useView } from '../../ui/store/view.ts'
+
+/** `turn`: the bar comes for one turn. `typed`: it stays for a whole lesson. Null: the lesson has no bar now. */
+export function useLessonBar(): 'turn' | 'typed' | 'task' | null {
+  const takesTurns = useTakesTurns()
+  return useView(({ lesson }) => {
+    if (!takesTurns || lesson === null) return null
+    if (lesson.challenge !== null) return 'task'
+    if (lesson.away) return null
+    return lesson.turns === 'all' ? 'typed' : lesson.turn === null ? null : 'turn'
+  })
+}
+
+export function BarStrip() {
+  const texts = useTexts()
+  return (
+    <section className="terminal-strip bar-strip" aria-label={commandBar.title(texts)}>
+      <PanelBody panel={commandBar} />
+    </section>
+  )
+}

@@ -1,0 +1,10 @@
+// The button that skips to what comes next, for a column without the log.
+
+import './next.css'
+import { useLogView } from './host-answers.ts'
+import { SkipButton } from './skip-button.tsx'
+
+export function SkipAhead() {
+  const view = useLogView()
+  return view === null ? null : <SkipButton view={view} />
+}

@@ -1,0 +1,170 @@
+// The one command line of turns, tasks, exercises and incidents: output, one line of advice, the goal, and the line.
+
+import './command-bar.css'
+import type { ReactNode } from 'react'
+import { useEffect, useState } from 'react'
+import type { ChallengeView, LessonView } from '../../../../session/protocol/views.ts'
+import { Button } from '../../../design/controls/button.tsx'
+import { Sentence } from '../../../design/sentence.tsx'
+import { useLanguage, useTranslated } from '../../../i18n/use-texts.ts'
+import { useExerciseText, usePractice } from '../../../store/exercise.ts'
+import { pressGoOn } from '../../../store/lesson.ts'
+import { closeTerminal, openTerminal } from '../../../store/mode.ts'
+import { useTerminal } from '../../../store/terminal.ts'
+import { useView } from '../../../store/view.ts'
+import { FileEditor, useOpenFile } from '../file-editor.tsx'
+import { useTyping } from '../terminal.ts'
+import { TerminalOutput } from '../terminal-output.tsx'
+import { goalIn } from './exercise-goal.ts'
+import type { Guide } from './guide.ts'
+import { blankOf } from './guide.ts'
+import { GuidedLine } from './guided-line.tsx'
+import { StepOutput } from './step-output.tsx'
+import { SwitchCallout } from './switch-callout.tsx'
+import { useBarTexts } from './texts.ts'
+import { TurnAdvice } from './turn-advice.tsx'
+
+export function CommandBar() {
+  const lesson = useView((view) => view.lesson)
+  if (lesson === null) return <PracticeBar />
+  return lesson.challenge === null ? <TurnBar lesson={lesson} /> : <TaskBar task={lesson.challenge} />
+}
+
+interface FrameProps {
+  readonly output: ReactNode
+  /** Light Markdown. Null: nothing is asked now. */
+  readonly ask: string | null
+  readonly guide?: Guide | null
+  /** True if running a line is the next thing to do. */
+  readonly isDue?: boolean
+  /** The quiet links at the end of the goal's row. */
+  readonly links?: ReactNode
+  /** Takes the line's place. */
+  readonly control?: ReactNode
+}
+
+function Frame({ output, ask, guide = null, isDue = false, links, control }: FrameProps) {
+  const texts = useBarTexts()
+  const file = useOpenFile()
+  const hasMissed = useView(({ lesson }) => lesson?.turn?.missed?.isOnTheWay === false)
+  const [leftIn, setLeftIn] = useState<string | undefined>()
+  const hasBlank = useTyping(({ draft }) => draft.includes('_'))
+  const how = guide?.blank != null ? texts.fillIn : guide?.isShown === true ? texts.typeOver : null
+  return (
+    <div className="command-bar" data-due={isDue} data-has-missed={hasMissed}>
+      {file === null ? output : <FileEditor key={file.seq} file={file.editor} />}
+      {leftIn !== undefined && leftIn === guide?.key && hasBlank ? (
+        <p className="command-advice" role="status">
+          <Sentence text={texts.blankFirst} />
+        </p>
+      ) : null}
+      <div className="command-ask">
+        <p aria-live="polite">
+          {ask === null ? null : (
+            <>
+              <b>{texts.yourTurn}</b> <Sentence text={ask.replaceAll('**', '')} />{' '}
+              {file === null ? <small>{how}</small> : null}
+            </>
+          )}
+        </p>
+        {links}
+      </div>
+      {file !== null
+        ? null
+        : (control ?? <GuidedLine guide={guide} isDue={isDue} onBlankLeft={() => setLeftIn(guide?.key)} />)}
+    </div>
+  )
+}
+
+/** A line that leaves the lesson goes on in the lab's terminal. */
+function handOver(): void {
+  const { lesson, stage } = useView.getState()
+  const hasTyped = useTyping.getState().asked.length > 0 && Object.keys(stage.terminal).length > 0
+  if (hasTyped && lesson?.away === true) openTerminal()
+  else if (lesson?.challenge === null) closeTerminal()
+}
+
+function TurnBar({ lesson }: { readonly lesson: LessonView }) {
+  const texts = useBarTexts()
+  const translated = useTranslated()
+  const { turn, turns, readsOutput, marks, phase } = lesson
+  const [shownIn, setShownIn] = useState<string | null>(null)
+  const newest = useTerminal().at(-1)
+  useEffect(() => handOver, [])
+  const form = turn !== null && shownIn === turn.id ? 'copy' : turn?.form
+  const [next] = turn?.switches ?? []
+  const guide =
+    turn?.line == null || form === 'switch'
+      ? null
+      : {
+          key: `${turn.id} ${turn.line} ${form}`,
+          line: turn.line,
+          isShown: form === 'copy',
+          blank: form === 'blank' ? blankOf(turn.line, turn.gap) : null,
+        }
+  const own = turn?.missed == null || form === 'switch' ? undefined : newest
+  const shown = own ?? (turns === 'all' || readsOutput ? newest : undefined)
+  const isAbout = own === undefined && phase !== 'moving'
+  return (
+    <Frame
+      output={
+        <>
+          {shown === undefined ? null : (
+            <StepOutput key={shown.seq} command={shown} marks={isAbout ? marks : []} />
+          )}
+          {turn?.missed == null ? null : (
+            <TurnAdvice key={`advice ${own?.seq}`} turn={turn} command={own} isLineShown={form === 'copy'} />
+          )}
+        </>
+      }
+      ask={turn === null ? null : translated(turn.ask)}
+      guide={guide}
+      isDue={turn !== null}
+      control={
+        form !== 'switch' ? null : next === undefined ? false : <SwitchCallout key={next.target} {...next} />
+      }
+      links={
+        turn === null ? null : (
+          <>
+            {guide === null || guide.isShown ? null : (
+              <Button variant="link" onClick={() => setShownIn(turn.id)}>
+                {texts.showLine}
+              </Button>
+            )}
+            <Button variant="link" aria-keyshortcuts="PageDown" onClick={pressGoOn}>
+              {texts.doIt}
+            </Button>
+          </>
+        )
+      }
+    />
+  )
+}
+
+function TaskBar({ task: { id, line, outcome, takenAt } }: { readonly task: ChallengeView }) {
+  const translated = useTranslated()
+  const text = useView(({ scenario }) => scenario?.challenges.find((one) => one.id === id))
+  const isOpen = outcome === 'open'
+  const guide =
+    line === null || !isOpen
+      ? null
+      : { key: id, line, isShown: false, blank: blankOf(line, text?.gap ?? null) }
+  return (
+    <Frame
+      output={<TerminalOutput since={takenAt} />}
+      ask={isOpen && text !== undefined ? translated(text.title) : null}
+      guide={guide}
+      isDue={isOpen}
+    />
+  )
+}
+
+function PracticeBar() {
+  const language = useLanguage()
+  const practice = usePractice()
+  const page = useExerciseText(({ text }) =>
+    text?.incident === null ? text.pages[practice?.page ?? 0] : undefined,
+  )
+  const isOpen = page?.hasCheck === true && practice?.checks[practice.page]?.exitCode !== 0
+  return <Frame output={<TerminalOutput />} ask={isOpen ? goalIn(page.blocks[language]) : null} />
+}

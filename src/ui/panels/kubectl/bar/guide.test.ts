@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest'
+import { blankOf, firstDifference, tilesFor, valueIn, withoutLastWord } from './guide.ts'
+
+const line = 'kubectl scale deployment shop3 --replicas=3'
+
+test.each([
+  [line, null, 'kubectl scale deployment shop3 --replicas=', ''],
+  ['kubectl get pod -l app=pods', 'pod', 'kubectl get ', ' -l app=pods'],
+  ['kubectl set image a nginx=nginx:1.29', '1.29', 'kubectl set image a nginx=nginx:', ''],
+  ['kubectl get nodes', 'missing', 'kubectl get ', ''],
+])('%s with the gap %s', (given, gap, before, after) => {
+  expect(blankOf(given, gap)).toMatchObject({ before, after })
+})
+
+test('a blank has a value until the line around it changes', () => {
+  const blank = blankOf(line, 'scale')
+  expect(valueIn(blank, line.replace('scale', 'get'))).toBe('get')
+  expect(valueIn(blank, 'kubectl get pods')).toBeNull()
+})
+
+test('the tiles always hold the next word, and lead to the whole line', () => {
+  let draft = ''
+  for (const word of line.split(' ')) {
+    const tiles = tilesFor({ key: '', line, isShown: false, blank: null }, draft)
+    expect(tiles).toHaveLength(word === 'shop3' ? 1 : 3)
+    draft = tiles.find((tile) => tile.word === word)?.draft ?? ''
+  }
+  expect(draft.trim()).toBe(line)
+  expect(withoutLastWord(draft)).toBe('kubectl scale deployment shop3 ')
+})
+
+test('the caret goes to the mistake', () => {
+  expect(firstDifference('kubectl scale shop', 'kubectl scale deployment shop')).toBe('kubectl scale '.length)
+})

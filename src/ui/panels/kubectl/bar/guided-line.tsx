@@ -1,0 +1,107 @@
+// The bar's input line. The letters of a guide are drawn behind the field, and a phone gets tiles below it.
+
+import { useEffect, useLayoutEffect, useRef } from 'react'
+import { Button } from '../../../design/controls/button.tsx'
+import { Prompt } from '../prompt.tsx'
+import { setDraft, useTyping } from '../terminal.ts'
+import type { Guide } from './guide.ts'
+import { BLANK, filled, tilesFor, valueIn, withoutLastWord } from './guide.ts'
+import { useBarTexts } from './texts.ts'
+
+/** A field that takes the focus would open a phone's keyboard. */
+const hasKeyboard = (): boolean => window.matchMedia('(hover: hover)').matches
+
+/** A learner who begins to type the whole line into the blank means that line. */
+const BEGINS_ANEW = 'kubectl'
+
+interface LineProps {
+  readonly guide: Guide | null
+  /** True if running a line is the next thing to do. */
+  readonly isDue: boolean
+  onBlankLeft(): void
+}
+
+export function GuidedLine({ guide, isDue, onBlankLeft }: LineProps) {
+  const draft = useTyping((typing) => typing.draft)
+  const field = useRef<HTMLInputElement>(null)
+  const letters = useRef<HTMLSpanElement>(null)
+  const blank = guide?.blank ?? null
+  const key = guide?.key
+  const given = blank === null ? null : filled(blank, BLANK)
+  const gapAt = draft === given ? blank?.before.length : undefined
+  const selectGap = (): void => {
+    if (gapAt !== undefined) field.current?.setSelectionRange(gapAt, gapAt + BLANK.length)
+  }
+  useEffect(() => {
+    if (key === undefined) return
+    if (given !== null) setDraft(given)
+    if (hasKeyboard()) field.current?.focus({ preventScroll: true })
+    return () => setDraft('')
+  }, [key, given])
+  useLayoutEffect(() => {
+    if (blank !== null && valueIn(blank, draft) === BEGINS_ANEW) setDraft(BEGINS_ANEW)
+    if (field.current === document.activeElement) selectGap()
+  })
+  return (
+    <>
+      <Prompt
+        bar={{
+          field,
+          isDue,
+          isUntouched: gapAt !== undefined,
+          onFocus: selectGap,
+          onScroll: ({ currentTarget }) => letters.current?.scrollTo({ left: currentTarget.scrollLeft }),
+          onUntouched: onBlankLeft,
+          letters: (
+            <span ref={letters} className="command-letters" aria-hidden="true">
+              <Letters guide={guide} draft={draft} gapAt={gapAt} />
+            </span>
+          ),
+        }}
+      />
+      {guide === null ? null : <Tiles guide={guide} draft={draft} />}
+    </>
+  )
+}
+
+function Letters({ guide, draft, gapAt }: { guide: Guide | null; draft: string; gapAt: number | undefined }) {
+  if (gapAt !== undefined)
+    return (
+      <>
+        {draft.slice(0, gapAt)}
+        <mark>{BLANK}</mark>
+        {draft.slice(gapAt + BLANK.length)}
+      </>
+    )
+  if (guide?.isShown !== true) return draft
+  return (
+    <>
+      {guide.line.startsWith(draft) ? draft : <u>{draft}</u>}
+      <i>{guide.line.slice(draft.length)}</i>
+    </>
+  )
+}
+
+function Tiles({ guide, draft }: { readonly guide: Guide; readonly draft: string }) {
+  const texts = useBarTexts()
+  return (
+    <fieldset className="command-tiles mono" aria-label={texts.tiles}>
+      {tilesFor(guide, draft).map((tile) => (
+        <Button key={tile.word} aria-pressed={tile.draft === draft} onClick={() => setDraft(tile.draft)}>
+          {tile.word}
+        </Button>
+      ))}
+      {guide.blank !== null && valueIn(guide.blank, draft) !== null ? null : (
+        <Button
+          variant="quiet"
+          shape="square"
+          aria-label={texts.erase}
+          disabled={draft === ''}
+          onClick={() => setDraft(withoutLastWord(draft))}
+        >
+          ⌫
+        </Button>
+      )}
+    </fieldset>
+  )
+}

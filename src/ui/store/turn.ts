@@ -1,0 +1,41 @@
+// Whether the learner takes the lesson's turns, and how he acts in one. A class, autoplay, an embedded page, the lab and an author
+// get the lesson's button instead.
+
+import type { OutputView } from '../../session/protocol/page-api.ts'
+import type { TurnAction, TurnView } from '../../session/protocol/turn-view.ts'
+import { call, playAfter } from './host.ts'
+import { settleMotion, useAutoplay } from './lesson.ts'
+import type { Mode } from './mode.ts'
+import { useMode } from './mode.ts'
+import { followed, useView } from './view.ts'
+
+const isAlone = ({ present, embed, lab, draft }: Mode): boolean =>
+  !present && !embed && !lab && draft === null
+
+export const takesTurns = (): boolean => isAlone(useMode.getState()) && !useAutoplay.getState().on
+
+export function useTakesTurns(): boolean {
+  const isPlaying = useAutoplay(({ on }) => on)
+  return useMode(isAlone) && !isPlaying
+}
+
+/** The turn that waits for the learner. */
+export const turnNow = (): TurnView | null =>
+  takesTurns() ? (followed(useView.getState())?.turn ?? null) : null
+
+export function useTurn(): TurnView | null {
+  const turn = useView((view) => followed(view)?.turn ?? null)
+  return useTakesTurns() ? turn : null
+}
+
+export async function takeTurn(action: TurnAction): Promise<OutputView> {
+  const output = await call('takeTurn', action)
+  await settleMotion()
+  return output
+}
+
+/** Causes or heals a fault: in the turn that asks for one, or else as the reader's own action, after which time goes on. */
+export async function throwSwitch(action: Exclude<TurnAction, { line: string }>): Promise<void> {
+  if (turnNow()?.form === 'switch') await takeTurn(action)
+  else await playAfter('fault' in action ? call('fault', action.fault) : call('heal', action.heal))
+}
