@@ -73,10 +73,10 @@ test('at the end of the first lesson, the page keeps its policy and is accessibl
   })
 
   await test.step('axe finds nothing in the sequence', async () => {
-    await vitrine.button(vitrine.texts.app.views.sequence).click()
+    await vitrine.showView('sequence')
     await expect(page.getByRole('main')).toContainText('13.3')
     await expectAccessible(page)
-    await vitrine.button(vitrine.texts.app.views.architecture).click()
+    await vitrine.showView('architecture')
   })
 
   await test.step('axe finds nothing in the inspector, whatever it shows', async () => {
@@ -123,7 +123,7 @@ test('axe finds nothing in the lab: panels, a menu, dialogs, and what followed',
   await expectAccessible(page, '[role="menu"]')
   await page.keyboard.press('Escape')
   for (const dialog of [texts.app.help, texts.app.share]) {
-    await vitrine.button(dialog).click()
+    await vitrine.fromMenu(dialog)
     await expect(page.getByRole('dialog').getByRole('heading', { level: 3 }).first()).toBeVisible()
     await expectAccessible(page, '[role="dialog"]')
     await page.keyboard.press('Escape')
@@ -279,7 +279,7 @@ test('nothing is asked of another host, and the page goes on without a network',
   // Open everything that is loaded later.
   await vitrine.clickThing('etcd-1')
   for (const tab of [texts.yaml.title, texts.faults.title]) await vitrine.openTab(tab)
-  await vitrine.button(texts.app.help).click()
+  await vitrine.fromMenu(texts.app.help)
   await expect(page.getByRole('dialog').getByRole('heading', { name: texts.topics.title })).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(vitrine.column.getByText(texts.inspector.log, { exact: true }).first()).toBeVisible()

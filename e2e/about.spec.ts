@@ -26,9 +26,10 @@ test('the help and the start page show the versions, and a report whose link rep
     expect(text).toContain(`Vitrine ${manifest.version}`)
     expect(text).toContain(`Address: ${page.url()}\n`)
     expect(await clipboard()).toBe('untouched')
-    for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key)
+    await field.focus()
+    for (const key of ['Tab', 'Enter']) await page.keyboard.press(key)
     await expect.poll(clipboard).toBe(text)
-    await expectAccessible(page, '.about')
+    await expectAccessible(page, '[role="dialog"]')
 
     const digest = await page.evaluate(() => window.vitrine!.digest())
     await page.goto('about:blank')
@@ -45,7 +46,7 @@ test('the help and the start page show the versions, and a report whose link rep
     })
 
   await createPod()
-  await vitrine.button(app.help).click()
+  await vitrine.fromMenu(app.help)
   await copyAndReplay()
 
   await page.goto('./?lang=en')

@@ -38,7 +38,7 @@ for (const seed of sampled(seeds, 11, 3))
       if (isSecond) vitrine = await vitrine.inOtherLanguage()
       for (const screen of SCREENS) {
         await page.setViewportSize(screen)
-        if (screen.least === 16) await vitrine.button(vitrine.texts.app.present).click()
+        if (screen.least === 16) await vitrine.fromMenu(vitrine.texts.app.present)
         await vitrine.settled()
         const faults = await textFaults(vitrine.map, screen.least)
         found.push(...faults.map((fault) => `${screen.name}, ${vitrine.language}: ${fault}`))

@@ -1,9 +1,9 @@
-// The start page: it appears at once, offers the next lesson, and shows the finished ones.
+// The start page: its 17 entries, the greeting for somebody who returns, and the pages behind its links.
 
 import type { Page } from '@playwright/test'
 import { catalogues } from '../src/ui/i18n/catalogue.ts'
 import { expectAccessible } from './accessible.ts'
-import { expect, languages, test } from './vitrine-page.ts'
+import { expect, languages, test, VitrinePage } from './vitrine-page.ts'
 
 const sizes = [
   { width: 1440, height: 900 },
@@ -22,41 +22,85 @@ async function openStart(page: Page): Promise<void> {
 const standsAt = (page: Page, step: number, steps: number): Promise<void> =>
   expect(page.getByRole('navigation').getByText(en.lesson.stepOf(step, steps), { exact: true })).toBeVisible()
 
-test('somebody new begins the first lesson, and later goes on where he left it', async ({ page }) => {
+test('the start page has 17 entries, and nothing moves while the rest loads', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await page.goto('./?lang=en')
+  const lastLink = page.getByRole('link', { name: en.course.uses.test.title })
+  await expect(lastLink).toBeAttached()
+  await page.evaluate(() => document.fonts.ready)
+  const place = await lastLink.boundingBox()
+  await expect(page.getByRole('button', { name: en.singleFile.download })).toBeAttached()
+  expect(await lastLink.boundingBox()).toEqual(place)
+  // The diagram's own things, the open part's stops and the foot don't count.
+  const entries = page.locator(':is(header, main) :is(a, button):not(#stage *, .stop-list *)')
+  await expect(entries).toHaveCount(17)
+})
+
+test('somebody new begins the first lesson, and is later greeted with what he left', async ({ page }) => {
   await openStart(page)
-  const { course, lesson, app } = en
-  const title = 'Docker works. Why Kubernetes?'
-  const begin = page.getByRole('link', { name: course.invite.begin(title) })
-  const listItem = page.getByRole('listitem').getByRole('link', { name: title }).locator('.lesson-list-state')
-  const minutes = Number(/\d+/.exec(await listItem.innerText())?.[0])
-  await begin.click()
+  const vitrine = new VitrinePage(page, 'en')
+  const { course, app } = en
+  const toStart = (): Promise<void> => page.getByRole('link', { name: app.name, exact: true }).click()
+  await page.getByRole('link', { name: course.startHere }).click()
   await page.getByRole('button', { name: /^3: / }).click()
   const steps = await page.getByRole('navigation').getByRole('listitem').count()
   await standsAt(page, 3, steps)
 
-  await page.getByRole('link', { name: app.name, exact: true }).click()
-  const goOn = page.getByRole('link', { name: course.invite.continue(title) })
-  await expect(listItem).toHaveText(course.left(Math.round((minutes * (steps - 2)) / steps)))
-  await goOn.click()
+  await toStart()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('First commands')
+  await expect(page.getByText(course.stoppedAtStep(3, steps))).toBeVisible()
+  await expect(vitrine.button(course.button.create)).toBeVisible()
+  await page.getByRole('link', { name: 'Continue: your lesson' }).click()
   await standsAt(page, 3, steps)
-  await expect(page.getByRole('button', { name: lesson.playByItself })).toBeVisible()
+
+  await page.goto('./?exercises=practice&exercise=first-steps/one-address&lang=en')
+  await page.evaluate(() => window.vitrine!.ready)
+  await toStart()
+  await expect(page.getByText(course.stoppedAt.exercise)).toBeVisible()
+  await expect(page.getByRole('link', { name: 'Continue: your exercise' })).toHaveAttribute(
+    'href',
+    /one-address/,
+  )
+  await expect(vitrine.button('Releases')).toHaveAttribute('aria-expanded', 'true')
+  await expect(page.getByRole('link', { name: '0 of 54 solved' })).toHaveAttribute('href', /progress=1/)
+  await expectAccessible(page)
 })
 
-test('a lesson’s picture is fetched when it comes into sight, and a missing one leaves its frame', async ({
+test('a part’s picture is fetched when it comes into sight, and a missing one leaves its frame', async ({
   page,
   expectedErrors,
 }) => {
-  expectedErrors.push('etcd-speed.webp')
-  await page.route(/etcd-speed\.webp$/, (route) => route.abort())
+  expectedErrors.push('pod-to-pod.webp')
+  await page.route(/pod-to-pod\.webp$/, (route) => route.abort())
   const refused = page.waitForEvent('requestfailed')
   await page.setViewportSize({ width: 1366, height: 768 })
   await openStart(page)
-  await expect(page.getByRole('main').locator('img')).toHaveCount(0)
-  const card = (lesson: string) => page.locator(`.lesson-list-card[href*="${lesson}"]`)
-  await card('masters-down').scrollIntoViewIfNeeded()
-  await expect(card('masters-down').locator('img')).toHaveAttribute('data-loaded', 'true')
+  const row = (title: string) =>
+    page.getByRole('listitem').filter({ has: page.getByRole('heading', { name: title }) })
+  await expect(row('The machinery').locator('img')).toHaveCount(0)
+  await row('The machinery').scrollIntoViewIfNeeded()
+  await expect(row('The machinery').locator('img')).toHaveAttribute('data-loaded', 'true')
   await refused
-  await expect(card('etcd-speed').locator('img')).toHaveCSS('opacity', '0')
+  await expect(row('The network').locator('img')).toHaveCSS('opacity', '0')
+})
+
+test('a part leads to its practice, where all exercises and nights are, and teachers have their page', async ({
+  page,
+}) => {
+  await openStart(page)
+  await page.getByRole('button', { name: 'The network' }).click()
+  await page.getByRole('link', { name: en.course.morePractice }).click()
+  await expect(page.getByRole('heading', { name: 'Part 7 · The network' })).toBeInViewport()
+  await expect(page.getByRole('list', { name: 'Exercises' }).getByRole('link')).toHaveCount(40)
+  await expect(page.getByRole('list', { name: 'Nights' }).getByRole('link')).toHaveCount(50)
+  await expectAccessible(page)
+
+  await openStart(page)
+  await page.getByRole('link', { name: en.course.uses.teach.title }).click()
+  await page.getByRole('combobox').selectOption('probes')
+  await expectAccessible(page)
+  await page.getByRole('link', { name: en.app.present, exact: true }).click()
+  await page.waitForURL(/scenario=probes.*present=1/)
 })
 
 test('the start page fits its window and is accessible, in both languages', async ({ page }) => {

@@ -93,7 +93,7 @@ test('a shared link opens the same session, with faults and branches, in another
   })
   const state = await vitrine.state()
   await vitrine.toLab()
-  await vitrine.button(texts.app.share).click()
+  await vitrine.fromMenu(texts.app.share)
   const field = page.getByRole('dialog').getByRole('textbox', { name: texts.share.link })
   await expect(field).toHaveValue(/#/)
   const link = await field.inputValue()
@@ -165,7 +165,7 @@ test('the line of the Share panel puts the lesson into a page of another site, a
   const { page, texts } = vitrine
   const { beat: step } = (await vitrine.state()).lesson ?? {}
   await vitrine.button(texts.app.endPresent).click()
-  await vitrine.button(texts.app.share).click()
+  await vitrine.fromMenu(texts.app.share)
   await page.getByRole('dialog').getByText(texts.course.embed, { exact: true }).click()
   const line = await page.getByRole('dialog').getByText('<iframe').innerText()
   // Another port and another name: the outer page shares nothing with the page in the frame.
@@ -209,7 +209,7 @@ test('the session can be taken along as files', async ({ open }) => {
   const { page, texts, stage } = vitrine
   await vitrine.toLab()
   const size = await stage.boundingBox()
-  await vitrine.button(texts.app.share).click()
+  await vitrine.fromMenu(texts.app.share)
   const dialog = page.getByRole('dialog')
   const files = new Map<string, Buffer>()
   for (const format of Object.values(texts.share.formats)) {

@@ -69,7 +69,7 @@ test('a wrong answer is explained, any right one is accepted, and a teacher sees
 })
 
 test('a folder from a disk opens as a list, is kept, and can be removed', async ({ page }) => {
-  await page.goto('./?lang=zh-CN')
+  await page.goto('./?teach=1&lang=zh-CN')
   const { exercise } = new VitrinePage(page, 'zh-CN').texts
   const [chosen] = await Promise.all([
     page.waitForEvent('filechooser'),
@@ -80,7 +80,7 @@ test('a folder from a disk opens as a list, is kept, and can be removed', async 
   await page.getByRole('main').getByRole('link').first().click()
   await expect(page.getByRole('complementary')).toContainText('监听 80 端口的 Web 服务器')
 
-  await page.goto('./?lang=zh-CN')
+  await page.goto('./?teach=1&lang=zh-CN')
   await expect(page.getByRole('link', { name: 'practice', exact: true })).toBeVisible()
   await page.getByRole('button', { name: exercise.forget('practice') }).click()
   await expect(page.getByRole('link', { name: 'practice', exact: true })).toHaveCount(0)

@@ -174,7 +174,7 @@ test('no text from outside becomes HTML, a script or the address of one', async 
   await vitrine.clickThing('node-1')
   for (const tab of [texts.yaml.title, texts.faults.title]) await vitrine.openTab(tab)
   await vitrine.toLab()
-  await vitrine.button(texts.app.share).click()
+  await vitrine.fromMenu(texts.app.share)
   const give = (name: string, text: string): Promise<void> =>
     page
       .locator('.share input[type=file]')

@@ -8,7 +8,7 @@ import { expect, test } from './vitrine-page.ts'
 /** Opens the link of the Share panel in another browser context. */
 async function openedElsewhere(vitrine: VitrinePage, browser: Browser): Promise<Page> {
   const { page, texts } = vitrine
-  await vitrine.button(texts.app.share).click()
+  await vitrine.fromMenu(texts.app.share)
   const field = page.getByRole('dialog').getByRole('textbox', { name: texts.share.link })
   await expect(field).toHaveValue(/^http/)
   const other = await (await browser.newContext()).newPage()
@@ -70,7 +70,7 @@ test('who leaves the lab finds his cluster again, and a link pasted into its tab
   const before = await pods()
   await page.evaluate(() => window.vitrine!.kubectl('run web --image=nginx:1.29'))
   await expect.poll(pods).toBe(before + 1)
-  await vitrine.button(vitrine.texts.app.share).click()
+  await vitrine.fromMenu(vitrine.texts.app.share)
   const field = page.getByRole('dialog').getByRole('textbox', { name: vitrine.texts.share.link })
   await expect(field).toHaveValue(/#/)
   const link = await field.inputValue()
@@ -86,11 +86,11 @@ test('who leaves the lab finds his cluster again, and a link pasted into its tab
   await page.waitForTimeout(1_500)
   const { texts } = vitrine
   await page.getByRole('link', { name: texts.app.name }).click()
-  await page.getByRole('link', { name: texts.course.practice.backToCluster }).click()
+  await vitrine.header.getByRole('link', { name: texts.app.lab }).click()
   await isReady()
   await expect.poll(pods).toBe(before + 2)
   await page.goBack()
-  await page.getByRole('link', { name: texts.course.practice.startOver }).click()
+  await page.getByRole('link', { name: texts.course.uses.lab.title }).click()
   await isReady()
   await expect.poll(pods).toBe(before)
   await page.goBack()
@@ -106,7 +106,7 @@ test('a scenario file of one’s own goes along with the link', async ({ open, b
   const file = readFileSync('src/features/lessons/scenarios/who-keeps-it.yaml', 'utf8')
     .replace(/^name: .*/m, 'name: my-own')
     .replace(/^title:.*(?:\n {2}.*)*/m, `title: { en: '${title}', zh-CN: 我的小店 }`)
-  await vitrine.button(texts.app.share).click()
+  await vitrine.fromMenu(texts.app.share)
   const choosing = page.waitForEvent('filechooser')
   await page.getByRole('dialog').getByRole('button', { name: texts.share.open }).click()
   await (await choosing).setFiles({ name: 'own.yaml', mimeType: 'text/yaml', buffer: Buffer.from(file) })

@@ -4,7 +4,7 @@
 import type { Page } from '@playwright/test'
 import { catalogues } from '../src/ui/i18n/catalogue.ts'
 import { serveInFolder } from './static-host.ts'
-import { expect, test, watchFaults } from './vitrine-page.ts'
+import { expect, test, VitrinePage, watchFaults } from './vitrine-page.ts'
 
 /** Waits until every file of a version is stored, and serves the page. */
 const isKept = (page: Page, version = ''): Promise<void> =>
@@ -35,7 +35,8 @@ test('the page is kept for times without a network, from any folder', async ({ b
     await page.reload()
     await expect(page.getByRole('heading', { level: 1, name: en.course.headline })).toBeVisible()
 
-    await page.getByRole('combobox', { name: en.topics.search }).fill('PVC')
+    const vitrine = new VitrinePage(page, 'en')
+    await (await vitrine.openSearch()).fill('PVC')
     await page.getByRole('listbox').getByRole('option').first().click()
     await expect(page.getByRole('link', { name: en.topics.docs })).toBeVisible()
     await page.keyboard.press('Escape')
@@ -48,15 +49,16 @@ test('the page is kept for times without a network, from any folder', async ({ b
     expect(stored).toContain('/some/where/index.html')
     expect(stored.filter((path) => path.startsWith('/some/where/course/'))).toEqual([])
 
-    // Opens a lesson that was never opened, by its position in the list.
-    await page.locator('.lesson-list-part ol').getByRole('link').last().click()
+    // Opens a lesson that was never opened.
+    await page.getByRole('button', { name: /^The machinery/ }).click()
+    await page.locator('a[href*="scenario=inside-a-node"]').click()
     await page.waitForURL(/scenario=/)
     await page.evaluate(() => window.vitrine!.ready)
-    await expect(page.getByRole('button', { name: en.lesson.playByItself })).toBeVisible()
+    await expect(vitrine.goOn).toBeVisible()
 
-    await page.getByRole('button', { name: en.app.chinese, exact: true }).click()
-    await expect(page.getByRole('button', { name: chinese.lesson.playByItself })).toBeVisible()
-    await page.getByRole('button', { name: chinese.app.help, exact: true }).click()
+    const inChinese = await vitrine.inOtherLanguage()
+    await expect(inChinese.goOn).toBeVisible()
+    await inChinese.fromMenu(chinese.app.help)
     await expect(page.getByRole('dialog').getByRole('heading').first()).toBeVisible()
     await context.setOffline(false)
     expect(faults).toEqual([])

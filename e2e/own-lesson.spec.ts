@@ -40,7 +40,7 @@ test('a teacher makes a lesson of what he did, and gives it from its link with a
   })
 
   await test.step('each command is a step, and takes a sentence and a question', async () => {
-    await vitrine.button(app.makeLesson).click()
+    await vitrine.fromMenu(app.makeLesson)
     await page.getByRole('textbox', { name: authoring.title }).fill('删不掉的 Pod')
     await expect(stepOf(vitrine, 2).getByRole('textbox', { name: authoring.command })).toHaveValue(
       'kubectl delete pod $pod(web-)',
@@ -113,7 +113,7 @@ test('a teacher makes a lesson of what he did, and gives it from its link with a
     await expectAccessible(page)
     await press('PageUp', '两个副本。')
     await page.keyboard.press('Escape')
-    await vitrine.button(app.editLesson).click()
+    await vitrine.fromMenu(app.editLesson)
     await expect(page.getByRole('textbox', { name: authoring.ask.question })).toHaveValue('还剩几个？')
   })
 })
@@ -126,7 +126,7 @@ test('a file with markup and a command that never ends does no harm, and the lin
   const vitrine = await open({ query: { scenario: 'lab', nodes: '1', etcd: '1' } })
   const { app, share, lesson, authoring } = vitrine.texts
   const markup = '<img src=x onerror="document.title=1">'
-  await vitrine.button(app.share).click()
+  await vitrine.fromMenu(app.share)
   await expect(page.getByRole('textbox', { name: share.link })).toHaveValue(/scenario=lab/)
   const steps = [{ do: [{ shell: 'kubectl get pods -w' }], say: markup }]
   const file = JSON.stringify({ name: 'hostile', title: markup, topology: { nodes: 1, etcd: 1 }, steps })
@@ -138,7 +138,7 @@ test('a file with markup and a command that never ends does no harm, and the lin
   await expect(vitrine.column).toContainText(markup)
   await vitrine.button(`${lesson.finish} ${lesson.space}`).click()
   await expect(vitrine.recap).toBeVisible()
-  await vitrine.button(app.editLesson).click()
+  await vitrine.fromMenu(app.editLesson)
   await expect(page.getByRole('textbox', { name: authoring.title })).toHaveValue(markup)
   await expect(page.locator('img[src="x"]')).toHaveCount(0)
 })

@@ -108,7 +108,7 @@ test('a lesson loads the view only when the reader opens it', async ({ page, ope
   const vitrine = await open({ query: { scenario: 'service-requests' } })
   await vitrine.finishLesson()
   expect([...loaded]).toEqual([])
-  await vitrine.button(vitrine.texts.app.views.packet).click()
+  await vitrine.showView('packet')
   await expect(vitrine.packet).toContainText('IPVS')
   expect([...loaded].sort()).toEqual(['calls', 'column', 'view'])
 })

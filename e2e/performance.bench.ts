@@ -325,7 +325,7 @@ test('in the lab, kubectl get pods answers within 200 ms, whatever is playing', 
 test('an exercise from a folder can be read after a second, and its terminal answers after two', async ({
   page,
 }) => {
-  await page.goto('./?lang=en')
+  await page.goto('./?teach=1&lang=en')
   const { exercise } = new VitrinePage(page, 'en').texts
   const [chosen] = await Promise.all([
     page.waitForEvent('filechooser'),

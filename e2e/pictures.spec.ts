@@ -27,7 +27,7 @@ async function faultsOnEachScreen(vitrine: VitrinePage): Promise<readonly string
   const found: string[] = []
   for (const { name, size } of SCREENS) {
     await page.setViewportSize(size)
-    if (name === 'projector') await vitrine.button(texts.app.present).dispatchEvent('click')
+    if (name === 'projector') await page.keyboard.press('Alt+p')
     await drawn(vitrine)
     // A part that is still loading passes at the second look.
     if ((await pictureFaults(stage, MIN_PIXELS)).length === 0) continue

@@ -110,7 +110,7 @@ test('the lab shows machines without power', async ({ page, open }) => {
     await expect(vitrine.thing('control-plane-1')).toContainText(texts.stage.waitsFor.etcd)
     await expect(vitrine.thing('node-1').locator('.pin')).toHaveText(/^\d$/)
     await expect(vitrine.map.locator('.control-strip .pin')).toHaveText(/^\d$/)
-    await vitrine.button(texts.app.views.architecture).click()
+    await vitrine.showView('architecture')
     await expect(page.locator('.figure-machine.is-dark .pin')).toHaveCount(1)
   })
 })

@@ -7,8 +7,9 @@ import { expectAccessible } from './accessible.ts'
 import type { VitrinePage } from './vitrine-page.ts'
 import { expect, literally, test } from './vitrine-page.ts'
 
-async function showSequence({ page, texts }: VitrinePage): Promise<Locator> {
-  await page.getByRole('button', { name: texts.app.views.sequence, exact: true }).click()
+async function showSequence(vitrine: VitrinePage): Promise<Locator> {
+  const { page, texts } = vitrine
+  await vitrine.showView('sequence')
   const sequence = page.getByRole('region', { name: texts.sequence.title, exact: true })
   await expect(sequence.locator('[aria-current="step"]')).toBeVisible()
   return sequence
@@ -73,7 +74,7 @@ test('a phone opens it by its address, and shows the current step', async ({ ope
   const sequence = page.getByRole('region', { name: vitrine.texts.sequence.title, exact: true })
   await expect(sequence.locator('[aria-current="step"]')).toBeInViewport({ ratio: 1 })
   expect(await smallestText(sequence)).toBeGreaterThanOrEqual(12)
-  await vitrine.button(vitrine.texts.app.views.application).click()
+  await vitrine.showView('application')
   await expect(vitrine.map).toBeVisible()
 })
 
@@ -81,8 +82,8 @@ test('is exported whole, as a drawing with real text', async ({ open }) => {
   const vitrine = await open({ query: { step: '13.3' } })
   const { page, texts } = vitrine
   await showSequence(vitrine)
-  await vitrine.button(texts.app.lab).click()
-  await vitrine.button(texts.app.share).click()
+  await vitrine.toLab()
+  await vitrine.fromMenu(texts.app.share)
   const [file] = await Promise.all([
     page.waitForEvent('download'),
     page.locator('[aria-describedby="export-svg"]').click(),

@@ -77,23 +77,27 @@ test('the start page plays the 13 steps, leads to a lesson, and remembers how fa
   await page.evaluate(() => window.vitrine!.play(8))
   await expect(page.locator('.step-line')).toContainText('started on node-1', PLAYED)
 
-  const card = page.getByRole('link', { name: /What happens when you create a Pod/ })
-  await card.scrollIntoViewIfNeeded()
-  await expect(card.locator('img')).toHaveAttribute('data-loaded', 'true')
+  await page.getByRole('button', { name: /^Pods/ }).click()
+  const stop = page.getByRole('link', { name: /What happens when you create a Pod/ })
+  await expect(page.getByRole('listitem').filter({ has: stop }).locator('img')).toHaveAttribute(
+    'data-loaded',
+    'true',
+  )
+  await stop.click()
+  await page.waitForURL(/\.html\?scenario=pod-creation/)
+  await page.evaluate(() => window.vitrine!.ready)
+  await vitrine.finishLesson()
+  await page.getByRole('link', { name: en.app.name, exact: true }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Pods')
+  await page.reload()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Pods')
+
+  await page.getByRole('link', { name: en.course.uses.teach.title }).click()
   await expect(page.getByText(en.singleFile.noText)).toBeVisible()
   await page.getByText(en.course.embed, { exact: true }).click()
   await expect(page.getByText(en.course.embedNeedsServer)).toBeVisible()
   const copy = await saveBy(vitrine.button(en.singleFile.download))
   expect((await readFile(copy)).equals(await readFile(BUILT))).toBe(true)
-
-  await card.click()
-  await page.waitForURL(/\.html\?scenario=pod-creation/)
-  await page.evaluate(() => window.vitrine!.ready)
-  await vitrine.finishLesson()
-  await page.getByRole('link', { name: en.app.name, exact: true }).click()
-  await expect(card).toContainText(en.course.done)
-  await page.reload()
-  await expect(card).toContainText(en.course.done)
 })
 
 test('it makes the history that Node.js makes, exports its picture, and lets no other script run', async ({
@@ -106,7 +110,7 @@ test('it makes the history that Node.js makes, exports its picture, and lets no 
   await page.evaluate((at) => window.vitrine!.seek(at), node.virtualMicros)
   expect(await vitrine.digest()).toBe(node.digest)
 
-  await vitrine.button(en.app.share).click()
+  await vitrine.fromMenu(en.app.share)
   const row = page.getByRole('listitem').filter({ hasText: en.share.formats.svg })
   expect(await readFile(await saveBy(row.getByRole('button')), 'utf8')).toContain('font/woff2')
 
@@ -179,7 +183,7 @@ test('a link from the loopback says so, and opens in the file wherever it is pas
   const served = await open({ query: { scenario: 'lab', nodes: '1', etcd: '1' } })
   await served.page.evaluate(() => window.vitrine!.kubectl('run sent --image=nginx'))
   await served.page.evaluate(() => window.vitrine!.pause())
-  await served.button(en.app.share).click()
+  await served.fromMenu(en.app.share)
   const field = served.page.getByRole('textbox', { name: en.share.link })
   await expect(field).toHaveValue(/#/)
   await expect(served.page.getByRole('note')).toContainText(en.singleFile.isLocal)
@@ -189,9 +193,9 @@ test('a link from the loopback says so, and opens in the file wherever it is pas
   expect((await readFile(downloaded)).equals(await readFile(BUILT))).toBe(true)
 
   const ways: Readonly<Record<string, (vitrine: VitrinePage) => Promise<unknown>>> = {
-    async search({ page }) {
-      await page.getByRole('combobox', { name: en.topics.search }).fill(`Look: ${link}.`)
-      await page.getByRole('option', { name: en.singleFile.openLink }).click()
+    async search(vitrine) {
+      await (await vitrine.openSearch()).fill(`Look: ${link}.`)
+      await vitrine.page.getByRole('option', { name: en.singleFile.openLink }).click()
     },
     page: ({ page }) =>
       page.evaluate((text) => {
@@ -202,7 +206,7 @@ test('a link from the loopback says so, and opens in the file wherever it is pas
     addressBar: ({ page }) => page.evaluate((hash) => location.assign(hash), new URL(link).hash),
     async share(vitrine) {
       await vitrine.page.goto(`${vitrine.page.url()}?scenario=pod-creation`)
-      await vitrine.button(en.app.share).click()
+      await vitrine.fromMenu(en.app.share)
       const pasted = vitrine.page.getByRole('textbox', { name: en.singleFile.linkField })
       await pasted.fill('https://example.org/#top')
       await pasted.press('Enter')
@@ -251,7 +255,7 @@ test('a teacher’s lesson plays from its file: markup stays text, and a dropped
   const { authoring, singleFile } = en
   await teacher.page.evaluate((text) => window.vitrine!.openApplication({ 'app.yaml': text }), APPLICATION)
   await teacher.page.evaluate(() => window.vitrine!.kubectl('get pods'))
-  await teacher.button(en.app.makeLesson).click()
+  await teacher.fromMenu(en.app.makeLesson)
   await teacher.page.getByRole('textbox', { name: authoring.title }).fill('课 <b>1</b>')
   await teacher.page.getByRole('textbox', { name: authoring.say(1) }).fill(markup)
   await teacher.button(authoring.share).click()

@@ -150,7 +150,7 @@ test('the clock of an empty lab', async ({ page, open }) => {
   await test.step('time waits behind the link to this moment', async () => {
     const now = async (): Promise<number> => (await vitrine.state()).now
     await page.evaluate(() => window.vitrine!.play())
-    await page.getByRole('banner').getByRole('button', { name: 'Share' }).click()
+    await vitrine.fromMenu(vitrine.texts.app.share)
     await expect(page.getByRole('button', { name: vitrine.texts.share.copy })).toBeEnabled()
     const shared = await now()
     await page.waitForTimeout(1_000)

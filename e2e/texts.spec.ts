@@ -57,7 +57,7 @@ const prose = /^(?!kube-|etcd|kubectl)[A-Z][a-z]+ (?:[a-z]+ ){1,}[a-z]+/
 async function expectChinese(vitrine: VitrinePage, where: string): Promise<void> {
   expect((await wordsOf(vitrine)).length, where).toBeGreaterThan(30)
   // The English switch is named in its own language; a host's role is a word of the protocol.
-  const known = ['EN', 'node']
+  const known = ['English', 'node']
   const isForeign = (text: string): boolean =>
     (english.has(text) && !known.includes(text)) || prose.test(text)
   // React Flow shows its own English labels for a moment, until it has read ours.
@@ -98,7 +98,7 @@ test('in Chinese every text of the page is Chinese', async ({ open }) => {
   await vitrine.kubectl('kubectl get nodes')
   await expectChinese(vitrine, 'terminal')
   for (const dialog of [texts.app.help, texts.app.share]) {
-    await vitrine.button(dialog).click()
+    await vitrine.fromMenu(dialog)
     await expect(page.getByRole('dialog').getByRole('heading', { level: 3 }).first()).toBeVisible()
     await expectChinese(vitrine, dialog)
     await page.keyboard.press('Escape')
@@ -107,7 +107,7 @@ test('in Chinese every text of the page is Chinese', async ({ open }) => {
 
 test('the language is switched on the page, all at once, and is remembered', async ({ page, open }) => {
   const vitrine = await open()
-  await vitrine.button('中文').click()
+  await vitrine.fromMenu('中文')
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
   await expectChinese(vitrine, 'after the switch')
   await page.goto('./')

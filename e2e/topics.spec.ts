@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test'
 import { catalogues } from '../src/ui/i18n/catalogue.ts'
 import { expectAccessible, expectNoFaults } from './accessible.ts'
 import { serveInFolder } from './static-host.ts'
-import { expect, literally, test } from './vitrine-page.ts'
+import { expect, literally, test, VitrinePage } from './vitrine-page.ts'
 
 const { en, 'zh-CN': chinese } = catalogues
 
@@ -21,22 +21,18 @@ test('a question on the start page leads to its topic, and from there to the mom
 }) => {
   const requests = requestsOf(page)
   await page.goto('./?lang=en')
-  const search = page.getByRole('combobox', { name: en.topics.search })
-  await expect(search).toBeVisible()
   await page.evaluate(() => window.vitrine!.ready)
-  const isOfSearch = (path: string): boolean => /\/(course-index|search)-[\w-]{8}\.js$/.test(path)
+  const isOfSearch = (path: string): boolean => /\/(course-index|search-dialog)-[\w-]{8}\.js$/.test(path)
   const before = requests.filter(isOfSearch).length
 
+  const search = await new VitrinePage(page, 'en').openSearch()
   await search.pressSequentially('what is a taint')
   const options = page.getByRole('listbox').getByRole('option')
   await expect(options.first()).toContainText('Taint and toleration')
   // The library and the texts come only now.
   expect(requests.filter(isOfSearch).length).toBeGreaterThanOrEqual(before + 2)
   await expectAccessible(page)
-  await page.keyboard.press('Escape')
-  await expect(options).toHaveCount(0)
 
-  await search.click()
   await page.keyboard.press('Enter')
   const card = page.getByRole('article', { name: 'Taint and toleration' })
   await expect(card.getByRole('link', { name: en.topics.docs })).toHaveAttribute(
@@ -56,7 +52,7 @@ test('a question on the start page leads to its topic, and from there to the mom
 test('on a phone, Chinese without spaces finds a step, and nonsense is answered', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto('./?lang=zh-CN')
-  const search = page.getByRole('combobox', { name: chinese.topics.search })
+  const search = await new VitrinePage(page, 'zh-CN').openSearch()
   await search.fill('火锅')
   await expect(page.getByText(chinese.topics.nothing('火锅'))).toBeVisible()
   await search.fill('存活探针失败会怎样')
@@ -86,7 +82,7 @@ test('a term has one text: on hover, on focus, and in the help', async ({ page, 
   await page.keyboard.press('Tab')
   await expect(explanation.filter({ hasText: 'NoSchedule' })).toBeVisible()
 
-  await vitrine.button(en.app.help).click()
+  await vitrine.fromMenu(en.app.help)
   const help = page.getByRole('dialog')
   await help.getByRole('combobox').fill('toleration')
   await help.getByRole('option').first().click()
@@ -158,7 +154,7 @@ test('the static pages are read without JavaScript below any path, and the live 
   await expectNoFaults(live, 'html', false, 'light')
   await live.getByRole('link', { name: en.topics.pages.play }).first().click()
   await live.waitForURL(/scenario=probes/)
-  await expect(live.getByRole('button', { name: en.lesson.playByItself })).toBeVisible()
+  await expect(new VitrinePage(live, 'en').goOn).toBeVisible()
   await withScripts.close()
   await host.close()
 })

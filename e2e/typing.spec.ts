@@ -7,7 +7,7 @@ import { expect, test } from './vitrine-page.ts'
 
 /**
  * One example of each kind of clickable thing, by its class, or by its name if it has no class. Leaves out the way back to the
- * lesson, which ends the task, and the ways to the two editors, where the user types text.
+ * lesson, which ends the task, and the ways to the editor and the search, where the user types text.
  */
 const kindsOfThings = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
@@ -23,7 +23,9 @@ const kindsOfThings = (page: Page): Promise<string[]> =>
       const kind = `${thing.tagName} ${thing.getAttribute('class') ?? ''} ${isSimple ? name : ''}`
       if (
         isSeen &&
-        !thing.closest('[inert], .column-back, .terminal-replay, .editor-button, [data-tab="yaml"]') &&
+        !thing.closest(
+          '[inert], .column-back, .terminal-replay, [aria-keyshortcuts="Control+K"], [data-tab="yaml"]',
+        ) &&
         !kinds.has(kind)
       )
         kinds.set(kind, thing)

@@ -7,6 +7,7 @@ import type { Language } from '../src/kernel/localized-text.ts'
 import type { ClusterState } from '../src/session/protocol/page-api.ts'
 import type { RowPage, RowQuery } from '../src/session/protocol/views.ts'
 import { catalogues } from '../src/ui/i18n/catalogue.ts'
+import type { ViewName } from '../src/ui/store/mode.ts'
 import { isSettled } from './accessible.ts'
 
 export const languages: readonly Language[] = ['en', 'zh-CN']
@@ -36,10 +37,38 @@ export class VitrinePage {
     return this.page.getByRole('alert')
   }
 
-  /** Switches the language with the header's button. */
+  // ── the header ────────────────────────────────────────────────────────────────────────────────────────────────
+
+  get header(): Locator {
+    return this.page.getByRole('banner')
+  }
+
+  /** Opens the header's menu, and chooses the entry whose label begins so. */
+  async fromMenu(label: string): Promise<void> {
+    await this.header.getByRole('button', { name: this.texts.app.menu, exact: true }).click()
+    const name = new RegExp(`^${literally(label).source}(?=\\s|$)`)
+    await this.page.getByRole('menuitem', { name }).or(this.page.getByRole('menuitemradio', { name })).click()
+  }
+
+  showView(view: ViewName): Promise<void> {
+    return this.fromMenu(this.texts.app.views[view])
+  }
+
+  /** Opens the search, and returns its field. */
+  async openSearch(): Promise<Locator> {
+    await this.header.getByRole('button', { name: this.texts.app.search, exact: true }).click()
+    const field = this.page.getByRole('combobox', { name: this.texts.topics.search })
+    await expect(field).toBeFocused()
+    return field
+  }
+
+  /** Switches the language: in the header's menu, or with the start page's button. */
   async inOtherLanguage(): Promise<VitrinePage> {
     const { chinese, english } = this.texts.app
-    await this.button(this.language === 'en' ? chinese : english).click()
+    const label = this.language === 'en' ? chinese : english
+    await expect(this.header).toBeVisible()
+    if (await this.button(label).isVisible()) await this.button(label).click()
+    else await this.fromMenu(label)
     const other = this.language === 'en' ? 'zh-CN' : 'en'
     await expect(this.page.locator('html')).toHaveAttribute('lang', other)
     return new VitrinePage(this.page, other)
@@ -159,11 +188,12 @@ export class VitrinePage {
 
   // ── the lab: the clock and the tools ──────────────────────────────────────────────────────────────────────────
 
-  /** Opens the lab with the header's button, unless it is already open. */
+  /** Takes a lesson's cluster to the lab, unless it is already there. */
   async toLab(): Promise<void> {
     await expect(this.stage).toBeVisible()
-    const toLab = this.button(this.texts.app.lab)
-    if (await toLab.isVisible()) await toLab.click()
+    const isInLesson =
+      (await this.state()).lesson != null && (await this.page.locator('.lab-bar').count()) === 0
+    if (isInLesson && (await this.header.isVisible())) await this.fromMenu(this.texts.app.takeToLab)
     await expect(this.page.getByRole('button', { name: this.texts.timeline.settings })).toBeVisible()
   }
 

@@ -1,13 +1,15 @@
 // A Vite plugin. `…/course-index.ts?language=en&index` is the course's index in one language, and `…&documents` what the search
-// looks through. The page imports each when it needs it, so neither counts against its first load. `…?terms` has the
-// few words that the start page shows below the lessons' titles. `…/path.ts?language=en&stops` is the index of the path.
+// looks through. The page imports each when it needs it, so neither counts against its first load. `…/path.ts?language=en&stops` is
+// the index of the path.
 
 import type { Plugin } from 'vite'
 import type { Language } from '../../../src/kernel/localized-text.ts'
 import { topics as english } from '../../../src/ui/i18n/en/topics.ts'
 import { topics as chinese } from '../../../src/ui/i18n/zh-CN/topics.ts'
-import type { CourseIndex, LessonTerms } from '../../../src/ui/topics/course-index.ts'
+import { stopNamed } from '../../../src/ui/path/path.ts'
+import type { CourseIndex } from '../../../src/ui/topics/course-index.ts'
 import type { SearchDocument } from '../../../src/ui/topics/search.ts'
+import { SITE_PAGES } from '../../../src/ui/topics/site-pages.ts'
 import { moduleOf } from '../scenario-modules.ts'
 import { pathIndexOf } from './path-index.ts'
 import type { Course } from './read-course.ts'
@@ -76,7 +78,7 @@ function documentsOf({ topics, lessons, exercises }: Course, language: Language)
             key: name,
             title: title[language],
             note: `${texts.lesson(at + 1)} · ${shown(own)}`,
-            names: own.flatMap(namesOf),
+            names: [...Object.values(stopNamed(name)?.name ?? {}), ...own.flatMap(namesOf)],
             text: [about, ...recap.map(({ text }) => text)].map((text) => text[language]).join('\n'),
           },
           ...(experiment === undefined ? [] : [experiment]).map(
@@ -114,23 +116,20 @@ function documentsOf({ topics, lessons, exercises }: Course, language: Language)
         text: `${description[language]}\n${closing[language]}`,
       }
     }),
+    ...SITE_PAGES.map(
+      ({ query, title, note, names }): SearchDocument => ({
+        kind: 'page',
+        key: query,
+        title: title[language],
+        note: note[language],
+        names: [...Object.values(title), ...names],
+        text: '',
+      }),
+    ),
   ]
 }
 
-/** As many terms as fit below a lesson's title. */
-const MAX_TERMS = 3
-
-/** For each lesson, the names of its first topics. */
-const termsOf = ({ lessons, topics }: Course): LessonTerms =>
-  Object.fromEntries(
-    lessons.map(({ name }) => [
-      name,
-      topics.flatMap((topic) => (topic.lesson === name ? [topic.name] : [])).slice(0, MAX_TERMS),
-    ]),
-  )
-
 function requested(course: Course, query: URLSearchParams): unknown {
-  if (query.has('terms')) return termsOf(course)
   const language = query.get('language') === 'en' ? 'en' : 'zh-CN'
   if (query.has('stops')) return pathIndexOf(course, language)
   return query.has('documents') ? documentsOf(course, language) : indexOf(course, language)
@@ -139,7 +138,7 @@ function requested(course: Course, query: URLSearchParams): unknown {
 export const courseModules = (): Plugin => ({
   name: 'vitrine:course-modules',
   load: {
-    filter: { id: /\/src\/ui\/(topics\/course-index|path\/path)\.ts\?(language=|terms)/ },
+    filter: { id: /\/src\/ui\/(topics\/course-index|path\/path)\.ts\?language=/ },
     async handler(id) {
       for (const file of courseFiles()) this.addWatchFile(file)
       const value = requested(await readCourse(), new URLSearchParams(id.slice(id.indexOf('?'))))

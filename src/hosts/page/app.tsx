@@ -9,6 +9,7 @@ import { useIsStoryShown } from '../../features/practice/ui/incident/story-place
 import { useIsBand } from '../../ui/architecture/use-is-band.ts'
 import { Button } from '../../ui/design/controls/button.tsx'
 import { Guard } from '../../ui/design/guard.tsx'
+import { ViewTabs } from '../../ui/header/view-tabs.tsx'
 import { useTexts, useTranslated } from '../../ui/i18n/use-texts.ts'
 import { runKeyCommand } from '../../ui/keyboard/actions.ts'
 import { shortcut } from '../../ui/keyboard/keys.ts'
@@ -17,7 +18,6 @@ import { useDocumentAttributes } from '../../ui/page-frame/document-attributes.t
 import { Notices } from '../../ui/page-frame/notices.tsx'
 import { openNotes } from '../../ui/page-frame/open-notes.ts'
 import { CommandBar } from '../../ui/panels/index.ts'
-import { PanelSlotsContext } from '../../ui/panels/shared/panel-slots.ts'
 import { useHasIncident, usePractice } from '../../ui/store/exercise.ts'
 import { openDialog, setPresent, useMode } from '../../ui/store/mode.ts'
 import { useSettings } from '../../ui/store/settings.ts'
@@ -30,12 +30,12 @@ import { ApplicationTab } from './application-tab.tsx'
 import { BarStrip, useLessonBar } from './bar-strip.tsx'
 import { ClickerButton, Column, CreationPanel, PastNotice } from './column.tsx'
 import { ArchitectureView, loadApplication } from './diagram-views.ts'
-import { Dialog, DialogPanel } from './dialog-panel.tsx'
+import { Dialog } from './dialog-panel.tsx'
 import { Failure, HostFailed, PageFailed } from './failure.tsx'
 import { Header } from './header.tsx'
+import { LabBar } from './lab-bar.tsx'
 import { LastCommand } from './last-command.tsx'
 import { DropLayer, OwnFilesScreen } from './own-files-parts.ts'
-import { panelSlots } from './panel-slots.ts'
 import { Transcript } from './transcript.tsx'
 
 const IncidentScene = lazy(() =>
@@ -104,6 +104,7 @@ function MainView() {
 
 /** Without words, which would have to be large. Escape and a key with Alt do the same. */
 function LeavePresent() {
+  const canChooseView = usePractice() === null
   const texts = useTexts()
   return (
     <div className="leave-present">
@@ -138,6 +139,7 @@ function LeavePresent() {
           <path d="M8 10V2M5 4.5 8 1.8 11 4.5M4 7.5H3V14h10V7.5h-1" />
         </svg>
       </Button>
+      {canChooseView ? <ViewTabs /> : null}
     </div>
   )
 }
@@ -151,9 +153,7 @@ function Title() {
 
 export const App = () => (
   <Guard fallback={() => <PageFailed />}>
-    <PanelSlotsContext value={panelSlots}>
-      <Page />
-    </PanelSlotsContext>
+    <Page />
   </Guard>
 )
 
@@ -214,6 +214,7 @@ function Page() {
         data-tools={isLab || isPractising || (typing && bar === null)}
         data-practice={isPractising ? (hasMap ? 'map' : 'terminal') : undefined}
       >
+        {opened && isLab && !embed && !present && draft === null ? <LabBar /> : null}
         <div className="stage-place">
           {embed || present ? <Title /> : null}
           <Suspense fallback={null}>
@@ -241,7 +242,6 @@ function Page() {
         </Suspense>
       </main>
       <Transcript />
-      <DialogPanel />
       <Suspense fallback={null}>
         {dropScreen || (opened && !teaches && !isPractising) ? <DropLayer /> : null}
       </Suspense>

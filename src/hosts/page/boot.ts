@@ -19,6 +19,7 @@ import {
   parseAddress,
   START_CLUSTER,
 } from '../../ui/page-frame/page-address.ts'
+import { pathIndex } from '../../ui/path/path-index.ts'
 import { stepReached } from '../../ui/path/progress.ts'
 import { useProgress } from '../../ui/path/progress-store.ts'
 import { recordProgress } from '../../ui/path/record-progress.ts'
@@ -49,6 +50,7 @@ export async function boot(startHost: () => HostConnection): Promise<ComponentTy
   const address = firstAddress()
   if (address.language !== null) overrideSettings({ language: address.language })
   const course = asksForNothing(address)
+  const isSidePage = course && (address.teach || address.test)
   const isList = address.exercises !== null && address.exercise === null
   useMode.setState({
     view: address.view,
@@ -57,7 +59,7 @@ export async function boot(startHost: () => HostConnection): Promise<ComponentTy
     attached: address.attached,
     experiment: address.experiment,
     dropScreen: address.application === 'new' && sharedOrKept(address) === null,
-    course: address.notes || address.results || isList || address.exam !== null,
+    course: address.notes || address.results || isSidePage || isList || address.exam !== null,
   })
   if (address.marks) return (await import('../../ui/marks/gallery.tsx')).Gallery
   const page = address.experiment
@@ -81,7 +83,9 @@ export async function boot(startHost: () => HostConnection): Promise<ComponentTy
                   (await import('../../features/practice/ui/exercise/exercises-page.tsx')).ExercisesPage,
               )
             : course
-              ? showCourse(startHost)
+              ? isSidePage
+                ? showSidePage(address)
+                : showCourse(startHost)
               : showCluster(address, startHost())
   const { app } = await loadTexts(useSettings.getState().language)
   for (const problem of address.problems) notify(explain(problem, app))
@@ -92,7 +96,9 @@ export async function boot(startHost: () => HostConnection): Promise<ComponentTy
 function firstAddress(): PageAddress {
   const query = new URLSearchParams(window.location.search)
   const given = parseAddress(window.location.search, window.location.hash)
-  const isStartPage = asksForNothing({ ...given, embed: false }) && !given.notes && !given.results
+  const isStartPage =
+    asksForNothing({ ...given, embed: false }) &&
+    ![given.notes, given.results, given.teach, given.test].includes(true)
   if (!hasPackedLesson || !isStartPage || query.has(START_PAGE)) return given
   query.set('file', PACKED_LESSON)
   window.history.replaceState(null, '', pageWith(query))
@@ -159,8 +165,21 @@ async function showPractice(
   return page
 }
 
+/** Shows "Teach with it" or "Test yourself", with all its texts at once. */
+async function showSidePage({ teach }: PageAddress): Promise<ComponentType> {
+  const { language } = useSettings.getState()
+  const page = teach
+    ? import('./side-pages/teach-page.tsx').then(({ TeachPage }) => TeachPage)
+    : import('./side-pages/test-page.tsx').then(({ TestPage }) => TestPage)
+  installAutomation(page.then(() => {}))
+  await (teach ? lateTexts(language) : pathIndex(language))
+  return page
+}
+
 async function showCourse(startHost: () => HostConnection): Promise<ComponentType> {
   const page = import('./start-page/start-page.tsx')
+  // Short names would stand in for the titles, and the page would shift when those come.
+  const titles = pathIndex(useSettings.getState().language).catch(() => null)
   // The simulation starts while the page loads, so that switches respond soon after the stored frame is shown.
   connect(startHost())
   watchDrops()
@@ -170,7 +189,7 @@ async function showCourse(startHost: () => HostConnection): Promise<ComponentTyp
   opened
     .then(fetchOtherLanguages, (error: unknown) => useView.setState({ lost: reasonOf(error) }))
     .then(keepForOffline)
-  const { StartPage, showStoredCluster } = await page
+  const [{ StartPage, showStoredCluster }] = await Promise.all([page, titles])
   showStoredCluster()
   offerLab({
     load: async () => (await import('./app.tsx')).App,

@@ -9,7 +9,10 @@ import { create } from 'zustand'
 import { ReportPage } from '../../features/lab/ui/rehearsals/lazy-page.ts'
 import { ExperimentPage } from '../../features/lessons/ui/experiment/lazy-page.ts'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
+import { PanelSlotsContext } from '../../ui/panels/shared/panel-slots.ts'
 import { useMode } from '../../ui/store/mode.ts'
+import { DialogPanel } from './dialog-panel.tsx'
+import { panelSlots } from './panel-slots.ts'
 
 interface Offer {
   readonly load: () => Promise<ComponentType>
@@ -44,7 +47,18 @@ function Loading() {
   )
 }
 
-export function ShownPage({ first }: { readonly first: ComponentType }) {
+interface Props {
+  readonly first: ComponentType
+}
+
+export const ShownPage = ({ first }: Props) => (
+  <PanelSlotsContext value={panelSlots}>
+    <CurrentPage first={first} />
+    <DialogPanel />
+  </PanelSlotsContext>
+)
+
+function CurrentPage({ first }: Props) {
   const Page = useLab(({ lab }) => lab) ?? first
   const isReport = useMode(({ report }) => report)
   const isExperiment = useMode(({ experiment }) => experiment)

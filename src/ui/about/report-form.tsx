@@ -1,5 +1,6 @@
 // Shows the report of a mistake. It leaves the page only when the reader copies it, or follows the link to a new issue.
 
+import './about.css'
 import { useEffect, useRef, useState } from 'react'
 import { Button, ButtonLink } from '../design/controls/button.tsx'
 import { Card } from '../design/controls/card.tsx'

@@ -10,13 +10,11 @@ export function useDocumentAttributes(): void {
   const { app } = useTexts()
   const { language, theme, sizes } = useSettings()
   const { present, embed } = useMode()
-  const isSystemDark = useSystemDark()
-  const isIncident = useIsIncident()
-  const dark = isSystemDark || isIncident
+  const system = useSystemTheme()
   useLayoutEffect(() => {
     const root = document.documentElement
     root.lang = language
-    root.dataset.theme = theme === 'auto' ? (dark ? 'dark' : 'light') : theme
+    root.dataset.theme = theme === 'auto' ? system : theme
     root.dataset.present = String(present)
     root.dataset.embed = String(embed)
     root.style.setProperty('--column-width', `${sizes.column}px`)
@@ -24,10 +22,12 @@ export function useDocumentAttributes(): void {
     root.style.setProperty('--dock-with-tool-height', `${sizes.dockWithTool}px`)
     root.style.setProperty('--tool-width', `${sizes.tool}px`)
     document.title = `${app.name} · ${app.tagline}`
-  }, [language, theme, dark, present, embed, sizes, app])
+  }, [language, theme, system, present, embed, sizes, app])
 }
 
-function useSystemDark(): boolean {
+/** The theme of a reader who has chosen none: the system's, and the dark one during an incident. */
+export function useSystemTheme(): 'light' | 'dark' {
+  const isIncident = useIsIncident()
   const [dark, setDark] = useState(() => window.matchMedia('(prefers-color-scheme: dark)').matches)
   useEffect(() => {
     const query = window.matchMedia('(prefers-color-scheme: dark)')
@@ -35,5 +35,5 @@ function useSystemDark(): boolean {
     query.addEventListener('change', follow)
     return () => query.removeEventListener('change', follow)
   }, [])
-  return dark
+  return dark || isIncident ? 'dark' : 'light'
 }

@@ -48,6 +48,10 @@ export interface PageAddress {
   readonly notes: boolean
   /** True for the page that reads results of students. */
   readonly results: boolean
+  /** True for the page "Teach with it". */
+  readonly teach: boolean
+  /** True for the page "Test yourself". */
+  readonly test: boolean
   /** True for the developers' page with all marks. */
   readonly marks: boolean
   readonly shared: string | null
@@ -150,6 +154,8 @@ export function parseAddress(search: string, hash: string): PageAddress {
     attached: flag('attached'),
     notes: flag('notes'),
     results: flag('results'),
+    teach: flag('teach'),
+    test: flag('test'),
     marks: flag('marks'),
     shared: hash.length > 1 ? (new URLSearchParams(hash.slice(1)).get('did') ?? hash.slice(1)) : null,
     problems,

@@ -28,7 +28,9 @@ const help = lazy(() => import('./help/help-panel.tsx').then(({ HelpPanel }) => 
 const share = lazy(() =>
   import('./share/share-panel.tsx').then(({ SharePanel }) => ({ default: SharePanel })),
 )
-
+const mistake = lazy(() =>
+  import('./mistake/mistake-panel.tsx').then(({ MistakePanel }) => ({ default: MistakePanel })),
+)
 const test = lazy(() => import('./test/test-panel.tsx').then(({ TestPanel }) => ({ default: TestPanel })))
 
 /** Takes the terminal's place, and so has its id. */
@@ -51,4 +53,5 @@ export const panels: readonly Panel[] = checkPanels([
   { id: 'test', place: 'dialog', title: (texts) => texts.app.copyTest, component: test },
   { id: 'faults-dialog', place: 'dialog', title: (texts) => texts.faults.title, component: faults },
   { id: 'help', place: 'dialog', title: (texts) => texts.app.help, component: help },
+  { id: 'mistake', place: 'dialog', title: (texts) => texts.app.reportMistake, component: mistake },
 ])

@@ -38,24 +38,25 @@ export interface PathIndex {
   readonly morePractice: readonly PracticeEntry[]
 }
 
-export const pathIndex = loadOnce<PathIndex>({
-  en: async () => (await import('./path.ts?language=en&stops')).default,
-  'zh-CN': async () => (await import('./path.ts?language=zh-CN&stops')).default,
-})
-
 // cache: a component that appears later has its titles in its first frame.
 const loaded = new Map<Language, PathIndex>()
+
+function keep(language: Language, { default: index }: { readonly default: PathIndex }): PathIndex {
+  loaded.set(language, index)
+  return index
+}
+
+export const pathIndex = loadOnce<PathIndex>({
+  en: async () => keep('en', await import('./path.ts?language=en&stops')),
+  'zh-CN': async () => keep('zh-CN', await import('./path.ts?language=zh-CN&stops')),
+})
 
 /** Null until the index is loaded, and if it can't be. The stops' short names stand in for their titles meanwhile. */
 export function usePathIndex(): PathIndex | null {
   const language = useLanguage()
   const [, setIndex] = useState<PathIndex | null>(null)
   useEffect(() => {
-    const show = (index: PathIndex): void => {
-      loaded.set(language, index)
-      setIndex(index)
-    }
-    pathIndex(language).then(show, () => undefined)
+    pathIndex(language).then(setIndex, () => undefined)
   }, [language])
   return loaded.get(language) ?? null
 }

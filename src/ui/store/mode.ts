@@ -41,7 +41,7 @@ export interface Mode {
   readonly blank: boolean
   /** The panel id of the drawer's open tab. */
   readonly drawerTab: string | null
-  /** The panel id of the open dialog. */
+  /** The open dialog: a panel's id, or the name of a popup of the header. */
   readonly dialog: string | null
   /** The speed that the user selected while the clock was paused. The host takes it only with the next play. */
   readonly wantedSpeed: number | null
@@ -76,6 +76,11 @@ export const useMode = create<Mode>(() => ({
 export const setLab = (lab: boolean): void => useMode.setState({ lab })
 export const setPresent = (present: boolean): void => useMode.setState({ present, blank: false })
 export const openDialog = (dialog: string | null): void => useMode.setState({ dialog })
+
+/** Leaves a dialog open that has taken this one's place. */
+export function closeDialog(dialog: string): void {
+  if (useMode.getState().dialog === dialog) openDialog(null)
+}
 
 /** Opens a tab of the drawer. With `focus`, focuses the panel's `[data-autofocus]`, or else the panel itself. */
 export function openDrawerTab(panel: string, options: { readonly focus: boolean }): void {

@@ -8,8 +8,3 @@ declare module '*&documents' {
   const documents: readonly import('./search.ts').SearchDocument[]
   export default documents
 }
-
-declare module '*?terms' {
-  const terms: import('./course-index.ts').LessonTerms
-  export default terms
-}

@@ -1,8 +1,6 @@
 // The topics, lessons and exercises of the course in one language, with the links between them. The build makes this index from
 // `texts/`, the scenarios and the exercises (scripts/build/course/). The page and the static pages both read it.
 
-import type { LocalizedText } from '../../kernel/localized-text.ts'
-
 /** A term of Kubernetes with its only explanation. */
 export interface Topic {
   readonly id: string
@@ -44,9 +42,6 @@ export interface CourseIndex {
   readonly lessons: readonly LessonEntry[]
   readonly exercises: readonly ExerciseEntry[]
 }
-
-/** For each lesson's name, the terms by which people look it up. */
-export type LessonTerms = Readonly<Record<string, readonly LocalizedText[]>>
 
 /** The first step of each lesson. It has no milestone. */
 const OPENING = 'opening'

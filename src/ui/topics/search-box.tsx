@@ -1,11 +1,10 @@
-// The search of the start page and the help: a combobox, and below it the results or the chosen topic. The search library and
-// the texts to search are loaded when the field is first used.
+// The search of the header and the help: a combobox, and below it the results or the chosen topic. The texts to search are loaded
+// when the field is first used.
 
 import './topics.css'
 import { Autocomplete } from '@base-ui/react/autocomplete'
-import { Suspense, useEffect, useMemo, useRef, useState } from 'react'
+import { Suspense, useEffect, useMemo, useState } from 'react'
 import type { Language } from '../../kernel/localized-text.ts'
-import { Card } from '../design/controls/card.tsx'
 import { Input } from '../design/controls/field.tsx'
 import { Sentence } from '../design/sentence.tsx'
 import { loadOnce } from '../i18n/load-texts.ts'
@@ -14,14 +13,12 @@ import { addressOfLink, openLink } from '../page-frame/pasted-link.ts'
 import { addressWith } from '../store/address-with.ts'
 import { exerciseParameters, experimentParameters, stepParameters } from './course-index.ts'
 import type { Search, SearchDocument } from './search.ts'
+import { asksFor, createSearch } from './search.ts'
 import { TopicCard } from './topic-card.tsx'
 
-async function searchIn(
+const searchIn = async (
   documents: Promise<{ readonly default: readonly SearchDocument[] }>,
-): Promise<Search> {
-  const [{ createSearch }, loaded] = await Promise.all([import('./search.ts'), documents])
-  return createSearch(loaded.default)
-}
+): Promise<Search> => createSearch((await documents).default)
 
 const sources: Readonly<Record<Language, () => Promise<Search>>> = {
   en: () => searchIn(import('./course-index.ts?language=en&documents')),
@@ -47,53 +44,61 @@ function useSearch(isWanted: boolean): Search | 'loading' | 'failed' {
   return search
 }
 
-/** A pasted link is the only result. Its key is its address for this page. */
-type Result = SearchDocument | (Pick<SearchDocument, 'key' | 'title' | 'note'> & { readonly kind: 'link' })
+/** Something that the page offers besides the course, such as an entry of its menu. */
+interface Action {
+  readonly label: string
+  run(): void
+}
+
+type Result =
+  | SearchDocument
+  | (Pick<SearchDocument, 'key' | 'title' | 'note'> &
+      Pick<Action, 'run'> & { readonly kind: 'link' | 'action' })
+
+const NO_ACTIONS: readonly Action[] = []
 
 function addressOf({ kind, key }: SearchDocument): string {
   if (kind === 'exercise' || kind === 'incident') return addressWith(exerciseParameters(key))
+  if (kind === 'page') return addressWith(Object.fromEntries(new URLSearchParams(key)))
   if (kind === 'experiment') return addressWith(experimentParameters(key))
   const [scenario = '', step] = key.split('/')
   return addressWith(step === undefined ? { scenario } : stepParameters(scenario, step))
 }
 
-export function SearchBox() {
+export function SearchBox({ actions = NO_ACTIONS }: { readonly actions?: readonly Action[] }) {
   const { topics: texts, singleFile } = useLateTexts()
-  const box = useRef<HTMLElement>(null)
   const [query, setQuery] = useState('')
   const [topic, setTopic] = useState<string | null>(null)
-  const [isOpen, setOpen] = useState(false)
-  const search = useSearch(isOpen)
+  const [isUsed, setUsed] = useState(false)
+  const search = useSearch(isUsed)
+  const found = useMemo(() => (typeof search === 'string' ? [] : search(query)), [search, query])
   const results = useMemo((): readonly Result[] => {
     const key = addressOfLink(query)
-    if (key !== null) return [{ kind: 'link', key, title: singleFile.openLink, note: singleFile.linkNote }]
-    return typeof search === 'string' ? [] : search(query)
-  }, [search, query, singleFile])
-  const isListed = isOpen && topic === null && query.trim() !== ''
-  useEffect(() => {
-    const closeOutside = ({ target }: Event): void => {
-      if (target instanceof Node && box.current?.contains(target) === false) setOpen(false)
-    }
-    const closeByKey = (event: KeyboardEvent): void => {
-      if (event.key !== 'Escape' || event.isComposing) return
-      if (box.current?.contains(document.activeElement)) box.current.querySelector('input')?.focus()
-      setOpen(false)
-    }
-    // On `click`, the list has already gone with the option that was pressed.
-    document.addEventListener('pointerup', closeOutside)
-    document.addEventListener('keydown', closeByKey, true)
-    return () => {
-      document.removeEventListener('pointerup', closeOutside)
-      document.removeEventListener('keydown', closeByKey, true)
-    }
-  }, [])
+    // A pasted link is the only result.
+    if (key !== null)
+      return [
+        {
+          kind: 'link',
+          key,
+          title: singleFile.openLink,
+          note: singleFile.linkNote,
+          run: () => openLink(key),
+        },
+      ]
+    const offered = actions
+      .filter(({ label }) => asksFor(query, label))
+      .map(({ label, run }): Result => ({ kind: 'action', key: label, title: label, note: '', run }))
+    // A term comes before a view of the same name.
+    return found[0]?.kind === 'topic' ? [found[0], ...offered, ...found.slice(1)] : [...offered, ...found]
+  }, [found, query, actions, singleFile])
+  const isListed = topic === null && query.trim() !== ''
   const choose = (result: Result): void => {
-    if (result.kind === 'link') openLink(result.key)
+    if ('run' in result) result.run()
     else if (result.kind === 'topic') setTopic(result.key)
     else window.location.assign(addressOf(result))
   }
   return (
-    <search ref={box} className="search">
+    <search className="search">
       <Autocomplete.Root
         inline
         open
@@ -107,7 +112,6 @@ export function SearchBox() {
           if (reason === 'item-press' || reason === 'escape-key') return
           setQuery(value)
           setTopic(null)
-          setOpen(true)
         }}
       >
         <svg viewBox="0 0 20 20" aria-hidden="true">
@@ -118,17 +122,14 @@ export function SearchBox() {
           aria-label={texts.search}
           aria-expanded={isListed && results.length > 0}
           placeholder={texts.searchFor}
-          onFocus={() => setOpen(true)}
-          onClick={() => {
-            setOpen(true)
-            setTopic(null)
-          }}
+          onFocus={() => setUsed(true)}
+          onClick={() => setTopic(null)}
         />
-        <Card floats className="search-panel" hidden={!isListed && (!isOpen || topic === null)}>
+        <div className="search-panel" hidden={!isListed && topic === null}>
           <Autocomplete.List aria-label={texts.results} hidden={!isListed || results.length === 0}>
             {(result: Result) => (
               <Autocomplete.Item
-                key={`${result.kind} ${result.key}`}
+                key={`${result.kind} ${result.key} ${result.title}`}
                 className="search-result"
                 value={result}
                 onClick={() => choose(result)}
@@ -153,7 +154,7 @@ export function SearchBox() {
               {topic === null ? null : <TopicCard id={topic} />}
             </Suspense>
           </div>
-        </Card>
+        </div>
       </Autocomplete.Root>
     </search>
   )

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import english from './course-index.ts?language=en&documents'
 import chinese from './course-index.ts?language=zh-CN&documents'
-import { createSearch, wordsOf } from './search.ts'
+import { asksFor, createSearch, wordsOf } from './search.ts'
 
 const searches = { en: createSearch(english), 'zh-CN': createSearch(chinese) }
 
@@ -43,6 +43,37 @@ describe.each(['en', 'zh-CN'] as const)('in %s', (language) => {
     expect(found(language, query)[0]).toBe(`topic ${topic}`)
   })
 
+  test.each([
+    ['my progress', '我的进度', 'progress=1'],
+    ['where is my progress?', '查看我的进度', 'progress=1'],
+    ['lab', '实验室', 'scenario=lab'],
+    ['run my own YAML', '运行自己的 YAML', 'scenario=lab&application=new'],
+    ['for teachers', '给老师', 'teach=1'],
+    ['how do I share a link?', '怎么分享链接', 'teach=1'],
+    ['use it offline', '离线使用', 'teach=1'],
+    ['CKAD exam', '考试', 'exam=developer'],
+    ['exercises', '练习', 'test=1'],
+  ])('%s finds its page first', (en, zh, page) => {
+    expect(found(language, language === 'en' ? en : zh)[0]).toBe(`page ${page}`)
+  })
+
+  test.each([
+    ['how to use kubectl', 'kubectl 怎么用', 'first-commands'],
+    ['kubectl tutorial', 'kubectl入门', 'first-commands'],
+    ['how to write yaml', 'YAML 怎么写', 'first-yaml'],
+    ['How do I use a ConfigMap?', '如何使用ConfigMap', 'configuration'],
+    ['learn Ingress', 'Ingress 教程', 'ingress'],
+  ])('%s finds a lesson first', (en, zh, lesson) => {
+    expect(found(language, language === 'en' ? en : zh)[0]).toBe(`lesson ${lesson}`)
+  })
+
+  test.each(['yaml', 'cluster', 'rollout progress deadline', 'download an image'])(
+    '%s is about the course',
+    (query) => {
+      expect(found(language, query)[0]).not.toMatch(/^page/)
+    },
+  )
+
   test('a term finds steps, and an exercise whose title lacks it', () => {
     const results = found(language, 'HPA')
     expect(results).toContain('exercise scheduling/friday-is-the-big-sale')
@@ -52,6 +83,16 @@ describe.each(['en', 'zh-CN'] as const)('in %s', (language) => {
   test.each(['', ' ?! ', 'what is the', 'qqqzzzxxx', '火锅'])('"%s" finds nothing', (query) => {
     expect(found(language, query)).toEqual([])
   })
+})
+
+test.each([
+  ['share', 'Share or save…', true],
+  ['dark', 'Dark theme', true],
+  ['主题', '深色主题', true],
+  ['cluster', 'Take this cluster to the lab', false],
+  ['how is a packet routed between nodes', 'Packet', false],
+])('"%s" asks for the entry "%s": %s', (query, label, isAsked) => {
+  expect(asksFor(query, label)).toBe(isAsked)
 })
 
 test('Chinese is split without spaces, and apart from Latin words', () => {

@@ -1,13 +1,13 @@
-// Finds topics, lessons, experiments, steps and exercises for a word or a whole question, in English and in Chinese. MiniSearch ranks them;
-// this file says what a word is, and how many results of each kind are shown.
+// Finds topics, lessons, experiments, steps, exercises and pages for a word or a whole question, in English and in Chinese. MiniSearch
+// ranks them; this file says what a word is, which kind answers which question, and how many results of each kind are shown.
 
 import MiniSearch from 'minisearch'
 
-export type SearchKind = 'topic' | 'lesson' | 'experiment' | 'step' | 'exercise' | 'incident'
+export type SearchKind = 'topic' | 'lesson' | 'experiment' | 'step' | 'exercise' | 'incident' | 'page'
 
 export interface SearchDocument {
   readonly kind: SearchKind
-  /** A topic's id, a lesson's name (for its experiment, too), `LESSON/MILESTONE`, or an exercise's path. */
+  /** A topic's id, a lesson's name (for its experiment, too), `LESSON/MILESTONE`, an exercise's path, or a page's query. */
   readonly key: string
   readonly title: string
   /** The line below the title. */
@@ -25,6 +25,7 @@ const MAX_RESULTS: readonly (readonly [SearchKind, number])[] = [
   ['step', 3],
   ['exercise', 2],
   ['incident', 1],
+  ['page', 1],
 ]
 
 /** A result with a smaller share of the best score, or of the best of its kind, only has a common word of the question. */
@@ -37,7 +38,11 @@ const ENGLISH_FILLERS = new Set(
   ),
 )
 const CHINESE_FILLERS =
-  /为什么|什么|怎么样|怎么|怎样|如何|哪些|哪个|还是|之间|区别|意思|原理|[的了吗呢是和与有]/g
+  /为什么|什么|怎么样|怎么|怎样|如何|哪些|哪个|还是|之间|区别|意思|原理|哪里|我的|[的了吗呢是和与有或]/g
+
+/** The words of somebody who wants to learn to do a thing. A lesson answers that better than a term's explanation. */
+const HOW_TO =
+  /\b(?:how (?:to|do i|can i)|learn(?: to)?|tutorial|get(?:ting)? started)\b(?: (?:use|write|read)\b)?|(?:怎么|怎样|如何)(?:使?用|编?写|学习?)|入门|教程|用法|写法|我想学/gi
 
 const HAN = /\p{Script=Han}/u
 
@@ -69,7 +74,8 @@ export type Search = (query: string) => readonly SearchDocument[]
 export function createSearch(documents: readonly SearchDocument[]): Search {
   const index = new MiniSearch({ fields: ['title', 'names', 'text'], tokenize: wordsOf })
   index.addAll(documents.map(({ title, names, text }, id) => ({ id, title, names: names.join('\n'), text })))
-  return (query) => {
+  return (question) => {
+    const query = question.replaceAll(HOW_TO, ' ')
     const options = {
       boost: { title: 3, names: 3 },
       // The reader may still be typing the last word.
@@ -83,16 +89,39 @@ export function createSearch(documents: readonly SearchDocument[]): Search {
       const least = Math.max((hits[0]?.score ?? 0) * MIN_SHARE, (ofKind?.score ?? 0) * MIN_SHARE_OF_KIND)
       return document === undefined || score < least ? [] : [document]
     })
-    const named = documents.filter((document) => isTopicNamed(document, query))
+    const named = documents.filter((document) => isNamed(document, query))
     const all = [...new Set([...named, ...found])]
-    return MAX_RESULTS.flatMap(([kind, max]) => all.filter((one) => one.kind === kind).slice(0, max))
+    const listed = MAX_RESULTS.flatMap(([kind, max]) => all.filter((one) => one.kind === kind).slice(0, max))
+    // The words of a page are rare in the course, but a term that a page's name shares still means the term.
+    const isTerm = named.some(({ kind }) => kind !== 'page')
+    const pages = documents.filter(
+      ({ kind, title, names }) =>
+        kind === 'page' && !isTerm && [title, ...names].some((name) => asksFor(query, name)),
+    )
+    const lessons = query === question ? [] : listed.filter(({ kind }) => kind === 'lesson').slice(0, 1)
+    const bestPages = [...named, ...found].filter((one) => pages.includes(one))
+    return [...new Set([...bestPages, ...lessons, ...listed])]
   }
 }
 
-/** A topic comes first when the query is one of its names, however often other texts have that word. */
-function isTopicNamed({ kind, title, names }: SearchDocument, query: string): boolean {
+/** A topic, a lesson or a page is the first of its kind when the query is one of its names, however often other texts have that word. */
+function isNamed({ kind, title, names }: SearchDocument, query: string): boolean {
   const words = wordsOf(query).join(' ')
   return (
-    kind === 'topic' && words !== '' && [title, ...names].some((name) => wordsOf(name).join(' ') === words)
+    ['topic', 'lesson', 'page'].includes(kind) &&
+    words !== '' &&
+    [title, ...names].some((name) => wordsOf(name).join(' ') === words)
+  )
+}
+
+/** True if the name of a page or a menu's entry has at least half of the query's words, and they are a good part of it. */
+export function asksFor(query: string, name: string): boolean {
+  const asked = new Set(wordsOf(query))
+  const own = new Set(wordsOf(name))
+  const shared = [...own].filter((word) => asked.has(word)).length
+  return (
+    shared > 0 &&
+    shared * 2 >= asked.size &&
+    (shared === own.size || (shared === asked.size && shared * 3 >= own.size))
   )
 }

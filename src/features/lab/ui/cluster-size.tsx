@@ -35,7 +35,7 @@ export function ClusterSize() {
   const isAttached = useMode(({ attached }) => attached)
   const isBehind = useView(({ clock }) => clock.isBehind === true)
   return (
-    <div className="cluster-size" data-beside-path>
+    <div className="cluster-size">
       {isAttached ? (
         <p className="attached" data-behind={isBehind} title={texts.attachedHint}>
           {isBehind ? texts.behind : texts.attached}

@@ -1,104 +1,73 @@
-// The start page: the search, a live cluster, and below it the lessons, the experiments, the exercises and the lab.
+// The start page: the next thing to do beside a live cluster, the parts of the path, and four other uses. All but its foot is in
+// the first load, so nothing shifts.
 
 import './start-page.css'
-import { lazy, Suspense, useDeferredValue, useRef } from 'react'
-import { ForTeachers } from '../../../features/lessons/ui/course/for-teachers.tsx'
-import { LessonList } from '../../../features/lessons/ui/course/lesson-list.tsx'
-import { lessons } from '../../../features/lessons/ui/course/lessons.ts'
+import { lazy, Suspense, useDeferredValue } from 'react'
 import { LiveCluster } from '../../../features/lessons/ui/course/live-cluster.tsx'
-import { Button, ButtonLink } from '../../../ui/design/controls/button.tsx'
+import { WholeWords } from '../../../ui/design/whole-words.tsx'
+import { PageHeader } from '../../../ui/header/page-header.tsx'
 import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../ui/page-frame/document-attributes.ts'
-import { ListPage, ListPageHeader, ListPart } from '../../../ui/page-frame/list-page.tsx'
+import { ListPage } from '../../../ui/page-frame/list-page.tsx'
 import { Notices } from '../../../ui/page-frame/notices.tsx'
-import { LanguageSwitch, ThemeSwitch } from '../../../ui/page-frame/switches.tsx'
-import { useLessonAddress } from '../../../ui/store/use-lesson-address.ts'
+import { hasBegun } from '../../../ui/path/activity.ts'
+import { usePathAddress } from '../../../ui/path/addresses.ts'
+import { useProgress } from '../../../ui/path/progress-store.ts'
 import { useView } from '../../../ui/store/view.ts'
 import { DropLayer } from '../own-files-parts.ts'
+import { Greeting, ProgressSummary, Welcome } from './lead.tsx'
+import { PartList } from './part-list.tsx'
 
-const PracticeLinks = lazy(() =>
-  import('./practice-links.tsx').then((module) => ({ default: module.PracticeLinks })),
-)
-
-const ExperimentList = lazy(() =>
-  import('../../../features/lessons/ui/experiment/experiment-list.tsx').then((module) => ({
-    default: module.ExperimentList,
-  })),
-)
-
-const OpenExercises = lazy(() =>
-  import('../../../features/practice/ui/exercise/open-exercises.tsx').then((module) => ({
-    default: module.OpenExercises,
-  })),
-)
-
-const FileLinks = lazy(() => import('./file-links.tsx').then((module) => ({ default: module.FileLinks })))
-
-const SearchBox = lazy(() =>
-  import('../../../ui/topics/search-box.tsx').then((module) => ({ default: module.SearchBox })),
-)
-
-const AboutLine = lazy(() =>
-  import('../../../ui/about/about-line.tsx').then((module) => ({ default: module.AboutLine })),
-)
+const PageFoot = lazy(() => import('./page-foot.tsx').then((module) => ({ default: module.PageFoot })))
 
 export { showStoredCluster } from '../../../features/lessons/ui/course/start-cluster.ts'
 
 export function StartPage() {
-  const texts = useTexts().course
-  const { app } = useTexts()
-  const address = useLessonAddress()
+  const isBack = useProgress(hasBegun)
   // The parts that load later leave the processor to the simulation until its own first frames are drawn.
   const hasStarted = useDeferredValue(useView(({ frames, lost }) => frames > 1 || lost !== null))
-  const experiments = useRef<HTMLDivElement>(null)
-  // The address's fragment holds shared histories, so this is not a link.
-  const showExperiments = (): void => {
-    experiments.current?.focus({ preventScroll: true })
-    experiments.current?.scrollIntoView()
-  }
   useDocumentAttributes()
   return (
     <ListPage className="start-page">
-      <ListPageHeader>
-        <b>{app.name}</b>
-        <div className="course-search" data-search="floating">
-          <Suspense fallback={null}>{hasStarted ? <SearchBox /> : null}</Suspense>
-        </div>
-        <Button variant="quiet" className="course-experiments" onClick={showExperiments}>
-          {texts.experiments}
-        </Button>
-        <ButtonLink variant="quiet" className="course-own-files" href={`${address('lab')}&application=new`}>
-          {app.ownFiles}
-        </ButtonLink>
-        <LanguageSwitch />
-        <ThemeSwitch />
-      </ListPageHeader>
+      <PageHeader isStart />
       <Notices />
       <main>
-        <LiveCluster />
-        <div className="course-way">
-          <Button className="course-experiments-below" onClick={showExperiments}>
-            {texts.experiments} <span aria-hidden="true">↓</span>
-          </Button>
-          <LessonList title={app.allLessons} lessons={lessons} first={1} />
-          <div ref={experiments} className="course-experiment-list" tabIndex={-1}>
-            <Suspense fallback={null}>{hasStarted ? <ExperimentList /> : null}</Suspense>
-          </div>
-          <ListPart>
-            <h2>{texts.practice.title}</h2>
-            <Suspense fallback={null}>{hasStarted ? <PracticeLinks /> : null}</Suspense>
-          </ListPart>
-        </div>
+        <LiveCluster lead={isBack ? <Greeting /> : <Welcome />}>
+          {isBack ? <ProgressSummary /> : null}
+        </LiveCluster>
+        <PartList />
+        <Uses />
       </main>
-      <Suspense fallback={null}>{hasStarted ? <OpenExercises /> : null}</Suspense>
       <Suspense fallback={null}>{hasStarted ? <DropLayer /> : null}</Suspense>
       <footer>
-        <ForTeachers first="why-kubernetes" />
-        <Suspense fallback={null}>{hasStarted ? <FileLinks /> : null}</Suspense>
-        <div className="course-about">
-          <Suspense fallback={null}>{hasStarted ? <AboutLine /> : null}</Suspense>
-        </div>
+        <Suspense fallback={null}>{hasStarted ? <PageFoot /> : null}</Suspense>
       </footer>
     </ListPage>
+  )
+}
+
+const USES = [
+  ['lab', { scenario: 'lab' }],
+  ['ownFiles', { scenario: 'lab', application: 'new' }],
+  ['teach', { teach: '1' }],
+  ['test', { test: '1' }],
+] as const
+
+function Uses() {
+  const { uses } = useTexts().course
+  const address = usePathAddress()
+  return (
+    <ul className="start-uses">
+      {USES.map(([name, parameters]) => (
+        <li key={name}>
+          <a href={address(parameters)}>
+            <b>
+              {uses[name].title} <span aria-hidden="true">›</span>
+            </b>{' '}
+            <WholeWords>{uses[name].about}</WholeWords>
+          </a>
+        </li>
+      ))}
+    </ul>
   )
 }

@@ -1,4 +1,4 @@
-// A menu that opens at a point of the page, with items, groups and submenus. It brings Base UI with it, so load its users lazily.
+// A menu that opens at a point of the page or below a button, with items, groups and submenus. It brings Base UI with it, so load its users lazily.
 
 import './menu.css'
 import { Menu as Base } from '@base-ui/react/menu'
@@ -6,21 +6,25 @@ import type { FocusEvent, ReactNode } from 'react'
 import { useMemo, useRef } from 'react'
 import { classNames } from '../class-names.ts'
 import { Card } from './card.tsx'
+import { isOnAnchor } from './is-on-anchor.ts'
 
 const PLACE = { className: 'popup-place', collisionPadding: 8, positionMethod: 'fixed' } as const
 
 interface MenuProps {
   readonly label: string
-  /** In pixels from the window's corner. */
-  readonly x: number
-  readonly y: number
+  /** Its button, or a point in pixels from the window's corner. */
+  readonly at: HTMLElement | { readonly x: number; readonly y: number }
   onClose(): void
   readonly children: ReactNode
 }
 
 /** It is open while it is drawn. The focus begins at its first item, and returns to its earlier place. */
-export function Menu({ label, x, y, onClose, children }: MenuProps) {
-  const pointer = useMemo(() => ({ getBoundingClientRect: () => new DOMRect(x, y, 0, 0) }), [x, y])
+export function Menu({ label, at, onClose, children }: MenuProps) {
+  const button = at instanceof HTMLElement ? at : null
+  const anchor = useMemo(
+    () => (at instanceof HTMLElement ? at : { getBoundingClientRect: () => new DOMRect(at.x, at.y, 0, 0) }),
+    [at],
+  )
   const before = useMemo(() => ({ current: document.activeElement as HTMLElement | null }), [])
   const isNew = useRef(true)
   const beginAtFirst = ({ currentTarget }: FocusEvent<HTMLDivElement>): void => {
@@ -28,9 +32,21 @@ export function Menu({ label, x, y, onClose, children }: MenuProps) {
     isNew.current = false
   }
   return (
-    <Base.Root open modal={false} onOpenChange={(isOpen) => (isOpen ? undefined : onClose())}>
+    <Base.Root
+      open
+      modal={false}
+      onOpenChange={(isOpen, cause) => {
+        if (!isOpen && (button === null || !isOnAnchor(cause, button))) onClose()
+      }}
+    >
       <Base.Portal>
-        <Base.Positioner anchor={pointer} side="bottom" align="start" {...PLACE}>
+        <Base.Positioner
+          anchor={anchor}
+          side="bottom"
+          align={button === null ? 'start' : 'end'}
+          sideOffset={button === null ? 0 : 6}
+          {...PLACE}
+        >
           <Base.Popup
             render={<Card floats />}
             className="menu"

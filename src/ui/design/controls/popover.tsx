@@ -3,6 +3,7 @@
 import { Popover as Base } from '@base-ui/react/popover'
 import type { ReactElement, ReactNode } from 'react'
 import { Card } from './card.tsx'
+import { isOnAnchor } from './is-on-anchor.ts'
 
 interface PopoverProps
   extends Pick<Base.Root.Props, 'open' | 'onOpenChange'>,
@@ -21,6 +22,38 @@ export const Popover = ({ trigger, label, side, align, className, children, ...s
     <Base.Portal>
       <Base.Positioner className="popup-place" side={side} align={align} sideOffset={6} collisionPadding={8}>
         <Base.Popup render={<Card floats />} className={className} aria-label={label}>
+          {children}
+        </Base.Popup>
+      </Base.Positioner>
+    </Base.Portal>
+  </Base.Root>
+)
+
+interface PopoverAtProps extends Pick<PopoverProps, 'label' | 'className' | 'children'> {
+  readonly anchor: HTMLElement
+  onClose(): void
+}
+
+/** For a button that is drawn before this code has loaded. It is open while it is drawn. */
+export const PopoverAt = ({ anchor, label, className, onClose, children }: PopoverAtProps) => (
+  <Base.Root
+    open
+    onOpenChange={(isOpen, cause) => (isOpen || isOnAnchor(cause, anchor) ? undefined : onClose())}
+  >
+    <Base.Portal>
+      <Base.Positioner
+        className="popup-place"
+        anchor={anchor}
+        align="start"
+        sideOffset={6}
+        collisionPadding={8}
+      >
+        <Base.Popup
+          render={<Card floats />}
+          className={className}
+          aria-label={label}
+          finalFocus={() => anchor}
+        >
           {children}
         </Base.Popup>
       </Base.Positioner>

@@ -21,7 +21,7 @@ import { suggestedActions } from './suggested-actions.ts'
 export function StageMenu({ menu }: { readonly menu: OpenMenu }) {
   const texts = useTexts().stage
   return (
-    <Menu label={texts.menuFor(menu.name)} x={menu.x} y={menu.y} onClose={() => openMenu(null)}>
+    <Menu label={texts.menuFor(menu.name)} at={menu} onClose={() => openMenu(null)}>
       <Entries menu={menu} />
     </Menu>
   )

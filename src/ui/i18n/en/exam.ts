@@ -27,6 +27,4 @@ export const exam = {
   lookAt: 'Look at it',
   results: 'Results',
   again: 'Another exam',
-  invitation: 'Exam:',
-  invitationAbout: '5 tasks in half an hour, without hints',
 }

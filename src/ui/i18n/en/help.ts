@@ -21,6 +21,7 @@ export const help = {
     'switch-view': 'the next view',
     present: 'present: larger, fewer panels',
     notes: 'teacher’s notes in a second window',
+    search: 'search the course and the menu',
     help: 'this help',
     menu: 'what can be done to the focused thing',
   },

@@ -71,6 +71,4 @@ export const incident = {
   towards: (quick: number, enough: number, next: number) =>
     `Level ${next} opens when you have fixed ${enough} nights, each within five minutes. So far: ${quick}.`,
   backToTerminal: 'Back to the terminal',
-  invitation: 'Something is broken:',
-  invitationAbout: 'a shop, its visitors, and a terminal. Find out what it is.',
 }

@@ -13,8 +13,6 @@ export const results = {
   incident: (title: string, outcome: string, lost: number) => `${title}. ${outcome}, ${lost} visitors lost.`,
   exam: (title: string, points: number, minutes: number) =>
     `${title}. ${points} of 100 points in ${minutes} min.`,
-  read: 'Read a student’s result:',
-  readAbout: 'paste it to see what was done, line by line',
   title: 'Results of your students',
   about:
     'Paste one result, or those of a whole class. This page plays each of them again, so the outcome is real. Names, hints and an exam’s minutes are the student’s own word.',

@@ -1,13 +1,13 @@
 // The single file, and links that are passed on with it.
 
 export const singleFile = {
-  download: 'Download Vitrine for offline use',
+  download: 'Download for offline use',
   about: 'One file of 7 MB, with all lessons and exercises. A double click opens it.',
   preparing: 'Preparing the file. The first time, this can take a minute.',
   notThere: 'The server didn’t send the file. Check the connection, and try again.',
   isLocal: 'This link opens only on this computer.',
   sendTheFile:
-    'Send Vitrine’s file with it. The file opens by a double click, and the link can be pasted into the search on its start page.',
+    'Send Vitrine’s file with it. The file opens by a double click, and the link can be pasted into its search.',
   lessonTitle: 'This lesson as a file',
   saveLesson: 'Save the lesson as a file (HTML)',
   aboutLesson:

@@ -15,6 +15,8 @@ export const topics = {
     step: 'Step',
     exercise: 'Exercise',
     incident: 'Find the fault',
+    page: 'Page',
+    action: 'Menu',
   },
   also: (names: readonly string[]) => `Related words: ${names.join(', ')}`,
   lesson: (number: number) => `Lesson ${number}`,

@@ -30,6 +30,4 @@ export const exam: Texts<typeof english> = {
   lookAt: '回去看看',
   results: '成绩',
   again: '再考一次',
-  invitation: '考试：',
-  invitationAbout: '半小时 5 道题，没有提示',
 }

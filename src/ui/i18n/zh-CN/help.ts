@@ -23,6 +23,7 @@ export const help: Texts<typeof english> = {
     'switch-view': '切换视图',
     present: '演示模式：字更大，面板更少',
     notes: '在第二个窗口打开讲师备注',
+    search: '搜索课程和菜单',
     help: '本帮助',
     menu: '对当前对象可做的操作',
   },

@@ -67,6 +67,4 @@ export const incident: Texts<typeof english> = {
   towards: (quick, enough, next) =>
     `修好 ${enough} 夜，每夜都不超过 5 分钟，就开放第 ${next} 级。已做到 ${quick} 夜。`,
   backToTerminal: '回到终端',
-  invitation: '出事了：',
-  invitationAbout: '一家小店、它的客人和一个终端。找出原因。',
 }

@@ -15,8 +15,6 @@ export const results: Texts<typeof english> = {
   notSolved: (title, time) => `${title}。做了 ${time}，没有完成。`,
   incident: (title, outcome, lost) => `${title}。${outcome}，流失 ${lost} 位客人。`,
   exam: (title, points, minutes) => `${title}。用时 ${minutes} 分钟，满分 100，得 ${points} 分。`,
-  read: '查看学生的成绩：',
-  readAbout: '粘贴进来，逐条查看做过的操作',
   title: '学生的成绩',
   about:
     '粘贴一份成绩，或者全班的成绩。页面会把每一份重新演示一遍，所以结果是真实的。名字、看没看提示、考试用时，则是学生自己报的。',

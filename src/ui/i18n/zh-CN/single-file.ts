@@ -4,12 +4,12 @@ import type { singleFile as english } from '../en/single-file.ts'
 import type { Texts } from '../texts.ts'
 
 export const singleFile: Texts<typeof english> = {
-  download: '下载离线用的单文件版',
+  download: '下载离线版',
   about: '7 MB，包含全部课程和练习，双击就能打开。',
   preparing: '正在准备文件，第一次可能需要一分钟。',
   notThere: '没有从服务器取到文件。请检查网络后重试。',
   isLocal: '这个链接只能在这台电脑上打开。',
-  sendTheFile: '请把单文件版一起发过去。对方双击打开文件，再把链接粘贴到首页的搜索框里。',
+  sendTheFile: '请把单文件版一起发过去。对方双击打开文件，再把链接粘贴到搜索框里。',
   lessonTitle: '这一课的文件',
   saveLesson: '把这一课存成文件（HTML）',
   aboutLesson: 'HTML 文件里带着整个 Vitrine。双击就从第 1 步开始，不需要联网。',

@@ -18,6 +18,8 @@ export const topics: Texts<typeof english> = {
     step: '步骤',
     exercise: '练习',
     incident: '故障演练',
+    page: '页面',
+    action: '菜单',
   },
   also: (names: readonly string[]) => `相关说法：${names.join('、')}`,
   lesson: (number: number) => `第 ${number} 课`,

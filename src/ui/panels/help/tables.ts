@@ -18,6 +18,7 @@ export const keyRows: readonly (readonly [keys: readonly string[], name: keyof H
   [['Home', 'End'], 'ends'],
   [['B', '.'], 'blank'],
   [['Esc'], 'escape'],
+  [['Ctrl + K'], 'search'],
   [['?'], 'help'],
   [['Shift + F10'], 'menu'],
   ...Object.entries(altKeys).map(([command, key]) => [[`Alt + ${key}`], command as AltCommand] as const),

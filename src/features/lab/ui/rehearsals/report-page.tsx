@@ -5,15 +5,13 @@ import './report-page.css'
 import type { ReactNode } from 'react'
 import { Suspense, useCallback, useDeferredValue, useEffect, useRef, useSyncExternalStore } from 'react'
 import { Button } from '../../../../ui/design/controls/button.tsx'
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
-import { keyCommandOf, shortcut } from '../../../../ui/keyboard/keys.ts'
+import { PageHeader } from '../../../../ui/header/page-header.tsx'
+import { usePresentEntry } from '../../../../ui/header/shared-entries.ts'
+import { keyCommandOf } from '../../../../ui/keyboard/keys.ts'
 import { useDocumentAttributes } from '../../../../ui/page-frame/document-attributes.ts'
 import { Notices } from '../../../../ui/page-frame/notices.tsx'
-import { HeaderPath, PageHeader } from '../../../../ui/page-frame/page-header.tsx'
-import { LanguageSwitch, ThemeSwitch } from '../../../../ui/page-frame/switches.tsx'
 import { setPresent, useMode } from '../../../../ui/store/mode.ts'
 import { useSelection } from '../../../../ui/store/selection.ts'
-import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
 import { Assumptions } from './assumptions.tsx'
 import { ColumnHead } from './column-parts.tsx'
 import { FindingColumn } from './finding-column.tsx'
@@ -48,7 +46,7 @@ export function ReportPage({ children }: { readonly children: ReactNode }) {
         </div>
       ) : null}
       <div className="report-page" hidden={isWatching}>
-        <Header />
+        {isWatching ? null : <Header />}
         {isWatching ? null : <Notices />}
         <Suspense fallback={null}>
           {rehearsing === null ? <Unopened /> : <Report rehearsing={rehearsing} />}
@@ -66,7 +64,7 @@ function useReportKeys(isOn: boolean): void {
   useEffect(() => {
     if (!isOn) return
     const onKey = (event: KeyboardEvent): void => {
-      if (event.defaultPrevented || document.querySelector('[role="dialog"]') !== null) return
+      if (event.defaultPrevented || document.querySelector('[role="dialog"], [role="menu"]') !== null) return
       const { present } = useMode.getState()
       const command = keyCommandOf(event, present)
       if (command === 'escape' && useReport.getState().finding !== null) showFinding(null)
@@ -80,27 +78,12 @@ function useReportKeys(isOn: boolean): void {
 }
 
 function Header() {
-  const { app } = useTexts()
-  const address = useLessonAddress()
+  const { title } = useReportTexts()
+  const present = usePresentEntry()
   if (useMode(({ embed }) => embed)) return null
   return (
-    <PageHeader>
-      <HeaderPath>
-        <a href={address(null)} title={app.allLessons}>
-          {app.name}
-        </a>
-      </HeaderPath>
-      <LanguageSwitch />
-      <ThemeSwitch />
-      <Button
-        variant="quiet"
-        className="report-present"
-        aria-keyshortcuts={shortcut('present')}
-        title={shortcut('present')}
-        onClick={() => setPresent(true)}
-      >
-        {app.present}
-      </Button>
+    <PageHeader sections={[[present]]} showLab={leaveReport}>
+      {title}
     </PageHeader>
   )
 }

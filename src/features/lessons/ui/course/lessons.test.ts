@@ -1,10 +1,5 @@
 import { expect, test } from 'vitest'
-import terms from '../../../../ui/topics/course-index.ts?terms'
 import { lessons } from './lessons.ts'
-
-test('each lesson has its terms', () => {
-  expect(lessons.filter(({ name }) => (terms[name] ?? []).length === 0)).toEqual([])
-})
 
 test('a lesson is summed up from its scenario', () => {
   const flagship = lessons.find(({ name }) => name === 'pod-creation')

@@ -1,6 +1,7 @@
-// The first screen of the start page: what this is, the button that creates a Pod, and the live Architecture view.
+// The first screen of the start page: the page's lead, and beside it the live Architecture view with the button that creates a Pod.
 
 import './live-cluster.css'
+import type { ReactNode } from 'react'
 import { lazy, Suspense, useEffect } from 'react'
 import { ArchitectureView } from '../../../../ui/architecture/architecture-view.tsx'
 import { creationOf, endLookBack, useCreation } from '../../../../ui/architecture/followed-pod.ts'
@@ -10,10 +11,8 @@ import { StepLine } from '../../../../ui/architecture/step-line.tsx'
 import { isElecting, lacksMajority } from '../../../../ui/cluster-state/etcd-state.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Card } from '../../../../ui/design/controls/card.tsx'
-import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { SaveFigure } from '../../../../ui/exports/save-figure.tsx'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
-import { ContinueButton } from '../../../../ui/path/path-button.tsx'
 import { request } from '../../../../ui/store/host.ts'
 import { notify } from '../../../../ui/store/notices.ts'
 import { reasonOf } from '../../../../ui/store/reason-of.ts'
@@ -28,7 +27,13 @@ const Details = lazy(() => import('./details.tsx').then((module) => ({ default: 
 /** With the time of its message, a step takes about four seconds: enough for its line. */
 const REST_MILLIS = 3_000
 
-export function LiveCluster() {
+interface Props {
+  readonly lead: ReactNode
+  /** Stands below the lead, until the steps of a Pod need the room. */
+  readonly children: ReactNode
+}
+
+export function LiveCluster({ lead, children }: Props) {
   const texts = useTexts().course
   const hasBegun = useStartCluster(({ sent }) => sent > 0)
   const isLooking = useSelection(({ selected }) => selected !== null)
@@ -36,22 +41,18 @@ export function LiveCluster() {
   useEffect(resendFailedCommands, [])
   return (
     <section className="live">
-      <div className="live-lead">
-        <h1>
-          <WholeWords>{texts.headline}</WholeWords>
-        </h1>
-        <p>{texts.about}</p>
-        <MainButton />
-        <ContinueButton variant="secondary" />
-      </div>
-      <div className="live-steps">{hasBegun ? <Steps /> : null}</div>
+      <div className="live-lead">{lead}</div>
       <Card floats className="live-figure">
-        <ArchitectureView restMillis={REST_MILLIS} />
-        <footer>
+        <div className="live-bar">
+          <CreateButton />
           <StepLine idle={texts.idle[state]} ending={texts.trySwitch} />
           <Legend className="live-legend" />
-        </footer>
+        </div>
+        <ArchitectureView restMillis={REST_MILLIS} />
       </Card>
+      <div className="live-steps" data-begun={hasBegun}>
+        {hasBegun ? <Steps /> : children}
+      </div>
       {isLooking ? (
         <Suspense fallback={null}>
           <Details />
@@ -61,7 +62,7 @@ export function LiveCluster() {
   )
 }
 
-/** What the line below the figure says before the first Pod. */
+/** What the line above the figure says before the first Pod. */
 function stateOf({ stage, lost }: View) {
   const roles = Object.values(stage.hosts).flatMap(({ role, up }) => (up ? [] : [role]))
   if (lost !== null) return 'lost'
@@ -71,8 +72,8 @@ function stateOf({ stage, lost }: View) {
   return roles.includes('node') ? 'noNode' : roles.includes('etcd') ? 'noMember' : 'well'
 }
 
-/** The one black button. It creates a Pod, and while that is on its way, it stops and starts the clock. */
-function MainButton() {
+/** The button creates a Pod, and while that is on its way, it stops and starts the clock. */
+function CreateButton() {
   const texts = useTexts().course
   const isSending = useStartCluster((cluster) => cluster.isSending)
   const isOnItsWay = useView((view) => {
@@ -82,7 +83,7 @@ function MainButton() {
   const isPlaying = useView(({ clock }) => clock.playing)
   const action = isSending ? 'creating' : !isOnItsWay ? 'create' : isPlaying ? 'pause' : 'goOn'
   const press = (): void => {
-    // In a narrow window the figure stands below the button.
+    // In a narrow window the figure reaches below the window.
     if (action === 'create') document.querySelector('.live-figure')?.scrollIntoView({ block: 'nearest' })
     if (action === 'create') return void createPod()
     if (action === 'pause') return request('pause')
@@ -93,7 +94,7 @@ function MainButton() {
   return (
     <Button
       className="live-go"
-      variant={action === 'pause' || action === 'creating' ? 'muted' : 'primary'}
+      variant={action === 'pause' || action === 'creating' ? 'muted' : 'strong'}
       size="large"
       data-action={action}
       onClick={press}

@@ -1,16 +1,14 @@
-// The header of an experiment: its lesson, and the page's buttons. An embedded experiment has none.
+// The header of an experiment: its lesson, and its entries of the menu. An embedded experiment has none.
 
 import { lazy, Suspense, useState } from 'react'
-import { Button } from '../../../../ui/design/controls/button.tsx'
+import { PageHeader } from '../../../../ui/header/page-header.tsx'
+import { usePresentEntry } from '../../../../ui/header/shared-entries.ts'
 import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
-import { shortcut } from '../../../../ui/keyboard/keys.ts'
-import { HeaderPath, PageHeader } from '../../../../ui/page-frame/page-header.tsx'
-import { LanguageSwitch, ThemeSwitch } from '../../../../ui/page-frame/switches.tsx'
 import { addressWith, pageWith } from '../../../../ui/store/address-with.ts'
-import { setPresent, useMode } from '../../../../ui/store/mode.ts'
-import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
+import { useMode } from '../../../../ui/store/mode.ts'
 import { lessonNamed } from '../course/lessons.ts'
 import { returnToLesson, useExperiment } from './navigation.ts'
+import { useExperimentTexts } from './texts.ts'
 
 const ShareDialog = lazy(() =>
   import('./share-dialog.tsx').then((module) => ({ default: module.ShareDialog })),
@@ -42,48 +40,28 @@ export function leave(): void {
 /** @param parameters those that hold the knobs. Null while there are none. */
 export function ExperimentHeader({ parameters }: { readonly parameters: AddressParameters | null }) {
   const { app } = useTexts()
+  const texts = useExperimentTexts()
   const translated = useTranslated()
-  const lessonAddress = useLessonAddress()
   const addressOf = useExperimentAddress()
   const origin = useExperiment((experiment) => experiment.origin)
+  const present = usePresentEntry()
   const [isSharing, setSharing] = useState(false)
   const lesson = origin !== null && 'scenario' in origin ? lessonNamed(origin.scenario) : undefined
   const link = parameters === null ? null : addressOf(parameters)
   if (useMode(({ embed }) => embed)) return null
+  const entries = [
+    lesson !== undefined && { label: texts.toLesson, run: leave },
+    link !== null && { label: app.share, run: () => setSharing(true) },
+    present,
+  ]
   return (
-    <PageHeader>
-      <HeaderPath>
-        <a href={lessonAddress(null)} title={app.allLessons}>
-          {app.name}
-        </a>
-        {lesson === undefined ? null : (
-          <>
-            <span aria-hidden="true">/</span>
-            <a className="experiment-lesson" href={lessonAddress(lesson.name)}>
-              {translated(lesson.title)}
-            </a>
-          </>
-        )}
-      </HeaderPath>
-      <LanguageSwitch />
-      <ThemeSwitch />
-      {link === null ? null : (
-        <Button variant="quiet" onClick={() => setSharing(true)}>
-          {app.share}
-        </Button>
-      )}
-      <Button
-        variant="quiet"
-        className="experiment-present"
-        aria-keyshortcuts={shortcut('present')}
-        title={shortcut('present')}
-        onClick={() => setPresent(true)}
-      >
-        {app.present}
-      </Button>
+    <>
+      <PageHeader sections={[entries]}>
+        {lesson === undefined ? texts.experiment : texts.ofLesson(translated(lesson.title))}
+      </PageHeader>
       <Suspense fallback={null}>
         {isSharing && link !== null ? <ShareDialog address={link} onClose={() => setSharing(false)} /> : null}
       </Suspense>
-    </PageHeader>
+    </>
   )
 }

@@ -7,8 +7,7 @@ import { useLanguage } from '../../../../ui/i18n/use-texts.ts'
 const en = {
   experiment: 'Experiment',
   invitation: 'Change one field, and see all that follows',
-  list: 'Experiments: change one field, and see all that follows',
-  ofLesson: (number: number) => `lesson ${number}`,
+  ofLesson: (title: string) => `Experiment: ${title}`,
   knobs: 'The fields that you can change',
   outcome: 'The outcome',
   playing: 'The cluster is playing this try…',
@@ -59,8 +58,7 @@ const en = {
 const zhCN: Texts<typeof en> = {
   experiment: '实验',
   invitation: '改一个字段，看看结果怎么变',
-  list: '实验：改一个字段，看看结果怎么变',
-  ofLesson: (number) => `第 ${number} 课`,
+  ofLesson: (title) => `实验：${title}`,
   knobs: '可以修改的字段',
   outcome: '结果',
   playing: '集群正在运行这组设置……',

@@ -29,7 +29,7 @@ export async function pressClicker(move: 'goOn' | 'goBack'): Promise<boolean> {
 /** PageDown and PageUp are never a control's: a clicker sends them, wherever the teacher has left the focus. */
 function isOfControl({ key, target }: KeyboardEvent): boolean {
   if (!(target instanceof Element)) return false
-  if (target.closest('[role="dialog"]') !== null) return true
+  if (target.closest('[role="dialog"], [role="menu"]') !== null) return true
   return key === ' ' ? target.matches('button') : key.startsWith('Arrow') && target.matches('input')
 }
 

@@ -4,13 +4,12 @@ import './exam.css'
 import { Suspense, useEffect, useState } from 'react'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { LocalLinkNote } from '../../../../ui/exports/single-file.tsx'
+import { PageHeader } from '../../../../ui/header/page-header.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
-import { useLanguage, useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { useLanguage } from '../../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../../ui/page-frame/document-attributes.ts'
-import { ListPage, ListPageHeader } from '../../../../ui/page-frame/list-page.tsx'
-import { LanguageSwitch, ThemeSwitch } from '../../../../ui/page-frame/switches.tsx'
+import { ListPage } from '../../../../ui/page-frame/list-page.tsx'
 import { pageWith } from '../../../../ui/store/address-with.ts'
-import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
 import { OWN } from '../exercise/folders/index.ts'
 import { exercisesIn, useCourse } from '../exercise/use-course.ts'
 import type { Task } from './choose-tasks.ts'
@@ -76,8 +75,6 @@ interface BeforeProps {
 
 function Before({ name, isReady }: BeforeProps) {
   const texts = usePracticeTexts().exam
-  const { app } = useTexts()
-  const start = useLessonAddress()(null)
   const [running] = useState(keptExam)
   const { track, isLong } = name
   const length = isLong ? LONG : SHORT
@@ -94,11 +91,7 @@ function Before({ name, isReady }: BeforeProps) {
   }, [isAsked, isReady, length, name, address])
   return (
     <ListPage className="exam-before">
-      <ListPageHeader>
-        <a href={start}>{app.name}</a>
-        <LanguageSwitch />
-        <ThemeSwitch />
-      </ListPageHeader>
+      <PageHeader />
       <main>
         <h1>{texts.title}</h1>
         <nav>

@@ -1,32 +1,25 @@
 // The exercises of a folder: the next one to do, and all of them in their order.
 
 import './exercises-page.css'
-import { LEVELS } from '../../../../session/protocol/incident-request.ts'
 import type { CourseItem } from '../../../../session/protocol/views.ts'
 import { ButtonLink } from '../../../../ui/design/controls/button.tsx'
 import { parseLightMarkdown } from '../../../../ui/design/light-markdown.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { PageHeader } from '../../../../ui/header/page-header.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
-import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../../ui/page-frame/document-attributes.ts'
-import { ListPage, ListPageHeader } from '../../../../ui/page-frame/list-page.tsx'
+import { ListPage } from '../../../../ui/page-frame/list-page.tsx'
 import { Notices } from '../../../../ui/page-frame/notices.tsx'
-import { LanguageSwitch, ThemeSwitch } from '../../../../ui/page-frame/switches.tsx'
 import { placeOf } from '../../../../ui/path/progress.ts'
 import { useProgress } from '../../../../ui/path/progress-store.ts'
-import { addressWith } from '../../../../ui/store/address-with.ts'
-import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
-import { addressOfIncident } from '../incident/incident.ts'
-import { nextIncident, openLevel, useFixed } from '../incident/levels.ts'
-import { addressOf, nameOf, OWN } from './folders/index.ts'
+import { addressOf, nameOf } from './folders/index.ts'
 import { useTimeNeeded } from './time-needed.ts'
 import { exercisesIn, useCourse, useNextExercise } from './use-course.ts'
 
 export function ExercisesPage() {
-  const texts = useTexts()
   const { exercise } = usePracticeTexts()
   const translated = useTranslated()
-  const start = useLessonAddress()(null)
   const exercises = new URLSearchParams(window.location.search).get('exercises') ?? ''
   const found = useCourse(exercises)
   const next = useNextExercise(exercises, found)
@@ -35,11 +28,7 @@ export function ExercisesPage() {
   const title = course === null ? '' : translated(course.title)
   return (
     <ListPage className="exercises-page">
-      <ListPageHeader>
-        <a href={start}>{texts.app.name}</a>
-        <LanguageSwitch />
-        <ThemeSwitch />
-      </ListPageHeader>
+      <PageHeader />
       <Notices />
       <main>
         <h1>
@@ -53,42 +42,10 @@ export function ExercisesPage() {
           <>
             <Lead course={course} exercises={exercises} next={next} />
             <Items items={course.items ?? [course]} exercises={exercises} />
-            {exercises === OWN ? <Invitations /> : null}
           </>
         )}
       </main>
     </ListPage>
-  )
-}
-
-function Invitations() {
-  const { exam, incident, results } = usePracticeTexts()
-  const fixed = useFixed()
-  return (
-    <>
-      <a className="exam-invitation" href={addressOfIncident(nextIncident(fixed))}>
-        <strong>{incident.invitation}</strong> {incident.invitationAbout}
-      </a>
-      <ul className="incident-levels">
-        {LEVELS.map((level) => (
-          <li key={level}>
-            {/* A teacher may hand out any level. */}
-            <a
-              href={addressOfIncident(nextIncident(fixed, level))}
-              data-ahead={level > openLevel(fixed) || undefined}
-            >
-              {incident.level(level)}
-            </a>
-          </li>
-        ))}
-      </ul>
-      <a className="exam-invitation" href={addressWith({ exam: 'developer' })}>
-        <strong>{exam.invitation}</strong> {exam.invitationAbout}
-      </a>
-      <a className="exam-invitation" href={addressWith({ results: '1' })}>
-        <strong>{results.read}</strong> {results.readAbout}
-      </a>
-    </>
   )
 }
 
@@ -101,7 +58,6 @@ interface LeadProps {
 /** The one black button, beside the number of exercises that are done. */
 function Lead({ course, exercises, next }: LeadProps) {
   const texts = usePracticeTexts().exercise
-  const invite = useTexts().course.invite
   const translated = useTranslated()
   const duration = useTimeNeeded()
   const solved = useProgress((progress) => progress.exercises)
@@ -123,7 +79,7 @@ function Lead({ course, exercises, next }: LeadProps) {
             <strong>
               <WholeWords>
                 {done === 0
-                  ? invite.begin(translated(next.title))
+                  ? texts.firstExercise(translated(next.title))
                   : texts.nextExercise(translated(next.title))}
               </WholeWords>
             </strong>

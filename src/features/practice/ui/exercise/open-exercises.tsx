@@ -1,4 +1,4 @@
-// The entry point to practice on the start page. The user chooses a folder or a ZIP file, or returns to one that was
+// Opens a teacher's own exercises. The user chooses a folder or a ZIP file, or returns to one that was
 // opened before.
 
 import './open-exercises.css'

@@ -1,73 +1,79 @@
-// The header in practice mode. It is minimal, because the task and the terminal need the attention.
+// Gives the header what an exercise or an incident has: its title, and its entries of the menu.
 
-import type { ReactNode } from 'react'
-import { useState } from 'react'
-import { Button } from '../../../../ui/design/controls/button.tsx'
+import { useEffect, useState } from 'react'
+import type { MenuEntry, MenuSection } from '../../../../ui/header/menu-entry.ts'
+import { PageHeader } from '../../../../ui/header/page-header.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
-import { HeaderPath, PageHeader } from '../../../../ui/page-frame/page-header.tsx'
 import { isLocal, pageWith } from '../../../../ui/store/address-with.ts'
 import { useExerciseText, useHasIncident } from '../../../../ui/store/exercise.ts'
+import { useMode } from '../../../../ui/store/mode.ts'
 import { notify } from '../../../../ui/store/notices.ts'
+import { openPacketView } from '../../../../ui/store/packet-choice.ts'
 import { reasonOf } from '../../../../ui/store/reason-of.ts'
-import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
+import { changeSettings, useSettings } from '../../../../ui/store/settings.ts'
+import { leavePacketView, useShownView } from '../../../../ui/store/shown-view.ts'
 import { searchOfPage } from '../results/handed-in.ts'
 import { addressOf, isOpened } from './folders/index.ts'
-import { isTaskOfExam } from './quiet.ts'
 
-/** @param children the buttons that every header has */
-export function PracticeHeader({ children }: { readonly children: ReactNode }) {
-  const texts = useTexts()
+export function PracticeHeader() {
+  const { exercise: texts, incident } = usePracticeTexts()
   const translated = useTranslated()
   const title = useExerciseText(({ text }) => text?.title)
   const isIncident = useHasIncident()
-  const { incident } = usePracticeTexts()
-  const start = useLessonAddress()(null)
-  const exercises = new URLSearchParams(window.location.search).get('exercises')
-  // The exam has a header of its own.
-  if (isTaskOfExam) return null
+  const folder = new URLSearchParams(window.location.search).get('exercises')
+  const copyLink = useCopyLink()
+  const links = [
+    !isOpened(folder ?? '') && copyLink,
+    folder !== null && { label: texts.others, run: () => window.location.assign(addressOf(folder, null)) },
+  ]
   return (
-    <PageHeader>
-      <HeaderPath>
-        <a href={start}>{texts.app.name}</a>
-        <span aria-hidden="true">/</span>
-        {exercises === null ? null : (
-          <>
-            <a className="header-list" href={addressOf(exercises, null)}>
-              {texts.app.exercises}
-            </a>
-            <span aria-hidden="true">/</span>
-          </>
-        )}
-        <h1>{isIncident ? incident.title : title === undefined ? '' : translated(title)}</h1>
-      </HeaderPath>
-      {isOpened(exercises ?? '') ? null : <CopyLink />}
-      {children}
+    <PageHeader sections={[usePictureSection(), links]}>
+      <h1>{isIncident ? incident.title : title === undefined ? '' : translated(title)}</h1>
     </PageHeader>
   )
 }
 
+function usePictureSection(): MenuSection {
+  const { exercise, incident } = usePracticeTexts()
+  const { views } = useTexts().app
+  const [hide, show] = useHasIncident()
+    ? [incident.hideScene, incident.showScene]
+    : [exercise.hideMap, exercise.showMap]
+  const hasMap = useSettings(({ map }) => map)
+  const showsPacket = useShownView() === 'packet'
+  return [
+    showsPacket
+      ? { label: exercise.leavePacket, run: leavePacketView }
+      : { label: views.packet, run: () => openPacketView(null) },
+    {
+      label: hasMap ? hide : show,
+      run() {
+        if (showsPacket) leavePacketView()
+        changeSettings({ map: !hasMap })
+      },
+    },
+  ]
+}
+
 /** For a teacher: the address that opens this exercise or incident at its start. */
-function CopyLink() {
+function useCopyLink(): MenuEntry {
   const texts = usePracticeTexts().results
   const [isCopied, setCopied] = useState(false)
-  const copy = (): void => {
+  const isMenuOpen = useMode(({ dialog }) => dialog === 'menu')
+  useEffect(() => {
+    if (!isMenuOpen) setCopied(false)
+  }, [isMenuOpen])
+  const copy = async (): Promise<void> => {
     const link = new URL(pageWith(searchOfPage()), window.location.href).href
     if (isLocal(link)) notify(texts.linkIsLocal)
-    navigator.clipboard.writeText(link).then(
-      () => setCopied(true),
-      (error: unknown) => notify(reasonOf(error)),
-    )
+    await navigator.clipboard.writeText(link)
+    setCopied(true)
   }
-  return (
-    <Button
-      variant="quiet"
-      className="header-link"
-      title={texts.linkAbout}
-      onClick={copy}
-      onBlur={() => setCopied(false)}
-    >
-      {isCopied ? texts.copied : texts.copyLink}
-    </Button>
-  )
+  return {
+    label: isCopied ? texts.copied : texts.copyLink,
+    staysOpen: true,
+    about: texts.linkAbout,
+    run: () => void copy().catch((error: unknown) => notify(reasonOf(error))),
+  }
 }

@@ -3,18 +3,17 @@
 import type { LocalizedText } from '../../../../kernel/localized-text.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { TextArea } from '../../../../ui/design/controls/field.tsx'
-import { ListPage, ListPageHeader } from '../../../../ui/page-frame/list-page.tsx'
-import { LanguageSwitch, ThemeSwitch } from '../../../../ui/page-frame/switches.tsx'
+import { PageHeader } from '../../../../ui/header/page-header.tsx'
+import { ListPage } from '../../../../ui/page-frame/list-page.tsx'
 import './results-page.css'
 import { useId, useState } from 'react'
 import type { CourseItem } from '../../../../session/protocol/views.ts'
 import { inPlace } from '../../../../ui/design/in-place.ts'
 import { useHowLong } from '../../../../ui/design/moment.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
-import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { useLanguage, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../../ui/page-frame/document-attributes.ts'
 import { Notices } from '../../../../ui/page-frame/notices.tsx'
-import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
 import type { Task } from '../exam/choose-tasks.ts'
 import { examIn, tasksFrom } from '../exam/exam-in.ts'
 import { pointsOf } from '../exam/exam-results.tsx'
@@ -66,8 +65,6 @@ function pastedBefore(): string {
 
 export function ResultsPage() {
   const texts = usePracticeTexts().results
-  const { app } = useTexts()
-  const start = useLessonAddress()(null)
   const field = useId()
   const [text, setText] = useState(isReplay ? window.location.href : pastedBefore)
   const [open, setOpen] = useState<number | null>(null)
@@ -78,11 +75,7 @@ export function ResultsPage() {
   useDocumentAttributes()
   return (
     <ListPage className="results-page">
-      <ListPageHeader>
-        <a href={start}>{app.name}</a>
-        <LanguageSwitch />
-        <ThemeSwitch />
-      </ListPageHeader>
+      <PageHeader />
       <Notices />
       <main>
         <h1>{texts.title}</h1>

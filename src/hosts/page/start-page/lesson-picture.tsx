@@ -1,9 +1,9 @@
-// A lesson's picture in the list of lessons: a small copy of its static page's. It is fetched when it comes into sight,
+// The picture of a part: a small copy of the one on a lesson's static page. It is fetched when it comes into sight,
 // because `loading="lazy"` would fetch most of them with the first screen.
 
 import { useEffect, useRef, useState } from 'react'
-import { useLanguage } from '../../../../ui/i18n/use-texts.ts'
-import { pageFileUrl, thumbnailPath } from '../../../../ui/store/page-files.ts'
+import { useLanguage } from '../../../ui/i18n/use-texts.ts'
+import { pageFileUrl, thumbnailPath } from '../../../ui/store/page-files.ts'
 
 export function LessonPicture({ lesson }: { readonly lesson: string }) {
   const path = thumbnailPath(useLanguage(), lesson)
@@ -18,7 +18,7 @@ export function LessonPicture({ lesson }: { readonly lesson: string }) {
     return () => observer.disconnect()
   }, [path])
   return (
-    <span ref={frame} className="lesson-list-picture">
+    <span ref={frame} className="part-picture">
       {wanted === null ? null : (
         <img
           src={wanted}

@@ -1,0 +1,105 @@
+// The one header: from each kind of page, the path, the search and the lab are one press away.
+
+import { expectAccessible } from './accessible.ts'
+import { expect, test, VitrinePage } from './vitrine-page.ts'
+
+/** Each kind of page, with the part that its header shows to somebody new. */
+const PAGES = [
+  ['a lesson', 'scenario=rolling-update', 'Part 3 · Releases'],
+  ['an experiment', 'scenario=limits&experiment=1', 'Part 5 · Real visitors'],
+  ['an exercise', 'exercises=practice&exercise=design/still-in-stock', 'Part 2 · Pods'],
+  ['a night', 'night=2', 'Part 3 · Releases'],
+  ['a list of exercises', 'exercises=practice', 'Part 1 · First commands'],
+  ['the page of results', 'results=1', 'Part 1 · First commands'],
+  ['the page before an exam', 'exam=developer', 'Part 1 · First commands'],
+  ['the teachers’ page', 'teach=1', 'Part 1 · First commands'],
+  ['“Test yourself”', 'test=1', 'Part 1 · First commands'],
+] as const
+
+for (const [kind, query, part] of PAGES)
+  test(`from ${kind}, the path, the search and the lab are one press away`, async ({ page }) => {
+    await page.goto(`./?${query}&lang=en`)
+    await page.evaluate(() => window.vitrine!.ready)
+    const vitrine = new VitrinePage(page, 'en')
+    await vitrine.button(part).click()
+    const path = page.getByRole('dialog', { name: 'The path' })
+    await expect(path.getByRole('link', { name: 'My progress' })).toHaveAttribute('href', /progress=1/)
+    await page.keyboard.press('Escape')
+    await expect(vitrine.button(part)).toBeFocused()
+
+    await (await vitrine.openSearch()).fill('my progress')
+    await expect(page.getByRole('option').first()).toContainText('My progress')
+    await page.keyboard.press('Escape')
+
+    await vitrine.header.getByRole('link', { name: 'Lab' }).click()
+    await expect(vitrine.header.getByRole('heading')).toHaveText('Lab')
+  })
+
+test('the keyboard reaches any stop, the search and the menu', async ({ page, open }) => {
+  const vitrine = await open({ query: { scenario: 'lab' } })
+  const { app } = vitrine.texts
+
+  await test.step('Ctrl+K cuts a line that has text, and otherwise searches, the menu too', async () => {
+    await page.keyboard.press('Alt+r')
+    const line = page.getByRole('textbox', { name: vitrine.texts.kubectl.input })
+    await line.fill('kubectl')
+    await line.press('Control+a')
+    await line.press('Control+k')
+    await expect(line).toHaveValue('')
+    await line.press('Control+k')
+    await expect(page.getByRole('combobox', { name: vitrine.texts.topics.search })).toBeFocused()
+    await page.keyboard.type('dark theme')
+    await page.keyboard.press('Enter')
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
+    await vitrine.fromMenu(app.themes.light)
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'light')
+  })
+
+  await test.step('the menu’s button opens and closes it', async () => {
+    await vitrine.button(app.menu).press('Enter')
+    await expect(page.getByRole('menuitem').first()).toBeFocused()
+    await expectAccessible(page, '[role="menu"]')
+    await vitrine.button(app.menu).click()
+    await expect(page.getByRole('menu')).toHaveCount(0)
+  })
+
+  await test.step('another part opens in the path, and its stop leads to its lesson', async () => {
+    await vitrine.header.getByRole('button', { name: /^Part 1/ }).press('Enter')
+    await page.getByRole('button', { name: /^4 Dead machines/ }).press('Enter')
+    await expectAccessible(page, '[role="dialog"]')
+    for (const key of ['Tab', 'Enter']) await page.keyboard.press(key)
+    await page.waitForURL(/scenario=node-down/)
+  })
+})
+
+test('a lesson has its views in the menu, and the lab and a presentation have them as tabs', async ({
+  page,
+  open,
+}) => {
+  const vitrine = await open()
+  const { app } = vitrine.texts
+  const tabs = page.getByRole('group', { name: app.view, exact: true })
+  await expect(vitrine.header.getByRole('link').or(vitrine.header.getByRole('button'))).toHaveCount(5)
+  await expect(tabs).toHaveCount(0)
+  await vitrine.showView('application')
+  await expect(vitrine.map).toBeVisible()
+
+  await vitrine.fromMenu(app.takeToLab)
+  await tabs.getByRole('button', { name: app.views.architecture }).click()
+  await expect(vitrine.figure).toBeVisible()
+  await vitrine.fromMenu(app.lessonOnly)
+  await expect(tabs).toHaveCount(0)
+
+  await vitrine.fromMenu(app.present)
+  await tabs.getByRole('button', { name: app.views.application }).click()
+  await expect(vitrine.map).toBeVisible()
+})
+
+test('a phone’s header fits the longest part, and has the lab in its menu', async ({ page, open }) => {
+  await page.setViewportSize({ width: 360, height: 740 })
+  const vitrine = await open({ language: 'zh-CN', query: { scenario: 'rolling-update' } })
+  await expect(vitrine.button(vitrine.texts.app.menu)).toBeInViewport({ ratio: 1 })
+  await expect(vitrine.header.getByRole('link', { name: vitrine.texts.app.lab })).toBeHidden()
+  await vitrine.fromMenu(vitrine.texts.app.lab)
+  await page.waitForURL(/scenario=lab/)
+})

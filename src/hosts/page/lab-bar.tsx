@@ -1,0 +1,19 @@
+// The row above the lab's picture: the tabs of the views, and the size of the cluster.
+
+import { lazy, Suspense } from 'react'
+import { ViewTabs } from '../../ui/header/view-tabs.tsx'
+import { useView } from '../../ui/store/view.ts'
+
+const ClusterSize = lazy(() =>
+  import('../../features/lab/ui/cluster-size.tsx').then((module) => ({ default: module.ClusterSize })),
+)
+
+export function LabBar() {
+  const hasOwnSize = useView(({ scenario }) => scenario?.chapters.length === 0)
+  return (
+    <div className="lab-bar">
+      <ViewTabs />
+      <Suspense fallback={null}>{hasOwnSize ? <ClusterSize /> : null}</Suspense>
+    </div>
+  )
+}
