@@ -290,6 +290,9 @@ const ROWS: Readonly<Record<string, readonly Row[]>> = {
   'other-kind': [['kubectl delete pod web', 'kubectl delete pod POD', 'kubectl delete deployment web']],
   'misspelt-name': [['kubectl drain node1', 'kubectl drain node-1']],
   'nothing-here': [['kubectl get cronjobs', 'kubectl get cronjobs -n shop']],
+  'misspelt-image': [
+    ['kubectl run page --image=ngnix:1.29 -n shop', 'kubectl set image pod/page -n shop page=nginx:1.29'],
+  ],
   'no-history': [['kubectl rollout undo deployment web', 'kubectl rollout history deployment web']],
   'how-many': [
     ['kubectl scale deployment web 4', 'kubectl scale deployment web --replicas=4'],

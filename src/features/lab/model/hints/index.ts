@@ -25,7 +25,7 @@ import { PODS } from './pods.ts'
 import { OF_KUBECTL, PROGRAMS } from './programs.ts'
 import { SENTENCES } from './sentences.ts'
 import { VERB_HINTS } from './verbs.ts'
-import { WORKLOADS } from './workloads.ts'
+import { OF_CREATING, WORKLOADS } from './workloads.ts'
 
 export { Cluster } from './cluster.ts'
 
@@ -64,6 +64,7 @@ export const OF_WORDING: readonly CommandHint[] = [
   ...PODS,
   ...ALL_OF_THEM,
   ...NAMES,
+  ...OF_CREATING,
   ...MISSING,
 ].filter(({ name }) => !REVEALING.test(name))
 

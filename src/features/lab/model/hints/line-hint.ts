@@ -24,7 +24,8 @@ export function lineHint({ branch, length }: Session, taskTexts: readonly string
   }
   const cluster = clusterOf(branch, length, [])
   const hint = hintIn(newest, cluster, OF_WORDING)
-  // Finding the namespace may be the task.
+  // Finding the namespace may be the task, but the picture shows where Pods are.
+  if (hint?.kind === 'nothing-here' && /\bpo(?:ds?)?\b/.test(newest.line)) return hint
   const known = wordsIn([...taskTexts, newest.line, cluster.namespace])
   const named = hint?.lines.flatMap(({ line }) => / -n ([\w-]+)/.exec(line)?.[1] ?? []) ?? []
   return named.every((namespace) => known.has(namespace)) ? hint : null

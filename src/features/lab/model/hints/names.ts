@@ -232,9 +232,21 @@ const nothingHere: CommandHint = {
     const places = new Set(cluster.all(resource).map(({ namespace }) => namespace))
     const own = [...places].filter((name) => !name.startsWith('kube-'))
     const [place] = own
-    if (place === undefined || own.length > 1 || place === cluster.namespace) return null
+    if (place === undefined || own.includes(cluster.namespace)) return null
+    if (own.length > 1)
+      return corrected(
+        text(
+          'There are some in other namespaces. `-n` names one, and `-A` lists all.',
+          '别的命名空间里有。用 `-n` 指定一个，或用 `-A` 全部列出。',
+        ),
+        NAMESPACES,
+        typed.line([...typed.words, '-A']),
+      )
     return corrected(
-      text(`There are some in the namespace ${place}.`, `命名空间 ${place} 里有。`),
+      text(
+        `There are some in the namespace ${place}: add \`-n ${place}\`.`,
+        `命名空间 ${place} 里有，请加上 \`-n ${place}\`。`,
+      ),
       NAMESPACES,
       typed.line([...typed.words, '-n', place]),
     )

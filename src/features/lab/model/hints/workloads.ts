@@ -1,6 +1,7 @@
 // Lines about Deployments and other workloads: the number of copies, the port, and the image.
 
 import type { Deployment, Pod } from '../../../../cluster/api/objects.ts'
+import { askRegistry, nearestImage } from '../../../../cluster/images/index.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
 import { SCALABLE, specOf } from './cluster.ts'
 import type { CommandHint } from './hint.ts'
@@ -144,6 +145,37 @@ const createdAgain: CommandHint = {
   },
 }
 
+/** `run web --image=ngnix` succeeds: only a kubelet finds out that there is no such image. */
+const misspeltImage: CommandHint = {
+  name: 'misspelt-image',
+  answer: / created$/m,
+  succeeds: true,
+  find({ kubectl, values }, cluster, answer) {
+    if (answer === '' || kubectl === null || !Object.hasOwn(CREATES, kubectl.path)) return null
+    const image = kubectl.flags.find(({ spec }) => spec?.name === 'image')?.value ?? ''
+    const meant = askRegistry(image) === 'found' ? null : nearestImage(image)
+    const [thing] = cluster.named(values[kubectl.args[0] ?? 0] ?? '', [CREATES[kubectl.path] ?? ''])
+    if (meant === null || thing === undefined) return null
+    const spec = specOf<Deployment['spec'] & Pod['spec']>(thing)
+    const [container] = (spec.template?.spec ?? spec).containers ?? []
+    return corrected(
+      text(
+        `There’s no image \`${image}\`, so ${thing.name} can’t start. Did you mean \`${meant}\`?`,
+        `没有 \`${image}\` 这个镜像，${thing.name} 起不来。是不是想写 \`${meant}\`？`,
+      ),
+      text(
+        'The cluster accepts any name. Only the node that pulls the image finds out.',
+        '集群不检查镜像名，等节点去拉取时才会发现。',
+      ),
+      `kubectl set image ${thing.kind}/${thing.name}${cluster.scope(thing)} ${container?.name}=${meant}`,
+      text('Change its image', '换掉镜像'),
+    )
+  },
+}
+
+/** These correct a line that creates a workload, and say nothing about the rest of the cluster. */
+export const OF_CREATING: readonly CommandHint[] = [createdAgain, misspeltImage]
+
 /** `scale deployment web`, where web is a Pod from `kubectl run`. */
 const singlePod: CommandHint = {
   name: 'single-pod',
@@ -276,7 +308,7 @@ export const WORKLOADS: readonly CommandHint[] = [
   portAsName,
   whichPort,
   exposedAlready,
-  createdAgain,
+  ...OF_CREATING,
   singlePod,
   notScalable,
   whichContainer,
