@@ -22,4 +22,6 @@ export type ActionEntry = Action & {
   /** The `seq` of the action's first event. The entries of one command share it. */
   readonly root: number
   readonly actor: 'you' | 'script'
+  /** True if the script is a lesson's. Its reader has pressed or typed what it does. */
+  readonly isOfLesson?: true
 }

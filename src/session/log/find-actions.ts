@@ -16,6 +16,7 @@ import { objectSubject } from '../diagnosis/subject.ts'
 import type { Branch } from '../history/branch.ts'
 import { parseApiPath } from '../projections/facts.ts'
 import type { StageState } from '../projections/stage-state.ts'
+import { PREPARATION } from '../scenarios/scenario.ts'
 import type { Action, ActionEntry } from './action.ts'
 import { fact } from './entry.ts'
 import type { Recorded } from './rules/change.ts'
@@ -42,7 +43,10 @@ function stamp(
   if (action === null) return null
   const given = commands.findLast((one) => one.at === root.at)
   const isScript = given?.scripted === true || given?.command.do === 'script'
-  return { ...action, seq, at, root: root.seq, actor: isScript ? 'script' : 'you' }
+  const entry: ActionEntry = { ...action, seq, at, root: root.seq, actor: isScript ? 'script' : 'you' }
+  const chapter = commands.findLast((one) => one.at <= root.at && one.command.do === 'chapter')?.command
+  const isOfLesson = given?.scripted === true && chapter?.do === 'chapter' && chapter.chapter !== PREPARATION
+  return isOfLesson ? { ...entry, isOfLesson } : entry
 }
 
 function commandIn({ command }: Recorded<'command'>): Action | null {

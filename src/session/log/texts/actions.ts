@@ -20,7 +20,7 @@ export function actionLine(entries: readonly [ActionEntry, ...ActionEntry[]]): L
   const { seq, at, actor, kind } = first
   const writes = entries.filter((entry) => entry.kind === 'write')
   const refusal = entries.find((entry) => entry.kind === 'refusal')
-  const who = actor === 'script' ? SCRIPT : first.kind === 'write' && first.line === '' ? OUTSIDER : YOU
+  const who = whoOf(first)
   const did = didOf(first, writes)
   return {
     seq,
@@ -43,6 +43,14 @@ export function actionLine(entries: readonly [ActionEntry, ...ActionEntry[]]): L
 const YOU = text('You', '你')
 const SCRIPT = text('The script', '脚本')
 const OUTSIDER = text('A client', '有客户端')
+/** Incidents and loaded applications get their clients without anybody's action. */
+const CLIENTS = text('Visitors', '访客')
+
+function whoOf(action: ActionEntry): LocalizedText {
+  if (action.kind === 'send-requests') return CLIENTS
+  if (action.actor === 'script' && action.isOfLesson !== true) return SCRIPT
+  return action.kind === 'write' && action.line === '' ? OUTSIDER : YOU
+}
 
 const MAX_QUOTED = 48
 
@@ -63,7 +71,7 @@ function didOf(action: ActionEntry, writes: readonly WriteEntry[]): LocalizedTex
     case 'add-node':
       return text(`added ${name}`, `添加了 ${name}`)
     case 'send-requests':
-      return text(`sent visitors to ${name}`, `让访客访问 ${name}`)
+      return text(`began to come to ${name}`, `开始访问 ${name}`)
     case 'stop-requests':
       return text(`stopped the visitors to ${name}`, `让访客停止访问 ${name}`)
     default:
