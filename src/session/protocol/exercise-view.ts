@@ -100,6 +100,8 @@ export interface PageView {
   readonly hasCheck: boolean
   /** The author's solution, as lines for the terminal. */
   readonly solution: string | null
+  /** Is shown in place of those lines. Null: the author has written none. */
+  readonly writtenSolution: PageView['blocks'] | null
 }
 
 /** The reader's progress in the open exercise. */

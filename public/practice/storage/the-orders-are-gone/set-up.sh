@@ -1,4 +1,15 @@
 #!/bin/bash
+cat > ~/claim.yaml <<'EOF'
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: orders
+spec:
+  accessModes: [ReadWriteOnce]
+  resources:
+    requests:
+      storage: 1Gi
+EOF
 kubectl create namespace shop
 kubectl -n shop create deployment orders --image=redis:8
 kubectl -n shop rollout status deployment orders

@@ -1,12 +1,6 @@
-kubectl apply -f - <<'EOF'
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: { name: orders, namespace: shop }
-spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
-EOF
+kubectl -n shop apply -f claim.yaml
 kubectl -n shop patch deployment orders -p '
 spec:
-  strategy: { type: Recreate, rollingUpdate: null }
   template:
     spec:
       volumes:

@@ -34,6 +34,8 @@ export interface Step extends Page {
   readonly missing: Missing
   /** The author's solution, as lines for the terminal. */
   readonly solution: string | null
+  /** `solution/N.md`: the solution as a person would do it, such as in an editor. It is shown in place of the lines. */
+  readonly writtenSolution: LocalizedText | null
 }
 
 export interface Script {

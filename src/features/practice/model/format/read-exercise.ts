@@ -120,12 +120,14 @@ class PageReader {
 
   step(number: number, step: IndexPage): Step {
     const place = `step ${number}`
+    const written = `solution/${number}.md`
     return {
       ...this.page(place, step),
       verify: this.script(`${place}, verify`, step.verify),
       answers: this.beside(step.verify, 'zh-CN', answersSchema),
       missing: this.beside(step.verify, 'missing', missingSchema),
       solution: textAt(this.folder, `solution/${number}.sh`),
+      writtenSolution: this.find(written) === undefined ? null : this.text(place, written),
     }
   }
 

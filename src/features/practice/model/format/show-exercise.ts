@@ -1,5 +1,6 @@
 // Builds the page's view of an exercise.
 
+import type { LocalizedText } from '../../../../kernel/localized-text.ts'
 import type { ExerciseView, PageView } from '../../../../session/protocol/exercise-view.ts'
 import type { Exercise, Page } from './exercise.ts'
 import { readMarkdown } from './markdown/read-markdown.ts'
@@ -14,14 +15,22 @@ export function showExercise(exercise: Exercise): ExerciseView {
         ...pageView(step),
         hasCheck: step.verify !== null,
         solution: step.solution,
+        writtenSolution: step.writtenSolution && blocksOf(step.writtenSolution, step.path),
       })),
       pageView(finish),
     ],
   }
 }
 
-function pageView({ title, text, path }: Page): PageView {
+function blocksOf(text: LocalizedText, path: string): PageView['blocks'] {
   const en = readMarkdown(text.en, path)
-  const blocks = { en, 'zh-CN': text['zh-CN'] === text.en ? en : readMarkdown(text['zh-CN'], path) }
-  return { title, blocks, hasCheck: false, solution: null }
+  return { en, 'zh-CN': text['zh-CN'] === text.en ? en : readMarkdown(text['zh-CN'], path) }
 }
+
+const pageView = ({ title, text, path }: Page): PageView => ({
+  title,
+  blocks: blocksOf(text, path),
+  hasCheck: false,
+  solution: null,
+  writtenSolution: null,
+})

@@ -69,7 +69,7 @@ export function ExerciseColumn({ practice: given }: { readonly practice: Practic
   if (page === undefined) return null
   const check = practice.checks[practice.page]
   const isOver = practice.page === pagesOf(text).at(-1) && (!page.hasCheck || check?.exitCode === 0)
-  const { task, stages } = taskAndHelp(page.blocks[language], page)
+  const { task, stages } = taskAndHelp(page, language)
   const isSolved = check?.exitCode === 0
   // Whoever has solved the task may want to compare it with the solution, and needs nothing else.
   const offered = isSolved ? stages.filter(({ kind }) => kind === 'solution') : stages

@@ -14,15 +14,22 @@ import { runInTerminal } from '../../../../ui/store/terminal-lines.ts'
 import { Blocks, Inlines } from './document.tsx'
 import { noteHint, noteSolution } from './help-opened.ts'
 
-type Stage = Extract<Block, { kind: 'details' }> | { kind: 'diagnosis' } | { kind: 'solution'; lines: string }
+type Stage =
+  | Extract<Block, { kind: 'details' }>
+  | { kind: 'diagnosis' }
+  | { kind: 'solution'; lines: string; written: readonly Block[] | undefined }
 
 /** Splits a page into its task and its help. A folded part in the middle of the text stays where it is. */
-export function taskAndHelp(blocks: readonly Block[], { hasCheck, solution }: PageView) {
+export function taskAndHelp(page: PageView, language: keyof PageView['blocks']) {
+  const { hasCheck, solution, writtenSolution } = page
+  const blocks = page.blocks[language]
   const end = hasCheck ? blocks.findLastIndex(({ kind }) => kind !== 'details') + 1 : blocks.length
   const stages: readonly Stage[] = [
     ...blocks.slice(end).filter((block) => block.kind === 'details'),
     ...(hasCheck ? [{ kind: 'diagnosis' } as const] : []),
-    ...(solution === null ? [] : [{ kind: 'solution', lines: solution } as const]),
+    ...(solution === null
+      ? []
+      : [{ kind: 'solution', lines: solution, written: writtenSolution?.[language] } as const]),
   ]
   return { task: blocks.slice(0, end), stages }
 }
@@ -53,7 +60,11 @@ const hintOf = (stage: Stage): ReactNode => (
     {stage.kind === 'details' ? (
       <Blocks blocks={stage.blocks} />
     ) : stage.kind === 'solution' ? (
-      <Solution lines={stage.lines.trimEnd()} />
+      stage.written === undefined ? (
+        <Solution lines={stage.lines.trimEnd()} />
+      ) : (
+        <Blocks blocks={stage.written} />
+      )
     ) : (
       <Diagnosis isHint />
     )}

@@ -17,11 +17,12 @@ import { useHowLong } from '../../../../ui/design/moment.ts'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
-import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { useLanguage, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { NextStopButton } from '../../../../ui/path/path-button.tsx'
 import { useExerciseText } from '../../../../ui/store/exercise.ts'
 import { call } from '../../../../ui/store/host.ts'
 import { LessonOfExercise } from '../../../../ui/topics/course-links.tsx'
+import { Blocks } from '../exercise/document.tsx'
 import { helpOpened } from '../exercise/help-opened.ts'
 import { Diagnosis } from '../exercise/hints.tsx'
 import { OwnWay } from '../exercise/own-actions.tsx'
@@ -40,6 +41,11 @@ export function IncidentResult() {
   const place = currentIncidentId()
   const howLong = useHowLong()
   const incident = useIncident()
+  const language = useLanguage()
+  // Two accidents at once have the written solution of only one.
+  const written = useExerciseText(({ text }) =>
+    text?.incident?.causes.length === 1 ? text.pages[1]?.writtenSolution?.[language] : undefined,
+  )
   const solution = useExerciseText(({ text }) => text?.pages[1]?.solution ?? null)
   const topics = useExerciseText(({ text }) => text?.topics)
   const objection = useObjection(incident?.over?.at ?? null)
@@ -74,7 +80,13 @@ export function IncidentResult() {
         {solution === null ? null : (
           <section>
             <h3>{texts.shortWay}</h3>
-            {inPlace(solution.trim().split('\n').map(lineOf))}
+            {written === undefined ? (
+              inPlace(solution.trim().split('\n').map(lineOf))
+            ) : (
+              <div className="exercise-text">
+                <Blocks blocks={written} />
+              </div>
+            )}
           </section>
         )}
         <LessonOfExercise topics={topics ?? []} />
