@@ -183,8 +183,7 @@ test('in a task the diagnosis waits until the reader asks for it', async ({ open
   const vitrine = await open({ query: { step: '13.3' } })
   const { column, now, texts } = vitrine
   await vitrine.finishLesson()
-  const tasks = column.getByRole('region', { name: texts.lesson.tryYourself }).getByRole('article')
-  await tasks.first().getByRole('button').click()
+  await vitrine.goal.click()
   await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-3' }))
   await expect(vitrine.log).toContainText('node-3')
   await expect(now).toHaveCount(0)

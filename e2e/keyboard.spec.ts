@@ -58,8 +58,7 @@ test('a lesson with its questions, a challenge and the way back', async ({ page,
   }
   expect(asked.size).toBeGreaterThan(2)
 
-  const offers = column.getByRole('region', { name: texts.lesson.tryYourself }).getByRole('article')
-  await tabTo(page, offers.first().getByRole('button'))
+  await tabTo(page, vitrine.goal)
   await page.keyboard.press('Enter')
   // The terminal is open and has the focus.
   const input = page.getByRole('textbox', { name: texts.kubectl.input })

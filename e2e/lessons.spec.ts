@@ -3,6 +3,7 @@
 
 import { wordsIn } from '../src/features/lessons/ui/lesson/reading-time.ts'
 import { sampled, sampledWithChanged } from '../src/session/testing/sample.ts'
+import { pathTexts } from '../src/ui/path/texts.ts'
 import { lessons } from './lesson-list.ts'
 import type { VitrinePage } from './vitrine-page.ts'
 import { expect, hiddenNames, languages, literally, test, unreadable } from './vitrine-page.ts'
@@ -95,7 +96,7 @@ async function missing({ stage }: VitrinePage, names: readonly string[]): Promis
 
 /** The tasks at the end of the lesson whose hints are wider than the column. */
 async function cutHints({ column, recap, texts }: VitrinePage): Promise<string[]> {
-  const offers = column.getByRole('region', { name: texts.lesson.tryYourself }).getByRole('article')
+  const offers = recap.getByRole('article')
   const found: string[] = []
   for (let task = 0; task < (await offers.count()); task++) {
     await offers.nth(task).getByRole('button').click()
@@ -154,6 +155,7 @@ for (const [index, { name, steps }] of played)
     const median = frames.sort((a, b) => a - b)[frames.length >> 1] ?? 0
     if (!isCalm) expect(median, 'milliseconds of a frame').toBeLessThanOrEqual(MAX_FRAME_MILLIS)
     expect((await vitrine.state()).lesson?.beat).toBe(steps.length)
+    await vitrine.solveElsewhere(name)
     expect(await cutHints(vitrine)).toEqual([])
   })
 
@@ -245,6 +247,7 @@ test('a task begins without the losses of its lesson, and keeps its hint and its
   const { column, texts } = vitrine
   await vitrine.finishLesson()
   await expect(vitrine.stage.getByRole('figure', { name: texts.timeline.strip })).toContainText(/\d{4} lost/)
+  await vitrine.solveElsewhere('node-down')
   await column.getByRole('article').first().getByRole('button').click()
   await expect(page.locator('.request-totals')).toContainText(/\D0 lost/)
   await expect(
@@ -259,5 +262,5 @@ test('a task begins without the losses of its lesson, and keeps its hint and its
   await expect(column.getByText('Before you pull the plug')).toBeInViewport()
   await vitrine.pass(320)
   await expect(column.getByText(`✓ ${texts.lesson.reached}`)).toBeInViewport()
-  await expect(column.getByRole('link', { name: texts.lesson.nextLesson })).toBeInViewport({ ratio: 1 })
+  await expect(column.getByRole('link', { name: pathTexts.en.next.lesson })).toBeInViewport({ ratio: 1 })
 })

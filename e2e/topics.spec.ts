@@ -3,6 +3,7 @@
 
 import type { Page } from '@playwright/test'
 import { catalogues } from '../src/ui/i18n/catalogue.ts'
+import { pathTexts } from '../src/ui/path/texts.ts'
 import { expectAccessible, expectNoFaults } from './accessible.ts'
 import { serveInFolder } from './static-host.ts'
 import { expect, literally, test, VitrinePage } from './vitrine-page.ts'
@@ -97,18 +98,13 @@ test('a term has one text: on hover, on focus, and in the help', async ({ page, 
   await expect.poll(async () => (await vitrine.state()).lesson?.beat).toBe(before + 1)
 })
 
-test('a lesson ends with its exercises and incidents, and an exercise with what it taught and its lesson', async ({
+test('a lesson leads on to its exercise, and that ends with what it taught and its lesson', async ({
   page,
   open,
 }) => {
   const vitrine = await open({ query: { scenario: 'configuration' } })
   await vitrine.finishLesson()
-  const practice = page.getByRole('region', { name: en.topics.practise })
-  const incident = await practice
-    .getByRole('link', { name: en.topics.kinds.incident })
-    .first()
-    .getAttribute('href')
-  await practice.locator('a[href*="old-price"]').click()
+  await vitrine.column.getByRole('link', { name: pathTexts.en.skipTo.exercise }).click()
   await page.waitForURL(/old-price/)
   await page.evaluate(() => window.vitrine!.ready)
   const lesson = vitrine.column.getByRole('link', { name: 'How does a ConfigMap reach your app?' })
@@ -120,9 +116,6 @@ test('a lesson ends with its exercises and incidents, and an exercise with what 
   await vitrine.column.getByRole('button', { name: literally(en.exercise.check) }).click()
   await expect(lesson).toBeVisible()
   await expect(vitrine.column.locator('.exercise-closing')).toContainText('mounted')
-
-  await page.goto(incident ?? '')
-  await expect(page.locator('.incident').first()).toBeVisible()
 })
 
 test('the static pages are read without JavaScript below any path, and the live lesson is one click away', async ({

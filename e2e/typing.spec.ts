@@ -102,10 +102,8 @@ test('in the lab, after a click on anything', async ({ page, open }) => {
 
 test('in a task after a lesson, after a click on anything', async ({ open }) => {
   const vitrine = await open({ query: { step: '13.3' } })
-  const { texts, column } = vitrine
   await vitrine.finishLesson()
-  const offers = column.getByRole('region', { name: texts.lesson.tryYourself }).getByRole('article')
-  await offers.first().getByRole('button').click()
+  await vitrine.goal.click()
   const { tried, wrong } = await typeAfterEachClick(vitrine)
   expect(wrong).toEqual([])
   expect(tried).toBeGreaterThan(10 * SHARE_TRIED)

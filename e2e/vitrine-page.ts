@@ -8,6 +8,8 @@ import type { ClusterState } from '../src/session/protocol/page-api.ts'
 import type { RowPage, RowQuery } from '../src/session/protocol/views.ts'
 import { catalogues } from '../src/ui/i18n/catalogue.ts'
 import type { ViewName } from '../src/ui/store/mode.ts'
+import { lessonStopNamed } from '../src/ui/path/path.ts'
+import { goalId } from '../src/ui/path/progress.ts'
 import { isSettled } from './accessible.ts'
 
 export const languages: readonly Language[] = ['en', 'zh-CN']
@@ -159,7 +161,24 @@ export class VitrinePage {
 
   /** The text at the end of a lesson. */
   get recap(): Locator {
-    return this.column.getByText(`✓ ${this.texts.lesson.done}`, { exact: true })
+    return this.column.locator('[data-phase="end"]')
+  }
+
+  /** The black button at the end of a lesson that isn't solved yet. It begins the lesson's goal. */
+  get goal(): Locator {
+    return this.recap.locator('button[data-variant="primary"]')
+  }
+
+  /** Solves a lesson as another tab would. Its end then offers all its tasks. */
+  async solveElsewhere(lesson: string): Promise<void> {
+    await this.page.evaluate(
+      (goal) => {
+        localStorage.setItem('vitrine.progress', JSON.stringify({ won: [goal] }))
+        window.dispatchEvent(new StorageEvent('storage'))
+      },
+      goalId(lessonStopNamed(lesson)!),
+    )
+    await expect(this.goal).toHaveCount(0)
   }
 
   /** Plays the lesson to its end, with reduced motion. */

@@ -11,7 +11,7 @@ import type { CourseIndex } from '../../../src/ui/topics/course-index.ts'
 import type { SearchDocument } from '../../../src/ui/topics/search.ts'
 import { SITE_PAGES } from '../../../src/ui/topics/site-pages.ts'
 import { moduleOf } from '../scenario-modules.ts'
-import { pathIndexOf } from './path-index.ts'
+import { pathIndexOf, questionsOf } from './path-index.ts'
 import type { Course } from './read-course.ts'
 import { courseFiles, readCourse } from './read-course.ts'
 import type { TopicSource } from './read-topics.ts'
@@ -131,6 +131,7 @@ function documentsOf({ topics, lessons, exercises }: Course, language: Language)
 
 function requested(course: Course, query: URLSearchParams): unknown {
   const language = query.get('language') === 'en' ? 'en' : 'zh-CN'
+  if (query.has('questions')) return questionsOf(course, language)
   if (query.has('stops')) return pathIndexOf(course, language)
   return query.has('documents') ? documentsOf(course, language) : indexOf(course, language)
 }

@@ -1,16 +1,18 @@
-// Makes the index of the path: the titles of its stops and goals, and the part under which each other exercise stands.
+// Makes the index of the path: the titles of its stops and goals, the part under which each other exercise stands, and the questions.
 
 import type { Language } from '../../../src/kernel/localized-text.ts'
 import type { Stop } from '../../../src/ui/path/path.ts'
 import { EXPERIMENT, PARTS, STOPS, stopNamed } from '../../../src/ui/path/path.ts'
 import type { MeasureEntry, PathIndex, StopEntry } from '../../../src/ui/path/path-index.ts'
+import { questionId } from '../../../src/ui/path/progress.ts'
+import type { QuestionEntry } from '../../../src/ui/path/questions.ts'
 import type { Course, ExerciseSource } from './read-course.ts'
 
 /** The incidents of this level break what only the later parts explain. */
 const HARD = { level: 3, firstPart: 6 }
 
 /** The latest part that teaches one of the exercise's topics. */
-export function partOfPractice({ topics }: Course, { path, level, topics: ids }: ExerciseSource): number {
+function partOfPractice({ topics }: Course, { path, level, topics: ids }: ExerciseSource): number {
   if (path.startsWith('installation/')) return PARTS.length
   const taught = topics.filter(({ id }) => ids.includes(id)).map(({ lesson }) => stopNamed(lesson)?.part ?? 1)
   return Math.max(level === HARD.level ? HARD.firstPart : 1, ...taught)
@@ -48,3 +50,20 @@ export const pathIndexOf = (course: Course, language: Language): PathIndex => ({
       part: partOfPractice(course, exercise),
     })),
 })
+
+export const questionsOf = ({ lessons }: Course, language: Language): readonly QuestionEntry[] =>
+  lessons.flatMap(({ name, scenario, steps }) =>
+    scenario.chapters
+      .flatMap(({ questions }) => questions)
+      .map(({ id, after, ask, options }) => ({
+        id: questionId(name, id),
+        lesson: name,
+        step: steps.find(({ milestones }) => milestones.includes(after))?.milestones.at(-1) ?? after,
+        ask: ask[language].replaceAll('`', ''),
+        options: options.map(({ text, right, because }) => ({
+          text: text[language],
+          isRight: right,
+          because: because[language],
+        })),
+      })),
+  )

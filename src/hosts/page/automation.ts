@@ -5,6 +5,8 @@ import type { GivenPosition, OutputView, Position } from '../../session/protocol
 import type { CommandView } from '../../session/protocol/views.ts'
 import { defaultScenario, parseMicros } from '../../ui/page-frame/page-address.ts'
 import { CommandBar, KubectlPanel } from '../../ui/panels/index.ts'
+import { reportOf } from '../../ui/path/progress.ts'
+import { currentProgress } from '../../ui/path/progress-store.ts'
 import { call } from '../../ui/store/host.ts'
 import { CallRefused } from '../../ui/store/host-connection.ts'
 import { goOnAndWait } from '../../ui/store/lesson.ts'
@@ -163,5 +165,6 @@ export function installAutomation(opened: Promise<void>): void {
     forecast: (...more: unknown[]) => shown('forecast', ...more),
     diagnose: (...more: unknown[]) => shown('diagnose', ...more),
     digest: (...more: unknown[]) => shown('digest', ...more),
+    progress: async () => reportOf(currentProgress()),
   }
 }

@@ -312,9 +312,11 @@ async function open(given: PageAddress): Promise<void> {
     const asked = address.shared === null ? address : { ...address, position: null }
     const wanted = { ...openOptions(asked, defaultScenario), ...placeLeft(address) }
     // If the address names only a scenario, the page shows its first frame before the simulation has started.
-    if (Object.keys(wanted).length === 1) showFirstFrame(wanted.scenario)
+    if (Object.keys(wanted).length === 1 && address.task === null) showFirstFrame(wanted.scenario)
     try {
       await openAndReport(wanted)
+      if (address.task !== null && address.shared === null)
+        await (await import('../../features/lessons/ui/lesson/begin-task.ts')).beginTask(address.task)
     } catch (error) {
       if (!(error instanceof CallRefused) || error.code === 'HostLost') throw error
       await openInstead(wanted, address.position, error.message)

@@ -31,6 +31,24 @@ export interface OutputView {
   readonly exitCode: number | null
 }
 
+/** A missed question of a lesson, or a stop that was solved only after its answer was shown. */
+export type ReviewItem =
+  | { readonly kind: 'question'; readonly stop: string; readonly question: string }
+  | { readonly kind: 'stop'; readonly stop: string }
+
+/** The answer of `window.vitrine.progress()`. */
+export interface ProgressReport {
+  readonly stops: readonly {
+    /** A lesson's name, or an exercise's folder below `practice/`. */
+    readonly id: string
+    /** From 1. */
+    readonly part: number
+    readonly kind: 'lesson' | 'exercise' | 'incident'
+    readonly state: 'untouched' | 'watched' | 'solved'
+  }[]
+  readonly review: readonly ReviewItem[]
+}
+
 /** The answer of `window.vitrine.state()` and `GET /state`. */
 export interface ClusterState {
   readonly now: number
@@ -149,6 +167,8 @@ export interface VitrineApi {
   /** The current problems: each symptom with its causes, down to the root causes. Empty when all is well. */
   diagnose(): Promise<readonly Problem[]>
   digest(): Promise<string>
+  /** How far the reader of this browser has come on the path. It needs no cluster, so each page answers it. */
+  progress(): Promise<ProgressReport>
 }
 
 declare global {

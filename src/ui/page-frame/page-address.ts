@@ -1,5 +1,5 @@
 // Parses the page's address: ?scenario= &seed= &nodes= &etcd= &masters= &profile= &zones= &step=|at= &lang= &view= &present=1 &embed=1
-// &experiment=1, or ?exercise= &exercises=, ?file=, ?application=, ?draft= or ?attached=1, and a shared session or a student's result in the
+// &experiment=1 &task=, or ?exercise= &exercises=, ?file=, ?application=, ?draft= or ?attached=1, and a shared session or a student's result in the
 // fragment. Invalid values are reported and ignored, and the page still works.
 
 import type { Language } from '../../kernel/localized-text.ts'
@@ -42,6 +42,8 @@ export interface PageAddress {
   readonly embed: boolean
   /** True for the experiment of the scenario or the file. Its page reads the knobs from the address. */
   readonly experiment: boolean
+  /** The id of the lesson's task that opens at once. */
+  readonly task: string | null
   /** True for the cluster of the `vitrine serve` that has sent the page. */
   readonly attached: boolean
   /** True for the window with the teacher's notes. */
@@ -151,6 +153,7 @@ export function parseAddress(search: string, hash: string): PageAddress {
     present: flag('present'),
     embed: flag('embed'),
     experiment: flag('experiment') && (query.has('scenario') || query.has('file')),
+    task: given('task'),
     attached: flag('attached'),
     notes: flag('notes'),
     results: flag('results'),

@@ -6,13 +6,16 @@ import type { Progress } from './progress.ts'
 import { isSolved, stateOf } from './progress.ts'
 
 /** Something to do at a stop. A lesson has two: the lesson itself, and its goal, which is a task, an experiment or its last turn. */
-export type Activity =
-  | { readonly kind: Stop['kind']; readonly stop: Stop }
-  | { readonly kind: 'task' | 'experiment' | 'turn'; readonly stop: LessonStop }
+export type Activity = { readonly kind: Stop['kind']; readonly stop: Stop } | Goal
+
+interface Goal {
+  readonly kind: 'task' | 'experiment' | 'turn'
+  readonly stop: LessonStop
+}
 
 export const beginningOf = (stop: Stop): Activity => ({ kind: stop.kind, stop })
 
-export const goalOf = (stop: LessonStop): Activity => ({
+export const goalOf = (stop: LessonStop): Goal => ({
   kind: stop.goal === EXPERIMENT ? 'experiment' : stop.goal === LAST_TURN ? 'turn' : 'task',
   stop,
 })

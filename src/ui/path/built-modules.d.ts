@@ -3,3 +3,8 @@ declare module '*&stops' {
   const index: import('./path-index.ts').PathIndex
   export default index
 }
+
+declare module '*&questions' {
+  const questions: readonly import('./questions.ts').QuestionEntry[]
+  export default questions
+}

@@ -33,6 +33,9 @@ export function useShownStop(): Stop | undefined {
   return lessonStopNamed(lesson)
 }
 
+/** True in a presentation and in an embedded page. They record nothing, and follow nobody's progress. */
+export const useIsClass = (): boolean => useMode(({ present, embed }) => present || embed)
+
 export interface Here {
   /** The stop that the page shows, or else the one at which the reader goes on. Undefined: it shows none, and all are solved. */
   readonly stop: Stop | undefined

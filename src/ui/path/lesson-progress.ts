@@ -3,17 +3,19 @@
 import type { QuestionText, ScenarioView } from '../../session/protocol/scenario.ts'
 import type { LessonView } from '../../session/protocol/views.ts'
 import type { LessonStop } from './path.ts'
-import { lessonStopNamed, STOPS } from './path.ts'
+import { LAST_TURN, lessonStopNamed, STOPS } from './path.ts'
 import type { Progress } from './progress.ts'
 import { goalId, questionId, withAnswer, withLast, withSolved, withTask } from './progress.ts'
 
 /** One change of a lesson's view. */
 export interface LessonChange {
-  readonly scenario: ScenarioView
+  readonly scenario: Pick<ScenarioView, 'name' | 'hasSteps' | 'steps'> & {
+    readonly chapters: readonly { readonly questions: readonly QuestionText[] }[]
+  }
   readonly lesson: LessonView
   /** Null if the lesson has just been opened. */
   readonly before: LessonView | null
-  /** True if the page has shown the answer to the current task. */
+  /** True if the page has shown the answer to the current task, or the line of the last turn. */
   readonly sawAnswer: boolean
 }
 
@@ -23,7 +25,10 @@ export function withLessonChange(progress: Progress, change: LessonChange): Prog
   const graded = withReachedTask(progress, stop, change)
   if (stop === undefined) return graded
   const opened = withLast(graded, stop)
-  return lesson.away ? opened : withGuess(withStep(opened, change), change)
+  if (lesson.away) return opened
+  const read = withGuess(withStep(opened, change), change)
+  const hasTypedLast = stop.goal === LAST_TURN && lesson.step === lesson.steps && lesson.taken !== null
+  return hasTypedLast ? withSolved(read, stop, change.sawAnswer) : read
 }
 
 const isRequired = (task: string): boolean =>

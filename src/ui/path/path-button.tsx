@@ -5,11 +5,10 @@ import type { ReactNode } from 'react'
 import type { ButtonLinkProps } from '../design/controls/button.tsx'
 import { ButtonLink } from '../design/controls/button.tsx'
 import { Sentence } from '../design/sentence.tsx'
-import { useMode } from '../store/mode.ts'
 import type { Activity } from './activity.ts'
 import { activityAfter, lessonAfter, nextActivity } from './activity.ts'
 import { parametersOf, usePathAddress } from './addresses.ts'
-import { useShownStop } from './here.ts'
+import { useIsClass, useShownStop } from './here.ts'
 import { useProgress } from './progress-store.ts'
 import { usePathTexts } from './texts.ts'
 import { useActivityTitle } from './titles.ts'
@@ -84,7 +83,7 @@ export function ContinueButton(link: LinkProps) {
 export function NextStopButton(link: LinkProps) {
   const progress = useProgress()
   const stop = useShownStop()
-  const isClass = useMode(({ present }) => present)
+  const isClass = useIsClass()
   if (stop === undefined) return <ContinueButton {...link} />
   return <PathButton activity={isClass ? lessonAfter(stop) : activityAfter(progress, stop)} {...link} />
 }

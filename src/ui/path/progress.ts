@@ -1,7 +1,8 @@
 // What a reader has done, and what follows from it for each stop. These rules are pure; `progress-store.ts` keeps the result.
 
+import type { ProgressReport, ReviewItem } from '../../session/protocol/page-api.ts'
 import type { IncidentId, LessonStop, Part, Stop } from './path.ts'
-import { BUILT_IN_EXERCISES, EXPERIMENT, LAST_TURN, STOPS, stopNamed } from './path.ts'
+import { BUILT_IN_EXERCISES, EXPERIMENT, LAST_TURN, partOf, STOPS, stopNamed } from './path.ts'
 
 export interface LessonProgress {
   /** The id of the step at which the reader goes on. */
@@ -92,10 +93,6 @@ export function stepReached(
   return done && at === steps.at(-1) ? 1 : Math.max(1, steps.indexOf(at) + 1)
 }
 
-export type ReviewItem =
-  | { readonly kind: 'question'; readonly stop: string; readonly question: string }
-  | { readonly kind: 'stop'; readonly stop: string }
-
 /** What the reader should try again: the missed questions, and then the stops that were solved with their answer. */
 export function reviewOf({ missed, helped }: Progress): readonly ReviewItem[] {
   const questions = missed.map((id): ReviewItem => {
@@ -105,6 +102,26 @@ export function reviewOf({ missed, helped }: Progress): readonly ReviewItem[] {
   const stops = helped.map((stop): ReviewItem => ({ kind: 'stop', stop }))
   return [...questions, ...stops].filter(({ stop }) => stopNamed(stop) !== undefined)
 }
+
+/** A part opens with no more questions than these. */
+const MAX_REVIEWED = 3
+
+/** The questions of earlier parts with which a stop opens. Only the first stop of a part has any, until it is watched. */
+export function questionsBefore(progress: Progress, stop: Stop): readonly string[] {
+  if (partOf(stop).stops[0] !== stop || stateOf(progress, stop) !== 'untouched') return []
+  const isEarlier = (id: string): boolean => (stopNamed(id.split('/')[0])?.part ?? stop.part) < stop.part
+  return progress.missed.filter(isEarlier).slice(-MAX_REVIEWED)
+}
+
+export const reportOf = (progress: Progress): ProgressReport => ({
+  stops: STOPS.map((stop) => ({
+    id: stop.id,
+    part: stop.part,
+    kind: stop.kind,
+    state: stateOf(progress, stop),
+  })),
+  review: reviewOf(progress),
+})
 
 // ── changes: each returns the same object if nothing changes ──────────────────────────────────────────────────────
 

@@ -6,10 +6,13 @@ import { withLessonChange } from './lesson-progress.ts'
 import { withLast } from './progress.ts'
 import { changeProgress } from './progress-store.ts'
 
-/** The tasks whose answer was shown since the page loaded. */
+/** The tasks and turns whose answer was shown since the page loaded. */
 const answered = new Set<string>()
 
-/** A task that is solved after this is listed as "Try again". */
+/**
+ * A stop that is solved after this is listed as "Try again".
+ * @param task the id of a task or of a turn
+ */
 export const noteTaskAnswer = (task: string): void => {
   answered.add(task)
 }
@@ -21,7 +24,9 @@ export function recordProgress(): void {
     if (lesson === null || scenario === null) return
     if (earlier.lesson === lesson && earlier.scenario === scenario) return
     const before = earlier.scenario?.name === scenario.name ? earlier.lesson : null
-    const sawAnswer = answered.has(lesson.challenge?.id ?? '')
+    // A turn has the id of its step's milestone.
+    const ids = lesson.challenge === null ? scenario.steps[lesson.step - 1]?.milestones : [lesson.challenge.id]
+    const sawAnswer = ids?.some((id) => answered.has(id)) === true
     changeProgress((progress) => withLessonChange(progress, { scenario, lesson, before, sawAnswer }))
   })
 }

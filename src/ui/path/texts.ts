@@ -1,4 +1,4 @@
-// The texts of the black button and of the stops' states. They load with the button, and not with a lesson's first screen.
+// The texts of the black button, of a lesson's end and of the review. They load with these, and not with a lesson's first screen.
 
 import type { Language } from '../../kernel/localized-text.ts'
 import type { Texts } from '../i18n/texts.ts'
@@ -24,6 +24,28 @@ const en = {
   withMinutes: (what: string, minutes: number) => `${what} · ${minutes} minutes`,
   incidentTitle: 'Something is broken',
   lastTurn: 'Type the last step yourself',
+  left: {
+    task: 'One task is left.',
+    experiment: 'The experiment is left.',
+    turn: 'The last step is yours to type.',
+  },
+  watched: (left: string) => `Watched. ${left}`,
+  solved: 'Solved',
+  moreTasks: 'One more task',
+  skipTo: {
+    lesson: 'Skip to the next lesson',
+    exercise: 'Skip to the exercise',
+    incident: 'Skip to the night',
+  },
+  review: {
+    place: (number: number, count: number) => `Before this part: try again, ${number} of ${count}`,
+    from: 'See it again in ',
+    right: (option: string) => `✓ Right: ${option}`,
+    wrong: (option: string) => `✕ Not this one: ${option}`,
+    skip: 'Skip the review',
+    next: 'Next question',
+    toLesson: 'On to the lesson',
+  },
   endOfPath: 'The end of the path',
   board: 'My progress',
   bestTry: (value: number, unit: string) => `Your best try: ${value} ${unit}.`,
@@ -51,6 +73,20 @@ const zhCN: Texts<typeof en> = {
   withMinutes: (what, minutes) => `${what} · ${minutes} 分钟`,
   incidentTitle: '出事了',
   lastTurn: '自己输入最后一步',
+  left: { task: '还差一个任务。', experiment: '还差一个实验。', turn: '最后一步要你自己输入。' },
+  watched: (left) => `看过了。${left}`,
+  solved: '已通过',
+  moreTasks: '再做一个任务',
+  skipTo: { lesson: '跳到下一课', exercise: '跳到练习', incident: '跳到夜班' },
+  review: {
+    place: (number, count) => `开始之前，再试一次：第 ${number} 题，共 ${count} 题`,
+    from: '回到这一步再看看：',
+    right: (option) => `✓ 答对了：${option}`,
+    wrong: (option) => `✕ 不是这个：${option}`,
+    skip: '跳过复习',
+    next: '下一题',
+    toLesson: '开始上课',
+  },
   endOfPath: '全部走完了',
   board: '我的进度',
   bestTry: (value, unit) => `你最好的一次：${value} ${unit}。`,

@@ -1,4 +1,4 @@
-// The links between the parts of the course: from a topic or an exercise to its lesson, and from a topic or a lesson to its
+// The links between the parts of the course: from a topic or an exercise to its lesson, and from a topic to its
 // exercises and incidents.
 
 import './topics.css'
@@ -10,17 +10,10 @@ import { WholeWords } from '../design/whole-words.tsx'
 import { useLateTexts } from '../i18n/use-texts.ts'
 import { addressWith } from '../store/address-with.ts'
 import type { ExerciseEntry, Topic } from './course-index.ts'
-import {
-  exerciseParameters,
-  exercisesOf,
-  experimentParameters,
-  lessonOf,
-  stepParameters,
-  topicsOf,
-} from './course-index.ts'
+import { exerciseParameters, experimentParameters, lessonOf, stepParameters } from './course-index.ts'
 import { useCourseIndex } from './use-course-index.ts'
 
-/** The end of a lesson or an exercise doesn't wait for its links, and stands without them if the index can't be loaded. */
+/** The end of an exercise doesn't wait for its links, and stands without them if the index can't be loaded. */
 function optional<Props extends object>(Links: ComponentType<Props>): ComponentType<Props> {
   return (props) => (
     <Guard fallback={() => null}>
@@ -69,22 +62,6 @@ function LessonLink({ topics: [main] }: { readonly topics: readonly string[] }) 
       <small>{texts.explainedIn(topic.name, lesson.number)}</small>
       <WholeWords>{lesson.title}</WholeWords>
     </a>
-  )
-}
-
-/** The end of a lesson: the exercises and incidents of its topics. */
-export const ExercisesOfLesson = optional(ExerciseSection)
-
-function ExerciseSection({ lesson }: { readonly lesson: string }) {
-  const texts = useLateTexts().topics
-  const index = useCourseIndex()
-  const exercises = exercisesOf(index, topicsOf(index, lesson))
-  if (exercises.length === 0) return null
-  return (
-    <section className="lesson-exercises" aria-label={texts.practise}>
-      <h3>{texts.practise}</h3>
-      <ExerciseLinks exercises={exercises} />
-    </section>
   )
 }
 

@@ -37,8 +37,6 @@ export const lesson = {
   worksToo: (line: string) => `That works too. The lesson uses \`${line}\`.`,
   undone: 'Your other changes were undone.',
   takeCommand: 'Put it into the line',
-  nextLesson: 'Next lesson',
-  allLessons: 'All lessons',
   rehearse: 'Rehearse this cluster',
   willItSurvive: 'Will it survive?',
   ownYaml: 'Now your own YAML',

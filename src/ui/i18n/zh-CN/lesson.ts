@@ -40,8 +40,6 @@ export const lesson: Texts<typeof english> = {
   worksToo: (line) => `这样也行。课程里用的是 \`${line}\`。`,
   undone: '你做的其他改动已经撤销。',
   takeCommand: '填入命令行',
-  nextLesson: '下一课',
-  allLessons: '全部课程',
   rehearse: '演练这个集群',
   willItSurvive: '扛得住吗？',
   ownYaml: '换成你自己的 YAML',

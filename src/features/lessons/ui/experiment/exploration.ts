@@ -14,6 +14,8 @@ export interface Exploration {
   readonly stop: number
   /** True while all tries stand side by side. */
   readonly isOverview: boolean
+  /** True if the reader has set the try that is shown. False if the address or the tour has. */
+  readonly isOwn: boolean
 }
 
 export const beginAt = (setting: Setting): Exploration => ({
@@ -22,6 +24,7 @@ export const beginAt = (setting: Setting): Exploration => ({
   held: null,
   stop: -1,
   isOverview: false,
+  isOwn: false,
 })
 
 export const hold = (now: Exploration): Exploration => ({
@@ -35,7 +38,7 @@ export const release = (now: Exploration): Exploration => (now.held === null ? n
 export function show(now: Exploration, setting: Setting): Exploration {
   const before = now.held ?? now
   const ghost = isSame(before.setting, setting) ? before.ghost : before.setting
-  return { ...now, setting, ghost, isOverview: false }
+  return { ...now, setting, ghost, isOverview: false, isOwn: true }
 }
 
 type Tour = ExperimentView['tour']
@@ -51,7 +54,7 @@ export type Move =
   | { readonly kind: 'wait' | 'leave' }
 
 /**
- * What the black button does: it walks through the tour, shows all tries after the goal, and then leaves.
+ * What the clicker does, and a class's black button: it walks through the tour, shows all tries after the goal, and then leaves.
  * @param result of the try that is shown
  * @param isClass true to stop also where only the words change, as at a tour that begins with the starting values
  */
@@ -64,17 +67,17 @@ export function nextMove(tour: Tour, now: Exploration, result: TryView['result']
   )
   const next = tour[stop]
   if (next !== undefined && (isOnTour || !isGoal))
-    return { kind: 'tour', to: { ...show(now, next.setting), stop } }
+    return { kind: 'tour', to: { ...show(now, next.setting), stop, isOwn: false } }
   if (result === null) return { kind: 'wait' }
   const hasSeenTour = tour.length > 0
   return isGoal || hasSeenTour ? { kind: 'overview', to: { ...now, isOverview: true } } : { kind: 'leave' }
 }
 
-/** Retraces the black button's way. Null at its beginning. */
+/** Retraces the clicker's way. Null at its beginning. */
 export function stepBack({ tour, start }: ExperimentView, now: Exploration): Exploration | null {
   if (now.isOverview) return { ...now, isOverview: false }
   if (now.stop < 0) return null
   const stop = tour.findLastIndex(({ setting }, at) => at <= now.stop && !isSame(setting, now.setting))
   const setting = tour[stop]?.setting ?? start
-  return isSame(setting, now.setting) ? null : { ...show(now, setting), stop }
+  return isSame(setting, now.setting) ? null : { ...show(now, setting), stop, isOwn: false }
 }

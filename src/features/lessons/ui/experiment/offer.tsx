@@ -21,27 +21,32 @@ async function begin(): Promise<void> {
   }
 }
 
+/** Loads the experiment's page while the reader reads. */
+export function useOpenExperiment(): () => void {
+  useEffect(() => void ExperimentPage.load().catch(() => undefined), [])
+  return () => void begin()
+}
+
 interface ExperimentOfferProps {
   readonly lesson: string
-  readonly isWon: boolean
   readonly isNext: boolean
 }
 
-export function ExperimentOffer({ lesson, isWon, isNext }: ExperimentOfferProps) {
+export function ExperimentOffer({ lesson, isNext }: ExperimentOfferProps) {
   const texts = useExperimentTexts()
   const { space } = useTexts().lesson
   const translated = useTranslated()
   const question = lessonNamed(lesson)?.experiment?.question
-  useEffect(() => void ExperimentPage.load().catch(() => undefined), [])
+  const open = useOpenExperiment()
   return (
     <GoOnButton
       className="experiment-offer"
       variant={isNext ? 'primary' : 'secondary'}
       data-key-commands={isNext ? 'play-pause next next-milestone' : undefined}
-      onClick={() => void begin()}
+      onClick={open}
     >
       <span>
-        <small>{isWon ? `${texts.experiment} ✓` : texts.experiment}</small>
+        <small>{texts.experiment}</small>
         <Sentence text={question === undefined ? texts.invitation : translated(question)} />
       </span>
       {isNext ? <kbd>{space}</kbd> : <span aria-hidden="true">›</span>}

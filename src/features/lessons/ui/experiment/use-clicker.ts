@@ -9,6 +9,8 @@ import { setPresent, useMode } from '../../../../ui/store/mode.ts'
 import { useNotes } from '../notes/use-notes.ts'
 
 interface Moves {
+  /** Presses the black button, as Space does. */
+  press(): void
   goOn(): void
   goBack(): void
   /** Resolves when the try that is shown has been played to its end. */
@@ -34,10 +36,11 @@ function isOfControl({ key, target }: KeyboardEvent): boolean {
 }
 
 /** False if the command means nothing here. */
-function run(command: KeyCommand | null, { goOn, goBack }: Moves): boolean {
+function run(command: KeyCommand | null, { press, goOn, goBack }: Moves): boolean {
   const { present, blank } = useMode.getState()
   if (blank) useMode.setState({ blank: false })
-  else if (command === 'play-pause' || command === 'next' || command === 'next-milestone') goOn()
+  else if (command === 'play-pause') press()
+  else if (command === 'next' || command === 'next-milestone') goOn()
   else if (command === 'previous' || command === 'previous-milestone') goBack()
   else if (command === 'blank') useMode.setState({ blank: true })
   else if (command === 'present' || (command === 'escape' && present)) setPresent(!present)

@@ -2,28 +2,31 @@
 
 import { useEffect } from 'react'
 import type { LocalizedText } from '../../../../kernel/localized-text.ts'
-import type { Setting } from '../../../../session/protocol/experiment-view.ts'
-import { GoOnButton, GoOnOthers } from '../../../../ui/column/reading-column.tsx'
-import { Button, ButtonLink } from '../../../../ui/design/controls/button.tsx'
+import type { Setting, TryView } from '../../../../session/protocol/experiment-view.ts'
+import { Button } from '../../../../ui/design/controls/button.tsx'
 import { inPlace } from '../../../../ui/design/in-place.ts'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
-import { EXPERIMENT } from '../../../../ui/path/path.ts'
-import { goalId, withTask } from '../../../../ui/path/progress.ts'
-import { changeProgress } from '../../../../ui/path/progress-store.ts'
-import { pageWith } from '../../../../ui/store/address-with.ts'
+import { useIsClass } from '../../../../ui/path/here.ts'
+import { EXPERIMENT, lessonStopNamed } from '../../../../ui/path/path.ts'
+import { isSolved } from '../../../../ui/path/progress.ts'
+import { changeProgress, useProgress } from '../../../../ui/path/progress-store.ts'
 import { setPresent, useMode } from '../../../../ui/store/mode.ts'
 import type { Tries } from '../../../../ui/store/tries.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { Chart } from './chart/chart.tsx'
 import { Figures } from './chart/figures.tsx'
 import { Overview } from './chart/overview.tsx'
-import { leave, useExperimentAddress } from './experiment-header.tsx'
-import type { Exploration, Move } from './exploration.ts'
-import { hold, nextMove, release, show, stepBack, stopShown } from './exploration.ts'
+import { withShownTry } from './earned.ts'
+import { leave } from './experiment-header.tsx'
+import type { Exploration } from './exploration.ts'
+import { beginAt, hold, nextMove, release, show, stepBack, stopShown } from './exploration.ts'
+import type { Lead } from './footer.tsx'
+import { Footer } from './footer.tsx'
 import { Knobs } from './knobs.tsx'
 import { openMoment, returnToLesson, useExperiment } from './navigation.ts'
+import { noteSeenGoal, useSeenGoals } from './seen-goals.ts'
 import { parametersOf } from './settings.ts'
 import { useExperimentTexts } from './texts.ts'
 import { useClicker } from './use-clicker.ts'
@@ -35,15 +38,32 @@ interface Props {
   onChange(change: (now: Exploration) => Exploration): void
 }
 
-/** Notes the goal as reached, for the lesson's end. */
-function useWin(isGoal: boolean): void {
+/** Records what the try that is shown has earned. Returns true if the experiment solves a stop, and that is solved. */
+function useEarned({ experiment: { measures } }: Tries, played: TryView, exploration: Exploration): boolean {
+  const origin = useExperiment((experiment) => experiment.origin)
+  const lesson = lessonStopNamed(origin !== null && 'scenario' in origin ? origin.scenario : null)
+  const stop = lesson?.goal === EXPERIMENT ? lesson : undefined
   useEffect(() => {
-    const { origin, lessonAddress, moment } = useExperiment.getState()
-    const open = lessonAddress !== null && moment === null ? useView.getState().scenario?.name : undefined
-    const lesson = origin !== null && 'scenario' in origin ? origin.scenario : open
-    if (isGoal && lesson !== undefined)
-      changeProgress((progress) => withTask(progress, goalId({ id: lesson, goal: EXPERIMENT })))
-  }, [isGoal])
+    const name = stop?.id ?? useView.getState().scenario?.name ?? ''
+    const sawAnswer = useSeenGoals.getState().lessons.includes(name)
+    if (stop !== undefined)
+      changeProgress((progress) => withShownTry(progress, stop, { measures, played, exploration, sawAnswer }))
+    if (played.result?.isGoal === true) noteSeenGoal(name)
+  }, [stop, measures, played, exploration])
+  return useProgress((progress) => stop !== undefined && isSolved(progress, stop))
+}
+
+function leadOf({ isOwn, isOverview }: Exploration, isGoal: boolean, isStopSolved: boolean): Lead {
+  if (isStopSolved) return 'path'
+  if (isGoal && isOwn) return 'move'
+  return isGoal || isOverview ? 'again' : 'knobs'
+}
+
+function focusKnob(): void {
+  const knob = document.querySelector<HTMLElement>(
+    '.experiment-knobs :is([role="switch"], input[type="range"]):not(:disabled)',
+  )
+  knob?.focus({ focusVisible: true })
 }
 
 export function Workbench({ tries, exploration, onChange }: Props) {
@@ -65,8 +85,14 @@ export function Workbench({ tries, exploration, onChange }: Props) {
   const goOn = (): void =>
     'to' in move ? change(() => move.to) : move.kind === 'leave' ? leave() : undefined
   const goBack = (): void => (back === null ? void returnToLesson() : change(() => back))
-  useClicker({ goOn, goBack, played: () => whenPlayed(tries, setting) })
-  useWin(isGoal)
+  const isStopSolved = useEarned(tries, played, exploration)
+  const lead = useIsClass() ? 'move' : leadOf(exploration, isGoal, isStopSolved)
+  const press = (): void => {
+    if (lead === 'move' || lead === 'path') return goOn()
+    if (lead === 'again') change(() => beginAt(experiment.start))
+    focusKnob()
+  }
+  useClicker({ press, goOn, goBack, played: () => whenPlayed(tries, setting) })
   const said = isOverview ? undefined : stopShown(experiment.tour, exploration)?.say
   return (
     <main className="experiment">
@@ -116,6 +142,8 @@ export function Workbench({ tries, exploration, onChange }: Props) {
         )}
       </section>
       <Footer
+        lead={lead}
+        press={press}
         move={move}
         parameters={parametersOf(experiment.knobs, setting)}
         canGoBack={back !== null}
@@ -145,62 +173,6 @@ function Words({ all, shown }: { readonly all: readonly LocalizedText[]; readonl
   return (
     <div className="experiment-words" aria-live="polite">
       {inPlace(all.map(words))}
-    </div>
-  )
-}
-
-interface FooterProps {
-  readonly move: Move
-  readonly parameters: Readonly<Record<string, string>>
-  readonly canGoBack: boolean
-  goOn(): void
-  goBack(): void
-}
-
-function Footer({ move: { kind }, parameters, canGoBack, goOn, goBack }: FooterProps) {
-  const { lesson } = useTexts()
-  const texts = useExperimentTexts()
-  const isAlone = useExperiment(({ lessonAddress }) => lessonAddress === null)
-  const address = useExperimentAddress()(parameters)
-  const isFrame = useMode(({ embed }) => embed) && isAlone
-  const away = isAlone ? texts.toLesson : texts.toChallenges
-  if (isFrame)
-    return (
-      <div className="experiment-foot" data-frame>
-        {kind === 'overview' ? (
-          <Button variant="primary" size="small" onClick={goOn}>
-            {texts.everyTry}
-          </Button>
-        ) : null}
-        <ButtonLink
-          variant="quiet"
-          size="small"
-          href={address ?? pageWith('')}
-          target="_blank"
-          rel="noreferrer"
-        >
-          {texts.home} <span aria-hidden="true">↗</span>
-        </ButtonLink>
-      </div>
-    )
-  return (
-    <div className="experiment-foot">
-      <GoOnButton
-        variant={kind === 'wait' ? 'muted' : 'primary'}
-        aria-disabled={kind === 'wait'}
-        onClick={goOn}
-      >
-        {kind === 'tour' ? texts.nextTry : kind === 'leave' ? away : texts.everyTry}
-        <kbd>{lesson.space}</kbd>
-      </GoOnButton>
-      <GoOnOthers>
-        <Button variant="quiet" disabled={isAlone && !canGoBack} onClick={goBack}>
-          <span aria-hidden="true">←</span> {lesson.back}
-        </Button>
-        <Button variant="quiet" disabled={kind === 'leave'} onClick={leave}>
-          {isAlone ? texts.toLesson : texts.skip}
-        </Button>
-      </GoOnOthers>
     </div>
   )
 }

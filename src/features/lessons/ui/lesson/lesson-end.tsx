@@ -1,90 +1,200 @@
-// The end of a lesson: a recap in three sentences, its experiment, challenges that are graded by the cluster's state, its exercises
-// and incidents, and the next lesson or the report.
+// The end of a lesson: a recap in three sentences, and the black button that leads to its goal. Its other tasks and its advice
+// come once the goal is reached. A class and a lesson of one's own have no goal, and see all at once.
 
 import './lesson-end.css'
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
 import type { ChallengeText } from '../../../../session/protocol/views.ts'
 import {
+  GoOnButton,
   GoOnFooter,
   GoOnOthers,
   ReadingColumn,
   ReadingScroll,
 } from '../../../../ui/column/reading-column.tsx'
-import { Button } from '../../../../ui/design/controls/button.tsx'
+import { Button, ButtonLink } from '../../../../ui/design/controls/button.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
-import { EXPERIMENT } from '../../../../ui/path/path.ts'
-import { NextStopButton } from '../../../../ui/path/path-button.tsx'
-import { goalId } from '../../../../ui/path/progress.ts'
-import { useProgress } from '../../../../ui/path/progress-store.ts'
-import { request } from '../../../../ui/store/host.ts'
+import { activityAfter, activityAtEnd, goalOf } from '../../../../ui/path/activity.ts'
+import { parametersOf, usePathAddress } from '../../../../ui/path/addresses.ts'
+import { useIsClass, useShownStop } from '../../../../ui/path/here.ts'
+import type { LessonStop } from '../../../../ui/path/path.ts'
+import { ActivityLabel, NextStopButton, PathButton } from '../../../../ui/path/path-button.tsx'
+import { useProgress, useStopState } from '../../../../ui/path/progress-store.ts'
+import { StopMark } from '../../../../ui/path/stop-mark.tsx'
+import { usePathTexts } from '../../../../ui/path/texts.ts'
 import { goBack } from '../../../../ui/store/lesson.ts'
-import { openTerminal } from '../../../../ui/store/mode.ts'
-import { ExercisesOfLesson } from '../../../../ui/topics/course-links.tsx'
-import { ExperimentOffer } from '../experiment/offer.tsx'
+import { ExperimentOffer, useOpenExperiment } from '../experiment/offer.tsx'
+import { useSeenGoals } from '../experiment/seen-goals.ts'
 import { Advice } from './advice.tsx'
+import { beginTask } from './begin-task.ts'
 import { OwnFilesLink, ReportOffer } from './report-offer.tsx'
 
-export function LessonEnd({ scenario }: { readonly scenario: ScenarioView }) {
-  const texts = useTexts().lesson
-  const translated = useTranslated()
-  const isWon = useProgress(({ won }) => won.includes(goalId({ id: scenario.name, goal: EXPERIMENT })))
-  const isExperimentNext = scenario.hasExperiment === true && !isWon && !scenario.endsInReport
+interface Props {
+  readonly scenario: ScenarioView
+}
+
+interface StopProps extends Props {
+  readonly stop: LessonStop
+}
+
+export function LessonEnd({ scenario }: Props) {
+  const stop = useShownStop()
+  const isClass = useIsClass()
   return (
     <ReadingColumn className="lesson-end" data-phase="end">
-      <ReadingScroll>
-        <p className="lesson-kicker is-done">
-          <span aria-hidden="true">✓</span> {texts.done}
-        </p>
-        <h2>
-          <WholeWords>{translated(scenario.title)}</WholeWords>
-        </h2>
-        <dl className="recap">
-          {scenario.recap.map(({ lead, text }) => (
-            <div key={lead.en}>
-              <dt>{translated(lead)}</dt>
-              <dd>
-                <Prose source={translated(text)} />
-              </dd>
-            </div>
-          ))}
-        </dl>
-        {scenario.hasExperiment ? (
-          <ExperimentOffer lesson={scenario.name} isWon={isWon} isNext={isExperimentNext} />
-        ) : null}
-        {scenario.advice === undefined ? null : <Advice advice={scenario.advice} />}
-        {scenario.challenges.length === 0 ? null : (
-          <section className="challenges" aria-label={texts.tryYourself}>
-            <h3>{texts.tryYourself}</h3>
-            {scenario.challenges.map((challenge) => (
-              <Offer key={challenge.id} challenge={challenge} />
-            ))}
-          </section>
-        )}
-        <ExercisesOfLesson lesson={scenario.name} />
-      </ReadingScroll>
-      <GoOnFooter>
-        {scenario.endsInReport ? (
-          <ReportOffer />
-        ) : (
-          <NextStopButton variant={isExperimentNext ? 'secondary' : 'primary'} />
-        )}
-        <GoOnOthers>
-          <Button variant="quiet" onClick={goBack}>
-            <span aria-hidden="true">←</span> {texts.back}
-          </Button>
-          {scenario.endsInReport ? <OwnFilesLink /> : null}
-        </GoOnOthers>
-      </GoOnFooter>
+      {stop?.kind === 'lesson' && !isClass ? (
+        <OnPath scenario={scenario} stop={stop} />
+      ) : (
+        <WithoutGoal scenario={scenario} />
+      )}
     </ReadingColumn>
   )
 }
 
-/** One can type at once. */
-function begin(challenge: string): void {
-  request('challenge', challenge)
-  openTerminal()
+function OnPath({ scenario, stop }: StopProps) {
+  const texts = usePathTexts()
+  const state = useStopState(stop)
+  const isSolved = state === 'solved'
+  const next = activityAtEnd(useProgress(), stop)
+  const left = texts.left[goalOf(stop).kind]
+  return (
+    <>
+      <ReadingScroll>
+        <p className="lesson-end-state" data-done={isSolved}>
+          <StopMark stop={stop} size={18} />
+          {{ solved: texts.solved, watched: texts.watched(left), untouched: left }[state]}
+        </p>
+        <Recap scenario={scenario} />
+        {isSolved && scenario.hasExperiment ? (
+          <ExperimentOffer lesson={scenario.name} isNext={false} />
+        ) : null}
+        {scenario.endsInReport ? (
+          <div className="lesson-end-report">
+            <ReportOffer isNext={false} />
+            <OwnFilesLink />
+          </div>
+        ) : null}
+        {isSolved ? <Extras scenario={scenario} heading={texts.moreTasks} /> : null}
+      </ReadingScroll>
+      <GoOnFooter>
+        {next?.stop !== stop ? (<PathButton activity={next} />) : next.kind === 'experiment' ? (
+          <ExperimentGoal stop={stop} />
+        ) : (
+          <TaskGoal stop={stop} />
+        )}
+        <GoOnOthers>
+          <Back />
+          {isSolved ? null : <SkipLink stop={stop} />}
+        </GoOnOthers>
+      </GoOnFooter>
+    </>
+  )
+}
+
+/** Only Space presses it. A clicker's key stays within the lesson. */
+const TaskGoal = ({ stop }: Pick<StopProps, 'stop'>) => (
+  <GoOnButton data-key-commands="play-pause" onClick={() => void beginTask(stop.goal)}>
+    <ActivityLabel activity={goalOf(stop)} />
+  </GoOnButton>
+)
+
+/** A clicker presses it, too, until it has come back from the experiment's goal. */
+function ExperimentGoal({ stop }: Pick<StopProps, 'stop'>) {
+  const isSeen = useSeenGoals(({ lessons }) => lessons.includes(stop.id))
+  return (
+    <GoOnButton
+      data-key-commands={isSeen ? 'play-pause' : 'play-pause next next-milestone'}
+      onClick={useOpenExperiment()}
+    >
+      <ActivityLabel activity={goalOf(stop)} />
+    </GoOnButton>
+  )
+}
+
+function SkipLink({ stop }: Pick<StopProps, 'stop'>) {
+  const texts = usePathTexts()
+  const address = usePathAddress()
+  const next = activityAfter(useProgress(), stop)
+  return next === null ? null : (
+    <ButtonLink variant="quiet" href={address(parametersOf(next))}>
+      {texts.skipTo[next.stop.kind]}
+    </ButtonLink>
+  )
+}
+
+function WithoutGoal({ scenario }: Props) {
+  const texts = useTexts().lesson
+  const isSeen = useSeenGoals(({ lessons }) => lessons.includes(scenario.name))
+  const isExperimentNext = scenario.hasExperiment === true && !isSeen && !scenario.endsInReport
+  return (
+    <>
+      <ReadingScroll>
+        <p className="lesson-kicker is-done">
+          <span aria-hidden="true">✓</span> {texts.done}
+        </p>
+        <Recap scenario={scenario} />
+        {scenario.hasExperiment ? <ExperimentOffer lesson={scenario.name} isNext={isExperimentNext} /> : null}
+        <Extras scenario={scenario} heading={texts.tryYourself} />
+      </ReadingScroll>
+      <GoOnFooter>
+        {scenario.endsInReport ? (
+          <ReportOffer isNext />
+        ) : (
+          <NextStopButton variant={isExperimentNext ? 'secondary' : 'primary'} />
+        )}
+        <GoOnOthers>
+          <Back />
+          {scenario.endsInReport ? <OwnFilesLink /> : null}
+        </GoOnOthers>
+      </GoOnFooter>
+    </>
+  )
+}
+
+function Back() {
+  return (
+    <Button variant="quiet" onClick={goBack}>
+      <span aria-hidden="true">←</span> {useTexts().lesson.back}
+    </Button>
+  )
+}
+
+function Recap({ scenario: { title, recap } }: Props) {
+  const translated = useTranslated()
+  return (
+    <>
+      <h2>
+        <WholeWords>{translated(title)}</WholeWords>
+      </h2>
+      <dl className="recap">
+        {recap.map(({ lead, text }) => (
+          <div key={lead.en}>
+            <dt>{translated(lead)}</dt>
+            <dd>
+              <Prose source={translated(text)} />
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </>
+  )
+}
+
+function Extras({ scenario: { advice, challenges }, heading }: Props & { readonly heading: string }) {
+  return (
+    <>
+      {advice === undefined ? null : <Advice advice={advice} />}
+      {challenges.length === 0 ? null : (
+        <section className="challenges" aria-label={heading}>
+          <h3>{heading}</h3>
+          {challenges.map((challenge) => (
+            <Offer key={challenge.id} challenge={challenge} />
+          ))}
+        </section>
+      )}
+    </>
+  )
 }
 
 function Offer({ challenge }: { readonly challenge: ChallengeText }) {
@@ -98,7 +208,7 @@ function Offer({ challenge }: { readonly challenge: ChallengeText }) {
         <WholeWords>{translated(challenge.title)}</WholeWords>
       </h4>
       <Prose source={translated(challenge.compare)} />
-      <Button onClick={() => begin(challenge.id)}>{isWon ? texts.tryAgain : texts.tryIt}</Button>
+      <Button onClick={() => void beginTask(challenge.id)}>{isWon ? texts.tryAgain : texts.tryIt}</Button>
     </article>
   )
 }

@@ -7,15 +7,20 @@ import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { openReport } from '../../../../ui/store/rehearsals.ts'
 import { useLessonAddress } from '../../../../ui/store/use-lesson-address.ts'
 
-export function ReportOffer() {
+/** @param isNext true if it is the black button, which a clicker presses, too */
+export function ReportOffer({ isNext }: { readonly isNext: boolean }) {
   const texts = useTexts().lesson
   return (
-    <GoOnButton data-key-commands="play-pause next next-milestone" onClick={openReport}>
+    <GoOnButton
+      variant={isNext ? 'primary' : 'secondary'}
+      data-key-commands={isNext ? 'play-pause next next-milestone' : undefined}
+      onClick={openReport}
+    >
       <span>
         <small>{texts.rehearse}</small>
         {texts.willItSurvive}
       </span>
-      <kbd>{texts.space}</kbd>
+      {isNext ? <kbd>{texts.space}</kbd> : <span aria-hidden="true">›</span>}
     </GoOnButton>
   )
 }

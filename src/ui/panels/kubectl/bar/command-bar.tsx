@@ -7,6 +7,7 @@ import type { ChallengeView, LessonView } from '../../../../session/protocol/vie
 import { Button } from '../../../design/controls/button.tsx'
 import { Sentence } from '../../../design/sentence.tsx'
 import { useLanguage, useTranslated } from '../../../i18n/use-texts.ts'
+import { noteTaskAnswer } from '../../../path/record-progress.ts'
 import { useExerciseText, usePractice } from '../../../store/exercise.ts'
 import { pressGoOn } from '../../../store/lesson.ts'
 import { closeTerminal, openTerminal } from '../../../store/mode.ts'
@@ -89,6 +90,10 @@ function TurnBar({ lesson }: { readonly lesson: LessonView }) {
   const translated = useTranslated()
   const { turn, turns, readsOutput, marks, phase } = lesson
   const [shownIn, setShownIn] = useState<string | null>(null)
+  const showLine = (id: string): void => {
+    noteTaskAnswer(id)
+    setShownIn(id)
+  }
   const newest = useTerminal().at(-1)
   useEffect(() => handOver, [])
   const form = turn !== null && shownIn === turn.id ? 'copy' : turn?.form
@@ -127,7 +132,7 @@ function TurnBar({ lesson }: { readonly lesson: LessonView }) {
         turn === null ? null : (
           <>
             {guide === null || guide.isShown ? null : (
-              <Button variant="link" onClick={() => setShownIn(turn.id)}>
+              <Button variant="link" onClick={() => showLine(turn.id)}>
                 {texts.showLine}
               </Button>
             )}

@@ -1,0 +1,18 @@
+// Begins a task of the open lesson, from the lesson's end or from the page's address.
+
+import { LAST_TURN } from '../../../../ui/path/path.ts'
+import { call } from '../../../../ui/store/host.ts'
+import { openTerminal } from '../../../../ui/store/mode.ts'
+import { notify } from '../../../../ui/store/notices.ts'
+import { reasonOf } from '../../../../ui/store/reason-of.ts'
+import { useView } from '../../../../ui/store/view.ts'
+
+/** @param task a task's id. `LAST_TURN` goes to the step at whose end the last turn waits. */
+export async function beginTask(task: string): Promise<void> {
+  const begun =
+    task === LAST_TURN
+      ? call('goToStep', (useView.getState().lesson?.steps ?? 0) - 1)
+      : call('challenge', task)
+  if (task !== LAST_TURN) openTerminal()
+  await begun.catch((error: unknown) => notify(reasonOf(error)))
+}
