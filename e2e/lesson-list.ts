@@ -11,7 +11,7 @@ export const lessons = readdirSync(folder)
   .map((file) => {
     const path = `${folder}/${file}`
     const scenario = parseScenario(readFileSync(path, 'utf8'))
-    return { name: scenario.name, path, steps: lessonStepsOf(scenario) }
+    return { name: scenario.name, path, scenario, steps: lessonStepsOf(scenario) }
   })
   // A scenario with fewer than two steps has no lesson.
   .filter(({ steps }) => steps.length > 1)

@@ -50,7 +50,7 @@ export async function boot(startHost: () => HostConnection): Promise<ComponentTy
   const address = firstAddress()
   if (address.language !== null) overrideSettings({ language: address.language })
   const course = asksForNothing(address)
-  const isSidePage = course && (address.teach || address.test)
+  const isSidePage = course && (address.teach || address.test || address.progress)
   const isList = address.exercises !== null && address.exercise === null
   useMode.setState({
     view: address.view,
@@ -98,7 +98,7 @@ function firstAddress(): PageAddress {
   const given = parseAddress(window.location.search, window.location.hash)
   const isStartPage =
     asksForNothing({ ...given, embed: false }) &&
-    ![given.notes, given.results, given.teach, given.test].includes(true)
+    ![given.notes, given.results, given.teach, given.test, given.progress].includes(true)
   if (!hasPackedLesson || !isStartPage || query.has(START_PAGE)) return given
   query.set('file', PACKED_LESSON)
   window.history.replaceState(null, '', pageWith(query))
@@ -165,12 +165,14 @@ async function showPractice(
   return page
 }
 
-/** Shows "Teach with it" or "Test yourself", with all its texts at once. */
-async function showSidePage({ teach }: PageAddress): Promise<ComponentType> {
+/** Shows the board, "Teach with it" or "Test yourself", with all its texts at once. */
+async function showSidePage({ teach, progress }: PageAddress): Promise<ComponentType> {
   const { language } = useSettings.getState()
   const page = teach
     ? import('./side-pages/teach-page.tsx').then(({ TeachPage }) => TeachPage)
-    : import('./side-pages/test-page.tsx').then(({ TestPage }) => TestPage)
+    : progress
+      ? import('../../ui/board/board-page.tsx').then(({ BoardPage }) => BoardPage)
+      : import('./side-pages/test-page.tsx').then(({ TestPage }) => TestPage)
   installAutomation(page.then(() => {}))
   await (teach ? lateTexts(language) : pathIndex(language))
   return page

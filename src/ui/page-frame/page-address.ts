@@ -54,6 +54,8 @@ export interface PageAddress {
   readonly teach: boolean
   /** True for the page "Test yourself". */
   readonly test: boolean
+  /** True for the board. A link may bring somebody's progress in its fragment. */
+  readonly progress: boolean
   /** True for the developers' page with all marks. */
   readonly marks: boolean
   readonly shared: string | null
@@ -132,6 +134,7 @@ export function parseAddress(search: string, hash: string): PageAddress {
         : [[name, /^[\d.]+$/.test(value) && name !== 'nodeMemory' ? Number(value) : value]]
     }),
   )
+  const bringsProgress = hash.startsWith('#progress=')
   return {
     scenario: given('scenario'),
     exercise: read('exercise', 'validPath', parsePath),
@@ -159,8 +162,12 @@ export function parseAddress(search: string, hash: string): PageAddress {
     results: flag('results'),
     teach: flag('teach'),
     test: flag('test'),
+    progress: flag('progress') || bringsProgress,
     marks: flag('marks'),
-    shared: hash.length > 1 ? (new URLSearchParams(hash.slice(1)).get('did') ?? hash.slice(1)) : null,
+    shared:
+      hash.length > 1 && !bringsProgress
+        ? (new URLSearchParams(hash.slice(1)).get('did') ?? hash.slice(1))
+        : null,
     problems,
   }
 }

@@ -4,8 +4,8 @@
 import { pageWith } from '../store/address-with.ts'
 import { asksForNothing, parseAddress } from './page-address.ts'
 
-/** A session is JSON in base64, or packed after a `~`. A student's result has `did`. */
-const FRAGMENT = /(?:#|^)((?:eyJ|~)[\w-]{16,}|[^\s#]*\bdid=[\w.-]+)/
+/** A session is JSON in base64, or packed after a `~`. A student's result has `did`, and copied progress `progress`. */
+const FRAGMENT = /(?:#|^)((?:eyJ|~)[\w-]{16,}|[^\s#]*\bdid=[\w.-]+|progress=\w+)/
 const QUERY = /\?([\w.~%&=+*:/-]+)/g
 
 /** These parameters name something that only the sender has, or the frame of another site. */

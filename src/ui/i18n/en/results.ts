@@ -15,7 +15,7 @@ export const results = {
     `${title}. ${points} of 100 points in ${minutes} min.`,
   title: 'Results of your students',
   about:
-    'Paste one result, or those of a whole class. This page plays each of them again, so the outcome is real. Names, hints and an exam’s minutes are the student’s own word.',
+    'Paste one result, or those of a whole class. This page plays each of them again, so the outcome is real. Names, hints, an exam’s minutes and copied progress are the student’s own word.',
   field: 'Results',
   none: 'There’s no result in this text. A result contains an address with a # in it.',
   incomplete: (count: number) =>

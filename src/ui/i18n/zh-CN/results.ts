@@ -17,7 +17,7 @@ export const results: Texts<typeof english> = {
   exam: (title, points, minutes) => `${title}。用时 ${minutes} 分钟，满分 100，得 ${points} 分。`,
   title: '学生的成绩',
   about:
-    '粘贴一份成绩，或者全班的成绩。页面会把每一份重新演示一遍，所以结果是真实的。名字、看没看提示、考试用时，则是学生自己报的。',
+    '粘贴一份成绩，或者全班的成绩。页面会把每一份重新演示一遍，所以结果是真实的。名字、看没看提示、考试用时和复制来的进度，则是学生自己报的。',
   field: '成绩',
   none: '这段文字里没有成绩。成绩里有一个带 # 的网址。',
   incomplete: (count) => `有 ${count} 个网址不完整，无法重新演示。请让学生重发全文。`,

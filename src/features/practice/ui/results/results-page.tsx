@@ -1,6 +1,8 @@
 // For teachers: replays the results of students. A single result is shown line by line, and several are shown as a table.
 
 import type { LocalizedText } from '../../../../kernel/localized-text.ts'
+import { ClaimsTable } from '../../../../ui/board/claims-table.tsx'
+import { readClaims } from '../../../../ui/board/progress-lines.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { TextArea } from '../../../../ui/design/controls/field.tsx'
 import { PageHeader } from '../../../../ui/header/page-header.tsx'
@@ -70,6 +72,7 @@ export function ResultsPage() {
   const [open, setOpen] = useState<number | null>(null)
   const { results: given, incomplete, surplus } = readHandedIn(text)
   const results = useResults(given)
+  const claims = readClaims(text)
   const played = useReplays(results.flatMap(({ parts }) => parts.filter(({ record }) => record !== '')))
   const shown = results.length === 1 ? results[0] : open === null ? undefined : results[open]
   useDocumentAttributes()
@@ -83,7 +86,7 @@ export function ResultsPage() {
         <TextArea
           className="mono"
           id={field}
-          rows={results.length === 0 ? 8 : 2}
+          rows={results.length + claims.length === 0 ? 8 : 2}
           value={text}
           spellCheck={false}
           onChange={({ target }) => {
@@ -93,7 +96,9 @@ export function ResultsPage() {
           }}
         />
         <div role="status">
-          {results.length + incomplete === 0 && text.trim() !== '' ? <p>{texts.none}</p> : null}
+          {results.length + claims.length + incomplete === 0 && text.trim() !== '' ? (
+            <p>{texts.none}</p>
+          ) : null}
           {incomplete === 0 ? null : <p className="result-problem">{texts.incomplete(incomplete)}</p>}
           {surplus === 0 ? null : <p className="result-problem">{texts.surplus(surplus)}</p>}
         </div>
@@ -101,6 +106,7 @@ export function ResultsPage() {
           <Table results={results} played={played} open={open} choose={setOpen} />
         )}
         {shown === undefined ? null : <Parts result={shown} played={played} />}
+        <ClaimsTable claims={claims} />
       </main>
     </ListPage>
   )

@@ -1,0 +1,46 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { chooseIncident } from '../../../src/features/practice/model/incidents/choose-incident.ts'
+import { EXPERIMENT, LAST_TURN, STOPS } from '../../../src/ui/path/path.ts'
+import { goalId } from '../../../src/ui/path/progress.ts'
+import { pathIndexOf } from './path-index.ts'
+import { readCourse } from './read-course.ts'
+
+const course = await readCourse()
+const { stops, morePractice } = pathIndexOf(course, 'en')
+const lessons = STOPS.filter((stop) => stop.kind === 'lesson')
+
+test('each lesson is a stop, and each stop has its lesson or its folder', () => {
+  expect(course.lessons.map(({ name }) => name)).toEqual(lessons.map(({ id }) => id))
+  const kinds = new Map(
+    course.exercises.map(({ path, isIncident }) => [path, isIncident ? 'incident' : 'exercise']),
+  )
+  expect(STOPS.filter(({ id, kind }) => kind !== 'lesson' && kinds.get(id) !== kind)).toEqual([])
+})
+
+test('each lesson has its goal, and no other lesson has a task of that id', () => {
+  expect(lessons.filter(({ id, goal }) => goal !== LAST_TURN && stops[id]?.goal === undefined)).toEqual([])
+  const tasks = course.lessons.flatMap(({ scenario }) => scenario.challenges.map(({ id }) => id))
+  const ids = [
+    ...tasks,
+    ...lessons.filter(({ goal }) => goal === EXPERIMENT || goal === LAST_TURN).map(goalId),
+  ]
+  expect(new Set(ids).size).toBe(ids.length)
+})
+
+test('the numbered series has each incident of the path where the path says', () => {
+  const order = JSON.parse(readFileSync('public/practice/nights/structure.json', 'utf8'))
+  const incidents = STOPS.filter((stop) => stop.kind === 'incident')
+  expect(incidents.map(({ inSeries }) => `nights/${chooseIncident({ order, ...inSeries })}`)).toEqual(
+    incidents.map(({ id }) => id),
+  )
+})
+
+test('all other exercises stand under the latest part that they need', () => {
+  const partOf = (id: string) => morePractice.find((one) => one.id === id)?.part
+  expect(morePractice).toHaveLength(course.exercises.length - (STOPS.length - lessons.length))
+  expect(['networking/a-name-that-nobody-finds', 'installation/a-blog-by-tonight'].map(partOf)).toEqual([
+    7, 8,
+  ])
+  expect(course.exercises.filter(({ path, level }) => level === 3 && (partOf(path) ?? 8) < 6)).toEqual([])
+})
