@@ -9,10 +9,10 @@ import { useView } from '../../../../ui/store/view.ts'
 
 /** @param task a task's id. `LAST_TURN` goes to the step at whose end the last turn waits. */
 export async function beginTask(task: string): Promise<void> {
-  const begun =
-    task === LAST_TURN
-      ? call('goToStep', (useView.getState().lesson?.steps ?? 0) - 1)
-      : call('challenge', task)
-  if (task !== LAST_TURN) openTerminal()
-  await begun.catch((error: unknown) => notify(reasonOf(error)))
+  try {
+    if (task === LAST_TURN) await call('goToStep', (useView.getState().lesson?.steps ?? 0) - 1)
+    else await call('challenge', task).then(openTerminal)
+  } catch (error) {
+    notify(reasonOf(error))
+  }
 }

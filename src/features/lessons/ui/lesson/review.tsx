@@ -55,7 +55,7 @@ const focusOnce = (element: HTMLElement | null): void => element?.focus()
 
 function Asked({ question: { id, lesson, step, ask, options }, number, count, next }: AskedProps) {
   const texts = usePathTexts().review
-  const { space } = useTexts().lesson
+  const { space, answerIs } = useTexts().lesson
   const language = useLanguage()
   const address = usePathAddress()
   const [choice, setChoice] = useState<number | null>(null)
@@ -83,6 +83,11 @@ function Asked({ question: { id, lesson, step, ask, options }, number, count, ne
           <div ref={focusOnce} className="review-verdict" data-right={chosen.isRight} tabIndex={-1}>
             <strong>{chosen.isRight ? texts.right(chosen.text) : texts.wrong(chosen.text)}</strong>
             <Prose source={chosen.because} />
+            {chosen.isRight ? null : (
+              <p>
+                {answerIs} <strong>{options.find(({ isRight }) => isRight)?.text}</strong>
+              </p>
+            )}
           </div>
         )}
         <p className="review-source">
