@@ -3,6 +3,7 @@
 import { Suspense } from 'react'
 import { useEditorEntry } from '../../features/authoring/ui/use-editor-entry.ts'
 import { isTaskOfExam } from '../../features/practice/ui/exercise/quiet.ts'
+import { useQuietViews } from '../../features/practice/ui/exercise/use-quiet-views.ts'
 import { PageHeader } from '../../ui/header/page-header.tsx'
 import { usePresentEntry } from '../../ui/header/shared-entries.ts'
 import { useViewSection } from '../../ui/header/view-tabs.tsx'
@@ -17,6 +18,7 @@ import { PracticeHeader } from './practice-parts.ts'
 /** The task of an exam has no way out: the exam's own header stands above it. */
 export function Header() {
   const isPractising = usePractice() !== null
+  useQuietViews()
   if (isTaskOfExam) return null
   return isPractising ? (
     <Suspense fallback={<PageHeader />}>
