@@ -10,6 +10,7 @@ const PAGES = [
   ['an exercise', 'exercises=practice&exercise=design/still-in-stock', 'Part 2 · Pods'],
   ['a night', 'night=2', 'Part 3 · Releases'],
   ['a list of exercises', 'exercises=practice', 'Part 1 · First commands'],
+  ['the board', 'progress=1', 'Part 1 · First commands'],
   ['the page of results', 'results=1', 'Part 1 · First commands'],
   ['the page before an exam', 'exam=developer', 'Part 1 · First commands'],
   ['the teachers’ page', 'teach=1', 'Part 1 · First commands'],

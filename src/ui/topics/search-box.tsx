@@ -88,8 +88,7 @@ export function SearchBox({ actions = NO_ACTIONS }: { readonly actions?: readonl
     const offered = actions
       .filter(({ label }) => asksFor(query, label))
       .map(({ label, run }): Result => ({ kind: 'action', key: label, title: label, note: '', run }))
-    // A term comes before a view of the same name.
-    return found[0]?.kind === 'topic' ? [found[0], ...offered, ...found.slice(1)] : [...offered, ...found]
+    return [...offered, ...found]
   }, [found, query, actions, singleFile])
   const isListed = topic === null && query.trim() !== ''
   const choose = (result: Result): void => {

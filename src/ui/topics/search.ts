@@ -114,14 +114,11 @@ function isNamed({ kind, title, names }: SearchDocument, query: string): boolean
   )
 }
 
-/** True if the name of a page or a menu's entry has at least half of the query's words, and they are a good part of it. */
+/** True if half of the query is the whole name of a page or a menu's entry, or most of it is a good part of that name. */
 export function asksFor(query: string, name: string): boolean {
   const asked = new Set(wordsOf(query))
   const own = new Set(wordsOf(name))
   const shared = [...own].filter((word) => asked.has(word)).length
-  return (
-    shared > 0 &&
-    shared * 2 >= asked.size &&
-    (shared === own.size || (shared === asked.size && shared * 3 >= own.size))
-  )
+  if (shared === 0) return false
+  return shared === own.size ? shared * 2 >= asked.size : shared * 2 > asked.size && shared * 3 >= own.size
 }
