@@ -34,7 +34,7 @@ const DAY = new Date(2026, 11, 30)
 test('each fact has a word of its own, and keeps it', () => {
   const words = factsOf(known).map(({ name }) => wordOf(name))
   expect(new Set(words).size).toBe(words.length)
-  expect(codeOf(solve(NO_PROGRESS, 'why-kubernetes'), known)).toMatchInlineSnapshot()
+  expect(codeOf(solve(NO_PROGRESS, 'why-kubernetes'), known)).toMatchInlineSnapshot(`"ZBTk4yh7"`)
 })
 
 test('a code carries the board to another browser', () => {

@@ -4,6 +4,11 @@ import { addressOfLink } from './pasted-link.ts'
 
 const SESSION = 'eyJzY2VuYXJpbyI6ImxhYiJ9_-'
 
+test('copied progress opens its board', () => {
+  const lines = 'Part 1: 6 of 6 solved\n\nfile:///home/mia/vitrine.html?progress=1#progress=ZBTkHnBj\n'
+  expect(addressOfLink(lines)).toBe('./?progress=1#progress=ZBTkHnBj')
+})
+
 test.for([
   [`http://127.0.0.1:4173/?scenario=lab&seed=3#${SESSION}`, `./?scenario=lab&seed=3#${SESSION}`],
   [`file:///C:/Users/张 三/vitrine (1).html?scenario=lab#${SESSION}`, `./?scenario=lab#${SESSION}`],

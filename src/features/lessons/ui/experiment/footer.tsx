@@ -57,7 +57,7 @@ export function Footer({ lead, move: { kind }, parameters, canGoBack, press, goO
       </div>
     )
   return (
-    <div className="experiment-foot">
+    <div className="experiment-foot" data-lead={lead}>
       {lead === 'path' ? (
         <NextStopButton />
       ) : (
