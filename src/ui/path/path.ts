@@ -92,7 +92,7 @@ const SOURCES: readonly (PartBase & { readonly stops: readonly StopSource[] })[]
   },
   {
     title: text('Pods', 'Pod'),
-    can: text('explain how a Pod starts, and who replaces it', '讲清 Pod 怎样启动，没了由谁补上'),
+    can: text('explain how a Pod starts, and who replaces it', '讲清 Pod 怎样启动，删除后由谁补上'),
     terms: text('Pod creation · list-watch · StatefulSet', 'Pod 创建 · list-watch · StatefulSet'),
     picture: 'pod-inside',
     stops: [
