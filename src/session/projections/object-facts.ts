@@ -1,5 +1,5 @@
 // Facts about stored objects that milestones can ask for: the state of a Pod, the condition and taints of a node, the progress and
-// the images of a workload, and the data of a ConfigMap.
+// the images of a workload, the data of a ConfigMap, and the `spec` of some small kinds as JSON.
 
 import type { KubeObject } from '../../cluster/api/objects.ts'
 import { structFields } from '../../cluster/api/schema/schema.ts'
@@ -57,6 +57,11 @@ export function objectFacts(resource: string, stored: unknown): Readonly<Record<
           .toSorted()
           .join(' '),
       }
+    case 'horizontalpodautoscalers':
+    case 'poddisruptionbudgets':
+    case 'resourcequotas':
+    case 'services':
+      return { spec: JSON.stringify(spec ?? {}) }
     case 'persistentvolumeclaims':
     case 'persistentvolumes':
       return { phase: status?.phase ?? '' }

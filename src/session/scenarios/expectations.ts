@@ -31,7 +31,10 @@ export function holds(expectation: Expectation, situation: Situation): boolean {
   }
   if ('pods' in expectation) return podsHold(expectation.pods, situation)
   if ('node' in expectation) return stage.nodes.get(expectation.node.name)?.ready === expectation.node.ready
-  if ('host' in expectation) return stage.hosts.get(expectation.host.name)?.up === expectation.host.up
+  if ('host' in expectation) {
+    const name = resolveNames(expectation.host.name, branch, situation.chapterLength)
+    return stage.hosts.get(name)?.up === expectation.host.up
+  }
   if ('etcdLeader' in expectation) return (leadingMember(stage) !== undefined) === expectation.etcdLeader
   if ('etcdMembers' in expectation) return expectation.etcdMembers.includes(membersOf(stage).running)
   if ('output' in expectation) return outputHolds(expectation.output, situation)

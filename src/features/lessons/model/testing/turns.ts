@@ -2,7 +2,7 @@
 
 import type { TurnAction, TurnView } from '../../../../session/protocol/turn-view.ts'
 import type { AttemptAction, LessonTests } from '../../../../session/scenarios/lesson-schema.ts'
-import { resolveToRun } from '../../../../session/scenarios/placeholders.ts'
+import { resolveNames } from '../../../../session/scenarios/placeholders.ts'
 import { editedFile } from './attempt.ts'
 import type { Reader } from './reader.ts'
 
@@ -21,7 +21,7 @@ export function goToTurn(reader: Reader, id: string): TurnView {
 }
 
 function asTurnAction({ session }: Reader, action: AttemptAction): TurnAction {
-  const resolve = (text: string): string => resolveToRun(text, session.branch)
+  const resolve = (text: string): string => resolveNames(text, session.branch, session.length)
   if ('kubectl' in action) return { line: resolve(action.kubectl) }
   if ('edit' in action) return editedFile(session, action.edit)
   if ('fault' in action) return { fault: { ...action.fault, target: resolve(action.fault.target) } }
@@ -47,7 +47,14 @@ export function typeTurn(reader: Reader, { solutions }: Pick<LessonTests, 'solut
   const solution = solutions[id]
   if (solution !== undefined) return attemptTurn(reader, solution)
   if (switches.length > 0) return switches.some(({ action }) => isEnough(reader, action))
-  do if (isEnough(reader, { line: waitingTurn(reader).line ?? '' })) return true
-  while (waitingTurn(reader).missed?.isOnTheWay === true)
+  const typed = new Set<string>()
+  for (
+    let { line } = waitingTurn(reader);
+    line !== null && !typed.has(line);
+    { line } = waitingTurn(reader)
+  ) {
+    if (isEnough(reader, { line })) return true
+    typed.add(line)
+  }
   return false
 }
