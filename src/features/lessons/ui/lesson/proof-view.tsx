@@ -42,7 +42,7 @@ export function ProofView({ proof, lesson }: { readonly proof: Proof; readonly l
     case 'object':
       return <RecordLines recordKey={proof.key} fields={proof.fields} />
     case 'file':
-      return <FileLines name={proof.name} fields={proof.fields} />
+      return <FileLines name={proof.name} fields={proof.fields} step={lesson.step} />
     case 'members':
       return <Copies />
     case 'requests':
@@ -88,11 +88,22 @@ export function ProofView({ proof, lesson }: { readonly proof: Proof; readonly l
   }
 }
 
-/** A file as it was written, with the lines marked that matter. */
-function FileLines({ name, fields }: { readonly name: string; readonly fields: readonly string[] }) {
+interface FileLinesProps {
+  readonly name: string
+  readonly fields: readonly string[]
+  /** Counted from 1. */
+  readonly step: number
+}
+
+/** A file as it was last written by this step, with the lines marked that matter. */
+function FileLines({ name, fields, step }: FileLinesProps) {
   const scenario = useView((view) => view.scenario)
   const present = useMode((mode) => mode.present)
-  const file = scenario?.chapters.map(({ files }) => files[name]).find((text) => text !== undefined)
+  const versions = scenario?.chapters.map(({ files }) => files[name]) ?? []
+  const chapter = scenario?.chapters.findIndex(({ id }) => id === scenario.steps[step - 1]?.chapter) ?? 0
+  const file =
+    versions.findLast((text, index) => text !== undefined && index <= chapter) ??
+    versions.find((text) => text !== undefined)
   if (file === undefined) return null
   const shown = ({ text, matters }: ExcerptLine): ReactNode => (
     <span data-now={matters || undefined}>{`${text}\n`}</span>
