@@ -19,6 +19,8 @@ const QUESTIONS = [
   ['The three probes?', '三种探针的区别', 'probes', 'probes'],
   ['How does an HPA choose?', 'HPA怎么计算副本数', 'hpa', 'autoscaling'],
   ['What is an operator?', '什么是operator', 'operator', 'operators'],
+  ['How do I use kubectl?', 'kubectl 怎么用', 'kubectl', 'first-commands'],
+  ['How do I write YAML?', 'YAML 怎么写', 'manifest', 'first-yaml'],
   ['What is cloud native?', '什么是云原生', 'cloud-native', 'cloud-native'],
 ] as const
 

@@ -111,11 +111,39 @@
   step: deciders
   docs: concepts/overview/components/
 
+- id: kubectl
+  name: { en: kubectl, zh-CN: kubectl }
+  also:
+    en: [kubectl commands, command line, cheat sheet]
+    zh-CN: [kubectl 命令, 常用命令, 命令行]
+  text:
+    en: >-
+      kubectl is the command-line program that sends your requests to a cluster. Most commands are a verb, a kind and a name, such as `kubectl describe pod hello`, and `-n` says in which namespace. You needn’t memorize them, because each has `--help`, with examples.
+    zh-CN: >-
+      kubectl 是操作集群的命令行工具。大多数命令由动词、种类和名字组成，比如 `kubectl describe pod hello`，命名空间用 `-n` 指定。命令不用背，怎么用可以查 `--help`，里面都有例子。
+  lesson: first-commands
+  step: listed
+  docs: reference/kubectl/
+
+- id: manifest
+  name: { en: YAML manifest, zh-CN: YAML 资源清单 }
+  also:
+    en: [YAML, manifest, YAML file, indentation, dry run, apiVersion]
+    zh-CN: [YAML, 资源清单, YAML 文件, 缩进, 试运行, apiVersion]
+  text:
+    en: >-
+      A manifest describes an object in YAML: `apiVersion` and `kind` say what it is, `metadata` names it, and `spec` is what you want. Indentation, with spaces only, says what belongs to what. `--dry-run=client -o yaml` writes a first draft, and `kubectl apply -f` creates or updates the object.
+    zh-CN: >-
+      资源清单用 YAML 描述一个对象：`apiVersion` 和 `kind` 说明种类，`metadata` 写名字，`spec` 写你的要求。从属关系靠缩进表示，只能用空格。不知道怎么写，就用 `--dry-run=client -o yaml` 生成草稿，再用 `kubectl apply -f` 创建或更新。
+  lesson: first-yaml
+  step: four-keys
+  docs: concepts/overview/working-with-objects/
+
 - id: kube-apiserver
   name: { en: kube-apiserver, zh-CN: kube-apiserver }
   also:
-    en: [API server, apiserver, Kubernetes API, kubectl]
-    zh-CN: [API Server, apiserver, API 服务器, kubectl]
+    en: [API server, apiserver, Kubernetes API]
+    zh-CN: [API Server, apiserver, API 服务器]
   text:
     en: >-
       kube-apiserver serves the cluster’s API, which kubectl, the command-line client, and all components use. It checks each request, stores objects in etcd, and is the only component that talks to etcd. It gives no orders: the other components watch it and act by themselves.

@@ -121,8 +121,8 @@
       A Kubernetes namespace groups objects, so that teams can use the same names and have their own quotas and permissions. It divides neither machines nor the network: Pods of all namespaces share nodes and can reach each other by default. The Linux namespaces that isolate a container’s processes and network are a different thing.
     zh-CN: >-
       Kubernetes 的命名空间用来给对象分组，各团队可以使用相同的名字，并有各自的配额和权限。它不隔离机器和网络，不同命名空间的 Pod 共用节点，默认也能互访。隔离容器进程和网络的 Linux 命名空间是另一回事。
-  lesson: fair-shares
-  step: no-room
+  lesson: first-commands
+  step: namespace
   docs: concepts/overview/working-with-objects/namespaces/
 
 - id: resource-quota

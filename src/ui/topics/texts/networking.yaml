@@ -51,8 +51,8 @@
       A label is a key and a value on an object, such as `app=shop`. Services, ReplicaSets and network policies find their Pods with a selector, a query on labels, and never by name. A selector that matches nothing isn’t an error, so a typo silently leaves a Service without Pods.
     zh-CN: >-
       标签是对象上的键值对，比如 `app=shop`。Service、ReplicaSet 和网络策略都用标签选择器找 Pod，而不是按名字找。选不中任何 Pod 并不会报错，所以写错一个字母，Service 就会悄悄失去所有后端。
-  lesson: service-requests
-  step: refused
+  lesson: first-yaml
+  step: selected
   docs: concepts/overview/working-with-objects/labels/
 
 - id: cni
