@@ -61,6 +61,14 @@ chapters:
       - kubectl: top pods
     milestones:
       - id: measured
+        turn:
+          ask:
+            en: See how much CPU the Pods use.
+            zh-CN: 看看 Pod 用了多少 CPU。
+          form: blank
+          gap: top
+          goal:
+            - output: { stdout: 'CPU\(cores\).*\nshop-' }
         short: { en: use, zh-CN: 用量 }
         title: { en: Each Pod uses half of its request, zh-CN: 每个 Pod 用了资源请求的一半 }
         text:
@@ -89,21 +97,31 @@ chapters:
           - event: { type: reconcile, did: compute-replicas }
     milestones:
       - id: created
+        turn:
+          ask:
+            en: Let `shop` scale by itself between 2 and 6 Pods, aiming at 50% CPU.
+            zh-CN: 让 `shop` 在 2 到 6 个 Pod 之间自动扩缩，CPU 目标是 50%。
+          form: blank
+          gap: '6'
+          goal:
+            - event: { type: storage, op: put, resource: horizontalpodautoscalers, object: default/shop, spec: '/"minReplicas":2[,}]/' }
+            - event: { type: storage, op: put, resource: horizontalpodautoscalers, object: default/shop, spec: '/"maxReplicas":6[,}]/' }
+            - event: { type: storage, op: put, resource: horizontalpodautoscalers, object: default/shop, spec: '/Utilization":50[,}]/' }
         short: { en: HPA, zh-CN: HPA }
         title: { en: 'You set a target, not a number', zh-CN: 你只定目标，不定副本数 }
         text:
           en: |-
-            This is a **HorizontalPodAutoscaler**, or **HPA**. It adds and removes Pods to keep their average CPU use near your target: 50% of the request. It always stays between a minimum and a maximum, here 2 and 6.
+            This is a **HorizontalPodAutoscaler**, or **HPA**. It adds and removes Pods to keep their average CPU use near your target: 50% of the request. It always stays between `minReplicas` and `maxReplicas`, which `kubectl edit hpa` can change.
 
             “Horizontal” means more Pods. Giving each Pod more CPU is vertical scaling, the job of an add-on, the VPA. An HPA can also follow memory, or with an adapter such things as the length of a queue. With several metrics, the highest result wins.
           zh-CN: |-
-            这就是 **HPA**（HorizontalPodAutoscaler，水平自动扩缩）。它增减 Pod，让平均 CPU 用量接近目标值，即资源请求的 50%。副本数最少 2 个，最多 6 个。
+            这就是 **HPA**（HorizontalPodAutoscaler，水平自动扩缩）。它增减 Pod，让平均 CPU 用量接近目标值，即资源请求的 50%。副本数总在 `minReplicas` 和 `maxReplicas` 之间，可以用 `kubectl edit hpa` 修改。
 
             “水平”指增减 Pod。给每个 Pod 加 CPU 叫垂直扩缩，由插件 VPA 负责。HPA 也能看内存；装上适配器，还能看队列长度之类的指标。有多个指标时，取最大的结果。
         look: [kubectl, nodes]
         hops:
           - { type: request, from: kubectl, method: POST, resource: horizontalpodautoscalers }
-        proof: { kind: none }
+        proof: { kind: object, key: horizontalpodautoscalers/default/shop, fields: [spec.minReplicas, spec.maxReplicas] }
         on: { type: output, stdout: '/autoscaled/' }
         after: measured
       - id: formula
@@ -559,3 +577,24 @@ tests:
       - kubectl: set resources deployment shop -c cache --requests=cpu=20m
     lower-target:
       - kubectl: patch hpa shop --type=json -p '[{"op":"replace","path":"/spec/metrics/0/resource/target/averageUtilization","value":25}]'
+  attempts:
+    - turn: measured
+      if: it selects by label
+      outcome: reached
+      do:
+        - kubectl: top pod -l app=shop
+    - turn: measured
+      if: it only lists them
+      outcome: open
+      do:
+        - kubectl: get pods
+    - turn: created
+      if: its words are in another order
+      outcome: reached
+      do:
+        - kubectl: autoscale deploy/shop --min 2 --max 6 --cpu 50%
+    - turn: created
+      if: it has another maximum
+      outcome: open
+      do:
+        - kubectl: autoscale deployment shop --cpu=50% --min=2 --max=4

@@ -155,6 +155,14 @@ chapters:
       - kubectl: describe pod -l app=menu
     milestones:
       - id: not-found
+        turn:
+          ask:
+            en: Read the details and events of the Pod of `menu`.
+            zh-CN: 查看 `menu` 的 Pod 的详情和事件。
+          form: blank
+          gap: describe
+          goal:
+            - output: { stdout: 'Failed to pull image' }
         short: { en: no image, zh-CN: 没有镜像 }
         title: { en: There's no such image, zh-CN: 没有这个镜像 }
         text:
@@ -179,6 +187,13 @@ chapters:
       - kubectl: set image deployment/menu menu=nginx:1.29
     milestones:
       - id: menu-runs
+        turn:
+          ask:
+            en: In the Deployment `menu`, give the container `menu` the image `nginx:1.29`.
+            zh-CN: 把 Deployment `menu` 里容器 `menu` 的镜像改成 `nginx:1.29`。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: deployments, object: default/menu, images: 'nginx:1.29' }
         known: true
         short: { en: menu, zh-CN: 菜单 }
         title: { en: The menu is there, zh-CN: menu 修好了 }
@@ -229,6 +244,14 @@ chapters:
       - kubectl: logs -l app=orders
     milestones:
       - id: no-password
+        turn:
+          ask:
+            en: Read what `orders` printed.
+            zh-CN: 看看 `orders` 的程序打印了什么。
+          form: blank
+          gap: logs
+          goal:
+            - output: { stdout: 'MYSQL_ROOT_PASSWORD' }
         short: { en: the log, zh-CN: 日志 }
         title: { en: The database wants a password, zh-CN: 数据库要一个密码 }
         text:
@@ -409,12 +432,12 @@ challenges:
       en: The till doesn't start. Find out why, and fix it
       zh-CN: till 启动不了。找出原因，修好它
     hint:
-      en: 'It never started, so look at its events. `kubectl create configmap` creates what''s missing.'
-      zh-CN: '它没启动过，所以看事件。缺的东西可以用 `kubectl create configmap` 创建。'
+      en: 'It never started, so look at its events: `kubectl describe pod -l app=till`. They name what''s missing.'
+      zh-CN: '它没启动过，所以看事件：`kubectl describe pod -l app=till`。缺什么，那里写着名字。'
     from: open
     compare:
-      en: It waits for something that doesn't exist.
-      zh-CN: 它在等一个不存在的东西。
+      en: It waits for something that doesn't exist. `kubectl create configmap`, followed by a name, creates such a thing.
+      zh-CN: 它在等一个不存在的东西。`kubectl create configmap` 后面加上名字，就能创建。
     goal:
       - pods: { prefix: till-, phase: Running, ready: true }
   - id: bell
@@ -438,3 +461,35 @@ tests:
       - kubectl: create configmap prices --from-literal=bread=3
     bell:
       - kubectl: patch deployment bell -p '{"spec":{"template":{"spec":{"containers":[{"name":"bell","readinessProbe":{"httpGet":{"path":"/"}}}]}}}}'
+  attempts:
+    - turn: not-found
+      if: it reads all events
+      outcome: reached
+      do:
+        - kubectl: get events
+    - turn: not-found
+      if: it asks for the log
+      outcome: open
+      do:
+        - kubectl: logs -l app=menu
+    - turn: menu-runs
+      if: it uses the editor
+      outcome: reached
+      do:
+        - kubectl: edit deploy menu
+        - edit: { from: 'image: nginx:1.299', to: 'image: nginx:1.29' }
+    - turn: menu-runs
+      if: it only deletes the Pod
+      outcome: open
+      do:
+        - kubectl: delete pod -l app=menu
+    - turn: no-password
+      if: it names the Deployment
+      outcome: reached
+      do:
+        - kubectl: logs deploy/orders
+    - turn: no-password
+      if: it reads the events
+      outcome: open
+      do:
+        - kubectl: describe pod -l app=orders

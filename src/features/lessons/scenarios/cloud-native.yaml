@@ -116,21 +116,28 @@ chapters:
       - wait: 2s
     milestones:
       - id: declared
+        turn:
+          ask:
+            en: Build the second shop from `shop.yaml`.
+            zh-CN: 用 `shop.yaml` 搭起第二家店。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: deployments, object: default/reviews }
         short: { en: declared, zh-CN: 声明 }
         title: { en: You describe it. Kubernetes runs it, zh-CN: 你写下要什么，集群来实现 }
         text:
           en: |-
-            One file lists three programs and their container images. It says what should run, not how to start it. That's a **declarative API**. Kubernetes runs each container in a wrapper called a **Pod**: these are the green boxes.
+            One file lists three programs and their container images. It says what should run, not how to start it. That's a **declarative API**. Each program gets a Deployment of its own, and so its own Pod.
 
             Each program has one copy here, like the monolith, and the file gives each a machine of its own. A real shop would run several copies, and let Kubernetes place them.
           zh-CN: |-
-            一个文件列出三个程序和各自的容器镜像，只写要运行什么，不写怎么启动，这叫**声明式 API**。Kubernetes 把容器装在 **Pod** 里运行，就是图上的绿色方块。
+            一个文件列出三个程序和各自的容器镜像，只写要运行什么，不写怎么启动，这叫**声明式 API**。每个程序各有一个 Deployment，也就各有自己的 Pod。
 
             为了和单体对比，每个程序只运行一份，文件里还给它们各指定了一台机器。真正的网店会各运行几份，位置交给 Kubernetes 安排。
         look: [docker-host, nodes]
         hops:
           - { type: runtime, step: container-started, pod: '/^default\//' }
-        proof: { kind: none }
+        proof: { kind: file, name: shop.yaml, fields: ['metadata: { name:', 'image:'] }
         on:
           - { type: storage, op: put, resource: deployments, object: default/catalog, readyReplicas: '1' }
           - { type: storage, op: put, resource: deployments, object: default/checkout, readyReplicas: '1' }
@@ -208,6 +215,13 @@ chapters:
       - wait: 3s
     milestones:
       - id: pipeline
+        turn:
+          ask:
+            en: In the Deployment `reviews`, give the container `reviews` the image `shop.example/reviews:v2`.
+            zh-CN: 把 Deployment `reviews` 里容器 `reviews` 的镜像换成 `shop.example/reviews:v2`。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: deployments, object: default/reviews, images: 'shop.example/reviews:v2' }
         short: { en: CI/CD, zh-CN: CI/CD }
         title: { en: 'A commit becomes an image, then a release', zh-CN: 从提交代码到镜像，再上线 }
         text:
@@ -303,11 +317,11 @@ chapters:
           en: |-
             The bug takes the whole monolith down, checkout included. On the right it takes down one service, and visitors keep buying. Both are restarted again and again, but no restart fixes a bug.
 
-            `CrashLoopBackOff` means that Kubernetes waits before the next restart. The fault stays small only because the other services work without the reviews. You have to write them that way, and a monolith can catch many errors, too. A later lesson shows a check that stops many bad releases.
+            `CrashLoopBackOff` means that Kubernetes waits before the next restart. The fault stays small only because the other services work without the reviews. You have to write them that way, and a monolith can catch many errors, too. A readiness probe stops many bad releases before they replace the old Pod.
           zh-CN: |-
             同一个 bug，左边整个单体都崩溃了，连结账也用不了；右边只坏了评论，访客照样下单。两边都在反复重启，可重启修不好 bug。
 
-            `CrashLoopBackOff` 表示 Kubernetes 正等着下一次重启。故障没有扩散，是因为另外两个服务不依赖评论，这要靠写代码时就设计好；单体也能自己处理不少错误，不一定崩溃。后面的课会讲一种检查，能拦住不少坏版本。
+            `CrashLoopBackOff` 表示 Kubernetes 正等着下一次重启。故障没有扩散，是因为另外两个服务不依赖评论，这要靠写代码时就设计好；单体也能自己处理不少错误，不一定崩溃。加上就绪探针，不少坏版本在换掉旧 Pod 之前就会被拦住。
         look: [docker-host, nodes]
         hops:
           - { type: runtime, step: container-exited, image: 'shop.example/shop:v3' }
@@ -489,3 +503,25 @@ tests:
       - kubectl: rollout undo deployment/catalog
     scale-one:
       - kubectl: scale deployment catalog --replicas=3
+  attempts:
+    - turn: declared
+      if: it uses create
+      outcome: reached
+      do:
+        - kubectl: create -f shop.yaml
+    - turn: declared
+      if: it is a dry run
+      outcome: open
+      do:
+        - kubectl: apply -f shop.yaml --dry-run=server
+    - turn: pipeline
+      if: it uses the editor
+      outcome: reached
+      do:
+        - kubectl: edit deploy reviews
+        - edit: { from: 'image: shop.example/reviews:v1', to: 'image: shop.example/reviews:v2' }
+    - turn: pipeline
+      if: it has another version
+      outcome: open
+      do:
+        - kubectl: set image deployment/reviews reviews=shop.example/reviews:v3

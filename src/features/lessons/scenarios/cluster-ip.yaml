@@ -38,6 +38,14 @@ chapters:
       - kubectl: exec client -- ping -c 1 -W 1 10.96.0.80
     milestones:
       - id: no-answer
+        turn:
+          ask:
+            en: From `client`, ping the shop's ClusterIP.
+            zh-CN: 从 `client` 里 ping 小店的 ClusterIP。
+          form: blank
+          gap: 10.96.0.80
+          goal:
+            - output: { stdout: '10\.96\.0\.80 ping statistics' }
         short: { en: no answer, zh-CN: 不通 }
         title: { en: No machine has this address, zh-CN: 哪块网卡上都没有这个 IP }
         text:
@@ -79,6 +87,14 @@ chapters:
       - kubectl: exec client -- curl -s 10.96.0.80
     milestones:
       - id: sent
+        turn:
+          ask:
+            en: From `client`, call `10.96.0.80` with curl.
+            zh-CN: 在 `client` 里用 curl 访问 `10.96.0.80`。
+          form: goal
+          goal:
+            - event: { type: hops, hops: '/dnat/', destination: '/^10\.96\.0\.80/' }
+            - event: { type: traffic-answer, answer: answered, pod: '/^default\/shop-/' }
         short: { en: sent, zh-CN: 发出 }
         title: { en: The client only knows the ClusterIP, zh-CN: 客户端只知道 ClusterIP }
         text:
@@ -310,3 +326,23 @@ tests:
       do:
         - kubectl: exec client -- curl -s 10.96.0.80
         - kubectl: ssh node-1 iptables-save | grep DNAT | grep shop
+    - turn: no-answer
+      if: it sends two packets
+      outcome: reached
+      do:
+        - kubectl: exec client -- ping -c 2 -W 1 10.96.0.80
+    - turn: no-answer
+      if: it pings a Pod
+      outcome: open
+      do:
+        - kubectl: exec client -- ping -c 1 -W 1 $ipOf(shop-)
+    - turn: sent
+      if: it writes a whole address
+      outcome: reached
+      do:
+        - kubectl: exec client -- curl http://10.96.0.80:80/
+    - turn: sent
+      if: it calls a Pod
+      outcome: open
+      do:
+        - kubectl: exec client -- curl -s $ipOf(shop-)

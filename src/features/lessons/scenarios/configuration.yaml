@@ -150,6 +150,15 @@ chapters:
           - event: { type: files, writer: kubelet, text: '/price: 5/' }
     milestones:
       - id: changed
+        turn:
+          ask:
+            en: 'Edit the ConfigMap `prices`: set the price to `"5"`, and save.'
+            zh-CN: 编辑 ConfigMap `prices`，把价格改成 `"5"` 并保存。
+          form: blank
+          line: kubectl edit configmap prices
+          gap: configmap
+          goal:
+            - event: { type: storage, op: put, resource: configmaps, object: default/prices, data: price=5 }
         short: { en: changed, zh-CN: 已修改 }
         title: { en: 'The ConfigMap says 5, the shop says 4', zh-CN: ConfigMap 是 5，小店还是 4 }
         text:
@@ -224,6 +233,13 @@ chapters:
       - wait: 1s
     milestones:
       - id: new-pod
+        turn:
+          ask:
+            en: Restart the Deployment `shop`.
+            zh-CN: 重启 Deployment `shop`。
+          form: copy
+          goal:
+            - event: { type: storage, op: put, resource: replicasets, object: '/^default\/shop-/', fresh: 'true' }
         short: { en: a new Pod, zh-CN: 新 Pod }
         title: { en: A new Pod reads everything again, zh-CN: 新 Pod 全部重新读取 }
         text:
@@ -532,3 +548,28 @@ tests:
       - kubectl: rollout restart deployment shop
     read-secret:
       - kubectl: exec deploy/shop -- printenv
+    changed:
+      - kubectl: edit configmap prices
+      - edit: { from: 'price: "4"', to: 'price: "5"' }
+  attempts:
+    - turn: changed
+      if: it uses patch
+      outcome: reached
+      do:
+        - kubectl: patch cm prices -p '{"data":{"price":"5"}}'
+    - turn: changed
+      if: it has another price
+      outcome: open
+      do:
+        - kubectl: edit configmap prices
+        - edit: { from: 'price: "4"', to: 'price: "6"' }
+    - turn: new-pod
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: rollout restart deploy/shop
+    - turn: new-pod
+      if: it applies the same file again
+      outcome: open
+      do:
+        - kubectl: apply -f shop.yaml

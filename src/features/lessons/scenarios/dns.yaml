@@ -42,6 +42,14 @@ chapters:
       - kubectl: exec client -- cat /etc/resolv.conf
     milestones:
       - id: file
+        turn:
+          ask:
+            en: Print the file `/etc/resolv.conf` of the Pod `client`.
+            zh-CN: 打印 Pod `client` 里的文件 `/etc/resolv.conf`。
+          form: blank
+          gap: cat
+          goal:
+            - output: { stdout: 'search default\.svc' }
         short: { en: resolv.conf, zh-CN: resolv.conf }
         title: { en: Three lines tell the Pod how to ask, zh-CN: 怎么解析，全看这三行 }
         text:
@@ -63,6 +71,14 @@ chapters:
       - kubectl: exec client -- curl -sI shop
     milestones:
       - id: completed
+        turn:
+          ask:
+            en: From `client`, call the name `shop` with curl.
+            zh-CN: 在 `client` 里用 curl 访问名字 `shop`。
+          form: goal
+          goal:
+            - event: { type: dns-response, answer: records }
+            - event: { type: traffic-answer, answer: answered, pod: '/^default\/shop-/' }
         short: { en: the full name, zh-CN: 补全 }
         title: { en: The Pod completes the name, zh-CN: 先把名字补全 }
         text:
@@ -154,6 +170,15 @@ chapters:
       - kubectl: exec guest -n lab -- curl -sI shop.default
     milestones:
       - id: found
+        turn:
+          ask:
+            en: Call the shop from `guest` again, with a dot and its namespace after its name.
+            zh-CN: 再从 `guest` 访问小店，这次在名字后面加一个点和它的命名空间。
+          form: blank
+          gap: shop.default
+          goal:
+            - event: { type: dns-response, answer: records }
+            - event: { type: traffic-answer, answer: answered, pod: '/^default\/shop-/' }
         short: { en: shop.default, zh-CN: shop.default }
         title: { en: 'With its namespace, the name is found', zh-CN: 带上命名空间就查到了 }
         text:
@@ -422,3 +447,33 @@ tests:
       outcome: open
       do:
         - kubectl: exec guest -n lab -- curl -I shop.default
+    - turn: file
+      if: it uses grep
+      outcome: reached
+      do:
+        - kubectl: exec client -- grep search /etc/resolv.conf
+    - turn: file
+      if: it asks another Pod
+      outcome: open
+      do:
+        - kubectl: exec guest -n lab -- cat /etc/resolv.conf
+    - turn: completed
+      if: it fetches the whole page
+      outcome: reached
+      do:
+        - kubectl: exec client -- curl http://shop
+    - turn: completed
+      if: it calls the address
+      outcome: open
+      do:
+        - kubectl: exec client -- curl -sI 10.96.0.80
+    - turn: found
+      if: it writes the full name
+      outcome: reached
+      do:
+        - kubectl: exec guest -n lab -- curl -sI shop.default.svc.cluster.local
+    - turn: found
+      if: it names its own namespace
+      outcome: open
+      do:
+        - kubectl: exec guest -n lab -- curl -sI shop.lab

@@ -52,6 +52,13 @@ chapters:
       - kubectl: cordon node-1
     milestones:
       - id: cordoned
+        turn:
+          ask:
+            en: 'Close node-1 for new Pods: cordon it.'
+            zh-CN: 让 node-1 不再接收新 Pod（cordon）。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: nodes, object: node-1, taints: '/unschedulable/' }
         short: { en: cordon, zh-CN: 隔离 }
         title: { en: 'The node is closed, and its Pods stay', zh-CN: 节点隔离了，Pod 还在 }
         text:
@@ -105,6 +112,14 @@ chapters:
       - wait: 3s
     milestones:
       - id: both-evicted
+        turn:
+          ask:
+            en: Drain node-1.
+            zh-CN: 腾空（drain）node-1。
+          form: blank
+          gap: drain
+          goal:
+            - pods: { prefix: web-, node: node-1, deleting: false, count: 0 }
         short: { en: evicted, zh-CN: 驱逐 }
         title: { en: Both Pods are evicted at once, zh-CN: 两个 Pod 同时被驱逐 }
         text:
@@ -191,6 +206,14 @@ chapters:
       - kubectl: create pdb web --selector=app=web --min-available=2
     milestones:
       - id: budget-asked
+        turn:
+          ask:
+            en: 'Set a budget for `web`: both of its Pods must stay ready.'
+            zh-CN: 给 `web` 设一个预算：2 个 Pod 都必须保持就绪。
+          form: blank
+          gap: '2'
+          goal:
+            - event: { type: storage, op: put, resource: poddisruptionbudgets, object: default/web, spec: '/"minAvailable":(2[,}]|"100%")/' }
         short: { en: budget, zh-CN: 预算 }
         title: { en: The budget is stored, zh-CN: 预算存进了 etcd }
         text:
@@ -728,3 +751,33 @@ tests:
       if: the node is only opened again
       outcome: open
       do: [{ kubectl: drain node-1 }, { wait: 20s }, { kubectl: uncordon node-1 }]
+    - turn: cordoned
+      if: it uses patch
+      outcome: reached
+      do:
+        - kubectl: patch node node-1 -p '{"spec":{"unschedulable":true}}'
+    - turn: cordoned
+      if: it closes the other node
+      outcome: open
+      do:
+        - kubectl: cordon node-2
+    - turn: both-evicted
+      if: it has the usual flag
+      outcome: reached
+      do:
+        - kubectl: drain node-1 --ignore-daemonsets
+    - turn: both-evicted
+      if: it drains the other node
+      outcome: open
+      do:
+        - kubectl: drain node-2
+    - turn: budget-asked
+      if: it gives a share
+      outcome: reached
+      do:
+        - kubectl: create poddisruptionbudget web --min-available=100% --selector app=web
+    - turn: budget-asked
+      if: it has another number
+      outcome: open
+      do:
+        - kubectl: create pdb web --selector=app=web --min-available=1

@@ -80,6 +80,13 @@ chapters:
           - etcdLeader: false
     milestones:
       - id: second-down
+        turn:
+          ask:
+            en: Stop the other follower, too.
+            zh-CN: 把另一个 Follower 也停掉。
+          form: switch
+          goal:
+            - etcdMembers: [1]
         short: { en: 1 of 3, zh-CN: 1 / 3 }
         title: { en: A second member stops, zh-CN: 第二个成员停止 }
         text:
@@ -225,6 +232,13 @@ chapters:
       - heal: one
     milestones:
       - id: first-back
+        turn:
+          ask:
+            en: Start one of the stopped members again.
+            zh-CN: 重新启动一个停掉的成员。
+          form: switch
+          goal:
+            - etcdMembers: [2]
         short: { en: 2 of 3, zh-CN: 2 / 3 }
         title: { en: A second member is back, zh-CN: 第二个成员恢复 }
         text:
@@ -262,6 +276,13 @@ chapters:
       - kubectl: create configmap note
     milestones:
       - id: write-works
+        turn:
+          ask:
+            en: Try again to create a ConfigMap named `note`.
+            zh-CN: 再试一次：创建名为 `note` 的 ConfigMap。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: configmaps, object: default/note }
         known: true
         short: { en: write works, zh-CN: 写入成功 }
         title: { en: The same command works, zh-CN: 同一条命令，这次成功了 }
@@ -429,3 +450,33 @@ tests:
         - fault: { fault: process-down, target: etcd-1 }
         - wait: 3s
         - heal: fault-3
+    - turn: second-down
+      if: its whole machine stops
+      outcome: reached
+      do:
+        - fault: { fault: host-down, target: $follower }
+    - turn: second-down
+      if: kube-apiserver stops
+      outcome: open
+      do:
+        - fault: { fault: process-down, target: kube-apiserver-1 }
+    - turn: first-back
+      if: the other member starts
+      outcome: reached
+      do:
+        - heal: fault-2
+    - turn: first-back
+      if: kube-apiserver stops
+      outcome: open
+      do:
+        - fault: { fault: process-down, target: kube-apiserver-1 }
+    - turn: write-works
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: create cm note
+    - turn: write-works
+      if: it only reads
+      outcome: open
+      do:
+        - kubectl: get configmaps

@@ -57,6 +57,15 @@ chapters:
       - wait: 1s
     milestones:
       - id: follower-down
+        turn:
+          ask:
+            en: Stop one of the two followers.
+            zh-CN: 停掉一个 Follower。
+          form: switch
+          goal:
+            - etcdMembers: [2]
+            - etcdLeader: true
+            - never: { type: raft, inner: MsgVote }
         short: { en: 2 left, zh-CN: 剩 2 个 }
         title: { en: 'A follower stops, two members are left', zh-CN: 一个 Follower 停了，还剩两个 }
         text:
@@ -100,6 +109,14 @@ chapters:
       - kubectl: create configmap first
     milestones:
       - id: two-of-three
+        turn:
+          ask:
+            en: 'Save something: create a ConfigMap named `first`.'
+            zh-CN: 存点东西试试：创建一个 ConfigMap，取名 `first`。
+          form: blank
+          gap: configmap
+          goal:
+            - event: { type: storage, op: put, resource: configmaps, object: default/first }
         short: { en: 2 of 3, zh-CN: 2 / 3 }
         title: { en: Two of three are enough, zh-CN: 三个里有两个就够 }
         text:
@@ -186,6 +203,14 @@ chapters:
       - kubectl: create configmap second
     milestones:
       - id: leader-down
+        turn:
+          ask:
+            en: Stop the leader.
+            zh-CN: 停掉 Leader。
+          form: switch
+          goal:
+            - etcdMembers: [2]
+            - etcdLeader: false
         short: { en: no leader, zh-CN: 没有 Leader }
         title: { en: The leader stops, zh-CN: Leader 停止 }
         text:
@@ -456,3 +481,34 @@ tests:
       - fault: { fault: process-down, target: etcd-1 }
       - kubectl: create configmap news
       - heal: fault-3
+  attempts:
+    - turn: follower-down
+      if: its whole machine stops
+      outcome: reached
+      do:
+        - fault: { fault: host-down, target: $follower }
+    - turn: follower-down
+      if: the leader stops
+      outcome: open
+      do:
+        - fault: { fault: process-down, target: $leader }
+    - turn: two-of-three
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: create cm first --from-literal=a=b
+    - turn: two-of-three
+      if: it only reads
+      outcome: open
+      do:
+        - kubectl: get configmaps
+    - turn: leader-down
+      if: its whole machine stops
+      outcome: reached
+      do:
+        - fault: { fault: host-down, target: $leader }
+    - turn: leader-down
+      if: a follower stops
+      outcome: open
+      do:
+        - fault: { fault: process-down, target: $follower }

@@ -48,6 +48,15 @@ chapters:
       - kubectl: time kubectl create configmap one
     milestones:
       - id: asked
+        turn:
+          ask:
+            en: 'Time one small write: create a ConfigMap named `one`.'
+            zh-CN: 给一次小小的写入计时：创建名为 `one` 的 ConfigMap。
+          form: blank
+          gap: create
+          goal:
+            - event: { type: storage, op: put, resource: configmaps, object: default/one }
+            - output: { stderr: 'real' }
         view: disks
         short: { en: asked, zh-CN: 请求 }
         title: { en: You save something, zh-CN: 发出请求 }
@@ -210,6 +219,13 @@ chapters:
           - pods: { prefix: shop-, phase: Running, ready: true, count: 50 }
     milestones:
       - id: all-run
+        turn:
+          ask:
+            en: Create a Deployment `shop` with 50 copies of `nginx:1.29`.
+            zh-CN: 用镜像 `nginx:1.29` 创建 Deployment `shop`，要 50 个副本。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: deployments, object: default/shop, wanted: '50', images: 'nginx:1.29' }
         short: { en: 50 Pods, zh-CN: 50 个 Pod }
         title: { en: Fifty Pods are hundreds of writes, zh-CN: 50 个 Pod，几百次写入 }
         text:
@@ -411,3 +427,24 @@ tests:
       do:
         - kubectl: create deployment shop --image=nginx:1.29 --replicas=50
         - wait: 10s
+    - turn: asked
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: time kubectl create cm one
+    - turn: asked
+      if: it doesn't measure
+      outcome: open
+      do:
+        - kubectl: create configmap one
+    - turn: all-run
+      if: it scales afterwards
+      outcome: reached
+      do:
+        - kubectl: create deploy shop --image=nginx:1.29
+        - kubectl: scale deploy shop --replicas=50
+    - turn: all-run
+      if: it forgets the number
+      outcome: open
+      do:
+        - kubectl: create deployment shop --image=nginx:1.29

@@ -68,6 +68,13 @@ chapters:
         background: true
     milestones:
       - id: listens
+        turn:
+          ask:
+            en: Now list the Pods once, and keep listening for changes.
+            zh-CN: 换个办法：只列一次 Pod，然后一直监听变化。
+          form: copy
+          goal:
+            - event: { type: request, from: kubectl, resource: pods, watch: 'true' }
         short: { en: list-watch, zh-CN: list-watch }
         title: { en: 'The other lists once, then watches', zh-CN: 另一个先 list，再监听 }
         text:
@@ -141,6 +148,13 @@ chapters:
       - kubectl: scale deployment shop --replicas=4
     milestones:
       - id: told
+        turn:
+          ask:
+            en: Ask for 4 copies of the Deployment `shop`.
+            zh-CN: 把 Deployment `shop` 加到 4 个副本。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: deployments, object: default/shop, wanted: '4' }
         short: { en: told, zh-CN: 得知 }
         title: { en: The watching window knows at once, zh-CN: 监听的窗口马上就知道了 }
         text:
@@ -199,11 +213,11 @@ chapters:
           en: |-
             After the cut, you deleted the Pod on node-1. It should stop, and its replacement already runs elsewhere. Everybody knows, except the machine that has to act: node-1. So the old container keeps running.
 
-            The scheduler can't know yet that node-1 is cut off. It might have sent the replacement right back there, to wait. Here, a mark on node-1 kept it away: a **taint**, which the next lesson explains.
+            The scheduler can't know yet that node-1 is cut off. It might have sent the replacement right back there, to wait. Here, a mark on node-1 kept it away: a **taint**, which a later lesson explains.
           zh-CN: |-
             断网之后，你删除了 node-1 上的 Pod。新 Pod 已经在别的节点运行，旧的该停了。别的组件都收到了通知，只有该动手的 node-1 没收到。所以旧容器还在运行。
 
-            调度器这时还不知道 node-1 断了网，本来也可能把替补又派到那里，一直等着。这里事先给 node-1 打了“尽量别来”的标记，才避开了它。这种标记叫**污点**，下一课会讲。
+            调度器这时还不知道 node-1 断了网，本来也可能把替补又派到那里，一直等着。这里事先给 node-1 打了“尽量别来”的标记，才避开了它。这种标记叫**污点**，后面的课会讲。
         look: [kube-apiserver-1, nodes]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
@@ -447,3 +461,23 @@ tests:
       do:
         - kubectl: "\x03" # Ctrl+C
         - kubectl: scale deployment shop --replicas=0
+    - turn: listens
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: get po -w
+    - turn: listens
+      if: it only lists
+      outcome: open
+      do:
+        - kubectl: get pods
+    - turn: told
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: scale deploy/shop --replicas 4
+    - turn: told
+      if: it has another number
+      outcome: open
+      do:
+        - kubectl: scale deployment shop --replicas=5

@@ -71,6 +71,13 @@ chapters:
       - kubectl: scale deployment web --replicas=2 --namespace=shop
     milestones:
       - id: no-room
+        turn:
+          ask:
+            en: In the namespace `shop`, scale the Deployment `web` to 2.
+            zh-CN: 把命名空间 `shop` 里的 Deployment `web` 加到 2 个副本。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: deployments, object: shop/web, wanted: '2' }
         short: { en: no room, zh-CN: 没地方 }
         title: { en: "The shop's second Pod finds no room", zh-CN: 小店的第二个 Pod 没地方放 }
         text:
@@ -120,6 +127,14 @@ chapters:
       - kubectl: get quota --namespace=lab
     milestones:
       - id: counted
+        turn:
+          ask:
+            en: Give the namespace `lab` a quota of 4 Pods, named `fair`.
+            zh-CN: 给命名空间 `lab` 设一个配额 `fair`，最多 4 个 Pod。
+          form: blank
+          gap: '4'
+          goal:
+            - event: { type: storage, op: put, resource: resourcequotas, object: lab/fair, spec: '/pods":"4"/' }
         short: { en: 11 of 4, zh-CN: 限 4 个 }
         title: { en: 'Allowed 4, has 11, and keeps them', zh-CN: 限 4 个，已有 11 个，照样运行 }
         text:
@@ -222,6 +237,14 @@ chapters:
       - kubectl: get pods --namespace=lab --as=ann
     milestones:
       - id: forbidden
+        turn:
+          ask:
+            en: List the Pods of `lab` as the user `ann`.
+            zh-CN: 以用户 `ann` 的身份列出 `lab` 里的 Pod。
+          form: blank
+          gap: ann
+          goal:
+            - output: { stderr: '"ann" cannot list resource "pods".* "lab"' }
         short: { en: forbidden, zh-CN: 禁止 }
         title: { en: 'Ann is new, and may do nothing', zh-CN: ann 刚来，什么也不能做 }
         text:
@@ -383,3 +406,33 @@ tests:
       outcome: open
       do:
         - kubectl: delete pod -l app=test --namespace=lab
+    - turn: no-room
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: scale deploy/web --replicas 2 -n shop
+    - turn: no-room
+      if: it forgets the namespace
+      outcome: open
+      do:
+        - kubectl: scale deployment web --replicas=2
+    - turn: counted
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: 'create -n lab resourcequota fair --hard pods=4'
+    - turn: counted
+      if: it has another number
+      outcome: open
+      do:
+        - kubectl: create quota fair --hard=pods=11 --namespace=lab
+    - turn: forbidden
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: get po -n lab --as ann
+    - turn: forbidden
+      if: it asks as the administrator
+      outcome: open
+      do:
+        - kubectl: get pods --namespace=lab

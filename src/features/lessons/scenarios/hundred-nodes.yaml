@@ -28,6 +28,13 @@ chapters:
       - wait: 5s
     milestones:
       - id: submitted
+        turn:
+          ask:
+            en: Create a Deployment `web` with 200 copies of `nginx:1.28`.
+            zh-CN: 用镜像 `nginx:1.28` 创建 Deployment `web`，要 200 个副本。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: deployments, object: default/web, wanted: '200', images: 'nginx:1.28' }
         short: { en: submit, zh-CN: 提交 }
         title: { en: One line asks for 200 copies, zh-CN: 一行命令，要 200 个副本 }
         text:
@@ -209,7 +216,7 @@ chapters:
           en: |-
             It was back within five minutes, so its Pods weren't given up. The kubelet restarts their containers. Three machines or a hundred: it's the same story, told more often.
           zh-CN: |-
-            不到 5 分钟就来电了，两个 Pod 没有被驱逐，kubelet 重新启动了它们的容器。3 台机器怎么管，100 台也怎么管。
+            不到 5 分钟就恢复了供电，两个 Pod 没有被驱逐，kubelet 重新启动了它们的容器。3 台机器怎么管，100 台也怎么管。
         look: [node-41, nodes]
         hops:
           - { type: host, step: up }
@@ -231,7 +238,7 @@ recap:
   - lead: { en: 1 of 100, zh-CN: 1 / 100 }
     text:
       en: One machine died, and 99 didn't care. Once it was back, its kubelet restarted its Pods.
-      zh-CN: 一台断电，99 台不受影响。来电以后，kubelet 重新启动了上面的 Pod。
+      zh-CN: 一台断电，99 台不受影响。恢复供电以后，kubelet 重新启动了上面的 Pod。
 challenges:
   - id: three-hundred
     title: { en: Get 300 copies running within 20 seconds, zh-CN: 20 秒内让 300 个副本同时运行 }
@@ -273,3 +280,14 @@ tests:
       - kubectl: scale deployment web --replicas=300
     clear-a-node:
       - kubectl: drain node-7
+  attempts:
+    - turn: submitted
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: create deploy web --replicas 200 --image nginx:1.28
+    - turn: submitted
+      if: it forgets the number
+      outcome: open
+      do:
+        - kubectl: create deployment web --image=nginx:1.28

@@ -27,17 +27,25 @@ chapters:
       - kubectl: curl -s node-1:30080
     milestones:
       - id: port
+        turn:
+          ask:
+            en: Open port 30080 on every node for the shop.
+            zh-CN: 在每个节点上为小店打开 30080 端口。
+          form: blank
+          gap: '30080'
+          goal:
+            - event: { type: storage, op: put, resource: services, object: default/shop, spec: '/"nodePort":30080/' }
         short: { en: NodePort, zh-CN: NodePort }
         title: { en: A node's port leads to the shop, zh-CN: 节点的端口通向小店 }
         text:
           en: |-
-            A Service of type **NodePort** gets the same port on every node, here 30080. You call node-1, where the shop doesn't even run. A rule rewrites the destination, just as for a ClusterIP.
+            This picture follows one **packet** of your request, stop by stop. A **NodePort** Service opens the same port on every node. The shop isn't on node-1, so a rule there writes the Pod's address into the packet as its new destination: **DNAT**.
 
-            By default, these ports lie between 30000 and 32767.
+            Data crosses a network in packets, each with a source and a destination address. DNAT stands for destination network address translation. By default, these ports lie between 30000 and 32767.
           zh-CN: |-
-            **NodePort** 类型的 Service 在每个节点上占同一个端口，这里是 30080。你访问的 node-1 上并没有小店，规则照样做 DNAT，和 ClusterIP 一样。
+            这张图跟着请求里的一个**数据包**，一站一站地走。**NodePort** 类型的 Service 在每个节点上开同一个端口。node-1 上没有小店，规则就把包的目的地址改成 Pod 的，这叫 **DNAT**。
 
-            端口范围默认是 30000 到 32767。
+            数据在网络上分成一个个包传送，每个包都写着源地址和目的地址。DNAT 就是目的地址转换。端口范围默认是 30000 到 32767。
         view: packet
         on: { type: hops, flow: client, direction: request }
         hop: dnat
@@ -46,13 +54,13 @@ chapters:
         title: { en: node-1 puts itself in as the sender, zh-CN: 源地址也换成了 node-1 的 }
         text:
           en: |-
-            The reply must come back through node-1, since only its conntrack can undo the swap. So node-1 rewrites the source, too: **SNAT**, or masquerading. The shop never sees your address.
+            node-1 notes the swap in **conntrack**, the kernel's table of connections, to undo it in the reply. So the reply must come back through node-1, which rewrites the source, too: **SNAT**, or masquerading. The shop never sees your address.
 
-            The new source is node-1's address on `flannel.1`. With `externalTrafficPolicy: Local`, a node only uses its own Pods, and your address stays.
+            The new source is node-1's address on `flannel.1`, the device that carries packets to Pods on other nodes. With `externalTrafficPolicy: Local`, a node only uses its own Pods, and your address stays.
           zh-CN: |-
-            回包必须经过 node-1，才能把地址改回去。所以 node-1 把源地址也换成自己的，这叫 **SNAT**（源地址转换）。小店因此看不到你的真实 IP。
+            node-1 把这次改写记在内核的连接跟踪表 **conntrack** 里，回包时好改回去。为了让回包经过自己，它把源地址也换成自己的，这叫 **SNAT**。小店因此看不到你的真实 IP。
 
-            换上的是 node-1 的 `flannel.1` 的 IP。设置 `externalTrafficPolicy: Local` 后，节点只转给本机的 Pod，就能保留源 IP。
+            SNAT 就是源地址转换。换上的是 node-1 上 `flannel.1` 的 IP，发往其他节点上 Pod 的包都走这个设备。设置 `externalTrafficPolicy: Local` 后，节点只转给本机的 Pod，就能保留源 IP。
         on: { type: hops, flow: client, direction: request }
         hop: snat
         after: port
@@ -141,6 +149,13 @@ chapters:
       - kubectl: get ingress
     milestones:
       - id: no-address
+        turn:
+          ask:
+            en: List the Ingresses, and look for an address.
+            zh-CN: 列出 Ingress，看看有没有地址。
+          form: goal
+          goal:
+            - output: { stdout: 'shop\.example' }
         short: { en: no address, zh-CN: 没有地址 }
         title: { en: 'Without a controller, an Ingress does nothing', zh-CN: 没有控制器，Ingress 不生效 }
         text:
@@ -280,6 +295,14 @@ chapters:
       - kubectl: 'curl -s -H ''Host: bakery.example'' 203.0.113.2'
     milestones:
       - id: not-found
+        turn:
+          ask:
+            en: Ask the same address for the site `bakery.example`.
+            zh-CN: 向同一个地址请求网站 `bakery.example`。
+          form: blank
+          gap: bakery.example
+          goal:
+            - output: { stdout: '404 Not Found' }
         short: { en: '404', zh-CN: '404' }
         title: { en: 'No rule, so the controller answers 404', zh-CN: 没有规则，控制器返回 404 }
         text:
@@ -337,8 +360,12 @@ challenges:
         Add a rule: `kubectl create ingress bakery --class=nginx --rule='bakery.example/*=bakery:80'`. Then try `curl -H 'Host: bakery.example' 203.0.113.2`, and the same for the shop.
       zh-CN: |-
         加一条规则：`kubectl create ingress bakery --class=nginx --rule='bakery.example/*=bakery:80'`。然后运行 `curl -H 'Host: bakery.example' 203.0.113.2`，再换成小店的域名试试。
+    line: kubectl create ingress bakery --class=nginx --rule='bakery.example/*=bakery:80'
+    gap: bakery:80
     from: gateway
-    compare: { en: 'In the lesson, the bakery was a 404.', zh-CN: 这一课里，访问面包店得到的是 404。 }
+    compare:
+      en: In the lesson, `bakery.example` was a 404. `kubectl create ingress` adds a rule that leads to the Service `bakery`, port 80. Then call both sites with curl.
+      zh-CN: 这一课里，访问 `bakery.example` 得到的是 404。用 `kubectl create ingress` 加一条规则，指向 Service `bakery` 的 80 端口，再用 curl 访问两个网站。
     goal:
       - says: { en: The controller passes a request to the bakery, zh-CN: 控制器把请求转给了面包店 }
         when:
@@ -375,3 +402,33 @@ tests:
       outcome: open
       do:
         - kubectl: curl node-2:30080
+    - turn: port
+      if: its words are in another order
+      outcome: reached
+      do:
+        - kubectl: create svc nodeport shop --node-port 30080 --tcp 80:80
+    - turn: port
+      if: it has another port
+      outcome: open
+      do:
+        - kubectl: create service nodeport shop --tcp=80 --node-port=30081
+    - turn: no-address
+      if: it uses describe
+      outcome: reached
+      do:
+        - kubectl: describe ing shop
+    - turn: no-address
+      if: it lists the Services
+      outcome: open
+      do:
+        - kubectl: get services
+    - turn: not-found
+      if: it only asks for the headers
+      outcome: reached
+      do:
+        - kubectl: "curl -I -H 'Host: bakery.example' http://203.0.113.2/"
+    - turn: not-found
+      if: it asks for the shop
+      outcome: open
+      do:
+        - kubectl: "curl -s -H 'Host: shop.example' 203.0.113.2"

@@ -148,6 +148,13 @@ chapters:
       - kubectl: get nodes
     milestones:
       - id: stopped
+        turn:
+          ask:
+            en: Stop the kubelet of node-1.
+            zh-CN: 停掉 node-1 的 kubelet。
+          form: switch
+          goal:
+            - event: { type: process, step: down, target: node-1/kubelet }
         short: { en: stopped, zh-CN: 停止 }
         title: { en: The kubelet stops, zh-CN: kubelet 停止 }
         text:
@@ -235,6 +242,13 @@ chapters:
       - wait: 5s
     milestones:
       - id: compared
+        turn:
+          ask:
+            en: Start the kubelet of node-1 again.
+            zh-CN: 重新启动 node-1 的 kubelet。
+          form: switch
+          goal:
+            - event: { type: process, step: up, target: node-1/kubelet }
         short: { en: compared, zh-CN: 对照 }
         title: { en: 'The kubelet is back, and so is the shop', zh-CN: kubelet 恢复，小店也开了 }
         text:
@@ -436,3 +450,26 @@ tests:
     lone-pod:
       - kubectl: delete pod archive
       - kubectl: run archive --image=busybox:1.37 -- sleep infinity
+  attempts:
+    - turn: stopped
+      if: it looks first
+      outcome: reached
+      do:
+        - kubectl: get pods
+        - fault: { fault: process-down, target: node-1/kubelet }
+    - turn: stopped
+      if: another program stops
+      outcome: open
+      do:
+        - fault: { fault: process-down, target: node-2/kubelet }
+    - turn: compared
+      if: it looks first
+      outcome: reached
+      do:
+        - kubectl: get pods
+        - heal: fault-2
+    - turn: compared
+      if: it deletes the Pod
+      outcome: open
+      do:
+        - kubectl: delete pod $pod(shop-) --wait=false

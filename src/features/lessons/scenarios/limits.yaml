@@ -87,6 +87,13 @@ chapters:
       - wait: 5s
     milestones:
       - id: placed
+        turn:
+          ask:
+            en: Start a neighbour for the shop, from `cache.yaml`.
+            zh-CN: 用 `cache.yaml` 给小店添一个邻居。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: deployments, object: default/cache }
         short: { en: placed, zh-CN: 调度 }
         title: { en: The scheduler finds room, zh-CN: 调度器找到了位置 }
         text:
@@ -336,6 +343,13 @@ chapters:
       - wait: 12s
     milestones:
       - id: best-effort
+        turn:
+          ask:
+            en: Start the Pod in `report.yaml`, which names no requests and no limits.
+            zh-CN: 启动 `report.yaml` 里的 Pod，它没写资源请求，也没写资源限制。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: pods, object: default/report }
         short: { en: BestEffort, zh-CN: BestEffort }
         title: { en: A Pod without any numbers, zh-CN: 什么都没写的 Pod }
         text:
@@ -434,11 +448,11 @@ experiment:
     en: The shop runs in two Pods, and fills a cache after half a minute. Your team’s quota for limits is 1 CPU and 512Mi in all.
     zh-CN: 小店有 2 个 Pod，半分钟后缓存会填满。团队的配额规定，资源限制合计不能超过 1 个 CPU 和 512Mi 内存。
   lesson:
-    en: Too little CPU makes a container slow, and too little memory kills it. But generous limits use up the quota, and then the second Pod is never created.
-    zh-CN: CPU 给少了，容器变慢；内存给少了，容器被杀。给得太多又会用光配额，第二个 Pod 就创建不出来。
+    en: With too little CPU a container is throttled, which makes it slow, and too little memory kills it. But generous limits use up the quota, and then the second Pod is never created.
+    zh-CN: CPU 给少了，容器被限流，就会变慢；内存给少了，容器被杀。给得太多又会用光配额，第二个 Pod 就创建不出来。
   reached: { en: 'Both Pods fit the quota, and each has enough.', zh-CN: 两个 Pod 都在配额之内，资源也都够用。 }
   knobs:
-    - { file: web.yaml, field: 'spec.template.spec.containers[web].resources.limits.cpu', values: [200m, 300m, 400m, 600m], help: { en: '1000m is one CPU, so 200m is a fifth', zh-CN: '1000m 是 1 个 CPU，200m 是 0.2 个' } }
+    - { file: web.yaml, field: 'spec.template.spec.containers[web].resources.limits.cpu', values: [200m, 300m, 400m, 600m], help: { en: '1000m is one CPU. At its limit, a container is throttled', zh-CN: '1000m 是 1 个 CPU。用到上限，容器就被限流' } }
     - { file: web.yaml, field: 'spec.template.spec.containers[web].resources.limits.memory', values: [128Mi, 256Mi, 384Mi], help: { en: '1Mi is about one megabyte', zh-CN: '1Mi 约等于 1 MB' } }
   yaml: |
     replicas: 2
@@ -490,7 +504,7 @@ experiment:
       unit: { en: of 2 Pods fit the quota, zh-CN: 个 Pod 在配额内 }
   tour:
     - set: { cpu: 200m, memory: 256Mi }
-      say: { en: 'With too little CPU, nothing crashes. The shop gets so slow that visitors give up.', zh-CN: CPU 不够，容器不会崩溃，却慢得访客等不及。 }
+      say: { en: 'With too little CPU, nothing crashes. The shop is throttled, and gets so slow that visitors give up.', zh-CN: CPU 不够，容器不会崩溃，但会被限流，慢得访客等不及。 }
     - set: { cpu: 400m, memory: 128Mi }
       say: { en: 'With too little memory, all is well until the kernel kills it.', zh-CN: 内存不够，起初一切正常，然后容器就被内核杀掉。 }
     - set: { cpu: 600m, memory: 384Mi }
@@ -553,3 +567,24 @@ tests:
       - fault: { fault: node-memory-pressure, target: node-1 }
     too-tight:
       - kubectl: set resources deployment shop --limits=memory=80Mi
+  attempts:
+    - turn: placed
+      if: it uses create
+      outcome: reached
+      do:
+        - kubectl: create -f cache.yaml
+    - turn: placed
+      if: it is a dry run
+      outcome: open
+      do:
+        - kubectl: apply -f cache.yaml --dry-run=server
+    - turn: best-effort
+      if: it uses create
+      outcome: reached
+      do:
+        - kubectl: create -f report.yaml
+    - turn: best-effort
+      if: it only reads the file
+      outcome: open
+      do:
+        - kubectl: cat report.yaml

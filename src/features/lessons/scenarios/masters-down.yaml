@@ -30,6 +30,14 @@ chapters:
       - kubectl: get leases kube-controller-manager kube-scheduler -n kube-system
     milestones:
       - id: leases
+        turn:
+          ask:
+            en: Show the Leases of the controllers and the scheduler.
+            zh-CN: 查看控制器和调度器的租约（Lease）。
+          form: blank
+          gap: leases
+          goal:
+            - output: { stdout: 'kube-controller-manager +\S' }
         short: { en: who leads, zh-CN: Leader }
         title: { en: 'One works, two wait', zh-CN: 一台干活，两台待命 }
         text:
@@ -54,6 +62,13 @@ chapters:
         as: first
     milestones:
       - id: dark
+        turn:
+          ask:
+            en: Cut the power to the machine whose controllers lead.
+            zh-CN: 切断控制器 Leader 所在机器的电源。
+          form: switch
+          goal:
+            - host: { name: $hostOfLeader(kube-controller-manager), up: false }
         short: { en: dark, zh-CN: 断电 }
         title: { en: The leading controllers are gone, zh-CN: Leader 所在的机器断电了 }
         text:
@@ -105,6 +120,13 @@ chapters:
       - wait: 4s
     milestones:
       - id: stored
+        turn:
+          ask:
+            en: Ask for 3 copies of the Deployment `shop`.
+            zh-CN: 把 Deployment `shop` 加到 3 个副本。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: deployments, object: default/shop, wanted: '3' }
         short: { en: saved, zh-CN: 存好 }
         title: { en: Another apiserver saves it. Then nothing happens, zh-CN: 存进了 etcd，却没有动静 }
         text:
@@ -315,3 +337,35 @@ tests:
       - kubectl: scale deployment shop --replicas=5
       - wait: 90s
       - fault: { fault: host-down, target: control-plane-2 }
+  attempts:
+    - turn: leases
+      if: it lists all Leases there
+      outcome: reached
+      do:
+        - kubectl: get lease -n kube-system
+    - turn: leases
+      if: it forgets the namespace
+      outcome: open
+      do:
+        - kubectl: get leases
+    - turn: dark
+      if: it looks first
+      outcome: reached
+      do:
+        - kubectl: get leases -n kube-system
+        - fault: { fault: host-down, target: $hostOfLeader(kube-controller-manager) }
+    - turn: dark
+      if: a node loses power
+      outcome: open
+      do:
+        - fault: { fault: host-down, target: node-1 }
+    - turn: stored
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: scale deploy/shop --replicas 3
+    - turn: stored
+      if: it has another number
+      outcome: open
+      do:
+        - kubectl: scale deployment shop --replicas=4

@@ -31,6 +31,14 @@ chapters:
       - kubectl: exec guest -n lab -- curl -sSI -m 2 api.default
     milestones:
       - id: anyone
+        turn:
+          ask:
+            en: From `guest`, call the Service `api` in the namespace `default`.
+            zh-CN: 从 `guest` 访问命名空间 `default` 里的 Service `api`。
+          form: blank
+          gap: api.default
+          goal:
+            - event: { type: traffic-answer, answer: answered, pod: default/api }
         short: { en: open, zh-CN: 全通 }
         title: { en: Nothing keeps the guest out, zh-CN: guest 畅通无阻 }
         text:
@@ -62,15 +70,22 @@ chapters:
       - wait: 2s
     milestones:
       - id: policy
+        turn:
+          ask:
+            en: 'Protect the API: apply `api-in.yaml`.'
+            zh-CN: 保护 API：把 `api-in.yaml` 交给集群。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: networkpolicies, object: default/api-in }
         short: { en: a policy, zh-CN: 策略 }
         title: { en: A policy allows the shop in, zh-CN: 写一条策略，放行小店 }
         text:
           en: |-
-            A **NetworkPolicy** is a firewall rule with labels instead of addresses. This one selects the API's Pods and allows connections from the shop's. `ingress` here just means incoming: it's not the last lesson's Ingress.
+            A **NetworkPolicy** is a firewall rule with labels instead of addresses. This one selects the API's Pods and allows connections from the shop's. `ingress` here just means incoming: it has nothing to do with the kind Ingress.
 
             A `podSelector` alone means Pods in the policy's own namespace. For others, add a `namespaceSelector`.
           zh-CN: |-
-            **NetworkPolicy**（网络策略）相当于按标签写的防火墙规则。这一条选中 `api`，放行来自小店的连接。`ingress` 指入站，和上一课的 Ingress 无关。
+            **NetworkPolicy**（网络策略）相当于按标签写的防火墙规则。这一条选中 `api`，放行来自小店的连接。`ingress` 指入站，和 Ingress 这种对象无关。
 
             只写 `podSelector`，匹配的是策略所在命名空间里的 Pod。要匹配别的命名空间，得加上 `namespaceSelector`。
         view: application
@@ -126,6 +141,13 @@ chapters:
       - kubectl: exec guest -n lab -- curl -sSI -m 2 api.default
     milestones:
       - id: dropped
+        turn:
+          ask:
+            en: Call `api.default` from `guest` in `lab` again, for 2 seconds at most (`-m 2`).
+            zh-CN: 再从 `lab` 里的 `guest` 访问 `api.default`，最多等 2 秒（`-m 2`）。
+          form: goal
+          goal:
+            - event: { type: hops, flow: client, direction: request, fate: dropped }
         short: { en: dropped, zh-CN: 丢弃 }
         title: { en: Allowing one shuts out all the others, zh-CN: 放行一个，其余全拦下 }
         text:
@@ -315,11 +337,11 @@ challenges:
     title: { en: Let only the API reach the database, zh-CN: 只允许 api 访问数据库 }
     hint:
       en: |-
-        Copy the first policy with other labels: `kubectl get networkpolicy api-in -o yaml | sed 's/: api/: db/; s/: shop/: api/' | kubectl create -f -`. Then test with `kubectl exec guest -n lab -- nc -zv -w 2 db.default 6379` and `kubectl exec api -- nc -zv -w 2 db 6379`.
+        Open the first policy with `nano api-in.yaml`. Name it `db-in`, let it select `app: db`, and allow `app: api`. After `kubectl apply -f api-in.yaml`, test with `kubectl exec guest -n lab -- nc -zv -w 2 db.default 6379` and `kubectl exec api -- nc -zv -w 2 db 6379`.
       zh-CN: |-
-        照第一条策略改一下标签：`kubectl get networkpolicy api-in -o yaml | sed 's/: api/: db/; s/: shop/: api/' | kubectl create -f -`。再用 `kubectl exec guest -n lab -- nc -zv -w 2 db.default 6379` 和 `kubectl exec api -- nc -zv -w 2 db 6379` 验证。
+        用 `nano api-in.yaml` 打开第一条策略，名字改成 `db-in`，选中 `app: db`，放行 `app: api`。`kubectl apply -f api-in.yaml` 之后，再用 `kubectl exec guest -n lab -- nc -zv -w 2 db.default 6379` 和 `kubectl exec api -- nc -zv -w 2 db 6379` 验证。
     from: both
-    compare: { en: 'In the lesson, the guest reached the database.', zh-CN: 这一课里，guest 连上了数据库。 }
+    compare: { en: 'In the lesson, the guest reached the database. The file `api-in.yaml` can be your model.', zh-CN: 这一课里，guest 连上了数据库。可以照着文件 `api-in.yaml` 来写。 }
     goal:
       - says: { en: The guest's call to the database times out, zh-CN: guest 连数据库超时 }
         when:
@@ -347,8 +369,45 @@ challenges:
 tests:
   solutions:
     only-the-api:
-      - kubectl: "kubectl get networkpolicy api-in -o yaml | sed 's/: api/: db/; s/: shop/: api/' | kubectl create -f -"
+      - kubectl: nano api-in.yaml
+      - edit: { from: 'name: api-in', to: 'name: db-in' }
+      - kubectl: nano api-in.yaml
+      - edit: { from: 'app: api', to: 'app: db' }
+      - kubectl: nano api-in.yaml
+      - edit: { from: 'app: shop', to: 'app: api' }
+      - kubectl: apply -f api-in.yaml
       - kubectl: exec api -- nc -zv -w 2 db 6379
       - kubectl: exec guest -n lab -- nc -zv -w 2 db.default 6379
     spy:
       - kubectl: run spy --image=busybox:1.37 --labels=app=shop --restart=Never -- wget -qO- api
+  attempts:
+    - turn: anyone
+      if: it writes the full name
+      outcome: reached
+      do:
+        - kubectl: exec guest -n lab -- curl api.default.svc.cluster.local
+    - turn: anyone
+      if: it leaves out the namespace
+      outcome: open
+      do:
+        - kubectl: exec guest -n lab -- curl -sSI -m 2 api
+    - turn: policy
+      if: it uses create
+      outcome: reached
+      do:
+        - kubectl: create -f api-in.yaml
+    - turn: policy
+      if: it is a dry run
+      outcome: open
+      do:
+        - kubectl: apply -f api-in.yaml --dry-run=server
+    - turn: dropped
+      if: it uses nc
+      outcome: reached
+      do:
+        - kubectl: exec guest -n lab -- nc -zv -w 2 api.default 80
+    - turn: dropped
+      if: the shop calls
+      outcome: open
+      do:
+        - kubectl: exec shop -- curl -sSI -m 2 api.default

@@ -55,6 +55,13 @@ chapters:
       - wait: 5s
     milestones:
       - id: power-lost
+        turn:
+          ask:
+            en: Cut the power to the machine that runs the shop.
+            zh-CN: 切断小店所在机器的电源。
+          form: switch
+          goal:
+            - host: { name: $nodeOf(web-), up: false }
         short: { en: power lost, zh-CN: 断电 }
         title: { en: The shop goes dark without a word, zh-CN: 小店停了，没来得及上报 }
         text:
@@ -99,6 +106,13 @@ chapters:
       - kubectl: get pods -o wide
     milestones:
       - id: record-lies
+        turn:
+          ask:
+            en: List the Pods, and see what the cluster says about the shop.
+            zh-CN: 列出 Pod，看看集群怎么显示小店的状态。
+          form: goal
+          goal:
+            - output: { stdout: 'web-.* Running' }
         short: { en: still “Running”, zh-CN: 仍是 Running }
         title: { en: kubectl still says Running, zh-CN: kubectl 仍显示 Running }
         text:
@@ -590,3 +604,25 @@ tests:
       - fault: { fault: host-down, target: node-1 }
       - wait: 70s
       - kubectl: delete pod -l app=web --wait=false
+  attempts:
+    - turn: power-lost
+      if: it looks first
+      outcome: reached
+      do:
+        - kubectl: get pods -o wide
+        - fault: { fault: host-down, target: $nodeOf(web-) }
+    - turn: power-lost
+      if: only the container crashes
+      outcome: open
+      do:
+        - fault: { fault: container-crash, target: default/$pod(web-) }
+    - turn: record-lies
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: get po
+    - turn: record-lies
+      if: it lists the nodes
+      outcome: open
+      do:
+        - kubectl: get nodes

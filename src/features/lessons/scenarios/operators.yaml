@@ -76,6 +76,13 @@ chapters:
       - wait: 1s
     milestones:
       - id: defined
+        turn:
+          ask:
+            en: 'Teach the cluster the kind Shop: apply `crd.yaml`.'
+            zh-CN: 让集群认识 Shop 这个种类：把 `crd.yaml` 交给集群。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, key: '/customresourcedefinitions/' }
         short: { en: CRD, zh-CN: CRD }
         title: { en: A CRD adds the kind, zh-CN: CRD 添加了新类型 }
         text:
@@ -331,6 +338,13 @@ chapters:
       - wait: 1s
     milestones:
       - id: stopped
+        turn:
+          ask:
+            en: 'Stop the operator: scale the Deployment `shop-operator` to 0.'
+            zh-CN: 停掉 Operator：把 Deployment `shop-operator` 缩到 0 个副本。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: deployments, object: default/shop-operator, wanted: '0' }
         short: { en: stopped, zh-CN: 停止 }
         title: { en: The shop runs without its operator, zh-CN: Operator 停了，小店照常 }
         text:
@@ -439,6 +453,13 @@ chapters:
       - kubectl: delete shop bakery
     milestones:
       - id: deleted
+        turn:
+          ask:
+            en: Delete the Shop `bakery`.
+            zh-CN: 删除 Shop `bakery`。
+          form: goal
+          goal:
+            - event: { type: storage, op: delete, resource: '/^shops\./', object: default/bakery }
         short: { en: deleted, zh-CN: 删除 }
         title: { en: The Shop is deleted, zh-CN: Shop 已删除 }
         text:
@@ -492,8 +513,8 @@ challenges:
       zh-CN: 先执行 `kubectl scale deployment shop-operator --replicas=0`。等 Pod 停了，执行 `kubectl delete deployment bakery`，再用 `kubectl edit shop bakery` 把大小改成 `medium`。猜猜会启动几个 Pod，然后恢复 Operator。
     from: grown
     compare:
-      en: In the lesson, the Deployment was still there.
-      zh-CN: 这一课里，Deployment 一直都在。
+      en: The task begins before you deleted the Shop. In the lesson, its Deployment was still there when the operator came back.
+      zh-CN: 任务从删除 Shop 之前开始。这一课里，Deployment 一直都在。
     goal:
       - says: { en: The operator has stopped, zh-CN: Operator 停了 }
         stays: true
@@ -518,8 +539,8 @@ challenges:
       zh-CN: 执行 `kubectl delete clusterrolebinding shop-operator`，再用 `kubectl delete service bakery` 给它找点事做，然后查看 `kubectl logs deployment/shop-operator`。
     from: grown
     compare:
-      en: In the lesson, RBAC allowed all its requests.
-      zh-CN: 这一课里，RBAC 放行了它的所有请求。
+      en: The task begins before you deleted the Shop. In the lesson, RBAC allowed all the operator's requests.
+      zh-CN: 任务从删除 Shop 之前开始。这一课里，RBAC 放行了它的所有请求。
     goal:
       - says: { en: kube-apiserver refuses the operator, zh-CN: kube-apiserver 拒绝了 Operator }
         when:
@@ -547,3 +568,33 @@ tests:
       do:
         - kubectl: delete deployment bakery
         - kubectl: patch shop bakery --type=merge -p '{"spec":{"size":"medium"}}'
+    - turn: defined
+      if: it uses create
+      outcome: reached
+      do:
+        - kubectl: create -f crd.yaml
+    - turn: defined
+      if: it is a dry run
+      outcome: open
+      do:
+        - kubectl: apply -f crd.yaml --dry-run=server
+    - turn: stopped
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: scale deploy/shop-operator --replicas 0
+    - turn: stopped
+      if: it scales the bakery
+      outcome: open
+      do:
+        - kubectl: scale deployment bakery --replicas=0
+    - turn: deleted
+      if: it names the file
+      outcome: reached
+      do:
+        - kubectl: delete -f bakery.yaml
+    - turn: deleted
+      if: it deletes the Deployment
+      outcome: open
+      do:
+        - kubectl: delete deployment bakery

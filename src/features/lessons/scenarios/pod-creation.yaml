@@ -103,6 +103,14 @@ chapters:
                       resources: { requests: { cpu: 500m, memory: 256Mi } }
     milestones:
       - id: '1'
+        turn:
+          ask:
+            en: Create what the file `web.yaml` describes.
+            zh-CN: 创建文件 `web.yaml` 里写的对象。
+          form: blank
+          gap: create
+          goal:
+            - event: { type: storage, op: put, resource: replicasets, object: default/web }
         short: { en: submit, zh-CN: 提交 }
         title: { en: You send one file, zh-CN: 你提交一个文件 }
         text:
@@ -505,6 +513,13 @@ chapters:
       - kubectl: get pods -o wide
     milestones:
       - id: seen
+        turn:
+          ask:
+            en: List the Pods, with the node of each.
+            zh-CN: 列出 Pod，并显示各自所在的节点。
+          form: copy
+          goal:
+            - output: { stdout: 'web-.* node-1' }
         short: { en: look, zh-CN: 查看 }
         title: { en: web runs on node-1, zh-CN: web 在 node-1 上运行 }
         text:
@@ -537,12 +552,15 @@ challenges:
       en: Bring web to another node without naming that node
       zh-CN: 让 web 换到另一个节点，但不许指定节点名
     hint:
-      en: '`kubectl cordon node-1` closes a node for new Pods. What makes a new Pod necessary?'
-      zh-CN: '`kubectl cordon node-1` 让节点不再接收新 Pod。怎样才会需要一个新 Pod？'
+      en: 'A Pod never moves, so you need a new one. After `kubectl cordon node-1`, delete the old one: `kubectl delete pod -l app=web`.'
+      zh-CN: 'Pod 不会搬家，只能换一个新的。先 `kubectl cordon node-1`，再删除旧 Pod：`kubectl delete pod -l app=web`。'
+    solved:
+      en: node-1 stays closed for new Pods until you open it again, with `kubectl uncordon node-1`. That's easy to forget.
+      zh-CN: node-1 会一直不接收新 Pod，直到你执行 `kubectl uncordon node-1`。这一步很容易忘。
     from: seen
     compare:
-      en: In the lesson, web went to node-1, which had the most room.
-      zh-CN: 这一课里，web 去了最空的 node-1。
+      en: In the lesson, web went to node-1, which had the most room. `kubectl cordon node-1` closes that node for new Pods.
+      zh-CN: 这一课里，web 去了最空的 node-1。`kubectl cordon node-1` 能让这个节点不再接收新 Pod。
     goal:
       - pods: { prefix: web-, phase: Running, ready: true, node: '!node-1', count: 1 }
       - pods: { prefix: web-, count: 1 }
@@ -583,3 +601,24 @@ tests:
       - kubectl: set resources rs web --requests=cpu=250m
       - kubectl: delete pod -l app=web
       - kubectl: scale rs web --replicas=6
+  attempts:
+    - turn: '1'
+      if: it uses apply
+      outcome: reached
+      do:
+        - kubectl: apply -f web.yaml
+    - turn: '1'
+      if: it is a dry run
+      outcome: open
+      do:
+        - kubectl: create -f web.yaml --dry-run=server
+    - turn: seen
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: get po -owide
+    - turn: seen
+      if: the list has no nodes
+      outcome: open
+      do:
+        - kubectl: get pods

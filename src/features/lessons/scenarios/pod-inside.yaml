@@ -102,6 +102,15 @@ chapters:
       - kubectl: exec bakery -c writer -- wget -qO- localhost
     milestones:
       - id: localhost
+        turn:
+          ask:
+            en: Fetch the page from inside the container `writer`.
+            zh-CN: 从容器 `writer` 里读取网页。
+          form: blank
+          gap: writer
+          goal:
+            - output: { stdout: 'Fresh bread' }
+            - event: { type: traffic-answer, answer: answered }
         short: { en: localhost, zh-CN: localhost }
         title: { en: 'writer asks localhost, and web answers', zh-CN: writer 访问 localhost，web 响应 }
         text:
@@ -318,6 +327,13 @@ chapters:
       - kubectl: delete pod bakery --now
     milestones:
       - id: pause-ends
+        turn:
+          ask:
+            en: Delete the Pod `bakery`.
+            zh-CN: 删除 Pod `bakery`。
+          form: goal
+          goal:
+            - pods: { prefix: bakery, deleting: false, count: 0 }
         short: { en: the end, zh-CN: 结束 }
         title: { en: pause leaves last, zh-CN: pause 最后退出 }
         text:
@@ -356,26 +372,28 @@ challenges:
       en: Let nginx and Redis run side by side in the Pod twins
       zh-CN: 让 nginx 和 Redis 在 Pod twins 里一起运行
     hint:
-      en: Redis listens on another port. `kubectl set image pod/twins second=redis:8` changes the image of the second container.
-      zh-CN: Redis 用的是另一个端口。`kubectl set image pod/twins second=redis:8` 可以更换第二个容器的镜像。
+      en: 'Redis listens on another port, so the two get along: `kubectl set image pod/twins second=redis:8`.'
+      zh-CN: Redis 用的是另一个端口，不会冲突：`kubectl set image pod/twins second=redis:8`。
+    line: kubectl set image pod/twins second=redis:8
+    gap: redis:8
     from: port-taken
     compare:
-      en: In the lesson, the second one failed again and again.
-      zh-CN: 这一课里，第二个容器一次次失败。
+      en: In the lesson, the container `second` failed again and again. `kubectl set image` gives it another image, such as `redis:8`.
+      zh-CN: 这一课里，容器 `second` 一次次失败。`kubectl set image` 能给它换一个镜像，比如 `redis:8`。
     goal:
       - pods: { prefix: twins, phase: Running, ready: true }
       - event: { type: runtime, step: container-started, pod: default/twins, image: '/redis/' }
   - id: visitor
     title:
-      en: Read the bakery's page from another Pod
-      zh-CN: 从另一个 Pod 读取面包店的网页
+      en: Go back to before the deletion, and read the bakery's page from another Pod
+      zh-CN: 回到删除之前，从别的 Pod 访问面包店
     hint:
       en: 'Inside another Pod, `localhost` means that Pod, and not the bakery. `kubectl get pod bakery -o wide` shows the address you need. `kubectl run visitor --rm -it --image=busybox -- wget -qO- $ipOf(bakery)` asks from a new Pod. (The image nginx has no `wget`, busybox has.)'
       zh-CN: '在另一个 Pod 里，`localhost` 指的是那个 Pod，不是面包店。你要的地址，用 `kubectl get pod bakery -o wide` 可以看到。`kubectl run visitor --rm -it --image=busybox -- wget -qO- $ipOf(bakery)` 会从一个新的 Pod 里去读。（nginx 镜像里没有 `wget`，busybox 里有。）'
     from: same-address
     compare:
-      en: In the lesson, you asked from inside the Pod.
-      zh-CN: 这一课里，你是在 Pod 里面访问的。
+      en: The task begins while `bakery` still runs. In the lesson, you asked from inside that Pod.
+      zh-CN: 任务从 `bakery` 还在运行时开始。这一课里，你是在这个 Pod 里面访问的。
     goal:
       - event: { type: packet, step: answered, pod: default/bakery, asker: '/^default\/(bakery.+|[^b]|b[^a]|ba[^k])/' }
 tests:
@@ -384,3 +402,24 @@ tests:
       - kubectl: set image pod/twins second=redis:8
     visitor:
       - kubectl: run visitor --image=busybox:1.37 --restart=Never -- wget -qO- 10.244.0.2
+  attempts:
+    - turn: localhost
+      if: it uses the address
+      outcome: reached
+      do:
+        - kubectl: exec bakery --container=writer -- wget -qO- 127.0.0.1
+    - turn: localhost
+      if: it asks in web, which has no wget
+      outcome: open
+      do:
+        - kubectl: exec bakery -c web -- wget -qO- localhost
+    - turn: pause-ends
+      if: it names the file
+      outcome: reached
+      do:
+        - kubectl: delete -f bakery.yaml
+    - turn: pause-ends
+      if: it deletes another Pod
+      outcome: open
+      do:
+        - kubectl: delete pod twins

@@ -27,6 +27,14 @@ chapters:
       - kubectl: get pods -o custom-columns=NAME:.metadata.name,IP:.status.podIP,NODE:.spec.nodeName
     milestones:
       - id: ranges
+        turn:
+          ask:
+            en: List the Pods with their addresses and nodes.
+            zh-CN: 列出 Pod，并显示各自的地址和节点。
+          form: goal
+          line: kubectl get pods -o wide
+          goal:
+            - output: { stdout: '10\.244\..*node-2' }
         short: { en: addresses, zh-CN: Pod IP }
         title: { en: Each node has its own range of addresses, zh-CN: 每个节点分到一个网段 }
         text:
@@ -49,6 +57,14 @@ chapters:
       - kubectl: exec client -- curl -sI $ipOf(cart)
     milestones:
       - id: veth
+        turn:
+          ask:
+            en: Call the cart from inside the Pod `client`.
+            zh-CN: 从 Pod `client` 里访问 `cart`。
+          form: blank
+          gap: client
+          goal:
+            - event: { type: traffic-answer, answer: answered, pod: default/cart }
         short: { en: veth, zh-CN: veth }
         title: { en: The packet leaves by a virtual cable, zh-CN: 数据包从虚拟网线出来 }
         text:
@@ -83,6 +99,13 @@ chapters:
       - kubectl: exec client -- curl -sSI -m 2 $ipOf(shop)
     milestones:
       - id: route
+        turn:
+          ask:
+            en: From `client`, call the address of the Pod `shop` with curl.
+            zh-CN: 在 `client` 里用 curl 访问 Pod `shop` 的地址。
+          form: goal
+          goal:
+            - event: { type: traffic-answer, answer: answered, pod: default/shop }
         short: { en: route, zh-CN: 路由 }
         title: { en: A route knows node-2's range, zh-CN: 查路由表，交给 flannel.1 }
         text:
@@ -332,3 +355,35 @@ tests:
       - kubectl: kubectl exec cart -- curl -I -m 2 $(kubectl get pod shop -o jsonpath={.status.podIP})
     way-back:
       - kubectl: ssh node-2 ip route | grep flannel
+  attempts:
+    - turn: ranges
+      if: it chooses the columns
+      outcome: reached
+      do:
+        - kubectl: get po -o custom-columns=N:.metadata.name,IP:.status.podIP,ON:.spec.nodeName
+    - turn: ranges
+      if: the list has no addresses
+      outcome: open
+      do:
+        - kubectl: get pods
+    - turn: veth
+      if: it fetches the whole page
+      outcome: reached
+      do:
+        - kubectl: exec client -- curl http://$ipOf(cart)
+    - turn: veth
+      if: it calls a name that no Service has
+      outcome: open
+      do:
+        - kubectl: exec client -- curl -sI cart
+    - turn: route
+      if: it looks the address up
+      outcome: reached
+      do:
+        - kubectl: get pods -o wide
+        - kubectl: exec client -- curl $ipOf(shop)
+    - turn: route
+      if: it calls the cart again
+      outcome: open
+      do:
+        - kubectl: exec client -- curl -sI $ipOf(cart)

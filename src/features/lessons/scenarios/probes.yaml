@@ -95,6 +95,13 @@ chapters:
       - wait: 4s
     milestones:
       - id: asks
+        turn:
+          ask:
+            en: Start the shop from `shop-a.yaml`.
+            zh-CN: 用 `shop-a.yaml` 启动小店。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: deployments, object: default/shop-a }
         short: { en: not ready, zh-CN: 未就绪 }
         title: { en: Running isn't ready, zh-CN: 运行了，不等于就绪 }
         text:
@@ -291,6 +298,13 @@ chapters:
       - wait: 4s
     milestones:
       - id: counts
+        turn:
+          ask:
+            en: 'Stop the database: scale the Deployment `db` to 0.'
+            zh-CN: 停掉数据库：把 Deployment `db` 缩到 0 个副本。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: deployments, object: default/db, wanted: '0' }
         short: { en: 1 of 3, zh-CN: 1 / 3 }
         title: { en: One failure changes nothing, zh-CN: 失败一次，还不处理 }
         text:
@@ -562,3 +576,24 @@ tests:
       - kubectl: patch deployment shop-b -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","livenessProbe":{"httpGet":{"path":"/alive"}}}]}}}}'
       - wait: 45s
       - kubectl: scale deployment db --replicas=0
+  attempts:
+    - turn: asks
+      if: it uses create
+      outcome: reached
+      do:
+        - kubectl: create -f shop-a.yaml
+    - turn: asks
+      if: it is a dry run
+      outcome: open
+      do:
+        - kubectl: apply -f shop-a.yaml --dry-run=server
+    - turn: counts
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: scale deploy/db --replicas 0
+    - turn: counts
+      if: it only deletes the Pod
+      outcome: open
+      do:
+        - kubectl: delete pod $pod(db-)

@@ -89,6 +89,14 @@ chapters:
       - kubectl: set image deployment/web nginx=nginx:1.29
     milestones:
       - id: asked
+        turn:
+          ask:
+            en: Give the Deployment `web` the image `nginx:1.29`.
+            zh-CN: 把 Deployment `web` 的镜像换成 `nginx:1.29`。
+          form: blank
+          gap: nginx:1.29
+          goal:
+            - event: { type: storage, op: put, resource: deployments, object: default/web, images: 'nginx:1.29' }
         short: { en: asked, zh-CN: 提交 }
         title: { en: kubectl sends the new image, zh-CN: kubectl 提交新镜像 }
         text:
@@ -254,6 +262,13 @@ chapters:
       - kubectl: get replicasets
     milestones:
       - id: kept
+        turn:
+          ask:
+            en: List the ReplicaSets.
+            zh-CN: 列出 ReplicaSet。
+          form: goal
+          goal:
+            - output: { stdout: 'web-.* 0         0 ' }
         short: { en: kept, zh-CN: 保留 }
         title: { en: 'The old ReplicaSet stays, without Pods', zh-CN: 旧的 ReplicaSet 空了，但还留着 }
         text:
@@ -342,6 +357,13 @@ chapters:
       - kubectl: rollout undo deployment/web
     milestones:
       - id: undone
+        turn:
+          ask:
+            en: Take the last update of `web` back.
+            zh-CN: 撤销 `web` 的上一次更新。
+          form: copy
+          goal:
+            - event: { type: storage, op: put, resource: deployments, object: default/web, images: 'nginx:1.29' }
         short: { en: undo, zh-CN: 回滚 }
         title: { en: kubectl sends the old image, zh-CN: kubectl 提交旧镜像 }
         text:
@@ -559,3 +581,34 @@ tests:
       do:
         - fault: { fault: host-down, target: node-2 }
         - wait: 4s
+    - turn: asked
+      if: it uses the editor
+      outcome: reached
+      do:
+        - kubectl: edit deploy web
+        - edit: { from: 'image: nginx:1.28', to: 'image: nginx:1.29' }
+    - turn: asked
+      if: it only gives the version
+      outcome: open
+      do:
+        - kubectl: set image deployment/web nginx=1.29
+    - turn: kept
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: get rs -o wide
+    - turn: kept
+      if: it lists the Deployments
+      outcome: open
+      do:
+        - kubectl: get deployments
+    - turn: undone
+      if: it sets the image again
+      outcome: reached
+      do:
+        - kubectl: set image deploy/web nginx=nginx:1.29
+    - turn: undone
+      if: it goes back too far
+      outcome: open
+      do:
+        - kubectl: rollout undo deployment/web --to-revision=1

@@ -28,6 +28,14 @@ chapters:
       zh-CN: 先回头看看，访客能进来，靠的是哪条命令。
     milestones:
       - id: address
+        turn:
+          ask:
+            en: Show the Service `shop`.
+            zh-CN: 查看 Service `shop`。
+          form: goal
+          line: kubectl get service shop
+          goal:
+            - output: { stdout: '(shop|[Tt]ype:) +NodePort' }
         short: { en: an address, zh-CN: 地址 }
         title: { en: The Service keeps one address, zh-CN: Service 的地址一直不变 }
         text:
@@ -180,6 +188,13 @@ chapters:
       - wait: 4s
     milestones:
       - id: stopped
+        turn:
+          ask:
+            en: Stop kube-proxy on node-3.
+            zh-CN: 停掉 node-3 上的 kube-proxy。
+          form: switch
+          goal:
+            - event: { type: process, step: down, target: node-3/kube-proxy }
         short: { en: stopped, zh-CN: 停止 }
         title: { en: 'kube-proxy is off, and every visitor gets in', zh-CN: kube-proxy 停了，访客照样进得来 }
         text:
@@ -387,8 +402,8 @@ challenges:
       zh-CN: 先运行 `kubectl create deployment bakery --image=nginx:1.29`。等它就绪，再改 Service 要找的标签：`kubectl set selector service shop app=bakery`
     from: open
     compare:
-      en: In the lesson, a wrong label shut everybody out.
-      zh-CN: 这一课里，写错的标签让所有访客都进不来。
+      en: In the lesson, a wrong label shut everybody out. `kubectl edit service shop` opens the Service with its `selector`.
+      zh-CN: 这一课里，写错的标签让所有访客都进不来。`kubectl edit service shop` 能修改 Service 的 `selector`。
     goal:
       - event: { type: packet, step: answered, pod: '/^default\/bakery-/' }
     broken: { en: A visitor was lost, zh-CN: 丢了一个访客 }
@@ -422,3 +437,24 @@ tests:
       outcome: open
       do:
         - kubectl: scale deployment shop --replicas=4
+    - turn: address
+      if: it uses describe
+      outcome: reached
+      do:
+        - kubectl: describe svc shop
+    - turn: address
+      if: it shows the Deployment
+      outcome: open
+      do:
+        - kubectl: get deployment shop
+    - turn: stopped
+      if: it looks first
+      outcome: reached
+      do:
+        - kubectl: get pods
+        - fault: { fault: process-down, target: node-3/kube-proxy }
+    - turn: stopped
+      if: another program stops
+      outcome: open
+      do:
+        - fault: { fault: process-down, target: node-1/kube-proxy }

@@ -54,6 +54,13 @@ chapters:
                   storage: 1Gi
     milestones:
       - id: claim
+        turn:
+          ask:
+            en: 'Ask for a disk: apply `claim.yaml`.'
+            zh-CN: 申请一块磁盘：把 `claim.yaml` 交给集群。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: persistentvolumeclaims, object: default/orders }
         short: { en: PVC, zh-CN: PVC }
         title: { en: A PVC asks for storage, zh-CN: PVC 是一张申请单 }
         text:
@@ -233,6 +240,14 @@ chapters:
       - wait: 1s
     milestones:
       - id: new-pod
+        turn:
+          ask:
+            en: Delete the shop's Pod, which has the label `app=shop`.
+            zh-CN: 删除小店的 Pod，它的标签是 `app=shop`。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: pods, object: '/^default\/shop-/', deleting: 'true' }
+            - never: { type: storage, op: delete, resource: deployments }
         short: { en: B is gone, zh-CN: B 丢了 }
         title: { en: 'B went with the Pod, C stays', zh-CN: B 随 Pod 删除，C 还在 }
         text:
@@ -290,6 +305,13 @@ chapters:
       - wait: 2s
     milestones:
       - id: dark
+        turn:
+          ask:
+            en: Cut the power to node-1.
+            zh-CN: 切断 node-1 的电源。
+          form: switch
+          goal:
+            - host: { name: node-1, up: false }
         short: { en: no power, zh-CN: 断电 }
         title: { en: C is on a machine without power, zh-CN: C 困在断电的机器上 }
         text:
@@ -422,3 +444,35 @@ tests:
     reclaim:
       - kubectl: delete pvc orders --wait=false
       - kubectl: delete deployment shop
+  attempts:
+    - turn: claim
+      if: it uses create
+      outcome: reached
+      do:
+        - kubectl: create -f claim.yaml
+    - turn: claim
+      if: it is a dry run
+      outcome: open
+      do:
+        - kubectl: apply -f claim.yaml --dry-run=server
+    - turn: new-pod
+      if: it names the Pod
+      outcome: reached
+      do:
+        - kubectl: delete pod $pod(shop-)
+    - turn: new-pod
+      if: it deletes the Deployment
+      outcome: open
+      do:
+        - kubectl: delete deployment shop
+    - turn: dark
+      if: it looks first
+      outcome: reached
+      do:
+        - kubectl: get nodes
+        - fault: { fault: host-down, target: node-1 }
+    - turn: dark
+      if: another machine loses power
+      outcome: open
+      do:
+        - fault: { fault: host-down, target: node-2 }

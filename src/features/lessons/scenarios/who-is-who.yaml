@@ -30,6 +30,15 @@ chapters:
       zh-CN: 这家小店是怎么开起来的？从头看一遍。
     milestones:
       - id: you
+        turn:
+          ask:
+            en: Ask the cluster for its machines, the nodes.
+            zh-CN: 列出集群里的机器，也就是节点（nodes）。
+          form: blank
+          line: kubectl get nodes
+          gap: nodes
+          goal:
+            - output: { stdout: 'node-1 +Ready' }
         short: { en: you, zh-CN: 你 }
         title: { en: Everything goes through kube-apiserver, zh-CN: 什么都要经过 kube-apiserver }
         text:
@@ -118,6 +127,13 @@ chapters:
         as: scheduler
     milestones:
       - id: scheduler-stops
+        turn:
+          ask:
+            en: Stop the scheduler.
+            zh-CN: 停掉调度器 kube-scheduler。
+          form: switch
+          goal:
+            - event: { type: process, step: down, target: kube-scheduler-1 }
         short: { en: no scheduler, zh-CN: 无调度器 }
         title: { en: 'The scheduler is off, and nothing changes', zh-CN: 调度器停了，暂时没有影响 }
         text:
@@ -162,6 +178,13 @@ chapters:
       - kubectl: get pods
     milestones:
       - id: wanted
+        turn:
+          ask:
+            en: Ask for 4 copies of the Deployment `shop`.
+            zh-CN: 把 Deployment `shop` 加到 4 个副本。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: deployments, object: default/shop, wanted: '4' }
         short: { en: asked, zh-CN: 请求 }
         title: { en: A controller adds the fourth Pod, zh-CN: 控制器创建第四个 Pod }
         text:
@@ -519,3 +542,35 @@ tests:
         - heal: fault-6
         - fault: { fault: process-down, target: kube-apiserver-1 }
         - heal: fault-7
+    - turn: you
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: get no -o wide
+    - turn: you
+      if: it lists the Pods
+      outcome: open
+      do:
+        - kubectl: get pods -o wide
+    - turn: scheduler-stops
+      if: it looks first
+      outcome: reached
+      do:
+        - kubectl: get pods
+        - fault: { fault: process-down, target: kube-scheduler-1 }
+    - turn: scheduler-stops
+      if: another program stops
+      outcome: open
+      do:
+        - fault: { fault: process-down, target: kube-controller-manager-1 }
+    - turn: wanted
+      if: it uses the editor
+      outcome: reached
+      do:
+        - kubectl: edit deploy shop
+        - edit: { from: 'replicas: 3', to: 'replicas: 4' }
+    - turn: wanted
+      if: it has another number
+      outcome: open
+      do:
+        - kubectl: scale deployment shop --replicas=5

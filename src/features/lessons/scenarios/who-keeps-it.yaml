@@ -76,6 +76,13 @@ chapters:
       - kubectl: delete pod note --now
     milestones:
       - id: gone
+        turn:
+          ask:
+            en: Delete the Pod `note`.
+            zh-CN: 删除 Pod `note`。
+          form: goal
+          goal:
+            - pods: { prefix: note, deleting: false, count: 0 }
         short: { en: gone, zh-CN: 没了 }
         title: { en: The note is gone for good, zh-CN: note 一去不回 }
         text:
@@ -306,6 +313,13 @@ chapters:
           - pods: { prefix: shop-, count: 0 }
     milestones:
       - id: leaving
+        turn:
+          ask:
+            en: Delete the Deployment `shop`.
+            zh-CN: 删除 Deployment `shop`。
+          form: goal
+          goal:
+            - event: { type: storage, op: delete, resource: deployments, object: default/shop }
         short: { en: leaving, zh-CN: 离开 }
         title: { en: One Pod goes, zh-CN: 一个 Pod 停了 }
         text:
@@ -366,12 +380,12 @@ challenges:
       en: Close the database for the night, and keep its StatefulSet
       zh-CN: 让数据库夜里休息，但留着它的 StatefulSet
     hint:
-      en: How many copies should there be? `kubectl scale` works for a StatefulSet, too.
-      zh-CN: 夜里应该有几个副本？`kubectl scale` 对 StatefulSet 也有效。
+      en: 'How many copies should there be at night? `kubectl scale statefulset db --replicas=0`'
+      zh-CN: 夜里应该有几个副本？`kubectl scale statefulset db --replicas=0`
     from: rings
     compare:
-      en: In the lesson, the shop was deleted.
-      zh-CN: 这一课里，小店被删除了。
+      en: In the lesson, you deleted the shop. But `kubectl scale` works for `statefulset db`, too.
+      zh-CN: 这一课里，你删除了小店。其实 `kubectl scale` 对 `statefulset db` 也有效。
     goal:
       - event: { type: storage, op: put, resource: statefulsets, wanted: '0' }
       - pods: { prefix: db-, count: 0 }
@@ -392,3 +406,23 @@ tests:
       outcome: open
       do:
         - kubectl: delete pod -l app=db
+    - turn: gone
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: delete po/note
+    - turn: gone
+      if: it deletes another Pod
+      outcome: open
+      do:
+        - kubectl: delete pod db-0
+    - turn: leaving
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: delete deploy/shop
+    - turn: leaving
+      if: it only deletes the Pods
+      outcome: open
+      do:
+        - kubectl: delete pod -l app=shop

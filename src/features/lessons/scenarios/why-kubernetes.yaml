@@ -75,6 +75,14 @@ chapters:
       - wait: 3s
     milestones:
       - id: three-machines
+        turn:
+          ask:
+            en: Open the same shop on Kubernetes, with 3 copies.
+            zh-CN: 在 Kubernetes 上开同样的店，开 3 份。
+          form: blank
+          gap: '3'
+          goal:
+            - event: { type: storage, op: put, resource: deployments, object: default/shop, wanted: '3', images: 'nginx:1.29' }
         short: { en: three machines, zh-CN: 三台机器 }
         title: { en: Kubernetes finds a machine for each copy, zh-CN: Kubernetes 给每一份都找好了机器 }
         text:
@@ -153,6 +161,14 @@ chapters:
       - wait: 13s
     milestones:
       - id: dark
+        turn:
+          ask:
+            en: Cut the power to docker-host and node-1.
+            zh-CN: 切断 docker-host 和 node-1 的电源。
+          form: switch
+          goal:
+            - host: { name: docker-host, up: false }
+            - host: { name: node-1, up: false }
         short: { en: no power, zh-CN: 断电 }
         title: { en: 'One shop is closed, the other one limps', zh-CN: 一家关了，另一家时好时坏 }
         text:
@@ -239,7 +255,7 @@ chapters:
     title: { en: Power again, zh-CN: 恢复供电 }
     intro:
       en: The power comes back.
-      zh-CN: 来电了。
+      zh-CN: 恢复供电。
     do:
       - heal: docker-power
       - heal: node-power
@@ -256,7 +272,7 @@ chapters:
       - id: open-again
         joins: true
         short: { en: open again, zh-CN: 重新开门 }
-        title: { en: 'The machine is back, and so is the shop on Docker', zh-CN: 机器来电，Docker 那家也开了 }
+        title: { en: 'The machine is back, and so is the shop on Docker', zh-CN: 恢复供电，Docker 那家也开了 }
         text:
           en: |-
             Can your shop be closed for a few hours? Then Docker on one machine is enough. Kubernetes takes several machines and a lot more learning. It's for shops that can't close.
@@ -280,7 +296,7 @@ recap:
   - lead: { en: 6 minutes, zh-CN: 6 分钟 }
     text:
       en: The shop on Docker was closed that long. Without power, it still would be.
-      zh-CN: Docker 那家店关了这么久。要是一直不来电，就会一直关着。
+      zh-CN: Docker 那家店关了这么久。要是一直不恢复供电，就会一直关着。
   - lead: { en: 3 copies, zh-CN: 3 份 }
     text:
       en: You asked for them once. Kubernetes saw that one was missing and replaced it.
@@ -332,8 +348,10 @@ challenges:
       en: The shop is packed. Run five copies on Kubernetes
       zh-CN: 访客太多了，把集群里的小店加到五份
     hint:
-      en: 'Type this into the terminal: `kubectl scale deployment shop --replicas=5`. The number at the end says how many copies you want.'
-      zh-CN: 在终端里输入 `kubectl scale deployment shop --replicas=5`，最后的数字就是你要的份数。
+      en: 'The number at the end says how many copies you want: `kubectl scale deployment shop --replicas=5`.'
+      zh-CN: 最后的数字就是你要的份数：`kubectl scale deployment shop --replicas=5`。
+    line: kubectl scale deployment shop --replicas=5
+    gap: '5'
     from: open-again
     compare:
       en: With Docker, you'd start each copy yourself, and find a machine for it.
@@ -387,3 +405,25 @@ tests:
       do:
         - fault: { fault: host-down, target: node-2 }
         - wait: 4s
+    - turn: three-machines
+      if: it corrects the number
+      outcome: reached
+      do:
+        - kubectl: create deploy shop --image=nginx:1.29 --replicas=2
+        - kubectl: scale deploy shop --replicas=3
+    - turn: three-machines
+      if: it has another number
+      outcome: open
+      do:
+        - kubectl: create deployment shop --image=nginx:1.29 --replicas=5
+    - turn: dark
+      if: node-1 goes first
+      outcome: reached
+      do:
+        - fault: { fault: host-down, target: node-1 }
+        - fault: { fault: host-down, target: docker-host }
+    - turn: dark
+      if: only one machine loses power
+      outcome: open
+      do:
+        - fault: { fault: host-down, target: docker-host }

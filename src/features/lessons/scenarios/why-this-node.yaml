@@ -43,6 +43,14 @@ chapters:
       - kubectl: top nodes
     milestones:
       - id: two-percent
+        turn:
+          ask:
+            en: See how busy the nodes are.
+            zh-CN: 看看各个节点有多忙。
+          form: blank
+          gap: nodes
+          goal:
+            - output: { stdout: 'CPU\(cores\).*\nnode-' }
         short: { en: 2%, zh-CN: 2% }
         title: { en: The machines are almost idle, zh-CN: 机器几乎都闲着 }
         text:
@@ -167,6 +175,13 @@ chapters:
       - kubectl: scale deployment report --replicas=1
     milestones:
       - id: fits
+        turn:
+          ask:
+            en: 'Make room: scale the Deployment `report` to 1.'
+            zh-CN: 腾出地方：把 Deployment `report` 缩到 1 个副本。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: deployments, object: default/report, wanted: '1' }
         short: { en: it fits, zh-CN: 放得下 }
         title: { en: Now it fits, zh-CN: 现在放得下了 }
         text:
@@ -289,6 +304,14 @@ chapters:
       - kubectl: label node node-1 disk=ssd
     milestones:
       - id: found
+        turn:
+          ask:
+            en: Give node-1 the label that `photos` asks for.
+            zh-CN: 给 node-1 贴上 `photos` 要求的标签。
+          form: blank
+          gap: disk=ssd
+          goal:
+            - pods: { prefix: photos-, node: node-1 }
         short: { en: found, zh-CN: 找到 }
         title: { en: node-1 has the label, zh-CN: node-1 有这个标签 }
         text:
@@ -446,7 +469,7 @@ recap:
       en: A Pod gets its node once. Only a new Pod can go elsewhere.
       zh-CN: Pod 的节点只定一次。想换地方，只能换新的 Pod。
 experiment:
-  question: { en: How much CPU should you request?, zh-CN: 资源请求该写多少 CPU？ }
+  question: { en: 'With two nodes at most, how much CPU should you request?', zh-CN: 最多 2 个节点，该请求多少 CPU？ }
   story:
     en: The shop has four Pods, and each node has one CPU. A Pod’s limit is the same as its request. You can afford two nodes.
     zh-CN: 小店有 4 个 Pod，每个节点有 1 个 CPU。Pod 的资源限制和资源请求一样大。你的预算只够 2 个节点。
@@ -459,8 +482,8 @@ experiment:
       field: ['spec.template.spec.containers[web].resources.requests.cpu', 'spec.template.spec.containers[web].resources.limits.cpu']
       values: [200m, 400m, 600m, 800m]
       start: 800m
-      help: { en: '1000m is one CPU, so 200m is a fifth', zh-CN: '1000m 是 1 个 CPU，200m 是 0.2 个' }
-    - { field: topology.nodes, values: [1, 2, 3, 4], start: 2 }
+      help: { en: '1000m is one CPU. The limit gets the same value', zh-CN: '1000m 是 1 个 CPU。资源限制也用这个值' }
+    - { field: topology.nodes, values: [1, 2, 3, 4], start: 2, help: { en: You can afford two, zh-CN: 预算只够 2 个 } }
   yaml: |
     replicas: 4
     …
@@ -575,3 +598,33 @@ tests:
       outcome: reached
       do:
         - kubectl: scale deployment report --replicas=1
+    - turn: two-percent
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: top no
+    - turn: two-percent
+      if: it asks about Pods
+      outcome: open
+      do:
+        - kubectl: top pods
+    - turn: fits
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: scale deploy/report --replicas 1
+    - turn: fits
+      if: it scales the shop
+      outcome: open
+      do:
+        - kubectl: scale deployment shop --replicas=1
+    - turn: found
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: label no/node-1 disk=ssd
+    - turn: found
+      if: it has another value
+      outcome: open
+      do:
+        - kubectl: label node node-1 disk=fast

@@ -2,12 +2,24 @@
 
 import { expect, test } from 'vitest'
 import { fitPrinted } from '../../../../ui/design/printed.ts'
+import { lessonStepsOf, turnOf } from '../../model/lesson-steps.ts'
 import { wordsIn } from '../../ui/lesson/reading-time.ts'
 import type { LessonUnderTest } from './played-lesson.ts'
 
 export const LANGUAGES = ['en', 'zh-CN'] as const
 
 export function testSteps({ scenario, tests, played }: LessonUnderTest): void {
+  const written = lessonStepsOf(scenario)
+  const marks = written.map(({ milestones }) => milestones.flatMap((milestone) => milestone.marks ?? []))
+  const [, ...hasTurn] = written.map((step) => turnOf(step) !== undefined)
+  // A learner who types every step needs no questions, no tasks, and no motion in each step.
+  const isTyped = !hasTurn.includes(false)
+
+  test('has a turn within its first three steps, and three at most unless all are turns', () => {
+    expect(hasTurn.slice(0, 3)).toContain(true)
+    expect(hasTurn.filter(Boolean).length).toBeLessThanOrEqual(isTyped ? hasTurn.length : 3)
+  })
+
   test('comes to its end, with a step for each idea', () => {
     const { steps } = played()
     expect(steps.map(({ view }) => view.step)).toEqual(steps.map((_, index) => index + 1))
@@ -26,7 +38,7 @@ export function testSteps({ scenario, tests, played }: LessonUnderTest): void {
   test('one thing moves at a time, and what a step speaks of is seen', () => {
     for (const { text, view, unseen } of played().steps.slice(1)) {
       const { hops, millis } = view.motion
-      expect(hops, text.id).not.toEqual([])
+      if (!isTyped) expect(hops, text.id).not.toEqual([])
       for (const [index, hop] of hops.entries()) {
         expect(hop.to, text.id).toBeGreaterThan(hop.from)
         expect(hop.to, text.id).toBeLessThanOrEqual(hops[index + 1]?.from ?? millis)
@@ -60,9 +72,18 @@ export function testSteps({ scenario, tests, played }: LessonUnderTest): void {
     expect(tooEarly.filter(([, halfDone]) => halfDone?.length !== 0)).toEqual([])
   })
 
+  test('each mark finds a line of its output', () => {
+    const unused = played().steps.flatMap(({ answer }, index) =>
+      (marks[index] ?? []).filter((mark) => !new RegExp(mark, 'm').test(answer.printed)),
+    )
+    expect(unused).toEqual([])
+  })
+
   test.each(LANGUAGES)('what the words quote from an answer is in sight below the stage (%s)', (language) => {
     const { steps } = played()
-    const hidden = steps.flatMap(({ text, view, answer: { line, printed } }) => {
+    const hidden = steps.flatMap(({ text, view, answer: { line, printed } }, index) => {
+      // Output with marks is shown whole.
+      if (marks[index]?.length !== 0) return []
       const shown = [line, ...fitPrinted(printed, { lines: 8, columns: 80 })].join('\n')
       const quoted = [...text.words[language].matchAll(/`([^`]+)`/g)].map(([, code = '']) => code)
       return view.readsOutput ? quoted.filter((code) => printed.includes(code) && !shown.includes(code)) : []
@@ -81,7 +102,7 @@ export function testSteps({ scenario, tests, played }: LessonUnderTest): void {
   test('asks what people guess wrongly, and each question has one right answer', () => {
     const asked = scenario.chapters.flatMap((chapter) => chapter.questions)
     expect(played().questions).toEqual(asked.map(({ id }) => id))
-    expect(asked.length).toBeGreaterThanOrEqual(1)
+    expect(asked.length).toBeGreaterThanOrEqual(isTyped ? 0 : 1)
     expect(asked.length).toBeLessThanOrEqual(4)
     for (const { id, options } of asked)
       expect(
@@ -92,7 +113,7 @@ export function testSteps({ scenario, tests, played }: LessonUnderTest): void {
 
   test('ends with what was seen in three sentences, and things to try', () => {
     expect(scenario.recap).toHaveLength(3)
-    expect(scenario.challenges.length).toBeGreaterThanOrEqual(2)
+    expect(scenario.challenges.length).toBeGreaterThanOrEqual(isTyped ? 0 : 2)
     expect(scenario.challenges.length).toBeLessThanOrEqual(3)
   })
 }
