@@ -57,7 +57,8 @@ test('the keyboard reaches any stop, the search and the menu', async ({ page, op
   })
 
   await test.step('the menu’s button opens and closes it', async () => {
-    await vitrine.button(app.menu).press('Enter')
+    await vitrine.button(app.lab).focus()
+    for (const key of ['Tab', 'Enter']) await page.keyboard.press(key)
     await expect(page.getByRole('menuitem').first()).toBeFocused()
     await expectAccessible(page, '[role="menu"]')
     await vitrine.button(app.menu).click()
@@ -65,7 +66,8 @@ test('the keyboard reaches any stop, the search and the menu', async ({ page, op
   })
 
   await test.step('another part opens in the path, and its stop leads to its lesson', async () => {
-    await vitrine.header.getByRole('button', { name: /^Part 1/ }).press('Enter')
+    await vitrine.header.getByRole('link', { name: app.name }).focus()
+    for (const key of ['Tab', 'Enter']) await page.keyboard.press(key)
     await page.getByRole('button', { name: /^4 Dead machines/ }).press('Enter')
     await expectAccessible(page, '[role="dialog"]')
     for (const key of ['Tab', 'Enter']) await page.keyboard.press(key)
