@@ -26,6 +26,8 @@ export interface TurnView {
   readonly line: string | null
   /** The part of the line that a blank leaves out. Null: its last value. */
   readonly gap: string | null
+  /** The beginning of the line that an editor marks. Null: it marks none. */
+  readonly edits: string | null
   /** The names of the files that a line can use. */
   readonly files: readonly string[]
   /** The switches that the learner hasn't thrown yet. */

@@ -43,6 +43,9 @@ export const turn = z
         z.describe('One right way. It is shown, and never compared. Absent: the first command of the step.'),
       ),
     gap,
+    edits: z
+      .optional(shownLine)
+      .check(z.describe('An editor marks the first line that begins with this, after its indentation.')),
     goal,
   })
   .check(

@@ -1,4 +1,4 @@
-// A plain text area with line numbers: the marked line is where an error lies. It grows with its text, so that numbers
+// A plain text area with line numbers: the marked line is where an error lies, or what a lesson asks to change. It grows with its text, so that numbers
 // and lines scroll together.
 
 import type { KeyboardEvent, Ref } from 'react'

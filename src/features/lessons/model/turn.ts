@@ -105,6 +105,7 @@ export class Turn {
       // After the whole way without success, it begins again.
       line: lines[this.typed % lines.length] ?? null,
       gap: text.gap ?? null,
+      edits: text.edits ?? null,
       files: [...new Set([...this.givenFiles(), ...Object.keys(this.files)])],
       switches,
       missed,

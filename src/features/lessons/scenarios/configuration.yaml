@@ -157,6 +157,7 @@ chapters:
           form: blank
           line: kubectl edit configmap prices
           gap: configmap
+          edits: 'price:'
           goal:
             - event: { type: storage, op: put, resource: configmaps, object: default/prices, data: price=5 }
         short: { en: changed, zh-CN: 已修改 }

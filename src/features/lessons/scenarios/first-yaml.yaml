@@ -193,6 +193,7 @@ chapters:
             zh-CN: 把 `shop.yaml` 里的 `replicas` 改成 3 并保存，再对比文件和集群。
           form: copy
           line: [nano shop.yaml, kubectl diff -f shop.yaml]
+          edits: 'replicas:'
           goal:
             - output: { stdout: '\n\+  replicas: 3\n' }
         known: true
@@ -258,6 +259,7 @@ chapters:
             zh-CN: 直接打开集群里的 `shop`，把 `spec` 下的 `replicas` 改成 4 并保存。
           form: copy
           line: kubectl edit deployment shop
+          edits: 'replicas:'
           goal:
             - event: { type: storage, op: put, resource: deployments, object: default/shop, wanted: '4' }
         short: { en: edit, zh-CN: 直接改 }
@@ -394,6 +396,7 @@ chapters:
             zh-CN: 在 `blog.yaml` 里把 `image` 和 `name` 对齐，再交给集群。
           form: goal
           line: [nano blog.yaml, kubectl apply -f blog.yaml]
+          edits: 'image:'
           goal:
             - event: { type: storage, op: put, resource: deployments, object: default/blog, wanted: '2', images: 'nginx:1.29' }
         short: { en: in line, zh-CN: 对齐 }

@@ -6,6 +6,8 @@ export interface EditorProps {
   readonly saved: string
   /** The text to begin with. It differs if somebody has left the editor open. */
   readonly draft: string
+  /** The line to begin at, from 1. Absent: none is marked. */
+  readonly markedLine?: number | undefined
   readonly onChange: (text: string) => void
   /** @param text null closes the editor without saving */
   readonly onClose: (text: string | null) => void

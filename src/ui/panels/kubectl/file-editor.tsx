@@ -7,6 +7,7 @@ import { useTexts } from '../../i18n/use-texts.ts'
 import { keepDraft, keptDraft } from '../../store/kept-draft.ts'
 import { useMode } from '../../store/mode.ts'
 import { useTerminal } from '../../store/terminal.ts'
+import { useTurn } from '../../store/turn.ts'
 import { NanoEditor } from './nano-editor.tsx'
 import { closeEditor, TERMINAL_LINE, useTyping } from './terminal.ts'
 
@@ -40,12 +41,17 @@ export function FileEditor({ file }: { readonly file: NonNullable<CommandView['e
       window.requestAnimationFrame(() => document.getElementById(TERMINAL_LINE)?.focus())
     }
   }, [])
+  const turn = useTurn()
   const refusal = refusalIn(saved)
   const close = (changed: string | null): void => {
     keepDraft(name, null)
     closeEditor(name, changed)
   }
-  const isVim = /^(?:vim?|nvim)\b/.test(file.program)
+  // `kubectl edit` opens vi, whose modes would stop a newcomer in the middle of a lesson.
+  const isVim = /^(?:vim?|nvim)\b/.test(file.program) && !(turn !== null && name.startsWith('kubectl-edit-'))
+  const edits = turn?.edits ?? null
+  const marked =
+    edits === null ? -1 : saved.split('\n').findIndex((line) => line.trimStart().startsWith(edits))
   const Editor = isVim ? VimEditor : NanoEditor
   return (
     <section className="file-editor" data-editor aria-label={texts.editing(name)}>
@@ -70,6 +76,7 @@ export function FileEditor({ file }: { readonly file: NonNullable<CommandView['e
           label={texts.editing(name)}
           saved={saved}
           draft={draft}
+          markedLine={marked < 0 ? undefined : marked + 1}
           onChange={(changed) => {
             setText(changed)
             keepDraft(name, { from: saved, text: changed })

@@ -2,16 +2,14 @@
 
 import type { KeyboardEvent } from 'react'
 import { useEffect, useRef, useState } from 'react'
-import { CodeEditor } from '../../design/code-editor.tsx'
+import { CodeEditor, showLine } from '../../design/code-editor.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import type { EditorProps } from './editor-props.ts'
-
-const none: ReadonlySet<number> = new Set()
 
 /** `name`: nano asks under which name it should write the file. `leave`: it asks if it should write it before it ends. */
 type Question = 'name' | 'leave' | 'name-and-leave'
 
-export function NanoEditor({ name, label, saved, draft, onChange, onClose }: EditorProps) {
+export function NanoEditor({ name, label, saved, draft, markedLine, onChange, onClose }: EditorProps) {
   const texts = useTexts().kubectl
   const [text, setText] = useState(draft)
   /** The text that Ctrl+O has written. Null: none yet. */
@@ -19,9 +17,13 @@ export function NanoEditor({ name, label, saved, draft, onChange, onClose }: Edi
   const [question, setQuestion] = useState<Question | null>(null)
   const editor = useRef<HTMLTextAreaElement>(null)
   useEffect(() => {
-    editor.current?.focus()
-    editor.current?.setSelectionRange(0, 0)
-  }, [])
+    const area = editor.current
+    area?.focus()
+    area?.setSelectionRange(0, 0)
+    if (area === null || markedLine === undefined) return
+    showLine(area, markedLine)
+    area.setSelectionRange(area.selectionEnd, area.selectionEnd)
+  }, [markedLine])
 
   const answer = (key: string, isCancelled: boolean): void => {
     if (isCancelled) setQuestion(null)
@@ -55,7 +57,7 @@ export function NanoEditor({ name, label, saved, draft, onChange, onClose }: Edi
         text={text}
         label={label}
         placeholder={texts.emptyFile}
-        marked={none}
+        marked={new Set(markedLine === undefined ? [] : [markedLine])}
         editor={editor}
         indents
         onChange={(changed) => {
