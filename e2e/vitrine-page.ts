@@ -7,9 +7,9 @@ import type { Language } from '../src/kernel/localized-text.ts'
 import type { ClusterState } from '../src/session/protocol/page-api.ts'
 import type { RowPage, RowQuery } from '../src/session/protocol/views.ts'
 import { catalogues } from '../src/ui/i18n/catalogue.ts'
-import type { ViewName } from '../src/ui/store/mode.ts'
 import { lessonStopNamed } from '../src/ui/path/path.ts'
 import { goalId } from '../src/ui/path/progress.ts'
+import type { ViewName } from '../src/ui/store/mode.ts'
 import { isSettled } from './accessible.ts'
 
 export const languages: readonly Language[] = ['en', 'zh-CN']
@@ -149,9 +149,15 @@ export class VitrinePage {
     return this.page.getByRole('complementary', { name: this.texts.app.column })
   }
 
-  /** The button that continues the lesson. Its name is different in each step, because it describes the effect. */
+  /** The button that continues the lesson. Its name describes the step's effect. In a turn, it is "Do it for me". */
   get goOn(): Locator {
-    return this.column.getByRole('button').and(this.page.locator('[data-phase]'))
+    const inTurn = this.page.locator('.command-bar [aria-keyshortcuts="PageDown"]')
+    return this.column.getByRole('button').and(this.page.locator('[data-phase]')).or(inTurn)
+  }
+
+  /** The command line. */
+  get line(): Locator {
+    return this.page.getByRole('textbox', { name: this.texts.kubectl.input })
   }
 
   /** The mark of the current lesson step in the progress bar, or of the current creation step on the rail. */

@@ -1,9 +1,35 @@
 // Each turn of a lesson passes by its effect: in the way that it shows, in another right way, and not in a wrong one.
 
 import { expect, test } from 'vitest'
+import { randomFrom } from '../../../../session/protocol/seeded-random.ts'
+import { isFullRun } from '../../../../session/testing/sample.ts'
 import { lessonStepsOf, turnOf } from '../../model/lesson-steps.ts'
+import { openLesson } from '../../model/testing/reader.ts'
 import { attemptTurn, goToTurn, typeTurn } from '../../model/testing/turns.ts'
 import type { LessonUnderTest } from './played-lesson.ts'
+
+/** Each lesson gets the first three. */
+const WILD_LINES = [
+  'kubectl delete namespace default blog shop kube-system',
+  'sleep 100000',
+  'nano notes.txt',
+  'kubectl delete all --all',
+  'kubectl get pods -A --watch',
+  'kubectl edit node node-1',
+  'kubectl delete node node-2',
+  'kubectl drain node-1 --force --ignore-daemonsets',
+  'kubectl scale deployment --all --replicas=0',
+  'kubectl run box -it --image=busybox',
+  'ssh node-1 systemctl stop kubelet',
+  'rm -f *.yaml',
+  'echo "open',
+  'kubectl get pods，svc',
+  'exit',
+  'wq',
+  'q!',
+  '\u0003',
+]
+const WILD_LINES_OF_LESSON = isFullRun ? 200 : 7
 
 export function testTurns({ scenario, tests, played }: LessonUnderTest): void {
   const ids = lessonStepsOf(scenario).flatMap((step) =>
@@ -28,6 +54,28 @@ export function testTurns({ scenario, tests, played }: LessonUnderTest): void {
     const { reader } = played()
     goToTurn(reader, id)
     expect(attemptTurn(reader, [{ wait: '5s' }])).toBe(false)
+  })
+
+  test.each(ids.slice(0, 1))('after wild lines in its turns, the lesson ends as it does without them', () => {
+    const { reader, steps } = played()
+    const { session, lesson } = reader
+    const random = randomFrom(scenario.name.length)
+    lesson.goTo(steps.length)
+    const expected = session.branch.recording.digestAt(session.length)
+    // A new session shows that the lines leave no trace in what is simulated only after them.
+    const wild = isFullRun ? openLesson(scenario) : reader
+    let typed = 0
+    for (const [index, id] of ids.entries()) {
+      const share = Math.max(3, Math.ceil(((index + 1) * WILD_LINES_OF_LESSON) / ids.length))
+      for (goToTurn(wild, id); typed < share; typed++) {
+        const line = WILD_LINES[typed < 3 ? typed : Math.floor(random() * WILD_LINES.length)] ?? ''
+        // An accident may reach the goal.
+        if (attemptTurn(wild, [{ kubectl: line }])) goToTurn(wild, id)
+      }
+    }
+    for (let presses = 0; presses < 4 * steps.length; presses++) wild.lesson.next()
+    expect(wild.lesson.view()).toMatchObject({ phase: 'end', trouble: null })
+    expect(wild.session.branch.recording.digestAt(wild.session.length)).toBe(expected)
   })
 
   for (const { turn, if: what, outcome, do: actions } of attempts)

@@ -1,0 +1,109 @@
+// Turns: the learner types a lesson's command, or throws its switch.
+
+import { expectAccessible } from './accessible.ts'
+import { expect, test } from './vitrine-page.ts'
+
+test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }))
+
+test('a wrong line runs, gets advice and returns; another right way passes', async ({ page, open }) => {
+  const { line, column, stage } = await open({ query: { scenario: 'first-commands' } })
+  const advice = page.locator('.command-advice')
+  await expect(line).toBeFocused()
+  await page.keyboard.press('Space')
+  await page.keyboard.type('kubectl run hello --image=ngnix:1.29\n')
+  await expect(advice).toContainText('Did you mean nginx:1.29?')
+  await expect(stage).toContainText('hello')
+  await expectAccessible(page)
+  await advice.getByRole('button', { name: 'Start this step again' }).click()
+  await expect(stage).not.toContainText('hello')
+  await line.pressSequentially('kubectl run hello --image=nginx:1.29\n')
+  await expect(column).toContainText('2 of 11')
+
+  await page.keyboard.type('kubectl get podz\n')
+  await expect(line).toHaveValue('kubectl get podz')
+  const caret = () => line.evaluate((field: HTMLInputElement) => field.selectionStart)
+  await expect.poll(caret).toBe('kubectl get pod'.length)
+  await page.keyboard.press('Delete')
+  await page.keyboard.type(' -o wide\n')
+  await expect(column).toContainText('That works too. The lesson uses kubectl get pods.')
+
+  await test.step('the page keys act, whatever the line holds', async () => {
+    await page.keyboard.type('nano a.txt\n')
+    await page.getByRole('textbox', { name: /a\.txt/ }).press('PageDown')
+    await expect(column).toContainText('4 of 11')
+    await line.pressSequentially('half a line')
+    await page.keyboard.press('PageUp')
+    await expect(column).toContainText('3 of 11')
+    await expect(line).toHaveValue('')
+  })
+})
+
+test('an input method keeps its Enter, and full-width signs get advice', async ({ page, open }) => {
+  const { line, column } = await open({ language: 'zh-CN', query: { scenario: 'first-commands' } })
+  await expect(line).toBeFocused()
+  const browser = await page.context().newCDPSession(page)
+  await browser.send('Input.imeSetComposition', { text: 'kubectl', selectionStart: 7, selectionEnd: 7 })
+  await browser.send('Input.dispatchKeyEvent', {
+    type: 'rawKeyDown',
+    key: 'Enter',
+    windowsVirtualKeyCode: 229,
+  })
+  await browser.send('Input.insertText', { text: 'kubectl' })
+  await expect(line).toHaveValue('kubectl')
+  await page.keyboard.insertText(' run hello －－image＝nginx：1.29')
+  await page.keyboard.press('Enter')
+  await expect(page.locator('.command-advice')).toContainText(/全角|中文/)
+  await expect(column).toContainText('1 / 11')
+})
+
+test('a blank takes its value, and the switches stand on the picture', async ({ page, open }) => {
+  const vitrine = await open({ query: { scenario: 'why-kubernetes' } })
+  const { line, column } = vitrine
+  await vitrine.goOn.click()
+  await expect(line).toHaveValue(/--replicas=_$/)
+  await page.keyboard.press('Space')
+  await page.keyboard.press('Enter')
+  await expect(page.locator('.command-advice')).toContainText('blank')
+  await page.keyboard.type('3\n')
+  await expect(column).toContainText('3 of 8')
+  await vitrine.goOn.click()
+  await expect(column).toContainText('4 of 8')
+  await vitrine.goOn.click()
+  await vitrine.switchOf('node-1').click()
+  await page.keyboard.press('Space')
+  await expect(page.getByRole('button', { name: 'Cut the power to docker-host' })).toBeFocused()
+  await page.keyboard.press('Space')
+  await expect(vitrine.switchOf('docker-host')).toBeChecked()
+  await page.keyboard.press('Enter')
+  await expect(column).toContainText('5 of 8')
+})
+
+test('a class and an embedded page have no turns', async ({ page, open }) => {
+  for (const mode of ['present', 'embed']) {
+    const { line, column, goOn } = await open({ query: { scenario: 'first-commands', [mode]: '1' } })
+    await expect(goOn).toContainText('kubectl run hello')
+    await expect(line).toHaveCount(0)
+    await page.keyboard.press('Space')
+    await expect(column).toContainText('2 of 11')
+  }
+})
+
+test('a phone builds every line of the first commands from tiles', async ({ page, open }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  const { column } = await open({ query: { scenario: 'first-commands' } })
+  const tiles = page.getByRole('group', { name: 'The next word' })
+  for (let step = 1; step <= 10; step++) {
+    await expect(column).toContainText(`${step} of 11`)
+    const words =
+      step < 10
+        ? await page.locator('.command-letters i').textContent()
+        : 'kubectl scale deployment shop --replicas=3'
+    for (const word of words?.split(' ') ?? []) {
+      const tile = tiles.getByRole('button', { name: word, exact: true })
+      await expect(tile).toBeInViewport({ ratio: 1 })
+      await tile.click()
+    }
+    await page.getByRole('button', { name: 'Run', exact: true }).click()
+  }
+  await expect(column).toContainText('11 of 11')
+})
