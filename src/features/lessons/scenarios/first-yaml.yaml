@@ -60,7 +60,7 @@ chapters:
           zh-CN: |-
             `apiVersion` 和 `kind` 说明这是什么，`metadata` 写名字，`spec` 写你的要求。缩进的行属于上面那个字段。这样的文件叫**资源清单**（manifest）。
         look: [nodes]
-        proof: { kind: output }
+        proof: { kind: file, name: shop.yaml, fields: ['spec:'] }
         marks: ['^(apiVersion|kind|metadata|spec):']
         on: { type: output, stdout: '/kind: Deployment/' }
   - id: send
@@ -357,7 +357,7 @@ chapters:
           zh-CN: |-
             kubectl 读不懂这个文件，什么也没发出去。YAML 靠**缩进**表示从属关系。看看报错的那一行前后：`image` 太靠左了。
         look: [nodes]
-        proof: { kind: file, name: blog.yaml, fields: ['- name:', 'image:'] }
+        proof: { kind: file, name: blog.yaml, fields: ['containers:'] }
         marks: ['yaml: line']
         on: { type: output, stderr: '/yaml: line/' }
         after: dry-run

@@ -41,11 +41,11 @@ chapters:
           en: |-
             This picture follows one **packet** of your request, stop by stop. A **NodePort** Service opens the same port on every node. The shop isn't on node-1, so a rule there writes the Pod's address into the packet as its new destination: **DNAT**.
 
-            Data crosses a network in packets, each with a source and a destination address. DNAT stands for destination network address translation. By default, these ports lie between 30000 and 32767.
+            Each tall box is a node, with the stops in its kernel. The card between them is the packet, with its source and destination addresses. DNAT stands for destination network address translation. By default, these ports lie between 30000 and 32767.
           zh-CN: |-
             这张图跟着请求里的一个**数据包**，一站一站地走。**NodePort** 类型的 Service 在每个节点上开同一个端口。node-1 上没有小店，规则就把包的目的地址改成 Pod 的，这叫 **DNAT**。
 
-            数据在网络上分成一个个包传送，每个包都写着源地址和目的地址。DNAT 就是目的地址转换。端口范围默认是 30000 到 32767。
+            两边的大框是节点，里面是包在内核里经过的各站。中间的卡片就是这个包，写着源地址和目的地址。DNAT 就是目的地址转换。端口范围默认是 30000 到 32767。
         view: packet
         on: { type: hops, flow: client, direction: request }
         hop: dnat

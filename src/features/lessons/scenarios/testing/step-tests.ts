@@ -9,9 +9,7 @@ import type { LessonUnderTest } from './played-lesson.ts'
 export const LANGUAGES = ['en', 'zh-CN'] as const
 
 export function testSteps({ scenario, tests, played }: LessonUnderTest): void {
-  const written = lessonStepsOf(scenario)
-  const marks = written.map(({ milestones }) => milestones.flatMap((milestone) => milestone.marks ?? []))
-  const [, ...hasTurn] = written.map((step) => turnOf(step) !== undefined)
+  const [, ...hasTurn] = lessonStepsOf(scenario).map((step) => turnOf(step) !== undefined)
   // A learner who types every step needs no questions, no tasks, and no motion in each step.
   const isTyped = !hasTurn.includes(false)
 
@@ -73,18 +71,16 @@ export function testSteps({ scenario, tests, played }: LessonUnderTest): void {
   })
 
   test('each mark finds a line of its output', () => {
-    const unused = played().steps.flatMap(({ answer }, index) =>
-      (marks[index] ?? []).filter((mark) => !new RegExp(mark, 'm').test(answer.printed)),
+    const unused = played().steps.flatMap(({ answer, view }) =>
+      view.marks.filter((mark) => !new RegExp(mark, 'm').test(answer.printed)),
     )
     expect(unused).toEqual([])
   })
 
   test.each(LANGUAGES)('what the words quote from an answer is in sight below the stage (%s)', (language) => {
     const { steps } = played()
-    const hidden = steps.flatMap(({ text, view, answer: { line, printed } }, index) => {
-      // Output with marks is shown whole.
-      if (marks[index]?.length !== 0) return []
-      const shown = [line, ...fitPrinted(printed, { lines: 8, columns: 80 })].join('\n')
+    const hidden = steps.flatMap(({ text, view, answer: { line, printed } }) => {
+      const shown = [line, ...fitPrinted(printed, { lines: 8, columns: 80 }, view.marks)].join('\n')
       const quoted = [...text.words[language].matchAll(/`([^`]+)`/g)].map(([, code = '']) => code)
       return view.readsOutput ? quoted.filter((code) => printed.includes(code) && !shown.includes(code)) : []
     })
