@@ -49,7 +49,7 @@ import { offerLab } from './shown-page.tsx'
 export async function boot(startHost: () => HostConnection): Promise<ComponentType> {
   const address = firstAddress()
   if (address.language !== null) overrideSettings({ language: address.language })
-  const course = asksForNothing(address)
+  const course = address.progress || asksForNothing(address)
   const isSidePage = course && (address.teach || address.test || address.progress)
   const isList = address.exercises !== null && address.exercise === null
   useMode.setState({
