@@ -81,7 +81,7 @@ test('at the end of the first lesson, the page keeps its policy and is accessibl
 
   await test.step('axe finds nothing in the inspector, whatever it shows', async () => {
     const { texts, stage, column } = vitrine
-    await vitrine.openTab(texts.events.title)
+    await vitrine.openTab(texts.app.tabs.events)
     const pod = stage.getByRole('button', { name: /^Pod web-/ })
     const workload = vitrine.thing(texts.architecture.record('ReplicaSet', 'web'))
     const event = page
@@ -111,7 +111,7 @@ test('at the end of the first lesson, the page keeps its policy and is accessibl
 test('axe finds nothing in the lab: panels, a menu, dialogs, and what followed', async ({ page, open }) => {
   const vitrine = await open()
   const { texts } = vitrine
-  for (const tab of [texts.yaml.title, texts.faults.title]) {
+  for (const tab of [texts.app.tabs.yaml, texts.app.tabs.faults]) {
     await vitrine.openTab(tab)
     await expect(page.getByRole('tabpanel').getByText(texts.app.loadingPanel)).toHaveCount(0)
     await expectAccessible(page, '[role="tabpanel"]')
@@ -278,7 +278,7 @@ test('nothing is asked of another host, and the page goes on without a network',
   })
   // Open everything that is loaded later.
   await vitrine.clickThing('etcd-1')
-  for (const tab of [texts.yaml.title, texts.faults.title]) await vitrine.openTab(tab)
+  for (const tab of [texts.app.tabs.yaml, texts.app.tabs.faults]) await vitrine.openTab(tab)
   await vitrine.fromMenu(texts.app.help)
   await expect(page.getByRole('dialog').getByRole('heading', { name: texts.topics.title })).toBeVisible()
   await page.keyboard.press('Escape')

@@ -100,9 +100,9 @@ test('the YAML panel tells what is wrong as the apiserver does, in both language
 }) => {
   const vitrine = await open()
   const { page, texts } = vitrine
-  await vitrine.openTab(texts.yaml.title)
+  await vitrine.openTab(texts.app.tabs.yaml)
   const editor = page.getByRole('textbox', { name: texts.yaml.editor('web.yaml') })
-  const panel = page.getByRole('tabpanel', { name: texts.yaml.title })
+  const panel = page.getByRole('tabpanel', { name: texts.app.tabs.yaml })
   const { pods } = await vitrine.state()
   for (const { what, yaml, says } of manifests) {
     await editor.fill(yaml)

@@ -140,7 +140,7 @@ test('on a phone the form is a dialog', async ({ open, page }) => {
   const vitrine = await open()
   const { texts } = vitrine
   await vitrine.choose('kube-scheduler-1', texts.menu.breakOtherwise, texts.menu.chooseFault)
-  const dialog = page.getByRole('dialog', { name: texts.faults.title })
+  const dialog = page.getByRole('dialog', { name: texts.app.tabs.faults })
   await dialog
     .getByRole('combobox', { name: texts.faults.fault })
     .selectOption({ label: titles['process-frozen'].en })

@@ -52,7 +52,7 @@ test('faults are made and ended by mouse', async ({ page, open }) => {
   await test.step('the list of faults names what is active, and fixes it', async () => {
     const { texts } = vitrine
     await vitrine.choose('kube-scheduler-1', words['process-down'].action.en)
-    await vitrine.openTab(texts.faults.title)
+    await vitrine.openTab(texts.app.tabs.faults)
     const active = page.getByRole('region', { name: texts.faults.active })
     await expect(active).toContainText('kube-scheduler-1')
     await active
@@ -63,7 +63,7 @@ test('faults are made and ended by mouse', async ({ page, open }) => {
 
   await test.step('a parameter that does not fit is refused in words, and nothing is broken', async () => {
     const { texts } = vitrine
-    await vitrine.openTab(texts.faults.title)
+    await vitrine.openTab(texts.app.tabs.faults)
     const form = page.getByRole('region', { name: texts.faults.catalogue })
     await form.getByRole('combobox', { name: texts.faults.fault }).selectOption({ label: 'Slow the network' })
     await form.getByLabel(texts.faults.target, { exact: true }).fill('node-2,node-7')

@@ -172,7 +172,7 @@ test('no text from outside becomes HTML, a script or the address of one', async 
     '<img src=x onerror=alert(1)>',
   )
   await vitrine.clickThing('node-1')
-  for (const tab of [texts.yaml.title, texts.faults.title]) await vitrine.openTab(tab)
+  for (const tab of [texts.app.tabs.yaml, texts.app.tabs.faults]) await vitrine.openTab(tab)
   await vitrine.toLab()
   await vitrine.fromMenu(texts.app.share)
   const give = (name: string, text: string): Promise<void> =>

@@ -273,7 +273,7 @@ test('the keys of the lab', async ({ page, open, context }) => {
     await page.keyboard.press('Control+v')
     await expect(line).toHaveValue('kubectl get nodes')
     await line.fill('')
-    await vitrine.openTab(texts.events.title)
+    await vitrine.openTab(texts.app.tabs.events)
     await vitrine.clickThing('node-1')
     await page.keyboard.press('Control+v')
     await expect(line).toHaveValue('kubectl get nodes')

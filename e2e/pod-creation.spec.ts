@@ -91,7 +91,7 @@ test('the first lesson, from its first screen to the cause of its last step', {
   await test.step('the inspector shows the way back to the command, row by row', async () => {
     await page.evaluate(() => window.vitrine!.seek('13.3'))
     const { texts, column } = vitrine
-    await vitrine.openTab(texts.events.title)
+    await vitrine.openTab(texts.app.tabs.events)
     const row = page.getByRole('row').filter({ hasText: texts.events.milestone('13.3') })
     await row.getByRole('button').first().click()
     await page.keyboard.press('Alt+w')

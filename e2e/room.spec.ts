@@ -37,7 +37,7 @@ test('picture, time bar, terminal and tool share the room, and none covers anoth
   await expectApart(picture, timeBar, terminal)
   expect(await hiddenNames(vitrine)).toEqual([])
 
-  await vitrine.openTab(texts.events.title)
+  await vitrine.openTab(texts.app.tabs.events)
   const before = { picture: await boxOf(picture), tool: await boxOf(tool) }
   await page.getByRole('separator', { name: texts.app.resizeDock }).press('ArrowDown')
   const divider = await boxOf(page.getByRole('separator', { name: texts.app.resizeTool }))

@@ -74,13 +74,13 @@ test('in Chinese every text of the page is Chinese', async ({ open }) => {
     await page.evaluate(() => window.vitrine!.next())
     await expectChinese(vitrine, `press ${step}`)
   }
-  for (const tab of [texts.yaml.title, texts.faults.title]) {
+  for (const tab of [texts.app.tabs.yaml, texts.app.tabs.faults]) {
     await vitrine.openTab(tab)
     await expect(page.getByText(texts.app.loadingPanel)).toHaveCount(0)
     await expectChinese(vitrine, tab)
   }
   await page.evaluate(() => window.vitrine!.seek('13.3'))
-  await vitrine.openTab(texts.events.title)
+  await vitrine.openTab(texts.app.tabs.events)
   for (const thing of ['etcd-1', 'node-1', 'kube-apiserver-1']) {
     await vitrine.clickThing(thing)
     await expect(vitrine.column.getByRole('heading', { name: thing })).toBeVisible()

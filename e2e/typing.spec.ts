@@ -94,7 +94,7 @@ test('in the lab, after a click on anything', async ({ page, open }) => {
     await window.vitrine!.kubectl('expose deployment web --port=80')
     await window.vitrine!.seek({ at: '60s' })
   })
-  await vitrine.openTab(vitrine.texts.events.title)
+  await vitrine.openTab(vitrine.texts.app.tabs.events)
   const { tried, wrong } = await typeAfterEachClick(vitrine)
   expect(wrong).toEqual([])
   expect(tried).toBeGreaterThan(30 * SHARE_TRIED)

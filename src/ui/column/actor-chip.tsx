@@ -1,7 +1,7 @@
 // The component's name at the start of a line, in the colour that it has in the diagram.
 
 import type { LogEntry } from '../../session/protocol/views.ts'
-import { useTexts } from '../i18n/use-texts.ts'
+import { useLateTexts } from '../i18n/use-texts.ts'
 
 const COLOURS: Readonly<Record<string, string>> = {
   etcd: 'etcd',
@@ -11,7 +11,7 @@ const COLOURS: Readonly<Record<string, string>> = {
 }
 
 export function ActorChip({ line: { actor, subject } }: { readonly line: LogEntry }) {
-  const names: Readonly<Record<string, string>> = useTexts().column.actors
+  const names: Readonly<Record<string, string>> = useLateTexts().column.actors
   const isService = subject.startsWith('Service/') && subject.endsWith(`/${actor}`)
   const colour = COLOURS[actor.replace(/-\d+$/, '')] ?? (isService ? 'ok' : 'node')
   return (

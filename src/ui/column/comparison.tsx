@@ -7,7 +7,7 @@ import type { LogLine } from '../../session/protocol/views.ts'
 import { Button } from '../design/controls/button.tsx'
 import { Segment, Segments } from '../design/controls/switch.tsx'
 import { Sentence } from '../design/sentence.tsx'
-import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { useLateTexts, useTranslated } from '../i18n/use-texts.ts'
 import { call } from '../store/host.ts'
 import { notify } from '../store/notices.ts'
 import { reasonOf } from '../store/reason-of.ts'
@@ -44,7 +44,7 @@ function switchTo(branch: string): void {
 }
 
 export function ComparisonBar() {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const translated = useTranslated()
   const { comparison } = useComparison()
   const branch = useView(branchOf)

@@ -4,7 +4,7 @@ import { Fragment } from 'react'
 import type { Fix, Problem } from '../../session/protocol/views.ts'
 import { Button } from '../design/controls/button.tsx'
 import { Sentence, withoutMarks } from '../design/sentence.tsx'
-import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { useLateTexts, useTranslated } from '../i18n/use-texts.ts'
 import { useView } from '../store/view.ts'
 import type { IconName } from './icon.tsx'
 import { Icon } from './icon.tsx'
@@ -50,7 +50,7 @@ function FixButton({ fix, label }: { readonly fix: Fix; readonly label: string }
 }
 
 export function FixButtons({ root: { fix, otherFixes = [] } }: { readonly root: Problem }) {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const translated = useTranslated()
   if (fix === undefined) return null
   const first = translated(otherFixes.length === 0 ? fix.text : fix.title)

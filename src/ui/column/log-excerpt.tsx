@@ -5,7 +5,7 @@ import './log-excerpt.css'
 import type { LogLine } from '../../session/protocol/views.ts'
 import { useClock } from '../design/moment.ts'
 import { Sentence } from '../design/sentence.tsx'
-import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { useLateTexts, useTranslated } from '../i18n/use-texts.ts'
 import { call } from '../store/host.ts'
 import { useMode } from '../store/mode.ts'
 import { useAnswer } from '../store/use-answer.ts'
@@ -27,7 +27,7 @@ function chosen(lines: readonly LogLine[], most: number): readonly LogLine[] {
 
 /** @param since microseconds of virtual time */
 export function LogExcerpt({ since }: { readonly since: number }) {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const translated = useTranslated()
   const clock = useClock()
   const most = useMode(({ present }) => (present ? MAX_IN_CLASS : MAX_LINES))

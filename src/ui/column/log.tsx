@@ -9,7 +9,7 @@ import { bringIntoSight } from '../design/bring-into-sight.ts'
 import { Button } from '../design/controls/button.tsx'
 import { useClock } from '../design/moment.ts'
 import { Sentence, withoutMarks } from '../design/sentence.tsx'
-import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { useLateTexts, useTranslated } from '../i18n/use-texts.ts'
 import { request } from '../store/host.ts'
 import { endOf } from '../store/log-moments.ts'
 import { useMode } from '../store/mode.ts'
@@ -26,7 +26,7 @@ import { FADING } from './motion.tsx'
 const { exit: _, ...APPEARING } = FADING
 
 export function Log({ lines, maxRows }: { readonly lines: readonly LogLine[]; readonly maxRows: number }) {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const [isWhole, setWhole] = useState(false)
   const [expanded, setExpanded] = useState<ReadonlySet<number>>(new Set())
   const { rows, earlier } = collapseLog(lines, maxRows, expanded)
@@ -83,7 +83,7 @@ interface RowProps {
 }
 
 function Row({ row: { line, collapsed }, isExplained, isNewest, expand }: RowProps) {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const sentence = useTranslated()(line.text)
   const time = useClock()(line.at)
   const { action, why } = line
@@ -151,7 +151,7 @@ function showTriggers({ seq }: LogLine): void {
 }
 
 function Reason({ line }: { readonly line: LogLine }) {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const translated = useTranslated()
   return line.why === null ? null : (
     <p ref={bringIntoSight} className="column-why">
@@ -166,7 +166,7 @@ function Reason({ line }: { readonly line: LogLine }) {
 }
 
 function ReplayButton({ line }: { readonly line: LogLine }) {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   // A cluster that others use has one history, and a task is graded on its own branch.
   const isAttached = useMode(({ attached }) => attached)
   const hasTask = useView(({ lesson, practice }) => lesson?.challenge != null || practice !== null)

@@ -8,7 +8,7 @@ import { Button } from '../design/controls/button.tsx'
 import { clockAt } from '../design/format-time.ts'
 import { useClock } from '../design/moment.ts'
 import { Sentence } from '../design/sentence.tsx'
-import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { useLateTexts, useTranslated } from '../i18n/use-texts.ts'
 import { hasOwnFuture } from '../keyboard/detour.ts'
 import { tenthsOf, upcoming } from '../store/log-moments.ts'
 import { useMode } from '../store/mode.ts'
@@ -34,7 +34,7 @@ interface NextProps {
 }
 
 export function Next({ view, problems, isUntouched, maxLines }: NextProps & { readonly maxLines: number }) {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const now = useView(({ clock }) => tenthsOf(clock.now))
   // Nobody can skip the time of a cluster that others use.
   const isAttached = useMode(({ attached }) => attached)
@@ -70,7 +70,7 @@ export function Next({ view, problems, isUntouched, maxLines }: NextProps & { re
 }
 
 function Coming({ line, now }: { readonly line: LogLine; readonly now: number }) {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const translated = useTranslated()
   const seconds = Math.max(1, Math.round((line.at - now) / 1_000_000))
   return (
@@ -84,7 +84,7 @@ function Coming({ line, now }: { readonly line: LogLine; readonly now: number })
 }
 
 function Offer({ view: { suggestions, isComplete }, problems, isUntouched }: NextProps) {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const clock = useClock()
   const nextActionAt = useNextActionAt()
   const isAttached = useMode(({ attached }) => attached)

@@ -9,7 +9,7 @@ import type { Problem, ProcessView } from '../../session/protocol/views.ts'
 import { isSystem } from '../cluster-state/system-pods.ts'
 import { Button } from '../design/controls/button.tsx'
 import { withoutMarks } from '../design/sentence.tsx'
-import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { useLateTexts, useTranslated } from '../i18n/use-texts.ts'
 import { useMode } from '../store/mode.ts'
 import { useOwnApplication } from '../store/own-files.ts'
 import { openPacketView } from '../store/packet-choice.ts'
@@ -31,7 +31,7 @@ interface NowProps {
 }
 
 export function Now({ problems, isUntouched = false, isHint = false }: NowProps) {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const translated = useTranslated()
   const roots = rootsOf(problems ?? []).map(({ text }) => withoutMarks(translated(text)))
   const losesRequests = problems?.some(({ kind, kinds = [kind] }) => kinds.includes('requests-lost'))
@@ -60,7 +60,7 @@ export function Now({ problems, isUntouched = false, isHint = false }: NowProps)
 
 /** For a cluster that is the reader's alone, and small enough to be copied. Their own files have this button in their section. */
 function ReportButton() {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const hasFiles = useOwnApplication() !== null
   const isFree = useMode(
     ({ attached, experiment, report, draft, present }) =>
@@ -127,14 +127,14 @@ function changeIn({
 
 /** Requests are lost for a reason that passes by itself, while something else is wrong. */
 function PassingLosses() {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const isLosing = useView((view) => changeIn(view) === 'losing')
   return isLosing ? <p className="now-invitation">{texts.stillLosing}</p> : null
 }
 
 /** The diagnosis is silent about what is on its way, but the picture shows these Services in red. */
 function Recovering() {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const names = useView(({ application }) =>
     (application?.services ?? [])
       .filter(
@@ -148,7 +148,7 @@ function Recovering() {
 }
 
 function NoProblem({ isUntouched, isHint }: { readonly isUntouched: boolean; readonly isHint: boolean }) {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const change = useView(changeIn)
   // A cordoned node is no problem until a Pod needs it, but a reader shouldn't forget it.
   const cordoned = useView(({ stage }) =>

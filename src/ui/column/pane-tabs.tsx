@@ -2,11 +2,11 @@
 
 import { useEffect } from 'react'
 import { Button } from '../design/controls/button.tsx'
-import { useTexts } from '../i18n/use-texts.ts'
+import { useLateTexts } from '../i18n/use-texts.ts'
 import { PANES, showPane, usePane } from '../store/pane.ts'
 
 export function PaneTabs({ hasTrouble }: { readonly hasTrouble: boolean }) {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const { pane: open } = usePane()
   useEffect(() => {
     const { dataset } = document.documentElement

@@ -6,7 +6,7 @@ import { useEffect, useState } from 'react'
 import type { Problem } from '../../session/protocol/views.ts'
 import { Button } from '../design/controls/button.tsx'
 import { Sentence, withoutMarks } from '../design/sentence.tsx'
-import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { useLateTexts, useTranslated } from '../i18n/use-texts.ts'
 import { useDiagnosis } from '../store/diagnosis.ts'
 import { showPane } from '../store/pane.ts'
 import { Icon } from './icon.tsx'
@@ -33,7 +33,7 @@ function useHovered(isOn: boolean, { subjects, reveal }: ProblemLineProps['about
 }
 
 export function ProblemLine({ about, look, children }: ProblemLineProps) {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const translated = useTranslated()
   const [hasPointer, setPointer] = useState(false)
   const [hasFocus, setFocus] = useState(false)

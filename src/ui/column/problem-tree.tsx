@@ -5,7 +5,7 @@ import * as m from 'framer-motion/m'
 import type { Problem, ProblemNote } from '../../session/protocol/views.ts'
 import { Button } from '../design/controls/button.tsx'
 import { Sentence } from '../design/sentence.tsx'
-import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { useLateTexts, useTranslated } from '../i18n/use-texts.ts'
 import { FixButtons } from './fix-button.tsx'
 import { Icon } from './icon.tsx'
 import { FADING } from './motion.tsx'
@@ -15,7 +15,7 @@ import { isRoot, keyOf } from './trees.ts'
 
 export function ProblemTree({ tree, toggle }: { readonly tree: Tree; readonly toggle: () => void }) {
   const translated = useTranslated()
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const { problem, collapse, notes } = tree
   const headline = <Sentence text={translated(problem.text)} />
   if (problem.isUnknown)
@@ -63,7 +63,7 @@ function Causes({
   readonly node: TreeNode
   readonly isFirstLevel?: boolean
 }) {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const translated = useTranslated()
   if (node.children.length + node.notes.length === 0) return null
   return (
@@ -106,7 +106,7 @@ function Causes({
 
 function Root({ root, isSymptom = false }: { readonly root: Problem; readonly isSymptom?: boolean }) {
   const translated = useTranslated()
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const Name = isSymptom ? 'h3' : 'b'
   return (
     <ProblemLine about={root} look="root">
@@ -135,7 +135,7 @@ function Detail({ problem: { detail } }: { readonly problem: Problem }) {
 }
 
 function RootNumber({ number }: { readonly number: number }) {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   return (
     <span className="now-number" role="img" aria-label={texts.rootCause(number)}>
       {number}

@@ -6,7 +6,7 @@ import type { LogView } from '../../session/protocol/views.ts'
 import { Button } from '../design/controls/button.tsx'
 import { useHowLong } from '../design/moment.ts'
 import { Sentence } from '../design/sentence.tsx'
-import { useTexts, useTranslated } from '../i18n/use-texts.ts'
+import { useLateTexts, useTranslated } from '../i18n/use-texts.ts'
 import { call } from '../store/host.ts'
 import type { Moment } from '../store/log-moments.ts'
 import { endsInTrouble, nextMoment, tenthsOf } from '../store/log-moments.ts'
@@ -46,7 +46,7 @@ function skip({ at }: Moment, next: LogView['next']): Promise<unknown> {
 }
 
 export function SkipButton({ view: { lines, next: forecast } }: { readonly view: LogView }) {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const translated = useTranslated()
   const howLong = useHowLong()
   const now = useView(({ clock }) => tenthsOf(clock.now))

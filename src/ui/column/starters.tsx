@@ -1,13 +1,13 @@
 // Three starters for an empty lab, each with a thumbnail of the cluster that it creates.
 
 import { Button } from '../design/controls/button.tsx'
-import { useTexts } from '../i18n/use-texts.ts'
+import { useLateTexts } from '../i18n/use-texts.ts'
 import { useView } from '../store/view.ts'
 import type { Starter } from './perform.ts'
 import { STARTERS, start } from './perform.ts'
 
 export function Starters() {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const hasAllImages = useView(({ scenario }) => scenario?.topology.profile === 'cloud')
   return (
     <div className="starters" data-action>

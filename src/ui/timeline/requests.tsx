@@ -1,7 +1,7 @@
 // The requests up to the cursor, on the time bar: served ones above the axis, lost ones below it, and their totals.
 
 import { Button } from '../design/controls/button.tsx'
-import { useTexts } from '../i18n/use-texts.ts'
+import { useLateTexts } from '../i18n/use-texts.ts'
 import { requestBars } from '../service-requests/request-bars.ts'
 import { RequestChart, RequestTotal, totalsOf } from '../service-requests/request-chart.tsx'
 import { useTaskStart } from '../service-requests/task-start.ts'
@@ -37,7 +37,7 @@ export function TimelineRequests({ rail, width }: { readonly rail: Rail; readonl
 }
 
 export function RequestTotals() {
-  const texts = useTexts().column
+  const texts = useLateTexts().column
   const bars = useBars(1)
   const { served, lost } = totalsOf(bars)
   const losses = <RequestTotal kind="lost" count={lost} />

@@ -35,6 +35,7 @@ export const app = {
   resizeColumn: 'Width of the column',
   stage: 'Cluster',
   inspector: 'Inspector',
+  tabs: { events: 'Events', faults: 'Faults', traffic: 'Traffic', yaml: 'YAML' },
   drawer: 'Tools for experts',
   tools: 'Tools',
   closeTool: 'Close the tool',

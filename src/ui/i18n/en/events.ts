@@ -1,7 +1,6 @@
 // The table of events.
 
 export const events = {
-  title: 'Events',
   table: 'Events',
   time: 'time',
   way: 'from → to',

@@ -1,7 +1,6 @@
 // The list of faults: active ones, and the catalogue.
 
 export const faults = {
-  title: 'Faults',
   active: 'Active now',
   none: 'Nothing is broken. Choose a fault, or right-click something in the picture.',
   since: (time: string) => `since ${time}`,

@@ -3,8 +3,11 @@
 import { about } from './about.ts'
 import { authoring } from './authoring.ts'
 import { autoscalers } from './autoscalers.ts'
+import { column } from './column.ts'
 import { contents } from './contents.ts'
 import { disk } from './disk.ts'
+import { events } from './events.ts'
+import { faults } from './faults-panel.ts'
 import { help } from './help.ts'
 import { inspector } from './inspector.ts'
 import { menu } from './menu.ts'
@@ -16,7 +19,9 @@ import { sequence } from './sequence.ts'
 import { serviceRequests } from './service-requests.ts'
 import { singleFile } from './single-file.ts'
 import { topics } from './topics.ts'
+import { traffic } from './traffic.ts'
 import { vitals } from './vitals.ts'
+import { yaml } from './yaml.ts'
 
 export const lateEn = {
   about,
@@ -24,6 +29,11 @@ export const lateEn = {
   autoscalers,
   contents,
   disk,
+  events,
+  faults,
+  traffic,
+  yaml,
+  column,
   help,
   inspector,
   menu,

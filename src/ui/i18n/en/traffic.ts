@@ -1,7 +1,6 @@
 // Texts of the traffic panel, which counts the requests to the apiserver.
 
 export const traffic = {
-  title: 'Traffic',
   table: 'Requests and events of each client',
   client: 'client',
   columns: {

@@ -1,7 +1,6 @@
 // The YAML editor.
 
 export const yaml = {
-  title: 'YAML',
   editor: (name: string) => `Manifest ${name}`,
   file: 'File',
   chapterFiles: 'of this chapter',

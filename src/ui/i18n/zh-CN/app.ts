@@ -38,6 +38,7 @@ export const app: Texts<typeof english> = {
   resizeColumn: '右栏宽度',
   stage: '集群',
   inspector: '详情',
+  tabs: { events: '事件', faults: '故障', traffic: '流量', yaml: 'YAML' },
   drawer: '进阶工具',
   tools: '工具',
   closeTool: '关闭工具',

@@ -4,7 +4,6 @@ import type { events as english } from '../en/events.ts'
 import type { Texts } from '../texts.ts'
 
 export const events: Texts<typeof english> = {
-  title: '事件',
   table: '事件',
   time: '时刻',
   way: '从 → 到',

@@ -4,7 +4,6 @@ import type { faults as english } from '../en/faults-panel.ts'
 import type { Texts } from '../texts.ts'
 
 export const faults: Texts<typeof english> = {
-  title: '故障',
   active: '正在生效',
   none: '一切正常。选一种故障试试，或在图上右键点击一个对象。',
   since: (time) => `从 ${time} 起`,

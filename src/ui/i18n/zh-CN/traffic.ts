@@ -4,7 +4,6 @@ import type { traffic as english } from '../en/traffic.ts'
 import type { Texts } from '../texts.ts'
 
 export const traffic: Texts<typeof english> = {
-  title: '流量',
   table: '各客户端的请求与事件',
   client: '客户端',
   columns: {

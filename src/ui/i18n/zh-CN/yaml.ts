@@ -4,7 +4,6 @@ import type { yaml as english } from '../en/yaml.ts'
 import type { Texts } from '../texts.ts'
 
 export const yaml: Texts<typeof english> = {
-  title: 'YAML',
   editor: (name) => `清单 ${name}`,
   file: '文件',
   chapterFiles: '本章',

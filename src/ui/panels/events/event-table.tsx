@@ -8,7 +8,7 @@ import { Button } from '../../design/controls/button.tsx'
 import { useCovered } from '../../design/covered-row.ts'
 import { useMoment } from '../../design/moment.ts'
 import { useWayOf } from '../../design/way-of.ts'
-import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
+import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'
 import { goToEvent } from '../../store/go-to.ts'
 import { hover, select, useEmphasis, useSelection } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
@@ -22,7 +22,7 @@ interface EventTableProps {
 }
 
 export function EventTable({ source, known }: EventTableProps) {
-  const texts = useTexts().events
+  const texts = useLateTexts().events
   const window = useScrolledWindow(source, known, ROW_HEIGHT)
   const { scroller, range, from, isFollowing, follow, show, onScroll } = window
   const [active, setActive] = useState<number | null>(null)
@@ -130,7 +130,7 @@ interface EventRowProps {
 }
 
 function EventRow({ index, row, place, isTabStop, timeOf, selectedObject, onChoose }: EventRowProps) {
-  const texts = useTexts().events
+  const texts = useLateTexts().events
   const emphasis = useEmphasis(row === undefined ? 'none' : `event ${row.seq}`)
   const moment = useMoment()
   const wayOf = useWayOf()
@@ -182,7 +182,7 @@ function EventRow({ index, row, place, isTabStop, timeOf, selectedObject, onChoo
 
 /** Steps of the flagship have numbers; those of other scenarios have short names. */
 function MilestoneChip({ id }: { readonly id: string }) {
-  const texts = useTexts().events
+  const texts = useLateTexts().events
   const translated = useTranslated()
   const chapters = useView(({ scenario }) => scenario?.chapters)
   const step = chapters?.flatMap(({ milestones }) => milestones).find((each) => each.id === id)
@@ -200,7 +200,7 @@ function useSelectedObject(): string | null {
 
 /** @param at when the cause was; its number stands in while it is not among the rows that were read */
 function CauseButton({ cause, at }: { readonly cause: number; readonly at: number | undefined }) {
-  const texts = useTexts().events
+  const texts = useLateTexts().events
   const moment = useMoment()
   const name = at === undefined ? `#${cause}` : moment(at)
   return cause <= 0 ? null : (

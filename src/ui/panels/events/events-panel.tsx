@@ -4,7 +4,7 @@ import { Suspense, useEffect, useState } from 'react'
 import type { Level } from '../../../session/protocol/views.ts'
 import { Button } from '../../design/controls/button.tsx'
 import { Checkbox, Field, Input, Select } from '../../design/controls/field.tsx'
-import { useLateTexts, useTexts } from '../../i18n/use-texts.ts'
+import { useLateTexts } from '../../i18n/use-texts.ts'
 import { useSelection } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
 import { EventTable } from './event-table.tsx'
@@ -33,7 +33,7 @@ export function EventsPanel() {
 const levels: readonly Level[] = ['story', 'detail', 'noise']
 
 function Toolbar({ known }: { readonly known: RowsKnown }) {
-  const texts = useTexts().events
+  const texts = useLateTexts().events
   const filters = useFilters()
   return (
     <div className="events-toolbar">
@@ -85,7 +85,7 @@ function DroppedLine({ count }: { readonly count: number }) {
 }
 
 function ProcessFilter() {
-  const texts = useTexts().events
+  const texts = useLateTexts().events
   const process = useFilters((filters) => filters.process)
   const processes = useView(({ stage }) => stage.processes)
   return (
@@ -108,7 +108,7 @@ function ProcessFilter() {
 const SEARCH_MILLIS = 200
 
 function SearchField() {
-  const texts = useTexts().events
+  const texts = useLateTexts().events
   const text = useFilters((filters) => filters.text)
   const [typed, setTyped] = useState(text)
   useEffect(() => setTyped(text), [text])
@@ -137,7 +137,7 @@ function SearchField() {
  * keeps the chain.
  */
 function ChainFilter() {
-  const texts = useTexts().events
+  const texts = useLateTexts().events
   const chain = useFilters((filters) => filters.chain)
   const selected = useSelection((selection) => selection.selected)
   const seq = selected?.kind === 'event' ? selected.seq : null
@@ -154,7 +154,7 @@ function ChainFilter() {
 }
 
 function Nothing({ isLoaded }: { readonly isLoaded: boolean }) {
-  const texts = useTexts().events
+  const texts = useLateTexts().events
   const filters = useFilters()
   if (!isLoaded) return null
   return (
@@ -170,7 +170,7 @@ function Nothing({ isLoaded }: { readonly isLoaded: boolean }) {
 }
 
 function Refused({ error, onRetry }: { readonly error: string; readonly onRetry: () => void }) {
-  const texts = useTexts().events
+  const texts = useLateTexts().events
   return (
     <div className="events-nothing" role="alert">
       <p>

@@ -6,7 +6,7 @@ import { useShallow } from 'zustand/react/shallow'
 import type { FaultEntry } from '../../../session/protocol/calls.ts'
 import { Button } from '../../design/controls/button.tsx'
 import { Checkbox, Field, Input, Select } from '../../design/controls/field.tsx'
-import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
+import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'
 import type { FaultDraft } from '../../store/fault-draft.ts'
 import { useFaultDraft } from '../../store/fault-draft.ts'
 import { call } from '../../store/host.ts'
@@ -25,7 +25,7 @@ export function FaultForm({ catalogue }: FormProps) {
 }
 
 function DraftForm({ catalogue, draft }: FormProps & { readonly draft: FaultDraft }) {
-  const texts = useTexts().faults
+  const texts = useLateTexts().faults
   const translated = useTranslated()
   const name = draft.fault === '' ? (catalogue[0]?.name ?? '') : draft.fault
   const entry = catalogue.find((each) => each.name === name)
@@ -60,7 +60,7 @@ interface EntryProps {
 }
 
 function EntryForm({ entry, wanted }: EntryProps) {
-  const texts = useTexts().faults
+  const texts = useLateTexts().faults
   // Compared entry by entry: the lists seldom change, and frames come at the screen's rate.
   const targets = useView(useShallow((view) => targetsFor(entry, view.stage, view.flights)))
   const ends = useView(useShallow((view) => (entry.targets.includes('link') ? linkEnds(view.stage) : none)))
@@ -176,7 +176,7 @@ interface SideProps {
 
 /** One side of a connection: a host or process, several of them with commas, or everything. */
 function Side({ label, value, ends, onChange }: SideProps) {
-  const texts = useTexts().faults
+  const texts = useLateTexts().faults
   const id = useId()
   return (
     <Field>

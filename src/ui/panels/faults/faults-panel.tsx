@@ -5,7 +5,7 @@ import type { FaultEntry } from '../../../session/protocol/calls.ts'
 import type { FaultView } from '../../../session/protocol/views.ts'
 import { Button } from '../../design/controls/button.tsx'
 import { useClock, useHowLong } from '../../design/moment.ts'
-import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
+import { useLateTexts, useTranslated } from '../../i18n/use-texts.ts'
 import { call, request } from '../../store/host.ts'
 import { reasonOf } from '../../store/reason-of.ts'
 import { useView } from '../../store/view.ts'
@@ -13,7 +13,7 @@ import { FaultForm } from './fault-form.tsx'
 import './faults.css'
 
 export function FaultsPanel() {
-  const texts = useTexts().faults
+  const texts = useLateTexts().faults
   const active = useView(({ stage }) => stage.faults)
   const { catalogue, error } = useCatalogue()
   const list = Object.values(active)
@@ -60,7 +60,7 @@ interface ActiveFaultProps {
 }
 
 function ActiveFault({ fault, catalogue }: ActiveFaultProps) {
-  const texts = useTexts().faults
+  const texts = useLateTexts().faults
   const translated = useTranslated()
   const clock = useClock()
   const howLong = useHowLong()

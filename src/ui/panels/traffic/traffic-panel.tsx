@@ -2,7 +2,7 @@
 // changes. The sentence below the title tells how many requests that saves.
 
 import { Button } from '../../design/controls/button.tsx'
-import { useTexts } from '../../i18n/use-texts.ts'
+import { useLateTexts } from '../../i18n/use-texts.ts'
 import { hover, select } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
 import { RequestButtons } from './request-buttons.tsx'
@@ -11,7 +11,7 @@ import { totalOf, trafficRows } from './traffic-rows.ts'
 import './traffic.css'
 
 export function TrafficPanel() {
-  const texts = useTexts().traffic
+  const texts = useLateTexts().traffic
   const traffic = useView(({ views }) => views.traffic)
   const rows = trafficRows(traffic ?? {})
   const total = totalOf(rows)

@@ -5,7 +5,7 @@ import { useRef } from 'react'
 import { MAX_FILE_BYTES, MAX_FILE_MIB } from '../../../session/protocol/calls.ts'
 import { Button } from '../../design/controls/button.tsx'
 import { Field, Select } from '../../design/controls/field.tsx'
-import { useTexts } from '../../i18n/use-texts.ts'
+import { useLateTexts } from '../../i18n/use-texts.ts'
 import { putFile } from '../../store/files.ts'
 import { notify } from '../../store/notices.ts'
 import { examples } from './examples.ts'
@@ -25,7 +25,7 @@ interface FileBarProps {
 
 export function FileBar(props: FileBarProps) {
   const { name, own, chapter, isBusy, isEmpty, onChoose, onRevert, onRun } = props
-  const texts = useTexts().yaml
+  const texts = useLateTexts().yaml
   const picker = useRef<HTMLInputElement>(null)
   const isKnown = Object.hasOwn(chapter, name) || Object.hasOwn(examples, name)
   const add = (fileName: string, text: string): void => {
@@ -81,7 +81,7 @@ export function FileBar(props: FileBarProps) {
 }
 
 function FileChoice({ name, own, chapter, onChoose }: FileBarProps) {
-  const texts = useTexts().yaml
+  const texts = useLateTexts().yaml
   const groups: readonly (readonly [label: string, names: readonly string[]])[] = [
     [texts.chapterFiles, Object.keys(chapter)],
     [texts.ownFiles, Object.keys(own).filter((known) => !(known in chapter) && !(known in examples))],

@@ -2,7 +2,7 @@
 
 import type { OutputView } from '../../../session/protocol/page-api.ts'
 import { Button } from '../../design/controls/button.tsx'
-import { useTexts } from '../../i18n/use-texts.ts'
+import { useLateTexts } from '../../i18n/use-texts.ts'
 import { useTerminal } from '../../store/terminal.ts'
 import type { PlacedError } from './error-places.ts'
 
@@ -22,7 +22,7 @@ interface OutcomeViewProps {
 }
 
 export function OutcomeView({ outcome, errors, onLine }: OutcomeViewProps) {
-  const texts = useTexts().yaml
+  const texts = useLateTexts().yaml
   // The page plays the command from its start, so its output comes later.
   const isPlayed = useTerminal().at(-1)?.exitCode === null
   if (outcome === null) return null

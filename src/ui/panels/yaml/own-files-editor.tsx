@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react'
 import { CodeEditor, showLine } from '../../design/code-editor.tsx'
 import { Button } from '../../design/controls/button.tsx'
 import { Select } from '../../design/controls/field.tsx'
-import { useLateTexts, useTexts } from '../../i18n/use-texts.ts'
+import { useLateTexts } from '../../i18n/use-texts.ts'
 import { notify } from '../../store/notices.ts'
 import type { OwnApplication } from '../../store/own-files.ts'
 import { applyOwnFiles, editableNames, editOwnFile, markedLines, useOwnFiles } from '../../store/own-files.ts'
@@ -15,7 +15,7 @@ const choose = (file: string): void => useOwnFiles.setState({ place: { file, lin
 
 export function OwnFilesEditor({ application }: { readonly application: OwnApplication }) {
   const texts = useLateTexts().ownFiles
-  const { yaml } = useTexts()
+  const { yaml } = useLateTexts()
   const { files, applied, report } = application
   const place = useOwnFiles((state) => state.place)
   const isBusy = useOwnFiles(({ work }) => work !== null)

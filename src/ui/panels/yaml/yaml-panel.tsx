@@ -4,7 +4,7 @@ import { useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { OutputView } from '../../../session/protocol/page-api.ts'
 import { CodeEditor, showLine } from '../../design/code-editor.tsx'
-import { useTexts } from '../../i18n/use-texts.ts'
+import { useLateTexts } from '../../i18n/use-texts.ts'
 import { filesForCommand, putFile, removeFile, useFiles } from '../../store/files.ts'
 import { useOwnApplication } from '../../store/own-files.ts'
 import { reasonOf } from '../../store/reason-of.ts'
@@ -26,7 +26,7 @@ export function YamlPanel() {
 }
 
 function ManifestEditor() {
-  const texts = useTexts().yaml
+  const texts = useLateTexts().yaml
   const { own } = useFiles()
   const scenario = useView((view) => view.scenario)
   const chapter = chapterFilesOf(scenario)

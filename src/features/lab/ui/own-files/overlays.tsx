@@ -10,7 +10,7 @@ import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Card } from '../../../../ui/design/controls/card.tsx'
 import { Dialog } from '../../../../ui/design/controls/dialog.tsx'
 import { Select } from '../../../../ui/design/controls/field.tsx'
-import { useLateTexts, useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { useLateTexts } from '../../../../ui/i18n/use-texts.ts'
 import type { Unopened } from '../../../../ui/store/own-files.ts'
 import { editableNames, markedLines, useOwnFiles } from '../../../../ui/store/own-files.ts'
 import { useView } from '../../../../ui/store/view.ts'
@@ -50,7 +50,7 @@ export function UnopenedDialog({ open }: { readonly open: Open }) {
 
 function UnopenedEditor({ unopened, open }: { readonly unopened: Unopened; readonly open: Open }) {
   const texts = useLateTexts().ownFiles
-  const { yaml } = useTexts()
+  const { yaml } = useLateTexts()
   const { files, report } = unopened
   const mistakes = report?.mistakes ?? []
   const [chosen, choose] = useState('')

@@ -5,7 +5,7 @@ import { useState } from 'react'
 import type { Mistake } from '../../../../session/protocol/application-report.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Popover } from '../../../../ui/design/controls/popover.tsx'
-import { useLateTexts, useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { useLateTexts } from '../../../../ui/i18n/use-texts.ts'
 import { openDrawerTab } from '../../../../ui/store/mode.ts'
 import type { OwnApplication } from '../../../../ui/store/own-files.ts'
 import { useOwnApplication, useOwnFiles } from '../../../../ui/store/own-files.ts'
@@ -29,7 +29,7 @@ export function OwnFilesReport() {
 
 function Report({ application }: { readonly application: OwnApplication }) {
   const texts = useLateTexts().ownFiles
-  const { column } = useTexts()
+  const { column } = useLateTexts()
   const { report, machines } = application
   const { mistakes, assumptions } = report
   const [chosen, choose] = useState<boolean | null>(null)

@@ -9,7 +9,7 @@ import { Button } from '../../../../ui/design/controls/button.tsx'
 import { inPlace } from '../../../../ui/design/in-place.ts'
 import { CodeLines } from '../../../../ui/design/prose.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { useLateTexts } from '../../../../ui/i18n/use-texts.ts'
 import { runInTerminal } from '../../../../ui/store/terminal-lines.ts'
 import { Blocks, Inlines } from './document.tsx'
 import { noteHint, noteSolution } from './help-opened.ts'
@@ -35,7 +35,7 @@ export function taskAndHelp(page: PageView, language: keyof PageView['blocks']) 
 }
 
 export function HintLink({ stage, show }: { readonly stage: Stage; show(): void }) {
-  const { askNow } = useTexts().column
+  const { askNow } = useLateTexts().column
   const texts = usePracticeTexts().exercise
   const press = (): void => {
     if (stage.kind === 'solution') noteSolution(stage.lines)

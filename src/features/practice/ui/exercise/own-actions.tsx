@@ -8,7 +8,7 @@ import { Button } from '../../../../ui/design/controls/button.tsx'
 import { useClock } from '../../../../ui/design/moment.ts'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
-import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { useLateTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { isOwnAction } from '../../../../ui/keyboard/detour.ts'
 import { call, request } from '../../../../ui/store/host.ts'
 import { BEFORE_MICROS } from '../../../../ui/store/log-moments.ts'
@@ -91,7 +91,7 @@ export function OwnWay({ at, since = 0 }: { readonly at: number; readonly since?
 }
 
 function LogItem({ line }: { readonly line: LogLine }) {
-  const actors: Readonly<Record<string, string>> = useTexts().column.actors
+  const actors: Readonly<Record<string, string>> = useLateTexts().column.actors
   const translated = useTranslated()
   const clock = useClock()
   return (
