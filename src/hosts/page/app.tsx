@@ -7,19 +7,16 @@ import { useAutoplayEnds } from '../../features/lessons/ui/lesson/use-reading-pa
 import { useNotes } from '../../features/lessons/ui/notes/use-notes.ts'
 import { useIsStoryShown } from '../../features/practice/ui/incident/story-place.ts'
 import { useIsBand } from '../../ui/architecture/use-is-band.ts'
-import { Button } from '../../ui/design/controls/button.tsx'
 import { Guard } from '../../ui/design/guard.tsx'
-import { ViewTabs } from '../../ui/header/view-tabs.tsx'
+import { loadable } from '../../ui/design/loadable.tsx'
 import { useTexts, useTranslated } from '../../ui/i18n/use-texts.ts'
 import { runKeyCommand } from '../../ui/keyboard/actions.ts'
-import { shortcut } from '../../ui/keyboard/keys.ts'
 import { useKeys } from '../../ui/keyboard/use-keys.ts'
 import { useDocumentAttributes } from '../../ui/page-frame/document-attributes.ts'
 import { Notices } from '../../ui/page-frame/notices.tsx'
-import { openNotes } from '../../ui/page-frame/open-notes.ts'
 import { CommandBar } from '../../ui/panels/index.ts'
 import { useHasIncident, usePractice } from '../../ui/store/exercise.ts'
-import { openDialog, setPresent, useMode } from '../../ui/store/mode.ts'
+import { useMode } from '../../ui/store/mode.ts'
 import { useSettings } from '../../ui/store/settings.ts'
 import { useShownView } from '../../ui/store/shown-view.ts'
 import { useTakesTurns } from '../../ui/store/turn.ts'
@@ -33,7 +30,6 @@ import { ArchitectureView, loadApplication } from './diagram-views.ts'
 import { Dialog } from './dialog-panel.tsx'
 import { Failure, HostFailed, PageFailed } from './failure.tsx'
 import { Header } from './header.tsx'
-import { LabBar } from './lab-bar.tsx'
 import { LastCommand } from './last-command.tsx'
 import { DropLayer, OwnFilesScreen } from './own-files-parts.ts'
 import { Transcript } from './transcript.tsx'
@@ -43,6 +39,8 @@ const IncidentScene = lazy(() =>
     default: module.IncidentScene,
   })),
 )
+const LabBar = loadable(async () => (await import('./lab-bar.tsx')).LabBar)
+const LeavePresent = loadable(async () => (await import('./leave-present.tsx')).LeavePresent)
 const loadTimeline = () => import('../../ui/timeline/timeline.tsx')
 const loadDock = () => import('./dock.tsx')
 const Timeline = lazy(() => loadTimeline().then((module) => ({ default: module.Timeline })))
@@ -65,6 +63,8 @@ function loadLateParts(): void {
     CommandBar,
     CreationPanel,
     ClickerButton,
+    LabBar,
+    LeavePresent,
     Dialog,
   ]
   const pictures = [...new Set(steps.map(({ closeUp }) => closeUp))].map(loadApplication)
@@ -100,48 +100,6 @@ function MainView() {
   if (view === 'architecture') return <ArchitectureView restMillis={restMillis} />
   if (view === 'application') return <ApplicationTab />
   return view === 'packet' ? <PacketView /> : <SequenceView />
-}
-
-/** Without words, which would have to be large. Escape and a key with Alt do the same. */
-function LeavePresent() {
-  const canChooseView = usePractice() === null
-  const texts = useTexts()
-  return (
-    <div className="leave-present">
-      <Button
-        shape="square"
-        aria-label={texts.app.endPresent}
-        title={texts.app.endPresent}
-        onClick={() => setPresent(false)}
-      >
-        <svg viewBox="0 0 16 16" width="18" height="18" aria-hidden="true">
-          <path d="M3 3 13 13M13 3 3 13" />
-        </svg>
-      </Button>
-      <Button
-        shape="square"
-        aria-label={texts.notes.open}
-        aria-keyshortcuts={shortcut('notes')}
-        title={`${texts.notes.open} (${shortcut('notes')})`}
-        onClick={openNotes}
-      >
-        <svg viewBox="0 0 16 16" width="18" height="18" aria-hidden="true">
-          <path d="M3 2h10v12H3ZM5.5 5.5h5M5.5 8h5M5.5 10.5h3" />
-        </svg>
-      </Button>
-      <Button
-        shape="square"
-        aria-label={texts.app.share}
-        title={texts.app.share}
-        onClick={() => openDialog('share')}
-      >
-        <svg viewBox="0 0 16 16" width="18" height="18" aria-hidden="true">
-          <path d="M8 10V2M5 4.5 8 1.8 11 4.5M4 7.5H3V14h10V7.5h-1" />
-        </svg>
-      </Button>
-      {canChooseView ? <ViewTabs /> : null}
-    </div>
-  )
 }
 
 /** Names the page where its header is not shown. */
@@ -214,7 +172,13 @@ function Page() {
         data-tools={isLab || isPractising || (typing && bar === null)}
         data-practice={isPractising ? (hasMap ? 'map' : 'terminal') : undefined}
       >
-        {opened && isLab && !embed && !present && draft === null ? <LabBar /> : null}
+        {opened && isLab && !embed && !present && draft === null ? (
+          <div className="lab-bar">
+            <Suspense fallback={null}>
+              <LabBar />
+            </Suspense>
+          </div>
+        ) : null}
         <div className="stage-place">
           {embed || present ? <Title /> : null}
           <Suspense fallback={null}>
@@ -226,7 +190,7 @@ function Page() {
           </Suspense>
           <PassedBanner />
           {hasColumn ? null : <PastNotice className="stage-notice" />}
-          {present ? <LeavePresent /> : null}
+          <Suspense fallback={null}>{present ? <LeavePresent /> : null}</Suspense>
           {isPractising && !isStoryShown && !embed ? <BarStrip /> : null}
           {(embed && !hasSteps) || isPractising || hasDock || bar !== null ? null : (
             <div className="last-command-place" data-keeps-room={keepsRoom}>

@@ -11,9 +11,9 @@ const ClusterSize = lazy(() =>
 export function LabBar() {
   const hasOwnSize = useView(({ scenario }) => scenario?.chapters.length === 0)
   return (
-    <div className="lab-bar">
+    <>
       <ViewTabs />
       <Suspense fallback={null}>{hasOwnSize ? <ClusterSize /> : null}</Suspense>
-    </div>
+    </>
   )
 }

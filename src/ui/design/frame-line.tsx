@@ -1,6 +1,6 @@
 // The HTML for embedding the page, and the permissions that the outer page must give.
 
-import { useTexts } from '../i18n/use-texts.ts'
+import { useCourseTexts } from '../i18n/course-texts.ts'
 import type { Size } from './use-size.ts'
 
 const FOR_LESSON: Size = { width: 960, height: 600 }
@@ -16,7 +16,7 @@ export function FrameLine({
   readonly address: string
   readonly size?: Size
 }) {
-  const texts = useTexts().course
+  const texts = useCourseTexts()
   const { protocol, origin } = new URL(address)
   return (
     <details>

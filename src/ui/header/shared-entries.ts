@@ -5,8 +5,9 @@ import { switchLanguage } from '../i18n/switch-language.ts'
 import { useLanguage, useTexts } from '../i18n/use-texts.ts'
 import { shortcut } from '../keyboard/keys.ts'
 import { useSystemTheme } from '../page-frame/document-attributes.ts'
-import { openDialog, setPresent } from '../store/mode.ts'
+import { openDialog, setPresent, VIEWS } from '../store/mode.ts'
 import { changeSettings, useSettings } from '../store/settings.ts'
+import { chooseView, useShownView } from '../store/shown-view.ts'
 import type { MenuEntry, MenuSection } from './menu-entry.ts'
 
 /** Its label is the name of the other language, in that language. */
@@ -38,4 +39,10 @@ export function useHelpSection(): MenuSection {
     { label: help, run: () => openDialog('help') },
     { label: reportMistake, run: () => openDialog('mistake') },
   ]
+}
+
+export function useViewSection(): MenuSection {
+  const { views } = useTexts().app
+  const shown = useShownView()
+  return VIEWS.map((view) => ({ label: views[view], isChosen: view === shown, run: () => chooseView(view) }))
 }

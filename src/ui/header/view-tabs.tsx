@@ -1,4 +1,4 @@
-// The choice of the view: as tabs on the picture, in the lab and in front of a class, and as entries of the menu.
+// The tabs of the views. They stand on the picture in the lab and in front of a class.
 
 import './view-tabs.css'
 import { Segment, Segments } from '../design/controls/switch.tsx'
@@ -6,7 +6,6 @@ import { useTexts } from '../i18n/use-texts.ts'
 import { shortcut } from '../keyboard/keys.ts'
 import { VIEWS } from '../store/mode.ts'
 import { chooseView, useShownView } from '../store/shown-view.ts'
-import type { MenuSection } from './menu-entry.ts'
 
 const ICONS = {
   architecture: 'M2 2h5v4H2ZM9 10h5v4H9ZM4.5 6v6H9',
@@ -38,10 +37,4 @@ export function ViewTabs() {
       ))}
     </Segments>
   )
-}
-
-export function useViewSection(): MenuSection {
-  const { views } = useTexts().app
-  const shown = useShownView()
-  return VIEWS.map((view) => ({ label: views[view], isChosen: view === shown, run: () => chooseView(view) }))
 }

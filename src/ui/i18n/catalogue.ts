@@ -2,19 +2,21 @@
 // page loads one language at a time, and the large sections after the first paint (load-texts.ts). Tests compare all texts.
 
 import type { Language } from '../../kernel/localized-text.ts'
+import { course as courseEn } from './en/course.ts'
 import { en } from './en/index.ts'
 import { lateEn } from './en/late.ts'
 import { practiceTexts } from './practice-texts.ts'
 import type { Texts } from './texts.ts'
+import { course as courseZhCN } from './zh-CN/course.ts'
 import { zhCN } from './zh-CN/index.ts'
 import { lateZhCN } from './zh-CN/late.ts'
 
 export type Catalogue = Texts<typeof en>
 export type LateCatalogue = Texts<typeof lateEn>
 
-type PracticeCatalogue = Texts<typeof practiceTexts.en>
+type PagesCatalogue = Texts<typeof practiceTexts.en & { course: typeof courseEn }>
 
-export const catalogues: Readonly<Record<Language, Catalogue & LateCatalogue & PracticeCatalogue>> = {
-  en: { ...en, ...lateEn, ...practiceTexts.en },
-  'zh-CN': { ...zhCN, ...lateZhCN, ...practiceTexts['zh-CN'] },
+export const catalogues: Readonly<Record<Language, Catalogue & LateCatalogue & PagesCatalogue>> = {
+  en: { ...en, ...lateEn, ...practiceTexts.en, course: courseEn },
+  'zh-CN': { ...zhCN, ...lateZhCN, ...practiceTexts['zh-CN'], course: courseZhCN },
 }

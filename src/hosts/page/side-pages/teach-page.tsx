@@ -7,6 +7,7 @@ import { Button, ButtonLink } from '../../../ui/design/controls/button.tsx'
 import { Select } from '../../../ui/design/controls/field.tsx'
 import { FrameLine } from '../../../ui/design/frame-line.tsx'
 import { SingleFileButton } from '../../../ui/exports/single-file.tsx'
+import { useCourseTexts } from '../../../ui/i18n/course-texts.ts'
 import { useLanguage, useLateTexts, useTexts, useTranslated } from '../../../ui/i18n/use-texts.ts'
 import { openNotes } from '../../../ui/page-frame/open-notes.ts'
 import { addressWith, pageWith } from '../../../ui/store/address-with.ts'
@@ -20,7 +21,7 @@ export function TeachPage() {
   const { singleFile } = useLateTexts()
   const language = useLanguage()
   return (
-    <SidePage title={useTexts().course.uses.teach.title} about={texts.about}>
+    <SidePage title={useCourseTexts().uses.teach.title} about={texts.about}>
       <ShowLesson />
       <Row title={texts.write.title} about={texts.write.about}>
         <ButtonLink href={addressWith({ draft: 'new' })}>{texts.write.open}</ButtonLink>

@@ -6,6 +6,7 @@ import { nextIncident, openLevel, useFixed } from '../../../features/practice/ui
 import { LEVELS } from '../../../session/protocol/incident-request.ts'
 import { ButtonLink } from '../../../ui/design/controls/button.tsx'
 import { WholeWords } from '../../../ui/design/whole-words.tsx'
+import { useCourseTexts } from '../../../ui/i18n/course-texts.ts'
 import { usePracticeTexts } from '../../../ui/i18n/use-practice-texts.ts'
 import { useTexts, useTranslated } from '../../../ui/i18n/use-texts.ts'
 import type { Part } from '../../../ui/path/path.ts'
@@ -29,7 +30,7 @@ export function TestPage() {
     document.getElementById(`part-${part}`)?.scrollIntoView()
   }, [])
   return (
-    <SidePage title={useTexts().course.uses.test.title} about={texts.about}>
+    <SidePage title={useCourseTexts().uses.test.title} about={texts.about}>
       <Incidents />
       <Row title={exam.title} about={texts.exam}>
         <div className="side-actions">

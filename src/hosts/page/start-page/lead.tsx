@@ -6,7 +6,8 @@ import { ButtonLink } from '../../../ui/design/controls/button.tsx'
 import { WholeWords } from '../../../ui/design/whole-words.tsx'
 import { PartMarks } from '../../../ui/header/part-marks.tsx'
 import { useListTexts } from '../../../ui/header/path-texts.ts'
-import { useTexts, useTranslated } from '../../../ui/i18n/use-texts.ts'
+import { useCourseTexts } from '../../../ui/i18n/course-texts.ts'
+import { useTranslated } from '../../../ui/i18n/use-texts.ts'
 import type { Activity } from '../../../ui/path/activity.ts'
 import { nextActivity } from '../../../ui/path/activity.ts'
 import { BOARD, parametersOf, usePathAddress } from '../../../ui/path/addresses.ts'
@@ -19,7 +20,7 @@ import { usePathTexts } from '../../../ui/path/texts.ts'
 import { useBestTry } from '../../../ui/path/titles.ts'
 
 export function Welcome() {
-  const texts = useTexts().course
+  const texts = useCourseTexts()
   const address = usePathAddress()
   const first = nextActivity(useProgress())
   return (
@@ -41,7 +42,7 @@ export function Welcome() {
 }
 
 export function Greeting() {
-  const texts = useTexts().course
+  const texts = useCourseTexts()
   const translated = useTranslated()
   const activity = nextActivity(useProgress())
   const { part } = useHere()
@@ -62,7 +63,7 @@ export function Greeting() {
 
 /** Says where the reader stopped. If nothing was left unsolved, it says what the part teaches. */
 function useSentence(activity: Activity | null): string {
-  const texts = useTexts().course
+  const texts = useCourseTexts()
   const translated = useTranslated()
   const progress = useProgress()
   if (activity === null) return texts.whatNow

@@ -7,7 +7,8 @@ import { WholeWords } from '../../../ui/design/whole-words.tsx'
 import { PartMarks } from '../../../ui/header/part-marks.tsx'
 import { useListTexts } from '../../../ui/header/path-texts.ts'
 import { StopList } from '../../../ui/header/stop-list.tsx'
-import { useTexts, useTranslated } from '../../../ui/i18n/use-texts.ts'
+import { useCourseTexts } from '../../../ui/i18n/course-texts.ts'
+import { useTranslated } from '../../../ui/i18n/use-texts.ts'
 import { usePathAddress } from '../../../ui/path/addresses.ts'
 import { useHere } from '../../../ui/path/here.ts'
 import type { Part } from '../../../ui/path/path.ts'
@@ -22,7 +23,7 @@ const GROUPS = [
 ] as const
 
 export function PartList() {
-  const { groups } = useTexts().course
+  const { groups } = useCourseTexts()
   const here = useHere()
   const [chosen, choose] = useState<Part | null>(null)
   const open = chosen ?? here.part
@@ -58,7 +59,7 @@ interface PartRowProps {
 }
 
 function PartRow({ part, isOpen, onOpen }: PartRowProps) {
-  const texts = useTexts().course
+  const texts = useCourseTexts()
   const translated = useTranslated()
   const address = usePathAddress()
   const here = useHere()

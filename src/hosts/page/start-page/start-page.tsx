@@ -6,7 +6,7 @@ import { lazy, Suspense, useDeferredValue } from 'react'
 import { LiveCluster } from '../../../features/lessons/ui/course/live-cluster.tsx'
 import { WholeWords } from '../../../ui/design/whole-words.tsx'
 import { PageHeader } from '../../../ui/header/page-header.tsx'
-import { useTexts } from '../../../ui/i18n/use-texts.ts'
+import { useCourseTexts } from '../../../ui/i18n/course-texts.ts'
 import { useDocumentAttributes } from '../../../ui/page-frame/document-attributes.ts'
 import { ListPage } from '../../../ui/page-frame/list-page.tsx'
 import { Notices } from '../../../ui/page-frame/notices.tsx'
@@ -54,7 +54,7 @@ const USES = [
 ] as const
 
 function Uses() {
-  const { uses } = useTexts().course
+  const { uses } = useCourseTexts()
   const address = usePathAddress()
   return (
     <ul className="start-uses">

@@ -2,7 +2,6 @@
 
 import { app } from './app.ts'
 import { architecture } from './architecture.ts'
-import { course } from './course.ts'
 import { design } from './design.ts'
 import { kubectl } from './kubectl.ts'
 import { lesson } from './lesson.ts'
@@ -14,7 +13,6 @@ import { timeline } from './timeline.ts'
 export const en = {
   app,
   architecture,
-  course,
   design,
   kubectl,
   notes,

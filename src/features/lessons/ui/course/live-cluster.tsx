@@ -12,7 +12,7 @@ import { isElecting, lacksMajority } from '../../../../ui/cluster-state/etcd-sta
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Card } from '../../../../ui/design/controls/card.tsx'
 import { SaveFigure } from '../../../../ui/exports/save-figure.tsx'
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { useCourseTexts } from '../../../../ui/i18n/course-texts.ts'
 import { request } from '../../../../ui/store/host.ts'
 import { notify } from '../../../../ui/store/notices.ts'
 import { reasonOf } from '../../../../ui/store/reason-of.ts'
@@ -34,7 +34,7 @@ interface Props {
 }
 
 export function LiveCluster({ lead, children }: Props) {
-  const texts = useTexts().course
+  const texts = useCourseTexts()
   const hasBegun = useStartCluster(({ sent }) => sent > 0)
   const isLooking = useSelection(({ selected }) => selected !== null)
   const state = useView(stateOf)
@@ -74,7 +74,7 @@ function stateOf({ stage, lost }: View) {
 
 /** The button creates a Pod, and while that is on its way, it stops and starts the clock. */
 function CreateButton() {
-  const texts = useTexts().course
+  const texts = useCourseTexts()
   const isSending = useStartCluster((cluster) => cluster.isSending)
   const isOnItsWay = useView((view) => {
     const creation = creationOf(view)
@@ -108,7 +108,7 @@ function CreateButton() {
 }
 
 function Steps() {
-  const texts = useTexts().course
+  const texts = useCourseTexts()
   const creation = useCreation()
   const isSending = useStartCluster((cluster) => cluster.isSending)
   return (

@@ -7,7 +7,7 @@ import type { Direction } from '../../../../session/protocol/page-api.ts'
 import { creationOf } from '../../../../ui/architecture/followed-pod.ts'
 import { jumpTo } from '../../../../ui/architecture/rail.tsx'
 import { Button } from '../../../../ui/design/controls/button.tsx'
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { useCourseTexts } from '../../../../ui/i18n/course-texts.ts'
 import type { View } from '../../../../ui/store/view.ts'
 import { useView } from '../../../../ui/store/view.ts'
 
@@ -33,7 +33,7 @@ function onKey({ key, altKey, metaKey, defaultPrevented, target }: KeyboardEvent
 }
 
 export function StepButtons() {
-  const texts = useTexts().course
+  const texts = useCourseTexts()
   const before = useView((view) => neighbourOf(view, -1))
   const after = useView((view) => neighbourOf(view, 1))
   useEffect(() => {

@@ -3,8 +3,9 @@
 import type { CourseItem } from '../../../../session/protocol/views.ts'
 import { Button, ButtonLink } from '../../../../ui/design/controls/button.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { useCourseTexts } from '../../../../ui/i18n/course-texts.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
-import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { addressWith } from '../../../../ui/store/address-with.ts'
 import { HandIn } from '../results/hand-in.tsx'
 import type { Task } from './choose-tasks.ts'
@@ -101,7 +102,7 @@ interface RowProps {
 
 function TaskRow({ task, index, area, item }: RowProps) {
   const texts = usePracticeTexts().exam
-  const { minutes } = useTexts().course
+  const { minutes } = useCourseTexts()
   const translated = useTranslated()
   const { begun, results, spent } = useExam()
   const result = results[index]

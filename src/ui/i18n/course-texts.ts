@@ -1,0 +1,8 @@
+// The texts of the start page and its lists, in both languages. A lesson's first screen doesn't load them.
+
+import { course as en } from './en/course.ts'
+import type { Texts } from './texts.ts'
+import { useLanguage } from './use-texts.ts'
+import { course as zhCN } from './zh-CN/course.ts'
+
+export const useCourseTexts = (): Texts<typeof en> => (useLanguage() === 'en' ? en : zhCN)
