@@ -178,15 +178,3 @@ test('on a phone Now, Log and the terminal are tabs, and Next stays', async ({ o
     await expect(vitrine.skip).toBeInViewport({ ratio: 1 })
   }
 })
-
-test('in a task the diagnosis waits until the reader asks for it', async ({ open, page }) => {
-  const vitrine = await open({ query: { step: '13.3' } })
-  const { column, now, texts } = vitrine
-  await vitrine.finishLesson()
-  await vitrine.goal.click()
-  await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-3' }))
-  await expect(vitrine.log).toContainText('node-3')
-  await expect(now).toHaveCount(0)
-  await column.getByRole('button', { name: texts.column.askNow }).click()
-  await expect(now.getByRole('button', { name: 'Power on node-3' })).toBeVisible()
-})

@@ -46,7 +46,8 @@ test('a lesson with its questions, a challenge and the way back', async ({ page,
   const asked = new Set<string>()
   while (!(await vitrine.recap.isVisible())) {
     const before = await column.innerText()
-    await page.keyboard.press(' ')
+    // Space doesn't pass a turn.
+    await page.keyboard.press((await page.locator('.command-bar').isVisible()) ? 'PageDown' : ' ')
     await expect.poll(() => column.innerText()).not.toBe(before)
     const option = question.getByRole('button').first()
     if (!(await option.isVisible())) continue
@@ -70,7 +71,7 @@ test('a lesson with its questions, a challenge and the way back', async ({ page,
     await expect(page.getByRole('log', { name: texts.kubectl.output })).toContainText(line)
   }
   // The page plays the effects message by message. Outside of the terminal, a key skips to their end.
-  await tabTo(page, column.getByRole('button', { name: texts.app.backToLesson }), 'Shift+Tab')
+  await tabTo(page, column.getByRole('button', { name: texts.lesson.back, exact: true }), 'Shift+Tab')
   await page.keyboard.press('Control+ArrowRight')
   await expect(column.locator('[data-outcome="reached"]')).toBeVisible()
   await page.keyboard.press('Enter')
@@ -125,12 +126,14 @@ test('the keys of a lesson’s first screen', async ({ page, open }) => {
   await test.step('a stray letter in a lesson does not keep the space bar from going on', async () => {
     const { texts } = vitrine
     const line = page.getByRole('textbox', { name: texts.kubectl.input })
+    await page.evaluate(() => window.vitrine!.seek('2'))
+    const step = (await vitrine.state()).lesson?.beat ?? 0
     await page.keyboard.press('j')
     await expect(line).toHaveValue('j')
     await page.keyboard.press('Escape')
     await expect(line).toHaveCount(0)
     await page.keyboard.press(' ')
-    await expect.poll(async () => (await vitrine.state()).lesson?.beat).toBe(2)
+    await expect.poll(async () => (await vitrine.state()).lesson?.beat).toBe(step + 1)
   })
 })
 
@@ -314,7 +317,9 @@ test('keys that must not go on with the lesson', async ({ page, open }) => {
 test('who clicks the terminal types there at once, in place of the command that stands ready', async ({
   open,
 }) => {
+  // In the lab, the lesson has no turn in that command's place.
   const vitrine = await open({ query: { step: '0' } })
+  await vitrine.toLab()
   const { page, texts } = vitrine
   const input = page.getByRole('textbox', { name: texts.kubectl.input })
   await page.keyboard.press('Alt+r')
@@ -325,6 +330,7 @@ test('who clicks the terminal types there at once, in place of the command that 
   await input.fill('')
   await page.reload()
   await page.evaluate(() => window.vitrine!.ready)
+  await vitrine.toLab()
   await page.keyboard.press('Alt+r')
   await vitrine.clickThing('node-1')
   await input.click()

@@ -103,7 +103,7 @@ async function cutHints({ column, recap, texts }: VitrinePage): Promise<string[]
     await column.getByText(texts.lesson.hint, { exact: true }).click()
     const title = await column.getByRole('heading').first().innerText()
     if (await column.evaluate(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth)) found.push(title)
-    await column.getByRole('button', { name: texts.app.backToLesson }).click()
+    await column.getByRole('button', { name: texts.lesson.back, exact: true }).click()
     await recap.waitFor()
   }
   return found
@@ -254,7 +254,8 @@ test('a task begins without the losses of its lesson, and keeps its hint and its
     vitrine.stage.getByRole('img', { name: /^Record of node-1/ }),
     'the lesson’s picture',
   ).toBeVisible()
-  await vitrine.kubectl('scale deployment web --replicas=2')
+  await vitrine.line.pressSequentially('kubectl scale deployment web --replicas=2\n')
+  await expect(page.getByRole('log').first()).toContainText('scaled')
   await vitrine.pass(10)
   await page.evaluate(() => window.vitrine!.fault({ fault: 'host-down', target: 'node-1' }))
   await vitrine.pass(60)
