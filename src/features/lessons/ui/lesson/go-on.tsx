@@ -1,4 +1,4 @@
-// The one black button, whose label names the next thing to do. Below it are the controls to go back and to stop autoplay.
+// The one black button, whose label names the next thing to do. Below it are the controls to go back, and for autoplay where no menu has it.
 
 import type { LessonView } from '../../../../session/protocol/views.ts'
 import { GoOnButton, GoOnFooter, GoOnOthers } from '../../../../ui/column/reading-column.tsx'
@@ -15,6 +15,7 @@ export function GoOn({ lesson }: { readonly lesson: LessonView }) {
   const texts = useTexts().lesson
   const on = useAutoplay((state) => state.on)
   const turn = useTurn()
+  const hasMenu = useMode(({ present, embed }) => !present && !embed)
   const press = (): void => {
     // A stray letter there would keep the space bar from going on.
     if (useMode.getState().typing && terminalLine() === 'begun') closeTerminal()
@@ -37,9 +38,9 @@ export function GoOn({ lesson }: { readonly lesson: LessonView }) {
         <Button variant="quiet" disabled={lesson.step === 1} onClick={goBack}>
           <span aria-hidden="true">←</span> {texts.back}
         </Button>
-        {on ? (
-          <Button variant="quiet" onClick={() => setAutoplay(false)}>
-            <span aria-hidden="true">❚❚</span> {texts.stopPlaying}
+        {on || !hasMenu ? (
+          <Button variant="quiet" aria-pressed={on} onClick={() => setAutoplay(!on)}>
+            <span aria-hidden="true">{on ? '❚❚' : '▷'}</span> {on ? texts.stopPlaying : texts.playByItself}
           </Button>
         ) : null}
       </GoOnOthers>

@@ -12,7 +12,7 @@ import { useBarTexts } from './texts.ts'
 const hasKeyboard = (): boolean => window.matchMedia('(hover: hover)').matches
 
 /** A learner who begins to type the whole line into the blank means that line. */
-const BEGINS_ANEW = 'kubectl'
+const FIRST_WORD = 'kubectl'
 
 interface LineProps {
   readonly guide: Guide | null
@@ -39,7 +39,7 @@ export function GuidedLine({ guide, isDue, onBlankLeft }: LineProps) {
     return () => setDraft('')
   }, [key, given])
   useLayoutEffect(() => {
-    if (blank !== null && valueIn(blank, draft) === BEGINS_ANEW) setDraft(BEGINS_ANEW)
+    if (blank !== null && valueIn(blank, draft) === FIRST_WORD) setDraft(FIRST_WORD)
     if (field.current === document.activeElement) selectGap()
   })
   return (
