@@ -15,7 +15,7 @@ spec:
             requests: { cpu: 500m }
           image: nginx:1.29`
 
-test('what the step speaks of is left, with what stands below it, and what the file is', () => {
+test('what the step speaks of is left, with what stands above and below it, and what the file is', () => {
   const shown = excerptOf(FILE, ['replicas:', 'resources:'])
   expect(shown.map(({ text }) => text.trim())).toEqual([
     'kind: ReplicaSet',
@@ -23,6 +23,11 @@ test('what the step speaks of is left, with what stands below it, and what the f
     'spec:',
     'replicas: 1',
     '…',
+    'template:',
+    '…',
+    'spec:',
+    'containers:',
+    '- name: web',
     'resources:',
     'requests: { cpu: 500m }',
     'image: nginx:1.29',

@@ -12,6 +12,8 @@ const AT_THE_TOP = 3
 /** In front of a class the lines are large, and few fit: of the others only this one is left. */
 const KIND = /^kind:/
 
+const GAP: ExcerptLine = { text: '…', matters: false }
+
 const indentOf = (line: string): number => line.length - line.trimStart().length
 
 /**
@@ -33,17 +35,29 @@ export function excerptOf(file: string, fields: readonly string[], isBrief = fal
     else runs.push([{ text, matters }])
   }
   if (isBrief) return runs.flatMap(briefly)
-  return runs.flatMap((run, index) =>
-    run[0]?.matters === true || run.length <= MAX_BETWEEN
-      ? run
-      : [...run.slice(0, index === 0 ? AT_THE_TOP : 0), { text: '…', matters: false }],
-  )
+  return runs.flatMap((run, index) => {
+    if (run[0]?.matters === true || run.length <= MAX_BETWEEN) return run
+    const parents = parentsIn(run, runs[index + 1]?.[0])
+    const isKept = (line: ExcerptLine, at: number): boolean =>
+      parents.includes(line) || (index === 0 && at < AT_THE_TOP)
+    const lines = run.map((line, at) => (isKept(line, at) ? line : GAP))
+    return lines.filter((line, at) => line !== GAP || lines[at - 1] !== GAP)
+  })
+}
+
+/** The lines under which the next line stands. Without them it would seem to belong to the last key that is shown. */
+function parentsIn(run: readonly ExcerptLine[], next: ExcerptLine | undefined): readonly ExcerptLine[] {
+  let depth = indentOf(next?.text ?? '')
+  return run.toReversed().filter(({ text }) => {
+    const isParent = indentOf(text) < depth
+    if (isParent) depth = indentOf(text)
+    return isParent
+  })
 }
 
 /** Removes the common indentation. In large letters, deeply indented lines would wrap. */
 function briefly(run: readonly ExcerptLine[]): readonly ExcerptLine[] {
-  if (run[0]?.matters !== true)
-    return [...run.filter(({ text }) => KIND.test(text)), { text: '…', matters: false }]
+  if (run[0]?.matters !== true) return [...run.filter(({ text }) => KIND.test(text)), GAP]
   const edge = Math.min(...run.map(({ text }) => indentOf(text)))
   return run.map(({ text, matters }) => ({ text: `  ${text.slice(edge)}`, matters }))
 }
