@@ -110,7 +110,7 @@ test('time passes as it was chosen, also when clients come', async ({ open, page
     await window.vitrine!.seek({ at: (await window.vitrine!.state()).now + 20_000_000 })
   })
   await vitrine.next.getByRole('button', { name: 'Send visitors to web' }).click()
-  await expect(vitrine.log).toContainText('Visitors began to come')
+  await expect(vitrine.log).toContainText('Visitors came to')
   await vitrine.openSettings()
   await expect(page.getByRole('combobox', { name: timeline.clockMode })).toHaveValue('real')
 })

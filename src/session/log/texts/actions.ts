@@ -71,7 +71,7 @@ function didOf(action: ActionEntry, writes: readonly WriteEntry[]): LocalizedTex
     case 'add-node':
       return text(`added ${name}`, `添加了 ${name}`)
     case 'send-requests':
-      return text(`began to come to ${name}`, `开始访问 ${name}`)
+      return text(`came to ${name}`, `开始访问 ${name}`)
     case 'stop-requests':
       return text(`stopped the visitors to ${name}`, `让访客停止访问 ${name}`)
     default:
