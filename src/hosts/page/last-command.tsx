@@ -16,7 +16,7 @@ import { useShowsEtcdLog } from '../../ui/store/etcd-log.ts'
 import { openTerminal, useMode } from '../../ui/store/mode.ts'
 import { useShownView } from '../../ui/store/shown-view.ts'
 import { fullLine, INTERRUPTED, useTerminal } from '../../ui/store/terminal.ts'
-import { useView } from '../../ui/store/view.ts'
+import { followed, useView } from '../../ui/store/view.ts'
 
 /** The most lines of output. More would push the stage away, and the terminal shows everything. */
 const MAX_LINES = 8
@@ -43,7 +43,8 @@ export function LastCommand() {
   const start = useView(({ timeline }) => timeline.start)
   const since = useView(({ lesson }) => (lesson?.away === false ? lesson.since : null))
   const all = useTerminal().filter(({ at }) => at >= (since ?? start))
-  const commands = since === null ? all.slice(-1) : all
+  const typed = useView((view) => followed(view)?.taken?.command ?? null)
+  const commands = typed !== null ? [typed] : since === null ? all.slice(-1) : all
   const view = useShownView()
   const isProof = useView(({ lesson }) => {
     // Beside the summary of a lesson, the figure and the sequence need the room to show all steps.

@@ -1,6 +1,7 @@
 // A turn for the page: what the learner is asked to do before the next step of a lesson plays.
 
 import type { LocalizedText } from '../../kernel/localized-text.ts'
+import type { CommandView } from '../projections/stage-view.ts'
 import type { FaultSpec } from './fault-spec.ts'
 
 export type TurnAction =
@@ -46,6 +47,8 @@ export interface TurnView {
 export interface TakenTurn {
   /** The lesson's own line, if the learner's way differed. Else null. */
   readonly usual: string | null
+  /** His own last command, if the script doesn't run the turn's line: it only reads, or it needs an editor. Else null. */
+  readonly command: CommandView | null
   /** True if he had changed something else, too. */
   readonly hasUndone: boolean
 }

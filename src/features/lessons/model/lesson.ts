@@ -465,6 +465,7 @@ export class Lesson {
       readsOutput:
         proof.kind === 'output' ||
         marks.length > 0 ||
+        this.taken?.command != null ||
         hasCommands(this.steps[index]) ||
         (endsWithOutput(this.steps[index]) && proof.kind !== 'conversations'),
       ...(this.isSimulating ? { isSimulating: true } : {}),

@@ -51,7 +51,7 @@ test('another right way passes, other changes are undone, and the history is the
   const edit = { from: 'replicas: 1', to: 'replicas: 2' }
   const actions = [{ kubectl: 'create namespace x' }, { kubectl: 'edit deploy shop' }, { edit }]
   expect(attemptTurn(reader, actions)).toBe(true)
-  expect(reader.lesson.view()?.taken).toEqual({
+  expect(reader.lesson.view()?.taken).toMatchObject({
     usual: 'kubectl scale deployment shop --replicas=2',
     hasUndone: true,
   })
@@ -79,7 +79,16 @@ test('a turn with two switches waits for both, in any order', () => {
   expect(attemptTurn(reader, [{ fault: { fault: 'host-down', target: 'node-2' } }])).toBe(false)
   expect(reader.lesson.view()?.turn).toMatchObject({ switches: [{ target: 'node-1' }], hasStrayed: false })
   expect(typeTurn(reader, { solutions: {} })).toBe(true)
-  expect(reader.lesson.view()?.taken).toEqual({ usual: null, hasUndone: false })
+  expect(reader.lesson.view()?.taken).toMatchObject({ usual: null, hasUndone: false })
+})
+
+test('a turn that only reads keeps its answer in sight', () => {
+  const turn = '{ ask: List the nodes., line: get nodes, goal: [{ output: { stdout: Ready } }] }'
+  const { lesson } = openLesson(
+    parseScenario(`name: a\ntitle: A\nsteps: [{ say: One node., turn: ${turn} }]`),
+  )
+  lesson.takeTurn({ line: 'kubectl get no' })
+  expect(lesson.view()?.taken?.command).toMatchObject({ line: 'kubectl get no', exitCode: 0 })
 })
 
 test('a turn without anything to show is refused', () => {

@@ -4,6 +4,7 @@
 import { asTyped } from '../../../session/commands/typed-line.ts'
 import { CommandOutput } from '../../../session/history/command-output.ts'
 import { hasChanged } from '../../../session/history/has-changed.ts'
+import type { CommandView } from '../../../session/projections/stage-view.ts'
 import type { OutputView } from '../../../session/protocol/page-api.ts'
 import type { TakenTurn, TurnAction, TurnSwitch, TurnView } from '../../../session/protocol/turn-view.ts'
 import type { Session } from '../../../session/session.ts'
@@ -37,6 +38,8 @@ export class Turn {
   private readonly text: TurnText
   private readonly files: Readonly<Record<string, string>>
   private readonly lines: readonly string[]
+  /** True if the step's script runs the turn's last line, too, or if the turn has none. */
+  private readonly isScripted: boolean
   /** The number of the lesson's lines that the learner has typed, in their order. It only selects the line that is shown. */
   private typed = 0
   private switches: readonly TurnSwitch[]
@@ -55,6 +58,11 @@ export class Turn {
     this.text = text
     this.files = command?.files ?? {}
     this.lines = [text.line ?? command?.kubectl ?? []].flat().map((line) => asTyped(resolve(line)))
+    const scripted = (step.chapter?.do ?? []).flatMap((one) =>
+      'kubectl' in one ? [wordsOf(asTyped(resolve(one.kubectl)))] : [],
+    )
+    this.isScripted =
+      text.form === 'switch' || (command !== undefined && scripted.includes(wordsOf(this.lines.at(-1) ?? '')))
     this.switches = text.form === 'switch' ? switchesOf(session, step, resolve) : []
   }
 
@@ -80,7 +88,7 @@ export class Turn {
     const isUsual = this.isUsual(action)
     const { output, isChange } = 'line' in action ? this.run(action) : this.throwSwitch(action)
     this.challenge.grade(session.branch)
-    if (isChange) this.simulate(EFFECT_MICROS, () => false)
+    if (isChange) this.simulate(EFFECT_MICROS, () => this.isReached)
     session.goTo(session.branch.head)
     if (isUsual && 'line' in action && output.exitCode === 0) this.typed++
     this.switches = this.switches.filter((one) => !isSameSwitch(one.action, action))
@@ -88,7 +96,7 @@ export class Turn {
     const answersProgram = 'line' in action && action.files !== undefined
     if (this.isReached) {
       const usual = isUsual || this.typed === this.lines.length ? null : (this.lines.at(-1) ?? null)
-      this.taken = { usual, hasUndone: this.hasStrayed }
+      this.taken = { usual, command: this.isScripted ? null : this.lastCommand(), hasUndone: this.hasStrayed }
     } else {
       this.missed = { isOnTheWay: (isUsual || (answersProgram && !isChange)) && isLeft, isChange }
       this.hasStrayed ||= isChange && !this.missed.isOnTheWay
@@ -113,6 +121,16 @@ export class Turn {
     }
   }
 
+  /** The answer that closes an editor is shown as the line that opened it. */
+  private lastCommand(): CommandView | null {
+    const { branch, length } = this.session
+    const [last, before] = branch.stage.at(length).terminal.values().toReversed()
+    if (last === undefined) return null
+    return before !== undefined && last.sign === ':'
+      ? { ...last, line: before.line, sign: before.sign }
+      : last
+  }
+
   private isUsual(action: TurnAction): boolean {
     return 'line' in action
       ? wordsOf(asTyped(action.line)) === wordsOf(this.lines[this.typed % this.lines.length] ?? '')
@@ -134,8 +152,7 @@ export class Turn {
     const seq = session.kubectl(line, { ...Object.fromEntries(missing), ...files }, true)
     const { recording } = session.branch
     const printed = new CommandOutput(recording, seq)
-    this.simulate(COMMAND_MICROS, () => printed.update())
-    printed.update()
+    this.simulate(COMMAND_MICROS, () => printed.update() || (this.isScripted && this.isReached))
     const { stdout, stderr, exitCode } = printed
     return { output: { stdout, stderr, exitCode }, isChange: hasChanged(recording, seq) }
   }
@@ -146,10 +163,9 @@ export class Turn {
     return { output: NO_OUTPUT, isChange: true }
   }
 
-  /** Simulates for at most `micros`, and no further than to the goal. */
-  private simulate(micros: number, isOver: () => boolean): void {
+  /** Simulates for at most `micros`. */
+  private simulate(micros: number, isEnough: () => boolean): void {
     const { session } = this
-    const isEnough = (): boolean => this.isReached || isOver()
     const end = session.branch.head + micros
     while (!isEnough() && session.branch.head < end) session.simulate(end, isEnough)
   }

@@ -460,8 +460,8 @@ challenges:
       zh-CN: 哪个组件负责调谐？先停掉它，再用 `kubectl delete pod`。
     from: open
     compare:
-      en: In the lesson, the blog waited in the same way.
-      zh-CN: 这一课里，博客也这样等过。
+      en: Click a program in the picture to stop it, or to start it again. `kubectl get pods` has the full names of the Pods.
+      zh-CN: 点一下图里的组件，就能停掉它，或重新启动。Pod 的全名用 `kubectl get pods` 查。
     goal:
       - says: { en: The controllers are off, zh-CN: 控制器停了 }
         when:

@@ -212,6 +212,8 @@ export function Prompt({ bar }: { readonly bar?: InBar }) {
       event.preventDefault()
       runLine(END_OF_INPUT, null).catch(() => undefined)
     } else if (event.ctrlKey && ['a', 'e', 'k', 'u'].includes(event.key)) {
+      // A newcomer in a turn means to select the line.
+      if (event.key === 'a' && bar?.isDue === true) return
       event.preventDefault()
       edit(event.key, event.currentTarget)
     } else if (event.ctrlKey && event.key === 'l') {

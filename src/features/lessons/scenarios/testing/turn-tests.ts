@@ -43,7 +43,7 @@ export function testTurns({ scenario, tests, played }: LessonUnderTest): void {
     expect(form === 'switch' ? switches.length > 0 : line?.includes(gap ?? '')).toBe(true)
     expect(typeTurn(reader, tests)).toBe(true)
     const view = reader.lesson.view()
-    expect(view?.taken).toEqual({ usual: null, hasUndone: false })
+    expect(view?.taken).toMatchObject({ usual: null, hasUndone: false })
     expect(reader.session.branch.id).toBe(branch.id)
     expect(reader.session.cursor).toBe(steps[(view?.step ?? 0) - 1]?.at)
   })

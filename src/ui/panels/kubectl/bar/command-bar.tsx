@@ -5,6 +5,7 @@ import type { ReactNode } from 'react'
 import { useEffect, useState } from 'react'
 import type { ChallengeView, LessonView } from '../../../../session/protocol/views.ts'
 import { Button } from '../../../design/controls/button.tsx'
+import { Code } from '../../../design/prose.tsx'
 import { Sentence } from '../../../design/sentence.tsx'
 import { useLanguage, useTranslated } from '../../../i18n/use-texts.ts'
 import { noteTaskAnswer } from '../../../path/record-progress.ts'
@@ -50,6 +51,10 @@ function Frame({ output, ask, guide = null, isDue = false, links, control }: Fra
   const hasMissed = useView(({ lesson }) => lesson?.turn?.missed?.isOnTheWay === false)
   const [leftIn, setLeftIn] = useState<string | undefined>()
   const hasBlank = useTyping(({ draft }) => draft.includes('_'))
+  // The grey letters no longer fit behind what is typed.
+  const lost = useTyping(({ draft }) =>
+    guide?.isShown === true && !guide.line.startsWith(draft) ? guide.line : null,
+  )
   const how = guide?.blank != null ? texts.fillIn : guide?.isShown === true ? texts.typeOver : null
   return (
     <div className="command-bar" data-due={isDue} data-has-missed={hasMissed}>
@@ -64,7 +69,7 @@ function Frame({ output, ask, guide = null, isDue = false, links, control }: Fra
           {ask === null ? null : (
             <>
               <b>{texts.yourTurn}</b> <Sentence text={ask.replaceAll('**', '')} />{' '}
-              {file === null ? <small>{how}</small> : null}
+              {file !== null ? null : lost === null ? <small>{how}</small> : <Code text={lost} />}
             </>
           )}
         </p>
@@ -108,7 +113,7 @@ function TurnBar({ lesson }: { readonly lesson: LessonView }) {
           blank: form === 'blank' ? blankOf(turn.line, turn.gap) : null,
         }
   const own = turn?.missed == null || form === 'switch' ? undefined : newest
-  const shown = own ?? (turns === 'all' || readsOutput ? newest : undefined)
+  const shown = own ?? (turns === 'all' || readsOutput ? (lesson.taken?.command ?? newest) : undefined)
   const isAbout = own === undefined && phase !== 'moving'
   return (
     <Frame

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { blankOf, firstDifference, tilesFor, valueIn, withoutLastWord } from './guide.ts'
+import { blankOf, firstDifference, isTypedOver, tilesFor, valueIn, withoutLastWord } from './guide.ts'
 
 const line = 'kubectl scale deployment shop3 --replicas=3'
 
@@ -27,6 +27,12 @@ test('the tiles always hold the next word, and lead to the whole line', () => {
   }
   expect(draft.trim()).toBe(line)
   expect(withoutLastWord(draft)).toBe('kubectl scale deployment shop3 ')
+})
+
+test('a whole line that is typed into another one replaces it', () => {
+  expect(isTypedOver('kubectl scale kubectlshop', 'kubectl scale shop')).toBe(true)
+  expect(isTypedOver('kubectl', '')).toBe(false)
+  expect(isTypedOver('kubectl get pods; kubectl', 'kubectl get pods')).toBe(false)
 })
 
 test('the caret goes to the mistake', () => {

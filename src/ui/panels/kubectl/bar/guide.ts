@@ -3,6 +3,8 @@
 /** Stands in the line for what the learner fills in. */
 export const BLANK = '_'
 
+export const FIRST_WORD = 'kubectl'
+
 export interface Blank {
   readonly before: string
   readonly answer: string
@@ -35,6 +37,13 @@ export function valueIn({ before, after }: Blank, draft: string): string | null 
   const fits =
     draft.length >= before.length + after.length && draft.startsWith(before) && draft.endsWith(after)
   return fits ? draft.slice(before.length, draft.length - after.length) : null
+}
+
+/** True if the learner has begun to type a whole line into one that stood there: `kubectl scale kubectl shop`. */
+export function isTypedOver(draft: string, stood: string): boolean {
+  return [...draft.matchAll(new RegExp(FIRST_WORD, 'g'))].some(
+    ({ index }) => stood !== '' && draft.slice(0, index) + draft.slice(index + FIRST_WORD.length) === stood,
+  )
 }
 
 /** The place of the first letter in which a typed line differs from the one that was meant. */

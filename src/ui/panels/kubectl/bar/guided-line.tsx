@@ -5,14 +5,11 @@ import { Button } from '../../../design/controls/button.tsx'
 import { Prompt } from '../prompt.tsx'
 import { setDraft, useTyping } from '../terminal.ts'
 import type { Guide } from './guide.ts'
-import { BLANK, filled, tilesFor, valueIn, withoutLastWord } from './guide.ts'
+import { BLANK, FIRST_WORD, filled, isTypedOver, tilesFor, valueIn, withoutLastWord } from './guide.ts'
 import { useBarTexts } from './texts.ts'
 
 /** A field that takes the focus would open a phone's keyboard. */
 const hasKeyboard = (): boolean => window.matchMedia('(hover: hover)').matches
-
-/** A learner who begins to type the whole line into the blank means that line. */
-const FIRST_WORD = 'kubectl'
 
 interface LineProps {
   readonly guide: Guide | null
@@ -39,7 +36,9 @@ export function GuidedLine({ guide, isDue, onBlankLeft }: LineProps) {
     return () => setDraft('')
   }, [key, given])
   useLayoutEffect(() => {
-    if (blank !== null && valueIn(blank, draft) === FIRST_WORD) setDraft(FIRST_WORD)
+    // A line that failed has returned to the field.
+    const stood = [blank === null ? '' : filled(blank, ''), useTyping.getState().history.at(-1) ?? '']
+    if (isDue && stood.some((line) => isTypedOver(draft, line))) setDraft(FIRST_WORD)
     if (field.current === document.activeElement) selectGap()
   })
   return (
@@ -74,9 +73,10 @@ function Letters({ guide, draft, gapAt }: { guide: Guide | null; draft: string; 
       </>
     )
   if (guide?.isShown !== true) return draft
+  if (!guide.line.startsWith(draft)) return <u>{draft}</u>
   return (
     <>
-      {guide.line.startsWith(draft) ? draft : <u>{draft}</u>}
+      {draft}
       <i>{guide.line.slice(draft.length)}</i>
     </>
   )

@@ -5,6 +5,7 @@ import { useEffect } from 'react'
 import type { TurnView } from '../../../../session/protocol/turn-view.ts'
 import type { CommandView } from '../../../../session/protocol/views.ts'
 import { Button } from '../../../design/controls/button.tsx'
+import { Code } from '../../../design/prose.tsx'
 import { Sentence } from '../../../design/sentence.tsx'
 import { useTranslated } from '../../../i18n/use-texts.ts'
 import { request } from '../../../store/host.ts'
@@ -30,7 +31,8 @@ export function TurnAdvice({ turn: { missed, hasStrayed, line }, command, isLine
   const step = useView(({ lesson }) => lesson?.step ?? 1)
   const hint = useHint(command?.seq ?? 0)
   const hasFailed = command?.sign === SIGN && (command.exitCode ?? 0) !== 0
-  useReturnedLine(hasFailed && hint !== undefined ? command.line : null, hint?.lines[0]?.line ?? line ?? '')
+  const meant = hint?.lines[0]?.line
+  useReturnedLine(hasFailed ? command.line : null, meant ?? line ?? '')
   if (hint === undefined || (hint === null && missed?.isOnTheWay === true && !hasStrayed)) return null
   const own = hasStrayed
     ? texts.strayed
@@ -42,7 +44,8 @@ export function TurnAdvice({ turn: { missed, hasStrayed, line }, command, isLine
   return (
     <div className="command-advice" role="status">
       <p>
-        <Sentence text={hint === null ? own : translated(hint.text)} />
+        <Sentence text={hint === null ? own : translated(hint.text)} />{' '}
+        {meant === undefined ? null : <Code text={meant} />}
       </p>
       {hasStrayed ? (
         <Button size="small" onClick={() => request('goToStep', step)}>
@@ -56,8 +59,10 @@ export function TurnAdvice({ turn: { missed, hasStrayed, line }, command, isLine
 /** @param typed null while there is no line to return */
 function useReturnedLine(typed: string | null, meant: string): void {
   useEffect(() => {
-    if (typed === null || useTyping.getState().draft !== '') return
-    setDraft(typed)
+    if (typed !== null && useTyping.getState().draft === '') setDraft(typed)
+  }, [typed])
+  useEffect(() => {
+    if (typed === null) return
     const at = firstDifference(typed, meant)
     window.requestAnimationFrame(() => {
       const field = terminalField()
