@@ -53,7 +53,7 @@ export const help: Texts<typeof english> = {
     candidate: 'etcd 候选人：正在拉票',
     dead: '已停止的成员',
     ghost: '只有记录的 Pod：还没有运行',
-    sandbox: 'pause 容器已在',
+    sandbox: 'pause 容器已启动',
     running: '容器正在运行',
     gap: '记录写着 Running，实际什么都没有',
   },

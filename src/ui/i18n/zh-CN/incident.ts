@@ -54,7 +54,7 @@ export const incident: Texts<typeof english> = {
   notFixed: '还没修好',
   sinceAlarm: (time) => `告警后 ${time}`,
   cost: (lost) => `${lost} 位客人空手而归。`,
-  servedAgain: '人人又买得到了。',
+  servedAgain: '顾客又能下单了。',
   harm: {
     gone: (kind, name) => `但是 ${kind} \`${name}\` 被删除了，这可不是你的东西。`,
     emptied: (_kind, name) => `但是 \`${name}\` 里存的东西都丢了。`,

@@ -47,7 +47,7 @@ export const timeline: Texts<typeof english> = {
   branches: '各条时间线',
   branchesHint: '在过去操作，就会另起一条时间线。从这里回到其他几条。',
   branchMain: '最初的',
-  before: '原来发生的',
+  before: '原来的过程',
   toHistory: (name) => `回到另一条时间线：${name}`,
   branchAt: (label, time) => `${label} · 从 ${time} 起`,
   crowd: (count) => `挨得很近的 ${count} 个时刻`,
