@@ -3,7 +3,7 @@ kubectl -n shop wait --for=condition=Ready pod --all --timeout=20s > /dev/null 2
 pods=$(kubectl -n shop get pods -o jsonpath='{range .items[*]}{.metadata.name}{" "}{.status.podIP}{"\n"}{end}')
 if [ -z "$pods" ]; then
   if [ -n "$(kubectl -n default get pods -o name)" ]; then
-    echo "Your page is there, but in the namespace default. The shop is in shop, and a Pod can't move."
+    echo "Your Pod is in the namespace default. The shop is in shop, and a Pod can't move."
   else
     echo "There's no Pod in the namespace shop yet."
   fi

@@ -1,2 +1,2 @@
-# Your page is there, but in the namespace default.
+# Your Pod is in the namespace default.
 kubectl run page --image=nginx
