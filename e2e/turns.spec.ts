@@ -1,6 +1,8 @@
 // Turns: the learner types a lesson's command, or throws its switch.
 
+import { sampled } from '../src/session/testing/sample.ts'
 import { expectAccessible } from './accessible.ts'
+import { lessons } from './lesson-list.ts'
 import { expect, test } from './vitrine-page.ts'
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }))
@@ -107,3 +109,24 @@ test('a phone builds every line of the first commands from tiles', async ({ page
   }
   await expect(column).toContainText('11 of 11')
 })
+
+for (const { name, steps } of sampled(
+  lessons,
+  33,
+  lessons.findIndex(({ name }) => name === 'who-is-who'),
+))
+  test(`${name} plays by the page keys alone, forwards and backwards`, async ({ page, open }) => {
+    test.slow()
+    const vitrine = await open({ query: { scenario: name } })
+    const seen: number[] = []
+    const press = async (key: string): Promise<number> => {
+      await page.keyboard.press(key)
+      const step = (await vitrine.state()).lesson?.beat ?? 0
+      if (seen.at(-1) !== step) seen.push(step)
+      return step
+    }
+    while (!(await vitrine.recap.isVisible())) await press('PageDown')
+    while ((await press('PageUp')) > 1);
+    const all = steps.map((_, index) => index + 1)
+    expect(seen.slice(seen.indexOf(2))).toEqual([...all.slice(1), ...all.toReversed().slice(1)])
+  })
