@@ -249,7 +249,7 @@ test('a task begins without the losses of its lesson, and keeps its hint and its
   await expect(vitrine.stage.getByRole('figure', { name: texts.timeline.strip })).toContainText(/\d{4} lost/)
   await vitrine.solveElsewhere('node-down')
   await column.getByRole('article').first().getByRole('button').click()
-  await expect(page.locator('.request-totals')).toContainText(/\D0 lost/)
+  await expect(page.locator('.request-strip-totals')).toContainText(/\D0 lost/)
   await expect(
     vitrine.stage.getByRole('img', { name: /^Record of node-1/ }),
     'the lesson’s picture',

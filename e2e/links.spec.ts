@@ -51,7 +51,7 @@ test('a link made in a task opens the task, and shows what was done', async ({ o
   const other = await openedElsewhere(vitrine, browser)
   await expect(other.getByRole('heading', { name: task })).toBeVisible()
   await expect(other.getByRole('log', { name: texts.kubectl.output })).toContainText('cordon node-1')
-  await other.getByRole('button', { name: texts.app.backToLesson }).click()
+  await other.getByRole('button', { name: texts.lesson.back, exact: true }).click()
   await expect(other.locator('[data-phase="end"]')).toBeVisible()
   await other.context().close()
 })

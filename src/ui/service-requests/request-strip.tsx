@@ -6,6 +6,7 @@ import { textWidth } from '../design/text-width.ts'
 import { useSize } from '../design/use-size.ts'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { useMode } from '../store/mode.ts'
+import { useTakesTurns } from '../store/turn.ts'
 import { followed, useView } from '../store/view.ts'
 import type { Cause } from './causes.ts'
 import { changeIn, nameCauses } from './causes.ts'
@@ -13,6 +14,7 @@ import { isOfDocker } from './entrances.ts'
 import type { RequestBar } from './request-bars.ts'
 import { requestBars } from './request-bars.ts'
 import { RequestChart, RequestTotal, totalsOf } from './request-chart.tsx'
+import { useTaskStart } from './task-start.ts'
 
 /** A young story leaves room for its next seconds. */
 const MIN_SECONDS = 40
@@ -24,8 +26,12 @@ const MIN_BELOW = 0.4
 
 export function RequestStrip({ isLow = false }: { readonly isLow?: boolean }) {
   const isLab = useMode(({ lab }) => lab)
+  // A task has the time bar only in front of a class.
+  const isAlone = useTakesTurns()
   const hasRequests = useView(
-    (view) => followed(view) !== null && Object.keys(view.views.serviceRequests?.services ?? {}).length > 0,
+    (view) =>
+      (followed(view) !== null || (isAlone && view.lesson?.challenge != null)) &&
+      Object.keys(view.views.serviceRequests?.services ?? {}).length > 0,
   )
   return hasRequests && !isLab ? <Strip isLow={isLow} /> : null
 }
@@ -38,10 +44,12 @@ function Strip({ isLow }: { readonly isLow: boolean }) {
   const services = Object.entries(useView(({ views }) => views.serviceRequests?.services) ?? {})
   const now = useView(({ clock }) => Math.ceil(clock.now / 1_000_000))
   const letter = useMode(({ present }) => (present ? 16 : 13))
-  const from = Math.min(
+  const since = useTaskStart()
+  const first = Math.min(
     now,
     ...services.flatMap(([, { whole }]) => (whole.columns.length > 0 ? whole.from : [])),
   )
+  const from = Math.max(since, first)
   const seconds = Math.max(MIN_SECONDS, (now - from) * 1.03)
   const length = Math.max(
     (MIN_BAR * seconds) / Math.max(1, width),
@@ -52,7 +60,7 @@ function Strip({ isLow }: { readonly isLow: boolean }) {
     const own = services.filter(([name]) => isOfDocker({ stage }, name) === isDocker)
     const bars = requestBars(
       own.map(([, { whole }]) => whole),
-      0,
+      since,
       length,
     )
     return own.length === 0 ? [] : [{ name: texts.entrances[isDocker ? 'docker' : 'cluster'], bars }]
