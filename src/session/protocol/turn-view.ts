@@ -37,7 +37,8 @@ export interface TurnView {
   readonly missed: {
     /** True if it was the lesson's way, and more of that way follows. */
     readonly isOnTheWay: boolean
-    readonly isChange: boolean
+    /** True if it was the line or the switch that the page showed. */
+    readonly wasUsual: boolean
   } | null
   /** True if the learner has changed the cluster in a way that the turn didn't ask for. */
   readonly hasStrayed: boolean

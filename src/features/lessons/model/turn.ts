@@ -90,15 +90,17 @@ export class Turn {
     this.challenge.grade(session.branch)
     if (isChange) this.simulate(EFFECT_MICROS, () => this.isReached)
     session.goTo(session.branch.head)
-    if (isUsual && 'line' in action && output.exitCode === 0) this.typed++
+    const hasFailed = (output.exitCode ?? 0) !== 0
+    // If the lesson's own line fails, an earlier one has gone wrong, such as an edit.
+    if (isUsual && 'line' in action) this.typed = hasFailed ? 0 : this.typed + 1
     this.switches = this.switches.filter((one) => !isSameSwitch(one.action, action))
-    const isLeft = this.switches.length > 0 || this.typed < this.lines.length
+    const isLeft = !hasFailed && (this.switches.length > 0 || this.typed < this.lines.length)
     const answersProgram = 'line' in action && action.files !== undefined
     if (this.isReached) {
       const usual = isUsual || this.typed === this.lines.length ? null : (this.lines.at(-1) ?? null)
       this.taken = { usual, command: this.isScripted ? null : this.lastCommand(), hasUndone: this.hasStrayed }
     } else {
-      this.missed = { isOnTheWay: (isUsual || (answersProgram && !isChange)) && isLeft, isChange }
+      this.missed = { isOnTheWay: (isUsual || (answersProgram && !isChange)) && isLeft, wasUsual: isUsual }
       this.hasStrayed ||= isChange && !this.missed.isOnTheWay
     }
     return output

@@ -13,6 +13,7 @@ const pod = (more: string): string => `apiVersion: v1\nkind: Pod\nmetadata: {nam
 const FILES = {
   'pod.yaml': pod('containers: [{name: a, image: nginx}]'),
   'version.yaml': 'apiVersion: v1\nkind: Deployment\nmetadata: {name: a}\n',
+  'colon.yaml': 'apiVersion: v1\nkind:Pod\nmetadata: {name: a}\n',
   'field.yaml': pod('container: [{name: a, image: nginx}]'),
 }
 
@@ -356,6 +357,7 @@ const ROWS: Readonly<Record<string, readonly Row[]>> = {
   ],
   'no-file-given': [['kubectl apply', 'kubectl apply -f pod.yaml']],
   'wrong-version': [['kubectl apply -f version.yaml', 'kubectl explain deployment']],
+  'tight-colon': [['kubectl apply -f colon.yaml', 'nano colon.yaml']],
   'wrong-field': [['kubectl apply -f field.yaml', 'kubectl explain pod.spec']],
   'wrong-value': [
     [
@@ -387,7 +389,9 @@ test.each(sampled(cases, 3))('$name: $typed', ({ name, typed, offered }) => {
     seek(session, { at: base })
     run(named(typed), FILES, true)
     // Shells and open ports keep running.
-    expect(run(line, {}, false), line).toBe(/ -it | port-forward | -w$|^ssh node-\d$/.test(line) ? null : 0)
+    expect(run(line, {}, false), line).toBe(
+      / -it | port-forward | -w$|^ssh node-\d$|^nano /.test(line) ? null : 0,
+    )
   }
 })
 

@@ -209,5 +209,31 @@ const wrongValue: CommandHint = {
   },
 }
 
+/** `replicas:3`. The parser misses a colon that is plainly there. */
+const tightColon: CommandHint = {
+  name: 'tight-colon',
+  answer: /could not find expected ':'/,
+  find({ kubectl }, _cluster, answer) {
+    const file = kubectl?.flags.find(({ spec }) => spec?.name === 'filename')?.value
+    if (answer === '' || file == null) return null
+    return corrected(
+      text(
+        'A key needs a colon, and a space after it: `replicas: 3`. Look at that line and the one above.',
+        '字段名后面要有半角冒号，冒号后面要有空格，比如 `replicas: 3`。看看报错的那一行和它的上一行。',
+      ),
+      text('Without the space, YAML reads it all as one word.', '没有空格，YAML 会把它们读成一个词。'),
+      `nano ${file}`,
+      text('Open the file', '打开文件'),
+    )
+  },
+}
+
 export const FILES: readonly CommandHint[] = [onlyFiles]
-export const MANIFESTS: readonly CommandHint[] = [noFile, noFileGiven, wrongVersion, wrongField, wrongValue]
+export const MANIFESTS: readonly CommandHint[] = [
+  noFile,
+  noFileGiven,
+  wrongVersion,
+  wrongField,
+  wrongValue,
+  tightColon,
+]

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { blankOf, firstDifference, isTypedOver, tilesFor, valueIn, withoutLastWord } from './guide.ts'
+import { blankOf, isTypedOver, mistakeIn, tilesFor, valueIn, withoutLastWord } from './guide.ts'
 
 const line = 'kubectl scale deployment shop3 --replicas=3'
 
@@ -31,10 +31,16 @@ test('the tiles always hold the next word, and lead to the whole line', () => {
 
 test('a whole line that is typed into another one replaces it', () => {
   expect(isTypedOver('kubectl scale kubectlshop', 'kubectl scale shop')).toBe(true)
+  expect(isTypedOver('kubectl get podkubectl', 'kubectl get podz')).toBe(true)
+  expect(isTypedOver('kubectl get pods', 'kubectl get pods')).toBe(false)
   expect(isTypedOver('kubectl', '')).toBe(false)
   expect(isTypedOver('kubectl get pods; kubectl', 'kubectl get pods')).toBe(false)
 })
 
-test('the caret goes to the mistake', () => {
-  expect(firstDifference('kubectl scale shop', 'kubectl scale deployment shop')).toBe('kubectl scale '.length)
+test.each([
+  ['kubectl scale shop', 'kubectl scale deployment shop', [14, 14]],
+  ['kubectl scale a --replicas=３', 'kubectl scale a --replicas=3', [27, 28]],
+  ['kubectl gett pods', 'kubectl get pods', [11, 12]],
+])('the mistake in %s is selected', (typed, meant, range) => {
+  expect(mistakeIn(typed, meant)).toEqual(range)
 })

@@ -41,16 +41,20 @@ export function valueIn({ before, after }: Blank, draft: string): string | null 
 
 /** True if the learner has begun to type a whole line into one that stood there: `kubectl scale kubectl shop`. */
 export function isTypedOver(draft: string, stood: string): boolean {
-  return [...draft.matchAll(new RegExp(FIRST_WORD, 'g'))].some(
-    ({ index }) => stood !== '' && draft.slice(0, index) + draft.slice(index + FIRST_WORD.length) === stood,
-  )
+  return [...draft.matchAll(new RegExp(FIRST_WORD, 'g'))].some(({ index }) => {
+    const [before, after] = [draft.slice(0, index), draft.slice(index + FIRST_WORD.length)]
+    const isNew = draft !== FIRST_WORD && !stood.startsWith(before + FIRST_WORD)
+    return isNew && stood.startsWith(before) && stood.slice(index).endsWith(after)
+  })
 }
 
-/** The place of the first letter in which a typed line differs from the one that was meant. */
-export function firstDifference(typed: string, meant: string): number {
-  let at = 0
-  while (at < typed.length && typed[at] === meant[at]) at++
-  return at
+/** The part of a typed line that differs from the one that was meant: its start and its end. It is empty where something is missing. */
+export function mistakeIn(typed: string, meant: string): readonly [number, number] {
+  const most = Math.min(typed.length, meant.length)
+  let [start, same] = [0, 0]
+  while (start < most && typed[start] === meant[start]) start++
+  while (start + same < most && typed.at(-1 - same) === meant.at(-1 - same)) same++
+  return [start, typed.length - same]
 }
 
 /** Words that a learner may mix up. */

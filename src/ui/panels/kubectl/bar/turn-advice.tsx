@@ -1,5 +1,5 @@
-// One line of advice after an action that hasn't reached the turn's goal. A line that failed returns to the field, with the caret at
-// its mistake.
+// One line of advice after an action that hasn't reached the turn's goal. A line that failed returns to the field, with its
+// mistake selected, so that typing replaces it.
 
 import { useEffect } from 'react'
 import type { TurnView } from '../../../../session/protocol/turn-view.ts'
@@ -14,7 +14,7 @@ import { terminalField } from '../../../store/terminal-line.ts'
 import { useView } from '../../../store/view.ts'
 import { useHint } from '../command-hint.tsx'
 import { setDraft, useTyping } from '../terminal.ts'
-import { firstDifference } from './guide.ts'
+import { mistakeIn } from './guide.ts'
 import { useBarTexts } from './texts.ts'
 
 interface AdviceProps {
@@ -32,15 +32,17 @@ export function TurnAdvice({ turn: { missed, hasStrayed, line }, command, isLine
   const hint = useHint(command?.seq ?? 0)
   const hasFailed = command?.sign === SIGN && (command.exitCode ?? 0) !== 0
   const meant = hint?.lines[0]?.line
-  useReturnedLine(hasFailed ? command.line : null, meant ?? line ?? '')
+  useReturnedLine(hasFailed && missed?.wasUsual === false ? command.line : null, meant ?? line ?? '')
   if (hint === undefined || (hint === null && missed?.isOnTheWay === true && !hasStrayed)) return null
   const own = hasStrayed
     ? texts.strayed
-    : isLineShown && line !== null
-      ? texts.compare(line)
-      : hasFailed
-        ? texts.notYet
-        : texts.looking
+    : missed?.wasUsual === true
+      ? texts.notTheLine
+      : isLineShown && line !== null
+        ? texts.compare(line)
+        : hasFailed
+          ? texts.notYet
+          : texts.looking
   return (
     <div className="command-advice" role="status">
       <p>
@@ -63,10 +65,10 @@ function useReturnedLine(typed: string | null, meant: string): void {
   }, [typed])
   useEffect(() => {
     if (typed === null) return
-    const at = firstDifference(typed, meant)
+    const [start, end] = mistakeIn(typed, meant)
     window.requestAnimationFrame(() => {
       const field = terminalField()
-      if (field instanceof HTMLInputElement && field.value === typed) field.setSelectionRange(at, at)
+      if (field instanceof HTMLInputElement && field.value === typed) field.setSelectionRange(start, end)
     })
   }, [typed, meant])
 }
