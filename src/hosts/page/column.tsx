@@ -75,6 +75,8 @@ function Content() {
   const opened = useView((view) => view.opened)
   const inspector = panels.find(({ place }) => place === 'inspector')
   const challenge = useView((view) => view.lesson?.challenge)
+  // In a task, a click on a program asks for its buttons. Its tables would bury them.
+  const isFolded = useSelection(({ selected }) => selected?.kind === 'process') && challenge != null
   const practice = usePractice()
   const hasIncident = useHasIncident()
   const browsesPackets = useBrowsesPackets()
@@ -88,9 +90,16 @@ function Content() {
         <Suspense fallback={null}>
           <ActionRow />
         </Suspense>
-        <div className="column-look">
-          <PanelBody panel={inspector} />
-        </div>
+        {isFolded ? (
+          <details className="column-look">
+            <summary>{app.inspector}</summary>
+            <PanelBody panel={inspector} />
+          </details>
+        ) : (
+          <div className="column-look">
+            <PanelBody panel={inspector} />
+          </div>
+        )}
       </>
     )
   if (isEditing) return <LessonEditor />
