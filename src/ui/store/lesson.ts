@@ -20,16 +20,16 @@ export async function settleMotion(): Promise<void> {
 }
 
 /** The number of calls of `goOn` that the host has yet to answer. */
-let unanswered = 0
+export const useUnanswered = create<number>(() => 0)
 
 /** Shows the end of a motion, reveals an answer, or plays the next step. */
 export async function goOn(...given: CallArguments<'next'>): Promise<void> {
-  unanswered++
+  useUnanswered.setState((count) => count + 1)
   try {
     await call('next', ...given)
     await settleMotion()
   } finally {
-    unanswered--
+    useUnanswered.setState((count) => count - 1)
   }
 }
 
@@ -38,7 +38,7 @@ export async function goOn(...given: CallArguments<'next'>): Promise<void> {
  * means that step too, so it is dropped and not kept for the next one.
  */
 export function pressGoOn(): void {
-  if (unanswered === 0) void goOn()
+  if (useUnanswered.getState() === 0) void goOn()
 }
 
 /** Resolves when the motion has ended and the step's text is shown. */

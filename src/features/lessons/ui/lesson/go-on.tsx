@@ -6,7 +6,7 @@ import { CommandLine } from '../../../../ui/design/command-line.tsx'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
-import { goBack, pressGoOn, setAutoplay, useAutoplay } from '../../../../ui/store/lesson.ts'
+import { goBack, pressGoOn, setAutoplay, useAutoplay, useUnanswered } from '../../../../ui/store/lesson.ts'
 import { closeTerminal, useMode } from '../../../../ui/store/mode.ts'
 import { terminalLine } from '../../../../ui/store/terminal-line.ts'
 import { useTurn } from '../../../../ui/store/turn.ts'
@@ -14,6 +14,7 @@ import { useTurn } from '../../../../ui/store/turn.ts'
 export function GoOn({ lesson }: { readonly lesson: LessonView }) {
   const texts = useTexts().lesson
   const on = useAutoplay((state) => state.on)
+  const isBusy = useUnanswered((count) => count > 0)
   const turn = useTurn()
   const hasMenu = useMode(({ present, embed }) => !present && !embed)
   const press = (): void => {
@@ -27,6 +28,7 @@ export function GoOn({ lesson }: { readonly lesson: LessonView }) {
       {turn === null ? (
         <GoOnButton
           data-phase={lesson.phase}
+          aria-busy={isBusy}
           variant={lesson.phase === 'moving' ? 'muted' : 'primary'}
           onClick={press}
         >
