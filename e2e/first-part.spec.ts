@@ -122,6 +122,7 @@ test('a newcomer solves the first part', async ({ page }) => {
   await learner.followBlackButton(new RegExp(texts.incident.skip))
   await expect(column.getByRole('link', { name: /Next lesson/ })).toBeVisible()
 
+  await expect(column).toContainText('Part 1 is done')
   const { stops } = await page.evaluate(() => window.vitrine!.progress())
   expect(
     stops.filter(({ state }) => state !== 'untouched').map(({ part, state }) => `${part} ${state}`),

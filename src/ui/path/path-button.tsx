@@ -5,10 +5,14 @@ import type { ReactNode } from 'react'
 import type { ButtonLinkProps } from '../design/controls/button.tsx'
 import { ButtonLink } from '../design/controls/button.tsx'
 import { Sentence } from '../design/sentence.tsx'
+import { useTranslated } from '../i18n/use-texts.ts'
 import type { Activity } from './activity.ts'
 import { activityAfter, lessonAfter, nextActivity } from './activity.ts'
 import { parametersOf, usePathAddress } from './addresses.ts'
 import { useIsClass, useShownStop } from './here.ts'
+import type { Part } from './path.ts'
+import { partOf } from './path.ts'
+import { isPartDone } from './progress.ts'
 import { useProgress } from './progress-store.ts'
 import { usePathTexts } from './texts.ts'
 import { useActivityTitle } from './titles.ts'
@@ -85,5 +89,20 @@ export function NextStopButton(link: LinkProps) {
   const stop = useShownStop()
   const isClass = useIsClass()
   if (stop === undefined) return <ContinueButton {...link} />
-  return <PathButton activity={isClass ? lessonAfter(stop) : activityAfter(progress, stop)} {...link} />
+  return (
+    <>
+      {isClass || !isPartDone(progress, partOf(stop)) ? null : <PartDone part={partOf(stop)} />}
+      <PathButton activity={isClass ? lessonAfter(stop) : activityAfter(progress, stop)} {...link} />
+    </>
+  )
+}
+
+function PartDone({ part: { number, can } }: { readonly part: Part }) {
+  const texts = usePathTexts()
+  const translated = useTranslated()
+  return (
+    <p className="path-part-done" role="status">
+      <Sentence text={texts.partDone(number, translated(can))} />
+    </p>
+  )
 }
