@@ -116,7 +116,7 @@ const en = {
 }
 
 const zhCN: Texts<typeof en> = {
-  band: { wanted: '你要', counted: '它数到' },
+  band: { wanted: '期望', counted: '实际' },
   heartbeat: {
     last: (age) => `${age}前有心跳`,
     silent: (age) => `失联 ${age}`,

@@ -1,6 +1,6 @@
 # Ten commands that the learner types: start, list, inspect and delete a Pod, then deploy, expose, visit and scale a shop.
 name: first-commands
-title: { en: Your first commands, zh-CN: 你的第一批 kubectl 命令 }
+title: { en: Your first commands, zh-CN: kubectl 入门 }
 about:
   en: >-
     This cluster has three nodes, and one red Pod that a colleague left behind. You talk to a cluster with one program, **kubectl**.
@@ -236,7 +236,7 @@ chapters:
           en: |-
             The new line is a **Service**. It leads to the shop's Pods, whichever they are. Other Pods can now call it by its name, `shop`. Try that.
           zh-CN: |-
-            新出现的横条是 **Service**。不管 Pod 怎么换，它都通向小店。别的 Pod 现在用名字 `shop` 就能访问，试试看。
+            新出现的圆角框是 **Service**。不管 Pod 怎么换，它都通向小店。别的 Pod 现在用名字 `shop` 就能访问，试试看。
         look: [nodes]
         hops:
           - { type: request, from: kubectl, method: POST, resource: services }

@@ -332,7 +332,7 @@ chapters:
             right: true
             because:
               en: Visitors go straight to the nodes where the shop runs.
-              zh-CN: 访客直接到小店所在的节点。
+              zh-CN: 访客直接访问小店所在的节点。
     expect:
       - pods: { prefix: blog-, phase: Running, ready: true, count: 1 }
   - id: no-apiserver

@@ -116,7 +116,7 @@ chapters:
         text:
           en: |-
             The green line is that address. Kubernetes calls it a **Service**, and it was set up before. The three Pods take turns behind it. Visitors can't tell which one they got.
-          zh-CN: 绿色的横条就是这个地址，叫 **Service**，事先已经建好。访客只管访问它，后面的三个 Pod 轮流接待。
+          zh-CN: 连着三个 Pod 的绿线就是这个地址，叫 **Service**，事先已经建好。访客只管访问它，后面的三个 Pod 轮流接待。
         look: [docker-host, nodes]
         hops:
           - { type: traffic-request, from: kubectl }

@@ -26,7 +26,7 @@ export const incident: Texts<typeof english> = {
   answers: '有响应',
   silent: '没有响应',
   overWhen: '连续一分钟人人都买到，就算修好了。用什么办法都行。',
-  servedFor: '人人都买到，已持续',
+  servedFor: '已连续正常',
   ofMinute: (seconds) => `${seconds} / 60 秒`,
   skip: '跳过这一分钟',
   hint: '提示',
