@@ -81,8 +81,8 @@ test('a phone opens it by its address, and shows the current step', async ({ ope
 test('is exported whole, as a drawing with real text', async ({ open }) => {
   const vitrine = await open({ query: { step: '13.3' } })
   const { page, texts } = vitrine
-  await showSequence(vitrine)
   await vitrine.toLab()
+  await showSequence(vitrine)
   await vitrine.fromMenu(texts.app.share)
   const [file] = await Promise.all([
     page.waitForEvent('download'),

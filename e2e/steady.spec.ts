@@ -235,7 +235,7 @@ for (const [picture, scenario] of [
 ] as const)
   test(`clients in the ${picture} move only while a lesson's step moves`, async ({ page, open }) => {
     await page.emulateMedia({ reducedMotion: 'no-preference' })
-    await open({ query: { scenario } })
+    const { goOn } = await open({ query: { scenario } })
     const clients = page.locator('.walking-clients i')
     const places = () => clients.evaluateAll((all) => all.map((one) => one.outerHTML))
     await expect(clients.first()).toBeAttached()
@@ -243,7 +243,7 @@ for (const [picture, scenario] of [
     const still = await places()
     await page.waitForTimeout(500)
     expect(await places()).toEqual(still)
-    await page.locator('.go-on-button').click()
+    await goOn.click()
     await expect.poll(places).not.toEqual(still)
   })
 

@@ -139,7 +139,7 @@ function Page() {
   const hasDock = !embed && !isPractising && bar === null && (isLab || isOwnWay || typing)
   const hasTimeline = isLab || (isAway && bar === null)
   const hasTurns = useView(({ lesson }) => lesson?.turns === 'some' && !lesson.away)
-  const keepsRoom = useTakesTurns() && hasTurns && !hasDock
+  const keepsRoom = useTakesTurns() && hasTurns && !hasDock && shown !== 'sequence'
   useDocumentAttributes()
   useKeys()
   useAutoplayEnds()
