@@ -10,7 +10,11 @@ const solved = (...ids: readonly string[]): Progress => ({
   ...ids.reduce((progress, id) => withSolved(progress, stop(id), false), NO_PROGRESS),
   last: ids.at(-1) ?? null,
 })
-const watched = (id: string): Progress => ({ ...NO_PROGRESS, last: id, lessons: { [id]: { at: 'opening', done: true } } })
+const watched = (id: string): Progress => ({
+  ...NO_PROGRESS,
+  last: id,
+  lessons: { [id]: { at: 'opening', done: true } },
+})
 const tried = { ...NO_PROGRESS, last: 'dns', bestTries: { dns: { measure: 'lost', value: 4, distance: 4 } } }
 
 test.each<[string, Progress, string]>([
@@ -39,5 +43,9 @@ test('a part opens with the three newest questions of earlier parts', () => {
   const missed = ['who-is-who/a', 'pod-inside/b', 'pod-inside/c', 'gone/d', 'why-kubernetes/e', 'broken/f']
   const before = (id: string, progress = NO_PROGRESS) => questionsBefore({ ...progress, missed }, stop(id))
   expect(before('service-requests')).toEqual(['pod-inside/b', 'pod-inside/c', 'why-kubernetes/e'])
-  expect([before('why-kubernetes'), before('broken'), before('service-requests', watched('service-requests'))]).toEqual([[], [], []])
+  expect([
+    before('why-kubernetes'),
+    before('broken'),
+    before('service-requests', watched('service-requests')),
+  ]).toEqual([[], [], []])
 })

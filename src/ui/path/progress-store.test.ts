@@ -32,7 +32,10 @@ const solve = (id: string) => (progress: Progress) => withSolved(progress, stopN
 
 test('the store takes over what the three earlier ones hold', async () => {
   const lessons = { dns: { at: 'opening', done: true }, probes: { at: 'ready', done: false } }
-  storage.set(KEY, JSON.stringify({ lessons, last: 'probes', won: ['five-copies', 'limits.experiment', 'spy'] }))
+  storage.set(
+    KEY,
+    JSON.stringify({ lessons, last: 'probes', won: ['five-copies', 'limits.experiment', 'spy'] }),
+  )
   storage.set('vitrine.exercises', '["practice/first-steps/first-page", "opened:mine/one"]')
   storage.set('vitrine.nights', '[[1, 2, true], [2, 5, false]]')
   const progress = (await openTab()).currentProgress()
@@ -55,18 +58,30 @@ test('two tabs keep each other’s changes', async () => {
   expect(touched(other.currentProgress())).toEqual(['probes solved', 'drain solved', 'dns solved'])
 })
 
-test.each(['', '{"won": ["five', '[1, 2]', 'null'])('a store that is damaged to %j loses nothing', async (damaged) => {
-  const tab = await openTab()
-  tab.changeProgress(solve('dns'))
-  storage.set(KEY, damaged)
-  const later = await openTab()
-  later.changeProgress(solve('probes'))
-  expect(touched((await openTab()).currentProgress())).toEqual(['probes solved', 'dns solved'])
-})
+test.each(['', '{"won": ["five', '[1, 2]', 'null'])(
+  'a store that is damaged to %j loses nothing',
+  async (damaged) => {
+    const tab = await openTab()
+    tab.changeProgress(solve('dns'))
+    storage.set(KEY, damaged)
+    const later = await openTab()
+    later.changeProgress(solve('probes'))
+    expect(touched((await openTab()).currentProgress())).toEqual(['probes solved', 'dns solved'])
+  },
+)
 
 test('an invalid entry leaves all others alone', async () => {
   const lessons = { '<b>': { at: 'x', done: true }, dns: { at: 6, done: true }, probes: 7 }
-  storage.set(KEY, JSON.stringify({ lessons, won: [3, 'five-copies'], exercises: {}, incidents: [[1], [1, 1, true]], bestTries: { dns: {} } }))
+  storage.set(
+    KEY,
+    JSON.stringify({
+      lessons,
+      won: [3, 'five-copies'],
+      exercises: {},
+      incidents: [[1], [1, 1, true]],
+      bestTries: { dns: {} },
+    }),
+  )
   expect((await openTab()).currentProgress()).toEqual({
     ...NO_PROGRESS,
     lessons: { dns: { at: '', done: true } },

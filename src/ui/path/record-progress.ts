@@ -25,7 +25,8 @@ export function recordProgress(): void {
     if (earlier.lesson === lesson && earlier.scenario === scenario) return
     const before = earlier.scenario?.name === scenario.name ? earlier.lesson : null
     // A turn has the id of its step's milestone.
-    const ids = lesson.challenge === null ? scenario.steps[lesson.step - 1]?.milestones : [lesson.challenge.id]
+    const ids =
+      lesson.challenge === null ? scenario.steps[lesson.step - 1]?.milestones : [lesson.challenge.id]
     const sawAnswer = ids?.some((id) => answered.has(id)) === true
     changeProgress((progress) => withLessonChange(progress, { scenario, lesson, before, sawAnswer }))
   })

@@ -78,7 +78,9 @@ function OnPath({ scenario, stop }: StopProps) {
         {isSolved ? <Extras scenario={scenario} heading={texts.moreTasks} /> : null}
       </ReadingScroll>
       <GoOnFooter>
-        {next?.stop !== stop ? (<PathButton activity={next} />) : next.kind === 'experiment' ? (
+        {next?.stop !== stop ? (
+          <PathButton activity={next} />
+        ) : next.kind === 'experiment' ? (
           <ExperimentGoal stop={stop} />
         ) : (
           <TaskGoal stop={stop} />
