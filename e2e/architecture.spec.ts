@@ -256,7 +256,7 @@ test('in front of a class, the clicker steps through what a dead node leads to, 
 const ROOMS = [
   { name: 'a laptop', size: LAPTOP, minPixels: 12, query: {} },
   {
-    name: 'the lab’s 954 × 402',
+    name: 'the lab’s 954 × 440',
     size: LAPTOP,
     minPixels: 12,
     query: { scenario: 'lab', view: 'architecture' },
@@ -287,7 +287,7 @@ for (const { name, size, minPixels, query, masters, language } of sampled(LAYOUT
     if ('scenario' in query)
       await expect
         .poll(() => page.locator('.architecture').boundingBox())
-        .toMatchObject({ width: 954, height: 402 })
+        .toMatchObject({ width: 954, height: 440 })
     await isSettled(page)
     await look('at first')
     if ('scenario' in query)

@@ -33,7 +33,7 @@ test('picture, time bar, terminal and tool share the room, and none covers anoth
   const { picture, timeBar, terminal, tool } = partsOf(vitrine)
   await vitrine.openShop(1)
   await vitrine.kubectl('kubectl get pods -A')
-  expect(await boxOf(picture)).toMatchObject({ width: 954, height: 402 })
+  expect(await boxOf(picture)).toMatchObject({ width: 954, height: 440 })
   await expectApart(picture, timeBar, terminal)
   expect(await hiddenNames(vitrine)).toEqual([])
 

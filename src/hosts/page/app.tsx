@@ -29,7 +29,7 @@ import { ClickerButton, Column, CreationPanel, PastNotice } from './column.tsx'
 import { ArchitectureView, loadApplication } from './diagram-views.ts'
 import { Dialog } from './dialog-panel.tsx'
 import { Failure, HostFailed, PageFailed } from './failure.tsx'
-import { Header } from './header.tsx'
+import { Header, LabBar } from './header.tsx'
 import { LastCommand } from './last-command.tsx'
 import { DropLayer, OwnFilesScreen } from './own-files-parts.ts'
 import { Transcript } from './transcript.tsx'
@@ -39,7 +39,6 @@ const IncidentScene = lazy(() =>
     default: module.IncidentScene,
   })),
 )
-const LabBar = loadable(async () => (await import('./lab-bar.tsx')).LabBar)
 const LeavePresent = loadable(async () => (await import('./leave-present.tsx')).LeavePresent)
 const loadTimeline = () => import('../../ui/timeline/timeline.tsx')
 const loadDock = () => import('./dock.tsx')
@@ -172,13 +171,6 @@ function Page() {
         data-tools={isLab || isPractising || (typing && bar === null)}
         data-practice={isPractising ? (hasMap ? 'map' : 'terminal') : undefined}
       >
-        {opened && isLab && !embed && !present && draft === null ? (
-          <div className="lab-bar">
-            <Suspense fallback={null}>
-              <LabBar />
-            </Suspense>
-          </div>
-        ) : null}
         <div className="stage-place">
           {embed || present ? <Title /> : null}
           <Suspense fallback={null}>

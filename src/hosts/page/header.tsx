@@ -4,6 +4,7 @@ import { Suspense } from 'react'
 import { useEditorEntry } from '../../features/authoring/ui/use-editor-entry.ts'
 import { isTaskOfExam } from '../../features/practice/ui/exercise/quiet.ts'
 import { useQuietViews } from '../../features/practice/ui/exercise/use-quiet-views.ts'
+import { loadable } from '../../ui/design/loadable.tsx'
 import { PageHeader } from '../../ui/header/page-header.tsx'
 import { usePresentEntry, useViewSection } from '../../ui/header/shared-entries.ts'
 import { useTexts, useTranslated } from '../../ui/i18n/use-texts.ts'
@@ -13,6 +14,8 @@ import { openDialog, setLab, useMode } from '../../ui/store/mode.ts'
 import { useIsLab } from '../../ui/store/use-is-lab.ts'
 import { followed, useView } from '../../ui/store/view.ts'
 import { PracticeHeader } from './practice-parts.ts'
+
+export const LabBar = loadable(async () => (await import('./lab-bar.tsx')).LabBar)
 
 /** The task of an exam has no way out: the exam's own header stands above it. */
 export function Header() {
@@ -31,7 +34,7 @@ export function Header() {
 function ClusterHeader() {
   const { app: texts, lesson: lessonTexts } = useTexts()
   const translated = useTranslated()
-  const { attached, draft, dropScreen, experiment } = useMode()
+  const { attached, present: isPresenting, draft, dropScreen, experiment } = useMode()
   const scenario = useView((view) => (dropScreen ? null : view.scenario))
   const teaches = useView(({ lesson }) => lesson !== null)
   const canPlay = useView((view) => (followed(view)?.phase ?? 'end') !== 'end')
@@ -59,6 +62,13 @@ function ClusterHeader() {
       showLab={isInLab ? () => document.getElementById('stage')?.focus() : undefined}
     >
       <h1>{isEditing ? texts.editingLesson : translated(scenario.title)}</h1>
+      {isLab && !isEditing && !isPresenting ? (
+        <div className="lab-bar">
+          <Suspense fallback={null}>
+            <LabBar />
+          </Suspense>
+        </div>
+      ) : null}
     </PageHeader>
   )
 }

@@ -1,4 +1,5 @@
-// The row above the lab's picture: the tabs of the views, and the size of the cluster.
+// What the lab adds to the header: the tabs of the views, and the size of the cluster. A row of their own would take the height that
+// the figure needs on a laptop.
 
 import { lazy, Suspense } from 'react'
 import { ViewTabs } from '../../ui/header/view-tabs.tsx'
