@@ -140,13 +140,25 @@ const ready = (status: string) => ({ type: 'Ready', status })
 test.each([
   [
     'pods',
-    { metadata: {}, spec: { nodeName: 'n' }, status: { phase: 'Running', conditions: [ready('True')] } },
-    { phase: 'Running', ready: 'True', scheduled: '', waiting: '', node: 'n', deleting: 'false' },
+    {
+      metadata: {},
+      spec: { nodeName: 'n', containers: [{ image: 'a:1' }, { image: 'b' }] },
+      status: { phase: 'Running', conditions: [ready('True')] },
+    },
+    {
+      phase: 'Running',
+      ready: 'True',
+      scheduled: '',
+      waiting: '',
+      node: 'n',
+      images: 'a:1 b',
+      deleting: 'false',
+    },
   ],
   [
     'pods',
     { metadata: { deletionTimestamp: 'now' }, spec: {}, status: {} },
-    { phase: '', ready: '', scheduled: '', waiting: '', node: '', deleting: 'true' },
+    { phase: '', ready: '', scheduled: '', waiting: '', node: '', images: '', deleting: 'true' },
   ],
   [
     'nodes',
@@ -155,9 +167,13 @@ test.each([
   ],
   [
     'deployments',
-    { spec: { replicas: 3 }, status: { replicas: 4, updatedReplicas: 1, readyReplicas: 3 } },
+    {
+      spec: { replicas: 3, template: { spec: { containers: [{ image: 'a:2' }] } } },
+      status: { replicas: 4, updatedReplicas: 1, readyReplicas: 3 },
+    },
     {
       wanted: '3',
+      images: 'a:2',
       replicas: '4',
       updatedReplicas: '1',
       readyReplicas: '3',
@@ -167,7 +183,8 @@ test.each([
       collisionCount: '0',
     },
   ],
-  ['configmaps', { data: {} }, {}],
+  ['configmaps', { data: { b: '2', a: '1' } }, { data: 'a=1 b=2' }],
+  ['secrets', { data: { a: 'MQ==' } }, {}],
 ])('what a stored object of %s says', (resource, stored, facts) => {
   expect(objectFacts(resource, stored)).toEqual(facts)
 })
