@@ -12,7 +12,7 @@ export interface Blank {
 }
 
 export interface Guide {
-  /** Differs for each turn, task and line, so that the field begins anew. */
+  /** Differs for each turn, task and line, so that the field is reset. */
   readonly key: string
   readonly line: string
   /** True if the line is shown in grey. */
