@@ -6,7 +6,7 @@ import { PanelBody } from '../../ui/panels/shared/panel-body.tsx'
 import { useTakesTurns } from '../../ui/store/turn.ts'
 import { useView } from '../../ui/store/view.ts'
 
-/** `turn`: the bar comes for one turn. `typed`: it stays for a whole lesson. Null: the lesson has no bar now. */
+/** `turn`: the bar comes for one turn. `typed`: it stays for a whole lesson. `task`: it stays for a task. Null: there is none. */
 export function useLessonBar(): 'turn' | 'typed' | 'task' | null {
   const takesTurns = useTakesTurns()
   return useView(({ lesson }) => {
