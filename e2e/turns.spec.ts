@@ -61,16 +61,21 @@ test('an input method keeps its Enter, and full-width signs get advice', async (
 test('a blank takes its value, and the switches stand on the picture', async ({ page, open }) => {
   const vitrine = await open({ query: { scenario: 'why-kubernetes' } })
   const { line, column } = vitrine
-  await vitrine.goOn.click()
+  // The page ignores a click on a label that has just changed under a resting pointer, so this test goes on by key.
+  const goOn = async (): Promise<void> => {
+    await expect(vitrine.goOn).toHaveAttribute('aria-busy', 'false')
+    await page.keyboard.press('PageDown')
+  }
+  await goOn()
   await expect(line).toHaveValue(/--replicas=_$/)
   await page.keyboard.press('Space')
   await page.keyboard.press('Enter')
   await expect(page.locator('.command-advice')).toContainText('blank')
   await page.keyboard.type('3\n')
   await expect(column.getByRole('article')).toContainText('a machine for each copy')
-  await vitrine.goOn.click()
+  await goOn()
   await expect(column.getByRole('article')).toContainText('One address')
-  await vitrine.goOn.click()
+  await goOn()
   await vitrine.switchOf('node-1').click()
   await page.keyboard.press('Space')
   await expect(page.getByRole('button', { name: 'Cut the power to docker-host' })).toBeFocused()
