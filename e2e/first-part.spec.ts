@@ -1,4 +1,4 @@
-// The path's first part, from an empty browser, by its black button and by real keys alone.
+// The path's first part, from an empty browser, by its black button: once by real keys alone, and once on a phone.
 
 import type { Locator, Page } from '@playwright/test'
 import { expect, test, VitrinePage } from './vitrine-page.ts'
@@ -11,7 +11,7 @@ const EDITS = [
 ] as const
 
 class Learner extends VitrinePage {
-  private edits = 0
+  protected edits = 0
 
   constructor(page: Page) {
     super(page, 'en')
@@ -25,6 +25,25 @@ class Learner extends VitrinePage {
       await this.page.keyboard.press('Shift+Tab')
     await expect(control).toBeFocused()
     await this.page.keyboard.press('Enter')
+  }
+
+  /** Runs a line that the page doesn't show. With a blank in the line, `text` is its value. */
+  async run(text: string): Promise<void> {
+    await this.line.pressSequentially(`${text}\n`)
+  }
+
+  async check(): Promise<void> {
+    await this.page.keyboard.press('Control+Enter')
+  }
+
+  async stop(process: Locator): Promise<void> {
+    await expect(this.line).toBeFocused()
+    await process.press('Alt+k')
+  }
+
+  async start(process: Locator): Promise<void> {
+    await process.press('Shift+F10')
+    await this.page.getByRole('menuitem', { name: /^Start/ }).press('Enter')
   }
 
   async followBlackButton(name: RegExp): Promise<void> {
@@ -53,7 +72,7 @@ class Learner extends VitrinePage {
     }
   }
 
-  private async act(): Promise<void> {
+  protected async act(): Promise<void> {
     const { page } = this
     const bar = page.locator('.command-bar[data-due="true"]')
     if (!(await bar.isVisible())) return this.press(this.goOn)
@@ -76,19 +95,87 @@ class Learner extends VitrinePage {
   }
 }
 
-test('a newcomer solves the first part', async ({ page }) => {
-  test.slow()
+/** Touches the screen, and uses the keys only for text, as a phone's keyboard would. */
+class PhoneLearner extends Learner {
+  /** The page ignores the second tap of a double tap, and no person is as quick as this test. So it taps until a click arrives. */
+  override async press(control: Locator): Promise<void> {
+    await expect(control).not.toHaveAttribute('aria-busy', 'true')
+    const click = await this.page.evaluateHandle(() => {
+      const seen = { hasArrived: false }
+      document.body.addEventListener('click', () => Object.assign(seen, { hasArrived: true }), {
+        capture: true,
+        once: true,
+      })
+      return seen
+    })
+    // A link ends the page, and the handle with it.
+    do await control.tap()
+    while (!(await click.evaluate(({ hasArrived }) => hasArrived).catch(() => true)))
+  }
+
+  override async run(text: string): Promise<void> {
+    await this.line.tap()
+    await this.page.keyboard.insertText(text)
+    await this.tapButton('Run')
+  }
+
+  override async check(): Promise<void> {
+    await this.tapButton(/^Check/)
+  }
+
+  override async stop(process: Locator): Promise<void> {
+    await this.chooseFor(process, /^Stop/)
+  }
+
+  override async start(process: Locator): Promise<void> {
+    await this.chooseFor(process, /^Start/)
+  }
+
+  protected override async act(): Promise<void> {
+    const { page } = this
+    const bar = page.locator('.command-bar[data-due="true"]')
+    if (!(await bar.isVisible())) return this.press(this.goOn)
+    if (await bar.locator('.switch-callout').isVisible()) return this.press(bar.locator('.switch-callout'))
+    const show = bar.getByRole('button', { name: 'Show the line' })
+    if (await show.isVisible()) await this.press(show)
+    const line = (await bar.locator('.command-letters i').textContent()) ?? ''
+    for (const name of line.split(' ')) await this.press(bar.getByRole('button', { name, exact: true }))
+    await this.tapButton('Run')
+    if (!/^nano | edit /.test(line)) return
+    await expect(page.locator('[data-editor] textarea')).toBeFocused()
+    for (const key of EDITS[this.edits++] ?? []) await page.keyboard.press(key)
+    await this.tapButton(this.texts.kubectl.saveAndClose)
+  }
+
+  private async tapButton(name: string | RegExp): Promise<void> {
+    await this.press(this.page.getByRole('button', { name, exact: true }))
+  }
+
+  /** A finger that rests on a thing opens its menu. */
+  private async chooseFor(thing: Locator, name: RegExp): Promise<void> {
+    await thing.scrollIntoViewIfNeeded()
+    const { x, y, width, height } = (await thing.boundingBox())!
+    const browser = await this.page.context().newCDPSession(this.page)
+    const touchPoints = [{ x: x + width / 2, y: y + height / 2 }]
+    await browser.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints })
+    const item = this.page.getByRole('menuitem', { name }).first()
+    await expect(item).toBeVisible()
+    await browser.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
+    await this.press(item)
+  }
+}
+
+async function solveFirstPart(learner: Learner): Promise<void> {
+  const { page, column, line, texts } = learner
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto('./?lang=en')
-  const learner = new Learner(page)
-  const { column, line, texts } = learner
   const solved = column.locator('[data-outcome="reached"]')
 
   await learner.followBlackButton(/Start here/)
   await learner.takeLesson('Docker works. Why Kubernetes?')
   await learner.followBlackButton(/five copies/)
   await expect(line).toHaveValue(/=_$/)
-  await page.keyboard.type('5\n')
+  await learner.run('5')
   await expect(solved).toBeVisible({ timeout: 60_000 })
 
   await learner.followBlackButton(/Next lesson/)
@@ -96,9 +183,9 @@ test('a newcomer solves the first part', async ({ page }) => {
 
   await learner.followBlackButton(/an exercise/)
   await expect(line).toBeVisible()
-  await page.keyboard.type('kubectl run page --image=nginx -n shop\n')
+  await learner.run('kubectl run page --image=nginx -n shop')
   await expect(page.getByRole('log').first()).toContainText('pod/page created')
-  await page.keyboard.press('Control+Enter')
+  await learner.check()
 
   await learner.followBlackButton(/Next lesson/)
   await learner.takeLesson('Write it down: YAML')
@@ -107,17 +194,15 @@ test('a newcomer solves the first part', async ({ page }) => {
   await learner.takeLesson('Who does what in a cluster?')
   await learner.followBlackButton(/Delete a Pod/)
   const controllers = learner.stage.locator('[data-stage-item="process kube-controller-manager-1"]')
-  await expect(line).toBeFocused()
-  await controllers.press('Alt+k')
-  await line.pressSequentially('kubectl delete pod -l app=shop\n')
+  await learner.stop(controllers)
+  await learner.run('kubectl delete pod -l app=shop')
   await expect(column.locator('[data-held="true"]')).toHaveCount(2, { timeout: 60_000 })
-  await controllers.press('Shift+F10')
-  await page.getByRole('menuitem', { name: /^Start/ }).press('Enter')
+  await learner.start(controllers)
   await expect(solved).toBeVisible({ timeout: 90_000 })
 
   await learner.followBlackButton(/night/)
   await expect(column).toContainText(texts.incident.fails(1, 1, 'shop'), { timeout: 60_000 })
-  await page.keyboard.type('kubectl -n shop scale deployment shop --replicas=6\n')
+  await learner.run('kubectl -n shop scale deployment shop --replicas=6')
   await expect(column.getByRole('button', { name: texts.incident.skip })).toBeVisible({ timeout: 60_000 })
   await learner.followBlackButton(new RegExp(texts.incident.skip))
   await expect(column.getByRole('link', { name: /Next lesson/ })).toBeVisible()
@@ -127,4 +212,18 @@ test('a newcomer solves the first part', async ({ page }) => {
   expect(
     stops.filter(({ state }) => state !== 'untouched').map(({ part, state }) => `${part} ${state}`),
   ).toEqual(Array.from({ length: 6 }, () => '1 solved'))
+}
+
+test('a newcomer solves the first part', async ({ page }) => {
+  test.slow()
+  await solveFirstPart(new Learner(page))
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+
+  test('a newcomer solves the first part', async ({ page }) => {
+    test.slow()
+    await solveFirstPart(new PhoneLearner(page))
+  })
 })

@@ -95,26 +95,6 @@ test('a class and an embedded page have no turns', async ({ page, open }) => {
   }
 })
 
-test('a phone builds every line of the first commands from tiles', async ({ page, open }) => {
-  await page.setViewportSize({ width: 390, height: 844 })
-  const { column } = await open({ query: { scenario: 'first-commands' } })
-  const tiles = page.getByRole('group', { name: 'The next word' })
-  for (let step = 1; step <= 10; step++) {
-    await expect(column).toContainText(`${step} of 11`)
-    const words =
-      step < 10
-        ? await page.locator('.command-letters i').textContent()
-        : 'kubectl scale deployment shop --replicas=3'
-    for (const word of words?.split(' ') ?? []) {
-      const tile = tiles.getByRole('button', { name: word, exact: true })
-      await expect(tile).toBeInViewport({ ratio: 1 })
-      await tile.click()
-    }
-    await page.getByRole('button', { name: 'Run', exact: true }).click()
-  }
-  await expect(column).toContainText('11 of 11')
-})
-
 for (const { name, steps } of sampled(
   lessons,
   33,
