@@ -1,4 +1,4 @@
-// The handlers of the apiserver that few clients need: its metrics, its proxy, versions of custom objects, and the work for the
+// The handlers of the apiserver that few clients need: its metrics, its OpenAPI documents, its proxy, versions of custom objects, and the work for the
 // kinds in `kinds/extra-kinds.ts`. The host loads them (`extra-handlers/index.ts`) together with `lazy-rules.ts`.
 
 import { lazyPart } from '../../kernel/lazy-code.ts'
@@ -11,9 +11,16 @@ import type { GroupVersion } from './kinds/api-service.ts'
 import type { ResourceCall } from './requests/request.ts'
 import type { ServedKind } from './served-kinds/served-kinds.ts'
 import type { ServerState } from './server-state.ts'
+import type { KindDefinition } from './strategy/kind-definition.ts'
 
 export interface ExtraHandlers {
   metrics(state: ServerState): HttpResponse
+  /** Undefined: there is no document at this path. */
+  openapiDocument(
+    path: string,
+    kinds: readonly KindDefinition[],
+    describe: (type: string, field?: string) => string | undefined,
+  ): Readonly<Record<string, unknown>> | undefined
   passOnByProxy(call: ResourceCall): Task<HttpResponse>
   withNewResources(call: ResourceCall, wanted: KubeObject, current: KubeObject): KubeObject
   /** Brings the cluster's own objects of a kind up to date. */

@@ -3,12 +3,14 @@ import { convertEvents, inAskedVersion } from '../custom-objects/stored-versions
 import type { ExtraHandlers } from '../lazy-handlers.ts'
 import { unavailableApis } from './api-services.ts'
 import { metricsOf } from './metrics.ts'
+import { openapiDocument } from './openapi.ts'
 import { keepOwnObjects } from './own-objects.ts'
 import { withNewResources } from './pod-resize.ts'
 import { passOnByProxy } from './proxy.ts'
 
 export const EXTRA_HANDLERS: ExtraHandlers = {
   metrics: metricsOf,
+  openapiDocument,
   passOnByProxy,
   withNewResources,
   keepOwnObjects,

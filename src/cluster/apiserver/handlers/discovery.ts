@@ -12,9 +12,9 @@ import type { GroupVersion } from '../kinds/api-service.ts'
 import type { KindNames } from '../kinds/extra-kinds.ts'
 import { EXTRA_KINDS } from '../kinds/extra-kinds.ts'
 import { FORMER_KINDS, KINDS, VIEWS } from '../kinds/index.ts'
+import { LAZY_HANDLERS } from '../lazy-handlers.ts'
 import { LAZY_RULES } from '../lazy-rules.ts'
 import type { KindDefinition } from '../strategy/kind-definition.ts'
-import { openapiDocument } from './openapi.ts'
 
 const VERBS: readonly string[] = [
   'create',
@@ -76,11 +76,13 @@ export function servePlainPath(
     return health(name, check, query, problems)
   }
   const documented = path.startsWith('/openapi/')
-    ? openapiDocument(
-        path,
-        [...STORED_AND_FORMER, ...EXTRA_DEFINITIONS, ...VIEWS, ...added()],
-        lazyCode.get(LAZY_RULES).textOfField,
-      )
+    ? lazyCode
+        .get(LAZY_HANDLERS)
+        .openapiDocument(
+          path,
+          [...STORED_AND_FORMER, ...EXTRA_DEFINITIONS, ...VIEWS, ...added()],
+          lazyCode.get(LAZY_RULES).textOfField,
+        )
     : undefined
   if (documented !== undefined) return respond(documented)
   return respondGroup(path, added()) ?? respondStatus(pathNotFound())

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { textOfField } from '../../../cluster/api/schema/field-texts.ts'
-import { openapiDocument } from '../../../cluster/apiserver/handlers/openapi.ts'
+import { openapiDocument } from '../../../cluster/apiserver/extra-handlers/openapi.ts'
 import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
 import type { Json, JsonObject } from '../../../kernel/json.ts'
 import { encodeOpenapi2 } from './openapi-2.ts'
