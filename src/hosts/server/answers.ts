@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { stringify } from 'yaml'
 import { CONTENT_JSON } from '../../cluster/api/http.ts'
 import { withManagedFields } from '../../cluster/api/managed-fields/managers.ts'
-import { withNullLists } from '../../cluster/api/null-lists.ts'
+import { withNulls } from '../../cluster/api/nulls.ts'
 import type { Status } from '../../cluster/api/status.ts'
 import type { JsonObject } from '../../kernel/json.ts'
 import { bytesOfText } from '../../linux/encodings/byte-text.ts'
@@ -91,7 +91,7 @@ export function writerFor(
   authority?: Authority,
 ): Listener {
   const asJson = (value: unknown): string => {
-    const json = JSON.stringify(withNullLists(withManagedFields(value)))
+    const json = JSON.stringify(withNulls(withManagedFields(value)))
     return authority?.forClients(json) ?? json
   }
   let isComplete = false

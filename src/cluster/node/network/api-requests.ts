@@ -9,7 +9,7 @@ import type { HttpMethod, HttpRequest, HttpResponse } from '../../api/http.ts'
 import { machineNameAt, machineNamed } from '../../api/machine-names.ts'
 import { withManagedFields } from '../../api/managed-fields/managers.ts'
 import type { RequestMessage } from '../../api/messages.ts'
-import { withNullLists } from '../../api/null-lists.ts'
+import { withNulls } from '../../api/nulls.ts'
 import type { Target } from '../../network/traffic.ts'
 import type { Served } from './pod-server.ts'
 
@@ -61,6 +61,6 @@ function decoded(text: string): string {
 
 export function fromApi({ status, headers, body }: HttpResponse, address: string): NetworkAnswer {
   const text =
-    typeof body === 'string' ? body : `${JSON.stringify(withNullLists(withManagedFields(body)), null, 2)}\n`
+    typeof body === 'string' ? body : `${JSON.stringify(withNulls(withManagedFields(body)), null, 2)}\n`
   return { kind: 'answered', status, headers, body: text, address }
 }

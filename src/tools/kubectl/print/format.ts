@@ -1,7 +1,7 @@
 // The formats of `-o`: an object, or a list of them, as text. Models cli-runtime's print flags. Left out: KYAML.
 
 import { withManagedFields } from '../../../cluster/api/managed-fields/managers.ts'
-import { withNullLists } from '../../../cluster/api/null-lists.ts'
+import { withNulls } from '../../../cluster/api/nulls.ts'
 import { parseGroupVersion } from '../../../cluster/api/objects.ts'
 import type { Json, JsonObject } from '../../../kernel/json.ts'
 import { isJsonArray, isJsonObject } from '../../../kernel/json.ts'
@@ -56,9 +56,7 @@ export function printerOf(invocation: Invocation, others: readonly string[] = []
   const shown = (value: JsonObject): Json => {
     spendOn(newRoom(), value)
     return json(
-      withNullLists(
-        flags.bool('show-managed-fields') ? withManagedFields(value) : withoutManagedFields(value),
-      ),
+      withNulls(flags.bool('show-managed-fields') ? withManagedFields(value) : withoutManagedFields(value)),
     )
   }
   if (name === 'json') return (value) => toJsonText(shown(value))

@@ -1,0 +1,45 @@
+// Go writes an empty list as null if its field lacks `omitempty`, and a time that isn't set, too. Inside the cluster such a member is empty
+// or absent, and it becomes null only in the JSON or YAML that a client sees.
+
+import type { Json, JsonObject } from '../../kernel/json.ts'
+import { isJsonArray, isJsonObject } from '../../kernel/json.ts'
+
+const orNull = (list: Json | undefined): Json => (isJsonArray(list) && list.length > 0 ? list : null)
+
+const withEnd = (state: Json | undefined): Json =>
+  isJsonObject(state) && isJsonObject(state.terminated)
+    ? { terminated: { startedAt: null, finishedAt: null, ...state.terminated } }
+    : (state ?? {})
+
+function withNullTimes(status: JsonObject): JsonObject {
+  const members = Object.entries(status).map(([name, value]): [string, Json] => {
+    if (!isJsonArray(value)) return [name, value]
+    const items = value.filter(isJsonObject)
+    if (name === 'conditions')
+      return [name, items.map((one) => ({ lastProbeTime: null, lastTransitionTime: null, ...one }))]
+    if (!name.endsWith('ontainerStatuses')) return [name, value]
+    return [
+      name,
+      items.map((one) => ({ ...one, state: withEnd(one.state), lastState: withEnd(one.lastState) })),
+    ]
+  })
+  return Object.fromEntries(members)
+}
+
+/** Takes an object, a list, a table, or an event of a watch. A copy loses its field managers, so they are added first. */
+export function withNulls(body: unknown): unknown {
+  if (!isJsonObject(body)) return body
+  const { kind, apiVersion, items, rows, object, metadata, status } = body
+  if (isJsonArray(items)) return { ...body, items: items.map(withNulls) }
+  if (kind === 'Table' && isJsonArray(rows)) return { ...body, rows: rows.map(withNulls) }
+  if (isJsonObject(object) && metadata === undefined) return { ...body, object: withNulls(object) }
+  if (kind === 'Pod' && apiVersion === 'v1' && isJsonObject(status))
+    return { ...body, status: withNullTimes(status) }
+  if (kind === 'EndpointSlice' && apiVersion === 'discovery.k8s.io/v1')
+    return { ...body, endpoints: orNull(body.endpoints), ports: orNull(body.ports) }
+  if (apiVersion === 'rbac.authorization.k8s.io/v1' && (kind === 'Role' || kind === 'ClusterRole'))
+    return { ...body, rules: orNull(body.rules) }
+  if (kind === 'HorizontalPodAutoscaler' && apiVersion === 'autoscaling/v2' && isJsonObject(status))
+    return { ...body, status: { ...status, currentMetrics: orNull(status.currentMetrics) } }
+  return body
+}
