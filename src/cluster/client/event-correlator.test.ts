@@ -56,7 +56,7 @@ test('ten differing messages are combined, whichever containers they are about',
   ])
 })
 
-test('a Pod has 25 Events in a row, however many containers it has, and then one each five minutes', () => {
+test('a Pod has 25 Events of a type in a row, however many containers it has, and then one each five minutes', () => {
   const state = correlatorState()
   const actions = (count: number, now: number): string[] =>
     Array.from(
@@ -66,4 +66,5 @@ test('a Pod has 25 Events in a row, however many containers it has, and then one
   expect(actions(40, 0).filter((action) => action !== 'drop')).toHaveLength(25)
   expect(actions(3, 299_000_000).filter((action) => action !== 'drop')).toHaveLength(0)
   expect(actions(3, 300_000_000).filter((action) => action !== 'drop')).toHaveLength(1)
+  expect(correlate(state, { ...about('a', 'stopping'), type: 'Normal' }, 300_000_000).action).toBe('create')
 })

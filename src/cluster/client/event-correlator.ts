@@ -28,7 +28,7 @@ interface RecentEvent {
   readonly lastAt: number
   /** Groups of several messages. A type and reason without a group has had only one message, in its newest Event. */
   readonly groups: readonly Group[]
-  /** The time at which the spam filter's bucket is full again. */
+  /** The time at which the spam filter's bucket for this type is full again. */
   readonly fullAt: number
   readonly earlier: RecentEvent | null
   /** The length of this list, with the earlier Events. */
@@ -90,7 +90,7 @@ export function correlate(state: CorrelatorState, event: EventObject, now: numbe
   const name = same?.name ?? metadata.name
   const count = (same?.count ?? 0) + 1
   const firstTimestamp = same?.firstTimestamp ?? event.firstTimestamp ?? ''
-  const wasFullAt = before?.fullAt ?? 0
+  const wasFullAt = fullAtOf(before, type)
   const fullAt = Math.max(wasFullAt, now)
   const spam = fullAt - now > (SPAM_BURST - 1) * SPAM_REFILL_MICROS
   const earlier = same === null ? atMost(before, MAX_RECENT_EVENTS - 1) : without(before, same)
@@ -115,6 +115,13 @@ export function correlate(state: CorrelatorState, event: EventObject, now: numbe
   const named = name === metadata.name ? metadata : { ...metadata, name }
   const counted: EventObject = extended(event, { metadata: named, message, count, firstTimestamp })
   return { action: count > 1 ? 'count' : 'create', event: counted }
+}
+
+/** Warnings and normal Events have a bucket each. */
+function fullAtOf(newest: RecentEvent | null, type: string): number {
+  for (let recent = newest; recent !== null; recent = recent.earlier)
+    if (recent.type === type) return recent.fullAt
+  return 0
 }
 
 /**
