@@ -29,3 +29,9 @@ test('a plugin that does not exist is named, with its line', () => {
     "/etc/coredns/Corefile:3 - Error during parsing: Unknown directive 'loadbalancer'",
   )
 })
+
+test('the plugin loop ends a server that forwards to itself', () => {
+  expect(problemOf('.:53 {\n  forward . 127.0.0.1\n  loop\n}\n')).toMatch(/^\[FATAL\] plugin\/loop: Loop /)
+  expect(problemOf('.:53 {\n  forward . 127.0.0.1\n}\n')).toBeNull()
+  expect(problemOf('.:53 {\n  forward . 127.0.0.1:5353\n  loop\n}\n')).toBeNull()
+})
