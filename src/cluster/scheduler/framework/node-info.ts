@@ -4,9 +4,11 @@
 import { memoize } from '../../../kernel/collections/memoize.ts'
 import { own, setMember } from '../../../kernel/json.ts'
 import { unitValue } from '../../api/formats/quantity.ts'
+import type { HostPort } from '../../api/host-ports.ts'
+import { samePort } from '../../api/host-ports.ts'
 import type { ContainerImage, Node, Taint } from '../../api/objects.ts'
 import { withMarksOf } from './label-marks.ts'
-import type { Claims, HostPort, Looks } from './pod-info.ts'
+import type { Claims, Looks } from './pod-info.ts'
 import type { Resources } from './resources.ts'
 import { combine, NOTHING, parseResources } from './resources.ts'
 
@@ -226,9 +228,3 @@ function changePorts(
   }
   return Object.freeze(left)
 }
-
-const samePort = (a: HostPort, b: HostPort): boolean => a.port === b.port && a.protocol === b.protocol
-
-/** Two claims of one port clash unless they are on different addresses. */
-export const portsClash = (a: HostPort, b: HostPort): boolean =>
-  samePort(a, b) && (a.ip === b.ip || a.ip === '0.0.0.0' || b.ip === '0.0.0.0')

@@ -2,15 +2,11 @@
 
 import { deepEqual } from '../../../kernel/json.ts'
 import { deepFreeze } from '../../../kernel/plain-data.ts'
-import type { Container, Labels, Pod } from '../../api/objects.ts'
+import type { HostPort } from '../../api/host-ports.ts'
+import { hostPortsOf } from '../../api/host-ports.ts'
+import type { Labels, Pod } from '../../api/objects.ts'
 import type { PodRequests } from './resources.ts'
 import { heldSpec, podRequests } from './resources.ts'
-
-export interface HostPort {
-  readonly ip: string
-  readonly protocol: string
-  readonly port: number
-}
 
 /** Namespace and labels: all that selectors see of a Pod. The Pods of one workload mostly look alike. */
 export interface Looks {
@@ -31,8 +27,6 @@ export interface Claims extends PodRequests {
 export interface PodInfo extends Claims {
   readonly pod: Pod
 }
-
-const NO_PORTS: readonly HostPort[] = Object.freeze([])
 
 export function podInfo(pod: Pod): PodInfo {
   const { requested, nonZero } = podRequests(heldSpec(pod))
@@ -58,26 +52,6 @@ function looksOf({ metadata: { namespace, labels = NO_LABELS, deletionTimestamp 
 export const looksTheSame = ({ metadata: a }: Pod, { metadata: b }: Pod): boolean =>
   (a.deletionTimestamp === undefined) === (b.deletionTimestamp === undefined) &&
   (a.labels === b.labels || deepEqual(a.labels, b.labels))
-
-function hostPortsOf({ spec }: Pod): readonly HostPort[] {
-  const ports: HostPort[] = []
-  for (const container of spec.containers) addHostPorts(container, ports)
-  if (spec.initContainers !== undefined)
-    for (const init of spec.initContainers) if (init.restartPolicy === 'Always') addHostPorts(init, ports)
-  return ports.length === 0 ? NO_PORTS : ports
-}
-
-function addHostPorts({ ports }: Container, into: HostPort[]): void {
-  if (ports === undefined) return
-  for (const { hostPort, hostIP, protocol } of ports) {
-    if (hostPort === undefined || hostPort <= 0) continue
-    into.push({
-      ip: hostIP === undefined || hostIP === '' ? '0.0.0.0' : hostIP,
-      protocol: protocol ?? 'TCP',
-      port: hostPort,
-    })
-  }
-}
 
 /** The reason for which a Pod's status says that it has to go. */
 export const PREEMPTED = 'PreemptionByScheduler'

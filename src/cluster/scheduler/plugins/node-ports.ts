@@ -1,13 +1,11 @@
 // Rejects nodes where a host port that the Pod wants is taken. Models plugins/nodeports.
-import { portsClash } from '../framework/node-info.ts'
+import { NO_FREE_PORTS, portsClash } from '../../api/host-ports.ts'
 import type { Plugin } from '../framework/plugin.ts'
 import { podInfo } from '../framework/pod-info.ts'
 import type { Status } from '../framework/status.ts'
 import { SKIP, unschedulable } from '../framework/status.ts'
 
-const REJECTED: Status = Object.freeze(
-  unschedulable("node(s) didn't have free ports for the requested pod ports"),
-)
+const REJECTED: Status = Object.freeze(unschedulable(NO_FREE_PORTS))
 
 export const nodePorts: Plugin = {
   name: 'NodePorts',

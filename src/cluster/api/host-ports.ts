@@ -1,0 +1,38 @@
+// The ports of its node that a Pod claims. The scheduler and the kubelet check them alike.
+import type { Container, Pod } from './objects.ts'
+
+export interface HostPort {
+  readonly ip: string
+  readonly protocol: string
+  readonly port: number
+}
+
+const NO_PORTS: readonly HostPort[] = Object.freeze([])
+
+export function hostPortsOf({ spec }: Pod): readonly HostPort[] {
+  const ports: HostPort[] = []
+  for (const container of spec.containers) addHostPorts(container, ports)
+  if (spec.initContainers !== undefined)
+    for (const init of spec.initContainers) if (init.restartPolicy === 'Always') addHostPorts(init, ports)
+  return ports.length === 0 ? NO_PORTS : ports
+}
+
+function addHostPorts({ ports }: Container, into: HostPort[]): void {
+  if (ports === undefined) return
+  for (const { hostPort, hostIP, protocol } of ports) {
+    if (hostPort === undefined || hostPort <= 0) continue
+    into.push({
+      ip: hostIP === undefined || hostIP === '' ? '0.0.0.0' : hostIP,
+      protocol: protocol ?? 'TCP',
+      port: hostPort,
+    })
+  }
+}
+
+export const samePort = (a: HostPort, b: HostPort): boolean => a.port === b.port && a.protocol === b.protocol
+
+/** Two claims of one port clash unless they are on different addresses. */
+export const portsClash = (a: HostPort, b: HostPort): boolean =>
+  samePort(a, b) && (a.ip === b.ip || a.ip === '0.0.0.0' || b.ip === '0.0.0.0')
+
+export const NO_FREE_PORTS = "node(s) didn't have free ports for the requested pod ports"
