@@ -375,7 +375,9 @@ function stressedMemory({ command = [], args = [] }: ContainerShape): string | u
   const taken = /^\d+[KMG]$/.exec(words[words.indexOf('--vm-bytes') + 1] ?? '')
   if (words.includes('stress') && taken !== null) return `1Mi,${taken[0]}i@0.5`
   // `tail` keeps the last line, and the one of /dev/zero never ends.
-  if (/\btail \/dev\/zero\b/.test(words.join(' '))) return '1Mi,1Ti@1'
+  const [before = '', after] = words.join(' ').split(/\btail \/dev\/zero\b/)
+  const slept = [...before.matchAll(/\bsleep (\d+)/g)].reduce((sum, [, seconds]) => sum + Number(seconds), 0)
+  if (after !== undefined) return `1Mi,1Ti@${Math.max(1, slept)}`
   const [, factors] = /\bbytearray\(([\d*\s_]+)\)/.exec(words.join(' ')) ?? []
   const bytes = factors
     ?.split('*')

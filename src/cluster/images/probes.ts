@@ -9,6 +9,8 @@ export interface ProbeAnswer {
   readonly ok: boolean
   /** The prober's report, in the kubelet's words. */
   readonly output: string
+  /** True if the probe couldn't be made. That counts neither as a success nor as a failure. */
+  readonly isError?: true
 }
 
 /** The answer to a probe through the network by a process with this run time. */

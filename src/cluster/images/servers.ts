@@ -5,7 +5,7 @@ import { baseName, joinPath } from '../../linux/files/files.ts'
 import type { LongProgram, Programs, Run } from '../../linux/shell/program.ts'
 import { PROGRAMS } from '../../linux/shell/programs/index.ts'
 import type { Offer, Signal } from '../../linux/shell/system.ts'
-import { listen, sleep, step, untilStopped, waitFor } from '../../linux/shell/system.ts'
+import { listen, sleep, startDaemon, step, untilStopped, waitFor } from '../../linux/shell/system.ts'
 import { runUnknown } from '../../linux/shell/unknown-program.ts'
 import { listedProfile } from './image-catalogue.ts'
 import { OVERRIDE_PROGRAM, overrideProgram } from './image-overrides.ts'
@@ -122,6 +122,12 @@ const httpd: LongProgram = function* (run) {
   const at = run.args.indexOf('-p')
   const isBusybox = yield* step(({ installed }) => installed.flavour === 'busybox')
   if (!isBusybox) return yield* server(run)
+  if (!run.args.some((word) => /^-v*f/.test(word))) {
+    const { args, environment, directory } = run
+    const command = ['httpd', '-f', ...args]
+    yield* startDaemon({ command, environment: [...environment], directory, input: null, terminal: false })
+    return 0
+  }
   const port = Number((run.args[at + 1] ?? '80').split(':').at(-1))
   const home = run.args.indexOf('-h')
   return yield* serve(run, [at < 0 ? 80 : port], pagesIn(run, home < 0 ? '.' : run.args[home + 1]))

@@ -92,7 +92,7 @@ test('a container starts beside one whose image does not exist', () => {
   world.runFor(5)
   expect(running(world)).toEqual(['app'])
   const statuses = world.pod('web')?.status.containerStatuses
-  expect(statuses?.find(({ name }) => name === 'other')?.state?.waiting?.reason).toBe('ImagePullBackOff')
+  expect(statuses?.find(({ name }) => name === 'other')?.state?.waiting?.reason).toBe('ErrImagePull')
 })
 
 test.each(faults)(

@@ -40,6 +40,8 @@ export interface Mount {
   readonly group?: number
   /** The device name in the output of `mount` and `df`. */
   readonly source: string
+  /** In bytes, for a file system of its own size. Absent: it shares the disk. */
+  readonly capacity?: number
 }
 
 /** The failure of a system call; `message` is errno's text. */
@@ -124,6 +126,11 @@ export class Files {
     const root = key.replace(/^\/$/, '')
     const part: Mount = { path: '', tree, root, readOnly, source: 'overlay' }
     return new Files(below, tree, root === '' ? [] : [part], this.now, readOnly, this.user)
+  }
+
+  /** The size and the free bytes of the file system that has this path. Undefined: it is the disk. */
+  spaceAt(path: string): { readonly bytes: number; readonly free: number } | undefined {
+    return spaceOf(this.placeOf(this.realPath(path)).mount)
   }
 
   /** Follows links; undefined: there is nothing. */
@@ -255,7 +262,8 @@ export class Files {
     if (old === undefined) this.checkParent(path)
     else if (!this.may(old, WRITE)) throw new FileFailure(DENIED)
     const entry = old === undefined ? this.owned(given, mount) : withOwnerOf(old, given)
-    if ((tree.size >= MAX_ENTRIES && !tree.has(key)) || !hasRoom(tree, key, entry))
+    const isFull = roomOf(entry) - roomOf(old) > (spaceOf(mount)?.free ?? Number.POSITIVE_INFINITY)
+    if (isFull || (tree.size >= MAX_ENTRIES && !tree.has(key)) || !hasRoom(tree, key, entry))
       throw new FileFailure('No space left on device')
     this.movedMuch ||= roomOf(entry) >= LARGE || roomOf(tree.get(key)) >= LARGE
     this.written.add(mount?.path ?? '')
@@ -348,6 +356,11 @@ export const rootOf = ({ group, readOnly }: Pick<Mount, 'group' | 'readOnly'>): 
   return group === undefined ? OPEN : { ...OPEN, mode: 0o2777, gid: group }
 }
 const OPEN = Object.freeze({ kind: 'directory', mode: 0o777, at: 0 as Micros })
+
+const spaceOf = (mount: Mount | null) =>
+  mount?.capacity === undefined
+    ? undefined
+    : { bytes: mount.capacity, free: mount.capacity - bytesIn(mount.tree) }
 
 function hasRoom(tree: FileTree, key: string, entry: FileEntry): boolean {
   let sum = sizeOf(entry)

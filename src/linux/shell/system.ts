@@ -154,7 +154,8 @@ export type ProgramEffect =
   /** The next text that somebody types or sends; null: there will be none. */
   | { readonly effect: 'program-input'; readonly prompt: string }
   /** Starts another process beside this one. Returns 0 if there are too many. */
-  | { readonly effect: 'program-start'; readonly process: ProcessStart }
+  /** A daemon leaves its parent: nobody waits for it, and its output goes to no terminal. */
+  | { readonly effect: 'program-start'; readonly process: ProcessStart; readonly isDaemon?: true }
   /**
    * Waits for a process and returns its exit code; 127 if it is gone. Pid 0 waits for all children, -1 for none. Returns
    * early with -1 when the time is over, and with the negated number of a signal that is noted.
@@ -219,6 +220,8 @@ export const work = (commands: number): Task<void> => wait({ effect: 'program-wo
 export const sleep = (micros: Micros): Task<void> => wait({ effect: 'program-sleep', micros })
 export const readInput = (prompt: string): Task<string | null> => wait({ effect: 'program-input', prompt })
 export const startProcess = (process: ProcessStart): Task<number> => ask({ effect: 'program-start', process })
+export const startDaemon = (process: ProcessStart): Task<number> =>
+  ask({ effect: 'program-start', process, isDaemon: true })
 export const waitFor = (pid: number, most: Micros | null = null): Task<number> =>
   wait({ effect: 'program-wait', pid, most })
 

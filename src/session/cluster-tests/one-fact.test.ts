@@ -39,7 +39,7 @@ test('the status of a Pod is what kubectl prints', async () => {
     }
   }
   page.type('create -f pods.yaml', { 'pods.yaml': PODS })
-  for (let i = 0; i < 24; i++) {
+  for (let i = 0; i < 70; i++) {
     compare()
     page.wait(0.5)
   }

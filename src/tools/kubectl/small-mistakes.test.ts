@@ -105,7 +105,7 @@ const FAMILIES: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
       probed(`startupProbe: { ${EVERY}, httpGet: { path: /started, port: 80 } }`),
       /0\/1 +(Running|CrashLoopBackOff) +[1-9]/,
     ],
-    'no-such-command': [probed(`livenessProbe: { ${EVERY}, exec: { command: [healthcheck] } }`), RESTARTS],
+    'no-such-command': [probed(`livenessProbe: { ${EVERY}, exec: { command: [healthcheck] } }`), WELL],
   },
   'containers that come first': {
     'no-service': [first('command: [sh, -c, "until nslookup db; do sleep 2; done"]'), /0\/1 +Init:0\/1 +0/],
@@ -158,7 +158,7 @@ const FAMILIES: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
       both('image: nginx', 'image: busybox, command: [httpd, -f, -p, "8080"]'),
       /2\/2 +Running +0/,
     ],
-    'nginx-and-shell': [both('image: nginx', 'image: busybox'), /1\/2 +(Completed|CrashLoopBackOff) +[1-9]/],
+    'nginx-and-shell': [both('image: nginx', 'image: busybox'), /1\/2 +(NotReady|CrashLoopBackOff) +[1-9]/],
     'nginx-and-sleep': [both('image: nginx', 'image: busybox, command: [sleep, "3600"]'), /2\/2 +Running +0/],
     'asks-the-other': [
       both(

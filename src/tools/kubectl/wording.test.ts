@@ -321,7 +321,7 @@ describe('with a Deployment', () => {
   })
 
   test('drain refuses what it would lose', () => {
-    const node = terminal.type("kubectl get pods -o jsonpath='{.items[0].spec.nodeName}'").stdout
+    const node = terminal.type("kubectl get pods -l app=web -o jsonpath='{.items[0].spec.nodeName}'").stdout
     const { stderr, exitCode } = terminal.type(`kubectl drain ${node}`)
     expect(stderr).toMatch(
       /^error: unable to drain node "node-\d" due to error: .*cannot delete Pods with local storage \(use --delete-emptydir-data to override\): default\/web-.*, continuing command\.\.\.\nThere are pending nodes to be drained:\n node-\d\ncannot delete Pods with local/,

@@ -4,7 +4,7 @@
 import type { Task } from '../../../kernel/task.ts'
 import { all, perform } from '../../../kernel/task.ts'
 import type { LocalEvent } from '../../../kernel/trace.ts'
-import type { Container, Node, Pod, PodPhase } from '../../api/objects.ts'
+import type { Container, Node, Pod, PodPhase, Probe } from '../../api/objects.ts'
 import type { NamedNode } from '../../api/selectors/node-affinity.ts'
 import type { StreamEnd } from '../../api/stream-relay.ts'
 import type { CriCall, CriMethod, CriMethods, CriResult, PodSandboxConfig } from '../runtime/cri.ts'
@@ -25,6 +25,8 @@ export interface PodView {
   readonly pod: Pod
   readonly runtime: PodRuntime
   readonly probes: ProbeFindings
+  /** The reasons why containers wait, as the status has them, by name. */
+  readonly problems: Readonly<Record<string, Problem>>
   readonly networkReady: boolean
   readonly networkMessage: string
   readonly graceSeconds: number
@@ -79,6 +81,7 @@ export type KubeletEffect =
   | { readonly effect: 'garbage' | 'node-facts' }
   /** A hook that is given up when the Pod is to be stopped. */
   | { readonly effect: 'hook'; readonly uid: string; readonly call: CriCall }
+  | ({ readonly effect: 'http-hook'; readonly uid: string } & HttpHook)
   | { readonly effect: 'hook-over'; readonly uid: string }
   | { readonly effect: 'runtime-stream'; readonly call: CriCall; readonly client: StreamEnd }
   /** Stops a container in a task of its own, which runs its preStop hook first. */
@@ -98,6 +101,16 @@ type CallOf<M extends CriMethod> = { readonly method: M } & CriMethods[M]['call'
 /** `uid` is that of the Pod; empty for calls about the node. */
 export const cri = <M extends CriMethod>(uid: string, call: CallOf<M> & CriCall): Task<CriResult<M>> =>
   ask({ effect: 'cri', call, uid })
+
+export interface HttpHook {
+  readonly container: Container
+  readonly containerId: string
+  readonly httpGet: NonNullable<Probe['httpGet']>
+}
+
+/** The error of a hook's request; empty: it was answered. */
+export const sendHttpHook = (uid: string, hook: HttpHook): Task<string> =>
+  ask({ effect: 'http-hook', uid, ...hook })
 
 export interface StopAfterHook {
   readonly pod: Pod
@@ -136,10 +149,12 @@ export const containerResized = (uid: string, container: string): Task<void> =>
   ask({ effect: 'resized', uid, container })
 export const resizeFailed = (uid: string, error: string): Task<void> =>
   ask({ effect: 'resize-failed', uid, error })
-/** Microseconds that a restart still has to wait; 0: it may go ahead, and the next one will wait longer. */
-export const restartBackOff = (key: string, since: number): Task<BackOffVerdict> =>
+/** The whole delay of a restart and its remaining part, in microseconds. 0: it may go ahead, and the next one will wait longer. */
+export const restartBackOff = (key: string, since: number): Task<{ delay: number; remaining: number }> =>
   ask({ effect: 'restart-back-off', key, since })
-export const imageBackOff = (key: string): Task<BackOffVerdict> => ask({ effect: 'image-back-off', key })
+/** The delay that a pull still waits for, with the last error. */
+export const imageBackOff = (key: string): Task<{ delay: number; why: string }> =>
+  ask({ effect: 'image-back-off', key })
 export const imageFailed = (key: string, why: string): Task<void> => ask({ effect: 'image-failed', key, why })
 /** Lets time pass in a sync. False: the Pod is to be stopped, and the sync is of no more use. */
 export const rest = (uid: string, seconds: number): Task<boolean> => ask({ effect: 'rest', uid, seconds })
@@ -166,14 +181,6 @@ export const nodeFacts = (): Task<NodeFacts> => ask({ effect: 'node-facts' })
 export const time = (): Task<number> => ask({ effect: 'time' })
 /** Records a step of the runtime for a Pod. The text is only composed if somebody reads it. */
 export const tell = (compose: () => LocalEvent): Task<void> => ask({ effect: 'tell', compose })
-
-export interface BackOffVerdict {
-  /** The whole delay, and the remaining part. 0: no need to wait. */
-  readonly delay: number
-  readonly remaining: number
-  /** The last error. */
-  readonly why: string
-}
 
 /** The Node as it is, and as it should be. */
 export interface NodeReport {

@@ -49,8 +49,8 @@ export interface ProbeState {
   streak: number
   /** True while its timer is running. */
   ticking: boolean
-  /** The time of its newest turn, which may have been for an earlier container. Null: it has had none. */
-  dueAt: number | null
+  /** Its turns come at whole periods after this time. */
+  origin: number
 }
 
 /** A probe whose request is on its way. */
@@ -74,6 +74,8 @@ export interface PodWorker {
   requests: ResourceAmounts
   /** Null: nobody changes its resources. */
   resize: Resize | null
+  /** When this kubelet took the Pod. A restarted one keeps the `startTime`, but not this. */
+  readonly acceptedAt: Micros
   readonly startTime: string
   work: PodWork
   /** A sync is at work. */

@@ -76,7 +76,7 @@ import type { ReportToken } from './pods/report-status.ts'
 import type { Problem } from './pods/static-pods.ts'
 import { alignMirrors, mirrorChanged, mirrorsAligned, syncManifests } from './pods/static-pods.ts'
 import type { SyncOutcome } from './pods/sync-pod.ts'
-import { stopSooner, syncPod, syncTerminatingPod } from './pods/sync-pod.ts'
+import { syncPod, syncTerminatingPod } from './pods/sync-pod.ts'
 import type { KubeletParts } from './runtime-link.ts'
 import { criAnswered, networkStatus, runtimeConnected, runtimeLost, tellPodCIDR } from './runtime-link.ts'
 import { refreshVolumes, watchVolumes } from './volumes/refresh.ts'
@@ -140,10 +140,11 @@ const tasks: TaskHost<KubeletState> = {
     removeVolumes,
     syncPod: (uid: string) => syncPod(uid),
     syncTerminatingPod: (uid: string) => syncTerminatingPod(uid),
-    stopSooner: (uid: string) => stopSooner(uid),
     stopAfterHook,
     execProbe,
     refreshVolumes,
+    // Under this name, its end sets no timer.
+    refreshVolumesNow: refreshVolumes,
     serveContainer,
     alignMirrors,
   },

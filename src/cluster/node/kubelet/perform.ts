@@ -7,8 +7,9 @@ import { DEFAULT_PROFILE } from '../../api/profile.ts'
 import { machineParts } from '../lazy-machine.ts'
 import { openAtRuntime } from '../runtime/open-at-runtime.ts'
 import { backOffDelay, backOffDelaySinceStep, stepBackOff } from './containers/back-off.ts'
+import { httpHookError } from './containers/network-probe.ts'
 import { CHANGING_METHODS, callRuntime } from './cri-client.ts'
-import type { BackOffVerdict, KubeletEffect } from './effects.ts'
+import type { KubeletEffect } from './effects.ts'
 import { queuePull } from './images/image-puller.ts'
 import type { KubeletRunner } from './kubelet-runner.ts'
 import type { KubeletState, PodWorker } from './kubelet-state.ts'
@@ -52,6 +53,8 @@ export function performEffect(
       callRuntime(state, effect.call, token, context)
       return 'pending'
     }
+    case 'http-hook':
+      return { value: httpHookError(state, workerOf(state, effect.uid), effect, context) }
     case 'cluster-profile':
       return { value: state.config.profile ?? DEFAULT_PROFILE }
     case 'hook-over':
@@ -152,14 +155,11 @@ function performForNode(state: KubeletState, effect: NodeEffect, context: Contex
       const { key, since } = effect
       const delay = backOffDelay(state.restartBackOff, key, since, now)
       if (delay === 0) stepBackOff(state.restartBackOff, key, since, now)
-      const verdict: BackOffVerdict = { delay, remaining: Math.max(0, since + delay - now), why: '' }
-      return { value: Object.freeze(verdict) }
+      return { value: Object.freeze({ delay, remaining: Math.max(0, since + delay - now) }) }
     }
     case 'image-back-off': {
       const delay = backOffDelaySinceStep(state.imageBackOff, effect.key, now)
-      const { steppedAt: since = now, why = '' } = state.imageBackOff[effect.key] ?? {}
-      const verdict: BackOffVerdict = { delay, remaining: Math.max(0, since + delay - now), why }
-      return { value: Object.freeze(verdict) }
+      return { value: Object.freeze({ delay, why: state.imageBackOff[effect.key]?.why ?? '' }) }
     }
     case 'image-failed':
       stepBackOff(state.imageBackOff, effect.key, now, now, effect.why)

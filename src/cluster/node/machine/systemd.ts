@@ -173,6 +173,7 @@ function viewOf({ disk }: SystemdState, context: Context): MachineView {
   const runtime = runtimeOf(context)
   const units = unitsOf(disk, context)
   const machine = identityOf(context)
+  const files = filesOfMachine(disk, runtime)
   return {
     ...machine,
     memory: memoryBytesOf(profileOn(context)),
@@ -180,10 +181,10 @@ function viewOf({ disk }: SystemdState, context: Context): MachineView {
     disk:
       runtime === null
         ? { bytes: DISK_BYTES, free: DISK_BYTES * 0.9 }
-        : diskSpace({ disk: runtime }, context),
+        : diskSpace({ disk: runtime }, context, files),
     processes: processesOf(units, runtime, context),
     given: [...givenFiles(machine, runtime, context, journalOf(units, '', context))],
-    files: [...filesOfMachine(disk, runtime)],
+    files: [...files],
   }
 }
 

@@ -337,7 +337,10 @@ function readOnly(state: ContainerdState, call: CriCall, context: Context): CriR
     case 'ContainerLog': {
       const record = disk.containers.get(call.containerId)
       if (record === undefined) return { ok: false, error: notFound(`container "${call.containerId}"`) }
-      return { ok: true, value: { text: containerLog(state, record, context, optionsOf(call, context.now)) } }
+      const log = containerLog(state, record, context, optionsOf(call, context.now))
+      // A line reaches the log's file when it ends, or when the container does.
+      const text = record.status.state === 'CONTAINER_RUNNING' ? log.slice(0, log.lastIndexOf('\n') + 1) : log
+      return { ok: true, value: { text } }
     }
     case 'ListContainers':
       return { ok: true, value: { containers: [...disk.containers.values()].map(({ status }) => status) } }
@@ -406,12 +409,7 @@ function endPull(state: ContainerdState, message: PulledMessage, context: Contex
 }
 
 function endProcess(state: ContainerdState, message: ExitMessage, context: Context): void {
-  const ended = processEnds(
-    state,
-    message,
-    (record) => terminationMessageOf(state, record, context.now),
-    context,
-  )
+  const ended = processEnds(state, message, (record) => terminationMessageOf(state, record, context), context)
   if (ended === null) return
   endProgramsOf(state, message.container, context)
   endComponent(ended.status.image, state.disk, context)

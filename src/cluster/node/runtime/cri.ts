@@ -66,6 +66,8 @@ export interface ContainerMount {
   /** The part that is mounted; empty: all of it. */
   readonly subPath: string
   readonly readOnly: boolean
+  /** For a volume in memory: its size in bytes. */
+  readonly capacity?: number
 }
 
 export interface ContainerConfig {
@@ -100,6 +102,8 @@ export interface ContainerConfig {
    * there.
    */
   readonly terminationMessagePath?: string
+  /** True if a failed container without such a message gets the end of its log as one. */
+  readonly fallsBackToLog?: true
 }
 
 /** What a build has added to a published image. */

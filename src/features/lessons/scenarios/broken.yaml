@@ -256,11 +256,11 @@ chapters:
         title: { en: The database wants a password, zh-CN: 数据库要一个密码 }
         text:
           en: |-
-            Kubernetes can't know that. It only sees a program that ends, so it restarts it: at once, then after 10 seconds, 20, 40. That's the `BackOff` in **CrashLoopBackOff**.
+            Kubernetes can't know that. It only sees a program that ends, so it restarts it: at once, then after 10 seconds, 20, 40. Each time, the status says `Error` first, and then **CrashLoopBackOff**.
 
             If the container is running again, `kubectl logs --previous` shows what the last one printed.
           zh-CN: |-
-            Kubernetes 不懂数据库，只看到程序退出，就重新启动：先是马上，再等 10 秒、20 秒、40 秒。每次失败后等待时间加倍，**CrashLoopBackOff** 就是这个意思。
+            Kubernetes 不懂数据库，只看到程序退出，就重新启动：先是马上，再等 10 秒、20 秒、40 秒。每次失败后，状态先是 `Error`，再变成 **CrashLoopBackOff**。
 
             如果容器又在运行了，`kubectl logs --previous` 能看到上一次打印的内容。
         look: [pods/default/$pod(orders-)]

@@ -317,11 +317,11 @@ chapters:
           en: |-
             The bug takes the whole monolith down, checkout included. On the right it takes down one service, and visitors keep buying. Both are restarted again and again, but no restart fixes a bug.
 
-            `CrashLoopBackOff` means that Kubernetes waits before the next restart. The fault stays small only because the other services work without the reviews. You have to write them that way, and a monolith can catch many errors, too. A readiness probe stops many bad releases before they replace the old Pod.
+            `Error` soon turns into `CrashLoopBackOff`: Kubernetes waits before the next restart. The fault stays small only because the other services work without the reviews. You have to write them that way, and a monolith can catch many errors, too. A readiness probe stops many bad releases before they replace the old Pod.
           zh-CN: |-
             同一个 bug，左边整个单体都崩溃了，连结账也用不了；右边只坏了评论，访客照样下单。两边都在反复重启，可重启修不好 bug。
 
-            `CrashLoopBackOff` 表示 Kubernetes 正等着下一次重启。故障没有扩散，是因为另外两个服务不依赖评论，这要靠写代码时就设计好；单体也能自己处理不少错误，不一定崩溃。加上就绪探针，不少坏版本在换掉旧 Pod 之前就会被拦住。
+            `Error` 很快会变成 `CrashLoopBackOff`，表示 Kubernetes 正等着下一次重启。故障没有扩散，是因为另外两个服务不依赖评论，这要靠写代码时就设计好；单体也能自己处理不少错误，不一定崩溃。加上就绪探针，不少坏版本在换掉旧 Pod 之前就会被拦住。
         look: [docker-host, nodes]
         hops:
           - { type: runtime, step: container-exited, image: 'shop.example/shop:v3' }

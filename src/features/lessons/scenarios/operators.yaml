@@ -439,7 +439,9 @@ chapters:
           - { type: response, toKind: operator, resource: shops, watch: 'false' }
           - { type: reconcile, step: start, did: scale-owned }
           - { type: request, fromKind: operator, method: PATCH }
-        on: { type: storage, op: delete, resource: pods, object: /bakery/ }
+        on:
+          - { type: storage, op: delete, resource: pods, object: /bakery/ }
+          - { type: storage, resource: deployments, object: default/shop-operator, readyReplicas: '1' }
         after: scaled
     expect:
       - pods: { prefix: bakery-, count: 2 }

@@ -385,11 +385,11 @@ chapters:
           en: |-
             Now the kubelet **acts**: from here on, it's in charge of this Pod. That ends round three. Until this moment, no node had lifted a finger for `web`.
 
-            The kubelet checks once more that the Pod fits. If another Pod was faster, it refuses this one.
+            The kubelet checks once more that the Pod fits. If another Pod was faster, it refuses this one. A real kubelet also asks kube-apiserver for the Pod's token here; ours leaves that request out.
           zh-CN: |-
             轮到 kubelet **行动**，这个 Pod 从此归它管，第三轮也走完了。直到这时，才有节点为 `web` 动手。
 
-            kubelet 会再检查一次放不放得下。要是别的 Pod 抢先占了位置，就会拒绝这一个。
+            kubelet 会再检查一次放不放得下。要是别的 Pod 抢先占了位置，就会拒绝这一个。真实的 kubelet 这时还会向 kube-apiserver 申请 Pod 的令牌，这里省略了这个请求。
         look: [kube-apiserver-1, $nodeOf(web-)]
         on: { type: runtime, step: pod-accepted, pod: '/^default\/web-/' }
         from: '11'

@@ -96,7 +96,7 @@ test('a full disk costs Pods, until somebody makes room', () => {
     return stdout
   }
   type('kubectl run web --image=nginx', 10)
-  type('ssh node01 fallocate -l 32G /var/log/old.log', 40)
+  expect(type('ssh node01 "fallocate -l 32G /var/log/old.log; df -h /"', 40)).toMatch(/9\d%/)
   expect(type('kubectl describe node node01')).toMatch(/DiskPressure +True/)
   expect(type('kubectl describe pod web')).toContain('The node was low on resource: ephemeral-storage')
   expect(type('ssh node01 df -h /')).toMatch(/9\d%/)

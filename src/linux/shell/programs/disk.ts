@@ -42,10 +42,14 @@ function bytesOf(written: string): number {
   return amount === '' || !Object.hasOwn(UNITS, unit) ? Number.NaN : Number(amount) * (UNITS[unit] ?? 1)
 }
 
+/** The length that a file can reach, in bytes. */
+const roomFor = ({ system: { files, disk } }: Call, path: string): number =>
+  (files.spaceAt(path) ?? disk).free + roomOf(files.find(path))
+
 /** Writes zeros until the file has this length, or the disk is full. */
-export function writeZeros({ system: { files, disk } }: Call, path: string, bytes: number): void {
-  const room = disk.free + roomOf(files.find(path))
-  files.reserve(path, Math.min(bytes, room))
+export function writeZeros(call: Call, path: string, bytes: number): void {
+  const room = roomFor(call, path)
+  call.system.files.reserve(path, Math.min(bytes, room))
   if (bytes > room) throw new FileFailure(FULL)
 }
 
@@ -56,7 +60,7 @@ const fallocate: Program = (call) => {
   if (Number.isNaN(bytes)) return call.fail('no length argument specified')
   if (name === undefined) return call.fail('no filename specified')
   // Unlike a program that writes, it gets all or nothing.
-  if (bytes > call.system.disk.free) return call.fail(`fallocate failed: ${FULL}`)
+  if (bytes > roomFor(call, call.path(name))) return call.fail(`fallocate failed: ${FULL}`)
   return attempt(call, `cannot open ${name}`, () => writeZeros(call, call.path(name), bytes))
 }
 
@@ -112,7 +116,7 @@ const dd: LongProgram = function* (run: Run): Task<number> {
       copied = wanted
       return 0
     }
-    copied = Math.min(wanted, call.system.disk.free + roomOf(call.find(to)))
+    copied = Math.min(wanted, roomFor(call, call.path(to)))
     return attempt(call, `error writing '${to}'`, () => writeZeros(call, call.path(to), wanted))
   })
   if (copied === Number.POSITIVE_INFINITY) yield* sleep(FOREVER)
@@ -127,18 +131,22 @@ const dd: LongProgram = function* (run: Run): Task<number> {
   return exitCode
 }
 
+const humanSize = (bytes: number): string =>
+  bytes < GiB ? `${(bytes / MiB).toFixed(1)}M` : `${(bytes / GiB).toFixed(1)}G`
+
 const df: Program = (call) => {
   const isHuman = call.args.some((word) => /^-.*h/.test(word))
-  const { bytes, free, source = 'overlay' } = call.system.disk
-  const amount = (value: number): string =>
-    isHuman ? `${(value / GiB).toFixed(1)}G` : String(Math.floor(value / KiB))
-  const share = `${Math.ceil(((bytes - free) / bytes) * 100)}%`
+  const { files, disk } = call.system
+  const amount = (value: number): string => (isHuman ? humanSize(value) : String(Math.floor(value / KiB)))
   call.out = `Filesystem           ${isHuman ? '     Size      Used' : '1K-blocks      Used'} Available Use% Mounted on\n`
-  const row = (source: string, path: string): string =>
-    `${source.padEnd(20)} ${amount(bytes).padStart(9)} ${amount(bytes - free).padStart(9)} ${amount(free).padStart(9)} ${share.padStart(4)} ${path}\n`
-  call.out += row(source, '/')
-  for (const { source: device, path } of call.system.files.mounts)
-    if (device !== 'cgroup') call.out += row(device, path)
+  const row = (source: string, path: string): string => {
+    const { bytes, free } = files.spaceAt(path) ?? disk
+    const amounts = [bytes, bytes - free, free].map((value) => amount(value).padStart(9))
+    const share = `${Math.ceil(((bytes - free) / bytes) * 100)}%`
+    return `${source.padEnd(20)} ${amounts.join(' ')} ${share.padStart(4)} ${path}\n`
+  }
+  call.out += row(disk.source ?? 'overlay', '/')
+  for (const { source: device, path } of files.mounts) if (device !== 'cgroup') call.out += row(device, path)
   return 0
 }
 

@@ -7,6 +7,7 @@ import type {
   Pod,
   PodSpec,
 } from '../../../cluster/api/objects.ts'
+import { restartsAfter } from '../../../cluster/api/restart-policy.ts'
 import type { ProbeKind } from '../../../cluster/images/index.ts'
 import { answerProbe, imageProfile, missingVariable, portNumber } from '../../../cluster/images/index.ts'
 import type { Cluster } from '../cluster.ts'
@@ -30,11 +31,17 @@ const LONG_RUN_MICROS = 120 * SECOND
 const STARTING = { failures: 3, micros: 15 * SECOND }
 
 /** One end of a container is an accident. From the second one on it is a pattern. */
-function keepsEnding(cluster: Cluster, { state, lastState, restartCount }: ContainerStatus): boolean {
+function keepsEnding(cluster: Cluster, { spec }: Pod, status: ContainerStatus): boolean {
+  const { name, state, lastState, restartCount } = status
   const end = state?.terminated ?? lastState?.terminated
   if (end === undefined || end.reason === 'Unknown') return false
-  if (state?.running === undefined)
-    return restartCount > 0 && (state?.waiting?.reason === 'CrashLoopBackOff' || end.exitCode !== 0)
+  if (state?.running === undefined) {
+    // The status shows a container's end for some seconds before it shows the back-off.
+    const own = spec.containers.find((container) => container.name === name)
+    const comesBack =
+      state?.waiting?.reason === 'CrashLoopBackOff' || (own !== undefined && restartsAfter(own, spec, 0))
+    return restartCount > 0 && (comesBack || end.exitCode !== 0)
+  }
   const lastRun = cluster.since(end.startedAt) - cluster.since(end.finishedAt)
   return (
     restartCount > 1 &&
@@ -43,8 +50,8 @@ function keepsEnding(cluster: Cluster, { state, lastState, restartCount }: Conta
   )
 }
 
-export const isUnstable = (cluster: Cluster, { status }: Pod): boolean =>
-  status.containerStatuses?.some((one) => one.restartCount > 1 && keepsEnding(cluster, one)) === true
+export const isUnstable = (cluster: Cluster, pod: Pod): boolean =>
+  pod.status.containerStatuses?.some((one) => one.restartCount > 1 && keepsEnding(cluster, pod, one)) === true
 
 /** All that decides what a container does. The mount of the token has a random name. */
 const behaviourOf =
@@ -81,7 +88,7 @@ export function whyContainersFail(cluster: Cluster, pod: Pod): Findings {
     if (lacksImage(cluster, pod, container, status))
       return effect('pod-no-image', subject, {}, whyNoImage(cluster, pod, container, message))
     if (/Error$/.test(reason)) return cannotStart(whyRefused(cluster, pod, container.name, message))
-    if (keepsEnding(cluster, status)) return whyEnds(cluster, pod, container, status)
+    if (keepsEnding(cluster, pod, status)) return whyEnds(cluster, pod, container, status)
     return status.state?.running === undefined || status.ready
       ? []
       : whyUnready(cluster, pod, container, status)

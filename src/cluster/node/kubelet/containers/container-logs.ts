@@ -34,7 +34,7 @@ export function* serveContainer(message: RequestMessage, from: ProcessId): Task<
   const known = yield* podNamed(`${namespace}/${name}`)
   if (known === null) return answer(404, `pod "${name}" in namespace "${namespace}" not found\n`)
   const { pod, status } = known
-  const { previous, stdin, tty, follow } = request.query
+  const { previous, stdin, tty, follow, limitBytes } = request.query
   const found =
     root === 'exec'
       ? runningContainer(status, container)
@@ -57,7 +57,7 @@ export function* serveContainer(message: RequestMessage, from: ProcessId): Task<
     return null
   }
   const read = yield* cri<'ContainerLog'>('', { method: 'ContainerLog', containerId, ...options })
-  if (read.ok) return answer(200, read.value.text)
+  if (read.ok) return answer(200, read.value.text.slice(0, Number(limitBytes) || undefined))
   return read.error.code === 'NotFound'
     ? answer(200, `unable to retrieve container logs for containerd://${containerId}`)
     : answer(500, criErrorText(read.error))

@@ -1,5 +1,5 @@
 // The hooks of a container's life: they run right after its start, and before it is stopped. Models pkg/kubelet/lifecycle
-// and executePreStopHook of kuberuntime. HTTP hooks always succeed. Of a stand-in's command only `sleep` counts.
+// and executePreStopHook of kuberuntime. Of a stand-in's command only `sleep` counts.
 
 import { micros, seconds } from '../../../../kernel/micros.ts'
 import type { Task } from '../../../../kernel/task.ts'
@@ -9,7 +9,7 @@ import { recordEvent, sleep } from '../../../client/index.ts'
 import { sleepSecondsOf } from '../../../images/index.ts'
 import type { CriResult } from '../../runtime/cri.ts'
 import { criErrorText } from '../../runtime/cri.ts'
-import { cri, hookResult, time } from '../effects.ts'
+import { cri, hookResult, sendHttpHook, time } from '../effects.ts'
 import { containerReference } from './container-reference.ts'
 
 type Hook = NonNullable<Container['lifecycle']>['preStop']
@@ -51,10 +51,27 @@ export function* runPostStart(
   const hook = container.lifecycle?.postStart
   const rest = yield* restOf(hook, container)
   if (rest !== undefined) yield* sleep(seconds(rest))
+  if (hook?.httpGet !== undefined) {
+    const why = yield* sendHttpHook(uid, { container, containerId, httpGet: hook.httpGet })
+    return why === '' ? WELL : { ok: false, why }
+  }
   if (rest !== undefined || hook?.exec === undefined) return WELL
   const { command = [] } = hook.exec
   const result = yield* hookResult(uid, { method: 'ExecSync', containerId, command, timeoutSeconds: 0 })
   return result === null ? { ok: false, why: null } : outcomeOf(result, command)
+}
+
+/** False if the hook has failed, or its command was still running after `left` seconds. */
+function* runPreStop(pod: Pod, container: Container, containerId: string, left: number): Task<boolean> {
+  const hook = container.lifecycle?.preStop
+  const rest = yield* restOf(hook, container)
+  if (rest !== undefined) yield* sleep(seconds(Math.min(rest, left)))
+  if (hook?.httpGet !== undefined)
+    return (yield* sendHttpHook(pod.metadata.uid, { container, containerId, httpGet: hook.httpGet })) === ''
+  if (rest !== undefined || hook?.exec === undefined) return true
+  const { command = [] } = hook.exec
+  const call = { method: 'ExecSync', containerId, command, timeoutSeconds: left } as const
+  return outcomeOf(yield* cri<'ExecSync'>('', call), command).ok
 }
 
 /**
@@ -72,27 +89,14 @@ export function* stopAfterHook(
 ): Task<CriResult> {
   const began = yield* time()
   const left = Math.max(0, graceSeconds - waitedSeconds)
-  const { exec } = container.lifecycle?.preStop ?? {}
-  const rest = yield* restOf(container.lifecycle?.preStop, container)
-  if (rest !== undefined) yield* sleep(seconds(Math.min(rest, left)))
-  else if (exec !== undefined && left > 0) {
-    const { command = [] } = exec
-    const result = yield* cri<'ExecSync'>('', {
-      method: 'ExecSync',
-      containerId,
-      command,
-      timeoutSeconds: left,
+  if (left > 0 && !(yield* runPreStop(pod, container, containerId, left))) {
+    const object = containerReference(pod, container.name)
+    yield* recordEvent({
+      object,
+      type: 'Warning',
+      reason: 'FailedPreStopHook',
+      message: 'PreStopHook failed',
     })
-    const isOver = !result.ok && result.error.code === 'DeadlineExceeded'
-    if (!isOver && !outcomeOf(result, command).ok) {
-      const object = containerReference(pod, container.name)
-      yield* recordEvent({
-        object,
-        type: 'Warning',
-        reason: 'FailedPreStopHook',
-        message: 'PreStopHook failed',
-      })
-    }
   }
   const used = waitedSeconds + micros((yield* time()) - began) / 1_000_000
   const timeoutSeconds = Math.max(MIN_GRACE, graceSeconds - Math.floor(used))

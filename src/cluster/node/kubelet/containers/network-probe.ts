@@ -6,10 +6,12 @@ import type { Context, ProcessId } from '../../../../kernel/process.ts'
 import type { NetworkRequest } from '../../../../linux/sockets/requests.ts'
 import type { Container, Probe } from '../../../api/objects.ts'
 import type { ProbeAnswer, ProbeKind } from '../../../images/index.ts'
-import { portNumber, refusal, timeOut, unreadiness } from '../../../images/index.ts'
+import { answerProbe, portNumber, refusal, timeOut, unreadiness } from '../../../images/index.ts'
 import { serve } from '../../network/pod-server.ts'
 import { waitMicrosAt } from '../../network/server-load.ts'
 import type { ContainerdDisk } from '../../runtime/store.ts'
+import type { HttpHook } from '../effects.ts'
+import type { KubeletState, PodWorker } from '../kubelet-state.ts'
 
 const KUBELET = Object.freeze({ address: '', pod: '' })
 
@@ -93,4 +95,25 @@ export function askContainer(
   if (served?.answer.kind !== 'answered') return { ok: false, output: refusal(probe, `${ip}:${port}`) }
   if (httpGet === undefined) return { ok: true, output: '' }
   return served.proxy?.by === 'nginx.conf' ? request : byStatus(served.answer.status)
+}
+
+/**
+ * A hook takes any answer for a success, so only a closed port fails. Nobody knows when a stand-in or an unlisted image would listen,
+ * or what another host does: these succeed.
+ */
+export function httpHookError(
+  { config, runtime }: KubeletState,
+  worker: PodWorker,
+  { container, containerId, httpGet }: HttpHook,
+  context: Context,
+): string {
+  const containerd = config.containerd ?? runtime
+  const { behaviour } = (context.diskOf(containerd) as ContainerdDisk).containers.get(containerId) ?? {}
+  if (behaviour?.ports === undefined || httpGet.host !== undefined) return ''
+  const ip = (worker.heard ?? worker.runtime).sandboxes[0]?.ip ?? ''
+  const connection = { tcpSocket: { port: httpGet.port } }
+  const answer =
+    askContainer(containerd, containerId, container, connection, ip, context) ??
+    answerProbe(behaviour, container, 'liveness', connection, ip, behaviour.startSeconds)
+  return 'ok' in answer && !answer.ok ? refusal({ httpGet }, addressOf(container, connection, ip)) : ''
 }

@@ -3,11 +3,12 @@
 // follow from the simulated process, so only a proxy gets a packet.
 
 import { own } from '../../../../kernel/json.ts'
-import { micros } from '../../../../kernel/micros.ts'
+import { micros, seconds } from '../../../../kernel/micros.ts'
 import { deepFreeze } from '../../../../kernel/plain-data.ts'
 import type { Context, Message, ProcessId } from '../../../../kernel/process.ts'
 import type { Task } from '../../../../kernel/task.ts'
 import type { NetworkRequest } from '../../../../linux/sockets/requests.ts'
+import { findCondition } from '../../../api/conditions.ts'
 import { formatDuration } from '../../../api/formats/duration.ts'
 import { holds, named } from '../../../api/frozen-lists.ts'
 import type { Container, Pod, Probe } from '../../../api/objects.ts'
@@ -51,9 +52,10 @@ export function* execProbe(
   const result = yield* cri<'ExecSync'>('', { method: 'ExecSync', containerId, command, timeoutSeconds })
   if (result.ok) {
     const { exitCode, stdout, stderr } = result.value
-    return { ok: exitCode === 0, output: (stdout + stderr).replace(/\n$/, '') }
+    return { ok: exitCode === 0, output: stdout + stderr }
   }
-  if (result.error.code !== 'DeadlineExceeded') return { ok: false, output: criErrorText(result.error) }
+  if (result.error.code !== 'DeadlineExceeded')
+    return { ok: false, output: criErrorText(result.error), isError: true }
   const after = formatDuration(timeoutSeconds * 1_000_000)
   return { ok: false, output: `command timed out: "${command.join(' ')}" timed out after ${after}` }
 }
@@ -61,8 +63,6 @@ export function* execProbe(
 const KINDS = ['startup', 'liveness', 'readiness'] as const
 const NAMES = { startup: 'Startup', liveness: 'Liveness', readiness: 'Readiness' } as const
 const NO_TURN: ProbeTurn = { sync: false, unhealthy: '' }
-
-const periodOf = ({ periodSeconds = 10 }: Probe): number => periodSeconds * 1_000_000
 
 const keyOf = (container: string, kind: ProbeKind): string => `${kind}/${container}`
 
@@ -86,55 +86,62 @@ export function startProbes(worker: PodWorker, status: ContainerStatus, context:
   const { annotations } = worker.pod.metadata
   if (container === undefined || !hasProbes(container)) return
   const behaviour = containerBehaviour(container, annotations)
-  const create = (kind: ProbeKind): ProbeState => {
+  const known = resultsBefore(worker, status)
+  for (const kind of KINDS) {
+    const definition = probeOf(container, kind)
+    if (definition === undefined) continue
     const probe: ProbeState = {
       kind,
       containerId: status.id,
       behaviour,
-      result: null,
+      result: known[kind] === true ? true : null,
       streak: 0,
       ticking: false,
-      dueAt: worker.probes?.[keyOf(container.name, kind)]?.dueAt ?? null,
+      origin: worker.acceptedAt,
     }
     worker.probes ??= {}
     worker.probes[keyOf(container.name, kind)] = probe
-    return probe
-  }
-  for (const kind of KINDS) {
-    const definition = probeOf(container, kind)
-    if (definition === undefined) continue
-    const probe = create(kind)
     traceProbe(worker, container, probe, definition, null, context)
-    if (kind === 'startup' || container.startupProbe === undefined)
-      tick(worker, container.name, probe, firstDelay(probe, definition, status, context), context)
+    if (kind === 'startup' && probe.result === null) tick(worker, probe, definition, status, context)
+  }
+  if (isStarted(worker, container, status)) startWaiting(worker, container, status, context)
+}
+
+/** A restarted kubelet takes a container for started and ready if the Pod's status says so. That is new in 1.35. */
+function resultsBefore({ status }: PodWorker, { id }: ContainerStatus): Partial<Record<ProbeKind, boolean>> {
+  const all = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])]
+  const { started = false, ready = false } = all.find(({ containerID }) => containerID?.endsWith(id)) ?? {}
+  return {
+    startup: started,
+    readiness: ready && findCondition(status.conditions, 'Ready')?.status === 'True',
   }
 }
 
-/** A worker's ticker runs on when its container restarts. Only readiness is also asked at once. */
-function firstDelay(
-  { kind, dueAt }: ProbeState,
-  probe: Probe,
-  status: ContainerStatus,
-  context: Context,
-): number {
-  const earliest = Math.max(context.now, status.startedAt + (probe.initialDelaySeconds ?? 0) * 1_000_000)
-  if (dueAt === null || kind === 'readiness') return earliest - context.now
-  const period = periodOf(probe)
-  return dueAt + Math.ceil((earliest - dueAt) / period) * period - context.now
-}
-
+/**
+ * Sets the timer for a probe's next turn. A worker's ticker runs from the moment when the kubelet takes the Pod, through all restarts.
+ * The initial delay only skips turns: with 5 s and a period of 10, the first one comes after 10 s.
+ */
 function tick(
   worker: PodWorker,
-  container: string,
   probe: ProbeState,
-  after: number,
+  definition: Probe,
+  { startedAt, metadata }: ContainerStatus,
   context: Context,
 ): void {
+  const { kind, containerId, origin, ticking } = probe
+  const { periodSeconds = 10, initialDelaySeconds = 0 } = definition
+  const period = seconds(periodSeconds)
+  const earliest = Math.max(context.now + (ticking ? 1 : 0), startedAt + seconds(initialDelaySeconds))
+  const dueAt = origin + Math.ceil((earliest - origin) / period) * period
   probe.ticking = true
-  probe.dueAt = context.now + after
-  const { kind, containerId } = probe
-  const message: ProbeMessage = { type: 'probe', uid: worker.uid, container, kind, containerId }
-  context.timer(micros(after), message, { continues: true })
+  const message: ProbeMessage = {
+    type: 'probe',
+    uid: worker.uid,
+    container: metadata.name,
+    kind,
+    containerId,
+  }
+  context.timer(micros(dueAt - context.now), message, { continues: true })
 }
 
 /** The container that a probe is for; null: its turn has passed with the container. */
@@ -166,13 +173,8 @@ export function runProbe(
   if (container === undefined || definition === undefined) return NO_TURN
   const { port } = definition.httpGet ?? definition.tcpSocket ?? {}
   if (Number.isNaN(portNumber(container, port))) {
-    // The probe can't be made, and so it has no result: the container never gets ready, and is never killed.
-    tick(worker, container.name, probe, periodOf(definition), context)
-    const error = `strconv.Atoi: parsing "${port}": invalid syntax`
-    return {
-      sync: false,
-      unhealthy: `${NAMES[probe.kind]} probe errored and resulted in unknown state: ${error}`,
-    }
+    const output = `strconv.Atoi: parsing "${port}": invalid syntax`
+    return countProbe(worker, message, { ok: false, output, isError: true }, context)
   }
   const ip = worker.runtime.sandboxes[0]?.ip ?? ''
   const runs = (context.now - status.startedAt) / 1_000_000
@@ -215,6 +217,12 @@ export function countProbe(
   const { probe, status } = found
   const definition = probeOf(container, probe.kind)
   if (definition === undefined) return NO_TURN
+  if (answer.isError === true) {
+    // The probe couldn't be made, and so it has no result: the container doesn't get ready, and isn't killed.
+    tick(worker, probe, definition, status, context)
+    const unhealthy = `${NAMES[probe.kind]} probe errored and resulted in unknown state: ${answer.output}`
+    return { sync: false, unhealthy }
+  }
   const isReady = probe.kind !== 'readiness' || probe.behaviour.ready
   return counted(
     worker,
@@ -240,7 +248,7 @@ function counted(
   const over = probe.kind === 'startup' && probe.result === true
   const failed = probe.kind !== 'readiness' && probe.result === false
   if (over) startWaiting(worker, container, status, context)
-  else if (!failed) tick(worker, container.name, probe, periodOf(definition), context)
+  else if (!failed) tick(worker, probe, definition, status, context)
   // The next turn is set already, so it doesn't follow from this one.
   context.cause = traceProbe(worker, container, probe, definition, answer, context)
   return turn
@@ -274,7 +282,7 @@ function count(
   return { sync: before !== answer.ok || failedStartup || waiting, unhealthy }
 }
 
-/** The startup probe has succeeded: the others begin. */
+/** The container has started: liveness and readiness begin. */
 function startWaiting(
   worker: PodWorker,
   container: Container,
@@ -285,7 +293,9 @@ function startWaiting(
     const probe = worker.probes?.[keyOf(container.name, kind)]
     const definition = probeOf(container, kind)
     if (probe === undefined || definition === undefined || probe.ticking) continue
-    tick(worker, container.name, probe, firstDelay(probe, definition, status, context), context)
+    // The kubelet asks for readiness at once, and restarts that ticker.
+    if (kind === 'readiness') probe.origin = context.now
+    tick(worker, probe, definition, status, context)
   }
 }
 

@@ -1,6 +1,7 @@
 // Starting one container: back-off, image, create, start, with the Events that people read. Models startContainer of
 // pkg/kubelet/kuberuntime and EnsureImageExists of pkg/kubelet/images.
 
+import { own } from '../../../../kernel/json.ts'
 import type { Task } from '../../../../kernel/task.ts'
 import type { LocalEvent } from '../../../../kernel/trace.ts'
 import { formatDuration } from '../../../api/formats/duration.ts'
@@ -11,6 +12,7 @@ import { api, recordEvent } from '../../../client/index.ts'
 import { imageNameError, TERMINATION_LOG } from '../../../images/index.ts'
 import type { ContainerConfig, PodSandboxConfig } from '../../runtime/cri.ts'
 import { criErrorText } from '../../runtime/cri.ts'
+import type { PodView } from '../effects.ts'
 import {
   cri,
   imageBackOff,
@@ -23,7 +25,6 @@ import {
 } from '../effects.ts'
 import { limitsOf } from '../pods/container-resources.ts'
 import { environmentReferences, readReferences } from '../pods/pod-dependencies.ts'
-import type { PodRuntime } from '../pods/pod-runtime.ts'
 import { latestContainer } from '../pods/pod-runtime.ts'
 import { mountsOf } from '../volumes/contents.ts'
 import { environmentOf, expanded, knownServices } from './container-environment.ts'
@@ -36,6 +37,9 @@ export type StartOutcome =
   | { readonly started: true }
   | { readonly started: false; readonly retryMicros: number | null }
 
+/** A worker never waits longer than its period. */
+const RESYNC_MICROS = 60_000_000
+
 const STARTED: StartOutcome = { started: true }
 const FAILED: StartOutcome = { started: false, retryMicros: null }
 
@@ -46,11 +50,10 @@ const presentText = (image: string): string =>
   ['Container image "', image, '" already present on machine and can be accessed by the pod'].join('')
 
 export function* startContainer(
-  pod: Pod,
+  { pod, runtime, problems }: PodView,
   container: Container,
   sandboxId: string,
   sandboxConfig: PodSandboxConfig,
-  runtime: PodRuntime,
 ): Task<StartOutcome> {
   const { uid } = pod.metadata
   const object = containerReference(pod, container.name)
@@ -69,7 +72,9 @@ export function* startContainer(
       yield* recordEvent({ object, type: 'Warning', reason: 'BackOff', message })
       const detail = `back-off ${formatDuration(delay)} ${restarting}=${container.name} pod=${podText(pod)}`
       yield* setProblem(uid, container.name, { reason: 'CrashLoopBackOff', message: detail })
-      return { started: false, retryMicros: remaining }
+      // The next sync reports a new back-off after the usual time, as 1.34 does. Then the worker waits for its end, as 1.35 does.
+      const isReported = own(problems, container.name)?.message === detail
+      return isReported ? { started: false, retryMicros: Math.min(remaining, RESYNC_MICROS) } : FAILED
     }
   }
   yield* checkPullSecrets(pod)
@@ -120,7 +125,6 @@ function* afterStart(
   containerId: string,
 ): Task<StartOutcome> {
   const { uid } = pod.metadata
-  const hook = container.lifecycle?.postStart
   const outcome = yield* runPostStart(pod, container, containerId)
   if (outcome.ok) return STARTED
   if (outcome.why === null) return FAILED
@@ -133,8 +137,12 @@ function* afterStart(
   yield* recordEvent({ object, type: 'Normal', reason: 'Killing', message: 'FailedPostStartHook' })
   const timeoutSeconds = pod.spec.terminationGracePeriodSeconds ?? 30
   yield* cri(uid, { method: 'StopContainer', containerId, timeoutSeconds })
-  const command = (hook?.exec?.command ?? []).join(' ')
-  const message = `Exec lifecycle hook ([${command}]) for Container "${container.name}" in Pod "${podText(pod)}" failed - error: ${outcome.why}`
+  const { exec, httpGet } = container.lifecycle?.postStart ?? {}
+  const hook =
+    exec === undefined
+      ? `HTTP lifecycle hook (${httpGet?.path})`
+      : `Exec lifecycle hook ([${exec.command?.join(' ')}])`
+  const message = `${hook} for Container "${container.name}" in Pod "${podText(pod)}" failed - error: ${outcome.why}`
   yield* setProblem(uid, container.name, { reason: 'PostStartHookError', message })
   return FAILED
 }
@@ -200,6 +208,7 @@ function containerConfig(
     config.seccompProfile = `${SECCOMP_PROFILES}/${seccomp.localhostProfile ?? ''}`
   const { terminationMessagePath = TERMINATION_LOG } = container
   if (terminationMessagePath !== TERMINATION_LOG) config.terminationMessagePath = terminationMessagePath
+  if (container.terminationMessagePolicy === 'FallbackToLogsOnError') config.fallsBackToLog = true
   const { user, fsGroup } = identityOf(pod, container)
   if (user !== undefined) config.user = user
   if (fsGroup !== undefined) config.fsGroup = fsGroup
@@ -241,14 +250,14 @@ function* ensureImage(
   if (invalid !== '') {
     const message = `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${invalid}`
     yield* recordEvent({ object, type: 'Warning', reason: 'InspectFailed', message })
-    return yield* imageProblem(pod, container, object, 'InvalidImageName', message, null)
+    return yield* imageProblem(pod, container, object, 'InvalidImageName', message)
   }
   const status = yield* cri(uid, { method: 'ImageStatus', image })
   if (!status.ok) {
     if (status.error.code === 'Canceled') return FAILED
     const message = `Failed to inspect image "${image}": ${criErrorText(status.error)}`
     yield* recordEvent({ object, type: 'Warning', reason: 'InspectFailed', message })
-    return yield* imageProblem(pod, container, object, 'ImageInspectError', message, null)
+    return yield* imageProblem(pod, container, object, 'ImageInspectError', message)
   }
   const present = status.value.image !== null
   const policy = container.imagePullPolicy ?? 'IfNotPresent'
@@ -261,7 +270,7 @@ function* ensureImage(
   if (policy === 'Never') {
     const message = `Container image "${image}" is not present with pull policy of Never`
     yield* recordEvent({ object, type: 'Warning', reason: 'ErrImageNeverPull', message })
-    return yield* imageProblem(pod, container, object, 'ErrImageNeverPull', message, null)
+    return yield* imageProblem(pod, container, object, 'ErrImageNeverPull', message)
   }
   return yield* pull(pod, container, object, sandboxConfig)
 }
@@ -282,11 +291,11 @@ function* pull(
   const { uid } = pod.metadata
   const image = container.image ?? ''
   const key = `${uid}_${image}`
-  const { delay, remaining, why } = yield* imageBackOff(key)
+  const { delay, why } = yield* imageBackOff(key)
   if (delay > 0) {
     const message = `Back-off pulling image "${image}"`
     yield* recordEvent({ object, type: 'Normal', reason: 'BackOff', message })
-    return yield* imageProblem(pod, container, object, 'ImagePullBackOff', `${message}: ${why}`, remaining)
+    return yield* imageProblem(pod, container, object, 'ImagePullBackOff', `${message}: ${why}`)
   }
   yield* recordEvent({
     object,
@@ -301,7 +310,7 @@ function* pull(
     const message = `Failed to pull image "${image}": ${cause}`
     yield* recordEvent({ object, type: 'Warning', reason: 'Failed', message })
     yield* imageFailed(key, `ErrImagePull: ${cause}`)
-    return yield* imageProblem(pod, container, object, 'ErrImagePull', cause, null)
+    return yield* imageProblem(pod, container, object, 'ErrImagePull', cause)
   }
   const message = pulledText(image, result.value.sizeBytes, pullMicros, totalMicros)
   yield* recordEvent({ object, type: 'Normal', reason: 'Pulled', message })
@@ -321,9 +330,8 @@ function* imageProblem(
   object: ObjectReference,
   reason: string,
   message: string,
-  retryMicros: number | null,
 ): Task<StartOutcome> {
   yield* setProblem(pod.metadata.uid, container.name, { reason, message })
   yield* recordEvent({ object, type: 'Warning', reason: 'Failed', message: `Error: ${reason}` })
-  return { started: false, retryMicros }
+  return FAILED
 }

@@ -1,7 +1,8 @@
 // Decides if a node accepts a Pod that was bound to it. Pure. Models pkg/kubelet/lifecycle/predicate.go, which checks against
-// the Node object: resources, node selector and affinity, NoExecute taints. Left out: host ports, and room made by preemption.
+// the Node object: resources, node selector and affinity, NoExecute taints, host ports. Left out: room made by preemption.
 
 import { unitValue } from '../../../api/formats/quantity.ts'
+import { hostPortsOf, NO_FREE_PORTS, portsClash } from '../../../api/host-ports.ts'
 import type { Node, Pod } from '../../../api/objects.ts'
 import type { NamedNode } from '../../../api/selectors/node-affinity.ts'
 import { affinityMatches, requiredAffinity } from '../../../api/selectors/node-affinity.ts'
@@ -45,6 +46,15 @@ export function admitPod(
   if (required !== null && !affinityMatches(required, node)) return NOT_SELECTED
   const taint = firstUntolerated(node.spec.taints, pod.spec.tolerations, ['NoExecute'])
   return taint === undefined ? null : NOT_TOLERATED
+}
+
+/** Null: no other Pod of this node has one of its host ports. */
+export function takenPorts(pod: Pod, { workers }: KubeletState): Rejection | null {
+  for (const wanted of hostPortsOf(pod))
+    for (const other of workers.values())
+      if (other.work === 'sync' && hostPortsOf(other.pod).some((used) => portsClash(wanted, used)))
+        return { reason: 'NodePorts', message: `Predicate NodePorts failed: ${NO_FREE_PORTS}` }
+  return null
 }
 
 function lacking(

@@ -165,7 +165,18 @@ function evictForShortage(
       usageOf(worker, writtenHere(state, context).get(worker.uid), container, shortage, context),
     ),
   )
-  evict(state, worker, start + texts.join(''), context, runner)
+  const message = start + texts.join('')
+  // A Pod that exceeds its own limits isn't disrupted, so only this eviction has the condition.
+  const disrupted: PodCondition = {
+    type: 'DisruptionTarget',
+    status: 'True',
+    reason: TERMINATION_BY_KUBELET,
+    message,
+    lastTransitionTime: formatTime(context.clock),
+  }
+  const others = (worker.status.conditions ?? []).filter(({ type }) => type !== disrupted.type)
+  worker.status = deepFreeze({ ...worker.status, conditions: [...others, disrupted] })
+  evict(state, worker, message, context, runner)
 }
 
 function evict(
@@ -176,15 +187,6 @@ function evict(
   runner: KubeletRunner,
 ): void {
   runner.recordEvent(state, { object: worker.pod, type: 'Warning', reason: 'Evicted', message }, context)
-  const disrupted: PodCondition = {
-    type: 'DisruptionTarget',
-    status: 'True',
-    reason: TERMINATION_BY_KUBELET,
-    message,
-    lastTransitionTime: formatTime(context.clock),
-  }
-  const others = (worker.status.conditions ?? []).filter(({ type }) => type !== disrupted.type)
-  worker.status = deepFreeze({ ...worker.status, conditions: [...others, disrupted] })
   failPod(state, worker, 'Evicted', message, context, runner, GRACE_SECONDS)
 }
 

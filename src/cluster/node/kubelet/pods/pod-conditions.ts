@@ -24,7 +24,7 @@ export interface ConditionFacts {
   readonly sandboxReady: boolean
   readonly initStatuses: readonly ContainerStatus[]
   readonly statuses: readonly ContainerStatus[]
-  /** Conditions that others own, for readiness gates. */
+  /** Conditions that others own. */
   readonly foreign: readonly PodCondition[]
   readonly resize: Resize | null
 }
@@ -177,7 +177,7 @@ function verdictOf(reason: string, messages: readonly string[]): Verdict {
 function readyVerdict(facts: ConditionFacts, containersReady: Verdict): Verdict {
   if (containersReady.status !== 'True' || facts.pod.spec.readinessGates === undefined) return containersReady
   const messages = (facts.pod.spec.readinessGates ?? []).map(({ conditionType }) => {
-    const condition = facts.foreign.find(({ type }) => type === conditionType)
+    const condition = findCondition(facts.pod.status.conditions, conditionType)
     if (condition === undefined)
       return `corresponding condition of pod readiness gate "${conditionType}" does not exist.`
     if (condition.status === 'True') return ''

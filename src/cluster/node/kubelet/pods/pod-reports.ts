@@ -87,7 +87,7 @@ export function startReport(
 function reportOf(worker: PodWorker): PodReport {
   const { pod, status, statusVersion: version } = worker
   const remove = worker.closed && pod.metadata.deletionTimestamp !== undefined
-  return { pod, status, version, mayRun: worker.work !== 'terminated', remove }
+  return { pod, status, version, remove }
 }
 
 /** The apiserver has answered a request of a report. */
@@ -98,9 +98,10 @@ export function reportAnswered(
   context: Context,
   runner: KubeletRunner,
 ): void {
-  const next = nextStep(token, answer)
+  const { uid } = token.report.pod.metadata
+  const next = nextStep(token, answer, (state.workers.get(uid)?.work ?? 'terminated') !== 'terminated')
   if (typeof next === 'object' && next !== null) runner.request(state, next.request, next.token, context)
-  else reportFinished(state, token.report.pod.metadata.uid, next, context, runner)
+  else reportFinished(state, uid, next, context, runner)
 }
 
 function reportFinished(

@@ -11,7 +11,7 @@ import { isMirror } from '../../../api/static-pods.ts'
 import type { KubeletRunner } from '../kubelet-runner.ts'
 import type { KubeletState, PodWorker } from '../kubelet-state.ts'
 import type { AdmissionNode, Rejection } from '../node/admission.ts'
-import { admitPod, NOT_SELECTED, nodeAnyWay } from '../node/admission.ts'
+import { admitPod, NOT_SELECTED, nodeAnyWay, takenPorts } from '../node/admission.ts'
 import { refusedUnderPressure } from '../node/eviction.ts'
 import type { RuntimeInventory } from '../node/node-tasks.ts'
 import { pressedNow } from '../node/shortages.ts'
@@ -127,7 +127,7 @@ function refusal(
   if (isOver(pod)) return null
   const pressed = pressedNow(state)
   const refused = pressed.length === 0 ? null : refusedUnderPressure(pod, pressed)
-  return refused ?? admitPod(pod, requests, node, state.load)
+  return refused ?? admitPod(pod, requests, node, state.load) ?? takenPorts(pod, state)
 }
 
 /** Fills the Pod cache with the runtime's lists. */

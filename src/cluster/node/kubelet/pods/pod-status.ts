@@ -1,5 +1,5 @@
 // The status of a Pod as its kubelet reports it. Pure. Models generateAPIPodStatus and convertToAPIContainerStatuses of
-// pkg/kubelet/kubelet_pods.go; leaves out users and mounts of containers.
+// pkg/kubelet/kubelet_pods.go; leaves out the users of containers.
 
 import { own } from '../../../../kernel/json.ts'
 import type { Micros } from '../../../../kernel/micros.ts'
@@ -189,14 +189,17 @@ function statusesOf(
   return Object.freeze(statuses)
 }
 
-/** The statuses of ephemeral containers, which have no readiness. */
+/** The statuses of ephemeral containers, which have no probes. */
 const addedStatuses = (
   containers: readonly Container[],
   pod: Pod,
   runtime: PodRuntime,
   facts: StatusFacts,
 ): readonly ContainerStatus[] =>
-  statusesOf(containers, false, pod, runtime, facts).map((status) => ({ ...status, ready: false }))
+  statusesOf(containers, false, pod, runtime, facts).map(({ started: _, ...status }) => ({
+    ...status,
+    ready: false,
+  }))
 
 const inOrder = (containers: readonly Container[], init: boolean): readonly Container[] =>
   init ? containers : [...containers].sort((a, b) => (a.name < b.name ? -1 : 1))
@@ -214,14 +217,13 @@ function containerStatus(
   const previous = previousContainer(runtime, container.name)
   const problem = own(facts.problems, container.name)
   const now = stateOf(latest)
+  const containerID = CONTAINER_ID_PREFIX + latest.id
   const held = problem !== undefined && shouldBeRestarted(container, pod, runtime)
   const state: ContainerState = held ? { waiting: problem } : now
-  const last =
-    held && now.terminated !== undefined
-      ? now
-      : previous === undefined
-        ? reported?.lastState
-        : stateOf(previous)
+  const before = previous === undefined ? reported?.lastState : stateOf(previous)
+  // Once the kubelet has seen a container end, it removes the one before. The status then has no last state until a restart.
+  const hasSeenEnd = reported?.containerID === containerID && reported.state?.running === undefined
+  const last = now.terminated === undefined ? before : held ? now : hasSeenEnd ? NO_STATE : before
   const running = latest.state === 'CONTAINER_RUNNING'
   const started = running && facts.isStarted(container, latest)
   const ready =
@@ -232,7 +234,7 @@ function containerStatus(
   const { requests } = resources
   return Object.freeze({
     ...(requests === undefined ? {} : { allocatedResources: requests }),
-    containerID: CONTAINER_ID_PREFIX + latest.id,
+    containerID,
     image: latest.image,
     imageID: latest.imageRef,
     lastState: last ?? NO_STATE,
@@ -242,6 +244,7 @@ function containerStatus(
     restartCount: latest.metadata.attempt,
     started,
     state: Object.freeze(state),
+    ...mountsOf(container, reported),
   })
 }
 
@@ -282,7 +285,26 @@ function withoutContainer(
     restartCount: isLost && pod.metadata.deletionTimestamp === undefined ? restartCount + 1 : restartCount,
     started: false,
     state: problem === undefined ? (hasInit ? INITIALIZING : CREATING) : Object.freeze({ waiting: problem }),
+    ...mountsOf(container, reported),
   })
+}
+
+/** A container's mounts never change, so all its statuses share one list. */
+function mountsOf(
+  { volumeMounts: mounts }: Container,
+  reported: ContainerStatus | undefined,
+): Pick<ContainerStatus, 'volumeMounts'> {
+  if (mounts === undefined) return NOTHING
+  const volumeMounts =
+    reported?.volumeMounts ??
+    deepFreeze(
+      mounts.map(({ mountPath, name, readOnly }) =>
+        readOnly === true
+          ? { mountPath, name, readOnly, recursiveReadOnly: 'Disabled' }
+          : { mountPath, name },
+      ),
+    )
+  return { volumeMounts }
 }
 
 const unlocated = (message: string): ContainerState =>

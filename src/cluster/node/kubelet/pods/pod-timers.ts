@@ -13,7 +13,7 @@ import { traceUsage } from '../node/usage-trace.ts'
 import type { KubeletParts } from '../runtime-link.ts'
 import type { RefreshMessage } from '../volumes/refresh.ts'
 import type { ReportReconcileMessage, ReportRetryMessage } from './pod-reports.ts'
-import { reconcileReport, startReport } from './pod-reports.ts'
+import { reconcileReport, startReport, updateStatus } from './pod-reports.ts'
 import type { DeadlineMessage, RestedMessage, RetryMessage } from './pod-workers.ts'
 import { endRest, failPod, wantSync } from './pod-workers.ts'
 
@@ -91,5 +91,8 @@ function afterProbe(
     const object = containerReference(worker.pod, container)
     runner.recordEvent(state, { object, type: 'Warning', reason: 'Unhealthy', message: unhealthy }, context)
   }
-  if (sync) wantSync(state, worker, context, runner)
+  if (!sync) return
+  // The sync that stops a Pod takes its whole grace period, and its readiness can't wait for that.
+  if (worker.work === 'terminating') updateStatus(state, worker, false, false, context, runner)
+  else wantSync(state, worker, context, runner)
 }

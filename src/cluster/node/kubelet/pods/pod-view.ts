@@ -16,6 +16,7 @@ export function viewOf(state: KubeletState, worker: PodWorker, context: Context)
     pod: worker.pod,
     runtime: worker.runtime,
     probes: deepFreeze(probeFindings(worker)),
+    problems: worker.problems,
     networkReady: state.networkReady,
     networkMessage: state.networkMessage,
     graceSeconds: gracePeriodOf(worker),

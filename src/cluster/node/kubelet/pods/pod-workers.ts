@@ -16,6 +16,7 @@ import { NO_PROBLEMS } from '../kubelet-state.ts'
 import { collectFrom, collectLeftovers } from '../node/garbage.ts'
 import { writtenHere } from '../node/shortages.ts'
 import { tracePodUsage } from '../node/usage-trace.ts'
+import { mayChange } from '../volumes/refresh.ts'
 import type { Resize } from './container-resources.ts'
 import { haveSameResources } from './container-resources.ts'
 import { sendReport, statusChanged, updateStatus } from './pod-reports.ts'
@@ -52,6 +53,7 @@ export function createWorker(
     pod,
     requests,
     resize: null,
+    acceptedAt: context.now,
     startTime: pod.status.startTime ?? formatTime(context.clock),
     work: isOver(pod) ? 'terminating' : 'sync',
     busy: false,
@@ -140,9 +142,9 @@ export function syncFinished(
   tracePodUsage(worker, context)
   if (worker.stale) scheduleRelist(state, worker, context)
   if (outcome.kind === 'retry') {
-    const jittered = BACK_OFF_PERIOD * (1 + BACK_OFF_JITTER * context.random())
+    const jittered = (outcome.retryMicros ?? BACK_OFF_PERIOD) * (1 + BACK_OFF_JITTER * context.random())
     const message: RetryMessage = { type: 'pod-retry', uid: worker.uid, retry: worker.retry }
-    context.timer(micros(Math.ceil(outcome.retryMicros ?? jittered)), message, { continues: true })
+    context.timer(micros(Math.ceil(jittered)), message, { continues: true })
   } else if (name === 'syncTerminatingPod') {
     endWork(state, worker)
     retryResizes(state, context, runner)
@@ -237,18 +239,16 @@ export function podUpdated(
       ? pod
       : machineParts(context).resizing.withGivenResources(state, worker, pod, context, runner)
   if (pod.metadata.deletionTimestamp !== undefined) {
-    const shorter =
-      (pod.metadata.deletionGracePeriodSeconds ?? 0) < (before.metadata.deletionGracePeriodSeconds ?? 0)
     const marked = before.metadata.deletionTimestamp === undefined
     if (worker.work === 'sync') terminate(state, worker, null, context, runner)
     else if (worker.closed && marked) sendReport(state, worker, context, runner)
-    else if (worker.work === 'terminating' && (marked || shorter))
-      runner.start(state, 'stopSooner', [worker.uid], context)
     return
   }
   if (pod.status !== before.status) statusChanged(worker, context)
   if (worker.work !== 'sync') return
   const isResized = saysMore(worker.resize, resize)
+  if (hasNewMetadata(before, pod) && pod.spec.volumes?.some(mayChange) === true)
+    runner.start(state, 'refreshVolumesNow', [pod, {}], context)
   if (isResized || needsSync(before, worker.pod)) wantSync(state, worker, context, runner)
   if (isResized) retryResizes(state, context, runner)
 }
@@ -271,11 +271,12 @@ function retryResizes(state: KubeletState, context: Context, runner: KubeletRunn
   }
 }
 
+const hasNewMetadata = ({ metadata: before }: Pod, { metadata: after }: Pod): boolean =>
+  !deepEqual(before.annotations, after.annotations) || !deepEqual(before.labels, after.labels)
+
 /** A change of the status alone comes from this kubelet, but for the conditions that readiness gates wait for. */
 function needsSync(before: Pod, after: Pod): boolean {
-  if (!deepEqual(before.spec, after.spec)) return true
-  if (!deepEqual(before.metadata.annotations, after.metadata.annotations)) return true
-  if (!deepEqual(before.metadata.labels, after.metadata.labels)) return true
+  if (!deepEqual(before.spec, after.spec) || hasNewMetadata(before, after)) return true
   const gates = after.spec.readinessGates ?? []
   return gates.length > 0 && !deepEqual(before.status.conditions, after.status.conditions)
 }

@@ -16,8 +16,6 @@ export interface PodReport {
   readonly pod: Pod
   readonly status: Pod['status']
   readonly version: number
-  /** Containers of it may still run, so that its end cannot be reported yet. */
-  readonly mayRun: boolean
   /** True if the Pod has ended and is to be deleted: the kubelet has to do that. */
   readonly remove: boolean
 }
@@ -42,8 +40,15 @@ export function firstStep(report: PodReport): ReportStep {
   return stepOf('get', report, requests.get(PODS, namespace, name))
 }
 
-/** After an answer: the next step, or the version that the apiserver has now; null: the report has to be repeated. */
-export function nextStep({ step, report }: ReportToken, answer: ApiResult<Pod>): ReportStep | number | null {
+/**
+ * After an answer: the next step, or the version that the apiserver has now; null: the report has to be repeated.
+ * @param mayRun true if containers of the Pod may still run now, so that its end can't be reported yet
+ */
+export function nextStep(
+  { step, report }: ReportToken,
+  answer: ApiResult<Pod>,
+  mayRun: boolean,
+): ReportStep | number | null {
   const { pod, version } = report
   const { namespace, name, uid } = pod.metadata
   if (!answer.ok) {
@@ -54,7 +59,7 @@ export function nextStep({ step, report }: ReportToken, answer: ApiResult<Pod>):
     const stored = answer.object
     // Another Pod of the same name: this one is gone, and its status with it.
     if (uidOnNode(stored) !== uid) return version
-    const merged = mergePodStatus(stored.status, report.status, report.mayRun)
+    const merged = mergePodStatus(stored.status, report.status, mayRun)
     const patch = podStatusPatch(stored.metadata.uid, stored.status, merged)
     if (patch !== null)
       return stepOf('patch', report, requests.patch(PODS, namespace, name, 'strategic', patch, 'status'))

@@ -27,13 +27,14 @@ import {
   time,
 } from '../effects.ts'
 import { mountVolumes } from '../volumes/mounts.ts'
+import { refreshVolumes } from '../volumes/refresh.ts'
 import { limitsOf, restartsToResize } from './container-resources.ts'
 import type { ContainerToKill, PodActions } from './pod-actions.ts'
 import { computePodActions } from './pod-actions.ts'
 import { hostnameError, namesOf } from './pod-hostname.ts'
 import { anythingRuns, isRestartableInit, isRunning, latestContainer } from './pod-runtime.ts'
 
-/** `retryMicros` null: after the usual time. */
+/** `retryMicros` is the least time until the next sync; null: the usual one. */
 export type SyncOutcome =
   | { readonly kind: 'done' }
   | { readonly kind: 'finished' }
@@ -63,7 +64,8 @@ export function* syncPod(uid: string): Task<SyncOutcome> {
     yield* tellKills(pod, actions.toKill)
     yield* stopContainers(pod, actions.toKill, view.graceSeconds)
   } else if (actions.initToStart.length + actions.toStart.length === 0) return isResized ? DONE : RETRY
-  if (actions.createSandbox && !(yield* mountVolumes(pod))) return RETRY
+  if (!actions.createSandbox) yield* refreshVolumes(pod, {})
+  else if (!(yield* mountVolumes(pod))) return RETRY
   const config = sandboxConfigOf(pod, actions.attempt)
   const sandboxId = actions.createSandbox
     ? yield* createSandbox(pod, config, view.runtime.sandboxes.length > 0)
@@ -105,17 +107,16 @@ function* startContainers(
   sandboxId: string,
   config: PodSandboxConfig,
 ): Task<SyncOutcome> {
-  const { pod, runtime } = view
+  const { pod } = view
   let outcome: SyncOutcome = DONE
   const { initToStart, toStart } = actions
   for (const container of initToStart.length === 0 ? toStart : [...initToStart, ...toStart]) {
-    const result = yield* startContainer(pod, container, sandboxId, config, runtime)
+    const result = yield* startContainer(view, container, sandboxId, config)
     if (!result.started) outcome = earlier(outcome, result.retryMicros)
     else if (own(view.resizing, container.name) !== undefined)
       yield* containerResized(pod.metadata.uid, container.name)
   }
-  // The reasons why containers wait are only known now.
-  if (outcome.kind === 'retry') yield* reportStatus(pod.metadata.uid)
+  // The reason why a container waits is reported by the next sync. Until then, the status shows how the container has ended.
   return outcome
 }
 
@@ -235,6 +236,7 @@ function* killPod(view: PodView, graceSeconds: number): Task<boolean> {
   return true
 }
 
+/** A shorter grace period that is asked for meanwhile changes nothing, as with a real kubelet (kubernetes#113606). */
 export function* syncTerminatingPod(uid: string): Task<SyncOutcome> {
   yield* reportStatus(uid)
   const view = yield* freshPodView(uid)
@@ -242,15 +244,6 @@ export function* syncTerminatingPod(uid: string): Task<SyncOutcome> {
   yield* freshPodView(uid)
   yield* reportStatus(uid, true)
   return DONE
-}
-
-/** A shorter grace period was asked for while the Pod is being stopped. */
-export function* stopSooner(uid: string): Task<void> {
-  const { runtime, graceSeconds } = yield* freshPodView(uid)
-  const calls = runtime.containers
-    .filter(isRunning)
-    .map(({ id }) => ({ method: 'StopContainer', containerId: id, timeoutSeconds: graceSeconds }) as const)
-  yield* stopAll(uid, calls)
 }
 
 /** The ports of the node that its containers ask for. */

@@ -4,6 +4,7 @@
 import { parseTime } from '../../../../linux/encodings/time.ts'
 import { joinPath } from '../../../../linux/files/files.ts'
 import { AUDIENCE, boundToken } from '../../../api/account-token.ts'
+import { unitValue } from '../../../api/formats/quantity.ts'
 import type { Container, Labels, Pod, Volume } from '../../../api/objects.ts'
 import { isAccount } from '../../../api/service-account.ts'
 import type { ContainerMount } from '../../runtime/cri.ts'
@@ -137,6 +138,7 @@ export function mountsOf(
     if (volume === undefined || isAccount(volume)) return []
     const part = subPathExpr === undefined ? (subPath ?? '') : expanded(subPathExpr, environment)
     const place = placeOf(pod, name)
+    const { medium, sizeLimit } = volume.emptyDir ?? {}
     return [
       {
         path: joinPath('/', mountPath),
@@ -146,6 +148,7 @@ export function mountsOf(
           : { volume: place }),
         subPath: part,
         readOnly: readOnly || isFilled(volume) || volume.persistentVolumeClaim?.readOnly === true,
+        ...(medium === 'Memory' && sizeLimit !== undefined && { capacity: unitValue(sizeLimit) }),
       },
     ]
   })

@@ -1,11 +1,12 @@
-// Brings changed ConfigMaps, Secrets and tokens into the volumes of running Pods. Models the kubelet's periodic sync, which remounts
-// such volumes each minute or a little later. A container that mounts only a part of a volume keeps the old content
+// Brings changed ConfigMaps, Secrets and tokens into the volumes of running Pods. Models the kubelet's sync, which remounts such
+// volumes: each minute or a little later, before a restart, and when the Pod's labels or annotations change. A container that mounts only a part of a volume keeps the old content
 // until it restarts.
 
 import { micros } from '../../../../kernel/micros.ts'
 import type { Context, Message } from '../../../../kernel/process.ts'
 import type { Task } from '../../../../kernel/task.ts'
 import type { Pod, Volume } from '../../../api/objects.ts'
+import { isAccount } from '../../../api/service-account.ts'
 import type { PodWorker } from '../kubelet-state.ts'
 import { volumeReferences } from '../pods/pod-dependencies.ts'
 import { hasOwnTokens, isFilled } from './contents.ts'
@@ -23,12 +24,15 @@ export interface RefreshMessage extends Message {
 const PERIOD_MICROS = 60_000_000
 const JITTER = 0.5
 
-const mayChange = (volume: Volume): boolean => volumeReferences(volume).length > 0 || hasOwnTokens(volume)
+/** True for a volume whose files follow other objects, time, or the Pod's own labels and annotations. */
+export const mayChange = (volume: Volume): boolean => isFilled(volume) && !isAccount(volume)
+
+const changesAlone = (volume: Volume): boolean => volumeReferences(volume).length > 0 || hasOwnTokens(volume)
 
 /** Sets the timer for the next look, where the Pod has anything to look for. */
 export function watchVolumes({ uid, pod }: PodWorker, versions: Versions, context: Context): void {
   const { volumes = [] } = pod.spec
-  if (!volumes.some(mayChange)) return
+  if (!volumes.some(changesAlone)) return
   const message: RefreshMessage = { type: 'refresh-volumes', uid, versions }
   context.timer(micros(Math.ceil(PERIOD_MICROS * (1 + JITTER * context.random()))), message)
 }
@@ -36,7 +40,7 @@ export function watchVolumes({ uid, pod }: PodWorker, versions: Versions, contex
 export function* refreshVolumes(pod: Pod, versions: Versions): Task<Versions> {
   const written: Record<string, string> = { ...versions }
   for (const volume of pod.spec.volumes ?? []) {
-    if (!isFilled(volume) || !mayChange(volume)) continue
+    if (!mayChange(volume)) continue
     const filled = yield* fill(pod, volume, versions[volume.name] ?? 'unknown')
     if ('versions' in filled) written[volume.name] = filled.versions
   }

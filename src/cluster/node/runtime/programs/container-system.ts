@@ -161,14 +161,15 @@ function treeIn(trees: Map<string, FileTree>, name: string): FileTree {
 /** A mount of the container's spec, over the volume as the node has it. */
 function mountOf(
   programs: Programs,
-  { path, volume, subPath, readOnly }: ContainerMount,
+  { path, volume, subPath, readOnly, capacity }: ContainerMount,
   group?: number,
 ): Mount {
   const directory = programs.directories.get(volume)
   const tree = directory === undefined ? treeIn(programs.volumes, volume) : diskOf(programs)
   const root = joinPath(directory ?? '/', subPath).replace(/^\/$/, '')
+  const device = capacity === undefined ? { source: '/dev/sda1' } : { source: 'tmpfs', capacity }
   const owned = group === undefined ? {} : { group }
-  return { path: path.replace(/(?<=.)\/+$/, ''), tree, root, readOnly, source: '/dev/sda1', ...owned }
+  return { path: path.replace(/(?<=.)\/+$/, ''), tree, root, readOnly, ...device, ...owned }
 }
 
 /**

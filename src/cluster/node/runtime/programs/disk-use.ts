@@ -2,6 +2,7 @@
 // here, where the real one reads the file system.
 import type { Context } from '../../../../kernel/process.ts'
 import type { DiskPart } from '../../../../kernel/trace.ts'
+import type { FileTree } from '../../../../linux/files/files.ts'
 import { bytesIn } from '../../../../linux/files/files.ts'
 import type { DiskUse } from '../../disk.ts'
 import { bytesOfImages, DISK_BYTES, freeBeside, sumOf } from '../../disk.ts'
@@ -21,11 +22,16 @@ function writtenBy({ disk }: ContainerdState, { files, volumes }: Programs, podU
   }
   if (podUid === OF_NODE) add(use.volumes, NODE_FILES, bytesIn(volumes.get(NODE_FILES) ?? new Map()))
   else {
-    for (const { status } of disk.containers.values())
-      if (status.podUid === podUid)
-        add(use.containers, status.metadata.name, bytesIn(files.get(status.id) ?? new Map()))
+    const own = [...disk.containers.values()].filter(({ status }) => status.podUid === podUid)
+    for (const { status } of own)
+      add(use.containers, status.metadata.name, bytesIn(files.get(status.id) ?? new Map()))
+    const isInMemory = (name: string): boolean =>
+      own.some(({ config }) =>
+        config?.mounts?.some(({ volume, capacity }) => volume === name && capacity !== undefined),
+      )
     for (const [name, tree] of volumes)
-      if (name.startsWith(`${podUid}/`)) add(use.volumes, name.slice(podUid.length + 1), bytesIn(tree))
+      if (name.startsWith(`${podUid}/`) && !isInMemory(name))
+        add(use.volumes, name.slice(podUid.length + 1), bytesIn(tree))
   }
   return Object.freeze({ containers: Object.freeze(use.containers), volumes: Object.freeze(use.volumes) })
 }
@@ -68,11 +74,18 @@ export function tellDisk(state: ContainerdState, context: Context): void {
   context.trace({ type: 'disk', free: diskSpace(state, context).free, parts })
 }
 
-/** The node's disk as programs see it. */
+/**
+ * The node's disk as programs see it.
+ * @param nodeFiles the node's own files, if they are newer than those that the runtime has counted
+ */
 export function diskSpace(
   { disk }: Pick<ContainerdState, 'disk'>,
   context: Context,
+  nodeFiles?: FileTree,
 ): { bytes: number; free: number } {
   const images = bytesOfImages(Object.keys(disk.images))
-  return { bytes: DISK_BYTES, free: freeBeside(images, disk.programs?.diskUse.values() ?? [], context) }
+  const uses = new Map(disk.programs?.diskUse)
+  if (nodeFiles !== undefined)
+    uses.set(OF_NODE, { containers: {}, volumes: { [NODE_FILES]: bytesIn(nodeFiles) } })
+  return { bytes: DISK_BYTES, free: freeBeside(images, uses.values(), context) }
 }

@@ -12,6 +12,7 @@ import type { Caller } from '../caller.ts'
 import { reply } from '../callers.ts'
 import type { CriError, CriMethods } from '../cri.ts'
 import { DONE, failure, notFound } from '../effects.ts'
+import { randomId } from '../record-store.ts'
 import type { ContainerdState } from '../runtime-state.ts'
 import type { ContainerRecord } from '../store.ts'
 import { reportFilled } from './file-reports.ts'
@@ -47,7 +48,10 @@ function containerFor(
   const isTaken = !('stdin' in call) && !isKnownImage(container.status.image)
   if (problem === '' || isTaken) return container
   const start = `OCI runtime exec failed: exec failed: unable to start container process: ${problem}: unknown`
-  return { code: 'Unknown', message: `failed to exec in container: failed to start exec: ${start}` }
+  return {
+    code: 'Unknown',
+    message: `failed to exec in container: failed to start exec "${randomId(context)}": ${start}`,
+  }
 }
 
 export function execSync(state: ContainerdState, call: ExecSyncCall, caller: Caller, context: Context): void {

@@ -32,6 +32,8 @@ import { programsOf } from './programs-of.ts'
 import type { ProgramWakesMessage } from './waits.ts'
 import { after, endedChild, readInput, spend, waitForChild, waits } from './waits.ts'
 
+/** Stands for the parent of a daemon, which is no program. */
+const ORPHANAGE = { id: -1, listener: null }
 const MAX_PROCESSES = 100
 const KILLED = 137
 /** The number of ended children whose exit codes a program can still ask for. */
@@ -160,7 +162,8 @@ function perform(
     case 'program-input':
       return readInput(state, program, effect.prompt, token, context)
     case 'program-start': {
-      const { container, id: parent, listener } = program
+      const { container } = program
+      const { id: parent, listener } = effect.isDaemon === true ? ORPHANAGE : program
       const { nextId } = programsOf(state)
       const begun = beginProgram(
         state,

@@ -1,21 +1,27 @@
-// Reads a container's termination message from the file that the kubelet mounts for it, so that its status can show it.
-import type { Micros } from '../../../../kernel/micros.ts'
+// Reads a container's termination message from the file that the kubelet mounts for it, or from its log, so that its status can show it.
+import type { Context } from '../../../../kernel/process.ts'
 import { TERMINATION_LOG } from '../../../images/index.ts'
 import type { ContainerdState } from '../runtime-state.ts'
 import type { ContainerRecord } from '../store.ts'
 import { filesOf } from './container-system.ts'
+import { containerLog } from './exec.ts'
 
-/** The kubelet reads no more of it. */
+/** The kubelet reads no more of the file. */
 const MAX_TEXT = 4096
+const FROM_LOG = { tailLines: 80, bytes: 2048 }
 
 export function terminationMessageOf(
   state: ContainerdState,
   container: ContainerRecord,
-  now: Micros,
+  context: Context,
 ): string {
+  const { status, config, endCode } = container
   // Without any files written by programs, there is nothing to look up.
-  if (state.disk.programs?.files.has(container.status.id) !== true) return ''
-  const path = container.config?.terminationMessagePath ?? TERMINATION_LOG
-  const entry = filesOf(state, container, now).find(path)
-  return entry?.kind === 'file' ? entry.text.slice(0, MAX_TEXT) : ''
+  const entry =
+    state.disk.programs?.files.has(status.id) === true
+      ? filesOf(state, container, context.now).find(config?.terminationMessagePath ?? TERMINATION_LOG)
+      : undefined
+  const written = entry?.kind === 'file' ? entry.text.slice(0, MAX_TEXT) : ''
+  if (written !== '' || config?.fallsBackToLog !== true || endCode === 0) return written
+  return containerLog(state, container, context, FROM_LOG).slice(-FROM_LOG.bytes)
 }
