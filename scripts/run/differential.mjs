@@ -7,9 +7,14 @@ import { ensureInstalled, root } from './install.mjs'
 ensureInstalled()
 const { build } = await import('vite')
 const outDir = join(root, '.cache', 'differential')
+const input = {
+  main: 'src/hosts/differential/main.ts',
+  inside: 'src/hosts/differential/real-nodes/inside.ts',
+}
 await build({
   configFile: join(root, 'scripts', 'build', 'command-line.config.ts'),
-  build: { outDir, emptyOutDir: true, ssr: 'src/hosts/differential/main.ts' },
+  build: { outDir, emptyOutDir: true },
+  plugins: [{ name: 'entries', options: (options) => ({ ...options, input }) }],
 })
 process.chdir(root)
 process.setSourceMapsEnabled(true)

@@ -17,6 +17,7 @@ export interface RequestOptions {
   readonly body?: unknown
   /** Default: `application/json`. */
   readonly contentType?: string
+  readonly accept?: string
 }
 
 const PATIENCE_MILLIS = 90_000
@@ -35,11 +36,12 @@ export class ApiClient {
   private async open(
     method: string,
     path: string,
-    { body = '', contentType = 'application/json' }: RequestOptions,
+    { body = '', contentType = 'application/json', accept = '*/*' }: RequestOptions,
     signal: AbortSignal,
   ): Promise<IncomingMessage> {
     const sent = typeof body === 'string' ? body : JSON.stringify(body)
     const headers = {
+      accept,
       'content-type': contentType,
       'content-length': Buffer.byteLength(sent),
       'user-agent': 'differential',
@@ -55,9 +57,13 @@ export class ApiClient {
   }
 
   /** Yields each line of a streamed answer, such as a watch, as JSON. */
-  async *lines<Line>(path: string, signal = AbortSignal.timeout(PATIENCE_MILLIS)): AsyncGenerator<Line> {
+  async *lines<Line>(
+    path: string,
+    signal = AbortSignal.timeout(PATIENCE_MILLIS),
+    options: RequestOptions = {},
+  ): AsyncGenerator<Line> {
     let rest = ''
-    for await (const piece of (await this.open('GET', path, {}, signal)).setEncoding('utf8')) {
+    for await (const piece of (await this.open('GET', path, options, signal)).setEncoding('utf8')) {
       const lines = `${rest}${piece}`.split('\n')
       rest = lines.pop() ?? ''
       for (const line of lines) yield JSON.parse(line)

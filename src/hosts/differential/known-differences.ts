@@ -1,4 +1,4 @@
-// The differences from the real control plane that we know of, each with its reason. The differential test counts them as
+// The differences from a real cluster that we know of, each with its reason. The differential test counts them as
 // differences, but doesn't fail for them.
 
 export interface KnownDifference {
@@ -65,5 +65,75 @@ export const KNOWN_IN_PROXY: readonly KnownDifference[] = [
       /^only real: .* KUBE-FW-|^only ours: .* KUBE-SERVICES .*"default\/range\S+ loadbalancer IP".* -j KUBE-EXT-/,
     cause: 'chosen',
     reason: 'Our kube-proxy leaves out loadBalancerSourceRanges, so a load balancer has no firewall chain.',
+  },
+]
+
+// ── on real nodes ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+// No story shows one difference: 1.34 tries a restart every 10 to 15 s, and 1.35 waits for the back-off's end (kubernetes#133066).
+// We restart as 1.35 does. But `CrashLoopBackOff` replaces `Error` after 10 to 15 s as in 1.34, since nobody has measured that in 1.35.
+
+/** The words of 1.34 become those of 1.35, as its users' `kubectl describe` shows them, before anything is compared. */
+export const IN_NEWER_WORDS: readonly (readonly [RegExp, string])[] = [
+  [/Created container: [\w-]+$/, 'Container created'],
+  [/Started container [\w-]+$/, 'Container started'],
+  [/already present on machine$/, '$& and can be accessed by the pod'],
+]
+
+/** A pattern matches the story's name, the topic, and the line. */
+export const KNOWN_ON_NODES: readonly KnownDifference[] = [
+  {
+    pattern: /^kubelet-restarts-with-probes rows only real/,
+    cause: 'version',
+    reason: 'From 1.35 on, a restarted kubelet keeps its Pods ready (KEP-4781).',
+  },
+  {
+    pattern: /^resized-\S+ events .* Resize(Started|Completed): /,
+    cause: 'version',
+    reason: '1.35 also says when a resize starts, and names the generation (kubernetes#134825).',
+  },
+  {
+    pattern: /^thirteen-steps answers .*(serviceaccounts\/token|kubelet: patch pods\/status$)/,
+    cause: 'chosen',
+    reason:
+      'A real kubelet asks the apiserver for the Pod’s token. Ours makes it up, and the lesson’s step 12 says so.',
+  },
+  {
+    pattern: /^thirteen-steps times /,
+    cause: 'chosen',
+    reason:
+      'The real nodes pull a small image from the same computer. Ours take the time that nginx needs from Docker Hub.',
+  },
+  {
+    pattern: /^ready-after-three-successes times /,
+    cause: 'chosen',
+    reason: 'A real kubelet asks a new container for its readiness twice within a second. Ours asks once.',
+  },
+  {
+    pattern: /^deadline-exceeded counts /,
+    cause: 'chosen',
+    reason: 'A real kubelet repeats this Event with each status that it computes. Ours records it once.',
+  },
+  {
+    pattern: /^post-start-fails times .*CrashLoopBackOff/,
+    cause: 'chosen',
+    reason:
+      'A real worker syncs once for a container’s start and once for its end, so this back-off shows after a second. Ours syncs once for both.',
+  },
+  {
+    pattern: /^(delete-slow|resized-by-restart) times /,
+    cause: 'chosen',
+    reason: 'The real node needs up to three seconds more to stop a container that has only just started.',
+  },
+  {
+    pattern: /^init-deleted (rows|status) /,
+    cause: 'chosen',
+    reason:
+      'If the last init container ends well at SIGTERM, ours counts the Pod as initialized. The real kubelet decides by an older status.',
+  },
+  {
+    pattern: /^kubelet-restarts status only ours: done status\.podIP/,
+    cause: 'chosen',
+    reason: 'A restarted kubelet drops the address of a Pod that has ended. Ours keeps it.',
   },
 ]

@@ -1,13 +1,15 @@
-// `npm run test:differential`: plays the same cases on the real control plane and on the simulation, and compares them.
+// `npm run test:differential`: plays the same cases on a real cluster and on the simulation, and compares them.
 import { parseArgs } from 'node:util'
 import type { Comparison } from './comparison.ts'
 import { manifests } from './manifests/index.ts'
+import { nodes } from './nodes/index.ts'
 import { proxy } from './proxy/index.ts'
-import { findPrograms } from './real-programs.ts'
+import { HOW_TO_INSTALL } from './real-programs.ts'
+import { recordFigures } from './recorded-figures.ts'
 import { stories } from './stories/index.ts'
 import { writes } from './writes/index.ts'
 
-const COMPARISONS: readonly Comparison[] = [manifests, stories, writes, proxy]
+const COMPARISONS: readonly Comparison[] = [manifests, stories, writes, proxy, nodes]
 
 const NAMES = COMPARISONS.map(({ name }) => name)
 const USAGE = `Usage: npm run test:differential -- [--only ${NAMES.join(',')}] [--seed N] [--match PATTERN] [--record] [--reuse]`
@@ -45,12 +47,19 @@ function orExit<T>(read: () => T, advice = ''): T {
 }
 
 const { only, ...options } = orExit(readOptions, USAGE)
-// The part `proxy` needs no real control plane, and looks for its own programs.
-if (only.some((name) => name !== proxy.name)) orExit(findPrograms)
 // The real programs are stopped at the exit.
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(130))
-for (const { name, run } of COMPARISONS.filter((one) => only.includes(one.name))) {
-  const { summary, differences, hasPassed } = await run(options)
+const parts = COMPARISONS.filter(({ name }) => only.includes(name)).map((part) => ({
+  ...part,
+  lacks: part.missing(),
+}))
+const leftOut = parts.filter(({ lacks }) => lacks.length > 0)
+for (const { name, lacks } of leftOut) console.log(`left out  ${name}, which needs:\n  ${lacks.join('\n  ')}`)
+if (leftOut.length > 0) console.log(`\n${HOW_TO_INSTALL}\n`)
+if (leftOut.length === parts.length) process.exit(2)
+for (const { name, run } of parts.filter((part) => !leftOut.includes(part))) {
+  const { summary, figures, differences, hasPassed } = await run(options)
+  if (options.isRecording && options.match === '') recordFigures(name, figures)
   for (const difference of differences) console.log(`${difference}\n`)
   console.log(`${hasPassed ? 'pass' : 'FAIL'}  ${name}: ${summary}`)
   if (!hasPassed) process.exitCode = 1

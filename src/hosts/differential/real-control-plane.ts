@@ -11,14 +11,19 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ApiClient } from './api-client.ts'
-import type { ProgramName } from './real-programs.ts'
-import { findPrograms } from './real-programs.ts'
+import { findProgram } from './real-programs.ts'
 
 export interface RealOptions {
   /** True to run kube-controller-manager and kube-scheduler, too. */
   readonly hasControllers: boolean
   /** True to write an audit log of all writes. */
   readonly isAudited?: boolean
+  /** For real nodes: the address at which they reach the apiserver, and their feature gates. All timers then keep their defaults. */
+  readonly nodes?: {
+    readonly address: string
+    readonly count: number
+    readonly features: Readonly<Record<string, boolean>>
+  }
 }
 
 export interface RealControlPlane {
@@ -26,6 +31,8 @@ export interface RealControlPlane {
   readonly api: ApiClient
   /** A client with the same rights and the name `kubelet`. */
   readonly kubeletApi: ApiClient
+  /** The text of a kubeconfig for `system:kube-proxy`, or for a node, as in `system:node:node-1`. */
+  kubeconfigOf(user: string): string
   /** The path of the audit log, which has one JSON event a line. */
   readonly auditLog: string
   /** The apiserver's own, which another server on the loopback may use, too. */
@@ -42,10 +49,15 @@ const USERS = {
   controllers: 'system:kube-controller-manager',
   scheduler: 'system:kube-scheduler',
   kubelets: 'kubelet',
+  proxies: 'system:kube-proxy',
 }
 /** Features that 1.34 has, and that are on by default from 1.35, which we model. */
-const FEATURE_GATES =
-  'DeploymentReplicaSetTerminatingReplicas=true,ClearingNominatedNodeNameAfterBinding=true'
+const FEATURES = {
+  DeploymentReplicaSetTerminatingReplicas: true,
+  ClearingNominatedNodeNameAfterBinding: true,
+}
+/** Stories with fake kubelets wait for these two. */
+const SHORT_TIMERS = { 'node-monitor-grace-period': '25s', 'horizontal-pod-autoscaler-sync-period': '1s' }
 const AUDIT_POLICY = {
   apiVersion: 'audit.k8s.io/v1',
   kind: 'Policy',
@@ -63,9 +75,8 @@ async function freePort(): Promise<number> {
 
 /** The processes of one control plane, and their folder. */
 class Processes {
-  private readonly programs = findPrograms()
   private readonly folder = mkdtempSync(join(tmpdir(), 'vitrine-differential-'))
-  private readonly children = new Map<ProgramName, ChildProcess>()
+  private readonly children = new Map<string, ChildProcess>()
 
   constructor() {
     process.once('exit', this.remove)
@@ -81,10 +92,10 @@ class Processes {
     return this.path(name)
   }
 
-  start(name: ProgramName, flags: Readonly<Record<string, string | number | boolean>>): void {
+  start(name: string, flags: Readonly<Record<string, string | number | boolean>>): void {
     const log = openSync(this.path(`${name}.log`), 'w')
     const args = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)
-    this.children.set(name, spawn(this.programs.get(name) ?? name, args, { stdio: ['ignore', log, log] }))
+    this.children.set(name, spawn(findProgram(name) ?? name, args, { stdio: ['ignore', log, log] }))
     closeSync(log)
   }
 
@@ -126,6 +137,11 @@ const kubeconfig = (server: string, token: string): string =>
     users: [{ name: 'real', user: { token } }],
   })
 
+function groupsOf(user: string): readonly string[] {
+  if (user.startsWith('system:node:')) return ['system:nodes']
+  return user.startsWith('system:') ? [] : ['system:masters']
+}
+
 /** Rejects if a program is missing, or ends while it starts. */
 export async function startRealControlPlane(options: RealOptions): Promise<RealControlPlane> {
   const processes = new Processes()
@@ -145,7 +161,11 @@ export async function startRealControlPlane(options: RealOptions): Promise<RealC
   }
 }
 
-async function startIn(processes: Processes, { hasControllers, isAudited }: RealOptions) {
+async function startIn(processes: Processes, { hasControllers, isAudited, nodes }: RealOptions) {
+  const gates = Object.entries({ ...FEATURES, ...nodes?.features })
+    .map(([name, isOn]) => `${name}=${isOn}`)
+    .join()
+  const address = nodes?.address ?? LOOPBACK
   const [clientPort, peerPort, port] = await Promise.all([freePort(), freePort(), freePort()])
   const [etcd, peer] = [`http://${LOOPBACK}:${clientPort}`, `http://${LOOPBACK}:${peerPort}`]
   processes.start('etcd', {
@@ -161,8 +181,9 @@ async function startIn(processes: Processes, { hasControllers, isAudited }: Real
   const key = processes.write('accounts.key', String(privateKey.export({ type: 'pkcs1', format: 'pem' })))
   const secret = randomUUID()
   const tokenOf = (user: string): string => `${secret}-${user.replace(':', '-')}`
-  const tokens = Object.values(USERS).map(
-    (user) => `${tokenOf(user)},${user},${user}${user.startsWith('system:') ? '' : ',system:masters'}\n`,
+  const nodeUsers = Array.from({ length: nodes?.count ?? 0 }, (_, index) => `system:node:node-${index + 1}`)
+  const tokens = [...Object.values(USERS), ...nodeUsers].map(
+    (user) => `${[tokenOf(user), user, user, ...groupsOf(user)].join()}\n`,
   )
   const audit = {
     'audit-log-path': processes.path('audit.log'),
@@ -170,31 +191,33 @@ async function startIn(processes: Processes, { hasControllers, isAudited }: Real
   }
   processes.start('kube-apiserver', {
     'etcd-servers': etcd,
-    'bind-address': LOOPBACK,
+    'bind-address': address,
     'secure-port': port,
-    // Nobody connects to the advertised address, but it must not be the loopback's.
-    'advertise-address': '192.0.2.1',
+    // The advertised address must not be the loopback's, even if nobody connects to it.
+    'advertise-address': nodes?.address ?? '192.0.2.1',
+    'kubelet-preferred-address-types': 'InternalIP',
     'cert-dir': processes.path('certificates'),
     'token-auth-file': processes.write('tokens.csv', tokens.join('')),
     'authorization-mode': 'Node,RBAC',
     'allow-privileged': true,
-    'feature-gates': FEATURE_GATES,
+    'feature-gates': gates,
     'service-cluster-ip-range': '10.96.0.0/12',
     'service-account-issuer': 'https://kubernetes.default.svc.cluster.local',
     'service-account-key-file': key,
     'service-account-signing-key-file': key,
     ...(isAudited === true ? audit : {}),
   })
-  const server = `https://${LOOPBACK}:${port}`
+  const server = `https://${address}:${port}`
   const api = new ApiClient(server, tokenOf(USERS.administrator))
   await processes.until(api, '/readyz')
   await processes.until(api, '/api/v1/namespaces/default/services/kubernetes')
-  const clients = { api, kubeletApi: new ApiClient(server, tokenOf(USERS.kubelets)) }
+  const kubeconfigOf = (user: string): string => kubeconfig(server, tokenOf(user))
+  const clients = { api, kubeletApi: new ApiClient(server, tokenOf(USERS.kubelets)), kubeconfigOf }
   if (!hasControllers) return clients
   const client = (name: string, user: string) => ({
-    kubeconfig: processes.write(`${name}.kubeconfig`, kubeconfig(server, tokenOf(user))),
+    kubeconfig: processes.write(`${name}.kubeconfig`, kubeconfigOf(user)),
     'leader-elect': false,
-    'feature-gates': FEATURE_GATES,
+    'feature-gates': gates,
     'secure-port': 0,
     // Many stories run side by side, and none should wait for another.
     'kube-api-qps': 1_000,
@@ -203,9 +226,9 @@ async function startIn(processes: Processes, { hasControllers, isAudited }: Real
   processes.start('kube-controller-manager', {
     ...client('controllers', USERS.controllers),
     'use-service-account-credentials': true,
-    // Stories wait for these two, so they are shorter than usual.
-    'node-monitor-grace-period': '25s',
-    'horizontal-pod-autoscaler-sync-period': '1s',
+    ...(nodes === undefined ? SHORT_TIMERS : {}),
+    // Otherwise it makes a folder in /usr/libexec.
+    'flex-volume-plugin-dir': processes.path('volume-plugins'),
     'service-account-private-key-file': key,
     'root-ca-file': processes.path('certificates/apiserver.crt'),
   })

@@ -1,10 +1,6 @@
-// Finds the programs of the real control plane.
+// Finds the programs of the real cluster.
 import { accessSync, constants } from 'node:fs'
-import { delimiter, join } from 'node:path'
-
-const NAMES = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const
-
-export type ProgramName = (typeof NAMES)[number]
+import { delimiter, join, resolve } from 'node:path'
 
 function isProgram(path: string): boolean {
   try {
@@ -15,23 +11,42 @@ function isProgram(path: string): boolean {
   }
 }
 
-/**
- * The path of each program, from the folders in `VITRINE_CONTROL_PLANE` or else in `PATH`. Throws an error that
- * says how to install them.
- */
-export function findPrograms(env: NodeJS.ProcessEnv = process.env): ReadonlyMap<ProgramName, string> {
-  const folders = [env.VITRINE_CONTROL_PLANE, env.PATH].flatMap((list) => list?.split(delimiter) ?? [])
-  const found = new Map<ProgramName, string>()
-  for (const name of NAMES) {
-    const path = folders.map((folder) => join(folder, name)).find(isProgram)
-    if (path !== undefined) found.set(name, path)
-  }
-  const missing = NAMES.filter((name) => !found.has(name))
-  if (missing.length === 0) return found
-  throw new Error(`Not found in VITRINE_CONTROL_PLANE or PATH: ${missing.join(', ')}. On Linux, install them with
+/** Where Debian has iptables and the CNI plugins, and where other systems have these plugins. */
+const USUAL_FOLDERS = ['/usr/sbin', '/usr/lib/cni', '/opt/cni/bin']
 
-  micromamba create -p .cache/control-plane -c conda-forge kubernetes-server=1.34
-  sudo apt-get install etcd-server
+/** The folders in `VITRINE_CONTROL_PLANE` and then in `PATH`, as a value for `PATH`. */
+export const searchPath = (env: NodeJS.ProcessEnv = process.env): string =>
+  [env.VITRINE_CONTROL_PLANE, env.PATH]
+    .flatMap((list) => list?.split(delimiter) ?? [])
+    .map((folder) => resolve(folder))
+    .concat(USUAL_FOLDERS)
+    .join(delimiter)
 
-and then set VITRINE_CONTROL_PLANE=.cache/control-plane/bin.`)
-}
+export const findProgram = (name: string, env: NodeJS.ProcessEnv = process.env): string | undefined =>
+  searchPath(env)
+    .split(delimiter)
+    .map((folder) => join(folder, name))
+    .find(isProgram)
+
+/** Each of these programs that isn't there, with the package that has it. */
+export const missingPrograms = (
+  packages: Readonly<Record<string, readonly string[]>>,
+  env: NodeJS.ProcessEnv = process.env,
+): readonly string[] =>
+  Object.entries(packages).flatMap(([from, names]) =>
+    names.flatMap((name) => (findProgram(name, env) === undefined ? `${name}, from ${from}` : [])),
+  )
+
+export const SERVER_PACKAGE = 'conda-forge’s kubernetes-server'
+
+export const missingForControlPlane = (): readonly string[] =>
+  missingPrograms({
+    'etcd-server': ['etcd'],
+    [SERVER_PACKAGE]: ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'],
+  })
+
+export const HOW_TO_INSTALL = `Programs are taken from the folders in VITRINE_CONTROL_PLANE, and then in PATH. On Debian:
+
+  micromamba create -p .cache/control-plane -c conda-forge kubernetes-server=1.34 runc
+  sudo apt-get install etcd-server iptables iproute2 containerd containernetworking-plugins busybox-static
+  export VITRINE_CONTROL_PLANE=.cache/control-plane/bin`

@@ -1,31 +1,43 @@
-// The two clusters on which stories are played, behind one interface. Both have three workers.
-import { closeSync, openSync, readFileSync } from 'node:fs'
+// The clusters on which stories are played: the simulation, and the real control plane with three fake kubelets. The third side, with
+// real nodes, is in `real-nodes/`.
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { KubeObject, Node } from '../../cluster/api/objects.ts'
 import type { MachineOptions } from '../../session/protocol/machines.ts'
+import type { RequestCounts } from '../../session/protocol/page-api.ts'
+import type { ClockState } from '../server/clock.ts'
 import type { ApiClient } from './api-client.ts'
+import type { Write } from './audit-log.ts'
+import { AuditLog } from './audit-log.ts'
 import { FakeKubelets } from './fake-kubelets.ts'
 import { startFakeMetrics } from './fake-metrics.ts'
 import { startRealControlPlane } from './real-control-plane.ts'
+import type { SimulatedCluster } from './simulated-cluster.ts'
 import { startSimulatedCluster } from './simulated-cluster.ts'
 
-/** A request that wrote something, and succeeded. */
-export interface Write {
-  readonly user: string
-  readonly verb: string
-  readonly namespace: string
-  /** With its subresource, as in `pods/binding`. */
-  readonly resource: string
-}
-
-export interface Side {
+interface AnySide {
   readonly api: ApiClient
-  /** Resolves when the cluster has done all that it does without a long timer. */
-  settle(): Promise<void>
   setPower(node: string, isOn: boolean): Promise<void>
   /** The writes since the last call, in the order of their arrival. */
   takeWrites(): Promise<readonly Write[]>
 }
+
+/** For stories that end the same however long each step takes. */
+export interface Side extends AnySide {
+  /** Resolves when the cluster has done all that it does without a long timer. */
+  settle(): Promise<void>
+}
+
+/** For stories about nodes, in which time counts. */
+export interface TimedSide extends AnySide {
+  /** In seconds. */
+  now(): number
+  pass(seconds: number): Promise<void>
+  setKubelet(node: string, isOn: boolean): Promise<void>
+  /** Sends requests from node-1 to `namespace/name`. The returned function stops them, and counts the lost ones. */
+  startRequests(service: string): Promise<() => Promise<number>>
+}
+
+export const REQUESTS_PER_SECOND = 10
 
 const WORKERS = 3
 
@@ -78,80 +90,54 @@ function writesIn(trace: readonly TraceLine[]): readonly Write[] {
   })
 }
 
-export async function onSimulatedSide<T>(
-  play: (side: Side) => Promise<T>,
-  cluster: ClusterName = 'plain',
-): Promise<T> {
-  const { api, control, advance, stop } = await startSimulatedCluster(WORKERS, MACHINES[cluster])
+function simulatedSide({ api, control, advance }: SimulatedCluster): Side & TimedSide {
   const faults = new Map<string, string>()
-  async function setPower(target: string, isOn: boolean): Promise<void> {
-    if (isOn) return await control.succeed('DELETE', `/faults/${faults.get(target)}`)
-    const body = { fault: 'host-down', target }
+  async function setFault(fault: string, target: string, isHealed: boolean): Promise<void> {
+    if (isHealed) return await control.succeed('DELETE', `/faults/${faults.get(target)}`)
+    const body = { fault, target }
     faults.set(target, (await control.succeed<{ id: string }>('POST', '/faults', { body })).id)
   }
   let since = 0
-  async function takeWrites(): Promise<readonly Write[]> {
-    const trace: TraceLine[] = []
-    for await (const line of control.lines<TraceLine>(`/trace?since=${since}`)) trace.push(line)
-    since = trace.at(-1)?.seq ?? since
-    return writesIn(trace)
+  let now = 0
+  return {
+    api,
+    now: () => now,
+    settle: () => advance('15s'),
+    setPower: (node, isOn) => setFault('host-down', node, isOn),
+    setKubelet: (node, isOn) => setFault('process-down', `${node}/kubelet`, isOn),
+    async pass(seconds) {
+      // Whatever a watch brings meanwhile gets the same time, however the sockets race.
+      now = (await control.succeed<ClockState>('GET', '/clock')).now / 1_000_000 + seconds
+      await advance(`${seconds}s`)
+    },
+    async startRequests(service) {
+      const body = { service, from: 'node-1', perSecond: REQUESTS_PER_SECOND }
+      const { id } = await control.succeed<{ id: number }>('POST', '/requests', { body })
+      return async () => (await control.succeed<RequestCounts>('DELETE', `/requests/${id}`)).failed
+    },
+    async takeWrites() {
+      const trace: TraceLine[] = []
+      for await (const line of control.lines<TraceLine>(`/trace?since=${since}`)) trace.push(line)
+      since = trace.at(-1)?.seq ?? since
+      return writesIn(trace)
+    },
   }
+}
+
+export async function onSimulatedSide<T>(
+  play: (side: Side & TimedSide) => Promise<T>,
+  cluster: ClusterName = 'plain',
+  { workers = WORKERS, seed = 1 } = {},
+): Promise<T> {
+  const simulated = await startSimulatedCluster(workers, MACHINES[cluster], seed)
   try {
-    return await play({ api, settle: () => advance('15s'), setPower, takeWrites })
+    return await play(simulatedSide(simulated))
   } finally {
-    await stop()
+    await simulated.stop()
   }
 }
 
 // ── the real control plane ──────────────────────────────────────────────────────────────────────────────────────────
-
-interface AuditEvent {
-  readonly verb: string
-  readonly requestReceivedTimestamp: string
-  readonly user: { readonly username: string }
-  readonly objectRef?: {
-    readonly namespace?: string
-    readonly resource: string
-    readonly subresource?: string
-  }
-  readonly responseStatus: { readonly code: number }
-}
-
-/** Reads an audit log while it grows. */
-class AuditLog {
-  readonly writes: (Write & { readonly at: string })[] = []
-  private readonly file: number
-  private rest = ''
-
-  constructor(path: string) {
-    this.file = openSync(path, 'r')
-  }
-
-  /** Returns the new writes. */
-  read(): readonly Write[] {
-    const lines = `${this.rest}${readFileSync(this.file, 'utf8')}`.split('\n')
-    this.rest = lines.pop() ?? ''
-    const known = this.writes.length
-    for (const line of lines) {
-      const {
-        verb,
-        user,
-        objectRef,
-        responseStatus,
-        requestReceivedTimestamp: at,
-      }: AuditEvent = JSON.parse(line)
-      if (objectRef === undefined || responseStatus.code >= 300) continue
-      const { namespace = '', subresource } = objectRef
-      const resource = subresource === undefined ? objectRef.resource : `${objectRef.resource}/${subresource}`
-      this.writes.push({ user: user.username, verb, namespace, resource, at })
-    }
-    return this.writes.slice(known)
-  }
-
-  close(): void {
-    closeSync(this.file)
-  }
-}
 
 /** The cluster is quiet after so many probes without a write. They take longer than the second for which controllers batch changes. */
 const QUIET_PROBES = 10
@@ -195,7 +181,7 @@ export async function onRealSide<T>(
       quiet = log.read().some(isProgress) || !kubelets.isIdle() ? 0 : quiet + 1
     }
   }
-  const takeWrites = async () => log.writes.splice(0).sort((a, b) => a.at.localeCompare(b.at))
+  const takeWrites = async () => log.take()
   let stopMetrics = (): void => {}
   try {
     stopMetrics = await startFakeMetrics(controlPlane)

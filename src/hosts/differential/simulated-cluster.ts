@@ -17,9 +17,10 @@ export interface SimulatedCluster {
 export async function startSimulatedCluster(
   nodes: number,
   machines: MachineOptions = {},
+  seed = 1,
 ): Promise<SimulatedCluster> {
   await loadAllCode()
-  const server = await startServer({ scenario: 'lab', nodes, machines, etcd: 1, seed: 1, speed: 0, port: 0 })
+  const server = await startServer({ scenario: 'lab', nodes, machines, etcd: 1, seed, speed: 0, port: 0 })
   // `stop` reports a failure.
   server.closed.catch(() => {})
   const control = new ApiClient(server.control)

@@ -3,6 +3,7 @@ import type { ApiAnswer } from '../api-client.ts'
 import type { Comparison, ComparisonOptions, ComparisonResult } from '../comparison.ts'
 import { KNOWN_IN_MANIFESTS } from '../known-differences.ts'
 import { startRealControlPlane } from '../real-control-plane.ts'
+import { missingForControlPlane } from '../real-programs.ts'
 import { startSimulatedCluster } from '../simulated-cluster.ts'
 import type { Case } from './cases.ts'
 import { drawCases } from './cases.ts'
@@ -17,7 +18,7 @@ import { sampleOf, writeSample } from './sample.ts'
 const CASES = 600
 const PASS_MARK = 0.995
 
-export const manifests: Comparison = { name: 'manifests', run }
+export const manifests: Comparison = { name: 'manifests', missing: missingForControlPlane, run }
 
 /** The real apiserver closes the connection after some of its panics. Such a case counts as refused with a 500. */
 const HUNG_UP: ApiAnswer = { status: 500, body: { message: 'the connection was closed' }, warnings: [] }
@@ -106,5 +107,10 @@ async function run({ seed, match, isRecording }: ComparisonOptions): Promise<Com
     `the same warnings in ${figure(compared, 'warnings')} accepted ones, and the same object in ${figure(compared, 'object')}`,
   ].join('; ')
   const hasPassed = failures.length === 0 && cases.length > 0 && alike >= PASS_MARK * cases.length
-  return { summary, differences: [...failures, ...unknown], hasPassed }
+  return {
+    summary,
+    figures: { verdicts: [alike, cases.length] },
+    differences: [...failures, ...unknown],
+    hasPassed,
+  }
 }

@@ -1,13 +1,14 @@
 // Runs the real kube-proxy against our server, and returns the rules that it writes. It has a network namespace of its own, so the
 // rules of this computer stay as they are. A Unix socket leads from there to the server.
-import { execFile } from 'node:child_process'
+import { execFile, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { connect, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
-import { delimiter, join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { pipeline } from 'node:stream'
 import { promisify } from 'node:util'
+import { missingPrograms, SERVER_PACKAGE, searchPath } from '../real-programs.ts'
 import { NODE } from './services.ts'
 
 /** With a namespace for processes, everything in it ends when the script ends. */
@@ -25,9 +26,6 @@ createServer((client) => pipeline(client, connect('server.sock'), client, () => 
  */
 const SCRIPT = `
 set -e
-for program in kube-proxy xtables-legacy-multi ip; do
-  command -v $program >/dev/null || { echo "$program is not in VITRINE_CONTROL_PLANE or PATH." >&2; exit 1; }
-done
 for name in iptables iptables-save iptables-restore; do ln -s "$(command -v xtables-legacy-multi)" $name; done
 export PATH="$PWD:$PATH" XTABLES_LOCKFILE="$PWD/lock"
 ip link set lo up
@@ -44,8 +42,16 @@ echo 'kube-proxy has written no rules:' >&2
 tail -n 20 log >&2
 exit 1`
 
-const NEEDS = `The part "proxy" needs Linux, kube-proxy (conda-forge's kubernetes-server), the packages iptables and iproute2, and the
-right to run "unshare ${UNSHARE.join(' ')}".`
+export const missingForProxy = (): readonly string[] => [
+  ...missingPrograms({
+    [SERVER_PACKAGE]: ['kube-proxy'],
+    iptables: ['xtables-legacy-multi'],
+    iproute2: ['ip'],
+  }),
+  ...(spawnSync('unshare', [...UNSHARE, 'true']).status === 0
+    ? []
+    : [`the right to run "unshare ${UNSHARE.join(' ')}"`]),
+]
 
 const kubeconfig = (server: string): string =>
   JSON.stringify({
@@ -56,22 +62,20 @@ const kubeconfig = (server: string): string =>
     contexts: [{ name: 'ours', context: { cluster: 'ours' } }],
   })
 
-/** The output of the real `iptables-save`. Rejects with what this computer lacks, or with the end of kube-proxy's log. */
+/** The output of the real `iptables-save`. Rejects with the end of kube-proxy's log. */
 export async function realSavedRules(server: string): Promise<string> {
   const { hostname, port } = new URL(server)
   const folder = mkdtempSync(join(tmpdir(), 'vitrine-proxy-'))
   const relay = createServer((client) => pipeline(client, connect(Number(port), hostname), client, () => {}))
-  const own = process.env.VITRINE_CONTROL_PLANE?.split(delimiter).map((path) => resolve(path)) ?? []
-  const PATH = [...own, process.env.PATH, '/usr/sbin'].join(delimiter)
   try {
     writeFileSync(join(folder, 'kubeconfig'), kubeconfig(server))
     await once(relay.listen(join(folder, 'server.sock')), 'listening')
-    const env = { PATH, RELAY, PORT: port, NODE_JS: process.execPath }
+    const env = { PATH: searchPath(), RELAY, PORT: port, NODE_JS: process.execPath }
     return (await promisify(execFile)('unshare', [...UNSHARE, 'sh', '-c', SCRIPT], { cwd: folder, env }))
       .stdout
   } catch (error) {
     const said = error instanceof Error && 'stderr' in error ? error.stderr : ''
-    throw new Error(`${said || error}\n${NEEDS}`)
+    throw new Error(String(said || error))
   } finally {
     relay.close()
     rmSync(folder, { recursive: true, force: true })

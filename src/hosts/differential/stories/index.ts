@@ -1,6 +1,7 @@
 // Plays stories with controllers and the scheduler on both sides, and compares the objects and Events at their ends.
 import { writeFileSync } from 'node:fs'
 import type { Comparison } from '../comparison.ts'
+import { missingForControlPlane } from '../real-programs.ts'
 import { onSimulatedSide } from '../sides.ts'
 import { differencesBetween, outcomeOf } from './outcome.ts'
 import { NEVER_SHOWED, playStories } from './play.ts'
@@ -12,6 +13,7 @@ const MIN_SHARE_ALIKE = 0.97
 
 export const stories: Comparison = {
   name: 'stories',
+  missing: missingForControlPlane,
   async run({ match, isRecording, isReusing }) {
     const all = readLibrary()
     const library = { ...all, stories: all.stories.filter(({ name }) => new RegExp(match).test(name)) }
@@ -38,6 +40,7 @@ export const stories: Comparison = {
     const known = results.length - alike.length - unknown.length
     return {
       summary: `${alike.length} of ${results.length} stories end in the same objects and Events; ${known} differ in known ways.`,
+      figures: { endings: [alike.length, results.length] },
       differences: unknown.map(({ name, lines }) =>
         [`story ${name}`, ...lines.filter(isUnknown)].join('\n  '),
       ),

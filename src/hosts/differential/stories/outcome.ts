@@ -16,7 +16,7 @@ interface Event extends KubeObject {
 }
 
 /** Random parts of any text. */
-const RANDOM: readonly (readonly [RegExp, string])[] = [
+export const RANDOM: readonly (readonly [RegExp, string])[] = [
   [/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, 'UID'],
   [/\bcsi-[0-9a-f]{64}/g, 'csi-HASH'],
   [/\d{4}-\d\d-\d\dT[\d:.]+(Z|\+00:00)/g, 'TIME'],
@@ -69,7 +69,7 @@ function revisionsByHash(objects: readonly KubeObject[]): readonly (readonly [Re
 }
 
 /** One line for each value in the object. */
-function linesOf(value: unknown, path: string, clean: (text: string) => string): readonly string[] {
+export function linesOf(value: unknown, path: string, clean: (text: string) => string): readonly string[] {
   if (value === undefined || TIMED_FIELDS.test(path)) return []
   if (RANDOM_FIELDS.test(path)) return [path]
   if (typeof value !== 'object' || value === null || Object.keys(value).length === 0)

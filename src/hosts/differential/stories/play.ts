@@ -4,12 +4,8 @@ import type { ClusterName, Side } from '../sides.ts'
 import { CLUSTERS } from '../sides.ts'
 import { rehearse } from './rehearsal.ts'
 import type { Library, Resources, Step, Story } from './story.ts'
-import { pathOf, requestOf } from './story.ts'
-
-interface Look {
-  readonly at: string
-  readonly value: unknown
-}
+import type { Look } from './story-client.ts'
+import { StoryClient } from './story-client.ts'
 
 /** How a story has ended, as the cluster tells it. */
 interface Ending {
@@ -50,16 +46,14 @@ export class Player {
   readonly looks: Look[] = []
   private readonly side: Side
   private readonly unpowered = new Set<string>()
-  private readonly resources: Resources
-  private readonly namespace: string
+  private readonly client: StoryClient
   private readonly steps: Step[]
   private waitedRounds = 0
   private rehearsal: AsyncGenerator<void, string> | null = null
 
   constructor(side: Side, resources: Resources, { name, steps }: Story) {
     this.side = side
-    this.resources = JSON.parse(JSON.stringify(resources).replaceAll('$NS', name))
-    this.namespace = name
+    this.client = new StoryClient(side.api, resources, name)
     this.steps = [{ create: 'namespaces/$NS' }, ...steps]
   }
 
@@ -67,11 +61,11 @@ export class Player {
   async takeStep(): Promise<boolean> {
     const [next] = this.steps
     if (next === undefined) return false
-    const step = await this.resolve(next)
+    const step = await this.client.resolve(next)
     if ((step.drain ?? step.rollOut) !== undefined) {
       if (!(await this.continueRehearsal(step))) return true
     } else if (step.until === undefined) await this.perform(step)
-    else if (!new RegExp(step.shows ?? '').test(JSON.stringify(await this.get(step.until)))) {
+    else if (!new RegExp(step.shows ?? '').test(JSON.stringify(await this.client.get(step.until)))) {
       if (this.waitedRounds++ < MAX_WAITING_ROUNDS) return true
       this.answers.push(`${step.until} ${NEVER_SHOWED} ${step.shows}`)
     }
@@ -84,10 +78,11 @@ export class Player {
   async objects(): Promise<readonly KubeObject[]> {
     const objects: KubeObject[] = []
     const isOwn = (item: KubeObject): boolean =>
-      item.metadata.name.split(/[.:]/).includes(this.namespace) || isOfVolumes(item, this.namespace, objects)
-    for (const [name, resource] of Object.entries(this.resources)) {
+      item.metadata.name.split(/[.:]/).includes(this.client.namespace) ||
+      isOfVolumes(item, this.client.namespace, objects)
+    for (const [name, resource] of Object.entries(this.client.resources)) {
       const { apiVersion, kind, isClusterWide, isCompared = true } = resource
-      for (const item of isCompared ? await this.list(name) : [])
+      for (const item of isCompared ? await this.client.list(name) : [])
         if (!isClusterWide || isOwn(item)) objects.push({ ...item, apiVersion, kind })
     }
     return objects
@@ -99,7 +94,8 @@ export class Player {
     const keysOf = (some: readonly Node[]): string =>
       some.map(({ spec }) => spec.taints?.map(({ key }) => key)).join()
     for (let round = 0; keysOf(await listNodes(this.side)) !== keysOf(nodes); round++) {
-      if (round > MAX_WAITING_ROUNDS) throw new Error(`The story ${this.namespace} has left a node changed.`)
+      if (round > MAX_WAITING_ROUNDS)
+        throw new Error(`The story ${this.client.namespace} has left a node changed.`)
       for (const { metadata, spec } of nodes)
         await this.side.api.succeed('PATCH', `/api/v1/nodes/${metadata.name}`, {
           body: { spec: { taints: spec.taints ?? null, unschedulable: null } },
@@ -110,59 +106,25 @@ export class Player {
   }
 
   private async perform(step: Step): Promise<void> {
-    const { look, at = '', powerOff, powerOn } = step
-    if (look !== undefined) {
-      const member = at.split('.').reduce((value, key) => Object(value)[key], await this.get(look))
-      this.looks.push({ at: `${look} ${at}`, value: member ?? null })
-    } else if (powerOff !== undefined) {
+    const { look, at, powerOff, powerOn } = step
+    if (look !== undefined) this.looks.push(await this.client.look(look, at))
+    else if (powerOff !== undefined) {
       this.unpowered.add(powerOff)
       await this.side.setPower(powerOff, false)
     } else if (powerOn !== undefined) {
       this.unpowered.delete(powerOn)
       await this.side.setPower(powerOn, true)
-    } else this.answers.push(await this.send(step))
+    } else this.answers.push(await this.client.send(step))
   }
 
   /** Plays one round. Returns true if the rehearsal has ended. */
   private async continueRehearsal(step: Step): Promise<boolean> {
-    this.rehearsal ??= rehearse(step, {
-      list: (resource) => this.list(resource),
-      send: (one) => this.send(one),
-    })
+    this.rehearsal ??= rehearse(step, this.client)
     const { done, value: verdict } = await this.rehearsal.next()
     if (done !== true) return false
     this.answers.push(verdict)
     this.rehearsal = null
     return true
-  }
-
-  /** Returns the answer as a line. */
-  private async send(step: Step): Promise<string> {
-    const { method, target, ...options } = requestOf(this.resources, step)
-    const path = pathOf(this.resources, this.namespace, target)
-    const { status, body } = await this.side.api.request<{ message?: string }>(method, path, options)
-    return `${method} ${target}: ${status}${status < 300 ? '' : ` ${body.message}`}`
-  }
-
-  private async get<Body>(target: string, query = ''): Promise<Partial<Body>> {
-    return (await this.side.api.request<Body>('GET', pathOf(this.resources, this.namespace, target) + query))
-      .body
-  }
-
-  private async list<Item = KubeObject>(resource: string, query = ''): Promise<readonly Item[]> {
-    return (await this.get<{ items: Item[] }>(resource, query)).items ?? []
-  }
-
-  /** Replaces the placeholders. */
-  private async resolve(step: Step): Promise<Step> {
-    let text = JSON.stringify(step).replaceAll('$NS', this.namespace)
-    for (const [placeholder, target = ''] of text.matchAll(/\$UID\((.*?)\)/g))
-      text = text.replace(placeholder, (await this.get<KubeObject>(target)).metadata?.uid ?? '')
-    for (const [placeholder, resource = '', app] of text.matchAll(/(\w+)\/@(\w+)/g)) {
-      const [object] = await this.list(resource, `?labelSelector=app%3D${app}`)
-      text = text.replace(placeholder, `${resource}/${object?.metadata.name ?? 'none'}`)
-    }
-    return JSON.parse(text)
   }
 }
 

@@ -2,13 +2,7 @@
 // engine of `vitrine rehearse`. Its verdict has only what a control plane decides: stuck or not, and how many Pods stay Pending.
 import type { Deployment, EndpointSlice, Pod } from '../../../cluster/api/objects.ts'
 import type { Step } from './story.ts'
-
-/** The story's namespace. */
-export interface Namespace {
-  list<Item>(resource: string): Promise<readonly Item[]>
-  /** The answer is no part of the story's ending: how often an eviction is refused depends on time. */
-  send(step: Step): Promise<unknown>
-}
+import type { StoryClient } from './story-client.ts'
 
 const NEW_IMAGE = 'registry.k8s.io/pause:3.9'
 
@@ -20,26 +14,26 @@ const isRolledOut = ({ spec, status }: Deployment): boolean =>
     (count) => count === spec.replicas,
   )
 
-/** Yields whenever the cluster has to settle. Returns the verdict when a round has changed no Pod. */
-export async function* rehearse(
-  { drain, rollOut }: Step,
-  { list, send }: Namespace,
-): AsyncGenerator<void, string> {
+/**
+ * Yields whenever the cluster has to settle. Returns the verdict when a round has changed no Pod. The answers to its requests are no
+ * part of the story's ending: how often an eviction is refused depends on time.
+ */
+export async function* rehearse({ drain, rollOut }: Step, client: StoryClient): AsyncGenerator<void, string> {
   const isDrained = ({ spec }: Pod): boolean => drain !== undefined && spec.nodeName === drain
   const cordon = { patch: `nodes/${drain}`, spec: { unschedulable: true } }
-  await send(rollOut === undefined ? cordon : { patch: rollOut, container: { image: NEW_IMAGE } })
+  await client.send(rollOut === undefined ? cordon : { patch: rollOut, container: { image: NEW_IMAGE } })
   let pods: readonly Pod[] = []
   for (let before = null, now = ''; now !== before; ) {
     yield
-    pods = await list<Pod>('pods')
+    pods = await client.list<Pod>('pods')
     before = now
     now = pods.map(({ metadata, status }) => `${metadata.uid} ${status.phase}`).join()
-    for (const { metadata } of pods.filter(isDrained)) await send({ evict: `pods/${metadata.name}` })
+    for (const { metadata } of pods.filter(isDrained)) await client.send({ evict: `pods/${metadata.name}` })
   }
-  const slices = await list<EndpointSlice>('endpointslices')
+  const slices = await client.list<EndpointSlice>('endpointslices')
   const isStuck =
     pods.some(isDrained) ||
-    (rollOut !== undefined && !(await list<Deployment>('deployments')).every(isRolledOut)) ||
+    (rollOut !== undefined && !(await client.list<Deployment>('deployments')).every(isRolledOut)) ||
     slices.some(({ endpoints }) => !endpoints?.some(({ conditions }) => conditions?.ready === true))
   return verdictOf(isStuck, pods.filter(({ status }) => status.phase === 'Pending').length)
 }

@@ -1,16 +1,18 @@
 // Reads the stories in `testdata/`, and turns their steps into requests. A step names its verb and its target, as in
 // `patch: deployments/web`; its other members are the body. `resources.yaml` has what a creation starts from.
 import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { parse } from 'yaml'
 import { applyMergePatch } from '../../../cluster/api/patches/merge-patch.ts'
 import type { Json, JsonObject } from '../../../kernel/json.ts'
+import { isJsonObject } from '../../../kernel/json.ts'
 import type { RequestOptions } from '../api-client.ts'
 import type { ClusterName } from '../sides.ts'
 
 /**
  * A target is `RESOURCE/NAME`, with a subresource if need be. The name `@web` stands for an object with the label `app: web`.
- * Anywhere, `$NS` stands for the story's namespace, and `$UID(TARGET)` for an object's uid.
+ * Anywhere, `$NS` stands for the story's namespace, and `$UID(TARGET)` for an object's uid. In any container, `sh: SCRIPT` is
+ * short for the image busybox with that script.
  */
 export interface Step {
   readonly create?: string
@@ -36,6 +38,31 @@ export interface Step {
   readonly container?: JsonObject
 }
 
+/** The further steps of stories on real nodes, in which time counts. */
+export interface TimedStep extends Step {
+  /** Waits so many seconds. */
+  readonly wait?: number
+  /** Waits for a new row of `kubectl get pods -w` that begins so, as in `web 0/1 Error 2`. It is a regular expression. */
+  readonly see?: string
+  /** With `until`: waits until the JSON no longer matches this. */
+  readonly lacks?: string
+  /** With `until`: names the seconds since a node's power was last switched, which are then compared. */
+  readonly measure?: string
+  /** A Pod's name, with the query of the request, as in `web?previous=true`. */
+  readonly logs?: string
+  /** The name of a node. */
+  readonly stopKubelet?: string
+  readonly startKubelet?: string
+  /** Evicts the story's Pods from this node, as `kubectl drain` does. */
+  readonly empty?: string
+  /** The name of a Service. The lost requests are compared. */
+  readonly startRequests?: string
+  readonly stopRequests?: string
+  /** Plays `steps` so many times, with the number of the run for `$RUN`. */
+  readonly repeat?: number
+  readonly steps?: readonly TimedStep[]
+}
+
 export interface Story {
   /** Also the name of its namespace. */
   readonly name: string
@@ -45,7 +72,11 @@ export interface Story {
   readonly cluster?: ClusterName
   /** True if the story changes a node, so that no other story can run beside it. The node is restored afterwards. */
   readonly isAlone?: boolean
-  readonly steps: readonly Step[]
+  /** On real nodes: how many it needs. Default: 1. With more, only its measures are compared, since its Pods race each other. */
+  readonly nodes?: number
+  /** On real nodes: true to compare who writes what, and in which order. */
+  readonly comparesWrites?: boolean
+  readonly steps: readonly TimedStep[]
 }
 
 interface Resource {
@@ -74,16 +105,38 @@ export const STORIES_FOLDER = 'src/hosts/differential/stories/testdata'
 const RESOURCES_FILE = 'resources.yaml'
 const CONTAINER = { name: 'app', image: 'registry.k8s.io/pause:3.8' }
 
-export function readLibrary(): Library {
-  const read = (file: string) => parse(readFileSync(join(STORIES_FOLDER, file), 'utf8'), { merge: true })
-  const files = readdirSync(STORIES_FOLDER).filter(
-    (file) => file.endsWith('.yaml') && file !== RESOURCES_FILE,
+export const BUSYBOX = 'busybox:1.36'
+
+const read = (file: string) => parse(readFileSync(join(STORIES_FOLDER, file), 'utf8'), { merge: true })
+
+const filesIn = (folder: string): readonly string[] =>
+  readdirSync(join(STORIES_FOLDER, folder))
+    .filter((file) => file.endsWith('.yaml') && file !== RESOURCES_FILE)
+    .sort()
+
+/** The stories for the control plane. */
+export const readLibrary = (): Library => ({
+  resources: read(RESOURCES_FILE),
+  stories: filesIn('.').flatMap(read),
+})
+
+/** The stories for real nodes, by their files' names. The stories of one file share a cluster. */
+export const readNodeLibraries = (): ReadonlyMap<string, Library> =>
+  new Map(
+    filesIn('nodes').map((file) => [
+      basename(file, '.yaml'),
+      { resources: read(RESOURCES_FILE), stories: read(join('nodes', file)) },
+    ]),
   )
-  return { resources: read(RESOURCES_FILE), stories: files.sort().flatMap(read) }
+
+function withScripts(_key: string, value: Json): Json {
+  if (!isJsonObject(value) || typeof value.sh !== 'string') return value
+  const { sh, ...members } = value
+  return { image: BUSYBOX, command: ['sh', '-c', sh], ...members }
 }
 
 function resourceOf(resources: Resources, target: string): Resource {
-  const resource = resources[target.split('/')[0] ?? '']
+  const resource = resources[target.split(/[/?]/)[0] ?? '']
   if (resource === undefined) throw new Error(`${target}: ${RESOURCES_FILE} has no such resource`)
   return resource
 }
@@ -101,7 +154,8 @@ interface StepRequest extends RequestOptions {
 }
 
 export function requestOf(resources: Resources, step: Step): StepRequest {
-  const { create, patch, delete: deleted, evict, pod, container, ...members } = step
+  const whole: Step = JSON.parse(JSON.stringify(step), withScripts)
+  const { create, patch, delete: deleted, evict, pod, container, ...members } = whole
   const target = create ?? patch ?? deleted ?? evict ?? ''
   const [collection = '', name = ''] = target.split('/')
   const { apiVersion, kind, isCustom, podAt, usual = {} } = resourceOf(resources, target)
@@ -124,6 +178,6 @@ export function requestOf(resources: Resources, step: Step): StepRequest {
   }
   const start = JSON.parse(JSON.stringify(usual).replaceAll('$NAME', name))
   const named = applyMergePatch(start, { apiVersion, kind, metadata: { name } })
-  const body = applyMergePatch(named, withPod({ ...pod, containers: [{ ...CONTAINER, ...container }] }))
+  const body = applyMergePatch(named, withPod({ containers: [{ ...CONTAINER, ...container }], ...pod }))
   return { method: 'POST', target: collection, body }
 }

@@ -1,7 +1,8 @@
 // Creates a Deployment behind a Service, rolls it out and deletes it, and describes the writes of each phase as strictly as races allow.
 
+import type { Write } from '../audit-log.ts'
 import { KNOWN_IN_WRITES } from '../known-differences.ts'
-import type { Side, Write } from '../sides.ts'
+import type { Side } from '../sides.ts'
 import type { Outcome } from '../stories/outcome.ts'
 import { differencesBetween } from '../stories/outcome.ts'
 import { Player } from '../stories/play.ts'
@@ -27,10 +28,14 @@ const isReport = ({ resource }: Write): boolean => /\/status$|^endpoint/.test(re
 
 const textOf = ({ user, verb, resource }: Write): string => `${user} ${verb} ${resource}`
 
-function describe(writes: readonly Write[]): Outcome {
-  // Events are sent in the background, so only their number is certain. The fake kubelets send none.
+/** @param kubelets fake ones send no Events, so none of ours count beside them */
+export function describeWrites(all: readonly Write[], kubelets: 'fake' | 'real'): Outcome {
+  const writes = all.map((write) => ({ ...write, user: writerOf(write.user) }))
+  // Events are sent in the background, so only their number is certain.
   const counted = writes
-    .filter((write) => !isReport(write) && !(isEvent(write) && write.user === 'kubelet'))
+    .filter(
+      (write) => !isReport(write) && !(isEvent(write) && write.user === 'kubelet' && kubelets === 'fake'),
+    )
     .map(textOf)
   const ordered = writes.filter((write) => !isEvent(write))
   // Each of these writes causes the next. That includes the kubelet's first report.
@@ -66,8 +71,7 @@ export async function playPhases(side: Side): Promise<Readonly<Record<string, Ou
     await player.takeStep()
     await side.settle()
     const writes = (await side.takeWrites()).filter(({ namespace }) => namespace === NAMESPACE)
-    if (phase in PHASES)
-      outcomes[phase] = describe(writes.map((write) => ({ ...write, user: writerOf(write.user) })))
+    if (phase in PHASES) outcomes[phase] = describeWrites(writes, 'fake')
   }
   return outcomes
 }

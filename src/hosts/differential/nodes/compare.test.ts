@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest'
+import { differencesIn, textOf } from './compare.ts'
+import type { Observation } from './observation.ts'
+import { recordedStory } from './recording.ts'
+
+const NONE = new Map<string, null>()
+
+const run = (
+  rows: Readonly<Record<string, number>>,
+  measures: Observation['measures'] = {},
+): Observation => ({
+  lines: { rows: new Map(Object.entries(rows)), status: NONE, events: NONE, answers: NONE },
+  measures,
+})
+
+const compared = (real: readonly Observation[], ours: Observation): readonly string[] =>
+  differencesIn('story', recordedStory(real), ours).map(textOf)
+
+const REAL = [
+  run({ 'web a': 1, 'web b': 2, 'web c': 30, 'web d': 40 }),
+  run({ 'web a': 1, 'web c': 32, 'web d': 80 }),
+]
+
+test.each([
+  ['a row that one real run lacks may be there', { 'web a': 1, 'web b': 9, 'web c': 30, 'web d': 40 }, []],
+  ['or not, and its time is chance if theirs differ', { 'web a': 3, 'web c': 38, 'web d': 500 }, []],
+  ['a row of both is needed', { 'web a': 1, 'web d': 40 }, ['story rows only real: web c']],
+  [
+    'one of neither is wrong',
+    { 'web a': 1, 'web c': 30, 'web d': 40, 'web e': 41 },
+    ['story rows only ours: web e'],
+  ],
+  ['so is a late one', { 'web a': 4, 'web c': 30, 'web d': 40 }, ['story times web a (real 1,1, ours 4)']],
+  [
+    'and another order',
+    { 'web a': 1, 'web d': 29, 'web c': 30 },
+    ['story rows in another place: web c', 'story rows in another place: web d'],
+  ],
+])('%s', (_, rows, expected) => {
+  expect(compared(REAL, run(rows))).toEqual(expected)
+})
+
+test.each([
+  ['lost requests', [40, 40, 99], [29], true],
+  ['lost requests', [40, 40, 99], [27], false],
+  ['lost requests', [2], [7], true],
+  ['lost requests', [0, 0, 3], [1], false],
+  ['lost requests', [2], [0], false],
+  ['seconds', [300], [315], true],
+  ['seconds', [300], [316], false],
+  ['seconds', [300], [], false],
+])('%s: real %j and ours %j agree: %s', (name, real, ours, agrees) => {
+  expect(compared([run({}, { [name]: real })], run({}, { [name]: ours })).length === 0).toBe(agrees)
+})

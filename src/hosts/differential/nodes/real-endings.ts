@@ -1,0 +1,46 @@
+// Plays each story twice on real nodes, and keeps the endings, so that a fix can be tried without waiting for them again.
+import { createHash } from 'node:crypto'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { playInSandbox } from '../real-nodes/sandbox.ts'
+import type { Library, Story } from '../stories/story.ts'
+import type { NodeEnding } from './play.ts'
+import { nodesFor } from './play.ts'
+
+const FOLDER = '.cache/real-node-endings'
+const RUNS = [1, 2]
+/** A cluster mostly waits. But with three of them on two cores, a container took up to 20 s to start. */
+const CLUSTERS_AT_ONCE = 2
+
+/** A story that has changed has another file. */
+const fileOf = (story: Story, run: number): string =>
+  join(
+    FOLDER,
+    `${story.name}.${createHash('sha256').update(JSON.stringify(story)).digest('hex').slice(0, 8)}.${run}.json`,
+  )
+
+/** @param isReusing true to play only the stories that have no kept endings */
+export async function playOnRealNodes(libraries: readonly Library[], isReusing: boolean): Promise<void> {
+  mkdirSync(FOLDER, { recursive: true })
+  const waiting = RUNS.flatMap((run) =>
+    libraries
+      .map((library) => {
+        const stories = library.stories.filter((story) => !isReusing || !existsSync(fileOf(story, run)))
+        return { ...library, stories, run }
+      })
+      .filter(({ stories }) => stories.length > 0),
+  ).sort((a, b) => nodesFor(a) - nodesFor(b))
+  async function work(): Promise<void> {
+    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+      const { stories, run } = next
+      await playInSandbox(next, (name, ending) => {
+        const story = stories.find((one) => one.name === name)
+        if (story !== undefined) writeFileSync(fileOf(story, run), JSON.stringify(ending))
+      })
+    }
+  }
+  await Promise.all(Array.from({ length: CLUSTERS_AT_ONCE }, work))
+}
+
+export const realEndingsOf = (story: Story): readonly NodeEnding[] =>
+  RUNS.map((run) => JSON.parse(readFileSync(fileOf(story, run), 'utf8')))

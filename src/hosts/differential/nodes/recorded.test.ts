@@ -1,0 +1,17 @@
+// Stories with what they have shown in two runs on real nodes (1.34). They need neither root nor any program here.
+import { expect, test } from 'vitest'
+import { readNodeLibraries } from '../stories/story.ts'
+import { isKnown, textOf } from './compare.ts'
+import { lasting, playOurs } from './our-runs.ts'
+import { readRecording } from './recording.ts'
+
+test.each([...readNodeLibraries()])(
+  'the stories of %s show what they show on real nodes',
+  async (name, library) => {
+    const recording = readRecording(name)
+    const { differences } = await playOurs(library, recording, 1)
+    const unknown = differences.filter((difference) => !isKnown(difference))
+    expect((await lasting(unknown, library, recording, 1)).map(textOf)).toEqual([])
+  },
+  600_000,
+)

@@ -1,0 +1,154 @@
+// One real node: a kubelet, containerd and kube-proxy, which `node.sh` boots. A bridge joins the nodes and the control plane, and each
+// node has routes to the others' Pods. All settings are upstream's defaults, except those without which it can't run in a sandbox.
+import type { ChildProcess } from 'node:child_process'
+import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdirSync, openSync, readFileSync, readlinkSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { RealControlPlane } from '../real-control-plane.ts'
+import { findProgram } from '../real-programs.ts'
+import { SCRIPTS } from './sandbox.ts'
+
+export const BRIDGE = 'cluster'
+export const CONTROL_PLANE_ADDRESS = '192.0.2.1'
+export const REGISTRY = new URL(`http://${CONTROL_PLANE_ADDRESS}:5000`)
+
+export const addressOf = (node: number): string => `192.0.2.${10 + node}`
+export const podRangeOf = (node: number): string => `10.244.${node}.0/24`
+
+/** As much as a simulated node has. */
+const MEMORY_KIB = 4 * 1024 * 1024
+
+/** Features of the kubelet that 1.34 has, and that are on by default from 1.35. */
+export const NODE_FEATURES = { ContainerRestartRules: true, EnvFiles: true }
+
+const KUBELET = {
+  apiVersion: 'kubelet.config.k8s.io/v1beta1',
+  kind: 'KubeletConfiguration',
+  featureGates: NODE_FEATURES,
+  clusterDomain: 'cluster.local',
+  clusterDNS: ['10.96.0.10'],
+  resolvConf: '',
+  // Nothing outside the sandbox reaches the kubelet.
+  authentication: { anonymous: { enabled: true }, webhook: { enabled: false } },
+  authorization: { mode: 'AlwaysAllow' },
+  failCgroupV1: false,
+  failSwapOn: false,
+  protectKernelDefaults: true,
+  oomScoreAdj: 0,
+  volumePluginDir: '/var/lib/kubelet/volume-plugins',
+  // The node's disk is this computer's, which may be nearly full.
+  imageGCHighThresholdPercent: 100,
+  evictionHard: { 'memory.available': '100Mi' },
+}
+
+const KUBE_PROXY = {
+  apiVersion: 'kubeproxy.config.k8s.io/v1alpha1',
+  kind: 'KubeProxyConfiguration',
+  clientConnection: { kubeconfig: 'kube-proxy.kubeconfig' },
+  clusterCIDR: '10.244.0.0/16',
+  oomScoreAdj: 0,
+  // Some of these settings would change the whole computer.
+  conntrack: { maxPerCore: 0, tcpEstablishedTimeout: '0s', tcpCloseWaitTimeout: '0s' },
+}
+
+const containerdConfig = (folder: string): string => `version = 2
+disabled_plugins = ["io.containerd.internal.v1.opt", "io.containerd.snapshotter.v1.aufs"]
+[plugins."io.containerd.grpc.v1.cri"]
+sandbox_image = "registry.k8s.io/pause:3.10"
+restrict_oom_score_adj = true
+disable_apparmor = true
+cni = { bin_dir = "${dirname(findProgram('host-local') ?? '')}", conf_dir = "${folder}/cni" }
+registry = { config_path = "${folder}/registries" }
+`
+
+const networkConfig = (node: number) => ({
+  cniVersion: '1.0.0',
+  name: 'pods',
+  plugins: [
+    {
+      type: 'bridge',
+      bridge: 'cni0',
+      isDefaultGateway: true,
+      hairpinMode: true,
+      ipam: { type: 'host-local', subnet: podRangeOf(node), dataDir: '/run/cni-addresses' },
+    },
+  ],
+})
+
+/** Runs commands of iproute2 in the sandbox's own network. */
+export const ip = (...lines: readonly string[]): unknown =>
+  execFileSync('ip', ['-batch', '-'], { input: lines.join('\n') })
+
+export class RealNode {
+  readonly name: string
+  private readonly number: number
+  private readonly folder: string
+  private process: ChildProcess | null = null
+
+  /** @param numbers of all nodes */
+  constructor(folder: string, number: number, numbers: readonly number[], controlPlane: RealControlPlane) {
+    this.name = `node-${number}`
+    this.number = number
+    this.folder = join(folder, this.name)
+    const others = numbers.filter((other) => other !== number)
+    const files = {
+      'kubelet.json': JSON.stringify(KUBELET),
+      'kubelet.kubeconfig': controlPlane.kubeconfigOf(`system:node:${this.name}`),
+      'kube-proxy.json': JSON.stringify(KUBE_PROXY),
+      'kube-proxy.kubeconfig': controlPlane.kubeconfigOf('system:kube-proxy'),
+      'containerd.toml': containerdConfig(this.folder),
+      'cni/pods.conflist': JSON.stringify(networkConfig(number)),
+      'registries/docker.io/hosts.toml': `server = "${REGISTRY.origin}"\n[host]\n`,
+      'registries/registry.k8s.io/hosts.toml': `server = "${REGISTRY.origin}"\n[host]\n`,
+      network: [
+        'link set lo up',
+        `address add ${addressOf(number)}/24 dev eth0`,
+        // A node that comes back is the same machine to its neighbours.
+        `link set eth0 address 02:00:00:00:00:0${number} up`,
+        `route add default via ${CONTROL_PLANE_ADDRESS}`,
+        ...others.map((other) => `route add ${podRangeOf(other)} via ${addressOf(other)}`),
+      ].join('\n'),
+    }
+    for (const [name, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(this.folder, name)), { recursive: true })
+      writeFileSync(join(this.folder, name), text)
+    }
+  }
+
+  async powerOn(): Promise<void> {
+    const log = openSync(join(this.folder, 'boot.log'), 'a')
+    this.process = spawn('bash', [resolve(SCRIPTS, 'node.sh'), this.name], {
+      cwd: this.folder,
+      env: { ...process.env, ADDRESS: addressOf(this.number), MEMORY_KIB: String(MEMORY_KIB) },
+      stdio: ['ignore', log, log],
+    })
+    const { pid } = this.process
+    do {
+      await sleep(50)
+      if (this.process.exitCode !== null) throw new Error(`${this.name} has not booted:\n${this.logs()}`)
+    } while (readlinkSync(`/proc/${pid}/ns/net`) === readlinkSync('/proc/self/ns/net'))
+    ip(`link add ${this.name} up master ${BRIDGE} type veth peer name eth0 netns ${pid}`)
+  }
+
+  /** The cable goes first, or the dying programs would close their connections. */
+  async powerOff(): Promise<void> {
+    ip(`link delete ${this.name}`)
+    if (this.process?.kill('SIGKILL') === true) await once(this.process, 'exit')
+  }
+
+  setKubelet(isOn: boolean): void {
+    const file = join(this.folder, 'kubelet.off')
+    if (isOn) rmSync(file)
+    else writeFileSync(file, '')
+  }
+
+  /** The end of each program's log. */
+  logs(): string {
+    return ['boot', 'containerd', 'kube-proxy', 'kubelet']
+      .map((name) => readFileSync(join(this.folder, `${name}.log`), { encoding: 'utf8', flag: 'a+' }))
+      .map((text) => text.slice(-2_000))
+      .join('\n')
+  }
+}

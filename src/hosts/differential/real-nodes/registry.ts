@@ -1,0 +1,72 @@
+// A registry for the real nodes, so that they really pull. Each of its images is this computer's busybox with another command.
+import { execFileSync } from 'node:child_process'
+import { createHash } from 'node:crypto'
+import { once } from 'node:events'
+import { chmodSync, copyFileSync, linkSync, mkdirSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import { join } from 'node:path'
+import { findProgram } from '../real-programs.ts'
+
+const UNTIL_STOPPED = 'trap "exit 0" TERM QUIT; sleep 2147483647 & wait'
+
+const COMMANDS: Readonly<Record<string, readonly string[]>> = {
+  'library/busybox': ['sh'],
+  'library/nginx': ['sh', '-c', `httpd -h /var/www; ${UNTIL_STOPPED}`],
+  pause: ['sh', '-c', UNTIL_STOPPED],
+}
+
+/** No image has this tag, here or in the simulation. */
+const MISSING_TAG = '0.404'
+
+const MANIFEST = 'application/vnd.oci.image.manifest.v1+json'
+const PATH = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
+
+/** The files of the official busybox image, as a tar archive. */
+function layerIn(folder: string): Buffer {
+  for (const name of ['bin', 'etc', 'home', 'root', 'tmp', 'var/www'])
+    mkdirSync(join(folder, name), { recursive: true })
+  chmodSync(join(folder, 'tmp'), 0o1777)
+  const busybox = join(folder, 'bin/busybox')
+  copyFileSync(findProgram('busybox') ?? '', busybox)
+  for (const name of String(execFileSync(busybox, ['--list'])).split('\n'))
+    if (name !== '' && name !== 'busybox') linkSync(busybox, join(folder, 'bin', name))
+  writeFileSync(
+    join(folder, 'etc/passwd'),
+    'root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/home:/bin/false\n',
+  )
+  writeFileSync(join(folder, 'etc/group'), 'root:x:0:\nnobody:x:65534:\n')
+  return execFileSync('tar', ['-C', folder, '-c', '.'], { maxBuffer: Number.POSITIVE_INFINITY })
+}
+
+/** Serves until the sandbox ends. */
+export async function startRegistry(folder: string, { hostname, port }: URL): Promise<void> {
+  const blobs = new Map<string, Buffer>()
+  function store(mediaType: string, content: Buffer | object) {
+    const bytes = Buffer.isBuffer(content) ? content : Buffer.from(JSON.stringify(content))
+    const digest = `sha256:${createHash('sha256').update(bytes).digest('hex')}`
+    blobs.set(digest, bytes)
+    return { mediaType, digest, size: bytes.length }
+  }
+  const layer = store('application/vnd.oci.image.layer.v1.tar', layerIn(folder))
+  function manifestOf(name: string, tag: string): string | undefined {
+    const command = COMMANDS[name]
+    if (command === undefined || tag === MISSING_TAG) return undefined
+    const config = store('application/vnd.oci.image.config.v1+json', {
+      architecture: process.arch === 'x64' ? 'amd64' : process.arch,
+      os: 'linux',
+      // The label makes each tag an image of its own.
+      config: { Env: [PATH], Cmd: command, Labels: { tag } },
+      rootfs: { type: 'layers', diff_ids: [layer.digest] },
+    })
+    return store(MANIFEST, { schemaVersion: 2, mediaType: MANIFEST, config, layers: [layer] }).digest
+  }
+  const server = createServer(({ url = '' }, response) => {
+    const [, name = '', reference = ''] = /^\/v2\/(.+)\/(?:manifests|blobs)\/([^?]+)/.exec(url) ?? []
+    const digest = (blobs.has(reference) ? reference : manifestOf(name, reference)) ?? ''
+    const bytes = blobs.get(digest)
+    if (bytes === undefined) return void response.writeHead(404).end()
+    const headers = { 'content-type': MANIFEST, 'content-length': bytes.length }
+    response.writeHead(200, { ...headers, 'docker-content-digest': digest }).end(bytes)
+  })
+  await once(server.listen(Number(port), hostname), 'listening')
+}

@@ -1,0 +1,56 @@
+// Sends the requests of one story, in its namespace.
+import type { KubeObject } from '../../../cluster/api/objects.ts'
+import type { ApiClient } from '../api-client.ts'
+import type { Resources, Step } from './story.ts'
+import { pathOf, requestOf } from './story.ts'
+
+export interface Look {
+  readonly at: string
+  readonly value: unknown
+}
+
+export class StoryClient {
+  readonly resources: Resources
+  readonly namespace: string
+  private readonly api: ApiClient
+
+  constructor(api: ApiClient, resources: Resources, namespace: string) {
+    this.api = api
+    this.resources = JSON.parse(JSON.stringify(resources).replaceAll('$NS', namespace))
+    this.namespace = namespace
+  }
+
+  /** @param at a path of members, such as `spec.taints` */
+  async look(target: string, at = ''): Promise<Look> {
+    const member = at.split('.').reduce((value, key) => Object(value)[key], await this.get(target))
+    return { at: `${target} ${at}`, value: member ?? null }
+  }
+
+  /** Returns the answer as a line. */
+  async send(step: Step): Promise<string> {
+    const { method, target, ...options } = requestOf(this.resources, step)
+    const path = pathOf(this.resources, this.namespace, target)
+    const { status, body } = await this.api.request<{ message?: string }>(method, path, options)
+    return `${method} ${target}: ${status}${status < 300 ? '' : ` ${body.message}`}`
+  }
+
+  async get<Body>(target: string, query = ''): Promise<Partial<Body>> {
+    return (await this.api.request<Body>('GET', pathOf(this.resources, this.namespace, target) + query)).body
+  }
+
+  async list<Item = KubeObject>(resource: string, query = ''): Promise<readonly Item[]> {
+    return (await this.get<{ items: Item[] }>(resource, query)).items ?? []
+  }
+
+  /** Replaces the placeholders. */
+  async resolve<One extends Step>(step: One): Promise<One> {
+    let text = JSON.stringify(step).replaceAll('$NS', this.namespace)
+    for (const [placeholder, target = ''] of text.matchAll(/\$UID\((.*?)\)/g))
+      text = text.replace(placeholder, (await this.get<KubeObject>(target)).metadata?.uid ?? '')
+    for (const [placeholder, resource = '', app] of text.matchAll(/(\w+)\/@(\w+)/g)) {
+      const [object] = await this.list(resource, `?labelSelector=app%3D${app}`)
+      text = text.replace(placeholder, `${resource}/${object?.metadata.name ?? 'none'}`)
+    }
+    return JSON.parse(text)
+  }
+}

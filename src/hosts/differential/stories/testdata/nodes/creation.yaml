@@ -1,0 +1,7 @@
+# The ReplicaSet of the lesson `pod-creation`, whose figure shows who writes what.
+- name: thirteen-steps
+  comparesWrites: true
+  steps:
+    - create: replicasets/web
+      container: { name: web, image: 'nginx:1.29', resources: { requests: { cpu: 500m, memory: 256Mi } } }
+    - { until: replicasets/web, shows: '"availableReplicas":1' }
