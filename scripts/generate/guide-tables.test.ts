@@ -1,10 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { LANGUAGES } from '../build/course/page-frame.ts'
-import { currentGuide, guideFile } from './guide-tables.ts'
+import { currentGuide, GUIDES, guideFile } from './guide-tables.ts'
 
-test.each(LANGUAGES)('the guide’s tables are current (%s)', async (language) => {
-  expect(readFileSync(guideFile(language), 'utf8'), 'npm run guides writes it').toBe(
-    await currentGuide(language),
-  )
-})
+test.each(GUIDES.flatMap((guide) => LANGUAGES.map((language) => [guide, language] as const)))(
+  'the tables of %s are current (%s)',
+  async (guide, language) => {
+    expect(readFileSync(guideFile(guide, language), 'utf8'), 'npm run guides writes it').toBe(
+      await currentGuide(guide, language),
+    )
+  },
+)

@@ -1,4 +1,4 @@
-// `npm run guides`: writes the tables of lessons and of ignored fields into the guide for learners, in each language.
+// `npm run guides`: writes the tables of lessons, of ignored fields and of comparisons into the guides, in each language.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -8,10 +8,13 @@ import { PARTS, stopNamed } from '../../src/ui/path/path.ts'
 import { LANGUAGES } from '../build/course/page-frame.ts'
 import { readScenarios } from '../build/read-scenarios.ts'
 import { root } from '../run/install.mjs'
+import { comparisonRows } from './comparison-rows.ts'
 
-const GUIDES = { en: 'for-learners.md', 'zh-CN': 'for-learners.zh-CN.md' }
+export const GUIDES = ['for-learners', 'for-testers'] as const
+type Guide = (typeof GUIDES)[number]
 
-export const guideFile = (language: Language): string => join(root, 'docs', GUIDES[language])
+export const guideFile = (guide: Guide, language: Language): string =>
+  join(root, 'docs', language === 'en' ? `${guide}.md` : `${guide}.${language}.md`)
 
 async function lessonRows(language: Language): Promise<readonly string[]> {
   const scenarios = await readScenarios()
@@ -45,10 +48,13 @@ function withRows(guide: string, name: string, rows: readonly string[]): string 
 }
 
 /** The guide's text with the rows that its tables should have now. */
-export async function currentGuide(language: Language): Promise<string> {
-  const guide = withRows(readFileSync(guideFile(language), 'utf8'), 'lessons', await lessonRows(language))
-  return withRows(guide, 'fields', ignoredRows(language))
+export async function currentGuide(guide: Guide, language: Language): Promise<string> {
+  const text = readFileSync(guideFile(guide, language), 'utf8')
+  if (guide === 'for-testers') return withRows(text, 'comparisons', comparisonRows(language))
+  return withRows(withRows(text, 'lessons', await lessonRows(language)), 'fields', ignoredRows(language))
 }
 
 if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href)
-  for (const language of LANGUAGES) writeFileSync(guideFile(language), await currentGuide(language))
+  for (const guide of GUIDES)
+    for (const language of LANGUAGES)
+      writeFileSync(guideFile(guide, language), await currentGuide(guide, language))

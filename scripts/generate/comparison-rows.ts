@@ -1,0 +1,131 @@
+// The rows of the testers' table of what was compared with a real cluster. Their figures are those of the last recorded run.
+import { readFigures } from '../../src/hosts/differential/recorded-figures.ts'
+import type { Language, LocalizedText } from '../../src/kernel/localized-text.ts'
+
+interface Row extends LocalizedText {
+  readonly part: string
+  /** The names of its figures. */
+  readonly figures: readonly string[]
+  readonly unit?: 'seconds' | 'requests'
+}
+
+const share = (part: string, figure: string, en: string, chinese: string): Row => ({
+  part,
+  figures: [figure],
+  en,
+  'zh-CN': chinese,
+})
+
+const seconds = (measure: string, en: string, chinese: string): Row => ({
+  ...share('nodes', `node-loses-power, ${measure}`, en, chinese),
+  unit: 'seconds',
+})
+
+const requests = (stories: readonly string[], en: string, chinese: string): Row => ({
+  part: 'nodes',
+  figures: stories.map((story) => `${story}, web: lost requests`),
+  unit: 'requests',
+  en,
+  'zh-CN': chinese,
+})
+
+const ROWS: readonly Row[] = [
+  share(
+    'manifests',
+    'verdicts',
+    'manifests with one mistake: accepted or refused',
+    '各有一处错误的清单：接受还是拒绝',
+  ),
+  share(
+    'stories',
+    'endings',
+    'stories with controllers and the scheduler, beside fake kubelets: the objects and Events at the end',
+    '经控制器和调度器处理的操作（kubelet 是假的）：最后的对象和 Event',
+  ),
+  share(
+    'writes',
+    'sequences',
+    'a creation, a rollout and a deletion: the sequences of writes in the audit log',
+    '创建、滚动更新和删除：审计日志里的写入顺序',
+  ),
+  share(
+    'proxy',
+    'rules',
+    'the iptables rules that the real kube-proxy writes',
+    '真实的 kube-proxy 写下的 iptables 规则',
+  ),
+  share(
+    'nodes',
+    'rows',
+    'stories of a Pod on a real node: the rows of `get pods -w`',
+    'Pod 在真实节点上的经历：`get pods -w` 的各行',
+  ),
+  share(
+    'nodes',
+    'times',
+    'the time of each such row, within 2 s or 20 %',
+    '其中每一行的时刻，相差不超过 2 秒或 20%',
+  ),
+  share('nodes', 'status', 'their Pods’ status', '这些 Pod 的 status'),
+  share('nodes', 'events', 'their Events', '它们的 Event'),
+  share('nodes', 'answers', 'their logs, and the writes of the 13 steps', '它们的日志，以及 13 步中的写入'),
+  seconds(
+    'until the node is NotReady',
+    'one of three nodes loses power: until it is NotReady',
+    '三个节点中有一个断电：多久变成 NotReady',
+  ),
+  seconds(
+    'until its Pods leave the endpoints',
+    'until its Pods leave the endpoints',
+    '它的 Pod 多久从端点中摘除',
+  ),
+  seconds(
+    "until the Deployment's Pod is replaced",
+    'until a Deployment’s Pod is replaced',
+    'Deployment 的 Pod 多久被替换',
+  ),
+  requests(
+    ['node-loses-power'],
+    'the requests that are lost meanwhile, of ten a second',
+    '这期间丢失的请求（每秒发 10 个）',
+  ),
+  requests(
+    ['rollout-plain', 'rollout-with-probe', 'rollout-with-pre-stop', 'rollout-with-both'],
+    'the same in a rollout, as medians: plain, with a probe, with `preStop`, with both',
+    '滚动更新中丢失的请求（中位数）：都没有、有探针、有 `preStop`、两者都有',
+  ),
+  requests(
+    ['drain-without-budget', 'drain-with-budget'],
+    'and in a drain: without a budget, with one',
+    '腾空节点时丢失的请求：没有 PDB、有 PDB',
+  ),
+]
+
+const NEVER: LocalizedText = {
+  en: '| | real images and their programs, DNS, Ingress, NetworkPolicies, storage drivers, a node that runs out of memory or disk, CPU limits, etcd’s faults, kubeadm, cgroup v2, and 1.35 itself | never compared |\n',
+  'zh-CN':
+    '| | 真实镜像和其中的程序、DNS、Ingress、NetworkPolicy、存储驱动、节点的内存或磁盘耗尽、CPU 限制、etcd 的故障、kubeadm、cgroup v2，以及 1.35 本身 | 从未对照 |\n',
+}
+
+function resultOf({ part, figures, unit }: Row, language: Language): string {
+  const pairs = figures.map((name) => {
+    const pair = readFigures()[part]?.[name]
+    if (pair === undefined) throw new Error(`The last recorded run of "${part}" has no figure "${name}".`)
+    return pair
+  })
+  const isEnglish = language === 'en'
+  const [first, second] = [0, 1].map((side) => pairs.map((pair) => pair[side]).join(isEnglish ? ', ' : '、'))
+  if (unit === undefined) return isEnglish ? `${first} of ${second} alike` : `${second} 项中 ${first} 项相同`
+  const after = unit === 'seconds' ? { en: ' s', 'zh-CN': ' 秒' }[language] : ''
+  return isEnglish
+    ? `real ${first}${after}; ours ${second}${after}`
+    : `真实 ${first}${after}；模拟 ${second}${after}`
+}
+
+export const comparisonRows = (language: Language): readonly string[] => [
+  ...ROWS.map((row, at) => {
+    const heading = row.part === ROWS[at - 1]?.part ? '' : `\`${row.part}\` `
+    return `| ${heading}| ${row[language]} | ${resultOf(row, language)} |\n`
+  }),
+  NEVER[language],
+]
