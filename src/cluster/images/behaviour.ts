@@ -370,14 +370,12 @@ export function withPortTaken(behaviour: Behaviour, image: string, port: number)
 export const TERMINATION_LOG = '/dev/termination-log'
 
 /** The ways in which exercises take much memory shortly after the start of a container. */
-function stressedMemory({ command = [], args = [] }: ContainerShape): string | undefined {
+function stressedMemory({ command = [], args = [], memoryLimit }: ContainerShape): string | undefined {
   const words = [...command, ...args]
   const taken = /^\d+[KMG]$/.exec(words[words.indexOf('--vm-bytes') + 1] ?? '')
   if (words.includes('stress') && taken !== null) return `1Mi,${taken[0]}i@0.5`
-  // `tail` keeps the last line, and the one of /dev/zero never ends.
-  const [before = '', after] = words.join(' ').split(/\btail \/dev\/zero\b/)
-  const slept = [...before.matchAll(/\bsleep (\d+)/g)].reduce((sum, [, seconds]) => sum + Number(seconds), 0)
-  if (after !== undefined) return `1Mi,1Ti@${Math.max(1, slept)}`
+  // `tail /dev/zero` takes all memory. With a limit, the program itself finds that out when it runs.
+  if (memoryLimit === undefined && /\btail \/dev\/zero\b/.test(words.join(' '))) return '1Mi,1Ti@1'
   const [, factors] = /\bbytearray\(([\d*\s_]+)\)/.exec(words.join(' ')) ?? []
   const bytes = factors
     ?.split('*')

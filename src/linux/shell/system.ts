@@ -84,6 +84,8 @@ export interface System {
   write(descriptor: 1 | 2, text: string): void
   /** False: there is no such process. */
   signal(pid: number, signal: Signal): boolean
+  /** Takes all memory that the process can get. In a container with a limit, the kernel then ends all processes. */
+  exhaustMemory?(): void
   /** Absent: a shell and the programs that it waits for count as one process. */
   readonly foreground?: Foreground
   /** Replaces the dispositions of the running process. */

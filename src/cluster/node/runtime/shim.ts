@@ -81,12 +81,13 @@ export function endsBy(
   exitCode: number,
   after: Micros,
   context: Context,
+  endReason = '',
 ): void {
   const record = state.disk.containers.get(id)
   if (record?.status.state !== 'CONTAINER_RUNNING') return
   const endsAt = micros(context.now + after)
   if (record.endsAt !== null && record.endsAt < endsAt) return
-  state.disk.containers.set(id, deepFreeze({ ...record, endsAt, endCode: exitCode, endReason: '' }))
+  state.disk.containers.set(id, deepFreeze({ ...record, endsAt, endCode: exitCode, endReason }))
   remind(id, endsAt, context)
 }
 

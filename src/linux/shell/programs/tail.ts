@@ -35,8 +35,16 @@ function news({ name, seen }: Followed, text: string | null, isBusybox: boolean)
   return text.length < seen ? [`${name}: file truncated`, text] : ['', text.slice(seen)]
 }
 
+const FILLING_MEMORY = seconds(0.5)
+
 export const tail: LongProgram = function* (run) {
   const options = optionsForEnds(run.args)
+  // It keeps the last line, and that of /dev/zero never ends.
+  if (options.rest.includes('/dev/zero')) {
+    yield* sleep(FILLING_MEMORY)
+    yield* step((system) => system.exhaustMemory?.())
+    yield* sleep(FOREVER)
+  }
   const exitCode = yield* run.quick(lastLines)
   if (!options.has('f') && !options.has('F')) return exitCode
   const paths = options.rest.map((name) => joinPath(run.directory, name))

@@ -2,6 +2,7 @@
 
 import { assert } from '../../../../kernel/assert.ts'
 import type { Micros } from '../../../../kernel/micros.ts'
+import { micros } from '../../../../kernel/micros.ts'
 import type { Context } from '../../../../kernel/process.ts'
 import type { FileEntry, FileTree, Mount } from '../../../../linux/files/files.ts'
 import {
@@ -36,6 +37,7 @@ import { imageFiles, installationOf } from '../../../images/index.ts'
 import { baseImageOf } from '../built-images.ts'
 import type { ContainerConfig, ContainerMount } from '../cri.ts'
 import type { ContainerdState } from '../runtime-state.ts'
+import { endsBy } from '../shim.ts'
 import type { ContainerdDisk, ContainerRecord, SandboxRecord } from '../store.ts'
 import { diskSpace } from './disk-use.ts'
 import { reportWritten } from './file-reports.ts'
@@ -364,6 +366,12 @@ export class ContainerSystem implements System {
       pid === 0 ? [...this.children, this.program] : this.processes.filter((one) => one.pid === pid)
     for (const target of targets) this.sent.push({ pid: target.pid, signal })
     return targets.length > 0
+  }
+
+  exhaustMemory(): void {
+    const { config, status } = this.container
+    if (config?.memoryLimit !== undefined)
+      endsBy(this.state, status.id, 137, micros(0), this.context, 'OOMKilled')
   }
 
   handle(dispositions: Dispositions): void {
