@@ -100,6 +100,8 @@ export interface PodWorker {
   probes: Record<string, ProbeState> | null
   /** The figures that the trace has of each measured container, as a text to compare. Null: none is measured. */
   usage: Record<string, string> | null
+  /** The statuses of its init containers when the kubelet began to stop it. Undefined until then. */
+  initAtStop: PodStatus['initContainerStatuses']
   /** Overrides the Pod's own grace period. */
   graceSeconds: number | null
   /** The Pod is no longer in the API. */

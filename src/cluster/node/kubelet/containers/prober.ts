@@ -80,12 +80,26 @@ function probeOf(container: Container, kind: ProbeKind): Probe | undefined {
 const hasProbes = ({ startupProbe, livenessProbe, readinessProbe }: Container): boolean =>
   startupProbe !== undefined || livenessProbe !== undefined || readinessProbe !== undefined
 
-/** Begins the probes of a container that was seen to run. */
-export function startProbes(worker: PodWorker, status: ContainerStatus, context: Context): void {
-  const container = named(allContainers(worker.pod), status.metadata.name)
-  const { annotations } = worker.pod.metadata
-  if (container === undefined || !hasProbes(container)) return
-  const behaviour = containerBehaviour(container, annotations)
+/** Probes know a container from the Pod's status. So they begin when a status first shows it running, and not during its postStart hook. */
+export function startProbes(worker: PodWorker, context: Context): void {
+  if (!holds(allContainers(worker.pod), hasProbes)) return
+  for (const container of allContainers(worker.pod)) {
+    const status = latestContainer(worker.runtime, container.name)
+    if (status?.state !== 'CONTAINER_RUNNING' || !hasProbes(container)) continue
+    const hasBegun = KINDS.some(
+      (kind) => worker.probes?.[keyOf(container.name, kind)]?.containerId === status.id,
+    )
+    if (!hasBegun) startProbesOf(worker, container, status, context)
+  }
+}
+
+function startProbesOf(
+  worker: PodWorker,
+  container: Container,
+  status: ContainerStatus,
+  context: Context,
+): void {
+  const behaviour = containerBehaviour(container, worker.pod.metadata.annotations)
   const known = resultsBefore(worker, status)
   for (const kind of KINDS) {
     const definition = probeOf(container, kind)

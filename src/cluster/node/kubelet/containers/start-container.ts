@@ -29,7 +29,7 @@ import { latestContainer } from '../pods/pod-runtime.ts'
 import { mountsOf } from '../volumes/contents.ts'
 import { environmentOf, expanded, knownServices } from './container-environment.ts'
 import { containerReference } from './container-reference.ts'
-import { runPostStart } from './hooks.ts'
+import { runPostStart, stopAfterHook } from './hooks.ts'
 import { identityOf, refusedAsRoot } from './identity.ts'
 
 /** The result of a start. After a failure, the next try comes after `retryMicros`, or (null) after the usual time. */
@@ -135,8 +135,7 @@ function* afterStart(
     message: 'PostStartHook failed',
   })
   yield* recordEvent({ object, type: 'Normal', reason: 'Killing', message: 'FailedPostStartHook' })
-  const timeoutSeconds = pod.spec.terminationGracePeriodSeconds ?? 30
-  yield* cri(uid, { method: 'StopContainer', containerId, timeoutSeconds })
+  yield* stopAfterHook(null, pod, container, containerId, pod.spec.terminationGracePeriodSeconds ?? 30, 0)
   const { exec, httpGet } = container.lifecycle?.postStart ?? {}
   const hook =
     exec === undefined

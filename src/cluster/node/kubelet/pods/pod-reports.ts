@@ -8,7 +8,7 @@ import type { Context, Message } from '../../../../kernel/process.ts'
 import { findCondition } from '../../../api/conditions.ts'
 import type { Pod, PodPhase } from '../../../api/objects.ts'
 import type { ApiResult } from '../../../client/index.ts'
-import { isReady, isStarted } from '../containers/prober.ts'
+import { isReady, isStarted, startProbes } from '../containers/prober.ts'
 import type { KubeletRunner } from '../kubelet-runner.ts'
 import type { KubeletState, PodWorker } from '../kubelet-state.ts'
 import { KUBELET_CONDITIONS } from './pod-conditions.ts'
@@ -38,6 +38,7 @@ export function updateStatus(
   context: Context,
   runner: KubeletRunner,
 ): PodPhase {
+  startProbes(worker, context)
   const status = generatePodStatus(worker.pod, worker.runtime, {
     now: context.clock,
     hostIP: state.ip,
@@ -45,6 +46,7 @@ export function updateStatus(
     previous: worker.status,
     finished,
     closed: worker.closed,
+    initAtStop: worker.initAtStop,
     problems: worker.problems,
     resize: worker.resize,
     isReady: (container, running) => isReady(worker, container, running),

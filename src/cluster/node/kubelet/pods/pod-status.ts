@@ -45,6 +45,8 @@ export interface StatusFacts {
   readonly finished: boolean
   /** The Pod's end is known in full and has been reported. */
   readonly closed: boolean
+  /** An init container that only ends at SIGTERM hasn't done its work, so its status before that counts. */
+  readonly initAtStop?: readonly ContainerStatus[] | undefined
   readonly problems: Readonly<Record<string, Problem>>
   readonly resize: Resize | null
   isReady(container: Container, status: RuntimeContainer): boolean
@@ -80,7 +82,7 @@ export function generatePodStatus(pod: Pod, runtime: PodRuntime, facts: StatusFa
   const conditions = podConditions(conditionFacts, before, formatTime(facts.now))
   if (facts.closed) {
     if (phase !== 'Succeeded') phase = 'Failed'
-    const ended = endedStatuses(pod, initStatuses, containerStatuses)
+    const ended = endedStatuses(pod, initStatuses, containerStatuses, facts.initAtStop)
     initStatuses = ended.init
     containerStatuses = ended.app
   }
@@ -325,9 +327,10 @@ function endedStatuses(
   { spec: { initContainers } }: Pod,
   init: readonly ContainerStatus[],
   app: readonly ContainerStatus[],
+  initAtStop = init,
 ): { readonly init: readonly ContainerStatus[]; readonly app: readonly ContainerStatus[] } {
   const last = initContainers?.[initContainers.length - 1]
-  const lastStatus = init[init.length - 1]
+  const lastStatus = initAtStop.at(-1)
   const { state, lastState } = lastStatus ?? {}
   const isInitDone =
     last === undefined ||

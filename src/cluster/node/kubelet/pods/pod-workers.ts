@@ -68,6 +68,7 @@ export function createWorker(
     problems: NO_PROBLEMS,
     probes: null,
     usage: null,
+    initAtStop: undefined,
     graceSeconds: null,
     gone: false,
     status: pod.status,
@@ -162,6 +163,7 @@ function terminate(
 ): void {
   if (worker.work !== 'sync') return
   worker.work = 'terminating'
+  worker.initAtStop = worker.status.initContainerStatuses
   worker.graceSeconds = graceSeconds
   cancelPulls(state, worker.uid, context, runner)
   endRest(state, worker, false, context, runner)

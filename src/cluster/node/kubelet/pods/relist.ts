@@ -6,7 +6,6 @@ import { micros, seconds } from '../../../../kernel/micros.ts'
 import type { Context, Message } from '../../../../kernel/process.ts'
 import { holds } from '../../../api/frozen-lists.ts'
 import type { ContainerStatus, CriEventMessage, PodSandboxStatus } from '../../runtime/cri.ts'
-import { startProbes } from '../containers/prober.ts'
 import type { KubeletState, PodWorker } from '../kubelet-state.ts'
 import { collectLeftovers } from '../node/garbage.ts'
 import { watchUsage } from '../node/usage-trace.ts'
@@ -80,7 +79,7 @@ export function applyIncoming(worker: PodWorker, context: Context): boolean {
   return notable
 }
 
-/** Begins to probe and to measure containers that were not known to run. */
+/** Begins to measure containers that were not known to run. */
 export function watchContainers(
   worker: PodWorker,
   known: readonly ContainerStatus[],
@@ -90,7 +89,6 @@ export function watchContainers(
   for (let place = 0; place < containers.length; place++) {
     const status = containers[place]
     if (status === undefined || !isRunning(status) || isKnownToRun(status, known)) continue
-    startProbes(worker, status, context)
     watchUsage(worker, status, context)
   }
 }
