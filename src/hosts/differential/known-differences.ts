@@ -110,7 +110,7 @@ export const KNOWN_ON_NODES: readonly KnownDifference[] = [
     reason: 'A real kubelet asks a new container for its readiness twice within a second. Ours asks once.',
   },
   {
-    pattern: /^deadline-exceeded counts /,
+    pattern: / counts .* DeadlineExceeded: /,
     cause: 'chosen',
     reason: 'A real kubelet repeats this Event with each status that it computes. Ours records it once.',
   },
@@ -121,15 +121,26 @@ export const KNOWN_ON_NODES: readonly KnownDifference[] = [
       'A real worker syncs once for a container’s start and once for its end, so this back-off shows after a second. Ours syncs once for both.',
   },
   {
-    pattern: /^(delete-slow|resized-by-restart) times /,
+    pattern: /^(delete-slow|resized-by-restart|job-limit-counts-restarts) times /,
     cause: 'chosen',
     reason: 'The real node needs up to three seconds more to stop a container that has only just started.',
   },
   {
-    pattern: /^init-deleted (rows|status) /,
+    pattern: /^sidecar-starts-second-time rows only real: web 0\/2 PodInitializing/,
+    cause: 'chosen',
+    reason: 'A real kubelet reports "started" a moment before "ready". Ours reports both at once.',
+  },
+  {
+    pattern: /^delete-while-volume-missing events .* not registered$/,
     cause: 'chosen',
     reason:
-      'If the last init container ends well at SIGTERM, ours counts the Pod as initialized. The real kubelet decides by an older status.',
+      'A real kubelet tries the mount once more after it has forgotten the deleted Pod’s Secrets. Ours stops at once.',
+  },
+  {
+    pattern: /^job-limit-counts-restarts status .*lastState/,
+    cause: 'chosen',
+    reason:
+      'Whether a final status keeps its last state is a race with the removal of the older container. Ours never keeps it.',
   },
   {
     pattern: /^kubelet-restarts status only ours: done status\.podIP/,
