@@ -15,7 +15,7 @@ export const CONTROL_PLANE_ADDRESS = '192.0.2.1'
 export const REGISTRY = new URL(`http://${CONTROL_PLANE_ADDRESS}:5000`)
 
 export const addressOf = (node: number): string => `192.0.2.${10 + node}`
-export const podRangeOf = (node: number): string => `10.244.${node}.0/24`
+const podRangeOf = (node: number): string => `10.244.${node}.0/24`
 
 /** As much as a simulated node has. */
 const MEMORY_KIB = 4 * 1024 * 1024

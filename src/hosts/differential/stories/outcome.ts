@@ -69,7 +69,7 @@ function revisionsByHash(objects: readonly KubeObject[]): readonly (readonly [Re
 }
 
 /** One line for each value in the object. */
-export function linesOf(value: unknown, path: string, clean: (text: string) => string): readonly string[] {
+function linesOf(value: unknown, path: string, clean: (text: string) => string): readonly string[] {
   if (value === undefined || TIMED_FIELDS.test(path)) return []
   if (RANDOM_FIELDS.test(path)) return [path]
   if (typeof value !== 'object' || value === null || Object.keys(value).length === 0)
