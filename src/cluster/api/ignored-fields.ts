@@ -103,7 +103,7 @@ export const IGNORED_FIELDS: readonly IgnoredField[] = [
   ),
   row(
     'container',
-    'lifecycle.{postStart,preStop}.{httpGet,tcpSocket}',
+    'lifecycle.{postStart,preStop}.httpGet.host lifecycle.{postStart,preStop}.tcpSocket',
     'no request is sent, and the hook succeeds at once',
     '不发送请求，钩子立即成功',
   ),

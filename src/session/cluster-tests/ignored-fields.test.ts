@@ -120,9 +120,9 @@ const EXAMPLES: readonly (readonly [path: string, matters: object, harmless: obj
     probe('localhost', { hostNetwork: true }),
   ],
   [
-    'spec.containers[0].lifecycle.preStop.httpGet',
+    'spec.containers[0].lifecycle.preStop.httpGet.host',
+    container({ lifecycle: { preStop: { httpGet: { host: 'example.com', port: 80 } } } }),
     container({ lifecycle: { preStop: { httpGet: { port: 80 } } } }),
-    container({ lifecycle: { preStop: { sleep: { seconds: 3 } } } }),
   ],
   ['spec.containers[0].ports[0].hostIP', hostPort('127.0.0.1'), hostPort('0.0.0.0')],
   ['spec.dataSource', claim(CLONE), claim({})],

@@ -109,7 +109,8 @@ export function httpHookError(
 ): string {
   const containerd = config.containerd ?? runtime
   const { behaviour } = (context.diskOf(containerd) as ContainerdDisk).containers.get(containerId) ?? {}
-  if (behaviour?.ports === undefined || httpGet.host !== undefined) return ''
+  if (behaviour?.ports === undefined || behaviour.standIn !== undefined || httpGet.host !== undefined)
+    return ''
   const ip = (worker.heard ?? worker.runtime).sandboxes[0]?.ip ?? ''
   const connection = { tcpSocket: { port: httpGet.port } }
   const answer =
