@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { Kernel } from '../../kernel/kernel.ts'
 import { micros, seconds } from '../../kernel/micros.ts'
 import { hostName } from '../../kernel/process.ts'
-import { CNI, CONTAINERD, KUBE_PROXY, KUBELET, NodeWorld } from './testing/node-world.ts'
+import { CNI, CONTAINERD, KUBE_PROXY, KUBELET, NodeWorld, SERVER } from './testing/node-world.ts'
 
 const IMAGES = ['nginx', 'busybox:1.36', 'registry.k8s.io/pause:3.10']
 const nginx = { name: 'app', image: 'nginx', imagePullPolicy: 'IfNotPresent' }
@@ -49,6 +49,20 @@ test('what happens while the kubelet is away is reported when it is back', () =>
   world.runFor(5)
   expect(world.pod('web')).toBeUndefined()
   expect(world.pod('once')?.status.phase).toBe('Succeeded')
+})
+
+test('a container with a ConfigMap’s files is restarted while the apiserver doesn’t answer', () => {
+  const world = new NodeWorld({ images: IMAGES })
+  world.call('POST', '/api/v1/namespaces/default/configmaps', { metadata: { name: 'settings' } })
+  const spec = {
+    containers: [{ ...nginx, volumeMounts: [{ name: 'settings', mountPath: '/settings' }] }],
+    volumes: [{ name: 'settings', configMap: { name: 'settings' } }],
+  }
+  world.createPod('web', spec, { 'vitrine.sim/run-seconds': '5' })
+  world.runFor(4)
+  world.kernel.inject('freeze', SERVER, [{ op: 'freeze', process: SERVER }], [], null)
+  world.runFor(6)
+  expect(world.runtimeSteps('web').filter(({ step }) => step === 'container-started')).toHaveLength(2)
 })
 
 test('a Pod deleted by force leaves its room to the next one at once', () => {

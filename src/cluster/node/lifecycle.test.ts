@@ -87,7 +87,7 @@ test('a container that was given another image does not wait for what the old on
   const containers = world.pod('crash')?.spec.containers.map((own) => ({ ...own, image: 'busybox:1.37' }))
   world.call('PATCH', '/api/v1/namespaces/default/pods/crash', { spec: { containers } })
   world.runFor(5)
-  expect(container(world.pod('crash'))?.restartCount).toBe(5)
+  expect(container(world.pod('crash'))?.restartCount).toBe(4)
   world.runUntil(() => backOff() !== undefined, 15)
   expect(backOff()).toBe('10s')
 })

@@ -57,6 +57,7 @@ export type KubeletEffect =
     }
   | { readonly effect: 'cluster-profile' }
   | { readonly effect: 'view'; readonly uid: string }
+  | { readonly effect: 'refresh'; readonly uid: string }
   | { readonly effect: 'rest'; readonly uid: string; readonly seconds: number }
   | { readonly effect: 'report-and-view'; readonly uid: string }
   | { readonly effect: 'report'; readonly uid: string; readonly finished: boolean }
@@ -156,6 +157,8 @@ export const restartBackOff = (key: string, since: number): Task<{ delay: number
 export const imageBackOff = (key: string): Task<{ delay: number; why: string }> =>
   ask({ effect: 'image-back-off', key })
 export const imageFailed = (key: string, why: string): Task<void> => ask({ effect: 'image-failed', key, why })
+/** Refreshes a Pod's volumes in the background: a restart must not wait for the apiserver. */
+export const beginRefresh = (uid: string): Task<void> => ask({ effect: 'refresh', uid })
 /** Lets time pass in a sync. False: the Pod is to be stopped, and the sync is of no more use. */
 export const rest = (uid: string, seconds: number): Task<boolean> => ask({ effect: 'rest', uid, seconds })
 /** Null: the Pod is to be stopped. */

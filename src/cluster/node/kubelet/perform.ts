@@ -21,6 +21,7 @@ import { updateStatus } from './pods/pod-reports.ts'
 import { viewOf } from './pods/pod-view.ts'
 import type { RestedMessage } from './pods/pod-workers.ts'
 import { applyIncoming } from './pods/relist.ts'
+import { refreshNow } from './volumes/refresh.ts'
 
 const NOTHING: Outcome = Object.freeze({ value: undefined })
 const CANCELED: Outcome = deepFreeze({
@@ -85,6 +86,9 @@ export function performEffect(
       context.timer(seconds(effect.seconds), rested, { continues: true })
       return 'pending'
     }
+    case 'refresh':
+      refreshNow(state, workerOf(state, effect.uid), context, runner)
+      return NOTHING
     case 'view': {
       const worker = workerOf(state, effect.uid)
       applyIncoming(worker, context)

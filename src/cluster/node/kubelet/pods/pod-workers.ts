@@ -16,7 +16,7 @@ import { NO_PROBLEMS } from '../kubelet-state.ts'
 import { collectFrom, collectLeftovers } from '../node/garbage.ts'
 import { writtenHere } from '../node/shortages.ts'
 import { tracePodUsage } from '../node/usage-trace.ts'
-import { mayChange } from '../volumes/refresh.ts'
+import { refreshNow } from '../volumes/refresh.ts'
 import type { Resize } from './container-resources.ts'
 import { haveSameResources } from './container-resources.ts'
 import { sendReport, statusChanged, updateStatus } from './pod-reports.ts'
@@ -249,8 +249,7 @@ export function podUpdated(
   if (pod.status !== before.status) statusChanged(worker, context)
   if (worker.work !== 'sync') return
   const isResized = saysMore(worker.resize, resize)
-  if (hasNewMetadata(before, pod) && pod.spec.volumes?.some(mayChange) === true)
-    runner.start(state, 'refreshVolumesNow', [pod, {}], context)
+  if (hasNewMetadata(before, pod)) refreshNow(state, worker, context, runner)
   if (isResized || needsSync(before, worker.pod)) wantSync(state, worker, context, runner)
   if (isResized) retryResizes(state, context, runner)
 }

@@ -17,6 +17,7 @@ import { MIN_GRACE } from '../containers/hooks.ts'
 import { startContainer } from '../containers/start-container.ts'
 import type { PodView, StopAfterHook } from '../effects.ts'
 import {
+  beginRefresh,
   containerResized,
   cri,
   freshPodView,
@@ -27,7 +28,6 @@ import {
   time,
 } from '../effects.ts'
 import { mountVolumes } from '../volumes/mounts.ts'
-import { refreshVolumes } from '../volumes/refresh.ts'
 import { limitsOf, restartsToResize } from './container-resources.ts'
 import type { ContainerToKill, PodActions } from './pod-actions.ts'
 import { computePodActions } from './pod-actions.ts'
@@ -64,7 +64,7 @@ export function* syncPod(uid: string): Task<SyncOutcome> {
     yield* tellKills(pod, actions.toKill)
     yield* stopContainers(pod, actions.toKill, view.graceSeconds)
   } else if (actions.initToStart.length + actions.toStart.length === 0) return isResized ? DONE : RETRY
-  if (!actions.createSandbox) yield* refreshVolumes(pod, {})
+  if (!actions.createSandbox) yield* beginRefresh(uid)
   else if (!(yield* mountVolumes(pod))) return RETRY
   const config = sandboxConfigOf(pod, actions.attempt)
   const sandboxId = actions.createSandbox

@@ -7,7 +7,8 @@ import type { Context, Message } from '../../../../kernel/process.ts'
 import type { Task } from '../../../../kernel/task.ts'
 import type { Pod, Volume } from '../../../api/objects.ts'
 import { isAccount } from '../../../api/service-account.ts'
-import type { PodWorker } from '../kubelet-state.ts'
+import type { KubeletRunner } from '../kubelet-runner.ts'
+import type { KubeletState, PodWorker } from '../kubelet-state.ts'
 import { volumeReferences } from '../pods/pod-dependencies.ts'
 import { hasOwnTokens, isFilled } from './contents.ts'
 import { fill } from './setup.ts'
@@ -25,7 +26,7 @@ const PERIOD_MICROS = 60_000_000
 const JITTER = 0.5
 
 /** True for a volume whose files follow other objects, time, or the Pod's own labels and annotations. */
-export const mayChange = (volume: Volume): boolean => isFilled(volume) && !isAccount(volume)
+const mayChange = (volume: Volume): boolean => isFilled(volume) && !isAccount(volume)
 
 const changesAlone = (volume: Volume): boolean => volumeReferences(volume).length > 0 || hasOwnTokens(volume)
 
@@ -35,6 +36,15 @@ export function watchVolumes({ uid, pod }: PodWorker, versions: Versions, contex
   if (!volumes.some(changesAlone)) return
   const message: RefreshMessage = { type: 'refresh-volumes', uid, versions }
   context.timer(micros(Math.ceil(PERIOD_MICROS * (1 + JITTER * context.random()))), message)
+}
+
+export function refreshNow(
+  state: KubeletState,
+  { pod }: PodWorker,
+  context: Context,
+  runner: KubeletRunner,
+): void {
+  if (pod.spec.volumes?.some(mayChange) === true) runner.start(state, 'refreshVolumesNow', [pod, {}], context)
 }
 
 export function* refreshVolumes(pod: Pod, versions: Versions): Task<Versions> {
