@@ -13,7 +13,7 @@ import { packagedKubelet } from '../kubelet/node/installed-release.ts'
 import { RUNTIME_VERSION } from '../runtime/cri.ts'
 import type { ContainerdDisk } from '../runtime/store.ts'
 import type { JournalEntry, Unit } from './machine-calls.ts'
-import { runtimeOf } from './machine-files.ts'
+import { runtimeOf } from './machine-state.ts'
 import { seccompLog } from './seccomp-log.ts'
 import { pidAt } from './units.ts'
 

@@ -2,7 +2,6 @@
 // keeps it. While containerd is down, new writes are kept here.
 
 import type { Context } from '../../../kernel/process.ts'
-import { processId } from '../../../kernel/process.ts'
 import type { FileTree } from '../../../linux/files/files.ts'
 import { treeOf } from '../../../linux/files/files.ts'
 import { KERNEL_LOG } from '../../../linux/shell/devices.ts'
@@ -20,9 +19,7 @@ import { SYSTEM_TEXTS } from '../runtime/programs/node-texts.ts'
 import type { ContainerdDisk } from '../runtime/store.ts'
 import type { FileChanges, JournalEntry } from './machine-calls.ts'
 import type { SystemdDisk } from './machine-state.ts'
-
-export const runtimeOf = (context: Context): ContainerdDisk | null =>
-  (context.diskOf(processId(`${context.host}/containerd`)) as ContainerdDisk | undefined) ?? null
+import { runtimeOf } from './machine-state.ts'
 
 /** A machine without a runtime, such as one of etcd, has the default profile. */
 export const profileOn = (context: Context): ClusterProfile => runtimeOf(context)?.profile ?? DEFAULT_PROFILE

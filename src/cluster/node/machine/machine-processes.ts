@@ -8,7 +8,7 @@ import type { SignalMessage } from '../runtime/programs/runner.ts'
 import type { ProcessEndedMessage } from '../runtime/shim.ts'
 import type { ContainerdDisk, ContainerRecord } from '../runtime/store.ts'
 import type { MachineProcess, Unit } from './machine-calls.ts'
-import { runtimeOf } from './machine-files.ts'
+import { runtimeOf } from './machine-state.ts'
 import { pidAt, portsOfService } from './units.ts'
 
 const PAUSE = Object.freeze(['/pause'])

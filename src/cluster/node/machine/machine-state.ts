@@ -1,8 +1,13 @@
 // The state of a machine's systemd. It is created at the first login.
 import type { Micros } from '../../../kernel/micros.ts'
-import type { ProcessId, StartConditions } from '../../../kernel/process.ts'
+import type { Context, ProcessId, StartConditions } from '../../../kernel/process.ts'
+import { processId } from '../../../kernel/process.ts'
 import type { FileEntry } from '../../../linux/files/files.ts'
+import type { ContainerdDisk } from '../runtime/store.ts'
 import type { CapturedPassage, MachineMethod, StartWarnings } from './machine-calls.ts'
+
+export const runtimeOf = (context: Context): ContainerdDisk | null =>
+  (context.diskOf(processId(`${context.host}/containerd`)) as ContainerdDisk | undefined) ?? null
 
 export interface Failure {
   readonly problem: string

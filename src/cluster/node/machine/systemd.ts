@@ -32,9 +32,10 @@ import type {
   MachineView,
   UnitOrder,
 } from './machine-calls.ts'
-import { filesOfMachine, givenFiles, noteWritten, profileOn, runtimeOf } from './machine-files.ts'
+import { filesOfMachine, givenFiles, noteWritten, profileOn } from './machine-files.ts'
 import { processesOf, signalProcess } from './machine-processes.ts'
 import type { SystemdState } from './machine-state.ts'
+import { runtimeOf } from './machine-state.ts'
 import { processOfUnit, unitsOf } from './units.ts'
 
 /** From the end of the last process to the start of the first. */

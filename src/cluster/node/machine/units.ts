@@ -6,8 +6,8 @@ import type { Neighbour } from '../../../kernel/slot.ts'
 import { componentImage, ETCD_RELEASE, RELEASE } from '../../api/release.ts'
 import { RUNTIME_VERSION } from '../runtime/cri.ts'
 import type { Unit } from './machine-calls.ts'
-import { runtimeOf } from './machine-files.ts'
 import type { SystemdDisk } from './machine-state.ts'
+import { runtimeOf } from './machine-state.ts'
 
 interface Service {
   readonly name: string
