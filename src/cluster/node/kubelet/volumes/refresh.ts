@@ -1,6 +1,6 @@
 // Brings changed ConfigMaps, Secrets and tokens into the volumes of running Pods. Models the kubelet's sync, which remounts such
-// volumes: each minute or a little later, before a restart, and when the Pod's labels or annotations change. A container that mounts only a part of a volume keeps the old content
-// until it restarts.
+// volumes: each minute or a little later, beside a restart, and when the Pod's labels or annotations change. A container that mounts
+// only a part of a volume keeps the old content until it restarts.
 
 import { micros } from '../../../../kernel/micros.ts'
 import type { Context, Message } from '../../../../kernel/process.ts'
