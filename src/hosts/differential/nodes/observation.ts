@@ -1,5 +1,6 @@
 // What is compared of a story's ending: lines without what is random, and figures. All such rules are here.
 import type { Event, Pod } from '../../../cluster/api/objects.ts'
+import { isJsonObject } from '../../../kernel/json.ts'
 import { IN_NEWER_WORDS } from '../known-differences.ts'
 import { RANDOM } from '../stories/outcome.ts'
 import type { Story } from '../stories/story.ts'
@@ -31,13 +32,10 @@ const clean = (text: string): string =>
     text,
   )
 
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-
 /** JSON with sorted members. */
 const textOf = (value: unknown): string =>
   JSON.stringify(value, (_key, member: unknown) =>
-    isObject(member)
+    isJsonObject(member)
       ? Object.fromEntries(Object.entries(member).sort(([a], [b]) => (a < b ? -1 : 1)))
       : member,
   )
@@ -50,7 +48,7 @@ function linesOf(value: unknown, path: string): readonly string[] {
     return value.flatMap(({ name, ...members }) =>
       Object.entries(members).flatMap(([key, member]) => linesOf(member, `${path}[${name}].${key}`)),
     )
-  if (path.endsWith('status') && isObject(value))
+  if (path.endsWith('status') && isJsonObject(value))
     return Object.entries(value).flatMap(([key, member]) => linesOf(member, `${path}.${key}`))
   return [`${path}: ${textOf(value)}`]
 }

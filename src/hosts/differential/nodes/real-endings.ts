@@ -1,9 +1,9 @@
 // Plays each story twice on real nodes, and keeps the endings, so that a fix can be tried without waiting for them again.
-import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { playInSandbox } from '../real-nodes/sandbox.ts'
 import type { Library, Story } from '../stories/story.ts'
+import { versionedName } from '../stories/story.ts'
 import type { NodeEnding } from './play.ts'
 import { nodesFor } from './play.ts'
 
@@ -12,12 +12,7 @@ const RUNS = [1, 2]
 /** A cluster mostly waits. But with three of them on two cores, a container took up to 20 s to start. */
 const CLUSTERS_AT_ONCE = 2
 
-/** A story that has changed has another file. */
-const fileOf = (story: Story, run: number): string =>
-  join(
-    FOLDER,
-    `${story.name}.${createHash('sha256').update(JSON.stringify(story)).digest('hex').slice(0, 8)}.${run}.json`,
-  )
+const fileOf = (story: Story, run: number): string => join(FOLDER, `${versionedName(story)}.${run}.json`)
 
 /** @param isReusing true to play only the stories that have no kept endings */
 export async function playOnRealNodes(libraries: readonly Library[], isReusing: boolean): Promise<void> {

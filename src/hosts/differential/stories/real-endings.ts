@@ -1,20 +1,15 @@
 // Plays stories on the real control plane, and keeps their endings, so that a fix can be tried without waiting for it again.
-import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { onRealSide } from '../sides.ts'
 import type { Endings } from './play.ts'
 import { playStories } from './play.ts'
 import type { Library, Story } from './story.ts'
+import { versionedName } from './story.ts'
 
 const FOLDER = '.cache/real-endings'
 
-/** A story that has changed has another file. */
-const fileOf = (story: Story): string =>
-  join(
-    FOLDER,
-    `${story.name}.${createHash('sha256').update(JSON.stringify(story)).digest('hex').slice(0, 8)}.json`,
-  )
+const fileOf = (story: Story): string => join(FOLDER, `${versionedName(story)}.json`)
 
 /** @param isReusing true to play only the stories that have no kept ending */
 export async function realEndings(library: Library, isReusing: boolean): Promise<Endings> {

@@ -1,5 +1,6 @@
 // Reads the stories in `testdata/`, and turns their steps into requests. A step names its verb and its target, as in
 // `patch: deployments/web`; its other members are the body. `resources.yaml` has what a creation starts from.
+import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { parse } from 'yaml'
@@ -104,6 +105,10 @@ export interface Library {
 export const STORIES_FOLDER = 'src/hosts/differential/stories/testdata'
 const RESOURCES_FILE = 'resources.yaml'
 const CONTAINER = { name: 'app', image: 'registry.k8s.io/pause:3.8' }
+
+/** A name for what is kept of a story. It changes with the story. */
+export const versionedName = (story: Story): string =>
+  `${story.name}.${createHash('sha256').update(JSON.stringify(story)).digest('hex').slice(0, 8)}`
 
 export const BUSYBOX = 'busybox:1.36'
 
