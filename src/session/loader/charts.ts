@@ -46,17 +46,23 @@ function chartAt(place: string, texts: Texts): Chart {
   )
 }
 
+const FIRST_STREAM = 1
+
 interface ReleaseFacts {
   readonly namespace: string
   readonly isUpgrade: boolean
 }
 
-/** The results by the paths of their templates. Chance and time are fixed, so that the same chart never causes a rollout. */
+/**
+ * The results by the paths of their templates. Chance and time are fixed, so that the same chart never causes a rollout: many charts
+ * keep a random password by `lookup`, which finds nothing here.
+ */
 function outputOf(
   chart: Chart,
   { namespace, isUpgrade }: ReleaseFacts,
+  notes: Notes,
 ): readonly (readonly [path: string, text: string])[] {
-  let stream = 1
+  let stream = FIRST_STREAM
   const random = (): number => {
     stream = advanceStream(stream)
     return streamValue(stream)
@@ -64,6 +70,7 @@ function outputOf(
   const release = { name: chart.name.toLowerCase(), namespace, revision: isUpgrade ? 2 : 1, isUpgrade }
   const world = { now: micros(0), random, isLint: false, lookup: () => ({}) }
   const { files, chart: enabled } = rendered(chart, {}, release, CAPABILITIES, world)
+  if (stream !== FIRST_STREAM) notes.assume('random-value', chart.name)
   const manifests = [...files].filter(([path]) => !path.endsWith('/NOTES.txt'))
   return [
     ...crdsIn(enabled, chart.name).map(({ path, text }) => [path, text] as const),
@@ -92,7 +99,7 @@ export function renderChart(
     const chart = chartAt(place, texts)
     if (chart.metadata.type === 'library') return []
     for (const name of missingIn(chart)) notes.assume('missing-subchart', name)
-    const output = outputOf(chart, release)
+    const output = outputOf(chart, release, notes)
     notes.assume('chart', chart.name)
     const renderer = { tool: 'helm', folder: place } as const
     return output

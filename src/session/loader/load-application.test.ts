@@ -199,6 +199,14 @@ describe('tools', () => {
     })
   })
 
+  test('the report says that a chart’s random values never change', () => {
+    const salted = `${chart['c/templates/settings.yaml']}data:\n  salt: {{ randAlphaNum 5 | quote }}\n`
+    expect(
+      assumed(readApplication({ ...chart, 'c/templates/settings.yaml': salted }), 'random-value'),
+    ).toEqual(['shop'])
+    expect(assumed(readApplication(chart), 'random-value')).toBeUndefined()
+  })
+
   test('a broken template is a mistake at its line, and other files still load', () => {
     const application = readApplication({
       ...chart,

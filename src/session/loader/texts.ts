@@ -39,6 +39,10 @@ export const ASSUMPTIONS = {
     'Rendered as by helm template, with the chart’s own values.yaml.',
     '已按 helm template 的方式渲染，用的是 Chart 自带的 values.yaml。',
   ),
+  'random-value': text(
+    'These charts draw random values. Here each release draws the same ones, so they replace no Pod.',
+    '这些 Chart 会生成随机值。这里每次发布得到的值都一样，所以不会因此替换 Pod。',
+  ),
   'missing-subchart': text(
     'These subcharts are missing. Run helm dependency build to get them.',
     '缺少这些子 Chart，可以运行 helm dependency build 下载。',

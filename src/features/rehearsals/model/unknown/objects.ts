@@ -98,6 +98,7 @@ const DECISIONS: Readonly<Record<AssumptionKind, Account>> = {
   'implied-namespace': stated,
   'missing-namespace': stated,
   chart: stated,
+  'random-value': stated,
   kustomization: stated,
   'other-overlay': stated,
   hook: stated,
