@@ -147,8 +147,7 @@ export function fitApplication(read: ReadApplication, wanted: WantedMachines = {
   const machines = chooseMachines(plain, wanted, notes)
   const objects = withoutForeignRules(read.objects, machines, notes)
   const upgradeHooks = withoutForeignRules(read.upgradeHooks, machines, notes)
-  const devices = devicesFor(plain, machines.nodes)
-  for (const name of devices.flatMap((node) => [...node.keys()])) notes.assume('devices', name)
+  const devices = devicesFor(plain, machines.nodes, notes)
   const { decisions, assumptions, mistakes } = notes
   return { objects, upgradeHooks, machines, devices, decisions, assumptions, mistakes }
 }

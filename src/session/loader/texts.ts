@@ -21,6 +21,10 @@ export const ASSUMPTIONS = {
     'The nodes have as many of these as the Pods request, and none to spare.',
     '这些设备，Pod 请求多少，节点上就有多少，没有多余的。',
   ),
+  'spare-devices': text(
+    'The Pods request different amounts of these. Each has room for the largest, so some are to spare.',
+    '这些设备，各个 Pod 请求的数量不同。每个 Pod 都按最大的数量预留，所以会有多余的。',
+  ),
   'unknown-kind': text(
     'Left out, because the files have no CRD for these kinds.',
     '文件里没有这些种类的 CRD，所以没有创建。',

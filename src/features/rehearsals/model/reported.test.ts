@@ -87,6 +87,23 @@ test('the only GPU blocks a rollout, Recreate frees it, and no patch takes that 
   expect(three).toMatchObject({ outcomes: ['survives'], unknown: [] })
 })
 
+test('Pods that request different numbers of GPUs all come up', async () => {
+  const requesting = (name: string, replicas: number, amount: number) => ({
+    ...web({
+      labels: { app: name },
+      spec: { replicas, selector: { matchLabels: { app: name } }, ...stopsFirst },
+      container: { resources: { limits: { 'nvidia.com/gpu': amount } } },
+    }),
+    metadata: { name },
+  })
+  const run = rehearse([requesting('small', 3, 1), requesting('large', 2, 4), requesting('tiny', 4, 1)], {
+    only: ['rollout'],
+  })
+  const { workloads, loaded } = await run.finished()
+  expect(workloads.map(({ ready }) => ready)).toEqual([true, true, true])
+  expect(loaded?.assumptions.map(({ kind }) => kind)).toContain('spare-devices')
+})
+
 const mounting = (name: string, mountPath: string) => ({
   pod: { volumes: [{ name, emptyDir: {} }] },
   container: { volumeMounts: [{ name, mountPath }] },

@@ -95,6 +95,7 @@ const DECISIONS: Readonly<Record<AssumptionKind, Account>> = {
   'no-operator': stated,
   'more-machines': stated,
   devices: stated,
+  'spare-devices': stated,
   'implied-namespace': stated,
   'missing-namespace': stated,
   chart: stated,
