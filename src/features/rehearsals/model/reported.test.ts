@@ -3,7 +3,17 @@
 import { expect, test } from 'vitest'
 import type { JsonObject } from '../../../kernel/json.ts'
 import type { RehearsalKind } from '../shared/terms.ts'
-import { budget, jobSpec, object, quota, service, stopsFirst, web, webhook } from './testing/applications.ts'
+import {
+  budget,
+  jobSpec,
+  object,
+  quota,
+  service,
+  stopsFirst,
+  WEAKNESSES,
+  web,
+  webhook,
+} from './testing/applications.ts'
 import { rehearse } from './testing/rehearse.ts'
 
 const one = { replicas: 1 }
@@ -102,6 +112,16 @@ test('Pods that request different numbers of GPUs all come up', async () => {
   const { workloads, loaded } = await run.finished()
   expect(workloads.map(({ ready }) => ready)).toEqual([true, true, true])
   expect(loaded?.assumptions.map(({ kind }) => kind)).toContain('spare-devices')
+})
+
+test('the budget that comes with a spread is tried in drains, too', async () => {
+  const run = rehearse([service(), ...WEAKNESSES['same-node'].weak], { only: ['drain', 'node-loss'] })
+  await run.finished()
+  const fix = await run.tryFix('same-node', 'sample')
+  expect(fix).toMatchObject({ state: 'helped', patch: expect.stringContaining('PodDisruptionBudget') })
+  expect(fix).toMatchObject({
+    after: { rehearsals: expect.arrayContaining([expect.objectContaining({ kind: 'drain' })]) },
+  })
 })
 
 const mounting = (name: string, mountPath: string) => ({

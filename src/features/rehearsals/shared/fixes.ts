@@ -33,7 +33,7 @@ export const changesOf = (cure: Cure): readonly Change[] => [
 
 /**
  * For each subject, all rehearsals of one kind and seed in which it took harm. The change moves its Pods, so one node would prove nothing.
- * A budget can hide Pods that share a node from a drain, so a spread needs a power cut.
+ * A budget can hide Pods that share a node from a drain, so a spread needs a power cut. Only a drain tries the budget that comes with it.
  */
 export function sampleOf(cases: readonly Case[], cure: Cure): (rehearsal: Rehearsal) => boolean {
   const chosen = [...groupBy(cases, ({ harm }) => harm.subject)].flatMap(([subject, own]) => {
@@ -45,9 +45,9 @@ export function sampleOf(cases: readonly Case[], cure: Cure): (rehearsal: Rehear
     const [first] = cured.sort((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind) || a.seed - b.seed)
     if (first === undefined) return []
     // A second Pod may take the room that a rollout needs.
-    return remedy?.kind === 'two-replicas'
-      ? [first, { kind: 'rollout', seed: first.seed, target: subject }]
-      : [first]
+    if (remedy?.kind === 'two-replicas')
+      return [first, { kind: 'rollout', seed: first.seed, target: subject }]
+    return remedy?.kind === 'spread-nodes' ? [first, { ...first, kind: 'drain' }] : [first]
   })
   return ({ kind, seed, target }) =>
     chosen.some(
