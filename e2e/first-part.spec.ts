@@ -24,6 +24,8 @@ class Learner extends VitrinePage {
     for (let presses = 0; presses < 80 && !(await isFocused()); presses++)
       await this.page.keyboard.press('Shift+Tab')
     await expect(control).toBeFocused()
+    // The page drops a press until the host has answered the last one.
+    await expect(control).not.toHaveAttribute('aria-busy', 'true')
     await this.page.keyboard.press('Enter')
   }
 
