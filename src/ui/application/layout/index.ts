@@ -6,6 +6,7 @@ import { planColumns } from './columns.ts'
 import { hasGates } from './gates.ts'
 import type { Grid, Size } from './grid.ts'
 import { layOutLarge } from './large-marks.ts'
+import type { Outline } from './lines.ts'
 import { itemsOf, outlineOf } from './lines.ts'
 import type { Scene } from './scene.ts'
 import { layOutSmall } from './small-marks.ts'
@@ -62,6 +63,13 @@ function stylesOf({ direction }: Scene, needsGates: boolean): readonly Style[] {
   )
 }
 
+/** Only large marks have gates, bands, vitals and Docker's side. A lesson about one of them scrolls before it takes small marks. */
+const teachesLargeParts = ({ direction, hasVitals }: Scene, outline: Outline): boolean =>
+  hasGates(outline) ||
+  hasVitals ||
+  direction?.hasReplicaSets === true ||
+  Object.keys(direction?.parts ?? {}).length > 0
+
 export function layOut(scene: Scene): Grid {
   const outline = outlineOf(scene)
   const plan = planColumns(scene, outline.lines)
@@ -72,13 +80,13 @@ export function layOut(scene: Scene): Grid {
   const isFew =
     Math.max(outline.lines.length, scene.application.workloads.length, plan.nodes.length) <= MAX_LARGE
   const styles = scene.direction !== null || isFew ? stylesOf(scene, hasGates(outline)) : []
+  const staysLarge = scene.direction !== null && (isFew || teachesLargeParts(scene, outline))
   for (const [index, style] of styles.entries()) {
     const scale = scaleOf(scene, sizeOf(style))
     const inUnits = scaled(scene, scale)
     // An unfolded row may scroll, so that a click never changes the size of the marks.
     const closed = layOutLarge({ ...inUnits, opened: null }, outline, plan, style)
-    // A lesson needs its gates and bands, so it scrolls before it takes small marks.
-    const isLast = scene.direction !== null && index === styles.length - 1
+    const isLast = staysLarge && index === styles.length - 1
     if (closed === null || (!isLast && closed.headHeight + closed.bodyHeight > inUnits.height)) continue
     const opened = scene.opened === null ? null : layOutLarge(inUnits, outline, plan, style)
     return { ...(opened ?? closed), scale, lineOf }
