@@ -65,6 +65,7 @@ function Picture({ log, width, height }: Size & { readonly log: EtcdLogView }) {
   const columns = log.columns.filter(({ rank }) => rank < layout.columns)
   const style = {
     fontSize: layout.fontPixels,
+    '--least': `${layout.leastPixels}px`,
     '--head': `${layout.head}em`,
     '--row': `${layout.row}em`,
     '--members': log.members.length,

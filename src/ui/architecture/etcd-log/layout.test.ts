@@ -13,6 +13,13 @@ test.each([
   expect(layOutLog({ width, height, members, isPresent })).toMatchObject({ density, columns })
 })
 
+test("a presentation keeps its letters when the lesson's column stands beside the log", () => {
+  expect(layOutLog({ width: 656, height: 580, members: 3, isPresent: true })).toMatchObject({
+    fontPixels: 16,
+    leastPixels: 16,
+  })
+})
+
 test('rows get lower as members are added, until the picture scrolls, and letters stay legible', () => {
   const layouts = [1, 3, 5, 7].map((members) =>
     layOutLog({ width: 640, height: 200, members, isPresent: false }),
