@@ -6,7 +6,9 @@ import type { TurnSwitch } from '../../../../session/protocol/turn-view.ts'
 import { Button } from '../../../design/controls/button.tsx'
 import { powerAnchor } from '../../../diagram/power-switch.tsx'
 import { useTranslated } from '../../../i18n/use-texts.ts'
-import { centre, clamp } from '../../../marks/paths.ts'
+import type { Box, Point } from '../../../marks/paths.ts'
+import { bottom, centre, clamp, overlap } from '../../../marks/paths.ts'
+import type { Boxes } from '../../../marks/use-boxes.ts'
 import { PICTURE, useBoxes } from '../../../marks/use-boxes.ts'
 import { notify } from '../../../store/notices.ts'
 import { reasonOf } from '../../../store/reason-of.ts'
@@ -14,8 +16,25 @@ import { subjectKey } from '../../../store/selection.ts'
 import { throwSwitch } from '../../../store/turn.ts'
 import { useView } from '../../../store/view.ts'
 
-/** In pixels: the room that the label needs above its switch, and to each side of it. */
-const LABEL = { height: 52, reach: 130 }
+/** In pixels: the label's height, the room that it needs to each side of its middle, and its distance from the switch. */
+const LABEL = { height: 40, reach: 130, gap: 12 }
+/** In pixels: the upper left corner of a machine, where its name stands. */
+const NAME = { width: 80, height: 30 }
+
+/** The middle of the label's upper edge. The label goes below its switch if there is no room above, or a machine's name. */
+function labelPointOf(box: Box, picture: Box, boxes: Boxes): Point {
+  const x = clamp(centre(box).x, LABEL.reach, picture.width - LABEL.reach)
+  const above = {
+    x: x - LABEL.reach,
+    y: box.y - LABEL.gap - LABEL.height,
+    width: 2 * LABEL.reach,
+    height: LABEL.height,
+  }
+  const coversName = [...boxes].some(
+    ([key, machine]) => key.startsWith('host ') && overlap(above, { ...machine, ...NAME }),
+  )
+  return { x, y: above.y < 0 || coversName ? bottom(box) + LABEL.gap : above.y }
+}
 
 /** Space only focuses a turn's control. */
 function ignoreSpace(event: KeyboardEvent): void {
@@ -45,13 +64,12 @@ export function SwitchCallout({ target, action, label }: TurnSwitch) {
   const [origin, picture] = [stage?.getBoundingClientRect(), boxes.get(PICTURE)]
   const isPlaced = box !== undefined && origin !== undefined && picture !== undefined
   const isInSight = isPlaced && box.y + box.height < picture.height
-  const place = isInSight && {
-    ring: { left: origin.x + box.x, top: origin.y + box.y, width: box.width, height: box.height },
-    label: {
-      left: origin.x + clamp(centre(box).x, LABEL.reach, picture.width - LABEL.reach),
-      top: origin.y + (box.y < LABEL.height ? box.y + box.height + 14 : box.y - LABEL.height),
-    },
-  }
+  const point = isInSight && labelPointOf(box, picture, boxes)
+  const place = isInSight &&
+    point && {
+      ring: { left: origin.x + box.x, top: origin.y + box.y, width: box.width, height: box.height },
+      label: { left: origin.x + point.x, top: origin.y + point.y },
+    }
   const press = (): void => {
     if (!('line' in action)) throwSwitch(action).catch((error: unknown) => notify(reasonOf(error)))
   }
