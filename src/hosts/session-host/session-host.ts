@@ -118,7 +118,7 @@ export class SessionHost {
     inspect: (subject) => this.code.parts.inspect(this.opened.session, subject, this.code.parts.hintFor),
     log: () => this.code.parts.log(this.opened.session),
     forecast: () => this.code.parts.forecast(this.opened.session),
-    logView: () => this.code.parts.logView(this.opened.session),
+    logView: (options) => this.code.parts.logView(this.opened.session, options),
     replayWithout: (seq) =>
       this.moved((session) => this.code.parts.replayWithout(session, seq, this.opened.practice !== null)),
     diagnose: () => this.code.parts.diagnose(this.opened.session),

@@ -163,7 +163,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   ]),
   log: nothing,
   forecast: nothing,
-  logView: nothing,
+  logView: z.tuple([z.optional(z.strictObject({ simulates: z.boolean() }))]),
   replayWithout: z.tuple([z.int()]),
   diagnose: nothing,
   headlines: nothing,

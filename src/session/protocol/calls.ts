@@ -210,8 +210,8 @@ export interface Calls {
   log(): readonly LogEntry[]
   /** The entries of the next ten minutes if nobody acts. */
   forecast(): readonly LogEntry[]
-  /** The log and the forecast as lines. Each call simulates a piece of the future. */
-  logView(): LogView
+  /** The log and the forecast as lines. Each call simulates a piece of the future, unless `simulates` is false. */
+  logView(options?: { readonly simulates: boolean }): LogView
   /** Makes a branch that repeats the user's commands, except the action with this log entry. The cursor keeps its time. */
   replayWithout(seq: number): null
   /** What is wrong at the cursor: each symptom with its causes. Empty when all is well. */

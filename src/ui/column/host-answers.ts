@@ -3,7 +3,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { LogView, Problem } from '../../session/protocol/views.ts'
 import { useDiagnosis } from '../store/diagnosis.ts'
-import { call } from '../store/host.ts'
+import { call, isScrubbing } from '../store/host.ts'
 import { useSteady } from '../store/steady.ts'
 import { useAnswer } from '../store/use-answer.ts'
 import { scopeOf, useView } from '../store/view.ts'
@@ -19,7 +19,8 @@ const usePauseMillis = (): number =>
 
 // The page reports a lost host elsewhere.
 const askProblems = (): Promise<readonly Problem[] | null> => call('headlines').catch(() => null)
-const askLog = (): Promise<LogView | null> => call('logView').catch(() => null)
+/** Each jump may begin a new forecast, and the next jump would have to wait for it. */
+const askLog = (): Promise<LogView | null> => call('logView', { simulates: !isScrubbing() }).catch(() => null)
 const isPartial = (view: LogView | null): boolean => view?.isComplete === false
 
 /** The diagnosis at the cursor. Null until the first answer. */

@@ -15,7 +15,7 @@ import { lineKey } from './log-rows.ts'
 const MAX_LINES = 7
 const MAX_IN_CLASS = 3
 
-const ask = () => call('logView').catch(() => null)
+const ask = () => call('logView', { simulates: false }).catch(() => null)
 
 /** Landmarks and faults stay longest, and of equal lines the newer ones. */
 function chosen(lines: readonly LogLine[], most: number): readonly LogLine[] {

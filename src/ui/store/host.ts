@@ -12,6 +12,14 @@ let connection: HostConnection | null = null
 const STOPPING: ReadonlySet<CallName> = new Set(['pause', 'step', 'seek'])
 let stops = 0
 
+/** Seeks that follow each other within this time are one movement along the time bar. */
+const SCRUB_MILLIS = 300
+/** The page's times of the two newest seeks. */
+let seekTimes = { earlier: Number.NEGATIVE_INFINITY, last: Number.NEGATIVE_INFINITY }
+
+export const isScrubbing = (): boolean =>
+  seekTimes.last - seekTimes.earlier < SCRUB_MILLIS && performance.now() - seekTimes.last < SCRUB_MILLIS
+
 /** Sends the calls again that came before the first session, in their order. Null once a session is open. */
 let early: (() => void)[] | null = []
 
@@ -34,6 +42,7 @@ export function call<Name extends CallName>(
   if (connection === null)
     return Promise.reject(new CallRefused({ code: 'NotConnected', message: 'No host is connected.' }))
   if (STOPPING.has(name)) stops++
+  if (name === 'seek') seekTimes = { earlier: seekTimes.last, last: performance.now() }
   const host = connection
   return new Promise((resolve, reject) => {
     const send = (): void => void host.call(name, ...args).then(answered, refused)

@@ -44,6 +44,18 @@ test('the column gets the future in pieces, keeps it after a command that reads,
   expect(kindsAhead()).not.toContain('evicted')
 })
 
+test('a view that may not simulate has the log and the known future, and adds nothing to it', () => {
+  const known = () => logView(session, { simulates: false })
+  lab.try(POWER_OFF)
+  const { lines } = known()
+  for (let asked = 0; asked < 200; asked++) expect(known()).toMatchObject({ next: [], isComplete: false })
+  while (!logView(session).isComplete);
+  expect(known()).toMatchObject({ lines, next: logView(session).next })
+  expect(known().next.map(({ kind }) => kind)).toContain('evicted')
+  lab.do({ heal: 'fault-1' })
+  expect(known().next).toEqual([])
+})
+
 test('the column announces the runs of a CronJob only while nothing else comes', () => {
   const linesAhead = () => {
     forecast(session)

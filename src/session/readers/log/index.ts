@@ -25,12 +25,20 @@ interface Future {
 // cache: the future of each session's cursor.
 const futures = new WeakMap<Session, Future>()
 
+const newestActionOf = (session: Session): string =>
+  `${session.branch.id} ${entriesUpTo(session, session.cursor).findLast(isAction)?.seq}`
+
+/** What has been simulated of the cursor's future so far. Undefined: nothing. */
+function knownFutureOf(session: Session): Future | undefined {
+  const known = futures.get(session)
+  return known?.after === newestActionOf(session) ? known : undefined
+}
+
 function futureOf(session: Session): Future {
-  const { branch, cursor } = session
   const known = futures.get(session)
   if (known?.forecast.fits(session) === true) return known
-  const after = `${branch.id} ${entriesUpTo(session, cursor).findLast(isAction)?.seq}`
-  const standIn = known?.after === after ? shownOf(known, cursor) : null
+  const after = newestActionOf(session)
+  const standIn = known?.after === after ? shownOf(known, session.cursor) : null
   const future = { forecast: new Forecast(session), after, standIn }
   futures.set(session, future)
   return future
@@ -52,19 +60,20 @@ export function forecast(session: Session): readonly LogEntry[] {
   return ahead.after(cursor).map((entry) => logEntryOf(entry, 'present'))
 }
 
-/** Simulates one piece of the future, so no call takes long. */
-export function logView(session: Session): LogView {
+/** Simulates one piece of the future, so no call takes long. If `simulates` is false, it tells only what is known already. */
+export function logView(session: Session, { simulates } = { simulates: true }): LogView {
   const { branch, cursor, length } = session
   const lines = linesOf(entriesUpTo(session, cursor), 'past')
   if (!branch.world.scale.isLogged)
     return { lines, next: [], arrivals: [], isComplete: true, suggestions: [] }
-  const future = futureOf(session)
-  future.forecast.advance(cursor)
+  const future = simulates ? futureOf(session) : knownFutureOf(session)
+  if (simulates) future?.forecast.advance(cursor)
+  const shown = future && shownOf(future, cursor)
   return {
     lines,
-    next: linesOf(shownOf(future, cursor).newsAfter(cursor), 'present'),
-    arrivals: shownOf(future, cursor).arrivalsAfter(cursor),
-    isComplete: future.forecast.isComplete(cursor),
+    next: linesOf(shown?.newsAfter(cursor) ?? [], 'present'),
+    arrivals: shown?.arrivalsAfter(cursor) ?? [],
+    isComplete: simulates && future?.forecast.isComplete(cursor) === true,
     suggestions: suggestionsIn(clusterAt(branch, length, cursor)),
   }
 }
