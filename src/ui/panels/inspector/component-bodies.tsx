@@ -38,7 +38,7 @@ export function MemberBody({ inspection: { member, log } }: Of<'member'>) {
       <Facts facts={facts} />
       {!member.up && <p className="inspector-empty">{texts.onlyDisk}</p>}
       <Section title={texts.log}>
-        <Button variant="link" onClick={openEtcdLog}>
+        <Button variant="link" className="inspector-all-logs" onClick={openEtcdLog}>
           {texts.allLogs}
         </Button>
         {log.length === 0 ? <p className="inspector-empty">{texts.logEmpty}</p> : <LogTable log={log} />}
