@@ -10,6 +10,48 @@ const EDITS = [
   ['Home', 'Space', 'Space'],
 ] as const
 
+/** For what the simulation reaches by playing. That takes up to 30 s, and several times as long on a busy machine. */
+const WHILE_PLAYING = { timeout: 180_000 }
+
+/** What a lesson asks of the learner now. */
+interface Prompt {
+  readonly kind: 'button' | 'line' | 'switch' | 'end'
+  /** The step, and the label or line to act on. It tells two prompts of one kind apart. */
+  readonly words: string
+}
+
+/** Runs in the page, so that no frame comes between two looks. Null: something moves, or the host has yet to answer. */
+function promptIn(main: Element): Prompt | null {
+  const phase = main.querySelector('.lesson')?.getAttribute('data-phase')
+  if (phase === 'end') return { kind: 'end', words: '' }
+  if (phase === 'moving') return null
+  const controls = [
+    ['switch', '.switch-callout'],
+    ['line', '.command-bar[data-due="true"] .command-letters'],
+    ['button', '.go-on-button[aria-busy="false"]'],
+  ] as const
+  const step = main.querySelector('.progress-count')?.textContent
+  for (const [kind, selector] of controls) {
+    const control = main.querySelector(selector)
+    if (control !== null) return { kind, words: `${step} ${phase} ${control.textContent.trim()}` }
+  }
+  return null
+}
+
+/** Runs in the page. Notes whether the next click gets past the page's filter, and reaches something that can be pressed. */
+function watchClick(): { click: 'none' | 'ignored' | 'taken' } {
+  const seen: ReturnType<typeof watchClick> = { click: 'none' }
+  const notePassed = ({ target }: Event): void => {
+    if ((target as Element).closest('button, a, [role="menuitem"]') !== null) seen.click = 'taken'
+  }
+  const noteBegun = (): void => {
+    seen.click = 'ignored'
+    document.body.addEventListener('click', notePassed, { capture: true, once: true })
+  }
+  window.addEventListener('click', noteBegun, { capture: true, once: true })
+  return seen
+}
+
 class Learner extends VitrinePage {
   protected edits = 0
 
@@ -17,15 +59,30 @@ class Learner extends VitrinePage {
     super(page, 'en')
   }
 
-  /** Reaches a control with Tab, and presses Enter. */
+  protected get bar(): Locator {
+    return this.page.locator('.command-bar')
+  }
+
+  /** The page ignores a press that comes sooner than a person could mean it (steady-presses.ts). The learner then presses again. */
   async press(control: Locator): Promise<void> {
     await expect(control).toBeVisible()
+    for (let presses = 0; presses < 100; presses++) {
+      const seen = await this.page.evaluateHandle(watchClick)
+      await this.pressOnce(control)
+      // A link ends the page, and the handle with it.
+      const outcome = () => seen.evaluate(({ click }) => click).catch(() => 'taken')
+      await expect.poll(outcome).not.toBe('none')
+      if ((await outcome()) === 'taken') return
+    }
+    throw new Error(`The page ignores every press on ${control}.`)
+  }
+
+  /** Reaches a control with Tab, and presses Enter. */
+  protected async pressOnce(control: Locator): Promise<void> {
     const isFocused = () => control.evaluate((element) => element === document.activeElement)
     for (let presses = 0; presses < 80 && !(await isFocused()); presses++)
       await this.page.keyboard.press('Shift+Tab')
     await expect(control).toBeFocused()
-    // The page drops a press until the host has answered the last one.
-    await expect(control).not.toHaveAttribute('aria-busy', 'true')
     await this.page.keyboard.press('Enter')
   }
 
@@ -55,35 +112,41 @@ class Learner extends VitrinePage {
     await this.press(black)
   }
 
-  /** Types each turn's line as the page shows it, and throws each switch. */
+  /** Types each turn's line as the page shows it, and throws each switch. It never presses "Do it for me". */
   async takeLesson(title: string): Promise<void> {
-    const { page, column } = this
+    const { page, bar } = this
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(title)
     await page.evaluate(() => window.vitrine!.ready)
-    const end = column.locator('[data-phase="end"]')
-    const screen = () => page.getByRole('main').innerText()
-    for (;;) {
-      await expect(end.or(this.goOn).first()).toBeVisible()
-      if (await end.isVisible()) return
-      const before = await screen()
-      await this.act()
-      await expect.poll(screen).not.toBe(before)
-      await expect(column.locator('[data-phase="moving"]')).toHaveCount(0)
-      // The host answers in order.
-      await this.state()
+    const show = bar.getByRole('button', { name: 'Show the line' })
+    let prompt = await this.promptAfter(null)
+    while (prompt.kind !== 'end') {
+      if (prompt.kind === 'button') await this.press(this.column.locator('.go-on-button'))
+      else if (prompt.kind === 'switch') await this.throwSwitch(bar.locator('.switch-callout'))
+      else if (await show.isVisible()) await this.press(show)
+      else await this.copyLine(await bar.locator('.command-letters i').innerText())
+      prompt = await this.promptAfter(prompt)
     }
   }
 
-  protected async act(): Promise<void> {
-    const { page } = this
-    const bar = page.locator('.command-bar[data-due="true"]')
-    if (!(await bar.isVisible())) return this.press(this.goOn)
-    if (await bar.locator('.switch-callout').isVisible()) return page.keyboard.press('Enter')
-    const show = bar.getByRole('button', { name: 'Show the line' })
-    if (await show.isVisible()) await this.press(show)
+  /** Waits until the lesson rests, and asks for something other than `done`. */
+  private async promptAfter(done: Prompt | null): Promise<Prompt> {
+    let prompt = done
+    await expect(async () => {
+      prompt = await this.page.getByRole('main').evaluate(promptIn)
+      expect(prompt).not.toBeNull()
+      expect(prompt).not.toEqual(done)
+    }).toPass({ ...WHILE_PLAYING, intervals: [50] })
+    return prompt!
+  }
+
+  protected async throwSwitch(label: Locator): Promise<void> {
+    await expect(label).toBeFocused()
+    await this.press(label)
+  }
+
+  protected async copyLine(line: string): Promise<void> {
     await expect(this.line).toBeFocused()
-    const line = (await bar.locator('.command-letters i').textContent()) ?? ''
-    await page.keyboard.type(`${line}\n`)
+    await this.page.keyboard.type(`${line}\n`)
     if (/^nano | edit /.test(line)) await this.edit()
   }
 
@@ -99,20 +162,8 @@ class Learner extends VitrinePage {
 
 /** Touches the screen, and uses the keys only for text, as a phone's keyboard would. */
 class PhoneLearner extends Learner {
-  /** The page ignores the second tap of a double tap, and no person is as quick as this test. So it taps until a click arrives. */
-  override async press(control: Locator): Promise<void> {
-    await expect(control).not.toHaveAttribute('aria-busy', 'true')
-    const click = await this.page.evaluateHandle(() => {
-      const seen = { hasArrived: false }
-      document.body.addEventListener('click', () => Object.assign(seen, { hasArrived: true }), {
-        capture: true,
-        once: true,
-      })
-      return seen
-    })
-    // A link ends the page, and the handle with it.
-    do await control.tap()
-    while (!(await click.evaluate(({ hasArrived }) => hasArrived).catch(() => true)))
+  protected override async pressOnce(control: Locator): Promise<void> {
+    await control.tap()
   }
 
   override async run(text: string): Promise<void> {
@@ -133,14 +184,12 @@ class PhoneLearner extends Learner {
     await this.chooseFor(process, /^Start/)
   }
 
-  protected override async act(): Promise<void> {
-    const { page } = this
-    const bar = page.locator('.command-bar[data-due="true"]')
-    if (!(await bar.isVisible())) return this.press(this.goOn)
-    if (await bar.locator('.switch-callout').isVisible()) return this.press(bar.locator('.switch-callout'))
-    const show = bar.getByRole('button', { name: 'Show the line' })
-    if (await show.isVisible()) await this.press(show)
-    const line = (await bar.locator('.command-letters i').textContent()) ?? ''
+  protected override async throwSwitch(label: Locator): Promise<void> {
+    await this.press(label)
+  }
+
+  protected override async copyLine(line: string): Promise<void> {
+    const { page, bar } = this
     for (const name of line.split(' ')) await this.press(bar.getByRole('button', { name, exact: true }))
     await this.tapButton('Run')
     if (!/^nano | edit /.test(line)) return
@@ -178,7 +227,7 @@ async function solveFirstPart(learner: Learner): Promise<void> {
   await learner.followBlackButton(/five copies/)
   await expect(line).toHaveValue(/=_$/)
   await learner.run('5')
-  await expect(solved).toBeVisible({ timeout: 60_000 })
+  await expect(solved).toBeVisible(WHILE_PLAYING)
 
   await learner.followBlackButton(/Next lesson/)
   await learner.takeLesson('Your first commands')
@@ -198,14 +247,14 @@ async function solveFirstPart(learner: Learner): Promise<void> {
   const controllers = learner.stage.locator('[data-stage-item="process kube-controller-manager-1"]')
   await learner.stop(controllers)
   await learner.run('kubectl delete pod -l app=shop')
-  await expect(column.locator('[data-held="true"]')).toHaveCount(2, { timeout: 60_000 })
+  await expect(column.locator('[data-held="true"]')).toHaveCount(2, WHILE_PLAYING)
   await learner.start(controllers)
-  await expect(solved).toBeVisible({ timeout: 90_000 })
+  await expect(solved).toBeVisible(WHILE_PLAYING)
 
   await learner.followBlackButton(/night/)
-  await expect(column).toContainText(texts.incident.fails(1, 1, 'shop'), { timeout: 60_000 })
+  await expect(column).toContainText(texts.incident.fails(1, 1, 'shop'), WHILE_PLAYING)
   await learner.run('kubectl -n shop scale deployment shop --replicas=6')
-  await expect(column.getByRole('button', { name: texts.incident.skip })).toBeVisible({ timeout: 60_000 })
+  await expect(column.getByRole('button', { name: texts.incident.skip })).toBeVisible(WHILE_PLAYING)
   await learner.followBlackButton(new RegExp(texts.incident.skip))
   await expect(column.getByRole('link', { name: /Next lesson/ })).toBeVisible()
 
