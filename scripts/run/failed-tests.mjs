@@ -1,4 +1,8 @@
-// Names the failed tests, from the reports of Vitest and Playwright. Whoever sees only the end of a long log learns what failed.
+// Names the failed tests, from the reports of Vitest and Playwright. Whoever sees only the end of a long log learns what failed,
+// and for a browser test also why: such a failure seldom comes again on another machine.
+
+import { basename } from 'node:path'
+import { stripVTControlCharacters } from 'node:util'
 
 /**
  * @param {string | undefined} json of Vitest's JSON reporter
@@ -22,8 +26,11 @@ export function failedInVitest(json) {
  * @property {string} title
  * @property {boolean} ok
  * @property {readonly string[]} tags
- * @property {readonly { status: string }[]} tests
+ * @property {number} line
+ * @property {readonly { status: string, results: readonly { errors: readonly TestError[] }[] }[]} tests
  */
+
+/** @typedef {{ message: string, location?: { file: string, line: number } }} TestError */
 
 /** @typedef {{ specs?: readonly Spec[], suites?: readonly Suite[] }} Suite */
 
@@ -36,14 +43,33 @@ const specsIn = ({ specs = [], suites = [] }) => [...specs, ...suites.flatMap(sp
 /** @param {string | undefined} json of Playwright's JSON reporter */
 export const specsOf = (json) => specsIn(JSON.parse(json ?? '{}'))
 
-/** @param {Spec} spec */
-const nameOf = ({ file, title }) => `${file}: ${title}`
+/** Playwright's message begins with the failed assertion, its locator, and what was expected and found. */
+const REASON_LINES = 5
+const REASON_WIDTH = 200
+
+/** @param {TestError} error */
+function describeError({ message, location }) {
+  const lines = stripVTControlCharacters(message)
+    .split('\n')
+    .filter((line) => line.trim() !== '')
+  const place = location === undefined ? [] : [`at ${basename(location.file)}:${location.line}`]
+  return [...lines.slice(0, REASON_LINES), ...place].map((line) => `    ${line.slice(0, REASON_WIDTH)}`)
+}
+
+/**
+ * The test's place and title, and below them the errors of its tries.
+ * @param {Spec} spec
+ */
+function describeSpec({ file, line, title, tests }) {
+  const errors = tests.flatMap(({ results }) => results).flatMap((result) => result.errors)
+  return [`${file}:${line}: ${title}`, ...errors.flatMap(describeError)].join('\n')
+}
 
 /** @param {string | undefined} json of Playwright's JSON reporter */
 export const failedInPlaywright = (json) =>
   specsOf(json)
     .filter(({ ok }) => !ok)
-    .map(nameOf)
+    .map(describeSpec)
 
 /**
  * The tests that failed, and then passed when they were retried.
@@ -52,4 +78,4 @@ export const failedInPlaywright = (json) =>
 export const flakyInPlaywright = (json) =>
   specsOf(json)
     .filter(({ tests }) => tests.some(({ status }) => status === 'flaky'))
-    .map(nameOf)
+    .map(describeSpec)

@@ -17,11 +17,11 @@ test('a failed unit test is named with its file, and a file that does not load a
 
 test('a failed browser test is found at any depth', () => {
   const specs = [
-    { file: 'lab.spec.ts', title: 'opens', ok: true },
-    { file: 'lab.spec.ts', title: 'closes', ok: false },
+    { file: 'lab.spec.ts', line: 5, title: 'opens', ok: true, tests: [] },
+    { file: 'lab.spec.ts', line: 9, title: 'closes', ok: false, tests: [] },
   ]
   expect(failedInPlaywright(JSON.stringify({ suites: [{ suites: [{ specs }] }] }))).toEqual([
-    'lab.spec.ts: closes',
+    'lab.spec.ts:9: closes',
   ])
   expect(failedInPlaywright(undefined)).toEqual([])
 })
@@ -29,8 +29,28 @@ test('a failed browser test is found at any depth', () => {
 test('a browser test that passed only when it was retried is named', () => {
   const specs = ['expected', 'flaky', 'unexpected'].map((status) => ({
     file: 'lab.spec.ts',
+    line: 5,
     title: status,
-    tests: [{ status }],
+    tests: [{ status, results: [] }],
   }))
-  expect(flakyInPlaywright(JSON.stringify({ suites: [{ specs }] }))).toEqual(['lab.spec.ts: flaky'])
+  expect(flakyInPlaywright(JSON.stringify({ suites: [{ specs }] }))).toEqual(['lab.spec.ts:5: flaky'])
+})
+
+test('each try of a failed browser test says why and where, in a few plain lines', () => {
+  const message = '\u001b[31mError: not visible\u001b[39m\n\nLocator: x\n3\n4\n5\nCall log:'
+  const results = [
+    { errors: [{ message, location: { file: '/e2e/vitrine-page.ts', line: 22 } }] },
+    { errors: [{ message: 'Test timeout of 180000ms exceeded.' }] },
+  ]
+  const specs = [{ file: 'lab.spec.ts', line: 9, title: 'closes', ok: false, tests: [{ results }] }]
+  expect(failedInPlaywright(JSON.stringify({ suites: [{ specs }] }))[0]?.split('\n    ')).toEqual([
+    'lab.spec.ts:9: closes',
+    'Error: not visible',
+    'Locator: x',
+    '3',
+    '4',
+    '5',
+    'at vitrine-page.ts:22',
+    'Test timeout of 180000ms exceeded.',
+  ])
 })
