@@ -186,7 +186,7 @@ async function runByHand(line: string, files: Readonly<Record<string, string>>):
 
 /** Closes the inspector, so the column shows the consequences of the line. A line that only reads something leaves the inspector open. */
 async function turnToLog(typedAt: number, opened: Subject): Promise<void> {
-  const { lines } = await call('logView')
+  const { lines } = await call('logView', { simulates: false })
   const isLogged = lines.some(({ at, action }) => action !== null && at >= typedAt)
   if (isLogged && useSelection.getState().selected === opened) select(null)
 }

@@ -24,7 +24,7 @@ function usePast(at: number, since = 0): Past {
   const [past, setPast] = useState<Past>({ lines: [], hasProblems: false })
   useEffect(() => {
     let isCurrent = true
-    Promise.all([call('logView'), call('diagnose')]).then(
+    Promise.all([call('logView', { simulates: false }), call('diagnose')]).then(
       ([view, problems]) => {
         const lines = view.lines.filter((line) => line.at >= since && line.at <= at)
         if (isCurrent) setPast({ lines, hasProblems: problems.some(({ isUnknown }) => !isUnknown) })
