@@ -1,7 +1,7 @@
-// A page draws its buttons before it has opened its session.
-import { expect, test } from 'vitest'
+// Calls before the first session, for which a page draws its buttons early, and seeks that are one movement.
+import { expect, test, vi } from 'vitest'
 import { startWorker } from '../../hosts/worker/testing/start-worker.ts'
-import { call, connect, request } from './host.ts'
+import { call, connect, isScrubbing, request } from './host.ts'
 import { connectWorker } from './host-connection.ts'
 import { useNotices } from './notices.ts'
 
@@ -16,4 +16,22 @@ test('calls that come before the first session wait for it, and others do not', 
   expect(await added).toEqual({ name: 'node-4' })
   expect(useNotices.getState().notices).toEqual([])
   await expect(call('skipWait')).rejects.toMatchObject({ code: 'NotOpen' })
+})
+
+test('seeks in quick succession are a drag, which ends when they stop', async () => {
+  await call('open', { scenario: 'lab' })
+  const clock = vi.spyOn(performance, 'now')
+  const seekAt = (millis: number): void => {
+    clock.mockReturnValue(millis)
+    request('seek', { at: 0 })
+  }
+  seekAt(1_000)
+  expect(isScrubbing()).toBe(false)
+  seekAt(1_100)
+  expect(isScrubbing()).toBe(true)
+  clock.mockReturnValue(1_500)
+  expect(isScrubbing()).toBe(false)
+  seekAt(1_600)
+  expect(isScrubbing()).toBe(false)
+  clock.mockRestore()
 })
