@@ -28,7 +28,7 @@ const FONT = 13
 const PRESENT_FONT = 16
 const MAX_FONT = 22
 /** In pixels. Up to this width, a presentation's letters would leave no room for the entries. */
-const PHONE_WIDTH = 480
+const NARROW_STAGE_WIDTH = 480
 /** The room in which three members are complete. */
 const FULL = { width: 68, height: 44 }
 /** The margins and the wires beside the rows. */
@@ -48,7 +48,7 @@ const HEADS = { full: 18.5, brief: 21, tight: 24, stacked: 0 } as const
 
 export function layOutLog({ width, height, members, isPresent }: Room): LogLayout {
   const fitting = Math.min(width / FULL.width, height / (FULL.height + 4 * Math.max(0, members - 3)))
-  const isProjected = isPresent && width > PHONE_WIDTH
+  const isProjected = isPresent && width > NARROW_STAGE_WIDTH
   const fontPixels = Math.floor(clamp(fitting, isProjected ? PRESENT_FONT : FONT, MAX_FONT))
   const across = width / fontPixels - SIDES
   const isStacked = across < HEADS.tight + 2.5 * CELL
