@@ -21,6 +21,8 @@ const LABEL = { height: 40, reach: 130, gap: 12 }
 /** In pixels: the upper left corner of a machine, where its name stands. */
 const NAME = { width: 80, height: 30 }
 
+const ANY_MACHINE = subjectKey({ kind: 'host', name: '' })
+
 /** The middle of the label's upper edge. The label goes below its switch if there is no room above, or a machine's name. */
 function labelPointOf(box: Box, picture: Box, boxes: Boxes): Point {
   const x = clamp(centre(box).x, LABEL.reach, picture.width - LABEL.reach)
@@ -31,9 +33,20 @@ function labelPointOf(box: Box, picture: Box, boxes: Boxes): Point {
     height: LABEL.height,
   }
   const coversName = [...boxes].some(
-    ([key, machine]) => key.startsWith('host ') && overlap(above, { ...machine, ...NAME }),
+    ([key, machine]) => key.startsWith(ANY_MACHINE) && overlap(above, { ...machine, ...NAME }),
   )
   return { x, y: above.y < 0 || coversName ? bottom(box) + LABEL.gap : above.y }
+}
+
+/** The styles of the ring and the label, in the window's pixels. Null: the switch has scrolled out of the picture. */
+function calloutStylesOf(box: Box, boxes: Boxes, origin: Point) {
+  const picture = boxes.get(PICTURE)
+  if (picture === undefined || bottom(box) >= picture.height) return null
+  const point = labelPointOf(box, picture, boxes)
+  return {
+    ring: { left: origin.x + box.x, top: origin.y + box.y, width: box.width, height: box.height },
+    label: { left: origin.x + point.x, top: origin.y + point.y },
+  }
 }
 
 /** Space only focuses a turn's control. */
@@ -61,15 +74,7 @@ export function SwitchCallout({ target, action, label }: TurnSwitch) {
     subjectKey({ kind: 'pod', uid: uid ?? '' }),
     subjectKey({ kind: 'host', name: target }),
   ].flatMap((key) => boxes.get(key) ?? [])
-  const [origin, picture] = [stage?.getBoundingClientRect(), boxes.get(PICTURE)]
-  const isPlaced = box !== undefined && origin !== undefined && picture !== undefined
-  const isInSight = isPlaced && box.y + box.height < picture.height
-  const point = isInSight && labelPointOf(box, picture, boxes)
-  const place = isInSight &&
-    point && {
-      ring: { left: origin.x + box.x, top: origin.y + box.y, width: box.width, height: box.height },
-      label: { left: origin.x + point.x, top: origin.y + point.y },
-    }
+  const place = box && stage && calloutStylesOf(box, boxes, stage.getBoundingClientRect())
   const press = (): void => {
     if (!('line' in action)) throwSwitch(action).catch((error: unknown) => notify(reasonOf(error)))
   }
@@ -82,7 +87,7 @@ export function SwitchCallout({ target, action, label }: TurnSwitch) {
         className="switch-callout"
         data-autofocus
         data-placed={Boolean(place)}
-        style={place ? place.label : undefined}
+        style={place?.label}
         onKeyDown={ignoreSpace}
         onKeyUp={ignoreSpace}
         onClick={press}
