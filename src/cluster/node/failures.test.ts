@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { Kernel } from '../../kernel/kernel.ts'
 import { micros, seconds } from '../../kernel/micros.ts'
 import { hostName } from '../../kernel/process.ts'
+import { isMessage } from '../../kernel/trace.ts'
 import { CNI, CONTAINERD, KUBE_PROXY, KUBELET, NodeWorld, SERVER } from './testing/node-world.ts'
 
 const IMAGES = ['nginx', 'busybox:1.36', 'registry.k8s.io/pause:3.10']
@@ -63,6 +64,48 @@ test('a container with a ConfigMap’s files is restarted while the apiserver do
   world.kernel.inject('freeze', SERVER, [{ op: 'freeze', process: SERVER }], [], null)
   world.runFor(6)
   expect(world.runtimeSteps('web').filter(({ step }) => step === 'container-started')).toHaveLength(2)
+})
+
+/** A world whose Pod `web` ends after five seconds, and then is restarted at once. */
+function worldBeforeRestart(): NodeWorld {
+  const world = new NodeWorld({ images: IMAGES })
+  createService(world, 'db', '10.96.0.7')
+  world.createPod('web', {
+    containers: [sleeper('sleep 5')],
+    imagePullSecrets: [{ name: 'registry' }],
+  })
+  world.runFor(4)
+  return world
+}
+
+function createService(world: NodeWorld, name: string, clusterIP: string): void {
+  const service = { metadata: { name }, spec: { clusterIP, ports: [{ port: 80 }] } }
+  world.call('POST', '/api/v1/namespaces/default/services', service)
+}
+
+/** For each container that was created, the names of its variables with a Service's address. */
+const serviceHostsIn = ({ trace }: NodeWorld): readonly string[][] =>
+  trace
+    .filter(isMessage)
+    .map(({ message }) => JSON.stringify(message))
+    .filter((text) => text.includes('"CreateContainer"'))
+    .map((text) => text.match(/(?:DB|CACHE)_SERVICE_HOST/g) ?? [])
+
+test.each([
+  { op: 'freeze', process: SERVER },
+  { op: 'crash', process: SERVER, reason: 'test' },
+] as const)('after a $op of the apiserver, a container restarts with the Services that it knew', (fault) => {
+  const world = worldBeforeRestart()
+  world.kernel.inject(fault.op, SERVER, [fault], [], null)
+  world.runFor(6)
+  expect(serviceHostsIn(world)).toEqual([['DB_SERVICE_HOST'], ['DB_SERVICE_HOST']])
+})
+
+test('a restarted container knows the Services that were created meanwhile', () => {
+  const world = worldBeforeRestart()
+  createService(world, 'cache', '10.96.0.8')
+  world.runFor(6)
+  expect(serviceHostsIn(world)).toEqual([['DB_SERVICE_HOST'], ['CACHE_SERVICE_HOST', 'DB_SERVICE_HOST']])
 })
 
 test('a Pod deleted by force leaves its room to the next one at once', () => {

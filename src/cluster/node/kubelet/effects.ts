@@ -7,6 +7,7 @@ import type { LocalEvent } from '../../../kernel/trace.ts'
 import type { Container, Node, Pod, PodPhase, Probe } from '../../api/objects.ts'
 import type { NamedNode } from '../../api/selectors/node-affinity.ts'
 import type { StreamEnd } from '../../api/stream-relay.ts'
+import type { ApiResult } from '../../client/index.ts'
 import type { CriCall, CriMethod, CriMethods, CriResult, PodSandboxConfig } from '../runtime/cri.ts'
 import type { Resize } from './pods/container-resources.ts'
 import type { ProbeFindings } from './pods/pod-actions.ts'
@@ -58,6 +59,13 @@ export type KubeletEffect =
   | { readonly effect: 'cluster-profile' }
   | { readonly effect: 'view'; readonly uid: string }
   | { readonly effect: 'refresh'; readonly uid: string }
+  | { readonly effect: 'cached-result'; readonly uid: string; readonly path: string }
+  | {
+      readonly effect: 'cache-result'
+      readonly uid: string
+      readonly path: string
+      readonly result: ApiResult<unknown>
+    }
   | { readonly effect: 'rest'; readonly uid: string; readonly seconds: number }
   | { readonly effect: 'report-and-view'; readonly uid: string }
   | { readonly effect: 'report'; readonly uid: string; readonly finished: boolean }
@@ -159,6 +167,11 @@ export const imageBackOff = (key: string): Task<{ delay: number; why: string }> 
 export const imageFailed = (key: string, why: string): Task<void> => ask({ effect: 'image-failed', key, why })
 /** Refreshes a Pod's volumes in the background: a restart must not wait for the apiserver. */
 export const beginRefresh = (uid: string): Task<void> => ask({ effect: 'refresh', uid })
+/** The apiserver's last answer for this Pod and path; null: there is none. */
+export const cachedResult = <T>(uid: string, path: string): Task<ApiResult<T> | null> =>
+  ask({ effect: 'cached-result', uid, path })
+export const cacheResult = (uid: string, path: string, result: ApiResult<unknown>): Task<void> =>
+  ask({ effect: 'cache-result', uid, path, result })
 /** Lets time pass in a sync. False: the Pod is to be stopped, and the sync is of no more use. */
 export const rest = (uid: string, seconds: number): Task<boolean> => ask({ effect: 'rest', uid, seconds })
 /** Null: the Pod is to be stopped. */

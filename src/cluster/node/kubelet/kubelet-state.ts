@@ -8,7 +8,7 @@ import type { TaskTable, Token } from '../../../kernel/task.ts'
 import type { Labels, Lease, Node, Pod, PodStatus, Taint } from '../../api/objects.ts'
 import type { ClusterProfile } from '../../api/profile.ts'
 import type { RelayedStream } from '../../api/stream-relay.ts'
-import type { ClientState, EventRecorderState, InformerSpec } from '../../client/index.ts'
+import type { ApiResult, ClientState, EventRecorderState, InformerSpec } from '../../client/index.ts'
 import type { Behaviour, ProbeKind } from '../../images/index.ts'
 import type { Asking } from '../../network/pending-requests.ts'
 import type { CriCall, CriEventMessage, PodSandboxConfig, RuntimeImage } from '../runtime/cri.ts'
@@ -100,6 +100,8 @@ export interface PodWorker {
   probes: Record<string, ProbeState> | null
   /** The figures that the trace has of each measured container, as a text to compare. Null: none is measured. */
   usage: Record<string, string> | null
+  /** The apiserver's last answers about the Pod's Services and pull secrets, by path. Null: the Pod has needed none. */
+  cachedReads: Readonly<Record<string, ApiResult<unknown>>> | null
   /** The statuses of its init containers when the kubelet began to stop it. Undefined until then. */
   initAtStop: PodStatus['initContainerStatuses']
   /** Overrides the Pod's own grace period. */

@@ -89,6 +89,15 @@ export function performEffect(
     case 'refresh':
       refreshNow(state, workerOf(state, effect.uid), context, runner)
       return NOTHING
+    case 'cached-result':
+      return { value: state.workers.get(effect.uid)?.cachedReads?.[effect.path] ?? null }
+    case 'cache-result': {
+      // An exec reads the Services, too, and may outlive the worker.
+      const worker = state.workers.get(effect.uid)
+      if (worker !== undefined)
+        worker.cachedReads = deepFreeze({ ...worker.cachedReads, [effect.path]: effect.result })
+      return NOTHING
+    }
     case 'view': {
       const worker = workerOf(state, effect.uid)
       applyIncoming(worker, context)

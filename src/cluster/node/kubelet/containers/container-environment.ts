@@ -2,10 +2,11 @@
 // makeEnvironmentVariables of pkg/kubelet/kubelet_pods.go and third_party/forked/golang/expansion.
 
 import type { Task } from '../../../../kernel/task.ts'
-import type { Container, Pod, Service } from '../../../api/objects.ts'
+import type { Container, KubeList, Pod, Service } from '../../../api/objects.ts'
 import { SERVICES } from '../../../api/resources.ts'
 import { isStatic } from '../../../api/static-pods.ts'
-import { api } from '../../../client/index.ts'
+import { requests } from '../../../client/index.ts'
+import { cachedRead } from '../pods/cached-read.ts'
 import type { ReferencedData } from '../pods/pod-dependencies.ts'
 import type { PodAddresses } from './downward-api.ts'
 import { fieldOf, resourceFieldOf } from './downward-api.ts'
@@ -66,20 +67,20 @@ export function environmentOf(
   return values
 }
 
-/** Services that a container may know of: those of its namespace, and the API's. The real kubelet has them in a cache. */
+/** Services that a container may know of: those of its namespace, and the API's. */
 export function* knownServices(pod: Pod): Task<readonly Service[]> {
   // There may be no apiserver: it can be this very Pod.
   if (isStatic(pod)) return []
   const { metadata, spec } = pod
   const { namespace } = metadata
-  const own = spec.enableServiceLinks === false ? [] : yield* servicesIn(namespace)
+  const own = spec.enableServiceLinks === false ? [] : yield* servicesInNamespaceOf(pod)
   const isThere = own.some(({ metadata }) => metadata.name === 'kubernetes' && namespace === 'default')
   if (isThere) return own
-  const found = yield* api.get(SERVICES, 'default', 'kubernetes')
+  const found = yield* cachedRead<Service>(pod, requests.get(SERVICES, 'default', 'kubernetes'))
   return found.ok ? [found.object, ...own] : own
 }
 
-function* servicesIn(namespace: string): Task<readonly Service[]> {
-  const listed = yield* api.list(SERVICES, namespace)
+function* servicesInNamespaceOf(pod: Pod): Task<readonly Service[]> {
+  const listed = yield* cachedRead<KubeList<Service>>(pod, requests.list(SERVICES, pod.metadata.namespace))
   return listed.ok ? listed.object.items : []
 }

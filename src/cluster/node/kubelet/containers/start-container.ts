@@ -8,7 +8,7 @@ import { formatDuration } from '../../../api/formats/duration.ts'
 import { named } from '../../../api/frozen-lists.ts'
 import type { Container, ObjectReference, Pod } from '../../../api/objects.ts'
 import { SECRETS } from '../../../api/resources.ts'
-import { api, recordEvent } from '../../../client/index.ts'
+import { recordEvent, requests } from '../../../client/index.ts'
 import { imageNameError, TERMINATION_LOG } from '../../../images/index.ts'
 import type { ContainerConfig, PodSandboxConfig } from '../../runtime/cri.ts'
 import { criErrorText } from '../../runtime/cri.ts'
@@ -23,6 +23,7 @@ import {
   setProblem,
   tell,
 } from '../effects.ts'
+import { cachedRead } from '../pods/cached-read.ts'
 import { limitsOf } from '../pods/container-resources.ts'
 import { environmentReferences, readReferences } from '../pods/pod-dependencies.ts'
 import { latestContainer } from '../pods/pod-runtime.ts'
@@ -110,8 +111,11 @@ export function* startContainer(
 /** A missing pull secret stops nothing by itself: the image may be public. Models getPullSecretsForPod. */
 function* checkPullSecrets(pod: Pod): Task<void> {
   const missing: string[] = []
-  for (const { name = '' } of pod.spec.imagePullSecrets ?? [])
-    if (name !== '' && !(yield* api.get(SECRETS, pod.metadata.namespace, name)).ok) missing.push(name)
+  for (const { name = '' } of pod.spec.imagePullSecrets ?? []) {
+    if (name === '') continue
+    const found = yield* cachedRead(pod, requests.get(SECRETS, pod.metadata.namespace, name))
+    if (!found.ok) missing.push(name)
+  }
   if (missing.length === 0) return
   const message = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`
   yield* recordEvent({ object: pod, type: 'Warning', reason: 'FailedToRetrieveImagePullSecret', message })

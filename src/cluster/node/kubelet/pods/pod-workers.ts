@@ -68,6 +68,7 @@ export function createWorker(
     problems: NO_PROBLEMS,
     probes: null,
     usage: null,
+    cachedReads: null,
     initAtStop: undefined,
     graceSeconds: null,
     gone: false,
