@@ -11,10 +11,9 @@ export function lessonElement(lesson: string): string {
 
 /**
  * @param html a single file without a lesson
- * @throws if it is something else, such as a server's page for missing files
+ * @returns null if it is something else, such as a server's page for missing files
  */
-export function withLesson(html: string, lesson: string): string {
+export function withLesson(html: string, lesson: string): string | null {
   const empty = lessonElement('')
-  if (!html.includes(empty)) throw new Error('The server has sent another file than Vitrine.')
-  return html.replace(empty, lessonElement(lesson))
+  return html.includes(empty) ? html.replace(empty, lessonElement(lesson)) : null
 }

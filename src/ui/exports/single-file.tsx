@@ -31,8 +31,10 @@ export function SingleFileButton({ lesson, children, ...look }: SingleFileButton
   async function save(): Promise<void> {
     const file = await readPageFile(SINGLE_FILE).catch(() => null)
     if (file === null) throw new Error(texts.notThere)
-    if (lesson === undefined) saveFile(SINGLE_FILE, file)
-    else saveFile(`${lesson.name}.html`, withLesson(await file.text(), lesson.file))
+    if (lesson === undefined) return saveFile(SINGLE_FILE, file)
+    const html = withLesson(await file.text(), lesson.file)
+    if (html === null) throw new Error(texts.notThere)
+    saveFile(`${lesson.name}.html`, html)
   }
   function press(): void {
     if (isBusy) return
