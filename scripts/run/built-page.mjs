@@ -14,7 +14,8 @@ const builder = join(root, '.cache', 'page-builder')
 const changedAt = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0
 
 function isOld() {
-  const built = changedAt(join(folder, 'index.html'))
+  // A complete build writes the single file last. The quick build of `npm test` has none.
+  const built = changedAt(join(folder, 'vitrine.html'))
   const files = ['src', 'public'].flatMap((name) =>
     readdirSync(join(root, name), { recursive: true, withFileTypes: true }),
   )
