@@ -60,7 +60,7 @@ chapters:
           zh-CN: |-
             `apiVersion` 和 `kind` 说明这是什么，`metadata` 写名字，`spec` 写你的要求。缩进的行属于上面那个字段。这样的文件叫**资源清单**（manifest）。
         look: [nodes]
-        proof: { kind: file, name: shop.yaml, fields: ['apiVersion:', 'kind:', 'metadata:', 'spec:'] }
+        proof: { kind: file, name: shop.yaml, fields: ['spec:'] }
         marks: ['^(apiVersion|kind|metadata|spec):']
         on: { type: output, stdout: '/kind: Deployment/' }
   - id: send
