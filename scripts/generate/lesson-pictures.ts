@@ -47,7 +47,8 @@ async function photograph(page: Page, address: string): Promise<Buffer> {
   await page.setViewportSize(WINDOW)
   await page.goto(address)
   await page.evaluate('window.vitrine.ready')
-  await page.addStyleTag({ content: '.stage-tools { display: none }' })
+  // Nobody can press a button in a picture.
+  await page.addStyleTag({ content: '.stage-tools, .switch-callout, .switch-ring { display: none }' })
   const view = page.locator('#stage')
   // Parts of the view are loaded when they are first shown. So wait until two pictures in a row are the same.
   let before: Buffer | undefined
