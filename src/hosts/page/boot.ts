@@ -75,7 +75,10 @@ export async function boot(startHost: () => HostConnection): Promise<ComponentTy
     dropScreen: address.application === 'new' && address.shared === null,
     course: address.notes || address.results || isSidePage || isList || address.exam !== null,
   })
-  if (address.marks) return (await import('../../ui/marks/gallery.tsx')).Gallery
+  if (address.marks) {
+    await loadTexts(useSettings.getState().language)
+    return (await import('../../ui/marks/gallery.tsx')).Gallery
+  }
   const page = address.experiment
     ? showExperiment(address, startHost)
     : address.notes

@@ -41,6 +41,7 @@ export const stage = {
     'kube-scheduler': 'scheduler',
   },
   podKind: 'Pod',
+  restartCount: (count: number) => `${count} ${count === 1 ? 'restart' : 'restarts'}`,
   serviceKind: 'Service',
   service: (name: string) => `Service ${name}`,
   endpoints: (count: number) => `${count} ${count === 1 ? 'endpoint' : 'endpoints'}`,

@@ -36,6 +36,7 @@ export const stage: Texts<typeof english> = {
   },
   short: { kubectl: '你', 'kube-controller-manager': '控制器', 'kube-scheduler': '调度器' },
   podKind: 'Pod',
+  restartCount: (count) => `重启 ${count} 次`,
   serviceKind: 'Service',
   service: (name) => `Service ${name}`,
   endpoints: (count) => `${count} 个端点`,

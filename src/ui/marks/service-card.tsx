@@ -1,0 +1,31 @@
+// The content of a Service's card. The view puts it into a `ServiceMark` with the class `service-card`.
+
+import './cards.css'
+import type { ReactNode } from 'react'
+import { useTexts } from '../i18n/use-texts.ts'
+import { KindTile } from './kind-icon.tsx'
+
+interface ServiceCardProps {
+  readonly name: string
+  /** Such as "3 endpoints". */
+  readonly status: string
+  /** `L` and `M` have a large title, `S` has two short lines, and `XS` has one. */
+  readonly size: 'L' | 'M' | 'S' | 'XS'
+  /** Rows below the title, such as the ClusterIP and the selector. */
+  readonly children?: ReactNode
+}
+
+export function ServiceCardContent({ name, status, size, children }: ServiceCardProps) {
+  const { serviceKind } = useTexts().stage
+  return (
+    <>
+      <span className={`service-card-title is-size-${size}`}>
+        <KindTile kind="Service" />
+        <span className="service-card-kind">{serviceKind}</span>{' '}
+        <strong className="service-card-name">{name}</strong>{' '}
+        <span className="service-card-status">{status}</span>
+      </span>
+      {children === undefined ? null : <span className="service-card-details">{children}</span>}
+    </>
+  )
+}
