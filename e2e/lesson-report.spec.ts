@@ -15,7 +15,7 @@ test('the last lesson ends in the report of its cluster, and invites one’s own
   const texts = reportTexts.en
   await vitrine.goOn.click()
   await vitrine.column.getByRole('button', { name: vitrine.texts.lesson.willItSurvive }).click()
-  await expect(page.getByRole('table').getByText('cart', { exact: true })).toBeVisible(PLAYED)
+  await expect(page.getByRole('table').getByText(texts.rehearsals.rollout('cart'))).toBeVisible(PLAYED)
   await vitrine.button(texts.toCluster).click()
   await expect(vitrine.recap).toBeVisible(PLAYED)
   await page.getByRole('link', { name: vitrine.texts.lesson.ownYaml }).click()

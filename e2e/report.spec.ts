@@ -39,7 +39,13 @@ test('a finding is watched, and its fix goes into the files and the cluster', as
   await page.getByLabel(texts.seeds).fill('1')
   await page.getByRole('dialog').getByRole('button', { name: texts.again }).click()
   await expect(vitrine.button(texts.tryFirst)).toBeVisible(PLAYED)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(texts.headlines.fails(3, 6))
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+    texts.answers.no + texts.verdicts.goesDown('web', 3, 6),
+  )
+  await expect(page.getByRole('rowheader').getByRole('img')).toHaveText([
+    ...Array(3).fill(texts.statuses.failed),
+    ...Array(3).fill(texts.statuses.passed),
+  ])
   await expectAccessible(page)
 
   const mark = page.getByRole('table').getByRole('button', { name: /loses power: web, down/ })
@@ -51,8 +57,13 @@ test('a finding is watched, and its fix goes into the files and the cluster', as
 
   await vitrine.button(texts.tryFirst).click()
   await expect(vitrine.button(texts.keep)).toBeVisible(PLAYED)
+  const outages = { name: /loses power: web, down/ }
+  const comparison = page.getByRole('table', { name: texts.affectedDisruptions })
   await expect(
-    page.getByRole('table', { name: texts.after }).getByRole('button', { name: /loses power: web, down/ }),
+    comparison.locator(`[data-heading="${texts.before}"]`).getByRole('button', outages),
+  ).toHaveCount(1)
+  await expect(
+    comparison.locator(`[data-heading="${texts.after}"]`).getByRole('button', outages),
   ).toHaveCount(0)
   await expectAccessible(page)
   await vitrine.button(texts.keep).click()
@@ -82,7 +93,7 @@ test('a running cluster is rehearsed on a phone, and comes back as it was', asyn
   await vitrine.button(texts.title).click()
   await expect(vitrine.button(texts.watch).first()).toBeVisible(PLAYED)
   await expect(vitrine.button(texts.cancel)).toBeHidden(PLAYED)
-  await expect(page.getByRole('table')).toBeHidden()
+  await expect(page.getByRole('rowheader').first()).toBeInViewport({ ratio: 1 })
   await expectAccessible(page)
   await vitrine.button(texts.watch).first().click()
   await expect(vitrine.button(texts.toReport)).toBeVisible(PLAYED)

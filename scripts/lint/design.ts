@@ -29,7 +29,6 @@ export const pictures = [
   'src/ui/packet/packet-view.css',
   'src/ui/service-requests/request-chart.css',
   'src/ui/service-requests/clients.css',
-  'src/features/rehearsals/ui/picture/',
   'src/features/experiments/ui/chart/',
   'src/features/practice/ui/incident/shop.css',
 ]

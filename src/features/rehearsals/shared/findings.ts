@@ -115,6 +115,7 @@ function findingOf(reason: Reason, all: readonly Case[], seeds: readonly number[
         ...limits,
       ]),
       field: remedy === undefined ? null : REMEDY_WORDS[remedy.kind].field,
+      remedy: remedy === undefined ? null : REMEDY_WORDS[remedy.kind].title,
       noFix: limits.length === 0 ? null : joined(limits),
     },
   ]

@@ -141,8 +141,6 @@ export interface RehearsalFinding {
   readonly kinds: readonly RehearsalKind[]
   /** "payments and login have one Pod each" */
   readonly title: LocalizedText
-  /** For the rows of its subjects: "1 Pod". */
-  readonly tag: LocalizedText
   /** "That’s chance: it happens in 2 of 3 tries." Null: it happens with each seed. */
   readonly luck: LocalizedText | null
   /** The worst one, and perhaps one of another kind of rehearsal. */
@@ -155,6 +153,8 @@ export interface RehearsalFinding {
   readonly lesson: string
   /** The field that a change would be about, such as `replicas`. Null: there is nothing for `tryFix` to try. */
   readonly field: string | null
+  /** The change that `tryFix` would rehearse: "Run two replicas on different nodes". Null if `field` is. */
+  readonly remedy: LocalizedText | null
   /** Says for which subjects there is no change to try, and why. Null: there are none. */
   readonly noFix: LocalizedText | null
 }

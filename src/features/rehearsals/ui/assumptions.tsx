@@ -1,4 +1,4 @@
-// What a report assumes: a band below the picture, and a dialog that explains it. There the reader changes the assumed seconds.
+// What a report assumes: a summary below the table, and a dialog with the details, where the assumed times can be changed.
 
 import { useState } from 'react'
 import { Button } from '../../../ui/design/controls/button.tsx'
@@ -29,22 +29,19 @@ export function Assumptions({ rehearsing, report }: Props) {
   const [isOpen, setOpen] = useState(false)
   const { start, restart } = report.assumedSeconds
   return (
-    <section className="report-assumes" aria-label={texts.assumes}>
-      <h2>{texts.assumes}</h2>
+    <>
       <p>
-        {start === null ? null : <span>{texts.startsIn(start)}</span>}
-        <span>{texts.restartsIn(restart)}</span>
-        {texts.anyReplica}
+        {start === null ? null : texts.startsIn(start)} {texts.restartsIn(restart)} {texts.anyReplica}{' '}
+        <Button variant="link" onClick={() => setOpen(true)}>
+          {texts.details}
+        </Button>
       </p>
-      <Button size="small" onClick={() => setOpen(true)}>
-        {texts.details}
-      </Button>
       {isOpen ? (
         <Dialog title={texts.assumes} onClose={() => setOpen(false)}>
           <Details rehearsing={rehearsing} report={report} done={() => setOpen(false)} />
         </Dialog>
       ) : null}
-    </section>
+    </>
   )
 }
 

@@ -1,4 +1,4 @@
-// The report's column: the answer, the findings with the worst first, and then what is unknown or true of any application.
+// The report's column: the findings with their fixes, the worst first, and then what is unknown.
 
 import type { ReactNode } from 'react'
 import { useState } from 'react'
@@ -12,43 +12,30 @@ import { SaveButton } from '../../../ui/own-files/save-button.tsx'
 import { addressWith } from '../../../ui/store/address-with.ts'
 import { useOwnFiles } from '../../../ui/store/own-files.ts'
 import type { RehearsalFinding, RehearsalReport } from '../shared/report.ts'
-import { ColumnHead, ConsequenceLine, LessonLink, MainButton, Progress, useWatch } from './column-parts.tsx'
 import type { Rehearsing } from './navigation.ts'
-import { fixOf, leaveReport, playAgain, showFinding, tryFix } from './navigation.ts'
+import { fixOf, playAgain, showFinding, tryFix } from './navigation.ts'
+import { ConsequenceLine, LessonLink, MainButton, useWatch } from './report-parts.tsx'
+import type { Row } from './results/rows.ts'
+import { isRunning } from './results/rows.ts'
 import { useReportTexts } from './texts.ts'
-import { headlineOf, isPlaying, seedsOf } from './words.ts'
 
 interface Props {
   readonly rehearsing: Rehearsing
   readonly report: RehearsalReport
+  readonly rows: readonly Row[]
 }
 
-export function FindingsColumn({ rehearsing: { run, origin }, report }: Props) {
+export function FindingsColumn({ rehearsing: { run, origin }, report, rows }: Props) {
   const texts = useReportTexts()
-  const translated = useTranslated()
   const { state, error, findings, loaded } = report
   const hasFiles = 'files' in origin
   const application = useOwnFiles((files) => (hasFiles ? files.application : null))
-  const headline = headlineOf(report, texts)
-  const tries = seedsOf(report).length
   const first = findings.find(({ field, id }) => field !== null && fixOf(run, id)?.state !== 'useless')
   const mistakes = loaded?.mistakes.length ?? 0
   return (
-    <div className="report-column">
-      <ColumnHead
-        kicker={texts.title}
-        back={texts.toCluster}
-        onBack={leaveReport}
-        title={headline}
-        isBusy={isPlaying(report)}
-      >
-        {isPlaying(report) ? <Progress report={report} label={headline} /> : null}
-        {error === null ? null : (
-          <p role="alert">{error.texts === undefined ? error.message : translated(error.texts)}</p>
-        )}
-        {tries > 1 ? <p className="report-aside">{texts.inTries(tries)}</p> : null}
-      </ColumnHead>
-      <ScrollBox as="section" className="report-list" aria-label={texts.findings}>
+    <>
+      <ScrollBox as="section" className="report-column" aria-label={texts.findings}>
+        <h2>{findings.length === 0 ? texts.findings : texts.findingCount(findings.length)}</h2>
         {application === null || application.fixed.length === 0 ? null : (
           <div className="report-kept">
             <p>{texts.kept}</p>
@@ -63,7 +50,8 @@ export function FindingsColumn({ rehearsing: { run, origin }, report }: Props) {
               key={finding.id}
               finding={finding}
               number={index + 1}
-              fixWords={
+              isInTable={rows.some(({ worstRun }) => worstRun === finding.consequences[0].rehearsal)}
+              fixLabel={
                 state !== 'over' ? null : fixOf(run, finding.id) === undefined ? texts.tryFix : texts.seeFix
               }
             />
@@ -71,19 +59,9 @@ export function FindingsColumn({ rehearsing: { run, origin }, report }: Props) {
           <Unknown report={report} />
         </ul>
         {state === 'over' && findings.length === 0 ? <p className="report-none">{texts.noFindings}</p> : null}
-        {report.notes.length === 0 ? null : (
-          <div className="report-notes">
-            <h2>{texts.notes}</h2>
-            {report.notes.map((note) => (
-              <p key={note.en}>
-                <Sentence text={translated(note)} />
-              </p>
-            ))}
-          </div>
-        )}
       </ScrollBox>
       <div className="report-foot">
-        {isPlaying(report) ? (
+        {isRunning(report) ? (
           <Button variant="muted" size="large" onClick={() => run.cancel()}>
             {texts.cancel}
           </Button>
@@ -100,52 +78,57 @@ export function FindingsColumn({ rehearsing: { run, origin }, report }: Props) {
           </ButtonLink>
         )}
       </div>
-    </div>
+    </>
   )
 }
 
 interface FindingProps {
   readonly finding: RehearsalFinding
   readonly number: number
-  /** Null: no fix can be tried yet. */
-  readonly fixWords: string | null
+  /** False if the finding's example is from a different run than the one in the table. */
+  readonly isInTable: boolean
+  /** Null while no fix can be tried. */
+  readonly fixLabel: string | null
 }
 
-function Finding({ finding, number, fixWords }: FindingProps) {
+function Finding({ finding, number, isInTable, fixLabel }: FindingProps) {
   const texts = useReportTexts()
   const translated = useTranslated()
   const watch = useWatch()
-  const { title, luck, consequences, field, noFix } = finding
+  const { title, luck, consequences, field, remedy, noFix } = finding
   return (
     <li className="report-finding">
-      <i aria-hidden="true">{number}</i>
-      <h2>
+      <h3>
+        <span className="report-number" aria-hidden="true">
+          {number}
+        </span>
         <Button variant="plain" onClick={() => showFinding(finding)}>
           <Sentence text={translated(title)} />
         </Button>
-      </h2>
-      {luck === null ? null : <p>{translated(luck)}</p>}
+      </h3>
       <p>
-        <ConsequenceLine consequence={consequences[0]} />
+        <ConsequenceLine consequence={consequences[0]} /> {luck === null ? null : translated(luck)}{' '}
+        {isInTable ? null : texts.otherRun}
       </p>
-      {noFix === null || field !== null ? null : (
-        <p>
+      {remedy !== null ? (
+        <p className="report-fix">
+          <b>{texts.suggestedFix}</b> <Sentence text={translated(remedy)} /> <code>{field}</code>
+        </p>
+      ) : noFix === null ? null : (
+        <p className="report-fix">
           <Sentence text={translated(noFix)} />
         </p>
       )}
       <div className="report-actions">
-        {field === null ? null : <code>{field}</code>}
-        <span>
-          <LessonLink finding={finding} />
-          <Button variant="link" onClick={() => watch(consequences[0])}>
-            {texts.watch}
+        {remedy === null || fixLabel === null ? null : (
+          <Button variant="strong" size="small" onClick={() => tryFix(finding)}>
+            {fixLabel}
           </Button>
-          {field === null || fixWords === null ? null : (
-            <Button variant="link" onClick={() => tryFix(finding)}>
-              {fixWords}
-            </Button>
-          )}
-        </span>
+        )}
+        <Button size="small" onClick={() => watch(consequences[0])}>
+          {texts.watch}
+        </Button>
+        <LessonLink finding={finding} />
       </div>
     </li>
   )
@@ -197,10 +180,12 @@ function Unmeasured({ sign, title, subjects, children }: UnmeasuredProps) {
   const shown = showsAll ? names : names.slice(0, MAX_NAMES)
   return (
     <li className="report-finding">
-      <i data-sign={sign} aria-hidden="true">
-        {sign}
-      </i>
-      <h2>{title}</h2>
+      <h3>
+        <span className="report-number" data-sign={sign} aria-hidden="true">
+          {sign}
+        </span>
+        {title}
+      </h3>
       <p>{children}</p>
       {names.length === 0 ? null : (
         <p className="report-names">

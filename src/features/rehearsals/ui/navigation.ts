@@ -40,8 +40,6 @@ interface OpenReport {
   readonly failure: string | null
   /** The id of the finding that is shown alone. */
   readonly finding: string | null
-  /** The try that the picture shows. Null: the first one. */
-  readonly seed: number | null
   /** The moment that the simulator shows or is opening, in the reader's words. */
   readonly moment: { readonly words: string; readonly isOpen: boolean } | null
   /** True while the reader's own cluster is replayed or changed. */
@@ -52,7 +50,6 @@ const CLOSED: OpenReport = {
   rehearsing: null,
   failure: null,
   finding: null,
-  seed: null,
   moment: null,
   isBusy: false,
 }
@@ -222,13 +219,9 @@ export function closeMoment(): void {
   if (window.history.state === 'rehearsal') window.history.back()
 }
 
-export const showSeed = (seed: number): void => useReport.setState({ seed })
-
-/** The picture turns to the try in which the finding is worst. Null shows all findings. */
+/** Null returns to the overview. */
 export const showFinding = (finding: RehearsalFinding | null): void =>
-  useReport.setState(
-    finding === null ? { finding } : { finding: finding.id, seed: finding.consequences[0].rehearsal.seed },
-  )
+  useReport.setState({ finding: finding?.id ?? null })
 
 /** A fix that the reader has cancelled counts as untried. */
 export function fixOf(run: RehearsalRun, id: string): FixResult | undefined {

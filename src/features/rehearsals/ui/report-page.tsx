@@ -3,7 +3,15 @@
 
 import './report-page.css'
 import type { ReactNode } from 'react'
-import { Suspense, useCallback, useDeferredValue, useEffect, useRef, useSyncExternalStore } from 'react'
+import {
+  Suspense,
+  useCallback,
+  useDeferredValue,
+  useEffect,
+  useMemo,
+  useRef,
+  useSyncExternalStore,
+} from 'react'
 import { Button } from '../../../ui/design/controls/button.tsx'
 import { PageHeader } from '../../../ui/header/page-header.tsx'
 import { usePresentEntry } from '../../../ui/header/shared-entries.ts'
@@ -12,13 +20,14 @@ import { useDocumentAttributes } from '../../../ui/page-frame/document-attribute
 import { Notices } from '../../../ui/page-frame/notices.tsx'
 import { setPresent, useMode } from '../../../ui/store/mode.ts'
 import { useSelection } from '../../../ui/store/selection.ts'
-import { Assumptions } from './assumptions.tsx'
-import { ColumnHead } from './column-parts.tsx'
-import { FindingColumn } from './finding-column.tsx'
+import { FindingDetails } from './finding-details.tsx'
 import { FindingsColumn } from './findings-column.tsx'
+import { FixColumn } from './fix-column.tsx'
 import type { Rehearsing } from './navigation.ts'
 import { begin, closeMoment, fixOf, leaveReport, showFinding, useReport } from './navigation.ts'
-import { Picture } from './picture/picture.tsx'
+import { Overview } from './overview.tsx'
+import { ReportBody } from './report-parts.tsx'
+import { buildOverview, listComponents } from './results/rows.ts'
 import { useReportTexts } from './texts.ts'
 
 /** @param children the full simulator */
@@ -93,16 +102,13 @@ function Unopened() {
   const failure = useReport((report) => report.failure)
   return (
     <main className="report">
-      <div className="report-column">
-        <ColumnHead
-          kicker={texts.title}
-          back={texts.toCluster}
-          onBack={leaveReport}
-          title={failure === null ? texts.headlines.preparing : texts.headlines.failed}
-        >
-          {failure === null ? null : <p role="alert">{failure}</p>}
-        </ColumnHead>
-      </div>
+      <ReportBody
+        kicker={texts.title}
+        back={texts.toCluster}
+        onBack={leaveReport}
+        title={failure === null ? texts.verdicts.preparing : texts.verdicts.failed}
+        lead={failure === null ? null : <p role="alert">{failure}</p>}
+      />
     </main>
   )
 }
@@ -111,24 +117,23 @@ function Report({ rehearsing }: { readonly rehearsing: Rehearsing }) {
   const { run } = rehearsing
   const subscribe = useCallback((listener: () => void) => run.subscribe(listener), [run])
   const id = useReport(({ finding }) => finding)
-  const report = useSyncExternalStore(subscribe, () => run.report)
+  // A large table is rendered at low priority, so that buttons respond while results arrive.
+  const report = useDeferredValue(useSyncExternalStore(subscribe, () => run.report))
   const fix = useSyncExternalStore(subscribe, () => (id === null ? undefined : fixOf(run, id)))
-  const finding = report.findings.find((one) => one.id === id)
-  // A change may help only some subjects, and its picture is about those.
-  const pictured = finding && fix?.state === 'helped' ? { ...finding, subjects: fix.subjects } : finding
-  // A large table is drawn between the reader's presses.
-  const drawn = useDeferredValue(report)
+  const finding = report.findings.find((candidate) => candidate.id === id)
+  const components = useMemo(() => listComponents(report), [report])
+  const rows = useMemo(() => buildOverview(report, components), [report, components])
+  if (finding === undefined)
+    return (
+      <main className="report">
+        <Overview rehearsing={rehearsing} report={report} components={components} rows={rows} />
+        <FindingsColumn rehearsing={rehearsing} report={report} rows={rows} />
+      </main>
+    )
   return (
-    <main className="report">
-      {finding === undefined ? (
-        <FindingsColumn rehearsing={rehearsing} report={report} />
-      ) : (
-        <FindingColumn key={finding.id} rehearsing={rehearsing} report={report} finding={finding} fix={fix} />
-      )}
-      <div className="report-stage">
-        <Picture report={drawn} finding={pictured} after={fix?.after} />
-      </div>
-      <Assumptions rehearsing={rehearsing} report={report} />
+    <main key={finding.id} className="report" data-finding="">
+      <FindingDetails report={report} components={components} finding={finding} fix={fix} />
+      <FixColumn rehearsing={rehearsing} report={report} finding={finding} fix={fix} />
     </main>
   )
 }

@@ -36,7 +36,6 @@ export function whoOf(subjects: readonly string[], most = 3): Who {
 
 interface Words {
   title(who: Who, worst: Harm): LocalizedText
-  readonly tag: LocalizedText
   readonly why: LocalizedText
   readonly lesson: string
 }
@@ -48,7 +47,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
         isOne ? `${en} has one replica` : `${en} have one replica each`,
         `${zh}${isOne ? '' : '都'}只有 1 个副本`,
       ),
-    tag: text('1 replica', '单副本'),
     why: text(
       'The Service is down while its only Pod is being replaced. If the node fails, Kubernetes waits about six minutes by default before evicting the Pod.',
       '替换唯一的 Pod 期间，Service 不可用。如果节点宕机，Kubernetes 默认要等大约 6 分钟才驱逐这个 Pod。',
@@ -58,7 +56,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
   'same-node': {
     title: ({ en, zh, isOne }) =>
       text(`All replicas of ${en} ${isOne ? 'run' : 'each run'} on one node`, `${zh}的副本都在同一个节点上`),
-    tag: text('same node', '同一节点'),
     why: text(
       'Replicas on the same node fail together. By default, the scheduler prefers to spread them, but doesn’t guarantee it.',
       '节点宕机时，上面的副本会同时不可用。调度器默认会尽量分散副本，但并不保证。',
@@ -68,7 +65,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
   'same-zone': {
     title: ({ en, zh, isOne }) =>
       text(`All replicas of ${en} ${isOne ? 'run' : 'each run'} in one zone`, `${zh}的副本都在同一个可用区`),
-    tag: text('same zone', '同一可用区'),
     why: text(
       'An entire zone can fail, so spreading replicas across the nodes of one zone isn’t enough.',
       '整个可用区都可能发生故障，所以只把副本分散到同一可用区的不同节点还不够。',
@@ -83,7 +79,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
             `The ${isOne ? 'PDB' : 'PDBs'} for ${en} ${isOne ? 'blocks' : 'block'} eviction`,
             `${zh}的 PDB 不允许驱逐 Pod`,
           ),
-    tag: text('PDB', 'PDB'),
     why: text(
       'A drain respects each PodDisruptionBudget (PDB). A PDB allows no disruptions if it requires every replica, or can’t calculate the total because it also selects a Job’s Pod.',
       '排空节点必须遵守 Pod 中断预算（PDB）。如果 PDB 要求所有副本都可用，或者因为选中了 Job 的 Pod 而算不出副本总数，就会一直阻止驱逐。',
@@ -92,7 +87,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
   },
   'no-budget': {
     title: ({ en, zh }) => text(`No PDB protects ${en} during an upgrade`, `${zh}在升级期间没有 PDB 保护`),
-    tag: text('no PDB', '没有 PDB'),
     why: text(
       'Without a PodDisruptionBudget (PDB), a drain evicts Pods even if the replacements from the previous drain aren’t ready yet.',
       '如果没有 Pod 中断预算（PDB），即使上一批替换的 Pod 还未就绪，排空下一个节点时也会继续驱逐。',
@@ -102,7 +96,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
   'placement-rule': {
     title: ({ en, zh }) =>
       text(`Scheduling constraints block a new Pod of ${en}`, `${zh}的调度约束导致新 Pod 无法调度`),
-    tag: text('constraints', '调度约束'),
     why: text(
       'Required affinity, topology spread constraints, node selectors and host ports can all exclude nodes. If no node is left, a new Pod stays Pending, even during a rollout.',
       '硬性亲和性、拓扑分布约束、节点选择器和主机端口都可能排除节点。如果没有候选节点，新 Pod 就一直处于 Pending，滚动更新时也一样。',
@@ -112,7 +105,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
   'no-room': {
     title: ({ en, zh }) =>
       text(`No node has capacity for another Pod of ${en}`, `节点资源不足，${zh}的新 Pod 无法调度`),
-    tag: text('capacity', '资源不足'),
     why: text(
       'Scheduling is based on resource requests, not usage. A replacement Pod, or a rollout’s surge Pod, needs a node with enough unrequested CPU and memory.',
       '调度的依据是资源请求，而不是实际用量。无论是替换 Pod 还是滚动更新，都需要有节点的剩余资源能满足新 Pod 的资源请求。',
@@ -125,7 +117,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
         `The ${isOne ? 'volume' : 'volumes'} of ${en} ${isOne ? 'is' : 'are'} tied to a zone or node`,
         `${zh}的存储卷限定了可用区或节点`,
       ),
-    tag: text('volume', '存储卷'),
     why: text(
       'A cloud disk usually belongs to one zone, and a local volume to one node. A Pod that uses the volume can’t be scheduled elsewhere.',
       '云盘通常属于一个可用区，本地卷属于一个节点，所以使用这个卷的 Pod 无法调度到别处。',
@@ -138,7 +129,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
         `The ${isOne ? 'volume' : 'volumes'} of ${en} ${isOne ? 'is' : 'are'} still in use by another Pod`,
         `${zh}的存储卷仍被其他 Pod 占用`,
       ),
-    tag: text('PV in use', '卷被占用'),
     why: text(
       'A `ReadWriteOnce` volume attaches to one node at a time. A Pod on another node must wait for the old Pod to terminate, which a failed node can’t confirm.',
       '`ReadWriteOnce` 卷同一时间只能挂接到一个节点。其他节点上的 Pod 必须等旧 Pod 终止，而宕机的节点无法确认这一点。',
@@ -148,7 +138,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
   'stateful-pod': {
     title: ({ en, zh }) =>
       text(`A Pod of ${en} on a failed node isn’t replaced`, `节点宕机后，${zh}的 Pod 不会自动替换`),
-    tag: text('StatefulSet', 'StatefulSet'),
     why: text(
       'A StatefulSet runs at most one Pod per identity. It creates no replacement, because the failed node can’t confirm that the old Pod has terminated.',
       'StatefulSet 保证同一身份的 Pod 最多只有一个。因为宕机的节点无法确认旧 Pod 已终止，所以不会创建新 Pod。',
@@ -158,7 +147,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
   'bare-pod': {
     title: ({ en, zh, isOne }) =>
       text(isOne ? `${en} is a bare Pod` : `${en} are bare Pods`, `${zh}是裸 Pod`),
-    tag: text('bare Pod', '裸 Pod'),
     why: text(
       'A bare Pod has no controller, so it isn’t replaced after it’s evicted or deleted.',
       '裸 Pod 没有控制器管理，所以驱逐或删除后不会重建。',
@@ -171,7 +159,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
         `${en} ${isOne ? 'stops' : 'stop'} all old Pods before a new one is ready`,
         `${zh}在新 Pod 就绪前就终止所有旧 Pod`,
       ),
-    tag: text('strategy', '更新策略'),
     why: text(
       'The `Recreate` strategy does this by design. A rolling update does the same if `maxUnavailable` covers every replica.',
       '`Recreate` 策略就是这样设计的。如果 `maxUnavailable` 不小于副本数，滚动更新也会如此。',
@@ -181,7 +168,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
   'no-readiness-probe': {
     title: ({ en, zh, isOne }) =>
       text(`${en} ${isOne ? 'has' : 'have'} no readiness probe`, `${zh}没有就绪探针`),
-    tag: text('no probe', '没有探针'),
     why: text(
       'Without a readiness probe, a Pod is ready as soon as its containers start, so it receives traffic before the application is listening.',
       '如果没有就绪探针，容器一启动 Pod 就算就绪，所以应用还没监听端口就会收到流量。',
@@ -191,7 +177,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
   'no-graceful-stop': {
     title: ({ en, zh, isOne }) =>
       text(`${en} ${isOne ? 'exits' : 'exit'} while still receiving traffic`, `${zh}在流量摘除前就退出了`),
-    tag: text('no preStop', '没有 preStop'),
     why: text(
       'Endpoint removal takes time to reach every node, so requests still arrive after SIGTERM. The rehearsal assumes that your application stops listening immediately.',
       '端点的变更同步到各节点需要时间，所以容器收到 SIGTERM 后仍会有请求到达。演练假定应用会立即停止监听。',
@@ -204,7 +189,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
         `ResourceQuota ${detail?.en} blocks a new Pod of ${en}`,
         `资源配额 ${detail?.en} 不足，${zh}无法创建新 Pod`,
       ),
-    tag: text('quota', '配额'),
     why: text(
       'Terminating Pods still count toward a ResourceQuota. So do a rollout’s surge Pods and the Pods of Helm hooks.',
       '正在终止的 Pod 仍然占用资源配额，滚动更新多创建的 Pod 和 Helm 钩子的 Pod 也一样。',
@@ -219,7 +203,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
         ? text(`The Service for ${en} also selects the Pods of a Job`, `${zh}的 Service 还选中了 Job 的 Pod`)
         : text(`The Service for ${en} selects a label that changes`, `${zh}的 Service 选择器含有会变化的标签`)
     },
-    tag: text('selector', '选择器'),
     why: text(
       'A Service selects every Pod in its namespace with matching labels. Changing a version in its selector removes the old endpoints immediately. A Deployment’s selector is immutable.',
       'Service 会选中同一命名空间内所有标签匹配的 Pod。选择器里的版本号一变，旧 Pod 就立即从端点中摘除。Deployment 的选择器则不可修改。',
@@ -229,7 +212,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
   'unready-endpoints': {
     title: ({ en, zh }) =>
       text(`Pods of ${en} receive traffic while not ready`, `${zh}的 Pod 未就绪也会收到流量`),
-    tag: text('not ready', '未就绪'),
     why: text(
       'With `publishNotReadyAddresses`, a Pod with an IP address counts as a ready endpoint even if it’s starting, terminating or on a failed node.',
       '设置 `publishNotReadyAddresses` 后，有 IP 地址的 Pod 都算就绪的端点，即使 Pod 正在启动、正在终止或所在节点已宕机。',
@@ -242,7 +224,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
         `The unavailable webhook ${detail?.en} blocks ${en}`,
         `Webhook ${detail?.en} 不可用，阻塞了 ${zh}`.trim(),
       ),
-    tag: text('webhook', 'Webhook'),
     why: text(
       'With `failurePolicy: Fail`, matching API requests are rejected while the admission webhook is down. If it also matches its own Pods, they can’t be recreated.',
       '设置了 `failurePolicy: Fail` 的准入 Webhook 不可用时，匹配的 API 请求都会被拒绝。如果规则也匹配 Webhook 自身的 Pod，这些 Pod 就无法重建。',
@@ -255,7 +236,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
         `The \`tolerations\` of ${en} keep a Pod on an unavailable node`,
         `${zh}的 \`tolerations\` 让 Pod 留在不可用的节点上`,
       ),
-    tag: text('toleration', '容忍'),
     why: text(
       'Taints evict Pods from a failed node and keep new Pods off a cordoned one. A Pod that tolerates these taints can stay there, or be scheduled there.',
       'Kubernetes 通过污点驱逐宕机节点上的 Pod，并阻止新 Pod 进入禁止调度的节点。容忍这些污点的 Pod 会留在原节点，或者仍可能调度上去。',
@@ -268,7 +248,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
         `${en} ${isOne ? 'is' : 'are'} killed while still receiving traffic`,
         `${zh}在流量摘除前就被强制终止`,
       ),
-    tag: text('grace period', '宽限期'),
     why: text(
       '`terminationGracePeriodSeconds` covers the entire shutdown, including the `preStop` hook. If it’s 0, the hook is skipped.',
       '`terminationGracePeriodSeconds` 限制整个终止过程的时长，包括 `preStop` 钩子。如果设为 0，钩子不会运行。',
@@ -278,7 +257,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
   'lost-data': {
     title: ({ en, zh }) =>
       text(`${en} may lose data when a Pod is replaced`, `替换 Pod 时，${zh}可能丢失数据`),
-    tag: text('data', '数据'),
     why: text(
       'A container’s writable layer and an `emptyDir` are deleted with the Pod, and a PVC with a new name starts empty. Names in the manifest suggest stored data; ignore this if it’s a cache.',
       '容器的可写层和 `emptyDir` 会随 Pod 删除，改名后的 PVC 也是空的。从清单中的名称推测，这里存有数据；如果只是缓存，可以忽略。',
@@ -288,7 +266,6 @@ export const WORDS: Readonly<Record<Reason, Words>> = {
   other: {
     title: ({ en, zh, isOne }) =>
       text(`${en} ${isOne ? 'fails' : 'fail'} for another reason`, `${zh}因其他原因发生故障`),
-    tag: text('other', '其他'),
     why: text(
       'None of the common causes applies. Watch the replay to see the diagnosis at each moment.',
       '这不属于常见原因。请观看回放，查看各个时刻的诊断。',

@@ -1,4 +1,4 @@
-// The column of one finding: the rule behind it, and its fix. A change is shown only after it has been rehearsed, and has helped.
+// The column beside an open finding: its fix. The patch is shown only after it has been rehearsed and has helped.
 
 import { Fragment, useEffect, useState } from 'react'
 import type { JobView } from '../../../session/protocol/runs.ts'
@@ -11,11 +11,11 @@ import { CallRefused } from '../../../ui/store/host-connection.ts'
 import { notify } from '../../../ui/store/notices.ts'
 import { reasonOf } from '../../../ui/store/reason-of.ts'
 import type { Change, FixResult, RehearsalFinding, RehearsalReport } from '../shared/report.ts'
-import { ColumnHead, ConsequenceLine, LessonLink, MainButton, Progress, useWatch } from './column-parts.tsx'
 import type { Rehearsing } from './navigation.ts'
-import { keepFix, showFinding, tryFix } from './navigation.ts'
+import { keepFix, tryFix } from './navigation.ts'
+import { MainButton, Progress } from './report-parts.tsx'
+import { countDisruptions, countFailures } from './results/rows.ts'
 import { useReportTexts } from './texts.ts'
-import { failuresIn } from './words.ts'
 
 type Helped = Extract<FixResult, { state: 'helped' }>
 type Edit = JobView<'edit-files'>
@@ -41,39 +41,16 @@ interface Props {
   readonly fix: FixResult | undefined
 }
 
-export function FindingColumn({ rehearsing, report, finding, fix }: Props) {
+export function FixColumn({ rehearsing, report, finding, fix }: Props) {
   const texts = useReportTexts()
   const translated = useTranslated()
-  const watch = useWatch()
   const edit = useEdit(rehearsing, fix)
-  const { title, why, luck, consequences, field, noFix } = finding
+  const { field, remedy, noFix } = finding
   const isOver = report.state === 'over'
+  const hint = isOver ? texts.fixHint : texts.fixWaits
   return (
-    <div className="report-column">
-      <ColumnHead
-        kicker={texts.finding(report.findings.indexOf(finding) + 1, report.findings.length)}
-        back={texts.allFindings}
-        onBack={() => showFinding(null)}
-        title={translated(title)}
-      />
-      <ScrollBox as="section" className="report-list is-one" aria-label={texts.findings}>
-        <div className="report-part">
-          <p>
-            <Sentence text={translated(why)} />
-          </p>
-          {fix !== undefined || luck === null ? null : <p>{translated(luck)}</p>}
-          {(fix === undefined ? consequences : []).map((consequence) => (
-            <p key={consequence.text.en}>
-              <ConsequenceLine consequence={consequence} />
-            </p>
-          ))}
-          <div className="report-actions">
-            <Button variant="strong" size="small" onClick={() => watch(consequences[0])}>
-              {texts.watchIt}
-            </Button>
-            <LessonLink finding={finding} />
-          </div>
-        </div>
+    <>
+      <ScrollBox as="section" className="report-column" aria-label={texts.fix}>
         <div className="report-part" aria-live="polite" aria-busy={fix?.state === 'playing'}>
           {fix?.state === 'helped' ? (
             <Fix fix={fix} edit={edit} hasFiles={'files' in rehearsing.origin} />
@@ -82,19 +59,15 @@ export function FindingColumn({ rehearsing, report, finding, fix }: Props) {
               <h2>
                 {fix === undefined ? texts.fix : fix.state === 'playing' ? texts.fixPlays : texts.useless}
               </h2>
-              {fix?.state === 'playing' ? <Progress report={fix.after} label={texts.fixPlays} /> : null}
-              {field === null ? null : (
-                <p>
-                  <Sentence
-                    text={
-                      fix?.state === 'useless'
-                        ? translated(fix.text)
-                        : isOver
-                          ? texts.fixHint
-                          : texts.fixWaits
-                    }
-                  />
-                </p>
+              {remedy === null ? null : (
+                <>
+                  <p className="report-fix">
+                    <Sentence text={translated(remedy)} /> <code>{field}</code>
+                  </p>
+                  <p>
+                    <Sentence text={fix?.state === 'useless' ? translated(fix.text) : hint} />
+                  </p>
+                </>
               )}
             </>
           )}
@@ -109,19 +82,20 @@ export function FindingColumn({ rehearsing, report, finding, fix }: Props) {
         {fix === undefined && field !== null && isOver ? (
           <MainButton onClick={() => tryFix(finding)}>{texts.tryFix}</MainButton>
         ) : null}
+        {fix?.state === 'playing' ? <Progress report={fix.after} label={texts.fixPlays} /> : null}
         {fix?.state === 'playing' ? (
           <Button variant="muted" size="large" onClick={() => rehearsing.run.cancel()}>
             {texts.cancel}
           </Button>
         ) : null}
         {fix?.state === 'helped' ? (
-          <p>{texts.inAll(failuresIn(fix.after), fix.after.rehearsals.length, failuresIn(report))}</p>
+          <p>{texts.inAll(countFailures(fix.after), countDisruptions(fix.after), countFailures(report))}</p>
         ) : null}
         {edit == null || edit.edited.length === 0 ? null : (
           <MainButton onClick={() => void keepFix(edit.files, edit.edited)}>{texts.keep}</MainButton>
         )}
       </div>
-    </div>
+    </>
   )
 }
 

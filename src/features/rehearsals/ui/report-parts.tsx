@@ -1,45 +1,51 @@
-// What the list of findings and the column of one finding share.
+// The parts that the overview and the page of one finding share.
 
 import './column.css'
 import type { ReactNode } from 'react'
 import { useEffect, useRef } from 'react'
 import { Button, ButtonLink } from '../../../ui/design/controls/button.tsx'
+import { ScrollBox } from '../../../ui/design/scroll-box.tsx'
 import { Sentence, withoutMarks } from '../../../ui/design/sentence.tsx'
 import { useTranslated } from '../../../ui/i18n/use-texts.ts'
 import { useLessonAddress } from '../../../ui/store/use-lesson-address.ts'
 import type { Consequence, RehearsalFinding, RehearsalReport } from '../shared/report.ts'
-import { useReport, watch } from './navigation.ts'
+import { watch } from './navigation.ts'
 import { useReportTexts } from './texts.ts'
 
-interface ColumnHeadProps {
+interface ReportBodyProps {
   readonly kicker: string
   readonly back: string
   onBack(): void
-  readonly title: string
-  /** True while the title keeps changing. A screen reader then waits for its end. */
+  readonly title: ReactNode
+  /** Follows the title in large text. */
+  readonly lead?: ReactNode
+  /** True while the title keeps changing, so that a screen reader waits for the final one. */
   readonly isBusy?: boolean
   readonly children?: ReactNode
 }
 
-/** The button that led here is gone, so the title takes the focus. */
-export function ColumnHead({ kicker, back, onBack, title, isBusy = false, children }: ColumnHeadProps) {
+/** The title takes the focus, because the button that opened this page no longer exists. */
+export function ReportBody({ kicker, back, onBack, title, lead, isBusy = false, children }: ReportBodyProps) {
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => heading.current?.focus(), [])
   return (
-    <div className="report-head">
-      <p className="report-kicker">
-        {kicker}
-        <Button variant="link" onClick={onBack}>
-          {back}
-        </Button>
-      </p>
-      <div aria-live="polite" aria-busy={isBusy}>
-        <h1 ref={heading} tabIndex={-1}>
-          <Sentence text={title} />
-        </h1>
+    <ScrollBox as="section" className="report-body" aria-label={kicker}>
+      <div className="report-head">
+        <p className="report-kicker">
+          {kicker}
+          <Button variant="link" onClick={onBack}>
+            {back}
+          </Button>
+        </p>
+        <div aria-live="polite" aria-busy={isBusy}>
+          <h1 ref={heading} tabIndex={-1}>
+            {title}
+          </h1>
+        </div>
+        {lead}
       </div>
       {children}
-    </div>
+    </ScrollBox>
   )
 }
 
@@ -54,12 +60,8 @@ export function Progress({
   return <progress className="report-progress" aria-label={label} {...done} />
 }
 
-/** It names its try if the picture shows another one. */
 export function ConsequenceLine({ consequence }: { readonly consequence: Consequence }) {
-  const texts = useReportTexts()
   const translated = useTranslated()
-  const { seed } = consequence.rehearsal
-  const isShown = useReport((state) => (state.seed ?? state.rehearsing?.run.report.planned[0]?.seed) === seed)
   const [text, stress] = [translated(consequence.text), translated(consequence.stress)]
   const at = text.lastIndexOf(stress)
   if (at < 0) return <Sentence text={text} />
@@ -70,7 +72,6 @@ export function ConsequenceLine({ consequence }: { readonly consequence: Consequ
         <Sentence text={stress} />
       </strong>
       <Sentence text={text.slice(at + stress.length)} />
-      {isShown ? null : <span className="report-try"> {texts.inTry(seed)}</span>}
     </>
   )
 }

@@ -1,0 +1,129 @@
+// Compares the results for one finding before and after its fix: the disruptions, Pod placement, and the worst case over time.
+
+import type {
+  RehearsalFinding,
+  RehearsalReport,
+  RehearsalResult,
+  ServiceResult,
+} from '../../shared/report.ts'
+import { severityOf } from '../../shared/terms.ts'
+import type { Component, Row } from './rows.ts'
+import { buildRows, compareRows, isCausedBy, isSevere } from './rows.ts'
+
+export interface ComparedRow {
+  readonly before: Row
+  /** Undefined until a fix is rehearsed. */
+  readonly after: Row | undefined
+}
+
+/** The disruptions in which the finding occurs, and those in which `components` still fail after the fix. */
+export function compareDisruptions(
+  finding: RehearsalFinding,
+  components: readonly Component[],
+  report: RehearsalReport,
+  fixed: RehearsalReport | undefined,
+): readonly ComparedRow[] {
+  const rowsAfter = fixed === undefined ? [] : buildRows(fixed, components)
+  const hasFinding = (row: Row | undefined): boolean =>
+    row?.runs.some((run) => isCausedBy(run, finding)) === true
+  return buildRows(
+    report,
+    components,
+    (a, b) => Number(isCausedBy(b, finding)) - Number(isCausedBy(a, finding)),
+  )
+    .toSorted(compareRows)
+    .map((before) => ({ before, after: rowsAfter.find(({ key }) => key === before.key) }))
+    .filter(
+      ({ before, after }) =>
+        hasFinding(before) || hasFinding(after) || after?.impacts.some(({ effect }) => isSevere(effect)),
+    )
+}
+
+export interface Placement {
+  readonly seed: number
+  readonly nodes: readonly { readonly name: string; readonly pods: number }[]
+  /** True if all Pods share one node, or one zone if the finding is about zones. */
+  readonly isColocated: boolean
+}
+
+export function listPlacements(
+  { placements, nodes }: RehearsalReport,
+  subject: string,
+  isByZone: boolean,
+): readonly Placement[] {
+  return placements.map(({ seed, pods }) => {
+    const podNodes = pods[subject] ?? []
+    const domains = nodes
+      .filter(({ name }) => podNodes.includes(name))
+      .map(({ name, zone }) => (isByZone ? zone : name))
+    return {
+      seed,
+      nodes: nodes.map(({ name }) => ({ name, pods: podNodes.filter((node) => node === name).length })),
+      isColocated: new Set(domains).size === 1,
+    }
+  })
+}
+
+export interface Case {
+  readonly rehearsal: RehearsalResult
+  /** Null if no Service is affected. */
+  readonly service: ServiceResult | null
+}
+
+const caseOf = (rehearsal: RehearsalResult, id: string | null): Case => ({
+  rehearsal,
+  service: rehearsal.services.find(({ service }) => service === id) ?? null,
+})
+
+/** @param preferred wins a tie */
+function findWorst(
+  cases: readonly Case[],
+  subjects: readonly string[],
+  preferred: RehearsalResult,
+): Case | null {
+  const weightsOf = ({ rehearsal, service }: Case): readonly number[] => [
+    Number(service?.recovered === false || rehearsal.blocked.some((subject) => subjects.includes(subject))),
+    service?.downSeconds ?? severityOf(rehearsal.outcome),
+    service?.spans.reduce((sum, { from, to, share }) => sum + (to - from) * share, 0) ?? 0,
+    Number(rehearsal.target === preferred.target && rehearsal.seed === preferred.seed),
+  ]
+  const worstFirst = (a: Case, b: Case): number => {
+    const weights = weightsOf(a)
+    const differences = weightsOf(b).map((weight, index) => weight - (weights[index] ?? 0))
+    return differences.find((difference) => difference !== 0) ?? 0
+  }
+  return cases.toSorted(worstFirst)[0] ?? null
+}
+
+/** The finding's example, unless that is about a workload that the fix doesn't change. `components` are those of its subjects. */
+export function findWorstBefore(
+  { rehearsals }: RehearsalReport,
+  { cause, subjects, consequences }: RehearsalFinding,
+  components: readonly Component[],
+): Case {
+  const [{ rehearsal, service }] = consequences
+  const example = caseOf(rehearsal, service)
+  if (service === null || components.some(({ services }) => services.includes(service))) return example
+  const cases = components.flatMap((component) =>
+    rehearsals
+      .filter(({ blames }) =>
+        blames.some((blame) => blame.cause === cause && component.subjects.includes(blame.subject)),
+      )
+      .map((run) => caseOf(run, component.services[0] ?? null)),
+  )
+  return findWorst(cases, subjects, rehearsal) ?? example
+}
+
+/** A fix can move Pods to other nodes, so this considers every run of the same kind of disruption. */
+export function findWorstAfter(
+  { rehearsals }: RehearsalReport,
+  { rehearsal, service }: Case,
+  subjects: readonly string[],
+): Case | null {
+  const cases = rehearsals
+    .filter(
+      ({ kind, target }) => kind === rehearsal.kind && (kind !== 'rollout' || target === rehearsal.target),
+    )
+    .map((run) => caseOf(run, service?.service ?? null))
+  return findWorst(cases, subjects, rehearsal)
+}

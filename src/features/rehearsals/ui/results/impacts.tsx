@@ -1,0 +1,133 @@
+// The cells of the report's tables: what a disruption did to the application, in words. Each impact is a button that replays it.
+
+import { groupBy } from '../../../../session/shared/group-by.ts'
+import { Button } from '../../../../ui/design/controls/button.tsx'
+import { KindIcon } from '../../../../ui/marks/kind-icon.tsx'
+import type { RehearsalReport } from '../../shared/report.ts'
+import { watch } from '../navigation.ts'
+import { describeDisruption, useDuration, useReportTexts } from '../texts.ts'
+import { buildSparkline } from './request-bars.ts'
+import { RequestChart } from './request-chart.tsx'
+import type { Availability, Component, Effect, Impact, Row } from './rows.ts'
+import { findAvailability, isSevere } from './rows.ts'
+
+/** The icons of the effects that have no chart, because they aren't measured in requests. */
+const EFFECT_ICONS: Partial<Record<Effect, string>> = {
+  blocked: 'Node',
+  dataLost: 'PersistentVolume',
+  pending: 'Pod',
+}
+
+/** Describes impacts of one effect, the worst first. */
+function useImpactText(): (impacts: readonly Impact[], row: Row) => string {
+  const { effects, upTo, neverCompletes } = useReportTexts()
+  const duration = useDuration()
+  return (impacts, { kind }) => {
+    const { effect = 'errors', seconds = 0 } = impacts[0] ?? {}
+    if (effect === 'blocked')
+      return neverCompletes[kind === 'drain' || kind === 'upgrade' ? 'drain' : 'rollout']
+    if (effect !== 'down' && effect !== 'errors') return effects[effect]
+    if (effect === 'errors' && seconds < 1) return effects.briefErrors
+    const isUniform = impacts.every((impact) => duration(impact.seconds) === duration(seconds))
+    return effects[effect](isUniform ? duration(seconds) : upTo(duration(seconds)))
+  }
+}
+
+function ImpactFigure({ impact: { effect, service }, row }: { readonly impact: Impact; readonly row: Row }) {
+  const isRollout = effect === 'blocked' && (row.kind === 'rollout' || row.kind === 'release')
+  return (
+    <span className="rehearsal-figure">
+      {service === null ? (
+        <KindIcon kind={isRollout ? 'Deployment' : (EFFECT_ICONS[effect] ?? 'Pod')} />
+      ) : (
+        <RequestChart shares={buildSparkline(service)} />
+      )}
+    </span>
+  )
+}
+
+interface ReplayButtonProps {
+  readonly impact: Impact
+  readonly row: Row
+  /** True if the button shows the component's name, and false if it shows the effect. */
+  readonly showsName: boolean
+}
+
+function ReplayButton({ impact, row, showsName }: ReplayButtonProps) {
+  const texts = useReportTexts()
+  const effect = useImpactText()([impact], row)
+  const label = texts.cell(impact.component.name, describeDisruption(row, texts), effect)
+  return (
+    <Button
+      variant="plain"
+      className={showsName ? 'rehearsal-name' : 'rehearsal-effect'}
+      data-stage-item=""
+      tabIndex={-1}
+      aria-label={label}
+      title={texts.replay(label)}
+      onClick={() => void watch(impact.moment, label)}
+    >
+      {showsName ? impact.component.name : effect}
+    </Button>
+  )
+}
+
+function Unaffected({
+  availability,
+  children,
+}: {
+  readonly availability: Availability
+  readonly children: string
+}) {
+  return (
+    <div className="rehearsal-impact" data-availability={availability}>
+      <span className="rehearsal-figure" />
+      <span>{children}</span>
+    </div>
+  )
+}
+
+interface Props {
+  readonly report: RehearsalReport
+  readonly row: Row
+  readonly components: readonly Component[]
+}
+
+/** The impacts on `components`, one line per effect. If there are several components, each line names the affected ones. */
+export function Impacts({ report, row, components }: Props) {
+  const texts = useReportTexts()
+  const describe = useImpactText()
+  const { worstRun } = row
+  if (worstRun === null) return <Unaffected availability="unmeasured">{texts.statuses.open}</Unaffected>
+  const impacts = row.impacts.filter(({ component }) => components.includes(component))
+  const showsNames = components.length > 1
+  if (impacts.length === 0) {
+    const groups = groupBy(components, (component) => findAvailability(report, component, worstRun))
+    // Workloads without a Service are mentioned only if nothing else was measured.
+    if (groups.size > 1) groups.delete('unmeasured')
+    const [first = 'unmeasured'] = groups.keys()
+    const counts = [...groups].map(([availability, { length }]) =>
+      texts.countOf(length, texts.availability[availability]),
+    )
+    return (
+      <Unaffected availability={groups.has('available') ? 'available' : first}>
+        {groups.size > 1
+          ? counts.join(' · ')
+          : showsNames && first === 'available'
+            ? texts.allAvailable
+            : texts.availability[first]}
+      </Unaffected>
+    )
+  }
+  return [...groupBy(impacts, ({ effect }) => effect)].map(([effect, group]) => (
+    <div key={effect} className="rehearsal-impact" data-severe={isSevere(effect)}>
+      {group[0] === undefined ? null : <ImpactFigure impact={group[0]} row={row} />}
+      <span>
+        {showsNames ? <span className="rehearsal-effect">{describe(group, row)}</span> : null}
+        {group.map((impact) => (
+          <ReplayButton key={impact.component.key} impact={impact} row={row} showsName={showsNames} />
+        ))}
+      </span>
+    </div>
+  ))
+}

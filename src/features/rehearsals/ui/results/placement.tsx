@@ -1,0 +1,68 @@
+// The nodes on which the Pods of a finding's worst workload are scheduled in each run, before and after its fix.
+
+import './details.css'
+import { shortName } from '../../../../session/shared/names.ts'
+import { KindIcon } from '../../../../ui/marks/kind-icon.tsx'
+import type { RehearsalFinding, RehearsalReport } from '../../shared/report.ts'
+import { useReportTexts } from '../texts.ts'
+import type { Placement } from './comparison.ts'
+import { listPlacements } from './comparison.ts'
+
+interface Props {
+  readonly finding: RehearsalFinding
+  readonly report: RehearsalReport
+  /** The same rehearsals with the finding's fix. */
+  readonly fixed: RehearsalReport | undefined
+}
+
+export function PodPlacement({ finding: { cause, subjects }, report, fixed }: Props) {
+  const texts = useReportTexts()
+  const [subject = ''] = subjects
+  const isAboutSpread = cause === 'same-node' || cause === 'same-zone'
+  const placementsIn = (source: RehearsalReport) => listPlacements(source, subject, cause === 'same-zone')
+  const before = placementsIn(report)
+  if (before.every(({ nodes }) => nodes.every(({ pods }) => pods === 0))) return null
+  const sides =
+    fixed === undefined
+      ? [{ label: '', placements: before }]
+      : [
+          { label: texts.before, placements: before },
+          { label: texts.after, placements: placementsIn(fixed) },
+        ]
+  const summarize = (placements: readonly Placement[]) => {
+    if (placements.length < before.length) return null
+    const colocated = placements.filter(({ isColocated }) => isColocated).length
+    const nodeCounts = placements.map(({ nodes }) => nodes.filter(({ pods }) => pods > 0).length)
+    if (!isAboutSpread) return <b>{texts.onNodes(Math.min(...nodeCounts), Math.max(...nodeCounts))}</b>
+    return <b data-tone={colocated > 0 ? 'bad' : 'good'}>{texts.colocated(colocated, placements.length)}</b>
+  }
+  return (
+    <section className="rehearsal-detail">
+      <h2>{texts.placement(shortName(subject))}</h2>
+      {sides.map(({ label, placements }) => (
+        <div key={label} className="rehearsal-side">
+          <p>
+            {label === '' ? null : <small>{label}</small>} {summarize(placements)}
+          </p>
+          <ul className="rehearsal-placements">
+            {placements.map(({ seed, nodes, isColocated }) => (
+              <li key={seed} data-colocated={isAboutSpread && isColocated}>
+                {before.length > 1 ? <small>{texts.run(seed)}</small> : null}
+                {nodes.map(({ name, pods }) =>
+                  pods === 0 ? null : (
+                    <span key={name} className="rehearsal-node">
+                      <KindIcon kind="Node" /> {name}
+                      <span role="img" aria-label={texts.replicas(pods)}>
+                        <KindIcon kind="Pod" /> {pods}
+                      </span>
+                    </span>
+                  ),
+                )}
+              </li>
+            ))}
+          </ul>
+        </div>
+      ))}
+    </section>
+  )
+}

@@ -1,0 +1,45 @@
+// Divides a Service's results into the bars of a chart. Each bar is the share of requests that failed in its interval, from 0 to 1.
+
+import type { ServiceResult } from '../../shared/report.ts'
+
+/** In seconds since the disruption. */
+export interface Axis {
+  readonly from: number
+  readonly to: number
+  readonly ticks: readonly number[]
+}
+
+const TICK_SECONDS = [5, 10, 15, 30, 60, 120, 300, 600, 1_800, 3_600]
+const MAX_TICKS = 6
+const TIMELINE_BARS = 75
+/** Seconds since the first failure. The intervals grow, so that 15 s and 6 min both fit a small chart and look different. */
+const SPARKLINE_EDGES = [-2, -1, 0, 5, 10, 20, 30, 45, 60, 120, 240, 480, 960]
+
+/** Starts shortly before the disruption, and ends shortly after the last failure. */
+export function buildAxis(services: readonly ServiceResult[]): Axis {
+  const to = 1.15 * Math.max(20, ...services.flatMap(({ spans }) => spans.map((span) => span.to)))
+  const step = TICK_SECONDS.find((seconds) => to / seconds <= MAX_TICKS) ?? to
+  const ticks = Array.from({ length: Math.ceil((0.94 * to) / step) }, (_, index) => index * step)
+  return { from: -to / 24, to, ticks }
+}
+
+function findFailedShares({ spans, recovered }: ServiceResult, edges: readonly number[]): readonly number[] {
+  const endless = recovered ? undefined : spans.findLast(({ state }) => state === 'down')
+  return edges.slice(1).map((end, index) => {
+    const start = edges[index] ?? end
+    const overlapping = spans.filter((span) => span.from < end && (span === endless || span.to >= start))
+    return Math.max(0, ...overlapping.map(({ state, share }) => (state === 'down' ? 1 : share)))
+  })
+}
+
+export const buildTimeline = (service: ServiceResult, { from, to }: Axis): readonly number[] =>
+  findFailedShares(
+    service,
+    Array.from({ length: TIMELINE_BARS + 1 }, (_, index) => from + (index * (to - from)) / TIMELINE_BARS),
+  )
+
+export const buildSparkline = (service: ServiceResult): readonly number[] =>
+  findFailedShares(
+    service,
+    SPARKLINE_EDGES.map((seconds) => seconds + (service.spans[0]?.from ?? 0)),
+  )

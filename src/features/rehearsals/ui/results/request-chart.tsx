@@ -1,0 +1,24 @@
+// A bar chart of requests over time: successful ones above the baseline, failed ones below it. The text beside it says the same.
+
+const BAR_PITCH = 6
+const BAR_HEIGHT = 10
+/** A few failed requests would otherwise be invisible. */
+const MIN_FAILED_SHARE = 0.25
+
+/** @param shares the share of failed requests in each bar */
+export function RequestChart({ shares }: { readonly shares: readonly number[] }) {
+  const heights = shares.map((share) => BAR_HEIGHT * (share > 0 ? Math.max(MIN_FAILED_SHARE, share) : 0))
+  const bar = (index: number, y: number, height: number): string =>
+    `M${index * BAR_PITCH} ${y}h${BAR_PITCH - 1}v${height}h${1 - BAR_PITCH}z`
+  return (
+    <svg
+      className="rehearsal-chart"
+      viewBox={`0 ${-BAR_HEIGHT} ${shares.length * BAR_PITCH} ${2 * BAR_HEIGHT + 1}`}
+      preserveAspectRatio="none"
+      aria-hidden="true"
+    >
+      <path d={heights.map((failed, index) => bar(index, 0, failed - BAR_HEIGHT)).join('')} />
+      <path data-failed="" d={heights.map((failed, index) => bar(index, 1, failed)).join('')} />
+    </svg>
+  )
+}

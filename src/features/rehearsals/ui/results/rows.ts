@@ -1,0 +1,215 @@
+// The report's table as data: one row per disruption, with the impact of its worst run on each part of the application.
+
+import type { ApplicationWorkload } from '../../../../session/protocol/views.ts'
+import { groupBy } from '../../../../session/shared/group-by.ts'
+import type {
+  Moment,
+  Rehearsal,
+  RehearsalFinding,
+  RehearsalReport,
+  RehearsalResult,
+  ServiceResult,
+} from '../../shared/report.ts'
+import { hasFailed, severityOf } from '../../shared/terms.ts'
+
+/** A Service with the workloads that it selects, or a workload without a Service. */
+export interface Component {
+  readonly key: string
+  /** Includes the namespace if another component has the same name. */
+  readonly name: string
+  /** The kind of its first workload, or `Service` if it has none. */
+  readonly kind: string
+  readonly replicas: number | null
+  /** The ids of all Services that select its workloads. */
+  readonly services: readonly string[]
+  readonly subjects: readonly string[]
+}
+
+/** From worst to mildest. */
+const EFFECTS = ['staysDown', 'blocked', 'down', 'indirect', 'dataLost', 'pending', 'errors'] as const
+export type Effect = (typeof EFFECTS)[number]
+
+export const isSevere = (effect: Effect): boolean => effect !== 'pending' && effect !== 'errors'
+
+export interface Impact {
+  readonly component: Component
+  readonly effect: Effect
+  /** How long the Service was down, or else how long it returned errors. 0 if `service` is null. */
+  readonly seconds: number
+  /** Null if the effect is on a workload instead of its Service. */
+  readonly service: ServiceResult | null
+  readonly moment: Moment
+}
+
+/**
+ * What is known about a component that had no impact. `unmeasured`: it has no Service that responded before the disruption.
+ * `unreached`: an upgrade was blocked before it reached one of the component's nodes.
+ */
+export type Availability = 'available' | 'unmeasured' | 'unknown' | 'unreached'
+
+export interface Row extends Pick<Rehearsal, 'kind' | 'target'> {
+  readonly key: string
+  /** `degraded`: no outage, but a finding. `open`: no run has failed, and some haven't finished yet. */
+  readonly status: 'failed' | 'degraded' | 'unknown' | 'passed' | 'open'
+  /** The finished runs, one per seed. */
+  readonly runs: readonly RehearsalResult[]
+  readonly worstRun: RehearsalResult | null
+  /** Those of `worstRun`, the worst first. */
+  readonly impacts: readonly Impact[]
+}
+
+export function listComponents({ application, workloads }: RehearsalReport): readonly Component[] {
+  if (application === null) return []
+  const subjects = new Map(workloads.map(({ key, subject }) => [key, subject]))
+  const services = new Map(application.services.map((service) => [service.id, service]))
+  const groups = groupBy(
+    application.workloads,
+    (workload) => services.get(workload.services[0] ?? '') ?? workload,
+  )
+  const selecting = new Set(application.workloads.flatMap((workload) => workload.services))
+  for (const service of application.services) if (!selecting.has(service.id)) groups.set(service, [])
+  const names = groupBy([...groups.keys()], ({ name }) => name)
+  return [...groups].map(([head, members]) => ({
+    key: head.key,
+    name: names.get(head.name)?.length === 1 ? head.name : `${head.namespace}/${head.name}`,
+    kind: members[0]?.kind ?? head.kind,
+    replicas: countReplicas(members),
+    services: [
+      ...new Set([...('id' in head ? [head.id] : []), ...members.flatMap((member) => member.services)]),
+    ],
+    subjects: members.flatMap(({ key }) => subjects.get(key) ?? []),
+  }))
+}
+
+function countReplicas(workloads: readonly ApplicationWorkload[]): number | null {
+  const counts = workloads.flatMap(({ progress }) =>
+    progress === null || progress.ends ? [] : progress.wanted,
+  )
+  return counts.length === 0 ? null : counts.reduce((sum, count) => sum + count)
+}
+
+function findServiceEffect({
+  failed,
+  downSeconds,
+  recovered,
+  isIndirect,
+  spans,
+}: ServiceResult): Effect | null {
+  if (failed === 0 && downSeconds === 0 && spans.length === 0) return null
+  if (isIndirect) return 'indirect'
+  if (downSeconds === 0) return 'errors'
+  return recovered ? 'down' : 'staysDown'
+}
+
+const compareImpacts = (a: Impact, b: Impact): number =>
+  EFFECTS.indexOf(a.effect) - EFFECTS.indexOf(b.effect) || b.seconds - a.seconds
+
+/** At most one impact per effect, the worst first. */
+export function findImpacts(component: Component, run: RehearsalResult): readonly Impact[] {
+  const onServices = run.services.flatMap((service): readonly Impact[] => {
+    const effect = component.services.includes(service.service) ? findServiceEffect(service) : null
+    if (effect === null) return []
+    const seconds = service.downSeconds || service.spans.reduce((sum, { from, to }) => sum + to - from, 0)
+    return [{ component, effect, seconds, service, moment: service.moment }]
+  })
+  const affectedSubjects = [
+    ['blocked', run.blocked],
+    ['pending', run.pending.map(({ subject }) => subject)],
+    ['dataLost', run.blames.flatMap(({ cause, subject }) => (cause === 'lost-data' ? subject : []))],
+  ] as const
+  const onWorkloads = affectedSubjects
+    .filter(([, subjects]) => subjects.some((subject) => component.subjects.includes(subject)))
+    .map(([effect]): Impact => ({ component, effect, seconds: 0, service: null, moment: run.moment }))
+  return [...onServices, ...onWorkloads]
+    .sort(compareImpacts)
+    .filter(({ effect }, index, impacts) => effect !== impacts[index - 1]?.effect)
+}
+
+export function findAvailability(
+  report: RehearsalReport,
+  component: Component,
+  run: RehearsalResult,
+): Availability {
+  const { services, subjects } = component
+  const { pods = {} } = report.placements.find(({ seed }) => seed === run.seed) ?? {}
+  if (subjects.some((subject) => pods[subject]?.some((node) => run.unreached.includes(node))))
+    return 'unreached'
+  const isUnknown =
+    report.unknown.some(
+      ({ subject }) => subjects.includes(subject) || subject === `Service/${services[0]}`,
+    ) || report.workloads.some(({ subject, ready }) => !ready && subjects.includes(subject))
+  if (isUnknown || !run.finished) return 'unknown'
+  return run.services.some(({ service }) => services.includes(service)) ? 'available' : 'unmeasured'
+}
+
+export const isCausedBy = ({ blames }: RehearsalResult, { cause, subjects }: RehearsalFinding): boolean =>
+  blames.some((blame) => blame.cause === cause && subjects.includes(blame.subject))
+
+/** Sorts by the worst impact, and then by the number of impacts. */
+function compareImpactLists(a: readonly Impact[], b: readonly Impact[]): number {
+  return (a[0] && b[0] ? compareImpacts(a[0], b[0]) : 0) || b.length - a.length
+}
+
+function findStatus(runs: readonly RehearsalResult[], plannedRuns: number): Row['status'] {
+  if (runs.some(hasFailed)) return 'failed'
+  if (runs.length < plannedRuns) return 'open'
+  if (runs.some(({ finished }) => !finished)) return 'unknown'
+  return runs.some(({ blames }) => blames.length > 0) ? 'degraded' : 'passed'
+}
+
+const keyOf = ({ kind, target }: Rehearsal): string => `${kind} ${target}`
+
+type CompareRuns = (a: RehearsalResult, b: RehearsalResult) => number
+
+/**
+ * One row per disruption, in the planned order, with the impacts on `components`.
+ * @param compareRuns takes precedence over the impacts when the worst run is chosen
+ */
+export function buildRows(
+  report: RehearsalReport,
+  components: readonly Component[],
+  compareRuns: CompareRuns = () => 0,
+): readonly Row[] {
+  const finished = groupBy(report.rehearsals, keyOf)
+  return [...groupBy(report.planned, keyOf)].flatMap(([key, planned]) => {
+    const runs = finished.get(key) ?? []
+    const [worst] = runs
+      .map((run) => ({
+        run,
+        impacts: components.flatMap((component) => findImpacts(component, run)).sort(compareImpacts),
+      }))
+      .sort((a, b) => compareRuns(a.run, b.run) || compareImpactLists(a.impacts, b.impacts))
+    const status = findStatus(runs, planned.length)
+    const result = { key, status, runs, worstRun: worst?.run ?? null, impacts: worst?.impacts ?? [] }
+    return planned.slice(0, 1).map(({ kind, target }) => ({ kind, target, ...result }))
+  })
+}
+
+const STATUS_ORDER: readonly Row['status'][] = ['failed', 'degraded', 'unknown', 'passed', 'open']
+
+export const compareRows = (a: Row, b: Row): number =>
+  STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf(b.status) || compareImpactLists(a.impacts, b.impacts)
+
+export const isRunning = ({ state }: RehearsalReport): boolean => state === 'preparing' || state === 'playing'
+
+/** The rows for the whole application. Failures move to the top once the rehearsals have ended, so that rows don't jump meanwhile. */
+export function buildOverview(report: RehearsalReport, components: readonly Component[]): readonly Row[] {
+  // Among runs with the same outcome, a row shows the one that the findings quote, so that their numbers agree.
+  const quoted = report.findings.flatMap(({ consequences }) => consequences.map(({ rehearsal }) => rehearsal))
+  const rank = (run: RehearsalResult): number => (quoted.includes(run) ? quoted.indexOf(run) : quoted.length)
+  const rows = buildRows(
+    report,
+    components,
+    (a, b) => severityOf(b.outcome) - severityOf(a.outcome) || rank(a) - rank(b),
+  )
+  return isRunning(report) ? rows : rows.toSorted(compareRows)
+}
+
+/** The number of disruptions with at least one failed run. */
+export const countFailures = ({ rehearsals }: RehearsalReport): number =>
+  new Set(rehearsals.filter(hasFailed).map(keyOf)).size
+
+export const countDisruptions = ({ planned }: RehearsalReport): number => new Set(planned.map(keyOf)).size
+
+export const countSeeds = ({ planned }: RehearsalReport): number =>
+  new Set(planned.map(({ seed }) => seed)).size
