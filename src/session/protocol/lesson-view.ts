@@ -58,6 +58,8 @@ export interface LessonStepText {
   readonly view: 'architecture' | 'application' | 'packet'
   /** What the Application view shows in this step. Null: the whole grid. */
   readonly closeUp: CloseUp | null
+  /** The shapes that the title names, each as `kind` or `kind/name`. Absent: the lesson names none. */
+  readonly subject?: readonly string[]
 }
 
 /** One hop of a step's motion: messages that travel together, or something that a component does by itself. */

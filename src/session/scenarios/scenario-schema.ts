@@ -84,6 +84,13 @@ const milestone = z.strictObject({
         'What to look at: processes, nodes, `etcd`, `control-plane`, `nodes`, `pods/NAMESPACE/NAME`; `etcd-log`: in the Architecture view, the log of each member of etcd; `application` (or `owners`): the grid of Services and nodes, for the whole lesson if its own `look` says so; `replicasets`: the grid, with a band for each ReplicaSet; `probes`: the grid, with the probes of its Pods. In `view: row`, the control plane opens for `records`: the API status of each node; `quota`: how a ResourceQuota refuses a Pod; or `permissions`: how a request is authorized. `contents`, `programs`, `rules` and `usage` are older spellings of the views `files`, `programs`, `lists` and `gauges`. Default: the components involved.',
       ),
     ),
+  subject: z
+    .optional(list(name))
+    .check(
+      z.describe(
+        'What the title names, which the diagram outlines. Each entry is a kind of shape, such as `service`, or a kind and a name, such as `node/node-1`. Default: the Pods that the step has started.',
+      ),
+    ),
   view: z
     .optional(view)
     .check(z.describe('The view that shows it. Default: the view of the milestone before it.')),

@@ -118,6 +118,7 @@ export function lessonStepText(
     known: last?.known ?? false,
     view: isCloseUp(step.view) ? 'application' : step.view,
     closeUp: closeUpOf(scenario, step),
+    ...(last?.subject !== undefined && { subject: last.subject }),
   }
 }
 

@@ -80,6 +80,7 @@ chapters:
 
             metrics-server 通常每 15 秒采集一次，不保存历史数据，`kubectl top` 也依赖它。很多集群默认没有安装这个插件，比如 kubeadm 搭建的集群。这个模拟集群内置了 Metrics API，所以看不到 metrics-server 的 Pod。
         look: [kubectl, nodes]
+        subject: [cpu]
         hops:
           - { type: request, from: kubectl, path: '/stats.summary/' }
           - { type: response, to: kubectl, path: '/stats.summary/' }
@@ -118,6 +119,7 @@ chapters:
 
             增减 Pod 叫水平伸缩；调整每个 Pod 的资源叫垂直伸缩，由插件 VPA（VerticalPodAutoscaler）负责。HPA 也能按内存伸缩；安装指标适配器后，还能按队列长度等指标伸缩。有多个指标时，HPA 会分别计算副本数，取最大值。
         look: [kubectl, nodes]
+        subject: [hpa]
         hops:
           - { type: request, from: kubectl, method: POST, resource: horizontalpodautoscalers }
         proof: { kind: object, key: horizontalpodautoscalers/default/shop, fields: [spec.minReplicas, spec.maxReplicas] }
@@ -136,6 +138,7 @@ chapters:
 
             这个控制器运行在 kube-controller-manager 里。对于这个 HPA，控制器只看 Pod 最近的 CPU 用量，不考虑流量和时段。
         look: [kube-controller-manager-1, nodes]
+        subject: [hpa]
         hops:
           - { type: request, fromKind: kube-controller-manager, path: '/stats.summary/' }
           - { type: reconcile, step: look, did: compute-replicas }
@@ -195,6 +198,7 @@ chapters:
 
             利用率可以超过 100%，因为分母是资源请求，不是资源限制，也不是节点的容量。每次扩容的幅度也有上限：默认最多翻一倍，只有副本很少时才可以超过这个幅度。
         look: [kube-controller-manager-1, nodes]
+        subject: [hpa]
         hops:
           - { type: request, fromKind: kube-controller-manager, path: '/stats.summary/' }
           - { type: reconcile, step: start, did: scale-to-load }
@@ -214,6 +218,7 @@ chapters:
 
             使用 HPA 时，资源清单里从一开始就不要写 `replicas`，否则每次 `kubectl apply` 都会把副本数改回去；事后再删这个字段，副本数可能先降到 1。HPA 也会覆盖手动设置的副本数，除非你缩容到 0。
         look: [kube-controller-manager-1, nodes]
+        subject: [workload, pod/new]
         hops:
           - { type: request, fromKind: kube-controller-manager, method: PUT, subresource: scale }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -234,6 +239,7 @@ chapters:
 
             这个范围叫容差（tolerance）。HPA 对新 Pod 也很谨慎：判断是否扩容时，如果 Pod 还没就绪或还没有指标，其用量就按 0 计算。
         look: [kube-controller-manager-1, nodes]
+        subject: [hpa]
         hops:
           - { type: reconcile, step: look, did: compute-replicas, pods: '4', guessed: '0', use: '/^(4[5-9]|5[0-5])$/' }
         proof: { kind: none }
@@ -266,6 +272,7 @@ chapters:
 
             所以目标值要留出余量。如果事先知道有高峰，就提前调大 `minReplicas`。
         look: [kube-controller-manager-1, nodes]
+        subject: [hpa]
         hops:
           - { type: request, fromKind: kube-controller-manager, path: '/stats.summary/' }
           - { type: reconcile, step: start, did: scale-to-load }
@@ -285,6 +292,7 @@ chapters:
 
             增加节点由 Cluster Autoscaler、Karpenter 等组件负责，它们发现有 Pod 无法调度时，就会扩容节点。
         look: [kube-controller-manager-1, nodes]
+        subject: [pod]
         hops:
           - { type: request, fromKind: kube-controller-manager, method: PUT, subresource: scale }
           - { type: runtime, step: container-started }
@@ -343,6 +351,7 @@ chapters:
 
             窗口的长度可以用 `behavior.scaleDown.stabilizationWindowSeconds` 修改。扩容默认没有稳定窗口。
         look: [kube-controller-manager-1, nodes]
+        subject: [hpa]
         hops:
           - { type: reconcile, step: look, did: compute-replicas, result: '2' }
         proof: { kind: none }
@@ -366,6 +375,7 @@ chapters:
           zh-CN: |-
             高峰时的计算结果已经移出稳定窗口，副本数回到 2。之所以扩容快、缩容慢，是因为 Pod 多了只是多花点钱，少了却可能导致请求失败。
         look: [kube-controller-manager-1, nodes]
+        subject: [pod]
         hops:
           - { type: reconcile, step: start, did: scale-to-load }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
@@ -403,6 +413,7 @@ chapters:
 
             小店照常营业，所以往往到下一次高峰才会发现问题。`kubectl describe hpa` 会写明原因。
         look: [kubectl, nodes]
+        subject: [hpa]
         hops:
           - { type: request, from: kubectl, method: PATCH }
           - { type: runtime, step: container-started }

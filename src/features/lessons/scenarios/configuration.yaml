@@ -88,6 +88,7 @@ chapters:
 
             如果 ConfigMap 不存在，Pod 会一直等待，除非把引用标记为可选。ConfigMap 必须和 Pod 在同一个命名空间，最多存 1 MiB。
         look: [node-1]
+        subject: [setting/file]
         proof: { kind: file, name: shop.yaml, fields: ['volumes:'] }
         hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
@@ -108,6 +109,7 @@ chapters:
 
             把整个卷挂载到某个目录，会遮住该目录下原有的文件；如果只想添加一个文件，就用 `subPath`。`envFrom` 能一次性把所有键值对导入为环境变量。
         look: [node-1]
+        subject: [setting]
         proof: { kind: file, name: shop.yaml, fields: ['configMapKeyRef:', 'mountPath:', 'subPath:'] }
         hops:
           - { type: runtime, step: container-created }
@@ -167,6 +169,7 @@ chapters:
             The new price is saved, but nothing restarts. The Deployment’s Pod template refers to the ConfigMap by name. Because the template hasn’t changed, there’s no rollout.
           zh-CN: 新价格已经保存，但容器不会重启。Deployment 的 Pod 模板只引用 ConfigMap 的名字，模板没变，就不会触发滚动更新。
         look: [node-1, kubectl]
+        subject: [configmap]
         hops:
           - { type: request, from: kubectl, method: PATCH }
           - { type: etcd-request, op: txn, key: '/configmaps/' }
@@ -186,6 +189,7 @@ chapters:
 
             kubelet 默认每 60 到 90 秒同步一次 Pod，所以更新可能要等这么久。kubelet 先把文件全部写进新目录，再切换符号链接，因此应用不会读到写了一半的文件。
         look: [node-1, node-1/kubelet]
+        subject: [setting/file]
         hops:
           - { type: files, writer: kubelet, text: '/price: 5/' }
         on: { type: files, writer: kubelet, text: '/price: 5/' }
@@ -213,6 +217,7 @@ chapters:
 
             容器也可能意外重启。如果三个副本里有一个半夜崩溃，它重启后就会使用新价格，而另外两个仍在使用旧价格。
         look: [node-1, kubectl]
+        subject: [setting/variable, setting/subPath]
         proof: { kind: output }
         hops:
           - { type: request, from: kubectl, subresource: exec }
@@ -248,6 +253,7 @@ chapters:
             `kubectl rollout restart` starts a rolling update with the same image. The new container sees the current price, 5, in all three places. The old container’s environment variable stays at 4 until that container terminates.
           zh-CN: '`kubectl rollout restart` 用原来的镜像做一次滚动更新。新容器读到的是 ConfigMap 的当前值，三处都是 5。旧容器终止前，它的环境变量一直是 4。'
         look: [node-1]
+        subject: [pod/new]
         hops:
           - { type: request, from: kubectl, method: PATCH }
           - { type: watch, resource: pods, toKind: kubelet, event: ADDED }
@@ -268,6 +274,7 @@ chapters:
 
             第二步可以交给工具。Kustomize 生成 ConfigMap 时，会在名字后加上内容的哈希值；很多 Helm chart 则把哈希值写进 Pod 模板。哈希值一变，就会触发滚动更新。
         look: [node-1]
+        subject: [pod]
         proof: { kind: none }
         hops:
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
@@ -303,6 +310,7 @@ chapters:
 
             `kubectl set env` 把变量加进了 Pod 模板，所以触发了滚动更新。挂载成文件更安全，因为环境变量容易泄露到日志里。在 Linux 节点上，Secret 卷保存在内存中，而不是磁盘上。
         look: [node-1]
+        subject: [secret]
         hops:
           - { type: request, from: kubectl, method: POST, resource: secrets }
           - { type: request, from: kubectl, method: PATCH }
@@ -357,6 +365,7 @@ chapters:
 
             只要有权限在某个命名空间里创建 Pod，就能挂载并读到那里的 Secret。另外，别把 Secret 的 YAML 提交到 Git。
         look: [node-1, kubectl]
+        subject: [secret]
         proof: { kind: output }
         hops:
           - { type: request, from: kubectl, resource: secrets }

@@ -74,6 +74,7 @@ chapters:
           zh-CN: |-
             **Leader** 按照 **Raft** 协议把要写入的数据复制给两个 Follower。三个成员各自把数据存到磁盘上，所以即使坏掉一块磁盘，数据也不会丢失。
         look: [kubectl, etcd]
+        subject: [member]
         hops:
           - { type: request, from: kubectl, method: POST, resource: configmaps }
           - { type: etcd-request, op: txn }
@@ -94,6 +95,7 @@ chapters:
 
             在你自己的电脑上，kubectl 启动还要 0.1 秒左右。模拟中省去了启动时间，所以测到的只是写入耗时。
         look: [kubectl, etcd]
+        subject: [commit]
         hops:
           - { type: raft, inner: MsgAppResp }
           - { type: response, to: kubectl, resource: configmaps }
@@ -145,6 +147,7 @@ chapters:
           zh-CN: |-
             kube-apiserver 把这个写请求发给 etcd-2，由它转发给 Leader。这两个成员已经构成多数派，所以写入仍然只要几毫秒。磁盘慢的 etcd-3 稍后才落盘。
         look: [kubectl, etcd]
+        subject: [commit]
         hops:
           - { type: etcd-request, op: txn, key: /configmaps/ }
           - { type: raft, inner: MsgProp }
@@ -177,6 +180,7 @@ chapters:
 
             轮流访问哪些成员，由 `--etcd-servers` 参数决定。kubeadm 默认采用堆叠（stacked）部署，只配置本机的成员，这时一个慢 Follower 会拖慢本机 kube-apiserver 的所有写入。
         look: [kubectl, etcd]
+        subject: [member/etcd-3]
         hops:
           - { type: etcd-request, op: txn, key: /configmaps/ }
           - { type: raft, inner: MsgProp }
@@ -228,6 +232,7 @@ chapters:
 
             如果两个 Follower 的磁盘都慢，结果也一样，因为多数派至少要包含其中一个。高性能 SSD 落盘一次约 1 毫秒，共享磁盘或机械硬盘可能慢得多，这是 etcd 变慢的常见原因。
         look: [kubectl, etcd]
+        subject: [member/etcd-1]
         hops:
           - { type: request, from: kubectl, method: POST, resource: configmaps }
           - { type: raft, inner: MsgApp }
@@ -262,6 +267,7 @@ chapters:
           zh-CN: |-
             Pod 创建、调度和状态变化时都要写入 etcd，每次都会产生新的 `resourceVersion`。写入提交后，监听 Pod 的组件才会收到通知。50 个 Pod 最终都启动了，但每个环节都要等待慢磁盘。
         look: [etcd, nodes]
+        subject: [node]
         hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -311,6 +317,7 @@ chapters:
 
             这次发布每秒只产生约 50 次写入，而磁盘够快时，etcd 每秒能处理几千次。负载高时，增加成员反而会降低写入吞吐量。Kubernetes 按最多 5000 个节点设计，etcd 的性能上限是原因之一。
         look: [etcd]
+        subject: [member]
         hops:
           - { type: raft, inner: MsgHeartbeat }
         proof: { kind: benchmarks }

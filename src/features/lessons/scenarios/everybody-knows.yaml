@@ -50,6 +50,7 @@ chapters:
 
             Linux 的 `watch` 命令只是反复执行另一条命令，和下一步要讲的监听（watch）没有关系。
         look: [kubectl, kube-apiserver-1]
+        subject: [terminal/polling]
         proof: { kind: conversations }
         hops:
           - { type: request, from: kubectl, method: GET, resource: pods, watch: 'false' }
@@ -91,6 +92,7 @@ chapters:
 
             从 Kubernetes 1.35 起，这些组件默认把两步合成一个 watch 请求，先以流式方式接收现有对象，再接收后续变化。模拟中仍分成两个请求。
         look: [kubectl, kube-apiserver-1]
+        subject: [terminal/watching]
         proof: { kind: conversations }
         hops:
           - { type: request, from: kubectl, method: GET, resource: pods, watch: 'false' }
@@ -142,6 +144,7 @@ chapters:
             With three Pods, that hardly matters. But a large cluster has thousands of Pods, and hundreds of clients that need to track them.
           zh-CN: 只有三个 Pod 时，这不算什么。但大型集群有几千个 Pod，还有几百个客户端需要跟踪它们的变化。
         look: [kubectl, kube-apiserver-1]
+        subject: [terminal/polling]
         proof: { kind: conversations }
         hops:
           - { type: request, from: kubectl, method: GET, resource: pods, watch: 'false' }
@@ -171,6 +174,7 @@ chapters:
             A few milliseconds after the new Pod is stored, the watch delivers an event that contains just this Pod. The scheduler receives the same event, so it can pick a node right away.
           zh-CN: 新 Pod 存入 etcd 几毫秒后，监听的终端就收到一条变更通知（事件），里面只有这个 Pod，而不是整个列表。调度器也收到了这个事件，马上就能开始调度。
         look: [kubectl, kube-scheduler-1]
+        subject: [terminal/watching]
         proof: { kind: conversations }
         hops:
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -186,6 +190,7 @@ chapters:
             The first terminal had to wait for its next request, and fetched the full list to find one new Pod. Polling more often would put more load on kube-apiserver. A watch is both faster *and* cheaper.
           zh-CN: 轮询要等到下一次请求才能发现变化，而且为了一个新 Pod，又获取了一遍完整的列表。提高轮询频率虽能缩短延迟，却会加重 kube-apiserver 的负载。监听不仅更快，开销也更小。
         look: [kubectl, kube-apiserver-1]
+        subject: [terminal/polling]
         proof: { kind: conversations }
         hops:
           - { type: request, from: kubectl, method: GET, resource: pods, watch: 'false' }

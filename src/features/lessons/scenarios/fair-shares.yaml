@@ -219,6 +219,7 @@ chapters:
           zh-CN: |-
             kubectl 显示 `scaled`，Pod 却只有 4 个。kube-apiserver 拒绝了第 5 个，原因在 ReplicaSet 的**事件**里。如果 Pod 数量不够，又没有 Pod 处于 Pending，就去查 ReplicaSet 等上层对象的事件。
         look: [quota, kube-controller-manager-1, nodes]
+        subject: [event]
         proof: { kind: output }
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
@@ -252,6 +253,7 @@ chapters:
           zh-CN: |-
             kube-apiserver 先通过**认证**确认用户身份，再用 **RBAC**（基于角色的访问控制）鉴权，即检查用户的角色是否允许这项操作。ann 在这个命名空间里还没有角色，所以收到了 `Forbidden`。
         look: [kubectl, kube-apiserver-1, permissions]
+        subject: [authorization]
         proof: { kind: output }
         hops:
           - { type: request, from: kubectl, method: GET, resource: pods }
@@ -276,6 +278,7 @@ chapters:
           zh-CN: |-
             **Role**（角色）定义一组权限，这里是对 Pod 执行 get（查看）和 list（列出）。Role 不指定用户，所以 ann 的请求仍然被拒绝。
         look: [kubectl, kube-apiserver-1, permissions]
+        subject: [role]
         proof: { kind: output }
         hops:
           - { type: request, from: kubectl, method: POST, resource: roles }
@@ -301,6 +304,7 @@ chapters:
           zh-CN: |-
             **RoleBinding** 把 Role 授予用户或用户组。因为绑定是独立的对象，所以整个团队可以复用同一个 Role。Pod 里的程序也这样获得权限，只是身份换成了 **ServiceAccount**（服务账号）。
         look: [kubectl, kube-apiserver-1, permissions]
+        subject: [rolebinding]
         proof: { kind: output }
         hops:
           - { type: request, from: kubectl, method: POST, resource: rolebindings }
@@ -344,6 +348,7 @@ chapters:
           zh-CN: |-
             `kubectl auth can-i` 只检查权限，不执行操作。ann 的 Role 在这里无效；要在整个集群授权，需要 **ClusterRole** 和 ClusterRoleBinding。共用集群时，每个团队都应有各自的命名空间、配额和权限。
         look: [kubectl, kube-apiserver-1, permissions]
+        subject: [role]
         proof: { kind: output }
         hops:
           - { type: request, from: kubectl, method: POST }

@@ -42,6 +42,7 @@ chapters:
           zh-CN: |-
             无论是 1 个副本还是 200 个，kubectl 都只创建一个 Deployment 对象，区别仅在于副本数。
         look: [kubectl, nodes]
+        subject: [workload]
         on: { type: request, from: kubectl, method: POST, resource: deployments }
       - id: first-pod
         short: { en: 1st Pod, zh-CN: 第一个 }
@@ -56,6 +57,7 @@ chapters:
 
             控制器还会限制请求速率，默认每秒 20 次，以免 kube-apiserver 过载。
         look: [kube-controller-manager-1, nodes]
+        subject: [process/kube-controller-manager, pod/pending]
         hops:
           - { type: watch, event: ADDED, resource: replicasets, toKind: kube-controller-manager }
           - { type: reconcile, step: start, controller: replicaset-controller }
@@ -75,6 +77,7 @@ chapters:
 
             具体数量由 `percentageOfNodesToScore` 决定。默认比例在 100 个节点时为 50%，到 5000 个节点时降为 10%，但无论比例多少，调度器都会尽量找到至少 100 个候选节点。
         look: [kube-scheduler-1, nodes]
+        subject: [process/kube-scheduler]
         hops:
           - { type: watch, event: ADDED, resource: pods, toKind: kube-scheduler }
           - { type: schedule, pod: '/web-/' }
@@ -89,6 +92,7 @@ chapters:
           zh-CN: |-
             调度器每次只调度一个 Pod。默认情况下，已有副本越多的节点得分越低。这里的节点配置相同，所以 Pod 最终分布得很均匀，但调度器并不保证这一点。
         look: [nodes]
+        subject: [workload]
         hops:
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: request, fromKind: kube-scheduler, method: POST, subresource: binding }
@@ -169,6 +173,7 @@ chapters:
           zh-CN: |-
             200 个 Pod 中有 2 个停止了运行，但 Service 仍会向它们转发流量。在控制平面发现故障之前，大约 1% 的请求会失败。
         look: [node-41, nodes]
+        subject: [node/node-41]
         on: { type: host, step: down }
       - id: unknown
         known: true
@@ -184,6 +189,7 @@ chapters:
 
             如果一个可用区内至少 55% 的节点同时异常，原因多半是网络分区，而不是这么多节点一起宕机。这时节点控制器会放慢甚至停止驱逐。但如果整个可用区都发生故障，而其他可用区正常，驱逐仍按正常速率进行。
         look: [node-41, nodes]
+        subject: [node/node-41]
         hops:
           - { type: request, fromKind: kube-controller-manager, resource: nodes, subresource: status }
           - { type: request, fromKind: kube-controller-manager, resource: pods, subresource: status }
@@ -217,6 +223,7 @@ chapters:
           zh-CN: |-
             节点在 5 分钟内恢复，所以两个 Pod 没有被驱逐，kubelet 重启了它们的容器。无论是 3 个节点还是 100 个节点，恢复机制都一样。
         look: [node-41, nodes]
+        subject: [workload]
         hops:
           - { type: host, step: up }
           - { type: runtime, step: container-started }

@@ -104,6 +104,7 @@ chapters:
           zh-CN: |-
             每个节点上都有一个 **kubelet**，负责启动和监控本节点上各个 Pod 的容器，并向 kube-apiserver 上报状态。容器崩溃后，kubelet 默认会直接将其重启，不需要控制平面参与。
         look: [node-1]
+        subject: [process/node-1/kubelet, container/shop]
         hops:
           - { type: runtime, step: container-exited }
           - { type: cri, from: node-1/kubelet, call: StartContainer }
@@ -175,6 +176,7 @@ chapters:
 
             即使负责启动容器的 containerd 也停了，容器仍会继续运行，因为容器的父进程是 **shim**。shim 是独立于 containerd 运行的辅助进程，每个 Pod 一个。
         look: [node-1, node-1/kubelet]
+        subject: [container]
         proof: { kind: output }
         on: { type: output, stdout: '/ Ready /' }
         after: stopped
@@ -222,6 +224,7 @@ chapters:
           zh-CN: |-
             kubelet 停止后，崩溃的容器不会被重启，控制平面也收不到状态更新。访问小店的请求都失败了，API 里的 Pod 状态却还是旧的。
         look: [node-1, node-1/kubelet]
+        subject: [pod/shop]
         proof: { kind: output }
         hops:
           - { type: runtime, step: container-exited }
@@ -256,6 +259,7 @@ chapters:
           zh-CN: |-
             和控制器一样，kubelet 也在不断**调谐**：从 kube-apiserver 获取期望状态，再与 containerd 返回的实际状态对比。小店的容器本该运行，却已经退出，所以 kubelet 重启了它。
         look: [node-1]
+        subject: [process/node-1/kubelet, container/shop]
         hops:
           - { type: process, step: up, target: node-1/kubelet }
           - { type: response, to: node-1/kubelet }
@@ -280,6 +284,7 @@ chapters:
           zh-CN: |-
             这里的**容器运行时**是 **containerd**，kubelet 通过 **CRI**（容器运行时接口）调用它。用 Docker 构建的镜像照样能用，因为这些镜像兼容 **OCI**（开放容器倡议）标准。
         look: [node-1, node-1/containerd]
+        subject: [process/node-1/containerd]
         proof: { kind: object, key: nodes/node-1, fields: [status.nodeInfo.containerRuntimeVersion] }
         on: { type: output, stdout: '/containerd:/' }
         after: compared
@@ -310,6 +315,7 @@ chapters:
 
             现在的控制平面已不支持这么旧的 kubelet，这个节点仅用于对比。
         look: [node-1, node-3]
+        subject: [process/dockershim]
         proof: { kind: output }
         hops:
           - { type: cri, from: node-3/kubelet, call: StartContainer }
@@ -366,6 +372,7 @@ chapters:
 
             15% 是镜像所在文件系统的默认驱逐阈值。定期的**镜像垃圾回收**是另一套机制，每 5 分钟执行一次，默认在磁盘利用率达到 85% 时删除未使用的镜像。
         look: [node-1]
+        subject: [disk]
         proof: { kind: disk, node: node-1 }
         hops:
           - { type: cri, from: node-1/kubelet }
@@ -397,6 +404,7 @@ chapters:
 
             因为容器是被强制终止的，所以 `kubectl get pods` 显示 `Error`。用 `kubectl describe pod archive` 可以看到原因是 `Evicted`。
         look: [kubectl, node-1]
+        subject: [pod/archive]
         proof: { kind: disk, node: node-1 }
         hops:
           - { type: runtime, step: container-exited }

@@ -115,6 +115,7 @@ chapters:
 
             `m` 表示千分之一核，`1Mi` 约等于 1.05 MB。节点的 CPU 用满时，各容器按资源请求的比例分配 CPU。
         look: [nodes]
+        subject: [cpu/cache, memory/cache]
         hops:
           - { type: request, fromKind: kubectl, method: POST }
           - { type: watch, event: ADDED, resource: pods, toKind: kubelet }
@@ -135,6 +136,7 @@ chapters:
 
             内核通过 cgroup（控制组）限制进程的资源用量。一个节点上，各容器的限制加起来可以超过节点的容量，这叫超卖（overcommitment）。
         look: [nodes]
+        subject: [memory/cache]
         hops:
           - { type: usage, container: cache, memory: '167772160' }
         on: { type: usage, container: cache, memory: '167772160' }
@@ -152,6 +154,7 @@ chapters:
 
             `400m` 就是每 100 毫秒里最多用 40 毫秒 CPU。额度用完后，即使节点很空闲，容器也要暂停到下一个周期。限流不会产生事件。
         look: [nodes]
+        subject: [cpu/shop]
         hops:
           - { type: usage, container: shop, throttled: 'true' }
         on: { type: usage, container: shop, throttled: 'true' }
@@ -169,6 +172,7 @@ chapters:
 
             137 是 128 加 9，9 是信号 SIGKILL 的编号。程序连收尾的机会都没有。
         look: [nodes]
+        subject: [memory/cache]
         hops:
           - { type: runtime, step: container-exited }
         on: { type: runtime, step: container-exited, reason: OOMKilled, exitCode: '137' }
@@ -186,6 +190,7 @@ chapters:
 
             在 `kubectl describe pod` 的 Last State 里可以看到这个原因。重启前的等待时间会逐次延长，默认最长 5 分钟，等待期间显示 `CrashLoopBackOff`。
         look: [nodes]
+        subject: [pod/cache]
         hops:
           - { type: cri, call: StartContainer }
           - { type: request, fromKind: kubelet, resource: pods, subresource: status }
@@ -253,6 +258,7 @@ chapters:
 
             这里原地调整了运行中 Pod 的资源，这个功能从 Kubernetes 1.35 起正式可用。新建的 Pod 仍以 Deployment 的模板为准，所以模板也要修改。不少团队对 CPU 只设请求，不设限制。
         look: [nodes]
+        subject: [cpu/shop]
         hops:
           - { type: request, fromKind: kubectl, method: PATCH }
           - { type: watch, resource: pods, toKind: kubelet, object: '/^default\/shop-/' }
@@ -313,6 +319,7 @@ chapters:
 
             QoS 类不用自己写，创建 Pod 时由 kube-apiserver 算出。只写限制、不写请求，请求就默认等于限制。
         look: [nodes]
+        subject: [pod/cache]
         hops:
           - { type: request, fromKind: kubectl, method: PATCH }
           - { type: watch, event: ADDED, resource: pods, toKind: kubelet }
@@ -358,6 +365,7 @@ chapters:
           zh-CN: |-
             报表 Pod 属于第三种 QoS 类：`BestEffort`。它不预留资源，所以很容易调度。但因为没有资源限制，它可能耗尽节点的空闲内存。
         look: [nodes]
+        subject: [pod/report]
         hops:
           - { type: request, fromKind: kubectl, method: POST }
           - { type: watch, event: ADDED, resource: pods, toKind: kubelet }
@@ -378,6 +386,7 @@ chapters:
 
             节点会上报 `MemoryPressure`，不再接收新的 `BestEffort` Pod。如果 kubelet 还没来得及处理，内存就耗尽了，内核的 OOM Killer 会直接杀掉容器，通常从 `BestEffort` Pod 开始。
         look: [nodes]
+        subject: [memory/node-1]
         hops:
           - { type: usage, container: report, memory: '3523215360' }
         on: { type: usage, container: report, memory: '3523215360' }
@@ -395,6 +404,7 @@ chapters:
 
             小店的用量也超过了资源请求，如果内存仍然不足，接下来就会被驱逐。排序并不直接依据 QoS 类，没超过资源请求的 `Burstable` Pod 与 `Guaranteed` Pod 在排序时没有区别。被驱逐的 Pod 不会重启；如果它属于 Deployment，控制器会新建一个。
         look: [nodes, node-1/kubelet]
+        subject: [pod/report]
         hops:
           - { type: cri, call: StopContainer }
           - { type: request, fromKind: kubelet, resource: pods, subresource: status }

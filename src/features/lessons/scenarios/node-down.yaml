@@ -70,6 +70,7 @@ chapters:
           zh-CN: |-
             容器退出时，本该由 kubelet 上报。但这次 kubelet 也随节点断电而停止，所以 kube-apiserver 返回的仍是断电前的 `Running`，已经与实际不符。
         look: [records, nodes]
+        subject: [pod/node-1, status/pod]
         on: { type: host, step: down }
     questions:
       - id: what-does-kubectl-say
@@ -125,6 +126,7 @@ chapters:
 
             分布式系统无法区分节点是宕机了还是响应慢，只能设定一个时限，超时就按故障处理。
         look: [records, kubectl, nodes]
+        subject: [status/pod]
         proof: { kind: output }
         on: { type: output, stdout: '/ Running /' }
         after: power-lost
@@ -160,6 +162,7 @@ chapters:
 
             Lease 是一个带时间戳的小对象。控制器的等待时限由 `--node-monitor-grace-period` 决定，默认为 50 秒（Kubernetes 1.32 之前是 40 秒）。控制器每 5 秒检查一次，所以实际可能多出几秒。控制器还会把该节点上的 Pod 标为未就绪。
         look: [records, kube-controller-manager-1, nodes]
+        subject: [status/node-1]
         hops:
           - { type: reconcile, step: start, controller: node-lifecycle-controller }
           - { type: request, fromKind: kube-controller-manager, resource: nodes, subresource: status }
@@ -195,6 +198,7 @@ chapters:
 
             这个 Pod 的端点还在 EndpointSlice 里，只是标着 `ready: false`。各节点的 kube-proxy 根据 EndpointSlice 生成规则，由内核执行。
         look: [records, nodes]
+        subject: [service]
         on: { type: storage, op: put, resource: deployments, object: default/web, readyReplicas: '0' }
         from: not-ready
   - id: doubt
@@ -218,6 +222,7 @@ chapters:
 
             在 `kubectl describe pod` 的 Conditions 里可以看到这个字段。`kubectl get nodes` 也会把节点显示为 `NotReady`。
         look: [records, kubectl, nodes]
+        subject: [status/pod]
         proof: { kind: object, key: pods/default/$pod(web-), fields: ['status.containerStatuses[nginx].ready', 'status.conditions[Ready].status'] }
         on: { type: output, stdout: '/1.1 +Running/' }
         after: none-ready
@@ -238,6 +243,7 @@ chapters:
           - { type: request, fromKind: kube-controller-manager, resource: nodes, method: [PATCH, PUT], subresource: '' }
           - { type: watch, resource: nodes, toKind: [kube-scheduler, kube-controller-manager] }
         look: [records, kube-controller-manager-1, nodes]
+        subject: [status/node-1, status/pod]
         on:
           type: storage
           op: put
@@ -302,6 +308,7 @@ chapters:
 
             这个状态会持续到节点恢复或管理员介入，比如删除 Node 对象，或者强制删除 Pod。
         look: [records, kube-controller-manager-1, nodes]
+        subject: [status/pod]
         hops:
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
           - { type: etcd-request, op: txn, key: '/pods.default.web-/' }
@@ -340,6 +347,7 @@ chapters:
           - { type: schedule, pod: '/web-/' }
           - { type: request, fromKind: kube-scheduler, method: POST, subresource: binding }
         look: [records, kube-controller-manager-1, kube-scheduler-1, nodes]
+        subject: [pod/node-2]
         proof: { kind: decision }
         on: { type: storage, op: put, resource: pods, object: '/^default\/web-/', node: '/^node-/' }
         from: replacement
@@ -353,6 +361,7 @@ chapters:
           zh-CN: |-
             服务中断了 6 分钟，其中约 1 分钟用来发现故障，5 分钟用来等待容忍时间结束。如果无法接受这么久的中断，就在不同的节点上运行至少两个副本。
         look: [records, nodes]
+        subject: [pod/node-2]
         hops:
           - { type: watch, event: ADDED, resource: pods, toKind: kubelet }
           - { type: runtime, step: container-started }
@@ -380,6 +389,7 @@ chapters:
           zh-CN: |-
             新 Pod 的状态是 `Running`。旧 Pod 仍是 `Terminating`，要等节点恢复、kubelet 确认容器已经停止，才会从列表中消失。
         look: [records, kubectl, nodes]
+        subject: [status/pod]
         proof: { kind: output }
         on: { type: output, stdout: '/Terminating/' }
         after: running-again
@@ -418,6 +428,7 @@ chapters:
           zh-CN: |-
             kubelet 启动后恢复心跳，并查询分配给本节点的 Pod，发现其中一个已标记为待删除。确认容器已经停止后，kubelet 才从 API 中彻底删除这个 Pod 对象。
         look: [records, nodes]
+        subject: [node/node-1]
         hops:
           - { type: host, step: up }
           - { type: request, fromKind: kubelet, method: GET, watch: 'false', resource: pods }
@@ -436,6 +447,7 @@ chapters:
           - { type: request, fromKind: kube-controller-manager, method: [PATCH, PUT], resource: nodes }
           - { type: watch, resource: nodes, toKind: kube-scheduler }
         look: [records, kube-controller-manager-1, kube-scheduler-1, nodes]
+        subject: [node/node-1, status/node-1]
         on: { type: storage, op: put, resource: nodes, object: $power-lost.target, ready: 'True', taints: '/^$/' }
         after: power-back
     expect:

@@ -66,6 +66,7 @@ chapters:
 
             Linux 命名空间用来隔离进程可见的系统资源，和 Kubernetes 的命名空间无关。Pod 里的容器默认共用三种 Linux 命名空间：网络、主机名（UTS）和进程间通信（IPC）。containerd 会先配置网络，再启动 pause。
         look: [pods/default/bakery]
+        subject: [container/pause]
         proof: { kind: pod, pod: default/bakery }
         hops:
           - { type: runtime, step: pod-accepted }
@@ -86,6 +87,7 @@ chapters:
 
             多数 Pod 除了 pause 只有一个容器。两个容器需要紧密配合时，才放进同一个 Pod。如果 Sidecar 容器必须先启动、后停止，就把它写在 `initContainers` 里，并设置 `restartPolicy: Always`。
         look: [pods/default/bakery]
+        subject: [container/web, container/writer]
         proof: { kind: pod, pod: default/bakery }
         hops:
           - { type: runtime, step: container-started, container: web }
@@ -128,6 +130,7 @@ chapters:
             Because both containers share a network namespace, `localhost` refers to the whole Pod. They can connect to each other without knowing the Pod’s IP address.
           zh-CN: 两个容器共用网络命名空间，`localhost` 指的就是整个 Pod。所以它们互相访问时，不需要知道 Pod 的 IP 地址。
         look: [pods/default/bakery]
+        subject: [network]
         proof: { kind: pod, pod: default/bakery }
         hops:
           - { type: request, from: kubectl, subresource: exec }
@@ -158,6 +161,7 @@ chapters:
 
             进程也是隔离的，`kubectl exec bakery -c writer -- ps` 的输出里没有 nginx。给 Pod 设置 `shareProcessNamespace: true` 后，容器才能看到彼此的进程。
         look: [pods/default/bakery]
+        subject: [volume/pages]
         proof: { kind: pod, pod: default/bakery }
         hops:
           - { type: request, from: kubectl, subresource: exec }
@@ -221,6 +225,7 @@ chapters:
             The second container logs `Address already in use` and exits. The kubelet will keep restarting it, and it will fail every time. It needs a different port, or a Pod of its own.
           zh-CN: 第二个容器输出 `Address already in use`（地址已被占用）后退出。kubelet 会反复重启它，但每次都会失败。要么换个端口，要么把它放进另一个 Pod。
         look: [pods/default/twins]
+        subject: [container/second]
         proof: { kind: pod, pod: default/twins }
         hops:
           - { type: runtime, step: container-started, container: first }
@@ -270,6 +275,7 @@ chapters:
             The kubelet has started a new `web` container. The IP address hasn’t changed, because pause kept the Pod’s sandbox in place. The volume still contains the page, but any files that `web` wrote outside the volume are lost.
           zh-CN: kubelet 启动了新的 `web` 容器。pause 一直维持着容器共用的环境（Pod 沙箱），所以 IP 地址没有变。存储卷里的网页也还在，但 `web` 写在存储卷之外的文件会丢失。
         look: [pods/default/bakery]
+        subject: [container/web]
         proof: { kind: pod, pod: default/bakery }
         hops:
           - { type: request, from: kubectl, subresource: exec }
@@ -320,6 +326,7 @@ chapters:
 
             内存用量超过限制时，容器会被终止；CPU 用量达到限制时，容器只会被限流。后面有一课专门讲资源限制。
         look: [pods/default/party]
+        subject: [container/glutton]
         proof: { kind: pod, pod: default/party }
         hops:
           - { type: runtime, step: container-started, container: host }
@@ -364,6 +371,7 @@ chapters:
 
             存储卷也随 Pod 一起被删除了，因为它是 `emptyDir`。如果换成持久卷，数据就会保留。
         look: [node-1]
+        subject: [container/pause]
         proof: { kind: pod, pod: default/bakery }
         hops:
           - { type: runtime, step: container-killed }

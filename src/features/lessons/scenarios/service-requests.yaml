@@ -49,6 +49,7 @@ chapters:
 
             Service 默认只能在集群内访问。这个 Service 的类型是 **NodePort**，所以外部客户端还可以通过各节点上的一个端口访问。
         look: [nodes]
+        subject: [service]
         hops:
           - { type: request, from: kubectl, method: POST, resource: services }
         proof: { kind: object, key: services/default/shop, fields: [spec.clusterIP, spec.selector] }
@@ -80,6 +81,7 @@ chapters:
 
             这里的 kube-proxy 使用 IPVS 模式，默认轮流选择各个端点。该模式从 Kubernetes 1.35 起弃用。默认的 iptables 模式和较新的 nftables 模式则为每个连接随机选择端点。
         look: [nodes]
+        subject: [process/kube-proxy, endpointslice]
         proof: { kind: none }
         hops:
           - { type: watch, kind: EndpointSlice, toKind: kube-proxy }
@@ -106,6 +108,7 @@ chapters:
           zh-CN: |-
             请求到达 node-3 后，由内核转发给一个端点，响应沿原路返回，整个过程不经过控制平面。下一个连接可能被转发给另一个 Pod。
         look: [nodes]
+        subject: [rules/node-3]
         proof: { kind: none }
         hops:
           - { type: traffic-request, from: kubectl }
@@ -143,6 +146,7 @@ chapters:
           zh-CN: |-
             控制器更新了 EndpointSlice，各节点的 kube-proxy 随之更新规则，这里大约用了一秒。在此期间，请求仍可能发往旧 Pod，因而失败。
         look: [kube-controller-manager-1, nodes]
+        subject: [pod/new, rules/node-3]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
           - { type: request, fromKind: kube-controller-manager, method: [PUT, PATCH], resource: endpointslices }
@@ -203,6 +207,7 @@ chapters:
             Despite its name, kube-proxy doesn’t handle requests itself. It only writes the rules, and the kernel forwards the traffic. But now nothing updates the rules on node-3.
           zh-CN: kube-proxy 虽然叫代理，却只负责写规则，转发请求的是内核。不过，node-3 的规则现在不再更新了。
         look: [nodes]
+        subject: [process/node-3/kube-proxy]
         proof: { kind: none }
         on: { type: process, step: down, target: node-3/kube-proxy }
         after: replaced
@@ -247,6 +252,7 @@ chapters:
           en: The rules on node-3 are stale, so they still route traffic to the deleted Pod. The other two nodes are up to date, but no requests enter through them.
           zh-CN: node-3 的规则没有更新，仍把部分请求转发给已删除的 Pod。另外两个节点的规则已经更新，但流量不从这两个节点进入。
         look: [nodes]
+        subject: [rules/node-3]
         proof: { kind: none }
         hops:
           - { type: runtime, step: sandbox-stopped }
@@ -275,6 +281,7 @@ chapters:
 
             要避免请求在此期间失败，可以配置 `preStop` 钩子，让容器终止前先等几秒，继续处理请求。
         look: [nodes]
+        subject: [process/node-3/kube-proxy, rules/node-3]
         proof: { kind: none }
         hops:
           - { type: process, step: up, target: node-3/kube-proxy }
@@ -323,6 +330,7 @@ chapters:
             No Pod has the label `app=shopp`, so the controller empties the EndpointSlice without reporting an error. Requests keep succeeding only until kube-proxy updates the rules.
           zh-CN: 没有 Pod 带标签 `app=shopp`，所以控制器清空了 EndpointSlice，而且不会报错。请求暂时还能成功，等 kube-proxy 更新规则后就会失败。
         look: [kube-controller-manager-1, nodes]
+        subject: [service, endpointslice]
         proof: { kind: backends, service: default/shop }
         on: { type: storage, op: put, resource: endpointslices, object: '/^default\/shop-/' }
         after: followed
@@ -334,6 +342,7 @@ chapters:
             All three Pods are healthy, but the Service no longer routes to them. If this happens to you, run `kubectl get endpointslices`. If there are no endpoints, compare the selector with the Pods’ labels.
           zh-CN: 三个 Pod 都正常，却无法通过 Service 访问。碰到这种情况，先运行 `kubectl get endpointslices`；如果没有端点，再核对标签选择器和 Pod 的标签。
         look: [nodes]
+        subject: [rules/node-3]
         proof: { kind: none }
         hops:
           - { type: traffic-request, from: kubectl }
@@ -357,6 +366,7 @@ chapters:
             The selector determines the endpoints, kube-proxy turns the endpoints into rules, and the rules route the traffic. When requests don’t reach your Pods, check the selector, the endpoints and the rules, in that order.
           zh-CN: 标签选择器决定端点，kube-proxy 根据端点生成规则，内核按规则转发流量。请求到不了 Pod 时，就按这个顺序逐项排查。
         look: [nodes]
+        subject: [service, endpointslice]
         proof: { kind: none }
         hops:
           - { type: watch, kind: EndpointSlice, toKind: kube-proxy }

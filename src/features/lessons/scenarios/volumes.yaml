@@ -73,6 +73,7 @@ chapters:
 
             这个 StorageClass 设置了 `volumeBindingMode: WaitForFirstConsumer`，以便在 Pod 将要运行的位置创建存储。访问模式 `ReadWriteOnce` 表示存储卷同一时间只能由一个节点以读写方式挂载；`ReadWriteMany` 需要 NFS 这类共享存储。
         look: [node-1, kubectl]
+        subject: [pvc]
         proof: { kind: file, name: claim.yaml, fields: ['storageClassName:', 'resources:'] }
         hops:
           - { type: request, from: kubectl, method: POST }
@@ -131,6 +132,7 @@ chapters:
 
             PVC 属于某个命名空间，PV 和 StorageClass 则是集群级资源。真实集群里，供应程序通常是 **CSI**（容器存储接口）驱动的一部分，运行在单独的 Pod 里。
         look: [node-1]
+        subject: [pv, disk]
         hops:
           - { type: request, from: kubectl, method: POST }
           - { type: runtime, step: container-killed }
@@ -147,6 +149,7 @@ chapters:
             To the container, a **volume** is usually just a directory. `/cache` is an **emptyDir**, which the kubelet creates for this Pod. `/data` is the PV, which exists independently of the Pod. The manifest references only the PVC, not the storage behind it.
           zh-CN: 在容器看来，**存储卷**通常就是一个目录。`/cache` 是 **emptyDir**，即 kubelet 专为这个 Pod 创建的空目录。`/data` 是独立于 Pod 的 PV。Pod 只引用 PVC，不用关心背后是哪种存储。
         look: [node-1]
+        subject: [volume, disk]
         proof: { kind: file, name: shop.yaml, fields: ['volumes:'] }
         hops:
           - { type: watch, resource: pods, toKind: kubelet }
@@ -171,6 +174,7 @@ chapters:
             File A is in the container’s writable layer, on top of the image. B is in the emptyDir, and C is on the PV. Inside the container, all three look like ordinary files.
           zh-CN: 文件 A 在容器的可写层里，这一层叠加在只读的镜像之上。B 在 emptyDir 里，C 在 PV 上。从容器里看，三者都是普通文件。
         look: [node-1, kubectl]
+        subject: [container, volume, disk]
         hops:
           - { type: request, from: kubectl, subresource: exec }
           - { type: request, toKind: kubelet }
@@ -221,6 +225,7 @@ chapters:
             To restart a container, the kubelet creates a new one from the image. Anything the old container wrote outside its volumes is lost, including A. Both volumes are mounted again, so B and C survive.
           zh-CN: kubelet 重启容器，其实是用镜像新建一个容器。旧容器写在存储卷以外的文件全部丢失，包括 A。两个存储卷会重新挂载，所以 B 和 C 都还在。
         look: [node-1]
+        subject: [container]
         hops:
           - { type: request, from: kubectl, subresource: exec }
           - { type: runtime, step: container-exited }
@@ -260,6 +265,7 @@ chapters:
 
             删除 PVC 以后，数据的去留由 PV 的**回收策略**决定：`Delete` 连数据一起删除，是动态供应的默认值；`Retain` 保留数据。
         look: [node-1]
+        subject: [volume, disk]
         hops:
           - { type: request, from: kubectl, method: DELETE }
           - { type: runtime, step: container-killed }
@@ -319,6 +325,7 @@ chapters:
             This PV is local storage: a directory on one node’s disk. File C still exists, but no other node can access it. After about six minutes, the Pod will be evicted and replaced.
           zh-CN: 这个 PV 是本地存储，只是节点磁盘上的一个目录。文件 C 还在，其他节点却读不到。大约 6 分钟后，集群会驱逐小店的 Pod，再新建一个。
         look: [node-1]
+        subject: [pv, disk]
         hops:
           - { type: host, step: down }
         on: { type: host, step: down }
@@ -336,6 +343,7 @@ chapters:
 
             云盘通常不能跨可用区，同一时间也只能挂接（attach）到一个节点。在云盘从故障节点解除挂接之前，新 Pod 会一直等待并报 `Multi-Attach error`，这时可能需要管理员介入。
         look: [node-1]
+        subject: [pod/pending]
         proof: { kind: decision }
         hops:
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods }
@@ -368,6 +376,7 @@ chapters:
 
             Deployment 的所有副本共用 Pod 模板中引用的 PVC。数据库需要每个副本各有一个 PVC，这就要用 **StatefulSet** 的 `volumeClaimTemplates`。
         look: [node-1]
+        subject: [pod/new]
         hops:
           - { type: host, step: up }
           - { type: request, subresource: binding }

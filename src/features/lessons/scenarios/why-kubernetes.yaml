@@ -56,6 +56,7 @@ chapters:
 
             Docker 会重启这个容器，是因为启动时加了 `--restart=always`。默认情况下，崩溃的容器不会自动重启。
         look: [docker-host]
+        subject: [pod/docker-host]
         hops:
           - { type: runtime, step: container-exited, pod: docker-host/shop }
           - { type: runtime, step: container-started, pod: docker-host/shop }
@@ -94,6 +95,7 @@ chapters:
 
             控制平面（control plane）旧称 Master，由多个组件构成，“集群架构”一课会逐个介绍。
         look: [docker-host, nodes]
+        subject: [pod/new]
         hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: runtime, step: container-started, pod: '/^default\/shop-/' }
@@ -117,6 +119,7 @@ chapters:
             Visitors connect to a **Service**, which has already been set up for you. It provides one stable address and spreads the traffic across the three Pods, so visitors don’t need to know where the Pods run.
           zh-CN: 访客访问的是事先建好的 **Service**。Service 提供一个固定的地址，把流量分发给三个 Pod，所以访客不用关心 Pod 在哪里运行。
         look: [docker-host, nodes]
+        subject: [service]
         hops:
           - { type: traffic-request, from: kubectl }
         proof: { kind: none }
@@ -176,6 +179,7 @@ chapters:
           zh-CN: |-
             集群还没发现 node-1 断电，仍把约三分之一的请求转发给该节点上的 Pod，这些请求都会超时。如果没人处理，集群能自己恢复吗？
         look: [docker-host, nodes]
+        subject: [node/docker-host, node/node-1]
         hops:
           - { type: host, step: down, target: docker-host }
           - { type: host, step: down, target: node-1 }
@@ -210,6 +214,7 @@ chapters:
           zh-CN: |-
             节点默认每 10 秒向**控制平面**发一次**心跳**。node-1 连续 50 秒没有心跳，所以它上面的 Pod 被标记为未就绪，不再接收流量。请求恢复正常，全程不用你动手。
         look: [docker-host, nodes]
+        subject: [service]
         hops:
           - { type: request, fromKind: kube-controller-manager, method: [PUT, PATCH], resource: nodes }
           - { type: request, fromKind: kube-controller-manager, method: PUT, resource: endpointslices }
@@ -241,6 +246,7 @@ chapters:
           zh-CN: |-
             集群等了 5 分钟（默认值），node-1 仍未恢复，于是在别的节点上新建了一个 Pod。你指定的 3 个副本是**期望状态**，自动恢复到期望状态就叫**自愈**。Docker 那家店还关着。
         look: [docker-host, nodes]
+        subject: [pod/new]
         hops:
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: request, fromKind: kube-scheduler, method: POST, subresource: binding }
@@ -278,6 +284,7 @@ chapters:
           zh-CN: |-
             如果小店偶尔停机几个小时也不要紧，一台机器加 Docker 就够了。要靠 Kubernetes 扛住机器故障，得准备多个节点，还要多学不少东西。如果小店不能停机，这些投入就值得。
         look: [docker-host, nodes]
+        subject: [pod/docker-host]
         hops:
           - { type: host, step: up, target: docker-host }
           - { type: runtime, step: container-started, pod: docker-host/shop }

@@ -58,6 +58,7 @@ chapters:
             CPU utilization is only 2%. node-1 and node-2 each run a `report` Pod, which does its work at night. node-3 has no workloads.
           zh-CN: CPU 利用率只有 2%。node-1 和 node-2 上各有一个 `report` Pod，夜里才会忙起来。node-3 上没有工作负载。
         look: [kubectl, nodes]
+        subject: [usage]
         proof: { kind: output }
         hops:
           - { type: request, from: kubectl, path: '/summary$/' }
@@ -136,6 +137,7 @@ chapters:
 
             `preemption`（抢占）后面的内容说明驱逐低优先级的 Pod 能否腾出资源。本例中，抢占也解决不了问题。
         look: [kube-scheduler-1, nodes]
+        subject: [pod/pending]
         proof: { kind: none }
         hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
@@ -159,6 +161,7 @@ chapters:
             Each `report` Pod has a **resource request** of 1800m, or 1.8 of the node’s 2 CPUs. The Pod is idle now, but it will need that CPU tonight. That’s why the scheduler adds up requests and ignores actual usage.
           zh-CN: 每个 `report` Pod 的**资源请求**（request）是 1800m，即 2 核中的 1.8 核。这些 CPU 现在闲着，夜里却要用。所以调度器只按资源请求计算，不看实际用量。
         look: [node-1]
+        subject: [pod/report]
         proof: { kind: output }
         hops:
           - { type: request, from: kubectl, path: '/summary$/' }
@@ -198,6 +201,7 @@ chapters:
             You didn’t have to apply the manifest again. The scheduler keeps unschedulable Pods in a queue and retries them when the cluster changes.
           zh-CN: 你不用重新提交资源清单。调度器把无法调度的 Pod 留在队列里，集群有变化时会自动重试。
         look: [kube-scheduler-1, nodes]
+        subject: [pod/shop]
         proof: { kind: none }
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
@@ -249,6 +253,7 @@ chapters:
 
             容忍只表示 Pod 可以调度到该节点，并不保证调度到那里。如果其他节点资源充足，数据库也可能调度到其他节点。
         look: [kube-scheduler-1, nodes]
+        subject: [pod/db]
         proof: { kind: file, name: db.yaml, fields: ['tolerations:', '- key:', 'value:'] }
         hops:
           - { type: request, from: kubectl, method: POST, resource: pods }
@@ -289,6 +294,7 @@ chapters:
             `photos` has a **nodeSelector**, so it can only be scheduled to a node with the **label** `disk=ssd`. Because no node has that label, the Pod stays Pending.
           zh-CN: '`photos` 配置了 **nodeSelector**（节点选择器），只能调度到带有**标签** `disk=ssd` 的节点。目前没有这样的节点，所以 Pod 停在 Pending。'
         look: [kube-scheduler-1, nodes]
+        subject: [pod/pending]
         proof: { kind: file, name: photos.yaml, fields: ['nodeSelector:'] }
         hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
@@ -328,6 +334,7 @@ chapters:
             Kubernetes doesn’t know which disks are fast, so you label the nodes yourself. The scheduler simply matches those labels against the selector.
           zh-CN: Kubernetes 不知道哪个节点的磁盘快，所以要由你来打标签。调度器只检查标签是否匹配。
         look: [kube-scheduler-1, nodes]
+        subject: [pod/photos]
         proof: { kind: none }
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: nodes }
@@ -369,6 +376,7 @@ chapters:
 
             这两步也叫预选和优选。剩余资源只是打分项之一，比如节点上已有所需的镜像，也会加分。
         look: [kube-scheduler-1, nodes]
+        subject: [score]
         proof: { kind: decision }
         hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
@@ -418,6 +426,7 @@ chapters:
             A Pod is scheduled once and stays on that node for its lifetime. That leaves the shop at risk: if node-1 fails, both replicas go down together.
           zh-CN: Pod 只调度一次，即使其他节点更空闲也不会迁移。这就留下了隐患：一旦 node-1 宕机，两个副本会同时不可用。
         look: [kubectl, nodes]
+        subject: [pod/shop]
         proof: { kind: output }
         on: { type: output, stdout: '/shop-/' }
         after: most-room
@@ -446,6 +455,7 @@ chapters:
 
             默认的打分规则中，“打散副本”一项的权重是“剩余资源”的两倍。但如果像之前那样只有一个候选节点，两个副本仍会调度到一起。此时如果配置了硬性的 `podAntiAffinity`，第二个副本就会停在 Pending。**亲和性**（`podAffinity`）正相反，比如可以让缓存和应用运行在同一个节点上。
         look: [kube-scheduler-1, nodes]
+        subject: [pod/shop]
         proof: { kind: none }
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }

@@ -1,0 +1,26 @@
+// Tells a diagram which of its shapes the title of the current lesson step names.
+
+import type { View } from './view.ts'
+import { followed, useView } from './view.ts'
+
+const NO_SUBJECT: readonly string[] = []
+const DEFAULT_SUBJECT: readonly string[] = ['pod/new']
+
+/** The title is a step's conclusion, so nothing is emphasized while the step moves or a question is open. */
+function currentSubject(view: View): readonly string[] {
+  const lesson = followed(view)
+  if (lesson?.phase !== 'words') return NO_SUBJECT
+  return view.scenario?.steps[lesson.step - 1]?.subject ?? DEFAULT_SUBJECT
+}
+
+/** A shape can have several names. For example, a Pod is also known by its workload and by its node. */
+type SubjectClass = (kind: string, ...names: readonly (string | null | false)[]) => 'is-subject' | undefined
+
+/** Returns a function that yields the class `is-subject` if the step's `subject` lists `kind` or `kind/name`. */
+export function useSubjectClass(): SubjectClass {
+  const subject = useView(currentSubject)
+  return (kind, ...names) =>
+    subject.includes(kind) || names.some((name) => name && subject.includes(`${kind}/${name}`))
+      ? 'is-subject'
+      : undefined
+}
