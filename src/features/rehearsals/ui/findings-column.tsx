@@ -110,12 +110,13 @@ function Finding({ finding, number, isInTable, fixLabel }: FindingProps) {
         <ConsequenceLine consequence={consequences[0]} /> {luck === null ? null : translated(luck)}{' '}
         {isInTable ? null : texts.otherRun}
       </p>
-      {remedy !== null ? (
+      {remedy === null ? null : (
         <p className="report-fix">
           <b>{texts.suggestedFix}</b> <Sentence text={translated(remedy)} /> <code>{field}</code>
         </p>
-      ) : noFix === null ? null : (
-        <p className="report-fix">
+      )}
+      {noFix === null ? null : (
+        <p className={remedy === null ? 'report-fix' : undefined}>
           <Sentence text={translated(noFix)} />
         </p>
       )}

@@ -112,9 +112,11 @@ export function findImpacts(component: Component, run: RehearsalResult): readonl
     const seconds = service.downSeconds || service.spans.reduce((sum, { from, to }) => sum + to - from, 0)
     return [{ component, effect, seconds, service, moment: service.moment }]
   })
+  // A missing replica adds nothing to a Service that stays down.
+  const pending = onServices.some(({ effect }) => effect === 'staysDown') ? [] : run.pending
   const affectedSubjects = [
     ['blocked', run.blocked],
-    ['pending', run.pending.map(({ subject }) => subject)],
+    ['pending', pending.map(({ subject }) => subject)],
     ['dataLost', run.blames.flatMap(({ cause, subject }) => (cause === 'lost-data' ? subject : []))],
   ] as const
   const onWorkloads = affectedSubjects
