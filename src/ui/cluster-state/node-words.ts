@@ -1,6 +1,7 @@
 // A node's state in words: what the record says about it, and whether its machine has power.
 
 import type { StageView } from '../../session/protocol/views.ts'
+import type { Catalogue } from '../i18n/catalogue.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import { useView } from '../store/view.ts'
 
@@ -13,7 +14,7 @@ export interface NodeWords {
    * other node shows its state, and whether a taint will evict its Pods.
    */
   readonly notes: readonly string[]
-  /** The complete text for screen readers. */
+  /** The result of `nodeAccessibleName`. */
   readonly said: string
 }
 
@@ -23,6 +24,27 @@ export function useDownWord(process: string): string {
   const isPowered = useView(({ stage }) => stage.hosts[stage.processes[process]?.host ?? '']?.up)
   return isPowered === false ? texts.powerless : texts.down
 }
+
+interface NodeState {
+  readonly isPowered: boolean
+  /** The status of the Node's `Ready` condition. Undefined for a machine without a Node object. */
+  readonly ready: StageView['nodes'][string]['ready'] | undefined
+  readonly taints?: readonly string[]
+}
+
+/** A machine's name for screen readers, the same in every view: "node-1, Ready" or "node-2, powered off, API: Ready". */
+export function nodeAccessibleName(
+  name: string,
+  { isPowered, ready, taints = [] }: NodeState,
+  texts: Catalogue['stage'],
+): string {
+  const status = ready === undefined ? [] : [texts.ready[ready]]
+  const states = isPowered ? status : [texts.powerless, ...status.map(texts.pod.gap)]
+  return [name, ...states, ...(taints.length > 0 ? [texts.taints(taints.join(' '))] : [])].join(', ')
+}
+
+/** `nodeAccessibleName` for a host at the cursor. */
+export const useNodeAccessibleName = (host: string): string => useNodeWords(host)?.said ?? host
 
 /** Null: the stage has no such host. */
 export function useNodeWords(id: string): NodeWords | null {
@@ -51,14 +73,7 @@ export function useNodeWords(id: string): NodeWords | null {
     node === undefined || node.ready === 'True'
       ? [...cordoned, ...new Set(words), ...(isTaught ? [] : mild), ...full]
       : [texts.ready[node.ready], ...(endsPods ? [texts.tainted] : [])]
-  const lines = [...cordoned, ...taints, ...mild]
-  const said = [
-    id,
-    ready ?? '',
-    host.up ? '' : texts.powerless,
-    lines.length > 0 ? texts.taints(lines.join(' ')) : '',
-  ]
-    .filter((part) => part !== '')
-    .join(', ')
+  const state = { isPowered: host.up, ready: node?.ready, taints: [...cordoned, ...taints, ...mild] }
+  const said = nodeAccessibleName(id, state, texts)
   return { host, node, ready, notes, said }
 }

@@ -7,7 +7,7 @@ import type { CSSProperties, KeyboardEvent } from 'react'
 import { useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { PodView } from '../../../session/protocol/views.ts'
-import { useNodeWords } from '../../cluster-state/node-words.ts'
+import { nodeAccessibleName, useNodeWords } from '../../cluster-state/node-words.ts'
 import { podState } from '../../cluster-state/pod-state.ts'
 import { podWords } from '../../cluster-state/pod-words.ts'
 import { DiagramItem, useFaultNames } from '../../diagram/diagram-item.tsx'
@@ -118,14 +118,11 @@ function NodeSpot(props: NodeSpotProps) {
   const { names: faults } = useFaultNames({ kind: 'host', name: props.host })
   const pods = texts.podsOf(count)
   const states = [ready === undefined ? null : texts.ready[ready], up ? null : texts.powerless]
-  const said = [words?.said ?? [props.host, ...states], pods]
+  const name = words?.said ?? nodeAccessibleName(props.host, { isPowered: up, ready }, texts)
   return (
     <DiagramItem
       subject={{ kind: 'host', name: props.host }}
-      name={said
-        .flat()
-        .filter((part) => part !== null)
-        .join(', ')}
+      name={[name, pods].join(', ')}
       className="fleet-spot"
       style={placed(props.rect)}
       {...(props.onKeyDown === undefined ? {} : { onKeyDown: props.onKeyDown })}
