@@ -4,7 +4,6 @@ import './incident.css'
 import type { Cause, CommandView, RequestColumns } from '../../../../session/protocol/views.ts'
 import { inPlace } from '../../../../ui/design/in-place.ts'
 import { useClock } from '../../../../ui/design/moment.ts'
-import { widthOf } from '../../../../ui/design/phrases.ts'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTranslated } from '../../../../ui/i18n/use-texts.ts'
@@ -16,10 +15,10 @@ const SECOND = 1_000_000
 const BEFORE = 20
 const WIDTH = 900
 const HEIGHT = 54
-/** The width of a Chinese character in the texts below it. */
-const LETTER = 14
+/** The vertical positions between which a line runs from an event's time to its label. */
+const LEADER = { top: HEIGHT + 34, bottom: HEIGHT + 58 }
 /** The most lines of an output that are shown. */
-const MAX_LINES = 12
+const MAX_LINES = 7
 
 const printedBy = ({ printed }: CommandView): string => printed.map(({ text }) => text).join('')
 
@@ -93,7 +92,7 @@ interface ShownProps {
   readonly line: string
 }
 
-const marked = (line: string) => <mark>{line}</mark>
+const marked = (line: string) => <mark>{line.trimEnd()}</mark>
 
 function Shown({ output, shows, line }: ShownProps) {
   const lines = output.trimEnd().split('\n')
@@ -146,45 +145,37 @@ function Course({ clues }: { readonly clues: readonly (CommandView | undefined)[
     ...clues.flatMap((clue) => (clue === undefined ? [] : [{ at: clue.at, says: texts.seen, kind: 'clue' }])),
     ...(incident.over === null ? [] : [{ at: incident.over.fixedAt, says: texts.fixed, kind: 'ok' }]),
   ]
-  /** The right end of the last text in each row. */
-  const rows: number[] = []
-  const placed = marks.map(({ at, says, kind }) => {
-    const left = x(at / SECOND)
-    const width = LETTER * (widthOf(says) + 4)
-    const isLast = left + width > WIDTH
-    const from = isLast ? left - width : left
-    const free = rows.findIndex((end) => end < from)
-    const row = free < 0 ? rows.length : free
-    rows[row] = from + width
-    return { at, says, kind, left, isLast, y: HEIGHT + 46 + row * 24 }
-  })
+  // The labels have equal columns in chronological order, so neither they nor their lines can cross.
+  const events = marks.toSorted((a, b) => a.at - b.at)
+  const lineOf = ({ at, kind }: (typeof events)[number], index: number) => (
+    <path
+      data-kind={kind}
+      d={`M${x(at / SECOND)} ${HEIGHT}V${LEADER.top}L${((index + 0.5) * WIDTH) / events.length} ${LEADER.bottom}`}
+    />
+  )
+  const labelOf = ({ at, says, kind }: (typeof events)[number]) => (
+    <li data-kind={kind}>
+      <b>{clock(at)}</b> {says}
+    </li>
+  )
   return (
-    <svg
-      className="incident-course"
-      viewBox={`0 0 ${WIDTH} ${HEIGHT + 34 + rows.length * 24}`}
-      aria-hidden="true"
-    >
-      {columns.map(({ from, ok, lost }) => (
-        <g key={from} transform={`translate(${x(from)} ${HEIGHT})`}>
-          <rect className="is-ok" y={-(ok / most) * HEIGHT} width={width} height={(ok / most) * HEIGHT} />
-          <rect className="is-lost" y="4" width={width} height={(lost / most) * HEIGHT * 0.5} />
-        </g>
-      ))}
-      <path className="ground" d={`M0 ${HEIGHT + 2}H${WIDTH}`} />
-      {placed.map(({ at, kind, left, y }) => (
-        <path key={at} data-kind={kind} d={`M${left} ${HEIGHT}V${y + 4}`} />
-      ))}
-      {placed.map(({ at, says, kind, left, isLast, y }) => (
-        <text
-          key={at}
-          data-kind={kind}
-          x={isLast ? left - 7 : left + 7}
-          y={y}
-          textAnchor={isLast ? 'end' : 'start'}
-        >
-          <tspan>{clock(at)}</tspan> {says}
-        </text>
-      ))}
-    </svg>
+    <>
+      <svg
+        className="incident-course"
+        viewBox={`0 0 ${WIDTH} ${LEADER.bottom}`}
+        preserveAspectRatio="none"
+        aria-hidden="true"
+      >
+        {columns.map(({ from, ok, lost }) => (
+          <g key={from} transform={`translate(${x(from)} ${HEIGHT})`}>
+            <rect className="is-ok" y={-(ok / most) * HEIGHT} width={width} height={(ok / most) * HEIGHT} />
+            <rect className="is-lost" y="4" width={width} height={(lost / most) * HEIGHT * 0.5} />
+          </g>
+        ))}
+        <path d={`M0 ${HEIGHT + 2}H${WIDTH}`} />
+        {inPlace(events.map(lineOf))}
+      </svg>
+      <ol className="incident-events">{inPlace(events.map(labelOf))}</ol>
+    </>
   )
 }
