@@ -70,6 +70,7 @@ export function Rail() {
           variant="plain"
           className="rail-zero"
           data-step-mark
+          title={texts.showStepZero}
           aria-current={isZero ? 'step' : undefined}
           onClick={() => jumpTo('0')}
         >

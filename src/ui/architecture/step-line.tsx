@@ -15,6 +15,7 @@ import { restore } from '../store/inject-fault.ts'
 import type { View } from '../store/view.ts'
 import { useView } from '../store/view.ts'
 import { creationOf, useCreation } from './followed-pod.ts'
+import { usePowerNote } from './power-note.ts'
 import { useIsAtStepZero } from './rail.tsx'
 
 type Texts = Catalogue['architecture']
@@ -64,17 +65,29 @@ const headingOf = (id: StepId, texts: Texts): string =>
 const stopHeading = (id: StepId, texts: Texts): string =>
   isNumbered(id) ? texts.stopsAt(id) : roundOf(id) === 'owner' ? texts.stopsBefore : texts.stopsAfter
 
-/** The line for the step that follows up on a failed write: its retry, or the watch event that shows that it was stored. */
-function describeFailedWrite({ steps, failedWrite }: CreationView, texts: Texts): string | undefined {
-  if (failedWrite === null) return undefined
+/** True if a component is repeating its own work, because the write that followed it has failed. */
+function isRepeating({ steps, failedWrite }: CreationView): boolean {
+  if (failedWrite === null || failedWrite.wasStored) return false
+  const [first, second] = steps.filter(({ beginsAt }) => beginsAt >= failedWrite.at)
+  return second === undefined && first?.to === failedWrite.client && verbOf(first.id) === 'act'
+}
+
+/** The line for a step that is affected by a failed write: the failure, the retry, or the watch event that shows that it was stored. */
+function describeFailedWrite(creation: CreationView, texts: Texts): string | undefined {
+  const { steps, failedWrite } = creation
+  const step = steps.at(-1)
+  if (failedWrite === null || step === undefined) return undefined
   const { client, at, wasStored } = failedWrite
+  const component = client.replace(/^.*\/|-\d+$/g, '')
+  if (isRepeating(creation)) return texts.repeated(component)
+  if (!wasStored && verbOf(step.id) === 'store' && step.seq === null && step.beginsAt < at)
+    return texts.notStored(component)
   const followUp = steps.find(
     ({ id, beginsAt }) => beginsAt >= at && verbOf(id) === (wasStored ? 'notify' : 'write'),
   )
-  if (followUp !== steps.at(-1)) return undefined
-  const component = client.replace(/^.*\/|-\d+$/g, '')
+  if (followUp !== step) return undefined
   if (wasStored) return texts.storedAnyway(component)
-  return followUp?.from === client ? texts.retried(component) : undefined
+  return step.from === client ? texts.retried(component) : undefined
 }
 
 function wordsOf(creation: CreationView, texts: Texts, evictedFrom: string): Words {
@@ -103,7 +116,9 @@ function wordsOf(creation: CreationView, texts: Texts, evictedFrom: string): Wor
       isByUser: step.from === 'kubectl',
       isList: step.verb === 'list',
     })
-  return { heading: headingOf(step.id, texts), line: wait === null ? line : texts.waitsLine[wait] }
+  const heading =
+    isRepeating(creation) && isNumbered(step.id) ? texts.backToStep(step.id) : headingOf(step.id, texts)
+  return { heading, line: wait === null ? line : texts.waitsLine[wait] }
 }
 
 /** The time that the present wait has taken, in whole seconds. 0 while the steps follow each other. */
@@ -118,7 +133,7 @@ function secondsWaited(view: View): number {
 interface StepLineProps {
   /** The words while no Pod is followed. */
   readonly idle?: Words
-  /** A sentence that follows the summary. */
+  /** A sentence that follows the summary, unless a note about a power switch needs the space. */
   readonly ending?: string
   /** Replaces the summary and the ending. */
   readonly summary?: string | undefined
@@ -130,6 +145,8 @@ export function StepLine({ idle, ending = '', summary }: StepLineProps) {
   const isZero = useIsAtStepZero()
   const seconds = useView(secondsWaited)
   const evictedFrom = useView(evictedFromOf)
+  const powerNote = usePowerNote()
+  const hasNote = powerNote !== null && !isZero
   const words = isZero
     ? { heading: texts.stepName('0'), line: texts.stepZero }
     : creation === null
@@ -139,12 +156,17 @@ export function StepLine({ idle, ending = '', summary }: StepLineProps) {
   const stop = isZero ? null : (creation?.stop ?? null)
   const tone = stop !== null ? 'stopped' : creation?.isOver === false || isZero ? 'now' : 'done'
   return (
-    <div className="step-line" data-state={tone}>
+    <div className="step-line" data-state={tone} data-has-note={hasNote}>
       <p role="status">
         <b>{words.heading}</b>{' '}
+        {hasNote ? (
+          <em>
+            <WholeWords>{powerNote}</WholeWords>
+          </em>
+        ) : null}{' '}
         <span>
           <WholeWords>
-            {words.line === texts.summary ? (summary ?? words.line + ending) : words.line}
+            {words.line === texts.summary ? (summary ?? words.line + (hasNote ? '' : ending)) : words.line}
           </WholeWords>
         </span>
       </p>

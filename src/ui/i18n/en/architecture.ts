@@ -81,7 +81,12 @@ export const architecture = {
   verbs: { write: 'write', store: 'store', notify: 'notify', act: 'act' },
   rounds: { pod: 'Pod', binding: 'Scheduling', node: 'On the node', report: 'Status' },
   stepName: (id: string) => `Step ${id}`,
-  stepOf: (id: string) => (id.includes('.') ? `Step ${id}` : `Step ${id} of 13`),
+  stepOf: (id: string) => {
+    if (id === '13') return 'Step 13, then 13.1–13.3'
+    return id.includes('.') ? `Step ${id}` : `Step ${id} of 13`
+  },
+  backToStep: (id: string) => `Back to step ${id}`,
+  showStepZero: 'Show the initial list-watch',
   before: 'Before step 1',
   after: 'After step 13',
   stepZero: 'At startup, each component lists the existing objects and then watches them for changes.',
@@ -144,8 +149,22 @@ export const architecture = {
   },
   retried: (client: string) =>
     `The write failed. kube-apiserver doesn’t retry writes, so ${client} sends a new request.`,
+  notStored: (client: string) => `The write failed and wasn’t stored, so ${client} receives an error.`,
+  repeated: (client: string) => `Its write failed and wasn’t stored, so ${client} repeats this step.`,
   storedAnyway: (client: string) =>
     `${client} got an error, although etcd had stored its write. The watch now delivers it.`,
+  powerNotes: {
+    on: (host: string) => `${host} is powered on again.`,
+    off: (host: string) => `${host} is powered off.`,
+    stillReady: (host: string) => `${host} is off, but the scheduler still sees it as Ready.`,
+    notReady: (host: string) => `${host} is off and NotReady, so the scheduler skips it.`,
+    podsNode: (host: string) => `${host} is off, so it can’t run this Pod.`,
+    otherNode: (host: string, node: string) => `${host} is off, but this Pod only needs ${node}.`,
+    noControlPlane: (host: string) => `${host} is off, so the API is unavailable.`,
+    noQuorum: (host: string) => `${host} is off, so etcd has no quorum.`,
+    noLeader: (host: string) => `${host} is off, so etcd must elect a new leader.`,
+    leader: (host: string, leader: string) => `${host} is off. ${leader} is the leader.`,
+  },
   later: (time: string) => `${time} later`,
   stopsAt: (id: string) => `Blocked at step ${id}`,
   stopsBefore: 'Blocked before step 1',

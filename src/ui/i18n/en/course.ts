@@ -33,6 +33,7 @@ export const course = {
       heading: 'This cluster is live. Follow a Pod through its 13 steps.',
       line: 'Then switch off a node or an etcd member, and see where it gets stuck.',
     },
+    starting: { heading: 'Creating a Pod…', line: 'Step 1 begins as soon as the simulation has loaded.' },
     electing: { heading: 'etcd has lost its leader', line: 'The other members elect a new one.' },
     noMember: {
       heading: 'An etcd member is down',

@@ -35,6 +35,7 @@ export const course: Texts<typeof english> = {
       heading: '这个集群正在运行。跟着一个 Pod 看完 13 步。',
       line: '再关掉一个节点或 etcd 成员，看看卡在哪里。',
     },
+    starting: { heading: '正在创建 Pod……', line: '模拟加载完成后，就从第 1 步开始。' },
     electing: { heading: 'etcd 失去了 Leader', line: '其余成员正在选举。' },
     noMember: {
       heading: '一个 etcd 成员宕机',

@@ -48,6 +48,7 @@ export function LiveCluster({ lead, children }: Props) {
   const hasSkipped = useView(({ stage }) => skippedFault in stage.faults)
   const outcome = useView((view) => findFailoverOutcome(view, hasSkipped))
   const isMemberDown = state === 'noMember'
+  const idleState = isMemberDown && hasSkipped ? 'recovered' : state
   useEffect(resendFailedCommands, [])
   useEffect(skipFailoversBetweenRuns, [])
   return (
@@ -57,7 +58,7 @@ export function LiveCluster({ lead, children }: Props) {
         <div className="live-bar">
           <CreateButton />
           <StepLine
-            idle={texts.idle[isMemberDown && hasSkipped ? 'recovered' : state]}
+            idle={texts.idle[hasBegun && state !== 'lost' ? 'starting' : idleState]}
             ending={texts.trySwitch}
             summary={isMemberDown ? texts.quorumSummary[outcome] : undefined}
           />

@@ -1,7 +1,8 @@
 // The start page runs the real simulation on the cluster of the pod-creation lesson, without the lesson.
 
 import { create } from 'zustand'
-import { creationOf, lookBack } from '../../../../ui/architecture/followed-pod.ts'
+import { creationOf } from '../../../../ui/architecture/followed-pod.ts'
+import { clearPowerNote } from '../../../../ui/architecture/power-note.ts'
 import { sendCommand } from '../../../../ui/architecture/step-line.tsx'
 import { switchesSettled } from '../../../../ui/diagram/power-switch.tsx'
 import { START_CLUSTER } from '../../../../ui/page-frame/page-address.ts'
@@ -78,6 +79,7 @@ export async function startOver(): Promise<void> {
   useStartCluster.setState({ sent: 0, skippedFault: '' })
   select(null)
   await call('open', START_CLUSTER)
+  clearPowerNote()
 }
 
 /** It asks for half a CPU, so that the scheduler has a node to filter out. */
@@ -96,20 +98,20 @@ spec:
           resources: { requests: { cpu: 500m, memory: 256Mi } }
 `
 
-/** The first press begins with step 0, which needs no simulation. So a press that comes early has something to show. */
+/** A press before the simulation has loaded updates the page at once, and its command waits for the worker. */
 export async function createPod(): Promise<void> {
   const { sent, isSending } = useStartCluster.getState()
   if (isSending) return
   useStartCluster.setState({ sent: sent + 1, isSending: true })
   select(null)
+  clearPowerNote()
   try {
     await switchesSettled()
-    // A question that needs the code of commands loads it meanwhile, so that step 1 follows step 0 at once.
-    if (sent === 0 && !useView.getState().clock.playing) await Promise.all([lookBack(), call('state')])
     await skipFailover()
     const name = sent === 0 ? 'web' : `web${sent + 1}`
     await sendCommand(`create -f ${name}.yaml`, { [`${name}.yaml`]: manifestOf(name) })
   } catch (error) {
+    useStartCluster.setState({ sent })
     notify(reasonOf(error))
   }
   useStartCluster.setState({ isSending: false })
