@@ -27,6 +27,7 @@ import type { BoxNode } from './boxes/index.tsx'
 import { nodesOf, nodeTypes } from './boxes/index.tsx'
 import { selectMachine } from './boxes/machines.tsx'
 import { endLookBack, hasOwnPace, useChosenPod } from './followed-pod.ts'
+import { useFullSizeFigure } from './full-size-figure.ts'
 import { clamp, FONT } from './layout/geometry.ts'
 import { Legend } from './legend.tsx'
 import { MessageLayer } from './messages/request-and-watch-event-layer.tsx'
@@ -37,6 +38,8 @@ import { edgesOf, edgeTypes, linkOf } from './watch-and-request-lines.tsx'
 
 /** The room in which the figure is complete at its own size. In a larger one it grows. */
 const FULL = { width: 954, height: 666 }
+/** In units. Every arrow has room for its label at this height. */
+const SAVED_HEIGHT = 630
 const MAX_SCALE = 1.7
 const PRESENT_FONT = 16
 
@@ -68,6 +71,7 @@ export function ArchitectureView({ restMillis }: { readonly restMillis: number }
         onKeyDown={(event) => moveFocus(event.nativeEvent, event.currentTarget)}
       >
         {size === null ? null : <Picture {...size} />}
+        <FullSizeCopy />
         {/* A saved figure has its legend, even if the page around it has none. */}
         <div hidden data-saved-legend>
           <Legend />
@@ -96,6 +100,19 @@ function Picture({ width, height }: Size) {
       </div>
       <Suspense>{hasStrip ? <RequestStrip isLow /> : null}</Suspense>
     </>
+  )
+}
+
+/** Exists only while the figure is being saved. */
+function FullSizeCopy() {
+  const isRequested = useFullSizeFigure((state) => state.isRequested)
+  const unit = useMode(({ present }) => (present ? PRESENT_FONT / FONT : 1))
+  if (!isRequested) return null
+  const size = { width: FULL.width * unit, height: SAVED_HEIGHT * unit }
+  return (
+    <div className="architecture-copy" style={size} inert>
+      <Diagram {...size} service={null} />
+    </div>
   )
 }
 
@@ -137,7 +154,7 @@ function Diagram({ width, height, service }: Size & { readonly service: string |
   const [picture, setPicture] = useState<HTMLElement | null>(null)
   const figure = useLaidOutFigure(width, height - (service === null ? 0 : HEIGHTS.line * scale), scale)
   const nodes = useMemo(() => nodesOf(figure), [figure])
-  const edges = useMemo(() => edgesOf(figure, linkName), [figure, linkName])
+  const edges = useMemo(() => edgesOf(figure), [figure])
   const style = { width: figure.width * scale, height: figure.height * scale }
   return (
     <FigureContext value={figure}>

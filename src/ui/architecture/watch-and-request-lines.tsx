@@ -9,7 +9,7 @@ import type { View } from '../store/view.ts'
 import { useView } from '../store/view.ts'
 import { WIRE_LAYER } from './boxes/index.tsx'
 import type { Wire } from './layout/figure.ts'
-import { BALANCER, ETCD, OPENED_POD } from './layout/figure.ts'
+import { BALANCER, ETCD } from './layout/figure.ts'
 import { pathOf, pointAlong } from './layout/geometry.ts'
 import { useIsWatchAhead } from './messages/messages-in-flight.ts'
 import type { ScaledFigure } from './use-figure.ts'
@@ -72,6 +72,7 @@ function Line({ wire }: { readonly wire: Wire }) {
     <g
       className={`figure-wire is-${wire.type}`}
       data-wire={wire.id}
+      data-ends={`${wire.from} → ${wire.to}`}
       data-state={state}
       data-emphasis={emphasis}
       data-faulty={faults.names !== ''}
@@ -99,9 +100,8 @@ function Line({ wire }: { readonly wire: Wire }) {
 
 export const edgeTypes: EdgeTypes = { wire: WireView }
 
-const NAMES: Readonly<Record<string, string>> = { [ETCD]: 'etcd', [OPENED_POD]: 'Pod' }
-
-export const edgesOf = ({ wires }: ScaledFigure, nameOf: (from: string, to: string) => string): WireEdge[] =>
+/** Screen readers skip the wires, because each component states what it watches, and its menu lists its connections. */
+export const edgesOf = ({ wires }: ScaledFigure): WireEdge[] =>
   wires.map((wire) => ({
     id: wire.id,
     source: wire.from,
@@ -109,6 +109,5 @@ export const edgesOf = ({ wires }: ScaledFigure, nameOf: (from: string, to: stri
     type: 'wire',
     data: { wire },
     zIndex: WIRE_LAYER,
-    ariaLabel: nameOf(NAMES[wire.from] ?? wire.from, NAMES[wire.to] ?? wire.to),
-    domAttributes: { 'aria-roledescription': undefined },
+    domAttributes: { 'aria-hidden': true, 'aria-roledescription': undefined },
   }))

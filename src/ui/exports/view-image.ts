@@ -3,6 +3,7 @@
 
 import type { Options } from 'modern-screenshot'
 import { domToBlob, domToForeignObjectSvg } from 'modern-screenshot'
+import { readFullSizeFigure } from '../architecture/full-size-figure.ts'
 import { CONTROLS, drawingOfFigure } from './architecture-svg.ts'
 import { drawingOf, paintingOf } from './sequence-svg.ts'
 
@@ -13,9 +14,12 @@ const SCALE = 2
 
 export async function pictureOfView(format: PictureFormat): Promise<Blob> {
   const sequence = document.querySelector('.sequence')
-  const view = sequence ?? document.querySelector('.figure')
-  if (view === null) return await pictureOfStage(format)
-  const drawing = (sequence === null ? drawingOfFigure : drawingOf)(view, await fontsInUse())
+  if (sequence === null && document.querySelector('.figure') === null) return await pictureOfStage(format)
+  const fonts = await fontsInUse()
+  const drawing =
+    sequence === null
+      ? await readFullSizeFigure((figure) => drawingOfFigure(figure, fonts))
+      : drawingOf(sequence, fonts)
   return format === 'png' ? await paintingOf(drawing, SCALE) : asFile(drawing)
 }
 
