@@ -67,13 +67,26 @@ export function SwitchCallout({ target, action, label }: TurnSwitch) {
     ({ stage: { pods } }) =>
       Object.values(pods).find((pod) => `${pod.namespace}/${pod.name}` === target)?.uid,
   )
-  const [box] = [
+  const anchor = [
     powerAnchor(target),
     subjectKey({ kind: 'member', id: target }),
     subjectKey({ kind: 'process', id: target }),
     subjectKey({ kind: 'pod', uid: uid ?? '' }),
     subjectKey({ kind: 'host', name: target }),
-  ].flatMap((key) => boxes.get(key) ?? [])
+  ].find((key) => boxes.has(key))
+  const box = boxes.get(anchor ?? '')
+  // A click on the highlighted item does what its label says, instead of opening the inspector.
+  useEffect(() => {
+    const onClick = (event: MouseEvent): void => {
+      const item =
+        event.target instanceof Element ? event.target.closest<HTMLElement>('[data-stage-item]') : null
+      if (item === null || item.dataset.stageItem !== anchor) return
+      event.stopPropagation()
+      button.current?.click()
+    }
+    stage?.addEventListener('click', onClick, { capture: true })
+    return () => stage?.removeEventListener('click', onClick, { capture: true })
+  }, [stage, anchor])
   const place = box && stage && calloutStylesOf(box, boxes, stage.getBoundingClientRect())
   const press = (): void => {
     if (!('line' in action)) throwSwitch(action).catch((error: unknown) => notify(reasonOf(error)))
