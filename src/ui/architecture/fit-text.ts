@@ -11,8 +11,13 @@ export const widthOf = (text: string): number => textWidth(text, FONT) * BOLDNES
 export const firstFitting = (room: number, ...texts: readonly string[]): string =>
   texts.find((text) => widthOf(text) <= room) ?? ''
 
-/** The full name, and then its generated suffix: `web-7d9d8b6bf7-xrsp2`, `xrsp2`. */
-export const nameForms = (name: string): readonly string[] => [name, name.slice(name.lastIndexOf('-') + 1)]
+/** The full name, and then its abbreviations: `web-7d9d8b6bf7-xrsp2`, `web-…-xrsp2`, `…-xrsp2`. */
+export function nameForms(name: string): readonly string[] {
+  const parts = name.split('-')
+  const suffix = `…-${parts.at(-1)}`
+  if (parts.length < 3) return parts.length === 1 ? [name] : [name, suffix]
+  return [name, `${parts.slice(0, -2).join('-')}-${suffix}`, suffix]
+}
 
 /** The kind with as much of the name as fits. */
 export const objectText = (room: number, kind: string, name: string): string =>

@@ -5,11 +5,13 @@ import type { CreationObject, CreationView, ProposalView } from '../../../sessio
 import { verbOf } from '../../../session/shared/creation-steps.ts'
 import { isElecting, lacksMajority, runningMembers } from '../../cluster-state/etcd-state.ts'
 import { isReaders, isSystem } from '../../cluster-state/system-pods.ts'
+import { classNames } from '../../design/class-names.ts'
 import { Pin } from '../../diagram/diagnosis-pins/pin.tsx'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { PowerSwitch } from '../../diagram/power-switch.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { RecordMark } from '../../marks/marks.tsx'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import type { View } from '../../store/view.ts'
 import { useView } from '../../store/view.ts'
 import { firstFitting, nameForms, objectText, widthOf } from '../fit-text.ts'
@@ -18,14 +20,19 @@ import { MIN_MEMBER_WIDTH, sheetsIn } from '../layout/etcd.ts'
 import type { Rect } from '../layout/geometry.ts'
 import { columns } from '../layout/geometry.ts'
 import { useFigure } from '../use-figure.ts'
+import { IconLabel } from './icon-label.tsx'
 import type { BoxProps } from './machines.tsx'
 import { SWITCH, useHasPower } from './machines.tsx'
 
-export const Etcd = () => (
-  <div className="figure-etcd" data-stopped={useView(({ stage }) => lacksMajority(stage))}>
-    <Pin subject="etcd" />
-  </div>
-)
+export function Etcd() {
+  const subjectClass = useSubjectClass()('etcd')
+  const isStopped = useView(({ stage }) => lacksMajority(stage))
+  return (
+    <div className={classNames('figure-etcd', subjectClass)} data-stopped={isStopped}>
+      <Pin subject="etcd" />
+    </div>
+  )
+}
 
 /** True while a step stores an object, if this member has it on its disk. */
 function hasStored(view: View, member: string): boolean {
@@ -60,9 +67,10 @@ export function Member({ box: { id, rect } }: BoxProps) {
     rect.width < MIN_MEMBER_WIDTH ? 'narrow' : rect.height > 70 ? 'tall' : rect.width >= 176 ? 'row' : 'lines'
   const stateWidth = rect.width - SWITCH - (look === 'row' ? widthOf(`${id} `) : 0)
   const stateLabel = hasPower || widthOf(state) <= stateWidth ? state : texts.down
+  const subjectClass = useSubjectClass()('member', id, role)
   return (
     <div
-      className="figure-member"
+      className={classNames('figure-member', subjectClass)}
       data-look={look}
       data-role={isLeaderless && role !== 'dead' ? 'follower' : role}
       data-dark={role === 'dead'}
@@ -184,8 +192,12 @@ function usePlace(area: Rect, place: Rect): CSSProperties {
   return { left: (place.x - area.x) * scale, width: place.width * scale }
 }
 
-const OtherSheet = ({ area, place, children }: Pick<PlacedProps, 'area' | 'place' | 'children'>) => (
-  <RecordMark className="figure-sheet is-other" style={usePlace(area, place)}>
+interface OtherSheetProps extends Pick<PlacedProps, 'area' | 'place' | 'children'> {
+  readonly className?: string | undefined
+}
+
+const OtherSheet = ({ area, place, className, children }: OtherSheetProps) => (
+  <RecordMark className={classNames('figure-sheet is-other', className)} style={usePlace(area, place)}>
     {children}
   </RecordMark>
 )
@@ -199,13 +211,14 @@ const Placed = ({ area, place, className, isBad = false, children }: PlacedProps
 const SHEET = 128
 const MIN_SHEET = 100
 
-/** The other records: the user's newest objects, and the number of Pods and nodes. */
+/** The other objects: an unscheduled Pod, the user's newest objects, and the number of Pods and nodes. */
 function OtherRecords({ area, place }: SheetProps) {
   const texts = useTexts().architecture
   const nodes = useView(({ stage, fleet }) => fleet?.names.length ?? Object.keys(stage.nodes).length)
   const all = useView(({ stage }) => stage.pods)
   const inFleet = useView(({ fleet }) => fleet?.pods)
   const workloads = useView(({ stage }) => stage.workloads)
+  const subjectClass = useSubjectClass()
   const room = Math.floor(place.width / MIN_SHEET)
   if (room < 2)
     return (
@@ -215,29 +228,55 @@ function OtherRecords({ area, place }: SheetProps) {
       </OtherSheet>
     )
   const pods = Object.values(all).filter((pod) => pod.recorded && !isSystem(pod))
-  const unbound = pods.filter(({ node }) => node === null).length
+  const unscheduled = pods.filter(({ node }) => node === null)
   const count = String(inFleet ?? pods.length)
-  const newest = Object.values(workloads)
-    .filter((workload) => isReaders(workload) && workload.owner === null && place === area)
+  const podSheets = unscheduled.slice(-1).map(({ uid, name, status }) => ({
+    key: uid,
+    kind: 'Pod',
+    titles: nameForms(name),
+    values: [status],
+    className: classNames('is-pending-pod', subjectClass('pod', 'pending')),
+  }))
+  const objectSheets = Object.values(workloads)
+    .filter((workload) => isReaders(workload) && workload.owner === null)
     .sort((a, b) => b.since - a.since)
-    .slice(0, room - 2)
-    .reverse()
+    .map(({ key, kind, name, progress }) => ({
+      key,
+      kind,
+      titles: [kind],
+      values: [
+        ...(progress === null ? [] : [`${name} ${progress.ready}/${progress.wanted}`]),
+        ...nameForms(name),
+      ],
+      className: subjectClass('object', kind, name),
+    }))
+  // The sheets are right-aligned and the newest comes first, so that a new one moves no other.
   const sheets = [
-    ...newest.map(({ key, kind, name }) => ({ key, title: kind, values: [name] })),
+    ...(place === area ? [...podSheets, ...objectSheets].slice(0, room - 2) : []),
     {
       key: 'pods',
-      title: texts.podRecords,
-      values: [...(unbound === 0 ? [] : [texts.withUnbound(count, unbound)]), count],
+      kind: 'Pod',
+      titles: [texts.podRecords],
+      values: [...(unscheduled.length === 0 ? [] : [texts.withUnbound(count, unscheduled.length)]), count],
+      className: undefined,
     },
-    { key: 'nodes', title: texts.nodeRecords, values: [String(nodes)] },
+    {
+      key: 'nodes',
+      kind: 'Node',
+      titles: [texts.nodeRecords],
+      values: [String(nodes)],
+      className: undefined,
+    },
   ]
   const width = Math.min(place.width, sheets.length * SHEET)
   const places = columns({ ...place, x: place.x + place.width - width, width }, sheets.length, 6)
-  return sheets.map(({ key, title, values }, index) => {
+  return sheets.map(({ key, kind, titles, values, className }, index) => {
     const column = places[index] ?? place
     return (
-      <OtherSheet key={key} area={area} place={column}>
-        <b>{firstFitting(column.width - 12, title)}</b>
+      <OtherSheet key={key} area={area} place={column} className={className}>
+        <b>
+          <IconLabel kind={kind} width={column.width - 20} names={titles} />
+        </b>
         <span>{firstFitting(column.width - 12, ...values)}</span>
       </OtherSheet>
     )
@@ -281,6 +320,7 @@ function WorkloadSheet({
   const isStored = useView(({ stage }) => key in stage.workloads)
   const wanted = useView(({ stage }) => stage.workloads[key]?.progress?.wanted)
   const style = usePlace(area, place)
+  const subjectClass = useSubjectClass()('object', kind, name)
   if (!isStored) return null
   const room = place.width - MARGIN - (isNumbered ? NUMBER : 8)
   const field = ['Job', 'CronJob', 'DaemonSet'].includes(kind) ? '' : `replicas: ${wanted}`
@@ -288,7 +328,7 @@ function WorkloadSheet({
   return (
     <RecordMark
       item={{ subject: { kind: 'object', key }, object: key, name: texts.record(kind, name) }}
-      className={`figure-sheet${isNumbered ? ' has-number' : ''}`}
+      className={classNames('figure-sheet', isNumbered && 'has-number', subjectClass)}
       style={style}
     >
       <b>{hasField ? firstFitting(room, `${kind} ${name}`, kind) : firstFitting(room, kind)}</b>
@@ -302,6 +342,7 @@ function PodSheet({ uid, area, place }: SheetProps & { readonly uid: string }) {
   const pod = useView(({ stage }) => stage.pods[uid])
   const style = usePlace(area, place)
   const isTrue = useHasPower(pod?.node ?? undefined)
+  const subjectClass = useSubjectClass()('object', 'Pod')
   if (pod?.recorded !== true) return null
   const key = `pods/${pod.namespace}/${pod.name}`
   const room = place.width - MARGIN - NUMBER
@@ -310,7 +351,7 @@ function PodSheet({ uid, area, place }: SheetProps & { readonly uid: string }) {
   return (
     <RecordMark
       item={{ subject: { kind: 'object', key }, object: key, name: texts.record('Pod', pod.name) }}
-      className="figure-sheet has-number"
+      className={classNames('figure-sheet has-number', subjectClass)}
       style={style}
     >
       <span className="figure-sheet-row">

@@ -1,21 +1,26 @@
 // The frames, and the cards of the machines with their names and switches.
 
 import { useEffect, useRef } from 'react'
+import { useNodeAccessibleName } from '../../cluster-state/node-words.ts'
+import { classNames } from '../../design/class-names.ts'
 import { Button } from '../../design/controls/button.tsx'
 import { Pin } from '../../diagram/diagnosis-pins/pin.tsx'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { PowerSwitch } from '../../diagram/power-switch.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
+import { KindIcon } from '../../marks/kind-icon.tsx'
 import { nodeLookOf } from '../../marks/looks.ts'
 import { NodeMark } from '../../marks/marks.tsx'
 import { nodeAnchor } from '../../service-requests/branches.ts'
 import { openEtcdLog } from '../../store/etcd-log.ts'
 import { useMode } from '../../store/mode.ts'
 import { select } from '../../store/selection.ts'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { useView } from '../../store/view.ts'
 import { firstFitting, widthOf } from '../fit-text.ts'
 import type { Box } from '../layout/figure.ts'
 import { useFigure } from '../use-figure.ts'
+import { ICON_WIDTH } from './icon-label.tsx'
 
 export interface BoxProps {
   readonly box: Box
@@ -56,8 +61,13 @@ export function Machine({ box: { host } }: BoxProps) {
   const look = useView(({ stage }) =>
     nodeLookOf(stage.hosts[host ?? '']?.up !== false, stage.nodes[host ?? '']),
   )
+  const subjectClass = useSubjectClass()
   return (
-    <NodeMark look={look} className="figure-machine" data-anchor={nodeAnchor(host ?? '')}>
+    <NodeMark
+      look={look}
+      className={classNames('figure-machine', subjectClass('node', host ?? null))}
+      data-anchor={nodeAnchor(host ?? '')}
+    >
       {host === undefined ? null : <Pin subject={host} />}
     </NodeMark>
   )
@@ -72,12 +82,9 @@ export function MachineName({ box: { host = '', rect } }: BoxProps) {
   const ready = useView(({ stage }) => stage.nodes[host]?.ready)
   const recorded = ready === undefined || ready === 'True' ? '' : 'NotReady'
   const states = [...(hasPower ? [] : [texts.powerless]), ...(recorded === '' ? [] : [recorded])]
-  const state = firstFitting(
-    rect.width - SWITCH - widthOf(host) - 10,
-    states.join(', '),
-    ...states.toReversed(),
-    hasPower ? '' : texts.down,
-  )
+  const name = useNodeAccessibleName(host)
+  const freeWidth = rect.width - SWITCH - widthOf(host) - 10
+  const state = firstFitting(freeWidth, states.join(', '), ...states.toReversed(), hasPower ? '' : texts.down)
   return (
     <div
       className="figure-name"
@@ -86,12 +93,8 @@ export function MachineName({ box: { host = '', rect } }: BoxProps) {
       data-lines={rect.height > 36 ? 2 : 1}
       data-tight={widthOf(host) + SWITCH > rect.width}
     >
-      <DiagramItem
-        subject={{ kind: 'host', name: host }}
-        name={[host, ...states].join(', ')}
-        className="figure-host"
-        hasPin={false}
-      >
+      <DiagramItem subject={{ kind: 'host', name: host }} name={name} className="figure-host" hasPin={false}>
+        {freeWidth - widthOf(state) >= ICON_WIDTH ? <KindIcon kind="Node" className="figure-icon" /> : null}
         <b>{host}</b> {state === '' ? null : <em>{state}</em>}
       </DiagramItem>
       <PowerSwitch host={host} />

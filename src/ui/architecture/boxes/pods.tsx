@@ -4,16 +4,19 @@ import type { PodView } from '../../../session/protocol/views.ts'
 import { podNames } from '../../cluster-state/pod-names.ts'
 import { restartsOf } from '../../cluster-state/pod-state.ts'
 import { isSystem } from '../../cluster-state/system-pods.ts'
+import { classNames } from '../../design/class-names.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { containerLookOf, podLookOf, podStateIn } from '../../marks/looks.ts'
 import { ContainerMark, OpenPodMark, PodMark } from '../../marks/marks.tsx'
 import { seatAnchor } from '../../service-requests/branches.ts'
 import { StandingClients } from '../../service-requests/standing-clients.tsx'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { useView } from '../../store/view.ts'
-import { firstFitting, objectText, widthOf } from '../fit-text.ts'
+import { firstFitting, nameForms, widthOf } from '../fit-text.ts'
 import { useCreation } from '../followed-pod.ts'
 import { podRows } from '../layout/workers.ts'
 import { useFigure } from '../use-figure.ts'
+import { IconLabel } from './icon-label.tsx'
 import type { BoxProps } from './machines.tsx'
 import { useHasPower } from './machines.tsx'
 
@@ -31,7 +34,13 @@ function usePodMark(pod: PodView, host: string) {
   return { item, look, isDark: !hasPower }
 }
 
-const CAPSULE_PADDING = 20
+/** A step names a Pod by its workload, by its node, or as `restarted`. */
+const usePodSubjectClass = (pod: PodView): string | undefined =>
+  useSubjectClass()('pod', podNames(pod)[0], pod.node, restartsOf(pod.containers) > 0 && 'restarted')
+
+const CAPSULE_PADDING = 14
+/** Enough for the suffix of a Pod's name, as in `…-c666v`. */
+const MIN_CAPSULE = 80
 const COUNT = 34
 
 /** Those that have no box of their own. */
@@ -49,6 +58,8 @@ function usePodsOn(host: string): readonly PodView[] {
 }
 
 const MIN_SEAT = 40
+/** As `.figure-seat` in `records.css`. */
+const MAX_SEAT = 143
 /** A lower Pod has one line. */
 const TWO_LINES = 58
 
@@ -63,7 +74,7 @@ export function Seats({ box: { host = '', rect } }: BoxProps) {
           key={pod.uid}
           pod={pod}
           host={host}
-          room={rect.width / Math.min(fitting, pods.length) - 8}
+          room={Math.min(MAX_SEAT, rect.width / Math.min(fitting, pods.length)) - 8}
           isTall={rect.height >= TWO_LINES}
         />
       ))}
@@ -81,23 +92,29 @@ interface PodProps {
 
 function Seat({ pod, host, room, isTall }: PodProps & { readonly isTall: boolean }) {
   const id = `${pod.namespace}/${pod.name}`
-  const [name, own] = podNames(pod)
+  const subjectClass = usePodSubjectClass(pod)
   const restarts = restartsOf(pod.containers)
-  const again = restarts === 0 ? '' : ` ↻${restarts}`
+  const withRestarts = (names: readonly string[]): readonly string[] => {
+    const counted = names.map((name) => `${name} ↻${restarts}`)
+    return restarts > 0 && firstFitting(room, ...counted) !== '' ? counted : names
+  }
+  // On two lines, the name breaks before its generated suffix.
+  const forms = nameForms(pod.name)
+  const suffix = podNames(pod)[1]
+  const prefix =
+    isTall && suffix !== '' ? firstFitting(room, ...forms.map((form) => form.slice(0, -suffix.length))) : ''
   return (
     <div className="figure-seat">
       <div data-anchor={seatAnchor(id)}>
         <PodMark
           {...usePodMark(pod, host)}
           size="medium"
-          className={`figure-seated${restarts > 0 ? ' is-restarted' : ''}`}
+          className={classNames('figure-seated', subjectClass)}
         >
+          {prefix === '' ? null : <span>{prefix}</span>}
           <b>
-            {isTall
-              ? firstFitting(room, name)
-              : firstFitting(room, `${name} ${own}${again}`, name + again, name)}
+            <IconLabel kind="Pod" width={room} names={withRestarts(prefix === '' ? forms : [suffix])} />
           </b>
-          {isTall ? <span>{firstFitting(room, own + again, again || own)}</span> : null}
         </PodMark>
       </div>
       <StandingClients at={{ pod: id }} size="medium" className="figure-clients" />
@@ -108,7 +125,7 @@ function Seat({ pod, host, room, isTall }: PodProps & { readonly isTall: boolean
 export function Pods({ box: { host = '', rect } }: BoxProps) {
   const pods = usePodsOn(host)
   const rows = Math.max(1, Math.floor((rect.height + 4) / 26))
-  const perRow = Math.max(1, Math.floor(rect.width / 62))
+  const perRow = Math.max(1, Math.floor(rect.width / MIN_CAPSULE))
   const isFull = pods.length > rows * perRow
   const shown = pods.slice(0, rows * perRow)
   const room =
@@ -124,12 +141,12 @@ export function Pods({ box: { host = '', rect } }: BoxProps) {
 }
 
 function Capsule({ pod, host, room }: PodProps) {
-  const { podKind } = useTexts().stage
-  // Pods of one workload look alike, so the workload's name says more than the generated end.
-  const forms = [pod.name, ...(pod.owner === null ? [] : [pod.name.split('-')[0] ?? ''])]
+  const subjectClass = usePodSubjectClass(pod)
   return (
-    <PodMark {...usePodMark(pod, host)} size="small" className="figure-capsule">
-      {firstFitting(room, ...forms.map((form) => `Pod ${form}`), ...forms) || podKind}
+    <PodMark {...usePodMark(pod, host)} size="small" className={classNames('figure-capsule', subjectClass)}>
+      <span>
+        <IconLabel kind="Pod" width={room} names={nameForms(pod.name)} />
+      </span>
     </PodMark>
   )
 }
@@ -145,6 +162,8 @@ function Inside({ pod, box: { host = '', rect } }: BoxProps & { readonly pod: Po
   const { scale } = useFigure()
   const mark = usePodMark(pod, host)
   const hasPower = useHasPower(host)
+  const subjectClass = useSubjectClass()
+  const podClass = usePodSubjectClass(pod)
   const [pause, address, container] = podRows(rect).map((y) => ({ top: (y - rect.y) * scale }))
   const first = pod.containers.find(({ state }) => state !== 'absent') ?? pod.containers[0]
   const room = rect.width - 22
@@ -152,21 +171,35 @@ function Inside({ pod, box: { host = '', rect } }: BoxProps & { readonly pod: Po
   const name = firstFitting(room, `${first?.name}${more}`, texts.container)
   // Before its sandbox, the Pod is only a record that the kubelet has taken.
   const look = pod.sandbox === 'absent' && mark.look === 'starting' ? 'pending' : mark.look
-  const head = <b className="figure-pod-name">{objectText(rect.width - 10, 'Pod', pod.name)}</b>
+  const head = (
+    <b className="figure-pod-name">
+      <IconLabel kind="Pod" width={rect.width - 10} names={nameForms(pod.name)} />
+    </b>
+  )
   return (
-    <OpenPodMark {...mark} look={look} size="medium" className="figure-pod" head={head}>
+    <OpenPodMark
+      {...mark}
+      look={look}
+      size="medium"
+      className={classNames('figure-pod', podClass)}
+      head={head}
+    >
       {pod.sandbox === 'absent' ? null : (
         <ContainerMark
           as="span"
           look={hasPower ? 'running' : 'dark'}
-          className="figure-container"
+          className={classNames('figure-container', subjectClass('container', 'pause'))}
           style={pause}
         >
           {texts.pause}
         </ContainerMark>
       )}
       {pod.sandboxIp === null ? null : (
-        <span className="figure-address" style={address} data-tight={widthOf(pod.sandboxIp) > room}>
+        <span
+          className={classNames('figure-address', subjectClass('network'))}
+          style={address}
+          data-tight={widthOf(pod.sandboxIp) > room}
+        >
           {pod.sandboxIp}
         </span>
       )}
@@ -174,7 +207,7 @@ function Inside({ pod, box: { host = '', rect } }: BoxProps & { readonly pod: Po
         <ContainerMark
           as="span"
           look={containerLookOf(first, hasPower)}
-          className="figure-container"
+          className={classNames('figure-container', subjectClass('container', first.name))}
           style={container}
         >
           {first.state === 'pulling' ? texts.pulling : name}

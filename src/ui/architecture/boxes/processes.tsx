@@ -4,10 +4,12 @@ import type { Language } from '../../../kernel/localized-text.ts'
 import type { StepId } from '../../../session/protocol/creation-steps.ts'
 import type { CreationView, DecisionView, ProcessView } from '../../../session/protocol/views.ts'
 import { refusalOf, roomOf } from '../../cluster-state/node-decision.ts'
+import { classNames } from '../../design/class-names.ts'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import type { Catalogue } from '../../i18n/catalogue.ts'
 import { useLanguage, useTexts } from '../../i18n/use-texts.ts'
 import { hopAt, useMotion } from '../../store/motion-clock.ts'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import type { View } from '../../store/view.ts'
 import { followed, useView } from '../../store/view.ts'
 import { firstFitting, nameForms, widthOf } from '../fit-text.ts'
@@ -39,11 +41,18 @@ const NUMBER = 26
 const titleOf = (kind: string, room: number): string =>
   firstFitting(room, ...(NAMES[kind] ?? [kind])) || (NAMES[kind]?.at(-1) ?? kind)
 
+function namesSubject(view: View): boolean {
+  const lesson = followed(view)
+  return lesson?.phase === 'words' && view.scenario?.steps[lesson.step - 1]?.subject !== undefined
+}
+
 /** True while the present step or the lesson's motion has reached this process. */
 export function useIsActive(id: string): boolean {
   const isOfStep = useView((view) => {
     const creation = creationOf(view)
     const step = creation?.steps.at(-1)
+    // A lesson's step that names its subject has no other emphasis.
+    if (namesSubject(view)) return false
     return creation?.stop === null && step?.to === id && /^\d/.test(step.id) && step.seq !== null
   })
   const hop = useMotion(hopAt)
@@ -67,11 +76,12 @@ function useProcess({ id, host }: BoxProps['box']) {
   const state = process === undefined ? 'working' : stateOf(process, isOneOfMany)
   const kind = process?.kind ?? id.slice(id.indexOf('/') + 1)
   const { architecture: texts } = useTexts()
+  const subjectClass = useSubjectClass()('process', id, kind)
   const item = {
     subject: { kind: 'process', id } as const,
     name: state === 'working' ? id : `${id}, ${texts[state]}`,
     now: isActive && state === 'working',
-    className: `figure-process is-${kind} is-${state}${hasPower ? '' : ' is-dark'}`,
+    className: classNames(`figure-process is-${kind} is-${state}`, !hasPower && 'is-dark', subjectClass),
   }
   return { process, state, kind, item, isOneOfMany }
 }
@@ -296,7 +306,8 @@ function linesFor({ width, height }: Rect, { watch, role, notice, trouble, work 
   if (height >= 60 && width < 110) return [trouble ?? notice ?? work ?? watch, NO_LINE]
   if (height >= 90) return [watch, notice ?? NO_LINE, trouble ?? work ?? role]
   if (height >= 72) return [notice ?? watch, trouble ?? work ?? role]
-  const isWatchNews = watch.tone === 'bad' || watch.tone === 'now'
+  // A new leader lists its objects at once, but its role matters more.
+  const isWatchNews = watch.tone === 'bad' || (watch.tone === 'now' && role.tone !== 'plain')
   // Beside the number of an earlier step, a notice would read as that step's words.
   const isEarlier = work !== null && notice?.isActing !== true
   return [

@@ -7,6 +7,7 @@ import './entries.css'
 import type { CSSProperties } from 'react'
 import { useEffect, useRef } from 'react'
 import type { EtcdLogView } from '../../../session/protocol/views.ts'
+import { classNames } from '../../design/class-names.ts'
 import { Button } from '../../design/controls/button.tsx'
 import type { Size } from '../../design/use-size.ts'
 import { Pin } from '../../diagram/diagnosis-pins/pin.tsx'
@@ -15,6 +16,7 @@ import { closeEtcdLog } from '../../store/etcd-log.ts'
 import { call } from '../../store/host.ts'
 import { useMode } from '../../store/mode.ts'
 import { subjectKey } from '../../store/selection.ts'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { useAnswer } from '../../store/use-answer.ts'
 import type { View } from '../../store/view.ts'
 import { useView } from '../../store/view.ts'
@@ -112,12 +114,13 @@ function Apiserver({ log: { outlook, waiting, isAnswered } }: { readonly log: Et
   const texts = useEtcdLogTexts().apiserver
   const isUp = useView(hasApiserver)
   const isAsked = useView(isAskedToWrite)
+  const subjectClass = useSubjectClass()('process', 'kube-apiserver')
   const works = outlook === 'writes'
   // A member that is down can't say that a write waits for it.
   const waits = waiting > 0 || (isAsked && !works)
   const state = !isUp ? 'down' : works && isAnswered ? 'saved' : waits ? 'waits' : works ? 'able' : 'unable'
   return (
-    <p className="etcd-apiserver" data-state={state}>
+    <p className={classNames('etcd-apiserver', subjectClass)} data-state={state}>
       <b>{texts.name}</b> {texts[state]}
     </p>
   )

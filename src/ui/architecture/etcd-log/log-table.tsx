@@ -1,7 +1,9 @@
 // The log as a table: a member is a row, an entry's index is a column, and the last row counts who holds each entry.
 
 import type { EntryRecord, EtcdLogView, LogColumn, LogMember } from '../../../session/protocol/views.ts'
+import { classNames } from '../../design/class-names.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { isDown, MemberHead } from './member-head.tsx'
 import type { EtcdLogTexts } from './texts.ts'
 import { useEtcdLogTexts } from './texts.ts'
@@ -24,6 +26,7 @@ function lookOf(member: LogMember): string {
 
 export function LogTable({ log, columns }: Props) {
   const texts = useEtcdLogTexts()
+  const subjectClass = useSubjectClass()
   return (
     <table className="etcd-table" aria-label={texts.table}>
       <thead className="visually-hidden">
@@ -39,7 +42,11 @@ export function LogTable({ log, columns }: Props) {
       </thead>
       <tbody>
         {log.members.map((member, row) => (
-          <tr key={member.id} className="etcd-row" data-look={lookOf(member)}>
+          <tr
+            key={member.id}
+            className={classNames('etcd-row', subjectClass('member', member.id, lookOf(member)))}
+            data-look={lookOf(member)}
+          >
             <MemberHead member={member} log={log} />
             {columns.map((column, place) => (
               <td key={column.index} data-after-gap={skippedBefore(columns, place) > 0}>
@@ -101,15 +108,17 @@ function Cell({ column: { index, rank, cells, state }, row, behind }: CellProps)
 
 function Counts({ log, columns }: Props) {
   const texts = useEtcdLogTexts()
+  const subjectClass = useSubjectClass()('commit')
   const isStuck = log.outlook === 'no-majority' || log.outlook === 'electing'
   return (
     <tr className="etcd-counts">
       <th scope="row">
         <b>{texts.holders}</b> <span>{texts.majority(log.quorum)}</span>
       </th>
-      {columns.map(({ index, holders, state }) => (
+      {columns.map(({ index, rank, holders, state }) => (
         <td
           key={index}
+          className={rank === 0 ? subjectClass : undefined}
           data-tone={state === 'committed' ? 'calm' : isStuck || state === 'stale' ? 'bad' : 'now'}
         >
           <b>{texts.count(holders, log.members.length)}</b> <span>{texts.cells[state]}</span>

@@ -119,7 +119,7 @@ function masterPart(
   const grown = { ...other, y: card.y + 4, height: card.height - 8 }
   const boxes: Box[] = [
     { id: parent, type: 'machine', rect: card, parent: CONTROL_PLANE, host },
-    { id: `name ${host}`, type: 'name', rect: rect(side.x, card.y + (head - 26) / 2, 160, 26), parent, host },
+    { id: `name ${host}`, type: 'name', rect: rect(side.x, card.y + (head - 26) / 2, 182, 26), parent, host },
     { id: controllers, type: 'client', rect: side, parent, host },
     { id: server, type: 'apiserver', rect: apiserver, parent, host },
     { id: scheduler, type: 'client', rect: subject === 'scheduler' ? grown : other, parent, host },

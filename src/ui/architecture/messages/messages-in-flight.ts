@@ -67,8 +67,16 @@ export function travellersAt(
     hop === undefined
       ? []
       : fromHop(hop, millis).filter(({ seq }) => !tickets.some((ticket) => ticket.seq === seq))
-  return [...others, ...timed.filter(({ progress }) => progress > 0)]
+  const isAtRest = lesson.phase === 'words'
+  return [
+    ...others.filter((message) => !(isAtRest && isWithinNode(message))),
+    ...timed.filter(({ progress }) => progress > 0),
+  ]
 }
+
+/** Such a message has no wire, so its label would cover the kubelet if it stayed. */
+const isWithinNode = ({ from, to }: Ends): boolean =>
+  from.includes('/') && from.split('/')[0] === to.split('/')[0]
 
 function fromTicket(ticket: Ticket, creation: CreationView | null, now: number): Traveller {
   const { seq, from, to, type, step, receiver, isLost, verb, kind, name } = ticket

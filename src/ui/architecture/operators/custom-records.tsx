@@ -7,8 +7,10 @@ import type {
   StageView,
   WorkloadView,
 } from '../../../session/protocol/views.ts'
+import { classNames } from '../../design/class-names.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { RecordMark } from '../../marks/marks.tsx'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { useView } from '../../store/view.ts'
 import type { BoxProps } from '../boxes/machines.tsx'
 import { firstFitting, widthOf } from '../fit-text.ts'
@@ -63,11 +65,12 @@ const useWidth = (width: number) => ({ width: width * useFigure().scale })
 function DefinitionSheet({ kind: { resource, kind } }: { readonly kind: CustomKindView }) {
   const texts = useOperatorTexts()
   const key = `customresourcedefinitions/${resource}`
+  const subjectClass = useSubjectClass()('object', 'CustomResourceDefinition')
   const room = WIDTHS.definition - MARGIN
   return (
     <RecordMark
       item={{ subject: { kind: 'object', key }, object: key, name: texts.definition(kind) }}
-      className="figure-sheet"
+      className={classNames('figure-sheet', subjectClass)}
       style={useWidth(WIDTHS.definition)}
     >
       <b>{firstFitting(room, `CRD ${kind}`, 'CRD')}</b>
@@ -86,6 +89,7 @@ function ResourceSheet({ resource: { key, kind, name, spec, phase }, width, hasM
   const { record } = useTexts().architecture
   const texts = useOperatorTexts()
   const room = width - MARGIN
+  const subjectClass = useSubjectClass()('object', kind)
   const field = firstFitting(room, spec)
   return (
     <RecordMark
@@ -94,7 +98,7 @@ function ResourceSheet({ resource: { key, kind, name, spec, phase }, width, hasM
         object: key,
         name: [record(kind, name), spec, phase ?? texts.noStatus].filter((part) => part !== '').join(', '),
       }}
-      className="figure-sheet is-custom"
+      className={classNames('figure-sheet is-custom', subjectClass)}
       style={useWidth(width)}
     >
       <span className="figure-sheet-row">
@@ -110,11 +114,12 @@ function ResourceSheet({ resource: { key, kind, name, spec, phase }, width, hasM
 
 function OwnedSheet({ workload: { key, kind, name, progress } }: { readonly workload: WorkloadView }) {
   const { record } = useTexts().architecture
+  const subjectClass = useSubjectClass()('object', kind)
   const room = WIDTHS.owned - MARGIN
   return (
     <RecordMark
       item={{ subject: { kind: 'object', key }, object: key, name: record(kind, name) }}
-      className="figure-sheet is-owned"
+      className={classNames('figure-sheet is-owned', subjectClass)}
       style={useWidth(WIDTHS.owned)}
     >
       <b>{firstFitting(room, kind)}</b>

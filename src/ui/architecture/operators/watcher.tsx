@@ -1,18 +1,17 @@
 // A Pod whose program watches kube-apiserver: what it watches, and its steps of the loop.
 
 import { ViewportPortal } from '@xyflow/react'
-import type {
-  CustomKindView,
-  CustomResourceView,
-  PodView,
-  StageView,
-} from '../../../session/protocol/views.ts'
+import type { CustomKindView, CustomResourceView, StageView } from '../../../session/protocol/views.ts'
+import { podNames } from '../../cluster-state/pod-names.ts'
+import { classNames } from '../../design/class-names.ts'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useLanguage, useTexts } from '../../i18n/use-texts.ts'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { useView } from '../../store/view.ts'
+import { IconLabel } from '../boxes/icon-label.tsx'
 import type { BoxProps } from '../boxes/machines.tsx'
 import { useIsActive, useLessonWork } from '../boxes/processes.tsx'
-import { firstFitting } from '../fit-text.ts'
+import { firstFitting, nameForms } from '../fit-text.ts'
 import { useCreation } from '../followed-pod.ts'
 import { WATCHER_LEAD, WATCHER_PORTS } from '../layout/workers.ts'
 import { useFigure } from '../use-figure.ts'
@@ -26,10 +25,6 @@ const PADDING = 18
 const MARK = 54
 /** From this height on, the finding has a line of its own. */
 const ROOMY = 84
-
-/** The workload's name says more than the generated ends of its Pod's. */
-const namesOf = ({ name, owner }: PodView): readonly string[] =>
-  owner?.startsWith('ReplicaSet/') === true ? [name.split('-').slice(0, -2).join('-')] : [name]
 
 /** The custom kind among the watched resources, or else the first one. */
 function mainKind(resources: readonly string[], kinds: readonly CustomKindView[]): string {
@@ -61,7 +56,7 @@ const TONES: Readonly<Record<WatchState, string>> = {
 }
 
 export function Watcher({ box: { id, rect } }: BoxProps) {
-  const { architecture, stage: words } = useTexts()
+  const { architecture } = useTexts()
   const texts = useOperatorTexts()
   const language = useLanguage()
   const { scale } = useFigure()
@@ -75,6 +70,7 @@ export function Watcher({ box: { id, rect } }: BoxProps) {
   const work = useLessonWork(id)
   // The followed Pod is drawn already, right beside this box.
   const isOpened = useCreation()?.uid === pod?.uid
+  const subjectClass = useSubjectClass()
   if (pod === undefined) return null
   const { notice = null, finding = null, answer = null } = resource?.notice?.client === id ? resource : {}
   const room = rect.width - PADDING
@@ -89,7 +85,9 @@ export function Watcher({ box: { id, rect } }: BoxProps) {
     left: (rect.x + rect.width * share) * scale,
     top: (rect.y - WATCHER_LEAD / 2 - 5) * scale,
   })
-  const names = namesOf(pod)
+  const [workload] = podNames(pod)
+  // The workload's name says what the program is, so the suffix is dropped first.
+  const names = workload === pod.name ? nameForms(pod.name) : [pod.name, `${workload}-…`]
   const found = (work ?? finding)?.[language] ?? ''
   const isActing = finding !== null
   const isRoomy = rect.height >= ROOMY
@@ -100,13 +98,9 @@ export function Watcher({ box: { id, rect } }: BoxProps) {
         object={`pods/${pod.namespace}/${pod.name}`}
         name={texts.watcher(pod.name, watches[0] ?? '')}
         now={isActive}
-        className="figure-process figure-watcher"
+        className={classNames('figure-process figure-watcher', subjectClass('pod', workload))}
       >
-        <b>
-          {isOpened
-            ? texts.itsProgram
-            : firstFitting(room, ...names.map((name) => `Pod ${name}`), ...names) || words.podKind}
-        </b>
+        <b>{isOpened ? texts.itsProgram : <IconLabel kind="Pod" width={room} names={names} />}</b>
         <span className="figure-line" data-tone={TONES[state]}>
           {firstFitting(room, ...watches)}
         </span>
