@@ -44,9 +44,7 @@ const standsAt = (
       return box !== undefined && x > box.left && x < box.right && y > box.top && y < box.bottom
     }
     // Two wires lead from the kubelet to containerd.
-    const paths = document.querySelectorAll<SVGPathElement>(
-      `.react-flow__edge[aria-label="${wanted.wire}"] .figure-wire-grip`,
-    )
+    const paths = document.querySelectorAll<SVGPathElement>(`[data-ends="${wanted.wire}"] .figure-wire-grip`)
     return [...paths].some((path) =>
       path.isPointInStroke(new DOMPoint(x, y).matrixTransform(path.getScreenCTM()?.inverse())),
     )
@@ -69,13 +67,14 @@ test('“Create a Pod” plays the steps 1 to 13.3 in order, each where the trac
   await page.evaluate(() => window.vitrine!.play(4))
   await expect(lineOf(page)).toContainText('started on node-1', PLAYED)
   const numbers = (await shown.jsonValue()).flatMap((heading) => /^Step ([\d.]+)/.exec(heading)?.[1] ?? [])
-  expect(numbers).toEqual(['0', ...STEPS])
+  expect(numbers).toEqual(STEPS)
+  expect(await shown.jsonValue()).toContain(vitrine.texts.course.idle.starting.heading)
+  expect(await shown.jsonValue()).not.toContain('Step 13 of 13')
   await page.evaluate(() => window.vitrine!.pause())
   await isSettled(page)
   expect(await podsOf(vitrine)).toEqual(['Running on node-1'])
 
   const { rows } = await vitrine.events({ level: 'story', limit: 1_000 })
-  const { linkName } = vitrine.texts.stage
   const seqs: number[] = []
   const traced: string[] = []
   for (const step of STEPS) {
@@ -89,7 +88,7 @@ test('“Create a Pod” plays the steps 1 to 13.3 in order, each where the trac
     )
     // The work of containerd stands on the wire that leads to its result, or on the call that asked for it.
     const inner = {
-      '13.1': ['node-1/containerd', 'Pod'],
+      '13.1': ['node-1/containerd', 'opened pod'],
       '13.2': ['node-1/containerd', 'node-1/cni'],
       '13.3': ['node-1/kubelet', 'node-1/containerd'],
     }
@@ -97,7 +96,7 @@ test('“Create a Pod” plays the steps 1 to 13.3 in order, each where the trac
     const place =
       from == null || to == null
         ? { box: row.type === 'storage' ? 'group etcd' : row.process }
-        : { wire: linkName(from, to) }
+        : { wire: `${from} → ${to}` }
     expect(await standsAt(mark, place), `step ${step} at ${JSON.stringify(place)}`).toBe(true)
   }
   expect(seqs).toEqual(seqs.toSorted((a, b) => a - b))
@@ -120,7 +119,10 @@ test('“Create a Pod” plays the steps 1 to 13.3 in order, each where the trac
     '13.3 runtime node-1/containerd',
   ])
   await expectAccessible(page)
+  await expect(page.getByRole('img', { name: /^(?:connection|Edge)/ })).toHaveCount(0)
 
+  // The layout for a narrow window has no room for the labels of the arrows, but the saved figure has them.
+  await page.setViewportSize({ width: 700, height: 768 })
   for (const format of ['SVG', 'PNG']) {
     const [download] = await Promise.all([
       page.waitForEvent('download'),
@@ -133,6 +135,8 @@ test('“Create a Pod” plays the steps 1 to 13.3 in order, each where the trac
       const { request, watch } = vitrine.texts.architecture
       const drawing = file.toString()
       for (const step of STEPS) expect(drawing).toContain(`>${step}</text>`)
+      for (const label of ['Binding', 'RunPodSandbox', 'StartContainer'])
+        expect(drawing).toContain(`>${label}</text>`)
       expect(drawing.slice(drawing.lastIndexOf('<g '))).toMatch(new RegExp(`>${request}<.*>${watch}<`))
       expect(drawing).not.toContain(await page.locator('.power-icon path').first().getAttribute('d'))
     }
@@ -255,7 +259,12 @@ test('the keyboard alone reaches every switch, and with reduced motion tickets s
   expect(places).toBe(1)
   await page.keyboard.press('ArrowRight')
   await expect(lineOf(page)).toContainText('Step 3 of 13')
+  await expect(lineOf(page)).toContainText('node-3 is off')
   await expect(vitrine.button('Continue')).toBeVisible()
+
+  const { stepZero, showStepZero } = vitrine.texts.architecture
+  await page.getByTitle(showStepZero).click()
+  await expect(lineOf(page)).toContainText(stepZero)
 })
 
 test('in front of a class, the clicker steps through what a dead node leads to, and then returns', async ({
@@ -275,6 +284,38 @@ test('in front of a class, the clicker steps through what a dead node leads to, 
   await expect(lineOf(page)).toContainText('evicted from node-1')
   await vitrine.button('Back to the lesson').click()
   await expect(vitrine.column).toContainText('Step 11 of 13')
+})
+
+test('in front of a class, the line follows the loss of etcd’s leader and explains the repeated step', async ({
+  page,
+  open,
+}) => {
+  await page.setViewportSize({ width: 1024, height: 768 })
+  const vitrine = await open({ query: { step: '7', present: '1' } })
+  const { powerNotes, backToStep, repeated, stepOf } = vitrine.texts.architecture
+  await switchOf(page, 'etcd-1').click()
+  await expect(lineOf(page)).toContainText(powerNotes.noLeader('etcd-1'))
+  await expect(async () => {
+    if ((await lineOf(page).locator('b').innerText()) !== stepOf('10')) await page.keyboard.press('PageDown')
+    await expect(lineOf(page)).toContainText(/etcd-[23] is the leader/, { timeout: 3_000 })
+  }).toPass(PLAYED)
+  await expect(lineOf(page)).toContainText(backToStep('8'), PLAYED)
+  await expect(lineOf(page)).toContainText(repeated('kube-scheduler'))
+})
+
+test('who-is-who outlines the subject of a step, and a click on the highlighted scheduler stops it', async ({
+  page,
+  open,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  const vitrine = await open({ query: { scenario: 'who-is-who', step: 'you' } })
+  await expect(page.locator('.figure-ticket')).toHaveText('list Nodes')
+  await expect(page.locator('.figure .is-subject')).toHaveAccessibleName('kube-apiserver-1')
+  await page.evaluate(() => window.vitrine!.seek('machines'))
+  await expect(page.locator('.switch-ring')).toBeVisible()
+  await vitrine.clickThing('kube-scheduler-1')
+  await expect(vitrine.thing('kube-scheduler-1')).toHaveAccessibleName(/stopped/)
+  await expect(vitrine.column.getByRole('table')).toHaveCount(0)
 })
 
 const ROOMS = [

@@ -59,13 +59,15 @@ export interface Tempo {
   readonly pace: keyof typeof PACES
   /** The milestone that an event reached, by the event's `seq`. */
   readonly milestones: ReadonlyMap<number, string>
+  /** True if the step shows what the learner has just typed, so that it isn't labelled as an earlier event. */
+  readonly hasTurn?: boolean
 }
 
 export function scoreOf(
   recording: Recording,
   span: Span,
   groups: readonly EventGroup[],
-  { pace, milestones }: Tempo,
+  { pace, milestones, hasTurn = false }: Tempo,
 ): Score {
   const { maxMillis, maxHops } = PACES[pace]
   const isWhole = pace === 'outline' || pace === 'thorough'
@@ -93,7 +95,7 @@ export function scoreOf(
     pass(isProbe(group.events[0]) ? group.from - 1 : group.from)
     const length = millisOf(group)
     const hop = hopOf(recording, group, milestones)
-    const isLookBack = span.from === 0 && hops.length === 0
+    const isLookBack = span.from === 0 && hops.length === 0 && !hasTurn
     hops.push({
       ...hop,
       ...(isLookBack ? { label: earlier(hop.label) } : {}),

@@ -9,7 +9,7 @@ import type { Session } from '../../../session/session.ts'
 import type { Span } from './hops.ts'
 import { groupsBy, groupsTo } from './hops.ts'
 import type { LessonStep } from './lesson-steps.ts'
-import { beginsChapter, wholeChapterOf } from './lesson-steps.ts'
+import { beginsChapter, turnOf, wholeChapterOf } from './lesson-steps.ts'
 import type { Score } from './motion.ts'
 import { scoreOf } from './motion.ts'
 import { packetScore, packetStopOf } from './packet-steps.ts'
@@ -90,6 +90,7 @@ export function simulateStep(
     scoreOf(recording, span, groups, {
       pace: step.milestones.some(({ known }) => known) ? 'known' : 'usual',
       milestones: targets,
+      hasTurn: turnOf(step) !== undefined,
     })
   const end = Math.max(session.start, settledAt(session, steps, index, until))
   return { score, end, since: null, trouble }

@@ -42,6 +42,7 @@ chapters:
           zh-CN: |-
             上一课讲过，3 个成员还剩 2 个，仍然构成 **Raft** 要求的**多数派**（quorum），所以 etcd 照常写入。不过，etcd 现在经不起再停一个成员了。
         look: [etcd-log, etcd]
+        subject: [member/etcd-1, member/etcd-3]
         on: { type: process, step: down, target: '/^etcd-/' }
     questions:
       - id: what-stops
@@ -108,6 +109,7 @@ chapters:
 
             如果在一个选举超时周期（默认 1 秒）内联系不上多数派，Leader 就会退位。这个机制叫 **check quorum**。
         look: [etcd-log, etcd]
+        subject: [member/etcd-1]
         hops:
           - { type: process, step: down, target: '/^etcd-/' }
           - { type: raft, inner: MsgHeartbeat }
@@ -148,6 +150,7 @@ chapters:
           - { type: leadership, leader: 'false' }
           - { type: process, step: down, target: '/^kube-/' }
         look: [kube-scheduler-1, kube-controller-manager-1, nodes]
+        subject: [process/kube-controller-manager, process/kube-scheduler]
         on: { type: process, step: down, target: kube-scheduler-1 }
         after: steps-down
       - id: write-fails
@@ -166,7 +169,8 @@ chapters:
             节点的心跳同样无法写入，但节点不会变为 `NotReady`，因为节点控制器已经停止，而且更新节点状态也需要写入。
 
             超时不代表数据一定没有写入，只说明结果未知。重试之前，先确认对象是否已经存在。
-        look: [etcd-log, etcd, nodes]
+        look: [kubectl, etcd, nodes]
+        subject: [process/kubectl, etcd]
         proof: { kind: output }
         on: { type: output, stderr: /context deadline exceeded/ }
         after: scheduler-stops
@@ -220,6 +224,7 @@ chapters:
 
             在 kubeadm 集群里，kube-apiserver 的存活探针也会检查 etcd。如果故障持续 80 秒以上，kubelet 就会反复重启 kube-apiserver。
         look: [kubectl, etcd, nodes]
+        subject: [process/kubectl, pod]
         proof: { kind: output }
         on: { type: response, to: kubectl, method: GET, resource: deployments, status: '/^5/' }
         after: write-fails
@@ -269,6 +274,7 @@ chapters:
           zh-CN: |-
             两个成员重新构成多数派，一两秒内就选出了 Leader。已提交的数据没有丢失，因为每个已提交条目都至少保存在两个成员上，其中必有一个成员正在运行。
         look: [etcd-log, etcd]
+        subject: [member/etcd-1, member/etcd-2]
         on: { type: raft-entry, step: committed }
         after: elected
   - id: write-again
@@ -296,6 +302,7 @@ chapters:
           zh-CN: |-
             kube-apiserver 又能写入 etcd 了，kubelet 的心跳也会在下次重试时恢复。kube-controller-manager 和调度器还要先重新获取租约。
         look: [kubectl, etcd, nodes]
+        subject: [object/ConfigMap]
         proof: { kind: output }
         on: { type: output, stdout: '/note created/' }
         after: leads-again
@@ -312,6 +319,7 @@ chapters:
           - { type: leadership, leader: 'true' }
           - { type: request, fromKind: kube-controller-manager, method: GET, watch: 'false', resource: deployments }
         look: [kube-scheduler-1, kube-controller-manager-1, nodes]
+        subject: [process/kube-controller-manager, process/kube-scheduler]
         on:
           - { type: leadership, leader: 'true', process: kube-scheduler-1 }
           - { type: leadership, leader: 'true', process: kube-controller-manager-1 }
@@ -344,6 +352,7 @@ chapters:
           zh-CN: |-
             多数派必须超过半数，所以三成员集群能容忍 1 个成员故障，五成员集群能容忍 2 个。四成员集群也只能容忍 1 个，因此成员数最好是奇数。
         look: [etcd-log, etcd]
+        subject: [member]
         hops:
           - { type: process, step: up, target: '/^etcd-/' }
           - { type: raft, inner: MsgApp }

@@ -45,6 +45,7 @@ chapters:
 
             日志里为什么有这么多租约（Lease）更新记录？因为 kubelet、kube-controller-manager 和调度器都在定期续租，所以即使集群空闲，日志也在增长。
         look: [etcd-log, etcd]
+        subject: [member/leader]
         on: { type: raft-state, role: leader }
   - id: follower-fails
     title: { en: A follower fails, zh-CN: 停掉 Follower }
@@ -74,6 +75,7 @@ chapters:
           zh-CN: |-
             Follower 的进程退出了，日志不再增长。机器还在运行，操作系统会关闭该进程的连接，所以 kube-apiserver 立刻改用另外两个成员。Leader 则继续尝试联系这个 Follower。
         look: [etcd-log, etcd]
+        subject: [member/etcd-1]
         on: { type: process, step: down, target: '/^etcd-/' }
     questions:
       - id: still-writes
@@ -129,6 +131,7 @@ chapters:
 
             如果再停一个成员，etcd 就无法写入了。下一课会演示这种情况。
         look: [etcd-log, etcd]
+        subject: [commit]
         proof: { kind: none }
         on: { type: storage, op: put, resource: configmaps, object: default/first }
         after: follower-down
@@ -163,6 +166,7 @@ chapters:
 
             如果 Follower 落后太多，所需的条目已被清理，Leader 就改为发送一份完整的**快照**。
         look: [etcd-log, etcd]
+        subject: [member/etcd-1]
         on: { type: raft-entry, step: persisted, process: $follower-down.target }
         after: follower-back
     questions:
@@ -228,6 +232,7 @@ chapters:
           zh-CN: |-
             收到写请求的 Follower 还没发现故障，把请求转发给了已停止的 Leader。剩下 2 个成员仍构成多数派，但要先选出新 Leader。由于收不到心跳，它们的选举计时器即将超时。
         look: [etcd-log, etcd]
+        subject: [process/kube-apiserver, member/etcd-2]
         hops:
           - { type: process, step: down, target: '/^etcd-/' }
           - { type: request, from: kubectl, method: POST, resource: configmaps }
@@ -264,6 +269,7 @@ chapters:
 
             正式选举前，成员会先确认自己能否当选（预投票），以免断网的成员恢复后干扰集群。任期依次编号，每个成员在一个任期里最多投一票。新 Leader 上任后会先写入一个空条目。
         look: [etcd-log, etcd]
+        subject: [member/leader]
         on: { type: raft-state, role: leader }
         from: vote
       - id: write-fails
@@ -275,6 +281,7 @@ chapters:
           zh-CN: |-
             选举只用了 1 秒，但新 Leader 从未收到你的写请求。Follower 等满 7 秒，返回 `request timed out`。Pod 一直在正常服务，因为业务流量不依赖 etcd。
         look: [kubectl, etcd]
+        subject: [process/kubectl]
         hops:
           - { type: etcd-response, error: /timed out/ }
           - { type: response, to: kubectl, resource: configmaps }
@@ -305,6 +312,7 @@ chapters:
 
             如果旧 Leader 停止前刚好把这次写入复制了出去，那么即使报了错，写入仍可能被提交，重试时就会提示 ConfigMap 已存在。脚本里最好用 `kubectl apply` 这类幂等的命令，重复执行也是安全的。
         look: [etcd-log, etcd]
+        subject: [commit]
         proof: { kind: none }
         on: { type: storage, op: put, resource: configmaps, object: default/second }
         after: write-fails
@@ -368,6 +376,7 @@ chapters:
 
             如果旧 Leader 追加过某个条目，却没来得及复制，这个未提交的条目现在就会被覆盖。这是安全的，因为客户端从未收到写入成功的响应。
         look: [etcd-log, etcd]
+        subject: [member/etcd-2]
         on: { type: raft-entry, step: persisted, process: $leader-down.target }
         after: old-back
     expect:
@@ -391,6 +400,7 @@ chapters:
           zh-CN: |-
             etcd 仍有 Leader 和多数派。但这次 Follower 的连接没有关闭，kube-apiserver 暂时发现不了故障，仍把请求轮流发给三个成员（round robin）。
         look: [kube-apiserver-1, etcd]
+        subject: [member/etcd-2]
         on: { type: host, step: down }
         after: old-caught-up
       - id: every-third
@@ -410,6 +420,7 @@ chapters:
 
             这里的 kube-apiserver 配置了三个成员的地址。在 kubeadm 的默认部署中，每个 kube-apiserver 只访问本机的成员。
         look: [kubectl, kube-apiserver-1, etcd]
+        subject: [process/kubectl, member/etcd-2]
         hops:
           - { type: request, from: kubectl, method: POST, resource: configmaps }
           - { type: etcd-request, op: txn, key: /configmaps/ }
@@ -436,6 +447,7 @@ chapters:
           zh-CN: |-
             机器仍然断电，三次写入却都立刻成功。3 个成员中有 2 个正常，etcd 就能工作。故障可能造成短暂的报错，但已提交的写入不会丢失。
         look: [kubectl, kube-apiserver-1, etcd]
+        subject: [member/etcd-1, member/etcd-3]
         hops:
           - { type: request, from: kubectl, method: POST, resource: configmaps }
           - { type: etcd-request, op: txn, key: /configmaps/ }

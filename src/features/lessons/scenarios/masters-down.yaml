@@ -49,6 +49,7 @@ chapters:
 
             调度器用另一份租约选主，所以它的 Leader 可能在另一个节点上。
         look: [control-plane, kubectl]
+        subject: [process/kube-controller-manager]
         proof: { kind: output }
         on: { type: output, stdout: /kube-controller-manager/ }
   - id: one-fails
@@ -80,6 +81,7 @@ chapters:
 
             node-2 的 kubelet 连接的正是断电节点上的 kube-apiserver。大约 45 秒后，kubelet 才会发现连接已断开，改连另一个 kube-apiserver。
         look: [control-plane, nodes]
+        subject: [process/kube-controller-manager-2]
         on: { type: host, step: down }
         after: leases
     questions:
@@ -134,6 +136,7 @@ chapters:
           zh-CN: |-
             kubectl 连接的是**负载均衡器**，由它把请求转发给正常的 kube-apiserver。现在 Deployment 的期望副本数是 3，实际只有 2 个副本在运行。
         look: [kubectl, control-plane, etcd]
+        subject: [object/Deployment]
         on: { type: storage, op: put, resource: deployments, object: default/shop }
         after: dark
       - id: takes-over
@@ -145,6 +148,7 @@ chapters:
           zh-CN: |-
             默认情况下，Leader 连续 15 秒没有续租，备用实例才能取得租约。为什么等这么久？原 Leader 也许只是变慢或断网了，要留出时间让它自行退出，以免新旧 Leader 同时工作。
         look: [control-plane]
+        subject: [process/kube-controller-manager-3]
         on: { type: leadership, lease: kube-controller-manager, leader: 'true' }
         after: stored
       - id: third
@@ -156,6 +160,7 @@ chapters:
           zh-CN: |-
             新 Leader 先通过 **list-watch** 获取当前状态，再**调谐**：期望 3 个副本，当前只有 2 个，于是创建 1 个。期望状态一直保存在 etcd 里，所以你不用重新执行命令。
         look: [control-plane]
+        subject: [process/kube-controller-manager-3, pod/pending]
         hops:
           - { type: request, fromKind: kube-controller-manager, method: GET, watch: 'false', resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -170,6 +175,7 @@ chapters:
           zh-CN: |-
             Leader 宕机只是让扩容晚了十几秒，原来的两个副本一直在正常处理请求。
         look: [control-plane, nodes]
+        subject: [pod/node-3]
         hops:
           - { type: request, fromKind: kube-scheduler, method: POST, subresource: binding }
           - { type: watch, event: ADDED, resource: pods, toKind: kubelet }
@@ -226,6 +232,7 @@ chapters:
           zh-CN: |-
             各节点的 kubelet 连不上 kube-apiserver，但会继续运行已分配给本节点的 Pod。节点上的 Service 转发规则也保持不变，所以流量仍能到达小店。
         look: [control-plane, nodes]
+        subject: [pod]
         on: { type: host, step: down }
         after: runs
       - id: blind
@@ -237,6 +244,7 @@ chapters:
           zh-CN: |-
             没有 kube-apiserver，就无法查看或修改任何对象。3 个副本都还在运行，但如果这时有工作节点宕机，上面的 Pod 就无法在别处重建。
         look: [kubectl, control-plane, nodes]
+        subject: [process/kubectl, pod]
         proof: { kind: output }
         hops:
           - { type: request, from: kubectl, method: GET, resource: pods }
@@ -272,6 +280,7 @@ chapters:
 
             恢复一个节点就够，是因为这里的 etcd 独立部署，一直在运行。`kubeadm` 默认把 etcd 部署在控制平面节点上（堆叠部署），这时三个节点要恢复两个，etcd 才能形成多数派。
         look: [control-plane, nodes]
+        subject: [node/control-plane-1]
         on: { type: leadership, lease: kube-controller-manager, leader: 'true' }
         after: power
     expect:

@@ -37,6 +37,7 @@ chapters:
           zh-CN: |-
             每开一家店，都要写一个 Deployment 和一个 Service。要是只写 `kind: Shop` 和店铺规模（`size`）就能开店，那就方便了。但 kubectl 查了集群支持的资源类型，里面没有 Shop。
         proof: { kind: file, name: bakery.yaml, fields: ['kind: Shop', size] }
+        subject: [process/kube-apiserver]
         on: { type: output, stderr: /no matches for kind/ }
   - id: define
     title: { en: The CRD, zh-CN: 定义 CRD }
@@ -98,6 +99,7 @@ chapters:
         hops:
           - { type: request, from: kubectl, method: POST }
           - { type: etcd-request, op: txn, key: /customresourcedefinitions/ }
+        subject: [object/CustomResourceDefinition]
         on: { type: storage, op: put, resource: customresourcedefinitions }
     questions:
       - id: created
@@ -146,6 +148,7 @@ chapters:
         hops:
           - { type: request, from: kubectl, method: POST }
           - { type: etcd-request, op: txn, key: /shops/ }
+        subject: [object/Shop]
         on: { type: storage, op: put, resource: shops.example.com, fresh: 'true' }
       - id: nothing
         short: { en: no Pods, zh-CN: 没有 Pod }
@@ -162,6 +165,7 @@ chapters:
         hops:
           - { type: request, from: kubectl, method: GET, resource: pods }
           - { type: response, to: kubectl, method: GET, resource: pods }
+        subject: [object/Shop]
         on: { type: output, stdout: /PHASE/ }
         after: stored
     expect:
@@ -232,6 +236,7 @@ chapters:
           - { type: watch, event: ADDED, kind: Pod, to: node-2/kubelet }
           - { type: runtime, step: container-started }
           - { type: request, fromKind: operator, resource: shops, watch: 'false' }
+        subject: [pod/shop-operator]
         on: { type: request, fromKind: operator, resource: shops, watch: 'false' }
       - id: lists
         short: { en: list-watch, zh-CN: list-watch }
@@ -248,6 +253,7 @@ chapters:
         proof: { kind: object, key: clusterroles/shop-operator, fields: [rules.0.resources, rules.0.verbs] }
         hops:
           - { type: response, toKind: operator, resource: shops, watch: 'false' }
+        subject: [pod/shop-operator, object/Shop]
         on: { type: response, toKind: operator, resource: shops, watch: 'false' }
         after: started
       - id: reconciles
@@ -264,6 +270,7 @@ chapters:
           - { type: reconcile, step: start, processKind: operator, kind: Deployment }
           - { type: request, fromKind: operator, method: POST, resource: deployments }
           - { type: request, fromKind: operator, method: POST, resource: services }
+        subject: [object/Deployment, object/Service]
         on: { type: storage, op: put, resource: services, object: default/bakery }
         after: lists
       - id: open
@@ -280,6 +287,7 @@ chapters:
           - { type: runtime, step: container-started }
           - { type: reconcile, step: start, processKind: operator, phase: Open }
           - { type: request, fromKind: operator, subresource: status }
+        subject: [object/Shop]
         on: { type: storage, resource: shops.example.com, phase: Open }
         after: reconciles
     expect:
@@ -307,6 +315,7 @@ chapters:
           - { type: watch, toKind: operator, kind: Shop }
           - { type: reconcile, step: start, did: scale-owned }
           - { type: request, fromKind: operator, method: PATCH }
+        subject: [pod/shop-operator]
         on: { type: storage, resource: deployments, object: default/bakery, wanted: '3' }
       - id: grown
         short: { en: three Pods, zh-CN: 3 个 Pod }
@@ -321,6 +330,7 @@ chapters:
           - { type: watch, event: MODIFIED, kind: Deployment, toKind: kube-controller-manager }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: runtime, step: container-started }
+        subject: [process/kube-controller-manager, pod/bakery]
         on: { type: storage, resource: shops.example.com, phase: Open }
         after: loop
     expect:
@@ -356,6 +366,7 @@ chapters:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
           - { type: runtime, step: container-exited }
+        subject: [pod/bakery]
         on: { type: storage, op: delete, resource: pods, object: /shop-operator/ }
     expect:
       - pods: { prefix: bakery-, ready: true, count: 3 }
@@ -382,6 +393,7 @@ chapters:
           - { type: etcd-request, op: txn, key: /shops/ }
           - { type: request, from: kubectl, method: PATCH, resource: shops }
           - { type: etcd-request, op: txn, key: /shops/ }
+        subject: [object/Shop, object/Deployment]
         on: { type: storage, resource: shops.example.com, generation: '4' }
         after: stopped
     questions:
@@ -439,6 +451,7 @@ chapters:
           - { type: response, toKind: operator, resource: shops, watch: 'false' }
           - { type: reconcile, step: start, did: scale-owned }
           - { type: request, fromKind: operator, method: PATCH }
+        subject: [pod/shop-operator, object/Deployment]
         on:
           - { type: storage, op: delete, resource: pods, object: /bakery/ }
           - { type: storage, resource: deployments, object: default/shop-operator, readyReplicas: '1' }
@@ -487,6 +500,7 @@ chapters:
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
           - { type: runtime, step: container-exited }
+        subject: [process/kube-controller-manager]
         on: { type: storage, op: delete, resource: pods, object: /bakery/ }
         after: deleted
     expect:

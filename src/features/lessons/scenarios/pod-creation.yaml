@@ -68,6 +68,7 @@ chapters:
 
             kubelet 不监听其他节点的 Pod。这些组件中，只有 kube-apiserver 会访问 etcd。
         look: [control-plane, node-1, node-2, node-3]
+        subject: [process/kube-controller-manager, process/kube-scheduler, process/kubelet]
         hops:
           - { type: request, fromKind: [kube-scheduler, kubelet], method: GET, watch: 'false', resource: pods, object: '' }
           - { type: response, toKind: [kube-scheduler, kubelet], method: GET, watch: 'false', resource: pods, object: '' }
@@ -130,6 +131,7 @@ chapters:
             实际工作中通常创建 Deployment，由它的控制器提交 ReplicaSet，后面的步骤完全相同。应用的每个版本对应一个 ReplicaSet，Deployment 就是靠这一点实现滚动更新和回滚的。
         proof: { kind: file, name: web.yaml, fields: ['replicas:', 'resources:'] }
         look: [kubectl, kube-apiserver-1]
+        subject: [process/kubectl]
         on: { type: request, from: kubectl, method: POST, resource: replicasets }
       - id: '2'
         short: { en: stored, zh-CN: 存储 }
@@ -148,6 +150,7 @@ chapters:
 
             在这个集群里，kube-apiserver 把请求轮流发给各个成员。Follower 收到写请求后会转发给 Leader，Leader 再复制给两个 Follower，只要其中一个确认，就可以提交。一个成员故障时，已提交的数据不会丢，但进行中的写入可能失败，需要客户端重试。
         look: [kube-apiserver-1, etcd]
+        subject: [object/ReplicaSet]
         proof: { kind: members }
         on: { type: storage, op: put, resource: replicasets, fresh: 'true' }
         from: '1'
@@ -174,6 +177,7 @@ chapters:
 
             调度器关注 ReplicaSet，是为了把同一组 Pod 分散到不同节点。
         look: [kube-apiserver-1, kube-controller-manager-1, kube-scheduler-1, nodes]
+        subject: [process/kube-apiserver]
         on: { type: watch, event: ADDED, resource: replicasets, toKind: kube-controller-manager }
         from: '2'
       - id: '4'
@@ -188,6 +192,7 @@ chapters:
             **期望状态**是 1 个副本，当前却是 0 个，所以 ReplicaSet 控制器开始处理。对比两种状态并消除差异，这叫**调谐**（reconcile）。第一轮循环到此结束。
 
             控制器依据的是当前状态，而不是历史事件，所以崩溃重启后也能继续工作。核心控制器都运行在同一个进程 kube-controller-manager 里。
+        subject: [process/kube-controller-manager]
         on: { type: reconcile, step: start, controller: replicaset-controller, key: default/web }
         from: '3'
       - id: '5'
@@ -217,6 +222,7 @@ chapters:
 
             这个 Pod 的**属主**是 ReplicaSet。控制器只给出名称前缀 `web-`，后面 5 个随机字符由 kube-apiserver 补上。
         look: [kube-controller-manager-1, kube-apiserver-1]
+        subject: [process/kube-controller-manager]
         on: { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
         from: '4'
       - id: '6'
@@ -232,6 +238,7 @@ chapters:
 
             `created` 是对第 1 步的响应，kubectl 并不等待 Pod。图中 Pod 先出现，是因为控制器在响应传回终端之前就开始工作了。
         look: [kubectl, kube-apiserver-1, kube-controller-manager-1, etcd]
+        subject: [object/Pod]
         proof: { kind: object, key: pods/default/$pod(web-), fields: [status.phase, spec.nodeName] }
         on: { type: storage, op: put, resource: pods, fresh: 'true' }
         from: '5'
@@ -275,6 +282,7 @@ chapters:
           zh-CN: |-
             kube-apiserver 再次发出通知，**调度器**开始处理这个新 Pod。kubelet 收不到通知，因为每个 kubelet 只监听本节点的 Pod，而这个 Pod 还没有分配节点。
         look: [kube-scheduler-1, nodes]
+        subject: [process/kube-scheduler]
         on: { type: watch, event: ADDED, resource: pods, toKind: kube-scheduler }
         from: '6'
       - id: '8'
@@ -290,6 +298,7 @@ chapters:
 
             过滤和打分也叫预选和优选。除了 CPU，过滤时还会检查内存、主机端口和 Pod 的调度约束。随后，每个打分插件给剩下的节点打 0 到 100 分，再乘以权重，总分最高者胜出，同分则随机选择。
         look: [kube-scheduler-1, node-1, node-2, node-3]
+        subject: [process/kube-scheduler]
         proof: { kind: decision }
         on: { type: schedule, pod: '/^default\/web-/' }
         from: '7'
@@ -310,6 +319,7 @@ chapters:
 
             调度器也不等写入完成，就先假定 Pod 已在 node-1 上，调度下一个 Pod 时会扣除已预留的半个 CPU。
         look: [kube-scheduler-1, kube-apiserver-1]
+        subject: [process/kube-scheduler]
         on: { type: request, fromKind: kube-scheduler, method: POST, resource: pods, subresource: binding }
         from: '8'
       - id: '10'
@@ -337,6 +347,7 @@ chapters:
 
             `nodeName` 一旦设置就不能修改。Pod 不会迁移到别的节点，只能由新 Pod 替换。
         look: [kube-scheduler-1, etcd, $nodeOf(web-)]
+        subject: [object/Pod]
         proof: { kind: object, key: pods/default/$pod(web-), fields: [spec.nodeName, status.phase] }
         on: { type: storage, op: put, resource: pods, fresh: 'false' }
         from: '9'
@@ -408,6 +419,7 @@ chapters:
 
             这个 kubelet 监听时带着**字段选择器** `spec.nodeName=node-1`。筛选由 kube-apiserver 完成，所以集群再大，kubelet 也只收到本节点的 Pod。
         look: [kube-apiserver-1, kube-controller-manager-1, kube-scheduler-1, nodes]
+        subject: [process/node-1/kubelet]
         on: { type: watch, resource: pods, toKind: kubelet, object: '/^default\/web-/' }
         from: '10'
       - id: '12'
@@ -423,6 +435,7 @@ chapters:
 
             启动 Pod 前，kubelet 会再检查一次资源是否足够，如果资源已被其他 Pod 占用，就拒绝这个 Pod。真实的 kubelet 这时还会申请 Pod 的 ServiceAccount 令牌，模拟中省略了这个请求。
         look: [kube-apiserver-1, $nodeOf(web-)]
+        subject: [process/node-1/kubelet, pod/web]
         on: { type: runtime, step: pod-accepted, pod: '/^default\/web-/' }
         from: '11'
       - id: '13'
@@ -438,6 +451,7 @@ chapters:
 
             这个调用叫 `RunPodSandbox`，属于容器运行时接口（**CRI**）。Kubernetes 1.24 移除了对 Docker Engine 的内置支持，要继续使用它，需要安装适配器 cri-dockerd。Docker 构建的镜像照样能用。
         look: [$nodeOf(web-)]
+        subject: [process/node-1/kubelet, process/node-1/containerd]
         on: { type: cri, fromKind: kubelet, call: RunPodSandbox }
         from: '12'
       - id: '13.1'
@@ -453,6 +467,7 @@ chapters:
 
             图中是使用 Docker Engine 时的顺序；真实的 containerd 先配置网络，再启动 pause。
         look: [$nodeOf(web-)]
+        subject: [container/pause]
         on: { type: runtime, step: sandbox-created, pod: '/^default\/web-/' }
         from: '13'
       - id: '13.2'
@@ -481,6 +496,7 @@ chapters:
 
             containerd 通过容器网络接口（**CNI**）调用插件。在这个集群里，每个节点各有一个网段，所以不同节点上的 Pod 不会分到相同的 IP 地址。
         look: [$nodeOf(web-)]
+        subject: [network]
         on: { type: runtime, step: network-ready, pod: '/^default\/web-/' }
         from: '13'
       - id: '13.3'
@@ -496,6 +512,7 @@ chapters:
 
             同一个 Pod 的容器共用一个 IP 地址。
         look: [$nodeOf(web-)]
+        subject: [container/web]
         on: { type: runtime, step: container-started, pod: '/^default\/web-/' }
         from: '13'
       - id: reported
@@ -583,6 +600,7 @@ chapters:
             `kubectl get pods` 从 kube-apiserver 读取 Pod 对象，不访问节点。能显示 `Running`，是因为 kubelet 刚才上报了状态。13 步一共花了大约 3 秒。
         proof: { kind: output }
         look: [kubectl, nodes]
+        subject: [pod/web]
         on: { type: output, stdout: '/ 1\/1  *Running/' }
         after: satisfied
     expect:

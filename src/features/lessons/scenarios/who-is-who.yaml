@@ -26,8 +26,8 @@ chapters:
   - id: tour
     title: { en: Meet the components, zh-CN: 认识各个组件 }
     intro:
-      en: How was this shop deployed? Follow the process from the start.
-      zh-CN: 这家小店是怎么开起来的？从头看一遍。
+      en: Follow a request through the cluster’s components.
+      zh-CN: 跟着请求，依次认识集群的各个组件。
     milestones:
       - id: you
         turn:
@@ -48,23 +48,27 @@ chapters:
         title: { en: API requests go to kube-apiserver, zh-CN: API 请求都发给 kube-apiserver }
         text:
           en: |-
-            **kubectl** sends your commands to **kube-apiserver**, which serves the Kubernetes API. You just used this API to list each **node**. The diagram replays the earlier request that created the shop. The other components also communicate through this API.
-          zh-CN: '**kubectl** 把请求发给集群的 API 入口 **kube-apiserver**。你刚才就是通过 API 查询**节点**的，图中回放的则是之前创建小店的请求。其他组件也通过 API 协作。'
+            **kubectl** sends your commands to **kube-apiserver**, which serves the Kubernetes API. You just used this API to list each **node**. The other components also communicate through this API.
+          zh-CN: '**kubectl** 把请求发给集群的 API 入口 **kube-apiserver**。你刚才就是通过 API 查询**节点**的。其他组件也通过 API 协作。'
         look: [kubectl, kube-apiserver-1, nodes]
-        on: { type: request, from: kubectl, method: POST, resource: deployments }
+        subject: [process/kube-apiserver]
+        hops:
+          - { type: request, from: kubectl, method: GET, resource: nodes }
+        on: { type: request, from: kubectl, method: GET, resource: nodes }
       - id: memory
         short: { en: etcd, zh-CN: etcd }
         title: { en: etcd stores the cluster’s objects, zh-CN: 对象都存在 etcd 里 }
         text:
           en: |-
-            The **Deployment** `shop` is an object that specifies three replicas. kube-apiserver saved it in **etcd**, the key-value store that holds the cluster’s state. Because that data is critical, this cluster runs three etcd instances, called members, and can tolerate losing one.
+            Earlier, kubectl created the **Deployment** `shop`, an object that specifies three replicas. kube-apiserver saved it in **etcd**, the key-value store that holds the cluster’s state. Because that data is critical, this cluster runs three etcd instances, called members, and can tolerate losing one.
 
             A Deployment doesn’t create Pods directly. It manages one **ReplicaSet** for each version of your app, and each ReplicaSet maintains its desired number of Pods.
           zh-CN: |-
-            **Deployment** `shop` 是一个对象，指定了 3 个副本。kube-apiserver 把它存进键值存储 **etcd**。这里的 etcd 有三个成员（实例），各存一份数据，可以容忍一个成员故障。
+            之前用 kubectl 创建的 **Deployment** `shop` 是一个对象，指定了 3 个副本。kube-apiserver 把它存进键值存储 **etcd**。这里的 etcd 有三个成员（实例），各存一份数据，可以容忍一个成员故障。
 
             Deployment 不直接创建 Pod，而是为应用的每个版本管理一个 **ReplicaSet**，再由 ReplicaSet 维持 Pod 的数量。
         look: [kube-apiserver-1, etcd]
+        subject: [etcd, object/Deployment]
         hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: etcd-request, op: txn, key: /deployments.default.shop/ }
@@ -83,6 +87,7 @@ chapters:
 
             控制器负责让集群达到期望状态，核心控制器都运行在 **kube-controller-manager** 进程里。控制器和调度器都通过读写 API 对象来工作，不负责启动容器。控制平面旧称 Master。
         look: [kube-apiserver-1, kube-controller-manager-1, kube-scheduler-1]
+        subject: [process/kube-controller-manager, process/kube-scheduler]
         hops:
           - { type: watch, event: ADDED, resource: deployments, toKind: kube-controller-manager }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -112,6 +117,7 @@ chapters:
 
             一个 Pod 可以有多个应用容器，但通常只有一个。
         look: [kube-apiserver-1, nodes]
+        subject: [process/kubelet]
         hops:
           - { type: watch, event: ADDED, resource: pods, toKind: kubelet }
           - { type: cri, fromKind: kubelet, call: StartContainer }
@@ -145,6 +151,7 @@ chapters:
           en: All three Pods are already scheduled, which means that each has been assigned to a node. For now, the scheduler isn’t needed.
           zh-CN: 3 个 Pod 都已经调度到节点上，所以暂时用不到调度器。
         look: [kube-scheduler-1, nodes]
+        subject: [process/kube-scheduler]
         on: { type: process, step: down, target: kube-scheduler-1 }
         after: machines
     questions:
@@ -206,6 +213,7 @@ chapters:
             The Pod object exists, but it hasn’t been scheduled to a node, so no kubelet starts its container. kubectl shows the Pod as **Pending**. You won’t find an error, because scheduling was never attempted.
           zh-CN: 第四个 Pod 已经创建，但还没调度到节点，所以容器不会启动，kubectl 显示 **Pending**（等待中）。你找不到任何报错，因为调度根本没有开始。
         look: [kube-controller-manager-1, kube-scheduler-1, nodes]
+        subject: [pod/pending]
         hops:
           - { type: request, from: kubectl, method: [PUT, PATCH], resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -234,6 +242,7 @@ chapters:
 
             为什么等了一会儿？调度器可以运行多个实例，但只有持有**租约**（Lease）的实例才工作。旧进程被强制终止，来不及释放租约，新进程只好等 15 秒，让租约过期。正常退出时，调度器会主动释放租约。
         look: [kube-scheduler-1, nodes]
+        subject: [process/kube-scheduler]
         hops:
           - { type: process, step: up, target: kube-scheduler-1 }
           - { type: request, fromKind: kube-scheduler, method: GET, watch: 'false', resource: pods }
@@ -261,6 +270,7 @@ chapters:
             Controllers compare the desired state with the current state and correct any difference, such as a missing Pod. That’s called **reconciling**. For now the two states match, so you see no effect.
           zh-CN: 控制器不断对比期望状态和当前状态，并消除差异，比如补上缺少的 Pod。这叫**调谐**（reconcile）。现在两种状态一致，所以看不出影响。
         look: [kube-controller-manager-1, nodes]
+        subject: [process/kube-controller-manager]
         on: { type: process, step: down, target: kube-controller-manager-1 }
         after: placed
   - id: created-and-nothing
@@ -281,6 +291,7 @@ chapters:
             kubectl prints `created` because the Deployment was stored, but storing it doesn’t start anything. With the controllers down, nothing creates the ReplicaSet or its Pod, so the blog stays at `0/1`.
           zh-CN: kubectl 显示 `created`，因为 Deployment 确实已经保存。但创建 ReplicaSet 和 Pod 是控制器的工作，而控制器已停止，所以博客的就绪副本数一直是 `0/1`。
         look: [kubectl, kube-apiserver-1, kube-controller-manager-1]
+        subject: [object/blog]
         hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: etcd-request, op: txn, key: /deployments.default.blog/ }
@@ -305,6 +316,7 @@ chapters:
             The Deployment controller creates the missing ReplicaSet, and the ReplicaSet controller creates its Pod. The scheduler picks a node, whose kubelet starts the container. Each component does its own job, without a central coordinator.
           zh-CN: Deployment 控制器创建 ReplicaSet，ReplicaSet 控制器创建 Pod，调度器选择节点，kubelet 启动容器。这些组件各司其职，不需要统一指挥。
         look: [kube-controller-manager-1, kube-scheduler-1, nodes]
+        subject: [process/kube-controller-manager, pod/blog]
         hops:
           - { type: process, step: up, target: kube-controller-manager-1 }
           - { type: request, fromKind: kube-controller-manager, method: GET, watch: 'false', resource: deployments }
@@ -368,6 +380,7 @@ chapters:
             You can’t read or change any objects, and neither can the controllers, the scheduler or the kubelets. Their watches are disconnected, so they keep trying to reconnect.
           zh-CN: 你无法查看或修改任何对象。控制器、调度器和 kubelet 也一样，它们的监听都已断开，只能不断尝试重连。
         look: [kubectl, kube-apiserver-1, nodes]
+        subject: [process/kubectl, process/kube-apiserver]
         proof: { kind: output }
         on: { type: output, stderr: /refused/ }
         after: apiserver-stops
@@ -386,6 +399,7 @@ chapters:
           en: Existing Pods keep running and receiving traffic without the control plane. However, you can’t change them until kube-apiserver is back.
           zh-CN: 即使控制平面不可用，已有的 Pod 也照样运行并接收流量。只是在 kube-apiserver 恢复之前，你无法修改这些 Pod。
         look: [nodes]
+        subject: [pod/shop]
         hops:
           - { type: traffic-request, from: kubectl }
         proof: { kind: none }
@@ -408,6 +422,7 @@ chapters:
             The kubelet already knows which Pods should run on its node, so it can restart their containers without kube-apiserver. A node failure would be worse: without the control plane, that node’s Pods wouldn’t be replaced.
           zh-CN: kubelet 缓存了本节点的 Pod 配置，所以能自行重启容器。要是节点宕机就麻烦了，因为控制平面不可用时，Pod 无法在其他节点上重建。
         look: [nodes]
+        subject: [process/node-2/kubelet, pod/restarted]
         on: { type: runtime, step: container-started, pod: '/shop-/' }
         after: still-sells
   - id: apiserver-returns
@@ -431,6 +446,7 @@ chapters:
             kube-apiserver lost nothing, because the objects are stored in etcd. The other components reconnect their watches and carry on. The `RESTARTS` column now shows the crash that happened during the outage.
           zh-CN: 对象都存在 etcd 里，所以 kube-apiserver 重启不会丢数据。其他组件恢复监听，继续工作。从 `RESTARTS` 一列能看到刚才那次容器重启。
         look: [kubectl, control-plane, nodes]
+        subject: [process/kube-apiserver, etcd]
         hops:
           - { type: process, step: up, target: kube-apiserver-1 }
           - { type: request, fromKind: [kube-controller-manager, kube-scheduler, kubelet], watch: 'true', resource: pods }
@@ -509,7 +525,8 @@ challenges:
       - answered: default/shop
 tests:
   # Heartbeats and client requests need no cause. A new leader starts when the old one's Lease has expired.
-  withoutCause: [machines, made-up, still-sells]
+  # The Deployment is created by a separate command.
+  withoutCause: [memory, machines, made-up, still-sells]
   solutions:
     find-the-gap:
       - fault: { fault: process-down, target: kube-controller-manager-1 }
