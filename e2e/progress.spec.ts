@@ -60,17 +60,37 @@ test('copied progress reaches another browser, which asks before merging, and a 
   await expect(claims.getByRole('row', { name: 'Mia' })).toContainText('1 / 55')
 })
 
-test('a part opens with a missed question, and a right answer retires it', async ({ page, open }) => {
-  const { scenario } = lessons.find(({ name }) => name === 'why-kubernetes')!
-  const { id, options } = scenario.chapters.flatMap(({ questions }) => questions)[0]!
-  await seed(page, { missed: [`why-kubernetes/${id}`] })
-  const { column, goOn } = await open({ query: { scenario: 'pod-creation' } })
-  await expect(column.getByRole('link')).toHaveAttribute('href', /scenario=why-kubernetes&step=/)
+test('a part opens with the missed questions on a screen of their own, and a right answer retires one', async ({
+  page,
+  open,
+}) => {
+  const { scenario } = lessons.find(({ name }) => name === 'who-is-who')!
+  const [first, second] = scenario.chapters.flatMap(({ questions }) => questions)
+  await seed(page, { missed: [`who-is-who/${first!.id}`, `who-is-who/${second!.id}`] })
+  const vitrine = await open({ query: { scenario: 'pod-creation' } })
+  const review = page.getByRole('main')
+  const isSchedulerUp = async () =>
+    (await vitrine.state()).processes.find(({ id }) => id === 'kube-scheduler-1')?.up
+  await expect(review.getByRole('heading', { name: 'kube-scheduler is stopped.' })).toBeVisible()
+  await expect(review.locator('#stage')).toContainText('kube-scheduler')
+  expect(await isSchedulerUp()).toBe(false)
+  await expect(vitrine.column.or(vitrine.line)).toHaveCount(0)
+  await expect(review.getByRole('link')).toHaveAttribute('href', /scenario=who-is-who&step=/)
   await expectAccessible(page)
-  await column.getByRole('button', { name: options.find(({ right }) => right)!.text.en }).click()
-  await column.getByRole('button', { name: pathTexts.en.review.toLesson }).click()
-  await expect(goOn).toBeVisible()
-  expect((await page.evaluate(() => window.vitrine!.progress())).review).toEqual([])
+
+  await review.getByRole('button', { name: first!.options.find(({ right }) => right)!.text.en }).click()
+  await review.getByRole('button', { name: pathTexts.en.review.next }).click()
+  await expect(review).toContainText(second!.ask.en)
+  await expect.poll(isSchedulerUp).toBe(true)
+  await page.keyboard.press(`${1 + second!.options.findIndex(({ right }) => !right)}`)
+  await review.getByRole('button', { name: pathTexts.en.review.toLesson }).click()
+
+  await expect(vitrine.goOn).toBeVisible()
+  const progress = await page.evaluate(() => window.vitrine!.progress())
+  expect(progress.review).toEqual([{ kind: 'question', stop: 'who-is-who', question: second!.id }])
+  // Drawing an earlier lesson doesn't count as reading it.
+  const saved = await page.evaluate(() => JSON.parse(localStorage.getItem('vitrine.progress')!))
+  expect(Object.keys(saved.lessons)).toEqual(['pod-creation'])
 })
 
 test('a task opens by its address, and solves its stop', async ({ page, open }) => {

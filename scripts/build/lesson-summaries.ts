@@ -21,9 +21,14 @@ async function summaryOf(scenario: Scenario): Promise<LessonSummary> {
       const hasProof = step.milestones.at(-1)?.proof?.kind !== 'none'
       return MOTION_MILLIS + readingMillis(lessonStepText(scenario, step).words[language], language, hasProof)
     })
-    const guesses = questions.map(({ ask, options }) => {
+    const guesses = questions.map(({ premise, ask, options }) => {
       const because = options.find(({ right }) => right)?.because[language] ?? ''
-      const all = [ask[language], ...options.map(({ text }) => text[language]), because].join(' ')
+      const all = [
+        premise?.[language] ?? '',
+        ask[language],
+        ...options.map(({ text }) => text[language]),
+        because,
+      ].join(' ')
       return readingMillis(all, language, false)
     })
     return Math.max(1, Math.round([...words, ...guesses].reduce((sum, millis) => sum + millis, 0) / 60_000))

@@ -3,6 +3,7 @@
 
 import type { Language } from '../../../src/kernel/localized-text.ts'
 import type { LessonStepText } from '../../../src/session/protocol/lesson-view.ts'
+import { formatQuestion } from '../../../src/session/shared/question-text.ts'
 import { parseLightMarkdown } from '../../../src/ui/design/light-markdown.ts'
 import { PARTS, stopNamed } from '../../../src/ui/path/path.ts'
 import type { CourseIndex, LessonEntry, Topic } from '../../../src/ui/topics/course-index.ts'
@@ -96,9 +97,9 @@ function questions(context: Context, { scenario }: LessonSource, step: LessonSte
   const asked = scenario.chapters
     .flatMap((chapter) => chapter.questions)
     .filter(({ after }) => after === step.id || step.milestones.includes(after))
-  return html`${asked.map(({ ask, options }) => {
-    const right = options.find((option) => option.right)
-    return html`<details><summary>${inline(ask[language])} <small>${texts.pages.answer}</small></summary>
+  return html`${asked.map((question) => {
+    const right = question.options.find((option) => option.right)
+    return html`<details><summary>${inline(formatQuestion(question, language))} <small>${texts.pages.answer}</small></summary>
 <p><strong>${inline(right?.text[language] ?? '')}</strong></p>${prose(context, right?.because[language] ?? '')}</details>\n`
   })}`
 }

@@ -55,11 +55,12 @@ export const questionsOf = ({ lessons }: Course, language: Language): readonly Q
   lessons.flatMap(({ name, scenario, steps }) =>
     scenario.chapters
       .flatMap(({ questions }) => questions)
-      .map(({ id, after, ask, options }) => ({
+      .map(({ id, after, premise, ask, options }) => ({
         id: questionId(name, id),
         lesson: name,
         step: steps.find(({ milestones }) => milestones.includes(after))?.milestones.at(-1) ?? after,
-        ask: ask[language].replaceAll('`', ''),
+        premise: premise?.[language] ?? '',
+        ask: ask[language],
         options: options.map(({ text, right, because }) => ({
           text: text[language],
           isRight: right,

@@ -39,6 +39,11 @@ const IncidentScene = lazy(() =>
     default: module.IncidentScene,
   })),
 )
+const ReviewScreen = lazy(() =>
+  import('../../features/lessons/ui/review/review-screen.tsx').then((module) => ({
+    default: module.ReviewScreen,
+  })),
+)
 const LeavePresent = loadable(async () => (await import('./leave-present.tsx')).LeavePresent)
 const loadTimeline = () => import('../../ui/timeline/timeline.tsx')
 const loadDock = () => import('./dock.tsx')
@@ -108,11 +113,22 @@ function Title() {
   return title === undefined ? null : <h1 className="visually-hidden">{translated(title)}</h1>
 }
 
-export const App = () => (
-  <Guard fallback={() => <PageFailed />}>
-    <Page />
-  </Guard>
-)
+export function App() {
+  const isReview = useMode(({ review }) => review)
+  // `Page` reports a lost worker, and offers to restart it.
+  const isLost = useView(({ lost }) => lost !== null)
+  return (
+    <Guard fallback={() => <PageFailed />}>
+      {isReview && !isLost ? (
+        <Suspense fallback={null}>
+          <ReviewScreen diagram={<MainView />} />
+        </Suspense>
+      ) : (
+        <Page />
+      )}
+    </Guard>
+  )
+}
 
 function Page() {
   const texts = useTexts().app

@@ -103,6 +103,12 @@ async function pressInExperiment(move: 'goOn' | 'goBack'): Promise<boolean> {
   return pressClicker(move)
 }
 
+async function skipReview(): Promise<void> {
+  const { endReview } = await import('../../features/lessons/ui/review/review-session.ts')
+  endReview()
+  await isShown(() => !useMode.getState().review)
+}
+
 export function installAutomation(opened: Promise<void>): void {
   const ready = opened.then(painted)
   // Callers that await `ready` get the error. Without this line, the browser would also report it as an unhandled rejection.
@@ -133,7 +139,8 @@ export function installAutomation(opened: Promise<void>): void {
     },
     next: async (...more: unknown[]) => {
       checkOpen()
-      if (!(await pressInExperiment('goOn'))) await goOnAndWait(...(more as CallArguments<'next'>))
+      if (useMode.getState().review) await skipReview()
+      else if (!(await pressInExperiment('goOn'))) await goOnAndWait(...(more as CallArguments<'next'>))
       await painted()
     },
     back: async (...more: unknown[]) => {

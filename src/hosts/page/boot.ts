@@ -19,8 +19,9 @@ import {
   parseAddress,
   START_CLUSTER,
 } from '../../ui/page-frame/page-address.ts'
+import { lessonStopNamed } from '../../ui/path/path.ts'
 import { pathIndex } from '../../ui/path/path-index.ts'
-import { stepReached } from '../../ui/path/progress.ts'
+import { questionsBefore, stepReached } from '../../ui/path/progress.ts'
 import { useProgress } from '../../ui/path/progress-store.ts'
 import { recordProgress } from '../../ui/path/record-progress.ts'
 import { pageWith, START_PAGE } from '../../ui/store/address-with.ts'
@@ -340,8 +341,12 @@ async function open(address: PageAddress): Promise<void> {
     // A shared session contains its own moment.
     const asked = address.shared === null ? address : { ...address, position: null }
     const wanted = { ...openOptions(asked, defaultScenario), ...placeLeft(address) }
-    // If the address names only a scenario, the page shows its first frame before the simulation has started.
-    if (Object.keys(wanted).length === 1 && address.task === null) showFirstFrame(wanted.scenario)
+    if (Object.keys(wanted).length === 1 && address.task === null) {
+      const missed = findMissedQuestions(address)
+      if (missed.length > 0 && (await (await loadReview()).beginReview(missed, wanted.scenario))) return
+      // If the address names only a scenario, the page shows its first frame before the simulation has started.
+      showFirstFrame(wanted.scenario)
+    }
     try {
       await openAndReport(wanted)
       if (address.task !== null && address.shared === null)
@@ -354,6 +359,14 @@ async function open(address: PageAddress): Promise<void> {
     useView.setState({ lost: reasonOf(error) })
     throw error
   }
+}
+
+const loadReview = () => import('../../features/lessons/ui/review/review-session.ts')
+
+/** The ids of the questions to review before the addressed lesson. A class has none. */
+function findMissedQuestions({ scenario, present, embed }: PageAddress): readonly string[] {
+  const stop = lessonStopNamed(scenario)
+  return stop === undefined || present || embed ? [] : questionsBefore(useProgress.getState(), stop)
 }
 
 /** The reader's last position in the lesson. Empty if the address names a position or another cluster. A class starts at the beginning. */

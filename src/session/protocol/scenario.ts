@@ -17,6 +17,8 @@ export interface QuestionText {
   readonly id: string
   /** The id of the milestone after which the question is asked. */
   readonly after: string
+  /** The situation in which the question is asked. Every question of a built-in lesson has one. */
+  readonly premise?: LocalizedText | undefined
   readonly ask: LocalizedText
   readonly options: readonly {
     readonly id: string

@@ -119,6 +119,7 @@ const question = z.strictObject({
   after: name.check(
     z.describe('The milestone after which it is asked, or "opening": before anything happens.'),
   ),
+  premise: z.optional(text).check(z.describe('The situation at that moment, shown above the question.')),
   ask: text,
   options: list(z.strictObject({ id: identifier, text, right: z.boolean(), because: text })).check(
     z.minLength(2),

@@ -1,5 +1,6 @@
 // The column beside the reader's own board: what the reader can do now, what to try again, and the copy for somebody else.
 
+import { withoutMarks } from '../design/sentence.tsx'
 import './own-column.css'
 import { use, useState } from 'react'
 import {
@@ -130,7 +131,12 @@ function ToTryAgain() {
     const asked = questions.find(({ id }) => id === questionId(stop.id, item.question))
     if (asked === undefined) return []
     return [
-      { key: asked.id, to: { scenario: stop.id, step: asked.step }, title: asked.ask, note: titleOf(stop) },
+      {
+        key: asked.id,
+        to: { scenario: stop.id, step: asked.step },
+        title: withoutMarks(`${asked.premise} ${asked.ask}`),
+        note: titleOf(stop),
+      },
     ]
   })
   if (rows.length === 0) return null

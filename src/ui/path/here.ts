@@ -22,14 +22,14 @@ export function addressedStop(): Stop | undefined {
 
 /** The stop that the page shows. Undefined in the lab, in other exercises and lessons, and on pages without a cluster. */
 export function useShownStop(): Stop | undefined {
-  const isExperiment = useMode(({ experiment }) => experiment)
+  const isOtherSession = useMode(({ experiment, review }) => experiment || review)
   const isAddressed = useView(({ scenario, practice }) => scenario === null || practice !== null)
   // A file or a shared link may have replaced the lesson that the address names.
   const lesson = useView(({ scenario, lesson }) =>
     lesson === null || scenario?.hasSteps === true ? null : scenario?.name,
   )
   const addressed = addressedStop()
-  if (addressed !== undefined && (addressed.kind !== 'lesson' || isExperiment || isAddressed))
+  if (addressed !== undefined && (addressed.kind !== 'lesson' || isOtherSession || isAddressed))
     return addressed
   return lessonStopNamed(lesson)
 }

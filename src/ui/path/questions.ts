@@ -8,6 +8,8 @@ export interface QuestionEntry {
   readonly lesson: string
   /** The milestone that opens the step after which the lesson asks it. */
   readonly step: string
+  /** The situation at that step. Like `ask`, it may contain code in backticks. */
+  readonly premise: string
   readonly ask: string
   readonly options: readonly { readonly text: string; readonly isRight: boolean; readonly because: string }[]
 }

@@ -1,5 +1,6 @@
 // Records what the reader does in the page's session.
 
+import { useMode } from '../store/mode.ts'
 import { useView } from '../store/view.ts'
 import { addressedStop } from './here.ts'
 import { withLessonChange } from './lesson-progress.ts'
@@ -22,6 +23,8 @@ export function recordProgress(): void {
   if (stop !== undefined && stop.kind !== 'lesson') changeProgress((progress) => withLast(progress, stop))
   useView.subscribe(({ lesson, scenario }, earlier) => {
     if (lesson === null || scenario === null) return
+    // A review opens earlier lessons only to draw them.
+    if (useMode.getState().review && scenario.name !== stop?.id) return
     if (earlier.lesson === lesson && earlier.scenario === scenario) return
     const before = earlier.scenario?.name === scenario.name ? earlier.lesson : null
     // A turn has the id of its step's milestone.

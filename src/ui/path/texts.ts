@@ -38,8 +38,10 @@ const en = {
     incident: 'Skip to the incident',
   },
   review: {
-    place: (number: number, count: number) => `Review question ${number} of ${count}`,
-    from: 'See it again in ',
+    title: 'Review',
+    count: (part: number, number: number, count: number) =>
+      `Review of part ${part} · question ${number} of ${count}`,
+    from: 'From the lesson ',
     right: (option: string) => `✓ Right: ${option}`,
     wrong: (option: string) => `✕ Not this one: ${option}`,
     skip: 'Skip the review',
@@ -80,8 +82,9 @@ const zhCN: Texts<typeof en> = {
   moreTasks: '再来一个挑战',
   skipTo: { lesson: '跳到下一课', exercise: '跳到练习', incident: '跳到故障排查' },
   review: {
-    place: (number, count) => `开始之前，再试一次：第 ${number} 题，共 ${count} 题`,
-    from: '回到这一步再看看：',
+    title: '复习',
+    count: (part, number, count) => `复习第 ${part} 部分 · 第 ${number} 题，共 ${count} 题`,
+    from: '出自课程：',
     right: (option) => `✓ 答对了：${option}`,
     wrong: (option) => `✕ 不是这个：${option}`,
     skip: '跳过复习',

@@ -21,6 +21,8 @@ export interface Mode {
   readonly experiment: boolean
   /** True while the report of "Will it survive?", or a moment of one of its rehearsals, stands in the cluster's place. */
   readonly report: boolean
+  /** True while missed questions are asked before a lesson. The session then runs the lesson that the current question comes from. */
+  readonly review: boolean
   /** The id of the lesson draft that the column edits. Null: there is none. */
   readonly draft: string | null
   /** True while the screen that takes the reader's own files stands in the cluster's place. */
@@ -57,6 +59,7 @@ export const useMode = create<Mode>(() => ({
   course: false,
   experiment: false,
   report: false,
+  review: false,
   draft: null,
   dropScreen: false,
   lab: false,

@@ -148,9 +148,12 @@ chapters:
     questions:
       - id: how-many
         after: formula
+        premise:
+          en: Two replicas are running. Their HPA allows up to 6.
+          zh-CN: 当前有 2 个副本。HPA 的上限是 6。
         ask:
-          en: An HPA allows up to 6 replicas, and 2 are running. CPU utilization rises to twice the target. How many replicas does the HPA scale to?
-          zh-CN: 当前有 2 个副本，HPA 的上限是 6。CPU 利用率涨到目标值的两倍，HPA 会扩容到几个副本？
+          en: CPU utilization rises to twice the target. How many replicas does the HPA scale to?
+          zh-CN: CPU 利用率涨到目标值的两倍，HPA 会扩容到几个副本？
         options:
           - id: three
             text: { en: '3, one at a time', zh-CN: 3 个，一个一个加 }
@@ -303,9 +306,12 @@ chapters:
     questions:
       - id: when-fewer
         after: six-run
+        premise:
+          en: An HPA has scaled up for a spike. It uses the default settings.
+          zh-CN: HPA 在高峰时扩了容。它使用默认配置。
         ask:
-          en: An HPA with default settings has scaled up for a spike. Now traffic drops. When are the extra Pods removed?
-          zh-CN: 默认配置的 HPA 在高峰时扩了容。现在流量回落，多出来的 Pod 什么时候会被删除？
+          en: Now traffic drops. When are the extra Pods removed?
+          zh-CN: 现在流量回落，多出来的 Pod 什么时候会被删除？
         options:
           - id: at-once
             text: { en: Within 15 seconds, zh-CN: 15 秒之内 }

@@ -124,9 +124,12 @@ chapters:
     questions:
       - id: no-image
         after: list
+        premise:
+          en: The `menu` Pod can’t pull its image.
+          zh-CN: '`menu` 的 Pod 拉取镜像失败。'
         ask:
-          en: The `menu` Pod can’t pull its image. Where do you find the cause?
-          zh-CN: '`menu` 的 Pod 拉取镜像失败。去哪里找原因？'
+          en: Where do you find the cause?
+          zh-CN: 去哪里找原因？
         options:
           - id: logs
             text: { en: In its logs, zh-CN: 看日志 }
@@ -213,9 +216,12 @@ chapters:
     questions:
       - id: crash-loop
         after: menu-runs
+        premise:
+          en: The `orders` container keeps exiting and restarting.
+          zh-CN: '`orders` 的容器反复退出、重启。'
         ask:
-          en: The `orders` container keeps exiting and restarting. Where do you find the cause?
-          zh-CN: '`orders` 的容器反复退出、重启。去哪里找原因？'
+          en: Where do you find the cause?
+          zh-CN: 去哪里找原因？
         options:
           - id: events
             text: { en: In the Pod’s events, zh-CN: 看事件 }
@@ -340,9 +346,12 @@ chapters:
     questions:
       - id: no-page
         after: oven-runs
+        premise:
+          en: A Pod is running and ready, but clients’ connections are refused.
+          zh-CN: Pod 正在运行且已就绪，客户端的连接却被拒绝。
         ask:
-          en: A Pod is running and ready, but clients’ connections are refused. Where do you look first?
-          zh-CN: Pod 正在运行且已就绪，客户端的连接却被拒绝。先看哪里？
+          en: Where do you look first?
+          zh-CN: 先看哪里？
         options:
           - id: between
             text: { en: At the Service, zh-CN: 看 Service }

@@ -256,9 +256,12 @@ chapters:
     questions:
       - id: which-shop-sells
         after: only-reviews
+        premise:
+          en: One shop is a monolith, and the other consists of microservices.
+          zh-CN: 一家店是单体应用，另一家由微服务组成。
         ask:
-          en: 'A bug in the reviews code crashes the process that runs it. Which shop can still take orders: the monolith or the microservices?'
-          zh-CN: 评论代码有个 bug，会让进程崩溃。单体和微服务两家店都上线了这段代码，哪家还能下单？
+          en: A bug in the reviews code crashes the process that runs it. Which shop can still take orders?
+          zh-CN: 两家都上线了会让进程崩溃的评论代码，哪家还能下单？
         options:
           - id: both
             text: { en: 'Both, without reviews', zh-CN: 两家都能，只是没有评论 }
@@ -362,9 +365,12 @@ chapters:
     questions:
       - id: who-fails
         after: devops
+        premise:
+          en: Checkout gets its prices from the catalog.
+          zh-CN: 结账服务要向商品目录查询价格。
         ask:
-          en: Checkout gets its prices from the catalog, and the network between their nodes fails. What stops working?
-          zh-CN: 结账服务要向商品目录查询价格，而两者所在的节点之间断网了。哪个服务会出问题？
+          en: The network between their nodes fails. What stops working?
+          zh-CN: 两者所在的节点之间断网了，哪个服务会出问题？
         options:
           - id: nothing
             text: { en: Nothing, zh-CN: 都没问题 }

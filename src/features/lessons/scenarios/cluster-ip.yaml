@@ -64,7 +64,12 @@ chapters:
     questions:
       - id: ping
         after: opening
-        ask: { en: 'A Service is healthy, and kube-proxy is in iptables mode. Does the ClusterIP respond to `ping`?', zh-CN: Service 一切正常，kube-proxy 使用 iptables 模式。ClusterIP 能 `ping` 通吗？ }
+        premise:
+          en: A Service is healthy, and kube-proxy is in iptables mode.
+          zh-CN: Service 一切正常，kube-proxy 使用 iptables 模式。
+        ask:
+          en: Does the ClusterIP respond to `ping`?
+          zh-CN: ClusterIP 能 `ping` 通吗？
         options:
           - id: pod
             text: { en: 'Yes, a Pod replies', zh-CN: 能，Pod 会响应 }
@@ -180,9 +185,12 @@ chapters:
     questions:
       - id: one-connection
         after: random
+        premise:
+          en: A Service has three endpoints.
+          zh-CN: Service 有三个端点。
         ask:
-          en: A Service has three endpoints. You send it three requests over one connection. How many Pods respond?
-          zh-CN: Service 有三个端点。通过同一条连接发送三个请求，会有几个 Pod 响应？
+          en: You send it three requests over one connection. How many Pods respond?
+          zh-CN: 通过同一条连接发送三个请求，会有几个 Pod 响应？
         options:
           - id: three
             text: { en: All three, zh-CN: 一定是三个 }

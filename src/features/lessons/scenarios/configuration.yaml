@@ -119,9 +119,12 @@ chapters:
     questions:
       - id: who-follows
         after: three-ways
+        premise:
+          en: A container reads a ConfigMap in three ways. It uses an environment variable, a volume and a `subPath` mount.
+          zh-CN: 容器用三种方式读取同一个 ConfigMap。分别是环境变量、存储卷和 `subPath`。
         ask:
-          en: A container reads a ConfigMap through an environment variable, a volume and a `subPath` mount. You edit the ConfigMap. Two minutes later, which of them show the change?
-          zh-CN: 容器通过环境变量、存储卷和 `subPath` 读取同一个 ConfigMap。修改 ConfigMap 两分钟后，哪几处更新了？
+          en: You edit the ConfigMap. Which of them show the change two minutes later?
+          zh-CN: 修改 ConfigMap 两分钟后，哪几处更新了？
         options:
           - id: all
             text: { en: All three, zh-CN: 三处都更新了 }
@@ -321,9 +324,12 @@ chapters:
     questions:
       - id: encrypted
         after: secret
+        premise:
+          en: A Secret’s data shows a password as `cnllNDI=`.
+          zh-CN: Secret 对象里的密码显示为 `cnllNDI=`。
         ask:
-          en: A Secret’s data shows a password as `cnllNDI=`. What do you need to recover the original?
-          zh-CN: Secret 对象里的密码显示为 `cnllNDI=`。要还原出明文，需要什么？
+          en: What do you need to recover the original?
+          zh-CN: 要还原出明文，需要什么？
         options:
           - id: key
             text: { en: The cluster’s key, zh-CN: 集群的密钥 }

@@ -130,9 +130,12 @@ chapters:
     questions:
       - id: other-namespace
         after: whole-way
+        premise:
+          en: The Service `shop` exists only in the namespace `default`.
+          zh-CN: 只有命名空间 `default` 里有 Service `shop`。
         ask:
-          en: The Service `shop` exists only in the namespace `default`. Does `curl shop` work from the Pod `guest` in the namespace `lab`?
-          zh-CN: 只有命名空间 `default` 里有 Service `shop`。在命名空间 `lab` 的 Pod `guest` 里执行 `curl shop`，能通吗？
+          en: Does `curl shop` work from the Pod `guest` in the namespace `lab`?
+          zh-CN: 在命名空间 `lab` 的 Pod `guest` 里执行 `curl shop`，能通吗？
         options:
           - id: works
             text: { en: 'Yes, names work everywhere', zh-CN: 能，域名全集群通用 }
@@ -192,9 +195,12 @@ chapters:
     questions:
       - id: how-many
         after: found
+        premise:
+          en: A Pod has the default three search domains.
+          zh-CN: Pod 使用默认的 DNS 配置，有三个搜索域。
         ask:
-          en: A Pod with the default three search domains connects to `example.com`. How many names does it look up?
-          zh-CN: Pod 使用默认的 DNS 配置，有三个搜索域。访问 `example.com` 时，一共要查询几个域名？
+          en: It connects to `example.com`. How many names does it look up?
+          zh-CN: 访问 `example.com` 时，一共要查询几个域名？
         options:
           - id: one
             text: { en: One, zh-CN: 1 个 }

@@ -77,9 +77,12 @@ chapters:
     questions:
       - id: what-comes-first
         after: cordoned
+        premise:
+          en: Both replicas run on node-1. They have no disruption budget.
+          zh-CN: 两个副本都在 node-1 上。没有中断预算之类的保护措施。
         ask:
-          en: Both replicas run on node-1, with no disruption budget. You drain node-1 to remove its Pods. What happens first?
-          zh-CN: 两个副本都在 node-1 上，没有中断预算之类的保护措施。排空 node-1 时，最先发生什么？
+          en: You drain node-1 to remove its Pods. What happens first?
+          zh-CN: 排空 node-1 时，最先发生什么？
         options:
           - id: new-first
             text: { en: A new Pod starts on node-2, zh-CN: node-2 先启动新 Pod }
@@ -238,9 +241,12 @@ chapters:
     questions:
       - id: how-long
         after: budget
+        premise:
+          en: 'Both replicas run on node-2. Their PDB has `minAvailable: 2`.'
+          zh-CN: '仅有的两个副本都在 node-2 上。PDB 设置了 `minAvailable: 2`。'
         ask:
-          en: 'Both replicas run on node-2, and their PDB has `minAvailable: 2`. How long does draining node-2 take?'
-          zh-CN: '仅有的两个副本都在 node-2 上，PDB 设置了 `minAvailable: 2`。排空 node-2 要多久？'
+          en: How long does draining node-2 take?
+          zh-CN: 排空 node-2 要多久？
         options:
           - id: surge
             text: { en: Until two new Pods are ready, zh-CN: 两个新 Pod 就绪后完成 }
@@ -402,9 +408,12 @@ chapters:
     questions:
       - id: power-cut
         after: emptied
+        premise:
+          en: 'Both shop replicas run on node-1. Their PDB has `minAvailable: 1`.'
+          zh-CN: '小店的两个副本都在 node-1 上。PDB 设置了 `minAvailable: 1`。'
         ask:
-          en: 'Both shop replicas run on node-1, and their PDB has `minAvailable: 1`. If node-1 loses power, does the shop stay up?'
-          zh-CN: '小店的两个副本都在 node-1 上，PDB 设置了 `minAvailable: 1`。如果 node-1 断电，小店还能访问吗？'
+          en: If node-1 loses power, does the shop stay up?
+          zh-CN: 如果 node-1 断电，小店还能访问吗？
         options:
           - id: stays
             text: { en: 'Yes, one Pod stays available', zh-CN: 能，至少有一个 Pod 可用 }

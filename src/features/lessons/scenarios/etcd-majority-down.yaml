@@ -47,9 +47,12 @@ chapters:
     questions:
       - id: what-stops
         after: first-down
+        premise:
+          en: One of the three etcd members is down.
+          zh-CN: etcd 的 3 个成员已经停了 1 个。
         ask:
-          en: Two of the three etcd members stop. What happens to the shop’s running Pods?
-          zh-CN: etcd 的 3 个成员停了 2 个，小店正在运行的 Pod 会怎样？
+          en: A second member stops. What happens to the shop’s running Pods?
+          zh-CN: 如果再停 1 个，小店正在运行的 Pod 会怎样？
         options:
           - id: stops
             text: { en: They stop, zh-CN: 马上停止 }
@@ -177,9 +180,12 @@ chapters:
     questions:
       - id: can-you-look
         after: write-fails
+        premise:
+          en: Only one of three etcd members is running.
+          zh-CN: etcd 的 3 个成员只剩 1 个。
         ask:
-          en: Only one of three etcd members is running. Does `kubectl get` still work?
-          zh-CN: etcd 的 3 个成员只剩 1 个，`kubectl get` 还能用吗？
+          en: Does `kubectl get` still work?
+          zh-CN: '`kubectl get` 还能用吗？'
         options:
           - id: 'yes'
             text: { en: 'Yes, one member is enough', zh-CN: 能，一个成员就够 }

@@ -80,9 +80,12 @@ chapters:
     questions:
       - id: still-writes
         after: follower-down
+        premise:
+          en: One follower in a three-member etcd cluster has stopped.
+          zh-CN: etcd 有 3 个成员，其中一个 Follower 停止了。
         ask:
-          en: One follower in a three-member etcd cluster has stopped. Can etcd still commit writes?
-          zh-CN: etcd 有 3 个成员，其中一个 Follower 停止了。现在还能写入吗？
+          en: Can etcd still commit writes?
+          zh-CN: 现在还能写入吗？
         options:
           - id: slowly
             text: { en: 'Yes, but slowly', zh-CN: 能，不过会变慢 }
@@ -172,9 +175,12 @@ chapters:
     questions:
       - id: next-write
         after: caught-up
+        premise:
+          en: All three etcd members are running.
+          zh-CN: etcd 的 3 个成员都在运行。
         ask:
-          en: The etcd leader crashes just before your write arrives. What happens to the write?
-          zh-CN: etcd 的 Leader 刚崩溃，你就发出了一个写请求。这个请求会怎样？
+          en: The leader crashes just before your write arrives. What happens to the write?
+          zh-CN: 如果 Leader 刚崩溃，你就发出一个写请求，这个请求会怎样？
         options:
           - id: waits
             text: { en: It succeeds after the election, zh-CN: 选举结束后写入成功 }
@@ -319,9 +325,12 @@ chapters:
     questions:
       - id: who-leads
         after: goes-on
+        premise:
+          en: The etcd leader crashed, and a new one was elected.
+          zh-CN: etcd 的 Leader 崩溃后，集群选出了新 Leader。
         ask:
-          en: After etcd elects a new leader, the old leader restarts. Which one is the leader now?
-          zh-CN: etcd 选出新 Leader 后，旧 Leader 恢复了。现在谁是 Leader？
+          en: The old leader restarts. Which one is the leader now?
+          zh-CN: 旧 Leader 恢复后，谁是 Leader？
         options:
           - id: old
             text: { en: The old one, zh-CN: 旧的 }

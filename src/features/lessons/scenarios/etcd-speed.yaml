@@ -105,9 +105,12 @@ chapters:
     questions:
       - id: one-slow-disk
         after: fast
+        premise:
+          en: An etcd cluster has a leader and two followers.
+          zh-CN: etcd 有一个 Leader 和两个 Follower。
         ask:
-          en: In a three-member etcd cluster, one follower’s disk takes 200 ms per write. How long does a write sent to the other follower take?
-          zh-CN: etcd 有 3 个成员，其中一个 Follower 落盘要 200 毫秒。如果把写请求发给另一个 Follower，多久能完成？
+          en: One follower’s disk slows to 200 ms per write. How long does a write sent to the other follower take?
+          zh-CN: 如果一个 Follower 落盘要 200 毫秒，发给另一个 Follower 的写请求多久能完成？
         options:
           - id: as-before
             text: { en: A few ms, zh-CN: 几毫秒 }
@@ -192,9 +195,12 @@ chapters:
     questions:
       - id: slow-leader
         after: every-third
+        premise:
+          en: An etcd cluster has a leader and two followers.
+          zh-CN: etcd 有一个 Leader 和两个 Follower。
         ask:
-          en: The etcd leader’s disk takes 200 ms per write, but both followers have fast disks. How long does a write take?
-          zh-CN: etcd 的 Leader 落盘要 200 毫秒，两个 Follower 的磁盘正常。一次写入要多久？
+          en: Suppose that only the leader’s disk is slow, at 200 ms per write. How long does a write take?
+          zh-CN: 假如只有 Leader 的磁盘慢，落盘要 200 毫秒，一次写入要多久？
         options:
           - id: as-before
             text: { en: A few ms, zh-CN: 几毫秒 }
@@ -279,9 +285,12 @@ chapters:
     questions:
       - id: more-members
         after: all-run
+        premise:
+          en: An etcd cluster has three members.
+          zh-CN: etcd 有 3 个成员。
         ask:
-          en: Would etcd writes be faster with seven members instead of three?
-          zh-CN: 把 etcd 从 3 个成员增加到 7 个，写入会更快吗？
+          en: Would writes be faster with seven members?
+          zh-CN: 增加到 7 个成员，写入会更快吗？
         options:
           - id: faster
             text: { en: 'Yes, they share the load', zh-CN: 会，成员能分担负载 }

@@ -103,9 +103,12 @@ chapters:
     questions:
       - id: quiet-minute
         after: listens
+        premise:
+          en: One terminal polls every two seconds, and another has a watch open.
+          zh-CN: 一个终端每两秒轮询一次，另一个正在监听。
         ask:
-          en: One terminal polls every two seconds, and another has a watch open. If nothing changes for a minute, how many requests does each send?
-          zh-CN: 一个终端每两秒轮询一次，另一个正在监听。如果一分钟内没有任何变化，它们各发几个请求？
+          en: If nothing changes for a minute, how many requests does each send?
+          zh-CN: 如果一分钟内没有任何变化，它们各发几个请求？
         options:
           - id: same
             text: { en: 30 and 30, zh-CN: 30 个和 30 个 }
@@ -264,9 +267,12 @@ chapters:
     questions:
       - id: cut-off
         after: asks-anew
+        premise:
+          en: You deleted a Pod while its node was disconnected.
+          zh-CN: 节点断网期间，你删除了它上面的一个 Pod。
         ask:
-          en: You deleted a Pod while its node was disconnected. What happens to the Pod’s container when the node reconnects?
-          zh-CN: 节点断网期间，你删除了它上面的一个 Pod。网络恢复后，这个 Pod 的容器会怎样？
+          en: What happens to the Pod’s container when the node reconnects?
+          zh-CN: 网络恢复后，这个 Pod 的容器会怎样？
         options:
           - id: for-ever
             text: { en: It keeps running, zh-CN: 一直运行 }

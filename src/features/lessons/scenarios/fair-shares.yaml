@@ -93,9 +93,12 @@ chapters:
     questions:
       - id: over-quota
         after: no-room
+        premise:
+          en: A namespace has 11 Pods.
+          zh-CN: 命名空间里已有 11 个 Pod。
         ask:
-          en: A namespace has 11 Pods, and you give it a quota of 4 Pods. What happens to the other 7?
-          zh-CN: 命名空间里已有 11 个 Pod，你把 Pod 配额设为 4。多出来的 7 个会怎样？
+          en: You give it a quota of 4 Pods. What happens to the other 7?
+          zh-CN: 你把 Pod 配额设为 4，多出来的 7 个会怎样？
         options:
           - id: deleted
             text: { en: They’re deleted, zh-CN: 马上被删除 }
@@ -177,9 +180,12 @@ chapters:
     questions:
       - id: where
         after: room
+        premise:
+          en: A namespace’s quota allows 4 Pods.
+          zh-CN: 命名空间的配额只允许 4 个 Pod。
         ask:
-          en: You scale a Deployment to 6 replicas, but the quota allows 4 Pods. Where does the error appear?
-          zh-CN: 你把 Deployment 扩容到 6 个副本，但配额只允许 4 个 Pod。在哪里能看到报错？
+          en: You scale its Deployment to 6 replicas. Where does the error appear?
+          zh-CN: 你把其中的 Deployment 扩容到 6 个副本，在哪里能看到报错？
         options:
           - id: set
             text: { en: In the ReplicaSet’s events, zh-CN: 在 ReplicaSet 的事件里 }
@@ -315,9 +321,12 @@ chapters:
     questions:
       - id: other-team
         after: allowed
+        premise:
+          en: A Role in the namespace `lab` lets Ann list Pods.
+          zh-CN: 命名空间 `lab` 里的 Role 允许 ann 查看 Pod。
         ask:
-          en: A Role in the namespace `lab` lets Ann list Pods. Can she also list the Pods in `shop`?
-          zh-CN: 命名空间 `lab` 里的 Role 允许 ann 查看 Pod。她也能查看 `shop` 里的 Pod 吗？
+          en: Can she also list the Pods in `shop`?
+          zh-CN: 她也能查看 `shop` 里的 Pod 吗？
         options:
           - id: 'yes'
             text: { en: 'Yes, in any namespace', zh-CN: 能，不限命名空间 }

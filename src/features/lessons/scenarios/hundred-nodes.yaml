@@ -104,9 +104,12 @@ chapters:
     questions:
       - id: how-many-first
         after: submitted
+        premise:
+          en: A new ReplicaSet needs 200 Pods.
+          zh-CN: 新建的 ReplicaSet 需要 200 个 Pod。
         ask:
-          en: A new ReplicaSet needs 200 Pods. How many does its controller create in the first batch?
-          zh-CN: 新建的 ReplicaSet 需要 200 个 Pod，控制器第一批会创建几个？
+          en: How many does its controller create in the first batch?
+          zh-CN: 控制器第一批会创建几个？
         options:
           - id: all
             text: { en: All 200, zh-CN: 200 个 }
@@ -128,9 +131,12 @@ chapters:
               zh-CN: ReplicaSet 控制器负责维持副本数，节点由调度器选择。
       - id: how-are-they-spread
         after: first-choice
+        premise:
+          en: A cluster has 100 identical, empty nodes.
+          zh-CN: 集群有 100 个相同的空闲节点。
         ask:
-          en: A Deployment’s 200 Pods are scheduled one at a time to 100 identical, empty nodes. How are they distributed?
-          zh-CN: 把一个 Deployment 的 200 个 Pod 逐个调度到 100 个相同的空闲节点上，最后会怎样分布？
+          en: A Deployment’s 200 Pods are scheduled one at a time. How are they distributed?
+          zh-CN: 逐个调度一个 Deployment 的 200 个 Pod，最后会怎样分布？
         options:
           - id: even
             text: { en: 'Evenly, two per node', zh-CN: 均匀，每节点 2 个 }

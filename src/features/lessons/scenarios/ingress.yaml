@@ -127,7 +127,12 @@ chapters:
     questions:
       - id: who-follows
         after: saved
-        ask: { en: You create an Ingress without installing anything else. Which component implements its rules?, zh-CN: 你创建了 Ingress，但没有另外安装组件。哪个组件会执行这些规则？ }
+        premise:
+          en: You’ve created an Ingress without installing anything else.
+          zh-CN: 你创建了 Ingress，但没有另外安装组件。
+        ask:
+          en: Which component implements its rules?
+          zh-CN: 哪个组件会执行这些规则？
         options:
           - id: proxy
             text: { en: kube-proxy, zh-CN: kube-proxy }
@@ -220,9 +225,12 @@ chapters:
     questions:
       - id: whose-address
         after: address
+        premise:
+          en: You reach the shop through an ingress controller that runs in a Pod.
+          zh-CN: 你通过运行在 Pod 里的 Ingress 控制器访问小店。
         ask:
-          en: You reach the shop through an ingress controller that runs in a Pod. Which source IP does the shop see?
-          zh-CN: 通过运行在 Pod 里的 Ingress 控制器访问小店，小店看到的源 IP 是谁的？
+          en: Which source IP does the shop see?
+          zh-CN: 小店看到的源 IP 是谁的？
         options:
           - id: yours
             text: { en: Yours, zh-CN: 你自己的 }

@@ -114,9 +114,12 @@ chapters:
     questions:
       - id: no-kubelet
         after: restarted
+        premise:
+          en: The shop’s Pod is running on node-1.
+          zh-CN: 小店的 Pod 运行在 node-1 上。
         ask:
-          en: The shop’s Pod is running on node-1 when that node’s kubelet stops. What happens to the Pod in the next few seconds?
-          zh-CN: 小店的 Pod 运行在 node-1 上，这时该节点的 kubelet 停了。接下来几秒，Pod 会怎样？
+          en: That node’s kubelet stops. What happens to the Pod in the next few seconds?
+          zh-CN: 如果该节点的 kubelet 停了，接下来几秒，Pod 会怎样？
         options:
           - id: closed
             text: { en: It stops, zh-CN: 马上停止 }
@@ -183,9 +186,12 @@ chapters:
     questions:
       - id: second-crash
         after: sells-on
+        premise:
+          en: The kubelet on node-1 has just stopped.
+          zh-CN: node-1 的 kubelet 刚刚停止。
         ask:
-          en: The kubelet on node-1 has just stopped, and now a container on that node crashes. What happens next?
-          zh-CN: node-1 的 kubelet 刚停，该节点上就有一个容器崩溃了。接下来会怎样？
+          en: Now a container on that node crashes. What happens next?
+          zh-CN: 这时该节点上有一个容器崩溃了，接下来会怎样？
         options:
           - id: restarted
             text: { en: containerd restarts it, zh-CN: 由 containerd 重启 }
@@ -327,9 +333,12 @@ chapters:
     questions:
       - id: full-disk
         after: detour
+        premise:
+          en: A node’s kubelet monitors the free disk space.
+          zh-CN: kubelet 会监控节点的剩余磁盘空间。
         ask:
-          en: A Pod named archive writes a huge file that nearly fills its node’s disk. Which of these does the kubelet remove first?
-          zh-CN: 名为 archive 的 Pod 写了一个大文件，节点的磁盘快满了。kubelet 会先清理哪一项？
+          en: A Pod named archive writes a huge file that nearly fills the disk. What does the kubelet remove first?
+          zh-CN: 名为 archive 的 Pod 写了一个大文件，磁盘快满了。kubelet 会先清理哪一项？
         options:
           - id: images
             text: { en: Unused images, zh-CN: 未使用的镜像 }

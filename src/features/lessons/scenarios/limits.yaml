@@ -205,9 +205,12 @@ chapters:
     questions:
       - id: which-dies
         after: above-request
+        premise:
+          en: The shop and the cache run on a node with spare capacity.
+          zh-CN: 小店和缓存所在的节点还有空闲资源。
         ask:
-          en: On a node with spare capacity, the shop hits its CPU limit and the cache hits its memory limit. Which is killed?
-          zh-CN: 节点还有空闲资源，但小店达到了 CPU 限制，缓存达到了内存限制。哪个容器会被杀？
+          en: The shop hits its CPU limit, and the cache hits its memory limit. Which is killed?
+          zh-CN: 小店达到了 CPU 限制，缓存达到了内存限制。哪个容器会被杀？
         options:
           - id: both
             text: { en: Both, zh-CN: 两个都会 }
@@ -414,9 +417,12 @@ chapters:
     questions:
       - id: who-goes
         after: node-full
+        premise:
+          en: A node is low on memory. Its Pods have equal priority.
+          zh-CN: 节点内存不足。各 Pod 的优先级相同。
         ask:
-          en: A node is low on memory, and its Pods have equal priority. Which does the kubelet evict first?
-          zh-CN: 节点内存不足，各 Pod 的优先级相同。kubelet 先驱逐哪一个？
+          en: Which Pod does the kubelet evict first?
+          zh-CN: kubelet 先驱逐哪一个？
         options:
           - id: newest
             text: { en: The newest Pod, zh-CN: 最晚创建的 }

@@ -87,9 +87,12 @@ chapters:
     questions:
       - id: scale-now
         after: dark
+        premise:
+          en: The leader of three controller managers has just failed.
+          zh-CN: 三个 kube-controller-manager 中的 Leader 刚刚宕机。
         ask:
-          en: The leader of three controller managers has just failed. What if you scale up now?
-          zh-CN: 三个 kube-controller-manager 中的 Leader 刚刚宕机，这时扩容会怎样？
+          en: What if you scale up now?
+          zh-CN: 这时扩容会怎样？
         options:
           - id: refused
             text: { en: You get an error, zh-CN: kubectl 报错 }
@@ -185,9 +188,12 @@ chapters:
     questions:
       - id: all-gone
         after: runs
+        premise:
+          en: Your shop is running on the worker nodes.
+          zh-CN: 小店运行在工作节点上。
         ask:
-          en: All three control plane nodes lose power, but the worker nodes stay up. What happens to your running shop?
-          zh-CN: 三个控制平面节点全部断电，工作节点正常。运行在工作节点上的小店会怎样？
+          en: All three control plane nodes lose power, but the workers stay up. What happens to the shop?
+          zh-CN: 如果三个控制平面节点全部断电，而工作节点正常，小店会怎样？
         options:
           - id: closes
             text: { en: It fails at once, zh-CN: 立即中断 }

@@ -118,9 +118,12 @@ chapters:
     questions:
       - id: the-others
         after: allowed
+        premise:
+          en: The only NetworkPolicy for `api` allows ingress from the shop. It doesn’t mention `guest`.
+          zh-CN: '`api` 只有一条 NetworkPolicy，放行了小店。策略里没有提到 `guest`。'
         ask:
-          en: The only NetworkPolicy for `api` allows ingress from the shop and doesn’t mention `guest`. What happens when `guest` connects?
-          zh-CN: '`api` 只有一条 NetworkPolicy，放行了小店，没有提到 `guest`。`guest` 访问 `api` 会怎样？'
+          en: What happens when `guest` connects to `api`?
+          zh-CN: '`guest` 访问 `api` 会怎样？'
         options:
           - id: passes
             text: { en: 'It works: nothing forbids it', zh-CN: 照样能通 }
@@ -224,9 +227,12 @@ chapters:
     questions:
       - id: by-name
         after: outgoing
+        premise:
+          en: The shop’s egress policy allows traffic only to the `api` Pods. Their ingress policy allows traffic from the shop.
+          zh-CN: 小店的出站策略只放行发往 `api` Pod 的流量。`api` 的入站策略也允许小店访问。
         ask:
-          en: The shop’s egress policy allows traffic only to the `api` Pods. Their ingress policy allows traffic from the shop. Does `curl api` work from the shop?
-          zh-CN: 小店的出站策略只放行发往 `api` Pod 的流量，`api` 的入站策略也允许小店访问。在小店里执行 `curl api` 能通吗？
+          en: Does `curl api` work from the shop?
+          zh-CN: 在小店里执行 `curl api` 能通吗？
         options:
           - id: works
             text: { en: 'Yes, as before', zh-CN: 能，和原来一样 }

@@ -75,9 +75,12 @@ chapters:
     questions:
       - id: what-does-kubectl-say
         after: opening
+        premise:
+          en: The shop runs in a single Pod.
+          zh-CN: 小店只有一个 Pod。
         ask:
-          en: A node suddenly loses power. Seconds later, what status does kubectl show for its Pod?
-          zh-CN: 节点突然断电。几秒后，kubectl 显示该节点上的 Pod 是什么状态？
+          en: Its node suddenly loses power. Seconds later, what status does kubectl show for the Pod?
+          zh-CN: 它所在的节点突然断电。几秒后，kubectl 显示这个 Pod 是什么状态？
         options:
           - id: error
             text: { en: Error, zh-CN: Error（出错） }
@@ -254,9 +257,12 @@ chapters:
     questions:
       - id: when-is-it-replaced
         after: still-one
+        premise:
+          en: A node running a Deployment’s Pod has just become NotReady.
+          zh-CN: 宕机的节点刚变为 NotReady。
         ask:
-          en: A node running a Deployment’s Pod has just become NotReady. By default, when is the Pod replaced?
-          zh-CN: 宕机的节点刚变为 NotReady。默认情况下，Deployment 何时替换该节点上的 Pod？
+          en: By default, when is the Pod replaced?
+          zh-CN: 默认情况下，Deployment 何时替换该节点上的 Pod？
         options:
           - id: now
             text: { en: Within seconds, zh-CN: 几秒之内 }

@@ -104,9 +104,12 @@ chapters:
     questions:
       - id: created
         after: defined
+        premise:
+          en: You’ve installed a CRD for the Shop kind, and nothing else.
+          zh-CN: 你只安装了定义 Shop 类型的 CRD。
         ask:
-          en: You’ve installed a CRD for the Shop kind, and nothing else. What happens when you create a Shop?
-          zh-CN: 你只安装了定义 Shop 类型的 CRD。这时创建一个 Shop，会怎样？
+          en: What happens when you create a Shop?
+          zh-CN: 这时创建一个 Shop，会怎样？
         options:
           - id: runs
             text: { en: Its Pods start, zh-CN: 小店的 Pod 启动 }
@@ -399,9 +402,12 @@ chapters:
     questions:
       - id: returns
         after: missed
+        premise:
+          en: A Shop’s operator is stopped. Meanwhile, you’ve resized the Shop from three replicas to one, then to two.
+          zh-CN: Operator 已停止。在此期间，你把 Shop 从 3 个副本改成 1 个，又改成 2 个。
         ask:
-          en: While its operator is stopped, you resize a Shop from three replicas to one, then to two. What does the operator do when it restarts?
-          zh-CN: Operator 停止期间，你把 Shop 从 3 个副本改成 1 个，又改成 2 个。Operator 恢复后，副本数会怎样变化？
+          en: What does the operator do when it restarts?
+          zh-CN: Operator 恢复后，副本数会怎样变化？
         options:
           - id: stays
             text: { en: Keeps all three, zh-CN: 还是 3 个 }

@@ -245,9 +245,12 @@ chapters:
     questions:
       - id: what-does-created-mean
         after: '5'
+        premise:
+          en: You’ve just submitted a ReplicaSet.
+          zh-CN: 你刚提交了一个 ReplicaSet。
         ask:
-          en: You submit a ReplicaSet. When kubectl prints “created”, what has started on the nodes?
-          zh-CN: 你提交了一个 ReplicaSet。kubectl 显示 `created` 时，节点上新启动了什么？
+          en: When kubectl prints “created”, what has started on the nodes?
+          zh-CN: kubectl 显示 `created` 时，节点上新启动了什么？
         options:
           - id: web
             text: { en: Your container, zh-CN: 你的容器 }
@@ -354,9 +357,12 @@ chapters:
     questions:
       - id: is-the-idle-node-free
         after: '7'
+        premise:
+          en: node-3 has 2 CPUs. Its Pod `report` requests 1.75 but is idle.
+          zh-CN: node-3 有 2 个 CPU。上面的 `report` 请求了 1.75 个，却一直空闲。
         ask:
-          en: node-3 has 2 CPUs. Its Pod `report` requests 1.75 but is idle. Does a Pod that requests 0.5 CPU fit?
-          zh-CN: node-3 有 2 个 CPU，上面的 `report` 请求了 1.75 个，却一直空闲。该节点还放得下请求 0.5 个 CPU 的 Pod 吗？
+          en: Does a Pod that requests 0.5 CPU fit?
+          zh-CN: 该节点还放得下请求 0.5 个 CPU 的 Pod 吗？
         options:
           - id: refused
             text: { en: 'No, only 0.25 is left', zh-CN: 放不下，只剩 0.25 个 }
@@ -378,9 +384,12 @@ chapters:
               zh-CN: 调度器不允许资源请求的总和超过节点可分配的 CPU。
       - id: whom-does-the-scheduler-tell
         after: '8'
+        premise:
+          en: The scheduler has picked node-1 for a Pod.
+          zh-CN: 调度器为 Pod 选好了 node-1。
         ask:
-          en: The scheduler has picked node-1 for a Pod. Where does it send this decision?
-          zh-CN: 调度器为 Pod 选好了 node-1，会把结果发给哪个组件？
+          en: Where does it send this decision?
+          zh-CN: 它会把结果发给哪个组件？
         options:
           - id: kubelet
             text: { en: The kubelet on node-1, zh-CN: node-1 的 kubelet }
@@ -552,9 +561,12 @@ chapters:
     questions:
       - id: does-the-address-change
         after: '13.3'
+        premise:
+          en: A running Pod has an IP address.
+          zh-CN: Pod 正在运行，已经有了 IP 地址。
         ask:
-          en: A Pod’s container crashes, and the kubelet restarts it. Which IP address does the Pod have now?
-          zh-CN: Pod 里的应用容器崩溃后，kubelet 重启了它。这时 Pod 的 IP 地址会怎样？
+          en: Its container crashes, and the kubelet restarts it. Which IP address does the Pod have now?
+          zh-CN: 应用容器崩溃后，kubelet 重启了它。这时 Pod 的 IP 地址会怎样？
         options:
           - id: new
             text: { en: A new one, zh-CN: 换成新的 }

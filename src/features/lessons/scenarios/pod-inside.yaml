@@ -172,9 +172,12 @@ chapters:
     questions:
       - id: same-port
         after: files
+        premise:
+          en: A Pod can have several containers.
+          zh-CN: 一个 Pod 可以有多个容器。
         ask:
-          en: A Pod has two nginx containers, both configured to listen on port 80. What happens?
-          zh-CN: 一个 Pod 里有两个 nginx 容器，都要监听 80 端口。会怎样？
+          en: You give one Pod two nginx containers, both configured to listen on port 80. What happens?
+          zh-CN: 如果在一个 Pod 里放两个 nginx 容器，都监听 80 端口，会怎样？
         options:
           - id: both
             text: { en: Both of them run, zh-CN: 两个都能运行 }
@@ -237,9 +240,12 @@ chapters:
     questions:
       - id: crash
         after: port-taken
+        premise:
+          en: The containers `web` and `writer` run in one Pod.
+          zh-CN: 容器 `web` 和 `writer` 在同一个 Pod 里。
         ask:
-          en: The containers `web` and `writer` run in one Pod. If `web` crashes, what happens to `writer`?
-          zh-CN: 容器 `web` 和 `writer` 在同一个 Pod 里。`web` 崩溃了，`writer` 会怎样？
+          en: If `web` crashes, what happens to `writer`?
+          zh-CN: '`web` 崩溃了，`writer` 会怎样？'
         options:
           - id: restarts
             text: { en: 'It’s restarted, too', zh-CN: 跟着重启 }

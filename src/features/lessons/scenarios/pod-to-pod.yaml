@@ -179,7 +179,12 @@ chapters:
     questions:
       - id: on-the-wire
         after: route
-        ask: { en: flannel tunnels a packet to the shop’s Pod on node-2. Which destination IP does the network between the nodes see?, zh-CN: flannel 通过隧道把包发给 node-2 上的小店 Pod。节点之间的网络看到的目的 IP 是什么？ }
+        premise:
+          en: flannel tunnels a packet to the shop’s Pod on node-2.
+          zh-CN: flannel 通过隧道把包发给 node-2 上的小店 Pod。
+        ask:
+          en: Which destination IP does the network between the nodes see?
+          zh-CN: 节点之间的网络看到的目的 IP 是什么？
         options:
           - id: pod
             text: { en: The shop Pod’s IP, zh-CN: 小店 Pod 的 IP }
@@ -195,9 +200,12 @@ chapters:
             because: { en: Packets between Pods don’t go through the control plane., zh-CN: Pod 之间的流量不需要控制平面转发。 }
       - id: without-flanneld
         after: arrived
+        premise:
+          en: A client on node-1 reaches the shop on node-2 over VXLAN.
+          zh-CN: node-1 上的客户端通过 VXLAN 访问 node-2 上的小店。
         ask:
-          en: A client on node-1 reaches the shop on node-2 over VXLAN. Does that still work if you stop flanneld on node-1?
-          zh-CN: node-1 上的客户端通过 VXLAN 访问 node-2 上的小店。停掉 node-1 的 flanneld 后，还能访问吗？
+          en: Does that still work if you stop flanneld on node-1?
+          zh-CN: 停掉 node-1 的 flanneld 后，还能访问吗？
         options:
           - id: closed
             text: { en: 'No, the tunnel closes', zh-CN: 不能，隧道断了 }

@@ -398,9 +398,12 @@ chapters:
     questions:
       - id: is-it-restarted
         after: counts
+        premise:
+          en: shop-a has only a readiness probe.
+          zh-CN: shop-a 只配了就绪探针。
         ask:
-          en: shop-a has only a readiness probe, which keeps failing. Is its container restarted?
-          zh-CN: shop-a 只配了就绪探针，而且探测一直失败。容器会重启吗？
+          en: If that probe keeps failing, is the container restarted?
+          zh-CN: 如果探测一直失败，容器会重启吗？
         options:
           - id: restarted
             text: { en: 'Yes, after three failures', zh-CN: 会，失败 3 次就重启 }

@@ -228,9 +228,12 @@ chapters:
     questions:
       - id: how-many-serve
         after: second-set
+        premise:
+          en: You’re updating a three-replica Deployment. It uses the default strategy.
+          zh-CN: 你正在更新一个 3 副本的 Deployment。它使用默认的更新策略。
         ask:
-          en: You update a three-replica Deployment with the default strategy. How many Pods are ready at the lowest point?
-          zh-CN: 按默认策略更新一个 3 副本的 Deployment，过程中最少有几个 Pod 就绪？
+          en: How many Pods are ready at the lowest point?
+          zh-CN: 过程中最少有几个 Pod 就绪？
         options:
           - id: two
             text: { en: Two, zh-CN: 两个 }
@@ -287,9 +290,12 @@ chapters:
     questions:
       - id: what-if-it-is-broken
         after: kept
+        premise:
+          en: The shop has three ready replicas.
+          zh-CN: 小店的 3 个副本都已就绪。
         ask:
-          en: You update the shop’s three replicas to the image tag 1.92, which doesn’t exist. What do visitors see?
-          zh-CN: 滚动更新小店的 3 个副本时，你把镜像版本错打成了不存在的 1.92。访客还打得开小店吗？
+          en: You update them to the image tag 1.92, which doesn’t exist. What do visitors see?
+          zh-CN: 滚动更新时，你把镜像版本错打成了不存在的 1.92。访客还打得开小店吗？
         options:
           - id: back
             text: { en: A brief outage, zh-CN: 短暂中断后恢复 }

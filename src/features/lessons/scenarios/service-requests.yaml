@@ -160,9 +160,12 @@ chapters:
     questions:
       - id: proxy-dies
         after: replaced
+        premise:
+          en: All traffic for a Service with three Pods enters through node-3.
+          zh-CN: Service 有三个 Pod，流量都从 node-3 进入。
         ask:
-          en: All traffic for a Service with three Pods enters through node-3. You stop kube-proxy there. What happens to requests?
-          zh-CN: Service 有三个 Pod，流量都从 node-3 进入。停掉该节点的 kube-proxy，请求会怎样？
+          en: You stop kube-proxy there. What happens to requests?
+          zh-CN: 停掉该节点的 kube-proxy，请求会怎样？
         options:
           - id: all
             text: { en: They all fail, zh-CN: 全部失败 }
@@ -214,9 +217,12 @@ chapters:
     questions:
       - id: old-rules
         after: stopped
+        premise:
+          en: All traffic enters through node-3, where kube-proxy is stopped.
+          zh-CN: 流量都从 node-3 进入，该节点的 kube-proxy 已停止。
         ask:
-          en: All traffic enters through node-3, where kube-proxy is stopped. One of the Service’s three Pods is replaced. What happens to requests?
-          zh-CN: 流量都从 node-3 进入，该节点的 kube-proxy 已停止。Service 有三个 Pod，如果替换其中一个，请求会怎样？
+          en: One of the Service’s three Pods is replaced. What happens to requests?
+          zh-CN: Service 有三个 Pod，如果替换其中一个，请求会怎样？
         options:
           - id: third
             text: { en: One in three fails, zh-CN: 三分之一失败 }
@@ -291,9 +297,12 @@ chapters:
     questions:
       - id: typo
         after: followed
+        premise:
+          en: A Service selects its Pods by the label `app=shop`.
+          zh-CN: Service 通过标签 `app=shop` 选择 Pod。
         ask:
-          en: You mistype a Service’s selector as `app=shopp`, which matches no Pods. What does kubectl print?
-          zh-CN: 你把 Service 的标签选择器错打成 `app=shopp`，匹配不到任何 Pod。kubectl 会显示什么？
+          en: You mistype the selector as `app=shopp`, which matches no Pods. What does kubectl print?
+          zh-CN: 你把标签选择器错打成 `app=shopp`，匹配不到任何 Pod。kubectl 会显示什么？
         options:
           - id: error
             text: { en: 'An error: no such Pods', zh-CN: 报错：没有这样的 Pod }

@@ -184,9 +184,12 @@ chapters:
     questions:
       - id: after-crash
         after: three-notes
+        premise:
+          en: File A is in the writable layer, B in an emptyDir and C on a PV.
+          zh-CN: 文件 A 在可写层，B 在 emptyDir，C 在 PV。
         ask:
-          en: File A is in the writable layer, B in an emptyDir and C on a PV. Which survive a container restart?
-          zh-CN: 文件 A 在可写层，B 在 emptyDir，C 在 PV。kubelet 重启容器后，还剩哪些？
+          en: Which files survive a container restart?
+          zh-CN: kubelet 重启容器后，还剩哪些文件？
         options:
           - id: all
             text: { en: 'A, B and C', zh-CN: A、B、C 都在 }
@@ -276,9 +279,12 @@ chapters:
     questions:
       - id: node-dies
         after: new-pod
+        premise:
+          en: The shop’s PV is a directory on node-1. node-2 is idle.
+          zh-CN: 小店的 PV 是 node-1 上的目录。node-2 空闲。
         ask:
-          en: The shop’s PV is a directory on node-1, which loses power. node-2 is idle. Where does the replacement Pod run?
-          zh-CN: 小店的 PV 是 node-1 上的目录。node-1 断电，node-2 空闲，新 Pod 会在哪里运行？
+          en: node-1 loses power. Where does the replacement Pod run?
+          zh-CN: node-1 断电后，新 Pod 会在哪里运行？
         options:
           - id: moved
             text: { en: 'On node-2, with its data', zh-CN: 在 node-2，数据还在 }

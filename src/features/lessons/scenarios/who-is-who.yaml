@@ -157,9 +157,12 @@ chapters:
     questions:
       - id: what-without-a-scheduler
         after: scheduler-stops
+        premise:
+          en: kube-scheduler is stopped. The other components are running.
+          zh-CN: 调度器已停止。其他组件都正常。
         ask:
-          en: While the scheduler is stopped, you scale a Deployment from three replicas to four. What happens?
-          zh-CN: 调度器已停止。这时把 Deployment 从 3 个副本扩容到 4 个，会怎样？
+          en: You scale a Deployment from three replicas to four. What happens?
+          zh-CN: 这时把 Deployment 从 3 个副本扩容到 4 个，会怎样？
         options:
           - id: refused
             text: { en: kubectl shows an error, zh-CN: kubectl 会报错 }
@@ -328,9 +331,12 @@ chapters:
     questions:
       - id: what-do-visitors-notice
         after: made-up
+        premise:
+          en: The shop’s Pods are running.
+          zh-CN: 小店的 Pod 都在正常运行。
         ask:
-          en: The shop’s Pods are running, and you stop kube-apiserver. What changes for visitors?
-          zh-CN: 小店的 Pod 都在正常运行。这时停掉 kube-apiserver，对访客有什么影响？
+          en: You stop kube-apiserver. What changes for visitors?
+          zh-CN: 这时停掉 kube-apiserver，对访客有什么影响？
         options:
           - id: down
             text: { en: The shop is down, zh-CN: 小店打不开了 }

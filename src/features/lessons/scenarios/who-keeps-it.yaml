@@ -106,9 +106,12 @@ chapters:
     questions:
       - id: shop-pod
         after: gone
+        premise:
+          en: A Deployment has two replicas.
+          zh-CN: 一个 Deployment 有两个副本。
         ask:
-          en: A Deployment has two replicas. You delete one of its Pods. What do you see a second later?
-          zh-CN: 一个 Deployment 有两个副本。删除其中一个 Pod，一秒后会怎样？
+          en: You delete one of its Pods. What do you see a second later?
+          zh-CN: 删除其中一个 Pod，一秒后会怎样？
         options:
           - id: another
             text: { en: A new Pod with a new name, zh-CN: 出现名字不同的新 Pod }
@@ -158,9 +161,12 @@ chapters:
     questions:
       - id: db-pod
         after: another
+        premise:
+          en: A StatefulSet runs a database as the Pods `db-0` and `db-1`.
+          zh-CN: 数据库的两个 Pod `db-0` 和 `db-1` 由 StatefulSet 管理。
         ask:
-          en: A StatefulSet runs a database as the Pods `db-0` and `db-1`. You delete `db-0`. What’s the new Pod called?
-          zh-CN: 数据库的两个 Pod `db-0` 和 `db-1` 由 StatefulSet 管理。删除 `db-0` 后，新 Pod 叫什么？
+          en: You delete `db-0`. What’s the new Pod called?
+          zh-CN: 删除 `db-0` 后，新 Pod 叫什么？
         options:
           - id: next
             text: { en: db-2, zh-CN: db-2 }
@@ -293,9 +299,12 @@ chapters:
     questions:
       - id: close-shop
         after: rings
+        premise:
+          en: The shop’s Deployment has two Pods.
+          zh-CN: 小店的 Deployment 有两个 Pod。
         ask:
-          en: You delete the shop’s Deployment. What happens to its two Pods?
-          zh-CN: 删除小店的 Deployment，它的两个 Pod 会怎样？
+          en: You delete the Deployment. What happens to the Pods?
+          zh-CN: 删除这个 Deployment，两个 Pod 会怎样？
         options:
           - id: pods
             text: { en: They keep running, zh-CN: 继续运行 }

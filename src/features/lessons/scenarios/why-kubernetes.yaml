@@ -128,9 +128,12 @@ chapters:
     questions:
       - id: which-shop-sells
         after: one-address
+        premise:
+          en: One shop runs on a Docker host, the other on three Kubernetes nodes.
+          zh-CN: 一家店跑在一台 Docker 主机上，另一家分布在三个 Kubernetes 节点上。
         ask:
-          en: One shop runs on a Docker host, the other on three Kubernetes nodes. The host and one node lose power. Which shop stays open?
-          zh-CN: 一家店跑在一台 Docker 主机上，另一家分布在三个 Kubernetes 节点上。这台主机和其中一个节点同时断电，哪家店还开着？
+          en: The host and one node lose power. Which shop stays open?
+          zh-CN: 这台主机和其中一个节点同时断电，哪家店还开着？
         options:
           - id: docker
             text: { en: The one on Docker, zh-CN: Docker 那家 }

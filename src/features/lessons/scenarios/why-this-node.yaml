@@ -68,9 +68,12 @@ chapters:
     questions:
       - id: does-it-fit
         after: two-percent
+        premise:
+          en: node-1 and node-2 are idle, but `report` requests 1.8 of the 2 CPUs on each. node-3 is reserved for a database.
+          zh-CN: node-1 和 node-2 各有 2 核，都很空闲，但上面的 `report` Pod 各请求了 1.8 核。node-3 是数据库专用的。
         ask:
-          en: node-1 and node-2 are idle, but `report` requests 1.8 of the 2 CPUs on each. node-3 is reserved for a database. Where do two new Pods run if each requests 0.5 CPU?
-          zh-CN: node-1 和 node-2 各有 2 核，都很空闲，但上面的 `report` Pod 各请求了 1.8 核。node-3 是数据库专用的。两个新 Pod 各请求 0.5 核，会调度到哪里？
+          en: Where do two new Pods run if each requests 0.5 CPU?
+          zh-CN: 两个新 Pod 各请求 0.5 核，会调度到哪里？
         options:
           - id: idlest
             text: { en: Both on node-3, zh-CN: 都调度到 node-3 }
@@ -387,9 +390,12 @@ chapters:
     questions:
       - id: do-they-move
         after: most-room
+        premise:
+          en: Both replicas of the shop run on node-1. node-2 now has free capacity.
+          zh-CN: 小店的两个副本都在 node-1 上。现在 node-2 有了空余资源。
         ask:
-          en: Both replicas of the shop run on node-1, and node-2 now has free capacity. What happens in the next minute?
-          zh-CN: 小店的两个副本都在 node-1 上，现在 node-2 有了空余资源。一分钟后会怎样？
+          en: What happens in the next minute?
+          zh-CN: 一分钟后会怎样？
         options:
           - id: stay
             text: { en: Both stay on node-1, zh-CN: 都留在 node-1 }

@@ -108,8 +108,9 @@ async function announceRestored(message: string): Promise<void> {
 
 /** True while the worker runs something other than the learner's session, or while the page is about to reload. */
 function isSuspended(): boolean {
-  const { experiment, report, draft, dropScreen } = useMode.getState()
-  if (experiment || report || draft !== null || dropScreen || passedSession() !== undefined) return true
+  const { experiment, report, review, draft, dropScreen } = useMode.getState()
+  if (experiment || report || review || draft !== null || dropScreen || passedSession() !== undefined)
+    return true
   return asksForNothing(parseAddress(window.location.search, window.location.hash))
 }
 

@@ -39,9 +39,11 @@ function testPodCreation({ scenario, played }: LessonUnderTest): void {
       ({ text, view }) =>
         view.motion.millis + readingMillis(text.words[language], language, view.proof.kind !== 'none'),
     )
-    const guesses = questions.map(({ ask, options }) => {
+    const guesses = questions.map(({ premise, ask, options }) => {
       const right = options.find((option) => option.right)
-      const choices = [ask, ...options.map(({ text }) => text)].map((text) => text[language]).join(' ')
+      const choices = [premise, ask, ...options.map(({ text }) => text)]
+        .map((text) => text?.[language] ?? '')
+        .join(' ')
       return (
         readingMillis(choices, language, false) +
         readingMillis(right?.because[language] ?? '', language, false)

@@ -5,4 +5,3 @@ import { loadable } from '../../../../ui/design/loadable.tsx'
 export const ProofView = loadable(async () => (await import('./proof-view.tsx')).ProofView)
 export const LessonEnd = loadable(async () => (await import('./lesson-end.tsx')).LessonEnd)
 export const TaskColumn = loadable(async () => (await import('./task-column.tsx')).TaskColumn)
-export const Review = loadable(async () => (await import('./review.tsx')).Review)

@@ -20,20 +20,17 @@ import { hopAt, useMotion } from '../../../../ui/store/motion-clock.ts'
 import { useShownView } from '../../../../ui/store/shown-view.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { GoOn } from './go-on.tsx'
-import { LessonEnd, ProofView, Review } from './late-parts.ts'
+import { LessonEnd, ProofView } from './late-parts.ts'
 import { LessonProgress } from './progress.tsx'
 import { Guess, Question } from './question.tsx'
 import { stepNumber } from './step-number.ts'
 import { StepProse } from './step-prose.tsx'
 import { useReadingPause } from './use-reading-pause.ts'
-import { useReview } from './use-review.ts'
 
 export function LessonColumn({ lesson }: { readonly lesson: LessonView }) {
   const scenario = useView((view) => view.scenario)
   useReadingPause(lesson)
-  const review = useReview(lesson)
   if (scenario === null) return null
-  if (review.length > 0) return <Review ids={review} />
   if (lesson.phase === 'end') return <LessonEnd scenario={scenario} />
   const step = scenario.steps[lesson.step - 1]
   if (step === undefined) return null

@@ -4,10 +4,12 @@
 import './question.css'
 import { useState } from 'react'
 import type { QuestionText } from '../../../../session/protocol/scenario.ts'
+import { formatQuestion } from '../../../../session/shared/question-text.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
+import { withoutMarks } from '../../../../ui/design/sentence.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
-import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { call } from '../../../../ui/store/host.ts'
 import { reasonOf } from '../../../../ui/store/reason-of.ts'
 
@@ -29,8 +31,13 @@ export function Question({ question, option, isOpen }: QuestionProps) {
   return (
     <section className="lesson-question" aria-label={texts.guess}>
       <p className="lesson-kicker">{texts.guess}</p>
+      {question.premise === undefined ? null : (
+        <p className="lesson-premise">
+          <WholeWords>{withoutMarks(translated(question.premise))}</WholeWords>
+        </p>
+      )}
       <h2>
-        <WholeWords>{translated(question.ask).replaceAll('`', '')}</WholeWords>
+        <WholeWords>{withoutMarks(translated(question.ask))}</WholeWords>
       </h2>
       {isOpen ? (
         <div className="lesson-options">
@@ -67,13 +74,14 @@ interface GuessProps {
 export function Guess({ question, option }: GuessProps) {
   const texts = useTexts().lesson
   const translated = useTranslated()
+  const language = useLanguage()
   const place = question.options.findIndex(({ id, right }) => (option === null ? right : id === option))
   const chosen = question.options[place]
   if (chosen === undefined) return null
   return (
     <div className="lesson-guess" data-right={option === null ? undefined : chosen.right}>
       <p className="lesson-asked">
-        <WholeWords>{translated(question.ask).replaceAll('`', '')}</WholeWords>
+        <WholeWords>{withoutMarks(formatQuestion(question, language))}</WholeWords>
       </p>
       {option === null ? (
         <p>

@@ -3,10 +3,11 @@
 import './notes.css'
 import { useEffect, useRef, useState } from 'react'
 import type { QuestionText } from '../../../../session/protocol/scenario.ts'
+import { formatQuestion } from '../../../../session/shared/question-text.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
-import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { keyCommandOf } from '../../../../ui/keyboard/keys.ts'
 import type { Drive, NotesChannel, Shown } from '../../../../ui/notes/notes-channel.ts'
 import { drives, openChannel } from '../../../../ui/notes/notes-channel.ts'
@@ -128,11 +129,12 @@ function StepNotes({ shown }: { readonly shown: Shown }) {
 function Answer({ question }: { readonly question: QuestionText }) {
   const texts = useTexts().notes
   const translated = useTranslated()
+  const language = useLanguage()
   return (
     <section className="notes-question">
       <h2>{texts.question}</h2>
       <h3>
-        <WholeWords>{translated(question.ask).replaceAll('`', '')}</WholeWords>
+        <WholeWords>{formatQuestion(question, language).replaceAll('`', '')}</WholeWords>
       </h3>
       <ul>
         {question.options.map(({ id, text, right, because }) => (

@@ -1,0 +1,169 @@
+// The screen of a review question: its premise, a diagram of the situation, and the question. A right answer retires the question.
+
+import './review.css'
+import type { ReactNode } from 'react'
+import { Suspense, use, useEffect, useState } from 'react'
+import { Button, ButtonLink } from '../../../../ui/design/controls/button.tsx'
+import { Prose } from '../../../../ui/design/prose.tsx'
+import { Sentence } from '../../../../ui/design/sentence.tsx'
+import { PageHeader } from '../../../../ui/header/page-header.tsx'
+import { useLanguage, useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { useDocumentAttributes } from '../../../../ui/page-frame/document-attributes.ts'
+import { Notices } from '../../../../ui/page-frame/notices.tsx'
+import { usePathAddress } from '../../../../ui/path/addresses.ts'
+import { stopNamed } from '../../../../ui/path/path.ts'
+import { withAnswer } from '../../../../ui/path/progress.ts'
+import { changeProgress } from '../../../../ui/path/progress-store.ts'
+import type { QuestionEntry } from '../../../../ui/path/questions.ts'
+import { pathQuestions } from '../../../../ui/path/questions.ts'
+import { usePathTexts } from '../../../../ui/path/texts.ts'
+import { useMode } from '../../../../ui/store/mode.ts'
+import { notify } from '../../../../ui/store/notices.ts'
+import { reasonOf } from '../../../../ui/store/reason-of.ts'
+import { useShownView } from '../../../../ui/store/shown-view.ts'
+import { useView } from '../../../../ui/store/view.ts'
+import { lessonNamed } from '../course/lessons.ts'
+import { endReview, showQuestion, useReview } from './review-session.ts'
+
+interface ScreenProps {
+  /** The session's current view. */
+  readonly diagram: ReactNode
+}
+
+export function ReviewScreen({ diagram }: ScreenProps) {
+  const texts = usePathTexts().review
+  const entries = use(pathQuestions.forRender(useLanguage()))
+  const id = useReview(({ questions, index }) => questions[index]?.id)
+  const question = entries.find((entry) => entry.id === id)
+  useDocumentAttributes()
+  return (
+    <div className="review">
+      <PageHeader>
+        <h1>{texts.title}</h1>
+      </PageHeader>
+      <Notices />
+      {question === undefined ? null : <ReviewQuestion key={id} question={question} diagram={diagram} />}
+    </div>
+  )
+}
+
+/** The focused button has disappeared, so the keyboard and a screen reader continue from its replacement. */
+const focusOnMount = (element: HTMLElement | null): void => element?.focus()
+
+/** Splits a text after its first sentence. */
+const FIRST_SENTENCE = /^(.+?(?:\.(?= )|。|$))\s*(.*)$/
+
+function ReviewQuestion({ question, diagram }: ScreenProps & { readonly question: QuestionEntry }) {
+  const texts = usePathTexts().review
+  const { loading } = useTexts().app
+  const { questions, index, hasDiagram } = useReview()
+  const view = useShownView()
+  // The other diagrams are composed for the height of a lesson's stage, so the question goes beside them.
+  const isGrid = useView(({ scenario, lesson }) => scenario?.steps[(lesson?.step ?? 0) - 1]?.closeUp === null)
+  const [, headline = '', details = ''] = FIRST_SENTENCE.exec(question.premise) ?? []
+  return (
+    <main
+      className="review-question"
+      data-view={view}
+      data-layout={view === 'application' && isGrid ? 'stacked' : 'beside'}
+      data-ready={hasDiagram}
+    >
+      <div className="review-premise">
+        <p className="review-count">
+          {texts.count(stopNamed(question.lesson)?.part ?? 1, index + 1, questions.length)}
+          <Button variant="link" onClick={endReview}>
+            {texts.skip}
+          </Button>
+        </p>
+        <h2 ref={focusOnMount} tabIndex={-1}>
+          <Sentence text={headline} />
+        </h2>
+        {details === '' ? null : <Prose source={details} />}
+      </div>
+      {/* The premise describes the diagram, and a click on it would change the situation. */}
+      <div className="review-diagram" inert>
+        <Suspense fallback={null}>
+          {hasDiagram ? diagram : <p className="review-loading">{loading}</p>}
+        </Suspense>
+      </div>
+      <Answer question={question} />
+    </main>
+  )
+}
+
+const NEXT_KEYS = ['PageDown', 'ArrowRight']
+
+function Answer({ question: { id, lesson, step, ask, options } }: { readonly question: QuestionEntry }) {
+  const texts = usePathTexts().review
+  const { answerIs, space } = useTexts().lesson
+  const language = useLanguage()
+  const address = usePathAddress()
+  const { questions, index } = useReview()
+  const [choice, setChoice] = useState<number | null>(null)
+  const chosen = choice === null ? undefined : options[choice]
+  const choose = (optionIndex: number): void => {
+    const option = options[optionIndex]
+    if (option === undefined) return
+    setChoice(optionIndex)
+    changeProgress((progress) => withAnswer(progress, id, option.isRight))
+  }
+  const next = (): void => void showQuestion(index + 1).catch((error: unknown) => notify(reasonOf(error)))
+  useEffect(() => {
+    const onKeyDown = ({ key, target, altKey, ctrlKey, metaKey, repeat }: KeyboardEvent): void => {
+      if (altKey || ctrlKey || metaKey || repeat || useMode.getState().dialog !== null) return
+      const isOnControl = target instanceof Element && target.matches('a, button')
+      if (chosen === undefined) choose(Number(key) - 1)
+      else if (NEXT_KEYS.includes(key) || (key === ' ' && !isOnControl)) next()
+    }
+    document.addEventListener('keydown', onKeyDown)
+    return () => document.removeEventListener('keydown', onKeyDown)
+  })
+  return (
+    <div className="review-answer">
+      <h3>
+        <Sentence text={ask} />
+      </h3>
+      {chosen === undefined ? (
+        <div className="review-options">
+          {options.map(({ text }, optionIndex) => (
+            <Button
+              shape="lines"
+              key={text}
+              aria-keyshortcuts={`${optionIndex + 1}`}
+              onClick={() => choose(optionIndex)}
+            >
+              <span aria-hidden="true">
+                <kbd>{optionIndex + 1}</kbd>
+              </span>
+              <span>
+                <Sentence text={text} />
+              </span>
+            </Button>
+          ))}
+        </div>
+      ) : (
+        <div className="review-result">
+          <div ref={focusOnMount} className="review-verdict" data-right={chosen.isRight} tabIndex={-1}>
+            <strong>{chosen.isRight ? texts.right(chosen.text) : texts.wrong(chosen.text)}</strong>
+            <Prose source={chosen.because} />
+            {chosen.isRight ? null : (
+              <p>
+                {answerIs} <strong>{options.find(({ isRight }) => isRight)?.text}</strong>
+              </p>
+            )}
+          </div>
+          <Button variant="primary" size="large" onClick={next}>
+            {index + 1 < questions.length ? texts.next : texts.toLesson}
+            <kbd>{space}</kbd>
+          </Button>
+        </div>
+      )}
+      <p className="review-source">
+        {texts.from}
+        <ButtonLink variant="link" shape="lines" href={address({ scenario: lesson, step })}>
+          {lessonNamed(lesson)?.title[language]}
+        </ButtonLink>
+      </p>
+    </div>
+  )
+}

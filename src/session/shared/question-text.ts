@@ -1,0 +1,13 @@
+// The text of a lesson's question, for places that show it without a separate premise.
+
+import type { Language } from '../../kernel/localized-text.ts'
+import type { QuestionText } from '../protocol/scenario.ts'
+
+/** The premise followed by the question, as light Markdown. Chinese has no space between sentences. */
+export function formatQuestion(
+  { premise, ask }: Pick<QuestionText, 'premise' | 'ask'>,
+  language: Language,
+): string {
+  if (premise === undefined) return ask[language]
+  return [premise[language], ask[language]].join(language === 'en' ? ' ' : '')
+}
