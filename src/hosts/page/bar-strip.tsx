@@ -3,17 +3,18 @@
 import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { commandBar } from '../../ui/panels/index.ts'
 import { PanelBody } from '../../ui/panels/shared/panel-body.tsx'
-import { useTakesTurns } from '../../ui/store/turn.ts'
+import { useTakesTurns, useTurn } from '../../ui/store/turn.ts'
 import { useView } from '../../ui/store/view.ts'
 
 /** `turn`: the bar comes for one turn. `typed`: it stays for a whole lesson. `task`: it stays for a task. Null: there is none. */
 export function useLessonBar(): 'turn' | 'typed' | 'task' | null {
   const takesTurns = useTakesTurns()
+  const hasTurn = useTurn() !== null
   return useView(({ lesson }) => {
     if (!takesTurns || lesson === null) return null
     if (lesson.challenge !== null) return 'task'
     if (lesson.away) return null
-    return lesson.turns === 'all' ? 'typed' : lesson.turn === null ? null : 'turn'
+    return lesson.turns === 'all' ? 'typed' : hasTurn ? 'turn' : null
   })
 }
 

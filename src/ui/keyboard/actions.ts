@@ -18,7 +18,7 @@ import { nextView } from '../store/shown-view.ts'
 import { useHeld } from '../store/steady.ts'
 import { waitBehind } from '../store/steady-presses.ts'
 import { terminalField } from '../store/terminal-line.ts'
-import { turnNow } from '../store/turn.ts'
+import { closeQuestion, isGuessing, turnNow } from '../store/turn.ts'
 import { isInPast, useView } from '../store/view.ts'
 import { hasOwnFuture, isOwnAction, momentInDetour } from './detour.ts'
 import type { KeyCommand } from './keys.ts'
@@ -157,19 +157,25 @@ useView.subscribe(({ lesson }, { lesson: before, clock }) => {
   if (clock.stepMillis > before.motion.millis - FRAME_MILLIS) endedAt = performance.now()
 })
 
-function goOnByKey(): void {
+function goOnByKey(goOn = pressGoOn): void {
   // The lesson's motion waits while the reader looks at a thing. The first key lets the motion continue.
   if (useHeld.getState().looking) return select(null)
   const isAsked = useView.getState().lesson?.phase === 'question'
   const now = performance.now()
   const isHasty = isAsked ? now - askedAt <= QUESTION_MILLIS : now - endedAt < END_MILLIS
-  if (!isHasty) pressGoOn()
+  if (!isHasty) goOn()
+}
+
+/** The space bar skips a question, but never the turn after it. */
+function goOnBySpace(): void {
+  if (isGuessing()) goOnByKey(closeQuestion)
+  else if (turnNow() === null) goOnByKey()
+  else terminalField()?.focus()
 }
 
 /** Actions during a lesson: every key and every clicker either continues or goes back. */
 const taught: Partial<Record<KeyCommand, () => void>> = {
-  // The space bar doesn't pass a turn.
-  'play-pause': () => (turnNow() === null ? goOnByKey() : terminalField()?.focus()),
+  'play-pause': goOnBySpace,
   next: goOnByKey,
   'next-milestone': goOnByKey,
   previous: goBack,

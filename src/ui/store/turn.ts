@@ -1,12 +1,14 @@
 // Whether the learner takes the lesson's turns, and how he acts in one. A class, autoplay, an embedded page, the lab and an author
 // get the lesson's button instead.
 
+import { create } from 'zustand'
 import type { OutputView } from '../../session/protocol/page-api.ts'
 import type { TurnAction, TurnView } from '../../session/protocol/turn-view.ts'
 import { call, playAfter } from './host.ts'
 import { settleMotion, useAutoplay } from './lesson.ts'
 import type { Mode } from './mode.ts'
 import { useMode } from './mode.ts'
+import type { View } from './view.ts'
 import { followed, useView } from './view.ts'
 
 const isAlone = ({ present, embed, lab, draft }: Mode): boolean =>
@@ -23,9 +25,40 @@ export function useTakesTurns(): boolean {
 export const turnNow = (): TurnView | null =>
   takesTurns() ? (followed(useView.getState())?.turn ?? null) : null
 
+/** True once the learner has guessed or skipped the current question. */
+const useIsQuestionClosed = create<boolean>(() => false)
+
+export const closeQuestion = (): void => useIsQuestionClosed.setState(true)
+export const reopenQuestion = (): void => useIsQuestionClosed.setState(false)
+
+useView.subscribe(({ lesson }, { lesson: previous }) => {
+  if (lesson?.question?.id !== previous?.question?.id) reopenQuestion()
+  else if ((lesson?.turn?.attempts ?? 0) > (previous?.turn?.attempts ?? 0)) closeQuestion()
+})
+
+// A learner who starts to type a command has skipped the question.
+useMode.subscribe(({ typing }, previous) => {
+  if (typing && !previous.typing) closeQuestion()
+})
+
+const hasQuestionAndTurn = (view: View): boolean =>
+  followed(view)?.phase === 'question' && view.lesson?.turn != null
+
+/** True while a question holds back the turn that will answer it, so that the learner gets one instruction at a time. */
+export const isGuessing = (): boolean =>
+  takesTurns() && hasQuestionAndTurn(useView.getState()) && !useIsQuestionClosed.getState()
+
+export function useIsGuessing(): boolean {
+  const isAsked = useView(hasQuestionAndTurn)
+  const isClosed = useIsQuestionClosed()
+  return useTakesTurns() && isAsked && !isClosed
+}
+
+/** The turn that the page shows. */
 export function useTurn(): TurnView | null {
   const turn = useView((view) => followed(view)?.turn ?? null)
-  return useTakesTurns() ? turn : null
+  const isHeldBack = useIsGuessing()
+  return useTakesTurns() && !isHeldBack ? turn : null
 }
 
 export async function takeTurn(action: TurnAction): Promise<OutputView> {

@@ -9,7 +9,7 @@ import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { goBack, pressGoOn, setAutoplay, useAutoplay, useUnanswered } from '../../../../ui/store/lesson.ts'
 import { closeTerminal, useMode } from '../../../../ui/store/mode.ts'
 import { terminalLine } from '../../../../ui/store/terminal-line.ts'
-import { useTurn } from '../../../../ui/store/turn.ts'
+import { closeQuestion, useIsGuessing, useTakesTurns, useTurn } from '../../../../ui/store/turn.ts'
 
 export function GoOn({ lesson }: { readonly lesson: LessonView }) {
   const texts = useTexts().lesson
@@ -17,7 +17,11 @@ export function GoOn({ lesson }: { readonly lesson: LessonView }) {
   const isBusy = useUnanswered((count) => count > 0)
   const turn = useTurn()
   const hasMenu = useMode(({ present, embed }) => !present && !embed)
+  const isGuessing = useIsGuessing()
+  // Until the learner has guessed, the options are the thing to do.
+  const awaitsGuess = useTakesTurns() && lesson.phase === 'question' && lesson.question?.option === null
   const press = (): void => {
+    if (isGuessing) return closeQuestion()
     // A stray letter there would keep the space bar from going on.
     if (useMode.getState().typing && terminalLine() === 'begun') closeTerminal()
     pressGoOn()
@@ -29,10 +33,14 @@ export function GoOn({ lesson }: { readonly lesson: LessonView }) {
         <GoOnButton
           data-phase={lesson.phase}
           aria-busy={isBusy}
-          variant={lesson.phase === 'moving' ? 'muted' : 'primary'}
+          variant={lesson.phase === 'moving' || awaitsGuess ? 'muted' : 'primary'}
           onClick={press}
         >
-          <Label lesson={lesson} />
+          {isGuessing ? (
+            <span>{lesson.question?.option === null ? texts.skipQuestion : texts.goOn}</span>
+          ) : (
+            <Label lesson={lesson} />
+          )}
           <kbd>{texts.space}</kbd>
         </GoOnButton>
       ) : null}

@@ -12,6 +12,7 @@ import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { call } from '../../../../ui/store/host.ts'
 import { reasonOf } from '../../../../ui/store/reason-of.ts'
+import { closeQuestion, reopenQuestion, useTurn } from '../../../../ui/store/turn.ts'
 
 interface QuestionProps {
   readonly question: QuestionText
@@ -22,12 +23,14 @@ interface QuestionProps {
 export function Question({ question, option, isOpen }: QuestionProps) {
   const texts = useTexts().lesson
   const translated = useTranslated()
+  const hasTurn = useTurn() !== null
   const [error, setError] = useState<string | null>(null)
   const choose = (chosen: string): void => {
-    call('answer', { question: question.id, option: chosen }).catch((reason: unknown) =>
+    call('answer', { question: question.id, option: chosen }).then(closeQuestion, (reason: unknown) =>
       setError(reasonOf(reason)),
     )
   }
+  if (isOpen && hasTurn) return <PendingGuess question={question} option={option} />
   return (
     <section className="lesson-question" aria-label={texts.guess}>
       <p className="lesson-kicker">{texts.guess}</p>
@@ -53,6 +56,28 @@ export function Question({ question, option, isOpen }: QuestionProps) {
         <Verdicts question={question} option={option} />
       )}
       {error === null ? null : <p role="alert">{error}</p>}
+    </section>
+  )
+}
+
+/** Replaces the options while the learner takes the turn that will answer the question. */
+function PendingGuess({ question, option }: GuessProps) {
+  const texts = useTexts().lesson
+  const translated = useTranslated()
+  const language = useLanguage()
+  const chosen = question.options.find(({ id }) => id === option)
+  return (
+    <section className="lesson-question" aria-label={texts.guess}>
+      <h2>{texts.findOut}</h2>
+      <div className="lesson-guess">
+        <p className="lesson-asked">
+          <WholeWords>{withoutMarks(formatQuestion(question, language))}</WholeWords>
+        </p>
+        {chosen === undefined ? null : <p>{texts.youGuessed(translated(chosen.text))}</p>}
+        <Button variant="link" onClick={reopenQuestion}>
+          {chosen === undefined ? texts.makeGuess : texts.changeGuess}
+        </Button>
+      </div>
     </section>
   )
 }

@@ -13,6 +13,7 @@ import { useExerciseText, usePractice } from '../../../store/exercise.ts'
 import { pressGoOn } from '../../../store/lesson.ts'
 import { closeTerminal, openTerminal } from '../../../store/mode.ts'
 import { useTerminal } from '../../../store/terminal.ts'
+import { useTurn } from '../../../store/turn.ts'
 import { useView } from '../../../store/view.ts'
 import { FileEditor, useOpenFile } from '../file-editor.tsx'
 import { useTyping } from '../terminal.ts'
@@ -95,7 +96,8 @@ function handOver(): void {
 function TurnBar({ lesson }: { readonly lesson: LessonView }) {
   const texts = useBarTexts()
   const translated = useTranslated()
-  const { turn, turns, readsOutput, marks, phase } = lesson
+  const turn = useTurn()
+  const { turns, readsOutput, marks, phase } = lesson
   const [shownIn, setShownIn] = useState<string | null>(null)
   const showLine = (id: string): void => {
     noteTaskAnswer(id)
