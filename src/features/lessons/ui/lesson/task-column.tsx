@@ -1,7 +1,7 @@
 // The column of a task: what to reach, how far the cluster is, and the way on once it is solved.
 
 import './task-column.css'
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { ChallengeText, ChallengeView } from '../../../../session/protocol/views.ts'
 import {
   GoOnButton,
@@ -61,7 +61,7 @@ export function TaskColumn({ task }: Pick<TaskProps, 'task'>) {
         {isHinted && !isSolved ? <Hint task={task} /> : null}
       </ReadingScroll>
       <GoOnFooter>
-        {isSolved ? <NextStopButton /> : <Waiting task={task} />}
+        {isSolved ? <DelayedNextStop /> : <Waiting task={task} />}
         <GoOnOthers>
           <Button variant="quiet" onClick={comeBack}>
             <span aria-hidden="true">←</span> {texts.back}
@@ -80,6 +80,23 @@ export function TaskColumn({ task }: Pick<TaskProps, 'task'>) {
         </GoOnOthers>
       </GoOnFooter>
     </ReadingColumn>
+  )
+}
+
+/** The time that a reader needs to notice that the task is solved, and to stop a press that was meant for the skip button. */
+const NOTICE_MILLIS = 1_200
+
+/** A task can be solved at any moment, and the link to the next lesson then replaces the button that skips time. */
+function DelayedNextStop() {
+  const [isShown, setShown] = useState(false)
+  useEffect(() => {
+    const timer = setTimeout(setShown, NOTICE_MILLIS, true)
+    return () => clearTimeout(timer)
+  }, [])
+  return (
+    <div className="task-next" data-shown={isShown}>
+      <NextStopButton />
+    </div>
   )
 }
 
