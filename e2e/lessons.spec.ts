@@ -53,7 +53,7 @@ const press = ({ page }: VitrinePage): Promise<Press> =>
 
 /** The text of the step, without the part behind "More". */
 const wordsOf = ({ column }: VitrinePage): Promise<string> =>
-  column.getByRole('article').locator('[aria-live]').innerText()
+  column.getByRole('article').locator('.lesson-prose').innerText()
 
 /** A short lesson. */
 const IN_FULL_MOTION = 'etcd-speed'

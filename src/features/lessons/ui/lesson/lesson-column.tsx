@@ -1,13 +1,12 @@
-// The lesson column beside the stage: the progress, the step's text with its proof, and one button. During a motion, the column
-// only says which component does what.
+// The lesson column beside the stage: the progress, the step's text with its proof, and one button. During a motion, the text
+// that introduced the step stays, and the step's own text follows as its conclusion.
 
 import './lesson-column.css'
 import type { ReactNode } from 'react'
-import { Suspense } from 'react'
-import type { LocalizedText } from '../../../../kernel/localized-text.ts'
+import { Suspense, useLayoutEffect, useRef } from 'react'
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
 import type { TakenTurn } from '../../../../session/protocol/turn-view.ts'
-import type { Hop, LessonStepText, LessonView } from '../../../../session/protocol/views.ts'
+import type { LessonStepText, LessonView } from '../../../../session/protocol/views.ts'
 import { useCreation } from '../../../../ui/architecture/followed-pod.ts'
 import { ReadingColumn, ReadingProse, ReadingScroll } from '../../../../ui/column/reading-column.tsx'
 import { Card } from '../../../../ui/design/controls/card.tsx'
@@ -15,10 +14,9 @@ import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { SaveFigure } from '../../../../ui/exports/save-figure.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
-import { useMode } from '../../../../ui/store/mode.ts'
-import { hopAt, useMotion } from '../../../../ui/store/motion-clock.ts'
 import { useShownView } from '../../../../ui/store/shown-view.ts'
 import { useView } from '../../../../ui/store/view.ts'
+import { CurrentHop } from './current-hop.tsx'
 import { GoOn } from './go-on.tsx'
 import { LessonEnd, ProofView } from './late-parts.ts'
 import { LessonProgress } from './progress.tsx'
@@ -29,7 +27,10 @@ import { useReadingPause } from './use-reading-pause.ts'
 
 export function LessonColumn({ lesson }: { readonly lesson: LessonView }) {
   const scenario = useView((view) => view.scenario)
+  const scroller = useRef<HTMLDivElement>(null)
   useReadingPause(lesson)
+  // Each step and phase has another text, which begins at the top.
+  useLayoutEffect(() => void scroller.current?.scrollTo({ top: 0 }), [lesson.step, lesson.phase])
   if (scenario === null) return null
   if (lesson.phase === 'end') return <LessonEnd scenario={scenario} />
   const step = scenario.steps[lesson.step - 1]
@@ -37,9 +38,12 @@ export function LessonColumn({ lesson }: { readonly lesson: LessonView }) {
   return (
     <ReadingColumn data-phase={lesson.phase}>
       <LessonProgress scenario={scenario} lesson={lesson} />
-      <ReadingScroll>
+      <ReadingScroll ref={scroller}>
         {lesson.taken === null || lesson.question !== null ? null : <Taken taken={lesson.taken} />}
-        <Body key={`${lesson.step} ${lesson.phase}`} scenario={scenario} lesson={lesson} step={step} />
+        <Body scenario={scenario} lesson={lesson} step={step} />
+        {lesson.phase === 'moving' ? (
+          <CurrentHop lesson={lesson} number={stepNumber(scenario, lesson.step)} />
+        ) : null}
       </ReadingScroll>
       <GoOn lesson={lesson} />
     </ReadingColumn>
@@ -64,17 +68,25 @@ interface BodyProps {
 }
 
 function Body({ scenario, lesson, step }: BodyProps) {
-  const number = stepNumber(scenario, lesson.step)
+  const translated = useTranslated()
   if (lesson.phase === 'moving') {
-    const isFirst = scenario.steps.findIndex(({ chapter }) => chapter === step.chapter) === lesson.step - 1
-    const chapter = isFirst ? scenario.chapters.find(({ id }) => id === step.chapter) : undefined
-    return <Happening lesson={lesson} number={number} lead={chapter?.intro} />
+    const previous = scenario.steps[lesson.step - 2]
+    const chapter = scenario.chapters.find(({ id }) => id === step.chapter)
+    const intro = chapter === undefined || previous?.chapter === chapter.id ? '' : translated(chapter.intro)
+    // Within a chapter, the previous step's text is the introduction. The same key keeps it from fading in again.
+    if (intro === '' && previous !== undefined) return <Words key={previous.id} step={previous} />
+    return (
+      <div className="lesson-intro">
+        <Prose source={intro} />
+      </div>
+    )
   }
   const questions = scenario.chapters.flatMap((chapter) => chapter.questions)
   const question = questions.find(({ id }) => id === lesson.question?.id)
   if (question !== undefined)
     return (
       <Question
+        key={`${question.id} ${lesson.phase}`}
         question={question}
         option={lesson.question?.option ?? null}
         isOpen={lesson.phase === 'question'}
@@ -82,84 +94,25 @@ function Body({ scenario, lesson, step }: BodyProps) {
     )
   const guessed = questions.find(({ id }) => id === lesson.guess?.question)
   return (
-    <Words lesson={lesson} step={step} number={number}>
+    <Words key={step.id} step={step} evidence={<Evidence lesson={lesson} step={step} />}>
       {guessed === undefined || lesson.guess === null ? null : (
         <Guess question={guessed} option={lesson.guess.option} />
       )}
+      <Trouble scenario={scenario} lesson={lesson} step={step} />
     </Words>
   )
 }
 
-/** A longer list would scroll the current line out of sight. */
-const MAX_HAPPENING = { usual: 8, inClass: 3 } as const
+interface WordsProps {
+  readonly step: LessonStepText
+  /** Shown between the title and the text. */
+  readonly children?: ReactNode
+  /** Shown below the text. */
+  readonly evidence?: ReactNode
+}
 
-/** Describes each step while it happens, so that the reader knows where to look. */
-function Happening({
-  lesson,
-  number,
-  lead,
-}: {
-  readonly lesson: LessonView
-  readonly number: number
-  readonly lead: LocalizedText | undefined
-}) {
-  const texts = useTexts().lesson
+function Words({ step, children, evidence }: WordsProps) {
   const translated = useTranslated()
-  const now = useMotion(hopAt)
-  const { hops } = lesson.motion
-  const most = useMode(({ present }) => MAX_HAPPENING[present ? 'inClass' : 'usual'])
-  return (
-    <>
-      {lead === undefined || translated(lead) === '' ? null : (
-        <div className="lesson-lead">
-          <Prose source={translated(lead)} />
-        </div>
-      )}
-      <ol className="lesson-happening" aria-live="polite">
-        {lesson.isSimulating ? <li data-now>{texts.simulating(number)}</li> : null}
-        {hops
-          .slice(0, now === null ? 0 : hops.indexOf(now) + 1)
-          .slice(-most)
-          .map((hop) => (
-            <li key={hop.from} data-now={hop === now || undefined}>
-              <small>
-                <WholeWords>{wayOf(hop, texts.clients)}</WholeWords>
-              </small>
-              {hop.decision === null ? translated(hop.label) : texts.compares}
-              {hop === now && hop.kind === 'wait' ? (
-                <i className="lesson-wait" style={{ animationDuration: `${hop.to - hop.from}ms` }} />
-              ) : null}
-            </li>
-          ))}
-      </ol>
-    </>
-  )
-}
-
-/** The sender and the receiver of a message. A client request goes to a machine, not to the machine's network plug-in. */
-function wayOf({ kind, ways: [way, ...others] }: Hop, clients: string): string {
-  if (way === undefined) return ''
-  const more = others.length === 0 ? '' : ` +${others.length}`
-  const [from, to] = [way.from, way.to].map((id) =>
-    id === 'clients'
-      ? clients
-      : id.replace(/^pods\/[^/]+\//, '').replace(kind === 'traffic' ? /\/cni$/ : '', ''),
-  )
-  return from === to ? `${from}${more}` : `${from} → ${to}${more}`
-}
-
-interface WordsProps extends Omit<BodyProps, 'scenario'> {
-  readonly number: number
-  /** The reader's guess that this step has answered. */
-  readonly children: ReactNode
-}
-
-function Words({ lesson, step, number, children }: WordsProps) {
-  const texts = useTexts().lesson
-  const translated = useTranslated()
-  const more = translated(step.more)
-  const isReported = useCreation()?.steps.at(-1)?.id === 'report-notify'
-  const isComplete = useShownView() === 'architecture' && isReported
   return (
     <article className="lesson-words">
       {step.isUntitled ? null : (
@@ -168,15 +121,33 @@ function Words({ lesson, step, number, children }: WordsProps) {
         </h2>
       )}
       {children}
-      {lesson.trouble === null ? null : (
-        <div className="lesson-trouble" role="alert">
-          <strong>{texts.trouble(number, translated(step.title))}</strong>
-          <Prose source={translated(lesson.trouble)} />
-        </div>
-      )}
-      <ReadingProse className={step.isUntitled ? 'lesson-sentence' : undefined} aria-live="polite">
+      <ReadingProse className={step.isUntitled ? 'lesson-sentence' : undefined}>
         <StepProse source={translated(step.words)} />
       </ReadingProse>
+      {evidence}
+    </article>
+  )
+}
+
+function Trouble({ scenario, lesson, step }: BodyProps) {
+  const texts = useTexts().lesson
+  const translated = useTranslated()
+  return lesson.trouble === null ? null : (
+    <div className="lesson-trouble" role="alert">
+      <strong>{texts.trouble(stepNumber(scenario, lesson.step), translated(step.title))}</strong>
+      <Prose source={translated(lesson.trouble)} />
+    </div>
+  )
+}
+
+/** The step's proof, and the text behind "More". */
+function Evidence({ lesson, step }: Omit<BodyProps, 'scenario'>) {
+  const texts = useTexts().lesson
+  const more = useTranslated()(step.more)
+  const isReported = useCreation()?.steps.at(-1)?.id === 'report-notify'
+  const isComplete = useShownView() === 'architecture' && isReported
+  return (
+    <>
       {isComplete ? <SaveFigure className="lesson-save" /> : null}
       {lesson.proof.kind === 'none' ? null : (
         <Suspense fallback={null}>
@@ -193,6 +164,6 @@ function Words({ lesson, step, number, children }: WordsProps) {
           <StepProse source={more} />
         </Card>
       )}
-    </article>
+    </>
   )
 }
