@@ -273,6 +273,10 @@ test('nothing is asked of another host, and the page goes on without a network',
   await test.step('the live transcript says in words what the picture shows', async () => {
     await vitrine.page.evaluate(() => window.vitrine!.seek('1'))
     const transcript = vitrine.page.getByRole('log', { name: vitrine.texts.app.transcript })
+    await expect(transcript).toContainText('kubectl submits the ReplicaSet')
+    await expect(transcript).not.toContainText('kube-apiserver-1: POST')
+    // In the lab, it also names the message at the cursor.
+    await vitrine.toLab()
     await expect(transcript).toContainText('kubectl → kube-apiserver-1: POST')
     await expect(transcript).toHaveAttribute('aria-live', 'polite')
   })

@@ -1,27 +1,46 @@
-// Describes the current steps for screen readers. It is a polite live region, and changes at most about once a second.
+// The page's live region for screen readers. It stays mounted, because a region that is inserted together with its text isn't
+// announced. In a lesson it holds the narration. In the lab it names the messages at the cursor, but only while the clock is paused.
 
 import { useEffect, useState } from 'react'
+import { useNarration } from '../../features/lessons/ui/lesson/use-narration.ts'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
+import { usePractice } from '../../ui/store/exercise.ts'
+import { useIsLab } from '../../ui/store/use-is-lab.ts'
 import { useView } from '../../ui/store/view.ts'
 import { sayRow } from './row-sentence.ts'
 
-const quietMillis = 700
+/** Moving the focus interrupts a screen reader, so announcements wait until the page has settled. */
+const QUIET_MILLIS = 700
+
+function useCurrentMessages(): string {
+  const { stage } = useTexts()
+  const isExercise = usePractice() !== null
+  const isShown = useIsLab() && !isExercise
+  return useView(({ clock, current }) =>
+    isShown && !clock.playing
+      ? current
+          .slice(-2)
+          .map((row) => sayRow(row, stage))
+          .join(' · ')
+      : '',
+  )
+}
 
 export function Transcript() {
-  const { app, stage } = useTexts()
-  const current = useView((view) => view.current)
-  const [said, setSaid] = useState('')
-  const line = current
-    .slice(-2)
-    .map((row) => sayRow(row, stage))
-    .join(' · ')
+  const { app } = useTexts()
+  // As a string, the paragraphs can be compared by value.
+  const pending = JSON.stringify([...new Set([...useNarration(), useCurrentMessages()])])
+  const [paragraphs, setParagraphs] = useState<readonly string[]>([])
   useEffect(() => {
-    const timer = setTimeout(() => setSaid(line), quietMillis)
+    const timer = setTimeout(() => setParagraphs(JSON.parse(pending)), QUIET_MILLIS)
     return () => clearTimeout(timer)
-  }, [line])
+  }, [pending])
   return (
     <div className="visually-hidden" role="log" aria-live="polite" aria-label={app.transcript}>
-      <p>{said}</p>
+      {/* Only inserted paragraphs are announced, so a wrong command doesn't repeat the explanation. */}
+      {paragraphs.map((text) => (
+        <p key={text}>{text}</p>
+      ))}
     </div>
   )
 }

@@ -110,6 +110,8 @@ interface InBar {
   readonly isDue: boolean
   /** True while the line has its blank. It doesn't run then. */
   readonly isUntouched: boolean
+  /** The id of the element that says what to do. */
+  readonly describedBy: string
   /** Is drawn behind the field. */
   readonly letters: ReactNode
   onUntouched(): void
@@ -245,6 +247,7 @@ export function Prompt({ bar }: { readonly bar?: InBar }) {
         className="terminal-input"
         id={TERMINAL_LINE}
         aria-label={texts.input}
+        aria-describedby={bar?.describedBy}
         placeholder={offered}
         value={draft}
         maxLength={8192}

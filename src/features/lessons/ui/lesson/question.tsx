@@ -7,7 +7,7 @@ import type { QuestionText } from '../../../../session/protocol/scenario.ts'
 import { formatQuestion } from '../../../../session/shared/question-text.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
-import { withoutMarks } from '../../../../ui/design/sentence.tsx'
+import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { call } from '../../../../ui/store/host.ts'
@@ -36,11 +36,11 @@ export function Question({ question, option, isOpen }: QuestionProps) {
       <p className="lesson-kicker">{texts.guess}</p>
       {question.premise === undefined ? null : (
         <p className="lesson-premise">
-          <WholeWords>{withoutMarks(translated(question.premise))}</WholeWords>
+          <Sentence text={translated(question.premise)} />
         </p>
       )}
       <h2>
-        <WholeWords>{withoutMarks(translated(question.ask))}</WholeWords>
+        <Sentence text={translated(question.ask)} />
       </h2>
       {isOpen ? (
         <div className="lesson-options">
@@ -71,7 +71,7 @@ function PendingGuess({ question, option }: GuessProps) {
       <h2>{texts.findOut}</h2>
       <div className="lesson-guess">
         <p className="lesson-asked">
-          <WholeWords>{withoutMarks(formatQuestion(question, language))}</WholeWords>
+          <Sentence text={formatQuestion(question, language)} />
         </p>
         {chosen === undefined ? null : <p>{texts.youGuessed(translated(chosen.text))}</p>}
         <Button variant="link" onClick={reopenQuestion}>
@@ -106,7 +106,7 @@ export function Guess({ question, option }: GuessProps) {
   return (
     <div className="lesson-guess" data-right={option === null ? undefined : chosen.right}>
       <p className="lesson-asked">
-        <WholeWords>{withoutMarks(formatQuestion(question, language))}</WholeWords>
+        <Sentence text={formatQuestion(question, language)} />
       </p>
       {option === null ? (
         <p>
@@ -132,7 +132,7 @@ function Verdicts({ question, option }: Omit<QuestionProps, 'isOpen'>) {
   const isClass = option === null
   const shown = question.options.filter(({ id, right }) => right || isClass || id === option)
   return (
-    <ul className="lesson-verdicts" aria-live="polite">
+    <ul className="lesson-verdicts">
       {(isClass ? shown : [...shown].sort((a, b) => Number(a.right) - Number(b.right))).map(
         ({ id, text, right, because }) => (
           <li key={id} data-right={right}>

@@ -2,12 +2,12 @@
 
 import './command-bar.css'
 import type { ReactNode } from 'react'
-import { useEffect, useState } from 'react'
+import { useEffect, useId, useState } from 'react'
 import type { ChallengeView, LessonView } from '../../../../session/protocol/views.ts'
 import { Button } from '../../../design/controls/button.tsx'
 import { Code } from '../../../design/prose.tsx'
 import { Sentence } from '../../../design/sentence.tsx'
-import { useLanguage, useTranslated } from '../../../i18n/use-texts.ts'
+import { useLanguage, useTexts, useTranslated } from '../../../i18n/use-texts.ts'
 import { noteTaskAnswer } from '../../../path/record-progress.ts'
 import { useExerciseText, usePractice } from '../../../store/exercise.ts'
 import { pressGoOn } from '../../../store/lesson.ts'
@@ -54,11 +54,8 @@ function Frame({ output, ask, guide = null, isDue = false, links, control }: Fra
   const lineCount = useTyping(({ history }) => history.length)
   const attempt = `${guide?.key} ${lineCount}`
   const hasBlank = useTyping(({ draft }) => draft.includes('_'))
-  // The grey letters no longer fit behind what is typed.
-  const lost = useTyping(({ draft }) =>
-    guide?.isShown === true && !guide.line.startsWith(draft) ? guide.line : null,
-  )
-  const how = guide?.blank != null ? texts.fillIn : guide?.isShown === true ? texts.typeOver : null
+  const isLesson = useView(({ lesson }) => lesson !== null)
+  const askId = useId()
   return (
     <div className="command-bar" data-due={isDue} data-has-missed={hasMissed}>
       {file === null ? output : <FileEditor key={file.seq} file={file.editor} />}
@@ -68,11 +65,12 @@ function Frame({ output, ask, guide = null, isDue = false, links, control }: Fra
         </p>
       ) : null}
       <div className="command-ask">
-        <p aria-live="polite">
+        {/* In a lesson, the page's transcript announces the goal. */}
+        <p id={askId} aria-live={isLesson ? 'off' : 'polite'}>
           {ask === null ? null : (
             <>
               <b>{texts.yourTurn}</b> <Sentence text={ask.replaceAll('**', '')} />{' '}
-              {file !== null ? null : lost === null ? <small>{how}</small> : <Code text={lost} />}
+              {file === null && guide !== null ? <TypingHint guide={guide} /> : null}
             </>
           )}
         </p>
@@ -80,8 +78,35 @@ function Frame({ output, ask, guide = null, isDue = false, links, control }: Fra
       </div>
       {file !== null
         ? null
-        : (control ?? <GuidedLine guide={guide} isDue={isDue} onBlankLeft={() => setLeftIn(attempt)} />)}
+        : (control ?? (
+            <GuidedLine
+              guide={guide}
+              isDue={isDue}
+              describedBy={askId}
+              onBlankLeft={() => setLeftIn(attempt)}
+            />
+          ))}
     </div>
+  )
+}
+
+/** Says how to use the guide. The grey letters are hidden from screen readers, so this is where they find the command. */
+function TypingHint({ guide: { blank, isShown, line } }: { readonly guide: Guide }) {
+  const texts = useBarTexts()
+  const { commandToType } = useTexts().lesson
+  const typing = useTyping(({ draft }) =>
+    draft === '' ? 'none' : line.startsWith(draft) ? 'matching' : 'different',
+  )
+  if (blank !== null) return <small>{texts.fillIn}</small>
+  if (!isShown) return null
+  return (
+    <>
+      {typing === 'different' ? null : <small aria-hidden="true">{texts.typeOver}</small>}
+      <span className="command-to-type" data-typing={typing}>
+        <span className="visually-hidden">{commandToType} </span>
+        <Code text={line} />
+      </span>
+    </>
   )
 }
 
@@ -126,15 +151,17 @@ function TurnBar({ lesson }: { readonly lesson: LessonView }) {
           {shown === undefined ? null : (
             <StepOutput key={shown.seq} command={shown} marks={isAbout ? marks : []} />
           )}
-          {turn?.missed == null ? null : (
-            <TurnAdvice
-              key={`advice ${own?.seq} ${turn.attempts}`}
-              blank={guide?.blank ?? null}
-              turn={turn}
-              command={own}
-              isLineShown={form === 'copy'}
-            />
-          )}
+          <div className="command-feedback" aria-live="polite">
+            {turn?.missed == null ? null : (
+              <TurnAdvice
+                key={`advice ${own?.seq} ${turn.attempts}`}
+                blank={guide?.blank ?? null}
+                turn={turn}
+                command={own}
+                isLineShown={form === 'copy'}
+              />
+            )}
+          </div>
         </>
       }
       ask={turn === null ? null : translated(turn.ask)}

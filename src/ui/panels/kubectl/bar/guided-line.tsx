@@ -15,10 +15,12 @@ interface LineProps {
   readonly guide: Guide | null
   /** True if running a line is the next thing to do. */
   readonly isDue: boolean
+  /** The id of the element that says what to do. */
+  readonly describedBy: string
   onBlankLeft(): void
 }
 
-export function GuidedLine({ guide, isDue, onBlankLeft }: LineProps) {
+export function GuidedLine({ guide, isDue, describedBy, onBlankLeft }: LineProps) {
   const draft = useTyping((typing) => typing.draft)
   const field = useRef<HTMLInputElement>(null)
   const letters = useRef<HTMLSpanElement>(null)
@@ -47,6 +49,7 @@ export function GuidedLine({ guide, isDue, onBlankLeft }: LineProps) {
         bar={{
           field,
           isDue,
+          describedBy,
           isUntouched: gapAt !== undefined,
           onFocus: selectGap,
           onScroll: ({ currentTarget }) => letters.current?.scrollTo({ left: currentTarget.scrollLeft }),

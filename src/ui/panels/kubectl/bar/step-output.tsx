@@ -39,7 +39,15 @@ export function StepOutput({ command, marks }: { command: CommandView; marks: re
     return <Row data-error={isError}>{`${line}\n`}</Row>
   }
   return (
-    <ScrollBox as="div" ref={box} className="step-output mono" role="log" aria-label={texts.output}>
+    // The page's transcript announces the output, together with its explanation.
+    <ScrollBox
+      as="div"
+      ref={box}
+      className="step-output mono"
+      role="log"
+      aria-live="off"
+      aria-label={texts.output}
+    >
       {sign === EDITOR_SIGN ? null : (
         <p>
           {sign} {fullLine(command)}

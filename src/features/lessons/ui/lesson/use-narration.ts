@@ -1,0 +1,98 @@
+// What a screen reader hears in a lesson, in reading order: the command's output, the step's explanation, and the next instruction.
+
+import type { Language } from '../../../../kernel/localized-text.ts'
+import type { QuestionText, ScenarioView } from '../../../../session/protocol/scenario.ts'
+import type { CommandView, LessonView } from '../../../../session/protocol/views.ts'
+import { formatQuestion } from '../../../../session/shared/question-text.ts'
+import { parseLightMarkdown } from '../../../../ui/design/light-markdown.ts'
+import { fitPrinted } from '../../../../ui/design/printed.ts'
+import type { Catalogue } from '../../../../ui/i18n/catalogue.ts'
+import { useLanguage, useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { useTerminal } from '../../../../ui/store/terminal.ts'
+import { useTurn } from '../../../../ui/store/turn.ts'
+import { useView } from '../../../../ui/store/view.ts'
+
+/** Longer output is announced as an excerpt. The terminal has all of it. */
+const SPOKEN_OUTPUT = { lines: 8, columns: Number.POSITIVE_INFINITY }
+
+interface Context {
+  readonly scenario: ScenarioView
+  readonly lesson: LessonView
+  readonly texts: Catalogue['lesson']
+  readonly language: Language
+}
+
+/** The paragraphs to announce for the current state of the lesson. Empty if the reader isn't following one. */
+export function useNarration(): readonly string[] {
+  const texts = useTexts().lesson
+  const language = useLanguage()
+  const scenario = useView((view) => view.scenario)
+  const lesson = useView((view) => view.lesson)
+  const newest = useTerminal().at(-1)
+  const turn = useTurn()
+  if (scenario === null || lesson === null) return []
+  if (lesson.away) {
+    const challenge = scenario.challenges.find(({ id }) => id === lesson.challenge?.id)
+    return challenge === undefined
+      ? []
+      : [challenge.title, challenge.compare].map((text) => toPlainText(text[language]))
+  }
+  const context = { scenario, lesson, texts, language }
+  const isExplained = lesson.phase === 'words' && lesson.readsOutput
+  const command =
+    turn?.missed != null && turn.form !== 'switch'
+      ? newest
+      : isExplained
+        ? (lesson.taken?.command ?? newest)
+        : undefined
+  const instruction = turn === null ? [] : [`${texts.tryYourself}: ${turn.ask[language]}`]
+  const line = turn?.form === 'copy' && turn.line !== null ? [`${texts.commandToType} ${turn.line}`] : []
+  return [
+    ...(command === undefined ? [] : [describeOutput(command, context)]),
+    ...[...describeStep(context), ...instruction].map(toPlainText),
+    ...line,
+  ].filter((paragraph) => paragraph !== '')
+}
+
+const toPlainText = (markdown: string): string =>
+  parseLightMarkdown(markdown)
+    .map((spans) => spans.map(({ text }) => text).join(''))
+    .join(' ')
+
+function describeOutput({ printed }: CommandView, { lesson, texts }: Context): string {
+  const output = printed
+    .map(({ text }) => text)
+    .join('')
+    .trimEnd()
+  if (output === '') return ''
+  const lineCount = output.split('\n').length
+  const label = lineCount > SPOKEN_OUTPUT.lines ? texts.outputExcerpt(lineCount) : texts.output
+  return [label, ...fitPrinted(output, SPOKEN_OUTPUT, lesson.marks)].join('\n')
+}
+
+function describeStep(context: Context): readonly string[] {
+  const { scenario, lesson, texts, language } = context
+  const step = scenario.steps[lesson.step - 1]
+  if (step === undefined || lesson.phase === 'moving') return []
+  if (lesson.phase === 'end') return [texts.done, ...scenario.recap.map(({ text }) => text[language])]
+  const id = lesson.question?.id ?? lesson.guess?.question
+  const question = scenario.chapters
+    .flatMap(({ questions }) => questions)
+    .find((candidate) => candidate.id === id)
+  if (question !== undefined && lesson.phase === 'question')
+    return [formatQuestion(question, language), ...question.options.map(({ text }) => text[language])]
+  const answer = question === undefined ? [] : describeAnswer(question, context)
+  if (lesson.phase === 'answer') return answer
+  return [step.isUntitled ? '' : step.title[language], ...answer, step.words[language]]
+}
+
+function describeAnswer({ options }: QuestionText, { lesson, texts, language }: Context): readonly string[] {
+  const guess = options.find(({ id }) => id === (lesson.question ?? lesson.guess)?.option)
+  const answer = options.find(({ right }) => right)
+  if (answer === undefined) return []
+  return [
+    guess === undefined ? '' : texts.youGuessed(guess.text[language]),
+    `${texts.answerIs} ${answer.text[language]}`,
+    (guess ?? answer).because[language],
+  ]
+}
