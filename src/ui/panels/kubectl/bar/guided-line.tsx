@@ -29,7 +29,11 @@ export function GuidedLine({ guide, isDue, describedBy, onBlankLeft }: LineProps
   const given = blank === null ? null : filled(blank, BLANK)
   const gapAt = draft === given ? blank?.before.length : undefined
   const selectGap = (): void => {
-    if (gapAt !== undefined) field.current?.setSelectionRange(gapAt, gapAt + BLANK.length)
+    const input = field.current
+    if (gapAt === undefined || input === null) return
+    input.setSelectionRange(gapAt, gapAt + BLANK.length)
+    // Browsers don't scroll to a selection that a script has set. All letters have the same width.
+    input.scrollLeft = (input.scrollWidth * gapAt) / draft.length - input.clientWidth / 2
   }
   useEffect(() => {
     if (key === undefined) return
