@@ -1,6 +1,7 @@
 // The page: the header, the stage with the last command below it, and a column beside it. The lab has the time bar and the dock there.
 
 import './page.css'
+import './low-window.css'
 import { lazy, Suspense, useEffect } from 'react'
 import { LessonEnd, ProofView, TaskColumn } from '../../features/lessons/ui/lesson/late-parts.ts'
 import { useAutoplayEnds } from '../../features/lessons/ui/lesson/use-reading-pause.ts'
@@ -180,6 +181,7 @@ function Page() {
         className="work"
         data-view={shown}
         data-band={isBand}
+        data-follows-lesson={teaches && !hasDock && !hasTimeline && !present && !embed && draft === null}
         data-output={readsOutput}
         data-editing={draft !== null}
         data-timeline={hasTimeline}
