@@ -271,7 +271,11 @@ test('a teacher’s lesson plays from its file: markup stays text, and a dropped
   expect((await student.state()).lesson).toMatchObject({ beat: 1 })
   await student.goOn.click()
   await expect(student.column).toContainText(markup, PLAYED)
+  await expect(student.switchOf('node-1')).toBeVisible()
   await student.finishLesson()
+  // Our course isn't around it.
+  await expect(student.header).not.toContainText(en.app.part(1))
+  await expect(student.recap.getByRole('link')).toHaveCount(0)
   await expect(page.locator('img[src="x"]')).toHaveCount(0)
   await expect(page).not.toHaveTitle('ran')
 

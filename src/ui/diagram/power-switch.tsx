@@ -5,6 +5,7 @@ import { create } from 'zustand'
 import { classNames } from '../design/class-names.ts'
 import { Switch } from '../design/controls/switch.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
+import { useIsCustomLesson } from '../path/here.ts'
 import { useMode } from '../store/mode.ts'
 import { notify } from '../store/notices.ts'
 import { reasonOf } from '../store/reason-of.ts'
@@ -46,12 +47,13 @@ export function setPower(host: string, isOn: boolean): void {
 /** Resolves when all presses so far have been carried out. */
 export const switchesSettled = (): Promise<void> => earlier
 
-/** A lesson cuts the power itself, so its machines have no switch, except for its author and in a turn. */
+/** A built-in lesson cuts the power itself, so its machines have a switch only in a turn. A teacher's lesson always has them. */
 export function useHasSwitches(): boolean {
   const isAway = useView(({ lesson }) => lesson?.away === true)
   const isEdited = useMode(({ draft }) => draft !== null)
   const isAsked = useTurn()?.form === 'switch'
-  return useIsLab() || isAway || isEdited || isAsked
+  const isCustomLesson = useIsCustomLesson()
+  return useIsLab() || isCustomLesson || isAway || isEdited || isAsked
 }
 
 export const powerAnchor = (host: string): string => `power ${host}`

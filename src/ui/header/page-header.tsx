@@ -5,7 +5,7 @@ import type { ReactNode } from 'react'
 import { useState } from 'react'
 import { Button, ButtonLink } from '../design/controls/button.tsx'
 import { useTexts, useTranslated } from '../i18n/use-texts.ts'
-import { useHere } from '../path/here.ts'
+import { useHere, useIsCustomLesson } from '../path/here.ts'
 import { closeDialog, useMode } from '../store/mode.ts'
 import { LAST_LAB_KEY, RESUME_FRAGMENT } from '../store/page-load.ts'
 import { readKept } from '../store/storage.ts'
@@ -64,6 +64,7 @@ export function PageHeader({ children, sections = [], showLab, isStart = false }
   const texts = useTexts().app
   const address = useLessonAddress()
   const open = useMode(({ dialog }) => dialog)
+  const isCustomLesson = useIsCustomLesson()
   const [partButton, setPartButton] = useState<HTMLElement | null>(null)
   const [menuButton, setMenuButton] = useState<HTMLElement | null>(null)
   const language = useLanguageEntry()
@@ -94,10 +95,10 @@ export function PageHeader({ children, sections = [], showLab, isStart = false }
           <a className="header-name" href={address(null)}>
             {texts.name}
           </a>
-          <Button ref={setPartButton} variant="muted" className="header-part" {...opener('path')}>
+          {isCustomLesson ? null : (<Button ref={setPartButton} variant="muted" className="header-part" {...opener('path')}>
             <PartLabel />
             <Icon name="down" />
-          </Button>
+          </Button>)}
         </>
       )}
       <div className="header-title">{children}</div>

@@ -34,6 +34,14 @@ export function useShownStop(): Stop | undefined {
   return lessonStopNamed(lesson)
 }
 
+/** True for a lesson that isn't part of the course, such as a teacher's. The page then leaves out the learning path. */
+export function useIsCustomLesson(): boolean {
+  return useView(({ scenario, lesson }) => {
+    if (scenario === null) return new URLSearchParams(globalThis.location?.search).has('file')
+    return lesson !== null && (scenario.hasSteps === true || lessonStopNamed(scenario.name) === undefined)
+  })
+}
+
 /** True in a presentation and in an embedded page. They record nothing, and follow nobody's progress. */
 export const useIsClass = (): boolean => useMode(({ present, embed }) => present || embed)
 

@@ -17,13 +17,14 @@ import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { activityAfter, activityAtEnd, goalOf } from '../../../../ui/path/activity.ts'
 import { parametersOf, usePathAddress } from '../../../../ui/path/addresses.ts'
-import { useIsClass, useShownStop } from '../../../../ui/path/here.ts'
+import { useIsClass, useIsCustomLesson, useShownStop } from '../../../../ui/path/here.ts'
 import type { LessonStop } from '../../../../ui/path/path.ts'
 import { ActivityLabel, NextStopButton, PathButton } from '../../../../ui/path/path-button.tsx'
 import { useProgress, useStopState } from '../../../../ui/path/progress-store.ts'
 import { StopMark } from '../../../../ui/path/stop-mark.tsx'
 import { usePathTexts } from '../../../../ui/path/texts.ts'
 import { useSeenGoals } from '../../../../ui/store/experiments.ts'
+import { request } from '../../../../ui/store/host.ts'
 import { goBack } from '../../../../ui/store/lesson.ts'
 import { Advice } from './advice.tsx'
 import { beginTask } from './begin-task.ts'
@@ -128,6 +129,7 @@ function SkipLink({ stop }: Pick<StopProps, 'stop'>) {
 function WithoutGoal({ scenario }: Props) {
   const texts = useTexts().lesson
   const isSeen = useSeenGoals(({ lessons }) => lessons.includes(scenario.name))
+  const isCustomLesson = useIsCustomLesson()
   const isExperimentNext = scenario.hasExperiment === true && !isSeen && !scenario.endsInReport
   return (
     <>
@@ -142,6 +144,10 @@ function WithoutGoal({ scenario }: Props) {
       <GoOnFooter>
         {scenario.endsInReport ? (
           <ReportOffer isNext />
+        ) : isCustomLesson ? (
+          <GoOnButton variant="secondary" onClick={() => request('goToStep', 1)}>
+            {texts.startAgain}
+          </GoOnButton>
         ) : (
           <NextStopButton variant={isExperimentNext ? 'secondary' : 'primary'} />
         )}

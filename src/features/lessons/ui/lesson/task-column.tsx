@@ -20,6 +20,7 @@ import { useDuration, useHowLong } from '../../../../ui/design/moment.ts'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
+import { useIsCustomLesson } from '../../../../ui/path/here.ts'
 import { NextStopButton } from '../../../../ui/path/path-button.tsx'
 import { useProgress } from '../../../../ui/path/progress-store.ts'
 import { noteTaskAnswer } from '../../../../ui/path/record-progress.ts'
@@ -93,6 +94,7 @@ function DelayedNextStop() {
     const timer = setTimeout(setShown, NOTICE_MILLIS, true)
     return () => clearTimeout(timer)
   }, [])
+  if (useIsCustomLesson()) return null
   return (
     <div className="task-next" data-shown={isShown}>
       <NextStopButton />
