@@ -195,9 +195,9 @@ function Exports() {
       <ul className="share-formats">
         {exportFormats.map((format) => (
           <li key={format}>
-            <span id={`export-${format}`}>{texts.formats[format]}</span>
+            <span>{texts.formats[format]}</span>
             <Button
-              aria-describedby={`export-${format}`}
+              aria-label={`${busy === format ? texts.preparing : texts.download} ${texts.formats[format]}`}
               disabled={busy !== null}
               onClick={() => void save(format)}
             >
