@@ -64,6 +64,8 @@ export function PageHeader({ children, sections = [], showLab, isStart = false }
   const texts = useTexts().app
   const address = useLessonAddress()
   const open = useMode(({ dialog }) => dialog)
+  // A presentation hides the header, and has a menu of its own.
+  const isPresenting = useMode(({ present }) => present)
   const isCustomLesson = useIsCustomLesson()
   const [partButton, setPartButton] = useState<HTMLElement | null>(null)
   const [menuButton, setMenuButton] = useState<HTMLElement | null>(null)
@@ -95,10 +97,12 @@ export function PageHeader({ children, sections = [], showLab, isStart = false }
           <a className="header-name" href={address(null)}>
             {texts.name}
           </a>
-          {isCustomLesson ? null : (<Button ref={setPartButton} variant="muted" className="header-part" {...opener('path')}>
-            <PartLabel />
-            <Icon name="down" />
-          </Button>)}
+          {isCustomLesson ? null : (
+            <Button ref={setPartButton} variant="muted" className="header-part" {...opener('path')}>
+              <PartLabel />
+              <Icon name="down" />
+            </Button>
+          )}
         </>
       )}
       <div className="header-title">{children}</div>
@@ -127,7 +131,7 @@ export function PageHeader({ children, sections = [], showLab, isStart = false }
       )}
       {open === 'path' && partButton !== null ? <PathPopover anchor={partButton} /> : null}
       {open === 'search' ? <SearchDialog sections={[settings, ...sections, help]} /> : null}
-      {open === 'menu' && menuButton !== null ? (
+      {open === 'menu' && menuButton !== null && !isPresenting ? (
         <HeaderMenu
           anchor={menuButton}
           sections={[settings, [window.matchMedia(PHONE).matches && toLab], ...sections, help]}

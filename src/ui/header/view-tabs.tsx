@@ -1,4 +1,4 @@
-// The tabs of the views. They stand on the picture in the lab and in front of a class.
+// The tabs of the views. They are in the lab's header.
 
 import './view-tabs.css'
 import { Segment, Segments } from '../design/controls/switch.tsx'

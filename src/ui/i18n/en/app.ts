@@ -19,6 +19,7 @@ export const app = {
   copyTest: 'Copy as a test',
   present: 'Present',
   endPresent: 'Stop presenting',
+  presentButtons: { stop: 'Stop', notes: 'Notes', share: 'Share' },
   help: 'Help and shortcuts',
   close: 'Close',
   dismiss: 'Dismiss',
