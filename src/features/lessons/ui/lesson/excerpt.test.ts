@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { excerptOf } from './excerpt.ts'
+import { excerptOf, shortenExcerpt } from './excerpt.ts'
 
 const FILE = `kind: ReplicaSet
 metadata: { name: web }
@@ -58,4 +58,17 @@ test('a short file stays whole', () => {
   const shown = excerptOf(file, ['tolerations:'])
   expect(shown.map(({ text }) => text).join('\n')).toBe(file)
   expect(shown.map(({ matters }) => matters)).toEqual([false, true, true, true, false])
+})
+
+test('shortening drops the context, and then folds the deepest lines one by one', () => {
+  let lines = excerptOf('kind: Deployment\nspec:\n  selector:\n    app: shop\n  replicas: 2', ['spec:'], true)
+  const shorten = (): string[] => {
+    lines = shortenExcerpt(lines)
+    return lines.map(({ text }) => text)
+  }
+  expect(shorten()).toEqual(['spec:', '  selector:', '    app: shop', '  replicas: 2'])
+  expect(shorten()).toEqual(['spec:', '  selector: …', '  replicas: 2'])
+  expect(shorten()).toEqual(['spec:', '  selector: …'])
+  expect(shorten()).toEqual(['spec: …'])
+  expect(shortenExcerpt(lines)).toBe(lines)
 })

@@ -65,6 +65,20 @@ function briefly(run: readonly ExcerptLine[]): readonly ExcerptLine[] {
   return run.map(({ text, matters }) => ({ text: text.slice(edge), matters }))
 }
 
+/**
+ * Removes the least important part: first the context, then the last of the most deeply nested lines, which leaves an ellipsis
+ * behind the line above it. Returns `lines` itself if only one line is left.
+ */
+export function shortenExcerpt(lines: readonly ExcerptLine[]): readonly ExcerptLine[] {
+  const marked = lines.filter(({ matters }) => matters)
+  if (marked.length > 0 && marked.length < lines.length) return marked
+  const indents = lines.map(({ text }) => indentOf(text))
+  const index = indents.lastIndexOf(Math.max(...indents.slice(1)))
+  const above = lines[index - 1]
+  if (above === undefined) return lines
+  return lines.toSpliced(index - 1, 2, { ...above, text: above.text.replace(/(?: …)?$/, ' …') })
+}
+
 /** A long excerpt loses what stands before the first line that matters, and after the last. */
 function fitted(lines: readonly ExcerptLine[]): readonly ExcerptLine[] {
   const marks = lines.map(({ matters }) => matters)

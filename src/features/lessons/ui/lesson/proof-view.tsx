@@ -3,16 +3,16 @@
 
 import './proof.css'
 import type { ReactNode } from 'react'
-import { lazy, Suspense } from 'react'
+import { lazy, Suspense, useLayoutEffect, useRef, useState } from 'react'
 import type { LessonView, Proof } from '../../../../session/protocol/views.ts'
 import { inPlace } from '../../../../ui/design/in-place.ts'
 import { ScrollBox } from '../../../../ui/design/scroll-box.tsx'
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { useLanguage, useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { useMode } from '../../../../ui/store/mode.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { ChoiceTable } from './choice-table.tsx'
 import type { ExcerptLine } from './excerpt.ts'
-import { excerptOf } from './excerpt.ts'
+import { excerptOf, shortenExcerpt } from './excerpt.ts'
 import { RecordLines } from './record-lines.tsx'
 
 const RequestsCard = lazy(() =>
@@ -99,19 +99,39 @@ interface FileLinesProps {
 function FileLines({ name, fields, step }: FileLinesProps) {
   const scenario = useView((view) => view.scenario)
   const present = useMode((mode) => mode.present)
+  const language = useLanguage()
   const versions = scenario?.chapters.map(({ files }) => files[name]) ?? []
   const chapter = scenario?.chapters.findIndex(({ id }) => id === scenario.steps[step - 1]?.chapter) ?? 0
   const file =
     versions.findLast((text, index) => text !== undefined && index <= chapter) ??
     versions.find((text) => text !== undefined)
   if (file === undefined) return null
-  const shown = ({ text, matters }: ExcerptLine): ReactNode => (
+  const lines = excerptOf(file, fields, present)
+  return <Excerpt key={`${present} ${language}`} name={name} lines={lines} mustFit={present} />
+}
+
+interface ExcerptProps {
+  readonly name: string
+  readonly lines: readonly ExcerptLine[]
+  /** True in a presentation, because a clicker can't scroll. The excerpt is then shortened until the column fits. */
+  readonly mustFit: boolean
+}
+
+function Excerpt({ name, lines, mustFit }: ExcerptProps) {
+  const figure = useRef<HTMLElement>(null)
+  const [visibleLines, setVisibleLines] = useState(lines)
+  useLayoutEffect(() => {
+    const scrollers = [figure.current?.closest('.lesson-scroll'), figure.current?.querySelector('pre')]
+    const overflows = scrollers.some((box) => box != null && box.scrollHeight > box.clientHeight)
+    if (mustFit && overflows) setVisibleLines(shortenExcerpt(visibleLines))
+  }, [mustFit, visibleLines])
+  const renderLine = ({ text, matters }: ExcerptLine): ReactNode => (
     <span data-now={matters || undefined}>{`${text}\n`}</span>
   )
   return (
-    <figure className="proof proof-file">
+    <figure ref={figure} className="proof proof-file">
       <figcaption>{name}</figcaption>
-      <ScrollBox as="pre">{inPlace(excerptOf(file, fields, present).map(shown))}</ScrollBox>
+      <ScrollBox as="pre">{inPlace(visibleLines.map(renderLine))}</ScrollBox>
     </figure>
   )
 }
