@@ -1,7 +1,7 @@
 // A plain text area with line numbers: the marked line is where an error lies, or what a lesson asks to change. It grows with its text, so that numbers
 // and lines scroll together.
 
-import type { KeyboardEvent, ReactNode, Ref } from 'react'
+import type { KeyboardEvent, MouseEvent, ReactNode, Ref } from 'react'
 import { memo, useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { VERBATIM_INPUT } from './verbatim-input.ts'
@@ -29,12 +29,16 @@ interface CodeEditorProps {
 }
 
 /** In pixels, as in the stylesheet. */
-const topOf = (line: number): number => 6 + (line - 1) * 20
+const LINE_HEIGHT = 20
+const topOf = (line: number): number => 6 + (line - 1) * LINE_HEIGHT
 
 /** One text, because a dropped file may have 30,000 lines. */
-const Numbers = memo(({ lines }: { readonly lines: number }) =>
-  Array.from({ length: lines }, (_, index) => index + 1).join('\n'),
+const Numbers = memo(({ lines, first = 1 }: { readonly lines: number; readonly first?: number }) =>
+  Array.from({ length: lines }, (_, index) => index + first).join('\n'),
 )
+
+/** The offset of the end of a line, counted from 1. */
+const endOfLine = (text: string, line: number): number => text.split('\n', line).join('\n').length
 
 /** Selects a line, from 1, and scrolls it to the middle. */
 export function showLine(area: HTMLTextAreaElement | null, line: number): void {
@@ -50,7 +54,7 @@ export function showLine(area: HTMLTextAreaElement | null, line: number): void {
 export function CodeEditor(props: CodeEditorProps) {
   const { error, text, label, placeholder, marked, editor, indents = false, onChange, onSubmit } = props
   const lines = text.split('\n').length
-  // The note covers the lines below the error, so a click into the text hides it.
+  // The lines below the note are only a copy, so the note closes when the caret moves there.
   const [dismissed, setDismissed] = useState<LineError | null>()
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
@@ -92,9 +96,19 @@ export function CodeEditor(props: CodeEditorProps) {
           {...VERBATIM_INPUT}
           onChange={({ target }) => onChange(target.value)}
           onKeyDown={onKeyDown}
-          onClick={() => setDismissed(error)}
+          onSelect={({ currentTarget }) => {
+            if (error != null && currentTarget.selectionEnd > endOfLine(text, error.line)) setDismissed(error)
+          }}
         />
-        {error == null ? null : <ErrorMarker error={error} hasNote={error !== dismissed} onFix={onChange} />}
+        {error == null ? null : (
+          <ErrorMarker
+            error={error}
+            text={text}
+            hasNote={error !== dismissed}
+            onFix={onChange}
+            onDismiss={() => setDismissed(error)}
+          />
+        )}
       </div>
     </div>
   )
@@ -102,33 +116,56 @@ export function CodeEditor(props: CodeEditorProps) {
 
 interface MarkerProps {
   readonly error: LineError
+  readonly text: string
   readonly hasNote: boolean
+  readonly onDismiss: () => void
   readonly onFix: (text: string) => void
 }
 
-function ErrorMarker({ error, hasNote, onFix }: MarkerProps) {
+/** A text area can't have a gap, so the note is followed by a copy of the lines that it would otherwise cover. */
+function ErrorMarker({ error, text, hasNote, onFix, onDismiss }: MarkerProps) {
   const marker = useRef<HTMLDivElement>(null)
   useEffect(() => focusError(marker.current, error.line), [error])
-  const fix = (text: string): void => {
-    marker.current?.parentElement?.querySelector('textarea')?.focus({ preventScroll: true })
-    onFix(text)
+  const linesBelow = text.split('\n').slice(error.line)
+  const fix = (fixed: string): void => {
+    findTextArea(marker.current)?.focus({ preventScroll: true })
+    onFix(fixed)
+  }
+  const editClickedLine = (event: MouseEvent): void => {
+    event.preventDefault()
+    const offset = event.clientY - event.currentTarget.getBoundingClientRect().top
+    const caret = endOfLine(text, error.line + 1 + Math.floor(offset / LINE_HEIGHT))
+    const area = findTextArea(marker.current)
+    area?.focus({ preventScroll: true })
+    area?.setSelectionRange(caret, caret)
+    onDismiss()
   }
   return (
     <div ref={marker} className="code-error" style={{ top: topOf(error.line) }}>
       {hasNote ? (
-        <div className="code-error-note" role="note">
-          {error.renderNote(fix)}
+        <div className="code-error-gap">
+          <div className="code-error-note" role="note">
+            {error.renderNote(fix)}
+          </div>
+          <div className="code-error-lines" aria-hidden="true" onMouseDown={editClickedLine}>
+            <div className="code-gutter">
+              <Numbers lines={linesBelow.length} first={error.line + 1} />
+            </div>
+            <div className="code-text">{linesBelow.join('\n')}</div>
+          </div>
         </div>
       ) : null}
     </div>
   )
 }
 
+const findTextArea = (marker: HTMLElement | null): HTMLTextAreaElement | null =>
+  marker?.parentElement?.querySelector('textarea') ?? null
+
 /** Selects the line, and scrolls it and its note into view. */
 function focusError(marker: HTMLElement | null, line: number): void {
-  const area = marker?.parentElement?.querySelector('textarea') ?? null
-  showLine(area, line)
-  marker?.scrollIntoView({ block: 'nearest' })
+  showLine(findTextArea(marker), line)
+  marker?.querySelector('[role="note"]')?.scrollIntoView({ block: 'nearest' })
 }
 
 /** Replaces the selection, and puts the caret behind it. */
