@@ -82,6 +82,7 @@ test('a blank takes its value, and the switches stand on the picture', async ({ 
   await goOn()
   await expect(column.getByRole('article')).toContainText('all three Pods one address')
   await goOn()
+  await column.getByRole('button', { name: 'The one on Kubernetes' }).click()
   await vitrine.switchOf('node-1').click()
   await page.keyboard.press('Space')
   await expect(page.getByRole('button', { name: 'Cut the power to docker-host' })).toBeFocused()
@@ -162,3 +163,26 @@ for (const { name, steps } of sampled(
     const all = steps.map((_, index) => index + 1)
     expect(seen.slice(seen.indexOf(2))).toEqual([...all.slice(1), ...all.toReversed().slice(1)])
   })
+
+test('a question comes before its turn, and the introduction stays while the step moves', async ({
+  page,
+  open,
+}) => {
+  const { column, goOn, texts } = await open({ query: { scenario: 'why-kubernetes', step: 'one-address' } })
+  const callout = page.getByRole('button', { name: 'Cut the power to docker-host' })
+  const option = column.getByRole('button', { name: 'The one on Docker' })
+  await goOn.click()
+  await expect(option).toBeVisible()
+  await expect(callout.or(page.locator('.command-bar'))).toHaveCount(0)
+  await option.click()
+  await expect(callout).toBeVisible()
+  await expect(option).toHaveCount(0)
+  await column.getByRole('button', { name: texts.lesson.changeGuess }).click()
+  await expect(callout).toHaveCount(0)
+  await option.click()
+  await expect(callout).toBeVisible()
+  await page.keyboard.press('PageDown')
+  await expect(column.locator('.lesson[data-phase="moving"]')).toContainText(
+    'Watch the traffic to both shops.',
+  )
+})
