@@ -531,8 +531,7 @@ challenges:
       - answered: default/shop
 tests:
   # Heartbeats and client requests need no cause. A new leader starts when the old one's Lease has expired.
-  # The Deployment is created by a separate command.
-  withoutCause: [memory, machines, made-up, still-sells]
+  withoutCause: [machines, made-up, still-sells]
   solutions:
     find-the-gap:
       - fault: { fault: process-down, target: kube-controller-manager-1 }
