@@ -8,13 +8,13 @@ const MEMBERS = ['etcd-1', 'etcd-2', 'etcd-3']
 const HOSTS = [...MEMBERS, 'control-plane-1', 'node-1', 'node-2']
 
 function makeStage(poweredOff: readonly string[], leader = 'etcd-3'): StageView {
-  const byName = (names: readonly string[], build: (name: string) => object) =>
+  const byName = (names: readonly string[], build: (name: string) => object): Record<string, object> =>
     Object.fromEntries(names.map((name) => [name, { up: !poweredOff.includes(name), ...build(name) }]))
   return {
     hosts: byName(HOSTS, (name) => ({ name, role: name.slice(0, -2) })),
     members: byName(MEMBERS, (id) => ({ id, role: id === leader ? 'leader' : 'follower' })),
     nodes: byName(['node-1', 'node-2'], () => ({ ready: 'True' })),
-  } as unknown as StageView
+  } as StageView
 }
 
 const makeCreation = (node: string | null, blockedBy?: string) =>
