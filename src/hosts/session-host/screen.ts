@@ -453,6 +453,7 @@ export function scenarioView({ scenario, seed }: Pick<Session, 'scenario' | 'see
     seed,
     topology: scenario.topology,
     parts: scenario.parts,
+    reserve: scenario.reserve,
     ...(scenario.hasSteps ? { hasSteps: true } : {}),
     ...(scenario.experiment === undefined ? {} : { hasExperiment: true }),
     ...(scenario.endsInReport ? { endsInReport: true } : {}),

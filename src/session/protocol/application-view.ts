@@ -22,12 +22,20 @@ export interface ApplicationService extends ObjectName {
   readonly isRecovering: boolean
   /** The uids of its ready endpoints, as recorded. */
   readonly endpoints: readonly string[]
+  /** `None` for a headless Service, and empty for an ExternalName Service. */
+  readonly clusterIP: string
+  readonly ports: readonly { readonly port: number; readonly targetPort: string }[]
+  /** Each label as `key=value`. */
+  readonly selector: readonly string[]
 }
 
 export interface ApplicationPod {
   readonly uid: string
-  /** The name of its ReplicaSet, if its workload is a Deployment. */
-  readonly replicaSet?: string
+  /** The name of its direct owner, such as its ReplicaSet. Absent for a bare Pod. */
+  readonly owner?: string
+  /** The READY and RESTARTS columns of `kubectl get pods`. Absent if the API has no such Pod. */
+  readonly ready?: string
+  readonly restarts?: number
   readonly isRecent?: true
   /** The scheduler has found no node for it. */
   readonly isUnschedulable?: true
@@ -39,12 +47,15 @@ export interface ApplicationPod {
   readonly gone?: { readonly name: string; readonly node: string; readonly isEvicted: boolean }
 }
 
-export interface ReplicaSetView extends ObjectName {
-  /** The tag of its image, or the whole image where the tags are alike. */
+/** An object through which a workload owns its Pods: a Deployment's ReplicaSet, or a CronJob's Job. */
+export interface ChildOwner extends ObjectName {
+  /** The tag of a ReplicaSet's image, or the whole image if the tag is ambiguous. Empty for a Job. */
   readonly version: string
-  readonly wanted: number
-  /** Present if the number has changed recently. */
-  readonly wantedBefore?: number
+  /** For a Job, these count completions. */
+  readonly ready: number
+  readonly desired: number
+  /** Present if `desired` has changed recently. */
+  readonly previousDesired?: number
 }
 
 export interface WorkloadClaim extends ObjectName {
@@ -72,7 +83,6 @@ export interface IsolationView {
   readonly policies: readonly ObjectName[]
   /** For each rule its peers and ports: `app=shop`, `kube-system/k8s-app=kube-dns :53`. `*` stands for all peers. */
   readonly rules: readonly string[]
-  readonly isRecent: boolean
 }
 
 /** What a person wrote to get Pods: a Deployment, a CronJob, a bare Pod. A Docker container counts, too. */
@@ -87,8 +97,14 @@ export interface ApplicationWorkload extends ObjectName {
   /** During a rollout, the number of its Pods that have the newest template. Else null. */
   readonly updated: number | null
   readonly pods: readonly ApplicationPod[]
-  /** A Deployment's, oldest first. */
-  readonly replicaSets: readonly ReplicaSetView[]
+  /** Oldest first. */
+  readonly children: readonly ChildOwner[]
+  /** The first image of its Pod template, without the registry. */
+  readonly image: string | null
+  /** The labels of its Pod template, each as `key=value`. */
+  readonly labels: readonly string[]
+  /** A CronJob's schedule. */
+  readonly schedule: string | null
   /** The ids of the Services that select it. The first one is its line. */
   readonly services: readonly string[]
   readonly claims: readonly WorkloadClaim[]
@@ -114,7 +130,6 @@ export interface Entrance extends ObjectName {
   readonly isServed: boolean
   /** The key of the workload that follows this rule. Null: that happens outside the cluster. */
   readonly proxy: string | null
-  readonly isRecent: boolean
 }
 
 export interface ApplicationCall {

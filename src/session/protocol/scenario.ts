@@ -57,6 +57,17 @@ export interface ScenarioView extends ScenarioSummary {
   }
   /** The parts of the program in a Docker container, by the container's name. They are only labels. */
   readonly parts?: Readonly<Record<string, readonly string[]>> | undefined
+  /** The space that the Application view keeps free for later steps. `reserve-schema.ts` describes the fields. */
+  readonly reserve?:
+    | {
+        readonly rows: readonly ReservedRow[]
+        readonly podsPerNode: Readonly<Record<string, number>>
+        readonly nodes: number
+        readonly unscheduled: boolean
+        readonly calls: boolean
+        readonly outputLines: number
+      }
+    | undefined
   readonly chapters: readonly ChapterText[]
   readonly steps: readonly LessonStepText[]
   /** True if its file is a lesson in steps, which the editor can open. */
@@ -73,4 +84,13 @@ export interface ScenarioView extends ScenarioSummary {
   readonly recap: readonly { readonly lead: LocalizedText; readonly text: LocalizedText }[]
   readonly advice?: AdviceText | undefined
   readonly challenges: readonly ChallengeText[]
+}
+
+export interface ReservedRow {
+  /** The workload's `resource/namespace/name`. */
+  readonly object: string
+  readonly service: boolean
+  readonly replicaSets: number
+  readonly probes: number
+  readonly temporary: boolean
 }

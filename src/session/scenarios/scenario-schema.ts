@@ -11,6 +11,7 @@ import { milestoneHop } from './hop-schema.ts'
 import { coursePlace, lessonTests } from './lesson-schema.ts'
 import { allowOldKeys } from './old-keys.ts'
 import { expectation, factPattern, operation, regularExpression } from './operation-schema.ts'
+import { reserve } from './reserve-schema.ts'
 import { duration, fault, identifier, list, name, restDuration, text } from './scenario-values.ts'
 import { topology } from './topology-schema.ts'
 import { gap, goal, shownLine, turn } from './turn-schema.ts'
@@ -81,7 +82,7 @@ const milestone = z.strictObject({
     .optional(list(name))
     .check(
       z.describe(
-        'What to look at: processes, nodes, `etcd`, `control-plane`, `nodes`, `pods/NAMESPACE/NAME`; `etcd-log`: in the Architecture view, the log of each member of etcd; `application` (or `owners`): the grid of Services and nodes, for the whole lesson if its own `look` says so; `replicasets`: the grid, with a band for each ReplicaSet; `probes`: the grid, with the probes of its Pods. In `view: row`, the control plane opens for `records`: the API status of each node; `quota`: how a ResourceQuota refuses a Pod; or `permissions`: how a request is authorized. `contents`, `programs`, `rules` and `usage` are older spellings of the views `files`, `programs`, `lists` and `gauges`. Default: the components involved.',
+        'What to look at: processes, nodes, `etcd`, `control-plane`, `nodes`, `pods/NAMESPACE/NAME`; `etcd-log`: in the Architecture view, the log of each member of etcd; `application` (or `owners`): the grid of Services and nodes, for the whole lesson if its own `look` says so; `replicasets`: the grid, including empty ReplicaSets; `probes`: the grid, with the probes of its Pods. On request, the grid also shows the Pods’ `labels`, their `addresses` and `connections`, the Services’ `ports`, or the nodes’ CPU `requests`. In `view: row`, the control plane opens for `records`: the API status of each node; `quota`: how a ResourceQuota refuses a Pod; or `permissions`: how a request is authorized. `contents`, `programs`, `rules` and `usage` are older spellings of the views `files`, `programs`, `lists` and `gauges`. Default: the components involved.',
       ),
     ),
   subject: z
@@ -254,9 +255,10 @@ export const scenarioFile = z
       .optional(z.record(name, list(name)))
       .check(
         z.describe(
-          'For a monolith in a Docker container, by its name: its parts. The grid draws them as labels, level with the Services of the same names.',
+          'For a monolith in a Docker container, by its name: its parts. The grid draws them as labels.',
         ),
       ),
+    reserve: z.optional(reserve),
     steps: z
       .optional(z.array(step).check(z.maxLength(LIMITS.chapters)))
       .check(z.describe('A lesson in steps: the short form, in place of `chapters`.')),

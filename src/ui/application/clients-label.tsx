@@ -14,7 +14,6 @@ interface Props {
   readonly box: Box
   /** The start of their lanes. */
   readonly trunk: Box | null
-  readonly textSize: number
   /** Says whether the requests to a Service are those of these clients. */
   isCounted(service: string): boolean
 }
@@ -40,12 +39,13 @@ function shareIn(view: View, isCounted: Props['isCounted']): number | null {
 }
 
 const ICON_WIDTH = 52
+const LABEL_SIZE = 14
 
-export function ClientsLabel({ box, trunk, textSize, isCounted }: Props) {
+export function ClientsLabel({ box, trunk, isCounted }: Props) {
   const texts = useApplicationTexts()
   const share = useView((view) => shareIn(view, isCounted))
   const isLosingSome = share !== null && share < 100
-  const hasIcon = box.width > 150
+  const hasIcon = box.width > 170
   const room = box.width - (hasIcon ? ICON_WIDTH : 20)
   const wordings = !isLosingSome
     ? [texts.clients]
@@ -65,7 +65,7 @@ export function ClientsLabel({ box, trunk, textSize, isCounted }: Props) {
             />
           ))}
         </svg>
-        <b>{firstFitting(wordings, room, textSize + 2)}</b>
+        <b>{firstFitting(wordings, room, LABEL_SIZE)}</b>
       </p>
       {trunk === null ? null : (
         <i className="grid-trunk" data-tone={share === 0 ? 'bad' : 'plain'} style={styleOf(trunk)} />

@@ -1,5 +1,6 @@
 // A gate before a Service: the card of an entrance, or the wall of its policies with one opening.
 
+import { classNames } from '../design/class-names.ts'
 import { DiagramItem } from '../diagram/diagram-item.tsx'
 import { RecordMark } from '../marks/marks.tsx'
 import type { Gate, Point } from './layout/grid.ts'
@@ -7,6 +8,7 @@ import { styleOf, units } from './places.ts'
 
 export function GateCard({ gate, origin }: { readonly gate: Gate; readonly origin: Point }) {
   const { box, key, name, caption, title, fontSize, look, wall } = gate
+  const emphasis = gate.isSubject && 'is-subject'
   const words = (
     <>
       <small>{caption}</small>
@@ -18,7 +20,7 @@ export function GateCard({ gate, origin }: { readonly gate: Gate; readonly origi
       <RecordMark
         item={{ subject: { kind: 'object', key }, name }}
         isWaiting={look === 'recorded'}
-        className="grid-rule-card"
+        className={classNames('grid-rule-card', emphasis)}
         style={styleOf(box, origin)}
       >
         {words}
@@ -28,7 +30,7 @@ export function GateCard({ gate, origin }: { readonly gate: Gate; readonly origi
     <DiagramItem
       subject={{ kind: 'object', key }}
       name={name}
-      className={`${wall === null ? 'grid-gate' : 'grid-wall'} is-${look}`}
+      className={classNames(wall === null ? 'grid-gate' : 'grid-wall', `is-${look}`, emphasis)}
       style={styleOf(box, origin)}
     >
       {words}

@@ -1,164 +1,165 @@
-// A Pod in its cell: a card, a chip or a square. A mark may also stand for several Pods, for one that has gone, or for one that the
-// forecast sees coming.
+// A Pod in its cell, as a card or a square, with its footnote. A shape may also stand for several Pods, for a deleted one, or for
+// one that the forecast expects.
 
 import './grid-pod.css'
-import type { ComponentProps } from 'react'
-import { lazy, Suspense, useLayoutEffect, useRef } from 'react'
+import { lazy, Suspense } from 'react'
 import { classNames } from '../design/class-names.ts'
 import { clockAt } from '../design/format-time.ts'
-import { DiagramItem } from '../diagram/diagram-item.tsx'
-import { PodMark, VersionLabel } from '../marks/marks.tsx'
+import { KindIcon } from '../marks/kind-icon.tsx'
+import { PodMark } from '../marks/marks.tsx'
+import { PodCardContent, podCardClass } from '../marks/pod-card.tsx'
 import { StandingClients } from '../service-requests/standing-clients.tsx'
 import { useView } from '../store/view.ts'
-import type { Mark, Point } from './layout/grid.ts'
-import { firstFitting } from './layout/names.ts'
+import type { PodShape, Point } from './layout/grid.ts'
+import { firstFitting, monoWidth, shortened } from './layout/names.ts'
+import { TEXT_SIZE } from './layout/presets.ts'
 import { styleOf, units } from './places.ts'
 import { useApplicationTexts } from './texts.ts'
 
-// Few Pods show their probes or their use.
-const Vitals = lazy(() => import('./vitals.tsx').then((module) => ({ default: module.Vitals })))
+// Few Pods show their probes or their resource usage.
+const Vitals = lazy(async () => ({ default: (await import('./vitals.tsx')).Vitals }))
+const MemoryChart = lazy(async () => ({ default: (await import('./memory-chart.tsx')).MemoryChart }))
 
-interface MarkProps {
-  readonly mark: Mark
+interface GridPodProps {
+  readonly shape: PodShape
   readonly node: string | null
   readonly origin: Point
 }
 
-const SIZES = { card: 'medium', chip: 'small', square: 'small', count: 'small' } as const
-
-type Drawing = Pick<ComponentProps<typeof PodMark>, 'look' | 'size' | 'isDark' | 'className'>
-
-export function GridPod(props: MarkProps) {
-  const { mark, node, origin } = props
-  const { shape, look, box, title, subtitle, name, disk, uids } = mark
+export function GridPod({ shape, node, origin }: GridPodProps) {
+  const { form, look, box, card, uids, accessibleName, tooltip, emphasis, vitals, socket, footnote } = shape
+  const [uid] = uids
   const isDark = useView(({ stage }) => stage.hosts[node ?? '']?.up === false)
-  const className = classNames(
-    `grid-mark is-${shape}`,
-    box.width < 72 && 'is-narrow',
-    node === null && 'is-waiting',
-  )
-  const drawing = { look, size: SIZES[shape], isDark, className }
-  if (look === 'coming') return <Coming {...props} drawing={drawing} />
-  if (shape === 'count')
+  const id = useView(({ stage: { pods } }) => `${pods[uid ?? '']?.namespace}/${pods[uid ?? '']?.name}`)
+  const style = styleOf(box, origin)
+  if (form === 'count')
     return (
       <b
         className="grid-count"
         data-dark={isDark}
         role="img"
-        aria-label={name}
-        title={name}
-        style={styleOf(box, origin)}
+        aria-label={accessibleName}
+        title={tooltip}
+        style={style}
       >
-        {title}
+        {uids.length}
       </b>
     )
+  if (look === 'coming') return <ForecastPod shape={shape} node={node} origin={origin} />
+  const className = classNames(
+    'grid-pod',
+    card === null ? 'is-square' : podCardClass(card.size),
+    emphasis !== 'normal' && `is-${emphasis}`,
+    shape.isHeld && 'is-held',
+  )
+  const item =
+    uid === undefined
+      ? undefined
+      : {
+          subject: { kind: 'pod', uid } as const,
+          object: `pods/${id}`,
+          name: accessibleName,
+          describedBy: vitals === null ? undefined : `vitals-${uid}`,
+          title: tooltip,
+        }
+  const VitalsView = vitals === 'memory' ? MemoryChart : Vitals
   return (
     <>
-      {uids.length > 0 ? (
-        <Pod {...props} drawing={drawing} />
-      ) : (
-        <PodMark {...drawing} label={name} style={styleOf(box, origin)}>
-          <strong>{title}</strong>
-          {subtitle === '' ? null : <small>{subtitle}</small>}
-        </PodMark>
-      )}
-      {disk === null ? null : (
-        <DiagramItem
-          subject={{ kind: 'object', key: disk.key }}
-          name={disk.name}
-          className="grid-disk"
-          style={styleOf(disk.box, origin)}
-        >
-          {disk.text}
-        </DiagramItem>
+      <PodMark
+        item={item}
+        label={accessibleName}
+        look={look}
+        size="small"
+        isDark={isDark}
+        isContainer={shape.isContainer}
+        className={className}
+        style={style}
+      >
+        {card === null ? (
+          uids.length > 1 && <strong>{uids.length}</strong>
+        ) : (
+          <PodCardContent {...card}>
+            {vitals === null || uid === undefined ? null : (
+              <Suspense fallback={null}>
+                <VitalsView uid={uid} width={box.width} />
+              </Suspense>
+            )}
+          </PodCardContent>
+        )}
+      </PodMark>
+      {shape.isEndpoint && card !== null ? (
+        <i
+          className="grid-socket"
+          data-look={look}
+          style={{ left: units(socket.x - origin.x), top: units(socket.y - origin.y) }}
+        />
+      ) : null}
+      {footnote === null ? null : (
+        <span className="grid-footnote" data-dark={isDark} style={styleOf(footnote.box, origin)}>
+          <FootnoteContent footnote={footnote} pod={id} />
+        </span>
       )}
     </>
   )
 }
 
-/** Where each Pod without a node stands, by uid. A Pod that gets a node slides from there along its line. */
-const waitingAt = new Map<string, number>()
-const SLIDE: KeyframeAnimationOptions = { duration: 450, easing: 'cubic-bezier(0.4, 0, 0.2, 1)' }
+/** The icon and the padding of a label's chip. */
+const LABEL_CHROME = 28
 
-function useSlide(uid: string, node: string | null, x: number) {
-  const place = useRef<HTMLDivElement>(null)
-  useLayoutEffect(() => {
-    const from = waitingAt.get(uid)
-    if (node === null) {
-      waitingAt.set(uid, x)
-      // Its mark in a node's cell comes with the same drawing.
-      return () => queueMicrotask(() => waitingAt.delete(uid))
-    }
-    if (from === undefined || window.matchMedia('(prefers-reduced-motion: reduce)').matches) return
-    place.current?.animate({ translate: [`calc(${from - x} * var(--unit))`, '0'] }, SLIDE)
-  }, [uid, node, x])
-  return place
+export const LabelChip = ({ text }: { readonly text: string }) => (
+  <code className="grid-label-chip">
+    <KindIcon kind="Label" />
+    {text}
+  </code>
+)
+
+interface FootnoteProps {
+  readonly footnote: NonNullable<PodShape['footnote']>
+  /** `namespace/name`. */
+  readonly pod: string
 }
 
-function Pod({ mark, node, origin, drawing }: MarkProps & { readonly drawing: Drawing }) {
+function FootnoteContent({ footnote, pod }: FootnoteProps) {
+  const { width } = footnote.box
+  switch (footnote.kind) {
+    case 'requests':
+      return <StandingClients at={{ pod }} size="medium" className="grid-requests" />
+    case 'connections':
+      return <ConnectionCount pod={pod} width={width} />
+    case 'label':
+      return <LabelChip text={shortened(footnote.text, width - LABEL_CHROME, TEXT_SIZE, monoWidth)} />
+    case 'text':
+      return <b>{firstFitting([footnote.text], width + 24, TEXT_SIZE)}</b>
+  }
+}
+
+/** The number of connections that the Pod has received during the lesson's current step. */
+function ConnectionCount({ pod, width }: { readonly pod: string; readonly width: number }) {
   const texts = useApplicationTexts()
-  const { box, shape, look, title, subtitle, name, isPlugged, isRecent, isHeld, socket, note, hasVitals } =
-    mark
-  const [uid = ''] = mark.uids
-  const id = useView(({ stage }) => `${stage.pods[uid]?.namespace}/${stage.pods[uid]?.name}`)
-  const place = useSlide(uid, node, box.x)
+  const count = useView(
+    ({ views, lesson }) =>
+      views.serviceRequests?.latest.filter(({ at, to }) => to?.pod === pod && at >= (lesson?.beganAt ?? 0))
+        .length ?? 0,
+  )
   return (
-    <div ref={place} className="grid-pod" style={styleOf(box, origin)}>
-      <PodMark
-        {...drawing}
-        className={classNames(drawing.className, isRecent && 'is-recent', isHeld && 'is-held')}
-        item={{
-          subject: { kind: 'pod', uid },
-          object: `pods/${id}`,
-          name,
-          describedBy: hasVitals ? `vitals-${uid}` : undefined,
-          title: mark.uids.length === 1 ? id : name,
-        }}
-      >
-        {title === '' ? null : <strong>{title}</strong>}
-        {subtitle === '' ? null : (
-          <small>
-            {look === 'running' && mark.isNewer ? <VersionLabel>{subtitle}</VersionLabel> : subtitle}
-          </small>
-        )}
-        {hasVitals ? (
-          <Suspense fallback={null}>
-            <Vitals uid={uid} width={box.width} />
-          </Suspense>
-        ) : null}
-      </PodMark>
-      {mark.hasClients ? (
-        <StandingClients
-          at={{ pod: id }}
-          size="medium"
-          className="grid-clients"
-          style={{ left: units(socket.x - box.x + 10) }}
-        />
-      ) : null}
-      {isRecent && shape === 'card' && (look === 'running' || look === 'done') ? (
-        <small className="grid-new" aria-hidden="true">
-          {texts.marks.recent}
-        </small>
-      ) : null}
-      {isPlugged && shape === 'card' ? (
-        <i className="grid-socket" data-look={look} style={{ left: units(socket.x - box.x) }} />
-      ) : null}
-      {note === '' ? null : (
-        <small className="grid-pod-note" style={{ left: units(socket.x - box.x) }}>
-          {note}
-        </small>
-      )}
-    </div>
+    <b className="grid-connections">
+      {firstFitting([texts.connections(count), `× ${count}`], width - 10, TEXT_SIZE)}
+    </b>
   )
 }
 
-function Coming({ mark: { box, at }, node, origin, drawing }: MarkProps & { readonly drawing: Drawing }) {
+function ForecastPod({ shape: { box, at }, node, origin }: GridPodProps) {
   const { marks } = useApplicationTexts()
   const time = useView(({ clock }) => clockAt(at ?? 0, clock.now))
-  const name = marks.comingName(node ?? '', time)
   return (
-    <PodMark {...drawing} label={name} style={styleOf(box, origin)}>
-      <small>{firstFitting([marks.coming(time), time], box.width - 4, box.height > 50 ? 14 : 12)}</small>
+    <PodMark
+      look="coming"
+      size="small"
+      className="grid-pod"
+      label={marks.comingName(node ?? '', time)}
+      style={styleOf(box, origin)}
+    >
+      {firstFitting([marks.coming(time), time], box.width - 4, TEXT_SIZE)}
     </PodMark>
   )
 }

@@ -2,16 +2,19 @@
 
 import './rows.css'
 import { memo, useEffect, useRef } from 'react'
+import { groupBy } from '../../session/shared/group-by.ts'
+import { classNames } from '../design/class-names.ts'
 import { Button } from '../design/controls/button.tsx'
 import { DiagramItem } from '../diagram/diagram-item.tsx'
-import { ServiceMark } from '../marks/marks.tsx'
+import { RecordMark, ServiceMark } from '../marks/marks.tsx'
 import { arrowHead } from '../marks/paths.ts'
+import { ServiceCardContent } from '../marks/service-card.tsx'
 import { ServiceWires } from '../marks/wires.tsx'
 import { GateCard } from './gate-card.tsx'
-import { GridPod } from './grid-pod.tsx'
-import type { Arc, Column, Details, Head, Label, Point, Row } from './layout/grid.ts'
-import { styleOf, units } from './places.ts'
-import { useApplicationTexts } from './texts.ts'
+import { GridPod, LabelChip } from './grid-pod.tsx'
+import type { Arc, BudgetCard, Column, Details, Point, Row, ServiceCard } from './layout/grid.ts'
+import { BandTitle, titleIfShortened, WorkloadTitle } from './owner-titles.tsx'
+import { styleOf } from './places.ts'
 
 interface RowProps {
   readonly row: Row
@@ -20,13 +23,14 @@ interface RowProps {
   onFold(namespace: string, isOpen: boolean): void
 }
 
-function Drawn({ row, columns, width, onFold }: RowProps) {
-  const { y, height, label, fold, note, heads, gates, wires, cells, arcs, details } = row
+function RowContent({ row, columns, width, onFold }: RowProps) {
+  const { y, height, title, ownerCard, bands, pods, budget, service, fold, gates, wires, arcs, details } = row
   const origin = { x: 0, y }
   const drawing = { viewBox: `0 ${y} ${width} ${height}`, style: styleOf({ x: 0, y: 0, width, height }) }
+  const cells = groupBy(pods, ({ column }) => column)
   return (
     <tr
-      aria-label={row.name}
+      aria-label={row.accessibleName}
       className="grid-row"
       data-dim={row.isDim}
       style={styleOf({ ...origin, width, height })}
@@ -36,41 +40,47 @@ function Drawn({ row, columns, width, onFold }: RowProps) {
         aria-colindex={1}
         style={styleOf({ ...origin, width: columns[0]?.x ?? 0, height }, origin)}
       >
-        {heads.map(({ key, set }) =>
-          set === null ? null : <i key={key} className="grid-band" style={styleOf(set.band, origin)} />,
-        )}
-        {fold === null ? null : (
+        {ownerCard === null ? null : (
           <i
-            className="grid-fold-band"
-            style={styleOf({ ...fold.box, width: (columns.at(-1)?.x ?? 0) - fold.box.x }, origin)}
+            className={classNames('grid-owner-card', title?.isSubject && 'is-subject')}
+            style={styleOf(ownerCard, origin)}
           />
         )}
+        {bands.map(({ id, box, isSubject }) => (
+          <i
+            key={id}
+            className={classNames('grid-band', isSubject && 'is-subject')}
+            style={styleOf(box, origin)}
+          />
+        ))}
         {wires.every(({ look }) => look === 'unlisted') ? null : (
           <ServiceWires className="grid-wires" wires={wires} {...drawing} />
         )}
         {fold === null ? null : (
-          <Button
-            variant="plain"
-            className="grid-fold"
-            style={styleOf(fold.box, origin)}
-            aria-expanded={fold.isOpen}
-            onClick={() => onFold(fold.namespace, !fold.isOpen)}
-          >
-            {fold.text}
-          </Button>
+          <>
+            <i
+              className="grid-fold-band"
+              style={styleOf({ ...fold.box, width: width - fold.box.x }, origin)}
+            />
+            <Button
+              variant="plain"
+              className="grid-fold"
+              style={styleOf(fold.box, origin)}
+              aria-label={fold.text}
+              aria-expanded={fold.isOpen}
+              onClick={() => onFold(fold.namespace, !fold.isOpen)}
+            >
+              {fold.text} <small>{fold.summary}</small>
+            </Button>
+          </>
         )}
         {gates.map((gate) => (
-          <GateCard key={gate.box.y} gate={gate} origin={origin} />
+          <GateCard key={gate.name} gate={gate} origin={origin} />
         ))}
-        {label === null ? null : <RowLabel label={label} origin={origin} />}
-        {heads.map((head) => (
-          <BandHead key={head.key} head={head} origin={origin} />
-        ))}
-        {note === null ? null : (
-          <span className="grid-note" data-tone={note.tone} style={styleOf(note.box, origin)}>
-            {note.text}
-          </span>
-        )}
+        {title === null ? null : <WorkloadTitle title={title} hasCard={ownerCard !== null} origin={origin} />}
+        {bands.map((band) => band.title && <BandTitle key={band.id} title={band.title} origin={origin} />)}
+        {budget === null ? null : <Budget budget={budget} origin={origin} />}
+        {service === null ? null : <Service card={service} origin={origin} />}
         {arcs.length === 0 ? null : (
           <svg className="grid-arcs" aria-hidden="true" {...drawing}>
             {arcs.map(drawArc)}
@@ -78,16 +88,19 @@ function Drawn({ row, columns, width, onFold }: RowProps) {
         )}
         {details === null ? null : <RowDetails details={details} origin={origin} />}
       </th>
-      {cells.map(({ column: index, marks }) => {
-        const { node = null, x = 0, width: own = 0 } = columns[index] ?? {}
-        return (
-          <td key={node} aria-colindex={index + 2} style={styleOf({ x, y, width: own, height }, origin)}>
-            {marks.map((mark) => (
-              <GridPod key={mark.id} mark={mark} node={node} origin={{ x, y }} />
+      {columns.map(({ id, node, x, width: columnWidth }, index) =>
+        cells.has(index) ? (
+          <td
+            key={id}
+            aria-colindex={index + 2}
+            style={styleOf({ x, y, width: columnWidth, height }, origin)}
+          >
+            {cells.get(index)?.map((shape) => (
+              <GridPod key={shape.id} shape={shape} node={node} origin={{ x, y }} />
             ))}
           </td>
-        )
-      })}
+        ) : null,
+      )}
     </tr>
   )
 }
@@ -102,78 +115,50 @@ function textOf(value: object): string {
 }
 
 export const GridRow = memo(
-  Drawn,
+  RowContent,
   (a, b) => a.width === b.width && textOf(a.row) === textOf(b.row) && textOf(a.columns) === textOf(b.columns),
 )
 
-function RowLabel({ label, origin }: { readonly label: Label; readonly origin: Point }) {
-  const { box, key, name, look, text, fontSize, above, below } = label
-  const item = {
-    subject: { kind: 'object', key } as const,
-    name,
-    ...(text.includes('…') && { title: key.slice(key.lastIndexOf('/') + 1) }),
-    hasPin: !key.startsWith('pods/'),
-  }
-  const words = (
-    <>
-      {above === '' ? null : <small>{above}</small>}
-      <strong style={{ fontSize: units(fontSize) }}>{text}</strong>
-      {below === '' ? null : <small>{below}</small>}
-    </>
-  )
-  return look === 'workload' || look === 'deleted' ? (
-    <DiagramItem {...item} className={`grid-label grid-workload is-${look}`} style={styleOf(box, origin)}>
-      {words}
-    </DiagramItem>
-  ) : (
+function Service({ card, origin }: { readonly card: ServiceCard; readonly origin: Point }) {
+  const { box, key, accessibleName, look, size, name, status, details, isSubject } = card
+  return (
     <ServiceMark
-      item={item}
+      item={{ subject: { kind: 'object', key }, name: accessibleName, ...titleIfShortened(key, name) }}
       look={look}
-      size={box.height > 40 ? 'medium' : 'small'}
-      className="grid-label"
+      size="small"
+      className={classNames(
+        'service-card grid-service',
+        size === 'XS' && 'is-one-line',
+        isSubject && 'is-subject',
+      )}
       style={styleOf(box, origin)}
     >
-      {words}
+      <ServiceCardContent name={name} status={status} size={size} showsKind={size !== 'XS'}>
+        {details === null ? undefined : (
+          <span className="grid-service-details">
+            <small>ClusterIP</small> <code>{details.address}</code> <small>selector</small>{' '}
+            <LabelChip text={details.selector} />
+          </span>
+        )}
+      </ServiceCardContent>
     </ServiceMark>
   )
 }
 
-function BandHead({
-  head: { box, centreY, key, name, above, below, set },
-  origin,
-}: {
-  readonly head: Head
-  readonly origin: Point
-}) {
-  const { sets } = useApplicationTexts()
+function Budget({ budget, origin }: { readonly budget: BudgetCard; readonly origin: Point }) {
+  const { box, key, accessibleName, name, status, isSubject } = budget
   return (
-    <DiagramItem
-      subject={{ kind: 'object', key }}
+    <RecordMark
+      item={{ subject: { kind: 'object', key }, name: accessibleName, title: accessibleName }}
+      kind="PDB"
       name={name}
-      className={set === null ? 'grid-words' : 'grid-words is-set'}
-      hasPin={false}
-      style={{ ...styleOf(box, origin), gridTemplateRows: `${units(centreY - box.y)} 1fr` }}
+      className={classNames('grid-budget', isSubject && 'is-subject')}
+      style={styleOf(box, origin)}
     >
-      <span>
-        {above.map((text) => (
-          <span key={text}>{text}</span>
-        ))}
+      <span className="grid-status" data-tone={status.tone}>
+        {status.text}
       </span>
-      <span>
-        {set === null ? null : (
-          <span className="grid-wanted" data-tone={set.before === null ? 'plain' : 'now'}>
-            <small>{sets.wants}</small>
-            {set.before === null ? null : <s>{set.before}</s>}
-            <em>{set.wanted}</em>
-          </span>
-        )}
-        {below.map(({ text, tone }) => (
-          <span key={text} data-tone={tone}>
-            {text}
-          </span>
-        ))}
-      </span>
-    </DiagramItem>
+    </RecordMark>
   )
 }
 

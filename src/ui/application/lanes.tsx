@@ -8,32 +8,27 @@ import { styleOf, units } from './places.ts'
 /** Lanes of one caller share a track. What works is drawn last, so that the shared part has its colour. */
 const layerOf = ({ isDim, isNamed, fails }: Lane): number => (isDim ? 0 : isNamed ? 1 : fails ? 2 : 3)
 
-export function Lanes({ grid: { lanes, width, bodyHeight, size } }: { readonly grid: Grid }) {
-  const arrow = size === 'large' ? 11 : 7
+export function Lanes({ grid: { lanes, width, height, preset } }: { readonly grid: Grid }) {
+  const arrow = preset.size === 'XS' ? 7 : 9
   return (
     <>
       <svg
         className="grid-lanes"
-        viewBox={`0 0 ${width} ${bodyHeight}`}
-        style={styleOf({ x: 0, y: 0, width, height: bodyHeight })}
+        viewBox={`0 0 ${width} ${height}`}
+        style={styleOf({ x: 0, y: 0, width, height })}
         aria-hidden="true"
       >
         {lanes
           .toSorted((a, b) => layerOf(a) - layerOf(b))
-          .map(({ from, to, pods, points, isNamed, fails, isDim, isDropped }) => {
+          .map(({ id, from, points, isNamed, fails, isDim, isDropped }) => {
             const [first, before, last] = [points[0], points.at(-2), points.at(-1)]
             if (first === undefined || before === undefined || last === undefined) return null
             return (
-              <g
-                key={`${from} ${to} ${pods}`}
-                data-named={isNamed}
-                data-tone={fails ? 'bad' : 'plain'}
-                data-dim={isDim}
-              >
+              <g key={id} data-named={isNamed} data-tone={fails ? 'bad' : 'plain'} data-dim={isDim}>
                 <path className="grid-lane" d={pathThrough(points, arrow + 2)} />
                 {from === CLIENTS ? null : <circle cx={first.x} cy={first.y} r={arrow / 2.4} />}
                 {isDropped ? (
-                  <g transform={`translate(${last.x} ${last.y}) scale(${arrow / 11})`}>
+                  <g transform={`translate(${last.x} ${last.y}) scale(0.9)`}>
                     <circle r="11" />
                     <path className="grid-cross" d="M-4.500-4.500 4.500 4.500M4.500-4.500-4.500 4.500" />
                   </g>
@@ -44,10 +39,10 @@ export function Lanes({ grid: { lanes, width, bodyHeight, size } }: { readonly g
             )
           })}
       </svg>
-      {lanes.map(({ from, to, label, fails }) =>
+      {lanes.map(({ id, label, fails }) =>
         label === null ? null : (
           <b
-            key={`${from} ${to}`}
+            key={id}
             className="grid-lane-word"
             data-tone={fails ? 'bad' : 'plain'}
             style={{ left: units(label.at.x), top: units(label.at.y) }}

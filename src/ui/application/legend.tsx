@@ -35,10 +35,10 @@ function SignMark({ sign }: { readonly sign: Sign }) {
 
 export function Legend({ grid: { rows, lanes } }: { readonly grid: Grid }) {
   const texts = useApplicationTexts().legend
-  const marks = rows.flatMap(({ cells }) => cells.flatMap((cell) => cell.marks))
+  const pods = rows.flatMap((row) => row.pods)
   const present = new Set<string | undefined>([
-    ...rows.map(({ label }) => label?.look).filter((look) => look !== 'starting'),
-    ...marks.map(({ shape, look }) => (shape === 'count' ? shape : look)),
+    ...rows.map(({ service }) => service?.look).filter((look) => look !== 'starting'),
+    ...pods.map(({ form, look }) => (form === 'count' ? form : look)),
     ...lanes.map(({ isNamed }) => (isNamed ? 'named' : 'calls')),
   ])
   return (

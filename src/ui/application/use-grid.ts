@@ -1,23 +1,28 @@
 // Gathers the scene from the stores, and lays it out.
 
-import { useDeferredValue, useMemo, useState } from 'react'
+import { useDeferredValue, useEffect, useMemo, useState } from 'react'
+import { useShallow } from 'zustand/react/shallow'
 import type { ApplicationView } from '../../session/protocol/views.ts'
 import type { Size } from '../design/use-size.ts'
+import { useHasSwitches } from '../diagram/power-switch.tsx'
 import { useTexts } from '../i18n/use-texts.ts'
 import { useDiagnosis } from '../store/diagnosis.ts'
 import { useMode } from '../store/mode.ts'
 import { useSelection } from '../store/selection.ts'
+import { currentSubject } from '../store/step-subject.ts'
 import type { View } from '../store/view.ts'
 import { followed, useView } from '../store/view.ts'
 import type { Grid } from './layout/grid.ts'
 import { layOut } from './layout/index.ts'
+import { PRESETS } from './layout/presets.ts'
 import type { Direction, Scene } from './layout/scene.ts'
+import { OVERLAYS } from './layout/scene.ts'
 import { useApplicationTexts } from './texts.ts'
 
 const NOTHING: ApplicationView = { zones: {}, workloads: [], services: [], entrances: [], calls: [] }
 
 /** What the lesson and its step name. A task after the lesson keeps that. */
-const lookOf = ({ lesson }: View): readonly string[] =>
+export const lookOf = ({ lesson }: View): readonly string[] =>
   lesson === null ? [] : [...(lesson.looks[0] ?? []), ...(lesson.looks[lesson.step - 1] ?? [])]
 
 /** One's own lesson gives no direction: it has the picture that its author had in the lab. */
@@ -26,7 +31,7 @@ function directionIn(view: View, isLab: boolean): Direction | null {
   if (lesson === null || isLab || view.scenario?.hasSteps === true) return null
   const parts = view.scenario?.parts ?? {}
   const isDockerAlone = Object.keys(parts).length > 0 && !lesson.look.includes('nodes')
-  return { hasReplicaSets: lookOf(view).includes('replicasets'), parts, isDockerAlone }
+  return { parts, isDockerAlone, subjects: currentSubject(view) }
 }
 
 /** The Services whose clients are in no Pod. A Pod's requests are calls. */
@@ -58,59 +63,82 @@ function useJson<T>(select: (view: View) => T): T {
   return useMemo(() => JSON.parse(text) as T, [text])
 }
 
-export function useGrid(size: Size | null, { filter, folds }: Pick<Scene, 'filter' | 'folds'>): Grid | null {
+/** After the diagram has shrunk, it waits this long without changes before it grows again. */
+const GROW_DELAY_MILLIS = 5_000
+
+function useScene(
+  size: Size | null,
+  { filter, folds }: Pick<Scene, 'filter' | 'folds'>,
+): Omit<Scene, 'minPresetIndex'> | null {
   const texts = useApplicationTexts()
   const stageTexts = useTexts().stage
-  const known = useView((view) => view.application)
-  const hosts = useView(({ stage }) => stage.hosts)
-  const nodes = useView(({ stage }) => stage.nodes)
-  const pods = useView(({ stage }) => stage.pods)
-  const processes = useView(({ stage }) => stage.processes)
+  const application = useView((view) => view.application)
+  const stage = useView(
+    useShallow(({ stage: { hosts, nodes, pods, processes } }) => ({ hosts, nodes, pods, processes })),
+  )
   const arrivals = useDiagnosis((diagnosis) => diagnosis.arrivals)
   const isLab = useMode(({ lab }) => lab)
   const isPresent = useMode(({ present }) => present)
-  const direction = useJson((view) => directionIn(view, isLab))
-  const requested = useJson(requestedIn)
-  const hasVitals = useView((view) => lookOf(view).some((name) => name === 'probes' || name === 'usage'))
-  const isExercise = useView(({ practice }) => practice !== null)
-  const opened = useOpened(known ?? NOTHING)
-  const scene = useMemo((): Scene | null => {
-    if (size === null || known === null) return null
-    const stage = { hosts, nodes, pods, processes }
-    const reader = { isPresent, opened, filter, folds, texts, stageTexts }
+  const hasSwitches = useHasSwitches()
+  const context = useJson((view) => ({
+    direction: directionIn(view, isLab),
+    requested: requestedIn(view),
+    overlays: OVERLAYS.filter((overlay) => lookOf(view).includes(overlay)),
+    reservation: isLab || view.lesson === null ? null : (view.scenario?.reserve ?? null),
+    isExercise: view.practice !== null,
+  }))
+  const opened = useOpened(application ?? NOTHING)
+  return useMemo(() => {
+    if (size === null || application === null) return null
     return {
-      application: known,
+      application,
       stage,
       arrivals,
-      requested,
-      direction,
-      hasVitals,
-      isExercise,
+      ...context,
       ...size,
-      ...reader,
+      isPresent,
+      hasSwitches,
+      opened,
+      filter,
+      folds,
+      texts,
+      stageTexts,
     }
   }, [
     size,
-    known,
-    hosts,
-    nodes,
-    pods,
-    processes,
+    application,
+    stage,
     arrivals,
-    requested,
-    direction,
-    hasVitals,
-    isExercise,
+    context,
     isPresent,
+    hasSwitches,
     opened,
     filter,
     folds,
     texts,
     stageTexts,
   ])
-  // While the clock runs, a large grid is drawn between the browser's frames. When it stands, the picture is exact at once.
-  const deferred = useDeferredValue(scene)
-  const isRunning = useView(({ clock, lesson }) => clock.playing && lesson?.phase !== 'moving')
-  const shown = isRunning ? (deferred ?? scene) : scene
-  return useMemo(() => shown && layOut(shown), [shown])
+}
+
+export function useGrid(size: Size | null, options: Pick<Scene, 'filter' | 'folds'>): Grid | null {
+  const latest = useScene(size, options)
+  // While the clock runs, a large grid is drawn between the browser's frames. When it stops, the diagram is exact at once.
+  const deferred = useDeferredValue(latest)
+  const isPlaying = useView(({ clock }) => clock.playing)
+  const isStepMoving = useView(({ lesson }) => lesson?.phase === 'moving')
+  const scene = isPlaying && !isStepMoving ? (deferred ?? latest) : latest
+
+  // The smallest preset so far applies only while the clock runs in the same space. A paused diagram depends on its moment alone.
+  const [smallest, setSmallest] = useState({ index: 0, size })
+  const minPresetIndex = isPlaying && smallest.size === size ? smallest.index : 0
+  const grid = useMemo(() => scene && layOut({ ...scene, minPresetIndex }), [scene, minPresetIndex])
+  const index = grid === null ? 0 : PRESETS.indexOf(grid.preset)
+  const shapeCount = grid?.rows.reduce((count, { pods }) => count + 1 + pods.length, 0)
+  useEffect(() => {
+    if (shapeCount === undefined) return
+    setSmallest({ index: isPlaying ? index : 0, size })
+    const timer = setTimeout(() => setSmallest({ index: 0, size }), GROW_DELAY_MILLIS)
+    return () => clearTimeout(timer)
+  }, [index, size, isPlaying, shapeCount])
+  return grid
 }

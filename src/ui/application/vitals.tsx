@@ -6,13 +6,13 @@ import type { Gauge } from '../cluster-state/gauges.ts'
 import { gaugesOf } from '../cluster-state/gauges.ts'
 import { useLateTexts } from '../i18n/use-texts.ts'
 import { useView } from '../store/view.ts'
-import { MAX_VITALS } from './layout/cells.ts'
+import { VITALS } from './layout/pod-shapes.ts'
 import { probeState } from './probe-state.ts'
 
 /** More boxes couldn't be told apart. */
 const MAX_BOXES = 12
 /** In a narrower Pod, a line has only its name and its bar. */
-const WITH_WORDS = 150
+const WITH_WORDS = 136
 
 interface LineProps {
   readonly hasWords: boolean
@@ -37,7 +37,7 @@ export function Vitals({ uid, width }: { readonly uid: string; readonly width: n
   ])
   return (
     <span id={`vitals-${uid}`} className="grid-vitals">
-      {lines.slice(0, MAX_VITALS)}
+      {lines.slice(0, VITALS.maxBars)}
     </span>
   )
 }

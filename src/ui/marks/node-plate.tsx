@@ -19,10 +19,12 @@ interface NodeTitleProps {
   /** Such as "Ready". It moves to a second line if it doesn't fit. Without it, a healthy node shows only its green dot. */
   readonly status?: string | undefined
   readonly isHealthy: boolean
+  /** True puts the status on a second line even if it would fit on the first. */
+  readonly isStacked?: boolean
 }
 
-export const NodeTitle = ({ name, status, isHealthy }: NodeTitleProps) => (
-  <span className="node-title">
+export const NodeTitle = ({ name, status, isHealthy, isStacked }: NodeTitleProps) => (
+  <span className={classNames('node-title', isStacked && 'is-stacked')}>
     <span className="node-title-name">
       <KindIcon kind="Node" />
       <strong>{name}</strong>

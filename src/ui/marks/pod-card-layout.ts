@@ -78,7 +78,10 @@ export function layOutPodName(
     .map((text) => wrapAtHyphens(text, width))
     .find((lines) => lines.length < maxNameLines && lines.every((line) => monospaceWidth(line) <= width))
   const shortened = wrapped === undefined ? fitLine(`${ELLIPSIS}-`, suffix) : fitLine('', suffix, wrapped)
-  if (prefix !== '' && shortened.suffixSize >= 1) return shortened
+  const fitting = [shortened, ...(hasOwner ? [fitLine(ELLIPSIS, suffix)] : [])].find(
+    (layout) => layout.suffixSize >= 1,
+  )
+  if (prefix !== '' && fitting !== undefined) return fitting
 
   const maxLetters = Math.max(2, Math.floor(width / MONOSPACE_ADVANCE))
   return { upperLines: [], prefix: '', suffix: name.slice(0, maxLetters - 1) + ELLIPSIS, suffixSize: 1 }

@@ -2,6 +2,7 @@
 // The view puts it into a `PodMark` with `podCardClass(size)`, and gives that mark the full name as its title and accessible name.
 
 import './cards.css'
+import type { ReactNode } from 'react'
 import { classNames } from '../design/class-names.ts'
 import { textWidth } from '../design/text-width.ts'
 import { useTexts } from '../i18n/use-texts.ts'
@@ -15,6 +16,9 @@ export const podCardClass = (size: PodCardSize): string => `pod-card is-size-${s
 const GAP = 0.4
 const ICON_WIDTH = 1.2 + GAP
 const TAG_PADDING = 0.6
+/** A narrower card of size XS gives up its padding, and centers the name. */
+const MIN_PADDED_WIDTH = 6
+const TIGHT_INSET = 0.5
 
 interface PodStatusProps {
   /** As kubectl prints it, such as `1/1`. */
@@ -25,7 +29,7 @@ interface PodStatusProps {
   readonly note?: string | undefined
 }
 
-interface PodCardProps extends PodStatusProps {
+export interface PodCardProps extends PodStatusProps {
   readonly name: string
   readonly size: PodCardSize
   /** If the Pod's name starts with this, only its suffix is bold. */
@@ -42,11 +46,14 @@ interface PodCardProps extends PodStatusProps {
   readonly hasIcon?: boolean | undefined
 }
 
-export function PodCardContent(props: PodCardProps) {
+/** `children` are drawn between the name and the footer. */
+export function PodCardContent(props: PodCardProps & { readonly children?: ReactNode }) {
   const { name, size, ownerName, image, isNewVersion, caption, hasIcon = true } = props
   const { podKind } = useTexts().stage
   const metrics = POD_CARD_SIZES[size]
-  const width = (props.width ?? metrics.width) - metrics.inset
+  const cardWidth = props.width ?? metrics.width
+  const isTight = size === 'XS' && cardWidth < MIN_PADDED_WIDTH
+  const width = cardWidth - (isTight ? TIGHT_INSET : metrics.inset)
   const hasOwner = ownerName !== undefined && name.startsWith(`${ownerName}-`)
   const nameWidth = size === 'XS' && hasIcon ? width - ICON_WIDTH : width
   const { upperLines, prefix, suffix, suffixSize } = layOutPodName(name, hasOwner, nameWidth, metrics)
@@ -59,10 +66,13 @@ export function PodCardContent(props: PodCardProps) {
   )
   if (size === 'XS')
     return (
-      <span className="pod-card-line">
-        {icon}
-        {lastLine}
-      </span>
+      <>
+        <span className={classNames('pod-card-line', isTight && 'is-tight')}>
+          {icon}
+          {lastLine}
+        </span>
+        {props.children}
+      </>
     )
 
   const hasCaptionLine =
@@ -107,6 +117,7 @@ export function PodCardContent(props: PodCardProps) {
           {hasTrailingIcon ? icon : null}
         </span>
       </span>
+      {props.children}
       <PodCardFooter {...props} restarts={size === 'S' ? undefined : props.restarts} width={width} />
     </>
   )

@@ -11,17 +11,19 @@ interface ServiceCardProps {
   readonly status: string
   /** `L` and `M` have a large title, `S` has two short lines, and `XS` has one. */
   readonly size: 'L' | 'M' | 'S' | 'XS'
+  /** False leaves it to the icon to tell the kind. */
+  readonly showsKind?: boolean
   /** Rows below the title, such as the ClusterIP and the selector. */
   readonly children?: ReactNode
 }
 
-export function ServiceCardContent({ name, status, size, children }: ServiceCardProps) {
+export function ServiceCardContent({ name, status, size, showsKind = true, children }: ServiceCardProps) {
   const { serviceKind } = useTexts().stage
   return (
     <>
       <span className={`service-card-title is-size-${size}`}>
         <KindTile kind="Service" />
-        <span className="service-card-kind">{serviceKind}</span>{' '}
+        <span className="service-card-kind">{showsKind ? serviceKind : null}</span>{' '}
         <strong className="service-card-name">{name}</strong>{' '}
         <span className="service-card-status">{status}</span>
       </span>

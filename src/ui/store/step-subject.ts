@@ -7,7 +7,7 @@ const NO_SUBJECT: readonly string[] = []
 const DEFAULT_SUBJECT: readonly string[] = ['pod/new']
 
 /** The title is a step's conclusion, so nothing is emphasized while the step moves or a question is open. */
-function currentSubject(view: View): readonly string[] {
+export function currentSubject(view: View): readonly string[] {
   const lesson = followed(view)
   if (lesson?.phase !== 'words') return NO_SUBJECT
   return view.scenario?.steps[lesson.step - 1]?.subject ?? DEFAULT_SUBJECT

@@ -38,7 +38,6 @@ test('network-policy: only calls that were made have a lane, and none that the p
   expect(callsIn(outgoing)).toEqual(['shop api seen', 'guest api seen Ingress', 'guest db seen'])
   expect(outgoing.workloads.find(({ name }) => name === 'shop')?.egress).toMatchObject({
     rules: ['app=api'],
-    isRecent: true,
   })
   expect(callsIn(await at('no-dns'))).toContain('shop kube-dns seen Egress')
   expect(callsIn(await at('both'))).not.toContain('shop kube-dns seen Egress')
@@ -46,9 +45,9 @@ test('network-policy: only calls that were made have a lane, and none that the p
 
 test('rolling-update: the old ReplicaSet wants one Pod less', async () => {
   const [web] = (await (await lessonOf('rolling-update'))('handover')).workloads
-  expect(web?.replicaSets).toMatchObject([
-    { version: '1.28', wanted: 2, wantedBefore: 3 },
-    { version: '1.29', wanted: 1 },
+  expect(web?.children).toMatchObject([
+    { version: '1.28', desired: 2, previousDesired: 3 },
+    { version: '1.29', desired: 1 },
   ])
 })
 

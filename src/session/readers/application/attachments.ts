@@ -130,7 +130,6 @@ function ruleText(namespace: string, peers: readonly Peer[] = [], ports: Rule['p
 export function isolationOf(
   cluster: Cluster,
   { namespace, labels, direction }: { namespace: string; labels: Labels; direction: 'Ingress' | 'Egress' },
-  isRecent: (key: string) => boolean,
 ): IsolationView | null {
   const own = cluster
     .inNamespace<NetworkPolicy>('NetworkPolicy', namespace)
@@ -143,5 +142,5 @@ export function isolationOf(
       ? ingress.map(({ from, ports }) => ruleText(namespace, from, ports))
       : egress.map(({ to, ports }) => ruleText(namespace, to, ports)),
   )
-  return { policies, rules, isRecent: policies.some(({ key }) => isRecent(key)) }
+  return { policies, rules }
 }

@@ -10,16 +10,13 @@ import { CUSTOM } from '../diagnosis/inventory.ts'
 import { nameOf } from './owners.ts'
 import type { Selection } from './services.ts'
 import type { Snapshot } from './snapshot.ts'
-import { isRecent } from './snapshot.ts'
-
-type Rule = Omit<Entrance, 'isRecent'>
 
 const addressOf = ({ status }: Pick<Service, 'status'> | Ingress): string | undefined => {
   const [first] = status?.loadBalancer?.ingress ?? []
   return first?.ip ?? first?.hostname
 }
 
-function ofService(service: Service): readonly Rule[] {
+function ofService(service: Service): readonly Entrance[] {
   const { type: kind, ports = [] } = service.spec
   if (kind !== 'LoadBalancer' && kind !== 'NodePort') return []
   const address = kind === 'NodePort' ? `:${ports[0]?.nodePort}` : addressOf(service)
@@ -34,7 +31,7 @@ const proxyAt = (address: string | undefined, selections: readonly Selection[]):
   selections.find(({ service }) => address !== undefined && addressOf(service) === address)?.members[0]?.owner
     .key ?? null
 
-function ofIngress(ingress: Ingress, selections: readonly Selection[]): readonly Rule[] {
+function ofIngress(ingress: Ingress, selections: readonly Selection[]): readonly Entrance[] {
   const { rules = [], defaultBackend } = ingress.spec
   const balancer = addressOf(ingress)
   const common = {
@@ -72,7 +69,7 @@ function ofRoute(
   route: KubeObject,
   gateways: readonly KubeObject[],
   selections: readonly Selection[],
-): readonly Rule[] {
+): readonly Entrance[] {
   const json = asJson(route)
   const parent = gateways.find(({ metadata }) => metadata.name === textAt(json, 'spec', 'parentRefs', 'name'))
   const common = {
@@ -99,5 +96,5 @@ export function entrancesIn(snapshot: Snapshot, selections: readonly Selection[]
     ...cluster.all<Ingress>('Ingress').flatMap((ingress) => ofIngress(ingress, selections)),
     ...custom('HTTPRoute').flatMap((route) => ofRoute(route, custom('Gateway'), selections)),
     ...selections.flatMap(({ service }) => ofService(service)),
-  ].map((rule) => ({ ...rule, isRecent: isRecent(snapshot, rule.key) }))
+  ]
 }

@@ -7,6 +7,7 @@ import type { SeenCall } from '../../projections/seen-calls.ts'
 import type { ApplicationView } from '../../protocol/application-view.ts'
 import type { Session } from '../../session.ts'
 import { Cluster, SECOND } from '../diagnosis/cluster.ts'
+import type { ClusterView } from '../diagnosis/cluster-view.ts'
 import { clusterAt } from '../diagnosis/cluster-view.ts'
 import { callsIn } from './calls.ts'
 import { entrancesIn } from './entrances.ts'
@@ -40,7 +41,7 @@ function describe(snapshot: Snapshot, seen: readonly SeenCall[]): ApplicationVie
 /** Outside a lesson, a change is recent for one to two of these. */
 const RECENT_MICROS = 10 * SECOND
 
-type Earlier = Snapshot['before'] & { readonly branch: Branch; readonly length: number }
+type Earlier = Pick<ClusterView, 'stage' | 'objects'> & { readonly branch: Branch; readonly length: number }
 
 function earlierAt(branch: Branch, at: number, known: Earlier | undefined): Earlier {
   const length = branch.lengthAt(at)

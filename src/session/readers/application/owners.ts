@@ -24,6 +24,10 @@ export const nameOf = (
   name,
 })
 
+/** Each label as `key=value`. */
+export const formatLabels = (labels: Readonly<Record<string, string>> = {}): readonly string[] =>
+  Object.entries(labels).map(([key, value]) => `${key}=${value}`)
+
 export function topOwner(cluster: Cluster, namespace: string, kind: string, name: string): Owner {
   const found = cluster.ownersOf(namespace, { kind, name }).at(-1) ?? { kind, name }
   const object = cluster.get(found.kind, namespace, found.name)

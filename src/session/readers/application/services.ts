@@ -6,7 +6,7 @@ import type { PodView } from '../../projections/stage-view.ts'
 import type { ApplicationService } from '../../protocol/application-view.ts'
 import { isStarting } from '../../shared/pod-status.ts'
 import { endpointsOf, matches } from '../diagnosis/causes/endpoints.ts'
-import { nameOf } from './owners.ts'
+import { formatLabels, nameOf } from './owners.ts'
 import type { Members, Snapshot } from './snapshot.ts'
 
 /** A Service with the workloads that it selects. */
@@ -65,5 +65,16 @@ export function describeService({ cluster }: Snapshot, { service, members }: Sel
   }
   const health = healthOf()
   const isRecovering = health === 'down' && pods.some((pod) => pod.node !== null && isOnItsWay(pod))
-  return { ...nameOf(service), id, namespace: service.metadata.namespace, health, isRecovering, endpoints }
+  const { clusterIP = '', ports = [], selector } = service.spec
+  return {
+    ...nameOf(service),
+    id,
+    namespace: service.metadata.namespace,
+    health,
+    isRecovering,
+    endpoints,
+    clusterIP,
+    ports: ports.map(({ port, targetPort = port }) => ({ port, targetPort: String(targetPort) })),
+    selector: formatLabels(selector),
+  }
 }

@@ -10,7 +10,7 @@ import type { Owner, Template } from './owners.ts'
 export interface Snapshot {
   readonly cluster: Cluster
   /** What differs from this is recent. */
-  readonly before: Pick<ClusterView, 'stage' | 'objects'>
+  readonly before: Pick<ClusterView, 'stage'>
   /** The objects that the cluster was installed with, or that a lesson has prepared. */
   readonly installed: ClusterView['objects']
 }
@@ -28,8 +28,6 @@ export interface Members {
 
 const exists = (objects: ClusterView['objects'], key: string): boolean =>
   objects.get(registryKeyOf(key))?.op === 'put'
-
-export const isRecent = ({ before }: Snapshot, key: string): boolean => !exists(before.objects, key)
 
 /** False for the cluster's own workloads and Services. What the reader puts into kube-system is drawn. */
 export const isReaders = ({ installed }: Snapshot, key: string): boolean =>

@@ -1,19 +1,20 @@
 // Sorts the Pods into their workloads, and describes each workload.
 
-import type { KubeObject, Pod, ReplicaSet } from '../../../cluster/api/objects.ts'
+import type { KubeObject, Pod } from '../../../cluster/api/objects.ts'
+import { podStatusCells } from '../../../cluster/api/pod-cells.ts'
 import type { PodView, WorkloadView } from '../../projections/stage-view.ts'
 import type {
   ApplicationPod,
   ApplicationWorkload,
   BudgetView,
-  ReplicaSetView,
+  ChildOwner,
 } from '../../protocol/application-view.ts'
 import { conditionOf, WORKLOAD_KINDS } from '../diagnosis/cluster.ts'
 import { autoscalerOf, budgetOf, claimNamesOf, claimsOf, isolationOf, settingsOf } from './attachments.ts'
 import type { Owner } from './owners.ts'
-import { lastPodObject, nameOf, ownerOfPod, templateOf, topOwner } from './owners.ts'
+import { formatLabels, lastPodObject, nameOf, ownerOfPod, templateOf, topOwner } from './owners.ts'
 import type { Members, Snapshot } from './snapshot.ts'
-import { isReaders, isRecent } from './snapshot.ts'
+import { isReaders } from './snapshot.ts'
 
 /** A static Pod of the system has a new record whenever its node restarts. */
 const isStaticSystemPod = ({ namespace, owner }: PodView): boolean =>
@@ -62,7 +63,7 @@ function podOf(snapshot: Snapshot, pod: PodView, budget: BudgetView | null): App
   const isCordoned = stage.nodes.get(node ?? '')?.unschedulable === true
   const common = {
     uid,
-    ...(owner?.startsWith('ReplicaSet/') && { replicaSet: owner.slice('ReplicaSet/'.length) }),
+    ...(owner !== null && { owner: owner.slice(owner.indexOf('/') + 1) }),
     ...(claim !== undefined && { claim }),
   }
   if (!stage.pods.has(uid)) {
@@ -74,8 +75,10 @@ function podOf(snapshot: Snapshot, pod: PodView, budget: BudgetView | null): App
     node === null && object !== undefined && conditionOf(object, 'PodScheduled')?.status === 'False'
   const isHeld =
     isCordoned && budget?.allowed === 0 && pod.ready && !pod.deleting && !owner?.startsWith('DaemonSet/')
+  const cells = pod.recorded && object !== undefined ? podStatusCells(object, 0) : undefined
   return {
     ...common,
+    ...(cells && { ready: cells.ready, restarts: Number.parseInt(cells.restarts, 10) }),
     ...(snapshot.before.stage.pods.get(uid)?.node !== node && { isRecent: true }),
     ...(isUnschedulable && { isUnschedulable }),
     ...(isHeld && { isHeld }),
@@ -89,25 +92,34 @@ export function versionOf(image: string, all: readonly string[]): string {
   return otherImages.some((other) => tag === 'latest' || other.endsWith(`:${tag}`)) ? image : tag
 }
 
-function setsOf({ cluster }: Snapshot, { object }: Owner): readonly (readonly [ReplicaSet, WorkloadView])[] {
-  if (object?.kind !== 'Deployment') return []
+const CHILD_KINDS: Readonly<Record<string, string>> = { Deployment: 'ReplicaSet', CronJob: 'Job' }
+
+/** A Deployment's ReplicaSets or a CronJob's Jobs, oldest first. */
+function childViewsOf({ cluster }: Snapshot, { object }: Owner): readonly WorkloadView[] {
+  const childKind = CHILD_KINDS[object?.kind ?? '']
+  if (object === undefined || childKind === undefined) return []
   return cluster
-    .ownedBy<ReplicaSet>(object, 'ReplicaSet')
-    .flatMap((set) => {
-      const view = cluster.view.stage.workloads.get(nameOf(set).key)
-      return view === undefined ? [] : [[set, view] as const]
-    })
-    .sort(([, a], [, b]) => a.since - b.since)
+    .ownedBy(object, childKind)
+    .flatMap((child) => cluster.view.stage.workloads.get(nameOf(child).key) ?? [])
+    .sort((a, b) => a.since - b.since)
 }
 
-function replicaSetsOf(snapshot: Snapshot, owner: Owner): readonly ReplicaSetView[] {
-  const sets = setsOf(snapshot, owner)
-  const images = sets.map(([, { image }]) => image ?? '')
-  return sets.map(([set, { key, image, progress }]) => {
-    const wanted = progress?.wanted ?? 0
-    const wantedBefore = snapshot.before.stage.workloads.get(key)?.progress?.wanted ?? wanted
-    const version = versionOf(image ?? '', images)
-    return { ...nameOf(set), version, wanted, ...(wantedBefore !== wanted && { wantedBefore }) }
+function childrenOf(snapshot: Snapshot, owner: Owner): readonly ChildOwner[] {
+  const children = childViewsOf(snapshot, owner)
+  const images = children.map(({ image }) => image ?? '')
+  return children.map(({ key, kind, name, image, progress }) => {
+    const { ready = 0, wanted: desired = 0 } = progress ?? {}
+    const previousDesired = snapshot.before.stage.workloads.get(key)?.progress?.wanted ?? desired
+    const version = kind === 'Job' ? '' : versionOf(image ?? '', images)
+    return {
+      key,
+      kind,
+      name,
+      version,
+      ready,
+      desired,
+      ...(previousDesired !== desired && { previousDesired }),
+    }
   })
 }
 
@@ -133,7 +145,7 @@ function refusalOf(
 ): string | null {
   const present = recorded.filter(({ metadata }) => metadata.deletionTimestamp === undefined).length
   if (own?.progress == null || present >= own.progress.wanted) return null
-  const message = own.refusal ?? setsOf(snapshot, owner).at(-1)?.[1].refusal
+  const message = own.refusal ?? childViewsOf(snapshot, owner).at(-1)?.refusal
   return message === undefined ? null : (REASON.exec(message)?.[1] ?? message)
 }
 
@@ -153,7 +165,7 @@ export function describeWorkload(
   const labels = template?.metadata?.labels ?? {}
   const budget = budgetOf(cluster, namespace, labels)
   const isolation = (direction: 'Ingress' | 'Egress') =>
-    isolationOf(cluster, { namespace, labels, direction }, (policy) => isRecent(snapshot, policy))
+    isolationOf(cluster, { namespace, labels, direction })
   const quotas = cluster
     .inNamespace('ResourceQuota', namespace)
     .flatMap((quota) => cluster.view.stage.workloads.get(nameOf(quota).key)?.maxPods ?? [])
@@ -169,7 +181,10 @@ export function describeWorkload(
       ? updatedOf(owner)
       : null,
     pods: pods.map((pod) => podOf(snapshot, pod, budget)),
-    replicaSets: replicaSetsOf(snapshot, owner),
+    children: childrenOf(snapshot, owner),
+    image: own?.image ?? null,
+    labels: formatLabels(labels),
+    schedule: kind === 'CronJob' ? (own?.note ?? null) : null,
     services,
     claims: claimsOf(cluster, namespace, [...(template === undefined ? [] : [template]), ...recorded]),
     settings: template === undefined ? [] : settingsOf(namespace, template),

@@ -1,114 +1,117 @@
-// The columns: one for each node, zone by zone, and a last one for the Pods that have no node.
+// The columns: one for the unscheduled Pods, then one for each node, zone by zone. Control plane nodes come last.
 
 import { groupBy } from '../../../session/shared/group-by.ts'
-import type { Column, Grid } from './grid.ts'
-import { sum } from './grid.ts'
+import type { Column, Figure } from './grid.ts'
 import type { Line } from './lines.ts'
-import { itemsOf } from './lines.ts'
-import { boldWidth, shortened } from './names.ts'
+import { isPod, itemsOf } from './lines.ts'
+import { shortened } from './names.ts'
+import type { Metrics } from './presets.ts'
+import { TEXT_SIZE } from './presets.ts'
 import type { Scene } from './scene.ts'
 
-/** A Pod waits for the scheduler only for a moment. Its column is kept free, so that nothing moves meanwhile. */
-const WAITING_WIDTH = 24
-const ZONE_GAP = 10
-/** In a narrower column, the name stands below the switch. */
+/** The gap between the owners and the nodes. A Pod that waits briefly for the scheduler is a square that straddles it. */
+export const OWNER_GAP = 10
+export const SLOT_GAP = 8
+/** In a narrower column, the power switch is above the node's name. */
 export const NARROW_COLUMN = 124
-const TROUBLE_WIDTH = 84
-const MAX_WIDENED = 2
+const ZONE_PADDING = 3
+const ZONE_GAP = 4
 
-export interface ColumnPlan {
-  readonly nodes: readonly { readonly name: string; readonly zone: string; readonly isInTrouble: boolean }[]
-  readonly hasZones: boolean
-  /** True if the scheduler has given up on a Pod. The last column then has a name, and room for a mark of full size. */
-  readonly hasUnschedulable: boolean
+export interface NodePlan {
+  /** Null for the unscheduled Pods. */
+  readonly name: string | null
+  readonly zone: string
+  readonly isInTrouble: boolean
+  /** The largest number of Pods that one band has here. */
+  readonly maxPods: number
 }
 
-const inOrder = new Intl.Collator('en', { numeric: true })
+const collator = new Intl.Collator('en', { numeric: true })
 
-export function planColumns(
-  { stage, application, isExercise, direction }: Scene,
+/**
+ * The unscheduled Pods get an entry only if the scheduler has rejected one of them.
+ * @param isSplit whether a line has a band for each ReplicaSet
+ */
+export function planNodes(
+  { stage, application, isExercise, direction, reservation }: Scene,
   lines: readonly Line[],
-): ColumnPlan {
+  isSplit: boolean,
+): readonly NodePlan[] {
+  if (direction?.isDockerAlone === true) return []
   const items = lines.flatMap(itemsOf)
+  const maxPods = new Map<string | null, number>()
+  for (const { items: rowItems } of lines.flatMap(({ members }) => members))
+    for (const cell of groupBy(
+      rowItems.filter(isPod),
+      ({ node, facts }) => `${node} ${isSplit && facts?.owner}`,
+    ).values()) {
+      const node = cell[0]?.node ?? null
+      maxPods.set(node, Math.max(cell.length, maxPods.get(node) ?? 0))
+    }
   const machines = Object.values(stage.hosts)
     .filter(({ role }) => role === 'node' || (isExercise && role === 'control-plane'))
     .map(({ name }) => name)
-  const names =
-    direction?.isDockerAlone === true ? [] : [...machines, ...items.flatMap(({ node }) => node ?? [])]
-  const nodes = [...new Set(names)]
-    .map((name) => {
+  const rankOf = (name: string): number => Number(stage.hosts[name]?.role === 'control-plane')
+  const zoneOf = (name: string): string => application.zones[name] ?? ''
+  const nodes = [...new Set([...machines, ...items.flatMap(({ node }) => node ?? [])])]
+    .sort((a, b) => rankOf(a) - rankOf(b) || collator.compare(zoneOf(a), zoneOf(b)) || collator.compare(a, b))
+    .map((name): NodePlan => {
       const { ready = 'True', isNew = false, unschedulable = false } = stage.nodes[name] ?? {}
-      const isInTrouble = stage.hosts[name]?.up === false || (ready !== 'True' && !isNew) || unschedulable
-      return { name, zone: application.zones[name] ?? '', isInTrouble }
+      return {
+        name,
+        zone: zoneOf(name),
+        isInTrouble: stage.hosts[name]?.up === false || (ready !== 'True' && !isNew) || unschedulable,
+        maxPods: Math.max(1, maxPods.get(name) ?? 0, reservation?.podsPerNode[name] ?? 0),
+      }
     })
-    .sort((a, b) => inOrder.compare(a.zone, b.zone) || inOrder.compare(a.name, b.name))
-  return {
-    nodes,
-    hasZones: new Set(nodes.flatMap(({ zone }) => zone || [])).size > 1,
-    hasUnschedulable: items.some(({ look }) => look === 'unschedulable'),
-  }
+  const hasUnschedulable =
+    reservation?.unscheduled === true || items.some(({ look }) => look === 'unschedulable')
+  const unscheduled = { name: null, zone: '', isInTrouble: true, maxPods: maxPods.get(null) ?? 1 }
+  return hasUnschedulable ? [unscheduled, ...nodes] : nodes
 }
 
-const gapFor = (pitch: number): number => (pitch < 48 ? 2 : pitch < 110 ? 5 : 12)
+export const hasZones = (nodes: readonly NodePlan[]): boolean =>
+  new Set(nodes.flatMap(({ zone }) => zone || [])).size > 1
 
-/** A node in trouble widens, to say what it has. */
-function pitchesOf({ nodes }: ColumnPlan, pitch: number, mayWiden: boolean): readonly number[] {
-  const widens = mayWiden && nodes.filter(({ isInTrouble }) => isInTrouble).length <= MAX_WIDENED
-  return nodes.map(({ isInTrouble }) => (widens && isInTrouble ? Math.max(pitch, TROUBLE_WIDTH) : pitch))
+export type ColumnSize = Pick<Column, 'width' | 'slots'>
+
+/** A column that holds its fullest cell at full size. */
+export function fullColumnSize(
+  { maxPods }: Pick<NodePlan, 'maxPods'>,
+  { pod, node }: Metrics,
+  maxTiers: number,
+): ColumnSize {
+  const slots = Math.ceil(maxPods / maxTiers)
+  return { slots, width: slots * (pod.width + SLOT_GAP) - SLOT_GAP + 2 * node.padding }
 }
 
-const waitingWidth = ({ hasUnschedulable }: ColumnPlan, pitch: number): number =>
-  hasUnschedulable ? Math.max(58, Math.min(pitch - gapFor(pitch), 120)) : WAITING_WIDTH
-
-const zoneCount = ({ nodes, hasZones }: ColumnPlan): number =>
-  hasZones ? new Set(nodes.map(({ zone }) => zone)).size : 0
-
-/** The width of all columns, if each has this distance from the next. */
-export const widthOfColumns = (plan: ColumnPlan, pitch: number, mayWiden: boolean): number =>
-  sum(pitchesOf(plan, pitch, mayWiden)) + zoneCount(plan) * ZONE_GAP + waitingWidth(plan, pitch)
-
-/** The largest pitch between two bounds at which the columns fit. */
-export function pitchFor(
-  plan: ColumnPlan,
-  room: number,
-  [least, most]: readonly [number, number],
-  mayWiden: boolean,
-): number {
-  let pitch = most
-  while (pitch > least && widthOfColumns(plan, pitch, mayWiden) > room) pitch--
-  return pitch
-}
-
-/** The name, or else its ending: `node-12` becomes `12`. */
-function nodeText(name: string, width: number): string {
-  const [room, size] = width < NARROW_COLUMN ? [width - 2, 12] : [width - 62, 16]
-  if (boldWidth(name, size) <= room) return name
-  const ending = /-(\d+)$/.exec(name)?.[1]
-  return width < 70 && name.startsWith('node-') && ending !== undefined ? ending : shortened(name, room, size)
-}
-
+/** @param left the x coordinate of the first column */
 export function placeColumns(
-  plan: ColumnPlan,
+  nodes: readonly NodePlan[],
   left: number,
-  pitch: number,
-  mayWiden: boolean,
-): Pick<Grid, 'columns' | 'zones'> {
-  const pitches = pitchesOf(plan, pitch, mayWiden)
-  const columns: Column[] = []
-  const zones: Grid['zones'][number][] = []
+  gap: number,
+  sizeOf: (node: NodePlan) => ColumnSize,
+): Pick<Figure, 'columns' | 'zones'> & { readonly right: number } {
+  const gutter = { id: '', node: null, x: left - 2 * OWNER_GAP, width: 2 * OWNER_GAP, slots: 0 }
+  const columns: Column[] = nodes[0]?.name === null ? [] : [gutter]
+  const zones: Figure['zones'][number][] = []
+  const isZoned = hasZones(nodes)
   let x = left
-  for (const [zone, nodes] of groupBy(plan.nodes, (node) => (plan.hasZones ? node.zone : ''))) {
-    const from = x
-    if (plan.hasZones) x += 3
-    for (const { name } of nodes) {
-      const width = (pitches[columns.length] ?? pitch) - gapFor(pitch)
-      columns.push({ node: name, x, width, text: nodeText(name, width) })
-      x += width + gapFor(pitch)
+  for (const [zone, zoneNodes] of groupBy(nodes, (node) =>
+    isZoned ? `${node.name === null} ${node.zone}` : '',
+  )) {
+    const zoneName = isZoned ? zone.slice(zone.indexOf(' ') + 1) : ''
+    const zoneX = x
+    if (zoneName !== '') x += ZONE_PADDING
+    for (const node of zoneNodes) {
+      const size = sizeOf(node)
+      columns.push({ id: node.name ?? '', node: node.name, x, ...size })
+      x += size.width + gap
     }
-    if (!plan.hasZones) continue
-    const width = x - from - gapFor(pitch) + 3
-    zones.push({ name: shortened(zone, width - 8, 12), x: from, width })
-    x += ZONE_GAP - 3
+    if (zoneName === '') continue
+    const width = x - gap + ZONE_PADDING - zoneX
+    zones.push({ name: shortened(zoneName, width - 12, TEXT_SIZE), x: zoneX, width })
+    x = zoneX + width + Math.max(gap, ZONE_GAP)
   }
-  return { columns: [...columns, { node: null, x, width: waitingWidth(plan, pitch), text: '' }], zones }
+  return { columns, zones, right: Math.max(left, x - gap) }
 }

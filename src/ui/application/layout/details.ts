@@ -51,6 +51,7 @@ function entriesOf(
   const { workload } = member
   const { budget, autoscaler: scaler } = workload
   const services = line.services.filter(({ id }) => workload.services.includes(id))
+  const activeChildren = workload.children.filter(({ desired }) => desired > 0)
   const volumes = workload.claims.map(({ key, name, size, zone, isBound }) => ({
     key,
     kind: name,
@@ -63,7 +64,8 @@ function entriesOf(
     return own.length === 0 ? [] : [...own.map((one) => ({ ...named(one), kind: direction })), said(allowed)]
   })
   return [
-    [details.objects, [workload, ...services].map(named)],
+    [details.objects, [workload, ...activeChildren, ...services].map(named)],
+    ['ClusterIP', services.flatMap(({ clusterIP }) => (clusterIP === '' ? [] : said(clusterIP)))],
     [
       details.entrances,
       line.entrances.map(({ key, kind, address }) => ({ key, kind, text: address || gates.noAddress })),

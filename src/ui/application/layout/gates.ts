@@ -2,10 +2,11 @@
 // stack before the label. Each lane of the line passes one of them, or a free slot.
 
 import type { Entrance, IsolationView } from '../../../session/protocol/views.ts'
-import type { Gate, Words } from './grid.ts'
+import type { Caption, Gate } from './grid.ts'
 import type { Line, Link, Outline } from './lines.ts'
 import { firstFitting, fittingSize, monoWidth, shortened } from './names.ts'
 import type { Scene } from './scene.ts'
+import { isSubject } from './scene.ts'
 
 export interface GateSize {
   readonly titleSize: number
@@ -14,6 +15,8 @@ export interface GateSize {
 
 /** A place in the stack. Its lengths are measured from its own top. */
 export interface Slot {
+  /** `Ingress` for calls that arrive, and `Egress` for calls that leave. */
+  readonly direction: 'Ingress' | 'Egress'
   readonly height: number
   readonly laneY: number
   /** A dropped call ends at this height of the wall. */
@@ -32,14 +35,9 @@ export const hasGates = ({ lines }: Outline): boolean =>
       members.some(({ workload }) => (workload.ingress ?? workload.egress) !== null),
   )
 
-function cardOf(
-  { texts: { gates }, direction }: Scene,
-  entrance: Entrance,
-  more: number,
-  width: number,
-  size: GateSize,
-): Slot {
-  const { key, kind, name, isServed, isRecent } = entrance
+function cardOf(scene: Scene, entrance: Entrance, more: number, width: number, size: GateSize): Slot {
+  const { gates } = scene.texts
+  const { key, kind, name, isServed } = entrance
   const isRule = kind !== 'LoadBalancer' && kind !== 'NodePort'
   const room = width - size.textSize - 8
   const whole = isRule ? `${kind} ${name}` : gates.kinds[kind]
@@ -47,13 +45,11 @@ function cardOf(
   const address = (entrance.address || gates.noAddress) + (more > 0 ? ` +${more}` : '')
   const measure = entrance.address === '' ? undefined : monoWidth
   const fontSize = fittingSize(address, room, size.textSize, size.titleSize, measure)
-  // The kind of a rule is the subject wherever one is drawn.
-  const captionSize = isRule ? size.textSize + 3 : size.textSize
-  const height = size.titleSize + captionSize + 26
+  const height = size.titleSize + size.textSize + 20
   const gate = {
     key,
     name: [whole, address, ...(isServed ? [] : [gates.unserved])].join(', '),
-    caption: firstFitting([...captions, whole, kind], room, captionSize),
+    caption: firstFitting([...captions, whole, kind], room, size.textSize),
     isRule,
     title: shortened(
       monoWidth(address, fontSize) > room ? address.replace(/\/$/, '') : address,
@@ -62,10 +58,12 @@ function cardOf(
       measure,
     ),
     fontSize,
-    look: !isServed ? 'recorded' : isRecent && direction !== null ? 'recent' : 'plain',
+    look: isServed ? 'plain' : 'recorded',
+    isSubject: isSubject(scene, kind.toLowerCase(), name),
     wall: null,
   } as const
-  return { height, laneY: height / 2, droppedY: 0, gate, takes: (link) => link.entrance === entrance }
+  const takes = (link: Link): boolean => link.entrance === entrance
+  return { direction: 'Ingress', height, laneY: height / 2, droppedY: 0, gate, takes }
 }
 
 interface Wall {
@@ -75,13 +73,9 @@ interface Wall {
   readonly dropped: readonly string[]
 }
 
-function wallOf(
-  { texts: { gates }, direction: lesson }: Scene,
-  { direction, isolation, dropped }: Wall,
-  width: number,
-  size: GateSize,
-) {
-  const { policies, rules, isRecent } = isolation
+function wallOf(scene: Scene, { direction, isolation, dropped }: Wall, width: number, size: GateSize) {
+  const { gates } = scene.texts
+  const { policies, rules } = isolation
   const { textSize, titleSize } = size
   const room = width - 20
   const title = policies.map(({ name }) => name).join(', ')
@@ -103,7 +97,7 @@ function wallOf(
       : rules.length > 0
         ? gates.rest[direction]
         : gates.nothing
-  const rest: Words = {
+  const rest: Caption = {
     text: firstFitting([said, ...(dropped.length > 0 ? [gates.droppedShort] : [])], room, textSize),
     tone: dropped.length > 0 ? 'bad' : 'plain',
   }
@@ -116,16 +110,17 @@ function wallOf(
     isRule: false,
     title: shortened(title, room, fontSize),
     fontSize,
-    look: isRecent && lesson !== null ? 'recent' : 'plain',
+    look: 'plain',
+    isSubject: isSubject(scene, 'networkpolicy', ...policies.map(({ name }) => name)),
     wall: { rules: lines, openingY, rest },
   } as const
-  return { height, laneY: openingY, droppedY: height - textSize - 1, gate }
+  return { direction, height, laneY: openingY, droppedY: height - textSize - 1, gate }
 }
 
 const nameIn = (key: string): string =>
   key === 'services/kube-system/kube-dns' ? 'DNS' : key.slice(key.lastIndexOf('/') + 1)
 
-/** From the top: the entrances, what comes in, and what goes out. */
+/** From the top: the outgoing calls, the entrances, and the other incoming calls. */
 export function slotsOf(
   scene: Scene,
   line: Line,
@@ -157,7 +152,8 @@ export function slotsOf(
     )
     if (isolation !== undefined)
       return [{ ...wallOf(scene, { direction, isolation, dropped }, width, size), takes }]
-    return links.some(takes) ? [{ height: 12, laneY: 6, droppedY: 0, gate: null, takes }] : []
+    return links.some(takes) ? [{ direction, height: 12, laneY: 6, droppedY: 0, gate: null, takes }] : []
   })
-  return [...cards, ...others]
+  const isOutgoing = ({ direction }: Slot): boolean => direction === 'Egress'
+  return [...others.filter(isOutgoing), ...cards, ...others.filter((slot) => !isOutgoing(slot))]
 }

@@ -1,96 +1,92 @@
-// Lays out the Application view: a Service is a line, a node is a column, and a Pod sits where they cross. Pure. It tries the
-// largest marks first, and takes the first style that fits the space.
+// Lays out the Application view: workloads are rows, nodes are columns, and each Service is a card beside its workload. Pure.
+// Shapes have fixed sizes. The layout uses the first preset that fits, then scales the whole figure and centers it.
 
+import type { Size } from '../../design/use-size.ts'
 import { clamp } from '../../marks/paths.ts'
-import { planColumns } from './columns.ts'
+import { layOutFigure } from './figure.ts'
+import { planFrame } from './frame.ts'
 import { hasGates } from './gates.ts'
-import type { Grid, Size } from './grid.ts'
-import { layOutLarge } from './large-marks.ts'
+import type { Figure, Grid } from './grid.ts'
 import type { Outline } from './lines.ts'
-import { itemsOf, outlineOf } from './lines.ts'
+import { isBare, itemsOf, outlineOf } from './lines.ts'
+import type { Preset } from './presets.ts'
+import { DENSE, PRESETS, TEXT_SIZE } from './presets.ts'
+import { reserveLines } from './reservation.ts'
 import type { Scene } from './scene.ts'
-import { layOutSmall } from './small-marks.ts'
-import type { Style } from './styles.ts'
-import { sizeOf } from './styles.ts'
 
-/** Outside a lesson, more lines or nodes get small marks. */
-const MAX_LARGE = 4
-const SMALLEST_TEXT: Readonly<Record<Size, number>> = { large: 14, medium: 12, small: 12 }
-const PRESENT_TEXT = 16
-/** In a larger space everything is magnified. */
-const USUAL = { width: 956, height: 440 }
-const MAX_SCALE: Readonly<Record<Size, number>> = { large: 1.6, medium: 1.4, small: 1.2 }
+const PRESENT_TEXT_SIZE = 16
+const MAX_SCALE = { normal: 1.3, present: 1.4 }
+/** In pixels. */
+const MARGIN = { normal: 16, narrow: 8 }
+const MAX_NARROW_PIXELS = 700
+/** In units. A wider space has room for the owners left of the nodes. */
+const MAX_SPANNING_WIDTH = 520
+/** No window is tall enough for more lines in the larger presets, so they aren't tried. */
+const MAX_DETAILED_LINES = 10
 
-function scaleOf({ width, height, isPresent, direction }: Scene, size: Size): number {
-  const fitting = Math.min(width / USUAL.width, height / (USUAL.height * (direction === null ? 1 : 1.45)))
-  const least = isPresent ? PRESENT_TEXT / SMALLEST_TEXT[size] : 1
-  return clamp(fitting, least, Math.max(least, MAX_SCALE[size]))
+interface Candidate {
+  readonly preset: Preset
+  readonly showsGates: boolean
 }
 
-const scaled = (scene: Scene, scale: number): Scene => ({
-  ...scene,
-  width: Math.floor(scene.width / scale),
-  height: Math.floor(scene.height / scale),
-})
-
-function stylesOf({ direction }: Scene, needsGates: boolean): readonly Style[] {
-  const sets =
-    direction === null
-      ? (['rolling', 'none'] as const)
-      : direction.hasReplicaSets
-        ? (['all'] as const)
-        : (['none'] as const)
-  const sizes: readonly Style['size'][] = [
-    'large',
-    'medium',
-    ...(direction === null ? [] : (['tight'] as const)),
-  ]
-  const gates = needsGates && direction === null ? [true, false] : [needsGates]
-  return gates.flatMap((isGated) =>
-    sizes.flatMap((size) =>
-      sets.flatMap((each) =>
-        [2, 1].flatMap((cards) =>
-          (size === 'tight' ? [false] : [true, false]).map((hasClients) => ({
-            size,
-            cards,
-            sets: each,
-            isGated,
-            hasClients,
-          })),
-        ),
-      ),
-    ),
+/** A lesson always draws its Ingresses and NetworkPolicies. Elsewhere they give way before the Pods shrink to `DENSE`. */
+function listCandidates(scene: Scene, outline: Outline, room: Size): readonly Candidate[] {
+  const { lines } = outline
+  if (lines.length > MAX_DETAILED_LINES || scene.filter.trim() !== '') return []
+  const hasOwners = lines.some(({ members }) => members.some(({ workload }) => !isBare(workload)))
+  const hasServices = lines.some(({ service }) => service !== null)
+  const isSuitable = ({ arrangement }: Preset, showsGates: boolean): boolean => {
+    if (arrangement === 'spanning') return room.width <= MAX_SPANNING_WIDTH && !showsGates
+    return arrangement === 'inline' || hasOwners || !hasServices
+  }
+  const gateChoices = !hasGates(outline) ? [false] : scene.direction === null ? [true, false] : [true]
+  return gateChoices.flatMap((showsGates) =>
+    PRESETS.slice(scene.minPresetIndex, -1)
+      .filter((preset) => isSuitable(preset, showsGates))
+      .map((preset) => ({ preset, showsGates })),
   )
 }
 
-/** Only large marks have gates, bands, vitals and Docker's side. A lesson about one of them scrolls before it takes small marks. */
-const teachesLargeParts = ({ direction, hasVitals }: Scene, outline: Outline): boolean =>
-  hasGates(outline) ||
-  hasVitals ||
-  direction?.hasReplicaSets === true ||
-  Object.keys(direction?.parts ?? {}).length > 0
-
 export function layOut(scene: Scene): Grid {
-  const outline = outlineOf(scene)
-  const plan = planColumns(scene, outline.lines)
+  const { current: outline, largest } = reserveLines(scene, outlineOf(scene))
+  const minScale = scene.isPresent ? PRESENT_TEXT_SIZE / TEXT_SIZE : 1
+  const margin = scene.width <= MAX_NARROW_PIXELS ? MARGIN.narrow : MARGIN.normal
+  const inner = { width: scene.width - 2 * margin, height: scene.height - 2 * margin }
+  const room = { width: Math.floor(inner.width / minScale), height: Math.floor(inner.height / minScale) }
+  const build = ({ preset, showsGates }: Candidate, opened: string | null, lines = outline): Figure =>
+    layOutFigure(planFrame({ ...scene, opened }, lines, preset, showsGates, room))
+  const measure = (candidate: Candidate) => {
+    const collapsed = build(candidate, null)
+    const sizes = [collapsed, ...(largest === outline ? [] : [build(candidate, null, largest)])].map(
+      ({ reserved }) => reserved,
+    )
+    return {
+      collapsed,
+      width: Math.max(...sizes.map(({ width }) => width)),
+      height: Math.max(...sizes.map(({ height }) => height)),
+    }
+  }
+  const fits = (candidate: Candidate): boolean => {
+    const { width, height } = measure(candidate)
+    return width <= room.width && height <= room.height
+  }
+  const candidate = listCandidates(scene, largest, room).find(fits) ?? {
+    preset: DENSE,
+    showsGates: scene.direction !== null && hasGates(outline),
+  }
+  // The size and the position ignore an expanded row, so that a click never moves the shape under the pointer.
+  const { collapsed, width, height } = measure(candidate)
+  const figure = scene.opened === null ? collapsed : build(candidate, scene.opened)
+  const maxScale = scene.isPresent ? MAX_SCALE.present : MAX_SCALE.normal
+  const scale = clamp(Math.min(inner.width / width, inner.height / height), minScale, maxScale)
+  const origin = {
+    x: Math.max(margin, Math.floor((scene.width - width * scale) / 2)),
+    y: Math.max(MARGIN.narrow, Math.floor((scene.height - height * scale) / 2)),
+  }
   const lineOf = Object.fromEntries([
     ...scene.application.services.map(({ id, key }) => [id, outline.lineOf.get(key)?.key ?? '']),
     ...outline.lines.flatMap((line) => itemsOf(line).map(({ id }) => [id, line.key])),
   ])
-  const isFew =
-    Math.max(outline.lines.length, scene.application.workloads.length, plan.nodes.length) <= MAX_LARGE
-  const styles = scene.direction !== null || isFew ? stylesOf(scene, hasGates(outline)) : []
-  const staysLarge = scene.direction !== null && (isFew || teachesLargeParts(scene, outline))
-  for (const [index, style] of styles.entries()) {
-    const scale = scaleOf(scene, sizeOf(style))
-    const inUnits = scaled(scene, scale)
-    // An unfolded row may scroll, so that a click never changes the size of the marks.
-    const closed = layOutLarge({ ...inUnits, opened: null }, outline, plan, style)
-    const isLast = staysLarge && index === styles.length - 1
-    if (closed === null || (!isLast && closed.headHeight + closed.bodyHeight > inUnits.height)) continue
-    const opened = scene.opened === null ? null : layOutLarge(inUnits, outline, plan, style)
-    return { ...(opened ?? closed), scale, lineOf }
-  }
-  const scale = scaleOf(scene, 'small')
-  return { ...layOutSmall(scaled(scene, scale), outline, plan), scale, lineOf }
+  const requiredHeight = Math.floor(origin.y + collapsed.height * scale + MARGIN.narrow)
+  return { ...figure, scale, origin, requiredHeight, lineOf }
 }

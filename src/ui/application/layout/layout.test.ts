@@ -2,10 +2,12 @@ import { expect, test } from 'vitest'
 import { AskedHost } from '../../../hosts/session-host/testing/asked-host.ts'
 import { randomApplication } from '../../../session/testing/random-application.ts'
 import { sampled } from '../../../session/testing/sample.ts'
+import { bottom, right } from '../../marks/paths.ts'
 import type { View } from '../../store/view.ts'
 import { sceneOf, viewOf } from '../testing/scenes.ts'
 import type { Box, Grid, Point } from './grid.ts'
 import { layOut } from './index.ts'
+import { PRESETS } from './presets.ts'
 import type { Scene } from './scene.ts'
 
 const SPACES = [
@@ -19,17 +21,22 @@ const overlap = (a: Box, b: Box): boolean =>
   Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > 0.5 &&
   Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > 0.5
 
+const contains = (outer: Box, inner: Box): boolean =>
+  inner.x >= outer.x && right(inner) <= right(outer) && inner.y >= outer.y && bottom(inner) <= bottom(outer)
+
 function overlapsIn({ rows }: Grid): readonly string[] {
   const things = rows
-    .flatMap(({ id, label, note, heads, gates, cells, details }) =>
+    .flatMap(({ id, title, bands, service, budget, fold, gates, pods, details }) =>
       [
-        label,
-        note,
-        ...heads,
-        ...gates,
+        title,
+        service,
+        budget,
+        fold,
         details,
-        ...cells.flatMap(({ marks }) => marks.flatMap((mark) => [mark, mark.disk])),
-      ].flatMap((thing) => (thing === null ? [] : [{ id, box: thing.box }])),
+        ...bands.map((band) => band.title),
+        ...gates,
+        ...pods.flatMap((pod) => [pod, pod.footnote]),
+      ].flatMap((shape) => (shape === null ? [] : [{ id, box: shape.box }])),
     )
     .sort((a, b) => a.box.y - b.box.y)
   const found: string[] = []
@@ -42,8 +49,8 @@ function overlapsIn({ rows }: Grid): readonly string[] {
 /** Finds each Pod's workload by the stage's own table of owners, and not by the application's view. */
 function misplacedIn({ rows, columns }: Grid, { stage }: View): readonly string[] {
   const places = rows.flatMap((row) =>
-    row.cells.flatMap(({ column, marks }) =>
-      marks.flatMap(({ uids, box }) => uids.map((uid) => ({ uid, row, column: columns[column]!, box }))),
+    row.pods.flatMap(({ uids, box, column }) =>
+      uids.map((uid) => ({ uid, row, column: columns[column]!, box })),
     ),
   )
   const owners = new Map(
@@ -64,7 +71,11 @@ function misplacedIn({ rows, columns }: Grid, { stage }: View): readonly string[
         box.x + box.width <= column.x + column.width + 0.5 &&
         box.y >= row.y &&
         box.y + box.height <= row.y + row.height
-      return isInRow && column.node === node && isInside
+      const band = row.bands.find(
+        ({ title }) => title === null || owner?.endsWith(`/${title.key.split('/')[2]}`),
+      )
+      const isInBand = row.bands.length === 0 || (band !== undefined && contains(band.box, box))
+      return isInRow && column.node === node && isInside && isInBand
         ? []
         : [`${name} is in ${row.id} and ${column.node}, at ${JSON.stringify(box)}`]
     })
@@ -79,15 +90,15 @@ const crosses = (a: Point, b: Point, { x, y, width, height }: Box): boolean =>
 
 /** Compares what is drawn with the Services' lists. It finds the end of a branch by its place, and not by what the wire says. */
 function miswiredIn({ rows, lanes }: Grid, { application }: View): readonly string[] {
-  const marks = rows.flatMap(({ cells }) => cells.flatMap((cell) => cell.marks))
-  const boxes = marks.flatMap(({ name, box, disk }) => [{ name, box }, ...(disk === null ? [] : [disk])])
+  const marks = rows.flatMap(({ pods }) => pods)
+  const boxes = marks.map(({ accessibleName: name, box }) => ({ name, box }))
   const crossedBy = (ways: readonly { readonly points: readonly Point[] }[]) =>
     boxes.filter(({ box }) =>
       ways.some(({ points }) => points.slice(1).some((to, index) => crosses(points[index]!, to, box))),
     )
   const ofLanes = crossedBy(lanes).map(({ name }) => `a lane crosses ${name}`)
   return ofLanes.concat(
-    rows.flatMap(({ id, wires, cells }) => {
+    rows.flatMap(({ id, wires, pods }) => {
       const { services: [first] = [] } = application!.workloads.find(({ key }) => key === id) ?? {}
       const { endpoints = [] } = application!.services.find((service) => service.id === first) ?? {}
       const ends = wires
@@ -96,13 +107,13 @@ function miswiredIn({ rows, lanes }: Grid, { application }: View): readonly stri
           const { x, y } = points.at(-1)!
           return marks.find(({ box }) => x > box.x && x < box.x + box.width && y === box.y + box.height)
         })
-      const listed = cells
-        .flatMap((cell) => cell.marks)
-        .filter(({ uids }) => uids.some((uid) => endpoints.includes(uid)))
+      const listed = pods.filter(({ uids }) => uids.some((uid) => endpoints.includes(uid)))
       return [
-        ...ends.flatMap((end) => (listed.includes(end!) ? [] : `${id}: a branch ends at ${end?.name}`)),
+        ...ends.flatMap((end) =>
+          listed.includes(end!) ? [] : `${id}: a branch ends at ${end?.accessibleName}`,
+        ),
         ...listed.flatMap((mark) =>
-          ends.filter((end) => end === mark).length === 1 ? [] : `${mark.name} hasn't one branch`,
+          ends.filter((end) => end === mark).length === 1 ? [] : `${mark.accessibleName} hasn't one branch`,
         ),
         ...crossedBy(wires).map(({ name }) => `${id}: a wire crosses ${name}`),
       ]
@@ -110,10 +121,28 @@ function miswiredIn({ rows, lanes }: Grid, { application }: View): readonly stri
   )
 }
 
+const faultsIn = (grid: Grid, view: View): readonly string[] => [
+  ...misplacedIn(grid, view),
+  ...overlapsIn(grid),
+  ...miswiredIn(grid, view),
+]
+
+/** The first five workloads, with their Pods and Services. */
+function excerptOf(view: View): View {
+  const application = view.application!
+  const workloads = application.workloads.slice(0, 5)
+  const services = application.services.filter(({ id }) =>
+    workloads.some((workload) => workload.services.includes(id)),
+  )
+  const uids = new Set(workloads.flatMap(({ pods }) => pods.map(({ uid }) => uid)))
+  const pods = Object.fromEntries(Object.entries(view.stage.pods).filter(([uid]) => uids.has(uid)))
+  return { ...view, application: { ...application, workloads, services }, stage: { ...view.stage, pods } }
+}
+
 const seeds = Array.from({ length: 200 }, (_, index) => index + 1)
 
 test.each(sampled(seeds, 25, 81))(
-  'random cluster %i has each Pod once, in its row and its column, no mark on another, and a branch to each endpoint',
+  'random cluster %i has each Pod once, in its row, band and column, no shape on another, and a branch to each endpoint',
   async (seed) => {
     const { files, machines, story } = randomApplication(seed)
     const asked = await AskedHost.open({ scenario: 'lab' })
@@ -130,17 +159,27 @@ test.each(sampled(seeds, 25, 81))(
         { opened: workloads[seed % workloads.length]?.key ?? null },
         { filter: 'web', arrivals: workloads.map(({ key }) => ({ workload: key, node: 'node-1', at: 0 })) },
         { folds: Object.fromEntries(workloads.map(({ namespace }) => [namespace, true])) },
-        { direction: { hasReplicaSets: true, parts: {}, isDockerAlone: false }, hasVitals: true },
+        {
+          direction: { parts: {}, isDockerAlone: false, subjects: ['service'] },
+          overlays: ['replicasets', 'probes'],
+        },
       ]
       for (const [index, space] of SPACES.entries())
         for (const reader of readers) {
           const scene = sceneOf(view, { ...space, ...reader }, (seed + index) % 2 === 0 ? 'en' : 'zh-CN')
-          const grid = layOut(scene)
           expect(
-            [...misplacedIn(grid, view), ...overlapsIn(grid), ...miswiredIn(grid, view)],
+            faultsIn(layOut(scene), view),
             JSON.stringify({ space, reader: Object.keys(reader) }),
           ).toEqual([])
         }
+      // Most random clusters are too large for the detailed presets, so an excerpt is laid out in a huge space.
+      const excerpt = excerptOf(view)
+      const requested = excerpt.application!.services.slice(0, 1 + (seed % 2)).map(({ id }) => id)
+      for (const [minPresetIndex, preset] of PRESETS.entries()) {
+        const width = preset.arrangement === 'spanning' ? 520 : 8000
+        const grid = layOut(sceneOf(excerpt, { minPresetIndex, width, height: 8000, requested }))
+        expect(faultsIn(grid, excerpt), JSON.stringify(grid.preset)).toEqual([])
+      }
     }
   },
   120_000,

@@ -61,48 +61,75 @@ beforeAll(async () => {
 
 const gridNow = (arrivals: readonly Arrival[] = []) =>
   layOut(sceneOf(viewOf(asked), { arrivals, height: 500 }))
-const labels = () => gridNow().rows.map(({ label }) => `${label?.text} ${label?.look}`)
+const services = () => gridNow().rows.map(({ service }) => `${service?.name} ${service?.look}`)
 
 test('a Service that has had no endpoint yet is starting, and not down', async () => {
   await pass(0.3)
-  expect(labels()).toEqual(['web starting', 'cart starting', 'lonely idle'])
+  expect(services()).toEqual(['cart starting', 'web starting', 'lonely idle'])
 })
 
-test('a caller stands above what it names, on a dotted lane, and each Pod is plugged into its own Service', async () => {
+test('a reference in the configuration is a dotted lane, and each Pod is an endpoint of its own Service', async () => {
   await pass(30)
   const { rows, lanes, columns } = gridNow()
-  expect(labels()).toEqual(['web answers', 'cart answers', 'lonely idle'])
+  expect(services()).toEqual(['cart answers', 'web answers', 'lonely idle'])
   expect(lanes).toMatchObject([{ from: 'services/default/web', to: 'services/default/cart', isNamed: true }])
-  const plugged = rows.map(({ cells }) =>
-    cells.filter(({ marks }) => marks[0]?.isPlugged).map(({ column }) => columns[column]?.node),
+  const nodes = rows.map(({ pods }) =>
+    pods.filter(({ isEndpoint }) => isEndpoint).map(({ column }) => columns[column]?.node),
   )
-  expect(plugged).toEqual([['node-2'], ['node-1'], []])
+  expect(nodes).toEqual([['node-1'], ['node-2'], []])
 })
 
-test('a dead node takes its Service down at once, and the Service that only names it stays green', async () => {
+test('a Pod shows the name, READY, STATUS and RESTARTS that kubectl prints, inside the band of its ReplicaSet', async () => {
+  const { stdout } = await asked.ask('kubectl', { line: 'kubectl get pods -l app=cart --no-headers' })
+  const [name, ready, status, restarts] = stdout.split(/\s+/)
+  const [cart] = layOut(sceneOf(viewOf(asked), { height: 900 })).rows
+  expect(cart?.pods).toMatchObject([{ card: { name, ready, status, restarts: Number(restarts) } }])
+  expect(cart?.bands).toMatchObject([
+    { title: { kind: 'ReplicaSet', prefix: 'cart-', suffix: name?.split('-')[1] } },
+  ])
+})
+
+test('a larger window scales the figure by at most 1.3, and centers it without stretching a shape', () => {
+  const [large, huge] = [2000, 4000].map((size) =>
+    layOut(sceneOf(viewOf(asked), { width: size, height: size })),
+  )
+  expect(huge?.scale).toBe(1.3)
+  expect(huge?.rows).toEqual(large?.rows)
+  expect(huge!.origin.x + (huge!.width * 1.3) / 2).toBeCloseTo(2000, -1)
+})
+
+test('a dead node takes its Service down at once, and the Service that only references it stays green', async () => {
   await asked.ask('fault', { fault: 'host-down', target: 'node-1' })
   await pass(1)
-  expect(labels()).toEqual(['web answers', 'cart down', 'lonely idle'])
+  expect(services()).toEqual(['cart down', 'web answers', 'lonely idle'])
   expect(gridNow().lanes).toMatchObject([{ fails: false }])
 })
 
-test('the forecast marks the replacement in the same row', async () => {
+test('the forecast shows the replacement in the same row', async () => {
   let view = await asked.ask('logView')
   while (!view.isComplete) view = await asked.ask('logView')
-  const cart = gridNow(view.arrivals).rows[1]
-  expect(cart?.cells.map(({ marks }) => marks.map(({ look }) => look))).toEqual([['recorded'], ['coming']])
+  const [cart] = gridNow(view.arrivals).rows
+  expect(cart?.pods.map(({ look }) => look)).toEqual(['recorded', 'coming'])
   expect(cart?.arcs).toHaveLength(1)
 })
 
-test('a Pod that no node takes waits in the last column, as unschedulable', async () => {
+test('an unschedulable Pod waits in a column before the nodes', async () => {
   await asked.ask('kubectl', {
     line: `kubectl run huge --image=nginx --overrides='{"spec":{"nodeSelector":{"a":"b"}}}'`,
   })
   await pass(5)
   const { rows, columns } = gridNow()
-  expect(rows.find(({ label }) => label?.text === 'huge')?.cells).toMatchObject([
-    { column: columns.length - 1, marks: [{ look: 'unschedulable' }] },
+  expect(rows.find(({ id }) => id === 'pods/default/huge')?.pods).toMatchObject([
+    { column: 0, look: 'unschedulable', form: 'card' },
   ])
+  expect(columns[0]?.node).toBeNull()
+})
+
+test('in a large application, a caller is above the Service that it references', async () => {
+  for (const name of ['a', 'b', 'c'])
+    await asked.ask('kubectl', { line: `kubectl create service clusterip ${name} --tcp=80` })
+  await pass(1)
+  expect(services().slice(0, 2)).toEqual(['web answers', 'cart down'])
 })
 
 test('a long name loses the prefix that all share, and then its middle', () => {

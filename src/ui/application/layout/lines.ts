@@ -1,5 +1,4 @@
-// Sorts the application into lines. A line is a Service with the workloads behind it, or a workload without one. Callers stand
-// above what they call.
+// Groups the application into lines. A line is a Service with the workloads behind it, or a workload without a Service.
 
 import type {
   ApplicationCall,
@@ -24,7 +23,7 @@ export interface Item {
   readonly name: string
   /** Its state: first as recorded, then as it really is, if that differs. */
   readonly says: readonly string[]
-  readonly isPlugged: boolean
+  readonly isEndpoint: boolean
   readonly facts: ApplicationPod | null
   readonly pod: PodView | null
   readonly at: number | null
@@ -46,6 +45,8 @@ export interface Line {
   readonly services: readonly ApplicationService[]
   readonly entrances: readonly Entrance[]
   readonly calls: readonly ApplicationCall[]
+  /** True if it only reserves space for a workload that the lesson will create. */
+  readonly isPlaceholder?: true
 }
 
 /** A lane between two lines, before it has a place. */
@@ -65,15 +66,15 @@ function itemOf(scene: Scene, facts: ApplicationPod, service: ApplicationService
   const common = { id, facts, at: null }
   if (gone !== undefined) {
     const says = [gone.isEvicted ? texts.marks.evicted : texts.marks.gone]
-    return [{ ...common, look: 'gone', node: gone.node, name: gone.name, says, isPlugged: false, pod: null }]
+    return [{ ...common, look: 'gone', node: gone.node, name: gone.name, says, isEndpoint: false, pod: null }]
   }
   const pod = stage.pods[id]
   if (pod === undefined) return []
   const state = podStateIn(stage, pod)
   const look = !state.bound && facts.isUnschedulable ? 'unschedulable' : podLookOf(state, pod)
   const says = [...podWords(state, stageTexts), ...(facts.isHeld ? [texts.marks.held] : [])]
-  const isPlugged = service?.endpoints.includes(id) === true
-  return [{ ...common, look, node: pod.node, name: pod.name, says, isPlugged, pod }]
+  const isEndpoint = service?.endpoints.includes(id) === true
+  return [{ ...common, look, node: pod.node, name: pod.name, says, isEndpoint, pod }]
 }
 
 function memberOf(scene: Scene, workload: ApplicationWorkload, service: ApplicationService | null): Member {
@@ -87,16 +88,12 @@ function memberOf(scene: Scene, workload: ApplicationWorkload, service: Applicat
     .slice(0, Math.max(0, missing))
     .map(({ node, at }, index): Item => {
       const id = `${workload.key} ${index}`
-      return { id, look: 'coming', node, name: '', says: [], isPlugged: false, facts: null, pod: null, at }
+      return { id, look: 'coming', node, name: '', says: [], isEndpoint: false, facts: null, pod: null, at }
     })
   return { workload, items: [...present, ...coming] }
 }
 
-/** What decides the lines and their order. Pods don't. */
-type Relations = Pick<Scene, 'application' | 'requested' | 'direction'>
-type MakeMember = (workload: ApplicationWorkload, service: ApplicationService | null) => Member
-
-function linesIn(scene: Relations, makeMember: MakeMember): readonly Line[] {
+function linesIn(scene: Scene): readonly Line[] {
   const { workloads, services, entrances, calls } = scene.application
   const byId = new Map(services.map((service) => [service.id, service]))
   const shown = workloads.filter(
@@ -115,7 +112,9 @@ function linesIn(scene: Relations, makeMember: MakeMember): readonly Line[] {
       namespace,
       name,
       service,
-      members: own.map((workload) => makeMember(workload, service)),
+      members: own
+        .toSorted((a, b) => a.createdAt.localeCompare(b.createdAt))
+        .map((workload) => memberOf(scene, workload, service)),
       services: [...ids].flatMap((id) => byId.get(id) ?? []),
       entrances: entrances.filter((entrance) => ids.has(entrance.service)),
       calls: own.flatMap((workload) => callsFrom.get(workload.key) ?? []),
@@ -132,7 +131,7 @@ function indexOf(lines: readonly Line[]): ReadonlyMap<string, Line> {
   ])
 }
 
-function linksOf({ application, requested }: Relations, lineOf: ReadonlyMap<string, Line>): readonly Link[] {
+function linksOf({ application, requested }: Scene, lineOf: ReadonlyMap<string, Line>): readonly Link[] {
   const links = new Map<string, Link>()
   const add = (caller: string | null, callee: string, more: Partial<Link>): void => {
     const from = caller === null ? CLIENTS : lineOf.get(caller)?.key
@@ -154,11 +153,7 @@ function linksOf({ application, requested }: Relations, lineOf: ReadonlyMap<stri
 }
 
 /** Depth first from the entrances, so that what a Service calls stands near it. A line waits until its callers have their places. */
-function inCallOrder(
-  { direction }: Relations,
-  lines: readonly Line[],
-  links: readonly Link[],
-): readonly Line[] {
+function inCallOrder(lines: readonly Line[], links: readonly Link[]): readonly Line[] {
   const byKey = new Map(lines.map((line) => [line.key, line]))
   // A worker that only names a Service stays at the end.
   const counted = links.filter(({ from, isNamed }) => !isNamed || byKey.get(from)?.service !== null)
@@ -174,9 +169,7 @@ function inCallOrder(
     callers.get(key)?.some(({ from }) => from === CLIENTS) === true
   const rank = (line: Line): number =>
     isEntered(line) ? 0 : callees.has(line.key) ? 1 : line.service !== null ? 2 : 3
-  // In a lesson, a new row comes last and moves no other. Elsewhere rows are looked up by their names.
-  const orderOf = ({ namespace, name, members }: Line): string =>
-    `${direction === null ? '' : (members[0]?.workload.createdAt ?? '')} ${namespace}/${name}`
+  const orderOf = ({ namespace, name }: Line): string => `${namespace}/${name}`
   const sorted = lines.toSorted((a, b) => rank(a) - rank(b) || (orderOf(a) < orderOf(b) ? -1 : 1))
   for (const line of sorted) if (!placed.has(line.key) && rank(line) < 3 && isFree(line.key)) place(line.key)
   // What is left calls in a circle, or calls nothing.
@@ -190,18 +183,26 @@ export interface Outline {
   readonly lineOf: ReadonlyMap<string, Line>
 }
 
-function outlineWith(scene: Relations, makeMember: MakeMember): Outline {
-  const lines = scene.direction?.isDockerAlone === true ? [] : linesIn(scene, makeMember)
-  const lineOf = indexOf(lines)
-  const links = linksOf(scene, lineOf)
-  return { lines: inCallOrder(scene, lines, links), links, lineOf }
+/** A Service without a workload comes last. */
+function inCreationOrder(lines: readonly Line[]): readonly Line[] {
+  const orderOf = ({ name, members }: Line): string =>
+    members.map(({ workload }) => `0 ${workload.createdAt} ${workload.name}`).sort()[0] ?? `1 ${name}`
+  return lines.toSorted((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1))
 }
 
-export const outlineOf = (scene: Scene): Outline =>
-  outlineWith(scene, (workload, service) => memberOf(scene, workload, service))
+/** A larger application is applied all at once, so its calls make a more useful order than its creation times. */
+const MAX_LINES_IN_CREATION_ORDER = 6
 
-export const outlineWithoutPods = (application: Scene['application']): Outline =>
-  outlineWith({ application, requested: [], direction: null }, (workload) => ({ workload, items: [] }))
+export function outlineOf(scene: Scene): Outline {
+  const lines = scene.direction?.isDockerAlone === true ? [] : linesIn(scene)
+  const lineOf = indexOf(lines)
+  const links = linksOf(scene, lineOf)
+  const isLarge = scene.direction === null && lines.length > MAX_LINES_IN_CREATION_ORDER
+  return { lines: isLarge ? inCallOrder(lines, links) : inCreationOrder(lines), links, lineOf }
+}
+
+/** True for a Pod without an owner, and for a Docker container. */
+export const isBare = ({ kind }: ApplicationWorkload): boolean => kind === 'Pod' || kind === 'Container'
 
 export const itemsOf = ({ members }: Line): readonly Item[] => members.flatMap(({ items }) => items)
 

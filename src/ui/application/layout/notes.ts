@@ -1,7 +1,9 @@
 // What a line says about itself: the look of its label, and the one thing that matters most about each workload.
 
+import type { BudgetView } from '../../../session/protocol/views.ts'
+import type { ServiceLook } from '../../marks/looks.ts'
 import type { ApplicationTexts } from '../texts.ts'
-import type { Label, Tone } from './grid.ts'
+import type { Tone } from './grid.ts'
 import type { Line, Member, Outline } from './lines.ts'
 import { itemsOf } from './lines.ts'
 
@@ -15,12 +17,37 @@ const note = (tone: Tone, ...wordings: readonly string[]): Note => ({ wordings, 
 
 const hasFailingCalls = ({ calls }: Line): boolean => calls.some(({ fails }) => fails)
 
-export function lookOfLine(line: Line): Label['look'] {
-  const { service, members } = line
-  if (service === null) return members[0]?.workload.isDeleted === true ? 'deleted' : 'workload'
-  if (service.health === 'answers') return hasFailingCalls(line) ? 'failing' : 'answers'
-  return service.health === 'down' || service.health === 'starting' ? service.health : 'idle'
+export function serviceLookOf(line: Line): ServiceLook {
+  const health = line.service?.health
+  if (health === 'answers') return hasFailingCalls(line) ? 'failing' : 'answers'
+  return health === 'down' || health === 'starting' ? health : 'idle'
 }
+
+/** The count that `kubectl get` prints for the workload, or a CronJob's schedule. */
+export function progressNote(
+  { workload: { progress, schedule } }: Member,
+  { notes }: ApplicationTexts,
+): Note | null {
+  if (progress === null) return schedule === null ? null : note('plain', schedule)
+  const { ready, wanted: desired, ends } = progress
+  const text = ends ? notes.complete(ready, desired) : notes.some(ready, desired)
+  return note(ready < desired && !ends ? 'now' : 'plain', text, `${ready}/${desired}`)
+}
+
+/** A problem of the workload that the cards of its Pods don't show. */
+export function alertOf(line: Line, { workload }: Member, texts: ApplicationTexts): Note | null {
+  const { notes } = texts
+  if (workload.isDeleted) return note('plain', notes.deleted)
+  if (workload.refusal !== null) return note('bad', workload.refusal, notes.refused, notes.downShort)
+  const hasFailingCall = line.calls.some(({ from, fails }) => fails && from === workload.key)
+  return hasFailingCall ? note('bad', notes.failing, texts.callsFail) : null
+}
+
+export const budgetNote = ({ needed, allowed }: BudgetView, { notes }: ApplicationTexts): Note =>
+  note(
+    allowed === 0 ? 'bad' : 'plain',
+    ...[notes.budget(needed, allowed), notes.disruptionsShort(allowed)].map((text) => `PDB: ${text}`),
+  )
 
 export function serviceNote({ service }: Line, { notes }: ApplicationTexts): Note | null {
   if (service?.health === 'down') return note('bad', notes.down, notes.downShort)

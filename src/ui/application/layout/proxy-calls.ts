@@ -1,64 +1,50 @@
-// A proxy's call leaves its Pod and ends at a Pod: an Ingress controller takes only the list from a Service. The call runs in the gaps
-// between the columns and above its target's row, where no mark stands.
+// A proxy's call leaves its Pod and ends at a Pod, because an Ingress controller only reads the endpoints of a Service. The call runs
+// in the gaps between the columns and just above its target, where no Pod is.
 
-import type { Column, Lane, Mark, Point, Row } from './grid.ts'
+import { centre, right } from '../../marks/paths.ts'
+import type { Column, Lane, PodShape, Point, Row } from './grid.ts'
 import type { Link } from './lines.ts'
 
-interface End {
-  readonly mark: Mark
-  readonly column: number
-  readonly row: Row
-}
+const CLEARANCE = 4
 
-/** A call passes this far above a row. */
-const ABOVE_ROW = 3
-
-const endsIn = (rows: readonly Row[]): readonly End[] =>
-  rows.flatMap((row) =>
-    row.cells.flatMap(({ column, marks }) => marks.map((mark) => ({ mark, column, row }))),
-  )
-
-/** The middle of the gap after a column. The last column is for Pods without a node, so every node has one. */
-function gapAfter(columns: readonly Column[], index: number): number {
-  const { x = 0, width = 0 } = columns[index] ?? {}
-  return (x + width + (columns[index + 1]?.x ?? 0)) / 2
-}
-
-function pointsOf(columns: readonly Column[], from: End, to: End): readonly Point[] {
-  const [start, end] = [from.mark.box, to.mark.box]
-  const [startY, endY] = [start.y + start.height / 2, end.y + end.height / 2]
+function pointsOf(columns: readonly Column[], from: PodShape, to: PodShape): readonly Point[] {
+  const gapAfter = (index: number): number => (columns[index]?.x ?? 0) + (columns[index]?.width ?? 0) + 3
   const isFromLeft = to.column > from.column
-  const [outX, inX] = [gapAfter(columns, from.column), gapAfter(columns, to.column - (isFromLeft ? 1 : 0))]
-  const across = outX === inX ? [] : [outX, inX].map((x) => ({ x, y: to.row.y - ABOVE_ROW }))
+  const [startY, endY] = [centre(from.box).y, centre(to.box).y]
+  const [exitX, entryX] = [gapAfter(from.column), gapAfter(to.column - (isFromLeft ? 1 : 0))]
+  const across = exitX === entryX ? [] : [exitX, entryX].map((x) => ({ x, y: to.box.y - CLEARANCE }))
   return [
-    { x: start.x + start.width, y: startY },
-    { x: outX, y: startY },
+    { x: right(from.box), y: startY },
+    { x: exitX, y: startY },
     ...across,
-    { x: inX, y: endY },
-    { x: isFromLeft ? end.x : end.x + end.width, y: endY },
+    { x: entryX, y: endY },
+    { x: isFromLeft ? to.box.x : right(to.box), y: endY },
   ]
 }
 
 /**
- * One lane from each running Pod of the proxy to each Pod on the Service's list.
- * @returns null if a Pod has neighbours in its cell, because the call would cross them
+ * One lane from each running Pod of the proxy to each endpoint of the Service.
+ * @returns null if a Pod shares its cell, because the lane could cross its neighbor
  */
 export function proxyCalls(
   link: Link,
   columns: readonly Column[],
-  [proxy, service]: readonly [readonly Row[], readonly Row[]],
+  proxyRows: readonly Row[],
+  serviceRows: readonly Row[],
 ): readonly Lane[] | null {
-  const callers = endsIn(proxy).filter(({ mark }) => mark.look === 'running')
-  const targets = endsIn(service).filter(({ mark }) => mark.isPlugged)
-  if ([...callers, ...targets].some(({ mark }) => mark.shape !== 'card')) return null
+  const isCrowded = ({ pods }: Row): boolean => new Set(pods.map(({ column }) => column)).size < pods.length
+  if ([...proxyRows, ...serviceRows].some(isCrowded)) return null
+  const callers = proxyRows.flatMap(({ pods }) => pods).filter(({ look }) => look === 'running')
+  const targets = serviceRows.flatMap(({ pods }) => pods).filter(({ isEndpoint }) => isEndpoint)
   return callers.flatMap((from) =>
     targets.map((to) => ({
+      id: `${from.id} ${to.id}`,
       from: link.from,
       to: link.to,
       points: pointsOf(columns, from, to),
-      pods: [...from.mark.uids, ...to.mark.uids],
+      pods: [...from.uids, ...to.uids],
       isNamed: false,
-      fails: link.fails || to.mark.look === 'recorded',
+      fails: link.fails || to.look === 'recorded',
       isDim: false,
       isDropped: false,
       label: null,

@@ -1,46 +1,70 @@
-// The input of the layout: everything that decides where a mark stands, and what it says.
+// The input of the layout: everything that determines the position and the text of a shape.
 
+import type { ScenarioView } from '../../../session/protocol/scenario.ts'
 import type { ApplicationView, Arrival, StageView } from '../../../session/protocol/views.ts'
 import type { Catalogue } from '../../i18n/catalogue.ts'
 import type { ApplicationTexts } from '../texts.ts'
 
-/** What a lesson's step asks of the picture. */
+/** How a lesson directs the diagram. */
 export interface Direction {
-  readonly hasReplicaSets: boolean
-  /** The parts of a monolith, by the name of its container. Docker's machine then stands beside the grid. */
+  /** The parts of a monolith, by the name of its container. The Docker host is then drawn beside the cluster. */
   readonly parts: Readonly<Record<string, readonly string[]>>
-  /** The cluster comes later. */
+  /** True if the step shows the Docker host without the cluster. */
   readonly isDockerAlone: boolean
+  /** What the step's title names, each as `kind` or `kind/name`. */
+  readonly subjects: readonly string[]
 }
+
+/** The entries of a lesson's `look` that add a kind of detail to the diagram. */
+export const OVERLAYS = [
+  'replicasets',
+  'probes',
+  'usage',
+  'labels',
+  'ports',
+  'addresses',
+  'connections',
+  'requests',
+] as const
+
+export type Overlay = (typeof OVERLAYS)[number]
 
 export interface Scene {
   readonly application: ApplicationView
   readonly stage: Pick<StageView, 'hosts' | 'nodes' | 'pods' | 'processes'>
   readonly arrivals: readonly Arrival[]
-  /** The ids of the Services that get clients. */
+  /** The ids of the Services that receive requests from outside the cluster. */
   readonly requested: readonly string[]
-  /** The space, in pixels. */
+  /** The available space, in pixels. */
   readonly width: number
   readonly height: number
-  /** For a projector: no word is smaller than 16 pixels. */
+  /** In presentation mode, no text is smaller than 16 pixels. */
   readonly isPresent: boolean
   /** Null outside a lesson. */
   readonly direction: Direction | null
-  /** Large Pods show their probes and their use. Those of a selected row do so anyway, except in an exercise. */
-  readonly hasVitals: boolean
-  /** In an exercise, the machines of the control plane are nodes like the others. */
+  readonly overlays: readonly Overlay[]
+  /** The space that the lesson's later steps need. */
+  readonly reservation: NonNullable<ScenarioView['reserve']> | null
+  /** In an exercise, control plane nodes are drawn like other nodes, and memory limits are always charted. */
   readonly isExercise: boolean
-  /** The key of the workload or Service whose row is unfolded. */
+  readonly hasSwitches: boolean
+  /** Presets before this index in `PRESETS` are skipped, so that the size doesn't flip back and forth. */
+  readonly minPresetIndex: number
+  /** The key of the workload or Service whose details are expanded. */
   readonly opened: string | null
   readonly filter: string
-  /** The namespaces that the reader has opened (true) or folded (false). */
+  /** The namespaces that the user has expanded (true) or collapsed (false). */
   readonly folds: Readonly<Record<string, boolean>>
   readonly texts: ApplicationTexts
   readonly stageTexts: Catalogue['stage']
 }
 
-/** Below this width the picture has no notes, Pod names or filter. */
-const PHONE_WIDTH = 560
-
-export const isPhone = ({ width, isPresent }: Pick<Scene, 'width' | 'isPresent'>): boolean =>
-  width < PHONE_WIDTH && !isPresent
+/** True if the step's `subject` lists `kind`, or `kind/name` with one of the names. */
+export const isSubject = (
+  { direction }: Pick<Scene, 'direction'>,
+  kind: string,
+  ...names: readonly (string | null | false)[]
+): boolean =>
+  direction?.subjects.some(
+    (subject) => subject === kind || names.some((name) => subject === `${kind}/${name}`),
+  ) === true

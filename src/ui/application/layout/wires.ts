@@ -1,36 +1,76 @@
-// A Service's line passes beneath its Pods, and one branch rises to each Pod on its list. Each wire is the whole way from the label
-// to one mark, so a request follows exactly what is drawn.
+// The wires from a Service to its endpoints. Each wire is the whole path from the card to one Pod, so a request follows exactly
+// what is drawn.
 
+import type { ApplicationService } from '../../../session/protocol/views.ts'
 import { groupBy } from '../../../session/shared/group-by.ts'
 import { isDead } from '../../marks/looks.ts'
-import type { Mark, Point, Wire } from './grid.ts'
-import type { Line } from './lines.ts'
+import { bottom, right } from '../../marks/paths.ts'
+import { SLOT_GAP } from './columns.ts'
+import type { PodShape, Point, Wire } from './grid.ts'
 import { isPod } from './lines.ts'
 
-function lookOf({ service }: Line, { isPlugged, look }: Mark): Wire['look'] {
-  if (!isPlugged) return 'unlisted'
-  return service?.health === 'down' || isDead(look) ? 'lost' : 'live'
+/** The length of the wire of a Service without endpoints. */
+const STUB_LENGTH = 22
+
+function branchOf(service: ApplicationService, pod: PodShape, points: readonly Point[]): Wire {
+  const isLost = service.health === 'down' || isDead(pod.look)
+  const look = !pod.isEndpoint ? 'unlisted' : isLost ? 'lost' : 'live'
+  return { points: [...points, pod.socket], look, uids: pod.uids }
 }
 
+const idleLookOf = ({ health }: ApplicationService): Wire['look'] =>
+  health === 'down' || health === 'starting' ? health : 'faint'
+
 /**
- * @param marks those of one row, from left to right
- * @param lead from the label to the point at which the wires turn up or down to their lines
+ * For a Service left of its workload: a wire runs beneath each tier of Pods, and a branch rises to each endpoint.
+ * @param lead from the card to the trunk at which the wires turn towards their tiers
  */
-export function wiresOf(line: Line, marks: readonly Mark[], lead: readonly Point[]): readonly Wire[] {
-  const beneath = ({ lineY: y, socket }: Mark): readonly Point[] => [
+export function wiresFromLeft(
+  service: ApplicationService,
+  shapes: readonly PodShape[],
+  lead: readonly Point[],
+): readonly Wire[] {
+  const pods = shapes.filter(isPod)
+  const beneath = ({ wireY: y, socket }: PodShape): readonly Point[] => [
     ...lead,
     { x: lead.at(-1)?.x ?? 0, y },
     { x: socket.x, y },
   ]
-  const pods = marks.filter(isPod)
-  const branches = pods.map(
-    (mark): Wire => ({ points: [...beneath(mark), mark.socket], look: lookOf(line, mark), uids: mark.uids }),
-  )
-  if (line.service === null) return branches
-  const { health } = line.service
-  const look = health === 'down' || health === 'starting' ? health : 'faint'
-  // The line also passes beneath a Pod that isn't on the list, so that the missing branch is seen.
-  const ends = [...groupBy(pods, ({ lineY }) => lineY).values()].flatMap((tier) => tier.slice(-1))
-  const passing = pods.length === 0 ? [lead] : ends.filter(({ isPlugged }) => !isPlugged).map(beneath)
-  return [...passing.map((points): Wire => ({ points, look, uids: [] })), ...branches]
+  // The wire also passes beneath a Pod that isn't an endpoint, so that the missing branch is visible.
+  const lastOfTiers = [...groupBy(pods, ({ wireY }) => wireY).values()].flatMap((tier) => tier.slice(-1))
+  const idle = pods.length === 0 ? [lead] : lastOfTiers.filter(({ isEndpoint }) => !isEndpoint).map(beneath)
+  return [
+    ...idle.map((points): Wire => ({ points, look: idleLookOf(service), uids: [] })),
+    ...pods.map((pod) => branchOf(service, pod, beneath(pod))),
+  ]
+}
+
+/**
+ * For a Service below its workload: one bus runs below all Pods. A branch detours around any Pod that is in its way.
+ * @param obstacles the Pods of all workloads behind the Service
+ * @param lead from the card to the start of the bus
+ */
+export function wiresFromBelow(
+  service: ApplicationService,
+  shapes: readonly PodShape[],
+  obstacles: readonly PodShape[],
+  lead: readonly Point[],
+): readonly Wire[] {
+  const { x: busX = 0, y: busY = 0 } = lead.at(-1) ?? {}
+  const branches = shapes
+    .filter((pod) => isPod(pod) && pod.form === 'card')
+    .map((pod) => {
+      const { box, socket } = pod
+      const isBlocked = obstacles.some(
+        (other) => other.box.y > box.y && other.box.x < socket.x && socket.x < right(other.box),
+      )
+      if (!isBlocked) return branchOf(service, pod, [...lead, { x: socket.x, y: busY }])
+      const [x, y] = [right(box) + SLOT_GAP / 2 + 1, bottom(box) + 9]
+      return branchOf(service, pod, [...lead, { x, y: busY }, { x, y }, { x: socket.x, y }])
+    })
+  if (obstacles.some(({ isEndpoint }) => isEndpoint)) return branches
+  return [
+    { points: [...lead, { x: busX + STUB_LENGTH, y: busY }], look: idleLookOf(service), uids: [] },
+    ...branches,
+  ]
 }

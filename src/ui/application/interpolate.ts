@@ -1,0 +1,55 @@
+// Blends two layouts, so that shapes glide to new positions together with their wires. Pure.
+
+const COORDINATES = new Set(['x', 'y', 'width', 'height', 'scale', 'columnsY', 'headHeight', 'columnsBottom'])
+
+type Fields = Readonly<Record<string, unknown>>
+
+const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null
+
+/** Shapes have an `id` or a `key`, and wires have the uids of their Pods. Points and other items are matched by index. */
+function identityOf(item: unknown): unknown {
+  if (!isFields(item)) return undefined
+  return item.id ?? item.key ?? (Array.isArray(item.uids) ? item.uids.join() : undefined)
+}
+
+function counterpartOf(
+  item: unknown,
+  index: number,
+  before: readonly unknown[],
+  after: readonly unknown[],
+): unknown {
+  const identity = identityOf(item)
+  if (identity !== undefined) return before.find((other) => identityOf(other) === identity)
+  return before.length === after.length ? before[index] : undefined
+}
+
+function blend(from: unknown, to: unknown, progress: number): unknown {
+  if (Array.isArray(from) && Array.isArray(to))
+    return mapSharing(to, (item, index) => blend(counterpartOf(item, index, from, to), item, progress))
+  if (!isFields(from) || !isFields(to)) return to
+  const changes = Object.entries(to).flatMap(([field, end]) => {
+    const start = from[field]
+    const isCoordinate = typeof start === 'number' && typeof end === 'number' && COORDINATES.has(field)
+    // A card's `width` only decides which texts fit, and those are final from the start.
+    const value =
+      field === 'card' ? end : isCoordinate ? start + (end - start) * progress : blend(start, end, progress)
+    return value === end ? [] : [[field, value]]
+  })
+  return changes.length === 0 ? to : { ...to, ...Object.fromEntries(changes) }
+}
+
+function mapSharing(
+  list: readonly unknown[],
+  map: (item: unknown, index: number) => unknown,
+): readonly unknown[] {
+  const mapped = list.map(map)
+  return mapped.every((item, index) => item === list[index]) ? list : mapped
+}
+
+/**
+ * Returns `to` with its coordinates moved back towards `from`. Whatever `from` lacks is at its final position.
+ * The result is `to` itself if nothing moves.
+ * @param progress from 0 to 1
+ */
+export const interpolate = <Layout>(from: Layout, to: Layout, progress: number): Layout =>
+  progress >= 1 ? to : (blend(from, to, progress) as Layout)
