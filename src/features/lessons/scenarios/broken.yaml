@@ -12,6 +12,11 @@ seed: 4
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
 look: [application, nodes]
+reserve:
+  unscheduled: true
+  outputLines: 6
+  rows:
+    - { object: deployments/default/web, service: true }
 prepare:
   - kubectl: apply -f bakery.yaml
     files:
@@ -119,6 +124,7 @@ chapters:
           zh-CN: |-
             `STATUS` 通常不会给出根本原因，但能反映 Pod 卡在哪一步，你可以据此决定去哪里查。下面逐个排查。
         look: [nodes]
+        subject: [pod/failed, pod/pending, pod/unready, pod/starting]
         proof: { kind: output }
         on: { type: output, stdout: '/ImagePull/' }
     questions:
@@ -178,6 +184,7 @@ chapters:
 
             事件默认保留一小时。`kubectl get events` 列出当前命名空间的所有事件。
         look: [pods/default/$pod(menu-)]
+        subject: [pod/menu]
         proof: { kind: output }
         on: { type: output, stdout: '/not found/' }
         after: list
@@ -206,6 +213,7 @@ chapters:
           zh-CN: |-
             修改 Deployment 后，使用正确镜像的新 Pod 替换了旧 Pod。第一个故障解决了，接下来是数据库 `orders`。
         look: [nodes]
+        subject: [pod/new]
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: runtime, step: container-started }
@@ -270,6 +278,7 @@ chapters:
 
             如果容器已经重启，可以用 `kubectl logs --previous` 查看上一次运行的日志。
         look: [pods/default/$pod(orders-)]
+        subject: [pod/orders]
         proof: { kind: output }
         on: { type: output, stdout: '/PASSWORD/' }
         after: menu-runs
@@ -291,6 +300,7 @@ chapters:
           zh-CN: |-
             第二个故障也解决了。生产环境中，密码要放在 **Secret** 里。接下来是 `oven`，它一直处于 `Pending` 状态，还没被调度到任何节点。
         look: [nodes]
+        subject: [pod/new]
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: runtime, step: container-started }
@@ -314,7 +324,8 @@ chapters:
             `0/3 nodes are available: 3 Insufficient cpu.` The Pod’s **resource request** would reserve 8 CPUs, but each node has only 2. The Pod stays **Pending** until a node has enough capacity.
           zh-CN: |-
             `0/3 nodes are available: 3 Insufficient cpu.` `oven` 的**资源请求**是 8 核 CPU，而每个节点只有 2 核，所以 Pod 无法调度，一直处于 **Pending** 状态。
-        look: [nodes]
+        look: [nodes, requests]
+        subject: [pod/pending]
         proof: { kind: output }
         on: { type: output, stdout: '/Insufficient cpu/' }
         after: orders-run
@@ -335,7 +346,8 @@ chapters:
             Three faults are fixed. But look at the traffic: requests are still failing, even though `web` is running and ready.
           zh-CN: |-
             已经解决三个故障了。可是 `web` 明明在运行，也已就绪，访客的请求却还是失败。
-        look: [nodes]
+        look: [nodes, requests]
+        subject: [pod/new]
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: runtime, step: container-started }
@@ -392,7 +404,8 @@ chapters:
             **Service** 的目标端口（`TargetPort`）是 8080，而 nginx 监听的是 80 端口，所以连接全被拒绝。
 
             另一个常见的错误是标签选择器和 Pod 的标签不匹配，这时 Service 没有端点。
-        look: [nodes]
+        look: [nodes, ports]
+        subject: [service/web]
         proof: { kind: output }
         hops:
           - { type: traffic-request, from: kubectl }
@@ -416,7 +429,8 @@ chapters:
             You found four faults by checking events, logs and the Service. Each time, the Pod’s status told you where to look. The two remaining Pods, `bell` and `till`, are yours to fix.
           zh-CN: |-
             你通过事件、日志和 Service 找出了四个故障，每次都是根据 Pod 的状态决定查哪里。还剩 `bell` 和 `till`，交给你了。
-        look: [nodes]
+        look: [nodes, ports]
+        subject: [service/web]
         hops:
           - { type: watch, kind: EndpointSlice, toKind: kube-proxy }
           - { type: traffic-answer, to: kubectl, answer: answered }

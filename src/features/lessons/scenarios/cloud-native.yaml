@@ -23,6 +23,13 @@ topology:
     'shop.example/catalog': *graceful
 settle: 20s
 look: [application, docker-host]
+reserve:
+  calls: true
+  podsPerNode: { node-3: 2 }
+  rows:
+    - { object: deployments/default/checkout, service: true }
+    - { object: deployments/default/catalog, service: true }
+    - { object: deployments/default/reviews, service: true }
 parts: { monolith: [checkout, catalog, reviews] }
 prepare:
   - kubectl: create -f services.yaml
@@ -135,6 +142,7 @@ chapters:
 
             为了和单体对比，每个服务只有一个副本，三个服务分别固定在不同的节点上。生产环境通常会运行多个副本，由调度器选择节点。
         look: [docker-host, nodes]
+        subject: [workload]
         hops:
           - { type: runtime, step: container-started, pod: '/^default\//' }
         proof: { kind: file, name: shop.yaml, fields: ['metadata: { name:', 'image:'] }
@@ -167,6 +175,7 @@ chapters:
 
             访客看到的仍是一家店。页面的各个部分由各自的服务提供，前面通常还有一个统一的入口。这里的结账服务用 nginx 模拟，只是把每个请求转给商品目录。
         look: [docker-host, nodes]
+        subject: [container/monolith, service]
         hops:
           - { type: traffic-request, from: node-2/cni, to: node-1/cni }
         proof: { kind: none }
@@ -196,6 +205,7 @@ chapters:
 
             服务短暂中断，是因为先停掉了唯一的容器。单体放到 Kubernetes 上也能不停机更新，但仍然只能整体替换。
         look: [docker-host, nodes]
+        subject: [container/monolith]
         hops:
           - { type: runtime, step: container-exited, pod: docker-host/monolith }
           - { type: runtime, step: container-started, pod: docker-host/monolith }
@@ -234,6 +244,7 @@ chapters:
 
             Git、测试、构建和镜像仓库都不属于 Kubernetes。常见的流水线工具有 Jenkins、GitLab CI 和 GitHub Actions。如果发布不需要人工确认，就叫持续部署。
         look: [docker-host, nodes]
+        subject: [workload/reviews]
         hops:
           - { type: runtime, step: container-started, pod: '/^default\/reviews-/' }
         proof: { kind: none }
@@ -248,6 +259,7 @@ chapters:
           zh-CN: |-
             商品目录和结账完全没动。评论服务也不是原地修改：先用新镜像启动新 Pod，再删除旧的。只替换、不修改，这叫**不可变基础设施**。
         look: [docker-host, nodes]
+        subject: [pod/reviews]
         hops:
           - { type: runtime, step: container-exited, pod: '/^default\/reviews-/' }
         proof: { kind: none }
@@ -326,6 +338,7 @@ chapters:
 
             `Error` 很快会变成 `CrashLoopBackOff`，表示 kubelet 正在等待下一次重启。故障没有扩散，是因为另外两个服务在设计上就不依赖评论服务。单体也能自行处理不少错误，不一定崩溃。另外，如果配置了就绪探针，不少有问题的版本会因为无法就绪而被拦下，旧 Pod 则继续运行。
         look: [docker-host, nodes]
+        subject: [container/monolith, pod/reviews]
         hops:
           - { type: runtime, step: container-exited, image: 'shop.example/shop:v3' }
           - { type: runtime, step: container-exited, image: 'shop.example/reviews:v3' }
@@ -357,6 +370,7 @@ chapters:
 
             DevOps 是工作方式，不是某个工具。单体也能这样做，只是一回滚，其他团队同批上线的改动也会被撤销。
         look: [docker-host, nodes]
+        subject: [workload/reviews]
         hops:
           - { type: runtime, step: container-started, pod: '/^default\/reviews-/' }
         proof: { kind: none }
@@ -414,6 +428,7 @@ chapters:
 
             数据也更难保持一致，因为一笔订单可能要写进好几个数据库。应对故障的常见手段有超时、重试和可观测性（日志、指标、链路追踪），其中一部分可以交给服务网格（统一管理服务间通信的基础设施）。团队不大的话，单体往往更合适。
         look: [docker-host, nodes]
+        subject: [service/checkout]
         hops:
           - { type: traffic-request, from: node-2/cni, to: node-1/cni }
         proof: { kind: none }
@@ -442,6 +457,7 @@ chapters:
 
             托管 Kubernetes 项目的云原生计算基金会（CNCF）在 2018 年的定义里举了五项代表技术：容器、服务网格、微服务、不可变基础设施、声明式 API。这些技术都不是必需的。把程序原样搬到云主机上，还不算云原生。
         look: [docker-host, nodes]
+        subject: [service]
         hops:
           - { type: traffic-answer, from: node-1/cni, to: node-2/cni }
         proof: { kind: none }

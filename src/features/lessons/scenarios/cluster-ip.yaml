@@ -10,6 +10,9 @@ moment: dnat
 seed: 1
 topology: { etcd: 1, nodes: 2, proxyMode: iptables }
 look: [application, nodes]
+reserve:
+  calls: true
+  outputLines: 4
 prepare:
   - kubectl: run client --image=nicolaka/netshoot --overrides='{"spec":{"nodeName":"node-1"}}' -- sleep infinity
   - kubectl: apply -f shop.yaml
@@ -178,7 +181,8 @@ chapters:
           zh-CN: |-
             每一行显示响应请求的 Pod。iptables 随机选择端点，不考虑 Pod 的负载，所以连接足够多时，分布才大致均匀。
         view: application
-        look: [nodes]
+        look: [nodes, connections]
+        subject: [pod/shop]
         proof: { kind: output }
         on: { type: output, stdout: '/^Hostname: \S+\n$/' }
         after: reply
@@ -272,7 +276,8 @@ chapters:
 
             IPVS 还支持最少连接（lc）、源地址哈希（sh）等算法。不管哪种模式，一条连接都只落在一个 Pod 上。
         view: application
-        look: [nodes]
+        look: [nodes, connections]
+        subject: [pod/shop]
         proof: { kind: output }
         on: { type: output, stdout: '/^Hostname: \S+\n$/' }
         after: table

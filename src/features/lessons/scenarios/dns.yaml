@@ -10,6 +10,8 @@ moment: ndots
 seed: 1
 topology: { etcd: 1, nodes: 2, proxyMode: iptables, coreDns: true }
 look: [application, nodes]
+reserve:
+  outputLines: 4
 prepare:
   - kubectl: run client --image=nicolaka/netshoot --overrides='{"spec":{"nodeName":"node-1"}}' -- sleep infinity
   - kubectl: create namespace lab
@@ -62,6 +64,7 @@ chapters:
 
             要修改这些配置，可以用 Pod 的 `dnsPolicy` 和 `dnsConfig` 字段。
         look: [nodes]
+        subject: [pod/client]
         proof: { kind: output }
         on: { type: output, stdout: '/nameserver/' }
   - id: by-name

@@ -13,6 +13,8 @@ seed: 3
 topology: { controlPlanes: 1, etcd: 3, nodes: 2 }
 settle: 20s
 look: [application, nodes]
+reserve:
+  podsPerNode: { node-1: 2, node-2: 2 }
 prepare:
   - kubectl: cordon node-2
   - kubectl: apply -f web.yaml
@@ -73,6 +75,7 @@ chapters:
           - { type: request, from: kubectl, method: PATCH, resource: nodes }
           - { type: watch, resource: nodes, toKind: kube-scheduler }
         proof: { kind: object, key: nodes/node-1, fields: [spec.unschedulable] }
+        subject: [node/node-1]
         on: { type: storage, op: put, resource: nodes, object: node-1, taints: /unschedulable/ }
     questions:
       - id: what-comes-first
@@ -137,6 +140,7 @@ chapters:
           - { type: request, from: kubectl, subresource: eviction }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
         proof: { kind: none }
+        subject: [pod/node-1]
         on: { type: storage, op: put, resource: deployments, object: default/web, replicas: '2', readyReplicas: '0' }
         after: cordoned
       - id: drained
@@ -160,6 +164,7 @@ chapters:
           - { type: request, fromKind: kubelet, method: DELETE, resource: pods }
           - { type: traffic-answer, to: kubectl, answer: refused }
         look: [nodes]
+        subject: [service/web]
         proof: { kind: output }
         on: { type: probe, probe: readiness, step: failed, failures: '4' }
         after: drained
@@ -175,6 +180,7 @@ chapters:
         hops:
           - { type: request, fromKind: kubelet, resource: pods, subresource: status }
         proof: { kind: requests, service: default/web }
+        subject: [pod/node-2]
         on: { type: storage, op: put, resource: deployments, object: default/web, readyReplicas: '2' }
         after: closed
   - id: uncordon
@@ -197,6 +203,7 @@ chapters:
           - { type: request, from: kubectl, method: PATCH, resource: nodes }
           - { type: watch, resource: nodes, toKind: kube-scheduler }
         proof: { kind: none }
+        subject: [node/node-1]
         on: { type: storage, op: put, resource: nodes, object: node-1, taints: '/^$/' }
         after: open-again
   - id: budget
@@ -236,6 +243,7 @@ chapters:
           - { type: request, from: kubectl, method: POST, resource: poddisruptionbudgets }
           - { type: request, fromKind: kube-controller-manager, resource: poddisruptionbudgets, subresource: status }
         proof: { kind: object, key: poddisruptionbudgets/default/web, fields: [spec.minAvailable, status.currentHealthy] }
+        subject: [pdb]
         on: { type: storage, op: put, resource: poddisruptionbudgets, fresh: 'false' }
         from: budget-asked
     questions:
@@ -286,6 +294,7 @@ chapters:
           - { type: request, from: kubectl, subresource: eviction }
           - { type: response, subresource: eviction, status: '429' }
         proof: { kind: object, key: poddisruptionbudgets/default/web, fields: [spec.minAvailable, status.currentHealthy, status.disruptionsAllowed] }
+        subject: [pdb, pod/blocked]
         on: { type: output, stderr: /Cannot evict pod/ }
         after: budget
       - id: blocked
@@ -304,6 +313,7 @@ chapters:
           - { type: request, from: kubectl, subresource: eviction }
           - { type: response, subresource: eviction, status: '429' }
         proof: { kind: none }
+        subject: [pdb]
         on: { type: output, exitCode: '1' }
         after: refused
   - id: one-may-go
@@ -340,6 +350,7 @@ chapters:
           - { type: request, from: kubectl, method: PATCH, resource: poddisruptionbudgets }
           - { type: request, fromKind: kube-controller-manager, resource: poddisruptionbudgets, subresource: status }
         proof: { kind: object, key: poddisruptionbudgets/default/web, fields: [spec.minAvailable, status.currentHealthy, status.disruptionsAllowed] }
+        subject: [pdb]
         on: { type: response, toKind: kube-controller-manager, resource: poddisruptionbudgets, subresource: status }
         from: patched
   - id: in-turn
@@ -375,6 +386,7 @@ chapters:
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
           - { type: response, subresource: eviction, status: '429' }
         proof: { kind: object, key: poddisruptionbudgets/default/web, fields: [spec.minAvailable, status.currentHealthy, status.disruptionsAllowed] }
+        subject: [pod/node-2]
         on: { type: response, subresource: eviction, status: '429' }
         after: first-gone
       - id: second-evicted
@@ -389,6 +401,7 @@ chapters:
           - { type: request, fromKind: kubelet, resource: pods, subresource: status }
           - { type: response, subresource: eviction, status: '201' }
         proof: { kind: none }
+        subject: [pod/node-2]
         on: { type: response, subresource: eviction, status: '201' }
         after: held
       - id: emptied
@@ -403,6 +416,7 @@ chapters:
         hops:
           - { type: request, fromKind: kubelet, method: DELETE, resource: pods }
         proof: { kind: none }
+        subject: [node/node-2]
         on: { type: storage, op: put, resource: deployments, object: default/web, readyReplicas: '2' }
         after: second-evicted
     questions:
@@ -453,6 +467,7 @@ chapters:
           - { type: request, from: kubectl, method: PATCH, resource: nodes }
           - { type: watch, resource: nodes, toKind: kube-scheduler }
         proof: { kind: none }
+        subject: [node/node-1]
         on: { type: storage, op: put, resource: nodes, object: node-2, taints: '/^$/' }
         after: emptied
   - id: spread
@@ -507,6 +522,7 @@ chapters:
           - { type: runtime, step: container-started }
           - { type: runtime, step: container-started }
         proof: { kind: file, name: spread.yaml, fields: [topologySpreadConstraints] }
+        subject: [pod/web]
         on: { type: storage, op: delete, resource: pods }
         after: old-empty
     expect:
@@ -576,6 +592,7 @@ chapters:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: runtime, step: container-started }
         proof: { kind: none }
+        subject: [workload/cart]
         on: { type: storage, op: put, resource: deployments, object: default/cart, readyReplicas: '2' }
         after: apart
 recap:

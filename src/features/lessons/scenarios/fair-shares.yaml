@@ -10,7 +10,10 @@ moment: one-level-up
 seed: 16
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
-look: [application, nodes]
+look: [application, nodes, requests]
+reserve:
+  unscheduled: true
+  podsPerNode: { node-1: 4, node-2: 3, node-3: 4 }
 prepare:
   - kubectl: create namespace shop
   - kubectl: create namespace lab
@@ -85,6 +88,7 @@ chapters:
           zh-CN: |-
             两个团队各有一个**命名空间**（namespace），即使双方的对象同名也不会冲突。但节点是所有命名空间共用的，剩余的 CPU 已经全部分配给了实验室的 Pod。
         look: [nodes]
+        subject: [pod/pending]
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -145,6 +149,7 @@ chapters:
           zh-CN: |-
             **ResourceQuota**（资源配额）限制一个命名空间的 Pod 数、CPU、内存、存储等。已有的 11 个 Pod 照常运行，但新建 Pod 时，kube-apiserver 会先检查配额，超出就拒绝。这类检查叫**准入控制**。
         look: [nodes]
+        subject: [namespace/lab]
         proof: { kind: output }
         hops:
           - { type: request, from: kubectl, method: POST, resource: resourcequotas }
@@ -168,6 +173,7 @@ chapters:
           zh-CN: |-
             你不用再执行一次扩容。小店的 Pod 一直在调度队列里，一有资源释放，调度器就会重试。
         look: [nodes]
+        subject: [workload/test, pod/new]
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }

@@ -12,6 +12,12 @@ seed: 3
 topology: { controlPlanes: 1, etcd: 3, nodes: 3, coreDns: true }
 settle: 20s
 look: [application, nodes]
+reserve:
+  calls: true
+  rows:
+    - { object: pods/default/hello }
+    - { object: pods/blog/draft, temporary: true }
+    - { object: deployments/default/shop, service: true }
 prepare:
   - kubectl: create namespace blog
   - wait: 2s
@@ -43,6 +49,7 @@ chapters:
           zh-CN: |-
             kubectl 把请求发给集群，集群选了一个节点，启动了这个 **Pod**。实际工作中没有这张图，Pod 的状态得用命令来查。
         look: [pods/default/hello]
+        subject: [pod/hello]
         hops:
           - { type: request, from: kubectl, method: POST, resource: pods }
           - { type: runtime, step: container-started, pod: default/hello }
@@ -76,6 +83,7 @@ chapters:
           zh-CN: |-
             很多命令都是这个格式：先写动词，再写资源类型。`1/1` 表示 Pod 里唯一的容器已经就绪，可以处理请求。可是同事的 Pod 怎么没列出来？
         look: [pods/default/hello]
+        subject: [pod/hello]
         proof: { kind: output }
         marks: ['^hello ']
         on: { type: output, stdout: '/hello +1/' }
@@ -114,6 +122,7 @@ chapters:
 
             `kubectl get pods -A` 列出所有命名空间的 Pod，`kubectl get namespaces` 则列出命名空间本身。
         look: [pods/blog/draft]
+        subject: [namespace/blog, pod/draft]
         proof: { kind: output }
         marks: ['draft +0/1']
         on: { type: output, stdout: '/draft +0/' }
@@ -148,6 +157,7 @@ chapters:
           zh-CN: |-
             `describe` 的输出很长，先看最下面的**事件**（Events），那里记录了 Kubernetes 做过什么。这次是镜像拉取失败，因为镜像名里有两个字母写反了。
         look: [pods/blog/draft]
+        subject: [pod/draft]
         proof: { kind: output }
         marks: ['Failed to pull image']
         on: { type: output, stdout: '/Failed to pull image/' }
@@ -187,6 +197,7 @@ chapters:
           zh-CN: |-
             直接创建的 Pod 叫裸 Pod，被删除后不会自动重建。如果 `run` 命令输错了，删掉 Pod 重来就行。正式开店不能靠裸 Pod：Pod 少了，得让集群自动补上。
         look: [nodes]
+        subject: [pod/draft]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
         proof: { kind: output }
@@ -221,6 +232,7 @@ chapters:
 
             从 Pod 的名字就能看出这层关系：先是 Deployment 的名字，再是标识 ReplicaSet 的哈希值，最后是随机后缀。
         look: [pods/default/$pod(shop-)]
+        subject: [workload/shop]
         hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: runtime, step: container-started, pod: '/^default\/shop-/' }
@@ -266,6 +278,7 @@ chapters:
           zh-CN: |-
             你创建了一个 **Service**。不管小店的 Pod 怎么换，Service 都能把流量转发过去。同一命名空间的 Pod 用名字 `shop` 就能访问小店，试试看。
         look: [nodes]
+        subject: [service/shop]
         hops:
           - { type: request, from: kubectl, method: POST, resource: services }
         proof: { kind: output }
@@ -304,6 +317,7 @@ chapters:
           zh-CN: |-
             `--` 后面的命令在容器里执行，这次是用 `curl` 请求小店的页面。在你自己的电脑上这样访问会失败，因为 Service 的名字只能在集群内解析。
         look: [nodes]
+        subject: [service/shop]
         hops:
           - { type: traffic-request }
           - { type: traffic-answer }
@@ -341,6 +355,7 @@ chapters:
           zh-CN: |-
             `describe` 显示 Kubernetes 观察到的情况，`logs` 显示应用自己的输出，排查问题时两个都要看。最后一条命令，试着自己写出来。
         look: [pods/default/$pod(shop-)]
+        subject: [pod/shop]
         proof: { kind: output }
         marks: ['"GET / HTTP']
         on: { type: output, stdout: '/GET . HTTP/' }
@@ -370,6 +385,7 @@ chapters:
           zh-CN: |-
             Deployment 扩容后，ReplicaSet 新建了两个 Pod，Service 会自动向它们转发流量。命令不用背，`kubectl --help` 能列出命令，每条命令也都有 `--help`。
         look: [nodes]
+        subject: [service/shop, pod/shop]
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: runtime, step: container-started, pod: '/^default\/shop-/' }

@@ -12,6 +12,12 @@ seed: 3
 topology: { controlPlanes: 1, etcd: 3, nodes: 3, coreDns: true }
 settle: 20s
 look: [application, nodes]
+reserve:
+  podsPerNode: { node-3: 2 }
+  rows:
+    - { object: pods/default/hello }
+    - { object: deployments/default/shop }
+    - { object: deployments/default/blog }
 prepare:
   - kubectl: run hello --image=nginx:1.29
   - until:
@@ -90,6 +96,7 @@ chapters:
           zh-CN: |-
             `apply` 把 `-f` 指定的文件提交给集群。Deployment 创建 ReplicaSet，后者按模板 `template` 创建 Pod，数量由 `replicas` 决定。ReplicaSet 怎么区分自己的 Pod 和 `hello`？
         look: [nodes]
+        subject: [pod/shop]
         hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: runtime, step: container-started, pod: '/^default\/shop-/' }
@@ -133,7 +140,8 @@ chapters:
             模板给每个 Pod 打上**标签**，即键值对 `app: shop`。**标签选择器**（selector）按标签匹配 Pod，和你写的 `-l` 一样。`hello` 没有这个标签，所以不会被选中。
 
             Service 也是这样找 Pod 的。用 `kubectl get pods --show-labels` 能查看每个 Pod 的标签。
-        look: [pods/default/$pod(shop-), 'pods/default/$pod(shop-, 2)']
+        look: [pods/default/$pod(shop-), 'pods/default/$pod(shop-, 2)', labels]
+        subject: [pod/shop]
         proof: { kind: file, name: shop.yaml, fields: ['selector:', 'labels:'] }
         on: { type: output, stdout: '/shop-/' }
         after: applied
@@ -167,6 +175,7 @@ chapters:
           zh-CN: |-
             用点号分隔的路径对应资源清单的层级：`replicas` 是 `spec` 下的字段。去掉末尾的 `.replicas`，就能看到 `spec` 下的所有字段。接下来改一改文件。
         look: [nodes]
+        subject: [workload/shop]
         proof: { kind: file, name: shop.yaml, fields: ['replicas:'] }
         marks: ['desired number of Pods']
         on: { type: output, stdout: '/desired number/' }
@@ -222,6 +231,7 @@ chapters:
           zh-CN: |-
             Pod 还是两个，因为保存文件不会改变集群。`diff` 显示执行 `apply` 后会有什么变化：带 `-` 的是当前值，带 `+` 的是新值。
         look: [nodes]
+        subject: [workload/shop]
         proof: { kind: file, name: shop.yaml, fields: ['replicas:'] }
         marks: ['^[-+]  replicas:']
         on: { type: output, stdout: '/replicas: 3/' }
@@ -256,6 +266,7 @@ chapters:
           zh-CN: |-
             这次 kubectl 显示 `configured`（已更新）。你不用写操作步骤，只需描述期望状态，`apply` 会算出要改什么。这种方式叫**声明式**。
         look: [nodes]
+        subject: [workload/shop]
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: runtime, step: container-started, pod: '/^default\/shop-/' }
@@ -296,6 +307,7 @@ chapters:
           zh-CN: |-
             `kubectl edit` 直接修改集群里的对象，保存并退出编辑器后就生效。快是快，可文件没有跟着变，下次 `apply` 又会改回 3 个副本。
         look: [nodes]
+        subject: [workload/shop]
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: runtime, step: container-started, pod: '/^default\/shop-/' }
@@ -340,6 +352,7 @@ chapters:
 
             在命令末尾加上 `> service.yaml`，就能把输出存成文件。`create deployment` 和 `run` 也支持试运行。
         look: [nodes]
+        subject: [workload/shop]
         proof: { kind: output }
         marks: ['^kind: Service']
         on: { type: output, stdout: '/kind: Service/' }
@@ -443,6 +456,7 @@ chapters:
           zh-CN: |-
             短横线表示列表里的一项，这里是一个容器。同一项的字段要上下对齐。缩进只能用空格，不能用 Tab。
         look: [nodes]
+        subject: [workload/blog, pod/blog]
         hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: runtime, step: container-started, pod: '/^default\/blog-/' }

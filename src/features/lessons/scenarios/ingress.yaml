@@ -10,6 +10,11 @@ moment: second
 seed: 1
 topology: { etcd: 1, nodes: 2, proxyMode: iptables, balancer: [node-1] }
 look: [application, nodes]
+reserve:
+  rows:
+    - { object: pods/default/shop, service: true }
+    - { object: pods/default/bakery, service: true }
+    - { object: pods/default/controller, service: true }
 prepare:
   - kubectl: run shop --labels=app=shop --image=traefik/whoami --overrides='{"spec":{"nodeName":"node-2"}}'
   - kubectl: run bakery --labels=app=bakery --image=traefik/whoami --overrides='{"spec":{"nodeName":"node-2"}}'
@@ -121,6 +126,7 @@ chapters:
             HTTP 请求的 `Host` 头里带有域名。**Ingress** 按域名和路径定义路由规则，比如把 `shop.example` 的请求转给 Service `shop`。这样多个网站就能共用一个 IP。
         view: application
         look: [nodes]
+        subject: [ingress]
         proof: { kind: file, name: ingress.yaml, fields: ['- host'] }
         on: { type: storage, op: put, resource: ingresses }
         after: balancer
@@ -169,6 +175,7 @@ chapters:
           zh-CN: |-
             `ADDRESS` 一直为空，也没有报错。监听 Ingress 并执行规则的组件叫 **Ingress 控制器**，需要你自己安装。`CLASS` 列表示这个 Ingress 由哪个控制器处理。
         look: [nodes]
+        subject: [ingress]
         proof: { kind: output }
         on: { type: output, stdout: '/ADDRESS/' }
         after: saved
@@ -219,6 +226,7 @@ chapters:
 
             很多集群还在用 ingress-nginx，不过该项目已于 2026 年 3 月停止维护。Traefik、HAProxy 的原理类似。云厂商的控制器则可能直接配置集群外的负载均衡器。
         look: [nodes]
+        subject: [pod/controller]
         proof: { kind: output }
         on: { type: output, stdout: '/203\.0\.113\.2/' }
         after: no-address
@@ -344,6 +352,7 @@ chapters:
             Ingress 还能继续用，只是不再加新功能。HTTPRoute 原生支持按请求头匹配和按权重分流，Ingress 则要靠各家控制器自己的注解。
         view: application
         look: [nodes]
+        subject: [loadbalancer]
         proof: { kind: output }
         on: { type: output, stdout: '/EXTERNAL-IP/' }
         after: not-found

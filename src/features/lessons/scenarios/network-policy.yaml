@@ -10,6 +10,12 @@ moment: dropped
 seed: 1
 topology: { etcd: 1, nodes: 2, proxyMode: iptables, coreDns: true }
 look: [application, nodes]
+reserve:
+  calls: true
+  rows:
+    - { object: pods/default/shop }
+    - { object: pods/default/api, service: true }
+    - { object: pods/default/db, service: true }
 prepare:
   - kubectl: create namespace lab
   - kubectl: run shop --labels=app=shop --image=nginx:1.29-alpine --overrides='{"spec":{"nodeName":"node-1"}}'
@@ -90,6 +96,7 @@ chapters:
             如果只写 `podSelector`，匹配的就是策略所在命名空间里的 Pod。要匹配其他命名空间里的 Pod，需要在 `from` 条目里加上 `namespaceSelector`。
         view: application
         look: [nodes]
+        subject: [networkpolicy/api-in]
         proof: { kind: file, name: api-in.yaml, fields: [spec] }
         on: { type: storage, op: put, resource: networkpolicies }
         after: anyone
@@ -221,6 +228,7 @@ chapters:
             有些网络插件仍允许 Pod 访问自己所在的节点。
         view: application
         look: [nodes]
+        subject: [networkpolicy/shop-out]
         proof: { kind: file, name: shop-out.yaml, fields: [spec] }
         on: { type: storage, op: put, object: default/shop-out }
         after: unselected

@@ -10,6 +10,8 @@ moment: wire
 seed: 1
 topology: { etcd: 1, nodes: 2, proxyMode: iptables }
 look: [application, nodes]
+reserve:
+  outputLines: 6
 prepare:
   - kubectl: run client --image=nicolaka/netshoot --overrides='{"spec":{"nodeName":"node-1"}}' -- sleep infinity
   - kubectl: run cart --image=nginx:1.29 --overrides='{"spec":{"nodeName":"node-1"}}'
@@ -46,7 +48,8 @@ chapters:
             在这个集群里，看 IP 的第三段，就知道 Pod 在哪个节点。Kubernetes 只规定 Pod 之间要能互通，具体实现交给 **CNI 插件**。这里用的是 **flannel**。
 
             CNI 即容器网络接口（Container Network Interface）。创建 Pod 时，容器运行时会调用插件，配好网卡、IP 和路由。节点的网段写在 `podCIDR` 字段里。`10.244.1.0/24` 的 `/24` 表示前 24 位固定，也就是前三段不变。
-        look: [nodes]
+        look: [nodes, addresses]
+        subject: [node]
         proof: { kind: output }
         on: { type: output, stdout: '/^NAME/' }
   - id: same-node

@@ -13,6 +13,12 @@ seed: 2
 topology: { controlPlanes: 1, etcd: 1, nodes: 3 }
 settle: 20s
 look: [probes, nodes]
+reserve:
+  calls: true
+  rows:
+    - { object: deployments/default/shop-a, service: true, probes: 1 }
+    - { object: deployments/default/shop-b, probes: 3 }
+    - { object: deployments/default/db, service: true }
 prepare:
   - kubectl: create -f db.yaml
     files:
@@ -114,6 +120,7 @@ chapters:
 
             探测方式有四种：发送 HTTP 请求（`httpGet`，状态码 200 到 399 算通过）、连接端口（`tcpSocket`）、执行命令（`exec`）和 gRPC 健康检查（`grpc`）。没有配置探针的容器，一启动就算就绪。
         look: [probes, nodes]
+        subject: [pod/shop-a]
         hops:
           - { type: runtime, step: container-started }
           - { type: probe, step: failed }
@@ -139,6 +146,7 @@ chapters:
           zh-CN: |-
             应用启动完成，也连上了数据库，所以探针通过。kubelet 上报 Pod 已就绪，Pod 就成为 Service 的可用**端点**（endpoint）。只要容器在运行，就绪探针就会持续探测。
         look: [probes, nodes]
+        subject: [pod/shop-a]
         hops:
           - { type: probe, step: passed }
           - { type: request, fromKind: kubelet, resource: pods, subresource: status }
@@ -197,6 +205,7 @@ chapters:
 
             默认每 10 秒探测一次（`periodSeconds`），最多等 1 秒（`timeoutSeconds`），连续失败 3 次后 kubelet 才会重启容器（`failureThreshold`）。
         look: [probes, nodes]
+        subject: [pod/shop-b]
         hops:
           - { type: request, fromKind: kubectl, method: POST }
           - { type: runtime, step: container-started }
@@ -217,6 +226,7 @@ chapters:
 
             Pod 还在原来的节点上，换掉的只是容器。反复重启时，kubelet 会逐渐延长等待时间，kubectl 显示 `CrashLoopBackOff`。
         look: [probes, nodes]
+        subject: [pod/shop-b]
         hops:
           - { type: probe, probe: liveness, step: failed, failures: '2' }
           - { type: probe, probe: liveness, step: failed, failures: '3' }
@@ -259,6 +269,7 @@ chapters:
 
             `initialDelaySeconds` 也能推迟探测，但延迟是固定的，不会因为应用启动得快而缩短。
         look: [probes, nodes]
+        subject: [pod/shop-b]
         hops:
           - { type: request, fromKind: kubectl, method: PATCH }
           - { type: probe, probe: startup, failures: '1' }
@@ -275,6 +286,7 @@ chapters:
           zh-CN: |-
             启动探针通过后就不再执行，除非容器重启。现在两个 Pod 都在处理请求，都有就绪探针，shop-b 还多一个存活探针。这两种探针访问的都是 `/health`，而这个接口依赖数据库。
         look: [probes, nodes]
+        subject: [pod/shop-b]
         hops:
           - { type: probe, probe: startup, step: passed }
           - { type: probe, probe: liveness, step: passed }
@@ -313,6 +325,7 @@ chapters:
           zh-CN: |-
             数据库一停，客户端请求和探测都会失败。一次失败可能只是偶然，所以 kubelet 先计数，连续失败 3 次才判定为异常，其间只要成功一次就重新计数。
         look: [probes, nodes]
+        subject: [pod/shop-a, pod/shop-b]
         hops:
           - { type: request, fromKind: kubectl, method: PATCH }
           - { type: probe, probe: readiness, step: failed, pod: '/shop-a-/' }
@@ -340,6 +353,7 @@ chapters:
 
             就绪探针最适合应对个别 Pod 的异常，因为流量会转给其余的 Pod。这里两个 Pod 共用一个数据库，所以同时变为未就绪，Service 也就没有可用的端点了。
         look: [probes, nodes]
+        subject: [pod/unready]
         hops:
           - { type: probe, probe: readiness, failures: '2' }
           - { type: probe, probe: readiness, failures: '3' }
@@ -355,6 +369,7 @@ chapters:
           zh-CN: |-
             shop-b 的存活探针也失败了 3 次，kubelet 于是终止容器，准备重启。但重启小店修不好数据库。假如 shop-b 有 100 个副本，这些副本都会白白重启。shop-a 则继续运行。
         look: [probes, nodes]
+        subject: [pod/shop-b]
         hops:
           - { type: probe, probe: liveness, failures: '3' }
           - { type: cri, call: StopContainer }
@@ -369,6 +384,7 @@ chapters:
           zh-CN: |-
             shop-a 通过了下一次探测，几秒内就恢复服务。shop-b 却得从头启动，流量全由 shop-a 承担。如果两个 Pod 都配了这种存活探针，小店现在还无法访问。
         look: [probes, nodes]
+        subject: [pod/shop-a]
         hops:
           - { type: request, fromKind: kubectl, method: PATCH }
           - { type: runtime, step: container-started, container: db }
@@ -390,6 +406,7 @@ chapters:
 
             出错后会自行退出的应用可以不配存活探针，因为 kubelet 默认就会重启容器。
         look: [probes, nodes]
+        subject: [pod/shop-b]
         hops:
           - { type: probe, probe: startup, step: passed }
           - { type: request, fromKind: kubelet, resource: pods, subresource: status }

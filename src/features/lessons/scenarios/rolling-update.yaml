@@ -12,6 +12,9 @@ seed: 8
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
 look: [replicasets, nodes]
+reserve:
+  rows:
+    - { object: deployments/default/web, service: true, replicaSets: 3 }
 prepare:
   # Each Pod has a readiness probe, and waits before it stops, until no rule leads to it.
   - kubectl: apply -f web.yaml
@@ -73,6 +76,7 @@ chapters:
 
             ReplicaSet 的名字末尾是 Pod 模板的哈希值，它管理的 Pod 在标签里也带有这个哈希值，所以两个版本不会弄混。
         look: [nodes]
+        subject: [replicaset/1.28]
         hops:
           - { type: request, from: kubectl, method: POST, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: replicasets }
@@ -114,6 +118,7 @@ chapters:
           zh-CN: |-
             Deployment 里的镜像已经是 1.29，你只需要改这一行。三个 Pod 还在运行 1.28 版，谁来替换它们？
         look: [nodes]
+        subject: [workload/web]
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: etcd-request, op: txn, key: /deployments.default.web/ }
@@ -133,6 +138,7 @@ chapters:
 
             两者默认都是副本数的 25%，这里是 0.75。`maxSurge` 向上取整为 1，`maxUnavailable` 向下取整为 0。
         look: [nodes]
+        subject: [replicaset/1.29]
         hops:
           - { type: watch, resource: deployments, toKind: kube-controller-manager }
           - { type: reconcile, step: start, controller: deployment-controller }
@@ -171,6 +177,7 @@ chapters:
 
             如果有 4 个或更多副本，更新一开始就会终止部分旧 Pod，因为默认允许 25% 的副本不可用。
         look: [nodes]
+        subject: [pod/1.29]
         hops:
           - { type: runtime, step: container-started }
           - { type: watch, resource: endpointslices, toKind: kube-proxy }
@@ -189,6 +196,7 @@ chapters:
 
             这个 Deployment 专门配置了 `preStop` 钩子，否则可能有少量请求失败。Pod 终止的宽限期默认是 30 秒，包含钩子的执行时间。
         look: [nodes]
+        subject: [pod/terminating]
         hops:
           - { type: reconcile, step: start, controller: replicaset-controller, did: delete-pods, have: '3', want: '2' }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
@@ -212,6 +220,7 @@ chapters:
           zh-CN: |-
             从头到尾，就绪的 Pod 一直不少于 3 个，所以小店没有停机。这种逐步替换 Pod 的方式叫**滚动更新**。
         look: [nodes]
+        subject: [replicaset/1.29]
         hops:
           - { type: runtime, step: container-started }
           - { type: runtime, step: container-started }
@@ -284,6 +293,7 @@ chapters:
 
             默认保留 10 个旧 ReplicaSet，可以用 `revisionHistoryLimit` 调整。
         look: [nodes]
+        subject: [replicaset/1.28]
         proof: { kind: output }
         on: { type: output, stdout: /web-/ }
         after: rolled-out
@@ -332,6 +342,7 @@ chapters:
         text:
           en: Version 1.92 gets a ReplicaSet, too.
           zh-CN: 1.92 版也有了自己的 ReplicaSet。
+        subject: [replicaset/1.92]
         on: { type: storage, op: put, resource: replicasets, fresh: 'true', object: '/^default\/web-/' }
         after: kept
       - id: stuck
@@ -348,6 +359,7 @@ chapters:
 
             这里的探针（`readinessProbe`）请求路径 `/`，状态码在 200 到 399 之间就算通过。后面有一课专门讲探针。
         look: [nodes]
+        subject: [pod/1.92]
         hops:
           - { type: runtime, step: pull-started }
           - { type: runtime, step: pull-failed }
@@ -387,6 +399,7 @@ chapters:
           zh-CN: |-
             kubectl 从 1.29 版的 ReplicaSet 里读出 Pod 模板，写回 Deployment。这叫**回滚**，处理过程和普通更新一样。
         look: [nodes]
+        subject: [workload/web]
         hops:
           - { type: request, from: kubectl, method: GET, resource: replicasets }
           - { type: request, from: kubectl, method: PATCH, resource: deployments }

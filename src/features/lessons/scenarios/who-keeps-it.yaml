@@ -11,6 +11,15 @@ seed: 12
 topology: { controlPlanes: 1, etcd: 3, nodes: 3 }
 settle: 20s
 look: [application, nodes]
+reserve:
+  nodes: 4
+  rows:
+    - { object: deployments/default/shop }
+    - { object: statefulsets/default/db }
+    - { object: daemonsets/default/guard }
+    - { object: pods/default/note, temporary: true }
+    - { object: jobs/default/bill }
+    - { object: cronjobs/default/bell }
 prepare:
   - kubectl: create deployment shop --image=nginx:1.29 --replicas=2
   - kubectl: apply -f others.yaml
@@ -98,6 +107,7 @@ chapters:
             `note` was a bare Pod: you created it directly, so no controller replaces it. That’s why people rarely create Pods themselves. Instead, they create a **workload**, such as a Deployment, and let controllers manage the Pods.
           zh-CN: '`note` 是你直接创建的裸 Pod，不归任何控制器管理，删除后不会重建。所以大家很少直接创建 Pod，而是创建 Deployment 这样的**工作负载**，让控制器来管理 Pod。'
         look: [nodes]
+        subject: [pod/note]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
           - { type: runtime, step: container-killed }
@@ -147,6 +157,7 @@ chapters:
             The **Deployment** manages a **ReplicaSet**. When the ReplicaSet controller **reconciles**, it finds one replica instead of two and creates another. The new Pod has a different name and IP address. That’s fine, because the shop is **stateless** and its replicas are interchangeable.
           zh-CN: '**Deployment** 通过 **ReplicaSet** 维持副本数。控制器**调谐**时发现少了一个副本，就马上新建一个 Pod，名字和 IP 地址都与原来不同。不过小店是**无状态**的，不在本地保存数据，副本可以互相替代。'
         look: [nodes]
+        subject: [replicaset/shop, pod/new]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
           - { type: watch, event: MODIFIED, kind: Pod, toKind: kube-controller-manager }
@@ -210,6 +221,7 @@ chapters:
 
             Pod 被删除后，名为 `data-db-0` 的 PVC 还在，后面讲存储卷时会细说。再配上 Headless Service，每个副本还会有固定的域名。
         look: [nodes]
+        subject: [workload/db, pod/new]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: pods }
           - { type: runtime, step: container-killed }
@@ -239,6 +251,7 @@ chapters:
 
             日志收集、监控代理和网络插件通常都这样部署。节点要符合条件，其标签必须匹配 Pod 的节点选择器；如果节点带有 `NoSchedule` 污点，Pod 还必须容忍该污点。控制平面节点通常就带有这种污点。
         look: [nodes]
+        subject: [workload/guard, pod/new]
         hops:
           - { type: request, fromKind: kubelet, method: POST, resource: nodes }
           - { type: watch, kind: Node, toKind: kube-controller-manager, event: ADDED }
@@ -267,6 +280,7 @@ chapters:
 
             要运行多个 Pod，可以设置 `completions`（需要成功完成的 Pod 数）和 `parallelism`（最多同时运行的 Pod 数）。重试次数由 `backoffLimit` 限制，默认是 6 次。
         look: [nodes]
+        subject: [workload/bill]
         hops:
           - { type: request, from: kubectl, method: POST, resource: jobs }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: pods, subresource: '' }
@@ -290,6 +304,7 @@ chapters:
             A **CronJob** creates Jobs on a schedule. The schedule’s five fields are minute, hour, day of the month, month and day of the week, and an asterisk means “every”. For example, `0 7 * * 1` runs on Mondays at 7:00.
           zh-CN: '**CronJob** 定时创建 Job。Cron 表达式的五个字段依次是分、时、日、月、星期，`*` 表示任意值。例如，`0 7 * * 1` 就是每周一早上七点。'
         look: [nodes]
+        subject: [workload/bell]
         hops:
           - { type: request, from: kubectl, method: POST, resource: cronjobs }
           - { type: request, fromKind: kube-controller-manager, method: POST, resource: jobs }
@@ -372,6 +387,7 @@ chapters:
 
             属主写在对象的 `ownerReferences` 字段里。负责清理的垃圾回收器也是一个控制器。
         look: [nodes]
+        subject: [workload/shop, pod/gone]
         hops:
           - { type: request, from: kubectl, method: DELETE, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: replicasets }
