@@ -106,3 +106,47 @@ test('a lesson that does not use the grid does not load it', async ({ page, open
   await expect(vitrine.map.getByRole('grid')).toBeVisible()
   expect(isLoaded()).toBe(true)
 })
+
+/** In these steps the lesson only adds objects. */
+const ADDING_STEPS = { 'first-commands': [2, 7, 8, 9, 11], 'rolling-update': [4, 5, 9] }
+
+for (const [scenario, steps] of Object.entries(ADDING_STEPS))
+  test(`in ${scenario}, nothing moves or disappears when an object is added`, async ({ page, open }) => {
+    await page.setViewportSize(SCREENS[0]!)
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    const vitrine = await open({ query: { scenario } })
+    for (const step of steps) {
+      while ((await vitrine.state()).lesson?.beat !== step - 1)
+        await page.evaluate(() => window.vitrine!.next())
+      await vitrine.settled()
+      await page.emulateMedia({ reducedMotion: 'no-preference' })
+      // Compares every frame of the step's motion with the frame before the step.
+      const { count, changes } = await page.evaluate(async (target) => {
+        const measure = () =>
+          new Map(
+            [...document.querySelectorAll<HTMLElement>('#stage [data-stage-item]')].map((shape) => {
+              const { x, y, width } = shape.getBoundingClientRect()
+              return [shape.dataset.stageItem, [x, y, width].map(Math.round).join()]
+            }),
+          )
+        const before = measure()
+        const changes = new Set<string>()
+        const compare = (): void => {
+          const now = measure()
+          for (const [key, box] of before)
+            if (now.get(key) !== box) changes.add(`${key}: ${box} → ${now.get(key)}`)
+        }
+        let frame = requestAnimationFrame(function next() {
+          compare()
+          frame = requestAnimationFrame(next)
+        })
+        while ((await window.vitrine!.state()).lesson?.beat !== target) await window.vitrine!.next()
+        cancelAnimationFrame(frame)
+        compare()
+        return { count: before.size, changes: [...changes] }
+      }, step)
+      expect(count).toBeGreaterThan(3)
+      expect(changes, `step ${step}`).toEqual([])
+      await page.emulateMedia({ reducedMotion: 'reduce' })
+    }
+  })

@@ -7,7 +7,7 @@ import type { Locator } from '@playwright/test'
 export const pictureFaults = (stage: Locator, minPixels: number): Promise<string[]> =>
   stage.evaluate((picture, min) => {
     const MARKS =
-      '.pod-mark, .container-mark, .record-mark, .service-mark, .band-mark, .machine, .program, .held, .window'
+      '.pod-mark, .container-mark, .record-mark, .service-mark, .band-mark, .machine, .program, .held, .window, .grid-owner, .grid-child, .grid-wall, .grid-gate, .grid-node'
     const faults: string[] = []
     const texts: { readonly name: string; readonly box: DOMRect; readonly node: Node }[] = []
     const isInside = (inner: DOMRect, outer: DOMRect): boolean =>
@@ -57,6 +57,14 @@ export const pictureFaults = (stage: Locator, minPixels: number): Promise<string
           faults.push(`"${name}" leaves its mark`)
         const shown = clipped(box, owner)
         if (shown.width > 2 && shown.height > 2) texts.push({ name, box: shown, node })
+        // A text that is partly scrolled out of sight vertically is still reachable.
+        if (
+          shown.width > 2 &&
+          shown.height > 2 &&
+          shown.width < box.width - 2 &&
+          owner.closest(MARKS) !== null
+        )
+          faults.push(`"${name}" is clipped`)
       }
       if (
         owner.closest(MARKS) !== null &&

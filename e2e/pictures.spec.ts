@@ -1,7 +1,9 @@
-// Each step of a lesson can be read on a laptop, a projector and a phone, in both languages.
+// Each step of a lesson can be read on a laptop, a projector and a phone, in both languages and both themes.
 
 import { sampledWithChanged } from '../src/session/testing/sample.ts'
 import { POD_LOOKS } from '../src/ui/marks/looks.ts'
+import { brokenWords } from './broken-words.ts'
+import { contrastFaults } from './contrast-faults.ts'
 import { lessons } from './lesson-list.ts'
 import { pictureFaults } from './picture-faults.ts'
 import type { VitrinePage } from './vitrine-page.ts'
@@ -30,9 +32,14 @@ async function faultsOnEachScreen(vitrine: VitrinePage): Promise<readonly string
     if (name === 'projector') await page.keyboard.press('Alt+p')
     await drawn(vitrine)
     // A part that is still loading passes at the second look.
-    if ((await pictureFaults(stage, MIN_PIXELS)).length === 0) continue
+    const findFaults = async (): Promise<readonly string[]> => [
+      ...(await pictureFaults(stage, MIN_PIXELS)),
+      ...(await brokenWords(stage)),
+      ...(name === 'laptop' ? await contrastFaults(stage) : []),
+    ]
+    if ((await findFaults()).length === 0) continue
     await vitrine.settled()
-    found.push(...(await pictureFaults(stage, MIN_PIXELS)).map((fault) => `${name}, ${language}: ${fault}`))
+    found.push(...(await findFaults()).map((fault) => `${name}, ${language}: ${fault}`))
   }
   await vitrine.button(texts.app.endPresent).dispatchEvent('click')
   await page.setViewportSize(LAPTOP)
@@ -49,12 +56,26 @@ for (const { name, steps } of sampledWithChanged(lessons, 31, ({ path }) => path
     for (let step = 1; step <= steps.length; step++) {
       while ((await vitrine.state()).lesson?.beat !== step) await page.evaluate(() => window.vitrine!.next())
       const faults = [...(await faultsOnEachScreen(vitrine))]
+      // Each step is checked in both themes, one for each language.
+      await page.emulateMedia({ colorScheme: vitrine.language === 'en' ? 'dark' : 'light' })
       vitrine = await vitrine.inOtherLanguage()
       faults.push(...(await faultsOnEachScreen(vitrine)))
       found.push(...faults.map((fault) => `step ${step}, ${fault}`))
     }
     expect(found).toEqual([])
   })
+
+test('the checks find clipped, broken and invisible text', async ({ page }) => {
+  await page.setContent(`<main style="font: 14px sans-serif">
+    <p class="pod-mark" style="width: 30px; overflow: hidden">Terminating</p>
+    <p style="width: 30px; overflow-wrap: anywhere">reported</p>
+    <div style="background: #222"><p style="color: #333">dark</p><p style="color: #fff">light</p></div>
+  </main>`)
+  const main = page.getByRole('main')
+  expect(await pictureFaults(main, MIN_PIXELS)).toContain('"Terminating" is clipped')
+  expect(await brokenWords(main)).toEqual(['reported is broken'])
+  expect(await contrastFaults(main)).toEqual(['"dark" has a contrast of 1.3'])
+})
 
 test('the page for developers has every state of every mark, in both themes', async ({ page }) => {
   await page.goto('./?marks=1')
