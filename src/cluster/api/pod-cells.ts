@@ -36,9 +36,6 @@ export function podStatusCells(pod: Pod, nowMicros: number): PodStatusCells {
   }
 }
 
-/** The STATUS cell alone. */
-export const podStatus = (pod: Pod): string => deletionReason(pod, tallyOf(pod, sidecarsOf(pod)).reason)
-
 const NO_SIDECARS: ReadonlySet<string> = new Set()
 
 function sidecarsOf({ spec: { initContainers } }: Pod): ReadonlySet<string> {

@@ -15,6 +15,7 @@ test('a Service has the list on record, and the machines whose rules have not fo
   expect(before?.listed).toHaveLength(2)
   expect(before).toEqual({
     type: 'ClusterIP',
+    clusterIP: expect.stringMatching(/^10[.]/),
     listed: before?.listed,
     led: before?.listed,
     behind: {},

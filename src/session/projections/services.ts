@@ -22,6 +22,8 @@ type Pods = readonly string[]
 
 export interface ServiceView {
   readonly type: string
+  /** `None` for a headless Service, and empty for an ExternalName Service. */
+  readonly clusterIP: string
   /** Ready Pods of its EndpointSlices. */
   readonly listed: Pods
   /** Pods to which some machine with power sends requests. */
@@ -46,6 +48,7 @@ const MAX_OLD = 16
 
 export interface ServicesState {
   readonly types: Readonly<Record<string, string>>
+  readonly clusterIPs: Readonly<Record<string, string>>
   /** Keyed by the slice's `namespace/name`. */
   readonly slices: Readonly<Record<string, Slice>>
   /** The Services that have had a ready endpoint since they were created. */
@@ -57,7 +60,7 @@ export interface ServicesState {
 }
 
 export const servicesView: View<ServicesState, ServiceViews> = {
-  initial: { types: {}, slices: {}, rules: {}, oldAddresses: {}, hadEndpoints: {} },
+  initial: { types: {}, clusterIPs: {}, slices: {}, rules: {}, oldAddresses: {}, hadEndpoints: {} },
   reduce: reduceServices,
   show: showServices,
 }
@@ -83,10 +86,18 @@ function reduceServices(state: ServicesState, event: TraceEvent): ServicesState 
 function reduceStorage(state: ServicesState, event: RecordedEvent & { type: 'storage' }): ServicesState {
   const { resource, object: key } = parseRegistryKey(event.key)
   if (resource === 'services') {
-    const type = event.op === 'put' ? ((event.object as Service).spec.type ?? 'ClusterIP') : null
-    if (type === state.types[key]) return state
-    if (type !== null) return { ...state, types: { ...state.types, [key]: type } }
-    return { ...state, types: without(state.types, key), hadEndpoints: without(state.hadEndpoints, key) }
+    if (event.op !== 'put') {
+      if (!(key in state.types)) return state
+      const [types, clusterIPs] = [without(state.types, key), without(state.clusterIPs, key)]
+      return { ...state, types, clusterIPs, hadEndpoints: without(state.hadEndpoints, key) }
+    }
+    const { type = 'ClusterIP', clusterIP = '' } = (event.object as Service).spec
+    if (type === state.types[key] && clusterIP === state.clusterIPs[key]) return state
+    return {
+      ...state,
+      types: { ...state.types, [key]: type },
+      clusterIPs: { ...state.clusterIPs, [key]: clusterIP },
+    }
   }
   if (resource !== 'endpointslices') return state
   const slices =
@@ -176,7 +187,10 @@ export function showServices(state: ServicesState): ServiceViews {
           one.service === key ? Object.entries(one.addresses) : [],
         ),
       ])
-      return [key, { type, listed, led: [...led].sort(), behind, addresses }]
+      return [
+        key,
+        { type, clusterIP: state.clusterIPs[key] ?? '', listed, led: [...led].sort(), behind, addresses },
+      ]
     }),
   )
 }

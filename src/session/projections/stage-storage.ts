@@ -3,7 +3,7 @@
 import { milliValue, unitValue } from '../../cluster/api/formats/quantity.ts'
 import type { Event, KubeObject, Lease, Node, Pod } from '../../cluster/api/objects.ts'
 import { controllerOf } from '../../cluster/api/owner-references.ts'
-import { podStatus } from '../../cluster/api/pod-cells.ts'
+import { podStatusCells } from '../../cluster/api/pod-cells.ts'
 import { taintText } from '../../cluster/api/selectors/tolerations.ts'
 import { uidOnNode } from '../../cluster/api/static-pods.ts'
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
@@ -115,6 +115,7 @@ function podView(pod: Pod, known: PodView | undefined, seq: number): PodView {
   const owner = pod.metadata.ownerReferences?.find((reference) => reference.controller === true)
   const statuses = pod.status.containerStatuses ?? []
   const phase = pod.status.phase ?? 'Pending'
+  const cells = podStatusCells(pod, 0)
   return {
     uid: uidOnNode(pod),
     namespace: pod.metadata.namespace,
@@ -123,7 +124,8 @@ function podView(pod: Pod, known: PodView | undefined, seq: number): PodView {
     node: pod.spec.nodeName ?? null,
     seat: known?.seat ?? null,
     phase,
-    status: podStatus(pod),
+    status: cells.status,
+    readyColumn: cells.ready,
     // A Pod that its node rejected has failed without running.
     ended: isOver(phase) && statuses.some(({ state }) => state?.terminated !== undefined),
     ready:

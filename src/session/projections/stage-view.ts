@@ -131,6 +131,8 @@ export interface PodView {
   readonly phase: string
   /** The STATUS column of `kubectl get pods`: "Running", "ContainerCreating", "Completed", "Terminating". */
   readonly status: string
+  /** The READY column of `kubectl get pods`, such as "1/2". Absent: the API has never had the Pod. */
+  readonly readyColumn?: string
   /** True if the record says that its containers ran and will not run again ("Completed", "Error"). */
   readonly ended: boolean
   /** True if its kubelet has evicted it. `status` may then tell only how its containers ended. */
