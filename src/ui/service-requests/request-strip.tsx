@@ -20,7 +20,9 @@ import { useTaskStart } from './task-start.ts'
 const MIN_SECONDS = 40
 /** In pixels. */
 const MIN_BAR = 6
-const ROW = { high: 72, low: 38, shared: 48 }
+const ROW = { high: 48, low: 32, shared: 40 }
+/** Between the label of a cause and the bars below it. */
+const LABEL_GAP = 9
 /** Before the first loss, this share of a row is kept free below the axis. */
 const MIN_BELOW = 0.4
 
@@ -66,8 +68,8 @@ function Strip({ isLow }: { readonly isLow: boolean }) {
     return own.length === 0 ? [] : [{ name: texts.entrances[isDocker ? 'docker' : 'cluster'], bars }]
   })
   const isShared = rows.length > 1
-  const height = ((isLow ? ROW.low : isShared ? ROW.shared : ROW.high) * letter) / 13
-  const head = letter + 5
+  const height = ((isShared ? ROW.shared : isLow ? ROW.low : ROW.high) * letter) / 13
+  const head = letter + LABEL_GAP
   const { axis, unit } = scaleOf(
     rows.flatMap(({ bars }) => bars),
     height,
@@ -119,16 +121,20 @@ function Causes({ xOf, width, letter }: CausesProps) {
   const count = useView(
     ({ timeline, clock }) => timeline.marks.findLastIndex(({ at }) => at <= clock.now) + 1,
   )
-  const causes = marks.slice(0, count).flatMap(({ kind, at, label, short = label }): readonly Cause[] => {
-    const change = kind === 'command' ? changeIn(label.en) : undefined
-    const x = xOf(at / 1_000_000)
-    if (x < 0 || (kind !== 'fault' && kind !== 'heal' && change === undefined)) return []
-    const wordings =
-      change === undefined
-        ? [translated(label), translated(short), abbreviateFault(translated(label))]
-        : [change, change.replace(/ .*/, '')]
-    return [{ x, isFault: kind === 'fault', wordings }]
-  })
+  const causes = marks
+    .slice(0, count)
+    .flatMap(({ kind, at, label, short = label, target }): readonly Cause[] => {
+      const change = kind === 'command' ? changeIn(label.en) : undefined
+      const x = xOf(at / 1_000_000)
+      if (x < 0 || (kind !== 'fault' && kind !== 'heal' && change === undefined)) return []
+      // The short label of most faults is only their target, which doesn't say what happened to it.
+      const shortLabels = short.en === target ? [] : [translated(short)]
+      const wordings =
+        change === undefined
+          ? [translated(label), ...shortLabels, abbreviateFault(translated(label))]
+          : [change, change.replace(/ .*/, '')]
+      return [{ x, isFault: kind === 'fault', wordings }]
+    })
   return nameCauses(causes, width, (text) => textWidth(text, letter) * 1.04, comma).map(
     ({ x, isFault, text, isBefore }) => (
       <span key={x} className={`request-cause${isFault ? ' is-fault' : ''}`} style={{ left: x }}>
