@@ -7,6 +7,7 @@ import type { CSSProperties, ElementType, HTMLAttributes, ReactNode } from 'reac
 import { classNames } from '../design/class-names.ts'
 import type { DiagramItemProps } from '../diagram/diagram-item.tsx'
 import { DiagramItem } from '../diagram/diagram-item.tsx'
+import { KindIcon } from './kind-icon.tsx'
 import type { ClientLook, ContainerLook, NodeLook, PodLook, ServiceLook } from './looks.ts'
 
 export type MarkSize = 'large' | 'medium' | 'small'
@@ -55,6 +56,7 @@ export const PodMark = (props: PodProps) => <Mark {...props} className={podClass
 
 interface OpenPodProps extends PodProps {
   readonly head: ReactNode
+  readonly footer?: ReactNode
   /** The name under which wires find it. */
   readonly anchor?: string
 }
@@ -66,6 +68,7 @@ export const OpenPodMark = (props: OpenPodProps) => (
       {props.head}
     </Mark>
     <div className="pod-mark-inside">{props.children}</div>
+    {props.footer}
   </div>
 )
 
@@ -103,17 +106,23 @@ export const ServiceMark = ({
 interface RecordProps extends MarkProps {
   /** Absent: the children say what it is. */
   readonly kind?: string
-  readonly name?: string
+  readonly name?: ReactNode
+  /** The kind whose icon precedes the title. */
+  readonly icon?: string
   /** Nothing real stands behind it yet. */
   readonly isWaiting?: boolean
 }
 
 /** A sheet with a folded corner. No client enters it. */
-export const RecordMark = ({ kind, name, isWaiting = false, children, ...rest }: RecordProps) => (
+export const RecordMark = ({ kind, name, icon, isWaiting = false, children, ...rest }: RecordProps) => (
   <Mark {...rest} className={classNames('record-mark', isWaiting && 'is-waiting', rest.className)}>
     {kind === undefined ? null : (
       <span className="record-mark-title">
-        <strong>{kind}</strong> <span>{name}</span>
+        <strong>
+          {icon === undefined ? null : <KindIcon kind={icon} />}
+          {kind}
+        </strong>{' '}
+        <span>{name}</span>
       </span>
     )}
     {children}

@@ -77,11 +77,14 @@ export function layOutPodName(
   const wrapped = [prefix, elidedHash]
     .map((text) => wrapAtHyphens(text, width))
     .find((lines) => lines.length < maxNameLines && lines.every((line) => monospaceWidth(line) <= width))
-  const shortened = wrapped === undefined ? fitLine(`${ELLIPSIS}-`, suffix) : fitLine('', suffix, wrapped)
-  const fitting = [shortened, ...(hasOwner ? [fitLine(ELLIPSIS, suffix)] : [])].find(
-    (layout) => layout.suffixSize >= 1,
-  )
-  if (prefix !== '' && fitting !== undefined) return fitting
+  const candidates = [
+    ...(wrapped === undefined ? [] : [fitLine('', suffix, wrapped)]),
+    fitLine(elidedHash, suffix),
+    fitLine(`${ELLIPSIS}-`, suffix),
+    ...(hasOwner ? [fitLine(ELLIPSIS, suffix)] : []),
+  ]
+  const shortened = candidates.find((layout) => layout.suffixSize >= 1)
+  if (prefix !== '' && shortened !== undefined) return shortened
 
   const maxLetters = Math.max(2, Math.floor(width / MONOSPACE_ADVANCE))
   return { upperLines: [], prefix: '', suffix: name.slice(0, maxLetters - 1) + ELLIPSIS, suffixSize: 1 }

@@ -7,7 +7,7 @@ import { classNames } from '../design/class-names.ts'
 import { textWidth } from '../design/text-width.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import { KindIcon } from './kind-icon.tsx'
-import type { PodCardSize } from './pod-card-layout.ts'
+import type { PodCardSize, PodNameLayout } from './pod-card-layout.ts'
 import { boldWidth, layOutPodName, monospaceWidth, POD_CARD_SIZES, shortenStatus } from './pod-card-layout.ts'
 
 export const podCardClass = (size: PodCardSize): string => `pod-card is-size-${size}`
@@ -19,6 +19,31 @@ const TAG_PADDING = 0.6
 /** A narrower card of size XS gives up its padding, and centers the name. */
 const MIN_PADDED_WIDTH = 6
 const TIGHT_INSET = 0.5
+/** The width of `…-c666v`. */
+const MIN_NAME_WIDTH = 4.2
+
+const isOwnedName = (name: string, ownerName: string | undefined): boolean =>
+  ownerName !== undefined && name.startsWith(`${ownerName}-`)
+
+const NameLine = ({ prefix, suffix, suffixSize }: PodNameLayout) => (
+  <code className="pod-name">
+    {prefix}
+    <strong style={{ fontSize: `${suffixSize}em` }}>{suffix}</strong>
+  </code>
+)
+
+interface PodNameProps {
+  readonly name: string
+  readonly ownerName: string | undefined
+  /** The available width in em. */
+  readonly width: number
+  readonly suffixSize?: number
+}
+
+/** A Pod's name on one line. If the full name doesn't fit, its hash is elided, and then its whole prefix. */
+export const PodName = ({ name, ownerName, width, suffixSize = 1 }: PodNameProps) => (
+  <NameLine {...layOutPodName(name, isOwnedName(name, ownerName), width, { maxNameLines: 1, suffixSize })} />
+)
 
 interface PodStatusProps {
   /** As kubectl prints it, such as `1/1`. */
@@ -54,27 +79,22 @@ export function PodCardContent(props: PodCardProps & { readonly children?: React
   const cardWidth = props.width ?? metrics.width
   const isTight = size === 'XS' && cardWidth < MIN_PADDED_WIDTH
   const width = cardWidth - (isTight ? TIGHT_INSET : metrics.inset)
-  const hasOwner = ownerName !== undefined && name.startsWith(`${ownerName}-`)
-  const nameWidth = size === 'XS' && hasIcon ? width - ICON_WIDTH : width
-  const { upperLines, prefix, suffix, suffixSize } = layOutPodName(name, hasOwner, nameWidth, metrics)
-  const icon = hasIcon ? <KindIcon kind="Pod" /> : null
-  const lastLine = (
-    <code>
-      {prefix}
-      <strong style={{ fontSize: `${suffixSize}em` }}>{suffix}</strong>
-    </code>
-  )
-  if (size === 'XS')
+  if (size === 'XS') {
+    const hasLeadingIcon = hasIcon && width >= MIN_NAME_WIDTH + ICON_WIDTH
     return (
       <>
         <span className={classNames('pod-card-line', isTight && 'is-tight')}>
-          {icon}
-          {lastLine}
+          {hasLeadingIcon ? <KindIcon kind="Pod" /> : null}
+          <PodName name={name} ownerName={ownerName} width={hasLeadingIcon ? width - ICON_WIDTH : width} />
         </span>
         {props.children}
       </>
     )
+  }
 
+  const layout = layOutPodName(name, isOwnedName(name, ownerName), width, metrics)
+  const { upperLines, prefix, suffix, suffixSize } = layout
+  const icon = hasIcon ? <KindIcon kind="Pod" /> : null
   const hasCaptionLine =
     size === 'L' ||
     (caption !== undefined && upperLines.length + 1 < metrics.maxNameLines && textWidth(caption, 1) <= width)
@@ -107,12 +127,12 @@ export function PodCardContent(props: PodCardProps & { readonly children?: React
         ) : null}
         {upperLines.map((line, index) => (
           <span key={line} className="pod-card-line">
-            <code>{hasOwner ? line : <strong>{line}</strong>}</code>
+            <code className="pod-name">{isOwnedName(name, ownerName) ? line : <strong>{line}</strong>}</code>
             {index === 0 && !hasCaptionLine ? renderVersion(upperVersion) : null}
           </span>
         ))}
         <span className="pod-card-line">
-          {lastLine}
+          <NameLine {...layout} />
           {renderVersion(lowerVersion)}
           {hasTrailingIcon ? icon : null}
         </span>

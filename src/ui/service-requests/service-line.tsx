@@ -5,6 +5,7 @@ import './clients.css'
 import { useMemo } from 'react'
 import type { RequestView } from '../../session/protocol/views.ts'
 import { isSystem } from '../cluster-state/system-pods.ts'
+import { classNames } from '../design/class-names.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import type { ServiceLook } from '../marks/looks.ts'
 import { isDead, podLookOf, podStateIn } from '../marks/looks.ts'
@@ -12,9 +13,11 @@ import type { MarkSize } from '../marks/marks.tsx'
 import { ServiceMark } from '../marks/marks.tsx'
 import type { Point, Way } from '../marks/paths.ts'
 import { arrowHead, centre, pathThrough } from '../marks/paths.ts'
+import { ServiceCardContent } from '../marks/service-card.tsx'
 import type { Boxes } from '../marks/use-boxes.ts'
 import type { Wire } from '../marks/wires.tsx'
 import { ServiceWires } from '../marks/wires.tsx'
+import { useSubjectClass } from '../store/step-subject.ts'
 import type { View } from '../store/view.ts'
 import { useView } from '../store/view.ts'
 import type { Endpoint } from './branches.ts'
@@ -43,11 +46,20 @@ function endpointsIn({ stage, views, fleet }: Seen, service: string): readonly E
   ]
 }
 
+const CLUSTER_IP = 'ClusterIP'
+
 const startAnchor = (service: string): string => `start ${service}`
 
-/** @param note replaces the number of its endpoints */
-export function ServiceName({ service, note }: { readonly service: string; readonly note?: string }) {
+interface ServiceNameProps {
+  readonly service: string
+  /** Size M also shows the ClusterIP. */
+  readonly size?: 'M' | 'S' | 'XS'
+}
+
+export function ServiceName({ service, size = 'S' }: ServiceNameProps) {
   const texts = useTexts().stage
+  const subjectClass = useSubjectClass()
+  const clusterIP = useView(({ views }) => views.services?.[service]?.clusterIP)
   const count = useView(({ views }) => views.services?.[service]?.listed.length)
   const answers = useView((view) => endpointsIn(view, service).some(({ look }) => look === 'live'))
   const isLosing = useIsLosing(service)
@@ -59,27 +71,38 @@ export function ServiceName({ service, note }: { readonly service: string; reado
     <ServiceMark
       look={look}
       size="medium"
-      className="service-name"
+      className={classNames('service-card service-name', subjectClass('service', name))}
       item={{
         subject: { kind: 'object', key: `services/${service}` },
         name: `${texts.service(name)}, ${state}`,
       }}
     >
-      <strong>
-        <span>{texts.serviceKind}</span> {name}
-      </strong>
-      <small>{note ?? state}</small>
+      <ServiceCardContent name={name} status={state} size={size === 'XS' ? 'XS' : 'S'}>
+        {size === 'M' && clusterIP ? (
+          <span className="service-address">
+            {CLUSTER_IP} <code>{clusterIP}</code>
+          </span>
+        ) : undefined}
+      </ServiceCardContent>
     </ServiceMark>
   )
 }
 
-/** The row below the nodes. Those whom the Service had no Pod for stand beside its name. */
-export function ServiceFoot({ service, size }: { readonly service: string; readonly size: MarkSize }) {
+interface ServiceFootProps {
+  readonly service: string
+  readonly size: MarkSize
+  /** Only a large foot has space for it. */
+  readonly showsClusterIP?: boolean
+}
+
+/** The row below the nodes. Clients for which the Service had no endpoint are drawn beside its card. */
+export function ServiceFoot({ service, size, showsClusterIP = false }: ServiceFootProps) {
+  const cardSize = size !== 'large' ? 'XS' : showsClusterIP ? 'M' : 'S'
   const isDocker = useView((view) => isOfDocker(view, service))
   return (
     <div className="service-foot" data-size={size}>
       <div className="service-start" data-anchor={startAnchor(service)}>
-        {isDocker ? null : <ServiceName service={service} />}
+        {isDocker ? null : <ServiceName service={service} size={cardSize} />}
       </div>
       <StandingClients at={{ service }} size={size} className="service-refused" />
     </div>
@@ -113,6 +136,8 @@ export function useTraffic(boxes: Boxes, service: string | null): Traffic | null
 
 /** The length of the arrow that brings clients in, in pixels. */
 const LEAD = 20
+/** A client stops this many pixels below its Pod, so that it doesn't cover the Pod's status. */
+const CLIENT_CLEARANCE = 10
 
 /** @param pod `namespace/name`; undefined: the request gets no further than the choice */
 export const wayTo = ({ lead, wires }: Traffic, pod: string | undefined): readonly Point[] => [
@@ -123,7 +148,12 @@ export const wayTo = ({ lead, wires }: Traffic, pod: string | undefined): readon
 export function TrafficLayer({ traffic, size }: { readonly traffic: Traffic; readonly size: MarkSize }) {
   const { service, lead, wires } = traffic
   const [from, tip] = lead.slice(-2)
-  const wayOf = ({ via, to }: RequestView): Way => [wayTo(traffic, (via ?? to)?.pod)]
+  const wayOf = ({ via, to }: RequestView): Way => {
+    const points = wayTo(traffic, (via ?? to)?.pod)
+    const end = points.at(-1)
+    const endsAtPod = end !== undefined && points.length > lead.length
+    return [endsAtPod ? points.with(-1, { x: end.x, y: end.y + CLIENT_CLEARANCE }) : points]
+  }
   return (
     <>
       <ServiceWires className="traffic-layer" wires={wires} socket={4.5} data-overlay="" />

@@ -295,7 +295,7 @@ chapters:
 
             增加节点由 Cluster Autoscaler、Karpenter 等组件负责，它们发现有 Pod 无法调度时，就会扩容节点。
         look: [kube-controller-manager-1, nodes]
-        subject: [pod]
+        subject: [hpa]
         hops:
           - { type: request, fromKind: kube-controller-manager, method: PUT, subresource: scale }
           - { type: runtime, step: container-started }

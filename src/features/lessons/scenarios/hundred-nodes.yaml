@@ -42,7 +42,7 @@ chapters:
           zh-CN: |-
             无论是 1 个副本还是 200 个，kubectl 都只创建一个 Deployment 对象，区别仅在于副本数。
         look: [kubectl, nodes]
-        subject: [workload]
+        subject: [process/kubectl]
         on: { type: request, from: kubectl, method: POST, resource: deployments }
       - id: first-pod
         short: { en: 1st Pod, zh-CN: 第一个 }

@@ -4,22 +4,28 @@
 import './disks.css'
 import type { MemberView, ProposalView } from '../../../session/protocol/views.ts'
 import { useDownWord } from '../../cluster-state/node-words.ts'
+import { classNames } from '../../design/class-names.ts'
 import { useDuration } from '../../design/moment.ts'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { RecordMark } from '../../marks/marks.tsx'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { useView } from '../../store/view.ts'
 import { Band } from '../frame/band.tsx'
 import { useHosts, usePods } from '../frame/cast.ts'
 import { Frame } from '../frame/frame.tsx'
 import { Machine } from '../frame/machines.tsx'
 import { PodChips } from '../frame/pods.tsx'
+import { useRoom } from '../frame/room.ts'
 import { useCloseUpTexts } from '../texts.ts'
 import { copyState, diskTime, isSlow, useNewestWrite } from './newest-write.ts'
 import { WritesChart } from './writes-chart.tsx'
 
 /** Shorter times would look like none. */
 const MIN_MICROS = 1_000
+const FIGURE = { width: 54, height: 31.5, hasStrip: false }
+/** In em. A narrower figure shows either the chart or the nodes. */
+const MIN_WIDTH_FOR_BOTH = 36
 
 export function Disks() {
   const texts = useCloseUpTexts().disks
@@ -33,13 +39,13 @@ export function Disks() {
     <b data-tone={isEnough ? 'ok' : 'now'}>{texts.copies(have, members.length, isEnough)}</b>
   )
   return (
-    <Frame band={<Band aside={copies ?? null} without={['etcd']} />} trafficOf={() => null}>
+    <Frame figure={FIGURE} band={<Band aside={copies ?? null} without={['etcd']} />} trafficOf={() => null}>
       <div className="disks">
         {members.map((member) => (
           <Disk key={member.id} member={member} write={write} />
         ))}
       </div>
-      <WritesChart />
+      <Chart hasNodes={pods.length > 0} />
       {pods.length === 0 ? null : (
         <div className="disks-nodes">
           {hosts.map((host) => (
@@ -53,6 +59,11 @@ export function Disks() {
   )
 }
 
+function Chart({ hasNodes }: { readonly hasNodes: boolean }) {
+  const { width } = useRoom()
+  return hasNodes && width < MIN_WIDTH_FOR_BOTH ? null : <WritesChart />
+}
+
 function Disk({ member, write }: { readonly member: MemberView; readonly write: ProposalView | undefined }) {
   const { stage } = useTexts()
   const texts = useCloseUpTexts().disks
@@ -60,6 +71,7 @@ function Disk({ member, write }: { readonly member: MemberView; readonly write: 
   const down = useDownWord(member.id)
   const proposals = Object.values(useView((view) => view.stage.proposals))
   const now = useView(({ clock }) => clock.now)
+  const subjectClass = useSubjectClass()
   const time = diskTime(proposals, member, now)
   const copy = write === undefined ? 'absent' : copyState(write, member, proposals)
   const state = member.up ? stage.roles[member.role] : down
@@ -67,7 +79,10 @@ function Disk({ member, write }: { readonly member: MemberView; readonly write: 
     <DiagramItem
       subject={{ kind: 'member', id: member.id }}
       name={`${member.id}, ${state}, ${stage.term(member.term)}`}
-      className={`cylinder member-disk is-${member.up ? member.role : 'down'}`}
+      className={classNames(
+        `cylinder member-disk is-${member.up ? member.role : 'down'}`,
+        subjectClass('member', member.id),
+      )}
     >
       <span className="member-head">
         <strong>{member.id}</strong> <span>{state}</span>

@@ -3,7 +3,9 @@
 
 import type { CSSProperties } from 'react'
 import type { CopyView } from '../../../session/protocol/views.ts'
+import { classNames } from '../../design/class-names.ts'
 import { useDuration } from '../../design/moment.ts'
+import { useSubjectClass } from '../../store/step-subject.ts'
 
 import { useView } from '../../store/view.ts'
 import { useCloseUpTexts } from '../texts.ts'
@@ -17,6 +19,7 @@ export function WritesChart() {
   const duration = useDuration()
   const members = Object.keys(useView(({ stage }) => stage.members))
   const now = useView(({ clock }) => clock.now)
+  const subjectClass = useSubjectClass()
   const write = useNewestWrite()
   if (write === undefined) return null
   const { at, copies, committedAt } = write
@@ -26,37 +29,40 @@ export function WritesChart() {
   const scale = SCALES.find((length) => length >= longest) ?? longest
   const share = (micros: number): string => `${((micros / scale) * 100).toFixed(2)}%`
   return (
-    <div className="writes" aria-hidden="true">
-      {members.map((id) => {
-        const copy = copies[id]
-        return (
-          <div key={id} className="writes-row">
-            <span>{id}</span>
-            <i>
-              {copy === undefined ? null : (
-                <b
-                  className={copy.savedAt === null ? 'is-writing' : isSlow(tookOf(copy)) ? 'is-slow' : ''}
-                  style={{ width: share(tookOf(copy)) }}
-                />
-              )}
-            </i>
-          </div>
-        )
-      })}
-      <div className="writes-row writes-axis">
-        <span />
-        <i>
-          {enough === null ? null : (
-            <em
-              className={enough > scale / 2 ? 'is-right' : ''}
-              style={{ '--share': enough / scale } as CSSProperties}
-            >
-              <span>{texts.writeCounts}</span>
-            </em>
-          )}
-          <small>{duration(scale)}</small>
-        </i>
+    <figure className={classNames('writes-card', subjectClass('commit'))} aria-hidden="true">
+      <figcaption>{texts.chartTitle}</figcaption>
+      <div className="writes">
+        {members.map((id) => {
+          const copy = copies[id]
+          return (
+            <div key={id} className="writes-row">
+              <span>{id}</span>
+              <i>
+                {copy === undefined ? null : (
+                  <b
+                    className={copy.savedAt === null ? 'is-writing' : isSlow(tookOf(copy)) ? 'is-slow' : ''}
+                    style={{ width: share(tookOf(copy)) }}
+                  />
+                )}
+              </i>
+            </div>
+          )
+        })}
+        <div className="writes-row writes-axis">
+          <span />
+          <i>
+            {enough === null ? null : (
+              <em
+                className={enough > scale / 2 ? 'is-right' : ''}
+                style={{ '--share': enough / scale } as CSSProperties}
+              >
+                <span>{texts.writeCounts}</span>
+              </em>
+            )}
+            <small>{duration(scale)}</small>
+          </i>
+        </div>
       </div>
-    </div>
+    </figure>
   )
 }

@@ -11,15 +11,17 @@ import type {
   SettingView,
 } from '../../../session/protocol/views.ts'
 import { Files as Held, Setting } from '../../contents/values.tsx'
+import { classNames } from '../../design/class-names.ts'
 import { useLateTexts, useTexts } from '../../i18n/use-texts.ts'
 import { requestedService } from '../../service-requests/entrances.ts'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { followed, useView } from '../../store/view.ts'
 import { Band } from '../frame/band.tsx'
-import { idOf, useCloseNodes, usePods } from '../frame/cast.ts'
+import { useCloseNodes, usePods } from '../frame/cast.ts'
 import { Frame } from '../frame/frame.tsx'
 import type { Link } from '../frame/links.tsx'
 import { Machines } from '../frame/machines.tsx'
-import { Container, OpenPod, Seat } from '../frame/pods.tsx'
+import { Container, OpenPod } from '../frame/open-pod.tsx'
 import { useRoom } from '../frame/room.ts'
 import { podAnchor } from '../frame/routes.ts'
 import { useCloseUpTexts } from '../texts.ts'
@@ -27,6 +29,10 @@ import { Records } from './records.tsx'
 
 /** More of them could not be read. */
 const MAX = { pods: 3, volumes: 2, settings: 5, files: 2 }
+/** Settings need more height than volumes, for the labels of their links and for the Service that shows a rollout. */
+const FIGURES = { settings: { width: 63, height: 38 }, volumes: { width: 58, height: 34, hasStrip: false } }
+/** In em: the width of a value or a volume, what a Pod adds to their sum, and the width that a Pod's full name needs. */
+const POD_WIDTH = { perItem: 10.6, frame: 3, min: 24.2 }
 const NOTHING: PodContents = { containers: {}, volumes: [] }
 
 const settingAnchor = (uid: string, container: string, name: string): string =>
@@ -49,7 +55,13 @@ function linksOf(
   const settingLink = (uid: string, container: string, { source, name, via }: SettingView): Link => {
     const [from, look] = [`object ${source}`, via === 'file' ? 'follows' : 'once'] as const
     if (isCrowded) return { from, to: podAnchor(uid), look: 'names' }
-    return { from, to: settingAnchor(uid, container, name), look, ...(words && { label: words[look] }) }
+    return {
+      from,
+      to: settingAnchor(uid, container, name),
+      outer: podAnchor(uid),
+      look,
+      ...(words && { label: words[look] }),
+    }
   }
   const all = [
     ...Object.entries(pods).flatMap(([uid, { containers, volumes }]) => [
@@ -79,6 +91,7 @@ export function Files() {
   if (contents === undefined) return null
   return (
     <Frame
+      figure={contents.sources.length > 0 ? FIGURES.settings : FIGURES.volumes}
       links={({ isNarrow, isLow }) => linksOf(contents, isNarrow || pods.length > 1, isLow ? null : texts)}
       band={
         <Band aside={null}>
@@ -86,37 +99,47 @@ export function Files() {
         </Band>
       }
     >
-      <Machines close={close}>{(host) => <Holdings host={host} contents={contents} />}</Machines>
+      <div className="files-nodes">
+        <Machines close={close}>{(host) => <Holdings host={host} contents={contents} />}</Machines>
+      </div>
     </Frame>
   )
 }
 
 function Holdings({ host, contents }: { readonly host: string; readonly contents: ContentsView }) {
   const texts = useLateTexts().contents
+  const { noPods } = useCloseUpTexts().files
   const { morePods } = useTexts().stage
   const all = usePods().filter(({ node }) => node === host)
   const pods = all.slice(-MAX.pods)
   const { isNarrow } = useRoom()
   const hasRequests = useView((view) => requestedService(view) !== null)
+  const subjectClass = useSubjectClass()
   const mounted = pods.flatMap(({ uid }) => contents.pods[uid]?.volumes ?? [])
   return (
     <div
       className="holdings"
       data-requested={hasRequests}
+      data-settings={contents.sources.length > 0}
       data-crowded={pods.length > 1}
       data-values={isNarrow && pods.length > 1 ? 'rows' : undefined}
     >
       {pods.map((pod) => (
-        <Seat key={pod.uid} id={idOf(pod)} style={{ flexGrow: 2.4 }}>
-          <Inside pod={pod} held={contents.pods[pod.uid] ?? NOTHING} />
-        </Seat>
+        <Inside key={pod.uid} pod={pod} held={contents.pods[pod.uid] ?? NOTHING} />
       ))}
+      {all.length === 0 && contents.sources.length > 0 ? (
+        <span className="holdings-empty">{noPods}</span>
+      ) : null}
       {all.length > pods.length ? <span>{morePods(all.length - pods.length)}</span> : null}
       {contents.nodeVolumes
         .filter(({ node }) => node === host)
         .slice(0, MAX.volumes)
         .map(({ id, files }) => (
-          <div key={id} className="cylinder holding is-of-node" data-anchor={diskAnchor(id)}>
+          <div
+            key={id}
+            className={classNames('cylinder holding is-of-node', subjectClass('disk'))}
+            data-anchor={diskAnchor(id)}
+          >
             <p>
               <b>{texts.disk}</b> {host}
             </p>
@@ -169,8 +192,15 @@ function Place({ pod, held, filesIn, place, root }: PlaceProps) {
 
 function Inside({ pod, held }: { readonly pod: PodView; readonly held: PodContents }) {
   const texts = useLateTexts().contents
+  const subjectClass = useSubjectClass()
+  const emptyDirs = held.volumes.filter(({ files }) => files !== null).slice(0, MAX.volumes)
+  const itemCount = pod.containers.reduce(
+    (sum, { name }) => sum + Math.max(1, held.containers[name]?.settings.length ?? 0),
+    emptyDirs.length,
+  )
+  const width = Math.max(POD_WIDTH.min, POD_WIDTH.frame + itemCount * POD_WIDTH.perItem)
   return (
-    <OpenPod pod={pod}>
+    <OpenPod pod={pod} seatStyle={{ flexBasis: `${width}em` }}>
       {pod.containers.map((container) => {
         const { settings: all = [], files = [] } = held.containers[container.name] ?? {}
         // Those of one source stand together, so that their links don't cross.
@@ -184,7 +214,11 @@ function Inside({ pod, held }: { readonly pod: PodView; readonly held: PodConten
           >
             <div className="slips">
               {settings.map((setting) => (
-                <div key={setting.name} data-anchor={settingAnchor(pod.uid, container.name, setting.name)}>
+                <div
+                  key={setting.name}
+                  className={subjectClass('setting', setting.via)}
+                  data-anchor={settingAnchor(pod.uid, container.name, setting.name)}
+                >
                   <Setting setting={setting} />
                 </div>
               ))}
@@ -202,23 +236,20 @@ function Inside({ pod, held }: { readonly pod: PodView; readonly held: PodConten
           </Container>
         )
       })}
-      {held.volumes
-        .filter(({ files }) => files !== null)
-        .slice(0, MAX.volumes)
-        .map(({ name, path }) => (
-          <div key={name} className="cylinder holding">
-            <p>
-              <b>{texts.emptyDir}</b> {name}
-            </p>
-            <Place
-              pod={pod}
-              held={held}
-              filesIn={(one) => one.volumes.find((volume) => volume.name === name)?.files}
-              place={texts.inPod(name)}
-              root={path}
-            />
-          </div>
-        ))}
+      {emptyDirs.map(({ name, path }) => (
+        <div key={name} className={classNames('cylinder holding', subjectClass('volume', name))}>
+          <p>
+            <b>{texts.emptyDir}</b> {name}
+          </p>
+          <Place
+            pod={pod}
+            held={held}
+            filesIn={(one) => one.volumes.find((volume) => volume.name === name)?.files}
+            place={texts.inPod(name)}
+            root={path}
+          />
+        </div>
+      ))}
     </OpenPod>
   )
 }

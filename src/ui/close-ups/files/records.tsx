@@ -2,8 +2,11 @@
 
 import type { ReactNode } from 'react'
 import type { ContentsView } from '../../../session/protocol/views.ts'
+import { classNames } from '../../design/class-names.ts'
 import { useLateTexts } from '../../i18n/use-texts.ts'
 import { RecordMark } from '../../marks/marks.tsx'
+import { POD_CARD_SIZES } from '../../marks/pod-card-layout.ts'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { usePods } from '../frame/cast.ts'
 import { Pod } from '../frame/pods.tsx'
 import { useRoom } from '../frame/room.ts'
@@ -12,6 +15,9 @@ import { useRoom } from '../frame/room.ts'
 const MAX_KEYS = 2
 /** In em. */
 const MIN_SHEET = 10
+
+/** The names that kubectl and a step's `subject` use for long kinds. */
+const SHORT_KINDS: Readonly<Record<string, string>> = { PersistentVolumeClaim: 'PVC', PersistentVolume: 'PV' }
 
 /** A provisioner names a volume after the uid of its claim. */
 const shortName = (name: string): string => name.replace(/^(pvc-[0-9a-f]{2})[0-9a-f-]{34}$/, '$1…')
@@ -24,7 +30,9 @@ export function Records({
 }) {
   const texts = useLateTexts().contents
   const waiting = usePods().filter(({ node }) => node === null)
-  const room = Math.floor(useRoom().width / MIN_SHEET)
+  const { width, isNarrow } = useRoom()
+  const subjectClass = useSubjectClass()
+  const maxSheets = Math.floor(width / MIN_SHEET)
   const sheet = (
     key: string,
     kind: string,
@@ -35,15 +43,20 @@ export function Records({
   ) => (
     <RecordMark
       key={key}
-      item={{ subject: { kind: 'object', key }, name: `${kind} ${name}, ${said}` }}
-      kind={kind}
-      name={shortName(name)}
+      item={{ subject: { kind: 'object', key }, name: `${SHORT_KINDS[kind] ?? kind} ${name}, ${said}` }}
+      kind={isNarrow ? (SHORT_KINDS[kind] ?? kind) : kind}
+      icon={kind}
+      name={<code className="data-name">{shortName(name)}</code>}
       isWaiting={isWaiting}
-      className="data-record"
+      className={classNames(
+        `data-record is-${kind}`,
+        subjectClass((SHORT_KINDS[kind] ?? kind).toLowerCase(), name),
+      )}
     >
       {body}
     </RecordMark>
   )
+  const isEmpty = sources.length + claims.length === 0
   const sheets = [
     ...sources.map(({ key, kind, name, data }) =>
       sheet(
@@ -58,13 +71,15 @@ export function Records({
         )),
       ),
     ),
-    ...waiting
-      .slice(0, 1)
-      .map((pod) => <Pod key={pod.uid} pod={pod} size="medium" className="data-record" />),
+    ...waiting.slice(0, 1).map((pod) => (
+      <div key={pod.uid} className="data-waiting">
+        <Pod pod={pod} size="M" width={isNarrow ? MIN_SHEET : POD_CARD_SIZES.M.width} />
+      </div>
+    )),
     ...claims.map(({ key, name, size, phase }) =>
       sheet(
         key,
-        'PVC',
+        'PersistentVolumeClaim',
         name,
         `${phase}, ${size}`,
         <b data-tone={phase === 'Bound' ? 'ok' : 'now'}>{`${phase} · ${size}`}</b>,
@@ -73,13 +88,17 @@ export function Records({
     ),
     ...volumes.map(({ key, name, size, phase, node }) => {
       const where = node === null ? phase : texts.onlyOn(node)
-      return sheet(key, 'PV', name, `${where}, ${size}`, <b>{`${size} · ${where}`}</b>)
+      return sheet(key, 'PersistentVolume', name, `${where}, ${size}`, <b>{`${size} · ${where}`}</b>)
     }),
     ...storageClasses
-      .filter(({ key }) => claims.some(({ storageClass }) => storageClass === key))
+      .filter(({ key }) => isEmpty || claims.some(({ storageClass }) => storageClass === key))
       .map(({ key, name, provisioner }) =>
         sheet(key, 'StorageClass', name, provisioner, <span>{provisioner.replace(/^.*\//, '')}</span>),
       ),
   ]
-  return <div className="band-records data-records">{sheets.slice(0, room)}</div>
+  return (
+    <div className="band-records data-records" data-storage={sources.length === 0}>
+      {sheets.slice(0, maxSheets)}
+    </div>
+  )
 }

@@ -36,6 +36,9 @@ interface Lens {
 const leastSquare = 2.2
 const namesFrom = 34
 export const podNamesFrom = 62
+/** The tinted header of a tile, as on a node's card: its share of the tile's height, and its opacity. */
+const PLATE_SHARE = 0.33
+const PLATE_OPACITY = 0.13
 
 /** Paints the tiles that differ from `before`, the present content of the canvas. */
 export function paintFleet(
@@ -186,6 +189,14 @@ function paintGround(
   context.beginPath()
   context.roundRect(x + line / 2, y + line / 2, width - line, height - line, Math.min(8, width * 0.07))
   context.fill()
+  if (up) {
+    context.save()
+    context.clip()
+    context.globalAlpha = PLATE_OPACITY
+    context.fillStyle = palette.soft
+    context.fillRect(x, y, width, height * PLATE_SHARE)
+    context.restore()
+  }
   context.lineWidth = line
   context.strokeStyle = isChosen ? palette.ink : isMarked || ready === 'False' ? palette.now : palette.edge
   context.setLineDash(ready === undefined || ready === 'True' ? [] : [3, 2])
@@ -246,7 +257,7 @@ function paintName(
   ready: Ready,
   up: boolean,
 ): void {
-  const text = Math.min(14, Math.max(8, height * 0.18))
+  const text = Math.min(12, Math.max(8, height * PLATE_SHARE))
   context.font = `600 ${text}px ${palette.font}`
   context.textBaseline = 'middle'
   context.textAlign = 'left'

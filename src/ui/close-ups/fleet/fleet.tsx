@@ -6,13 +6,16 @@ import type { ReactNode } from 'react'
 import { useEffect, useMemo, useRef } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { isReaders } from '../../cluster-state/system-pods.ts'
+import { classNames } from '../../design/class-names.ts'
 import { useSize } from '../../design/use-size.ts'
 import { READ_ONLY_FLOW } from '../../diagram/react-flow-options.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
+import { KindIcon } from '../../marks/kind-icon.tsx'
 import { NODES_ANCHOR } from '../../service-requests/branches.ts'
 import { requestedService } from '../../service-requests/entrances.ts'
 import { ServiceName } from '../../service-requests/service-line.tsx'
 import { select } from '../../store/selection.ts'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { followed, useView } from '../../store/view.ts'
 import { Band } from '../frame/band.tsx'
 import { Frame } from '../frame/frame.tsx'
@@ -23,16 +26,21 @@ import type { Fleet } from './fleet-places.ts'
 import { fleetIn, tileOf } from './fleet-places.ts'
 import { ZoomButtons } from './zoom-buttons.tsx'
 
+/** In a lesson the tiles keep their size when a Service and its requests appear below them. */
+const LESSON_FIGURE = { width: 66, height: 38.5 }
+
 /** @param tools the switches of the control plane, outside a lesson */
-export const FleetCloseUp = ({ tools }: { readonly tools: ReactNode }) => (
-  <Frame band={<Band aside={tools} />}>
-    <ReactFlowProvider>
-      <Summary />
-      <Tiles />
-    </ReactFlowProvider>
-    <OtherServices />
-  </Frame>
-)
+export function FleetCloseUp({ tools }: { readonly tools: ReactNode }) {
+  return (
+    <Frame figure={tools === undefined ? LESSON_FIGURE : null} band={<Band aside={tools} />}>
+      <ReactFlowProvider>
+        <Summary />
+        <Tiles isFixed={tools === undefined} />
+      </ReactFlowProvider>
+      <OtherServices />
+    </Frame>
+  )
+}
 
 function Summary() {
   const texts = useTexts().stage
@@ -44,9 +52,13 @@ function Summary() {
   if (fleet === null) return null
   return (
     <div className="fleet-sum" data-overlay="">
-      <strong>{texts.fleetNodes(fleet.names.length)}</strong>
+      <strong>
+        <KindIcon kind="Node" /> {texts.fleetNodes(fleet.names.length)}
+      </strong>
       {notReady === 0 ? null : <b data-tone="bad">✕ {texts.fleetNotReady(notReady)}</b>}
-      <span>{texts.fleetPods(fleet.ready, fleet.pods)}</span>
+      <span>
+        <KindIcon kind="Pod" /> {texts.fleetPods(fleet.ready, fleet.pods)}
+      </span>
       <span>{texts.watches(fleet.watches)}</span>
       <ZoomButtons />
     </div>
@@ -59,7 +71,7 @@ const MARGIN = 8
 /** A Service's branch ends at a rim around all tiles. */
 const RIM = 5
 
-function Tiles() {
+function Tiles({ isFixed }: { readonly isFixed: boolean }) {
   const room = useRef<HTMLDivElement>(null)
   const size = useSize(room)
   const names = useView((view) => view.fleet?.names)
@@ -82,7 +94,7 @@ function Tiles() {
     flow.setViewport({ x: 0, y: 0, zoom: 1 })
   }, [flow, size, step])
   return (
-    <div ref={room} className="fleet-room">
+    <div ref={room} className="fleet-room" data-fixed={isFixed}>
       {fleet == null ? null : (
         <>
           <Anchors fleet={fleet} />
@@ -105,13 +117,14 @@ function Tiles() {
 function Anchors({ fleet }: { readonly fleet: Fleet }) {
   const [x, y, zoom] = useStore(useShallow(({ transform }) => transform))
   const hops = useView((view) => followed(view)?.motion.hops)
+  const subjectClass = useSubjectClass()
   const hasLine = useView((view) => requestedService(view) !== null)
   const { x: left, y: top, width, height } = fleet.rect
   const hosts = new Set(
     hops?.flatMap(({ ways }) => ways.flatMap(({ from, to }) => [from, to].map((id) => id.split('/')[0]))),
   )
   const tiles = fleet.hosts.flatMap((host, index) =>
-    hosts.has(host) ? [[tileAnchor(host), tileOf(fleet, index)] as const] : [],
+    hosts.has(host) || subjectClass('node', host) ? [[host, tileOf(fleet, index)] as const] : [],
   )
   return [
     <i
@@ -120,11 +133,11 @@ function Anchors({ fleet }: { readonly fleet: Fleet }) {
       data-anchor={NODES_ANCHOR}
       style={{ left: left - RIM, top: top - RIM, width: width + 2 * RIM, height: height + 2 * RIM }}
     />,
-    ...tiles.map(([anchor, box]) => (
+    ...tiles.map(([host, box]) => (
       <i
-        key={anchor}
-        className="fleet-anchor"
-        data-anchor={anchor}
+        key={host}
+        className={classNames('fleet-anchor is-tile', subjectClass('node', host))}
+        data-anchor={tileAnchor(host)}
         style={{
           left: x + box.x * zoom,
           top: y + box.y * zoom,

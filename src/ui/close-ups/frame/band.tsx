@@ -4,18 +4,23 @@ import type { ReactNode } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { useDownWord } from '../../cluster-state/node-words.ts'
 import { isReaders } from '../../cluster-state/system-pods.ts'
+import { classNames } from '../../design/class-names.ts'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
+import { KindIcon } from '../../marks/kind-icon.tsx'
 import { BandMark } from '../../marks/marks.tsx'
+import { useMode } from '../../store/mode.ts'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { useView } from '../../store/view.ts'
 import { useCloseUpTexts } from '../texts.ts'
 import { usePods, usePrograms } from './cast.ts'
-import { Pod } from './pods.tsx'
+import { CHIP_WIDTH, Pod } from './pods.tsx'
 import { Program } from './program.tsx'
-import { BAND_ANCHOR, HUB_ANCHOR } from './routes.ts'
+import { useRoom } from './room.ts'
+import { BAND_ANCHOR, HUB_ANCHOR, USER_LINK_ANCHOR } from './routes.ts'
 
-const IN_ORDER = ['kubectl', 'kube-controller-manager', 'kube-scheduler', 'etcd']
-const MAX_WAITING = 2
+const IN_ORDER = ['kube-controller-manager', 'kube-scheduler', 'etcd']
+const USER = 'kubectl'
 
 interface BandProps {
   /** The records of an open band. */
@@ -33,16 +38,32 @@ export function Band({ children, aside, without = [] }: BandProps) {
     programs.filter((id) => processes[id]?.kind === kind),
   )
   return (
-    <BandMark className="band" data-anchor={BAND_ANCHOR}>
-      <div className="band-head">
-        <Title />
-        {writers.map((id) => (
-          <Program key={id} id={id} />
-        ))}
-        <div className="band-aside">{aside === undefined ? <Summary /> : aside}</div>
-      </div>
-      {children}
-    </BandMark>
+    <div className="band-place">
+      {programs.includes(USER) ? <User /> : null}
+      <BandMark className="band" data-anchor={BAND_ANCHOR}>
+        <div className="band-head">
+          <Title />
+          {writers.map((id) => (
+            <Program key={id} id={id} />
+          ))}
+          <div className="band-aside">{aside === undefined ? <Summary /> : aside}</div>
+        </div>
+        {children}
+      </BandMark>
+    </div>
+  )
+}
+
+/** The user is a client of the control plane, and so is drawn outside it. A small stage has no space there. */
+function User() {
+  const { isNarrow, isLow } = useRoom()
+  const isPresent = useMode(({ present }) => present)
+  if ((isNarrow || isLow) && !isPresent) return null
+  return (
+    <div className="band-user">
+      <i className="band-user-link" data-anchor={USER_LINK_ANCHOR} />
+      <Program id={USER} />
+    </div>
   )
 }
 
@@ -78,18 +99,25 @@ function Title() {
 export function WaitingPods() {
   const texts = useTexts().stage
   const waiting = usePods().filter(({ node }) => node === null)
+  const { isNarrow } = useRoom()
+  const maxPods = isNarrow ? 1 : 2
+  if (waiting.length === 0) return null
   return (
-    <>
-      {waiting.slice(0, MAX_WAITING).map((pod) => (
-        <Pod key={pod.uid} pod={pod} size="small" hasState />
+    <div className="band-waiting">
+      {isNarrow ? null : <b>{texts.pod.onlyRecorded}</b>}
+      {waiting.slice(0, maxPods).map((pod) => (
+        <Pod key={pod.uid} pod={pod} size="XS" width={CHIP_WIDTH} />
       ))}
-      {waiting.length > MAX_WAITING ? <span>{texts.morePods(waiting.length - MAX_WAITING)}</span> : null}
-    </>
+      {waiting.length > maxPods ? (
+        <span title={texts.morePods(waiting.length - maxPods)}>+{waiting.length - maxPods}</span>
+      ) : null}
+    </div>
   )
 }
 
 function Counts() {
   const texts = useCloseUpTexts().band
+  const subjectClass = useSubjectClass()
   const newest = useView(
     useShallow(({ stage }) =>
       Object.values(stage.workloads)
@@ -101,9 +129,14 @@ function Counts() {
   if (newest?.progress == null) return null
   const { wanted, ready } = newest.progress
   return (
-    <span className="band-counts">
-      <span>{newest.name}</span>
-      {texts.colon}
+    <span className={classNames('band-counts', subjectClass('workload', newest.name))}>
+      <small>
+        <KindIcon kind={newest.kind} /> {newest.kind}
+      </small>{' '}
+      <span>
+        {newest.name}
+        {texts.colon}
+      </span>
       <b data-tone={ready === wanted ? undefined : 'now'}>
         {ready}/{wanted}
       </b>{' '}

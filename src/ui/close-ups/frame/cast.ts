@@ -37,6 +37,9 @@ export const usePods = (): readonly PodView[] => useView(({ stage }) => readersP
 export const idOf = ({ namespace, name }: Pick<PodView, 'namespace' | 'name'>): string =>
   `${namespace}/${name}`
 
+/** The time at which the Pod's sandbox was created. A Pod without one sorts last. */
+export const startOf = ({ sandboxLife }: PodView): number => sandboxLife[0] ?? Number.MAX_SAFE_INTEGER
+
 /**
  * A program is drawn if the step names it, or if somebody has stopped it. One that sends or gets a message appears while the step
  * moves, so a picture at rest has nothing that the lesson hasn't named. The reader's own kubectl stays.

@@ -1,8 +1,9 @@
-// The plain frame of every close-up: the control plane's band above, a Service's line below, the strip of requests, and the step's
-// messages on top. All sizes are in em, and the room decides how large one is.
+// The frame of every detail view: the control plane's band above, a Service's line below, the request strip, and the step's
+// messages on top. All sizes are in em, and `room.ts` chooses the scale.
 
 import './frame.css'
-import type { ReactNode } from 'react'
+import './pods.css'
+import type { CSSProperties, ReactNode } from 'react'
 import { useRef, useState } from 'react'
 import { useSize } from '../../design/use-size.ts'
 import { moveFocus } from '../../diagram/arrow-focus.ts'
@@ -22,10 +23,12 @@ import { useView } from '../../store/view.ts'
 import type { Link } from './links.tsx'
 import { Links } from './links.tsx'
 import { Messages } from './messages.tsx'
-import type { Room } from './room.ts'
+import type { Figure, Room } from './room.ts'
 import { RoomContext, roomOf } from './room.ts'
 
 interface FrameProps {
+  /** Null: the figure is a map that the user zooms and pans, so it takes the whole stage. */
+  readonly figure: Figure | null
   /** Null: the cluster comes later. */
   readonly band: ReactNode
   readonly children: ReactNode
@@ -38,7 +41,27 @@ interface FrameProps {
   readonly isAboutClients?: boolean
 }
 
-export function Frame({ band, children, links, beside, trafficOf, isAboutClients = false }: FrameProps) {
+/** The size in em from which a map takes the scale of its text. */
+const MAP: Figure = { width: 64, height: 33 }
+
+const pictureStyle = ({ letter, width }: Room, figure: Figure | null): CSSProperties =>
+  figure === null
+    ? { fontSize: letter, width: 'calc(100% - 1.4em)', height: '100%' }
+    : {
+        fontSize: letter,
+        width: `${width}em`,
+        height: figure.hasChart ? `min(100%, ${figure.height}em)` : undefined,
+      }
+
+export function Frame({
+  figure,
+  band,
+  children,
+  links,
+  beside,
+  trafficOf,
+  isAboutClients = false,
+}: FrameProps) {
   const name = useTexts().stage.stage
   const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)
@@ -51,8 +74,12 @@ export function Frame({ band, children, links, beside, trafficOf, isAboutClients
   const line = useTraffic(boxes, service)
   const traffic = trafficOf?.(boxes) ?? line
   const outside = useTraffic(boxes, beside?.service ?? null)
-  const room = size && roomOf(size, isPresent, isAboutClients)
-  const footSize = room?.isLow ? 'medium' : 'large'
+  const room =
+    size && roomOf(size, figure ?? MAP, { windowHeight: window.innerHeight, isPresent, isAboutClients })
+  const footSize = isAboutClients && !room?.isLow ? 'large' : 'medium'
+  const renderFoot = (id: string) => (
+    <ServiceFoot service={id} size={footSize} showsClusterIP={figure?.showsClusterIP === true} />
+  )
   return (
     <>
       <section
@@ -62,7 +89,11 @@ export function Frame({ band, children, links, beside, trafficOf, isAboutClients
         data-fault-marks=""
         onKeyDown={(event) => moveFocus(event.nativeEvent, event.currentTarget)}
       >
-        <div ref={box} className="close-up-room">
+        <div
+          ref={box}
+          className="close-up-room"
+          style={{ '--top': `${figure === null ? 0 : (room?.top ?? 0)}px` } as CSSProperties}
+        >
           {room === null ? null : (
             <div
               ref={setPicture}
@@ -70,7 +101,8 @@ export function Frame({ band, children, links, beside, trafficOf, isAboutClients
               data-narrow={room.isNarrow}
               data-low={room.isLow}
               data-beside={beside === undefined ? undefined : band === null ? 'alone' : 'cluster'}
-              style={{ fontSize: room.letter }}
+              data-chart={figure === null || figure.hasChart === true}
+              style={pictureStyle(room, figure)}
               onPointerDown={({ target }) =>
                 target instanceof Element && target.closest('button') === null && select(null)
               }
@@ -79,22 +111,18 @@ export function Frame({ band, children, links, beside, trafficOf, isAboutClients
                 <FirstTabStop value={[...boxes.keys()].find((key) => /^(process|host) /.test(key)) ?? null}>
                   {beside?.picture}
                   {beside?.service == null ? null : (
-                    <div className="beside-foot">
-                      <ServiceFoot service={beside.service} size={footSize} />
-                    </div>
+                    <div className="beside-foot">{renderFoot(beside.service)}</div>
                   )}
                   {band}
                   <div className="close-up-body" data-anchor={NODES_ANCHOR}>
                     {children}
                   </div>
-                  <div className="close-up-foot">
-                    {service === null ? null : <ServiceFoot service={service} size={footSize} />}
-                  </div>
+                  <div className="close-up-foot">{service === null ? null : renderFoot(service)}</div>
                 </FirstTabStop>
               </RoomContext>
               <Links links={links?.(room) ?? []} boxes={boxes} />
               {[traffic, outside].map(
-                (one) => one && <TrafficLayer key={one.service} traffic={one} size={room.clients} />,
+                (layer) => layer && <TrafficLayer key={layer.service} traffic={layer} size={room.clients} />,
               )}
               <Messages boxes={boxes} traffic={traffic} />
             </div>

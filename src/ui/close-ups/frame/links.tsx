@@ -14,20 +14,25 @@ export interface Link {
    */
   readonly look: 'watch' | 'broken' | 'follows' | 'once' | 'names' | 'calls'
   readonly label?: string
+  /** The anchor of a mark around `to`. The link ends at its top edge, so that it doesn't cross that mark's name. */
+  readonly outer?: string
 }
 
 /** A link from the band bends this far below it, in pixels, so that it crosses the marks beneath only from above. */
 const BEND = 14
+/** The label of such a link ends this far above its tip, in pixels. */
+const LABEL_RISE = 11
 
 function LinkLine({
-  link: { from, to, look, label },
+  link: { from, to, look, label, outer },
   boxes,
 }: {
   readonly link: Link
   readonly boxes: Boxes
 }) {
-  const [start, end, band] = [from, to, BAND_ANCHOR].map((anchor) => boxes.get(anchor))
-  if (start === undefined || end === undefined) return null
+  const [start, target, band] = [from, to, BAND_ANCHOR].map((anchor) => boxes.get(anchor))
+  if (start === undefined || target === undefined) return null
+  const end = { ...target, y: boxes.get(outer ?? to)?.y ?? target.y }
   const bend =
     band !== undefined && overlap(band, start) && !overlap(band, end) ? bottom(band) + BEND : undefined
   const points = connect(start, end).map((point, index, all) =>
@@ -37,7 +42,7 @@ function LinkLine({
   if (before === undefined || tip === undefined || middle === undefined) return null
   const beside =
     before.x === tip.x ? { x: middle.x + 7, y: middle.y + 3 } : { x: middle.x - 12, y: middle.y - 7 }
-  const words = bend === undefined ? beside : { x: tip.x + 9, y: bend + 2.6 * BEND }
+  const words = bend === undefined ? beside : { x: tip.x + 9, y: tip.y - LABEL_RISE }
   return (
     <g data-look={look}>
       {look === 'broken' ? null : <path className="link-halo" d={pathThrough(points, 8)} />}

@@ -9,12 +9,15 @@ import { PowerSwitch, useHasSwitches } from '../../diagram/power-switch.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { nodeLookOf } from '../../marks/looks.ts'
 import { NodeMark } from '../../marks/marks.tsx'
+import { NodePlate, NodeTitle } from '../../marks/node-plate.tsx'
 import { nodeAnchor } from '../../service-requests/branches.ts'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { useView } from '../../store/view.ts'
 import { useCloseUpTexts } from '../texts.ts'
 import { useHosts, useLook, usePods, usePrograms } from './cast.ts'
 import { PodChips } from './pods.tsx'
 import { Program } from './program.tsx'
+import { useRoom } from './room.ts'
 import { useVerdicts, Verdict } from './verdicts.tsx'
 
 const IN_HEAD = ['kubelet', 'dockershim', 'dockerd', 'containerd', 'kube-proxy']
@@ -25,13 +28,17 @@ interface MachineProps {
   readonly programs?: readonly string[] | null | undefined
   /** What ends its head. */
   readonly aside?: ReactNode
+  /** True for a narrow node beside the opened one. */
+  readonly isAside?: boolean
   readonly className?: string
   readonly children: ReactNode
 }
 
-export function Machine({ host, programs = [], aside, className, children }: MachineProps) {
+export function Machine({ host, programs = [], aside, isAside = false, className, children }: MachineProps) {
   const texts = useTexts().stage
   const words = useNodeWords(host)
+  const { isNarrow } = useRoom()
+  const subjectClass = useSubjectClass()
   const hasSwitch = useHasSwitches()
   const partakers = usePrograms()
   const isCutOff = useView(({ stage }) =>
@@ -39,28 +46,36 @@ export function Machine({ host, programs = [], aside, className, children }: Mac
   )
   if (words === null) return null
   const isUp = words.host.up
-  const troubles = isUp ? [...(isCutOff ? [texts.cutOff] : []), ...words.notes] : [texts.powerless]
+  const isReportedDown = !isNarrow && words.node !== undefined && words.node.ready !== 'True'
+  const problems = isUp
+    ? [...(isCutOff ? [texts.cutOff] : []), ...words.notes]
+    : [texts.powerless, ...(isReportedDown ? [words.ready] : [])]
   const chips = IN_HEAD.filter(
     (kind) => programs !== null && (programs.includes(kind) || partakers.includes(`${host}/${kind}`)),
   )
+  const hasSpaceForReady = !isNarrow && !isAside && !programs?.length
+  const healthyStatus = hasSpaceForReady ? (words.ready ?? undefined) : undefined
   return (
     <NodeMark
       look={nodeLookOf(isUp, words.node)}
-      className={classNames('machine', className)}
+      className={classNames('machine', subjectClass('node', host), className)}
       data-anchor={nodeAnchor(host)}
     >
-      <div className="machine-head">
+      <NodePlate className="machine-head">
         <DiagramItem subject={{ kind: 'host', name: host }} name={words.said} className="machine-name">
-          <strong>{host}</strong>
-          {troubles.length === 0 ? null : <em>{troubles.join(' · ')}</em>}
+          <NodeTitle
+            name={host}
+            status={problems.length === 0 ? healthyStatus : problems.join(' · ')}
+            isHealthy={problems.length === 0 && words.node !== undefined}
+          />
         </DiagramItem>
         {aside}
         {chips.map((kind) => (
           <Program key={kind} id={`${host}/${kind}`} />
         ))}
         {hasSwitch ? <PowerSwitch host={host} /> : null}
-      </div>
-      {children}
+      </NodePlate>
+      <div className="machine-body">{children}</div>
     </NodeMark>
   )
 }
@@ -129,7 +144,7 @@ export function Machines({ close, programs, hasHeartbeats = false, weightOf, chi
                 <Heartbeat host={host} isShown={hasHeartbeats} />
               )}
             </div>
-            <Machine host={host} programs={isNarrow ? null : programs}>
+            <Machine host={host} isAside={isNarrow} programs={isNarrow ? null : programs}>
               {isNarrow ? <PodChips pods={pods.filter(({ node }) => node === host)} /> : children(host)}
             </Machine>
           </div>

@@ -5,7 +5,9 @@ import { useDownWord } from '../../cluster-state/node-words.ts'
 import { classNames } from '../../design/class-names.ts'
 import { DiagramItem } from '../../diagram/diagram-item.tsx'
 import { useTexts, useTranslated } from '../../i18n/use-texts.ts'
+import { KindIcon } from '../../marks/kind-icon.tsx'
 import { useMotion } from '../../store/motion-clock.ts'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import type { View } from '../../store/view.ts'
 import { followed, useView } from '../../store/view.ts'
 
@@ -17,6 +19,7 @@ export function Program({ id, isLarge = false }: { readonly id: string; readonly
   const translated = useTranslated()
   const process = useView(({ stage }) => stage.processes[id])
   const hasPower = useView(({ stage }) => stage.hosts[process?.host ?? '']?.up !== false)
+  const subjectClass = useSubjectClass()
   const down = useDownWord(id)
   const news = useMotion(
     useCallback(
@@ -43,9 +46,11 @@ export function Program({ id, isLarge = false }: { readonly id: string; readonly
         isLarge && 'is-large',
         isStopped && 'is-stopped',
         !hasPower && 'is-dark',
+        subjectClass('process', id, kind),
       )}
       title={title}
     >
+      {kind === 'kubectl' ? <KindIcon kind="Client" /> : null}{' '}
       <b>{kind === 'etcd' ? id : (names?.[kind] ?? kind)}</b>
       {isStopped ? <em>{state}</em> : isLarge ? <small>{gloss}</small> : null}
       {news === undefined || id.includes('/') || isStopped ? null : (

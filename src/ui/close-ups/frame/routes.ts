@@ -3,13 +3,15 @@
 
 import type { Hop } from '../../../session/protocol/views.ts'
 import type { Box, Point } from '../../marks/paths.ts'
-import { bottom, centre, connect, overlap } from '../../marks/paths.ts'
+import { bottom, centre, connect, overlap, right } from '../../marks/paths.ts'
 import type { Boxes } from '../../marks/use-boxes.ts'
 import { NODES_ANCHOR, nodeAnchor, seatAnchor } from '../../service-requests/branches.ts'
 
 export const BAND_ANCHOR = 'band'
 /** The band's title, which stands for kube-apiserver. */
 export const HUB_ANCHOR = 'hub'
+/** The corner that joins the user to the band. */
+export const USER_LINK_ANCHOR = 'user-link'
 export const podAnchor = (uid: string): string => `pod ${uid}`
 /** A node of a fleet. Messages find it, but no branch rises through the tiles below it. */
 export const tileAnchor = (host: string): string => `tile ${host}`
@@ -46,6 +48,16 @@ export function routeOf(boxes: Boxes, way: Hop['ways'][number]): readonly Point[
   const band = boxes.get(BAND_ANCHOR)
   const [own, other] = [boxOf(boxes, way.from, way), boxOf(boxes, way.to, way)]
   if (own === undefined || other === undefined || overlap(own, other)) return []
+  const link = boxes.get(USER_LINK_ANCHOR)
+  const user = boxes.get('process kubectl')
+  if (link !== undefined && [way.from, way.to].some(isServer) && (own === user || other === user)) {
+    const points = [
+      { x: right(link), y: link.y },
+      { x: link.x, y: link.y },
+      { x: link.x, y: bottom(link) },
+    ]
+    return own === user ? points : points.toReversed()
+  }
   // The whole band is kube-apiserver's, so a message from outside needn't go to its title.
   const widened = (id: string, box: Box, far: Box): Box =>
     isServer(id) && band !== undefined && !overlap(band, far) ? band : box

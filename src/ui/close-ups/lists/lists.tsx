@@ -5,13 +5,17 @@ import './lists.css'
 import type { CSSProperties } from 'react'
 import type { PodView, ViewStates } from '../../../session/protocol/views.ts'
 import { isReaders } from '../../cluster-state/system-pods.ts'
+import { classNames } from '../../design/class-names.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
+import { KindIcon } from '../../marks/kind-icon.tsx'
 import { isDead, podLookOf, podStateIn } from '../../marks/looks.ts'
 import { PodMark, RecordMark, ServiceMark } from '../../marks/marks.tsx'
+import { PodCardContent, podCardClass } from '../../marks/pod-card.tsx'
 import type { Endpoint } from '../../service-requests/branches.ts'
 import { requestedService } from '../../service-requests/entrances.ts'
 import { ServiceName } from '../../service-requests/service-line.tsx'
 import { StandingClients } from '../../service-requests/standing-clients.tsx'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import type { View } from '../../store/view.ts'
 import { useView } from '../../store/view.ts'
 import { Band } from '../frame/band.tsx'
@@ -19,7 +23,8 @@ import { idOf, useHosts, usePods } from '../frame/cast.ts'
 import { Frame } from '../frame/frame.tsx'
 import type { Link } from '../frame/links.tsx'
 import { Machines } from '../frame/machines.tsx'
-import { Pod, Seat } from '../frame/pods.tsx'
+import { CardSeat, cardStyle, Pod } from '../frame/pods.tsx'
+import { useRoom } from '../frame/room.ts'
 import { BAND_ANCHOR } from '../frame/routes.ts'
 import { Row } from '../row/row.tsx'
 import { useCloseUpTexts } from '../texts.ts'
@@ -31,7 +36,11 @@ type ServiceView = ViewStates['services'][string]
 const MAX_ENTRIES = 6
 const PROXY = 'kube-proxy'
 
-const ownName = (pod: string): string => pod.slice(Math.max(pod.lastIndexOf('-'), pod.indexOf('/')) + 1)
+const FIGURE = { width: 61, height: 35 }
+
+const nameOf = (id: string): string => id.slice(id.indexOf('/') + 1)
+/** `…-c666v` for `default/shop-58bf9bc696-c666v`. A name without a generated suffix is kept. */
+const shortName = (id: string): string => nameOf(id).replace(/^.+(?=-[a-z0-9]{5}$)/, '…')
 const listOf = (service: ServiceView, host: string): readonly string[] =>
   service.behind[host] ?? service.listed
 
@@ -85,33 +94,64 @@ function WiredLists({ id, service }: { readonly id: string; readonly service: Se
       look: stage.processes[proxy]?.up === false ? 'broken' : 'watch',
     }
   })
-  const weightOf = (host: string): number => (host === entrance ? 1.35 : 1)
   return (
     <Frame
+      figure={FIGURE}
       band={<Slice id={id} service={service} />}
       links={() => links}
       isAboutClients
       trafficOf={(boxes) => listTraffic(boxes, id, entrance, endpoints)}
     >
-      <Machines programs={[PROXY]} weightOf={weightOf}>
-        {(host) => (
-          <>
-            <Pods
-              pods={pods.filter(({ node }) => node === host)}
-              stale={stale.filter(({ node }) => node === host)}
-            />
-            <List host={host} service={service} isUsed={host === entrance} wires={endpoints.length} />
-          </>
-        )}
-      </Machines>
-      <div className="lists-foot">
-        <div>
-          <ServiceName service={id} note={texts.noProgram} />
-        </div>
-        <StandingClients at={{ service: id }} size="medium" className="lists-refused" />
-        <span>{isRequested ? texts.entrance(entrance) : null}</span>
-      </div>
+      <ListNodes service={service} entrance={entrance} stale={stale} wires={endpoints.length} />
+      <ListsFoot id={id} note={isRequested ? texts.entrance(entrance) : null} />
     </Frame>
+  )
+}
+
+interface ListNodesProps {
+  readonly service: ServiceView
+  readonly entrance: string
+  /** The endpoints of Pods that no longer exist. */
+  readonly stale: readonly Endpoint[]
+  readonly wires: number
+}
+
+/** On a phone, the shares of the width for a node with several Pods, and for the node whose list has the wires beside it. */
+const NARROW_WEIGHTS = { crowded: 1.5, entrance: 1.15 }
+
+function ListNodes({ service, entrance, stale, wires }: ListNodesProps) {
+  const pods = usePods()
+  const { isNarrow } = useRoom()
+  const weightOf = (host: string): number => {
+    if (!isNarrow) return 1
+    if ([...pods, ...stale].filter(({ node }) => node === host).length > 1) return NARROW_WEIGHTS.crowded
+    return host === entrance ? NARROW_WEIGHTS.entrance : 1
+  }
+  return (
+    <Machines programs={[PROXY]} weightOf={weightOf}>
+      {(host) => (
+        <>
+          <Pods
+            pods={pods.filter(({ node }) => node === host)}
+            stale={stale.filter(({ node }) => node === host)}
+          />
+          <List host={host} service={service} isUsed={host === entrance} wires={wires} />
+        </>
+      )}
+    </Machines>
+  )
+}
+
+function ListsFoot({ id, note }: { readonly id: string; readonly note: string | null }) {
+  const { isLow, isNarrow } = useRoom()
+  return (
+    <div className="lists-foot">
+      <div>
+        <ServiceName service={id} size={isLow || isNarrow ? 'XS' : 'M'} />
+      </div>
+      <StandingClients at={{ service: id }} size="medium" className="lists-refused" />
+      <span>{note}</span>
+    </div>
   )
 }
 
@@ -123,14 +163,20 @@ function Slice({
   readonly service: ServiceView
 }) {
   const texts = useTexts().stage
+  const subjectClass = useSubjectClass()
+  const { isNarrow } = useRoom()
   return (
     <Band
       aside={
-        <RecordMark kind="EndpointSlice" name={id.slice(id.indexOf('/') + 1)} className="slice-record">
+        <RecordMark
+          kind="EndpointSlice"
+          name={isNarrow ? '' : nameOf(id)}
+          className={classNames('slice-record', subjectClass('endpointslice'))}
+        >
           {listed.length === 0 ? <b data-tone="bad">{texts.emptyList}</b> : null}
           {listed.map((pod) => (
-            <code key={pod} title={addresses[pod]}>
-              {ownName(pod)}
+            <code key={pod} title={`${nameOf(pod)} ${addresses[pod]}`}>
+              {shortName(pod)}
             </code>
           ))}
         </RecordMark>
@@ -144,18 +190,29 @@ function Pods({ pods, stale }: { readonly pods: readonly PodView[]; readonly sta
   return (
     <div className="listed-pods">
       {stale.map(({ pod }) => (
-        <Seat key={pod} id={pod}>
-          <PodMark look="stale" size="medium" className="close-pod" label={`${pod}, ${texts.deleted}`}>
-            <strong>{pod.replace(/^.*\/|-.*$/g, '')}</strong>
-            <s>{ownName(pod)}</s>
-            <em className="pod-state">{texts.deleted}</em>
-          </PodMark>
-        </Seat>
+        <CardSeat key={pod} id={pod}>
+          {(card) => (
+            <PodMark
+              look="stale"
+              size="medium"
+              className={podCardClass(card.size)}
+              style={cardStyle(card)}
+              label={`${pod}, ${texts.deleted}`}
+            >
+              <PodCardContent
+                {...card}
+                name={nameOf(pod)}
+                ownerName={nameOf(pod).replace(/-[^-]+$/, '')}
+                status={texts.deleted}
+              />
+            </PodMark>
+          )}
+        </CardSeat>
       ))}
       {pods.map((pod) => (
-        <Seat key={pod.uid} id={idOf(pod)}>
-          <Pod pod={pod} size="medium" />
-        </Seat>
+        <CardSeat key={pod.uid} id={idOf(pod)}>
+          {(card) => <Pod pod={pod} {...card} />}
+        </CardSeat>
       ))}
     </div>
   )
@@ -173,6 +230,7 @@ interface ListProps {
 function List({ host, service, isUsed, wires }: ListProps) {
   const { stage } = useTexts()
   const texts = useCloseUpTexts().lists
+  const subjectClass = useSubjectClass()
   const entries = listOf(service, host)
   const isOld = service.behind[host] !== undefined
   return (
@@ -185,19 +243,20 @@ function List({ host, service, isUsed, wires }: ListProps) {
       <ServiceMark
         look={entries.length === 0 ? 'down' : isOld ? 'failing' : 'answers'}
         size={isUsed ? 'medium' : 'small'}
-        className="node-list"
+        className={classNames('node-list', subjectClass('rules', host))}
       >
         <b data-tone={isOld && entries.length > 0 ? 'bad' : undefined}>
-          {isOld ? stage.oldList : texts.rules}
+          <KindIcon kind="Service" /> {isOld ? stage.oldList : texts.rules}
         </b>
         {entries.length === 0 ? <strong>{stage.emptyList}</strong> : null}
         {entries.map((pod) => (
           <code
             key={pod}
+            title={nameOf(pod)}
             data-anchor={entryAnchor(host, pod)}
             data-tone={service.listed.includes(pod) ? undefined : 'bad'}
           >
-            <b>{ownName(pod)}</b> <span>{service.addresses[pod]}</span>
+            <b>{shortName(pod)}</b> <span>{service.addresses[pod]}</span>
           </code>
         ))}
       </ServiceMark>

@@ -1,8 +1,10 @@
 // An autoscaler's formula with the controller's newest numbers, and what follows from it.
 
 import type { AutoscalerView } from '../../../session/protocol/views.ts'
+import { classNames } from '../../design/class-names.ts'
 import { useLateTexts } from '../../i18n/use-texts.ts'
 import { RecordMark } from '../../marks/marks.tsx'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { formulaWords } from './formula-words.ts'
 
 const Term = ({ value, caption, kind }: Readonly<Record<'value' | 'caption' | 'kind', string>>) => (
@@ -24,6 +26,7 @@ export function Formula({
     autoscaler,
     texts,
   )
+  const subjectClass = useSubjectClass()
   const title = `HPA ${name.replace(/^default\//, '')}`
   const range = texts.range(autoscaler.min, autoscaler.max)
   const formula = `ceil(${texts.replicas} ${pods} × ${resource} ${use} / ${texts.goal} ${goal}) = ${result}`
@@ -34,7 +37,7 @@ export function Formula({
         name: [title, range, formula, verdict, reason].filter((part) => part !== '').join(', '),
         title: `HorizontalPodAutoscaler ${name}`,
       }}
-      className={`autoscaler is-${state}`}
+      className={classNames(`autoscaler is-${state}`, subjectClass('hpa'))}
     >
       <span className="autoscaler-name">
         <strong>{title}</strong>

@@ -4,17 +4,25 @@
 import './load.css'
 import type { AutoscalerView, PodView } from '../../../session/protocol/views.ts'
 import { podNames } from '../../cluster-state/pod-names.ts'
+import { KindIcon } from '../../marks/kind-icon.tsx'
 import { PodMark } from '../../marks/marks.tsx'
+import { PodName } from '../../marks/pod-card.tsx'
 import { useSelection } from '../../store/selection.ts'
 import { useView } from '../../store/view.ts'
 import { Band } from '../frame/band.tsx'
-import { usePods } from '../frame/cast.ts'
+import { startOf, usePods } from '../frame/cast.ts'
 import { Frame } from '../frame/frame.tsx'
-import { Pod } from '../frame/pods.tsx'
+import { ownerNameOf } from '../frame/pod-appearance.ts'
+import { ChartPod } from '../frame/pods.tsx'
+import { useRoom } from '../frame/room.ts'
 import { MeasuredNodes } from '../gauges/gauges.tsx'
 import { useCloseUpTexts } from '../texts.ts'
 import { Formula } from './formula.tsx'
 import { chartOf } from './load-chart.ts'
+
+const FIGURE = { width: 60, height: 35, hasChart: true }
+/** In em: the space for a Pod's name beside the chart, as in `load.css`. */
+const NAME_WIDTH = { wide: 13, narrow: 4.3 }
 
 export function Load() {
   const all = Object.entries(useView(({ views }) => views.autoscalers) ?? {})
@@ -29,12 +37,12 @@ export function Load() {
   )
   if (autoscaler === undefined || typeof autoscaler.decision === 'string')
     return (
-      <Frame band={band}>
+      <Frame figure={FIGURE} band={band}>
         <MeasuredNodes />
       </Frame>
     )
   return (
-    <Frame band={band} trafficOf={() => null}>
+    <Frame figure={FIGURE} band={band} trafficOf={() => null}>
       <Chart autoscaler={autoscaler} want={autoscaler.decision.want} />
     </Frame>
   )
@@ -44,7 +52,6 @@ export function Load() {
 const isOf = (target: string, pod: PodView): boolean =>
   [podNames(pod)[0], pod.owner?.split('/')[1]].some((name) => `${pod.namespace}/${name}` === target)
 
-const startOf = ({ sandboxLife }: PodView): number => sandboxLife[0] ?? Number.MAX_SAFE_INTEGER
 const percent = (share: number): string => `${(share * 100).toFixed(2)}%`
 
 function Chart({
@@ -113,11 +120,16 @@ const levelsBetween = (from: number, to: number): readonly number[] =>
 
 function LoadedPod({ pod }: { readonly pod: PodView }) {
   const used = pod.containers.reduce((sum, { usage }) => sum + (usage?.cpu.used ?? 0), 0)
-  const [name, own] = podNames(pod)
+  const { isNarrow } = useRoom()
   return (
-    <Pod pod={pod} size="small" className="load-pod">
-      <strong>{name}</strong> <code>{own}</code>
+    <ChartPod pod={pod} className="load-pod">
+      <KindIcon kind="Pod" />
+      <PodName
+        name={pod.name}
+        ownerName={ownerNameOf(pod)}
+        width={NAME_WIDTH[isNarrow ? 'narrow' : 'wide']}
+      />
       <b>{pod.ready && pod.requests.cpu > 0 ? `${Math.round((100 * used) / pod.requests.cpu)}%` : '…'}</b>
-    </Pod>
+    </ChartPod>
   )
 }

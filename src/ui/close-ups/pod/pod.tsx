@@ -4,17 +4,24 @@
 import './pod.css'
 import { Fragment } from 'react'
 import type { PodView } from '../../../session/protocol/views.ts'
+import { memoryText } from '../../cluster-state/gauges.ts'
 import { breakable } from '../../design/breakable.tsx'
+import { classNames } from '../../design/class-names.ts'
 import { ContainerMark, PodMark } from '../../marks/marks.tsx'
+import { PodCardContent, podCardClass } from '../../marks/pod-card.tsx'
 import { useSelection } from '../../store/selection.ts'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { followed, useView } from '../../store/view.ts'
 import { Band, WaitingPods } from '../frame/band.tsx'
-import { idOf, useHosts, usePods } from '../frame/cast.ts'
+import { useHosts, usePods } from '../frame/cast.ts'
 import { Frame } from '../frame/frame.tsx'
 import { Machines } from '../frame/machines.tsx'
-import { Container, OpenPod, PodChips, Seat } from '../frame/pods.tsx'
+import { Container, OpenPod } from '../frame/open-pod.tsx'
+import { ownerNameOf } from '../frame/pod-appearance.ts'
+import { cardStyle, PodChips } from '../frame/pods.tsx'
 import { useCloseUpTexts } from '../texts.ts'
 
+const FIGURE = { width: 58, height: 35.5, hasStrip: false }
 const PAUSE = 'pause'
 const LOCALHOST = 'localhost'
 
@@ -45,25 +52,15 @@ function useOpened(): {
 }
 
 export function OpenedPod() {
-  const texts = useCloseUpTexts().inside
   const { node, pod, isGone } = useOpened()
   const others = usePods().filter((one) => one.node === node && one.uid !== pod?.uid)
   return (
-    <Frame band={<Band aside={<WaitingPods />} />}>
+    <Frame figure={FIGURE} band={<Band aside={<WaitingPods />} />}>
       <Machines close={node === undefined ? [] : [node]}>
         {() => (
           <>
             {others.length === 0 ? null : <PodChips pods={others} />}
-            {pod === undefined ? null : isGone ? (
-              <PodMark look="gone" size="large" className="gone-pod">
-                <strong>{pod.name}</strong>
-                <span>{texts.gone}</span>
-              </PodMark>
-            ) : (
-              <Seat id={idOf(pod)}>
-                <Inside pod={pod} />
-              </Seat>
-            )}
+            {pod === undefined ? null : isGone ? <DeletedPod pod={pod} /> : <Inside pod={pod} />}
             {pod === undefined ? null : <Lifetimes pod={pod} isGone={isGone} />}
           </>
         )}
@@ -72,19 +69,35 @@ export function OpenedPod() {
   )
 }
 
+function DeletedPod({ pod }: { readonly pod: PodView }) {
+  const texts = useCloseUpTexts().inside
+  return (
+    <div className="gone-pod">
+      <PodMark look="gone" size="medium" className={podCardClass('L')} style={cardStyle({ size: 'L' })}>
+        <PodCardContent size="L" name={pod.name} ownerName={ownerNameOf(pod)} status={texts.gone} />
+      </PodMark>
+    </div>
+  )
+}
+
 function Inside({ pod }: { readonly pod: PodView }) {
   const texts = useCloseUpTexts().inside
+  const subjectClass = useSubjectClass()
   const hasPower = useView(({ stage }) => stage.hosts[pod.node ?? '']?.up !== false)
   const { containers, sandbox, sandboxIp } = pod
   const volumes = [...new Set(containers.flatMap(({ mounts = [] }) => mounts.map(({ name }) => name)))]
   return (
-    <OpenPod pod={pod} className="inside-pod">
+    <OpenPod pod={pod} className="inside-pod" seatStyle={{ flex: 'none' }}>
       <div className="inside-containers">
         {containers.map((container, index) => (
           <Fragment key={container.name}>
             <div className="inside-plugged" data-up={container.state === 'running'}>
               <Container pod={pod} container={container}>
-                <span className="inside-image">{container.image}</span>
+                {container.usage?.memory.limit ? (
+                  <span>{texts.memoryLimit(memoryText(container.usage.memory.limit))}</span>
+                ) : (
+                  <span className="inside-image">{container.image}</span>
+                )}
                 {container.mounts?.map(({ path }) => (
                   <code key={path} className="inside-mount">
                     {breakable(path.split(/(?=\/)/))}
@@ -95,7 +108,10 @@ function Inside({ pod }: { readonly pod: PodView }) {
             {index > 0
               ? null
               : volumes.map((volume) => (
-                  <span key={volume} className="cylinder inside-volume">
+                  <span
+                    key={volume}
+                    className={classNames('cylinder inside-volume', subjectClass('volume', volume))}
+                  >
                     {texts.volume} <b>{volume}</b>
                   </span>
                 ))}
@@ -103,11 +119,11 @@ function Inside({ pod }: { readonly pod: PodView }) {
         ))}
       </div>
       <code className="inside-network" data-up={sandbox === 'networked'}>
-        <span>{LOCALHOST}</span>
+        <span className={subjectClass('network')}>{LOCALHOST}</span>
       </code>
       <ContainerMark
         look={!hasPower ? 'dark' : sandbox === 'absent' ? 'absent' : 'running'}
-        className="inside-pause"
+        className={classNames('inside-pause', subjectClass('container', PAUSE))}
       >
         <span>
           <strong>{PAUSE}</strong> {sandbox === 'networked' ? texts.holds : null}
@@ -126,6 +142,7 @@ const HEADROOM = 1.06
 /** Of a Pod that has gone, it shows the last seconds, in which the order of the ends can be seen. */
 function Lifetimes({ pod, isGone }: { readonly pod: PodView; readonly isGone: boolean }) {
   const texts = useCloseUpTexts().inside
+  const subjectClass = useSubjectClass()
   const now = useView(({ clock }) => clock.now)
   const rows = [{ name: PAUSE, lives: pod.sandboxLife }, ...pod.containers]
   const firstEnd = Math.min(
@@ -146,6 +163,7 @@ function Lifetimes({ pod, isGone }: { readonly pod: PodView; readonly isGone: bo
               return index % 2 === 1 || end < from ? null : (
                 <i
                   key={start}
+                  className={subjectClass('container', name)}
                   data-over={index + 1 < lives.length}
                   style={{ left: share(begin - from), width: share(end - begin) }}
                 />

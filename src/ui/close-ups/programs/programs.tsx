@@ -2,14 +2,17 @@
 // Kubernetes 1.24, the way makes a detour through Docker.
 
 import './programs.css'
+import { classNames } from '../../design/class-names.ts'
 import { NodeDisk } from '../../disk/node-disk.tsx'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { followed, useView } from '../../store/view.ts'
 import { Band } from '../frame/band.tsx'
 import { idOf, useCloseNodes, usePods } from '../frame/cast.ts'
 import { Frame } from '../frame/frame.tsx'
 import type { Link } from '../frame/links.tsx'
 import { Machines } from '../frame/machines.tsx'
-import { Container, OpenPod, Pod, Seat } from '../frame/pods.tsx'
+import { Container, OpenPod } from '../frame/open-pod.tsx'
+import { CardSeat, Pod } from '../frame/pods.tsx'
 import { Program } from '../frame/program.tsx'
 import { useRoom } from '../frame/room.ts'
 import { useCloseUpTexts } from '../texts.ts'
@@ -19,7 +22,9 @@ const CALLS = ['kubelet', 'dockershim', 'dockerd', 'containerd']
 const DETOUR = ['dockershim', 'dockerd']
 const CRI = 'CRI'
 /** In em. */
-const MIN_OPEN_POD = 10
+const MIN_OPEN_POD = 13
+const OPEN_POD_WIDTH = 19
+const FIGURE = { width: 62, height: 38.5 }
 
 const podsAnchor = (host: string): string => `pods ${host}`
 
@@ -39,11 +44,11 @@ export function Programs() {
     )
   })
   return (
-    <Frame band={<Band />} links={() => links}>
+    <Frame figure={FIGURE} band={<Band />} links={() => links}>
       <Machines
         close={close}
         programs={null}
-        weightOf={(host) => (`${host}/dockershim` in processes ? 1.5 : 1)}
+        weightOf={(host) => (`${host}/dockershim` in processes ? 1.2 : 1)}
       >
         {(host) => <Inside host={host} share={1 / close.length} />}
       </Machines>
@@ -56,16 +61,18 @@ function Inside({ host, share }: { readonly host: string; readonly share: number
   const texts = useCloseUpTexts().programs
   const pods = usePods().filter(({ node }) => node === host)
   const hasDetour = useView(({ stage }) => `${host}/dockershim` in stage.processes)
-  const hasDisk = useView((view) => {
+  const isAboutDisk = useView((view) => {
     const proof = followed(view)?.proof
     return proof?.kind === 'disk' && proof.node === host
   })
   const { width, isLow, isNarrow } = useRoom()
+  const subjectClass = useSubjectClass()
+  const hasDisk = isAboutDisk || (share === 1 && !hasDetour && !isNarrow)
   const isOpen = !isLow && !isNarrow && (width * share - 12 * share) / pods.length >= MIN_OPEN_POD
   return (
     <>
       <div className="programs">
-        <div className="programs-chain" hidden={hasDisk && isNarrow}>
+        <div className="programs-chain">
           <Program id={`${host}/kubelet`} isLarge />
           <Program id={`${host}/containerd`} isLarge />
         </div>
@@ -76,22 +83,26 @@ function Inside({ host, share }: { readonly host: string; readonly share: number
             ))}
           </div>
         ) : null}
-        {hasDisk ? <NodeDisk node={host} isBrief={isLow || isNarrow} /> : null}
+        {hasDisk ? (
+          <div className={classNames('programs-disk', subjectClass('disk'))}>
+            <NodeDisk node={host} isBrief={!isAboutDisk || isLow || isNarrow} />
+          </div>
+        ) : null}
       </div>
       <div className="programs-pods" data-anchor={podsAnchor(host)}>
-        {pods.map((pod) => (
-          <Seat key={pod.uid} id={idOf(pod)}>
-            {isOpen ? (
-              <OpenPod pod={pod}>
-                {pod.containers.map((container) => (
-                  <Container key={container.name} pod={pod} container={container} />
-                ))}
-              </OpenPod>
-            ) : (
-              <Pod pod={pod} size="medium" />
-            )}
-          </Seat>
-        ))}
+        {pods.map((pod) =>
+          isOpen ? (
+            <OpenPod key={pod.uid} pod={pod} seatStyle={{ flexBasis: `${OPEN_POD_WIDTH}em` }}>
+              {pod.containers.map((container) => (
+                <Container key={container.name} pod={pod} container={container} />
+              ))}
+            </OpenPod>
+          ) : (
+            <CardSeat key={pod.uid} id={idOf(pod)}>
+              {(card) => <Pod pod={pod} {...card} />}
+            </CardSeat>
+          ),
+        )}
       </div>
     </>
   )

@@ -1,7 +1,10 @@
 // How kube-apiserver authorizes a request: who asks for what, whether a Role allows it, whether a RoleBinding gives that Role to them,
 // and the answer.
 
+import { classNames } from '../../design/class-names.ts'
+import { KindIcon } from '../../marks/kind-icon.tsx'
 import { RecordMark } from '../../marks/marks.tsx'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { useView } from '../../store/view.ts'
 import { useCloseUpTexts } from '../texts.ts'
 
@@ -14,30 +17,41 @@ interface CheckProps {
   readonly missing: string
 }
 
-const Check = ({ asks, kind, found, missing }: CheckProps) => (
-  <li>
-    <small>{asks}</small>
-    <RecordMark kind={kind} name={found?.[0] ?? ''} isWaiting={found === null} className="admission-record">
-      <b className="admission-large" data-tone={found === null ? 'bad' : 'ok'}>
-        {found === null ? '✕' : '✓'}
-      </b>
-      {found === null ? <em data-tone="bad">{missing}</em> : <code>{found[1]}</code>}
-    </RecordMark>
-  </li>
-)
+function Check({ asks, kind, found, missing }: CheckProps) {
+  const subjectClass = useSubjectClass()
+  return (
+    <li>
+      <small>{asks}</small>
+      <RecordMark
+        kind={kind}
+        name={found?.[0] ?? ''}
+        isWaiting={found === null}
+        className={classNames('admission-record', subjectClass(kind.toLowerCase()))}
+      >
+        <b className="admission-large" data-tone={found === null ? 'bad' : 'ok'}>
+          {found === null ? '✕' : '✓'}
+        </b>
+        {found === null ? <em data-tone="bad">{missing}</em> : <code>{found[1]}</code>}
+      </RecordMark>
+    </li>
+  )
+}
 
 /** The status that kubectl prints. */
 const FORBIDDEN = 'Forbidden'
 
 export function Authorization() {
   const texts = useCloseUpTexts().authorization
+  const subjectClass = useSubjectClass()
   const asked = useView(({ views }) => views.permissions)
   if (asked == null) return null
   const { user, verb, resource, namespace, role, binding, isAllowed } = asked
   return (
     <ol className="admission is-chain">
       <li className="admission-asker">
-        <b className="admission-large">{user}</b>
+        <b className="admission-large">
+          <KindIcon kind="Client" /> {user}
+        </b>
         <span>{texts.asks(verb, resource)}</span>
         <span>{texts.place(namespace)}</span>
       </li>
@@ -53,7 +67,10 @@ export function Authorization() {
         found={binding === null ? null : [binding, user]}
         missing={texts.noBinding(namespace, user)}
       />
-      <li className="admission-answer" data-tone={isAllowed === null ? undefined : isAllowed ? 'ok' : 'bad'}>
+      <li
+        className={classNames('admission-answer', subjectClass('authorization'))}
+        data-tone={isAllowed === null ? undefined : isAllowed ? 'ok' : 'bad'}
+      >
         <b className="admission-large">{isAllowed === null ? '…' : isAllowed ? texts.allowed : FORBIDDEN}</b>
       </li>
     </ol>

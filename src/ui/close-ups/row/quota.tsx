@@ -1,6 +1,8 @@
 // Admission by a ResourceQuota: the ReplicaSet that wants more Pods, the quota that refuses them, and the event that says so.
 
+import { classNames } from '../../design/class-names.ts'
 import { RecordMark } from '../../marks/marks.tsx'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { useView } from '../../store/view.ts'
 import { usePods } from '../frame/cast.ts'
 import { useCloseUpTexts } from '../texts.ts'
@@ -10,6 +12,7 @@ const FAILED_CREATE = 'FailedCreate'
 
 export function Quota() {
   const texts = useCloseUpTexts().quota
+  const subjectClass = useSubjectClass()
   const records = Object.values(useView(({ stage }) => stage.workloads))
   const quota = records.find(({ maxPods }) => maxPods !== undefined)
   const pods = usePods().filter(
@@ -25,7 +28,7 @@ export function Quota() {
   return (
     <ol className="admission">
       <li className="admission-wide">
-        <RecordMark kind={set.kind} name={set.name} className="admission-record">
+        <RecordMark kind={set.kind} icon={set.kind} name={set.name} className="admission-record">
           <span>
             {texts.wants} <b className="admission-large">{wanted}</b> {texts.has}{' '}
             <b className="admission-large" data-tone={has < wanted ? 'bad' : 'ok'}>
@@ -33,7 +36,11 @@ export function Quota() {
             </b>
           </span>
           {refusal === undefined ? null : (
-            <RecordMark kind="Event" name={FAILED_CREATE} className="admission-event">
+            <RecordMark
+              kind="Event"
+              name={FAILED_CREATE}
+              className={classNames('admission-event', subjectClass('event'))}
+            >
               <b data-tone="bad">{/exceeded quota: [^,]+/.exec(refusal)?.[0] ?? refusal}</b>
             </RecordMark>
           )}

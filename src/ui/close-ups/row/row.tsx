@@ -10,7 +10,7 @@ import { useHosts, useLook, usePods } from '../frame/cast.ts'
 import { Frame } from '../frame/frame.tsx'
 import { Machine, Machines } from '../frame/machines.tsx'
 import { PodChips, PodSeats } from '../frame/pods.tsx'
-import { useRoom } from '../frame/room.ts'
+import type { Figure } from '../frame/room.ts'
 import { useCloseUpTexts } from '../texts.ts'
 import { NodeRecords } from './node-records.tsx'
 
@@ -19,23 +19,38 @@ const Quota = lazy(async () => ({ default: (await import('./quota.tsx')).Quota }
 
 const OF_ADMISSION = ['permissions', 'quota']
 
-/** Docker's machine has this share of the width, as in the style sheet. */
-const DOCKER_SHARE = 0.23
+/** In em. Each of three nodes has room for a Pod card of size L, or for two of size S. */
+const FIGURES = {
+  dockerAlone: { width: 22, height: 25 },
+  besideDocker: { width: 67.3, height: 30.5, showsClusterIP: true },
+  nodes: { width: 57.5, height: 31, showsClusterIP: true },
+  withRecords: { width: 59, height: 35 },
+  admission: { width: 57.5, height: 32, hasStrip: false },
+  withoutRequests: { width: 57.5, height: 22, hasStrip: false },
+}
 
 export function Row() {
   const look = useLook()
   const [docker] = useHosts('docker')
   const service = useView((view) => requestedIn(view).find((name) => isOfDocker(view, name)) ?? null)
+  const hasRequests = useView((view) => requestedIn(view).length > 0)
   const isAlone = look.length > 0 && look.every((name) => name.split('/')[0] === docker)
-  const beside =
-    docker === undefined ? undefined : { picture: <Docker host={docker} isAlone={isAlone} />, service }
+  const beside = docker === undefined ? undefined : { picture: <Docker host={docker} />, service }
+  const isAboutAdmission = look.some((name) => OF_ADMISSION.includes(name))
+  const chooseFigure = (): Figure => {
+    if (docker !== undefined) return isAlone ? FIGURES.dockerAlone : FIGURES.besideDocker
+    if (isAboutAdmission) return FIGURES.admission
+    if (look.includes('records')) return FIGURES.withRecords
+    return hasRequests ? FIGURES.nodes : FIGURES.withoutRequests
+  }
   return (
-    <Frame band={isAlone ? null : <RowBand look={look} />} beside={beside} isAboutClients>
-      {isAlone ? null : look.some((name) => OF_ADMISSION.includes(name)) ? (
-        <QuietNodes />
-      ) : (
-        <Nodes share={docker === undefined ? 1 : 1 - DOCKER_SHARE} />
-      )}
+    <Frame
+      figure={chooseFigure()}
+      band={isAlone ? null : <RowBand look={look} />}
+      beside={beside}
+      isAboutClients
+    >
+      {isAlone ? null : isAboutAdmission ? <QuietNodes /> : <Nodes />}
     </Frame>
   )
 }
@@ -72,29 +87,20 @@ function QuietNodes() {
   return <Machines>{(host) => <PodChips pods={pods.filter(({ node }) => node === host)} />}</Machines>
 }
 
-/** @param share of the picture's width */
-function Nodes({ share }: { readonly share: number }) {
+function Nodes() {
   const pods = usePods()
-  const width = (useRoom().width * share) / useHosts('node').length - 1
   // The lesson has read ahead, so the seats are made before anything moves.
   const seats = useView(({ lesson }) => (lesson?.away === false ? lesson.seats : 1))
   return (
     <Machines hasHeartbeats>
-      {(host) => (
-        <PodSeats
-          pods={pods.filter(({ node }) => node === host)}
-          width={width}
-          seats={width < 12 ? 1 : seats}
-        />
-      )}
+      {(host) => <PodSeats pods={pods.filter(({ node }) => node === host)} reservedSeats={seats} />}
     </Machines>
   )
 }
 
-function Docker({ host, isAlone }: { readonly host: string; readonly isAlone: boolean }) {
+function Docker({ host }: { readonly host: string }) {
   const texts = useCloseUpTexts().docker
   const pods = usePods().filter(({ node }) => node === host)
-  const { width } = useRoom()
   return (
     <>
       <p className="docker-title">
@@ -103,7 +109,7 @@ function Docker({ host, isAlone }: { readonly host: string; readonly isAlone: bo
       <div className="docker-side">
         <div className="uplink" />
         <Machine host={host}>
-          <PodSeats pods={pods} width={isAlone ? width / 2 : width * DOCKER_SHARE - 1} />
+          <PodSeats pods={pods} />
         </Machine>
       </div>
     </>

@@ -8,9 +8,9 @@ NAME                    READY   STATUS              RESTARTS     AGE
 shop-76b965fb4c-2b54l   1/1     Running             1 (5s ago)   9s
 db-0   0/1   ContainerCreating   0   0s
 `
-  expect(printedRows(text).map(({ workload, own, status }) => [workload, own, status])).toEqual([
-    ['shop-…', '2b54l', 'Running'],
-    ['', 'db-0', 'ContainerCreating'],
+  expect(printedRows(text).map(({ name, ownerName, status }) => [name, ownerName, status])).toEqual([
+    ['shop-76b965fb4c-2b54l', 'shop-76b965fb4c', 'Running'],
+    ['db-0', undefined, 'ContainerCreating'],
   ])
   expect(printedRows('No resources found in default namespace.\n')).toEqual([])
 })

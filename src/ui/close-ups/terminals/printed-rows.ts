@@ -4,9 +4,8 @@ export interface PrintedRow {
   /** The number of the line in the output. */
   readonly line: number
   readonly name: string
-  /** The name in two parts, with dots in place of the hash of a ReplicaSet: `shop-…` and `2b54l`. */
-  readonly workload: string
-  readonly own: string
+  /** The ReplicaSet's name, if the name has the form of a Deployment's Pod. */
+  readonly ownerName: string | undefined
   readonly status: string
 }
 
@@ -19,7 +18,7 @@ export function printedRows(text: string): readonly PrintedRow[] {
   return lines.flatMap((words, line) => {
     const [name = ''] = words
     if (line <= head || name === '') return []
-    const [, workload = '', own = name] = /^(.+-)[a-z0-9]{8,10}-([a-z0-9]{5})$/.exec(name) ?? []
-    return [{ line, name, workload: workload && `${workload}…`, own, status: words[column] ?? '' }]
+    const ownerName = /^(.+-[a-z0-9]{8,10})-[a-z0-9]{5}$/.exec(name)?.[1]
+    return [{ line, name, ownerName, status: words[column] ?? '' }]
   })
 }

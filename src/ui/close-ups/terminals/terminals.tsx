@@ -3,10 +3,15 @@
 
 import './terminals.css'
 import type { CommandView, Conversation } from '../../../session/protocol/views.ts'
+import { classNames } from '../../design/class-names.ts'
+import { WholeWords } from '../../design/whole-words.tsx'
+import { PodName } from '../../marks/pod-card.tsx'
+import { useSubjectClass } from '../../store/step-subject.ts'
 import { useView } from '../../store/view.ts'
 import { Band } from '../frame/band.tsx'
 import { usePods } from '../frame/cast.ts'
 import { Frame } from '../frame/frame.tsx'
+import { useRoom } from '../frame/room.ts'
 import { windowAnchor } from '../frame/routes.ts'
 import { Row } from '../row/row.tsx'
 import { useCloseUpTexts } from '../texts.ts'
@@ -17,6 +22,9 @@ const WINDOWS = [0, 1] as const
 const MINUTE = 60_000_000
 /** The newest rows of a window. */
 const MAX_ROWS = 5
+const FIGURE = { width: 57, height: 28.5, hasStrip: false }
+/** In em: what the longest status leaves of a row for the name. */
+const NAME_WIDTH = { wide: 14, narrow: 4.3 }
 
 export function Terminals() {
   const conversations = useView(({ views }) => views.conversations)
@@ -41,11 +49,11 @@ export function Terminals() {
   // An author's lesson may have no command that keeps running. A built-in one begins its first during the step.
   if (!isMoving && windows.every(({ conversation }) => conversation === undefined)) return <Row />
   return (
-    <Frame band={<Band />} trafficOf={() => null}>
+    <Frame figure={FIGURE} band={<Band />} trafficOf={() => null}>
       <div className="terminals">
         {windows.map(({ index, conversation, typed, rows }) =>
           conversation === undefined ? (
-            <div key={index} />
+            <IdleWindow key={index} />
           ) : (
             <div key={index}>
               <Requests conversation={conversation} />
@@ -64,27 +72,37 @@ export function Terminals() {
   )
 }
 
-function Requests({
-  conversation: { askedAt, eventsAt, isWatching },
-}: {
-  readonly conversation: Conversation
-}) {
+function IdleWindow() {
   const texts = useCloseUpTexts().terminals
+  return (
+    <div>
+      <div className="asked" />
+      <div className="window is-idle">{texts.idle}</div>
+    </div>
+  )
+}
+
+/** The requests and the watch events of the last minute. */
+function useLastMinute({ askedAt, eventsAt }: Conversation) {
   const now = useView(({ clock }) => Math.ceil(clock.now / 100_000) * 100_000)
-  const recent = (moments: readonly number[]): readonly number[] => moments.filter((at) => at > now - MINUTE)
-  const [asked, events] = [recent(askedAt), recent(eventsAt)]
+  const isRecent = (at: number): boolean => at > now - MINUTE
+  return { now, requestTimes: askedAt.filter(isRecent), eventCount: eventsAt.filter(isRecent).length }
+}
+
+function Requests({ conversation }: { readonly conversation: Conversation }) {
+  const texts = useCloseUpTexts().terminals
+  const { now, requestTimes, eventCount } = useLastMinute(conversation)
   return (
     <div className="asked">
-      {[...new Set(asked)].map((at) => (
+      {[...new Set(requestTimes)].map((at) => (
         <i key={at} style={{ left: `${(3 + (94 * (now - at)) / MINUTE).toFixed(1)}%` }} />
       ))}
-      {isWatching ? <u /> : null}
-      <p>
-        <b>{texts.requests(asked.length)}</b> {texts.lastMinute}
-        {isWatching ? (
-          <em data-tone={events.length > 0 ? 'now' : undefined}>{texts.openLine(events.length)}</em>
-        ) : null}
-      </p>
+      {conversation.isWatching ? (
+        <>
+          <u />
+          <em data-tone={eventCount > 0 ? 'now' : undefined}>{texts.openLine(eventCount)}</em>
+        </>
+      ) : null}
     </div>
   )
 }
@@ -99,33 +117,40 @@ interface WindowProps {
   readonly isBehind: boolean
 }
 
-function Window({
-  conversation: { command, isWatching, objects },
-  typed,
-  rows,
-  isNews,
-  isBehind,
-}: WindowProps) {
+function Window({ conversation, typed, rows, isNews, isBehind }: WindowProps) {
   const texts = useCloseUpTexts().terminals
+  const subjectClass = useSubjectClass()
+  const { isNarrow } = useRoom()
+  const { requestTimes } = useLastMinute(conversation)
+  const { command, isWatching, objects } = conversation
   return (
-    <div className="window" data-anchor={windowAnchor(command)}>
-      <strong>{isWatching ? texts.watches : texts.asks}</strong>
-      <code className="window-line">$ {typed?.line}</code>
+    <div
+      className={classNames('window', subjectClass('terminal', isWatching ? 'watching' : 'polling'))}
+      data-anchor={windowAnchor(command)}
+    >
+      <p className="window-title">
+        <strong>{isWatching ? texts.watches : texts.asks}</strong>{' '}
+        <code>
+          $ <WholeWords>{typed?.line ?? ''}</WholeWords>
+        </code>
+      </p>
       <div className="window-rows">
-        {rows.slice(-MAX_ROWS).map(({ line, name, workload, own, status }) => (
-          <code key={line} data-news={isNews(name)}>
-            <span>
-              <span className="window-workload">{workload}</span>
-              {own}
-            </span>
+        {rows.slice(-MAX_ROWS).map(({ line, name, ownerName, status }) => (
+          <p key={line} data-news={isNews(name)} title={name}>
+            <PodName name={name} ownerName={ownerName} width={NAME_WIDTH[isNarrow ? 'narrow' : 'wide']} />
             <span>{status}</span>
-          </code>
+          </p>
         ))}
         {isBehind ? <em>{texts.behind}</em> : null}
       </div>
-      <p>
-        <b>{objects}</b> {texts.received}
-      </p>
+      <div className="window-totals">
+        <p>
+          <b>{texts.requests(requestTimes.length)}</b> {texts.lastMinute}
+        </p>
+        <p>
+          <b>{objects}</b> {texts.received}
+        </p>
+      </div>
     </div>
   )
 }

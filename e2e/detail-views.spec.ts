@@ -1,0 +1,29 @@
+// The detail views use the shared cards, keep their position between steps, and outline what the heading names.
+
+import { expect, test } from './vitrine-page.ts'
+
+test('the volumes lesson keeps its figure in place and outlines the subject of each heading', async ({
+  page,
+  open,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  const vitrine = await open({ query: { scenario: 'volumes' } })
+  const goToStep = async (step: number): Promise<void> => {
+    while ((await vitrine.state()).lesson?.beat !== step) await page.evaluate(() => window.vitrine!.next())
+  }
+  const subject = vitrine.stage.locator('.is-subject')
+  const node = vitrine.thing('node-1')
+  await vitrine.settled()
+  const position = await node.boundingBox()
+  await expect(subject).toHaveCount(0)
+
+  await goToStep(2)
+  await expect(subject).toHaveAccessibleName(/^PVC orders, Pending/)
+  expect(await node.boundingBox()).toEqual(position)
+
+  await goToStep(9)
+  const pendingPod = (await vitrine.state()).pods.find((pod) => pod.node === null)
+  await expect(subject).toContainText(`${pendingPod?.name}0/1 Pending`)
+  expect(await node.boundingBox()).toEqual(position)
+})
