@@ -64,7 +64,12 @@ export interface PacketMachine {
   readonly podCIDR: string
   readonly isUp: boolean
   /** At most three; those that the request concerns come first. */
-  readonly pods: readonly { readonly name: string; readonly address: string }[]
+  readonly pods: readonly {
+    /** The name without its generated parts: `web` for `web-5d9c7b8f6-x2x7k`. */
+    readonly name: string
+    readonly fullName: string
+    readonly address: string
+  }[]
   /** From the Pods down to the wire. A station without a name has a translated one. */
   readonly stations: readonly {
     readonly kind: Station

@@ -6,6 +6,7 @@ import { Button } from '../design/controls/button.tsx'
 import { howLong } from '../design/format-time.ts'
 import { inPlace } from '../design/in-place.ts'
 import { ScrollBox } from '../design/scroll-box.tsx'
+import { useSize } from '../design/use-size.ts'
 import { useTexts } from '../i18n/use-texts.ts'
 import { fillTerminal, useMode } from '../store/mode.ts'
 import { Pencil } from './machine.tsx'
@@ -57,20 +58,26 @@ interface PanelProps {
   /** The moment of the request, in microseconds. */
   readonly at: number
   readonly hasFailed: boolean
+  /** True if the hop rewrites an address. The rule that does so is in the last command's output. */
+  readonly hasRewrite: boolean
 }
 
-export function EvidencePanel({ evidence, at, hasFailed }: PanelProps) {
+export function EvidencePanel({ evidence, at, hasFailed, hasRewrite }: PanelProps) {
   const texts = usePacketTexts()
   const { app, design } = useTexts()
   const panel = useRef<HTMLDivElement>(null)
+  const size = useSize(panel)
   useEffect(() => {
     const box = panel.current
-    if (box === null || evidence === null) return
-    // The first command's deciding rows come into sight.
-    const deciding = [...box.querySelectorAll<HTMLElement>(':scope > :first-child > [data-now="true"]')]
+    if (box === null || evidence === null || size === null) return
+    // If not all rows fit, the deciding rows of one command are scrolled into view.
+    const command = hasRewrite ? box.lastElementChild : box.firstElementChild
+    const deciding = [...(command?.querySelectorAll<HTMLElement>(':scope > [data-now="true"]') ?? [])]
     const bottom = Math.max(0, ...deciding.map(({ offsetTop, offsetHeight }) => offsetTop + offsetHeight))
-    box.scrollTop = Math.min(deciding[0]?.offsetTop ?? 0, bottom - box.clientHeight)
-  }, [evidence])
+    const isCutOff = bottom > box.clientHeight
+    const commandTop = command instanceof HTMLElement && isCutOff ? command.offsetTop : 0
+    box.scrollTop = Math.min(deciding[0]?.offsetTop ?? 0, Math.max(commandTop, bottom - box.clientHeight))
+  }, [evidence, hasRewrite, size])
   const block = ({ where, command, line, rows, writer }: Evidence) => (
     <div>
       <p>

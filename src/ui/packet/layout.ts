@@ -3,6 +3,7 @@
 
 import type { PacketHop, PacketMachine, Station } from '../../session/protocol/views.ts'
 import type { Size } from '../design/use-size.ts'
+import { clamp } from '../marks/paths.ts'
 
 export interface Point {
   readonly x: number
@@ -39,13 +40,16 @@ export interface MachineLayout {
 const MARGIN = 0.5
 const PADDING = 0.4
 const WRITER_WIDTH = 7.5
-const MAX_HEIGHT = 38
+/** A larger stage gets margins instead of a stretched picture. */
+const MAX_SIZE = { width: 72, height: 32 }
+/** Scale 1 to 1.3. Presentation mode has 16 px. */
+const FONT_PIXELS = { min: 12, max: 15, present: 16 }
 
 export function frameOf(size: Size, isPresent: boolean): Frame {
   const fitting = Math.floor(Math.min(size.width / 66, size.height / 29))
-  const fontPixels = isPresent ? Math.max(16, fitting) : Math.min(18, Math.max(12, fitting))
-  const width = size.width / fontPixels
-  const height = Math.min(MAX_HEIGHT, size.height / fontPixels)
+  const fontPixels = isPresent ? FONT_PIXELS.present : clamp(fitting, FONT_PIXELS.min, FONT_PIXELS.max)
+  const width = Math.min(MAX_SIZE.width, size.width / fontPixels)
+  const height = Math.min(MAX_SIZE.height, size.height / fontPixels)
   const mode = width >= 65 ? 'wide' : width >= 40 ? 'narrow' : 'single'
   const machineWidth =
     mode === 'wide'
@@ -105,10 +109,10 @@ export function layOutMachine(
     kernel,
     box: place(0, MARGIN, width, centre.height),
     lineX: place(kernelX + kernelWidth - 1.35, 0, 0, 0).x,
-    vethLabel: place(width - (shown.length - 0.5) * podWidth - 3.2, 6.1, 2.2, 1.3),
+    vethLabel: place(width - (shown.length - 0.5) * podWidth - 3.2, 6.85, 2.2, 1.3),
     pods: shown.map((pod, index) => ({
       ...pod,
-      box: place(width - (index + 1) * podWidth - 0.1, 2.7, podWidth - 0.2, 3.1),
+      box: place(width - (index + 1) * podWidth - 0.1, 2.85, podWidth - 0.2, 3.9),
     })),
     stations: machine.stations.map((station) => {
       const room = unit * weightOf(station.kind)

@@ -1,7 +1,9 @@
 // A machine in the Packet view: its Pods, the interfaces and tables of its kernel, and beside the kernel the programs that wrote them.
 
 import type { PacketHop } from '../../session/protocol/views.ts'
+import { KindIcon } from '../marks/kind-icon.tsx'
 import { NodeMark, PodMark } from '../marks/marks.tsx'
+import { NodePlate, NodeTitle } from '../marks/node-plate.tsx'
 import type { MachineLayout } from './layout.ts'
 import { isInterface, styleOf } from './layout.ts'
 import { usePacketTexts } from './texts.ts'
@@ -34,8 +36,13 @@ export function Machine({ layout, hop: { place, packet }, hasArrived, writers, i
   return (
     <div className="packet-machine" data-side={side} data-idle={!isHere} data-up={machine.isUp}>
       <NodeMark look={machine.isUp ? 'up' : 'dark'} className="packet-case" style={styleOf(box)}>
-        <b>{machine.name}</b>
-        {!machine.isUp ? <span>{texts.off}</span> : isWide ? <code>{machine.podCIDR}</code> : null}
+        <NodePlate>
+          <NodeTitle
+            name={machine.name}
+            status={!machine.isUp ? texts.off : isWide ? machine.podCIDR : undefined}
+            isHealthy={machine.isUp}
+          />
+        </NodePlate>
       </NodeMark>
       <div className="packet-kernel" style={styleOf(kernel)}>
         {isWide ? (
@@ -45,7 +52,7 @@ export function Machine({ layout, hop: { place, packet }, hasArrived, writers, i
           </>
         ) : null}
       </div>
-      {pods.map(({ name, address, box: room }) => (
+      {pods.map(({ name, fullName, address, box: room }) => (
         <PodMark
           key={address}
           look="running"
@@ -53,10 +60,14 @@ export function Machine({ layout, hop: { place, packet }, hasArrived, writers, i
           isDark={!machine.isUp}
           className={`packet-pod${ends.includes(address) ? ' is-end' : ''}`}
           style={styleOf(room)}
-          label={`${name} ${address}`}
+          label={`${fullName} ${address}`}
         >
-          <b>{name}</b>
-          {room.width < MIN_ADDRESS_WIDTH ? null : <code>{address}</code>}
+          {name === fullName ? null : <code className="packet-pod-prefix">{name}-…-</code>}
+          <span className="packet-pod-name">
+            <b>{name === fullName ? name : fullName.slice(fullName.lastIndexOf('-') + 1)}</b>
+            <KindIcon kind="Pod" />
+          </span>
+          {room.width < MIN_ADDRESS_WIDTH ? null : <code className="packet-pod-address">{address}</code>}
         </PodMark>
       ))}
       {pods.length === 0 ? null : (

@@ -59,6 +59,7 @@ function Step({ path, step }: { readonly path: PacketPath; readonly step: Packet
         evidence={isTravelling ? null : step.evidence}
         at={path.at}
         hasFailed={step.fate !== null}
+        hasRewrite={step.change !== null}
       />
       <p className="visually-hidden" role="status">
         {`${texts.standsAt(where)} ${texts.source} ${packet?.source.address}, ${texts.destination} ${packet?.destination.address}`}

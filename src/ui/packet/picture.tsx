@@ -4,6 +4,8 @@ import { useEffect, useState } from 'react'
 import type { ChoiceFigure, PacketPath, PacketStep } from '../../session/protocol/views.ts'
 import { inPlace } from '../design/in-place.ts'
 import { useTranslated } from '../i18n/use-texts.ts'
+import { KindTile } from '../marks/kind-icon.tsx'
+import { ServiceMark } from '../marks/marks.tsx'
 import type { Frame, Point } from './layout.ts'
 import { layOutMachine, styleOf } from './layout.ts'
 import { Machine } from './machine.tsx'
@@ -77,7 +79,7 @@ export function Picture({ path, step, frame }: PictureProps) {
     <div
       className="packet-picture"
       data-packet-picture
-      style={{ fontSize: frame.fontPixels, height: `${height}em` }}
+      style={{ fontSize: frame.fontPixels, width: `${width}em`, height: `${height}em` }}
       data-mode={mode}
       data-failed={arrived?.fate != null}
     >
@@ -130,13 +132,12 @@ export function Picture({ path, step, frame }: PictureProps) {
           </p>
         ))}
         {service === null ? null : (
-          <div className="packet-service">
-            <p>
-              <b>{texts.serviceNamed(service.name)}</b>
-              <code>{service.address}</code>
-            </p>
-            <span>{translated(service.note)}</span>
-          </div>
+          <ServiceMark look="answers" size="medium" className="packet-service">
+            <KindTile kind="Service" />
+            <b>{texts.serviceNamed(service.name)}</b>
+            <code>{service.address}</code>
+            <small>{translated(service.note)}</small>
+          </ServiceMark>
         )}
         {arrived?.figure ? <Choice figure={arrived.figure} /> : null}
         <PacketCard packet={packet} step={arrived} />

@@ -14,7 +14,7 @@ const CURVE_POINTS = 12
 
 /** From below a Pod to the top of the kernel. */
 export function vethOf(pod: Box, { lineX, kernel }: MachineLayout): readonly Point[] {
-  const from = { x: pod.x + pod.width / 2, y: pod.y + pod.height + 0.7 }
+  const from = { x: pod.x + pod.width / 2, y: pod.y + pod.height + 0.5 }
   return Array.from({ length: CURVE_POINTS + 1 }, (_, index) => {
     const t = index / CURVE_POINTS
     return {

@@ -7,7 +7,7 @@ import { VXLAN } from '../../../cluster/network/datapath/tables.ts'
 import { isInRange } from '../../../linux/network/routes.ts'
 import type { PacketMachine, PacketPlace, Station } from '../../protocol/packet-view.ts'
 import type { AddressBook } from './address-book.ts'
-import { shortPodName } from './address-book.ts'
+import { shortPodName, withoutNamespace } from './address-book.ts'
 import type { TracedHop } from './traced-hops.ts'
 
 const MAX_PODS = 3
@@ -122,7 +122,11 @@ export function machineOf(
     name,
     podCIDR: network.podCIDR,
     isUp: book.stage.hosts.get(name)?.up ?? true,
-    pods: [...pods].map(([address, pod]) => ({ address, name: shortPodName(pod) })),
+    pods: [...pods].map(([address, pod]) => ({
+      address,
+      name: shortPodName(pod),
+      fullName: withoutNamespace(pod),
+    })),
     stations: stationsOf(network).filter(
       ({ kind }) => used.has(kind) || (kind !== 'socket' && kind !== 'policy'),
     ),
