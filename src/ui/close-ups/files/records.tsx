@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import type { ContentsView } from '../../../session/protocol/views.ts'
 import { classNames } from '../../design/class-names.ts'
+import { WholeWords } from '../../design/whole-words.tsx'
 import { useLateTexts } from '../../i18n/use-texts.ts'
 import { RecordMark } from '../../marks/marks.tsx'
 import { POD_CARD_SIZES } from '../../marks/pod-card-layout.ts'
@@ -88,7 +89,15 @@ export function Records({
     ),
     ...volumes.map(({ key, name, size, phase, node }) => {
       const where = node === null ? phase : texts.onlyOn(node)
-      return sheet(key, 'PersistentVolume', name, `${where}, ${size}`, <b>{`${size} · ${where}`}</b>)
+      return sheet(
+        key,
+        'PersistentVolume',
+        name,
+        `${where}, ${size}`,
+        <b>
+          <WholeWords>{`${size} · ${where}`}</WholeWords>
+        </b>,
+      )
     }),
     ...storageClasses
       .filter(({ key }) => isEmpty || claims.some(({ storageClass }) => storageClass === key))

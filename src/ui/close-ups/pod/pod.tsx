@@ -21,7 +21,7 @@ import { ownerNameOf } from '../frame/pod-appearance.ts'
 import { cardStyle, PodChips } from '../frame/pods.tsx'
 import { useCloseUpTexts } from '../texts.ts'
 
-const FIGURE = { width: 58, height: 35.5, hasStrip: false }
+const FIGURE = { width: 58, height: 36.8, hasStrip: false }
 const PAUSE = 'pause'
 const LOCALHOST = 'localhost'
 
