@@ -172,8 +172,8 @@ chapters:
             节点的心跳同样无法写入，但节点不会变为 `NotReady`，因为节点控制器已经停止，而且更新节点状态也需要写入。
 
             超时不代表数据一定没有写入，只说明结果未知。重试之前，先确认对象是否已经存在。
-        look: [kubectl, etcd, nodes]
-        subject: [process/kubectl, etcd]
+        look: [etcd-log, etcd, nodes]
+        subject: [process/kube-apiserver]
         proof: { kind: output }
         on: { type: output, stderr: /context deadline exceeded/ }
         after: scheduler-stops
