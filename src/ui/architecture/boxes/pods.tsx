@@ -103,6 +103,7 @@ function Seat({ pod, host, room, isTall }: PodProps & { readonly isTall: boolean
   const suffix = podNames(pod)[1]
   const prefix =
     isTall && suffix !== '' ? firstFitting(room, ...forms.map((form) => form.slice(0, -suffix.length))) : ''
+  const oneLineForms = suffix === '' ? forms : [...forms, `…${suffix}`]
   return (
     <div className="figure-seat">
       <div data-anchor={seatAnchor(id)}>
@@ -113,7 +114,11 @@ function Seat({ pod, host, room, isTall }: PodProps & { readonly isTall: boolean
         >
           {prefix === '' ? null : <span>{prefix}</span>}
           <b>
-            <IconLabel kind="Pod" width={room} names={withRestarts(prefix === '' ? forms : [suffix])} />
+            <IconLabel
+              kind="Pod"
+              width={room}
+              names={withRestarts(prefix === '' ? oneLineForms : [suffix])}
+            />
           </b>
         </PodMark>
       </div>
