@@ -2,6 +2,7 @@
 // messages on top. All sizes are in em, and `room.ts` chooses the scale.
 
 import './frame.css'
+import './overlays.css'
 import './pods.css'
 import type { CSSProperties, ReactNode } from 'react'
 import { useRef, useState } from 'react'

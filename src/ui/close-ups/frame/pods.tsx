@@ -147,7 +147,7 @@ export function PodChips({ pods }: { readonly pods: readonly PodView[] }) {
 
 const MAX_SEATS = 4
 const MAX_STACKED = 2
-/** In em, as in `frame.css`. */
+/** In em, as in `pods.css`. */
 const SEAT_GAP = 0.4
 
 /**
