@@ -14,7 +14,8 @@ test.each<[PodCardSize, string, boolean, string[]]>([
   ['S', 'recommendationservice-58bf9bc696-c666v', true, ['…-c666v']],
   ['S', 'hello-again', false, ['hello-again']],
   ['S', 'averyveryverylongname', false, ['averyveryv…']],
-  ['XS', 'shop-58bf9bc696-c666v', true, ['…-c666v']],
+  ['XS', 'shop-58bf9bc696-c666v', true, ['shop-…-c666v']],
+  ['XS', 'frontend-58bf9bc696-c666v', true, ['…-c666v']],
 ])('a card of size %s lays out the name %s', (size, name, hasOwner, lines) => {
   const { upperLines, prefix, suffix } = layOutPodName(name, hasOwner, innerWidth(size), POD_CARD_SIZES[size])
   expect([...upperLines, prefix + suffix]).toEqual(lines)
