@@ -24,7 +24,18 @@ const drawn = ({ page }: VitrinePage): Promise<void> =>
     for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame)
   })
 
-async function faultsOnEachScreen(vitrine: VitrinePage): Promise<readonly string[]> {
+/** With `VITRINE_SCREENSHOTS=FOLDER`, each step is saved as on a laptop, and a lesson's key step on all screens and in both languages. */
+const SCREENSHOT_FOLDER = process.env.VITRINE_SCREENSHOTS
+
+interface StepName {
+  readonly file: string
+  readonly isKeyStep: boolean
+}
+
+async function faultsOnEachScreen(
+  vitrine: VitrinePage,
+  { file, isKeyStep }: StepName,
+): Promise<readonly string[]> {
   const { page, stage, texts, language } = vitrine
   const found: string[] = []
   for (const { name, size } of SCREENS) {
@@ -32,6 +43,8 @@ async function faultsOnEachScreen(vitrine: VitrinePage): Promise<readonly string
     if (name === 'projector') await page.keyboard.press('Alt+p')
     await drawn(vitrine)
     // A part that is still loading passes at the second look.
+    if (SCREENSHOT_FOLDER !== undefined && (isKeyStep || (name === 'laptop' && language === 'en')))
+      await page.screenshot({ path: `${SCREENSHOT_FOLDER}/${file}-${name}-${language}.png` })
     const findFaults = async (): Promise<readonly string[]> => [
       ...(await pictureFaults(stage, MIN_PIXELS)),
       ...(await brokenWords(stage)),
@@ -46,7 +59,7 @@ async function faultsOnEachScreen(vitrine: VitrinePage): Promise<readonly string
   return found
 }
 
-for (const { name, steps } of sampledWithChanged(lessons, 31, ({ path }) => path, 1))
+for (const { name, scenario, steps } of sampledWithChanged(lessons, 31, ({ path }) => path, 1))
   test(`each picture of ${name} can be read`, async ({ page, open }) => {
     test.setTimeout(400_000)
     await page.emulateMedia({ reducedMotion: 'reduce' })
@@ -55,11 +68,15 @@ for (const { name, steps } of sampledWithChanged(lessons, 31, ({ path }) => path
     const found: string[] = []
     for (let step = 1; step <= steps.length; step++) {
       while ((await vitrine.state()).lesson?.beat !== step) await page.evaluate(() => window.vitrine!.next())
-      const faults = [...(await faultsOnEachScreen(vitrine))]
+      const stepName = {
+        file: `${name}-${String(step).padStart(2, '0')}`,
+        isKeyStep: steps[step - 1]!.ids.includes(scenario.moment ?? ''),
+      }
+      const faults = [...(await faultsOnEachScreen(vitrine, stepName))]
       // Each step is checked in both themes, one for each language.
       await page.emulateMedia({ colorScheme: vitrine.language === 'en' ? 'dark' : 'light' })
       vitrine = await vitrine.inOtherLanguage()
-      faults.push(...(await faultsOnEachScreen(vitrine)))
+      faults.push(...(await faultsOnEachScreen(vitrine, stepName)))
       found.push(...faults.map((fault) => `step ${step}, ${fault}`))
     }
     expect(found).toEqual([])
