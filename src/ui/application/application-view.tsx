@@ -45,7 +45,7 @@ export function ApplicationView() {
   const [filter, setFilter] = useState('')
   const [folds, setFolds] = useState<Readonly<Record<string, boolean>>>({})
   const [scrollTop, setScrollTop] = useState(0)
-  const target = useGrid(space?.available ?? null, { filter, folds })
+  const target = useGrid(space, { filter, folds })
   const grid = useTransition(target, space?.available.width)
   useRequiredHeight(space, target)
   const isLab = useMode(({ lab }) => lab)

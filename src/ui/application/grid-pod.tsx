@@ -129,7 +129,7 @@ function FootnoteContent({ footnote, pod }: FootnoteProps) {
     case 'label':
       return <LabelChip text={shortened(footnote.text, width - LABEL_CHROME, TEXT_SIZE, monoWidth)} />
     case 'text':
-      return <b>{firstFitting([footnote.text], width + 24, TEXT_SIZE)}</b>
+      return <b>{firstFitting([footnote.text], width + 10, TEXT_SIZE)}</b>
   }
 }
 

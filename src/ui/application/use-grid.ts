@@ -18,6 +18,7 @@ import { PRESETS } from './layout/presets.ts'
 import type { Direction, Scene } from './layout/scene.ts'
 import { OVERLAYS } from './layout/scene.ts'
 import { useApplicationTexts } from './texts.ts'
+import type { StageSpace } from './use-stage-space.ts'
 
 const NOTHING: ApplicationView = { zones: {}, workloads: [], services: [], entrances: [], calls: [] }
 
@@ -120,7 +121,19 @@ function useScene(
   ])
 }
 
-export function useGrid(size: Size | null, options: Pick<Scene, 'filter' | 'folds'>): Grid | null {
+/** Within a limit, the figure keeps no space free for later steps. */
+function layOutWithin(scene: Scene, heightLimit: number | null): Grid {
+  const grid = layOut(scene)
+  if (heightLimit === null || grid.requiredHeight <= heightLimit) return grid
+  const reservation = scene.reservation && {
+    ...scene.reservation,
+    rows: scene.reservation.rows.map((row) => ({ ...row, replicaSets: 1, service: false, temporary: true })),
+  }
+  return layOut({ ...scene, reservation, height: heightLimit })
+}
+
+export function useGrid(space: StageSpace | null, options: Pick<Scene, 'filter' | 'folds'>): Grid | null {
+  const { available: size = null, heightLimit = null } = space ?? {}
   const latest = useScene(size, options)
   // While the clock runs, a large grid is drawn between the browser's frames. When it stops, the diagram is exact at once.
   const deferred = useDeferredValue(latest)
@@ -131,7 +144,10 @@ export function useGrid(size: Size | null, options: Pick<Scene, 'filter' | 'fold
   // The smallest preset so far applies only while the clock runs in the same space. A paused diagram depends on its moment alone.
   const [smallest, setSmallest] = useState({ index: 0, size })
   const minPresetIndex = isPlaying && smallest.size === size ? smallest.index : 0
-  const grid = useMemo(() => scene && layOut({ ...scene, minPresetIndex }), [scene, minPresetIndex])
+  const grid = useMemo(
+    () => scene && layOutWithin({ ...scene, minPresetIndex }, heightLimit),
+    [scene, minPresetIndex, heightLimit],
+  )
   const index = grid === null ? 0 : PRESETS.indexOf(grid.preset)
   const shapeCount = grid?.rows.reduce((count, { pods }) => count + 1 + pods.length, 0)
   useEffect(() => {

@@ -19,6 +19,8 @@ const OUTPUT_LINE_HEIGHT = 19
 export interface StageSpace {
   /** The space for which the figure is laid out. */
   readonly available: Size
+  /** If the figure needs more than this height, it shrinks to fit. Null if the page makes room for it. */
+  readonly heightLimit: number | null
   /** The height that is visible without scrolling. */
   readonly roomHeight: number
   /** The height of the stage's other parts, such as the request strip. Null if the page doesn't adapt to the diagram. */
@@ -43,8 +45,15 @@ export function useStageSpace(stage: ElementRef, room: ElementRef, budget: Eleme
   const height =
     maxHeight === null ? (roomSize?.height ?? 0) : maxHeight - reservedHeight - (isPresent ? 0 : outputHeight)
   const available = useMemo(() => ({ width, height }), [width, height])
+  // A class can't scroll an output, so there the diagram gives way.
+  const yieldsToOutput = useView(({ lesson }) => lesson?.readsOutput === true) && isPresent
   if (roomSize === null || budgetSize === null) return null
-  return { available, roomHeight: roomSize.height, chromeHeight: maxHeight === null ? null : chromeHeight }
+  return {
+    available,
+    heightLimit: yieldsToOutput ? roomSize.height : null,
+    roomHeight: roomSize.height,
+    chromeHeight: maxHeight === null || yieldsToOutput ? null : chromeHeight,
+  }
 }
 
 export function useRequiredHeight(space: StageSpace | null, grid: Grid | null): void {

@@ -13,6 +13,7 @@ topology: { controlPlanes: 1, etcd: 3, nodes: 3, coreDns: true }
 settle: 20s
 look: [application, nodes]
 reserve:
+  outputLines: 1
   podsPerNode: { node-3: 2 }
   rows:
     - { object: pods/default/hello }

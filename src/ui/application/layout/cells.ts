@@ -155,6 +155,7 @@ export function placePods(context: RowContext, items: readonly Item[], options: 
       : shrinkIntoColumn(context, cellItems, column, options)
   })
   const footnoteHeight = footnoteKindOf(context) === null ? 0 : FOOTNOTE_HEIGHT
+  const socketSpace = context.line.service === null ? 0 : SOCKET_INSET + 5
   const tierCount = Math.max(1, ...cells.map(({ length }) => length))
   const pods: PodShape[] = []
   let [top, tierBottom, wireY] = [options.top, 0, 0]
@@ -175,7 +176,7 @@ export function placePods(context: RowContext, items: readonly Item[], options: 
         : top + options.cardHeight - Math.min(options.cardHeight, TARGET_SIZE) / 2 - height / 2
       const box = { x, y, width, height }
       const footnote = isCard ? footnoteOf(context, item) : null
-      const footnoteBox = { x, y: footnoteY, width: width - SOCKET_INSET - 5, height: FOOTNOTE_HEIGHT - 2 }
+      const footnoteBox = { x, y: footnoteY, width: width - socketSpace, height: FOOTNOTE_HEIGHT - 2 }
       pods.push({
         ...identityOf(context, shapeItems),
         column,

@@ -82,7 +82,7 @@ function shrinkingStages(
   { direction, overlays }: Scene,
   hasServices: boolean,
 ): readonly (readonly [keyof Widths, number])[] {
-  const namedColumn = overlays.includes('probes') ? 76 : 56
+  const namedColumn = overlays.includes('probes') ? 69 : 56
   return [
     ['column', NARROW_COLUMN + 8],
     ['owner', 200],
@@ -93,7 +93,7 @@ function shrinkingStages(
     ['column', namedColumn],
     ['owner', hasServices ? 0 : 120],
     ['service', direction === null ? 170 : 110],
-    ['column', 40],
+    ['column', direction === null ? 40 : 30],
     ['service', direction === null ? 140 : 76],
     ['column', 26],
   ]
@@ -116,6 +116,7 @@ function shrinkToFit(
   return isUseless ? shrinkToFit(scene, { ...desired, owner: 0 }, overflowOf, columnCount) : widths
 }
 
+const MIN_SHARED_SERVICE_WIDTH = 96
 const MIN_TROUBLE_WIDTH = 84
 const MAX_WIDENED_NODES = 2
 const MIN_WIDENING_ROOM = 560
@@ -149,7 +150,11 @@ function desiredWidths(scene: Scene, lines: readonly Line[], sections: readonly 
     scene.reservation?.rows.some(({ object }) => !object.startsWith('pods/')) === true
   const serviceWidths = lines
     .filter((line) => needsServiceSpace(scene, line))
-    .map(({ name }) => serviceCardWidth(name, preset.size))
+    .flatMap(({ name, members }) => [
+      serviceCardWidth(name, preset.size),
+      // The titles of several workloads may have to fit below their Service.
+      ...(preset === DENSE && members.length > 1 ? [MIN_SHARED_SERVICE_WIDTH] : []),
+    ])
   if (preset.arrangement === 'spanning') return { service: 0, owner: 0 }
   // An empty diagram explains itself where the owners will be.
   const needsOwnerSpace = hasOwners || lines.length === 0 || (preset === DENSE && serviceWidths.length === 0)

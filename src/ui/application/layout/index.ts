@@ -19,6 +19,7 @@ const MAX_SCALE = { normal: 1.3, present: 1.4 }
 /** In pixels. */
 const MARGIN = { normal: 16, narrow: 8 }
 const MAX_NARROW_PIXELS = 700
+const MAX_TOP_ABOVE_OUTPUT = 28
 /** In units. A wider space has room for the owners left of the nodes. */
 const MAX_SPANNING_WIDTH = 520
 /** No window is tall enough for more lines in the larger presets, so they aren't tried. */
@@ -79,9 +80,14 @@ export function layOut(scene: Scene): Grid {
   const figure = scene.opened === null ? collapsed : build(candidate, scene.opened)
   const maxScale = scene.isPresent ? MAX_SCALE.present : MAX_SCALE.normal
   const scale = clamp(Math.min(inner.width / width, inner.height / height), minScale, maxScale)
+  // A lesson with long outputs leaves the spare height to the terminal.
+  const maxTop =
+    (scene.reservation?.outputLines ?? 0) > 0 && scene.width > MAX_NARROW_PIXELS
+      ? MAX_TOP_ABOVE_OUTPUT
+      : scene.height
   const origin = {
     x: Math.max(margin, Math.floor((scene.width - width * scale) / 2)),
-    y: Math.max(MARGIN.narrow, Math.floor((scene.height - height * scale) / 2)),
+    y: clamp(Math.floor((scene.height - height * scale) / 2), MARGIN.narrow, maxTop),
   }
   const lineOf = Object.fromEntries([
     ...scene.application.services.map(({ id, key }) => [id, outline.lineOf.get(key)?.key ?? '']),

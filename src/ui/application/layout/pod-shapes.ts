@@ -106,9 +106,8 @@ export function footnoteKindOf({ frame, line, member }: RowContext): Footnote['k
   if (scene.overlays.includes('addresses')) return 'text'
   if (scene.overlays.includes('requests') && member.items.some(({ look }) => look === 'unschedulable'))
     return 'text'
-  if (isDense || preset.size === 'XS') return null
-  if (scene.overlays.includes('labels')) return 'label'
-  if (line.service === null) return null
+  if (!isDense && scene.overlays.includes('labels')) return 'label'
+  if (preset.size === 'XS' || line.service === null) return null
   if (scene.requested.includes(line.service.id)) return 'requests'
   return preset.hasServiceDetails && isSubject(scene, 'service', line.service.name) ? 'label' : null
 }

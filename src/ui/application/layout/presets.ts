@@ -39,7 +39,7 @@ export const METRICS = {
   },
   XS: {
     pod: podSizeOf('XS'),
-    node: { padding: 4, gap: 6, headerHeight: 32 },
+    node: { padding: 4, gap: 4, headerHeight: 32 },
     owner: { width: 200, inlineWidth: 260, titleHeight: 26, indent: 6 },
     gate: { width: 110, titleSize: 13 },
     bandPadding: 4,

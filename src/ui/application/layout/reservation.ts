@@ -73,7 +73,7 @@ function placeholderLine(row: ReservedRow): Line {
 }
 
 interface ReservedOutlines {
-  /** The lines to draw, in the lesson's order. Placeholders fill the gaps between them, and one more may follow. */
+  /** The lines to draw, in the lesson's order. Placeholders fill the gaps between them, or stand in for the first one. */
   readonly current: Outline
   /** The lines of the lesson's largest step. It is `current` if the lesson reserves nothing. */
   readonly largest: Outline
@@ -91,10 +91,8 @@ export function reserveLines({ reservation, direction }: Scene, outline: Outline
     lines: [...new Set([...chosen.map(({ line }) => line), ...unreserved])],
   })
   const lastIndex = slots.findLastIndex(({ line }) => line.isPlaceholder !== true)
-  // A temporary row, or one that the learner has added, uses the space of the next placeholder.
-  const isNextTaken = slots[lastIndex]?.isTemporary === true || unreserved.length > 0
   return {
-    current: outlineOf(slots.slice(0, lastIndex + (isNextTaken ? 1 : 2))),
+    current: outlineOf(slots.slice(0, unreserved.length > 0 ? lastIndex + 1 : Math.max(1, lastIndex + 1))),
     largest: outlineOf(slots.filter(({ isTemporary }) => !isTemporary)),
   }
 }

@@ -107,10 +107,12 @@ function lineTexts(frame: Frame, line: Line, member: Member, box: Box, prefix: s
   const isWrapped = hasSecondLine && boldWidth(problem.wordings[0] ?? '', TEXT_SIZE) > roomAfterName
   const status = isWrapped ? null : fitNote(note, roomAfterName)
   const roomForKind = roomAfterName - (status === null ? 0 : boldWidth(status.text, TEXT_SIZE)) - WORD_GAP
+  // Most rows are Deployments. Their names stay aligned if none of them spells out its kind.
+  const hidesKind = isDense && shownName !== '' && kind === 'Deployment'
   const details = isWrapped ? [fitNote(note, room) ?? []].flat() : []
   return {
     form: 'line',
-    caption: firstFitting([kind], roomForKind, TEXT_SIZE),
+    caption: hidesKind ? '' : firstFitting([kind], roomForKind, TEXT_SIZE),
     name: shownName,
     nameSize,
     status,
