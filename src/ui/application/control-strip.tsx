@@ -6,7 +6,7 @@ import type { ReactNode } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { Subject } from '../../session/protocol/views.ts'
 import { lacksMajority, leaderOf } from '../cluster-state/etcd-state.ts'
-import { useDownWord } from '../cluster-state/node-words.ts'
+import { useDownWord, useNodeAccessibleName } from '../cluster-state/node-words.ts'
 import { Button } from '../design/controls/button.tsx'
 import { DiagramItem } from '../diagram/diagram-item.tsx'
 import { PowerSwitch, useHasSwitches } from '../diagram/power-switch.tsx'
@@ -94,6 +94,7 @@ function Member({ id }: { readonly id: string }) {
 function Machine({ name }: { readonly name: string }) {
   const texts = useTexts().stage
   const { runs } = useApplicationTexts()
+  const accessibleName = useNodeAccessibleName(name)
   const hasSwitch = useHasSwitches()
   const isUp = useView(({ stage }) => stage.hosts[name]?.up !== false)
   const trouble = useView(({ stage }) => {
@@ -110,7 +111,7 @@ function Machine({ name }: { readonly name: string }) {
       subject={{ kind: 'host', name }}
       title={name}
       state={state}
-      name={`${name}, ${state}`}
+      name={isUp ? `${name}, ${state}` : accessibleName}
       look={look}
       onOpen={toArchitecture}
     >

@@ -1,5 +1,6 @@
 // A monolith on the Docker host, beside the cluster. Its modules are only labels: it is one container, so they run and stop together.
 
+import { useNodeAccessibleName } from '../cluster-state/node-words.ts'
 import { podState } from '../cluster-state/pod-state.ts'
 import { podWords } from '../cluster-state/pod-words.ts'
 import { classNames } from '../design/class-names.ts'
@@ -30,6 +31,7 @@ export function Monolith({ side }: { readonly side: DockerSide }) {
     Object.values(stage.pods).findLast((candidate) => candidate.isDocker && candidate.name === name),
   )
   const isUp = useView(({ stage }) => stage.hosts[host]?.up !== false)
+  const hostName = useNodeAccessibleName(host)
   const state = pod && podState(pod, isUp)
   const keepsCrashing = useView(({ clock }) => {
     const lives = pod?.containers[0]?.lives ?? []
@@ -50,7 +52,7 @@ export function Monolith({ side }: { readonly side: DockerSide }) {
       />
       <NodeMark look={isUp ? 'up' : 'dark'} style={styleOf(machine)}>
         <NodePlate className="grid-side-plate">
-          <DiagramItem subject={{ kind: 'host', name: host }} name={host} className="grid-node-name">
+          <DiagramItem subject={{ kind: 'host', name: host }} name={hostName} className="grid-node-name">
             {boldWidth(host, 15) + HEADER_CHROME <= machine.width ? (
               <NodeTitle name={host} isHealthy={isUp} />
             ) : (

@@ -57,7 +57,7 @@ export interface Frame extends Pick<Figure, 'columns' | 'zones' | 'columnsY' | '
 }
 
 /** These gaps hold the bends of lanes and wires. */
-export const GATE_GAP = 18
+const GATE_GAP = 18
 const SERVICE_GAP = 14
 /** A pointer needs 24 pixels for each target. */
 const DENSE_PITCH = { min: 26, gated: 32, max: 44 }
