@@ -49,6 +49,10 @@ async function photograph(page: Page, address: string): Promise<Buffer> {
   await page.evaluate('window.vitrine.ready')
   // Nobody can press a button in a picture.
   await page.addStyleTag({ content: '.stage-tools, .switch-callout, .switch-ring { display: none }' })
+  // The diagram has to fill the picture, instead of leaving space for later steps' output.
+  await page.addStyleTag({
+    content: '.work { --stage-max-height: initial !important; --bar-height: 0px !important }',
+  })
   const view = page.locator('#stage')
   // Parts of the view are loaded when they are first shown. So wait until two pictures in a row are the same.
   let before: Buffer | undefined
