@@ -95,8 +95,18 @@ test('a part opens with the missed questions on a screen of their own, and a rig
 
 test('a task opens by its address, and solves its stop', async ({ page, open }) => {
   const vitrine = await open({ query: { scenario: 'why-kubernetes', task: 'five-copies' } })
+  // A click that was meant for the skip button must not find the link in its place.
+  const solved = await vitrine.column.evaluateHandle((column) => {
+    const firstFrame: { isLinkVisible?: boolean } = {}
+    new MutationObserver(() => {
+      const link = column.querySelector('[data-outcome="reached"] footer a')
+      if (link !== null) firstFrame.isLinkVisible ??= link.checkVisibility({ visibilityProperty: true })
+    }).observe(column, { subtree: true, childList: true })
+    return firstFrame
+  })
   await vitrine.kubectl('scale deployment shop --replicas=5')
   await vitrine.pass(20)
+  await expect.poll(() => solved.jsonValue()).toEqual({ isLinkVisible: false })
   await expect(vitrine.column.getByRole('link', { name: pathTexts.en.next.lesson })).toHaveAttribute(
     'href',
     /first-commands/,

@@ -127,6 +127,10 @@ test('the editor keeps a rejected edit, and explains the error at its line', asy
       await expect(editor).toHaveValue(edited)
     }
   }
+  const note = (await page.getByRole('note').boundingBox())!
+  const linesBelow = page.locator('.code-error-lines')
+  await expect(linesBelow.locator('.code-text')).toHaveText(/^\s*revisionHistoryLimit/)
+  expect((await linesBelow.boundingBox())!.y).toBeGreaterThanOrEqual(note.y + note.height)
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Fix this line' }).click()
   await save.click()
