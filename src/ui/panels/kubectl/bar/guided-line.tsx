@@ -1,7 +1,9 @@
 // The bar's input line. The letters of a guide are drawn behind the field, and a phone gets tiles below it.
 
+import type { ReactNode } from 'react'
 import { useEffect, useLayoutEffect, useRef } from 'react'
 import { Button } from '../../../design/controls/button.tsx'
+import { inPlace } from '../../../design/in-place.ts'
 import { Prompt } from '../prompt.tsx'
 import { setDraft, useTyping } from '../terminal.ts'
 import type { Guide } from './guide.ts'
@@ -70,21 +72,30 @@ export function GuidedLine({ guide, isDue, describedBy, onBlankLeft }: LineProps
   )
 }
 
+/** The hyphens that begin an option, with its first letter. */
+const OPTION_START = /(--?\w)/
+
+/** A line that wrapped after the hyphens of `--image` would look like `-- image`. */
+const keepOptionsWhole = (text: string): ReactNode =>
+  inPlace(text.split(OPTION_START).map((part, index) => (index % 2 === 1 ? renderWhole(part) : part)))
+
+const renderWhole = (text: string): ReactNode => <span className="whole">{text}</span>
+
 function Letters({ guide, draft, gapAt }: { guide: Guide | null; draft: string; gapAt: number | undefined }) {
   if (gapAt !== undefined)
     return (
       <>
-        {draft.slice(0, gapAt)}
+        {keepOptionsWhole(draft.slice(0, gapAt))}
         <mark>{BLANK}</mark>
-        {draft.slice(gapAt + BLANK.length)}
+        {keepOptionsWhole(draft.slice(gapAt + BLANK.length))}
       </>
     )
-  if (guide?.isShown !== true) return draft
+  if (guide?.isShown !== true) return keepOptionsWhole(draft)
   if (!guide.line.startsWith(draft)) return <u>{draft}</u>
   return (
     <>
-      {draft}
-      <i>{guide.line.slice(draft.length)}</i>
+      {keepOptionsWhole(draft)}
+      <i>{keepOptionsWhole(guide.line.slice(draft.length))}</i>
     </>
   )
 }
