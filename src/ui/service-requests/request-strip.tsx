@@ -27,7 +27,8 @@ const LABEL_GAP = 9
 const MIN_BELOW = 0.4
 
 export function RequestStrip({ isLow = false }: { readonly isLow?: boolean }) {
-  const isLab = useMode(({ lab }) => lab)
+  // The lab has the time bar, and a review shows a single moment.
+  const isHidden = useMode(({ lab, review }) => lab || review)
   // A task has the time bar only in front of a class.
   const isAlone = useTakesTurns()
   const hasRequests = useView(
@@ -35,7 +36,7 @@ export function RequestStrip({ isLow = false }: { readonly isLow?: boolean }) {
       (followed(view) !== null || (isAlone && view.lesson?.challenge != null)) &&
       Object.keys(view.views.serviceRequests?.services ?? {}).length > 0,
   )
-  return hasRequests && !isLab ? <Strip isLow={isLow} /> : null
+  return hasRequests && !isHidden ? <Strip isLow={isLow} /> : null
 }
 
 function Strip({ isLow }: { readonly isLow: boolean }) {

@@ -98,8 +98,8 @@ chapters:
       - id: over-quota
         after: no-room
         premise:
-          en: A namespace has 11 Pods.
-          zh-CN: 命名空间里已有 11 个 Pod。
+          en: The namespace `lab` has 11 Pods.
+          zh-CN: 命名空间 `lab` 里已有 11 个 Pod。
         ask:
           en: You give it a quota of 4 Pods. What happens to the other 7?
           zh-CN: 你把 Pod 配额设为 4，多出来的 7 个会怎样？

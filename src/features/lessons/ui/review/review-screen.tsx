@@ -21,6 +21,7 @@ import { useMode } from '../../../../ui/store/mode.ts'
 import { notify } from '../../../../ui/store/notices.ts'
 import { reasonOf } from '../../../../ui/store/reason-of.ts'
 import { useShownView } from '../../../../ui/store/shown-view.ts'
+import type { View } from '../../../../ui/store/view.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { lessonNamed } from '../course/lessons.ts'
 import { endReview, showQuestion, useReview } from './review-session.ts'
@@ -53,19 +54,27 @@ const focusOnMount = (element: HTMLElement | null): void => element?.focus()
 /** Splits a text after its first sentence. */
 const FIRST_SENTENCE = /^(.+?(?:\.(?= )|。|$))\s*(.*)$/
 
+/** An Application view with more rows doesn't fit between the premise and the question. */
+const MAX_STACKED_ROWS = 2
+
+/** Detail views are composed for the full height of a lesson's stage. */
+const hasLowDiagram = ({ scenario, lesson }: View): boolean =>
+  scenario?.steps[(lesson?.step ?? 0) - 1]?.closeUp === null &&
+  scenario.reserve !== undefined &&
+  scenario.reserve.rows.length <= MAX_STACKED_ROWS
+
 function ReviewQuestion({ question, diagram }: ScreenProps & { readonly question: QuestionEntry }) {
   const texts = usePathTexts().review
   const { loading } = useTexts().app
   const { questions, index, hasDiagram } = useReview()
   const view = useShownView()
-  // The other diagrams are composed for the height of a lesson's stage, so the question goes beside them.
-  const isGrid = useView(({ scenario, lesson }) => scenario?.steps[(lesson?.step ?? 0) - 1]?.closeUp === null)
+  const isLow = useView(hasLowDiagram)
   const [, headline = '', details = ''] = FIRST_SENTENCE.exec(question.premise) ?? []
   return (
     <main
       className="review-question"
       data-view={view}
-      data-layout={view === 'application' && isGrid ? 'stacked' : 'beside'}
+      data-layout={view === 'application' && isLow ? 'stacked' : 'beside'}
       data-ready={hasDiagram}
     >
       <div className="review-premise">
