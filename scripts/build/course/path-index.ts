@@ -52,19 +52,22 @@ export const pathIndexOf = (course: Course, language: Language): PathIndex => ({
 })
 
 export const questionsOf = ({ lessons }: Course, language: Language): readonly QuestionEntry[] =>
-  lessons.flatMap(({ name, scenario, steps }) =>
-    scenario.chapters
+  lessons.flatMap(({ name, scenario, steps }) => {
+    const endOfStep = (milestone: string): string =>
+      steps.find(({ milestones }) => milestones.includes(milestone))?.milestones.at(-1) ?? milestone
+    return scenario.chapters
       .flatMap(({ questions }) => questions)
-      .map(({ id, after, premise, ask, options }) => ({
+      .map(({ id, after, premise, ask, review, options }) => ({
         id: questionId(name, id),
         lesson: name,
-        step: steps.find(({ milestones }) => milestones.includes(after))?.milestones.at(-1) ?? after,
+        step: endOfStep(after),
         premise: premise?.[language] ?? '',
         ask: ask[language],
+        diagram: { step: endOfStep(review?.step ?? after), subject: review?.subject ?? [] },
         options: options.map(({ text, right, because }) => ({
           text: text[language],
           isRight: right,
           because: because[language],
         })),
-      })),
-  )
+      }))
+  })

@@ -179,7 +179,9 @@ function checkReferences(scenario: Scenario): void {
       throw at(place, text('a chapter has say or milestones, not both', 'say 和 milestones 只能有一个'))
     const named = [
       ...milestones.flatMap(({ from, after }) => [from, after].filter((name) => name !== undefined)),
-      ...questions.map((one) => one.after).filter((name) => name !== OPENING),
+      ...questions
+        .flatMap(({ after, review }) => [after, review?.step ?? after])
+        .filter((name) => name !== OPENING),
       ...expect.flatMap((one) => ('milestone' in one ? [one.milestone] : [])),
     ]
     checkTurns(place, chapter)

@@ -121,6 +121,13 @@ const question = z.strictObject({
     z.describe('The milestone after which it is asked, or "opening": before anything happens.'),
   ),
   premise: z.optional(text).check(z.describe('The situation at that moment, shown above the question.')),
+  review: z
+    .optional(z.strictObject({ step: z.optional(name), subject: z.optional(list(name)) }))
+    .check(
+      z.describe(
+        'The diagram for reviewing the question of a built-in lesson: its milestone (default: `after`), and the shapes to outline.',
+      ),
+    ),
   ask: text,
   options: list(z.strictObject({ id: identifier, text, right: z.boolean(), because: text })).check(
     z.minLength(2),

@@ -11,6 +11,8 @@ export interface QuestionEntry {
   /** The situation at that step. Like `ask`, it may contain code in backticks. */
   readonly premise: string
   readonly ask: string
+  /** The step whose diagram a review shows, and the shapes that it outlines. */
+  readonly diagram: { readonly step: string; readonly subject: readonly string[] }
   readonly options: readonly { readonly text: string; readonly isRight: boolean; readonly because: string }[]
 }
 

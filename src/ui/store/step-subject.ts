@@ -1,16 +1,24 @@
 // Tells a diagram which of its shapes the title of the current lesson step names.
 
+import { create } from 'zustand'
 import type { View } from './view.ts'
 import { followed, useView } from './view.ts'
 
 const NO_SUBJECT: readonly string[] = []
 const DEFAULT_SUBJECT: readonly string[] = ['pod/new']
 
+/** What the premise of a review question names. It replaces the step's subject. Null outside a review. */
+export const useReviewSubject = create<{ readonly subject: readonly string[] | null }>(() => ({
+  subject: null,
+}))
+
 /** The title is a step's conclusion, so nothing is emphasized while the step moves or a question is open. */
 export function currentSubject(view: View): readonly string[] {
   const lesson = followed(view)
   if (lesson?.phase !== 'words') return NO_SUBJECT
-  return view.scenario?.steps[lesson.step - 1]?.subject ?? DEFAULT_SUBJECT
+  return (
+    useReviewSubject.getState().subject ?? view.scenario?.steps[lesson.step - 1]?.subject ?? DEFAULT_SUBJECT
+  )
 }
 
 /** A shape can have several names. For example, a Pod is also known by its workload and by its node. */

@@ -148,6 +148,7 @@ chapters:
     questions:
       - id: how-many
         after: formula
+        review: { subject: [hpa] }
         premise:
           en: Two replicas are running. Their HPA allows up to 6.
           zh-CN: 当前有 2 个副本。HPA 的上限是 6。
@@ -306,6 +307,7 @@ chapters:
     questions:
       - id: when-fewer
         after: six-run
+        review: { subject: [hpa] }
         premise:
           en: An HPA has scaled up for a spike. It uses the default settings.
           zh-CN: HPA 在高峰时扩了容。它使用默认配置。

@@ -130,6 +130,7 @@ chapters:
     questions:
       - id: no-image
         after: list
+        review: { subject: [pod/menu] }
         premise:
           en: The `menu` Pod can’t pull its image.
           zh-CN: '`menu` 的 Pod 拉取镜像失败。'
@@ -224,6 +225,7 @@ chapters:
     questions:
       - id: crash-loop
         after: menu-runs
+        review: { subject: [pod/orders] }
         premise:
           en: The `orders` container keeps exiting and restarting.
           zh-CN: '`orders` 的容器反复退出、重启。'
@@ -358,6 +360,7 @@ chapters:
     questions:
       - id: no-page
         after: oven-runs
+        review: { subject: [pod/web] }
         premise:
           en: A Pod is running and ready, but clients’ connections are refused.
           zh-CN: Pod 正在运行且已就绪，客户端的连接却被拒绝。

@@ -379,6 +379,7 @@ chapters:
     questions:
       - id: who-fails
         after: devops
+        review: { subject: [workload/checkout, workload/catalog] }
         premise:
           en: Checkout gets its prices from the catalog.
           zh-CN: 结账服务要向商品目录查询价格。

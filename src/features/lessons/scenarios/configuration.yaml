@@ -324,6 +324,7 @@ chapters:
     questions:
       - id: encrypted
         after: secret
+        review: { subject: [secret] }
         premise:
           en: A Secret’s data shows a password as `cnllNDI=`.
           zh-CN: Secret 对象里的密码显示为 `cnllNDI=`。

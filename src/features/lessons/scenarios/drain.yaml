@@ -80,6 +80,7 @@ chapters:
     questions:
       - id: what-comes-first
         after: cordoned
+        review: { subject: [node/node-1] }
         premise:
           en: Both replicas run on node-1. They have no disruption budget.
           zh-CN: 两个副本都在 node-1 上。没有中断预算之类的保护措施。
@@ -249,6 +250,7 @@ chapters:
     questions:
       - id: how-long
         after: budget
+        review: { subject: [pdb] }
         premise:
           en: 'Both replicas run on node-2. Their PDB has `minAvailable: 2`.'
           zh-CN: '仅有的两个副本都在 node-2 上。PDB 设置了 `minAvailable: 2`。'
@@ -422,6 +424,7 @@ chapters:
     questions:
       - id: power-cut
         after: emptied
+        review: { subject: [node/node-1] }
         premise:
           en: 'Both shop replicas run on node-1. Their PDB has `minAvailable: 1`.'
           zh-CN: '小店的两个副本都在 node-1 上。PDB 设置了 `minAvailable: 1`。'

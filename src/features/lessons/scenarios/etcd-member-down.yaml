@@ -80,6 +80,7 @@ chapters:
     questions:
       - id: still-writes
         after: follower-down
+        review: { subject: [member/etcd-1] }
         premise:
           en: One follower in a three-member etcd cluster has stopped.
           zh-CN: etcd 有 3 个成员，其中一个 Follower 停止了。

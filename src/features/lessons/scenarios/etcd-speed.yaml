@@ -195,6 +195,7 @@ chapters:
     questions:
       - id: slow-leader
         after: every-third
+        review: { step: fast }
         premise:
           en: An etcd cluster has a leader and two followers.
           zh-CN: etcd 有一个 Leader 和两个 Follower。
@@ -285,6 +286,7 @@ chapters:
     questions:
       - id: more-members
         after: all-run
+        review: { step: fast }
         premise:
           en: An etcd cluster has three members.
           zh-CN: etcd 有 3 个成员。

@@ -97,6 +97,7 @@ chapters:
     questions:
       - id: over-quota
         after: no-room
+        review: { subject: [namespace/lab] }
         premise:
           en: The namespace `lab` has 11 Pods.
           zh-CN: 命名空间 `lab` 里已有 11 个 Pod。
@@ -186,6 +187,7 @@ chapters:
     questions:
       - id: where
         after: room
+        review: { subject: [namespace/lab] }
         premise:
           en: A namespace’s quota allows 4 Pods.
           zh-CN: 命名空间的配额只允许 4 个 Pod。
@@ -327,6 +329,7 @@ chapters:
     questions:
       - id: other-team
         after: allowed
+        review: { subject: [role] }
         premise:
           en: A Role in the namespace `lab` lets Ann list Pods.
           zh-CN: 命名空间 `lab` 里的 Role 允许 ann 查看 Pod。

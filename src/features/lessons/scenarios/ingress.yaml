@@ -133,6 +133,7 @@ chapters:
     questions:
       - id: who-follows
         after: saved
+        review: { subject: [ingress] }
         premise:
           en: You’ve created an Ingress without installing anything else.
           zh-CN: 你创建了 Ingress，但没有另外安装组件。
@@ -233,6 +234,7 @@ chapters:
     questions:
       - id: whose-address
         after: address
+        review: { subject: [pod/controller] }
         premise:
           en: You reach the shop through an ingress controller that runs in a Pod.
           zh-CN: 你通过运行在 Pod 里的 Ingress 控制器访问小店。

@@ -205,6 +205,7 @@ chapters:
     questions:
       - id: which-dies
         after: above-request
+        review: { subject: [cpu/shop, memory/cache] }
         premise:
           en: The shop and the cache run on a node with spare capacity.
           zh-CN: 小店和缓存所在的节点还有空闲资源。
@@ -417,6 +418,7 @@ chapters:
     questions:
       - id: who-goes
         after: node-full
+        review: { subject: [memory/node-1] }
         premise:
           en: A node is low on memory. Its Pods have equal priority.
           zh-CN: 节点内存不足。各 Pod 的优先级相同。

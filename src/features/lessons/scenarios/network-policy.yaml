@@ -125,6 +125,7 @@ chapters:
     questions:
       - id: the-others
         after: allowed
+        review: { subject: [networkpolicy/api-in] }
         premise:
           en: The only NetworkPolicy for `api` allows ingress from the shop. It doesn’t mention `guest`.
           zh-CN: '`api` 只有一条 NetworkPolicy，放行了小店。策略里没有提到 `guest`。'
@@ -235,6 +236,7 @@ chapters:
     questions:
       - id: by-name
         after: outgoing
+        review: { subject: [networkpolicy/shop-out] }
         premise:
           en: The shop’s egress policy allows traffic only to the `api` Pods. Their ingress policy allows traffic from the shop.
           zh-CN: 小店的出站策略只放行发往 `api` Pod 的流量。`api` 的入站策略也允许小店访问。

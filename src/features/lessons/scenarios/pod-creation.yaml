@@ -384,6 +384,7 @@ chapters:
               zh-CN: 调度器不允许资源请求的总和超过节点可分配的 CPU。
       - id: whom-does-the-scheduler-tell
         after: '8'
+        review: { subject: [process/kube-scheduler] }
         premise:
           en: The scheduler has picked node-1 for a Pod.
           zh-CN: 调度器为 Pod 选好了 node-1。

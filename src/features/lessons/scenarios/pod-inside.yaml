@@ -240,6 +240,7 @@ chapters:
     questions:
       - id: crash
         after: port-taken
+        review: { step: containers, subject: [container/web, container/writer] }
         premise:
           en: The containers `web` and `writer` run in one Pod.
           zh-CN: 容器 `web` 和 `writer` 在同一个 Pod 里。

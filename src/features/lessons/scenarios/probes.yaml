@@ -415,6 +415,7 @@ chapters:
     questions:
       - id: is-it-restarted
         after: counts
+        review: { subject: [pod/shop-a] }
         premise:
           en: shop-a has only a readiness probe.
           zh-CN: shop-a 只配了就绪探针。

@@ -237,6 +237,7 @@ chapters:
     questions:
       - id: how-many-serve
         after: second-set
+        review: { subject: [workload/web] }
         premise:
           en: You’re updating a three-replica Deployment. It uses the default strategy.
           zh-CN: 你正在更新一个 3 副本的 Deployment。它使用默认的更新策略。
@@ -300,6 +301,7 @@ chapters:
     questions:
       - id: what-if-it-is-broken
         after: kept
+        review: { subject: [workload/web] }
         premise:
           en: The shop has three ready replicas.
           zh-CN: 小店的 3 个副本都已就绪。

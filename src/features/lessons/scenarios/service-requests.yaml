@@ -160,6 +160,7 @@ chapters:
     questions:
       - id: proxy-dies
         after: replaced
+        review: { subject: [process/node-3/kube-proxy] }
         premise:
           en: All traffic for a Service with three Pods enters through node-3.
           zh-CN: Service 有三个 Pod，流量都从 node-3 进入。
@@ -217,6 +218,7 @@ chapters:
     questions:
       - id: old-rules
         after: stopped
+        review: { subject: [process/node-3/kube-proxy] }
         premise:
           en: All traffic enters through node-3, where kube-proxy is stopped.
           zh-CN: 流量都从 node-3 进入，该节点的 kube-proxy 已停止。
@@ -297,6 +299,7 @@ chapters:
     questions:
       - id: typo
         after: followed
+        review: { subject: [service] }
         premise:
           en: A Service selects its Pods by the label `app=shop`.
           zh-CN: Service 通过标签 `app=shop` 选择 Pod。

@@ -279,6 +279,7 @@ chapters:
     questions:
       - id: node-dies
         after: new-pod
+        review: { subject: [disk] }
         premise:
           en: The shop’s PV is a directory on node-1. node-2 is idle.
           zh-CN: 小店的 PV 是 node-1 上的目录。node-2 空闲。

@@ -157,6 +157,7 @@ chapters:
     questions:
       - id: what-without-a-scheduler
         after: scheduler-stops
+        review: { subject: [process/kube-scheduler] }
         premise:
           en: kube-scheduler is stopped. The other components are running.
           zh-CN: 调度器已停止。其他组件都正常。
@@ -331,6 +332,7 @@ chapters:
     questions:
       - id: what-do-visitors-notice
         after: made-up
+        review: { subject: [pod/shop] }
         premise:
           en: The shop’s Pods are running.
           zh-CN: 小店的 Pod 都在正常运行。

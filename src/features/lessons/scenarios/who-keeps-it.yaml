@@ -116,6 +116,7 @@ chapters:
     questions:
       - id: shop-pod
         after: gone
+        review: { subject: [workload/shop] }
         premise:
           en: A Deployment has two replicas.
           zh-CN: 一个 Deployment 有两个副本。
@@ -172,6 +173,7 @@ chapters:
     questions:
       - id: db-pod
         after: another
+        review: { subject: [workload/db] }
         premise:
           en: A StatefulSet runs a database as the Pods `db-0` and `db-1`.
           zh-CN: 数据库的两个 Pod `db-0` 和 `db-1` 由 StatefulSet 管理。
@@ -314,6 +316,7 @@ chapters:
     questions:
       - id: close-shop
         after: rings
+        review: { subject: [workload/shop] }
         premise:
           en: The shop’s Deployment has two Pods.
           zh-CN: 小店的 Deployment 有两个 Pod。

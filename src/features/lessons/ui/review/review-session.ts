@@ -7,12 +7,13 @@ import { pathQuestions } from '../../../../ui/path/questions.ts'
 import { call, request } from '../../../../ui/store/host.ts'
 import { useMode } from '../../../../ui/store/mode.ts'
 import { useSettings } from '../../../../ui/store/settings.ts'
+import { useReviewSubject } from '../../../../ui/store/step-subject.ts'
 import { useView } from '../../../../ui/store/view.ts'
 
 interface Review {
   /** The lesson that follows the review. */
   readonly nextLesson: string
-  readonly questions: readonly Pick<QuestionEntry, 'id' | 'lesson' | 'step'>[]
+  readonly questions: readonly Pick<QuestionEntry, 'id' | 'lesson' | 'diagram'>[]
   readonly index: number
   /** True once the session shows the situation of the current question. */
   readonly hasDiagram: boolean
@@ -36,6 +37,7 @@ export async function beginReview(ids: readonly string[], nextLesson: string): P
   const unsubscribe = useView.subscribe(({ scenario }) => {
     if (scenario === null || questions.some(({ lesson }) => lesson === scenario.name)) return
     unsubscribe()
+    useReviewSubject.setState({ subject: null })
     useMode.setState({ review: false })
   })
   await showQuestion(0)
@@ -47,7 +49,9 @@ export async function showQuestion(index: number): Promise<void> {
   const question = useReview.getState().questions[index]
   if (question === undefined) return endReview()
   useReview.setState({ index, hasDiagram: false })
-  await call('open', { scenario: question.lesson, position: { step: question.step } })
+  const { step, subject } = question.diagram
+  useReviewSubject.setState({ subject })
+  await call('open', { scenario: question.lesson, position: { step } })
   if (useReview.getState().index === index) useReview.setState({ hasDiagram: true })
 }
 
