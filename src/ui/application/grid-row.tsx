@@ -78,6 +78,10 @@ function RowContent({ row, columns, width, onFold }: RowProps) {
           <GateCard key={gate.name} gate={gate} origin={origin} />
         ))}
         {title === null ? null : <WorkloadTitle title={title} hasCard={ownerCard !== null} origin={origin} />}
+        {/* A bare Pod has no owner, but its row needs a header. */}
+        {title === null && fold === null ? (
+          <span className="visually-hidden">{row.accessibleName}</span>
+        ) : null}
         {bands.map((band) => band.title && <BandTitle key={band.id} title={band.title} origin={origin} />)}
         {budget === null ? null : <Budget budget={budget} origin={origin} />}
         {service === null ? null : <Service card={service} origin={origin} />}
