@@ -1,6 +1,6 @@
 // A machine in the Packet view: its Pods, the interfaces and tables of its kernel, and beside the kernel the programs that wrote them.
 
-import type { PacketHop } from '../../session/protocol/views.ts'
+import type { PacketHop, PacketMachine } from '../../session/protocol/views.ts'
 import { KindIcon } from '../marks/kind-icon.tsx'
 import { NodeMark, PodMark } from '../marks/marks.tsx'
 import { NodePlate, NodeTitle } from '../marks/node-plate.tsx'
@@ -8,7 +8,7 @@ import type { MachineLayout } from './layout.ts'
 import { isInterface, styleOf } from './layout.ts'
 import { usePacketTexts } from './texts.ts'
 
-/** The width in em from which a Pod has room for its address. */
+/** The width in em from which a Pod has room for its address and its icon. */
 const MIN_ADDRESS_WIDTH = 6
 
 export const Pencil = () => (
@@ -16,6 +16,27 @@ export const Pencil = () => (
     <path d="M1.5 4.5 4.5 1.5 13 10 14.5 14.5 10 13ZM3.5 6.5 6.5 3.5" />
   </svg>
 )
+
+function PodContent({
+  name,
+  fullName,
+  address,
+  isNarrow,
+}: PacketMachine['pods'][number] & { readonly isNarrow: boolean }) {
+  const hasSuffix = name !== fullName
+  const suffix = fullName.slice(fullName.lastIndexOf('-') + 1)
+  const [firstLine, secondLine] = isNarrow ? [name, `…-${suffix}`] : [`${name}-…-`, suffix]
+  return (
+    <>
+      {hasSuffix ? <code className="packet-pod-prefix">{firstLine}</code> : null}
+      <span className="packet-pod-name">
+        <b>{hasSuffix ? secondLine : name}</b>
+        {isNarrow ? null : <KindIcon kind="Pod" />}
+      </span>
+      {isNarrow ? null : <code className="packet-pod-address">{address}</code>}
+    </>
+  )
+}
 
 interface MachineProps {
   readonly layout: MachineLayout
@@ -62,12 +83,12 @@ export function Machine({ layout, hop: { place, packet }, hasArrived, writers, i
           style={styleOf(room)}
           label={`${fullName} ${address}`}
         >
-          {name === fullName ? null : <code className="packet-pod-prefix">{name}-…-</code>}
-          <span className="packet-pod-name">
-            <b>{name === fullName ? name : fullName.slice(fullName.lastIndexOf('-') + 1)}</b>
-            <KindIcon kind="Pod" />
-          </span>
-          {room.width < MIN_ADDRESS_WIDTH ? null : <code className="packet-pod-address">{address}</code>}
+          <PodContent
+            name={name}
+            fullName={fullName}
+            address={address}
+            isNarrow={room.width < MIN_ADDRESS_WIDTH}
+          />
         </PodMark>
       ))}
       {pods.length === 0 ? null : (
