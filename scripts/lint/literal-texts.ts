@@ -17,7 +17,8 @@ const spoken = [
 ]
 
 /** Terms of Kubernetes and etcd that are the same in every language. `ceil` is from the autoscaler's formula. */
-const terms = /\b(HorizontalPodAutoscaler|PV|PVC|ceil|etcd|hostPath|ipc|net|rv|uts)\b/g
+const terms =
+  /\b(ClusterIP|HorizontalPodAutoscaler|Namespace|PV|PVC|ceil|etcd|hostPath|ipc|net|rv|selector|uts)\b/g
 
 /** True if the text contains a word of any language. Single characters such as `$` or `→` don't count. */
 const speaks = (text: string): boolean => /\p{L}{2,}/u.test(text.replaceAll(terms, ''))

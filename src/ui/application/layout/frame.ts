@@ -212,7 +212,7 @@ export function planFrame(
     column: Math.max(scene.hasSwitches ? NARROW_COLUMN + 8 : 0, maxPods * (metrics.pod.width + SLOT_GAP)),
   }
   const widths = isDense
-    ? shrinkToFit(scene, desired, (trial) => place(trial).right - room.width, nodes.length)
+    ? shrinkToFit(scene, desired, (candidate) => place(candidate).right - room.width, nodes.length)
     : desired
   const { ownerX, columns, zones, right } = place(widths)
 
