@@ -44,7 +44,7 @@ export const notes = {
 export const serviceNotes = {
   unknown: text('a virtual IP', '虚拟 IP'),
   iptables: text('ClusterIP: a virtual IP', 'ClusterIP：虚拟 IP'),
-  ipvs: text('ClusterIP: on each kube-ipvs0', 'ClusterIP：在各节点 kube-ipvs0 上'),
+  ipvs: text('ClusterIP: on each kube-ipvs0', 'ClusterIP：绑在 kube-ipvs0 上'),
   NodePort: text('NodePort: on every node', 'NodePort：每个节点都有'),
   LoadBalancer: text('the load balancer’s address', '负载均衡器的地址'),
   ExternalIP: text('an external address', '外部地址'),
