@@ -204,11 +204,13 @@ test('the line of the Share panel puts the lesson into a page of another site, a
   host.close()
 })
 
+/** A saved figure has this width in any window. */
+const FULL_FIGURE_WIDTH = 954
+
 test('the session can be taken along as files', async ({ open }) => {
   const vitrine = await open({ query: { step: '13.3' } })
-  const { page, texts, stage } = vitrine
+  const { page, texts } = vitrine
   await vitrine.toLab()
-  const size = await stage.boundingBox()
   await vitrine.fromMenu(texts.app.share)
   const dialog = page.getByRole('dialog')
   const files = new Map<string, Buffer>()
@@ -223,10 +225,10 @@ test('the session can be taken along as files', async ({ open }) => {
     files.set(download.suggestedFilename().replace(/^.*\./, ''), Buffer.concat(chunks))
   }
 
-  // The exported images show the stage with its texts, but without its buttons.
+  // The exported images show the figure at full size with its texts, but without its buttons.
   const png = files.get('png')!
   expect(png.subarray(1, 4).toString()).toBe('PNG')
-  expect(png.readUInt32BE(16) / 2).toBeCloseTo(size!.width, 0)
+  expect(png.readUInt32BE(16) / 2).toBeCloseTo(FULL_FIGURE_WIDTH, 0)
   const svg = files.get('svg')!.toString()
   expect(svg).toContain('kube-apiserver')
   expect(svg).not.toContain(texts.stage.zoomIn)
