@@ -4,12 +4,15 @@ import type { PacketHop, PacketMachine } from '../../session/protocol/views.ts'
 import { KindIcon } from '../marks/kind-icon.tsx'
 import { NodeMark, PodMark } from '../marks/marks.tsx'
 import { NodePlate, NodeTitle } from '../marks/node-plate.tsx'
+import { monospaceWidth } from '../marks/pod-card-layout.ts'
 import type { MachineLayout } from './layout.ts'
 import { isInterface, styleOf } from './layout.ts'
 import { usePacketTexts } from './texts.ts'
 
 /** The width in em from which a Pod has room for its address and its icon. */
 const MIN_ADDRESS_WIDTH = 6
+/** In em, including the card's padding. */
+const ICON_WIDTH = 2
 
 export const Pencil = () => (
   <svg className="packet-pencil" viewBox="0 0 16 16" aria-hidden="true">
@@ -21,17 +24,20 @@ function PodContent({
   name,
   fullName,
   address,
-  isNarrow,
-}: PacketMachine['pods'][number] & { readonly isNarrow: boolean }) {
+  width,
+}: PacketMachine['pods'][number] & { readonly width: number }) {
+  const isNarrow = width < MIN_ADDRESS_WIDTH
   const hasSuffix = name !== fullName
   const suffix = fullName.slice(fullName.lastIndexOf('-') + 1)
   const [firstLine, secondLine] = isNarrow ? [name, `…-${suffix}`] : [`${name}-…-`, suffix]
+  const title = hasSuffix ? secondLine : name
+  const hasIcon = !isNarrow && monospaceWidth(title) + ICON_WIDTH <= width
   return (
     <>
       {hasSuffix ? <code className="packet-pod-prefix">{firstLine}</code> : null}
       <span className="packet-pod-name">
-        <b>{hasSuffix ? secondLine : name}</b>
-        {isNarrow ? null : <KindIcon kind="Pod" />}
+        <b>{title}</b>
+        {hasIcon ? <KindIcon kind="Pod" /> : null}
       </span>
       {isNarrow ? null : <code className="packet-pod-address">{address}</code>}
     </>
@@ -83,12 +89,7 @@ export function Machine({ layout, hop: { place, packet }, hasArrived, writers, i
           style={styleOf(room)}
           label={`${fullName} ${address}`}
         >
-          <PodContent
-            name={name}
-            fullName={fullName}
-            address={address}
-            isNarrow={room.width < MIN_ADDRESS_WIDTH}
-          />
+          <PodContent name={name} fullName={fullName} address={address} width={room.width} />
         </PodMark>
       ))}
       {pods.length === 0 ? null : (

@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'react'
 import type { ChoiceFigure, PacketPath, PacketStep } from '../../session/protocol/views.ts'
 import { inPlace } from '../design/in-place.ts'
-import { useTranslated } from '../i18n/use-texts.ts'
+import { useTexts, useTranslated } from '../i18n/use-texts.ts'
 import { KindTile } from '../marks/kind-icon.tsx'
 import { ServiceMark } from '../marks/marks.tsx'
 import type { Frame, Point } from './layout.ts'
@@ -14,6 +14,9 @@ import { usePacketPath } from './packet-path-store.ts'
 import { usePacketTexts } from './texts.ts'
 import type { Scene } from './trail.ts'
 import { arrowsOf, OUTSIDE_X, pointsText, positionAt, trailOf, vethOf } from './trail.ts'
+
+/** A narrow picture has no room for the word "Service" before a longer name. The icon remains. */
+const MAX_SHORT_NAME = 6
 
 /** The share of its way that the envelope has behind it. It is at rest at both ends. */
 function useTravelled(): number {
@@ -52,6 +55,7 @@ interface PictureProps {
 }
 
 export function Picture({ path, step, frame }: PictureProps) {
+  const { serviceKind } = useTexts().stage
   const texts = usePacketTexts()
   const translated = useTranslated()
   const share = useTravelled()
@@ -134,7 +138,12 @@ export function Picture({ path, step, frame }: PictureProps) {
         {service === null ? null : (
           <ServiceMark look="answers" size="medium" className="packet-service">
             <KindTile kind="Service" />
-            <b>{texts.serviceNamed(service.name)}</b>
+            <b>
+              <span className={service.name.length > MAX_SHORT_NAME ? 'packet-service-kind' : undefined}>
+                {serviceKind}
+              </span>{' '}
+              {service.name}
+            </b>
             <code>{service.address}</code>
             <small>{translated(service.note)}</small>
           </ServiceMark>
