@@ -9,6 +9,9 @@ import type { Scene } from './scene.ts'
 /** A rollout has Pods in two ReplicaSets. Any others are empty, and need less height. */
 const MAX_ACTIVE_REPLICA_SETS = 2
 
+/** Nodes with a single row would look lost in the space that is kept for the others. */
+const MIN_ROWS = 2
+
 const KINDS: Readonly<Record<string, string>> = {
   pods: 'Pod',
   deployments: 'Deployment',
@@ -73,7 +76,7 @@ function placeholderLine(row: ReservedRow): Line {
 }
 
 interface ReservedOutlines {
-  /** The lines to draw, in the lesson's order. Placeholders fill the gaps between them, or stand in for the first one. */
+  /** The lines to draw, in the lesson's order. Placeholders fill the gaps between them, or stand in for the first ones. */
   readonly current: Outline
   /** The lines of the lesson's largest step. It is `current` if the lesson reserves nothing. */
   readonly largest: Outline
@@ -92,7 +95,9 @@ export function reserveLines({ reservation, direction }: Scene, outline: Outline
   })
   const lastIndex = slots.findLastIndex(({ line }) => line.isPlaceholder !== true)
   return {
-    current: outlineOf(slots.slice(0, unreserved.length > 0 ? lastIndex + 1 : Math.max(1, lastIndex + 1))),
+    current: outlineOf(
+      slots.slice(0, unreserved.length > 0 ? lastIndex + 1 : Math.max(MIN_ROWS, lastIndex + 1)),
+    ),
     largest: outlineOf(slots.filter(({ isTemporary }) => !isTemporary)),
   }
 }
