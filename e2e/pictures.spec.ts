@@ -41,6 +41,7 @@ async function faultsOnEachScreen(
   for (const { name, size } of SCREENS) {
     await page.setViewportSize(size)
     if (name === 'projector') await page.keyboard.press('Alt+p')
+    await stage.waitFor()
     await drawn(vitrine)
     // A part that is still loading passes at the second look.
     if (SCREENSHOT_FOLDER !== undefined && (isKeyStep || (name === 'laptop' && language === 'en')))
