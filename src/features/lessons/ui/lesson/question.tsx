@@ -11,6 +11,7 @@ import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useLanguage, useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { call } from '../../../../ui/store/host.ts'
+import { useMode } from '../../../../ui/store/mode.ts'
 import { reasonOf } from '../../../../ui/store/reason-of.ts'
 import { closeQuestion, reopenQuestion, useTurn } from '../../../../ui/store/turn.ts'
 
@@ -100,13 +101,15 @@ export function Guess({ question, option }: GuessProps) {
   const texts = useTexts().lesson
   const translated = useTranslated()
   const language = useLanguage()
+  // A clicker can't scroll, and the class has just heard the premise.
+  const isPresent = useMode(({ present }) => present)
   const place = question.options.findIndex(({ id, right }) => (option === null ? right : id === option))
   const chosen = question.options[place]
   if (chosen === undefined) return null
   return (
     <div className="lesson-guess" data-right={option === null ? undefined : chosen.right}>
       <p className="lesson-asked">
-        <Sentence text={formatQuestion(question, language)} />
+        <Sentence text={isPresent ? translated(question.ask) : formatQuestion(question, language)} />
       </p>
       {option === null ? (
         <p>
