@@ -53,9 +53,8 @@ const Dock = lazy(() => loadDock().then((module) => ({ default: module.Dock })))
 const SequenceView = lazy(() =>
   import('../../ui/sequence/sequence-view.tsx').then((module) => ({ default: module.SequenceView })),
 )
-const PacketView = lazy(() =>
-  import('../../ui/packet/packet-view.tsx').then((module) => ({ default: module.PacketView })),
-)
+const loadPacketView = () => import('../../ui/packet/packet-view.tsx')
+const PacketView = lazy(() => loadPacketView().then((module) => ({ default: module.PacketView })))
 
 /** A lesson begins without these parts. If one can't be loaded now, it is tried again when it is drawn. */
 function loadLateParts(): void {
@@ -73,6 +72,7 @@ function loadLateParts(): void {
     Dialog,
   ]
   const pictures = [...new Set(steps.map(({ closeUp }) => closeUp))].map(loadApplication)
+  if (steps.some(({ view }) => view === 'packet')) pictures.push(loadPacketView())
   Promise.all([...pictures, ...parts.map((part) => part.load()), loadTimeline(), loadDock()]).catch(
     () => undefined,
   )
