@@ -128,6 +128,8 @@ function FootnoteContent({ footnote, pod }: FootnoteProps) {
       return <ConnectionCount pod={pod} width={width} />
     case 'label':
       return <LabelChip text={shortened(footnote.text, width - LABEL_CHROME, TEXT_SIZE, monoWidth)} />
+    case 'address':
+      return <b className="grid-address">{firstFitting([footnote.text], width, TEXT_SIZE)}</b>
     case 'text':
       return <b>{firstFitting([footnote.text], width + 10, TEXT_SIZE)}</b>
   }

@@ -57,6 +57,9 @@ export const Sheet = memo(function Sheet({ grid, onFold }: SheetProps) {
                 style={styleOf({ ...zone, y: 0, height: columnsBottom + 3 })}
               />
             ))}
+            {[...regions, ...rows.flatMap(({ bands }) => bands)].map(({ id, box }) => (
+              <i key={id} className="grid-underlay" style={styleOf(box)} />
+            ))}
             {columns.map((column, index) =>
               column.node === null ? null : (
                 <NodeColumn

@@ -174,7 +174,7 @@ chapters:
           zh-CN: |-
             你不用再执行一次扩容。小店的 Pod 一直在调度队列里，一有资源释放，调度器就会重试。
         look: [nodes]
-        subject: [workload/test, pod/new]
+        subject: [pod/new]
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }

@@ -175,7 +175,7 @@ chapters:
             The dots follow the nesting in the manifest: `replicas` is a field of `spec`. Leave off `.replicas` to list all the fields of `spec`. Next, you’ll change the file.
           zh-CN: |-
             用点号分隔的路径对应资源清单的层级：`replicas` 是 `spec` 下的字段。去掉末尾的 `.replicas`，就能看到 `spec` 下的所有字段。接下来改一改文件。
-        look: [nodes]
+        look: [nodes, replicas]
         subject: [workload/shop]
         proof: { kind: file, name: shop.yaml, fields: ['replicas:'] }
         marks: ['desired number of Pods']
@@ -231,7 +231,7 @@ chapters:
             There are still two Pods, because saving a file doesn’t affect the cluster. `diff` shows what applying the file would change: `-` marks the current value, and `+` marks the new one.
           zh-CN: |-
             Pod 还是两个，因为保存文件不会改变集群。`diff` 显示执行 `apply` 后会有什么变化：带 `-` 的是当前值，带 `+` 的是新值。
-        look: [nodes]
+        look: [nodes, replicas]
         subject: [workload/shop]
         proof: { kind: file, name: shop.yaml, fields: ['replicas:'] }
         marks: ['^[-+]  replicas:']
@@ -266,7 +266,7 @@ chapters:
             This time kubectl prints `configured`. You describe the desired state instead of the steps to get there, and `apply` works out what to change. This approach is called **declarative**.
           zh-CN: |-
             这次 kubectl 显示 `configured`（已更新）。你不用写操作步骤，只需描述期望状态，`apply` 会算出要改什么。这种方式叫**声明式**。
-        look: [nodes]
+        look: [nodes, replicas]
         subject: [workload/shop]
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
@@ -307,7 +307,7 @@ chapters:
             `kubectl edit` updates the live object when you save and close the editor. That’s quick, but your manifest doesn’t change, so the next `apply` scales back to three replicas.
           zh-CN: |-
             `kubectl edit` 直接修改集群里的对象，保存并退出编辑器后就生效。快是快，可文件没有跟着变，下次 `apply` 又会改回 3 个副本。
-        look: [nodes]
+        look: [nodes, replicas]
         subject: [workload/shop]
         hops:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }

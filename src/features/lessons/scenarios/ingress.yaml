@@ -12,9 +12,9 @@ topology: { etcd: 1, nodes: 2, proxyMode: iptables, balancer: [node-1] }
 look: [application, nodes]
 reserve:
   rows:
+    - { object: pods/default/controller, service: true, temporary: true }
     - { object: pods/default/shop, service: true }
     - { object: pods/default/bakery, service: true }
-    - { object: pods/default/controller, service: true }
 prepare:
   - kubectl: run shop --labels=app=shop --image=traefik/whoami --overrides='{"spec":{"nodeName":"node-2"}}'
   - kubectl: run bakery --labels=app=bakery --image=traefik/whoami --overrides='{"spec":{"nodeName":"node-2"}}'
@@ -227,7 +227,7 @@ chapters:
 
             很多集群还在用 ingress-nginx，不过该项目已于 2026 年 3 月停止维护。Traefik、HAProxy 的原理类似。云厂商的控制器则可能直接配置集群外的负载均衡器。
         look: [nodes]
-        subject: [pod/controller]
+        subject: [pod/controller, loadbalancer/controller]
         proof: { kind: output }
         on: { type: output, stdout: '/203\.0\.113\.2/' }
         after: no-address

@@ -58,7 +58,7 @@ export interface Frame extends Pick<Figure, 'columns' | 'zones' | 'columnsY' | '
 
 /** These gaps hold the bends of lanes and wires. */
 const GATE_GAP = 18
-const SERVICE_GAP = 14
+const SERVICE_GAP = { L: 26, M: 26, S: 14, XS: 14 }
 /** A pointer needs 24 pixels for each target. */
 const DENSE_PITCH = { min: 26, gated: 32, max: 44 }
 const HEADER_HEIGHT = { twoLines: 46, withSwitch: 56, narrowWithSwitch: 66, withEntrance: 72 }
@@ -195,7 +195,7 @@ export function planFrame(
   const left = gate.x + (showsGates ? gate.width + GATE_GAP : 0)
 
   const place = ({ service, owner, column }: Widths) => {
-    const ownerX = left + (service > 0 ? service + SERVICE_GAP : 0)
+    const ownerX = left + (service > 0 ? service + SERVICE_GAP[preset.size] : 0)
     const columnsX =
       preset.arrangement === 'spanning'
         ? left + OWNER_GAP

@@ -19,10 +19,10 @@ export interface Caption {
   readonly tone: Tone
 }
 
-/** Drawn beneath a Pod: its latest requests, the number of its connections in this step, one of its labels, or a remark. */
+/** Drawn beneath a Pod: its latest requests, the number of its connections in this step, a label, its IP address, or a remark. */
 export type Footnote =
   | { readonly kind: 'requests' | 'connections' }
-  | { readonly kind: 'label' | 'text'; readonly text: string }
+  | { readonly kind: 'label' | 'address' | 'text'; readonly text: string }
 
 export interface PodShape {
   readonly id: string

@@ -54,13 +54,16 @@ export function layOut(scene: Scene): Grid {
   const margin = scene.width <= MAX_NARROW_PIXELS ? MARGIN.narrow : MARGIN.normal
   const inner = { width: scene.width - 2 * margin, height: scene.height - 2 * margin }
   const room = { width: Math.floor(inner.width / minScale), height: Math.floor(inner.height / minScale) }
-  const build = ({ preset, showsGates }: Candidate, opened: string | null, lines = outline): Figure =>
-    layOutFigure(planFrame({ ...scene, opened }, lines, preset, showsGates, room))
+  const build = ({ preset, showsGates }: Candidate, changes: Partial<Scene>, lines = outline): Figure =>
+    layOutFigure(planFrame({ ...scene, opened: null, ...changes }, lines, preset, showsGates, room))
+  // The other overlays belong to a single step, so the largest step doesn't need space for them.
+  const lessonOverlays = scene.overlays.filter((overlay) => overlay === 'replicasets' || overlay === 'probes')
   const measure = (candidate: Candidate) => {
-    const collapsed = build(candidate, null)
-    const sizes = [collapsed, ...(largest === outline ? [] : [build(candidate, null, largest)])].map(
-      ({ reserved }) => reserved,
-    )
+    const collapsed = build(candidate, {})
+    const sizes = [
+      collapsed,
+      ...(largest === outline ? [] : [build(candidate, { overlays: lessonOverlays }, largest)]),
+    ].map(({ reserved }) => reserved)
     return {
       collapsed,
       width: Math.max(...sizes.map(({ width }) => width)),
@@ -77,7 +80,7 @@ export function layOut(scene: Scene): Grid {
   }
   // The size and the position ignore an expanded row, so that a click never moves the shape under the pointer.
   const { collapsed, width, height } = measure(candidate)
-  const figure = scene.opened === null ? collapsed : build(candidate, scene.opened)
+  const figure = scene.opened === null ? collapsed : build(candidate, { opened: scene.opened })
   const maxScale = scene.isPresent ? MAX_SCALE.present : MAX_SCALE.normal
   const scale = clamp(Math.min(inner.width / width, inner.height / height), minScale, maxScale)
   // A lesson with long outputs leaves the spare height to the terminal.

@@ -132,7 +132,10 @@ function placeService(frame: Frame, line: Line, top: number, { rows, end, overha
     width: service.width,
     height,
   }
-  return { box, lead: [right(box), right(box) + 7].map((leadX) => ({ x: leadX, y: centre(box).y })) }
+  return {
+    box,
+    lead: [right(box), (right(box) + frame.owner.x) / 2].map((leadX) => ({ x: leadX, y: centre(box).y })),
+  }
 }
 
 /** A call leaves a bare Pod, or else the left edge of the calling workload. In the dense preset it leaves the Service. */
@@ -219,7 +222,7 @@ export function placeLine(frame: Frame, line: Line, options: Omit<RowOptions, 'l
     if (service === null) return []
     return preset.arrangement === 'inline'
       ? wiresFromLeft(service, pods, lead)
-      : wiresFromBelow(service, pods, allPods, lead)
+      : wiresFromBelow(service, pods, allPods, lead, frame.columns)
   }
   const callsOut = lanes.links.some(({ from }) => from === line.key)
   const isCalled = lanes.links.some(({ to }) => to === line.key)

@@ -34,13 +34,13 @@ export function progressNote(
   return note(ready < desired && !ends ? 'now' : 'plain', text, `${ready}/${desired}`)
 }
 
-/** A problem of the workload that the cards of its Pods don't show. */
-export function alertOf(line: Line, { workload }: Member, texts: ApplicationTexts): Note | null {
-  const { notes } = texts
-  if (workload.isDeleted) return note('plain', notes.deleted)
-  if (workload.refusal !== null) return note('bad', workload.refusal, notes.refused, notes.downShort)
-  const hasFailingCall = line.calls.some(({ from, fails }) => fails && from === workload.key)
-  return hasFailingCall ? note('bad', notes.failing, texts.callsFail) : null
+/** A problem of the workload that neither the cards of its Pods nor its lanes show. */
+export function alertOf(
+  { workload: { isDeleted, refusal } }: Member,
+  { notes }: ApplicationTexts,
+): Note | null {
+  if (isDeleted) return note('plain', notes.deleted)
+  return refusal === null ? null : note('bad', refusal, notes.refused, notes.downShort)
 }
 
 export const budgetNote = ({ needed, allowed }: BudgetView, { notes }: ApplicationTexts): Note =>

@@ -83,6 +83,9 @@ export function cardOf(
     ownerName:
       isBare(workload) || workload.kind === 'StatefulSet' ? undefined : (facts?.owner ?? workload.name),
   }
+  // A deleted Pod shows only its suffix, so that it recedes behind the Pods that exist.
+  if (look === 'gone' && common.ownerName !== undefined)
+    return { ...common, name: `…${name.slice(name.lastIndexOf('-'))}`, ownerName: '…', status: says[0] }
   if (pod === null || isContainer || !pod.recorded) return { ...common, status: says[0] }
   // A lesson about releases shows the version even while there is only one.
   const showsVersion =
@@ -103,7 +106,7 @@ export function cardOf(
 export function footnoteKindOf({ frame, line, member }: RowContext): Footnote['kind'] | null {
   const { scene, preset, isDense } = frame
   if (scene.overlays.includes('connections') && line.service !== null) return 'connections'
-  if (scene.overlays.includes('addresses')) return 'text'
+  if (scene.overlays.includes('addresses')) return 'address'
   if (scene.overlays.includes('requests') && member.items.some(({ look }) => look === 'unschedulable'))
     return 'text'
   if (!isDense && scene.overlays.includes('labels')) return 'label'
@@ -118,14 +121,17 @@ export function footnoteOf(context: RowContext, item: Item): Footnote | null {
   if (kind === null || item.pod === null) return null
   if (item.node === null)
     return kind === 'text' ? { kind, text: frame.scene.texts.cpuRequest(item.pod.requests.cpu / 1000) } : null
-  if (kind === 'text')
-    return frame.scene.overlays.includes('addresses') ? { kind, text: item.pod.ip ?? '' } : null
+  if (kind === 'text') return null
+  if (kind === 'address') return item.pod.ip === null ? null : { kind, text: item.pod.ip }
   if (kind === 'label') {
     const text = line.service?.selector[0] ?? member.workload.labels[0]
     return text === undefined ? null : { kind, text }
   }
   const isExcluded = !item.isEndpoint && frame.scene.overlays.includes('probes')
-  return isExcluded ? { kind: 'text', text: frame.scene.texts.marks.unplugged } : { kind }
+  const { legend, marks } = frame.scene.texts
+  return isExcluded
+    ? { kind: 'text', text: item.look === 'unready' ? legend.unready : marks.unplugged }
+    : { kind }
 }
 
 /** A step can name a Pod by its workload, its node, its version or its state. */

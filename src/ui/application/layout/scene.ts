@@ -20,6 +20,7 @@ export const OVERLAYS = [
   'replicasets',
   'probes',
   'usage',
+  'replicas',
   'labels',
   'ports',
   'addresses',

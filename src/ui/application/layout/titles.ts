@@ -8,6 +8,7 @@ import { boldWidth, firstFitting, fittingSize, monoWidth, shortened, shortName }
 import type { Note } from './notes.ts'
 import { alertOf, budgetNote, memberNote, progressNote } from './notes.ts'
 import { TEXT_SIZE } from './presets.ts'
+import type { Scene } from './scene.ts'
 import { isSubject } from './scene.ts'
 
 /** These match `rows.css`. `indent` is the width of the icon with its padding. */
@@ -25,10 +26,14 @@ function fitNote(note: Note | null, room: number): Caption | null {
   return note === null || text === '' ? null : { text, tone: note.tone }
 }
 
+const replicasNote = ({ overlays }: Scene, { workload: { progress } }: Member): Note | null =>
+  overlays.includes('replicas') && progress !== null
+    ? { wordings: [`spec.replicas: ${progress.wanted}`], tone: 'now' }
+    : null
+
 /** The facts below a workload's name, the most important first. */
 function detailNotes(
   { scene, sections, preset }: Frame,
-  line: Line,
   member: Member,
   progress: Note | null,
 ): readonly Note[] {
@@ -38,7 +43,8 @@ function detailNotes(
   const hasRegion = sections.length > 1
   const showsImage = image !== null && scene.overlays.includes('replicasets')
   return [
-    alertOf(line, member, texts),
+    alertOf(member, texts),
+    replicasNote(scene, member),
     showsImage ? plain(image, image.replace(/^.*:/, '')) : null,
     progress,
     updated === null || counts === null
@@ -52,7 +58,7 @@ function detailNotes(
 
 type TitleTexts = Pick<OwnerTitle, 'form' | 'caption' | 'name' | 'nameSize' | 'status' | 'details'>
 
-function cardTexts(frame: Frame, line: Line, member: Member, box: Box): TitleTexts {
+function cardTexts(frame: Frame, member: Member, box: Box): TitleTexts {
   const { kind, name } = member.workload
   const form = box.width >= MIN_WIDE_TITLE ? 'wide' : 'narrow'
   const { indent, maxNameSize, headerHeight } = FORMS[form]
@@ -60,7 +66,7 @@ function cardTexts(frame: Frame, line: Line, member: Member, box: Box): TitleTex
   const progress = progressNote(member, frame.scene.texts)
   const status = fitNote(progress, room - boldWidth(kind, TEXT_SIZE) - WORD_GAP)
   const nameSize = fittingSize(name, room, 13, maxNameSize)
-  const details = detailNotes(frame, line, member, status === null ? progress : null)
+  const details = detailNotes(frame, member, status === null ? progress : null)
     .flatMap((note) => fitNote(note, form === 'wide' ? room : box.width - 8) ?? [])
     .slice(0, Math.floor((box.height - headerHeight) / DETAIL_HEIGHT))
   return {
@@ -97,10 +103,12 @@ function lineTexts(frame: Frame, line: Line, member: Member, box: Box, prefix: s
   const { indent, maxNameSize: nameSize, headerHeight } = FORMS.line
   const room = box.width - indent
   const isNamedByService = isDense && line.members.length === 1 && line.service?.name === name
-  const problem = isDense
-    ? memberNote(line, member, outline, scene.texts)
-    : alertOf(line, member, scene.texts)
-  const note = problem ?? overlayNote(frame, line, member) ?? progressNote(member, scene.texts)
+  const problem = isDense ? memberNote(line, member, outline, scene.texts) : alertOf(member, scene.texts)
+  const note =
+    problem ??
+    replicasNote(scene, member) ??
+    overlayNote(frame, line, member) ??
+    progressNote(member, scene.texts)
   const shownName = isNamedByService ? '' : shortName(name, prefix, room, nameSize)
   const roomAfterName = room - (shownName === '' ? 0 : boldWidth(shownName, nameSize) + WORD_GAP)
   const hasSecondLine = box.height >= headerHeight + DETAIL_HEIGHT && problem !== null && shownName !== ''
@@ -124,14 +132,14 @@ function lineTexts(frame: Frame, line: Line, member: Member, box: Box, prefix: s
 export function ownerTitleOf(frame: Frame, line: Line, member: Member, box: Box, prefix: string): OwnerTitle {
   const { scene, preset } = frame
   const { key, kind, name, isDeleted } = member.workload
-  const facts = [alertOf(line, member, scene.texts), progressNote(member, scene.texts)]
+  const facts = [alertOf(member, scene.texts), progressNote(member, scene.texts)]
   const isOneLine = preset.size === 'XS' || preset.arrangement === 'spanning'
   return {
     box,
     key,
     kind,
     accessibleName: [`${kind} ${name}`, ...facts.flatMap((note) => note?.wordings[0] ?? [])].join(', '),
-    ...(isOneLine ? lineTexts(frame, line, member, box, prefix) : cardTexts(frame, line, member, box)),
+    ...(isOneLine ? lineTexts(frame, line, member, box, prefix) : cardTexts(frame, member, box)),
     isDeleted,
     isSubject: isSubject(scene, 'workload', name),
   }

@@ -6,7 +6,7 @@ import { groupBy } from '../../../session/shared/group-by.ts'
 import { isDead } from '../../marks/looks.ts'
 import { bottom, right } from '../../marks/paths.ts'
 import { SLOT_GAP } from './columns.ts'
-import type { PodShape, Point, Wire } from './grid.ts'
+import type { Column, PodShape, Point, Wire } from './grid.ts'
 import { isPod } from './lines.ts'
 
 /** The length of the wire of a Service without endpoints. */
@@ -55,6 +55,7 @@ export function wiresFromBelow(
   shapes: readonly PodShape[],
   obstacles: readonly PodShape[],
   lead: readonly Point[],
+  columns: readonly Column[],
 ): readonly Wire[] {
   const { x: busX = 0, y: busY = 0 } = lead.at(-1) ?? {}
   const branches = shapes
@@ -65,7 +66,11 @@ export function wiresFromBelow(
         (other) => other.box.y > box.y && other.box.x < socket.x && socket.x < right(other.box),
       )
       if (!isBlocked) return branchOf(service, pod, [...lead, { x: socket.x, y: busY }])
-      const [x, y] = [right(box) + SLOT_GAP / 2 + 1, bottom(box) + 9]
+      // The last slot of a column has the most clearance just outside the node.
+      const { x: columnX = 0, width: columnWidth = 0 } = columns[pod.column] ?? {}
+      const isLastSlot = columnX + columnWidth - right(box) < box.width
+      const x = isLastSlot ? columnX + columnWidth + 2 : right(box) + SLOT_GAP / 2
+      const y = bottom(box) + 9
       return branchOf(service, pod, [...lead, { x, y: busY }, { x, y }, { x: socket.x, y }])
     })
   if (obstacles.some(({ isEndpoint }) => isEndpoint)) return branches
