@@ -76,7 +76,7 @@ test('the keyboard reaches any stop, the search and the menu', async ({ page, op
   })
 })
 
-test('a lesson has its views in the menu, and the lab and a presentation have them as tabs', async ({
+test('a lesson and a presentation have the views in a menu, and the lab has them as tabs', async ({
   page,
   open,
 }) => {
@@ -95,7 +95,8 @@ test('a lesson has its views in the menu, and the lab and a presentation have th
   await expect(tabs).toHaveCount(0)
 
   await vitrine.fromMenu(app.present)
-  await tabs.getByRole('button', { name: app.views.application }).click()
+  await vitrine.button(app.view).click()
+  await page.getByRole('menuitemradio', { name: app.views.application }).click()
   await expect(vitrine.map).toBeVisible()
 })
 
