@@ -88,7 +88,7 @@ test('is exported whole, as a drawing with real text', async ({ open }) => {
   await vitrine.fromMenu(texts.app.share)
   const [file] = await Promise.all([
     page.waitForEvent('download'),
-    page.locator('[aria-describedby="export-svg"]').click(),
+    vitrine.button(`${texts.share.download} ${texts.share.formats.svg}`).click(),
   ])
   const drawing = await readFile(await file.path(), 'utf8')
   expect(drawing).toContain('kube-scheduler')
