@@ -33,8 +33,7 @@ export interface ApplicationPod {
   readonly uid: string
   /** The name of its direct owner, such as its ReplicaSet. Absent for a bare Pod. */
   readonly owner?: string
-  /** The READY and RESTARTS columns of `kubectl get pods`. Absent if the API has no such Pod. */
-  readonly ready?: string
+  /** The RESTARTS column of `kubectl get pods`. Absent if the API has no such Pod. */
   readonly restarts?: number
   readonly isRecent?: true
   /** The scheduler has found no node for it. */

@@ -78,7 +78,7 @@ function podOf(snapshot: Snapshot, pod: PodView, budget: BudgetView | null): App
   const cells = pod.recorded && object !== undefined ? podStatusCells(object, 0) : undefined
   return {
     ...common,
-    ...(cells && { ready: cells.ready, restarts: Number.parseInt(cells.restarts, 10) }),
+    ...(cells && { restarts: Number.parseInt(cells.restarts, 10) }),
     ...(snapshot.before.stage.pods.get(uid)?.node !== node && { isRecent: true }),
     ...(isUnschedulable && { isUnschedulable }),
     ...(isHeld && { isHeld }),

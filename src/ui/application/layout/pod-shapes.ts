@@ -92,7 +92,7 @@ export function cardOf(
     scene.overlays.includes('replicasets') || Object.keys(scene.direction?.parts ?? {}).length > 0
   return {
     ...common,
-    ready: facts?.ready,
+    ready: pod.readyColumn,
     status: pod.isEvicted === true ? 'Evicted' : pod.status,
     restarts: facts?.restarts,
     image: imageOf(item),
@@ -168,8 +168,8 @@ function emphasisOf({ frame: { scene }, line, member }: RowContext, item: Item):
 
 function tooltipOf(item: Item): string {
   const { name, pod, facts, says } = item
-  if (pod === null || facts?.ready === undefined) return `${name} · ${says.join(', ')}`
-  return `${name} · READY ${facts.ready} · STATUS ${pod.status} · RESTARTS ${facts.restarts} · ${imageOf(item)}`
+  if (pod === null || facts?.restarts === undefined) return `${name} · ${says.join(', ')}`
+  return `${name} · READY ${pod.readyColumn} · STATUS ${pod.status} · RESTARTS ${facts.restarts} · ${imageOf(item)}`
 }
 
 /** The fields that don't depend on the shape's form or position. A square may stand for several Pods. */
