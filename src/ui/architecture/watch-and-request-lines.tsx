@@ -109,5 +109,5 @@ export const edgesOf = ({ wires }: ScaledFigure): WireEdge[] =>
     type: 'wire',
     data: { wire },
     zIndex: WIRE_LAYER,
-    domAttributes: { 'aria-hidden': true, 'aria-roledescription': undefined },
+    domAttributes: { 'aria-hidden': true, 'aria-label': undefined, 'aria-roledescription': undefined },
   }))
