@@ -185,6 +185,8 @@ test('a question comes before its turn, and the introduction stays while the ste
   await expect(callout).toHaveCount(0)
   await option.click()
   await expect(callout).toBeVisible()
+  // With reduced motion, the step would end before it can be observed.
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await page.keyboard.press('PageDown')
   await expect(column.locator('.lesson[data-phase="moving"]')).toContainText(
     'Watch the traffic to both shops.',
