@@ -3,8 +3,8 @@
 
 import type { Options } from 'modern-screenshot'
 import { domToBlob, domToForeignObjectSvg } from 'modern-screenshot'
-import { readFullSizeFigure } from '../architecture/full-size-figure.ts'
 import { CONTROLS, drawingOfFigure } from './architecture-svg.ts'
+import { readFullSizeFigure } from './full-size-figure.ts'
 import { drawingOf, paintingOf } from './sequence-svg.ts'
 
 export type PictureFormat = 'svg' | 'png'

@@ -257,7 +257,7 @@ export function placeLine(frame: Frame, line: Line, options: Omit<RowOptions, 'l
       details: row.id === opened?.workload.key ? details : null,
     })),
   ]
-  const card = service && serviceCardOf(frame, line, service, box, options.prefix)
+  const card = service && serviceCardOf(scene, line, service, box, options.prefix)
   const cardIndex = preset.arrangement === 'inline' ? 0 : rows.length - 1
   const end = details === null ? lineBottom : bottom(details.box) + 4
   return {

@@ -3,12 +3,12 @@
 import type { ApplicationService } from '../../../session/protocol/views.ts'
 import { clamp } from '../../marks/paths.ts'
 import type { PodCardSize } from '../../marks/pod-card-layout.ts'
-import type { Frame } from './frame.ts'
 import type { Box, ServiceCard } from './grid.ts'
 import type { Line } from './lines.ts'
 import { boldWidth, firstFitting, monoWidth, shortened, shortName } from './names.ts'
 import { serviceLookOf, serviceNote } from './notes.ts'
 import { TEXT_SIZE } from './presets.ts'
+import type { Scene } from './scene.ts'
 import { isSubject } from './scene.ts'
 
 export const SERVICE_HEIGHT = { detailed: 104, short: 48, line: 24 }
@@ -45,7 +45,7 @@ function detailsOf(
 
 /** @param prefix a prefix of most names in the namespace, which is dropped first if the name doesn't fit */
 export function serviceCardOf(
-  { scene }: Frame,
+  scene: Scene,
   line: Line,
   service: ApplicationService,
   box: Box,
