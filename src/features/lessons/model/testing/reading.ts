@@ -84,6 +84,12 @@ function isOnStage({ branch, cursor }: Session, name: string): boolean {
       'quota',
       'records',
       'probes',
+      'addresses',
+      'connections',
+      'labels',
+      'ports',
+      'replicas',
+      'requests',
     ].includes(name)
   )
     return true
