@@ -23,7 +23,6 @@ import { useShownView } from '../../ui/store/shown-view.ts'
 import { useTakesTurns } from '../../ui/store/turn.ts'
 import { useIsLab } from '../../ui/store/use-is-lab.ts'
 import { useView } from '../../ui/store/view.ts'
-import { PassedBanner } from '../../ui/timeline/passed-banner.tsx'
 import { ApplicationTab } from './application-tab.tsx'
 import { BarStrip, useLessonBar } from './bar-strip.tsx'
 import { ClickerButton, Column, CreationPanel, PastNotice } from './column.tsx'
@@ -45,6 +44,9 @@ const ReviewScreen = lazy(() =>
     default: module.ReviewScreen,
   })),
 )
+const PassedBanner = lazy(async () => ({
+  default: (await import('../../ui/timeline/passed-banner.tsx')).PassedBanner,
+}))
 const LeavePresent = loadable(async () => (await import('./leave-present.tsx')).LeavePresent)
 const loadTimeline = () => import('../../ui/timeline/timeline.tsx')
 const loadDock = () => import('./dock.tsx')
@@ -198,7 +200,7 @@ function Page() {
               <MainView />
             )}
           </Suspense>
-          <PassedBanner />
+          <Suspense fallback={null}>{opened ? <PassedBanner /> : null}</Suspense>
           {hasColumn ? null : <PastNotice className="stage-notice" />}
           <Suspense fallback={null}>{present ? <LeavePresent /> : null}</Suspense>
           {isPractising && !isStoryShown && !embed ? <BarStrip /> : null}

@@ -1,46 +1,22 @@
 // The page's live region for screen readers. It stays mounted, because a region that is inserted together with its text isn't
-// announced. In a lesson it holds the narration. In the lab it names the messages at the cursor, but only while the clock is paused.
+// announced.
 
-import { useEffect, useState } from 'react'
-import { useNarration } from '../../features/lessons/ui/lesson/use-narration.ts'
+import { lazy, Suspense } from 'react'
+import { Guard } from '../../ui/design/guard.tsx'
 import { useTexts } from '../../ui/i18n/use-texts.ts'
-import { usePractice } from '../../ui/store/exercise.ts'
-import { useIsLab } from '../../ui/store/use-is-lab.ts'
-import { useView } from '../../ui/store/view.ts'
-import { sayRow } from './row-sentence.ts'
 
-/** Moving the focus interrupts a screen reader, so announcements wait until the page has settled. */
-const QUIET_MILLIS = 700
-
-function useCurrentMessages(): string {
-  const { stage } = useTexts()
-  const isExercise = usePractice() !== null
-  const isShown = useIsLab() && !isExercise
-  return useView(({ clock, current }) =>
-    isShown && !clock.playing
-      ? current
-          .slice(-2)
-          .map((row) => sayRow(row, stage))
-          .join(' · ')
-      : '',
-  )
-}
+// Nothing is announced before the page has settled, so this code isn't part of the first download.
+const Announcements = lazy(async () => ({ default: (await import('./announcements.tsx')).Announcements }))
 
 export function Transcript() {
   const { app } = useTexts()
-  // As a string, the paragraphs can be compared by value.
-  const pending = JSON.stringify([...new Set([...useNarration(), useCurrentMessages()])])
-  const [paragraphs, setParagraphs] = useState<readonly string[]>([])
-  useEffect(() => {
-    const timer = setTimeout(() => setParagraphs(JSON.parse(pending)), QUIET_MILLIS)
-    return () => clearTimeout(timer)
-  }, [pending])
   return (
     <div className="visually-hidden" role="log" aria-live="polite" aria-label={app.transcript}>
-      {/* Only inserted paragraphs are announced, so a wrong command doesn't repeat the explanation. */}
-      {paragraphs.map((text) => (
-        <p key={text}>{text}</p>
-      ))}
+      <Guard fallback={() => null}>
+        <Suspense fallback={null}>
+          <Announcements />
+        </Suspense>
+      </Guard>
     </div>
   )
 }

@@ -1,6 +1,6 @@
 // Draws a laid-out figure: the nodes, namespaces and lanes in the background, and a table with the rows in front.
 
-import { memo } from 'react'
+import { lazy, memo, Suspense } from 'react'
 import type { StageView } from '../../session/protocol/views.ts'
 import { classNames } from '../design/class-names.ts'
 import { KindTile } from '../marks/kind-icon.tsx'
@@ -14,11 +14,13 @@ import { GridHead } from './grid-head.tsx'
 import { GridRow } from './grid-row.tsx'
 import { Lanes } from './lanes.tsx'
 import type { Column, Grid, NamespaceRegion } from './layout/grid.ts'
-import { Monolith } from './monolith.tsx'
 import { useCutFrom } from './network-cuts.ts'
 import { styleOf, units } from './places.ts'
 import { wayOf } from './request-ways.ts'
 import { useApplicationTexts } from './texts.ts'
+
+// Only one lesson has a monolith.
+const Monolith = lazy(async () => ({ default: (await import('./monolith.tsx')).Monolith }))
 
 /** With more rows, the browser paints only the visible ones. */
 const MANY_ROWS = 30
@@ -46,7 +48,7 @@ export const Sheet = memo(function Sheet({ grid, onFold }: SheetProps) {
       className="grid-sheet"
       style={{ width: units(width), height: units(height), marginLeft: origin.x, marginTop: origin.y }}
     >
-      {side === null ? null : <Monolith side={side} />}
+      <Suspense fallback={null}>{side === null ? null : <Monolith side={side} />}</Suspense>
       {columnsBottom === 0 ? null : (
         <>
           <div className="grid-ground">

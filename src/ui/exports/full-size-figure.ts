@@ -1,8 +1,6 @@
 // A saved figure is always laid out at full size, because the layouts for small stages omit the labels of the arrows.
 
-import { create } from 'zustand'
-
-export const useFullSizeFigure = create(() => ({ isRequested: false }))
+import { useFullSizeFigure } from '../store/mode.ts'
 
 /** React Flow renders its nodes, its edges and its portals in successive effects. */
 const FRAMES_TO_RENDER = 5

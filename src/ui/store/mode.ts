@@ -125,3 +125,6 @@ export function typeInTerminal(keys: string): void {
   useMode.setState(({ typed }) => ({ typed: typed + keys }))
   if (isFirst) openTerminal()
 }
+
+/** `isRequested` is true while an export needs a full-size copy of the Architecture view's figure. */
+export const useFullSizeFigure = create(() => ({ isRequested: false }))

@@ -3,7 +3,7 @@
 
 import './lesson-column.css'
 import type { ReactNode } from 'react'
-import { Suspense, useLayoutEffect, useRef } from 'react'
+import { lazy, Suspense, useLayoutEffect, useRef } from 'react'
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
 import type { TakenTurn } from '../../../../session/protocol/turn-view.ts'
 import type { LessonStepText, LessonView } from '../../../../session/protocol/views.ts'
@@ -16,7 +16,6 @@ import { SaveFigure } from '../../../../ui/exports/save-figure.tsx'
 import { useTexts, useTranslated } from '../../../../ui/i18n/use-texts.ts'
 import { useShownView } from '../../../../ui/store/shown-view.ts'
 import { useView } from '../../../../ui/store/view.ts'
-import { CurrentHop } from './current-hop.tsx'
 import { GoOn } from './go-on.tsx'
 import { LessonEnd, ProofView } from './late-parts.ts'
 import { LessonProgress } from './progress.tsx'
@@ -24,6 +23,9 @@ import { Guess, Question } from './question.tsx'
 import { stepNumber } from './step-number.ts'
 import { StepProse } from './step-prose.tsx'
 import { useReadingPause } from './use-reading-pause.ts'
+
+// No step moves before the simulation has loaded.
+const CurrentHop = lazy(async () => ({ default: (await import('./current-hop.tsx')).CurrentHop }))
 
 export function LessonColumn({ lesson }: { readonly lesson: LessonView }) {
   const scenario = useView((view) => view.scenario)
@@ -42,7 +44,9 @@ export function LessonColumn({ lesson }: { readonly lesson: LessonView }) {
         {lesson.taken === null || lesson.question !== null ? null : <Taken taken={lesson.taken} />}
         <Body scenario={scenario} lesson={lesson} step={step} />
         {lesson.phase === 'moving' ? (
-          <CurrentHop lesson={lesson} number={stepNumber(scenario, lesson.step)} />
+          <Suspense fallback={null}>
+            <CurrentHop lesson={lesson} number={stepNumber(scenario, lesson.step)} />
+          </Suspense>
         ) : null}
       </ReadingScroll>
       <GoOn lesson={lesson} />

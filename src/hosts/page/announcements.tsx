@@ -1,0 +1,39 @@
+// The content of the page's live region. In a lesson it is the narration. In the lab it names the messages at the cursor, but only
+// while the clock is paused.
+
+import { useEffect, useState } from 'react'
+import { useNarration } from '../../features/lessons/ui/lesson/use-narration.ts'
+import { useTexts } from '../../ui/i18n/use-texts.ts'
+import { usePractice } from '../../ui/store/exercise.ts'
+import { useIsLab } from '../../ui/store/use-is-lab.ts'
+import { useView } from '../../ui/store/view.ts'
+import { sayRow } from './row-sentence.ts'
+
+/** Moving the focus interrupts a screen reader, so announcements wait until the page has settled. */
+const QUIET_MILLIS = 700
+
+function useCurrentMessages(): string {
+  const { stage } = useTexts()
+  const isExercise = usePractice() !== null
+  const isShown = useIsLab() && !isExercise
+  return useView(({ clock, current }) =>
+    isShown && !clock.playing
+      ? current
+          .slice(-2)
+          .map((row) => sayRow(row, stage))
+          .join(' · ')
+      : '',
+  )
+}
+
+export function Announcements() {
+  // As a string, the paragraphs can be compared by value.
+  const pending = JSON.stringify([...new Set([...useNarration(), useCurrentMessages()])])
+  const [paragraphs, setParagraphs] = useState<readonly string[]>([])
+  useEffect(() => {
+    const timer = setTimeout(() => setParagraphs(JSON.parse(pending)), QUIET_MILLIS)
+    return () => clearTimeout(timer)
+  }, [pending])
+  // Only inserted paragraphs are announced, so a wrong command doesn't repeat the explanation.
+  return paragraphs.map((text) => <p key={text}>{text}</p>)
+}
