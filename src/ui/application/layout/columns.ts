@@ -13,7 +13,7 @@ import type { Scene } from './scene.ts'
 export const OWNER_GAP = 10
 export const SLOT_GAP = 8
 /** In a narrower column, the power switch is above the node's name. */
-export const NARROW_COLUMN = 124
+export const NARROW_COLUMN = 138
 const ZONE_PADDING = 3
 const ZONE_GAP = 4
 
