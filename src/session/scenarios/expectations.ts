@@ -6,11 +6,13 @@ import type { OutputEvent } from '../history/command-output.ts'
 import { isQuiet } from '../history/quiet.ts'
 import type { PodView } from '../projections/diagram-state.ts'
 import type { DiagramTables } from '../projections/diagram-tables.ts'
-import { extractFacts } from '../projections/facts.ts'
+import type { Facts } from '../projections/facts.ts'
+import { extractFacts, toRegistryKey } from '../projections/facts.ts'
 import { findEtcdLeader } from '../projections/leaders.ts'
 import { matchesPattern, matchesRegex } from '../projections/milestones.ts'
 import { countEtcdMembers } from '../projections/outage.ts'
 import type { Table } from '../projections/tables.ts'
+import { formatFieldValue, getValueAtPath } from '../shared/field-path.ts'
 import { resolvePlaceholders } from './placeholders.ts'
 import type { Expectation } from './scenario.ts'
 
@@ -30,6 +32,10 @@ export function isExpectationMet(expectation: Expectation, context: ExpectationC
       .reached.some(({ id }) => id === expectation.milestone)
   }
   if ('pods' in expectation) return podsMatch(expectation.pods, context)
+  if ('object' in expectation) {
+    const { values } = readObjectFields(expectation.object, context)
+    return values !== null && matchesPattern(expectation.object.fields, values)
+  }
   if ('node' in expectation) return diagram.nodes.get(expectation.node.name)?.ready === expectation.node.ready
   if ('host' in expectation) {
     const name = resolvePlaceholders(expectation.host.name, branch, context.chapterStartIndex)
@@ -42,6 +48,21 @@ export function isExpectationMet(expectation: Expectation, context: ExpectationC
   if ('event' in expectation) return eventHappened(expectation.event, context)
   if ('never' in expectation) return !eventHappened(expectation.never, context)
   return isQuiet(branch)
+}
+
+/** Resolves an object's key and reads the expected fields. `values` is null if the object doesn't exist. */
+export function readObjectFields(
+  expected: Extract<Expectation, { object: unknown }>['object'],
+  { branch, chapterStartIndex }: ExpectationContext,
+): { readonly key: string; readonly values: Facts | null } {
+  const key = resolvePlaceholders(expected.key, branch, chapterStartIndex)
+  const object = branch.projections.objects.at(branch.recording.length).get(toRegistryKey(key))?.object
+  if (object == null) return { key, values: null }
+  const entries = Object.keys(expected.fields).map((path) => [
+    path,
+    formatFieldValue(getValueAtPath(object, path) ?? ''),
+  ])
+  return { key, values: Object.fromEntries(entries) }
 }
 
 // cache: the number of failed requests to each Service before a chapter started, by branch.

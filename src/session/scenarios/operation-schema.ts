@@ -58,6 +58,14 @@ export const expectation = z.union([
         .check(z.describe('The exact count. Default: at least one.')),
     }),
   }),
+  z.strictObject({
+    object: z.strictObject({
+      key: name.check(z.describe('A stored object, as `resource/namespace/name`.')),
+      fields: z
+        ._default(z.record(name, z.union([factMatcher, list(factMatcher)])), {})
+        .check(z.describe('The expected values, by field path.')),
+    }),
+  }),
   z.strictObject({ node: z.strictObject({ name, ready: z.enum(['True', 'False', 'Unknown']) }) }),
   z.strictObject({
     host: z.strictObject({ name, up: z.boolean().check(z.describe('Whether the machine has power.')) }),

@@ -47,6 +47,11 @@ export const turn = z
     edits: z
       .optional(suggestedLine)
       .check(z.describe('An editor marks the first line that begins with this, after its indentation.')),
+    clearsValue: z
+      .optional(z.boolean())
+      .check(
+        z.describe('Removes the value from the `edits` line of the step’s file, for the learner to fill in.'),
+      ),
     goal,
   })
   .check(

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { loadAllCode } from '../../../entrypoints/backend/lazy-code.ts'
 import { parseScenario } from '../../../session/scenarios/scenario-file.ts'
+import { explainGoal } from './feedback/goal-feedback.ts'
 import { openLesson } from './testing/learner.ts'
 import { attemptTurn, goToTurn, solveTurn } from './testing/turns.ts'
 
@@ -100,4 +101,36 @@ test('a read-only hands-on step keeps its output visible', () => {
 test('a hands-on step without a command line is rejected', () => {
   const file = 'name: a\ntitle: A\nsteps: [{ turn: { ask: Go, goal: [{ quiet: true }] } }]'
   expect(() => parseScenario(file)).toThrow('steps.0.turn: it needs a line')
+})
+
+test('the learner fills in a cleared value, and can correct it after applying a wrong one', () => {
+  const learner = openLesson(
+    parseScenario(`
+name: a
+title: A
+topology: { nodes: 1, etcd: 1 }
+prepare: [{ shell: cat a.yaml, files: { a.yaml: outdated } }]
+steps:
+  - turn:
+      ask: Choose rye.
+      line: [nano a.yaml, apply -f a.yaml]
+      edits: 'bread:'
+      clearsValue: true
+      goal: [{ object: { key: configmaps/default/menu, fields: { data.bread: rye } } }]
+    do:
+      - kubectl: apply -f a.yaml
+        files:
+          a.yaml: |
+            apiVersion: v1
+            kind: ConfigMap
+            metadata: { name: menu }
+            data:
+              bread: rye
+`),
+  )
+  const editAndApply = (from: string, to: string): boolean =>
+    attemptTurn(learner, [{ kubectl: 'nano a.yaml' }, { edit: { from, to } }, { kubectl: 'apply -f a.yaml' }])
+  expect(editAndApply('bread: \n', 'bread: wheat\n')).toBe(false)
+  expect(explainGoal(learner)?.en).toMatch(/`menu`.*`bread: rye`. Found: `bread: wheat`/)
+  expect(editAndApply('wheat', 'rye')).toBe(true)
 })

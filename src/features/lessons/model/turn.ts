@@ -32,6 +32,15 @@ const isSameToggle = (a: TurnAction, b: TurnAction): boolean =>
   ('heal' in a && 'heal' in b && a.heal === b.heal) ||
   ('fault' in a && 'fault' in b && a.fault.fault === b.fault.fault && a.fault.target === b.fault.target)
 
+/** Removes the rest of the first line that starts with `prefix`, ignoring indentation. */
+function clearValue(file: string, prefix: string): string {
+  const lines = file.split('\n')
+  const index = lines.findIndex((line) => line.trimStart().startsWith(prefix))
+  const line = lines[index]
+  if (line === undefined) return file
+  return lines.with(index, `${line.slice(0, line.indexOf(prefix))}${prefix} `).join('\n')
+}
+
 export class Turn {
   private readonly session: Session
   private readonly id: string
@@ -251,13 +260,29 @@ export class Turn {
     )
   }
 
-  private runLine({ line, files }: Extract<TurnAction, { line: string }>) {
-    const { session } = this
+  /** Returns the names and contents of the step's files that the learner hasn't received yet. */
+  private listMissingFiles(): readonly (readonly [string, string])[] {
+    const { clearsValue, edits } = this.spec
+    const files = Object.entries(this.files)
+    if (clearsValue && edits !== undefined) {
+      // The incomplete file replaces any older version, but only once, to preserve the learner's edits.
+      const { commands } = this.session.branch
+      return files
+        .map(([name, content]) => [name, clearValue(content, edits)] as const)
+        .filter(
+          ([name, content]) =>
+            !commands.some(({ command }) => command.do === 'kubectl' && command.files[name] === content),
+        )
+    }
     // Don't overwrite existing files, because the script's copy may already contain the change that the
     // learner has to make.
     const existingFiles = this.listExistingFiles()
-    const missingFiles = Object.entries(this.files).filter(([name]) => !existingFiles.includes(name))
-    const seq = session.kubectl(line, { ...Object.fromEntries(missingFiles), ...files }, true)
+    return files.filter(([name]) => !existingFiles.includes(name))
+  }
+
+  private runLine({ line, files }: Extract<TurnAction, { line: string }>) {
+    const { session } = this
+    const seq = session.kubectl(line, { ...Object.fromEntries(this.listMissingFiles()), ...files }, true)
     const { recording } = session.branch
     const commandOutput = new CommandOutput(recording, seq)
     this.simulate(COMMAND_TIMEOUT_MICROS, () => commandOutput.update() || (this.isScripted && this.isReached))

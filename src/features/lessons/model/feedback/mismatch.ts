@@ -6,11 +6,12 @@ import { matchesPattern } from '../../../../session/projections/milestones.ts'
 import { countEtcdMembers } from '../../../../session/projections/outage.ts'
 import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { ExpectationContext } from '../../../../session/scenarios/expectations.ts'
+import { readObjectFields } from '../../../../session/scenarios/expectations.ts'
 import { resolvePlaceholders } from '../../../../session/scenarios/placeholders.ts'
 import type { Expectation } from '../../../../session/scenarios/scenario.ts'
 import type { ListEvents, Mismatch } from './event-mismatch.ts'
 import { compareEvent, describeObject, NOT_YET } from './event-mismatch.ts'
-import { formatRegex } from './pattern-text.ts'
+import { formatRegex, formatValue } from './pattern-text.ts'
 
 /** Limits how many recent events are searched, because the page polls for feedback while a challenge runs. */
 const MAX_EVENTS = 20_000
@@ -34,6 +35,7 @@ export function describeMismatch(
   }
   if ('event' in expectation) return compareEvent(expectation.event, listEvents)
   if ('pods' in expectation) return comparePods(expectation.pods, context, length)
+  if ('object' in expectation) return compareObject(expectation.object, context)
   if ('output' in expectation) return compareOutput(expectation.output, context)
   if ('never' in expectation) {
     const write = listEvents('storage').find((facts) => matchesPattern(expectation.never, facts))
@@ -81,6 +83,25 @@ export function describeMismatch(
           : text('etcd still has a leader', 'etcd 仍有 Leader'),
     }
   return { actual: NOT_YET }
+}
+
+function compareObject(
+  desired: Extract<Expectation, { object: unknown }>['object'],
+  context: ExpectationContext,
+): Mismatch {
+  const { key, values } = readObjectFields(desired, context)
+  const [resource = '', ...nameParts] = key.split('/')
+  const object = describeObject({ resource, object: nameParts.join('/') })
+  if (values === null) return { expected: object, actual: text('no such object', '该对象不存在') }
+  const [path = '', matcher] =
+    Object.entries(desired.fields).find(([field, value]) => !matchesPattern({ [field]: value }, values)) ?? []
+  const formatField = (value = ''): string => `\`${path.split('.').at(-1)}: ${value || '<none>'}\``
+  const desiredField = formatField(formatValue(matcher))
+  const actualField = formatField(values[path])
+  return {
+    expected: text(`${object.en} with ${desiredField}`, `${object['zh-CN']} 设置了 ${desiredField}`),
+    actual: text(actualField, actualField),
+  }
 }
 
 function compareOutput(

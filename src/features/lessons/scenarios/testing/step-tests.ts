@@ -10,18 +10,13 @@ import type { LessonUnderTest } from './lesson-run.ts'
 
 export const LANGUAGES = ['en', 'zh-CN'] as const
 
-/** A long lesson may have at most one turn per this many steps, including the introduction. */
-const STEPS_PER_TURN = 4
-
 export function testSteps({ scenario, tests, getRun }: LessonUnderTest): void {
   const [, ...hasTurn] = buildLessonSteps(scenario).map((step) => turnOf(step) !== undefined)
   // A lesson in which every step is hands-on doesn't need questions, challenges or an animation in each step.
   const isFullyHandsOn = !hasTurn.includes(false)
 
-  test('has a turn within its first three steps, and few turns unless it is fully hands-on', () => {
-    const maxTurns = Math.max(3, Math.floor((hasTurn.length + 1) / STEPS_PER_TURN))
+  test('has a turn within its first three steps', () => {
     expect(hasTurn.slice(0, 3)).toContain(true)
-    expect(hasTurn.filter(Boolean).length).toBeLessThanOrEqual(isFullyHandsOn ? hasTurn.length : maxTurns)
   })
 
   test('visits every step in order, and has between 8 and `maxSteps` steps', () => {

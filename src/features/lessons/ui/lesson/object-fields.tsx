@@ -1,6 +1,7 @@
 // Shows fields of an API object as stored at the cursor. If the lesson step lists no fields, shows the first
 // few that the last write changed.
 
+import { formatFieldValue, getValueAtPath } from '../../../../session/shared/field-path.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { joinWithWordBreaks } from '../../../../ui/design/word-breaks.tsx'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
@@ -35,7 +36,7 @@ export function ObjectFields({
           <tr key={path}>
             <th scope="row">{joinWithWordBreaks(path.split(/(?<=\.)/))}</th>
             <td data-empty={value === undefined || undefined}>
-              {value === undefined ? texts.empty : formatValue(value)}
+              {value === undefined ? texts.empty : formatFieldValue(value)}
             </td>
           </tr>
         ))}
@@ -43,22 +44,3 @@ export function ObjectFields({
     </table>
   )
 }
-
-const isRecord = (value: unknown): value is { readonly [name: string]: unknown } =>
-  typeof value === 'object' && value !== null
-
-/** A subscript such as `status.conditions[Ready].status` selects the list item with that `type` or `name`. */
-function getValueAtPath(object: unknown, path: string): unknown {
-  let current = object
-  for (const segment of path.split('.')) {
-    const [, name = segment, entryKey] = /^([^[]+)\[(.+)\]$/.exec(segment) ?? []
-    current = isRecord(current) ? current[name] : undefined
-    if (entryKey !== undefined)
-      current = Array.isArray(current)
-        ? current.find((item) => isRecord(item) && (item.type === entryKey || item.name === entryKey))
-        : undefined
-  }
-  return current
-}
-
-const formatValue = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value))
