@@ -90,6 +90,11 @@ function CommandRow({ command, isOutputExplained, isCustomLesson, isOnlyCommand 
   const isPresenting = useMode((mode) => mode.present)
   const isFullWidth = useIsBandLayout()
   const highlights = useView(({ lesson }) => lesson?.highlightPatterns ?? NO_HIGHLIGHTS)
+  const isScripted = useView((view) => {
+    const lesson = getActiveLesson(view)
+    if (lesson === null || lesson.completedTurn?.command != null) return false
+    return !lesson.typedLines.includes(getFullCommandLine(command))
+  })
   const renderLine = (line: string) => (
     <span data-marked={matchesHighlight(line, highlights)}>{`${line}\n`}</span>
   )
@@ -113,7 +118,7 @@ function CommandRow({ command, isOutputExplained, isCustomLesson, isOnlyCommand 
       data-own={isCustomLesson}
       aria-label={isOnlyCommand ? texts.commandHistory : undefined}
     >
-      <b>{texts.you}</b>
+      <b>{isScripted ? texts.scriptedCommand : texts.you}</b>
       <Button
         variant="plain"
         aria-keyshortcuts={formatShortcut('terminal')}

@@ -241,6 +241,8 @@ export interface LessonView {
   readonly turn: TurnView | null
   /** Null unless the learner's own action triggered the current step. */
   readonly completedTurn: CompletedTurn | null
+  /** The lesson's command lines that the learner typed to reach the current step. The script ran the others. */
+  readonly typedLines: readonly string[]
   /** Whether none, some or all of the lesson's steps begin with a hands-on task. */
   readonly turns: 'none' | 'some' | 'all'
   /** Regular expressions for the lines of the last output that the step is about. */

@@ -53,10 +53,18 @@ export interface TurnView {
   readonly hasUnrelatedChanges: boolean
 }
 
+/** The words in which the learner's command differs from the lesson's. Either part may be empty. */
+export interface CommandDifference {
+  readonly typed: string
+  readonly lesson: string
+}
+
 /** How the learner completed the hands-on step that starts the current lesson step. */
 export interface CompletedTurn {
   /** The lesson's command if the learner used a different one, or else null. */
   readonly suggestedLine: string | null
+  /** Null unless the learner typed a command other than `suggestedLine`. */
+  readonly difference: CommandDifference | null
   /**
    * The learner's last command if it is displayed instead of the script's, which happens when it is read-only
    * or needs an editor.

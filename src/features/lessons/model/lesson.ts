@@ -77,6 +77,8 @@ export class Lesson {
   /** The turn that precedes the next step. Set once the lesson is waiting for the learner to take it. */
   turn: Turn | null = null
   private completedTurn: CompletedTurn | null = null
+  /** The lesson's command lines that the learner typed, by step index. */
+  private readonly typedLines = new Map<number, readonly string[]>()
   /**
    * True if the lesson had finished before the learner left the script, in which case they return to its end.
    */
@@ -156,6 +158,7 @@ export class Lesson {
     if (turn.completion !== null) {
       this.next()
       this.completedTurn = turn.completion
+      this.typedLines.set(this.index, [...turn.typedLines])
     }
     return output
   }
@@ -374,6 +377,7 @@ export class Lesson {
       this.phase = 'end'
       return
     }
+    this.typedLines.delete(this.index + 1)
     this.beginMotion(this.index + 1)
   }
 
@@ -534,6 +538,7 @@ export class Lesson {
       action: this.willStartNextStep() ? this.getNextAction() : null,
       turn: this.getPendingTurn()?.view() ?? null,
       completedTurn: this.completedTurn,
+      typedLines: [...this.typedLines].flatMap(([stepIndex, lines]) => (stepIndex <= index ? lines : [])),
       turns: classifyTurns(this.steps),
       highlightPatterns,
       isOffScript: this.isOffScript,

@@ -134,3 +134,19 @@ steps:
   expect(explainGoal(learner)?.en).toMatch(/`menu`.*`bread: rye`. Found: `bread: wheat`/)
   expect(editAndApply('wheat', 'rye')).toBe(true)
 })
+
+test('the scripted command is attributed to the learner only if they typed it', () => {
+  const { lesson } = openLesson(scenario)
+  const line = 'kubectl scale deployment shop --replicas=2'
+  lesson.takeTurn({ line })
+  expect(lesson.view()).toMatchObject({ typedLines: [line], completedTurn: { difference: null } })
+  lesson.goTo(1)
+  lesson.next()
+  expect(lesson.view()?.typedLines).toEqual([])
+  lesson.goTo(1)
+  lesson.takeTurn({ line: 'kubectl scale deploy/shop --replicas=2' })
+  expect(lesson.view()).toMatchObject({
+    typedLines: [],
+    completedTurn: { difference: { typed: 'deploy/shop', lesson: 'deployment shop' } },
+  })
+})

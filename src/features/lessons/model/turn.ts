@@ -11,6 +11,7 @@ import type { OutputView } from '../../../session/protocol/page-api.ts'
 import type { CompletedTurn, FaultToggle, TurnAction, TurnView } from '../../../session/protocol/turn-view.ts'
 import type { Session } from '../../../session/session.ts'
 import { Challenge } from './challenge.ts'
+import { compareCommands } from './command-difference.ts'
 import { dryRun } from './dry-run.ts'
 import type { LessonStep, TurnSpec } from './lesson-steps.ts'
 import type { NameResolver } from './next-action.ts'
@@ -56,6 +57,8 @@ export class Turn {
    * doesn't affect grading.
    */
   private typedLineCount = 0
+  /** The lesson's command lines that the learner has typed, in any order. */
+  readonly typedLines = new Set<string>()
   private toggles: readonly FaultToggle[]
   /** Grades the goal. Null until the learner's first action. */
   challenge: Challenge | null = null
@@ -125,6 +128,8 @@ export class Turn {
     const { output, isChange } = this.perform(action)
     session.goTo(session.branch.head)
     this.attempts++
+    const lessonLine = 'line' in action ? this.findLessonLine(action.line) : undefined
+    if (lessonLine !== undefined) this.typedLines.add(lessonLine)
     const hasFailed = (output.exitCode ?? 0) !== 0
     // If the expected command fails, an earlier action such as an edit went wrong, so restart the sequence.
     if (isExpected && 'line' in action) this.typedLineCount = hasFailed ? 0 : this.typedLineCount + 1
@@ -134,14 +139,18 @@ export class Turn {
     // Saving in an editor is an intermediate action only if the turn has several command lines.
     const savesEditor = 'line' in action && action.files !== undefined && wasPrompted && this.lines.length > 1
     if (this.isReached) {
-      const suggestedLine =
-        isExpected || this.typedLineCount === this.lines.length ? null : (this.lines.at(-1) ?? null)
+      const typedLine =
+        'line' in action ? withKubectlPrefix(this.getLastCommand()?.line ?? action.line) : null
+      const isLessonAction = typedLine === null ? isExpected : this.findLessonLine(typedLine) !== undefined
+      const suggestedLine = isLessonAction ? null : (this.lines.at(-1) ?? null)
       // The learner's branch is discarded, so the output of a command that changed the cluster could
       // contradict the scripted state. The output of a read-only command remains valid.
       const isCustomRead = suggestedLine !== null && !isChange && !wasPrompted && output.exitCode === 0
       const keepsOutput = !this.isScripted || (isCustomRead && this.hasSingleCommand)
       this.completion = {
         suggestedLine,
+        difference:
+          suggestedLine === null || typedLine === null ? null : compareCommands(typedLine, suggestedLine),
         command: keepsOutput ? this.getLastCommand() : null,
         hadUnrelatedChanges: this.hasUnrelatedChanges,
       }
@@ -239,6 +248,11 @@ export class Turn {
     return previous !== undefined && last.linePrompt === ':'
       ? { ...last, line: previous.line, linePrompt: previous.linePrompt }
       : last
+  }
+
+  private findLessonLine(typedLine: string): string | undefined {
+    const args = normalizeArgs(withKubectlPrefix(typedLine))
+    return this.lines.find((line) => normalizeArgs(line) === args)
   }
 
   private isVerbatim(line: string): boolean {

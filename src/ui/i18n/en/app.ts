@@ -44,6 +44,7 @@ export const app = {
   resizeTool: 'Width of the tool',
   commandHistory: 'Command history',
   you: 'You',
+  scriptedCommand: 'Lesson',
   openTerminal: 'Open the terminal',
   rows: (count: number) => (count === 1 ? 'printed 1 row' : `printed ${count} rows`),
   view: 'View',

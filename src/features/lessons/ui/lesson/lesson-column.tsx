@@ -6,7 +6,7 @@ import './lesson-column.css'
 import type { ReactNode } from 'react'
 import { lazy, Suspense, useLayoutEffect, useRef } from 'react'
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
-import type { CompletedTurn } from '../../../../session/protocol/turn-view.ts'
+import type { CommandDifference, CompletedTurn } from '../../../../session/protocol/turn-view.ts'
 import type { LessonStepText, LessonView } from '../../../../session/protocol/views.ts'
 import { Card } from '../../../../ui/design/controls/card.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
@@ -59,18 +59,23 @@ export function LessonColumn({ lesson }: { readonly lesson: LessonView }) {
 
 /** Explains how the lesson's cluster differs from the result of the learner's actions. */
 function TurnNotice({
-  completedTurn: { suggestedLine, hadUnrelatedChanges },
+  completedTurn: { suggestedLine, difference, hadUnrelatedChanges },
 }: {
   readonly completedTurn: CompletedTurn
 }) {
   const texts = useTexts().lesson
+  const describeDifference = ({ typed, lesson }: CommandDifference): string => {
+    if (typed === '') return texts.commandAdds(lesson)
+    return lesson === '' ? texts.commandOmits(typed) : texts.commandReplaces(typed, lesson)
+  }
   const notes = [
     suggestedLine === null ? [] : texts.alternativeAccepted(suggestedLine),
+    difference === null ? [] : describeDifference(difference),
     hadUnrelatedChanges ? texts.undone : [],
   ].flat()
   return notes.length === 0 ? null : (
     <div className="lesson-turn-notice" role="status">
-      <Prose source={notes.join(' ')} />
+      <Prose source={notes.join(' ').replaceAll('。 ', '。')} />
     </div>
   )
 }
