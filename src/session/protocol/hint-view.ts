@@ -13,6 +13,8 @@ export interface LineHint {
   readonly isSelfContained: boolean
   /** An explanation of why the command line is wrong. */
   readonly why: LocalizedText
+  /** A line that fixes this error, but isn't suggested because the hands-on step would still reject it. */
+  readonly partialCorrection?: string
   /** At most two corrected command lines, each with the label of its button. */
   readonly lines: readonly { readonly line: string; readonly text: LocalizedText }[]
 }

@@ -177,5 +177,8 @@ test('set image without the right container name gets a hint that names the cont
     learner.lesson.takeTurn({ line: `kubectl set image deployment/web ${argument}` })
     const hint = restrictHint(learner, findLatestLineHint(learner.session, null))
     expect(hint?.text.en ?? '', argument).toContain('called nginx')
+    expect(hint?.lines[0]?.line ?? hint?.partialCorrection).toContain(
+      ` nginx=${argument.replace('web=', '')}`,
+    )
   }
 })

@@ -55,7 +55,10 @@ export function restrictHint(
     first === undefined ||
     lines.includes(first) ||
     editDistance(first.line, lastCommand(session)?.line ?? '') <= MAX_TYPO_DISTANCE
-  return isRelevant ? { ...hint, lines } : null
+  if (!isRelevant) return null
+  return first === undefined || lines.length > 0
+    ? { ...hint, lines }
+    : { ...hint, lines, partialCorrection: first.line }
 }
 
 /**

@@ -48,6 +48,9 @@ test.each([
   ['kubectl scale shop', 'kubectl scale deployment shop', [14, 14]],
   ['kubectl scale a --replicas=３', 'kubectl scale a --replicas=3', [27, 28]],
   ['kubectl gett pods', 'kubectl get pods', [11, 12]],
+  ['set image deploy/web nginx:1.29', 'set image deploy/web nginx=nginx:1.29', [21, 21]],
+  ['set image deploy/web box=nginx:1.29', 'set image deploy/web nginx=nginx:1.29', [21, 24]],
+  ['set image deploy web app=nginx:1.28', 'set image deployment/web nginx=nginx:1.29', [35, 35]],
 ])('finds the mismatched range in %s', (actual, expected, range) => {
   expect(findMismatchRange(actual, expected)).toEqual(range)
 })

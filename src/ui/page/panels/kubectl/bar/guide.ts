@@ -62,9 +62,18 @@ export function isTypedOver(draft: string, previousLine: string): boolean {
   })
 }
 
+/** Matches the characters between the parts of a command that a learner types as a unit. */
+const SEPARATOR = /[\s=/:]/
+/** A difference of more characters than this is another word, not a typo. */
+const MAX_TYPO_LENGTH = 1
+
+const isWordBoundary = (line: string, index: number): boolean =>
+  SEPARATOR.test(line[index - 1] ?? ' ') || SEPARATOR.test(line[index] ?? ' ')
+
 /**
  * Returns the `[start, end)` range of `actual` that differs from `expected`. The range is empty if text is
- * only missing.
+ * only missing. If the lines differ in several places, it is the end of the line, because a selection would
+ * include correct words.
  */
 export function findMismatchRange(actual: string, expected: string): readonly [number, number] {
   const maxLength = Math.min(actual.length, expected.length)
@@ -72,7 +81,22 @@ export function findMismatchRange(actual: string, expected: string): readonly [n
   while (start < maxLength && actual[start] === expected[start]) start++
   while (start + suffixLength < maxLength && actual.at(-1 - suffixLength) === expected.at(-1 - suffixLength))
     suffixLength++
-  return [start, actual.length - suffixLength]
+  let end = actual.length - suffixLength
+  const replacement = expected.slice(start, expected.length - suffixLength)
+  if (start === end) {
+    // In `nginx=nginx:1.29`, the missing text is `nginx=` before the image, not `=nginx` inside it.
+    const wordStart = actual.slice(0, start).lastIndexOf(' ') + 1
+    const caret = expected.endsWith(actual.slice(wordStart)) ? wordStart : start
+    return [caret, caret]
+  }
+  if (Math.max(end - start, replacement.length) <= MAX_TYPO_LENGTH) return [start, end]
+  while (!isWordBoundary(actual, start)) start--
+  while (!isWordBoundary(actual, end)) end++
+  const expectedWords = replacement.split(SEPARATOR).filter((word) => word !== '')
+  const selectedWords = actual.slice(start, end).split(SEPARATOR)
+  return selectedWords.some((word) => expectedWords.includes(word))
+    ? [actual.length, actual.length]
+    : [start, end]
 }
 
 /** Words that a learner may mix up. */

@@ -45,7 +45,10 @@ export function TurnAdvice({
   const feedback = useGoalFeedback()
   const wrongValue = findWrongValue(blank, command?.line ?? '')
   const shouldRestoreLine = hasFailed && lastAttempt?.wasSuggested === false && wrongValue === null
-  useRestoredLine(shouldRestoreLine ? command.line : null, correctedLine ?? line ?? '')
+  useRestoredLine(
+    shouldRestoreLine ? command.line : null,
+    correctedLine ?? hint?.partialCorrection ?? line ?? '',
+  )
   useRestoredTemplate(shouldRestoreLine || command?.prompt != null ? null : blank)
   if (
     hint === undefined ||
