@@ -262,7 +262,7 @@ test('every switch is reachable by keyboard, and reduced motion keeps message la
   for (let presses = 0; presses < 30 && focusedMachines.size < 7; presses++) {
     await page.keyboard.press('Tab')
     const name = await page.evaluate(() => document.querySelector('[role="switch"]:focus')?.ariaLabel)
-    if (name != null) focusedMachines.add(name.replace('Power of ', ''))
+    if (name != null) focusedMachines.add(name.replace('Power: ', ''))
   }
   const machines = (await vitrine.state()).hosts.map(({ name }) => name).filter((name) => name !== 'laptop')
   expect([...focusedMachines].sort()).toEqual(machines.sort())

@@ -51,7 +51,7 @@ test('opens a link from another release and reports the skipped commands', async
     { do: 'kubectl', line: 'kubectl run web --image=nginx', files: {} },
   ].map((command, index) => ({ at: 70_000_000 + index, delivered: 3, scripted: false, command }))
   const vitrine = await open({ hash: encode({ ...session, digest: '00000000', commands }) })
-  await expect(vitrine.notices).toContainText(/played out differently.*flood node-1/)
+  await expect(vitrine.notices).toContainText(/differs from the original run.*flood node-1/)
   expect((await vitrine.state()).pods.map(({ name }) => name)).toContain('web')
 })
 

@@ -50,14 +50,14 @@ test('a new user starts the first lesson, and can later continue where they left
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Kubernetes basics')
   await expect(page.getByText(course.stoppedAtStep(3, steps))).toBeVisible()
   await expect(vitrine.button(course.actions.create.title)).toBeVisible()
-  await page.getByRole('link', { name: 'Continue: your lesson' }).click()
+  await page.getByRole('link', { name: 'Continue your lesson' }).click()
   await expectLessonStep(page, 3, steps)
 
   await page.goto('./?exercises=practice&exercise=first-steps/one-address&lang=en')
   await page.evaluate(() => window.vitrine!.ready)
   await goToStartPage()
   await expect(page.getByText(course.stoppedAt.exercise)).toBeVisible()
-  await expect(page.getByRole('link', { name: 'Continue: your exercise' })).toHaveAttribute(
+  await expect(page.getByRole('link', { name: 'Continue your exercise' })).toHaveAttribute(
     'href',
     /one-address/,
   )

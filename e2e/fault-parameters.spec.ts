@@ -6,10 +6,10 @@ import { expect, test, toLiteralRegExp } from './vitrine-page.ts'
 
 const faultTitles = {
   latency: { en: 'Slow the network', 'zh-CN': '网络变慢' },
-  'node-memory-pressure': { en: 'Use up the memory', 'zh-CN': '内存压力' },
-  'process-frozen': { en: 'Freeze it', 'zh-CN': '卡住' },
+  'node-memory-pressure': { en: 'Exhaust memory', 'zh-CN': '内存压力' },
+  'process-frozen': { en: 'Freeze', 'zh-CN': '冻结' },
   'disk-slow': { en: 'Slow the disk', 'zh-CN': '磁盘变慢' },
-  'probe-failing': { en: 'Make its probes fail', 'zh-CN': '探针失败' },
+  'probe-failing': { en: 'Make probes fail', 'zh-CN': '探针失败' },
   'container-crash': { en: 'Crash the container', 'zh-CN': '容器崩溃' },
 } as const
 const delayLabels = { en: 'Extra delay, in milliseconds', 'zh-CN': '额外延迟（毫秒）' }

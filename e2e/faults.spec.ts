@@ -15,7 +15,7 @@ const menuLabels = {
     },
   },
   'process-down': {
-    action: { en: 'Stop it', 'zh-CN': '停止' },
+    action: { en: 'Stop', 'zh-CN': '停止' },
     heal: {
       en: (target: string) => `Start ${target} again`,
       'zh-CN': (target: string) => `重新启动 ${target}`,
@@ -57,7 +57,7 @@ test('faults can be injected and healed with the mouse', async ({ page, open }) 
     const activeFaults = page.getByRole('region', { name: texts.faults.active })
     await expect(activeFaults).toContainText('kube-scheduler-1')
     await activeFaults
-      .getByRole('button', { name: texts.faults.restoreNamed('Stop it (no restart)', 'kube-scheduler-1') })
+      .getByRole('button', { name: texts.faults.restoreNamed('Stop (no restart)', 'kube-scheduler-1') })
       .click()
     await expect(activeFaults).toContainText(texts.faults.none)
   })

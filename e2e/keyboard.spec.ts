@@ -233,7 +233,7 @@ test('keyboard shortcuts in the lab', async ({ page, open, context }) => {
       await page.keyboard.press('Enter')
       await expect(page.getByRole('menu')).toHaveCount(0)
     }
-    await chooseMenuItem(/^Stop it/)
+    await chooseMenuItem(/^Stop/)
     await expect(member).toHaveAccessibleName(new RegExp(texts.diagram.roles.dead))
     expect((await vitrine.state()).etcd.find(({ id }) => id === name)?.up).toBe(false)
 

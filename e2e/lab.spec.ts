@@ -176,9 +176,7 @@ test('the lab explains surprising behavior', async ({ page, open }) => {
   await test.step('labels the control plane node and explains the timestamps in logs', async () => {
     await expect(vitrine.diagramItem('control-plane-1')).toBeVisible()
     await vitrine.deployWebWithTraffic(1)
-    expect(await vitrine.kubectl('kubectl logs deployment/web')).toMatch(
-      /The clock in logs started \d+\ss before/,
-    )
+    expect(await vitrine.kubectl('kubectl logs deployment/web')).toMatch(/so they are \d+\ss ahead/)
   })
 
   await test.step('labels a deleted node and explains the requests lost to its stale rules', async () => {

@@ -19,7 +19,7 @@ test('a wrong command runs and can be retried with advice, and an equivalent com
   await expect(advice).toContainText('Did you mean nginx:1.29?')
   await expect(diagram).toContainText('hello')
   await expectAccessible(page)
-  await advice.getByRole('button', { name: 'Start this step again' }).click()
+  await advice.getByRole('button', { name: 'Restart this step' }).click()
   await expect(diagram).not.toContainText('hello')
   await terminalInput.pressSequentially('kubectl run hello --image=nginx:1.29\n')
   await expect(column).toContainText('2 of 11')

@@ -126,7 +126,7 @@ test('the traffic at rest stops while it is out of view, hidden or paused', asyn
       () => vitrine.diagram.scrollIntoViewIfNeeded(),
     ],
     [() => setHidden(true), () => setHidden(false)],
-    [() => vitrine.button('Pause the traffic').click(), () => vitrine.button('Resume the traffic').click()],
+    [() => vitrine.button('Pause traffic').click(), () => vitrine.button('Resume traffic').click()],
   ] as const) {
     await stop()
     await expect.poll(isRunning).toBe(false)

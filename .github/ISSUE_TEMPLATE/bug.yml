@@ -10,7 +10,7 @@ body:
     attributes:
       label: Share link
       description: >-
-        When the problem occurs, select **Menu** > **Report a mistake here** > **Copy text**, then paste the text below.
+        When the problem occurs, select **Menu** > **Report a problem here** > **Copy text**, then paste the text below.
         It includes a link that lets us replay your session.
         The link contains your commands and files, so make sure that they don't include secrets.
         If you used the command line, paste the command and its output instead.

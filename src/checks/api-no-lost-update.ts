@@ -113,8 +113,7 @@ export const apiNoLostUpdate: Check = {
   title: { en: 'No update is lost', 'zh-CN': '更新不丢失' },
   description: {
     en: 'A write that specifies a resourceVersion either replaces that version or is rejected. Otherwise, controllers could silently overwrite each other’s changes.',
-    'zh-CN':
-      '指明了版本的写入，要么正好替换该版本，要么被拒绝；每次变更都以上一次为基础。否则两个控制器会在不知情中互相覆盖。',
+    'zh-CN': '指定了 resourceVersion 的写入，要么替换该版本，要么被拒绝。否则控制器可能静默覆盖彼此的变更。',
   },
   start: (recorded) => new LostUpdateChecker(recorded),
 }

@@ -57,7 +57,7 @@ export const apiQuiet: Check = {
   title: { en: 'No hot loops', 'zh-CN': '没有空转循环' },
   description: {
     en: 'Once the cluster has settled, no component keeps requesting or reconciling the same object.',
-    'zh-CN': '稳定之后，没有组件无休止地请求同一个对象或反复调谐它：不存在空转循环。',
+    'zh-CN': '集群稳定后，组件不会反复请求或调谐同一个对象。',
   },
   requiresSettledCluster: true,
   start: () => new HotLoopChecker(),

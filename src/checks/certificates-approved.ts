@@ -16,8 +16,7 @@ export const certificatesApproved: Check = {
   title: { en: 'Certificates are approved first', 'zh-CN': '证书必须先批准后签发' },
   description: {
     en: 'A certificate proves an identity, so it’s issued only after its request is approved. An approved request is either signed or marked as failed.',
-    'zh-CN':
-      '证书证明持有者的身份。只有请求被批准之后才会签发；批准之后也一定会签发，除非签发者说明请求有什么问题。',
+    'zh-CN': '证书证明持有者的身份。只有请求被批准之后才会签发；已批准的请求要么签发，要么标记为失败。',
   },
   start: (recorded) => ({
     onChange: ({ key, resource, object }): ViolationMessages =>

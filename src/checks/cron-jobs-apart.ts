@@ -31,7 +31,7 @@ function checkConcurrencyPolicy(
 
 export const cronJobsDoNotOverlap: Check = {
   name: 'cron-jobs-apart',
-  title: { en: 'CronJobs respect their concurrency policy', 'zh-CN': '禁止并发的任务不会同时运行' },
+  title: { en: 'CronJobs respect their concurrency policy', 'zh-CN': 'CronJob 遵守并发策略' },
   description: {
     en: 'With the concurrency policy Forbid, a CronJob starts no Job while the previous one is running.',
     'zh-CN': '并发策略为 Forbid 时，上一个 Job 还在运行，CronJob 就不会启动新的 Job。',

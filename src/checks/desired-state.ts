@@ -218,7 +218,7 @@ function hasReasonToBeUnready(pod: Pod): boolean {
 
 export const desiredState: Check = {
   name: 'desired-state',
-  title: { en: 'Everything reaches its desired state', 'zh-CN': '一切达到期望状态' },
+  title: { en: 'Everything reaches its desired state', 'zh-CN': '所有对象达到期望状态' },
   description: {
     en: 'Once all faults are healed, nodes become Ready, Deployments become available and deletions finish. Any object that is still waiting reports why.',
     'zh-CN': '所有故障修复之后，节点恢复 Ready，Deployment 可用，删除完成；仍在等待的对象会如实说明原因。',

@@ -29,7 +29,8 @@ export const disksAttachedOnce: Check = {
   title: { en: 'A disk is attached to at most one node', 'zh-CN': '一块磁盘只挂接一个节点' },
   description: {
     en: 'A ReadWriteOnce disk is never attached to two nodes: two kernels that write to one file system would corrupt it.',
-    'zh-CN': 'ReadWriteOnce 的磁盘不会同时挂接到两个节点，因为两个内核同时写一个文件系统，会把它写坏。',
+    'zh-CN':
+      'ReadWriteOnce 的磁盘不会同时挂接到两个节点，因为两个内核同时写一个文件系统，会导致文件系统损坏。',
   },
   start: (recorded) => ({ onChange: (change) => checkMultiAttach(recorded, change) }),
 }

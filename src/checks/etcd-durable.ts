@@ -86,7 +86,7 @@ export const etcdDurable: Check = {
   description: {
     en: 'A write that etcd has acknowledged survives crashes as long as a majority of members keep their disks. All cluster state depends on this.',
     'zh-CN':
-      '只要多数成员的磁盘完好，无论什么崩溃，etcd 已确认的写入都不会丢失。Kubernetes 的所有状态都以此为基础。',
+      '只要多数成员的磁盘完好，即使发生崩溃，etcd 已确认的写入也不会丢失。Kubernetes 的所有状态都以此为基础。',
   },
   start: (recorded) => new DurabilityChecker(recorded),
 }

@@ -239,7 +239,7 @@ export const etcdLinearizable: Check = {
   title: { en: 'etcd is linearizable', 'zh-CN': 'etcd 满足线性一致性' },
   description: {
     en: 'Every operation seems to happen at one instant between its request and its response, so a read sees every write acknowledged before it began.',
-    'zh-CN': '每个操作都像是在请求与响应之间的某一瞬间完成：写入得到确认之后，任何人再读都能看到它。',
+    'zh-CN': '每个操作都像是在请求与响应之间的某一瞬间完成：写入得到确认之后，后续读取都能读到该写入。',
   },
   start: (recorded) => new LinearizabilityChecker(recorded),
 }

@@ -129,7 +129,7 @@ class EtcdWatchChecker extends WatchChecker<EtcdWatch> {
 
 export const etcdWatch: Check = {
   name: 'etcd-watch',
-  title: { en: 'etcd watches deliver each event once, in order', 'zh-CN': 'watch 不漏、不重、不乱' },
+  title: { en: 'etcd watches deliver each event once, in order', 'zh-CN': 'etcd watch 有序且不重不漏' },
   description: {
     en: 'etcd’s watches are ordered, unique, reliable, atomic and resumable. The cluster’s caches are built from them, so a lost event would leave them stale.',
     'zh-CN':

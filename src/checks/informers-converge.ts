@@ -155,7 +155,7 @@ export const informersConverge: Check = {
   description: {
     en: 'Once the cluster has settled, kube-apiserver’s watch caches and all informers match etcd. A component can’t act on a change that its cache missed.',
     'zh-CN':
-      '集群稳定后，kube-apiserver 的 watch 缓存和各组件的 informer 与 etcd 中的内容完全一致。组件不知道的事，就无法处理。',
+      '集群稳定后，kube-apiserver 的 watch 缓存和各组件的 informer 与 etcd 中的内容完全一致。组件无法处理缓存遗漏的变更。',
   },
   requiresSettledCluster: true,
   start: (recorded) => new CacheChecker(recorded),

@@ -23,10 +23,10 @@ function findOrphans(recorded: RecordedStore): ViolationMessages {
 
 export const noOrphans: Check = {
   name: 'no-orphans',
-  title: { en: 'No dependent outlives its owners', 'zh-CN': '没有失去属主的孤儿' },
+  title: { en: 'No dependent outlives its owners', 'zh-CN': '不残留孤儿对象' },
   description: {
     en: 'Once the cluster has settled, the garbage collector has deleted every object whose owners no longer exist.',
-    'zh-CN': '集群稳定后，不存在属主已全部消失的对象：垃圾回收器都已清理。',
+    'zh-CN': '集群稳定后，属主均不存在的对象都已由垃圾回收器删除。',
   },
   requiresSettledCluster: true,
   start: (recorded) => ({ onSettled: () => findOrphans(recorded) }),

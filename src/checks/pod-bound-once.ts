@@ -20,7 +20,7 @@ export const podBoundOnce: Check = {
   title: { en: 'A Pod is bound once', 'zh-CN': 'Pod 只绑定一次' },
   description: {
     en: 'Once a Pod is bound, its node never changes. Otherwise, it could run on both nodes at once.',
-    'zh-CN': 'Pod 一旦绑定到节点就不再改变。若换了节点，原节点仍会继续运行它，同一个 Pod 就会运行两份。',
+    'zh-CN': 'Pod 一旦绑定到节点就不再改变。否则同一个 Pod 可能同时在两个节点上运行。',
   },
   start: () => ({ onChange: checkNodeUnchanged }),
 }

@@ -40,8 +40,7 @@ export const podRunsOnce: Check = {
   title: { en: 'A Pod runs on one node', 'zh-CN': 'Pod 只在一个节点上运行' },
   description: {
     en: 'A Pod runs on only one node, with one instance of each container. Two instances could write to the same data.',
-    'zh-CN':
-      '一个 Pod 的容器只在一个节点上运行，且每个容器只运行一份。同一个 Pod 若有两份，就可能同时写同一份数据。',
+    'zh-CN': '一个 Pod 的容器只在一个节点上运行，且每个容器只有一个实例。否则两个实例可能同时写同一份数据。',
   },
   start: () => new SingleInstanceChecker(),
 }

@@ -143,7 +143,7 @@ export const raftLeaderCompleteness: Check = {
   description: {
     en: 'Every later leader has all committed entries, and commits entries from earlier terms only along with one from its own. Otherwise, acknowledged writes could be lost.',
     'zh-CN':
-      '凡已提交的条目，之后每个 Leader 的日志里都有；旧任期的条目只随本任期的条目一起提交。缺了它们的 Leader 会撤销客户端已得到确认的写入。',
+      '凡已提交的条目，之后每个 Leader 的日志里都有；旧任期的条目只随本任期的条目一起提交。否则已确认的写入可能丢失。',
   },
   start: () => new LeaderCompletenessChecker(),
 }

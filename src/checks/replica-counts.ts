@@ -42,8 +42,7 @@ export const replicaCounts: Check = {
   title: { en: 'ReplicaSets have the desired replicas', 'zh-CN': 'ReplicaSet 的副本数正确' },
   description: {
     en: 'Once the cluster has settled, each ReplicaSet has the desired number of Pods and an accurate status, unless it reports that Pod creation failed.',
-    'zh-CN':
-      '集群稳定后，每个 ReplicaSet 的 Pod 数恰好等于期望值，不多不少，其状态也如实反映；除非它说明 Pod 被拒绝。',
+    'zh-CN': '集群稳定后，每个 ReplicaSet 的 Pod 数等于期望值且状态准确，已报告 Pod 创建失败的除外。',
   },
   requiresSettledCluster: true,
   start: (recorded) => ({ onSettled: () => checkReplicaCounts(recorded) }),

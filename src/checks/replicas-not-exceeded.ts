@@ -111,7 +111,7 @@ function getActivePodOwner(pod: Pod | null | undefined): string | undefined {
 
 export const replicasNotExceeded: Check = {
   name: 'replicas-not-exceeded',
-  title: { en: 'No more Pods than desired', 'zh-CN': 'Pod 不多于期望' },
+  title: { en: 'No more Pods than desired', 'zh-CN': 'Pod 数不超过期望值' },
   description: {
     en: 'While the control plane is healthy, a ReplicaSet creates no surplus Pods, because its controller tracks each creation until it observes the Pod.',
     'zh-CN':

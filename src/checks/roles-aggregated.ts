@@ -39,10 +39,10 @@ function checkAggregatedRoles(recorded: RecordedStore): ViolationMessages {
 
 export const rolesAggregated: Check = {
   name: 'roles-joined',
-  title: { en: 'Aggregated ClusterRoles have the right rules', 'zh-CN': '聚合角色包含各部分的规则' },
+  title: { en: 'Aggregated ClusterRoles have the right rules', 'zh-CN': '聚合角色的规则正确' },
   description: {
     en: 'ClusterRoles such as view and admin aggregate other roles. Once the cluster has settled, they have exactly the rules of those roles.',
-    'zh-CN': 'view、admin 等角色由其他角色聚合而成。集群稳定后，它们允许的恰好是各部分所允许的。',
+    'zh-CN': 'view、admin 等角色由其他角色聚合而成。集群稳定后，聚合角色的规则与来源角色完全一致。',
   },
   requiresSettledCluster: true,
   start: (recorded) => ({ onSettled: () => checkAggregatedRoles(recorded) }),

@@ -240,11 +240,11 @@ function scaleIntOrPercent(
 
 export const rolloutLimits: Check = {
   name: 'rollout-limits',
-  title: { en: 'Rollouts respect maxSurge and maxUnavailable', 'zh-CN': '滚动更新不越限' },
+  title: { en: 'Rollouts respect maxSurge and maxUnavailable', 'zh-CN': '滚动更新不超出限制' },
   description: {
     en: 'A rolling update never scales up further than maxSurge allows, or down further than maxUnavailable allows.',
     'zh-CN':
-      '滚动更新期望的 Pod 总数不超过 maxSurge 所允许的，也不会主动停掉 maxUnavailable 要求保持可用的 Pod。',
+      '滚动更新期望的 Pod 总数不超过 maxSurge 允许的上限，也不会主动终止 maxUnavailable 要求保持可用的 Pod。',
   },
   start: () => new RolloutLimitsChecker(),
 }

@@ -63,7 +63,7 @@ const SAFE_SYSCTL =
 const APP_ARMOR_PATH = 'securityContext.appArmorProfile.localhostProfile'
 const APP_ARMOR_BEHAVIOR = [
   'containers start even if the node lacks the profile',
-  '节点上没有这份 AppArmor 配置，容器也照样启动',
+  '即使节点上没有该 AppArmor 配置，容器仍会启动',
 ] as const
 
 /** Official images that need CHOWN, SETUID and SETGID to switch users if they start as root. */
@@ -104,7 +104,7 @@ export const IGNORED_FIELDS: readonly IgnoredField[] = [
     'Ingress',
     'spec.rules[].http.paths[].pathType=ImplementationSpecific',
     'a regular expression is accepted, though ingress-nginx’s webhook requires ImplementationSpecific for it',
-    '正则表达式路径照样被接受，真实的 ingress-nginx Webhook 要求这类路径使用 ImplementationSpecific',
+    '正则表达式路径仍可使用，而真实的 ingress-nginx Webhook 要求这类路径使用 ImplementationSpecific',
     (pathType, ingress) =>
       listIngressPaths(ingress).some(
         (entry) => entry.pathType === pathType && /[(*$|[]/.test(entry.path ?? ''),
@@ -114,7 +114,7 @@ export const IGNORED_FIELDS: readonly IgnoredField[] = [
     'Pod',
     'containers[].securityContext.capabilities.drop',
     'the server starts, though the real image needs CHOWN, SETUID and SETGID if it runs as root',
-    '服务照样启动，真实的镜像以 root 运行时需要 CHOWN、SETUID 和 SETGID',
+    '服务仍会启动，而真实的镜像以 root 运行时需要 CHOWN、SETUID 和 SETGID',
     dropsRequiredCapability,
   ),
   defineIgnoredField(
@@ -133,13 +133,13 @@ export const IGNORED_FIELDS: readonly IgnoredField[] = [
     'Pod',
     'os.name=linux',
     'the Pod runs on Linux nodes, whose real kubelets would reject it',
-    'Pod 照样在 Linux 节点上运行，真实的 kubelet 会拒绝',
+    'Pod 仍会在 Linux 节点上运行，而真实的 kubelet 会拒绝',
   ),
   defineIgnoredField(
     'Pod',
     'securityContext.sysctls[].name',
     'the Pod runs, though a real kubelet rejects unsafe sysctls by default',
-    'Pod 照样运行，真实的 kubelet 会拒绝未经允许的不安全 sysctl',
+    'Pod 仍会运行，而真实的 kubelet 会拒绝未经允许的不安全 sysctl',
     (name) => !SAFE_SYSCTL.test(String(name)),
   ),
   defineIgnoredField('Pod', APP_ARMOR_PATH, ...APP_ARMOR_BEHAVIOR),
@@ -147,7 +147,7 @@ export const IGNORED_FIELDS: readonly IgnoredField[] = [
     'Pod',
     'volumes[].image',
     'it is never mounted, so the Pod waits',
-    '卷挂载不上，Pod 一直等待',
+    '存储卷无法挂载，Pod 一直等待',
   ),
   defineIgnoredField(
     'Pod',
@@ -198,7 +198,7 @@ export const IGNORED_FIELDS: readonly IgnoredField[] = [
     'claim',
     'volumeAttributesClassName',
     'the PVC is bound even if the class doesn’t exist',
-    '没有这个类，PVC 也照样绑定',
+    '即使该类不存在，PVC 仍会绑定',
   ),
   defineIgnoredField(
     'StatefulSet',
@@ -217,20 +217,20 @@ export const IGNORED_FIELDS: readonly IgnoredField[] = [
     'Service',
     'spec.loadBalancerIP',
     'the load balancer gets a different IP address, unless this one is in a MetalLB pool',
-    '负载均衡器得到的是别的地址，MetalLB 的地址池除外',
+    '负载均衡器会分配到其他 IP 地址，除非该地址在 MetalLB 地址池中',
     (_ip, _service, { loadBalancers }) => loadBalancers !== 'address-pools',
   ),
   defineIgnoredField(
     'HorizontalPodAutoscaler',
     'spec.metrics[].{pods,object,external}',
     'only CPU and memory are measured, so this metric stays unknown',
-    '只有 CPU 和内存指标，这个指标一直是未知',
+    '只有 CPU 和内存指标，所以该指标始终为未知',
   ),
   defineIgnoredField(
     'RuntimeClass',
     'handler=runc',
     'its Pods start on every node, whether or not the node has that runtime',
-    '不管节点有没有这个运行时，Pod 都能启动',
+    '无论节点是否安装该运行时，Pod 都能启动',
   ),
   defineIgnoredField(
     'kubelet',
@@ -278,7 +278,7 @@ export const IGNORED_FIELDS: readonly IgnoredField[] = [
     'kubelet',
     'registerNode=true registerWithTaints --node-labels --node-ip --hostname-override --cloud-provider',
     'the Node keeps its name, address, labels and taints',
-    '节点的名字、地址、标签和污点不变',
+    '节点的名称、地址、标签和污点不变',
   ),
   defineIgnoredField(
     'kubelet',

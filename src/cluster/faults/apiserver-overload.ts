@@ -9,7 +9,7 @@ export const apiserverOverload: Fault = {
   kinds: ['kube-apiserver'],
   parameters: {
     percent: percentParameter(80, {
-      en: 'Share of requests rejected, in percent',
+      en: 'Rejected requests, in percent',
       'zh-CN': '被拒绝请求的比例（%）',
     }),
   },
@@ -22,8 +22,8 @@ export const apiserverOverload: Fault = {
   labels: {
     did: { en: 'overloaded …', 'zh-CN': '让 … 过载了' },
     heal: {
-      do: { en: 'End the overload of …', 'zh-CN': '解除 … 的过载' },
-      did: { en: 'ended the overload of …', 'zh-CN': '解除了 … 的过载' },
+      do: { en: 'Stop overloading …', 'zh-CN': '解除 … 的过载' },
+      did: { en: 'stopped overloading …', 'zh-CN': '解除了 … 的过载' },
     },
   },
   plan(target, parameters, inventory) {

@@ -8,7 +8,7 @@ export const brNetfilterOff: Fault = {
   parameters: {},
   title: { en: 'Turn off br_netfilter', 'zh-CN': '关闭 br_netfilter' },
   explains: {
-    en: 'Packets between Pods of this node skip conntrack. A Pod’s request to a Service fails if the rules pick a Pod on the same node.',
+    en: 'Packets between Pods on this node bypass conntrack. A Pod’s request to a Service fails if the rules pick a Pod on the same node.',
     'zh-CN':
       '这个节点上 Pod 之间的数据包不再经过 conntrack。Pod 访问 Service 时，只要选中同一节点上的 Pod，请求就会失败。',
   },

@@ -101,8 +101,8 @@ test.each([
 
 test.each([
   ['latency', { milliseconds: 0 }, /at least 1/],
-  ['latency', { oneWay: 'yes' }, /has to be a boolean/],
-  ['probe-failing', { probe: 'all' }, /has to be one of "any"/],
+  ['latency', { oneWay: 'yes' }, /must be a boolean/],
+  ['probe-failing', { probe: 'all' }, /must be one of "any"/],
   ['watch-event-lost', { kind: 'x'.repeat(300) }, /at most 256/],
 ])('%s with %j is rejected with an explanation', (name, parameters, error) => {
   const fault = faults.get(name)

@@ -14,20 +14,20 @@ export const clockSkew: Fault = {
       maximum: 86400,
       description: {
         en: 'Clock offset, in seconds (negative if behind)',
-        'zh-CN': '快多少秒；负数表示慢',
+        'zh-CN': '偏移量（秒），负数表示滞后',
       },
     },
   },
   title: { en: 'Skew the clock', 'zh-CN': '时钟偏移' },
   explains: {
     en: 'Every timestamp that this machine writes is wrong. If a node’s clock jumps back, it looks as if the node had stopped renewing its Lease.',
-    'zh-CN': '这台机器写出的时间戳都是错的。节点的时钟回拨后，看起来就像不再续租。',
+    'zh-CN': '这台机器生成的时间戳都有偏差。节点的时钟回拨后，看起来就像不再续租。',
   },
   labels: {
-    did: { en: 'skewed the clock of …', 'zh-CN': '让 … 的时钟发生偏移' },
+    did: { en: 'skewed the clock on …', 'zh-CN': '让 … 的时钟发生偏移' },
     heal: {
-      do: { en: 'Fix the clock of …', 'zh-CN': '把 … 的时钟调准' },
-      did: { en: 'fixed the clock of …', 'zh-CN': '把 … 的时钟调准了' },
+      do: { en: 'Fix the clock on …', 'zh-CN': '校准 … 的时钟' },
+      did: { en: 'fixed the clock on …', 'zh-CN': '校准了 … 的时钟' },
     },
   },
   plan: (target, parameters, inventory) =>

@@ -9,13 +9,13 @@ export const cniFailing: Fault = {
   title: { en: 'Break the Pod network', 'zh-CN': 'Pod 网络故障' },
   explains: {
     en: 'New Pods get no network: FailedCreatePodSandBox. Running Pods aren’t affected.',
-    'zh-CN': '新的 Pod 接不上网络：FailedCreatePodSandBox。已在运行的 Pod 不受影响。',
+    'zh-CN': '新 Pod 无法接入网络：FailedCreatePodSandBox。已在运行的 Pod 不受影响。',
   },
   labels: {
-    did: { en: 'broke the Pod network of …', 'zh-CN': '破坏了 … 的 Pod 网络' },
+    did: { en: 'broke the Pod network on …', 'zh-CN': '破坏了 … 的 Pod 网络' },
     heal: {
-      do: { en: 'Fix the Pod network of …', 'zh-CN': '修复 … 的 Pod 网络' },
-      did: { en: 'fixed the Pod network of …', 'zh-CN': '修复了 … 的 Pod 网络' },
+      do: { en: 'Fix the Pod network on …', 'zh-CN': '修复 … 的 Pod 网络' },
+      did: { en: 'fixed the Pod network on …', 'zh-CN': '修复了 … 的 Pod 网络' },
     },
   },
   plan: (target, _parameters, inventory) => planHostImpairment(inventory, target, ['cni'], 'cni-failing'),

@@ -9,7 +9,7 @@ export const connectionsCut: Fault = {
   title: { en: 'Reset connections', 'zh-CN': '重置连接' },
   explains: {
     en: 'Both ends get a TCP reset, and all data in flight is lost. They can reconnect at once.',
-    'zh-CN': '两端都会收到 TCP RST，途中的数据全部丢失。随后可以马上重新建立连接。',
+    'zh-CN': '两端都会收到 TCP RST，传输中的数据全部丢失。随后可以立即重新建立连接。',
   },
   labels: {
     did: { en: 'reset the connections of …', 'zh-CN': '重置了 … 的连接' },

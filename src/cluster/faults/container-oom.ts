@@ -6,13 +6,13 @@ export const containerOom: Fault = {
   name: 'container-oom',
   targets: ['pod'],
   parameters: {},
-  title: { en: 'Make it run out of memory', 'zh-CN': '内存不足（OOM）' },
+  title: { en: 'Trigger an OOM kill', 'zh-CN': '内存不足（OOM）' },
   explains: {
     en: 'The OOM killer kills the process in the container: exit code 137, OOMKilled.',
     'zh-CN': 'OOM killer 终止容器中的进程：退出码 137，原因 OOMKilled。',
   },
   labels: {
-    did: { en: 'made … run out of memory', 'zh-CN': '让 … 内存不足' },
+    did: { en: 'OOM-killed …', 'zh-CN': '让 … 内存不足' },
   },
   plan(target, _parameters, inventory) {
     const lookup = resolvePodTarget(inventory, target)

@@ -14,8 +14,8 @@ export const diskFull: Fault = {
   labels: {
     did: { en: 'filled the disk of …', 'zh-CN': '写满了 … 的磁盘' },
     heal: {
-      do: { en: 'Free space on the disk of …', 'zh-CN': '清出 … 的磁盘空间' },
-      did: { en: 'freed space on the disk of …', 'zh-CN': '清出了 … 的磁盘空间' },
+      do: { en: 'Free disk space for …', 'zh-CN': '释放 … 的磁盘空间' },
+      did: { en: 'freed disk space for …', 'zh-CN': '释放了 … 的磁盘空间' },
     },
   },
   plan: (target, _parameters, inventory) => planHostImpairment(inventory, target, ['etcd'], 'disk-full'),

@@ -13,10 +13,10 @@ export const diskLost: Fault = {
     'zh-CN': '该成员停止，数据全部丢失。恢复后作为空成员加入，先从 Leader 取得全部数据，之后才有投票权。',
   },
   labels: {
-    did: { en: 'destroyed the disk of …', 'zh-CN': '毁掉了 … 的磁盘' },
+    did: { en: 'destroyed the disk of …', 'zh-CN': '损坏了 … 的磁盘' },
     heal: {
-      do: { en: 'Give … an empty disk', 'zh-CN': '给 … 换一块空磁盘' },
-      did: { en: 'gave … an empty disk', 'zh-CN': '给 … 换了一块空磁盘' },
+      do: { en: 'Give … an empty disk', 'zh-CN': '给 … 更换空磁盘' },
+      did: { en: 'gave … an empty disk', 'zh-CN': '给 … 更换了空磁盘' },
     },
   },
   plan(target, _parameters, inventory) {
@@ -28,7 +28,7 @@ export const diskLost: Fault = {
     if (members.length < 3)
       return rejectFault(
         `${target} is the only member, so losing its disk would destroy all cluster data`,
-        `${target} 是唯一的成员：失去它的磁盘，集群数据将永久丢失`,
+        `${target} 是唯一的成员，磁盘损坏后集群数据将永久丢失`,
       )
     const remainingDisks = members.filter(
       ({ id }) => id !== target && inventory.hasLostDisk?.(id) !== true,

@@ -14,8 +14,8 @@ export const diskSlow: Fault = {
       minimum: 1,
       maximum: 30000,
       description: {
-        en: 'Extra time for each write, in milliseconds',
-        'zh-CN': '每次写入多花的时间（毫秒）',
+        en: 'Extra write latency, in milliseconds',
+        'zh-CN': '额外写入延迟（毫秒）',
       },
     },
   },

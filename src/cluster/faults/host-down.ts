@@ -9,7 +9,7 @@ export const hostDown: Fault = {
   title: { en: 'Cut the power', 'zh-CN': '断电' },
   explains: {
     en: 'Everything on the machine stops at once, without a graceful shutdown. Other components only notice when its heartbeats stop.',
-    'zh-CN': '机器上的一切马上停止，来不及通知。其他组件要等心跳中断才会发现。',
+    'zh-CN': '机器上的所有进程立即停止，不会优雅终止。其他组件要等心跳中断才会发现。',
   },
   labels: {
     action: { en: 'Cut the power', 'zh-CN': '切断电源' },

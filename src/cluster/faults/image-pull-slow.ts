@@ -12,19 +12,19 @@ export const imagePullSlow: Fault = {
       default: 20,
       minimum: 2,
       maximum: 1000,
-      description: { en: 'How many times longer a pull takes', 'zh-CN': '拉取时间变为原来的多少倍' },
+      description: { en: 'Pull time multiplier', 'zh-CN': '拉取耗时倍数' },
     },
   },
   title: { en: 'Slow image pulls', 'zh-CN': '镜像拉取变慢' },
   explains: {
     en: 'Every download from the registry takes much longer.',
-    'zh-CN': '从镜像仓库的每次下载都会慢很多。',
+    'zh-CN': '从镜像仓库拉取镜像的耗时大幅增加。',
   },
   labels: {
     did: { en: 'slowed image pulls on …', 'zh-CN': '让 … 拉取镜像变慢了' },
     heal: {
       do: { en: 'Speed up image pulls on …', 'zh-CN': '恢复 … 拉取镜像的速度' },
-      did: { en: 'sped up image pulls on … again', 'zh-CN': '恢复了 … 拉取镜像的速度' },
+      did: { en: 'restored image pull speed on …', 'zh-CN': '恢复了 … 拉取镜像的速度' },
     },
   },
   plan: (target, parameters, inventory) =>

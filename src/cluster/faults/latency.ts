@@ -19,13 +19,13 @@ export const latency: Fault = {
   title: { en: 'Slow the network', 'zh-CN': '网络变慢' },
   explains: {
     en: 'Every message between the two sides takes longer.',
-    'zh-CN': '两边之间的每条消息都会晚到。',
+    'zh-CN': '两端之间的所有消息都会延迟到达。',
   },
   labels: {
     did: { en: 'added network latency: …', 'zh-CN': '让 … 的网络变慢' },
     heal: {
-      do: { en: 'Remove the latency: …', 'zh-CN': '结束 … 的延迟' },
-      did: { en: 'removed the latency: …', 'zh-CN': '结束了 … 的延迟' },
+      do: { en: 'Remove the latency: …', 'zh-CN': '移除 … 的延迟' },
+      did: { en: 'removed the latency: …', 'zh-CN': '移除了 … 的延迟' },
     },
   },
   plan(target, parameters, inventory) {

@@ -7,13 +7,13 @@ export const messageDropped: Fault = {
   name: 'message-dropped',
   targets: ['message'],
   parameters: {},
-  title: { en: 'Drop this message', 'zh-CN': '丢掉这条消息' },
+  title: { en: 'Drop this message', 'zh-CN': '丢弃此消息' },
   explains: {
     en: 'The message is lost in transit, and neither side is notified.',
-    'zh-CN': '消息在途中消失，双方都不知道。',
+    'zh-CN': '消息在传输中丢失，收发双方都不会收到通知。',
   },
   labels: {
-    did: { en: 'dropped a message in transit', 'zh-CN': '让一条消息在途中丢失了' },
+    did: { en: 'dropped a message in transit', 'zh-CN': '丢弃了一条传输中的消息' },
   },
   plan(target, _parameters, inventory) {
     const messageSeq = Number(target)

@@ -22,7 +22,7 @@ export const nodeDiskPressure: Fault = {
   explains: {
     en: 'The kubelet reports DiskPressure, so the node is tainted. It removes unused images and, if that isn’t enough, evicts Pods one at a time.',
     'zh-CN':
-      'kubelet 发现磁盘快满了：上报 DiskPressure，节点随之带上污点；先清理没有容器在用的镜像，仍不够时再逐个驱逐 Pod。',
+      'kubelet 发现磁盘空间不足：上报 DiskPressure，节点随之带上污点；先清理未使用的镜像，仍不够时再逐个驱逐 Pod。',
   },
   labels: {
     did: { en: 'filled the disk of …', 'zh-CN': '耗尽了 … 的磁盘' },

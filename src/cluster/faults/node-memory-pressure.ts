@@ -15,13 +15,13 @@ export const nodeMemoryPressure: Fault = {
       description: { en: 'Available memory, in MiB', 'zh-CN': '剩余内存（MiB）' },
     },
   },
-  title: { en: 'Use up the memory', 'zh-CN': '内存压力' },
+  title: { en: 'Exhaust memory', 'zh-CN': '内存压力' },
   explains: {
     en: 'The kubelet reports MemoryPressure, so the node is tainted. It evicts Pods one at a time to reclaim memory.',
     'zh-CN': 'kubelet 发现可用内存不足：上报 MemoryPressure，节点随之带上污点，Pod 被逐个驱逐。',
   },
   labels: {
-    did: { en: 'used up the memory of …', 'zh-CN': '耗尽了 … 的内存' },
+    did: { en: 'exhausted memory on …', 'zh-CN': '耗尽了 … 的内存' },
     heal: {
       do: { en: 'Free memory on …', 'zh-CN': '释放 … 的内存' },
       did: { en: 'freed memory on …', 'zh-CN': '释放了 … 的内存' },

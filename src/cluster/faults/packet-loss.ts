@@ -7,19 +7,19 @@ export const packetLoss: Fault = {
   name: 'packet-loss',
   targets: LINK_TARGETS,
   parameters: {
-    percent: percentParameter(20, { en: 'Packet loss, in percent', 'zh-CN': '丢失比例（%）' }),
+    percent: percentParameter(20, { en: 'Packet loss, in percent', 'zh-CN': '丢包率（%）' }),
     oneWay: ONE_WAY,
   },
   title: { en: 'Drop packets', 'zh-CN': '丢包' },
   explains: {
     en: 'TCP retransmits lost data, so most messages are only delayed. In this simulation, Raft messages are dropped instead.',
-    'zh-CN': 'TCP 会重传丢失的数据，所以大多数消息只是晚到。在本模拟中，Raft 消息会直接丢失。',
+    'zh-CN': 'TCP 会重传丢失的数据，所以大多数消息只会延迟到达。在本模拟中，Raft 消息会直接丢失。',
   },
   labels: {
     did: { en: 'introduced packet loss: …', 'zh-CN': '让 … 的网络丢包' },
     heal: {
-      do: { en: 'End the packet loss: …', 'zh-CN': '结束 … 的丢包' },
-      did: { en: 'ended the packet loss: …', 'zh-CN': '结束了 … 的丢包' },
+      do: { en: 'Stop packet loss: …', 'zh-CN': '结束 … 的丢包' },
+      did: { en: 'stopped packet loss: …', 'zh-CN': '结束了 … 的丢包' },
     },
   },
   plan(target, parameters, inventory) {

@@ -12,19 +12,19 @@ export const probeFailing: Fault = {
       type: 'string',
       enum: ['any', 'readiness', 'liveness', 'startup'],
       default: 'any',
-      description: { en: 'Which probes fail', 'zh-CN': '哪些探针失败' },
+      description: { en: 'Probe type', 'zh-CN': '探针类型' },
     },
   },
-  title: { en: 'Make its probes fail', 'zh-CN': '探针失败' },
+  title: { en: 'Make probes fail', 'zh-CN': '探针失败' },
   explains: {
     en: 'If the readiness probe fails, Services stop sending requests to this Pod. If the liveness probe fails, the kubelet restarts the container.',
     'zh-CN': '就绪探针失败时，Service 不再向这个 Pod 转发请求；存活探针失败时，kubelet 会重启容器。',
   },
   labels: {
-    did: { en: 'made a probe of … fail', 'zh-CN': '让 … 的探针失败' },
+    did: { en: 'made a probe fail on …', 'zh-CN': '让 … 的探针失败' },
     heal: {
-      do: { en: 'Let the probe of … pass', 'zh-CN': '恢复 … 的探针' },
-      did: { en: 'let the probe of … pass again', 'zh-CN': '恢复了 … 的探针' },
+      do: { en: 'Restore the probe on …', 'zh-CN': '恢复 … 的探针' },
+      did: { en: 'restored the probe on …', 'zh-CN': '恢复了 … 的探针' },
     },
   },
   plan(target, parameters, inventory) {

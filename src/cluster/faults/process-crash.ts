@@ -11,10 +11,10 @@ export const processCrash: Fault = {
       default: 2,
       minimum: 0,
       maximum: 600,
-      description: { en: 'Seconds until it restarts', 'zh-CN': '多少秒后重新启动' },
+      description: { en: 'Restart delay, in seconds', 'zh-CN': '重启延迟（秒）' },
     },
   },
-  title: { en: 'Crash it (restarts by itself)', 'zh-CN': '崩溃（会自动重启）' },
+  title: { en: 'Crash (auto-restart)', 'zh-CN': '崩溃（会自动重启）' },
   explains: {
     en: 'The process dies, and its supervisor restarts it a little later. Only data on disk survives.',
     'zh-CN': '进程崩溃，稍后由 systemd 或 kubelet 重启。只有写入磁盘的内容得以保留。',

@@ -6,13 +6,13 @@ export const processDown: Fault = {
   name: 'process-down',
   targets: ['process', 'member'],
   parameters: {},
-  title: { en: 'Stop it (no restart)', 'zh-CN': '停止，不再重启' },
+  title: { en: 'Stop (no restart)', 'zh-CN': '停止，不再重启' },
   explains: {
     en: 'The process dies, and nothing restarts it. Its machine closes the connections, so its peers notice at once.',
-    'zh-CN': '进程停止，也不会重启。机器会关闭它的连接，对方马上发现。',
+    'zh-CN': '进程停止且不再重启。主机会关闭该进程的连接，所以对端能立即发现。',
   },
   labels: {
-    action: { en: 'Stop it', 'zh-CN': '停止' },
+    action: { en: 'Stop', 'zh-CN': '停止' },
     do: { en: 'Stop …', 'zh-CN': '停止 …' },
     did: { en: 'stopped …', 'zh-CN': '停止了 …' },
     heal: {

@@ -6,13 +6,13 @@ export const processFrozen: Fault = {
   name: 'process-frozen',
   targets: ['process', 'member'],
   parameters: {},
-  title: { en: 'Freeze it', 'zh-CN': '卡住' },
+  title: { en: 'Freeze', 'zh-CN': '冻结' },
   explains: {
     en: 'The process hangs with its connections open. Everything that arrives waits until it’s unfrozen.',
-    'zh-CN': '进程卡住，但连接仍然打开。到达的消息会一直等到它恢复。',
+    'zh-CN': '进程无响应，但连接不会断开。收到的消息会排队，直到进程恢复。',
   },
   labels: {
-    did: { en: 'froze …', 'zh-CN': '让 … 卡住了' },
+    did: { en: 'froze …', 'zh-CN': '冻结了 …' },
     heal: {
       do: { en: 'Unfreeze …', 'zh-CN': '恢复 … 的运行' },
       did: { en: 'unfroze …', 'zh-CN': '恢复了 … 的运行' },

@@ -21,7 +21,7 @@ export const processSlow: Fault = {
   title: { en: 'Slow the process', 'zh-CN': '进程变慢' },
   explains: {
     en: 'The process handles messages slowly, one at a time, so they queue up.',
-    'zh-CN': '进程一次只处理一件事，每件都很慢；期间到达的消息只能排队。',
+    'zh-CN': '进程逐条处理消息且速度缓慢，导致消息积压。',
   },
   labels: {
     did: { en: 'slowed … down', 'zh-CN': '让 … 变慢了' },

@@ -12,22 +12,21 @@ export const watchEventLost: Fault = {
       type: 'string',
       default: '',
       description: {
-        en: 'Kind of object, such as Pod (empty for all kinds)',
+        en: 'Object kind, such as Pod (empty for all kinds)',
         'zh-CN': '对象类型，例如 Pod；留空表示任意',
       },
     },
   },
-  title: { en: 'Drop the next watch event', 'zh-CN': '丢掉下一个监听事件' },
+  title: { en: 'Drop the next watch event', 'zh-CN': '丢弃下一个监听事件' },
   explains: {
     en: 'This client’s next watch event is lost. Its cache stays stale until that object changes again, or until the client relists.',
-    'zh-CN':
-      '发给这个客户端的下一个监听事件会丢失，双方都不知道。对象再次变化或重新 list 之前，它的缓存一直滞后。',
+    'zh-CN': '发给这个客户端的下一个监听事件会丢失。对象再次变化或重新 list 之前，它的缓存一直滞后。',
   },
   labels: {
-    did: { en: 'hid the next watch event from …', 'zh-CN': '让 … 收不到下一个监听事件' },
+    did: { en: 'dropped the next watch event for …', 'zh-CN': '让 … 收不到下一个监听事件' },
     heal: {
-      do: { en: 'Let … see every event', 'zh-CN': '恢复 … 的事件通知' },
-      did: { en: 'let … see every event again', 'zh-CN': '恢复了 … 的事件通知' },
+      do: { en: 'Restore events for …', 'zh-CN': '恢复 … 的事件通知' },
+      did: { en: 'restored events for …', 'zh-CN': '恢复了 … 的事件通知' },
     },
   },
   plan(target, parameters, inventory) {

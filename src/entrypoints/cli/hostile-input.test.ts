@@ -156,7 +156,7 @@ test('rehearse rejects two billion replicas', () => {
   })
   return expectRejection(
     ['rehearse', makeFolder({ 'a.yaml': manifest })],
-    /11000 Pods at most.*web.*::error::/,
+    /limited to 11000 Pods.*web.*::error::/,
   )
 })
 

@@ -134,7 +134,7 @@ test('the report includes the diagnosis notes and the last action, regardless of
   await cluster.fault({ fault: 'host-down', target: 'node-1' })
   await cluster.advance('7m')
   await expect(expect(cluster).toBeHealthy({ within: '0s' })).rejects.toThrow(
-    /note: a StatefulSet’s Pod there gets no replacement[\s\S]*cut the power to node-1\n +…/,
+    /note: StatefulSet Pods there aren’t replaced[\s\S]*cut the power to node-1\n +…/,
   )
 })
 

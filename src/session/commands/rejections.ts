@@ -20,19 +20,19 @@ const REJECTION_EXPLANATIONS: readonly (readonly [RegExp, Explain])[] = [
       namespace === undefined
         ? text(
             `${user} may not ${verb} ${resource}: no ClusterRoleBinding gives ${user} a role that allows it.`,
-            `${user} 无权对 ${resource} 执行 ${verb}：没有 ClusterRoleBinding 把允许这样做的角色授予 ${user}。`,
+            `${user} 无权对 ${resource} 执行 ${verb}：没有 ClusterRoleBinding 把允许该操作的角色授予 ${user}。`,
           )
         : text(
             `${user} may not ${verb} ${resource} in the namespace ${namespace}. To grant access, you need a Role or ClusterRole that allows it, and a RoleBinding in that namespace that binds it to exactly “${user}”.`,
-            `${user} 无权在命名空间 ${namespace} 中对 ${resource} 执行 ${verb}。授权需要允许该操作的 Role 或 ClusterRole，以及在这个命名空间里把它授予“${user}”的 RoleBinding，名字要一字不差。`,
+            `${user} 无权在命名空间 ${namespace} 中对 ${resource} 执行 ${verb}。授权需要允许该操作的 Role 或 ClusterRole，以及在这个命名空间里把它授予“${user}”的 RoleBinding，且名称必须完全一致。`,
           ),
   ],
   [
     /exceeded quota: (\S+), requested: (\S+), used: (\S+), limited: (\S+)/,
     ([, quota, requested, used, limited]) =>
       text(
-        `The quota ${quota} of this namespace would be exceeded: ${limited} is allowed, ${used} is in use, and this requests ${requested}.`,
-        `这个命名空间的资源配额 ${quota} 不够用：上限 ${limited}，已用 ${used}，这次还要 ${requested}。`,
+        `The quota ${quota} in this namespace would be exceeded: ${limited} is allowed, ${used} is in use, and this requests ${requested}.`,
+        `这个命名空间的资源配额 ${quota} 不足：上限 ${limited}，已用 ${used}，本次请求 ${requested}。`,
       ),
   ],
   [
@@ -62,7 +62,7 @@ const REJECTION_EXPLANATIONS: readonly (readonly [RegExp, Explain])[] = [
       const kind = KINDS.find(resource)?.kind
       return kind === undefined
         ? text(`There’s no “${name}” in the cluster.`, `集群中没有“${name}”。`)
-        : text(`There’s no ${kind} “${name}” in the cluster.`, `集群中没有叫“${name}”的 ${kind}。`)
+        : text(`There’s no ${kind} “${name}” in the cluster.`, `集群中没有名为“${name}”的 ${kind}。`)
     },
   ],
   [/"([^"]+)" already exists/, ([, name]) => text(`“${name}” already exists.`, `“${name}”已经存在。`)],
@@ -111,7 +111,7 @@ const REJECTION_EXPLANATIONS: readonly (readonly [RegExp, Explain])[] = [
     () =>
       text(
         'etcd didn’t respond in time. Reads and writes need a quorum: a majority of its members.',
-        'etcd 没有按时响应。读和写都需要多数派，即过半数成员。',
+        'etcd 响应超时。读和写都需要多数派，即过半数成员。',
       ),
   ],
   [
@@ -119,7 +119,7 @@ const REJECTION_EXPLANATIONS: readonly (readonly [RegExp, Explain])[] = [
     () =>
       text(
         'A DaemonSet would immediately recreate its Pods on this node, so kubectl evicts none. With --ignore-daemonsets, it leaves those Pods and evicts the others.',
-        'DaemonSet 会马上在这个节点上重建 Pod，所以 kubectl 一个也没有驱逐。加上 --ignore-daemonsets，就留下这些 Pod，驱逐其他的。',
+        'DaemonSet 会马上在这个节点上重建 Pod，所以 kubectl 未驱逐任何 Pod。加上 --ignore-daemonsets 可跳过这些 Pod，驱逐其余 Pod。',
       ),
   ],
   [
@@ -127,7 +127,7 @@ const REJECTION_EXPLANATIONS: readonly (readonly [RegExp, Explain])[] = [
     () =>
       text(
         'The node has bare Pods, which no controller would replace. kubectl evicts none unless you add --force.',
-        '节点上有裸 Pod，删除后没有控制器重建，所以 kubectl 一个也没有驱逐。加上 --force 才会驱逐。',
+        '节点上有裸 Pod，删除后没有控制器重建，所以 kubectl 未驱逐任何 Pod。加上 --force 才会驱逐。',
       ),
   ],
   [
@@ -135,7 +135,7 @@ const REJECTION_EXPLANATIONS: readonly (readonly [RegExp, Explain])[] = [
     () =>
       text(
         'Some Pods use emptyDir volumes, whose data would be lost. kubectl evicts none unless you add --delete-emptydir-data.',
-        '有的 Pod 使用 emptyDir 卷，驱逐会丢失数据，所以 kubectl 一个也没有驱逐。加上 --delete-emptydir-data 才会驱逐。',
+        '有的 Pod 使用 emptyDir 卷，驱逐会丢失数据，所以 kubectl 未驱逐任何 Pod。加上 --delete-emptydir-data 才会驱逐。',
       ),
   ],
   [
@@ -149,10 +149,7 @@ const REJECTION_EXPLANATIONS: readonly (readonly [RegExp, Explain])[] = [
   [
     /is invalid: ([^\n]+)/,
     ([, reason]) =>
-      text(
-        `kube-apiserver rejected it as invalid: ${reason}`,
-        `内容无效，kube-apiserver 没有接受：${reason}`,
-      ),
+      text(`kube-apiserver rejected it as invalid: ${reason}`, `内容无效，kube-apiserver 已拒绝：${reason}`),
   ],
 ]
 
@@ -188,7 +185,7 @@ export const isInterruptedDeleteWait = (line: string, stdout: string, stderr: st
 /** Returns a one-line summary of a command that failed completely or partially. */
 export function formatFailureHeadline(quotedCommand: string, stdout: string, stderr: string): LocalizedText {
   if (hasPartialSuccess(stdout))
-    return text(`Only part of ${quotedCommand} worked`, `${quotedCommand} 只成功了一部分`)
+    return text(`${quotedCommand} partially succeeded`, `${quotedCommand} 部分成功`)
   return NO_RESPONSE.test(stderr)
     ? text(`${quotedCommand} got no response`, `${quotedCommand} 没有得到响应`)
     : text(`${quotedCommand} was rejected`, `${quotedCommand} 被拒绝`)
@@ -201,8 +198,8 @@ export function explainFailure(stdout: string, stderr: string): LocalizedText {
   if (first === undefined) return reason
   const successSummary = `\`${first}\`${otherLines.length === 0 ? '' : ` (+${otherLines.length})`}`
   return text(
-    `This worked: ${successSummary}. The rest didn’t: ${reason.en}`,
-    `这部分成功了：${successSummary}。其余没有成功：${reason['zh-CN']}`,
+    `Succeeded: ${successSummary}. The rest failed: ${reason.en}`,
+    `已成功：${successSummary}。其余失败：${reason['zh-CN']}`,
   )
 }
 
@@ -215,7 +212,7 @@ export function describeRejectionSource(stderr: string): LocalizedText {
       `单个成员的数据可能滞后，所以 etcd 默认连读请求也要经多数派确认。原文：${message}`,
     )
   if (message === '')
-    return text('The program exited with an error and gave no reason.', '程序以错误结束，没有说明原因。')
+    return text('The program exited with an error and gave no reason.', '程序异常退出，未返回原因。')
   // kubectl prints the server's validation errors without the "Error from server" prefix.
   return /Error from server|" is invalid: /.test(stderr)
     ? text(

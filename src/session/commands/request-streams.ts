@@ -161,7 +161,7 @@ function getPublishedPort(simulator: Simulator, name: string): number {
     ?.hostPort
   if (port !== undefined) return port
   throw new CommandError('NoSuchService', {
-    en: `Docker publishes no port of ${name}`,
+    en: `Docker publishes no ports for ${name}`,
     'zh-CN': `Docker 没有发布 ${name} 的端口`,
   })
 }
@@ -282,8 +282,8 @@ function findPodRuntime(simulator: Simulator, pod: string): ProcessId {
 
 const unknownSourceError = (source: string): CommandError =>
   new CommandError('NobodyThere', {
-    en: `there is no node and no running Pod "${source}"; "outside" is outside the cluster`,
-    'zh-CN': `没有节点或运行中的 Pod "${source}"；集群外面写作 "outside"`,
+    en: `there is no node or running Pod "${source}"; use "outside" for an external client`,
+    'zh-CN': `没有节点或运行中的 Pod "${source}"；集群外部请使用 "outside"`,
   })
 
 /** The address and port of the Service as seen from `from`. */
@@ -299,6 +299,6 @@ function resolveServiceEntry(service: Service, from: string): Route['entry'] {
   const name = `${metadata.namespace}/${metadata.name}`
   throw new CommandError('OnlyWithin', {
     en: `${name} is of type ${spec.type}: it can’t be reached from outside the cluster`,
-    'zh-CN': `${name} 的类型是 ${spec.type}：从集群外面访问不到它`,
+    'zh-CN': `${name} 的类型是 ${spec.type}，无法从集群外部访问`,
   })
 }

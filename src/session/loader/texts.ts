@@ -10,20 +10,20 @@ export const ASSUMPTIONS = {
     '这些 Pod 请求的资源超过了一个节点的总量，会一直处于 Pending。',
   ),
   'more-machines': text(
-    'Three nodes of 4 CPUs in one zone may not hold these Pods, so the cluster is larger.',
-    '一个可用区里的 3 个 4 核节点可能放不下这些 Pod，所以集群更大。',
+    'Three 4-CPU nodes in one zone may not hold these Pods, so the cluster is larger.',
+    '一个可用区里的 3 个 4 核节点可能无法容纳这些 Pod，所以已扩大集群规模。',
   ),
   'node-rule': text(
     'No node here satisfies these scheduling constraints, so they were removed.',
-    '这里没有节点满足这些调度约束，所以已将其去掉。',
+    '这里没有节点满足这些调度约束，所以已将其移除。',
   ),
   devices: text(
     'The nodes have as many of these devices as the Pods request, and none to spare.',
-    '这些设备，Pod 请求多少，节点上就有多少，没有多余的。',
+    '节点上这些设备的数量与 Pod 的请求量相同，没有余量。',
   ),
   'spare-devices': text(
     'The Pods request different amounts of these devices. Capacity is based on the largest request, so some are spare.',
-    '这些设备，各个 Pod 请求的数量不同。每个 Pod 都按最大的数量预留，所以会有多余的。',
+    '各 Pod 对这些设备的请求量不同。容量按最大请求量计算，所以会有余量。',
   ),
   'unknown-kind': text(
     'Skipped because the files have no CRD for these kinds.',
@@ -35,11 +35,11 @@ export const ASSUMPTIONS = {
   ),
   'missing-object': text(
     'These objects are referenced but not defined, so placeholders were generated.',
-    '文件里引用了却没有定义，已自动补上。',
+    '文件引用了这些对象但未定义，已生成占位对象。',
   ),
   'implied-namespace': text(
     'Objects without a namespace were put in the namespace that the other objects refer to.',
-    '没写命名空间的对象，放进了其他对象所指的命名空间。',
+    '未指定命名空间的对象已放入其他对象引用的命名空间。',
   ),
   'missing-namespace': text('These namespaces were created.', '已创建这些命名空间。'),
   chart: text(
@@ -57,7 +57,7 @@ export const ASSUMPTIONS = {
   kustomization: text('Built like kubectl kustomize.', '已按 kubectl kustomize 的方式构建。'),
   'other-overlay': text(
     'Skipped because they’re other overlays of the same base.',
-    '这些是同一个 base 的其他 overlay，没有使用。',
+    '这些是同一个 base 的其他 overlay，已跳过。',
   ),
   'kustomize-field': text(
     'Vitrine’s kustomize ignores these fields. Paste the output of kubectl kustomize instead.',
@@ -73,10 +73,10 @@ export const ASSUMPTIONS = {
   ),
   exported: text(
     'Exported from a cluster. The fields that it added were removed.',
-    '这些对象是从集群导出的，原集群添加的内容已去掉。',
+    '这些对象是从集群导出的，原集群添加的字段已移除。',
   ),
-  duplicate: text('Defined more than once. The last definition is used.', '定义了不止一次，以最后一次为准。'),
-  'ignored-field': text('These fields have no effect here.', '这些字段在这里不起作用。'),
+  duplicate: text('Defined more than once. The last definition is used.', '存在重复定义，以最后一次为准。'),
+  'ignored-field': text('These fields have no effect here.', '这些字段在模拟中不生效。'),
   'other-file': text('These files aren’t manifests.', '这些文件不是资源清单。'),
   'secret-values': text(
     'The values of these Secrets were replaced, so no link or history contains them.',
@@ -91,16 +91,16 @@ export const ASSUMPTIONS = {
 export type AssumptionKind = keyof typeof ASSUMPTIONS
 
 export const APPLICATION_TOO_LARGE = text(
-  `an application may have ${MAX_APPLICATION_MIB} MiB in ${MAX_APPLICATION_FILES} files at most`,
+  `an application is limited to ${MAX_APPLICATION_MIB} MiB and ${MAX_APPLICATION_FILES} files`,
   `一个应用最多 ${MAX_APPLICATION_FILES} 个文件，共 ${MAX_APPLICATION_MIB} MiB`,
 )
 
 export const tooManyObjects = (limit: number) =>
-  text(`an application may have ${limit} objects at most`, `一个应用最多 ${limit} 个对象`)
+  text(`an application is limited to ${limit} objects`, `一个应用最多 ${limit} 个对象`)
 
 export const tooManyPods = (limit: number, largest: string) =>
   text(
-    `an application may have ${limit} Pods at most; its largest workload is ${largest}`,
+    `an application is limited to ${limit} Pods; its largest workload is ${largest}`,
     `一个应用最多 ${limit} 个 Pod，其中最大的工作负载是 ${largest}`,
   )
 
@@ -124,7 +124,7 @@ export function noSuchKind(kind: string, apiVersion: string, servedVersion: stri
 export const notBase64 = (key: string) =>
   text(
     `data.${key} isn’t base64. Encode it, or move it to stringData.`,
-    `data.${key} 不是 base64。请先编码，或者改写到 stringData 里。`,
+    `data.${key} 不是 base64。请先编码，或改用 stringData。`,
   )
 
 export const notAString = (field: string) =>

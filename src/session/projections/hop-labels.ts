@@ -57,7 +57,7 @@ export function getHopLabel(event: TraceEvent, facts: Facts): LocalizedText {
 const FIXED_LABELS: Readonly<Record<string, LocalizedText>> = {
   docker: { en: 'Docker command', 'zh-CN': 'Docker 命令' },
   'docker-stream': { en: 'Docker command', 'zh-CN': 'Docker 命令' },
-  'docker-result': { en: 'Docker output', 'zh-CN': 'Docker 的结果' },
+  'docker-result': { en: 'Docker output', 'zh-CN': 'Docker 输出' },
   machine: { en: 'shell command', 'zh-CN': 'Shell 命令' },
   'machine-result': { en: 'command output', 'zh-CN': '命令输出' },
   'health-check': { en: 'health check', 'zh-CN': '健康检查' },
@@ -68,8 +68,8 @@ const FIXED_LABELS: Readonly<Record<string, LocalizedText>> = {
 }
 
 function getStreamLabel({ carries, exitCode }: Facts): LocalizedText {
-  if (carries === 'input') return { en: 'input', 'zh-CN': '输入的内容' }
-  if (carries === 'output') return { en: 'output', 'zh-CN': '命令的输出' }
+  if (carries === 'input') return { en: 'input', 'zh-CN': '输入' }
+  if (carries === 'output') return { en: 'output', 'zh-CN': '输出' }
   return exitCode === undefined
     ? { en: 'connected', 'zh-CN': '已连接' }
     : { en: 'exited', 'zh-CN': '命令已结束' }
@@ -229,7 +229,7 @@ function getActivityLabel(facts: Facts, kind: string): LocalizedText {
         : text('measures usage', '测量用量')
     case 'files':
       return facts.writer === 'kubelet'
-        ? { en: 'the kubelet writes the files', 'zh-CN': 'kubelet 写入文件' }
+        ? { en: 'kubelet writes files', 'zh-CN': 'kubelet 写入文件' }
         : { en: 'writes a file', 'zh-CN': '写入文件' }
     case 'host':
       return facts.step === 'up' ? POWER_LABELS.on : POWER_LABELS.off

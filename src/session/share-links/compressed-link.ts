@@ -19,7 +19,7 @@ const toHours = (micros: number): number => Math.round(micros / 3_600_000_000)
 const linkTooLongError = (description: string, chinese: string, limit: number): CommandError =>
   new CommandError('LongLink', {
     en: `the link would ${description}, but the limit is ${limit}: share a file instead`,
-    'zh-CN': `链接会有 ${chinese}，而上限是 ${limit}：请改用文件`,
+    'zh-CN': `链接将包含 ${chinese}，而上限是 ${limit}：请改用文件`,
   })
 
 function checkLinkLength(link: string): string {

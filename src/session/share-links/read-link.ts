@@ -111,7 +111,7 @@ export const readSharedSession = (fragment: string): SharedSession =>
 export function readLink(fragment: string, decodeBytes: () => Uint8Array): SharedSession {
   const malformedError = (reason: string): CommandError =>
     new CommandError('BadLink', {
-      en: `this link is damaged (${reason}); ask for it again, or open the scenario without it`,
+      en: `this link is damaged (${reason}); ask the sender to resend it, or open the scenario without it`,
       'zh-CN': `这个链接不完整或已损坏（${reason}），请对方重新发送，或者不用链接直接打开场景`,
     })
   if (fragment.length > LIMITS.link) throw malformedError('it is too long')
@@ -125,7 +125,7 @@ export function readLink(fragment: string, decodeBytes: () => Uint8Array): Share
   const { commands, cursor, lesson } = session
   if (commands.length > LIMITS.linkCommands) throw malformedError('commands')
   const latestTime = Math.max(cursor, lesson?.left ?? 0, ...commands.map(({ at }) => at))
-  if (latestTime > LIMITS.linkMicros) throw malformedError('it lasts too long')
+  if (latestTime > LIMITS.linkMicros) throw malformedError('its duration exceeds the limit')
   return session
 }
 
@@ -137,7 +137,7 @@ export function readHistory(text: string): SharedSession {
       'zh-CN': `这个历史文件已损坏（${reason}）`,
     })
   const value = text.startsWith(HISTORY_FILE_PREFIX) ? parseJson(text) : undefined
-  if (!isJsonObject(value)) throw malformedError('it is not the JSON of a history')
+  if (!isJsonObject(value)) throw malformedError('it is not a JSON object')
   return validateSharedSession(value.vitrineHistory, malformedError)
 }
 
@@ -145,8 +145,8 @@ function validateSharedSession(
   value: unknown,
   malformedError: (reason: string) => CommandError,
 ): SharedSession {
-  if (hasProtoMember(value)) throw malformedError('something in it is named "__proto__"')
+  if (hasProtoMember(value)) throw malformedError('it contains a "__proto__" key')
   const result = sharedSession.safeParse(value)
-  if (!result.success) throw malformedError(result.error.issues[0]?.path.join('.') ?? 'its shape is wrong')
+  if (!result.success) throw malformedError(result.error.issues[0]?.path.join('.') ?? 'invalid format')
   return result.data as SharedSession
 }

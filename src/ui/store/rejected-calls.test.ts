@@ -112,12 +112,12 @@ test.each<readonly [what: string, call: (vitrine: UntypedApi) => Promise<unknown
   [
     'a parameter of the wrong type',
     ({ fault }) => fault({ fault: 'latency', target: 'node-1', milliseconds: 'many' }),
-    /parameter "milliseconds" of latency: has to be an integer/,
+    /parameter "milliseconds" of latency: must be an integer/,
   ],
   [
     'a parameter outside its enum',
     ({ fault }) => fault({ fault: 'probe-failing', target: 'default/web', probe: 'all' }),
-    /has to be one of "any", "readiness", "liveness", "startup"/,
+    /must be one of "any", "readiness", "liveness", "startup"/,
   ],
 ])('rejects %s', async (_description, call, expectedMessage) => {
   await expect(call(vitrine)).rejects.toMatchObject({

@@ -168,12 +168,12 @@ export function resolveProcessTarget(
 
 export function rejectUnknownHost({ hosts }: ClusterInventory, target: string): FaultRejection {
   const names = formatNames(hosts.map(({ name }) => name))
-  return rejectFault(`no host "${target}"; there are ${names}`, `没有主机 "${target}"；有 ${names}`)
+  return rejectFault(`no host "${target}"; there are ${names}`, `没有主机 "${target}"；可选值：${names}`)
 }
 
 export function rejectUnknownProcess({ processes }: ClusterInventory, target: string): FaultRejection {
   const names = formatNames(processes.map(({ id }) => id))
-  return rejectFault(`no process "${target}"; there are ${names}`, `没有进程 "${target}"；有 ${names}`)
+  return rejectFault(`no process "${target}"; there are ${names}`, `没有进程 "${target}"；可选值：${names}`)
 }
 
 /**
@@ -198,15 +198,15 @@ const MAX_CHARACTERS = 256
 
 function checkValue(schema: ParameterSchema, value: unknown): string | undefined {
   if (schema.type !== 'integer') {
-    if (typeof value !== schema.type) return `has to be a ${schema.type}`
+    if (typeof value !== schema.type) return `must be a ${schema.type}`
     if (typeof value === 'string' && value.length > MAX_CHARACTERS)
-      return `has to have at most ${MAX_CHARACTERS} characters`
+      return `must have at most ${MAX_CHARACTERS} characters`
     if (schema.enum === undefined || schema.enum.some((allowed) => allowed === value)) return undefined
-    return `has to be one of ${schema.enum.map((allowed) => `"${allowed}"`).join(', ')}`
+    return `must be one of ${schema.enum.map((allowed) => `"${allowed}"`).join(', ')}`
   }
-  if (typeof value !== 'number' || !Number.isInteger(value)) return 'has to be an integer'
-  if (schema.minimum !== undefined && value < schema.minimum) return `has to be at least ${schema.minimum}`
-  if (schema.maximum !== undefined && value > schema.maximum) return `has to be at most ${schema.maximum}`
+  if (typeof value !== 'number' || !Number.isInteger(value)) return 'must be an integer'
+  if (schema.minimum !== undefined && value < schema.minimum) return `must be at least ${schema.minimum}`
+  if (schema.maximum !== undefined && value > schema.maximum) return `must be at most ${schema.maximum}`
   return undefined
 }
 

@@ -18,7 +18,7 @@ type SidesLookup = { readonly ok: true; readonly sides: LinkSelector } | FaultRe
 export function resolveLinkSides(inventory: ClusterInventory, target: string): SidesLookup {
   const [left = '', right = '*', ...extraSides] = target.split('~')
   if (extraSides.length > 0)
-    return rejectFault(`"${target}" has more than two sides`, `"${target}" 超过了两端`)
+    return rejectFault(`"${target}" has more than two sides`, `"${target}" 无效，最多只能指定两端`)
   const from: string[] = []
   const to: string[] = []
   for (const [side, hosts] of [
@@ -61,7 +61,7 @@ export function planRaftLinkFault(
   if (members.length < 2 || !hasMember(lookup.sides.from) || !hasMember(lookup.sides.to))
     return rejectFault(
       `no Raft messages are exchanged there: choose from ${members.join(', ')}`,
-      `那里没有 Raft 消息往来：请从 ${members.join('、')} 中选择`,
+      `该链路不传输 Raft 消息，请从 ${members.join('、')} 中选择`,
     )
   return planLinkPrimitives(lookup.sides, oneWay, createPrimitive)
 }

@@ -11,22 +11,22 @@ export function resolvePodTarget(inventory: ClusterInventory, target: string): P
   const [namespace = '', name = '', container, ...extraParts] = target.split('/')
   if (name === '' || extraParts.length > 0)
     return rejectFault(
-      `"${target}" isn’t a Pod: write namespace/name or namespace/name/container`,
-      `"${target}" 不是 Pod：请写成 namespace/name 或 namespace/name/container`,
+      `"${target}" isn’t a Pod: use namespace/name or namespace/name/container`,
+      `"${target}" 不是 Pod，格式应为 namespace/name 或 namespace/name/container`,
     )
   const pod = inventory.findPod?.(`${namespace}/${name}`)
   if (pod === undefined) {
     const names = formatNames(inventory.podNames?.() ?? [])
     return rejectFault(
       `no Pod "${namespace}/${name}" is on any node; there are ${names}`,
-      `没有节点运行 Pod "${namespace}/${name}"；有 ${names}`,
+      `没有节点运行 Pod "${namespace}/${name}"；可选值：${names}`,
     )
   }
   if (container === undefined) return { ok: true, pod, containers: pod.runningContainers }
   if (pod.runningContainers.includes(container)) return { ok: true, pod, containers: [container] }
   return rejectFault(
     `no container "${container}" runs in ${namespace}/${name}; there are ${formatNames(pod.runningContainers)}`,
-    `${namespace}/${name} 中没有运行容器 "${container}"；有 ${formatNames(pod.runningContainers)}`,
+    `${namespace}/${name} 中没有运行容器 "${container}"；可选值：${formatNames(pod.runningContainers)}`,
   )
 }
 
@@ -37,7 +37,7 @@ export function planContainerExit(
   reason: string,
 ): FaultPlan {
   if (containers.length === 0)
-    return rejectFault('none of its containers is running', '它的容器现在都没有运行')
+    return rejectFault('none of its containers is running', '该 Pod 没有运行中的容器')
   const primitives = containers.map((container) => ({
     op: 'signal' as const,
     process: pod.runtime,

@@ -42,5 +42,5 @@ const rejectUnknownZone = (name: string, zones: readonly string[]): FaultPlan =>
       )
     : rejectFault(
         `no zone "${name}"; there are ${zones.join(', ')}`,
-        `没有可用区 "${name}"；有 ${zones.join('、')}`,
+        `没有可用区 "${name}"；可选值：${zones.join('、')}`,
       )

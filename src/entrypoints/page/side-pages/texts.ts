@@ -5,7 +5,7 @@ import { useLanguage } from '../../../ui/i18n/use-texts.ts'
 
 const en = {
   teach: {
-    description: 'There are no accounts and no server. A link or a file is all that your class needs.',
+    description: 'No accounts or servers are required. Your class only needs a link or a file.',
     show: {
       title: 'Show a lesson',
       description:
@@ -14,36 +14,36 @@ const en = {
       withNotes: 'Present, with notes in a second window',
     },
     write: {
-      title: 'Write your own',
-      description: 'Do something in the lab. Each command becomes a step, and you add a sentence.',
+      title: 'Write a lesson',
+      description: 'Run commands in the lab. Each command becomes a step that you can annotate.',
       open: 'Make your own lesson',
     },
     share: {
       title: 'Share a link',
       description:
-        'In any lesson and in the lab, “Share or save…” in the menu makes a link that replays all you did. An exercise has “Copy link” there.',
+        'In a lesson or the lab, select “Share or save…” in the menu to get a link that replays your session. In an exercise, select “Copy link”.',
     },
     results: {
-      title: 'Read results',
+      title: 'View results',
       description:
-        'Students copy their progress, or the result of an exercise or exam. You paste them all into one page.',
+        'Students copy their progress, or the result of an exercise or exam. Paste them into one page to review them.',
       open: 'Read students’ results',
     },
-    folder: { title: 'Bring your exercises' },
-    offline: { title: 'Teach without a network', asText: 'Read the course as text' },
+    folder: { title: 'Use custom exercises' },
+    offline: { title: 'Teach offline', asText: 'Read the course as text' },
   },
   test: {
-    description: 'Repair a shop without knowing what broke, take an exam, or practice one part.',
+    description: 'Troubleshoot an incident, take an exam, or practice one part of the course.',
     incident: {
       title: 'Incidents',
       description:
         'Requests to the shop are failing. Find the root cause and fix it, then move on to the next incident.',
     },
-    exam: 'Five tasks in half an hour, without hints. There’s a longer one, too.',
+    exam: 'Five tasks in half an hour, without hints. A longer exam is also available.',
     story: {
       title: 'A year with a shop',
-      description: 'The same exercises as one story, each with a line about it.',
-      open: 'See them in order',
+      description: 'The same exercises in story order, each with a short summary.',
+      open: 'View in order',
     },
     kinds: { exercise: 'Exercises', incident: 'Incidents' },
     solved: 'solved',
@@ -52,30 +52,30 @@ const en = {
 
 const zhCN: Texts<typeof en> = {
   teach: {
-    description: '不用账号，也不用服务器。给学生一个链接或一个文件就够了。',
+    description: '无需账号和服务器，只需向学生提供一个链接或文件。',
     show: {
       title: '投影讲课',
-      description: '字更大，用翻页笔就能讲完，不用敲命令。',
+      description: '演示模式会放大文字并跳过输入环节，用翻页笔即可讲课。',
       lesson: '要展示的课程',
       withNotes: '演示，讲稿另开窗口',
     },
     write: {
-      title: '自己做课',
-      description: '在实验室里操作一遍，每条命令都会变成一步，再配上一句讲解。',
-      open: '自己做一课',
+      title: '编写课程',
+      description: '在实验室中执行的每条命令都会生成一个步骤，你只需补充讲解。',
+      open: '创建课程',
     },
     share: {
       title: '分享链接',
       description:
-        '在课程和实验室里，菜单中的“分享或保存……”会生成链接，能重放你做过的一切。练习的菜单里有“复制链接”。',
+        '在课程或实验室的菜单中选择“分享或保存……”，即可生成重放全部操作的链接。在练习中请选择“复制链接”。',
     },
     results: {
       title: '查看成绩',
-      description: '学生复制自己的进度，或者练习、考试的成绩。你把它们粘贴到同一个页面里就行。',
+      description: '将学生复制的学习进度、练习或考试成绩粘贴到同一页面，即可汇总查看。',
       open: '查看学生的成绩',
     },
     folder: { title: '使用自己的练习' },
-    offline: { title: '没有网络也能讲', asText: '阅读文字版课程' },
+    offline: { title: '离线教学', asText: '阅读文字版课程' },
   },
   test: {
     description: '排查一次未知的故障，参加一场考试，或者专练某个部分。',
@@ -83,10 +83,10 @@ const zhCN: Texts<typeof en> = {
       title: '故障排查',
       description: '小店的请求正在失败。找到根因并修复，再挑战下一个故障。',
     },
-    exam: '半小时 5 道题，没有提示。也可以选更长的一场。',
+    exam: '半小时 5 道题，没有提示。也可以选择更长的考试。',
     story: {
       title: '陪小店过一年',
-      description: '还是这些练习，按故事的顺序排列，每道都有一句介绍。',
+      description: '同一组练习按故事顺序排列，每道附有简介。',
       open: '按顺序查看',
     },
     kinds: { exercise: '练习', incident: '故障排查' },

@@ -66,7 +66,7 @@ export function readDraft(file: string): LessonDraft {
   const { steps, ...rest } = parseRawScenario(file)
   if (steps !== undefined) return { ...migrateLegacyView(rest), steps: steps.map(migrateLegacyView) }
   throw new CommandError('NoSteps', {
-    en: 'this scenario has no steps, so the editor can’t open it; Share opens any scenario file',
-    'zh-CN': '这个场景没有 steps，编辑器打不开；可以在“分享”里打开任何场景文件',
+    en: 'this scenario has no steps, so the editor can’t open it; use Share to open any scenario file',
+    'zh-CN': '这个场景没有 steps，无法在编辑器中打开；可以在“分享”里打开任何场景文件',
   })
 }

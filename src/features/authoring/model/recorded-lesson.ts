@@ -74,8 +74,8 @@ function buildSteps(recording: SessionRecording, timing: Timing): DraftStep[] {
   }
   if (steps.length > LIMITS.chapters)
     throw new CommandError('TooManySteps', {
-      en: `this would be ${steps.length} steps, and a lesson has ${LIMITS.chapters} at most: go back on the time bar, and create a lesson from the first part`,
-      'zh-CN': `这样会有 ${steps.length} 步，而一课最多 ${LIMITS.chapters} 步：请在时间轴上退回一些，先把前一部分做成课`,
+      en: `the lesson would have ${steps.length} steps, but the limit is ${LIMITS.chapters}: go back on the time bar, and create a lesson from the first part`,
+      'zh-CN': `将生成 ${steps.length} 步，但每课最多 ${LIMITS.chapters} 步：请在时间轴上后退，先用前一部分创建课程`,
     })
   return steps.map((operations) => ({ do: operations }))
 }

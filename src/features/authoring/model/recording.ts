@@ -43,10 +43,10 @@ export interface SessionRecording {
   isUnhealthyAt(at: number): boolean
 }
 
-const EXTERNAL_COMMAND_REASON = text('a program outside the page did this', '这是页面之外的程序做的')
+const EXTERNAL_COMMAND_REASON = text('it came from an external program', '该操作来自外部程序')
 const SPECIFIC_MESSAGE_REASON = text(
   'it refers to a specific message in this history',
-  '它针对的是这段历史里的某一条消息',
+  '该操作依赖这段历史中的特定消息',
 )
 
 const MAX_SETTLE_MICROS = 60_000_000

@@ -36,10 +36,10 @@ export type ConvertedInput =
   | { readonly kind: 'saved'; readonly at: number; readonly name: string; readonly text: string }
   | { readonly kind: 'left-out'; readonly at: number; readonly line: string; readonly reason: LocalizedText }
 
-const NO_INPUT_REASON = text('nothing was typed into it', '没有在里面输入任何内容')
+const NO_INPUT_REASON = text('nothing was typed into it', '未输入任何内容')
 const NESTED_PROGRAM_REASON = text(
   'it opened an editor or another program that waited for input',
-  '其中又打开了编辑器或别的交互程序',
+  '该命令打开了编辑器或其他交互程序',
 )
 const NOT_SAVED_REASON = text('nothing was saved', '没有保存任何修改')
 const NO_PATCH_REASON = text('its edit can’t be written as a command', '这次编辑无法改写成命令')

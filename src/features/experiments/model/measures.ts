@@ -118,7 +118,7 @@ export const evaluateMeasures = (experiment: Experiment, runData: RunData): read
   })
 
 const GOAL_REACHED_MESSAGE = text('This run meets every goal.', '这一轮达到了全部目标。')
-const NEVER_HAPPENED_MESSAGE = text('The run ended before that happened.', '直到本轮结束，这件事仍未发生。')
+const NEVER_HAPPENED_MESSAGE = text('The run ended before that happened.', '直到本轮结束，该事件仍未发生。')
 
 function explainMissedGoal({ measure, value }: MeasureResult, runData: RunData): LocalizedText {
   if (value === null) return ('never' in measure ? measure.never : undefined) ?? NEVER_HAPPENED_MESSAGE

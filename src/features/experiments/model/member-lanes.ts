@@ -12,7 +12,7 @@ const LEADER: SpanAppearance = { state: 'ready', label: text('leader', 'Leader')
 const FOLLOWER: SpanAppearance = { state: 'ready', label: text('follower', 'Follower') }
 const DISTANT_FOLLOWER: SpanAppearance = {
   state: 'ready',
-  label: text('follower, far from the leader', 'Follower，离 Leader 很远'),
+  label: text('follower, far from the leader', 'Follower，远离 Leader'),
   hasSlowLink: true,
 }
 const STOPPED: SpanAppearance = { state: 'failed', label: text('stopped', '已停止') }

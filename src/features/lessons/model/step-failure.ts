@@ -18,7 +18,7 @@ export function describeUnreachedMilestone(
       ? undefined
       : firstFailure.text
   return {
-    en: `This step waits for the milestone \`${id}\`, but no event fits \`${pattern}\`. ${reason?.en ?? ''}`.trimEnd(),
-    'zh-CN': `这一步在等 milestone \`${id}\`，但没有事件符合 \`${pattern}\`。${reason?.['zh-CN'] ?? ''}`,
+    en: `This step waits for the milestone \`${id}\`, but no event matches \`${pattern}\`. ${reason?.en ?? ''}`.trimEnd(),
+    'zh-CN': `此步骤等待 milestone \`${id}\`，但没有事件匹配 \`${pattern}\`。${reason?.['zh-CN'] ?? ''}`,
   }
 }

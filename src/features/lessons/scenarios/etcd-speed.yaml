@@ -456,7 +456,7 @@ challenges:
 
         Each write needs two of the three members, so every possible quorum must include a slow one.
 
-        For both etcd-2 and etcd-3, right-click the member, open “More ways to break it…”, and choose “Slow the disk”. Then time three writes, using a new object name each time, as in `time kubectl create configmap a`.
+        For both etcd-2 and etcd-3, right-click the member, open “More faults…”, and choose “Slow the disk”. Then time three writes, using a new object name each time, as in `time kubectl create configmap a`.
       zh-CN: |-
         看看图中的三块磁盘。前面的演示中，一个慢 Follower 只拖慢了三分之一的写入。其余的写入靠哪些成员提交？
 

@@ -539,7 +539,7 @@ challenges:
       en: |-
         Compare each Pod’s memory usage in the diagram with its request, which `kubectl describe node node-1` lists. Which Pod uses more than it requested?
 
-        Raise the shop’s memory request so that it has more headroom than the cache: `kubectl set resources deployment shop --requests=memory=512Mi --limits=cpu=1,memory=512Mi`. Once the Pod has been replaced, choose “Use up the memory” from node-1’s menu.
+        Raise the shop’s memory request so that it has more headroom than the cache: `kubectl set resources deployment shop --requests=memory=512Mi --limits=cpu=1,memory=512Mi`. Once the Pod has been replaced, choose “Exhaust memory” from node-1’s menu.
       zh-CN: |-
         用 `kubectl describe node node-1` 查看各 Pod 的内存请求，再对比图中的用量。哪个 Pod 的用量超过了请求？
 
@@ -552,7 +552,7 @@ challenges:
     from: qos
     compare:
       en: |-
-        Prepare the Deployments, then choose “Use up the memory” from node-1’s menu. `cache` must be evicted while `shop` keeps running. You can change a Deployment with `kubectl edit` or `kubectl set resources`.
+        Prepare the Deployments, then choose “Exhaust memory” from node-1’s menu. `cache` must be evicted while `shop` keeps running. You can change a Deployment with `kubectl edit` or `kubectl set resources`.
       zh-CN: |-
         先调整 Deployment，再在 node-1 的菜单里选“内存压力”。`cache` 被驱逐时，`shop` 必须仍在运行。可以用 `kubectl edit` 或 `kubectl set resources` 修改 Deployment。
     goal:

@@ -71,7 +71,7 @@ export const extractTypedLines = (text: string): readonly { readonly at: number;
 function parse(text: string): z.infer<typeof schema> {
   const badLinkError = (reason: string): CommandError =>
     new CommandError('BadLink', {
-      en: `this result is damaged (${reason}); ask for it again`,
+      en: `this result is damaged (${reason}); ask the sender to resend it`,
       'zh-CN': `这份成绩不完整或已损坏（${reason}），请对方重新发送`,
     })
   let value: unknown
@@ -80,8 +80,8 @@ function parse(text: string): z.infer<typeof schema> {
   } catch (error) {
     throw badLinkError(error instanceof RangeError ? error.message : 'it cannot be decoded')
   }
-  if (hasProtoMember(value)) throw badLinkError('something in it is named "__proto__"')
+  if (hasProtoMember(value)) throw badLinkError('it contains a "__proto__" key')
   const result = schema.safeParse(value)
   if (result.success) return result.data
-  throw badLinkError(result.error.issues[0]?.path.join('.') ?? 'its shape is wrong')
+  throw badLinkError(result.error.issues[0]?.path.join('.') ?? 'invalid format')
 }

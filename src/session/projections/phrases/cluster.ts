@@ -24,7 +24,7 @@ export const NAMESPACE_PHRASES: Phrases<NamespaceFact> = {
   'wait-for-content': ({ namespace, left, seconds }) =>
     text(
       `namespace ${namespace} still has ${left}: rechecking in ${seconds} s`,
-      `命名空间 ${namespace} 里还有 ${left}：${seconds} 秒后再看`,
+      `命名空间 ${namespace} 里还有 ${left}：${seconds} 秒后重新检查`,
     ),
   'finalize-namespace': ({ namespace }) =>
     text(
@@ -52,7 +52,7 @@ export const DEPENDENT_PHRASES: Phrases<DependentFact> = {
   'drop-owners': ({ kind, name }) =>
     text(
       `${kind} ${name} has other owners: removing stale owner references`,
-      `${kind} ${name} 还有别的属主：去掉对已删除者的引用`,
+      `${kind} ${name} 还有别的属主：移除对失效属主的引用`,
     ),
   'delete-dependent': ({ kind, name, ownerKind, owner }) =>
     text(
@@ -74,7 +74,7 @@ export const DEPENDENT_PHRASES: Phrases<DependentFact> = {
 export const CLUSTER_PHRASES: Phrases<ClusterFact> = {
   sync: ({ key }) => text(`syncing ${key}`, `正在调谐 ${key}`),
   'install-addons': () =>
-    text('the cluster is new: installing kube-proxy and CoreDNS', '集群是新的：安装 kube-proxy 和 CoreDNS'),
+    text('the cluster is new: installing kube-proxy and CoreDNS', '新建集群：安装 kube-proxy 和 CoreDNS'),
   'request-load-balancer': ({ service }) =>
     text(
       `Service ${service} has no external IP: provisioning a load balancer`,
@@ -83,7 +83,7 @@ export const CLUSTER_PHRASES: Phrases<ClusterFact> = {
   'release-load-balancer': ({ service }) =>
     text(
       `Service ${service} needs no load balancer any more: releasing its IP address`,
-      `Service ${service} 不再需要负载均衡器：归还它的地址`,
+      `Service ${service} 不再需要负载均衡器：释放 IP 地址`,
     ),
   'write-endpoint-slices': () =>
     text('updating a Service’s EndpointSlices', '更新 Service 的端点列表（EndpointSlice）'),

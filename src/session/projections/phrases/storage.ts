@@ -33,7 +33,7 @@ export const STORAGE_PHRASES: Phrases<StorageFact> = {
       `PVC ${claim} 指定了卷 ${volume}，但不能使用它`,
     ),
   'lose-volume': ({ claim, volume }) =>
-    text(`PVC ${claim} has lost its volume ${volume}`, `PVC ${claim} 失去了它的卷 ${volume}`),
+    text(`PVC ${claim} has lost its volume ${volume}`, `PVC ${claim} 绑定的卷 ${volume} 已丢失`),
   'find-no-volume': ({ claim }) => text(`no PV matches PVC ${claim}`, `没有卷符合 PVC ${claim} 的要求`),
   'fail-provisioning': ({ claim, why }) =>
     text(`no volume can be provisioned for PVC ${claim}: ${why}`, `无法为 PVC ${claim} 创建卷：${why}`),
@@ -48,7 +48,7 @@ export const STORAGE_PHRASES: Phrases<StorageFact> = {
   'unbind-volume': ({ volume, other }) =>
     text(
       `the PVC of ${volume} is bound to ${other}: unbinding ${volume}`,
-      `卷 ${volume} 的 PVC 已有卷 ${other}：归还 ${volume}`,
+      `卷 ${volume} 的 PVC 已绑定 ${other}：解绑 ${volume}`,
     ),
   'recycle-volume': ({ volume }) =>
     text(

@@ -38,7 +38,7 @@ export const WORKLOAD_PHRASES: Phrases<WorkloadFact> = {
   'create-replica-set': ({ replicaSet, replicas, want }) =>
     text(
       `creating ReplicaSet ${replicaSet} with ${replicas} of ${want} replicas`,
-      `创建 ReplicaSet ${replicaSet}，先给 ${want} 个副本中的 ${replicas} 个`,
+      `创建 ReplicaSet ${replicaSet}，初始副本数为 ${replicas}，期望 ${want}`,
     ),
   'scale-replica-set': ({ replicaSet, have, want }) =>
     have < want
@@ -59,7 +59,7 @@ export const WORKLOAD_PHRASES: Phrases<WorkloadFact> = {
     text(`updating ${replicaSet} to revision ${revision}`, `把 ${replicaSet} 标为修订版本 ${revision}`),
   'delete-replica-set': ({ replicaSet, revision, limit }) =>
     text(
-      `deleting ${replicaSet}, of revision ${revision}: the history is longer than ${limit}`,
+      `deleting ${replicaSet} (revision ${revision}): the history limit is ${limit}`,
       `删除修订版本 ${revision} 的 ${replicaSet}：历史超过 ${limit} 个`,
     ),
   'pause-rollout': () => text('the rollout is paused', '发布已暂停'),
@@ -96,7 +96,7 @@ export const WORKLOAD_PHRASES: Phrases<WorkloadFact> = {
     text(`keeping the template as revision ${revision}`, `把模板存为修订版本 ${revision}`),
   'reuse-revision': ({ name, revision }) =>
     text(
-      `${name} is the template again: revision ${revision}`,
+      `${name} matches the template again: revision ${revision}`,
       `模板又与 ${name} 相同：标为修订版本 ${revision}`,
     ),
   'delete-revision': ({ name }) =>
@@ -127,11 +127,12 @@ export const JOB_PHRASES: Phrases<JobFact> = {
     ),
   'delete-finished-job': ({ job, seconds }) =>
     text(`${job} ended ${seconds} s ago: deleting it`, `${job} 已结束 ${seconds} 秒：删除它`),
-  'create-due-job': ({ job, due }) => text(`due at ${due}: creating ${job}`, `${due} 到点：创建 ${job}`),
+  'create-due-job': ({ job, due }) =>
+    text(`due at ${due}: creating ${job}`, `已到计划时间 ${due}：创建 ${job}`),
   'skip-due-job': () =>
     text(
       'the previous Job is still active, and concurrencyPolicy is Forbid',
-      '上一个 Job 还在运行，又不许同时运行两个：跳过这次',
+      '上一个 Job 还在运行，且并发策略为 Forbid：跳过本次',
     ),
   'find-unknown-jobs': ({ count }) =>
     text(

@@ -34,7 +34,7 @@ test('shows the hint and the original error for a mistyped command', () => {
 test('derives the reason from the error if there is no hint', () => {
   const failure = inspectExit('kubectl delete deployment elephant')
   expect(failure?.errorOutput).toBe('Error from server (NotFound): deployments.apps "elephant" not found')
-  expect(failure?.reason['zh-CN']).toBe('集群中没有叫“elephant”的 Deployment。')
+  expect(failure?.reason['zh-CN']).toBe('集群中没有名为“elephant”的 Deployment。')
 })
 
 test('does not attribute a kubectl wait timeout to etcd', () => {

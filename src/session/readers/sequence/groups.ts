@@ -73,7 +73,7 @@ function buildGroupTitle(command: SessionCommand, faults: readonly FaultCommand[
     case 'fault':
       return faultHeading(command.spec)
     case 'add-node':
-      return text('A node is added', '添加节点')
+      return text('Node added', '添加节点')
     case 'send-requests':
       return text(`Requests to ${command.service}`, `向 ${command.service} 发送请求`)
     case 'heal': {

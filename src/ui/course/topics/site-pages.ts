@@ -15,7 +15,7 @@ export const SITE_PAGES: readonly SitePage[] = [
   {
     query: 'progress=1',
     title: { en: 'My progress', 'zh-CN': '我的进度' },
-    note: { en: 'What you’ve solved, and what to try again', 'zh-CN': '已通过的内容，以及要再试一次的题' },
+    note: { en: 'What you’ve solved, and what to try again', 'zh-CN': '已通过的内容，以及待重做的题目' },
     names: [
       'board',
       'review',
@@ -31,8 +31,8 @@ export const SITE_PAGES: readonly SitePage[] = [
   },
   {
     query: 'scenario=lab',
-    title: { en: 'Play in the lab', 'zh-CN': '去实验室随便试' },
-    note: { en: 'An empty cluster, with all the tools', 'zh-CN': '一个空集群，工具齐全' },
+    title: { en: 'Play in the lab', 'zh-CN': '在实验室探索' },
+    note: { en: 'An empty cluster with all tools available', 'zh-CN': '一个空集群，工具齐全' },
     names: [
       'lab',
       'playground',
@@ -62,10 +62,10 @@ export const SITE_PAGES: readonly SitePage[] = [
   },
   {
     query: 'teach=1',
-    title: { en: 'Teach with it', 'zh-CN': '用它来讲课' },
+    title: { en: 'Teach with it', 'zh-CN': '用于教学' },
     note: {
       en: 'Present, embed, write lessons, open a folder of exercises',
-      'zh-CN': '投影、嵌入、自己做课、打开练习文件夹',
+      'zh-CN': '投影、嵌入、编写课程、打开练习文件夹',
     },
     names: [
       'teacher',
@@ -88,24 +88,24 @@ export const SITE_PAGES: readonly SitePage[] = [
   {
     query: 'teach=1',
     title: { en: 'Share a link', 'zh-CN': '分享链接' },
-    note: { en: 'A link replays all that you did in a cluster', 'zh-CN': '链接能重放你在集群里做过的一切' },
+    note: { en: 'Create a link that replays your session', 'zh-CN': '通过链接重放你在集群中的全部操作' },
     names: ['share', 'send a link', 'export', '分享', '导出'],
   },
   {
     query: 'teach=1',
     title: { en: 'Download for offline use', 'zh-CN': '下载离线版' },
-    note: { en: 'All of Vitrine in one file', 'zh-CN': '整个 Vitrine 就是一个文件' },
+    note: { en: 'All of Vitrine in one file', 'zh-CN': '单个文件，包含 Vitrine 的全部功能' },
     names: ['offline', 'single file', 'without internet', '离线', '离线使用', '下载', '单文件'],
   },
   {
     query: 'results=1',
     title: { en: 'Read students’ results', 'zh-CN': '查看学生的成绩' },
-    note: { en: 'Paste what they have handed in', 'zh-CN': '把学生交来的内容粘贴进去' },
+    note: { en: 'Paste your students’ submissions', 'zh-CN': '粘贴学生提交的内容' },
     names: ['students', 'results', 'grades', 'homework', '学生', '成绩', '作业'],
   },
   {
     query: 'test=1',
-    title: { en: 'Test yourself', 'zh-CN': '测测自己' },
+    title: { en: 'Test yourself', 'zh-CN': '自我测试' },
     note: { en: 'All exercises and incidents', 'zh-CN': '全部练习和故障排查' },
     names: [
       'exercises',

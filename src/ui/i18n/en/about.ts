@@ -2,14 +2,14 @@
 
 export const about = {
   versions: (version: string, kubernetes: string) => `Vitrine ${version} models Kubernetes ${kubernetes}.`,
-  report: 'Report a mistake',
+  report: 'Report a problem',
   licenses: 'Third-party licenses',
   source: 'Source',
-  copyHint:
-    'Copy this text into a message to the person who gave you Vitrine, and say there what went wrong.',
-  issueHint: 'Open an issue with this text, and add what went wrong. Nothing is sent before you open it.',
-  pasteHint: 'This text is too long for a link. Copy it, paste it into an issue, and add what went wrong.',
-  text: 'Text of the report',
+  copyHint: 'Send this text to the person who gave you Vitrine, with a description of the problem.',
+  issueHint:
+    'Open an issue with this text, and describe the problem. Nothing is sent until you open the issue.',
+  pasteHint: 'This text is too long for a link. Copy it, paste it into an issue, and describe the problem.',
+  text: 'Report text',
   linkNote: 'The session link contains your commands and files. Share it only if they contain no secrets.',
   noLink: 'There’s no link to this session, so describe what you did.',
   copy: 'Copy text',

@@ -1,7 +1,7 @@
 // Messages for the Architecture view: the figure's labels and the names of the steps.
 
 export const architecture = {
-  figure: 'Architecture of the cluster',
+  figure: 'Cluster architecture diagram',
   log: 'log',
   controlPlane: 'Control plane',
   workers: 'Worker nodes',
@@ -12,7 +12,7 @@ export const architecture = {
   frozen: 'frozen',
   standby: 'standby',
   waiting: 'waiting',
-  power: (host: string) => `Power of ${host}`,
+  power: (host: string) => `Power: ${host}`,
   powerOn: (host: string) => `Power on ${host}`,
   powerOff: (host: string) => `Power off ${host}`,
   request: 'request',
@@ -55,7 +55,7 @@ export const architecture = {
   secondsUnit: 's',
   nextCheck: 'next check',
   showNode: 'Show another node',
-  showWatchEvents: (client: string) => `Show the watch events of ${client}`,
+  showWatchEvents: (client: string) => `Show watch events for ${client}`,
   noQuorum: 'No quorum',
   noLeader: 'No leader',
   election: (term: number) => `Election for term ${term}`,
@@ -83,7 +83,7 @@ export const architecture = {
   showStepZero: 'Show the initial list-watch',
   after: 'After step 13',
   follow: 'Follow',
-  newestPod: 'the newest change',
+  newestPod: 'latest change',
   save: 'Save this figure',
   saveAs: (format: string) => `Save this figure as ${format}`,
 }

@@ -12,7 +12,7 @@ export const contents = {
   noFiles: 'writable layer empty',
   more: (count: number) => `+${count} more`,
   container: 'container',
-  inContainer: (name: string) => `In the container ${name}`,
+  inContainer: (name: string) => `In container ${name}`,
   inPod: (name: string) => `In the Pod’s emptyDir ${name}`,
   onNode: (node: string) => `On the disk of ${node}`,
   disk: 'disk',

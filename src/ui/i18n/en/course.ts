@@ -15,7 +15,7 @@ export const course = {
     exercise: 'You stopped at an exercise, which is still unsolved.',
     incident: 'You stopped during an incident. The shop is still broken.',
   },
-  allSolved: 'You’ve solved it all',
+  allSolved: 'Course complete',
   whatNow: 'More exercises, incidents and an exam are under “Test yourself”.',
   actions: {
     create: { title: 'Create a Pod', about: 'Follow its 13 steps' },
@@ -39,7 +39,7 @@ export const course = {
   uses: {
     lab: { title: 'Play in the lab', about: 'An empty cluster, with all the tools.' },
     ownFiles: { title: 'Run your own YAML', about: 'Drop it here. It stays in your browser.' },
-    teach: { title: 'Teach with it', about: 'Present, write lessons, read results.' },
+    teach: { title: 'Teach with it', about: 'Present, write lessons, view results.' },
     test: { title: 'Test yourself', about: 'All exercises and incidents, and a timed exam.' },
   },
   minutes: (minutes: number) => `${minutes} min`,
@@ -48,5 +48,5 @@ export const course = {
   embedNeedsServer:
     'A site can’t embed a file on your disk. Put this file on a web server, and open it there.',
   embedAllow: (origin: string) =>
-    `If the frame stays empty, one of two sites forbids it: yours has to allow frames from ${origin} (frame-src), and that server must not send X-Frame-Options.`,
+    `If the frame stays empty, check both sites: yours must allow frames from ${origin} (frame-src), and that server must not send X-Frame-Options.`,
 }

@@ -5,7 +5,7 @@ export const disk = {
   usage: (used: string, total: string) => `${used} of ${total} in use`,
   image: 'image',
   unused: 'unused image',
-  files: 'a Pod’s files',
-  system: 'the system and everything else',
+  files: 'Pod files',
+  system: 'system and other',
   limit: 'Above this threshold, the kubelet reclaims disk space.',
 }

@@ -13,7 +13,7 @@ export const exam = {
   start: (tasks: number) => `Start: ${tasks} tasks`,
   duration: (minutes: number) => `${minutes} minutes`,
   otherLength: (tasks: number, minutes: number) => `or ${tasks} tasks in ${minutes} minutes`,
-  resume: 'Return to your exam in progress',
+  resume: 'Resume your exam',
   shareHint: 'Anyone who opens this link gets the same tasks.',
   taskPoints: (points: number) => `This task: ${points} points`,
   task: (number: number) => `Task ${number}`,
@@ -31,5 +31,5 @@ export const exam = {
   wrong: 'Not done',
   review: 'Review',
   results: 'Results',
-  again: 'Another exam',
+  again: 'New exam',
 }

@@ -2,9 +2,9 @@
 
 export const faults = {
   active: 'Active now',
-  none: 'Nothing is broken. Choose a fault, or right-click something in the diagram.',
+  none: 'No active faults. Choose a fault, or right-click an item in the diagram.',
   since: (time: string) => `since ${time}`,
-  timeLeft: (time: string) => `restores itself in ${time}`,
+  timeLeft: (time: string) => `auto-restores in ${time}`,
   restore: 'Restore',
   restoreNamed: (fault: string, target: string) => `Restore: ${fault}, ${target}`,
   catalog: 'Available faults',
@@ -16,7 +16,7 @@ export const faults = {
   durationHint: '2m, 40s; empty: until restored',
   inject: 'Inject fault',
   injecting: 'Injecting…',
-  loading: 'Loading the catalogue…',
-  failed: (reason: string) => `That didn’t work: ${reason}`,
+  loading: 'Loading faults…',
+  failed: (reason: string) => `Operation failed: ${reason}`,
   noTargets: 'This cluster has no target for this fault.',
 }

@@ -53,7 +53,7 @@ export const incident = {
   seen: 'you saw the clue',
   fixed: 'recovered',
   clueSeen: 'The clue was here.',
-  clueMissed: 'This would have shown it:',
+  clueMissed: 'This command reveals the clue:',
   fixedIn: (time: string) => `Fixed in ${time}`,
   notFixed: 'Not fixed yet',
   sinceAlarm: (time: string) => `${time} since the alert`,

@@ -10,10 +10,10 @@ export const kubectl = {
   endReplay: 'End the replay',
   keys: '↑ ↓ history · Tab completes · Ctrl+L clears · Ctrl+C stops the command',
   run: 'Run',
-  meanwhile: (line: string) => `Meanwhile, from “${line}”, which is still running:`,
+  meanwhile: (line: string) => `Output from “${line}”, which is still running:`,
   running: 'running…',
   logClock: (time: string) =>
-    `The clock in logs started ${time} before the page’s, when the machines were turned on.`,
+    `Log timestamps count from machine startup, so they are ${time} ahead of the page’s clock.`,
   exit: (code: number) => `exit code ${code}`,
   showMore: (remaining: number) => `Show more · ${remaining} ${remaining === 1 ? 'line' : 'lines'} left`,
   interrupted: '^C',
@@ -26,7 +26,7 @@ export const kubectl = {
   vimKeys: 'Press `i` to type. Until then, keys are vi commands. `:wq` saves and closes.',
   vimTyping: 'You can type now. When you’re done, press `Esc`, then type `:wq` and Enter.',
   nanoKeys: 'Ctrl+O saves · Ctrl+X closes',
-  nanoName: (name: string) => `File Name to Write: ${name}   (Enter writes it, Esc doesn’t)`,
+  nanoName: (name: string) => `File Name to Write: ${name}   (Enter to save, Esc to cancel)`,
   nanoLeave: 'Save modified buffer?   Y Yes · N No · Esc Cancel',
   emptyFile: 'This file is empty.',
 }

@@ -10,9 +10,9 @@ export const menu = {
     takePods: 'Uncordon the node',
     deletePod: 'Delete the Pod',
     sendRequests: 'Send requests',
-    stopRequests: 'Stop the requests',
+    stopRequests: 'Stop requests',
   },
-  moreFaults: 'More ways to break it…',
+  moreFaults: 'More faults…',
   groups: {
     machine: 'Host and processes',
     network: 'Network',
@@ -21,6 +21,6 @@ export const menu = {
     others: 'Other',
   },
   chooseFault: 'Set severity and duration…',
-  connections: 'Its connections…',
+  connections: 'Connections…',
   linkName: (from: string, to: string) => `${from} – ${to}`,
 }

@@ -6,12 +6,12 @@ export const notes = {
   blocked: 'The browser blocked the second window. Allow pop-ups for this page, then press Alt+N.',
   waiting:
     'Nothing is being presented yet. Open a lesson in the other window and present it. Your notes appear here and stay in sync.',
-  question: 'A question for the class',
+  question: 'Question for the class',
   next: 'Up next',
-  end: 'The end of the lesson: a recap, and things to try.',
+  end: 'End of the lesson: recap and suggested activities.',
   back: 'Back',
   continueLabel: 'Next',
   reveal: 'Show the answer',
-  since: 'Time since the start:',
-  restart: 'Restart the clock',
+  since: 'Elapsed time:',
+  restart: 'Reset timer',
 }

@@ -6,7 +6,7 @@ export const past = {
   branchHint: 'If you change anything here, a new timeline branches off. The original timeline is kept.',
   replay: 'Slow replay',
   liveClusterHint: 'The live cluster keeps running. Your actions apply to it, not to this replay.',
-  newTimeline: 'A new timeline',
+  newTimeline: 'New timeline',
   ranInPast: 'Your command ran in the past, which started a new timeline. The original timeline is kept.',
   back: 'Back to now',
 }

@@ -1,8 +1,10 @@
 // Warnings for a share link or a student's result whose replay may not match the original run.
 
 export const replay = {
-  different: 'This link played out differently here, probably because Vitrine has changed since it was made.',
-  unknown: 'This link is from an older Vitrine, so some details may differ from what its author saw.',
+  different:
+    'This replay differs from the original run, probably because Vitrine has changed since the link was created.',
+  unknown:
+    'This link is from an older version of Vitrine, so some details may differ from what its author saw.',
   skipped: (count: number, first: readonly string[]) =>
-    `Left out, because ${count === 1 ? 'it no longer works' : 'they no longer work'}: ${first.join(' · ')}${count > first.length ? ` and ${count - first.length} more` : ''}.`,
+    `Skipped because ${count === 1 ? 'it no longer works' : 'they no longer work'}: ${first.join(' · ')}${count > first.length ? ` and ${count - first.length} more` : ''}.`,
 }

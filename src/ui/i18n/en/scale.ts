@@ -8,8 +8,8 @@ export const scale = {
   addNode: 'Add a node',
   addNodeHint: 'Join a new node to the running cluster',
   newCluster: 'New cluster…',
-  newClusterTitle: 'A new cluster',
-  newClusterHint: 'Starts empty. This cluster will be deleted.',
+  newClusterTitle: 'New cluster',
+  newClusterHint: 'The new cluster starts empty. The current one will be deleted.',
   size: 'Nodes',
   controlPlaneNodes: 'Control plane nodes',
   members: 'etcd members',
@@ -17,7 +17,7 @@ export const scale = {
     losses === 0
       ? 'One member: if you lose it, you can’t read or change the cluster.'
       : `${members} members: etcd keeps quorum if you lose ${losses} of them.`,
-  open: 'Create it',
+  open: 'Create',
   sizeOf: (nodes: number) => (nodes === 1 ? '1 node' : `${nodes} nodes`),
   dropped: (count: number, maxRetained: number) =>
     ` · ${count} older dropped, ${maxRetained} kept; going back recreates them`,

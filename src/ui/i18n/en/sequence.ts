@@ -2,7 +2,7 @@
 
 export const sequence = {
   title: 'Sequence',
-  steps: 'Steps, from the first to the last',
+  steps: 'Steps in chronological order',
   roles: {
     kubectl: 'you',
     apiserver: 'Kubernetes API',
@@ -36,5 +36,5 @@ export const sequence = {
   open: 'waiting for the response',
   failed: 'rejected',
   goTo: (step: string) => `Go to this moment: ${step}`,
-  empty: 'Nothing has happened yet. Do something, and it shows up here.',
+  empty: 'No steps yet. Steps appear here when you interact with the cluster.',
 }

@@ -17,7 +17,7 @@ export const serviceRequests = {
   endpoint: 'endpoint',
   noPods: 'No endpoints.',
   isEndpoint: 'is an endpoint',
-  rulesOf: (node: string) => `rules of ${node}`,
+  rulesOf: (node: string) => `rules on ${node}`,
   nodes: (count: number) => `${count} nodes`,
   hasRule: 'yes',
   hasNoRule: 'no',
@@ -31,6 +31,6 @@ export const serviceRequests = {
     seconds: (seconds: number) => `${seconds.toFixed(1)} s`,
   },
   sendTo: (service: string) => `Send requests to ${service}, and see which Pod responds`,
-  stopTo: (service: string) => `Stop the requests to ${service}`,
+  stopTo: (service: string) => `Stop sending requests to ${service}`,
   noService: 'Create a Service first. You can then send client requests to it from here.',
 }

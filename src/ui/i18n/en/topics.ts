@@ -3,10 +3,10 @@
 export const topics = {
   title: 'Topics',
   search: 'Search the course',
-  searchFor: 'Search: a term, a question or an error',
+  searchFor: 'Search for a term, question or error',
   results: 'Results',
   loading: 'Loading…',
-  failed: 'The search couldn’t be loaded. Check the network, and load the page again.',
+  failed: 'The search couldn’t be loaded. Check your connection and reload the page.',
   noResults: (query: string) =>
     `Nothing in the course matches “${query}”. Try a single term, such as Service.`,
   kinds: {
@@ -20,7 +20,7 @@ export const topics = {
     page: 'Page',
     action: 'Menu',
   },
-  cause: 'Usual cause: ',
+  cause: 'Common cause: ',
   fix: 'Fix: ',
   commonErrors: 'Common errors',
   explainError: (message: string) => `Explain “${message}”`,
@@ -34,7 +34,7 @@ export const topics = {
   practice: 'Practice it',
   docs: 'In the Kubernetes documentation',
   pages: {
-    course: 'The whole course',
+    course: 'Full course',
     title: 'Learn Kubernetes in a cluster that runs in your browser',
     about: (lessons: number, topics: number) =>
       `${lessons} short lessons and ${topics} topics. Each lesson runs in a simulated cluster that you can stop, rewind and break. Nothing to install.`,
@@ -42,8 +42,8 @@ export const topics = {
     play: 'Play this lesson',
     playStep: 'Open this step',
     open: 'Open the live cluster',
-    answer: 'The answer',
-    recap: 'In short',
+    answer: 'Answer',
+    recap: 'Summary',
     imageAlt: (step: string) => `The cluster at the step “${step}”`,
     otherLanguage: '中文',
   },

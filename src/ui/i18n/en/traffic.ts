@@ -1,7 +1,7 @@
 // Messages for the Traffic panel, which counts requests to the API server.
 
 export const traffic = {
-  table: 'Requests and events of each client',
+  table: 'Requests and events by client',
   client: 'client',
   columns: {
     lists: 'lists',
@@ -12,7 +12,7 @@ export const traffic = {
     failures: 'failed',
   },
   hints: {
-    lists: 'read a whole collection to start with',
+    lists: 'initial read of a full collection',
     gets: 'read one object',
     writes: 'create, update, patch, delete',
     watches: 'opened a long-lived event stream',
@@ -21,5 +21,5 @@ export const traffic = {
   },
   watchSavings: (events: number, watches: number, lists: number) =>
     `After ${lists} initial lists, ${watches} watches delivered ${events} changes. With polling, clients would repeat their requests even when nothing had changed.`,
-  noRequests: 'kube-apiserver hasn’t had any requests yet.',
+  noRequests: 'kube-apiserver hasn’t received any requests yet.',
 }

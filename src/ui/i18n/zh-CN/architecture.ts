@@ -86,6 +86,6 @@ export const architecture: Texts<typeof english> = {
   after: '13 步之后',
   follow: '跟踪',
   newestPod: '最新的变更',
-  save: '保存这张图',
-  saveAs: (format: string) => `把这张图保存为 ${format}`,
+  save: '保存图片',
+  saveAs: (format: string) => `将图片保存为 ${format}`,
 }

@@ -10,7 +10,7 @@ export const contents: Texts<typeof english> = {
   setting: (via, name, value) => `${via} ${name}：${value}`,
   stale: (kind, sourceValue) => `${kind}：${sourceValue}`,
   nothing: '空值',
-  empty: '空的',
+  empty: '空',
   noFiles: '可写层为空',
   more: (count) => `还有 ${count} 个`,
   container: '容器',
@@ -18,7 +18,7 @@ export const contents: Texts<typeof english> = {
   inPod: (name) => `Pod 的 emptyDir ${name} 里`,
   onNode: (node) => `${node} 的磁盘上`,
   disk: '磁盘',
-  onlyOn: (node) => `只在 ${node}`,
+  onlyOn: (node) => `仅限 ${node}`,
   noNode: '未调度',
   emptyDir: 'emptyDir',
 }

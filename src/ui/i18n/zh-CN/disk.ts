@@ -8,7 +8,7 @@ export const disk: Texts<typeof english> = {
   usage: (used, total) => `共 ${total}，已用 ${used}`,
   image: '镜像',
   unused: '未使用的镜像',
-  files: 'Pod 写的文件',
+  files: 'Pod 文件',
   system: '系统和其他',
   limit: '超过这个阈值，kubelet 就开始回收磁盘空间。',
 }

@@ -4,8 +4,8 @@ import type { replay as english } from '../en/replay.ts'
 import type { Texts } from '../texts.ts'
 
 export const replay: Texts<typeof english> = {
-  different: '这个链接重放的过程和当时不完全一样，多半是因为 Vitrine 后来更新过。',
+  different: '此链接的重放过程与原始记录不一致，可能是因为 Vitrine 已更新。',
   unknown: '这个链接来自旧版 Vitrine，细节可能和当时不同。',
   skipped: (count, first) =>
-    `有 ${count} 个操作已经无法执行，所以跳过了：${first.join(' · ')}${count > first.length ? '……' : '。'}`,
+    `已跳过 ${count} 个无法执行的操作：${first.join(' · ')}${count > first.length ? '……' : '。'}`,
 }

@@ -5,7 +5,7 @@ import type { Texts } from '../texts.ts'
 
 export const sequence: Texts<typeof english> = {
   title: '时序图',
-  steps: '各个步骤，从先到后',
+  steps: '按时间排序的步骤',
   roles: {
     kubectl: '你',
     apiserver: 'API 入口',
@@ -39,5 +39,5 @@ export const sequence: Texts<typeof english> = {
   open: '等待响应',
   failed: '被拒绝',
   goTo: (step) => `跳到这一刻：${step}`,
-  empty: '还没有步骤。对集群做点什么，就会画在这里。',
+  empty: '暂无步骤。操作集群后，相关步骤会在此显示。',
 }

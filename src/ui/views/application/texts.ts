@@ -10,7 +10,7 @@ const disruptions = (count: number): string => `${count} ${count === 1 ? 'disrup
 
 const en = {
   grid: 'Workloads and nodes',
-  find: 'Find a name',
+  find: 'Find by name',
   noMatch: 'No matching names.',
   controlPlane: 'Control plane',
   up: 'up',
@@ -133,7 +133,7 @@ const en = {
 
 const zhCN: Texts<typeof en> = {
   grid: '工作负载和节点',
-  find: '按名字查找',
+  find: '按名称查找',
   noMatch: '没有匹配的名称。',
   controlPlane: '控制平面',
   up: '运行中',
@@ -173,7 +173,7 @@ const zhCN: Texts<typeof en> = {
     isDown: (name) => `${name} 不可用`,
     dependencyDown: (name) => `引用的 ${name} 不可用`,
     dependenciesDown: (count) => `引用的 ${count} 个 Service 不可用`,
-    dependenciesDownShort: (count) => `引用的 ${count} 个不可用`,
+    dependenciesDownShort: (count) => `${count} 个依赖不可用`,
     noEndpoints: '没有端点',
     unknown: 'Pod 未知',
     complete: (count, total) => `${count}/${total} 完成`,
@@ -185,8 +185,8 @@ const zhCN: Texts<typeof en> = {
   },
   folds: {
     all: (count) => `${count} 个工作负载`,
-    healthy: (count) => `${count} 个，都正常`,
-    more: (count) => `另有 ${count} 个，都正常`,
+    healthy: (count) => `${count} 个正常`,
+    more: (count) => `其余 ${count} 个均正常`,
     others: (count) => `其余 ${count} 个`,
   },
   shapes: {
@@ -223,7 +223,7 @@ const zhCN: Texts<typeof en> = {
     references: '引用',
     calledBy: '调用方',
     referencedBy: '引用方',
-    inZone: (size, zone) => `${size}，只能留在 ${zone}`,
+    inZone: (size, zone) => `${size}，仅限 ${zone}`,
     unbound: '未绑定',
     budgetSummary: (minAvailable, total, allowed) =>
       `${total} 个 Pod 中至少 ${minAvailable} 个可用，允许中断 ${allowed} 个`,

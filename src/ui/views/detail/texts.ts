@@ -112,7 +112,7 @@ const en = {
     lastWrite: 'last write',
     soFar: 'so far',
     committed: 'committed',
-    dataKept: 'its data is still on disk',
+    dataKept: 'data still on disk',
   },
 }
 
@@ -138,7 +138,7 @@ const zhCN: Texts<typeof en> = {
     inNamespace: (namespace) => `命名空间 ${namespace}`,
     permissions: '权限规则',
     subjects: '授权主体',
-    noRole: (namespace) => `${namespace} 里没有 Role 允许这样做`,
+    noRole: (namespace) => `${namespace} 里没有 Role 允许此操作`,
     noBinding: (namespace, user) => `${namespace} 里没有 RoleBinding 授权给 ${user}`,
     allowed: '允许',
   },
@@ -159,7 +159,7 @@ const zhCN: Texts<typeof en> = {
     memoryLimit: (amount) => `内存限制 ${amount}`,
     deleted: '已删除，IP 已释放',
     time: '时间',
-    exitOrder: (position) => `第 ${position} 个结束`,
+    exitOrder: (position) => `第 ${position} 个退出`,
   },
   files: {
     noPods: '还没有 Pod',
@@ -195,13 +195,13 @@ const zhCN: Texts<typeof en> = {
     stale: '下次轮询才会更新',
   },
   scores: {
-    toScale: 'Pod 请求的 CPU 越多，画得越宽。',
+    toScale: 'Pod 的宽度表示 CPU 请求量。',
     filter: '过滤',
     score: '打分',
     points: '分',
     requestedOfCores: (percent, cores) => `${cores} 核已请求 ${percent}%`,
     requested: (percent) => `已请求 ${percent}%`,
-    free: (milli) => `还剩 ${milli}m`,
+    free: (milli) => `剩余 ${milli}m`,
     uses: (used) => `用量 ${used}m`,
     shortfall: (milli) => `还差 ${milli}m`,
   },
@@ -219,9 +219,9 @@ const zhCN: Texts<typeof en> = {
     },
     chartTitle: '最新条目的落盘耗时',
     lastWrite: '上次写入',
-    soFar: '还没写完',
+    soFar: '已耗时',
     committed: '已提交',
-    dataKept: '数据还在磁盘上',
+    dataKept: '数据仍在磁盘上',
   },
 }
 

@@ -60,7 +60,7 @@ export const ACTION_INTENTS = {
         return [
           {
             ...suggestDelete(object, cluster),
-            label: text('Delete this Pod (it will be replaced)', '删除这个 Pod，会补一个新的'),
+            label: text('Delete this Pod (it will be replaced)', '删除 Pod（会自动重建）'),
           },
           suggestScale(workload, cluster, Math.max(0, replicasOf(workload) - 1)),
         ]
@@ -221,7 +221,7 @@ export const ACTION_INTENTS = {
     verbs: 'rename',
     explanation: text(
       'Objects can’t be renamed. Create one with the new name, then delete the old one.',
-      '名字不能改。用新名字再创建一个，然后删掉旧的。',
+      '对象不能重命名。请用新名字创建对象，再删除旧对象。',
     ),
     suggest: ({ objects }, cluster) =>
       objects

@@ -86,7 +86,7 @@ function explainLookalike(arg: string): LocalizedText {
   return character.trim() === ''
     ? text(
         'The command contains a full-width space, which the shell doesn’t treat as a separator.',
-        '命令里有一个全角空格。对 shell 来说，它只是一个普通的字，不起分隔作用。',
+        '命令里有一个全角空格。shell 不会把它当作分隔符。',
       )
     : text(
         `The ${character} only looks like the ASCII character that kubectl expects.`,

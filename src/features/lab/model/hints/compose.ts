@@ -25,7 +25,7 @@ function suggestEquivalents(args: readonly string[], cluster: ClusterLookup): Hi
       },
     ]
   return args.includes('down')
-    ? [{ line: 'kubectl get deployments', label: text('See what’s running', '看看在运行什么') }]
+    ? [{ line: 'kubectl get deployments', label: text('See what’s running', '查看运行状态') }]
     : INTENTS.create.suggest(parseTarget(['web', 'nginx:1.29'], cluster), cluster)
 }
 

@@ -150,7 +150,7 @@ const mentionsImage = (arg: string, rest: readonly string[]): boolean =>
 
 const HELP_SUGGESTION: Suggestion = {
   line: 'kubectl create --help',
-  label: text('See what it can create', '看看能创建什么'),
+  label: text('See what it can create', '查看支持的类型'),
 }
 
 const suggestExplain = (resource: string): readonly Suggestion[] => [
@@ -180,7 +180,7 @@ const noImage: CommandHint = {
     const hasReplicasFlag = args.some((arg) => /^--replicas/.test(arg))
     const explanation = text(
       'You choose the name. The image contains the program to run.',
-      '名字是你给它起的，镜像才是要运行的程序，两者都要写明。',
+      '名字可以自定，镜像包含要运行的程序，两者都要写明。',
     )
     if (hasReplicasFlag && path === 'run')
       return {
@@ -208,7 +208,7 @@ const noImage: CommandHint = {
       }
     return {
       message: hasImage
-        ? text('It also needs a name.', '还要给它起个名字。')
+        ? text('It also needs a name.', '还需要指定名字。')
         : text(
             'Specify the image to run with `--image`.',
             'kubectl 还不知道运行哪个镜像，要用 `--image` 写明。',
@@ -331,7 +331,7 @@ const noName: CommandHint = {
     )
       return null
     return suggestCorrection(
-      text('It needs a name. Here’s an example.', '要起个名字，例如这样。'),
+      text('It needs a name. Here’s an example.', '需要指定名字，示例如下。'),
       text('Every object needs a name, which you choose.', '集群里的每个对象都有名字，由你来起。'),
       input.withSplicedArgs(kubectl.commandIndex + 1, 0, `my-${kind}`),
     )

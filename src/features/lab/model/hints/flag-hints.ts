@@ -97,7 +97,10 @@ function explainMissingValue(flag: string, name: string, value: string | null): 
       `\`${flag}\` 后面要写命名空间的名字。`,
     )
   return value === null
-    ? text(`\`${flag}\` needs a value. You can also omit the flag.`, `\`${flag}\` 后面少了值。不用它也行。`)
+    ? text(
+        `\`${flag}\` needs a value. You can also omit the flag.`,
+        `\`${flag}\` 后面少了值。也可以省略该参数。`,
+      )
     : text(
         `\`${flag}\` needs a value, for example \`${value}\`.`,
         `\`${flag}\` 后面少了值，例如 \`${value}\`。`,

@@ -93,7 +93,7 @@ const missingTarget: CommandHint = {
       text('Which one? List their names first.', '删除哪一个？先看看名字。'),
       text('To delete them all, add `--all`.', '要全部删除，必须写明 `--all`。'),
       `kubectl get ${kind}`,
-      text('See their names', '查看名字'),
+      text('List names', '查看名字'),
     )
   },
 }

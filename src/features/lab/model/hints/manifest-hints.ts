@@ -53,7 +53,7 @@ const fileNotFound: CommandHint = {
           ),
       RELATIVE_PATH_EXPLANATION,
       'ls',
-      text('List the files', '看看有哪些文件'),
+      text('List the files', '列出文件'),
     )
   },
 }
@@ -163,7 +163,7 @@ const wrongVersion: CommandHint = {
         '`apiVersion` 指定资源的 API 组和版本。老教程里的一些版本已经移除。',
       ),
       `kubectl explain ${kindInfo.singular}`,
-      text(`See what a ${kindInfo.kind} needs`, `看看 ${kindInfo.kind} 怎么写`),
+      text(`See what a ${kindInfo.kind} needs`, `查看 ${kindInfo.kind} 的字段`),
     )
   },
 }

@@ -156,7 +156,7 @@ const allAsName: CommandHint = {
     if (kubectl.path !== 'delete') {
       if (!isAll || second === undefined) return null
       return suggestCorrection(
-        text('Without a name, you get all of them.', '不写名字，就是全部。'),
+        text('Omit the name to list all objects.', '省略名字即可列出全部对象。'),
         ALL_AS_NAME_EXPLANATION,
         input.withSplicedArgs(second, 1),
       )
@@ -170,7 +170,7 @@ const allAsName: CommandHint = {
       ? input.withSplicedArgs(first + 1, 0, '--all')
       : input.withSplicedArgs(second ?? 0, 1, '--all')
     return suggestCorrection(
-      text('To delete all of them, add `--all`.', '真要全部删除，必须写明 `--all`。'),
+      text('To delete all of them, add `--all`.', '如需全部删除，必须写明 `--all`。'),
       ALL_AS_NAME_EXPLANATION,
       line,
       text('Delete all of them', '全部删除'),

@@ -61,7 +61,7 @@ const fillerWords: CommandHint = {
     return suggestCorrection(
       text(
         `Leave out \`${fillerText}\`. kubectl takes arguments, not sentences.`,
-        `去掉 \`${fillerText}\`，kubectl 读不懂句子。`,
+        `去掉 \`${fillerText}\`，kubectl 不支持自然语言。`,
       ),
       text('The syntax is `kubectl COMMAND TYPE NAME`.', '顺序是：子命令、资源类型、名字。'),
       input.withArgs(rawArgv.filter((_word, index) => !fillerIndexes.includes(index))),

@@ -55,7 +55,7 @@ const nodeAsPod: CommandHint = {
             )
           : text(
               `${name} is a node, not a Pod. Log in to it with SSH.`,
-              `${name} 是节点，不是 Pod。像普通机器一样登录就行。`,
+              `${name} 是节点，不是 Pod。请用 SSH 登录。`,
             ),
       explanation: text(
         '`exec` and `logs` work on containers. A node is the machine on which containers run.',

@@ -80,7 +80,7 @@ function explainMissingPod(
       text(`There’s no Pod ${name}.`, `没有叫 ${name} 的 Pod。`),
       SINGLE_POD_EXPLANATION,
       `kubectl get pods${namespace === undefined ? '' : ` -n ${namespace}`}`,
-      text('List the Pods', '看看有哪些 Pod'),
+      text('List the Pods', '列出 Pod'),
     )
   return suggestCorrection(
     text(
@@ -89,7 +89,7 @@ function explainMissingPod(
     ),
     SINGLE_POD_EXPLANATION,
     `kubectl describe ${target.singular} ${target.name}${cluster.namespaceFlag(target)}`,
-    text(`Look at ${target.name}`, `查看 ${target.name}`),
+    text(`Inspect ${target.name}`, `查看 ${target.name}`),
   )
 }
 
@@ -217,7 +217,7 @@ const notStarted: CommandHint = {
         '容器还没运行，就没有日志。之前发生了什么，要看事件。',
       ),
       `kubectl describe ${target.singular} ${target.name}${cluster.namespaceFlag(target)}`,
-      text('See what it’s waiting for', '看看它在等什么'),
+      text('See what it’s waiting for', '查看等待原因'),
     )
   },
 }
@@ -243,7 +243,7 @@ const noProgram: CommandHint = {
       ),
       text(
         'A container’s programs come from its image, and minimal images include very few.',
-        '容器里只有镜像自带的程序，小镜像带得很少。',
+        '容器里只有镜像自带的程序，精简镜像包含的程序很少。',
       ),
       input.withSplicedArgs(index, 1, intendedName === 'bash' ? 'sh' : intendedName),
     )

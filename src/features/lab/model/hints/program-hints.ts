@@ -60,7 +60,7 @@ const missingKubectl: CommandHint = {
     return suggestCorrection(
       text(
         'This is a kubectl subcommand, so type `kubectl` first.',
-        '这是给 kubectl 的命令，要以 kubectl 开头。',
+        '这是 kubectl 的子命令，要以 kubectl 开头。',
       ),
       text(
         'bash treats the first word as a program name, and no such program is installed.',
@@ -164,7 +164,7 @@ const localClusterTool: CommandHint = {
       message: isShutdown
         ? text(
             'This cluster can’t be switched off as a whole. Click a machine to cut its power.',
-            '这个集群不能整个关掉。点一台机器，可以切断它的电源。',
+            '这个集群不能整体关闭。点击某台机器，可以单独断电。',
           )
         : text(
             `There’s no \`${tool} ${verb}\` here. kubectl shows what’s in the cluster.`,
@@ -201,7 +201,7 @@ const helpRequest: CommandHint = {
             '顺序是：kubectl、子命令、资源类型、名字。命令后面加 `--help`，就能看到用法。',
           ),
           suggestions: [
-            { line: 'kubectl get all', label: text('See what’s there', '看看现在有什么') },
+            { line: 'kubectl get all', label: text('List resources', '查看现有资源') },
             { line: 'kubectl help', label: text('List all commands', '列出所有命令') },
           ],
         }

@@ -194,7 +194,7 @@ const pseudoResource: CommandHint = {
     return suggestCorrection(
       text(
         `\`get\` can’t list \`${typeName}\`. This command shows what you’re looking for.`,
-        `Kubernetes 没有叫 \`${typeName}\` 的资源。要看它，用这条命令。`,
+        `Kubernetes 没有叫 \`${typeName}\` 的资源。请用这条命令查看。`,
       ),
       text(
         '`get` lists objects by resource type. `kubectl api-resources` shows all the types.',

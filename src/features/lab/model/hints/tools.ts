@@ -116,7 +116,7 @@ export const TOOLS: readonly Tool[] = [
     names: 'systemctl service',
     message: text(
       '`systemctl` manages the services of one machine. Kubernetes manages Pods.',
-      '`systemctl` 管一台机器上的服务，Pod 由 Kubernetes 管。',
+      '`systemctl` 管理单台机器上的服务，Pod 由 Kubernetes 管理。',
     ),
     explanation: text(
       'On each node, systemd runs the kubelet and containerd, and the kubelet manages the Pods.',

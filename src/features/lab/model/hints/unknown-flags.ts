@@ -52,7 +52,7 @@ export const unknownFlag: CommandHint = {
     // Never suggest dropping a dry-run flag, because the command would then modify the cluster.
     if (name.startsWith('dry') && names.includes('dry-run'))
       return suggestCorrection(
-        text('For a dry run, use `--dry-run=client`.', '只想试一试，要写 `--dry-run=client`。'),
+        text('For a dry run, use `--dry-run=client`.', '如需试运行，请用 `--dry-run=client`。'),
         FLAGS_EXPLANATION,
         input.withSplicedArgs(flag.index, 1, '--dry-run=client'),
       )
@@ -75,8 +75,8 @@ export const unknownFlag: CommandHint = {
           '`describe` 只有一种格式，要看完整对象用 `get`。',
         ),
         text(
-          '`describe` is a summary for people. `get -o yaml` shows what’s stored.',
-          '`describe` 是给人看的摘要，`get -o yaml` 显示存储的原文。',
+          '`describe` prints a human-readable summary. `get -o yaml` shows what’s stored.',
+          '`describe` 显示便于阅读的摘要，`get -o yaml` 显示存储的原文。',
         ),
         input.withSplicedArgs(kubectl.commandIndex, 1, 'get'),
       )

@@ -101,7 +101,7 @@ const nonKubectlVerb: CommandHint = {
       suggestions:
         suggestions.length > 0
           ? suggestions
-          : [{ line: 'kubectl get all', label: text('See what’s there', '看看现在有什么') }],
+          : [{ line: 'kubectl get all', label: text('List resources', '查看现有资源') }],
     }
   },
 }

@@ -25,7 +25,7 @@ const missingReplicasFlag: CommandHint = {
     const desiredReplicas =
       index === undefined ? String(currentReplicas + 1) : (/\d+$/.exec(argv[index] ?? '')?.[0] ?? '')
     return suggestCorrection(
-      text('Set the number of replicas with `--replicas`.', '要几个副本，用 `--replicas` 说明。'),
+      text('Set the number of replicas with `--replicas`.', '请用 `--replicas` 指定副本数。'),
       text(
         'A bare number could be a name, so kubectl requires the flag.',
         '单独的数字也可能是名字，所以要写出参数。',
@@ -181,14 +181,14 @@ const misspelledImage: CommandHint = {
     return suggestCorrection(
       text(
         `There’s no image \`${image}\`, so ${workload.name} can’t start. Did you mean \`${intendedImage}\`?`,
-        `没有 \`${image}\` 这个镜像，${workload.name} 起不来。是不是想写 \`${intendedImage}\`？`,
+        `没有 \`${image}\` 这个镜像，${workload.name} 无法启动。是不是想写 \`${intendedImage}\`？`,
       ),
       text(
         'kube-apiserver doesn’t check that an image exists. The error only appears when a node pulls it.',
         'kube-apiserver 不检查镜像是否存在，等节点去拉取时才会发现。',
       ),
       `kubectl set image ${workload.singular}/${workload.name}${cluster.namespaceFlag(workload)} ${container?.name}=${intendedImage}`,
-      text('Change its image', '换掉镜像'),
+      text('Change its image', '更换镜像'),
     )
   },
 }

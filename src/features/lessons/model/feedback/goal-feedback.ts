@@ -28,7 +28,7 @@ const SETTLE_MICROS = 10_000_000
 const NOT_MET = text('The goal isn’t met yet.', '目标还没有达成。')
 const TOO_EARLY = text(
   ' Your command is correct, but it ran before the cluster had caught up. Wait a few seconds, then run it again.',
-  '命令是对的，但执行时集群的变更还没有生效。请等几秒，再执行一次。',
+  '命令正确，但执行时集群的变更还没有生效。请等几秒，再执行一次。',
 )
 
 const lastCommand = ({ branch, length }: Session) => branch.diagram.at(length).terminal.values().at(-1)

@@ -155,7 +155,7 @@ function comparePods(
     .map(({ traits, size }) => describePods(size, '', traits))
   const visible =
     descriptions.length > MAX_GROUPS
-      ? [...descriptions.slice(0, MAX_GROUPS), text('and others', '等等')]
+      ? [...descriptions.slice(0, MAX_GROUPS), text('and others', '其他')]
       : descriptions
   return {
     expected: describePods(count ?? 1, prefix.replace(/-$/, ''), {
@@ -166,7 +166,7 @@ function comparePods(
     }),
     actual:
       descriptions.length === 0
-        ? text('no Pod with that name', '没有这个名称的 Pod')
+        ? text('no Pod with that name', '不存在该名称的 Pod')
         : text(visible.map(({ en }) => en).join(', '), visible.map((group) => group['zh-CN']).join('，')),
   }
 }

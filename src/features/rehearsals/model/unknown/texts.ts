@@ -15,20 +15,20 @@ export const UNKNOWN_REASONS = {
   ),
   noOperator: text(
     'Its operator doesn’t run here, so any Pods that it would create aren’t rehearsed.',
-    '它的 Operator 不在这里运行，所以它可能创建的 Pod 没有参加演练。',
+    '对应的 Operator 不在这里运行，所以演练不包含其可能创建的 Pod。',
   ),
   operatorManaged: (kind: string) =>
     text(
       `It’s managed by a ${kind}, whose operator doesn’t run here.`,
       `该对象受 ${kind} 管理，而对应的 Operator 不在这里运行。`,
     ),
-  unexercisedKind: text('No rehearsal exercises this kind of object.', '没有哪种演练会用到这类对象。'),
+  unexercisedKind: text('No rehearsal exercises this kind of object.', '演练不涉及此类对象。'),
   ignoredNodeConstraint: (rule: string) =>
     text(
       `No simulated node matches \`${rule}\`, so the constraint was ignored. Your cluster may have fewer feasible nodes.`,
       `没有模拟节点满足 \`${rule}\`，所以演练忽略了这条约束。在你的集群里，候选节点可能更少。`,
     ),
-  ignoredField: (field: string) => text(`\`${field}\` has no effect here.`, `\`${field}\` 在这里不起作用。`),
+  ignoredField: (field: string) => text(`\`${field}\` has no effect here.`, `\`${field}\` 在模拟中不生效。`),
   placeholderObject: text(
     'The files reference it but don’t define it, so a placeholder was created. If your cluster lacks it, Pods won’t start.',
     '文件引用了该对象却没有定义，所以演练创建了占位对象。如果你的集群里也没有，Pod 将无法启动。',
@@ -39,7 +39,7 @@ export const UNKNOWN_REASONS = {
   ),
   noSubchart: text(
     'This subchart is missing, so none of its objects was rehearsed.',
-    '缺少这个子 Chart，它的对象都没有参加演练。',
+    '缺少这个子 Chart，所以演练不包含其中的对象。',
   ),
   manualRollout: text(
     'An update doesn’t replace all its Pods automatically, so a full rollout wasn’t rehearsed.',
@@ -48,7 +48,7 @@ export const UNKNOWN_REASONS = {
   unfinishedJob: (diagnosis: LocalizedText | undefined) =>
     text(
       `Its Job didn’t finish here. ${diagnosis?.en ?? ''}`.trim(),
-      `它的 Job 在这里没有完成。${diagnosis?.['zh-CN'] ?? ''}`,
+      `对应的 Job 在演练中未完成。${diagnosis?.['zh-CN'] ?? ''}`,
     ),
   jobSidecar: text(
     'A Job’s Pod completes only when all its app containers exit. Stubs do, but a real sidecar among them may not.',
@@ -66,12 +66,12 @@ export const UNKNOWN_REASONS = {
   targetPort: (port: number | string, name: string) =>
     text(
       `It targets port ${port}, which the Pods of ${name} don’t declare. The application may not listen on it.`,
-      `它把请求发到 ${port} 端口，${name} 的 Pod 却没有声明这个端口。仅凭清单无法判断应用是否监听该端口。`,
+      `该 Service 把请求转发到 ${port} 端口，${name} 的 Pod 却没有声明这个端口。仅凭清单无法判断应用是否监听该端口。`,
     ),
   selectsJob: (name: string) =>
     text(
       `It also selects the Pods of the Job ${name}, which may receive traffic while they run.`,
-      `它还会选中 Job ${name} 的 Pod，这些 Pod 运行时也可能收到请求。`,
+      `该 Service 还会选中 Job ${name} 的 Pod，这些 Pod 运行时也可能收到请求。`,
     ),
   localTraffic: (field: string) =>
     text(
@@ -107,7 +107,7 @@ export const UNKNOWN_REASONS = {
   changedSecret: (name: string) =>
     text(
       `The release changes the Secret ${name}. A Pod that keeps running, or a database on a volume, may keep the old value.`,
-      `这次发布改了 Secret ${name}。没重启的 Pod，或者磁盘上的数据库，可能还在用旧值。`,
+      `这次发布修改了 Secret ${name}。未重启的 Pod 或存储卷上的数据库可能仍在使用旧值。`,
     ),
   stopsEarly: (name: string) =>
     text(
@@ -116,7 +116,7 @@ export const UNKNOWN_REASONS = {
     ),
   leaderOnlyReadiness: text(
     'Its readiness probe is a command that can’t run here. If it passes only for the leader, a rollout never completes.',
-    '它的就绪探针是一条命令，在这里运行不了。如果只有 Leader 才能通过，更新就无法完成。',
+    '就绪探针的命令无法在这里运行。如果只有 Leader 才能通过，更新就无法完成。',
   ),
   quorumReadiness: text(
     'Each Pod starts only after the previous one is ready. If readiness requires a quorum, they can’t recover from a full outage.',
@@ -134,15 +134,15 @@ export const UNKNOWN_REASONS = {
   ),
   stillReferenced: text(
     'Helm deletes it in this release, but the files still reference it. Later Pods may not start.',
-    'Helm 会在这次发布中删除它，但文件里仍然引用它。之后的 Pod 可能无法启动。',
+    'Helm 会在这次发布中删除该对象，但文件中仍有引用。之后的 Pod 可能无法启动。',
   ),
   unreadyBeforeRelease: text(
     'It never became ready in the current release, so the update wasn’t measured.',
-    '它在当前运行的版本里没能启动，所以这次变更对它的影响没有测到。',
+    '该工作负载在当前版本中始终未就绪，所以未测量这次更新的影响。',
   ),
   failedUpgrade: text(
     'Rendering it as an upgrade fails, so it was rendered as a fresh install.',
-    '按升级来渲染时它会报错，所以这里按首次安装来渲染。',
+    '按升级方式渲染失败，已改为按首次安装渲染。',
   ),
   removedService: text(
     'The release removes this Service or one of its ports, which clients may still use.',
@@ -159,11 +159,11 @@ export const UNKNOWN_REASONS = {
   ),
   slowReplacement: text(
     'Its Pods were still being replaced when a rehearsal ended after 15 minutes.',
-    '演练 15 分钟后结束时，它的 Pod 还没替换完。',
+    '演练 15 分钟后结束时，Pod 尚未全部替换。',
   ),
   slowTermination: text(
     'Its Pod was still in its grace period when a rehearsal ended after 15 minutes.',
-    '演练 15 分钟后结束时，它的 Pod 还在宽限期里。',
+    '演练 15 分钟后结束时，Pod 仍处于宽限期。',
   ),
   unsupportedPreStop: text(
     'Its `preStop` hook can’t run here, so a rehearsal can’t tell whether requests fail during shutdown.',

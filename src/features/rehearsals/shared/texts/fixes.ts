@@ -97,7 +97,7 @@ export const REMEDY_TEXTS: Readonly<Record<RemedyKind, RemedyTexts>> = {
   },
   'stable-selector': {
     field: 'selector',
-    title: text('Remove the version from the Service’s selector', '把版本号从 Service 的选择器里去掉'),
+    title: text('Remove the version from the Service’s selector', '从 Service 选择器中移除版本号'),
     cost: text('During a rollout, both versions receive traffic.', '更新期间，新旧版本都会收到请求。'),
   },
   'ready-only': {
@@ -201,7 +201,7 @@ export const formatNoFixReason = ({ en, zh }: SubjectPhrase, reason: NoFixReason
 export const formatImprovement = (before: number, after: number, total: number): LocalizedText =>
   text(
     `This problem occurred in ${before} of ${total} runs before the fix, and in ${after === 0 ? 'none' : after} after it.`,
-    `${total} 次演练中，这个问题在修复前出现 ${before} 次，修复后${after === 0 ? '不再出现' : `出现 ${after} 次`}。`,
+    `${total} 轮演练中，这个问题在修复前出现 ${before} 次，修复后${after === 0 ? '不再出现' : `出现 ${after} 次`}。`,
   )
 
 export const formatRerunKinds = (kinds: readonly string[]): LocalizedText =>
@@ -216,7 +216,7 @@ export const INEFFECTIVE_FIX_TEXTS = {
       `With the change, ${en} never became ready on these nodes.`,
       `修改后，${zh}在这些节点上始终未就绪。`,
     ),
-  worse: text('With the change, more rehearsals got stuck.', '修改后，卡住的演练反而更多了。'),
+  worse: text('With the change, more rehearsals got stuck.', '修改后，无法完成的演练反而增多。'),
   staysDown: ({ en, zh }: SubjectPhrase) =>
     text(`With the standard fix, ${en} stayed down.`, `采用常用的修复方法后，${zh}始终无法恢复。`),
   noImprovement: text(

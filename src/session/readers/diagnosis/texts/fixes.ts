@@ -24,7 +24,7 @@ const buildPatchCommand = (subject: string, patch: unknown, type = ''): string =
 
 const HEAL_LABELS: Readonly<Record<string, LocalizedText>> = {
   'host-down': text('Power on', '通电'),
-  'process-down': text('Start it', '启动'),
+  'process-down': text('Start', '启动'),
   'process-frozen': text('Unfreeze', '恢复运行'),
   partition: text('Reconnect', '恢复网络'),
   'certificate-expired': text('Renew', '更新证书'),
@@ -54,7 +54,7 @@ export const fixes = {
     commandFix(text('Remove taint', '去掉污点'), node, `kubectl taint node ${node} ${taint}-`),
   markOutOfService: (node: string): Fix =>
     commandFix(
-      text('Mark it out of service', '标为停止服务'),
+      text('Mark out of service', '标为停止服务'),
       node,
       `kubectl taint node ${node} ${OUT_OF_SERVICE_TAINT}=nodeshutdown:NoExecute`,
     ),
@@ -122,7 +122,7 @@ export const fixes = {
       object,
       buildPatchCommand(object, { metadata: { finalizers: null } }, 'merge'),
     ),
-  create: (object: string, line: string): Fix => commandFix(text('Create it', '创建'), object, line),
+  create: (object: string, line: string): Fix => commandFix(text('Create', '创建'), object, line),
   setSelector: (service: string, labels: string): Fix =>
     commandFix(
       text('Fix selector', '修正选择器'),

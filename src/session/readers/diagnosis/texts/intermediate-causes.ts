@@ -66,7 +66,7 @@ export const INTERMEDIATE_CAUSES = {
     reveal: 'kubectl get pods -n kube-system -l k8s-app=kube-dns',
   }),
   'pod-unreachable': (subject) => ({
-    text: text(`requests don’t get through to ${subject.en}`, `请求到不了 ${subject.zh}`),
+    text: text(`requests don’t get through to ${subject.en}`, `请求无法到达 ${subject.zh}`),
     why: text(
       'The Pod is healthy and Ready, but packets are dropped on the way, so the client times out.',
       'Pod 运行正常，也已就绪，但数据包在途中丢失，所以客户端超时。',
@@ -169,7 +169,7 @@ export const INTERMEDIATE_CAUSES = {
     reveal: `kubectl describe ${subject.kubectlRef}`,
   }),
   'pod-stopped-next': (subject) => ({
-    text: text(`${subject.en} couldn’t start even then`, `就算有了节点，${subject.zh} 也启动不了`),
+    text: text(`${subject.en} couldn’t start even then`, `即使调度成功，${subject.zh} 也无法启动`),
     why: text(
       'Kubernetes reports one error at a time. This one shows only when a kubelet tries to start the Pod.',
       'Kubernetes 一次只报告一个错误。这一个要等 kubelet 尝试启动 Pod 时才暴露。',
@@ -179,7 +179,7 @@ export const INTERMEDIATE_CAUSES = {
   'pod-no-image': (subject) => ({
     text: text(
       `${subject.en} can’t pull ${subject.verb('its', 'their')} image`,
-      `${subject.zh} 拉取不到镜像`,
+      `${subject.zh} 无法拉取镜像`,
     ),
     why: text(
       'A bad image is detected when the kubelet pulls it. The retry delay doubles, up to five minutes (ImagePullBackOff).',

@@ -17,7 +17,7 @@ const GET_WARNINGS = 'kubectl get events -A --field-selector type=Warning'
  * placeholder for the fault's target.
  */
 const FAULT_STATES: Readonly<Record<string, readonly [state: LocalizedText, reveal: string]>> = {
-  'process-down': [text('… is stopped', '… 停止了'), GET_LEASES],
+  'process-down': [text('… is stopped', '… 已停止'), GET_LEASES],
   'process-frozen': [text('… is frozen', '… 卡住了'), GET_LEASES],
   'process-slow': [text('… is starved of CPU', '… 分不到 CPU'), GET_LEASES],
   partition: [text('… is partitioned', '… 出现网络分区'), GET_NODES],
@@ -27,8 +27,8 @@ const FAULT_STATES: Readonly<Record<string, readonly [state: LocalizedText, reve
   'message-reordering': [text('Raft messages of … arrive out of order', '… 的 Raft 消息乱序'), ETCD_STATUS],
   'watch-event-lost': [text('… misses a watch event', '… 漏掉一个监听事件'), GET_WARNINGS],
   'disk-slow': [text('the disk on … is slow', '… 的磁盘很慢'), ETCD_STATUS],
-  'disk-full': [text('… is out of space', '… 的空间用完了'), 'etcdctl alarm list'],
-  'disk-lost': [text('… has lost its disk', '… 的磁盘丢了'), ETCD_STATUS],
+  'disk-full': [text('… is out of space', '… 的空间已耗尽'), 'etcdctl alarm list'],
+  'disk-lost': [text('… has lost its disk', '… 的磁盘已丢失'), ETCD_STATUS],
   'clock-skew': [
     text('the clock on … is wrong', '… 的时钟不准'),
     'kubectl get leases -n kube-node-lease -o yaml',
@@ -40,16 +40,16 @@ const FAULT_STATES: Readonly<Record<string, readonly [state: LocalizedText, reve
     text('UDP 8472 is blocked at …', '… 的 UDP 8472 端口不通'),
     'ssh … timeout 3 tcpdump -ni any udp port 8472',
   ],
-  'flanneld-down': [text('flanneld on … is stopped', '… 上的 flanneld 停止了'), 'ssh … ip route'],
+  'flanneld-down': [text('flanneld on … is stopped', '… 上的 flanneld 已停止'), 'ssh … ip route'],
   'br-netfilter-off': [
-    text('br_netfilter is off on …', '… 的 br_netfilter 关了'),
+    text('br_netfilter is off on …', '… 的 br_netfilter 已关闭'),
     'ssh … sysctl net.bridge.bridge-nf-call-iptables',
   ],
   'probe-failing': [text('the probes of … fail', '… 的探针失败'), GET_WARNINGS],
   'node-memory-pressure': [text('… is low on memory', '… 内存不足'), 'kubectl describe nodes'],
-  'node-disk-pressure': [text('the disk on … is full', '… 的磁盘满了'), 'kubectl describe nodes'],
-  'apiserver-overload': [text('… is overloaded', '… 过载了'), GET_WARNINGS],
-  'certificate-expired': [text('the certificate of … has expired', '… 的证书过期了'), GET_LEASES],
+  'node-disk-pressure': [text('the disk on … is full', '… 的磁盘已满'), 'kubectl describe nodes'],
+  'apiserver-overload': [text('… is overloaded', '… 过载'), GET_WARNINGS],
+  'certificate-expired': [text('the certificate of … has expired', '… 的证书已过期'), GET_LEASES],
 }
 
 const RESOURCES: Readonly<Record<string, LocalizedText>> = {
@@ -64,7 +64,7 @@ const hostOf = (process: string): string => process.split('/')[0] ?? ''
 
 export const MACHINE_ROOTS = {
   'no-power': (subject) => ({
-    text: text(`${subject.en} ${subject.verb('is', 'are')} powered off`, `${subject.zh} 断电了`),
+    text: text(`${subject.en} ${subject.verb('is', 'are')} powered off`, `${subject.zh} 已断电`),
     why: text(
       'A machine that loses power can’t report it. The rest of the cluster only detects the missing heartbeats.',
       '断电的机器无法上报状态，其他组件只能发现心跳中断。',
@@ -104,7 +104,7 @@ export const MACHINE_ROOTS = {
     reveal: 'etcdctl endpoint status -w table',
   }),
   'etcd-full': () => ({
-    text: text('etcd is out of space', 'etcd 的空间用完了'),
+    text: text('etcd is out of space', 'etcd 的空间已耗尽'),
     detail: text(
       'Delete, compact, defrag, then disarm the alarm',
       '先删除，再 compact、defrag，最后解除告警',
@@ -116,7 +116,7 @@ export const MACHINE_ROOTS = {
     reveal: 'etcdctl alarm list',
   }),
   'unit-stopped': (subject) => ({
-    text: text(`${subject.en} ${subject.verb('is', 'are')} stopped`, `${subject.zh} 停止了`),
+    text: text(`${subject.en} ${subject.verb('is', 'are')} stopped`, `${subject.zh} 已停止`),
     why: text(
       'systemd runs the kubelet and the container runtime. If either stops, containers keep running, but no new ones start.',
       'kubelet 和容器运行时由 systemd 管理。其中一个停止后，已有容器照常运行，但新容器无法启动。',
@@ -230,12 +230,12 @@ export const MACHINE_ROOTS = {
     detail: text(`${free} free, ${requested} requested`, `剩余 ${free}，请求 ${requested}`),
     why: text(
       'The scheduler adds up what Pods request, not what they use. An idle node can be full.',
-      '调度器只累加 Pod 的资源请求，不看实际用量。闲着的节点也可能是满的。',
+      '调度器只累加 Pod 的资源请求，不看实际用量。因此空闲节点也可能没有可分配的资源。',
     ),
     reveal: `kubectl describe ${subject.kubectlRef}`,
   }),
   lagging: (subject) => ({
-    text: text(`${subject.en} ${subject.verb('hasn’t', 'haven’t')} caught up`, `${subject.zh} 还没有跟上`),
+    text: text(`${subject.en} ${subject.verb('hasn’t', 'haven’t')} caught up`, `${subject.zh} 尚未同步`),
     why: text(
       'Nothing blocks it now, but components back off after failures, and a missed watch event may go unnoticed until the next list.',
       '现在已经没有阻碍。组件连续失败后，重试的间隔会越来越长；漏掉的事件，要重新 list 才能发现。',

@@ -35,7 +35,7 @@ export const notes = {
   nameInUse: (): ProblemNote => ({
     kind: 'name-in-use',
     look: 'default',
-    text: text('a StatefulSet’s Pod there gets no replacement', '那里的 StatefulSet Pod 不会被替换'),
+    text: text('StatefulSet Pods there aren’t replaced', '那里的 StatefulSet Pod 不会被替换'),
     why: text(
       'A replacement needs the old Pod’s name. If the node is definitely off, add the taint `node.kubernetes.io/out-of-service` to force-delete the old Pod.',
       '新 Pod 要沿用旧 Pod 的名字。确认节点已关机后，加上污点 `node.kubernetes.io/out-of-service`，即可强制删除旧 Pod。',

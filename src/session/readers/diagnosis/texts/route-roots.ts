@@ -46,7 +46,7 @@ export const ROUTE_ROOTS = {
     text: isAccepted
       ? text(
           `${subject.kind} ${subject.en} can’t use a backend: \`${reason}\``,
-          `${subject.kind} ${subject.zh} 有后端用不了：\`${reason}\``,
+          `${subject.kind} ${subject.zh} 有后端不可用：\`${reason}\``,
         )
       : text(
           `${subject.kind} ${subject.en} isn’t accepted: \`${reason}\``,

@@ -83,7 +83,7 @@ export const SERVICE_ROOTS = {
   }),
   'foreign-pods': (subject, { selector }: { selector: string }) => ({
     text: text(`the Service also selects ${subject.en}`, `Service 把 ${subject.zh} 也选中了`),
-    detail: text(`It has \`${selector}\`, too`, `它也带着 \`${selector}\``),
+    detail: text(`It has \`${selector}\`, too`, `同样带有标签 \`${selector}\``),
     why: text(
       'A Service selects Pods by label, regardless of which Deployment owns them or what they run.',
       'Service 只按标签选择 Pod，不管 Pod 属于哪个 Deployment、运行什么程序。',
@@ -131,7 +131,7 @@ export const SERVICE_ROOTS = {
   'bad-certificate': (subject, { reason }: { reason: string }) => ({
     text:
       reason === 'expired'
-        ? text(`the certificate in ${subject.en} has expired`, `${subject.zh} 里的证书过期了`)
+        ? text(`the certificate in ${subject.en} has expired`, `${subject.zh} 里的证书已过期`)
         : text(`clients don’t trust ${subject.en}`, `客户端不信任 ${subject.zh} 的证书`),
     ...(reason === 'expired' ? {} : { detail: untranslated(reason) }),
     why: text(

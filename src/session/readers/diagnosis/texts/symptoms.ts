@@ -118,7 +118,7 @@ export const SYMPTOMS = {
     text: text(`${subject.name} is unhealthy`, `${subject.name} 没有正常运行`),
     why: text(
       'This Pod has no controller, so nothing will replace it.',
-      '这个 Pod 不归任何控制器管，出了问题也不会有新的来替换。',
+      '这个 Pod 没有控制器，所以故障后不会被替换。',
     ),
     reveal: `kubectl describe ${subject.kubectlRef}`,
   }),
@@ -151,7 +151,7 @@ export const SYMPTOMS = {
   }),
   'kubectl-fails': (_subject, { isReadOnly }: { isReadOnly: boolean }) => ({
     text: isReadOnly
-      ? text('The cluster is read-only', '集群只能读，不能改')
+      ? text('The cluster is read-only', '集群处于只读状态')
       : text('kubectl gets no response', 'kubectl 得不到响应'),
     why: text(
       'kubectl calls kube-apiserver, which stores objects in etcd. Existing containers keep running without either.',

@@ -111,8 +111,8 @@ export const WORKLOAD_ROOTS = {
     { probe, seconds }: { probe: keyof typeof PROBE_NAMES_ZH; seconds: number },
   ) => ({
     text: text(
-      `the ${probe} probe of ${subject.en} doesn’t wait ${seconds} s for its start`,
-      `${subject.zh} 的${PROBE_NAMES_ZH[probe]}等不了 ${seconds} 秒的启动时间`,
+      `the ${probe} probe of ${subject.en} doesn’t allow ${seconds} s for startup`,
+      `${subject.zh} 的${PROBE_NAMES_ZH[probe]}未留足 ${seconds} 秒的启动时间`,
     ),
     detail: text('That start time is assumed, not measured.', '这个启动时间是假定的，不是实测的。'),
     why: text(
@@ -235,7 +235,7 @@ export const WORKLOAD_ROOTS = {
     reveal: `kubectl describe ${subject.kubectlRef}`,
   }),
   paused: (subject) => ({
-    text: text(`${subject.en} is paused`, `${subject.zh} 暂停了`),
+    text: text(`${subject.en} is paused`, `${subject.zh} 已暂停`),
     why: text(
       'A paused Deployment doesn’t roll out template changes, although it can still scale.',
       'Deployment 暂停期间不会发布模板的修改，但仍然可以伸缩。',
@@ -259,7 +259,7 @@ export const WORKLOAD_ROOTS = {
     reveal: `kubectl get ${subject.kubectlRef}`,
   }),
   finalizer: (subject, { finalizer }: { finalizer: string }) => ({
-    text: text(`the finalizer \`${finalizer}\` remains`, `Finalizer \`${finalizer}\` 还在`),
+    text: text(`the finalizer \`${finalizer}\` remains`, `Finalizer \`${finalizer}\` 未移除`),
     why: text(
       'A finalizer blocks deletion until a controller has cleaned up. Without that controller, you have to remove it manually.',
       'Finalizer 会阻止删除，直到控制器完成清理。如果控制器已不存在，就需要手动移除 Finalizer。',
@@ -267,7 +267,7 @@ export const WORKLOAD_ROOTS = {
     reveal: `kubectl get ${subject.kubectlRef} -o yaml`,
   }),
   'no-metrics': (subject, { message }: { message: string }) => ({
-    text: text(`${subject.en} has no utilization metrics`, `算不出 ${subject.zh} 的利用率`),
+    text: text(`${subject.en} has no utilization metrics`, `无法计算 ${subject.zh} 的利用率`),
     detail: untranslated(message),
     why: text(
       'A target such as 50% means half of the request. Without a request, or without metrics-server, there’s no percentage.',
@@ -284,7 +284,7 @@ export const WORKLOAD_ROOTS = {
     reveal: `kubectl get hpa${subject.namespaceFlag}`,
   }),
   'too-little-cpu': (subject, { limit }: { limit: string | null }) => ({
-    text: text(`${subject.en} has insufficient CPU`, `${subject.zh} 的 CPU 不够用`),
+    text: text(`${subject.en} has insufficient CPU`, `${subject.zh} 的 CPU 不足`),
     ...(limit === null
       ? {}
       : { detail: text(`The limit per Pod is ${limit}`, `每个 Pod 的限制是 ${limit}`) }),

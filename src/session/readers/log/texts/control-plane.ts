@@ -21,7 +21,7 @@ export const COMPONENTS: Readonly<
     actor: 'apiserver',
     outageEffect: text(
       'Without a kube-apiserver, you can’t read or change anything in the cluster. Containers keep running.',
-      '没有 kube-apiserver，集群看不了，也改不了。容器照常运行。',
+      '没有 kube-apiserver，就无法查看或修改集群。容器照常运行。',
     ),
   },
   'kube-controller-manager': {
@@ -97,7 +97,7 @@ export const CONTROL_PLANE_MESSAGES = {
   'process-thawed': {
     actor,
     format: formatOnNodes('resumed', 'resume', '恢复运行'),
-    shortLabel: text('resumption', '恢复运行'),
+    shortLabel: text('resumed', '恢复运行'),
   },
   'lease-lost': {
     actor,
@@ -150,7 +150,7 @@ export const CONTROL_PLANE_MESSAGES = {
     format: ({ t }) => text(`${t('started', 'starts')} with different data`, '换用另一份数据启动'),
     explanation: text(
       'etcd was restored from a snapshot, or started empty. Later changes are lost, and the components reconcile from this state.',
-      'etcd 里现在是备份的内容，或者是空的。之后的修改都丢了，各组件按现有的内容行事。',
+      'etcd 里现在是备份的内容，或者是空的。之后的修改已丢失，各组件从当前状态开始调谐。',
     ),
   },
   panicked: {
@@ -164,8 +164,8 @@ export const CONTROL_PLANE_MESSAGES = {
       ),
     explanation: ({ message }) =>
       text(
-        `This is our mistake, not yours or Kubernetes’. The cluster keeps running. Please report it with the link from Share. The error: ${message}`,
-        `这是我们的错，与你和 Kubernetes 无关。集群照常运行。请附上“分享”里的链接告诉我们。错误信息：${message}`,
+        `This is a problem in Vitrine, not in your input or Kubernetes. The cluster keeps running. Please report it with the link from Share. The error: ${message}`,
+        `这是 Vitrine 的问题，与你的操作和 Kubernetes 无关。集群照常运行。请附上“分享”里的链接告诉我们。错误信息：${message}`,
       ),
   },
   'command-failed': {

@@ -87,6 +87,6 @@ export const MACHINE_MESSAGES = {
       const fault = faultHeading({ fault: name, target: reason })
       return text(`${t('ended', 'ends')} “${fault.en}”`, `结束${t('了')}“${fault['zh-CN']}”`)
     },
-    shortLabel: text('end of the fault', '故障结束'),
+    shortLabel: text('fault ended', '故障结束'),
   },
 } satisfies Record<string, MessageTemplate>

@@ -297,7 +297,7 @@ export const POD_MESSAGES = {
       text(`${t('saw', 'sees')} ${name} exit with code ${number}`, `发现 ${name} 退出，退出码 ${number}`),
     explanation: text(
       'Without a restart policy, a container stays stopped. In a Deployment’s Pod, the kubelet would restart it.',
-      '没有重启策略，容器停了就一直停着。如果是 Deployment 的 Pod，马上就会恢复。',
+      '没有重启策略，容器退出后不会重启。如果是 Deployment 的 Pod，kubelet 会重启容器。',
     ),
   },
 } satisfies Record<string, MessageTemplate>

@@ -14,7 +14,7 @@ const EXPLANATION_BY_OWNER_KIND: Readonly<Record<string, LocalizedText>> = {
   ),
   StatefulSet: text(
     'By default, a StatefulSet starts its Pods in order. Each has a stable name, which identifies it to clients and links it to its PVCs.',
-    'StatefulSet 按顺序启动 Pod，每个 Pod 的名字固定。其他程序靠名字找到成员，数据也跟着名字走。',
+    'StatefulSet 按顺序启动 Pod，每个 Pod 的名字固定。客户端通过名字识别 Pod，PVC 也按名字关联。',
   ),
   DaemonSet: text(
     'A DaemonSet runs one Pod on each eligible node.',
@@ -75,7 +75,7 @@ export const WORKLOAD_MESSAGES = {
       reason === 'Recreate'
         ? text(
             'The `Recreate` strategy terminates all old Pods before creating new ones, which causes downtime.',
-            '这是 `Recreate` 策略：两个版本不会同时运行，所以中间有一段时间一个都没有。',
+            '`Recreate` 策略先终止所有旧 Pod，再创建新 Pod，所以会造成停机。',
           )
         : text(
             'A rolling update keeps your program available. By default, at most a quarter of the Pods may be unavailable, rounded down. So of 3 Pods, none stops until a new one is ready.',
@@ -111,7 +111,7 @@ export const WORKLOAD_MESSAGES = {
     shortLabel: ({ name }) => untranslated(name),
     explanation: text(
       'At each scheduled time, the CronJob controller creates a Job. The Job controller then creates its Pods.',
-      'CronJob 控制器对照时间表看时钟，每到时间就创建一个 Job，Job 控制器再创建 Pod。',
+      '每到计划时间，CronJob 控制器就创建一个 Job，Job 控制器再创建 Pod。',
     ),
   },
   'job-complete': {

@@ -39,14 +39,14 @@ export function describeDrop({ reason, packet }: HopOf<'drop'>, { traversal }: H
     case 'no-host':
       return stepText(
         'No host responds',
-        '发出去了，没有响应',
+        '没有主机响应',
         `The packet has left ${name}, and no host responds at \`${destination}\`. If that’s a Service or a Pod, this node has no rule or route that matches the packet.`,
         `数据包离开了 ${name}，\`${destination}\` 却没有响应。如果这是 Service 或 Pod 的地址，说明本节点没有匹配这个包的规则或路由。`,
       )
     case 'vxlan-blocked':
       return stepText(
         `A firewall drops UDP ${VXLAN.port}`,
-        `防火墙拦住 UDP ${VXLAN.port}`,
+        `防火墙拦截 UDP ${VXLAN.port}`,
         'All Pod traffic between nodes travels on this port. The nodes stay `Ready`, and Pods on the same node still reach each other. That makes it hard to find.',
         '跨节点的 Pod 流量都走这个端口。节点仍然是 `Ready`，同一节点上的 Pod 也能互通，所以这种故障很难查。',
       )
@@ -67,7 +67,7 @@ export function describeDrop({ reason, packet }: HopOf<'drop'>, { traversal }: H
     case 'ttl-exceeded':
       return stepText(
         'The TTL expires',
-        'TTL 用完了',
+        'TTL 耗尽',
         `Each router lowers the **TTL** by one. On ${name} it would reach 0, so the kernel drops the packet and reports that by ICMP.`,
         `每过一个路由器，**TTL** 就减 1。到 ${name} 减成了 0，内核丢弃数据包，并用 ICMP 通知发送方。`,
       )
@@ -88,7 +88,7 @@ export function describeDrop({ reason, packet }: HopOf<'drop'>, { traversal }: H
     case 'backlog-full':
       return stepText(
         'The server’s queue is full',
-        '服务器的队列满了',
+        '服务器队列已满',
         'Requests come faster than the program accepts them, so its **backlog** is full. The network isn’t to blame.',
         '请求来得太快，程序处理不过来，等待队列（**backlog**）已经排满。问题不在网络。',
       )
@@ -107,7 +107,7 @@ export function describeTimeout(hop: Hop, context: HopContext): StepText {
   if (hop.kind !== 'transmit')
     return stepText(
       'The request times out',
-      '没能按时响应',
+      '请求超时',
       'The packet arrived, but the client gave up before the response arrived. The program is too slow, hangs, or waits for something else.',
       '数据包送到了，可是客户端没等到响应就超时了。程序可能太慢、卡住，或者在等别的服务。',
     )

@@ -31,7 +31,7 @@ export const notes = {
   nextTime: text('next time', '下一次'),
   later: text('later', '再往后'),
   asBefore: text('as before', '和上次一样'),
-  allows: text('allows it ✓', '放行 ✓'),
+  allows: text('allowed ✓', '放行 ✓'),
   noRule: text('no rule matches', '没有规则匹配'),
   request: text('request', '请求'),
   rule: text('rule ✓', '规则 ✓'),
@@ -43,10 +43,10 @@ export const notes = {
 }
 
 export const serviceNotes = {
-  unknown: text('a virtual IP', '虚拟 IP'),
-  iptables: text('ClusterIP: a virtual IP', 'ClusterIP：虚拟 IP'),
+  unknown: text('virtual IP', '虚拟 IP'),
+  iptables: text('ClusterIP: virtual IP', 'ClusterIP：虚拟 IP'),
   ipvs: text('ClusterIP: on each kube-ipvs0', 'ClusterIP：绑在 kube-ipvs0 上'),
   NodePort: text('NodePort: on every node', 'NodePort：每个节点都有'),
-  LoadBalancer: text('the load balancer’s address', '负载均衡器的地址'),
-  ExternalIP: text('an external address', '外部地址'),
+  LoadBalancer: text('load balancer address', '负载均衡器的地址'),
+  ExternalIP: text('external address', '外部地址'),
 }

@@ -110,7 +110,7 @@ function describeTransmit({ packet, nextHop }: HopOf<'transmit'>, context: HopCo
   if (packet.outer !== undefined)
     return stepText(
       'On the wire: a packet inside a packet',
-      '线路上，包里套着包',
+      '封装后在节点间传输',
       `Switches and routers see only UDP from node to node, on port ${VXLAN.port}. Encapsulation costs 50 bytes, so a Pod’s **MTU** is 1450 instead of 1500.`,
       `交换机和路由器只看到节点之间的 UDP 包，端口是 ${VXLAN.port}。封装多占 50 字节，所以 Pod 的 **MTU** 是 1450，而不是 1500。`,
     )

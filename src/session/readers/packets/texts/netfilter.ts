@@ -29,7 +29,7 @@ export function describeDnat({ rules, by, candidates, packet }: HopOf<'dnat'>): 
   if (by === 'rr')
     return stepText(
       'IPVS picks the next Pod by round-robin',
-      'IPVS 轮到下一个 Pod',
+      'IPVS 轮询选择 Pod',
       'IPVS finds the Service in a hash table, takes its endpoints in turn, and replaces the destination: **DNAT**. kube-proxy only filled in the table. It never sees the packet.',
       'IPVS 在哈希表里查到 Service，轮询选出端点，再换掉目的地址，这叫 **DNAT**。kube-proxy 只负责填表，数据包不经过它。',
     )
@@ -104,13 +104,13 @@ export function describeConntrack(
   if (packet.destination !== before.destination || packet.destinationPort !== before.destinationPort)
     return stepText(
       'The reply’s destination is restored',
-      '响应换回真正的目的地址',
+      '还原响应的目的地址',
       `The reply is addressed to the node, because of the SNAT. The connection’s entry holds the original client: \`${packet.destination}\`.`,
       `因为做过 SNAT，响应是发给节点的。内核从连接记录里查到，真正的客户端是 \`${packet.destination}\`。`,
     )
   return stepText(
     'The reply’s source is restored',
-    '响应换回原来的地址',
+    '还原响应的源地址',
     `The client called \`${packet.source}\`, and accepts a reply from no other address. The kernel finds the connection’s entry and undoes the DNAT.`,
     `客户端连的是 \`${packet.source}\`，别的地址发来的响应一概不认。内核查到连接记录，把 DNAT 还原。`,
   )

@@ -43,7 +43,7 @@ export function describeProxy({ by, host, path, status, service }: HopOf<'proxy'
             `It can’t reach any endpoint of the Service \`${service}\`.`,
             `Service \`${service}\` 没有连得上的 Pod。`,
           ]
-        : ['The response doesn’t come from a backend.', '这个响应不是后端给的。']
+        : ['The response doesn’t come from a backend.', '这个响应并非来自后端。']
   return stepText(
     `The proxy returns ${status} itself`,
     `代理自己返回 ${status}`,
@@ -117,7 +117,7 @@ export function describeDelivery({ packet, host }: HopOf<'deliver'>, context: Ho
   if (type === 'reset' || isIcmpError(type))
     return stepText(
       'An error comes back',
-      '收到的是报错',
+      '返回错误',
       'The packet was refused. The sender learns that at once, and doesn’t have to wait for a timeout.',
       '数据包被拒绝了。发送方马上就知道，不用等到超时。',
     )
@@ -138,14 +138,14 @@ export function describeDelivery({ packet, host }: HopOf<'deliver'>, context: Ho
   if (outcome?.kind === 'refused')
     return stepText(
       'Connected, but the request fails',
-      '连上了，请求却失败了',
+      '连接成功，但请求失败',
       'Packets get to the server and back. The request fails later on this connection, for example over a certificate.',
       '数据包能到服务器，也能回来。请求是连上之后才失败的，比如证书不受信任。',
     )
   const isTcp = packet.protocol === 'tcp'
   return stepText(
-    'The reply is back',
-    '响应回来了',
+    'The reply arrives',
+    '收到响应',
     `It comes from \`${source}\`, the address that the client called.${isTcp ? ' All other packets of this connection take the same two paths.' : ''}`,
     `响应来自 \`${source}\`，正是客户端要找的地址。${isTcp ? '这条连接上其余的包，都走这一来一回两条路。' : ''}`,
   )
@@ -155,7 +155,7 @@ const describeDnsQuery = ({ name }: DnsPayload, isLocal: boolean): StepText =>
   isLocal
     ? stepText(
         'DNS answers on this node',
-        '本节点的 DNS 来响应',
+        '由本节点的 DNS 响应',
         `In this cluster, each node answers on the DNS address itself, as with NodeLocal DNSCache. It looks up \`${name}\`.`,
         `这个集群的 DNS 地址由各节点自己响应，类似 NodeLocal DNSCache。现在要查的是 \`${name}\`。`,
       )
@@ -200,8 +200,8 @@ function describeDnsResponse(
       `\`${value}\` 是 Service 的地址，不是哪个 Pod 的。DNS 并不挑选后端。`,
     )
   return stepText(
-    'DNS has an answer',
-    'DNS 查到了',
+    'The name resolves',
+    'DNS 解析成功',
     `The answer for \`${name}\` has \`${value}\`. The resolver stops at the first name that exists.`,
     `\`${name}\` 的结果里有 \`${value}\`。只要查到一个存在的名字，解析器就不再往下试。`,
   )

@@ -44,8 +44,8 @@ const listActionNames = (subject: Subject, currentDiagram = diagram): readonly s
 
 test.each<[Subject, readonly string[]]>([
   [{ kind: 'host', name: 'node-1' }, ['Cut the power', 'Cut the network', 'stopKubelet', 'takeNoPods']],
-  [{ kind: 'member', id: 'etcd-1' }, ['Cut the power', 'Stop it']],
-  [{ kind: 'process', id: 'node-1/kubelet' }, ['Stop it', 'Freeze it']],
+  [{ kind: 'member', id: 'etcd-1' }, ['Cut the power', 'Stop']],
+  [{ kind: 'process', id: 'node-1/kubelet' }, ['Stop', 'Freeze']],
   [{ kind: 'pod', uid: 'u' }, ['deletePod', 'Crash its container']],
   [{ kind: 'link', from: 'node-1/kubelet', to: 'kube-apiserver-1' }, ['Cut the network']],
   [{ kind: 'link', from: 'node-1/kubelet', to: 'node-1/containerd' }, []],

@@ -14,7 +14,7 @@ const en = {
   at: (time: string) => `at ${time}`,
   goTo: 'Go to the event',
   goToNamed: (title: string) => `Go to the event that violated “${title}”`,
-  allHold: (total: number) => `Checks: nothing is violated (${total} checks)`,
+  allHold: (total: number) => `Checks: no violations (${total} checks)`,
   someViolated: (count: number) => `Checks: ${count} violated`,
   loading: 'Loading the checks…',
   tooLarge:
@@ -23,20 +23,19 @@ const en = {
 }
 
 const zhCN: Texts<typeof en> = {
-  about: '这里检查集群有没有违反它自己的规则。每一行都反映你正在看的那一刻。',
+  about: '以下规则必须始终成立。检查独立于模拟器，依据截至当前时刻的事件进行。',
   list: '检查',
   holds: '成立',
-  violated: (times) => (times === 1 ? '被违反' : `被违反 ${times} 次`),
-  settles: '在测试中、待一切稳定之后判断',
+  violated: (times) => (times === 1 ? '已违反' : `违反 ${times} 次`),
+  settles: '在测试中于集群稳定后检查',
   at: (time) => `于 ${time}`,
   goTo: '转到该事件',
   goToNamed: (title) => `转到违反“${title}”的事件`,
-  allHold: (total) => `检查：没有违反（共 ${total} 项）`,
-  someViolated: (count) => `检查：${count} 项被违反`,
-  loading: '正在载入检查……',
-  tooLarge:
-    '此处不做判断：检查器要记住判断过的一切，这么大的集群超出了页面的容量。命令行和测试可以检查任意规模的集群。',
-  failed: (reason: string) => `无法载入检查：${reason}`,
+  allHold: (total) => `检查：未发现违规（共 ${total} 项）`,
+  someViolated: (count) => `检查：${count} 项未通过`,
+  loading: '正在加载检查项……',
+  tooLarge: '集群规模过大，所需内存超出浏览器的限制，因此已停用检查。命令行和测试可以检查任意规模的集群。',
+  failed: (reason: string) => `无法加载检查项：${reason}`,
 }
 
 const texts: Readonly<Record<Language, Texts<typeof en>>> = { en, 'zh-CN': zhCN }

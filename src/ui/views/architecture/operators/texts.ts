@@ -5,8 +5,8 @@ import type { Texts } from '../../../i18n/texts.ts'
 import { useLanguage } from '../../../i18n/use-texts.ts'
 
 const en = {
-  definition: (kind: string) => `CustomResourceDefinition of ${kind}`,
-  newKind: 'a new kind',
+  definition: (kind: string) => `CustomResourceDefinition for ${kind}`,
+  newKind: 'new kind',
   noStatus: 'no status',
   watcher: (pod: string, watches: string) => `Pod ${pod}, a client of kube-apiserver: ${watches}`,
   itsController: '← its controller',
@@ -25,8 +25,8 @@ const zhCN: Texts<typeof en> = {
   itsController: '← 其中的控制器',
   unwatched: '没有控制器',
   list: 'list',
-  byList: '启动时通过 list 查到',
-  byWatch: '通过监听事件得知',
+  byList: '启动时通过 list 获取',
+  byWatch: '通过监听事件获取',
   step: (verb, detail) => `${verb}：${detail}`,
 }
 

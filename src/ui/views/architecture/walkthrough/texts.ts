@@ -18,13 +18,13 @@ const en = {
     detail: 'Create a Pod or power off a machine, and follow what happens step by step.',
   },
   offer: { creation: 'Show 13 steps', power: 'Show step by step' },
-  scrubber: 'Time in the walkthrough',
+  scrubber: 'Walkthrough position',
   served: 'served',
   failed: 'failed',
   slowed: 'slowed',
   fastForward: (seconds: number, speed: number) => `${seconds} s at ×${speed}`,
-  pauseTraffic: 'Pause the traffic',
-  resumeTraffic: 'Resume the traffic',
+  pauseTraffic: 'Pause traffic',
+  resumeTraffic: 'Resume traffic',
 }
 
 const zhCN: Texts<typeof en> = {
