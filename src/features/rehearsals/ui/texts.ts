@@ -98,6 +98,8 @@ const en = {
     unknown: 'Unknown',
     unreached: 'Not reached',
   },
+  dependenciesDown: (names: readonly string[]) =>
+    `At risk: ${names.join(', ')} ${names.length === 1 ? 'is' : 'are'} down`,
   allAvailable: 'All Services available',
   availabilityCount: (number: number, availability: string) => `${number} ${availability.toLowerCase()}`,
   cell: (name: string, disruption: string, effect: string) =>
@@ -233,6 +235,7 @@ const zhCN: Texts<typeof en> = {
   neverCompletes: { drain: '阻塞排空', rollout: '更新无法完成' },
   upTo: (time) => `${time}（最长）`,
   availability: { available: '可用', unmeasured: '未测量', unknown: '未知', unreached: '未执行到' },
+  dependenciesDown: (names) => `有风险：${names.join('、')} 不可用`,
   allAvailable: '所有 Service 均可用',
   availabilityCount: (number, availability) => `${number} 个${availability}`,
   cell: (name, disruption, effect) => `${disruption}：${name}，${effect}`,

@@ -112,7 +112,7 @@ export const FINDING_TEXTS: Readonly<Record<Reason, FindingTexts>> = {
   },
   'placement-rule': {
     title: ({ en, zh }) =>
-      text(`Scheduling constraints block a new Pod of ${en}`, `${zh}的调度约束导致新 Pod 无法调度`),
+      text(`Scheduling constraints block new Pods for ${en}`, `${zh}的调度约束导致新 Pod 无法调度`),
     why: text(
       'Required affinity, topology spread constraints, node selectors and host ports can all exclude nodes. If no node is left, a new Pod stays Pending, even during a rollout.',
       '硬性亲和性、拓扑分布约束、节点选择器和主机端口都可能排除节点。如果没有候选节点，新 Pod 就一直处于 Pending，滚动更新时也一样。',
@@ -121,7 +121,7 @@ export const FINDING_TEXTS: Readonly<Record<Reason, FindingTexts>> = {
   },
   'no-room': {
     title: ({ en, zh }) =>
-      text(`No node has capacity for another Pod of ${en}`, `节点资源不足，${zh}的新 Pod 无法调度`),
+      text(`No node has the capacity to run new Pods for ${en}`, `节点资源不足，${zh}的新 Pod 无法调度`),
     why: text(
       'Scheduling is based on resource requests, not usage. A replacement Pod, or a rollout’s surge Pod, needs a node with enough unrequested CPU and memory.',
       '调度的依据是资源请求，而不是实际用量。无论是替换 Pod 还是滚动更新，都需要有节点的剩余资源能满足新 Pod 的资源请求。',
@@ -154,7 +154,7 @@ export const FINDING_TEXTS: Readonly<Record<Reason, FindingTexts>> = {
   },
   'stateful-pod': {
     title: ({ en, zh }) =>
-      text(`A Pod of ${en} on a failed node isn’t replaced`, `节点宕机后，${zh}的 Pod 不会自动替换`),
+      text(`${en} can’t replace Pods on a failed node`, `节点宕机后，${zh}的 Pod 不会自动替换`),
     why: text(
       'A StatefulSet runs at most one Pod per identity. It creates no replacement, because the failed node can’t confirm that the old Pod has terminated.',
       'StatefulSet 保证同一身份的 Pod 最多只有一个。因为宕机的节点无法确认旧 Pod 已终止，所以不会创建新 Pod。',
@@ -206,7 +206,7 @@ export const FINDING_TEXTS: Readonly<Record<Reason, FindingTexts>> = {
   quota: {
     title: ({ en, zh }, { detail }) =>
       text(
-        `ResourceQuota ${detail?.en} blocks a new Pod of ${en}`,
+        `ResourceQuota ${detail?.en} blocks new Pods for ${en}`,
         `资源配额 ${detail?.en} 不足，${zh}无法创建新 Pod`,
       ),
     why: text(

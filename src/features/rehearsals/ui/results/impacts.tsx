@@ -7,6 +7,7 @@ import { KindIcon } from '../../../../ui/drawing/shapes/kind-icon.tsx'
 import type { RehearsalReport } from '../../shared/report.ts'
 import { openReplay } from '../navigation.ts'
 import { describeDisruption, useFormatSeconds, useReportTexts } from '../texts.ts'
+import { findDownDependencies } from './dependencies.ts'
 import { buildSparkline } from './request-bars.ts'
 import { RequestChart } from './request-chart.tsx'
 import type { Availability, Component, ComponentImpact, Effect, Row } from './rows.ts'
@@ -86,7 +87,7 @@ function Unaffected({
   availability,
   children,
 }: {
-  readonly availability: Availability
+  readonly availability: Availability | 'at-risk'
   readonly children: string
 }) {
   return (
@@ -111,7 +112,19 @@ export function Impacts({ report, row, components }: Props) {
   if (worstRun === null) return <Unaffected availability="unmeasured">{texts.statuses.open}</Unaffected>
   const impacts = row.impacts.filter(({ component }) => components.includes(component))
   const showsNames = components.length > 1
+  const { application } = report
+  const downDependencies =
+    application === null || showsNames || impacts.some(({ effect }) => isSevere(effect))
+      ? []
+      : components.flatMap((component) => findDownDependencies(application, component, worstRun))
+  const warning =
+    downDependencies.length === 0 ? null : (
+      <Unaffected key="dependencies" availability="at-risk">
+        {texts.dependenciesDown(downDependencies)}
+      </Unaffected>
+    )
   if (impacts.length === 0) {
+    if (warning !== null) return warning
     const groups = groupBy(components, (component) => findAvailability(report, component, worstRun))
     // Unmeasured components, such as workloads without a Service, are mentioned only if all components are
     // unmeasured.
@@ -130,7 +143,7 @@ export function Impacts({ report, row, components }: Props) {
       </Unaffected>
     )
   }
-  return [...groupBy(impacts, ({ effect }) => effect)].map(([effect, group]) => (
+  const lines = [...groupBy(impacts, ({ effect }) => effect)].map(([effect, group]) => (
     <div key={effect} className="rehearsal-impact" data-severe={isSevere(effect)}>
       {group[0] === undefined ? null : <ImpactFigure impact={group[0]} row={row} />}
       <span>
@@ -141,4 +154,5 @@ export function Impacts({ report, row, components }: Props) {
       </span>
     </div>
   ))
+  return [...lines, warning]
 }

@@ -8,6 +8,7 @@ import type {
 import type { RehearsalKind } from '../../shared/terms.ts'
 import { reportTexts } from '../texts.ts'
 import { compareDisruptions, findWorstAfter, findWorstBefore, listPlacements } from './comparison.ts'
+import { findDownDependencies } from './dependencies.ts'
 import { buildAxis, buildSparkline, buildTimeline } from './request-bars.ts'
 import type { Component } from './rows.ts'
 import { buildOverview, findAvailability, findImpacts } from './rows.ts'
@@ -264,4 +265,26 @@ test('a failure that follows a Pod from node to node is one row, and counts once
     { kind: 'rollout' },
   ])
   expect(computeVerdict(source).text).toBe('web goes down in 1 of 2 kinds of disruption.')
+})
+
+test('a component is at risk while a direct or indirect dependency is down', () => {
+  const names = ['web', 'api', 'db', 'blog']
+  const graph = {
+    workloads: names.map((name) => ({ key: name, services: [`default/${name}`] })),
+    services: names.map((name) => ({ key: `services/${name}`, id: `default/${name}`, name })),
+    calls: [
+      { from: 'web', to: 'services/api' },
+      { from: 'api', to: 'services/web' },
+      { from: 'api', to: 'services/db' },
+    ],
+  }
+  const run = result('drain', 'node-1', {
+    services: [service(), service({ service: 'default/db', downSeconds: 9 })],
+  })
+  expect(names.map((name) => findDownDependencies(graph, component(name), run))).toEqual([
+    ['db'],
+    ['db'],
+    [],
+    [],
+  ])
 })

@@ -6,6 +6,7 @@ import { useEffect, useRef } from 'react'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { stripBackticks } from '../../../../ui/design/sentence.tsx'
 import { useSize } from '../../../../ui/design/use-size.ts'
+import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { moveFocus } from '../../../../ui/drawing/diagram/arrow-focus.ts'
 import { KindTile } from '../../../../ui/drawing/shapes/kind-icon.tsx'
 import { useTranslate } from '../../../../ui/i18n/use-texts.ts'
@@ -70,7 +71,7 @@ function DisruptionHeader({ row }: { readonly row: Row }) {
           <path d={STATUS_ICONS[row.status]} />
         </svg>
         <span>
-          {describeDisruption(row, texts)}
+          <WholeWords>{describeDisruption(row, texts)}</WholeWords>
           {failures > 0 && failures < row.runs.length ? (
             <small>{texts.failsInRuns(failures, row.runs.length)}</small>
           ) : null}
@@ -201,7 +202,9 @@ export function ComparisonTable({ finding, components, report, fixedReport }: Co
         <tbody>
           {compareDisruptions(finding, components, report, fixedReport).map(({ before, after }) => (
             <tr key={before.key}>
-              <th scope="row">{describeDisruption(before, texts)}</th>
+              <th scope="row">
+                <WholeWords>{describeDisruption(before, texts)}</WholeWords>
+              </th>
               <td data-heading={fixedReport && texts.before}>
                 <Impacts report={report} row={before} components={components} />
               </td>
