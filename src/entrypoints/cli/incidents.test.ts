@@ -115,6 +115,7 @@ async function solve(files: FolderFiles, seed?: number): Promise<IncidentPage> {
   const page = await openIncident(files, seed)
   expect(page.incident).toMatchObject({ resolution: null })
   expect(page.incident.lost).toBeGreaterThan(20)
+  expect(page.incident.url).toMatch(/^https?:\/\/(node0\d|controlplane|shop\.example\.com):3\d{4}\/$/)
   // The second fault occurs after the alert fires.
   if (causes.length > 1) for (let index = 0; index < 8; index++) page.skipWait()
   // `look` is a diagnostic command, and `shows` is the clue in its output.

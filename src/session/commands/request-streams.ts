@@ -185,6 +185,22 @@ export function stopRequests(simulator: Simulator, service: string): number {
   return lastSeq
 }
 
+/**
+ * Returns the URL that a Service's request stream calls, or an empty string if there is no stream.
+ * @param entryNode the host for a node port. Defaults to the first node behind the load balancer.
+ */
+export function findStreamUrl(simulator: Simulator, service: string, entryNode?: string): string {
+  const stream = simulator
+    .slots()
+    .flatMap((slot) => Object.values(streamsOf(slot)))
+    .find((candidate) => candidate.service === service)
+  if (stream === undefined) return ''
+  const { host, port, path = '/', headers, tls } = stream.request
+  const [scheme, defaultPort] = tls === undefined ? ['http', 80] : ['https', 443]
+  const hostname = headers?.host || host || entryNode || stream.balancer?.configuredMachines[0]
+  return `${scheme}://${hostname}${port === defaultPort ? '' : `:${port}`}${path}`
+}
+
 function streamsOf({ kind, state }: Slot): RequestStreams {
   if (state === undefined) return {}
   if (kind === 'kubectl') return (state as TerminalState).streams

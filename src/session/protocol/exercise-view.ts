@@ -63,6 +63,8 @@ export interface IncidentCause {
   readonly look: string
   /** A substring of the output lines that reveal the cause. */
   readonly shows: string
+  /** The name of the object at fault. If set, only the lines about that object reveal the cause. */
+  readonly subject?: string
   /** An explanation of the output lines that contain `shows`. */
   readonly clue: LocalizedText
 }
@@ -129,6 +131,8 @@ export interface PracticeView {
 export interface IncidentView {
   readonly brokenAt: number
   readonly alarmAt: number
+  /** The URL of a request that failed before the alarm. */
+  readonly url: string
   /** The number of requests lost during the incident. */
   readonly lost: number
   /** The number of consecutive seconds without a failed request, up to 60. */

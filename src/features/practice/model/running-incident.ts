@@ -2,6 +2,7 @@
 // alarm fires, one minute after the first lost request. It is resolved once no request has been lost for a
 // minute, regardless of how the learner achieved that. Losses are counted from the simulated requests.
 
+import { findStreamUrl } from '../../../session/commands/request-streams.ts'
 import type { Branch } from '../../../session/history/branch.ts'
 import type { ServiceTraffic } from '../../../session/projections/service-requests.ts'
 import type { Incident, IncidentView } from '../../../session/protocol/exercise-view.ts'
@@ -45,6 +46,7 @@ export class RunningIncident {
   private brokenAt = 0
   private firstLossAt: number | null = null
   private alarmAt = 0
+  private url = ''
   private lostBeforeFault = 0
   private objectsAtAlarm: UserObjects = new Map()
   private resolution: IncidentView['resolution'] = null
@@ -99,10 +101,19 @@ export class RunningIncident {
         session.goTo(branch.head)
         if (branch.head < end) return
         this.alarmAt = branch.head
+        this.url = this.findFailingUrl()
         this.objectsAtAlarm = collectUserObjects(this.objects)
         this.phase = 'open'
       }
     }
+  }
+
+  /** A node port may fail on only some nodes, so the URL names the node of the last lost request. */
+  private findFailingUrl(): string {
+    const { branch, length } = this.session
+    const { service } = this.incident
+    const requests = branch.projections.serviceRequests.at(length).samples[service]
+    return findStreamUrl(branch.simulator, service, requests?.findLast(({ ok }) => ok === false)?.entryNode)
   }
 
   private sendRequests(perSecond: number): void {
@@ -117,7 +128,7 @@ export class RunningIncident {
 
   get view(): IncidentView | null {
     if (this.phase !== 'open') return null
-    const { brokenAt, alarmAt } = this
+    const { brokenAt, alarmAt, url } = this
     const lost = this.traffic.lost - this.lostBeforeFault
     const healthySeconds = this.countHealthySeconds()
     const { branch, cursor } = this.session
@@ -133,7 +144,7 @@ export class RunningIncident {
       })
       this.resolvedOnBranch = branch
     }
-    return { brokenAt, alarmAt, lost, healthySeconds, resolution: this.resolution }
+    return { brokenAt, alarmAt, url, lost, healthySeconds, resolution: this.resolution }
   }
 
   /**

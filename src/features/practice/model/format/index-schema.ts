@@ -43,6 +43,7 @@ const cause = z.looseObject({
   'because.zh-CN': description,
   look: line,
   shows: line,
+  subject: optionalLine,
   clue: description,
   'clue.zh-CN': description,
 })

@@ -104,13 +104,13 @@ function parseIncident({ night: incident }: Index): Incident | null {
 }
 
 function parseCause(cause: IndexCause, after: number): IncidentCause {
-  const { look, shows } = cause
+  const { look, shows, subject } = cause
   const texts = {
     was: readLocalizedField(cause, 'was'),
     because: readLocalizedField(cause, 'because'),
     clue: readLocalizedField(cause, 'clue'),
   }
-  return { after, look, shows, ...texts }
+  return { after, look, shows, ...(subject !== undefined && { subject }), ...texts }
 }
 
 function parseLayout(index: Index): Layout {

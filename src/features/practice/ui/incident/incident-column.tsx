@@ -23,6 +23,7 @@ import { request } from '../../../../ui/store/backend.ts'
 import { runInTerminal } from '../../../../ui/store/run-in-terminal.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { recordHintViewed } from '../exercise/help-usage.ts'
+import { BrowserError } from './browser-error.tsx'
 import {
   currentIncidentId,
   showPostmortem,
@@ -99,7 +100,9 @@ function NamespaceNote() {
 
 function HealthSummary() {
   const texts = usePracticeTexts().incident
-  const service = (useIncidentText()?.service ?? '').replace(/^.*\//, '')
+  const url = useIncident()?.url
+  const serviceId = useIncidentText()?.service ?? ''
+  const service = serviceId.replace(/^.*\//, '')
   const lossRatio = useLossRatio()
   const { nodes, pods, processes } = useView(({ diagram }) => diagram)
   const readyCount = Object.values(nodes).filter((node) => node.ready === 'True').length
@@ -117,6 +120,11 @@ function HealthSummary() {
             ? texts.works(service)
             : texts.fails(lossRatio.numerator, lossRatio.denominator, service)}
         </span>
+        {lossRatio === null ? null : (
+          <p className="incident-request">
+            <code>{url}</code> <BrowserError service={serviceId} />
+          </p>
+        )}
       </li>
       <HealthRow
         isHealthy={readyCount === nodeCount}

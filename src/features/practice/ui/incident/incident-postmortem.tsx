@@ -9,6 +9,7 @@ import { useClockFormatter } from '../../../../ui/design/time-formatters.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { useTerminal } from '../../../../ui/store/terminal.ts'
+import { findClueLines, revealsCause } from './clues.ts'
 import { useIncident, useIncidentText, useServiceTraffic } from './incident.ts'
 
 const SECOND = 1_000_000
@@ -30,7 +31,9 @@ function useClues(): readonly (CommandView | undefined)[] {
   const causes = useIncidentText()?.causes ?? []
   const alarmAt = useIncident()?.alarmAt ?? 0
   const commands = useTerminal().filter(({ at }) => at >= alarmAt)
-  return causes.map(({ shows: clueText }) => commands.find((command) => outputOf(command).includes(clueText)))
+  return causes.map((cause) =>
+    commands.find((command) => revealsCause(cause, command.line, outputOf(command))),
+  )
 }
 
 export function IncidentPostmortem() {
@@ -69,21 +72,21 @@ interface ClueProps {
   readonly command: CommandView | undefined
 }
 
-function Clue({ cause: { look: diagnosticCommand, shows: clueText, clue }, command }: ClueProps) {
+function Clue({ cause, command }: ClueProps) {
   const texts = usePracticeTexts().incident
   const translate = useTranslate()
   return (
     <div className="incident-clue">
       {command === undefined ? (
         <pre>
-          <mark>{diagnosticCommand}</mark>
+          <mark>{cause.look}</mark>
         </pre>
       ) : (
-        <OutputExcerpt output={outputOf(command)} clueText={clueText} line={command.line} />
+        <OutputExcerpt output={outputOf(command)} cause={cause} line={command.line} />
       )}
       <p>
         <strong>{command === undefined ? texts.clueMissed : texts.clueSeen}</strong>{' '}
-        <Sentence text={translate(clue)} />
+        <Sentence text={translate(cause.clue)} />
       </p>
     </div>
   )
@@ -91,15 +94,18 @@ function Clue({ cause: { look: diagnosticCommand, shows: clueText, clue }, comma
 
 interface OutputExcerptProps {
   readonly output: string
-  readonly clueText: string
+  readonly cause: IncidentCause
   readonly line: string
 }
 
 const highlight = (line: string) => <mark>{line.trimEnd()}</mark>
 
-function OutputExcerpt({ output, clueText, line }: OutputExcerptProps) {
+function OutputExcerpt({ output, cause, line }: OutputExcerptProps) {
   const lines = output.trimEnd().split('\n')
-  const clueIndex = lines.findIndex((outputLine) => outputLine.includes(clueText))
+  const clueLines = findClueLines(cause, line, output)
+  const [clueIndex = 0] = clueLines
+  // Only the whole list shows that an object is missing.
+  const lineCount = clueLines.length === 0 ? lines.length : MAX_LINES
   // Ends the excerpt two lines after the clue, unless the clue is near the top.
   const from = Math.max(0, clueIndex - MAX_LINES + 3)
   return (
@@ -107,10 +113,10 @@ function OutputExcerpt({ output, clueText, line }: OutputExcerptProps) {
       <b>$ {line}</b>
       {renderStaticChildren(
         lines
-          .slice(from, from + MAX_LINES)
-          .flatMap((outputLine) => [
+          .slice(from, from + lineCount)
+          .flatMap((outputLine, index) => [
             '\n',
-            outputLine.includes(clueText) ? highlight(outputLine) : outputLine,
+            clueLines.includes(from + index) ? highlight(outputLine) : outputLine,
           ]),
       )}
     </pre>

@@ -8,6 +8,7 @@ import type { RequestView } from '../../../../session/protocol/views.ts'
 import { getRecentRequests } from '../../../../ui/drawing/service-requests/recent-requests.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useView } from '../../../../ui/store/view.ts'
+import { BrowserError } from './browser-error.tsx'
 import { useIncident, useIncidentText, useLossRatio } from './incident.ts'
 import { Shop } from './shop.tsx'
 
@@ -52,28 +53,6 @@ export function ShopScene() {
       </div>
     </section>
   )
-}
-
-/** Chrome's error codes for rejected certificates. */
-const CERTIFICATE_ERRORS: ReadonlyMap<string, string> = new Map([
-  ['self-signed', 'ERR_CERT_AUTHORITY_INVALID'],
-  ['unknown-authority', 'ERR_CERT_AUTHORITY_INVALID'],
-  ['expired', 'ERR_CERT_DATE_INVALID'],
-  ['not-yet-valid', 'ERR_CERT_DATE_INVALID'],
-  ['other-name', 'ERR_CERT_COMMON_NAME_INVALID'],
-])
-
-/** The error that a client's browser shows for a lost request. */
-function BrowserError({ service }: { readonly service: string }) {
-  const { browserError } = usePracticeTexts().incident
-  const failure = useView(
-    (view) => getRecentRequests(view, service).findLast(({ end }) => end?.ok === false)?.end?.outcome ?? '',
-  )
-  if (failure === '') return null
-  if (/^\d+$/.test(failure)) return <q>{browserError.error(failure)}</q>
-  const code = CERTIFICATE_ERRORS.get(failure)
-  if (code !== undefined) return <q>{browserError.notPrivate(code)}</q>
-  return <q>{failure === 'refused' ? browserError.refused : browserError.late}</q>
 }
 
 interface Figure {
