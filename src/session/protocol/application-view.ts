@@ -53,6 +53,8 @@ export interface ApplicationPod {
 export interface IntermediateOwner extends ObjectName {
   /** The tag of a ReplicaSet's image, or the whole image if the tag is ambiguous. Empty for a Job. */
   readonly version: string
+  /** The Deployment's revision. Present if another of its ReplicaSets has the same `version`. */
+  readonly revision?: string
   /** The number of ready replicas. For a Job, `ready` and `desired` count completions. */
   readonly ready: number
   readonly desired: number
@@ -167,7 +169,17 @@ export interface ApplicationCall {
   readonly droppedBy: 'Ingress' | 'Egress' | null
 }
 
+/** A connection between two workloads that NetworkPolicies deny, whether or not it has been attempted. */
+interface BlockedConnection {
+  /** The keys of the client's and the server's workloads. */
+  readonly from: string
+  readonly to: string
+  readonly direction: 'Ingress' | 'Egress'
+}
+
 export interface ApplicationView {
+  /** Absent if there are no NetworkPolicies, or too many Pods to check every pair. */
+  readonly blocked?: readonly BlockedConnection[]
   /** The zone of each node that has one. */
   readonly zones: Readonly<Record<string, string>>
   readonly workloads: readonly ApplicationWorkload[]

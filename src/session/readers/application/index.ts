@@ -9,6 +9,7 @@ import type { Session } from '../../session.ts'
 import { ClusterIndex, SECOND } from '../diagnosis/cluster.ts'
 import type { ClusterView } from '../diagnosis/cluster-view.ts'
 import { clusterAt } from '../diagnosis/cluster-view.ts'
+import { findBlockedConnections } from './blocked-connections.ts'
 import { buildCallGraph } from './calls.ts'
 import { listEntryPoints } from './entry-points.ts'
 import { toObjectName } from './owners.ts'
@@ -40,6 +41,7 @@ function describeApplication(
     services,
     entryPoints: listEntryPoints(snapshot, selections),
     calls: buildCallGraph(snapshot, workloads, services, observedCalls),
+    ...findBlockedConnections(snapshot, workloads, selections),
   }
 }
 

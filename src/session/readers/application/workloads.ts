@@ -132,11 +132,15 @@ function describeChildren(snapshot: ApplicationSnapshot, owner: Owner): readonly
     const { ready = 0, desired = 0 } = progress ?? {}
     const previousDesired = snapshot.baseline.diagram.workloads.get(key)?.progress?.desired ?? desired
     const version = kind === 'Job' ? '' : formatImageVersion(image ?? '', images)
+    const isAmbiguous = images.filter((other) => other === image).length > 1
+    const { annotations } = snapshot.cluster.get(kind, owner.namespace, name)?.metadata ?? {}
+    const revision = annotations?.['deployment.kubernetes.io/revision']
     return {
       key,
       kind,
       name,
       version,
+      ...(isAmbiguous && revision !== undefined && { revision }),
       ready,
       desired,
       ...(previousDesired !== desired && { previousDesired }),

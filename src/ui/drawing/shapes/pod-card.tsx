@@ -71,6 +71,8 @@ export interface PodCardProps extends PodStatusProps {
   readonly isNewVersion?: boolean | undefined
   /** Replaces the word "Pod" in size L. Sizes M and S show it if the name leaves a line free. */
   readonly caption?: string | undefined
+  /** Captions that say more, longest first. The first one that fits replaces `caption`. */
+  readonly detailedCaptions?: readonly string[] | undefined
   /** The card's width in em, if it differs from the standard width of its size. */
   readonly width?: number | undefined
   /** False for a plain Docker container, which must not have the Pod icon. */
@@ -79,7 +81,7 @@ export interface PodCardProps extends PodStatusProps {
 
 /** `children` are drawn between the name and the footer. */
 export function PodCardContent(props: PodCardProps & { readonly children?: ReactNode }) {
-  const { name, size, ownerName, image, isNewVersion, caption, hasIcon = true } = props
+  const { name, size, ownerName, image, isNewVersion, hasIcon = true } = props
   const { podKind } = useTexts().diagram
   const metrics = POD_CARD_SIZES[size]
   const cardWidth = props.width ?? metrics.width
@@ -101,6 +103,12 @@ export function PodCardContent(props: PodCardProps & { readonly children?: React
   const layout = layOutPodName(name, isOwnedName(name, ownerName), width, metrics)
   const { upperLines, prefix, suffix, suffixSize } = layout
   const icon = hasIcon ? <KindIcon kind="Pod" /> : null
+  // In size L, the caption follows the icon and is read as the card's kind.
+  const fitsAsCaption = (text: string): boolean =>
+    size === 'L'
+      ? text.startsWith(podKind) && boldWidth(text) + ICON_WIDTH <= width
+      : estimateTextWidth(text, 1) <= width
+  const caption = props.detailedCaptions?.find(fitsAsCaption) ?? props.caption
   const hasCaptionLine =
     size === 'L' ||
     (caption !== undefined &&

@@ -64,6 +64,8 @@ export interface Frame extends Pick<Figure, 'columns' | 'zones' | 'columnsY' | '
 /** These gaps leave space for the bends of lanes and wires. */
 const GATE_GAP = 18
 const SERVICE_GAP = { L: 26, M: 26, S: 14, XS: 14 }
+const MAX_GATE_WIDTH = 200
+const MIN_WIDTH_BESIDE_GATES = 480
 /** Row heights in the dense preset. A pointer target must be at least 24 pixels high. */
 const DENSE_PITCH = { min: 26, gated: 32, max: 44 }
 const HEADER_HEIGHT = { twoLines: 46, withSwitch: 56, narrowWithSwitch: 66, withEntrance: 72 }
@@ -214,7 +216,12 @@ export function planFrame(
     hasTrunk: clientsPosition === 'corner',
     availableSize,
   })
-  const gate = { x: sideWidth + lanes.width, width: showsGates ? metrics.gate.width : 0 }
+  // An exercise is dense for lack of height, so there is often enough width to spell out a policy's rules.
+  const gateWidth =
+    isDense && scene.isExercise
+      ? clamp(Math.floor(availableSize.width - MIN_WIDTH_BESIDE_GATES), metrics.gate.width, MAX_GATE_WIDTH)
+      : metrics.gate.width
+  const gate = { x: sideWidth + lanes.width, width: showsGates ? gateWidth : 0 }
   const left = gate.x + (showsGates ? gate.width + GATE_GAP : 0)
   // An unscheduled Pod is drawn left of the first node. It may extend into the margin, but not into a lane.
   const spanningInset = lanes.width > 0 ? 2 * OWNER_GAP : OWNER_GAP
@@ -280,7 +287,8 @@ export function planFrame(
     rowPitch: clamp(
       Math.floor((availableSize.height - headerBottom - 12) / Math.max(1, rowCount)),
       DENSE_PITCH.min,
-      DENSE_PITCH.max,
+      // Gates make their rows taller, so the other rows leave space for them.
+      showsGates && scene.isExercise ? DENSE_PITCH.gated : DENSE_PITCH.max,
     ),
     width,
     reservedWidth: width + (isDense ? 0 : futureNodeCount * futureNodeWidth),

@@ -31,11 +31,17 @@ export interface GateSlot {
 const MAX_CARDS = 2
 const MAX_RULES = 2
 
+const isIsolated = ({ members }: Line): boolean =>
+  members.some(({ workload }) => (workload.ingress ?? workload.egress) !== null)
+
+/** True if gates are drawn however little space there is: in a lesson, or in an exercise with a NetworkPolicy. */
+export const requiresGates = ({ directives, isExercise }: Scene, { lines }: Outline): boolean =>
+  directives !== null || (isExercise && lines.some(isIsolated))
+
 export const hasGates = ({ lines }: Outline): boolean =>
   lines.some(
-    ({ entryPoints, members }) =>
-      entryPoints.some(({ kind }) => kind === 'Ingress' || kind === 'HTTPRoute') ||
-      members.some(({ workload }) => (workload.ingress ?? workload.egress) !== null),
+    (line) =>
+      line.entryPoints.some(({ kind }) => kind === 'Ingress' || kind === 'HTTPRoute') || isIsolated(line),
   )
 
 /** The card has the `recorded` appearance if the entry point exists in the API but nothing serves it. */
@@ -82,11 +88,13 @@ interface PolicyWall {
   readonly isolation: IsolationView
   /** The names of the peers whose calls the policies dropped. */
   readonly droppedPeers: readonly string[]
+  /** The names of the peers whose calls the policies would drop. */
+  readonly blockedPeers: readonly string[]
 }
 
 function buildWallSlot(
   scene: Scene,
-  { direction, isolation, droppedPeers }: PolicyWall,
+  { direction, isolation, droppedPeers, blockedPeers }: PolicyWall,
   width: number,
   size: GateSize,
 ) {
@@ -108,20 +116,22 @@ function buildWallSlot(
     )
   })
   const defaultStatus = rules.length > 0 ? gates.othersDenied[direction] : gates.denyAll
-  const statusText = droppedPeers.length > 0 ? gates.dropped(droppedPeers.join(', ')) : defaultStatus
+  const deniedPeers = [...new Set([...droppedPeers, ...blockedPeers])].sort()
+  const statusTexts = [
+    ...(blockedPeers.length > 0 ? [gates.blocks(deniedPeers)] : []),
+    ...(droppedPeers.length > 0
+      ? [gates.dropped(droppedPeers.join(', ')), gates.droppedShort]
+      : [defaultStatus]),
+  ]
   const status: Caption = {
-    text: pickFittingText(
-      [statusText, ...(droppedPeers.length > 0 ? [gates.droppedShort] : [])],
-      availableWidth,
-      textSize,
-    ),
-    tone: droppedPeers.length > 0 ? 'bad' : 'plain',
+    text: pickFittingText(statusTexts, availableWidth, textSize),
+    tone: deniedPeers.length > 0 ? 'bad' : 'plain',
   }
   const openingY = Math.round(14 + 1.25 * (textSize * (1 + lines.length) + titleSize))
   const height = openingY + Math.round(2.5 * textSize)
   const gate = {
     key: policies[0]?.key ?? '',
-    name: [`NetworkPolicy ${title}`, ...ruleTexts, statusText].join(', '),
+    name: [`NetworkPolicy ${title}`, ...ruleTexts, statusTexts[0]].join(', '),
     caption: pickFittingText([gates.policy[direction], 'NetworkPolicy'], availableWidth, textSize),
     isRule: false,
     title: truncateMiddle(title, availableWidth, fontSize),
@@ -135,6 +145,20 @@ function buildWallSlot(
 
 const displayNameOf = (key: string): string =>
   key === 'services/kube-system/kube-dns' ? 'DNS' : key.slice(key.lastIndexOf('/') + 1)
+
+/** Only exercises name these peers, because a lesson asks the learner to predict them. */
+function listBlockedPeers(
+  { application, isExercise }: Scene,
+  { members }: Line,
+  direction: PolicyWall['direction'],
+): readonly string[] {
+  if (!isExercise) return []
+  const [self, peer] = direction === 'Ingress' ? (['to', 'from'] as const) : (['from', 'to'] as const)
+  return (application.blocked ?? [])
+    .filter((connection) => connection.direction === direction)
+    .filter((connection) => members.some(({ workload }) => workload.key === connection[self]))
+    .map((connection) => displayNameOf(connection[peer]))
+}
 
 /** Returns the slots from top to bottom: outgoing calls, entrances, then other incoming calls. */
 export function buildGateSlots(
@@ -175,8 +199,14 @@ export function buildGateSlots(
     const [isolation] = line.members.flatMap(
       ({ workload }) => (direction === 'Ingress' ? workload.ingress : workload.egress) ?? [],
     )
+    const blockedPeers = listBlockedPeers(scene, line, direction)
     if (isolation !== undefined)
-      return [{ ...buildWallSlot(scene, { direction, isolation, droppedPeers }, width, size), carries }]
+      return [
+        {
+          ...buildWallSlot(scene, { direction, isolation, droppedPeers, blockedPeers }, width, size),
+          carries,
+        },
+      ]
     return links.some(carries) ? [{ direction, height: 12, laneY: 6, droppedY: 0, gate: null, carries }] : []
   })
   const isOutgoing = ({ direction }: GateSlot): boolean => direction === 'Egress'

@@ -7,7 +7,7 @@ import type { Size } from '../../../design/use-size.ts'
 import { clamp } from '../../../drawing/shapes/geometry.ts'
 import { layOutFigure } from './figure.ts'
 import { planFrame } from './frame.ts'
-import { hasGates } from './gates.ts'
+import { hasGates, requiresGates } from './gates.ts'
 import type { Figure, Grid } from './grid.ts'
 import type { Outline } from './lines.ts'
 import { buildOutline, isBare, itemsOf } from './lines.ts'
@@ -34,8 +34,8 @@ interface Candidate {
 }
 
 /**
- * Lists the layouts to try, in order of preference. A lesson always draws its Ingresses and NetworkPolicies.
- * Outside lessons, they are hidden before the layout falls back to `DENSE_PRESET`.
+ * Lists the layouts to try, in order of preference. Unless they are required, Ingresses and NetworkPolicies
+ * are hidden before the layout falls back to `DENSE_PRESET`.
  */
 function listCandidates(scene: Scene, outline: Outline, availableSize: Size): readonly Candidate[] {
   const { lines } = outline
@@ -46,7 +46,7 @@ function listCandidates(scene: Scene, outline: Outline, availableSize: Size): re
     if (arrangement === 'spanning') return availableSize.width <= MAX_SPANNING_WIDTH && !showsGates
     return arrangement === 'inline' || hasOwners || !hasServices
   }
-  const choicesWithGates = scene.directives === null ? [true, false] : [true]
+  const choicesWithGates = requiresGates(scene, outline) ? [true] : [true, false]
   const gateChoices = hasGates(outline) ? choicesWithGates : [false]
   return gateChoices.flatMap((showsGates) =>
     PRESETS.slice(scene.minPresetIndex, -1)
@@ -99,7 +99,7 @@ export function layOut(scene: Scene): Grid {
   }
   const candidate = listCandidates(scene, largestOutline, availableSize).find(fits) ?? {
     preset: DENSE_PRESET,
-    showsGates: scene.directives !== null && hasGates(outline),
+    showsGates: requiresGates(scene, outline) && hasGates(outline),
   }
   // The size and the position ignore an expanded row, so that a click never moves the shape under the pointer.
   const { collapsed, width, height } = measure(candidate)

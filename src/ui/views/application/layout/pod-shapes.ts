@@ -116,12 +116,16 @@ export function buildPodCardProps(
     restarts: applicationPod?.restarts,
     image: imageOf(item),
     isNewVersion: isNewVersion(member, item) ?? (showsVersion ? false : undefined),
-    caption:
-      applicationPod?.claim !== undefined
-        ? `PVC ${applicationPod.claim}`
-        : isBare(workload)
-          ? texts.barePod
-          : undefined,
+    caption: isBare(workload) ? texts.barePod : undefined,
+    detailedCaptions:
+      applicationPod?.claim === undefined
+        ? undefined
+        : [
+            `Pod ${texts.usesClaim(applicationPod.claim)}`,
+            `Pod · PVC ${applicationPod.claim}`,
+            texts.usesClaim(applicationPod.claim),
+            `PVC ${applicationPod.claim}`,
+          ],
     note: applicationPod?.isEvictionBlocked
       ? texts.shapes.blockedByPdbShort
       : appearance === 'lost' && pod.state.isStale

@@ -195,10 +195,9 @@ export function buildChildTitle(
   const statuses = hasScaled
     ? [notes.scaled(previousDesired, desired), `${previousDesired} → ${desired}`]
     : [count, `${ready}/${desired}`]
+  const label = child.revision === undefined ? version : scene.texts.revision(child.revision)
   const captions =
-    hasSiblings && version !== ''
-      ? [`${kind} · ${version}`, ...(lineCount === 3 ? [kind] : [version])]
-      : [kind]
+    hasSiblings && label !== '' ? [`${kind} · ${label}`, ...(lineCount === 3 ? [kind] : [label])] : [kind]
   const ownerPrefix = name.startsWith(`${workload.name}-`) ? `${workload.name}-` : ''
   const suffix = name.slice(ownerPrefix.length)
   const shortStatusWidth = boldWidth(statuses.at(-1) ?? '', TEXT_SIZE) + WORD_GAP + CHILD_TITLE.statusMargin

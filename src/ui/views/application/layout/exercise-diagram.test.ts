@@ -1,0 +1,42 @@
+import { beforeAll, expect, test } from 'vitest'
+import { TestBackend } from '../../../../entrypoints/backend/testing/test-backend.ts'
+import { createScene, readLatestView } from '../testing/scenes.ts'
+import { layOut } from './index.ts'
+
+let client: TestBackend
+
+async function run(...lines: readonly string[]): Promise<void> {
+  for (const line of lines) await client.call('kubectl', { line })
+  await client.call('seek', { at: client.backend.session.cursor + 20_000_000 })
+}
+
+beforeAll(async () => {
+  client = await TestBackend.open({ scenario: 'lab' })
+  await client.call('showGrid')
+  await run(
+    ...['db', 'api', 'blog'].map((name) => `kubectl create deployment ${name} --image=nginx:1.29`),
+    'kubectl expose deployment db --port=80',
+  )
+})
+
+test.each([
+  [80, 'blocks blog'],
+  [81, 'blocks api, blog'],
+])('a small diagram shows that a policy for port %i %s before any request is made', async (port, text) => {
+  const select = (app: string) => ({ podSelector: { matchLabels: { app } } })
+  const policy = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: 'db' },
+    spec: { ...select('db'), ingress: [{ from: [select('api')], ports: [{ port }] }] },
+  }
+  await run(`echo '${JSON.stringify(policy)}' | kubectl apply -f -`)
+  const { rows } = layOut(createScene(readLatestView(client), { isExercise: true, height: 200 }))
+  expect(rows.flatMap(({ gates }) => gates).map(({ wall }) => wall?.status.text)).toEqual([text])
+})
+
+test('ReplicaSets with the same image are distinguished by their revisions', async () => {
+  await run('kubectl set env deployment/db A=1')
+  const db = readLatestView(client).application?.workloads.find(({ name }) => name === 'db')
+  expect(db?.children.map(({ revision }) => revision)).toEqual(['1', '2'])
+})
