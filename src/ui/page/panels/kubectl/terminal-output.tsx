@@ -28,6 +28,8 @@ import { truncateOutput } from './truncate-output.ts'
 
 type Entry = CommandView | AbortedLine
 
+const HELP_COMMAND = /\s(?:--help|-h)\s*$|^\S+ +(?:help|explain)\b/
+
 /** The lines in the terminal at the cursor, sorted by time. */
 function useEntries(since: number): readonly Entry[] {
   const commands = useTerminal()
@@ -52,9 +54,14 @@ export function TerminalOutput({ since = 0 }: { readonly since?: number }) {
   const showsKeyboardHelp =
     entries.length + pendingLines.length === (usePractice() === null ? 0 : 1) && since === 0
   const scrollRef = useRef<HTMLDivElement>(null)
-  // Scroll to the latest command.
+  // Scroll to the end of the latest output. Help is read from its start, where the examples are.
   useEffect(() => {
-    scrollRef.current?.scrollTo(0, scrollRef.current.scrollHeight)
+    const scroller = scrollRef.current
+    if (scroller === null) return
+    scroller.scrollTo(0, scroller.scrollHeight)
+    const newest = scroller.querySelector('.terminal-entry:last-child')
+    if (newest !== null && HELP_COMMAND.test(entries.at(-1)?.line ?? ''))
+      scroller.scrollBy(0, newest.getBoundingClientRect().top - scroller.getBoundingClientRect().top)
   }, [entries, pendingLines])
   return (
     <ScrollBox as="div" ref={scrollRef} className="terminal-scroll">
