@@ -93,3 +93,16 @@ test('reports a missing exercise folder by name', async ({ page, expectedErrors 
   await page.goto('./?exercises=nowhere&lang=en')
   await expect(page.getByText(new VitrinePage(page, 'en').texts.exercise.notFound('nowhere'))).toBeVisible()
 })
+
+test('a storage exercise draws its volumes, and help opens at its examples', async ({ page }) => {
+  await page.goto('./?exercises=practice&exercise=storage/the-claim-is-deleted&lang=en')
+  const diagram = page.locator('#stage')
+  await expect(diagram.getByRole('button', { name: /^PV all-orders, Released/ })).toBeVisible()
+  await page.keyboard.type('k apply -f orders.yaml')
+  await page.keyboard.press('Enter')
+  await expect(diagram.getByRole('button', { name: /^PVC orders/ })).toBeVisible()
+  await page.keyboard.type('k create cronjob --help')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('log').getByText('Examples:')).toBeVisible()
+  await expect(page.locator('.terminal-command').last()).toBeInViewport()
+})

@@ -19,7 +19,7 @@ import { useKeys } from '../../ui/page/keyboard/use-keys.ts'
 import { CommandBar } from '../../ui/page/panels/index.ts'
 import { useNotes } from '../../ui/page/speaker-notes/use-notes.ts'
 import { useActiveView } from '../../ui/store/active-view.ts'
-import { useHasIncident, usePractice } from '../../ui/store/exercise.ts'
+import { useExerciseSubject, useHasIncident, usePractice } from '../../ui/store/exercise.ts'
 import { useMode } from '../../ui/store/mode.ts'
 import { useSettings } from '../../ui/store/settings.ts'
 import { useIsHandsOnEnabled } from '../../ui/store/turn.ts'
@@ -158,6 +158,7 @@ function Page() {
   const isOffScript = useView(({ lesson }) => lesson?.isOffScript === true)
   const hasLesson = useView(({ lesson }) => lesson !== null)
   const isPracticing = usePractice() !== null
+  const exerciseSubject = useExerciseSubject()
   const showsExerciseDiagram = useSettings(({ map }) => map)
   const isPostmortemVisible = useIsPostmortemVisible()
   const isLab = useIsLab() && !isPracticing
@@ -212,6 +213,7 @@ function Page() {
         data-timeline={hasTimeline}
         data-bar={barMode ?? undefined}
         data-tools={isLab || isPracticing || (isTerminalOpen && barMode === null)}
+        data-exercise-subject={exerciseSubject}
         data-practice={isPracticing ? (showsExerciseDiagram ? 'map' : 'terminal') : undefined}
       >
         <div className="diagram-area">

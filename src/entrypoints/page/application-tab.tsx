@@ -1,9 +1,11 @@
 // Chooses the diagram for the Application tab: a lesson's detail view, the tiles of a large cluster (a
-// fleet), or the default grid. A challenge keeps the diagram of the step that it starts from.
+// fleet), or the default grid. A challenge keeps the diagram of the step that it starts from, and an
+// exercise about storage uses the detail view of the lesson on volumes.
 
 import { lazy, Suspense } from 'react'
 import type { DetailView } from '../../session/protocol/detail-views.ts'
 import { isUserWorkload } from '../../ui/drawing/cluster-state/system-pods.ts'
+import { useExerciseSubject } from '../../ui/store/exercise.ts'
 import { useMode } from '../../ui/store/mode.ts'
 import type { View } from '../../ui/store/view.ts'
 import { getActiveLesson, useView } from '../../ui/store/view.ts'
@@ -33,6 +35,7 @@ export function ApplicationTab() {
   const isFleet = useView(({ fleet }) => fleet !== null)
   const isFollowingLesson = useView((view) => getActiveLesson(view) !== null) && !isLab
   const detailView = useView(selectDetailView)
+  if (useExerciseSubject() === 'persistent-volume') return <LazyDetailView name="files" />
   if (!isFleet)
     return detailView === null || isLab ? <ApplicationView /> : <LazyDetailView name={detailView} />
   const tools = (

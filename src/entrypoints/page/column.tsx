@@ -10,7 +10,7 @@ import { BackButton } from '../../ui/page/column/reading-column.tsx'
 import { panels } from '../../ui/page/panels/index.ts'
 import { PanelBody } from '../../ui/page/panels/shared/panel-body.tsx'
 import { useIsBrowsingPackets } from '../../ui/store/active-view.ts'
-import { useHasIncident, usePractice } from '../../ui/store/exercise.ts'
+import { useExerciseText, useHasIncident, usePractice } from '../../ui/store/exercise.ts'
 import { returnToLesson, useActiveLesson } from '../../ui/store/lesson.ts'
 import { useMode } from '../../ui/store/mode.ts'
 import { select, useSelection } from '../../ui/store/selection.ts'
@@ -59,13 +59,14 @@ export const PastNotice = ({ className }: { readonly className?: string }) =>
 
 export function Column() {
   const { app } = useTexts()
+  const isExercise = useExerciseText(({ text }) => text?.incident === null)
   return (
-    <aside className="column" aria-label={app.column}>
+    <aside className="column" data-exercise={isExercise} aria-label={app.column}>
       <PastNotice />
       <Suspense fallback={null}>
         <ColumnContent />
       </Suspense>
-      <Resizer panelName="column" />
+      <Resizer panelName={isExercise ? 'exerciseColumn' : 'column'} />
     </aside>
   )
 }

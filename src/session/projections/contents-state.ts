@@ -64,6 +64,10 @@ const toFileViews = (files: Files = {}): readonly FileView[] =>
 const keyOf = (resource: string, name: string | undefined): string | null =>
   name === undefined || name === '' ? null : `${resource}/${name}`
 
+/** The status of a claim or a volume, as kubectl prints it. */
+const formatPhase = ({ deletionTimestamp }: KubeObject['metadata'], phase = ''): string =>
+  deletionTimestamp === undefined ? phase : 'Terminating'
+
 export function buildContentsView(state: Contents): ContentsView {
   const listObjects = <T>(resource: string): (readonly [key: string, object: T])[] =>
     state.objects
@@ -86,7 +90,7 @@ export function buildContentsView(state: Contents): ContentsView {
       key,
       name: metadata.name,
       size: spec.capacity?.storage ?? '',
-      phase: status.phase ?? '',
+      phase: formatPhase(metadata, status.phase),
       node,
       storageClass,
     }
@@ -114,8 +118,9 @@ export function buildContentsView(state: Contents): ContentsView {
       ([key, { metadata, spec, status }]) => ({
         key,
         name: metadata.name,
+        namespace: metadata.namespace ?? '',
         size: spec.resources?.requests?.storage ?? '',
-        phase: status.phase ?? '',
+        phase: formatPhase(metadata, status.phase),
         volume: keyOf('persistentvolumes', spec.volumeName),
         storageClass: keyOf('storageclasses', spec.storageClassName),
       }),

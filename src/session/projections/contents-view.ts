@@ -72,6 +72,7 @@ export interface SourceView extends ObjectView {
 }
 
 export interface ClaimView extends ObjectView {
+  readonly namespace: string
   readonly size: string
   readonly phase: string
   /** The keys of its PersistentVolume and its StorageClass. */

@@ -39,3 +39,11 @@ export function usePractice(): PracticeView | null {
   const view = useView(({ practice }) => practice)
   return view ?? (hasExercise ? INITIAL_PRACTICE : null)
 }
+
+const DRAWN_TOPICS = ['persistent-volume', 'network-policy'] as const
+
+/** The topic of the open exercise that needs a special diagram, if any. Incidents don't reveal theirs. */
+export const useExerciseSubject = (): (typeof DRAWN_TOPICS)[number] | undefined =>
+  useExerciseText(({ text }) =>
+    text?.incident === null ? DRAWN_TOPICS.find((topic) => text.topics.includes(topic)) : undefined,
+  )

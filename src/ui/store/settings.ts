@@ -9,9 +9,10 @@ import { readStored, writeStored } from './storage.ts'
 export type Theme = 'auto' | 'light' | 'dark'
 /**
  * `column` is the side column, and `dock` is the area that holds the terminal. `dockWithTool` is the dock
- * while a tool panel (`tool`) is open beside the terminal.
+ * while a tool panel (`tool`) is open beside the terminal. `exerciseColumn` is the side column of an
+ * exercise, which is wider because it shows the whole task at once.
  */
-export type ResizableArea = 'column' | 'dock' | 'dockWithTool' | 'tool'
+export type ResizableArea = 'column' | 'exerciseColumn' | 'dock' | 'dockWithTool' | 'tool'
 
 export interface Settings {
   readonly language: Language
@@ -19,7 +20,7 @@ export interface Settings {
   readonly stepSize: StepSize
   /** True to show background messages, such as heartbeats. */
   readonly showNoise: boolean
-  /** The widths of `column` and `tool`, and the heights of `dock` and `dockWithTool`, in CSS pixels. */
+  /** The widths of the columns and `tool`, and the heights of `dock` and `dockWithTool`, in CSS pixels. */
   readonly sizes: Readonly<Record<ResizableArea, number>>
   /** True if a tool is open beside the terminal. */
   readonly tools: boolean
@@ -29,6 +30,7 @@ export interface Settings {
 
 export const sizeLimits: Readonly<Record<ResizableArea, readonly [min: number, max: number]>> = {
   column: [320, 720],
+  exerciseColumn: [320, 720],
   dock: [96, 900],
   dockWithTool: [96, 900],
   tool: [280, 1200],
@@ -41,7 +43,7 @@ const defaults: Settings = {
   theme: 'auto',
   stepSize: 'message',
   showNoise: false,
-  sizes: { column: 412, dock: 198, dockWithTool: 312, tool: 440 },
+  sizes: { column: 412, exerciseColumn: 500, dock: 198, dockWithTool: 312, tool: 440 },
   tools: false,
   map: true,
 }
@@ -68,6 +70,7 @@ export function parseSettings(text: string | null, preferredLanguages: readonly 
     showNoise: stored.showNoise === true,
     sizes: {
       column: parseSize('column'),
+      exerciseColumn: parseSize('exerciseColumn'),
       dock: parseSize('dock'),
       dockWithTool: parseSize('dockWithTool'),
       tool: parseSize('tool'),

@@ -18,6 +18,7 @@ export function useDocumentAttributes(): void {
     root.dataset.present = String(present)
     root.dataset.embed = String(embed)
     root.style.setProperty('--column-width', `${sizes.column}px`)
+    root.style.setProperty('--exercise-column-width', `${sizes.exerciseColumn}px`)
     root.style.setProperty('--dock-height', `${sizes.dock}px`)
     root.style.setProperty('--dock-with-tool-height', `${sizes.dockWithTool}px`)
     root.style.setProperty('--tool-width', `${sizes.tool}px`)

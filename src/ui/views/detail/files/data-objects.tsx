@@ -22,11 +22,12 @@ const MIN_CARD_WIDTH = 10
 const SHORT_KINDS: Readonly<Record<string, string>> = { PersistentVolumeClaim: 'PVC', PersistentVolume: 'PV' }
 
 /** A provisioner names a volume after the uid of its claim. */
-const shortName = (name: string): string => name.replace(/^(pvc-[0-9a-f]{2})[0-9a-f-]{34}$/, '$1…')
+export const shortName = (name: string): string => name.replace(/^(pvc-[0-9a-f]{2})[0-9a-f-]{34}$/, '$1…')
 
 /**
- * From left to right: ConfigMaps and Secrets, an unscheduled Pod, claims, volumes and storage classes. Cards
- * that don't fit are dropped from the end.
+ * From left to right: ConfigMaps and Secrets, an unscheduled Pod, claims, volumes and storage classes. If there
+ * is only storage, each claim shares a row with its volume. Otherwise, cards that don't fit are dropped from
+ * the end.
  */
 export function DataObjects({
   contents: { sources, claims, volumes, storageClasses },
@@ -34,10 +35,23 @@ export function DataObjects({
   readonly contents: ContentsView
 }) {
   const texts = useLazyTexts().contents
-  const unscheduledPods = usePods().filter(({ node }) => node === null)
+  const pods = usePods()
+  const unscheduledPods = pods.filter(({ node }) => node === null)
   const { width, isNarrow } = useFigureViewport()
   const subjectClass = useSubjectClass()
-  const maxCards = Math.floor(width / MIN_CARD_WIDTH)
+  const hasRows = sources.length === 0 && !isNarrow
+  const maxCards = hasRows ? undefined : Math.floor(width / MIN_CARD_WIDTH)
+  // A volume without a claim gets its own row, so that it doesn't appear to belong to a pending claim.
+  const rows = [
+    ...claims.map(({ key, volume, storageClass }) => [key, volume, storageClass]),
+    ...volumes.filter(({ key }) => !claims.some(({ volume }) => volume === key)).map(({ key }) => [key]),
+  ]
+  const findRow = (key: string): number =>
+    Math.max(
+      0,
+      rows.findIndex((row) => row.includes(key)),
+    )
+  const showsNamespaces = new Set([...pods, ...claims].map(({ namespace }) => namespace)).size > 1
   const renderCard = (
     key: string,
     kind: string,
@@ -56,6 +70,7 @@ export function DataObjects({
       icon={kind}
       name={<code className="data-name">{shortName(name)}</code>}
       isWaiting={isWaiting}
+      style={{ gridRow: findRow(key) + 1 }}
       className={classNames(
         `data-object is-${kind}`,
         subjectClass((SHORT_KINDS[kind] ?? kind).toLowerCase(), name),
@@ -84,24 +99,24 @@ export function DataObjects({
         <Pod pod={pod} size="M" width={isNarrow ? MIN_CARD_WIDTH : POD_CARD_SIZES.M.width} />
       </div>
     )),
-    ...claims.map(({ key, name, size, phase }) =>
+    ...claims.map(({ key, name, namespace, size, phase }) =>
       renderCard(
         key,
         'PersistentVolumeClaim',
-        name,
+        showsNamespaces ? `${namespace}/${name}` : name,
         `${phase}, ${size}`,
         <b data-tone={phase === 'Bound' ? 'ok' : 'now'}>{`${phase} · ${size}`}</b>,
         phase !== 'Bound',
       ),
     ),
     ...volumes.map(({ key, name, size, phase, node }) => {
-      const locationText = node === null ? phase : texts.onlyOn(node)
+      const locationText = node === null || phase !== 'Bound' ? phase : texts.onlyOn(node)
       return renderCard(
         key,
         'PersistentVolume',
         name,
         `${locationText}, ${size}`,
-        <b>
+        <b data-tone={phase === 'Bound' ? undefined : 'now'}>
           <WholeWords>{`${size} · ${locationText}`}</WholeWords>
         </b>,
       )

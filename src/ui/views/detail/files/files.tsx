@@ -27,7 +27,7 @@ import { useExpandedNodes, usePods } from '../frame/participants.ts'
 import { podAnchor } from '../frame/routes.ts'
 import { useFigureViewport } from '../frame/viewport.ts'
 import { useDetailViewTexts } from '../texts.ts'
-import { DataObjects } from './data-objects.tsx'
+import { DataObjects, shortName } from './data-objects.tsx'
 
 /** More items than these would be unreadable. */
 const DISPLAY_LIMITS = { pods: 3, volumes: 2, settings: 5, files: 2 }
@@ -86,7 +86,10 @@ function buildLinks(
     ...claims.flatMap(({ key, volume, storageClass }) =>
       link(objectAnchor(key), objectAnchor(volume ?? storageClass), 'names'),
     ),
-    ...nodeVolumes.flatMap(({ id, volume }) => link(objectAnchor(volume), diskAnchor(id), 'names')),
+    // Links from several volumes would cross each other's cards, so their disks are labeled instead.
+    ...nodeVolumes.flatMap(({ id, volume }) =>
+      nodeVolumes.length > 1 ? [] : link(objectAnchor(volume), diskAnchor(id), 'names'),
+    ),
   ]
   return links.toSorted((a, b) => Number(a.appearance === 'follows') - Number(b.appearance === 'follows'))
 }
@@ -95,8 +98,10 @@ export function FilesDetailView() {
   const texts = useDetailViewTexts().files
   const pods = usePods()
   const contents = useView(({ views }) => views.contents)
-  const expandedNodes = useExpandedNodes((host) =>
-    pods.some(({ node, uid }) => node === host && contents?.pods[uid] !== undefined),
+  const expandedNodes = useExpandedNodes(
+    (host) =>
+      pods.some(({ node, uid }) => node === host && contents?.pods[uid] !== undefined) ||
+      contents?.nodeVolumes.some(({ node }) => node === host) === true,
   )
   if (contents === undefined) return null
   return (
@@ -129,7 +134,13 @@ function NodeContents({ host, contents }: { readonly host: string; readonly cont
   const { isNarrow } = useFigureViewport()
   const hasRequests = useView((view) => findPrimaryService(view) !== null)
   const subjectClass = useSubjectClass()
+  const labelDisk = (volumeKey: string | null): string => {
+    const volume = contents.volumes.find(({ key }) => key === volumeKey)
+    return volume === undefined || contents.nodeVolumes.length === 1 ? host : shortName(volume.name)
+  }
   const mountedVolumes = pods.flatMap(({ uid }) => contents.pods[uid]?.volumes ?? [])
+  // Mounted disks come first, so that a Pod's link doesn't cross a disk that it doesn't use.
+  const isMounted = (id: string): boolean => mountedVolumes.some(({ nodeVolumeId }) => nodeVolumeId === id)
   return (
     <div
       className="node-contents"
@@ -147,15 +158,16 @@ function NodeContents({ host, contents }: { readonly host: string; readonly cont
       {nodePods.length > pods.length ? <span>{morePods(nodePods.length - pods.length)}</span> : null}
       {contents.nodeVolumes
         .filter(({ node }) => node === host)
+        .toSorted((a, b) => Number(isMounted(b.id)) - Number(isMounted(a.id)))
         .slice(0, DISPLAY_LIMITS.volumes)
-        .map(({ id, files }) => (
+        .map(({ id, files, volume }) => (
           <div
             key={id}
             className={classNames('cylinder volume-contents is-node-volume', subjectClass('disk'))}
             data-anchor={diskAnchor(id)}
           >
             <p>
-              <b>{texts.disk}</b> {host}
+              <b>{texts.disk}</b> {labelDisk(volume)}
             </p>
             <Files
               files={files}

@@ -15,7 +15,7 @@ import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import { useView } from '../../../store/view.ts'
 import { useDetailViewTexts } from '../texts.ts'
-import { useHosts, usePods, useVisibleProcesses } from './participants.ts'
+import { useNodes, usePods, useVisibleProcesses } from './participants.ts'
 import { PodChips } from './pods.tsx'
 import { ProcessChip } from './process-chip.tsx'
 import { useVerdicts, Verdict } from './verdicts.tsx'
@@ -140,7 +140,7 @@ export function Machines({
   const verdicts = useVerdicts()
   return (
     <div className="machines">
-      {useHosts('node').map((host) => {
+      {useNodes().map((host) => {
         const isCollapsed = expandedNodes?.includes(host) === false
         const verdict = verdicts?.nodes.find(({ node }) => node === host)
         return (

@@ -39,6 +39,16 @@ const listUserPods = memoizeLast((pods: DiagramState['pods']): readonly PodView[
 /** Returns the non-system Pods in slot order, so that each Pod keeps its neighbors. */
 export const usePods = (): readonly PodView[] => useView(({ diagram }) => listUserPods(diagram.pods))
 
+/** Returns the worker nodes. In an exercise, it adds the control plane nodes that run the user's Pods. */
+export function useNodes(): readonly string[] {
+  const pods = usePods()
+  const isExercise = useView(({ practice }) => practice !== null)
+  const busyControlPlaneNodes = useHosts('control-plane').filter(
+    (host) => isExercise && pods.some(({ node }) => node === host),
+  )
+  return [...useHosts('node'), ...busyControlPlaneNodes]
+}
+
 export const podIdOf = ({ namespace, name }: Pick<PodView, 'namespace' | 'name'>): string =>
   `${namespace}/${name}`
 
@@ -77,7 +87,7 @@ export const useVisibleProcesses = (): readonly string[] =>
  * there are none, returns at most two nodes that are focus targets or match `isBusy`, or else the first node.
  */
 export function useExpandedNodes(isBusy: (node: string) => boolean): readonly string[] {
-  const nodes = useHosts('node')
+  const nodes = useNodes()
   const focusTargets = useStepFocus()
   const focusedNodes = nodes.filter((node) => focusTargets.some((name) => name.split('/')[0] === node))
   const isInLesson = useView((view) => getActiveLesson(view) !== null)
