@@ -30,7 +30,7 @@ export const shortName = (name: string): string => name.replace(/^(pvc-[0-9a-f]{
  * the end.
  */
 export function DataObjects({
-  contents: { sources, claims, volumes, storageClasses },
+  contents: { pods: podContents, sources, claims, volumes, storageClasses },
 }: {
   readonly contents: ContentsView
 }) {
@@ -41,9 +41,16 @@ export function DataObjects({
   const subjectClass = useSubjectClass()
   const hasRows = sources.length === 0 && !isNarrow
   const maxCards = hasRows ? undefined : Math.floor(width / MIN_CARD_WIDTH)
+  // Mounted claims are closest to the nodes, so that the Pods' links don't cross unused claims.
+  const mountedClaims = new Set(
+    Object.values(podContents).flatMap((pod) => pod.volumes.map(({ claim }) => claim)),
+  )
+  const sortedClaims = claims.toSorted(
+    (a, b) => Number(mountedClaims.has(a.key)) - Number(mountedClaims.has(b.key)),
+  )
   // A volume without a claim gets its own row, so that it doesn't appear to belong to a pending claim.
   const rows = [
-    ...claims.map(({ key, volume, storageClass }) => [key, volume, storageClass]),
+    ...sortedClaims.map(({ key, volume, storageClass }) => [key, volume, storageClass]),
     ...volumes.filter(({ key }) => !claims.some(({ volume }) => volume === key)).map(({ key }) => [key]),
   ]
   const findRow = (key: string): number =>
