@@ -358,6 +358,17 @@ chapters:
       - wait: 12s
     milestones:
       - id: devops
+        turn:
+          ask:
+            en: Roll the Deployment `reviews` back to v2.
+            zh-CN: 把 Deployment `reviews` 回滚到 v2。
+          form: goal
+          line: kubectl rollout undo deployment/reviews
+          goal:
+            - object:
+                key: deployments/default/reviews
+                fields:
+                  spec.template.spec.containers[reviews].image: shop.example/reviews:v2
         short: { en: DevOps, zh-CN: DevOps }
         title: { en: 'DevOps: the team that builds it also runs it', zh-CN: DevOps：谁开发，谁运维 }
         text:
@@ -574,3 +585,13 @@ tests:
       outcome: open
       do:
         - kubectl: set image deployment/reviews reviews=shop.example/reviews:v3
+    - turn: devops
+      if: it sets the image
+      outcome: reached
+      do:
+        - kubectl: set image deploy/reviews reviews=shop.example/reviews:v2
+    - turn: devops
+      if: it only restarts the Pods
+      outcome: open
+      do:
+        - kubectl: rollout restart deploy/reviews

@@ -76,6 +76,19 @@ chapters:
       - wait: 1s
     milestones:
       - id: volume
+        turn:
+          ask:
+            en: The ConfigMap `prices` has the key `price`. In `shop.yaml`, fill in the `key` that the variable `PRICE` reads. Save, then apply the file.
+            zh-CN: ConfigMap `prices` 里有一个键 `price`。在 `shop.yaml` 中填写变量 `PRICE` 读取的 `key`，保存后应用。
+          form: copy
+          line: [nano shop.yaml, kubectl apply -f shop.yaml]
+          edits: 'key:'
+          clearsValue: true
+          goal:
+            - object:
+                key: deployments/default/shop
+                fields:
+                  spec.template.spec.containers[web].env[PRICE].valueFrom.configMapKeyRef.key: price
         short: { en: volume, zh-CN: 存储卷 }
         title: { en: The kubelet turns keys into files, zh-CN: kubelet 把键写成文件 }
         text:
@@ -306,6 +319,18 @@ chapters:
       - wait: 1s
     milestones:
       - id: secret
+        turn:
+          ask:
+            en: Create a Secret named `db` that contains `password=rye42`.
+            zh-CN: 创建名为 `db` 的 Secret，内容是 `password=rye42`。
+          form: copy
+          goal:
+            - says: { en: 'the Secret `db` with the `password` `rye42`, which is stored as `cnllNDI=`', zh-CN: 'Secret `db` 的 `password` 为 `rye42`（存储为 `cnllNDI=`）' }
+              when:
+                - object:
+                    key: secrets/default/db
+                    fields:
+                      data.password: cnllNDI=
         short: { en: Secret, zh-CN: Secret }
         title: { en: You consume a Secret like a ConfigMap, zh-CN: Secret 的用法和 ConfigMap 相同 }
         text:
@@ -365,6 +390,14 @@ chapters:
       - kubectl: get secret db -o jsonpath='{.data.password}' | base64 -d
     milestones:
       - id: only-encoded
+        turn:
+          ask:
+            en: Read the password from the Secret `db`, and decode it with `base64 -d`.
+            zh-CN: 读取 Secret `db` 中的密码，并用 `base64 -d` 解码。
+          form: blank
+          gap: base64 -d
+          goal:
+            - output: { stdout: rye42 }
         short: { en: base64, zh-CN: base64 }
         title: { en: 'A Secret is encoded, not encrypted', zh-CN: Secret 只做了编码，没有加密 }
         text:
@@ -591,6 +624,10 @@ tests:
   # The kubelet syncs volumes on a timer.
   withoutCause: [file-follows]
   solutions:
+    volume:
+      - kubectl: nano shop.yaml
+      - edit: { from: 'key: ', to: 'key: price' }
+      - kubectl: apply -f shop.yaml
     new-price:
       - kubectl: patch configmap prices -p '{"data":{"price":"6"}}'
       - kubectl: rollout restart deployment shop
@@ -621,3 +658,37 @@ tests:
       outcome: open
       do:
         - kubectl: apply -f shop.yaml
+    - turn: volume
+      if: it uses vi and another spelling of the value
+      outcome: reached
+      do:
+        - kubectl: vi shop.yaml
+        - edit: { from: 'key: ', to: 'key: "price"' }
+        - kubectl: apply -f shop.yaml
+    - turn: volume
+      if: it fills in another value
+      outcome: open
+      do:
+        - kubectl: nano shop.yaml
+        - edit: { from: 'key: ', to: 'key: prices' }
+        - kubectl: apply -f shop.yaml
+    - turn: secret
+      if: it reads a file
+      outcome: reached
+      do:
+        - kubectl: printf rye42 > password; kubectl create secret generic db --from-file=password
+    - turn: secret
+      if: it creates a ConfigMap
+      outcome: open
+      do:
+        - kubectl: create configmap db --from-literal=password=rye42
+    - turn: only-encoded
+      if: it decodes the copied value
+      outcome: reached
+      do:
+        - kubectl: echo cnllNDI= | base64 --decode
+    - turn: only-encoded
+      if: it does not decode the value
+      outcome: open
+      do:
+        - kubectl: get secret db -o yaml

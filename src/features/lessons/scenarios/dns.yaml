@@ -291,6 +291,19 @@ chapters:
       - kubectl: exec client -- curl -sI shops
     milestones:
       - id: pods
+        turn:
+          ask:
+            en: Expose the Deployment `shop` on port 80 as the Service `shops`, with its ClusterIP set to `None`.
+            zh-CN: 为 Deployment `shop` 创建 Service `shops`，端口为 80，ClusterIP 设为 `None`。
+          form: blank
+          gap: None
+          goal:
+            - object:
+                key: services/default/shops
+                fields:
+                  spec.clusterIP: None
+                  spec.selector.app: shop
+                  spec.ports[0].port: '80'
         short: { en: headless, zh-CN: Headless }
         title: { en: A headless Service resolves to Pod IPs, zh-CN: Headless Service 解析为 Pod IP }
         text:
@@ -528,3 +541,13 @@ tests:
       outcome: open
       do:
         - kubectl: exec guest -n lab -- curl -sI shop.lab
+    - turn: pods
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: expose deploy/shop --name shops --port 80 --cluster-ip None
+    - turn: pods
+      if: the Service has a ClusterIP
+      outcome: open
+      do:
+        - kubectl: expose deployment shop --name=shops --port=80

@@ -193,6 +193,18 @@ chapters:
       - kubectl: uncordon node-1
     milestones:
       - id: uncordoned
+        turn:
+          ask:
+            en: node-1 has rebooted. Uncordon it to make it schedulable again.
+            zh-CN: node-1 已重启，用 uncordon 恢复调度。
+          form: goal
+          goal:
+            - says: { en: 'node-1 is schedulable', zh-CN: 'node-1 可以调度' }
+              when:
+                - object:
+                    key: nodes/node-1
+                    fields:
+                      spec.unschedulable: ['', 'false']
         short: { en: uncordon, zh-CN: 恢复调度 }
         title: { en: 'node-1 is uncordoned, but stays empty', zh-CN: 恢复调度后，node-1 仍然空着 }
         text:
@@ -218,8 +230,8 @@ chapters:
       - id: budget-asked
         turn:
           ask:
-            en: Create a disruption budget for `web` that requires both Pods to stay available.
-            zh-CN: 给 `web` 创建中断预算，要求 2 个 Pod 都保持可用。
+            en: Create a disruption budget named `web`, with a minimum that keeps both Pods available.
+            zh-CN: 创建名为 `web` 的中断预算，设置最少可用数，让 2 个 Pod 都保持可用。
           form: blank
           gap: '2'
           goal:
@@ -328,6 +340,18 @@ chapters:
       - kubectl: patch pdb web -p '{"spec":{"minAvailable":1}}'
     milestones:
       - id: patched
+        turn:
+          ask:
+            en: Edit the PDB `web`, and set `minAvailable` to 1.
+            zh-CN: 编辑 PDB `web`，把 `minAvailable` 改为 1。
+          form: goal
+          line: kubectl edit pdb web
+          edits: 'minAvailable:'
+          goal:
+            - object:
+                key: poddisruptionbudgets/default/web
+                fields:
+                  spec.minAvailable: ['1', '50%']
         short: { en: 1 of 2, zh-CN: 留 1 个 }
         title: { en: The PDB is updated, zh-CN: PDB 已更新 }
         text:
@@ -367,6 +391,16 @@ chapters:
       - wait: 2s
     milestones:
       - id: first-gone
+        turn:
+          ask:
+            en: Drain node-2 again.
+            zh-CN: 再次排空 node-2。
+          form: goal
+          goal:
+            - says: { en: 'an eviction from node-2', zh-CN: '驱逐 node-2 上的 Pod' }
+              when:
+                - event: { type: response, subresource: eviction }
+                - event: { type: storage, resource: pods, node: node-2, deleting: 'true' }
         short: { en: 1 evicted, zh-CN: 驱逐一个 }
         title: { en: One Pod is evicted, zh-CN: 一个 Pod 被驱逐 }
         text:
@@ -792,6 +826,9 @@ tests:
       measures: { lost: [10, 80] }
       says: still starting
   solutions:
+    patched:
+      - kubectl: edit pdb web
+      - edit: { from: 'minAvailable: 2', to: 'minAvailable: 1' }
     keep-the-budget:
       - kubectl: scale deployment web --replicas=3
       - kubectl: drain node-2
@@ -836,3 +873,34 @@ tests:
       outcome: open
       do:
         - kubectl: create pdb web --selector=app=web --min-available=1
+    - turn: uncordoned
+      if: it uses patch
+      outcome: reached
+      do:
+        - kubectl: patch node node-1 -p '{"spec":{"unschedulable":false}}'
+    - turn: uncordoned
+      if: it names another node
+      outcome: open
+      do:
+        - kubectl: uncordon node-2
+    - turn: patched
+      if: it uses patch
+      outcome: reached
+      do:
+        - kubectl: patch pdb web --type=merge -p '{"spec":{"minAvailable":1}}'
+    - turn: patched
+      if: it sets another value
+      outcome: open
+      do:
+        - kubectl: edit pdb web
+        - edit: { from: 'minAvailable: 2', to: 'minAvailable: 0' }
+    - turn: first-gone
+      if: it ignores DaemonSets
+      outcome: reached
+      do:
+        - kubectl: drain node-2 --ignore-daemonsets
+    - turn: first-gone
+      if: it bypasses the PDB
+      outcome: open
+      do:
+        - kubectl: delete pod -l app=web --wait=false

@@ -284,6 +284,17 @@ chapters:
       - kubectl: get pods --namespace=lab --as=ann
     milestones:
       - id: role-alone
+        turn:
+          ask:
+            en: In `lab`, create a Role named `reader` that allows the verbs `get` and `list` on Pods.
+            zh-CN: 在 `lab` 中创建 Role `reader`，允许对 Pod 执行 `get` 和 `list`。
+          form: copy
+          goal:
+            - says: { en: 'the Role `reader` in `lab`, with `get` and `list` on `pods`', zh-CN: '`lab` 中的 Role `reader` 允许对 `pods` 执行 `get` 和 `list`' }
+              when:
+                - object: { key: roles/lab/reader, fields: { rules: '/"get"/' } }
+                - object: { key: roles/lab/reader, fields: { rules: '/"list"/' } }
+                - object: { key: roles/lab/reader, fields: { rules: '/"pods"/' } }
         short: { en: Role, zh-CN: Role }
         title: { en: A Role alone doesn’t give Ann access, zh-CN: 只有 Role，ann 仍然没有权限 }
         text:
@@ -310,6 +321,24 @@ chapters:
       - kubectl: get pods --namespace=lab --as=ann
     milestones:
       - id: allowed
+        turn:
+          ask:
+            en: In `lab`, create a RoleBinding named `ann-reads` that grants your new Role to the user `ann`.
+            zh-CN: 在 `lab` 中创建 RoleBinding `ann-reads`，把刚才的 Role 授予用户 `ann`。
+          form: blank
+          gap: reader
+          goal:
+            - object:
+                key: rolebindings/lab/ann-reads
+                fields:
+                  roleRef.kind: Role
+                  roleRef.name: reader
+            - says: { en: 'the user `ann` as a subject', zh-CN: '绑定的主体包含用户 `ann`' }
+              when:
+                - object:
+                    key: rolebindings/lab/ann-reads
+                    fields:
+                      subjects[ann].kind: User
         short: { en: allowed, zh-CN: 允许 }
         title: { en: A RoleBinding grants the Role to Ann, zh-CN: RoleBinding 把 Role 授予 ann }
         text:
@@ -358,6 +387,17 @@ chapters:
       - kubectl: auth can-i list pods --namespace=shop --as=ann
     milestones:
       - id: not-there
+        turn:
+          ask:
+            en: Use `kubectl auth can-i` to check whether `ann` can list Pods in `shop`.
+            zh-CN: 用 `kubectl auth can-i` 检查 `ann` 能否列出 `shop` 中的 Pod。
+          form: blank
+          gap: shop
+          goal:
+            - says: { en: 'a check of whether `ann` can `list` Pods in `shop`', zh-CN: '检查 `ann` 能否在 `shop` 中 `list` Pod' }
+              when:
+                - event: { type: request, from: kubectl, as: ann, resource: /^selfsubject/ }
+                - output: { stdout: '^no|^Resources' }
         short: { en: denied, zh-CN: 无权限 }
         title: { en: A Role applies only in its namespace, zh-CN: Role 只在所属的命名空间里有效 }
         text:
@@ -484,3 +524,33 @@ tests:
       outcome: open
       do:
         - kubectl: get pods --namespace=lab
+    - turn: role-alone
+      if: it repeats the flag
+      outcome: reached
+      do:
+        - kubectl: create role reader -n lab --verb=list --verb=get --resource=po
+    - turn: role-alone
+      if: it omits a verb
+      outcome: open
+      do:
+        - kubectl: create role reader -n lab --verb=get --resource=pods
+    - turn: allowed
+      if: it uses the short namespace flag
+      outcome: reached
+      do:
+        - kubectl: create -n lab rolebinding ann-reads --user ann --role reader
+    - turn: allowed
+      if: it binds a group
+      outcome: open
+      do:
+        - kubectl: create rolebinding ann-reads -n lab --group=ann --role=reader
+    - turn: not-there
+      if: it uses short names
+      outcome: reached
+      do:
+        - kubectl: auth can-i list po -n shop --as ann
+    - turn: not-there
+      if: it checks the lab
+      outcome: open
+      do:
+        - kubectl: auth can-i list pods -n lab --as=ann

@@ -79,6 +79,18 @@ chapters:
       - kubectl: curl -s 203.0.113.1
     milestones:
       - id: balancer
+        turn:
+          ask:
+            en: Edit the Service `shop`, and change its `type` to `LoadBalancer`.
+            zh-CN: 编辑 Service `shop`，把 `type` 改为 `LoadBalancer`。
+          form: goal
+          line: kubectl edit service shop
+          edits: 'type:'
+          goal:
+            - object:
+                key: services/default/shop
+                fields:
+                  spec.type: LoadBalancer
         short: { en: LoadBalancer, zh-CN: LoadBalancer }
         title: { en: A load balancer provides one IP for all nodes, zh-CN: 负载均衡器提供统一的公网 IP }
         text:
@@ -117,6 +129,19 @@ chapters:
                         port: { number: 80 }
     milestones:
       - id: saved
+        turn:
+          ask:
+            en: In `ingress.yaml`, fill in `host` to route `shop.example` to the shop. Save, then apply the file.
+            zh-CN: 在 `ingress.yaml` 中填写 `host`，把 `shop.example` 路由到小店，保存后应用。
+          form: copy
+          line: [nano ingress.yaml, kubectl apply -f ingress.yaml]
+          edits: '- host:'
+          clearsValue: true
+          goal:
+            - object:
+                key: ingresses/default/shop
+                fields:
+                  spec.rules[0].host: shop.example
         short: { en: Ingress, zh-CN: Ingress }
         title: { en: An Ingress routes requests by host and path, zh-CN: Ingress 按域名和路径分流 }
         text:
@@ -439,6 +464,13 @@ challenges:
           - event: { type: hops, direction: reply, machine: node-2, destination: 192.168.1.20, packet: syn-ack }
 tests:
   solutions:
+    saved:
+      - kubectl: nano ingress.yaml
+      - edit: { from: '- host: ', to: '- host: shop.example' }
+      - kubectl: apply -f ingress.yaml
+    balancer:
+      - kubectl: edit service shop
+      - edit: { from: 'type: NodePort', to: 'type: LoadBalancer' }
     two-sites:
       - kubectl: create ingress bakery --class=nginx --rule='bakery.example/*=bakery:80'
       - kubectl: "curl -H 'Host: bakery.example' 203.0.113.2"
@@ -483,3 +515,28 @@ tests:
       outcome: open
       do:
         - kubectl: "curl -s -H 'Host: shop.example' 203.0.113.2"
+    - turn: balancer
+      if: it uses patch
+      outcome: reached
+      do:
+        - kubectl: patch service shop --type=merge -p '{"spec":{"type":"LoadBalancer"}}'
+    - turn: balancer
+      if: it sets another value
+      outcome: open
+      do:
+        - kubectl: edit service shop
+        - edit: { from: 'type: NodePort', to: 'type: ClusterIP' }
+    - turn: saved
+      if: it uses vi and another spelling of the value
+      outcome: reached
+      do:
+        - kubectl: vi ingress.yaml
+        - edit: { from: '- host: ', to: '- host: "shop.example"' }
+        - kubectl: apply -f ingress.yaml
+    - turn: saved
+      if: it fills in another value
+      outcome: open
+      do:
+        - kubectl: nano ingress.yaml
+        - edit: { from: '- host: ', to: '- host: shop' }
+        - kubectl: apply -f ingress.yaml

@@ -245,11 +245,25 @@ chapters:
               containers:
                 - name: shop
                   resources:
-                    limits: { cpu: '1' }
+                    limits:
+                      cpu: 1
       - until:
           - event: { type: usage, container: shop, answerMillis: '100' }
     milestones:
       - id: fast-again
+        turn:
+          ask:
+            en: In `cpu.yaml`, set the CPU limit to one core. Save, then resize the shop’s running Pod with that patch.
+            zh-CN: 在 `cpu.yaml` 中把 CPU 限制设为 1 核，保存后用这个补丁原地调整小店的 Pod。
+          form: copy
+          line: [nano cpu.yaml, kubectl patch pod $pod(shop-) --subresource=resize --patch-file=cpu.yaml]
+          edits: 'cpu:'
+          clearsValue: true
+          goal:
+            - object:
+                key: pods/default/$pod(shop-)
+                fields:
+                  spec.containers[shop].resources.limits.cpu: '1'
         short: { en: fast again, zh-CN: 变快了 }
         title: { en: A higher CPU limit ends the throttling, zh-CN: 提高 CPU 限制后，限流消失 }
         text:
@@ -301,6 +315,20 @@ chapters:
       - wait: 3s
     milestones:
       - id: fixed
+        turn:
+          ask:
+            en: '`fixed-cache.yaml` fixes the leak. Fill in `requests` with the same values as its `limits`. Save, then apply the file.'
+            zh-CN: '`fixed-cache.yaml` 修复了内存泄漏。照着 `limits` 的值填写 `requests`，保存后应用。'
+          form: copy
+          line: [nano fixed-cache.yaml, kubectl apply -f fixed-cache.yaml]
+          edits: 'requests:'
+          clearsValue: true
+          goal:
+            - object:
+                key: deployments/default/cache
+                fields:
+                  spec.template.spec.containers[cache].resources.requests.cpu: 100m
+                  spec.template.spec.containers[cache].resources.requests.memory: 256Mi
         short: { en: new cache, zh-CN: 新缓存 }
         title: { en: The new cache is running, zh-CN: 新缓存已运行 }
         text:
@@ -607,6 +635,14 @@ tests:
   # The kubelet's metrics collection and eviction manager run on timers.
   withoutCause: [above-request, throttled, fast-again, best-effort, node-full, evicted]
   solutions:
+    fixed:
+      - kubectl: nano fixed-cache.yaml
+      - edit: { from: 'requests: ', to: 'requests: { cpu: 100m, memory: 256Mi }' }
+      - kubectl: apply -f fixed-cache.yaml
+    fast-again:
+      - kubectl: nano cpu.yaml
+      - edit: { from: 'cpu: ', to: 'cpu: 1' }
+      - kubectl: patch pod $pod(shop-) --subresource=resize --patch-file=cpu.yaml
     last-to-go:
       - kubectl: set resources deployment shop --requests=memory=512Mi --limits=cpu=1,memory=512Mi
       - wait: 15s
@@ -634,3 +670,31 @@ tests:
       outcome: open
       do:
         - kubectl: cat report.yaml
+    - turn: fast-again
+      if: it uses vi and another spelling of the value
+      outcome: reached
+      do:
+        - kubectl: vi cpu.yaml
+        - edit: { from: 'cpu: ', to: 'cpu: 1000m' }
+        - kubectl: patch pod $pod(shop-) --subresource=resize --patch-file=cpu.yaml
+    - turn: fast-again
+      if: it fills in another value
+      outcome: open
+      do:
+        - kubectl: nano cpu.yaml
+        - edit: { from: 'cpu: ', to: 'cpu: 500m' }
+        - kubectl: patch pod $pod(shop-) --subresource=resize --patch-file=cpu.yaml
+    - turn: fixed
+      if: it uses vi and another spelling of the value
+      outcome: reached
+      do:
+        - kubectl: vi fixed-cache.yaml
+        - edit: { from: 'requests: ', to: 'requests: { memory: 256Mi, cpu: 0.1 }' }
+        - kubectl: apply -f fixed-cache.yaml
+    - turn: fixed
+      if: it fills in another value
+      outcome: open
+      do:
+        - kubectl: nano fixed-cache.yaml
+        - edit: { from: 'requests: ', to: 'requests: { cpu: 100m, memory: 128Mi }' }
+        - kubectl: apply -f fixed-cache.yaml

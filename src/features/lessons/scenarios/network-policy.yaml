@@ -212,10 +212,25 @@ chapters:
               egress:
                 - to:
                     - podSelector:
-                        matchLabels: { app: api }
+                        matchLabels:
+                          app: api
       - wait: 2s
     milestones:
       - id: outgoing
+        turn:
+          ask:
+            en: In `shop-out.yaml`, fill in the `app` label so that the shop can connect only to `api`. Save, then apply the file.
+            zh-CN: 在 `shop-out.yaml` 中填写 `app` 标签，只允许小店连接 `api`，保存后应用。
+          form: copy
+          line: [nano shop-out.yaml, kubectl apply -f shop-out.yaml]
+          edits: 'app:'
+          clearsValue: true
+          goal:
+            - object:
+                key: networkpolicies/default/shop-out
+                fields:
+                  spec.podSelector.matchLabels.app: shop
+                  spec.egress[0].to[0].podSelector.matchLabels.app: api
         short: { en: egress, zh-CN: 出站 }
         title: { en: An egress policy lets the shop reach only api, zh-CN: 出站策略让小店只能访问 api }
         text:
@@ -303,6 +318,13 @@ chapters:
       - kubectl: exec shop -- curl -sSI -m 3 api
     milestones:
       - id: added
+        turn:
+          ask:
+            en: 'Allow the shop’s DNS queries: apply `shop-dns.yaml`.'
+            zh-CN: 应用 `shop-dns.yaml`，放行小店的 DNS 查询。
+          form: goal
+          goal:
+            - object: { key: networkpolicies/default/shop-dns }
         short: { en: additive, zh-CN: 取并集 }
         title: { en: Policies are additive, zh-CN: 多条策略取并集 }
         text:
@@ -418,6 +440,10 @@ challenges:
       - never: { type: storage, resource: networkpolicies }
 tests:
   solutions:
+    outgoing:
+      - kubectl: nano shop-out.yaml
+      - edit: { from: '  app: ', to: '  app: api' }
+      - kubectl: apply -f shop-out.yaml
     only-the-api:
       - kubectl: nano api-in.yaml
       - edit: { from: 'name: api-in', to: 'name: db-in' }
@@ -461,3 +487,27 @@ tests:
       outcome: open
       do:
         - kubectl: exec shop -- curl -sSI -m 2 api.default
+    - turn: outgoing
+      if: it uses vi and another spelling of the value
+      outcome: reached
+      do:
+        - kubectl: vi shop-out.yaml
+        - edit: { from: '  app: ', to: '  app: "api"' }
+        - kubectl: apply -f shop-out.yaml
+    - turn: outgoing
+      if: it fills in another value
+      outcome: open
+      do:
+        - kubectl: nano shop-out.yaml
+        - edit: { from: '  app: ', to: '  app: shop' }
+        - kubectl: apply -f shop-out.yaml
+    - turn: added
+      if: it uses create
+      outcome: reached
+      do:
+        - kubectl: create -f shop-dns.yaml
+    - turn: added
+      if: it only reads the file
+      outcome: open
+      do:
+        - kubectl: cat shop-dns.yaml

@@ -141,6 +141,13 @@ chapters:
       - kubectl: get shops,deployments,pods
     milestones:
       - id: stored
+        turn:
+          ask:
+            en: Try again to create the Shop in `bakery.yaml`.
+            zh-CN: 再次创建 `bakery.yaml` 中的 Shop。
+          form: goal
+          goal:
+            - object: { key: shops.example.com/default/bakery }
         short: { en: stored, zh-CN: 存储 }
         title: { en: The Shop is stored, zh-CN: Shop 存进了 etcd }
         text:
@@ -305,6 +312,18 @@ chapters:
       - kubectl: patch shop bakery --type=merge -p '{"spec":{"size":"large"}}'
     milestones:
       - id: loop
+        turn:
+          ask:
+            en: Edit the Shop `bakery`, and set its `size` to `large`.
+            zh-CN: 编辑 Shop `bakery`，把 `size` 改为 `large`。
+          form: goal
+          line: kubectl edit shop bakery
+          edits: 'size:'
+          goal:
+            - object:
+                key: shops.example.com/default/bakery
+                fields:
+                  spec.size: large
         short: { en: the loop, zh-CN: 循环 }
         title: { en: The operator runs a standard control loop, zh-CN: Operator 运行的也是控制循环 }
         text:
@@ -598,6 +617,9 @@ challenges:
           - event: { type: output, stdout: /ERROR .* is forbidden/ }
 tests:
   solutions:
+    loop:
+      - kubectl: edit shop bakery
+      - edit: { from: 'size: small', to: 'size: large' }
     away:
       - kubectl: scale deployment shop-operator --replicas=0
       - wait: 5s
@@ -646,3 +668,24 @@ tests:
       outcome: open
       do:
         - kubectl: delete deployment bakery
+    - turn: stored
+      if: it uses create
+      outcome: reached
+      do:
+        - kubectl: create -f bakery.yaml
+    - turn: stored
+      if: it only reads the file
+      outcome: open
+      do:
+        - kubectl: cat bakery.yaml
+    - turn: loop
+      if: it uses patch
+      outcome: reached
+      do:
+        - kubectl: patch shop bakery --type=merge -p '{"spec":{"size":"large"}}'
+    - turn: loop
+      if: it sets another value
+      outcome: open
+      do:
+        - kubectl: edit shop bakery
+        - edit: { from: 'size: small', to: 'size: medium' }

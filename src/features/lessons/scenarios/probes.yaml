@@ -193,6 +193,13 @@ chapters:
           - event: { type: runtime, step: container-exited, container: shop }
     milestones:
       - id: alive
+        turn:
+          ask:
+            en: Deploy `shop-b.yaml`, which adds a liveness probe on the same path.
+            zh-CN: 部署 `shop-b.yaml`，它在同一路径上增加了存活探针。
+          form: goal
+          goal:
+            - object: { key: deployments/default/shop-b }
         short: { en: liveness, zh-CN: 存活探针 }
         title: { en: A liveness probe detects an app that hangs, zh-CN: 存活探针检查应用是否卡死 }
         text:
@@ -257,6 +264,19 @@ chapters:
       - wait: 4s
     milestones:
       - id: held
+        turn:
+          ask:
+            en: '`startup.yaml` adds a startup probe that runs every 5 seconds. Fill in the number of failures that gives the app 60 seconds. Save, then patch `shop-b`.'
+            zh-CN: '`startup.yaml` 添加每 5 秒执行一次的启动探针。填写失败次数，给应用留出 60 秒，保存后用 patch 更新 `shop-b`。'
+          form: copy
+          line: [nano startup.yaml, kubectl patch deployment shop-b --patch-file=startup.yaml]
+          edits: 'failureThreshold:'
+          clearsValue: true
+          goal:
+            - object:
+                key: deployments/default/shop-b
+                fields:
+                  spec.template.spec.containers[shop].startupProbe.failureThreshold: ['12', '13']
         short: { en: starting, zh-CN: 启动中 }
         title: { en: A startup probe gives the app time to start, zh-CN: 启动探针为应用留出启动时间 }
         text:
@@ -622,6 +642,10 @@ tests:
   # Client requests need no cause.
   withoutCause: [no-traffic]
   solutions:
+    held:
+      - kubectl: nano startup.yaml
+      - edit: { from: 'failureThreshold: ', to: 'failureThreshold: 12' }
+      - kubectl: patch deployment shop-b --patch-file=startup.yaml
     slow-starter:
       - kubectl: patch deployment shop-b -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","startupProbe":{"tcpSocket":{"port":80},"failureThreshold":6}}]}}}}'
     ride-it-out:
@@ -649,3 +673,26 @@ tests:
       outcome: open
       do:
         - kubectl: delete pod $pod(db-)
+    - turn: alive
+      if: it uses create
+      outcome: reached
+      do:
+        - kubectl: create -f shop-b.yaml
+    - turn: alive
+      if: it only reads the file
+      outcome: open
+      do:
+        - kubectl: cat shop-b.yaml
+    - turn: held
+      if: it counts the first probe at 0 seconds
+      outcome: reached
+      do:
+        - kubectl: sed -i 's/failureThreshold:/& 13/' startup.yaml
+        - kubectl: patch deploy/shop-b --patch-file startup.yaml
+    - turn: held
+      if: it fills in another value
+      outcome: open
+      do:
+        - kubectl: nano startup.yaml
+        - edit: { from: 'failureThreshold: ', to: 'failureThreshold: 3' }
+        - kubectl: patch deployment shop-b --patch-file=startup.yaml

@@ -120,6 +120,19 @@ chapters:
       - wait: 1s
     milestones:
       - id: bound
+        turn:
+          ask:
+            en: '`shop.yaml` now has two volumes. Fill in `claimName` so that `data` uses your PVC, `orders`. Save, then apply the file.'
+            zh-CN: '`shop.yaml` 新增了两个卷。填写 `claimName`，让 `data` 使用 PVC `orders`，保存后应用。'
+          form: copy
+          line: [nano shop.yaml, kubectl apply -f shop.yaml]
+          edits: 'claimName:'
+          clearsValue: true
+          goal:
+            - object:
+                key: deployments/default/shop
+                fields:
+                  spec.template.spec.volumes[data].persistentVolumeClaim.claimName: orders
         short: { en: PV, zh-CN: PV }
         title: { en: A PV is provisioned and bound to the PVC, zh-CN: 自动创建 PV，并与 PVC 绑定 }
         text:
@@ -476,6 +489,10 @@ tests:
   # The node lifecycle controller detects missing heartbeats on a timer.
   withoutCause: [waits]
   solutions:
+    bound:
+      - kubectl: nano shop.yaml
+      - edit: { from: 'claimName: ', to: 'claimName: orders' }
+      - kubectl: apply -f shop.yaml
     database:
       - kubectl: set image deployment/shop web=redis:8
       - wait: 30s
@@ -518,3 +535,17 @@ tests:
       outcome: open
       do:
         - fault: { fault: host-down, target: node-2 }
+    - turn: bound
+      if: it uses vi and another spelling of the value
+      outcome: reached
+      do:
+        - kubectl: vi shop.yaml
+        - edit: { from: 'claimName: ', to: 'claimName: "orders"' }
+        - kubectl: apply -f shop.yaml
+    - turn: bound
+      if: it fills in another value
+      outcome: open
+      do:
+        - kubectl: nano shop.yaml
+        - edit: { from: 'claimName: ', to: 'claimName: data' }
+        - kubectl: apply -f shop.yaml

@@ -310,6 +310,14 @@ chapters:
       - kubectl: create job bill --image=busybox:1.37 -- sh -c 'sleep 2; echo 12 loaves, 36 euros'
     milestones:
       - id: done
+        turn:
+          ask:
+            en: Create a Job named `bill`, which runs a command once.
+            zh-CN: 创建名为 `bill` 的 Job，执行一次命令。
+          form: blank
+          gap: job
+          goal:
+            - object: { key: jobs/default/bill }
         short: { en: done, zh-CN: 完成 }
         title: { en: A Job runs its Pod to completion, zh-CN: Job 的 Pod 完成任务后退出 }
         text:
@@ -339,6 +347,17 @@ chapters:
       - kubectl: 'create cronjob bell --image=busybox:1.37 --schedule="* * * * *" -- echo ding'
     milestones:
       - id: rings
+        turn:
+          ask:
+            en: Create a CronJob named `bell` with the schedule `* * * * *`, which means every minute.
+            zh-CN: 创建名为 `bell` 的 CronJob，Cron 表达式为 `* * * * *`，即每分钟一次。
+          form: blank
+          gap: '* * * * *'
+          goal:
+            - object:
+                key: cronjobs/default/bell
+                fields:
+                  spec.schedule: '/^(\*|\*\/1|0-59) \* \* \* \*$/'
         short: { en: each minute, zh-CN: 每分钟 }
         title: { en: A CronJob creates a Job every minute, zh-CN: CronJob 每分钟创建一个 Job }
         text:
@@ -554,3 +573,23 @@ tests:
       outcome: open
       do:
         - kubectl: delete deployment shop --cascade=orphan
+    - turn: done
+      if: it runs another command
+      outcome: reached
+      do:
+        - kubectl: create job bill --image=busybox -- echo 36
+    - turn: done
+      if: it creates a Deployment
+      outcome: open
+      do:
+        - kubectl: create deployment bill --image=busybox:1.37
+    - turn: rings
+      if: it uses a step value
+      outcome: reached
+      do:
+        - kubectl: create cj bell --image=busybox --schedule='*/1 * * * *' -- date
+    - turn: rings
+      if: it runs hourly
+      outcome: open
+      do:
+        - kubectl: create cj bell --image=busybox --schedule='1 * * * *' -- date

@@ -235,6 +235,13 @@ chapters:
                   resources: { requests: { cpu: 1500m } }
     milestones:
       - id: let-in
+        turn:
+          ask:
+            en: Start the database from `db.yaml`, which tolerates node-3’s taint.
+            zh-CN: 用 `db.yaml` 启动数据库，它能容忍 node-3 的污点。
+          form: goal
+          goal:
+            - object: { key: pods/default/db }
         short: { en: scheduled, zh-CN: 已调度 }
         title: { en: The database fits on node-3, zh-CN: 数据库调度到 node-3 }
         text:
@@ -290,6 +297,19 @@ chapters:
                         requests: { cpu: 100m }
     milestones:
       - id: no-label
+        turn:
+          ask:
+            en: 'The photos app needs a fast disk. In `photos.yaml`, set `nodeSelector` to `{ disk: ssd }`. Save, then apply the file.'
+            zh-CN: 'photos 需要高速磁盘。在 `photos.yaml` 中把 `nodeSelector` 设为 `{ disk: ssd }`，保存后应用。'
+          form: copy
+          line: [nano photos.yaml, kubectl apply -f photos.yaml]
+          edits: 'nodeSelector:'
+          clearsValue: true
+          goal:
+            - object:
+                key: deployments/default/photos
+                fields:
+                  spec.template.spec.nodeSelector.disk: ssd
         short: { en: Pending, zh-CN: Pending }
         title: { en: No node matches the nodeSelector, zh-CN: 没有节点匹配 nodeSelector }
         text:
@@ -618,6 +638,10 @@ tests:
       set: { cpu: 400m, nodes: 2 }
       goal: true
   solutions:
+    no-label:
+      - kubectl: nano photos.yaml
+      - edit: { from: 'nodeSelector: ', to: 'nodeSelector: { disk: ssd }' }
+      - kubectl: apply -f photos.yaml
     let-it-run:
       - kubectl: scale deployment report --replicas=1
     photos-move:
@@ -670,3 +694,27 @@ tests:
       outcome: open
       do:
         - kubectl: label node node-1 disk=fast
+    - turn: let-in
+      if: it uses create
+      outcome: reached
+      do:
+        - kubectl: create -f db.yaml
+    - turn: let-in
+      if: it only reads the file
+      outcome: open
+      do:
+        - kubectl: cat db.yaml
+    - turn: no-label
+      if: it uses vi and another spelling of the value
+      outcome: reached
+      do:
+        - kubectl: vi photos.yaml
+        - edit: { from: 'nodeSelector: ', to: 'nodeSelector: {"disk":"ssd"}' }
+        - kubectl: apply -f photos.yaml
+    - turn: no-label
+      if: it fills in another value
+      outcome: open
+      do:
+        - kubectl: nano photos.yaml
+        - edit: { from: 'nodeSelector: ', to: 'nodeSelector: { disk: hdd }' }
+        - kubectl: apply -f photos.yaml
