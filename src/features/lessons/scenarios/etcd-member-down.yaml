@@ -557,15 +557,13 @@ challenges:
       en: Use the members’ power switches in the diagram. In the lesson, the election took about a second.
       zh-CN: 请使用图中各成员的电源开关。前面的演示中，选主用了大约 1 秒。
     goal:
-      - says: { en: A new election has been held, zh-CN: 发生了新一轮选举 }
+      - says: { en: Another member has been elected, zh-CN: 另一个成员当选了 Leader }
         when:
-          - event: { type: raft, inner: MsgVote }
-      - says: { en: You stopped a member and restarted it, zh-CN: 你停掉的成员又启动了 }
+          - event: { type: raft-state, role: leader, process: [etcd-1, etcd-2] }
+      - says: { en: 'After that, all three members are running', zh-CN: 之后三个成员都在运行 }
+        follows: true
         when:
-          - event: { type: process, step: up, target: '/^etcd-/' }
-      - says: { en: etcd has a new leader, zh-CN: etcd 有了新的 Leader }
-        when:
-          - event: { type: raft, inner: MsgVote }
+          - etcdMembers: [3]
           - etcdLeader: true
   - id: teach
     title:
@@ -651,3 +649,11 @@ tests:
       outcome: open
       do:
         - fault: { fault: process-down, target: $follower }
+    - challenge: make-one-lead
+      if: a follower is restarted but the old leader stays off
+      outcome: open
+      do:
+        - fault: { fault: process-down, target: etcd-1 }
+        - heal: fault-3
+        - wait: 3s
+        - fault: { fault: process-down, target: etcd-3 }

@@ -452,10 +452,13 @@ challenges:
       zh-CN: Pod 不会在节点间迁移，所以小店需要一个新 Pod。每个 kubelet 只管理本节点，因此 node-2 启动新 Pod 不依赖 node-1。
     from: nobody
     compare:
-      en: The shop’s only container has crashed. At least one Pod of the Deployment `shop` must be running and ready on node-2.
-      zh-CN: 小店唯一的容器已经崩溃。Deployment `shop` 至少要有一个 Pod 在 node-2 上运行并就绪。
+      en: The shop’s only container has crashed. At least one Pod of the Deployment `shop` must be running and ready on node-2. Leave node-1’s kubelet stopped.
+      zh-CN: 小店唯一的容器已经崩溃。Deployment `shop` 至少要有一个 Pod 在 node-2 上运行并就绪，其间不能启动 node-1 的 kubelet。
     goal:
       - pods: { prefix: shop-, phase: Running, ready: true, node: node-2 }
+    broken: { en: node-1’s kubelet was started again, zh-CN: node-1 的 kubelet 被重新启动了 }
+    keep:
+      - never: { type: process, step: up, target: node-1/kubelet }
   - id: lone-pod
     title:
       en: Recreate archive, a bare Pod that no controller replaces
@@ -511,3 +514,9 @@ tests:
       outcome: open
       do:
         - kubectl: delete pod $pod(shop-) --wait=false
+    - challenge: elsewhere
+      if: the kubelet is started first
+      outcome: broken
+      do:
+        - heal: fault-2
+        - wait: 2s

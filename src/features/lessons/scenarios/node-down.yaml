@@ -344,7 +344,7 @@ chapters:
         title: { en: A new Pod is scheduled to another node, zh-CN: 新 Pod 调度到另一个节点 }
         text:
           en: |-
-            A terminating Pod no longer counts as a replica, so the **ReplicaSet** controller creates a replacement. The scheduler rules out the failed node because of its taints, and selects a healthy one. The numbers are the usual steps of a Pod’s creation.
+            A terminating or deleted Pod no longer counts as a replica, so the **ReplicaSet** controller creates a replacement. The scheduler rules out the failed node because of its taints, and selects a healthy one. The numbers are the usual steps of a Pod’s creation.
 
             A StatefulSet, which is typically used for databases, creates a replacement only after the old Pod object has been removed. Otherwise, two Pods with the same identity could corrupt their data.
           zh-CN: |-
@@ -617,22 +617,24 @@ challenges:
       en: |-
         A terminating Pod no longer counts as a replica, so it can be replaced without confirmation from its kubelet. Most of the original outage was the default five-minute toleration, which you didn’t wait for.
       zh-CN: |-
-        正在终止的 Pod 不计入副本数，所以不必等 kubelet 确认就能替换。之前的中断主要耗在默认的 5 分钟容忍时间上，这次省去了这段等待。
+        正在终止或已删除的 Pod 不计入副本数，所以不必等 kubelet 确认就能替换。之前的中断主要耗在默认的 5 分钟容忍时间上，这次省去了这段等待。
     from: ready-again
     view: application
     compare:
       en: |-
-        On its own, the cluster took 6 minutes. Keep the Deployment `web` at one replica. The new Pod must be ready while the old one is still listed as `Terminating`.
+        On its own, the cluster took 6 minutes. Keep the Deployment `web` at one replica. The new Pod must be ready while the old Pod’s node is still off.
       zh-CN: |-
-        集群自动替换 Pod 花了 6 分钟。请保持 Deployment `web` 的副本数为 1。新 Pod 就绪时，旧 Pod 应仍显示为 `Terminating`。
+        集群自动替换 Pod 花了 6 分钟。请保持 Deployment `web` 的副本数为 1。新 Pod 就绪时，旧 Pod 所在的节点应仍处于断电状态。
     within: 3m
     goal:
       - says: { en: A node has lost power, zh-CN: 一个节点已断电 }
         when:
           - event: { type: host, step: down }
-      - says: { en: Its Pod is terminating, zh-CN: 该节点上的 Pod 正在终止 }
+      - says: { en: Its Pod is terminating or deleted, zh-CN: 该节点上的 Pod 正在终止或已删除 }
+        follows: true
         when:
-          - pods: { prefix: web-, deleting: true, count: 1 }
+          - host: { name: $nodeOf(web-), up: false }
+          - event: { type: storage, resource: pods, object: '/^default\/web-/', deleting: 'true' }
       - says: { en: A replacement Pod is ready, zh-CN: 新 Pod 已就绪 }
         follows: true
         when:
@@ -678,3 +680,17 @@ tests:
       outcome: open
       do:
         - kubectl: get nodes
+    - challenge: sooner
+      if: it forces the deletion
+      outcome: reached
+      do:
+        - fault: { fault: host-down, target: node-2 }
+        - kubectl: cordon node-2
+        - kubectl: delete pod -l app=web --force --grace-period=0
+    - challenge: sooner
+      if: another node loses power
+      outcome: open
+      do:
+        - fault: { fault: host-down, target: node-3 }
+        - kubectl: cordon node-3
+        - kubectl: delete pod -l app=web --wait=false
