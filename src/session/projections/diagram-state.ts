@@ -137,7 +137,7 @@ export type RunIntervals = readonly number[]
 
 /**
  * - `running`: the containers are running, and the Pod is ready.
- * - `unready`: its STATUS is Running, but it isn't ready or one of its containers has failed.
+ * - `unready`: its STATUS is Running, but it isn't ready or one of its containers is pulling a new image.
  * - `pending`: it has no node yet.
  * - `starting`: it has a node, and nothing has gone wrong so far.
  * - `failed`: a container can't start or has exited unexpectedly, or the Pod has failed.

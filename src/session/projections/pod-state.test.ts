@@ -114,7 +114,22 @@ test('without a kubelet, a Pod’s status is stale once a container exits', asyn
   inject('container-crash', 'default/pair/web')
   page.wait(1)
   expect(describePod('web')).toBe('1/1 Running: failed, stale')
-  expect(describePod('pair')).toBe('2/2 Running: unready, stale')
+  expect(describePod('pair')).toBe('2/2 Running: failed, stale')
+})
+
+test('a Pod is not drawn as ready while one of its containers pulls a new image', async () => {
+  const { page, run, listHistory } = await openLab()
+  const sleeper = { name: 'sleeper', image: 'busybox', args: ['sleep', '999'] }
+  run('pair', '--image=nginx', { containers: [{ name: 'web', image: 'nginx' }, sleeper] })
+  page.wait(20)
+  page.type('kubectl set image pod/pair web=redis:8')
+  page.wait(20)
+  const history = listHistory(
+    'pair',
+    ({ containers, state }) => `${containers[0]?.state}: ${state.summary}${state.isStale ? ', stale' : ''}`,
+  )
+  expect(history).toContain('pulling: unready, stale')
+  expect(history).not.toContain('pulling: running')
 })
 
 test('containerd starts pause after the network, and Docker Engine before it', async () => {

@@ -58,9 +58,9 @@ function summarizePod(pod: PodFields, runtime: PodRuntimeState, hasPower: boolea
   if (isLost(pod, runtime, hasPower)) return 'lost'
   if (pod.deleting || !pod.existsInApi) return 'terminating'
   if (isTerminalPhase(pod.phase)) return pod.phase === 'Failed' ? 'failed' : 'done'
-  if (runtime === 'running' && pod.status === 'Running')
-    return pod.ready && !hasFailedContainer(pod) ? 'running' : 'unready'
   if (hasFailedContainer(pod) || FAILURE_STATUS.test(pod.status)) return 'failed'
+  if (runtime === 'running' && pod.status === 'Running')
+    return pod.ready && !hasContainer(pod, 'pulling') ? 'running' : 'unready'
   if (pod.containers.every(({ state }) => state === 'exited')) return pod.runsToCompletion ? 'done' : 'failed'
   // kubectl prints NotReady if one container has completed while another is still running.
   return pod.status === 'NotReady' ? 'unready' : 'starting'
@@ -82,7 +82,8 @@ function isStatusStale(pod: PodFields, runtime: PodRuntimeState, hasPower: boole
   // Terminating and the terminal phases remain true, whatever happens on the node.
   if (!pod.existsInApi || pod.deleting || isTerminalPhase(pod.phase)) return false
   if (!hasPower) return pod.status !== 'Pending'
-  if (pod.status === 'Running') return runtime !== 'running' || hasFailedContainer(pod)
+  if (pod.status === 'Running')
+    return runtime !== 'running' || hasFailedContainer(pod) || hasContainer(pod, 'pulling')
   // A failing sidecar shows as `Init:…` while all of `containers` are running.
   if (pod.status.startsWith('Init:') && FAILURE_STATUS.test(pod.status)) return false
   return pod.containers.every(({ state }) => state === 'running')
