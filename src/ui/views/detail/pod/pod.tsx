@@ -56,6 +56,12 @@ function useInspectedPod(): {
   return { node: pod?.node ?? firstNode, pod, isDeleted: false }
 }
 
+/** False if a deleted Pod's last known state predates its termination, so that the exit order is unknown. */
+const hasAllExitTimes = ({ pauseIntervals, containers }: PodView): boolean =>
+  [pauseIntervals, ...containers.map(({ runIntervals }) => runIntervals)].every(
+    ({ length }) => length > 0 && length % 2 === 0,
+  )
+
 export function PodDetailView() {
   const { node, pod, isDeleted } = useInspectedPod()
   const otherPods = usePods().filter((other) => other.node === node && other.uid !== pod?.uid)
@@ -66,7 +72,9 @@ export function PodDetailView() {
           <>
             {otherPods.length === 0 ? null : <PodChips pods={otherPods} />}
             {pod === undefined ? null : isDeleted ? <DeletedPod pod={pod} /> : <PodInternals pod={pod} />}
-            {pod === undefined ? null : <Lifetimes pod={pod} isDeleted={isDeleted} />}
+            {pod === undefined || (isDeleted && !hasAllExitTimes(pod)) ? null : (
+              <Lifetimes pod={pod} isDeleted={isDeleted} />
+            )}
           </>
         )}
       </Machines>
