@@ -57,12 +57,13 @@ function listEndpoints({ diagram, views, fleet }: ViewSlice, service: string): r
 }
 
 const CLUSTER_IP = 'ClusterIP'
+const LOAD_BALANCER = 'LoadBalancer'
 
 const startAnchor = (service: string): string => `start ${service}`
 
 interface ServiceNameProps {
   readonly service: string
-  /** Size M also shows the ClusterIP. */
+  /** Size M also shows the ClusterIP, unless clients arrive through a load balancer and never use that address. */
   readonly size?: 'M' | 'S' | 'XS'
 }
 
@@ -70,6 +71,7 @@ export function ServiceName({ service, size = 'S' }: ServiceNameProps) {
   const texts = useTexts().diagram
   const subjectClass = useSubjectClass()
   const clusterIP = useView(({ views }) => views.services?.[service]?.clusterIP)
+  const hasLoadBalancer = useView(({ views }) => views.services?.[service]?.type === LOAD_BALANCER)
   const count = useView(({ views }) => views.services?.[service]?.endpointPods.length)
   const hasLiveEndpoint = useView((view) =>
     listEndpoints(view, service).some(({ status }) => status === 'live'),
@@ -96,7 +98,13 @@ export function ServiceName({ service, size = 'S' }: ServiceNameProps) {
       <ServiceCardContent name={name} status={state} size={size === 'XS' ? 'XS' : 'S'}>
         {size === 'M' && clusterIP ? (
           <span className="service-address">
-            {CLUSTER_IP} <code>{clusterIP}</code>
+            {hasLoadBalancer ? (
+              LOAD_BALANCER
+            ) : (
+              <>
+                {CLUSTER_IP} <code>{clusterIP}</code>
+              </>
+            )}
           </span>
         ) : undefined}
       </ServiceCardContent>
