@@ -97,7 +97,8 @@ function Strip({ isCompact }: { readonly isCompact: boolean }) {
           <RequestChart
             key={name}
             bars={bars}
-            xScale={xScale}
+            // The first bar may begin before a challenge does, and must not cover the totals.
+            xScale={(second) => Math.max(0, xScale(second))}
             axisY={headerHeight + index * height + axis}
             pixelsPerRequest={pixelsPerRequest}
           >
