@@ -6,6 +6,7 @@ import { lazyCode } from '../../../entrypoints/backend/lazy-code.ts'
 import { Session } from '../../../session/session.ts'
 import { createWorld } from '../../../session/world.ts'
 import { Lesson } from './lesson.ts'
+import { openLesson } from './testing/learner.ts'
 
 await loadScenarios(['pod-creation'])
 
@@ -65,4 +66,20 @@ test('goal progress carries over to a new branch, honors required durations, and
   session.goTo(session.cursor + 390 * second)
   // By now, the cluster has replaced the lost replica.
   expect(getGoalStates()?.[2]).toBe(true)
+})
+
+test('a success is shown only once the failing Pod has been replaced and the Deployment is ready', async () => {
+  await loadScenarios(['broken'])
+  const { session, lesson } = openLesson(findScenario('broken'))
+  lesson.startChallenge('till')
+  const patch = [{ op: 'remove', path: '/spec/template/spec/containers/0/envFrom' }]
+  session.kubectl(`patch deployment till --type=json -p '${JSON.stringify(patch)}'`, {})
+  session.goTo(session.cursor + 20_000_000)
+  const reachedAt = lesson.view()!.challenge!.at!
+  session.goTo(reachedAt)
+  while (lesson.view()?.challenge?.outcome === 'open') session.goTo(session.cursor + 5_000)
+  const { pods, workloads } = session.branch.diagram.at(session.length)
+  expect(pods.values().filter(({ state }) => state.summary === 'failed')).toEqual([])
+  expect(workloads.get('deployments/default/till')?.progress?.ready).toBe(1)
+  expect(session.cursor - reachedAt).toBeLessThan(1_000_000)
 })

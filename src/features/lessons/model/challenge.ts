@@ -12,6 +12,7 @@ import type { Expectation, Scenario } from '../../../session/scenarios/scenario.
 import { durationMicros } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
+import { agreesWithDiagram } from './diagram-agreement.ts'
 
 type ScenarioChallenge = Scenario['challenges'][number]
 /** The optional fields are absent for a `Turn` (a hands-on lesson step), which has only a goal. */
@@ -42,7 +43,12 @@ interface Verdict {
   /** `broken` means that an invariant, one of the `keep` expectations, was violated. */
   readonly outcome: 'reached' | 'broken'
   readonly at: number
+  /** When the page shows the verdict. A success waits for the diagram, which doesn't count toward the time limit. */
+  readonly visibleAt: number
 }
+
+/** The diagram may never agree with a success, for example while the control plane is down. */
+const MAX_VERDICT_DELAY_MICROS = 3_000_000
 
 const getRequiredDurationMicros = (part: ChallengeSpec['goal'][number]): number =>
   'says' in part && part.lasts !== undefined ? durationMicros(part.lasts) : 0
@@ -79,14 +85,24 @@ export class Challenge {
     if ((this.verdicts.get(branch.id)?.at ?? 0) > branch.head) this.verdicts.delete(branch.id)
     const verdict = this.getVerdict(branch)
     // After a success, the progress is frozen. After a failure, it continues to track the current state.
-    if (verdict?.outcome === 'reached') return
+    if (verdict?.outcome === 'reached') return this.revealSuccess(branch, verdict)
     const at = branch.head
     const reached = this.updateProgress(branch)
     if (verdict !== undefined) return
     if (!this.spec.keep.every((expectation) => this.holds(expectation, branch)))
-      this.verdicts.set(branch.id, { outcome: 'broken', at })
+      this.verdicts.set(branch.id, { outcome: 'broken', at, visibleAt: at })
     else if (reached.every((isReached) => isReached) && !this.isPastDeadline(branch, at))
-      this.verdicts.set(branch.id, { outcome: 'reached', at })
+      this.revealSuccess(branch, { outcome: 'reached', at, visibleAt: at + MAX_VERDICT_DELAY_MICROS })
+  }
+
+  /** Stores a success that isn't visible yet, and makes it visible now if the diagram agrees with the goal. */
+  private revealSuccess(branch: Branch, verdict: Verdict): void {
+    if (verdict.visibleAt <= branch.head) return
+    const diagram = branch.diagram.at(branch.recording.length)
+    const agrees = this.spec.goal
+      .flatMap((part) => ('says' in part ? part.when : [part]))
+      .every((expectation) => agreesWithDiagram(expectation, diagram))
+    this.verdicts.set(branch.id, agrees ? { ...verdict, visibleAt: branch.head } : verdict)
   }
 
   /**
@@ -109,7 +125,8 @@ export class Challenge {
   view(): ChallengeView {
     const { branch, cursor } = this.session
     const verdict = this.getVerdict(branch)
-    const visibleVerdict = verdict !== undefined && verdict.at <= cursor ? verdict : undefined
+    const visibleVerdict = verdict !== undefined && verdict.visibleAt <= cursor ? verdict : undefined
+    const isLate = this.isPastDeadline(branch, Math.min(cursor, verdict?.at ?? cursor))
     const { goal, hint = { en: '', 'zh-CN': '' }, line } = this.spec
     const resolve = (text: string): string => resolvePlaceholders(text, branch, branch.lengthAt(cursor))
     const progress = this.getProgress(branch, cursor)
@@ -125,7 +142,7 @@ export class Challenge {
       acceptedAt: this.startedAt,
       startedAt: this.getClockStartTime(branch, cursor) ?? null,
       conditionsMet: goal.flatMap((part, index) => ('says' in part ? [reached?.[index] === true] : [])),
-      outcome: visibleVerdict?.outcome ?? (this.isPastDeadline(branch, cursor) ? 'late' : 'open'),
+      outcome: visibleVerdict?.outcome ?? (isLate ? 'late' : 'open'),
       at: visibleVerdict?.at ?? null,
       dueAt: dueTimes.length === 0 ? null : Math.min(...dueTimes),
     }

@@ -3,7 +3,7 @@
 // time) or `broken` (a constraint was violated).
 
 import './task-column.css'
-import { useEffect, useState } from 'react'
+import { useDeferredValue, useEffect, useState } from 'react'
 import type { ChallengeText, ChallengeView } from '../../../../session/protocol/views.ts'
 import { useIsCustomLesson } from '../../../../ui/course/learning-path/current-stop.ts'
 import { NextStopButton } from '../../../../ui/course/learning-path/path-button.tsx'
@@ -39,7 +39,10 @@ interface TaskProps {
   readonly text: ChallengeText
 }
 
-export function TaskColumn({ task }: Pick<TaskProps, 'task'>) {
+export function TaskColumn({ task: latestTask }: Pick<TaskProps, 'task'>) {
+  // The Application view defers its rendering during playback, and "Solved" must not appear ahead of it.
+  const deferredTask = useDeferredValue(latestTask)
+  const task = latestTask.outcome === 'reached' ? deferredTask : latestTask
   const texts = useTexts().lesson
   const translate = useTranslate()
   const text = useView(({ scenario }) => scenario?.challenges.find(({ id }) => id === task.id))
