@@ -267,6 +267,8 @@ chapters:
                   image: nginx:1.29
       - until:
           - event: { type: runtime, step: container-exited, pod: default/twins }
+      # The first restart is immediate. After the second crash, the Pod's status shows the failure.
+      - wait: 6s
       - kubectl: logs twins -c second --tail=4
     milestones:
       - id: port-taken
@@ -274,7 +276,7 @@ chapters:
         title: { en: The second nginx can’t bind port 80, zh-CN: 第二个 nginx 的端口被占了 }
         text:
           en: |-
-            The second container logs `Address already in use` and exits. The kubelet will keep restarting it, and it will fail every time. It needs a different port, or a Pod of its own.
+            The second container logs `Address already in use` and exits. The kubelet keeps restarting it, and it fails every time. It needs a different port, or a Pod of its own.
           zh-CN: 第二个容器输出 `Address already in use`（地址已被占用）后退出。kubelet 会反复重启它，但每次都会失败。要么换个端口，要么把它放进另一个 Pod。
         look: [pods/default/twins]
         subject: [container/second]
@@ -499,7 +501,12 @@ challenges:
       en: This challenge starts before `bakery` is deleted. Request its page on port 80 from another Pod in the namespace `default`, such as a new one named `visitor`. The `busybox` image includes `wget`, and `nginx` includes `curl`.
       zh-CN: 本挑战开始时，`bakery` 尚未被删除。从命名空间 `default` 的另一个 Pod（比如新建的 `visitor`）访问它的 80 端口。`busybox` 镜像里有 `wget`，`nginx` 镜像里有 `curl`。
     goal:
-      - event: { type: packet, step: answered, pod: default/bakery, asker: '/^default\/(bakery.+|[^b]|b[^a]|ba[^k])/' }
+      - event:
+          type: packet
+          step: answered
+          pod: default/bakery
+          # Any Pod but `bakery`. Patterns have no lookahead, so the name is shorter, is longer, or differs in a letter.
+          asker: ['/^default\/.{1,5}$/', '/^default\/.{7}/', '/^default\/([^b]|.[^a]|..[^k]|...[^e]|....[^r]|.....[^y])/']
 tests:
   solutions:
     peace:
@@ -543,3 +550,18 @@ tests:
       do:
         - kubectl: delete pods --all
         - kubectl: delete pod bakery --wait=false
+    - challenge: visitor
+      if: the Pod is named baker
+      outcome: reached
+      do:
+        - kubectl: run baker --image=busybox:1.37 --restart=Never -- wget -qO- 10.244.0.2
+    - challenge: visitor
+      if: the Pod is named bakers
+      outcome: reached
+      do:
+        - kubectl: run bakers --image=busybox:1.37 --restart=Never -- wget -qO- 10.244.0.2
+    - challenge: visitor
+      if: the bakery requests its own page
+      outcome: open
+      do:
+        - kubectl: exec bakery -c writer -- wget -qO- 10.244.0.2
