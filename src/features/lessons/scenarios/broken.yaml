@@ -17,6 +17,9 @@ reserve:
   outputLines: 6
   rows:
     - { object: deployments/default/web, service: true }
+    # The challenges' workloads come next, so that they stay in view when the terminal opens.
+    - { object: deployments/default/till }
+    - { object: deployments/default/bell }
 prepare:
   - kubectl: apply -f bakery.yaml
     files:
@@ -161,6 +164,7 @@ chapters:
     intro:
       en: Look at the Pod’s events.
       zh-CN: 看看 Pod 的事件。
+    button: { en: Investigate the failed pull, zh-CN: 排查拉取失败的原因 }
     do:
       - kubectl: describe pod -l app=menu
     milestones:
@@ -256,6 +260,7 @@ chapters:
     intro:
       en: Read the container’s logs.
       zh-CN: 查看容器的日志。
+    button: { en: Investigate the crashes, zh-CN: 排查容器退出的原因 }
     do:
       - kubectl: logs -l app=orders
     milestones:
@@ -297,6 +302,18 @@ chapters:
       - kubectl: set env deployment/orders MYSQL_ROOT_PASSWORD=flour
     milestones:
       - id: orders-run
+        turn:
+          ask:
+            en: Set the root password of `orders`, using the environment variable named in the logs.
+            zh-CN: 用日志里提示的环境变量，为 `orders` 设置 root 密码。
+          form: blank
+          gap: MYSQL_ROOT_PASSWORD
+          goal:
+            - says:
+                en: a value for `MYSQL_ROOT_PASSWORD` in the Deployment `orders`
+                zh-CN: Deployment `orders` 设置了 `MYSQL_ROOT_PASSWORD`
+              when:
+                - object: { key: deployments/default/orders, fields: { 'spec.template.spec.containers[orders].env[MYSQL_ROOT_PASSWORD]': /value/ } }
         known: true
         short: { en: orders, zh-CN: 订单 }
         title: { en: The database is running, zh-CN: 数据库运行起来了 }
@@ -323,6 +340,17 @@ chapters:
       - kubectl: describe pod -l app=oven
     milestones:
       - id: too-large
+        turn:
+          ask:
+            en: Find out why the `oven` Pod is Pending. Its label is `app=oven`.
+            zh-CN: 查出 `oven` 的 Pod 为什么处于 Pending 状态。它的标签是 `app=oven`。
+          form: goal
+          goal:
+            - says:
+                en: the scheduler’s message in the events of the `oven` Pod
+                zh-CN: 调度器在 `oven` 的 Pod 事件中给出的原因
+              when:
+                - output: { stdout: 'Insufficient cpu' }
         short: { en: Pending, zh-CN: CPU 不足 }
         title: { en: 'Pending: no node has enough CPU', zh-CN: Pending：所有节点的 CPU 都不够 }
         text:
@@ -344,6 +372,18 @@ chapters:
       - kubectl: set resources deployment/oven --requests=cpu=500m
     milestones:
       - id: oven-runs
+        turn:
+          ask:
+            en: Lower the CPU request of `oven` so that it fits on a node. Half a CPU is enough.
+            zh-CN: 调低 `oven` 的 CPU 请求，让节点放得下。0.5 核就够了。
+          form: blank
+          gap: 500m
+          goal:
+            - says:
+                en: an `oven` Pod that fits on a node (half a CPU is `500m`)
+                zh-CN: 有节点放得下 `oven` 的 Pod（0.5 核写作 `500m`）
+              when:
+                - event: { type: storage, op: put, resource: pods, object: '/^default\/oven-/', scheduled: 'True' }
         known: true
         short: { en: oven, zh-CN: 烤箱 }
         title: { en: The oven Pod is running, zh-CN: oven 也修好了 }
@@ -401,6 +441,17 @@ chapters:
       - kubectl: describe service web
     milestones:
       - id: wrong-port
+        turn:
+          ask:
+            en: Show the details of the Service `web`, including its target port.
+            zh-CN: 查看 Service `web` 的详情，包括目标端口。
+          form: goal
+          goal:
+            - says:
+                en: the details of the Service `web`, including its target port
+                zh-CN: Service `web` 的详情，其中包含目标端口
+              when:
+                - output: { stdout: '\b8080\b' }
         short: { en: wrong port, zh-CN: 端口不对 }
         title: { en: The Service targets the wrong port, zh-CN: Service 的目标端口写错了 }
         text:
@@ -430,17 +481,26 @@ chapters:
       - wait: 6s
     milestones:
       - id: open
+        turn:
+          ask:
+            en: Edit the Service `web` so that it forwards traffic to the port that nginx listens on.
+            zh-CN: 编辑 Service `web`，把流量转发到 nginx 监听的端口。
+          form: goal
+          line: kubectl edit service web
+          edits: 'targetPort:'
+          goal:
+            - event: { type: storage, op: put, resource: services, object: default/web, spec: '/"targetPort":80\b/' }
         short: { en: up, zh-CN: 可用 }
         title: { en: The Service is reachable, zh-CN: Service 可以访问了 }
         text:
           en: |-
-            `kubectl patch` changes only the fields that you specify, here `targetPort`. You found four faults by checking events, logs and the Service, guided by each Pod’s status. The two remaining Pods, `bell` and `till`, are yours to fix.
+            With `targetPort: 80`, requests reach nginx. You found four faults by checking events, logs and the Service, guided by each Pod’s status. The two remaining Pods, `bell` and `till`, are yours to fix.
 
-            The JSON after `-p` has the same structure as the manifest, and `"port":80` identifies the entry to update. You could make the same change with `kubectl edit service web`.
+            `kubectl patch` makes the same change without an editor, and the lesson uses it when it runs this step for you. The JSON after `-p` has the same structure as the manifest, and `"port":80` identifies the entry to update.
           zh-CN: |-
-            `kubectl patch` 只修改指定的字段，这里是 `targetPort`。你从 Pod 的状态入手，通过事件、日志和 Service 找出了四个故障。还剩 `bell` 和 `till`，交给你了。
+            改成 `targetPort: 80` 后，请求就能到达 nginx 了。你从 Pod 的状态入手，通过事件、日志和 Service 找出了四个故障。还剩 `bell` 和 `till`，交给你了。
 
-            `-p` 后面的 JSON 与资源清单结构相同，其中 `"port":80` 指明要修改哪一项。用 `kubectl edit service web` 也能完成同样的修改。
+            `kubectl patch` 不用打开编辑器就能完成同样的修改，自动演示这一步时用的就是它。`-p` 后面的 JSON 与资源清单结构相同，其中 `"port":80` 指明要修改哪一项。
         look: [nodes, ports]
         subject: [service/web]
         hops:
@@ -518,6 +578,9 @@ tests:
   # Client requests need no cause.
   withoutCause: [open]
   solutions:
+    open:
+      - kubectl: edit service web
+      - edit: { from: 'targetPort: 8080', to: 'targetPort: 80' }
     till:
       - kubectl: create configmap prices --from-literal=bread=3
     bell:
@@ -554,3 +617,54 @@ tests:
       outcome: open
       do:
         - kubectl: describe pod -l app=orders
+    - turn: orders-run
+      if: it chooses another password
+      outcome: reached
+      do:
+        - kubectl: set env deploy orders MYSQL_ROOT_PASSWORD=rye
+    - turn: orders-run
+      if: it sets another variable
+      outcome: open
+      do:
+        - kubectl: set env deploy orders PASSWORD=flour
+    - turn: too-large
+      if: it reads all events
+      outcome: reached
+      do:
+        - kubectl: get events
+    - turn: too-large
+      if: it asks for the log
+      outcome: open
+      do:
+        - kubectl: logs -l app=oven
+    - turn: oven-runs
+      if: it requests one CPU
+      outcome: reached
+      do:
+        - kubectl: set resources deploy oven --requests=cpu=1
+    - turn: oven-runs
+      if: it omits the unit
+      outcome: open
+      do:
+        - kubectl: set resources deploy oven --requests=cpu=500
+    - turn: wrong-port
+      if: it prints YAML
+      outcome: reached
+      do:
+        - kubectl: get service web -o yaml
+    - turn: wrong-port
+      if: it only lists the Service
+      outcome: open
+      do:
+        - kubectl: get service web
+    - turn: open
+      if: it uses a patch
+      outcome: reached
+      do:
+        - kubectl: patch svc web -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'
+    - turn: open
+      if: it changes the Service’s own port
+      outcome: open
+      do:
+        - kubectl: edit service web
+        - edit: { from: 'port: 80', to: 'port: 8080' }
