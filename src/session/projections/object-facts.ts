@@ -17,9 +17,14 @@ interface PodSpec {
 
 interface StoredObject {
   readonly data?: Readonly<Record<string, string>>
-  readonly metadata?: { readonly deletionTimestamp?: string; readonly generation?: number }
+  readonly metadata?: {
+    readonly deletionTimestamp?: string
+    readonly generation?: number
+    readonly labels?: Readonly<Record<string, string>>
+  }
   readonly spec?: PodSpec & {
     readonly template?: { readonly spec?: PodSpec }
+    readonly selector?: Readonly<Record<string, string>>
     readonly nodeName?: string
     readonly taints?: readonly { readonly key: string; readonly effect: string }[]
   }
@@ -52,16 +57,16 @@ export function objectFacts(resource: string, object: unknown): Readonly<Record<
         taints: (spec?.taints ?? []).map(({ key, effect }) => `${key}:${effect}`).join(' '),
       }
     case 'configmaps':
+      return { data: formatPairs(data) }
+    case 'services':
       return {
-        data: Object.entries(data ?? {})
-          .map((entry) => entry.join('='))
-          .toSorted()
-          .join(' '),
+        spec: JSON.stringify(spec ?? {}),
+        selector: formatPairs(spec?.selector),
+        labels: formatPairs(metadata?.labels),
       }
     case 'horizontalpodautoscalers':
     case 'poddisruptionbudgets':
     case 'resourcequotas':
-    case 'services':
       return { spec: JSON.stringify(spec ?? {}) }
     case 'persistentvolumeclaims':
     case 'persistentvolumes':
@@ -96,6 +101,12 @@ const DEFAULT_IMAGE_PREFIX = /^(?:docker\.io\/)?(?:library\/)?/
 
 const formatImages = (spec: PodSpec | undefined): string =>
   spec?.containers?.map(({ image }) => image?.replace(DEFAULT_IMAGE_PREFIX, '')).join(' ') ?? ''
+
+const formatPairs = (map: Readonly<Record<string, string>> | undefined): string =>
+  Object.entries(map ?? {})
+    .map((entry) => entry.join('='))
+    .toSorted()
+    .join(' ')
 
 const getReadyStatus = (conditions: readonly Condition[] | undefined): string =>
   conditions?.find(({ type }) => type === 'Ready')?.status ?? ''

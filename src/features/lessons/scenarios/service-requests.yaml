@@ -55,6 +55,19 @@ chapters:
         proof: { kind: object, key: services/default/shop, fields: [spec.clusterIP, spec.selector] }
         on: { type: storage, op: put, resource: services, object: default/shop }
       - id: list
+        turn:
+          ask:
+            en: List the EndpointSlices, which hold the Pod IPs behind each Service.
+            zh-CN: 列出 EndpointSlice，其中记录了各 Service 后端的 Pod IP。
+          form: copy
+          line: kubectl get endpointslices
+          goal:
+            - says:
+                en: the EndpointSlice of the Service `shop`
+                zh-CN: Service `shop` 的 EndpointSlice
+              when:
+                - event: { type: request, from: kubectl, method: GET, resource: [endpointslices, endpoints] }
+                - output: { stdout: shop }
         short: { en: endpoints, zh-CN: 端点列表 }
         title: { en: A controller creates an EndpointSlice, zh-CN: 控制器创建 EndpointSlice }
         text:
@@ -328,10 +341,10 @@ chapters:
   - id: typo
     title: { en: A typo in the selector, zh-CN: 标签选择器写错了 }
     intro:
-      en: Misspell the selector with `kubectl patch`, which updates chosen fields.
-      zh-CN: 用 `kubectl patch` 修改指定字段，故意写错标签选择器。
+      en: Misspell the Service’s selector.
+      zh-CN: 故意写错 Service 的标签选择器。
     do:
-      - kubectl: patch service shop -p '{"spec":{"selector":{"app":"shopp"}}}'
+      - kubectl: set selector service shop app=shopp
       - wait: 6s
     milestones:
       - id: nobody
@@ -341,28 +354,41 @@ chapters:
           en: |-
             No Pod has the label `app=shopp`, so the controller empties the EndpointSlice without reporting an error. Requests keep succeeding only until kube-proxy updates the rules.
 
-            `kubectl patch` merges the JSON after `-p` into the object. You could make the same change with `kubectl edit service shop`, under `spec.selector`. The `app: shop` under `metadata.labels` is the Service’s own label and doesn’t select Pods.
+            `kubectl set selector` replaces the whole selector. You could make the same change with `kubectl edit service shop`, under `spec.selector`. The `app: shop` under `metadata.labels` is the Service’s own label and doesn’t select Pods.
           zh-CN: |-
             没有 Pod 带标签 `app=shopp`，所以控制器清空了 EndpointSlice，而且不会报错。请求暂时还能成功，等 kube-proxy 更新规则后就会失败。
 
-            `kubectl patch` 把 `-p` 后面的 JSON 合并到对象里。也可以用 `kubectl edit service shop` 修改 `spec.selector`，效果相同。注意，`metadata.labels` 下的 `app: shop` 是 Service 自身的标签，不用于选择 Pod。
+            `kubectl set selector` 会替换整个标签选择器。也可以用 `kubectl edit service shop` 修改 `spec.selector`，效果相同。注意，`metadata.labels` 下的 `app: shop` 是 Service 自身的标签，不用于选择 Pod。
         look: [kube-controller-manager-1, nodes]
         subject: [service, endpointslice]
         proof: { kind: backends, service: default/shop }
         on: { type: storage, op: put, resource: endpointslices, object: '/^default\/shop-/' }
         after: followed
       - id: refused
+        turn:
+          ask:
+            en: List the EndpointSlices again to check the shop’s endpoints.
+            zh-CN: 再次列出 EndpointSlice，检查小店的端点。
+          form: goal
+          line: kubectl get endpointslices
+          goal:
+            - says:
+                en: the EndpointSlice of the Service `shop`
+                zh-CN: Service `shop` 的 EndpointSlice
+              when:
+                - event: { type: request, from: kubectl, method: GET, resource: [endpointslices, endpoints] }
+                - output: { stdout: shop }
         short: { en: refused, zh-CN: 被拒绝 }
         title: { en: Every connection is refused, zh-CN: 所有连接都被拒绝 }
         text:
           en: |-
-            All three Pods are healthy, but the Service no longer routes to them. If this happens to you, run `kubectl get endpointslices`. If there are no endpoints, compare the selector with the Pods’ labels.
+            All three Pods are healthy, but the shop’s EndpointSlice lists none of them, so the rules reject connections. When a Service has no endpoints, compare its selector with the Pods’ labels. Here, `kubectl set selector service shop app=shopp` introduced a typo.
 
-            The `ENDPOINTS` column normally lists the Pod IPs, but now has none for the shop. `kubectl describe service shop` shows the selector, and `kubectl get pods --show-labels` shows the labels.
+            `kubectl describe service shop` shows the selector, and `kubectl get pods --show-labels` shows the labels.
           zh-CN: |-
-            三个 Pod 都正常，却无法通过 Service 访问。碰到这种情况，先运行 `kubectl get endpointslices`；如果没有端点，再核对标签选择器和 Pod 的标签。
+            三个 Pod 都正常，但 EndpointSlice 是空的，所以连接被拒绝。Service 没有端点时，要核对标签选择器和 Pod 的标签。这次是 `kubectl set selector service shop app=shopp` 打错了字。
 
-            正常情况下，`ENDPOINTS` 列会显示 Pod IP，而现在小店这一行没有任何 IP。标签选择器可以用 `kubectl describe service shop` 查看，Pod 的标签可以用 `kubectl get pods --show-labels` 查看。
+            标签选择器可以用 `kubectl describe service shop` 查看，Pod 的标签可以用 `kubectl get pods --show-labels` 查看。
         look: [nodes]
         subject: [rules/node-3]
         proof: { kind: none }
@@ -377,10 +403,17 @@ chapters:
       en: Correct the selector.
       zh-CN: 把标签选择器改回来。
     do:
-      - kubectl: patch service shop -p '{"spec":{"selector":{"app":"shop"}}}'
+      - kubectl: set selector service shop app=shop
       - wait: 6s
     milestones:
       - id: open
+        turn:
+          ask:
+            en: Use `kubectl set selector` to point the Service `shop` back at `app=shop`.
+            zh-CN: 用 `kubectl set selector` 把 Service `shop` 的标签选择器改回 `app=shop`。
+          form: goal
+          goal:
+            - event: { type: storage, op: put, resource: services, object: default/shop, selector: app=shop }
         short: { en: recovered, zh-CN: 服务恢复 }
         title: { en: The Service has endpoints again, zh-CN: Service 的端点恢复了 }
         text:
@@ -455,9 +488,9 @@ challenges:
     from: open
     compare:
       en: |-
-        Create a Deployment named `bakery` from the image `nginx:1.29`, and make the existing Service `shop` route to it. If you use `kubectl edit service shop`, scroll down to `spec`: the labels under `metadata` don’t affect routing.
+        Create a Deployment named `bakery` from the image `nginx:1.29`, and make the existing Service `shop` route to it. `kubectl create deployment` gives the new Pods the label `app=bakery`.
       zh-CN: |-
-        用镜像 `nginx:1.29` 创建名为 `bakery` 的 Deployment，让现有的 Service `shop` 把流量转发给它。如果使用 `kubectl edit service shop`，请向下翻到 `spec`：`metadata` 下的标签不影响转发。
+        用镜像 `nginx:1.29` 创建名为 `bakery` 的 Deployment，让现有的 Service `shop` 把流量转发给它。`kubectl create deployment` 会给新 Pod 加上标签 `app=bakery`。
     solved:
       en: |-
         A Service routes to any ready Pod that matches its selector, whichever Deployment created it. No request failed, because the Service kept its address and its rules always pointed to a working Pod.
@@ -477,7 +510,7 @@ tests:
     bakery:
       - kubectl: create deployment bakery --image=nginx:1.29 --replicas=2
       - wait: 20s
-      - kubectl: patch service shop -p '{"spec":{"selector":{"app":"bakery"}}}'
+      - kubectl: set selector service shop app=bakery
   attempts:
     - challenge: aside
       if: a power cut loses a client
@@ -517,3 +550,34 @@ tests:
       outcome: open
       do:
         - fault: { fault: process-down, target: node-1/kube-proxy }
+    - turn: list
+      if: it describes the Service
+      outcome: reached
+      do:
+        - kubectl: describe service shop
+    - turn: list
+      if: it lists the Pods
+      outcome: open
+      do:
+        - kubectl: get pods -o wide
+    - turn: refused
+      if: it prints YAML
+      outcome: reached
+      do:
+        - kubectl: get endpointslice -o yaml
+    - turn: refused
+      if: it lists the Services
+      outcome: open
+      do:
+        - kubectl: get services
+    - turn: open
+      if: it uses the editor
+      outcome: reached
+      do:
+        - kubectl: edit service shop
+        - edit: { from: 'app: shopp', to: 'app: shop' }
+    - turn: open
+      if: it makes another typo
+      outcome: open
+      do:
+        - kubectl: set selector service shop app=shops

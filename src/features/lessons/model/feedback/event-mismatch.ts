@@ -31,6 +31,7 @@ const FIELDS: Readonly<Record<string, string>> = {
   data: 'data',
   taints: 'taints',
   node: 'nodeName',
+  selector: 'selector',
   spec: 'spec',
 }
 

@@ -14,6 +14,7 @@ import { dryRun } from '../dry-run.ts'
 import type { Lesson } from '../lesson.ts'
 import { NOT_YET } from './event-mismatch.ts'
 import { describeMismatch } from './mismatch.ts'
+import { describeUnchangedSelector } from './unchanged-selector.ts'
 
 interface OpenLesson {
   readonly session: Session
@@ -77,7 +78,8 @@ export function explainGoal({ session, lesson }: OpenLesson): LocalizedText | nu
       !isExpectationMet('pods' in expectation ? { pods: { ...expectation.pods } } : expectation, context),
   )
   if (unmet === undefined) return null
-  const { expected: derivedDescription, actual } = describeMismatch(unmet, context, length)
+  const { expected: derivedDescription, actual: mismatch } = describeMismatch(unmet, context, length)
+  const actual = describeUnchangedSelector(session, pending.startIndex) ?? mismatch
   // A challenge already shows the author's description in its checklist.
   const expected =
     lesson.challenge === null
