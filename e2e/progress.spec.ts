@@ -113,7 +113,7 @@ test('a challenge opens by URL, and completing it marks its stop as solved', asy
     }).observe(column, { subtree: true, childList: true })
     return firstFrame
   })
-  await vitrine.kubectl('scale deployment shop --replicas=5')
+  await vitrine.kubectl('scale deployment shop --replicas=6')
   await vitrine.advanceSeconds(20)
   await expect.poll(() => firstSolvedFrame.jsonValue()).toEqual({ isLinkVisible: false })
   await expect(vitrine.column.getByRole('link', { name: pathTexts.en.next.lesson })).toHaveAttribute(

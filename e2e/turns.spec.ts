@@ -111,7 +111,7 @@ test('a wrong value in a challenge’s placeholder shows feedback and restores t
   await page.keyboard.type('4\n')
   await expect(page.locator('.command-advice')).toContainText(/You entered 4.*Expected: 5 shop Pods/)
   await expect(terminalInput).toHaveValue(/--replicas=_$/)
-  await page.keyboard.type('5\n')
+  await page.keyboard.type('6\n')
   await expect(page.locator('.task')).toHaveAttribute('data-outcome', 'reached')
 })
 

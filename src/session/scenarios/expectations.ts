@@ -88,7 +88,7 @@ function podsMatch(expected: PodsExpectation, { branch, diagram }: ExpectationCo
       ? undefined
       : resolvePlaceholders(expected.node, branch, branch.recording.length)
   const matchCount = countPods(expected, node, diagram.pods)
-  return expected.count === undefined ? matchCount > 0 : matchCount === expected.count
+  return expected.count === undefined ? matchCount >= (expected.minCount ?? 1) : matchCount === expected.count
 }
 
 interface CachedPodCount {

@@ -55,7 +55,8 @@ export const expectation = z.union([
         .check(z.describe('A node; `!name` is any other; `$nodeOf(prefix)` names one by a Pod.')),
       count: z
         .optional(z.int().check(z.minimum(0)))
-        .check(z.describe('The exact count. Default: at least one.')),
+        .check(z.describe('The exact count. Default: at least `minCount`.')),
+      minCount: z.optional(z.int().check(z.minimum(1))).check(z.describe('The minimum count. Default: 1.')),
     }),
   }),
   z.strictObject({

@@ -359,28 +359,28 @@ advice:
 challenges:
   - id: five-copies
     title:
-      en: Scale the shop to five replicas
-      zh-CN: 把小店扩容到 5 个副本
+      en: Get five replicas serving visitors during the power cut
+      zh-CN: 停电期间，让 5 个副本接待访客
     hint:
       en: |-
-        Count the shop’s Pods on the three nodes. The desired state is the total number of replicas, rather than the number to add.
+        Count all the shop’s Pods on the three nodes, then count the green ones. Which of the two numbers did you set with `--replicas`?
 
-        The number at the end sets the replica count: `kubectl scale deployment shop --replicas=5`.
+        The Pod on node-1 still counts as a replica, although it can’t serve anyone. Ask for one extra: `kubectl scale deployment shop --replicas=6`.
       zh-CN: |-
-        数一数三个节点上小店的 Pod。期望状态指的是副本总数，而不是要增加的数量。
+        数一数三个节点上小店共有几个 Pod，其中几个是绿色的。`--replicas` 指定的是哪个数？
 
-        命令末尾的数字就是副本数：`kubectl scale deployment shop --replicas=5`。
-    line: kubectl scale deployment shop --replicas=5
-    gap: '5'
+        node-1 上的 Pod 虽然无法处理请求，却仍算一个副本，所以要多加一个：`kubectl scale deployment shop --replicas=6`。
+    line: kubectl scale deployment shop --replicas=6
+    gap: '6'
     solved:
-      en: You changed the desired state, so Kubernetes created the missing Pods and picked their nodes. With Docker alone, you’d have to pick the machines and start each replica yourself.
-      zh-CN: 你修改了期望状态，Kubernetes 就会补上缺少的 Pod，并为它们选择节点。只用 Docker 的话，你得自己挑选机器，再逐个启动副本。
-    from: open-again
+      en: You changed the desired state, and Kubernetes started the new Pods on working nodes. A Pod on a failed node counts as a replica for about five more minutes, so until then, five working Pods take six replicas. That’s why teams run spare replicas.
+      zh-CN: 你修改了期望状态，Kubernetes 就在正常的节点上启动了新 Pod。故障节点上的 Pod 在约 5 分钟内仍算一个副本，这期间要有 5 个可用的 Pod，副本数就得设为 6。所以生产环境通常会多留几个副本。
+    from: off-the-list
     compare:
-      en: The shop has three replicas, and you want five for tomorrow’s sale. Complete the `kubectl scale` command, then watch which nodes get the new Pods.
-      zh-CN: 小店现在有 3 个副本，为了明天的促销，要增加到 5 个。补全 `kubectl scale` 命令，看看新 Pod 会在哪些节点上运行。
+      en: node-1 is down, so only two of your three replicas are ready (green). You want at least five ready for today’s sale. `kubectl scale` sets the total number of replicas. How many should you ask for?
+      zh-CN: node-1 断电了，3 个副本中只有 2 个就绪（绿色）。为了今天的促销，至少要有 5 个就绪。`kubectl scale` 用来设置副本总数，应该设为多少？
     goal:
-      - pods: { prefix: shop-, phase: Running, ready: true, deleting: false, count: 5 }
+      - pods: { prefix: shop-, phase: Running, ready: true, deleting: false, minCount: 5 }
   - id: without-a-loss
     title:
       en: Power off node-2 without dropping a request
@@ -425,7 +425,7 @@ tests:
   withoutCause: [dark, silent, off-the-list, three-again, open-again]
   solutions:
     five-copies:
-      - kubectl: scale deployment shop --replicas=5
+      - kubectl: scale deployment shop --replicas=6
     without-a-loss:
       - kubectl: drain node-2
       - wait: 20s
@@ -459,3 +459,18 @@ tests:
       outcome: open
       do:
         - fault: { fault: host-down, target: docker-host }
+    - challenge: five-copies
+      if: it overlooks the Pod on node-1
+      outcome: open
+      do:
+        - kubectl: scale deployment shop --replicas=5
+    - challenge: five-copies
+      if: it waits for that Pod’s replacement
+      outcome: reached
+      do:
+        - kubectl: scale deployment shop --replicas=5
+    - challenge: five-copies
+      if: it adds more replicas than needed
+      outcome: reached
+      do:
+        - kubectl: scale deployment shop --replicas=8

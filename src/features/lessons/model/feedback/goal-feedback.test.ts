@@ -12,6 +12,7 @@ await loadAllCode()
 await loadScenarios([
   'first-commands',
   'why-kubernetes',
+  'service-requests',
   'cluster-ip',
   'first-yaml',
   'pod-creation',
@@ -136,10 +137,20 @@ test('a challenge reports the Pods that it found, once the learner has acted', (
   const learner = openLesson(findScenario('why-kubernetes'))
   learner.lesson.startChallenge('five-copies')
   expect(explainGoal(learner)).toBeNull()
-  attemptChallenge(learner, 'five-copies', [{ kubectl: 'scale deployment shop --replicas=4' }], 20_000_000)
-  expect(explainGoal(learner)?.en).toContain(
-    'Expected: 5 `shop` Pods (Running, ready). Found so far: 4 Pods (Running, ready)',
+  attemptChallenge(learner, 'five-copies', [{ kubectl: 'scale deployment shop --replicas=5' }], 20_000_000)
+  expect(explainGoal(learner)?.en).toMatch(
+    /Expected: 5 `shop` Pods \(Running, ready\)\. Found so far: .*4 Pods \(Running, ready\)/,
   )
+  expect(explainGoal(learner)?.en).toContain('1 Pod (node powered off)')
+})
+
+test('editing a Service’s own label reports the unchanged selector, until the selector changes', () => {
+  const learner = openLesson(findScenario('service-requests'))
+  const editLabel = [{ kubectl: 'edit service shop' }, { edit: { from: 'app: shop', to: 'app: bakery' } }]
+  attemptChallenge(learner, 'bakery', editLabel, 0)
+  expect(explainGoal(learner)?.en).toMatch(/`spec.selector`.* still `app=shop`/)
+  attemptChallenge(learner, 'bakery', [...editLabel, { kubectl: 'set selector svc shop app=bakery' }], 0)
+  expect(explainGoal(learner)?.en).not.toContain('spec.selector')
 })
 
 test('a challenge distinguishes a command that ran too early from one that would never pass', () => {

@@ -143,6 +143,7 @@ function comparePods(
   for (const pod of podsInNamespace.length > 0 || prefix === '' ? podsInNamespace : matchingPods) {
     const traits = {
       status: pod.status,
+      isPoweredOff: diagram.hosts.get(pod.node ?? '')?.up === false,
       ready: pod.status === 'Running' && desired.ready !== undefined ? pod.ready : undefined,
       node: node === undefined ? undefined : (pod.node ?? undefined),
       namespace: pod.namespace === namespace ? undefined : pod.namespace,
@@ -158,7 +159,7 @@ function comparePods(
       ? [...descriptions.slice(0, MAX_GROUPS), text('and others', '其他')]
       : descriptions
   return {
-    expected: describePods(count ?? 1, prefix.replace(/-$/, ''), {
+    expected: describePods(count ?? desired.minCount ?? 1, prefix.replace(/-$/, ''), {
       status: desired.deleting === true ? 'Terminating' : desired.phase,
       ready: desired.ready,
       node,
@@ -175,15 +176,24 @@ function comparePods(
 interface PodTraits {
   readonly status: string | undefined
   readonly ready: boolean | undefined
+  /** Replaces `status` and `ready`, which would suggest that the Pod only needs more time. */
+  readonly isPoweredOff?: boolean
   /** `!node-1` means any other node. */
   readonly node: string | undefined
   readonly namespace: string | undefined
 }
 
-function describePods(count: number, name: string, { status, ready, node, namespace }: PodTraits) {
+function describePods(
+  count: number,
+  name: string,
+  { status, ready, isPoweredOff, node, namespace }: PodTraits,
+) {
   const traits = []
-  if (status !== undefined) traits.push(text(status, status))
-  if (ready !== undefined) traits.push(ready ? text('ready', '已就绪') : text('not ready yet', '尚未就绪'))
+  if (isPoweredOff) traits.push(text('node powered off', '所在节点已断电'))
+  else {
+    if (status !== undefined) traits.push(text(status, status))
+    if (ready !== undefined) traits.push(ready ? text('ready', '已就绪') : text('not ready yet', '尚未就绪'))
+  }
   if (node?.startsWith('!')) traits.push(text(`not on ${node.slice(1)}`, `不在 ${node.slice(1)} 上`))
   else if (node !== undefined) traits.push(text(`on ${node}`, `在 ${node} 上`))
   if (namespace !== undefined)
