@@ -5,7 +5,7 @@ import type { Identity } from '../../../../linux/files/identity.ts'
 import type { Task } from '../../../../simulator/task.ts'
 import type { Container, Pod } from '../../../api/objects.ts'
 import { readClusterProfile } from '../../../api/profile.ts'
-import { runsAsRoot } from '../../../images/index.ts'
+import { isUnprivilegedNginx, runsAsRoot } from '../../../images/index.ts'
 
 interface ContainerIdentity {
   /** Undefined if the image's default user applies. */
@@ -13,19 +13,25 @@ interface ContainerIdentity {
   readonly fsGroup: number | undefined
 }
 
+/** The `USER` of `nginxinc/nginx-unprivileged`. Other images' non-root users are not modeled. */
+const NGINX_UID = 101
+
 export function resolveContainerIdentity({ spec }: Pod, container: Container): ContainerIdentity {
   const { securityContext: containerSecurity = {} } = container
   const { securityContext: podSecurity = {} } = spec
-  const uid = containerSecurity.runAsUser ?? podSecurity.runAsUser
+  const imageUid = isUnprivilegedNginx(container.image ?? '') ? NGINX_UID : undefined
+  const uid = containerSecurity.runAsUser ?? podSecurity.runAsUser ?? imageUid
   const gid = containerSecurity.runAsGroup ?? podSecurity.runAsGroup
   const { fsGroup, supplementalGroups = [] } = podSecurity
   if (uid === undefined && gid === undefined && fsGroup === undefined && supplementalGroups.length === 0)
     return { user: undefined, fsGroup }
-  const primaryGid = gid ?? 0
+  const isImageUser = imageUid !== undefined && uid === imageUid
+  const userName = isImageUser ? 'nginx' : (uid ?? 0) === 0 && 'root'
+  const primaryGid = gid ?? (isImageUser ? imageUid : 0)
   const extraGroups = fsGroup === undefined ? supplementalGroups : [fsGroup, ...supplementalGroups]
   const groups = [...new Set([primaryGid, ...extraGroups])].sort((a, b) => a - b)
   return {
-    user: { uid: uid ?? 0, gid: primaryGid, groups, ...((uid ?? 0) === 0 ? { name: 'root' } : {}) },
+    user: { uid: uid ?? 0, gid: primaryGid, groups, ...(userName && { name: userName }) },
     fsGroup,
   }
 }
