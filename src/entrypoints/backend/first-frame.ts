@@ -12,7 +12,7 @@ import { MACHINE_MODULE } from '../../cluster/node/machine/index.ts'
 import { Lesson } from '../../features/lessons/model/lesson.ts'
 import { getInitialClockMode, Player } from '../../session/playback/player.ts'
 import type { Frame } from '../../session/protocol/frame.ts'
-import { ApplicationReader } from '../../session/readers/application/index.ts'
+import { ApplicationReader, DETAIL_READERS } from '../../session/readers/application/index.ts'
 import type { Scenario } from '../../session/scenarios/scenario.ts'
 import { Session } from '../../session/session.ts'
 import { createWorld } from '../../session/world.ts'
@@ -49,9 +49,9 @@ export function buildFirstFrame(baseScenario: Scenario, isFreePlay: boolean): Fr
   // The start page shows the Pod creation steps, beginning with step 0, before its simulation has started, so
   // the frame must include them.
   if (isFreePlay) player.follower.follow({ pod: null, restMillis: null })
+  const detailView = buildScenarioView(session).steps[0]?.detailView ?? null
   const showsApplicationView =
-    !isFreePlay &&
-    (buildScenarioView(session).steps[0]?.detailView === null || scenario.chapters.length === 0)
+    !isFreePlay && (detailView === null || detailView in DETAIL_READERS || scenario.chapters.length === 0)
   return new FrameBuilder(session, player, new Lesson(session)).build(
     undefined,
     showsApplicationView ? new ApplicationReader() : undefined,

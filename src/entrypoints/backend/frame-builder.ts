@@ -4,7 +4,11 @@
 // traffic. A fleet is a cluster with more than `MAX_NODE_CARDS` nodes.
 
 import type { Lesson } from '../../features/lessons/model/lesson.ts'
-import { buildLessonSteps, buildLessonStepText } from '../../features/lessons/model/lesson-steps.ts'
+import {
+  buildLessonSteps,
+  buildLessonStepText,
+  resolveDetailView,
+} from '../../features/lessons/model/lesson-steps.ts'
 import type { Practice } from '../../features/practice/model/practice.ts'
 import { withKubectlPrefix } from '../../session/commands/kubectl-prefix.ts'
 import type { Branch } from '../../session/history/branch.ts'
@@ -186,7 +190,9 @@ export class FrameBuilder {
   private applicationIfChanged(reader: ApplicationReader): Pick<Frame, 'application'> {
     const lesson = this.lesson.view()
     const since = lesson === null || lesson.isOffScript ? undefined : lesson.startedAt
-    const application = this.fleet === null ? reader.read(this.session, since) : null
+    const step = lesson && this.lesson.steps[lesson.step - 1]
+    const detailView = step && resolveDetailView(this.session.scenario, step)
+    const application = this.fleet === null ? reader.read(this.session, since, detailView) : null
     if (this.sentViewStates.get('application') === application) return {}
     this.sentViewStates.set('application', application)
     return this.ifChanged('application', () => application)

@@ -5,6 +5,9 @@
 import type { KubeObject } from '../../cluster/api/objects.ts'
 import { getStructFields } from '../../cluster/api/schema/schema.ts'
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
+import type { Json } from '../../simulator/json.ts'
+import { asJson } from '../../simulator/json.ts'
+import { GATEWAY_API, listConditions, listRouteBackends, valuesAt } from './gateway-objects.ts'
 
 interface Condition {
   readonly type: string
@@ -12,7 +15,11 @@ interface Condition {
 }
 
 interface PodSpec {
-  readonly containers?: readonly { readonly image?: string }[]
+  readonly serviceAccountName?: string
+  readonly containers?: readonly {
+    readonly image?: string
+    readonly volumeMounts?: readonly { readonly mountPath: string }[]
+  }[]
 }
 
 interface StoredObject {
@@ -49,6 +56,8 @@ export function objectFacts(resource: string, object: unknown): Readonly<Record<
         waiting: status?.containerStatuses?.[0]?.state?.waiting?.reason ?? '',
         node: spec?.nodeName ?? '',
         images: formatImages(spec),
+        mountsToken: String(mountsToken(spec)),
+        serviceAccount: spec?.serviceAccountName ?? '',
         deleting: String(metadata?.deletionTimestamp !== undefined),
       }
     case 'nodes':
@@ -71,6 +80,8 @@ export function objectFacts(resource: string, object: unknown): Readonly<Record<
     case 'persistentvolumeclaims':
     case 'persistentvolumes':
       return { phase: status?.phase ?? '' }
+    case `httproutes.${GATEWAY_API}`:
+      return { generation: String(metadata?.generation), ...routeFacts(object as Json) }
     default:
       // A custom resource's name is qualified with its group, and its status can have any shape.
       return resource.includes('.')
@@ -82,12 +93,36 @@ export function objectFacts(resource: string, object: unknown): Readonly<Record<
   }
 }
 
+const TOKEN_DIRECTORY = '/var/run/secrets/kubernetes.io/serviceaccount'
+
+export const mountsToken = (spec: PodSpec | undefined): boolean =>
+  spec?.containers?.some(({ volumeMounts }) =>
+    volumeMounts?.some(({ mountPath }) => mountPath === TOKEN_DIRECTORY),
+  ) === true
+
+const formatReasons = (object: Json): string =>
+  listConditions(object)
+    .map(({ reason }) => reason)
+    .join(' ')
+
+/** `backends` has shares instead of weights, because 9 : 1 and 90 : 10 split traffic in the same way. */
+const routeFacts = (route: Json): Readonly<Record<string, string>> => ({
+  hostnames: valuesAt(route, 'spec', 'hostnames').join(' '),
+  backends: listRouteBackends(route)
+    .filter(({ weight }) => weight > 0)
+    .map(({ name, percent }) => `${name}=${percent}%`)
+    .toSorted()
+    .join(' '),
+  conditions: formatReasons(route),
+})
+
 /** Extracts a workload's desired replicas, images and status counters. */
 function workloadFacts(resource: string, object: unknown): Readonly<Record<string, string>> {
   const kind = KINDS.find(resource)
   if (kind?.progress === undefined || object === null || object === undefined) return {}
   const { status = {} } = object as { readonly status?: Readonly<Record<string, unknown>> }
   const facts: Record<string, string> = {
+    conditions: formatReasons(asJson(object)),
     wanted: String(kind.progress(object as KubeObject).desired),
     images: formatImages((object as StoredObject).spec?.template?.spec),
   }

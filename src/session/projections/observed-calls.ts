@@ -18,6 +18,8 @@ export interface ObservedCall {
   readonly pod: string
   readonly port: number
   readonly isDns: boolean
+  /** The number of connections that the caller has attempted. */
+  readonly count: number
   /** The times of the latest result and the latest failure, in microseconds. */
   readonly endedAt: number
   readonly failedAt: number | null
@@ -78,8 +80,18 @@ function recordHops(state: ObservedCalls, traversal: PacketTraversal, at: number
   const { service = '', pod = '', port = 0 } = target ?? inferTargetFromRule(hops) ?? {}
   if (service === '' && pod === '') return state
   const key = `${from} ${service || pod}`
-  const { endedAt = at, failedAt = null } = state.calls.get(key) ?? {}
-  const call = { from, service, pod, port, isDns: flow === 'dns', endedAt, failedAt, droppedBy }
+  const { endedAt = at, failedAt = null, count = 0 } = state.calls.get(key) ?? {}
+  const call = {
+    from,
+    service,
+    pod,
+    port,
+    isDns: flow === 'dns',
+    count: count + 1,
+    endedAt,
+    failedAt,
+    droppedBy,
+  }
   return {
     calls: putBounded(state.calls, key, call),
     inFlight: putBounded(state.inFlight, String(request), [...keys, key]),

@@ -2,6 +2,8 @@
 // state is in the diagram's tables. "Recent" means since the lesson step began or, outside a lesson, within
 // the last 10 to 20 seconds.
 
+import type { ApplicationDetail } from './application-details.ts'
+
 /** An object that the inspector can show. */
 export interface ObjectName {
   /** `resource/namespace/name`. */
@@ -186,6 +188,8 @@ export interface ApplicationView {
   readonly services: readonly ApplicationService[]
   readonly entryPoints: readonly EntryPoint[]
   readonly calls: readonly ApplicationCall[]
+  /** The data of the lesson step's detail view, if it needs any. */
+  readonly detail?: ApplicationDetail
 }
 
 /** A Pod that the forecast expects to be scheduled. */

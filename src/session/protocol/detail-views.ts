@@ -10,6 +10,9 @@
  * - `scores`: the scheduler's scores
  * - `programs`: a node's programs
  * - `disks`: etcd's disks
+ * - `routes`: Gateway API objects
+ * - `releases`: Helm releases
+ * - `security`: the privileges of Pods
  */
 export const DETAIL_VIEWS = [
   'row',
@@ -22,6 +25,9 @@ export const DETAIL_VIEWS = [
   'scores',
   'programs',
   'disks',
+  'routes',
+  'releases',
+  'security',
 ] as const
 
 export type DetailView = (typeof DETAIL_VIEWS)[number]

@@ -264,7 +264,7 @@ export const scenarioFile = z
       .optional(view)
       .check(
         z.describe(
-          'The view that the lesson begins with. Default: the Application view. It can show a detail view: `row` (the nodes above one Service), `pod`, `files`, `gauges`, `load` (an autoscaler), `lists` (of endpoints), `terminals`, `scores` (of the scheduler), `programs` (of a node) or `disks` (of etcd).',
+          'The view that the lesson begins with. Default: the Application view. It can show a detail view: `row` (the nodes above one Service), `pod`, `files`, `gauges`, `load` (an autoscaler), `lists` (of endpoints), `terminals`, `scores` (of the scheduler), `programs` (of a node), `disks` (of etcd), `routes` (of Gateway API), `releases` (of Helm) or `security` (of Pods).',
         ),
       ),
     look: z

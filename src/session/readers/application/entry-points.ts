@@ -2,10 +2,11 @@
 
 import type { KubeObject, Service } from '../../../cluster/api/objects.ts'
 import { objectKey } from '../../../cluster/api/objects.ts'
-import type { Json } from '../../../simulator/json.ts'
-import { asJson, isJsonArray, isJsonObject } from '../../../simulator/json.ts'
+import { asJson } from '../../../simulator/json.ts'
+import { GATEWAY_API, isAccepted, listRouteBackends, textAt } from '../../projections/gateway-objects.ts'
 import type { EntryPoint } from '../../protocol/application-view.ts'
 import type { Ingress } from '../diagnosis/causes/responses.ts'
+import type { ClusterIndex } from '../diagnosis/cluster.ts'
 import { CUSTOM_RESOURCES_GROUP } from '../diagnosis/inventory.ts'
 import { toObjectName } from './owners.ts'
 import type { ServiceSelection } from './services.ts'
@@ -65,21 +66,10 @@ function ingressEntryPoints(
   )
 }
 
-/**
- * Returns all values at a path, flattening any arrays along it. It tolerates any shape, because a custom
- * resource's fields may have any type.
- */
-function valuesAt(value: Json | undefined, ...path: readonly string[]): readonly Json[] {
-  if (isJsonArray(value)) return value.flatMap((item) => valuesAt(item, ...path))
-  const [field, ...rest] = path
-  if (field === undefined) return value === undefined ? [] : [value]
-  return isJsonObject(value) ? valuesAt(value[field], ...rest) : []
-}
-
-const textAt = (value: Json, ...path: readonly string[]): string | undefined =>
-  valuesAt(value, ...path).find((item) => typeof item === 'string')
-
-const GATEWAY_API = 'gateway.networking.k8s.io'
+export const listGatewayObjects = (cluster: ClusterIndex, kind: string): readonly KubeObject[] =>
+  cluster
+    .all(CUSTOM_RESOURCES_GROUP)
+    .filter((object) => object.kind === kind && object.apiVersion.startsWith(`${GATEWAY_API}/`))
 
 function routeEntryPoints(
   route: KubeObject,
@@ -90,18 +80,14 @@ function routeEntryPoints(
   const parent = gateways.find(({ metadata }) => metadata.name === textAt(json, 'spec', 'parentRefs', 'name'))
   const common = {
     ...toObjectName(route, `httproutes.${GATEWAY_API}`),
-    isServed: valuesAt(json, 'status', 'parents', 'conditions').some(
-      (condition) => textAt(condition, 'type') === 'Accepted' && textAt(condition, 'status') === 'True',
-    ),
+    isServed: isAccepted(json),
     proxy: findProxyWorkload(parent && textAt(asJson(parent), 'status', 'addresses', 'value'), selections),
   }
-  return valuesAt(json, 'spec', 'rules').flatMap((rule) =>
-    valuesAt(rule, 'backendRefs').map((backend) => ({
-      ...common,
-      address: (textAt(json, 'spec', 'hostnames') ?? '*') + (textAt(rule, 'matches', 'path', 'value') ?? '/'),
-      service: `${textAt(backend, 'namespace') ?? route.metadata.namespace}/${textAt(backend, 'name')}`,
-    })),
-  )
+  return listRouteBackends(json).map(({ address, namespace, name }) => ({
+    ...common,
+    address,
+    service: `${namespace}/${name}`,
+  }))
 }
 
 export function listEntryPoints(
@@ -109,14 +95,10 @@ export function listEntryPoints(
   selections: readonly ServiceSelection[],
 ): readonly EntryPoint[] {
   const { cluster } = snapshot
-  const listGatewayObjects = (kind: string): readonly KubeObject[] =>
-    cluster
-      .all(CUSTOM_RESOURCES_GROUP)
-      .filter((object) => object.kind === kind && object.apiVersion.startsWith(`${GATEWAY_API}/`))
   return [
     ...cluster.all<Ingress>('Ingress').flatMap((ingress) => ingressEntryPoints(ingress, selections)),
-    ...listGatewayObjects('HTTPRoute').flatMap((route) =>
-      routeEntryPoints(route, listGatewayObjects('Gateway'), selections),
+    ...listGatewayObjects(cluster, 'HTTPRoute').flatMap((route) =>
+      routeEntryPoints(route, listGatewayObjects(cluster, 'Gateway'), selections),
     ),
     ...selections.flatMap(({ service }) => serviceEntryPoints(service)),
   ]

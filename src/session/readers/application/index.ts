@@ -3,14 +3,19 @@
 import type { Node, Service } from '../../../cluster/api/objects.ts'
 import { ZONE_LABEL } from '../../../cluster/api/zones.ts'
 import type { Branch } from '../../history/branch.ts'
-import type { ObservedCall } from '../../projections/observed-calls.ts'
+import type { ObservedCall, ObservedCalls } from '../../projections/observed-calls.ts'
+import type { ApplicationDetail } from '../../protocol/application-details.ts'
 import type { ApplicationView } from '../../protocol/application-view.ts'
+import type { DetailView } from '../../protocol/detail-views.ts'
 import type { Session } from '../../session.ts'
 import { ClusterIndex, SECOND } from '../diagnosis/cluster.ts'
 import type { ClusterView } from '../diagnosis/cluster-view.ts'
 import { clusterAt } from '../diagnosis/cluster-view.ts'
 import { findBlockedConnections } from './blocked-connections.ts'
 import { buildCallGraph } from './calls.ts'
+import { describeReleases } from './details/releases.ts'
+import { describeRoutes } from './details/routes.ts'
+import { describeSecurity } from './details/security.ts'
 import { listEntryPoints } from './entry-points.ts'
 import { toObjectName } from './owners.ts'
 import { describeService, rankServicesForWorkload, selectWorkloads } from './services.ts'
@@ -45,19 +50,35 @@ function describeApplication(
   }
 }
 
+type DetailReader = (...args: Parameters<typeof describeRoutes>) => ApplicationDetail
+
+/** The detail views that draw from this reader. The others need only the diagram and the projections. */
+export const DETAIL_READERS: Readonly<Partial<Record<DetailView, DetailReader>>> = {
+  releases: describeReleases,
+  routes: describeRoutes,
+  security: describeSecurity,
+}
+
 /** Outside a lesson, a change counts as recent for between one and two times this duration. */
 const RECENT_MICROS = 10 * SECOND
 
 type PastState = Pick<ClusterView, 'diagram' | 'objects'> & {
   readonly branch: Branch
   readonly length: number
+  readonly calls: ObservedCalls['calls']
 }
 
 function getPastState(branch: Branch, at: number, cached: PastState | undefined): PastState {
   const length = branch.lengthAt(at)
   if (cached?.branch === branch && cached.length === length) return cached
-  const { diagram, objects } = branch.projections
-  return { branch, length, diagram: diagram.at(length), objects: objects.at(length) }
+  const { diagram, objects, calls } = branch.projections
+  return {
+    branch,
+    length,
+    diagram: diagram.at(length),
+    objects: objects.at(length),
+    calls: calls.at(length).calls,
+  }
 }
 
 /** Describes the application for each frame. Returns the same object while its inputs are unchanged. */
@@ -69,22 +90,39 @@ export class ApplicationReader {
   /**
    * @param since changes after this time count as recent, in microseconds. Defaults to 10 to 20 seconds
    * before the cursor.
+   * @param detailView the detail view that the page shows instead of the grid, if any
    */
-  read({ branch, length, cursor, start }: Session, since?: number): ApplicationView {
+  read(
+    { branch, length, cursor, start }: Session,
+    since?: number,
+    detailView?: DetailView | null,
+  ): ApplicationView {
     const defaultSince = Math.max(start, cursor - (cursor % RECENT_MICROS) - RECENT_MICROS)
     this.baseline = getPastState(branch, Math.min(cursor, since ?? defaultSince), this.baseline)
     this.initialState = getPastState(branch, start, this.initialState)
     const view = clusterAt(branch, length, cursor)
     const { calls } = branch.projections.calls.at(length)
     const { objects, diagram } = view
-    const inputs = [objects, diagram.pods, diagram.hosts, calls, this.baseline, Math.floor(cursor / SECOND)]
+    const inputs = [
+      objects,
+      diagram.pods,
+      diagram.hosts,
+      calls,
+      this.baseline,
+      detailView,
+      Math.floor(cursor / SECOND),
+    ]
     if (this.cache?.inputs.every((input, index) => input === inputs[index])) return this.cache.view
     const snapshot = {
       cluster: new ClusterIndex(view, () => []),
       baseline: this.baseline,
       initialObjects: this.initialState.objects,
     }
-    this.cache = { inputs, view: describeApplication(snapshot, calls.values()) }
+    const detail = detailView && DETAIL_READERS[detailView]?.(snapshot.cluster, calls, this.baseline.calls)
+    this.cache = {
+      inputs,
+      view: { ...describeApplication(snapshot, calls.values()), ...(detail && { detail }) },
+    }
     return this.cache.view
   }
 }

@@ -4,13 +4,11 @@
 import { resourcePath } from '../../../cluster/api/resources.ts'
 import type { ApiResult } from '../../../cluster/client/index.ts'
 import { api } from '../../../cluster/client/index.ts'
-import { decodeBase64, decodeBytes, encodeBase64, encodeBytes } from '../../../linux/encodings/base64.ts'
-import { bytesToText, textToBytes } from '../../../linux/encodings/byte-text.ts'
+import { decodeBase64, encodeBase64, encodeBytes } from '../../../linux/encodings/base64.ts'
+import { textToBytes } from '../../../linux/encodings/byte-text.ts'
 import { formatMicroTime, parseTime, VIRTUAL_EPOCH_SECONDS } from '../../../linux/encodings/time.ts'
-import { FileError } from '../../../linux/files/files.ts'
-import { gunzipText, gzipText } from '../../../linux/shell/programs/text/gzip.ts'
+import { gzipText } from '../../../linux/shell/programs/text/gzip.ts'
 import type { JsonObject } from '../../../simulator/json.ts'
-import { parseJson } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
 import type { GoMap } from '../../go-template/value.ts'
 import { goValueToJson } from '../../go-template/value.ts'
@@ -19,9 +17,9 @@ import { findType } from '../../kubectl/resource-types.ts'
 import { now } from '../../shared/effects.ts'
 import { asJsonObject, getArray, getMap, getNumber, getString } from '../../shared/fields.ts'
 import type { Chart, ChartFile } from '../chart/chart.ts'
-import { newChartBudget } from '../chart/chart.ts'
 import type { Hook } from '../chart/manifests.ts'
 import { HelmError } from '../errors.ts'
+import { decodeReleaseSecret } from './release-secret.ts'
 
 export type ReleaseStatus =
   | ('deployed' | 'failed' | 'superseded' | 'uninstalled' | 'uninstalling' | 'unknown')
@@ -114,21 +112,9 @@ function encodeRelease(release: Release): string {
   return encodeBase64(encodeBytes([...textToBytes(gzipped)]))
 }
 
-/** Returns null for invalid or oversized data. Helm skips releases that it cannot decode. */
-function unpackRelease(bytes: Uint8Array): string | null {
-  try {
-    return gunzipText(bytesToText(bytes), newChartBudget())
-  } catch (error) {
-    if (error instanceof FileError) return null
-    throw error
-  }
-}
-
 /** Returns undefined if the Secret was modified and no longer contains a valid release. */
 function decodeRelease(secret: JsonObject): Release | undefined {
-  const bytes = decodeBytes(decodeBase64(getString(secret, 'data', 'release')) ?? '')
-  const releaseJson = bytes === undefined ? null : unpackRelease(Uint8Array.from(bytes))
-  const release = parseJson(releaseJson ?? '')
+  const release = decodeReleaseSecret(secret)
   if (release === undefined) return undefined
   const info = getMap(release, 'info')
   const time = (field: string): number => parseOptionalTime(getString(info, field)) ?? 0

@@ -18,6 +18,9 @@ const LAZY_VIEWS = {
   scores: loadable(async () => (await import('./scores/scores.tsx')).Scores),
   programs: loadable(async () => (await import('./programs/node-processes.tsx')).NodeProcesses),
   disks: loadable(async () => (await import('./disks/disks.tsx')).Disks),
+  routes: loadable(async () => (await import('./routes/routes.tsx')).Routes),
+  releases: loadable(async () => (await import('./releases/releases.tsx')).Releases),
+  security: loadable(async () => (await import('./security/security.tsx')).Security),
 }
 
 const Fleet = loadable(async () => (await import('./fleet/fleet.tsx')).FleetDetailView)

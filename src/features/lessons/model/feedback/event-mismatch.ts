@@ -29,6 +29,7 @@ const FIELDS: Readonly<Record<string, string>> = {
   wanted: 'replicas',
   images: 'image',
   data: 'data',
+  backends: 'backendRefs',
   taints: 'taints',
   node: 'nodeName',
   selector: 'selector',

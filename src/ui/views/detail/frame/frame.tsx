@@ -42,6 +42,8 @@ interface FrameProps {
   getTraffic?(boxes: Boxes): Traffic | null
   /** True to enlarge the clients and the request strip, for a view that is about client traffic. */
   readonly emphasizesClients?: boolean
+  /** True if the view draws the requests itself, so that it needs neither a Service line nor the strip. */
+  readonly drawsRequests?: boolean
 }
 
 /** The nominal size in em that determines the text scale of a map. */
@@ -64,6 +66,7 @@ export function Frame({
   externalMachine,
   getTraffic,
   emphasizesClients = false,
+  drawsRequests = false,
 }: FrameProps) {
   const name = useTexts().diagram.diagram
   const viewportRef = useRef<HTMLDivElement>(null)
@@ -72,7 +75,7 @@ export function Frame({
   const [diagramElement, setDiagramElement] = useState<HTMLElement | null>(null)
   const boxes = useBoxes(diagramElement)
   const service = useView((view) =>
-    getTraffic === undefined && band !== null ? findPrimaryService(view) : null,
+    getTraffic === undefined && band !== null && !drawsRequests ? findPrimaryService(view) : null,
   )
   const serviceTraffic = useTraffic(boxes, service)
   const traffic = getTraffic?.(boxes) ?? serviceTraffic
@@ -139,7 +142,9 @@ export function Frame({
             </div>
           )}
         </div>
-        <RequestStrip isCompact={!emphasizesClients || viewport?.isNarrow === true} />
+        {drawsRequests ? null : (
+          <RequestStrip isCompact={!emphasizesClients || viewport?.isNarrow === true} />
+        )}
       </section>
       <ContextMenuLayer />
     </>

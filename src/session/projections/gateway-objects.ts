@@ -1,0 +1,62 @@
+// Reads the fields of Gateway API objects. They are custom resources, so any field may have any type.
+
+import type { Json } from '../../simulator/json.ts'
+import { isJsonArray, isJsonObject } from '../../simulator/json.ts'
+import type { ConditionView } from '../protocol/application-details.ts'
+
+export const GATEWAY_API = 'gateway.networking.k8s.io'
+
+/** Returns all values at a path, flattening any arrays along it. */
+export function valuesAt(value: Json | undefined, ...path: readonly string[]): readonly Json[] {
+  if (isJsonArray(value)) return value.flatMap((item) => valuesAt(item, ...path))
+  const [field, ...rest] = path
+  if (field === undefined) return value === undefined ? [] : [value]
+  return isJsonObject(value) ? valuesAt(value[field], ...rest) : []
+}
+
+export const textAt = (value: Json, ...path: readonly string[]): string | undefined =>
+  valuesAt(value, ...path).find((item) => typeof item === 'string')
+
+/** Lists the status conditions. A route has a separate set for each Gateway. */
+export const listConditions = (object: Json): readonly ConditionView[] =>
+  [...valuesAt(object, 'status', 'conditions'), ...valuesAt(object, 'status', 'parents', 'conditions')].map(
+    (condition) => ({
+      type: textAt(condition, 'type') ?? '',
+      isTrue: textAt(condition, 'status') === 'True',
+      reason: textAt(condition, 'reason') ?? '',
+    }),
+  )
+
+export const isAccepted = (object: Json): boolean =>
+  listConditions(object).some(({ type, isTrue }) => type === 'Accepted' && isTrue)
+
+/** Returns `Same`, `All` or `Selector`: the namespaces whose routes may attach to a Gateway. */
+export const allowedNamespacesOf = (gateway: Json): string =>
+  textAt(gateway, 'spec', 'listeners', 'allowedRoutes', 'namespaces', 'from') ?? 'Same'
+
+interface RouteBackend {
+  readonly namespace: string
+  readonly name: string
+  /** The route's first hostname, followed by the rule's first path. */
+  readonly address: string
+  readonly weight: number
+  /** The rounded share of the rule's requests. */
+  readonly percent: number
+}
+
+const weightOf = (backendRef: Json): number =>
+  valuesAt(backendRef, 'weight').find((weight) => typeof weight === 'number') ?? 1
+
+export const listRouteBackends = (route: Json): readonly RouteBackend[] =>
+  valuesAt(route, 'spec', 'rules').flatMap((rule) => {
+    const backendRefs = valuesAt(rule, 'backendRefs')
+    const totalWeight = backendRefs.map(weightOf).reduce((sum, weight) => sum + weight, 0)
+    const hostname = textAt(route, 'spec', 'hostnames') ?? '*'
+    return backendRefs.map((backendRef) => ({
+      namespace: textAt(backendRef, 'namespace') ?? textAt(route, 'metadata', 'namespace') ?? '',
+      name: textAt(backendRef, 'name') ?? '',
+      address: hostname + (textAt(rule, 'matches', 'path', 'value') ?? '/'),
+      weight: weightOf(backendRef),
+      percent: totalWeight > 0 ? Math.round((100 * weightOf(backendRef)) / totalWeight) : 0,
+    }))
+  })
