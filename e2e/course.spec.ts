@@ -22,7 +22,7 @@ async function openStartPage(page: Page): Promise<void> {
 const expectLessonStep = (page: Page, step: number, steps: number): Promise<void> =>
   expect(page.getByRole('navigation').getByText(en.lesson.stepOf(step, steps), { exact: true })).toBeVisible()
 
-test('the start page has 23 main links and buttons, and no layout shift while loading', async ({ page }) => {
+test('the start page has 24 main links and buttons, and no layout shift while loading', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 })
   await page.goto('./?lang=en')
   const lastLink = page.getByRole('link', { name: en.course.uses.test.title })
@@ -33,7 +33,7 @@ test('the start page has 23 main links and buttons, and no layout shift while lo
   expect(await lastLink.boundingBox()).toEqual(initialBox)
   // Excludes the diagram's controls, the lessons and exercises of the expanded course part, and the footer.
   const entries = page.locator(':is(header, main) :is(a, button):not(#stage *, .stop-list *)')
-  await expect(entries).toHaveCount(23)
+  await expect(entries).toHaveCount(24)
 })
 
 test('a new user starts the first lesson, and can later continue where they left off', async ({ page }) => {
@@ -62,7 +62,7 @@ test('a new user starts the first lesson, and can later continue where they left
     /one-address/,
   )
   await expect(vitrine.button('Services and config')).toHaveAttribute('aria-expanded', 'true')
-  await expect(page.getByRole('link', { name: '0 of 65 solved' })).toHaveAttribute('href', /progress=1/)
+  await expect(page.getByRole('link', { name: '0 of 69 solved' })).toHaveAttribute('href', /progress=1/)
   await expectAccessible(page)
 })
 
@@ -90,7 +90,7 @@ test('the start page links to the list of all exercises and incidents, and to th
   await openStartPage(page)
   await page.getByRole('button', { name: 'Networking' }).click()
   await page.getByRole('link', { name: en.course.morePractice }).click()
-  await expect(page.getByRole('heading', { name: 'Part 8 · Networking' })).toBeInViewport()
+  await expect(page.getByRole('heading', { name: 'Part 9 · Networking' })).toBeInViewport()
   await expect(page.getByRole('list', { name: 'Exercises' }).getByRole('link')).toHaveCount(41)
   await expect(page.getByRole('list', { name: 'Incidents' }).getByRole('link')).toHaveCount(50)
   await expectAccessible(page)

@@ -32,7 +32,7 @@ test('exported progress can be merged into another browser after confirmation, a
     last: 'volumes',
   })
   await open({ query: { progress: '1' } })
-  await expect(page.getByRole('heading', { name: texts.solvedOf(1, 65) })).toContainText(texts.moreWatched(1))
+  await expect(page.getByRole('heading', { name: texts.solvedOf(1, 69) })).toContainText(texts.moreWatched(1))
   await expect(page.getByRole('link', { name: /^Volumes.*watched/ })).toHaveAttribute('href', /task=reclaim/)
   await expectAccessible(page)
   await page.getByRole('button', { name: texts.copy }).click()
@@ -48,7 +48,7 @@ test('exported progress can be merged into another browser after confirmation, a
   await expectAccessible(otherPage)
   expect(await listStartedStops(otherPage)).toEqual(['dns solved'])
   await otherPage.getByRole('button', { name: texts.merge }).click()
-  await expect(otherPage.getByRole('heading', { name: texts.solvedOf(2, 65) })).toBeVisible()
+  await expect(otherPage.getByRole('heading', { name: texts.solvedOf(2, 69) })).toBeVisible()
   await otherPage.reload()
   await expect(otherPage.getByRole('button', { name: texts.copy })).toBeVisible()
   expect(await listStartedStops(otherPage)).toEqual([
@@ -62,7 +62,7 @@ test('exported progress can be merged into another browser after confirmation, a
   await page.getByRole('textbox').fill(`Mia: ${exportedText}`)
   const reportsTable = page.getByRole('region', { name: texts.reportsTable.title })
   await expect(reportsTable).toContainText(texts.reportsTable.selfReportedNote)
-  await expect(reportsTable.getByRole('row', { name: 'Mia' })).toContainText('1 / 65')
+  await expect(reportsTable.getByRole('row', { name: 'Mia' })).toContainText('1 / 69')
 })
 
 test('a part starts with a review of missed questions, and a correct answer removes one', async ({

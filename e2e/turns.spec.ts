@@ -161,7 +161,7 @@ test('presentation and embed modes have no hands-on steps', async ({ page, open 
 
 for (const { name, steps } of sampleRows(
   lessons,
-  33,
+  36,
   lessons.findIndex(({ name }) => name === 'who-is-who'),
 ))
   test(`${name} can be navigated with only PageDown and PageUp`, async ({ page, open }) => {

@@ -44,6 +44,6 @@ test('every incident on the learning path is at its declared position in the num
 test('additional exercises are listed under the last part that they depend on', () => {
   const partOf = (id: string) => morePractice.find((exercise) => exercise.id === id)?.part
   expect(morePractice).toHaveLength(course.exercises.length - (STOPS.length - lessons.length))
-  expect(['networking/a-name-that-nobody-finds', 'installation/thursdays-patch'].map(partOf)).toEqual([8, 10])
-  expect(course.exercises.filter(({ path, level }) => level === 3 && (partOf(path) ?? 10) < 7)).toEqual([])
+  expect(['networking/a-name-that-nobody-finds', 'installation/thursdays-patch'].map(partOf)).toEqual([9, 11])
+  expect(course.exercises.filter(({ path, level }) => level === 3 && (partOf(path) ?? 11) < 8)).toEqual([])
 })

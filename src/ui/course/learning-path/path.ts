@@ -1,4 +1,4 @@
-// Defines the learning path: ten parts, each a sequence of stops (lessons, exercises and incidents). The
+// Defines the learning path: eleven parts, each a sequence of stops (lessons, exercises and incidents). The
 // app, the static pages and the guide all use this order. Every page header imports this file, so the full
 // titles are in `path-index.ts`, which is loaded lazily.
 
@@ -125,7 +125,7 @@ const PART_DEFINITIONS: readonly (PartBase & { readonly stops: readonly StopDefi
     terms: text('Service · DNS · ConfigMap · Secret'),
     coverLesson: 'service-requests',
     stops: [
-      lesson('service-requests', 'bakery', 11, text('Service')),
+      lesson('service-requests', 'bakery', 12, text('Service')),
       exercise('first-steps/one-address', 5, text('Expose', '暴露应用')),
       lesson('dns', EXPERIMENT, 12, text('DNS')),
       exercise('networking/name-for-the-database', 4, text('Service DNS', '服务发现')),
@@ -149,7 +149,7 @@ const PART_DEFINITIONS: readonly (PartBase & { readonly stops: readonly StopDefi
       exercise('troubleshooting/it-restarts-again-and-again', 4, text('Crash loop', '反复重启')),
       lesson('rolling-update', EXPERIMENT, 11, text('Rollouts', '滚动更新')),
       exercise('first-steps/back-to-good', 3, text('Rollback', '回滚')),
-      lesson('broken', 'till', 10, text('Debugging', '排查')),
+      lesson('broken', 'till', 12, text('Debugging', '排查')),
       incident('nights/the-last-release', 4, { level: 1, number: 2 }),
     ],
   },
@@ -171,22 +171,34 @@ const PART_DEFINITIONS: readonly (PartBase & { readonly stops: readonly StopDefi
     ],
   },
   {
-    title: text('Going to production', '应用上线'),
-    learningOutcome: text(
-      'route external traffic, install a chart and run Pods as non-root',
-      '接入外部流量、安装 chart，并以非 root 用户运行 Pod',
-    ),
-    terms: text('Ingress · Gateway API · Helm · Pod Security', 'Ingress · Gateway API · Helm · Pod 安全'),
+    title: text('External traffic', '接入外部流量'),
+    learningOutcome: text('route external traffic and release a canary', '接入外部流量，进行金丝雀发布'),
+    terms: text('NodePort · Ingress · Gateway API'),
     coverLesson: 'ingress',
     stops: [
-      lesson('ingress', 'two-sites', 12, text('Ingress')),
+      lesson('ingress', 'two-sites', 14, text('Ingress')),
       exercise('first-steps/open-the-shop', 4, text('Public access', '对外开放')),
-      exercise('networking/a-gateway-instead', 10, text('Gateway API')),
-      exercise('installation/a-blog-by-tonight', 5, text('Helm')),
-      exercise('deployment/the-same-shop-in-lyon', 8, text('Kustomize')),
-      exercise('configuration/nobody-needs-to-be-root', 9, text('Pod Security', 'Pod 安全')),
-      lesson('cloud-native', 'there-and-back', 10, text('Cloud native', '云原生')),
+      lesson('gateway', 'beta-site', 14, text('Gateway API')),
+      exercise('networking/a-gateway-instead', 10, text('Migration', '迁移路由')),
       incident('nights/asked-at-the-wrong-door', 4, { level: 1, number: 7 }),
+    ],
+  },
+  {
+    title: text('Going to production', '应用上线'),
+    learningOutcome: text(
+      'release with Helm and run Pods as non-root',
+      '用 Helm 发布应用，以非 root 用户运行 Pod',
+    ),
+    terms: text('Helm · Kustomize · Pod Security', 'Helm · Kustomize · Pod 安全'),
+    coverLesson: 'helm',
+    stops: [
+      lesson('helm', 'scale-release', 13, text('Helm')),
+      exercise('installation/a-blog-by-tonight', 5, text('Install a chart', '安装 chart')),
+      exercise('deployment/the-same-shop-in-lyon', 8, text('Kustomize')),
+      lesson('pod-security', 'read-only-blog', 13, text('Pod security', 'Pod 安全')),
+      exercise('configuration/nobody-needs-to-be-root', 9, text('Non-root', '非 root')),
+      lesson('cloud-native', 'there-and-back', 10, text('Cloud native', '云原生')),
+      incident('nights/nobody-is-root', 5, { level: 2, number: 10 }),
     ],
   },
   {
@@ -259,7 +271,7 @@ export const PARTS: readonly PathPart[] = PART_DEFINITIONS.map((part, index) => 
 }))
 
 /** The last part of the section that the page calls "A developer's week". Later parts are for people who run clusters. */
-export const LAST_PART_OF_WEEK = 6
+export const LAST_PART_OF_WEEK = 7
 
 export const STOPS: readonly PathStop[] = PARTS.flatMap(({ stops }) => stops)
 

@@ -54,7 +54,7 @@ test('merging preserves existing progress', () => {
   }
   const merged = mergeProgressCode(code, catalog, localProgress)!
   expect(merged).toMatchObject({ last: 'drain', helped: [], lessons: { probes: { at: 'ready', played: 3 } } })
-  expect(countByPart(merged).map(({ solved }) => solved)).toEqual([6, 0, 1, 1, 0, 0, 0, 0, 0, 0])
+  expect(countByPart(merged).map(({ solved }) => solved)).toEqual([6, 0, 1, 1, 0, 0, 0, 0, 0, 0, 0])
 })
 
 test('skips facts that this version doesn’t recognize', () => {
@@ -69,7 +69,7 @@ test('rejects a code truncated at any position', () => {
 
 test('the report is readable without its link', () => {
   expect(formatProgressReport(studentProgress, 'en', DAY, 'LINK')).toBe(`Kubernetes with Vitrine, December 30
-7 of 65 solved, 1 more watched
+7 of 69 solved, 1 more watched
 
 Part 1, Kubernetes basics: 6 of 6 solved
 Part 3, Services and config: 1 of 8 solved

@@ -28,7 +28,7 @@ export const course = {
   disconnected: { heading: 'The simulation has stopped', detail: 'Reload the page.' },
   learningPath: 'Learning path',
   groups: {
-    week: { title: 'A developer’s week', about: 'Six parts of about an hour. You can start anywhere.' },
+    week: { title: 'A developer’s week', about: 'Seven parts of about an hour. You can start anywhere.' },
     deeper: { title: 'Going deeper', about: 'For people who run clusters.' },
   },
   learningGoal: (skill: string) => `After this you can ${skill}.`,

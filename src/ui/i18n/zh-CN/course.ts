@@ -30,7 +30,7 @@ export const course: Texts<typeof english> = {
   disconnected: { heading: '模拟已停止', detail: '请重新加载页面。' },
   learningPath: '学习路线',
   groups: {
-    week: { title: '开发者的一周', about: '六个部分，每个约一小时，可从任意部分开始。' },
+    week: { title: '开发者的一周', about: '七个部分，每个约一小时，可从任意部分开始。' },
     deeper: { title: '进阶', about: '适合集群运维人员。' },
   },
   learningGoal: (skill) => `学完就能${skill}。`,

@@ -268,27 +268,55 @@
 - id: helm
   name: { en: Helm, zh-CN: Helm }
   also:
-    en: [chart, Helm release, values.yaml]
-    zh-CN: [Chart, 包管理器, values.yaml]
+    en: [chart, Helm release, values.yaml, values file]
+    zh-CN: [Chart, 包管理器, values.yaml, values 文件]
   text:
     en: >-
       Helm is a package manager for Kubernetes. A chart contains templates, which Helm renders into manifests using your values. Each installation is a release, which you can upgrade, roll back or uninstall as a unit.
     zh-CN: >-
       Helm 是 Kubernetes 的包管理器。Chart 里包含模板，Helm 根据你提供的配置值把模板渲染成资源清单。每次安装产生一个 Release，可以整体升级、回滚或卸载。
-  lesson: first-yaml
-  step: null
+  lesson: helm
+  step: installed
   docs: reference/tools/#helm
+
+- id: kustomize
+  name: { en: Kustomize, zh-CN: Kustomize }
+  also:
+    en: [kustomization, kustomization.yaml]
+    zh-CN: [kustomization, kustomization.yaml]
+  text:
+    en: >-
+      Kustomize adapts plain manifests without templates. A base holds the shared manifests, and an overlay lists what differs in one environment. It’s built into kubectl as `kubectl apply -k`, but unlike Helm, it keeps no release history.
+    zh-CN: >-
+      Kustomize 不用模板就能定制资源清单。base 存放共用的清单，overlay 只描述某个环境的差异。kubectl 内置了它，用 `kubectl apply -k` 即可应用，但它不像 Helm 那样保存发布历史。
+  lesson: helm
+  step: kustomize
+  docs: tasks/manage-kubernetes-objects/kustomization/
+
+- id: gitops
+  name: { en: GitOps, zh-CN: GitOps }
+  also:
+    en: [Argo CD, Flux, drift]
+    zh-CN: [Argo CD, Flux, 配置漂移]
+  text:
+    en: >-
+      With GitOps, a Git repository holds the desired state of your apps. A controller such as Argo CD or Flux keeps comparing it with the cluster, and reports or corrects any difference, which is called drift. You release by merging a commit, and roll back by reverting it.
+    zh-CN: >-
+      GitOps 把应用的期望状态保存在 Git 仓库中。Argo CD、Flux 等控制器持续对比仓库和集群，发现差异（即配置漂移）就上报或纠正。发布就是合并提交，回滚就是撤销提交。
+  lesson: helm
+  step: gitops
+  docs: tasks/manage-kubernetes-objects/declarative-config/
 
 - id: security-context
   name: { en: Security context, zh-CN: 安全上下文 }
   also:
-    en: [securityContext, runAsUser, runAsNonRoot, fsGroup, privileged]
-    zh-CN: [securityContext, runAsUser, runAsNonRoot, fsGroup, 特权容器]
+    en: [securityContext, runAsUser, runAsNonRoot, readOnlyRootFilesystem, fsGroup, privileged]
+    zh-CN: [securityContext, runAsUser, runAsNonRoot, readOnlyRootFilesystem, fsGroup, 特权容器]
   text:
     en: >-
       A security context sets the user and privileges of a Pod or container. Without one, a container runs as its image’s user, which is often root. Pod Security admission can enforce safe settings for a whole namespace.
     zh-CN: >-
-      安全上下文用来设置 Pod 或容器的运行用户和权限。不设置时，容器以镜像指定的用户运行，往往就是 root。Pod Security 准入控制可以要求整个命名空间使用安全的配置。
-  lesson: pod-inside
-  step: null
+      安全上下文用来设置 Pod 或容器的运行用户和权限。不设置时，容器以镜像指定的用户运行，往往就是 root。Pod 安全准入可以要求整个命名空间使用安全的配置。
+  lesson: pod-security
+  step: non-root
   docs: tasks/configure-pod-container/security-context/

@@ -198,8 +198,8 @@
 - id: admission
   name: { en: Admission control, zh-CN: 准入控制 }
   also:
-    en: [admission, admission controller, admission webhook, authentication, validation, Pod Security]
-    zh-CN: [准入, 准入控制器, 准入 Webhook, 身份认证, 认证, 校验, Pod Security, 身份验证]
+    en: [admission, admission controller, admission webhook, authentication, validation]
+    zh-CN: [准入, 准入控制器, 准入 Webhook, 身份认证, 认证, 校验, 身份验证]
   text:
     en: >-
       Admission control lets kube-apiserver modify or reject a write before it’s stored. It follows authentication (who are you?) and authorization (may you?), and works alongside validation (is the object well formed?). Quotas, Pod Security and webhooks act here, so a Deployment can be accepted while its Pods are rejected.

@@ -142,8 +142,8 @@
 - id: rbac
   name: { en: RBAC, zh-CN: RBAC }
   also:
-    en: [role-based access control, Role, RoleBinding, ClusterRole, ClusterRoleBinding, ServiceAccount, service account, authorization, permission]
-    zh-CN: [基于角色的访问控制, Role, RoleBinding, ClusterRole, ClusterRoleBinding, ServiceAccount, 服务账号, 角色, 鉴权, 授权, 权限]
+    en: [role-based access control, Role, RoleBinding, ClusterRole, ClusterRoleBinding, authorization, permission]
+    zh-CN: [基于角色的访问控制, Role, RoleBinding, ClusterRole, ClusterRoleBinding, 角色, 鉴权, 授权, 权限]
   text:
     en: >-
       RBAC is the authorization by which kube-apiserver decides who may do what. A Role lists allowed actions in one namespace, a ClusterRole isn’t tied to one, and a binding grants them to users, groups or a Pod’s ServiceAccount. Permissions only add up: there are no deny rules, and everything not granted is `Forbidden`.
@@ -152,6 +152,34 @@
   lesson: fair-shares
   step: allowed
   docs: reference/access-authn-authz/rbac/
+
+- id: service-account
+  name: { en: ServiceAccount, zh-CN: ServiceAccount }
+  also:
+    en: [service account, serviceAccountName, automountServiceAccountToken]
+    zh-CN: [服务账号, 服务账户]
+  text:
+    en: >-
+      A ServiceAccount is the identity that a Pod uses to call the Kubernetes API, and RBAC decides what it may do. Unless you choose another, a Pod uses its namespace’s `default` ServiceAccount, with a token mounted in each container. If your app never calls the API, set `automountServiceAccountToken: false`.
+    zh-CN: >-
+      ServiceAccount 是 Pod 访问 Kubernetes API 时使用的身份，权限由 RBAC 决定。不指定时，Pod 使用所在命名空间的 `default`，令牌会挂载到每个容器中。如果应用不访问 API，应设置 `automountServiceAccountToken: false`。
+  lesson: pod-security
+  step: token
+  docs: concepts/security/service-accounts/
+
+- id: pod-security-admission
+  name: { en: Pod Security admission, zh-CN: Pod 安全准入 }
+  also:
+    en: [Pod Security, Pod Security Standards, PSA]
+    zh-CN: [Pod 安全, Pod 安全标准, Pod 安全性准入]
+  text:
+    en: >-
+      Pod Security admission checks new Pods against one of three standards: `privileged`, `baseline` or `restricted`. The namespace label `pod-security.kubernetes.io/enforce` selects the standard, and existing Pods keep running. It rejects Pods rather than Deployments, so look for the error in the ReplicaSet’s events.
+    zh-CN: >-
+      Pod 安全准入按 `privileged`、`baseline` 或 `restricted` 标准检查新建的 Pod。采用哪个标准由命名空间的 `pod-security.kubernetes.io/enforce` 标签决定，已有的 Pod 会继续运行。被拒绝的是 Pod 而不是 Deployment，所以要到 ReplicaSet 的事件中查找报错。
+  lesson: pod-security
+  step: enforced
+  docs: concepts/security/pod-security-admission/
 
 - id: crd
   name: { en: CRD, zh-CN: CRD }

@@ -247,9 +247,23 @@
       The Gateway API is the successor to Ingress. A Gateway describes the entry point, and an HTTPRoute for each site says where requests go, with header matches and traffic weights built in. You install its CRDs and a controller yourself, and Ingress keeps working but gets no new features.
     zh-CN: >-
       Gateway API 是 Ingress 的继任者。Gateway 描述流量入口，HTTPRoute 描述各站点的路由，原生支持按请求头匹配和按权重分流。它的 CRD 和控制器都要另外安装；Ingress 仍然可用，只是不再增加新功能。
-  lesson: ingress
-  step: gateway
+  lesson: gateway
+  step: route
   docs: concepts/services-networking/gateway/
+
+- id: canary-release
+  name: { en: Canary release, zh-CN: 金丝雀发布 }
+  also:
+    en: [canary, canary deployment, traffic splitting]
+    zh-CN: [金丝雀, 灰度发布, 按权重分流]
+  text:
+    en: >-
+      A canary release sends a small share of the traffic to a new version, so that a bug affects few users. With Gateway API, the weights in an HTTPRoute set that share. You can also put both versions behind one Service, but then the share depends on their numbers of ready Pods.
+    zh-CN: >-
+      金丝雀发布先把少量流量交给新版本，即使有问题也只影响少数用户。使用 Gateway API 时，流量比例由 HTTPRoute 中的权重决定。也可以让两个版本共用一个 Service，但这时比例取决于各自就绪的 Pod 数量。
+  lesson: gateway
+  step: canary
+  docs: concepts/workloads/management/#canary-deployments
 
 - id: network-policy
   name: { en: NetworkPolicy, zh-CN: NetworkPolicy }

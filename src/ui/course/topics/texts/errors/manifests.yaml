@@ -314,7 +314,7 @@
     zh-CN: 报错末尾写明了违反的规则，按规则修改资源清单。
 
 - id: pod-security
-  topic: security-context
+  topic: pod-security-admission
   message: 'forbidden: violates PodSecurity "restricted:latest"'
   patterns:
     - violates PodSecurity
