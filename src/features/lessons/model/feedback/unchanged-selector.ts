@@ -27,7 +27,7 @@ function findLastServiceWrite(
 ): Facts | undefined {
   for (let index = endIndex - 1; index >= startIndex; index--) {
     const event = recording.event(index)
-    if (event?.type !== 'storage' || !event.key.includes('/services/specs/')) continue
+    if (event?.type !== 'storage' || !('key' in event) || !event.key.includes('/services/specs/')) continue
     const facts = extractFacts(event, recording.findRequest)
     if (service === undefined || facts.object === service) return facts
   }
