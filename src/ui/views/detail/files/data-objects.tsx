@@ -53,11 +53,10 @@ export function DataObjects({
     ...sortedClaims.map(({ key, volume, storageClass }) => [key, volume, storageClass]),
     ...volumes.filter(({ key }) => !claims.some(({ volume }) => volume === key)).map(({ key }) => [key]),
   ]
-  const findRow = (key: string): number =>
-    Math.max(
-      0,
-      rows.findIndex((row) => row.includes(key)),
-    )
+  const findGridRow = (key: string): number | 'auto' => {
+    const index = rows.findIndex((row) => row.includes(key))
+    return index === -1 ? 'auto' : index + 1
+  }
   const showsNamespaces = new Set([...pods, ...claims].map(({ namespace }) => namespace)).size > 1
   const renderCard = (
     key: string,
@@ -77,7 +76,7 @@ export function DataObjects({
       icon={kind}
       name={<code className="data-name">{shortName(name)}</code>}
       isWaiting={isWaiting}
-      style={{ gridRow: findRow(key) + 1 }}
+      style={{ gridRow: findGridRow(key) }}
       className={classNames(
         `data-object is-${kind}`,
         subjectClass((SHORT_KINDS[kind] ?? kind).toLowerCase(), name),
