@@ -46,11 +46,11 @@ chapters:
         title: { en: A GatewayClass names the controller, zh-CN: GatewayClass 指定控制器 }
         text:
           en: |-
-            Gateway API is an add-on, and like Ingress, it needs a controller. Whoever provides the controller, such as your cloud provider, also provides a **GatewayClass**. Here the class `nginx` belongs to NGINX Gateway Fabric, which runs in the Pod below.
+            Gateway API is an add-on, and like Ingress, it needs a controller. Whoever provides the controller, such as your cloud provider, usually provides a **GatewayClass**. Here the class `nginx` belongs to NGINX Gateway Fabric, which runs in the Pod below.
 
             NGINX Gateway Fabric is a separate project from the retired ingress-nginx. This cluster models version 1.6, whose controller and proxy share one Pod. Envoy Gateway, Istio, Cilium and Traefik implement the same API.
           zh-CN: |-
-            Gateway API 需要另行安装，而且和 Ingress 一样离不开控制器。控制器的提供方（如云厂商）会同时提供 **GatewayClass**。这里的 `nginx` 对应 NGINX Gateway Fabric，它运行在图中的 Pod 里。
+            Gateway API 需要另行安装，而且和 Ingress 一样离不开控制器。控制器的提供方（如云厂商）通常会同时提供 **GatewayClass**。这里的 `nginx` 对应 NGINX Gateway Fabric，它运行在图中的 Pod 里。
 
             NGINX Gateway Fabric 与已停止维护的 ingress-nginx 是两个项目。这里模拟的是 1.6 版，控制器和代理在同一个 Pod 中。Envoy Gateway、Istio、Cilium 和 Traefik 也实现了这套 API。
         look: [nodes]

@@ -526,16 +526,16 @@ chapters:
           goal:
             - object: { key: deployments/default/shop, fields: { spec.replicas: '1', 'spec.template.spec.containers[0].image': 'nginx:1.29' } }
         short: { en: GitOps, zh-CN: GitOps }
-        title: { en: 'Helm doesn’t watch for drift, but GitOps does', zh-CN: Helm 不监控配置漂移，GitOps 会 }
+        title: { en: 'Helm doesn’t watch for drift, but GitOps can', zh-CN: Helm 不监控配置漂移，GitOps 可以 }
         text:
           en: |-
             The release specifies two replicas, but one is running. This **drift** lasts until the next upgrade or rollback. With **GitOps**, a controller such as Argo CD or Flux continuously compares the cluster with the charts or manifests in Git, and can correct it.
 
-            On a team that uses GitOps, you release by merging a change to the values file, and roll back by reverting that commit. Vitrine doesn’t simulate these controllers.
+            On a team that uses GitOps, you release by merging a change to the values file, and roll back by reverting that commit. For Helm releases, Flux detects drift only if you enable it. Vitrine doesn’t simulate these controllers.
           zh-CN: |-
             release 记录的是 2 个副本，实际只有 1 个，这叫**配置漂移**，要到下次升级或回滚才会纠正。采用 **GitOps** 后，Argo CD、Flux 等控制器会持续对比集群与 Git 中的配置，并可自动纠正。
 
-            在采用 GitOps 的团队里，合并对 values 文件的修改就是发布，撤销该提交就是回滚。Vitrine 没有模拟这类控制器。
+            在采用 GitOps 的团队里，合并对 values 文件的修改就是发布，撤销该提交就是回滚。对于 Helm release，Flux 的漂移检测需要手动开启。Vitrine 没有模拟这类控制器。
         look: [nodes]
         subject: [revision/shop.v5, pod/shop]
         proof: { kind: output }
@@ -611,11 +611,11 @@ challenges:
         把 release `shop`（chart 为 `./web`）升级到不存在的标签 1.299，并指定 `--timeout=20s`。要求升级失败时，这条命令能自动恢复到 `nginx:1.29`。
     hint:
       en: |-
-        Look through `helm upgrade --help` for a flag that makes an upgrade either succeed completely or change nothing.
+        Look through `helm upgrade --help` for a flag that rolls back a failed upgrade.
 
         Run `helm upgrade shop ./web -f prod.yaml --set tag=1.299 --atomic --timeout=20s`.
       zh-CN: |-
-        查看 `helm upgrade --help`，找一个能让升级要么全部成功、要么恢复原状的参数。
+        查看 `helm upgrade --help`，找一个能在升级失败时回滚的参数。
 
         运行 `helm upgrade shop ./web -f prod.yaml --set tag=1.299 --atomic --timeout=20s`。
     solved:

@@ -227,7 +227,7 @@ chapters:
         title: { en: 'runAsNonRoot checks the user, but doesn’t change it', zh-CN: runAsNonRoot 只检查用户，不切换用户 }
         text:
           en: |-
-            A **security context** sets a container’s user and privileges. This one forbids root, but the image still specifies root, so the kubelet refuses to create the container. The rolling update stalls, and the old Pod keeps running.
+            A **security context** sets a container’s user and privileges. This one forbids root, but the image still runs as root, so the kubelet refuses to create the container. The rolling update stalls, and the old Pod keeps running.
           zh-CN: |-
             **安全上下文**（securityContext）用来设置容器的用户和权限。现在它禁止 root，镜像却仍以 root 运行，所以 kubelet 拒绝创建容器。滚动更新因此卡住，旧 Pod 继续运行。
         look: [nodes]
@@ -367,9 +367,9 @@ chapters:
         title: { en: A read-only root file system prevents tampering, zh-CN: 只读根文件系统防止文件被篡改 }
         text:
           en: |-
-            The **root file system** holds the files from the image, which an attacker can no longer change or add to. Volumes stay writable. That’s why this manifest mounts an `emptyDir` at `/tmp`, where nginx keeps its temporary files.
+            The **root file system** holds the files from the image, which an attacker can no longer change or add to. The setting doesn’t affect volumes, so this manifest mounts an `emptyDir` at `/tmp`, where nginx keeps its temporary files.
           zh-CN: |-
-            **根文件系统**存放来自镜像的文件。设为只读后，攻击者就无法在其中修改或添加文件。存储卷仍然可写，所以清单在 `/tmp` 挂载了 `emptyDir`，供 nginx 存放临时文件。
+            **根文件系统**存放来自镜像的文件。设为只读后，攻击者就无法在其中修改或添加文件。该设置不影响存储卷，所以清单在 `/tmp` 挂载了 `emptyDir`，供 nginx 存放临时文件。
         look: [nodes]
         subject: [file-system]
         proof: { kind: file, name: shop.yaml, fields: ['readOnlyRootFilesystem:', 'mountPath:', 'emptyDir:'] }
@@ -408,11 +408,11 @@ chapters:
           en: |-
             **Pod Security admission**, a part of kube-apiserver, now checks each new Pod in this namespace. The shop’s Pod doesn’t meet the standard yet, as the warning shows, but existing Pods keep running.
 
-            The Pod Security Standards define three levels. The default, `privileged`, allows everything. `baseline` blocks known ways to take over a node, such as mounting its directories. `restricted` also requires hardening, including a non-root user, but not a read-only root file system. To try a level first, use `warn` instead of `enforce`.
+            The Pod Security Standards define three levels. The default, `privileged`, allows everything. `baseline` blocks known ways to take over a node, such as mounting its directories. `restricted` also requires hardening, including a non-root user, but not a read-only root file system. To check the existing Pods first, add `--dry-run=server`.
           zh-CN: |-
             kube-apiserver 内置的 **Pod 安全准入**（Pod Security admission）现在会检查该命名空间中每个新建的 Pod。警告说明小店的 Pod 还不达标，但已有的 Pod 会继续运行。
 
-            Pod 安全标准分三级：默认的 `privileged` 不做限制；`baseline` 禁止挂载节点目录等已知的提权手段；`restricted` 还要求非 root 运行等加固措施，但不要求只读根文件系统。想先评估影响，可以把 `enforce` 换成 `warn`。
+            Pod 安全标准分三级：默认的 `privileged` 不做限制；`baseline` 禁止挂载节点目录等已知的提权手段；`restricted` 还要求非 root 运行等加固措施，但不要求只读根文件系统。想先检查已有的 Pod，可以加上 `--dry-run=server`。
         look: [nodes]
         subject: [namespace]
         proof: { kind: output }

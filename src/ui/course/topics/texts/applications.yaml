@@ -300,7 +300,7 @@
     zh-CN: [Argo CD, Flux, 配置漂移]
   text:
     en: >-
-      With GitOps, a Git repository holds the desired state of your apps. A controller such as Argo CD or Flux keeps comparing it with the cluster, and reports or corrects any difference, which is called drift. You release by merging a commit, and roll back by reverting it.
+      With GitOps, a Git repository holds the desired state of your apps. A controller such as Argo CD or Flux keeps comparing it with the cluster, and can report or correct differences, which is called drift. You release by merging a commit, and roll back by reverting it.
     zh-CN: >-
       GitOps 把应用的期望状态保存在 Git 仓库中。Argo CD、Flux 等控制器持续对比仓库和集群，发现差异（即配置漂移）就上报或纠正。发布就是合并提交，回滚就是撤销提交。
   lesson: helm

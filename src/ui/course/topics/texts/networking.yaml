@@ -258,9 +258,9 @@
     zh-CN: [金丝雀, 灰度发布, 按权重分流]
   text:
     en: >-
-      A canary release sends a small share of the traffic to a new version, so that a bug affects few users. With Gateway API, the weights in an HTTPRoute set that share. You can also put both versions behind one Service, but then the share depends on their numbers of ready Pods.
+      A canary release sends a small share of the traffic to a new version, so that a bug affects few requests. With Gateway API, the weights in an HTTPRoute set that share. You can also put both versions behind one Service, but then the share depends on their numbers of ready Pods.
     zh-CN: >-
-      金丝雀发布先把少量流量交给新版本，即使有问题也只影响少数用户。使用 Gateway API 时，流量比例由 HTTPRoute 中的权重决定。也可以让两个版本共用一个 Service，但这时比例取决于各自就绪的 Pod 数量。
+      金丝雀发布先把少量流量交给新版本，即使有问题也只影响少量请求。使用 Gateway API 时，流量比例由 HTTPRoute 中的权重决定。也可以让两个版本共用一个 Service，但这时比例取决于各自就绪的 Pod 数量。
   lesson: gateway
   step: canary
   docs: concepts/workloads/management/#canary-deployments
