@@ -216,7 +216,7 @@ async function solveFirstPart(learner: Learner): Promise<void> {
   await learner.pressPrimaryButton(/Next lesson/)
   await learner.takeLesson('Your first kubectl commands')
 
-  await learner.pressPrimaryButton(/an exercise/)
+  await learner.pressPrimaryButton(/Next: exercise/)
   await expect(terminalInput).toBeVisible()
   await learner.runCommand('kubectl run page --image=nginx -n shop')
   await expect(page.getByRole('log').first()).toContainText('pod/page created')
@@ -235,7 +235,7 @@ async function solveFirstPart(learner: Learner): Promise<void> {
   await learner.startProcess(controllers)
   await expect(solvedOutcome).toBeVisible(PLAYBACK_TIMEOUT)
 
-  await learner.pressPrimaryButton(/an incident/)
+  await learner.pressPrimaryButton(/Next: incident/)
   await expect(column).toContainText(texts.incident.fails(1, 1, 'shop'), PLAYBACK_TIMEOUT)
   await learner.runCommand('kubectl -n shop scale deployment shop --replicas=6')
   await expect(column.getByRole('button', { name: texts.incident.skip })).toBeVisible(PLAYBACK_TIMEOUT)

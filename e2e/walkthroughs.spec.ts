@@ -163,7 +163,7 @@ test('the Lab offers the walkthrough of a power switch in every view, and return
   await expect(vitrine.button('Show 13 steps')).toBeVisible()
   await vitrine.advanceSeconds(10)
   await vitrine.powerSwitch('node-1').click()
-  const offer = vitrine.button('Show step by step')
+  const offer = vitrine.button('Show the steps')
   for (const view of ['architecture', 'sequence', 'packet', 'application'] as const) {
     await vitrine.showView(view)
     await expect(offer).toBeInViewport()

@@ -129,11 +129,11 @@ function explainMissedGoal({ measure, value }: MeasureResult, runData: RunData):
   return value > atMost
     ? text(
         `${value} ${unit.en}, but the goal is at most ${atMost}.`,
-        `${value} ${unit['zh-CN']}，目标是最多 ${atMost}。`,
+        `${value} ${unit['zh-CN']}，目标为不超过 ${atMost}。`,
       )
     : text(
         `${value} ${unit.en}, but the goal is at least ${atLeast}.`,
-        `${value} ${unit['zh-CN']}，目标是至少 ${atLeast}。`,
+        `${value} ${unit['zh-CN']}，目标为不低于 ${atLeast}。`,
       )
 }
 

@@ -36,7 +36,7 @@ export type LessonStop = Extract<PathStop, { readonly kind: 'lesson' }>
 
 interface PartBase {
   readonly title: LocalizedText
-  /** Completes "After this you can …". */
+  /** Completes "You'll be able to …". */
   readonly learningOutcome: LocalizedText
   /** The key terms that the part covers. */
   readonly terms: LocalizedText

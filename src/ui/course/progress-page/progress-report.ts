@@ -69,12 +69,12 @@ const PART = /^(?:Part (\d+), [^:]+: |第 (\d+) 部分 [^：]+：)(.*)/
 const TOTAL = /^(?:\d+ of (\d+) solved|已通过 \d+ \/ (\d+))/
 const TOTAL_WATCHED = /(\d+) more watched|另有 (\d+)/
 const SOLVED = /(\d+) of \d+ solved|已通过 (\d+)/
-const WATCHED = /(\d+) watched|看过 (\d+)/
+const WATCHED = /(\d+) watched|(?:已观看|看过) (\d+)/
 /**
  * Matches the other lines that `formatProgressReport` writes, so that they aren't mistaken for a sender's
  * name.
  */
-const GENERATED_LINE = /^(?:I can |我会：|\d+ things? to try again|有 \d+ 项要再试)/
+const GENERATED_LINE = /^(?:I can |已掌握：|我会：|\d+ things? to try again|有 \d+ 项(?:待巩固|要再试))/
 const EMPTY_CATALOG: ProgressCatalog = { practice: [], questions: [] }
 const MAX_NAME_LENGTH = 60
 const MAX_LINE_LENGTH = 5_000

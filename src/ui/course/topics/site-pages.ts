@@ -32,7 +32,7 @@ export const SITE_PAGES: readonly SitePage[] = [
   {
     query: 'scenario=lab',
     title: { en: 'Play in the lab', 'zh-CN': '在实验室探索' },
-    note: { en: 'An empty cluster with all tools available', 'zh-CN': '一个空集群，工具齐全' },
+    note: { en: 'An empty cluster with all tools available', 'zh-CN': '提供空集群和全部工具' },
     names: [
       'lab',
       'playground',

@@ -13,6 +13,6 @@ export const about = {
   linkNote: 'The session link contains your commands and files. Share it only if they contain no secrets.',
   noLink: 'There’s no link to this session, so describe what you did.',
   copy: 'Copy text',
-  copyFailed: 'The browser didn’t allow copying. The text is selected: press Ctrl+C.',
+  copyFailed: 'Couldn’t copy automatically. Press Ctrl+C to copy the selected text.',
   openIssue: 'Open an issue',
 }

@@ -33,7 +33,7 @@ export const column = {
   reveal: (line: string) => `Run ${line}`,
   willItSurvive: 'Will it survive?',
   traceFailedRequest: 'Trace a failed request',
-  showDiagnosis: 'Hint: what is wrong now?',
+  showDiagnosis: 'Hint: show diagnosis',
   why: 'why?',
   whyLabel: (sentence: string) => `Why? ${sentence}`,
   triggers: 'Show triggering events',
@@ -61,7 +61,8 @@ export const column = {
   startWith: 'No changes expected. Start with:',
   wontRecover: 'This won’t recover on its own.',
   starters: { busy: 'Busy app', node: 'Failed node', image: 'Bad image' },
-  skip: (time: string, moment: string) => `Skip ${time} to ${/^[a-z]/.test(moment) ? `“${moment}”` : moment}`,
+  skip: (time: string, moment: string) =>
+    `Skip to ${/^[a-z]/.test(moment) ? `“${moment}”` : moment} (+${time})`,
   skipOnly: (time: string) => `Skip ${time}`,
   skipping: 'Skipping…',
   returnToLessonHint: 'Press Page Down to return to the lesson.',

@@ -9,11 +9,11 @@ export const course = {
   partOf: (part: number, parts: number) => `Part ${part} of ${parts}`,
   stoppedAtStep: (step: number, steps: number) => `You stopped at step ${step} of ${steps}.`,
   stoppedAt: {
-    task: 'You watched a lesson. Its challenge is still unsolved.',
-    turn: 'You watched a lesson. Type its last step yourself to solve it.',
+    task: 'You watched the lesson but haven’t solved its challenge.',
+    turn: 'To complete the lesson, type its last step yourself.',
     experiment: 'You stopped at an experiment.',
-    exercise: 'You stopped at an exercise, which is still unsolved.',
-    incident: 'You stopped during an incident. The shop is still broken.',
+    exercise: 'You have an unfinished exercise.',
+    incident: 'You have an unresolved incident. The shop is still broken.',
   },
   allSolved: 'Course complete',
   whatNow: 'More exercises, incidents and an exam are under “Test yourself”.',
@@ -28,10 +28,10 @@ export const course = {
   disconnected: { heading: 'The simulation has stopped', detail: 'Reload the page.' },
   learningPath: 'Learning path',
   groups: {
-    week: { title: 'A developer’s week', about: 'Seven parts of about an hour. You can start anywhere.' },
+    week: { title: 'A developer’s week', about: 'Seven parts, about an hour each. Start anywhere.' },
     deeper: { title: 'Going deeper', about: 'For people who run clusters.' },
   },
-  learningGoal: (skill: string) => `After this you can ${skill}.`,
+  learningGoal: (skill: string) => `You’ll be able to ${skill}.`,
   achievedGoal: (skill: string) => `Now you can ${skill}.`,
   courseStructure:
     'Each lesson ends with a challenge, and each part with an incident for you to troubleshoot.',

@@ -16,7 +16,7 @@ export const events = {
   chain: 'Only this chain',
   chainHint: 'Causes and effects of the selected event',
   count: (count: number) => (count === 1 ? '1 event' : `${count} events`),
-  follow: 'Follow the clock',
+  follow: 'Follow playback',
   causedBy: (time: string) => `← ${time}`,
   goToCause: (time: string) => `Go to the cause, ${time}`,
   milestone: (id: string) => `step ${id}`,

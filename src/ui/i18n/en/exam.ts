@@ -7,7 +7,7 @@ export const exam = {
   version: (release: string) =>
     `Vitrine models Kubernetes ${release}. The official exams follow new Kubernetes releases, so expect a newer version there.`,
   canClose: 'Your answers are saved if you close the page, but the clock keeps running.',
-  inOtherTab: 'This exam is now open in another tab, with your answers so far.',
+  inOtherTab: 'This exam is now open in another tab. Your answers have been carried over.',
   continueHere: 'Continue in this tab',
   documentation: { title: 'Documentation', url: 'https://kubernetes.io/docs/' },
   start: (tasks: number) => `Start: ${tasks} tasks`,

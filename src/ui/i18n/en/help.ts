@@ -3,9 +3,9 @@
 export const help = {
   keys: 'Keyboard shortcuts',
   keysNote:
-    'Shortcuts work while the command line is empty. Those with Alt always work. Other keys go to the terminal.',
+    'Shortcuts work while the command line is empty. Alt shortcuts always work. Other keys go to the terminal.',
   key: {
-    goOn: 'continue the lesson (also with a clicker)',
+    goOn: 'continue the lesson (works with a clicker)',
     goBack: 'previous step',
     play: 'in the lab: play or pause',
     next: 'in the lab: skip to the next event',
@@ -16,7 +16,7 @@ export const help = {
     blank: 'while presenting: blank the screen',
     escape: 'close the open panel or dialog',
     kill: 'stop the selected component, or cut the selected connection',
-    why: 'why did this happen?',
+    why: 'show why this happened',
     terminal: 'focus the terminal',
     'switch-view': 'switch to the next view',
     present: 'presentation mode: larger text, fewer panels',

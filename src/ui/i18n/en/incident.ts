@@ -8,18 +8,16 @@ export const incident = {
   evening: 'It’s evening, and the shop is open',
   eveningAbout:
     'You’re on call, and sooner or later something will break. You can see the site as visitors do and investigate in the terminal.',
-  hoursPass: 'The first hours pass quickly…',
+  hoursPass: 'Fast-forwarding a few hours…',
   failureRate: (failed: number, total: number) =>
-    failed === total
-      ? 'All requests fail'
-      : `${failed} in ${total} requests ${failed === 1 ? 'fails' : 'fail'}`,
-  allServed: 'All requests succeed',
+    failed === total ? 'All requests failing' : `${failed} in ${total} requests failing`,
+  allServed: 'No requests failing',
   failedSoFar: (lost: number) => `${lost} failed so far`,
   fails: (failed: number, total: number, service: string) =>
     failed === total
-      ? `All requests to ${service} fail`
-      : `${failed} in ${total} requests to ${service} ${failed === 1 ? 'fails' : 'fail'}`,
-  works: (service: string) => `Requests to ${service} succeed`,
+      ? `All requests to ${service} are failing`
+      : `${failed} in ${total} requests to ${service} ${failed === 1 ? 'is' : 'are'} failing`,
+  works: (service: string) => `Requests to ${service} are succeeding`,
   machines: 'Nodes',
   pods: 'Pods',
   controlPlane: 'Control plane',
@@ -32,10 +30,10 @@ export const incident = {
   resolutionRule: 'The incident is resolved after one minute without a failed request. Any fix counts.',
   servedFor: 'No failed requests for',
   ofMinute: (seconds: number) => `${seconds} of 60 s`,
-  skip: 'Skip the minute',
+  skip: 'Fast-forward',
   hint: 'Hint',
   anotherHint: 'Another hint',
-  lookAt: 'Look at this:',
+  lookAt: 'Where to look:',
   giveUp: 'Show the root cause',
   browserError: {
     refused: 'connection refused',
@@ -50,26 +48,26 @@ export const incident = {
   breaks: 'fault begins',
   alsoBreaks: 'second fault',
   alarm: 'alert',
-  seen: 'you saw the clue',
+  seen: 'evidence found',
   fixed: 'recovered',
-  clueSeen: 'The clue was here.',
-  clueMissed: 'This command reveals the clue:',
+  clueSeen: 'This output pointed to the cause.',
+  clueMissed: 'This command points to the cause:',
   fixedIn: (time: string) => `Fixed in ${time}`,
   notFixed: 'Not fixed yet',
   sinceAlarm: (time: string) => `${time} since the alert`,
   failedRequests: (lost: number) => `${lost} requests failed.`,
-  servedAgain: 'All requests succeed again.',
+  servedAgain: 'Traffic is back to normal.',
   impact: {
     gone: (kind: string, name: string) =>
-      `But the ${kind} \`${name}\` was deleted, although it wasn’t yours.`,
-    emptied: (_kind: string, name: string) => `But the data in \`${name}\` was lost.`,
-    stopped: (kind: string, name: string) => `But the ${kind} \`${name}\` is no longer running.`,
+      `However, the ${kind} \`${name}\` was deleted, and it wasn’t yours to delete.`,
+    emptied: (_kind: string, name: string) => `However, the data in \`${name}\` was lost.`,
+    stopped: (kind: string, name: string) => `However, the ${kind} \`${name}\` is no longer running.`,
   },
   suggestedFix: 'Suggested fix',
   next: 'Next incident',
   level: (level: number) => (level === 4 ? 'Level 4: two faults at once' : `Level ${level}`),
   levelUnlocked: (level: number) => `Level ${level} is unlocked${level === 4 ? ': two faults at once' : ''}.`,
   unlockProgress: (resolvedCount: number, requiredCount: number, next: number) =>
-    `To unlock level ${next}, resolve ${requiredCount} incidents within five minutes each. So far: ${resolvedCount}.`,
+    `To unlock level ${next}, resolve ${requiredCount} incidents within five minutes each. You’ve resolved ${resolvedCount}.`,
   backToTerminal: 'Back to the terminal',
 }

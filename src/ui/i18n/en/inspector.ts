@@ -5,8 +5,8 @@ export const inspector = {
   absent: 'This item doesn’t exist at this moment.',
   absentHint:
     'It may exist earlier or later. Step through the events, or choose another moment on the timeline.',
-  dropped: 'Events this old aren’t retained in a cluster of this size.',
-  droppedHint: 'Go back to its moment on the timeline to recreate it.',
+  dropped: 'Older events aren’t retained in a cluster of this size.',
+  droppedHint: 'Rewind the timeline to this event to regenerate it.',
   failed: (reason: string) => `Couldn’t load the details: ${reason}`,
   kinds: {
     event: 'Event',
@@ -175,7 +175,7 @@ export const inspector = {
   filters: 'Filters: which nodes can run it?',
   scores: 'Scores: which one is best?',
   total: 'Total',
-  scoresHidden: 'Guess first. The scores appear when you’ve answered.',
+  scoresHidden: 'Answer the question to see the scores.',
   weight: (weight: number) => `× ${weight}`,
   scoreCell: (raw: number, normalized: number, weight: number) =>
     `raw ${raw}, normalized ${normalized}, × ${weight} = ${normalized * weight}`,
@@ -184,5 +184,5 @@ export const inspector = {
   omitted: (count: number) => `and ${count} more nodes`,
   plugin: 'plugin',
   feasible: (feasible: number, total: number) => `${feasible} of ${total} nodes pass`,
-  singleFeasibleNode: 'One node passed, so there was nothing to compare.',
+  singleFeasibleNode: 'Only one node passed, so scoring was skipped.',
 }

@@ -18,11 +18,11 @@ export const results = {
   about:
     'Paste one or more results. Each is replayed to verify its outcome. Names, hints, exam times and copied progress are self-reported.',
   field: 'Results',
-  none: 'No results found in this text. A result contains a link with a # in it.',
+  none: 'No results found in this text. Each result needs its full link, including the part after the #.',
   incomplete: (count: number) =>
-    `${count === 1 ? 'One link is' : `${count} links are`} incomplete and can’t be replayed. Ask for the full text.`,
+    `${count === 1 ? 'One link is' : `${count} links are`} incomplete and can’t be replayed. Ask the student to resend the full result.`,
   tableFull: (count: number) =>
-    `The table is full. Paste the last ${count === 1 ? 'result' : `${count} results`} separately.`,
+    `The table is full. To check the remaining ${count === 1 ? 'result' : `${count} results`}, remove the earlier ones from the text box.`,
   student: 'Student',
   task: 'Task',
   started: 'Started',
@@ -37,7 +37,7 @@ export const results = {
   isNotSolved: 'Not solved',
   help: (count: number) => (count === 1 ? 'with 1 hint' : `with ${count} hints`),
   withSideEffects: 'with side effects',
-  sawSolution: 'saw the solution',
+  sawSolution: 'viewed the solution',
   sameAs: (name: string) => `identical to ${name}’s`,
   madeBy: (name: string) => `created under the name ${name}`,
   pasted: (times: number) => `pasted ${times} times`,

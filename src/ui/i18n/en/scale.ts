@@ -15,10 +15,10 @@ export const scale = {
   members: 'etcd members',
   faultTolerance: (members: number, losses: number) =>
     losses === 0
-      ? 'One member: if you lose it, you can’t read or change the cluster.'
-      : `${members} members: etcd keeps quorum if you lose ${losses} of them.`,
+      ? 'One member: if it fails, you can’t read or change the cluster.'
+      : `${members} members: etcd keeps quorum with ${losses} of them down.`,
   open: 'Create',
   sizeOf: (nodes: number) => (nodes === 1 ? '1 node' : `${nodes} nodes`),
   dropped: (count: number, maxRetained: number) =>
-    ` · ${count} older dropped, ${maxRetained} kept; going back recreates them`,
+    ` · ${count} older events dropped (limit ${maxRetained}); rewind to see them`,
 }

@@ -13,7 +13,7 @@ export const sequence = {
   },
   runtime: 'container runtime',
   network: 'node network',
-  anyNode: 'on some node',
+  anyNode: 'on a node',
   nodes: (count: number) => `${count} nodes`,
   now: 'Now',
   request: 'request',

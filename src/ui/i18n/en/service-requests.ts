@@ -10,7 +10,7 @@ export const serviceRequests = {
   servedPercentNow: (percent: number) => `now ${percent}% served`,
   chart: (ok: number, lost: number) => `In the last minute, ${ok} requests were served and ${lost} failed.`,
   responsesByPod: 'Responses by Pod, last 10 seconds',
-  sendersDown: 'No requests right now: the nodes that send them are down.',
+  sendersDown: 'No requests are being sent because the client nodes are down.',
   morePods: (count: number) => `and ${count} more Pods`,
   backends: 'The Service’s endpoints and each node’s Service rules',
   pod: 'Pod',

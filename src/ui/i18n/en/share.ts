@@ -12,7 +12,7 @@ export const share = {
   creatingLink: 'Creating link…',
   copy: 'Copy link',
   copied: 'Copied',
-  copyFailed: 'The browser didn’t allow copying. The link is selected: press Ctrl+C.',
+  copyFailed: 'The browser blocked clipboard access. Press Ctrl+C to copy the selected link.',
   exports: 'Export',
   formats: {
     png: 'Current view (PNG)',
@@ -27,7 +27,7 @@ export const share = {
   preparing: 'Preparing…',
   scenarioHint: 'Opening a link, lesson, scenario or saved session replaces the current session.',
   open: 'Open file…',
-  opened: (name: string) => `${name} is open.`,
+  opened: (name: string) => `Opened ${name}.`,
   tooLarge: (name: string, mib: number) => `${name} is larger than ${mib} MiB, the limit for this file type.`,
   failed: (reason: string) => `Operation failed: ${reason}`,
 }

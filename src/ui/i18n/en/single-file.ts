@@ -4,7 +4,7 @@
 export const singleFile = {
   download: 'Download for offline use',
   about: 'A single 7 MB file with all lessons and exercises. Double-click it to open it.',
-  preparing: 'Preparing the file. The first time, this can take a minute.',
+  preparing: 'Preparing the file. This can take a minute the first time.',
   downloadFailed: 'Download failed. Check your connection and try again.',
   isLocal: 'This link opens only on this computer.',
   sendTheFile:
@@ -16,7 +16,7 @@ export const singleFile = {
   linkField: 'Vitrine link',
   openLink: 'Open the link',
   linkKind: 'Link',
-  linkNote: 'Created in another copy of Vitrine. Opens here.',
+  linkNote: 'This link was created in another copy of Vitrine.',
   noLink: 'This isn’t a Vitrine link. Paste the full link, including the part after the #.',
   noText: 'The offline file doesn’t include the text version of the course.',
 }

@@ -15,7 +15,7 @@ export const yaml = {
   revert: 'Revert',
   changed: 'changed',
   empty: 'Write a manifest here, choose an example, or open a file.',
-  applied: 'Applied. Follow it in the diagram.',
+  applied: 'Applied. See the changes in the diagram.',
   checked: 'kube-apiserver would accept the manifest. Nothing was changed.',
   failed: 'kube-apiserver rejected the manifest. Nothing was changed.',
   at: (line: number, column: number) => `line ${line}, column ${column}`,

@@ -53,7 +53,7 @@ export const diagram: Texts<typeof english> = {
   cordoned: '禁止调度',
   taints: (list) => `污点：${list}`,
   tainted: '污点',
-  cpuFull: 'CPU 已分完',
+  cpuFull: 'CPU 无余量',
   preferNoSchedule: 'PreferNoSchedule',
   stillTainted: 'NoSchedule',
   podCount: (count) => `${count} 个 Pod`,
@@ -94,6 +94,6 @@ export const diagram: Texts<typeof english> = {
   fit: '适应窗口',
   menuFor: (name) => `对 ${name} 的操作`,
   restore: (fault) => `恢复：${fault}`,
-  faultUntil: (fault, time) => `${fault}（到 ${time}）`,
+  faultUntil: (fault, time) => `${fault}（至 ${time}）`,
   faulted: (fault) => `故障：${fault}`,
 }

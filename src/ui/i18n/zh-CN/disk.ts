@@ -10,5 +10,5 @@ export const disk: Texts<typeof english> = {
   unused: '未使用的镜像',
   files: 'Pod 文件',
   system: '系统和其他',
-  limit: '超过这个阈值，kubelet 就开始回收磁盘空间。',
+  limit: '超过此阈值时，kubelet 开始回收磁盘空间。',
 }

@@ -16,7 +16,7 @@ export const events: Texts<typeof english> = {
   allProcesses: '全部',
   search: '搜索',
   searchHint: '输入关键词',
-  chain: '只看这条因果链',
+  chain: '仅显示此因果链',
   chainHint: '选中事件的起因和后果',
   count: (count) => `${count} 个事件`,
   follow: '跟随时钟',

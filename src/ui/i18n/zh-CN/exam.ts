@@ -9,12 +9,12 @@ export const exam: Texts<typeof english> = {
   version: (release) =>
     `Vitrine 模拟的是 Kubernetes ${release}。官方考试会跟随 Kubernetes 升级，所用的版本通常更高。`,
   canClose: '关闭页面后答案仍会保留，但计时不会暂停。',
-  inOtherTab: '这场考试已在另一个标签页中打开，已有答案均已保留。',
+  inOtherTab: '本场考试已在其他标签页中打开，已有答案均已保留。',
   continueHere: '在此标签页继续',
   documentation: { title: '官方文档', url: 'https://kubernetes.io/zh-cn/docs/' },
   start: (tasks) => `开始：${tasks} 道题`,
   duration: (minutes) => `${minutes} 分钟`,
-  otherLength: (tasks, minutes) => `或者 ${minutes} 分钟 ${tasks} 道题`,
+  otherLength: (tasks, minutes) => `改为 ${minutes} 分钟 ${tasks} 道题`,
   resume: '继续未完成的考试',
   shareHint: '打开同一链接，即可获得相同的题目。',
   taskPoints: (points) => `本题 ${points} 分`,
@@ -33,5 +33,5 @@ export const exam: Texts<typeof english> = {
   wrong: '未完成',
   review: '回顾',
   results: '成绩',
-  again: '再考一次',
+  again: '重新考试',
 }

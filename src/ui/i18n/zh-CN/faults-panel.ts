@@ -5,7 +5,7 @@ import type { Texts } from '../texts.ts'
 
 export const faults: Texts<typeof english> = {
   active: '正在生效',
-  none: '当前没有故障。请选择一种故障，或在图上右键点击一个对象。',
+  none: '当前没有故障。请选择一种故障，或在集群图中右键点击对象。',
   since: (time) => `从 ${time} 起`,
   timeLeft: (time) => `${time}后自动恢复`,
   restore: '恢复',
@@ -21,5 +21,5 @@ export const faults: Texts<typeof english> = {
   injecting: '正在注入……',
   loading: '正在加载故障列表……',
   failed: (reason) => `操作失败：${reason}`,
-  noTargets: '集群里没有适用这种故障的对象。',
+  noTargets: '集群中没有可注入此故障的对象。',
 }

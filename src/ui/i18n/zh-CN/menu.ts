@@ -5,8 +5,8 @@ import type { Texts } from '../texts.ts'
 
 export const menu: Texts<typeof english> = {
   inspect: '查看详情',
-  why: '为什么会这样？',
-  goToMoment: '回到这一刻',
+  why: '查看原因',
+  goToMoment: '转到此时刻',
   actions: {
     stopKubelet: '停止 kubelet',
     takeNoPods: '禁止调度（cordon）',

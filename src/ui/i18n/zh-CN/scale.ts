@@ -7,9 +7,9 @@ import type { Texts } from '../texts.ts'
 export const scale: Texts<typeof english> = {
   attached: '实时',
   behind: '落后于集群',
-  attachedHint: '这个集群运行在 `vitrine serve` 中，所有客户端的变更都会在此显示。',
+  attachedHint: '此集群运行在 `vitrine serve` 中，所有客户端的变更都会在此显示。',
   addNode: '添加节点',
-  addNodeHint: '向运行中的集群加入一个节点',
+  addNodeHint: '向运行中的集群添加节点',
   newCluster: '新集群……',
   newClusterTitle: '新建集群',
   newClusterHint: '将创建空集群，并删除当前集群。',
@@ -23,5 +23,5 @@ export const scale: Texts<typeof english> = {
   open: '创建',
   sizeOf: (nodes) => `${nodes} 个节点`,
   dropped: (count, maxRetained) =>
-    ` · 更早的 ${count} 个已丢弃，保留 ${maxRetained} 个；回到过去时会重新生成`,
+    ` · 更早的 ${count} 个已丢弃，保留 ${maxRetained} 个；查看历史状态时会重新生成`,
 }

@@ -33,7 +33,7 @@ export const serviceRequests: Texts<typeof english> = {
     writes: '每秒写入',
     seconds: (seconds) => `${seconds.toFixed(1)} 秒`,
   },
-  sendTo: (service) => `向 ${service} 发送请求，看哪个 Pod 响应`,
+  sendTo: (service) => `向 ${service} 发送请求，查看响应的 Pod`,
   stopTo: (service) => `停止向 ${service} 发送请求`,
-  noService: '先创建 Service，就可以从这里发送客户端请求。',
+  noService: '创建 Service 后，可在此发送客户端请求。',
 }

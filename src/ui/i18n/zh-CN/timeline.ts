@@ -46,9 +46,9 @@ export const timeline: Texts<typeof english> = {
   heartbeats: '心跳',
   heartbeatsHint: (count) => `组件定期发送的存活信号，累计 ${count} 条`,
   branches: '时间线列表',
-  branchesHint: '在过去的时刻操作会创建新的时间线，可在此切换。',
+  branchesHint: '在历史时刻操作会创建新的时间线，可在此切换。',
   branchMain: '初始',
-  before: '原来的过程',
+  before: '原时间线',
   switchToBranch: (name) => `切换到时间线：${name}`,
   branchAt: (label, time) => `${label} · 从 ${time} 起`,
   markerCluster: (count) => `${count} 个相邻事件`,
@@ -56,7 +56,7 @@ export const timeline: Texts<typeof english> = {
   stopped: {
     end: '之后不会再有变化',
     quiet: '集群已稳定',
-    failure: '本页面程序出错，已停止',
+    failure: '页面发生内部错误，已停止',
     gone: '`vitrine serve` 已停止，当前显示集群的最终状态',
   },
 }

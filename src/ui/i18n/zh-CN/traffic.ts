@@ -18,11 +18,11 @@ export const traffic: Texts<typeof english> = {
     lists: '启动时读取某类对象的完整列表',
     gets: '读取单个对象',
     writes: 'create、update、patch、delete',
-    watches: '打开一条长连接',
+    watches: '建立长连接',
     events: '通过监听连接推送，无需轮询',
     failures: '返回错误的请求',
   },
   watchSavings: (events, watches, lists) =>
-    `组件先全量读取（list，${lists} 次），之后有变化才收到通知（${watches} 条监听，${events} 次变化），无需轮询。`,
-  noRequests: 'kube-apiserver 还没有收到请求。',
+    `组件先全量读取（list，${lists} 次），之后仅接收变更通知（${watches} 条监听，${events} 次变化），无需轮询。`,
+  noRequests: 'kube-apiserver 尚未收到请求。',
 }

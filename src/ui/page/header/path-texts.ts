@@ -23,7 +23,7 @@ const zhCN: Texts<typeof en> = {
     exercise: (minutes) => `练习 · ${minutes} 分钟`,
     incident: (minutes) => `故障排查 · ${minutes} 分钟`,
   },
-  remaining: { task: '还差挑战', experiment: '还差实验', turn: '还差最后一步' },
+  remaining: { task: '挑战待完成', experiment: '实验待完成', turn: '剩余最后一步' },
   solved: '已通过',
   step: (step, steps) => `第 ${step} / ${steps} 步`,
   solvedCount: (solved, total) => `已通过 ${solved} / ${total}`,

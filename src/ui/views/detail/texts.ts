@@ -156,7 +156,7 @@ const zhCN: Texts<typeof en> = {
       exited: '已终止',
     },
   },
-  docker: { title: 'Docker', subtitle: '一台机器' },
+  docker: { title: 'Docker', subtitle: '单机' },
   routes: {
     provider: '基础设施提供商',
     operator: '集群运维人员',
@@ -186,8 +186,8 @@ const zhCN: Texts<typeof en> = {
     inNamespace: (namespace) => `命名空间 ${namespace}`,
     permissions: '权限规则',
     subjects: '授权主体',
-    noRole: (namespace) => `${namespace} 里没有 Role 允许此操作`,
-    noBinding: (namespace, user) => `${namespace} 里没有 RoleBinding 授权给 ${user}`,
+    noRole: (namespace) => `${namespace} 中没有 Role 允许此操作`,
+    noBinding: (namespace, user) => `${namespace} 中没有 RoleBinding 授权给 ${user}`,
     allowed: '允许',
   },
   quota: {
@@ -210,7 +210,7 @@ const zhCN: Texts<typeof en> = {
     exitOrder: (position) => `第 ${position} 个退出`,
   },
   files: {
-    noPods: '还没有 Pod',
+    noPods: '暂无 Pod',
     follows: '自动同步',
     once: '仅启动时',
     lostOnRestart: '重启后丢失',
@@ -235,12 +235,12 @@ const zhCN: Texts<typeof en> = {
   terminals: {
     polling: '轮询',
     watching: '监听',
-    idle: '空闲的终端',
+    idle: '空闲终端',
     requests: (count) => `${count} 次请求`,
     lastMinute: '最近一分钟',
     openConnection: (events) => (events === 0 ? '一条长连接' : `已推送 ${events} 个事件`),
     received: '行（累计）',
-    stale: '下次轮询才会更新',
+    stale: '下次轮询时更新',
   },
   scores: {
     toScale: 'Pod 的宽度表示 CPU 请求量。',

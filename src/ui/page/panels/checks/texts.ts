@@ -27,7 +27,7 @@ const zhCN: Texts<typeof en> = {
   list: '检查',
   holds: '成立',
   violated: (times) => (times === 1 ? '已违反' : `违反 ${times} 次`),
-  settles: '在测试中于集群稳定后检查',
+  settles: '由测试在集群稳定后检查',
   at: (time) => `于 ${time}`,
   goTo: '转到该事件',
   goToNamed: (title) => `转到违反“${title}”的事件`,

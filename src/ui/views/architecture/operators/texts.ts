@@ -20,7 +20,7 @@ const en = {
 const zhCN: Texts<typeof en> = {
   definition: (kind) => `${kind} 的 CustomResourceDefinition`,
   newKind: '新的资源类型',
-  noStatus: '没有 status',
+  noStatus: '无 status',
   watcher: (pod, watches) => `Pod ${pod}，kube-apiserver 的客户端：${watches}`,
   itsController: '← 其中的控制器',
   unwatched: '没有控制器',
