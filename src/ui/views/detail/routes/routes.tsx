@@ -170,7 +170,7 @@ function Backend({ backend }: { readonly backend: RouteBackendView }) {
         <ServiceShape
           appearance={readyCount > 0 ? 'answers' : 'down'}
           size="medium"
-          className={classNames('service-card', subjectClass('service', name))}
+          className={classNames('service-card gateway-service', subjectClass('service', name))}
         >
           <ServiceCardContent
             name={name}
