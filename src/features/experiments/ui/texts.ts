@@ -37,7 +37,7 @@ const en = {
   spanDescription: (state: string, from: string, to: string) => `${state} from ${from} to ${to}`,
   laneDescription: (name: string, spans: readonly string[]) => `${name}: ${spans.join(', ')}.`,
   failures: (count: number, from: string, to: string) => `Failures here: ${count}, from ${from} to ${to}.`,
-  openMoment: 'Open this moment',
+  openMoment: 'View the cluster',
   moveCursor: 'Use the left and right arrow keys to select another moment.',
   opening: 'Opening…',
   backToChart: 'Back to the experiment',
@@ -87,7 +87,7 @@ const zhCN: Texts<typeof en> = {
   },
   chart: (length) => `本轮结果图表，时间范围为 0:00 至 ${length}。后面的列表包含相同的数据。`,
   requestsDescription: (title, ok, slow, failed) =>
-    `${title}：按时成功 ${ok}，响应过慢 ${slow}，失败 ${failed}。`,
+    `${title}：正常响应 ${ok} 次，响应过慢 ${slow} 次，失败 ${failed} 次。`,
   spanDescription: (state, from, to) => `${from} 到 ${to} ${state}`,
   laneDescription: (name, spans) => `${name}：${spans.join('，')}。`,
   failures: (count, from, to) => `${from} 到 ${to}，此处失败 ${count} 次。`,

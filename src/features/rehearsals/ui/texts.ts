@@ -112,7 +112,8 @@ const en = {
   seeFix: 'See the fix',
   tryFirst: 'Try the first fix',
   unready: (number: number) => `${pluralize(number, 'workload')} never became ready`,
-  unreadyHint: 'A workload must be ready to be rehearsed. Go back to the cluster to see the diagnosis.',
+  unreadyHint:
+    'Workloads must be ready before a rehearsal can run. Go back to the cluster to see the diagnosis.',
   unknownOne: (name: string) => `Result unknown for ${name}`,
   unknownSome: 'Result unknown for these objects',
   andMore: (number: number) => `${number} more`,

@@ -17,7 +17,7 @@ const en = {
   deeper: 'Going deeper',
   skillsHeading: 'What I can do now',
   skill: (skill: string) => `${skill.charAt(0).toUpperCase()}${skill.slice(1)}.`,
-  noSkillsYet: 'Complete a part to see your new skills here.',
+  noSkillsYet: 'Complete a part of the course to see your new skills here.',
   stopsLeft: (count: number) => (count === 1 ? '1 activity left' : `${count} activities left`),
   tryAgain: 'Try again',
   sawAnswer: 'You solved it after seeing the answer.',

@@ -58,7 +58,7 @@ export const column = {
   noChanges: 'No changes expected.',
   tryThis: 'Try this:',
   noChangesTryThis: 'No changes expected. Try this:',
-  startWith: 'No changes expected. Start with:',
+  startWith: 'No changes expected. Try an action:',
   wontRecover: 'This won’t recover on its own.',
   starters: { busy: 'Busy app', node: 'Failed node', image: 'Bad image' },
   skip: (time: string, moment: string) =>

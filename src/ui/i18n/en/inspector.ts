@@ -34,7 +34,7 @@ export const inspector = {
   noResponse: 'No response yet.',
   why: 'Why?',
   whyHint: 'Each event was caused by the one below it.',
-  causesTruncated: 'Earlier causes are no longer retained.',
+  causesTruncated: 'Earlier events in this chain are no longer available.',
   effectsTruncated: 'Subsequent events are no longer retained.',
   whyRoot: 'This was triggered by a timer or at startup.',
   effects: 'Effects',
@@ -88,7 +88,7 @@ export const inspector = {
   },
   ended: 'all containers have terminated',
   sandboxOwns: 'It holds the namespaces that the containers join:',
-  namespaces: { net: 'network', ipc: 'IPC', uts: 'host name' },
+  namespaces: { net: 'network', ipc: 'IPC', uts: 'hostname' },
   noNetwork: 'no network yet',
   joins: 'joins net, ipc, uts',
   containerStates: {

@@ -16,7 +16,7 @@ export const results = {
     `${title}. ${points} of 100 points in ${minutes} min.`,
   title: 'Student results',
   about:
-    'Paste one or more results. Each is replayed to verify its outcome. Names, hints, exam times and copied progress are self-reported.',
+    'Paste one or more results. Each is replayed to verify its outcome. Names, hint usage, exam times and course progress are self-reported.',
   field: 'Results',
   none: 'No results found in this text. Each result needs its full link, including the part after the #.',
   incomplete: (count: number) =>

@@ -44,7 +44,7 @@ export const app: Texts<typeof english> = {
   tools: '工具',
   closeTool: '关闭工具',
   resizeDock: '终端高度',
-  resizeTool: '工具宽度',
+  resizeTool: '工具面板宽度',
   commandHistory: '命令历史',
   you: '你',
   scriptedCommand: '演示',

@@ -19,7 +19,7 @@ export const events: Texts<typeof english> = {
   chain: '仅显示此因果链',
   chainHint: '选中事件的起因和后果',
   count: (count) => `${count} 个事件`,
-  follow: '跟随时钟',
+  follow: '跟随播放进度',
   causedBy: (time) => `← ${time}`,
   goToCause: (time) => `跳到起因，${time}`,
   milestone: (id) => `第 ${id} 步`,

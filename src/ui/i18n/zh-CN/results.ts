@@ -41,7 +41,8 @@ export const results: Texts<typeof english> = {
   madeBy: (name) => `原署名为“${name}”`,
   pasted: (times) => `已粘贴 ${times} 次`,
   linkAbout: '学生打开链接即可从头开始，完成后可复制成绩并提交给你。',
-  linkIsLocal: '此链接仅限本机打开。学生可将其粘贴到任意 Vitrine 实例的搜索框中，例如首页底部提供的离线版。',
+  linkIsLocal:
+    '此链接只能在本机直接访问。学生需先打开 Vitrine（如首页底部提供的离线版），再将链接粘贴到搜索框中。',
   copyLink: '复制链接',
   points: (points) => `${points} / 100`,
   replayFailed: (reason) => `无法重放：${reason}`,

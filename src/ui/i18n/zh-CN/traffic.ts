@@ -23,6 +23,6 @@ export const traffic: Texts<typeof english> = {
     failures: '返回错误的请求',
   },
   watchSavings: (events, watches, lists) =>
-    `组件先全量读取（list，${lists} 次），之后仅接收变更通知（${watches} 条监听，${events} 次变化），无需轮询。`,
+    `组件先全量读取（list，${lists} 次），之后仅接收变更通知（${watches} 个 watch 连接，${events} 次变更），无需轮询。`,
   noRequests: 'kube-apiserver 尚未收到请求。',
 }

@@ -26,7 +26,7 @@ export const userFiles: Texts<typeof english> = {
   sideText: '在模拟集群中运行资源清单，并演练断电故障。',
   privacyNote: '文件仅在本页面内处理，Secret 的值会被替换。',
   examples: '没有 YAML？从示例开始',
-  exampleNames: { shop: '一家小店', tickets: '售票系统' },
+  exampleNames: { shop: '在线商店', tickets: '售票系统' },
   exampleSize: (workloads, nodes, zones) =>
     `${workloads} 个工作负载，${nodes} 个节点${zones > 1 ? `，${zones} 个可用区` : ''}`,
   openTickets: '打开售票系统',

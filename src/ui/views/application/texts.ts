@@ -180,7 +180,7 @@ const zhCN: Texts<typeof en> = {
     dependenciesDown: (count) => `引用的 ${count} 个 Service 不可用`,
     dependenciesDownShort: (count) => `${count} 个依赖不可用`,
     noEndpoints: '没有端点',
-    unknown: 'Pod 未知',
+    unknown: 'Pod 状态未知',
     complete: (count, total) => `${count}/${total} 完成`,
     scaled: (from, to) => `期望 ${from} → ${to}`,
     budget: (minAvailable, allowed) => `至少 ${minAvailable} 个可用 · 允许中断 ${allowed} 个`,
