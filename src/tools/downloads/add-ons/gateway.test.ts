@@ -162,3 +162,15 @@ test('installs the CRDs from a GitHub kustomization and the controller from a He
   expect(type(`helm install ngf ${chart} -n nginx-gateway --create-namespace --wait`)).toContain('deployed')
   expect(type('kubectl wait --for=condition=Accepted gatewayclass/nginx --timeout=30s')).toContain('met')
 })
+
+test('a misspelled field or value is rejected', () => {
+  const terminal = new Terminal(1)
+  terminal.type(`kubectl apply -f ${INSTALL_URLS[0]}; sleep 2`)
+  const objects = OBJECTS.replace('HTTP,', 'HTTP, allowedRoutes: {namespaces: {from: all}},').replace(
+    'name: idle,',
+    'name: idle, weigth: 1,',
+  )
+  const { stderr } = terminal.type('kubectl apply -f objects.yaml', { 'objects.yaml': objects })
+  expect(stderr).toContain('Unsupported value: "all"')
+  expect(stderr).toContain('unknown field "spec.rules[1].backendRefs[0].weigth"')
+})

@@ -2,6 +2,7 @@
 // they do up to version 1.6.
 
 import type { JsonObject } from '../../../simulator/json.ts'
+import { GATEWAY_SPEC_FIELDS } from './gateway-schemas.ts'
 import { buildCrds, buildNamespace } from './objects.ts'
 
 const conditionColumn = (type: string, name = type): JsonObject => ({
@@ -41,6 +42,7 @@ export const GATEWAY_CRDS: readonly JsonObject[] = [
       'BackendTLSPolicy backendtlspolicies',
     ],
     COLUMNS,
+    GATEWAY_SPEC_FIELDS,
   ),
   ...buildCrds(GROUP, 'v1beta1', ['ReferenceGrant referencegrants'], COLUMNS),
 ]
