@@ -73,10 +73,12 @@ const Values = ({ values }: { readonly values: readonly HelmValueView[] }) =>
 
 function Chart({ chart }: { readonly chart: ReleaseView['chart'] | undefined }) {
   const subjectClass = useSubjectClass()
+  const texts = useDetailViewTexts().releases
   const { isNarrow } = useFigureViewport()
   if (chart === undefined || isNarrow) return null
   return (
     <div className="helm-chart" data-anchor={chartAnchor(chart)}>
+      <b className="helm-heading">{texts.storedChart}</b>
       <ObjectShape kind="Chart" name={chart.label} className={subjectClass('chart')}>
         <b>values.yaml</b>
         <Values values={chart.values} />
@@ -97,7 +99,7 @@ function Release({ release }: { readonly release: ReleaseView }) {
   const columns = Math.max(1, Math.floor((width - (isNarrow ? 0 : WIDTHS.chart)) / WIDTHS.revision))
   return (
     <div>
-      <b className="helm-release-name">{texts.release(release.name)}</b>
+      <b className="helm-heading">{texts.release(release.name)}</b>
       <div
         className="helm-revisions"
         data-anchor={releaseAnchor(release)}

@@ -137,7 +137,7 @@ function RequestPath({ detail: { proxyUid, address, backends } }: { readonly det
         <b>
           <KindIcon kind="Client" /> {texts.clients}
         </b>
-        <code>{address}</code>
+        <span>{address && texts.destination(address)}</span>
       </p>
       <div className="gateway-proxy" data-anchor={PROXY_ANCHOR}>
         {proxy === undefined ? null : (

@@ -1,0 +1,40 @@
+// Checks the data of the detail views at the key steps of the lessons that use them.
+
+import { expect, test } from 'vitest'
+import { TestBackend } from '../../../../entrypoints/backend/testing/test-backend.ts'
+
+async function readDetail(scenario: string, step: string) {
+  const client = await TestBackend.open({ scenario, position: { step } })
+  await client.call('showGrid')
+  return client.backend.frame()?.application?.detail
+}
+
+test('a deleted backend keeps its share of the route, but receives no requests', async () => {
+  expect(await readDetail('gateway', 'missing')).toMatchObject({
+    routes: [{ conditions: [{ isTrue: true }, { isTrue: false, reason: 'BackendNotFound' }] }],
+    backends: [
+      { name: 'shop-v1', exists: true, shares: [{ percent: 90 }], requestCount: 19 },
+      { name: 'shop-v2', exists: false, shares: [{ percent: 10 }], requestCount: 0 },
+    ],
+  })
+})
+
+test('a revision distinguishes supplied values from the defaults of its chart', async () => {
+  const values = [
+    { path: 'replicas', value: '1', isDefault: true },
+    { path: 'tag', value: '1.29', isDefault: false },
+  ]
+  expect(await readDetail('helm', 'upgraded')).toMatchObject({
+    releases: [
+      { name: 'staging' },
+      { name: 'shop', revisions: [{ status: 'superseded' }, { status: 'deployed', values }] },
+    ],
+  })
+})
+
+test('a Deployment lists the checks for which its Pods are rejected', async () => {
+  const violations = ['allowPrivilegeEscalation != false', 'unrestricted capabilities', 'seccompProfile']
+  expect(await readDetail('pod-security', 'rejected')).toMatchObject({
+    deployment: { desired: 2, ready: 1, level: 'restricted', violations },
+  })
+})
