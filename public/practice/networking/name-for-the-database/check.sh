@@ -1,6 +1,6 @@
 #!/bin/bash
 # Prints the number of orders in the database.
-orders() { kubectl -n shop exec deploy/orders -- redis-cli get orders; }
+orders() { kubectl -n shop exec deploy/orders -- redis-cli get orders 2> /dev/null; }
 # Succeeds if an order is saved within 30 seconds. A connection to a stale IP address takes 10 seconds to time out.
 wait_for_order() {
   local before
