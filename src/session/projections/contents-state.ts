@@ -186,7 +186,13 @@ function buildVolumeViews(
   const mount = spec.containers
     .flatMap(({ volumeMounts = [] }) => volumeMounts)
     .find((volumeMount) => volumeMount.name === name)
-  const baseView = { name, path: mount?.mountPath ?? '', files: null, claim: null, nodeVolumeId: null }
+  const baseView = {
+    name,
+    path: mount === undefined ? '' : joinPath('/', mount.mountPath),
+    files: null,
+    claim: null,
+    nodeVolumeId: null,
+  }
   if (emptyDir !== undefined) return [{ ...baseView, files: toFileViews(podState.volumes.get(name)) }]
   if (hostPath !== undefined)
     return [{ ...baseView, nodeVolumeId: registerNodeVolume(spec.nodeName, hostPath.path, null) }]
