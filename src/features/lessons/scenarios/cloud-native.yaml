@@ -517,12 +517,12 @@ challenges:
       - says: { en: The catalog runs v2, zh-CN: 商品目录换成了 v2 }
         stays: true
         when:
-          - event: { type: cri, call: CreateContainer, image: '/catalog:v2/' }
-          - event: { type: storage, op: delete, resource: pods, object: '/^default\/catalog-/' }
+          - event: { type: storage, op: put, resource: pods, images: '/catalog:v2/', ready: 'True' }
       - says: { en: The catalog is rolled back to v1, zh-CN: 商品目录已回滚到 v1 }
         follows: true
         when:
-          - event: { type: cri, call: CreateContainer, image: '/catalog:v1/' }
+          - event: { type: storage, op: put, resource: pods, images: '/catalog:v1/', ready: 'True', deleting: 'false' }
+          - event: { type: storage, op: delete, resource: pods, images: '/catalog:v2/' }
           - pods: { prefix: catalog-, count: 1 }
   - id: scale-one
     title:
@@ -564,6 +564,11 @@ tests:
     scale-one:
       - kubectl: scale deployment catalog --replicas=3
   attempts:
+    - challenge: there-and-back
+      if: it rolls back as soon as the rollout has finished
+      outcome: reached
+      do:
+        - kubectl: kubectl set image deploy/catalog catalog=shop.example/catalog:v2; kubectl rollout status deploy/catalog; kubectl rollout undo deploy/catalog
     - turn: declared
       if: it uses create
       outcome: reached

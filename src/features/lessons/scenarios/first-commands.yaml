@@ -73,7 +73,7 @@ chapters:
                 en: a list of Pods that includes `hello`
                 zh-CN: 包含 `hello` 的 Pod 列表
               when:
-                - output: { stdout: 'hello +1/1' }
+                - output: { stdout: 'hello +1/1|pod/hello\n|name: hello|"name": "hello' }
         known: true
         short: { en: get, zh-CN: 查看 }
         title: { en: kubectl get lists your Pods, zh-CN: 用 kubectl get 列出 Pod }
@@ -108,7 +108,7 @@ chapters:
                 en: a list of the Pods in the namespace `blog`
                 zh-CN: 命名空间 `blog` 中的 Pod 列表
               when:
-                - output: { stdout: 'draft +0/1' }
+                - output: { stdout: 'draft +0/1|pod/draft\n|name: draft|"name": "draft' }
         known: true
         short: { en: namespace, zh-CN: 命名空间 }
         title: { en: The Pod is in another namespace, zh-CN: 故障 Pod 在另一个命名空间里 }
@@ -407,6 +407,11 @@ recap:
       zh-CN: '`run` 启动单个 Pod，`exec` 在容器里执行命令，`delete` 删除 Pod。'
 tests:
   attempts:
+    - turn: listed
+      if: it prints only names
+      outcome: reached
+      do:
+        - kubectl: get pods -o name
     - turn: hello
       if: its words are in another order
       outcome: reached

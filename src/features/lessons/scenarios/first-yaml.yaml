@@ -401,7 +401,7 @@ chapters:
                 en: kubectl’s response to applying `blog.yaml`
                 zh-CN: 应用 `blog.yaml` 时 kubectl 返回的结果
               when:
-                - output: { stderr: 'error parsing blog\.yaml' }
+                - output: { stderr: 'error parsing .*(blog\.yaml|STDIN)' }
         known: true
         short: { en: an error, zh-CN: 报错 }
         title: { en: The indentation is off by two spaces, zh-CN: 缩进少了两个空格 }
@@ -497,6 +497,16 @@ tests:
       - edit: { from: '  image:', to: '    image:' }
       - kubectl: kubectl apply -f blog.yaml
   attempts:
+    - turn: refused
+      if: the path starts with a dot
+      outcome: reached
+      do:
+        - kubectl: apply -f ./blog.yaml
+    - turn: refused
+      if: it pipes the file
+      outcome: reached
+      do:
+        - kubectl: cat blog.yaml | kubectl apply -f -
     - turn: four-keys
       if: it reads the top of the file
       outcome: reached

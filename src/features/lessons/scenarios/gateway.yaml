@@ -197,11 +197,11 @@ chapters:
           en: |-
             Developers own the **HTTPRoute**, in their app’s namespace. It names a Gateway in `parentRefs` and the Services in `backendRefs`. The route was created without an error, yet a request for the shop returns 404.
 
-            A rule can also have `matches`, which select requests by path, header or method. A rule without them matches all paths.
+            A rule can also have `matches`, which select requests by path, header or method, as in `matches: [{ path: { value: /blog } }]`. A rule without them matches all paths.
           zh-CN: |-
             **HTTPRoute** 由开发者管理，和应用放在同一个命名空间。`parentRefs` 指向 Gateway，`backendRefs` 指向 Service。路由创建成功了，访问小店却返回 404。
 
-            规则还可以用 `matches` 按路径、请求头或方法匹配请求。省略时匹配所有路径。
+            规则还可以用 `matches` 按路径、请求头或方法匹配请求，例如 `matches: [{ path: { value: /blog } }]`。省略时匹配所有路径。
         look: [nodes]
         subject: [httproute]
         proof: { kind: file, name: route.yaml, fields: ['parentRefs:', 'hostnames:', '- backendRefs:'] }
@@ -486,9 +486,9 @@ challenges:
     from: split
     compare:
       en: |-
-        Through the same Gateway, send all requests for `beta.example` to port 80 of the Service `shop-v2`. Leave the route `shop` unchanged; its manifest is `route.yaml`. Then test with `curl -H 'Host: beta.example' 203.0.113.1`.
+        Through the same Gateway, send all requests for `beta.example` to port 80 of the Service `shop-v2`. Leave the route `shop` unchanged; its manifest is `route.yaml`. Once the new route is accepted, test with `curl -H 'Host: beta.example' 203.0.113.1`.
       zh-CN: |-
-        通过同一个 Gateway，把 `beta.example` 的请求全部转给 Service `shop-v2` 的 80 端口。不要改动路由 `shop`（清单是 `route.yaml`）。最后用 `curl -H 'Host: beta.example' 203.0.113.1` 验证。
+        通过同一个 Gateway，把 `beta.example` 的请求全部转给 Service `shop-v2` 的 80 端口。不要改动路由 `shop`（清单是 `route.yaml`）。新路由被接受后，用 `curl -H 'Host: beta.example' 203.0.113.1` 验证。
     hint:
       en: |-
         Run `cat route.yaml`. A route’s rules apply to all of its hostnames, so you need a second route. Which fields must differ?

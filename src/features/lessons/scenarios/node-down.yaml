@@ -116,7 +116,9 @@ chapters:
             zh-CN: 列出 Pod，查看小店的状态。
           form: goal
           goal:
-            - output: { stdout: 'web-.* Running' }
+            - says: { en: 'the status of the `web` Pods', zh-CN: '`web` Pod 的状态' }
+              when:
+                - output: { stdout: 'web-[\s\S]*Running' }
         short: { en: still “Running”, zh-CN: 仍是 Running }
         title: { en: kubectl still shows Running, zh-CN: kubectl 仍显示 Running }
         text:

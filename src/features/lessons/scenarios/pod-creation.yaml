@@ -610,8 +610,8 @@ chapters:
                 en: all the Pods with their nodes, which `-o wide` adds
                 zh-CN: 列出所有 Pod 及其节点（`-o wide` 会显示节点）
               when:
-                - output: { stdout: 'web-.* node-1' }
-                - output: { stdout: 'report .* node-3' }
+                - output: { stdout: 'web-[\s\S]*node-1' }
+                - output: { stdout: 'report[\s\S]*node-3' }
         short: { en: check, zh-CN: 查看 }
         title: { en: web runs on node-1, zh-CN: web 在 node-1 上运行 }
         text:
@@ -658,8 +658,8 @@ challenges:
       zh-CN: 这是一个新 Pod，因为 Pod 只能绑定一次节点。cordon 只影响调度，不影响已在运行的 Pod。如果对 node-1 执行过 cordon，记得用 `kubectl uncordon node-1` 恢复。
     from: seen
     compare:
-      en: End with exactly one `web` Pod, running on a node other than node-1. Keep `blog` and `shop` running. A new command, `kubectl cordon`, marks a node as unschedulable.
-      zh-CN: 最终只保留一个 `web` Pod，且运行在 node-1 以外的节点上。`blog` 和 `shop` 必须保持运行。新命令 `kubectl cordon` 可以把节点标记为不可调度。
+      en: End with exactly one `web` Pod, running on a node other than node-1. Keep `blog` and `shop` running. A new command, `kubectl cordon`, marks a node as unschedulable, and `uncordon` reverses that.
+      zh-CN: 最终只保留一个 `web` Pod，且运行在 node-1 以外的节点上。`blog` 和 `shop` 必须保持运行。新命令 `kubectl cordon` 可以把节点标记为不可调度，`uncordon` 则恢复调度。
     goal:
       - pods: { prefix: web-, phase: Running, ready: true, node: '!node-1', count: 1 }
       - pods: { prefix: web-, count: 1 }

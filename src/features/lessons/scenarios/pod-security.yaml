@@ -652,12 +652,12 @@ challenges:
         when:
           - object: { key: deployments/default/blog, fields: { 'spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem': 'true' } }
           - object: { key: deployments/default/blog, fields: { 'spec.template.spec.containers[0].image': 'nginxinc/nginx-unprivileged:1.29' } }
-      - says: { en: All Pods of `blog` stay ready for 5 seconds, zh-CN: '`blog` 的所有 Pod 保持就绪 5 秒' }
+      - says: { en: All Pods of `blog` are ready, zh-CN: '`blog` 的所有 Pod 都已就绪' }
         when:
           - pods: { prefix: blog-, ready: true }
           - pods: { prefix: blog-, ready: false, count: 0 }
-          - object: { key: deployments/default/blog, fields: { 'spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem': 'true' } }
-        lasts: 5s
+          # A crashing container is ready for a moment, so readiness alone isn't enough.
+          - object: { key: deployments/default/blog, fields: { 'spec.template.spec.containers[0].volumeMounts': '/"\/tmp\/?"/' } }
   - id: own-account
     title: { en: Give the shop its own ServiceAccount, zh-CN: 为小店创建专用的 ServiceAccount }
     from: admitted

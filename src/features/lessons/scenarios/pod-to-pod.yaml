@@ -36,7 +36,9 @@ chapters:
           form: goal
           line: kubectl get pods -o wide
           goal:
-            - output: { stdout: '10\.244\..*node-2' }
+            - says: { en: 'the IP addresses and nodes of the Pods', zh-CN: 'Pod 的 IP 和所在节点' }
+              when:
+                - output: { stdout: '10\.244\.[\s\S]*node-2' }
         short: { en: Pod IPs, zh-CN: Pod IP }
         title: { en: Each node has its own Pod subnet, zh-CN: 每个节点分到一个网段 }
         text:

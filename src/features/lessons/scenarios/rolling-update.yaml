@@ -281,7 +281,9 @@ chapters:
             zh-CN: 列出 ReplicaSet。
           form: goal
           goal:
-            - output: { stdout: 'web-.* 0         0 ' }
+            - says: { en: 'a list of the ReplicaSets', zh-CN: 'ReplicaSet 列表' }
+              when:
+                - output: { stdout: 'web-.* 0         0 |replicaset.apps/web-|kind: ReplicaSet\n  metadata' }
         short: { en: revision, zh-CN: 历史版本 }
         title: { en: 'The old ReplicaSet is kept, with zero replicas', zh-CN: 旧 ReplicaSet 缩容到 0 后仍然保留 }
         text:

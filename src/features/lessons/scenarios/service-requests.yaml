@@ -36,7 +36,9 @@ chapters:
           form: goal
           line: kubectl get service shop
           goal:
-            - output: { stdout: '(shop|[Tt]ype:) +NodePort' }
+            - says: { en: 'the Service `shop`', zh-CN: 'Service `shop`' }
+              when:
+                - output: { stdout: 'NodePort|service/shop\n' }
         short: { en: ClusterIP, zh-CN: ClusterIP }
         title: { en: The Service has a stable IP address, zh-CN: Service 有固定的 IP 地址 }
         text:

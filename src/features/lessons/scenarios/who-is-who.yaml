@@ -39,11 +39,11 @@ chapters:
           gap: nodes
           goal:
             - says:
-                en: a list of all the nodes with their status
-                zh-CN: 所有节点及其状态的列表
+                en: a list of all the nodes
+                zh-CN: 所有节点的列表
               when:
-                - output: { stdout: 'node-1 +Ready' }
-                - output: { stdout: 'node-3 +Ready' }
+                - output: { stdout: 'node-1 +Ready|node/node-1\n|name: node-1|"name": "node-1' }
+                - output: { stdout: 'node-3 +Ready|node/node-3\n|name: node-3|"name": "node-3' }
         short: { en: API server, zh-CN: API 入口 }
         title: { en: API requests go to kube-apiserver, zh-CN: API 请求都发给 kube-apiserver }
         text:
@@ -566,6 +566,11 @@ tests:
       - heal: fault-6
       - heal: fault-5
   attempts:
+    - turn: you
+      if: it prints only names
+      outcome: reached
+      do:
+        - kubectl: get no -o name
     - challenge: headless
       if: a power cut loses a client
       outcome: broken

@@ -83,8 +83,8 @@ export const unknownFlag: CommandHint = {
     const { path } = kubectl
     return suggestCorrection(
       text(
-        `\`${path}\` has no flag \`${formatFlag(flag)}\`. It works without it.`,
-        `\`${path}\` 没有参数 \`${formatFlag(flag)}\`，去掉就行。`,
+        `\`${path}\` has no flag \`${formatFlag(flag)}\`. It runs without the flag, but check that it does what you intend.`,
+        `\`${path}\` 没有参数 \`${formatFlag(flag)}\`。去掉后可以运行，但请先确认命令符合你的本意。`,
       ),
       FLAGS_EXPLANATION,
       input.withSplicedArgs(

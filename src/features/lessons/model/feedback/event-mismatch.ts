@@ -139,8 +139,7 @@ function describeLastWrite(writes: readonly Facts[], responses: readonly Facts[]
 
 function compareTraffic(pattern: Pattern, listEvents: ListEvents): Mismatch {
   const lastResponse = listEvents('traffic-answer').at(-1)
-  if (lastResponse === undefined)
-    return { actual: text('no response to a request yet', '还没有请求得到响应') }
+  if (lastResponse === undefined) return { actual: text('no matching request yet', '还没有符合要求的请求') }
   if (lastResponse.answer !== 'answered')
     return {
       actual: text(
