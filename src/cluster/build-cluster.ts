@@ -34,7 +34,7 @@ import { DISK_GIBIBYTES } from './node/disk.ts'
 import { dockerd, dockershim } from './node/docker/index.ts'
 import { kubelet } from './node/kubelet/index.ts'
 import type { KubeletConfig } from './node/kubelet/kubelet-state.ts'
-import { getMachineModule, systemd } from './node/lazy-machine.ts'
+import { getNodeModule, systemd } from './node/lazy.ts'
 import { kubeProxy } from './node/proxy/index.ts'
 import { containerd } from './node/runtime/index.ts'
 import type { ContainerdConfig } from './node/runtime/runtime-state.ts'
@@ -310,7 +310,7 @@ function buildControlPlane(
     bootSeq,
   )
   if (topology.kubeadm !== true) return
-  const manifests = getMachineModule(simulator).buildControlPlaneManifests({
+  const manifests = getNodeModule(simulator).buildControlPlaneManifests({
     host,
     externalEtcd: hasEtcd ? [] : etcdMembers,
     isSmall: profile.hasSmallSystemRequests,
@@ -423,7 +423,7 @@ function buildKubeadmAssets(
 ): Pick<ContainerdConfig, 'images' | 'files'> {
   const controlPlaneImages = Object.keys(manifests ?? {}).map(componentImage)
   const images = [PAUSE_IMAGE, DNS_IMAGE, componentImage('kube-proxy'), ...controlPlaneImages]
-  const files = getMachineModule(simulator).buildInitialFiles(
+  const files = getNodeModule(simulator).buildInitialFiles(
     host,
     profile.hasKubeconfigsOnDisk && typeof server === 'object' ? `https://${server.name}:6443` : null,
     manifests,

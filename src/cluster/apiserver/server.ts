@@ -69,7 +69,7 @@ import {
   handleStreamRejection,
   handleStreamTimeout,
 } from './kubelets/kubelet-streams.ts'
-import { getExtraHandlers } from './lazy-handlers.ts'
+import { getApiserverModule } from './lazy.ts'
 import type { CompactionResult } from './maintenance/background-tasks.ts'
 import { bootstrap, compact, restoreKubernetesService, syncKind } from './maintenance/background-tasks.ts'
 import { RECONCILE_INTERVAL_MICROS, reconcileApiservers } from './maintenance/endpoint-reconciler.ts'
@@ -134,10 +134,10 @@ const runner = new TaskRunner<ServerState>({
     restoreKubernetesService,
     /** Reconciles the objects of a kind that the apiserver manages itself. */
     *keepOwnObjects(kind: string) {
-      return yield* (yield* getExtraHandlers()).syncSystemObjects(kind)
+      return yield* (yield* getApiserverModule()).syncSystemObjects(kind)
     },
     *convertEvents(kind: string, { events }: EtcdWatchResponse) {
-      return yield* (yield* getExtraHandlers()).convertEvents(kind, events)
+      return yield* (yield* getApiserverModule()).convertEvents(kind, events)
     },
   },
   table: (state) => state.tasks,

@@ -5,12 +5,12 @@
 
 import type { NetworkRequest } from '../../linux/sockets/requests.ts'
 import type { Address } from '../../simulator/address.ts'
-import { createLazyModuleKey } from '../../simulator/lazy-code.ts'
 import type { ProcessDefinition } from '../../simulator/process.ts'
 import { processId } from '../../simulator/process.ts'
 import { PROBER_HOST } from '../api/machine-names.ts'
 import type { Service } from '../api/objects.ts'
 import type { ClientState } from '../client/index.ts'
+import { LAZY_CONTROLLERS } from '../controllers/shared/lazy.ts'
 import type { PendingRequests } from '../network/pending-requests.ts'
 import { createPendingRequests } from '../network/pending-requests.ts'
 
@@ -61,8 +61,6 @@ export function selectProbePort({ ports = [] }: Service['spec']) {
 
 export type ProberDefinition = ProcessDefinition<ProberState, Pick<ProberState, 'apiserver'>>
 
-export const LAZY_PROBER = createLazyModuleKey<ProberDefinition['handle']>('the prober')
-
 export const prober: ProberDefinition = {
   kind: 'prober',
   pingedServerKinds: ['kube-apiserver'],
@@ -73,5 +71,6 @@ export const prober: ProberDefinition = {
     pendingRequests: createPendingRequests(now),
     targets: {},
   }),
-  handle: (state, delivery, context) => context.lazyCode.get(LAZY_PROBER)(state, delivery, context),
+  handle: (state, delivery, context) =>
+    context.lazyCode.get(LAZY_CONTROLLERS).handleProber(state, delivery, context),
 }

@@ -13,8 +13,8 @@ import type * as PackedLink from '../../session/share-links/compressed-link.ts'
 import type { SharedSession } from '../../session/share-links/write-link.ts'
 import { hasCompressedLink, isWithinLinkLimits } from '../../session/share-links/write-link.ts'
 import type * as Applications from './application-calls.ts'
-import { findScenario, loadScenarios, scenarioNames } from './built-in-scenarios.ts'
-import { loadCodeFor } from './lazy-code.ts'
+import { loadScenarios, scenarioNames } from './built-in-scenarios.ts'
+import { loadAllCode } from './lazy-code.ts'
 import type { LazyParts } from './lazy-parts.ts'
 import { loadLazyParts } from './lazy-parts.ts'
 import { isAuthoringCall, needsExerciseCode } from './read-only-calls.ts'
@@ -60,7 +60,7 @@ export class LoadedCode {
     // Skip unknown names, because `open` reports them later.
     const scenarios = this.getScenarioNames(options).filter((name) => scenarioNames().includes(name))
     await loadScenarios(scenarios)
-    await Promise.all(scenarios.map(findScenario).map(loadCodeFor))
+    await loadAllCode()
   }
 
   private getScenarioNames(options: unknown): readonly string[] {

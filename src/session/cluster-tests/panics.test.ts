@@ -1,7 +1,6 @@
 // Injects exceptions into individual components and tests how far each failure spreads.
 import { expect, test } from 'vitest'
-import { LAZY_HANDLERS } from '../../cluster/apiserver/lazy-handlers.ts'
-import { LAZY_RULES } from '../../cluster/apiserver/lazy-rules.ts'
+import { LAZY_APISERVER } from '../../cluster/apiserver/lazy.ts'
 import { replicaSetController } from '../../cluster/controllers/replica-set/replica-set.ts'
 import { createControllerManager } from '../../cluster/controllers/shared/controller-manager.ts'
 import { lazyCode } from '../../entrypoints/backend/lazy-code.ts'
@@ -98,7 +97,9 @@ class PatchedLazyCode<T> extends LazyCode {
 }
 
 const throwInValidation = (message?: string) => ({
-  lazyCode: new PatchedLazyCode(LAZY_RULES, () => ({ validateDefinition: createThrower(message) })),
+  lazyCode: new PatchedLazyCode(LAZY_APISERVER, ({ rules }) => ({
+    rules: { ...rules, validateDefinition: createThrower(message) },
+  })),
 })
 
 /** Makes processes of the given kind throw on every message that contains `marker`. */
@@ -134,7 +135,7 @@ test('an exception in a request returns 500, stores nothing, and appears in the 
 
 test('an exception in a request that is handled without a task also returns 500', () => {
   const cluster = new Cluster({
-    lazyCode: new PatchedLazyCode(LAZY_HANDLERS, () => ({ metrics: createThrower() })),
+    lazyCode: new PatchedLazyCode(LAZY_APISERVER, () => ({ metrics: createThrower() })),
   })
   expect(cluster.run('get --raw /metrics').text).toContain('caused apiserver to panic')
   expect(cluster.run('get --raw /readyz').text).toContain('ok')

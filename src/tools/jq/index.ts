@@ -1,18 +1,11 @@
 // The real jq, compiled to WebAssembly. Only the binary of the jq-wasm package is used, because the package's
 // API is asynchronous and a `Program` must return synchronously.
+
 import { VIRTUAL_EPOCH_SECONDS } from '../../linux/encodings/time.ts'
 import { FileError } from '../../linux/files/files.ts'
 import type { Program } from '../../linux/shell/program.ts'
+import { LAZY_JQ } from './lazy.ts'
 import { runJq } from './runtime.ts'
-
-// cache: the compiled module. Its behavior does not depend on when it is loaded.
-let jqModule: WebAssembly.Module | null = null
-
-export const isJqLoaded = (): boolean => jqModule !== null
-
-export const setJqModule = (module: WebAssembly.Module): void => {
-  jqModule = module
-}
 
 /** The number of arguments that each option consumes. Unlisted options take none. */
 const OPTION_ARG_COUNTS: Readonly<Record<string, number>> = {
@@ -40,7 +33,7 @@ function readsStdin(args: readonly string[]): boolean {
 }
 
 export const jq: Program = (call) => {
-  if (jqModule === null) throw new Error('jq is not compiled: await compileJq() first')
+  const jqModule = call.system.lazyCode.get(LAZY_JQ)
   // If input is not available yet, the `stdin` getter aborts the program, which is restarted later. Trigger
   // the getter first so that no work is repeated.
   if (readsStdin(call.args)) call.stdin

@@ -16,10 +16,11 @@ import type { Task } from '../../simulator/task.ts'
 import { getLazyCode } from '../../simulator/task.ts'
 import type { LazyFeatures } from '../kubectl/command.ts'
 import { isCommand, runKubectl } from '../kubectl/command-line.ts'
+import { LAZY_KUBECTL } from '../kubectl/commands/lazy.ts'
 import type { CommandFiles } from '../kubectl/manifests/files.ts'
 import { editText } from '../shared/effects.ts'
 import { redirectOutput } from '../shared/redirect-output.ts'
-import { getWebPage, LAZY_TOOLS } from './lazy.ts'
+import { getWebPage } from './lazy.ts'
 
 const MAX_ARGS = 1_000
 /** The maximum number of files to pass to kubectl. A command usually needs only a few. */
@@ -73,16 +74,16 @@ const readsStdin = (args: readonly string[]): boolean =>
  * that a plain `get` works before they are loaded.
  */
 const createLazyFeatures = (code: LazyCode): LazyFeatures => ({
-  buildKustomization: (files, directory) => code.get(LAZY_TOOLS).kubectl.buildKustomization(files, directory),
-  getConfigHandler: (subcommand) => code.get(LAZY_TOOLS).kubectl.getConfigHandler(subcommand),
-  debug: (invocation) => code.get(LAZY_TOOLS).kubectl.debug(invocation),
-  describe: (invocation) => code.get(LAZY_TOOLS).kubectl.describe(invocation),
-  findUpstreamCommand: (path) => code.get(LAZY_TOOLS).kubectl.findUpstreamCommand(path),
-  logRequests: (invocation, task) => code.get(LAZY_TOOLS).kubectl.logRequests(invocation, task),
-  formatExamples: (command) => code.get(LAZY_TOOLS).kubectl.formatExamples(command),
-  formatRuleRows: (rules) => code.get(LAZY_TOOLS).kubectl.formatRuleRows(rules),
-  describePodTemplate: (workload) => code.get(LAZY_TOOLS).kubectl.describePodTemplate(workload),
-  compileGoTemplate: (template) => code.get(LAZY_TOOLS).kubectl.compileGoTemplate(template),
+  buildKustomization: (files, directory) => code.get(LAZY_KUBECTL).buildKustomization(files, directory),
+  getConfigHandler: (subcommand) => code.get(LAZY_KUBECTL).getConfigHandler(subcommand),
+  debug: (invocation) => code.get(LAZY_KUBECTL).debug(invocation),
+  describe: (invocation) => code.get(LAZY_KUBECTL).describe(invocation),
+  findUpstreamCommand: (path) => code.get(LAZY_KUBECTL).findUpstreamCommand(path),
+  logRequests: (invocation, task) => code.get(LAZY_KUBECTL).logRequests(invocation, task),
+  formatExamples: (command) => code.get(LAZY_KUBECTL).formatExamples(command),
+  formatRuleRows: (rules) => code.get(LAZY_KUBECTL).formatRuleRows(rules),
+  describePodTemplate: (workload) => code.get(LAZY_KUBECTL).describePodTemplate(workload),
+  compileGoTemplate: (template) => code.get(LAZY_KUBECTL).compileGoTemplate(template),
 })
 
 /**

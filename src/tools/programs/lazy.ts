@@ -1,18 +1,16 @@
-// Declares the tools that most lessons don't need. They always appear installed, but the backend loads their
-// code (`tools.ts`) lazily, before any command or scenario that may use them.
+// Declares the lazy modules `tools` and `helm`. Their programs always appear installed.
 
-import type { InstalledFiles } from '../../cluster/node/lazy-installed.ts'
+import type { InstalledFiles } from '../../cluster/node/lazy.ts'
 import { lazyPrograms } from '../../linux/shell/lazy-programs.ts'
 import type { LongProgram, Program, Programs } from '../../linux/shell/program.ts'
 import type { NetworkRequest, NetworkResponse } from '../../linux/sockets/requests.ts'
 import type { LazyCode } from '../../simulator/lazy-code.ts'
 import { createLazyModuleKey } from '../../simulator/lazy-code.ts'
 import type { Task } from '../../simulator/task.ts'
-import type { LazyFeatures } from '../kubectl/command.ts'
-import { parseCommands } from '../shared/parse-commands.ts'
+import { getLazyCode } from '../../simulator/task.ts'
 
 const QUICK_TOOL_NAMES = ['jq', 'openssl', 'ssh-keygen', 'yq'] as const
-const LONG_TOOL_NAMES = ['docker', 'helm', 'ifconfig', 'ip', 'kind', 'minikube', 'scp', 'ssh'] as const
+const LONG_TOOL_NAMES = ['docker', 'ifconfig', 'ip', 'kind', 'minikube', 'scp', 'ssh'] as const
 
 export interface Tools {
   /** Programs that run synchronously. */
@@ -28,31 +26,23 @@ export interface Tools {
     run: (programs: Programs) => Task<R>,
     onConnectionLost: (exitCode: number) => R,
   ): Task<R>
-  /** The network tools, which are also available in containers. */
-  readonly network: Programs
   readonly getInstalledFiles: InstalledFiles
-  readonly kubectl: LazyFeatures
   /**
    * Returns the content at a URL, null if the host is unreachable, or undefined if the page doesn't exist.
    */
   getExamplePage(url: string): string | undefined | null
 }
 
-export const LAZY_TOOLS = createLazyModuleKey<Tools>('the tools')
+export const LAZY_TOOLS = createLazyModuleKey<Tools>('tools')
+export const LAZY_HELM = createLazyModuleKey<LongProgram>('helm')
 
-export const TOOL_STUBS = lazyPrograms(LAZY_TOOLS, { quick: QUICK_TOOL_NAMES, long: LONG_TOOL_NAMES })
+export const helmStub: LongProgram = function* (run) {
+  return yield* (yield* getLazyCode()).get(LAZY_HELM)(run)
+}
 
-const LOAD_TRIGGER_ARGS: ReadonlySet<string> = new Set([
-  ...QUICK_TOOL_NAMES,
-  ...LONG_TOOL_NAMES,
-  'kustomize',
-  '-k',
-  '--kustomize',
-  'describe',
-  'help',
-  '--help',
-  '-h',
-])
+const { quick, long } = lazyPrograms(LAZY_TOOLS, { quick: QUICK_TOOL_NAMES, long: LONG_TOOL_NAMES })
+
+export const TOOL_STUBS: Programs = { quick, long: { ...long, helm: helmStub } }
 
 const EXAMPLE_URL_PATTERN =
   /^(?:https?:\/\/)?(?:(?:[^/]+\.)?(?:k8s\.io|kubernetes\.io|github\.com|githubusercontent\.com)\/|[\w.-]+\/\S*(?:\.key|\.asc|\/gpg|\/gpgkey|\/GPG-KEY[\w-]*)$)/
@@ -72,13 +62,3 @@ export function handleWebRequest(
   const headers = { 'content-type': 'text/plain' }
   return { kind: 'answered', status, headers, body, address: '15.197.167.90' }
 }
-
-/** True if any of the command lines has an argument that suggests a lazily loaded tool. */
-export const mayNeedLazyTools = (lines: readonly string[]): boolean =>
-  lines.some((line) =>
-    parseCommands(line).some(({ values }) =>
-      values.some(
-        (arg) => LOAD_TRIGGER_ARGS.has(arg) || arg.includes('template') || EXAMPLE_URL_PATTERN.test(arg),
-      ),
-    ),
-  )

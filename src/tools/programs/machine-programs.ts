@@ -15,7 +15,6 @@ import { crictl } from '../crictl/index.ts'
 import { DAEMON_FILES } from '../docker/on-machine/daemon.ts'
 import { containerTools } from '../docker/on-machine/index.ts'
 import { ETCD_PROGRAMS } from '../etcdctl/index.ts'
-import { helm } from '../helm/index.ts'
 import { jq } from '../jq/index.ts'
 import { kubeadm } from '../kubeadm/index.ts'
 import { convert } from '../kubectl/convert-plugin.ts'
@@ -39,6 +38,7 @@ import { createScp, createSsh, ROOT_PROGRAMS, SSH_ERROR_EXIT_CODE } from '../ssh
 import { yq } from '../yq/index.ts'
 import { KEY_PROGRAMS } from './key-programs.ts'
 import { CLIENT_PROGRAMS } from './kubectl-and-editors.ts'
+import { helmStub } from './lazy.ts'
 
 export const SSH_PROGRAMS = {
   ssh: createSsh(() => MACHINE_SOFTWARE),
@@ -72,7 +72,7 @@ const MACHINE_PROGRAMS: Programs = {
     ...SERVER_PROGRAMS,
     ...CRON_PROGRAMS,
     crictl,
-    helm,
+    helm: helmStub,
     kubeadm,
     ...APT_PROGRAMS,
     ...DPKG_PROGRAMS,

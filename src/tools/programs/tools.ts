@@ -1,23 +1,12 @@
-// The code that the backend loads lazily (see `lazy.ts`): docker, ssh, minikube, kind, openssl and other
-// tools, parts of kubectl, the programs of cluster machines, and simulated web pages.
+// The lazy module `tools` (see `lazy.ts`): docker, ssh, minikube, kind, openssl and other tools, the programs
+// of cluster machines, and simulated web pages.
 
 import type { LongProgram } from '../../linux/shell/program.ts'
 import { docker } from '../docker/on-laptop/index.ts'
 import { findDownload } from '../downloads/index.ts'
-import { compileGoTemplate } from '../go-template/json-template.ts'
-import { helm } from '../helm/index.ts'
 import { jq } from '../jq/index.ts'
-import { getConfigHandler } from '../kubectl/commands/config-handlers.ts'
-import { runDebug } from '../kubectl/commands/debug-handler.ts'
-import { formatRuleRows } from '../kubectl/describe/access.ts'
-import { describe } from '../kubectl/describe/index.ts'
-import { describePodTemplate } from '../kubectl/describe/workloads.ts'
-import { formatExamples } from '../kubectl/help-examples.ts'
-import { buildKustomization } from '../kubectl/kustomize/index.ts'
-import { logRequests } from '../kubectl/request-log.ts'
-import { findUpstreamCommand } from '../kubectl/upstream/index.ts'
 import { buildIngressAddonManifest, runLocalClusterTool } from '../local-clusters/index.ts'
-import { createNetworkProgram, NETWORK_TOOLS } from '../network/programs/index.ts'
+import { createNetworkProgram } from '../network/programs/index.ts'
 import { redirectOutput } from '../shared/redirect-output.ts'
 import { enterNode } from '../ssh/ssh.ts'
 import { yq } from '../yq/index.ts'
@@ -72,22 +61,8 @@ export const TOOLS: Tools = {
     kind: clusterTool,
     minikube: clusterTool,
     docker: dockerClient,
-    helm,
     ip: createNetworkProgram('ip'),
     ifconfig: createNetworkProgram('ifconfig'),
-  },
-  network: NETWORK_TOOLS,
-  kubectl: {
-    buildKustomization,
-    getConfigHandler,
-    debug: runDebug,
-    describe,
-    findUpstreamCommand,
-    logRequests,
-    formatExamples,
-    compileGoTemplate,
-    formatRuleRows,
-    describePodTemplate,
   },
   runOnMachine,
   getInstalledFiles,

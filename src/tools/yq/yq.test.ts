@@ -1,7 +1,9 @@
 // Tests yq 4 expressions in the forms that its documentation uses.
+
 import { beforeAll, expect, test } from 'vitest'
-import { Computer } from '../../linux/shell/testing/computer.ts'
+import { Computer, LOADED_CODE } from '../../linux/shell/testing/computer.ts'
 import { compileJq } from '../jq/compile.ts'
+import { LAZY_JQ } from '../jq/lazy.ts'
 import { yq } from './index.ts'
 
 const POD_YAML = `# the shop
@@ -17,7 +19,9 @@ spec:
 
 const TWO_DOCUMENTS = 'kind: A\nmode: 0644\nv: 1.10\napp-name: "x"\nnone:\n---\nkind: B\n'
 
-beforeAll(compileJq)
+beforeAll(async () => {
+  LOADED_CODE.set(LAZY_JQ, await compileJq())
+})
 
 const run = (line: string) =>
   new Computer({ '/a.yaml': POD_YAML, '/two.yaml': TWO_DOCUMENTS }, undefined, { quick: { yq } }).sh(

@@ -22,10 +22,10 @@ import {
   orNone,
   textColumn,
 } from '../kinds/shared/columns.ts'
-import type { RuleEngine } from '../lazy-rules.ts'
 import { defaultPodTemplate } from '../pod-spec/index.ts'
 import { validatePodTemplate } from '../pod-spec/validation.ts'
 import { templateWarnings } from '../pod-spec/warnings.ts'
+import type { RuleEngine } from '../rule-engine.ts'
 import { fillDefaults, withField } from '../strategy/defaulting.ts'
 import type { KindConfig, KindDefinition } from '../strategy/kind-definition.ts'
 import { bumpGeneration, defineKind, withMeta } from '../strategy/kind-definition.ts'

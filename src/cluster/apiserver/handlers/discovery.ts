@@ -12,8 +12,7 @@ import type { KindNames } from '../kinds/extra-kinds.ts'
 import { EXTRA_KINDS } from '../kinds/extra-kinds.ts'
 import { ALTERNATE_KINDS, KINDS, VIRTUAL_KINDS } from '../kinds/index.ts'
 import { podMetricsKind } from '../kinds/metrics.ts'
-import { LAZY_HANDLERS } from '../lazy-handlers.ts'
-import { LAZY_RULES } from '../lazy-rules.ts'
+import { LAZY_APISERVER } from '../lazy.ts'
 import type { KindDefinition } from '../strategy/kind-definition.ts'
 
 const VERBS: readonly string[] = [
@@ -75,11 +74,11 @@ export function serveNonResourcePath(
   }
   const openApiDoc = path.startsWith('/openapi/')
     ? lazyCode
-        .get(LAZY_HANDLERS)
+        .get(LAZY_APISERVER)
         .openapiDocument(
           path,
           [...STORED_AND_ALTERNATE_KINDS, ...EXTRA_DEFINITIONS, ...VIRTUAL_KINDS, ...getCustomKinds()],
-          lazyCode.get(LAZY_RULES).describeField,
+          lazyCode.get(LAZY_APISERVER).rules.describeField,
         )
     : undefined
   if (openApiDoc !== undefined) return respond(openApiDoc)

@@ -14,7 +14,7 @@ import { respondStatus } from '../http/responses.ts'
 import type { Route } from '../http/router.ts'
 import type { GroupVersion } from '../kinds/api-service.ts'
 import { podMetricsKind } from '../kinds/metrics.ts'
-import { LAZY_HANDLERS } from '../lazy-handlers.ts'
+import { LAZY_APISERVER } from '../lazy.ts'
 import { recoverFromPanic } from '../requests/panic.ts'
 import { getServedKind, toEtcdKey } from '../served-kinds/served-kinds.ts'
 import type { ServerState } from '../server-state.ts'
@@ -67,13 +67,13 @@ function servesMetrics(state: ServerState): boolean {
 const NONE: readonly GroupVersion[] = Object.freeze([])
 
 /**
- * Lists the unavailable aggregated APIs. Skips `LAZY_HANDLERS` if there is no APIService, because that code
+ * Lists the unavailable aggregated APIs. Skips `LAZY_APISERVER` if there is no APIService, because that code
  * may not be loaded.
  */
 const unavailableApis = (state: ServerState, { lazyCode }: Context): readonly GroupVersion[] =>
   cacheOf(state, 'apiservices.apiregistration.k8s.io').objects.size === 0
     ? NONE
-    : lazyCode.get(LAZY_HANDLERS).unavailableApis(state)
+    : lazyCode.get(LAZY_APISERVER).unavailableApis(state)
 
 function serveNonResourceRequest(
   state: ServerState,
@@ -90,7 +90,7 @@ function serveNonResourceRequest(
         : authorizePath(state, authResult.user, request.method, request.path)
     if (rejection !== null) return respondStatus(rejection)
   }
-  if (request.path === '/metrics') return context.lazyCode.get(LAZY_HANDLERS).metrics(state)
+  if (request.path === '/metrics') return context.lazyCode.get(LAZY_APISERVER).metrics(state)
   if (isHealthPath(request.path)) return 'health'
   return serveNonResourcePath(
     request,

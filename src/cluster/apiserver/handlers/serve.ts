@@ -15,7 +15,7 @@ import type { ResourceRoute, Route } from '../http/router.ts'
 import { apiServiceKind } from '../kinds/api-service.ts'
 import { componentStatusKind } from '../kinds/component-status.ts'
 import { customResourceDefinitionKind } from '../kinds/custom-resource-definition.ts'
-import { getExtraHandlers } from '../lazy-handlers.ts'
+import { getApiserverModule } from '../lazy.ts'
 import type { Call, ResourceCall } from '../requests/request.ts'
 import { createResourceCall, recordPhase, rejectInPhase } from '../requests/request.ts'
 import { isCustomKindId } from '../served-kinds/custom-kinds.ts'
@@ -71,10 +71,10 @@ function* handleRequest(call: Call, route: ResourceRoute, cachesReady: boolean):
     const needsLocalApiServices =
       resourceCall.definition === apiServiceKind && (route.verb === 'get' || !call.user.startsWith('system:'))
     if (isExtraKind(resourceCall.served) || needsLocalApiServices)
-      yield* (yield* getExtraHandlers()).syncSystemObjects(route.kind)
+      yield* (yield* getApiserverModule()).syncSystemObjects(route.kind)
     const handler = serveResource(resourceCall)
     const response = yield* isCustomKindId(route.kind)
-      ? (yield* getExtraHandlers()).serveInRequestedVersion(
+      ? (yield* getApiserverModule()).serveInRequestedVersion(
           resourceCall.served,
           withCrdCleanup(resourceCall, handler),
         )

@@ -1,7 +1,7 @@
 // The validators that `lazy-validation.ts` loads on demand, with one entry for each kind that sets
 // `hasLazyValidation`.
 
-import type { ValidationByKind } from '../lazy-validation.ts'
+import type { ValidationByKind } from '../lazy.ts'
 import { certificateSigningRequestValidation } from './certificate-signing-request.ts'
 import { cronJobValidation } from './cron-job.ts'
 import { daemonSetValidation } from './daemon-set.ts'

@@ -10,7 +10,7 @@ import type { ResourceRef } from '../../api/resources.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { FieldPath } from '../../api/schema/field-errors.ts'
 import type { User } from '../authentication/users.ts'
-import type { RuleEngine } from '../lazy-rules.ts'
+import type { RuleEngine } from '../rule-engine.ts'
 
 export type Subresource =
   | 'status'

@@ -7,7 +7,7 @@ import type { Namespace } from '../../api/objects.ts'
 import { isCoreKind } from '../../api/objects.ts'
 import { methodNotAllowed, pathNotFound } from '../../api/status.ts'
 import { respond } from '../http/responses.ts'
-import { getExtraHandlers } from '../lazy-handlers.ts'
+import { getApiserverModule } from '../lazy.ts'
 import { decodeObject } from '../requests/body.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { reject } from '../requests/request.ts'
@@ -41,7 +41,7 @@ export function* serveSubresource(call: ResourceCall): Task<HttpResponse | null>
     case 'ephemeralcontainers':
       return yield* handlePodSubresource(call, withEphemeralContainers)
     case 'resize':
-      return yield* handlePodSubresource(call, (yield* getExtraHandlers()).withNewResources)
+      return yield* handlePodSubresource(call, (yield* getApiserverModule()).withNewResources)
     case 'binding':
       return verb === 'create' ? yield* handleBinding(call) : reject(methodNotAllowed())
     case 'log':
@@ -56,7 +56,7 @@ export function* serveSubresource(call: ResourceCall): Task<HttpResponse | null>
     case 'proxy':
       return yield* isCoreKind(definition, 'Node')
         ? proxyToNode(call)
-        : (yield* getExtraHandlers()).serveProxy(call)
+        : (yield* getApiserverModule()).serveProxy(call)
     case 'finalize':
       return verb === 'update' ? yield* finalize(call) : reject(methodNotAllowed())
     case 'token':

@@ -20,8 +20,7 @@ import {
 import type { Reservation } from '../admission/shared/chain.ts'
 import { resolveUser } from '../authorization/authorize.ts'
 import { lookup, releaseAddresses, step, waitUntilFresh } from '../effects.ts'
-import { LAZY_RULES } from '../lazy-rules.ts'
-import { getValidation } from '../lazy-validation.ts'
+import { getValidation, LAZY_APISERVER } from '../lazy.ts'
 import { computeManagersOnCreate } from '../managed-fields/field-manager.ts'
 import type { DecodedBody } from '../requests/body.ts'
 import { buildWriteResponse, decodeObject } from '../requests/body.ts'
@@ -261,7 +260,7 @@ function validateNew(context: Context, call: ResourceCall, object: KubeObject): 
   const { definition } = call
   const metaErrors = validateObjectMeta(object, definition)
   const kindErrors =
-    definition.validateByRules?.(context.lazyCode.get(LAZY_RULES), object) ??
+    definition.validateByRules?.(context.lazyCode.get(LAZY_APISERVER).rules, object) ??
     getValidation(definition, context.lazyCode).validate(object)
   if (metaErrors.length > 0 || kindErrors.length > 0) {
     const status = invalidObject(definition, object.metadata.name, [...metaErrors, ...kindErrors])

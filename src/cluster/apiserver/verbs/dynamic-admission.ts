@@ -17,7 +17,7 @@ import { findCustomKindId } from '../custom-objects/custom-routes.ts'
 import { callWebhooks, step } from '../effects.ts'
 import { objectOf } from '../etcd/versioned.ts'
 import { KINDS } from '../kinds/index.ts'
-import { LAZY_RULES } from '../lazy-rules.ts'
+import { LAZY_APISERVER } from '../lazy.ts'
 import { decodeObject } from '../requests/body.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { recordPhase, reject, rejectInPhaseStep } from '../requests/request.ts'
@@ -78,8 +78,8 @@ function* validateByPolicies(call: ResourceCall, input: AdmissionInput): Task<St
     const currentParams = paramsByKind
     const { rejection, warnings, missingKind } = yield* step((state, { lazyCode }) =>
       lazyCode
-        .get(LAZY_RULES)
-        .evaluatePolicies(
+        .get(LAZY_APISERVER)
+        .rules.evaluatePolicies(
           buildAdmissionAttributes(state, call, input),
           createRuleContext(state, currentParams),
         ),
@@ -108,7 +108,7 @@ const buildWebhookRequests = (
 ): Task<readonly WebhookRequest[] | { readonly rejection: Status }> =>
   step((state, context) => {
     const request = buildAdmissionAttributes(state, call, input)
-    const rules = context.lazyCode.get(LAZY_RULES)
+    const rules = context.lazyCode.get(LAZY_APISERVER).rules
     const calls = rules.planWebhookCalls(webhookType, request, createRuleContext(state, new Map()))
     if ('rejection' in calls) return calls
     return calls.map((webhookCall) => {
@@ -122,7 +122,7 @@ function* validateByWebhooks(call: ResourceCall, input: AdmissionInput): Task<St
   const requests = yield* buildWebhookRequests(call, 'validating', input)
   if ('rejection' in requests) return requests.rejection
   const responses = yield* callWebhooks(requests)
-  const rules = (yield* getLazyCode()).get(LAZY_RULES)
+  const rules = (yield* getLazyCode()).get(LAZY_APISERVER).rules
   const verdicts = responses.flatMap((response, i) => {
     const webhookRequest = requests[i]
     return webhookRequest === undefined
@@ -141,7 +141,7 @@ export function* runMutatingWebhooks<T extends KubeObject | null>(
   let object: T | KubeObject = input.object
   const requests = yield* buildWebhookRequests(call, 'mutating', input)
   if ('rejection' in requests) return { ok: false, status: requests.rejection }
-  const rules = (yield* getLazyCode()).get(LAZY_RULES)
+  const rules = (yield* getLazyCode()).get(LAZY_APISERVER).rules
   let lastMutationIndex = -1
   for (let pass = 1; pass <= 2; pass++) {
     for (const [i, { call: webhook }] of requests.entries()) {

@@ -24,7 +24,7 @@ import { FieldPath, invalid } from '../../api/schema/field-errors.ts'
 import type { Status } from '../../api/status.ts'
 import { badRequest, invalidObject, requestEntityTooLarge, unsupportedMediaType } from '../../api/status.ts'
 import { plainFailure } from '../http/failures.ts'
-import { getExtraHandlers } from '../lazy-handlers.ts'
+import { getApiserverModule } from '../lazy.ts'
 import { buildWriteResponse, decodeObject } from '../requests/body.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { isApply, reject } from '../requests/request.ts'
@@ -44,7 +44,7 @@ const CUSTOM_RESOURCE_CONTENT_TYPES: readonly string[] = [
 ]
 
 export function* patch(call: ResourceCall): Task<HttpResponse> {
-  if (isApply(call)) return yield* (yield* getExtraHandlers()).serverSideApply(call)
+  if (isApply(call)) return yield* (yield* getApiserverModule()).serverSideApply(call)
   return buildWriteResponse(call, yield* updateObject(call, createPatcher(call)))
 }
 

@@ -15,8 +15,7 @@ import type { Status } from '../../api/status.ts'
 import { badRequest, conflict, invalidObject, notFound } from '../../api/status.ts'
 import { lookup, releaseAddresses } from '../effects.ts'
 import { Rejection } from '../http/rejection.ts'
-import { LAZY_RULES } from '../lazy-rules.ts'
-import { getValidation } from '../lazy-validation.ts'
+import { getValidation, LAZY_APISERVER } from '../lazy.ts'
 import { computeManagersOnUpdate } from '../managed-fields/field-manager.ts'
 import type { DecodedBody } from '../requests/body.ts'
 import { buildWriteResponse, decodeObject } from '../requests/body.ts'
@@ -253,9 +252,9 @@ function validateUpdate(context: Context, call: ResourceCall, object: KubeObject
   const isMainResource = route.subresource === ''
   const { lazyCode } = context
   const kindErrors = isMainResource
-    ? (definition.validateByRules?.(lazyCode.get(LAZY_RULES), object, old) ??
+    ? (definition.validateByRules?.(lazyCode.get(LAZY_APISERVER).rules, object, old) ??
       getValidation(definition, lazyCode).validateUpdate(object, old))
-    : (definition.validateStatusByRules?.(lazyCode.get(LAZY_RULES), object, old) ??
+    : (definition.validateStatusByRules?.(lazyCode.get(LAZY_APISERVER).rules, object, old) ??
       getValidation(definition, lazyCode).validateStatusUpdate(object, old))
   const metaErrors = validateObjectMetaUpdate(object, old, definition.allowsUnqualifiedFinalizers)
   if (metaErrors.length > 0 || kindErrors.length > 0)

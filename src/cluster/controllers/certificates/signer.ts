@@ -12,7 +12,7 @@ import {
   CLIENT_SIGNER,
 } from '../../apiserver/kinds/certificate-signing-request.ts'
 import type { Controller } from '../shared/controller.ts'
-import { lazySync } from '../shared/lazy-syncs.ts'
+import { lazySync } from '../shared/lazy.ts'
 
 type Usages = readonly string[]
 

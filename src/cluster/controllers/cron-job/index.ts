@@ -5,7 +5,7 @@ import type { CronJob } from '../../apiserver/kinds/cron-job.ts'
 import { CRON_JOBS } from '../../apiserver/kinds/cron-job.ts'
 import { JOBS } from '../../apiserver/kinds/job.ts'
 import type { Controller } from '../shared/controller.ts'
-import { lazySync } from '../shared/lazy-syncs.ts'
+import { lazySync } from '../shared/lazy.ts'
 import { resolveControllerRef, workloadInformer } from '../workload/owners.ts'
 
 /**

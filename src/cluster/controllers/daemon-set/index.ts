@@ -6,7 +6,7 @@ import { NODES, PODS } from '../../api/resources.ts'
 import { DAEMON_SETS } from '../../apiserver/kinds/daemon-set.ts'
 import type { Change, ChangeTools, Controller } from '../shared/controller.ts'
 import { nodeInformer, podInformer } from '../shared/informers.ts'
-import { lazySync } from '../shared/lazy-syncs.ts'
+import { lazySync } from '../shared/lazy.ts'
 import {
   onPodChange,
   onWorkloadChange,

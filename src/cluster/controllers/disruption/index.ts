@@ -8,7 +8,7 @@ import { selectorFromObject, selectorMatches } from '../../api/selectors/label-s
 import { DISRUPTION_BUDGETS } from '../../apiserver/kinds/pod-disruption-budget.ts'
 import type { Controller } from '../shared/controller.ts'
 import { podInformer } from '../shared/informers.ts'
-import { lazySync } from '../shared/lazy-syncs.ts'
+import { lazySync } from '../shared/lazy.ts'
 
 export const disruptionController: Controller = {
   name: 'disruption-controller',

@@ -7,7 +7,7 @@ import { AUTOSCALERS } from '../../apiserver/kinds/horizontal-pod-autoscaler.ts'
 import { API_SERVICES } from '../../apiserver/kinds/index.ts'
 import type { Controller } from '../shared/controller.ts'
 import { podInformer } from '../shared/informers.ts'
-import { lazySync } from '../shared/lazy-syncs.ts'
+import { lazySync } from '../shared/lazy.ts'
 
 export const SYNC_PERIOD_MICROS = 15_000_000
 

@@ -2,12 +2,11 @@
 // Models cmd/kubeadm/app/phases/addons, uploadconfig and bootstraptoken/clusterinfo, without their
 // ClusterRoles.
 
-import { createLazyModuleKey } from '../../../simulator/lazy-code.ts'
 import type { Task } from '../../../simulator/task.ts'
-import { getLazyCode } from '../../../simulator/task.ts'
 import { buildObjectKey } from '../../api/objects.ts'
 import type { Controller, SyncResult } from '../shared/controller.ts'
 import { configMapInformer, namespaceInformer } from '../shared/informers.ts'
+import { lazySync } from '../shared/lazy.ts'
 
 export const KUBEADM_ADDONS = 'kubeadm-addons'
 /** Installs only CoreDNS, for clusters that were not created by kubeadm. */
@@ -18,9 +17,6 @@ export const DNS_IMAGE = 'registry.k8s.io/coredns/coredns:v1.13.1'
 export const NAMESPACE = 'kube-system'
 
 export type Installers = Readonly<Record<typeof KUBEADM_ADDONS | typeof DNS_ADDON, () => Task<SyncResult>>>
-
-/** Most lessons have no add-ons, so the backend loads their manifests (`install.ts`) lazily. */
-export const LAZY_ADDONS = createLazyModuleKey<Installers>('the add-ons of kubeadm')
 
 const createInstaller = (name: keyof Installers): Controller => ({
   name,
@@ -34,9 +30,7 @@ const createInstaller = (name: keyof Installers): Controller => ({
     if (type === 'add' && object.metadata.name === NAMESPACE)
       tools.enqueue(buildObjectKey(NAMESPACE, 'coredns'))
   },
-  *sync() {
-    return yield* (yield* getLazyCode()).get(LAZY_ADDONS)[name]()
-  },
+  sync: lazySync(name),
 })
 
 export const kubeadmAddons = createInstaller(KUBEADM_ADDONS)

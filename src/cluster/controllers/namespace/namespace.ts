@@ -3,7 +3,7 @@
 import { objectKey } from '../../api/objects.ts'
 import type { Controller } from '../shared/controller.ts'
 import { namespaceInformer } from '../shared/informers.ts'
-import { lazySync } from '../shared/lazy-syncs.ts'
+import { lazySync } from '../shared/lazy.ts'
 
 /** Gives all apiservers time to observe that the namespace is terminating and reject new objects in it. */
 const DELETION_GRACE_MICROS = 5_000_000

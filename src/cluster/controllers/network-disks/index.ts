@@ -2,23 +2,13 @@
 // cloud CSI driver that represents every driver. Only clusters with network disks run them, so the backend
 // loads their code (`code.ts`) lazily.
 
-import { createLazyModuleKey } from '../../../simulator/lazy-code.ts'
 import { getLazyCode } from '../../../simulator/task.ts'
 import { NODES, PODS } from '../../api/resources.ts'
 import { CSI_DRIVERS, DISK_CLASS, VOLUME_ATTACHMENTS } from '../../api/volumes/disks.ts'
 import { PERSISTENT_VOLUME_CLAIMS, PERSISTENT_VOLUMES } from '../../api/volumes/objects.ts'
 import type { Controller } from '../shared/controller.ts'
-
-type DiskControllerName =
-  | 'persistentvolume-attach-detach-controller'
-  | 'csi-provisioner'
-  | 'csi-attacher'
-  | 'csi-resizer'
-export type DiskControllerCode = Readonly<Record<DiskControllerName, Pick<Controller, 'onChange' | 'sync'>>>
-
-export const LAZY_DISK_CONTROLLERS = createLazyModuleKey<DiskControllerCode>(
-  'the controllers of network disks',
-)
+import type { DiskControllerName } from '../shared/lazy.ts'
+import { LAZY_CONTROLLERS } from '../shared/lazy.ts'
 
 /** The kinds that these controllers need in addition to those that every cluster watches. */
 export const DISK_KINDS = [VOLUME_ATTACHMENTS, CSI_DRIVERS]
@@ -31,9 +21,9 @@ const createLazyController = (
   ...options,
   isOptional: true,
   informers: [],
-  onChange: (change, tools) => tools.lazyCode.get(LAZY_DISK_CONTROLLERS)[name].onChange(change, tools),
+  onChange: (change, tools) => tools.lazyCode.get(LAZY_CONTROLLERS).disks[name].onChange(change, tools),
   *sync(key) {
-    return yield* (yield* getLazyCode()).get(LAZY_DISK_CONTROLLERS)[name].sync(key)
+    return yield* (yield* getLazyCode()).get(LAZY_CONTROLLERS).disks[name].sync(key)
   },
 })
 

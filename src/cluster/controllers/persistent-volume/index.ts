@@ -8,7 +8,7 @@ import type { PersistentVolume, PersistentVolumeClaim } from '../../api/volumes/
 import { PERSISTENT_VOLUME_CLAIMS, PERSISTENT_VOLUMES, STORAGE_CLASSES } from '../../api/volumes/objects.ts'
 import type { ChangeTools, Controller, SyncResult } from '../shared/controller.ts'
 import { podInformer } from '../shared/informers.ts'
-import { lazySync } from '../shared/lazy-syncs.ts'
+import { lazySync } from '../shared/lazy.ts'
 
 const syncClaim = lazySync('syncClaim')
 const syncVolume = lazySync('syncVolume')

@@ -1,14 +1,14 @@
 // The Docker daemon of a standalone machine. It manages named containers, publishes their ports, and applies
 // their restart policies. containerd runs the containers.
 
-import { createLazyModuleKey } from '../../../simulator/lazy-code.ts'
 import type { Micros } from '../../../simulator/micros.ts'
-import type { Context, Delivery, Message, ProcessDefinition, ProcessId } from '../../../simulator/process.ts'
+import type { Message, ProcessDefinition, ProcessId } from '../../../simulator/process.ts'
 import type { TaskTable, Token } from '../../../simulator/task.ts'
 import { createTaskTable } from '../../../simulator/task.ts'
 import type { ClusterProfile } from '../../api/profile.ts'
 import { DEFAULT_PROFILE } from '../../api/profile.ts'
 import type { RelayedStream } from '../../api/stream-relay.ts'
+import { getNodeModule } from '../lazy.ts'
 import type { CriRelayState } from './cri-relay.ts'
 import { createCriRelay, relayCriMessage } from './cri-relay.ts'
 import type { StoredContainer } from './effects.ts'
@@ -51,12 +51,6 @@ export interface DockerdState {
   readonly disk: DockerdDisk
 }
 
-/** Few lessons use a Docker host, so the backend loads `engine.ts` lazily. */
-export const LAZY_DOCKER_ENGINE =
-  createLazyModuleKey<(state: DockerdState, delivery: Delivery, context: Context) => void>(
-    'the Docker engine',
-  )
-
 export const dockerd: ProcessDefinition<DockerdState, DockerdConfig, Message> = {
   kind: 'dockerd',
   init(_id, { runtime, isRelay = false, profile = DEFAULT_PROFILE }, { disk, boot, now }) {
@@ -80,7 +74,7 @@ export const dockerd: ProcessDefinition<DockerdState, DockerdConfig, Message> = 
   },
   handle(state, delivery, context) {
     if (state.relay !== null) return relayCriMessage(state.relay, delivery, context)
-    context.lazyCode.get(LAZY_DOCKER_ENGINE)(state, delivery, context)
+    getNodeModule(context).handleEngineMessage(state, delivery, context)
   },
 }
 

@@ -26,7 +26,7 @@ import {
   getReplacedObject,
 } from '../../client/index.ts'
 import type { ProbeResponse } from '../../images/index.ts'
-import { getMachineModule } from '../lazy-machine.ts'
+import { getNodeModule } from '../lazy.ts'
 import type { CriEventMessage, CriResultMessage, RuntimeImage, RuntimeStatus } from '../runtime/cri.ts'
 import { serveContainer } from './containers/container-logs.ts'
 import { stopAfterHook } from './containers/hooks.ts'
@@ -331,7 +331,7 @@ function serveRequest(state: KubeletState, message: RequestMessage, from: Proces
   const { path } = message.request
   const response = CONTAINER_PATH_PATTERN.test(path)
     ? undefined
-    : getMachineModule(context).serveNodeRequest(state, path, context)
+    : getNodeModule(context).serveNodeRequest(state, path, context)
   if (response === undefined) runner.start(state, 'serveContainer', [message, from], context)
   else context.send(from, { type: 'response', id: message.id, response: deepFreeze(response) } as Message)
 }
@@ -340,7 +340,7 @@ function startKubelet(state: KubeletState, context: Context): void {
   const hasRebooted = state.disk.bootID !== '' && state.isBoot
   if (state.disk.bootID === '' || state.isBoot) state.disk.bootID = randomUuid(context)
   if ((state.config.profile ?? DEFAULT_PROFILE).hasKubeconfigsOnDisk)
-    state.client.address = getMachineModule(context).readApiserverAddress(state, context)
+    state.client.address = getNodeModule(context).readApiserverAddress(state, context)
   state.release = getInstalledRelease(state, context)
   client.start(state, context)
   runner.start(state, 'connectRuntime', [], context)

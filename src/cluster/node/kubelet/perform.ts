@@ -4,7 +4,7 @@ import { deepFreeze } from '../../../simulator/plain-data.ts'
 import type { Context } from '../../../simulator/process.ts'
 import type { Outcome, TaskState, Token } from '../../../simulator/task.ts'
 import { DEFAULT_PROFILE } from '../../api/profile.ts'
-import { getMachineModule } from '../lazy-machine.ts'
+import { getNodeModule } from '../lazy.ts'
 import { openRuntimeStream } from '../runtime/runtime-stream.ts'
 import { advanceBackOff, getBackOffDelay, getBackOffDelaySinceUpdate } from './containers/back-off.ts'
 import { runHttpHook } from './containers/network-probe.ts'
@@ -108,7 +108,7 @@ export function performEffect(
     case 'report-and-view': {
       const worker = requireWorker(state, effect.uid)
       if (worker.resize !== null)
-        getMachineModule(context).resizing.completeResizeIfDone(state, worker, context, runner)
+        getNodeModule(context).resizing.completeResizeIfDone(state, worker, context, runner)
       const phase = updateStatus(state, worker, false, false, context, runner)
       return {
         value: phase === 'Succeeded' || phase === 'Failed' ? null : takePodSnapshot(state, worker, context),
@@ -127,16 +127,16 @@ export function performEffect(
       return VOID_OUTCOME
     }
     case 'declare-disks':
-      return { value: getMachineModule(context).networkDisks.markDisksInUse(state, effect.uid, effect.disks) }
+      return { value: getNodeModule(context).networkDisks.markDisksInUse(state, effect.uid, effect.disks) }
     case 'resized': {
       const worker = requireWorker(state, effect.uid)
-      getMachineModule(context).resizing.recordContainerResized(worker, effect.container)
+      getNodeModule(context).resizing.recordContainerResized(worker, effect.container)
       // Request another sync, which reports that the resize is complete.
       worker.pendingSyncCause = context.cause
       return VOID_OUTCOME
     }
     case 'resize-failed':
-      getMachineModule(context).resizing.recordResizeFailure(
+      getNodeModule(context).resizing.recordResizeFailure(
         state,
         requireWorker(state, effect.uid),
         effect.error,

@@ -12,7 +12,7 @@ import { getMachineAddress } from '../../api/machine-names.ts'
 import { getMachineMemoryBytes } from '../../api/profile.ts'
 import type { EtcdResponse } from '../../etcd/messages.ts'
 import { DISK_BYTES } from '../disk.ts'
-import { LAZY_INSTALLED_FILES } from '../lazy-installed.ts'
+import { getNodeModule } from '../lazy.ts'
 import { snapshotNetworkTables } from '../network/node-tables.ts'
 import type { CriRequestMessage, CriResult, CriResultMessage } from '../runtime/cri.ts'
 import { getDiskSpace } from '../runtime/programs/disk-usage.ts'
@@ -184,7 +184,11 @@ function getMachineIdentity(context: Context): Pick<MachineSnapshot, 'hostname' 
 export function buildBaseFiles(containerdDisk: ContainerdDisk, context: Context): FileTree {
   const machine = getMachineIdentity(context)
   const view = { role: machine.role, files: [...readNodeFiles(containerdDisk)] }
-  const installedFiles = context.lazyCode.get(LAZY_INSTALLED_FILES)(view, containerdDisk.profile)
+  const installedFiles = getNodeModule(context).getInstalledFiles(
+    context.lazyCode,
+    view,
+    containerdDisk.profile,
+  )
   return new Map([...installedFiles, ...generateMachineFiles(machine, containerdDisk, context, [])])
 }
 

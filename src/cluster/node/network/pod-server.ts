@@ -5,15 +5,14 @@ import { strftime } from '../../../linux/shell/programs/dates/strftime.ts'
 import type { ListenerContent } from '../../../linux/shell/system.ts'
 import { includesPort } from '../../../linux/sockets/bind-address.ts'
 import type { NetworkRequest, NetworkResponse } from '../../../linux/sockets/requests.ts'
-import { createLazyModuleKey } from '../../../simulator/lazy-code.ts'
 import type { Context, Message } from '../../../simulator/process.ts'
 import { processId, requireLocalDisk } from '../../../simulator/process.ts'
 import { findIngressController } from '../../api/ingress-classes.ts'
 import { getMachineAddress } from '../../api/machine-names.ts'
-import type { handleDatabaseRequest } from '../../images/databases/server.ts'
 import type { ProxiedRequest } from '../../images/index.ts'
 import { formatAccessLogLine, handleWebRequest } from '../../images/index.ts'
 import type { RequestSender, Target, TrafficRequest } from '../../network/traffic.ts'
+import { getNodeModule } from '../lazy.ts'
 import { baseImageOf } from '../runtime/built-images.ts'
 import { getSandboxClient } from '../runtime/program-requests.ts'
 import { openFilesForReading } from '../runtime/programs/container-system.ts'
@@ -21,9 +20,6 @@ import type { RunningProgram } from '../runtime/programs/program-state.ts'
 import { podIdentityOf } from '../runtime/records.ts'
 import type { ContainerdDisk, ContainerRecord, SandboxRecord } from '../runtime/store.ts'
 import { DNS_PORT } from './dns.ts'
-
-/** Few lessons send requests to databases, so the database code is loaded lazily. */
-export const LAZY_DATABASES = createLazyModuleKey<typeof handleDatabaseRequest>('the databases')
 
 export interface ServeResult {
   readonly response: NetworkResponse
@@ -189,7 +185,7 @@ function serveDatabaseRequest(
     isLocalClient: sender.pod === podIdentityOf(sandbox.config).pod,
     clock: strftime('%F %T', context.clock),
   }
-  const result = context.lazyCode.get(LAZY_DATABASES)(server, body)
+  const result = getNodeModule(context).handleDatabaseRequest(server, body)
   if (result === null) return ''
   if (result.fileToWrite !== null) {
     const message: FileStoredMessage = { type: 'stored', container: status.id, ...result.fileToWrite }

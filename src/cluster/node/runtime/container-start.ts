@@ -18,7 +18,7 @@ import {
   withStartupError,
   withUnwritableRoot,
 } from '../../images/index.ts'
-import { getMachineModule } from '../lazy-machine.ts'
+import { getNodeModule } from '../lazy.ts'
 import { applyImageConfig, baseImageOf } from './built-images.ts'
 import type { Caller } from './caller.ts'
 import { isCallCanceled, reply } from './callers.ts'
@@ -157,7 +157,7 @@ export function handleContainerReady(
   const isStub = container.behavior.stub !== undefined
   const component = isStub ? undefined : findComponent(container.status.image, context)
   const componentFailure =
-    component === undefined ? null : getMachineModule(context).validateComponent(state, container, context)
+    component === undefined ? null : getNodeModule(context).validateComponent(state, container, context)
   const launch: Launch =
     componentFailure === null || componentFailure.startError === ''
       ? planLaunch(state, container, context)
@@ -168,7 +168,7 @@ export function handleContainerReady(
   const behavior =
     componentFailure === null
       ? resolveBehavior(state, container, launch, context)
-      : getMachineModule(context).withComponentFailure(container.behavior, componentFailure)
+      : getNodeModule(context).withComponentFailure(container.behavior, componentFailure)
   const conflictingPort = findPortConflict(state, container, behavior)
   const finalBehavior =
     conflictingPort === null ? behavior : withPortConflict(behavior, createdStatus.image, conflictingPort)
@@ -178,7 +178,7 @@ export function handleContainerReady(
       : Object.freeze({ ...container, behavior: finalBehavior })
   const status = startContainerProcess(state, startedContainer, context)
   if (component !== undefined && componentFailure === null)
-    getMachineModule(context).startComponent(state, container, context)
+    getNodeModule(context).startComponent(state, container, context)
   startPodProcess(state, startedContainer, context)
   installNetworkPlugin(state, createdStatus.image, context)
   publish(state, status.podUid, { kind: 'container', container: status }, context)
@@ -205,7 +205,7 @@ function resolveBehavior(
   if (container.behavior.stub !== undefined) return container.behavior
   const image = baseImageOf(container)
   if (findComponent(image, context) !== undefined)
-    return getMachineModule(context).withFlagWarnings(container.behavior, container, context)
+    return getNodeModule(context).withFlagWarnings(container.behavior, container, context)
   const isReadOnly = config?.readOnlyRoot === true
   const behavior =
     config && (isReadOnly || (config.user?.uid ?? 0) !== 0)

@@ -14,6 +14,7 @@ import type { CancelMessage, StreamMessage } from '../../api/messages.ts'
 import { DEFAULT_PROFILE } from '../../api/profile.ts'
 import { fullImageName } from '../../images/index.ts'
 import type { CniResult, CniResultMessage } from '../cni/messages.ts'
+import { getNodeModule } from '../lazy.ts'
 import type { MachineResultMessage } from '../machine/machine-calls.ts'
 import type { LogWrittenMessage } from '../network/access-log.ts'
 import type { FileStoredMessage } from '../network/pod-server.ts'
@@ -43,6 +44,7 @@ import { performEffect } from './perform.ts'
 import { handlePodProcessDisconnect, stopAllPodProcesses, stopPodProcess } from './pod-processes.ts'
 import { handleProgramRequests } from './program-requests.ts'
 import { storeFile } from './programs/container-system.ts'
+import type { SharedFilesMessage } from './programs/disk-operations.ts'
 import { NODE_OWNER_UID, traceDiskUsage, updateDiskUsage } from './programs/disk-usage.ts'
 import { ensurePrograms } from './programs/ensure-programs.ts'
 import type { ExecTimeoutMessage } from './programs/exec.ts'
@@ -59,8 +61,6 @@ import {
   writeVolume,
 } from './programs/exec.ts'
 import { mountDirectory } from './programs/host-path.ts'
-import type { SharedFilesMessage } from './programs/lazy-disk-files.ts'
-import { getDiskFiles } from './programs/lazy-disk-files.ts'
 import type { NodeFilesMessage } from './programs/node-disk.ts'
 import {
   diskOf,
@@ -247,7 +247,7 @@ export const containerd: ProcessDefinition<ContainerdState, ContainerdConfig, Me
         writeNodeFiles(state, delivery as Delivery<NodeFilesMessage>, context)
         return updateDiskUsage(state, NODE_OWNER_UID, context)
       case 'shared-files':
-        return getDiskFiles(context).applyRemoteChanges(ensurePrograms(state), message, context)
+        return getNodeModule(context).diskFiles.applyRemoteChanges(ensurePrograms(state), message, context)
       case 'written':
         return writeLog(state, message.container, message.text, context)
       case 'stream':
@@ -317,7 +317,7 @@ function handleCriRequest(
     case 'MountDirectory':
       return reply(state, caller, mountDirectory(state, call, context), context)
     case 'MountDisk':
-      getDiskFiles(context).mountDisk(ensurePrograms(state), call, context)
+      getNodeModule(context).diskFiles.mountDisk(ensurePrograms(state), call, context)
       return reply(state, caller, EMPTY_RESULT, context)
     case 'GetContainerEvents':
       if (!state.subscribers.includes(caller.from)) state.subscribers = [...state.subscribers, caller.from]

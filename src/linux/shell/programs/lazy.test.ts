@@ -1,12 +1,7 @@
 import { expect, test } from 'vitest'
-import { mayRunRareProgram, RARE_PROGRAM_STUBS } from './lazy.ts'
+import { RARE_PROGRAM_STUBS } from './lazy.ts'
 import { RARE_PROGRAMS } from './rare.ts'
 
 test.each(['quick', 'long'] as const)('every %s program has a stub', (kind) => {
   expect(Object.keys(RARE_PROGRAM_STUBS[kind]).sort()).toEqual(Object.keys(RARE_PROGRAMS[kind]).sort())
-})
-
-test('detects whether a script mentions a lazily loaded program', () => {
-  expect(mayRunRareProgram("command: [sh, -c, 'while :; do date | sed s/a/b/; done']")).toBe(true)
-  expect(mayRunRareProgram('command: [sleep, infinity]')).toBe(false)
 })

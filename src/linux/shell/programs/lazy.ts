@@ -16,15 +16,10 @@ const LONG_PROGRAM_NAMES = [
   'mariadb mysql psql redis-cli',
 ].flatMap((names) => names.split(' '))
 
-export const LAZY_SHELL_PROGRAMS = createLazyModuleKey<Programs>('the rare programs of the shell')
+/** The backend adds the programs that only some container images have. */
+export const LAZY_PROGRAMS = createLazyModuleKey<Programs>('programs')
 
-export const RARE_PROGRAM_STUBS = lazyPrograms(LAZY_SHELL_PROGRAMS, {
+export const RARE_PROGRAM_STUBS = lazyPrograms(LAZY_PROGRAMS, {
   quick: QUICK_PROGRAM_NAMES,
   long: LONG_PROGRAM_NAMES,
 })
-
-const NAMES: ReadonlySet<string> = new Set([...QUICK_PROGRAM_NAMES, ...LONG_PROGRAM_NAMES])
-
-/** Whether the text mentions any of these programs, so that a script in it might run one. */
-export const mayRunRareProgram = (text: string): boolean =>
-  (text.match(/[\w-]+/g) ?? []).some((word) => NAMES.has(word))

@@ -12,7 +12,7 @@ import { runProcess } from '../process.ts'
 import type { Programs } from '../program.ts'
 import { ELF_MAGIC } from '../program.ts'
 import { PROGRAMS } from '../programs/index.ts'
-import { LAZY_SHELL_PROGRAMS } from '../programs/lazy.ts'
+import { LAZY_PROGRAMS } from '../programs/lazy.ts'
 import { RARE_PROGRAMS } from '../programs/rare.ts'
 import type { Installation, ProcessStart, ProgramEffect, System } from '../system.ts'
 
@@ -24,7 +24,7 @@ export interface Result {
 
 const BUSYBOX: Installation = { flavor: 'busybox', sh: 'ash' }
 
-const LOADED_CODE = new LazyCode().set(LAZY_SHELL_PROGRAMS, RARE_PROGRAMS)
+export const LOADED_CODE = new LazyCode().set(LAZY_PROGRAMS, RARE_PROGRAMS)
 
 export class Computer {
   now = 0 as Micros

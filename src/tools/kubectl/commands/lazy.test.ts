@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
+import { KUBECTL } from '../../../entrypoints/backend/modules/kubectl.ts'
 import { LazyCode } from '../../../simulator/lazy-code.ts'
 import { COMMANDS } from './index.ts'
-import { COMMAND_NAMES, commandsFor, isEagerCommand, LAZY_COMMANDS } from './lazy.ts'
+import { COMMAND_NAMES, commandsFor, isEagerCommand, LAZY_KUBECTL } from './lazy.ts'
 
 test('COMMAND_NAMES lists every command and alias', () => {
   expect([...COMMAND_NAMES]).toEqual(COMMANDS.flatMap(({ name, aliases = [] }) => [name, ...aliases]))
@@ -16,5 +17,5 @@ test.each([
 ])('"%s" needs only the eager commands: %s', (line, isEager) => {
   const args = line.split(' ')
   expect(isEagerCommand(args)).toBe(isEager)
-  expect(commandsFor(new LazyCode().set(LAZY_COMMANDS, COMMANDS), args) === COMMANDS).toBe(!isEager)
+  expect(commandsFor(new LazyCode().set(LAZY_KUBECTL, KUBECTL), args) === COMMANDS).toBe(!isEager)
 })

@@ -1,9 +1,9 @@
-// Lists all command names, and bundles the two commands that the first lesson uses. The simulation backend
-// loads the other commands (`index.ts`) before it runs the first command line that needs them.
+// Declares the lazy module `kubectl`, lists all command names, and bundles the two commands that the first
+// lesson uses.
 
 import type { LazyCode } from '../../../simulator/lazy-code.ts'
 import { createLazyModuleKey } from '../../../simulator/lazy-code.ts'
-import type { Command } from '../command.ts'
+import type { Command, LazyFeatures } from '../command.ts'
 import { createFromFiles } from './create-from-files.ts'
 import { get } from './get.ts'
 
@@ -18,7 +18,11 @@ export const COMMAND_NAMES: ReadonlySet<string> = new Set(
 
 const EAGER_COMMANDS: readonly Command[] = [createFromFiles, get]
 
-export const LAZY_COMMANDS = createLazyModuleKey<readonly Command[]>('the commands of kubectl')
+export interface KubectlModule extends LazyFeatures {
+  readonly commands: readonly Command[]
+}
+
+export const LAZY_KUBECTL = createLazyModuleKey<KubectlModule>('kubectl')
 
 /**
  * Whether `EAGER_COMMANDS` can handle the command line, which is the case for `get …` and `create -f FILE`.
@@ -33,5 +37,5 @@ export const isEagerCommand = (args: readonly string[]): boolean =>
  * @throws if the lazy commands are needed but not loaded
  */
 export function commandsFor(code: LazyCode, args: readonly string[]): readonly Command[] {
-  return isEagerCommand(args) ? EAGER_COMMANDS : code.get(LAZY_COMMANDS)
+  return isEagerCommand(args) ? EAGER_COMMANDS : code.get(LAZY_KUBECTL).commands
 }

@@ -15,7 +15,7 @@ import { findByName, someItem } from '../../../api/frozen-lists.ts'
 import type { Container, Pod, Probe } from '../../../api/objects.ts'
 import type { ProbeKind, ProbeResponse } from '../../../images/index.ts'
 import { isNeverReady, portNumber, resolveContainerBehavior, respondToProbe } from '../../../images/index.ts'
-import { getMachineModule } from '../../lazy-machine.ts'
+import { getNodeModule } from '../../lazy.ts'
 import { findComponent } from '../../runtime/components.ts'
 import type { ContainerStatus } from '../../runtime/cri.ts'
 import { formatCriError } from '../../runtime/cri.ts'
@@ -229,7 +229,7 @@ export function runProbe(
   const component = findComponent(container.image ?? '', context)
   const result =
     component !== undefined
-      ? getMachineModule(context).probeComponent(
+      ? getNodeModule(context).probeComponent(
           component,
           { container, kind: probe.kind, probe: definition, ip },
           status.id,

@@ -6,7 +6,7 @@ import { seconds } from '../../../../simulator/micros.ts'
 import type { Context, Message } from '../../../../simulator/process.ts'
 import { hashString } from '../../../../simulator/random.ts'
 import type { Node } from '../../../api/objects.ts'
-import { getMachineModule } from '../../lazy-machine.ts'
+import { getNodeModule } from '../../lazy.ts'
 import type { NodeReport } from '../effects.ts'
 import { garbageCollectImages } from '../images/image-gc.ts'
 import type { KubeletRunner } from '../kubelet-runner.ts'
@@ -74,7 +74,7 @@ export function handleStatusTick(state: KubeletState, context: Context, runner: 
     for (const reason of runEvictionManager(state, context, runner))
       recordNodeEvent(state, reason, context, runner)
   enforceDiskLimits(state, context, runner)
-  if (state.disk.mounts !== undefined) getMachineModule(context).networkDisks.releaseDisks(state)
+  if (state.disk.mounts !== undefined) getNodeModule(context).networkDisks.releaseDisks(state)
   const gcError = garbageCollectImages(state, context, runner)
   if (gcError !== '') recordNodeEvent(state, 'FreeDiskSpaceFailed', context, runner, gcError, 'Warning')
   if (state.imagesChanged) {

@@ -1,7 +1,7 @@
 // In-place resizing of a Pod's CPU and memory. Models pkg/kubelet/allocation: the kubelet syncs a Pod with
 // its allocated resources, which can lag behind the spec. Upstream saves the allocation on disk, whereas here
 // a restarted kubelet reads it from the Pod's status. Swap, Windows and exclusive CPUs are not modeled. This
-// module is loaded lazily (see `lazy-machine.ts`).
+// module is loaded lazily (see `node/lazy.ts`).
 
 import { formatTime } from '../../../../linux/encodings/time.ts'
 import { deepEqual, getOwn } from '../../../../simulator/json.ts'

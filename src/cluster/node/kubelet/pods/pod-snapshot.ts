@@ -1,7 +1,7 @@
 // Takes the snapshot of a Pod's state that a sync works from. Later changes are picked up by the next sync.
 import { deepFreeze } from '../../../../simulator/plain-data.ts'
 import type { Context } from '../../../../simulator/process.ts'
-import { getMachineModule } from '../../lazy-machine.ts'
+import { getNodeModule } from '../../lazy.ts'
 import { collectProbeFindings } from '../containers/prober.ts'
 import type { PodSnapshot } from '../effects.ts'
 import type { KubeletState, PodWorker } from '../kubelet-state.ts'
@@ -22,7 +22,7 @@ export function takePodSnapshot(state: KubeletState, worker: PodWorker, context:
     graceSeconds: getGracePeriodSeconds(worker),
     actualResources: worker.resize?.actual ?? NO_RESIZES,
     resizeError:
-      worker.resize === null ? '' : getMachineModule(context).resizing.validateMemoryResize(worker, context),
+      worker.resize === null ? '' : getNodeModule(context).resizing.validateMemoryResize(worker, context),
   })
 }
 

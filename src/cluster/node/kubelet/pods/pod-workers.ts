@@ -8,7 +8,7 @@ import { deepFreeze } from '../../../../simulator/plain-data.ts'
 import type { Context, Message } from '../../../../simulator/process.ts'
 import type { Pod } from '../../../api/objects.ts'
 import { isStaticPod } from '../../../api/static-pods.ts'
-import { getMachineModule } from '../../lazy-machine.ts'
+import { getNodeModule } from '../../lazy.ts'
 import { cancelPulls } from '../images/image-puller.ts'
 import type { KubeletRunner } from '../kubelet-runner.ts'
 import type { KubeletState, PodWorker } from '../kubelet-state.ts'
@@ -260,7 +260,7 @@ export function handlePodUpdate(
   worker.pod =
     resize === null && haveSameResources(pod.spec, before.spec)
       ? pod
-      : getMachineModule(context).resizing.allocateResources(state, worker, pod, context, runner)
+      : getNodeModule(context).resizing.allocateResources(state, worker, pod, context, runner)
   if (pod.metadata.deletionTimestamp !== undefined) {
     const isNewlyDeleted = before.metadata.deletionTimestamp === undefined
     if (worker.workState === 'sync') terminate(state, worker, null, context, runner)
@@ -287,13 +287,7 @@ function retryResizes(state: KubeletState, context: Context, runner: KubeletRunn
   for (const worker of deferredWorkers.sort((a, b) => priority(b) - priority(a))) {
     const { pod, resize } = worker
     const desiredPod = resize?.pending?.desiredPod ?? pod
-    worker.pod = getMachineModule(context).resizing.allocateResources(
-      state,
-      worker,
-      desiredPod,
-      context,
-      runner,
-    )
+    worker.pod = getNodeModule(context).resizing.allocateResources(state, worker, desiredPod, context, runner)
     if (resizeConditionsDiffer(worker.resize, resize)) requestSync(state, worker, context, runner)
   }
 }

@@ -9,7 +9,7 @@ import type { Pod, Volume } from '../../../api/objects.ts'
 import { isServiceAccountVolume } from '../../../api/service-account.ts'
 import type { PersistentVolume } from '../../../api/volumes/objects.ts'
 import { recordEvent } from '../../../client/index.ts'
-import { LAZY_MACHINE } from '../../lazy-machine.ts'
+import { LAZY_NODE } from '../../lazy.ts'
 import { getNodeInfo, sleepUnlessTerminating, traceRuntimeStep } from '../effects.ts'
 import { waitForClaims } from './claims.ts'
 import { setUpVolume } from './setup.ts'
@@ -50,7 +50,7 @@ export function* mountVolumes(pod: Pod): Task<boolean> {
 function* waitUntilAttached(pod: Pod, volumes: readonly PersistentVolume[]): Task<boolean> {
   if (volumes.every(({ spec }) => spec.csi === undefined) || !(yield* getNodeInfo()).hasNetworkDisks)
     return true
-  return yield* (yield* getLazyCode()).get(LAZY_MACHINE).networkDisks.waitForAttachments(pod, volumes)
+  return yield* (yield* getLazyCode()).get(LAZY_NODE).networkDisks.waitForAttachments(pod, volumes)
 }
 
 function* setUpWithRetry(

@@ -1,7 +1,7 @@
 // The kubelet reports a network disk as in use, and mounts it only after the Node's status lists it as
 // attached. The kubelet writes `volumesInUse` and the attach/detach controller `volumesAttached`, each before
 // reading the other's list, so a disk is never detached during a mount. Models VerifyControllerAttachedVolume
-// and GetVolumesInUse of the volume manager. Loaded lazily with `machine/index.ts`.
+// and GetVolumesInUse of the volume manager. Loaded lazily (see `node/lazy.ts`).
 
 import { deepEqual } from '../../../../simulator/json.ts'
 import { deepFreeze } from '../../../../simulator/plain-data.ts'

@@ -3,10 +3,10 @@
 import type { FileEntry } from '../../../../linux/files/files.ts'
 import type { Context } from '../../../../simulator/process.ts'
 import type { LocalEvent } from '../../../../simulator/trace.ts'
+import { getNodeModule } from '../../lazy.ts'
 import type { ContainerMount } from '../cri.ts'
 import type { ContainerdState } from '../runtime-state.ts'
 import type { ContainerRecord } from '../store.ts'
-import { getDiskFiles } from './lazy-disk-files.ts'
 import type { Programs, RunningProgram } from './program-state.ts'
 import { NODE_FILES } from './program-state.ts'
 
@@ -90,7 +90,8 @@ export function reportContainerWrites(
       traceFiles({ uid: status.podUid, place: 'container', name, writer: name }, files, context)
     } else if (directory !== undefined) {
       reportDirectory(programs, directory, name, context)
-      if (programs.diskCopies.has(directory)) getDiskFiles(context).shareChanges(programs, directory, context)
+      if (programs.diskCopies.has(directory))
+        getNodeModule(context).diskFiles.shareChanges(programs, directory, context)
     } else
       traceFiles(
         toVolumeLocation(mount.volume, name),

@@ -6,7 +6,7 @@ import type { FileType } from '../../../../linux/shell/devices.ts'
 import { getFileType } from '../../../../linux/shell/devices.ts'
 import type { Context } from '../../../../simulator/process.ts'
 import { LOCAL_PATH_VOLUME_DIR, MINIKUBE_VOLUME_DIR } from '../../../api/volumes/objects.ts'
-import { getMachineModule } from '../../lazy-machine.ts'
+import { getNodeModule } from '../../lazy.ts'
 import type { CriMethods, CriResult } from '../cri.ts'
 import { criFailure, EMPTY_RESULT } from '../effects.ts'
 import type { ContainerdState } from '../runtime-state.ts'
@@ -39,7 +39,7 @@ export function mountDirectory(
   const files =
     isProvisioned || onDisk.find(joinPath('/', requestedPath)) !== undefined
       ? onDisk
-      : new Files(getMachineModule(context).buildBaseFiles(state.disk, context), disk, [], context.clock)
+      : new Files(getNodeModule(context).buildBaseFiles(state.disk, context), disk, [], context.clock)
   const path = files.realPath(joinPath('/', requestedPath))
   const isNew = files.find(path) === undefined
   if (isNew && type === 'DirectoryOrCreate') {

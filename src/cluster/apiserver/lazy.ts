@@ -1,7 +1,8 @@
-// The interface of the rarely used apiserver handlers: metrics, OpenAPI, the proxy, server-side apply, custom
-// resource versions, and the kinds in `kinds/extra-kinds.ts`. The backend loads the implementation
-// (`extra-handlers/index.ts`) lazily, together with that of `lazy-rules.ts`.
+// Declares the lazy module `apiserver`: user-defined rules, the validation of less common kinds, metrics,
+// OpenAPI, the proxy, server-side apply and custom resource versions.
 
+import { assert } from '../../simulator/assert.ts'
+import type { LazyCode } from '../../simulator/lazy-code.ts'
 import { createLazyModuleKey } from '../../simulator/lazy-code.ts'
 import type { Task } from '../../simulator/task.ts'
 import { getLazyCode } from '../../simulator/task.ts'
@@ -10,11 +11,17 @@ import type { KubeObject } from '../api/objects.ts'
 import type { EtcdEvent } from '../etcd/messages.ts'
 import type { GroupVersion } from './kinds/api-service.ts'
 import type { ResourceCall } from './requests/request.ts'
+import type { RuleEngine } from './rule-engine.ts'
 import type { ServedKind } from './served-kinds/served-kinds.ts'
 import type { ServerState } from './server-state.ts'
-import type { KindDefinition } from './strategy/kind-definition.ts'
+import type { KindDefinition, KindValidation } from './strategy/kind-definition.ts'
+import { NO_VALIDATION } from './strategy/kind-definition.ts'
 
-export interface ExtraHandlers {
+export type ValidationByKind = Readonly<Record<string, Partial<KindValidation>>>
+
+export interface ApiserverModule {
+  readonly rules: RuleEngine
+  readonly validation: ValidationByKind
   metrics(state: ServerState): HttpResponse
   /** Returns undefined if there is no document at `path`. */
   openapiDocument(
@@ -33,8 +40,15 @@ export interface ExtraHandlers {
   convertEvents(kind: string, events: readonly EtcdEvent[]): Task<readonly EtcdEvent[] | string>
 }
 
-export const LAZY_HANDLERS = createLazyModuleKey<ExtraHandlers>('the extra handlers of the apiserver')
+export const LAZY_APISERVER = createLazyModuleKey<ApiserverModule>('apiserver')
 
-export function* getExtraHandlers(): Task<ExtraHandlers> {
-  return (yield* getLazyCode()).get(LAZY_HANDLERS)
+export function* getApiserverModule(): Task<ApiserverModule> {
+  return (yield* getLazyCode()).get(LAZY_APISERVER)
+}
+
+export function getValidation(definition: KindDefinition, code: LazyCode): KindValidation {
+  if (definition.hasLazyValidation !== true) return definition
+  const validation = code.get(LAZY_APISERVER).validation[definition.kind]
+  assert(validation !== undefined, 'a kind with lazy validation must be listed in kind-validation/index.ts')
+  return { ...NO_VALIDATION, ...validation }
 }

@@ -2,7 +2,6 @@
 // (`disk-files.ts`) is loaded lazily.
 
 import type { FileEntry } from '../../../../linux/files/files.ts'
-import { createLazyModuleKey } from '../../../../simulator/lazy-code.ts'
 import type { Context, Message } from '../../../../simulator/process.ts'
 import type { CriMethods } from '../cri.ts'
 import type { Programs } from './program-state.ts'
@@ -14,13 +13,9 @@ export interface SharedFilesMessage extends Message {
   readonly changes: Readonly<Record<string, FileEntry | null>>
 }
 
-interface DiskFiles {
+export interface DiskFiles {
   mountDisk(programs: Programs, call: CriMethods['MountDisk']['call'], context: Context): void
   /** Call this after a program writes to the disk's directory. */
   shareChanges(programs: Programs, directory: string, context: Context): void
   applyRemoteChanges(programs: Programs, message: SharedFilesMessage, context: Context): void
 }
-
-export const LAZY_DISK_FILES = createLazyModuleKey<DiskFiles>('the files of network disks')
-
-export const getDiskFiles = ({ lazyCode }: Context): DiskFiles => lazyCode.get(LAZY_DISK_FILES)

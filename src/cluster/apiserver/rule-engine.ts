@@ -1,9 +1,7 @@
 // The interface of the code that evaluates user-defined rules: schemas, CEL expressions, admission policies
-// and webhooks. The backend loads the implementation (`rules/index.ts`) before the first request that may
-// need it.
+// and webhooks. It is part of the lazy module that `lazy.ts` declares.
 
 import type { JsonObject } from '../../simulator/json.ts'
-import { createLazyModuleKey } from '../../simulator/lazy-code.ts'
 import type { KubeObject } from '../api/objects.ts'
 import type { FieldError } from '../api/schema/field-errors.ts'
 import type { Status } from '../api/status.ts'
@@ -55,5 +53,3 @@ export interface RuleEngine {
   /** Returns the description of a type or of one of its fields. */
   describeField(type: string, field?: string): string | undefined
 }
-
-export const LAZY_RULES = createLazyModuleKey<RuleEngine>('the rules of the apiserver')

@@ -1,0 +1,18 @@
+// The lazy module `programs`: the shell's less common programs, and those that only some images have.
+
+import { gatewayController } from '../../../cluster/images/gateway/controller.ts'
+import { GATEWAY_CONTROLLER } from '../../../cluster/images/lazy-programs.ts'
+import type { Programs } from '../../../linux/shell/program.ts'
+import { RARE_PROGRAMS } from '../../../linux/shell/programs/rare.ts'
+import { NETWORK_TOOLS } from '../../../tools/network/programs/index.ts'
+import { kubectlInPods } from '../../../tools/programs/kubectl-in-pods.ts'
+
+export const PROGRAMS: Programs = {
+  quick: RARE_PROGRAMS.quick,
+  long: {
+    ...RARE_PROGRAMS.long,
+    ...NETWORK_TOOLS.long,
+    [GATEWAY_CONTROLLER]: gatewayController,
+    kubectl: kubectlInPods,
+  },
+}
