@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url'
 import type { Plugin, UserConfig } from 'vite'
 import { defineConfig, mergeConfig } from 'vite'
 import { BROWSER_CHECK_HTML } from './scripts/build/browser-support.mjs'
+import { chunkDownloads } from './scripts/build/chunk-downloads.ts'
 import { contentSecurityMeta, FROM_DISK_SCRIPT, securityHeaders } from './scripts/build/content-security.mjs'
 import { staticPages } from './scripts/build/course/static-pages.ts'
 import { createLicensePlugins, FONT_PACKAGES } from './scripts/build/licenses.ts'
@@ -69,7 +70,7 @@ const licenses = createLicensePlugins(FONT_PACKAGES)
 const commonConfig: UserConfig = {
   base: './',
   plugins: [licenses.main],
-  worker: { plugins: () => [scenarioModules(), forbidEntryImports, licenses.worker] },
+  worker: { plugins: () => [scenarioModules(), forbidEntryImports, chunkDownloads, licenses.worker] },
   resolve: { alias: moduleAliases },
   build: {
     target: 'es2023',
@@ -113,7 +114,8 @@ const createSiteConfig = (isComplete: boolean): UserConfig => ({
       },
     },
   },
-  preview: { host: '127.0.0.1', port: 4173, headers: securityHeaders },
+  // With CORS, responses vary by `Origin`, so an import wouldn't reuse the file that the worker has fetched.
+  preview: { host: '127.0.0.1', port: 4173, cors: false, headers: securityHeaders },
   server: { host: '127.0.0.1' },
 })
 

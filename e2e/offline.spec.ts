@@ -106,3 +106,27 @@ test('a failed chunk load shows an error with a retry button instead of a blank 
   await page.getByRole('button', { name: app.retry }).click()
   await expect(page.getByRole('complementary', { name: app.column })).toBeVisible()
 })
+
+test.describe('without the service worker', () => {
+  test.use({ serviceWorkers: 'block' })
+
+  test('a command whose code fails to download runs after "Try again", and earlier work is kept', async ({
+    page,
+    open,
+    expectedErrors,
+  }) => {
+    expectedErrors.push('ERR_FAILED', 'compile-')
+    let isOnline = false
+    await page.route(/compile-.*\.js$/, (route) => (isOnline ? route.continue() : route.abort()))
+    const vitrine = await open({ query: { scenario: 'lab', nodes: '1', etcd: '1' } })
+    await vitrine.kubectl('kubectl create configmap prices --from-literal=cup=21')
+    await vitrine.terminalInput.fill(`kubectl get configmap prices -o json | jq -r '"price:" + .data.cup'`)
+    await vitrine.terminalInput.press('Enter')
+    const { app } = vitrine.texts
+    await expect(page.getByText(app.downloadFailed)).toBeVisible()
+    isOnline = true
+    await page.getByRole('button', { name: app.retry }).click()
+    await expect(page.getByText('price:21').first()).toBeVisible()
+    await expect(page.getByText(app.downloadFailed)).toBeHidden()
+  })
+})

@@ -1,6 +1,7 @@
-// A registry of code that the backend loads on demand for the simulator. A module can be registered at any
-// time before the first delivery that needs it. Modules are constant and are never stored in process state,
-// so traces and checkpoints do not depend on when they load.
+// A registry of code that the backend loads on demand. Modules are constant and are never stored in process
+// state, so traces and checkpoints do not depend on when they load.
+
+import { SimulatorInvariantError } from './panic.ts'
 
 /**
  * The key of a lazily loaded module of type `T`. It is declared in a separate file from the implementation.
@@ -15,19 +16,35 @@ export const createLazyModuleKey = <T>(name: string): LazyModuleKey<T> => ({ nam
 
 /** The modules loaded so far. The backend populates this registry, and the simulation only reads it. */
 export class LazyCode {
-  private readonly modules = new Map<LazyModuleKey<unknown>, unknown>()
+  private readonly modules = new Map<string, unknown>()
+  private missingModule: string | undefined
 
-  set<T>(key: LazyModuleKey<T>, code: NoInfer<T>): this {
-    this.modules.set(key, code)
+  set<T>({ name }: LazyModuleKey<T>, code: NoInfer<T>): this {
+    this.modules.set(name, code)
     return this
   }
 
+  has(name: string): boolean {
+    return this.modules.has(name)
+  }
+
   /**
-   * @throws if the module is not loaded. This is a bug in the backend, because the simulation cannot wait for
-   * code to load.
+   * @throws if the module is not loaded. A delivery can't be resumed, so the backend must then discard the
+   * simulator, load the module and repeat its work.
    */
-  get<T>(key: LazyModuleKey<T>): T {
-    if (!this.modules.has(key)) throw new Error(`the backend has not loaded ${key.name}`)
-    return this.modules.get(key) as T
+  get<T>({ name }: LazyModuleKey<T>): T {
+    if (this.modules.has(name)) return this.modules.get(name) as T
+    this.missingModule ??= name
+    throw new SimulatorInvariantError(`the backend has not loaded ${name}`)
+  }
+
+  /**
+   * Returns the first module that `get` has failed to find since the previous call. The backend relies on this
+   * rather than on the exception, which any caller in between may catch.
+   */
+  takeMissing(): string | undefined {
+    const name = this.missingModule
+    this.missingModule = undefined
+    return name
   }
 }

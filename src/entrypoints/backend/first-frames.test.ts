@@ -11,7 +11,7 @@ test.each(sampleRows(Object.entries(firstFrames), 8))(
     await backend.prepare('open', [{ scenario }])
     backend.call('open', [{ scenario }])
     const storedFrame = (await load()).default
-    if (storedFrame.application !== undefined) await backend.prepare('showGrid', [])
+    if (storedFrame.application !== undefined) backend.call('showGrid', [])
     expect(structuredClone(backend.frame())).toEqual(storedFrame)
   },
 )

@@ -15,13 +15,14 @@ import type { ClockMode } from '../../session/protocol/frame.ts'
 import { applyScenarioOverrides } from '../../session/scenarios/scenario-overrides.ts'
 import { parseStartTime } from '../../session/scenarios/start-time.ts'
 import { computeBootTime, Session } from '../../session/session.ts'
-import type { LinkOpenOptions } from '../../session/share-links/write-link.ts'
+import type { LinkOpenOptions, SharedSession } from '../../session/share-links/write-link.ts'
+import { hasCompressedLink } from '../../session/share-links/write-link.ts'
 import { createWorld } from '../../session/world.ts'
 import type { WorldSettings } from './backend-options.ts'
 import { withSettings } from './backend-options.ts'
-import { findScenario } from './built-in-scenarios.ts'
+import { findScenario, loadScenarios } from './built-in-scenarios.ts'
 import { lazyCode } from './lazy-code.ts'
-import type { LoadedCode } from './loaded-code.ts'
+import { getModule } from './load-modules.ts'
 
 export interface OpenedSession {
   readonly session: Session
@@ -40,9 +41,25 @@ interface OpenResult extends OpenedSession {
 }
 
 interface OpenContext {
-  readonly code: LoadedCode
   readonly world: WorldSettings
   readonly onOpening: (fraction: number) => void
+}
+
+const readLink = (link: string): SharedSession =>
+  hasCompressedLink({ shared: link })
+    ? getModule('compression').readCompressedLink(link)
+    : getModule('links').readSharedSession(link)
+
+/** Loads the built-in scenarios that `openScenario` looks up for these options, which may be invalid. */
+export function loadScenariosToOpen({ scenario, shared, history }: Partial<OpenOptions>): Promise<void> {
+  const names = typeof scenario === 'string' ? [scenario] : []
+  try {
+    if (typeof shared === 'string') names.push(readLink(shared).scenario)
+    if (typeof history === 'string') names.push(getModule('links').readHistory(history).scenario)
+  } catch {
+    // `openScenario` itself rejects a corrupt link and reports the reason.
+  }
+  return loadScenarios(names)
 }
 
 /**
@@ -50,20 +67,23 @@ interface OpenContext {
  * null
  */
 export function openScenario(
-  { code, world, onOpening }: OpenContext,
+  { world, onOpening }: OpenContext,
   options: OpenOptions,
   attached: AttachedHistory | null,
 ): OpenResult {
-  const historyFileSession = options.history === undefined ? null : code.parts.readHistory(options.history)
-  const shared = options.shared === undefined ? historyFileSession : code.readLink(options.shared)
+  const historyFileSession =
+    options.history === undefined ? null : getModule('links').readHistory(options.history)
+  const shared = options.shared === undefined ? historyFileSession : readLink(options.shared)
   const { file, startTime, images: imageOverrides, machines } = shared ?? options
   const baseScenario =
-    file === undefined ? findScenario(shared?.scenario ?? options.scenario) : code.parts.parseScenario(file)
+    file === undefined
+      ? findScenario(shared?.scenario ?? options.scenario)
+      : getModule('scenarioFile').parseScenario(file)
   const { topology } = baseScenario
   const isFreePlay = attached !== null || options.free === true
   const scenario = applyScenarioOverrides(baseScenario, {
     size: { ...options, ...shared, machines: machines ?? {} },
-    images: imageOverrides === undefined ? undefined : code.parts.parseImages(imageOverrides),
+    images: imageOverrides === undefined ? undefined : getModule('scenarioFile').parseImages(imageOverrides),
     hasCustomClock: startTime !== undefined,
     // Lessons are disabled on an attached cluster, because other clients use it.
     isFreePlay,
@@ -84,7 +104,7 @@ export function openScenario(
     return { session, lesson: new Lesson(session) }
   }
   const { session, lesson, ...replayResult } =
-    shared === null ? startSession() : code.parts.restoreSharedSession(startSession, shared)
+    shared === null ? startSession() : getModule('replay').restoreSharedSession(startSession, shared)
   if (options.position !== undefined) seekToInitialPosition(options.position, session, lesson)
   if (attached !== null) catchUp(session, attached, onOpening)
   const rawOptions = { file, startTime, images: imageOverrides, machines }
@@ -97,13 +117,14 @@ export function openScenario(
  * Opens an exercise. For a shared exercise, replays its actions up to `position` and leaves the clock paused.
  */
 export function openExercise(
-  { code, world, onOpening }: OpenContext,
+  { world, onOpening }: OpenContext,
   { shared, seed, position }: OpenOptions,
   files: FolderFiles,
 ): OpenResult {
-  const exercise = code.exercises.readExercise(new Map(Object.entries(files)))
-  const exerciseRecord = shared === undefined ? null : code.exercises.decodeRecord(shared)
-  const scenario = code.exercises.buildExerciseScenario(exercise)
+  const exercises = getModule('exercises')
+  const exercise = exercises.readExercise(new Map(Object.entries(files)))
+  const exerciseRecord = shared === undefined ? null : exercises.decodeRecord(shared)
+  const scenario = exercises.buildExerciseScenario(exercise)
   const sessionSeed = exerciseRecord?.seed ?? seed ?? scenario.seed
   clearSharedStoreCaches()
   const session = new Session({
@@ -112,7 +133,7 @@ export function openExercise(
     world: withSettings(createWorld(scenario, sessionSeed, lazyCode), world),
     onOpenProgress: onOpening,
   })
-  const practice = new code.exercises.Practice(session, exercise)
+  const practice = new exercises.Practice(session, exercise)
   const until = position !== undefined && 'at' in position ? position.at : undefined
   const replayResult = exerciseRecord === null ? {} : { replay: practice.replay(exerciseRecord, until) }
   const lesson = new Lesson(session)

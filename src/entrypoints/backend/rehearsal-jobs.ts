@@ -16,8 +16,8 @@ import { fitApplication, readApplication, readReleases } from '../../session/loa
 import { LoaderNotes } from '../../session/loader/notes.ts'
 import type { OpenOptions } from '../../session/protocol/calls.ts'
 import type { Job } from '../../session/protocol/runs.ts'
-import { LoadedCode } from './loaded-code.ts'
-import { openScenario } from './open-session.ts'
+import { COMMON_SIMULATION_MODULES, loadModules } from './load-modules.ts'
+import { loadScenariosToOpen, openScenario } from './open-session.ts'
 
 const MAX_CACHED_BASELINES = 2
 
@@ -55,10 +55,10 @@ function loadApplications(
   return { application: withChanges(application, changes), upgradeHooks, upgradeErrors, next: null }
 }
 
-function openCluster(code: LoadedCode, setup: RehearsalSetup): InputCluster {
+function openCluster(setup: RehearsalSetup): InputCluster {
   const { source, seed, changes } = setup
   const open = (options: OpenOptions) =>
-    openScenario({ code, world: { isHeadless: true }, onOpening() {} }, options, null)
+    openScenario({ world: { isHeadless: true }, onOpening() {} }, options, null)
   if ('history' in source) {
     const { session, rawOptions } = open({ scenario: 'lab', history: source.history })
     // A lesson may have simulated past the cursor, so start a new branch at the cursor.
@@ -88,19 +88,16 @@ function openCluster(code: LoadedCode, setup: RehearsalSetup): InputCluster {
   }
 }
 
-function* getOrCreateBaseline(code: LoadedCode, setup: RehearsalSetup): Work<Baseline> {
-  const baseline = baselines.get(setup.id) ?? (yield* prepareBaseline(setup.id, openCluster(code, setup)))
+function* getOrCreateBaseline(setup: RehearsalSetup): Work<Baseline> {
+  const baseline = baselines.get(setup.id) ?? (yield* prepareBaseline(setup.id, openCluster(setup)))
   baselines.delete(setup.id)
   baselines.set(setup.id, baseline)
   for (const oldest of baselines.keys()) if (baselines.size > MAX_CACHED_BASELINES) baselines.delete(oldest)
   return baseline
 }
 
-function* runJob(
-  code: LoadedCode,
-  job: Job<'rehearsal' | 'rehearsal-plan'>,
-): Work<RehearsalPlan | RehearsalOutput> {
-  const baseline = yield* getOrCreateBaseline(code, job.setup)
+function* runJob(job: Job<'rehearsal' | 'rehearsal-plan'>): Work<RehearsalPlan | RehearsalOutput> {
+  const baseline = yield* getOrCreateBaseline(job.setup)
   if (job.kind === 'rehearsal') return yield* simulateRehearsal(baseline, job.rehearsal, job.restartSeconds)
   const { workloads, unknown, loaded } = baseline.plan
   // If the files have errors, return the plan, because its errors are more informative than `NoWorkloads`.
@@ -112,12 +109,10 @@ function* runJob(
 export async function createRehearsalWork(
   job: Job<'rehearsal' | 'rehearsal-plan'>,
 ): Promise<Work<RehearsalPlan | RehearsalOutput>> {
-  const code = new LoadedCode()
   const { id, source } = job.setup
   if (!baselines.has(id)) {
-    // The `export` call needs the same lazy code as opening the cluster.
-    await code.loadFor('export', [])
-    await code.loadForOpen('history' in source ? source : { scenario: 'lab' })
+    await loadModules([...COMMON_SIMULATION_MODULES, 'links', 'replay', 'scenarioFile'])
+    await loadScenariosToOpen('history' in source ? source : { scenario: 'lab' })
   }
-  return runJob(code, job)
+  return runJob(job)
 }

@@ -14,7 +14,8 @@ import { parseScenario } from '../../session/scenarios/scenario-file.ts'
 import type { Session } from '../../session/session.ts'
 import { assert } from '../../simulator/assert.ts'
 import { findScenario, loadScenarios } from './built-in-scenarios.ts'
-import { lazyCode, loadAllCode } from './lazy-code.ts'
+import { lazyCode } from './lazy-code.ts'
+import { COMMON_SIMULATION_MODULES, loadModules } from './load-modules.ts'
 
 /** Each call of `next` does a slice of the work. */
 export type Work = Iterator<JobView, JobView>
@@ -28,7 +29,7 @@ async function openScenario(source: ScenarioSource): Promise<Scenario> {
 }
 
 async function runFile(file: string, createRecorder: (session: Session) => Recorder<JobView>): Promise<Work> {
-  await loadAllCode()
+  await loadModules(COMMON_SIMULATION_MODULES)
   return runWithRecorder(parseScenario(file), lazyCode, createRecorder)
 }
 

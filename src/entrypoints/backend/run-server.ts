@@ -3,6 +3,9 @@
 
 import type { Job, RunnerMessage, RunnerRequest } from '../../session/protocol/runs.ts'
 import { toCallError } from './call-error.ts'
+import { lazyCode } from './lazy-code.ts'
+import { loadModules } from './load-modules.ts'
+import type { Work } from './run-jobs.ts'
 import { createWork } from './run-jobs.ts'
 
 /**
@@ -21,7 +24,15 @@ export function serveRuns(
       // Yield first, because dragging a slider cancels most jobs before their first slice.
       await yieldToEventLoop()
       if (!activeRunIds.has(id)) return
-      const { done, value: view } = work.next()
+      const slice = new Promise<ReturnType<Work['next']>>((resolve) => resolve(work.next()))
+      const missing = lazyCode.takeMissing()
+      if (missing !== undefined) {
+        // The slice ended in the middle of a delivery, so the job has to start again.
+        slice.catch(() => {})
+        await loadModules([missing])
+        return run(id, job)
+      }
+      const { done, value: view } = await slice
       if (done === true) return post({ type: 'run-ended', id, view })
       // `run-grown` reports a partial result.
       post({ type: 'run-grown', id, view, slices })

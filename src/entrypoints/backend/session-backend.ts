@@ -19,19 +19,24 @@ import type { CallArguments, CallName, CallResult, OpenOptions } from '../../ses
 import type { Frame } from '../../session/protocol/frame.ts'
 import type { Position } from '../../session/protocol/page-api.ts'
 import type { Snapshot } from '../../session/protocol/snapshot.ts'
+import type { ApplicationReader } from '../../session/readers/application/index.ts'
 import { queryRows } from '../../session/readers/inspector/rows.ts'
 import { findAdjacentStop, resolvePosition } from '../../session/readers/walkthroughs/navigation.ts'
 import type { Session } from '../../session/session.ts'
-import { createShareLink, serializeSession } from '../../session/share-links/write-link.ts'
+import {
+  createShareLink,
+  isWithinLinkLimits,
+  serializeSession,
+} from '../../session/share-links/write-link.ts'
 import { SimulationFailure } from '../../simulator/simulation-failure.ts'
 import type { BackendOptions, WorldSettings } from './backend-options.ts'
-import { listScenarioSummaries } from './built-in-scenarios.ts'
+import { listScenarioSummaries, loadScenarios } from './built-in-scenarios.ts'
 import { toCallError } from './call-error.ts'
 import { buildScenarioView, FrameBuilder } from './frame-builder.ts'
 import { lazyCode } from './lazy-code.ts'
-import { LoadedCode } from './loaded-code.ts'
+import { ALL_MODULES, getModule, loadModules } from './load-modules.ts'
 import type { OpenedSession } from './open-session.ts'
-import { openExercise, openScenario } from './open-session.ts'
+import { loadScenariosToOpen, openExercise, openScenario } from './open-session.ts'
 import { Snapshotter } from './snapshots.ts'
 
 const REAL_TIME_FRAME_MILLIS = 80
@@ -63,22 +68,28 @@ export class SessionBackend {
   private readonly onOpening: (fraction: number) => void
   private readonly world: WorldSettings
   private readonly remote: RemoteCluster | null
-  private readonly code = new LoadedCode()
-  private readonly snapshots = new Snapshotter(this.code)
+  private readonly snapshots = new Snapshotter()
+  /** Frames include the checks and the Application view's data only after the calls `checks` and `showGrid`. */
+  private includesChecks = false
+  private applicationReader: ApplicationReader | undefined
   private attached: Attachment | null = null
   private current: ActiveSession | null = null
   private readonly handlers: Handlers = {
     open: (options) => this.open(options),
     openApplication: (options) =>
-      this.code.applications.openApplication(options, this.onOpening, (cluster) => {
+      getModule('applications').openApplication(options, this.onOpening, (cluster) => {
         this.open(cluster)
         return this.active
       }),
     applyApplication: (files) =>
-      this.code.applications.reapplyApplication(files, this.onOpening, this.actionTarget),
+      getModule('applications').reapplyApplication(files, this.onOpening, this.actionTarget),
     scenarios: () => listScenarioSummaries(),
     catalogue: () => getFaultCatalog(),
-    checks: () => this.code.parts.checkEntries,
+    checks: () => {
+      const { checkEntries } = getModule('checks')
+      this.includesChecks = true
+      return checkEntries
+    },
     kinds: () =>
       KINDS.all.map((kindInfo) => ({
         kind: kindInfo.kind,
@@ -103,21 +114,24 @@ export class SessionBackend {
     answer: ({ question, option }) => this.answerQuestion(question, option),
     kubectl: (options) =>
       runLine({ ...this.actionTarget, keepsRunning: this.active.practice !== null }, options),
-    course: (files) => this.code.exercises.readCourse(new Map(Object.entries(files))),
+    course: (files) => getModule('exercises').readCourse(new Map(Object.entries(files))),
     exercise: (files) =>
-      this.code.exercises.buildExerciseView(this.code.exercises.readExercise(new Map(Object.entries(files)))),
-    chooseIncident: (request) => this.code.exercises.chooseIncident(request),
-    makeIncident: (request) => this.code.exercises.makeIncident(request, request.folders),
-    linesOf: (shared) => this.code.exercises.extractTypedLines(shared),
+      getModule('exercises').buildExerciseView(
+        getModule('exercises').readExercise(new Map(Object.entries(files))),
+      ),
+    chooseIncident: (request) => getModule('exercises').chooseIncident(request),
+    makeIncident: (request) => getModule('exercises').makeIncident(request, request.folders),
+    linesOf: (shared) => getModule('exercises').extractTypedLines(shared),
     turnTo: (page) => this.withPractice((practice) => practice.openPage(page)) ?? null,
     check: ({ dryRun }) => this.withPractice((practice) => practice.check(dryRun)),
     objection: () => this.practice.findCheckFailure(),
     hint: () => {
-      const { findLatestLineHint, restrictHint } = this.code.parts
+      const { findLatestLineHint } = getModule('hints')
+      const { restrictHint } = getModule('feedback')
       const { session, practice } = this.active
       return restrictHint(this.active, findLatestLineHint(session, practice?.visibleTexts ?? null))
     },
-    goalFeedback: () => this.code.parts.explainGoal(this.active),
+    goalFeedback: () => getModule('feedback').explainGoal(this.active),
     skipWait: () => this.withPractice((practice) => practice.skipWait()) ?? null,
     fault: (spec) => ({ id: this.actionTarget.session.fault(spec) }),
     heal: (id) => this.runAndReturnNull(() => this.actionTarget.session.perform({ do: 'heal', id })),
@@ -126,44 +140,52 @@ export class SessionBackend {
       this.runAndReturnNull(() => this.actionTarget.session.perform({ do: 'send-requests', ...spec })),
     stopRequests: (service) =>
       this.runAndReturnNull(() => this.actionTarget.session.perform({ do: 'stop-requests', service })),
-    state: () => this.code.parts.clusterState(this.active.session, this.active.lesson.view()),
+    state: () => getModule('state').clusterState(this.active.session, this.active.lesson.view()),
     events: (query) => queryRows(this.active.session, query),
     focus: (focus) => this.runAndReturnNull(() => this.active.frameBuilder.setFocus(focus)),
     follow: (options) => this.runAndReturnNull(() => this.active.player.follower.follow(options)),
-    // This call exists so that `prepare` loads the code of the Application view.
-    showGrid: () => null,
+    showGrid: () => {
+      const { ApplicationReader } = getModule('grid')
+      this.applicationReader ??= new ApplicationReader()
+      return null
+    },
     stepWalkthrough: (direction) =>
       this.seek({ at: findAdjacentStop(this.active.player.follower, direction) }),
     inspect: (subject) =>
-      this.code.parts.inspect(this.active.session, subject, this.code.parts.findCommandHint),
-    log: () => this.code.parts.log(this.active.session),
-    forecast: () => this.code.parts.forecast(this.active.session),
-    logView: (options) => this.code.parts.logView(this.active.session, options),
-    replayWithout: (seq) =>
-      this.moveCursor((session) =>
-        this.code.parts.replayWithout(session, seq, this.active.practice !== null),
-      ),
-    diagnose: () => this.code.parts.diagnose(this.active.session),
-    headlines: () => this.code.parts.headlines(this.active.session),
+      getModule('inspector').inspect(this.active.session, subject, getModule('hints').findCommandHint),
+    log: () => getModule('log').log(this.active.session),
+    forecast: () => getModule('log').forecast(this.active.session),
+    logView: (options) => getModule('log').logView(this.active.session, options),
+    replayWithout: (seq) => {
+      const { replayWithout } = getModule('log')
+      return this.moveCursor((session) => replayWithout(session, seq, this.active.practice !== null))
+    },
+    diagnose: () => getModule('diagnosis').diagnoseAtCursor(this.active.session),
+    headlines: () => getModule('diagnosis').summarizeAtCursor(this.active.session),
     sequence: () => {
       const { session, lesson, player } = this.active
-      const { buildSequenceView, numberSteps } = this.code.parts
+      const { buildSequenceView, numberSteps } = getModule('sequence')
       return numberSteps(buildSequenceView(session, lesson), player.follower, lesson.isOffScript)
     },
-    packetRequests: () => this.code.packets.recentRequests(this.active.session),
-    packetPath: (query) => this.code.packets.buildPacketPath(this.active.session, query),
-    etcdLog: () => this.code.etcdLog.readEtcdLog(this.active.session),
+    packetRequests: () => getModule('packets').recentRequests(this.active.session),
+    packetPath: (query) => getModule('packets').buildPacketPath(this.active.session, query),
+    etcdLog: () => getModule('etcdLog').readEtcdLog(this.active.session),
     digest: () => this.active.session.branch.recording.digestAt(this.active.session.length),
     switchBranch: (id) => this.moveCursor(() => this.actionTarget.session.switchBranch(id)),
-    share: () => this.code.compressIfLong(this.active.session, this.link),
+    share: () => {
+      const { link, session } = this
+      return isWithinLinkLimits(session, link) ? link : getModule('compression').compressLink(session, link)
+    },
     ownFile: () => this.active.rawOptions.file ?? null,
     export: (format) => this.export(format),
-    recordLesson: () => this.code.authoring.recordLesson(this.active.session, lazyCode),
-    recordSteps: () => this.code.authoring.recordSteps(this.active.session),
-    stepReports: () => this.code.authoring.collectStepReports(this.active.session),
-    readDraft: (file) => this.code.authoring.readDraft(file ?? this.active.rawOptions.file ?? ''),
+    recordLesson: () => getModule('authoring').recordLesson(this.active.session, lazyCode),
+    recordSteps: () => getModule('authoring').recordSteps(this.active.session),
+    stepReports: () => getModule('authoring').collectStepReports(this.active.session),
+    readDraft: (file) => getModule('authoring').readDraft(file ?? this.active.rawOptions.file ?? ''),
     writeDraft: ({ draft, as }) =>
-      as === 'file' ? this.code.authoring.serializeLesson(draft) : this.code.authoring.buildLessonLink(draft),
+      as === 'file'
+        ? getModule('authoring').serializeLesson(draft)
+        : getModule('authoring').buildLessonLink(draft),
   }
 
   constructor({ onOpening = () => {}, remote, ...world }: BackendOptions = {}) {
@@ -172,14 +194,19 @@ export class SessionBackend {
     this.world = world
   }
 
-  /** Loads the code and scenarios for a call. Await it before `call`. `args` has not been validated yet. */
+  /** Loads all code, and the inputs of a call. Await it before `call`. `args` has not been validated yet. */
   async prepare(name: string, args: readonly unknown[]): Promise<void> {
-    await this.code.loadFor(name, args)
-    if (name === 'openApplication') this.attached = null
-    if (name !== 'open') return
-    const { attached } = (args[0] ?? {}) as Partial<OpenOptions>
-    this.attached = typeof attached === 'string' ? await this.attachTo(attached) : null
-    await this.code.loadForOpen(this.attached?.options ?? args[0])
+    await loadModules(ALL_MODULES)
+    await this.loadInputs(name, args)
+  }
+
+  /** Loads the scenarios that a call looks up, and connects to the remote cluster that it opens. */
+  async loadInputs(name: string, args: readonly unknown[]): Promise<void> {
+    if (name === 'scenarios') return loadScenarios()
+    if (name !== 'open' && name !== 'openApplication') return
+    const options: Partial<OpenOptions> = name === 'open' ? Object(args[0]) : { scenario: 'lab' }
+    this.attached = typeof options.attached === 'string' ? await this.attachTo(options.attached) : null
+    await loadScenariosToOpen(this.attached?.options ?? options)
   }
 
   private async attachTo(address: string): Promise<Attachment> {
@@ -207,7 +234,7 @@ export class SessionBackend {
 
   /** Validates and dispatches a call. Throws errors that `toCallError` can convert. */
   call<Name extends CallName>(name: Name, args: CallArguments<Name>): CallResult<Name> {
-    if (!isSimpleValidCall(name, args)) this.code.parts.validateCall(name, args)
+    if (!isSimpleValidCall(name, args)) getModule('schemas').validateCall(name, args)
     try {
       return this.handlers[name](...args)
     } catch (error) {
@@ -257,7 +284,8 @@ export class SessionBackend {
   }
 
   frame(): Frame | undefined {
-    return this.current?.frameBuilder.build(this.code.checksAt, this.code.application)
+    const checksAt = this.includesChecks ? getModule('checks').checksAt : undefined
+    return this.current?.frameBuilder.build(checksAt, this.applicationReader)
   }
 
   /** Returns a snapshot if one is due. A failed session has none, because replaying it would fail again. */
@@ -377,8 +405,8 @@ export class SessionBackend {
   }
 
   private open(options: OpenOptions): CallResult<'open'> {
-    const { code, world, onOpening, attached } = this
-    const context = { code, world, onOpening }
+    const { world, onOpening, attached } = this
+    const context = { world, onOpening }
     const { mode, autoplay, replayResult, ...openedSession } =
       options.exercise === undefined
         ? openScenario(context, attached?.options ?? options, attached?.history ?? null)
@@ -398,11 +426,13 @@ export class SessionBackend {
 
   private export(format: CallArguments<'export'>[0]): string {
     const { session, lesson, rawOptions } = this.active
-    const { authoring, parts } = this.code
     if (format === 'history')
-      return this.code.toHistoryFile(serializeSession(session, lesson.getPosition(), rawOptions))
-    if (format === 'test') return authoring.recordTest(session)
-    if (format !== 'scenario') return parts.exportAs(session, format)
+      return getModule('compression').formatHistoryFile(
+        serializeSession(session, lesson.getPosition(), rawOptions),
+      )
+    if (format === 'test') return getModule('authoring').recordTest(session)
+    if (format !== 'scenario') return getModule('exports').exportAs(session, format)
+    const authoring = getModule('authoring')
     const { draft, leftOut } = authoring.recordLesson(session, lazyCode)
     return authoring.serializeLesson({ ...draft, title: session.scenario.title }, leftOut)
   }
@@ -411,7 +441,7 @@ export class SessionBackend {
     const { session, lesson, rawOptions, practice } = this.active
     return practice === null
       ? createShareLink(session, lesson.getPosition(), rawOptions)
-      : this.code.exercises.encodeRecord(practice.record)
+      : getModule('exercises').encodeRecord(practice.record)
   }
 
   private answerQuestion(question: string, option: string): null {

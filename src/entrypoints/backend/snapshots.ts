@@ -5,7 +5,7 @@ import { LIMITS } from '../../session/input/limits.ts'
 import { HISTORY_FILE_PREFIX } from '../../session/protocol/calls.ts'
 import type { Snapshot } from '../../session/protocol/snapshot.ts'
 import { isWithinLinkLimits, serializeSession } from '../../session/share-links/write-link.ts'
-import type { LoadedCode } from './loaded-code.ts'
+import { getModule } from './load-modules.ts'
 import type { OpenedSession } from './open-session.ts'
 
 const MIN_INTERVAL_MILLIS = 1_000
@@ -13,13 +13,8 @@ const MIN_INTERVAL_MILLIS = 1_000
 const CHARACTERS_PER_MILLISECOND = 50
 
 export class Snapshotter {
-  private readonly code: LoadedCode
   private sessionCount = 0
   private last = { key: '', end: 0, nextDueMillis: 0 }
-
-  constructor(code: LoadedCode) {
-    this.code = code
-  }
 
   beginSession(): void {
     this.sessionCount++
@@ -53,7 +48,7 @@ export class Snapshotter {
 
   private serialize({ session, lesson, practice, rawOptions }: OpenedSession, end: number): string | null {
     if (practice !== null) {
-      const recording = this.code.exercises.encodeRecord(practice.record)
+      const recording = getModule('exercises').encodeRecord(practice.record)
       return isWithinLinkLimits(session, recording) ? recording : null
     }
     if (end - session.bootedAt > LIMITS.historyMicros) return null

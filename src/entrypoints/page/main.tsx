@@ -10,12 +10,12 @@ import { connectWorker } from '../../ui/store/backend-connection.ts'
 import { setWorkerFactory } from '../../ui/store/side-workers.ts'
 import { boot } from './boot.ts'
 import { RootPage } from './root-page.tsx'
-import { createWorker, startWorker } from './start-worker.ts'
+import { createWorker, offerDownloadRetry, startWorker } from './start-worker.ts'
 
 const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has no #root.')
 setWorkerFactory(createWorker)
-const startBackend = () => connectWorker(startWorker())
+const startBackend = () => connectWorker(startWorker(), offerDownloadRetry)
 // Avoid top-level await, because a chunk that is loaded during boot may import this module.
 boot(startBackend).then((Page) =>
   createRoot(root).render(

@@ -340,3 +340,5 @@ export type BackendMessage =
   | { readonly type: 'snapshot'; readonly snapshot: Snapshot }
   /** Progress towards the first frame, from 0 to 1. A large cluster takes a while. */
   | { readonly type: 'opening'; readonly progress: number }
+  /** The calls in progress wait until the page sends the message `retry-download`. */
+  | { readonly type: 'download-failed' }

@@ -2,7 +2,7 @@
 // report's numbers match a replay. A `moment` is the point in a rehearsal at which its replay opens.
 import { expect, test } from 'vitest'
 import type { RequestResult } from '../../../cluster/network/traffic.ts'
-import { LoadedCode } from '../../../entrypoints/backend/loaded-code.ts'
+import { ALL_MODULES, loadModules } from '../../../entrypoints/backend/load-modules.ts'
 import { openScenario } from '../../../entrypoints/backend/open-session.ts'
 import { createThreadPool } from '../../../entrypoints/cli/run-threads.ts'
 import { isMessage } from '../../../simulator/trace.ts'
@@ -13,9 +13,8 @@ import { rehearse } from './testing/rehearse.ts'
 const singleReplica = web({ spec: { replicas: 1 } })
 
 async function open(history: string) {
-  const code = new LoadedCode()
-  await code.loadFor('export', [])
-  return openScenario({ code, world: {}, onOpening() {} }, { scenario: 'lab', history }, null)
+  await loadModules(ALL_MODULES)
+  return openScenario({ world: {}, onOpening() {} }, { scenario: 'lab', history }, null)
 }
 
 test('each reported number matches a replay of the history in a full session', async () => {

@@ -62,6 +62,8 @@ export const app = {
   failureLink: 'Replay link',
   copy: 'Copy',
   copied: 'Copied',
+  downloadFailed:
+    'Part of Vitrine couldn’t be downloaded. Check your connection, then try again to continue where you left off.',
   pageFailedTitle: 'Part of this page couldn’t be displayed',
   pageFailedDescription: 'The connection may be down, or the page may have been updated since you opened it.',
   startOver: 'Start over',

@@ -2,6 +2,8 @@
 // completion.
 
 import { readFileSync } from 'node:fs'
+import { vi } from 'vitest'
+import { lazyCode } from '../../../../entrypoints/backend/lazy-code.ts'
 import type { RunResult } from '../../../../session/headless.ts'
 import { runToEnd } from '../../../../session/headless.ts'
 import type { Branch } from '../../../../session/history/branch.ts'
@@ -22,6 +24,8 @@ export interface LessonRun extends LessonWalkthrough {
   readonly branch: Branch
   readonly result: RunResult
   readonly traceText: string
+  /** The names of the lazy modules that the run has used. */
+  readonly modules: readonly string[]
 }
 
 export interface LessonUnderTest {
@@ -35,6 +39,7 @@ export const loadLessonTests = (name: string): LessonTests =>
   parseScenarioFile(readFileSync(lessonPath(name), 'utf8')).tests
 
 export function runLesson(scenario: Scenario): LessonRun {
+  const getModule = vi.spyOn(lazyCode, 'get')
   const learner = openLesson(scenario)
   const walkthrough = walkThroughLesson(learner)
   const { session } = learner
@@ -42,5 +47,7 @@ export function runLesson(scenario: Scenario): LessonRun {
   // The last step may come before the end of its chapter.
   while (!script.isIdle(branch)) session.simulate(Number.MAX_SAFE_INTEGER)
   const result = runToEnd(session)
-  return { ...walkthrough, learner, branch, result, traceText: buildTranscript(session) }
+  const modules = [...new Set(getModule.mock.calls.map(([{ name }]) => name))].toSorted()
+  getModule.mockRestore()
+  return { ...walkthrough, modules, learner, branch, result, traceText: buildTranscript(session) }
 }

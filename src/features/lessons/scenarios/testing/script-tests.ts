@@ -120,6 +120,21 @@ export function testScript({ scenario, tests, getRun }: LessonUnderTest): void {
     )
   })
 
+  test('uses only the lazy modules that are recorded for it (UPDATE_GOLDEN=1 records them)', () => {
+    const { modules } = getRun()
+    const path = `${import.meta.dirname}/../golden/modules.json`
+    const recorded: Record<string, readonly string[]> = JSON.parse(readFileSync(path, 'utf8'))
+    if (process.env.UPDATE_GOLDEN === '1' || recorded[name] === undefined) {
+      expect(process.env.CI, `${name} has no recorded modules`).toBeUndefined()
+      recorded[name] = modules
+      const lines = Object.entries(recorded).map(
+        ([lesson, names]) => `  "${lesson}": ${JSON.stringify(names).replaceAll(',', ', ')}`,
+      )
+      writeFileSync(path, `{\n${lines.toSorted().join(',\n')}\n}\n`)
+    }
+    expect(recorded[name]).toEqual(expect.arrayContaining([...modules]))
+  })
+
   test('matches its golden trace (UPDATE_GOLDEN=1 rewrites it)', () => {
     const { traceText } = getRun()
     const goldenPath = `${import.meta.dirname}/../golden/${name}.txt`

@@ -1,0 +1,77 @@
+// Downloads the files of the worker's lazy modules. The build makes each dynamic import call `downloadChunks`
+// first (scripts/build/chunk-downloads.ts), after which the import finds its files in the HTTP cache. Browsers
+// remember a failed import for as long as the worker lives, whereas a failed `fetch` can be repeated.
+
+export class DownloadError extends Error {
+  override readonly name = 'DownloadError'
+}
+
+interface ChunkDownload {
+  readonly done: Promise<unknown>
+  /** Present while the download is in progress and only a prefetch needs it. */
+  abortController: AbortController | undefined
+}
+
+const downloads = new Map<string, ChunkDownload>()
+let isPrefetch = false
+
+function startDownload(url: string): ChunkDownload {
+  const abortController = isPrefetch ? new AbortController() : undefined
+  const init = abortController && { signal: abortController.signal, headers: { Purpose: 'prefetch' } }
+  const fetchChunk = async (): Promise<void> => {
+    try {
+      const response = await fetch(url, init)
+      if (!response.ok) throw new Error(`status ${response.status}`)
+      await response.arrayBuffer()
+      download.abortController = undefined
+    } catch (cause) {
+      if (downloads.get(url) === download) downloads.delete(url)
+      throw new DownloadError(`${url} could not be downloaded`, { cause })
+    }
+  }
+  const download = { done: fetchChunk(), abortController }
+  downloads.set(url, download)
+  return download
+}
+
+/** Gives the whole bandwidth to the given files, by aborting the prefetch of all others. */
+function prioritize(urls: readonly string[]): void {
+  for (const [url, download] of downloads) {
+    if (urls.includes(url)) download.abortController = undefined
+    if (download.abortController === undefined) continue
+    download.abortController.abort()
+    downloads.delete(url)
+  }
+}
+
+/** Rejects with `DownloadError`. */
+export function downloadChunks(paths: readonly string[], baseUrl: string): Promise<unknown> {
+  const urls = paths.map((path) => new URL(path, baseUrl).href)
+  if (!isPrefetch) prioritize(urls)
+  return Promise.all(urls.map((url) => (downloads.get(url) ?? startDownload(url)).done))
+}
+
+/** Marks the imports that `load` starts synchronously as a prefetch, which any other download aborts. */
+export function prefetch<T>(load: () => T): T {
+  isPrefetch = true
+  try {
+    return load()
+  } finally {
+    isPrefetch = false
+  }
+}
+
+/** Runs `load`. Whenever a download fails, waits for `onFailure` and runs it again. */
+export async function retryDownloads(
+  load: () => Promise<unknown>,
+  onFailure: () => Promise<unknown>,
+): Promise<unknown> {
+  for (;;) {
+    try {
+      return await load()
+    } catch (error) {
+      if (!(error instanceof DownloadError)) throw error
+      await onFailure()
+    }
+  }
+}

@@ -1,0 +1,96 @@
+// Runs the same session with all code loaded, as Node.js does, and with downloads that are late or fail.
+
+import { expect, test, vi } from 'vitest'
+import RECORDED_MODULES from '../../features/lessons/scenarios/golden/modules.json'
+import { createSeededRandom } from '../../session/shared/seeded-random.ts'
+import { sampleRows } from '../../session/testing/sample.ts'
+import { LazyCode } from '../../simulator/lazy-code.ts'
+import { lazyCode } from '../backend/lazy-code.ts'
+import { ALL_MODULES, isSimulationModule, loadModules } from '../backend/load-modules.ts'
+import { DownloadError, downloadChunks, prefetch, retryDownloads } from './downloads.ts'
+import type { Download } from './on-demand-backend.ts'
+import { OnDemandBackend } from './on-demand-backend.ts'
+
+/** Some of these need a module at once, and others only while the cluster reacts. */
+const LINES = [
+  'kubectl run box --image=busybox -- sh -c "sleep 2; seq 3 | tac; sleep 999"',
+  'kubectl create job once --image=busybox -- true',
+  'kubectl get pods -o json | jq .items[].status.phase',
+  'ssh node-1 systemctl restart kubelet',
+  'helm list',
+  'kubectl logs box',
+]
+
+/** Returns everything that the page would receive. */
+async function runSession(download: Download): Promise<readonly unknown[]> {
+  const onPanic = vi.fn()
+  const backend = new OnDemandBackend({ onPanic }, download)
+  const results: unknown[] = [await backend.call('open', [{ scenario: 'lab', nodes: 1, etcd: 1 }])]
+  for (const line of LINES) {
+    results.push(await backend.call('kubectl', [{ line }]))
+    await expect(backend.call('heal', ['nothing'])).rejects.toThrow()
+    await backend.call('play', [{ speed: 10, mode: 'real' }])
+    for (let ticks = 0; ticks < 6; ticks++) await backend.change((current) => current.tick(100))
+    results.push(structuredClone(await backend.change((current) => current.frame())))
+    results.push(await backend.call('digest', []), await backend.call('share', []))
+  }
+  expect(onPanic).not.toHaveBeenCalled()
+  return results
+}
+
+const unloadAll = (): void => void Object.assign(lazyCode, new LazyCode())
+await loadModules(ALL_MODULES)
+const expectedResults = await runSession((load) => load())
+
+test.each(sampleRows([1, 2, 3, 4, 5, 6, 7, 8], 4))(
+  'outputs, frames and digests do not depend on when code arrives (seed %i)',
+  async (seed) => {
+    unloadAll()
+    const random = createSeededRandom(seed)
+    const wait = () => new Promise((resolve) => setTimeout(resolve, 10 * random()))
+    const onFailure = vi.fn(wait)
+    const takeMissing = vi.spyOn(lazyCode, 'takeMissing').mockClear()
+    const results = await runSession((load) =>
+      retryDownloads(async () => {
+        await wait()
+        if (random() < 0.3) throw new DownloadError()
+        // A prefetch may deliver any other module meanwhile.
+        await loadModules(ALL_MODULES.filter(() => random() < 0.01))
+        return load()
+      }, onFailure),
+    )
+    expect(results).toEqual(expectedResults)
+    expect(onFailure).toHaveBeenCalled()
+    expect(takeMissing.mock.results.filter(({ value }) => isSimulationModule(value)).length).toBeGreaterThan(
+      2,
+    )
+  },
+)
+
+test.each(['lab', 'shop'] as const)(
+  'opening %s and listing its nodes loads exactly its recorded modules',
+  async (scenario) => {
+    unloadAll()
+    const backend = new OnDemandBackend({}, (load) => load())
+    await backend.call('open', [{ scenario }])
+    await backend.call('kubectl', [{ line: 'kubectl get nodes' }])
+    expect(new Set(ALL_MODULES.filter((name) => lazyCode.has(name)))).toEqual(
+      new Set([...RECORDED_MODULES[scenario], 'schemas']),
+    )
+  },
+)
+
+test('a download aborts the prefetch of other files, and can be repeated after a failure', async () => {
+  const signals = new Map<string, AbortSignal | undefined>()
+  const statuses = [503, 200]
+  vi.stubGlobal('fetch', async (url: string, init?: { signal: AbortSignal }) => {
+    signals.set(url.slice(-1), init?.signal)
+    return new Response('', { status: url.endsWith('c') ? (statuses.shift() ?? 0) : 200 })
+  })
+  const download = (...paths: string[]) => downloadChunks(paths, 'http://localhost/')
+  void prefetch(() => download('a', 'b'))
+  await expect(download('b', 'c')).rejects.toThrow(DownloadError)
+  expect([signals.get('a')?.aborted, signals.get('b')?.aborted]).toEqual([true, false])
+  await download('b', 'c')
+  expect(statuses).toEqual([])
+})
