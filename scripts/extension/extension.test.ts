@@ -40,10 +40,11 @@ function addAllExtensions(root: string): void {
   addExtension(
     root,
     'kind',
-    'src/cluster/apiserver/kinds/volume-tier.ts',
+    'src/cluster/apiserver/kinds/volume-tier/definition.ts',
     'src/cluster/apiserver/kinds/index.ts',
     {
-      "import { podKind } from './pod.ts'": "\nimport { volumeTierKind } from './volume-tier.ts'",
+      "import { podKind } from './pod/definition.ts'":
+        "\nimport { volumeTierKind } from './volume-tier/definition.ts'",
       'createKindRegistry([': '\n  volumeTierKind,',
     },
   )

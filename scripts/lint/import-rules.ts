@@ -383,7 +383,7 @@ export const pluginFolders: readonly {
     reason: 'The framework runs any set of plugins, in any profile.',
   },
   { path: 'src/cluster/faults/', reason: 'Each fault is an independent entry in the catalog.' },
-  { path: 'src/cluster/apiserver/kinds/', reason: 'A kind is one file and one line in the index.' },
+  { path: 'src/cluster/apiserver/kinds/', reason: 'A kind is one folder and one line in the index.' },
   {
     path: 'src/cluster/apiserver/admission/',
     reason: 'An admission plugin can be switched off without breaking another.',

@@ -1,5 +1,5 @@
-// Declares the lazy module `apiserver`: user-defined rules, the validation of less common kinds, metrics,
-// OpenAPI, the proxy, server-side apply and custom resource versions.
+// Declares two lazy modules. `validation` validates the less common kinds. `apiserver` has user-defined
+// rules, metrics, OpenAPI, the proxy, server-side apply and custom resource versions.
 
 import { assert } from '../../simulator/assert.ts'
 import type { LazyCode } from '../../simulator/lazy-code.ts'
@@ -9,7 +9,7 @@ import { getLazyCode } from '../../simulator/task.ts'
 import type { HttpResponse } from '../api/http.ts'
 import type { KubeObject } from '../api/objects.ts'
 import type { EtcdEvent } from '../etcd/messages.ts'
-import type { GroupVersion } from './kinds/api-service.ts'
+import type { GroupVersion } from './kinds/api-service/definition.ts'
 import type { ResourceCall } from './requests/request.ts'
 import type { RuleEngine } from './rule-engine.ts'
 import type { ServedKind } from './served-kinds/served-kinds.ts'
@@ -21,7 +21,6 @@ export type ValidationByKind = Readonly<Record<string, Partial<KindValidation>>>
 
 export interface ApiserverModule {
   readonly rules: RuleEngine
-  readonly validation: ValidationByKind
   metrics(state: ServerState): HttpResponse
   /** Returns undefined if there is no document at `path`. */
   openapiDocument(
@@ -41,6 +40,8 @@ export interface ApiserverModule {
 }
 
 export const LAZY_APISERVER = createLazyModuleKey<ApiserverModule>('apiserver')
+/** Separate, so that a cluster with a DaemonSet or a Job doesn't have to download CEL and OpenAPI. */
+export const LAZY_VALIDATION = createLazyModuleKey<ValidationByKind>('validation')
 
 export function* getApiserverModule(): Task<ApiserverModule> {
   return (yield* getLazyCode()).get(LAZY_APISERVER)
@@ -48,7 +49,7 @@ export function* getApiserverModule(): Task<ApiserverModule> {
 
 export function getValidation(definition: KindDefinition, code: LazyCode): KindValidation {
   if (definition.hasLazyValidation !== true) return definition
-  const validation = code.get(LAZY_APISERVER).validation[definition.kind]
-  assert(validation !== undefined, 'a kind with lazy validation must be listed in kind-validation/index.ts')
+  const validation = code.get(LAZY_VALIDATION)[definition.kind]
+  assert(validation !== undefined, 'a kind with lazy validation must be listed in VALIDATION_BY_KIND')
   return { ...NO_VALIDATION, ...validation }
 }

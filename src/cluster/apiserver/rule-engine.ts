@@ -31,8 +31,6 @@ export interface RuleEngine {
   validatePolicy(policy: KubeObject): readonly FieldError[]
   validateBinding(binding: KubeObject): readonly FieldError[]
   validateWebhookConfiguration(configuration: KubeObject): readonly FieldError[]
-  /** Validates an APIService or an object of one of the rarely used kinds in `kinds/extra-kinds.ts`. */
-  validateExtraKind(object: KubeObject, old?: KubeObject): readonly FieldError[]
   evaluatePolicies(request: AdmissionAttributes, context: RuleContext): PolicyResult
   /**
    * Returns the webhook calls for a request in order, or a status if the request is rejected before any call.

@@ -1,6 +1,6 @@
 // Deletes manually managed Endpoints when their Service is deleted. Models that part of
 // pkg/controller/endpoint. The Endpoints of Services with a selector are maintained by the simulated
-// apiserver instead (`apiserver/extra-handlers/managed-endpoints.ts`), because they are rarely read.
+// apiserver instead (`apiserver/maintenance/managed-endpoints.ts`), because they are rarely read.
 import { asObjectKey, objectKey, splitKey } from '../api/objects.ts'
 import { ENDPOINTS, SERVICES } from '../api/resources.ts'
 import { api, failedWith } from '../client/index.ts'

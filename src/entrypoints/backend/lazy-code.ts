@@ -1,7 +1,7 @@
 // Lists the lazy modules of the simulation. The backend owns the registry of loaded code and passes it to each
 // world that it builds.
 
-import { LAZY_APISERVER } from '../../cluster/apiserver/lazy.ts'
+import { LAZY_APISERVER, LAZY_VALIDATION } from '../../cluster/apiserver/lazy.ts'
 import { LAZY_CONTROLLERS } from '../../cluster/controllers/shared/lazy.ts'
 import { LAZY_NODE } from '../../cluster/node/lazy.ts'
 import { LAZY_PROGRAMS } from '../../linux/shell/programs/lazy.ts'
@@ -20,6 +20,7 @@ const createLoader = <T>(key: LazyModuleKey<T>, load: () => Promise<NoInfer<T>>)
 /** Maps the name of each module to a function that imports and registers it, and can be called again. */
 export const SIMULATION_MODULES: Readonly<Record<string, () => Promise<unknown>>> = Object.fromEntries([
   createLoader(LAZY_KUBECTL, async () => (await import('./modules/kubectl.ts')).KUBECTL),
+  createLoader(LAZY_VALIDATION, async () => (await import('./modules/validation.ts')).VALIDATION_BY_KIND),
   createLoader(LAZY_APISERVER, async () => (await import('./modules/apiserver.ts')).APISERVER),
   createLoader(LAZY_CONTROLLERS, async () => (await import('./modules/controllers.ts')).CONTROLLERS),
   createLoader(LAZY_PROGRAMS, async () => (await import('./modules/programs.ts')).PROGRAMS),

@@ -2,8 +2,8 @@
 // plugin/pkg/admission/certificates/subjectrestriction.
 import { getAttributeValues } from '../../../linux/encodings/x509.ts'
 import { MASTERS_GROUP } from '../authentication/users.ts'
-import type { CertificateSigningRequest } from '../kinds/certificate-signing-request.ts'
-import { CLIENT_SIGNER, decodeCertificateRequest } from '../kinds/certificate-signing-request.ts'
+import type { CertificateSigningRequest } from '../kinds/certificate-signing-request/definition.ts'
+import { CLIENT_SIGNER, decodeCertificateRequest } from '../kinds/certificate-signing-request/definition.ts'
 import type { AdmissionPlugin } from './shared/plugin.ts'
 import { admissionForbidden } from './shared/plugin.ts'
 

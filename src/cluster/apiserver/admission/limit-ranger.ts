@@ -7,7 +7,7 @@ import { compareQuantities, formatQuantity } from '../../api/formats/quantity.ts
 import type { Container, KubeObject, Pod } from '../../api/objects.ts'
 import type { Amounts, ResourceList } from '../../api/quota/amounts.ts'
 import { computePodResources, NO_AMOUNTS, parseResourceList } from '../../api/quota/amounts.ts'
-import type { LimitRange, LimitRangeItem } from '../kinds/limit-range.ts'
+import type { LimitRange, LimitRangeItem } from '../kinds/limit-range/definition.ts'
 import type { AdmissionContext, AdmissionPlugin, AdmissionRequest } from './shared/plugin.ts'
 import { admissionForbidden, allowMutated, allowUnchanged, isPodRequest, isResize } from './shared/plugin.ts'
 

@@ -2,7 +2,7 @@
 // Models plugin/pkg/admission/priority.
 import { assignOrCopy } from '../../../simulator/json.ts'
 import type { Pod } from '../../api/objects.ts'
-import type { PriorityClass } from '../kinds/priority-class.ts'
+import type { PriorityClass } from '../kinds/priority-class/types.ts'
 import type {
   AdmissionContext,
   AdmissionPlugin,

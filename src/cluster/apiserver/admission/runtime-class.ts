@@ -3,7 +3,7 @@
 
 import { semanticEqual, shallowMerge } from '../../../simulator/json.ts'
 import type { Pod } from '../../api/objects.ts'
-import type { RuntimeClass } from '../extra-kinds/types.ts'
+import type { RuntimeClass } from '../kinds/runtime-class/definition.ts'
 import type { AdmissionPlugin, AdmissionRequest, AdmissionVerdict, LookupResult } from './shared/plugin.ts'
 import { admissionForbidden, allowMutated, allowUnchanged, denied, isPodRequest } from './shared/plugin.ts'
 

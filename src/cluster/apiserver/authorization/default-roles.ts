@@ -2,8 +2,8 @@
 // `admin`, `edit` and `view` already aggregated. Component roles are omitted, because the simulated
 // components are administrators.
 import type { KubeObject, Labels } from '../../api/objects.ts'
-import type { ClusterRole } from '../kinds/cluster-role.ts'
-import { aggregateRules } from '../kinds/cluster-role.ts'
+import { aggregateRules } from '../kinds/cluster-role/definition.ts'
+import type { ClusterRole } from '../kinds/cluster-role/types.ts'
 import type { PolicyRule } from '../kinds/shared/rbac.ts'
 import { RBAC } from '../kinds/shared/rbac.ts'
 import { EMPTY_SYSTEM_METADATA } from '../services/kubernetes-service.ts'

@@ -10,8 +10,11 @@ import { findCrd, findKindOfCrd } from '../custom-objects/custom-routes.ts'
 import { step } from '../effects.ts'
 import { buildRoute } from '../http/router.ts'
 import { parseSelection } from '../http/selection.ts'
-import type { CustomResourceDefinition } from '../kinds/custom-resource-definition.ts'
-import { CRD_CLEANUP_FINALIZER, CUSTOM_RESOURCE_DEFINITIONS } from '../kinds/custom-resource-definition.ts'
+import type { CustomResourceDefinition } from '../kinds/custom-resource-definition/definition.ts'
+import {
+  CRD_CLEANUP_FINALIZER,
+  CUSTOM_RESOURCE_DEFINITIONS,
+} from '../kinds/custom-resource-definition/definition.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { createResourceCall, isApply, reject } from '../requests/request.ts'
 import { getServedKind, toEtcdKey } from '../served-kinds/served-kinds.ts'

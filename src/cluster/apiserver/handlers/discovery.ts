@@ -5,13 +5,10 @@ import type { LazyCode } from '../../../simulator/lazy-code.ts'
 import type { HttpRequest, HttpResponse } from '../../api/http.ts'
 import { pathNotFound } from '../../api/status.ts'
 import { REVIEW_KINDS } from '../authorization/review-kinds.ts'
-import { EXTRA_DEFINITIONS } from '../extra-kinds/definitions.ts'
 import { respond, respondStatus } from '../http/responses.ts'
-import type { GroupVersion } from '../kinds/api-service.ts'
-import type { KindNames } from '../kinds/extra-kinds.ts'
-import { EXTRA_KINDS } from '../kinds/extra-kinds.ts'
-import { ALTERNATE_KINDS, KINDS, VIRTUAL_KINDS } from '../kinds/index.ts'
-import { podMetricsKind } from '../kinds/metrics.ts'
+import type { GroupVersion } from '../kinds/api-service/definition.ts'
+import { ALTERNATE_KINDS, EXTRA_KINDS, KINDS, VIRTUAL_KINDS } from '../kinds/index.ts'
+import { podMetricsKind } from '../kinds/metrics/definition.ts'
 import { LAZY_APISERVER } from '../lazy.ts'
 import type { KindDefinition } from '../strategy/kind-definition.ts'
 
@@ -77,7 +74,7 @@ export function serveNonResourcePath(
         .get(LAZY_APISERVER)
         .openapiDocument(
           path,
-          [...STORED_AND_ALTERNATE_KINDS, ...EXTRA_DEFINITIONS, ...VIRTUAL_KINDS, ...getCustomKinds()],
+          [...STORED_AND_ALTERNATE_KINDS, ...EXTRA_KINDS, ...VIRTUAL_KINDS, ...getCustomKinds()],
           lazyCode.get(LAZY_APISERVER).rules.describeField,
         )
     : undefined
@@ -127,7 +124,11 @@ function listGroups(dynamicKinds: readonly GroupVersion[]): readonly string[] {
 
 /** Preferred versions come first. */
 const STORED_AND_ALTERNATE_KINDS = [...KINDS.all, ...ALTERNATE_KINDS.map(({ definition }) => definition)]
-const BUILT_IN_KINDS: readonly KindNames[] = [...STORED_AND_ALTERNATE_KINDS, ...EXTRA_KINDS, ...VIRTUAL_KINDS]
+const BUILT_IN_KINDS: readonly KindDefinition[] = [
+  ...STORED_AND_ALTERNATE_KINDS,
+  ...EXTRA_KINDS,
+  ...VIRTUAL_KINDS,
+]
 
 const MATURITY = ['alpha', 'beta', '']
 
@@ -179,7 +180,7 @@ function serveResourceList(
   })
 }
 
-function buildApiResources(kind: KindNames): readonly object[] {
+function buildApiResources(kind: KindDefinition): readonly object[] {
   const { resource, singular, namespaced, shortNames, categories } = kind
   const mainResource = {
     name: resource,
@@ -204,7 +205,7 @@ function buildApiResources(kind: KindNames): readonly object[] {
 }
 
 /** Whether the kind's objects are computed on request instead of stored, as metrics are. */
-const isVirtualKind = (kind: KindNames): boolean => VIRTUAL_KINDS.some(({ ref }) => ref === kind.ref)
+const isVirtualKind = (kind: KindDefinition): boolean => VIRTUAL_KINDS.some(({ ref }) => ref === kind.ref)
 
 const SUBRESOURCE_KINDS: Readonly<
   Record<string, { readonly kind: string; readonly group?: string; readonly version?: string }>

@@ -13,8 +13,8 @@ import type { StorageClass } from '../../api/volumes/objects.ts'
 import { LOCAL_PATH_PROVISIONER } from '../../api/volumes/objects.ts'
 import { BOOTSTRAP_RBAC_OBJECTS } from '../authorization/default-roles.ts'
 import { callEtcdStore, currentTime, installList, lookup, sleep, step, waitUntilReady } from '../effects.ts'
-import type { PriorityClass } from '../kinds/priority-class.ts'
-import { SYSTEM_PRIORITY_CLASSES } from '../kinds/priority-class.ts'
+import type { PriorityClass } from '../kinds/priority-class/types.ts'
+import { SYSTEM_PRIORITY_CLASSES } from '../kinds/priority-class/validation.ts'
 import { getServedKind, toEtcdKey } from '../served-kinds/served-kinds.ts'
 import {
   buildKubernetesService,

@@ -5,9 +5,7 @@ import { memoize } from '../../../simulator/collections/memoize.ts'
 import type { KubeObject } from '../../api/objects.ts'
 import { formatGroupResource } from '../../api/status.ts'
 import { STORAGE_PATHS } from '../../api/storage-paths.ts'
-import { EXTRA_DEFINITIONS } from '../extra-kinds/definitions.ts'
-import { EXTRA_KINDS } from '../kinds/extra-kinds.ts'
-import { ALTERNATE_KINDS, KINDS, VIRTUAL_KINDS } from '../kinds/index.ts'
+import { ALTERNATE_KINDS, EXTRA_KINDS, KINDS, VIRTUAL_KINDS } from '../kinds/index.ts'
 import type { KindDefinition } from '../strategy/kind-definition.ts'
 import { getCustomDefinition, isCustomKindId } from './custom-kinds.ts'
 
@@ -36,7 +34,7 @@ const TRIGGER_FIELDS: Readonly<Record<string, string>> = { pods: 'spec.nodeName'
 export const SERVED_KINDS: readonly ServedKind[] = KINDS.all.map(createServedKind)
 /** The IDs of rarely used kinds, which have no watch cache. */
 const EXTRA_KIND_IDS: ReadonlySet<string> = new Set(EXTRA_KINDS.map(formatGroupResource))
-const SERVED_EXTRA_KINDS = EXTRA_DEFINITIONS.map((definition) => ({
+const SERVED_EXTRA_KINDS = EXTRA_KINDS.map((definition) => ({
   ...createServedKind(definition),
   cached: false,
 }))

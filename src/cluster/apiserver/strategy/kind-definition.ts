@@ -124,7 +124,7 @@ export interface KindDefinition<T extends KubeObject = KubeObject> extends Resou
   readonly rollout?: Rollout<T>
   /** True if a finalizer needs no domain, as in the kinds that apiextensions-apiserver serves. */
   readonly allowsUnqualifiedFinalizers?: true
-  /** True if the kind's `KindValidation` is in `kind-validation/`, and must be looked up with `getValidation`. */
+  /** True if the kind's `KindValidation` is loaded on demand, and must be looked up with `getValidation`. */
   readonly hasLazyValidation?: true
   readonly nameRule: NameRule
   /** The paths of unknown fields, for kinds without a Go type. */

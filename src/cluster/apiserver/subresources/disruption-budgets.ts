@@ -10,12 +10,12 @@ import { listFromCache } from '../effects.ts'
 import { plainFailure } from '../http/failures.ts'
 import { buildRoute } from '../http/router.ts'
 import { parseSelection } from '../http/selection.ts'
-import type { PodDisruptionBudget } from '../kinds/pod-disruption-budget.ts'
+import type { PodDisruptionBudget } from '../kinds/pod-disruption-budget/definition.ts'
 import {
   canEvictUnhealthyPod,
   DISRUPTION_BUDGETS,
   withDisruptionsAllowed,
-} from '../kinds/pod-disruption-budget.ts'
+} from '../kinds/pod-disruption-budget/definition.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { createResourceCall, reject, requestTimestamp } from '../requests/request.ts'
 import { getServedKind } from '../served-kinds/served-kinds.ts'

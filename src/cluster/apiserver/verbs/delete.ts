@@ -15,7 +15,10 @@ import { Rejection } from '../http/rejection.ts'
 import { respond } from '../http/responses.ts'
 import { buildRoute } from '../http/router.ts'
 import { parseSelection } from '../http/selection.ts'
-import { customResourceDefinitionKind, markCrdTerminating } from '../kinds/custom-resource-definition.ts'
+import {
+  customResourceDefinitionKind,
+  markCrdTerminating,
+} from '../kinds/custom-resource-definition/definition.ts'
 import type { CustomResourceDefinition } from '../kinds/index.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import {

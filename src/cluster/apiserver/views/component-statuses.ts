@@ -4,7 +4,7 @@
 import type { Task } from '../../../simulator/task.ts'
 import type { HttpResponse } from '../../api/http.ts'
 import { callEtcdStore, step } from '../effects.ts'
-import type { ComponentStatus } from '../kinds/component-status.ts'
+import type { ComponentStatus } from '../kinds/component-status/definition.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { EMPTY_SYSTEM_METADATA } from '../services/kubernetes-service.ts'
 import { respondWithVirtualObjects } from './respond-virtual.ts'

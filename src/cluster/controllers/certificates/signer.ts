@@ -6,11 +6,11 @@ import type { DistinguishedName } from '../../../linux/encodings/x509.ts'
 import { getAttributeValues } from '../../../linux/encodings/x509.ts'
 import { findCondition, isConditionTrue } from '../../api/conditions.ts'
 import { objectKey } from '../../api/objects.ts'
-import type { CertificateSigningRequest } from '../../apiserver/kinds/certificate-signing-request.ts'
+import type { CertificateSigningRequest } from '../../apiserver/kinds/certificate-signing-request/definition.ts'
 import {
   CERTIFICATE_SIGNING_REQUESTS,
   CLIENT_SIGNER,
-} from '../../apiserver/kinds/certificate-signing-request.ts'
+} from '../../apiserver/kinds/certificate-signing-request/definition.ts'
 import type { Controller } from '../shared/controller.ts'
 import { lazySync } from '../shared/lazy.ts'
 

@@ -5,11 +5,11 @@ import { formatTime } from '../../../linux/encodings/time.ts'
 import { getAttributeValues } from '../../../linux/encodings/x509.ts'
 import type { Task } from '../../../simulator/task.ts'
 import { issueCertificate } from '../../api/cluster-ca.ts'
-import type { CertificateSigningRequest } from '../../apiserver/kinds/certificate-signing-request.ts'
+import type { CertificateSigningRequest } from '../../apiserver/kinds/certificate-signing-request/definition.ts'
 import {
   CERTIFICATE_SIGNING_REQUESTS,
   decodeCertificateRequest,
-} from '../../apiserver/kinds/certificate-signing-request.ts'
+} from '../../apiserver/kinds/certificate-signing-request/definition.ts'
 import { api, failedWith } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
 import { cache, explain, wallClock } from '../shared/effects.ts'

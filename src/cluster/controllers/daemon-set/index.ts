@@ -3,7 +3,7 @@
 import type { Node } from '../../api/objects.ts'
 import { objectKey } from '../../api/objects.ts'
 import { NODES, PODS } from '../../api/resources.ts'
-import { DAEMON_SETS } from '../../apiserver/kinds/daemon-set.ts'
+import { DAEMON_SETS } from '../../apiserver/kinds/daemon-set/definition.ts'
 import type { Change, ChangeTools, Controller } from '../shared/controller.ts'
 import { nodeInformer, podInformer } from '../shared/informers.ts'
 import { lazySync } from '../shared/lazy.ts'

@@ -4,8 +4,8 @@
 import type { Draft, Node, Pod, PodSpec, Toleration } from '../../api/objects.ts'
 import { affinityMatches, getRequiredNodeAffinity } from '../../api/selectors/node-affinity.ts'
 import { findUntoleratedTaint } from '../../api/selectors/tolerations.ts'
-import type { DaemonSet } from '../../apiserver/kinds/daemon-set.ts'
-import { TEMPLATE_GENERATION } from '../../apiserver/kinds/daemon-set.ts'
+import type { DaemonSet } from '../../apiserver/kinds/daemon-set/definition.ts'
+import { TEMPLATE_GENERATION } from '../../apiserver/kinds/daemon-set/definition.ts'
 import { podFromTemplate } from '../workload/pods.ts'
 
 /** The label that holds the template hash, on both Pods and ControllerRevisions. */

@@ -2,7 +2,7 @@
 // and rollingUpdate of pkg/controller/daemon/update.go.
 import { getScaledValue } from '../../api/formats/int-or-string.ts'
 import type { Node, Pod } from '../../api/objects.ts'
-import type { DaemonSet } from '../../apiserver/kinds/daemon-set.ts'
+import type { DaemonSet } from '../../apiserver/kinds/daemon-set/definition.ts'
 import { isReady, microsUntilAvailable } from '../shared/pod-state.ts'
 import { createPlacementCheck, getTargetNodeName, REVISION_HASH } from './placement.ts'
 

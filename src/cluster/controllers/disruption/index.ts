@@ -5,7 +5,7 @@
 import { objectKey } from '../../api/objects.ts'
 import { PODS } from '../../api/resources.ts'
 import { selectorFromObject, selectorMatches } from '../../api/selectors/label-selector.ts'
-import { DISRUPTION_BUDGETS } from '../../apiserver/kinds/pod-disruption-budget.ts'
+import { DISRUPTION_BUDGETS } from '../../apiserver/kinds/pod-disruption-budget/definition.ts'
 import type { Controller } from '../shared/controller.ts'
 import { podInformer } from '../shared/informers.ts'
 import { lazySync } from '../shared/lazy.ts'

@@ -9,8 +9,14 @@ import { getScaledValue } from '../../api/formats/int-or-string.ts'
 import type { Pod } from '../../api/objects.ts'
 import { getControllerOf } from '../../api/owner-references.ts'
 import { selectorFromObject } from '../../api/selectors/label-selector.ts'
-import type { BudgetStatus, PodDisruptionBudget } from '../../apiserver/kinds/pod-disruption-budget.ts'
-import { DISRUPTION_BUDGETS, withDisruptionsAllowed } from '../../apiserver/kinds/pod-disruption-budget.ts'
+import type {
+  BudgetStatus,
+  PodDisruptionBudget,
+} from '../../apiserver/kinds/pod-disruption-budget/definition.ts'
+import {
+  DISRUPTION_BUDGETS,
+  withDisruptionsAllowed,
+} from '../../apiserver/kinds/pod-disruption-budget/definition.ts'
 import { api, failedWith, recordEvent } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
 import { cache, enqueueAtDeadline, explain, wallClock } from '../shared/effects.ts'

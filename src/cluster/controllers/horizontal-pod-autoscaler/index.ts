@@ -2,8 +2,8 @@
 // Models pkg/controller/podautoscaler, without the metrics that the simulated cluster doesn't serve.
 
 import { objectKey } from '../../api/objects.ts'
-import type { HorizontalPodAutoscaler } from '../../apiserver/kinds/horizontal-pod-autoscaler.ts'
-import { AUTOSCALERS } from '../../apiserver/kinds/horizontal-pod-autoscaler.ts'
+import type { HorizontalPodAutoscaler } from '../../apiserver/kinds/horizontal-pod-autoscaler/definition.ts'
+import { AUTOSCALERS } from '../../apiserver/kinds/horizontal-pod-autoscaler/definition.ts'
 import { API_SERVICES } from '../../apiserver/kinds/index.ts'
 import type { Controller } from '../shared/controller.ts'
 import { podInformer } from '../shared/informers.ts'

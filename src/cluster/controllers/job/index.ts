@@ -2,7 +2,7 @@
 // pkg/controller/job/job_controller.go.
 
 import { PODS } from '../../api/resources.ts'
-import { JOBS } from '../../apiserver/kinds/job.ts'
+import { JOBS } from '../../apiserver/kinds/job/definition.ts'
 import type { Controller } from '../shared/controller.ts'
 import { podInformer } from '../shared/informers.ts'
 import { lazySync } from '../shared/lazy.ts'

@@ -2,7 +2,7 @@
 // in the name, hostname, labels, annotations and environment. Models addCompletionIndexEnvVariables and
 // podGenerateNameWithIndex in pkg/controller/job/indexed_job_utils.go.
 import type { Draft, Labels, Pod, PodSpec, PodTemplateSpec } from '../../api/objects.ts'
-import type { Job } from '../../apiserver/kinds/job.ts'
+import type { Job } from '../../apiserver/kinds/job/definition.ts'
 import { podFromTemplate } from '../workload/pods.ts'
 import { COMPLETION_INDEX, JOB_TRACKING_FINALIZER } from './job-state.ts'
 

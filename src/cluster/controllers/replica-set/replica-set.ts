@@ -4,7 +4,7 @@
 import type { Pod } from '../../api/objects.ts'
 import type { ResourceRef } from '../../api/resources.ts'
 import { PODS, REPLICA_SETS } from '../../api/resources.ts'
-import { REPLICATION_CONTROLLERS } from '../../apiserver/kinds/replication-controller.ts'
+import { REPLICATION_CONTROLLERS } from '../../apiserver/kinds/replication-controller/definition.ts'
 import type { ReplicaSetLike } from '../../apiserver/kinds/shared/replica-set-like.ts'
 import type { Controller } from '../shared/controller.ts'
 import { podInformer } from '../shared/informers.ts'

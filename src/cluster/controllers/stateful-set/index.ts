@@ -4,7 +4,7 @@
 import { objectKey } from '../../api/objects.ts'
 import { PODS } from '../../api/resources.ts'
 import { PERSISTENT_VOLUME_CLAIMS } from '../../api/volumes/objects.ts'
-import { STATEFUL_SETS } from '../../apiserver/kinds/stateful-set.ts'
+import { STATEFUL_SETS } from '../../apiserver/kinds/stateful-set/definition.ts'
 import type { Controller } from '../shared/controller.ts'
 import { podInformer } from '../shared/informers.ts'
 import { lazySync } from '../shared/lazy.ts'

@@ -2,7 +2,7 @@
 // terminating Pod holds its name until it is removed, so two Pods never share an identity, even if a node
 // fails. Models updateStatefulSet in pkg/controller/statefulset/stateful_set_control.go.
 import type { Pod } from '../../api/objects.ts'
-import type { StatefulSet } from '../../apiserver/kinds/stateful-set.ts'
+import type { StatefulSet } from '../../apiserver/kinds/stateful-set/definition.ts'
 import { isTerminal, microsUntilAvailable } from '../shared/pod-state.ts'
 import { ordinalOf, revisionOf } from './identity.ts'
 

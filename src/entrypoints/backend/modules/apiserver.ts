@@ -1,23 +1,44 @@
 // The lazy module `apiserver`.
 
+import { findFieldDescription } from '../../../cluster/api/schema/field-descriptions.ts'
 import {
   convertEvents,
   serveInRequestedVersion,
 } from '../../../cluster/apiserver/custom-objects/stored-versions.ts'
-import { listUnavailableApis } from '../../../cluster/apiserver/extra-handlers/api-services.ts'
-import { serveMetrics } from '../../../cluster/apiserver/extra-handlers/metrics.ts'
-import { buildOpenapiDocument } from '../../../cluster/apiserver/extra-handlers/openapi.ts'
-import { withNewResources } from '../../../cluster/apiserver/extra-handlers/pod-resize.ts'
-import { serveProxy } from '../../../cluster/apiserver/extra-handlers/proxy.ts'
-import { syncSystemObjects } from '../../../cluster/apiserver/extra-handlers/system-objects.ts'
-import { VALIDATION_BY_KIND } from '../../../cluster/apiserver/kind-validation/index.ts'
+import { validateCustomObject } from '../../../cluster/apiserver/custom-validation/objects.ts'
+import { evaluatePolicies } from '../../../cluster/apiserver/dynamic-admission/policies.ts'
+import {
+  interpretWebhookResponse,
+  planWebhookCalls,
+  serializeAdmissionReview,
+} from '../../../cluster/apiserver/dynamic-admission/webhooks.ts'
+import { serveMetrics } from '../../../cluster/apiserver/handlers/metrics.ts'
+import { buildOpenapiDocument } from '../../../cluster/apiserver/handlers/openapi.ts'
+import { validateDefinition } from '../../../cluster/apiserver/kinds/custom-resource-definition/validation.ts'
+import { validatePolicy } from '../../../cluster/apiserver/kinds/validating-admission-policy/validation.ts'
+import { validatePolicyBinding } from '../../../cluster/apiserver/kinds/validating-admission-policy-binding/validation.ts'
+import { validateWebhookConfiguration } from '../../../cluster/apiserver/kinds/webhook-configuration/validation.ts'
 import type { ApiserverModule } from '../../../cluster/apiserver/lazy.ts'
-import { RULE_ENGINE } from '../../../cluster/apiserver/rules/index.ts'
+import { listUnavailableApis } from '../../../cluster/apiserver/maintenance/api-services.ts'
+import { syncSystemObjects } from '../../../cluster/apiserver/maintenance/system-objects.ts'
+import type { RuleEngine } from '../../../cluster/apiserver/rule-engine.ts'
+import { withNewResources } from '../../../cluster/apiserver/subresources/pod-resize.ts'
+import { serveProxy } from '../../../cluster/apiserver/subresources/proxy.ts'
 import { apply } from '../../../cluster/apiserver/verbs/apply.ts'
 
 export const APISERVER: ApiserverModule = {
-  rules: RULE_ENGINE,
-  validation: VALIDATION_BY_KIND,
+  rules: {
+    validateDefinition: validateDefinition as RuleEngine['validateDefinition'],
+    validateCustomObject,
+    validatePolicy,
+    validateBinding: validatePolicyBinding,
+    validateWebhookConfiguration,
+    evaluatePolicies,
+    planWebhookCalls,
+    encodeAdmissionReview: serializeAdmissionReview,
+    parseWebhookResponse: interpretWebhookResponse,
+    describeField: findFieldDescription,
+  },
   metrics: serveMetrics,
   openapiDocument: buildOpenapiDocument,
   serverSideApply: apply,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { findFieldDescription } from '../../../cluster/api/schema/field-descriptions.ts'
-import { buildOpenapiDocument } from '../../../cluster/apiserver/extra-handlers/openapi.ts'
+import { buildOpenapiDocument } from '../../../cluster/apiserver/handlers/openapi.ts'
 import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
 import type { Json, JsonObject } from '../../../simulator/json.ts'
 import { encodeOpenapi2 } from './openapi-2.ts'

@@ -5,7 +5,7 @@ import type { Labels } from '../../../cluster/api/objects.ts'
 import { selectorFromObject, selectorMatches } from '../../../cluster/api/selectors/label-selector.ts'
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../cluster/api/volumes/objects.ts'
 import type { NetworkPolicy } from '../../../cluster/apiserver/kinds/index.ts'
-import type { PodDisruptionBudget } from '../../../cluster/apiserver/kinds/pod-disruption-budget.ts'
+import type { PodDisruptionBudget } from '../../../cluster/apiserver/kinds/pod-disruption-budget/definition.ts'
 import type {
   BudgetView,
   IsolationView,

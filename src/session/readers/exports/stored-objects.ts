@@ -8,7 +8,7 @@ import {
   parseLabelSelector,
   selectorMatches,
 } from '../../../cluster/api/selectors/label-selector.ts'
-import type { CustomResourceDefinition } from '../../../cluster/apiserver/kinds/custom-resource-definition.ts'
+import type { CustomResourceDefinition } from '../../../cluster/apiserver/kinds/custom-resource-definition/definition.ts'
 import { EXTRA_KINDS, KINDS } from '../../../cluster/apiserver/kinds/index.ts'
 import { CommandError } from '../../input/command-error.ts'
 import { toRegistryKey } from '../../projections/facts.ts'

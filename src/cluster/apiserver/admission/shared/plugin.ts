@@ -1,5 +1,5 @@
 // The admission plugin interface. A plugin can mutate an incoming object or reject the request. Models
-// apiserver/pkg/admission. Webhooks and policies are in `rules/`.
+// apiserver/pkg/admission. Webhooks and policies are in `dynamic-admission/`.
 
 import type { Micros } from '../../../../simulator/micros.ts'
 import type { KubeObject } from '../../../api/objects.ts'

@@ -1,19 +1,19 @@
 // Fixtures for the kind tests. Builds objects as they are after decoding and defaulting.
 
-import { APISERVER } from '../../../../entrypoints/backend/modules/apiserver.ts'
+import { VALIDATION_BY_KIND } from '../../../../entrypoints/backend/modules/validation.ts'
 import type { Json } from '../../../../simulator/json.ts'
 import { LazyCode } from '../../../../simulator/lazy-code.ts'
 import type { KubeObject } from '../../../api/objects.ts'
 import { asApiObject } from '../../../api/objects.ts'
 import { decode } from '../../../api/schema/decode.ts'
 import { formatFieldError } from '../../../api/schema/field-errors.ts'
-import { getValidation, LAZY_APISERVER } from '../../lazy.ts'
+import { getValidation, LAZY_VALIDATION } from '../../lazy.ts'
 import type { KindDefinition } from '../../strategy/kind-definition.ts'
 import { KINDS } from '../index.ts'
 
 export type Tree = { [key: string]: unknown }
 
-const LAZY_CODE = new LazyCode().set(LAZY_APISERVER, APISERVER)
+const LAZY_CODE = new LazyCode().set(LAZY_VALIDATION, VALIDATION_BY_KIND)
 
 /** Returns the definition of a kind, including its lazily loaded validation. */
 export function getKind(name: string): KindDefinition {

@@ -21,7 +21,7 @@ import {
   MIRROR_POD_ANNOTATION,
 } from '../../../api/static-pods.ts'
 import type { Status } from '../../../api/status.ts'
-import { podKind } from '../../../apiserver/kinds/pod.ts'
+import { podKind } from '../../../apiserver/kinds/pod/definition.ts'
 import { api, failedWith } from '../../../client/index.ts'
 import { getStaticPodPath, readNodeFiles } from '../../runtime/programs/node-disk.ts'
 import { writeJournal } from '../journal.ts'

@@ -31,7 +31,7 @@ export function mountDirectory(
   const programs = ensurePrograms(state)
   const disk = diskOf(programs)
   // A volume provisioner's directories are never among the machine's generated files. Skip those files, so
-  // that lessons with PersistentVolumeClaims don't have to load the lazy machine module.
+  // that lessons with PersistentVolumeClaims don't have to load the lazy module `node`.
   const isProvisioned = [LOCAL_PATH_VOLUME_DIR, MINIKUBE_VOLUME_DIR].some((directory) =>
     requestedPath.startsWith(`${directory}/`),
   )

@@ -8,8 +8,8 @@ import type { ResourceRef } from '../../../api/resources.ts'
 import { REPLICA_SETS, SERVICES } from '../../../api/resources.ts'
 import type { Selector, WorkloadWithSelector } from '../../../api/selectors/label-selector.ts'
 import { getPodSelector, selectorFromMap } from '../../../api/selectors/label-selector.ts'
-import { REPLICATION_CONTROLLERS } from '../../../apiserver/kinds/replication-controller.ts'
-import { STATEFUL_SETS } from '../../../apiserver/kinds/stateful-set.ts'
+import { REPLICATION_CONTROLLERS } from '../../../apiserver/kinds/replication-controller/definition.ts'
+import { STATEFUL_SETS } from '../../../apiserver/kinds/stateful-set/definition.ts'
 import type { ObjectLister } from '../../framework/plugin.ts'
 
 const WORKLOAD_RESOURCES: readonly ResourceRef<KubeObject & WorkloadWithSelector>[] = [

@@ -6,7 +6,7 @@ import type { Container, KubeObject, Service } from '../../../../cluster/api/obj
 import { getRequiredNodeAffinity } from '../../../../cluster/api/selectors/node-affinity.ts'
 import type { PersistentVolumeClaim } from '../../../../cluster/api/volumes/objects.ts'
 import { ZONE_LABEL } from '../../../../cluster/api/zones.ts'
-import type { PodDisruptionBudget } from '../../../../cluster/apiserver/kinds/pod-disruption-budget.ts'
+import type { PodDisruptionBudget } from '../../../../cluster/apiserver/kinds/pod-disruption-budget/definition.ts'
 import { selectProbePort } from '../../../../cluster/prober/process.ts'
 import { HOSTNAME_LABEL } from '../../../../session/loader/node-constraints.ts'
 import { SECRET_PLACEHOLDER } from '../../../../session/loader/secrets.ts'

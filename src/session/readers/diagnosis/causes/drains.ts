@@ -3,8 +3,8 @@
 
 import type { KubeObject, Node, Pod } from '../../../../cluster/api/objects.ts'
 import { selectorFromObject, selectorMatches } from '../../../../cluster/api/selectors/label-selector.ts'
-import type { PodDisruptionBudget } from '../../../../cluster/apiserver/kinds/pod-disruption-budget.ts'
-import { canEvictUnhealthyPod } from '../../../../cluster/apiserver/kinds/pod-disruption-budget.ts'
+import type { PodDisruptionBudget } from '../../../../cluster/apiserver/kinds/pod-disruption-budget/definition.ts'
+import { canEvictUnhealthyPod } from '../../../../cluster/apiserver/kinds/pod-disruption-budget/definition.ts'
 import type { ClusterIndex } from '../cluster.ts'
 import { controllerOf, isPodTerminal, isTerminating } from '../cluster.ts'
 import type { Findings } from '../finding.ts'

@@ -3,7 +3,7 @@
 
 import { findIngressController, servesIngress } from '../../../../cluster/api/ingress-classes.ts'
 import type { KubeObject, Pod, PodSpec, Service } from '../../../../cluster/api/objects.ts'
-import type { IngressClass } from '../../../../cluster/apiserver/kinds/ingress-class.ts'
+import type { IngressClass } from '../../../../cluster/apiserver/kinds/ingress-class/types.ts'
 import type { Forward, RequestPath } from '../../../projections/request-paths.ts'
 import type { ClusterIndex } from '../cluster.ts'
 import { conditionOf, formatLabelSelector, isPodTerminal, SECOND } from '../cluster.ts'

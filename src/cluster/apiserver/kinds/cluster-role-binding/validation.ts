@@ -1,0 +1,10 @@
+// Validates ClusterRoleBindings. Models kubernetes/pkg/apis/rbac/validation.
+
+import type { KindValidation } from '../../strategy/kind-definition.ts'
+import type { RoleBindingLike } from '../shared/rbac.ts'
+import { validateBinding, validateBindingUpdate } from '../shared/rbac.ts'
+
+export const clusterRoleBindingValidation: Partial<KindValidation<RoleBindingLike>> = {
+  validate: (binding) => validateBinding(binding, false),
+  validateUpdate: (binding, old) => validateBindingUpdate(binding, old, false),
+}

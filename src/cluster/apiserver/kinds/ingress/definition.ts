@@ -1,0 +1,63 @@
+// Ingress routes external requests to Services by host name and path. Models
+// kubernetes/pkg/registry/networking/ingress and its printer.
+
+import type * as networkingV1 from 'kubernetes-types/networking/v1'
+import { semanticEqual, shallowMerge } from '../../../../simulator/json.ts'
+import type { Immutable, ObjectMeta, StoredObject } from '../../../api/objects.ts'
+import { resourceRef } from '../../../api/resources.ts'
+import { withField } from '../../strategy/defaulting.ts'
+import { bumpGeneration, defineKind, withMeta } from '../../strategy/kind-definition.ts'
+import { AGE_COLUMN, ageOf, NAME_COLUMN, orNone, textColumn } from '../shared/columns.ts'
+
+export type IngressSpec = Immutable<networkingV1.IngressSpec>
+export type IngressBackend = Immutable<networkingV1.IngressBackend>
+
+export interface Ingress extends StoredObject<'networking.k8s.io/v1', 'Ingress', ObjectMeta> {
+  readonly spec: IngressSpec
+  readonly status: Immutable<networkingV1.IngressStatus>
+}
+
+export const INGRESSES = resourceRef<Ingress>('networking.k8s.io', 'ingresses', 'Ingress')
+
+export const ingressKind = defineKind(INGRESSES, {
+  shortNames: ['ing'],
+  subresources: ['status'],
+  columns: [
+    NAME_COLUMN,
+    textColumn('Class'),
+    textColumn('Hosts'),
+    textColumn('Address'),
+    textColumn('Ports'),
+    AGE_COLUMN,
+  ],
+  applyDefaults: (ingress) => withField(ingress, 'spec', ingress.spec ?? {}),
+  prepareForCreate: (ingress) =>
+    shallowMerge(withMeta(ingress, { generation: 1 }), { status: { loadBalancer: {} } }),
+  prepareForUpdate: (ingress, old) =>
+    shallowMerge(bumpGeneration(ingress, old, !semanticEqual(ingress.spec, old.spec)), {
+      status: old.status,
+    }),
+  prepareForStatusUpdate: (ingress, old) => shallowMerge(ingress, { spec: old.spec }),
+  hasLazyValidation: true,
+  warnings: ({ metadata, spec }, old) =>
+    old === undefined &&
+    metadata.annotations?.[CLASS_ANNOTATION] !== undefined &&
+    spec.ingressClassName === undefined
+      ? [`annotation "${CLASS_ANNOTATION}" is deprecated, please use 'spec.ingressClassName' instead`]
+      : [],
+  row: (ingress, now) => {
+    const { spec, status } = ingress
+    const hosts = (spec.rules ?? []).flatMap(({ host }) => (host === undefined || host === '' ? [] : [host]))
+    const addresses = (status.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip ?? hostname ?? '')
+    return [
+      ingress.metadata.name,
+      orNone(spec.ingressClassName),
+      hosts.length === 0 ? '*' : hosts.join(','),
+      addresses.join(','),
+      (spec.tls ?? []).length === 0 ? '80' : '80, 443',
+      ageOf(ingress, now),
+    ]
+  },
+})
+
+export const CLASS_ANNOTATION = 'kubernetes.io/ingress.class'

@@ -1,0 +1,47 @@
+// Validates PersistentVolumeClaims. Models kubernetes/pkg/apis/core/validation.
+
+import { semanticEqual } from '../../../../simulator/json.ts'
+import { compareQuantities, mustParseQuantity } from '../../../api/formats/quantity.ts'
+import type { FieldError } from '../../../api/schema/field-errors.ts'
+import { forbidden } from '../../../api/schema/field-errors.ts'
+import type { ClaimSpec, PersistentVolumeClaim } from '../../../api/volumes/objects.ts'
+import { validateClaimSpec } from '../../pod-spec/claim-spec.ts'
+import type { KindValidation } from '../../strategy/kind-definition.ts'
+import { SPEC } from '../../strategy/kind-definition.ts'
+
+const IMMUTABLE_SPEC_MESSAGE =
+  'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims'
+
+export const persistentVolumeClaimValidation: Partial<KindValidation<PersistentVolumeClaim>> = {
+  validate: ({ spec }) => validateClaimSpec(spec, SPEC),
+  validateUpdate: (claim, old) => [
+    ...validateClaimSpec(claim.spec, SPEC),
+    ...validateClaimUpdate(claim, old),
+  ],
+}
+
+const sizeOf = ({ resources }: ClaimSpec): string | undefined => resources?.requests?.storage
+
+/**
+ * `volumeName` and `storageClassName` can be set once. A bound claim can also change its requested size and
+ * attributes class.
+ */
+function validateClaimUpdate({ spec }: PersistentVolumeClaim, old: PersistentVolumeClaim): FieldError[] {
+  const mutableFieldMask: ClaimSpec = {
+    ...((old.spec.volumeName ?? '') === '' ? { volumeName: '' } : {}),
+    ...(old.spec.storageClassName === undefined ? { storageClassName: '' } : {}),
+    ...(old.status.phase === 'Bound' ? { resources: {}, volumeAttributesClassName: '' } : {}),
+  }
+  const errors = semanticEqual({ ...spec, ...mutableFieldMask }, { ...old.spec, ...mutableFieldMask })
+    ? []
+    : [forbidden(SPEC, IMMUTABLE_SPEC_MESSAGE)]
+  const isNewSizeAtMost = (limit: string | undefined): boolean =>
+    compareQuantities(mustParseQuantity(sizeOf(spec) ?? '0'), mustParseQuantity(limit ?? '0')) <= 0
+  // The requested size may shrink only if it stays above the claim's actual capacity.
+  if (!isNewSizeAtMost(sizeOf(old.spec)) || sizeOf(spec) === sizeOf(old.spec)) return errors
+  if (isNewSizeAtMost(old.status.capacity?.storage)) {
+    const storagePath = SPEC.child('resources').child('requests').child('storage')
+    errors.push(forbidden(storagePath, 'field can not be less than status.capacity'))
+  }
+  return errors
+}

@@ -1,0 +1,10 @@
+// Validates RoleBindings. Models kubernetes/pkg/apis/rbac/validation.
+
+import type { KindValidation } from '../../strategy/kind-definition.ts'
+import { validateBinding, validateBindingUpdate } from '../shared/rbac.ts'
+import type { RoleBinding } from './types.ts'
+
+export const roleBindingValidation: Partial<KindValidation<RoleBinding>> = {
+  validate: (binding) => validateBinding(binding, true),
+  validateUpdate: (binding, old) => validateBindingUpdate(binding, old, true),
+}
