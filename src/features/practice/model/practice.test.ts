@@ -155,3 +155,27 @@ test('a mistyped command gets a hint, unless the hint would solve part of the ta
   expect(hintFor('kubectl get deployment lost')).toBeUndefined()
   expect(hintFor('kubectl run page')).toBeUndefined()
 })
+
+test('the log lists the commands that only change files, because they may be the solution', async () => {
+  const backend = await openExercise({}, { 'step1/verify.sh': 'touch checked; kubectl apply -k app' })
+  waitForSetup(backend)
+  backend.call('turnTo', [1])
+  for (const line of [
+    'mkdir app; kubectl apply -k app',
+    "cat > app/kustomization.yaml <<'EOF'\nconfigMapGenerator: [{ name: a }]\nEOF\nkubectl apply -k app",
+    "sed -i 's/: a/: b/' app/kustomization.yaml",
+    'ls app; kubectl get pods | cat > /dev/null; cat <(echo a) <<< b',
+    'nano notes',
+  ])
+    typeLine(backend, line)
+  backend.call('kubectl', [{ line: 'wq', typed: true, files: { notes: 'a' } }])
+  expect(backend.call('check', [{}]).exitCode).toBe(0)
+  await backend.prepare('logView', [])
+  const { lines } = backend.call('logView', [{ simulates: false }])
+  expect(lines.filter(({ actor }) => actor === 'you').map(({ text }) => text.en)).toEqual([
+    '`mkdir app; kubectl apply -k app` was rejected',
+    expect.stringContaining('You created ConfigMap a-'),
+    "You ran `sed -i 's/: a/: b/' app/kustomization.yaml`",
+    'You changed `/root/notes`',
+  ])
+})

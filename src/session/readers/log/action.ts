@@ -11,8 +11,10 @@ interface Write {
  * A user action. `subject` is the affected machine, process or object. A `refusal` is a command that failed.
  * `line` is the command line, which is empty if the request came from an external program.
  */
-export type Action = { readonly subject: string } & (
-  | { readonly kind: 'command'; readonly line: string }
+export type Action = {
+  readonly subject: string
+} /** `path` is a file that the command has written or removed on a machine. */ & (
+  | { readonly kind: 'command'; readonly line: string; readonly path?: string }
   | { readonly kind: 'write'; readonly line: string; readonly write: Write }
   | { readonly kind: 'refusal'; readonly line: string; readonly stdout: string; readonly stderr: string }
   | { readonly kind: 'fault' | 'heal'; readonly id: string; readonly fault: string; readonly target: string }

@@ -5,6 +5,7 @@ import { isAddNodeCommand } from '../../../cluster/api/added-node.ts'
 import type { ResponseMessage } from '../../../cluster/api/messages.ts'
 import { isRequest } from '../../../cluster/api/messages.ts'
 import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
+import type { MachineRequestMessage } from '../../../cluster/node/machine/machine-calls.ts'
 import type { Delivery } from '../../../simulator/process.ts'
 import type { TraceEvent } from '../../../simulator/trace.ts'
 import { isMessage } from '../../../simulator/trace.ts'
@@ -28,7 +29,8 @@ const TERMINAL = 'kubectl'
 
 /** @param diagram The cluster state after the event. */
 export function findAction(event: TraceEvent, diagram: DiagramTables, branch: Branch): ActionEntry | null {
-  if (isMessage(event)) return event.to === TERMINAL ? findWriteAction(event, branch) : null
+  if (isMessage(event))
+    return event.to === TERMINAL ? findWriteAction(event, branch) : findFileAction(event, branch)
   if (event.type === 'command') return toActionEntry(findCommandAction(event), event, event, branch)
   if (event.type === 'fault') return toActionEntry(findFaultAction(event, branch), event, event, branch)
   if (event.type !== 'output') return null
@@ -75,6 +77,30 @@ function findFaultAction(
   return isHealed ? { kind: 'heal', ...details } : null
 }
 
+function findRootCommand({ seq }: TraceEvent, { recording }: Branch): Recorded<'command'> | null {
+  let rootSeq = seq
+  while (recording.causeOf(rootSeq) > 0) rootSeq = recording.causeOf(rootSeq)
+  const root = recording.find(rootSeq)
+  return root === undefined || isMessage(root) || root.type !== 'command' ? null : root
+}
+
+/** Editing a machine's files, from the shell or in an editor, can be the entire solution of an exercise. */
+function findFileAction(event: Delivery, branch: Branch): ActionEntry | null {
+  if (event.from !== TERMINAL || event.type !== 'machine') return null
+  const { call } = event.message as MachineRequestMessage
+  if (call.method !== 'Write') return null
+  const root = findRootCommand(event, branch)
+  if (root === null) return null
+  const { line = '' } = root.command as { line?: string }
+  // Such a command got its entry when it started.
+  if (isMutatingCommand(line)) return null
+  // Read-only commands also write to /tmp, for example for `<(…)`.
+  const [path] = call.changes.findLast(([changedPath]) => !/^\/tmp(\/|$)/.test(changedPath)) ?? []
+  if (path === undefined) return null
+  const entry = toActionEntry({ kind: 'command', subject: TERMINAL, line, path }, event, root, branch)
+  return entry?.actor === 'you' ? entry : null
+}
+
 function findWriteAction(event: Delivery, branch: Branch): ActionEntry | null {
   if (event.type !== 'response') return null
   const { response } = event.message as ResponseMessage
@@ -84,10 +110,8 @@ function findWriteAction(event: Delivery, branch: Branch): ActionEntry | null {
   if (requestEvent === undefined || !isRequest(requestEvent)) return null
   const { method, path, body, query } = requestEvent.message.request
   if (query.dryRun !== undefined || parseExternalWrite(method, path) === null) return null
-  let rootSeq = requestEvent.seq
-  while (recording.causeOf(rootSeq) > 0) rootSeq = recording.causeOf(rootSeq)
-  const root = recording.find(rootSeq)
-  if (root === undefined || isMessage(root) || root.type !== 'command') return null
+  const root = findRootCommand(requestEvent, branch)
+  if (root === null) return null
   const { type, line = type } = root.command as { type: string; line?: string }
   const { resource, subresource, namespace, name } = parseApiPath(path)
   const responseBody = response.body as

@@ -91,9 +91,16 @@ function describeAction(action: ActionEntry, writes: readonly WriteEntry[], quot
     default:
       return (
         describeWrites(action.line, writes) ??
+        describeSavedFile(action) ??
         text(`ran ${quote(action.line)}`, `执行了 ${quote(action.line)}`)
       )
   }
+}
+
+/** Names the file if the line is a single word, such as an editor's `wq` or a here-document's `EOF`. */
+function describeSavedFile(action: ActionEntry): LocalizedText | null {
+  const path = action.kind === 'command' && !/\s/.test(action.line) ? action.path : undefined
+  return path === undefined ? null : text(`changed \`${path}\``, `修改了 \`${path}\``)
 }
 
 const explainAction = (action: ActionEntry): LocalizedText | null =>
