@@ -120,7 +120,8 @@ export class PlainHasher {
       if (field === undefined) continue
       hash = hashString(key, hash)
       if (typeof field === 'string') {
-        this.weight++
+        // A long text, such as a file's, weighs as much as one value per 64 characters.
+        this.weight += 1 + (field.length >> 6)
         hash = hashString(field, mix(hash, 1))
       } else hash = this.hash(field, hash)
     }

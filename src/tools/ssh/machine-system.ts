@@ -18,6 +18,12 @@ import { toYamlText } from '../shared/print/yaml-text.ts'
 class ChangeTrackingFileMap extends Map<string, FileEntry> {
   readonly changes = new Map<string, FileEntry | null>()
 
+  /** Starts with the machine's files and no recorded changes. */
+  constructor(entries: MachineSnapshot['files']) {
+    super()
+    for (const [path, entry] of entries) super.set(path, withText(entry))
+  }
+
   override set(path: string, entry: FileEntry): this {
     this.changes.set(path, entry)
     return super.set(path, entry)
@@ -27,21 +33,32 @@ class ChangeTrackingFileMap extends Map<string, FileEntry> {
     this.changes.set(path, null)
     return super.delete(path)
   }
-
-  /** Creates a map of the machine's files with no recorded changes. */
-  static from(entries: MachineSnapshot['files']): ChangeTrackingFileMap {
-    const files = new ChangeTrackingFileMap()
-    for (const [path, entry] of entries) files.set(path, withText(entry))
-    files.changes.clear()
-    return files
-  }
 }
 
+// cache: the YAML text of each frozen manifest.
+const manifestTexts = new WeakMap<object, string>()
+
 /** kubeadm's manifests are stored as parsed objects, so their YAML text is rendered here for the user. */
-const withText = (entry: FileEntry): FileEntry =>
-  entry.kind === 'file' && entry.document !== undefined && entry.text === ''
-    ? { ...entry, text: toYamlText(entry.document) }
-    : entry
+function withText(entry: FileEntry): FileEntry {
+  if (entry.kind !== 'file' || entry.document === undefined || entry.text !== '') return entry
+  const text = manifestTexts.get(entry.document) ?? toYamlText(entry.document)
+  manifestTexts.set(entry.document, text)
+  return { ...entry, text }
+}
+
+type Layer = ReadonlyMap<string, FileEntry>
+
+// cache: the latest lower layer for each set of preinstalled files, with the generated files that it includes.
+const lowerLayers = new WeakMap<Layer, { readonly generatedFiles: unknown; readonly layer: Layer }>()
+
+/** Returns the preinstalled files and those that the machine generates, such as logs. */
+function getLowerLayer(installedFiles: Layer, { given: generatedFiles }: MachineSnapshot): Layer {
+  const cached = lowerLayers.get(installedFiles)
+  if (cached?.generatedFiles === generatedFiles) return cached.layer
+  const layer = new Map([...installedFiles, ...generatedFiles])
+  lowerLayers.set(installedFiles, { generatedFiles, layer })
+  return layer
+}
 
 const POD_KIND_PATTERN = /\bkind["']?\s*:\s*["']?Pod\b/
 
@@ -104,9 +121,8 @@ export class MachineSystem implements System {
     const shell = { pid: terminal.pid, command: ['-bash'], startedAt: terminal.now }
     const jobs = terminal.processes.filter(({ job }) => job !== undefined)
     this.processes = [...snapshot.processes, shell, ...jobs]
-    this.upperLayer = ChangeTrackingFileMap.from(snapshot.files)
-    // `given` holds the files that the machine generates, such as logs.
-    const lowerLayer = new Map([...installedFiles, ...snapshot.given])
+    this.upperLayer = new ChangeTrackingFileMap(snapshot.files)
+    const lowerLayer = getLowerLayer(installedFiles, snapshot)
     const rootFiles = new Files(lowerLayer, this.upperLayer, [], terminal.now)
     this.user = user === 'root' ? ROOT : (lookUpIdentity(rootFiles, user) ?? ROOT)
     this.files =

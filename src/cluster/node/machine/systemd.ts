@@ -26,6 +26,7 @@ import { listEtcdMembers } from './etcd-members.ts'
 import { buildInstallationFiles } from './installation.ts'
 import { buildJournal, RESTART_DELAY_MICROS } from './journal.ts'
 import { findKubeletStartError, findKubeletWarnings } from './kubelet-start.ts'
+import { listFiles } from './list-files.ts'
 import type {
   CapturedTraversal,
   MachineCall,
@@ -192,11 +193,26 @@ export function buildBaseFiles(containerdDisk: ContainerdDisk, context: Context)
   return new Map([...installedFiles, ...generateMachineFiles(machine, containerdDisk, context, [])])
 }
 
+// cache: the file lists of each machine's latest snapshot. They affect only the identity of the next lists.
+const latestFileLists = new WeakMap<SystemdState['disk'], Pick<MachineSnapshot, 'given' | 'files'>>()
+
 function takeSnapshot({ disk }: SystemdState, context: Context): MachineSnapshot {
   const containerdDisk = getContainerdDisk(context)
   const units = listUnits(disk, context)
   const machine = getMachineIdentity(context)
   const files = readMachineFiles(disk, containerdDisk)
+  const generatedFiles = generateMachineFiles(
+    machine,
+    containerdDisk,
+    context,
+    buildJournal(units, '', context),
+  )
+  const previous = latestFileLists.get(disk)
+  const fileLists = {
+    given: listFiles(generatedFiles, previous?.given),
+    files: listFiles(files, previous?.files),
+  }
+  latestFileLists.set(disk, fileLists)
   return {
     ...machine,
     memory: getMachineMemoryBytes(getMachineProfile(context)),
@@ -206,8 +222,7 @@ function takeSnapshot({ disk }: SystemdState, context: Context): MachineSnapshot
         ? { bytes: DISK_BYTES, free: DISK_BYTES * 0.9 }
         : getDiskSpace({ disk: containerdDisk }, context, files),
     processes: listMachineProcesses(units, containerdDisk, context),
-    given: [...generateMachineFiles(machine, containerdDisk, context, buildJournal(units, '', context))],
-    files: [...files],
+    ...fileLists,
   }
 }
 
