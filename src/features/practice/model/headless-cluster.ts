@@ -103,9 +103,10 @@ export class HeadlessCluster {
    * failing.
    */
   microsUntilPassing(check: SessionCommand): Micros | undefined {
+    const waiting = this.clone()
     return CHECK_RETRY_DELAYS.find((duration) => {
-      const clone = this.clone()
-      clone.advance(duration)
+      waiting.simulator.runUntil((this.simulator.now + duration) as Micros)
+      const clone = waiting.clone()
       return clone.wait(clone.start(check)).exitCode === 0
     })
   }
