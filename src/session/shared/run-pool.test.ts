@@ -92,3 +92,20 @@ test('sorts experiment settings by distance, optionally including those that dif
   expect(sortSettingsByDistance(settings, [0, 0], false).join(' ')).toBe('0,0 0,1 1,0 2,0')
   expect(sortSettingsByDistance(settings, [0, 0], true).join(' ')).toBe('0,0 0,1 1,0 2,0 1,1 2,1')
 })
+
+test('a worker stays with the cluster that it has prepared, and then helps the others', () => {
+  const { pool, running, end } = createPool(2)
+  const jobs = ['x', 'x', 'x', 'y', 'y'].map(
+    (id): Job => ({
+      kind: 'rehearsal-plan',
+      setup: { id, source: { history: '' }, seed: 1, changes: [], isBeforeRelease: false },
+    }),
+  )
+  const runningIndexes = () => running().map((job) => jobs.indexOf(job))
+  pool.setJobs(jobs)
+  expect(runningIndexes()).toEqual([0, 3])
+  end(jobs[3]!)
+  expect(runningIndexes()).toEqual([0, 4])
+  end(jobs[4]!)
+  expect(runningIndexes()).toEqual([0, 1])
+})

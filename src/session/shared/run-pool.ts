@@ -1,6 +1,6 @@
 // A worker pool that dispatches jobs in priority order, cancels jobs that are no longer needed, and caches
-// the results of queued jobs. It is independent of the job contents and the worker implementation, so both
-// the page and Node.js use it.
+// the results of queued jobs. It is independent of the worker implementation, so both the page and Node.js
+// use it.
 
 import type { CallError } from '../protocol/calls.ts'
 import type { Job, JobKind, JobView, RunnerMessage, RunnerRequest } from '../protocol/runs.ts'
@@ -32,6 +32,12 @@ interface RunningJob {
   readonly onOutcome?: (outcome: JobOutcome<JobView>) => void
 }
 
+/**
+ * The jobs of a group start from the same cluster, which a worker prepares for the first of them and then
+ * reuses.
+ */
+const groupOf = (job: Job): string => ('setup' in job ? job.setup.id : '')
+
 /** Jobs are compared by identity, so callers must reuse the same job object. */
 export class RunPool {
   private readonly startWorker: StartRunWorker
@@ -40,6 +46,8 @@ export class RunPool {
   private readonly running = new Map<number, RunningJob>()
   private readonly outcomes = new Map<Job, JobOutcome<JobView>>()
   private readonly listeners = new Set<() => void>()
+  /** The group of each worker's latest queued job. */
+  private readonly lastGroups = new WeakMap<RunWorker, string>()
   private desiredJobs: readonly Job[] = []
   private lastId = 0
   private isClosed = false
@@ -117,15 +125,30 @@ export class RunPool {
   }
 
   private dispatchJobs(): void {
-    for (const job of this.desiredJobs) {
+    for (;;) {
       const busyWorkers = this.activeJobs().map(([, { worker }]) => worker)
       if (busyWorkers.length >= this.maxWorkers) return
-      if (!this.isPending(job)) continue
-      this.startJob({
-        job,
-        worker: [...this.workers].find((worker) => !busyWorkers.includes(worker)) ?? this.addWorker(),
-      })
+      const idleWorkers = [...this.workers].filter((worker) => !busyWorkers.includes(worker))
+      const job = this.chooseJob(idleWorkers, busyWorkers)
+      if (job === undefined) return
+      const worker = this.findPreparedWorker(idleWorkers, job) ?? idleWorkers[0] ?? this.addWorker()
+      this.lastGroups.set(worker, groupOf(job))
+      this.startJob({ job, worker })
     }
+  }
+
+  /** After the first job, prefers an idle worker's group, and then a group that no worker has prepared. */
+  private chooseJob(idleWorkers: readonly RunWorker[], busyWorkers: readonly RunWorker[]): Job | undefined {
+    const pendingJobs = this.desiredJobs.filter((job) => this.isPending(job))
+    return (
+      pendingJobs.find((job) => job === this.desiredJobs[0] || this.findPreparedWorker(idleWorkers, job)) ??
+      pendingJobs.find((job) => !this.findPreparedWorker(busyWorkers, job)) ??
+      pendingJobs[0]
+    )
+  }
+
+  private findPreparedWorker(workers: readonly RunWorker[], job: Job): RunWorker | undefined {
+    return workers.find((worker) => this.lastGroups.get(worker) === groupOf(job))
   }
 
   private startJob(running: RunningJob): void {
@@ -164,8 +187,9 @@ export class RunPool {
     if (outcome.status === 'growing' && previous?.status === 'growing' && outcome.slices <= previous.slices)
       return
     this.outcomes.set(running.job, outcome)
-    if (outcome.status !== 'growing') this.dispatchJobs()
+    // Notify first, because a listener may add jobs to the group of the worker that has just become idle.
     for (const listener of [...this.listeners]) listener()
+    if (outcome.status !== 'growing') this.dispatchJobs()
   }
 }
 
