@@ -6,6 +6,7 @@ import {
   ARCHIVE_ID,
   HTML_END,
   HTML_START,
+  OPENING_ID,
   PAGE_SCRIPT,
   UNREADABLE_ID,
 } from '../../../src/entrypoints/page/single-file/parts.ts'
@@ -38,9 +39,10 @@ const renderPrefix = (policy: string, { unpacker, icon }: SingleFileContents): s
 <link rel="icon" href="data:image/svg+xml,${encodeURIComponent(icon)}">
 <title>Vitrine: a Kubernetes cluster under glass</title>
 <script>${unpacker}</script>
+<noscript><style>#${OPENING_ID} { display: none }</style></noscript>
 </head>
 <body>
-<div id="root"></div>
+<div id="root"><progress id="${OPENING_ID}" aria-label="Vitrine" style="position: fixed; inset: 0; margin: auto"></progress></div>
 ${BROWSER_CHECK_HTML}
 <noscript><p style="${MESSAGE_STYLE}">Vitrine needs JavaScript, which a preview doesn’t run. Save this file, and open it in a browser.<br>
 <span lang="zh-CN">Vitrine 需要 JavaScript，预览里无法运行。请先保存这个文件，再用浏览器打开。</span></p></noscript>

@@ -9,6 +9,7 @@ import { PAGE_SCRIPT, PAGE_STYLES } from '../../../src/entrypoints/page/single-f
 import { LICENSES_FILE, PACKED_WORKER, SINGLE_FILE, THUMBNAILS } from '../../../src/ui/store/page-files.ts'
 import { buildClassicScript } from '../classic-script.ts'
 import { FILE_LIST_NAME, listFiles, PRACTICE, withoutAnswers } from '../serve-exercises.mjs'
+import { extractData } from './extract-data.ts'
 import { renderSingleFile } from './html.ts'
 
 /** The mode of the build that writes only the single file. */
@@ -44,8 +45,18 @@ function collectPublicFiles(folder: string): Record<string, Buffer> {
 
 export function packSingleFile(): Plugin {
   let config: ResolvedConfig
+  const dataFiles = new Map<string, Buffer>()
   return {
     name: 'vitrine:pack-single-file',
+    transform: {
+      filter: { code: 'export default JSON.parse(' },
+      handler(code) {
+        const data = extractData(code)
+        if (data === null) return null
+        dataFiles.set(data.path, Buffer.from(data.json))
+        return { code: data.code, map: null }
+      },
+    },
     configResolved(resolved) {
       config = resolved
     },
@@ -55,7 +66,12 @@ export function packSingleFile(): Plugin {
         const html = renderSingleFile({
           unpacker: await buildClassicScript('src/entrypoints/page/single-file/unpack.ts'),
           icon: readFileSync(join(config.publicDir, 'icon.svg'), 'utf8'),
-          files: { ...collectBuiltFiles(bundle), ...collectPublicFiles(config.publicDir) },
+          files: {
+            ...collectBuiltFiles(bundle),
+            ...collectPublicFiles(config.publicDir),
+            // Sorted, because modules are transformed in no fixed order.
+            ...Object.fromEntries([...dataFiles].sort(([a], [b]) => (a < b ? -1 : 1))),
+          },
         })
         const folder = resolve(config.root, config.build.outDir)
         const tempFile = join(folder, `.${SINGLE_FILE}.${process.pid}`)

@@ -35,9 +35,11 @@ const objectUrls = new Map<string, string>()
  * @param path relative to the page, and not URL-encoded
  */
 export function pageFileUrl(path: string): string {
+  const cachedUrl = objectUrls.get(path)
+  if (cachedUrl !== undefined) return cachedUrl
   const packed = packedFiles?.(path)
   if (packed === undefined) return `./${path.split('/').map(encodeURIComponent).join('/')}`
-  const url = objectUrls.get(path) ?? URL.createObjectURL(packed)
+  const url = URL.createObjectURL(packed)
   objectUrls.set(path, url)
   return url
 }

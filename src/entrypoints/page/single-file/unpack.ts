@@ -6,12 +6,23 @@ import { strFromU8, unzipSync } from 'fflate'
 import { LESSON_ELEMENT_ID } from '../../../ui/page/exports/lesson-element.ts'
 import type { PackedFiles } from '../../../ui/store/page-files.ts'
 import { PACKED_LESSON, SINGLE_FILE } from '../../../ui/store/page-files.ts'
-import { ARCHIVE_ID, HTML_END, HTML_START, PAGE_SCRIPT, PAGE_STYLES, UNREADABLE_ID } from './parts.ts'
+import {
+  ARCHIVE_ID,
+  HTML_END,
+  HTML_START,
+  OPENING_ID,
+  PAGE_SCRIPT,
+  PAGE_STYLES,
+  READ_PACKED_TEXT,
+  UNREADABLE_ID,
+} from './parts.ts'
 
 const textOf = (id: string): string => document.getElementById(id)?.textContent ?? ''
 
-/** Uses a loop because `Uint8Array.from` is ten times slower on megabytes of data. */
+/** Older browsers get a loop, because `Uint8Array.from` is ten times slower on megabytes of data. */
 function fromBase64(text: string): Uint8Array<ArrayBuffer> {
+  if ('fromBase64' in Uint8Array && typeof Uint8Array.fromBase64 === 'function')
+    return Uint8Array.fromBase64(text)
   const characters = atob(text)
   const bytes = new Uint8Array(characters.length)
   for (let index = 0; index < bytes.length; index++) bytes[index] = characters.charCodeAt(index)
@@ -36,6 +47,7 @@ function unpack(): void {
     return bytes && new Blob([bytes], { type: path.endsWith('.js') ? 'text/javascript' : '' })
   }
   Reflect.set(globalThis, 'vitrinePackedFiles', packedFiles)
+  Reflect.set(globalThis, READ_PACKED_TEXT, extractText)
 
   document.head.append(
     Object.assign(document.createElement('style'), { textContent: extractText(PAGE_STYLES) }),
@@ -52,6 +64,7 @@ document.addEventListener('DOMContentLoaded', () => {
   try {
     unpack()
   } catch (error) {
+    document.getElementById(OPENING_ID)?.remove()
     document.getElementById(UNREADABLE_ID)?.removeAttribute('hidden')
     throw error
   }
