@@ -6,6 +6,7 @@ import './experiment-page.css'
 import type { ReactNode } from 'react'
 import { Suspense, useEffect, useState } from 'react'
 import { Button } from '../../../ui/design/controls/button.tsx'
+import { WaitProgress } from '../../../ui/design/wait-progress.tsx'
 import { getCurrentTexts, useTexts } from '../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../ui/page/frame/document-attributes.ts'
 import { Notices } from '../../../ui/page/frame/notices.tsx'
@@ -46,7 +47,9 @@ function ExperimentPlaceholder() {
       <Notices />
       <main className="experiment-placeholder">
         <h1>{failure === null ? app.loading : texts.failed}</h1>
-        {failure === null ? null : (
+        {failure === null ? (
+          <WaitProgress label={app.loading} />
+        ) : (
           <>
             <p role="alert">{failure}</p>
             <Button onClick={leaveExperiment}>

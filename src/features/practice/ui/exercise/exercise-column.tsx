@@ -15,6 +15,7 @@ import { NextStopButton } from '../../../../ui/course/learning-path/path-button.
 import { ExerciseLessonLink } from '../../../../ui/course/topics/course-links.tsx'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { useRoundedDurationFormatter } from '../../../../ui/design/time-formatters.ts'
+import { WaitProgress } from '../../../../ui/design/wait-progress.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
 import { useLanguage, useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
@@ -253,6 +254,7 @@ function NextAction({ text, practice, page, isDone, children }: NextActionProps)
   return (
     <ContinueFooter>
       <SetupStatus setUp={practice.setup} />
+      {isChecking ? <WaitProgress label={texts.checking} /> : null}
       {waitsForCheck ? (
         <ContinueButton aria-keyshortcuts="Control+Enter" aria-disabled={isChecking} onClick={checkNow}>
           <span>{isChecking ? texts.checking : checkLabel}</span>

@@ -7,6 +7,7 @@ import { useState } from 'react'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { useRoundedDurationFormatter } from '../../../../ui/design/time-formatters.ts'
+import { WaitProgress } from '../../../../ui/design/wait-progress.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { isSystem } from '../../../../ui/drawing/cluster-state/system-pods.ts'
 import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
@@ -59,6 +60,7 @@ export function IncidentColumn() {
               <i aria-hidden="true" />
               {texts.hoursPass}
             </p>
+            <WaitProgress label={texts.hoursPass} />
           </ContinueFooter>
         </>
       ) : (
