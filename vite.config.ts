@@ -74,7 +74,7 @@ const commonConfig: UserConfig = {
   resolve: { alias: moduleAliases },
   build: {
     target: 'es2023',
-    // scripts/lint/bundle-size.ts enforces the size budget, so Vite's coarser warning is redundant.
+    // e2e/downloads.spec.ts limits what each page downloads, so Vite's coarser warning is redundant.
     chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
     reportCompressedSize: false,
     rolldownOptions: {
@@ -108,9 +108,6 @@ const createSiteConfig = (isComplete: boolean): UserConfig => ({
     rolldownOptions: {
       output: {
         codeSplitting: pageChunks,
-        // Prefix the first-frame chunks, so that scripts/lint/bundle-size.ts can identify them.
-        chunkFileNames: ({ facadeModuleId }) =>
-          `assets/${facadeModuleId?.endsWith('?first-frame') ? 'first-frame-' : ''}[name]-[hash].js`,
       },
     },
   },

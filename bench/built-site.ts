@@ -4,6 +4,14 @@ import { chromium } from '@playwright/test'
 import { preview } from 'vite'
 import { findChromium } from '../scripts/run/chromium.mjs'
 
+export function launchChromium() {
+  const executablePath = findChromium()
+  return chromium.launch({
+    ...(executablePath === undefined || executablePath === 'playwright' ? {} : { executablePath }),
+    args: ['--disable-background-networking', ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])],
+  })
+}
+
 /** The returned `page` is still blank, so that the caller can time its navigation to `url`. */
 export async function openBuiltSite(outDir = 'dist') {
   const server = await preview({
@@ -11,11 +19,7 @@ export async function openBuiltSite(outDir = 'dist') {
     preview: { port: 0, host: '127.0.0.1' },
     logLevel: 'error',
   })
-  const executablePath = findChromium()
-  const browser = await chromium.launch({
-    ...(executablePath === undefined || executablePath === 'playwright' ? {} : { executablePath }),
-    args: ['--disable-background-networking', ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])],
-  })
+  const browser = await launchChromium()
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
   page.setDefaultTimeout(1_200_000)
   const close = async (): Promise<void> => {

@@ -2,7 +2,7 @@
 
 import { parseArgs } from 'node:util'
 
-/** `static` covers formatting, types and import rules, plus dead code and bundle size with `--all`. */
+/** `static` covers formatting, types and import rules, plus dead code with `--all`. */
 const DEFAULT_PARTS = ['static', 'unit', 'e2e']
 /** Only a full run includes the cross-browser suite and the comparison with the real kubectl by default. */
 const PARTS = [...DEFAULT_PARTS, 'browsers', 'kubectl']

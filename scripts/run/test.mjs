@@ -118,8 +118,6 @@ async function compareKubectl() {
 /** @typedef {{ readonly title: string, readonly part?: string, readonly run: () => Promise<Counts> }} Check */
 
 /** @param {string} script */
-const streamedCheck = (script) => async () => countCheck(await runNpmScript(script))
-/** @param {string} script */
 const bufferedCheck = (script) => async () => countCheck(await runNpmScript(script, [], {}, 'pipe'))
 
 /** A changed browser test may need files that the quick build omits. */
@@ -142,7 +140,6 @@ const groups = [
         ]
       : [{ title: 'Build', part: 'e2e', run: () => bufferedCheck(getQuickTierBuildScript())() }]),
   ],
-  isAll ? [{ title: 'Bundle size', part: 'static', run: streamedCheck('size') }] : [],
   [{ title: 'Unit tests', part: 'unit', run: runUnitTests }],
   [{ title: 'End-to-end tests', part: 'e2e', run: runEndToEndTests }],
   [{ title: 'Real kubectl', part: 'kubectl', run: compareKubectl }],

@@ -1,0 +1,58 @@
+// First visits by an impatient user, who acts as soon as a control appears. The benchmark times them, and
+// `e2e/downloads.spec.ts` counts their bytes. They must also work on older builds.
+
+import type { Page } from '@playwright/test'
+
+export interface Visit {
+  readonly query: string
+  /** What the user waits for, in order. Each function resolves when its moment has come. */
+  readonly moments: Readonly<Record<string, (page: Page) => Promise<unknown>>>
+}
+
+const INPUT = '[aria-label="Command line"]'
+const POWER_SWITCH = '[role="switch"][aria-label$="node-2"]'
+
+/** Polls at a fixed rate, because locators back off to half a second. */
+const waitFor = (page: Page, selector: string, text = '') =>
+  page.waitForFunction(
+    (wanted) => document.querySelector(wanted.selector)?.textContent.includes(wanted.text),
+    { selector, text },
+    { polling: 20 },
+  )
+
+async function runCommand(page: Page, line: string, output: string): Promise<void> {
+  await waitFor(page, `${INPUT}:enabled`)
+  await page.locator(INPUT).fill(line)
+  await page.keyboard.press('Enter')
+  await waitFor(page, 'main', output)
+}
+
+const listNodes = (page: Page) => runCommand(page, 'kubectl get nodes', 'ROLES')
+
+/** The switch itself moves at once, so this waits until the simulation has powered the machine off. */
+const powerOffNode = (page: Page) =>
+  page.evaluate(async (selector) => {
+    document.querySelector<HTMLElement>(selector)?.click()
+    while ((await window.vitrine?.state())?.hosts.every(({ up }) => up))
+      await new Promise(requestAnimationFrame)
+  }, POWER_SWITCH)
+
+export const VISITS = {
+  start: {
+    query: '?lang=en',
+    moments: {
+      'first picture': (page) => waitFor(page, POWER_SWITCH),
+      ready: (page) => page.evaluate(() => window.vitrine?.ready),
+      'first switch': powerOffNode,
+    },
+  },
+  lesson: {
+    query: '?lang=en&scenario=first-commands',
+    moments: {
+      'first picture': (page) => waitFor(page, '[data-stage-item]'),
+      'first command': (page) => runCommand(page, 'kubectl run hello --image=nginx:1.29', 'pod/hello created'),
+    },
+  },
+  lab: { query: '?lang=en&scenario=lab', moments: { 'first command': listNodes } },
+  incident: { query: '?lang=en&incident=1', moments: { 'first command': listNodes } },
+} as const satisfies Record<string, Visit>
