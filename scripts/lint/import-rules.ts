@@ -64,7 +64,9 @@ const DURATIONS = 'src/simulator/localized-duration.ts'
 const DECOMPRESS = 'src/linux/encodings/decompress.ts'
 const USER_FILES = 'src/entrypoints/user-files/'
 /** Feature code that both the page and the worker need. */
-const featureSharedFolders = ['experiments', 'rehearsals'].map((feature) => `src/features/${feature}/shared/`)
+const featureSharedFolders = ['experiments', 'practice', 'rehearsals'].map(
+  (feature) => `src/features/${feature}/shared/`,
+)
 /**
  * Returns the `shared/` folder next to a feature's `model/` or `ui/` folder, or an empty list if the feature
  * has none.
@@ -347,7 +349,7 @@ export const layers: readonly Layer[] = [
   },
   {
     path: 'src/entrypoints/page/offline/',
-    imports: [],
+    imports: [PROTOCOL],
     reason: 'The service worker outlives each version of the page, so it must not depend on page code.',
   },
   {

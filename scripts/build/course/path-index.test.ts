@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { chooseIncident } from '../../../src/features/practice/model/incidents/choose-incident.ts'
+import { chooseIncident } from '../../../src/features/practice/shared/choose-incident.ts'
 import { EXPERIMENT, LAST_TURN, PARTS, STOPS } from '../../../src/ui/course/learning-path/path.ts'
 import { getGoalId } from '../../../src/ui/course/learning-path/progress.ts'
 import { buildPathIndex } from './path-index.ts'

@@ -4,6 +4,7 @@
 // `night` holds an incident's settings.
 
 import { expect, test } from 'vitest'
+import { chooseIncident } from '../../features/practice/shared/choose-incident.ts'
 import { SessionBackend } from './session-backend.ts'
 
 const incidentCatalog = {
@@ -34,7 +35,7 @@ test.each([
 ])('level %i, number %i gives "%s"', async (level, number, solution) => {
   const backend = new SessionBackend()
   const request = { order: incidentCatalog, level, number }
-  await backend.prepare('chooseIncident', [request])
-  const folders = backend.call('chooseIncident', [request]).map(createFolder)
+  const folders = chooseIncident(request).map(createFolder)
+  await backend.prepare('makeIncident', [{ ...request, folders }])
   expect(backend.call('makeIncident', [{ ...request, folders }])['solution/1.sh']).toBe(solution)
 })

@@ -32,7 +32,6 @@ const READ_ONLY_CALLS: ReadonlySet<string> = new Set<CallName>([
   'writeDraft',
   'course',
   'exercise',
-  'chooseIncident',
   'makeIncident',
   'linesOf',
   'objection',

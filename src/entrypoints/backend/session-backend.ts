@@ -119,7 +119,6 @@ export class SessionBackend {
       getModule('exercises').buildExerciseView(
         getModule('exercises').readExercise(new Map(Object.entries(files))),
       ),
-    chooseIncident: (request) => getModule('exercises').chooseIncident(request),
     makeIncident: (request) => getModule('exercises').makeIncident(request, request.folders),
     linesOf: (shared) => getModule('exercises').extractTypedLines(shared),
     turnTo: (page) => this.withPractice((practice) => practice.openPage(page)) ?? null,

@@ -125,7 +125,6 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   ]),
   course: z.tuple([folder]),
   exercise: z.tuple([folder]),
-  chooseIncident: z.tuple([z.strictObject(incidentRequest)]),
   makeIncident: z.tuple([
     z.strictObject({ ...incidentRequest, folders: z.array(folder).check(z.maxLength(2)) }),
   ]),

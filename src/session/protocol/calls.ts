@@ -195,11 +195,6 @@ export interface Calls {
   course(files: FolderFiles): CourseItem
   /** Returns an exercise's texts, which are available before its cluster has started. */
   exercise(files: FolderFiles): ExerciseView
-  /**
-   * Returns the one or two folders that make up an incident (a troubleshooting exercise). The caller fetches
-   * the folders and passes them to `makeIncident`.
-   */
-  chooseIncident(request: IncidentRequest): readonly string[]
   /** Generates the incident's files, which can be passed to `open` as an exercise. */
   makeIncident(request: IncidentRequest & { readonly folders: readonly FolderFiles[] }): FolderFiles
   /** Decodes the command lines typed in an exercise from a URL fragment. */

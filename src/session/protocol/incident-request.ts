@@ -1,5 +1,5 @@
-// The request to generate an incident (a troubleshooting exercise). The page fetches the incident files from
-// `nights/`, and the worker selects and randomizes them.
+// The request to generate an incident (a troubleshooting exercise). The page selects and fetches files from
+// `nights/`, and the worker randomizes them.
 
 /** From easy to hard. */
 export const INCIDENT_LEVELS = [1, 2, 3, 4] as const

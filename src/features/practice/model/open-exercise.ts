@@ -4,7 +4,6 @@
 export { buildExerciseView } from './format/build-exercise-view.ts'
 export { readCourse } from './format/read-course.ts'
 export { readExercise } from './format/read-exercise.ts'
-export { chooseIncident } from './incidents/choose-incident.ts'
 export { makeIncident } from './incidents/make-incident.ts'
 export { buildExerciseScenario, Practice } from './practice.ts'
 export { decodeRecord, encodeRecord, extractTypedLines } from './record.ts'

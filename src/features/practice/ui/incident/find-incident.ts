@@ -2,6 +2,7 @@
 
 import type { FolderFiles } from '../../../../session/protocol/calls.ts'
 import { call } from '../../../../ui/store/backend.ts'
+import { chooseIncident } from '../../shared/choose-incident.ts'
 import { readExerciseFiles } from '../exercise/folders/folder.ts'
 import { BUILT_IN_FOLDER, findFolder } from '../exercise/folders/index.ts'
 
@@ -16,7 +17,7 @@ export async function findIncident(number: number, level: number): Promise<Folde
   if (folder === null || order === undefined) return null
   const text = typeof order === 'string' ? order : new TextDecoder().decode(order)
   const request = { order: JSON.parse(text), level, number }
-  const paths = await call('chooseIncident', request)
+  const paths = chooseIncident(request)
   const folders = await Promise.all(
     paths.map((path) => readExerciseFiles(folder, `${INCIDENTS_FOLDER}/${path}`)),
   )

@@ -1,8 +1,8 @@
 // Maps an incident number to an exercise. Each difficulty level has a separate set of incidents, which
 // repeats in shuffled order once it is exhausted.
 
-import type { IncidentItem, IncidentRequest } from '../../../../session/protocol/incident-request.ts'
-import { createSeededRandom } from '../../../../session/shared/seeded-random.ts'
+import type { IncidentItem, IncidentRequest } from '../../../session/protocol/incident-request.ts'
+import { createSeededRandom } from '../../../session/shared/seeded-random.ts'
 
 /** The last level combines two faults. */
 const DOUBLE_FAULT_LEVEL = 4
