@@ -11,13 +11,13 @@ import { contentSecurityMeta, FROM_DISK_SCRIPT, securityHeaders } from './script
 import { staticPages } from './scripts/build/course/static-pages.ts'
 import { createLicensePlugins, FONT_PACKAGES } from './scripts/build/licenses.ts'
 import { offline } from './scripts/build/offline.ts'
-import { pageChunks } from './scripts/build/page-chunks.ts'
-import { preloadReactFlow } from './scripts/build/preload-react-flow.ts'
+import { createPageChunks } from './scripts/build/page-chunks.ts'
+import { preloadRenderer } from './scripts/build/preload-renderer.ts'
 import { scenarioModules } from './scripts/build/scenario-modules.ts'
 import { listExercises } from './scripts/build/serve-exercises.mjs'
 import { offerSingleFile, packSingleFile, SINGLE_FILE_MODE } from './scripts/build/single-file/plugin.ts'
 import { sourcePlugins } from './scripts/build/source-plugins.ts'
-import { forbidEntryImports, workerChunks } from './scripts/build/worker-chunks.ts'
+import { createWorkerChunks, forbidEntryImports } from './scripts/build/worker-chunks.ts'
 import { PAGE_SCRIPT, PAGE_STYLES } from './src/entrypoints/page/single-file/parts.ts'
 import { PACKED_WORKER } from './src/ui/store/page-files.ts'
 
@@ -93,21 +93,21 @@ const createSiteConfig = (isComplete: boolean): UserConfig => ({
     sourcePlugins({ hasFirstFrames: isComplete }),
     contentSecurity,
     browserCheck,
-    preloadReactFlow,
+    preloadRenderer,
     listExercises(),
     staticPages(isComplete),
     immutableAssets,
     offline,
     offerSingleFile(isComplete),
   ],
-  worker: { format: 'es', rolldownOptions: { output: { codeSplitting: workerChunks } } },
+  worker: { format: 'es', rolldownOptions: { output: { codeSplitting: createWorkerChunks() } } },
   build: {
     // Don't inline assets: the Content Security Policy blocks data: URI fonts, and they can't be cached
     // separately.
     assetsInlineLimit: 0,
     rolldownOptions: {
       output: {
-        codeSplitting: pageChunks,
+        codeSplitting: createPageChunks(),
       },
     },
   },

@@ -74,7 +74,9 @@ async function measure(dist: string, link: Link, { query, moments }: Visit): Pro
 /** Formats the medians of one moment. */
 function formatCells(samples: readonly Sample[]): string[] {
   const getMedians = (field: 'millis' | 'kilobytes' | 'requests'): number[] =>
-    dists.map((dist) => summarize(samples.flatMap((each) => (each.dist === dist ? [each[field]] : []))).median)
+    dists.map(
+      (dist) => summarize(samples.flatMap((each) => (each.dist === dist ? [each[field]] : []))).median,
+    )
   const times = getMedians('millis')
   const [before = 0, after] = times
   return [

@@ -50,7 +50,8 @@ export const VISITS = {
     query: '?lang=en&scenario=first-commands',
     moments: {
       'first picture': (page) => waitFor(page, '[data-stage-item]'),
-      'first command': (page) => runCommand(page, 'kubectl run hello --image=nginx:1.29', 'pod/hello created'),
+      'first command': (page) =>
+        runCommand(page, 'kubectl run hello --image=nginx:1.29', 'pod/hello created'),
     },
   },
   lab: { query: '?lang=en&scenario=lab', moments: { 'first command': listNodes } },

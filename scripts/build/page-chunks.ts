@@ -2,40 +2,56 @@
 // set of importers, which gives about forty for a lesson, most of them too small to compress well.
 
 import type { Rolldown } from 'vite'
+import { traverse, withSmallChunks } from './small-chunks.ts'
 
-const APP = '/src/entrypoints/page/app.tsx'
-const START_PAGE = '/src/entrypoints/page/start-page/start-page.tsx'
-const DETAIL_VIEW = '/src/ui/views/detail/detail-view.tsx'
-const APPLICATION_VIEW = '/src/ui/views/application/application-view.tsx'
-const ARCHITECTURE_VIEW = '/src/ui/views/architecture/architecture-view.tsx'
-
-/** Returns true if `root` statically imports the module, directly or transitively. */
-function isImportedBy(root: string, id: string, context: Rolldown.ChunkingContext): boolean {
-  const importers = new Set(context.getModuleInfo(id)?.importers)
-  // The loop also visits importers that are added to the set meanwhile.
-  for (const importer of importers) {
-    if (importer.endsWith(root)) return true
-    for (const next of context.getModuleInfo(importer)?.importers ?? []) importers.add(next)
-  }
-  return false
-}
+const APP = ['/page/app.tsx']
+const START_PAGE = ['/start-page/start-page.tsx']
+const AUTOSAVE = ['/page/autosave/index.ts']
+const DETAIL_VIEW = ['/detail/detail-view.tsx']
+const APPLICATION_VIEW = ['/application/application-view.tsx']
+const ARCHITECTURE_VIEW = ['/architecture/architecture-view.tsx']
+const WALKTHROUGH = ['/architecture/walkthrough/index.ts']
+const PATH_LISTS = ['/header/path-popover.tsx', '/progress-page/progress-page.tsx']
+const TERMINAL = ['/bar/command-bar.tsx', '/kubectl/kubectl-panel.tsx']
+const LAB = ['/column/lab-column.tsx', '/page/dock.tsx', '/timeline/timeline.tsx', '/page/lab-bar.tsx']
+const EXERCISE = ['/exercise/exercise-column.tsx', '/exercise/practice-header.tsx']
+const DROP_LAYER = ['/page/drop-components.tsx']
+const DIALOG = ['/controls/dialog.tsx']
+const POPOVER = ['/controls/popover.tsx']
 
 /**
- * A module is assigned to the first chunk whose `importers` all import it, so the start page loads nothing
- * that only lessons need.
+ * A module goes into the first chunk for which each list in `importers` has a module that imports it. Its
+ * dependencies then match the same chunk or an earlier one, so the chunks can't form a cycle.
  */
 const CHUNKS = [
-  { name: 'shared-parts', importers: [APP, START_PAGE] },
+  { name: 'react-dom', importers: [['/page/render.tsx']] },
+  { name: 'shared-parts', importers: [AUTOSAVE] },
+  { name: 'shared-parts', importers: [START_PAGE, [...APP, ...EXERCISE, ...PATH_LISTS]] },
   { name: 'lesson-parts', importers: [APP] },
-  { name: 'item-parts', importers: [DETAIL_VIEW, ARCHITECTURE_VIEW, APPLICATION_VIEW] },
-  { name: 'pod-parts', importers: [DETAIL_VIEW, APPLICATION_VIEW] },
+  { name: 'item-parts', importers: [ARCHITECTURE_VIEW, [...DETAIL_VIEW, ...APPLICATION_VIEW]] },
+  { name: 'architecture-parts', importers: [START_PAGE, [...ARCHITECTURE_VIEW, ...WALKTHROUGH]] },
+  { name: 'pod-parts', importers: [DETAIL_VIEW, [...APPLICATION_VIEW, ...TERMINAL]] },
   { name: 'frame-parts', importers: [DETAIL_VIEW] },
+  { name: 'popup-parts', importers: [DIALOG, POPOVER] },
+  { name: 'editor-parts', importers: [DROP_LAYER, [...TERMINAL, ...EXERCISE]] },
+  { name: 'terminal-parts', importers: [TERMINAL] },
+  { name: 'column-parts', importers: [LAB, EXERCISE] },
 ]
 
-const getChunkName = (id: string, context: Rolldown.ChunkingContext): string | undefined =>
-  CHUNKS.find(({ importers }) => importers.every((importer) => isImportedBy(importer, id, context)))?.name
+function getChunkName(id: string, context: Rolldown.ChunkingContext): string | undefined {
+  const ids = traverse(context, id, 'importers').slice(1)
+  const isImporter = (path: string): boolean => ids.some((importer) => importer.endsWith(path))
+  return CHUNKS.find(({ importers }) => importers.every((paths) => paths.some(isImporter)))?.name
+}
 
-export const pageChunks: Rolldown.CodeSplittingOptions = {
-  includeDependenciesRecursively: false,
-  groups: [{ name: 'boot', tags: ['$initial'], priority: 1 }, { name: getChunkName }],
+export function createPageChunks(): Rolldown.CodeSplittingOptions {
+  const isShared = withSmallChunks((id, context) => getChunkName(id, context) === 'shared-parts')
+  const name = (id: string, context: Rolldown.ChunkingContext): string | undefined => {
+    const chunk = getChunkName(id, context)
+    return chunk !== 'react-dom' && isShared(id, context) ? 'shared-parts' : chunk
+  }
+  return {
+    includeDependenciesRecursively: false,
+    groups: [{ name: 'boot', tags: ['$initial'], priority: 1 }, { name }],
+  }
 }

@@ -1,13 +1,19 @@
 import type { Plugin, Rolldown } from 'vite'
 import { build } from 'vite'
 import { expect, test } from 'vitest'
-import { forbidEntryImports, workerChunks } from './worker-chunks.ts'
+import { createWorkerChunks, forbidEntryImports } from './worker-chunks.ts'
 
 const ENTRY = '/src/entrypoints/worker/worker-entry.ts'
 const MODULES: Readonly<Record<string, string>> = {
   [ENTRY]: 'import "/worker.js"',
-  '/worker.js': 'export class Shared {}; import("/lazy.js").then((lazy) => lazy.check(new Shared()))',
-  '/lazy.js': 'import { Shared } from "/worker.js"; export const check = (value) => value instanceof Shared',
+  '/worker.js':
+    'export class Shared {}; import("/lazy.js").then((lazy) => lazy.check(new Shared())); import("/other.js")',
+  '/small.js': 'console.log("small")',
+  '/large.js': `console.log("${'large'.repeat(1000)}")`,
+  '/other.js': 'import "/small.js"; import "/large.js"; import("/last.js")',
+  '/last.js': 'import "/large.js"; console.log("last")',
+  '/lazy.js':
+    'import "/small.js"; import { Shared } from "/worker.js"; export const check = (value) => value instanceof Shared',
 }
 
 const virtualModules: Plugin = {
@@ -31,6 +37,14 @@ test('the build fails if a lazy chunk imports the entry', async () => {
   )
 })
 
-test('the chunk groups keep shared code out of the entry', async () => {
-  await expect(buildWorker(workerChunks)).resolves.toHaveProperty('output.length', 3)
+test('the chunk groups keep shared code out of the entry, and merge only small chunks', async () => {
+  const { output } = (await buildWorker(createWorkerChunks())) as Rolldown.RolldownOutput
+  const findChunk = (id: string) =>
+    output.find((file) => file.type === 'chunk' && file.moduleIds.includes(id))?.name
+  expect([ENTRY, '/worker.js', '/small.js'].map(findChunk)).toEqual([
+    'worker-entry',
+    'simulation',
+    'simulation',
+  ])
+  expect(findChunk('/large.js')).not.toBe('simulation')
 })

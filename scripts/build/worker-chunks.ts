@@ -2,12 +2,22 @@
 // entry gets a second instance of it, and `instanceof` fails for its classes. The entry therefore stays in a chunk by itself.
 
 import type { Plugin, Rolldown } from 'vite'
+import { withSmallChunks } from './small-chunks.ts'
 
 const WORKER_ENTRY = '/src/entrypoints/worker/worker-entry.ts'
 
 /** Puts the initial code into one chunk instead of forty, because each request delays the first frame by a few milliseconds. */
-export const workerChunks: Rolldown.CodeSplittingOptions = {
-  groups: [{ name: 'simulation', tags: ['$initial'], test: (id) => !id.endsWith(WORKER_ENTRY) }],
+export function createWorkerChunks(): Rolldown.CodeSplittingOptions {
+  const isInitial = withSmallChunks()
+  return {
+    groups: [
+      {
+        debugName: 'simulation',
+        name: (id, graph) => (isInitial(id, graph) ? 'simulation' : null),
+        test: (id) => !id.endsWith(WORKER_ENTRY),
+      },
+    ],
+  }
 }
 
 /** Fails a worker's build if any chunk imports the entry chunk, statically or dynamically. */

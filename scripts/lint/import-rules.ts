@@ -354,7 +354,7 @@ export const layers: readonly Layer[] = [
   },
   {
     path: 'src/entrypoints/page/',
-    imports: ['src/ui/', ...featureUiFolders, PROTOCOL, SHARED],
+    imports: ['src/ui/', 'src/entrypoints/page/offline/', ...featureUiFolders, PROTOCOL, SHARED],
     types: viewTypes,
     packages: [...pagePackages, '@fontsource-variable/inter', '@fontsource-variable/jetbrains-mono'],
     reason: 'The page composes the views and the features, and starts the worker.',

@@ -42,16 +42,14 @@ import {
 } from './diagram-views.ts'
 import { Dialog } from './dialog-panel.tsx'
 import { BackendErrorPage, RenderErrorPage, SimulationFailureBanner } from './failure.tsx'
-import { Header, LabBar } from './header.tsx'
+import { Header } from './header.tsx'
+import { Dock, loadLabComponents, Timeline } from './lab-components.ts'
 import { LastCommand } from './last-command.tsx'
+import { IncidentScene } from './practice-components.ts'
+import { prefetch } from './prefetch.ts'
 import { ScreenReaderLog } from './transcript.tsx'
 import { DropLayer, UserFilesScreen } from './user-files-components.ts'
 
-const IncidentScene = lazy(() =>
-  import('../../features/practice/ui/incident/index.tsx').then((module) => ({
-    default: module.IncidentScene,
-  })),
-)
 const ReviewScreen = lazy(() =>
   import('../../features/lessons/ui/review/review-screen.tsx').then((module) => ({
     default: module.ReviewScreen,
@@ -63,10 +61,6 @@ const SkippedTimeBanner = lazy(async () => ({
 const PresentationControls = loadable(
   async () => (await import('./presentation-controls.tsx')).PresentationControls,
 )
-const loadTimeline = () => import('../../ui/page/timeline/timeline.tsx')
-const loadDock = () => import('./dock.tsx')
-const Timeline = lazy(() => loadTimeline().then((module) => ({ default: module.Timeline })))
-const Dock = lazy(() => loadDock().then((module) => ({ default: module.Dock })))
 const SequenceView = lazy(() =>
   import('../../ui/views/sequence/sequence-view.tsx').then((module) => ({
     default: module.SequenceDiagramView,
@@ -75,33 +69,25 @@ const SequenceView = lazy(() =>
 const loadPacketView = () => import('../../ui/views/packet/packet-view.tsx')
 const PacketView = lazy(() => loadPacketView().then((module) => ({ default: module.PacketView })))
 
-/**
- * Preloads components that a lesson doesn't need at first. Failures are ignored, because loading is retried
- * when the component renders.
- */
-function preloadLazyComponents(): void {
+const ARCHITECTURE_COMPONENTS = [ArchitectureView, WalkthroughPanel, CaptionBar, TrafficStrip]
+
+/** Loads the components of a lesson's later steps. A failure is reported when the component renders. */
+async function loadLessonComponents(): Promise<void> {
   const steps = useView.getState().scenario?.steps ?? []
-  const components = [
-    ArchitectureView,
-    StepEvidenceView,
-    LessonEnd,
-    TaskColumn,
-    CommandBar,
-    WalkthroughPanel,
-    CaptionBar,
-    TrafficStrip,
-    LabBar,
-    PresentationControls,
-    Dialog,
-  ]
-  const diagramLoads = [...new Set(steps.map(({ detailView }) => detailView))].map(loadApplicationView)
-  if (steps.some(({ view }) => view === 'packet')) diagramLoads.push(loadPacketView())
-  Promise.all([
-    ...diagramLoads,
-    ...components.map((component) => component.load()),
-    loadTimeline(),
-    loadDock(),
-  ]).catch(() => undefined)
+  if (steps.length === 0) return
+  const views = new Set(steps.map(({ view }) => view))
+  await Promise.allSettled([
+    ...[StepEvidenceView, LessonEnd, CommandBar].map(({ load }) => load()),
+    ...[...new Set(steps.map(({ detailView }) => detailView))].map(loadApplicationView),
+    ...(views.has('architecture') ? ARCHITECTURE_COMPONENTS.map(({ load }) => load()) : []),
+    views.has('packet') ? loadPacketView() : null,
+  ])
+}
+
+async function preloadLazyComponents(): Promise<void> {
+  await loadLessonComponents()
+  const components = [TaskColumn, ...ARCHITECTURE_COMPONENTS, PresentationControls, Dialog]
+  await prefetch([loadLabComponents, ...components.map(({ load }) => load)])
 }
 
 /** Shows progress, because a large cluster takes a while to start. */
@@ -185,7 +171,7 @@ function Page() {
   useKeys()
   useStopAutoplayAtEnd()
   useEffect(() => {
-    if (isOpen) preloadLazyComponents()
+    if (isOpen) void preloadLazyComponents()
   }, [isOpen])
   useEffect(() => {
     import('../../ui/store/click-guard.ts').then(({ installClickGuard }) => installClickGuard())

@@ -14,7 +14,6 @@ import { getResumeStep, listReviewQuestions } from '../../ui/course/learning-pat
 import { useProgress } from '../../ui/course/learning-path/progress-store.ts'
 import { recordProgress } from '../../ui/course/learning-path/record-progress.ts'
 import { loadLazyTexts, loadTexts } from '../../ui/i18n/load-texts.ts'
-import { prefetchLanguages } from '../../ui/i18n/switch-language.ts'
 import type { PageUrlParams } from '../../ui/page/frame/page-url.ts'
 import {
   DEFAULT_SCENARIO,
@@ -42,8 +41,9 @@ import { installAutomation } from './automation.ts'
 import { loadAutosave, mayRestore, restoreSession } from './autosave/lazy.ts'
 import { ArchitectureView, loadApplicationView } from './diagram-views.ts'
 import { installDropHandlers } from './drops.ts'
-import { registerServiceWorker } from './offline.ts'
-import { loadPracticeComponents } from './practice-components.ts'
+import { loadLabComponents } from './lab-components.ts'
+import { loadIncidentComponents, loadPracticeComponents } from './practice-components.ts'
+import { prefetchAfter } from './prefetch.ts'
 import { registerLabLoader } from './root-page.tsx'
 
 connectExperiments({
@@ -132,7 +132,7 @@ async function showCluster(urlParams: PageUrlParams, connection: BackendConnecti
   const opened = urlParams.attached ? attach() : openFromUrl(urlParams).then(autosaveChanges)
   installAutomation(opened)
   if (urlParams.attached) return loadApp(urlParams)
-  opened.then(prefetchLanguages, () => {}).then(registerServiceWorker)
+  void prefetchAfter(opened)
   window.addEventListener('popstate', openPastedLink)
   // The drop handler can't tell that this is an exercise until its files have loaded, so don't install it.
   if (urlParams.exercise === null && urlParams.incident === null) installDropHandlers()
@@ -146,13 +146,18 @@ function autosaveChanges(): Promise<void> {
 }
 
 /** Loads the page together with the view of its first frame, so that both appear at once. */
-async function loadApp({ view, scenario }: PageUrlParams): Promise<ComponentType> {
-  const { firstView = 'application', firstDetailView = null } = findLesson(scenario ?? DEFAULT_SCENARIO) ?? {}
-  const [{ App }] = await Promise.all([
-    import('./app.tsx'),
-    (view ?? firstView) === 'architecture' ? ArchitectureView.load() : loadApplicationView(firstDetailView),
-  ])
+async function loadApp(urlParams: PageUrlParams): Promise<ComponentType> {
+  const [{ App }] = await Promise.all([import('./app.tsx'), loadFirstView(urlParams)])
+  if (urlParams.scenario === 'lab' && !urlParams.embed) void loadLabComponents()
   return App
+}
+
+function loadFirstView({ view, scenario, incident }: PageUrlParams): Promise<unknown> {
+  if (incident !== null) return loadIncidentComponents()
+  const { firstView = 'application', firstDetailView = null } = findLesson(scenario ?? DEFAULT_SCENARIO) ?? {}
+  return (view ?? firstView) === 'architecture'
+    ? ArchitectureView.load()
+    : loadApplicationView(firstDetailView)
 }
 
 /**
@@ -171,7 +176,7 @@ async function showExperiment(
     ),
   )
   installAutomation(Promise.all([opened, page]).then(() => {}))
-  opened.then(prefetchLanguages, () => {}).then(registerServiceWorker)
+  void prefetchAfter(opened)
   await page
   return lazy(async () => ({ default: await loadApp(urlParams) }))
 }
@@ -211,21 +216,18 @@ async function showSidePage({ teach, progress }: PageUrlParams): Promise<Compone
 }
 
 async function showStartPage(startBackend: () => BackendConnection): Promise<ComponentType> {
-  const page = import('./start-page/start-page.tsx')
-  // Wait for the titles, because replacing placeholder names with them later would shift the layout.
-  const titles = loadPathIndex(useSettings.getState().language).catch(() => null)
   // The simulation starts while the page loads, so that the diagram's switches respond soon after the
   // precomputed first frame is shown.
   connect(startBackend())
+  const page = import('./start-page/start-page.tsx')
+  // Wait for the titles, because replacing placeholder names with them later would shift the layout.
+  const titles = loadPathIndex(useSettings.getState().language).catch(() => null)
   installDropHandlers()
   window.addEventListener('hashchange', reloadForLink)
   const opened = Promise.all([call('open', START_CLUSTER), call('play', {})]).then(() => {})
   installAutomation(Promise.all([opened, page]).then(() => {}))
-  opened
-    .then(prefetchLanguages, (error: unknown) =>
-      useView.setState({ disconnectReason: getErrorMessage(error) }),
-    )
-    .then(registerServiceWorker)
+  opened.catch((error: unknown) => useView.setState({ disconnectReason: getErrorMessage(error) }))
+  void prefetchAfter(opened)
   const [{ StartPage, showStoredCluster }] = await Promise.all([page, titles])
   showStoredCluster()
   registerLabLoader({

@@ -20,18 +20,10 @@ import {
   useIsWalkthroughLayout,
 } from '../../ui/views/architecture/walkthrough/page-layout.ts'
 import { WalkthroughPanel } from './diagram-views.ts'
-import { ExerciseColumn } from './practice-components.ts'
+import { LabColumn } from './lab-components.ts'
+import { ExerciseColumn, IncidentPanel } from './practice-components.ts'
 import { Resizer } from './resizer.tsx'
 
-// Loaded when the user leaves the lesson.
-const LabColumn = lazy(() =>
-  import('../../ui/page/column/lab-column.tsx').then((module) => ({ default: module.LabColumn })),
-)
-const IncidentPanel = lazy(() =>
-  import('../../features/practice/ui/incident/index.tsx').then((module) => ({
-    default: module.IncidentPanel,
-  })),
-)
 const LessonEditor = lazy(() =>
   import('../../features/authoring/ui/lesson-editor.tsx').then((module) => ({
     default: module.LessonEditor,

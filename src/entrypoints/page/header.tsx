@@ -4,7 +4,6 @@ import { Suspense } from 'react'
 import { useEditorEntry } from '../../features/authoring/ui/use-editor-entry.ts'
 import { isExamTask } from '../../features/practice/ui/exercise/exam-mode.ts'
 import { useExamViews } from '../../features/practice/ui/exercise/use-exam-views.ts'
-import { loadable } from '../../ui/design/loadable.tsx'
 import { useTexts, useTranslate } from '../../ui/i18n/use-texts.ts'
 import { PageHeader } from '../../ui/page/header/page-header.tsx'
 import { usePresentEntry, useViewSection } from '../../ui/page/header/shared-entries.ts'
@@ -14,9 +13,8 @@ import { openDialog, setLab, useMode } from '../../ui/store/mode.ts'
 import { useIsLab } from '../../ui/store/use-is-lab.ts'
 import { getActiveLesson, useView } from '../../ui/store/view.ts'
 import { startOver } from './autosave/lazy.ts'
+import { LabBar } from './lab-components.ts'
 import { PracticeHeader } from './practice-components.ts'
-
-export const LabBar = loadable(async () => (await import('./lab-bar.tsx')).LabBar)
 
 /** An exam task has no header or navigation, because the exam page shows its header above the task. */
 export function Header() {

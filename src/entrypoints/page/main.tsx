@@ -4,8 +4,6 @@ import '@fontsource-variable/inter/index.css'
 import '@fontsource-variable/jetbrains-mono/index.css'
 import '../../ui/design/tokens.css'
 import '../../ui/design/base.css'
-import { StrictMode } from 'react'
-import { createRoot } from 'react-dom/client'
 import { connectWorker } from '../../ui/store/backend-connection.ts'
 import { setWorkerFactory } from '../../ui/store/side-workers.ts'
 import { boot } from './boot.ts'
@@ -17,10 +15,6 @@ if (root === null) throw new Error('index.html has no #root.')
 setWorkerFactory(createWorker)
 const startBackend = () => connectWorker(startWorker(), offerDownloadRetry)
 // Avoid top-level await, because a chunk that is loaded during boot may import this module.
-boot(startBackend).then((Page) =>
-  createRoot(root).render(
-    <StrictMode>
-      <RootPage initialPage={Page} />
-    </StrictMode>,
-  ),
+Promise.all([boot(startBackend), import('./render.tsx')]).then(([Page, { render }]) =>
+  render(root, <RootPage initialPage={Page} />),
 )

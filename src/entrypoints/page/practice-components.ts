@@ -12,6 +12,13 @@ export const PracticeHeader = loadable(
   async () => (await import('../../features/practice/ui/exercise/practice-header.tsx')).PracticeHeader,
 )
 
+const loadIncident = () => import('../../features/practice/ui/incident/index.tsx')
+export const IncidentScene = loadable(async () => (await loadIncident()).IncidentScene)
+export const IncidentPanel = loadable(async () => (await loadIncident()).IncidentPanel)
+
+export const loadIncidentComponents = (): Promise<unknown> =>
+  Promise.allSettled([IncidentScene.load(), IncidentPanel.load()])
+
 /** Never rejects, because a component that fails to load reports the error where it renders. */
 export const loadPracticeComponents = (): Promise<unknown> =>
   Promise.allSettled([

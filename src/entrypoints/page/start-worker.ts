@@ -7,14 +7,21 @@ import type { WorkerLike } from '../../ui/store/backend-connection.ts'
 import { showNotice } from '../../ui/store/notices.ts'
 import { isSingleFile, PACKED_WORKER, pageFileUrl } from '../../ui/store/page-files.ts'
 import { useSettings } from '../../ui/store/settings.ts'
+import workerUrl from '../worker/worker-entry.ts?worker&url'
 
 export const createWorker = (name = ''): Worker =>
   isSingleFile
     ? new Worker(pageFileUrl(PACKED_WORKER), { name })
-    : new Worker(new URL('../worker/worker-entry.ts', import.meta.url), { type: 'module', name })
+    : new Worker(workerUrl, { type: 'module', name })
 
 /** Creates the worker in a microtask. The first message posted before then must be JSON-serializable. */
 export function startWorker(): WorkerLike {
+  // The browser would request the worker's one-line entry after all of the page's code, and the simulation a
+  // round trip later. This puts the entry in the HTTP cache first.
+  if (!isSingleFile)
+    fetch(workerUrl)
+      .then((response) => response.text())
+      .catch(() => {})
   let worker: Worker | undefined
   const queuedMessages: unknown[] = []
   const listeners: Parameters<WorkerLike['addEventListener']>[] = []

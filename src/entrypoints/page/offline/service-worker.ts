@@ -2,6 +2,8 @@
 // fetched network-first, so users don't stay on an old version. The previous version's cache is kept, because
 // an open tab may still use it.
 
+import { waitForUrgentDownloads } from './download-priority.ts'
+
 declare const self: ServiceWorkerGlobalScope
 /**
  * The files to cache and a hash of their contents. `scripts/build/offline.ts` prepends this constant to the
@@ -21,17 +23,24 @@ const HASHED_ASSETS_PREFIX = 'assets/'
 
 const cacheName = CACHE_PREFIX + BUILD.version
 
+/** Leaves half of a browser's six HTTP/1.1 connections to the page. */
+const MAX_CONCURRENT_DOWNLOADS = 3
+
+async function addToCache(cache: Cache, url: string): Promise<void> {
+  const isHashed = url.startsWith(HASHED_ASSETS_PREFIX)
+  const cachedResponse = isHashed ? await caches.match(url, { ignoreVary: true }) : undefined
+  if (cachedResponse !== undefined) return cache.put(url, cachedResponse)
+  await waitForUrgentDownloads()
+  await cache.add(new Request(url, { cache: isHashed ? 'default' : 'no-cache', priority: 'low' }))
+}
+
 async function precache(): Promise<void> {
   const cache = await caches.open(cacheName)
-  await Promise.all(
-    BUILD.paths.map(async (url) => {
-      const cachedResponse = url.startsWith(HASHED_ASSETS_PREFIX)
-        ? await caches.match(url, { ignoreVary: true })
-        : undefined
-      if (cachedResponse === undefined) await cache.add(new Request(url, { cache: 'no-cache' }))
-      else await cache.put(url, cachedResponse)
-    }),
-  )
+  const queue = BUILD.paths.values()
+  const drainQueue = async (): Promise<void> => {
+    for (const url of queue) await addToCache(cache, url)
+  }
+  await Promise.all(Array.from({ length: MAX_CONCURRENT_DOWNLOADS }, drainQueue))
 }
 
 async function deleteOldCaches(): Promise<void> {
@@ -80,6 +89,3 @@ self.addEventListener('fetch', (event) => {
       : matchCached(request).then((response) => response ?? fetch(request)),
   )
 })
-
-// Make this file a module so that it can redeclare `self`.
-export {}
