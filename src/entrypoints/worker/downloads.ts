@@ -2,6 +2,8 @@
 // first (scripts/build/chunk-downloads.ts), after which the import finds its files in the HTTP cache. Browsers
 // remember a failed import for as long as the worker lives, whereas a failed `fetch` can be repeated.
 
+import { DOWNLOAD_LOCK } from '../../session/protocol/download-lock.ts'
+
 export class DownloadError extends Error {
   override readonly name = 'DownloadError'
 }
@@ -31,6 +33,8 @@ function startDownload(url: string): ChunkDownload {
   }
   const download = { done: fetchChunk(), abortController }
   downloads.set(url, download)
+  // Even a prefetch is more urgent than the offline copy.
+  globalThis.navigator?.locks?.request(DOWNLOAD_LOCK, { mode: 'shared' }, () => download.done).catch(() => {})
   return download
 }
 
