@@ -56,7 +56,7 @@ export class HeadlessCluster {
       this.recordOutput(event)
       observe?.(event)
     }
-    this.simulator = Simulator.restore({ ...world.options, onEvent }, checkpoint)
+    this.simulator = Simulator.restore({ ...world.options, digests: false, onEvent }, checkpoint)
   }
 
   /** Returns an independent copy of the cluster. */
