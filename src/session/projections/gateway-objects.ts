@@ -2,7 +2,12 @@
 
 import type { Json } from '../../simulator/json.ts'
 import { isJsonArray, isJsonObject } from '../../simulator/json.ts'
-import type { ConditionView } from '../protocol/application-details.ts'
+
+export interface ConditionView {
+  readonly type: string
+  readonly isTrue: boolean
+  readonly reason: string
+}
 
 export const GATEWAY_API = 'gateway.networking.k8s.io'
 

@@ -1,17 +1,13 @@
 // The data of the detail views that draw API objects: Gateway API routes, Helm releases and Pod security.
 // A `key` identifies an object as `resource/namespace/name`.
 
+import type { ConditionView } from '../projections/gateway-objects.ts'
+
 interface NamedObjectView {
   readonly key: string
   readonly name: string
   /** Empty for a cluster-scoped object. */
   readonly namespace: string
-}
-
-export interface ConditionView {
-  readonly type: string
-  readonly isTrue: boolean
-  readonly reason: string
 }
 
 export interface GatewayObjectView extends NamedObjectView {
