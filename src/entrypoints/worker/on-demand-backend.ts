@@ -1,9 +1,7 @@
-// Runs a backend whose code arrives while it is in use. An operation starts with whatever has been loaded. If
-// it misses a module, its result is discarded, and it runs again once that module has arrived.
-//
-// A miss inside the simulation leaves a delivery half handled. Because a backend has no clock and is
-// deterministic, it is then rebuilt from a journal of its operations. The journal is dropped when all of the
-// simulation's code has arrived, which normally takes seconds.
+// Runs a backend whose code arrives while it is in use. If an operation misses a module, its result is
+// discarded, and it runs again once that module has arrived. A miss inside the simulation leaves a delivery
+// half handled, so the backend, which is deterministic, is first rebuilt from a journal of its operations.
+// The journal is dropped when all of the simulation's code has arrived, which normally takes seconds.
 
 import RECORDED_MODULES from '../../features/lessons/scenarios/golden/modules.json'
 import { isSimpleValidCall } from '../../session/input/simple-calls.ts'
