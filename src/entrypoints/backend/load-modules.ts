@@ -30,6 +30,9 @@ const BACKEND_MODULES = {
 type BackendModuleName = keyof typeof BACKEND_MODULES
 type BackendModule<Name extends BackendModuleName> = Awaited<ReturnType<(typeof BACKEND_MODULES)[Name]>>
 
+/** Runs `load`, and repeats it until its downloads succeed. */
+export type Download = <T>(load: () => Promise<T>) => Promise<T>
+
 /** These are large, and few sessions run them. */
 const RARE_MODULES: readonly string[] = ['helm', 'jq']
 

@@ -4,6 +4,7 @@
 import type { Job, RunnerMessage, RunnerRequest } from '../../session/protocol/runs.ts'
 import { toCallError } from './call-error.ts'
 import { lazyCode } from './lazy-code.ts'
+import type { Download } from './load-modules.ts'
 import { loadModules } from './load-modules.ts'
 import type { Work } from './run-jobs.ts'
 import { createWork } from './run-jobs.ts'
@@ -15,11 +16,12 @@ import { createWork } from './run-jobs.ts'
 export function serveRuns(
   post: (message: RunnerMessage) => void,
   yieldToEventLoop: () => Promise<unknown>,
+  download: Download = (load) => load(),
 ): (message: RunnerRequest) => void {
   const activeRunIds = new Set<number>()
 
   async function run(id: number, job: Job): Promise<void> {
-    const work = await createWork(job)
+    const work = await download(() => createWork(job))
     for (let slices = 1; ; slices++) {
       // Yield first, because dragging a slider cancels most jobs before their first slice.
       await yieldToEventLoop()
@@ -29,7 +31,7 @@ export function serveRuns(
       if (missing !== undefined) {
         // The slice ended in the middle of a delivery, so the job has to start again.
         slice.catch(() => {})
-        await loadModules([missing])
+        await download(() => loadModules([missing]))
         return run(id, job)
       }
       const { done, value: view } = await slice

@@ -5,10 +5,11 @@ import '@fontsource-variable/jetbrains-mono/index.css'
 import '../../ui/design/tokens.css'
 import '../../ui/design/base.css'
 import { connectWorker } from '../../ui/store/backend-connection.ts'
+import { offerDownloadRetry } from '../../ui/store/download-retry.ts'
 import { setWorkerFactory } from '../../ui/store/side-workers.ts'
 import { boot } from './boot.ts'
 import { RootPage } from './root-page.tsx'
-import { createWorker, offerDownloadRetry, startWorker } from './start-worker.ts'
+import { createWorker, startWorker } from './start-worker.ts'
 
 const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has no #root.')

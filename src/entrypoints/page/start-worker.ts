@@ -2,11 +2,8 @@
 // startup that thread is busy with the first render. To avoid the delay, the first call is passed as the
 // worker's name.
 
-import { loadTexts } from '../../ui/i18n/load-texts.ts'
 import type { WorkerLike } from '../../ui/store/backend-connection.ts'
-import { showNotice } from '../../ui/store/notices.ts'
 import { isSingleFile, PACKED_WORKER, pageFileUrl } from '../../ui/store/page-files.ts'
-import { useSettings } from '../../ui/store/settings.ts'
 import workerUrl from '../worker/worker-entry.ts?worker&url'
 
 export const createWorker = (name = ''): Worker =>
@@ -37,16 +34,4 @@ export function startWorker(): WorkerLike {
     addEventListener: (...listener) =>
       worker === undefined ? listeners.push(listener) : worker.addEventListener(...listener),
   }
-}
-
-export async function offerDownloadRetry(retry: () => void): Promise<void> {
-  const { app } = await loadTexts(useSettings.getState().language)
-  const run = (): void => {
-    dismiss()
-    retry()
-  }
-  const dismiss = showNotice(app.downloadFailed, {
-    severity: 'blocking',
-    actions: [{ label: app.retry, run }],
-  })
 }

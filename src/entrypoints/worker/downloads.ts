@@ -66,10 +66,10 @@ export function prefetch<T>(load: () => T): T {
 }
 
 /** Runs `load`. Whenever a download fails, waits for `onFailure` and runs it again. */
-export async function retryDownloads(
-  load: () => Promise<unknown>,
+export async function retryDownloads<T>(
+  load: () => Promise<T>,
   onFailure: () => Promise<unknown>,
-): Promise<unknown> {
+): Promise<T> {
   for (;;) {
     try {
       return await load()

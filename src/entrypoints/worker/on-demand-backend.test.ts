@@ -6,9 +6,9 @@ import { createSeededRandom } from '../../session/shared/seeded-random.ts'
 import { sampleRows } from '../../session/testing/sample.ts'
 import { LazyCode } from '../../simulator/lazy-code.ts'
 import { lazyCode } from '../backend/lazy-code.ts'
+import type { Download } from '../backend/load-modules.ts'
 import { ALL_MODULES, isSimulationModule, loadModules } from '../backend/load-modules.ts'
 import { DownloadError, downloadChunks, prefetch, retryDownloads } from './downloads.ts'
-import type { Download } from './on-demand-backend.ts'
 import { OnDemandBackend } from './on-demand-backend.ts'
 
 /** Some of these need a module at once, and others only while the cluster reacts. */

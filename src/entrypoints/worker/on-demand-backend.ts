@@ -8,6 +8,7 @@ import { isSimpleValidCall } from '../../session/input/simple-calls.ts'
 import type { CallArguments, CallName, CallResult, OpenOptions } from '../../session/protocol/calls.ts'
 import type { BackendOptions } from '../backend/backend-options.ts'
 import { lazyCode } from '../backend/lazy-code.ts'
+import type { Download } from '../backend/load-modules.ts'
 import {
   ALL_MODULES,
   COMMON_SIMULATION_MODULES,
@@ -18,9 +19,6 @@ import { SessionBackend } from '../backend/session-backend.ts'
 
 /** It must use its modules synchronously, even if it returns a promise. */
 type Operation<T> = (backend: SessionBackend) => T | Promise<T>
-
-/** Runs `load`, and repeats it until its downloads succeed. */
-export type Download = (load: () => Promise<unknown>) => Promise<unknown>
 
 const SIMULATION_MODULES = ALL_MODULES.filter(isSimulationModule)
 /** The modules that each built-in scenario uses, as recorded by the tests. */

@@ -33,7 +33,7 @@ Object.assign(globalThis, { downloadChunks })
 const pendingRetries: (() => void)[] = []
 let activeDownloadCount = 0
 
-function download(load: () => Promise<unknown>): Promise<unknown> {
+function download<T>(load: () => Promise<T>): Promise<T> {
   const waitForRetry = (): Promise<void> => {
     post({ type: 'download-failed' })
     return new Promise((resolve) => pendingRetries.push(resolve))
@@ -152,13 +152,12 @@ let callQueue = sleep(0)
 let runServer: Promise<(message: RunnerRequest) => void> | undefined
 
 function serveRun(message: RunnerRequest): void {
-  runServer ??= import('../backend/run-server.ts').then(({ serveRuns }) => serveRuns(post, () => sleep(0)))
+  runServer ??= download(() => import('../backend/run-server.ts')).then(({ serveRuns }) =>
+    serveRuns(post, () => sleep(0), download),
+  )
   runServer.then(
     (serve) => serve(message),
-    (error: unknown) => {
-      runServer = undefined
-      post({ type: 'run-failed', id: message.id, error: toCallError(error) })
-    },
+    (error: unknown) => post({ type: 'run-failed', id: message.id, error: toCallError(error) }),
   )
 }
 

@@ -48,10 +48,10 @@ export interface WorkerLike {
   addEventListener(type: 'message' | 'error' | 'messageerror', listener: (event: Event) => void): void
 }
 
-/** @param onDownloadFailure called if the worker couldn't download some of its code, and waits for `retry` */
+/** @param onDownloadFailure called if the worker couldn't download some of its code */
 export function connectWorker(
   worker: WorkerLike,
-  onDownloadFailure?: (retry: () => void) => void,
+  onDownloadFailure?: (worker: WorkerLike) => void,
 ): BackendConnection {
   const pendingCalls = new Map<number, PendingCall>()
   const frameListeners: ((frame: Frame) => void)[] = []
@@ -72,8 +72,7 @@ export function connectWorker(
     const message = parseBackendMessage(event)
     // After an uncaught error the worker may still run, but its state can't be trusted.
     if (message === null || disconnectReason !== null) return
-    if (message.type === 'download-failed')
-      return onDownloadFailure?.(() => worker.postMessage({ type: 'retry-download' }))
+    if (message.type === 'download-failed') return onDownloadFailure?.(worker)
     if (message.type === 'snapshot') {
       for (const listener of snapshotListeners) listener(message.snapshot)
       return
