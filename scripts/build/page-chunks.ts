@@ -28,8 +28,11 @@ const CHUNKS = [
   { name: 'shared-parts', importers: [AUTOSAVE] },
   { name: 'shared-parts', importers: [START_PAGE, [...APP, ...EXERCISE, ...PATH_LISTS]] },
   { name: 'lesson-parts', importers: [APP] },
-  { name: 'item-parts', importers: [ARCHITECTURE_VIEW, [...DETAIL_VIEW, ...APPLICATION_VIEW]] },
-  { name: 'architecture-parts', importers: [START_PAGE, [...ARCHITECTURE_VIEW, ...WALKTHROUGH]] },
+  {
+    name: 'item-parts',
+    importers: [ARCHITECTURE_VIEW, [...DETAIL_VIEW, ...APPLICATION_VIEW, ...WALKTHROUGH]],
+  },
+  { name: 'architecture-parts', importers: [ARCHITECTURE_VIEW] },
   { name: 'pod-parts', importers: [DETAIL_VIEW, [...APPLICATION_VIEW, ...TERMINAL]] },
   { name: 'frame-parts', importers: [DETAIL_VIEW] },
   { name: 'popup-parts', importers: [DIALOG, POPOVER] },

@@ -73,8 +73,9 @@ const ARCHITECTURE_COMPONENTS = [ArchitectureView, WalkthroughPanel, CaptionBar,
 
 /** Loads the components of a lesson's later steps. A failure is reported when the component renders. */
 async function loadLessonComponents(): Promise<void> {
-  const steps = useView.getState().scenario?.steps ?? []
-  if (steps.length === 0) return
+  const { lesson, scenario } = useView.getState()
+  if (lesson === null || scenario === null) return
+  const { steps } = scenario
   const views = new Set(steps.map(({ view }) => view))
   await Promise.allSettled([
     ...[StepEvidenceView, LessonEnd, CommandBar].map(({ load }) => load()),
