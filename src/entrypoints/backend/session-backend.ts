@@ -40,6 +40,8 @@ import { loadScenariosToOpen, openExercise, openScenario } from './open-session.
 import { Snapshotter } from './snapshots.ts'
 
 const REAL_TIME_FRAME_MILLIS = 80
+/** Frames only show the progress of an exercise's setup, and each one delays its end. */
+const SETUP_FRAME_MILLIS = 500
 /** Above this Pod count the real-time frame rate is halved, because frames are slow to render. */
 const MANY_PODS = 50
 
@@ -296,8 +298,13 @@ export class SessionBackend {
 
   get playing(): boolean {
     if (this.current === null) return false
-    const { player, lesson, practice } = this.current
-    return player.playing || lesson.isAnimating || practice?.isSettingUp === true
+    const { player, lesson } = this.current
+    return player.playing || lesson.isAnimating || this.isSettingUp
+  }
+
+  /** True while the user waits for an exercise's scripts. */
+  get isSettingUp(): boolean {
+    return this.current?.practice?.isSettingUp === true
   }
 
   /**
@@ -312,6 +319,7 @@ export class SessionBackend {
    * messages are not visible and the page animates everything else.
    */
   get frameMillis(): number {
+    if (this.isSettingUp) return SETUP_FRAME_MILLIS
     const { player, lesson, session } = this.current ?? {}
     const isRealTime = player?.showsMessages === false && lesson?.isAnimating === false
     if (!isRealTime || session?.branch.world.scale.slowsMessages !== true) return 0

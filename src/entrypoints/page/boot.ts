@@ -36,12 +36,13 @@ import { hasPackedLesson, isSingleFile, PACKED_LESSON } from '../../ui/store/pag
 import { reloadWith } from '../../ui/store/page-load.ts'
 import { buildPageUrl, START_PAGE_PARAM } from '../../ui/store/page-url.ts'
 import { overrideSettings, useSettings } from '../../ui/store/settings.ts'
-import { useView } from '../../ui/store/view.ts'
+import { useView, waitForView } from '../../ui/store/view.ts'
 import { installAutomation } from './automation.ts'
 import { loadAutosave, mayRestore, restoreSession } from './autosave/lazy.ts'
 import { ArchitectureView, loadApplicationView } from './diagram-views.ts'
 import { installDropHandlers } from './drops.ts'
 import { loadLabComponents } from './lab-components.ts'
+import { markUrgent } from './offline/download-priority.ts'
 import { loadIncidentComponents, loadPracticeComponents } from './practice-components.ts'
 import { prefetchAfter } from './prefetch.ts'
 import { registerLabLoader } from './root-page.tsx'
@@ -306,6 +307,8 @@ async function openExercise(urlParams: PageUrlParams): Promise<void> {
     restoreOrOpen(),
     componentsPromise.then(() => useExerciseText.setState({ text })),
   ])
+  // The user waits until the incident's scripts have run, and prefetching would slow them down.
+  if (text.incident !== null) markUrgent(waitForView(({ practice }) => practice?.incident !== null))
   const hasIntroduction = (text.pages[0]?.blocks.en.length ?? 0) > 0
   if (isRestored || urlParams.shared !== null) await call('play', { speed: 1, mode: 'real' })
   // Without an introduction, go straight to the first step. Incidents (troubleshooting exercises) are

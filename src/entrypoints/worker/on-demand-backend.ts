@@ -28,6 +28,8 @@ const MODULES_BY_SCENARIO: ReadonlyMap<unknown, readonly string[]> = new Map(Obj
 function listModulesToPreload(name: CallName, args: readonly unknown[]): readonly string[] {
   const schemas = isSimpleValidCall(name, args) ? [] : ['schemas']
   if (name === 'openApplication') return [...schemas, ...COMMON_SIMULATION_MODULES]
+  // The page opens the incident next.
+  if (name === 'makeIncident') return [...schemas, 'exercises', 'grid', ...COMMON_SIMULATION_MODULES]
   if (name !== 'open') return schemas
   const { scenario, file, shared, history, exercise }: Partial<OpenOptions> = Object(args[0])
   const isBuiltIn = (file ?? shared ?? history ?? exercise) === undefined

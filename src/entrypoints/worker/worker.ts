@@ -71,13 +71,14 @@ function singleFlight(task: () => Promise<void>): () => void {
   }
 }
 
-/** Loads the remaining modules one at a time, while no call is waiting for a download. */
+/** Loads the remaining modules one at a time, while the user isn't waiting for a download or a setup. */
 const startPrefetch = singleFlight(async () => {
   const { afterOpen, betweenModules, afterFailure } = PREFETCH_PAUSE_MILLIS
   await sleep(afterOpen)
   for (const name of ['schemas', ...ALL_MODULES])
     while (!lazyCode.has(name)) {
-      if (activeDownloadCount === 0)
+      const isSettingUp = await host.read((backend) => backend.isSettingUp)
+      if (activeDownloadCount === 0 && !isSettingUp)
         await prefetch(() => loadModules([name])).catch(() => sleep(afterFailure))
       await sleep(betweenModules)
     }
