@@ -11,7 +11,7 @@ import { DEFAULT_NODE_PORT_RANGE } from '../../api/port-range.ts'
 import { FieldPath, invalid } from '../../api/schema/field-errors.ts'
 import type { Status } from '../../api/status.ts'
 import { internalServerError, invalidObject } from '../../api/status.ts'
-import { hasNodePorts, needsHealthCheck } from '../service-spec/service-types.ts'
+import { hasNodePorts, needsHealthCheck } from '../kinds/service/service-types.ts'
 
 /** The Service CIDR is 10.96.0.0/12. Its first usable address belongs to the `kubernetes` Service. */
 const SERVICE_CIDR_BASE = 10 * 16_777_216 + 96 * 65_536

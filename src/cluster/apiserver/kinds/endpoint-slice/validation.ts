@@ -18,7 +18,6 @@ import {
   required,
   tooMany,
 } from '../../../api/schema/field-errors.ts'
-import { validateEndpointIP } from '../../service-spec/validation.ts'
 import {
   PROTOCOLS,
   validateEach,
@@ -29,6 +28,7 @@ import {
 } from '../../strategy/field-validators.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { isBlank, validateImmutableField } from '../../strategy/object-meta.ts'
+import { validateEndpointIP } from '../service/validation.ts'
 
 const MAX_ENDPOINTS = 1000
 const MAX_PORTS = 20_000

@@ -5,7 +5,6 @@ import type { EndpointAddress, EndpointPort, Endpoints } from '../../../api/obje
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { FieldPath, invalid, required } from '../../../api/schema/field-errors.ts'
 import { validateIP } from '../../pod-spec/dns-validation.ts'
-import { validateEndpointIP } from '../../service-spec/validation.ts'
 import {
   PROTOCOLS,
   validateEnum,
@@ -13,6 +12,7 @@ import {
   validatePortNumber,
 } from '../../strategy/field-validators.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'
+import { validateEndpointIP } from '../service/validation.ts'
 
 const SUBSETS = FieldPath.root('subsets')
 

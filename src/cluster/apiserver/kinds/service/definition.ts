@@ -4,9 +4,6 @@
 import { isDNS1035Label } from '../../../api/formats/name-formats.ts'
 import type { Service, ServicePort, ServiceSpec } from '../../../api/objects.ts'
 import { SERVICES } from '../../../api/resources.ts'
-import { defaultService } from '../../service-spec/defaults.ts'
-import { prepareServiceForUpdate } from '../../service-spec/index.ts'
-import { isHeadless } from '../../service-spec/service-types.ts'
 import { defineKind, maskTrailingHyphen } from '../../strategy/kind-definition.ts'
 import {
   AGE_COLUMN,
@@ -17,6 +14,9 @@ import {
   textColumn,
   wideColumn,
 } from '../shared/columns.ts'
+import { defaultService } from './defaults.ts'
+import { isHeadless } from './service-types.ts'
+import { prepareServiceForUpdate } from './service-update.ts'
 import { serviceValidation } from './validation.ts'
 
 export const serviceKind = defineKind(SERVICES, {

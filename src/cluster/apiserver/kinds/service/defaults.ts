@@ -1,9 +1,9 @@
 // Defaults of Services in a cluster with one address family. Models SetDefaults_Service of kubernetes/pkg/apis/core/v1, and
 // the address families that the allocator of kubernetes/pkg/registry/core/service chooses.
-import { isIPv6 } from '../../api/formats/ip-formats.ts'
-import type { Service, ServicePort, ServiceSpec } from '../../api/objects.ts'
-import { fillDefaults, mapShared, withField } from '../strategy/defaulting.ts'
-import { isBlank } from '../strategy/object-meta.ts'
+import { isIPv6 } from '../../../api/formats/ip-formats.ts'
+import type { Service, ServicePort, ServiceSpec } from '../../../api/objects.ts'
+import { fillDefaults, mapShared, withField } from '../../strategy/defaulting.ts'
+import { isBlank } from '../../strategy/object-meta.ts'
 import { hasClusterIP, isExternallyAccessible } from './service-types.ts'
 
 const CLIENT_IP_TIMEOUT_SECONDS = 10_800

@@ -1,5 +1,5 @@
 // Properties that follow from a Service's type. Models the predicates of kubernetes/pkg/api/service and of its strategy.
-import type { ServiceSpec } from '../../api/objects.ts'
+import type { ServiceSpec } from '../../../api/objects.ts'
 
 export const hasClusterIP = ({ type }: ServiceSpec): boolean => type !== 'ExternalName'
 

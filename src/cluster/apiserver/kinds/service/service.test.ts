@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { asJson, isJsonObject } from '../../../simulator/json.ts'
-import { formatFieldError } from '../../api/schema/field-errors.ts'
-import type { Tree } from '../kinds/testing/objects.ts'
-import { createObject, decodeAndDefault, getKind, getValidationErrors } from '../kinds/testing/objects.ts'
+import { asJson, isJsonObject } from '../../../../simulator/json.ts'
+import { formatFieldError } from '../../../api/schema/field-errors.ts'
+import type { Tree } from '../testing/objects.ts'
+import { createObject, decodeAndDefault, getKind, getValidationErrors } from '../testing/objects.ts'
 
 const HTTP_PORT = { port: 80, protocol: 'TCP', targetPort: 80 }
 const service = (spec: Tree): Tree => ({ spec: { ports: [{ port: 80 }], ...spec } })

@@ -1,11 +1,11 @@
 // Prepares a Service update. Preserves allocated values that the client omitted, and drops fields that do not
 // apply to the new type unless the client also changed them. Models the strategy and storage of
 // kubernetes/pkg/registry/core/service.
-import type { Mutable } from '../../../simulator/json.ts'
-import { semanticEqual } from '../../../simulator/json.ts'
-import type { Service, ServicePort, ServiceSpec } from '../../api/objects.ts'
-import { mapShared } from '../strategy/defaulting.ts'
-import { isBlank } from '../strategy/object-meta.ts'
+import type { Mutable } from '../../../../simulator/json.ts'
+import { semanticEqual } from '../../../../simulator/json.ts'
+import type { Service, ServicePort, ServiceSpec } from '../../../api/objects.ts'
+import { mapShared } from '../../strategy/defaulting.ts'
+import { isBlank } from '../../strategy/object-meta.ts'
 import { hasClusterIP, hasNodePorts, isExternallyAccessible, needsHealthCheck } from './service-types.ts'
 
 export function prepareServiceForUpdate(service: Service, old: Service): Service {
