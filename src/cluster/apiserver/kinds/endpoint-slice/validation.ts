@@ -28,7 +28,7 @@ import {
 } from '../../strategy/field-validators.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { isBlank, validateImmutableField } from '../../strategy/object-meta.ts'
-import { validateEndpointIP } from '../service/validation.ts'
+import { validateEndpointIP } from '../shared/endpoint-ip.ts'
 
 const MAX_ENDPOINTS = 1000
 const MAX_PORTS = 20_000

@@ -12,7 +12,7 @@ import {
   validatePortNumber,
 } from '../../strategy/field-validators.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'
-import { validateEndpointIP } from '../service/validation.ts'
+import { validateEndpointIP } from '../shared/endpoint-ip.ts'
 
 const SUBSETS = FieldPath.root('subsets')
 
