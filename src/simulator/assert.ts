@@ -13,3 +13,8 @@ export function assert(condition: unknown, message: string): asserts condition {
 export function unreachable(value: never): never {
   throw new AssertionFailure(`unreachable: ${JSON.stringify(value)}`)
 }
+
+/** Thrown when the simulator's internal state is inconsistent. It is always fatal. */
+export class SimulatorInvariantError extends Error {
+  override readonly name = 'BrokenKernel'
+}

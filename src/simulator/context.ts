@@ -2,9 +2,10 @@
 // instance is reused for all deliveries, so the context is only valid during `handle`.
 
 import type { Address } from './address.ts'
+import { SimulatorInvariantError } from './assert.ts'
 import type { LazyCode } from './lazy-code.ts'
 import type { Micros } from './micros.ts'
-import { getPanicMessage, PANIC_RESTART_MICROS, SimulatorInvariantError } from './panic.ts'
+import { getPanicMessage, PANIC_RESTART_MICROS } from './panic.ts'
 import type { Context, Delivery, Disks, HostName, Message, ProcessDefinition, ProcessId } from './process.ts'
 import type { SimulatorOptions } from './simulator-options.ts'
 import type { HostProcessInfo, ImpairmentValue, Slot } from './slot.ts'

@@ -1,7 +1,7 @@
 // A registry of code that the backend loads on demand. Modules are constant and are never stored in process
 // state, so traces and checkpoints do not depend on when they load.
 
-import { SimulatorInvariantError } from './panic.ts'
+import { SimulatorInvariantError } from './assert.ts'
 
 /**
  * The key of a lazily loaded module of type `T`. It is declared in a separate file from the implementation.

@@ -14,11 +14,6 @@ export interface Panic {
 /** Matches the kubelet's initial backoff before it restarts a crashed container. */
 export const PANIC_RESTART_MICROS = seconds(10)
 
-/** Thrown when the simulator's internal state is inconsistent. It is always fatal. */
-export class SimulatorInvariantError extends Error {
-  override readonly name = 'BrokenKernel'
-}
-
 /**
  * Returns the error's message. Its text differs between JavaScript engines, so it must not be sent to another
  * process or stored in process state.

@@ -2,10 +2,9 @@
 // whose only I/O is yielding effects. Its state consists of its arguments and its transcript (the results of
 // its yields). A checkpoint stores these, and a restore replays them into a new generator. A task must
 // therefore not read anything else, such as process state or the time.
-import { assert } from './assert.ts'
+import { assert, SimulatorInvariantError } from './assert.ts'
 import { IdMap } from './collections/id-map.ts'
 import type { LazyCode } from './lazy-code.ts'
-import { SimulatorInvariantError } from './panic.ts'
 import type { Context } from './process.ts'
 
 /** A plain-data request from a task to its runtime. */
