@@ -5,7 +5,6 @@ import '@fontsource-variable/jetbrains-mono/index.css'
 import '../../ui/design/tokens.css'
 import '../../ui/design/base.css'
 import { connectWorker } from '../../ui/store/backend-connection.ts'
-import { offerDownloadRetry } from '../../ui/store/download-retry.ts'
 import { setWorkerFactory } from '../../ui/store/side-workers.ts'
 import { boot } from './boot.ts'
 import { RootPage } from './root-page.tsx'
@@ -14,7 +13,7 @@ import { createWorker, startWorker } from './start-worker.ts'
 const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has no #root.')
 setWorkerFactory(createWorker)
-const startBackend = () => connectWorker(startWorker(), offerDownloadRetry)
+const startBackend = () => connectWorker(startWorker())
 // Avoid top-level await, because a chunk that is loaded during boot may import this module.
 Promise.all([boot(startBackend), import('./render.tsx')]).then(([Page, { render }]) =>
   render(root, <RootPage initialPage={Page} />),

@@ -5,11 +5,12 @@
 import type { WorkerLike } from '../../ui/store/backend-connection.ts'
 import { isSingleFile, PACKED_WORKER, pageFileUrl } from '../../ui/store/page-files.ts'
 import workerUrl from '../worker/worker-entry.ts?worker&url'
+import { withDownloadRetry } from './download-retry.ts'
 
 export const createWorker = (name = ''): Worker =>
   isSingleFile
     ? new Worker(pageFileUrl(PACKED_WORKER), { name })
-    : new Worker(workerUrl, { type: 'module', name })
+    : withDownloadRetry(new Worker(workerUrl, { type: 'module', name }))
 
 /** Creates the worker in a microtask. The first message posted before then must be JSON-serializable. */
 export function startWorker(): WorkerLike {

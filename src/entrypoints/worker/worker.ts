@@ -1,7 +1,7 @@
 // The page's backend, which runs in a Web Worker to keep the simulation off the main thread. It drives the
 // simulation from the wall clock, handles calls and sends frames.
 
-import type { BackendMessage, CallMessage, CallName } from '../../session/protocol/calls.ts'
+import type { BackendMessage, CallMessage, CallName, DownloadFailure } from '../../session/protocol/calls.ts'
 import type { RunnerMessage, RunnerRequest } from '../../session/protocol/runs.ts'
 import { toCallError } from '../backend/call-error.ts'
 import { lazyCode } from '../backend/lazy-code.ts'
@@ -24,7 +24,7 @@ const PREFETCH_PAUSE_MILLIS = { afterOpen: 1_500, betweenModules: 200, afterFail
 /** The page repeats these queries or checks their results, so later calls needn't wait for their code. */
 const BACKGROUND_CALLS: readonly CallName[] = ['logView', 'headlines', 'hint']
 
-const post = (message: BackendMessage | RunnerMessage): void => postMessage(message)
+const post = (message: BackendMessage | RunnerMessage | DownloadFailure): void => postMessage(message)
 const sleep = (millis: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, millis))
 
 Object.assign(globalThis, { downloadChunks })

@@ -335,5 +335,8 @@ export type BackendMessage =
   | { readonly type: 'snapshot'; readonly snapshot: Snapshot }
   /** Progress towards the first frame, from 0 to 1. A large cluster takes a while. */
   | { readonly type: 'opening'; readonly progress: number }
-  /** The calls in progress wait until the page sends the message `retry-download`. */
-  | { readonly type: 'download-failed' }
+
+/** The worker's calls and runs wait until the page responds with the message `retry-download`. */
+export interface DownloadFailure {
+  readonly type: 'download-failed'
+}

@@ -48,11 +48,7 @@ export interface WorkerLike {
   addEventListener(type: 'message' | 'error' | 'messageerror', listener: (event: Event) => void): void
 }
 
-/** @param onDownloadFailure called if the worker couldn't download some of its code */
-export function connectWorker(
-  worker: WorkerLike,
-  onDownloadFailure?: (worker: WorkerLike) => void,
-): BackendConnection {
+export function connectWorker(worker: WorkerLike): BackendConnection {
   const pendingCalls = new Map<number, PendingCall>()
   const frameListeners: ((frame: Frame) => void)[] = []
   const snapshotListeners: ((snapshot: Snapshot) => void)[] = []
@@ -72,7 +68,6 @@ export function connectWorker(
     const message = parseBackendMessage(event)
     // After an uncaught error the worker may still run, but its state can't be trusted.
     if (message === null || disconnectReason !== null) return
-    if (message.type === 'download-failed') return onDownloadFailure?.(worker)
     if (message.type === 'snapshot') {
       for (const listener of snapshotListeners) listener(message.snapshot)
       return
@@ -143,8 +138,6 @@ export function connectWorker(
 function parseBackendMessage(event: Event): BackendMessage | null {
   const data: unknown = event instanceof MessageEvent ? event.data : null
   if (typeof data !== 'object' || data === null || !('type' in data)) return null
-  const isKnownType = ['frame', 'snapshot', 'answer', 'error', 'opening', 'download-failed'].some(
-    (type) => type === data.type,
-  )
+  const isKnownType = ['frame', 'snapshot', 'answer', 'error', 'opening'].some((type) => type === data.type)
   return isKnownType ? (data as BackendMessage) : null
 }

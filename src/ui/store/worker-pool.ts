@@ -3,7 +3,6 @@
 import type { RunnerMessage } from '../../session/protocol/runs.ts'
 import type { StartRunWorker } from '../../session/shared/run-pool.ts'
 import { RunPool } from '../../session/shared/run-pool.ts'
-import { offerDownloadRetry } from './download-retry.ts'
 import { startSideWorker } from './side-workers.ts'
 
 /** Limits memory use, since each worker holds a copy of the simulation code and a cluster. */
@@ -12,9 +11,7 @@ const MAX_WORKERS = 3
 const start: StartRunWorker = (onMessage, onLost) => {
   const worker = startSideWorker()
   worker.addEventListener('message', (event) => {
-    if (!(event instanceof MessageEvent)) return
-    if (event.data.type === 'download-failed') void offerDownloadRetry(worker)
-    else onMessage(event.data as RunnerMessage)
+    if (event instanceof MessageEvent) onMessage(event.data as RunnerMessage)
   })
   worker.addEventListener('error', (event) => {
     event.preventDefault()
