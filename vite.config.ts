@@ -67,10 +67,16 @@ const immutableAssets: Plugin = {
 
 const licenses = createLicensePlugins(FONT_PACKAGES)
 
+/** Suppresses the lengthy plugin timing warning that appears on slow machines. */
+const checks = { pluginTimings: false }
+
 const commonConfig: UserConfig = {
   base: './',
   plugins: [licenses.main],
-  worker: { plugins: () => [scenarioModules(), forbidEntryImports, chunkDownloads, licenses.worker] },
+  worker: {
+    plugins: () => [scenarioModules(), forbidEntryImports, chunkDownloads, licenses.worker],
+    rolldownOptions: { checks },
+  },
   resolve: { alias: moduleAliases },
   build: {
     target: 'es2023',
@@ -78,8 +84,7 @@ const commonConfig: UserConfig = {
     chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
     reportCompressedSize: false,
     rolldownOptions: {
-      // Suppress the lengthy plugin timing warning that appears on slow machines.
-      checks: { pluginTimings: false },
+      checks,
       // Mark React's wrapper functions as pure, so that unused React Flow components are tree-shaken.
       treeshake: { manualPureFunctions: ['memo', 'forwardRef', 'createContext'] },
     },
