@@ -15,7 +15,7 @@ const POWER_SWITCH = '[role="switch"][aria-label$="node-2"]'
 /** Polls at a fixed rate, because locators back off to half a second. */
 const waitFor = (page: Page, selector: string, text = '') =>
   page.waitForFunction(
-    (wanted) => document.querySelector(wanted.selector)?.textContent.includes(wanted.text),
+    (expected) => document.querySelector(expected.selector)?.textContent.includes(expected.text),
     { selector, text },
     { polling: 20 },
   )
