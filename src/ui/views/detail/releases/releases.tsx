@@ -23,6 +23,7 @@ const FIGURE = { width: 64, height: 34.5, hasStrip: false }
 const WIDTHS = { chart: 16, revision: 9.4 }
 /** More items than these would be unreadable. */
 const DISPLAY_LIMITS = { releases: 2, values: 3, templates: 3 }
+const CHART_PATHS = { values: 'values.yaml', templates: 'templates/' }
 const STATUS_TONES: Readonly<Record<string, string>> = { deployed: 'ok', failed: 'bad' }
 
 const chartAnchor = ({ label }: ReleaseView['chart']): string => `chart ${label}`
@@ -80,9 +81,9 @@ function Chart({ chart }: { readonly chart: ReleaseView['chart'] | undefined }) 
     <div className="helm-chart" data-anchor={chartAnchor(chart)}>
       <b className="helm-heading">{texts.storedChart}</b>
       <ObjectShape kind="Chart" name={chart.label} className={subjectClass('chart')}>
-        <b>values.yaml</b>
+        <b>{CHART_PATHS.values}</b>
         <Values values={chart.values} />
-        <b>templates/</b>
+        <b>{CHART_PATHS.templates}</b>
         {chart.templates.slice(0, DISPLAY_LIMITS.templates).map((name) => (
           <code key={name}>{name}</code>
         ))}
