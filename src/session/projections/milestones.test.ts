@@ -141,7 +141,7 @@ test.each([
     'pods',
     {
       metadata: {},
-      spec: { nodeName: 'n', containers: [{ image: 'a:1' }, { image: 'b' }] },
+      spec: { nodeName: 'n', serviceAccountName: 'shop', containers: [{ image: 'a:1' }, { image: 'b' }] },
       status: { phase: 'Running', conditions: [ready('True')] },
     },
     {
@@ -151,13 +151,25 @@ test.each([
       waiting: '',
       node: 'n',
       images: 'a:1 b',
+      serviceAccount: 'shop',
+      mountsToken: 'false',
       deleting: 'false',
     },
   ],
   [
     'pods',
     { metadata: { deletionTimestamp: 'now' }, spec: {}, status: {} },
-    { phase: '', ready: '', scheduled: '', waiting: '', node: '', images: '', deleting: 'true' },
+    {
+      phase: '',
+      ready: '',
+      scheduled: '',
+      waiting: '',
+      node: '',
+      images: '',
+      serviceAccount: '',
+      mountsToken: 'false',
+      deleting: 'true',
+    },
   ],
   [
     'nodes',
@@ -168,11 +180,12 @@ test.each([
     'deployments',
     {
       spec: { replicas: 3, template: { spec: { containers: [{ image: 'a:2' }] } } },
-      status: { replicas: 4, updatedReplicas: 1, readyReplicas: 3 },
+      status: { replicas: 4, updatedReplicas: 1, readyReplicas: 3, conditions: [{ reason: 'FailedCreate' }] },
     },
     {
       wanted: '3',
       images: 'a:2',
+      conditions: 'FailedCreate',
       replicas: '4',
       updatedReplicas: '1',
       readyReplicas: '3',
