@@ -711,7 +711,13 @@ tests:
       - edit: { from: 'Escalation: ', to: 'Escalation: false' }
       - kubectl: kubectl apply -f shop.yaml
     read-only-blog:
-      - kubectl: tail -n 6 shop.yaml >> blog.yaml
+      - kubectl: nano blog.yaml
+      - edit:
+          from: RuntimeDefault
+          to: |-
+            RuntimeDefault
+                      volumeMounts: [{ name: tmp, mountPath: /tmp/ }]
+                  volumes: [{ name: tmp, emptyDir: {} }]
       - kubectl: apply -f blog.yaml
     own-account:
       - kubectl: create serviceaccount shop
