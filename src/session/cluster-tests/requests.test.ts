@@ -97,7 +97,7 @@ test.each([
 test.each([
   [{ service: 'default/nothing' }, 'there is no Service default/nothing'],
   [{ service: 'default/web', from: 'outside' }, 'it can’t be reached from outside the cluster'],
-  [{ service: 'default/web', from: 'default/nobody' }, 'no running Pod "default/nobody"'],
+  [{ service: 'default/web', from: 'default/nobody' }, 'no node or running Pod "default/nobody"'],
 ])('rejects send-requests with an invalid Service or source: %j', (spec, message) => {
   expect(() => cluster.do({ do: 'send-requests', ...spec })).toThrow(message)
 })
