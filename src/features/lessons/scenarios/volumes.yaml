@@ -122,8 +122,8 @@ chapters:
       - id: bound
         turn:
           ask:
-            en: '`shop.yaml` now has two volumes. Fill in `claimName` so that `data` uses your PVC, `orders`. Save, then apply the file.'
-            zh-CN: '`shop.yaml` 新增了两个卷。填写 `claimName`，让 `data` 使用 PVC `orders`，保存后应用。'
+            en: 'In `shop.yaml`, set `claimName` to `orders`, then apply it.'
+            zh-CN: '把 `shop.yaml` 中的 `claimName` 设为 `orders`，再应用该文件。'
           form: copy
           line: [nano shop.yaml, kubectl apply -f shop.yaml]
           edits: 'claimName:'
