@@ -24,7 +24,7 @@ import { useDetailViewTexts } from '../texts.ts'
 
 /** In em. */
 const FIGURE = { width: 62, height: 32, hasStrip: false }
-const PROXY_WIDTH = { default: 14, narrow: 10.2 }
+const PROXY_WIDTH = { default: 14, narrow: 13 }
 /** More items than these would be unreadable. */
 const DISPLAY_LIMITS = { objects: 2, backends: 3, requests: 20 }
 const CLIENTS_ANCHOR = 'gateway-clients'

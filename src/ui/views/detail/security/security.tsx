@@ -40,6 +40,9 @@ function Admission({ deployment }: { readonly deployment: NonNullable<SecurityDe
   const subjectClass = useSubjectClass()
   const { key, name, namespace, desired, ready, level, violations } = deployment
   const isRejected = violations.length > 0
+  const { isNarrow } = useFigureViewport()
+  // On a phone, the Pods get the space until there is a level to enforce.
+  if (isNarrow && level === 'privileged') return null
   return (
     <ol className="admission security-admission">
       <li>
