@@ -210,7 +210,7 @@ async function solveFirstPart(learner: Learner): Promise<void> {
   await learner.takeLesson('Docker works. Why Kubernetes?')
   await learner.pressPrimaryButton(/five replicas/)
   await expect(terminalInput).toHaveValue(/=_$/)
-  await learner.runCommand('5')
+  await learner.runCommand('6')
   await expect(solvedOutcome).toBeVisible(PLAYBACK_TIMEOUT)
 
   await learner.pressPrimaryButton(/Next lesson/)

@@ -53,7 +53,7 @@ test('a new user completes part 1', async ({ tab }) => {
   await takeLesson(tab, 'why-kubernetes')
   await clickPrimary('five replicas')
   await tab.expectFocus('.terminal-input[value$="=_"]')
-  await tab.typeLine('5')
+  await tab.typeLine('6')
   await expectSolved()
 
   await clickPrimary('Next lesson')
