@@ -105,15 +105,18 @@ for (const { name, language, query, minFontSize, ...size } of [
     expect(violations).toEqual([])
   })
 
-test('a lesson loads the Packet view only when the user opens it', async ({ page, open }) => {
+test('a lesson waits for the Packet view only when the user opens it', async ({ page, open }) => {
   const loadedChunks = new Set<string>()
+  const prefetchedChunks = new Set<string>()
   page.on('request', (request) => {
     const [, chunk] = /assets\/packet-(view|column|calls)-/.exec(request.url()) ?? []
-    if (chunk !== undefined) loadedChunks.add(chunk)
+    if (chunk === undefined) return
+    loadedChunks.add(chunk)
+    if (request.headers().purpose === 'prefetch') prefetchedChunks.add(chunk)
   })
   const vitrine = await open({ query: { scenario: 'service-requests' } })
   await vitrine.finishLesson()
-  expect([...loadedChunks]).toEqual([])
+  expect([...loadedChunks].filter((chunk) => !prefetchedChunks.has(chunk))).toEqual([])
   await vitrine.showView('packet')
   await expect(vitrine.packetView).toContainText('iptables')
   expect([...loadedChunks].sort()).toEqual(['calls', 'column', 'view'])
