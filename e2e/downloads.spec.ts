@@ -12,7 +12,7 @@ const LIMITS = [
   { visit: 'start', until: 'first switch', kilobytes: 1_150 },
   { visit: 'lesson', until: 'first command', kilobytes: 1_500 },
   { visit: 'lab', until: 'first command', kilobytes: 1_500 },
-  { visit: 'incident', until: 'first command', kilobytes: 1_800 },
+  { visit: 'incident', until: 'first command', kilobytes: 1_650 },
 ] as const
 
 // The other tests turn compression off.

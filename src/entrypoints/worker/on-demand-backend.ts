@@ -23,16 +23,22 @@ type Operation<T> = (backend: SessionBackend) => T | Promise<T>
 const SIMULATION_MODULES = ALL_MODULES.filter(isSimulationModule)
 /** The modules that each built-in scenario uses, as recorded by the tests. */
 const MODULES_BY_SCENARIO: ReadonlyMap<unknown, readonly string[]> = new Map(Object.entries(RECORDED_MODULES))
+/**
+ * The modules that every exercise needs, because its scripts run kubectl on a kubeadm node. The largest come
+ * first, so that they keep the link busy while the small files wait for a connection.
+ */
+const EXERCISE_MODULES = ['tools', 'exercises', 'kubectl', 'controllers', 'node', 'validation', 'grid']
 
 /** Lists the modules to download together before a call. One that isn't listed only costs a second attempt. */
 function listModulesToPreload(name: CallName, args: readonly unknown[]): readonly string[] {
   const schemas = isSimpleValidCall(name, args) ? [] : ['schemas']
   if (name === 'openApplication') return [...schemas, ...COMMON_SIMULATION_MODULES]
   // The page opens the incident next.
-  if (name === 'makeIncident') return [...schemas, 'exercises', 'grid', ...COMMON_SIMULATION_MODULES]
+  if (name === 'makeIncident') return [...EXERCISE_MODULES, ...schemas]
   if (name !== 'open') return schemas
   const { scenario, file, shared, history, exercise }: Partial<OpenOptions> = Object(args[0])
-  const isBuiltIn = (file ?? shared ?? history ?? exercise) === undefined
+  if (exercise !== undefined && shared === undefined) return [...EXERCISE_MODULES, ...schemas]
+  const isBuiltIn = (file ?? shared ?? history) === undefined
   return [...schemas, ...(isBuiltIn ? (MODULES_BY_SCENARIO.get(scenario) ?? []) : COMMON_SIMULATION_MODULES)]
 }
 
