@@ -15,11 +15,36 @@ if (chromium !== undefined) process.env.VITRINE_CHROMIUM = chromium
 const serverUrl = `http://127.0.0.1:${process.env.VITRINE_E2E_PORT}`
 const isRoot = process.getuid?.() === 0
 
+const DISABLED_FEATURES = [
+  // Even a headless Chromium renders parts of its own toolbar as web pages, again for each new context.
+  'InitialWebUI',
+  'PreloadTopChromeWebUI',
+  'WebUIOmniboxAimPopup',
+  'WebUIOmniboxFullPopup',
+  'WebUIOmniboxPopup',
+  // Chromium reads only the last `--disable-features`, so repeat those in Playwright's chromiumSwitches.ts.
+  'AimEnabled',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'HttpsFirstBalancedModeAutoEnable',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PaintHolding',
+  'PreconnectToSearch',
+  'TcpPortRandomizationWin',
+  'ThirdPartyStoragePartitioning',
+]
+
 const buildLaunchOptions = (...args: readonly string[]) => ({
   ...(chromium === undefined || chromium === 'playwright' ? {} : { executablePath: chromium }),
   args: [
     '--disable-background-networking',
     '--disable-component-update',
+    `--disable-features=${DISABLED_FEATURES.join(',')}`,
     '--disable-sync',
     '--no-first-run',
     ...(isRoot ? ['--no-sandbox'] : []),
@@ -68,9 +93,12 @@ export default defineConfig({
       name: 'chromium',
       use: {
         ...browserOptions,
-        // Disable V8's top optimization tier, which costs more CPU time than it saves in a page that lives
-        // for only seconds.
-        launchOptions: buildLaunchOptions('--js-flags=--max-opt=2'),
+        launchOptions: buildLaunchOptions(
+          // V8's top optimization tier costs more CPU time than it saves in a page that lives for only seconds.
+          '--js-flags=--max-opt=2',
+          // The page doesn't need a GPU, which Chromium would otherwise emulate.
+          '--disable-gpu',
+        ),
         // Disable compression, which the server would otherwise repeat for every test.
         extraHTTPHeaders: { 'Accept-Encoding': 'identity' },
       },
