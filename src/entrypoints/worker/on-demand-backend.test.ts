@@ -2,12 +2,14 @@
 
 import { expect, test, vi } from 'vitest'
 import RECORDED_MODULES from '../../features/lessons/scenarios/golden/modules.json'
+import type { RunnerMessage } from '../../session/protocol/runs.ts'
 import { createSeededRandom } from '../../session/shared/seeded-random.ts'
 import { sampleRows } from '../../session/testing/sample.ts'
 import { LazyCode } from '../../simulator/lazy-code.ts'
 import { lazyCode } from '../backend/lazy-code.ts'
 import type { Download } from '../backend/load-modules.ts'
 import { ALL_MODULES, isSimulationModule, loadModules } from '../backend/load-modules.ts'
+import { serveRuns } from '../backend/run-server.ts'
 import { DownloadError, downloadChunks, prefetch, retryDownloads } from './downloads.ts'
 import { OnDemandBackend } from './on-demand-backend.ts'
 
@@ -93,4 +95,38 @@ test('a download aborts the prefetch of other files, and can be repeated after a
   expect([signals.get('a')?.aborted, signals.get('b')?.aborted]).toEqual([true, false])
   await download('b', 'c')
   expect(statuses).toEqual([])
+})
+
+const JQ_EXPERIMENT = `
+name: jq
+title: jq
+about: jq
+topology: { etcd: 1, nodes: 1 }
+experiment:
+  question: How many replicas?
+  story: A script runs jq, which background runs don't preload.
+  lesson: One replica is enough.
+  knobs: [{ file: web.yaml, field: spec.replicas, values: [1, 2] }]
+  do:
+    - kubectl: get nodes -o json | jq .kind
+      files: { web.yaml: 'spec: { replicas: 1 }' }
+    - wait: 2s
+  lanes: [{ pods: web-, by: node }]
+  measures: { pods: { knob: replicas, atMost: 1, unit: Pods } }
+`
+
+test('a background run that misses a module starts again and gets the same result', async () => {
+  const runExperiment = () =>
+    new Promise<RunnerMessage>((resolve) => {
+      const serve = serveRuns(
+        (message) => message.type === 'run-grown' || resolve(message),
+        async () => {},
+      )
+      serve({ type: 'run', id: 1, job: { kind: 'try', source: { file: JQ_EXPERIMENT }, setting: [0] } })
+    })
+  unloadAll()
+  const result = await runExperiment()
+  expect(result).toMatchObject({ type: 'run-ended' })
+  expect(lazyCode.has('jq')).toBe(true)
+  expect(await runExperiment()).toEqual(result)
 })
