@@ -2,7 +2,7 @@
 // last line, as in the real editor.
 
 import type { KeyboardEvent } from 'react'
-import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { CodeEditor, revealLine } from '../../../design/code-editor.tsx'
 import { useTexts } from '../../../i18n/use-texts.ts'
 import type { EditorProps } from './editor-props.ts'
@@ -29,12 +29,14 @@ export function NanoEditor({
   const [writtenText, setWrittenText] = useState<string | null>(null)
   const [prompt, setPrompt] = useState<NanoPrompt | null>(null)
   const editor = useRef<HTMLTextAreaElement>(null)
-  // A layout effect runs first, so that `CodeEditor` can then move the caret to an error.
-  useLayoutEffect(() => {
+  // Take the focus together with the caret's final position, or an early keystroke would land elsewhere. If
+  // there is an error, `CodeEditor` has just done both.
+  useEffect(() => {
     const area = editor.current
-    area?.focus()
-    area?.setSelectionRange(0, 0)
-    if (area === null || highlightedLine === undefined) return
+    if (area === null || area === document.activeElement) return
+    area.focus()
+    area.setSelectionRange(0, 0)
+    if (highlightedLine === undefined) return
     revealLine(area, highlightedLine)
     area.setSelectionRange(area.selectionEnd, area.selectionEnd)
   }, [highlightedLine])
