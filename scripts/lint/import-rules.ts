@@ -49,10 +49,10 @@ const apiTypes = [...operatingSystem, 'src/cluster/api/']
  * facts from API discovery.
  */
 const KINDS = 'src/cluster/apiserver/kinds/index.ts'
-const clusterParts = [
-  ...apiTypes,
-  ...['network', 'etcd', 'apiserver', 'client'].map((part) => `src/cluster/${part}/`),
-]
+/** What a client of the API may import. It reaches the apiserver and etcd only through messages (invariant 2). */
+const apiClient = [...apiTypes, 'src/cluster/network/', 'src/cluster/client/']
+/** As upstream, the kubelet defaults and validates static Pods with the apiserver's pure functions. */
+const POD_DEFINITION = 'src/cluster/apiserver/kinds/pod/definition.ts'
 const belowSession = [...operatingSystem, 'src/cluster/', 'src/tools/', 'src/checks/']
 const simulation = [...belowSession, 'src/session/']
 const featureModels = FEATURES.map((feature) => `src/features/${feature}/model/`)
@@ -152,28 +152,29 @@ export const layers: readonly Layer[] = [
   },
   {
     path: 'src/cluster/controllers/',
-    imports: clusterParts,
+    imports: apiClient,
     reason:
       'Controllers access the cluster only through the API, so they can be killed, frozen or partitioned independently.',
   },
   {
     path: 'src/cluster/scheduler/',
-    imports: clusterParts,
+    imports: apiClient,
     reason: 'The scheduler is an API client, so it reads Node objects instead of calling node components.',
   },
   {
     path: 'src/cluster/images/',
-    imports: clusterParts,
+    imports: apiClient,
     reason: 'The behavior of an image must not depend on the kubelet that runs it.',
   },
   {
     path: 'src/cluster/node/',
-    imports: [...clusterParts, 'src/cluster/images/'],
+    imports: [...apiClient, 'src/cluster/images/', POD_DEFINITION],
+    types: ['src/cluster/etcd/'],
     reason: 'Node components run workloads and reach the control plane only through the API.',
   },
   {
     path: 'src/cluster/operators/',
-    imports: [...clusterParts, 'src/cluster/controllers/shared/'],
+    imports: [...apiClient, 'src/cluster/controllers/shared/'],
     types: ['src/cluster/node/'],
     reason:
       'An operator is a controller in a Pod, so it needs only the message types of the container runtime.',
@@ -181,8 +182,8 @@ export const layers: readonly Layer[] = [
   {
     path: 'src/cluster/faults/',
     imports: [
-      ...clusterParts,
-      ...['controllers', 'scheduler', 'node', 'images'].map((part) => `src/cluster/${part}/`),
+      ...apiClient,
+      ...['etcd', 'controllers', 'scheduler', 'node', 'images'].map((part) => `src/cluster/${part}/`),
     ],
     reason: 'Faults are injected from outside, so components must not depend on them.',
   },

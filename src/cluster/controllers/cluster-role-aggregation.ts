@@ -3,8 +3,8 @@
 
 import { semanticEqual } from '../../simulator/json.ts'
 import type { Task } from '../../simulator/task.ts'
+import { aggregateRules, CLUSTER_ROLES } from '../api/groups/rbac.ts'
 import { objectKey } from '../api/objects.ts'
-import { aggregateRules, CLUSTER_ROLES } from '../apiserver/kinds/cluster-role/definition.ts'
 import { api, failedWith } from '../client/index.ts'
 import type { Controller, SyncResult } from './shared/controller.ts'
 import { cache, explain } from './shared/effects.ts'

@@ -4,13 +4,13 @@
 // every IngressClass.
 
 import type { Task } from '../../simulator/task.ts'
+import type { Ingress } from '../api/groups/networking.ts'
+import { INGRESS_CLASSES, INGRESSES } from '../api/groups/networking.ts'
 import { findIngressController, servesIngress } from '../api/ingress-classes.ts'
 import type { Pod, Service } from '../api/objects.ts'
 import { objectKey } from '../api/objects.ts'
 import { readClusterProfile } from '../api/profile.ts'
 import { PODS, SERVICES } from '../api/resources.ts'
-import type { Ingress } from '../apiserver/kinds/index.ts'
-import { INGRESS_CLASSES, INGRESSES } from '../apiserver/kinds/index.ts'
 import { api, failedWith, recordEvent, sleep } from '../client/index.ts'
 import { INGRESS_ADDRESS } from '../network/addresses.ts'
 import type { Controller, SyncResult } from './shared/controller.ts'

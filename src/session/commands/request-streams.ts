@@ -1,9 +1,9 @@
 // Starts and stops request streams (continuous test traffic to a Service), after validating their source and
 // target against the current cluster.
 
+import type { Ingress } from '../../cluster/api/groups/networking.ts'
 import { DOCKER_HOST, getMachineAddress } from '../../cluster/api/machine-names.ts'
 import type { Service } from '../../cluster/api/objects.ts'
-import type { Ingress } from '../../cluster/apiserver/kinds/index.ts'
 import { addProber } from '../../cluster/build-cluster.ts'
 import type { MemberState } from '../../cluster/etcd/member-state.ts'
 import type { BalancerSpec } from '../../cluster/network/balancer.ts'

@@ -1,8 +1,8 @@
 // Finds the Service that receives an application's external traffic, and starts a request stream to it once
 // it is ready.
 
+import type { Ingress } from '../../cluster/api/groups/networking.ts'
 import type { Pod, Service } from '../../cluster/api/objects.ts'
-import type { Ingress } from '../../cluster/apiserver/kinds/index.ts'
 import { parseTime } from '../../linux/encodings/time.ts'
 import type { JsonObject } from '../../simulator/json.ts'
 import { getArray, getField, getMap, getString, nameOf, namespaceOf } from '../../tools/shared/fields.ts'

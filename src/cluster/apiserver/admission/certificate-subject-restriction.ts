@@ -1,9 +1,9 @@
 // Rejects client CertificateSigningRequests for the `system:masters` group. Models
 // plugin/pkg/admission/certificates/subjectrestriction.
 import { getAttributeValues } from '../../../linux/encodings/x509.ts'
+import type { CertificateSigningRequest } from '../../api/groups/certificates.ts'
+import { CLIENT_SIGNER, decodeCertificateRequest } from '../../api/groups/certificates.ts'
 import { MASTERS_GROUP } from '../authentication/users.ts'
-import type { CertificateSigningRequest } from '../kinds/certificate-signing-request/definition.ts'
-import { CLIENT_SIGNER, decodeCertificateRequest } from '../kinds/certificate-signing-request/definition.ts'
 import type { AdmissionPlugin } from './shared/plugin.ts'
 import { admissionForbidden } from './shared/plugin.ts'
 

@@ -1,8 +1,8 @@
 // Assigns the default IngressClass to an Ingress that doesn't specify one. Models
 // plugin/pkg/admission/network/defaultingressclass.
 import { shallowMerge } from '../../../simulator/json.ts'
+import type { Ingress } from '../../api/groups/networking.ts'
 import { compareDefaultClasses } from '../../api/volumes/objects.ts'
-import type { Ingress } from '../kinds/index.ts'
 import type { AdmissionPlugin } from './shared/plugin.ts'
 import { allowMutated, allowUnchanged } from './shared/plugin.ts'
 

@@ -1,11 +1,10 @@
 // The default ClusterRoles and their bindings. Models plugin/pkg/auth/authorizer/rbac/bootstrappolicy, with
 // `admin`, `edit` and `view` already aggregated. Component roles are omitted, because the simulated
 // components are administrators.
+
+import type { ClusterRole, PolicyRule } from '../../api/groups/rbac.ts'
+import { aggregateRules, RBAC } from '../../api/groups/rbac.ts'
 import type { KubeObject, Labels } from '../../api/objects.ts'
-import { aggregateRules } from '../kinds/cluster-role/definition.ts'
-import type { ClusterRole } from '../kinds/cluster-role/types.ts'
-import type { PolicyRule } from '../kinds/shared/rbac.ts'
-import { RBAC } from '../kinds/shared/rbac.ts'
 import { EMPTY_SYSTEM_METADATA } from '../services/kubernetes-service.ts'
 
 const READ = ['get', 'list', 'watch']

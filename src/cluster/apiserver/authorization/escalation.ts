@@ -2,15 +2,14 @@
 // role. Models `ConfirmNoEscalation` and the `policybased` packages in kubernetes/pkg/registry/rbac.
 
 import { semanticEqual } from '../../../simulator/json.ts'
+import type { ClusterRole, PolicyRule, RoleBindingLike, RoleLike } from '../../api/groups/rbac.ts'
+import { RBAC } from '../../api/groups/rbac.ts'
 import type { KubeObject } from '../../api/objects.ts'
 import { findUncoveredRules } from '../../api/policy-rules.ts'
 import type { Status } from '../../api/status.ts'
 import { forbiddenRequest } from '../../api/status.ts'
 import type { Action } from '../authentication/users.ts'
 import { isAdministrator } from '../authentication/users.ts'
-import type { ClusterRole } from '../kinds/cluster-role/types.ts'
-import type { PolicyRule, RoleBindingLike, RoleLike } from '../kinds/shared/rbac.ts'
-import { RBAC } from '../kinds/shared/rbac.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import type { ServerState } from '../server-state.ts'
 import { resolveUser } from './authorize.ts'

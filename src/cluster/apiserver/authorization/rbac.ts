@@ -1,10 +1,10 @@
 // Role-based access control: applies the rules of all roles that a user is bound to, in the whole cluster or in the
 // request's namespace. Models plugin/pkg/auth/authorizer/rbac.
 
+import type { PolicyRule, RoleBindingLike, RoleLike, Subject } from '../../api/groups/rbac.ts'
 import { ruleAllows } from '../../api/policy-rules.ts'
 import type { Action, User } from '../authentication/users.ts'
 import { MASTERS_GROUP } from '../authentication/users.ts'
-import type { PolicyRule, RoleBindingLike, RoleLike, Subject } from '../kinds/shared/rbac.ts'
 import { getServedKind, toEtcdKey } from '../served-kinds/served-kinds.ts'
 import type { ServerState } from '../server-state.ts'
 import { cacheOf } from '../server-state.ts'

@@ -1,7 +1,8 @@
 // HorizontalPodAutoscaler defaults: a minimum of one replica, a target of 80% CPU utilization and, if
 // `behavior` is set, the scaling rules. Models kubernetes/pkg/apis/autoscaling/v2/defaults.go.
+
+import type { AutoscalerSpec, Behavior, MetricSpec, ScalingRules } from '../../api/groups/autoscaling.ts'
 import { fillDefaults, withField } from '../strategy/defaulting.ts'
-import type { AutoscalerSpec, Behavior, MetricSpec, ScalingRules } from './types.ts'
 
 const DEFAULT_CPU_METRIC: MetricSpec = {
   type: 'Resource',

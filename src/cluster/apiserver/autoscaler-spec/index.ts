@@ -1,11 +1,4 @@
 // Types, defaults, version conversion and target formatting for the HorizontalPodAutoscaler spec.
 export { defaultAutoscaler } from './defaults.ts'
 export { formatHpaMetrics } from './targets.ts'
-export type {
-  AutoscalerSpec,
-  AutoscalerStatus,
-  MetricSpec,
-  MetricStatus,
-  ScalingRules,
-} from './types.ts'
 export { AUTOSCALING_V1_CONVERSION } from './v1-conversion.ts'

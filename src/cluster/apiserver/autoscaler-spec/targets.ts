@@ -1,6 +1,12 @@
 // Formats kubectl's TARGETS column, which shows current and target values, such as `cpu: 12%/50%`. Models
 // formatHPAMetrics of kubernetes/pkg/printers/internalversion.
-import type { AutoscalerSpec, AutoscalerStatus, MetricSpec, MetricStatus, MetricValue } from './types.ts'
+import type {
+  AutoscalerSpec,
+  AutoscalerStatus,
+  MetricSpec,
+  MetricStatus,
+  MetricValue,
+} from '../../api/groups/autoscaling.ts'
 
 const UNKNOWN = '<unknown>'
 const MAX_VISIBLE_METRICS = 2

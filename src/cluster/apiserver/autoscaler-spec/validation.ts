@@ -2,13 +2,13 @@
 
 import { isDNS1123Label, isValidPathSegment } from '../../api/formats/name-formats.ts'
 import { milliValue } from '../../api/formats/quantity.ts'
+import type { AutoscalerSpec, MetricSpec, MetricTarget, ScalingRules } from '../../api/groups/autoscaling.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import { addErrors, forbidden, invalid, notSupported, required } from '../../api/schema/field-errors.ts'
 import { validateContainerResourceName } from '../pod-spec/resources-validation.ts'
 import { validateRequiredFormat, validateTypedReference } from '../strategy/field-validators.ts'
 import { SPEC } from '../strategy/kind-definition.ts'
 import { isBlank } from '../strategy/object-meta.ts'
-import type { AutoscalerSpec, MetricSpec, MetricTarget, ScalingRules } from './types.ts'
 
 export function validateAutoscaler({
   minReplicas = 1,

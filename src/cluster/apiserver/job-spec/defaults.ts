@@ -1,8 +1,8 @@
 // Defaults for a Job's spec. Models SetDefaults_Job of kubernetes/pkg/apis/batch/v1/defaults.go.
 
+import type { JobSpec } from '../../api/groups/batch.ts'
 import { defaultPodTemplate } from '../pod-spec/index.ts'
 import { fillDefaults, mapShared, withField } from '../strategy/defaulting.ts'
-import type { JobSpec } from './types.ts'
 
 const MAX_INT32 = 2_147_483_647
 const DEFAULT_BACKOFF_LIMIT = 6

@@ -3,6 +3,7 @@
 
 import { validateRanges } from '../../api/formats/index-ranges.ts'
 import { isQualifiedName } from '../../api/formats/name-formats.ts'
+import type { JobSpec } from '../../api/groups/batch.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import {
   addErrors,
@@ -14,7 +15,6 @@ import {
   tooMany,
   validateNonnegativeField,
 } from '../../api/schema/field-errors.ts'
-import type { JobSpec } from './types.ts'
 
 type FailureRule = NonNullable<JobSpec['podFailurePolicy']>['rules'][number]
 type ExitCodes = NonNullable<FailureRule['onExitCodes']>

@@ -2,6 +2,7 @@
 // generateSelector of kubernetes/pkg/registry/batch/job/strategy.go and validateGeneratedSelector.
 
 import { getOwn } from '../../../simulator/json.ts'
+import type { Job } from '../../api/groups/batch.ts'
 import type { LabelSelector, Labels } from '../../api/objects.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { invalid, required } from '../../api/schema/field-errors.ts'
@@ -11,7 +12,6 @@ import {
   validateLabelSelector,
 } from '../../api/selectors/label-selector.ts'
 import { SPEC } from '../strategy/kind-definition.ts'
-import type { Job } from './types.ts'
 
 const CONTROLLER_UID = 'batch.kubernetes.io/controller-uid'
 

@@ -3,10 +3,10 @@
 // kubernetes/pkg/apis/batch/validation, without the format check of the indexes that the Job controller
 // writes.
 import { isConditionTrue } from '../../api/conditions.ts'
+import type { Job } from '../../api/groups/batch.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { addErrors, invalid, required, validateNonnegativeField } from '../../api/schema/field-errors.ts'
 import { STATUS } from '../strategy/kind-definition.ts'
-import type { Job } from './types.ts'
 
 const COUNTS = ['active', 'succeeded', 'failed', 'ready', 'terminating'] as const
 const TERMINAL_CONDITIONS = ['Failed', 'Complete', 'FailureTarget', 'SuccessCriteriaMet']

@@ -1,10 +1,11 @@
 // Validates that an update doesn't change the immutable fields of a Job's spec. Models ValidateJobSpecUpdate
 // of kubernetes/pkg/apis/batch/validation.
+
+import type { Job, JobSpec } from '../../api/groups/batch.ts'
 import type { FieldError } from '../../api/schema/field-errors.ts'
 import { addErrors, invalid } from '../../api/schema/field-errors.ts'
 import { SPEC } from '../strategy/kind-definition.ts'
 import { validateImmutableField } from '../strategy/object-meta.ts'
-import type { Job, JobSpec } from './types.ts'
 
 const IMMUTABLE_FIELDS = [
   'selector',

@@ -1,6 +1,7 @@
 // Validates a Job's spec, and the template of a CronJob. Models validateJobSpec of kubernetes/pkg/apis/batch/validation.
 
 import { isDNS1123Label, isDomainPrefixedPath } from '../../api/formats/name-formats.ts'
+import type { Job, JobSpec } from '../../api/groups/batch.ts'
 import type { FieldError, FieldPath } from '../../api/schema/field-errors.ts'
 import {
   addErrors,
@@ -16,7 +17,6 @@ import { validateFormat } from '../strategy/field-validators.ts'
 import { METADATA, SPEC } from '../strategy/kind-definition.ts'
 import { validateFailurePolicy, validateSuccessPolicy } from './policy-validation.ts'
 import { isSelectorMismatch } from './selector.ts'
-import type { Job, JobSpec } from './types.ts'
 
 const NON_NEGATIVE_FIELDS = [
   'parallelism',

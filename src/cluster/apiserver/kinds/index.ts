@@ -62,19 +62,9 @@ import { mutatingWebhooksKind, validatingWebhooksKind } from './webhook-configur
 
 export { formatAccessModes } from '../pod-spec/claim-spec.ts'
 export type { Rollout } from '../strategy/kind-definition.ts'
-export { API_SERVICES } from './api-service/definition.ts'
-export { formatCsrCondition } from './certificate-signing-request/definition.ts'
-export { CONTROLLER_REVISIONS } from './controller-revision/definition.ts'
 export type { CustomResourceDefinition } from './custom-resource-definition/definition.ts'
 export { CUSTOM_RESOURCE_DEFINITIONS } from './custom-resource-definition/definition.ts'
-export type { HorizontalPodAutoscaler } from './horizontal-pod-autoscaler/definition.ts'
-export type { Ingress, IngressBackend } from './ingress/definition.ts'
-export { INGRESSES } from './ingress/definition.ts'
-export { INGRESS_CLASSES } from './ingress-class/definition.ts'
-export type { Job } from './job/definition.ts'
 export { LIMIT_RANGES } from './limit-range/definition.ts'
-export type { NetworkPolicy } from './network-policy/definition.ts'
-export { NETWORK_POLICIES } from './network-policy/definition.ts'
 
 export const KINDS = createKindRegistry([
   configMapKind,

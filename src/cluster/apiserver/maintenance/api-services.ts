@@ -1,9 +1,11 @@
 // Builds the APIServices for locally served groups, and computes the Available condition of remote ones.
 // Models kube-aggregator's auto-registration and availability controllers. The metrics API is the only
 // aggregated API that is simulated.
+
+import type { APIService } from '../../api/groups/apiregistration.ts'
 import { SERVICE_NAME_LABEL } from '../../api/labels.ts'
 import type { EndpointSlice, KubeObject, ObjectMeta, Service } from '../../api/objects.ts'
-import type { APIService, GroupVersion } from '../kinds/api-service/definition.ts'
+import type { GroupVersion } from '../kinds/api-service/definition.ts'
 import type { CustomResourceDefinition } from '../kinds/custom-resource-definition/definition.ts'
 import { buildEtcdKey, getServedKind } from '../served-kinds/served-kinds.ts'
 import type { ServerState } from '../server-state.ts'

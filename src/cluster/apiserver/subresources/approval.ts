@@ -3,6 +3,7 @@
 // registry/certificates/certificates.
 
 import type { Task } from '../../../simulator/task.ts'
+import type { CertificateSigningRequest } from '../../api/groups/certificates.ts'
 import type { HttpResponse } from '../../api/http.ts'
 import type { KubeObject } from '../../api/objects.ts'
 import type { Status } from '../../api/status.ts'
@@ -11,7 +12,6 @@ import { isAdministrator } from '../authentication/users.ts'
 import { resolveUser } from '../authorization/authorize.ts'
 import { getDenialReason } from '../authorization/rbac.ts'
 import { step } from '../effects.ts'
-import type { CertificateSigningRequest } from '../kinds/certificate-signing-request/definition.ts'
 import { buildWriteResponse, decodeObject } from '../requests/body.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { reject, requestTimestamp } from '../requests/request.ts'

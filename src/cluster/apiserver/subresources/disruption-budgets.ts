@@ -3,6 +3,8 @@
 
 import { shallowMerge } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
+import type { PodDisruptionBudget } from '../../api/groups/policy.ts'
+import { DISRUPTION_BUDGETS, withDisruptionsAllowed } from '../../api/groups/policy.ts'
 import type { KubeObject, Pod } from '../../api/objects.ts'
 import { selectorFromObject, selectorMatches } from '../../api/selectors/label-selector.ts'
 import { formatGroupResource, tooManyEvictions } from '../../api/status.ts'
@@ -10,12 +12,7 @@ import { listFromCache } from '../effects.ts'
 import { plainFailure } from '../http/failures.ts'
 import { buildRoute } from '../http/router.ts'
 import { parseSelection } from '../http/selection.ts'
-import type { PodDisruptionBudget } from '../kinds/pod-disruption-budget/definition.ts'
-import {
-  canEvictUnhealthyPod,
-  DISRUPTION_BUDGETS,
-  withDisruptionsAllowed,
-} from '../kinds/pod-disruption-budget/definition.ts'
+import { canEvictUnhealthyPod } from '../kinds/pod-disruption-budget/definition.ts'
 import type { ResourceCall } from '../requests/request.ts'
 import { createResourceCall, reject, requestTimestamp } from '../requests/request.ts'
 import { getServedKind } from '../served-kinds/served-kinds.ts'

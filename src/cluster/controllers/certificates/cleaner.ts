@@ -5,12 +5,9 @@
 import { parseTime } from '../../../linux/encodings/time.ts'
 import type { Task } from '../../../simulator/task.ts'
 import { findCondition } from '../../api/conditions.ts'
+import type { CertificateSigningRequest } from '../../api/groups/certificates.ts'
+import { CERTIFICATE_SIGNING_REQUESTS, formatCsrCondition } from '../../api/groups/certificates.ts'
 import { objectKey } from '../../api/objects.ts'
-import type { CertificateSigningRequest } from '../../apiserver/kinds/certificate-signing-request/definition.ts'
-import {
-  CERTIFICATE_SIGNING_REQUESTS,
-  formatCsrCondition,
-} from '../../apiserver/kinds/certificate-signing-request/definition.ts'
 import { api, failedWith } from '../../client/index.ts'
 import type { Controller, SyncResult } from '../shared/controller.ts'
 import { cache, enqueueAtDeadline, explain, wallClock } from '../shared/effects.ts'

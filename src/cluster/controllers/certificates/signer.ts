@@ -5,12 +5,9 @@
 import type { DistinguishedName } from '../../../linux/encodings/x509.ts'
 import { getAttributeValues } from '../../../linux/encodings/x509.ts'
 import { findCondition, isConditionTrue } from '../../api/conditions.ts'
+import type { CertificateSigningRequest } from '../../api/groups/certificates.ts'
+import { CERTIFICATE_SIGNING_REQUESTS, CLIENT_SIGNER } from '../../api/groups/certificates.ts'
 import { objectKey } from '../../api/objects.ts'
-import type { CertificateSigningRequest } from '../../apiserver/kinds/certificate-signing-request/definition.ts'
-import {
-  CERTIFICATE_SIGNING_REQUESTS,
-  CLIENT_SIGNER,
-} from '../../apiserver/kinds/certificate-signing-request/definition.ts'
 import type { Controller } from '../shared/controller.ts'
 import { lazySync } from '../shared/lazy.ts'
 

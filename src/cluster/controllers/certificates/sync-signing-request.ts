@@ -5,11 +5,8 @@ import { formatTime } from '../../../linux/encodings/time.ts'
 import { getAttributeValues } from '../../../linux/encodings/x509.ts'
 import type { Task } from '../../../simulator/task.ts'
 import { issueCertificate } from '../../api/cluster-ca.ts'
-import type { CertificateSigningRequest } from '../../apiserver/kinds/certificate-signing-request/definition.ts'
-import {
-  CERTIFICATE_SIGNING_REQUESTS,
-  decodeCertificateRequest,
-} from '../../apiserver/kinds/certificate-signing-request/definition.ts'
+import type { CertificateSigningRequest } from '../../api/groups/certificates.ts'
+import { CERTIFICATE_SIGNING_REQUESTS, decodeCertificateRequest } from '../../api/groups/certificates.ts'
 import { api, failedWith } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
 import { cache, explain, wallClock } from '../shared/effects.ts'

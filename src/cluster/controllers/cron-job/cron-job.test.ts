@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { formatTime, parseTime } from '../../../linux/encodings/time.ts'
 import { parseSchedule } from '../../api/cron/schedule.ts'
 import { findTimeZone } from '../../api/cron/time-zone.ts'
-import type { CronJob } from '../../apiserver/kinds/cron-job/definition.ts'
+import type { CronJob } from '../../api/groups/batch.ts'
 import { JobCluster } from '../testing/job-cluster.ts'
 import { microsUntilNextSchedule, mostRecentScheduleTime } from './schedule-times.ts'
 

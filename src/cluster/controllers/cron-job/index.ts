@@ -1,9 +1,8 @@
 // Creates Jobs on a CronJob's schedule. Models pkg/controller/cronjob/cronjob_controllerv2.go.
 
+import type { CronJob } from '../../api/groups/batch.ts'
+import { CRON_JOBS, JOBS } from '../../api/groups/batch.ts'
 import { objectKey } from '../../api/objects.ts'
-import type { CronJob } from '../../apiserver/kinds/cron-job/definition.ts'
-import { CRON_JOBS } from '../../apiserver/kinds/cron-job/definition.ts'
-import { JOBS } from '../../apiserver/kinds/job/definition.ts'
 import type { Controller } from '../shared/controller.ts'
 import { lazySync } from '../shared/lazy.ts'
 import { resolveControllerRef, workloadInformer } from '../workload/owners.ts'

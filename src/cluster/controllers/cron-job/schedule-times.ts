@@ -5,7 +5,7 @@ import { parseTime } from '../../../linux/encodings/time.ts'
 import type { Schedule } from '../../api/cron/schedule.ts'
 import { nextScheduleTime } from '../../api/cron/schedule.ts'
 import type { TimeZone } from '../../api/cron/time-zone.ts'
-import type { CronJob } from '../../apiserver/kinds/cron-job/definition.ts'
+import type { CronJob } from '../../api/groups/batch.ts'
 
 const MAX_MISSED = 100
 

@@ -1,9 +1,9 @@
 // Runs one Pod of each DaemonSet on every eligible node. Models pkg/controller/daemon/daemon_controller.go.
 
+import { DAEMON_SETS } from '../../api/groups/apps.ts'
 import type { Node } from '../../api/objects.ts'
 import { objectKey } from '../../api/objects.ts'
 import { NODES, PODS } from '../../api/resources.ts'
-import { DAEMON_SETS } from '../../apiserver/kinds/daemon-set/definition.ts'
 import type { Change, ChangeTools, Controller } from '../shared/controller.ts'
 import { nodeInformer, podInformer } from '../shared/informers.ts'
 import { lazySync } from '../shared/lazy.ts'

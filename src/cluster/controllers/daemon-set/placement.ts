@@ -1,11 +1,11 @@
 // Decides which nodes should run a DaemonSet's Pod, and builds the Pod for a node. Models
 // nodeShouldRunDaemonPod and pkg/controller/daemon/util/daemonset_util.go.
 
+import type { DaemonSet } from '../../api/groups/apps.ts'
+import { TEMPLATE_GENERATION } from '../../api/groups/apps.ts'
 import type { Draft, Node, Pod, PodSpec, Toleration } from '../../api/objects.ts'
 import { affinityMatches, getRequiredNodeAffinity } from '../../api/selectors/node-affinity.ts'
 import { findUntoleratedTaint } from '../../api/selectors/tolerations.ts'
-import type { DaemonSet } from '../../apiserver/kinds/daemon-set/definition.ts'
-import { TEMPLATE_GENERATION } from '../../apiserver/kinds/daemon-set/definition.ts'
 import { podFromTemplate } from '../workload/pods.ts'
 
 /** The label that holds the template hash, on both Pods and ControllerRevisions. */

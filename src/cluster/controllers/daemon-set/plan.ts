@@ -1,8 +1,8 @@
 // Finds the Pods of a DaemonSet to delete, and the nodes that need one. Models podsShouldBeOnNode of daemon_controller.go
 // and rollingUpdate of pkg/controller/daemon/update.go.
 import { getScaledValue } from '../../api/formats/int-or-string.ts'
+import type { DaemonSet } from '../../api/groups/apps.ts'
 import type { Node, Pod } from '../../api/objects.ts'
-import type { DaemonSet } from '../../apiserver/kinds/daemon-set/definition.ts'
 import { isReady, microsUntilAvailable } from '../shared/pod-state.ts'
 import { createPlacementCheck, getTargetNodeName, REVISION_HASH } from './placement.ts'
 

@@ -3,26 +3,14 @@
 
 import type { Task } from '../../../simulator/task.ts'
 import type { KubeObject, Pod } from '../../api/objects.ts'
-import { parseGroupVersion } from '../../api/objects.ts'
 import type { ResourceRef } from '../../api/resources.ts'
-import { DEPLOYMENTS, REPLICA_SETS, resourcePath } from '../../api/resources.ts'
-import { KINDS } from '../../apiserver/kinds/index.ts'
-import { REPLICATION_CONTROLLERS } from '../../apiserver/kinds/replication-controller/definition.ts'
-import { STATEFUL_SETS } from '../../apiserver/kinds/stateful-set/definition.ts'
+import { DEPLOYMENTS, resourcePath } from '../../api/resources.ts'
 import { api, failedWith } from '../../client/index.ts'
-import { CUSTOM_RESOURCE_DEFINITIONS, listCustomKinds } from '../shared/custom-kinds.ts'
 import { cache } from '../shared/effects.ts'
 import type { Owner } from '../shared/owner.ts'
 import { ownerOf } from '../shared/owner.ts'
-
-type ScalableObject = KubeObject & { readonly spec: { readonly replicas?: number } }
-
-const SCALABLE_KINDS: readonly ResourceRef<ScalableObject>[] = [
-  REPLICA_SETS,
-  REPLICATION_CONTROLLERS,
-  STATEFUL_SETS,
-  DEPLOYMENTS,
-]
+import type { ScalableObject } from '../shared/rest-mapper.ts'
+import { findResource, SCALABLE_KINDS } from '../shared/rest-mapper.ts'
 
 /** Ignores unmanaged Pods. Returns an error message if a controller's scale can't be determined. */
 export function* getExpectedScale(pods: readonly Pod[]): Task<number | string> {
@@ -48,18 +36,10 @@ export function* getExpectedScale(pods: readonly Pod[]): Task<number | string> {
  */
 function* findScalableController(owner: Owner): Task<ScalableObject | string | undefined> {
   const { kind, apiVersion } = owner.reference
-  const { group } = parseGroupVersion(apiVersion)
-  const isOwnerKind = (candidate: ResourceRef<KubeObject>): boolean =>
-    candidate.kind === kind && candidate.group === group
-  const ref = SCALABLE_KINDS.find(isOwnerKind)
-  if (ref === undefined) {
-    const builtIn = KINDS.all.find(isOwnerKind)
-    if (builtIn !== undefined) return formatNoScaleError(builtIn)
-    const custom = listCustomKinds(yield* cache.list(CUSTOM_RESOURCE_DEFINITIONS)).find(isOwnerKind)
-    return custom === undefined
-      ? `no matches for kind "${kind}" in group "${group}"`
-      : yield* fetchScale(custom, owner)
-  }
+  const resource = yield* findResource(apiVersion, kind)
+  if (typeof resource === 'string') return resource
+  const ref = SCALABLE_KINDS.find((candidate) => candidate === resource)
+  if (ref === undefined) return yield* fetchScale(resource, owner)
   const controller = yield* cache.get(ref, owner.key)
   const parent = controller === undefined ? undefined : ownerOf(controller)
   if (parent === undefined || parent.reference.kind !== DEPLOYMENTS.kind) return controller
@@ -69,7 +49,7 @@ function* findScalableController(owner: Owner): Task<ScalableObject | string | u
 const formatNoScaleError = ({ resource, group }: ResourceRef<KubeObject>): string =>
   `${resource}${group === '' ? '' : `.${group}`} does not implement the scale subresource`
 
-/** Reads the replica count of a custom resource, such as an Argo Rollout, from its `scale` subresource. */
+/** Reads the replica count of another kind, such as an Argo Rollout, from its `scale` subresource. */
 function* fetchScale(
   ref: ResourceRef<KubeObject>,
   { reference, namespace }: Owner,

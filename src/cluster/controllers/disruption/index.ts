@@ -2,10 +2,10 @@
 // how many may be evicted. Models pkg/controller/disruption, but doesn't clear stale DisruptionTarget
 // conditions from Pods.
 
+import { DISRUPTION_BUDGETS } from '../../api/groups/policy.ts'
 import { objectKey } from '../../api/objects.ts'
 import { PODS } from '../../api/resources.ts'
 import { selectorFromObject, selectorMatches } from '../../api/selectors/label-selector.ts'
-import { DISRUPTION_BUDGETS } from '../../apiserver/kinds/pod-disruption-budget/definition.ts'
 import type { Controller } from '../shared/controller.ts'
 import { podInformer } from '../shared/informers.ts'
 import { lazySync } from '../shared/lazy.ts'

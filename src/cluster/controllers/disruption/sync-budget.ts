@@ -6,17 +6,11 @@ import type { Task } from '../../../simulator/task.ts'
 import { setCondition } from '../../api/conditions.ts'
 import { formatGoSelector } from '../../api/formats/go-value.ts'
 import { getScaledValue } from '../../api/formats/int-or-string.ts'
+import type { BudgetStatus, PodDisruptionBudget } from '../../api/groups/policy.ts'
+import { DISRUPTION_BUDGETS, withDisruptionsAllowed } from '../../api/groups/policy.ts'
 import type { Pod } from '../../api/objects.ts'
 import { getControllerOf } from '../../api/owner-references.ts'
 import { selectorFromObject } from '../../api/selectors/label-selector.ts'
-import type {
-  BudgetStatus,
-  PodDisruptionBudget,
-} from '../../apiserver/kinds/pod-disruption-budget/definition.ts'
-import {
-  DISRUPTION_BUDGETS,
-  withDisruptionsAllowed,
-} from '../../apiserver/kinds/pod-disruption-budget/definition.ts'
 import { api, failedWith, recordEvent } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
 import { cache, enqueueAtDeadline, explain, wallClock } from '../shared/effects.ts'

@@ -1,10 +1,10 @@
 // The HorizontalPodAutoscaler controller reads Pod resource usage every 15 s and scales the target workload.
 // Models pkg/controller/podautoscaler, without the metrics that the simulated cluster doesn't serve.
 
+import { API_SERVICES } from '../../api/groups/apiregistration.ts'
+import type { HorizontalPodAutoscaler } from '../../api/groups/autoscaling.ts'
+import { AUTOSCALERS } from '../../api/groups/autoscaling.ts'
 import { objectKey } from '../../api/objects.ts'
-import type { HorizontalPodAutoscaler } from '../../apiserver/kinds/horizontal-pod-autoscaler/definition.ts'
-import { AUTOSCALERS } from '../../apiserver/kinds/horizontal-pod-autoscaler/definition.ts'
-import { API_SERVICES } from '../../apiserver/kinds/index.ts'
 import type { Controller } from '../shared/controller.ts'
 import { podInformer } from '../shared/informers.ts'
 import { lazySync } from '../shared/lazy.ts'

@@ -1,7 +1,7 @@
 // Checks that scaling rules limit the rate and size of each change, following the examples in the Kubernetes
 // documentation.
 import { expect, test } from 'vitest'
-import type { AutoscalerSpec } from '../../apiserver/autoscaler-spec/index.ts'
+import type { AutoscalerSpec } from '../../api/groups/autoscaling.ts'
 import { defaultAutoscaler } from '../../apiserver/autoscaler-spec/index.ts'
 import type { ScalingHistory } from './limits.ts'
 import { NO_HISTORY, normalizeDesiredReplicas, recordScaleEvent } from './limits.ts'

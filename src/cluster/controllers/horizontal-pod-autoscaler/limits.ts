@@ -1,6 +1,6 @@
 // Applies the stabilization windows, the scaling policies, `minReplicas` and `maxReplicas` to a recommended
 // replica count. Models the normalization in pkg/controller/podautoscaler/horizontal.go.
-import type { AutoscalerSpec, ScalingRules } from '../../apiserver/autoscaler-spec/index.ts'
+import type { AutoscalerSpec, ScalingRules } from '../../api/groups/autoscaling.ts'
 
 interface TimestampedCount {
   readonly count: number

@@ -3,8 +3,8 @@
 
 import { formatGoSelector } from '../../api/formats/go-value.ts'
 import { formatQuantity, milliValue } from '../../api/formats/quantity.ts'
+import type { AutoscalerSpec, MetricSpec, MetricStatus } from '../../api/groups/autoscaling.ts'
 import type { Pod } from '../../api/objects.ts'
-import type { AutoscalerSpec, MetricSpec, MetricStatus } from '../../apiserver/autoscaler-spec/index.ts'
 import type { ContainerUsages } from '../../client/index.ts'
 import type { ReplicaCalculation, ResourceMetricTarget } from './replica-calculator.ts'
 import { calculateReplicas, toleranceOf } from './replica-calculator.ts'

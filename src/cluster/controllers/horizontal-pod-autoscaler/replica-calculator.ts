@@ -3,8 +3,8 @@
 
 import { parseTime } from '../../../linux/encodings/time.ts'
 import { milliValue } from '../../api/formats/quantity.ts'
+import type { ScalingRules } from '../../api/groups/autoscaling.ts'
 import type { Pod } from '../../api/objects.ts'
-import type { ScalingRules } from '../../apiserver/autoscaler-spec/index.ts'
 import type { ContainerUsages } from '../../client/index.ts'
 import type { ReplicaFormula } from '../shared/controller-facts.ts'
 import { readyCondition } from '../shared/pod-state.ts'

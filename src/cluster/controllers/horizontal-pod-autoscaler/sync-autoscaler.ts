@@ -5,19 +5,16 @@ import { formatTime } from '../../../linux/encodings/time.ts'
 import { semanticEqual } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
 import { setCondition } from '../../api/conditions.ts'
-import type { KubeObject, Pod } from '../../api/objects.ts'
-import { parseGroupVersion } from '../../api/objects.ts'
-import type { ResourceRef } from '../../api/resources.ts'
+import { API_SERVICES } from '../../api/groups/apiregistration.ts'
+import type { AutoscalerStatus, HorizontalPodAutoscaler } from '../../api/groups/autoscaling.ts'
+import { AUTOSCALERS } from '../../api/groups/autoscaling.ts'
+import type { Pod } from '../../api/objects.ts'
 import { resourcePath } from '../../api/resources.ts'
-import type { AutoscalerStatus } from '../../apiserver/autoscaler-spec/index.ts'
-import type { HorizontalPodAutoscaler } from '../../apiserver/kinds/horizontal-pod-autoscaler/definition.ts'
-import { AUTOSCALERS } from '../../apiserver/kinds/horizontal-pod-autoscaler/definition.ts'
-import { API_SERVICES, KINDS } from '../../apiserver/kinds/index.ts'
 import { api, fetchPodUsage, hasMetrics, METRICS_API, recordEvent } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
 import type { ReplicaDecision } from '../shared/controller-facts.ts'
-import { CUSTOM_RESOURCE_DEFINITIONS, listCustomKinds } from '../shared/custom-kinds.ts'
 import { cache, enqueueAtDeadline, explain, memory, traceRoutineCheck, wallClock } from '../shared/effects.ts'
+import { findResource } from '../shared/rest-mapper.ts'
 import { SYNC_PERIOD_MICROS } from './index.ts'
 import type { NormalizationResult, ScalingHistory } from './limits.ts'
 import { NO_HISTORY, normalizeDesiredReplicas, recordScaleEvent } from './limits.ts'
@@ -257,12 +254,8 @@ const warn = (object: HorizontalPodAutoscaler, reason: string, message: string):
 /** Reads the target's `scale` subresource. Returns an error message on failure. */
 function* findTarget({ spec, metadata }: HorizontalPodAutoscaler): Task<Target | string> {
   const { apiVersion = 'v1', kind, name } = spec.scaleTargetRef
-  const { group } = parseGroupVersion(apiVersion)
-  const isTarget = (candidate: ResourceRef<KubeObject>): boolean =>
-    candidate.kind === kind && candidate.group === group
-  const ref: ResourceRef<KubeObject> | undefined =
-    KINDS.all.find(isTarget) ?? listCustomKinds(yield* cache.list(CUSTOM_RESOURCE_DEFINITIONS)).find(isTarget)
-  if (ref === undefined) return `no matches for kind "${kind}" in group "${group}"`
+  const ref = yield* findResource(apiVersion, kind)
+  if (typeof ref === 'string') return ref
   const path = resourcePath(ref, metadata.namespace, name, 'scale')
   const result = yield* api.raw({ method: 'GET', path, query: {}, headers: { accept: 'application/json' } })
   return result.ok ? { path, scale: result.object as Scale } : (result.status.message ?? 'no answer')

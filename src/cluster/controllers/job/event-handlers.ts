@@ -1,11 +1,12 @@
 // The Job controller's informer event handlers. Pod changes and Job status changes are batched for one
 // second, while a spec change is synced immediately. Models the event handlers in
 // pkg/controller/job/job_controller.go.
+
+import type { Job } from '../../api/groups/batch.ts'
+import { JOBS } from '../../api/groups/batch.ts'
 import type { KubeObject, Pod } from '../../api/objects.ts'
 import { objectKey } from '../../api/objects.ts'
 import { PODS } from '../../api/resources.ts'
-import type { Job } from '../../apiserver/kinds/job/definition.ts'
-import { JOBS } from '../../apiserver/kinds/job/definition.ts'
 import { getReplacedObject } from '../../client/index.ts'
 import type { Change, ChangeTools } from '../shared/controller.ts'
 import { creationObserved, deletionObserved, forgetExpectations } from '../shared/expectations.ts'

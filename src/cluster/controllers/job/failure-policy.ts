@@ -1,6 +1,7 @@
 // Matches a failed Pod against a Job's `podFailurePolicy`. Models pkg/controller/job/pod_failure_policy.go.
+
+import type { Job } from '../../api/groups/batch.ts'
 import type { Pod } from '../../api/objects.ts'
-import type { Job } from '../../apiserver/kinds/job/definition.ts'
 
 type Policy = NonNullable<Job['spec']['podFailurePolicy']>
 type ExitCodes = NonNullable<Policy['rules'][number]['onExitCodes']>

@@ -4,10 +4,10 @@
 
 import type { Task } from '../../../simulator/task.ts'
 import { all } from '../../../simulator/task.ts'
+import { JOBS } from '../../api/groups/batch.ts'
 import type { Pod, Uid } from '../../api/objects.ts'
 import { objectKey } from '../../api/objects.ts'
 import { PODS } from '../../api/resources.ts'
-import { JOBS } from '../../apiserver/kinds/job/definition.ts'
 import type { ApiResult } from '../../client/index.ts'
 import { failedWith, requests } from '../../client/index.ts'
 import type { ChangeTools, SyncResult } from '../shared/controller.ts'

@@ -1,8 +1,8 @@
 // Runs a Job's Pods until enough have succeeded, counting each Pod exactly once. Models
 // pkg/controller/job/job_controller.go.
 
+import { JOBS } from '../../api/groups/batch.ts'
 import { PODS } from '../../api/resources.ts'
-import { JOBS } from '../../apiserver/kinds/job/definition.ts'
 import type { Controller } from '../shared/controller.ts'
 import { podInformer } from '../shared/informers.ts'
 import { lazySync } from '../shared/lazy.ts'

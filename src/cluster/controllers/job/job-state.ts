@@ -1,7 +1,7 @@
 // Reads a Job's spec and status, and the state of its Pods.
 import { isConditionTrue } from '../../api/conditions.ts'
+import type { Job } from '../../api/groups/batch.ts'
 import type { Pod } from '../../api/objects.ts'
-import type { Job } from '../../apiserver/kinds/job/definition.ts'
 
 /** Prevents a Pod from being removed until the Job controller has counted it. */
 export const JOB_TRACKING_FINALIZER = 'batch.kubernetes.io/job-tracking'

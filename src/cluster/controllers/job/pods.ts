@@ -3,9 +3,9 @@
 
 import type { Task } from '../../../simulator/task.ts'
 import { findMissingIndexes, mergeRanges, withIndexes } from '../../api/formats/index-ranges.ts'
+import type { Job } from '../../api/groups/batch.ts'
 import type { Draft, Pod } from '../../api/objects.ts'
 import { objectKey } from '../../api/objects.ts'
-import type { Job } from '../../apiserver/kinds/job/definition.ts'
 import { enqueue, explain } from '../shared/effects.ts'
 import { isReady } from '../shared/pod-state.ts'
 import { getPodsToDelete } from '../workload/deletion-order.ts'

@@ -2,8 +2,8 @@
 // and the index calculations in indexed_job_utils.go.
 import type { IndexRanges } from '../../api/formats/index-ranges.ts'
 import { countIndexes, hasIndex, parseRanges, withIndexes } from '../../api/formats/index-ranges.ts'
+import type { Job } from '../../api/groups/batch.ts'
 import type { Pod } from '../../api/objects.ts'
-import type { Job } from '../../apiserver/kinds/job/definition.ts'
 import { isActive, isTerminating } from '../shared/pod-state.ts'
 import { getFinishedTime } from './backoff.ts'
 import { matchFailurePolicy } from './failure-policy.ts'

@@ -12,8 +12,8 @@ import {
   parseRanges,
   withIndexes,
 } from '../../api/formats/index-ranges.ts'
+import type { Job, JobCondition, JobStatus } from '../../api/groups/batch.ts'
 import type { Pod } from '../../api/objects.ts'
-import type { Job, JobCondition, JobStatus } from '../../apiserver/kinds/job/definition.ts'
 import { matchFailurePolicy } from './failure-policy.ts'
 import type { JobResult } from './job-result.ts'
 import { getCompletionIndex, isIndexed, isPodFailed } from './job-state.ts'

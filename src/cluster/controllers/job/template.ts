@@ -1,8 +1,9 @@
 // Builds a Job's Pods from its template. Adds the tracking finalizer and, for an Indexed Job, puts the index
 // in the name, hostname, labels, annotations and environment. Models addCompletionIndexEnvVariables and
 // podGenerateNameWithIndex in pkg/controller/job/indexed_job_utils.go.
+
+import type { Job } from '../../api/groups/batch.ts'
 import type { Draft, Labels, Pod, PodSpec, PodTemplateSpec } from '../../api/objects.ts'
-import type { Job } from '../../apiserver/kinds/job/definition.ts'
 import { podFromTemplate } from '../workload/pods.ts'
 import { COMPLETION_INDEX, JOB_TRACKING_FINALIZER } from './job-state.ts'
 

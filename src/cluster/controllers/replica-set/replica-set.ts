@@ -1,11 +1,12 @@
 // Maintains the desired number of Pods for each ReplicaSet. Models pkg/controller/replicaset/replica_set.go
 // and pkg/controller/replication, which wraps it. Omits the informer consistency checks, which are still
 // alpha.
+
+import type { ReplicaSetLike } from '../../api/groups/apps.ts'
+import { REPLICATION_CONTROLLERS } from '../../api/groups/apps.ts'
 import type { Pod } from '../../api/objects.ts'
 import type { ResourceRef } from '../../api/resources.ts'
 import { PODS, REPLICA_SETS } from '../../api/resources.ts'
-import { REPLICATION_CONTROLLERS } from '../../apiserver/kinds/replication-controller/definition.ts'
-import type { ReplicaSetLike } from '../../apiserver/kinds/shared/replica-set-like.ts'
 import type { Controller } from '../shared/controller.ts'
 import { podInformer } from '../shared/informers.ts'
 import { onPodChange, onWorkloadChange, splitPodReplacement, workloadInformer } from '../workload/owners.ts'

@@ -2,11 +2,11 @@
 // pkg/controller/replicaset/replica_set.go.
 
 import type { Task } from '../../../simulator/task.ts'
+import type { ReplicaSetLike } from '../../api/groups/apps.ts'
 import type { Pod } from '../../api/objects.ts'
 import { getControllerOf } from '../../api/owner-references.ts'
 import type { ResourceRef } from '../../api/resources.ts'
 import { PODS } from '../../api/resources.ts'
-import type { ReplicaSetLike } from '../../apiserver/kinds/shared/replica-set-like.ts'
 import { cache, explain, wallClock } from '../shared/effects.ts'
 import { BY_CONTROLLER } from '../shared/informers.ts'
 import { isActive } from '../shared/pod-state.ts'

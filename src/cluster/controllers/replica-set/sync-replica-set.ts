@@ -2,11 +2,11 @@
 // syncReplicaSet.
 
 import type { Task } from '../../../simulator/task.ts'
+import type { ReplicaSetLike } from '../../api/groups/apps.ts'
 import type { Labels, Pod } from '../../api/objects.ts'
 import type { ResourceRef } from '../../api/resources.ts'
 import { PODS } from '../../api/resources.ts'
 import { getPodSelector, selectorMatches } from '../../api/selectors/label-selector.ts'
-import type { ReplicaSetLike } from '../../apiserver/kinds/shared/replica-set-like.ts'
 import type { SyncResult } from '../shared/controller.ts'
 import { cache, expectations, explain, memory, wallClock } from '../shared/effects.ts'
 import { BY_CONTROLLER, ORPHANS } from '../shared/informers.ts'

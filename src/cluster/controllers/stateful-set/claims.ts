@@ -4,12 +4,12 @@
 
 import { deepEqual } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
+import type { StatefulSet } from '../../api/groups/apps.ts'
 import type { KubeObject, OwnerReference, Pod } from '../../api/objects.ts'
 import { buildObjectKey } from '../../api/objects.ts'
 import { newControllerRef } from '../../api/owner-references.ts'
 import type { PersistentVolumeClaim } from '../../api/volumes/objects.ts'
 import { PERSISTENT_VOLUME_CLAIMS } from '../../api/volumes/objects.ts'
-import type { StatefulSet } from '../../apiserver/kinds/stateful-set/definition.ts'
 import { api, failedWith, recordEvent } from '../../client/index.ts'
 import { cache, explain } from '../shared/effects.ts'
 import { ordinalOf } from './identity.ts'

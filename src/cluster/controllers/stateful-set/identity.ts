@@ -2,9 +2,8 @@
 // pkg/controller/statefulset/stateful_set_utils.go.
 
 import { isJsonObject } from '../../../simulator/json.ts'
+import type { ControllerRevision, StatefulSet } from '../../api/groups/apps.ts'
 import type { Draft, KubeObject, Pod, PodTemplateSpec } from '../../api/objects.ts'
-import type { ControllerRevision } from '../../apiserver/kinds/controller-revision/types.ts'
-import type { StatefulSet } from '../../apiserver/kinds/stateful-set/definition.ts'
 import { podFromTemplate } from '../workload/pods.ts'
 
 /** The Pod label that names the ControllerRevision from which the Pod was created. */

@@ -1,10 +1,10 @@
 // The StatefulSet controller, which manages ordered Pods with stable names. Models
 // pkg/controller/statefulset.
 
+import { STATEFUL_SETS } from '../../api/groups/apps.ts'
 import { objectKey } from '../../api/objects.ts'
 import { PODS } from '../../api/resources.ts'
 import { PERSISTENT_VOLUME_CLAIMS } from '../../api/volumes/objects.ts'
-import { STATEFUL_SETS } from '../../apiserver/kinds/stateful-set/definition.ts'
 import type { Controller } from '../shared/controller.ts'
 import { podInformer } from '../shared/informers.ts'
 import { lazySync } from '../shared/lazy.ts'

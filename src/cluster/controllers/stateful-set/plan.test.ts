@@ -2,7 +2,7 @@
 // pkg/controller/statefulset/stateful_set_control_test.go.
 import { expect, test } from 'vitest'
 import { formatTime } from '../../../linux/encodings/time.ts'
-import type { StatefulSet } from '../../apiserver/kinds/stateful-set/definition.ts'
+import type { StatefulSet } from '../../api/groups/apps.ts'
 import { makePod, makeReplicaSet } from '../testing/builders.ts'
 import { planNextStep } from './plan.ts'
 

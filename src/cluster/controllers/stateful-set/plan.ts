@@ -1,8 +1,9 @@
 // Plans the next step for a StatefulSet: which Pods to create or delete, or which Pod to wait for. A
 // terminating Pod holds its name until it is removed, so two Pods never share an identity, even if a node
 // fails. Models updateStatefulSet in pkg/controller/statefulset/stateful_set_control.go.
+
+import type { StatefulSet } from '../../api/groups/apps.ts'
 import type { Pod } from '../../api/objects.ts'
-import type { StatefulSet } from '../../apiserver/kinds/stateful-set/definition.ts'
 import { isTerminal, microsUntilAvailable } from '../shared/pod-state.ts'
 import { ordinalOf, revisionOf } from './identity.ts'
 

@@ -1,6 +1,6 @@
 // The status of a StatefulSet, computed from its Pods. Models computeReplicaStatus and completeRollingUpdate.
 import type { Mutable } from '../../../simulator/json.ts'
-import type { StatefulSetStatus } from '../../apiserver/kinds/stateful-set/definition.ts'
+import type { StatefulSetStatus } from '../../api/groups/apps.ts'
 import { isReady, isTerminating } from '../shared/pod-state.ts'
 import { revisionOf } from './identity.ts'
 import type { SyncInput } from './plan.ts'

@@ -5,11 +5,10 @@
 
 import { deepEqual } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
+import type { ControllerRevision, StatefulSet } from '../../api/groups/apps.ts'
+import { STATEFUL_SETS } from '../../api/groups/apps.ts'
 import type { Pod } from '../../api/objects.ts'
 import { PODS } from '../../api/resources.ts'
-import type { ControllerRevision } from '../../apiserver/kinds/controller-revision/types.ts'
-import type { StatefulSet } from '../../apiserver/kinds/stateful-set/definition.ts'
-import { STATEFUL_SETS } from '../../apiserver/kinds/stateful-set/definition.ts'
 import { api } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
 import { cache, expectations, explain, wallClock } from '../shared/effects.ts'

@@ -1,12 +1,10 @@
 // A control plane with the Job-related controllers. Tests terminate each Pod explicitly.
 
 import { formatTime } from '../../../linux/encodings/time.ts'
+import type { CronJob, Job } from '../../api/groups/batch.ts'
+import { CRON_JOBS, JOBS } from '../../api/groups/batch.ts'
 import type { Pod } from '../../api/objects.ts'
 import { PODS } from '../../api/resources.ts'
-import type { CronJob } from '../../apiserver/kinds/cron-job/definition.ts'
-import { CRON_JOBS } from '../../apiserver/kinds/cron-job/definition.ts'
-import type { Job } from '../../apiserver/kinds/job/definition.ts'
-import { JOBS } from '../../apiserver/kinds/job/definition.ts'
 import { Cluster } from './cluster.ts'
 
 const BATCH_PATH = '/apis/batch/v1/namespaces/default'

@@ -9,8 +9,8 @@ import type {
   NetworkRequest,
   NetworkResponse,
 } from '../../../linux/sockets/requests.ts'
+import type { Ingress } from '../../api/groups/networking.ts'
 import type { Secret } from '../../api/objects.ts'
-import type { Ingress } from '../../apiserver/kinds/index.ts'
 import { matchesHost, requestHostOf } from './ingress.ts'
 
 /**

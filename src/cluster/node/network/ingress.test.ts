@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { NetworkRequest } from '../../../linux/sockets/requests.ts'
+import type { Ingress } from '../../api/groups/networking.ts'
 import type { Service } from '../../api/objects.ts'
-import type { Ingress } from '../../apiserver/kinds/index.ts'
 import { decodeAndDefault } from '../../apiserver/kinds/testing/objects.ts'
 import { routeThroughIngress } from './ingress.ts'
 

@@ -4,8 +4,8 @@
 import type { Pattern } from '../../../linux/shell/pattern.ts'
 import { compileRegex, PatternError } from '../../../linux/shell/pattern.ts'
 import type { NetworkRequest, NetworkResponse } from '../../../linux/sockets/requests.ts'
+import type { Ingress, IngressBackend } from '../../api/groups/networking.ts'
 import type { Service, ServicePort } from '../../api/objects.ts'
-import type { Ingress, IngressBackend } from '../../apiserver/kinds/index.ts'
 import type { ProxyDecision } from '../../network/datapath/hops.ts'
 import { nginxErrorPage } from './nginx-error-page.ts'
 

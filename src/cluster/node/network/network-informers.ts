@@ -2,10 +2,10 @@
 // They share one API client, and each group of watches starts when a packet first needs it.
 
 import type { Address } from '../../../simulator/address.ts'
+import { INGRESS_CLASSES, INGRESSES, NETWORK_POLICIES } from '../../api/groups/networking.ts'
 import { SERVICE_NAME_LABEL } from '../../api/labels.ts'
 import type { KubeObject, Pod } from '../../api/objects.ts'
 import { ENDPOINT_SLICES, NAMESPACES, PODS, SECRETS, SERVICES } from '../../api/resources.ts'
-import { INGRESS_CLASSES, INGRESSES, NETWORK_POLICIES } from '../../apiserver/kinds/index.ts'
 import type { ClientState, InformerSpec, TransportOptions } from '../../client/index.ts'
 import { Client } from '../../client/index.ts'
 import type { ServiceLister } from './dns.ts'

@@ -3,9 +3,9 @@
 
 import type { Packet } from '../../../linux/network/packet.ts'
 import { milliseconds } from '../../../simulator/micros.ts'
+import { NETWORK_POLICIES } from '../../api/groups/networking.ts'
 import { getMachineAddress, PROBER_HOST } from '../../api/machine-names.ts'
 import { NAMESPACES, PODS } from '../../api/resources.ts'
-import { NETWORK_POLICIES } from '../../apiserver/kinds/index.ts'
 import type { PolicyVerdict } from '../../network/datapath/hops.ts'
 import type { BridgePort } from '../../network/datapath/tables.ts'
 import type { RequestSender } from '../../network/traffic.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { isInCidr } from '../../../linux/network/routes.ts'
-import type { NetworkPolicy } from '../../apiserver/kinds/index.ts'
+import type { NetworkPolicy } from '../../api/groups/networking.ts'
 import { makePod } from '../testing/runtime-builders.ts'
 import type { ConnectionEndpoint } from './policy-rules.ts'
 import { evaluatePolicies } from './policy-rules.ts'

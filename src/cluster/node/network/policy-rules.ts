@@ -2,10 +2,10 @@
 // all traffic. For a selected Pod, at least one rule must allow the connection.
 
 import { isInCidr } from '../../../linux/network/routes.ts'
+import type { NetworkPolicy } from '../../api/groups/networking.ts'
 import type { Labels, Pod } from '../../api/objects.ts'
 import { objectKey } from '../../api/objects.ts'
 import { selectorFromObject, selectorMatches } from '../../api/selectors/label-selector.ts'
-import type { NetworkPolicy } from '../../apiserver/kinds/index.ts'
 import type { PolicyVerdict } from '../../network/datapath/hops.ts'
 
 type Rule = NonNullable<NetworkPolicy['spec']['ingress']>[number]

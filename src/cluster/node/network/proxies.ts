@@ -3,11 +3,11 @@
 // connects to the host in its configuration. WordPress uses the same mechanism to reach its database.
 
 import type { NetworkRequest } from '../../../linux/sockets/requests.ts'
+import { INGRESS_CLASSES, INGRESSES } from '../../api/groups/networking.ts'
 import type { IngressController } from '../../api/ingress-classes.ts'
 import { findIngressController, servesIngress } from '../../api/ingress-classes.ts'
 import { objectKey } from '../../api/objects.ts'
 import { SECRETS } from '../../api/resources.ts'
-import { INGRESS_CLASSES, INGRESSES } from '../../apiserver/kinds/index.ts'
 import { RULES_FILE } from '../../images/gateway/objects.ts'
 import { buildDatabaseQuery, renderWordPress } from '../../images/wordpress.ts'
 import type { ProxyDecision } from '../../network/datapath/hops.ts'

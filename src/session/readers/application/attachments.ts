@@ -1,11 +1,11 @@
 // Finds the objects related to a workload: PVCs, ConfigMaps and Secrets, its PodDisruptionBudget, its
 // autoscaler and the NetworkPolicies that select it.
 
+import type { NetworkPolicy } from '../../../cluster/api/groups/networking.ts'
+import type { PodDisruptionBudget } from '../../../cluster/api/groups/policy.ts'
 import type { Labels } from '../../../cluster/api/objects.ts'
 import { selectorFromObject, selectorMatches } from '../../../cluster/api/selectors/label-selector.ts'
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../cluster/api/volumes/objects.ts'
-import type { NetworkPolicy } from '../../../cluster/apiserver/kinds/index.ts'
-import type { PodDisruptionBudget } from '../../../cluster/apiserver/kinds/pod-disruption-budget/definition.ts'
 import type {
   BudgetView,
   IsolationView,

@@ -3,7 +3,7 @@
 // component-helpers/auth/rbac/validation.
 
 import { formatAge } from '../../../cluster/api/formats/duration.ts'
-import { formatCsrCondition } from '../../../cluster/apiserver/kinds/index.ts'
+import { formatCsrCondition } from '../../../cluster/api/groups/certificates.ts'
 import { decodeBase64 } from '../../../linux/encodings/base64.ts'
 import { getAttributeValues, parseCertificateRequest } from '../../../linux/encodings/x509.ts'
 import type { Json, JsonObject } from '../../../simulator/json.ts'

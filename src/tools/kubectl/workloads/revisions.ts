@@ -1,10 +1,10 @@
 // Reads the revision history of a workload. Deployments store it in ReplicaSets, and other workloads in
 // ControllerRevisions. Models history.go in polymorphichelpers.
 
+import { CONTROLLER_REVISIONS } from '../../../cluster/api/groups/apps.ts'
 import type { KubeObject, LabelSelector } from '../../../cluster/api/objects.ts'
 import { formatSelector, selectorFromObject } from '../../../cluster/api/selectors/label-selector.ts'
 import type { Rollout } from '../../../cluster/apiserver/kinds/index.ts'
-import { CONTROLLER_REVISIONS } from '../../../cluster/apiserver/kinds/index.ts'
 import { api } from '../../../cluster/client/index.ts'
 import type { JsonObject } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'

@@ -2,26 +2,10 @@
 // and its printer. Requests aren't proxied to that server, but `maintenance/api-services.ts` computes its
 // availability.
 import { isValidPathSegment } from '../../../api/formats/name-formats.ts'
-import type { ObjectMeta, StoredObject } from '../../../api/objects.ts'
-import { resourceRef } from '../../../api/resources.ts'
+import { API_SERVICES } from '../../../api/groups/apiregistration.ts'
 import { fillDefaults, withField } from '../../strategy/defaulting.ts'
 import { defineKind } from '../../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, textColumn } from '../shared/columns.ts'
-
-export interface APIService extends StoredObject<'apiregistration.k8s.io/v1', 'APIService', ObjectMeta> {
-  readonly spec: {
-    readonly group?: string
-    readonly version?: string
-    readonly groupPriorityMinimum?: number
-    readonly versionPriority?: number
-    readonly caBundle?: string
-    readonly insecureSkipTLSVerify?: boolean
-    readonly service?: { readonly namespace?: string; readonly name?: string; readonly port?: number }
-  }
-  readonly status?: {
-    readonly conditions?: readonly { readonly status: string; readonly reason?: string }[]
-  }
-}
 
 export interface GroupVersion {
   readonly group: string
@@ -34,13 +18,6 @@ const NO_AGGREGATION_WARNING = 'this APIService serves nothing: API aggregation 
  * are ready.
  */
 const METRICS_GROUP = 'metrics.k8s.io'
-
-export const API_SERVICES = resourceRef<APIService>(
-  'apiregistration.k8s.io',
-  'apiservices',
-  'APIService',
-  false,
-)
 
 export const apiServiceKind = defineKind(API_SERVICES, {
   columns: [NAME_COLUMN, textColumn('Service'), textColumn('Available'), AGE_COLUMN],

@@ -1,6 +1,7 @@
 // Validates APIServices. Models kube-aggregator's pkg/apis/apiregistration/validation.
 
 import { isDNS1035Label, isDNS1123Subdomain } from '../../../api/formats/name-formats.ts'
+import type { APIService } from '../../../api/groups/apiregistration.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { invalid, required } from '../../../api/schema/field-errors.ts'
 import {
@@ -11,7 +12,6 @@ import {
 } from '../../strategy/field-validators.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { METADATA, SPEC } from '../../strategy/kind-definition.ts'
-import type { APIService } from './definition.ts'
 
 function validateApiService({ metadata: { name }, spec }: APIService): readonly FieldError[] {
   const { group = '', version = '', service, caBundle, insecureSkipTLSVerify: isInsecure } = spec

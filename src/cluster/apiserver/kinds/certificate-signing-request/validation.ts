@@ -4,6 +4,8 @@ import { decodeBase64 } from '../../../../linux/encodings/base64.ts'
 import { parseCertificate } from '../../../../linux/encodings/x509.ts'
 import { findCondition } from '../../../api/conditions.ts'
 import { isDNS1123Label, isDNS1123Subdomain } from '../../../api/formats/name-formats.ts'
+import type { CertificateSigningRequest, CsrStatus } from '../../../api/groups/certificates.ts'
+import { decodeCertificateRequest } from '../../../api/groups/certificates.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import {
   addErrors,
@@ -15,8 +17,7 @@ import {
 } from '../../../api/schema/field-errors.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { SPEC, STATUS } from '../../strategy/kind-definition.ts'
-import type { CertificateSigningRequest, CsrStatus } from './definition.ts'
-import { APPROVAL_CONDITIONS, decodeCertificateRequest } from './definition.ts'
+import { APPROVAL_CONDITIONS } from './definition.ts'
 
 const LEGACY_SIGNER = 'kubernetes.io/legacy-unknown'
 

@@ -1,7 +1,7 @@
 // Validates ClusterRoleBindings. Models kubernetes/pkg/apis/rbac/validation.
 
+import type { RoleBindingLike } from '../../../api/groups/rbac.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'
-import type { RoleBindingLike } from '../shared/rbac.ts'
 import { validateBinding, validateBindingUpdate } from '../shared/rbac.ts'
 
 export const clusterRoleBindingValidation: Partial<KindValidation<RoleBindingLike>> = {

@@ -1,11 +1,11 @@
 // Validates ClusterRoles. Models kubernetes/pkg/apis/rbac/validation.
 
+import type { ClusterRole } from '../../../api/groups/rbac.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { addErrors, FieldPath, required } from '../../../api/schema/field-errors.ts'
 import { validateLabelSelector } from '../../../api/selectors/label-selector.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { validateRules } from '../shared/rbac.ts'
-import type { ClusterRole } from './types.ts'
 
 export const clusterRoleValidation: Partial<KindValidation<ClusterRole>> = {
   validate: validateClusterRole,

@@ -1,19 +1,13 @@
 // ControllerRevision is a snapshot of the Pod template of a DaemonSet or StatefulSet. Models
 // kubernetes/pkg/registry/apps/controllerrevision.
 
+import type { ControllerRevision } from '../../../api/groups/apps.ts'
+import { CONTROLLER_REVISIONS } from '../../../api/groups/apps.ts'
 import { parseGroupVersion } from '../../../api/objects.ts'
 import { getControllerOf } from '../../../api/owner-references.ts'
-import { resourceRef } from '../../../api/resources.ts'
 import { defineKind } from '../../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, integerColumn, NAME_COLUMN, textColumn } from '../shared/columns.ts'
-import type { ControllerRevision } from './types.ts'
 import { controllerRevisionValidation } from './validation.ts'
-
-export const CONTROLLER_REVISIONS = resourceRef<ControllerRevision>(
-  'apps',
-  'controllerrevisions',
-  'ControllerRevision',
-)
 
 export const controllerRevisionKind = defineKind(CONTROLLER_REVISIONS, {
   columns: [NAME_COLUMN, textColumn('Controller'), integerColumn('Revision'), AGE_COLUMN],

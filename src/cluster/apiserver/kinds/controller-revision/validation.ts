@@ -1,10 +1,10 @@
 // Validates ControllerRevisions. Models kubernetes/pkg/apis/apps/validation.
 
+import type { ControllerRevision } from '../../../api/groups/apps.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { FieldPath, required, validateNonnegativeField } from '../../../api/schema/field-errors.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { validateImmutableField } from '../../strategy/object-meta.ts'
-import type { ControllerRevision } from './types.ts'
 
 export const controllerRevisionValidation: Partial<KindValidation<ControllerRevision>> = {
   validate,

@@ -1,11 +1,9 @@
 // CronJob. Models kubernetes/pkg/registry/batch/cronjob and its printer.
 
-import type * as batchV1 from 'kubernetes-types/batch/v1'
 import { semanticEqual, shallowMerge } from '../../../../simulator/json.ts'
-import type { Immutable, ObjectMeta, StoredObject } from '../../../api/objects.ts'
-import { resourceRef } from '../../../api/resources.ts'
+import type { CronJobSpec } from '../../../api/groups/batch.ts'
+import { CRON_JOBS } from '../../../api/groups/batch.ts'
 import { defaultJobTemplate } from '../../job-spec/index.ts'
-import type { JobSpec } from '../../job-spec/types.ts'
 import { nameWarnings, templateWarnings } from '../../pod-spec/warnings.ts'
 import { fillDefaults, withField } from '../../strategy/defaulting.ts'
 import { bumpGeneration, defineKind, SPEC, withMeta } from '../../strategy/kind-definition.ts'
@@ -22,17 +20,6 @@ import {
   textColumn,
   wideColumn,
 } from '../shared/columns.ts'
-
-export interface CronJobSpec extends Omit<Immutable<batchV1.CronJobSpec>, 'jobTemplate'> {
-  readonly jobTemplate: { readonly metadata?: Partial<ObjectMeta>; readonly spec: JobSpec }
-}
-export type CronJobStatus = Immutable<batchV1.CronJobStatus>
-export interface CronJob extends StoredObject<'batch/v1', 'CronJob'> {
-  readonly spec: CronJobSpec
-  readonly status: CronJobStatus
-}
-
-export const CRON_JOBS = resourceRef<CronJob>('batch', 'cronjobs', 'CronJob')
 
 export const cronJobKind = defineKind(CRON_JOBS, {
   shortNames: ['cj'],

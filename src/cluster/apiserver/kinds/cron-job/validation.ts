@@ -2,6 +2,7 @@
 
 import { parseSchedule } from '../../../api/cron/schedule.ts'
 import { findTimeZone } from '../../../api/cron/time-zone.ts'
+import type { CronJob, CronJobSpec } from '../../../api/groups/batch.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import {
   addErrors,
@@ -13,7 +14,6 @@ import {
 import { validateJobTemplate } from '../../job-spec/validation.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { METADATA, SPEC } from '../../strategy/kind-definition.ts'
-import type { CronJob, CronJobSpec } from './definition.ts'
 
 export const cronJobValidation: Partial<KindValidation<CronJob>> = {
   validate: (cronJob) => {

@@ -1,9 +1,8 @@
 // DaemonSet. Models kubernetes/pkg/registry/apps/daemonset.
 
-import type * as appsV1 from 'kubernetes-types/apps/v1'
 import { semanticEqual, shallowMerge } from '../../../../simulator/json.ts'
-import type { Immutable, PodTemplateSpec, StoredObject } from '../../../api/objects.ts'
-import { resourceRef } from '../../../api/resources.ts'
+import type { DaemonSet, DaemonSetSpec, DaemonSetStatus } from '../../../api/groups/apps.ts'
+import { DAEMON_SETS, TEMPLATE_GENERATION } from '../../../api/groups/apps.ts'
 import { defaultPodTemplate } from '../../pod-spec/index.ts'
 import { templateWarnings } from '../../pod-spec/warnings.ts'
 import { fillDefaults, withField } from '../../strategy/defaulting.ts'
@@ -21,23 +20,6 @@ import {
   textColumn,
   wideColumn,
 } from '../shared/columns.ts'
-
-export interface DaemonSetSpec extends Omit<Immutable<appsV1.DaemonSetSpec>, 'template'> {
-  readonly template: PodTemplateSpec
-}
-export type DaemonSetStatus = Immutable<appsV1.DaemonSetStatus>
-export interface DaemonSet extends StoredObject<'apps/v1', 'DaemonSet'> {
-  readonly spec: DaemonSetSpec
-  readonly status: DaemonSetStatus
-}
-
-export const DAEMON_SETS = resourceRef<DaemonSet>('apps', 'daemonsets', 'DaemonSet')
-
-/**
- * The annotation that counts template changes. Pods carry its value in a label, for clients that predate
- * ControllerRevisions.
- */
-export const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation'
 
 const EMPTY_STATUS: DaemonSetStatus = Object.freeze({
   currentNumberScheduled: 0,

@@ -1,5 +1,6 @@
 // Validates DaemonSets. Models kubernetes/pkg/apis/apps/validation.
 
+import type { DaemonSet, DaemonSetSpec } from '../../../api/groups/apps.ts'
 import type { FieldError, FieldPath } from '../../../api/schema/field-errors.ts'
 import {
   addErrors,
@@ -15,7 +16,6 @@ import { SPEC, STATUS } from '../../strategy/kind-definition.ts'
 import { validateImmutableField } from '../../strategy/object-meta.ts'
 import { isZero, validateAtMost100Percent, validatePositiveIntOrPercent } from '../shared/int-or-percent.ts'
 import { checkSelector } from '../shared/pod-selector.ts'
-import type { DaemonSet, DaemonSetSpec } from './definition.ts'
 
 export const daemonSetValidation: Partial<KindValidation<DaemonSet>> = {
   validate: validateDaemonSet,

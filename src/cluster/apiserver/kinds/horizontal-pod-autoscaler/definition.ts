@@ -1,9 +1,8 @@
 // HorizontalPodAutoscaler scales a workload to match its load. Models
 // kubernetes/pkg/registry/autoscaling/horizontalpodautoscaler and its printer.
 import { shallowMerge } from '../../../../simulator/json.ts'
-import type { StoredObject } from '../../../api/objects.ts'
-import { resourceRef } from '../../../api/resources.ts'
-import type { AutoscalerSpec, AutoscalerStatus } from '../../autoscaler-spec/index.ts'
+import type { AutoscalerSpec } from '../../../api/groups/autoscaling.ts'
+import { AUTOSCALERS } from '../../../api/groups/autoscaling.ts'
 import {
   AUTOSCALING_V1_CONVERSION,
   defaultAutoscaler,
@@ -13,19 +12,6 @@ import type { AlternateKind } from '../../strategy/alternate-kind.ts'
 import { withField } from '../../strategy/defaulting.ts'
 import { defineKind } from '../../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, integerColumn, NAME_COLUMN, textColumn } from '../shared/columns.ts'
-
-export interface HorizontalPodAutoscaler extends StoredObject<'autoscaling/v2', 'HorizontalPodAutoscaler'> {
-  readonly spec: AutoscalerSpec
-  readonly status: AutoscalerStatus
-}
-
-export const AUTOSCALERS = resourceRef<HorizontalPodAutoscaler>(
-  'autoscaling',
-  'horizontalpodautoscalers',
-  'HorizontalPodAutoscaler',
-  true,
-  'v2',
-)
 
 export const horizontalPodAutoscalerKind = defineKind(AUTOSCALERS, {
   shortNames: ['hpa'],

@@ -3,19 +3,11 @@
 // Ingresses, regardless of their class.
 
 import { semanticEqual } from '../../../../simulator/json.ts'
-import { resourceRef } from '../../../api/resources.ts'
+import { INGRESS_CLASSES } from '../../../api/groups/networking.ts'
 import { fillDefaults, withField } from '../../strategy/defaulting.ts'
 import { bumpGeneration, defineKind, withMeta } from '../../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, orNone, textColumn } from '../shared/columns.ts'
-import type { IngressClass } from './types.ts'
 import { ingressClassValidation } from './validation.ts'
-
-export const INGRESS_CLASSES = resourceRef<IngressClass>(
-  'networking.k8s.io',
-  'ingressclasses',
-  'IngressClass',
-  false,
-)
 
 export const ingressClassKind = defineKind(INGRESS_CLASSES, {
   columns: [NAME_COLUMN, textColumn('Controller'), textColumn('Parameters'), AGE_COLUMN],

@@ -1,6 +1,7 @@
 // Validates IngressClasses. Models kubernetes/pkg/apis/networking/validation.
 
 import { isDNS1123Label, isDomainPrefixedPath } from '../../../api/formats/name-formats.ts'
+import type { IngressClass } from '../../../api/groups/networking.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { addErrors, forbidden, tooLong } from '../../../api/schema/field-errors.ts'
 import {
@@ -11,7 +12,6 @@ import {
 import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { SPEC } from '../../strategy/kind-definition.ts'
 import { validateImmutableField } from '../../strategy/object-meta.ts'
-import type { IngressClass } from './types.ts'
 
 export const ingressClassValidation: Partial<KindValidation<IngressClass>> = {
   validate,

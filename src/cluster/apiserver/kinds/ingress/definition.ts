@@ -1,23 +1,11 @@
 // Ingress routes external requests to Services by host name and path. Models
 // kubernetes/pkg/registry/networking/ingress and its printer.
 
-import type * as networkingV1 from 'kubernetes-types/networking/v1'
 import { semanticEqual, shallowMerge } from '../../../../simulator/json.ts'
-import type { Immutable, ObjectMeta, StoredObject } from '../../../api/objects.ts'
-import { resourceRef } from '../../../api/resources.ts'
+import { INGRESSES } from '../../../api/groups/networking.ts'
 import { withField } from '../../strategy/defaulting.ts'
 import { bumpGeneration, defineKind, withMeta } from '../../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, orNone, textColumn } from '../shared/columns.ts'
-
-export type IngressSpec = Immutable<networkingV1.IngressSpec>
-export type IngressBackend = Immutable<networkingV1.IngressBackend>
-
-export interface Ingress extends StoredObject<'networking.k8s.io/v1', 'Ingress', ObjectMeta> {
-  readonly spec: IngressSpec
-  readonly status: Immutable<networkingV1.IngressStatus>
-}
-
-export const INGRESSES = resourceRef<Ingress>('networking.k8s.io', 'ingresses', 'Ingress')
 
 export const ingressKind = defineKind(INGRESSES, {
   shortNames: ['ing'],

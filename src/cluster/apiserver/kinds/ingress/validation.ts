@@ -3,6 +3,7 @@
 import type * as networkingV1 from 'kubernetes-types/networking/v1'
 import { isIPv4, isIPv6 } from '../../../api/formats/ip-formats.ts'
 import { isDNS1035Label, isDNS1123Subdomain, isHostPattern } from '../../../api/formats/name-formats.ts'
+import type { Ingress, IngressBackend, IngressSpec } from '../../../api/groups/networking.ts'
 import type { Immutable } from '../../../api/objects.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { addErrors, FieldPath, invalid, required } from '../../../api/schema/field-errors.ts'
@@ -19,7 +20,6 @@ import {
 } from '../../strategy/field-validators.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { SPEC } from '../../strategy/kind-definition.ts'
-import type { Ingress, IngressBackend, IngressSpec } from './definition.ts'
 import { CLASS_ANNOTATION } from './definition.ts'
 
 export const ingressValidation: Partial<KindValidation<Ingress>> = {

@@ -4,9 +4,9 @@ import { parseTime } from '../../../../linux/encodings/time.ts'
 import { semanticEqual, shallowMerge } from '../../../../simulator/json.ts'
 import { isConditionTrue } from '../../../api/conditions.ts'
 import { formatAge } from '../../../api/formats/duration.ts'
-import { resourceRef } from '../../../api/resources.ts'
+import type { Job } from '../../../api/groups/batch.ts'
+import { JOBS } from '../../../api/groups/batch.ts'
 import { defaultJobSpec, generateSelector } from '../../job-spec/index.ts'
-import type { Job } from '../../job-spec/types.ts'
 import { workloadWarnings } from '../../pod-spec/warnings.ts'
 import { withField } from '../../strategy/defaulting.ts'
 import { bumpGeneration, defineKind, withMeta } from '../../strategy/kind-definition.ts'
@@ -20,10 +20,6 @@ import {
   textColumn,
   wideColumn,
 } from '../shared/columns.ts'
-
-export type { Job, JobCondition, JobStatus } from '../../job-spec/types.ts'
-
-export const JOBS = resourceRef<Job>('batch', 'jobs', 'Job')
 
 export const jobKind = defineKind(JOBS, {
   categories: ['all'],

@@ -1,8 +1,8 @@
 // Validates Jobs. Models kubernetes/pkg/apis/batch/validation.
 
+import type { Job } from '../../../api/groups/batch.ts'
 import { validateGeneratedSelector } from '../../job-spec/index.ts'
 import { validateJobStatusUpdate } from '../../job-spec/status-validation.ts'
-import type { Job } from '../../job-spec/types.ts'
 import { validateJobSpecUpdate } from '../../job-spec/update-validation.ts'
 import { validateIndexedJobName, validateJobSpec } from '../../job-spec/validation.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'

@@ -3,24 +3,13 @@
 
 import type * as networkingV1 from 'kubernetes-types/networking/v1'
 import { semanticEqual } from '../../../../simulator/json.ts'
-import type { Immutable, ObjectMeta, StoredObject } from '../../../api/objects.ts'
-import { resourceRef } from '../../../api/resources.ts'
+import type { NetworkPolicySpec } from '../../../api/groups/networking.ts'
+import { NETWORK_POLICIES } from '../../../api/groups/networking.ts'
+import type { Immutable } from '../../../api/objects.ts'
 import { fillDefaults, mapShared, withField } from '../../strategy/defaulting.ts'
 import { bumpGeneration, defineKind, withMeta } from '../../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, formatSelectorCell, NAME_COLUMN, textColumn } from '../shared/columns.ts'
-
-export type NetworkPolicySpec = Immutable<networkingV1.NetworkPolicySpec>
 export type Port = Immutable<networkingV1.NetworkPolicyPort>
-
-export interface NetworkPolicy extends StoredObject<'networking.k8s.io/v1', 'NetworkPolicy', ObjectMeta> {
-  readonly spec: NetworkPolicySpec
-}
-
-export const NETWORK_POLICIES = resourceRef<NetworkPolicy>(
-  'networking.k8s.io',
-  'networkpolicies',
-  'NetworkPolicy',
-)
 
 export const networkPolicyKind = defineKind(NETWORK_POLICIES, {
   shortNames: ['netpol'],

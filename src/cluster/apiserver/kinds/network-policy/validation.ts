@@ -2,6 +2,7 @@
 
 import type * as networkingV1 from 'kubernetes-types/networking/v1'
 import { isCIDR, isValidCIDR, splitCIDR } from '../../../api/formats/ip-formats.ts'
+import type { NetworkPolicy, NetworkPolicySpec } from '../../../api/groups/networking.ts'
 import type { Immutable } from '../../../api/objects.ts'
 import type { FieldError, FieldPath } from '../../../api/schema/field-errors.ts'
 import { addErrors, forbidden, invalid, required } from '../../../api/schema/field-errors.ts'
@@ -16,7 +17,7 @@ import {
 } from '../../strategy/field-validators.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { SPEC } from '../../strategy/kind-definition.ts'
-import type { NetworkPolicy, NetworkPolicySpec, Port } from './definition.ts'
+import type { Port } from './definition.ts'
 
 type Peer = Immutable<networkingV1.NetworkPolicyPeer>
 

@@ -1,12 +1,12 @@
 // Validates PodDisruptionBudgets. Models kubernetes/pkg/apis/policy/validation.
 
+import type { PodDisruptionBudget } from '../../../api/groups/policy.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { addErrors, invalid, notSupported } from '../../../api/schema/field-errors.ts'
 import { validateLabelSelector } from '../../../api/selectors/label-selector.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { SPEC } from '../../strategy/kind-definition.ts'
 import { validateAtMost100Percent, validatePositiveIntOrPercent } from '../shared/int-or-percent.ts'
-import type { PodDisruptionBudget } from './definition.ts'
 
 export const podDisruptionBudgetValidation: Partial<KindValidation<PodDisruptionBudget>> = {
   validate: validateBudget,

@@ -1,20 +1,14 @@
 // ReplicationController: the predecessor of the ReplicaSet. Models
 // kubernetes/pkg/registry/core/replicationcontroller.
 
-import { resourceRef } from '../../../api/resources.ts'
+import type { ReplicationController } from '../../../api/groups/apps.ts'
+import { REPLICATION_CONTROLLERS } from '../../../api/groups/apps.ts'
 import { defaultPodTemplate } from '../../pod-spec/index.ts'
 import { workloadWarnings } from '../../pod-spec/warnings.ts'
 import { fillDefaults, withField } from '../../strategy/defaulting.ts'
 import { defineKind, withMeta } from '../../strategy/kind-definition.ts'
 import { REPLICA_SET_LIKE_STRATEGY } from '../shared/replica-set-like.ts'
-import type { ReplicationController } from './types.ts'
 import { isEmpty, replicationControllerValidation } from './validation.ts'
-
-export const REPLICATION_CONTROLLERS = resourceRef<ReplicationController>(
-  '',
-  'replicationcontrollers',
-  'ReplicationController',
-)
 
 export const replicationControllerKind = defineKind(REPLICATION_CONTROLLERS, {
   ...REPLICA_SET_LIKE_STRATEGY,

@@ -1,12 +1,12 @@
 // Validates ReplicationControllers. Models kubernetes/pkg/apis/core/validation.
 
+import type { ReplicationController } from '../../../api/groups/apps.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { addErrors, required, validateNonnegativeField } from '../../../api/schema/field-errors.ts'
 import { selectorFromMap } from '../../../api/selectors/label-selector.ts'
 import { validateTemplateForReplicas } from '../../pod-spec/index.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { SPEC } from '../../strategy/kind-definition.ts'
-import type { ReplicationController } from './types.ts'
 
 export const replicationControllerValidation: Partial<KindValidation<ReplicationController>> = {
   validate,

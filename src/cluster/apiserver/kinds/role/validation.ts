@@ -1,8 +1,8 @@
 // Validates Roles. Models kubernetes/pkg/apis/rbac/validation.
 
+import type { Role } from '../../../api/groups/rbac.ts'
 import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { validateRules } from '../shared/rbac.ts'
-import type { Role } from './types.ts'
 
 export const roleValidation: Partial<KindValidation<Role>> = {
   validate: (role) => validateRules(role, true),

@@ -1,9 +1,9 @@
 // Rules and subjects, which the four RBAC kinds share, and their validation. Models pkg/apis/rbac/validation.
 
-import type * as rbacV1 from 'kubernetes-types/rbac/v1'
 import { semanticEqual, shallowMerge } from '../../../../simulator/json.ts'
 import { isDNS1123Subdomain, isValidPathSegment } from '../../../api/formats/name-formats.ts'
-import type { Immutable, KubeObject } from '../../../api/objects.ts'
+import type { PolicyRule, RoleBindingLike, RoleLike } from '../../../api/groups/rbac.ts'
+import { RBAC } from '../../../api/groups/rbac.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { addErrors, FieldPath, invalid, notSupported, required } from '../../../api/schema/field-errors.ts'
 import { fillDefaults, mapShared, withField } from '../../strategy/defaulting.ts'
@@ -14,19 +14,6 @@ import {
 } from '../../strategy/field-validators.ts'
 import type { NameRule } from '../../strategy/kind-definition.ts'
 import { AGE_COLUMN, ageOf, NAME_COLUMN, textColumn, wideColumn } from './columns.ts'
-
-export const RBAC = 'rbac.authorization.k8s.io'
-
-export type PolicyRule = Immutable<rbacV1.PolicyRule>
-export type Subject = Immutable<rbacV1.Subject>
-
-export interface RoleLike extends KubeObject {
-  readonly rules?: readonly PolicyRule[]
-}
-export interface RoleBindingLike extends KubeObject {
-  readonly roleRef: Immutable<rbacV1.RoleRef>
-  readonly subjects?: readonly Subject[]
-}
 
 /** RBAC names only need to be valid path segments, so they can contain colons. */
 export const validateRbacName: NameRule = (name) => {

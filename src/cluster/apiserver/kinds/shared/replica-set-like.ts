@@ -1,10 +1,9 @@
 // The shared parts of ReplicaSets and the older ReplicationControllers, which work alike.
 
 import { semanticEqual, shallowMerge } from '../../../../simulator/json.ts'
-import type { KubeObject, PodTemplateSpec, ReplicaSetStatus } from '../../../api/objects.ts'
+import type { ReplicaSetLike } from '../../../api/groups/apps.ts'
 import type { FieldError } from '../../../api/schema/field-errors.ts'
 import { addErrors, validateNonnegativeField } from '../../../api/schema/field-errors.ts'
-import type { WorkloadWithSelector } from '../../../api/selectors/label-selector.ts'
 import { formatSelector, getPodSelector } from '../../../api/selectors/label-selector.ts'
 import type { Cell, DescribeDetails } from '../../strategy/kind-definition.ts'
 import { bumpGeneration, getReplicaProgress, STATUS, withMeta } from '../../strategy/kind-definition.ts'
@@ -19,15 +18,6 @@ import {
   wideColumn,
 } from './columns.ts'
 import { validateReplicaCounts } from './replica-counts.ts'
-
-export interface ReplicaSetLike extends KubeObject, WorkloadWithSelector {
-  readonly spec: WorkloadWithSelector['spec'] & {
-    readonly replicas?: number
-    readonly minReadySeconds?: number
-    readonly template: PodTemplateSpec
-  }
-  readonly status: ReplicaSetStatus
-}
 
 const EMPTY_STATUS = Object.freeze({ replicas: 0 })
 

@@ -1,11 +1,10 @@
 // StatefulSet. Models kubernetes/pkg/registry/apps/statefulset. `maxUnavailable` is dropped, because its
 // feature gate is off by default.
 
-import type * as appsV1 from 'kubernetes-types/apps/v1'
 import { semanticEqual, shallowMerge } from '../../../../simulator/json.ts'
 import { isDNS1123Label } from '../../../api/formats/name-formats.ts'
-import type { Immutable, PodTemplateSpec, StoredObject } from '../../../api/objects.ts'
-import { resourceRef } from '../../../api/resources.ts'
+import type { StatefulSet, StatefulSetSpec, StatefulSetStatus } from '../../../api/groups/apps.ts'
+import { STATEFUL_SETS } from '../../../api/groups/apps.ts'
 import { defaultPodTemplate } from '../../pod-spec/index.ts'
 import { resourceWarnings, templateWarnings } from '../../pod-spec/warnings.ts'
 import { fillDefaults, mapShared, withField } from '../../strategy/defaulting.ts'
@@ -28,17 +27,7 @@ import {
   wideColumn,
 } from '../shared/columns.ts'
 
-export interface StatefulSetSpec extends Omit<Immutable<appsV1.StatefulSetSpec>, 'template'> {
-  readonly template: PodTemplateSpec
-}
-export type StatefulSetStatus = Immutable<appsV1.StatefulSetStatus>
-export interface StatefulSet extends StoredObject<'apps/v1', 'StatefulSet'> {
-  readonly spec: StatefulSetSpec
-  readonly status: StatefulSetStatus
-}
 type Claim = NonNullable<StatefulSetSpec['volumeClaimTemplates']>[number]
-
-export const STATEFUL_SETS = resourceRef<StatefulSet>('apps', 'statefulsets', 'StatefulSet')
 
 const EMPTY_STATUS: StatefulSetStatus = Object.freeze({ replicas: 0, availableReplicas: 0 })
 

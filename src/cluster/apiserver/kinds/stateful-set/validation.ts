@@ -2,6 +2,7 @@
 
 import { semanticEqual } from '../../../../simulator/json.ts'
 import { isDNS1123Label } from '../../../api/formats/name-formats.ts'
+import type { StatefulSet, StatefulSetSpec } from '../../../api/groups/apps.ts'
 import type { PodTemplateSpec } from '../../../api/objects.ts'
 import type { FieldError, FieldPath } from '../../../api/schema/field-errors.ts'
 import {
@@ -17,7 +18,6 @@ import { validateEach, validateFormatOrBlank } from '../../strategy/field-valida
 import type { KindValidation } from '../../strategy/kind-definition.ts'
 import { SPEC, STATUS } from '../../strategy/kind-definition.ts'
 import { checkSelector } from '../shared/pod-selector.ts'
-import type { StatefulSet, StatefulSetSpec } from './definition.ts'
 
 export const statefulSetValidation: Partial<KindValidation<StatefulSet>> = {
   validate: (statefulSet) => [

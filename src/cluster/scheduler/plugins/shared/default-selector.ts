@@ -1,6 +1,7 @@
 // Builds the selector for default topology spreading from a Pod's Services and its ReplicaSet, StatefulSet or
 // ReplicationController. Models plugins/helper/spread.go.
 import { getOwn } from '../../../../simulator/json.ts'
+import { REPLICATION_CONTROLLERS, STATEFUL_SETS } from '../../../api/groups/apps.ts'
 import type { KubeObject, Labels, Pod } from '../../../api/objects.ts'
 import { apiVersionOf, buildObjectKey } from '../../../api/objects.ts'
 import { getControllerOf } from '../../../api/owner-references.ts'
@@ -8,8 +9,6 @@ import type { ResourceRef } from '../../../api/resources.ts'
 import { REPLICA_SETS, SERVICES } from '../../../api/resources.ts'
 import type { Selector, WorkloadWithSelector } from '../../../api/selectors/label-selector.ts'
 import { getPodSelector, selectorFromMap } from '../../../api/selectors/label-selector.ts'
-import { REPLICATION_CONTROLLERS } from '../../../apiserver/kinds/replication-controller/definition.ts'
-import { STATEFUL_SETS } from '../../../apiserver/kinds/stateful-set/definition.ts'
 import type { ObjectLister } from '../../framework/plugin.ts'
 
 const WORKLOAD_RESOURCES: readonly ResourceRef<KubeObject & WorkloadWithSelector>[] = [

@@ -2,8 +2,7 @@
 // drains: the Pods that a CronJob leaves behind can block a drain, unless a TTL has removed them.
 
 import { nextScheduleTime, parseSchedule } from '../../../../cluster/api/cron/schedule.ts'
-import type { CronJob } from '../../../../cluster/apiserver/kinds/cron-job/definition.ts'
-import type { Job } from '../../../../cluster/apiserver/kinds/job/definition.ts'
+import type { CronJob, Job } from '../../../../cluster/api/groups/batch.ts'
 import { hasDeletePolicy } from '../../../../session/loader/hooks.ts'
 import type { Application } from '../../../../session/loader/load-application.ts'
 import { describeAutoscaler } from '../../../../session/readers/application/attachments.ts'

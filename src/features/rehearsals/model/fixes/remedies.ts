@@ -2,11 +2,11 @@
 // gives the reason why there is none. A change is only a candidate until the rehearsal has been rerun with
 // it.
 
+import type { PodDisruptionBudget } from '../../../../cluster/api/groups/policy.ts'
 import type { Container, KubeObject, Service } from '../../../../cluster/api/objects.ts'
 import { getRequiredNodeAffinity } from '../../../../cluster/api/selectors/node-affinity.ts'
 import type { PersistentVolumeClaim } from '../../../../cluster/api/volumes/objects.ts'
 import { ZONE_LABEL } from '../../../../cluster/api/zones.ts'
-import type { PodDisruptionBudget } from '../../../../cluster/apiserver/kinds/pod-disruption-budget/definition.ts'
 import { selectProbePort } from '../../../../cluster/prober/process.ts'
 import { HOSTNAME_LABEL } from '../../../../session/loader/node-constraints.ts'
 import { SECRET_PLACEHOLDER } from '../../../../session/loader/secrets.ts'

@@ -3,8 +3,8 @@
 // as unknown. Cases that only appear during a rehearsal, such as requests lost despite a preStop hook, are
 // detected when the rehearsal is analyzed.
 
+import type { Ingress, NetworkPolicy } from '../../../../cluster/api/groups/networking.ts'
 import type { Container, KubeObject, Service } from '../../../../cluster/api/objects.ts'
-import type { Ingress, NetworkPolicy } from '../../../../cluster/apiserver/kinds/index.ts'
 import { hookEventsOf } from '../../../../session/loader/hooks.ts'
 import type { Application } from '../../../../session/loader/load-application.ts'
 import { kindOf } from '../../../../session/loader/loaded-object.ts'

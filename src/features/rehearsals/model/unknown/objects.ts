@@ -3,8 +3,8 @@
 // table of decisions is exhaustive, so the compiler requires an entry for each new kind of decision. A
 // subject identifies an object as `Kind/namespace/name`.
 
+import type { Ingress, NetworkPolicy } from '../../../../cluster/api/groups/networking.ts'
 import type { KubeObject } from '../../../../cluster/api/objects.ts'
-import type { Ingress, NetworkPolicy } from '../../../../cluster/apiserver/kinds/index.ts'
 import { isCustomResource } from '../../../../session/loader/known-kinds.ts'
 import { kindOf } from '../../../../session/loader/loaded-object.ts'
 import type { Decision } from '../../../../session/loader/notes.ts'

@@ -1,9 +1,9 @@
 // Explains why a node can't be drained. The cordon is the only sign of a drain in the cluster state, so each
 // cordoned node is checked for Pods whose eviction the apiserver would reject.
 
+import type { PodDisruptionBudget } from '../../../../cluster/api/groups/policy.ts'
 import type { KubeObject, Node, Pod } from '../../../../cluster/api/objects.ts'
 import { selectorFromObject, selectorMatches } from '../../../../cluster/api/selectors/label-selector.ts'
-import type { PodDisruptionBudget } from '../../../../cluster/apiserver/kinds/pod-disruption-budget/definition.ts'
 import { canEvictUnhealthyPod } from '../../../../cluster/apiserver/kinds/pod-disruption-budget/definition.ts'
 import type { ClusterIndex } from '../cluster.ts'
 import { controllerOf, isPodTerminal, isTerminating } from '../cluster.ts'

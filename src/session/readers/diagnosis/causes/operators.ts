@@ -2,9 +2,9 @@
 // which isn't simulated, would create the Pods from a custom object, or the Pods would label themselves, as
 // Vault and Patroni leaders do.
 
+import type { RoleBindingLike, RoleLike } from '../../../../cluster/api/groups/rbac.ts'
 import type { KubeObject, Service, ServicePort } from '../../../../cluster/api/objects.ts'
 import { ruleAllows } from '../../../../cluster/api/policy-rules.ts'
-import type { RoleBindingLike, RoleLike } from '../../../../cluster/apiserver/kinds/shared/rbac.ts'
 import type { Json } from '../../../../simulator/json.ts'
 import { asJson, isJsonObject } from '../../../../simulator/json.ts'
 import type { ClusterIndex } from '../cluster.ts'

@@ -1,6 +1,7 @@
 // Finds the NetworkPolicies that deny a connection, using the same evaluation code as the simulation.
+
+import type { NetworkPolicy } from '../../../../cluster/api/groups/networking.ts'
 import type { Pod, ServicePort } from '../../../../cluster/api/objects.ts'
-import type { NetworkPolicy } from '../../../../cluster/apiserver/kinds/index.ts'
 import type { PolicyVerdict } from '../../../../cluster/network/datapath/hops.ts'
 import type { ConnectionEndpoint } from '../../../../cluster/node/network/policy-rules.ts'
 import { evaluatePolicies } from '../../../../cluster/node/network/policy-rules.ts'

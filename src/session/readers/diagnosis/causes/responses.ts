@@ -1,9 +1,9 @@
 // Diagnoses requests that reached a running Pod but failed, because the Pod refused the connection, returned
 // an error or timed out.
 
+import type { IngressClass } from '../../../../cluster/api/groups/networking.ts'
 import { findIngressController, servesIngress } from '../../../../cluster/api/ingress-classes.ts'
 import type { KubeObject, Pod, PodSpec, Service } from '../../../../cluster/api/objects.ts'
-import type { IngressClass } from '../../../../cluster/apiserver/kinds/ingress-class/types.ts'
 import type { Forward, RequestPath } from '../../../projections/request-paths.ts'
 import type { ClusterIndex } from '../cluster.ts'
 import { conditionOf, formatLabelSelector, isPodTerminal, SECOND } from '../cluster.ts'

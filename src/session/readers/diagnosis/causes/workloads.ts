@@ -1,7 +1,8 @@
 // Explains why a workload has fewer working Pods than desired: its Pods are failing, aren't being created or
 // are stuck terminating.
+
+import type { APIService } from '../../../../cluster/api/groups/apiregistration.ts'
 import type { Event, KubeObject, Pod, PodTemplateSpec, Service } from '../../../../cluster/api/objects.ts'
-import type { APIService } from '../../../../cluster/apiserver/kinds/api-service/definition.ts'
 import type { ClusterIndex } from '../cluster.ts'
 import { conditionOf, controllerOf, isTerminating, SECOND, shortenMessage } from '../cluster.ts'
 import type { Findings } from '../finding.ts'

@@ -1,8 +1,10 @@
 // Log rules for controller activity: owned objects, rollouts, Jobs, autoscalers, claims and Events that
 // report failures.
+
+import type { HorizontalPodAutoscaler } from '../../../../cluster/api/groups/autoscaling.ts'
+import type { Job } from '../../../../cluster/api/groups/batch.ts'
 import type { Deployment, Event, KubeObject } from '../../../../cluster/api/objects.ts'
 import type { PersistentVolumeClaim } from '../../../../cluster/api/volumes/objects.ts'
-import type { HorizontalPodAutoscaler, Job } from '../../../../cluster/apiserver/kinds/index.ts'
 import { KINDS } from '../../../../cluster/apiserver/kinds/index.ts'
 import { objectAt } from '../../diagnosis/cluster-view.ts'
 import { objectSubject } from '../../diagnosis/subject.ts'

@@ -1,6 +1,8 @@
-// The autoscaling/v2 HorizontalPodAutoscaler types.
+// The `autoscaling` API group, in version 2, which is how the apiserver stores HorizontalPodAutoscalers.
+
 import type * as autoscalingV2 from 'kubernetes-types/autoscaling/v2'
-import type { Immutable } from '../../api/objects.ts'
+import type { Immutable, StoredObject } from '../objects.ts'
+import { resourceRef } from '../resources.ts'
 
 export interface AutoscalerSpec
   extends Omit<Immutable<autoscalingV2.HorizontalPodAutoscalerSpec>, 'behavior'> {
@@ -19,3 +21,16 @@ export interface ScalingRules extends Immutable<autoscalingV2.HPAScalingRules> {
   /** The fraction by which usage may differ from the target without triggering scaling. `100m` is 10%. */
   readonly tolerance?: string
 }
+
+export interface HorizontalPodAutoscaler extends StoredObject<'autoscaling/v2', 'HorizontalPodAutoscaler'> {
+  readonly spec: AutoscalerSpec
+  readonly status: AutoscalerStatus
+}
+
+export const AUTOSCALERS = resourceRef<HorizontalPodAutoscaler>(
+  'autoscaling',
+  'horizontalpodautoscalers',
+  'HorizontalPodAutoscaler',
+  true,
+  'v2',
+)
