@@ -129,3 +129,13 @@ test('an Endpoints watch receives events when the EndpointSlices of a Service ch
   harness.call('DELETE', `${namespacePath}/services/shop`)
   expect(harness.call('GET', `${namespacePath}/endpoints/shop`).status).toBe(404)
 })
+
+test('a FlowSchema subject with the field of another kind is told which kind that is', () => {
+  const subjects = [{ kind: 'User', user: { name: 'ann' }, group: { name: 'team' } }]
+  const body = { metadata: { name: 'mixed' }, spec: { rules: [{ subjects }] } }
+  expect(
+    harness.call('POST', '/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas', { body }).body,
+  ).toMatchObject({
+    message: expect.stringContaining("group is forbidden when subject kind is not 'Group'"),
+  })
+})

@@ -112,9 +112,11 @@ function validateSubject(subject: PolicyRules['subjects'][number], path: FieldPa
   const subjectField = getOwn(SUBJECT_FIELDS, kind)
   if (subjectField === undefined) return [notSupported(path.child('kind'), kind, Object.keys(SUBJECT_FIELDS))]
   const fieldPath = path.child(subjectField)
-  const errors = Object.values(SUBJECT_FIELDS)
-    .filter((other) => other !== subjectField && subject[other] !== undefined)
-    .map((other) => forbidden(path.child(other), `${other} is forbidden when subject kind is not '${kind}'`))
+  const errors = Object.entries(SUBJECT_FIELDS)
+    .filter(([otherKind, field]) => otherKind !== kind && subject[field] !== undefined)
+    .map(([otherKind, field]) =>
+      forbidden(path.child(field), `${field} is forbidden when subject kind is not '${otherKind}'`),
+    )
   const details = subject[subjectField]
   if (details === undefined)
     return [...errors, required(fieldPath, `${subjectField} is required when subject kind is '${kind}'`)]
