@@ -9,6 +9,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { ApiClient } from './api-client.ts'
 import { findProgram } from './real-programs.ts'
 
+/** A process that a signal has killed has no exit code. */
+const isRunning = ({ exitCode, signalCode }: ChildProcess): boolean =>
+  exitCode === null && signalCode === null
+
 const START_TIMEOUT_MILLIS = 300_000
 
 export class ProcessManager {
@@ -56,8 +60,8 @@ export class ProcessManager {
   /** Polls until the path returns 200. If a process exits first, rejects with the tail of its log. */
   async waitForPath(api: ApiClient, path: string): Promise<void> {
     for (const deadline = Date.now() + START_TIMEOUT_MILLIS; Date.now() < deadline; await sleep(250)) {
-      for (const [name, { exitCode }] of this.children)
-        if (exitCode !== null)
+      for (const [name, child] of this.children)
+        if (!isRunning(child))
           throw new Error(
             `${name} has ended:\n${readFileSync(this.path(`${name}.log`), 'utf8').slice(-2_000)}`,
           )
@@ -67,9 +71,8 @@ export class ProcessManager {
   }
 
   async stop(): Promise<void> {
-    const runningChildren = [...this.children.values()].filter(
-      (child) => child.exitCode === null && child.kill('SIGKILL'),
-    )
+    const runningChildren = [...this.children.values()].filter(isRunning)
+    for (const child of runningChildren) child.kill('SIGKILL')
     await Promise.all(runningChildren.map((child) => once(child, 'exit')))
     process.off('exit', this.cleanUp)
     this.cleanUp()
