@@ -38,8 +38,8 @@ export class DeliveryContext implements Context {
   now = 0 as Micros
   readonly lazyCode: LazyCode
   /**
-   * The simulator's record of the process that is handling the current delivery. Undefined before the first
-   * delivery.
+   * The simulator's record of the process that is handling the current delivery. Undefined between
+   * deliveries.
    */
   private slot: Slot | undefined
   private readonly recorder: TraceRecorder
@@ -65,6 +65,8 @@ export class DeliveryContext implements Context {
       this.recover(error, delivery.type)
       // The state may be partially updated, so the process has to restart.
       this.exit('panic', PANIC_RESTART_MICROS)
+    } finally {
+      this.slot = undefined
     }
   }
 

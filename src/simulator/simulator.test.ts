@@ -231,3 +231,16 @@ test('an exception in a process throws a SimulationFailure with the seed and pro
     expect.objectContaining({ name: 'SimulationFailure', seed: 4, process: 'x', message: 'boom' }),
   )
 })
+
+test('a context cannot be used after its delivery', () => {
+  const contexts: Context[] = []
+  const collector = {
+    ...pinger,
+    handle: (_state, _delivery, context) => void contexts.push(context),
+  } as ProcessDefinition
+  const simulator = new Simulator({ ...boot(1).options, definitions: { pinger: collector } })
+  simulator.addHost(hostName('one'), 'node')
+  simulator.spawn(processId('a'), 'pinger', hostName('one'), {})
+  simulator.runUntil(seconds(1))
+  expect(() => contexts[0]!.random()).toThrow('only valid while its delivery is handled')
+})
