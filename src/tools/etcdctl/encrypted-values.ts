@@ -3,6 +3,8 @@
 // apiserver started with an encryption configuration.
 
 import { hashText } from '../../cluster/api/formats/hash-text.ts'
+import { STORAGE_PATHS } from '../../cluster/api/storage-paths.ts'
+import { EXTRA_KINDS, KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import type { KeyValue } from '../../cluster/etcd/messages.ts'
 import { tryReadFile } from '../../linux/shell/file-steps.ts'
 import type { Json } from '../../simulator/json.ts'
@@ -13,21 +15,24 @@ import { callMachineOrThrow, LOCAL_MACHINE } from '../shared/machine-client.ts'
 
 const ENCRYPTION_CONFIG_FLAG = '--encryption-provider-config='
 
-/** The `k8s:enc:` value prefixes, keyed by resource name. */
-type EncryptionPrefixes = ReadonlyMap<string, string>
+/**
+ * The `k8s:enc:` value prefixes in the configuration's order, or null for the `identity` provider. A key is a
+ * pattern such as `secrets`, `deployments.apps`, `*.apps`, `*.` (the core group) or `*.*`.
+ */
+type EncryptionPrefixes = ReadonlyMap<string, string | null>
 
 /** Only the first provider encrypts. The others are used only for decryption. */
-function parseEncryptionPrefixes(configuration: string): EncryptionPrefixes {
-  const prefixes = new Map<string, string>()
+export function parseEncryptionPrefixes(configuration: string): EncryptionPrefixes {
+  const prefixes = new Map<string, string | null>()
   try {
     const [document] = readYaml(configuration)
     for (const group of getArray(document?.value as Json | undefined, 'resources')) {
       const [provider = 'identity', settings] =
         Object.entries(getMap(getArray(group, 'providers')[0]))[0] ?? []
       const name = getString(settings, 'keys', 0, 'name') || getString(settings, 'name')
-      if (provider === 'identity') continue
+      const prefix = provider === 'identity' ? null : `k8s:enc:${provider}:v1:${name}:`
       for (const resource of getArray(group, 'resources'))
-        if (typeof resource === 'string') prefixes.set(resource, `k8s:enc:${provider}:v1:${name}:`)
+        if (typeof resource === 'string' && !prefixes.has(resource)) prefixes.set(resource, prefix)
     }
   } catch (error) {
     if (!(error instanceof YamlReadError)) throw error
@@ -47,6 +52,25 @@ export function* findEncryptedResources(): Task<EncryptionPrefixes> {
   return 'text' in file ? parseEncryptionPrefixes(file.text) : new Map()
 }
 
+/** Lists the patterns that match the object at an etcd key. */
+function listMatchingPatterns(key: string): readonly string[] {
+  const kind = [...KINDS.all, ...EXTRA_KINDS].find(({ resource }) =>
+    key.startsWith(`/registry/${STORAGE_PATHS[resource] ?? resource}/`),
+  )
+  // A custom object is stored under `/registry/GROUP/RESOURCE/`.
+  const [, , customGroup, customResource] = key.split('/')
+  const { group, resource } = kind ?? { group: customGroup, resource: customResource }
+  return [group === '' ? `${resource}` : `${resource}.${group}`, `*.${group}`, '*.*']
+}
+
+/** The first matching entry wins, so an earlier `identity` entry exempts a resource from a wildcard. */
+function findPrefix(key: string, prefixes: EncryptionPrefixes): string | null {
+  if (prefixes.size === 0 || !key.startsWith('/registry/')) return null
+  const patterns = listMatchingPatterns(key)
+  for (const [pattern, prefix] of prefixes) if (patterns.includes(pattern)) return prefix
+  return null
+}
+
 /**
  * Returns the value as etcd would store it, either in plaintext or encrypted.
  * @param sinceRevision the revision at which the apiserver started encrypting
@@ -57,8 +81,8 @@ export function formatStoredValue(
   sinceRevision: number,
 ): string {
   const plaintext = typeof value === 'string' ? value : JSON.stringify(value)
-  const prefix = prefixes.get(key.split('/')[2] ?? '')
-  if (prefix === undefined || modRevision < sinceRevision) return plaintext
+  const prefix = findPrefix(key, prefixes)
+  if (prefix === null || modRevision < sinceRevision) return plaintext
   const blocks = plaintext.match(/[\s\S]{1,16}/g) ?? []
   return prefix + blocks.map((block, index) => hashText(`${index}${block}`)).join('')
 }
