@@ -74,7 +74,7 @@ export interface NodeView {
   readonly cpu: { readonly requested: number; readonly allocatable: number }
   readonly memory: { readonly requested: number; readonly allocatable: number }
   readonly podCapacity: number
-  /** Which new Pods can be scheduled here: any, only those that tolerate the taints, or none. */
+  /** Which new Pods can be scheduled here: all, only those that tolerate the taints, or none. */
   readonly acceptedPods: 'any' | 'tolerant' | 'none'
 }
 

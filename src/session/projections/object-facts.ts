@@ -4,6 +4,7 @@
 
 import type { KubeObject } from '../../cluster/api/objects.ts'
 import { getStructFields } from '../../cluster/api/schema/schema.ts'
+import { SERVICE_ACCOUNT_PATH } from '../../cluster/api/service-account.ts'
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import type { Json } from '../../simulator/json.ts'
 import { asJson } from '../../simulator/json.ts'
@@ -93,11 +94,9 @@ export function objectFacts(resource: string, object: unknown): Readonly<Record<
   }
 }
 
-const TOKEN_DIRECTORY = '/var/run/secrets/kubernetes.io/serviceaccount'
-
 export const mountsToken = (spec: PodSpec | undefined): boolean =>
   spec?.containers?.some(({ volumeMounts }) =>
-    volumeMounts?.some(({ mountPath }) => mountPath === TOKEN_DIRECTORY),
+    volumeMounts?.some(({ mountPath }) => mountPath === SERVICE_ACCOUNT_PATH),
   ) === true
 
 const formatReasons = (object: Json): string =>

@@ -9,14 +9,14 @@ import { parseJson, semanticEqual } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
 import { GATEWAY_SERVICE_TYPE_ANNOTATION } from '../../api/add-ons.ts'
 import type { Labels } from '../../api/objects.ts'
+import { SERVICE_ACCOUNT_PATH } from '../../api/service-account.ts'
 import type { Gateway, GatewayClass, HttpRoute, ReferenceGrant } from './objects.ts'
 import { CONTROLLER_NAME, GATEWAY_API_PATH, REFERENCE_GRANTS_PATH, RULES_FILE } from './objects.ts'
 import type { ClusterState } from './route-attachment.ts'
 import { buildGatewayStatus, buildRouteStatus, CLASS_STATUS } from './route-attachment.ts'
 import { buildGatewayRules } from './rules.ts'
 
-const SERVICE_ACCOUNT_DIRECTORY = '/var/run/secrets/kubernetes.io/serviceaccount'
-const TOKEN_PATH = `${SERVICE_ACCOUNT_DIRECTORY}/token`
+const TOKEN_PATH = `${SERVICE_ACCOUNT_PATH}/token`
 
 interface GatewayService extends NamedObject {
   readonly metadata: NamedObject['metadata'] & { readonly annotations?: Labels }
@@ -33,7 +33,7 @@ function* ensureGatewayAddress(
   hasGateways: boolean,
   token: string,
 ): Task<string> {
-  const namespaceFile = yield* tryReadFile(`${SERVICE_ACCOUNT_DIRECTORY}/namespace`)
+  const namespaceFile = yield* tryReadFile(`${SERVICE_ACCOUNT_PATH}/namespace`)
   const localServices = services.filter(
     ({ metadata }) => 'text' in namespaceFile && metadata.namespace === namespaceFile.text.trim(),
   )

@@ -11,9 +11,9 @@ export interface ServiceCIDR extends StoredObject<'networking.k8s.io/v1', 'Servi
   readonly status?: { readonly conditions?: readonly object[] }
 }
 
-const SERVICE_CID_RS = resourceRef<ServiceCIDR>('networking.k8s.io', 'servicecidrs', 'ServiceCIDR', false)
+const SERVICE_CIDRS = resourceRef<ServiceCIDR>('networking.k8s.io', 'servicecidrs', 'ServiceCIDR', false)
 
-export const serviceCidrKind = defineKind(SERVICE_CID_RS, {
+export const serviceCidrKind = defineKind(SERVICE_CIDRS, {
   subresources: ['status'],
   hasLazyValidation: true,
   ...STATUS_STRATEGY,

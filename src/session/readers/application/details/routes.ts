@@ -2,6 +2,7 @@
 
 import type { KubeObject, Pod, Service } from '../../../../cluster/api/objects.ts'
 import { objectKey } from '../../../../cluster/api/objects.ts'
+import { selectorFromMap, selectorMatches } from '../../../../cluster/api/selectors/label-selector.ts'
 import { GATEWAY_CONTROLLER } from '../../../../cluster/images/lazy-programs.ts'
 import type { Json } from '../../../../simulator/json.ts'
 import { asJson } from '../../../../simulator/json.ts'
@@ -81,11 +82,11 @@ function describeRoute(route: KubeObject): GatewayObjectView {
 }
 
 function selectPods(cluster: ClusterIndex, service: Service | undefined): readonly Pod[] {
-  const selector = Object.entries(service?.spec.selector ?? {})
-  if (selector.length === 0) return []
+  const selector = selectorFromMap(service?.spec.selector ?? {})
+  if (selector.requirements.length === 0) return []
   return cluster
     .inNamespace<Pod>('Pod', service?.metadata.namespace)
-    .filter(({ metadata }) => selector.every(([key, value]) => metadata.labels?.[key] === value))
+    .filter(({ metadata }) => selectorMatches(selector, metadata.labels))
 }
 
 /** @param baselineCalls the calls before the period whose requests are counted */
