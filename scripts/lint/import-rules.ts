@@ -61,6 +61,7 @@ const PROTOCOL = 'src/session/protocol/'
 const SHARED = 'src/session/shared/'
 /** Shared so that the page and the simulation format durations identically. */
 const DURATIONS = 'src/simulator/localized-duration.ts'
+const LOCALIZED_TEXT = 'src/simulator/localized-text.ts'
 const DECOMPRESS = 'src/linux/encodings/decompress.ts'
 const USER_FILES = 'src/entrypoints/user-files/'
 /** Feature code that both the page and the worker need. */
@@ -81,12 +82,7 @@ const sessionBackend = [
   'src/entrypoints/backend/',
 ]
 const featureUiFolders = FEATURES.map((feature) => `src/features/${feature}/ui/`)
-const viewTypes = [
-  'src/session/projections/',
-  'src/cluster/api/',
-  'src/simulator/json.ts',
-  'src/simulator/localized-text.ts',
-]
+const viewTypes = ['src/session/projections/', 'src/cluster/api/', 'src/simulator/json.ts']
 const pagePackages = [
   'react',
   'react-dom',
@@ -220,7 +216,7 @@ export const layers: readonly Layer[] = [
   },
   {
     path: SHARED,
-    imports: [PROTOCOL],
+    imports: [PROTOCOL, LOCALIZED_TEXT],
     types: simulation,
     reason:
       'The page and the backend both run this code. A runtime import would load the simulation into the page.',
@@ -233,7 +229,7 @@ export const layers: readonly Layer[] = [
   },
   {
     path: 'src/ui/',
-    imports: [PROTOCOL, SHARED, DURATIONS],
+    imports: [PROTOCOL, SHARED, LOCALIZED_TEXT, DURATIONS],
     types: viewTypes,
     packages: pagePackages,
     reason:
@@ -247,8 +243,8 @@ export const layers: readonly Layer[] = [
   },
   ...featureSharedFolders.map((path) => ({
     path,
-    imports: [PROTOCOL, SHARED, DURATIONS],
-    types: ['src/simulator/json.ts', 'src/simulator/localized-text.ts'],
+    imports: [PROTOCOL, SHARED, LOCALIZED_TEXT, DURATIONS],
+    types: ['src/simulator/json.ts'],
     reason: 'The page and the CLI distribute jobs and merge the results without loading the simulation.',
   })),
   ...featureModels.map((path) => ({
@@ -267,7 +263,7 @@ export const layers: readonly Layer[] = [
   })),
   ...featureUiFolders.map((path) => ({
     path,
-    imports: ['src/ui/', PROTOCOL, SHARED, DECOMPRESS, ...getSharedFolders(path)],
+    imports: ['src/ui/', PROTOCOL, SHARED, LOCALIZED_TEXT, DECOMPRESS, ...getSharedFolders(path)],
     types: viewTypes,
     packages: pagePackages,
     reason:
@@ -355,7 +351,14 @@ export const layers: readonly Layer[] = [
   },
   {
     path: 'src/entrypoints/page/',
-    imports: ['src/ui/', 'src/entrypoints/page/offline/', ...featureUiFolders, PROTOCOL, SHARED],
+    imports: [
+      'src/ui/',
+      'src/entrypoints/page/offline/',
+      ...featureUiFolders,
+      PROTOCOL,
+      SHARED,
+      LOCALIZED_TEXT,
+    ],
     types: viewTypes,
     packages: [...pagePackages, '@fontsource-variable/inter', '@fontsource-variable/jetbrains-mono'],
     reason: 'The page composes the views and the features, and starts the worker.',
@@ -404,7 +407,7 @@ export const pluginFolders: readonly {
 export const pageIsolation = {
   from: ['src/ui/', ...featureUiFolders, 'src/entrypoints/page/'],
   to: [...simulation, ...featureModels, 'src/entrypoints/backend/', 'src/entrypoints/worker/'],
-  except: [PROTOCOL, SHARED, DURATIONS, DECOMPRESS],
+  except: [PROTOCOL, SHARED, LOCALIZED_TEXT, DURATIONS, DECOMPRESS],
   reason: 'Loading the simulation in the page would block the main thread and enlarge the initial bundle.',
 } as const
 

@@ -19,3 +19,6 @@ export function toLocalizedText(input: LocalizedTextInput): LocalizedText {
   const fallback = input.en ?? input['zh-CN'] ?? ''
   return { en: input.en ?? fallback, 'zh-CN': input['zh-CN'] ?? fallback }
 }
+
+/** Shorthand for a text whose translations are written next to each other in the code. */
+export const text = (en: string, chinese: string): LocalizedText => ({ en, 'zh-CN': chinese })

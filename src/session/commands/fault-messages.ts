@@ -2,7 +2,8 @@
 
 import { faults } from '../../cluster/faults/index.ts'
 import type { LocalizedText } from '../../simulator/localized-text.ts'
-import { text, untranslated } from '../projections/phrases/phrase.ts'
+import { text } from '../../simulator/localized-text.ts'
+import { untranslated } from '../projections/phrases/phrase.ts'
 import { interpolateTarget } from '../shared/names.ts'
 
 interface TargetedFault {

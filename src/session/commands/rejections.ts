@@ -2,7 +2,7 @@
 
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import type { LocalizedText } from '../../simulator/localized-text.ts'
-import { text } from '../projections/phrases/phrase.ts'
+import { text } from '../../simulator/localized-text.ts'
 import { parseVerb } from './command-verbs.ts'
 
 /**

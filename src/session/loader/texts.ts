@@ -1,6 +1,6 @@
 // The loader's localized messages. In the report, each assumption is followed by the names it applies to.
 
-import { text } from '../projections/phrases/phrase.ts'
+import { text } from '../../simulator/localized-text.ts'
 import { MAX_APPLICATION_FILES, MAX_APPLICATION_MIB } from '../protocol/application-report.ts'
 
 /** Listed in report order, starting with the assumptions that can affect the outcome. */

@@ -4,10 +4,11 @@
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import { formatLocalizedDuration } from '../../simulator/localized-duration.ts'
 import type { LocalizedText } from '../../simulator/localized-text.ts'
+import { text } from '../../simulator/localized-text.ts'
 import type { TraceEvent } from '../../simulator/trace.ts'
 import type { Facts } from './facts.ts'
 import { describeFactBriefly } from './phrases/index.ts'
-import { text, untranslated } from './phrases/phrase.ts'
+import { untranslated } from './phrases/phrase.ts'
 
 export function getHopLabel(event: TraceEvent, facts: Facts): LocalizedText {
   if ('fact' in event) return describeFactBriefly(event.fact)

@@ -1,7 +1,7 @@
 // Custom schema error messages in both languages. A schema holds only one message, so it uses the English
 // text, which also serves as the lookup key for the translation.
 
-import { text } from '../projections/phrases/phrase.ts'
+import { text } from '../../simulator/localized-text.ts'
 
 const OPERATIONS = 'shell, kubectl, interrupt, fault, heal, add, requests, stop, network, wait, settle, until'
 

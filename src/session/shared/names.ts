@@ -2,8 +2,7 @@
 // their names match.
 
 import type { LocalizedText } from '../../simulator/localized-text.ts'
-
-export const text = (en: string, chinese: string): LocalizedText => ({ en, 'zh-CN': chinese })
+import { text } from '../../simulator/localized-text.ts'
 
 /** Formats names as `a`, `a and b`, or `a, b and c`. */
 export function formatList(names: readonly string[]): LocalizedText {

@@ -1,6 +1,7 @@
 // Shows the HTML for embedding the page, and the permissions that the embedding page must grant.
 
-import { useCourseTexts } from '../i18n/course-texts.ts'
+import { courseTexts } from '../i18n/course-texts.ts'
+import { useTexts } from '../i18n/use-texts.ts'
 import type { Size } from './use-size.ts'
 
 const LESSON_EMBED_SIZE: Size = { width: 960, height: 600 }
@@ -16,7 +17,7 @@ export function EmbedSnippet({
   readonly url: string
   readonly size?: Size
 }) {
-  const texts = useCourseTexts()
+  const texts = useTexts(courseTexts)
   const { protocol, origin } = new URL(url)
   return (
     <details>

@@ -2,8 +2,7 @@
 // bundle.
 
 import { course as en } from './en/course.ts'
-import type { Texts } from './texts.ts'
-import { useLanguage } from './use-texts.ts'
+import type { Translations } from './texts.ts'
 import { course as zhCN } from './zh-CN/course.ts'
 
-export const useCourseTexts = (): Texts<typeof en> => (useLanguage() === 'en' ? en : zhCN)
+export const courseTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }

@@ -8,7 +8,16 @@ import { getLoadedTexts, loadLazyTexts } from './load-texts.ts'
 
 export const useLanguage = (): Language => useSettings((settings) => settings.language)
 
-export const useTexts = (): Catalog => getLoadedTexts(useLanguage())
+/**
+ * Returns messages in the current language: those of the given catalog, or by default the shared ones. A component
+ * imports its own catalog, so that the bundler puts both in the same chunk and other pages don't download it.
+ */
+export function useTexts(): Catalog
+export function useTexts<Messages>(catalog: Readonly<Record<Language, Messages>>): Messages
+export function useTexts<Messages>(catalog?: Readonly<Record<Language, Messages>>): Catalog | Messages {
+  const language = useLanguage()
+  return catalog === undefined ? getLoadedTexts(language) : catalog[language]
+}
 
 /** Returns the lazily loaded sections of the catalog. Suspends until they are available. */
 export const useLazyTexts = (): LazyCatalog => use(loadLazyTexts.forRender(useLanguage()))

@@ -8,7 +8,7 @@ import { lessonTitles } from '../../../ui/course/learning-path/lesson-titles.ts'
 import { Button, ButtonLink } from '../../../ui/design/controls/button.tsx'
 import { Select } from '../../../ui/design/controls/field.tsx'
 import { EmbedSnippet } from '../../../ui/design/embed-snippet.tsx'
-import { useCourseTexts } from '../../../ui/i18n/course-texts.ts'
+import { courseTexts } from '../../../ui/i18n/course-texts.ts'
 import { useLanguage, useLazyTexts, useTexts, useTranslate } from '../../../ui/i18n/use-texts.ts'
 import { SingleFileButton } from '../../../ui/page/exports/single-file.tsx'
 import { openNotes } from '../../../ui/page/frame/open-notes.ts'
@@ -16,14 +16,14 @@ import { isSingleFile } from '../../../ui/store/page-files.ts'
 import { buildLocalizedUrl, buildPageUrl } from '../../../ui/store/page-url.ts'
 import { buildLessonUrl } from '../../../ui/store/use-lesson-url.ts'
 import { SidePage, SidePageSection } from './side-page.tsx'
-import { useSideTexts } from './texts.ts'
+import { sideTexts } from './texts.ts'
 
 export function TeachPage() {
-  const texts = useSideTexts().teach
+  const texts = useTexts(sideTexts).teach
   const { singleFile } = useLazyTexts()
   const language = useLanguage()
   return (
-    <SidePage title={useCourseTexts().uses.teach.title} description={texts.description}>
+    <SidePage title={useTexts(courseTexts).uses.teach.title} description={texts.description}>
       <PresentLessonSection />
       <SidePageSection title={texts.write.title} description={texts.write.description}>
         <ButtonLink href={buildLocalizedUrl({ draft: 'new' })}>{texts.write.open}</ButtonLink>
@@ -52,7 +52,7 @@ export function TeachPage() {
 }
 
 function PresentLessonSection() {
-  const texts = useSideTexts().teach.show
+  const texts = useTexts(sideTexts).teach.show
   const { app } = useTexts()
   const translate = useTranslate()
   const [lesson, setLesson] = useState(lessons[0]?.name ?? '')

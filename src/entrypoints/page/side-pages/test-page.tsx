@@ -20,23 +20,23 @@ import { StopStateIcon } from '../../../ui/course/learning-path/stop-icon.tsx'
 import { useStopTitle } from '../../../ui/course/learning-path/titles.ts'
 import { ButtonLink } from '../../../ui/design/controls/button.tsx'
 import { WholeWords } from '../../../ui/design/whole-words.tsx'
-import { useCourseTexts } from '../../../ui/i18n/course-texts.ts'
-import { usePracticeTexts } from '../../../ui/i18n/use-practice-texts.ts'
+import { courseTexts } from '../../../ui/i18n/course-texts.ts'
+import { practiceTexts } from '../../../ui/i18n/practice-texts.ts'
 import { useTexts, useTranslate } from '../../../ui/i18n/use-texts.ts'
 import { buildLocalizedUrl } from '../../../ui/store/page-url.ts'
 import { SidePage, SidePageSection } from './side-page.tsx'
-import { useSideTexts } from './texts.ts'
+import { sideTexts } from './texts.ts'
 
 export function TestPage() {
-  const texts = useSideTexts().test
-  const { exam } = usePracticeTexts()
+  const texts = useTexts(sideTexts).test
+  const { exam } = useTexts(practiceTexts)
   // The part is a query parameter because the URL fragment is reserved for shared histories.
   useEffect(() => {
     const part = new URLSearchParams(window.location.search).get('part')
     document.getElementById(`part-${part}`)?.scrollIntoView()
   }, [])
   return (
-    <SidePage title={useCourseTexts().uses.test.title} description={texts.description}>
+    <SidePage title={useTexts(courseTexts).uses.test.title} description={texts.description}>
       <Incidents />
       <SidePageSection title={exam.title} description={texts.exam}>
         <div className="side-actions">
@@ -64,8 +64,8 @@ export function TestPage() {
  * level that the learner has unlocked.
  */
 function Incidents() {
-  const texts = useSideTexts().test.incident
-  const { incident } = usePracticeTexts()
+  const texts = useTexts(sideTexts).test.incident
+  const { incident } = useTexts(practiceTexts)
   const resolvedIncidents = useFixedIncidents()
   return (
     <SidePageSection title={texts.title} description={texts.description}>
@@ -110,7 +110,7 @@ function PartPracticeSection({ part }: { readonly part: PathPart }) {
 }
 
 function EntryList({ kind, entries }: { readonly kind: Entry['kind']; readonly entries: readonly Entry[] }) {
-  const texts = useSideTexts().test
+  const texts = useTexts(sideTexts).test
   const progress = useProgress()
   const isDone = (id: string): boolean => {
     const stop = findStop(id)

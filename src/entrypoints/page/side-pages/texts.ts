@@ -1,7 +1,6 @@
 // Translations for the teacher page and the self-test page. Only those pages load them.
 
-import type { Texts } from '../../../ui/i18n/texts.ts'
-import { useLanguage } from '../../../ui/i18n/use-texts.ts'
+import type { Texts, Translations } from '../../../ui/i18n/texts.ts'
 
 const en = {
   teach: {
@@ -94,4 +93,4 @@ const zhCN: Texts<typeof en> = {
   },
 }
 
-export const useSideTexts = (): Texts<typeof en> => (useLanguage() === 'en' ? en : zhCN)
+export const sideTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }

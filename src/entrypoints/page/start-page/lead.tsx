@@ -2,6 +2,7 @@
 // where they left off, and ends with the primary button. A stop is a lesson, exercise or incident on the
 // learning path.
 
+import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import './lead.css'
 import { findLesson } from '../../../features/lessons/ui/course/lessons.ts'
 import type { Activity } from '../../../ui/course/learning-path/activity.ts'
@@ -16,17 +17,17 @@ import {
 } from '../../../ui/course/learning-path/path-urls.ts'
 import { countStops, getResumeStep } from '../../../ui/course/learning-path/progress.ts'
 import { useProgress } from '../../../ui/course/learning-path/progress-store.ts'
-import { usePathTexts } from '../../../ui/course/learning-path/texts.ts'
+import { pathTexts } from '../../../ui/course/learning-path/texts.ts'
 import { useBestRunSummary } from '../../../ui/course/learning-path/titles.ts'
 import { ButtonLink } from '../../../ui/design/controls/button.tsx'
 import { WholeWords } from '../../../ui/design/whole-words.tsx'
-import { useCourseTexts } from '../../../ui/i18n/course-texts.ts'
+import { courseTexts } from '../../../ui/i18n/course-texts.ts'
 import { useTranslate } from '../../../ui/i18n/use-texts.ts'
 import { PartMarkers } from '../../../ui/page/header/part-markers.tsx'
-import { usePathListTexts } from '../../../ui/page/header/path-texts.ts'
+import { pathListTexts } from '../../../ui/page/header/path-texts.ts'
 
 export function Welcome() {
-  const texts = useCourseTexts()
+  const texts = useTexts(courseTexts)
   const buildUrl = usePathUrl()
   const firstActivity = findNextActivity(useProgress())
   return (
@@ -48,7 +49,7 @@ export function Welcome() {
 }
 
 export function WelcomeBack() {
-  const texts = useCourseTexts()
+  const texts = useTexts(courseTexts)
   const translate = useTranslate()
   const activity = findNextActivity(useProgress())
   const { part } = usePathPosition()
@@ -69,7 +70,7 @@ export function WelcomeBack() {
 
 /** Describes where the learner left off or, if nothing is in progress, what the current part teaches. */
 function useResumeMessage(activity: Activity | null): string {
-  const texts = useCourseTexts()
+  const texts = useTexts(courseTexts)
   const translate = useTranslate()
   const progress = useProgress()
   if (activity === null) return texts.whatNow
@@ -83,8 +84,8 @@ function useResumeMessage(activity: Activity | null): string {
 
 /** A compact progress overview that links to the progress page. */
 export function ProgressSummary() {
-  const { solvedCount } = usePathListTexts()
-  const { progressPage } = usePathTexts()
+  const { solvedCount } = useTexts(pathListTexts)
+  const { progressPage } = useTexts(pathTexts)
   const translate = useTranslate()
   const buildUrl = usePathUrl()
   const solved = useProgress((progress) => countStops(progress, 'solved'))

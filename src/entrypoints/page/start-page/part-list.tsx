@@ -1,6 +1,7 @@
 // Lists the parts of the learning path on the start page. One part, initially the learner's current
 // part, is expanded to show its stops (lessons, exercises and incidents).
 
+import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import './part-list.css'
 import { useId, useLayoutEffect, useRef, useState } from 'react'
 import { usePathPosition } from '../../../ui/course/learning-path/current-stop.ts'
@@ -11,10 +12,10 @@ import { countStops, isPartDone } from '../../../ui/course/learning-path/progres
 import { useProgress } from '../../../ui/course/learning-path/progress-store.ts'
 import { Button } from '../../../ui/design/controls/button.tsx'
 import { WholeWords } from '../../../ui/design/whole-words.tsx'
-import { useCourseTexts } from '../../../ui/i18n/course-texts.ts'
+import { courseTexts } from '../../../ui/i18n/course-texts.ts'
 import { useTranslate } from '../../../ui/i18n/use-texts.ts'
 import { PartMarkers } from '../../../ui/page/header/part-markers.tsx'
-import { usePathListTexts } from '../../../ui/page/header/path-texts.ts'
+import { pathListTexts } from '../../../ui/page/header/path-texts.ts'
 import { StopList } from '../../../ui/page/header/stop-list.tsx'
 import { LessonThumbnail } from './lesson-thumbnail.tsx'
 
@@ -25,7 +26,7 @@ const GROUPS = [
 ] as const
 
 export function PartList() {
-  const { groups } = useCourseTexts()
+  const { groups } = useTexts(courseTexts)
   const currentPosition = usePathPosition()
   const [selectedPart, setSelectedPart] = useState<PathPart | null>(null)
   const expandedPart = selectedPart ?? currentPosition.part
@@ -66,7 +67,7 @@ interface PartRowProps {
 }
 
 function PartRow({ part, isOpen, onOpen }: PartRowProps) {
-  const texts = useCourseTexts()
+  const texts = useTexts(courseTexts)
   const translate = useTranslate()
   const buildUrl = usePathUrl()
   const currentPosition = usePathPosition()
@@ -113,7 +114,7 @@ function PartRow({ part, isOpen, onOpen }: PartRowProps) {
 
 /** Shows the key terms of a part that hasn't been started, or else its progress indicators. */
 function PartSummary({ part }: { readonly part: PathPart }) {
-  const { solvedCount } = usePathListTexts()
+  const { solvedCount } = useTexts(pathListTexts)
   const translate = useTranslate()
   const progress = useProgress()
   const { stop } = usePathPosition()

@@ -1,6 +1,7 @@
 // The start page: the next activity beside a live cluster, the parts of the learning path, and links to four
 // other use cases. All content except the footer is in the initial bundle to avoid layout shifts.
 
+import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import './start-page.css'
 import { lazy, Suspense, useDeferredValue } from 'react'
 import { LiveCluster } from '../../../features/lessons/ui/course/live-cluster.tsx'
@@ -9,7 +10,7 @@ import { usePathUrl } from '../../../ui/course/learning-path/path-urls.ts'
 import { useProgress } from '../../../ui/course/learning-path/progress-store.ts'
 import { Button } from '../../../ui/design/controls/button.tsx'
 import { WholeWords } from '../../../ui/design/whole-words.tsx'
-import { useCourseTexts } from '../../../ui/i18n/course-texts.ts'
+import { courseTexts } from '../../../ui/i18n/course-texts.ts'
 import { useDocumentAttributes } from '../../../ui/page/frame/document-attributes.ts'
 import { ListPage } from '../../../ui/page/frame/list-page.tsx'
 import { Notices } from '../../../ui/page/frame/notices.tsx'
@@ -61,7 +62,7 @@ function PathLink() {
       className="start-path-link"
       onClick={() => document.querySelector('.part-group')?.scrollIntoView()}
     >
-      {useCourseTexts().learningPath} <span aria-hidden="true">↓</span>
+      {useTexts(courseTexts).learningPath} <span aria-hidden="true">↓</span>
     </Button>
   )
 }
@@ -74,7 +75,7 @@ const USE_CASES = [
 ] as const
 
 function UseCaseLinks() {
-  const { uses } = useCourseTexts()
+  const { uses } = useTexts(courseTexts)
   const buildUrl = usePathUrl()
   return (
     <ul className="start-uses">

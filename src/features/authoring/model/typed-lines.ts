@@ -9,8 +9,8 @@ import type { Branch } from '../../../session/history/branch.ts'
 import type { OutputEvent } from '../../../session/history/command-output.ts'
 import { findCommandOutput } from '../../../session/history/command-output.ts'
 import { parseApiPath } from '../../../session/projections/facts.ts'
-import { text } from '../../../session/projections/phrases/phrase.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
+import { text } from '../../../simulator/localized-text.ts'
 
 export type Files = Readonly<Record<string, string>>
 

@@ -2,8 +2,8 @@
 // explanation.
 
 import type { RequestResult } from '../../../cluster/network/traffic.ts'
-import { text } from '../../../session/projections/phrases/phrase.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import type { PodSnapshot } from './pod-lanes.ts'
 
 /** Each message completes a sentence that starts with a count, such as "12 requests". */

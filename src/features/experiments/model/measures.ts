@@ -1,7 +1,6 @@
 // Computes the measures of an experiment run from its recorded data, and a summary that explains the first
 // missed goal.
 
-import { text } from '../../../session/projections/phrases/phrase.ts'
 import type {
   ExperimentRunView,
   LaneView,
@@ -18,6 +17,7 @@ import type {
   ParameterValue,
 } from '../../../session/scenarios/experiment/experiment-schema.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import { describeLosses } from './lost-requests.ts'
 import type { CompletedRequest } from './request-rows.ts'
 

@@ -3,8 +3,9 @@
 
 import type { MemberView } from '../../../session/projections/diagram-state.ts'
 import type { DiagramTables } from '../../../session/projections/diagram-tables.ts'
-import { text, untranslated } from '../../../session/projections/phrases/phrase.ts'
+import { untranslated } from '../../../session/projections/phrases/phrase.ts'
 import type { LaneView } from '../../../session/protocol/experiment-view.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import type { SpanAppearance } from './lane.ts'
 import { Lane } from './lane.ts'
 

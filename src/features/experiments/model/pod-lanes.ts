@@ -3,9 +3,10 @@
 
 import type { PodView, WorkloadView } from '../../../session/projections/diagram-state.ts'
 import type { DiagramTables } from '../../../session/projections/diagram-tables.ts'
-import { text, untranslated } from '../../../session/projections/phrases/phrase.ts'
+import { untranslated } from '../../../session/projections/phrases/phrase.ts'
 import type { LaneView } from '../../../session/protocol/experiment-view.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import type { SpanAppearance } from './lane.ts'
 import { Lane } from './lane.ts'
 

@@ -1,9 +1,9 @@
 // Explains why an experiment run failed. Usually, kube-apiserver rejected the combination of parameter
 // values.
 
-import { text } from '../../../session/projections/phrases/phrase.ts'
 import type { Session } from '../../../session/session.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import { isMessage } from '../../../simulator/trace.ts'
 
 /** Keeps the field name and the reason, and drops the object, field path and value. */

@@ -9,7 +9,7 @@ import { usePresentEntry } from '../../../ui/page/header/shared-entries.ts'
 import { useMode } from '../../../ui/store/mode.ts'
 import { buildLocalizedUrl, buildPageUrl } from '../../../ui/store/page-url.ts'
 import { returnToLesson, useExperiment } from './navigation.ts'
-import { useExperimentTexts } from './texts.ts'
+import { experimentTexts } from './texts.ts'
 
 const ShareDialog = lazy(() =>
   import('./share-dialog.tsx').then((module) => ({ default: module.ShareDialog })),
@@ -49,7 +49,7 @@ export function leaveExperiment(): void {
  */
 export function ExperimentHeader({ parameters }: { readonly parameters: QueryParameters | null }) {
   const { app } = useTexts()
-  const texts = useExperimentTexts()
+  const texts = useTexts(experimentTexts)
   const translate = useTranslate()
   const buildUrl = useExperimentUrl()
   const origin = useExperiment((experiment) => experiment.origin)

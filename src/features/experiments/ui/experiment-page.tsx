@@ -19,7 +19,7 @@ import type { ExperimentRuns } from './experiment-runs.ts'
 import { createExploration } from './exploration.ts'
 import { closeMoment, replaceHistoryState, useExperiment } from './navigation.ts'
 import { formatSetting, parseSetting, toQueryParameters } from './settings.ts'
-import { useExperimentTexts } from './texts.ts'
+import { experimentTexts } from './texts.ts'
 import { Workbench } from './workbench.tsx'
 
 interface Props {
@@ -39,7 +39,7 @@ export function ExperimentPage({ children }: Props) {
 
 function ExperimentPlaceholder() {
   const { app } = useTexts()
-  const texts = useExperimentTexts()
+  const texts = useTexts(experimentTexts)
   const { failure, lessonUrl } = useExperiment()
   return (
     <div className="experiment-page">
@@ -106,7 +106,7 @@ function LoadedExperiment({ runs, children }: Props & { readonly runs: Experimen
  * chart. With no selection, a presentation remote's back button also returns to the chart.
  */
 function MomentBar({ label }: { readonly label: string }) {
-  const texts = useExperimentTexts()
+  const texts = useTexts(experimentTexts)
   const hasSelection = useSelection(({ selected }) => selected !== null)
   return (
     <nav className="experiment-moment-bar" aria-label={texts.experiment}>

@@ -10,7 +10,7 @@ import { buildPageUrl } from '../../../ui/store/page-url.ts'
 import { leaveExperiment, useExperimentUrl } from './experiment-header.tsx'
 import type { ExplorationMove } from './exploration.ts'
 import { useExperiment } from './navigation.ts'
-import { useExperimentTexts } from './texts.ts'
+import { experimentTexts } from './texts.ts'
 
 /**
  * The primary button's action. `move` advances the tour as a presentation remote would, `knobs` focuses the
@@ -39,7 +39,7 @@ export function Footer({
   onBack,
 }: FooterProps) {
   const { lesson } = useTexts()
-  const texts = useExperimentTexts()
+  const texts = useTexts(experimentTexts)
   const isStandalone = useExperiment(({ lessonUrl }) => lessonUrl === null)
   const url = useExperimentUrl()(parameters)
   const isEmbedded = useMode(({ embed }) => embed) && isStandalone

@@ -1,6 +1,7 @@
 // Shows an experiment's YAML with an inline control for each parameter. Lines that do not apply to the
 // current run are commented out.
 
+import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import './parameter-controls.css'
 import type { ExperimentView, ParameterSetting, YamlLine } from '../../../session/protocol/experiment-view.ts'
 import { Field } from '../../../ui/design/controls/field.tsx'
@@ -9,7 +10,7 @@ import { Switch } from '../../../ui/design/controls/switch.tsx'
 import { renderStaticChildren } from '../../../ui/design/static-children.ts'
 import { useTranslate } from '../../../ui/i18n/use-texts.ts'
 import { isSwitch } from './settings.ts'
-import { useExperimentTexts } from './texts.ts'
+import { experimentTexts } from './texts.ts'
 
 interface Props {
   readonly experiment: ExperimentView
@@ -41,7 +42,7 @@ const Indent = ({ depth }: { readonly depth: number }) => (
 )
 
 export function ParameterControls(props: Props) {
-  const texts = useExperimentTexts()
+  const texts = useTexts(experimentTexts)
   const { experiment, setting } = props
   const renderLine = (line: YamlLine) => {
     const { parameter, onlyWith, depth, text } = line

@@ -8,14 +8,14 @@ import { copyText } from '../../../ui/design/copy-text.ts'
 import { EmbedSnippet } from '../../../ui/design/embed-snippet.tsx'
 import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import { LocalLinkNote } from '../../../ui/page/exports/single-file.tsx'
-import { useExperimentTexts } from './texts.ts'
+import { experimentTexts } from './texts.ts'
 
 /** Sized to fit the text column of an article. */
 const EMBED_SIZE = { width: 720, height: 420 }
 
 export function ShareDialog({ url, onClose }: { readonly url: string; onClose(): void }) {
   const { app } = useTexts()
-  const texts = useExperimentTexts()
+  const texts = useTexts(experimentTexts)
   const [isCopied, setCopied] = useState(false)
   const link = new URL(url, window.location.href).href
   return (

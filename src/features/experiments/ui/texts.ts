@@ -1,8 +1,6 @@
 // The messages of the experiment page, which are loaded with it instead of with the main bundle.
 
-import type { Language } from '../../../simulator/localized-text.ts'
-import type { Texts } from '../../../ui/i18n/texts.ts'
-import { useLanguage } from '../../../ui/i18n/use-texts.ts'
+import type { Texts, Translations } from '../../../ui/i18n/texts.ts'
 
 const en = {
   experiment: 'Experiment',
@@ -115,6 +113,4 @@ const zhCN: Texts<typeof en> = {
 
 export type ExperimentTexts = Texts<typeof en>
 
-export const experimentTexts: Readonly<Record<Language, ExperimentTexts>> = { en, 'zh-CN': zhCN }
-
-export const useExperimentTexts = (): ExperimentTexts => experimentTexts[useLanguage()]
+export const experimentTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }

@@ -37,7 +37,7 @@ import { Footer } from './footer.tsx'
 import { openMoment, returnToLesson, useExperiment } from './navigation.ts'
 import { ParameterControls } from './parameter-controls.tsx'
 import { toQueryParameters } from './settings.ts'
-import { useExperimentTexts } from './texts.ts'
+import { experimentTexts } from './texts.ts'
 import { useClicker } from './use-clicker.ts'
 import { useExperimentRun, usePeakRequestCount, waitForRunResult } from './use-experiment-runs.ts'
 
@@ -94,7 +94,7 @@ function focusFirstParameter(): void {
 
 export function Workbench({ runs, exploration, onChange }: Props) {
   const { app } = useTexts()
-  const texts = useExperimentTexts()
+  const texts = useTexts(experimentTexts)
   const translate = useTranslate()
   const { experiment } = runs
   const { setting, baseline, isOverview } = exploration

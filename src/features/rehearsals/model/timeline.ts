@@ -2,12 +2,12 @@
 // phases of its longest outage.
 
 import type { Node, Pod } from '../../../cluster/api/objects.ts'
-import { text } from '../../../session/projections/phrases/phrase.ts'
 import { getDesiredReplicas } from '../../../session/readers/diagnosis/causes/workloads.ts'
 import type { ClusterIndex } from '../../../session/readers/diagnosis/cluster.ts'
 import { conditionOf, isReady, isTerminating, SECOND } from '../../../session/readers/diagnosis/cluster.ts'
 import { subjectOf } from '../../../session/readers/diagnosis/subject.ts'
 import type { Outage } from '../../../session/readers/exports/request-counter.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import type { TraceEvent } from '../../../simulator/trace.ts'
 import { isMessage } from '../../../simulator/trace.ts'
 import type { OutagePhase, Span } from '../shared/report.ts'

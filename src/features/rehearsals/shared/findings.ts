@@ -2,8 +2,8 @@
 // severity. A subject is an affected object, written as `Kind/namespace/name`.
 
 import { groupBy } from '../../../session/shared/group-by.ts'
-import { text } from '../../../session/shared/names.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import type { Impact, Reason, Remedy } from './jobs.ts'
 import { causeOf } from './jobs.ts'
 import type { Consequence, RehearsalFinding, RehearsalResult } from './report.ts'

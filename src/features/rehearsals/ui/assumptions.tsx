@@ -6,13 +6,13 @@ import { Button } from '../../../ui/design/controls/button.tsx'
 import { Dialog } from '../../../ui/design/controls/dialog.tsx'
 import { Field, Input } from '../../../ui/design/controls/field.tsx'
 import { Sentence } from '../../../ui/design/sentence.tsx'
-import { useLazyTexts, useTranslate } from '../../../ui/i18n/use-texts.ts'
+import { useLazyTexts, useTexts, useTranslate } from '../../../ui/i18n/use-texts.ts'
 import { AssumptionList } from '../../../ui/page/user-files/assumption-list.tsx'
 import type { RehearsalReport } from '../shared/report.ts'
 import { DEFAULT_SEED_COUNT } from '../shared/terms.ts'
 import type { RehearsalSession, RehearsalSettings } from './navigation.ts'
 import { rerunRehearsals } from './navigation.ts'
-import { useReportTexts } from './texts.ts'
+import { reportTexts } from './texts.ts'
 
 const LIMITS: Readonly<Record<keyof RehearsalSettings, { readonly min: number; readonly max: number }>> = {
   startSeconds: { min: 0, max: 600 },
@@ -26,7 +26,7 @@ interface Props {
 }
 
 export function Assumptions({ session, report }: Props) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const [isOpen, setOpen] = useState(false)
   const { start, restart } = report.assumedSeconds
   return (
@@ -47,7 +47,7 @@ export function Assumptions({ session, report }: Props) {
 }
 
 function Details({ session: { origin, settings }, report, onDone }: Props & { onDone(): void }) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const { userFiles } = useLazyTexts()
   const translate = useTranslate()
   const { assumedSeconds, assumptions, loaded } = report

@@ -2,7 +2,7 @@
 
 import { Button } from '../../../ui/design/controls/button.tsx'
 import { Sentence } from '../../../ui/design/sentence.tsx'
-import { useTranslate } from '../../../ui/i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../ui/i18n/use-texts.ts'
 import type { FixResult, RehearsalFinding, RehearsalReport } from '../shared/report.ts'
 import { showFinding } from './navigation.ts'
 import { ConsequenceLine, LessonLink, ReportBody, useOpenReplay } from './report-parts.tsx'
@@ -11,7 +11,7 @@ import { PodPlacement } from './results/placement.tsx'
 import type { Component } from './results/rows.ts'
 import { ComparisonTable } from './results/tables.tsx'
 import { WorstCase } from './results/worst-case.tsx'
-import { useReportTexts } from './texts.ts'
+import { reportTexts } from './texts.ts'
 
 interface Props {
   readonly report: RehearsalReport
@@ -21,7 +21,7 @@ interface Props {
 }
 
 export function FindingDetails({ report, components, finding, fix }: Props) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const translate = useTranslate()
   const openReplay = useOpenReplay()
   const { title, why, frequencyNote, consequences } = finding

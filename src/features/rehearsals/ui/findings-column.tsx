@@ -8,7 +8,7 @@ import { shortName } from '../../../session/shared/names.ts'
 import { Button, ButtonLink } from '../../../ui/design/controls/button.tsx'
 import { ScrollBox } from '../../../ui/design/scroll-box.tsx'
 import { Sentence } from '../../../ui/design/sentence.tsx'
-import { useTranslate } from '../../../ui/i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../ui/i18n/use-texts.ts'
 import { SaveButton } from '../../../ui/page/user-files/save-button.tsx'
 import { buildLocalizedUrl } from '../../../ui/store/page-url.ts'
 import { useUserFiles } from '../../../ui/store/user-files.ts'
@@ -18,7 +18,7 @@ import { getActiveFix, rerunRehearsals, showFinding, tryFix } from './navigation
 import { ConsequenceLine, LessonLink, MainButton, useOpenReplay } from './report-parts.tsx'
 import type { Row } from './results/rows.ts'
 import { isRunning } from './results/rows.ts'
-import { useReportTexts } from './texts.ts'
+import { reportTexts } from './texts.ts'
 
 interface Props {
   readonly session: RehearsalSession
@@ -27,7 +27,7 @@ interface Props {
 }
 
 export function FindingsColumn({ session: { run, origin }, report, rows }: Props) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const { state, error, findings, loaded } = report
   const hasFiles = 'files' in origin
   const application = useUserFiles((files) => (hasFiles ? files.application : null))
@@ -105,7 +105,7 @@ interface FindingProps {
 }
 
 function Finding({ finding, number, isInTable, fixLabel }: FindingProps) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const translate = useTranslate()
   const openReplay = useOpenReplay()
   const { title, frequencyNote, consequences, field, remedy, noFix } = finding
@@ -149,7 +149,7 @@ function Finding({ finding, number, isInTable, fixLabel }: FindingProps) {
 }
 
 function UnreadyWorkloads({ report }: Pick<Props, 'report'>) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const subjects = report.workloads.filter(({ ready }) => !ready).map(({ subject }) => subject)
   if (subjects.length === 0) return null
   return (
@@ -160,7 +160,7 @@ function UnreadyWorkloads({ report }: Pick<Props, 'report'>) {
 }
 
 function UnknownSubjects({ report }: Pick<Props, 'report'>) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const translate = useTranslate()
   return [...groupBy(report.unknown, ({ why }) => translate(why))].map(([why, group]) => {
     const [name = '', secondName] = new Set(group.map(({ subject }) => shortName(subject)))
@@ -188,7 +188,7 @@ interface UnmeasuredItemProps {
 }
 
 function UnmeasuredItem({ sign, title, subjects, children }: UnmeasuredItemProps) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const [isExpanded, setExpanded] = useState(false)
   const names = [...new Set(subjects.map(shortName))]
   const visibleNames = isExpanded ? names : names.slice(0, MAX_NAMES)

@@ -8,7 +8,7 @@ import { Button } from '../../../ui/design/controls/button.tsx'
 import { copyText } from '../../../ui/design/copy-text.ts'
 import { ScrollBox } from '../../../ui/design/scroll-box.tsx'
 import { Sentence } from '../../../ui/design/sentence.tsx'
-import { useTranslate } from '../../../ui/i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../ui/i18n/use-texts.ts'
 import { CallRefused } from '../../../ui/store/backend-connection.ts'
 import { getErrorMessage } from '../../../ui/store/error-message.ts'
 import { notify } from '../../../ui/store/notices.ts'
@@ -17,7 +17,7 @@ import type { RehearsalSession } from './navigation.ts'
 import { keepFix, tryFix } from './navigation.ts'
 import { MainButton, Progress } from './report-parts.tsx'
 import { countFailures, countKinds } from './results/rows.ts'
-import { useReportTexts } from './texts.ts'
+import { reportTexts } from './texts.ts'
 
 type VerifiedFix = Extract<FixResult, { state: 'helped' }>
 type FileEditResult = JobView<'edit-files'>
@@ -50,7 +50,7 @@ interface Props {
 }
 
 export function FixColumn({ session, report, finding, fix }: Props) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const translate = useTranslate()
   const edit = useEditedFiles(session, fix)
   const { field, remedy, noFix } = finding
@@ -137,7 +137,7 @@ const formatChangeHeading = ({ object: { kind, metadata } }: Change): string =>
   `${kind} · ${(metadata as { readonly name: string }).name}`
 
 function Fix({ fix: { title, text, cost, remainingIssues, patch, changes }, edit, hasFiles }: FixProps) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const translate = useTranslate()
   const [isCopied, setCopied] = useState(false)
   const copy = async (): Promise<void> => {

@@ -1,7 +1,7 @@
 // The body of the report: the verdict, the table of disruptions, and the assumptions.
 
 import { Sentence } from '../../../ui/design/sentence.tsx'
-import { useTranslate } from '../../../ui/i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../ui/i18n/use-texts.ts'
 import type { RehearsalReport } from '../shared/report.ts'
 import { Assumptions } from './assumptions.tsx'
 import type { RehearsalSession } from './navigation.ts'
@@ -11,7 +11,7 @@ import type { Component, Row } from './results/rows.ts'
 import { countSeeds, isRunning } from './results/rows.ts'
 import { OverviewTable } from './results/tables.tsx'
 import { buildVerdict } from './results/verdict.ts'
-import { useReportTexts } from './texts.ts'
+import { reportTexts } from './texts.ts'
 
 interface Props {
   readonly session: RehearsalSession
@@ -21,7 +21,7 @@ interface Props {
 }
 
 export function Overview({ session, report, components, rows }: Props) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const translate = useTranslate()
   const { state, error, findings, unknown, notes } = report
   const { answer, text } = buildVerdict(report, rows, texts)

@@ -1,6 +1,7 @@
 // The "Will it survive?" page. It shows either the report or the replay of a rehearsal (a simulated
 // disruption) in the full simulator. The report stays mounted during a replay so that it keeps its state.
 
+import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import './report-page.css'
 import type { ReactNode } from 'react'
 import {
@@ -28,11 +29,11 @@ import { closeReplay, getActiveFix, leaveReport, showFinding, startReport, useRe
 import { Overview } from './overview.tsx'
 import { ReportBody } from './report-parts.tsx'
 import { buildOverview, listComponents } from './results/rows.ts'
-import { useReportTexts } from './texts.ts'
+import { reportTexts } from './texts.ts'
 
 /** @param children The full simulator, which is shown during a replay. */
 export function ReportPage({ children }: { readonly children: ReactNode }) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const session = useReport((report) => report.session)
   const replay = useReport((report) => report.activeReplay)
   const isBusy = useReport((report) => report.isBusy)
@@ -89,7 +90,7 @@ function useReportKeys(isEnabled: boolean): void {
 }
 
 function Header() {
-  const { title } = useReportTexts()
+  const { title } = useTexts(reportTexts)
   const presentMenuEntry = usePresentEntry()
   if (useMode(({ embed }) => embed)) return null
   return (
@@ -100,7 +101,7 @@ function Header() {
 }
 
 function ReportPlaceholder() {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const failure = useReport((report) => report.failure)
   return (
     <main className="report">
@@ -145,7 +146,7 @@ function Report({ session }: { readonly session: RehearsalSession }) {
  * button.
  */
 function ReplayBar({ label }: { readonly label: string }) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const hasSelection = useSelection(({ selected }) => selected !== null)
   const backButtonRef = useRef<HTMLButtonElement>(null)
   useEffect(() => backButtonRef.current?.focus(), [])

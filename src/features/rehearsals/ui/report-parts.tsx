@@ -1,5 +1,6 @@
 // Components shared by the overview and the finding details.
 
+import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import './column.css'
 import type { ReactNode } from 'react'
 import { useEffect, useRef } from 'react'
@@ -10,7 +11,7 @@ import { useTranslate } from '../../../ui/i18n/use-texts.ts'
 import { useLessonUrl } from '../../../ui/store/use-lesson-url.ts'
 import type { Consequence, RehearsalFinding, RehearsalReport } from '../shared/report.ts'
 import { openReplay } from './navigation.ts'
-import { useReportTexts } from './texts.ts'
+import { reportTexts } from './texts.ts'
 
 interface ReportBodyProps {
   /** The small label above the title. */
@@ -97,7 +98,7 @@ export function useOpenReplay(): (consequence: Consequence) => void {
  * Opens the lesson in a new tab, because navigating this tab would discard the report and the user's files.
  */
 export function LessonLink({ finding }: { readonly finding: RehearsalFinding }) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const getLessonUrl = useLessonUrl()
   return (
     <ButtonLink variant="link" href={getLessonUrl(finding.lesson)} target="_blank" title={texts.lessonHint}>

@@ -2,10 +2,9 @@
 // part of the report data.
 
 import { shortName } from '../../../session/shared/names.ts'
-import type { Language } from '../../../simulator/localized-text.ts'
 import { formatRoundedDuration } from '../../../ui/design/format-time.ts'
-import type { Texts } from '../../../ui/i18n/texts.ts'
-import { useLanguage, useTexts } from '../../../ui/i18n/use-texts.ts'
+import type { Texts, Translations } from '../../../ui/i18n/texts.ts'
+import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import type { Rehearsal } from '../shared/report.ts'
 
 const pluralize = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`
@@ -301,9 +300,7 @@ const zhCN: Texts<typeof en> = {
 
 export type ReportTexts = Texts<typeof en>
 
-export const reportTexts: Readonly<Record<Language, ReportTexts>> = { en, 'zh-CN': zhCN }
-
-export const useReportTexts = (): ReportTexts => reportTexts[useLanguage()]
+export const reportTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }
 
 /** Returns a label such as "node-2 loses power". */
 export const describeDisruption = (

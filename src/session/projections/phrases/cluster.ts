@@ -5,8 +5,8 @@ import type {
   DependentFact,
   NamespaceFact,
 } from '../../../cluster/controllers/shared/controller-facts.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import type { Phrases } from './phrase.ts'
-import { text } from './phrase.ts'
 
 export const NAMESPACE_PHRASES: Phrases<NamespaceFact> = {
   'publish-root-ca': ({ namespace }) =>

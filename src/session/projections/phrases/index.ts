@@ -4,11 +4,11 @@
 
 import type { ControllerFact } from '../../../cluster/controllers/shared/controller-facts.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import { CLUSTER_PHRASES, DEPENDENT_PHRASES, NAMESPACE_PHRASES } from './cluster.ts'
 import { NODE_PHRASES } from './nodes.ts'
 import { OPERATOR_PHRASES } from './operators.ts'
 import type { Phrases } from './phrase.ts'
-import { text } from './phrase.ts'
 import { SHORT_PHRASES } from './short-phrases.ts'
 import { STORAGE_PHRASES } from './storage.ts'
 import { JOB_PHRASES, SCALING_PHRASES, WORKLOAD_PHRASES } from './workloads.ts'

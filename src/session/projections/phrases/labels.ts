@@ -3,8 +3,9 @@
 
 import type { ControllerFact } from '../../../cluster/controllers/shared/controller-facts.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import type { Label } from './phrase.ts'
-import { label, text } from './phrase.ts'
+import { label } from './phrase.ts'
 
 type Labels = {
   readonly [D in ControllerFact['did']]?: (

@@ -3,8 +3,8 @@
 
 import type { NodeFact } from '../../../cluster/controllers/shared/controller-facts.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import type { Phrases } from './phrase.ts'
-import { text } from './phrase.ts'
 
 type PodGcReason = Extract<NodeFact, { did: 'collect-pod' }>['why']
 

@@ -1,8 +1,8 @@
 // Localized descriptions of an operator's facts (the decisions that it records in the trace). `have` and
 // `want` are the current and desired replica counts.
 import type { OperatorFact } from '../../../cluster/controllers/shared/controller-facts.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import type { Phrases } from './phrase.ts'
-import { text } from './phrase.ts'
 
 export const OPERATOR_PHRASES: Phrases<OperatorFact> = {
   'create-owned': ({ kind, owner }) =>

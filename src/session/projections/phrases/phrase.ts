@@ -3,8 +3,7 @@
 
 import type { ControllerFact } from '../../../cluster/controllers/shared/controller-facts.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
-
-export const text = (en: string, chinese: string): LocalizedText => ({ en, 'zh-CN': chinese })
+import { text } from '../../../simulator/localized-text.ts'
 
 /** For names and API messages, which are the same in every language. */
 export const untranslated = (value: string): LocalizedText => text(value, value)

@@ -3,8 +3,8 @@
 
 import type { ControllerFact } from '../../../cluster/controllers/shared/controller-facts.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import type { Phrases } from './phrase.ts'
-import { text } from './phrase.ts'
 
 const formatDesiredAndCurrent = (desired: number, current: number): LocalizedText =>
   text(`desired ${desired}, current ${current}`, `期望 ${desired}，当前 ${current}`)

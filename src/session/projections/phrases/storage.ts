@@ -1,8 +1,8 @@
 // Localized descriptions of the facts (controller decisions recorded in the trace) about
 // PersistentVolumeClaims and volumes.
 import type { StorageFact } from '../../../cluster/controllers/shared/controller-facts.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import type { Phrases } from './phrase.ts'
-import { text } from './phrase.ts'
 
 export const STORAGE_PHRASES: Phrases<StorageFact> = {
   'bind-claim': ({ claim, volume, named }) =>

@@ -8,8 +8,8 @@ import type {
   WorkloadFact,
 } from '../../../cluster/controllers/shared/controller-facts.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import type { Phrases } from './phrase.ts'
-import { text } from './phrase.ts'
 
 /** Longer lists are shown as a count. */
 const MAX_LISTED_PODS = 3

@@ -2,7 +2,7 @@
 // objects that it is about.
 
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
-import { text } from '../../projections/phrases/phrase.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import { formatList, processName } from '../../shared/names.ts'
 import type { SubjectParts } from './subject.ts'
 import { kubectlName, namespaceFlag, parseSubject } from './subject.ts'

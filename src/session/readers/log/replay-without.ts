@@ -1,9 +1,9 @@
 // Creates a branch that replays all but one of the user's commands at their original times, so that the user
 // can compare the two branches.
 
+import { text } from '../../../simulator/localized-text.ts'
 import type { SessionCommand, StampedCommand } from '../../commands/commands.ts'
 import { CommandError } from '../../input/command-error.ts'
-import { text } from '../../projections/phrases/phrase.ts'
 import type { Session } from '../../session.ts'
 import type { ActionEntry } from './action.ts'
 import { entriesUpTo } from './branch-log.ts'

@@ -3,8 +3,9 @@
 
 import type { KubeObject, Node, Pod } from '../../../cluster/api/objects.ts'
 import { KINDS } from '../../../cluster/apiserver/kinds/index.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import type { Label } from '../../projections/phrases/phrase.ts'
-import { label, text } from '../../projections/phrases/phrase.ts'
+import { label } from '../../projections/phrases/phrase.ts'
 import { REMOVE_FROM_ETCD, WRITE_TO_ETCD } from './labels.ts'
 
 export interface Change {

@@ -1,12 +1,13 @@
 // The groups of the sequence view: the chapters of a lesson, and the user's actions between them.
 
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import type { TraceEvent } from '../../../simulator/trace.ts'
 import type { SessionCommand } from '../../commands/commands.ts'
 import { faultHeading } from '../../commands/fault-messages.ts'
 import { withKubectlPrefix } from '../../commands/kubectl-prefix.ts'
 import type { Branch } from '../../history/branch.ts'
-import { text, untranslated } from '../../projections/phrases/phrase.ts'
+import { untranslated } from '../../projections/phrases/phrase.ts'
 import type { SequenceGroup } from '../../protocol/sequence-view.ts'
 import type { Session } from '../../session.ts'
 

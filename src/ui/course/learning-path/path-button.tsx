@@ -1,6 +1,7 @@
 // The primary button that advances along the learning path, whose stops are lessons, exercises and incidents.
 // The button shows a short caption above the title of the next activity.
 
+import { useTexts } from '../../i18n/use-texts.ts'
 import './path-button.css'
 import type { ReactNode } from 'react'
 import type { ButtonLinkProps } from '../../design/controls/button.tsx'
@@ -15,7 +16,7 @@ import { partOf } from './path.ts'
 import { getActivityParams, usePathUrl } from './path-urls.ts'
 import { isPartDone } from './progress.ts'
 import { useProgress } from './progress-store.ts'
-import { usePathTexts } from './texts.ts'
+import { pathTexts } from './texts.ts'
 import { useActivityTitle } from './titles.ts'
 
 type LinkProps = Omit<ButtonLinkProps, 'children' | 'className' | 'href'>
@@ -28,7 +29,7 @@ interface PathButtonProps extends LinkProps {
 }
 
 export function PathButton({ activity, isResumed = false, ...linkProps }: PathButtonProps) {
-  const texts = usePathTexts()
+  const texts = useTexts(pathTexts)
   const buildUrl = usePathUrl()
   return (
     <ButtonLink
@@ -55,7 +56,7 @@ export function ActivityLabel({
   readonly activity: Activity
   readonly isResumed?: boolean
 }) {
-  const texts = usePathTexts()
+  const texts = useTexts(pathTexts)
   const { kind, stop } = activity
   const nextCaption =
     kind === stop.kind ? texts.withMinutes(texts.next[kind], stop.minutes) : texts.next[kind]
@@ -108,7 +109,7 @@ export function NextStopButton(linkProps: LinkProps) {
 }
 
 function PartCompletedNote({ part: { number, learningOutcome } }: { readonly part: PathPart }) {
-  const texts = usePathTexts()
+  const texts = useTexts(pathTexts)
   const translate = useTranslate()
   return (
     <p className="path-part-done" role="status">

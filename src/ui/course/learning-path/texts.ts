@@ -1,9 +1,7 @@
 // Messages for the learning path button, the end of a lesson and the review. They load with those components
 // instead of with a lesson's first screen.
 
-import type { Language } from '../../../simulator/localized-text.ts'
-import type { Texts } from '../../i18n/texts.ts'
-import { useLanguage } from '../../i18n/use-texts.ts'
+import type { Texts, Translations } from '../../i18n/texts.ts'
 
 const en = {
   next: {
@@ -100,6 +98,4 @@ const zhCN: Texts<typeof en> = {
   atLeast: (limit) => `目标：不低于 ${limit}。`,
 }
 
-export const pathTexts: Readonly<Record<Language, Texts<typeof en>>> = { en, 'zh-CN': zhCN }
-
-export const usePathTexts = (): Texts<typeof en> => pathTexts[useLanguage()]
+export const pathTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }

@@ -1,15 +1,15 @@
 // Hooks for the titles of the learning path's stops (lessons, exercises and incidents) and lesson goals, and
 // for the summary of an experiment's best run.
 
-import { useTranslate } from '../../i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../i18n/use-texts.ts'
 import type { Activity } from './activity.ts'
 import type { PathStop } from './path.ts'
 import { usePathIndex } from './path-index.ts'
 import { useProgress } from './progress-store.ts'
-import { usePathTexts } from './texts.ts'
+import { pathTexts } from './texts.ts'
 
 export function useStopTitle(): (stop: PathStop) => string {
-  const texts = usePathTexts()
+  const texts = useTexts(pathTexts)
   const translate = useTranslate()
   const index = usePathIndex()
   return ({ kind, id, name }) =>
@@ -17,7 +17,7 @@ export function useStopTitle(): (stop: PathStop) => string {
 }
 
 export function useActivityTitle({ kind, stop }: Activity): string {
-  const texts = usePathTexts()
+  const texts = useTexts(pathTexts)
   const goal = usePathIndex()?.stops[stop.id]?.goal
   const title = useStopTitle()(stop)
   // A `turn` activity is the lesson's last hands-on step.
@@ -30,7 +30,7 @@ export function useActivityTitle({ kind, stop }: Activity): string {
  * experiment that the learner has run and the path index has loaded.
  */
 export function useBestRunSummary(activity: Activity | null): string | null {
-  const texts = usePathTexts()
+  const texts = useTexts(pathTexts)
   const index = usePathIndex()
   const lesson = activity?.kind === 'experiment' ? activity.stop.id : ''
   const best = useProgress(({ bestTries }) => bestTries[lesson])

@@ -1,6 +1,7 @@
 // The progress map, with a lane (row) for each part of the learning path and a status icon for each stop
 // (lesson, exercise or incident).
 
+import { useTexts } from '../../i18n/use-texts.ts'
 import './progress-map.css'
 import type { CSSProperties } from 'react'
 import { useTranslate } from '../../i18n/use-texts.ts'
@@ -12,12 +13,12 @@ import type { Progress } from '../learning-path/progress.ts'
 import { countStops, getStopState } from '../learning-path/progress.ts'
 import { StopStateIcon } from '../learning-path/stop-icon.tsx'
 import { useStopTitle } from '../learning-path/titles.ts'
-import { useProgressTexts } from './texts.ts'
+import { progressTexts } from './texts.ts'
 
 const COLUMNS = Math.max(...PARTS.map(({ stops }) => stops.length))
 
 export function ProgressMap({ progress }: { readonly progress: Progress }) {
-  const texts = useProgressTexts()
+  const texts = useTexts(progressTexts)
   const watchedCount = countStops(progress, 'watched')
   // The first group is titled "A developer's week".
   const groups = [
@@ -49,7 +50,7 @@ export function ProgressMap({ progress }: { readonly progress: Progress }) {
 
 /** The legend is hidden from screen readers, because each stop includes its kind and state as text. */
 function Legend() {
-  const texts = useProgressTexts()
+  const texts = useTexts(progressTexts)
   return (
     <p className="progress-map-legend" aria-hidden="true">
       {(['solved', 'watched'] as const).map((state) => (
@@ -77,7 +78,7 @@ function PartLane({
   readonly part: PathPart
   readonly progress: Progress
 }) {
-  const texts = useProgressTexts()
+  const texts = useTexts(progressTexts)
   const translate = useTranslate()
   const titleOf = useStopTitle()
   const buildUrl = usePathUrl()

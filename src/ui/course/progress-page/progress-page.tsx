@@ -1,6 +1,7 @@
 // The progress page (`?progress=1`). If the URL contains a progress code, the page shows that progress and
 // asks for confirmation before merging it.
 
+import { useTexts } from '../../i18n/use-texts.ts'
 import './progress-page.css'
 import { Suspense, useEffect, useState } from 'react'
 import { Button } from '../../design/controls/button.tsx'
@@ -21,11 +22,11 @@ import { updateProgress, useProgress } from '../learning-path/progress-store.ts'
 import { extractProgressCode, mergeProgressCode } from './progress-code.ts'
 import { ProgressMap } from './progress-map.tsx'
 import { ProgressSidebar } from './progress-sidebar.tsx'
-import { useProgressTexts } from './texts.ts'
+import { progressTexts } from './texts.ts'
 import { useProgressCatalog } from './use-progress-catalog.ts'
 
 export function ProgressPage() {
-  const texts = useProgressTexts()
+  const texts = useTexts(progressTexts)
   const buildUrl = usePathUrl()
   const [code, setCode] = useState(() => extractProgressCode(window.location.hash))
   useEffect(() => {
@@ -52,7 +53,7 @@ export function ProgressPage() {
 }
 
 function ProgressPageContent({ code, clearCode }: { readonly code: string | null; clearCode(): void }) {
-  const texts = useProgressTexts()
+  const texts = useTexts(progressTexts)
   const catalog = useProgressCatalog()
   const localProgress = useProgress()
   const [hasMerged, setMerged] = useState(false)

@@ -1,17 +1,18 @@
 // A table of students' self-reported progress, for teachers. Unlike a submitted exercise result, a progress
 // report can't be verified by replaying it.
 
+import { useTexts } from '../../i18n/use-texts.ts'
 import './progress-reports-table.css'
 import { renderStaticChildren } from '../../design/static-children.ts'
 import { PARTS } from '../learning-path/path.ts'
 import { PROGRESS_PAGE_PARAMS, usePathUrl } from '../learning-path/path-urls.ts'
 import type { ProgressReport } from './progress-report.ts'
-import { useProgressTexts } from './texts.ts'
+import { progressTexts } from './texts.ts'
 
 const renderRow = (report: ProgressReport) => <Row report={report} />
 
 export function ProgressReportsTable({ reports }: { readonly reports: readonly ProgressReport[] }) {
-  const texts = useProgressTexts().reportsTable
+  const texts = useTexts(progressTexts).reportsTable
   if (reports.length === 0) return null
   return (
     <section className="progress-reports" aria-label={texts.title}>
@@ -38,7 +39,7 @@ export function ProgressReportsTable({ reports }: { readonly reports: readonly P
 }
 
 function Row({ report: { author, day, total, parts, code, problem } }: { readonly report: ProgressReport }) {
-  const texts = useProgressTexts().reportsTable
+  const texts = useTexts(progressTexts).reportsTable
   const buildUrl = usePathUrl()
   const remark = problem ?? (code === null ? 'noLink' : null)
   return (

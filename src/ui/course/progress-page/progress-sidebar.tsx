@@ -33,7 +33,7 @@ import { StopStateIcon } from '../learning-path/stop-icon.tsx'
 import { useStopTitle } from '../learning-path/titles.ts'
 import { encodeProgress } from './progress-code.ts'
 import { formatProgressReport } from './progress-report.ts'
-import { useProgressTexts } from './texts.ts'
+import { progressTexts } from './texts.ts'
 import { useProgressCatalog } from './use-progress-catalog.ts'
 
 interface CopyResult {
@@ -44,7 +44,7 @@ interface CopyResult {
 
 /** @param note the outcome of importing a progress link, if any */
 export function ProgressSidebar({ note }: { readonly note: string | null }) {
-  const texts = useProgressTexts()
+  const texts = useTexts(progressTexts)
   const language = useLanguage()
   const catalog = useProgressCatalog()
   const progress = useProgress()
@@ -100,7 +100,7 @@ export function ProgressSidebar({ note }: { readonly note: string | null }) {
  * incident).
  */
 function SkillList() {
-  const texts = useProgressTexts()
+  const texts = useTexts(progressTexts)
   const translate = useTranslate()
   const buildUrl = usePathUrl()
   const progress = useProgress()
@@ -134,7 +134,7 @@ function SkillList() {
 }
 
 function ReviewList() {
-  const texts = useProgressTexts()
+  const texts = useTexts(progressTexts)
   const titleOf = useStopTitle()
   const buildUrl = usePathUrl()
   const questions = use(loadPathQuestions.forRender(useLanguage()))
@@ -185,7 +185,7 @@ function CopiedReport({
   readonly copy: CopyResult
   close(): void
 }) {
-  const texts = useProgressTexts()
+  const texts = useTexts(progressTexts)
   const { back } = useTexts().lesson
   return (
     <ReadingColumn className="progress-sidebar">

@@ -1,9 +1,7 @@
 // The UI strings of the progress page, the progress report and the teacher's table of reports. They are
 // loaded lazily with those pages.
 
-import type { Language } from '../../../simulator/localized-text.ts'
-import type { Texts } from '../../i18n/texts.ts'
-import { useLanguage } from '../../i18n/use-texts.ts'
+import type { Texts, Translations } from '../../i18n/texts.ts'
 
 const en = {
   title: 'My progress',
@@ -120,6 +118,4 @@ const zhCN: Texts<typeof en> = {
   },
 }
 
-export const progressTexts: Readonly<Record<Language, Texts<typeof en>>> = { en, 'zh-CN': zhCN }
-
-export const useProgressTexts = (): Texts<typeof en> => progressTexts[useLanguage()]
+export const progressTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }

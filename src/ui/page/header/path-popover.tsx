@@ -2,6 +2,7 @@
 // (lessons, exercises and incidents). `data-ends-week` marks the last part of the introductory group, "A
 // developer's week".
 
+import { useTexts } from '../../i18n/use-texts.ts'
 import './path-popover.css'
 import { useState } from 'react'
 import { usePathPosition } from '../../course/learning-path/current-stop.ts'
@@ -9,18 +10,18 @@ import { LAST_PART_OF_WEEK, PARTS, STOPS } from '../../course/learning-path/path
 import { PROGRESS_PAGE_PARAMS, usePathUrl } from '../../course/learning-path/path-urls.ts'
 import { countStops } from '../../course/learning-path/progress.ts'
 import { useProgress } from '../../course/learning-path/progress-store.ts'
-import { usePathTexts } from '../../course/learning-path/texts.ts'
+import { pathTexts } from '../../course/learning-path/texts.ts'
 import { Button } from '../../design/controls/button.tsx'
 import { AnchoredPopover } from '../../design/controls/popover.tsx'
 import { useTranslate } from '../../i18n/use-texts.ts'
 import { closeDialog } from '../../store/mode.ts'
 import { PartMarkers } from './part-markers.tsx'
-import { usePathListTexts } from './path-texts.ts'
+import { pathListTexts } from './path-texts.ts'
 import { StopList } from './stop-list.tsx'
 
 export function PathPopover({ anchor }: { readonly anchor: HTMLElement }) {
-  const texts = usePathListTexts()
-  const { progressPage } = usePathTexts()
+  const texts = useTexts(pathListTexts)
+  const { progressPage } = useTexts(pathTexts)
   const translate = useTranslate()
   const getPathUrl = usePathUrl()
   const progress = useProgress()

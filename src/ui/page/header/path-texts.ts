@@ -1,7 +1,6 @@
 // Messages for the learning path lists in the header popover and on the start page.
 
-import type { Texts } from '../../i18n/texts.ts'
-import { useLanguage } from '../../i18n/use-texts.ts'
+import type { Texts, Translations } from '../../i18n/texts.ts'
 
 const en = {
   path: 'Learning path',
@@ -29,4 +28,4 @@ const zhCN: Texts<typeof en> = {
   solvedCount: (solved, total) => `已通过 ${solved} / ${total}`,
 }
 
-export const usePathListTexts = (): Texts<typeof en> => (useLanguage() === 'en' ? en : zhCN)
+export const pathListTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }

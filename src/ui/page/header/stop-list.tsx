@@ -1,6 +1,7 @@
 // Lists the stops (lessons, exercises and incidents) in one part of the learning path, each with its marker,
 // title and remaining work.
 
+import { useTexts } from '../../i18n/use-texts.ts'
 import './stop-list.css'
 import { getPendingActivity, getStartActivity } from '../../course/learning-path/activity.ts'
 import type { PathPart, PathStop } from '../../course/learning-path/path.ts'
@@ -11,7 +12,7 @@ import { StopIcon } from '../../course/learning-path/stop-icon.tsx'
 import { useStopTitle } from '../../course/learning-path/titles.ts'
 import { WholeWords } from '../../design/whole-words.tsx'
 import { useView } from '../../store/view.ts'
-import { usePathListTexts } from './path-texts.ts'
+import { pathListTexts } from './path-texts.ts'
 
 export function StopList({
   part,
@@ -43,7 +44,7 @@ export function StopList({
 }
 
 function StopNote({ stop }: { readonly stop: PathStop }) {
-  const texts = usePathListTexts()
+  const texts = useTexts(pathListTexts)
   const progress = useProgress()
   const stepProgress = useView(({ scenario, lesson }) =>
     scenario?.name === stop.id && lesson !== null ? texts.step(lesson.step, lesson.steps) : null,

@@ -22,7 +22,7 @@ import { HopCaption } from './hop-caption.tsx'
 import { DENSE_PRESET } from './layout/presets.ts'
 import { Legend } from './legend.tsx'
 import { Sheet } from './sheet.tsx'
-import { useApplicationTexts } from './texts.ts'
+import { applicationTexts } from './texts.ts'
 import { useDiagramSpace, useRequiredHeight } from './use-diagram-space.ts'
 import { useGrid } from './use-grid.ts'
 import { useLayoutTransition } from './use-layout-transition.ts'
@@ -37,7 +37,7 @@ function clearSelectionOnBackground(target: EventTarget): void {
 }
 
 export function ApplicationView() {
-  const texts = useApplicationTexts()
+  const texts = useTexts(applicationTexts)
   const name = useTexts().diagram.diagram
   const diagramRef = useRef<HTMLElement>(null)
   const viewportRef = useRef<HTMLDivElement>(null)

@@ -2,13 +2,14 @@
 
 import type { ServiceTraffic } from '../../../session/protocol/views.ts'
 import { isServiceFailing } from '../../drawing/service-requests/is-failing.ts'
+import { useTexts } from '../../i18n/use-texts.ts'
 import type { View } from '../../store/view.ts'
 import { useView } from '../../store/view.ts'
 import { toBoxStyle, units } from './box-style.ts'
 import type { Box } from './layout/grid.ts'
 import { sum } from './layout/grid.ts'
 import { pickFittingText } from './layout/text-fit.ts'
-import { useApplicationTexts } from './texts.ts'
+import { applicationTexts } from './texts.ts'
 
 interface Props {
   readonly box: Box
@@ -46,7 +47,7 @@ const LABEL_SIZE = 14
 const MIN_WIDTH_FOR_FULL_ICON = 170
 
 export function ClientsLabel({ box, trunk, includesService }: Props) {
-  const texts = useApplicationTexts()
+  const texts = useTexts(applicationTexts)
   const successPercent = useView((view) => selectSuccessPercent(view, includesService))
   const hasFailures = successPercent !== null && successPercent < 100
   const hasFullIcon = box.width > MIN_WIDTH_FOR_FULL_ICON

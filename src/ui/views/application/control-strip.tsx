@@ -14,13 +14,13 @@ import { useTexts } from '../../i18n/use-texts.ts'
 import { chooseView } from '../../store/active-view.ts'
 import { openEtcdLog } from '../../store/etcd-log.ts'
 import { useView } from '../../store/view.ts'
-import { useApplicationTexts } from './texts.ts'
+import { applicationTexts } from './texts.ts'
 
 const openArchitectureView = (): void => chooseView('architecture')
 
 /** @param hasTitle false if the surrounding element already shows the "Control plane" title */
 export function ControlStrip({ hasTitle = true }: { readonly hasTitle?: boolean }) {
-  const texts = useApplicationTexts()
+  const texts = useTexts(applicationTexts)
   const members = useView(useShallow(({ diagram }) => Object.keys(diagram.members)))
   const machines = useView(
     useShallow(({ diagram }) =>
@@ -101,7 +101,7 @@ function EtcdMemberItem({ id }: { readonly id: string }) {
 
 function MachineItem({ name }: { readonly name: string }) {
   const texts = useTexts().diagram
-  const { up } = useApplicationTexts()
+  const { up } = useTexts(applicationTexts)
   const accessibleName = useNodeAccessibleName(name)
   const hasSwitch = useHasSwitches()
   const isUp = useView(({ diagram }) => diagram.hosts[name]?.up !== false)

@@ -17,11 +17,11 @@ import type { Box, Clients, Grid } from './layout/grid.ts'
 import { TEXT_SIZE } from './layout/presets.ts'
 import { boldWidth, pickFittingText, truncateMiddle } from './layout/text-fit.ts'
 import { useUnreachablePeers } from './network-partitions.ts'
-import { useApplicationTexts } from './texts.ts'
+import { applicationTexts } from './texts.ts'
 import { selectLessonFeatures } from './use-grid.ts'
 
 export function GridHeader({ grid }: { readonly grid: Grid }) {
-  const texts = useApplicationTexts()
+  const texts = useTexts(applicationTexts)
   const { headerBottom, columnsY: y, columns, zones, clients, lineKeyById, rows } = grid
   const height = headerBottom - y
   const hasUnscheduled = rows.some(({ pods }) => pods.some(({ column }) => column === 0))
@@ -96,7 +96,7 @@ function useNodeStatus(name: string): {
   readonly isHealthy: boolean
 } {
   const texts = useTexts().diagram
-  const applicationTexts = useApplicationTexts()
+  const viewTexts = useTexts(applicationTexts)
   const { host, node, notes = [] } = useNodeDescription(name) ?? {}
   const unreachablePeers = useUnreachablePeers(name)
   const isPartitioned = useView(({ diagram }) =>
@@ -116,7 +116,7 @@ function useNodeStatus(name: string): {
   const problems = [
     !isUp && texts.poweredOff,
     isUp && isPartitioned && texts.partitioned,
-    ...unreachablePeers.map(applicationTexts.cannotReach),
+    ...unreachablePeers.map(viewTexts.cannotReach),
     membership,
     ...notes.filter((note) => note !== texts.cpuFull),
     isUp &&
@@ -125,7 +125,7 @@ function useNodeStatus(name: string): {
   ].filter((text) => text !== false)
   if (problems.length > 0 || node === undefined) {
     const shortForms = [
-      ...(isUp ? [] : [applicationTexts.off]),
+      ...(isUp ? [] : [viewTexts.off]),
       ...(unreachablePeers.length > 0 ? [texts.partitioned] : []),
     ]
     // A control plane node is still healthy if its taint is the only entry in `problems`.
@@ -144,9 +144,9 @@ function useNodeStatus(name: string): {
   const percent = Math.round((100 * node.cpu.requested) / Math.max(1, node.cpu.allocatable))
   const cores = node.cpu.allocatable / 1000
   const cpuRequestLabels = [
-    applicationTexts.cpuRequested(percent, cores),
-    applicationTexts.cpuShare(percent, cores),
-    applicationTexts.cpu(percent),
+    viewTexts.cpuRequested(percent, cores),
+    viewTexts.cpuShare(percent, cores),
+    viewTexts.cpu(percent),
     `${percent}%`,
   ]
   const subnet = showsSubnet && node.podCIDR !== null ? [node.podCIDR] : []

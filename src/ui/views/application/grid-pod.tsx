@@ -1,6 +1,7 @@
 // Renders a Pod in its grid cell as a card or a square, with an optional footnote. A shape can also represent
 // several Pods, a deleted Pod or an expected replacement Pod (the `coming` appearance).
 
+import { useTexts } from '../../i18n/use-texts.ts'
 import './grid-pod.css'
 import { lazy, Suspense } from 'react'
 import { classNames } from '../../design/class-names.ts'
@@ -14,7 +15,7 @@ import { toBoxStyle, units } from './box-style.ts'
 import type { PlacedPod, Point } from './layout/grid.ts'
 import { TEXT_SIZE } from './layout/presets.ts'
 import { monoWidth, pickFittingText, truncateMiddle } from './layout/text-fit.ts'
-import { useApplicationTexts } from './texts.ts'
+import { applicationTexts } from './texts.ts'
 
 // These components are lazy because few Pods show their probes or resource usage.
 const Vitals = lazy(async () => ({ default: (await import('./vitals.tsx')).Vitals }))
@@ -151,7 +152,7 @@ function FootnoteContent({ footnote, pod }: FootnoteProps) {
 
 /** The number of connections that the Pod has received during the lesson's current step. */
 function ConnectionCount({ pod, width }: { readonly pod: string; readonly width: number }) {
-  const texts = useApplicationTexts()
+  const texts = useTexts(applicationTexts)
   const count = useView(
     ({ views, lesson }) =>
       views.serviceRequests?.latest.filter(({ at, to }) => to?.pod === pod && at >= (lesson?.startedAt ?? 0))
@@ -165,7 +166,7 @@ function ConnectionCount({ pod, width }: { readonly pod: string; readonly width:
 }
 
 function ForecastPod({ shape: { box, expectedAt }, node, origin }: GridPodProps) {
-  const { shapes } = useApplicationTexts()
+  const { shapes } = useTexts(applicationTexts)
   const time = useView(({ clock }) => formatClockTime(expectedAt ?? 0, clock.now))
   return (
     <PodShape

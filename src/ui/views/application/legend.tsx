@@ -2,9 +2,10 @@
 // first.
 
 import { PodShape, ServiceShape } from '../../drawing/shapes/shapes.tsx'
+import { useTexts } from '../../i18n/use-texts.ts'
 import type { Grid } from './layout/grid.ts'
 import type { ApplicationTexts } from './texts.ts'
-import { useApplicationTexts } from './texts.ts'
+import { applicationTexts } from './texts.ts'
 
 /**
  * `answers` is an available Service, `lost` a Pod whose API status is stale, `coming` an expected
@@ -46,7 +47,7 @@ function LegendSymbol({ entry }: { readonly entry: LegendEntry }) {
 }
 
 export function Legend({ grid: { rows, lanes } }: { readonly grid: Grid }) {
-  const texts = useApplicationTexts().legend
+  const texts = useTexts(applicationTexts).legend
   const pods = rows.flatMap((row) => row.pods)
   const visibleEntries = new Set<string | undefined>([
     ...rows.map(({ service }) => service?.appearance).filter((appearance) => appearance !== 'starting'),

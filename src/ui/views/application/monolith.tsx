@@ -15,7 +15,7 @@ import { CLIENTS_HEIGHT } from './layout/docker-side.ts'
 import type { DockerSide } from './layout/grid.ts'
 import { TEXT_SIZE } from './layout/presets.ts'
 import { boldWidth, fitFontSize, pickFittingText } from './layout/text-fit.ts'
-import { useApplicationTexts } from './texts.ts'
+import { applicationTexts } from './texts.ts'
 
 /** Docker counts a start as successful once the container has run this long. */
 const SUCCESSFUL_START_MICROS = 10_000_000
@@ -26,7 +26,7 @@ const HEADER_CHROME_WIDTH = 54
 export function Monolith({ side }: { readonly side: DockerSide }) {
   const { host, name, box, machine, container, parts } = side
   const texts = useTexts().diagram
-  const monolithTexts = useApplicationTexts().monolith
+  const monolithTexts = useTexts(applicationTexts).monolith
   const pod = useView(({ diagram }) =>
     Object.values(diagram.pods).findLast((candidate) => candidate.isDocker && candidate.name === name),
   )

@@ -8,6 +8,7 @@ import { AnimatedClients } from '../../drawing/service-requests/animated-clients
 import { getNodeAppearance } from '../../drawing/shapes/appearances.ts'
 import { KindTile } from '../../drawing/shapes/kind-icon.tsx'
 import { NodeShape } from '../../drawing/shapes/shapes.tsx'
+import { useTexts } from '../../i18n/use-texts.ts'
 import { memoizeLast } from '../../store/memoize-last.ts'
 import { useSubjectClass } from '../../store/step-subject.ts'
 import { useView } from '../../store/view.ts'
@@ -18,7 +19,7 @@ import { Lanes } from './lanes.tsx'
 import type { Column, Grid, NamespaceRegion } from './layout/grid.ts'
 import { useUnreachablePeers } from './network-partitions.ts'
 import { getRequestRoute } from './request-routes.ts'
-import { useApplicationTexts } from './texts.ts'
+import { applicationTexts } from './texts.ts'
 
 // This component is lazy because only one lesson has a monolith.
 const Monolith = lazy(async () => ({ default: (await import('./monolith.tsx')).Monolith }))
@@ -44,7 +45,7 @@ interface SheetProps {
  * rule against it is disabled here.
  */
 export const Sheet = memo(function Sheet({ grid, onToggleNamespace }: SheetProps) {
-  const texts = useApplicationTexts()
+  const texts = useTexts(applicationTexts)
   const { width, height, columns, rows, regions, zones, dockerSide, origin, columnsY, columnsBottom } = grid
   const hintWidth = (columns[1]?.x ?? 0) - 16
   return (

@@ -1,7 +1,6 @@
 // The message catalogs of the Application view, which are loaded together with the view.
 
-import type { Texts } from '../../i18n/texts.ts'
-import { useLanguage } from '../../i18n/use-texts.ts'
+import type { Texts, Translations } from '../../i18n/texts.ts'
 
 const pods = (count: number): string => `${count} ${count === 1 ? 'Pod' : 'Pods'}`
 
@@ -257,6 +256,4 @@ const zhCN: Texts<typeof en> = {
 
 export type ApplicationTexts = Texts<typeof en>
 
-export const applicationTexts = { en, 'zh-CN': zhCN } as const
-
-export const useApplicationTexts = (): ApplicationTexts => applicationTexts[useLanguage()]
+export const applicationTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }

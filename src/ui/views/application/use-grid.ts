@@ -17,7 +17,7 @@ import { layOut } from './layout/index.ts'
 import { PRESETS } from './layout/presets.ts'
 import type { LessonDirectives, Scene } from './layout/scene.ts'
 import { OVERLAYS } from './layout/scene.ts'
-import { useApplicationTexts } from './texts.ts'
+import { applicationTexts } from './texts.ts'
 import type { DiagramSpace } from './use-diagram-space.ts'
 
 const EMPTY_APPLICATION: ApplicationView = {
@@ -91,7 +91,7 @@ function useScene(
   size: Size | null,
   { filter, namespaceExpansion }: Pick<Scene, 'filter' | 'namespaceExpansion'>,
 ): Omit<Scene, 'minPresetIndex'> | null {
-  const texts = useApplicationTexts()
+  const texts = useTexts(applicationTexts)
   const diagramTexts = useTexts().diagram
   const application = useView((view) => view.application)
   const diagram = useView(

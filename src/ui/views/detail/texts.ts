@@ -1,7 +1,6 @@
 // The UI strings of the detail views, which are loaded lazily with them.
 
-import type { Texts } from '../../i18n/texts.ts'
-import { useLanguage } from '../../i18n/use-texts.ts'
+import type { Texts, Translations } from '../../i18n/texts.ts'
 
 const en = {
   // The control plane bar at the top of a detail view.
@@ -283,4 +282,4 @@ const zhCN: Texts<typeof en> = {
   },
 }
 
-export const useDetailViewTexts = (): Texts<typeof en> => ({ en, 'zh-CN': zhCN })[useLanguage()]
+export const detailViewTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }

@@ -1,13 +1,14 @@
 // Lists the packet's source and destination addresses so far, and the hop that set them.
 
+import { useTexts } from '../../i18n/use-texts.ts'
 import './packet-column.css'
 import type { AddressChange } from '../../../session/protocol/views.ts'
 import { renderStaticChildren } from '../../design/static-children.ts'
 import { usePacketPath } from './packet-path-store.ts'
-import { usePacketTexts } from './texts.ts'
+import { packetTexts } from './texts.ts'
 
 export function AddressHistory() {
-  const texts = usePacketTexts()
+  const texts = useTexts(packetTexts)
   const history = usePacketPath(({ path, step }) => path?.steps[step]?.history)
   if (history === undefined) return null
   const renderRow = ({ by, source, destination, isNew }: AddressChange, index: number) => (

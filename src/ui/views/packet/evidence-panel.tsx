@@ -11,7 +11,7 @@ import { useSize } from '../../design/use-size.ts'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { fillTerminal, useMode } from '../../store/mode.ts'
 import { PencilIcon } from './machine.tsx'
-import { usePacketTexts } from './texts.ts'
+import { packetTexts } from './texts.ts'
 
 /** Prevents line breaks after the hyphens in flags. */
 const renderUnbrokenFlags = (text: string) => renderStaticChildren(text.split(/(\S*-\S*)/).map(renderPart))
@@ -35,7 +35,7 @@ function renderRow({ text, isDecisive, highlight = '' }: EvidenceRow) {
 }
 
 export function CommandButton({ command, line }: Pick<Evidence, 'command' | 'line'>) {
-  const texts = usePacketTexts()
+  const texts = useTexts(packetTexts)
   const isEmbedded = useMode(({ embed }) => embed)
   return (
     <Button
@@ -64,7 +64,7 @@ interface PanelProps {
 }
 
 export function EvidencePanel({ evidence, at, hasFailed, hasRewrite }: PanelProps) {
-  const texts = usePacketTexts()
+  const texts = useTexts(packetTexts)
   const { app, design } = useTexts()
   const panel = useRef<HTMLDivElement>(null)
   const size = useSize(panel)

@@ -6,9 +6,10 @@ import { KindIcon } from '../../drawing/shapes/kind-icon.tsx'
 import { NodePlate, NodeTitle } from '../../drawing/shapes/node-plate.tsx'
 import { monospaceWidth } from '../../drawing/shapes/pod-card-layout.ts'
 import { NodeShape, PodShape } from '../../drawing/shapes/shapes.tsx'
+import { useTexts } from '../../i18n/use-texts.ts'
 import type { MachineLayout } from './layout.ts'
 import { boxToStyle, isInterface } from './layout.ts'
-import { usePacketTexts } from './texts.ts'
+import { packetTexts } from './texts.ts'
 
 /** The minimum width, in em, at which a Pod shows its IP address and icon. */
 const MIN_ADDRESS_WIDTH = 6
@@ -55,7 +56,7 @@ interface MachineProps {
 }
 
 export function Machine({ layout, hop: { location, packet }, hasArrived, writers, isWide }: MachineProps) {
-  const texts = usePacketTexts()
+  const texts = useTexts(packetTexts)
   const elementNames: Readonly<Record<string, string>> = texts.elements
   const { machine, side, box, kernel, pods, elements } = layout
   const hasPacket = 'machine' in location && location.machine === machine.name

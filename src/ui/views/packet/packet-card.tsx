@@ -3,7 +3,8 @@
 
 import type { AddressView, PacketContent, PacketStep } from '../../../session/protocol/views.ts'
 import { joinWithWordBreaks } from '../../design/word-breaks.tsx'
-import { usePacketTexts } from './texts.ts'
+import { useTexts } from '../../i18n/use-texts.ts'
+import { packetTexts } from './texts.ts'
 
 const OWNER_PREFIXES = { pod: 'Pod ', service: 'Service ', node: '' } as const
 
@@ -48,7 +49,7 @@ export function PacketCard({
   readonly packet: PacketContent
   readonly step: PacketStep | null
 }) {
-  const texts = usePacketTexts()
+  const texts = useTexts(packetTexts)
   const { name, ttl, dns, outer } = packet
   const innerCard = (
     <div className="packet-card">

@@ -23,10 +23,10 @@ import { usePacketChoice } from '../../store/packet-choice.ts'
 import { useView } from '../../store/view.ts'
 import { AddressHistory } from './address-history.tsx'
 import { goToStep, usePacketPath } from './packet-path-store.ts'
-import { usePacketTexts } from './texts.ts'
+import { packetTexts } from './texts.ts'
 
 export function PacketColumn() {
-  const texts = usePacketTexts()
+  const texts = useTexts(packetTexts)
   const translate = useTranslate()
   const steps = usePacketPath(({ path }) => path?.steps) ?? []
   const index = usePacketPath(({ step }) => step)
@@ -63,7 +63,7 @@ export function PacketColumn() {
 }
 
 function RequestPicker() {
-  const texts = usePacketTexts()
+  const texts = useTexts(packetTexts)
   const start = useView(({ timeline }) => timeline.start)
   const latestRequests = usePacketPath(({ requests }) => requests) ?? []
   const selectedRequest = usePacketChoice(({ choice }) => choice)
@@ -116,7 +116,7 @@ interface StepsProps {
 }
 
 function HopProgress({ steps, index }: StepsProps) {
-  const texts = usePacketTexts()
+  const texts = useTexts(packetTexts)
   const { lesson } = useTexts()
   const translate = useTranslate()
   return (
@@ -145,7 +145,7 @@ function HopProgress({ steps, index }: StepsProps) {
 
 /** `data-key-commands` lets the page's keyboard shortcuts click these buttons. */
 function HopButtons({ steps, index }: StepsProps) {
-  const texts = usePacketTexts()
+  const texts = useTexts(packetTexts)
   const { lesson } = useTexts()
   return (
     <ContinueFooter className="packet-buttons">

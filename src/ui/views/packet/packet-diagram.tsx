@@ -12,7 +12,7 @@ import { boxToStyle, layOutMachine } from './layout.ts'
 import { Machine } from './machine.tsx'
 import { PacketCard } from './packet-card.tsx'
 import { usePacketPath } from './packet-path-store.ts'
-import { usePacketTexts } from './texts.ts'
+import { packetTexts } from './texts.ts'
 import type { Scene } from './trail.ts'
 import {
   buildArrows,
@@ -74,7 +74,7 @@ interface PacketDiagramProps {
 
 export function PacketDiagram({ path, step, frame }: PacketDiagramProps) {
   const { serviceKind } = useTexts().diagram
-  const texts = usePacketTexts()
+  const texts = useTexts(packetTexts)
   const translate = useTranslate()
   const progress = useAnimationProgress()
   const { hops } = path

@@ -15,12 +15,12 @@ import { CommandButton, EvidencePanel } from './evidence-panel.tsx'
 import { computePacketFrame } from './layout.ts'
 import { PacketDiagram } from './packet-diagram.tsx'
 import { usePacketPath, usePacketPathSource } from './packet-path-store.ts'
-import { usePacketTexts } from './texts.ts'
+import { packetTexts } from './texts.ts'
 
 export function PacketView() {
   usePacketPathSource()
   const { app } = useTexts()
-  const texts = usePacketTexts()
+  const texts = useTexts(packetTexts)
   const path = usePacketPath((state) => state.path)
   const step = usePacketPath((state) => state.path?.steps[state.step])
   const isEmpty = usePacketPath(({ requests }) => requests?.length === 0)
@@ -43,7 +43,7 @@ export function PacketView() {
 }
 
 function Step({ path, step }: { readonly path: PacketPath; readonly step: PacketStep }) {
-  const texts = usePacketTexts()
+  const texts = useTexts(packetTexts)
   const container = useRef<HTMLDivElement>(null)
   const size = useSize(container)
   const isPresenting = useMode(({ present }) => present)
@@ -81,7 +81,7 @@ const CREATE_CLIENT_COMMAND =
 
 /** Suggests the commands for sending a first request in this cluster. */
 function Suggestions() {
-  const texts = usePacketTexts()
+  const texts = useTexts(packetTexts)
   const service = useView(({ views }) =>
     Object.keys(views.services ?? {}).find(
       (name) => name.startsWith('default/') && name !== 'default/kubernetes',

@@ -1,7 +1,6 @@
 // Messages for the Packet view, which are loaded with the view. The text of each step comes from the backend.
 
-import type { Texts } from '../../i18n/texts.ts'
-import { useLanguage } from '../../i18n/use-texts.ts'
+import type { Texts, Translations } from '../../i18n/texts.ts'
 
 const en = {
   request: 'Request',
@@ -107,4 +106,4 @@ const zhCN: Texts<typeof en> = {
   notReceived: '尚无节点收到此请求。请求可能仍在传输，也可能目标已断电或不可达。',
 }
 
-export const usePacketTexts = (): Texts<typeof en> => (useLanguage() === 'en' ? en : zhCN)
+export const packetTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }

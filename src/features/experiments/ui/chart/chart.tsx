@@ -1,6 +1,7 @@
 // The chart of the displayed run, with a time picker and a description for screen readers. Below it is the
 // baseline, a previously selected run that is shown for comparison.
 
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './chart.css'
 import type { KeyboardEvent, MouseEvent } from 'react'
 import { useId, useMemo, useRef, useState } from 'react'
@@ -12,7 +13,7 @@ import { useLanguage } from '../../../../ui/i18n/use-texts.ts'
 import { useMode } from '../../../../ui/store/mode.ts'
 import type { ExperimentRuns } from '../experiment-runs.ts'
 import { formatSetting } from '../settings.ts'
-import { experimentTexts, useExperimentTexts } from '../texts.ts'
+import { experimentTexts } from '../texts.ts'
 import { useExperimentRun } from '../use-experiment-runs.ts'
 import { describeRun, findInitialCursorSecond } from './description.ts'
 import { Drawing, Thumbnail } from './drawing.tsx'
@@ -44,7 +45,7 @@ const chooseFontSize = (width: number, present: boolean): number => {
 
 export function Chart({ runs, run, baseline, peak, openingAt, onOpen, onSwap }: Props) {
   const language = useLanguage()
-  const texts = useExperimentTexts()
+  const texts = useTexts(experimentTexts)
   const { experiment } = runs
   const containerRef = useRef<HTMLDivElement>(null)
   const size = useSize(containerRef)
@@ -117,7 +118,7 @@ function TimeCursor({
   openingAt,
   onOpen,
 }: TimeCursorProps) {
-  const texts = useExperimentTexts()
+  const texts = useTexts(experimentTexts)
   const hintId = useId()
   const [selectedSecond, setSelectedSecond] = useState<number | null>(null)
   const at = openingAt ?? selectedSecond ?? initialSecond
@@ -169,7 +170,7 @@ interface BaselineRunProps extends Pick<Props, 'runs' | 'peak' | 'onSwap'> {
 }
 
 function BaselineRun({ runs, setting, currentSetting, peak, left, onSwap }: BaselineRunProps) {
-  const texts = useExperimentTexts()
+  const texts = useTexts(experimentTexts)
   const { experiment } = runs
   const run = useExperimentRun(runs, setting)
   return (

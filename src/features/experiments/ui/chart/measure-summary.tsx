@@ -1,12 +1,13 @@
 // Shows a run's measures with their goals, emphasizing the first one, and a sentence that explains the
 // result.
 
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './measure-summary.css'
 import type { ExperimentRunView, MeasureView } from '../../../../session/protocol/experiment-view.ts'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import type { ExperimentTexts } from '../texts.ts'
-import { useExperimentTexts } from '../texts.ts'
+import { experimentTexts } from '../texts.ts'
 
 interface Props {
   readonly measures: readonly MeasureView[]
@@ -31,7 +32,7 @@ const unitOf = ({ unit, singular = unit }: MeasureView, number: number | string)
 const GRADE_ICON_PATHS = { open: 'M4 7h6', met: 'M2 7.5 5.5 11 12 3', missed: 'M3 3l8 8M11 3l-8 8' }
 
 export function MeasureSummary({ measures, run, isOverview }: Props & { readonly isOverview: boolean }) {
-  const texts = useExperimentTexts()
+  const texts = useTexts(experimentTexts)
   const translate = useTranslate()
   const { result } = run
   const explanation = result === null ? texts.running : translate(result.sentence)
@@ -83,7 +84,7 @@ export function MeasureSummary({ measures, run, isOverview }: Props & { readonly
  * only to screen readers.
  */
 export function Totals({ measures, run }: Props) {
-  const texts = useExperimentTexts()
+  const texts = useTexts(experimentTexts)
   const translate = useTranslate()
   return (
     <span className="run-totals">

@@ -3,10 +3,11 @@
 
 import type { ParameterSetting } from '../../../../session/protocol/experiment-view.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { allSettings } from '../../shared/settings.ts'
 import type { ExperimentRuns } from '../experiment-runs.ts'
 import { formatSetting, isSameSetting } from '../settings.ts'
-import { useExperimentTexts } from '../texts.ts'
+import { experimentTexts } from '../texts.ts'
 import { useExperimentRun } from '../use-experiment-runs.ts'
 import { Thumbnail } from './drawing.tsx'
 import { Totals } from './measure-summary.tsx'
@@ -20,7 +21,7 @@ interface Props {
 }
 
 export function Overview(props: Props) {
-  const texts = useExperimentTexts()
+  const texts = useTexts(experimentTexts)
   const { parameters } = props.runs.experiment
   const maxValueCount = Math.max(...parameters.map(({ values }) => values.length))
   const columnParameterIndex = parameters.findLastIndex(({ values }) => values.length === maxValueCount)
@@ -82,7 +83,7 @@ function Cell({
   onSelect,
   setting,
 }: Props & { readonly setting: ParameterSetting }) {
-  const texts = useExperimentTexts()
+  const texts = useTexts(experimentTexts)
   const { experiment } = runs
   const run = useExperimentRun(runs, setting)
   const isGoal = run.result?.meetsGoal === true

@@ -1,6 +1,6 @@
 // An intent is the likely goal behind a verb that kubectl doesn't have. The intents in this file start, stop,
 // change or delete objects, and each suggests the equivalent kubectl command.
-import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { ClusterLookup, ClusterObject } from './cluster-lookup.ts'
 import { ROLLOUT_RESOURCES, SCALABLE_RESOURCES, specOf } from './cluster-lookup.ts'
 import type { Suggestion } from './hint.ts'

@@ -1,8 +1,8 @@
 // Hints for wrong characters: copied shell prompts, typographic quotes and dashes, full-width characters from
 // Chinese input methods, stray spaces and uppercase commands.
 
-import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { findClosestMatch } from './fuzzy-match.ts'
 import type { CommandHint } from './hint.ts'
 import { suggestCorrection } from './hint.ts'

@@ -1,5 +1,5 @@
 // The hint for `docker compose` and `docker-compose`, which explains that Kubernetes uses manifests instead.
-import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { ClusterLookup } from './cluster-lookup.ts'
 import type { CommandHint, HintResult } from './hint.ts'
 import { RUN_CORRECTED_LABEL } from './hint.ts'

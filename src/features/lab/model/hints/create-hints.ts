@@ -2,8 +2,8 @@
 
 import { KINDS } from '../../../../cluster/apiserver/kinds/index.ts'
 import { lookUpImage } from '../../../../cluster/images/index.ts'
-import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { COMMANDS } from '../../../../tools/kubectl/commands/index.ts'
 import type { ClusterLookup } from './cluster-lookup.ts'
 import { findNearestKind, resolveResource } from './cluster-lookup.ts'

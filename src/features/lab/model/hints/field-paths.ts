@@ -3,7 +3,7 @@
 
 import { getStructFields } from '../../../../cluster/api/schema/schema.ts'
 import { KINDS } from '../../../../cluster/apiserver/kinds/index.ts'
-import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { structNameOf } from '../../../../tools/kubectl/commands/explain.ts'
 import { resolveResource } from './cluster-lookup.ts'
 import type { CommandHint } from './hint.ts'

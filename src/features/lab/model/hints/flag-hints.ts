@@ -1,7 +1,7 @@
 // Hints for flags that are unknown, misspelled, or have a missing or invalid value.
 
-import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { ClusterLookup } from './cluster-lookup.ts'
 import { resolveResource } from './cluster-lookup.ts'
 import { findClosestMatch } from './fuzzy-match.ts'

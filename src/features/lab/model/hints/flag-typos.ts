@@ -1,6 +1,6 @@
 // Corrects unknown flags that result from a one-character typo. Simply removing such a flag would change what
 // the command does.
-import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { findClosestMatch } from './fuzzy-match.ts'
 import type { HintResult, TypedCommand } from './hint.ts'
 import { SHELL, suggestCorrection } from './hint.ts'

@@ -1,8 +1,8 @@
 // The types shared by command hints. A hint detects a specific error in a command, explains it, and suggests
 // a correction.
 
-import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { ParsedCommand } from '../../../../tools/shared/parse-commands.ts'
 import type { ClusterLookup } from './cluster-lookup.ts'
 import type { ParsedKubectl } from './line-parser.ts'

@@ -1,5 +1,5 @@
 // Hints for commands that lack a resource type, name, subcommand, required flag, or part of a key-value pair.
-import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { ClusterLookup, ClusterObject } from './cluster-lookup.ts'
 import { resolveResource } from './cluster-lookup.ts'
 import { findClosestMatch } from './fuzzy-match.ts'

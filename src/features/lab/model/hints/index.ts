@@ -3,8 +3,8 @@
 // silently in the suggested command.
 
 import { KINDS } from '../../../../cluster/apiserver/kinds/index.ts'
-import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { isCommand } from '../../../../tools/kubectl/command-line.ts'
 import { parseCommands } from '../../../../tools/shared/parse-commands.ts'
 import { CHARACTER_HINTS } from './character-hints.ts'

@@ -1,6 +1,6 @@
 // An intent is the likely goal behind a verb that kubectl doesn't have. The intents in this file inspect or
 // connect to objects. To support another verb, add it to an intent's `verbs`, or add a new intent.
-import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { ClusterLookup } from './cluster-lookup.ts'
 import { ROLLOUT_RESOURCES } from './cluster-lookup.ts'
 import type { Intent } from './intent.ts'

@@ -2,8 +2,8 @@
 
 import { apiVersionOf } from '../../../../cluster/api/objects.ts'
 import { KINDS } from '../../../../cluster/apiserver/kinds/index.ts'
-import { text } from '../../../../session/projections/phrases/phrase.ts'
 import { formatList } from '../../../../session/shared/names.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { findClosestMatch } from './fuzzy-match.ts'
 import type { CommandHint } from './hint.ts'
 import { suggestCorrection } from './hint.ts'

@@ -2,7 +2,7 @@
 // namespace, or was deleted.
 
 import { KINDS } from '../../../../cluster/apiserver/kinds/index.ts'
-import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { ClusterLookup, ClusterObject } from './cluster-lookup.ts'
 import { COMMON_RESOURCES, ROLLOUT_RESOURCES, resolveResource } from './cluster-lookup.ts'
 import { findClosestMatch } from './fuzzy-match.ts'

@@ -1,5 +1,5 @@
 // Hints for commands written like a sentence, such as `get the pods in blue`.
-import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { ClusterLookup } from './cluster-lookup.ts'
 import { resolveResource } from './cluster-lookup.ts'
 import type { CommandHint, TypedCommand } from './hint.ts'

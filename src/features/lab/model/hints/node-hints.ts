@@ -1,5 +1,5 @@
 // Hints for commands that treat a node as if it were a Pod.
-import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { ClusterLookup, ClusterObject } from './cluster-lookup.ts'
 import { resolveResource } from './cluster-lookup.ts'
 import type { CommandHint, Suggestion, TypedCommand } from './hint.ts'

@@ -1,7 +1,7 @@
 // Hints for commands that try to reach a Pod from the user's computer.
 
-import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { ClusterLookup, ClusterObject } from './cluster-lookup.ts'
 import { specOf } from './cluster-lookup.ts'
 import type { CommandHint, HintResult } from './hint.ts'

@@ -2,7 +2,7 @@
 // `type/name`.
 
 import type { Pod } from '../../../../cluster/api/objects.ts'
-import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { ClusterLookup, ClusterObject } from './cluster-lookup.ts'
 import { ROLLOUT_RESOURCES, resolveResource } from './cluster-lookup.ts'
 import { findClosestMatch } from './fuzzy-match.ts'

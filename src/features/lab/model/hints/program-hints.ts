@@ -1,7 +1,7 @@
 // Hints for commands that start with the wrong program: a misspelled `kubectl`, Docker, `systemctl`, or tools
 // that exist only on the nodes.
 
-import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { COMMANDS } from '../../../../tools/kubectl/commands/index.ts'
 import { resolveResource } from './cluster-lookup.ts'
 import { composeHint } from './compose.ts'

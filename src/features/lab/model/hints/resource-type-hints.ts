@@ -1,8 +1,8 @@
 // Hints for an invalid resource type after the verb: a misspelling, an object name, a file name or another
 // verb.
 
-import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { ClusterLookup, ClusterObject } from './cluster-lookup.ts'
 import { findNearestKind, ROLLOUT_RESOURCES, resolveResource, SCALABLE_RESOURCES } from './cluster-lookup.ts'
 import { incompleteFieldPath } from './field-paths.ts'

@@ -1,6 +1,6 @@
 // Hints for a missing or misplaced `--`, which separates kubectl's arguments from the container's command.
 
-import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { ClusterLookup } from './cluster-lookup.ts'
 import { resolveResource } from './cluster-lookup.ts'
 import type { CommandHint, TypedCommand } from './hint.ts'

@@ -1,6 +1,6 @@
 // Hints for subcommands without their parent command, and for attempts to switch the kubeconfig context.
 
-import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { COMMANDS } from '../../../../tools/kubectl/commands/index.ts'
 import { ROLLOUT_RESOURCES, resolveResource } from './cluster-lookup.ts'
 import type { CommandHint } from './hint.ts'

@@ -1,7 +1,7 @@
 // Other container and system tools, with their kubectl equivalents.
 
-import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { ClusterLookup } from './cluster-lookup.ts'
 import type { HintResult, TypedCommand } from './hint.ts'
 import { RUN_CORRECTED_LABEL, SHELL } from './hint.ts'

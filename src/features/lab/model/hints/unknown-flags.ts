@@ -1,6 +1,6 @@
 // The hint for flags that a command does not have: misspelled, borrowed from another command or tool, or
 // guessed.
-import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { ClusterLookup } from './cluster-lookup.ts'
 import { resolveResource } from './cluster-lookup.ts'
 import { findJoinedSeparator, findLookalikeFlag } from './flag-typos.ts'

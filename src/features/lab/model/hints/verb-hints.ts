@@ -1,6 +1,6 @@
 // Hints for an unknown kubectl subcommand.
 
-import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { COMMANDS } from '../../../../tools/kubectl/commands/index.ts'
 import { findNearestKind, resolveResource } from './cluster-lookup.ts'
 import { findClosestMatch } from './fuzzy-match.ts'

@@ -1,6 +1,6 @@
 // Hints for commands that select multiple objects with the syntax of other tools, such as `web-*` or
 // `-n all`.
-import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { CommandHint } from './hint.ts'
 import { suggestCorrection } from './hint.ts'
 

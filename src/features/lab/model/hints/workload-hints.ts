@@ -2,7 +2,7 @@
 
 import type { Deployment, Pod } from '../../../../cluster/api/objects.ts'
 import { findNearestImage, lookUpImage } from '../../../../cluster/images/index.ts'
-import { text } from '../../../../session/projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { SCALABLE_RESOURCES, specOf } from './cluster-lookup.ts'
 import type { CommandHint } from './hint.ts'
 import { suggestCorrection } from './hint.ts'

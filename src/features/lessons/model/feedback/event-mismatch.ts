@@ -3,9 +3,9 @@
 import { KINDS } from '../../../../cluster/apiserver/kinds/index.ts'
 import type { Facts } from '../../../../session/projections/facts.ts'
 import { matchesPattern } from '../../../../session/projections/milestones.ts'
-import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Expectation } from '../../../../session/scenarios/scenario.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { formatValue } from './pattern-text.ts'
 
 type Pattern = Extract<Expectation, { event: unknown }>['event']

@@ -3,9 +3,9 @@
 
 import type { Facts } from '../../../../session/projections/facts.ts'
 import { extractFacts } from '../../../../session/projections/facts.ts'
-import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { Session } from '../../../../session/session.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 
 /** Returns a clause if a Service's labels have changed since the trace index `startIndex`, but its selector hasn't. */
 export function describeUnchangedSelector(session: Session, startIndex: number): LocalizedText | undefined {

@@ -1,13 +1,14 @@
 // The first screen of the start page: the introduction, next to a live Architecture view. A button or a power
 // switch starts a walkthrough, whose steps replace the introduction.
 
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './live-cluster.css'
 import type { ReactNode } from 'react'
 import { lazy, Suspense, useEffect, useRef } from 'react'
 import type { Direction } from '../../../../session/protocol/page-api.ts'
 import type { WalkthroughView } from '../../../../session/protocol/walkthrough-view.ts'
 import { Card } from '../../../../ui/design/controls/card.tsx'
-import { useCourseTexts } from '../../../../ui/i18n/course-texts.ts'
+import { courseTexts } from '../../../../ui/i18n/course-texts.ts'
 import { useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { SaveFigure } from '../../../../ui/page/exports/save-figure.tsx'
 import { useSelection } from '../../../../ui/store/selection.ts'
@@ -42,7 +43,7 @@ function stepWithArrowKeys({ key, altKey, metaKey, defaultPrevented, target }: K
 
 /** @param children the introduction */
 export function LiveCluster({ children }: { readonly children: ReactNode }) {
-  const texts = useCourseTexts()
+  const texts = useTexts(courseTexts)
   const figureRef = useRef<HTMLDivElement>(null)
   const isPending = usePendingAction(({ action }) => action !== null)
   const hasStarted = useView(({ timeline }) => timeline.markers.length > 0) || isPending

@@ -1,12 +1,13 @@
 // The start page's actions: three large buttons at rest, and a list beside a walkthrough.
 
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './start-actions.css'
 import { useId } from 'react'
 import { findNextActivity, hasStartedPath } from '../../../../ui/course/learning-path/activity.ts'
 import { getActivityParams, usePathUrl } from '../../../../ui/course/learning-path/path-urls.ts'
 import { useProgress } from '../../../../ui/course/learning-path/progress-store.ts'
 import { Button, ButtonLink } from '../../../../ui/design/controls/button.tsx'
-import { useCourseTexts } from '../../../../ui/i18n/course-texts.ts'
+import { courseTexts } from '../../../../ui/i18n/course-texts.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { selectWalkthrough } from '../../../../ui/views/architecture/followed-pod.ts'
 import { Icon } from '../../../../ui/views/architecture/walkthrough/icon.tsx'
@@ -17,7 +18,7 @@ import { findMachineToPowerOff, resetCluster, START_ACTIONS, startAction } from 
 const ICONS = { create: 'play', node: 'power', etcd: 'power' } as const
 
 export function StartButtons() {
-  const { actions } = useCourseTexts()
+  const { actions } = useTexts(courseTexts)
   const id = useId()
   return (
     <div ref={keepFocus} className="live-buttons">
@@ -44,7 +45,7 @@ export function StartButtons() {
 }
 
 export function ActionList() {
-  const texts = useCourseTexts()
+  const texts = useTexts(courseTexts)
   const progress = useProgress()
   const buildUrl = usePathUrl()
   return (
@@ -65,7 +66,7 @@ export function ActionList() {
 }
 
 function ListedAction({ action }: { readonly action: StartAction }) {
-  const { actions } = useCourseTexts()
+  const { actions } = useTexts(courseTexts)
   const isInCaption = useView(
     (view) => action === 'create' && selectWalkthrough(view)?.caption.action?.kind === 'create-pod',
   )

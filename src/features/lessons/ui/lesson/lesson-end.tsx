@@ -25,7 +25,7 @@ import {
 import { getActivityParams, usePathUrl } from '../../../../ui/course/learning-path/path-urls.ts'
 import { useProgress, useStopState } from '../../../../ui/course/learning-path/progress-store.ts'
 import { StopIcon } from '../../../../ui/course/learning-path/stop-icon.tsx'
-import { usePathTexts } from '../../../../ui/course/learning-path/texts.ts'
+import { pathTexts } from '../../../../ui/course/learning-path/texts.ts'
 import { Button, ButtonLink } from '../../../../ui/design/controls/button.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
@@ -68,7 +68,7 @@ export function LessonEnd({ scenario }: Props) {
 }
 
 function EndWithGoal({ scenario, stop }: StopProps) {
-  const texts = usePathTexts()
+  const texts = useTexts(pathTexts)
   const state = useStopState(stop)
   const isSolved = state === 'solved'
   const next = findActivityAtLessonEnd(useProgress(), stop)
@@ -133,7 +133,7 @@ function ExperimentGoalButton({ stop }: Pick<StopProps, 'stop'>) {
 }
 
 function SkipLink({ stop }: Pick<StopProps, 'stop'>) {
-  const texts = usePathTexts()
+  const texts = useTexts(pathTexts)
   const buildUrl = usePathUrl()
   const next = findActivityAfter(useProgress(), stop)
   return next === null ? null : (

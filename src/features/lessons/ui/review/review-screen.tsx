@@ -11,7 +11,7 @@ import { withAnswer } from '../../../../ui/course/learning-path/progress.ts'
 import { updateProgress } from '../../../../ui/course/learning-path/progress-store.ts'
 import type { QuestionEntry } from '../../../../ui/course/learning-path/questions.ts'
 import { loadPathQuestions } from '../../../../ui/course/learning-path/questions.ts'
-import { usePathTexts } from '../../../../ui/course/learning-path/texts.ts'
+import { pathTexts } from '../../../../ui/course/learning-path/texts.ts'
 import { Button, ButtonLink } from '../../../../ui/design/controls/button.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
@@ -33,7 +33,7 @@ interface ScreenProps {
 }
 
 export function ReviewScreen({ diagram }: ScreenProps) {
-  const texts = usePathTexts().review
+  const texts = useTexts(pathTexts).review
   const entries = use(loadPathQuestions.forRender(useLanguage()))
   const id = useReview(({ questions, index }) => questions[index]?.id)
   const question = entries.find((entry) => entry.id === id)
@@ -68,7 +68,7 @@ const hasShortDiagram = ({ scenario, lesson }: View): boolean =>
   scenario.reserve.rows.length <= MAX_STACKED_ROWS
 
 function ReviewQuestion({ question, diagram }: ScreenProps & { readonly question: QuestionEntry }) {
-  const texts = usePathTexts().review
+  const texts = useTexts(pathTexts).review
   const { loading } = useTexts().app
   const { questions, index, hasDiagram } = useReview()
   const view = useActiveView()
@@ -107,7 +107,7 @@ function ReviewQuestion({ question, diagram }: ScreenProps & { readonly question
 const NEXT_KEYS = ['PageDown', 'ArrowRight']
 
 function Answer({ question: { id, lesson, step, ask, options } }: { readonly question: QuestionEntry }) {
-  const texts = usePathTexts().review
+  const texts = useTexts(pathTexts).review
   const { answerIs, space } = useTexts().lesson
   const language = useLanguage()
   const buildUrl = usePathUrl()

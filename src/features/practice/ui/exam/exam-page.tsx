@@ -1,12 +1,13 @@
 // The exam page, with its timer and results. Tasks are drawn from the built-in exercises, and each runs in an
 // iframe with a separate cluster.
 
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { EXAM_ATTEMPT_PARAM } from '../../../../ui/store/editor-drafts.ts'
 import './exam.css'
 import { Suspense, useEffect, useState } from 'react'
 import about from '../../../../cluster/api/release.ts?about'
 import { Button } from '../../../../ui/design/controls/button.tsx'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { useLanguage } from '../../../../ui/i18n/use-texts.ts'
 import { LocalLinkNote } from '../../../../ui/page/exports/single-file.tsx'
 import { useDocumentAttributes } from '../../../../ui/page/frame/document-attributes.ts'
@@ -93,7 +94,7 @@ export function ExamPage() {
 }
 
 function InOtherTab() {
-  const texts = usePracticeTexts().exam
+  const texts = useTexts(practiceTexts).exam
   return (
     <ListPage className="exam-intro">
       <PageHeader />
@@ -119,7 +120,7 @@ interface ExamIntroProps {
 }
 
 function ExamIntro({ spec, isReady }: ExamIntroProps) {
-  const texts = usePracticeTexts().exam
+  const texts = useTexts(practiceTexts).exam
   const [runningExam] = useState(() =>
     loadExams().find(({ phase, end }) => phase !== 'over' && end > Date.now()),
   )
@@ -191,7 +192,7 @@ function ExamIntro({ spec, isReady }: ExamIntroProps) {
 }
 
 function ExamHeader({ tasks }: { readonly tasks: readonly Task[] }) {
-  const texts = usePracticeTexts().exam
+  const texts = useTexts(practiceTexts).exam
   const { phase, open, begun: startedTasks, results } = useExam()
   const isOver = phase === 'over'
   return (
@@ -234,7 +235,7 @@ function ExamHeader({ tasks }: { readonly tasks: readonly Task[] }) {
 }
 
 function TimeLeft({ tasks }: { readonly tasks: readonly Task[] }) {
-  const texts = usePracticeTexts().exam
+  const texts = useTexts(practiceTexts).exam
   const end = useExam((exam) => exam.end)
   const [now, setNow] = useState(Date.now)
   useEffect(() => {
@@ -254,7 +255,7 @@ function TimeLeft({ tasks }: { readonly tasks: readonly Task[] }) {
 
 /** Requires a second click, because finishing can't be undone. */
 function FinishButton({ tasks }: { readonly tasks: readonly Task[] }) {
-  const texts = usePracticeTexts().exam
+  const texts = useTexts(practiceTexts).exam
   const [isConfirming, setConfirming] = useState(false)
   return (
     <Button
@@ -284,7 +285,7 @@ interface TaskPageProps {
 }
 
 function TaskPage({ index, exercise, isExamMode }: TaskPageProps) {
-  const texts = usePracticeTexts().exam
+  const texts = useTexts(practiceTexts).exam
   const lang = useLanguage()
   // Compute the URL only once, because changing it would reload the iframe.
   const [url] = useState(() => {

@@ -3,9 +3,9 @@
 import type { CourseItem } from '../../../../session/protocol/views.ts'
 import { Button, ButtonLink } from '../../../../ui/design/controls/button.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
-import { useCourseTexts } from '../../../../ui/i18n/course-texts.ts'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
-import { useTranslate } from '../../../../ui/i18n/use-texts.ts'
+import { courseTexts } from '../../../../ui/i18n/course-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
+import { useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { buildLocalizedUrl } from '../../../../ui/store/page-url.ts'
 import { SubmitResult } from '../results/submit-result.tsx'
 import type { Task } from './choose-tasks.ts'
@@ -38,7 +38,7 @@ export function toCompletionState(credit: number): 'true' | 'part' | 'false' {
 }
 
 export function ExamResults({ search, areas, tasks, exercises }: ResultsProps) {
-  const { exam: texts, results: resultTexts } = usePracticeTexts()
+  const { exam: texts, results: resultTexts } = useTexts(practiceTexts)
   const { phase, open, begun: startedTasks, start, spent, records, results } = useExam()
   if (phase === 'running' || phase === 'before' || open !== null) return null
   if (phase === 'judging')
@@ -86,7 +86,7 @@ export function ExamResults({ search, areas, tasks, exercises }: ResultsProps) {
 
 /** Names the area with the lowest percentage of its points. Renders nothing for a full score. */
 function WeakestArea({ areas, tasks }: Pick<ResultsProps, 'areas' | 'tasks'>) {
-  const texts = usePracticeTexts().exam
+  const texts = useTexts(practiceTexts).exam
   const translate = useTranslate()
   const { results } = useExam()
   const areaScores = areas.map(({ title, weight }, area) => {
@@ -110,8 +110,8 @@ interface RowProps {
 }
 
 function TaskRow({ task, index, area, item }: RowProps) {
-  const texts = usePracticeTexts().exam
-  const { minutes } = useCourseTexts()
+  const texts = useTexts(practiceTexts).exam
+  const { minutes } = useTexts(courseTexts)
   const translate = useTranslate()
   const { begun: startedTasks, results, spent } = useExam()
   const result = results[index]

@@ -4,8 +4,8 @@ import type { ReactNode } from 'react'
 import type { CheckReason, CheckView } from '../../../../session/protocol/views.ts'
 import { isTable } from '../../../../ui/design/fit-output.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
-import { useTranslate } from '../../../../ui/i18n/use-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
+import { useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { LastChange, UserActionLog } from './user-actions.tsx'
 
 export function CheckResult({
@@ -15,7 +15,7 @@ export function CheckResult({
   readonly check: CheckView
   readonly children?: ReactNode
 }) {
-  const texts = usePracticeTexts().exercise
+  const texts = useTexts(practiceTexts).exercise
   const isDone = check.exitCode === 0
   const output = useTranslate()(check.output).trim()
   const { reason } = check
@@ -46,7 +46,7 @@ export function CheckResult({
 
 /** Collapsed if the script has printed its own message. */
 function FailureReason({ reason, isOpen }: { readonly reason: CheckReason; readonly isOpen: boolean }) {
-  const texts = usePracticeTexts().exercise
+  const texts = useTexts(practiceTexts).exercise
   return (
     <details open={isOpen}>
       <summary>{texts.resultFromLine(reason.line)}</summary>

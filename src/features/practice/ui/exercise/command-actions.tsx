@@ -5,7 +5,8 @@ import { useEffect, useState } from 'react'
 import type { CommandView } from '../../../../session/protocol/views.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { useClockFormatter } from '../../../../ui/design/time-formatters.ts'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { request } from '../../../../ui/store/backend.ts'
 import { useIsIncident } from '../../../../ui/store/exercise.ts'
 import { BEFORE_ACTION_MICROS } from '../../../../ui/store/log-moments.ts'
@@ -15,7 +16,7 @@ import { isExamMode } from './exam-mode.ts'
 const SKIP_BUTTON_DELAY_MILLIS = 3_000
 
 export function CommandActions({ command }: { readonly command: CommandView }) {
-  const texts = usePracticeTexts().exercise
+  const texts = useTexts(practiceTexts).exercise
   const formatTime = useClockFormatter()
   const isLongRunning = useIsLongRunning(isBusy(command))
   const time = formatTime(command.at)

@@ -9,7 +9,8 @@ import { CodeLines, Code as CodeSpan } from '../../../../ui/design/prose.tsx'
 import { ScrollBox } from '../../../../ui/design/scroll-box.tsx'
 import { renderStaticChildren } from '../../../../ui/design/static-children.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { useExerciseText } from '../../../../ui/store/exercise.ts'
 import { insertIntoTerminal, runInTerminal } from '../../../../ui/store/run-in-terminal.ts'
 import { isExamMode } from './exam-mode.ts'
@@ -114,7 +115,7 @@ function TableBlock({ head, rows }: Pick<Extract<Block, { kind: 'table' }>, 'hea
 }
 
 function Listing({ code }: { readonly code: Code }) {
-  const texts = usePracticeTexts().exercise
+  const texts = useTexts(practiceTexts).exercise
   const [isCopied, setCopied] = useState(false)
   // In an exam, a clickable command would reveal that it is needed.
   if (code.action === null || isExamMode) return <pre>{code.text}</pre>
@@ -154,7 +155,7 @@ function sendToTerminal({ action, text }: Code): void {
 const COMMAND_PATTERN = /^(?:sudo +)?[a-z./][\w./-]* +\S/
 
 function InlineNode({ inline }: { readonly inline: Inline }) {
-  const texts = usePracticeTexts().exercise
+  const texts = useTexts(practiceTexts).exercise
   switch (inline.kind) {
     case 'text':
       return <WholeWords>{inline.text}</WholeWords>
@@ -209,7 +210,7 @@ function InlineNode({ inline }: { readonly inline: Inline }) {
 
 /** Practice platforms open the port in a new tab. Vitrine runs `curl` in the terminal instead. */
 function PortButton({ link: { machine, port, path, content } }: { readonly link: PortLink }) {
-  const texts = usePracticeTexts().exercise
+  const texts = useTexts(practiceTexts).exercise
   const host = machine === 1 ? 'localhost' : `node0${machine - 1}`
   const line = `curl http://${host}:${port ?? 80}${path}`
   if (isExamMode)

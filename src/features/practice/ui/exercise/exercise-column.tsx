@@ -17,7 +17,7 @@ import { Button } from '../../../../ui/design/controls/button.tsx'
 import { useRoundedDurationFormatter } from '../../../../ui/design/time-formatters.ts'
 import { WaitProgress } from '../../../../ui/design/wait-progress.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { useLanguage, useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { Progress, StepMarker, StepMarkers } from '../../../../ui/page/column/progress.tsx'
 import {
@@ -239,7 +239,7 @@ interface NextActionProps {
 }
 
 function NextAction({ text, practice, page, isDone, children }: NextActionProps) {
-  const texts = usePracticeTexts().exercise
+  const texts = useTexts(practiceTexts).exercise
   const isChecking = useChecking()
   const pages = listContentPages(text)
   const next = pages.find((index) => index > practice.page)
@@ -294,7 +294,7 @@ function NextAction({ text, practice, page, isDone, children }: NextActionProps)
 }
 
 function SubmitExercise({ text, practice }: Pick<NextActionProps, 'text' | 'practice'>) {
-  const texts = usePracticeTexts().results
+  const texts = useTexts(practiceTexts).results
   const translate = useTranslate()
   const formatDuration = useRoundedDurationFormatter()
   const now = useView(({ clock }) => clock.now)
@@ -321,7 +321,7 @@ function NextExerciseLink({
   readonly courseResult: CourseResult
   readonly isSolved: boolean
 }) {
-  const texts = usePracticeTexts().exercise
+  const texts = useTexts(practiceTexts).exercise
   const translate = useTranslate()
   const params = new URLSearchParams(window.location.search)
   const exercises = params.get('exercises')

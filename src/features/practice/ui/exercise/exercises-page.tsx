@@ -1,5 +1,6 @@
 // Lists the exercises of a folder in order, with a link to the next one.
 
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './exercises-page.css'
 import type { CourseItem } from '../../../../session/protocol/views.ts'
 import { exerciseIdOf } from '../../../../ui/course/learning-path/progress.ts'
@@ -7,7 +8,7 @@ import { useProgress } from '../../../../ui/course/learning-path/progress-store.
 import { ButtonLink } from '../../../../ui/design/controls/button.tsx'
 import { parseLightMarkdown } from '../../../../ui/design/light-markdown.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../../ui/page/frame/document-attributes.ts'
 import { ListPage } from '../../../../ui/page/frame/list-page.tsx'
@@ -18,7 +19,7 @@ import { buildExerciseUrl, folderNameOf } from './folders/index.ts'
 import { flattenExercises, useCourse, useNextExercise } from './use-course.ts'
 
 export function ExercisesPage() {
-  const { exercise } = usePracticeTexts()
+  const { exercise } = useTexts(practiceTexts)
   const translate = useTranslate()
   const folderLocation = new URLSearchParams(window.location.search).get('exercises') ?? ''
   const courseResult = useCourse(folderLocation)
@@ -57,7 +58,7 @@ interface CourseSummaryProps {
 
 /** The course description, the number of solved exercises, and the primary button. */
 function CourseSummary({ course, folderLocation, next }: CourseSummaryProps) {
-  const texts = usePracticeTexts().exercise
+  const texts = useTexts(practiceTexts).exercise
   const translate = useTranslate()
   const formatDuration = useFormatEstimatedTime()
   const solvedIds = useProgress((progress) => progress.exercises)
@@ -125,7 +126,7 @@ function ExerciseListItem({
   readonly item: CourseItem
   readonly folderLocation: string
 }) {
-  const texts = usePracticeTexts().exercise
+  const texts = useTexts(practiceTexts).exercise
   const translate = useTranslate()
   const formatDuration = useFormatEstimatedTime()
   const isDone = useProgress((progress) => progress.exercises).includes(

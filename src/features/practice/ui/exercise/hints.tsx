@@ -7,8 +7,8 @@ import { Button } from '../../../../ui/design/controls/button.tsx'
 import { CodeLines } from '../../../../ui/design/prose.tsx'
 import { scrollIntoViewRef } from '../../../../ui/design/scroll-into-view.ts'
 import { renderStaticChildren } from '../../../../ui/design/static-children.ts'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
-import { useLazyTexts } from '../../../../ui/i18n/use-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
+import { useLazyTexts, useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { useProblems } from '../../../../ui/page/column/backend-queries.ts'
 import { NowPanel } from '../../../../ui/page/column/now-panel.tsx'
 import { runInTerminal } from '../../../../ui/store/run-in-terminal.ts'
@@ -40,7 +40,7 @@ export function splitTaskAndHints(page: PageView, language: keyof PageView['bloc
 
 export function HintLink({ stage, onReveal }: { readonly stage: HintStage; onReveal(): void }) {
   const { showDiagnosis } = useLazyTexts().column
-  const texts = usePracticeTexts().exercise
+  const texts = useTexts(practiceTexts).exercise
   const handleClick = (): void => {
     if (stage.kind === 'solution') recordSolutionViewed()
     else recordHintViewed(stage.kind === 'details' ? JSON.stringify(stage.blocks) : stage.kind)
@@ -86,7 +86,7 @@ export function Diagnosis({ isHint = false }: { readonly isHint?: boolean }) {
 }
 
 function Solution({ lines }: { readonly lines: string }) {
-  const texts = usePracticeTexts().exercise
+  const texts = useTexts(practiceTexts).exercise
   return (
     <Button
       shape="lines"

@@ -1,9 +1,10 @@
 // Opens custom exercises. The user picks a folder or a ZIP file, or reopens a previously imported one.
 
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './open-exercises.css'
 import { useEffect, useRef, useState } from 'react'
 import { Button } from '../../../../ui/design/controls/button.tsx'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { listPickedFiles } from '../../../../ui/page/frame/input-files.ts'
 import { importExercises } from './folders/import-exercises.ts'
 import type { ImportedFolder } from './folders/imported.ts'
@@ -11,7 +12,7 @@ import { deleteImportedFolder, importFolder, importZip, listImportedFolders } fr
 import { buildExerciseUrl, toImportedLocation } from './folders/index.ts'
 
 export function OpenExercises() {
-  const texts = usePracticeTexts().exercise
+  const texts = useTexts(practiceTexts).exercise
   const [names, setNames] = useState<readonly string[]>([])
   const [isReading, setReading] = useState(false)
   const folderInput = useRef<HTMLInputElement>(null)

@@ -1,7 +1,7 @@
 // The page header of an exercise or incident, with its title and menu entries.
 
 import { useEffect, useState } from 'react'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import type { MenuEntry, MenuSection } from '../../../../ui/page/header/menu-entry.ts'
 import { PageHeader } from '../../../../ui/page/header/page-header.tsx'
@@ -18,7 +18,7 @@ import { buildExerciseUrl, isImportedFolder } from './folders/index.ts'
 
 export function PracticeHeader({ onStartOver }: { onStartOver(): void }) {
   const { app } = useTexts()
-  const { exercise: texts, incident } = usePracticeTexts()
+  const { exercise: texts, incident } = useTexts(practiceTexts)
   const translate = useTranslate()
   const title = useExerciseText(({ text }) => text?.title)
   const isIncident = useHasIncident()
@@ -40,7 +40,7 @@ export function PracticeHeader({ onStartOver }: { onStartOver(): void }) {
 }
 
 function useDiagramSection(): MenuSection {
-  const { exercise, incident } = usePracticeTexts()
+  const { exercise, incident } = useTexts(practiceTexts)
   const { views } = useTexts().app
   const [hideLabel, showLabel] = useHasIncident()
     ? [incident.hideScene, incident.showScene]
@@ -63,7 +63,7 @@ function useDiagramSection(): MenuSection {
 
 /** A menu entry for teachers that copies a link to the start of this exercise or incident. */
 function useCopyLink(): MenuEntry {
-  const texts = usePracticeTexts().results
+  const texts = useTexts(practiceTexts).results
   const [isCopied, setCopied] = useState(false)
   const isMenuOpen = useMode(({ dialog }) => dialog === 'menu')
   useEffect(() => {

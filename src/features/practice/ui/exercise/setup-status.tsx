@@ -2,10 +2,11 @@
 
 import type { SetupView } from '../../../../session/protocol/views.ts'
 import { useDurationFormatter } from '../../../../ui/design/time-formatters.ts'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 
 export function SetupStatus({ setUp }: { readonly setUp: SetupView | null }) {
-  const texts = usePracticeTexts().exercise
+  const texts = useTexts(practiceTexts).exercise
   const formatDuration = useDurationFormatter()
   if (setUp === null) return null
   return (

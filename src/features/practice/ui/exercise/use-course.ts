@@ -4,7 +4,8 @@ import { useEffect, useState } from 'react'
 import type { CourseItem } from '../../../../session/protocol/views.ts'
 import { exerciseIdOf } from '../../../../ui/course/learning-path/progress.ts'
 import { useProgress } from '../../../../ui/course/learning-path/progress-store.ts'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { call } from '../../../../ui/store/backend.ts'
 import { getErrorMessage } from '../../../../ui/store/error-message.ts'
 import { readIndexFiles } from './folders/folder.ts'
@@ -15,7 +16,7 @@ export type CourseResult = { readonly course: CourseItem } | { readonly error: s
 
 /** @param folderLocation the value of the `exercises` URL parameter, or null to defer loading */
 export function useCourse(folderLocation: string | null): CourseResult {
-  const texts = usePracticeTexts().exercise
+  const texts = useTexts(practiceTexts).exercise
   const [result, setResult] = useState<CourseResult>(null)
   useEffect(() => {
     if (folderLocation === null) return

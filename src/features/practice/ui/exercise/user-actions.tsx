@@ -6,8 +6,8 @@ import type { LogLine } from '../../../../session/protocol/views.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { useClockFormatter } from '../../../../ui/design/time-formatters.ts'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
-import { useLazyTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
+import { useLazyTexts, useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { lineKey } from '../../../../ui/page/column/log-rows.ts'
 import { isUserAction } from '../../../../ui/page/keyboard/detour.ts'
 import { call, request } from '../../../../ui/store/backend.ts'
@@ -45,7 +45,7 @@ function useLogHistory(at: number, since = 0): LogHistory {
 const isChange = (line: LogLine): boolean => isUserAction(line) && line.action?.isRejected === false
 
 export function LastChange({ at }: { readonly at: number }) {
-  const texts = usePracticeTexts().exercise
+  const texts = useTexts(practiceTexts).exercise
   const translate = useTranslate()
   const formatTime = useClockFormatter()
   const { lines, hasProblems } = useLogHistory(at)
@@ -78,7 +78,7 @@ export function LastChange({ at }: { readonly at: number }) {
 }
 
 export function UserActionLog({ at, since = 0 }: { readonly at: number; readonly since?: number }) {
-  const texts = usePracticeTexts().exercise
+  const texts = useTexts(practiceTexts).exercise
   const actions = useLogHistory(at, since).lines.filter(isUserAction)
   if (actions.length === 0) return null
   return (

@@ -2,7 +2,8 @@
 
 import { useState } from 'react'
 import { getRecentRequests } from '../../../../ui/drawing/service-requests/recent-requests.ts'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { useView } from '../../../../ui/store/view.ts'
 
 /** Chrome's error codes for rejected certificates. */
@@ -16,7 +17,7 @@ const CERTIFICATE_ERRORS: ReadonlyMap<string, string> = new Map([
 
 /** The error that a client's browser shows for a lost request. */
 export function BrowserError({ service }: { readonly service: string }) {
-  const { browserError } = usePracticeTexts().incident
+  const { browserError } = useTexts(practiceTexts).incident
   const recentFailure = useView(
     (view) => getRecentRequests(view, service).findLast(({ end }) => end?.ok === false)?.end?.outcome ?? '',
   )

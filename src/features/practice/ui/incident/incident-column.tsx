@@ -1,6 +1,7 @@
 // The column next to the shop illustration and the terminal during an incident (an outage for the learner to
 // repair): the alarm, a health summary, and the time since the last lost request.
 
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import '../exercise/exercise.css'
 import './incident.css'
 import { useState } from 'react'
@@ -10,7 +11,7 @@ import { useRoundedDurationFormatter } from '../../../../ui/design/time-formatte
 import { WaitProgress } from '../../../../ui/design/wait-progress.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { isSystem } from '../../../../ui/drawing/cluster-state/system-pods.ts'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { LabColumn } from '../../../../ui/page/column/lab-column.tsx'
 import {
@@ -35,7 +36,7 @@ import {
 } from './incident.ts'
 
 export function IncidentColumn() {
-  const texts = usePracticeTexts().incident
+  const texts = useTexts(practiceTexts).incident
   const incident = useIncident()
   const formatDuration = useRoundedDurationFormatter()
   const now = useView((view) => view.clock.now)
@@ -78,7 +79,7 @@ export function IncidentColumn() {
  * Shows the Lab's column once the incident is resolved, so that the learner can keep exploring the cluster.
  */
 function ResolvedColumn() {
-  const texts = usePracticeTexts().incident
+  const texts = useTexts(practiceTexts).incident
   return (
     <>
       <BackButton variant="secondary" onClick={showPostmortem}>
@@ -91,7 +92,7 @@ function ResolvedColumn() {
 
 /** Names the shop's namespace, because kubectl uses `default` unless told otherwise. */
 function NamespaceNote() {
-  const texts = usePracticeTexts().incident
+  const texts = useTexts(practiceTexts).incident
   const [namespace = ''] = (useIncidentText()?.service ?? '').split('/')
   return (
     <p className="incident-about">
@@ -101,7 +102,7 @@ function NamespaceNote() {
 }
 
 function HealthSummary() {
-  const texts = usePracticeTexts().incident
+  const texts = useTexts(practiceTexts).incident
   const url = useIncident()?.url
   const serviceId = useIncidentText()?.service ?? ''
   const service = serviceId.replace(/^.*\//, '')
@@ -169,7 +170,7 @@ const HealthRow = ({ isHealthy, name, status }: HealthRowProps) => (
 
 function RecoveryFooter() {
   const healthySeconds = useHealthySeconds()
-  const texts = usePracticeTexts().incident
+  const texts = useTexts(practiceTexts).incident
   const causes = useIncidentText()?.causes ?? []
   const translate = useTranslate()
   const [hintCount, setHintCount] = useState(0)

@@ -1,12 +1,13 @@
 // The postmortem shown when an incident is over: its root cause, its cost, and the output that would have
 // revealed the cause.
 
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './incident.css'
 import type { CommandView, IncidentCause, RequestColumns } from '../../../../session/protocol/views.ts'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { renderStaticChildren } from '../../../../ui/design/static-children.ts'
 import { useClockFormatter } from '../../../../ui/design/time-formatters.ts'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { useTerminal } from '../../../../ui/store/terminal.ts'
 import { findClueLines, revealsCause } from './clues.ts'
@@ -37,7 +38,7 @@ function useClues(): readonly (CommandView | undefined)[] {
 }
 
 export function IncidentPostmortem() {
-  const texts = usePracticeTexts().incident
+  const texts = useTexts(practiceTexts).incident
   const translate = useTranslate()
   const text = useIncidentText()
   const clues = useClues()
@@ -73,7 +74,7 @@ interface ClueProps {
 }
 
 function Clue({ cause, command }: ClueProps) {
-  const texts = usePracticeTexts().incident
+  const texts = useTexts(practiceTexts).incident
   const translate = useTranslate()
   return (
     <div className="incident-clue">
@@ -140,7 +141,7 @@ const buildColumns = (
 
 /** Requests over time: served ones above the line, lost ones below it. */
 function RequestTimeline({ clues }: { readonly clues: readonly (CommandView | undefined)[] }) {
-  const texts = usePracticeTexts().incident
+  const texts = useTexts(practiceTexts).incident
   const formatTime = useClockFormatter()
   const incident = useIncident()
   const traffic = useServiceTraffic()

@@ -4,6 +4,7 @@
 import { INCIDENT_LEVELS } from '../../../../session/protocol/incident-request.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import {
   ContinueFooter,
   ContinueLink,
@@ -19,7 +20,7 @@ import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { renderStaticChildren } from '../../../../ui/design/static-children.ts'
 import { useRoundedDurationFormatter } from '../../../../ui/design/time-formatters.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { useLanguage, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { call } from '../../../../ui/store/backend.ts'
 import { useExerciseText } from '../../../../ui/store/exercise.ts'
@@ -44,7 +45,7 @@ import {
 } from './levels.ts'
 
 export function IncidentResult() {
-  const { incident: texts, results } = usePracticeTexts()
+  const { incident: texts, results } = useTexts(practiceTexts)
   const incidentId = currentIncidentId()
   const formatDuration = useRoundedDurationFormatter()
   const incident = useIncident()
@@ -142,7 +143,7 @@ function useCheckFailure(resolvedAt: number | null): LocalizedText | null {
 }
 
 function LevelProgress() {
-  const texts = usePracticeTexts().incident
+  const texts = useTexts(practiceTexts).incident
   const fixedIncidents = useFixedIncidents()
   const { level, number } = currentIncidentId()
   if (number === 0) return null
@@ -155,7 +156,7 @@ function LevelProgress() {
 }
 
 function NextIncident() {
-  const texts = usePracticeTexts().incident
+  const texts = useTexts(practiceTexts).incident
   const fixedIncidents = useFixedIncidents()
   const { level, number } = currentIncidentId()
   const next =

@@ -2,11 +2,12 @@
 // request was served, the figure leaves to the right with a purchase. If it was lost, the figure walks toward
 // the viewer empty-handed.
 
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './shop-scene.css'
 import { useEffect, useRef } from 'react'
 import type { RequestView } from '../../../../session/protocol/views.ts'
 import { getRecentRequests } from '../../../../ui/drawing/service-requests/recent-requests.ts'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { BrowserError } from './browser-error.tsx'
 import { useIncident, useIncidentText, useLossRatio } from './incident.ts'
@@ -27,7 +28,7 @@ const MAX_FIGURES = 18
 const MAX_CACHED_OUTCOMES = 40
 
 export function ShopScene() {
-  const texts = usePracticeTexts().incident
+  const texts = useTexts(practiceTexts).incident
   const incident = useIncident()
   const service = useIncidentText()?.service ?? ''
   const lossRatio = useLossRatio()

@@ -8,8 +8,8 @@ import { formatClockTime } from '../../../../ui/design/format-time.ts'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { renderStaticChildren } from '../../../../ui/design/static-children.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
-import { useLanguage, useLazyTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
+import { useLanguage, useLazyTexts, useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { describeSkipped } from '../../../../ui/page/frame/replay-notice.ts'
 import { buildLocalizedUrl } from '../../../../ui/store/page-url.ts'
 import type { ReplayResult, Submission } from './replay.ts'
@@ -41,7 +41,7 @@ interface ActionEntry {
 }
 
 export function ResultDetails({ studentName, points, submission, replayResult }: ResultDetailsProps) {
-  const { results: texts, exam, incident } = usePracticeTexts()
+  const { results: texts, exam, incident } = useTexts(practiceTexts)
   const translate = useTranslate()
   if (replayResult === undefined) return null
   const { title, causes, error, lines, checks, start, end, outcome, impact, checkFailure, replay } =
@@ -113,7 +113,7 @@ export function ResultDetails({ studentName, points, submission, replayResult }:
 
 /** Warns that the replay differs from what the student saw, or can't be compared with it. */
 function ReplayNote({ report }: { readonly report: ReplayReport }) {
-  const { replayNote } = usePracticeTexts().results
+  const { replayNote } = useTexts(practiceTexts).results
   const { replay } = useLazyTexts()
   const language = useLanguage()
   if (report.history === 'same') return null
@@ -131,7 +131,7 @@ interface ActionRowProps {
 }
 
 function ActionRow({ action: { line, output, succeeded, isCheck }, time, url }: ActionRowProps) {
-  const texts = usePracticeTexts().results
+  const texts = useTexts(practiceTexts).results
   const outputLines = output.trimEnd().split('\n')
   return (
     <li data-done={succeeded} data-check={isCheck}>

@@ -6,6 +6,7 @@ import { parseProgressReports } from '../../../../ui/course/progress-page/progre
 import { ProgressReportsTable } from '../../../../ui/course/progress-page/progress-reports-table.tsx'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { TextArea } from '../../../../ui/design/controls/field.tsx'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { ListPage } from '../../../../ui/page/frame/list-page.tsx'
 import { PageHeader } from '../../../../ui/page/header/page-header.tsx'
 import './results-page.css'
@@ -13,7 +14,7 @@ import { useId, useState } from 'react'
 import type { CourseItem } from '../../../../session/protocol/views.ts'
 import { renderStaticChildren } from '../../../../ui/design/static-children.ts'
 import { useRoundedDurationFormatter } from '../../../../ui/design/time-formatters.ts'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { useLanguage, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../../ui/page/frame/document-attributes.ts'
 import { Notices } from '../../../../ui/page/frame/notices.tsx'
@@ -77,7 +78,7 @@ function loadPastedText(): string {
 }
 
 export function ResultsPage() {
-  const texts = usePracticeTexts().results
+  const texts = useTexts(practiceTexts).results
   const fieldId = useId()
   const [text, setText] = useState(isReplay ? window.location.href : loadPastedText)
   const [openIndex, setOpenIndex] = useState<number | null>(null)
@@ -132,7 +133,7 @@ function ResultParts({
   readonly result: Result
   readonly replays: ReplayResults
 }) {
-  const texts = usePracticeTexts().results
+  const texts = useTexts(practiceTexts).results
   const translate = useTranslate()
   const unopenedTitles = parts.flatMap(({ record, title }) =>
     record === '' && title !== undefined ? [title] : [],
@@ -163,7 +164,7 @@ interface ResultsTableProps {
 }
 
 function ResultsTable({ results, replays, openIndex, onSelect }: ResultsTableProps) {
-  const texts = usePracticeTexts().results
+  const texts = useTexts(practiceTexts).results
   const renderRow = (result: Result, index: number) => (
     <ResultRow
       result={result}
@@ -202,7 +203,7 @@ interface ResultRowProps {
 }
 
 function ResultRow({ result, duplicate, replays, isOpen, onSelect }: ResultRowProps) {
-  const texts = usePracticeTexts().results
+  const texts = useTexts(practiceTexts).results
   const formatDuration = useRoundedDurationFormatter()
   const language = useLanguage()
   const { studentName, embeddedName, occurrences, startedAt, parts } = result
@@ -266,7 +267,7 @@ function AssignmentTitle({
   result: { search, parts, isExam },
   replays,
 }: Pick<ResultRowProps, 'result' | 'replays'>) {
-  const { exam, incident } = usePracticeTexts()
+  const { exam, incident } = useTexts(practiceTexts)
   const translate = useTranslate()
   const incidentId = parseIncidentId(search)
   if (isExam) return exam.tracks[parseExamParams(search).track]
@@ -277,7 +278,7 @@ function AssignmentTitle({
 }
 
 function Verdict({ result: { parts, isExam }, replays }: Pick<ResultRowProps, 'result' | 'replays'>) {
-  const texts = usePracticeTexts().results
+  const texts = useTexts(practiceTexts).results
   const outcomes = parts.map((part) => replays.get(submissionKey(part))?.outcome)
   if (isExam) return texts.points(computeScore(parts, (task) => outcomes[task]?.credit ?? 0))
   if (outcomes.includes(null)) return <em>{texts.notReplayable}</em>

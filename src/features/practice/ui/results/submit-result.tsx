@@ -1,12 +1,13 @@
 // The "Copy your result" form, which copies a short text that a student sends to the teacher, optionally with
 // a name.
 
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './submit-result.css'
 import { useId, useState } from 'react'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Input } from '../../../../ui/design/controls/field.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
-import { usePracticeTexts } from '../../../../ui/i18n/use-practice-texts.ts'
+import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
 import { useLanguage } from '../../../../ui/i18n/use-texts.ts'
 import { readStored, writeStored } from '../../../../ui/store/storage.ts'
 import type { SubmittedResult } from './result-link.ts'
@@ -45,7 +46,7 @@ export function SubmitResult({
   getRecords,
   search = getAssignmentQuery(),
 }: SubmitResultProps) {
-  const texts = usePracticeTexts().results
+  const texts = useTexts(practiceTexts).results
   const language = useLanguage()
   const fieldId = useId()
   const [studentName, setStudentName] = useState(loadSavedName)

@@ -4,7 +4,7 @@
 import type { Node, Pod } from '../../../../cluster/api/objects.ts'
 import { getRequiredNodeAffinity } from '../../../../cluster/api/selectors/node-affinity.ts'
 import { isAccessibleFromNode } from '../../../../cluster/api/volumes/matching.ts'
-import { text, untranslated } from '../../../../session/projections/phrases/phrase.ts'
+import { untranslated } from '../../../../session/projections/phrases/phrase.ts'
 import { diagnosePod } from '../../../../session/readers/diagnosis/causes/pods.ts'
 import { boundVolumes } from '../../../../session/readers/diagnosis/causes/volumes.ts'
 import {
@@ -20,6 +20,7 @@ import type { ProblemKind } from '../../../../session/readers/diagnosis/texts/in
 import { describeProblem } from '../../../../session/readers/diagnosis/texts/index.ts'
 import { shortName } from '../../../../session/shared/names.ts'
 import type { Language, LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { Reason } from '../../shared/jobs.ts'
 import type { Workload } from '../workloads.ts'
 import { isOnDeadNode, podsOf, toleratesUnreachableForever, waitingPods } from '../workloads.ts'

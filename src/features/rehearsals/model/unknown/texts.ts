@@ -1,7 +1,7 @@
 // Messages that explain why a rehearsal (a simulated disruption) cannot evaluate an object.
 
-import { text } from '../../../../session/projections/phrases/phrase.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 
 export const UNKNOWN_REASONS = {
   neverReady: (diagnosis: LocalizedText | undefined) =>

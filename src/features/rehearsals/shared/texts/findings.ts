@@ -2,9 +2,10 @@
 // reason, and a consequence for each impact. A subject is an affected object, written as
 // `Kind/namespace/name`.
 
-import { formatList, shortName, text } from '../../../../session/shared/names.ts'
+import { formatList, shortName } from '../../../../session/shared/names.ts'
 import { formatLocalizedDuration } from '../../../../simulator/localized-duration.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { Impact, Reason } from '../jobs.ts'
 import type { Rehearsal } from '../report.ts'
 

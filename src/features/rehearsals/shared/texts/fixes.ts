@@ -1,8 +1,8 @@
 // The texts of the manifest fixes that the "Will it survive?" report suggests: what each change does, its
 // trade-off, and the reasons why a problem may have no fix.
 
-import { text } from '../../../../session/shared/names.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { NoFixReason, RemedyKind } from '../jobs.ts'
 import type { SubjectPhrase } from './findings.ts'
 

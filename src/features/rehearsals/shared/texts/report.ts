@@ -1,8 +1,8 @@
 // The general texts of the "Will it survive?" report: notes about behavior that affects any application, and
 // the assumptions of its rehearsals (simulated disruptions).
 
-import { text } from '../../../../session/shared/names.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { AssumptionTopic, Note } from '../jobs.ts'
 import type { Rehearsal, RehearsalReport } from '../report.ts'
 import type { RehearsalKind } from '../terms.ts'

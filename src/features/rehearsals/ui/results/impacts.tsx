@@ -4,9 +4,10 @@
 import { groupBy } from '../../../../session/shared/group-by.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { KindIcon } from '../../../../ui/drawing/shapes/kind-icon.tsx'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import type { RehearsalReport } from '../../shared/report.ts'
 import { openReplay } from '../navigation.ts'
-import { describeDisruption, useFormatSeconds, useReportTexts } from '../texts.ts'
+import { describeDisruption, reportTexts, useFormatSeconds } from '../texts.ts'
 import { findDownDependencies } from './dependencies.ts'
 import { buildSparkline } from './request-bars.ts'
 import { RequestChart } from './request-chart.tsx'
@@ -25,7 +26,7 @@ const EFFECT_ICONS: Partial<Record<Effect, string>> = {
  * by descending severity.
  */
 function useImpactText(): (impacts: readonly ComponentImpact[], row: Row) => string {
-  const { effects, upTo, neverCompletes } = useReportTexts()
+  const { effects, upTo, neverCompletes } = useTexts(reportTexts)
   const formatDuration = useFormatSeconds()
   return (impacts, { kind }) => {
     const { effect = 'errors', seconds = 0 } = impacts[0] ?? {}
@@ -65,7 +66,7 @@ interface ReplayButtonProps {
 }
 
 function ReplayButton({ impact, row, showsName }: ReplayButtonProps) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const effect = useImpactText()([impact], row)
   const label = texts.cell(impact.component.name, describeDisruption(row, texts), effect)
   return (
@@ -106,7 +107,7 @@ interface Props {
 
 /** The impacts on `components`, one line per effect. If there are several components, each line names the affected ones. */
 export function Impacts({ report, row, components }: Props) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const describeImpacts = useImpactText()
   const { worstRun } = row
   if (worstRun === null) return <Unaffected availability="unmeasured">{texts.statuses.open}</Unaffected>

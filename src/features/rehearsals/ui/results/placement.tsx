@@ -1,11 +1,12 @@
 // Shows where the Pods of a finding's worst-affected workload are scheduled in each run, before and after the
 // fix.
 
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './details.css'
 import { shortName } from '../../../../session/shared/names.ts'
 import { KindIcon } from '../../../../ui/drawing/shapes/kind-icon.tsx'
 import type { RehearsalFinding, RehearsalReport } from '../../shared/report.ts'
-import { useReportTexts } from '../texts.ts'
+import { reportTexts } from '../texts.ts'
 import type { Placement } from './comparison.ts'
 import { listPlacements } from './comparison.ts'
 
@@ -17,7 +18,7 @@ interface Props {
 }
 
 export function PodPlacement({ finding: { cause, subjects }, report, fixedReport }: Props) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const [subject = ''] = subjects
   const isSpreadFinding = cause === 'same-node' || cause === 'same-zone'
   const placementsIn = (source: RehearsalReport) => listPlacements(source, subject, cause === 'same-zone')

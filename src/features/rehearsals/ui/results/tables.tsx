@@ -1,5 +1,6 @@
 // The report's tables, with one row per disruption: the overview, and one finding before and after its fix.
 
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './tables.css'
 import type { ReactNode } from 'react'
 import { useEffect, useRef } from 'react'
@@ -14,7 +15,7 @@ import { useMode } from '../../../../ui/store/mode.ts'
 import type { RehearsalFinding, RehearsalReport } from '../../shared/report.ts'
 import { hasFailed } from '../../shared/terms.ts'
 import { showFinding } from '../navigation.ts'
-import { describeDisruption, useReportTexts } from '../texts.ts'
+import { describeDisruption, reportTexts } from '../texts.ts'
 import { compareDisruptions } from './comparison.ts'
 import { Impacts } from './impacts.tsx'
 import type { Component, Row } from './rows.ts'
@@ -60,7 +61,7 @@ function Table({ label, children }: { readonly label: string; readonly children:
 }
 
 function DisruptionHeader({ row }: { readonly row: Row }) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const failures = row.runs.filter(hasFailed).length
   return (
     <th scope="row">
@@ -82,7 +83,7 @@ function DisruptionHeader({ row }: { readonly row: Row }) {
 }
 
 function ComponentHeader({ component: { kind, name, replicas } }: { readonly component: Component }) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   return (
     <th scope="col">
       <div className="rehearsal-component">
@@ -102,7 +103,7 @@ function FindingLinks({
   readonly row: Row
   readonly findings: readonly RehearsalFinding[]
 }) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const translate = useTranslate()
   return findings.map((finding, index) =>
     worstRun !== null && isCausedBy(worstRun, finding) ? (
@@ -130,7 +131,7 @@ interface OverviewProps {
 
 /** Each component gets a column if they all fit. Otherwise one column names the affected components. */
 export function OverviewTable({ report, components, rows }: OverviewProps) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const cardRef = useRef<HTMLDivElement>(null)
   const scale = useMode(({ present }) => (present ? PRESENT_SCALE : 1))
   const width = (useSize(cardRef)?.width ?? 0) / scale
@@ -183,7 +184,7 @@ interface ComparisonProps {
 }
 
 export function ComparisonTable({ finding, components, report, fixedReport }: ComparisonProps) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const [name] = components.length === 1 ? components.map((component) => component.name) : []
   const headings = fixedReport === undefined ? [texts.impact] : [texts.before, texts.after]
   return (

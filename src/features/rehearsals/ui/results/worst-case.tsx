@@ -1,12 +1,13 @@
 // Charts a finding's worst case before and after its fix: when requests fail, and the phases of the outage.
 
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './details.css'
 import { shortName } from '../../../../session/shared/names.ts'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import type { RehearsalFinding, RehearsalReport } from '../../shared/report.ts'
 import { changesVersion } from '../../shared/terms.ts'
-import { describeDisruption, useFormatSeconds, useReportTexts } from '../texts.ts'
+import { describeDisruption, reportTexts, useFormatSeconds } from '../texts.ts'
 import type { ServiceCase } from './comparison.ts'
 import { findWorstAfter } from './comparison.ts'
 import type { Axis } from './request-bars.ts'
@@ -23,7 +24,7 @@ interface Props {
 }
 
 export function WorstCase({ finding: { subjects }, before, fixedReport }: Props) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const formatDuration = useFormatSeconds()
   const { rehearsal, service } = before
   const after = fixedReport?.state === 'over' ? findWorstAfter(fixedReport, before, subjects) : null
@@ -80,7 +81,7 @@ function Timeline({
   wasBlocked,
   isOtherTarget = false,
 }: TimelineProps) {
-  const texts = useReportTexts()
+  const texts = useTexts(reportTexts)
   const translate = useTranslate()
   const formatDuration = useFormatSeconds()
   const summarize = (): readonly [tone: 'bad' | 'good', summary: string] => {

@@ -1,6 +1,7 @@
 // Messages for root causes that block an eviction, a deletion or scaling. `subject` is the affected object,
 // and `reveal` is a command that shows the problem.
-import { text, untranslated } from '../../../projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
+import { untranslated } from '../../../projections/phrases/phrase.ts'
 import type { ProblemEntries } from './entry.ts'
 
 export const BLOCKING_ROOTS = {

@@ -3,8 +3,8 @@
 
 import { OUT_OF_SERVICE_TAINT } from '../../../../cluster/api/volumes/disks.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { faultPhrase } from '../../../commands/fault-messages.ts'
-import { text } from '../../../projections/phrases/phrase.ts'
 import type { Fix } from '../../../protocol/problem-view.ts'
 import type { FaultView } from '../../../protocol/views.ts'
 import { formatList } from '../../../shared/names.ts'

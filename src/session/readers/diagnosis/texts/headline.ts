@@ -2,7 +2,7 @@
 // of symptom, and the detail line lists the names and the other kinds.
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
-import { text } from '../../../projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { formatList } from '../../../shared/names.ts'
 import type { ProblemEntries } from './entry.ts'
 import { describeFailingRequests } from './symptoms.ts'

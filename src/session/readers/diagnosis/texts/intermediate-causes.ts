@@ -1,6 +1,7 @@
 // Messages for the intermediate causes between a symptom and its root causes. Each is displayed after the
 // word "because". `subject` names what is affected, and `reveal` is a command that shows the problem.
-import { text, untranslated } from '../../../projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
+import { untranslated } from '../../../projections/phrases/phrase.ts'
 import type { ProblemEntries } from './entry.ts'
 
 /**

@@ -3,7 +3,8 @@
 
 import { faults } from '../../../../cluster/faults/index.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
-import { text, untranslated } from '../../../projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
+import { untranslated } from '../../../projections/phrases/phrase.ts'
 import { formatList, interpolateTarget } from '../../../shared/names.ts'
 import type { ProblemEntries } from './entry.ts'
 

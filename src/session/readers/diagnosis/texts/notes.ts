@@ -1,7 +1,7 @@
 // Notes about timers and defaults, which are shown next to a problem's causes and need no fix. `look` selects
 // the display style.
 
-import { text } from '../../../projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { ProblemNote } from '../../../protocol/problem-view.ts'
 
 export const notes = {

@@ -1,6 +1,7 @@
 // Messages for root causes on the path from a client to a Pod: Services, NetworkPolicies, certificates and
 // the Pod's responses. `subject` names what is affected, and `reveal` is a command that shows the problem.
-import { text, untranslated } from '../../../projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
+import { untranslated } from '../../../projections/phrases/phrase.ts'
 import type { ProblemEntries } from './entry.ts'
 
 const TARGET_PORT_EXPLANATION = text(

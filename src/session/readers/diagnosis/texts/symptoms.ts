@@ -2,7 +2,7 @@
 // `subject` names what is affected, and `reveal` is a command that shows the problem.
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
-import { text } from '../../../projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { SubjectPhrase } from '../subject-phrase.ts'
 import type { ProblemEntries } from './entry.ts'
 

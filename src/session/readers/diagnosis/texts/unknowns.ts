@@ -1,6 +1,6 @@
 // Messages for outcomes that are unknown because they depend on a program that isn't simulated. `subject`
 // names what is affected, and `reveal` is a command that shows the problem.
-import { text } from '../../../projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { ProblemEntries } from './entry.ts'
 
 export const UNKNOWNS = {

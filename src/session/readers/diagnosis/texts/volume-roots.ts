@@ -1,6 +1,7 @@
 // Messages for root causes in a volume's location: the volume is restricted to a node or zone, or attached to
 // another node. `subject` names what is affected, and `reveal` is a command that shows the problem.
-import { text, untranslated } from '../../../projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
+import { untranslated } from '../../../projections/phrases/phrase.ts'
 import { shortPodName } from '../subject-phrase.ts'
 import type { ProblemEntries } from './entry.ts'
 

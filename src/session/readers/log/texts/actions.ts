@@ -3,11 +3,12 @@
 
 import { faults } from '../../../../cluster/faults/index.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { isCommand } from '../../../../tools/kubectl/command-line.ts'
 import { parseVerb } from '../../../commands/command-verbs.ts'
 import { faultPhrase, faultTitle } from '../../../commands/fault-messages.ts'
 import { explainFailure, formatFailureHeadline } from '../../../commands/rejections.ts'
-import { text, untranslated } from '../../../projections/phrases/phrase.ts'
+import { untranslated } from '../../../projections/phrases/phrase.ts'
 import type { LogLine } from '../../../protocol/log-view.ts'
 import { parseSubject } from '../../diagnosis/subject.ts'
 import type { ActionEntry } from '../action.ts'

@@ -2,8 +2,8 @@
 // the log, or the present tense for predicted entries.
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { explainRejection } from '../../../commands/rejections.ts'
-import { text } from '../../../projections/phrases/phrase.ts'
 import type { FactArgs, MessageContext, MessageTemplate } from './message-template.ts'
 import { describeNodes } from './object-names.ts'
 

@@ -1,7 +1,7 @@
 // Log messages for network disks. The `name` argument is a node name. `t(past, present)` selects the past
 // tense for the log, or the present tense for predicted entries.
 
-import { text } from '../../../projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { MessageTemplate } from './message-template.ts'
 import { withOriginalMessage } from './object-names.ts'
 

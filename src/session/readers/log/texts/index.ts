@@ -2,7 +2,7 @@
 // Register new groups of messages here.
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
-import { text } from '../../../projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { LogLine } from '../../../protocol/log-view.ts'
 import { parseSubject } from '../../diagnosis/subject.ts'
 import { buildSubjectPhrase } from '../../diagnosis/subject-phrase.ts'

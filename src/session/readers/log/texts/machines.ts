@@ -1,8 +1,9 @@
 // Log messages for machines and their Nodes. `t(past, present)` selects the past tense for the log, or the
 // present tense for predicted entries.
 
+import { text } from '../../../../simulator/localized-text.ts'
 import { faultHeading } from '../../../commands/fault-messages.ts'
-import { text, untranslated } from '../../../projections/phrases/phrase.ts'
+import { untranslated } from '../../../projections/phrases/phrase.ts'
 import { shortPodName } from '../../diagnosis/subject-phrase.ts'
 import type { MessageTemplate } from './message-template.ts'
 import { formatCount, withOriginalMessage } from './object-names.ts'

@@ -1,7 +1,8 @@
 // Formats the names and counts of objects for log messages.
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
-import { text, untranslated } from '../../../projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
+import { untranslated } from '../../../projections/phrases/phrase.ts'
 import { formatList, formatLocalizedList } from '../../../shared/names.ts'
 import { parseSubject } from '../../diagnosis/subject.ts'
 import { shortPodName } from '../../diagnosis/subject-phrase.ts'

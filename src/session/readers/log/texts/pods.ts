@@ -2,7 +2,8 @@
 // tense for predicted entries.
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
-import { text, untranslated } from '../../../projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
+import { untranslated } from '../../../projections/phrases/phrase.ts'
 import type { MessageTemplate } from './message-template.ts'
 import { describeNodes, withOriginalMessage } from './object-names.ts'
 

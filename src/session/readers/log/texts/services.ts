@@ -2,7 +2,7 @@
 // present tense for predicted entries.
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
-import { text } from '../../../projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { MessageContext, MessageTemplate } from './message-template.ts'
 import { formatCount } from './object-names.ts'
 

@@ -1,7 +1,7 @@
 // Button labels for the actions that the log suggests trying next.
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
-import { text } from '../../../projections/phrases/phrase.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 export const SUGGESTIONS = {
   run: () => text('Run 3 replicas of nginx', '运行 3 个 nginx 副本'),
   // Lists the cluster's system Pods.

@@ -2,8 +2,9 @@
 // tense for predicted entries.
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { explainRejection } from '../../../commands/rejections.ts'
-import { text, untranslated } from '../../../projections/phrases/phrase.ts'
+import { untranslated } from '../../../projections/phrases/phrase.ts'
 import type { MessageTemplate } from './message-template.ts'
 import { describeObjects, withOriginalMessage } from './object-names.ts'
 

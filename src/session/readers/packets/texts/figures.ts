@@ -1,6 +1,6 @@
 // The labels of the small figures in the Packet view.
 
-import { text } from './step-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 
 const untranslated = (word: string) => text(word, word)
 const formatEndpointCount = (count: number): string => (count === 1 ? '1 endpoint' : `${count} endpoints`)

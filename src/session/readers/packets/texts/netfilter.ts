@@ -1,8 +1,9 @@
 // The texts for NAT, connection tracking and NetworkPolicy hops.
 
 import type { MasqueradeReason } from '../../../../cluster/network/datapath/hops.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { HopContext, HopOf, StepText } from './step-text.ts'
-import { ownerNameOf, stepText, text } from './step-text.ts'
+import { ownerNameOf, stepText } from './step-text.ts'
 
 export function describeDnat({ rules, by, candidates, packet }: HopOf<'dnat'>): StepText {
   if (rules.writer !== 'kube-proxy')

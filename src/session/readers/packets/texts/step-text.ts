@@ -2,7 +2,7 @@
 
 import type { Hop, PacketTraversal } from '../../../../cluster/network/datapath/hops.ts'
 import type { Packet } from '../../../../linux/network/packet.ts'
-import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { AddressOwner, PacketStep } from '../../../protocol/packet-view.ts'
 import type { RequestOutcome } from '../request-outcome.ts'
 
@@ -17,8 +17,6 @@ export interface HopContext {
   /** Present if the request ends at the hop. */
   readonly outcome: RequestOutcome | undefined
 }
-
-export const text = (en: string, chinese: string): LocalizedText => ({ en, 'zh-CN': chinese })
 
 export const stepText = (
   title: string,

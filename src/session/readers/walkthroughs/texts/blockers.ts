@@ -1,9 +1,10 @@
 // Explains why a step can't complete, names every machine involved, and offers the first repair.
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { PodView } from '../../../projections/diagram-state.ts'
 import type { WalkthroughAction } from '../../../protocol/walkthrough-view.ts'
-import { formatList, formatLocalizedList, processName, text } from '../../../shared/names.ts'
+import { formatList, formatLocalizedList, processName } from '../../../shared/names.ts'
 import type { Blocker, Cause, Explanation } from '../plan.ts'
 import { APISERVER, ETCD } from '../plan.ts'
 import { areOff, joinSentences, powerOn } from './phrases.ts'

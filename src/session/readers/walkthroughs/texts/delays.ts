@@ -1,6 +1,7 @@
 // Explains why a step takes long although everything that it requires is running.
 
-import { processName, text } from '../../../shared/names.ts'
+import { text } from '../../../../simulator/localized-text.ts'
+import { processName } from '../../../shared/names.ts'
 import type { Actor, Explanation } from '../plan.ts'
 
 export const election: Explanation = {

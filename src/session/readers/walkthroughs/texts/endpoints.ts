@@ -1,6 +1,7 @@
 // The captions of the round that adds a Pod to its Service's endpoints or removes it.
 
-import { formatList, text } from '../../../shared/names.ts'
+import { text } from '../../../../simulator/localized-text.ts'
+import { formatList } from '../../../shared/names.ts'
 import type { Explanation } from '../plan.ts'
 import type { Routes } from '../traffic.ts'
 import { areRoutesHealthy } from '../traffic.ts'

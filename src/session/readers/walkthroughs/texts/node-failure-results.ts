@@ -3,7 +3,7 @@
 import { MONITOR_GRACE_MICROS } from '../../../../cluster/controllers/node-lifecycle/health.ts'
 import { MONITOR_PERIOD_MICROS } from '../../../../cluster/controllers/node-lifecycle/node-lifecycle.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
-import { text } from '../../../shared/names.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { Explanation, Plan } from '../plan.ts'
 import { countOf, joinSentences, toSeconds } from './phrases.ts'
 

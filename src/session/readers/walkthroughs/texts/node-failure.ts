@@ -3,7 +3,7 @@
 
 import { MONITOR_GRACE_MICROS } from '../../../../cluster/controllers/node-lifecycle/health.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
-import { text } from '../../../shared/names.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { Explanation } from '../plan.ts'
 import type { Routes, Traffic } from '../traffic.ts'
 import { isServingAll } from '../traffic.ts'

@@ -1,7 +1,7 @@
 // The captions of a node's return.
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
-import { text } from '../../../shared/names.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import type { Explanation } from '../plan.ts'
 
 export interface RoundTexts {

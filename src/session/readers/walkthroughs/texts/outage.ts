@@ -1,7 +1,8 @@
 // The captions of an API outage: what has failed, and what still works.
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
-import { formatList, text } from '../../../shared/names.ts'
+import { text } from '../../../../simulator/localized-text.ts'
+import { formatList } from '../../../shared/names.ts'
 import type { Explanation } from '../plan.ts'
 import type { Traffic } from '../traffic.ts'
 import { isServingAll } from '../traffic.ts'

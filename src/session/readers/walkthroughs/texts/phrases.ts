@@ -1,9 +1,10 @@
 // Names, labels and buttons that the texts of all walkthroughs share.
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { seconds } from '../../../../simulator/micros.ts'
 import type { WalkthroughAction, WalkthroughKind } from '../../../protocol/walkthrough-view.ts'
-import { formatList, text } from '../../../shared/names.ts'
+import { formatList } from '../../../shared/names.ts'
 import type { PowerChange } from '../trace/trace-index.ts'
 
 export const TITLES: Readonly<Record<WalkthroughKind, LocalizedText>> = {

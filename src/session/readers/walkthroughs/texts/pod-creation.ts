@@ -1,9 +1,9 @@
 // The captions of a Pod's creation.
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { text } from '../../../../simulator/localized-text.ts'
 import { describeFactBriefly } from '../../../projections/phrases/index.ts'
 import type { StepId } from '../../../protocol/creation-steps.ts'
-import { text } from '../../../shared/names.ts'
 import type { Explanation } from '../plan.ts'
 import { areOff, joinSentences, powerOn } from './phrases.ts'
 

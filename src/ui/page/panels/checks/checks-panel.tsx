@@ -6,17 +6,17 @@ import type { ViolatedCheck } from '../../../../session/protocol/frame.ts'
 import { Button } from '../../../design/controls/button.tsx'
 import { ScrollBox } from '../../../design/scroll-box.tsx'
 import { useExactTimeFormatter } from '../../../design/time-formatters.ts'
-import { useTranslate } from '../../../i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../i18n/use-texts.ts'
 import { call } from '../../../store/backend.ts'
 import { getErrorMessage } from '../../../store/error-message.ts'
 import { goToEvent } from '../../../store/go-to.ts'
 import { useView } from '../../../store/view.ts'
 import { buildCheckStatuses } from './check-statuses.ts'
-import { useCheckTexts } from './texts.ts'
+import { checkTexts } from './texts.ts'
 import './checks.css'
 
 export function ChecksPanel() {
-  const texts = useCheckTexts()
+  const texts = useTexts(checkTexts)
   const checks = useView((view) => view.checks)
   const checksEnabled = useView(({ recording }) => recording?.checksEnabled ?? true)
   const { entries, error } = useCheckEntries()
@@ -58,7 +58,7 @@ interface CheckItemProps {
 }
 
 function CheckItem({ entry, violation }: CheckItemProps) {
-  const texts = useCheckTexts()
+  const texts = useTexts(checkTexts)
   const translate = useTranslate()
   const title = translate(entry.title)
   // A check with `settles` applies only after the cluster has settled, so only tests evaluate it.
@@ -82,7 +82,7 @@ function CheckItem({ entry, violation }: CheckItemProps) {
 }
 
 function FirstViolation({ violation, title }: { readonly violation: ViolatedCheck; readonly title: string }) {
-  const texts = useCheckTexts()
+  const texts = useTexts(checkTexts)
   const formatTime = useExactTimeFormatter()
   return (
     <p className="checks-first">

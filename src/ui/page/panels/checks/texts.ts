@@ -1,8 +1,6 @@
 // Messages for the checks panel and indicator. Both appear only after the checks have loaded, so these
 // messages are loaded with the checks instead of with the page.
-import type { Language } from '../../../../simulator/localized-text.ts'
-import type { Texts } from '../../../i18n/texts.ts'
-import { useLanguage } from '../../../i18n/use-texts.ts'
+import type { Texts, Translations } from '../../../i18n/texts.ts'
 
 const en = {
   about:
@@ -38,6 +36,4 @@ const zhCN: Texts<typeof en> = {
   failed: (reason: string) => `无法加载检查项：${reason}`,
 }
 
-const texts: Readonly<Record<Language, Texts<typeof en>>> = { en, 'zh-CN': zhCN }
-
-export const useCheckTexts = (): Texts<typeof en> => texts[useLanguage()]
+export const checkTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }

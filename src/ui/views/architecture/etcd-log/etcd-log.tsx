@@ -1,6 +1,7 @@
 // The etcd log detail view of the Architecture tab. It shows each member's entries, the leader, and whether
 // writes can be committed. The backend reads this state from the members at the cursor.
 
+import { useTexts } from '../../../i18n/use-texts.ts'
 import './etcd-log.css'
 import './member-header.css'
 import './entries.css'
@@ -23,7 +24,7 @@ import { useView } from '../../../store/view.ts'
 import { layOutLog, NEWEST_COLUMN_EXTRA } from './layout.ts'
 import { LogTable } from './log-table.tsx'
 import type { EtcdLogTexts } from './texts.ts'
-import { useEtcdLogTexts } from './texts.ts'
+import { etcdLogTexts } from './texts.ts'
 import { Wires } from './wires.tsx'
 
 const ETCD_LOG_QUERY = {
@@ -57,7 +58,7 @@ function describeAvailability(
 }
 
 function EtcdLogContent({ log, width, height }: Size & { readonly log: EtcdLogView }) {
-  const texts = useEtcdLogTexts()
+  const texts = useTexts(etcdLogTexts)
   const isPresentationMode = useMode(({ present }) => present)
   const backButtonRef = useRef<HTMLButtonElement>(null)
   const firstMemberId = log.members[0]?.id ?? ''
@@ -119,7 +120,7 @@ function ApiserverStatus({
 }: {
   readonly log: EtcdLogView
 }) {
-  const texts = useEtcdLogTexts().apiserver
+  const texts = useTexts(etcdLogTexts).apiserver
   const isUp = useView(hasApiserver)
   const isKubectlWriting = useView(hasKubectlWrite)
   const subjectClass = useSubjectClass()('process', 'kube-apiserver')

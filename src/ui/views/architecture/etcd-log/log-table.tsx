@@ -7,7 +7,7 @@ import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import { isDown, MemberHeader } from './member-header.tsx'
 import type { EtcdLogTexts } from './texts.ts'
-import { useEtcdLogTexts } from './texts.ts'
+import { etcdLogTexts } from './texts.ts'
 
 interface Props {
   readonly log: EtcdLogView
@@ -26,7 +26,7 @@ function getMemberAppearance(member: LogMember): string {
 }
 
 export function LogTable({ log, columns }: Props) {
-  const texts = useEtcdLogTexts()
+  const texts = useTexts(etcdLogTexts)
   const subjectClass = useSubjectClass()
   return (
     <table className="etcd-table" aria-label={texts.table}>
@@ -87,7 +87,7 @@ interface CellProps {
 }
 
 function Cell({ column: { index, rank, cells, state }, row, entriesBehind }: CellProps) {
-  const texts = useEtcdLogTexts()
+  const texts = useTexts(etcdLogTexts)
   const { term } = useTexts().diagram
   const cell = cells[row]
   // Don't show an entry as missing if it is going to be overwritten.
@@ -113,7 +113,7 @@ function Cell({ column: { index, rank, cells, state }, row, entriesBehind }: Cel
 }
 
 function ReplicationCounts({ log, columns }: Props) {
-  const texts = useEtcdLogTexts()
+  const texts = useTexts(etcdLogTexts)
   const subjectClass = useSubjectClass()('commit')
   const isStuck = log.availability === 'no-majority' || log.availability === 'electing'
   return (

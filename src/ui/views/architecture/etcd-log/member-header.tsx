@@ -7,7 +7,7 @@ import { DiagramItem } from '../../../drawing/diagram/diagram-item.tsx'
 import { PowerSwitch } from '../../../drawing/diagram/power-switch.tsx'
 import { useTexts } from '../../../i18n/use-texts.ts'
 import type { EtcdLogTexts } from './texts.ts'
-import { useEtcdLogTexts } from './texts.ts'
+import { etcdLogTexts } from './texts.ts'
 
 interface Props {
   readonly member: LogMember
@@ -51,7 +51,7 @@ function describeActivity(
 }
 
 export function MemberHeader({ member, log }: Props) {
-  const texts = useEtcdLogTexts()
+  const texts = useTexts(etcdLogTexts)
   const { term } = useTexts().diagram
   const { id, host, state, role } = member
   const status = state === 'running' ? texts.roles[role] : texts.states[state]
@@ -81,7 +81,7 @@ export function MemberHeader({ member, log }: Props) {
 }
 
 function MemberActivity({ member, log }: Props) {
-  const texts = useEtcdLogTexts()
+  const texts = useTexts(etcdLogTexts)
   const lastMessage = log.messages.findLast(({ from }) => from === member.id)
   const messageText =
     lastMessage === undefined ? null : texts.messages[lastMessage.messageKind](lastMessage.index)
@@ -117,7 +117,7 @@ function MemberActivity({ member, log }: Props) {
 }
 
 function Heartbeat({ log }: Pick<Props, 'log'>) {
-  const texts = useEtcdLogTexts()
+  const texts = useTexts(etcdLogTexts)
   if (log.members.length === 1) return null
   return (
     <span className="etcd-gauge">
@@ -133,7 +133,7 @@ function Heartbeat({ log }: Pick<Props, 'log'>) {
 }
 
 function ElectionTimer({ member }: Pick<Props, 'member'>) {
-  const texts = useEtcdLogTexts()
+  const texts = useTexts(etcdLogTexts)
   const { timer, role } = member
   const isResetByHeartbeats = canReachLeader(member)
   const followerNote = isResetByHeartbeats ? 'refilled' : 'runsOut'

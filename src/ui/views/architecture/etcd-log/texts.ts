@@ -1,7 +1,6 @@
 // The UI strings of the etcd log view, which are loaded lazily with it.
 
-import type { Texts } from '../../../i18n/texts.ts'
-import { useLanguage } from '../../../i18n/use-texts.ts'
+import type { Texts, Translations } from '../../../i18n/texts.ts'
 
 const en = {
   title: 'Raft log',
@@ -184,4 +183,4 @@ const zhCN: EtcdLogTexts = {
   count: (replicaCount, total) => `${replicaCount} / ${total}`,
 }
 
-export const useEtcdLogTexts = (): EtcdLogTexts => (useLanguage() === 'en' ? en : zhCN)
+export const etcdLogTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }

@@ -22,7 +22,7 @@ import type { Point } from '../layout/geometry.ts'
 import { bottom, center, point, pointAlong, right } from '../layout/geometry.ts'
 import { useFigure } from '../use-figure.ts'
 import { LoopBadge, useNewestResource } from './loop-badge.tsx'
-import { useOperatorTexts } from './texts.ts'
+import { operatorTexts } from './texts.ts'
 
 const GAP = 6
 const MARGIN = 18
@@ -66,7 +66,7 @@ export function CustomObjects({ box: { rect } }: BoxProps) {
 const useWidth = (width: number) => ({ width: width * useFigure().scale })
 
 function DefinitionCard({ kind: { resource, kind } }: { readonly kind: CustomKindView }) {
-  const texts = useOperatorTexts()
+  const texts = useTexts(operatorTexts)
   const key = `customresourcedefinitions/${resource}`
   const subjectClass = useSubjectClass()('object', 'CustomResourceDefinition')
   const textWidth = WIDTHS.definition - MARGIN
@@ -90,7 +90,7 @@ interface ResourceCardProps {
 
 function ResourceCard({ resource: { key, kind, name, spec, phase }, width, hasBadge }: ResourceCardProps) {
   const { objectLabel } = useTexts().architecture
-  const texts = useOperatorTexts()
+  const texts = useTexts(operatorTexts)
   const textWidth = width - MARGIN
   const subjectClass = useSubjectClass()('object', kind)
   const field = pickFittingText(textWidth, spec)
@@ -161,7 +161,7 @@ function WireBadges({
 }: {
   readonly resource: CustomResourceView
 }) {
-  const texts = useOperatorTexts()
+  const texts = useTexts(operatorTexts)
   const { wires, boxes, scale } = useFigure()
   const isWatched = useView(({ diagram }) => isWatchedByPod(diagram, resource.split('.')[0] ?? ''))
   const wire = wires.find(({ id }) => id === requestWireId(write?.client ?? ''))

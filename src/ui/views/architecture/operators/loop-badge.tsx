@@ -5,7 +5,7 @@ import type { CustomResourceView } from '../../../../session/protocol/views.ts'
 import { useTexts } from '../../../i18n/use-texts.ts'
 import { useView } from '../../../store/view.ts'
 import { useWalkthrough } from '../followed-pod.ts'
-import { useOperatorTexts } from './texts.ts'
+import { operatorTexts } from './texts.ts'
 
 const VERBS = { 1: 'write', 2: 'store', 3: 'notify', 4: 'act', 5: 'write' } as const
 
@@ -27,7 +27,7 @@ interface LoopBadgeProps {
 export function LoopBadge({ step, detail, label, isMissing = false, position }: LoopBadgeProps) {
   const { verbs } = useTexts().architecture
   const verb = label ?? verbs[VERBS[step]]
-  const name = useOperatorTexts().step(verb, detail)
+  const name = useTexts(operatorTexts).step(verb, detail)
   // While the view shows a walkthrough, step numbers are reserved for it.
   const hasNumber = useWalkthrough() === null
   return (

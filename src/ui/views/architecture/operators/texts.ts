@@ -1,8 +1,7 @@
 // The UI strings for custom resources and for Pods that watch kube-apiserver. They are loaded lazily with
 // those boxes.
 
-import type { Texts } from '../../../i18n/texts.ts'
-import { useLanguage } from '../../../i18n/use-texts.ts'
+import type { Texts, Translations } from '../../../i18n/texts.ts'
 
 const en = {
   definition: (kind: string) => `CustomResourceDefinition for ${kind}`,
@@ -30,4 +29,4 @@ const zhCN: Texts<typeof en> = {
   step: (verb, detail) => `${verb}：${detail}`,
 }
 
-export const useOperatorTexts = (): Texts<typeof en> => (useLanguage() === 'en' ? en : zhCN)
+export const operatorTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }

@@ -18,7 +18,7 @@ import { useFigure } from '../use-figure.ts'
 import type { WatchState } from '../watch-state.ts'
 import { getWatchState, listWatchedResources } from '../watch-state.ts'
 import { LoopBadge, useNewestResource } from './loop-badge.tsx'
-import { useOperatorTexts } from './texts.ts'
+import { operatorTexts } from './texts.ts'
 
 const PADDING = 18
 /** The space reserved for the badge at the start of a line. */
@@ -66,7 +66,7 @@ const TONES: Readonly<Record<WatchState, string>> = {
 
 export function Watcher({ box: { id, rect } }: BoxProps) {
   const { architecture } = useTexts()
-  const texts = useOperatorTexts()
+  const texts = useTexts(operatorTexts)
   const language = useLanguage()
   const { scale, boxes } = useFigure()
   const pod = useView(({ diagram }) => diagram.pods[diagram.processes[id]?.pod ?? ''])

@@ -18,7 +18,7 @@ import { performAction } from './actions.ts'
 import { Icon } from './icon.tsx'
 import { keepFocus } from './keep-focus.ts'
 import { canStep, replay, resume, stepWalkthrough, useIsAtStepZero } from './navigation.ts'
-import { useWalkthroughTexts } from './texts.ts'
+import { walkthroughTexts } from './texts.ts'
 import { useWalkthroughPart } from './use-walkthrough-part.ts'
 
 /** On a laptop, a longer detail needs more than two lines beside the action button. */
@@ -38,7 +38,7 @@ interface CaptionText extends Message {
 const selectCaption = ({ caption, status }: WalkthroughView) => ({ ...caption, status })
 
 function useCaptionText(): CaptionText {
-  const texts = useWalkthroughTexts()
+  const texts = useTexts(walkthroughTexts)
   const { stepName } = useTexts().architecture
   const translate = useTranslate()
   const caption = useWalkthroughPart(selectCaption)
@@ -116,7 +116,7 @@ function selectPlaybackCommand(view: View): keyof typeof PLAYBACK_COMMANDS {
 const PLAYBACK_COMMANDS = { pause: () => request('pause'), play: resume, replay }
 
 function PlaybackControls({ isBesideTimeline }: { readonly isBesideTimeline: boolean }) {
-  const { playback } = useWalkthroughTexts()
+  const { playback } = useTexts(walkthroughTexts)
   const command = useView(selectPlaybackCommand)
   return (
     <div ref={keepFocus} className="caption-controls" data-rapid>
@@ -134,7 +134,7 @@ function PlaybackControls({ isBesideTimeline }: { readonly isBesideTimeline: boo
 
 function StepButton({ direction }: { readonly direction: Direction }) {
   const name = direction === 1 ? 'next' : 'back'
-  const label = useWalkthroughTexts()[name]
+  const label = useTexts(walkthroughTexts)[name]
   const isEnabled = useView((view) => canStep(view, direction))
   const keyCommands = direction === 1 ? 'next next-milestone' : 'previous previous-milestone'
   return (

@@ -22,7 +22,7 @@ import { canStep } from './navigation.ts'
 import { useIsBandLayout, useIsWalkthroughLayout } from './page-layout.ts'
 import { StepRail } from './rail.tsx'
 import { endReplay, isReplay, replaySlowly } from './slow-replay.ts'
-import { useWalkthroughTexts } from './texts.ts'
+import { walkthroughTexts } from './texts.ts'
 import { useWalkthroughPart } from './use-walkthrough-part.ts'
 
 function getSubject({
@@ -61,7 +61,7 @@ const selectSummary = ({
 type Summary = ReturnType<typeof selectSummary>
 
 export function WalkthroughPanel() {
-  const texts = useWalkthroughTexts()
+  const texts = useTexts(walkthroughTexts)
   const translate = useTranslate()
   const summary = useWalkthroughPart(selectSummary)
   const isArchitecture = useActiveView() === 'architecture'
@@ -112,7 +112,7 @@ function useLatestChange(isEnabled: boolean): void {
 }
 
 function Offer({ title, subject, isCreation, interruption, retry, startedAt }: Summary) {
-  const texts = useWalkthroughTexts()
+  const texts = useTexts(walkthroughTexts)
   const translate = useTranslate()
   const headline = retry?.heading ?? interruption
   const replayLabel = texts.offer[isCreation && interruption === undefined ? 'creation' : 'power']

@@ -14,7 +14,7 @@ import { keepFocus } from './keep-focus.ts'
 import { jumpToStep, useIsAtStepZero } from './navigation.ts'
 import type { RailRow, RailStep } from './rail-rows.ts'
 import { buildRows, fillsRow, findCurrentRow, isActive, PLANNED_ROWS } from './rail-rows.ts'
-import { useWalkthroughTexts } from './texts.ts'
+import { walkthroughTexts } from './texts.ts'
 import { useWalkthroughPart } from './use-walkthrough-part.ts'
 
 const selectRail = (walkthrough: WalkthroughView) => ({
@@ -32,7 +32,7 @@ type Rail = ReturnType<typeof selectRail>
 const PLANNED_RAIL: Rail = { rows: PLANNED_ROWS, isCreation: true, isOver: false, legend: [] }
 
 export function StepRail() {
-  const texts = useWalkthroughTexts()
+  const texts = useTexts(walkthroughTexts)
   const rail = useWalkthroughPart(selectRail) ?? PLANNED_RAIL
   const isInLesson = useView((view) => getActiveLesson(view) !== null)
   // A lesson has a screen only for each numbered step.

@@ -3,7 +3,7 @@
 
 import type { KeyboardEvent, PointerEvent } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import { useTranslate } from '../../../i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../i18n/use-texts.ts'
 import { useMode } from '../../../store/mode.ts'
 import type { View } from '../../../store/view.ts'
 import { useView } from '../../../store/view.ts'
@@ -14,7 +14,7 @@ import { jumpToEnd, jumpToStep, scrubTo, stepWalkthrough } from './navigation.ts
 import { isActive } from './rail-rows.ts'
 import type { Axis, Schedule } from './strip-layout.ts'
 import { toPosition, toTime } from './strip-layout.ts'
-import { useWalkthroughTexts } from './texts.ts'
+import { walkthroughTexts } from './texts.ts'
 
 /** Beyond this percentage of the axis, the playhead's label moves to its left. */
 const FLIP_PERCENT = { withPace: 72, timeOnly: 89 }
@@ -62,7 +62,7 @@ function findKeyAction(key: string, axis: Axis, { moments, originAt }: Schedule)
 }
 
 export function Scrubber({ axis, schedule, onDragChange }: Props) {
-  const texts = useWalkthroughTexts()
+  const texts = useTexts(walkthroughTexts)
   const translate = useTranslate()
   const { originAt, moments } = schedule
   const spokenAt = useView(selectSpokenTime)
@@ -109,7 +109,7 @@ export function Scrubber({ axis, schedule, onDragChange }: Props) {
 }
 
 function Playhead({ axis, originAt }: { readonly axis: Axis; readonly originAt: number }) {
-  const texts = useWalkthroughTexts()
+  const texts = useTexts(walkthroughTexts)
   const { percent, time, pace } = useView(
     useShallow(({ clock }) => ({
       percent: Math.round(toPosition(axis, clock.now) * 1_000) / 10,

@@ -1,7 +1,6 @@
 // Messages for the controls of a walkthrough. Its captions and step titles come from the backend.
 
-import type { Texts } from '../../../i18n/texts.ts'
-import { useLanguage } from '../../../i18n/use-texts.ts'
+import type { Texts, Translations } from '../../../i18n/texts.ts'
 
 const en = {
   walkthrough: 'Walkthrough',
@@ -48,4 +47,4 @@ const zhCN: Texts<typeof en> = {
   resumeTraffic: '恢复流量',
 }
 
-export const useWalkthroughTexts = (): Texts<typeof en> => (useLanguage() === 'en' ? en : zhCN)
+export const walkthroughTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }

@@ -1,6 +1,7 @@
 // The strip below the figure shows the share of served requests above its axis and that of failed ones below.
 // During a walkthrough, it also marks the main moments and is the scrubber.
 
+import { useTexts } from '../../../i18n/use-texts.ts'
 import './traffic-strip.css'
 import { useMemo, useRef, useState } from 'react'
 import type { WalkthroughView } from '../../../../session/protocol/walkthrough-view.ts'
@@ -29,7 +30,7 @@ import {
   toPosition,
   toTime,
 } from './strip-layout.ts'
-import { useWalkthroughTexts } from './texts.ts'
+import { walkthroughTexts } from './texts.ts'
 import { useWalkthroughPart } from './use-walkthrough-part.ts'
 
 /** The height of the track in em, as in the stylesheet. */
@@ -94,7 +95,7 @@ export function TrafficStrip({ className }: { readonly className?: string }) {
 
 /** The traffic starts by itself, so there must be a way to stop its motion (WCAG 2.2.2). */
 function TrafficToggle() {
-  const texts = useWalkthroughTexts()
+  const texts = useTexts(walkthroughTexts)
   const isPlaying = useView(({ clock }) => clock.playing)
   const label = isPlaying ? texts.pauseTraffic : texts.resumeTraffic
   return (
@@ -114,7 +115,7 @@ function TrafficToggle() {
 const countFormat = new Intl.NumberFormat('en', { maximumFractionDigits: 0 })
 
 function Counts({ since }: { readonly since: number }) {
-  const texts = useWalkthroughTexts()
+  const texts = useTexts(walkthroughTexts)
   const traffic = useView(selectTraffic)
   if (traffic === undefined) return null
   const { ok, lost } = sumRequests(traffic, Math.floor(since / SECOND) * SECOND, Infinity)
@@ -163,7 +164,7 @@ function Marks({
   width,
   height,
 }: Size & { readonly axis: Axis; readonly schedule: Schedule }) {
-  const texts = useWalkthroughTexts()
+  const texts = useTexts(walkthroughTexts)
   const translate = useTranslate()
   const { moments, originAt, fastForwards } = schedule
   const em = height / TRACK_EMS

@@ -17,7 +17,7 @@ import { Machine } from '../frame/machines.tsx'
 import { useHosts, usePods } from '../frame/participants.ts'
 import { PodChips } from '../frame/pods.tsx'
 import { useFigureViewport } from '../frame/viewport.ts'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 import { getDiskLatency, getReplicationState, isSlow, useNewestWrite } from './newest-write.ts'
 import { WritesChart } from './writes-chart.tsx'
 
@@ -28,7 +28,7 @@ const FIGURE = { width: 54, height: 31.5, hasStrip: false }
 const MIN_WIDTH_FOR_BOTH = 36
 
 export function Disks() {
-  const texts = useDetailViewTexts().disks
+  const texts = useTexts(detailViewTexts).disks
   const members = Object.values(useView(({ diagram }) => diagram.members))
   const write = useNewestWrite()
   const pods = usePods()
@@ -70,7 +70,7 @@ function Chart({ hasNodes }: { readonly hasNodes: boolean }) {
 
 function Disk({ member, write }: { readonly member: MemberView; readonly write: ProposalView | undefined }) {
   const { diagram } = useTexts()
-  const texts = useDetailViewTexts().disks
+  const texts = useTexts(detailViewTexts).disks
   const formatDuration = useDurationFormatter()
   const downLabel = useDownReason(member.id)
   const proposals = Object.values(useView((view) => view.diagram.proposals))

@@ -5,17 +5,18 @@ import type { CSSProperties } from 'react'
 import type { EntryCopyView } from '../../../../session/protocol/views.ts'
 import { classNames } from '../../../design/class-names.ts'
 import { useDurationFormatter } from '../../../design/time-formatters.ts'
+import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 
 import { useView } from '../../../store/view.ts'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 import { isSlow, useNewestWrite } from './newest-write.ts'
 
 /** Lengths of the axis, in microseconds. */
 const AXIS_RANGES = [10_000, 50_000, 250_000, 1_000_000, 5_000_000]
 
 export function WritesChart() {
-  const texts = useDetailViewTexts().disks
+  const texts = useTexts(detailViewTexts).disks
   const formatDuration = useDurationFormatter()
   const members = Object.keys(useView(({ diagram }) => diagram.members))
   const now = useView(({ clock }) => clock.now)

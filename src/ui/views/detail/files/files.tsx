@@ -26,7 +26,7 @@ import { Machines } from '../frame/machines.tsx'
 import { useExpandedNodes, usePods } from '../frame/participants.ts'
 import { podAnchor } from '../frame/routes.ts'
 import { useFigureViewport } from '../frame/viewport.ts'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 import { DataObjects, shortName } from './data-objects.tsx'
 
 /** More items than these would be unreadable. */
@@ -95,7 +95,7 @@ function buildLinks(
 }
 
 export function FilesDetailView() {
-  const texts = useDetailViewTexts().files
+  const texts = useTexts(detailViewTexts).files
   const pods = usePods()
   const contents = useView(({ views }) => views.contents)
   const expandedNodes = useExpandedNodes(
@@ -127,7 +127,7 @@ export function FilesDetailView() {
 
 function NodeContents({ host, contents }: { readonly host: string; readonly contents: ContentsView }) {
   const texts = useLazyTexts().contents
-  const { noPods } = useDetailViewTexts().files
+  const { noPods } = useTexts(detailViewTexts).files
   const { morePods } = useTexts().diagram
   const nodePods = usePods().filter(({ node }) => node === host)
   const pods = nodePods.slice(-DISPLAY_LIMITS.pods)
@@ -209,7 +209,7 @@ interface FileLocationProps {
 }
 
 function FileLocation({ pod, podContents, selectFiles, locationLabel, root }: FileLocationProps) {
-  const texts = useDetailViewTexts().files
+  const texts = useTexts(detailViewTexts).files
   const files = selectFiles(podContents) ?? []
   const lostFile = useLostFile(pod, selectFiles)
   if (files.length > 0 || lostFile === undefined)

@@ -14,7 +14,7 @@ import { useTexts } from '../../../i18n/use-texts.ts'
 import { useMode } from '../../../store/mode.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import { useView } from '../../../store/view.ts'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 import { usePods, useVisibleProcesses } from './participants.ts'
 import { CHIP_WIDTH, Pod } from './pods.tsx'
 import { ProcessChip } from './process-chip.tsx'
@@ -129,7 +129,7 @@ export function UnscheduledPods() {
 }
 
 function ReplicaCounts() {
-  const texts = useDetailViewTexts().band
+  const texts = useTexts(detailViewTexts).band
   const subjectClass = useSubjectClass()
   const newest = useView(
     useShallow(({ diagram }) =>

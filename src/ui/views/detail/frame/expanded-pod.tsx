@@ -11,7 +11,7 @@ import { ContainerShape, OpenPodShape } from '../../../drawing/shapes/shapes.tsx
 import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import { useView } from '../../../store/view.ts'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 import { podIdOf } from './participants.ts'
 import { ownerNameOf, usePodAppearance } from './pod-appearance.ts'
 import { PodSlot } from './pods.tsx'
@@ -74,7 +74,7 @@ interface ContainerProps {
 }
 
 export function Container({ pod, container, style, children }: ContainerProps) {
-  const texts = useDetailViewTexts().pods
+  const texts = useTexts(detailViewTexts).pods
   const { restartCount } = useTexts().diagram
   const subjectClass = useSubjectClass()
   const hasPower = useView(({ diagram }) => diagram.hosts[pod.node ?? '']?.up !== false)

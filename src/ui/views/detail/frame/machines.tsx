@@ -14,7 +14,7 @@ import { NodeShape } from '../../../drawing/shapes/shapes.tsx'
 import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import { useView } from '../../../store/view.ts'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 import { useNodes, usePods, useVisibleProcesses } from './participants.ts'
 import { PodChips } from './pods.tsx'
 import { ProcessChip } from './process-chip.tsx'
@@ -103,7 +103,7 @@ const MISSED_HEARTBEAT_SECONDS = 11
 
 /** Shows a node's heartbeat as an arrow, or the age of its Lease once the heartbeat has stopped. */
 function Heartbeat({ host, isVisible }: { readonly host: string; readonly isVisible: boolean }) {
-  const texts = useDetailViewTexts()
+  const texts = useTexts(detailViewTexts)
   const formatDuration = useRoundedDurationFormatter()
   const hasPower = useView(({ diagram }) => diagram.hosts[host]?.up !== false)
   const seconds = useView(({ diagram, clock }) =>

@@ -12,7 +12,7 @@ import type { Catalog } from '../../../i18n/catalog.ts'
 import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import { getActiveLesson, useView } from '../../../store/view.ts'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 import { podIdOf } from './participants.ts'
 
 export const ownerNameOf = ({ owner }: Pick<PodView, 'owner'>): string | undefined => owner?.split('/')[1]
@@ -30,7 +30,7 @@ function buildFooter(pod: PodView, texts: Catalog['diagram']) {
 
 export function usePodAppearance(pod: PodView) {
   const texts = useTexts().diagram
-  const captions = useDetailViewTexts().pods
+  const captions = useTexts(detailViewTexts).pods
   const subjectClass = useSubjectClass()
   const hosts = useView(({ diagram }) => diagram.hosts)
   // A step may start before the beginning of the timeline.

@@ -1,6 +1,7 @@
 // Charts each container's resource usage over time. The top border is the limit, the dashed line is the
 // request, and stripes indicate throttling. The node's memory usage is shown beside the Pods.
 
+import { useTexts } from '../../../i18n/use-texts.ts'
 import './gauges.css'
 import type { ContainerView, PodView } from '../../../../session/protocol/views.ts'
 import { classNames } from '../../../design/class-names.ts'
@@ -17,7 +18,7 @@ import { Machines } from '../frame/machines.tsx'
 import { podIdOf, startTimeOf, useHosts, usePods } from '../frame/participants.ts'
 import { CardSlot, Pod } from '../frame/pods.tsx'
 import { useFigureViewport } from '../frame/viewport.ts'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 import { buildUsageColumns, COLUMN_COUNT } from './usage-columns.ts'
 
 const toPercent = (fraction: number): string => `${(Math.min(1, fraction) * 100).toFixed(1)}%`
@@ -201,7 +202,7 @@ function UsageChart({ gauge, container, showsContainerName, className }: UsageCh
 const NEARLY_FULL = 0.95
 
 function NodeMemory({ host }: { readonly host: string }) {
-  const texts = useDetailViewTexts().gauges
+  const texts = useTexts(detailViewTexts).gauges
   const subjectClass = useSubjectClass()
   const { isNarrow } = useFigureViewport()
   const { nodeMemory } = useLazyTexts().vitals

@@ -28,7 +28,7 @@ import { CardSlot, cardStyle, Pod } from '../frame/pods.tsx'
 import { BAND_ANCHOR } from '../frame/routes.ts'
 import { useFigureViewport } from '../frame/viewport.ts'
 import { Row } from '../row/row.tsx'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 import { entryAnchor, listAnchor, routeListTraffic } from './list-wires.ts'
 
 type ServiceView = ViewStates['services'][string]
@@ -61,7 +61,7 @@ export function EndpointLists() {
 }
 
 function WiredLists({ id, service }: { readonly id: string; readonly service: ServiceView }) {
-  const texts = useDetailViewTexts().lists
+  const texts = useTexts(detailViewTexts).lists
   const hosts = useHosts('node')
   const pods = usePods()
   const diagram = useView((view) => view.diagram)
@@ -250,7 +250,7 @@ interface EndpointListProps {
 
 function EndpointList({ host, service, isEntryNode, wireCount }: EndpointListProps) {
   const { diagram } = useTexts()
-  const texts = useDetailViewTexts().lists
+  const texts = useTexts(detailViewTexts).lists
   const subjectClass = useSubjectClass()
   const entries = getNodeEndpoints(service, host)
   const isStale = service.staleRules[host] !== undefined

@@ -2,6 +2,7 @@
 // one Pod handles at the target utilization. The load line therefore shows how many Pods are needed. If the
 // autoscaler has no decision, the view shows the Pods' usage gauges instead.
 
+import { useTexts } from '../../../i18n/use-texts.ts'
 import './load.css'
 import type { AutoscalerView, PodView } from '../../../../session/protocol/views.ts'
 import { splitPodName } from '../../../drawing/cluster-state/pod-names.ts'
@@ -17,7 +18,7 @@ import { ownerNameOf } from '../frame/pod-appearance.ts'
 import { ChartPod } from '../frame/pods.tsx'
 import { useFigureViewport } from '../frame/viewport.ts'
 import { NodesWithGauges } from '../gauges/gauges.tsx'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 import { Formula } from './formula.tsx'
 import { buildLoadChart } from './load-chart.ts'
 
@@ -66,7 +67,7 @@ function Chart({
   readonly autoscaler: AutoscalerView
   readonly desiredReplicas: number
 }) {
-  const texts = useDetailViewTexts().load
+  const texts = useTexts(detailViewTexts).load
   const now = useView(({ clock }) => Math.ceil(clock.now / 1_000_000) * 1_000_000)
   const pods = usePods()
     .filter((pod) => belongsToTarget(target, pod) && !pod.deleting && pod.existsInApi)

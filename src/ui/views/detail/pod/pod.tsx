@@ -1,6 +1,7 @@
 // Shows the internals of a Pod: its containers, their shared volumes and network, and the pause container
 // that holds the network. A chart below shows the lifetime of each container, including pause.
 
+import { useTexts } from '../../../i18n/use-texts.ts'
 import './pod.css'
 import { Fragment } from 'react'
 import type { PodView } from '../../../../session/protocol/views.ts'
@@ -19,7 +20,7 @@ import { Machines } from '../frame/machines.tsx'
 import { useHosts, usePods } from '../frame/participants.ts'
 import { ownerNameOf } from '../frame/pod-appearance.ts'
 import { cardStyle, PodChips } from '../frame/pods.tsx'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 
 const FIGURE = { width: 58, height: 36.8, hasStrip: false }
 const PAUSE = 'pause'
@@ -83,7 +84,7 @@ export function PodDetailView() {
 }
 
 function DeletedPod({ pod }: { readonly pod: PodView }) {
-  const texts = useDetailViewTexts().podInternals
+  const texts = useTexts(detailViewTexts).podInternals
   return (
     <div className="deleted-pod">
       <PodShape
@@ -99,7 +100,7 @@ function DeletedPod({ pod }: { readonly pod: PodView }) {
 }
 
 function PodInternals({ pod }: { readonly pod: PodView }) {
-  const texts = useDetailViewTexts().podInternals
+  const texts = useTexts(detailViewTexts).podInternals
   const highlightClass = useSubjectClass()
   const hasPower = useView(({ diagram }) => diagram.hosts[pod.node ?? '']?.up !== false)
   const { containers, sandbox, sandboxIp, state } = pod
@@ -160,7 +161,7 @@ const HEADROOM = 1.06
 
 /** For a deleted Pod, the chart shows only the last seconds, so that the termination order is visible. */
 function Lifetimes({ pod, isDeleted }: { readonly pod: PodView; readonly isDeleted: boolean }) {
-  const texts = useDetailViewTexts().podInternals
+  const texts = useTexts(detailViewTexts).podInternals
   const highlightClass = useSubjectClass()
   const now = useView(({ clock }) => clock.now)
   const rows = [{ name: PAUSE, runIntervals: pod.pauseIntervals }, ...pod.containers]

@@ -1,6 +1,7 @@
 // Shows the internals of a node: its processes in call order, and the Pods that they run. On a node older
 // than Kubernetes 1.24, the calls also pass through dockershim and dockerd.
 
+import { useTexts } from '../../../i18n/use-texts.ts'
 import './node-processes.css'
 import { classNames } from '../../../design/class-names.ts'
 import { NodeDisk } from '../../../drawing/node-disk/node-disk.tsx'
@@ -15,7 +16,7 @@ import { podIdOf, useExpandedNodes, usePods } from '../frame/participants.ts'
 import { CardSlot, Pod } from '../frame/pods.tsx'
 import { ProcessChip } from '../frame/process-chip.tsx'
 import { useFigureViewport } from '../frame/viewport.ts'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 
 /** The processes from the kubelet down to the container runtime. */
 const CALL_CHAIN = ['kubelet', 'dockershim', 'dockerd', 'containerd']
@@ -58,7 +59,7 @@ export function NodeProcesses() {
 
 /** @param widthFraction the node's fraction of the diagram width */
 function NodeInternals({ host, widthFraction }: { readonly host: string; readonly widthFraction: number }) {
-  const texts = useDetailViewTexts().programs
+  const texts = useTexts(detailViewTexts).programs
   const pods = usePods().filter(({ node }) => node === host)
   const hasDockershim = useView(({ diagram }) => `${host}/dockershim` in diagram.processes)
   const isStepAboutDisk = useView((view) => {

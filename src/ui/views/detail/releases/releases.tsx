@@ -1,6 +1,7 @@
 // The Helm view. The control plane bar holds a chart and the revisions of its releases, all of which Helm
 // stores in Secrets. The nodes below it run the resulting Pods.
 
+import { useTexts } from '../../../i18n/use-texts.ts'
 import './releases.css'
 import type { CSSProperties } from 'react'
 import type { HelmValueView, ReleaseView } from '../../../../session/protocol/application-details.ts'
@@ -15,7 +16,7 @@ import { usePods } from '../frame/participants.ts'
 import { PodSlots } from '../frame/pods.tsx'
 import { useApplicationDetail } from '../frame/use-application-detail.ts'
 import { useFigureViewport } from '../frame/viewport.ts'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 
 /** In em. */
 const FIGURE = { width: 64, height: 34.5, hasStrip: false }
@@ -74,7 +75,7 @@ const Values = ({ values }: { readonly values: readonly HelmValueView[] }) =>
 
 function Chart({ chart }: { readonly chart: ReleaseView['chart'] | undefined }) {
   const subjectClass = useSubjectClass()
-  const texts = useDetailViewTexts().releases
+  const texts = useTexts(detailViewTexts).releases
   const { isNarrow } = useFigureViewport()
   if (chart === undefined || isNarrow) return null
   return (
@@ -94,7 +95,7 @@ function Chart({ chart }: { readonly chart: ReleaseView['chart'] | undefined }) 
 
 /** Shows the newest revisions that fit. */
 function Release({ release }: { readonly release: ReleaseView }) {
-  const texts = useDetailViewTexts().releases
+  const texts = useTexts(detailViewTexts).releases
   const subjectClass = useSubjectClass()
   const { width, isNarrow } = useFigureViewport()
   const columns = Math.max(1, Math.floor((width - (isNarrow ? 0 : WIDTHS.chart)) / WIDTHS.revision))

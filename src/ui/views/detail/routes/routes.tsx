@@ -1,6 +1,7 @@
 // The Gateway API view. The control plane bar holds the three kinds of object, each under the role that owns
 // it. Below it, requests travel from the Gateway's address through the proxy to the Services.
 
+import { useTexts } from '../../../i18n/use-texts.ts'
 import './routes.css'
 import type {
   GatewayObjectView,
@@ -20,7 +21,7 @@ import { podIdOf, usePods } from '../frame/participants.ts'
 import { Pod, PodChips } from '../frame/pods.tsx'
 import { useApplicationDetail } from '../frame/use-application-detail.ts'
 import { useFigureViewport } from '../frame/viewport.ts'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 
 /** In em. */
 const FIGURE = { width: 62, height: 32, hasStrip: false }
@@ -60,7 +61,7 @@ function buildLinks({ gateways, routes, address, backends }: RoutesDetail): read
 }
 
 export function Routes() {
-  const texts = useDetailViewTexts().routes
+  const texts = useTexts(detailViewTexts).routes
   const detail = useApplicationDetail('routes')
   if (detail === null) return null
   return (
@@ -90,7 +91,7 @@ interface RoleProps {
 }
 
 function Role({ owner, kind, objects }: RoleProps) {
-  const texts = useDetailViewTexts().routes
+  const texts = useTexts(detailViewTexts).routes
   const subjectClass = useSubjectClass()
   return (
     <div className="gateway-role" data-several={objects.length > 1}>
@@ -128,7 +129,7 @@ function Role({ owner, kind, objects }: RoleProps) {
 }
 
 function RequestPath({ detail: { proxyUid, address, backends } }: { readonly detail: RoutesDetail }) {
-  const texts = useDetailViewTexts().routes
+  const texts = useTexts(detailViewTexts).routes
   const { isNarrow } = useFigureViewport()
   const proxy = usePods().find(({ uid }) => uid === proxyUid)
   return (
@@ -156,7 +157,7 @@ function RequestPath({ detail: { proxyUid, address, backends } }: { readonly det
 }
 
 function Backend({ backend }: { readonly backend: RouteBackendView }) {
-  const texts = useDetailViewTexts().routes
+  const texts = useTexts(detailViewTexts).routes
   const subjectClass = useSubjectClass()
   const { name, exists, podUids, readyCount, shares, requestCount } = backend
   const pods = usePods().filter(({ uid }) => podUids.includes(uid))

@@ -4,9 +4,10 @@
 import { classNames } from '../../../design/class-names.ts'
 import { KindIcon } from '../../../drawing/shapes/kind-icon.tsx'
 import { ObjectShape } from '../../../drawing/shapes/shapes.tsx'
+import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import { useView } from '../../../store/view.ts'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 
 interface CheckProps {
   readonly heading: string
@@ -41,7 +42,7 @@ function Check({ heading, kind, match, missingMessage }: CheckProps) {
 const FORBIDDEN = 'Forbidden'
 
 export function Authorization() {
-  const texts = useDetailViewTexts().authorization
+  const texts = useTexts(detailViewTexts).authorization
   const highlightClass = useSubjectClass()
   const accessReview = useView(({ views }) => views.permissions)
   if (accessReview == null) return null

@@ -3,16 +3,17 @@
 
 import { classNames } from '../../../design/class-names.ts'
 import { ObjectShape } from '../../../drawing/shapes/shapes.tsx'
+import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import { useView } from '../../../store/view.ts'
 import { usePods } from '../frame/participants.ts'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 
 /** The reason of the event that a controller records when a Pod is rejected. */
 const FAILED_CREATE = 'FailedCreate'
 
 export function Quota() {
-  const texts = useDetailViewTexts().quota
+  const texts = useTexts(detailViewTexts).quota
   const highlightClass = useSubjectClass()
   const objects = Object.values(useView(({ diagram }) => diagram.workloads))
   const quota = objects.find(({ maxPods }) => maxPods !== undefined)

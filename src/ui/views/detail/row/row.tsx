@@ -2,6 +2,7 @@
 // is drawn beside the cluster. Depending on the lesson step, the band (the control plane bar above the nodes)
 // expands to show a ResourceQuota or an authorization check.
 
+import { useTexts } from '../../../i18n/use-texts.ts'
 import './row.css'
 import { lazy, Suspense } from 'react'
 import { isDockerTarget, listRequestTargets } from '../../../drawing/service-requests/request-targets.ts'
@@ -12,7 +13,7 @@ import { Machine, Machines } from '../frame/machines.tsx'
 import { useHosts, usePods, useStepFocus } from '../frame/participants.ts'
 import { PodChips, PodSlots } from '../frame/pods.tsx'
 import type { Figure } from '../frame/viewport.ts'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 
 const Authorization = lazy(async () => ({ default: (await import('./authorization.tsx')).Authorization }))
 const Quota = lazy(async () => ({ default: (await import('./quota.tsx')).Quota }))
@@ -92,7 +93,7 @@ function Nodes() {
 }
 
 function Docker({ host }: { readonly host: string }) {
-  const texts = useDetailViewTexts().docker
+  const texts = useTexts(detailViewTexts).docker
   const pods = usePods().filter(({ node }) => node === host)
   return (
     <>

@@ -1,6 +1,7 @@
 // Shows where a Pod fits. Each node is a bar that represents its allocatable CPU, and each Pod's width is
 // proportional to its request. The scheduler filters the nodes one by one, then scores the feasible ones.
 
+import { useTexts } from '../../../i18n/use-texts.ts'
 import './scores.css'
 import type { NodeDecisionView, PodView } from '../../../../session/protocol/views.ts'
 import { classNames } from '../../../design/class-names.ts'
@@ -20,7 +21,7 @@ import { ChartPod, Pod } from '../frame/pods.tsx'
 import type { Verdicts } from '../frame/verdicts.tsx'
 import { useVerdicts, Verdict } from '../frame/verdicts.tsx'
 import { useEmWidth, useFigureViewport } from '../frame/viewport.ts'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 
 const toPercent = (fraction: number): string => `${(fraction * 100).toFixed(2)}%`
 
@@ -35,7 +36,7 @@ const MAX_OVERHANG = 0.15
 const NO_VALUE = '–'
 
 export function Scores() {
-  const texts = useDetailViewTexts().scores
+  const texts = useTexts(detailViewTexts).scores
   const verdicts = useVerdicts()
   const hasScores =
     verdicts?.isDecided === true && verdicts.nodes.filter(({ feasible }) => feasible).length > 1
@@ -60,7 +61,7 @@ interface RowProps {
 }
 
 function NodeRow({ host, verdicts, hasScore }: RowProps) {
-  const texts = useDetailViewTexts().scores
+  const texts = useTexts(detailViewTexts).scores
   const pods = usePods().toSorted((a, b) => startTimeOf(a) - startTimeOf(b))
   const highlightClass = useSubjectClass()
   const { requested = 0, allocatable = 1 } = useView(({ diagram }) => diagram.nodes[host]?.cpu) ?? {}
@@ -128,7 +129,7 @@ function useCardWidth(): readonly [ref: (element: HTMLElement | null) => void, w
 }
 
 function ScaledPod({ pod, allocatable }: { readonly pod: PodView; readonly allocatable: number }) {
-  const texts = useDetailViewTexts().scores
+  const texts = useTexts(detailViewTexts).scores
   const highlightClass = useSubjectClass()
   const [ref, width] = useCardWidth()
   const used = pod.containers.reduce((sum, { usage }) => sum + (usage?.cpu.used ?? 0), 0)
@@ -177,7 +178,7 @@ interface CandidatePodProps {
 
 /** Previews the pending Pod on this node. It overflows the bar if its request doesn't fit. */
 function CandidatePod({ pod, verdict, free, allocatable }: CandidatePodProps) {
-  const texts = useDetailViewTexts().scores
+  const texts = useTexts(detailViewTexts).scores
   const highlightClass = useSubjectClass()
   const [ref, width] = useCardWidth()
   const { cpu } = pod.requests

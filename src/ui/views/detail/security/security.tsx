@@ -1,6 +1,7 @@
 // The Pod security view. The control plane bar shows whether a Deployment's Pods pass Pod Security admission.
 // Each Pod below it shows its user, its root file system and its ServiceAccount.
 
+import { useTexts } from '../../../i18n/use-texts.ts'
 import '../row/row.css'
 import './security.css'
 import type { PrivilegesView, SecurityDetail } from '../../../../session/protocol/application-details.ts'
@@ -15,7 +16,7 @@ import { startTimeOf, usePods } from '../frame/participants.ts'
 import { PodChips } from '../frame/pods.tsx'
 import { useApplicationDetail } from '../frame/use-application-detail.ts'
 import { useFigureViewport } from '../frame/viewport.ts'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 
 /** In em. */
 const FIGURE = { width: 62, height: 36, hasStrip: false }
@@ -36,7 +37,7 @@ export function Security() {
 }
 
 function Admission({ deployment }: { readonly deployment: NonNullable<SecurityDetail['deployment']> }) {
-  const { security: texts, quota, band } = useDetailViewTexts()
+  const { security: texts, quota, band } = useTexts(detailViewTexts)
   const subjectClass = useSubjectClass()
   const { key, name, namespace, desired, ready, level, violations } = deployment
   const isRejected = violations.length > 0
@@ -109,7 +110,7 @@ function Pods({ host, privileges }: { readonly host: string } & Pick<SecurityDet
 }
 
 function Privileges({ privileges }: { readonly privileges: PrivilegesView }) {
-  const texts = useDetailViewTexts().security
+  const texts = useTexts(detailViewTexts).security
   const subjectClass = useSubjectClass()
   const { uid, runAsNonRoot, readOnlyRootFilesystem, serviceAccount, hasToken } = privileges
   const renderRow = (subject: string, label: string, value: string, isSafe: boolean, note = '') => (

@@ -2,6 +2,7 @@
 // plane, each request of the last minute is drawn as an arrow, and an open watch as a dotted line with its
 // event count. A `Conversation` records one command's API traffic.
 
+import { useTexts } from '../../../i18n/use-texts.ts'
 import './terminals.css'
 import type { CommandView, Conversation } from '../../../../session/protocol/views.ts'
 import { classNames } from '../../../design/class-names.ts'
@@ -15,7 +16,7 @@ import { usePods } from '../frame/participants.ts'
 import { terminalAnchor } from '../frame/routes.ts'
 import { useFigureViewport } from '../frame/viewport.ts'
 import { Row } from '../row/row.tsx'
-import { useDetailViewTexts } from '../texts.ts'
+import { detailViewTexts } from '../texts.ts'
 import type { OutputRow } from './output-rows.ts'
 import { parseOutputRows } from './output-rows.ts'
 
@@ -76,7 +77,7 @@ export function Terminals() {
 }
 
 function IdleWindow() {
-  const texts = useDetailViewTexts().terminals
+  const texts = useTexts(detailViewTexts).terminals
   return (
     <div>
       <div className="request-arrows" />
@@ -93,7 +94,7 @@ function useRecentActivity({ requestTimes, eventTimes }: Conversation) {
 }
 
 function RequestArrows({ conversation }: { readonly conversation: Conversation }) {
-  const texts = useDetailViewTexts().terminals
+  const texts = useTexts(detailViewTexts).terminals
   const { now, requestTimes, eventCount } = useRecentActivity(conversation)
   return (
     <div className="request-arrows">
@@ -121,7 +122,7 @@ interface TerminalWindowProps {
 }
 
 function TerminalWindow({ conversation, commandView, rows, isNewPod, isBehind }: TerminalWindowProps) {
-  const texts = useDetailViewTexts().terminals
+  const texts = useTexts(detailViewTexts).terminals
   const highlightClass = useSubjectClass()
   const { isNarrow } = useFigureViewport()
   const { requestTimes } = useRecentActivity(conversation)

@@ -25,7 +25,7 @@ import { createBlank } from './guide.ts'
 import { GuidedLine } from './guided-line.tsx'
 import { StepOutput } from './step-output.tsx'
 import { SwitchCallout } from './switch-callout.tsx'
-import { useBarTexts } from './texts.ts'
+import { barTexts } from './texts.ts'
 import { ChallengeAdvice, TurnAdvice } from './turn-advice.tsx'
 
 export function CommandBar() {
@@ -60,7 +60,7 @@ function CommandBarLayout({
   links: secondaryActions,
   control,
 }: CommandBarLayoutProps) {
-  const texts = useBarTexts()
+  const texts = useTexts(barTexts)
   const file = useOpenFile()
   const hasFailedAttempt = useView(({ lesson }) => lesson?.turn?.lastAttempt?.isPartialProgress === false)
   // The `attemptKey` at the time the learner submitted a command without filling in the blank.
@@ -109,7 +109,7 @@ function CommandBarLayout({
  * text.
  */
 function TypingHint({ guide: { blank, showsGhostText, line } }: { readonly guide: Guide }) {
-  const texts = useBarTexts()
+  const texts = useTexts(barTexts)
   const { commandToType } = useTexts().lesson
   const typingState = useTerminalInput(({ draft }) =>
     draft === '' ? 'none' : line.startsWith(draft) ? 'matching' : 'different',
@@ -140,7 +140,7 @@ function handOffToTerminal(): void {
 }
 
 function TurnBar({ lesson }: { readonly lesson: LessonView }) {
-  const texts = useBarTexts()
+  const texts = useTexts(barTexts)
   const translate = useTranslate()
   const turn = useTurn()
   const { turns, readsOutput, highlightPatterns, phase } = lesson

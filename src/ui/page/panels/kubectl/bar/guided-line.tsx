@@ -5,6 +5,7 @@ import type { ReactNode } from 'react'
 import { useEffect, useLayoutEffect, useRef } from 'react'
 import { Button } from '../../../../design/controls/button.tsx'
 import { renderStaticChildren } from '../../../../design/static-children.ts'
+import { useTexts } from '../../../../i18n/use-texts.ts'
 import { Prompt } from '../prompt.tsx'
 import { setDraft, useTerminalInput } from '../terminal.ts'
 import type { Guide } from './guide.ts'
@@ -17,7 +18,7 @@ import {
   isTypedOver,
   removeLastWord,
 } from './guide.ts'
-import { useBarTexts } from './texts.ts'
+import { barTexts } from './texts.ts'
 
 /** Used to skip autofocus on phones, where it would open the on-screen keyboard. */
 const hasKeyboard = (): boolean => window.matchMedia('(hover: hover)').matches
@@ -124,7 +125,7 @@ function BackdropText({
 }
 
 function Tiles({ guide, draft }: { readonly guide: Guide; readonly draft: string }) {
-  const texts = useBarTexts()
+  const texts = useTexts(barTexts)
   return (
     <fieldset className="command-tiles mono" aria-label={texts.tiles} data-rapid>
       {buildTiles(guide, draft).map((tile) => (

@@ -1,7 +1,6 @@
 // Messages for the command bar, which are loaded lazily with it.
 
-import type { Texts } from '../../../../i18n/texts.ts'
-import { useLanguage } from '../../../../i18n/use-texts.ts'
+import type { Texts, Translations } from '../../../../i18n/texts.ts'
 
 const en = {
   yourTurn: 'Your turn',
@@ -41,4 +40,4 @@ const zhCN: Texts<typeof en> = {
   retryOrRestart: '可以直接重试，也可以重做此步骤来撤销修改。',
 }
 
-export const useBarTexts = (): typeof en => (useLanguage() === 'zh-CN' ? zhCN : en)
+export const barTexts: Translations<typeof en> = { en, 'zh-CN': zhCN }

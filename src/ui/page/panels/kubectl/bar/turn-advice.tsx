@@ -8,7 +8,7 @@ import type { CommandView } from '../../../../../session/protocol/views.ts'
 import { Button } from '../../../../design/controls/button.tsx'
 import { Code } from '../../../../design/prose.tsx'
 import { Sentence } from '../../../../design/sentence.tsx'
-import { useTranslate } from '../../../../i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../../i18n/use-texts.ts'
 import { request } from '../../../../store/backend.ts'
 import { DEFAULT_PROMPT } from '../../../../store/terminal.ts'
 import { findTerminalField } from '../../../../store/terminal-line.ts'
@@ -18,7 +18,7 @@ import { ErrorHelp } from '../error-help.tsx'
 import { setDraft, useTerminalInput } from '../terminal.ts'
 import type { Blank } from './guide.ts'
 import { BLANK, fillBlank, findMismatchRange, findWrongValue } from './guide.ts'
-import { useBarTexts } from './texts.ts'
+import { barTexts } from './texts.ts'
 import { useGoalFeedback } from './use-goal-feedback.ts'
 
 interface AdviceProps {
@@ -36,7 +36,7 @@ export function TurnAdvice({
   isCommandVisible,
   blank,
 }: AdviceProps) {
-  const texts = useBarTexts()
+  const texts = useTexts(barTexts)
   const translate = useTranslate()
   const step = useView(({ lesson }) => lesson?.step ?? 1)
   const hint = useHint(command?.seq ?? 0)
@@ -87,7 +87,7 @@ export function TurnAdvice({
 
 /** The caller must change the React key for each command. */
 export function ChallengeAdvice({ command, blank }: Pick<AdviceProps, 'command' | 'blank'>) {
-  const texts = useBarTexts()
+  const texts = useTexts(barTexts)
   const feedback = useGoalFeedback()
   const wrongValue = findWrongValue(blank, command?.line ?? '')
   useRestoredTemplate(wrongValue === null ? null : blank)
