@@ -1,6 +1,7 @@
 // Tests the start page: its links and buttons, the greeting for returning users, and the linked pages.
 
 import type { Page } from '@playwright/test'
+import { LANGUAGE_INFO } from '../src/simulator/localized-text.ts'
 import { catalogs } from '../src/ui/i18n/catalog.ts'
 import { expectAccessible } from './accessible.ts'
 import { expect, languages, test, VitrinePage } from './vitrine-page.ts'
@@ -106,7 +107,8 @@ test('the start page links to the list of all exercises and incidents, and to th
 test('the start page fits its window and is accessible, in both languages', async ({ page }) => {
   await openStartPage(page)
   for (const language of languages) {
-    if (language === 'zh-CN') await page.getByRole('button', { name: en.app.chinese, exact: true }).click()
+    if (language === 'zh-CN')
+      await page.getByRole('button', { name: LANGUAGE_INFO[language].nativeName, exact: true }).click()
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(catalogs[language].course.headline)
     for (const size of sizes) {
       await page.setViewportSize(size)

@@ -6,6 +6,7 @@ import { expect } from '@playwright/test'
 import type { ClusterState } from '../src/session/protocol/page-api.ts'
 import type { RowPage, RowQuery } from '../src/session/protocol/views.ts'
 import type { Language } from '../src/simulator/localized-text.ts'
+import { LANGUAGE_INFO } from '../src/simulator/localized-text.ts'
 import { findLessonStop } from '../src/ui/course/learning-path/path.ts'
 import { getGoalId } from '../src/ui/course/learning-path/progress.ts'
 import { catalogs } from '../src/ui/i18n/catalog.ts'
@@ -70,12 +71,11 @@ export class VitrinePage {
    * object for it.
    */
   async switchLanguage(): Promise<VitrinePage> {
-    const { chinese, english } = this.texts.app
-    const label = this.language === 'en' ? chinese : english
+    const otherLanguage = this.language === 'en' ? 'zh-CN' : 'en'
+    const label = LANGUAGE_INFO[otherLanguage].nativeName
     await expect(this.header).toBeVisible()
     if (await this.button(label).isVisible()) await this.button(label).click()
     else await this.chooseHeaderMenuItem(label)
-    const otherLanguage = this.language === 'en' ? 'zh-CN' : 'en'
     await expect(this.page.locator('html')).toHaveAttribute('lang', otherLanguage)
     return new VitrinePage(this.page, otherLanguage)
   }

@@ -5,6 +5,8 @@
 import type { Plugin } from 'vite'
 import type { LessonSummary } from '../../src/features/lessons/ui/course/lesson-summary.ts'
 import type { Scenario } from '../../src/session/scenarios/scenario.ts'
+import type { Language } from '../../src/simulator/localized-text.ts'
+import { mapLanguages } from '../../src/simulator/localized-text.ts'
 import { loadLessonSteps, loadReadingTime } from './page-sources.ts'
 import { listScenarioFiles, readScenarios } from './read-scenarios.ts'
 
@@ -16,7 +18,7 @@ async function summarizeLesson(scenario: Scenario): Promise<LessonSummary> {
   const { estimateReadingMillis } = await loadReadingTime()
   const steps = buildLessonSteps(scenario)
   const questions = scenario.chapters.flatMap((chapter) => chapter.questions)
-  const estimateMinutes = (language: 'en' | 'zh-CN'): number => {
+  const estimateMinutes = (language: Language): number => {
     const stepMillis = steps.map((step) => {
       const hasProof = step.milestones.at(-1)?.proof?.kind !== 'none'
       return (
@@ -45,7 +47,7 @@ async function summarizeLesson(scenario: Scenario): Promise<LessonSummary> {
     lastMilestones: steps.map((step) => step.milestones.at(-1)?.id ?? buildLessonStepText(scenario, step).id),
     firstView: steps[0] === undefined ? 'application' : buildLessonStepText(scenario, steps[0]).view,
     firstDetailView: steps[0] === undefined ? null : buildLessonStepText(scenario, steps[0]).detailView,
-    minutes: { en: estimateMinutes('en'), 'zh-CN': estimateMinutes('zh-CN') },
+    minutes: mapLanguages(estimateMinutes),
   }
 }
 

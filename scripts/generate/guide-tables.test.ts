@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { LANGUAGES } from '../build/course/page-layout.ts'
+import { LANGUAGES } from '../../src/simulator/localized-text.ts'
 import { GUIDES, guideFile, regenerateGuide } from './guide-tables.ts'
 
 test.each(GUIDES.flatMap((guide) => LANGUAGES.map((language) => [guide, language] as const)))(

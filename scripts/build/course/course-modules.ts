@@ -5,6 +5,7 @@
 
 import type { Plugin } from 'vite'
 import type { Language } from '../../../src/simulator/localized-text.ts'
+import { DEFAULT_LANGUAGE, LANGUAGES } from '../../../src/simulator/localized-text.ts'
 import { findStop } from '../../../src/ui/course/learning-path/path.ts'
 import type { CourseIndex } from '../../../src/ui/course/topics/course-index.ts'
 import type { TopicError } from '../../../src/ui/course/topics/match-errors.ts'
@@ -150,7 +151,7 @@ function buildSearchDocuments(
 }
 
 function buildModuleValue(course: Course, query: URLSearchParams): unknown {
-  const language = query.get('language') === 'en' ? 'en' : 'zh-CN'
+  const language = LANGUAGES.find((tag) => tag === query.get('language')) ?? DEFAULT_LANGUAGE
   if (query.has('questions')) return buildQuestionEntries(course, language)
   if (query.has('errors')) return localizeErrors(course, language)
   if (query.has('stops')) return buildPathIndex(course, language)

@@ -3,6 +3,7 @@
 // URL is known, as crawlers require.
 
 import type { Language } from '../../../src/simulator/localized-text.ts'
+import { LANGUAGES } from '../../../src/simulator/localized-text.ts'
 import { contentSecurityMeta } from '../content-security.mjs'
 import { otherLanguage, topicTexts } from './course-modules.ts'
 import type { Markup } from './html.ts'
@@ -13,8 +14,6 @@ import { html } from './html.ts'
  * doesn't cache it.
  */
 export const COURSE_DIR = 'course'
-
-export const LANGUAGES: readonly Language[] = ['en', 'zh-CN']
 
 /** The size of a lesson's screenshot, in pixels. */
 export const SCREENSHOT_SIZE = { width: 1200, height: 900 } as const

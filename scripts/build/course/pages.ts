@@ -175,7 +175,7 @@ function renderErrorList({ errors, texts }: RenderContext, { id }: Topic): Marku
 
 function buildTopicPage(context: RenderContext, topic: Topic, lesson: LessonSource): Page {
   const { language, index, texts } = context
-  const synonyms = listSynonyms(topic, language === 'en')
+  const synonyms = listSynonyms(topic, language)
   const number = findTopicLesson(index, topic)?.number ?? 0
   const step = findStep(lesson, topic.step ?? undefined)
   const stepQuote =

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import { posix } from 'node:path'
 import { expect, test } from 'vitest'
+import { LANGUAGES } from '../../../src/simulator/localized-text.ts'
 import { root } from '../../run/install.mjs'
 import { html, renderInline } from './html.ts'
-import { LANGUAGES } from './page-layout.ts'
 import { readCourse } from './read-course.ts'
 import { buildStaticFiles, parseSite } from './static-pages.ts'
 

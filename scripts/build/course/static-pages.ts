@@ -4,8 +4,9 @@
 
 import { readFileSync } from 'node:fs'
 import type { Connect, Plugin } from 'vite'
+import { LANGUAGES } from '../../../src/simulator/localized-text.ts'
 import { html } from './html.ts'
-import { COURSE_DIR, LANGUAGES, pagePath, renderPage, screenshotPath } from './page-layout.ts'
+import { COURSE_DIR, pagePath, renderPage, screenshotPath } from './page-layout.ts'
 import { buildPages } from './pages.ts'
 import type { Course } from './read-course.ts'
 import { readCourse } from './read-course.ts'

@@ -3,6 +3,16 @@
 // to the next word, and 的 to the previous word.
 
 /**
+ * Matches text that must not wrap: a flag with a short value, a hyphenated name with trailing Chinese
+ * punctuation, or a number with its unit.
+ */
+export const NO_WRAP_PATTERN =
+  /((?<!\S)--?[A-Za-z][\w-]*(?:=[\w.:]{0,12}(?![\w.:/]))?|[A-Za-z][A-Za-z0-9]*(?:-[A-Za-z0-9]+)+[：，。；、）”]*|\d+ (?:s|ms|min)\b)/
+
+/** With `word-break: keep-all`, WebKit doesn't break after these marks unless a `<wbr>` follows. */
+export const ENDS_WITH_PUNCTUATION = /[，。；：、]$/
+
+/**
  * Words that must not start a line. Other single-character words (numbers, prepositions, adverbs and verbs)
  * must not end one.
  */

@@ -2,15 +2,8 @@
 // hyphens in component names.
 import type { ReactNode } from 'react'
 import { useMemo } from 'react'
-import { estimateEmWidth, splitPhrases } from './phrases.ts'
+import { ENDS_WITH_PUNCTUATION, estimateEmWidth, NO_WRAP_PATTERN, splitPhrases } from './phrases.ts'
 import { renderStaticChildren } from './static-children.ts'
-
-/**
- * Matches text that must not wrap: a flag with a short value, a hyphenated name with trailing Chinese
- * punctuation, or a number with its unit.
- */
-const NO_WRAP_PATTERN =
-  /((?<!\S)--?[A-Za-z][\w-]*(?:=[\w.:]{0,12}(?![\w.:/]))?|[A-Za-z][A-Za-z0-9]*(?:-[A-Za-z0-9]+)+[：，。；、）”]*|\d+ (?:s|ms|min)\b)/
 
 const renderNoWrap = (name: string): ReactNode => <span className="no-wrap">{name}</span>
 
@@ -34,9 +27,6 @@ const renderPhrase = (text: string): ReactNode =>
   estimateEmWidth(text) > MAX_NO_WRAP_PHRASE_WIDTH ? renderWithUnbrokenNames(text) : renderNoWrap(text)
 
 const BREAK = <wbr />
-
-/** With `word-break: keep-all`, WebKit doesn't break after these marks unless a `<wbr>` follows. */
-const ENDS_WITH_PUNCTUATION = /[，。；：、]$/
 
 /**
  * Renders user-facing text, from buttons to paragraphs, without line breaks inside names or Chinese phrases.

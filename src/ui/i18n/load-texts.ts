@@ -3,8 +3,6 @@
 import type { Language } from '../../simulator/localized-text.ts'
 import type { Catalog, LazyCatalog } from './catalog.ts'
 
-export const languages: readonly Language[] = ['zh-CN', 'en']
-
 const catalogImports: Readonly<Record<Language, () => Promise<Catalog>>> = {
   en: async () => (await import('./en/index.ts')).en,
   'zh-CN': async () => (await import('./zh-CN/index.ts')).zhCN,

@@ -1,10 +1,11 @@
 // Switches the page to another language once its messages have loaded.
 
 import type { Language } from '../../simulator/localized-text.ts'
+import { LANGUAGES } from '../../simulator/localized-text.ts'
 import { getErrorMessage } from '../store/error-message.ts'
 import { notify } from '../store/notices.ts'
 import { changeSettings } from '../store/settings.ts'
-import { languages, loadLazyTexts, loadTexts } from './load-texts.ts'
+import { loadLazyTexts, loadTexts } from './load-texts.ts'
 
 let requestedLanguage: Language | null = null
 
@@ -25,5 +26,5 @@ export function switchLanguage(language: Language): void {
 
 /** Loads the other languages in advance, so that a switch is immediate and works offline. If this fails, a switch tries again. */
 export function prefetchLanguages(): void {
-  for (const language of languages) loadAll(language).catch(() => {})
+  for (const language of LANGUAGES) loadAll(language).catch(() => {})
 }

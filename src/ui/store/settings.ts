@@ -4,6 +4,7 @@
 import { create } from 'zustand'
 import type { StepSize } from '../../session/protocol/page-api.ts'
 import type { Language } from '../../simulator/localized-text.ts'
+import { DEFAULT_LANGUAGE, LANGUAGES } from '../../simulator/localized-text.ts'
 import { readStored, writeStored } from './storage.ts'
 
 export type Theme = 'auto' | 'light' | 'dark'
@@ -39,7 +40,7 @@ export const sizeLimits: Readonly<Record<ResizableArea, readonly [min: number, m
 const storageKey = 'vitrine.settings'
 
 const defaults: Settings = {
-  language: 'en',
+  language: DEFAULT_LANGUAGE,
   theme: 'auto',
   stepSize: 'message',
   showNoise: false,
@@ -64,7 +65,7 @@ export function parseSettings(text: string | null, preferredLanguages: readonly 
     return typeof value === 'number' && value >= min && value <= max ? value : defaults.sizes[area]
   }
   return {
-    language: oneOf(['zh-CN', 'en'], stored.language) ?? detectLanguage(preferredLanguages),
+    language: oneOf(LANGUAGES, stored.language) ?? detectLanguage(preferredLanguages),
     theme: oneOf(['auto', 'light', 'dark'], stored.theme) ?? defaults.theme,
     stepSize: oneOf(['message', 'write', 'chapter', 'until-quiet'], stored.stepSize) ?? defaults.stepSize,
     showNoise: stored.showNoise === true,
@@ -90,12 +91,11 @@ function parseJson(text: string | null): Readonly<Record<string, unknown>> {
   }
 }
 
-/**
- * Returns Simplified Chinese if the first preferred language is any variant of Chinese, and English
- * otherwise.
- */
-export const detectLanguage = (preferredLanguages: readonly string[]): Language =>
-  /^zh\b/i.test(preferredLanguages[0] ?? '') ? 'zh-CN' : 'en'
+const getPrimarySubtag = (tag: string): string => tag.toLowerCase().replace(/-.*/, '')
+
+/** Matches the first preferred language regardless of its region or script, so `zh-TW` selects `zh-CN`. */
+export const detectLanguage = ([preferred = '']: readonly string[]): Language =>
+  LANGUAGES.find((language) => getPrimarySubtag(language) === getPrimarySubtag(preferred)) ?? DEFAULT_LANGUAGE
 
 export const useSettings = create<Settings>(() =>
   parseSettings(readStored(storageKey), globalThis.navigator?.languages ?? []),

@@ -2,7 +2,6 @@
 // where they left off, and ends with the primary button. A stop is a lesson, exercise or incident on the
 // learning path.
 
-import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import './lead.css'
 import { findLesson } from '../../../features/lessons/ui/course/lessons.ts'
 import type { Activity } from '../../../ui/course/learning-path/activity.ts'
@@ -22,7 +21,7 @@ import { useBestRunSummary } from '../../../ui/course/learning-path/titles.ts'
 import { ButtonLink } from '../../../ui/design/controls/button.tsx'
 import { WholeWords } from '../../../ui/design/whole-words.tsx'
 import { courseTexts } from '../../../ui/i18n/course-texts.ts'
-import { useTranslate } from '../../../ui/i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../ui/i18n/use-texts.ts'
 import { PartMarkers } from '../../../ui/page/header/part-markers.tsx'
 import { pathListTexts } from '../../../ui/page/header/path-texts.ts'
 

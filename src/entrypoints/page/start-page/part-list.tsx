@@ -1,7 +1,6 @@
 // Lists the parts of the learning path on the start page. One part, initially the learner's current
 // part, is expanded to show its stops (lessons, exercises and incidents).
 
-import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import './part-list.css'
 import { useId, useLayoutEffect, useRef, useState } from 'react'
 import { usePathPosition } from '../../../ui/course/learning-path/current-stop.ts'
@@ -13,7 +12,7 @@ import { useProgress } from '../../../ui/course/learning-path/progress-store.ts'
 import { Button } from '../../../ui/design/controls/button.tsx'
 import { WholeWords } from '../../../ui/design/whole-words.tsx'
 import { courseTexts } from '../../../ui/i18n/course-texts.ts'
-import { useTranslate } from '../../../ui/i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../ui/i18n/use-texts.ts'
 import { PartMarkers } from '../../../ui/page/header/part-markers.tsx'
 import { pathListTexts } from '../../../ui/page/header/path-texts.ts'
 import { StopList } from '../../../ui/page/header/stop-list.tsx'

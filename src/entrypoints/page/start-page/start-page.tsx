@@ -1,7 +1,6 @@
 // The start page: the next activity beside a live cluster, the parts of the learning path, and links to four
 // other use cases. All content except the footer is in the initial bundle to avoid layout shifts.
 
-import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import './start-page.css'
 import { lazy, Suspense, useDeferredValue } from 'react'
 import { LiveCluster } from '../../../features/lessons/ui/course/live-cluster.tsx'
@@ -11,6 +10,7 @@ import { useProgress } from '../../../ui/course/learning-path/progress-store.ts'
 import { Button } from '../../../ui/design/controls/button.tsx'
 import { WholeWords } from '../../../ui/design/whole-words.tsx'
 import { courseTexts } from '../../../ui/i18n/course-texts.ts'
+import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../ui/page/frame/document-attributes.ts'
 import { ListPage } from '../../../ui/page/frame/list-page.tsx'
 import { Notices } from '../../../ui/page/frame/notices.tsx'

@@ -8,6 +8,7 @@ import type {
   OmittedAction,
 } from '../../../session/protocol/lesson-draft.ts'
 import type { Language, LocalizedTextInput } from '../../../simulator/localized-text.ts'
+import { LANGUAGES, mapLanguages, toLocalizedText } from '../../../simulator/localized-text.ts'
 
 export type Question = NonNullable<DraftStep['ask']>
 
@@ -42,7 +43,7 @@ export type DraftContent = Pick<Draft, 'head' | 'entries'>
 
 /** Returns the text in `language`, falling back to any available translation. */
 export const getDraftText = (text: LocalizedTextInput | undefined, language: Language): string =>
-  typeof text === 'object' ? (text[language] ?? text.en ?? text['zh-CN'] ?? '') : (text ?? '')
+  toLocalizedText(text ?? '')[language]
 
 /** Sets the text for `language`. A bilingual text keeps its other translation. */
 export const withText = (
@@ -98,8 +99,8 @@ export function mergeWithPreviousStep(entries: readonly StepEntry[], index: numb
       .map(({ step }) => getDraftText(step.say, language).trim())
       .filter(Boolean)
       .join('\n')
-  const [en, chinese] = [mergeNarration('en'), mergeNarration('zh-CN')]
-  const say = en === chinese ? en : { en, 'zh-CN': chinese }
+  const narration = mapLanguages(mergeNarration)
+  const say = LANGUAGES.every((language) => narration[language] === narration.en) ? narration.en : narration
   const ask = first.step.ask ?? second.step.ask
   const step = {
     ...first.step,

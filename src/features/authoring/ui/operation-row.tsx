@@ -7,6 +7,7 @@ import type { DraftOperation, StepReport } from '../../../session/protocol/lesso
 import { interpolateTarget } from '../../../session/shared/names.ts'
 import { Field, Input, TextArea } from '../../../ui/design/controls/field.tsx'
 import { VERBATIM_INPUT } from '../../../ui/design/verbatim-input.ts'
+import { DURATION_UNIT_ALIASES } from '../../../ui/i18n/text-patterns.ts'
 import { useLazyTexts, useTranslate } from '../../../ui/i18n/use-texts.ts'
 import { parseMicros } from '../../../ui/page/frame/page-url.ts'
 import { SIGINT_EXIT_CODE } from '../../../ui/store/terminal.ts'
@@ -116,18 +117,11 @@ function FileRow({
   )
 }
 
-/** Accepted English and Chinese spellings of duration units. */
-const UNIT_ALIASES = [
-  [/小时|hours?/, 'h'],
-  [/分钟?|min(?:utes?)?/, 'm'],
-  [/秒钟?|sec(?:onds?)?/, 's'],
-] as const
-
 function WaitRow({ wait, onChange }: { readonly wait: string; onChange(wait: string): void }) {
   const texts = useLazyTexts().authoring
   const [isInvalid, setInvalid] = useState(false)
   const field = useCommitOnBlur(wait, (input) => {
-    const duration = UNIT_ALIASES.reduce(
+    const duration = DURATION_UNIT_ALIASES.reduce(
       (text, [pattern, unit]) => text.replace(pattern, unit),
       input.replaceAll(/\s/g, ''),
     )

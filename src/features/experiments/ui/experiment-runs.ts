@@ -8,6 +8,7 @@ import type {
 } from '../../../session/protocol/experiment-view.ts'
 import type { Job, ScenarioSource } from '../../../session/protocol/runs.ts'
 import type { JobOutcome } from '../../../session/shared/run-pool.ts'
+import { toLocalizedText } from '../../../simulator/localized-text.ts'
 import { CallRefused } from '../../../ui/store/backend-connection.ts'
 import { createWorkerPool } from '../../../ui/store/worker-pool.ts'
 import { allSettings, sortSettingsByDistance } from '../shared/settings.ts'
@@ -65,7 +66,7 @@ export async function openExperimentRuns(source: ScenarioSource): Promise<Experi
       const outcome = job === undefined ? undefined : pool.outcomeOf(job)
       if (job === undefined || outcome === undefined) return undefined
       if (outcome.status !== 'failed') return outcome.view
-      const { message, texts = { en: message, 'zh-CN': message } } = outcome.error
+      const { message, texts = toLocalizedText(message) } = outcome.error
       if (!failedRuns.has(job)) failedRuns.set(job, createFailedRun(experiment, setting, texts))
       return failedRuns.get(job)
     },

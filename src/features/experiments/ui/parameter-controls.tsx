@@ -1,14 +1,13 @@
 // Shows an experiment's YAML with an inline control for each parameter. Lines that do not apply to the
 // current run are commented out.
 
-import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import './parameter-controls.css'
 import type { ExperimentView, ParameterSetting, YamlLine } from '../../../session/protocol/experiment-view.ts'
 import { Field } from '../../../ui/design/controls/field.tsx'
 import { Slider } from '../../../ui/design/controls/slider.tsx'
 import { Switch } from '../../../ui/design/controls/switch.tsx'
 import { renderStaticChildren } from '../../../ui/design/static-children.ts'
-import { useTranslate } from '../../../ui/i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../ui/i18n/use-texts.ts'
 import { isSwitch } from './settings.ts'
 import { experimentTexts } from './texts.ts'
 

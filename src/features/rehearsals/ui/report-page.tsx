@@ -1,7 +1,6 @@
 // The "Will it survive?" page. It shows either the report or the replay of a rehearsal (a simulated
 // disruption) in the full simulator. The report stays mounted during a replay so that it keeps its state.
 
-import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import './report-page.css'
 import type { ReactNode } from 'react'
 import {
@@ -14,6 +13,7 @@ import {
   useSyncExternalStore,
 } from 'react'
 import { Button } from '../../../ui/design/controls/button.tsx'
+import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../ui/page/frame/document-attributes.ts'
 import { Notices } from '../../../ui/page/frame/notices.tsx'
 import { PageHeader } from '../../../ui/page/header/page-header.tsx'

@@ -1,13 +1,12 @@
 // Components shared by the overview and the finding details.
 
-import { useTexts } from '../../../ui/i18n/use-texts.ts'
 import './column.css'
 import type { ReactNode } from 'react'
 import { useEffect, useRef } from 'react'
 import { Button, ButtonLink } from '../../../ui/design/controls/button.tsx'
 import { ScrollBox } from '../../../ui/design/scroll-box.tsx'
 import { Sentence, stripBackticks } from '../../../ui/design/sentence.tsx'
-import { useTranslate } from '../../../ui/i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../ui/i18n/use-texts.ts'
 import { useLessonUrl } from '../../../ui/store/use-lesson-url.ts'
 import type { Consequence, RehearsalFinding, RehearsalReport } from '../shared/report.ts'
 import { openReplay } from './navigation.ts'

@@ -1,13 +1,12 @@
 // The primary button that advances along the learning path, whose stops are lessons, exercises and incidents.
 // The button shows a short caption above the title of the next activity.
 
-import { useTexts } from '../../i18n/use-texts.ts'
 import './path-button.css'
 import type { ReactNode } from 'react'
 import type { ButtonLinkProps } from '../../design/controls/button.tsx'
 import { ButtonLink } from '../../design/controls/button.tsx'
 import { Sentence } from '../../design/sentence.tsx'
-import { useTranslate } from '../../i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../i18n/use-texts.ts'
 import type { Activity } from './activity.ts'
 import { findActivityAfter, findLessonAfter, findNextActivity } from './activity.ts'
 import { useIsClassroomMode, useVisibleStop } from './current-stop.ts'

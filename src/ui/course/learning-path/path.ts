@@ -3,6 +3,7 @@
 // titles are in `path-index.ts`, which is loaded lazily.
 
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
+import { text, toLocalizedText } from '../../../simulator/localized-text.ts'
 
 /** Identifies an incident in the numbered series. */
 export interface IncidentId {
@@ -55,8 +56,6 @@ export const EXPERIMENT = 'experiment'
 /** The goal of a lesson stop that the learner solves by typing the command of its last hands-on step. */
 export const LAST_TURN = 'last-turn'
 
-const text = (en: string, chinese = en): LocalizedText => ({ en, 'zh-CN': chinese })
-
 const lesson = (id: string, goal: string, minutes: number, name: LocalizedText): StopDefinition => ({
   kind: 'lesson',
   id,
@@ -87,13 +86,13 @@ const PART_DEFINITIONS: readonly (PartBase & { readonly stops: readonly StopDefi
       'start, inspect and scale an app, with kubectl and YAML',
       '用命令和文件启动、查看、伸缩应用',
     ),
-    terms: text('kubectl · YAML'),
+    terms: toLocalizedText('kubectl · YAML'),
     coverLesson: 'why-kubernetes',
     stops: [
       lesson('why-kubernetes', 'five-copies', 9, text('Overview', '概览')),
-      lesson('first-commands', LAST_TURN, 12, text('kubectl')),
+      lesson('first-commands', LAST_TURN, 12, toLocalizedText('kubectl')),
       exercise('first-steps/first-page', 2, text('Run an app', '运行应用')),
-      lesson('first-yaml', LAST_TURN, 12, text('YAML')),
+      lesson('first-yaml', LAST_TURN, 12, toLocalizedText('YAML')),
       lesson('who-is-who', 'find-the-gap', 13, text('Architecture', '集群架构')),
       incident('nights/the-wrong-window', 3, { level: 1, number: 1 }),
     ],
@@ -108,11 +107,11 @@ const PART_DEFINITIONS: readonly (PartBase & { readonly stops: readonly StopDefi
     coverLesson: 'pod-inside',
     stops: [
       lesson('pod-creation', 'another-node', 16, text('Pod creation', '创建 Pod')),
-      lesson('everybody-knows', EXPERIMENT, 10, text('list-watch')),
+      lesson('everybody-knows', EXPERIMENT, 10, toLocalizedText('list-watch')),
       lesson('pod-inside', 'peace', 10, text('In a Pod', 'Pod 内部')),
       lesson('who-keeps-it', 'night', 10, text('Workloads', '工作负载')),
-      exercise('design/still-in-stock', 4, text('CronJob')),
-      exercise('first-steps/preview-in-staging', 5, text('kubeconfig')),
+      exercise('design/still-in-stock', 4, toLocalizedText('CronJob')),
+      exercise('first-steps/preview-in-staging', 5, toLocalizedText('kubeconfig')),
       incident('nights/left-closed', 4, { level: 1, number: 6 }),
     ],
   },
@@ -122,16 +121,16 @@ const PART_DEFINITIONS: readonly (PartBase & { readonly stops: readonly StopDefi
       'expose an app, reach it by name and configure it',
       '暴露应用、通过名称访问它，并管理配置',
     ),
-    terms: text('Service · DNS · ConfigMap · Secret'),
+    terms: toLocalizedText('Service · DNS · ConfigMap · Secret'),
     coverLesson: 'service-requests',
     stops: [
-      lesson('service-requests', 'bakery', 12, text('Service')),
+      lesson('service-requests', 'bakery', 12, toLocalizedText('Service')),
       exercise('first-steps/one-address', 5, text('Expose', '暴露应用')),
-      lesson('dns', EXPERIMENT, 12, text('DNS')),
+      lesson('dns', EXPERIMENT, 12, toLocalizedText('DNS')),
       exercise('networking/name-for-the-database', 4, text('Service DNS', '服务发现')),
-      lesson('configuration', EXPERIMENT, 11, text('ConfigMap')),
+      lesson('configuration', EXPERIMENT, 11, toLocalizedText('ConfigMap')),
       exercise('first-steps/old-price', 3, text('Edit config', '更新配置')),
-      exercise('configuration/a-password-for-all', 5, text('Secret')),
+      exercise('configuration/a-password-for-all', 5, toLocalizedText('Secret')),
       incident('nights/it-was-only-a-label', 5, { level: 2, number: 1 }),
     ],
   },
@@ -164,21 +163,21 @@ const PART_DEFINITIONS: readonly (PartBase & { readonly stops: readonly StopDefi
     stops: [
       lesson('node-down', EXPERIMENT, 12, text('Node failure', '节点故障')),
       lesson('volumes', 'reclaim', 11, text('Volumes', '存储卷')),
-      exercise('storage/the-orders-are-gone', 5, text('PVC')),
+      exercise('storage/the-orders-are-gone', 5, toLocalizedText('PVC')),
       exercise('design/the-price-list-comes-first', 5, text('Init container', 'Init 容器')),
-      exercise('design/the-log-that-nobody-sees', 6, text('Sidecar')),
+      exercise('design/the-log-that-nobody-sees', 6, toLocalizedText('Sidecar')),
       incident('nights/all-on-one-machine', 6, { level: 2, number: 19 }),
     ],
   },
   {
     title: text('External traffic', '接入外部流量'),
     learningOutcome: text('route external traffic and release a canary', '接入外部流量，进行金丝雀发布'),
-    terms: text('NodePort · Ingress · Gateway API'),
+    terms: toLocalizedText('NodePort · Ingress · Gateway API'),
     coverLesson: 'ingress',
     stops: [
-      lesson('ingress', 'two-sites', 14, text('Ingress')),
+      lesson('ingress', 'two-sites', 14, toLocalizedText('Ingress')),
       exercise('first-steps/open-the-shop', 4, text('Public access', '对外开放')),
-      lesson('gateway', 'beta-site', 14, text('Gateway API')),
+      lesson('gateway', 'beta-site', 14, toLocalizedText('Gateway API')),
       exercise('networking/a-gateway-instead', 10, text('Migration', '迁移路由')),
       incident('nights/asked-at-the-wrong-door', 4, { level: 1, number: 7 }),
     ],
@@ -192,9 +191,9 @@ const PART_DEFINITIONS: readonly (PartBase & { readonly stops: readonly StopDefi
     terms: text('Helm · Kustomize · Pod Security', 'Helm · Kustomize · Pod 安全'),
     coverLesson: 'helm',
     stops: [
-      lesson('helm', 'scale-release', 13, text('Helm')),
+      lesson('helm', 'scale-release', 13, toLocalizedText('Helm')),
       exercise('installation/a-blog-by-tonight', 5, text('Install a chart', '安装 chart')),
-      exercise('deployment/the-same-shop-in-lyon', 8, text('Kustomize')),
+      exercise('deployment/the-same-shop-in-lyon', 8, toLocalizedText('Kustomize')),
       lesson('pod-security', 'read-only-blog', 13, text('Pod security', 'Pod 安全')),
       exercise('configuration/nobody-needs-to-be-root', 9, text('Non-root', '非 root')),
       lesson('cloud-native', 'there-and-back', 10, text('Cloud native', '云原生')),
@@ -214,7 +213,7 @@ const PART_DEFINITIONS: readonly (PartBase & { readonly stops: readonly StopDefi
       exercise('scheduling/idle-machine', 4, text('Idle node', '空闲节点')),
       lesson('autoscaling', EXPERIMENT, 11, text('Autoscaling', '自动伸缩')),
       lesson('fair-shares', 'cleaner', 11, text('Quotas', '资源配额')),
-      exercise('configuration/mia-may-release', 6, text('RBAC')),
+      exercise('configuration/mia-may-release', 6, toLocalizedText('RBAC')),
       lesson('drain', EXPERIMENT, 13, text('Drain', '排空节点')),
       incident('nights/the-ceiling', 6, { level: 1, number: 11 }),
     ],
@@ -225,11 +224,11 @@ const PART_DEFINITIONS: readonly (PartBase & { readonly stops: readonly StopDefi
       'trace a packet and restrict traffic between Pods',
       '跟踪一个数据包，决定谁能访问谁',
     ),
-    terms: text('CNI · iptables · NetworkPolicy'),
+    terms: toLocalizedText('CNI · iptables · NetworkPolicy'),
     coverLesson: 'pod-to-pod',
     stops: [
-      lesson('pod-to-pod', 'who-gets-through', 13, text('CNI')),
-      lesson('cluster-ip', 'refused', 11, text('ClusterIP')),
+      lesson('pod-to-pod', 'who-gets-through', 13, toLocalizedText('CNI')),
+      lesson('cluster-ip', 'refused', 11, toLocalizedText('ClusterIP')),
       lesson('network-policy', 'only-the-api', 11, text('Network policy', '网络策略')),
       exercise('networking/only-the-shop', 7, text('Isolation', '访问隔离')),
       incident('nights/the-name-service-sleeps', 8, { level: 3, number: 3 }),
@@ -241,7 +240,7 @@ const PART_DEFINITIONS: readonly (PartBase & { readonly stops: readonly StopDefi
     terms: text('Raft · Quorum · High availability', 'Raft · 多数派 · 高可用'),
     coverLesson: 'masters-down',
     stops: [
-      lesson('etcd-member-down', EXPERIMENT, 13, text('Raft')),
+      lesson('etcd-member-down', EXPERIMENT, 13, toLocalizedText('Raft')),
       lesson('etcd-majority-down', 'save-it', 11, text('Quorum', '多数派')),
       lesson('etcd-speed', EXPERIMENT, 10, text('Slow etcd', '写入延迟')),
       lesson('masters-down', 'choose-leader', 10, text('Failover', '高可用')),
@@ -255,7 +254,7 @@ const PART_DEFINITIONS: readonly (PartBase & { readonly stops: readonly StopDefi
     terms: text('kubelet · Operators · Scalability', 'kubelet · Operator · 集群规模'),
     coverLesson: 'inside-a-node',
     stops: [
-      lesson('inside-a-node', 'elsewhere', 10, text('kubelet')),
+      lesson('inside-a-node', 'elsewhere', 10, toLocalizedText('kubelet')),
       exercise('troubleshooting/node01-is-not-ready', 6, text('Node repair', '修复节点')),
       lesson('operators', 'away', 13, text('Operators', 'Operator')),
       lesson('hundred-nodes', 'clear-a-node', 10, text('Scalability', '集群规模')),

@@ -1,10 +1,9 @@
 // The progress map, with a lane (row) for each part of the learning path and a status icon for each stop
 // (lesson, exercise or incident).
 
-import { useTexts } from '../../i18n/use-texts.ts'
 import './progress-map.css'
 import type { CSSProperties } from 'react'
-import { useTranslate } from '../../i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../i18n/use-texts.ts'
 import { findNextActivity, getPendingActivity } from '../learning-path/activity.ts'
 import type { PathPart } from '../learning-path/path.ts'
 import { LAST_PART_OF_WEEK, PARTS, STOPS } from '../learning-path/path.ts'

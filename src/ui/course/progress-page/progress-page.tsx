@@ -1,10 +1,10 @@
 // The progress page (`?progress=1`). If the URL contains a progress code, the page shows that progress and
 // asks for confirmation before merging it.
 
-import { useTexts } from '../../i18n/use-texts.ts'
 import './progress-page.css'
 import { Suspense, useEffect, useState } from 'react'
 import { Button } from '../../design/controls/button.tsx'
+import { useTexts } from '../../i18n/use-texts.ts'
 import {
   ContinueButton,
   ContinueFooter,

@@ -1,9 +1,9 @@
 // A table of students' self-reported progress, for teachers. Unlike a submitted exercise result, a progress
 // report can't be verified by replaying it.
 
-import { useTexts } from '../../i18n/use-texts.ts'
 import './progress-reports-table.css'
 import { renderStaticChildren } from '../../design/static-children.ts'
+import { useTexts } from '../../i18n/use-texts.ts'
 import { PARTS } from '../learning-path/path.ts'
 import { PROGRESS_PAGE_PARAMS, usePathUrl } from '../learning-path/path-urls.ts'
 import type { ProgressReport } from './progress-report.ts'

@@ -2,6 +2,9 @@
 // generated at build time from `texts/`, the scenarios and the exercises (scripts/build/course/), and is used
 // by both the app and the static pages.
 
+import type { Language } from '../../../simulator/localized-text.ts'
+import { DEFAULT_LANGUAGE } from '../../../simulator/localized-text.ts'
+
 /** A Kubernetes term and its canonical explanation. */
 export interface Topic {
   readonly id: string
@@ -86,8 +89,9 @@ export function listTopicExercises(
 export const listLessonTopics = ({ topics }: CourseIndex, lesson: string): readonly Topic[] =>
   topics.filter((topic) => topic.lesson === lesson)
 
-/** Returns a topic's alternative names. In Chinese, these include the English name if it differs. */
+/** Returns a topic's alternative names. In a translation, these include the English name if it differs. */
 export const listSynonyms = (
   { name, otherName, also: synonyms }: Topic,
-  isEnglish: boolean,
-): readonly string[] => (isEnglish || otherName === name ? synonyms : [otherName, ...synonyms])
+  language: Language,
+): readonly string[] =>
+  language === DEFAULT_LANGUAGE || otherName === name ? synonyms : [otherName, ...synonyms]

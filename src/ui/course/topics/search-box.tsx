@@ -4,34 +4,17 @@
 import './topics.css'
 import { Autocomplete } from '@base-ui/react/autocomplete'
 import { Suspense, useEffect, useMemo, useState } from 'react'
-import type { Language } from '../../../simulator/localized-text.ts'
 import { Input } from '../../design/controls/field.tsx'
 import { Sentence } from '../../design/sentence.tsx'
-import { loadOnce } from '../../i18n/load-texts.ts'
 import { useLanguage, useLazyTexts } from '../../i18n/use-texts.ts'
 import { openLink, parsePastedLink } from '../../page/frame/pasted-link.ts'
 import { buildLocalizedUrl } from '../../store/page-url.ts'
 import { CauseAndFix } from './cause-and-fix.tsx'
 import { exerciseParameters, experimentParameters, stepParameters } from './course-index.ts'
-import { loadErrors } from './load-errors.ts'
+import { loadSearch } from './load-search.ts'
 import type { Search, SearchDocument } from './search.ts'
-import { createSearch, queryMatchesName } from './search.ts'
+import { queryMatchesName } from './search.ts'
 import { TopicCard } from './topic-card.tsx'
-
-const buildSearch = async (
-  language: Language,
-  documents: Promise<{ readonly default: readonly SearchDocument[] }>,
-): Promise<Search> => {
-  const [module, errors] = await Promise.all([documents, loadErrors(language)])
-  return createSearch(module.default, errors)
-}
-
-const searchLoaders: Readonly<Record<Language, () => Promise<Search>>> = {
-  en: () => buildSearch('en', import('./course-index.ts?language=en&documents')),
-  'zh-CN': () => buildSearch('zh-CN', import('./course-index.ts?language=zh-CN&documents')),
-}
-
-const loadSearch = loadOnce(searchLoaders)
 
 function useSearch(isEnabled: boolean): Search | 'loading' | 'failed' {
   const language = useLanguage()

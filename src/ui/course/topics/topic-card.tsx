@@ -17,11 +17,11 @@ interface TopicCardProps {
 
 export function TopicCard({ id, error }: TopicCardProps) {
   const texts = useLazyTexts().topics
-  const isEnglish = useLanguage() === 'en'
+  const language = useLanguage()
   const index = useCourseIndex()
   const topic = index.topics.find((candidate) => candidate.id === id)
   if (topic === undefined) return null
-  const synonyms = listSynonyms(topic, isEnglish)
+  const synonyms = listSynonyms(topic, language)
   return (
     <article className="topic-card" aria-label={topic.name}>
       <strong>{topic.name}</strong>

@@ -3,6 +3,7 @@
 
 import './gallery.css'
 import type { ReactNode } from 'react'
+import { DEFAULT_LANGUAGE } from '../../../simulator/localized-text.ts'
 import { classNames } from '../../design/class-names.ts'
 import type { PodAppearance } from './appearances.ts'
 import {
@@ -223,7 +224,7 @@ const Shapes = () => (
 )
 
 export const Gallery = () => (
-  <main className="gallery" lang="en">
+  <main className="gallery" lang={DEFAULT_LANGUAGE}>
     {THEMES.map((theme) => (
       <section key={theme} data-theme={theme} aria-label={theme}>
         <h1>{theme}</h1>

@@ -3,8 +3,6 @@
 export const app = {
   name: 'Vitrine',
   tagline: 'A Kubernetes cluster under glass',
-  chinese: '中文',
-  english: 'English',
   themes: { light: 'Light theme', dark: 'Dark theme' },
   part: (number: number) => `Part ${number}`,
   search: 'Search',

@@ -6,8 +6,6 @@ import type { Texts } from '../texts.ts'
 export const app: Texts<typeof english> = {
   name: 'Vitrine',
   tagline: '玻璃柜里的 Kubernetes 集群',
-  chinese: '中文',
-  english: 'English',
   themes: { light: '浅色主题', dark: '深色主题' },
   part: (number) => `第 ${number} 部分`,
   search: '搜索',

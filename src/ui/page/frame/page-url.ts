@@ -7,6 +7,7 @@ import { INCIDENT_LEVELS } from '../../../session/protocol/incident-request.ts'
 import type { MachineOptions } from '../../../session/protocol/machines.ts'
 import type { Position } from '../../../session/protocol/page-api.ts'
 import type { Language } from '../../../simulator/localized-text.ts'
+import { isLanguage } from '../../../simulator/localized-text.ts'
 import type { Catalog } from '../../i18n/catalog.ts'
 import { incidentParameter } from '../../store/incident-parameter.ts'
 import type { ViewName } from '../../store/mode.ts'
@@ -133,9 +134,7 @@ export function parsePageUrl(search: string, hash: string): PageUrlParams {
   // `connect` is reserved for attaching to a remote cluster in a future version. For now, it is always
   // reported as invalid.
   read('connect', 'validConnect', () => null)
-  const language = read('lang', 'validLanguage', (value): Language | null =>
-    value === 'en' || value === 'zh-CN' ? value : null,
-  )
+  const language = read('lang', 'validLanguage', (value) => (isLanguage(value) ? value : null))
   const machines: MachineOptions = Object.fromEntries(
     MACHINE_PARAMETERS.flatMap((name) => {
       const value = readRaw(name)

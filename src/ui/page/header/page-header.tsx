@@ -15,7 +15,7 @@ import type { MenuSection } from './menu-entry.ts'
 import { PartMarkers } from './part-markers.tsx'
 import type { PopupName } from './popups.ts'
 import { HeaderMenu, openPopup, PathPopover, preloadPopup, SearchDialog } from './popups.ts'
-import { useHelpSection, useLanguageEntry, useThemeEntry } from './shared-entries.ts'
+import { useHelpSection, useLanguageEntries, useThemeEntry } from './shared-entries.ts'
 import { SEARCH_KEY, useSearchKey } from './use-search-key.ts'
 
 interface HeaderProps {
@@ -79,8 +79,8 @@ export function PageHeader({ children, sections = [], showLab, isStartPage = fal
   const isCustomLesson = useIsCustomLesson()
   const [partButton, setPartButton] = useState<HTMLElement | null>(null)
   const [menuButton, setMenuButton] = useState<HTMLElement | null>(null)
-  const languageEntry = useLanguageEntry()
-  const settings = [languageEntry, useThemeEntry()]
+  const languageEntries = useLanguageEntries()
+  const settings = [...languageEntries, useThemeEntry()]
   const help = useHelpSection()
   const labUrl =
     getLessonUrl('lab') + (readStored(LAST_LAB_KEY, 'sessionStorage') === null ? '' : RESUME_FRAGMENT)
@@ -136,9 +136,11 @@ export function PageHeader({ children, sections = [], showLab, isStartPage = fal
         </Button>
       )}
       {isStartPage ? (
-        <Button variant="quiet" className="header-tool" lang={languageEntry.lang} onClick={languageEntry.run}>
-          {languageEntry.label}
-        </Button>
+        languageEntries.map(({ lang, label, run }) => (
+          <Button key={lang} variant="quiet" className="header-tool" lang={lang} onClick={run}>
+            {label}
+          </Button>
+        ))
       ) : (
         <Button ref={setMenuButton} variant="quiet" className="header-tool" {...getTriggerProps('menu')}>
           <Icon name="menu" />

@@ -2,7 +2,6 @@
 // (lessons, exercises and incidents). `data-ends-week` marks the last part of the introductory group, "A
 // developer's week".
 
-import { useTexts } from '../../i18n/use-texts.ts'
 import './path-popover.css'
 import { useState } from 'react'
 import { usePathPosition } from '../../course/learning-path/current-stop.ts'
@@ -13,7 +12,7 @@ import { useProgress } from '../../course/learning-path/progress-store.ts'
 import { pathTexts } from '../../course/learning-path/texts.ts'
 import { Button } from '../../design/controls/button.tsx'
 import { AnchoredPopover } from '../../design/controls/popover.tsx'
-import { useTranslate } from '../../i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../i18n/use-texts.ts'
 import { closeDialog } from '../../store/mode.ts'
 import { PartMarkers } from './part-markers.tsx'
 import { pathListTexts } from './path-texts.ts'

@@ -1,6 +1,6 @@
 // Header menu entries that several pages share.
 
-import { languages } from '../../i18n/load-texts.ts'
+import { LANGUAGE_INFO, LANGUAGES } from '../../../simulator/localized-text.ts'
 import { switchLanguage } from '../../i18n/switch-language.ts'
 import { useLanguage, useTexts } from '../../i18n/use-texts.ts'
 import { chooseView, useActiveView } from '../../store/active-view.ts'
@@ -10,16 +10,14 @@ import { useAutoTheme } from '../frame/document-attributes.ts'
 import { formatShortcut } from '../keyboard/keys.ts'
 import type { MenuEntry, MenuSection } from './menu-entry.ts'
 
-/** The entry that switches the language. Its label is the other language's native name. */
-export function useLanguageEntry(): MenuEntry {
-  const { english, chinese } = useTexts().app
+/** One entry for each of the other languages, labeled with its native name. */
+export function useLanguageEntries(): readonly MenuEntry[] {
   const current = useLanguage()
-  const otherLanguage = languages.find((language) => language !== current) ?? current
-  return {
-    label: otherLanguage === 'en' ? english : chinese,
-    lang: otherLanguage,
-    run: () => void switchLanguage(otherLanguage),
-  }
+  return LANGUAGES.filter((language) => language !== current).map((language) => ({
+    label: LANGUAGE_INFO[language].nativeName,
+    lang: language,
+    run: () => switchLanguage(language),
+  }))
 }
 
 /**

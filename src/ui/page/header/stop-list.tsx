@@ -1,7 +1,6 @@
 // Lists the stops (lessons, exercises and incidents) in one part of the learning path, each with its marker,
 // title and remaining work.
 
-import { useTexts } from '../../i18n/use-texts.ts'
 import './stop-list.css'
 import { getPendingActivity, getStartActivity } from '../../course/learning-path/activity.ts'
 import type { PathPart, PathStop } from '../../course/learning-path/path.ts'
@@ -11,6 +10,7 @@ import { useProgress } from '../../course/learning-path/progress-store.ts'
 import { StopIcon } from '../../course/learning-path/stop-icon.tsx'
 import { useStopTitle } from '../../course/learning-path/titles.ts'
 import { WholeWords } from '../../design/whole-words.tsx'
+import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import { pathListTexts } from './path-texts.ts'
 

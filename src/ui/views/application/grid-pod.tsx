@@ -1,7 +1,6 @@
 // Renders a Pod in its grid cell as a card or a square, with an optional footnote. A shape can also represent
 // several Pods, a deleted Pod or an expected replacement Pod (the `coming` appearance).
 
-import { useTexts } from '../../i18n/use-texts.ts'
 import './grid-pod.css'
 import { lazy, Suspense } from 'react'
 import { classNames } from '../../design/class-names.ts'
@@ -10,6 +9,7 @@ import { RecentClients } from '../../drawing/service-requests/recent-clients.tsx
 import { KindIcon } from '../../drawing/shapes/kind-icon.tsx'
 import { PodCardContent, podCardClass } from '../../drawing/shapes/pod-card.tsx'
 import { PodShape } from '../../drawing/shapes/shapes.tsx'
+import { useTexts } from '../../i18n/use-texts.ts'
 import { useView } from '../../store/view.ts'
 import { toBoxStyle, units } from './box-style.ts'
 import type { PlacedPod, Point } from './layout/grid.ts'

@@ -7,6 +7,7 @@ import type { DecisionView, DiagramState } from '../../../session/protocol/views
 import { isElecting, lacksQuorum } from '../../drawing/cluster-state/etcd-state.ts'
 import { isSystem } from '../../drawing/cluster-state/system-pods.ts'
 import { findPrimaryService } from '../../drawing/service-requests/request-targets.ts'
+import { compareNatural } from '../../i18n/natural-order.ts'
 import { call } from '../../store/backend.ts'
 import { memoizeLast } from '../../store/memoize-last.ts'
 import type { View } from '../../store/view.ts'
@@ -32,8 +33,6 @@ export const FigureContext = createContext<ScaledFigure>({
 })
 
 export const useFigure = (): ScaledFigure => use(FigureContext)
-
-const compareNatural = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true })
 
 const groupMachines = memoizeLast((hosts: DiagramState['hosts'], processes: DiagramState['processes']) => {
   const hostsWithRole = (role: string): readonly string[] =>

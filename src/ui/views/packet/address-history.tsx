@@ -1,9 +1,9 @@
 // Lists the packet's source and destination addresses so far, and the hop that set them.
 
-import { useTexts } from '../../i18n/use-texts.ts'
 import './packet-column.css'
 import type { AddressChange } from '../../../session/protocol/views.ts'
 import { renderStaticChildren } from '../../design/static-children.ts'
+import { useTexts } from '../../i18n/use-texts.ts'
 import { usePacketPath } from './packet-path-store.ts'
 import { packetTexts } from './texts.ts'
 

@@ -4,6 +4,7 @@
 import type { NetworkElement, PacketHop, PacketMachine } from '../../../session/protocol/views.ts'
 import type { Size } from '../../design/use-size.ts'
 import { clamp } from '../../drawing/shapes/geometry.ts'
+import { compareNatural } from '../../i18n/natural-order.ts'
 
 export interface Point {
   readonly x: number
@@ -118,7 +119,7 @@ export function layOutMachine(
   const visiblePods = [...new Set([...involvedPods, ...machine.pods])].slice(0, slotCount)
   // Order Pods by IP address from left to right, regardless of which one receives the packet. Slots are
   // numbered outward from the center.
-  visiblePods.sort((a, b) => a.address.localeCompare(b.address, 'en', { numeric: true }))
+  visiblePods.sort((a, b) => compareNatural(a.address, b.address))
   if (side === 'left') visiblePods.reverse()
   const podWidth = (width - PADDING) / slotCount
   const getHeightWeight = (kind: NetworkElement): number => {

@@ -8,6 +8,7 @@ import type {
   SequenceView,
 } from '../../../session/protocol/views.ts'
 import type { Language } from '../../../simulator/localized-text.ts'
+import { LANGUAGE_INFO } from '../../../simulator/localized-text.ts'
 import { wrapTextBalanced } from '../../design/text-width.ts'
 import type { Columns, PlacedRow } from './place-row.ts'
 import { getGroupFontSize, placeLabelBeside, placeRow } from './place-row.ts'
@@ -100,7 +101,7 @@ export function computeSequenceLayout(
 ): Layout {
   const { width, fontSize } = viewport
   const isNarrow = width < NARROW_EMS * fontSize
-  const left = isNarrow ? 0.6 * fontSize : (viewport.language === 'en' ? 9.8 : 8.6) * fontSize
+  const left = isNarrow ? 0.6 * fontSize : LANGUAGE_INFO[viewport.language].sequenceMarginEms * fontSize
   const right = width - (isNarrow ? 0.6 : 4.4) * fontSize
   const spacing = (right - left) / Math.max(1, view.lanes.length)
   const lanes = view.lanes.map((lane, index) => ({ lane, x: left + spacing * (index + 0.5) }))

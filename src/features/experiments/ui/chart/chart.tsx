@@ -1,7 +1,6 @@
 // The chart of the displayed run, with a time picker and a description for screen readers. Below it is the
 // baseline, a previously selected run that is shown for comparison.
 
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './chart.css'
 import type { KeyboardEvent, MouseEvent } from 'react'
 import { useId, useMemo, useRef, useState } from 'react'
@@ -9,7 +8,7 @@ import type { ExperimentRunView, ParameterSetting } from '../../../../session/pr
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { renderStaticChildren } from '../../../../ui/design/static-children.ts'
 import { useSize } from '../../../../ui/design/use-size.ts'
-import { useLanguage } from '../../../../ui/i18n/use-texts.ts'
+import { useLanguage, useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { useMode } from '../../../../ui/store/mode.ts'
 import type { ExperimentRuns } from '../experiment-runs.ts'
 import { formatSetting } from '../settings.ts'

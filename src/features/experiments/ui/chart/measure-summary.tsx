@@ -1,11 +1,10 @@
 // Shows a run's measures with their goals, emphasizing the first one, and a sentence that explains the
 // result.
 
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './measure-summary.css'
 import type { ExperimentRunView, MeasureView } from '../../../../session/protocol/experiment-view.ts'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
-import { useTranslate } from '../../../../ui/i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import type { ExperimentTexts } from '../texts.ts'
 import { experimentTexts } from '../texts.ts'
 

@@ -4,13 +4,13 @@
 
 import { expect, test } from 'vitest'
 import { sampleRows } from '../../../../session/testing/sample.ts'
+import { LANGUAGES } from '../../../../simulator/localized-text.ts'
 import { buildLessonSteps, turnOf } from '../../model/lesson-steps.ts'
 import { attemptChallenge } from '../../model/testing/attempt.ts'
 import { goToTurn } from '../../model/testing/turns.ts'
 import type { LessonWalkthrough } from '../../model/testing/walkthrough.ts'
 import { estimateReadingMillis } from '../../ui/lesson/reading-time.ts'
 import type { LessonUnderTest } from './lesson-run.ts'
-import { LANGUAGES } from './step-tests.ts'
 
 function testWhyKubernetes({ tests, getRun }: LessonUnderTest): void {
   test('the drain suggested by the hint loses no requests, regardless of when it starts', () => {

@@ -3,12 +3,11 @@
 // of a step's animation, such as a message in transit.
 
 import { expect, test } from 'vitest'
+import { LANGUAGES } from '../../../../simulator/localized-text.ts'
 import { fitOutput } from '../../../../ui/design/fit-output.ts'
 import { buildLessonSteps, turnOf } from '../../model/lesson-steps.ts'
 import { countWords } from '../../ui/lesson/reading-time.ts'
 import type { LessonUnderTest } from './lesson-run.ts'
-
-export const LANGUAGES = ['en', 'zh-CN'] as const
 
 export function testSteps({ scenario, tests, getRun }: LessonUnderTest): void {
   const [, ...hasTurn] = buildLessonSteps(scenario).map((step) => turnOf(step) !== undefined)

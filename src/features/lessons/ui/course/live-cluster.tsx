@@ -1,7 +1,6 @@
 // The first screen of the start page: the introduction, next to a live Architecture view. A button or a power
 // switch starts a walkthrough, whose steps replace the introduction.
 
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './live-cluster.css'
 import type { ReactNode } from 'react'
 import { lazy, Suspense, useEffect, useRef } from 'react'
@@ -9,7 +8,7 @@ import type { Direction } from '../../../../session/protocol/page-api.ts'
 import type { WalkthroughView } from '../../../../session/protocol/walkthrough-view.ts'
 import { Card } from '../../../../ui/design/controls/card.tsx'
 import { courseTexts } from '../../../../ui/i18n/course-texts.ts'
-import { useTranslate } from '../../../../ui/i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { SaveFigure } from '../../../../ui/page/exports/save-figure.tsx'
 import { useSelection } from '../../../../ui/store/selection.ts'
 import { useView } from '../../../../ui/store/view.ts'

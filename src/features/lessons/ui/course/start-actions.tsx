@@ -1,6 +1,5 @@
 // The start page's actions: three large buttons at rest, and a list beside a walkthrough.
 
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './start-actions.css'
 import { useId } from 'react'
 import { findNextActivity, hasStartedPath } from '../../../../ui/course/learning-path/activity.ts'
@@ -8,6 +7,7 @@ import { getActivityParams, usePathUrl } from '../../../../ui/course/learning-pa
 import { useProgress } from '../../../../ui/course/learning-path/progress-store.ts'
 import { Button, ButtonLink } from '../../../../ui/design/controls/button.tsx'
 import { courseTexts } from '../../../../ui/i18n/course-texts.ts'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { selectWalkthrough } from '../../../../ui/views/architecture/followed-pod.ts'
 import { Icon } from '../../../../ui/views/architecture/walkthrough/icon.tsx'

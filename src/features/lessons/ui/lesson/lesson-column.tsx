@@ -11,6 +11,7 @@ import type { LessonStepText, LessonView } from '../../../../session/protocol/vi
 import { Card } from '../../../../ui/design/controls/card.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
+import { joinSentences } from '../../../../ui/i18n/text-patterns.ts'
 import { useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { ReadingColumn, ReadingProse, ReadingScroll } from '../../../../ui/page/column/reading-column.tsx'
 import { SaveFigure } from '../../../../ui/page/exports/save-figure.tsx'
@@ -75,7 +76,7 @@ function TurnNotice({
   ].flat()
   return notes.length === 0 ? null : (
     <div className="lesson-turn-notice" role="status">
-      <Prose source={notes.join(' ').replaceAll('。 ', '。')} />
+      <Prose source={joinSentences(notes)} />
     </div>
   )
 }

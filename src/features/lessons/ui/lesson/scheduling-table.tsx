@@ -7,6 +7,7 @@ import {
   getRejectionReason,
   getResourcesFitScore,
 } from '../../../../ui/drawing/cluster-state/node-decision.ts'
+import { compareNatural } from '../../../../ui/i18n/natural-order.ts'
 import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { select } from '../../../../ui/store/selection.ts'
 
@@ -18,7 +19,7 @@ export function SchedulingTable({ decision }: { readonly decision: DecisionView 
   const nodes = [...decision.nodes]
     .sort((a, b) => Number(b.node === decision.selectedNode) - Number(a.node === decision.selectedNode))
     .slice(0, MAX_ROWS)
-    .sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }))
+    .sort((a, b) => compareNatural(a.node, b.node))
   return (
     <table className="step-evidence evidence-scheduling">
       <thead>

@@ -1,7 +1,7 @@
 // Computes the step numbers that the page displays.
 
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
-import type { useTexts } from '../../../../ui/i18n/use-texts.ts'
+import type { Catalog } from '../../../../ui/i18n/catalog.ts'
 
 /**
  * A lesson whose file lists `steps` uses the same numbers as that file and the lesson editor, so its
@@ -18,7 +18,7 @@ export const stepNumber = ({ hasSteps }: ScenarioView, position: number): number
 export function formatStepCount(
   scenario: ScenarioView,
   position: number,
-  { lesson, architecture }: ReturnType<typeof useTexts>,
+  { lesson, architecture }: Catalog,
 ): string | null {
   if (!scenario.teachesCreationSteps)
     return lesson.stepOf(stepNumber(scenario, position), stepNumber(scenario, scenario.steps.length))

@@ -15,6 +15,7 @@ import { pathTexts } from '../../../../ui/course/learning-path/texts.ts'
 import { Button, ButtonLink } from '../../../../ui/design/controls/button.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
+import { FIRST_SENTENCE } from '../../../../ui/i18n/text-patterns.ts'
 import { useLanguage, useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../../ui/page/frame/document-attributes.ts'
 import { Notices } from '../../../../ui/page/frame/notices.tsx'
@@ -54,9 +55,6 @@ export function ReviewScreen({ diagram }: ScreenProps) {
  * their position.
  */
 const focusOnMount = (element: HTMLElement | null): void => element?.focus()
-
-/** Splits a text after its first sentence. */
-const FIRST_SENTENCE = /^(.+?(?:\.(?= )|。|$))\s*(.*)$/
 
 /** An Application view with more rows doesn't fit between the premise and the question. */
 const MAX_STACKED_ROWS = 2

@@ -4,6 +4,7 @@
 // used because they require a secure context.
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { LANGUAGES } from '../../../../simulator/localized-text.ts'
 import { discardExamDrafts } from '../../../../ui/store/editor-drafts.ts'
 import {
   listStoredKeys,
@@ -73,12 +74,11 @@ const parseTaskMap = <T>(
     ),
   )
 
+const isLocalizedText = (value: unknown): boolean =>
+  isRecord(value) && LANGUAGES.every((language) => isString(value[language]))
+
 const isResult = (value: unknown): value is Exam['results'][number] =>
-  isRecord(value) &&
-  isNumber(value.share) &&
-  isRecord(value.says) &&
-  isString(value.says.en) &&
-  isString(value.says['zh-CN'])
+  isRecord(value) && isNumber(value.share) && isLocalizedText(value.says)
 
 function parseExamSpec(input: unknown): ExamSpec | null {
   if (!isRecord(input) || !isString(input.track) || !isTrack(input.track) || !isNumber(input.seed))

@@ -2,6 +2,7 @@
 // there.
 
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { toLocalizedText } from '../../../../simulator/localized-text.ts'
 import { call } from '../../../../ui/store/backend.ts'
 import { getErrorMessage } from '../../../../ui/store/error-message.ts'
 import { useView, waitForView } from '../../../../ui/store/view.ts'
@@ -17,7 +18,7 @@ interface GradedTask {
   readonly record: string
 }
 
-const EMPTY_TEXT = { en: '', 'zh-CN': '' }
+const EMPTY_TEXT = toLocalizedText('')
 
 export async function gradeTask(exercise: string, record: string): Promise<GradedTask> {
   try {
@@ -37,6 +38,6 @@ export async function gradeTask(exercise: string, record: string): Promise<Grade
     }
   } catch (error) {
     const reason = getErrorMessage(error)
-    return { share: 0, says: { en: reason, 'zh-CN': reason }, record }
+    return { share: 0, says: toLocalizedText(reason), record }
   }
 }

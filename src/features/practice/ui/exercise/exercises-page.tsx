@@ -1,6 +1,5 @@
 // Lists the exercises of a folder in order, with a link to the next one.
 
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './exercises-page.css'
 import type { CourseItem } from '../../../../session/protocol/views.ts'
 import { exerciseIdOf } from '../../../../ui/course/learning-path/progress.ts'
@@ -9,7 +8,7 @@ import { ButtonLink } from '../../../../ui/design/controls/button.tsx'
 import { parseLightMarkdown } from '../../../../ui/design/light-markdown.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
-import { useTranslate } from '../../../../ui/i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { useDocumentAttributes } from '../../../../ui/page/frame/document-attributes.ts'
 import { ListPage } from '../../../../ui/page/frame/list-page.tsx'
 import { Notices } from '../../../../ui/page/frame/notices.tsx'

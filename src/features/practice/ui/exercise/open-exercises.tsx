@@ -1,10 +1,10 @@
 // Opens custom exercises. The user picks a folder or a ZIP file, or reopens a previously imported one.
 
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './open-exercises.css'
 import { useEffect, useRef, useState } from 'react'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { listPickedFiles } from '../../../../ui/page/frame/input-files.ts'
 import { importExercises } from './folders/import-exercises.ts'
 import type { ImportedFolder } from './folders/imported.ts'

@@ -1,7 +1,6 @@
 // The column next to the shop illustration and the terminal during an incident (an outage for the learner to
 // repair): the alarm, a health summary, and the time since the last lost request.
 
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import '../exercise/exercise.css'
 import './incident.css'
 import { useState } from 'react'
@@ -12,7 +11,7 @@ import { WaitProgress } from '../../../../ui/design/wait-progress.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { isSystem } from '../../../../ui/drawing/cluster-state/system-pods.ts'
 import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
-import { useTranslate } from '../../../../ui/i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { LabColumn } from '../../../../ui/page/column/lab-column.tsx'
 import {
   BackButton,

@@ -1,14 +1,13 @@
 // The postmortem shown when an incident is over: its root cause, its cost, and the output that would have
 // revealed the cause.
 
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './incident.css'
 import type { CommandView, IncidentCause, RequestColumns } from '../../../../session/protocol/views.ts'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
 import { renderStaticChildren } from '../../../../ui/design/static-children.ts'
 import { useClockFormatter } from '../../../../ui/design/time-formatters.ts'
 import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
-import { useTranslate } from '../../../../ui/i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { useTerminal } from '../../../../ui/store/terminal.ts'
 import { findClueLines, revealsCause } from './clues.ts'
 import { useIncident, useIncidentText, useServiceTraffic } from './incident.ts'

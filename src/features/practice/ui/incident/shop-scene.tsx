@@ -2,12 +2,12 @@
 // request was served, the figure leaves to the right with a purchase. If it was lost, the figure walks toward
 // the viewer empty-handed.
 
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './shop-scene.css'
 import { useEffect, useRef } from 'react'
 import type { RequestView } from '../../../../session/protocol/views.ts'
 import { getRecentRequests } from '../../../../ui/drawing/service-requests/recent-requests.ts'
 import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { useView } from '../../../../ui/store/view.ts'
 import { BrowserError } from './browser-error.tsx'
 import { useIncident, useIncidentText, useLossRatio } from './incident.ts'

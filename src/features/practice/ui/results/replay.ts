@@ -9,6 +9,7 @@ import type {
   IncidentView,
 } from '../../../../session/protocol/views.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { toLocalizedText } from '../../../../simulator/localized-text.ts'
 import { parsePageUrl } from '../../../../ui/page/frame/page-url.ts'
 import { call } from '../../../../ui/store/backend.ts'
 import { getErrorMessage } from '../../../../ui/store/error-message.ts'
@@ -67,7 +68,7 @@ async function replaySubmission({ search, record }: Submission): Promise<ReplayR
     checkFailure: null,
     causes: exerciseView?.incident?.causes ?? [],
   }
-  const title = exerciseView?.title ?? { en: search, 'zh-CN': search }
+  const title = exerciseView?.title ?? toLocalizedText(search)
   let replay: ReplayReport | undefined
   try {
     if (files === null || exerciseView === null) throw new Error(search)

@@ -1,14 +1,13 @@
 // The "Copy your result" form, which copies a short text that a student sends to the teacher, optionally with
 // a name.
 
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './submit-result.css'
 import { useId, useState } from 'react'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Input } from '../../../../ui/design/controls/field.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { practiceTexts } from '../../../../ui/i18n/practice-texts.ts'
-import { useLanguage } from '../../../../ui/i18n/use-texts.ts'
+import { useLanguage, useTexts } from '../../../../ui/i18n/use-texts.ts'
 import { readStored, writeStored } from '../../../../ui/store/storage.ts'
 import type { SubmittedResult } from './result-link.ts'
 import { buildResultUrl, getAssignmentQuery, isReplay } from './result-link.ts'

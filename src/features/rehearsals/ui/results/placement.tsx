@@ -1,10 +1,10 @@
 // Shows where the Pods of a finding's worst-affected workload are scheduled in each run, before and after the
 // fix.
 
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './details.css'
 import { shortName } from '../../../../session/shared/names.ts'
 import { KindIcon } from '../../../../ui/drawing/shapes/kind-icon.tsx'
+import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import type { RehearsalFinding, RehearsalReport } from '../../shared/report.ts'
 import { reportTexts } from '../texts.ts'
 import type { Placement } from './comparison.ts'

@@ -1,6 +1,5 @@
 // The report's tables, with one row per disruption: the overview, and one finding before and after its fix.
 
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './tables.css'
 import type { ReactNode } from 'react'
 import { useEffect, useRef } from 'react'
@@ -10,7 +9,7 @@ import { useSize } from '../../../../ui/design/use-size.ts'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { moveFocus } from '../../../../ui/drawing/diagram/arrow-focus.ts'
 import { KindTile } from '../../../../ui/drawing/shapes/kind-icon.tsx'
-import { useTranslate } from '../../../../ui/i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { useMode } from '../../../../ui/store/mode.ts'
 import type { RehearsalFinding, RehearsalReport } from '../../shared/report.ts'
 import { hasFailed } from '../../shared/terms.ts'

@@ -1,10 +1,9 @@
 // Charts a finding's worst case before and after its fix: when requests fail, and the phases of the outage.
 
-import { useTexts } from '../../../../ui/i18n/use-texts.ts'
 import './details.css'
 import { shortName } from '../../../../session/shared/names.ts'
 import { Sentence } from '../../../../ui/design/sentence.tsx'
-import { useTranslate } from '../../../../ui/i18n/use-texts.ts'
+import { useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import type { RehearsalFinding, RehearsalReport } from '../../shared/report.ts'
 import { changesVersion } from '../../shared/terms.ts'
 import { describeDisruption, reportTexts, useFormatSeconds } from '../texts.ts'

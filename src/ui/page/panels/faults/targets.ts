@@ -4,6 +4,7 @@ import type { FaultEntry } from '../../../../session/protocol/calls.ts'
 import type { InFlightMessage } from '../../../../session/protocol/frame.ts'
 import type { DiagramState } from '../../../../session/protocol/views.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { LANGUAGES } from '../../../../simulator/localized-text.ts'
 
 type TargetKind = FaultEntry['targets'][number]
 
@@ -65,7 +66,7 @@ const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
 const asNumber = (value: unknown): number | undefined => (typeof value === 'number' ? value : undefined)
 
 const isLocalizedText = (value: unknown): value is LocalizedText =>
-  isRecord(value) && 'en' in value && 'zh-CN' in value
+  isRecord(value) && LANGUAGES.every((language) => language in value)
 
 function getFieldType(schema: Readonly<Record<string, unknown>>): ParameterField['type'] {
   if (schema.type === 'integer' || schema.type === 'number') return 'number'

@@ -1,6 +1,7 @@
 // A scheduling decision as a table, with a row for each plugin and a column for each node.
 
 import type { DecisionView, NodeDecisionView } from '../../../../session/protocol/views.ts'
+import { compareNatural } from '../../../i18n/natural-order.ts'
 
 export interface FilterCell {
   readonly state: 'passed' | 'refused' | 'not-run'
@@ -32,7 +33,7 @@ const notRun: FilterCell = { state: 'not-run', reason: '' }
  */
 export const sortNodesByName = (decision: DecisionView): DecisionView => ({
   ...decision,
-  nodes: decision.nodes.toSorted((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true })),
+  nodes: decision.nodes.toSorted((a, b) => compareNatural(a.node, b.node)),
 })
 
 export function buildDecisionTable({ nodes }: DecisionView): DecisionTable {

@@ -1,6 +1,7 @@
 // The share dialog: a link that replays the session, lesson downloads, and trace exports.
 
 import { useContext, useEffect, useRef, useState } from 'react'
+import { toLocalizedText } from '../../../../simulator/localized-text.ts'
 import { Button } from '../../../design/controls/button.tsx'
 import { Checkbox, Field, Input } from '../../../design/controls/field.tsx'
 import { copyText } from '../../../design/copy-text.ts'
@@ -170,7 +171,7 @@ function LessonFiles() {
   const texts = useTexts().share
   const { singleFile } = useLazyTexts()
   const { scenario } = useView.getState()
-  const name = useTranslate()(scenario?.title ?? { en: '', 'zh-CN': '' }).slice(0, MAX_FILE_NAME_LENGTH)
+  const name = useTranslate()(scenario?.title ?? toLocalizedText('')).slice(0, MAX_FILE_NAME_LENGTH)
   const [file, setFile] = useState<string | null>(null)
   const [error, setError] = useState<string | null>(null)
   useEffect(() => {

@@ -2,6 +2,7 @@
 // plane nodes come last.
 
 import { groupBy } from '../../../../session/shared/group-by.ts'
+import { compareNatural } from '../../../i18n/natural-order.ts'
 import type { Column, Figure } from './grid.ts'
 import type { Line } from './lines.ts'
 import { isExistingPod, itemsOf } from './lines.ts'
@@ -29,8 +30,6 @@ export interface NodePlan {
   /** The number of Pods that the fullest cell of this column must fit. */
   readonly maxPods: number
 }
-
-const collator = new Intl.Collator('en', { numeric: true })
 
 /**
  * Plans one column per node. A column for unscheduled Pods is added only if a Pod is unschedulable or the
@@ -60,7 +59,7 @@ export function planNodes(
   const rankOf = (name: string): number => Number(diagram.hosts[name]?.role === 'control-plane')
   const zoneOf = (name: string): string => application.zones[name] ?? ''
   const nodes = [...new Set([...machines, ...items.flatMap(({ node }) => node ?? [])])]
-    .sort((a, b) => rankOf(a) - rankOf(b) || collator.compare(zoneOf(a), zoneOf(b)) || collator.compare(a, b))
+    .sort((a, b) => rankOf(a) - rankOf(b) || compareNatural(zoneOf(a), zoneOf(b)) || compareNatural(a, b))
     .map((name): NodePlan => {
       const { ready = 'True', isNew = false, unschedulable = false } = diagram.nodes[name] ?? {}
       return {

@@ -2,6 +2,7 @@
 
 import { classNames } from '../../../design/class-names.ts'
 import { DiagramItem } from '../../../drawing/diagram/diagram-item.tsx'
+import { COLON } from '../../../i18n/text-patterns.ts'
 import { useLanguage, useTexts } from '../../../i18n/use-texts.ts'
 import { findHopAt, useMotion } from '../../../store/motion-clock.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
@@ -201,7 +202,7 @@ function StepResults({ trail, id, width, lineCount }: StepResultsProps) {
   const marks = listMarks(trail, id)
   const fitSummary = ({ step }: Mark, usedWidth: number): string => {
     const summary = step.summary?.[language] ?? ''
-    return pickFittingText(width - usedWidth, summary, summary.split(/[:：]/)[0] ?? '')
+    return pickFittingText(width - usedWidth, summary, summary.split(COLON)[0] ?? '')
   }
   if (lineCount < 1) return null
   if (trail.isOver) {

@@ -2,6 +2,7 @@
 
 import type { DecisionView } from '../../../../session/protocol/views.ts'
 import { getRejectionReason, getResourcesFitScore } from '../../../drawing/cluster-state/node-decision.ts'
+import { compareNatural } from '../../../i18n/natural-order.ts'
 import { useTexts } from '../../../i18n/use-texts.ts'
 import { listNameVariants, measureText, pickFittingText } from '../fit-text.ts'
 import { Badges } from '../trail/badges.tsx'
@@ -21,7 +22,7 @@ export function SchedulerDecisionTable({
   const otherNodes = nodes.filter(({ node }) => node !== selectedNode).slice(0, selectedNode === null ? 3 : 2)
   const rows = nodes
     .filter((candidate) => candidate.node === selectedNode || otherNodes.includes(candidate))
-    .sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }))
+    .sort((a, b) => compareNatural(a.node, b.node))
   return (
     <span className="figure-decision">
       <span>

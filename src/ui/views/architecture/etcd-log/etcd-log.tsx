@@ -1,7 +1,6 @@
 // The etcd log detail view of the Architecture tab. It shows each member's entries, the leader, and whether
 // writes can be committed. The backend reads this state from the members at the cursor.
 
-import { useTexts } from '../../../i18n/use-texts.ts'
 import './etcd-log.css'
 import './member-header.css'
 import './entries.css'
@@ -13,6 +12,7 @@ import { Button } from '../../../design/controls/button.tsx'
 import type { Size } from '../../../design/use-size.ts'
 import { Pin } from '../../../drawing/diagram/diagnosis-pins/pin.tsx'
 import { setTabStop } from '../../../drawing/diagram/tab-stop.ts'
+import { useTexts } from '../../../i18n/use-texts.ts'
 import { call } from '../../../store/backend.ts'
 import { closeEtcdLog } from '../../../store/etcd-log.ts'
 import { useMode } from '../../../store/mode.ts'

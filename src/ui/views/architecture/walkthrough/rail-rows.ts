@@ -3,7 +3,9 @@
 import { ROUNDS, VERBS } from '../../../../session/protocol/creation-steps.ts'
 import type { WalkthroughStep, WalkthroughView } from '../../../../session/protocol/walkthrough-view.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
+import { mapLanguages } from '../../../../simulator/localized-text.ts'
 import { formatElapsed } from './format-elapsed.ts'
+import { walkthroughTexts } from './texts.ts'
 
 export type RailStep = Pick<WalkthroughStep, 'id' | 'badge' | 'verb' | 'state'>
 
@@ -30,9 +32,9 @@ export const buildRows = ({ rounds, steps, originAt }: WalkthroughView): readonl
       .map(({ id, badge, verb, state }) => ({ id, badge, verb, state })),
   }))
 
-const planRow = (round: keyof typeof ROUNDS, en: string, zhCN: string): RailRow => ({
+const planRow = (round: keyof typeof walkthroughTexts.en.plannedRounds): RailRow => ({
   id: round,
-  title: { en, 'zh-CN': zhCN },
+  title: mapLanguages((language) => walkthroughTexts[language].plannedRounds[round]),
   time: null,
   steps: ROUNDS[round].map((id, index) => ({
     id,
@@ -44,10 +46,10 @@ const planRow = (round: keyof typeof ROUNDS, en: string, zhCN: string): RailRow 
 
 /** The 13 steps, which their lesson lists before its command has started a walkthrough. */
 export const PLANNED_ROWS: readonly RailRow[] = [
-  planRow('workload', 'ReplicaSet', 'ReplicaSet'),
-  planRow('pod', 'Pod', 'Pod'),
-  planRow('binding', 'Scheduling', '调度'),
-  planRow('node', 'On the node', '在节点上'),
+  planRow('workload'),
+  planRow('pod'),
+  planRow('binding'),
+  planRow('node'),
 ]
 
 /** Returns the row of the current step, or else the last one that has started, or else the first. */

@@ -3,6 +3,7 @@
 import type { Texts, Translations } from '../../../i18n/texts.ts'
 
 const en = {
+  plannedRounds: { workload: 'ReplicaSet', pod: 'Pod', binding: 'Scheduling', node: 'On the node' },
   walkthrough: 'Walkthrough',
   back: 'Back',
   next: 'Next',
@@ -27,6 +28,7 @@ const en = {
 }
 
 const zhCN: Texts<typeof en> = {
+  plannedRounds: { workload: 'ReplicaSet', pod: 'Pod', binding: '调度', node: '在节点上' },
   walkthrough: '分步演示',
   back: '上一步',
   next: '下一步',

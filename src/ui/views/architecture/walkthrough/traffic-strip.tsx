@@ -1,17 +1,17 @@
 // The strip below the figure shows the share of served requests above its axis and that of failed ones below.
 // During a walkthrough, it also marks the main moments and is the scrubber.
 
-import { useTexts } from '../../../i18n/use-texts.ts'
 import './traffic-strip.css'
 import { useMemo, useRef, useState } from 'react'
 import type { WalkthroughView } from '../../../../session/protocol/walkthrough-view.ts'
+import { mapLanguages } from '../../../../simulator/localized-text.ts'
 import { classNames } from '../../../design/class-names.ts'
 import { Button } from '../../../design/controls/button.tsx'
 import { estimateTextWidth } from '../../../design/text-width.ts'
 import type { Size } from '../../../design/use-size.ts'
 import { useSize } from '../../../design/use-size.ts'
 import { findPrimaryService } from '../../../drawing/service-requests/request-targets.ts'
-import { useTranslate } from '../../../i18n/use-texts.ts'
+import { useLanguage, useTexts, useTranslate } from '../../../i18n/use-texts.ts'
 import { request } from '../../../store/backend.ts'
 import type { View } from '../../../store/view.ts'
 import { useView } from '../../../store/view.ts'
@@ -112,10 +112,11 @@ function TrafficToggle() {
   )
 }
 
-const countFormat = new Intl.NumberFormat('en', { maximumFractionDigits: 0 })
+const countFormats = mapLanguages((language) => new Intl.NumberFormat(language, { maximumFractionDigits: 0 }))
 
 function Counts({ since }: { readonly since: number }) {
   const texts = useTexts(walkthroughTexts)
+  const countFormat = countFormats[useLanguage()]
   const traffic = useView(selectTraffic)
   if (traffic === undefined) return null
   const { ok, lost } = sumRequests(traffic, Math.floor(since / SECOND) * SECOND, Infinity)

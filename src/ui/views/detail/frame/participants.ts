@@ -4,6 +4,7 @@
 import { useShallow } from 'zustand/react/shallow'
 import type { DiagramState, PodView } from '../../../../session/protocol/views.ts'
 import { isSystem } from '../../../drawing/cluster-state/system-pods.ts'
+import { compareNatural } from '../../../i18n/natural-order.ts'
 import { memoizeLast } from '../../../store/memoize-last.ts'
 import type { View } from '../../../store/view.ts'
 import { getActiveLesson, useView } from '../../../store/view.ts'
@@ -19,14 +20,12 @@ const selectStepFocus = ({ lesson }: View): readonly string[] =>
 
 export const useStepFocus = (): readonly string[] => useView(selectStepFocus)
 
-const naturalOrder = new Intl.Collator('en', { numeric: true })
-
 export const useHosts = (role: string): readonly string[] =>
   useView(
     useShallow(({ diagram }) =>
       Object.values(diagram.hosts)
         .flatMap((host) => (host.role === role ? host.name : []))
-        .sort(naturalOrder.compare),
+        .sort(compareNatural),
     ),
   )
 

@@ -4,6 +4,7 @@
 import { useCallback } from 'react'
 import type { DecisionView, NodeDecisionView } from '../../../../session/protocol/views.ts'
 import { getRejectionReason, getResourcesFitScore } from '../../../drawing/cluster-state/node-decision.ts'
+import { compareNatural } from '../../../i18n/natural-order.ts'
 import { useTexts } from '../../../i18n/use-texts.ts'
 import { useActiveLesson } from '../../../store/lesson.ts'
 import { useMotion } from '../../../store/motion-clock.ts'
@@ -32,7 +33,7 @@ export function useVerdicts(): Verdicts | null {
     ),
   )
   if (decision === null || revealedCount === 0) return null
-  const nodes = decision.nodes.toSorted((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }))
+  const nodes = decision.nodes.toSorted((a, b) => compareNatural(a.node, b.node))
   return { decision, nodes: nodes.slice(0, revealedCount), isDecided: revealedCount > count }
 }
 

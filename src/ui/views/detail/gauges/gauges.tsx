@@ -1,14 +1,13 @@
 // Charts each container's resource usage over time. The top border is the limit, the dashed line is the
 // request, and stripes indicate throttling. The node's memory usage is shown beside the Pods.
 
-import { useTexts } from '../../../i18n/use-texts.ts'
 import './gauges.css'
 import type { ContainerView, PodView } from '../../../../session/protocol/views.ts'
 import { classNames } from '../../../design/class-names.ts'
 import type { Gauge } from '../../../drawing/cluster-state/gauges.ts'
 import { buildPodGauges, formatMemory } from '../../../drawing/cluster-state/gauges.ts'
 import { splitPodName } from '../../../drawing/cluster-state/pod-names.ts'
-import { useLazyTexts } from '../../../i18n/use-texts.ts'
+import { useLazyTexts, useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import { useView } from '../../../store/view.ts'
 import { Band } from '../frame/band.tsx'

@@ -2,13 +2,13 @@
 // one Pod handles at the target utilization. The load line therefore shows how many Pods are needed. If the
 // autoscaler has no decision, the view shows the Pods' usage gauges instead.
 
-import { useTexts } from '../../../i18n/use-texts.ts'
 import './load.css'
 import type { AutoscalerView, PodView } from '../../../../session/protocol/views.ts'
 import { splitPodName } from '../../../drawing/cluster-state/pod-names.ts'
 import { KindIcon } from '../../../drawing/shapes/kind-icon.tsx'
 import { PodName } from '../../../drawing/shapes/pod-card.tsx'
 import { PodShape } from '../../../drawing/shapes/shapes.tsx'
+import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSelection } from '../../../store/selection.ts'
 import { useView } from '../../../store/view.ts'
 import { Band } from '../frame/band.tsx'

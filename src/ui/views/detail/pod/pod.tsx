@@ -1,7 +1,6 @@
 // Shows the internals of a Pod: its containers, their shared volumes and network, and the pause container
 // that holds the network. A chart below shows the lifetime of each container, including pause.
 
-import { useTexts } from '../../../i18n/use-texts.ts'
 import './pod.css'
 import { Fragment } from 'react'
 import type { PodView } from '../../../../session/protocol/views.ts'
@@ -10,6 +9,7 @@ import { joinWithWordBreaks } from '../../../design/word-breaks.tsx'
 import { formatMemory } from '../../../drawing/cluster-state/gauges.ts'
 import { PodCardContent, podCardClass } from '../../../drawing/shapes/pod-card.tsx'
 import { ContainerShape, PodShape } from '../../../drawing/shapes/shapes.tsx'
+import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSelection } from '../../../store/selection.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import { getActiveLesson, useView } from '../../../store/view.ts'

@@ -1,10 +1,10 @@
 // Shows the internals of a node: its processes in call order, and the Pods that they run. On a node older
 // than Kubernetes 1.24, the calls also pass through dockershim and dockerd.
 
-import { useTexts } from '../../../i18n/use-texts.ts'
 import './node-processes.css'
 import { classNames } from '../../../design/class-names.ts'
 import { NodeDisk } from '../../../drawing/node-disk/node-disk.tsx'
+import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import { getActiveLesson, useView } from '../../../store/view.ts'
 import { Band } from '../frame/band.tsx'

@@ -1,12 +1,12 @@
 // The Helm view. The control plane bar holds a chart and the revisions of its releases, all of which Helm
 // stores in Secrets. The nodes below it run the resulting Pods.
 
-import { useTexts } from '../../../i18n/use-texts.ts'
 import './releases.css'
 import type { CSSProperties } from 'react'
 import type { HelmValueView, ReleaseView } from '../../../../session/protocol/application-details.ts'
 import { classNames } from '../../../design/class-names.ts'
 import { ObjectShape } from '../../../drawing/shapes/shapes.tsx'
+import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import { Band, UnscheduledPods } from '../frame/band.tsx'
 import { Frame } from '../frame/frame.tsx'

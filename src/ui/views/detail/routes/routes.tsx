@@ -1,7 +1,6 @@
 // The Gateway API view. The control plane bar holds the three kinds of object, each under the role that owns
 // it. Below it, requests travel from the Gateway's address through the proxy to the Services.
 
-import { useTexts } from '../../../i18n/use-texts.ts'
 import './routes.css'
 import type {
   GatewayObjectView,
@@ -13,6 +12,7 @@ import { podSlotAnchor } from '../../../drawing/service-requests/branches.ts'
 import { KindIcon } from '../../../drawing/shapes/kind-icon.tsx'
 import { ServiceCardContent } from '../../../drawing/shapes/service-card.tsx'
 import { ClientShape, ObjectShape, ServiceShape } from '../../../drawing/shapes/shapes.tsx'
+import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import { Band } from '../frame/band.tsx'
 import { Frame } from '../frame/frame.tsx'

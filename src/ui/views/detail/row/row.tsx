@@ -2,10 +2,10 @@
 // is drawn beside the cluster. Depending on the lesson step, the band (the control plane bar above the nodes)
 // expands to show a ResourceQuota or an authorization check.
 
-import { useTexts } from '../../../i18n/use-texts.ts'
 import './row.css'
 import { lazy, Suspense } from 'react'
 import { isDockerTarget, listRequestTargets } from '../../../drawing/service-requests/request-targets.ts'
+import { useTexts } from '../../../i18n/use-texts.ts'
 import { useView } from '../../../store/view.ts'
 import { Band, UnscheduledPods } from '../frame/band.tsx'
 import { Frame } from '../frame/frame.tsx'

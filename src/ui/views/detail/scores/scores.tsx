@@ -1,7 +1,6 @@
 // Shows where a Pod fits. Each node is a bar that represents its allocatable CPU, and each Pod's width is
 // proportional to its request. The scheduler filters the nodes one by one, then scores the feasible ones.
 
-import { useTexts } from '../../../i18n/use-texts.ts'
 import './scores.css'
 import type { NodeDecisionView, PodView } from '../../../../session/protocol/views.ts'
 import { classNames } from '../../../design/class-names.ts'
@@ -10,6 +9,7 @@ import { splitPodName } from '../../../drawing/cluster-state/pod-names.ts'
 import { PodCardContent, podCardClass } from '../../../drawing/shapes/pod-card.tsx'
 import { POD_CARD_SIZES } from '../../../drawing/shapes/pod-card-layout.ts'
 import { PodShape } from '../../../drawing/shapes/shapes.tsx'
+import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import { useView } from '../../../store/view.ts'
 import { Band } from '../frame/band.tsx'

@@ -1,12 +1,12 @@
 // The Pod security view. The control plane bar shows whether a Deployment's Pods pass Pod Security admission.
 // Each Pod below it shows its user, its root file system and its ServiceAccount.
 
-import { useTexts } from '../../../i18n/use-texts.ts'
 import '../row/row.css'
 import './security.css'
 import type { PrivilegesView, SecurityDetail } from '../../../../session/protocol/application-details.ts'
 import { classNames } from '../../../design/class-names.ts'
 import { ObjectShape } from '../../../drawing/shapes/shapes.tsx'
+import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import { Band, UnscheduledPods } from '../frame/band.tsx'
 import { Container, ExpandedPod } from '../frame/expanded-pod.tsx'

@@ -2,12 +2,12 @@
 // plane, each request of the last minute is drawn as an arrow, and an open watch as a dotted line with its
 // event count. A `Conversation` records one command's API traffic.
 
-import { useTexts } from '../../../i18n/use-texts.ts'
 import './terminals.css'
 import type { CommandView, Conversation } from '../../../../session/protocol/views.ts'
 import { classNames } from '../../../design/class-names.ts'
 import { WholeWords } from '../../../design/whole-words.tsx'
 import { PodName } from '../../../drawing/shapes/pod-card.tsx'
+import { useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import { useView } from '../../../store/view.ts'
 import { Band } from '../frame/band.tsx'

@@ -1,6 +1,7 @@
 // Loads exercises that are served with the page, from a URL relative to it.
 
 import type { FolderFiles } from '../../../../../session/protocol/calls.ts'
+import { DEFAULT_LANGUAGE, LANGUAGES } from '../../../../../simulator/localized-text.ts'
 import { readPageFile } from '../../../../../ui/store/page-files.ts'
 import type { ExerciseFolder } from './folder.ts'
 
@@ -37,7 +38,6 @@ export async function loadServedFolder(baseUrl: string): Promise<ExerciseFolder 
 }
 
 const INDEX_FILE = 'index.json'
-const CHINESE = 'zh-CN'
 const MARKDOWN_IMAGE_PATTERN = /!\[[^\]]*\]\(\s*([^)\s]+)/g
 
 /**
@@ -61,14 +61,18 @@ export async function loadServedExercise(baseUrl: string): Promise<FolderFiles |
  */
 function listReferencedFiles(indexJson: string): readonly string[] {
   const paths = new Set<string>()
-  const isBilingual = indexJson.includes(`"title.${CHINESE}"`)
+  const translations = LANGUAGES.filter(
+    (language) => language !== DEFAULT_LANGUAGE && indexJson.includes(`"title.${language}"`),
+  )
   const collectPath = (field: string, value: unknown): unknown => {
     if (typeof value !== 'string' || value.includes('*')) return value
     if (field === 'file') paths.add(`assets/${value}`)
     if (!PATH_FIELDS.has(field)) return value
     paths.add(value)
-    if (field === 'text' && isBilingual) paths.add(value.replace(/(\.\w+)$/, `.${CHINESE}$1`))
-    if (field === 'verify' && isBilingual) paths.add(value.replace(/\.\w+$/, `.${CHINESE}.json`))
+    for (const language of translations) {
+      if (field === 'text') paths.add(value.replace(/(\.\w+)$/, `.${language}$1`))
+      if (field === 'verify') paths.add(value.replace(/\.\w+$/, `.${language}.json`))
+    }
     return value
   }
   try {

@@ -8,6 +8,7 @@ import type { CommandView } from '../../../../../session/protocol/views.ts'
 import { Button } from '../../../../design/controls/button.tsx'
 import { Code } from '../../../../design/prose.tsx'
 import { Sentence } from '../../../../design/sentence.tsx'
+import { joinSentences } from '../../../../i18n/text-patterns.ts'
 import { useTexts, useTranslate } from '../../../../i18n/use-texts.ts'
 import { request } from '../../../../store/backend.ts'
 import { DEFAULT_PROMPT } from '../../../../store/terminal.ts'
@@ -100,13 +101,6 @@ export function ChallengeAdvice({ command, blank }: Pick<AdviceProps, 'command' 
     </p>
   )
 }
-
-/** Chinese has no space between sentences. */
-const joinSentences = (sentences: readonly (string | null)[]): string =>
-  sentences
-    .filter((sentence) => sentence !== null)
-    .join(' ')
-    .replace(/([。？]) /g, '$1')
 
 /** Restores the fill-in-the-blank template if the input is empty. */
 function useRestoredTemplate(blank: Blank | null): void {
