@@ -383,3 +383,39 @@ test('kube-proxy syncs rules at most once per second, and the rules survive its 
     ],
   })
 })
+
+test('enforces an active deadline that is added to a running Pod', () => {
+  const world = new NodeWorld({ images: IMAGES })
+  world.createPod('web', {})
+  world.runFor(10)
+  world.call('PATCH', '/api/v1/namespaces/default/pods/web', { spec: { activeDeadlineSeconds: 15 } })
+  world.runFor(15)
+  expect(world.pod('web')?.status).toMatchObject({ phase: 'Failed', reason: 'DeadlineExceeded' })
+})
+
+test('records no DeadlineExceeded Event for a Pod that completed in time', () => {
+  const world = new NodeWorld({ images: IMAGES })
+  world.createPod('web', {
+    restartPolicy: 'Never',
+    activeDeadlineSeconds: 15,
+    containers: [busybox('exit 0')],
+  })
+  world.runFor(20)
+  expect(world.pod('web')?.status.phase).toBe('Succeeded')
+  expect(world.eventTexts('web').join('\n')).not.toContain('DeadlineExceeded')
+})
+
+test('resizing a crashing container ends its back-off', () => {
+  const world = new NodeWorld({ images: IMAGES })
+  const resourcesOf = (memory: string) => ({ requests: { memory }, limits: { memory } })
+  const { metadata, spec } = world.createPod('web', {
+    containers: [{ ...busybox('exit 1'), resources: resourcesOf('32Mi') }],
+  })
+  const getStatus = () => world.kubelet.workers.get(metadata.uid)?.status.containerStatuses?.[0]
+  world.runUntil(() => getStatus()?.state?.waiting?.message?.startsWith('back-off 40s') === true, 120)
+  const restartCount = getStatus()?.restartCount ?? 0
+  const containers = spec.containers.map((container) => ({ ...container, resources: resourcesOf('64Mi') }))
+  world.call('PATCH', '/api/v1/namespaces/default/pods/web/resize', { spec: { containers } })
+  world.runFor(6)
+  expect(getStatus()?.restartCount).toBe(restartCount + 1)
+})

@@ -93,3 +93,12 @@ test('Pod startup forms one causal chain: sandbox, CNI, pull, create and start',
     'Started: Container started',
   ])
 })
+
+test('the stats summary includes sidecars', () => {
+  const world = new NodeWorld()
+  world.createPod('web', { initContainers: [{ name: 'cache', image: 'redis', restartPolicy: 'Always' }] })
+  world.runFor(30)
+  expect(world.call('GET', '/api/v1/nodes/node-1/proxy/stats/summary').body).toMatchObject({
+    pods: [{ containers: [{ name: 'app' }, { name: 'cache' }] }],
+  })
+})

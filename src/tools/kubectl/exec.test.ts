@@ -146,6 +146,30 @@ test.each<[image: string, command: string, port: number, page: string]>([
   expect(terminal.type(`kubectl exec box -- wget -qO- ${address}`).stdout).toBe(page)
 })
 
+test('Service variables keep their values until the container restarts', () => {
+  terminal.type('kubectl create service clusterip db --tcp=5432')
+  terminal.type('kubectl run linked --image=nginx')
+  terminal.run(10)
+  const printPort = () => terminal.type('kubectl exec linked -- printenv DB_SERVICE_PORT').stdout
+  terminal.type('kubectl delete service db')
+  expect(printPort()).toBe('5432\n')
+  terminal.type('kubectl create service clusterip db --tcp=3306')
+  expect(printPort()).toBe('5432\n')
+  terminal.type('kubectl exec linked -- sh -c "kill 1"')
+  terminal.run(8)
+  expect(printPort()).toBe('3306\n')
+})
+
+test('attach fails while the container is waiting to restart', () => {
+  terminal.type('kubectl run crash --image=busybox -- sh -c "echo failed; exit 1"')
+  terminal.run(30)
+  const { stdout, stderr } = terminal.type('kubectl attach crash')
+  expect(stderr).toContain(
+    'error: unable to upgrade connection: container crash not found in pod crash_default',
+  )
+  expect(stdout).not.toContain('failed')
+})
+
 test('`tail -F` waits for a file', () => {
   terminal.type('kubectl run reader --image=busybox -- tail -F /later')
   terminal.run(4)

@@ -128,3 +128,13 @@ test('returns an error if metrics or requests are missing', () => {
     error: 'missing request for gpu in container web of Pod p0',
   })
 })
+
+test('a sidecar needs a request, but an ordinary init container does not', () => {
+  const pod = makePodInState('ready', 0)
+  const initContainers = [{ name: 'setup' }, { name: 'proxy', restartPolicy: 'Always' }]
+  const pods = [{ ...pod, spec: { ...pod.spec, initContainers } }]
+  const podMetrics = new Map([['uid-of-p0', [['web', { cpu: 100, memory: 0 }]]] as const])
+  expect(calculateReplicas(TARGET_50_PERCENT, 1, pods, podMetrics, NOW)).toEqual({
+    error: 'missing request for cpu in container proxy of Pod p0',
+  })
+})
