@@ -60,6 +60,7 @@ export type KubeletEffect =
       readonly config: PodSandboxConfig
     }
   | { readonly effect: 'cluster-profile' }
+  | { readonly effect: 'service-variables'; readonly pod: Pod; readonly container: string }
   /** Returns a fresh `PodSnapshot`. */
   | { readonly effect: 'view'; readonly uid: string }
   /** Starts a background refresh of the Pod's volumes. */
@@ -219,6 +220,10 @@ export function* runExecHook(
   yield* performKubeletEffect<void>({ effect: 'hook-over', uid })
   return result === false ? null : result
 }
+
+/** Returns the Service variables that the container started with. */
+export const getServiceVariables = (pod: Pod, container: string): Task<CallOf<'Exec'>['env']> =>
+  performKubeletEffect({ effect: 'service-variables', pod, container })
 
 /** Opens a stream to the runtime and relays it to `client`. */
 export const openRuntimeStream = (call: CriCall, client: StreamEndpoint): Task<void> =>

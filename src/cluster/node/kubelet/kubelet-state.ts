@@ -5,7 +5,7 @@ import type { IdMap } from '../../../simulator/collections/id-map.ts'
 import type { Micros } from '../../../simulator/micros.ts'
 import type { ProcessId } from '../../../simulator/process.ts'
 import type { TaskTable, Token } from '../../../simulator/task.ts'
-import type { Labels, Lease, Node, Pod, PodStatus, Taint } from '../../api/objects.ts'
+import type { Labels, Lease, Node, Pod, PodStatus, Service, Taint } from '../../api/objects.ts'
 import type { ClusterProfile } from '../../api/profile.ts'
 import type { RelayedStream } from '../../api/stream-relay.ts'
 import type { ApiResult, ClientState, EventRecorderState, InformerSpec } from '../../client/index.ts'
@@ -267,6 +267,11 @@ export interface KubeletState {
   readonly disk: {
     bootID: string
     journal: readonly JournalLine[]
+    /**
+     * The Services that existed when each container was created, keyed by Pod UID and container name. They
+     * are on disk because containers outlive the kubelet.
+     */
+    readonly servicesAtStart: Map<string, Readonly<Record<string, readonly Service[]>>>
     /**
      * The network disks of each Pod, keyed by Pod UID. A real kubelet reconstructs them from the Pod
      * directories. Absent until a Pod uses one.

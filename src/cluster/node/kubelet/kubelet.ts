@@ -203,7 +203,11 @@ export const kubelet: ProcessDefinition<KubeletState, KubeletConfig, Message> = 
   pingedServerKinds: ['kube-apiserver'],
   init(_id, config, start) {
     const { node } = config
-    const disk = (start.disk as KubeletState['disk'] | undefined) ?? { bootID: '', journal: NO_JOURNAL_LINES }
+    const disk: KubeletState['disk'] = (start.disk as KubeletState['disk'] | undefined) ?? {
+      bootID: '',
+      journal: NO_JOURNAL_LINES,
+      servicesAtStart: new Map(),
+    }
     return {
       // The fields that an idle node reads are grouped first for locality, because most kubelet state is not
       // in the CPU cache in a large cluster.

@@ -1,4 +1,5 @@
 // Performs the effects of the kubelet's tasks.
+
 import { seconds } from '../../../simulator/micros.ts'
 import { deepFreeze } from '../../../simulator/plain-data.ts'
 import type { Context } from '../../../simulator/process.ts'
@@ -8,6 +9,7 @@ import { getNodeModule } from '../lazy.ts'
 import { openRuntimeStream } from '../runtime/runtime-stream.ts'
 import { advanceBackOff, getBackOffDelay, getBackOffDelaySinceUpdate } from './containers/back-off.ts'
 import { runHttpHook } from './containers/network-probe.ts'
+import { buildServiceEnvVarsAtStart, saveServicesAtStart } from './containers/service-variables.ts'
 import { callRuntime, MUTATING_METHODS } from './cri-client.ts'
 import type { KubeletEffect } from './effects.ts'
 import { queuePull } from './images/image-puller.ts'
@@ -44,6 +46,8 @@ export function performEffect(
       const worker = state.workers.get(effect.uid)
       if (worker !== undefined && isSyncCanceled(worker, task)) return CANCELED
       if (worker !== undefined && MUTATING_METHODS.includes(effect.call.method)) worker.isCacheStale = true
+      if (effect.call.method === 'CreateContainer')
+        saveServicesAtStart(state, effect.uid, effect.call.config.metadata.name, context)
       callRuntime(state, effect.call, token, context)
       return 'pending'
     }
@@ -56,6 +60,8 @@ export function performEffect(
     }
     case 'http-hook':
       return { value: runHttpHook(requireWorker(state, effect.uid), effect, context) }
+    case 'service-variables':
+      return { value: deepFreeze(buildServiceEnvVarsAtStart(state, effect.pod, effect.container)) }
     case 'cluster-profile':
       return { value: state.config.profile ?? DEFAULT_PROFILE }
     case 'hook-over':
@@ -93,11 +99,8 @@ export function performEffect(
     case 'cached-result':
       return { value: state.workers.get(effect.uid)?.cachedReads?.[effect.path] ?? null }
     case 'cache-result': {
-      // An exec request also reads the Services, and the Pod's worker may be removed before that read
-      // completes.
-      const worker = state.workers.get(effect.uid)
-      if (worker !== undefined)
-        worker.cachedReads = deepFreeze({ ...worker.cachedReads, [effect.path]: effect.result })
+      const worker = requireWorker(state, effect.uid)
+      worker.cachedReads = deepFreeze({ ...worker.cachedReads, [effect.path]: effect.result })
       return VOID_OUTCOME
     }
     case 'view': {

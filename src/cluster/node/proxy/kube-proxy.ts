@@ -41,8 +41,13 @@ export interface KubeProxyState {
   lastSyncAt: Micros | null
   /** The time of the next sync, or null if none is scheduled. */
   syncAt: Micros | null
-  /** The rules are keyed by Service. */
-  readonly disk: { mode: ProxyMode; readonly rules: CowMap<RuleSet> }
+  readonly disk: {
+    mode: ProxyMode
+    /** Keyed by Service. */
+    readonly rules: CowMap<RuleSet>
+    /** A frozen copy of the informer's cache, which spares the kubelet a watch (see `service-variables.ts`). */
+    services: readonly Service[]
+  }
 }
 
 declare module '../../../simulator/process.ts' {
@@ -65,6 +70,7 @@ const CLIENT_OPTIONS: TransportOptions = Object.freeze({
 })
 const MIN_SYNC_PERIOD = seconds(1)
 const MAX_RULES_IN_SUMMARY = 3
+const NO_SERVICES: readonly Service[] = Object.freeze([])
 const BY_SERVICE = 'service'
 const PROXIED_SERVICES_SELECTOR = '!service.kubernetes.io/headless,!service.kubernetes.io/service-proxy-name'
 
@@ -88,6 +94,7 @@ const client = new Client<KubeProxyState>({
   extraInformers: (state) => state.informers,
   onChange: handleChange,
   onSynced(state, context) {
+    shareServices(state)
     // Recheck all existing rules, because Services may have been deleted while kube-proxy wasn't watching.
     for (const key of state.disk.rules.keysArray()) state.pending[key] ??= context.cause
     scheduleSync(state, context)
@@ -112,7 +119,11 @@ export const kubeProxy: ProcessDefinition<KubeProxyState, KubeProxyConfig, Messa
       syncAt: null,
       disk:
         savedDisk === undefined || start.boot
-          ? { mode: savedDisk?.mode ?? config.mode, rules: cowMap() }
+          ? {
+              mode: savedDisk?.mode ?? config.mode,
+              rules: cowMap(),
+              services: savedDisk?.services ?? NO_SERVICES,
+            }
           : savedDisk,
     }
   },
@@ -162,7 +173,13 @@ function handleChange(state: KubeProxyState, change: InformerChange, context: Co
   if (change.ref.resource === NODES.resource) handleNodeChange(state, change.object, change.cause)
   else if (change.ref.resource === SERVICES.resource) state.pending[objectKey(change.object)] = change.cause
   else for (const service of indexByService(change.object)) state.pending[service] = change.cause
-  if (client.hasSynced(state)) scheduleSync(state, context)
+  if (!client.hasSynced(state)) return
+  if (change.ref.resource === SERVICES.resource) shareServices(state)
+  scheduleSync(state, context)
+}
+
+function shareServices(state: KubeProxyState): void {
+  state.disk.services = Object.freeze([...client.list(state, SERVICES)])
 }
 
 /**

@@ -2,12 +2,7 @@
 // variable. Models makeEnvironmentVariables of pkg/kubelet/kubelet_pods.go and
 // third_party/forked/golang/expansion.
 
-import type { Task } from '../../../../simulator/task.ts'
-import type { Container, KubeList, Pod, Service } from '../../../api/objects.ts'
-import { SERVICES } from '../../../api/resources.ts'
-import { isStaticPod } from '../../../api/static-pods.ts'
-import { requests } from '../../../client/index.ts'
-import { readWithCacheFallback } from '../pods/cached-read.ts'
+import type { Container, Pod, Service } from '../../../api/objects.ts'
 import type { ReferencedData } from '../pods/pod-dependencies.ts'
 import type { PodAddresses } from './downward-api.ts'
 import { resolvePodField, resolveResourceField } from './downward-api.ts'
@@ -66,30 +61,4 @@ export function makeEnvironmentVariables(
     values.set(name, value)
   }
   return values
-}
-
-/**
- * Returns the Services that the Pod gets environment variables for: `default/kubernetes` and, unless
- * `enableServiceLinks` is false, those in its namespace.
- */
-export function* listLinkedServices(pod: Pod): Task<readonly Service[]> {
-  // A static Pod must start without the apiserver, because it may be the apiserver.
-  if (isStaticPod(pod)) return []
-  const { metadata, spec } = pod
-  const { namespace } = metadata
-  const namespaceServices = spec.enableServiceLinks === false ? [] : yield* listNamespaceServices(pod)
-  const includesApiService = namespaceServices.some(
-    ({ metadata }) => metadata.name === 'kubernetes' && namespace === 'default',
-  )
-  if (includesApiService) return namespaceServices
-  const result = yield* readWithCacheFallback<Service>(pod, requests.get(SERVICES, 'default', 'kubernetes'))
-  return result.ok ? [result.object, ...namespaceServices] : namespaceServices
-}
-
-function* listNamespaceServices(pod: Pod): Task<readonly Service[]> {
-  const result = yield* readWithCacheFallback<KubeList<Service>>(
-    pod,
-    requests.list(SERVICES, pod.metadata.namespace),
-  )
-  return result.ok ? result.object.items : []
 }

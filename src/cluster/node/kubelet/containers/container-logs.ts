@@ -9,9 +9,7 @@ import type { HttpResponse } from '../../../api/http.ts'
 import type { RequestMessage } from '../../../api/messages.ts'
 import type { ContainerStatus, Pod } from '../../../api/objects.ts'
 import { formatCriError } from '../../runtime/cri.ts'
-import { cri, findPodByKey, openRuntimeStream } from '../effects.ts'
-import { listLinkedServices } from './container-environment.ts'
-import { buildServiceEnvVars } from './service-variables.ts'
+import { cri, findPodByKey, getServiceVariables, openRuntimeStream } from '../effects.ts'
 
 const TEXT_HEADERS = Object.freeze({ 'content-type': 'text/plain' })
 
@@ -45,7 +43,7 @@ export function* serveContainer(message: RequestMessage, from: ProcessId): Task<
   const client = { peer: from, id }
   if (endpoint === 'exec') {
     const { command = [] } = (request.body ?? {}) as { readonly command?: readonly string[] }
-    const env = buildServiceEnvVars(yield* listServicesAtStart(pod, status, container))
+    const env = yield* getServiceVariables(pod, container)
     const call = { containerId, command, env, stdin: stdin === 'true', tty: tty === 'true' }
     yield* openRuntimeStream({ method: 'Exec', ...call }, client)
     return null
@@ -87,16 +85,6 @@ function findRunningContainer(status: Pod['status'] | undefined, container: stri
   const containerStatus = statusesOf(status).find(({ name }) => name === container)
   if (containerStatus?.state?.running === undefined) return { error: `container not found ("${container}")` }
   return { id: stripRuntimePrefix(containerStatus.containerID ?? '') }
-}
-
-/**
- * Returns the Services that existed when the container started, because its environment doesn't include later
- * ones.
- */
-function* listServicesAtStart(pod: Pod, status: Pod['status'], container: string) {
-  const startedAt = statusesOf(status).find(({ name }) => name === container)?.state?.running?.startedAt ?? ''
-  const services = yield* listLinkedServices(pod)
-  return services.filter(({ metadata }) => metadata.creationTimestamp <= startedAt)
 }
 
 /** Selects the container instance whose log is served, like upstream's validateContainerLogStatus. */

@@ -28,10 +28,11 @@ import { getCgroupLimits } from '../pods/container-resources.ts'
 import { listEnvironmentReferences, readReferences } from '../pods/pod-dependencies.ts'
 import { latestContainer } from '../pods/pod-runtime.ts'
 import { makeMounts } from '../volumes/contents.ts'
-import { expandVariables, listLinkedServices, makeEnvironmentVariables } from './container-environment.ts'
+import { expandVariables, makeEnvironmentVariables } from './container-environment.ts'
 import { containerReference } from './container-reference.ts'
 import { runPostStart, stopAfterHook } from './hooks.ts'
 import { resolveContainerIdentity, verifyRunAsNonRoot } from './identity.ts'
+import { listLinkedServices } from './service-variables.ts'
 
 /**
  * The result of starting a container. A failed start is retried after `retryMicros`, or after the default

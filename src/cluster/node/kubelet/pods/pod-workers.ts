@@ -322,6 +322,7 @@ export function handlePodRemoval(
 
 function removeWorker(state: KubeletState, worker: PodWorker, context: Context): void {
   state.workers.delete(worker.uid)
+  state.disk.servicesAtStart.delete(worker.uid)
   const { uid, runtime, pod } = worker
   // The Pod can reappear after an etcd restore or from a static manifest. Keep track of its sandboxes,
   // because their names stay reserved until garbage collection.
