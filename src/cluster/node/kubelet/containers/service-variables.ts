@@ -36,7 +36,8 @@ export function buildServiceEnvVars(services: readonly Service[]): readonly EnvV
           ? []
           : [envVar(`SERVICE_PORT_${name.toUpperCase().replaceAll('-', '_')}`, port)],
       ),
-      envVar('PORT', `tcp://${clusterIP}:${firstPort.port}`),
+      // The remaining variables imitate Docker's container links.
+      envVar('PORT', `${(firstPort.protocol ?? 'TCP').toLowerCase()}://${clusterIP}:${firstPort.port}`),
       ...ports.flatMap(({ port, protocol = 'TCP' }) => {
         const portPrefix = `PORT_${port}_${protocol}`
         const address = `${protocol.toLowerCase()}://${clusterIP}:${port}`

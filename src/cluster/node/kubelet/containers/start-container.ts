@@ -228,7 +228,8 @@ function* resolveEnvironment(
   const { ip: hostIP, capacity } = yield* getNodeInfo()
   let podIP = ''
   if (sandbox?.ok === true) podIP = sandbox.value.hostNetwork ? hostIP : sandbox.value.ip
-  const services = runsProgram ? yield* listLinkedServices(pod) : []
+  const hasVariableReferences = env.some(({ value = '' }) => value.includes('$('))
+  const services = runsProgram || hasVariableReferences ? yield* listLinkedServices(pod) : []
   return makeEnvironmentVariables(pod, container, {
     data: readResult?.data ?? new Map(),
     podIP,
