@@ -11,9 +11,11 @@ import { completedTask, perform } from '../../simulator/task.ts'
 import type { OpenStreamEffect, PodRequestEffect, StreamChunk } from './effects.ts'
 import { nextChunk, openStream, print, printError, readLine, sendInput } from './effects.ts'
 import { apiFailure, CommandFailure, failure } from './failure.ts'
-import { getString, nameOf, namespaceOf } from './fields.ts'
+import { getArray, getMap, getString, nameOf, namespaceOf } from './fields.ts'
 
 const UPGRADE_HEADERS = { connection: 'upgrade', upgrade: 'websocket' }
+/** Matches the kubelet's errors for `exec` and `attach` if the container isn't running. */
+const CONTAINER_NOT_FOUND = /container (?:\S+ )?not found/
 
 export interface Connection {
   readonly pod: JsonObject
@@ -32,7 +34,7 @@ function streamFailure({ rejection, error = '' }: StreamChunk): CommandFailure {
   if (rejection === undefined || rejection === null) return failure(error)
   const { code, message = '' } = rejection
   // kubectl uses a dedicated message when the connection upgrade is rejected.
-  if (code === 404 && message.includes('container not found'))
+  if (code === 404 && CONTAINER_NOT_FOUND.test(message))
     return failure(`unable to upgrade connection: ${message}`)
   return code === 500 ? failure(message) : apiFailure(rejection)
 }
@@ -48,6 +50,34 @@ export function* connect(
 ): Task<number> {
   return yield* streamToContainer(verb, connection, command, printChunk)
 }
+
+/**
+ * Attaches to a container that the command has just created, and returns its exit code. A short program may
+ * already have exited, in which case its log is printed, as in handleAttachPod of `kubectl run` and `debug`.
+ */
+export function* attachOrPrintLog(connection: Connection): Task<number> {
+  const { pod, container } = connection
+  if (!hasTerminated(connection)) {
+    try {
+      return yield* connect('attach', connection)
+    } catch (error) {
+      if (!(error instanceof CommandFailure) || !CONTAINER_NOT_FOUND.test(error.stderr)) throw error
+      yield* printError(
+        `warning: couldn't attach to pod/${nameOf(pod)}, falling back to streaming logs: ${error.aggregateMessage}`,
+      )
+    }
+  }
+  const path = resourcePath(PODS, namespaceOf(pod) ?? 'default', nameOf(pod), 'log')
+  const stream = yield* openStream({ method: 'GET', path, query: { container, follow: 'true' }, headers: {} })
+  return yield* pumpStream(stream, null, printChunk)
+}
+
+const hasTerminated = ({ pod, container }: Connection): boolean =>
+  ['initContainerStatuses', 'containerStatuses', 'ephemeralContainerStatuses']
+    .flatMap((field) => getArray(pod, 'status', field))
+    .some(
+      (status) => getString(status, 'name') === container && getMap(status, 'state').terminated !== undefined,
+    )
 
 export function* printChunk({ stdout = '', stderr = '' }: StreamChunk): Task<void> {
   if (stderr !== '') yield* printError(stderr)

@@ -10,7 +10,7 @@ import type { Task } from '../../../simulator/task.ts'
 import { print, printError } from '../../shared/effects.ts'
 import { apiFailure, failure, usageError } from '../../shared/failure.ts'
 import { getArray, getMap, getNumber, getString, nameOf } from '../../shared/fields.ts'
-import { connect } from '../../shared/streams.ts'
+import { attachOrPrintLog } from '../../shared/streams.ts'
 import type { Invocation } from '../command.ts'
 import type { ResourceInfo, Target } from '../objects.ts'
 import { createObject, forEachObject, resolveManifestTarget, toObjectTarget } from '../objects.ts'
@@ -173,7 +173,7 @@ function* attachIfRequested(
   if (flags.bool('tty')) yield* printAttachNotice(flags)
   // `stdin` is the piped input, if any. `'terminal'` reads from the user's terminal instead.
   const input = flags.bool('stdin') ? (stdin ?? 'terminal') : null
-  yield* connect('attach', { pod, container, input, terminal: usesTty })
+  yield* attachOrPrintLog({ pod, container, input, terminal: usesTty })
   if (statusField === 'containerStatuses' || !usesTty) return
   const namespaceFlag = namespace === 'default' ? '' : ` -n ${namespace}`
   const reattachCommand = `kubectl attach ${target.name} -c ${container}${namespaceFlag} -i -t`

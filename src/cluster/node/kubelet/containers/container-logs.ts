@@ -8,6 +8,7 @@ import type { Task } from '../../../../simulator/task.ts'
 import type { HttpResponse } from '../../../api/http.ts'
 import type { RequestMessage } from '../../../api/messages.ts'
 import type { ContainerStatus, Pod } from '../../../api/objects.ts'
+import type { StreamEndpoint } from '../../../api/stream-relay.ts'
 import { formatCriError } from '../../runtime/cri.ts'
 import { cri, findPodByKey, getServiceVariables, openRuntimeStream } from '../effects.ts'
 
@@ -22,7 +23,7 @@ type ContainerLookup = { readonly id: string } | { readonly error: string }
  * `attach` also replays the last few seconds of output, because a user can't type fast enough to catch a
  * container's first lines.
  */
-const ATTACH_LOG_OPTIONS = { sinceSeconds: 5 }
+const ATTACH_LOG_OPTIONS = { timestamps: false, sinceSeconds: 5 }
 
 /** Serves a logs, exec or attach request. Returns null if the response is streamed. */
 export function* serveContainer(message: RequestMessage, from: ProcessId): Task<HttpResponse | null> {
@@ -33,27 +34,38 @@ export function* serveContainer(message: RequestMessage, from: ProcessId): Task<
   const podEntry = yield* findPodByKey(`${namespace}/${name}`)
   if (podEntry === null) return textResponse(404, `pod "${name}" in namespace "${namespace}" not found\n`)
   const { pod, status } = podEntry
-  const { previous, stdin, tty, follow, limitBytes } = request.query
-  const lookup =
-    endpoint === 'exec'
-      ? findRunningContainer(status, container)
-      : findContainerForLogs(pod, status, container, previous === 'true')
-  if ('error' in lookup) return textResponse(endpoint === 'exec' ? 404 : 400, lookup.error)
-  const { id: containerId } = lookup
   const client = { peer: from, id }
-  if (endpoint === 'exec') {
-    const { command = [] } = (request.body ?? {}) as { readonly command?: readonly string[] }
-    const env = yield* getServiceVariables(pod, container)
-    const call = { containerId, command, env, stdin: stdin === 'true', tty: tty === 'true' }
-    yield* openRuntimeStream({ method: 'Exec', ...call }, client)
+  if (endpoint === 'containerLogs') {
+    const lookup = findContainerForLogs(pod, status, container, request.query.previous === 'true')
+    return 'error' in lookup
+      ? textResponse(400, lookup.error)
+      : yield* serveLogs(lookup.id, request.query, client)
+  }
+  const containerId = findRunningContainerId(status, container)
+  const stdin = request.query.stdin === 'true'
+  if (endpoint === 'attach') {
+    if (containerId === null)
+      return textResponse(404, `container ${container} not found in pod ${name}_${namespace}`)
+    yield* openRuntimeStream({ method: 'Attach', containerId, stdin, ...ATTACH_LOG_OPTIONS }, client)
     return null
   }
-  const options = parseLogOptions(request.query)
-  if (endpoint === 'attach' || follow === 'true') {
-    const attachOptions =
-      endpoint === 'attach' && 'id' in findRunningContainer(status, container) ? ATTACH_LOG_OPTIONS : {}
-    const call = { containerId, stdin: stdin === 'true', ...options, ...attachOptions }
-    yield* openRuntimeStream({ method: 'Attach', ...call }, client)
+  if (containerId === null) return textResponse(404, `container not found ("${container}")`)
+  const { command = [] } = (request.body ?? {}) as { readonly command?: readonly string[] }
+  const env = yield* getServiceVariables(pod, container)
+  const tty = request.query.tty === 'true'
+  yield* openRuntimeStream({ method: 'Exec', containerId, command, env, stdin, tty }, client)
+  return null
+}
+
+function* serveLogs(
+  containerId: string,
+  query: Readonly<Record<string, string>>,
+  client: StreamEndpoint,
+): Task<HttpResponse | null> {
+  const { follow, limitBytes } = query
+  const options = parseLogOptions(query)
+  if (follow === 'true') {
+    yield* openRuntimeStream({ method: 'Attach', containerId, stdin: false, ...options }, client)
     return null
   }
   const result = yield* cri<'ContainerLog'>('', { method: 'ContainerLog', containerId, ...options })
@@ -81,10 +93,10 @@ const statusesOf = (status: Pod['status'] | undefined): readonly ContainerStatus
   ...(status?.ephemeralContainerStatuses ?? []),
 ]
 
-function findRunningContainer(status: Pod['status'] | undefined, container: string): ContainerLookup {
+function findRunningContainerId(status: Pod['status'] | undefined, container: string): string | null {
   const containerStatus = statusesOf(status).find(({ name }) => name === container)
-  if (containerStatus?.state?.running === undefined) return { error: `container not found ("${container}")` }
-  return { id: stripRuntimePrefix(containerStatus.containerID ?? '') }
+  if (containerStatus?.state?.running === undefined) return null
+  return stripRuntimePrefix(containerStatus.containerID ?? '')
 }
 
 /** Selects the container instance whose log is served, like upstream's validateContainerLogStatus. */
