@@ -7,7 +7,7 @@ import type { ContainerRecord } from '../store.ts'
 import { openContainerFiles } from './container-system.ts'
 import { readContainerLog } from './exec.ts'
 
-/** The kubelet's size limit for the termination message file. */
+/** The kubelet keeps the end of a longer file, where the cause of a failure is most likely to be. */
 const MAX_MESSAGE_LENGTH = 4096
 const LOG_FALLBACK_LIMITS = { tailLines: 80, bytes: 2048 }
 
@@ -24,7 +24,7 @@ export function readTerminationMessage(
           config?.terminationMessagePath ?? TERMINATION_LOG,
         )
       : undefined
-  const message = entry?.kind === 'file' ? entry.text.slice(0, MAX_MESSAGE_LENGTH) : ''
+  const message = entry?.kind === 'file' ? entry.text.slice(-MAX_MESSAGE_LENGTH) : ''
   if (message !== '' || config?.fallsBackToLog !== true || exitCode === 0) return message
   return readContainerLog(state, container, context, LOG_FALLBACK_LIMITS).slice(-LOG_FALLBACK_LIMITS.bytes)
 }
