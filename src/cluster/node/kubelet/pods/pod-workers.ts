@@ -269,6 +269,9 @@ export function handlePodUpdate(
   }
   if (pod.status !== before.status) handleApiStatusChange(worker, context)
   if (worker.workState !== 'sync') return
+  // A deadline can only be added or shortened, so an earlier timer needs no canceling.
+  if (pod.spec.activeDeadlineSeconds !== before.spec.activeDeadlineSeconds)
+    scheduleActiveDeadline(worker, context)
   const hasResizeChanged = resizeConditionsDiffer(worker.resize, resize)
   if (hasNewMetadata(before, pod)) triggerVolumeRefresh(state, worker, context, runner)
   if (hasResizeChanged || needsSync(before, worker.pod)) requestSync(state, worker, context, runner)
