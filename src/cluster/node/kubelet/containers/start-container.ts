@@ -69,8 +69,8 @@ export function* startContainer(
     ({ metadata, state }) => metadata.name === container.name && state === 'CONTAINER_EXITED',
   )
   if (lastExited !== undefined) {
-    // The key includes the image, so changing the image resets the back-off.
-    const key = `${uid}_${container.name}_${container.image}`
+    // A new image or new resources may fix the crash, so either resets the back-off (upstream's GetBackoffKey).
+    const key = `${uid}_${container.name}_${container.image}_${JSON.stringify(container.resources ?? {})}`
     const { delay, remaining } = yield* checkRestartBackOff(key, lastExited.finishedAt)
     if (delay > 0) {
       const restarting = `restarting failed container`
