@@ -17,7 +17,7 @@ import type { WaitingReason } from './pods/pod-status.ts'
 export interface KubeletNodeInfo {
   readonly ip: string
   readonly node: NamedNode
-  readonly capacity: Readonly<Record<string, string>>
+  readonly allocatable: Readonly<Record<string, string>>
   readonly hasNetworkDisks: boolean
 }
 

@@ -18,6 +18,7 @@ import type { KubeletState, PodWorker } from './kubelet-state.ts'
 import { findGarbage } from './node/container-gc.ts'
 import { buildLeaseInputs } from './node/node-lease.ts'
 import { buildNodeReport } from './node/node-reports.ts'
+import { computeAllocatable } from './node/node-status.ts'
 import { updateStatus } from './pods/pod-reports.ts'
 import { takePodSnapshot } from './pods/pod-snapshot.ts'
 import type { SleepElapsedMessage } from './pods/pod-workers.ts'
@@ -200,7 +201,7 @@ function performNodeEffect(state: KubeletState, effect: NodeEffect, context: Con
         value: deepFreeze({
           ip,
           node: { metadata: { name, labels } },
-          capacity: { ...config.capacity },
+          allocatable: computeAllocatable(config.capacity),
           hasNetworkDisks: config.profile?.hasNetworkDisks === true,
         }),
       }

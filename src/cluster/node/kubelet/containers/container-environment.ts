@@ -4,14 +4,13 @@
 
 import type { Container, Pod, Service } from '../../../api/objects.ts'
 import type { ReferencedData } from '../pods/pod-dependencies.ts'
-import type { PodAddresses } from './downward-api.ts'
+import type { DownwardApiInputs } from './downward-api.ts'
 import { resolvePodField, resolveResourceField } from './downward-api.ts'
 import { buildServiceEnvVars } from './service-variables.ts'
 
-export interface EnvironmentSources extends PodAddresses {
+export interface EnvironmentSources extends DownwardApiInputs {
   readonly data: ReferencedData
   readonly services: readonly Service[]
-  readonly capacity: Readonly<Record<string, string>>
 }
 
 /**
@@ -46,7 +45,7 @@ export function makeEnvironmentVariables(
     const { fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef } = valueFrom
     if (fieldRef !== undefined) set(name, resolvePodField(pod, fieldRef.fieldPath, sources))
     else if (resourceFieldRef !== undefined)
-      set(name, resolveResourceField(pod, container, resourceFieldRef, sources.capacity))
+      set(name, resolveResourceField(pod, container, resourceFieldRef, sources.allocatable))
     else {
       const key = configMapKeyRef?.key ?? secretKeyRef?.key ?? ''
       const id =

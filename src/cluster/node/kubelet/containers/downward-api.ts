@@ -5,10 +5,11 @@
 import { milliValue, unitValue } from '../../../api/formats/quantity.ts'
 import type { Container, Immutable, Pod } from '../../../api/objects.ts'
 
-/** IP addresses that are known only after the Pod's network is set up. */
-export interface PodAddresses {
+/** The values that don't come from the Pod object. */
+export interface DownwardApiInputs {
   readonly podIP: string
   readonly hostIP: string
+  readonly allocatable: Readonly<Record<string, string>>
 }
 
 interface ResourceFieldSelector {
@@ -20,7 +21,7 @@ interface ResourceFieldSelector {
 export function resolvePodField(
   { metadata, spec }: Pod,
   path: string,
-  { podIP, hostIP }: PodAddresses,
+  { podIP, hostIP }: DownwardApiInputs,
 ): string {
   const [, mapName, key = ''] = /^metadata\.(labels|annotations)\['([^']*)'\]$/.exec(path) ?? []
   if (mapName !== undefined)
@@ -55,13 +56,13 @@ export function resolvePodField(
 
 /**
  * Returns a request or limit in units of the divisor, rounded up. A missing limit defaults to the node's
- * capacity.
+ * allocatable amount, which is the most that the container could use (defaultPodLimitsForDownwardAPI).
  */
 export function resolveResourceField(
   pod: Pod,
   container: Container,
   { resource, containerName, divisor = '1' }: Immutable<ResourceFieldSelector>,
-  capacity: Readonly<Record<string, string>>,
+  allocatable: Readonly<Record<string, string>>,
 ): string {
   const [listName = '', name = ''] = resource.split('.')
   const targetContainer =
@@ -69,7 +70,7 @@ export function resolveResourceField(
       ? container
       : (pod.spec.containers.find((candidate) => candidate.name === containerName) ?? container)
   const { requests = {}, limits = {} } = targetContainer.resources ?? {}
-  const amount = (listName === 'limits' ? (limits[name] ?? capacity[name]) : requests[name]) ?? '0'
+  const amount = (listName === 'limits' ? (limits[name] ?? allocatable[name]) : requests[name]) ?? '0'
   const effectiveDivisor = divisor === '0' ? '1' : divisor
   const value =
     name === 'cpu'

@@ -225,7 +225,7 @@ function* resolveEnvironment(
   const sandbox = needsPodIP
     ? yield* cri<'PodSandboxStatus'>(pod.metadata.uid, { method: 'PodSandboxStatus', sandboxId })
     : null
-  const { ip: hostIP, capacity } = yield* getNodeInfo()
+  const { ip: hostIP, allocatable } = yield* getNodeInfo()
   let podIP = ''
   if (sandbox?.ok === true) podIP = sandbox.value.hostNetwork ? hostIP : sandbox.value.ip
   const hasVariableReferences = env.some(({ value = '' }) => value.includes('$('))
@@ -234,7 +234,7 @@ function* resolveEnvironment(
     data: readResult?.data ?? new Map(),
     podIP,
     hostIP,
-    capacity,
+    allocatable,
     services,
   })
 }

@@ -9,7 +9,7 @@ import { isServiceAccountVolume } from '../../../api/service-account.ts'
 import { API_AUDIENCE, createBoundToken } from '../../../api/service-account-token.ts'
 import type { ContainerMount } from '../../runtime/cri.ts'
 import { expandVariables } from '../containers/container-environment.ts'
-import type { PodAddresses } from '../containers/downward-api.ts'
+import type { DownwardApiInputs } from '../containers/downward-api.ts'
 import { resolvePodField, resolveResourceField } from '../containers/downward-api.ts'
 import type { ReferencedData } from '../pods/pod-dependencies.ts'
 
@@ -53,11 +53,11 @@ export function buildVolumePayload(
   pod: Pod,
   volume: Volume,
   data: ReferencedData,
-  addresses: PodAddresses,
+  inputs: DownwardApiInputs,
   now: number,
 ): VolumePayload {
   const files = Object.fromEntries([
-    ...collectFiles(pod, volume, data, addresses),
+    ...collectFiles(pod, volume, data, inputs),
     ...buildTokenFiles(pod, volume, now),
   ])
   const group = pod.spec.securityContext?.fsGroup
@@ -76,7 +76,7 @@ function collectFiles(
   pod: Pod,
   { configMap, secret, projected, downwardAPI }: Volume,
   data: ReferencedData,
-  addresses: PodAddresses,
+  inputs: DownwardApiInputs,
 ): FileEntries {
   const sources = projected?.sources ?? [
     ...(configMap === undefined ? [] : [{ configMap }]),
@@ -91,9 +91,9 @@ function collectFiles(
     const { items = [] } = 'downwardAPI' in source ? (source.downwardAPI ?? {}) : {}
     return items.map(({ path, fieldRef, resourceFieldRef }) => {
       const [firstContainer] = pod.spec.containers
-      if (fieldRef !== undefined) return [`/${path}`, resolvePodField(pod, fieldRef.fieldPath, addresses)]
+      if (fieldRef !== undefined) return [`/${path}`, resolvePodField(pod, fieldRef.fieldPath, inputs)]
       if (resourceFieldRef === undefined || firstContainer === undefined) return [`/${path}`, '']
-      return [`/${path}`, resolveResourceField(pod, firstContainer, resourceFieldRef, {})]
+      return [`/${path}`, resolveResourceField(pod, firstContainer, resourceFieldRef, inputs.allocatable)]
     })
   })
 }

@@ -112,8 +112,8 @@ export function* populateVolume(pod: Pod, volume: Volume, currentVersions: strin
   const now = hasCustomTokens(volume) ? yield* getCurrentTime() : 0
   const versions = [readResult.versions, ...getTokenIssueTimes(pod, volume, now)].join(' ')
   if (currentVersions !== '' && versions === currentVersions) return { versions }
-  const { ip: hostIP } = yield* getNodeInfo()
-  const payload = buildVolumePayload(pod, volume, readResult.data, { podIP: '', hostIP }, now)
+  const { ip: hostIP, allocatable } = yield* getNodeInfo()
+  const payload = buildVolumePayload(pod, volume, readResult.data, { podIP: '', hostIP, allocatable }, now)
   yield* cri(uid, { method: 'WriteVolume', ...payload })
   return { versions }
 }
