@@ -2,6 +2,7 @@
 // variable or file that a container gets from a source (a ConfigMap or Secret). The view pairs each setting
 // with its source's current value, and shows where each volume is stored.
 
+import { decodeConfigData } from '../../cluster/api/config-data.ts'
 import type { ConfigMap, Container, KubeObject, Pod, Secret, Volume } from '../../cluster/api/objects.ts'
 import { isServiceAccountVolume } from '../../cluster/api/service-account.ts'
 import type {
@@ -9,7 +10,6 @@ import type {
   PersistentVolumeClaim,
   StorageClass,
 } from '../../cluster/api/volumes/objects.ts'
-import { decodeBase64 } from '../../linux/encodings/base64.ts'
 import { joinPath } from '../../linux/files/files.ts'
 import type {
   ContainerContents,
@@ -213,12 +213,6 @@ function buildVolumeViews(
   ]
 }
 
-function decodeData(object: ConfigMap | Secret): Files {
-  const { data = {} } = object
-  if (object.kind === 'ConfigMap') return 'binaryData' in object ? { ...object.binaryData, ...data } : data
-  return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, decodeBase64(value) ?? '']))
-}
-
 type Reference = { readonly name?: string | undefined } | undefined
 
 /**
@@ -235,9 +229,9 @@ function buildSettings(
   const settings: SettingView[] = []
   const getSourceKey = (configMap: Reference, secret: Reference): string =>
     `${configMap === undefined ? 'secrets' : 'configmaps'}/${pod.metadata.namespace}/${(configMap ?? secret)?.name}`
-  const getSourceValues = (source: string): ReadonlyMap<string, string> => {
+  const getSourceValues = (source: string, via: SettingView['via']): ReadonlyMap<string, string> => {
     const object = objects.get(source) as ConfigMap | Secret | undefined
-    return new Map(Object.entries(object === undefined ? {} : decodeData(object)))
+    return new Map(Object.entries(object === undefined ? {} : decodeConfigData(object, via !== 'variable')))
   }
   const addSetting = (
     via: SettingView['via'],
@@ -246,7 +240,7 @@ function buildSettings(
     key: string,
     value: string | undefined,
   ): void => {
-    const sourceValue = getSourceValues(source).get(key)
+    const sourceValue = getSourceValues(source, via).get(key)
     settings.push({
       via,
       name,
@@ -260,7 +254,7 @@ function buildSettings(
     addSetting('variable', name, source, key, config?.env?.findLast((envVar) => envVar.name === name)?.value)
   for (const { prefix = '', configMapRef, secretRef } of container.envFrom ?? []) {
     const source = getSourceKey(configMapRef, secretRef)
-    for (const key of [...getSourceValues(source).keys()].slice(0, MAX_VALUES))
+    for (const key of [...getSourceValues(source, 'variable').keys()].slice(0, MAX_VALUES))
       addVariable(prefix + key, source, key)
   }
   for (const { name, valueFrom: { configMapKeyRef, secretKeyRef } = {} } of container.env ?? []) {
@@ -282,7 +276,8 @@ function buildSettings(
       if (configMap === undefined && secret === undefined) continue
       const source = getSourceKey(configMap, secret)
       const items =
-        (configMap ?? secret)?.items ?? [...getSourceValues(source).keys()].map((key) => ({ key, path: key }))
+        (configMap ?? secret)?.items ??
+        [...getSourceValues(source, 'file').keys()].map((key) => ({ key, path: key }))
       for (const { key, path } of items
         .filter(({ path }) => effectiveSubPath === '' || `${path}/`.startsWith(`${effectiveSubPath}/`))
         .slice(0, MAX_VALUES))

@@ -2,8 +2,8 @@
 // manager do upstream. It doesn't watch them, and it skips the service account token and root certificate
 // that every Pod projects.
 
-import { decodeBase64 } from '../../../../linux/encodings/base64.ts'
 import type { Task } from '../../../../simulator/task.ts'
+import { decodeConfigData } from '../../../api/config-data.ts'
 import type { ConfigMap, Container, Labels, Secret, Volume } from '../../../api/objects.ts'
 import { CONFIG_MAPS, SECRETS } from '../../../api/resources.ts'
 import { isServiceAccountVolume } from '../../../api/service-account.ts'
@@ -80,7 +80,7 @@ export function listEnvironmentReferences(container: Container): readonly Refere
 
 /**
  * Fetches and decodes the referenced objects.
- * @param isForVolume Selects the error messages for volume mounts instead of those for environment variables.
+ * @param isForVolume Selects the keys and error messages for a volume instead of for environment variables.
  */
 export function* readReferences(
   namespace: string,
@@ -104,7 +104,7 @@ export function* readReferences(
           missing: result.status.code === 404 ? notFoundMessage : (result.status.message ?? notFoundMessage),
         }
       }
-      values = decodeData(result.object)
+      values = decodeConfigData(result.object, isForVolume)
       data.set(id, values)
       versions.push(result.object.metadata.resourceVersion)
     }
@@ -114,12 +114,6 @@ export function* readReferences(
       return { missing: formatMissingKeyError(kind, `${namespace}/${name}`, missingKey, isForVolume) }
   }
   return { data, versions: versions.join() }
-}
-
-function decodeData(object: ConfigMap | Secret): Labels {
-  const { data = {} } = object
-  if (object.kind === 'ConfigMap') return 'binaryData' in object ? { ...object.binaryData, ...data } : data
-  return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, decodeBase64(value) ?? '']))
 }
 
 function formatMissingKeyError(
