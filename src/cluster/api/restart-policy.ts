@@ -1,5 +1,6 @@
 // Decides whether to restart a container that has exited. Models `ContainerShouldRestart` in pkg/api/v1/pod.
-import type { Container } from './objects.ts'
+
+import type { Container, PodSpec } from './objects.ts'
 
 /** Container-level restart settings, which take precedence over the Pod's policy. */
 interface RestartRules {
@@ -24,3 +25,9 @@ export function shouldRestartContainer(
   const policy = restartPolicy ?? podPolicy
   return matchesRule === true || policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0)
 }
+
+/** Returns the app containers and the sidecars, which keep running after initialization. */
+export const listLongRunningContainers = ({ containers, initContainers }: PodSpec): readonly Container[] =>
+  initContainers === undefined
+    ? containers
+    : [...containers, ...initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always')]

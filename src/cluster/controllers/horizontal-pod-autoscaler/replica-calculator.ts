@@ -5,6 +5,7 @@ import { parseTime } from '../../../linux/encodings/time.ts'
 import { milliValue } from '../../api/formats/quantity.ts'
 import type { ScalingRules } from '../../api/groups/autoscaling.ts'
 import type { Pod } from '../../api/objects.ts'
+import { listLongRunningContainers } from '../../api/restart-policy.ts'
 import type { ContainerUsages } from '../../client/index.ts'
 import type { ReplicaFormula } from '../shared/controller-facts.ts'
 import { readyCondition } from '../shared/pod-state.ts'
@@ -158,7 +159,7 @@ function calculatePodRequests(
   const podRequests = new Map<string, number>()
   for (const { metadata, spec } of pods) {
     let sum = utilization === undefined ? average : 0
-    for (const { name, resources } of utilization === undefined ? [] : spec.containers) {
+    for (const { name, resources } of utilization === undefined ? [] : listLongRunningContainers(spec)) {
       if (container !== '' && name !== container) continue
       const request = resources?.requests?.[resource]
       if (request === undefined)

@@ -6,6 +6,7 @@ import { milliValue } from '../../../api/formats/quantity.ts'
 import { CONTENT_JSON } from '../../../api/http.ts'
 import type { RequestMessage, ResponseMessage } from '../../../api/messages.ts'
 import type { Container, Pod } from '../../../api/objects.ts'
+import { listLongRunningContainers } from '../../../api/restart-policy.ts'
 import type { StatsSummary } from '../../../api/stats.ts'
 import type { Behavior } from '../../../images/index.ts'
 import { isUsageAnnotated, resolveContainerBehavior, usageAt } from '../../../images/index.ts'
@@ -74,7 +75,7 @@ const toPodReference = ({ metadata: { name, namespace = '', uid } }: Pod) => ({ 
 export function buildStatsSummary({ workers, config }: KubeletState, context: Context): StatsSummary {
   const pods = [...workers.values()].map((worker) => ({
     podRef: toPodReference(worker.pod),
-    containers: worker.pod.spec.containers.flatMap((container) => {
+    containers: listLongRunningContainers(worker.pod.spec).flatMap((container) => {
       const measurement = measureContainerUsage(worker, container, context)
       return measurement === null
         ? []
