@@ -28,19 +28,17 @@ import {
 import type { ProbeResponse } from '../../images/index.ts'
 import { getNodeModule } from '../lazy.ts'
 import type { CriEventMessage, CriResultMessage, RuntimeImage, RuntimeStatus } from '../runtime/cri.ts'
-import { serveContainer } from './containers/container-logs.ts'
+import { handleStreamError, handleStreamsReset, serveContainer } from './containers/container-logs.ts'
 import { stopAfterHook } from './containers/hooks.ts'
 import type { ProbeMessage } from './containers/prober.ts'
 import { execProbe } from './containers/prober.ts'
 import { matchProbeResponse } from './containers/proxied-probe.ts'
-import { handleStreamError, handleStreamsReset } from './containers/runtime-streams.ts'
 import { takePendingCall } from './cri-client.ts'
-import { EVENT_TOKEN, LEASE_TOKEN, STATUS_REPORT_PART } from './direct-requests.ts'
 import type { FindPodEffect, KubeletEffect } from './effects.ts'
 import { detectImages, NO_IMAGE_RECORDS } from './images/image-gc.ts'
 import type { JournalLine } from './journal.ts'
 import { NO_JOURNAL_LINES, writeJournal } from './journal.ts'
-import { KubeletRunner } from './kubelet-runner.ts'
+import { EVENT_TOKEN, KubeletRunner, LEASE_TOKEN, STATUS_REPORT_PART } from './kubelet-runner.ts'
 import type { KubeletConfig, KubeletState } from './kubelet-state.ts'
 import type { CollectGarbageMessage } from './node/container-gc.ts'
 import { runContainerGc, scheduleGcForOrphans } from './node/container-gc.ts'
@@ -77,6 +75,7 @@ import {
 import { STATS_PATH, serveStats } from './node/stats-summary.ts'
 import { traceUsage } from './node/usage-trace.ts'
 import { performEffect } from './perform.ts'
+import type { ReportToken } from './pods/pod-reports.ts'
 import { handleReportResponse } from './pods/pod-reports.ts'
 import { admitOrRejectPod, handlePodAddition, startSyncLoop } from './pods/pod-sources.ts'
 import type { PodTimerMessage } from './pods/pod-timers.ts'
@@ -84,7 +83,6 @@ import { completeProbe, handlePodTimer } from './pods/pod-timers.ts'
 import { handlePodRemoval, handlePodUpdate, handleSyncFinished, relist } from './pods/pod-workers.ts'
 import type { RelistMessage } from './pods/relist.ts'
 import { receiveCriEvent } from './pods/relist.ts'
-import type { ReportToken } from './pods/report-status.ts'
 import type { MirrorPodError } from './pods/static-pods.ts'
 import {
   alignMirrors,
@@ -480,7 +478,7 @@ function lookUpPod(
   return { pod, status: state.workers.get(getKubeletPodUid(pod))?.status ?? pod.status }
 }
 
-/** Handles the response to an API request that was sent without a task (see `direct-requests.ts`). */
+/** Handles the response to an API request that was sent without a task (see `kubelet-runner.ts`). */
 function handleDirectResponse(state: KubeletState, token: Token, value: unknown, context: Context): void {
   switch (token.part) {
     case EVENT_TOKEN.part:

@@ -1,5 +1,6 @@
 // Performs the effects of the kubelet's tasks.
 
+import { getOwn } from '../../../simulator/json.ts'
 import { seconds } from '../../../simulator/micros.ts'
 import { deepFreeze } from '../../../simulator/plain-data.ts'
 import type { Context } from '../../../simulator/process.ts'
@@ -8,22 +9,26 @@ import { DEFAULT_PROFILE } from '../../api/profile.ts'
 import { getNodeModule } from '../lazy.ts'
 import { openRuntimeStream } from '../runtime/runtime-stream.ts'
 import { advanceBackOff, getBackOffDelay, getBackOffDelaySinceUpdate } from './containers/back-off.ts'
+import { DEFAULT_GRACE_PERIOD_SECONDS, MIN_GRACE_PERIOD_SECONDS } from './containers/hooks.ts'
 import { runHttpHook } from './containers/network-probe.ts'
+import { collectProbeFindings } from './containers/prober.ts'
 import { buildServiceEnvVarsAtStart, saveServicesAtStart } from './containers/service-variables.ts'
 import { callRuntime, MUTATING_METHODS } from './cri-client.ts'
-import type { KubeletEffect } from './effects.ts'
+import type { KubeletEffect, PodSnapshot } from './effects.ts'
 import { queuePull } from './images/image-puller.ts'
+import type { JournalWriter } from './journal.ts'
+import { writeJournal } from './journal.ts'
 import type { KubeletRunner } from './kubelet-runner.ts'
 import type { KubeletState, PodWorker } from './kubelet-state.ts'
+import { NO_WAITING_REASONS } from './kubelet-state.ts'
 import { findGarbage } from './node/container-gc.ts'
 import { buildLeaseInputs } from './node/node-lease.ts'
 import { buildNodeReport } from './node/node-reports.ts'
 import { computeAllocatable } from './node/node-status.ts'
 import { updateStatus } from './pods/pod-reports.ts'
-import { takePodSnapshot } from './pods/pod-snapshot.ts'
+import type { WaitingReason } from './pods/pod-status.ts'
 import type { SleepElapsedMessage } from './pods/pod-workers.ts'
 import { applyPendingRuntime } from './pods/relist.ts'
-import { logStartFailure, updateWaitingReason } from './pods/waiting-reasons.ts'
 import { triggerVolumeRefresh } from './volumes/refresh.ts'
 
 const VOID_OUTCOME: Outcome = Object.freeze({ value: undefined })
@@ -221,4 +226,65 @@ function requireWorker(state: KubeletState, uid: string): PodWorker {
   const worker = state.workers.get(uid)
   if (worker === undefined) throw new Error(`no worker for the Pod ${uid}`)
   return worker
+}
+
+const NO_RESIZES: PodSnapshot['actualResources'] = Object.freeze({})
+
+/** A sync works from one consistent snapshot. Later changes are picked up by the next sync. */
+function takePodSnapshot(state: KubeletState, worker: PodWorker, context: Context): PodSnapshot {
+  return Object.freeze({
+    pod: worker.pod,
+    runtime: worker.runtime,
+    probes: deepFreeze(collectProbeFindings(worker)),
+    waitingReasons: worker.waitingReasons,
+    networkReady: state.networkReady,
+    networkMessage: state.networkMessage,
+    graceSeconds: getGracePeriodSeconds(worker),
+    actualResources: worker.resize?.actual ?? NO_RESIZES,
+    resizeError:
+      worker.resize === null ? '' : getNodeModule(context).resizing.validateMemoryResize(worker, context),
+  })
+}
+
+/** Returns the time that the Pod's containers get to exit gracefully. */
+function getGracePeriodSeconds(worker: PodWorker): number {
+  const { metadata, spec } = worker.pod
+  const podGraceSeconds = metadata.deletionGracePeriodSeconds ?? spec.terminationGracePeriodSeconds
+  return Math.max(
+    MIN_GRACE_PERIOD_SECONDS,
+    worker.graceSeconds ?? podGraceSeconds ?? DEFAULT_GRACE_PERIOD_SECONDS,
+  )
+}
+
+/**
+ * Sets or clears a container's waiting reason. The map is replaced instead of mutated, because most Pods
+ * share the same empty one.
+ */
+function updateWaitingReason(
+  worker: PodWorker,
+  container: string,
+  waitingReason: WaitingReason | null,
+): void {
+  if (waitingReason === null && getOwn(worker.waitingReasons, container) === undefined) return
+  const otherEntries = Object.entries(worker.waitingReasons).filter(([name]) => name !== container)
+  const entries =
+    waitingReason === null ? otherEntries : [...otherEntries, [container, waitingReason] as const]
+  worker.waitingReasons = entries.length === 0 ? NO_WAITING_REASONS : deepFreeze(Object.fromEntries(entries))
+}
+
+/**
+ * Logs a container start failure. While the apiserver is down, only the journal shows why a static Pod isn't
+ * running.
+ */
+function logStartFailure(
+  writer: JournalWriter,
+  { pod: { metadata } }: PodWorker,
+  container: string,
+  { reason, message }: WaitingReason,
+  context: Context,
+): void {
+  const { namespace, name, uid } = metadata
+  const error = `failed to "StartContainer" for "${container}" with ${reason}: ${JSON.stringify(message)}`
+  const text = `"Error syncing pod, skipping" err=${JSON.stringify(error)} pod="${namespace}/${name}" podUID="${uid}"`
+  writeJournal(writer, { severity: 'E', sourceLocation: 'pod_workers.go:1324', text }, context)
 }

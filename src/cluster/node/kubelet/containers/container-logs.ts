@@ -3,14 +3,17 @@
 // whereas this one requests the text from the runtime.
 
 import { parseTime } from '../../../../linux/encodings/time.ts'
-import type { ProcessId } from '../../../../simulator/process.ts'
+import type { Context, ProcessId } from '../../../../simulator/process.ts'
 import type { Task } from '../../../../simulator/task.ts'
 import type { HttpResponse } from '../../../api/http.ts'
-import type { RequestMessage } from '../../../api/messages.ts'
+import type { RequestMessage, ResponseMessage } from '../../../api/messages.ts'
 import type { ContainerStatus, Pod } from '../../../api/objects.ts'
 import type { StreamEndpoint } from '../../../api/stream-relay.ts'
+import { closeStreamsOnReset, removeStream } from '../../../api/stream-relay.ts'
+import type { CriResult } from '../../runtime/cri.ts'
 import { formatCriError } from '../../runtime/cri.ts'
 import { cri, findPodByKey, getServiceVariables, openRuntimeStream } from '../effects.ts'
+import type { KubeletState } from '../kubelet-state.ts'
 
 const TEXT_HEADERS = Object.freeze({ 'content-type': 'text/plain' })
 
@@ -133,3 +136,37 @@ function formatWaitingReason({
 
 /** The container's id without the runtime's name: `containerd://3f0a…` → `3f0a…`. */
 const stripRuntimePrefix = (id: string): string => id.slice(id.indexOf('//') + 2)
+
+function sendStreamError({ peer, id }: StreamEndpoint, body: string, context: Context): void {
+  const response = textResponse(500, body)
+  const message: ResponseMessage = { type: 'response', id, response }
+  context.send(peer, message)
+}
+
+/**
+ * Forwards a runtime error to the stream's client. Returns false if the result doesn't belong to a stream.
+ */
+export function handleStreamError(
+  state: KubeletState,
+  id: number,
+  result: CriResult,
+  context: Context,
+): boolean {
+  if (state.streams.length === 0) return false
+  const stream = removeStream(state, { peer: state.runtime, id })
+  if (stream === undefined) return false
+  if (!result.ok)
+    sendStreamError(stream.client, `error executing command in container: ${result.error.message}`, context)
+  return true
+}
+
+/** Closes the streams of a lost connection, and notifies their clients if it was the runtime's. */
+export function handleStreamsReset(
+  state: KubeletState,
+  peer: ProcessId,
+  lastLostSeq: number,
+  context: Context,
+): void {
+  for (const { client } of closeStreamsOnReset(state, peer, lastLostSeq, context))
+    sendStreamError(client, 'error executing command in container: the container runtime is down', context)
+}

@@ -20,6 +20,7 @@ type Hook = NonNullable<Container['lifecycle']>['preStop']
  * grace period.
  */
 export const MIN_GRACE_PERIOD_SECONDS = 2
+export const DEFAULT_GRACE_PERIOD_SECONDS = 30
 
 export type HookOutcome =
   | { readonly ok: true }

@@ -1,20 +1,26 @@
 // Computes a Pod's status and reports it when it changes, with at most one report in flight per Pod. Models
-// the bookkeeping of the kubelet's status manager.
+// pkg/kubelet/status/status_manager.go. A report gets the stored Pod, patches its status and, if the Pod has
+// terminated and is marked for deletion, deletes it. These are direct requests (see `kubelet-runner.ts`), so
+// each one's token carries the report to the next step.
 
 import { deepEqual } from '../../../../simulator/json.ts'
 import { seconds } from '../../../../simulator/micros.ts'
 import { deepFreeze } from '../../../../simulator/plain-data.ts'
 import type { Context, Message } from '../../../../simulator/process.ts'
+import type { Effect, Token } from '../../../../simulator/task.ts'
 import { findCondition } from '../../../api/conditions.ts'
 import type { Pod, PodPhase } from '../../../api/objects.ts'
+import { PODS } from '../../../api/resources.ts'
+import { getKubeletPodUid } from '../../../api/static-pods.ts'
 import type { ApiResult } from '../../../client/index.ts'
+import { failedWith, requests } from '../../../client/index.ts'
 import { isReady, isStarted, startProbes } from '../containers/prober.ts'
 import type { KubeletRunner } from '../kubelet-runner.ts'
+import { NO_TASK, STATUS_REPORT_PART } from '../kubelet-runner.ts'
 import type { KubeletState, PodWorker } from '../kubelet-state.ts'
 import { KUBELET_CONDITIONS } from './pod-conditions.ts'
 import { generatePodStatus } from './pod-status.ts'
-import type { PodReport, ReportToken } from './report-status.ts'
-import { firstReportStep, nextReportStep } from './report-status.ts'
+import { buildPodStatusPatch, mergePodStatus } from './status-patch.ts'
 
 /**
  * The period at which the status manager retries failed reports and reverts changes made by other components.
@@ -170,4 +176,62 @@ function conditionsMatchApi({ status, pod }: PodWorker): boolean {
     if (findCondition(status.conditions, type)?.status !== findCondition(conditions, type)?.status)
       return false
   return true
+}
+
+interface PodReport {
+  readonly pod: Pod
+  readonly status: Pod['status']
+  readonly version: number
+  /** True if the Pod has terminated and is marked for deletion, so the kubelet must send the final delete. */
+  readonly shouldDelete: boolean
+}
+
+export interface ReportToken extends Token {
+  readonly step: 'get' | 'patch' | 'delete'
+  readonly report: PodReport
+}
+
+interface ReportStep {
+  readonly request: Effect
+  readonly token: ReportToken
+}
+
+const createStep = (step: ReportToken['step'], report: PodReport, request: Effect): ReportStep => ({
+  request,
+  token: { task: NO_TASK, part: STATUS_REPORT_PART, step, report },
+})
+
+function firstReportStep(report: PodReport): ReportStep {
+  const { namespace, name } = report.pod.metadata
+  return createStep('get', report, requests.get(PODS, namespace, name))
+}
+
+/**
+ * Handles the response to a step. Returns the next step, the reported status version if the report is
+ * complete, or null if it must be retried.
+ * @param couldHaveRunningContainers If true, a terminal phase is not reported yet.
+ */
+function nextReportStep(
+  { step, report }: ReportToken,
+  result: ApiResult<Pod>,
+  couldHaveRunningContainers: boolean,
+): ReportStep | number | null {
+  const { pod, version } = report
+  const { namespace, name, uid } = pod.metadata
+  if (!result.ok) {
+    const isDeleted = failedWith(result, 'NotFound') || (step === 'delete' && failedWith(result, 'Conflict'))
+    return isDeleted ? version : null
+  }
+  if (step === 'get') {
+    const storedPod = result.object
+    // The Pod was replaced by another one with the same name, so there is nothing to report.
+    if (getKubeletPodUid(storedPod) !== uid) return version
+    const mergedStatus = mergePodStatus(storedPod.status, report.status, couldHaveRunningContainers)
+    const patch = buildPodStatusPatch(storedPod.metadata.uid, storedPod.status, mergedStatus)
+    if (patch !== null)
+      return createStep('patch', report, requests.patch(PODS, namespace, name, 'strategic', patch, 'status'))
+  }
+  if (step === 'delete' || !report.shouldDelete) return version
+  const options = { gracePeriodSeconds: 0, preconditions: { uid } }
+  return createStep('delete', report, requests.delete(PODS, namespace, name, options))
 }

@@ -5,13 +5,9 @@
 import { getOwn } from '../../../../simulator/json.ts'
 import type { Task } from '../../../../simulator/task.ts'
 import { findByName } from '../../../api/frozen-lists.ts'
-import type { Container, KubeObject, Labels, Pod } from '../../../api/objects.ts'
-import { buildCustomResolver } from '../../../api/pod-resolver.ts'
-import { resourceRef } from '../../../api/resources.ts'
-import { isServiceAccountVolume } from '../../../api/service-account.ts'
-import { api, recordEvent } from '../../../client/index.ts'
+import type { Pod } from '../../../api/objects.ts'
+import { recordEvent } from '../../../client/index.ts'
 import type { CriCall, PodSandboxConfig } from '../../runtime/cri.ts'
-import { formatCriError } from '../../runtime/cri.ts'
 import { containerReference } from '../containers/container-reference.ts'
 import { MIN_GRACE_PERIOD_SECONDS } from '../containers/hooks.ts'
 import { startContainer } from '../containers/start-container.ts'
@@ -31,8 +27,8 @@ import { mountVolumes } from '../volumes/mounts.ts'
 import { getCgroupLimits, requiresRestartToResize } from './container-resources.ts'
 import type { ContainerToKill, PodActions } from './pod-actions.ts'
 import { computePodActions } from './pod-actions.ts'
-import { generatePodHostnames, validateHostname } from './pod-hostname.ts'
 import { isAnythingRunning, isRestartableInit, isRunning, latestContainer } from './pod-runtime.ts'
+import { createSandbox, generateSandboxConfig } from './pod-sandbox.ts'
 
 /**
  * `done` means that this sync succeeded, and `finished` that the Pod has reached a terminal phase.
@@ -141,70 +137,6 @@ function mergeRetry(outcome: SyncOutcome, retryMicros: number | null): SyncOutco
   return { kind: 'retry', retryMicros: Math.min(outcome.retryMicros, retryMicros) }
 }
 
-const NO_LABELS: Labels = Object.freeze({})
-
-function generateSandboxConfig(pod: Pod, attempt: number): PodSandboxConfig {
-  const { name, namespace, uid, labels, annotations } = pod.metadata
-  const account =
-    pod.spec.volumes?.some(isServiceAccountVolume) === true ? (pod.spec.serviceAccountName ?? 'default') : ''
-  const dnsConfig = buildCustomResolver(pod)
-  return {
-    metadata: { name, uid, namespace, attempt },
-    ...generatePodHostnames(pod),
-    labels: labels ?? NO_LABELS,
-    annotations: annotations ?? NO_LABELS,
-    hostNetwork: pod.spec.hostNetwork === true,
-    ...(pod.spec.shareProcessNamespace === true ? { sharesProcesses: true as const } : {}),
-    ...buildPortMappings(pod),
-    ...computePodCgroupLimit(pod),
-    ...(dnsConfig === null ? {} : { dnsConfig }),
-    ...(pod.spec.hostAliases === undefined ? {} : { hostAliases: pod.spec.hostAliases }),
-    ...(account === 'default' ? {} : { serviceAccount: account }),
-  }
-}
-
-/** A Pod's cgroup has a memory limit only if each of its containers has one. */
-function computePodCgroupLimit({
-  spec: { containers, initContainers = [] },
-}: Pod): Pick<PodSandboxConfig, 'memoryLimit'> {
-  const memoryLimitOf = (container: Container): number =>
-    getCgroupLimits(container).memoryLimit ?? Number.POSITIVE_INFINITY
-  const total = containers.reduce((sum, container) => sum + memoryLimitOf(container), 0)
-  const memoryLimit = Math.max(total, ...initContainers.map(memoryLimitOf))
-  return Number.isFinite(memoryLimit) ? { memoryLimit } : {}
-}
-
-type RuntimeClass = KubeObject & { readonly handler: string }
-const RUNTIME_CLASSES = resourceRef<RuntimeClass>('node.k8s.io', 'runtimeclasses', 'RuntimeClass', false)
-
-/** Few Pods specify a RuntimeClass, so the kubelet fetches it on demand instead of watching them all. */
-function* resolveRuntimeHandler({ spec }: Pod): Task<Pick<PodSandboxConfig, 'runtimeHandler'>> {
-  if (spec.runtimeClassName === undefined) return {}
-  const result = yield* api.get(RUNTIME_CLASSES, null, spec.runtimeClassName)
-  return result.ok ? { runtimeHandler: result.object.handler } : {}
-}
-
-function* createSandbox(pod: Pod, config: PodSandboxConfig, isRecreation: boolean): Task<string | null> {
-  if (isRecreation) {
-    const message = 'Pod sandbox changed, it will be killed and re-created.'
-    yield* recordEvent({ object: pod, type: 'Normal', reason: 'SandboxChanged', message })
-  }
-  const nameError = validateHostname(config)
-  if (nameError !== null) return yield* reportSandboxFailure(pod, nameError)
-  const fullConfig = { ...config, ...(yield* resolveRuntimeHandler(pod)) }
-  const sandbox = yield* cri(pod.metadata.uid, { method: 'RunPodSandbox', config: fullConfig })
-  if (sandbox.ok) return sandbox.value.sandboxId
-  return sandbox.error.code === 'Canceled'
-    ? null
-    : yield* reportSandboxFailure(pod, formatCriError(sandbox.error))
-}
-
-function* reportSandboxFailure(pod: Pod, error: string): Task<null> {
-  const message = `Failed to create pod sandbox: ${error}`
-  yield* recordEvent({ object: pod, type: 'Warning', reason: 'FailedCreatePodSandBox', message })
-  return null
-}
-
 /** Stops the containers in parallel. Their grace periods began `elapsedSeconds` ago. */
 function* stopContainers(
   pod: Pod,
@@ -281,14 +213,4 @@ export function* syncTerminatingPod(uid: string): Task<SyncOutcome> {
   yield* getFreshPodSnapshot(uid)
   yield* reportStatus(uid, true)
   return DONE
-}
-
-/** Returns the `hostPort` mappings of the Pod's containers. */
-function buildPortMappings({ spec }: Pod): Pick<PodSandboxConfig, 'portMappings'> {
-  const portMappings = spec.containers.flatMap(({ ports = [] }) =>
-    ports.flatMap(({ hostPort, containerPort, protocol = 'TCP' }) =>
-      hostPort === undefined ? [] : [{ hostPort, containerPort, protocol }],
-    ),
-  )
-  return portMappings.length === 0 || spec.hostNetwork === true ? {} : { portMappings }
 }
