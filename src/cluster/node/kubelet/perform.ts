@@ -118,14 +118,16 @@ export function performEffect(
       const worker = requireWorker(state, effect.uid)
       if (worker.resize !== null)
         getNodeModule(context).resizing.completeResizeIfDone(state, worker, context, runner)
-      const phase = updateStatus(state, worker, false, false, context, runner)
+      const phase = updateStatus(state, worker, context, runner)
       return {
         value: phase === 'Succeeded' || phase === 'Failed' ? null : takePodSnapshot(state, worker, context),
       }
     }
     case 'report':
       return {
-        value: updateStatus(state, requireWorker(state, effect.uid), effect.finished, false, context, runner),
+        value: updateStatus(state, requireWorker(state, effect.uid), context, runner, {
+          podIsTerminal: effect.finished,
+        }),
       }
     case 'problem': {
       // Set or clear the reason why the container is waiting.

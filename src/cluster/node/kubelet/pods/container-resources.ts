@@ -76,13 +76,11 @@ export function requiresRestartToResize(
   { resizePolicy = [], resources = NO_RESOURCES }: Container,
   actual: ResourceRequirements,
 ): boolean {
+  const isUnchanged = (name: string): boolean =>
+    semanticEqual(resources.limits?.[name], actual.limits?.[name]) &&
+    semanticEqual(resources.requests?.[name], actual.requests?.[name])
   return resizePolicy.some(
-    ({ resourceName: name, restartPolicy }) =>
-      restartPolicy === 'RestartContainer' &&
-      !(
-        semanticEqual(resources.limits?.[name], actual.limits?.[name]) &&
-        semanticEqual(resources.requests?.[name], actual.requests?.[name])
-      ),
+    ({ resourceName, restartPolicy }) => restartPolicy === 'RestartContainer' && !isUnchanged(resourceName),
   )
 }
 

@@ -48,6 +48,7 @@ const restartsOnFailure = (pod: Pod): boolean => pod.spec.restartPolicy !== 'Nev
 
 const isReady = ({ state }: PodSandboxStatus): boolean => state === 'SANDBOX_READY'
 
+/** `changed` means that the Pod needs a new sandbox. `attempt` numbers the sandbox to create or reuse. */
 export function podSandboxChanged(
   pod: Pod,
   runtime: PodRuntime,
@@ -55,7 +56,7 @@ export function podSandboxChanged(
   const latest = runtime.sandboxes[0]
   if (latest === undefined) return { changed: true, attempt: 0, sandboxId: '' }
   const { sandboxes } = runtime
-  const hasMultipleReady = sandboxes.length > 1 && sandboxes.filter(isReady).length > 1
+  const hasMultipleReady = sandboxes.filter(isReady).length > 1
   const nextAttempt = latest.metadata.attempt + 1
   const hostNetwork = pod.spec.hostNetwork === true
   const isUnusable =
@@ -64,8 +65,7 @@ export function podSandboxChanged(
     latest.hostNetwork !== hostNetwork ||
     (!hostNetwork && latest.ip === '')
   return isUnusable
-    ? // `attempt` is the attempt number of the sandbox to create or reuse.
-      { changed: true, attempt: nextAttempt, sandboxId: '' }
+    ? { changed: true, attempt: nextAttempt, sandboxId: '' }
     : { changed: false, attempt: latest.metadata.attempt, sandboxId: latest.id }
 }
 
@@ -80,50 +80,34 @@ export function computePodActions(
   actualResources: ResizeState['actual'] = {},
 ): PodActions {
   const { changed, attempt, sandboxId } = podSandboxChanged(pod, runtime)
-  if (changed) {
-    const { createSandbox, initContainersToStart, containersToStart, containersToKill } =
-      computeNewSandboxActions(pod, runtime, attempt)
-    return {
-      killPod: true,
-      createSandbox,
-      attempt,
-      sandboxId,
-      initContainersToStart,
-      containersToStart,
-      containersToKill,
-    }
+  if (changed)
+    return { killPod: true, attempt, sandboxId, ...computeNewSandboxActions(pod, runtime, attempt) }
+  const noActions: PodActions = {
+    killPod: false,
+    createSandbox: false,
+    attempt,
+    sandboxId,
+    initContainersToStart: NO_CONTAINERS,
+    containersToStart: NO_CONTAINERS,
+    containersToKill: [],
   }
-  const createSandbox = false
-
   const init =
     pod.spec.initContainers === undefined
       ? INITIALIZED
       : computeInitContainerActions(pod, runtime, probes, sandboxId, actualResources)
-  const initContainersToStart = init.start
-  if (init.hasFailedPermanently)
-    return {
-      killPod: true,
-      createSandbox,
-      attempt,
-      sandboxId,
-      initContainersToStart: [],
-      containersToStart: [],
-      containersToKill: [],
-    }
+  if (init.hasFailedPermanently) return { ...noActions, killPod: true }
+  // Ephemeral containers don't wait for initialization, because they may be needed to debug it.
   const ephemeralToStart = findEphemeralContainersToStart(pod, runtime)
   if (!init.done)
     return {
-      killPod: false,
-      createSandbox,
-      attempt,
-      sandboxId,
-      initContainersToStart,
+      ...noActions,
+      initContainersToStart: init.start,
       containersToStart: ephemeralToStart,
       containersToKill: init.kill,
     }
 
   const containersToStart: Container[] = []
-  const containersToKill: ContainerToKill[] = init.kill.length === 0 ? [] : [...init.kill]
+  const containersToKill: ContainerToKill[] = [...init.kill]
   let keepCount = 0
   for (const container of pod.spec.containers) {
     const status = latestContainer(runtime, container.name)
@@ -145,18 +129,13 @@ export function computePodActions(
       toContainerToKill(status, killReason, `Container ${container.name} ${killReason.text}${suffix}`),
     )
   }
-  const killPod = keepCount === 0 && containersToStart.length === 0
-  // Sidecars alone do not keep a Pod alive.
+  // Sidecars and ephemeral containers alone do not keep a Pod alive.
+  if (keepCount === 0 && containersToStart.length === 0)
+    return { ...noActions, killPod: true, containersToKill }
   return {
-    killPod,
-    createSandbox,
-    attempt,
-    sandboxId,
-    initContainersToStart: killPod ? [] : initContainersToStart,
-    containersToStart:
-      killPod || ephemeralToStart.length === 0
-        ? containersToStart
-        : [...ephemeralToStart, ...containersToStart],
+    ...noActions,
+    initContainersToStart: init.start,
+    containersToStart: [...ephemeralToStart, ...containersToStart],
     containersToKill,
   }
 }
@@ -184,6 +163,7 @@ function computeNewSandboxActions(
     containersToStart: [],
     containersToKill: [],
   }
+  // With `restartPolicy: Never`, a sandbox is replaced only if it died before any container was created.
   if (!restartsOnFailure(pod) && attempt !== 0 && runtime.containers.length > 0) return noActions
   const succeeded = ({ name, restartPolicy = pod.spec.restartPolicy }: Container): boolean =>
     restartPolicy === 'OnFailure' && exitedSuccessfully(latestContainer(runtime, name))
@@ -270,6 +250,8 @@ function computeInitContainerActions(
   const start: Container[] = []
   const kill: ContainerToKill[] = []
   let done = isInitialized(pod, runtime, sandboxId)
+  // The loop runs backward. Once it has passed a container that was started, the earlier ones have had their
+  // turn, and only the sidecars among them may need a restart.
   let isPreviouslyInitialized = done
   for (let index = containers.length - 1; index >= 0; index--) {
     const container = containers[index]
@@ -297,7 +279,8 @@ function computeInitContainerActions(
     const next = containers[index + 1]
     if (allowsNext && next === undefined) done = true
     else if (allowsNext && !isPreviouslyInitialized && next !== undefined) start.unshift(next)
-    if (killReason !== null || !(allowsNext || isRunning(status))) start.unshift(container)
+    const hasStoppedEarly = !isRunning(status) && !allowsNext
+    if (killReason !== null || hasStoppedEarly) start.unshift(container)
     isPreviouslyInitialized = true
   }
   const first = containers[0]

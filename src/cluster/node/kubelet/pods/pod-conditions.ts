@@ -85,11 +85,10 @@ function updateCondition(
   now: string,
 ): PodCondition {
   const transitionTime = previous?.status === conditionState.status ? previous.lastTransitionTime : undefined
-  return previous !== undefined &&
-    transitionTime !== undefined &&
-    matchesState(previous, conditionState, generation)
-    ? previous
-    : createCondition(type, generation, conditionState, transitionTime ?? now)
+  if (previous === undefined || transitionTime === undefined)
+    return createCondition(type, generation, conditionState, now)
+  if (matchesState(previous, conditionState, generation)) return previous
+  return createCondition(type, generation, conditionState, transitionTime)
 }
 
 /**
@@ -183,6 +182,7 @@ function computeContainersReadyFast(
 }
 
 const containerNotReady = (container: string): ConditionState => {
+  // `join` makes a flat string. A concatenated one would take more memory in every stored status.
   const message = ['containers with unready status: [', container, ']'].join('')
   return { status: 'False', reason: 'ContainersNotReady', message }
 }
@@ -196,15 +196,14 @@ const formatContainerList = (text: string, containers: readonly Container[]): st
   containers.length === 0 ? '' : [text, ': [', containers.map(({ name }) => name).join(' '), ']'].join('')
 
 function stateFromMessages(reason: string, messages: readonly string[]): ConditionState {
-  const nonEmptyMessages = messages.filter((text) => text !== '')
-  const message = nonEmptyMessages.length === 1 ? (nonEmptyMessages[0] ?? '') : nonEmptyMessages.join(', ')
+  const message = messages.filter((text) => text !== '').join(', ')
   return message === '' ? CONDITION_TRUE : { status: 'False', reason, message }
 }
 
 function computeReady(inputs: ConditionInputs, containersReady: ConditionState): ConditionState {
   if (containersReady.status !== 'True' || inputs.pod.spec.readinessGates === undefined)
     return containersReady
-  const messages = (inputs.pod.spec.readinessGates ?? []).map(({ conditionType }) => {
+  const messages = inputs.pod.spec.readinessGates.map(({ conditionType }) => {
     const condition = findCondition(inputs.pod.status.conditions, conditionType)
     if (condition === undefined)
       return `corresponding condition of pod readiness gate "${conditionType}" does not exist.`

@@ -37,22 +37,25 @@ export interface ReportReconcileMessage extends Message {
   readonly uid: string
 }
 
-/** Recomputes the status, and sends it if it changed or `force` is set. Returns the phase. */
+/**
+ * Recomputes the status, sends it if it changed, and returns the phase.
+ * @param options `podIsTerminal` means that no container will be restarted. `force` sends an unchanged status.
+ */
 export function updateStatus(
   state: KubeletState,
   worker: PodWorker,
-  finished: boolean,
-  force: boolean,
   context: Context,
   runner: KubeletRunner,
+  options: { readonly podIsTerminal?: boolean; readonly force?: boolean } = {},
 ): PodPhase {
+  const { podIsTerminal = false, force = false } = options
   startProbes(worker, context)
   const status = generatePodStatus(worker.pod, worker.runtime, {
     now: context.clock,
     hostIP: state.ip,
     startTime: worker.startTime,
     previous: worker.status,
-    finished,
+    finished: podIsTerminal,
     isFinalStatus: worker.isFinished,
     initStatusesAtStop: worker.initStatusesAtStop,
     waitingReasons: worker.waitingReasons,
@@ -112,11 +115,9 @@ export function handleReportResponse(
   runner: KubeletRunner,
 ): void {
   const { uid } = token.report.pod.metadata
-  const next = nextReportStep(
-    token,
-    result,
-    (state.workers.get(uid)?.workState ?? 'terminated') !== 'terminated',
-  )
+  const worker = state.workers.get(uid)
+  const couldHaveRunningContainers = worker !== undefined && worker.workState !== 'terminated'
+  const next = nextReportStep(token, result, couldHaveRunningContainers)
   if (typeof next === 'object' && next !== null) runner.request(state, next.request, next.token, context)
   else finishReport(state, uid, next, context, runner)
 }
@@ -219,6 +220,7 @@ function nextReportStep(
   const { pod, version } = report
   const { namespace, name, uid } = pod.metadata
   if (!result.ok) {
+    // A Conflict means that the UID precondition failed, so the name now belongs to another Pod.
     const isDeleted = failedWith(result, 'NotFound') || (step === 'delete' && failedWith(result, 'Conflict'))
     return isDeleted ? version : null
   }

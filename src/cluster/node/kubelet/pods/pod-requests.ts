@@ -38,6 +38,7 @@ export function podRequests(pod: Pod): ResourceAmounts {
   for (const container of pod.spec.initContainers ?? []) {
     const requests = parseResourceAmounts(container.resources?.requests)
     if (isRestartableInit(container)) sidecars = add(sidecars, requests)
+    // An init container runs alongside the sidecars that started before it.
     initPeak = max(initPeak, isRestartableInit(container) ? sidecars : add(sidecars, requests))
   }
   total = max(add(total, sidecars), initPeak)

@@ -22,7 +22,7 @@ import {
   withResources,
 } from './container-resources.ts'
 import { parseResourceAmounts, podRequests, RESOURCE_NAMES } from './pod-requests.ts'
-import { isRunning, latestContainer } from './pod-runtime.ts'
+import { allContainers, isRunning, latestContainer } from './pod-runtime.ts'
 
 const NO_RESIZE: ResizeState = deepFreeze({ pending: null, inProgress: null, actual: {} })
 
@@ -68,6 +68,7 @@ export function allocateResources(
 }
 
 interface ResizeRejection {
+  /** A deferred resize may fit once other Pods leave. An infeasible one exceeds the whole node. */
   readonly reason: 'Deferred' | 'Infeasible'
   readonly message: string
 }
@@ -99,10 +100,7 @@ function startResize(
   for (const name of RESOURCE_NAMES) state.load.requests[name] += requests[name] - worker.requests[name]
   worker.requests = requests
   const actual: Record<string, ResourceRequirements> = {}
-  for (const { name, resources = NO_RESOURCES } of [
-    ...(pod.spec.initContainers ?? []),
-    ...pod.spec.containers,
-  ]) {
+  for (const { name, resources = NO_RESOURCES } of allContainers(pod)) {
     const status = latestContainer(worker.runtime, name)
     const actualResources =
       getOwn(worker.resize?.actual ?? {}, name) ?? getContainerResources(worker.pod.spec, name)
@@ -233,15 +231,13 @@ export function validateMemoryResize(worker: PodWorker, context: Context): strin
   const newLimits = containers.map(({ resources = NO_RESOURCES }) => limitOf(resources))
   const sum = (amounts: readonly number[]): number => amounts.reduce((total, amount) => total + amount, 0)
   // The Pod has a memory limit only if all its containers do. A limit of 0 means unlimited.
-  if (
-    ![...oldLimits, ...newLimits].includes(0) &&
-    sum(newLimits) < sum(oldLimits) &&
-    sum(usages) >= sum(newLimits)
-  )
+  const hasPodLimit = !oldLimits.includes(0) && !newLimits.includes(0)
+  if (hasPodLimit && sum(newLimits) < sum(oldLimits) && sum(usages) >= sum(newLimits))
     errors.push(`attempting to set pod memory limit (${sum(newLimits)}) below current usage (${sum(usages)})`)
   containers.forEach((container, index) => {
     const [limit = 0, oldLimit = 0, usage = 0] = [newLimits[index], oldLimits[index], usages[index]]
-    if (limit === 0 || (oldLimit !== 0 && limit >= oldLimit) || usage < limit) return
+    const isLowered = limit !== 0 && (oldLimit === 0 || limit < oldLimit)
+    if (!isLowered || usage < limit) return
     const actual = getOwn(resize?.actual ?? {}, container.name)
     if (actual === undefined || requiresRestartToResize(container, actual)) return
     errors.push(

@@ -44,6 +44,7 @@ export function startSyncLoop(
 ): void {
   if (state.isSyncLoopRunning || !state.apiSynced || !state.runtimeListed) return
   state.isSyncLoopRunning = true
+  // If the Pods no longer all fit, the newest ones are rejected.
   const oldestFirst = [...pods].sort((a, b) =>
     a.metadata.creationTimestamp < b.metadata.creationTimestamp ? -1 : 1,
   )
@@ -155,11 +156,8 @@ export function applyRuntimeInventory(
   const bufferedEvents = state.bufferedCriEvents
   state.bufferedCriEvents = []
   const listedUids = inventory.sandboxes.filter(isPodSandbox).map(({ metadata }) => metadata.uid)
-  for (const uid of new Set([
-    ...state.workers.keys(),
-    ...listedUids,
-    ...bufferedEvents.map(({ podUid }) => podUid),
-  ])) {
+  const eventUids = bufferedEvents.map(({ podUid }) => podUid)
+  for (const uid of new Set([...state.workers.keys(), ...listedUids, ...eventUids])) {
     let runtime = buildPodRuntime(
       inventory.sandboxes.filter(({ metadata }) => metadata.uid === uid),
       inventory.containers.filter(({ podUid }) => podUid === uid),

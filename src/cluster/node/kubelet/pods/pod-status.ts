@@ -27,6 +27,8 @@ import { getPodPhase } from './pod-phase.ts'
 import type { PodRuntime } from './pod-runtime.ts'
 import { isRestartableInit, latestContainer, previousContainer, shouldBeRestarted } from './pod-runtime.ts'
 
+/** 128 + SIGKILL. */
+const KILLED_EXIT_CODE = 137
 const UNIX_EPOCH = '1970-01-01T00:00:00Z'
 
 /** The reason why a container waits, such as `ErrImagePull` or `CrashLoopBackOff`, with its message. */
@@ -66,12 +68,14 @@ export function generatePodStatus(pod: Pod, runtime: PodRuntime, inputs: PodStat
       ? NO_STATUSES
       : buildContainerStatuses(initContainers, true, pod, runtime, inputs)
   let containerStatuses = buildContainerStatuses(containers, false, pod, runtime, inputs)
+  // A terminal phase is final, whatever the containers do afterward.
   const wasTerminal = previous.phase === 'Failed' || previous.phase === 'Succeeded'
   const hasAppStarted = initContainers !== undefined && isInitialized(pod, runtime, sandbox?.id ?? '')
   let phase = wasTerminal
     ? (previous.phase as PodPhase)
     : getPodPhase(pod, initStatuses, containerStatuses, inputs.finished, hasAppStarted)
   const ip = pod.spec.hostNetwork === true ? inputs.hostIP : (sandbox?.ip ?? '')
+  // A stopped sandbox has released its address, but the status keeps showing it.
   const podIP = ip === '' ? previous.podIP : ip
   const externalConditions = filterExternalConditions(previous.conditions)
   const conditionInputs = {
@@ -191,14 +195,9 @@ function buildContainerStatuses(
   runtime: PodRuntime,
   inputs: PodStatusInputs,
 ): readonly ContainerStatus[] {
-  // Most Pods have a single container, which needs no sorting. App containers are reported in the order of their names.
-  const onlyContainer = containers.length === 1 ? containers[0] : undefined
-  const statuses =
-    onlyContainer === undefined
-      ? sortForStatus(containers, isInit).map((container) =>
-          buildContainerStatus(container, isInit, pod, runtime, inputs),
-        )
-      : [buildContainerStatus(onlyContainer, isInit, pod, runtime, inputs)]
+  const statuses = sortForStatus(containers, isInit).map((container) =>
+    buildContainerStatus(container, isInit, pod, runtime, inputs),
+  )
   return Object.freeze(statuses)
 }
 
@@ -214,8 +213,9 @@ const buildEphemeralStatuses = (
     ready: false,
   }))
 
+/** Init containers are reported in the order in which they run, and app containers by name. */
 const sortForStatus = (containers: readonly Container[], isInit: boolean): readonly Container[] =>
-  isInit ? containers : [...containers].sort((a, b) => (a.name < b.name ? -1 : 1))
+  isInit || containers.length === 1 ? containers : [...containers].sort((a, b) => (a.name < b.name ? -1 : 1))
 
 function buildContainerStatus(
   container: Container,
@@ -251,6 +251,8 @@ function buildContainerStatus(
       : running && started && inputs.isReady(container, latest)
   const { resources = NO_RESOURCES } = container
   const { requests } = resources
+  // During a resize, a running container still has its old resources.
+  const actualResources = running ? getOwn(inputs.resize?.actual ?? NO_RESIZE, container.name) : undefined
   return Object.freeze({
     ...(requests === undefined ? {} : { allocatedResources: requests }),
     containerID,
@@ -259,8 +261,7 @@ function buildContainerStatus(
     lastState: lastState ?? NO_STATE,
     name: container.name,
     ready,
-    resources:
-      (running ? getOwn(inputs.resize?.actual ?? NO_RESIZE, container.name) : undefined) ?? resources,
+    resources: actualResources ?? resources,
     restartCount: latest.metadata.attempt,
     started,
     state: Object.freeze(state),
@@ -332,7 +333,7 @@ function buildMountStatuses(
 }
 
 const unknownTerminatedState = (message: string): ContainerState =>
-  deepFreeze({ terminated: { reason: 'ContainerStatusUnknown', message, exitCode: 137 } })
+  deepFreeze({ terminated: { reason: 'ContainerStatusUnknown', message, exitCode: KILLED_EXIT_CODE } })
 const LOST_STATE = unknownTerminatedState(
   'The container could not be located when the pod was deleted.  The container used to be Running',
 )
@@ -353,7 +354,7 @@ function finalizeStatuses(
   app: readonly ContainerStatus[],
   initStatusesAtStop = init,
 ): { readonly init: readonly ContainerStatus[]; readonly app: readonly ContainerStatus[] } {
-  const lastInitContainer = initContainers?.[initContainers.length - 1]
+  const lastInitContainer = initContainers?.at(-1)
   const lastStatus = initStatusesAtStop.at(-1)
   const { state, lastState } = lastStatus ?? {}
   const isInitDone =

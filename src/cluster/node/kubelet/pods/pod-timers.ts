@@ -78,14 +78,8 @@ export function completeProbe(
 ): void {
   const worker = state.workers.get(message.uid)
   if (worker === undefined) return
-  applyProbeOutcome(
-    state,
-    worker,
-    message,
-    handleProbeResult(worker, message, result, context),
-    context,
-    runner,
-  )
+  const outcome = handleProbeResult(worker, message, result, context)
+  applyProbeOutcome(state, worker, message, outcome, context, runner)
 }
 
 function applyProbeOutcome(
@@ -107,6 +101,6 @@ function applyProbeOutcome(
   if (!needsSync) return
   // Update the status directly, because the terminating sync can take the whole grace period and readiness
   // must be reported sooner.
-  if (worker.workState === 'terminating') updateStatus(state, worker, false, false, context, runner)
+  if (worker.workState === 'terminating') updateStatus(state, worker, context, runner)
   else requestSync(state, worker, context, runner)
 }

@@ -33,6 +33,7 @@ export interface RetryMessage extends Message {
   readonly retry: number
 }
 
+/** A failed sync is retried after 10 to 15 s, so that Pods that failed together don't retry together. */
 const BACK_OFF_PERIOD = seconds(10)
 const BACK_OFF_JITTER = 0.5
 
@@ -208,7 +209,7 @@ export function scheduleActiveDeadline(worker: PodWorker, context: Context): voi
   const { activeDeadlineSeconds } = worker.pod.spec
   if (activeDeadlineSeconds === undefined) return
   const startedAt = parseTime(worker.startTime) ?? context.now
-  const remainingMicros = startedAt + activeDeadlineSeconds * 1_000_000 - context.now
+  const remainingMicros = startedAt + seconds(activeDeadlineSeconds) - context.now
   const message: DeadlineMessage = { type: 'pod-deadline', uid: worker.uid }
   context.timer(micros(Math.max(0, remainingMicros)), message, { continues: true })
 }
@@ -243,9 +244,13 @@ function syncTerminatedPod(
 ): void {
   worker.isFinished = true
   if (getDiskUsageByPod(context).has(worker.uid)) runner.start(state, 'removeVolumes', [worker.uid], context)
-  if (!worker.isDeleted) return void updateStatus(state, worker, true, true, context, runner)
-  removeWorker(state, worker, context)
-  scheduleGcForOrphans(state, context)
+  if (worker.isDeleted) {
+    removeWorker(state, worker, context)
+    scheduleGcForOrphans(state, context)
+    return
+  }
+  // Report even an unchanged status, because the report also sends the final delete.
+  updateStatus(state, worker, context, runner, { podIsTerminal: true, force: true })
 }
 
 /** Handles an update of the Pod object from the apiserver. */
@@ -317,6 +322,7 @@ export function handlePodRemoval(
   context: Context,
   runner: KubeletRunner,
 ): void {
+  // The scheduler no longer counts a force-deleted Pod, so admission must not count it either.
   if (!worker.isDeleted && worker.workState !== 'terminated') adjustNodeLoad(state, worker, -1)
   worker.isDeleted = true
   if (worker.isFinished) removeWorker(state, worker, context)
@@ -329,14 +335,13 @@ function removeWorker(state: KubeletState, worker: PodWorker, context: Context):
   const { uid, runtime, pod } = worker
   // The Pod can reappear after an etcd restore or from a static manifest. Keep track of its sandboxes,
   // because their names stay reserved until garbage collection.
-  if (runtime.sandboxes.length > 0) state.unclaimedPods.set(uid, runtime)
+  const sandboxIds = runtime.sandboxes.map(({ id }) => id)
+  if (sandboxIds.length > 0) {
+    state.unclaimedPods.set(uid, runtime)
+    state.orphanedSandboxes.set(uid, sandboxIds)
+  }
   // Resync the manifests, because an updated static Pod can start only after the old one is removed.
   if (isStaticPod(pod)) context.timer(micros(0), { type: 'manifests' }, { continues: true })
-  if (runtime.sandboxes.length > 0)
-    state.orphanedSandboxes.set(
-      uid,
-      runtime.sandboxes.map(({ id }) => id),
-    )
   const prefix = `${uid}_`
   for (const backOff of [state.restartBackOff, state.imageBackOff])
     for (const key of Object.keys(backOff)) if (key.startsWith(prefix)) delete backOff[key]

@@ -66,8 +66,7 @@ const isListing = ({ runtimeListed, runtimeLostAt }: KubeletState): boolean =>
 export function scheduleRelist(state: KubeletState, worker: PodWorker, context: Context): void {
   if (!worker.isDirty) {
     worker.isDirty = true
-    if (state.dirtyPodUids.length === 0) state.dirtyPodUids = [worker.uid]
-    else state.dirtyPodUids.push(worker.uid)
+    state.dirtyPodUids.push(worker.uid)
   }
   if (state.relistAt !== 0) return
   const ticks = Math.floor((context.now - state.startedAt) / RELIST_PERIOD) + 1

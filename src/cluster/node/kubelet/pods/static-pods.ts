@@ -122,6 +122,7 @@ function decodeStaticPod(
   const decoded = decode(podKind.kind, document)
   if ('error' in decoded) return parseError(decoded.error)
   const { metadata: manifestMetadata, spec } = asApiObject<Partial<Pod>>(decoded.object)
+  // The hash is the Pod's UID, so any edit of the manifest replaces the Pod.
   const hash = hashText(node + path + JSON.stringify(document), 4)
   const configAnnotations = {
     'kubernetes.io/config.hash': hash,
@@ -145,6 +146,7 @@ function decodeStaticPod(
       containers: [],
       ...spec,
       nodeName: node,
+      // A static Pod can't move to another node, so no taint should evict it.
       tolerations: [...(spec?.tolerations ?? []), { operator: 'Exists', effect: 'NoExecute' }],
     },
   })

@@ -134,8 +134,8 @@ const asEntries = (list: unknown): readonly JsonObject[] => (Array.isArray(list)
 
 /**
  * Merges the kubelet's status into the stored one. Conditions owned by other components are preserved, and a
- * terminal phase is withheld while containers may still be running. Models mergePodStatus of
- * pkg/kubelet/status.
+ * terminal phase is withheld while containers may still be running, because the scheduler would give the
+ * Pod's resources to another one. Models mergePodStatus of pkg/kubelet/status.
  */
 export function mergePodStatus(
   oldStatus: PodStatus,

@@ -3,6 +3,7 @@
 // terminating during `syncPod`, its runtime calls fail with `Canceled` and the sync ends.
 
 import { getOwn } from '../../../../simulator/json.ts'
+import { seconds } from '../../../../simulator/micros.ts'
 import type { Task } from '../../../../simulator/task.ts'
 import { findByName } from '../../../api/frozen-lists.ts'
 import type { Pod } from '../../../api/objects.ts'
@@ -65,8 +66,9 @@ export function* syncPod(uid: string): Task<SyncOutcome> {
     yield* stopContainers(pod, actions.containersToKill, snapshot.graceSeconds)
   } else if (actions.initContainersToStart.length + actions.containersToStart.length === 0)
     return isResized ? DONE : RETRY
-  if (!actions.createSandbox) yield* startVolumeRefresh(uid)
-  else if (!(yield* mountVolumes(pod))) return RETRY
+  if (actions.createSandbox) {
+    if (!(yield* mountVolumes(pod))) return RETRY
+  } else yield* startVolumeRefresh(uid)
   const config = generateSandboxConfig(pod, actions.attempt)
   const sandboxId = actions.createSandbox
     ? yield* createSandbox(pod, config, snapshot.runtime.sandboxes.length > 0)
@@ -114,9 +116,7 @@ function* startContainers(
   const { pod } = snapshot
   let outcome: SyncOutcome = DONE
   const { initContainersToStart, containersToStart } = actions
-  for (const container of initContainersToStart.length === 0
-    ? containersToStart
-    : [...initContainersToStart, ...containersToStart]) {
+  for (const container of [...initContainersToStart, ...containersToStart]) {
     const result = yield* startContainer(snapshot, container, sandboxId, config)
     if (!result.started) outcome = mergeRetry(outcome, result.retryMicros)
     else if (getOwn(snapshot.actualResources, container.name) !== undefined)
@@ -173,8 +173,8 @@ function* recordKillingEvents(pod: Pod, kills: readonly ContainerToKill[]): Task
 }
 
 /**
- * Stops all containers and then the sandbox. Sidecars are stopped last, in reverse order. All containers
- * share one grace period.
+ * Stops all containers and then the sandbox. Sidecars are stopped last, in reverse order, because later
+ * containers may depend on them. All containers share one grace period.
  */
 function* killPod(snapshot: PodSnapshot, graceSeconds: number): Task<boolean> {
   const { pod, runtime } = snapshot
@@ -189,7 +189,7 @@ function* killPod(snapshot: PodSnapshot, graceSeconds: number): Task<boolean> {
   if (!(yield* stopContainers(pod, nonSidecars, graceSeconds))) return false
   for (const sidecar of sidecars.reverse()) {
     const sidecarInstances = runningContainers.filter(({ name }) => name === sidecar)
-    const elapsedSeconds = ((yield* getCurrentTime()) - startedAt) / 1_000_000
+    const elapsedSeconds = ((yield* getCurrentTime()) - startedAt) / seconds(1)
     if (!(yield* stopContainers(pod, sidecarInstances, graceSeconds, elapsedSeconds))) return false
   }
   for (const { id, state } of runtime.sandboxes) {
