@@ -7,6 +7,7 @@ import type { Context, ProcessId } from '../../../simulator/process.ts'
 import type { RunProgramMessage } from '../../api/pod-processes.ts'
 import { isPodProcess, OPERATOR_KIND, podProcessId, SHOP_OPERATOR_IMAGE } from '../../api/pod-processes.ts'
 import { SERVICE_ACCOUNT_PATH } from '../../api/service-account.ts'
+import type { Behavior } from '../../images/index.ts'
 import { parseImage } from '../../images/index.ts'
 import { openContainerFiles } from './programs/container-system.ts'
 import type { ContainerdState } from './runtime-state.ts'
@@ -15,13 +16,19 @@ import type { ContainerRecord } from './store.ts'
 
 const KILLED_EXIT_CODE = 137
 
-/** Returns undefined if the container doesn't run the shop operator, or if it failed to bind its ports. */
+/**
+ * A behavior's ports are cleared if the image's own program fails on startup, for example because of a port
+ * conflict, or if an image override replaces it.
+ */
+const runsImageProgram = ({ ports }: Behavior): boolean => ports === undefined || ports.length > 0
+
+/** Returns undefined if the container doesn't run the shop operator. */
 function getPodProcessId(
   { disk }: ContainerdState,
   { status, behavior }: ContainerRecord,
   { host }: Context,
 ): ProcessId | undefined {
-  if (parseImage(status.image).name !== SHOP_OPERATOR_IMAGE || behavior.ports?.length === 0) return undefined
+  if (parseImage(status.image).name !== SHOP_OPERATOR_IMAGE || !runsImageProgram(behavior)) return undefined
   const pod = disk.sandboxes.get(status.sandboxId)?.config.metadata
   return pod && podProcessId(host, pod.namespace, pod.name)
 }
@@ -72,11 +79,9 @@ export function stopAllPodProcesses(context: Context): void {
 
 /** Handles a lost connection to a process. If the process was killed, its container exits. */
 export function handlePodProcessDisconnect(state: ContainerdState, id: ProcessId, context: Context): void {
-  if (
-    !isPodProcess(id) ||
-    context.listHostProcesses().some((hostProcess) => hostProcess.id === id && hostProcess.up)
-  )
-    return
+  if (!isPodProcess(id)) return
+  const isStillUp = context.listHostProcesses().some((hostProcess) => hostProcess.id === id && hostProcess.up)
+  if (isStillUp) return
   for (const { status } of findRunningContainers(state, id, context))
     scheduleExit(state, status.id, KILLED_EXIT_CODE, micros(0), context)
 }

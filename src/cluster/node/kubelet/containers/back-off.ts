@@ -15,6 +15,7 @@ export type BackOff = Record<string, BackOffEntry>
 const INITIAL_BACK_OFF: number = seconds(10)
 const MAX_BACK_OFF: number = seconds(300)
 
+/** A container that ran for ten minutes before it crashed starts over at the initial delay. */
 const hasExpired = (entry: BackOffEntry, at: number): boolean => at - entry.lastUpdate > 2 * MAX_BACK_OFF
 
 /**

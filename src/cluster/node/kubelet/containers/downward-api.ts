@@ -71,6 +71,7 @@ export function resolveResourceField(
       : (pod.spec.containers.find((candidate) => candidate.name === containerName) ?? container)
   const { requests = {}, limits = {} } = targetContainer.resources ?? {}
   const amount = (listName === 'limits' ? (limits[name] ?? allocatable[name]) : requests[name]) ?? '0'
+  // The apiserver stores an omitted divisor as 0.
   const effectiveDivisor = divisor === '0' ? '1' : divisor
   const value =
     name === 'cpu'

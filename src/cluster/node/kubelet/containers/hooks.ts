@@ -2,7 +2,7 @@
 // executePreStopHook of kuberuntime. If the cluster replaces containers with stubs (generic processes), only
 // the `sleep` in a hook's command is simulated.
 
-import { micros, seconds } from '../../../../simulator/micros.ts'
+import { seconds } from '../../../../simulator/micros.ts'
 import type { Task } from '../../../../simulator/task.ts'
 import type { Container, Pod } from '../../../api/objects.ts'
 import { readClusterProfile } from '../../../api/profile.ts'
@@ -92,7 +92,7 @@ function* runPreStop(
 
 /**
  * Runs the preStop hook and then stops the container. The hook's duration counts against the grace period.
- * @param _token Identifies the task that is waiting for the result.
+ * @param _token Identifies the waiting task. `handleTaskFinished` reads it from this task's arguments.
  * @param elapsedSeconds How much of the grace period has already elapsed.
  */
 export function* stopAfterHook(
@@ -114,7 +114,7 @@ export function* stopAfterHook(
       message: 'PreStopHook failed',
     })
   }
-  const totalElapsedSeconds = elapsedSeconds + micros((yield* getCurrentTime()) - startedAt) / 1_000_000
+  const totalElapsedSeconds = elapsedSeconds + ((yield* getCurrentTime()) - startedAt) / seconds(1)
   const timeoutSeconds = Math.max(MIN_GRACE_PERIOD_SECONDS, graceSeconds - Math.floor(totalElapsedSeconds))
   return yield* cri(pod.metadata.uid, { method: 'StopContainer', containerId, timeoutSeconds })
 }

@@ -26,14 +26,13 @@ export function resolveContainerIdentity({ spec }: Pod, container: Container): C
   if (uid === undefined && gid === undefined && fsGroup === undefined && supplementalGroups.length === 0)
     return { user: undefined, fsGroup }
   const isImageUser = imageUid !== undefined && uid === imageUid
-  const userName = isImageUser ? 'nginx' : (uid ?? 0) === 0 && 'root'
   const primaryGid = gid ?? (isImageUser ? imageUid : 0)
   const extraGroups = fsGroup === undefined ? supplementalGroups : [fsGroup, ...supplementalGroups]
   const groups = [...new Set([primaryGid, ...extraGroups])].sort((a, b) => a - b)
-  return {
-    user: { uid: uid ?? 0, gid: primaryGid, groups, ...(userName && { name: userName }) },
-    fsGroup,
-  }
+  const user = { uid: uid ?? 0, gid: primaryGid, groups }
+  // Only the users in the image's /etc/passwd have a name.
+  if (isImageUser) return { user: { ...user, name: 'nginx' }, fsGroup }
+  return { user: user.uid === 0 ? { ...user, name: 'root' } : user, fsGroup }
 }
 
 /** Returns an error message if the container violates `runAsNonRoot`, or an empty string if it can start. */
@@ -44,7 +43,8 @@ export function* verifyRunAsNonRoot(pod: Pod, container: Container): Task<string
   const uid = containerSecurity.runAsUser ?? podSecurity.runAsUser
   const containerRef = `(pod: "${pod.metadata.name}_${pod.metadata.namespace}(${pod.metadata.uid})", container: ${name})`
   if (uid === 0) return `container's runAsUser breaks non-root policy ${containerRef}`
-  return uid === undefined && runsAsRoot(image) && (yield* readClusterProfile()).stubs === undefined
-    ? `container has runAsNonRoot and image will run as root ${containerRef}`
-    : ''
+  if (uid !== undefined || !runsAsRoot(image)) return ''
+  // A stub stands in for an image whose user is unknown.
+  const { stubs } = yield* readClusterProfile()
+  return stubs === undefined ? `container has runAsNonRoot and image will run as root ${containerRef}` : ''
 }

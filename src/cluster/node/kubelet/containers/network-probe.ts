@@ -4,6 +4,7 @@
 // container that runs its image unmodified.
 
 import type { NetworkRequest } from '../../../../linux/sockets/requests.ts'
+import { seconds } from '../../../../simulator/micros.ts'
 import type { Context } from '../../../../simulator/process.ts'
 import { requireLocalDisk } from '../../../../simulator/process.ts'
 import type { Container, Probe } from '../../../api/objects.ts'
@@ -43,11 +44,8 @@ export function checkQueueTimeout(
   context: Context,
 ): ProbeResponse | null {
   const { httpGet, grpc, timeoutSeconds = 1 } = probe
-  if (
-    (httpGet ?? grpc) === undefined ||
-    getQueueWaitMicros(containerId, context) <= timeoutSeconds * 1_000_000
-  )
-    return null
+  if (httpGet === undefined && grpc === undefined) return null
+  if (getQueueWaitMicros(containerId, context) <= seconds(timeoutSeconds)) return null
   return { ok: false, output: formatProbeTimeout(probe, formatProbeAddress(container, probe, ip)) }
 }
 
@@ -64,7 +62,7 @@ export function probeStub(
   if (behavior?.stub === undefined || status === undefined) return null
   const { startSeconds, ports } = behavior.stub
   const { exec, httpGet, tcpSocket, grpc } = probe
-  const hasStarted = context.now >= status.startedAt + startSeconds * 1_000_000
+  const hasStarted = context.now >= status.startedAt + seconds(startSeconds)
   const isHealthy = kind !== 'readiness' || behavior.ready
   if (exec !== undefined)
     return { ok: hasStarted && isHealthy, output: hasStarted ? '' : 'the stub is still starting' }

@@ -36,6 +36,7 @@ export function traceProbe(
   // Before its first run, a probe is `held` if it must wait for the startup probe, and `planned` otherwise.
   const pendingStep = awaitsStartupProbe ? 'held' : 'planned'
   const completedStep = probeResult?.ok ? 'passed' : 'failed'
+  const knownResult = result ? 'success' : 'failure'
   return context.trace({
     type: 'probe',
     step: probeResult === null ? pendingStep : completedStep,
@@ -47,6 +48,6 @@ export function traceProbe(
     answer: probeResult === null ? '' : summarizeProbeResult(probeResult),
     failures: Math.max(0, -streak),
     threshold: definition.failureThreshold ?? 3,
-    result: result === null ? 'unknown' : result ? 'success' : 'failure',
+    result: result === null ? 'unknown' : knownResult,
   })
 }

@@ -61,7 +61,7 @@ export function* execProbe(
   }
   if (result.error.code !== 'DeadlineExceeded')
     return { ok: false, output: formatCriError(result.error), isError: true }
-  const timeout = formatDuration(timeoutSeconds * 1_000_000)
+  const timeout = formatDuration(seconds(timeoutSeconds))
   return { ok: false, output: `command timed out: "${command.join(' ')}" timed out after ${timeout}` }
 }
 
@@ -186,7 +186,7 @@ function findProbeTarget(
   const status = latestContainer(worker.runtime, message.container)
   if (probe?.containerId !== message.containerId || status?.id !== message.containerId) return null
   if (status.state !== 'CONTAINER_RUNNING') return null
-  // Only readiness probes continue while a Pod is terminating.
+  // Only readiness probes continue during termination. The others could cut a graceful shutdown short.
   if (worker.workState !== 'sync' && (probe.kind === 'liveness' || probe.kind === 'startup')) return null
   return { probe, status }
 }
@@ -212,7 +212,7 @@ export function runProbe(
     return handleProbeResult(worker, message, { ok: false, output, isError: true }, context)
   }
   const ip = worker.runtime.sandboxes[0]?.ip ?? ''
-  const uptimeSeconds = (context.now - status.startedAt) / 1_000_000
+  const uptimeSeconds = (context.now - status.startedAt) / seconds(1)
   const failingKind = context.impairment(`probe-failing ${worker.uid}`)
   const isFailureInjected = failingKind === 'any' || failingKind === probe.kind
   const earlyResult = isFailureInjected
@@ -262,34 +262,16 @@ export function handleProbeResult(
     const unhealthyMessage = `${PROBE_LABELS[probe.kind]} probe errored and resulted in unknown state: ${result.output}`
     return { needsSync: false, unhealthyMessage }
   }
-  const isReady = probe.kind !== 'readiness' || probe.behavior.ready
-  return applyProbeResult(
-    worker,
-    container,
-    status,
-    probe,
-    definition,
-    isReady ? result : { ...result, ok: false },
-    context,
-  )
-}
-
-function applyProbeResult(
-  worker: PodWorker,
-  container: Container,
-  status: ContainerStatus,
-  probe: ProbeState,
-  definition: Probe,
-  result: ProbeResponse,
-  context: Context,
-): ProbeOutcome {
-  const outcome = updateResultStreak(worker, container, probe, definition, result)
+  // An annotation or an image override can declare that the container never becomes ready.
+  const isForcedUnready = probe.kind === 'readiness' && !probe.behavior.ready
+  const effectiveResult = isForcedUnready ? { ...result, ok: false } : result
+  const outcome = updateResultStreak(worker, container, probe, definition, effectiveResult)
   const startupSucceeded = probe.kind === 'startup' && probe.result === true
   const requiresRestart = probe.kind !== 'readiness' && probe.result === false
   if (startupSucceeded) startLivenessAndReadiness(worker, container, status, context)
   else if (!requiresRestart) scheduleProbe(worker, probe, definition, status, context)
   // Set the cause after scheduling, so that the next run isn't traced as a consequence of this one.
-  context.cause = traceProbe(worker, container, probe, definition, result, context)
+  context.cause = traceProbe(worker, container, probe, definition, effectiveResult, context)
   return outcome
 }
 
@@ -316,7 +298,8 @@ function updateResultStreak(
   const threshold = result.ok ? (definition.successThreshold ?? 1) : (definition.failureThreshold ?? 3)
   const unhealthyMessage = result.ok ? '' : `${PROBE_LABELS[probe.kind]} probe failed: ${result.output}`
   // A container is initially considered live but not ready, so a first readiness failure is not a change.
-  const previousResult = probe.result ?? probe.kind === 'liveness'
+  const initialResult = probe.kind === 'liveness'
+  const previousResult = probe.result ?? initialResult
   if (Math.abs(probe.streak) < threshold) return { needsSync: false, unhealthyMessage }
   const failedStartup = probe.kind === 'startup' && !result.ok && probe.result === null
   probe.result = result.ok

@@ -55,9 +55,10 @@ export function matchProbeResponse(
 
 function toProbeResult(url: string, response: NetworkResponse): ProbeResponse {
   if (response.kind === 'answered') return probeResultFromStatus(response.status)
+  const [, , hostPort] = url.split('/')
   const error =
     response.kind === 'refused'
-      ? `dial tcp ${url.split('/')[2]}: connect: connection refused`
+      ? `dial tcp ${hostPort}: connect: connection refused`
       : 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
   return { ok: false, output: `Get "${url}": ${error}` }
 }

@@ -30,7 +30,7 @@ import { latestContainer } from '../pods/pod-runtime.ts'
 import { makeMounts } from '../volumes/contents.ts'
 import { expandVariables, makeEnvironmentVariables } from './container-environment.ts'
 import { containerReference } from './container-reference.ts'
-import { runPostStart, stopAfterHook } from './hooks.ts'
+import { DEFAULT_GRACE_PERIOD_SECONDS, runPostStart, stopAfterHook } from './hooks.ts'
 import { resolveContainerIdentity, verifyRunAsNonRoot } from './identity.ts'
 import { listLinkedServices } from './service-variables.ts'
 
@@ -51,73 +51,38 @@ const FAILED: StartOutcome = { started: false, retryMicros: null }
 /** Formats a Pod as the kubelet does, for example `web_default(3f2a…)`. */
 const formatPod = ({ metadata }: Pod): string => `${metadata.name}_${metadata.namespace}(${metadata.uid})`
 
+/** Uses `join`, because nearly every Pod has this Event and a flat string takes less memory. */
 const formatImagePresentMessage = (image: string): string =>
   ['Container image "', image, '" already present on machine and can be accessed by the pod'].join('')
 
 export function* startContainer(
-  { pod, runtime, waitingReasons }: PodSnapshot,
+  snapshot: PodSnapshot,
   container: Container,
   sandboxId: string,
   sandboxConfig: PodSandboxConfig,
 ): Task<StartOutcome> {
+  const { pod, runtime } = snapshot
   const { uid } = pod.metadata
   const involvedObject = containerReference(pod, container.name)
   const latest = latestContainer(runtime, container.name)
-  // As in upstream's doBackOff, use the latest exited instance. A container that was just killed for a failed
-  // probe may still appear as running here.
-  const lastExited = runtime.containers.find(
-    ({ metadata, state }) => metadata.name === container.name && state === 'CONTAINER_EXITED',
-  )
-  if (lastExited !== undefined) {
-    // A new image or new resources may fix the crash, so either resets the back-off (upstream's GetBackoffKey).
-    const key = `${uid}_${container.name}_${container.image}_${JSON.stringify(container.resources ?? {})}`
-    const { delay, remaining } = yield* checkRestartBackOff(key, lastExited.finishedAt)
-    if (delay > 0) {
-      const restarting = `restarting failed container`
-      const message = `Back-off ${restarting} ${container.name} in pod ${formatPod(pod)}`
-      yield* recordEvent({ object: involvedObject, type: 'Warning', reason: 'BackOff', message })
-      const detail = `back-off ${formatDuration(delay)} ${restarting}=${container.name} pod=${formatPod(pod)}`
-      yield* setWaitingReason(uid, container.name, { reason: 'CrashLoopBackOff', message: detail })
-      // When a back-off begins, retry after the default delay, so that the next sync reports CrashLoopBackOff
-      // (as in Kubernetes 1.34). After that, wait until the back-off expires (as in 1.35).
-      const isReported = getOwn(waitingReasons, container.name)?.message === detail
-      return isReported ? { started: false, retryMicros: Math.min(remaining, RESYNC_PERIOD_MICROS) } : FAILED
-    }
-  }
+  const backOffOutcome = yield* doBackOff(snapshot, container)
+  if (backOffOutcome !== null) return backOffOutcome
   yield* checkPullSecrets(pod)
   const imageOutcome = yield* ensureImage(pod, container, involvedObject, sandboxConfig)
   if (!imageOutcome.started) return imageOutcome
 
   const environment = yield* resolveEnvironment(pod, container, sandboxId)
   if (typeof environment === 'string')
-    return yield* reportStartFailure(
-      pod,
-      container,
-      involvedObject,
-      'CreateContainerConfigError',
-      environment,
-    )
+    return yield* reportStartFailure(pod, container, 'CreateContainerConfigError', environment)
   const nonRootError = yield* verifyRunAsNonRoot(pod, container)
   if (nonRootError !== '')
-    return yield* reportStartFailure(
-      pod,
-      container,
-      involvedObject,
-      'CreateContainerConfigError',
-      nonRootError,
-    )
+    return yield* reportStartFailure(pod, container, 'CreateContainerConfigError', nonRootError)
   const attempt = latest === undefined ? 0 : latest.metadata.attempt + 1
   const config = generateContainerConfig(pod, container, attempt, environment)
   const createResult = yield* cri(uid, { method: 'CreateContainer', sandboxId, config, sandboxConfig })
   if (!createResult.ok) {
     if (createResult.error.code === 'Canceled') return FAILED
-    return yield* reportStartFailure(
-      pod,
-      container,
-      involvedObject,
-      'CreateContainerError',
-      createResult.error.message,
-    )
+    return yield* reportStartFailure(pod, container, 'CreateContainerError', createResult.error.message)
   }
   yield* recordEvent({
     object: involvedObject,
@@ -129,13 +94,7 @@ export function* startContainer(
   const startResult = yield* cri(uid, { method: 'StartContainer', containerId })
   if (!startResult.ok) {
     if (startResult.error.code === 'Canceled') return FAILED
-    return yield* reportStartFailure(
-      pod,
-      container,
-      involvedObject,
-      'RunContainerError',
-      startResult.error.message,
-    )
+    return yield* reportStartFailure(pod, container, 'RunContainerError', startResult.error.message)
   }
   yield* setWaitingReason(uid, container.name, null)
   yield* recordEvent({
@@ -147,6 +106,37 @@ export function* startContainer(
   return container.lifecycle?.postStart === undefined
     ? STARTED
     : yield* runPostStartOrKill(pod, container, involvedObject, containerId)
+}
+
+/** Reports CrashLoopBackOff if the container exited too recently. Returns null if it may start now. */
+function* doBackOff(
+  { pod, runtime, waitingReasons }: PodSnapshot,
+  container: Container,
+): Task<StartOutcome | null> {
+  const { uid } = pod.metadata
+  // Use the latest exited instance. A container that was just killed for a failed
+  // probe may still appear as running here.
+  const lastExited = runtime.containers.find(
+    ({ metadata, state }) => metadata.name === container.name && state === 'CONTAINER_EXITED',
+  )
+  if (lastExited === undefined) return null
+  // A new image or new resources may fix the crash, so either resets the back-off (upstream's GetBackoffKey).
+  const key = `${uid}_${container.name}_${container.image}_${JSON.stringify(container.resources ?? {})}`
+  const { delay, remaining } = yield* checkRestartBackOff(key, lastExited.finishedAt)
+  if (delay === 0) return null
+  const message = `Back-off restarting failed container ${container.name} in pod ${formatPod(pod)}`
+  yield* recordEvent({
+    object: containerReference(pod, container.name),
+    type: 'Warning',
+    reason: 'BackOff',
+    message,
+  })
+  const detail = `back-off ${formatDuration(delay)} restarting failed container=${container.name} pod=${formatPod(pod)}`
+  yield* setWaitingReason(uid, container.name, { reason: 'CrashLoopBackOff', message: detail })
+  // When a back-off begins, retry after the default delay, so that the next sync reports CrashLoopBackOff
+  // (as in Kubernetes 1.34). After that, wait until the back-off expires (as in 1.35).
+  const isReported = getOwn(waitingReasons, container.name)?.message === detail
+  return isReported ? { started: false, retryMicros: Math.min(remaining, RESYNC_PERIOD_MICROS) } : FAILED
 }
 
 /**
@@ -188,7 +178,8 @@ function* runPostStartOrKill(
     reason: 'Killing',
     message: 'FailedPostStartHook',
   })
-  yield* stopAfterHook(null, pod, container, containerId, pod.spec.terminationGracePeriodSeconds ?? 30, 0)
+  const graceSeconds = pod.spec.terminationGracePeriodSeconds ?? DEFAULT_GRACE_PERIOD_SECONDS
+  yield* stopAfterHook(null, pod, container, containerId, graceSeconds, 0)
   const { exec, httpGet } = container.lifecycle?.postStart ?? {}
   const hook =
     exec === undefined
@@ -292,17 +283,13 @@ const runsToCompletion = ({ metadata, spec }: Pod, container: Container): boolea
 function* reportStartFailure(
   pod: Pod,
   container: Container,
-  involvedObject: ObjectReference,
   reason: string,
   message: string,
+  eventDetail = message,
 ): Task<StartOutcome> {
   yield* setWaitingReason(pod.metadata.uid, container.name, { reason, message })
-  yield* recordEvent({
-    object: involvedObject,
-    type: 'Warning',
-    reason: 'Failed',
-    message: `Error: ${message}`,
-  })
+  const object = containerReference(pod, container.name)
+  yield* recordEvent({ object, type: 'Warning', reason: 'Failed', message: `Error: ${eventDetail}` })
   return FAILED
 }
 
@@ -321,14 +308,14 @@ function* ensureImage(
   if (nameError !== '') {
     const message = `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${nameError}`
     yield* recordEvent({ object: involvedObject, type: 'Warning', reason: 'InspectFailed', message })
-    return yield* reportImageFailure(pod, container, involvedObject, 'InvalidImageName', message)
+    return yield* reportImageFailure(pod, container, 'InvalidImageName', message)
   }
   const status = yield* cri(uid, { method: 'ImageStatus', image })
   if (!status.ok) {
     if (status.error.code === 'Canceled') return FAILED
     const message = `Failed to inspect image "${image}": ${formatCriError(status.error)}`
     yield* recordEvent({ object: involvedObject, type: 'Warning', reason: 'InspectFailed', message })
-    return yield* reportImageFailure(pod, container, involvedObject, 'ImageInspectError', message)
+    return yield* reportImageFailure(pod, container, 'ImageInspectError', message)
   }
   const isPresent = status.value.image !== null
   const policy = container.imagePullPolicy ?? 'IfNotPresent'
@@ -341,7 +328,7 @@ function* ensureImage(
   if (policy === 'Never') {
     const message = `Container image "${image}" is not present with pull policy of Never`
     yield* recordEvent({ object: involvedObject, type: 'Warning', reason: 'ErrImageNeverPull', message })
-    return yield* reportImageFailure(pod, container, involvedObject, 'ErrImageNeverPull', message)
+    return yield* reportImageFailure(pod, container, 'ErrImageNeverPull', message)
   }
   return yield* pullImage(pod, container, involvedObject, sandboxConfig)
 }
@@ -366,19 +353,13 @@ function* pullImage(
   if (delay > 0) {
     const message = `Back-off pulling image "${image}"`
     yield* recordEvent({ object: involvedObject, type: 'Normal', reason: 'BackOff', message })
-    return yield* reportImageFailure(
-      pod,
-      container,
-      involvedObject,
-      'ImagePullBackOff',
-      `${message}: ${lastError}`,
-    )
+    return yield* reportImageFailure(pod, container, 'ImagePullBackOff', `${message}: ${lastError}`)
   }
   yield* recordEvent({
     object: involvedObject,
     type: 'Normal',
     reason: 'Pulling',
-    message: ['Pulling image "', image, '"'].join(''),
+    message: `Pulling image "${image}"`,
   })
   const { result, pullMicros, totalMicros } = yield* pullImageQueued(uid, image, sandboxConfig)
   if (!result.ok) {
@@ -387,7 +368,7 @@ function* pullImage(
     const message = `Failed to pull image "${image}": ${cause}`
     yield* recordEvent({ object: involvedObject, type: 'Warning', reason: 'Failed', message })
     yield* recordPullFailure(key, `ErrImagePull: ${cause}`)
-    return yield* reportImageFailure(pod, container, involvedObject, 'ErrImagePull', cause)
+    return yield* reportImageFailure(pod, container, 'ErrImagePull', cause)
   }
   const message = formatPulledMessage(image, result.value.sizeBytes, pullMicros, totalMicros)
   yield* recordEvent({ object: involvedObject, type: 'Normal', reason: 'Pulled', message })
@@ -401,19 +382,10 @@ function formatPulledMessage(image: string, bytes: number, pullMicros: number, t
 
 const formatRoundedDuration = (micros: number): string => formatDuration(Math.round(micros / 1000) * 1000)
 
-function* reportImageFailure(
+/** The Event shows only the reason, such as `Error: ErrImagePull`, because an earlier Event has the details. */
+const reportImageFailure = (
   pod: Pod,
   container: Container,
-  involvedObject: ObjectReference,
   reason: string,
   message: string,
-): Task<StartOutcome> {
-  yield* setWaitingReason(pod.metadata.uid, container.name, { reason, message })
-  yield* recordEvent({
-    object: involvedObject,
-    type: 'Warning',
-    reason: 'Failed',
-    message: `Error: ${reason}`,
-  })
-  return FAILED
-}
+): Task<StartOutcome> => reportStartFailure(pod, container, reason, message, reason)
