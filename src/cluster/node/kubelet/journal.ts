@@ -25,5 +25,6 @@ export function writeJournal(
   line: Omit<JournalLine, 'at'>,
   { clock: at }: Context,
 ): void {
-  disk.journal = Object.freeze([...disk.journal.slice(1 - MAX_JOURNAL_LINES), Object.freeze({ at, ...line })])
+  const lines = [...disk.journal, Object.freeze({ at, ...line })]
+  disk.journal = Object.freeze(lines.slice(-MAX_JOURNAL_LINES))
 }

@@ -370,12 +370,13 @@ function randomUuid(context: Context): string {
 function handleInformerChange(state: KubeletState, change: InformerChange, context: Context): void {
   if (change.ref.resource === NODES.resource)
     return handleNodeChange(state, change.object, change.type, context)
-  const pod = asPod(change.object)
+  const pod = change.object as Pod
   if (isMirrorPod(pod)) {
     const pods = client.list(state, PODS)
     return handleMirrorPodChange(state, { type: change.type, pod, pods }, context, runner)
   }
   const worker = state.workers.get(pod.metadata.uid)
+  // After a missed deletion, a new Pod with the same name arrives as an update of the old one.
   const replacedPod = getReplacedObject(change)
   const replacedWorker = replacedPod === undefined ? undefined : state.workers.get(replacedPod.metadata.uid)
   if (replacedWorker !== undefined) handlePodRemoval(state, replacedWorker, context, runner)
@@ -387,8 +388,6 @@ function handleInformerChange(state: KubeletState, change: InformerChange, conte
   scheduleGcForOrphans(state, context)
 }
 
-const asPod = (object: KubeObject): Pod => object as Pod
-
 function handleNodeChange(state: KubeletState, object: KubeObject, type: string, context: Context): void {
   state.apiNode = type === 'delete' ? null : (object as Node)
   updatePodCIDR(state, context, deps)
@@ -399,7 +398,7 @@ function handleTaskFinished(state: KubeletState, task: TaskState, result: unknow
   switch (task.name) {
     case 'syncPod':
     case 'syncTerminatingPod': {
-      const worker = state.workers.get(uidOf(task))
+      const worker = state.workers.get(String(task.args[0]))
       if (worker === undefined) return
       return handleSyncFinished(state, worker, task.name, result as SyncOutcome, context, runner)
     }
@@ -497,5 +496,3 @@ function respond(task: TaskState, response: HttpResponse | null, context: Contex
   const message: ResponseMessage = { type: 'response', id: request.id, response }
   context.send(from, message)
 }
-
-const uidOf = (task: TaskState): string => String(task.args[0])

@@ -75,6 +75,7 @@ export function handleRuntimeConnect(
   state.runtimeListed = true
   state.runtimeLostAt = null
   state.images = inventory.images
+  // The runtime may have lost its configuration, so `updatePodCIDR` must send it again.
   state.podCIDR = ''
   updateNetworkStatus(state, inventory.status, context, deps)
   detectImages(state, context.now)

@@ -42,7 +42,9 @@ function listUnusedImages(state: KubeletState, now: Micros): readonly RuntimeIma
   return state.images
     .filter((image) => {
       const { firstDetectedAt, lastUsedAt } = recordOf(image)
-      return lastUsedAt < now && now - firstDetectedAt >= MINIMUM_AGE && !isPinned(image)
+      // `detectImages` has just stamped the images that are in use.
+      const isInUse = lastUsedAt >= now
+      return !isInUse && now - firstDetectedAt >= MINIMUM_AGE && !isPinned(image)
     })
     .sort(
       (a, b) =>

@@ -1,15 +1,17 @@
 // Pulls a node's images one at a time, in request order. Models the serial image puller of
 // pkg/kubelet/images.
+
 import type { Context } from '../../../../simulator/process.ts'
 import type { Token } from '../../../../simulator/task.ts'
 import type { CriResult } from '../../runtime/cri.ts'
 import { callRuntime } from '../cri-client.ts'
 import type { PullOutcome } from '../effects.ts'
 import type { KubeletRunner } from '../kubelet-runner.ts'
+import { NO_TASK } from '../kubelet-runner.ts'
 import type { KubeletState, QueuedPull } from '../kubelet-state.ts'
 
 /** No task waits with this token, so a result for it is dropped. */
-const DISCARD_TOKEN: Token = Object.freeze({ task: 0, part: 0 })
+const DISCARD_TOKEN: Token = Object.freeze({ task: NO_TASK, part: 0 })
 
 const CANCELED: CriResult<'PullImage'> = Object.freeze({
   ok: false,
@@ -30,6 +32,7 @@ function startNextPull(state: KubeletState, context: Context): void {
   const { cause } = context
   context.cause = next.cause
   const call = { method: 'PullImage', image: next.image, sandboxConfig: next.sandboxConfig } as const
+  // The result goes to `handlePullResult`, which resumes the task unless the pull was canceled meanwhile.
   callRuntime(state, call, DISCARD_TOKEN, context)
   context.cause = cause
 }

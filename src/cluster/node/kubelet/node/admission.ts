@@ -34,7 +34,10 @@ const TAINT_REJECTION: Rejection = {
   message: "Predicate TaintToleration failed: node(s) had taints that the pod didn't tolerate",
 }
 
-/** Returns the reason for rejecting the Pod, or null if it is admitted. */
+/**
+ * Returns the reason for rejecting the Pod, or null if it is admitted. This repeats the scheduler's checks,
+ * because a Pod with `nodeName` bypasses the scheduler, and the Node may have changed since.
+ */
 export function admitPod(
   pod: Pod,
   requests: ResourceAmounts,
@@ -51,13 +54,13 @@ export function admitPod(
 
 /** Returns a rejection if another Pod on this node uses one of the Pod's host ports, or null otherwise. */
 export function checkHostPorts(pod: Pod, { workers }: KubeletState): Rejection | null {
-  for (const requestedPort of getHostPorts(pod))
-    for (const worker of workers.values())
-      if (
-        worker.workState === 'sync' &&
-        getHostPorts(worker.pod).some((usedPort) => hostPortsConflict(requestedPort, usedPort))
-      )
+  for (const requestedPort of getHostPorts(pod)) {
+    for (const worker of workers.values()) {
+      if (worker.workState !== 'sync') continue
+      if (getHostPorts(worker.pod).some((usedPort) => hostPortsConflict(requestedPort, usedPort)))
         return { reason: 'NodePorts', message: `Predicate NodePorts failed: ${NO_FREE_PORTS}` }
+    }
+  }
   return null
 }
 

@@ -9,6 +9,9 @@ import type { KubeletRunner } from '../kubelet-runner.ts'
 import type { KubeletState, PodWorker } from '../kubelet-state.ts'
 
 const CONTAINER_GC_PERIOD = seconds(60)
+const KEPT_SANDBOXES = 1
+/** A container's status needs its latest two instances, for `state` and `lastState`. */
+const KEPT_INSTANCES = 2
 
 export interface CollectGarbageMessage extends Message {
   readonly type: 'collect-garbage'
@@ -17,31 +20,26 @@ export interface CollectGarbageMessage extends Message {
 /** Returns a Pod's dead containers and sandboxes that have been replaced by newer ones. */
 function findPodGarbage(worker: PodWorker): Garbage {
   const { sandboxes, containers } = worker.runtime
-  // The latest sandbox and the latest two instances of each container are always kept.
-  if (sandboxes.length < 2 && containers.length < 3) return NO_GARBAGE
+  if (sandboxes.length <= KEPT_SANDBOXES && containers.length <= KEPT_INSTANCES) return NO_GARBAGE
   const oldContainerIds = findOldContainers(worker)
   const usedSandboxIds = containers
     .filter(({ id }) => !oldContainerIds.includes(id))
     .map(({ sandboxId }) => sandboxId)
   const oldSandboxes = sandboxes
-    .slice(1)
+    .slice(KEPT_SANDBOXES)
     .filter(({ id, state }) => state === 'SANDBOX_NOTREADY' && !usedSandboxIds.includes(id))
   return { sandboxes: oldSandboxes.map(({ id }) => id), containers: oldContainerIds }
 }
 
 const NO_GARBAGE: Garbage = Object.freeze({ sandboxes: Object.freeze([]), containers: Object.freeze([]) })
 
-/**
- * Returns the IDs of old, dead container instances. The latest two of each container are kept for `state` and
- * `lastState`.
- */
 function findOldContainers(worker: PodWorker): readonly string[] {
   const countsByName: Record<string, number> = {}
   const oldContainerIds: string[] = []
   for (const { id, metadata, state } of worker.runtime.containers) {
     const count = (getOwn(countsByName, metadata.name) ?? 0) + 1
     countsByName[metadata.name] = count
-    if (count > 2 && state !== 'CONTAINER_RUNNING') oldContainerIds.push(id)
+    if (count > KEPT_INSTANCES && state !== 'CONTAINER_RUNNING') oldContainerIds.push(id)
   }
   return oldContainerIds
 }

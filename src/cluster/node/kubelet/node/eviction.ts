@@ -52,10 +52,12 @@ const SIGNALS: Readonly<Record<PressureResource, EvictionSignal>> = {
   },
 }
 
+/** Keeps a condition from flapping while usage hovers around its threshold. */
 const PRESSURE_TRANSITION_PERIOD = seconds(300)
 /** The assumed log size of a container that produces little output. */
 const LOG_BYTES = 24 * 1024
-const GRACE_SECONDS = 1
+/** A hard threshold overrides the Pod's own grace period, because the node can't wait. */
+const IMMEDIATE_EVICTION_GRACE_SECONDS = 1
 /** Pods of this priority and above are critical, and never evicted. */
 const CRITICAL_PRIORITY = 2_000_000_000
 
@@ -66,7 +68,8 @@ export function runEvictionManager(
   runner: KubeletRunner,
 ): readonly string[] {
   const eventReasons: string[] = []
-  let canReclaim = true
+  // Reclaim at most once per check, because one eviction may relieve both kinds of pressure.
+  let hasReclaimed = false
   for (const pressureResource of PRESSURE_RESOURCES) {
     const signal = SIGNALS[pressureResource]
     const lastObservedAt = state.pressure[pressureResource]
@@ -74,7 +77,7 @@ export function runEvictionManager(
     if (availableBytes !== null) {
       state.pressure = Object.freeze({ ...state.pressure, [pressureResource]: context.now })
       if (lastObservedAt === null) eventReasons.push(signal.pressureReason)
-      if (canReclaim) canReclaim = !reclaim(state, pressureResource, availableBytes, context, runner)
+      if (!hasReclaimed) hasReclaimed = reclaim(state, pressureResource, availableBytes, context, runner)
     } else if (lastObservedAt !== null && context.now - lastObservedAt >= PRESSURE_TRANSITION_PERIOD) {
       state.pressure = Object.freeze({ ...state.pressure, [pressureResource]: null })
       eventReasons.push(signal.recoveryReason)
@@ -159,19 +162,17 @@ function selectVictim(
 
 /** Returns the container's memory or disk usage in bytes, or 0 if it isn't running. */
 function getContainerUsage(
-  { pod, runtime }: PodWorker,
+  worker: PodWorker,
   diskUsage: DiskUsage | undefined,
   container: Container,
   pressureResource: PressureResource,
   context: Context,
 ): number {
-  const status = latestContainer(runtime, container.name)
+  const status = latestContainer(worker.runtime, container.name)
   if (status === undefined || !isRunning(status)) return 0
   if (pressureResource === 'disk') return LOG_BYTES + (diskUsage?.containers[container.name] ?? 0)
-  return usageAt(
-    getBaselineUsage(pod, container, context).memory,
-    (context.now - status.startedAt) / 1_000_000,
-  )
+  const uptimeSeconds = (context.now - status.startedAt) / seconds(1)
+  return usageAt(getBaselineUsage(worker.pod, container, context).memory, uptimeSeconds)
 }
 
 const priorityOf = (pod: Pod): number => pod.spec.priority ?? 0
@@ -188,19 +189,11 @@ function evictForPressure(
   const { resource, threshold } = SIGNALS[pressureResource]
   const available = formatBinaryQuantity(availableBytes)
   const prefix = `The node was low on resource: ${resource}. Threshold quantity: ${threshold}, available: ${available}. `
-  const containerMessages = allContainers(worker.pod).map((container) =>
-    formatUsageMessage(
-      container,
-      resource,
-      getContainerUsage(
-        worker,
-        getDiskUsageByPod(context).get(worker.uid),
-        container,
-        pressureResource,
-        context,
-      ),
-    ),
-  )
+  const diskUsage = getDiskUsageByPod(context).get(worker.uid)
+  const containerMessages = allContainers(worker.pod).map((container) => {
+    const usedBytes = getContainerUsage(worker, diskUsage, container, pressureResource, context)
+    return formatUsageMessage(container, resource, usedBytes)
+  })
   const message = prefix + containerMessages.join('')
   // Only node-pressure eviction sets `DisruptionTarget`, because exceeding a Pod's own limits doesn't count
   // as a disruption.
@@ -226,7 +219,7 @@ function evict(
   runner: KubeletRunner,
 ): void {
   runner.recordEvent(state, { object: worker.pod, type: 'Warning', reason: 'Evicted', message }, context)
-  failPod(state, worker, 'Evicted', message, context, runner, GRACE_SECONDS)
+  failPod(state, worker, 'Evicted', message, context, runner, IMMEDIATE_EVICTION_GRACE_SECONDS)
 }
 
 const formatBinaryQuantity = (bytes: number): string =>
@@ -275,6 +268,7 @@ export function checkPressureAdmission(
   pod: Pod,
   resourcesUnderPressure: readonly PressureResource[],
 ): Rejection | null {
+  // The node itself may depend on a critical Pod: https://github.com/kubernetes/kubernetes/issues/40573
   if (isCritical(pod)) return null
   const onlyMemory = resourcesUnderPressure.every((pressureResource) => pressureResource === 'memory')
   const { tolerations } = pod.spec

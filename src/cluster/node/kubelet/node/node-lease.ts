@@ -22,6 +22,7 @@ const API_VERSION = 'coordination.k8s.io/v1'
 const LEASE_NAMESPACE = 'kube-node-lease'
 const LEASE_DURATION_SECONDS = 40
 const RENEW_INTERVAL = seconds(10)
+/** Spreads out the renewals of nodes that started together. */
 const LEASE_JITTER = 0.04
 const RENEW_ATTEMPTS = 5
 const TICK: Message = Object.freeze({ type: 'node-lease' })

@@ -126,6 +126,7 @@ function recordReadinessChange(
   context: Context,
   runner: KubeletRunner,
 ): void {
+  // Every kubelet starts out not ready, which is not worth an Event.
   const shouldRecordEvent = state.wasReady !== null || ready
   if (shouldRecordEvent) recordNodeEvent(state, ready ? 'NodeReady' : 'NodeNotReady', context, runner)
   state.wasReady = ready
@@ -162,6 +163,7 @@ function recordNodeEvent(
 /** The kubelet does not know its Node's uid when it starts, and uses the name instead. */
 const nodeReference = (node: string) => ({ apiVersion: 'v1', kind: 'Node', name: node, uid: node })
 
+/** Returns 32 hex digits, like /etc/machine-id. They depend only on the name, so they survive a reboot. */
 export function deriveMachineID(node: string): string {
   const parts: string[] = []
   let hash = hashString(node)

@@ -23,7 +23,7 @@ export function* registerNode(): Task<Node> {
     const createResult = yield* api.create(NODES, draft)
     if (createResult.ok) return createResult.object
     if (failedWith(createResult, 'AlreadyExists')) {
-      const existing = yield* adoptNode(draft)
+      const existing = yield* reconcileExistingNode(draft)
       if (existing !== null) return existing
     }
     yield* sleep(retryDelay)
@@ -31,7 +31,8 @@ export function* registerNode(): Task<Node> {
   }
 }
 
-function* adoptNode(draft: Draft<Node>): Task<Node | null> {
+/** Restores the kubelet's labels on a Node that was registered before. Returns null on failure. */
+function* reconcileExistingNode(draft: Draft<Node>): Task<Node | null> {
   const existing = yield* api.get(NODES, null, draft.metadata.name ?? '')
   if (!existing.ok) return null
   const { object } = existing
@@ -58,12 +59,14 @@ export function* reportNodeStatus(): Task<boolean> {
   if (firstResult.ok) return true
   for (let attempt = 1; attempt < REPORT_ATTEMPTS; attempt++) {
     const getResult = yield* api.get(NODES, null, current.metadata.name)
-    if (getResult.ok) {
-      const report = yield* getNodeReport(getResult.object)
-      const patchResult = yield* patchStatus(getResult.object, report.draft)
-      if (patchResult.ok) return true
-      // Code 0 means that no response arrived.
-    } else if (getResult.status.code === 0) return false
+    if (!getResult.ok) {
+      // Code 0 means that no response arrived, so an immediate retry would fail too.
+      if (getResult.status.code === 0) return false
+      continue
+    }
+    const report = yield* getNodeReport(getResult.object)
+    const patchResult = yield* patchStatus(getResult.object, report.draft)
+    if (patchResult.ok) return true
   }
   return false
 }

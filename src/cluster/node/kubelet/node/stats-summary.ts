@@ -1,6 +1,7 @@
 // Serves the kubelet's /stats/summary endpoint, which reports node and container resource usage and is the
 // source of all metrics. Models pkg/kubelet/server/stats, without network, disk and historical usage.
 
+import { seconds } from '../../../../simulator/micros.ts'
 import type { Context, ProcessId } from '../../../../simulator/process.ts'
 import { milliValue } from '../../../api/formats/quantity.ts'
 import { CONTENT_JSON } from '../../../api/http.ts'
@@ -19,7 +20,8 @@ type Usage = Pick<StatsSummary['node'], 'cpu' | 'memory'>
 const NANOCORES_PER_MILLICORE = 1_000_000
 const MiB = 1024 * 1024
 /** The combined usage of the operating system, the kubelet and the runtime. */
-const [SYSTEM_CPU_MILLICORES, SYSTEM_MEMORY_BYTES] = [45, 410 * MiB]
+const SYSTEM_CPU_MILLICORES = 45
+const SYSTEM_MEMORY_BYTES = 410 * MiB
 
 const toUsageStats = (cpuMilli: number, memory: number): Usage => ({
   cpu: { usageNanoCores: cpuMilli * NANOCORES_PER_MILLICORE },
@@ -45,13 +47,13 @@ export function measureContainerUsage(
   const status = latestContainer(runtime, container.name)
   if (status === undefined || !isRunning(status)) return null
   const { cpu, memory } = getBaselineUsage(pod, container, context)
-  const seconds = (context.now - status.startedAt) / 1_000_000
+  const uptimeSeconds = (context.now - status.startedAt) / seconds(1)
   const limit = container.resources?.limits?.cpu
-  const cpuDemand = usageAt(cpu, seconds) + getRequestCpuUsage(status.id, context)
+  const cpuDemand = usageAt(cpu, uptimeSeconds) + getRequestCpuUsage(status.id, context)
   // The kernel throttles a container at its CPU limit.
   return {
     cpu: limit === undefined ? cpuDemand : Math.min(cpuDemand, milliValue(limit)),
-    memory: usageAt(memory, seconds),
+    memory: usageAt(memory, uptimeSeconds),
   }
 }
 

@@ -14,7 +14,7 @@ import { api, recordEvent } from '../../../client/index.ts'
 import { sleepUnlessTerminating } from '../effects.ts'
 
 const RETRY_SECONDS = 2
-/** How long a Pod waits for its volumes before a `FailedMount` Event is recorded and the sync is retried. */
+/** How long a Pod waits for its volumes before the sync is retried (upstream's podAttachAndMountTimeout). */
 export const MOUNT_TIMEOUT_SECONDS = 123
 
 /** Keyed by the volume name in the Pod spec. */

@@ -3,6 +3,7 @@
 
 import { parseTime } from '../../../../linux/encodings/time.ts'
 import { joinPath } from '../../../../linux/files/files.ts'
+import { seconds } from '../../../../simulator/micros.ts'
 import { unitValue } from '../../../api/formats/quantity.ts'
 import type { Container, Labels, Pod, Volume } from '../../../api/objects.ts'
 import { isServiceAccountVolume } from '../../../api/service-account.ts'
@@ -115,7 +116,8 @@ const TOKEN_REFRESH_FRACTION = 0.8
 export const getTokenIssueTimes = (pod: Pod, volume: Volume, now: number): readonly number[] =>
   tokenSources(volume).map(({ expirationSeconds = DEFAULT_TOKEN_TTL_SECONDS }) => {
     const age = Math.max(0, now - (parseTime(pod.metadata.creationTimestamp ?? '') ?? 0))
-    return now - (age % (Math.round(expirationSeconds * TOKEN_REFRESH_FRACTION) * 1_000_000))
+    const renewalPeriod = seconds(Math.round(expirationSeconds * TOKEN_REFRESH_FRACTION))
+    return now - (age % renewalPeriod)
   })
 
 function buildTokenFiles(pod: Pod, volume: Volume, now: number): FileEntries {

@@ -19,7 +19,7 @@ const MOUNT_MICROS = micros(50_000)
 /** The delay that applies to all volumes, even those that need no setup. */
 const MOUNT_DELAY_EFFECT = Object.freeze({ effect: 'sleep', micros: MOUNT_MICROS })
 
-/** A failed mount is retried with exponential back-off. */
+/** A failed mount is retried with exponential back-off, up to upstream's 2 min 2 s. */
 const INITIAL_RETRY_SECONDS = 0.5
 const MAX_RETRY_SECONDS = 122
 
@@ -50,7 +50,8 @@ export function* mountVolumes(pod: Pod): Task<boolean> {
 function* waitUntilAttached(pod: Pod, volumes: readonly PersistentVolume[]): Task<boolean> {
   if (volumes.every(({ spec }) => spec.csi === undefined) || !(yield* getNodeInfo()).hasNetworkDisks)
     return true
-  return yield* (yield* getLazyCode()).get(LAZY_NODE).networkDisks.waitForAttachments(pod, volumes)
+  const { networkDisks } = (yield* getLazyCode()).get(LAZY_NODE)
+  return yield* networkDisks.waitForAttachments(pod, volumes)
 }
 
 function* setUpWithRetry(
@@ -58,15 +59,13 @@ function* setUpWithRetry(
   volume: Volume,
   persistentVolume: PersistentVolume | undefined,
 ): Task<boolean> {
-  for (
-    let retrySeconds = INITIAL_RETRY_SECONDS;
-    ;
-    retrySeconds = Math.min(retrySeconds * 2, MAX_RETRY_SECONDS)
-  ) {
+  let retrySeconds = INITIAL_RETRY_SECONDS
+  for (;;) {
     const message = yield* setUpVolume(pod, volume, persistentVolume)
     if (message === null) return true
     if (message !== '') yield* recordEvent({ object: pod, type: 'Warning', reason: 'FailedMount', message })
     if (!(yield* sleepUnlessTerminating(pod.metadata.uid, retrySeconds))) return false
+    retrySeconds = Math.min(retrySeconds * 2, MAX_RETRY_SECONDS)
   }
 }
 

@@ -62,5 +62,6 @@ export function releaseDisks(state: KubeletState): void {
 function setMounts(state: KubeletState, mounts: Readonly<Record<string, readonly string[]>>): void {
   if (deepEqual(mounts, state.disk.mounts)) return
   state.disk.mounts = deepFreeze(mounts)
+  // Force a comparison of the Node's status, whose `volumesInUse` has changed.
   state.comparedNode = null
 }

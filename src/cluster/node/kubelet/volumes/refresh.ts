@@ -55,7 +55,7 @@ export function* refreshVolumes(pod: Pod, versions: Versions): Task<Versions> {
   const newVersions: Record<string, string> = { ...versions }
   for (const volume of pod.spec.volumes ?? []) {
     if (!mayChange(volume)) continue
-    const result = yield* populateVolume(pod, volume, versions[volume.name] ?? 'unknown')
+    const result = yield* populateVolume(pod, volume, versions[volume.name])
     if ('versions' in result) newVersions[volume.name] = result.versions
   }
   return newVersions

@@ -41,7 +41,7 @@ export function* setUpVolume(
   const formatSetUpError = (cause: string): string =>
     `MountVolume.SetUp failed for volume "${name}" : ${cause}`
   if (isPopulatedByKubelet(volume)) {
-    const result = yield* populateVolume(pod, volume, '')
+    const result = yield* populateVolume(pod, volume)
     return 'missing' in result ? formatSetUpError(result.missing) : null
   }
   const { hostPath, csi } = persistentVolume?.spec ?? volume
@@ -104,14 +104,15 @@ function formatUnsupportedVolumeError(source: Volume | PersistentVolume['spec'])
 export type PopulateResult = { readonly missing: string } | { readonly versions: string }
 
 /** Writes the volume's files, unless its sources still match `currentVersions`. */
-export function* populateVolume(pod: Pod, volume: Volume, currentVersions: string): Task<PopulateResult> {
+export function* populateVolume(pod: Pod, volume: Volume, currentVersions?: string): Task<PopulateResult> {
   const { uid, namespace } = pod.metadata
   const references = listVolumeReferences(volume)
   const readResult = yield* readReferences(namespace, references, true)
   if ('missing' in readResult) return readResult
   const now = hasCustomTokens(volume) ? yield* getCurrentTime() : 0
   const versions = [readResult.versions, ...getTokenIssueTimes(pod, volume, now)].join(' ')
-  if (currentVersions !== '' && versions === currentVersions) return { versions }
+  // A downward API volume has no versions, so it is always rewritten.
+  if (versions !== '' && versions === currentVersions) return { versions }
   const { ip: hostIP, allocatable } = yield* getNodeInfo()
   const payload = buildVolumePayload(pod, volume, readResult.data, { podIP: '', hostIP, allocatable }, now)
   yield* cri(uid, { method: 'WriteVolume', ...payload })
