@@ -1,5 +1,6 @@
 // Reads the imports of each file. `import type`, `export type` and `import()` types count as type-only.
 // `import { type X }` doesn't, because the build keeps it as a side-effect import.
+// dependency-cruiser 17 can't replace this: it doesn't support TypeScript 7, and its rules can't name an export.
 
 import { posix } from 'node:path'
 import { Visitor } from 'vite'
@@ -14,6 +15,8 @@ export interface Import {
   readonly to: string
   readonly isPackage: boolean
   readonly isTypeOnly: boolean
+  /** The part after `?`, as in `x.ts?worker`. A build plugin supplies such a module instead of the file. */
+  readonly query?: string | undefined
   /** The imported names. `*` stands for access to the whole module. */
   readonly names: readonly string[]
 }
@@ -23,36 +26,43 @@ function packageName(specifier: string): string {
   return parts.slice(0, specifier.startsWith('@') ? 2 : 1).join('/')
 }
 
-function readFileImports(file: SourceFile): readonly Import[] {
-  const imports: Import[] = []
-  const add = (
-    source: { value: unknown; start: number } | null,
-    isTypeOnly: boolean,
-    names = ['*'],
-  ): void => {
-    if (source === null || typeof source.value !== 'string') return
-    const [specifier = '', query] = source.value.split('?')
-    // `x.ts?worker` and `x.svg?url` yield a URL and load nothing into this module.
-    if (query !== undefined) return
-    const isPackage = !specifier.startsWith('.')
-    const to = isPackage ? packageName(specifier) : posix.join(posix.dirname(file.path), specifier)
-    imports.push({ from: file.path, line: lineAt(file.text, source.start), to, isPackage, isTypeOnly, names })
+/** Represents the target of an `import()` whose argument is not a string literal. */
+export const COMPUTED_IMPORT = 'import(…)'
+
+/** A module specifier as written, with its offset in the file. */
+interface ModuleRequest extends Pick<Import, 'isTypeOnly' | 'names'> {
+  readonly value: string
+  readonly start: number
+}
+
+/** Reads the parser's module record, which is several times faster than walking the syntax tree. */
+function listStaticRequests(file: SourceFile): readonly ModuleRequest[] {
+  const { staticImports, staticExports } = parse(file).module
+  const requestsByOffset = new Map<number, ModuleRequest>()
+  for (const { start, entries } of staticExports) {
+    const request = entries[0]?.moduleRequest
+    const isTypeOnly = file.text.startsWith('export type ', start)
+    if (request) requestsByOffset.set(request.start, { ...request, isTypeOnly, names: ['*'] })
   }
-  const asLiteral = (node: { type: string; start: number }): { value: unknown; start: number } | null =>
-    'value' in node ? { value: node.value, start: node.start } : null
+  // A name that is imported and then exported is in both lists, and its import is the precise entry.
+  for (const { start, moduleRequest, entries } of staticImports) {
+    const isTypeOnly = file.text.startsWith('import type ', start)
+    const names = entries.map(({ importName }) => importName.name ?? '*')
+    requestsByOffset.set(moduleRequest.start, { ...moduleRequest, isTypeOnly, names })
+  }
+  return [...requestsByOffset.values()]
+}
+
+function listDynamicRequests(file: SourceFile): readonly ModuleRequest[] {
+  if (!file.text.includes('import(')) return []
+  const requests: ModuleRequest[] = []
+  const add = (source: { start: number }, isTypeOnly: boolean, names = ['*']): void => {
+    const value = 'value' in source ? String(source.value) : COMPUTED_IMPORT
+    requests.push({ value, start: source.start, isTypeOnly, names })
+  }
   /** The names in `const { a, b } = await import(…)`, by the position of the `import`. */
   const destructuredNames = new Map<number, string[]>()
   new Visitor({
-    ImportDeclaration: (node) =>
-      add(
-        node.source,
-        node.importKind === 'type',
-        node.specifiers.map((item) =>
-          item.type === 'ImportSpecifier' && 'name' in item.imported ? item.imported.name : '*',
-        ),
-      ),
-    ExportNamedDeclaration: (node) => add(node.source, node.exportKind === 'type'),
-    ExportAllDeclaration: (node) => add(node.source, node.exportKind === 'type'),
     VariableDeclarator({ id, init }) {
       if (
         id.type !== 'ObjectPattern' ||
@@ -65,14 +75,27 @@ function readFileImports(file: SourceFile): readonly Import[] {
       )
       destructuredNames.set(init.argument.start, names)
     },
-    ImportExpression: (node) => add(asLiteral(node.source), false, destructuredNames.get(node.start)),
-    TSImportType: (node) => add(asLiteral(node.source), true),
+    ImportExpression: (node) => add(node.source, false, destructuredNames.get(node.start)),
+    TSImportType: (node) => add(node.source, true),
   }).visit(parse(file).program)
-  return imports
+  return requests
 }
 
+/** @throws if the file has a syntax error */
+export const readFileImports = (file: SourceFile): readonly Import[] =>
+  [...listStaticRequests(file), ...listDynamicRequests(file)].map(({ value, start, isTypeOnly, names }) => {
+    const [specifier = '', query] = value.split('?')
+    const isPackage = !specifier.startsWith('.')
+    const to = isPackage ? packageName(specifier) : posix.join(posix.dirname(file.path), specifier)
+    return { from: file.path, line: lineAt(file.text, start), to, isPackage, isTypeOnly, query, names }
+  })
+
+/** Lists the imports that load a known module. */
 export const readImports = (files: readonly SourceFile[]): readonly Import[] =>
-  files.filter(({ path }) => isCode(path)).flatMap(readFileImports)
+  files
+    .filter(({ path }) => isCode(path))
+    .flatMap(readFileImports)
+    .filter(({ to, query }) => query === undefined && to !== COMPUTED_IMPORT)
 
 /** Groups of files that import each other, directly or not (Tarjan's strongly connected components). */
 export function findCycles(imports: readonly Import[]): readonly (readonly string[])[] {

@@ -1,8 +1,7 @@
-// Builds the graph of static and dynamic imports. It reads only the parser's import list, which is several
-// times faster than walking syntax trees as scripts/lint/import-graph.ts does.
+// The graph of what each module loads at runtime, from which the quick tier finds the slow tests.
 
-import { posix } from 'node:path'
-import { parseSync } from 'vite'
+import type { Import } from '../../lint/import-graph.ts'
+import { readFileImports } from '../../lint/import-graph.ts'
 import type { SourceFile } from '../../lint/source-tree.ts'
 import { isCode } from '../../lint/source-tree.ts'
 
@@ -13,49 +12,17 @@ import { isCode } from '../../lint/source-tree.ts'
  */
 export type ModuleGraph = ReadonlyMap<string, readonly string[]>
 
-interface ModuleRequest {
-  readonly specifier: string
-  readonly names: readonly string[]
-}
-
-function readModuleRequests({ path, text }: SourceFile): readonly ModuleRequest[] {
-  // The parser returns imports even for a file with syntax errors, which the tests and the type check report.
-  const { staticImports, staticExports, dynamicImports } = parseSync(path, text).module
-  const imports = staticImports.flatMap(({ moduleRequest, entries }) => {
-    const names = entries.filter(({ isType }) => !isType).map(({ importName }) => importName.name ?? '*')
-    return entries.length > 0 && names.length === 0 ? [] : [{ specifier: moduleRequest.value, names }]
-  })
-  const reExports = staticExports
-    .flatMap(({ entries }) => entries)
-    .flatMap(({ moduleRequest, importName, isType }) =>
-      moduleRequest === null || isType
-        ? []
-        : [{ specifier: moduleRequest.value, names: [importName.name ?? '*'] }],
-    )
-  const lazyImports = dynamicImports.map(({ moduleRequest: { start, end } }) => ({
-    specifier: /^'([^']+)'$/.exec(text.slice(start, end))?.[1] ?? COMPUTED_IMPORT,
-    names: ['*'],
-  }))
-  return [...imports, ...reExports, ...lazyImports]
-}
-
-/** Represents the target of an `import()` whose argument is not a string literal. */
-export const COMPUTED_IMPORT = 'import(…)'
-
-function resolveTargets(from: string, { specifier, names }: ModuleRequest): readonly string[] {
-  if (!specifier.startsWith('.')) return [specifier, ...names.map((name) => `${specifier}#${name}`)]
-  const [file = '', query] = specifier.split('?')
-  return [posix.join(posix.dirname(from), file), ...(query === undefined ? [] : [`?${query}`])]
+function listTargets({ to, isPackage, isTypeOnly, query, names }: Import): readonly string[] {
+  if (isTypeOnly) return []
+  if (isPackage) return [to, ...names.map((name) => `${to}#${name}`)]
+  return query === undefined ? [to] : [to, `?${query}`]
 }
 
 export const readModuleGraph = (files: readonly SourceFile[]): ModuleGraph =>
   new Map(
     files
       .filter(({ path }) => isCode(path))
-      .map((file) => [
-        file.path,
-        readModuleRequests(file).flatMap((request) => resolveTargets(file.path, request)),
-      ]),
+      .map((file) => [file.path, readFileImports(file).flatMap(listTargets)]),
   )
 
 /** Returns `targets` and every module that imports one of them, directly or transitively. */

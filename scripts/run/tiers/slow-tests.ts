@@ -1,8 +1,9 @@
 // Classifies a unit test file as slow if it imports something expensive, directly or transitively. A new test
 // that boots a cluster, spawns a process or runs a build therefore counts as slow automatically.
 
+import { COMPUTED_IMPORT } from '../../lint/import-graph.ts'
 import type { ModuleGraph } from './module-graph.ts'
-import { COMPUTED_IMPORT, findImporters } from './module-graph.ts'
+import { findImporters } from './module-graph.ts'
 
 export const EXPENSIVE_IMPORTS = [
   // Booting a cluster, or even a single apiserver or node, requires the simulator.
