@@ -1,4 +1,7 @@
 // Compiles CEL expressions into programs that run with a cost limit.
+// We tried @bufbuild/cel 0.6 and @marcbachmann/cel-js 8 instead. Neither tracks cost, which the apiserver needs,
+// or parses all of the optional syntax. Without Kubernetes' function libraries, they evaluated 157 and 142 of the
+// 248 valid expressions in `recorded.test.ts`, and reproduced 0 and 3 of its 79 error messages.
 
 import type { TypeScope } from './checker.ts'
 import { Checker } from './checker.ts'
