@@ -39,6 +39,10 @@ test.each([
   ['src/a.ts', 'const surroundings = 1', 'say context'],
   ['src/a.ts', 'const circumstances = 1', 'say context'],
   ['src/a.ts', 'const harm = 1', 'say impact'],
+  ['src/a.ts', 'fact.did', 'say action'],
+  ['src/a.ts', 'experiment.knobs', 'say parameters'],
+  ['src/a.ts', 'interface Effect { effect: "ask-machine" }', 'say call'],
+  ['src/a.ts', 'type Step = "added" | "machine-left-out"', 'say removed'],
 ])('%s with "%s" is rejected', (path, text, advice) => {
   expect(lint(path, text)).toEqual([expect.stringContaining(advice)])
 })

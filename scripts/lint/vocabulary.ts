@@ -1,6 +1,5 @@
-// Keeps the project's former jargon out of identifiers and file names. UI text is not checked here. Words
-// that also have an ordinary meaning in code (act, fold, floor, picture, visit, later) are left to code
-// review.
+// Keeps the project's former jargon out of identifiers, string literal types and file names. UI text is not checked
+// here. Words that also have an ordinary meaning in code (act, fold, floor, picture, visit, later) are left to review.
 
 import type { ESTree } from 'vite'
 import { Visitor } from 'vite'
@@ -24,6 +23,7 @@ const bannedTerms: readonly (readonly [pattern: RegExp, standard: string])[] = [
   [/^heirs?$/, 'owner'],
   [/^journeys?$/, 'path or request'],
   [/^judg(e[ds]?|ing|e?ments?)$/, 'validate, check or grade'],
+  [/^knobs$/, 'parameters'],
   [/^legs?$/, 'hop'],
   [/^levers?$/, 'fault primitive'],
   [/^mend(s|ed|ers?|ing)?$/, 'fix or recovery'],
@@ -47,6 +47,21 @@ const bannedTerms: readonly (readonly [pattern: RegExp, standard: string])[] = [
   [/^wish(e[ds])?$/, 'desired state'],
 ]
 
+/** Each pattern matches a string literal type, such as the name of a message, an effect or a method. */
+const bannedValues: readonly (readonly [pattern: RegExp, standard: string])[] = [
+  [/^ask-/, 'call or request'],
+  [/^at-home$/, 'the name of the machine'],
+  [/^(Look|tell)$/, 'get, check or trace'],
+  [/^(take|answer)-connection$|^health-answer$/, 'accept, respond or response'],
+  [/(^|-)(left-out|taken-in)$/, 'removed, omitted or added'],
+  [/(^|-)(visit|visitor)(-|$)/, 'request or client'],
+  [/^(refusal|knobs|night)$/, 'rejection, parameters or incident'],
+  [/^queue-again$/, 'requeue'],
+  [/-(late|over|rested)$/, 'timeout, finished or elapsed'],
+  [/-made$/, 'created'],
+  [/-grown$/, 'progress'],
+]
+
 /** A banned name that a public API or stored data depends on. It is allowed only as a property name. */
 export interface AllowedName {
   readonly name: string
@@ -67,47 +82,14 @@ export const allowedNames: readonly AllowedName[] = [
     reason: '`vitrine.state()` returns it.',
   },
   {
-    name: 'night',
-    pathPrefixes: ['src/features/', 'src/entrypoints/', 'scripts/build/course/'],
-    reason:
-      "It is a key of an exercise's `index.json`, a parameter of the page's address, and the id of a saved challenge.",
-  },
-  {
-    name: 'visitors',
-    pathPrefixes: ['src/features/practice/model/format/'],
-    reason: "It is a key of an exercise's `index.json`.",
+    name: 'knobs',
+    pathPrefixes: ['src/entrypoints/cli/experiment'],
+    reason: '`vitrine experiment --json` prints it.',
   },
   {
     name: 'doors',
     pathPrefixes: ['src/features/practice/model/', 'src/session/'],
     reason: "It is a key of an exercise's `index.json`, and of the command that sends its requests.",
-  },
-  {
-    name: 'asker',
-    pathPrefixes: [
-      'src/cluster/network/',
-      'src/cluster/node/network/',
-      'src/cluster/node/kubelet/containers/network-probe.ts',
-      'src/features/lessons/model/motion.ts',
-      'src/session/projections/',
-      'src/session/readers/packets/',
-    ],
-    reason: 'It is a field of traffic and DNS messages, which the trace records.',
-  },
-  {
-    name: 'fate',
-    pathPrefixes: [
-      'src/cluster/network/datapath/',
-      'src/cluster/node/network/',
-      'src/session/projections/',
-      'src/session/readers/packets/',
-    ],
-    reason: "It is a field of a packet's hops, which the trace records.",
-  },
-  {
-    name: 'begun',
-    pathPrefixes: ['src/cluster/network/request-streams.ts'],
-    reason: "It is a field of a request stream's simulator message.",
   },
   {
     name: 'begun',
@@ -135,15 +117,6 @@ export const allowedNames: readonly AllowedName[] = [
     pathPrefixes: ['src/entrypoints/differential/stories/story.ts'],
     reason: "It is a key of the differential tests' `resources.yaml`.",
   },
-  {
-    name: 'wanted',
-    pathPrefixes: [
-      'src/features/lessons/model/feedback/event-mismatch.ts',
-      'src/session/projections/milestones.test.ts',
-      'src/session/projections/object-facts.ts',
-    ],
-    reason: 'Event patterns in lesson YAML match on it.',
-  },
 ]
 
 const splitIdentifier = (name: string): readonly string[] =>
@@ -154,6 +127,7 @@ function getAdvice(name: string): string | undefined {
   if (/(^|_)MOST(_|$)/.test(name)) return 'name a limit MAX_X.'
   // Only the bare pronoun is banned: in `ONE` and `oneOf`, the word is a number.
   if (/^ones?$/.test(name)) return 'use the noun for the item.'
+  if (/^(did|have|want)$/.test(name)) return 'say action, current or desired.'
   for (const word of splitIdentifier(name)) {
     const standard = bannedTerms.find(([pattern]) => pattern.test(word))?.[1]
     if (standard !== undefined) return `"${word}" is a private word; say ${standard}.`
@@ -161,17 +135,22 @@ function getAdvice(name: string): string | undefined {
   return undefined
 }
 
-interface IdentifierUse {
-  readonly name: string
-  readonly start: number
-  readonly isProperty: boolean
+function getValueAdvice(value: string): string | undefined {
+  const standard = bannedValues.find(([pattern]) => pattern.test(value))?.[1]
+  return standard === undefined ? undefined : `say ${standard}.`
 }
 
-function collectIdentifiers(file: SourceFile): readonly IdentifierUse[] {
-  const names: IdentifierUse[] = []
+interface NameUse {
+  readonly name: string
+  readonly start: number
+  readonly role: 'identifier' | 'property' | 'value'
+}
+
+function collectNames(file: SourceFile): readonly NameUse[] {
+  const names: NameUse[] = []
   const propertyOffsets = new Set<number>()
   const add = ({ name, start }: { readonly name: string; readonly start: number }): void => {
-    names.push({ name, start, isProperty: propertyOffsets.has(start) })
+    names.push({ name, start, role: propertyOffsets.has(start) ? 'property' : 'identifier' })
   }
   const addKey = (node: { readonly key: ESTree.Node; readonly shorthand?: boolean }): void => {
     // A shorthand property names a variable, too.
@@ -185,12 +164,17 @@ function collectIdentifiers(file: SourceFile): readonly IdentifierUse[] {
     TSPropertySignature: addKey,
     Identifier: add,
     JSXIdentifier: add,
+    TSLiteralType: ({ literal, start }) => {
+      if (literal.type === 'Literal' && typeof literal.value === 'string')
+        names.push({ name: literal.value, start, role: 'value' })
+    },
   }).visit(parse(file).program)
   return names
 }
 
 /** Copies of web pages keep their original names. */
 const externallyNamedFolder = 'src/tools/downloads/documentation/'
+const deprecatedNamesFile = 'src/session/scenarios/deprecated-keys.ts'
 
 /** @returns one message per banned term in a path or identifier, and one per unused allowlist entry */
 export function findBannedTerms(
@@ -201,17 +185,17 @@ export function findBannedTerms(
   const unused = new Set(allowlist)
   for (const file of files) {
     const { path, text } = file
-    if (path.startsWith(externallyNamedFolder)) continue
+    if (path.startsWith(externallyNamedFolder) || path === deprecatedNamesFile) continue
     const pathAdvice = getAdvice(path)
     if (pathAdvice !== undefined) violations.add(`${path}: ${pathAdvice}`)
     if (!isCode(path)) continue
-    for (const { name, start, isProperty } of collectIdentifiers(file)) {
-      const advice = getAdvice(name)
+    for (const { name, start, role } of collectNames(file)) {
+      const advice = role === 'value' ? getValueAdvice(name) : getAdvice(name)
       if (advice === undefined) continue
       const allowedName = allowlist.find(
         (entry) => entry.name === name && entry.pathPrefixes.some((prefix) => path.startsWith(prefix)),
       )
-      if (isProperty && allowedName !== undefined) unused.delete(allowedName)
+      if (role === 'property' && allowedName !== undefined) unused.delete(allowedName)
       else violations.add(`${path}:${lineAt(text, start)}: ${name}: ${advice}`)
     }
   }

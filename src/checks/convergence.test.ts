@@ -313,7 +313,7 @@ test('reports clients that keep writing and controllers that keep reconciling', 
         step: 'start',
         controller: 'deployment',
         key: 'default/web',
-        fact: { did: 'sync' },
+        fact: { action: 'sync' },
       })
     }
     return history.wait(65).settle()

@@ -74,18 +74,18 @@ export type LocalEvent =
   | { readonly type: 'restored'; readonly revision: number }
   /**
    * A controller reconciles one object. The `end` step reports what the controller observed and did. The
-   * `look` step is a routine check of the current state.
+   * `check` step is a routine check of the current state.
    */
   | {
       readonly type: 'reconcile'
-      readonly step: 'start' | 'look' | 'end'
+      readonly step: 'start' | 'check' | 'end'
       readonly controller: string
       readonly key: string
       /**
-       * What the controller observed and what it does next. `did` is the discriminator of the union in
+       * What the controller observed and what it does next. `action` is the discriminator of the union in
        * `cluster/controllers/shared/controller-facts.ts`.
        */
-      readonly fact: { readonly did: string }
+      readonly fact: { readonly action: string }
       readonly outcome?: 'done' | 'requeued' | 'failed'
       readonly error?: string
     }
@@ -182,16 +182,11 @@ export type LocalEvent =
   | { readonly type: 'disk'; readonly free: number; readonly parts: readonly DiskUsageEntry[] }
   /**
    * kube-proxy or the CNI plugin changed a node's rules, routes or addresses, or a load balancer removed a
-   * target machine (`machine-left-out`) or added one (`machine-taken-in`).
+   * target machine or added one.
    */
   | {
       readonly type: 'network'
-      readonly step:
-        | 'rules-synced'
-        | 'route-added'
-        | 'route-removed'
-        | 'machine-left-out'
-        | 'machine-taken-in'
+      readonly step: 'rules-synced' | 'route-added' | 'route-removed' | 'target-removed' | 'target-added'
       readonly summary: string
       readonly rules?: unknown
       /** The name of the machine that a load balancer added or removed. */

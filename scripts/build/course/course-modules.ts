@@ -98,16 +98,16 @@ function buildSearchDocuments(
             text: [about, ...recap.map(({ text }) => text)].map((text) => text[language]).join('\n'),
           },
           ...(experiment === undefined ? [] : [experiment]).map(
-            ({ question, story, lesson, knobs }): SearchDocument => ({
+            ({ question, description, lesson, parameters }): SearchDocument => ({
               kind: 'experiment',
               key: name,
               title: question[language],
               note: texts.inLesson(lessonIndex + 1, title[language]),
               names: [
-                ...knobs.flatMap((parameter) => parameter.name ?? parameter.field ?? []),
+                ...parameters.flatMap((parameter) => parameter.name ?? parameter.field ?? []),
                 ...lessonTopics.flatMap(getTopicNames),
               ],
-              text: `${texts.kinds.experiment}\n${story[language]}\n${lesson[language]}`,
+              text: `${texts.kinds.experiment}\n${description[language]}\n${lesson[language]}`,
             }),
           ),
           ...steps.slice(1).map(

@@ -95,7 +95,7 @@ function renderExperimentLink(
   if (experiment === undefined) return null
   return html`<h2>${texts.kinds.experiment}</h2>
 <p><a href="${buildAppUrl(context, experimentParameters(name))}">${renderInline(experiment.question[language])}</a></p>
-${renderProse(context, experiment.story[language])}`
+${renderProse(context, experiment.description[language])}`
 }
 
 /** Renders the questions that follow a step, with their answers collapsed. */

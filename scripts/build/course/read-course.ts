@@ -87,7 +87,7 @@ function readExercise(path: string): ExerciseSource {
     en: readOptionalFile(name),
     'zh-CN': readOptionalFile(name.replace(/\.md$/, '.zh-CN.md')),
   })
-  const { details: { intro, steps = [], finish } = {}, night: incident } = index
+  const { details: { intro, steps = [], finish } = {}, incident } = index
   const pages = [intro, ...steps].flatMap((page) => page?.text ?? [])
   return {
     path,

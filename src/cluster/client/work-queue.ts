@@ -28,7 +28,7 @@ export interface QueueMessage {
 }
 
 export interface RequeueMessage {
-  readonly type: 'queue-again'
+  readonly type: 'requeue'
   readonly queue: string
   readonly key: string
 }
@@ -100,7 +100,7 @@ export function doneKeyAfter(queue: WorkQueue, key: string, delayMicros: number,
   if (cause === undefined) return
   queue.parked.set(key, true)
   context.cause = cause
-  const message: RequeueMessage = { type: 'queue-again', queue: queue.name, key }
+  const message: RequeueMessage = { type: 'requeue', queue: queue.name, key }
   context.timer(micros(delayMicros), message, { continues: true })
 }
 

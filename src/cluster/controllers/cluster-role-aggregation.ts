@@ -28,7 +28,7 @@ function* sync(key: string): Task<SyncResult> {
   if (role?.aggregationRule === undefined) return undefined
   const rules = aggregateRules(role, yield* cache.list(CLUSTER_ROLES))
   if (semanticEqual(rules, role.rules ?? [])) return undefined
-  yield* explain({ did: 'aggregate-cluster-role', clusterRole: key, rules: rules.length })
+  yield* explain({ action: 'aggregate-cluster-role', clusterRole: key, rules: rules.length })
   const result = yield* api.update(CLUSTER_ROLES, { ...role, rules })
   return result.ok || failedWith(result, 'NotFound')
     ? undefined

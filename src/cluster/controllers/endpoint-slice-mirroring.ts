@@ -170,7 +170,7 @@ function* reconcileSlices(
   }
   if (toCreate.length + toUpdate.length + unmatched.size === 0) return undefined
   yield* explain({
-    did: 'write-endpoint-slices',
+    action: 'write-endpoint-slices',
     endpoints: desired.reduce((sum, content) => sum + content.endpoints.length, 0),
     create: toCreate.length,
     update: toUpdate.length,

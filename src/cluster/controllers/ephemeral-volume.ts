@@ -39,7 +39,7 @@ function* sync(key: string): Task<SyncResult> {
       if (isControlledBy(existing, pod)) continue
       return { error: `PVC ${namespace}/${name} was not created for pod ${key} (pod is not owner)` }
     }
-    yield* explain({ did: 'create-claim', claim: name, pod: key })
+    yield* explain({ action: 'create-claim', claim: name, pod: key })
     const { labels, annotations } = template.metadata ?? {}
     const created = yield* api.create(PERSISTENT_VOLUME_CLAIMS, {
       apiVersion: 'v1',

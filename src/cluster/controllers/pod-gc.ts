@@ -148,7 +148,7 @@ function* sync(key: string): Task<SyncResult> {
   if (pod === undefined || deletion === undefined || deletion.uid !== pod.metadata.uid) return undefined
   const { reason } = deletion
   if (reason === 'orphaned' && !(yield* isNodeDeleted(pod.spec.nodeName ?? ''))) return undefined
-  yield* explain({ did: 'collect-pod', pod: key, why: reason })
+  yield* explain({ action: 'collect-pod', pod: key, why: reason })
   const { namespace, name } = splitKey(asObjectKey(key))
   if (!isTerminal(pod)) {
     const { uid, generation } = pod.metadata

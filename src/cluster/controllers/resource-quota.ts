@@ -93,7 +93,7 @@ function* sync(refs: readonly ResourceRef<KubeObject>[], key: string): Task<Sync
   }
   const status = { hard, used: toResourceList(used) }
   if (semanticEqual(status, quota.status)) return undefined
-  yield* explain({ did: 'count-quota', quota: name, namespace })
+  yield* explain({ action: 'count-quota', quota: name, namespace })
   const result = yield* api.updateStatus(RESOURCE_QUOTAS, { ...quota, status })
   if (result.ok || failedWith(result, 'NotFound')) return undefined
   return { error: result.status.message ?? 'update failed' }

@@ -38,7 +38,7 @@ function* sync(key: string): Task<SyncResult> {
   if (namespace === undefined || namespace.status.phase === 'Terminating') return undefined
   const existing = yield* cache.get(CONFIG_MAPS, buildObjectKey(key, CONFIG_MAP_NAME))
   if (existing !== undefined && existing.data?.['ca.crt'] === DATA['ca.crt']) return undefined
-  yield* explain({ did: 'publish-root-ca', namespace: key })
+  yield* explain({ action: 'publish-root-ca', namespace: key })
   const annotations = { 'kubernetes.io/description': DESCRIPTION }
   const result: ApiResult<ConfigMap> =
     existing === undefined

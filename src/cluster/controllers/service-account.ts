@@ -33,7 +33,7 @@ function* sync(key: string): Task<SyncResult> {
   if (namespace === undefined || namespace.status.phase === 'Terminating') return undefined
   if ((yield* cache.get(SERVICE_ACCOUNTS, buildObjectKey(key, DEFAULT_ACCOUNT_NAME))) !== undefined)
     return undefined
-  yield* explain({ did: 'create-service-account', namespace: key, serviceAccount: DEFAULT_ACCOUNT_NAME })
+  yield* explain({ action: 'create-service-account', namespace: key, serviceAccount: DEFAULT_ACCOUNT_NAME })
   const created = yield* api.create(SERVICE_ACCOUNTS, {
     apiVersion: 'v1',
     kind: 'ServiceAccount',

@@ -48,13 +48,13 @@ function* sync(key: string): Task<SyncResult> {
   const service = yield* cache.get(SERVICES, key)
   if (service === undefined || !needsUpdate(service)) return undefined
   if (!wantsLoadBalancer(service)) {
-    yield* explain({ did: 'release-load-balancer', service: key })
+    yield* explain({ action: 'release-load-balancer', service: key })
     return yield* setAddress(service, null)
   }
   const { loadBalancers } = yield* readClusterProfile()
   if (loadBalancers === 'node-address') return yield* assignNodeAddress(service)
   if (loadBalancers === 'address-pools') return yield* assignFromPools(service)
-  yield* explain({ did: 'request-load-balancer', service: key })
+  yield* explain({ action: 'request-load-balancer', service: key })
   yield* recordNormalEvent(service, 'EnsuringLoadBalancer', 'Ensuring load balancer')
   yield* sleep(PROVISIONING_MICROS)
   const allocated = yield* listAllocatedAddresses()

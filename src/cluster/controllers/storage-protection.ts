@@ -46,7 +46,7 @@ export const claimProtectionController: Controller = {
     const consumer = (yield* cache.list(PODS)).find((pod) => podUsesClaim(pod, claim))
     if (consumer === undefined)
       return yield* removeProtectionFinalizer(PERSISTENT_VOLUME_CLAIMS, claim, PVC_PROTECTION_FINALIZER)
-    yield* explain({ did: 'protect-claim', claim: key, pod: consumer.metadata.name })
+    yield* explain({ action: 'protect-claim', claim: key, pod: consumer.metadata.name })
     return undefined
   },
 }
@@ -80,7 +80,7 @@ export const volumeProtectionController: Controller = {
     if (volume === undefined || !isDeletionCandidate(volume, PV_PROTECTION_FINALIZER)) return undefined
     if (volume.status.phase !== 'Bound')
       return yield* removeProtectionFinalizer(PERSISTENT_VOLUMES, volume, PV_PROTECTION_FINALIZER)
-    yield* explain({ did: 'protect-volume', volume: name })
+    yield* explain({ action: 'protect-volume', volume: name })
     return undefined
   },
 }
@@ -91,7 +91,7 @@ function* removeProtectionFinalizer<T extends KubeObject>(
   finalizer: string,
 ): Task<SyncResult> {
   const { metadata } = object
-  yield* explain({ did: 'end-protection', name: metadata.name, finalizer })
+  yield* explain({ action: 'end-protection', name: metadata.name, finalizer })
   const finalizers = metadata.finalizers?.filter((name) => name !== finalizer) ?? []
   const result = yield* api.update(ref, { ...object, metadata: { ...metadata, finalizers } })
   if (result.ok || failedWith(result, 'NotFound')) return undefined

@@ -133,7 +133,7 @@ function* cancelEviction(key: string): Task<void> {
 
 function* evict(key: string): Task<SyncResult> {
   yield* memory.delete(key)
-  yield* explain({ did: 'evict-pod', pod: key })
+  yield* explain({ action: 'evict-pod', pod: key })
   yield* recordEvictionEvent(key, `Marking for deletion Pod ${key}`)
   let error = ''
   for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {

@@ -50,7 +50,7 @@ function* sync(key: string): Task<SyncResult> {
     return undefined
   }
   const { namespace, name } = job.metadata
-  yield* explain({ did: 'delete-finished-job', job: name, seconds: job.spec.ttlSecondsAfterFinished ?? 0 })
+  yield* explain({ action: 'delete-finished-job', job: name, seconds: job.spec.ttlSecondsAfterFinished ?? 0 })
   // Read from the apiserver, because the cache may not reflect an extended TTL yet.
   const fresh = yield* api.get(JOBS, namespace, name)
   if (!fresh.ok)

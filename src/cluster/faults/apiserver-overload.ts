@@ -20,10 +20,10 @@ export const apiserverOverload: Fault = {
       '优先级与公平性（APF）以 429 和 Retry-After 拒绝请求。Lease 和 kubelet 的节点上报有专用的席位，不受影响。',
   },
   labels: {
-    did: { en: 'overloaded …', 'zh-CN': '让 … 过载了' },
+    done: { en: 'overloaded …', 'zh-CN': '让 … 过载了' },
     heal: {
       do: { en: 'Stop overloading …', 'zh-CN': '解除 … 的过载' },
-      did: { en: 'stopped overloading …', 'zh-CN': '解除了 … 的过载' },
+      done: { en: 'stopped overloading …', 'zh-CN': '解除了 … 的过载' },
     },
   },
   plan(target, parameters, inventory) {

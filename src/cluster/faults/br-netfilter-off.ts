@@ -13,10 +13,10 @@ export const brNetfilterOff: Fault = {
       '这个节点上 Pod 之间的数据包不再经过 conntrack。Pod 访问 Service 时，只要选中同一节点上的 Pod，请求就会失败。',
   },
   labels: {
-    did: { en: 'turned off br_netfilter on …', 'zh-CN': '关闭了 … 的 br_netfilter' },
+    done: { en: 'turned off br_netfilter on …', 'zh-CN': '关闭了 … 的 br_netfilter' },
     heal: {
       do: { en: 'Turn on br_netfilter on …', 'zh-CN': '打开 … 的 br_netfilter' },
-      did: { en: 'turned on br_netfilter on …', 'zh-CN': '打开了 … 的 br_netfilter' },
+      done: { en: 'turned on br_netfilter on …', 'zh-CN': '打开了 … 的 br_netfilter' },
     },
   },
   plan: (target, _parameters, inventory) =>

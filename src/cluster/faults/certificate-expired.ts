@@ -15,10 +15,10 @@ export const certificateExpired: Fault = {
       '对该客户端（节点即其 kubelet）的每个请求，kube-apiserver 都返回 401 Unauthorized。已有的监听不受影响。控制器按指数退避重试，间隔最长 1000 秒；重启进程可重置退避时间。',
   },
   labels: {
-    did: { en: 'let the certificate of … expire', 'zh-CN': '让 … 的证书过期了' },
+    done: { en: 'let the certificate of … expire', 'zh-CN': '让 … 的证书过期了' },
     heal: {
       do: { en: 'Renew the certificate of …', 'zh-CN': '更新 … 的证书' },
-      did: { en: 'renewed the certificate of …', 'zh-CN': '更新了 … 的证书' },
+      done: { en: 'renewed the certificate of …', 'zh-CN': '更新了 … 的证书' },
     },
   },
   plan(target, _parameters, inventory) {

@@ -24,10 +24,10 @@ export const clockSkew: Fault = {
     'zh-CN': '这台机器生成的时间戳都有偏差。节点的时钟回拨后，看起来就像不再续租。',
   },
   labels: {
-    did: { en: 'skewed the clock on …', 'zh-CN': '让 … 的时钟发生偏移' },
+    done: { en: 'skewed the clock on …', 'zh-CN': '让 … 的时钟发生偏移' },
     heal: {
       do: { en: 'Fix the clock on …', 'zh-CN': '校准 … 的时钟' },
-      did: { en: 'fixed the clock on …', 'zh-CN': '校准了 … 的时钟' },
+      done: { en: 'fixed the clock on …', 'zh-CN': '校准了 … 的时钟' },
     },
   },
   plan: (target, parameters, inventory) =>

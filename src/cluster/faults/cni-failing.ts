@@ -12,10 +12,10 @@ export const cniFailing: Fault = {
     'zh-CN': '新 Pod 无法接入网络：FailedCreatePodSandBox。已在运行的 Pod 不受影响。',
   },
   labels: {
-    did: { en: 'broke the Pod network on …', 'zh-CN': '破坏了 … 的 Pod 网络' },
+    done: { en: 'broke the Pod network on …', 'zh-CN': '破坏了 … 的 Pod 网络' },
     heal: {
       do: { en: 'Fix the Pod network on …', 'zh-CN': '修复 … 的 Pod 网络' },
-      did: { en: 'fixed the Pod network on …', 'zh-CN': '修复了 … 的 Pod 网络' },
+      done: { en: 'fixed the Pod network on …', 'zh-CN': '修复了 … 的 Pod 网络' },
     },
   },
   plan: (target, _parameters, inventory) => planHostImpairment(inventory, target, ['cni'], 'cni-failing'),

@@ -12,7 +12,7 @@ export const connectionsCut: Fault = {
     'zh-CN': '两端都会收到 TCP RST，传输中的数据全部丢失。随后可以立即重新建立连接。',
   },
   labels: {
-    did: { en: 'reset the connections of …', 'zh-CN': '重置了 … 的连接' },
+    done: { en: 'reset the connections of …', 'zh-CN': '重置了 … 的连接' },
   },
   plan(target, _parameters, inventory) {
     const lookup = resolveLinkSides(inventory, target)

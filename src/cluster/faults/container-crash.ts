@@ -24,7 +24,7 @@ export const containerCrash: Fault = {
   labels: {
     action: { en: 'Crash its container', 'zh-CN': '让容器崩溃' },
     do: { en: 'Crash the container in …', 'zh-CN': '让 … 的容器崩溃' },
-    did: { en: 'crashed the container in …', 'zh-CN': '让 … 的容器崩溃了' },
+    done: { en: 'crashed the container in …', 'zh-CN': '让 … 的容器崩溃了' },
   },
   plan(target, parameters, inventory) {
     const lookup = resolvePodTarget(inventory, target)

@@ -12,7 +12,7 @@ export const containerOom: Fault = {
     'zh-CN': 'OOM killer 终止容器中的进程：退出码 137，原因 OOMKilled。',
   },
   labels: {
-    did: { en: 'OOM-killed …', 'zh-CN': '让 … 内存不足' },
+    done: { en: 'OOM-killed …', 'zh-CN': '让 … 内存不足' },
   },
   plan(target, _parameters, inventory) {
     const lookup = resolvePodTarget(inventory, target)

@@ -12,10 +12,10 @@ export const diskFull: Fault = {
     'zh-CN': '该成员触发 NOSPACE 告警：整个 etcd 拒绝写入，仍可读取和删除。恢复时会腾出空间并解除告警。',
   },
   labels: {
-    did: { en: 'filled the disk of …', 'zh-CN': '写满了 … 的磁盘' },
+    done: { en: 'filled the disk of …', 'zh-CN': '写满了 … 的磁盘' },
     heal: {
       do: { en: 'Free disk space for …', 'zh-CN': '释放 … 的磁盘空间' },
-      did: { en: 'freed disk space for …', 'zh-CN': '释放了 … 的磁盘空间' },
+      done: { en: 'freed disk space for …', 'zh-CN': '释放了 … 的磁盘空间' },
     },
   },
   plan: (target, _parameters, inventory) => planHostImpairment(inventory, target, ['etcd'], 'disk-full'),

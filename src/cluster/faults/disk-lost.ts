@@ -13,10 +13,10 @@ export const diskLost: Fault = {
     'zh-CN': '该成员停止，数据全部丢失。恢复后作为空成员加入，先从 Leader 取得全部数据，之后才有投票权。',
   },
   labels: {
-    did: { en: 'destroyed the disk of …', 'zh-CN': '损坏了 … 的磁盘' },
+    done: { en: 'destroyed the disk of …', 'zh-CN': '损坏了 … 的磁盘' },
     heal: {
       do: { en: 'Give … an empty disk', 'zh-CN': '给 … 更换空磁盘' },
-      did: { en: 'gave … an empty disk', 'zh-CN': '给 … 更换了空磁盘' },
+      done: { en: 'gave … an empty disk', 'zh-CN': '给 … 更换了空磁盘' },
     },
   },
   plan(target, _parameters, inventory) {

@@ -26,10 +26,10 @@ export const diskSlow: Fault = {
   },
   labels: {
     do: { en: 'Slow the disk of …', 'zh-CN': '让 … 的磁盘变慢' },
-    did: { en: 'slowed the disk of …', 'zh-CN': '让 … 的磁盘变慢了' },
+    done: { en: 'slowed the disk of …', 'zh-CN': '让 … 的磁盘变慢了' },
     heal: {
       do: { en: 'Fix the disk of …', 'zh-CN': '修复 … 的磁盘' },
-      did: { en: 'fixed the disk of …', 'zh-CN': '修复了 … 的磁盘' },
+      done: { en: 'fixed the disk of …', 'zh-CN': '修复了 … 的磁盘' },
     },
   },
   plan: (target, parameters, inventory) =>

@@ -13,10 +13,10 @@ export const flanneldDown: Fault = {
       '路由还在内核里，数据包照常转发。但这个节点得不到通往新节点的路由；重启之后，原有的路由也会消失。',
   },
   labels: {
-    did: { en: 'stopped flanneld on …', 'zh-CN': '停止了 … 上的 flanneld' },
+    done: { en: 'stopped flanneld on …', 'zh-CN': '停止了 … 上的 flanneld' },
     heal: {
       do: { en: 'Start flanneld on …', 'zh-CN': '启动 … 上的 flanneld' },
-      did: { en: 'started flanneld on …', 'zh-CN': '启动了 … 上的 flanneld' },
+      done: { en: 'started flanneld on …', 'zh-CN': '启动了 … 上的 flanneld' },
     },
   },
   plan: (target, _parameters, inventory) =>

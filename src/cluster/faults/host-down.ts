@@ -14,10 +14,10 @@ export const hostDown: Fault = {
   labels: {
     action: { en: 'Cut the power', 'zh-CN': '切断电源' },
     do: { en: 'Cut the power to …', 'zh-CN': '切断 … 的电源' },
-    did: { en: 'cut the power to …', 'zh-CN': '切断了 … 的电源' },
+    done: { en: 'cut the power to …', 'zh-CN': '切断了 … 的电源' },
     heal: {
       do: { en: 'Turn … back on', 'zh-CN': '恢复 … 的供电' },
-      did: { en: 'turned … back on', 'zh-CN': '恢复了 … 的供电' },
+      done: { en: 'turned … back on', 'zh-CN': '恢复了 … 的供电' },
     },
   },
   plan(target, _parameters, inventory) {

@@ -12,10 +12,10 @@ export const imagePullFailing: Fault = {
     'zh-CN': '无法解析镜像仓库的域名：先是 ErrImagePull，随后 ImagePullBackOff。节点上已有的镜像不受影响。',
   },
   labels: {
-    did: { en: 'cut … off from the image registry', 'zh-CN': '让 … 连不上镜像仓库' },
+    done: { en: 'cut … off from the image registry', 'zh-CN': '让 … 连不上镜像仓库' },
     heal: {
       do: { en: 'Reconnect … to the registry', 'zh-CN': '恢复 … 到镜像仓库的连接' },
-      did: { en: 'reconnected … to the registry', 'zh-CN': '恢复了 … 到镜像仓库的连接' },
+      done: { en: 'reconnected … to the registry', 'zh-CN': '恢复了 … 到镜像仓库的连接' },
     },
   },
   plan: (target, _parameters, inventory) =>

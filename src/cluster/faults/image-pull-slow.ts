@@ -21,10 +21,10 @@ export const imagePullSlow: Fault = {
     'zh-CN': '从镜像仓库拉取镜像的耗时大幅增加。',
   },
   labels: {
-    did: { en: 'slowed image pulls on …', 'zh-CN': '让 … 拉取镜像变慢了' },
+    done: { en: 'slowed image pulls on …', 'zh-CN': '让 … 拉取镜像变慢了' },
     heal: {
       do: { en: 'Speed up image pulls on …', 'zh-CN': '恢复 … 拉取镜像的速度' },
-      did: { en: 'restored image pull speed on …', 'zh-CN': '恢复了 … 拉取镜像的速度' },
+      done: { en: 'restored image pull speed on …', 'zh-CN': '恢复了 … 拉取镜像的速度' },
     },
   },
   plan: (target, parameters, inventory) =>

@@ -22,10 +22,10 @@ export const latency: Fault = {
     'zh-CN': '两端之间的所有消息都会延迟到达。',
   },
   labels: {
-    did: { en: 'added network latency: …', 'zh-CN': '让 … 的网络变慢' },
+    done: { en: 'added network latency: …', 'zh-CN': '让 … 的网络变慢' },
     heal: {
       do: { en: 'Remove the latency: …', 'zh-CN': '移除 … 的延迟' },
-      did: { en: 'removed the latency: …', 'zh-CN': '移除了 … 的延迟' },
+      done: { en: 'removed the latency: …', 'zh-CN': '移除了 … 的延迟' },
     },
   },
   plan(target, parameters, inventory) {

@@ -13,7 +13,7 @@ export const messageDropped: Fault = {
     'zh-CN': '消息在传输中丢失，收发双方都不会收到通知。',
   },
   labels: {
-    did: { en: 'dropped a message in transit', 'zh-CN': '丢弃了一条传输中的消息' },
+    done: { en: 'dropped a message in transit', 'zh-CN': '丢弃了一条传输中的消息' },
   },
   plan(target, _parameters, inventory) {
     const messageSeq = Number(target)

@@ -16,10 +16,10 @@ export const messageDuplication: Fault = {
     'zh-CN': 'Raft 必须能承受重复到达的消息。其他流量由 TCP 保证不会重复。',
   },
   labels: {
-    did: { en: 'started duplicating messages: …', 'zh-CN': '让 … 的网络重复发送消息' },
+    done: { en: 'started duplicating messages: …', 'zh-CN': '让 … 的网络重复发送消息' },
     heal: {
       do: { en: 'Stop duplicating messages: …', 'zh-CN': '结束 … 的消息重复' },
-      did: { en: 'stopped duplicating messages: …', 'zh-CN': '结束了 … 的消息重复' },
+      done: { en: 'stopped duplicating messages: …', 'zh-CN': '结束了 … 的消息重复' },
     },
   },
   plan(target, parameters, inventory) {

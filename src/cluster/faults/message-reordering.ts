@@ -22,10 +22,10 @@ export const messageReordering: Fault = {
     'zh-CN': '每条 Raft 消息的延迟各不相同，后发的可能先到。其他流量由 TCP 保证顺序。',
   },
   labels: {
-    did: { en: 'started reordering messages: …', 'zh-CN': '让 … 的网络打乱消息顺序' },
+    done: { en: 'started reordering messages: …', 'zh-CN': '让 … 的网络打乱消息顺序' },
     heal: {
       do: { en: 'Stop reordering messages: …', 'zh-CN': '结束 … 的消息乱序' },
-      did: { en: 'stopped reordering messages: …', 'zh-CN': '结束了 … 的消息乱序' },
+      done: { en: 'stopped reordering messages: …', 'zh-CN': '结束了 … 的消息乱序' },
     },
   },
   plan(target, parameters, inventory) {

@@ -25,10 +25,10 @@ export const nodeDiskPressure: Fault = {
       'kubelet 发现磁盘空间不足：上报 DiskPressure，节点随之带上污点；先清理未使用的镜像，仍不够时再逐个驱逐 Pod。',
   },
   labels: {
-    did: { en: 'filled the disk of …', 'zh-CN': '耗尽了 … 的磁盘' },
+    done: { en: 'filled the disk of …', 'zh-CN': '耗尽了 … 的磁盘' },
     heal: {
       do: { en: 'Free disk space on …', 'zh-CN': '释放 … 的磁盘空间' },
-      did: { en: 'freed disk space on …', 'zh-CN': '释放了 … 的磁盘空间' },
+      done: { en: 'freed disk space on …', 'zh-CN': '释放了 … 的磁盘空间' },
     },
   },
   plan: (target, parameters, inventory) =>

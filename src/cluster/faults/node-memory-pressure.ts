@@ -21,10 +21,10 @@ export const nodeMemoryPressure: Fault = {
     'zh-CN': 'kubelet 发现可用内存不足：上报 MemoryPressure，节点随之带上污点，Pod 被逐个驱逐。',
   },
   labels: {
-    did: { en: 'exhausted memory on …', 'zh-CN': '耗尽了 … 的内存' },
+    done: { en: 'exhausted memory on …', 'zh-CN': '耗尽了 … 的内存' },
     heal: {
       do: { en: 'Free memory on …', 'zh-CN': '释放 … 的内存' },
-      did: { en: 'freed memory on …', 'zh-CN': '释放了 … 的内存' },
+      done: { en: 'freed memory on …', 'zh-CN': '释放了 … 的内存' },
     },
   },
   plan: (target, parameters, inventory) =>

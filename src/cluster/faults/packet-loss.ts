@@ -16,10 +16,10 @@ export const packetLoss: Fault = {
     'zh-CN': 'TCP 会重传丢失的数据，所以大多数消息只会延迟到达。在本模拟中，Raft 消息会直接丢失。',
   },
   labels: {
-    did: { en: 'introduced packet loss: …', 'zh-CN': '让 … 的网络丢包' },
+    done: { en: 'introduced packet loss: …', 'zh-CN': '让 … 的网络丢包' },
     heal: {
       do: { en: 'Stop packet loss: …', 'zh-CN': '结束 … 的丢包' },
-      did: { en: 'stopped packet loss: …', 'zh-CN': '结束了 … 的丢包' },
+      done: { en: 'stopped packet loss: …', 'zh-CN': '结束了 … 的丢包' },
     },
   },
   plan(target, parameters, inventory) {

@@ -15,10 +15,10 @@ export const partition: Fault = {
   },
   labels: {
     do: { en: 'Cut … off the network', 'zh-CN': '切断 … 的网络' },
-    did: { en: 'cut the network of …', 'zh-CN': '切断了 … 的网络' },
+    done: { en: 'cut the network of …', 'zh-CN': '切断了 … 的网络' },
     heal: {
       do: { en: 'Reconnect …', 'zh-CN': '重新连接 …' },
-      did: { en: 'reconnected …', 'zh-CN': '重新连接了 …' },
+      done: { en: 'reconnected …', 'zh-CN': '重新连接了 …' },
     },
   },
   plan: (target, parameters, inventory) =>

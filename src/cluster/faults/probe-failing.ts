@@ -21,10 +21,10 @@ export const probeFailing: Fault = {
     'zh-CN': '就绪探针失败时，Service 不再向这个 Pod 转发请求；存活探针失败时，kubelet 会重启容器。',
   },
   labels: {
-    did: { en: 'made a probe fail on …', 'zh-CN': '让 … 的探针失败' },
+    done: { en: 'made a probe fail on …', 'zh-CN': '让 … 的探针失败' },
     heal: {
       do: { en: 'Restore the probe on …', 'zh-CN': '恢复 … 的探针' },
-      did: { en: 'restored the probe on …', 'zh-CN': '恢复了 … 的探针' },
+      done: { en: 'restored the probe on …', 'zh-CN': '恢复了 … 的探针' },
     },
   },
   plan(target, parameters, inventory) {

@@ -20,7 +20,7 @@ export const processCrash: Fault = {
     'zh-CN': '进程崩溃，稍后由 systemd 或 kubelet 重启。只有写入磁盘的内容得以保留。',
   },
   labels: {
-    did: { en: 'crashed …', 'zh-CN': '让 … 崩溃了' },
+    done: { en: 'crashed …', 'zh-CN': '让 … 崩溃了' },
   },
   plan(target, parameters, inventory) {
     const process = findProcess(inventory, target)

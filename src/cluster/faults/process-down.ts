@@ -14,10 +14,10 @@ export const processDown: Fault = {
   labels: {
     action: { en: 'Stop', 'zh-CN': '停止' },
     do: { en: 'Stop …', 'zh-CN': '停止 …' },
-    did: { en: 'stopped …', 'zh-CN': '停止了 …' },
+    done: { en: 'stopped …', 'zh-CN': '停止了 …' },
     heal: {
       do: { en: 'Start … again', 'zh-CN': '重新启动 …' },
-      did: { en: 'started … again', 'zh-CN': '重新启动了 …' },
+      done: { en: 'started … again', 'zh-CN': '重新启动了 …' },
     },
   },
   plan(target, _parameters, inventory) {

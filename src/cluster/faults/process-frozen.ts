@@ -12,10 +12,10 @@ export const processFrozen: Fault = {
     'zh-CN': '进程无响应，但连接不会断开。收到的消息会排队，直到进程恢复。',
   },
   labels: {
-    did: { en: 'froze …', 'zh-CN': '冻结了 …' },
+    done: { en: 'froze …', 'zh-CN': '冻结了 …' },
     heal: {
       do: { en: 'Unfreeze …', 'zh-CN': '恢复 … 的运行' },
-      did: { en: 'unfroze …', 'zh-CN': '恢复了 … 的运行' },
+      done: { en: 'unfroze …', 'zh-CN': '恢复了 … 的运行' },
     },
   },
   plan(target, _parameters, inventory) {

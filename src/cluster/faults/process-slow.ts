@@ -24,10 +24,10 @@ export const processSlow: Fault = {
     'zh-CN': '进程逐条处理消息且速度缓慢，导致消息积压。',
   },
   labels: {
-    did: { en: 'slowed … down', 'zh-CN': '让 … 变慢了' },
+    done: { en: 'slowed … down', 'zh-CN': '让 … 变慢了' },
     heal: {
       do: { en: 'Speed … up again', 'zh-CN': '恢复 … 的速度' },
-      did: { en: 'sped … up again', 'zh-CN': '恢复了 … 的速度' },
+      done: { en: 'sped … up again', 'zh-CN': '恢复了 … 的速度' },
     },
   },
   plan(target, parameters, inventory) {

@@ -13,10 +13,10 @@ export const vxlanBlocked: Fault = {
       '防火墙屏蔽这个节点的 UDP 8472 端口。节点上的 Pod 之间还能互通，但连不上其他节点的 Pod。节点仍是 Ready。',
   },
   labels: {
-    did: { en: 'blocked the VXLAN port on …', 'zh-CN': '屏蔽了 … 的 VXLAN 端口' },
+    done: { en: 'blocked the VXLAN port on …', 'zh-CN': '屏蔽了 … 的 VXLAN 端口' },
     heal: {
       do: { en: 'Open the VXLAN port on …', 'zh-CN': '放行 … 的 VXLAN 端口' },
-      did: { en: 'opened the VXLAN port on …', 'zh-CN': '放行了 … 的 VXLAN 端口' },
+      done: { en: 'opened the VXLAN port on …', 'zh-CN': '放行了 … 的 VXLAN 端口' },
     },
   },
   plan: (target, _parameters, inventory) => planHostImpairment(inventory, target, ['cni'], 'vxlan-blocked'),

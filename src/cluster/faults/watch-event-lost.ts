@@ -23,10 +23,10 @@ export const watchEventLost: Fault = {
     'zh-CN': '发给这个客户端的下一个监听事件会丢失。对象再次变化或重新 list 之前，它的缓存一直滞后。',
   },
   labels: {
-    did: { en: 'dropped the next watch event for …', 'zh-CN': '让 … 收不到下一个监听事件' },
+    done: { en: 'dropped the next watch event for …', 'zh-CN': '让 … 收不到下一个监听事件' },
     heal: {
       do: { en: 'Restore events for …', 'zh-CN': '恢复 … 的事件通知' },
-      did: { en: 'restored events for …', 'zh-CN': '恢复了 … 的事件通知' },
+      done: { en: 'restored events for …', 'zh-CN': '恢复了 … 的事件通知' },
     },
   },
   plan(target, parameters, inventory) {

@@ -53,7 +53,7 @@ export interface HealthCheck extends Message {
 }
 
 export interface HealthCheckResponse extends Message {
-  readonly type: 'health-answer'
+  readonly type: 'health-response'
   readonly stream: number
   readonly number: number
   readonly machine: string
@@ -137,7 +137,7 @@ function recordHealth({ machines }: Balancer, name: string, isHealthy: boolean, 
   context.cause = 0
   context.trace({
     type: 'network',
-    step: isHealthy ? 'machine-taken-in' : 'machine-left-out',
+    step: isHealthy ? 'target-added' : 'target-removed',
     summary: isHealthy
       ? `${name} answers again: visitors are sent there`
       : `${name} has not answered ${UNHEALTHY_THRESHOLD} checks: no visitor is sent there`,

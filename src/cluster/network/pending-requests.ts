@@ -86,11 +86,11 @@ export function sendNetworkRequest<W>(
   const message: TrafficRequest = {
     type: 'traffic-request',
     id,
-    asker: client,
+    sender: client,
     request,
     until: deadline,
     // The sequence number of the request's first message, which is 0 in that message itself.
-    visit: 0,
+    firstSeq: 0,
     stream,
     target: null,
   }
@@ -168,7 +168,7 @@ export function sendDnsRequest<W>(
   context: Context,
 ): void {
   const id = state.nextId++
-  const message: DnsRequest = { type: 'dns-request', id, asker: client, question }
+  const message: DnsRequest = { type: 'dns-request', id, sender: client, question }
   const firstSeq = context.send(network, message)
   state.pending[id] = { waiter, request: null, firstSeq, stream: 0, clientPod: client.pod }
   const timeout = question.timeoutSeconds * 1_000_000
@@ -211,9 +211,9 @@ export function matchResponse<W>(
     const target = message.type === 'traffic-answer' ? message.target : null
     const response = message.answer as NetworkResponse
     const result: RequestResult = {
-      visit: firstSeq,
+      firstSeq,
       stream,
-      asker: clientPod,
+      sender: clientPod,
       kind: response.kind,
       status: response.kind === 'answered' ? response.status : 0,
       ...(response.kind === 'refused' && response.distrust !== undefined

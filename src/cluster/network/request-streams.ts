@@ -45,10 +45,10 @@ export interface ProbeServiceMessage extends Message, Pick<SendRequestsMessage, 
 
 /** Instructs the client on a machine to send the stream's next request. */
 export interface ClientTurnMessage extends Message {
-  readonly type: 'visitor-turn'
+  readonly type: 'client-request-due'
   readonly request: NetworkRequest
   /** The stream's ID, which is the trace sequence number (`seq`) of the command that started it. */
-  readonly begun: number
+  readonly streamId: number
   readonly isFirst: boolean
   /**
    * The time at which the turn was due. `sentAt` can't be used, because it is reset when a message is resent
@@ -65,7 +65,7 @@ export interface StopRequestsMessage extends Message {
 
 /** The timer message that triggers a stream's next request. */
 interface NextRequestMessage extends Message {
-  readonly type: 'next-visit'
+  readonly type: 'next-request'
   readonly stream: number
 }
 
@@ -100,9 +100,9 @@ export type RequestStreams = Record<number, RequestStream>
 const MESSAGE_TYPES: ReadonlySet<string> = new Set([
   'send-requests',
   'stop-requests',
-  'next-visit',
+  'next-request',
   'check-machines',
-  'health-answer',
+  'health-response',
 ])
 export const isRequestStreamMessage = ({ type }: Delivery): boolean => MESSAGE_TYPES.has(type)
 
@@ -124,7 +124,7 @@ export function handleRequestStreamMessage(
       return
     case 'check-machines':
       return runHealthChecks(streams, message.stream, context)
-    case 'health-answer': {
+    case 'health-response': {
       const balancer = streams[message.stream]?.balancer
       if (balancer != null) handleHealthCheckResponse(balancer, message, context)
       return
@@ -132,7 +132,7 @@ export function handleRequestStreamMessage(
     case 'send-requests':
       startStream(streams, message, context)
       return sendNext(streams, context.cause, true, context, send)
-    case 'next-visit':
+    case 'next-request':
       return sendNext(streams, message.stream, false, context, send)
   }
 }
@@ -176,7 +176,7 @@ function sendNext(
     delete streams[id]
     return
   }
-  const next: NextRequestMessage = { type: 'next-visit', stream: id }
+  const next: NextRequestMessage = { type: 'next-request', stream: id }
   context.timer(micros(stream.intervalMicros), next)
 }
 
@@ -195,9 +195,9 @@ function dispatchClientTurn(
     processId(`${machines[(stream.turns + offset) % machines.length]}/containerd`),
   )
   const turn: ClientTurnMessage = {
-    type: 'visitor-turn',
+    type: 'client-request-due',
     request: stream.request,
-    begun: streamId,
+    streamId,
     isFirst: stream.turns === 0,
     due: context.now,
     ...(stream.inPods === undefined ? {} : { inPods: stream.inPods }),
@@ -221,7 +221,7 @@ export function handleClientTurn(
   context: Context,
   send: (request: NetworkRequest, id: number) => void,
 ): void {
-  const { request, begun: streamId, isFirst, due } = message
+  const { request, streamId, isFirst, due } = message
   if (context.now - due > MAX_TURN_DELAY) return
   context.cause = isFirst ? streamId : 0
   send(request, isFirst ? 0 : streamId)

@@ -32,7 +32,7 @@ export interface TrafficRequest {
   readonly type: 'traffic-request'
   readonly id: number
   /** The client that sent the request. */
-  readonly asker: RequestSender
+  readonly sender: RequestSender
   readonly request: NetworkRequest
   /** The time at which the sender stops waiting for a response. */
   readonly until: Micros
@@ -40,7 +40,7 @@ export interface TrafficRequest {
    * Identifies the request by the trace sequence number (`seq`) of its first message. It is 0 in that first
    * message.
    */
-  readonly visit: number
+  readonly firstSeq: number
   /** The ID of the request stream (continuous traffic to a Service), or 0 for a one-off request. */
   readonly stream: number
   /** Null until a rule, a route or a proxy has selected the server. */
@@ -59,7 +59,7 @@ export interface DnsRequest {
   readonly type: 'dns-request'
   readonly id: number
   /** The client that requested the lookup. */
-  readonly asker: RequestSender
+  readonly sender: RequestSender
   readonly question: DnsQuestion
 }
 
@@ -68,7 +68,7 @@ export interface DnsQuery {
   readonly type: 'dns-query'
   readonly id: number
   /** The client that requested the lookup. */
-  readonly asker: RequestSender
+  readonly sender: RequestSender
   readonly question: DnsQuestion
   /** The time at which the resolver stops waiting for a response. */
   readonly until: Micros
@@ -95,10 +95,10 @@ export type PacketMessage = RequestPacket | ReplyPacket
 /** The result of a request, as its `packet` event reports it. */
 export interface RequestResult {
   /** The `seq` of the request's first message, or 0 if nothing was sent. */
-  readonly visit: number
+  readonly firstSeq: number
   readonly stream: number
   /** The client Pod as `namespace/name`, or empty if the client was not a Pod. */
-  readonly asker: string
+  readonly sender: string
   readonly kind: NetworkResponse['kind']
   /** The HTTP status code, or 0 if there was no response. */
   readonly status: number

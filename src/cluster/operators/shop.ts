@@ -67,19 +67,19 @@ function* reconcile(key: string): Task<SyncResult> {
   if (unownedObject !== undefined)
     return yield* markFailed(shop, `${unownedObject.kind} ${key} does not belong to this Shop`)
   if (deployment === undefined) {
-    yield* explain({ did: 'create-owned', kind: DEPLOYMENTS.kind, owner: key })
+    yield* explain({ action: 'create-owned', kind: DEPLOYMENTS.kind, owner: key })
     return toSyncResult(yield* api.create(DEPLOYMENTS, buildDeployment(shop, desiredReplicas)))
   }
   const { replicas: currentReplicas = 1 } = deployment.spec
   if (currentReplicas !== desiredReplicas) {
-    yield* explain({ did: 'scale-owned', owner: key, have: currentReplicas, want: desiredReplicas })
+    yield* explain({ action: 'scale-owned', owner: key, current: currentReplicas, desired: desiredReplicas })
     const { namespace, name } = deployment.metadata
     return toSyncResult(
       yield* api.patch(DEPLOYMENTS, namespace, name, 'merge', { spec: { replicas: desiredReplicas } }),
     )
   }
   if (service === undefined) {
-    yield* explain({ did: 'create-owned', kind: SERVICES.kind, owner: key })
+    yield* explain({ action: 'create-owned', kind: SERVICES.kind, owner: key })
     return toSyncResult(yield* api.create(SERVICES, buildService(shop)))
   }
   const { readyReplicas = 0 } = deployment.status
@@ -104,7 +104,7 @@ function* updateShopStatus(
 ): Task<SyncResult> {
   const status: ShopStatus = { ...observedStatus, observedGeneration: shop.metadata.generation ?? 0 }
   if (semanticEqual(shop.status, status)) return undefined
-  yield* explain({ did: 'report-phase', phase: status.phase, ready: status.readyReplicas })
+  yield* explain({ action: 'report-phase', phase: status.phase, ready: status.readyReplicas })
   return toSyncResult(yield* api.updateStatus(SHOPS, { ...shop, status }))
 }
 

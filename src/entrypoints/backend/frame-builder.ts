@@ -31,7 +31,7 @@ import type {
   Frame,
   InFlightMessage,
   MilestoneReached,
-  StoryView,
+  ScenarioProgress,
   TablePatch,
   TimelineMarker,
   TimelineView,
@@ -154,7 +154,7 @@ export class FrameBuilder {
       ...patch,
       ...(reset ? { scenario: buildScenarioView(session) } : {}),
       ...this.ifChanged('timeline', () => this.buildTimeline()),
-      ...this.ifChanged('story', () => this.buildStory()),
+      ...this.ifChanged('scenarioProgress', () => this.buildScenarioProgress()),
       ...this.lessonIfChanged(),
       ...this.ifChanged('architecture', () => player.follower.view()),
       ...(application && this.applicationIfChanged(application)),
@@ -396,7 +396,7 @@ export class FrameBuilder {
   }
 
   /** Describes the progress through the scenario's chapters and milestones at the cursor. */
-  private buildStory(): StoryView {
+  private buildScenarioProgress(): ScenarioProgress {
     const { session } = this
     const { branch, scenario, cursor } = session
     const reached = branch.milestones.at(session.length).reached.filter((milestone) => milestone.at <= cursor)

@@ -1,7 +1,6 @@
 // An incident (a troubleshooting exercise) is generated from a level and a number. Links that teachers have
 // shared must produce the same incident in every later version, so don't change the expected values.
 // In the fixtures, `loses` is how requests fail, `varies` maps a word to its possible replacements, and
-// `night` holds an incident's settings.
 
 import { expect, test } from 'vitest'
 import { chooseIncident } from '../../features/practice/shared/choose-incident.ts'
@@ -18,7 +17,7 @@ const incidentCatalog = {
 }
 
 const createFolder = (path: string) => ({
-  'index.json': JSON.stringify({ night: { varies: { red: ['green', 'blue', 'white'] } } }),
+  'index.json': JSON.stringify({ incident: { varies: { red: ['green', 'blue', 'white'] } } }),
   'solution/1.sh': `${path} three red;`,
 })
 

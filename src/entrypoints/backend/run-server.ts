@@ -36,8 +36,7 @@ export function serveRuns(
       }
       const { done, value: view } = await slice
       if (done === true) return post({ type: 'run-ended', id, view })
-      // `run-grown` reports a partial result.
-      post({ type: 'run-grown', id, view, slices })
+      post({ type: 'run-progress', id, view, slices })
     }
   }
 

@@ -1,6 +1,5 @@
 // `vitrine experiment` runs a scenario's experiment for one or all parameter combinations and prints the
-// measurements. `knobs` are the parameters, a setting is one combination of their values, and a `try` job
-// simulates one setting.
+// measurements. A setting is one combination of values, which a `try` job simulates.
 import { availableParallelism } from 'node:os'
 import { describeExperiment } from '../../features/experiments/model/describe-experiment.ts'
 import { allSettings } from '../../features/experiments/shared/settings.ts'
@@ -68,7 +67,7 @@ Exit codes:
     if (definition === undefined) throw new UsageError(`${name} has no experiment. ${formatScenarioHint()}`)
     const settings =
       values.set === undefined
-        ? allSettings(definition.knobs)
+        ? allSettings(definition.parameters)
         : [readSetting(definition, [...values.set, ...extraArgs])]
     const jobs = settings.map((setting): Job<'try'> => ({ kind: 'try', source, setting, ...seed }))
     const pool = createThreadPool(Math.min(threads, jobs.length))
@@ -79,7 +78,7 @@ Exit codes:
         const outcome = await waitForOutcome(pool, job)
         if (outcome.status === 'failed') {
           terminal.printError(
-            `vitrine experiment: ${formatPairs(settingToValues(definition.knobs, job.setting))}: ${outcome.error.message}`,
+            `vitrine experiment: ${formatPairs(settingToValues(definition.parameters, job.setting))}: ${outcome.error.message}`,
           )
           return 1
         }
@@ -97,17 +96,17 @@ const formatScenarioHint = (): string =>
     .filter((name) => findScenario(name).experiment !== undefined)
     .join(', ')}`
 
-function readSetting({ knobs }: Experiment, assignments: readonly string[]): ParameterSetting {
+function readSetting({ parameters }: Experiment, assignments: readonly string[]): ParameterSetting {
   const values = assignments.map((pair) => {
     const equalsIndex = pair.indexOf('=')
     if (equalsIndex < 1) throw new UsageError(`--set ${pair}: expected NAME=VALUE`)
     return [pair.slice(0, equalsIndex), pair.slice(equalsIndex + 1)]
   })
   try {
-    return valuesToSetting(knobs, Object.fromEntries(values))
+    return valuesToSetting(parameters, Object.fromEntries(values))
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error
-    throw new UsageError(error.message.replace('experiment.knobs', '--set'))
+    throw new UsageError(error.message.replace('experiment.parameters', '--set'))
   }
 }
 
@@ -135,7 +134,7 @@ function formatRun(
   { setting, measures: readings, result }: ExperimentRunView,
   isJson: boolean,
 ): string {
-  const parameters = settingToValues(definition.knobs, setting)
+  const parameters = settingToValues(definition.parameters, setting)
   const measures = Object.fromEntries(
     describeExperiment(definition).measures.map(({ name }, index) => [name, readings[index]?.value ?? null]),
   )

@@ -140,7 +140,7 @@ describe.each(sampledIncidents)('$name', ({ directory }) => {
   })
 
   const variations: IncidentVariations =
-    JSON.parse(readFileSync(`${directory}/index.json`, 'utf8')).night.varies ?? {}
+    JSON.parse(readFileSync(`${directory}/index.json`, 'utf8')).incident.varies ?? {}
   const [alternatives = []] = Object.values(variations)
   // Variants differ only in names and numbers, so testing the last one is enough.
   test.each([...alternatives.entries()].slice(-1))(

@@ -144,7 +144,7 @@ async function solve(browser: FakeBrowser, { kind, stop }: Activity): Promise<Ac
   } else if (kind === 'experiment') {
     const experiment = findScenario(stop.id).experiment!
     const winningSetting = valuesToSetting(
-      experiment.knobs,
+      experiment.parameters,
       readLessonTests(stop).tries.find(({ goal }) => goal)!.set,
     )
     await browser.showExperimentRun(

@@ -104,22 +104,22 @@ about: jq
 topology: { etcd: 1, nodes: 1 }
 experiment:
   question: How many replicas?
-  story: A script runs jq, which background runs don't preload.
+  description: A script runs jq, which background runs don't preload.
   lesson: One replica is enough.
-  knobs: [{ file: web.yaml, field: spec.replicas, values: [1, 2] }]
+  parameters: [{ file: web.yaml, field: spec.replicas, values: [1, 2] }]
   do:
     - kubectl: get nodes -o json | jq .kind
       files: { web.yaml: 'spec: { replicas: 1 }' }
     - wait: 2s
   lanes: [{ pods: web-, by: node }]
-  measures: { pods: { knob: replicas, atMost: 1, unit: Pods } }
+  measures: { pods: { parameter: replicas, atMost: 1, unit: Pods } }
 `
 
 test('a background run that misses a module starts again and gets the same result', async () => {
   const runExperiment = () =>
     new Promise<RunnerMessage>((resolve) => {
       const serve = serveRuns(
-        (message) => message.type === 'run-grown' || resolve(message),
+        (message) => message.type === 'run-progress' || resolve(message),
         async () => {},
       )
       serve({ type: 'run', id: 1, job: { kind: 'try', source: { file: JQ_EXPERIMENT }, setting: [0] } })

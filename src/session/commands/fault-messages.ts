@@ -14,9 +14,9 @@ interface TargetedFault {
 /** Describes a fault as a verb phrase without a subject, such as "cut the power to node-2". */
 interface FaultPhrase {
   /** The past-tense phrase for injecting the fault. */
-  readonly did: LocalizedText
+  readonly done: LocalizedText
   /** The button label and past-tense phrase for healing the fault. Absent for instantaneous faults. */
-  readonly heal?: { readonly do: LocalizedText; readonly did: LocalizedText }
+  readonly heal?: { readonly do: LocalizedText; readonly done: LocalizedText }
 }
 
 export const faultTitle = (fault: string): LocalizedText => faults.get(fault)?.title ?? untranslated(fault)
@@ -37,10 +37,10 @@ export function faultButtonLabel(targetedFault: TargetedFault): LocalizedText {
 
 export function faultPhrase({ fault, target }: TargetedFault): FaultPhrase {
   const messages = faults.get(fault)?.labels
-  if (messages === undefined) return { did: untranslated(`${fault} ${target}`) }
+  if (messages === undefined) return { done: untranslated(`${fault} ${target}`) }
   const { heal } = messages
-  const did = interpolateTarget(messages.did, target)
+  const done = interpolateTarget(messages.done, target)
   return heal === undefined
-    ? { did }
-    : { did, heal: { do: interpolateTarget(heal.do, target), did: interpolateTarget(heal.did, target) } }
+    ? { done }
+    : { done, heal: { do: interpolateTarget(heal.do, target), done: interpolateTarget(heal.done, target) } }
 }

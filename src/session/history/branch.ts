@@ -331,7 +331,8 @@ export class Branch {
       // objects that it reads, but a script still waits for the command to exit.
       if (event?.type === 'output') return true
       // An HPA decision is classified as routine, but a script may be waiting for one.
-      if (event?.type === 'reconcile' && 'fact' in event && event.fact.did === 'compute-replicas') return true
+      if (event?.type === 'reconcile' && 'fact' in event && event.fact.action === 'compute-replicas')
+        return true
       if (event === undefined || !RELEVANT_EVENTS.has(event.type)) continue
       if (recording.classificationBySeq(event.seq).inheritedLevel !== 'noise') return true
     }

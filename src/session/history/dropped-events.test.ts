@@ -66,10 +66,10 @@ test.each(sampleRows(['pod-creation', 'node-down'], 2))(
       const frames = [fullSession, limitedSession].map((session) => {
         session.goTo(at)
         const frame = new FrameBuilder(session, new Player(session), new Lesson(session)).build()
-        const { diagram, story, recent, current, inFlightMessages, views } = frame
+        const { diagram, scenarioProgress, recent, current, inFlightMessages, views } = frame
         return {
           diagram,
-          story,
+          scenarioProgress,
           recent,
           current,
           flights: inFlightMessages,

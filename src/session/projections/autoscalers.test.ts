@@ -1,6 +1,6 @@
 // Tests that the autoscaler view shows the controller's numbers and the rule that overrides the HPA formula.
-// In a decision, `use` is the average usage, `goal` the target usage, `result` the formula's output, `have`
-// and `want` the current and desired replicas, and `guessed` the number of Pods without metrics.
+// In a decision, `use` is the average usage, `goal` the target usage, `result` the formula's output, and
+// `guessed` the number of Pods without metrics.
 import { expect, test } from 'vitest'
 import { openPage } from '../testing/page.ts'
 
@@ -30,16 +30,16 @@ async function setUpAutoscaler(cpu: string, flags: string, resources = 'requests
 }
 
 test.each([
-  ['70m', '--cpu=50% --max=9', { use: 70, result: 3, want: 3, rule: 'none' }],
-  ['54m', '--cpu=50% --max=9', { use: 54, result: 3, want: 2, rule: 'tolerance' }],
-  ['150m', '--cpu=50% --max=9', { use: 150, result: 6, want: 4, rule: 'rate' }],
-  ['150m', '--cpu=50% --max=3', { use: 150, result: 6, want: 3, rule: 'max' }],
-  ['10m', '--cpu=50% --min=2 --max=3', { use: 10, result: 1, want: 2, rule: 'min', waitSeconds: 0 }],
-  ['60m', '--cpu=40m --max=9', { unit: 'milli', use: 60, goal: 40, result: 3, want: 3 }],
+  ['70m', '--cpu=50% --max=9', { use: 70, result: 3, desired: 3, rule: 'none' }],
+  ['54m', '--cpu=50% --max=9', { use: 54, result: 3, desired: 2, rule: 'tolerance' }],
+  ['150m', '--cpu=50% --max=9', { use: 150, result: 6, desired: 4, rule: 'rate' }],
+  ['150m', '--cpu=50% --max=3', { use: 150, result: 6, desired: 3, rule: 'max' }],
+  ['10m', '--cpu=50% --min=2 --max=3', { use: 10, result: 1, desired: 2, rule: 'min', waitSeconds: 0 }],
+  ['60m', '--cpu=40m --max=9', { unit: 'milli', use: 60, goal: 40, result: 3, desired: 3 }],
 ])('computes the decision for two Pods that use %s each, with %s', async (cpu, flags, decision) => {
   const { page, getView } = await setUpAutoscaler(cpu, flags)
-  expect(getView()?.decision).toMatchObject({ resource: 'cpu', pods: 2, have: 2, ...decision })
-  expect(page.type("get deployment web -o jsonpath='{.spec.replicas}'")).toBe(String(decision.want))
+  expect(getView()?.decision).toMatchObject({ resource: 'cpu', pods: 2, current: 2, ...decision })
+  expect(page.type("get deployment web -o jsonpath='{.spec.replicas}'")).toBe(String(decision.desired))
 })
 
 test('new Pods without metrics count as idle', async () => {
@@ -50,11 +50,16 @@ test('new Pods without metrics count as idle', async () => {
 
 test('the stabilization window counts down to the scale-down', async () => {
   const { page, getView } = await setUpAutoscaler('10m', '--cpu=50% --max=9')
-  expect(getView()?.decision).toMatchObject({ result: 1, want: 2, rule: 'stabilization', waitSeconds: 300 })
+  expect(getView()?.decision).toMatchObject({
+    result: 1,
+    desired: 2,
+    rule: 'stabilization',
+    waitSeconds: 300,
+  })
   page.wait(285)
-  expect(getView()?.decision).toMatchObject({ want: 2, windowSeconds: 300, waitSeconds: 15 })
+  expect(getView()?.decision).toMatchObject({ desired: 2, windowSeconds: 300, waitSeconds: 15 })
   page.wait(15)
-  expect(getView()?.decision).toMatchObject({ want: 1, rule: 'none', waitSeconds: 0 })
+  expect(getView()?.decision).toMatchObject({ desired: 1, rule: 'none', waitSeconds: 0 })
 })
 
 test('reports why an autoscaler has no decision, and removes it on deletion', async () => {

@@ -69,17 +69,17 @@ function reduce(autoscalers: Autoscalers, event: TraceEvent): Autoscalers {
   if (isMessage(event)) return autoscalers
   if (event.type === 'storage')
     return event.key.startsWith(PREFIX) ? applyStorageEvent(autoscalers, event) : autoscalers
-  // The controller reports its computation in a `look` step. `did` identifies the kind of report.
-  if (event.type !== 'reconcile' || event.step !== 'look') return autoscalers
+  // The controller reports its computation in a `check` step.
+  if (event.type !== 'reconcile' || event.step !== 'check') return autoscalers
   const fact = event.fact as ControllerFact
   const existing = autoscalers[event.key]
-  if (fact.did !== 'compute-replicas' || existing === undefined) return autoscalers
-  const { did: _did, target: _target, ...decision } = fact
-  // `use` is the average usage per Pod, `goal` is the target usage, and `have` is the current replica count.
-  const { pods, use, goal, have } = decision
+  if (fact.action !== 'compute-replicas' || existing === undefined) return autoscalers
+  const { action: _action, target: _target, ...decision } = fact
+  // `use` is the average usage per Pod, and `goal` is the target usage.
+  const { pods, use, goal, current } = decision
   const history = [
     ...existing.history.slice(1 - MAX_HISTORY),
-    { at: event.at, load: (pods * use) / goal, currentReplicas: have },
+    { at: event.at, load: (pods * use) / goal, currentReplicas: current },
   ]
   return { ...autoscalers, [event.key]: { ...existing, decision, history } }
 }

@@ -50,7 +50,7 @@ export function describeEvent(
 const objectKey = (facts: Facts): string | null =>
   facts.resource && facts.object ? `${facts.resource}/${facts.object}` : null
 
-const RECONCILE_LABELS = { start: 'sync', look: 'look', end: 'synced' } as const
+const RECONCILE_LABELS = { start: 'sync', check: 'check', end: 'synced' } as const
 
 const rowTextOf = (label: string, detail = '', ok = true, object: string | null = null): RowText => ({
   label,
@@ -247,7 +247,7 @@ function describeRecordedEvent(event: RecordedEvent, facts: Facts): RowText {
       return rowTextOf('disk', `${(event.free / GIB).toFixed(1)} GiB free`)
     case 'hops': {
       const { hops } = event.passage as PacketTraversal
-      return rowTextOf('hops', hops.map(({ kind }) => kind).join(' → '), hops.at(-1)?.fate === undefined)
+      return rowTextOf('hops', hops.map(({ kind }) => kind).join(' → '), hops.at(-1)?.failure === undefined)
     }
     case 'network':
     case 'packet':

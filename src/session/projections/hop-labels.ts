@@ -62,7 +62,7 @@ const FIXED_LABELS: Readonly<Record<string, LocalizedText>> = {
   machine: { en: 'shell command', 'zh-CN': 'Shell 命令' },
   'machine-result': { en: 'command output', 'zh-CN': '命令输出' },
   'health-check': { en: 'health check', 'zh-CN': '健康检查' },
-  'health-answer': { en: 'healthy', 'zh-CN': '正常' },
+  'health-response': { en: 'healthy', 'zh-CN': '正常' },
   'dns-request': { en: 'DNS query', 'zh-CN': 'DNS 查询' },
   'dns-query': { en: 'DNS query', 'zh-CN': 'DNS 查询' },
   'etcd-watch-create': { en: 'watch', 'zh-CN': '监听' },

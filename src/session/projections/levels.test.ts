@@ -42,7 +42,7 @@ test.each([
   ],
   [
     'a login shell call to its machine',
-    message('machine', { call: { method: 'Look' } }),
+    message('machine', { call: { method: 'GetSnapshot' } }),
     TRACKED,
     'detail',
     true,

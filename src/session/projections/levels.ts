@@ -85,9 +85,9 @@ const isCommandOrFault = (event: TraceEvent): boolean =>
 const isSelfTriggeredSync = (event: TraceEvent): boolean =>
   !isMessage(event) && event.type === 'reconcile' && event.step === 'start' && event.cause === 0
 
-/** A `look` step is a controller's periodic check, which runs even if there is nothing to do. */
+/** A `check` step is a controller's periodic check, which runs even if there is nothing to do. */
 const isPeriodicCheck = (event: TraceEvent): boolean =>
-  event.type === 'reconcile' && 'step' in event && event.step === 'look'
+  event.type === 'reconcile' && 'step' in event && event.step === 'check'
 
 const ELECTION = /^Msg(Pre)?Vote/
 const isElection = (event: TraceEvent): boolean =>
@@ -119,8 +119,7 @@ function messageSubtreeLevel(event: Delivery): Level {
   if (event.type === 'etcd-request') return etcdSubtreeLevel(event)
   if (event.type === 'docker')
     return 'isPoll' in (event.message as DockerRequestMessage).call ? 'noise' : 'story'
-  // A `visitor-turn` message tells a node to send the next request of a continuous request stream.
-  if (event.type === 'health-check' || event.type === 'visitor-turn') return 'noise'
+  if (event.type === 'health-check' || event.type === 'client-request-due') return 'noise'
   if (event.type === 'traffic-request') return isStreamRequest(event) ? 'noise' : 'story'
   if (event.type !== 'request') return 'story'
   const { method, path, body } = (event.message as ApiMessage & { type: 'request' }).request

@@ -183,7 +183,7 @@ test.each([
       status: { replicas: 4, updatedReplicas: 1, readyReplicas: 3, conditions: [{ reason: 'FailedCreate' }] },
     },
     {
-      wanted: '3',
+      desired: '3',
       images: 'a:2',
       conditions: 'FailedCreate',
       replicas: '4',

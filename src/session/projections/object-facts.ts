@@ -122,7 +122,7 @@ function workloadFacts(resource: string, object: unknown): Readonly<Record<strin
   const { status = {} } = object as { readonly status?: Readonly<Record<string, unknown>> }
   const facts: Record<string, string> = {
     conditions: formatReasons(asJson(object)),
-    wanted: String(kind.progress(object as KubeObject).desired),
+    desired: String(kind.progress(object as KubeObject).desired),
     images: formatImages((object as StoredObject).spec?.template?.spec),
   }
   for (const [field, type] of getStructFields(`${kind.kind}Status`) ?? [])

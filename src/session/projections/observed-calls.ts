@@ -65,8 +65,7 @@ function recordHops(state: ObservedCalls, traversal: PacketTraversal, at: number
   const { request, flow, direction, hops, target } = traversal
   if (direction === 'reply') return state
   const lastHop = hops.at(-1)
-  // `fate` is set on a hop that dropped or rejected the packet.
-  const droppedBy = lastHop?.kind === 'policy' && lastHop.fate !== undefined ? lastHop.direction : null
+  const droppedBy = lastHop?.kind === 'policy' && lastHop.failure !== undefined ? lastHop.direction : null
   // Every Pod sends DNS queries, so only those that a NetworkPolicy drops are recorded.
   if (flow === 'dns' && droppedBy === null) return state
   const keys = state.inFlight.get(String(request)) ?? []
@@ -100,7 +99,7 @@ function recordHops(state: ObservedCalls, traversal: PacketTraversal, at: number
 
 function recordResult(
   state: ObservedCalls,
-  { visit: request, kind, status }: RequestResult,
+  { firstSeq: request, kind, status }: RequestResult,
   at: number,
 ): ObservedCalls {
   const keys = state.inFlight.get(String(request))

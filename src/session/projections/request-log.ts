@@ -21,8 +21,8 @@ export type RequestEvent =
 export function toRequestEvent(event: TraceEvent): RequestEvent | null {
   if (isMessage(event)) {
     const sent = event as SentRequest
-    // `visit` is the request's ID, or 0 in the request's first message.
-    const isFirst = event.type === 'traffic-request' && sent.message.visit === 0
+    // `firstSeq` is the request's ID, or 0 in the request's first message.
+    const isFirst = event.type === 'traffic-request' && sent.message.firstSeq === 0
     return isFirst ? { step: 'sent', id: event.seq, sent } : null
   }
   if (event.type === 'hops') {
@@ -31,7 +31,7 @@ export function toRequestEvent(event: TraceEvent): RequestEvent | null {
   }
   if (event.type !== 'packet' || event.step === 'routed') return null
   const result = event.packet as RequestResult
-  return { step: 'ended', id: result.visit, result }
+  return { step: 'ended', id: result.firstSeq, result }
 }
 
 /**

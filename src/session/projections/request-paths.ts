@@ -29,7 +29,7 @@ export interface RequestPath {
   readonly host: string
   readonly port: number
   /** The sender's address and Pod. Both are empty for a client outside the cluster. */
-  readonly client: TrafficRequest['asker']
+  readonly client: TrafficRequest['sender']
   /** Empty if the first machine found no target. A proxy adds a second entry. */
   readonly forwards: readonly Forward[]
   /**
@@ -60,7 +60,7 @@ function reducePaths(paths: RequestPaths, event: TraceEvent): RequestPaths {
   if (event.type === 'hops') return recordHops(paths, event.passage as PacketTraversal)
   if (paths.length > 0 && mayFixRequests(event)) return paths.map((path) => ({ ...path, isOutdated: true }))
   if (event.type !== 'packet' || event.step === 'routed') return paths
-  const { visit: firstSeq, kind, status, distrust } = event.packet as RequestResult
+  const { firstSeq, kind, status, distrust } = event.packet as RequestResult
   const end = { at: event.at, kind, status, ...(distrust === undefined ? {} : { distrust }) }
   return updatePath(paths, firstSeq, (path) => ({ ...path, end }))
 }
@@ -72,7 +72,7 @@ const mayFixRequests = (event: RecordedEvent): boolean =>
     /^\/registry\/(?:services\/specs|networkpolicies|secrets|ingress)/.test(event.key))
 
 function startPath(paths: RequestPaths, event: Delivery): RequestPaths {
-  const { asker: sender, visit: firstSeq, stream, request } = event.message as Message & TrafficRequest
+  const { sender, firstSeq, stream, request } = event.message as Message & TrafficRequest
   if (stream === 0 || stream === PROBE_STREAM || firstSeq !== 0) return paths
   const { host, port } = request
   const path = { seq: event.seq, stream, entryNode: machineOf(event.to), host, port, client: sender }
@@ -83,7 +83,7 @@ function recordHops(
   paths: RequestPaths,
   { request, stream, machine: { name: machine }, flow, hops, target }: PacketTraversal,
 ): RequestPaths {
-  const hop = hops.find(({ fate: outcome }) => outcome !== undefined)
+  const hop = hops.find(({ failure: outcome }) => outcome !== undefined)
   const newForwards = target?.node ? [{ machine, isFromProxy: flow === 'backend', target }] : []
   if (stream === 0 || (hop === undefined && newForwards.length === 0)) return paths
   return updatePath(paths, request, (path) => ({

@@ -130,7 +130,7 @@ function reduceServiceRequests(state: ServiceRequestsState, event: TraceEvent): 
   if (event.type === 'process' && event.step === 'down') return onProcessDown(state, event.target)
   if (event.type === 'host' && event.step === 'down') return onHostDown(state, event.target)
   if (event.type === 'network' && event.step === 'rules-synced') return onRulesSynced(state, event)
-  if (event.type === 'network' && event.step === 'machine-left-out')
+  if (event.type === 'network' && event.step === 'target-removed')
     return onMachineDeregistered(state, event.machine)
   if (event.type === 'storage') return trackServiceDeletion(state, event)
   return event.type === 'command' ? onTrafficCommand(state, event) : state
@@ -156,7 +156,7 @@ function trackServiceDeletion(
 
 function onRequestSent(state: ServiceRequestsState, sent: SentRequest): ServiceRequestsState {
   const { seq, sentAt: at, from, to, message } = sent
-  const { asker: sender, stream } = message
+  const { sender, stream } = message
   // Track only requests to a machine's network process, such as `node-1/cni`. Other requests go to programs
   // outside the cluster.
   if (!to.includes('/') || stream === PROBE_STREAM) return state
@@ -302,7 +302,7 @@ function onRequestEnded(
   result: RequestResult,
   at: number,
 ): ServiceRequestsState {
-  const { visit: firstSeq, kind, status, service: resultService, pod, distrust } = result
+  const { firstSeq, kind, status, service: resultService, pod, distrust } = result
   const request = state.latest.find(({ seq }) => seq === firstSeq)
   if (request === undefined) return state
   const ok = isServed(result)

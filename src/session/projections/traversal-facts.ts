@@ -27,7 +27,7 @@ export const findHop = (traversal: PacketTraversal | undefined, name: string, af
 
 /**
  * `source` and `destination` are the packet's addresses on entering the machine, before the machine's rules
- * are applied. `fate` is empty unless the packet was dropped or rejected.
+ * are applied. `failure` is empty unless the packet was dropped or rejected.
  */
 export function traversalFacts({ request, stream, flow, direction, machine, hops }: PacketTraversal) {
   const packet = hops[0]?.packet
@@ -46,7 +46,7 @@ export function traversalFacts({ request, stream, flow, direction, machine, hops
     name: packet?.dns?.name ?? '',
     answer: records === undefined ? '' : (records.at(-1)?.value ?? 'NXDOMAIN'),
     pod: lastHop?.kind === 'deliver' && lastHop.host.kind === 'pod' ? lastHop.host.port.pod : '',
-    fate: lastHop?.fate ?? '',
-    reason: lastHop?.kind === 'drop' ? lastHop.reason : lastHop?.fate === undefined ? '' : lastHop.kind,
+    failure: lastHop?.failure ?? '',
+    reason: lastHop?.kind === 'drop' ? lastHop.reason : lastHop?.failure === undefined ? '' : lastHop.kind,
   }
 }

@@ -48,7 +48,7 @@ export interface MeasureView {
 export interface ExperimentView {
   readonly question: LocalizedText
   /** Describes what happens in each run, in basic Markdown. Shown until the goal is met. */
-  readonly story: LocalizedText
+  readonly description: LocalizedText
   /** The takeaway, shown once the goal is met. */
   readonly lesson: LocalizedText
   readonly parameters: readonly ParameterView[]

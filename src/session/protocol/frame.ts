@@ -144,7 +144,7 @@ export interface TimelineView {
 }
 
 /** The progress through the scenario's chapters and milestones. */
-export interface StoryView {
+export interface ScenarioProgress {
   /** The chapter and the milestone at the cursor. Null before the first ones. */
   readonly chapter: string | null
   readonly milestone: string | null
@@ -194,7 +194,7 @@ export interface Frame {
   /** Null until the trace retention code has been loaded. */
   readonly recording?: RecordingView | null
   readonly timeline?: TimelineView
-  readonly story?: StoryView
+  readonly scenarioProgress?: ScenarioProgress
   /** Null if the scenario has no lesson. */
   readonly lesson?: LessonView | null
   /** Null until requested with `follow`. */

@@ -36,6 +36,6 @@ export type RunnerMessage =
   /**
    * A progress update. `slices` counts the completed units of work, which are the same in every run of a job.
    */
-  | { readonly type: 'run-grown'; readonly id: number; readonly view: JobView; readonly slices: number }
+  | { readonly type: 'run-progress'; readonly id: number; readonly view: JobView; readonly slices: number }
   | { readonly type: 'run-ended'; readonly id: number; readonly view: JobView }
   | { readonly type: 'run-failed'; readonly id: number; readonly error: CallError }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseScenario } from './scenario-file.ts'
+import { parseRawScenario, parseScenario } from './scenario-file.ts'
 import { scenarioSchema } from './scenario-schema.ts'
 
 const text = '{ en: a, zh-CN: a }'
@@ -35,7 +35,34 @@ test('a file with both spellings of a key is rejected', () => {
   )
 })
 
+test('migrates lists and references in a pattern, but no manifests or IDs', () => {
+  const manifest = '{ turn: 1, story: 2, event: { did: look } }'
+  const { chapters } = parseScenario(`
+name: story
+title: A
+chapters:
+  - id: turn
+    title: A
+    intro: A
+    do: [{ kubectl: apply -f turn, files: { turn: '${manifest}' } }]
+    milestones:
+      - { id: want, ${textFields}, on: { step: [look, start], key: look, have: $want.want } }
+`)
+  expect(chapters[0]).toMatchObject({ id: 'turn', do: [{ files: { turn: manifest } }] })
+  expect(chapters[0]?.milestones[0]?.on).toEqual({
+    step: ['check', 'start'],
+    key: 'look',
+    current: '$want.desired',
+  })
+})
+
+test('the lesson editor gets the current keys', () => {
+  const file = 'name: a\ntitle: A\nsteps: [{ turn: { ask: Go, line: get pods, goal: [{ quiet: true }] } }]'
+  expect(parseRawScenario(file).steps).toEqual([{ handsOn: expect.objectContaining({ ask: 'Go' }) }])
+})
+
 test.each([
+  '"oneOf":[{"required":["parameters"]},{"required":["knobs"]}]',
   '"legs":{"deprecated":true',
   '"trials":{"deprecated":true',
   '"enum":["requests","visits"]',

@@ -34,10 +34,10 @@ const verdict = {
   do: actions,
 }
 
-/** A test attempt at a challenge or at a hands-on step (`turn`), with its expected outcome. */
+/** A test attempt at a challenge or at a hands-on step, with its expected outcome. */
 const attempt = z.union([
   z.strictObject({ challenge: identifier, ...verdict }),
-  z.strictObject({ turn: name, ...verdict }),
+  z.strictObject({ handsOn: name, ...verdict }),
 ])
 
 const experimentRunTest = z.strictObject({
@@ -55,7 +55,7 @@ const experimentRunTest = z.strictObject({
 export const lessonTests = z.strictObject({
   solutions: z
     ._default(z.record(name, actions), {})
-    .check(z.describe('For each challenge, and for each turn that opens an editor, by its id.')),
+    .check(z.describe('For each challenge, and for each hands-on step that opens an editor, by its id.')),
   attempts: z
     ._default(list(attempt), [])
     .check(z.describe('Other ways, right or wrong, with their verdicts.')),

@@ -65,7 +65,7 @@ export const parseScenario = (source: string): Scenario => compileScenario(parse
 export function parseRawScenario(source: string): RawScenario {
   const value = parseUntrustedYaml(source)
   validateScenarioFile(value)
-  return value as RawScenario
+  return migrateDeprecatedKeys(value) as RawScenario
 }
 
 /** Parses `images.yaml`. Throws `ScenarioError` if it is invalid. */
@@ -241,26 +241,30 @@ function checkReferences(scenario: Scenario): void {
 }
 
 /**
- * Checks that each hands-on step (`turn`) has a solution to show: its command line (`line`), or else the
+ * Checks that each hands-on step has a solution to show: its command line (`line`), or else the
  * chapter's first operation other than a wait. With the form `'switch'`, the learner injects or heals a fault
  * instead of typing.
  */
 function checkTurns(path: string, chapter: Chapter): void {
   const firstAction = chapter.do.find((operation) => !isWait(operation)) ?? {}
-  for (const { turn } of [chapter, ...chapter.milestones]) {
-    if (turn === undefined) continue
-    const startsChapter = turn === chapter.turn || turn === chapter.milestones[0]?.turn
-    if (turn.form === 'switch' && !(startsChapter && ('fault' in firstAction || 'heal' in firstAction)))
+  for (const { handsOn } of [chapter, ...chapter.milestones]) {
+    if (handsOn === undefined) continue
+    const startsChapter = handsOn === chapter.handsOn || handsOn === chapter.milestones[0]?.handsOn
+    if (handsOn.form === 'switch' && !(startsChapter && ('fault' in firstAction || 'heal' in firstAction)))
       throw errorAt(
-        `${path}.turn`,
+        `${path}.handsOn`,
         text(
           'a switch needs a step that begins with fault or heal',
           'switch 要求这一步以 fault 或 heal 开始',
         ),
       )
-    if (turn.form !== 'switch' && turn.line === undefined && !(startsChapter && 'kubectl' in firstAction))
+    if (
+      handsOn.form !== 'switch' &&
+      handsOn.line === undefined &&
+      !(startsChapter && 'kubectl' in firstAction)
+    )
       throw errorAt(
-        `${path}.turn`,
+        `${path}.handsOn`,
         text(
           'it needs a line, or a step that begins with a command',
           '需要写 line，或者让这一步以一条命令开始',

@@ -14,7 +14,7 @@ import { expectation, factPattern, operation, regularExpression } from './operat
 import { reserve } from './reserve-schema.ts'
 import { duration, fault, identifier, list, name, settleDuration, text } from './scenario-values.ts'
 import { topology } from './topology-schema.ts'
-import { gap, goal, suggestedLine, turn } from './turn-schema.ts'
+import { gap, goal, handsOn, suggestedLine } from './turn-schema.ts'
 
 /**
  * The view in which a step is shown. `map` is the former name of the Application view, which also hosts the
@@ -99,7 +99,7 @@ const milestone = z.strictObject({
   view: z
     .optional(view)
     .check(z.describe('The view that shows it. Default: the view of the milestone before it.')),
-  turn: z.optional(turn),
+  handsOn: z.optional(handsOn),
   marks: z
     .optional(list(regularExpression))
     .check(z.describe('The lines of the last output that the step is about, as regular expressions.')),
@@ -149,7 +149,7 @@ const chapter = z.strictObject({
       z.describe('Only for a chapter without milestones: it is one step of the lesson, with these words.'),
     ),
   view: z.optional(view).check(z.describe('The view of that step. Default: the view of the step before it.')),
-  turn: z.optional(turn).check(z.describe('The hands-on step with which that step begins.')),
+  handsOn: z.optional(handsOn).check(z.describe('The hands-on step with which that step begins.')),
   button: z
     .optional(text)
     .check(z.describe('The label of its start button. Default: its first command or fault.')),
@@ -176,7 +176,7 @@ const step = z.strictObject({
     .check(
       z.describe('The step ends when these have ended and the cluster has settled, or after a last `wait`.'),
     ),
-  turn: z.optional(turn),
+  handsOn: z.optional(handsOn),
   say: z
     .optional(text)
     .check(z.describe('The text shown after the operations. Supports paragraphs, `code` and **bold**.')),

@@ -53,7 +53,7 @@ export const compileSteps = (steps: readonly ScenarioStep[], title: LocalizedTex
       intro: EMPTY_TEXT,
       say: step.say ?? EMPTY_TEXT,
       ...(step.view === undefined ? {} : { view: step.view }),
-      ...(step.turn === undefined ? {} : { turn: step.turn }),
+      ...(step.handsOn === undefined ? {} : { handsOn: step.handsOn }),
       do: [...operations],
       milestones: [],
       questions: buildQuestions(step, index),

@@ -1,4 +1,4 @@
-// Schemas for hands-on lesson steps (`turn`, as in "your turn") and for the goals that the learner has to
+// Schemas for hands-on lesson steps and for the goals that the learner has to
 // reach.
 
 import * as z from 'zod/mini'
@@ -28,7 +28,7 @@ export const gap = z
   .optional(name)
   .check(z.describe('The part of the line that the learner fills in: its last occurrence.'))
 
-export const turn = z
+export const handsOn = z
   .strictObject({
     ask: text.check(z.describe('One sentence that names the object and the value.')),
     form: z

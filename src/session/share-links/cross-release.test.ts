@@ -1,11 +1,13 @@
 // Tests that share links from other releases are replayed, and that `open` reports whether the resulting
-// history differs from the original. `testing/old-links.json` contains real links from two old builds. Never
+// history differs from the original. `testing/` contains real links and files from old builds. Never
 // regenerate them, because they prove that the old format can still be read.
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { SessionBackend } from '../../entrypoints/backend/session-backend.ts'
+import { readExercise } from '../../features/practice/model/format/read-exercise.ts'
 import type { SessionCommand } from '../commands/commands.ts'
 import type { OpenOptions } from '../protocol/calls.ts'
+import { parseScenario } from '../scenarios/scenario-file.ts'
 import { readSharedSession } from './read-link.ts'
 import type { SharedSession } from './write-link.ts'
 
@@ -29,7 +31,7 @@ function openModifiedLink(backend: SessionBackend, change: (link: SharedSession)
   return open({ shared: Buffer.from(JSON.stringify({ ...link, ...change(link) })).toString('base64url') })
 }
 
-describe.each(['build15', 'build18'])('a link from %s', (build) => {
+describe.each(['build15', 'build18', '9b461a413'])('a link from %s', (build) => {
   const links = OLD_LINKS[build]
 
   test('opens the lab with its commands and faults', async () => {
@@ -59,6 +61,53 @@ describe.each(['build15', 'build18'])('a link from %s', (build) => {
     expect(readyPods(backend, 'mine')).toHaveLength(1)
     backend.call('next', [])
     expect(readyPods(backend, 'mine')).toEqual([])
+  })
+})
+
+describe('files from 9b461a413', () => {
+  const readOldFile = (name: string) =>
+    readFileSync(`src/session/share-links/testing/9b461a413/${name}`, 'utf8')
+
+  test.each([
+    ['a file', { file: readOldFile('scale-up.yaml') }],
+    ['a link', { shared: OLD_LINKS['9b461a413'].customLesson }],
+  ])('a lesson from %s still grades its hands-on step', async (_source, options) => {
+    const { backend } = await open({ scenario: 'scale-up', ...options })
+    const scaleTo = (replicas: number) => {
+      backend.call('takeTurn', [{ line: `kubectl scale deployment web --replicas=${replicas}` }])
+      return backend.call('state', []).lesson?.beat
+    }
+    backend.call('goToStep', [2])
+    expect(scaleTo(4)).toBe(2)
+    expect(scaleTo(5)).toBe(3)
+  })
+
+  test('an experiment keeps its description, parameters and measures', () => {
+    expect(parseScenario(readOldFile('replicas.yaml')).experiment).toMatchObject({
+      description: { en: expect.stringContaining('A node loses power') },
+      parameters: [{ field: 'spec.replicas' }],
+      measures: { pods: { parameter: 'replicas' } },
+    })
+  })
+
+  test('the milestones of a lesson in chapters match the current facts', () => {
+    const { chapters } = parseScenario(readOldFile('autoscaling.yaml'))
+    const patterns = chapters.flatMap(({ milestones }) => milestones.map(({ on }) => on))
+    expect(patterns).toContainEqual({ type: 'reconcile', step: 'check', action: 'compute-replicas' })
+    expect(patterns).toContainEqual({
+      type: 'reconcile',
+      step: 'start',
+      action: 'scale-to-load',
+      desired: '6',
+    })
+  })
+
+  test('an exercise is still an incident, with the same clients', () => {
+    const files = JSON.parse(readOldFile('exercise.json'))
+    expect(readExercise(new Map(Object.entries<string>(files))).incident).toMatchObject({
+      service: 'shop/shop',
+      clients: { doors: ['node01', 'node02', 'node03'] },
+    })
   })
 })
 

@@ -35,7 +35,7 @@ function createPool(size: number) {
     crash: (job: Job) => find(job)[1].crash('gone'),
     reportProgress(job: Job, slices: number) {
       const [id, { respond }] = find(job)
-      respond({ type: 'run-grown', id, view: `${slices}`, slices })
+      respond({ type: 'run-progress', id, view: `${slices}`, slices })
     },
     end(job: Job) {
       const [id, { respond }] = find(job)

@@ -80,8 +80,7 @@ const inspect: Command = (options) =>
   runForEach(options.operands, function* (idPrefix) {
     const errorContext = 'getting the status of the container'
     const status = findByIdPrefix(yield* listContainers(), idPrefix, errorContext)
-    // `Look` returns a snapshot of the machine, including its process table.
-    const { processes } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'Look' })
+    const { processes } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'GetSnapshot' })
     const pid = processes.find(({ container }) => container === status.id)?.pid ?? 0
     const { createdAt, startedAt, finishedAt, image, sandboxId, podUid: _uid, ...rest } = status
     const times = {

@@ -42,8 +42,7 @@ export function parseEncryptionPrefixes(configuration: string): EncryptionPrefix
 
 /** Finds the encrypted resources from the flags of the apiserver on this machine. */
 export function* findEncryptedResources(): Task<EncryptionPrefixes> {
-  // `Look` returns a snapshot of the machine, including its process table.
-  const { processes } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'Look' })
+  const { processes } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'GetSnapshot' })
   const command = processes.find((process) => process.command[0] === 'kube-apiserver')?.command ?? []
   const path = command
     .find((arg) => arg.startsWith(ENCRYPTION_CONFIG_FLAG))

@@ -91,9 +91,8 @@ export function* renew({ args, streams }: Run): Task<number> {
   const names = target === 'all' ? Object.keys(CERTIFICATE_PATHS) : [target]
   if (!names.every((name) => Object.hasOwn(CERTIFICATE_PATHS, name)))
     throw phaseFailure('renew', `unknown command "${target}" for "kubeadm certs renew"`)
-  // `Look` returns a snapshot of the machine, and `Installation` generates the files that kubeadm installs
-  // for a role.
-  const { address } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'Look' })
+  // `Installation` generates the files that kubeadm installs for a role.
+  const { address } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'GetSnapshot' })
   const server = `https://${address}:6443`
   const { files } = yield* callMachineOrThrow(LOCAL_MACHINE, {
     method: 'Installation',

@@ -36,8 +36,7 @@ const checkFileAvailable = function* (path: string): Task<string | false> {
 }
 
 function* checkPortsAvailable(): Task<Readonly<Record<string, string | false>>> {
-  // `Look` returns a snapshot of the machine, including its systemd units, address and hostname.
-  const { units } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'Look' })
+  const { units } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'GetSnapshot' })
   const isKubeletRunning = units.some(({ name, state }) => name === 'kubelet' && state === 'running')
   return { 'Port-10250': isKubeletRunning && 'Port 10250 is in use' }
 }
@@ -67,7 +66,7 @@ ${joinCommandLine}
 export function* init({ args, streams }: Run, kubeadmVersion: string): Task<number> {
   const printLine = (line: string): Task<void> => streams.stdout.write(`${line}\n`)
   const release = getFlagValue(args, '--kubernetes-version') ?? kubeadmVersion
-  const { address, hostname } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'Look' })
+  const { address, hostname } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'GetSnapshot' })
   yield* printLine(`[init] Using Kubernetes version: ${release}\n[preflight] Running pre-flight checks`)
   const errors: Record<string, string | false> = {
     // The CPU check always fails, so `kubeadm init` needs `--ignore-preflight-errors`.
@@ -159,7 +158,7 @@ export function* join({ args, streams }: Run): Task<number> {
     '[kubelet-start] Writing kubelet configuration to file "/var/lib/kubelet/config.yaml"\n[kubelet-start] Starting the kubelet\n[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap\n',
   )
   yield* startKubelet()
-  const { hostname } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'Look' })
+  const { hostname } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'GetSnapshot' })
   const hasJoined = yield* pollUntil(function* () {
     return (yield* api.get(NODES, null, hostname)).ok
   })

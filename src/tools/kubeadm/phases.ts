@@ -96,9 +96,8 @@ export function* initPhase({ args, streams }: Run, kubeadmVersion: string): Task
     throw new CommandFailure(
       `this phase is not available here; supported: ${Object.keys(PHASES).join(', ')}\n`,
     )
-  // `Look` returns a snapshot of the machine, and `Installation` generates the files that kubeadm installs
-  // for a role.
-  const { address } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'Look' })
+  // `Installation` generates the files that kubeadm installs for a role.
+  const { address } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'GetSnapshot' })
   const server = `https://${address}:6443`
   const { files } = yield* callMachineOrThrow(LOCAL_MACHINE, {
     method: 'Installation',

@@ -95,7 +95,7 @@ export function* createToken(args: readonly string[] = []): Task<string> {
 export const getCaCertHash = (): string => `sha256:${hashText(CLUSTER_CERTIFICATE, 8)}`
 
 export function* buildJoinCommand(token: string): Task<string> {
-  const { address } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'Look' })
+  const { address } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'GetSnapshot' })
   return `kubeadm join ${address}:6443 --token ${token} --discovery-token-ca-cert-hash ${getCaCertHash()} `
 }
 

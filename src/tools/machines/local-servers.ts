@@ -43,8 +43,7 @@ interface ListeningSocket {
  * negative entry in `ports` means loopback only.
  */
 function* listTcpSockets(): Task<readonly ListeningSocket[]> {
-  // `Look` returns a snapshot of the machine's state.
-  const { units, processes } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'Look' })
+  const { units, processes } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'GetSnapshot' })
   const components = processes.map(({ command: [path = ''], pid, ports = [] }) => ({
     name: baseName(path),
     pid,
@@ -181,7 +180,7 @@ const daemonCli: LongProgram = function* ({ name, args, streams }) {
     yield* streams.stdout.write(CONTAINERD_CONFIG)
     return 0
   }
-  const { units } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'Look' })
+  const { units } = yield* callMachineOrThrow(LOCAL_MACHINE, { method: 'GetSnapshot' })
   const unit = units.find((candidate) => candidate.name === name)
   if (unit === undefined || !args.some((arg) => arg === '--version' || arg === '-v')) {
     yield* streams.stderr.write(`${name}: systemd looks after it: see "systemctl status ${name}"\n`)

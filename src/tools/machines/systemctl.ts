@@ -31,8 +31,8 @@ const UNIT_ACTIONS: ReadonlySet<string> = new Set<UnitAction>([
 ])
 const isUnitAction = (verb: string): verb is UnitAction => UNIT_ACTIONS.has(verb)
 
-/** The `Look` request returns a snapshot of the machine's state. */
-const inspectMachine = (): Task<MachineSnapshot> => callMachineOrThrow(LOCAL_MACHINE, { method: 'Look' })
+const inspectMachine = (): Task<MachineSnapshot> =>
+  callMachineOrThrow(LOCAL_MACHINE, { method: 'GetSnapshot' })
 
 /**
  * Returns the machine's journal, merged with the errors of custom units that failed to start.

@@ -49,13 +49,13 @@ export interface ImportImageEffect extends Effect {
 
 /** Sends a request to the Docker daemon on the Docker host outside the cluster. */
 export interface DockerRequestEffect extends Effect {
-  readonly effect: 'ask-docker'
+  readonly effect: 'call-docker'
   readonly call: DockerCall
 }
 
 /** Sends a request to a machine of the cluster. */
 export interface MachineRequestEffect extends Effect {
-  readonly effect: 'ask-machine'
+  readonly effect: 'call-machine'
   /** The machine's name, or an empty string for the machine on which the program runs. */
   readonly machine: string
   readonly call: MachineCall
@@ -82,7 +82,7 @@ export interface StartRemoteProcessEffect extends Effect {
 
 /** Sends a network request or DNS query from a machine. */
 export interface RemoteNetworkRequestEffect extends Effect {
-  readonly effect: 'ask-from'
+  readonly effect: 'request-from-machine'
   readonly machine: string
   readonly request: NetworkRequest | DnsQuestion
 }
@@ -154,18 +154,18 @@ export interface LocalConnection {
 }
 
 export interface AcceptConnectionEffect extends Effect {
-  readonly effect: 'take-connection'
+  readonly effect: 'accept-connection'
 }
 
 export interface RespondToConnectionEffect extends Effect {
-  readonly effect: 'answer-connection'
+  readonly effect: 'respond-to-connection'
   readonly waiter: Token
   readonly response: NetworkResponse
 }
 
 /** Sends a request from within a Pod's network namespace. Only `openTunnel` creates it, after authorization. */
 export interface PodRequestEffect extends Effect {
-  readonly effect: 'ask-pod'
+  readonly effect: 'request-pod'
   /** `namespace/name` */
   readonly pod: string
   readonly node: string
@@ -243,14 +243,14 @@ export function importImage(node: string, image: string): Task<void> {
 
 /** Returns null if the daemon doesn't respond. */
 export const sendDockerRequest = (call: DockerCall): Task<DockerResult | null> =>
-  performEffect({ effect: 'ask-docker', call })
+  performEffect({ effect: 'call-docker', call })
 
 /** Returns null if the machine doesn't respond. */
 export const sendMachineRequest = <M extends MachineMethod>(
   machine: string,
   call: Extract<MachineCall, { method: M }>,
 ): Task<MachineResult<M> | 'no-such-machine' | null> =>
-  performEffect({ effect: 'ask-machine', machine, call })
+  performEffect({ effect: 'call-machine', machine, call })
 
 export const logIn = (machine: string, shell: ShellSnapshot, user?: string): Task<number> =>
   performEffect({ effect: 'log-in', machine, shell, ...(user === undefined ? {} : { user }) })
@@ -287,10 +287,10 @@ export const openPorts = (ports: readonly number[]): Task<number> =>
   performEffect({ effect: 'open-ports', ports })
 
 /** Waits until a program connects to an open port. */
-export const acceptConnection = (): Task<LocalConnection> => performEffect({ effect: 'take-connection' })
+export const acceptConnection = (): Task<LocalConnection> => performEffect({ effect: 'accept-connection' })
 
 export const respondToConnection = (waiter: Token, response: NetworkResponse): Task<void> =>
-  performEffect({ effect: 'answer-connection', waiter, response })
+  performEffect({ effect: 'respond-to-connection', waiter, response })
 
 export function closeWatch(watch: number): Task<void> {
   const effect: CloseWatchEffect = { effect: 'close-watch', watch }

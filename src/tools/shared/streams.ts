@@ -179,7 +179,7 @@ export function* openTunnel(pod: JsonObject): Task<Tunnel> {
   const node = getString(pod, 'spec', 'nodeName')
   return (address, request) => {
     const effect: PodRequestEffect = {
-      effect: 'ask-pod',
+      effect: 'request-pod',
       pod: `${namespace}/${name}`,
       node,
       address,

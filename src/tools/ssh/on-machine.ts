@@ -24,11 +24,11 @@ import { callMachineOrThrow, LOCAL_MACHINE } from '../shared/machine-client.ts'
 import { MachineSystem } from './machine-system.ts'
 
 /**
- * Wraps an effect that must be performed on the SSH client (`at-home`) instead of the remote machine, such as
+ * Wraps an effect that must be performed on the SSH client instead of the remote machine, such as
  * a write to the client's stdout.
  */
 interface ClientSideEffect extends Effect {
-  readonly effect: 'at-home'
+  readonly effect: 'on-ssh-client'
   readonly inner: Effect
 }
 
@@ -36,9 +36,9 @@ type RemoteEffect = ProgramEffect | ComputerEffect | ClientSideEffect
 
 /**
  * Effects that don't invalidate the cached snapshot of the machine: printing, reading the clock and
- * `ClientSideEffect` (`at-home`).
+ * `ClientSideEffect`.
  */
-const INSTANT_EFFECTS: ReadonlySet<string> = new Set(['print', 'now', 'at-home'])
+const INSTANT_EFFECTS: ReadonlySet<string> = new Set(['print', 'now', 'on-ssh-client'])
 
 /**
  * Runs a task with its effects applied to `machine`.
@@ -55,9 +55,8 @@ export function* runRemoteTask<R>(
   while (!next.done) {
     const effect = next.value as RemoteEffect
     if (effect.effect === 'program-step') {
-      // `Look` returns a snapshot of the machine's state.
       const snapshot: MachineSnapshot =
-        cachedSnapshot ?? (yield* callMachineOrThrow(machine, { method: 'Look' }))
+        cachedSnapshot ?? (yield* callMachineOrThrow(machine, { method: 'GetSnapshot' }))
       cachedSnapshot = snapshot
       const { value, changes, signals } = yield* step((terminal) => {
         const system = new MachineSystem(
@@ -76,7 +75,7 @@ export function* runRemoteTask<R>(
       }
       next = task.next(value)
     } else if (effect.effect === 'program-request') {
-      const currentSnapshot = yield* callMachineOrThrow(machine, { method: 'Look' })
+      const currentSnapshot = yield* callMachineOrThrow(machine, { method: 'GetSnapshot' })
       const request = routeToPublishedPort(
         currentSnapshot,
         applyHostsFile(findHostsFile(currentSnapshot), effect.request),
@@ -87,7 +86,7 @@ export function* runRemoteTask<R>(
       )
     } else if (effect.effect === 'program-resolve') {
       const hostsAddress = lookUpHostAddress(
-        findHostsFile(yield* callMachineOrThrow(machine, { method: 'Look' })),
+        findHostsFile(yield* callMachineOrThrow(machine, { method: 'GetSnapshot' })),
         effect.question.name,
       )
       cachedSnapshot = null
@@ -117,9 +116,9 @@ const buildHostsDnsResponse = ({ name, type }: DnsQuestion, value: string): DnsR
 /** Rewrites an effect to target `machine`, or unwraps it if it is a client-side effect. */
 function routeEffect(machine: string, effect: Exclude<RemoteEffect, { effect: 'program-step' }>): Effect {
   switch (effect.effect) {
-    case 'at-home':
+    case 'on-ssh-client':
       return effect.inner
-    case 'ask-machine':
+    case 'call-machine':
     case 'log-in': {
       const targetedEffect: ComputerEffect =
         effect.machine === LOCAL_MACHINE ? { ...effect, machine } : effect
@@ -132,7 +131,7 @@ function routeEffect(machine: string, effect: Exclude<RemoteEffect, { effect: 'p
     case 'program-request':
     case 'program-resolve': {
       const request = 'request' in effect ? effect.request : effect.question
-      const requestEffect: RemoteNetworkRequestEffect = { effect: 'ask-from', machine, request }
+      const requestEffect: RemoteNetworkRequestEffect = { effect: 'request-from-machine', machine, request }
       return requestEffect
     }
     default:
@@ -143,7 +142,7 @@ function routeEffect(machine: string, effect: Exclude<RemoteEffect, { effect: 'p
 function* runOnClient<R>(task: Task<R>): Task<R> {
   let next = task.next()
   while (!next.done) {
-    const effect: ClientSideEffect = { effect: 'at-home', inner: next.value }
+    const effect: ClientSideEffect = { effect: 'on-ssh-client', inner: next.value }
     next = task.next(yield* perform(effect))
   }
   return next.value

@@ -55,8 +55,8 @@ function resolveHostAliases(host: string): readonly string[] {
 /** Returns the machine's name if it is reachable. Otherwise, prints an error and returns the exit code. */
 function* connectToHost({ streams }: Pick<Run, 'streams'>, host: string): Task<string | number> {
   for (const machine of new Set([host, ...resolveHostAliases(host)])) {
-    // `Look` requests a snapshot, which serves here only to check that the machine responds.
-    const response = yield* sendMachineRequest(machine, { method: 'Look' })
+    // The snapshot serves here only to check that the machine responds.
+    const response = yield* sendMachineRequest(machine, { method: 'GetSnapshot' })
     if (response === 'no-such-machine') continue
     if (response !== null) return machine
     yield* streams.stderr.write(`ssh: connect to host ${host} port 22: No route to host\n`)

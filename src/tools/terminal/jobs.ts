@@ -24,7 +24,7 @@ export interface Jobs {
 
 /** The timer message that is sent when waiting for a job times out. */
 export interface WaitTimeoutMessage {
-  readonly type: 'wait-over'
+  readonly type: 'wait-timeout'
   readonly waiting: JobWaiter
 }
 
@@ -83,7 +83,7 @@ export function waitForJob(
   const waiter: JobWaiter = { token, pid, parent: task === undefined ? 0 : jobPidOf(task) }
   if (isWaitSatisfied(waiter, tasks)) return { value: getExitCode(jobs, pid) }
   jobs.waiters = [...jobs.waiters, waiter]
-  const timeoutMessage: WaitTimeoutMessage = { type: 'wait-over', waiting: waiter }
+  const timeoutMessage: WaitTimeoutMessage = { type: 'wait-timeout', waiting: waiter }
   if (timeout !== null) context.timer(timeout, timeoutMessage, { continues: true })
   return 'pending'
 }

@@ -69,20 +69,20 @@ export function performTerminalEffect(
       return waitForEditor(state, computerEffect, token, commandSeqOf(state, task), context)
     case 'open-ports':
       return openPorts(state, computerEffect, task)
-    case 'take-connection':
+    case 'accept-connection':
       return acceptConnection(state, token, commandSeqOf(state, task), context)
-    case 'answer-connection':
+    case 'respond-to-connection':
       runner.resolve(state, computerEffect.waiter, computerEffect.response, context)
       return { value: undefined }
-    case 'ask-docker':
+    case 'call-docker':
       return startDockerCall(state.daemons, computerEffect.call, token, context)
-    case 'ask-machine':
+    case 'call-machine':
       return startMachineCall(state.daemons, computerEffect, token, context)
     case 'log-in':
       return pushLogin(state, computerEffect, token, commandSeqOf(state, task), context)
     case 'start-on':
       return { value: startJob(runner, state, computerEffect.process, task, context, computerEffect.machine) }
-    case 'ask-from':
+    case 'request-from-machine':
       return routeNetworkRequest(
         runner,
         state,
@@ -91,7 +91,7 @@ export function performTerminalEffect(
         token,
         context,
       )
-    case 'ask-pod':
+    case 'request-pod':
       return sendPodRequest(state, computerEffect, token, context)
     case 'import-image':
       context.send(processId(`${computerEffect.node}/containerd`), {

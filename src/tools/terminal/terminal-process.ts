@@ -108,7 +108,7 @@ function handle(runtime: TerminalRuntime, state: TerminalState, delivery: Delive
   else if (message.type === 'kubectl') startLine(runner, state, message, context)
   else if (message.type === 'script') startScript(runner, state, message, context)
   else if (message.type === 'program-wakes') runner.resolve(state, message.token, undefined, context)
-  else if (message.type === 'wait-over')
+  else if (message.type === 'wait-timeout')
     handleWaitTimeout(state.laptop.jobs, message, (token, value) =>
       runner.resolve(state, token, value, context),
     )

@@ -21,9 +21,9 @@ export const removeFile = (name: string): void =>
 
 /** Returns the files of the chapter at the cursor, falling back to the first chapter. */
 function getChapterFiles(): Readonly<Record<string, string>> {
-  const { scenario, story } = useView.getState()
+  const { scenario, scenarioProgress } = useView.getState()
   const chapters = scenario?.chapters ?? []
-  const chapter = chapters.find(({ id }) => id === story.chapter) ?? chapters[0]
+  const chapter = chapters.find(({ id }) => id === scenarioProgress.chapter) ?? chapters[0]
   return chapter?.files ?? {}
 }
 

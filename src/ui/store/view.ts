@@ -10,7 +10,7 @@ import type {
   Frame,
   InFlightMessage,
   RecordingView,
-  StoryView,
+  ScenarioProgress,
   TablePatch,
   TimelineView,
 } from '../../session/protocol/frame.ts'
@@ -57,7 +57,7 @@ export interface View {
   readonly recording: RecordingView | null
   readonly timeline: TimelineView
   /** The progress through the scenario's chapters and milestones. */
-  readonly story: StoryView
+  readonly scenarioProgress: ScenarioProgress
   /** Null if the scenario has no lesson. */
   readonly lesson: LessonView | null
   /** Null while no view follows a Pod. */
@@ -118,7 +118,7 @@ const emptyView: View = {
   scenario: null,
   recording: null,
   timeline: { start: 0, head: 0, markers: [], branches: [], axis: [] },
-  story: { chapter: null, milestone: null, reached: [], commandReady: false },
+  scenarioProgress: { chapter: null, milestone: null, reached: [], commandReady: false },
   lesson: null,
   architecture: null,
   application: null,
@@ -168,7 +168,7 @@ export function applyFrame(view: View, frame: Frame, receivedAt: number): View {
     scenario: frame.scenario ?? base.scenario,
     recording: frame.recording ?? base.recording,
     timeline: frame.timeline ?? base.timeline,
-    story: frame.story ?? base.story,
+    scenarioProgress: frame.scenarioProgress ?? base.scenarioProgress,
     lesson: frame.lesson === undefined ? base.lesson : frame.lesson,
     architecture: frame.architecture === undefined ? base.architecture : frame.architecture,
     // Keep `application` across a reset, because the prebuilt first frame includes it before the page has

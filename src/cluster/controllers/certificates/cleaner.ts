@@ -48,7 +48,7 @@ function* sync(key: string): Task<SyncResult> {
     return undefined
   }
   yield* explain({
-    did: 'delete-certificate-request',
+    action: 'delete-certificate-request',
     request: key,
     state: formatCsrCondition(request.status),
   })

@@ -30,7 +30,7 @@ export function* syncSigningRequest(key: string): Task<SyncResult> {
   const now = yield* wallClock()
   const validationError = SIGNER_VALIDATORS[spec.signerName]?.(x509Request.subject, spec.usages ?? []) ?? ''
   if (validationError !== '') {
-    yield* explain({ did: 'refuse-certificate', request: key, why: validationError })
+    yield* explain({ action: 'refuse-certificate', request: key, why: validationError })
     const time = formatTime(now)
     const failure = {
       type: 'Failed',
@@ -43,7 +43,7 @@ export function* syncSigningRequest(key: string): Task<SyncResult> {
     return yield* updateStatus(csr, { ...status, conditions: [...(status.conditions ?? []), failure] })
   }
   const [name = ''] = getAttributeValues(x509Request.subject, 'CN')
-  yield* explain({ did: 'issue-certificate', user: name, request: key })
+  yield* explain({ action: 'issue-certificate', user: name, request: key })
   const lifetime = Math.min((spec.expirationSeconds ?? Number.POSITIVE_INFINITY) * 1_000_000, YEAR)
   const notBefore = now - BACKDATE_MICROS
   const notAfter = lifetime < SHORT_LIFETIME_MICROS ? now + lifetime : notBefore + lifetime

@@ -68,7 +68,7 @@ export function* cleanupFinishedJobs(cronJob: CronJob, jobs: readonly Job[]): Ta
     return limit === undefined ? [] : finishedJobs.slice(0, Math.max(0, finishedJobs.length - limit))
   }
   const excessJobs = [...findExcessJobs('Complete', successLimit), ...findExcessJobs('Failed', failureLimit)]
-  if (excessJobs.length > 0) yield* explain({ did: 'delete-old-jobs', count: excessJobs.length })
+  if (excessJobs.length > 0) yield* explain({ action: 'delete-old-jobs', count: excessJobs.length })
   const deleted: Job[] = []
   for (const job of excessJobs) if ((yield* deleteJob(cronJob, job.metadata)) === null) deleted.push(job)
   return deleted

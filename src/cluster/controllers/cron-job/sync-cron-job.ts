@@ -39,7 +39,7 @@ export function* syncCronJob(key: string): Task<SyncResult> {
     cronJob.metadata.deletionTimestamp === undefined ? yield* startScheduledJob(cronJob, status, key) : null
   if (status.active?.length === 0) delete status.active
   if (!deepEqual(status, cronJob.status)) {
-    yield* explain({ did: 'report-jobs', active: (status.active ?? []).length })
+    yield* explain({ action: 'report-jobs', active: (status.active ?? []).length })
     const result = yield* api.updateStatus(CRON_JOBS, { ...cronJob, status })
     if (!result.ok) return { error: result.status.message ?? 'status update failed' }
   }
@@ -74,7 +74,7 @@ function* refreshIfJobsUnexpected(cronJob: CronJob, jobs: readonly Job[]): Task<
     (job) => getFinishedCondition(job) === null && !isActive(cronJob.status, job),
   )
   if (unexpectedJobs.length === 0) return cronJob
-  yield* explain({ did: 'find-unknown-jobs', count: unexpectedJobs.length })
+  yield* explain({ action: 'find-unknown-jobs', count: unexpectedJobs.length })
   const { namespace, name } = cronJob.metadata
   const fresh = yield* api.get(CRON_JOBS, namespace, name)
   if (!fresh.ok) return fresh.status.message ?? 'get failed'
@@ -136,12 +136,12 @@ function* startScheduledJob(cronJob: CronJob, status: MutableStatus, key: string
   const job = getJobFromTemplate(cronJob, zone, scheduledAt)
   if (status.active?.some(({ name }) => name === job.metadata.name) === true) return null
   if (spec.concurrencyPolicy === 'Forbid' && (status.active ?? []).length > 0) {
-    yield* explain({ did: 'skip-due-job' })
+    yield* explain({ action: 'skip-due-job' })
     const message = 'Not starting job because prior execution is running and concurrency policy is Forbid'
     yield* recordEvent({ object: cronJob, type: 'Normal', reason: 'JobAlreadyActive', message })
     return null
   }
-  yield* explain({ did: 'create-due-job', job: job.metadata.name ?? '', due: formatTime(scheduledAt) })
+  yield* explain({ action: 'create-due-job', job: job.metadata.name ?? '', due: formatTime(scheduledAt) })
   const failure = spec.concurrencyPolicy === 'Replace' ? yield* deleteActiveJobs(cronJob, status) : null
   if (failure !== null) return failure
   const created = yield* api.create(JOBS, job)

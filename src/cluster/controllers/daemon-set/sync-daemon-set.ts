@@ -76,12 +76,12 @@ function* syncNodes(
   const { daemonSet, hash } = snapshot
   const deletable = yield* applyFailedPodsBackoff(podsToDelete.slice(0, BURST_REPLICAS), snapshot)
   if (deletable.length > 0) {
-    yield* explain({ did: 'delete-daemon-pods', fewer: deletable.length })
+    yield* explain({ action: 'delete-daemon-pods', toDelete: deletable.length })
     for (const pod of deletable) yield* recordTerminalPodEvent(daemonSet, pod)
     return yield* deletePods(daemonSet, deletable)
   }
   if (nodesNeedingPods.length === 0) return null
-  yield* explain({ did: 'create-daemon-pods', more: nodesNeedingPods.length })
+  yield* explain({ action: 'create-daemon-pods', toCreate: nodesNeedingPods.length })
   const pods = nodesNeedingPods.slice(0, BURST_REPLICAS).map((node) => buildDaemonPod(daemonSet, node, hash))
   return yield* createPods(daemonSet, pods)
 }
@@ -138,6 +138,6 @@ function* updateStatus(
   const status = calculateStatus(snapshot, expectationsSatisfied, collisionCount)
   if (deepEqual(status, daemonSet.status)) return null
   const { numberReady, desiredNumberScheduled } = status
-  yield* explain({ did: 'report-daemon-pods', ready: numberReady, want: desiredNumberScheduled })
+  yield* explain({ action: 'report-daemon-pods', ready: numberReady, desired: desiredNumberScheduled })
   return yield* writeStatus(DAEMON_SETS, daemonSet, status)
 }

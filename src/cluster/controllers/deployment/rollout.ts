@@ -81,7 +81,7 @@ function* updateNewReplicaSet(
   const annotationsChanged = annotations !== currentAnnotations && !deepEqual(annotations, currentAnnotations)
   if (annotationsChanged || (existing.spec.minReadySeconds ?? 0) !== minReadySeconds) {
     yield* explain({
-      did: 'renumber-replica-set',
+      action: 'renumber-replica-set',
       replicaSet: existing.metadata.name,
       revision: annotations[REVISION] ?? String(revision),
     })
@@ -117,7 +117,12 @@ function* createNewReplicaSet(rollout: Rollout, revision: number): Task<SyncErro
     status: { replicas: 0 },
   } as ReplicaSet)
   const { name } = draft.metadata
-  yield* explain({ did: 'create-replica-set', replicaSet: name, replicas, want: replicasOf(deployment) })
+  yield* explain({
+    action: 'create-replica-set',
+    replicaSet: name,
+    replicas,
+    desired: replicasOf(deployment),
+  })
   const created = yield* api.create(REPLICA_SETS, { ...draft, spec: { ...draft.spec, replicas } })
   if (created.ok) {
     rollout.newReplicaSet = created.object
@@ -204,8 +209,8 @@ export function* scaleReplicaSet(
   const direction = oldReplicas < replicas ? 'up' : 'down'
   yield* explain(
     oldReplicas === replicas
-      ? { did: 'annotate-replica-set', replicaSet: name, want: replicasOf(deployment) }
-      : { did: 'scale-replica-set', replicaSet: name, have: oldReplicas, want: replicas },
+      ? { action: 'annotate-replica-set', replicaSet: name, desired: replicasOf(deployment) }
+      : { action: 'scale-replica-set', replicaSet: name, current: oldReplicas, desired: replicas },
   )
   const updated = yield* api.update(REPLICA_SETS, {
     ...replicaSet,
@@ -265,7 +270,7 @@ export function* cleanupDeployment({ deployment, oldReplicaSets }: Rollout): Tas
     const isObserved = (metadata.generation ?? 0) <= (status.observedGeneration ?? 0)
     if (status.replicas !== 0 || isActive(replicaSet) || !isObserved) continue
     yield* explain({
-      did: 'delete-replica-set',
+      action: 'delete-replica-set',
       replicaSet: metadata.name,
       revision: revisionOf(replicaSet),
       limit,

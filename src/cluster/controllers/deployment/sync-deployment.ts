@@ -156,7 +156,7 @@ function* checkPausedConditions(rollout: Rollout): Task<SyncError | null> {
   const next = paused
     ? newCondition('Progressing', 'Unknown', 'DeploymentPaused', 'Deployment is paused', now)
     : newCondition('Progressing', 'Unknown', 'DeploymentResumed', 'Deployment is resumed', now)
-  yield* explain({ did: paused ? 'pause-rollout' : 'resume-rollout' })
+  yield* explain({ action: paused ? 'pause-rollout' : 'resume-rollout' })
   rollout.deployment = { ...deployment, status: withCondition(deployment.status, next) }
   return yield* writeStatus(rollout)
 }
@@ -168,7 +168,7 @@ function* syncStatus(rollout: Rollout, rollingOut: boolean): Task<RolloutResult>
   if (deepEqual(status, deployment.status))
     return rollingOut ? yield* requeueStuckDeployment(deployment, status, now) : null
   const { updatedReplicas: updated = 0, availableReplicas: available = 0 } = status
-  yield* explain({ did: 'report-rollout', updated, want: replicasOf(deployment), available })
+  yield* explain({ action: 'report-rollout', updated, desired: replicasOf(deployment), available })
   rollout.deployment = { ...deployment, status }
   return yield* writeStatus(rollout)
 }

@@ -130,7 +130,7 @@ function buildFailSafeStatus({ status }: PodDisruptionBudget, message: string, n
 function* updateStatus(budget: PodDisruptionBudget, status: BudgetStatus): Task<SyncResult> {
   if (semanticEqual(status, budget.status)) return undefined
   const { currentHealthy: healthy, disruptionsAllowed: allowed } = status
-  yield* explain({ did: 'report-budget', budget: budget.metadata.name, healthy, allowed })
+  yield* explain({ action: 'report-budget', budget: budget.metadata.name, healthy, allowed })
   const result = yield* api.updateStatus(DISRUPTION_BUDGETS, { ...budget, status })
   if (result.ok || failedWith(result, 'NotFound')) return undefined
   return { error: result.status.message ?? 'update failed' }

@@ -164,7 +164,7 @@ function* applyPlan(
 ): Task<readonly string[]> {
   const count = groups.reduce((sum, { endpoints }) => sum + endpoints.length, 0)
   yield* explain({
-    did: 'write-endpoint-slices',
+    action: 'write-endpoint-slices',
     endpoints: count,
     create: plan.create.length,
     update: plan.update.length,

@@ -209,7 +209,7 @@ function* sync(graph: OwnerGraph, key: string): Task<SyncResult> {
       return undefined
   }
   yield* explain({
-    did: isDeletingDependents(cached) ? 'wait-for-dependents' : 'check-owners',
+    action: isDeletingDependents(cached) ? 'wait-for-dependents' : 'check-owners',
     kind: cached.kind,
     name: item.key,
   })
@@ -310,7 +310,7 @@ function* deleteUnlessOwned(graph: OwnerGraph, item: GraphItem, object: KubeObje
   const { solid, dangling, waiting } = owners
   if (dangling.length + waiting.length === 0) return undefined
   if (solid.length > 0) {
-    yield* explain({ did: 'drop-owners', kind: object.kind, name: item.key })
+    yield* explain({ action: 'drop-owners', kind: object.kind, name: item.key })
     return yield* removeOwnerReferences(item, object, [...dangling, ...waiting])
   }
   const dependents = waiting.length > 0 ? yield* listDependents(graph, object.metadata.uid) : []
@@ -325,7 +325,7 @@ function* deleteUnlessOwned(graph: OwnerGraph, item: GraphItem, object: KubeObje
   else if (finalizers.includes(FOREGROUND_FINALIZER)) policy = 'Foreground'
   const [absentOwner = { kind: '', name: '' }] = [...dangling, ...waiting]
   yield* explain({
-    did: 'delete-dependent',
+    action: 'delete-dependent',
     kind: object.kind,
     name: item.key,
     ownerKind: absentOwner.kind,
@@ -419,13 +419,13 @@ function* deleteDependentsFirst(graph: OwnerGraph, item: GraphItem, object: Kube
     metadata.ownerReferences?.some((owner) => owner.uid === uid && owner.blockOwnerDeletion === true),
   )
   if (blocking.length > 0) return undefined
-  yield* explain({ did: 'end-foreground-deletion', kind: object.kind, name: item.key })
+  yield* explain({ action: 'end-foreground-deletion', kind: object.kind, name: item.key })
   return yield* removeFinalizer(item, object, FOREGROUND_FINALIZER)
 }
 
 function* orphanDependents(graph: OwnerGraph, item: GraphItem, owner: KubeObject): Task<SyncResult> {
   const { uid } = owner.metadata
-  yield* explain({ did: 'orphan-dependents', kind: owner.kind, name: item.key })
+  yield* explain({ action: 'orphan-dependents', kind: owner.kind, name: item.key })
   for (const [ref, dependent] of yield* listDependents(graph, uid)) {
     const target = graph.parseItem(itemKey(ref, dependent))
     const references = dependent.metadata.ownerReferences?.filter((reference) => reference.uid === uid) ?? []

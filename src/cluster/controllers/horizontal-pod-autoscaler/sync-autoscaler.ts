@@ -29,7 +29,7 @@ export function* syncAutoscaler(key: string): Task<SyncResult> {
     yield* forgetSelector(key)
     return undefined
   }
-  yield* traceRoutineCheck({ did: 'measure-load', target: describeTarget(autoscaler) })
+  yield* traceRoutineCheck({ action: 'measure-load', target: describeTarget(autoscaler) })
   const status = yield* reconcileAutoscaler(autoscaler, key)
   if (!semanticEqual(status, autoscaler.status))
     yield* api.updateStatus(AUTOSCALERS, { ...autoscaler, status })
@@ -88,7 +88,7 @@ function* reconcileAutoscaler(autoscaler: HorizontalPodAutoscaler, key: string):
     const replicas = currentReplicas > maxReplicas ? maxReplicas : minReplicas
     const rescaleReason = {
       message: `Current number of replicas ${bound}`,
-      fact: { did: 'scale-into-range', bound },
+      fact: { action: 'scale-into-range', bound },
     } as const
     yield* rescale(autoscaler, target, replicas, rescaleReason, draft, history, key)
     return draft.status
@@ -129,7 +129,7 @@ function* scaleByMetrics(
   )
   yield* memory.set(key, normalized.history)
   yield* traceRoutineCheck({
-    did: 'compute-replicas',
+    action: 'compute-replicas',
     target: describeTarget(autoscaler),
     ...buildReplicaDecision(autoscaler.spec, highest, currentReplicas, normalized),
   })
@@ -145,8 +145,8 @@ function* scaleByMetrics(
   if (normalized.replicas === currentReplicas) return
   const rescaleReason: RescaleReason =
     normalized.replicas > currentReplicas
-      ? { message: `${highest.name} above target`, fact: { did: 'scale-to-load', metric: highest.name } }
-      : { message: 'All metrics below target', fact: { did: 'scale-to-load' } }
+      ? { message: `${highest.name} above target`, fact: { action: 'scale-to-load', metric: highest.name } }
+      : { message: 'All metrics below target', fact: { action: 'scale-to-load' } }
   yield* rescale(autoscaler, target, normalized.replicas, rescaleReason, draft, normalized.history, key)
 }
 
@@ -167,8 +167,8 @@ function buildReplicaDecision(
   const isWaiting = rule === 'stabilization' && desiredReplicas === currentReplicas
   return {
     ...formula,
-    have: currentReplicas,
-    want: desiredReplicas,
+    current: currentReplicas,
+    desired: desiredReplicas,
     rule,
     ...(isWaiting ? wait : { windowSeconds: 0, waitSeconds: 0 }),
   }
@@ -204,14 +204,14 @@ function* fetchProposals(
 
 /**
  * The reason for scaling. `message` is the text of the Event, and `fact` is the structured form for the
- * trace, in which `did` identifies the decision.
+ * trace, in which `action` identifies the decision.
  */
 interface RescaleReason {
   readonly message: string
   readonly fact:
-    | { readonly did: 'scale-to-load'; readonly metric?: string }
+    | { readonly action: 'scale-to-load'; readonly metric?: string }
     | {
-        readonly did: 'scale-into-range'
+        readonly action: 'scale-into-range'
         readonly bound: 'above Spec.MaxReplicas' | 'below Spec.MinReplicas'
       }
 }
@@ -226,7 +226,7 @@ function* rescale(
   key: string,
 ): Task<void> {
   const currentReplicas = scale.spec.replicas
-  yield* explain({ ...fact, target: describeTarget(autoscaler), have: currentReplicas, want: replicas })
+  yield* explain({ ...fact, target: describeTarget(autoscaler), current: currentReplicas, desired: replicas })
   const body = { ...scale, spec: { replicas } }
   const headers = { 'content-type': 'application/json' }
   const result = yield* api.raw({ method: 'PUT', path, query: {}, headers, body })

@@ -99,7 +99,7 @@ export function* syncOrphanPod(key: string): Task<SyncResult> {
     const jobExists = job !== undefined && job.metadata.uid === owner.reference.uid
     if (jobExists && (isManagedByExternalController(job) || !isFinished(job))) return undefined
   }
-  yield* explain({ did: 'release-job-pod', pod: pod.metadata.name })
+  yield* explain({ action: 'release-job-pod', pod: pod.metadata.name })
   const { error } = yield* removeTrackingFinalizers(owner?.reference.uid ?? pod.metadata.uid, [pod])
   return error === null ? undefined : { error }
 }

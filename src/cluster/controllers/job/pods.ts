@@ -68,7 +68,12 @@ export function* managePods(
   else if (succeeded > 0) wantActive = active.length
   const surplus = activePodsForRemoval(progress, active.length - wantActive, now).slice(0, BURST_REPLICAS)
   if (surplus.length > 0) {
-    yield* explain({ did: 'delete-job-pods', active: active.length, want: wantActive, fewer: surplus.length })
+    yield* explain({
+      action: 'delete-job-pods',
+      active: active.length,
+      desired: wantActive,
+      toDelete: surplus.length,
+    })
     return yield* deleteExcessPods(job, surplus, podCounts)
   }
   const onlyReplaceFailedPods = podReplacementPolicy === 'Failed' || podFailurePolicy !== undefined
@@ -83,8 +88,8 @@ export function* managePods(
     return null
   }
   if (podsOrBackoff.length === 0) return null
-  const counts = { succeeded, want: completions ?? 1, active: active.length }
-  yield* explain({ did: 'create-job-pods', ...counts, more: podsOrBackoff.length })
+  const counts = { succeeded, desired: completions ?? 1, active: active.length }
+  yield* explain({ action: 'create-job-pods', ...counts, toCreate: podsOrBackoff.length })
   const failure = yield* createPods(job, podsOrBackoff)
   if (failure !== null) return failure.message
   podCounts.active += podsOrBackoff.length

@@ -111,7 +111,7 @@ function* terminateJob(
 ): Task<Outcome> {
   if (!expectationsSatisfied) return { result: null, failure: null }
   const { job, active } = progress
-  if (active.length > 0) yield* explain({ did: 'end-job', why: result.message, active: active.length })
+  if (active.length > 0) yield* explain({ action: 'end-job', why: result.message, active: active.length })
   const failure = yield* deleteActivePods(job, active, podCounts)
   return { result: failure === null ? result : null, failure }
 }
@@ -159,7 +159,7 @@ function* trackStatusAndRemoveFinalizers(
 function* updateStatus({ key, status }: SyncJobContext, job: Job): Task<Job | string> {
   if (deepEqual(status, job.status)) return job
   const { succeeded = 0, active = 0 } = status
-  yield* explain({ did: 'report-job', succeeded, want: job.spec.completions ?? 1, active })
+  yield* explain({ action: 'report-job', succeeded, desired: job.spec.completions ?? 1, active })
   // Copy the status, because the draft is mutated later.
   const response = yield* api.updateStatus(JOBS, { ...job, status: { ...status } })
   if (!response.ok) return response.status.message ?? 'status update failed'

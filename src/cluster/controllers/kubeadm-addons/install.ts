@@ -35,7 +35,7 @@ type Addons = (profile: ClusterProfile) => readonly Addon[]
  */
 function* install(markerName: string, addons: Addons): Task<SyncResult> {
   if ((yield* cache.get(CONFIG_MAPS, buildObjectKey(NAMESPACE, markerName))) !== undefined) return undefined
-  yield* explain({ did: 'install-addons' })
+  yield* explain({ action: 'install-addons' })
   for (const createAddon of addons(yield* readClusterProfile())) {
     const created = yield* createAddon()
     if (!created.ok && !failedWith(created, 'AlreadyExists'))

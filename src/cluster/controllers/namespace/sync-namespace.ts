@@ -13,7 +13,7 @@ import { deleteContent } from './content.ts'
 const STATUS_ATTEMPTS = 5
 
 export function* syncNamespace(key: string): Task<SyncResult> {
-  yield* explain({ did: 'empty-namespace', namespace: key })
+  yield* explain({ action: 'empty-namespace', namespace: key })
   const response = yield* api.get(NAMESPACES, null, key)
   if (!response.ok)
     return failedWith(response, 'NotFound') ? undefined : { error: response.status.message ?? 'get failed' }
@@ -36,7 +36,7 @@ export function* syncNamespace(key: string): Task<SyncResult> {
     // Like upstream, check again after about half of the estimated time.
     const seconds = Math.floor(deletionResult.estimateSeconds / 2) + 1
     yield* explain({
-      did: 'wait-for-content',
+      action: 'wait-for-content',
       namespace: key,
       left: formatRemaining(deletionResult),
       seconds,
@@ -73,7 +73,7 @@ function* updateConditions(
 /** Removes the `kubernetes` finalizer. The apiserver deletes the Namespace once no finalizers remain. */
 function* finalize(namespace: Namespace): Task<SyncResult> {
   const finalizers = (namespace.spec.finalizers ?? []).filter((finalizer) => finalizer !== 'kubernetes')
-  yield* explain({ did: 'finalize-namespace', namespace: namespace.metadata.name })
+  yield* explain({ action: 'finalize-namespace', namespace: namespace.metadata.name })
   const result = yield* api.raw({
     method: 'PUT',
     path: resourcePath(NAMESPACES, null, namespace.metadata.name, 'finalize'),

@@ -147,11 +147,11 @@ function* detach(disk: Disk, nodeName: string): Task<Failure> {
   const isOverdue = now - detachRequestedAt >= MAX_WAIT_FOR_UNMOUNT_MICROS
   const reason = yield* getDetachReason(disk, nodeName, cachedNode, isOverdue)
   if (reason === null) {
-    if (detachRequestedAt === now) yield* explain({ did: 'wait-for-unmount', volume, node: nodeName })
+    if (detachRequestedAt === now) yield* explain({ action: 'wait-for-unmount', volume, node: nodeName })
     if (!isOverdue) yield* enqueueAtDeadline(disk.name, detachRequestedAt + MAX_WAIT_FOR_UNMOUNT_MICROS - now)
     return undefined
   }
-  yield* explain({ did: 'detach-volume', volume, node: nodeName, why: reason })
+  yield* explain({ action: 'detach-volume', volume, node: nodeName, why: reason })
   // Recheck against the apiserver, because the cached Node may be stale.
   const fresh = yield* api.get(NODES, null, nodeName)
   if (!fresh.ok && !failedWith(fresh, 'NotFound')) return failureOf(fresh)
@@ -179,7 +179,7 @@ function* getDetachReason(
 
 function* reportDetached(disk: Disk, node: Node | undefined, volume: string): Task<Failure> {
   if (node === undefined || !isReportedAttached(disk, node)) return undefined
-  yield* explain({ did: 'report-attachment', volume, node: node.metadata.name, isAttached: false })
+  yield* explain({ action: 'report-attachment', volume, node: node.metadata.name, isAttached: false })
   return failureOf(yield* setReportedAttached(disk, node, false))
 }
 
@@ -189,7 +189,7 @@ function* attach(disk: Disk, nodeName: string, desired: DesiredAttachment): Task
   const node = yield* cache.get(NODES, nodeName)
   if (attachment !== undefined && isFullyAttached(attachment)) {
     if (node === undefined || isReportedAttached(disk, node)) return undefined
-    yield* explain({ did: 'report-attachment', volume, node: nodeName, isAttached: true })
+    yield* explain({ action: 'report-attachment', volume, node: nodeName, isAttached: true })
     const result = yield* setReportedAttached(disk, node, true)
     const message = `AttachVolume.Attach succeeded for volume "${volume}" `
     if (result.ok) yield* recordPodEvents(desired.pods, 'Normal', 'SuccessfulAttachVolume', () => message)
@@ -216,7 +216,7 @@ function* createAttachment(disk: Disk, nodeName: string, desired: DesiredAttachm
     else disk.nodeStates[nodeName] = disk.previousNodeStates[nodeName] ?? {}
     return undefined
   }
-  yield* explain({ did: 'attach-volume', volume, node: nodeName })
+  yield* explain({ action: 'attach-volume', volume, node: nodeName })
   if (isExclusive) {
     // The cache may be missing a VolumeAttachment that was just created. Its watch event will trigger another
     // sync.
@@ -249,7 +249,7 @@ function* reportMultiAttach(
 ): Task<void> {
   if (!markErrorReported(disk, node, 'Multi-Attach')) return
   const volume = desired.volume.metadata.name
-  yield* explain({ did: 'wait-for-detach', volume, node, holder: attachedNode })
+  yield* explain({ action: 'wait-for-detach', volume, node, holder: attachedNode })
   const blockingPods = disk.desiredByNode.get(attachedNode)?.pods ?? []
   const message = (pod: Pod): string =>
     `Multi-Attach error for volume "${volume}" Volume is ${describeBlockingPods(blockingPods, pod)}`

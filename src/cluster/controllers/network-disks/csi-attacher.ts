@@ -47,7 +47,7 @@ export const csiAttacher: Pick<Controller, 'onChange' | 'sync'> = {
 
 function* attach(attachment: VolumeAttachment): Task<ApiResult<unknown>> {
   const { metadata, spec } = attachment
-  yield* explain({ did: 'attach-disk', volume: volumeOf(attachment), node: spec.nodeName })
+  yield* explain({ action: 'attach-disk', volume: volumeOf(attachment), node: spec.nodeName })
   // Adding the finalizer triggers the next sync.
   if (!hasAttacherFinalizer(attachment))
     return yield* setFinalizers(attachment, [...(metadata.finalizers ?? []), finalizerOf(attachment)])
@@ -79,7 +79,7 @@ function* getAttachError(
 }
 
 function* detach(attachment: VolumeAttachment): Task<ApiResult<unknown>> {
-  yield* explain({ did: 'detach-disk', volume: volumeOf(attachment), node: attachment.spec.nodeName })
+  yield* explain({ action: 'detach-disk', volume: volumeOf(attachment), node: attachment.spec.nodeName })
   yield* sleep(OPERATION_MICROS)
   const remainingFinalizers =
     attachment.metadata.finalizers?.filter((finalizer) => finalizer !== finalizerOf(attachment)) ?? []

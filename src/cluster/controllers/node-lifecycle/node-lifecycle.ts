@@ -189,7 +189,7 @@ function* markUnknown(initialNode: Node): Task<boolean> {
   for (let attempt = 1; attempt <= STATUS_ATTEMPTS; attempt++) {
     const markedNode = withUnknownConditions(node, yield* wallClock())
     if (markedNode === node) return true
-    yield* explain({ did: 'mark-node-unknown', node: node.metadata.name })
+    yield* explain({ action: 'mark-node-unknown', node: node.metadata.name })
     const updated = yield* api.updateStatus(NODES, markedNode)
     if (updated.ok) return true
     yield* sleep(STATUS_RETRY_MICROS)
@@ -210,7 +210,7 @@ function* syncNoExecuteTaints(node: Node, observedReady: ReadyStatus): Task<void
     yield* memory.delete(EVICTION_TIME_PREFIX + name)
     if (!hasOutdatedTaints(node, 'True')) return
     // `allDark` means that the taints are removed because no node in the cluster is ready.
-    yield* explain({ did: 'untaint-node', node: name, allDark: observedReady !== 'True' })
+    yield* explain({ action: 'untaint-node', node: name, allDark: observedReady !== 'True' })
     yield* swapTaints(name, { add: [], remove: [noExecute(NOT_READY), noExecute(UNREACHABLE)] })
     return
   }
@@ -218,7 +218,7 @@ function* syncNoExecuteTaints(node: Node, observedReady: ReadyStatus): Task<void
     observedReady === 'Unknown' ? [UNREACHABLE, NOT_READY] : [NOT_READY, UNREACHABLE]
   if (hasTaint(node, noExecute(desiredKey))) return
   if (!hasTaint(node, noExecute(oppositeKey)) && !(yield* reserveEviction(node))) return
-  yield* explain({ did: 'taint-node', node: name, taint: `${desiredKey}:NoExecute`, ready: observedReady })
+  yield* explain({ action: 'taint-node', node: name, taint: `${desiredKey}:NoExecute`, ready: observedReady })
   const tainted = yield* swapTaints(name, { add: [noExecute(desiredKey)], remove: [noExecute(oppositeKey)] })
   if (tainted) yield* memory.delete(EVICTION_TIME_PREFIX + name)
 }
@@ -270,6 +270,6 @@ function* syncConditions(name: string): Task<SyncResult> {
   const { add, remove } = change
   if (add.length + remove.length === 0) return undefined
   const changeLabels = [...add.map(({ key }) => `+${key}`), ...remove.map(({ key }) => `-${key}`)]
-  yield* explain({ did: 'match-taints-to-conditions', node: name, changes: changeLabels.join(' ') })
+  yield* explain({ action: 'match-taints-to-conditions', node: name, changes: changeLabels.join(' ') })
   return (yield* swapTaints(name, change)) ? undefined : { error: 'failed to swap taints of node' }
 }

@@ -83,14 +83,14 @@ function* syncUnboundClaim(claim: PersistentVolumeClaim, key: string): Task<Sync
     onlyPreBound: waitsForFirstConsumer(existingClass),
   })
   if (volume !== undefined) {
-    yield* explain({ did: 'bind-claim', claim: key, volume: volume.metadata.name, named: false })
+    yield* explain({ action: 'bind-claim', claim: key, volume: volume.metadata.name, named: false })
     return yield* bind(volume, claim)
   }
   if (claim.spec.storageClassName === undefined) {
     const defaultStorageClass = findDefaultClass(yield* cache.list(STORAGE_CLASSES))
     if (defaultStorageClass !== undefined) {
       const { name } = defaultStorageClass.metadata
-      yield* explain({ did: 'set-default-class', claim: key, storageClass: name })
+      yield* explain({ action: 'set-default-class', claim: key, storageClass: name })
       const updatedClaim = shallowMerge(claim, { spec: shallowMerge(claim.spec, { storageClassName: name }) })
       return toSyncResult(yield* api.update(PERSISTENT_VOLUME_CLAIMS, updatedClaim))
     }
@@ -98,11 +98,11 @@ function* syncUnboundClaim(claim: PersistentVolumeClaim, key: string): Task<Sync
   const storageClass =
     existingClass ?? getImpliedClass(claim, (yield* readClusterProfile()).hasNetworkDisks === true)
   if (waitsForFirstConsumer(storageClass) && claim.metadata.annotations?.[SELECTED_NODE] === undefined) {
-    yield* explainOnce(key, { did: 'wait-for-consumer', claim: key })
+    yield* explainOnce(key, { action: 'wait-for-consumer', claim: key })
     yield* recordDelayedBindingEvent(claim)
   } else if (storageClassNameOf(claim) !== '') return yield* provision(claim, key, storageClass)
   else {
-    yield* explainOnce(key, { did: 'find-no-volume', claim: key })
+    yield* explainOnce(key, { action: 'find-no-volume', claim: key })
     const message = 'no persistent volumes available for this claim and no storage class is set'
     yield* recordClaimEvent(claim, 'Normal', 'FailedBinding', message)
   }
@@ -140,11 +140,11 @@ function* provision(
       storageClass === undefined
         ? `storageclass.storage.k8s.io "${storageClassNameOf(claim)}" not found`
         : `no volume plugin matched name: ${provisioner}`
-    yield* explainOnce(key, { did: 'fail-provisioning', claim: key, why: errorMessage })
+    yield* explainOnce(key, { action: 'fail-provisioning', claim: key, why: errorMessage })
     yield* recordClaimEvent(claim, 'Warning', 'ProvisioningFailed', errorMessage)
     return undefined
   }
-  yield* explainOnce(key, { did: 'wait-for-provisioner', claim: key, provisioner })
+  yield* explainOnce(key, { action: 'wait-for-provisioner', claim: key, provisioner })
   if (claim.metadata.annotations?.[STORAGE_PROVISIONER] !== provisioner) {
     const annotatedClaim = withAnnotations(claim, {
       'volume.beta.kubernetes.io/storage-provisioner': provisioner,
@@ -169,10 +169,10 @@ function* syncPreBoundClaim(claim: PersistentVolumeClaim, key: string, name: str
     !isBoundToOtherClaim &&
     (mismatchReason === null || volume.spec.claimRef !== undefined)
   ) {
-    yield* explain({ did: 'bind-claim', claim: key, volume: name, named: true })
+    yield* explain({ action: 'bind-claim', claim: key, volume: name, named: true })
     return yield* bind(volume, claim)
   }
-  yield* explainOnce(key, { did: 'refuse-named-volume', claim: key, volume: name })
+  yield* explainOnce(key, { action: 'refuse-named-volume', claim: key, volume: name })
   if (isBoundToOtherClaim)
     yield* recordClaimEvent(
       claim,
@@ -202,7 +202,7 @@ function* syncBoundClaim(claim: PersistentVolumeClaim, key: string): Task<SyncRe
     return volume === undefined ? undefined : yield* bind(volume, claim)
   }
   if (claim.status.phase === 'Lost') return undefined
-  yield* explain({ did: 'lose-volume', claim: key, volume: volumeName })
+  yield* explain({ action: 'lose-volume', claim: key, volume: volumeName })
   const result = yield* setClaimPhase(claim, 'Lost', null)
   if (result.ok) yield* recordClaimEvent(claim, 'Warning', lostReason.reason, lostReason.message)
   return toSyncResult(result)

@@ -46,7 +46,7 @@ export function* recycle(volume: PersistentVolume): Task<SyncResult> {
   const name = `recycler-for-${volume.metadata.name}`
   const podResult = yield* api.get(PODS, NAMESPACE, name)
   if (failedWith(podResult, 'NotFound')) {
-    yield* explain({ did: 'recycle-volume', volume: volume.metadata.name })
+    yield* explain({ action: 'recycle-volume', volume: volume.metadata.name })
     const created = yield* api.create(PODS, buildRecyclerPod(name, hostPath.path))
     return created.ok ? POLL_AGAIN : toSyncResult(created)
   }

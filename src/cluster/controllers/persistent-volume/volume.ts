@@ -20,7 +20,7 @@ export function* syncVolume(name: string): Task<SyncResult> {
   if (volume === undefined) return undefined
   const { claimRef } = volume.spec
   if (claimRef === undefined || (claimRef.uid ?? '') === '') {
-    if (volume.status.phase !== 'Available') yield* explain({ did: 'offer-volume', volume: name })
+    if (volume.status.phase !== 'Available') yield* explain({ action: 'offer-volume', volume: name })
     return toSyncResult(yield* setVolumePhase(volume, 'Available'))
   }
   const key = `${claimRef.namespace ?? ''}/${claimRef.name ?? ''}`
@@ -45,7 +45,7 @@ function* reclaimVolume(volume: PersistentVolume, key: string): Task<SyncResult>
   const { persistentVolumeReclaimPolicy: policy = 'Retain' } = volume.spec
   let released = volume
   if (volume.status.phase !== 'Released' && volume.status.phase !== 'Failed') {
-    yield* explain({ did: 'release-volume', claim: key, volume: name, policy })
+    yield* explain({ action: 'release-volume', claim: key, volume: name, policy })
     const result = yield* setVolumePhase(volume, 'Released')
     if (!result.ok) return toSyncResult(result)
     released = result.object
@@ -55,7 +55,7 @@ function* reclaimVolume(volume: PersistentVolume, key: string): Task<SyncResult>
     return undefined
   const deleteError = getDeleterError(volume)
   if (deleteError === null) {
-    yield* explain({ did: 'delete-volume', volume: name })
+    yield* explain({ action: 'delete-volume', volume: name })
     return toSyncResult(yield* api.delete(PERSISTENT_VOLUMES, null, name))
   }
   if (released.status.phase === 'Failed') return undefined
@@ -92,7 +92,7 @@ function getDeleterError({ metadata, spec: { hostPath } }: PersistentVolume): st
  */
 function* unbind(volume: PersistentVolume, otherVolumeName: string): Task<SyncResult> {
   const { name, annotations = {} } = volume.metadata
-  yield* explain({ did: 'unbind-volume', volume: name, other: otherVolumeName })
+  yield* explain({ action: 'unbind-volume', volume: name, other: otherVolumeName })
   const { [BOUND_BY_CONTROLLER]: byController, ...otherAnnotations } = annotations
   const { claimRef, ...spec } = volume.spec
   const { uid: _uid, ...preBoundRef } = claimRef ?? {}

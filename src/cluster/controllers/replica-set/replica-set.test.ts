@@ -21,9 +21,9 @@ test('creates one Pod and updates the status with the same writes as a real cont
     'PUT /apis/apps/v1/namespaces/default/replicasets/web/status {"replicas":1,"fullyLabeledReplicas":1,"readyReplicas":1,"availableReplicas":1,"terminatingReplicas":0,"observedGeneration":1}',
   ])
   expect(world.initialFacts()).toEqual([
-    { did: 'create-pods', have: 0, want: 1, more: 1 },
-    { did: 'report-replicas', have: 1, want: 1, ready: 0 },
-    { did: 'report-replicas', have: 1, want: 1, ready: 1 },
+    { action: 'create-pods', current: 0, desired: 1, toCreate: 1 },
+    { action: 'report-replicas', current: 1, desired: 1, ready: 0 },
+    { action: 'report-replicas', current: 1, desired: 1, ready: 1 },
   ])
 })
 

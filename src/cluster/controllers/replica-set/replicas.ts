@@ -26,11 +26,21 @@ export function* manageReplicas(
   if (missing === 0) return null
   const count = Math.min(Math.abs(missing), BURST_REPLICAS)
   if (missing > 0) {
-    yield* explain({ did: 'create-pods', have: currentReplicas, want: desiredReplicas, more: count })
+    yield* explain({
+      action: 'create-pods',
+      current: currentReplicas,
+      desired: desiredReplicas,
+      toCreate: count,
+    })
     const pod = podFromTemplate(replicaSet, replicaSet.spec.template)
     return yield* createPods(replicaSet, new Array(count).fill(pod))
   }
-  yield* explain({ did: 'delete-pods', have: currentReplicas, want: desiredReplicas, fewer: count })
+  yield* explain({
+    action: 'delete-pods',
+    current: currentReplicas,
+    desired: desiredReplicas,
+    toDelete: count,
+  })
   const related = count < activePods.length ? yield* getIndirectlyRelatedPods(ref, replicaSet) : activePods
   return yield* deletePods(replicaSet, getPodsToDelete(activePods, related, count, yield* wallClock()))
 }

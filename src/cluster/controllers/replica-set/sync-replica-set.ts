@@ -87,9 +87,9 @@ function* updateStatus(
   if (!isSameStatus(replicaSet.status, status)) {
     const { replicas: currentReplicas, readyReplicas: ready = 0 } = status
     yield* explain({
-      did: 'report-replicas',
-      have: currentReplicas,
-      want: replicaSet.spec.replicas ?? 1,
+      action: 'report-replicas',
+      current: currentReplicas,
+      desired: replicaSet.spec.replicas ?? 1,
       ready,
     })
     const error = yield* writeStatus(ref, replicaSet, status)

@@ -1,93 +1,110 @@
-// A fact is a structured record, in the trace, of what a controller decided to do. `did` identifies the
+// A fact is a structured record, in the trace, of what a controller decided to do. `action` identifies the
 // decision, like the message of a structured log entry, and the other fields are its parameters.
 // `session/projections/phrases/` turns facts into display text.
 
-/**
- * Facts about ReplicaSets, Deployments, StatefulSets and DaemonSets. `have` is the current Pod count and
- * `want` the desired count. `more` and `fewer` are the numbers of Pods to create and delete.
- */
+/** Facts about ReplicaSets, Deployments, StatefulSets and DaemonSets. The counts are numbers of Pods. */
 export type WorkloadFact =
-  | { readonly did: 'create-pods'; readonly have: number; readonly want: number; readonly more: number }
-  | { readonly did: 'delete-pods'; readonly have: number; readonly want: number; readonly fewer: number }
-  | { readonly did: 'report-replicas'; readonly have: number; readonly want: number; readonly ready: number }
   | {
-      readonly did: 'create-replica-set'
-      readonly replicaSet: string
-      readonly replicas: number
-      readonly want: number
+      readonly action: 'create-pods'
+      readonly current: number
+      readonly desired: number
+      readonly toCreate: number
     }
   | {
-      readonly did: 'scale-replica-set'
+      readonly action: 'delete-pods'
+      readonly current: number
+      readonly desired: number
+      readonly toDelete: number
+    }
+  | {
+      readonly action: 'report-replicas'
+      readonly current: number
+      readonly desired: number
+      readonly ready: number
+    }
+  | {
+      readonly action: 'create-replica-set'
       readonly replicaSet: string
-      readonly have: number
-      readonly want: number
+      readonly replicas: number
+      readonly desired: number
+    }
+  | {
+      readonly action: 'scale-replica-set'
+      readonly replicaSet: string
+      readonly current: number
+      readonly desired: number
     }
   /**
    * The ReplicaSet is not scaled. Only the annotation that records the Deployment's desired replicas changes.
    */
-  | { readonly did: 'annotate-replica-set'; readonly replicaSet: string; readonly want: number }
+  | { readonly action: 'annotate-replica-set'; readonly replicaSet: string; readonly desired: number }
   /**
    * An existing ReplicaSet matches the current template, so its annotations (including the revision) are
    * updated.
    */
-  | { readonly did: 'renumber-replica-set'; readonly replicaSet: string; readonly revision: string }
+  | { readonly action: 'renumber-replica-set'; readonly replicaSet: string; readonly revision: string }
   | {
-      readonly did: 'delete-replica-set'
+      readonly action: 'delete-replica-set'
       readonly replicaSet: string
       readonly revision: number
       readonly limit: number
     }
-  | { readonly did: 'pause-rollout' }
-  | { readonly did: 'resume-rollout' }
+  | { readonly action: 'pause-rollout' }
+  | { readonly action: 'resume-rollout' }
   | {
-      readonly did: 'report-rollout'
+      readonly action: 'report-rollout'
       readonly updated: number
-      readonly want: number
+      readonly desired: number
       readonly available: number
     }
   /** The `-ordinals` facts are about the Pods of a StatefulSet. */
-  | { readonly did: 'create-ordinals'; readonly pods: readonly string[] }
-  | { readonly did: 'delete-ordinals'; readonly pods: readonly string[] }
+  | { readonly action: 'create-ordinals'; readonly pods: readonly string[] }
+  | { readonly action: 'delete-ordinals'; readonly pods: readonly string[] }
   /** `waitsFor` names the Pod that must become ready or be deleted before the controller proceeds. */
   | {
-      readonly did: 'report-ordinals'
+      readonly action: 'report-ordinals'
       readonly ready: number
-      readonly want: number
+      readonly desired: number
       readonly waitsFor?: string
       readonly until?: 'ready' | 'gone'
     }
-  | { readonly did: 'create-daemon-pods'; readonly more: number }
-  | { readonly did: 'delete-daemon-pods'; readonly fewer: number }
-  | { readonly did: 'report-daemon-pods'; readonly ready: number; readonly want: number }
-  | { readonly did: 'create-revision'; readonly revision: number }
-  | { readonly did: 'reuse-revision'; readonly name: string; readonly revision: number }
-  | { readonly did: 'delete-revision'; readonly name: string }
+  | { readonly action: 'create-daemon-pods'; readonly toCreate: number }
+  | { readonly action: 'delete-daemon-pods'; readonly toDelete: number }
+  | { readonly action: 'report-daemon-pods'; readonly ready: number; readonly desired: number }
+  | { readonly action: 'create-revision'; readonly revision: number }
+  | { readonly action: 'reuse-revision'; readonly name: string; readonly revision: number }
+  | { readonly action: 'delete-revision'; readonly name: string }
 
 export type JobFact =
   | {
-      readonly did: 'create-job-pods'
+      readonly action: 'create-job-pods'
       readonly succeeded: number
-      readonly want: number
+      readonly desired: number
       readonly active: number
-      readonly more: number
+      readonly toCreate: number
     }
   | {
-      readonly did: 'delete-job-pods'
+      readonly action: 'delete-job-pods'
       readonly active: number
-      readonly want: number
-      readonly fewer: number
+      readonly desired: number
+      readonly toDelete: number
     }
   /** `why` is the message of the Job's condition. */
-  | { readonly did: 'end-job'; readonly why: string; readonly active: number }
-  | { readonly did: 'report-job'; readonly succeeded: number; readonly want: number; readonly active: number }
+  | { readonly action: 'end-job'; readonly why: string; readonly active: number }
+  | {
+      readonly action: 'report-job'
+      readonly succeeded: number
+      readonly desired: number
+      readonly active: number
+    }
   /** The Job tracking finalizer is removed from an orphaned Pod. */
-  | { readonly did: 'release-job-pod'; readonly pod: string }
-  | { readonly did: 'delete-finished-job'; readonly job: string; readonly seconds: number }
-  | { readonly did: 'create-due-job'; readonly job: string; readonly due: string }
-  | { readonly did: 'skip-due-job' }
-  | { readonly did: 'find-unknown-jobs'; readonly count: number }
-  | { readonly did: 'delete-old-jobs'; readonly count: number }
-  | { readonly did: 'report-jobs'; readonly active: number }
+  | { readonly action: 'release-job-pod'; readonly pod: string }
+  | { readonly action: 'delete-finished-job'; readonly job: string; readonly seconds: number }
+  | { readonly action: 'create-due-job'; readonly job: string; readonly due: string }
+  | { readonly action: 'skip-due-job' }
+  | { readonly action: 'find-unknown-jobs'; readonly count: number }
+  | { readonly action: 'delete-old-jobs'; readonly count: number }
+  | { readonly action: 'report-jobs'; readonly active: number }
 
 /**
  * The terms of an autoscaler's formula, `ceil(pods × use / goal) = result`, where `use` is the current metric
@@ -113,8 +130,8 @@ export interface ReplicaFormula {
 type ReplicaRule = 'tolerance' | 'guessed' | 'stabilization' | 'rate' | 'min' | 'max'
 
 export interface ReplicaDecision extends ReplicaFormula {
-  readonly have: number
-  readonly want: number
+  readonly current: number
+  readonly desired: number
   /** `none` if the result of the formula is used unchanged. */
   readonly rule: ReplicaRule | 'none'
   /**
@@ -128,35 +145,35 @@ export interface ReplicaDecision extends ReplicaFormula {
 
 /** Facts about autoscaling and disruption budgets. */
 export type ScalingFact =
-  | { readonly did: 'measure-load'; readonly target: string }
-  | ({ readonly did: 'compute-replicas'; readonly target: string } & ReplicaDecision)
+  | { readonly action: 'measure-load'; readonly target: string }
+  | ({ readonly action: 'compute-replicas'; readonly target: string } & ReplicaDecision)
   | {
-      readonly did: 'scale-to-load'
+      readonly action: 'scale-to-load'
       readonly target: string
-      readonly have: number
-      readonly want: number
+      readonly current: number
+      readonly desired: number
       /** The metric that requires scaling up. Absent if all metrics are below their targets. */
       readonly metric?: string
     }
   | {
-      readonly did: 'scale-into-range'
+      readonly action: 'scale-into-range'
       readonly target: string
-      readonly have: number
-      readonly want: number
+      readonly current: number
+      readonly desired: number
       readonly bound: 'above Spec.MaxReplicas' | 'below Spec.MinReplicas'
     }
   | {
-      readonly did: 'report-budget'
+      readonly action: 'report-budget'
       readonly budget: string
       readonly healthy: number
       readonly allowed: number
     }
 
 export type NodeFact =
-  | { readonly did: 'assign-pod-cidr'; readonly node: string; readonly podCIDR: string }
-  | { readonly did: 'mark-node-unknown'; readonly node: string }
+  | { readonly action: 'assign-pod-cidr'; readonly node: string; readonly podCIDR: string }
+  | { readonly action: 'mark-node-unknown'; readonly node: string }
   | {
-      readonly did: 'taint-node'
+      readonly action: 'taint-node'
       readonly node: string
       readonly taint: string
       readonly ready: 'Unknown' | 'False'
@@ -165,11 +182,11 @@ export type NodeFact =
    * `allDark` is true if no node is ready, in which case the controller assumes that it is partitioned from
    * the nodes and stops evicting.
    */
-  | { readonly did: 'untaint-node'; readonly node: string; readonly allDark: boolean }
-  | { readonly did: 'match-taints-to-conditions'; readonly node: string; readonly changes: string }
-  | { readonly did: 'evict-pod'; readonly pod: string }
+  | { readonly action: 'untaint-node'; readonly node: string; readonly allDark: boolean }
+  | { readonly action: 'match-taints-to-conditions'; readonly node: string; readonly changes: string }
+  | { readonly action: 'evict-pod'; readonly pod: string }
   | {
-      readonly did: 'collect-pod'
+      readonly action: 'collect-pod'
       readonly pod: string
       readonly why: 'orphaned' | 'out-of-service' | 'unscheduled' | 'terminated'
     }
@@ -185,103 +202,113 @@ interface VolumeAndNode {
 /** In most of these facts, `claim` has the form `namespace/name`. */
 export type StorageFact =
   /** `named` is true if the claim requested this volume in `spec.volumeName`. */
-  | { readonly did: 'bind-claim'; readonly claim: string; readonly volume: string; readonly named: boolean }
-  | { readonly did: 'wait-for-consumer'; readonly claim: string }
-  | { readonly did: 'set-default-class'; readonly claim: string; readonly storageClass: string }
-  | { readonly did: 'wait-for-provisioner'; readonly claim: string; readonly provisioner: string }
-  | { readonly did: 'refuse-named-volume'; readonly claim: string; readonly volume: string }
-  | { readonly did: 'lose-volume'; readonly claim: string; readonly volume: string }
-  | { readonly did: 'find-no-volume'; readonly claim: string }
-  /** `why` is the message of the claim's Event. */
-  | { readonly did: 'fail-provisioning'; readonly claim: string; readonly why: string }
-  | { readonly did: 'provision-volume'; readonly claim: string }
-  /** The volume's phase becomes Available. */
-  | { readonly did: 'offer-volume'; readonly volume: string }
   | {
-      readonly did: 'release-volume'
+      readonly action: 'bind-claim'
+      readonly claim: string
+      readonly volume: string
+      readonly named: boolean
+    }
+  | { readonly action: 'wait-for-consumer'; readonly claim: string }
+  | { readonly action: 'set-default-class'; readonly claim: string; readonly storageClass: string }
+  | { readonly action: 'wait-for-provisioner'; readonly claim: string; readonly provisioner: string }
+  | { readonly action: 'refuse-named-volume'; readonly claim: string; readonly volume: string }
+  | { readonly action: 'lose-volume'; readonly claim: string; readonly volume: string }
+  | { readonly action: 'find-no-volume'; readonly claim: string }
+  /** `why` is the message of the claim's Event. */
+  | { readonly action: 'fail-provisioning'; readonly claim: string; readonly why: string }
+  | { readonly action: 'provision-volume'; readonly claim: string }
+  /** The volume's phase becomes Available. */
+  | { readonly action: 'offer-volume'; readonly volume: string }
+  | {
+      readonly action: 'release-volume'
       readonly claim: string
       readonly volume: string
       readonly policy: string
     }
   /** `other` is the volume that the claim was bound to instead. */
-  | { readonly did: 'unbind-volume'; readonly volume: string; readonly other: string }
-  | { readonly did: 'recycle-volume'; readonly volume: string }
-  | { readonly did: 'delete-volume'; readonly volume: string }
-  | ({ readonly did: 'attach-volume' } & VolumeAndNode)
+  | { readonly action: 'unbind-volume'; readonly volume: string; readonly other: string }
+  | { readonly action: 'recycle-volume'; readonly volume: string }
+  | { readonly action: 'delete-volume'; readonly volume: string }
+  | ({ readonly action: 'attach-volume' } & VolumeAndNode)
   /**
    * The CSI attacher records `attach-disk` and `detach-disk`. The attach/detach controller records their
    * `-volume` counterparts.
    */
-  | ({ readonly did: 'attach-disk' } & VolumeAndNode)
-  | ({ readonly did: 'detach-disk' } & VolumeAndNode)
-  | ({ readonly did: 'wait-for-unmount' } & VolumeAndNode)
-  | ({ readonly did: 'detach-volume'; readonly why: DetachReason } & VolumeAndNode)
+  | ({ readonly action: 'attach-disk' } & VolumeAndNode)
+  | ({ readonly action: 'detach-disk' } & VolumeAndNode)
+  | ({ readonly action: 'wait-for-unmount' } & VolumeAndNode)
+  | ({ readonly action: 'detach-volume'; readonly why: DetachReason } & VolumeAndNode)
   /** `holder` is the node to which the volume is still attached. */
-  | ({ readonly did: 'wait-for-detach'; readonly holder: string } & VolumeAndNode)
-  | ({ readonly did: 'report-attachment'; readonly isAttached: boolean } & VolumeAndNode)
-  | { readonly did: 'protect-claim'; readonly claim: string; readonly pod: string }
-  | { readonly did: 'protect-volume'; readonly volume: string }
-  | { readonly did: 'end-protection'; readonly name: string; readonly finalizer: string }
+  | ({ readonly action: 'wait-for-detach'; readonly holder: string } & VolumeAndNode)
+  | ({ readonly action: 'report-attachment'; readonly isAttached: boolean } & VolumeAndNode)
+  | { readonly action: 'protect-claim'; readonly claim: string; readonly pod: string }
+  | { readonly action: 'protect-volume'; readonly volume: string }
+  | { readonly action: 'end-protection'; readonly name: string; readonly finalizer: string }
   /**
    * `pod` is the Pod whose ephemeral volume needs the claim. It is absent for a claim created from a
    * StatefulSet's template.
    */
-  | { readonly did: 'create-claim'; readonly claim: string; readonly pod?: string }
+  | { readonly action: 'create-claim'; readonly claim: string; readonly pod?: string }
   /** `owner` is the object whose deletion cascades to the claim, if there is one. */
-  | { readonly did: 'set-claim-owner'; readonly claim: string; readonly owner?: string }
+  | { readonly action: 'set-claim-owner'; readonly claim: string; readonly owner?: string }
 
 export type NamespaceFact =
-  | { readonly did: 'publish-root-ca'; readonly namespace: string }
-  | { readonly did: 'create-service-account'; readonly namespace: string; readonly serviceAccount: string }
-  | { readonly did: 'empty-namespace'; readonly namespace: string }
+  | { readonly action: 'publish-root-ca'; readonly namespace: string }
+  | { readonly action: 'create-service-account'; readonly namespace: string; readonly serviceAccount: string }
+  | { readonly action: 'empty-namespace'; readonly namespace: string }
   /** `left` summarizes the remaining objects, such as "2 pods, 1 secrets". */
   | {
-      readonly did: 'wait-for-content'
+      readonly action: 'wait-for-content'
       readonly namespace: string
       readonly left: string
       readonly seconds: number
     }
-  | { readonly did: 'finalize-namespace'; readonly namespace: string }
-  | { readonly did: 'count-quota'; readonly namespace: string; readonly quota: string }
+  | { readonly action: 'finalize-namespace'; readonly namespace: string }
+  | { readonly action: 'count-quota'; readonly namespace: string; readonly quota: string }
 
 /** Facts of the garbage collector. `name` includes the namespace. */
 export type DependentFact =
-  | { readonly did: 'wait-for-dependents'; readonly kind: string; readonly name: string }
-  | { readonly did: 'check-owners'; readonly kind: string; readonly name: string }
-  | { readonly did: 'drop-owners'; readonly kind: string; readonly name: string }
+  | { readonly action: 'wait-for-dependents'; readonly kind: string; readonly name: string }
+  | { readonly action: 'check-owners'; readonly kind: string; readonly name: string }
+  | { readonly action: 'drop-owners'; readonly kind: string; readonly name: string }
   | {
-      readonly did: 'delete-dependent'
+      readonly action: 'delete-dependent'
       readonly kind: string
       readonly name: string
       readonly ownerKind: string
       readonly owner: string
     }
-  | { readonly did: 'end-foreground-deletion'; readonly kind: string; readonly name: string }
-  | { readonly did: 'orphan-dependents'; readonly kind: string; readonly name: string }
+  | { readonly action: 'end-foreground-deletion'; readonly kind: string; readonly name: string }
+  | { readonly action: 'orphan-dependents'; readonly kind: string; readonly name: string }
 
 export type ClusterFact =
-  | { readonly did: 'sync'; readonly key: string }
-  | { readonly did: 'install-addons' }
-  | { readonly did: 'request-load-balancer'; readonly service: string }
-  | { readonly did: 'release-load-balancer'; readonly service: string }
+  | { readonly action: 'sync'; readonly key: string }
+  | { readonly action: 'install-addons' }
+  | { readonly action: 'request-load-balancer'; readonly service: string }
+  | { readonly action: 'release-load-balancer'; readonly service: string }
   | {
-      readonly did: 'write-endpoint-slices'
+      readonly action: 'write-endpoint-slices'
       readonly endpoints: number
       readonly create: number
       readonly update: number
       readonly delete: number
     }
-  | { readonly did: 'aggregate-cluster-role'; readonly clusterRole: string; readonly rules: number }
-  | { readonly did: 'issue-certificate'; readonly user: string; readonly request: string }
+  | { readonly action: 'aggregate-cluster-role'; readonly clusterRole: string; readonly rules: number }
+  | { readonly action: 'issue-certificate'; readonly user: string; readonly request: string }
   /** `why` is the message of the request's condition. */
-  | { readonly did: 'refuse-certificate'; readonly request: string; readonly why: string }
-  | { readonly did: 'delete-certificate-request'; readonly request: string; readonly state: string }
+  | { readonly action: 'refuse-certificate'; readonly request: string; readonly why: string }
+  | { readonly action: 'delete-certificate-request'; readonly request: string; readonly state: string }
 
 /** `owner` is the key of a custom resource. */
 export type OperatorFact =
-  | { readonly did: 'create-owned'; readonly kind: string; readonly owner: string }
-  | { readonly did: 'scale-owned'; readonly owner: string; readonly have: number; readonly want: number }
-  | { readonly did: 'report-phase'; readonly phase: string; readonly ready: number }
+  | { readonly action: 'create-owned'; readonly kind: string; readonly owner: string }
+  | {
+      readonly action: 'scale-owned'
+      readonly owner: string
+      readonly current: number
+      readonly desired: number
+    }
+  | { readonly action: 'report-phase'; readonly phase: string; readonly ready: number }
 
 export type ControllerFact =
   | OperatorFact

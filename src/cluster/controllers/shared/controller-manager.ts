@@ -265,14 +265,14 @@ export class ControllerRuntime implements SyncHost<S> {
     context.cause = context.trace({ type: 'reconcile', step: 'start', controller, key, fact })
   }
 
-  /** Traces a periodic check as a `look` step, which marks the sync as routine until it calls `explain`. */
+  /** Traces a periodic check as a `check` step, which marks the sync as routine until it calls `explain`. */
   traceRoutineCheck(state: S, task: number, fact: ControllerFact, context: Context): void {
     const sync = state.syncs.get(task)
     if (sync === undefined) return
     sync.fact = fact
     sync.isRoutineCheck = true
     const { controller, key } = sync
-    context.cause = context.trace({ type: 'reconcile', step: 'look', controller, key, fact })
+    context.cause = context.trace({ type: 'reconcile', step: 'check', controller, key, fact })
   }
 
   record(state: S, task: number, draft: EventDraft, context: Context): void {
@@ -298,7 +298,7 @@ export class ControllerRuntime implements SyncHost<S> {
         if (controller !== null) addDelayedKey(controller.queue, message, context)
         break
       }
-      case 'queue-again': {
+      case 'requeue': {
         const controller = this.getControllerState(state, message.queue)
         if (controller !== null) requeueParkedKey(controller.queue, message.key)
         break
@@ -448,7 +448,7 @@ export class ControllerRuntime implements SyncHost<S> {
     if (controller === null) return null
     if (effect.effect === 'request') {
       if (sync.fact === null)
-        this.explain(state, task.id, Object.freeze({ did: 'sync', key: sync.key }), context)
+        this.explain(state, task.id, Object.freeze({ action: 'sync', key: sync.key }), context)
       return null
     }
     return performSyncEffect(this, state, controller, task.id, effect, context)

@@ -28,7 +28,7 @@ export type SyncEffect =
   | { readonly effect: 'clock' }
   | { readonly effect: 'explain'; readonly fact: ControllerFact }
   /** See `traceRoutineCheck`. */
-  | { readonly effect: 'look'; readonly fact: ControllerFact }
+  | { readonly effect: 'check'; readonly fact: ControllerFact }
   | { readonly effect: 'record-events'; readonly drafts: readonly EventDraft[] }
   | { readonly effect: 'enqueue'; readonly key: string; readonly delayMicros: number }
   /** See `enqueueAtDeadline`. */
@@ -88,7 +88,7 @@ export const explain = (fact: ControllerFact): Task<void> =>
 
 /** Like `explain`, but for a periodic check. The trace marks the sync as routine until it calls `explain`. */
 export const traceRoutineCheck = (fact: ControllerFact): Task<void> =>
-  yieldEffect({ effect: 'look', fact: deepFreeze(fact) })
+  yieldEffect({ effect: 'check', fact: deepFreeze(fact) })
 
 /** Records several Events in one effect, to avoid the cost of suspending the task for each. */
 export const recordEvents = (drafts: readonly EventDraft[]): Task<void> =>

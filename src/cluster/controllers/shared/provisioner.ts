@@ -84,7 +84,7 @@ function* provision(provisioner: Provisioner, key: string): Task<SyncResult> {
   const name = `pvc-${claim.metadata.uid}`
   const settings = (yield* cache.get(STORAGE_CLASSES, storageClassNameOf(claim))) ?? provisioner.fallbackClass
   if (settings === undefined || (yield* cache.get(PERSISTENT_VOLUMES, name)) !== undefined) return undefined
-  yield* explain({ did: 'provision-volume', claim: key })
+  yield* explain({ action: 'provision-volume', claim: key })
   const startMessage = `External provisioner is provisioning volume for claim "${key}"`
   yield* recordEvent({ object: claim, type: 'Normal', reason: 'Provisioning', message: startMessage })
   const placement = provisioner.placeVolume(claim, settings, name, yield* cache.list(NODES))
@@ -136,7 +136,7 @@ function buildVolume(
 function* deleteVolume(provisioner: Provisioner, name: string): Task<SyncResult> {
   const volume = yield* cache.get(PERSISTENT_VOLUMES, name)
   if (volume === undefined || !shouldDelete(provisioner, volume)) return undefined
-  yield* explain({ did: 'delete-volume', volume: name })
+  yield* explain({ action: 'delete-volume', volume: name })
   const message =
     provisioner.findDeletionBlocker === undefined ? null : yield* provisioner.findDeletionBlocker(volume)
   if (message !== null) {

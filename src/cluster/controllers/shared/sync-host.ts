@@ -75,7 +75,7 @@ export function performSyncEffect<S>(
     case 'explain':
       host.explain(state, taskId, syncEffect.fact, context)
       return DONE
-    case 'look':
+    case 'check':
       host.traceRoutineCheck(state, taskId, syncEffect.fact, context)
       return DONE
     case 'record-event':

@@ -36,7 +36,7 @@ export function* createClaims(set: StatefulSet, pod: string): Task<string | null
     const existing = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, buildObjectKey(namespace, claim))
     if (existing?.metadata.deletionTimestamp !== undefined) return `pvc ${claim} is being deleted`
     if (existing !== undefined) continue
-    yield* explain({ did: 'create-claim', claim })
+    yield* explain({ action: 'create-claim', claim })
     const { labels, annotations } = template.metadata ?? {}
     const createResult = yield* api.create(PERSISTENT_VOLUME_CLAIMS, {
       apiVersion: 'v1',
@@ -95,7 +95,7 @@ export function* updateClaimOwners(set: StatefulSet, pods: readonly Pod[]): Task
       const desiredRefs = owner === null ? otherRefs : [...otherRefs, newControllerRef(owner)]
       if (deepEqual(currentRefs, desiredRefs)) continue
       yield* explain({
-        did: 'set-claim-owner',
+        action: 'set-claim-owner',
         claim: key,
         ...(owner === null ? {} : { owner: owner.metadata.name }),
       })

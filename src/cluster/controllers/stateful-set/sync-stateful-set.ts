@@ -82,7 +82,7 @@ function* executePlan(
   const create = plan.create.slice(0, BURST_REPLICAS)
   const remove = plan.remove.slice(0, BURST_REPLICAS)
   if (create.length > 0) {
-    yield* explain({ did: 'create-ordinals', pods: create.map((ordinal) => `${name}-${ordinal}`) })
+    yield* explain({ action: 'create-ordinals', pods: create.map((ordinal) => `${name}-${ordinal}`) })
     // Recompute `currentReplicas`, because the stored status still counts the Pod that the update has just
     // deleted.
     const { currentReplicas = 0 } = calculateStatus(input, currentRevision.metadata.name, 0)
@@ -96,7 +96,7 @@ function* executePlan(
     return yield* createPods(set, pods, formatEvent)
   }
   if (remove.length === 0) return null
-  yield* explain({ did: 'delete-ordinals', pods: remove.map(({ metadata }) => metadata.name) })
+  yield* explain({ action: 'delete-ordinals', pods: remove.map(({ metadata }) => metadata.name) })
   return yield* deletePods(set, remove, formatEvent)
 }
 
@@ -145,7 +145,7 @@ function* reportStatus(
   const status = calculateStatus(input, currentRevision.metadata.name, collisionCount)
   if (deepEqual(status, set.status)) return null
   const { readyReplicas: ready = 0 } = status
-  yield* explain({ did: 'report-ordinals', ready, want: set.spec.replicas ?? 1, ...waiting })
+  yield* explain({ action: 'report-ordinals', ready, desired: set.spec.replicas ?? 1, ...waiting })
   return yield* writeStatus(STATEFUL_SETS, set, status)
 }
 

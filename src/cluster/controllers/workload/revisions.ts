@@ -72,7 +72,7 @@ export function* syncHistory<T extends RevisionedWorkload>(
   const { collisionCount } = owner.status
   if (matchingRevision === undefined) return yield* createRevision(owner, hashLabel, data, nextRevision, old)
   if (matchingRevision.revision >= nextRevision) return { current: matchingRevision, old, collisionCount }
-  yield* explain({ did: 'reuse-revision', name: matchingRevision.metadata.name, revision: nextRevision })
+  yield* explain({ action: 'reuse-revision', name: matchingRevision.metadata.name, revision: nextRevision })
   const updateResult = yield* api.update(CONTROLLER_REVISIONS, {
     ...matchingRevision,
     revision: nextRevision,
@@ -108,7 +108,7 @@ function* createRevision(
       ...(annotations === undefined ? {} : { annotations }),
       ownerReferences: [newControllerRef(owner)],
     }
-    yield* explain({ did: 'create-revision', revision })
+    yield* explain({ action: 'create-revision', revision })
     const draft = { apiVersion: 'apps/v1', kind: 'ControllerRevision', metadata, data, revision } as const
     const createResult = yield* api.create(CONTROLLER_REVISIONS, draft)
     if (createResult.ok) return { current: createResult.object, old, collisionCount }
@@ -134,7 +134,7 @@ export function* trimHistory(
   // A negative limit retains all revisions.
   if (surplus <= 0 || historyLimit < 0) return null
   for (const { metadata } of old.filter((revision) => !isInUse(revision)).slice(0, surplus)) {
-    yield* explain({ did: 'delete-revision', name: metadata.name })
+    yield* explain({ action: 'delete-revision', name: metadata.name })
     const deleteResult = yield* api.delete(CONTROLLER_REVISIONS, metadata.namespace, metadata.name)
     if (!deleteResult.ok && !failedWith(deleteResult, 'NotFound'))
       return deleteResult.status.message ?? 'delete failed'

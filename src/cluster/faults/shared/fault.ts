@@ -91,9 +91,9 @@ export interface FaultLabels {
   /** The button label, such as "Cut the power to …". Defaults to the title and the target. */
   readonly do?: LocalizedText
   /** The past-tense description without a subject, such as "cut the power to …". */
-  readonly did: LocalizedText
+  readonly done: LocalizedText
   /** The texts for healing the fault. Absent for a one-time fault. */
-  readonly heal?: { readonly do: LocalizedText; readonly did: LocalizedText }
+  readonly heal?: { readonly do: LocalizedText; readonly done: LocalizedText }
 }
 
 export interface Fault {

@@ -139,7 +139,7 @@ export type Hop = (KernelHop | ProgramHop) & {
    * Set if the packet is discarded at this hop. If it is refused, the sender receives a TCP reset or an ICMP
    * error.
    */
-  readonly fate?: 'refused' | 'dropped'
+  readonly failure?: 'refused' | 'dropped'
 }
 
 /**

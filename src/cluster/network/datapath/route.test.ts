@@ -113,7 +113,7 @@ const synAck = (hops: readonly Hop[]): Packet => ({
 function formatHops(hops: readonly Hop[]): string {
   const { source, destination, ttl } = lastPacketOf(hops)
   const kinds = hops.slice(1).map((hop) => ('reason' in hop ? hop.reason : hop.kind))
-  return `${kinds.join(' ')}: ${hops.at(-1)?.fate ?? `${source} > ${destination} ttl ${ttl}`}`
+  return `${kinds.join(' ')}: ${hops.at(-1)?.failure ?? `${source} > ${destination} ttl ${ttl}`}`
 }
 
 test.each<[string, Partial<VirtualServer>, Partial<MachineNetwork>, Packet, string]>([
@@ -203,7 +203,7 @@ test.each<[string, Partial<VirtualServer>, Partial<MachineNetwork>, Packet, stri
     const send = createNodeRouter(rule, machine)
     const hops = send(packet)
     expect(formatHops(hops)).toBe(expectedHops)
-    if (hops.at(-1)?.fate === undefined)
+    if (hops.at(-1)?.failure === undefined)
       expect(lastPacketOf(send(synAck(hops)))).toMatchObject(reverseTuple(packet))
   },
 )

@@ -81,17 +81,17 @@ export function routePacket(packet: Packet, origin: PacketOrigin, tables: Datapa
 }
 
 /**
- * Appends a hop. Returns false if the packet is delivered or discarded (`fate` is set) at this hop. The
+ * Appends a hop. Returns false if the packet is delivered or discarded (`failure` is set) at this hop. The
  * stages below also return false when processing ends.
  */
 function addHop(state: RoutingState, hop: Hop): boolean {
   state.hops.push(hop)
   state.packet = hop.packet
-  return hop.fate === undefined && hop.kind !== 'deliver'
+  return hop.failure === undefined && hop.kind !== 'deliver'
 }
 
 const drop = (state: RoutingState, reason: DropReason, outcome: 'refused' | 'dropped' = 'dropped'): boolean =>
-  addHop(state, { kind: 'drop', reason, fate: outcome, packet: state.packet })
+  addHop(state, { kind: 'drop', reason, failure: outcome, packet: state.packet })
 
 const isLoopback = (address: string): boolean => address.startsWith('127.')
 
@@ -234,7 +234,7 @@ function loadBalance(state: RoutingState, rules: RuleSet, rule: VirtualServer): 
     // If a `Local` traffic policy excludes all endpoints, the packet is dropped. If there are no endpoints at
     // all, it is refused.
     const outcome = (rule.everywhere ?? []).length > 0 ? 'dropped' : 'refused'
-    return addHop(state, { kind: 'no-endpoints', rules, rule, fate: outcome, packet })
+    return addHop(state, { kind: 'no-endpoints', rules, rule, failure: outcome, packet })
   }
   const { address, port } = choice.server
   if (rules.writer === 'kube-proxy') {
@@ -297,7 +297,7 @@ function enforcePolicies(state: RoutingState): boolean {
   const isAllowed = (direction: PolicyVerdict['direction'], port: BridgePort | undefined): boolean => {
     const verdict = port && tables.checkPolicies(direction, port, packet)
     if (verdict === undefined) return true
-    const outcome = verdict.allowedBy === null ? ({ fate: 'dropped' } as const) : {}
+    const outcome = verdict.allowedBy === null ? ({ failure: 'dropped' } as const) : {}
     return addHop(state, { kind: 'policy', ...verdict, ...outcome, packet })
   }
   return (

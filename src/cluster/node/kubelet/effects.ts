@@ -101,12 +101,12 @@ export type KubeletEffect =
   | { readonly effect: 'hook'; readonly uid: string; readonly call: CriCall }
   | ({ readonly effect: 'http-hook'; readonly uid: string } & HttpHook)
   /** Marks the hook as finished, so that Pod termination no longer tries to interrupt it. */
-  | { readonly effect: 'hook-over'; readonly uid: string }
+  | { readonly effect: 'hook-finished'; readonly uid: string }
   | { readonly effect: 'runtime-stream'; readonly call: CriCall; readonly client: StreamEndpoint }
   /** Stops a container in a separate task, which runs the preStop hook first. */
   | { readonly effect: 'stop-after-hook'; readonly stop: StopAfterHook }
   /** Records a runtime step in the trace. */
-  | { readonly effect: 'tell'; readonly buildEvent: () => LocalEvent }
+  | { readonly effect: 'trace'; readonly buildEvent: () => LocalEvent }
 
 /** This effect is handled in `kubelet.ts`, because it needs the informers. */
 export interface FindPodEffect {
@@ -217,7 +217,7 @@ export function* runExecHook(
   call: CallOf<'ExecSync'> & CriCall,
 ): Task<CriResult<'ExecSync'> | null> {
   const result = yield* performKubeletEffect<CriResult<'ExecSync'> | false>({ effect: 'hook', uid, call })
-  yield* performKubeletEffect<void>({ effect: 'hook-over', uid })
+  yield* performKubeletEffect<void>({ effect: 'hook-finished', uid })
   return result === false ? null : result
 }
 
@@ -241,7 +241,7 @@ export const getCurrentTime = (): Task<number> => performKubeletEffect({ effect:
  * consumer.
  */
 export const traceRuntimeStep = (buildEvent: () => LocalEvent): Task<void> =>
-  performKubeletEffect({ effect: 'tell', buildEvent })
+  performKubeletEffect({ effect: 'trace', buildEvent })
 
 /** The current Node object and the desired one. */
 export interface NodeReport {

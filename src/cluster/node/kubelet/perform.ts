@@ -70,7 +70,7 @@ export function performEffect(
       return { value: deepFreeze(buildServiceEnvVarsAtStart(state, effect.pod, effect.container)) }
     case 'cluster-profile':
       return { value: state.config.profile ?? DEFAULT_PROFILE }
-    case 'hook-over':
+    case 'hook-finished':
       requireWorker(state, effect.uid).interruptToken = null
       return VOID_OUTCOME
     case 'runtime-stream':
@@ -95,7 +95,7 @@ export function performEffect(
       const worker = requireWorker(state, effect.uid)
       if (isSyncCanceled(worker, task)) return { value: false }
       worker.interruptToken = token
-      const wakeMessage: SleepElapsedMessage = { type: 'pod-rested', uid: effect.uid }
+      const wakeMessage: SleepElapsedMessage = { type: 'pod-sleep-elapsed', uid: effect.uid }
       context.timer(seconds(effect.seconds), wakeMessage, { continues: true })
       return 'pending'
     }
@@ -155,7 +155,7 @@ export function performEffect(
         runner,
       )
       return VOID_OUTCOME
-    case 'tell':
+    case 'trace':
       // Record a runtime step in the trace.
       context.cause = context.isObserved('runtime')
         ? context.trace(effect.buildEvent())

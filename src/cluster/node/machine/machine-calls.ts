@@ -114,7 +114,7 @@ export interface CapturedTraversal {
 
 interface MachineMethods {
   /** Returns a snapshot of the machine. */
-  Look: { readonly call: object; readonly result: MachineSnapshot }
+  GetSnapshot: { readonly call: object; readonly result: MachineSnapshot }
   /** Applies the changes and returns the updated snapshot. */
   Write: { readonly call: { readonly changes: FileChanges }; readonly result: MachineSnapshot }
   /** Applies the `systemctl` action `order` to a unit. */

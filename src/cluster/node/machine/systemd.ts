@@ -134,7 +134,7 @@ function executeCall(
   context: Context,
 ): MachineResult {
   switch (call.method) {
-    case 'Look':
+    case 'GetSnapshot':
       return takeSnapshot(state, context)
     case 'Write':
       recordFileChanges(state.disk, call.changes)

@@ -74,7 +74,7 @@ export function handleNetworkMessage(node: NodeNetwork, delivery: Delivery): voi
   if (message.type === 'traffic-request' || message.type === 'dns-request')
     return startNetworkCall(node, { message, seq: delivery.seq, caller: delivery.from })
   if (message.type === 'departure') return processPacket(node, message.departure)
-  if (message.type === 'query-late') return handleQueryTimeout(node, message.id)
+  if (message.type === 'query-timeout') return handleQueryTimeout(node, message.id)
   if (relayFromApiserver(node, delivery)) return
   if (state.client.started) client.handle(state, delivery, context)
   const { heldPackets } = state
@@ -103,7 +103,7 @@ function receiveReply(node: NodeNetwork, message: ReplyPacket): void {
   const { call, sentPacket, lookup } = socket
   if (!isSameTuple(reverseTuple(packet), sentPacket))
     return recordTraversal(node, message, [
-      { kind: 'drop', reason: 'unexpected-source', fate: 'dropped', packet },
+      { kind: 'drop', reason: 'unexpected-source', failure: 'dropped', packet },
     ])
   node.state.sockets.delete(message.id)
   if (message.type === 'dns-response') {

@@ -70,7 +70,7 @@ function detectProxy(
  */
 export function servePodRequest(
   target: Endpoint,
-  { asker: sender, request }: Pick<TrafficRequest, 'asker' | 'request'>,
+  { sender, request }: Pick<TrafficRequest, 'sender' | 'request'>,
   context: Context,
 ): ServeResult | null {
   // Containers keep running under their shims even while containerd is down.

@@ -21,7 +21,7 @@ function isSyncedOrTimedOut(node: NodeNetwork, group: 'policies' | 'pods'): bool
   const { state, context } = node
   if (!state.watches.includes(group)) {
     state.policyDeadline = context.now + SYNC_TIMEOUT
-    context.timer(SYNC_TIMEOUT, { type: 'policies-late' })
+    context.timer(SYNC_TIMEOUT, { type: 'policy-sync-timeout' })
   }
   return ensureWatching(node, group) || state.policyDeadline <= context.now
 }

@@ -44,7 +44,7 @@ export function proxyRequest(
   }
   const forward = (next: NetworkRequest, target: Target | null, decision: ProxyDecision): void =>
     startNetworkCall(node, {
-      message: { ...message, asker: sender, request: withoutTls(next), target },
+      message: { ...message, sender, request: withoutTls(next), target },
       seq: flight.request,
       caller: { clientRequest, decision },
     })

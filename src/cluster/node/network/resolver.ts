@@ -22,7 +22,7 @@ import { transportPacket } from './transport.ts'
 
 /** A timer message that fires when the query on the socket with this `id` times out. */
 export interface QueryTimeoutMessage extends Message {
-  readonly type: 'query-late'
+  readonly type: 'query-timeout'
   readonly id: number
 }
 
@@ -44,7 +44,7 @@ export function startNetworkCall(node: NodeNetwork, call: NetworkCall): void {
     return sendQuery(node, call, { question, index: 0, failures: 0, deadline })
   }
   const { host, timeoutSeconds } = message.request
-  const { pod, address } = message.asker
+  const { pod, address } = message.sender
   let resolvedHost = host
   if (host === 'localhost') resolvedHost = LOOPBACK
   else if (host === pod.split('/')[1]) resolvedHost = address
@@ -55,7 +55,7 @@ export function startNetworkCall(node: NodeNetwork, call: NetworkCall): void {
 }
 
 function selectResolver({ context: { host } }: NodeNetwork, { message }: NetworkCall): Resolver {
-  const { pod, resolver } = message.asker
+  const { pod, resolver } = message.sender
   if (pod === '' || host === DOCKER_HOST) return buildHostResolver(host)
   return resolver ?? buildClusterResolver(pod.slice(0, pod.indexOf('/')))
 }
@@ -66,7 +66,7 @@ const serversOf = ({ question: { server } }: DnsLookup, { nameservers }: Resolve
 function sendQuery(node: NodeNetwork, call: NetworkCall, lookup: DnsLookup): void {
   const { state, context } = node
   const { question, index, failures, deadline } = lookup
-  const { asker: sender } = call.message
+  const { sender } = call.message
   const resolver = selectResolver(node, call)
   const servers = serversOf(lookup, resolver)
   const destination = servers[failures % servers.length] ?? LOOPBACK
@@ -85,7 +85,7 @@ function sendQuery(node: NodeNetwork, call: NetworkCall, lookup: DnsLookup): voi
     dns,
   }
   state.sockets.set(id, { call, sentPacket: packet, deadline, lookup })
-  const timeoutMessage: QueryTimeoutMessage = { type: 'query-late', id }
+  const timeoutMessage: QueryTimeoutMessage = { type: 'query-timeout', id }
   context.timer(micros(Math.max(0, Math.min(QUERY_TIMEOUT_MICROS, deadline - context.now))), timeoutMessage, {
     continues: true,
   })
@@ -95,7 +95,7 @@ function sendQuery(node: NodeNetwork, call: NetworkCall, lookup: DnsLookup): voi
     message: {
       type: 'dns-query',
       id,
-      asker: sender,
+      sender,
       question: { ...question, name },
       until: deadline,
       flight,

@@ -37,7 +37,9 @@ const MIN_RESPONSE_DELAY_MICROS = 1_000
 const EMPTY_RESPONSE: NetworkResponse = { kind: 'answered', status: 0, headers: {}, body: '', address: '' }
 
 function drop(node: NodeNetwork, message: RequestPacket, reason: DropReason): void {
-  recordTraversal(node, message, [{ kind: 'drop', reason, fate: 'dropped', packet: message.flight.packet }])
+  recordTraversal(node, message, [
+    { kind: 'drop', reason, failure: 'dropped', packet: message.flight.packet },
+  ])
 }
 
 /**
@@ -66,15 +68,15 @@ function callListener(
   const { context } = node
   const { packet } = message.flight
   const address = host.kind === 'pod' ? host.port.address : getMachineAddress(context.host)
-  const client = { ...message.asker, address: packet.source }
+  const client = { ...message.sender, address: packet.source }
   const serveResult = servePodRequest(
     { address, port: packet.destinationPort, isLoopback: isLoopback(packet.destination) },
-    { asker: client, request },
+    { sender: client, request },
     context,
   )
   if (serveResult === null) drop(node, message, 'no-neighbour')
   if (serveResult?.response.kind !== 'refused') return serveResult
-  recordTraversal(node, message, [{ kind: 'drop', reason: 'port-closed', fate: 'refused', packet }])
+  recordTraversal(node, message, [{ kind: 'drop', reason: 'port-closed', failure: 'refused', packet }])
   refuse(node, message, host, { type: packet.protocol === 'tcp' ? 'reset' : 'port-unreachable' })
   return null
 }

@@ -83,7 +83,7 @@ function buildFirstPacket(request: NetworkRequest, endpoints: Omit<Tuple, 'proto
 /** Sends a request to `destination`, the resolved IP address of its host. */
 export function connect(node: NodeNetwork, call: NetworkCall<TrafficRequest>, destination: string): void {
   const { message, seq, caller } = call
-  const { request, asker: sender, until, stream } = message
+  const { request, sender, until, stream } = message
   const { id, host, ...localEndpoint } = bind(node, sender, destination)
   const endpoints = { ...localEndpoint, destination, destinationPort: request.port }
   const mtu = getMtu(node, host, localEndpoint.source)
@@ -99,7 +99,7 @@ export function connect(node: NodeNetwork, call: NetworkCall<TrafficRequest>, de
   const isProxy = typeof caller === 'object'
   const flight = { request: seq, stream, flow: isProxy ? 'backend' : 'client', packet } as const
   transportPacket(node, {
-    message: { ...message, id, visit: seq, flight },
+    message: { ...message, id, firstSeq: seq, flight },
     origin: host,
     ...(isProxy && { decision: { kind: 'proxy', ...caller.decision, packet } }),
   })
@@ -140,7 +140,8 @@ export function respondAsProxy(
 ): void {
   const responsePacket = buildResponsePacket(node, clientRequest, response, target, true)
   const { packet } = responsePacket.message.flight
-  const outcome = response.kind === 'answered' ? { status: response.status } : ({ fate: 'refused' } as const)
+  const outcome =
+    response.kind === 'answered' ? { status: response.status } : ({ failure: 'refused' } as const)
   transportPacket(node, { ...responsePacket, decision: { kind: 'proxy', ...decision, ...outcome, packet } })
 }
 

@@ -1,6 +1,6 @@
 // Moves packets as `routePacket` decides: updates conntrack and the load balancing state, records the hops
 // (the packet's steps within this machine), and sends each packet to the next machine or to its socket. A hop
-// has a `fate` if it drops or refuses the packet. No other code decides where a packet goes.
+// has a `failure` if it drops or refuses the packet. No other code decides where a packet goes.
 
 import type { Packet } from '../../../linux/network/packet.ts'
 import { INITIAL_TTL, reverseTuple, tupleKey } from '../../../linux/network/packet.ts'
@@ -48,16 +48,16 @@ export function transportPacket(
   const tables = createDatapathTables(node, (direction, port, packet) => {
     if (!isRequest(message)) return undefined
     needsPolicySync ||= !arePoliciesReady(node)
-    return checkPolicies(node.state, direction, port, packet, message.asker)
+    return checkPolicies(node.state, direction, port, packet, message.sender)
   })
   const routeResult = routePacket(message.flight.packet, origin, tables)
   if (needsPolicySync) return void holdPacket(node, packetToRoute)
   applyTableChanges(node, routeResult)
   const lastHop = routeResult.hops.at(-1)
   assert(lastHop !== undefined, 'a packet must have at least one hop')
-  if (lastHop.fate === 'dropped') scheduleRetransmit(node, packetToRoute, lastHop, tables)
+  if (lastHop.failure === 'dropped') scheduleRetransmit(node, packetToRoute, lastHop, tables)
   // The first attempt's drop is already in the trace, so report a dropped retransmission only to tcpdump.
-  if (lastHop.fate === 'dropped' && retransmitDelay !== undefined)
+  if (lastHop.failure === 'dropped' && retransmitDelay !== undefined)
     return void capture(node, { ...exchangeOf(message), hops: routeResult.hops, machine: tables.machine })
 
   const { packet } = lastHop
@@ -68,7 +68,7 @@ export function transportPacket(
     hops.push(
       node.state.sockets.has(message.id)
         ? { kind: 'deliver', host: OUTSIDE, packet }
-        : { kind: 'drop', reason: 'no-host', fate: 'dropped', packet },
+        : { kind: 'drop', reason: 'no-host', failure: 'dropped', packet },
     )
   const target = findTarget(packetToRoute, hops, tables)
   recordTraversal(node, message, hops, {
@@ -78,9 +78,9 @@ export function transportPacket(
   })
   if (target !== undefined) traceTarget(node, message, target)
   const targetedMessage = target === undefined ? message : { ...message, target }
-  if (lastHop.fate === 'refused' && isRequest(targetedMessage))
+  if (lastHop.failure === 'refused' && isRequest(targetedMessage))
     refuse(node, targetedMessage, MACHINE, buildIcmpError(lastHop, message.flight.packet, tables))
-  if (hops.at(-1)?.fate !== undefined) return undefined
+  if (hops.at(-1)?.failure !== undefined) return undefined
 
   const host = lastHop.kind === 'deliver' ? lastHop.host : OUTSIDE
   const forwardedMessage = {

@@ -160,7 +160,7 @@ export function acceptsRequests({ lastSyncAt, disk }: KubeProxyState, service: s
 function handleHealthCheck(state: KubeProxyState, { from, message }: Delivery, context: Context): void {
   const { stream, number, service } = message as HealthCheck
   const response: HealthCheckResponse = {
-    type: 'health-answer',
+    type: 'health-response',
     stream,
     number,
     machine: state.node,

@@ -57,7 +57,7 @@ const START_LATENCY = { base: 180_000, spread: 260_000 }
 
 /** A timer message that fires when `CREATE_LATENCY` has elapsed. */
 export interface ContainerCreatedMessage extends Message {
-  readonly type: 'container-made'
+  readonly type: 'container-create-finished'
   readonly caller: Caller
   readonly id: string
   readonly call: CreateCall
@@ -84,7 +84,7 @@ export function createContainer(
     return reply(state, caller, criFailure('NotFound', message), context)
   }
   const createdMessage: ContainerCreatedMessage = {
-    type: 'container-made',
+    type: 'container-create-finished',
     caller,
     id: randomId(context),
     call,

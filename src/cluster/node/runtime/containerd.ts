@@ -206,11 +206,11 @@ export const containerd: ProcessDefinition<ContainerdState, ContainerdConfig, Me
         return handleCriRequest(state, message, delivery, context)
       case 'cni-result':
         return resolveCniCall(state, message.id, message.result, context)
-      case 'sandbox-made':
+      case 'sandbox-create-finished':
         return handleSandboxCreated(state, message, context)
       case 'pause-started':
         return handlePauseStarted(state, message, context)
-      case 'container-made':
+      case 'container-create-finished':
         return handleContainerCreated(state, message, context)
       case 'container-ready':
         return handleContainerReady(state, message, context)

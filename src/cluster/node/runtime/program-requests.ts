@@ -98,7 +98,7 @@ export function handleProgramRequests(
   }
   const { host } = context
   // A simulated visitor is due to send a request, either from a workload Pod (`inPods`) or from the node.
-  if (delivery.type === 'visitor-turn') {
+  if (delivery.type === 'client-request-due') {
     const turn = delivery as Delivery<ClientTurnMessage>
     const pod = turn.message.inPods === true ? findWorkloadPod(state) : ''
     const client = pod === null ? null : findPodClient(state, pod, host)

@@ -35,7 +35,7 @@ const START_PAUSE_LATENCY = micros(50_000)
 
 /** A timer message that fires when the sandbox is ready for CNI ADD. */
 export interface SandboxCreatedMessage extends Message {
-  readonly type: 'sandbox-made'
+  readonly type: 'sandbox-create-finished'
   readonly caller: Caller
   readonly id: string
   readonly config: PodSandboxConfig
@@ -87,7 +87,7 @@ export function runPodSandbox(
 ): void {
   const id = randomId(context)
   reserveSandboxName(state, config.metadata, id)
-  const createdMessage: SandboxCreatedMessage = { type: 'sandbox-made', caller, id, config }
+  const createdMessage: SandboxCreatedMessage = { type: 'sandbox-create-finished', caller, id, config }
   const deferredMicros = getPauseOrder(config, caller) === 'after-network' ? START_PAUSE_LATENCY : 0
   context.timer(micros(sampleLatency(SANDBOX_LATENCY, context) - deferredMicros), createdMessage, CONTINUES)
 }

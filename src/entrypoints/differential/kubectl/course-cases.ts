@@ -62,8 +62,8 @@ function* visitLesson(name: string): Generator<Batch> {
     const challenges = lesson.scenario.challenges.filter(({ from }) =>
       chapter.milestones.some(({ id }) => id === from),
     )
-    const turnLines = chapter.milestones.flatMap(({ turn }) =>
-      [turn?.line ?? []].flat().flatMap(extractCommands),
+    const turnLines = chapter.milestones.flatMap(({ handsOn }) =>
+      [handsOn?.line ?? []].flat().flatMap(extractCommands),
     )
     yield [[...turnLines, ...extractQuotedCommands([chapter, challenges])], replay]
     for (const { id } of [...chapter.milestones, ...challenges]) {

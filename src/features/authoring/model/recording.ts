@@ -176,7 +176,7 @@ export function recordSession(session: Session, since = session.start): SessionR
   const inputs = convertTypedLines(branch, commands)
   const actions = [...buildShellActions(branch, inputs)]
   const omittedActions = inputs.flatMap((input) =>
-    input.kind === 'left-out' ? [{ what: input.line, why: input.reason }] : [],
+    input.kind === 'omitted' ? [{ what: input.line, why: input.reason }] : [],
   )
   for (const stamped of commands) {
     const { at, command } = stamped

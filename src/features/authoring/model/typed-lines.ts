@@ -34,7 +34,7 @@ export type ConvertedInput =
     }
   | { readonly kind: 'interrupt'; readonly at: number }
   | { readonly kind: 'saved'; readonly at: number; readonly name: string; readonly text: string }
-  | { readonly kind: 'left-out'; readonly at: number; readonly line: string; readonly reason: LocalizedText }
+  | { readonly kind: 'omitted'; readonly at: number; readonly line: string; readonly reason: LocalizedText }
 
 const NO_INPUT_REASON = text('nothing was typed into it', '未输入任何内容')
 const NESTED_PROGRAM_REASON = text(
@@ -64,7 +64,7 @@ const toCommandInput = ({ at, files, lastOutput }: TypedLine, line: string): Con
 })
 
 const omitLine = ({ at, line }: TypedLine, reason: LocalizedText): readonly ConvertedInput[] => [
-  { kind: 'left-out', at, line, reason },
+  { kind: 'omitted', at, line, reason },
 ]
 
 /** Replaces the stdin and TTY flags, such as `-it`, with `stdinFlag`, which may be empty. */

@@ -12,12 +12,11 @@ import { totalWaitMicros } from '../../../session/scenarios/scenario.ts'
 import { allSettings } from '../shared/settings.ts'
 
 /**
- * Returns the longest script duration across all combinations of parameter values, rounded up to seconds. The
- * scenario file calls the parameters `knobs`.
+ * Returns the longest script duration across all combinations of parameter values, rounded up to seconds.
  */
-export function getMaxDurationSeconds({ knobs, do: script }: Experiment): number {
-  const durations = allSettings(knobs).map((setting) =>
-    totalWaitMicros(entriesToOperations(expandEntries(script, knobs, setting))),
+export function getMaxDurationSeconds({ parameters, do: script }: Experiment): number {
+  const durations = allSettings(parameters).map((setting) =>
+    totalWaitMicros(entriesToOperations(expandEntries(script, parameters, setting))),
   )
   return Math.ceil(Math.max(...durations) / 1_000_000)
 }
@@ -35,12 +34,12 @@ function excludesTerminatingPods(measure: Measure): boolean {
 }
 
 export function describeExperiment(experiment: Experiment): ExperimentView {
-  const { question, story, lesson, knobs, measures, rows, tour } = experiment
+  const { question, description, lesson, parameters, measures, rows, tour } = experiment
   return {
     question,
-    story,
+    description,
     lesson,
-    parameters: knobs.map((parameter) => ({
+    parameters: parameters.map((parameter) => ({
       name: getParameterName(parameter),
       values: parameter.values.map(String),
       ...(parameter.help === undefined ? {} : { help: parameter.help }),
@@ -63,7 +62,7 @@ export function describeExperiment(experiment: Experiment): ExperimentView {
     lanes: rows,
     excludesTerminating: Object.values(measures).some(excludesTerminatingPods),
     momentView: chooseMomentView(experiment),
-    start: valuesToSetting(knobs),
-    tour: tour.map(({ set, say = null }) => ({ setting: valuesToSetting(knobs, set), say })),
+    start: valuesToSetting(parameters),
+    tour: tour.map(({ set, say = null }) => ({ setting: valuesToSetting(parameters, set), say })),
   }
 }

@@ -77,8 +77,12 @@ function computePeakOverlap(spans: readonly Span[]): number {
   return peak
 }
 
-/** Computes a measure's value. `knobs` are the experiment's parameters. */
-function computeReading(measure: Measure, { knobs }: Experiment, runData: RunData): Omit<Reading, 'isMet'> {
+/** Computes a measure's value. */
+function computeReading(
+  measure: Measure,
+  { parameters }: Experiment,
+  runData: RunData,
+): Omit<Reading, 'isMet'> {
   if ('count' in measure) return { value: computeCount(measure, runData) }
   if ('peak' in measure) return { value: computePeakOverlap(findSpansInStates(measure.peak, runData)) }
   if ('last' in measure)
@@ -90,9 +94,11 @@ function computeReading(measure: Measure, { knobs }: Experiment, runData: RunDat
         findSpansInStates(measure.sum, runData).reduce((sum, { from, to }) => sum + to - from, 0) / 60,
       ),
     }
-  if ('knob' in measure)
+  if ('parameter' in measure)
     return {
-      value: Number.parseFloat(`${runData.parameters[getParameterName(findParameter(knobs, measure.knob))]}`),
+      value: Number.parseFloat(
+        `${runData.parameters[getParameterName(findParameter(parameters, measure.parameter))]}`,
+      ),
     }
   if ('slowest' in measure) {
     const maxSeconds = runData.requests.reduce((max, { seconds }) => Math.max(max, seconds), 0)

@@ -1,5 +1,5 @@
 // Records one experiment run, keeping only its chart lanes, requests, milestones and the events that its
-// measures count. A setting is a combination of values for the experiment's parameters (`knobs`).
+// measures count. A setting is a combination of values for the experiment's parameters.
 
 import { reduceDiagram } from '../../../session/projections/diagram.ts'
 import type { DiagramTables } from '../../../session/projections/diagram-tables.ts'
@@ -75,8 +75,8 @@ export class ExperimentRunRecorder implements Recorder<ExperimentRunView> {
     this.isDuplicateWrite = createDuplicateWriteDetector(branch)
     this.reduceMilestones = createMilestoneReducer(experiment.milestones, recording, recording.findRequest)
     // The script's first command starts its chapter, and each operation adds one more command.
-    this.pendingMarkers = expandEntries(experiment.do, experiment.knobs, setting).flatMap((mark, index) =>
-      'mark' in mark ? [{ mark, commandIndex: commands.length + 1 + index }] : [],
+    this.pendingMarkers = expandEntries(experiment.do, experiment.parameters, setting).flatMap(
+      (mark, index) => ('mark' in mark ? [{ mark, commandIndex: commands.length + 1 + index }] : []),
     )
     this.laneGroups = experiment.lanes.map((spec) => {
       if ('pods' in spec) return new PodLanes(spec.pods, spec.by)
@@ -137,7 +137,7 @@ export class ExperimentRunRecorder implements Recorder<ExperimentRunView> {
         : laneGroup.toViews(now),
     )
     const requests = this.requestRow.getCompleted(now)
-    const parameters = settingToValues(experiment.knobs, setting)
+    const parameters = settingToValues(experiment.parameters, setting)
     const runData: RunData = {
       now,
       parameters,

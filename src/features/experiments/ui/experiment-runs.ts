@@ -80,7 +80,7 @@ export async function openExperimentRuns(source: ScenarioSource): Promise<Experi
 const createFailedRun = (
   { seconds, measures }: ExperimentView,
   setting: ParameterSetting,
-  sentence: ExperimentView['story'],
+  sentence: ExperimentView['description'],
 ): ExperimentRunView => ({
   setting,
   startMicros: 0,

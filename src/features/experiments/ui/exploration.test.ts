@@ -46,7 +46,7 @@ test('the presentation remote steps through the tour to the overview, and back a
 })
 
 test('presentation mode includes a narrated tour stop that has the initial values', () => {
-  const narratedTour = tour.map((stop) => ({ ...stop, say: experiment.story }))
+  const narratedTour = tour.map((stop) => ({ ...stop, say: experiment.description }))
   expect(getNextMove(narratedTour, createExploration(start), missedResult, true)).toMatchObject({
     to: { tourIndex: 0, baseline: null },
   })

@@ -13,11 +13,11 @@ import { useExperiment } from './navigation.ts'
 import { experimentTexts } from './texts.ts'
 
 /**
- * The primary button's action. `move` advances the tour as a presentation remote would, `knobs` focuses the
+ * The primary button's action. `move` advances the tour as a presentation remote would, `parameters` focuses the
  * parameter controls, `again` lets the learner retry after the tour revealed the solution, and `path` opens
  * the next item of the learning path.
  */
-export type PrimaryAction = 'move' | 'knobs' | 'again' | 'path'
+export type PrimaryAction = 'move' | 'parameters' | 'again' | 'path'
 
 interface FooterProps {
   readonly primaryAction: PrimaryAction
@@ -75,7 +75,7 @@ export function Footer({
           aria-disabled={isWaiting}
           onClick={onPrimaryAction}
         >
-          {{ move: moveLabel, knobs: texts.changeParameter, again: texts.solveYourself }[primaryAction]}
+          {{ move: moveLabel, parameters: texts.changeParameter, again: texts.solveYourself }[primaryAction]}
           <kbd>{lesson.space}</kbd>
         </ContinueButton>
       )}

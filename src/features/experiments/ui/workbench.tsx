@@ -72,7 +72,7 @@ function useRecordProgress(
 }
 
 /**
- * `path` continues on the learning path, `move` advances the tour, `again` resets the parameters, and `knobs`
+ * `path` continues on the learning path, `move` advances the tour, `again` resets the parameters, and `parameters`
  * focuses the parameter controls.
  */
 function choosePrimaryAction(
@@ -82,7 +82,7 @@ function choosePrimaryAction(
 ): PrimaryAction {
   if (isStopSolved) return 'path'
   if (meetsGoal && isUserSelected) return 'move'
-  return meetsGoal || isOverview ? 'again' : 'knobs'
+  return meetsGoal || isOverview ? 'again' : 'parameters'
 }
 
 function focusFirstParameter(): void {
@@ -147,8 +147,14 @@ export function Workbench({ runs, exploration, onChange }: Props) {
           <Sentence text={translate(experiment.question)} />
         </h1>
         <Narration
-          texts={[experiment.story, experiment.lesson, ...experiment.tour.flatMap(({ say }) => say ?? [])]}
-          visibleText={meetsGoal || isOverview ? experiment.lesson : (tourNarration ?? experiment.story)}
+          texts={[
+            experiment.description,
+            experiment.lesson,
+            ...experiment.tour.flatMap(({ say }) => say ?? []),
+          ]}
+          visibleText={
+            meetsGoal || isOverview ? experiment.lesson : (tourNarration ?? experiment.description)
+          }
         />
       </section>
       <ParameterControls

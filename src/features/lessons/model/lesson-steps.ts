@@ -55,11 +55,12 @@ export function buildLessonSteps({
 export const getSingleStepChapter = (step: LessonStep | undefined): Chapter | undefined =>
   step?.chapter?.say === undefined ? undefined : step.chapter
 
-export type TurnSpec = NonNullable<Milestone['turn']>
+export type TurnSpec = NonNullable<Milestone['handsOn']>
 
 /** Returns the step's turn, if any: a hands-on exercise that the learner completes to start the step. */
 export const turnOf = (step: LessonStep | undefined): TurnSpec | undefined =>
-  getSingleStepChapter(step)?.turn ?? step?.milestones.find(({ turn }) => turn !== undefined)?.turn
+  getSingleStepChapter(step)?.handsOn ??
+  step?.milestones.find(({ handsOn }) => handsOn !== undefined)?.handsOn
 
 export function classifyTurns([, ...steps]: readonly LessonStep[]): LessonView['turns'] {
   const count = steps.filter((step) => turnOf(step) !== undefined).length

@@ -242,7 +242,7 @@ const isTraffic = ({ type }: TraceEvent): boolean => type === 'traffic-request' 
 function resolveEndpoints(recording: Recording, event: Delivery): readonly [string, string] {
   if (!isTraffic(event)) return [event.from, event.to]
   const first = findFirstRequest(recording, event)
-  const { asker: sender, request } = first?.message ?? {}
+  const { sender, request } = first?.message ?? {}
   const pod = sender?.pod ?? ''
   // Loopback traffic never leaves the Pod.
   if (pod !== '' && LOOPBACK_HOSTS.includes(request?.host ?? '')) return [`pods/${pod}`, `pods/${pod}`]
@@ -271,7 +271,7 @@ function findFirstRequest(recording: Recording, event: TraceEvent): FirstRequest
 const isFirstRequest = (event: TraceEvent): event is FirstRequest =>
   event.type === 'traffic-request' &&
   isMessage(event) &&
-  (event.message as Message & TrafficRequest).visit === 0
+  (event.message as Message & TrafficRequest).firstSeq === 0
 
 /**
  * Returns true if the request came from the simulated clients, as opposed to a command on the same computer.

@@ -14,11 +14,11 @@ topology: { nodes: 2, etcd: 1 }
 prepare:
   - kubectl: create deployment shop --image=nginx:1.29
 steps:
-  - turn:
+  - handsOn:
       ask: Run two copies.
-      goal: [{ event: { type: storage, object: default/shop, wanted: '2' } }]
+      goal: [{ event: { type: storage, object: default/shop, desired: '2' } }]
     do: [{ kubectl: scale deployment shop --replicas=2 }]
-  - turn:
+  - handsOn:
       ask: Switch both nodes off.
       form: switch
       goal: [{ host: { name: node-1, up: false } }, { host: { name: node-2, up: false } }]
@@ -92,15 +92,15 @@ test('a hands-on step with two fault toggles waits for both, in any order', () =
 test('a read-only hands-on step keeps its output visible', () => {
   const turn = '{ ask: List the nodes., line: get nodes, goal: [{ output: { stdout: Ready } }] }'
   const { lesson } = openLesson(
-    parseScenario(`name: a\ntitle: A\nsteps: [{ say: One node., turn: ${turn} }]`),
+    parseScenario(`name: a\ntitle: A\nsteps: [{ say: One node., handsOn: ${turn} }]`),
   )
   lesson.takeTurn({ line: 'kubectl get no' })
   expect(lesson.view()?.completedTurn?.command).toMatchObject({ line: 'kubectl get no', exitCode: 0 })
 })
 
 test('a hands-on step without a command line is rejected', () => {
-  const file = 'name: a\ntitle: A\nsteps: [{ turn: { ask: Go, goal: [{ quiet: true }] } }]'
-  expect(() => parseScenario(file)).toThrow('steps.0.turn: it needs a line')
+  const file = 'name: a\ntitle: A\nsteps: [{ handsOn: { ask: Go, goal: [{ quiet: true }] } }]'
+  expect(() => parseScenario(file)).toThrow('steps.0.handsOn: it needs a line')
 })
 
 test('the learner fills in a cleared value, and can correct it after applying a wrong one', () => {
@@ -111,7 +111,7 @@ title: A
 topology: { nodes: 1, etcd: 1 }
 prepare: [{ shell: cat a.yaml, files: { a.yaml: outdated } }]
 steps:
-  - turn:
+  - handsOn:
       ask: Choose rye.
       line: [nano a.yaml, apply -f a.yaml]
       edits: 'bread:'

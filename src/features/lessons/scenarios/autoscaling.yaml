@@ -62,7 +62,7 @@ chapters:
       - kubectl: top pods
     milestones:
       - id: measured
-        turn:
+        handsOn:
           ask:
             en: See how much CPU the Pods use.
             zh-CN: 看看 Pod 用了多少 CPU。
@@ -96,10 +96,10 @@ chapters:
     do:
       - kubectl: autoscale deployment shop --cpu=50% --min=2 --max=6
       - until:
-          - event: { type: reconcile, did: compute-replicas }
+          - event: { type: reconcile, action: compute-replicas }
     milestones:
       - id: created
-        turn:
+        handsOn:
           ask:
             en: Autoscale `shop` between 2 and 6 replicas, with a target of 50% CPU utilization.
             zh-CN: 让 `shop` 在 2 到 6 个副本之间自动伸缩，目标 CPU 利用率为 50%。
@@ -143,9 +143,9 @@ chapters:
         subject: [hpa]
         hops:
           - { type: request, fromKind: kube-controller-manager, path: '/stats.summary/' }
-          - { type: reconcile, step: look, did: compute-replicas }
+          - { type: reconcile, step: check, action: compute-replicas }
         proof: { kind: none }
-        on: { type: reconcile, step: look, did: compute-replicas }
+        on: { type: reconcile, step: check, action: compute-replicas }
         after: created
     questions:
       - id: how-many
@@ -185,7 +185,7 @@ chapters:
     do:
       # Start the spike right after an HPA sync, so that the next sync measures a full window of it.
       - until:
-          - event: { type: reconcile, did: compute-replicas }
+          - event: { type: reconcile, action: compute-replicas }
       - stop: default/shop
       - requests: { service: default/shop, perSecond: 3.9 }
       - until:
@@ -207,9 +207,9 @@ chapters:
         subject: [hpa]
         hops:
           - { type: request, fromKind: kube-controller-manager, path: '/stats.summary/' }
-          - { type: reconcile, step: start, did: scale-to-load }
+          - { type: reconcile, step: start, action: scale-to-load }
         proof: { kind: none }
-        on: { type: reconcile, step: start, did: scale-to-load }
+        on: { type: reconcile, step: start, action: scale-to-load }
         after: formula
       - id: four-run
         short: { en: 4 Pods, zh-CN: 4 个 Pod }
@@ -247,9 +247,9 @@ chapters:
         look: [kube-controller-manager-1, nodes]
         subject: [hpa]
         hops:
-          - { type: reconcile, step: look, did: compute-replicas, pods: '4', guessed: '0', use: '/^(4[5-9]|5[0-5])$/' }
+          - { type: reconcile, step: check, action: compute-replicas, pods: '4', guessed: '0', use: '/^(4[5-9]|5[0-5])$/' }
         proof: { kind: none }
-        on: { type: reconcile, step: look, did: compute-replicas, pods: '4', guessed: '0', use: '/^(4[5-9]|5[0-5])$/' }
+        on: { type: reconcile, step: check, action: compute-replicas, pods: '4', guessed: '0', use: '/^(4[5-9]|5[0-5])$/' }
         after: four-run
   - id: on-air
     title: { en: The replica limit, zh-CN: 副本数上限 }
@@ -259,7 +259,7 @@ chapters:
     button: { en: Triple the traffic, zh-CN: 让流量涨到三倍 }
     do:
       - until:
-          - event: { type: reconcile, did: compute-replicas }
+          - event: { type: reconcile, action: compute-replicas }
       - stop: default/shop
       - requests: { service: default/shop, perSecond: 11.8 }
       - until:
@@ -281,9 +281,9 @@ chapters:
         subject: [hpa]
         hops:
           - { type: request, fromKind: kube-controller-manager, path: '/stats.summary/' }
-          - { type: reconcile, step: start, did: scale-to-load }
+          - { type: reconcile, step: start, action: scale-to-load }
         proof: { kind: none }
-        on: { type: reconcile, step: start, did: scale-to-load, want: '6' }
+        on: { type: reconcile, step: start, action: scale-to-load, desired: '6' }
         after: settled
       - id: six-run
         short: { en: 6 Pods, zh-CN: 6 个 Pod }
@@ -302,9 +302,9 @@ chapters:
         hops:
           - { type: request, fromKind: kube-controller-manager, method: PUT, subresource: scale }
           - { type: runtime, step: container-started }
-          - { type: reconcile, step: look, did: compute-replicas, pods: '6', guessed: '0', use: '/^(9[0-9]|10[0-1])$/' }
+          - { type: reconcile, step: check, action: compute-replicas, pods: '6', guessed: '0', use: '/^(9[0-9]|10[0-1])$/' }
         proof: { kind: none }
-        on: { type: reconcile, step: look, did: compute-replicas, pods: '6', guessed: '0', use: '/^(9[0-9]|10[0-1])$/' }
+        on: { type: reconcile, step: check, action: compute-replicas, pods: '6', guessed: '0', use: '/^(9[0-9]|10[0-1])$/' }
         after: ceiling
     questions:
       - id: when-fewer
@@ -363,9 +363,9 @@ chapters:
         look: [kube-controller-manager-1, nodes]
         subject: [hpa]
         hops:
-          - { type: reconcile, step: look, did: compute-replicas, result: '2' }
+          - { type: reconcile, step: check, action: compute-replicas, result: '2' }
         proof: { kind: none }
-        on: { type: reconcile, step: look, did: compute-replicas, result: '2', rule: stabilization }
+        on: { type: reconcile, step: check, action: compute-replicas, result: '2', rule: stabilization }
         after: six-run
       - id: scaled-down
         short: { en: 6 → 2, zh-CN: 6 → 2 }
@@ -373,7 +373,7 @@ chapters:
         text:
           en: Five minutes have passed.
           zh-CN: 5 分钟到了。
-        on: { type: reconcile, step: start, did: scale-to-load, want: '2' }
+        on: { type: reconcile, step: start, action: scale-to-load, desired: '2' }
         after: waits
       - id: two-again
         joins: true
@@ -387,7 +387,7 @@ chapters:
         look: [kube-controller-manager-1, nodes]
         subject: [pod]
         hops:
-          - { type: reconcile, step: start, did: scale-to-load }
+          - { type: reconcile, step: start, action: scale-to-load }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
         proof: { kind: none }
         on: { type: storage, op: put, resource: deployments, object: default/shop, replicas: '2' }
@@ -446,14 +446,14 @@ recap:
       zh-CN: 默认情况下，HPA 立即扩容，缩容则要等 5 分钟。
 experiment:
   question: { en: How many Pods do you need for two spikes?, zh-CN: 应对两次高峰，最少要几个 Pod？ }
-  story:
+  description:
     en: Traffic builds up, then drops. After 90 seconds, it suddenly returns. You pay for each Pod by the minute.
     zh-CN: 流量逐渐上涨，随后回落，90 秒后又突然暴涨。每个 Pod 都按分钟计费。
   lesson:
     en: An HPA lags behind the load. Only the Pods left over from the first spike are ready in time for the second.
     zh-CN: HPA 总是慢一步。第二次高峰到来时，只有第一次高峰留下的 Pod 能及时处理请求。
   reached: { en: 'Every request succeeded, with at most {pods} Pods.', zh-CN: '所有请求都成功了，最多用了 {pods} 个 Pod。' }
-  knobs:
+  parameters:
     - { file: hpa.yaml, field: 'spec.metrics[Resource].resource.target.averageUtilization', values: [30, 50, 70, 90], start: 70, help: { en: 'Target CPU usage, as a percentage of the request', zh-CN: 目标 CPU 利用率，即用量占资源请求的比例 } }
     - { file: hpa.yaml, field: spec.behavior.scaleDown.stabilizationWindowSeconds, values: [0, 60, 120, 300], help: { en: 'How long to wait before removing Pods', zh-CN: '负载降下来后，等多久再缩容' } }
   yaml: |
@@ -575,7 +575,7 @@ challenges:
           - event: { type: output, stdout: '/missing request for cpu/' }
       - says: { en: The HPA can calculate replicas again, zh-CN: HPA 又能算出副本数了 }
         when:
-          - event: { type: reconcile, did: compute-replicas }
+          - event: { type: reconcile, action: compute-replicas }
   - id: lower-target
     title:
       en: Scale to four replicas by changing only the target
@@ -603,7 +603,7 @@ challenges:
     goal:
       - says: { en: The formula gives 4 with a lower target, zh-CN: 目标值调低，公式算出 4 }
         when:
-          - event: { type: reconcile, did: compute-replicas, result: '4', goal: '/^[1-4]?[0-9]$/' }
+          - event: { type: reconcile, action: compute-replicas, result: '4', goal: '/^[1-4]?[0-9]$/' }
       - says: { en: Four Pods are ready, zh-CN: 4 个 Pod 已就绪 }
         when:
           - pods: { prefix: shop-, phase: Running, ready: true, deleting: false, count: 4 }
@@ -625,22 +625,22 @@ tests:
     lower-target:
       - kubectl: patch hpa shop --type=json -p '[{"op":"replace","path":"/spec/metrics/0/resource/target/averageUtilization","value":25}]'
   attempts:
-    - turn: measured
+    - handsOn: measured
       if: it selects by label
       outcome: reached
       do:
         - kubectl: top pod -l app=shop
-    - turn: measured
+    - handsOn: measured
       if: it only lists them
       outcome: open
       do:
         - kubectl: get pods
-    - turn: created
+    - handsOn: created
       if: its words are in another order
       outcome: reached
       do:
         - kubectl: autoscale deploy/shop --min 2 --max 6 --cpu 50%
-    - turn: created
+    - handsOn: created
       if: it has another maximum
       outcome: open
       do:

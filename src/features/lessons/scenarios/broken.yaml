@@ -169,7 +169,7 @@ chapters:
       - kubectl: describe pod -l app=menu
     milestones:
       - id: not-found
-        turn:
+        handsOn:
           ask:
             en: Show the details and events of the `menu` Pod.
             zh-CN: 查看 `menu` 的 Pod 详情和事件。
@@ -202,7 +202,7 @@ chapters:
       - kubectl: set image deployment/menu menu=nginx:1.29
     milestones:
       - id: menu-runs
-        turn:
+        handsOn:
           ask:
             en: In the Deployment `menu`, set the image of the container `menu` to `nginx:1.29`.
             zh-CN: 把 Deployment `menu` 里容器 `menu` 的镜像改成 `nginx:1.29`。
@@ -265,7 +265,7 @@ chapters:
       - kubectl: logs -l app=orders
     milestones:
       - id: no-password
-        turn:
+        handsOn:
           ask:
             en: Read the logs of `orders`.
             zh-CN: 查看 `orders` 的日志。
@@ -302,7 +302,7 @@ chapters:
       - kubectl: set env deployment/orders MYSQL_ROOT_PASSWORD=flour
     milestones:
       - id: orders-run
-        turn:
+        handsOn:
           ask:
             en: Set the root password of `orders`, using the environment variable named in the logs.
             zh-CN: 用日志里提示的环境变量，为 `orders` 设置 root 密码。
@@ -340,7 +340,7 @@ chapters:
       - kubectl: describe pod -l app=oven
     milestones:
       - id: too-large
-        turn:
+        handsOn:
           ask:
             en: Find out why the `oven` Pod is Pending. Its label is `app=oven`.
             zh-CN: 查出 `oven` 的 Pod 为什么处于 Pending 状态。它的标签是 `app=oven`。
@@ -372,7 +372,7 @@ chapters:
       - kubectl: set resources deployment/oven --requests=cpu=500m
     milestones:
       - id: oven-runs
-        turn:
+        handsOn:
           ask:
             en: Lower the CPU request of `oven` so that it fits on a node. Half a CPU is enough.
             zh-CN: 调低 `oven` 的 CPU 请求，让节点放得下。0.5 核就够了。
@@ -441,7 +441,7 @@ chapters:
       - kubectl: describe service web
     milestones:
       - id: wrong-port
-        turn:
+        handsOn:
           ask:
             en: Show the details of the Service `web`, including its target port.
             zh-CN: 查看 Service `web` 的详情，包括目标端口。
@@ -481,7 +481,7 @@ chapters:
       - wait: 6s
     milestones:
       - id: open
-        turn:
+        handsOn:
           ask:
             en: Edit the Service `web` so that it forwards traffic to the port that nginx listens on.
             zh-CN: 编辑 Service `web`，把流量转发到 nginx 监听的端口。
@@ -586,83 +586,83 @@ tests:
     bell:
       - kubectl: patch deployment bell -p '{"spec":{"template":{"spec":{"containers":[{"name":"bell","readinessProbe":{"httpGet":{"path":"/"}}}]}}}}'
   attempts:
-    - turn: not-found
+    - handsOn: not-found
       if: it reads all events
       outcome: reached
       do:
         - kubectl: get events
-    - turn: not-found
+    - handsOn: not-found
       if: it asks for the log
       outcome: open
       do:
         - kubectl: logs -l app=menu
-    - turn: menu-runs
+    - handsOn: menu-runs
       if: it uses the editor
       outcome: reached
       do:
         - kubectl: edit deploy menu
         - edit: { from: 'image: nginx:1.299', to: 'image: nginx:1.29' }
-    - turn: menu-runs
+    - handsOn: menu-runs
       if: it only deletes the Pod
       outcome: open
       do:
         - kubectl: delete pod -l app=menu
-    - turn: no-password
+    - handsOn: no-password
       if: it names the Deployment
       outcome: reached
       do:
         - kubectl: logs deploy/orders
-    - turn: no-password
+    - handsOn: no-password
       if: it reads the events
       outcome: open
       do:
         - kubectl: describe pod -l app=orders
-    - turn: orders-run
+    - handsOn: orders-run
       if: it chooses another password
       outcome: reached
       do:
         - kubectl: set env deploy orders MYSQL_ROOT_PASSWORD=rye
-    - turn: orders-run
+    - handsOn: orders-run
       if: it sets another variable
       outcome: open
       do:
         - kubectl: set env deploy orders PASSWORD=flour
-    - turn: too-large
+    - handsOn: too-large
       if: it reads all events
       outcome: reached
       do:
         - kubectl: get events
-    - turn: too-large
+    - handsOn: too-large
       if: it asks for the log
       outcome: open
       do:
         - kubectl: logs -l app=oven
-    - turn: oven-runs
+    - handsOn: oven-runs
       if: it requests one CPU
       outcome: reached
       do:
         - kubectl: set resources deploy oven --requests=cpu=1
-    - turn: oven-runs
+    - handsOn: oven-runs
       if: it omits the unit
       outcome: open
       do:
         - kubectl: set resources deploy oven --requests=cpu=500
-    - turn: wrong-port
+    - handsOn: wrong-port
       if: it prints YAML
       outcome: reached
       do:
         - kubectl: get service web -o yaml
-    - turn: wrong-port
+    - handsOn: wrong-port
       if: it only lists the Service
       outcome: open
       do:
         - kubectl: get service web
-    - turn: open
+    - handsOn: open
       if: it uses a patch
       outcome: reached
       do:
         - kubectl: patch svc web -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'
-    - turn: open
+    - handsOn: open
       if: it changes the Service’s own port
       outcome: open
       do:

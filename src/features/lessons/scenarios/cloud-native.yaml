@@ -123,7 +123,7 @@ chapters:
       - wait: 2s
     milestones:
       - id: declared
-        turn:
+        handsOn:
           ask:
             en: Deploy the second shop from `shop.yaml`.
             zh-CN: 用 `shop.yaml` 部署第二家店。
@@ -225,7 +225,7 @@ chapters:
       - wait: 3s
     milestones:
       - id: pipeline
-        turn:
+        handsOn:
           ask:
             en: In the Deployment `reviews`, set the image of the container `reviews` to `shop.example/reviews:v2`.
             zh-CN: 把 Deployment `reviews` 里容器 `reviews` 的镜像换成 `shop.example/reviews:v2`。
@@ -358,7 +358,7 @@ chapters:
       - wait: 12s
     milestones:
       - id: devops
-        turn:
+        handsOn:
           ask:
             en: Roll the Deployment `reviews` back to v2.
             zh-CN: 把 Deployment `reviews` 回滚到 v2。
@@ -569,33 +569,33 @@ tests:
       outcome: reached
       do:
         - kubectl: kubectl set image deploy/catalog catalog=shop.example/catalog:v2; kubectl rollout status deploy/catalog; kubectl rollout undo deploy/catalog
-    - turn: declared
+    - handsOn: declared
       if: it uses create
       outcome: reached
       do:
         - kubectl: create -f shop.yaml
-    - turn: declared
+    - handsOn: declared
       if: it is a dry run
       outcome: open
       do:
         - kubectl: apply -f shop.yaml --dry-run=server
-    - turn: pipeline
+    - handsOn: pipeline
       if: it uses the editor
       outcome: reached
       do:
         - kubectl: edit deploy reviews
         - edit: { from: 'image: shop.example/reviews:v1', to: 'image: shop.example/reviews:v2' }
-    - turn: pipeline
+    - handsOn: pipeline
       if: it has another version
       outcome: open
       do:
         - kubectl: set image deployment/reviews reviews=shop.example/reviews:v3
-    - turn: devops
+    - handsOn: devops
       if: it sets the image
       outcome: reached
       do:
         - kubectl: set image deploy/reviews reviews=shop.example/reviews:v2
-    - turn: devops
+    - handsOn: devops
       if: it only restarts the Pods
       outcome: open
       do:

@@ -41,7 +41,7 @@ chapters:
       - kubectl: exec client -- ping -c 1 -W 1 10.96.0.80
     milestones:
       - id: no-answer
-        turn:
+        handsOn:
           ask:
             en: From `client`, ping the shop’s ClusterIP.
             zh-CN: 从 `client` 里 ping 小店的 ClusterIP。
@@ -95,7 +95,7 @@ chapters:
       - kubectl: exec client -- curl -s 10.96.0.80
     milestones:
       - id: sent
-        turn:
+        handsOn:
           ask:
             en: From `client`, send a request to `10.96.0.80` with curl.
             zh-CN: 在 `client` 里用 curl 访问 `10.96.0.80`。
@@ -365,22 +365,22 @@ tests:
       do:
         - kubectl: exec client -- curl -s 10.96.0.80
         - kubectl: ssh node-1 iptables-save | grep DNAT | grep shop
-    - turn: no-answer
+    - handsOn: no-answer
       if: it sends two packets
       outcome: reached
       do:
         - kubectl: exec client -- ping -c 2 -W 1 10.96.0.80
-    - turn: no-answer
+    - handsOn: no-answer
       if: it pings a Pod
       outcome: open
       do:
         - kubectl: exec client -- ping -c 1 -W 1 $ipOf(shop-)
-    - turn: sent
+    - handsOn: sent
       if: it writes a whole address
       outcome: reached
       do:
         - kubectl: exec client -- curl http://10.96.0.80:80/
-    - turn: sent
+    - handsOn: sent
       if: it calls a Pod
       outcome: open
       do:

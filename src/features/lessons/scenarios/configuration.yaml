@@ -76,7 +76,7 @@ chapters:
       - wait: 1s
     milestones:
       - id: volume
-        turn:
+        handsOn:
           ask:
             en: The ConfigMap `prices` has the key `price`. In `shop.yaml`, fill in the `key` that the variable `PRICE` reads. Save, then apply the file.
             zh-CN: ConfigMap `prices` 里有一个键 `price`。在 `shop.yaml` 中填写变量 `PRICE` 读取的 `key`，保存后应用。
@@ -168,7 +168,7 @@ chapters:
           - event: { type: files, writer: kubelet, text: '/price: 5/' }
     milestones:
       - id: changed
-        turn:
+        handsOn:
           ask:
             en: 'Edit the ConfigMap `prices`: set the price to `"5"`, and save.'
             zh-CN: 编辑 ConfigMap `prices`，把价格改成 `"5"` 并保存。
@@ -255,7 +255,7 @@ chapters:
       - wait: 1s
     milestones:
       - id: new-pod
-        turn:
+        handsOn:
           ask:
             en: Restart the Deployment `shop`.
             zh-CN: 重启 Deployment `shop`。
@@ -319,7 +319,7 @@ chapters:
       - wait: 1s
     milestones:
       - id: secret
-        turn:
+        handsOn:
           ask:
             en: Create a Secret named `db` that contains `password=rye42`.
             zh-CN: 创建名为 `db` 的 Secret，内容是 `password=rye42`。
@@ -390,7 +390,7 @@ chapters:
       - kubectl: get secret db -o jsonpath='{.data.password}' | base64 -d
     milestones:
       - id: only-encoded
-        turn:
+        handsOn:
           ask:
             en: Read the password from the Secret `db`, and decode it with `base64 -d`.
             zh-CN: 读取 Secret `db` 中的密码，并用 `base64 -d` 解码。
@@ -432,14 +432,14 @@ recap:
       zh-CN: Secret 的用法和 ConfigMap 一样。它的内容默认只编码、不加密，所以要限制读取权限。
 experiment:
   question: { en: When does a ConfigMap change take effect?, zh-CN: 改了配置，什么时候生效？ }
-  story:
+  description:
     en: You change the price in the ConfigMap from 4 to 5. The shop reads the price every three seconds. Can it get the new price without a restart?
     zh-CN: 你把 ConfigMap 里的价格从 4 改成 5。小店每 3 秒读一次价格。如果不重启，小店能读到新价格吗？
   lesson:
     en: Only a volume mounted without `subPath` is updated, which can take a minute or more. Environment variables and `subPath` mounts keep their startup values.
     zh-CN: 只有挂载整个存储卷，文件才会随 ConfigMap 更新，而且可能要等 1 分钟甚至更久。环境变量和 `subPath` 文件一直是容器启动时的值。
   reached: { en: 'The kubelet updated the file in the running Pod after {delay} seconds.', zh-CN: '{delay} 秒后，kubelet 更新了文件，其间容器没有重启。' }
-  knobs:
+  parameters:
     - { name: from, values: [env, subPath, volume] }
     - { name: restart, values: [off, on] }
   yaml: |
@@ -637,57 +637,57 @@ tests:
       - kubectl: edit configmap prices
       - edit: { from: 'price: "4"', to: 'price: "5"' }
   attempts:
-    - turn: changed
+    - handsOn: changed
       if: it uses patch
       outcome: reached
       do:
         - kubectl: patch cm prices -p '{"data":{"price":"5"}}'
-    - turn: changed
+    - handsOn: changed
       if: it has another price
       outcome: open
       do:
         - kubectl: edit configmap prices
         - edit: { from: 'price: "4"', to: 'price: "6"' }
-    - turn: new-pod
+    - handsOn: new-pod
       if: it uses short names
       outcome: reached
       do:
         - kubectl: rollout restart deploy/shop
-    - turn: new-pod
+    - handsOn: new-pod
       if: it applies the same file again
       outcome: open
       do:
         - kubectl: apply -f shop.yaml
-    - turn: volume
+    - handsOn: volume
       if: it uses vi and another spelling of the value
       outcome: reached
       do:
         - kubectl: vi shop.yaml
         - edit: { from: 'key: ', to: 'key: "price"' }
         - kubectl: apply -f shop.yaml
-    - turn: volume
+    - handsOn: volume
       if: it fills in another value
       outcome: open
       do:
         - kubectl: nano shop.yaml
         - edit: { from: 'key: ', to: 'key: prices' }
         - kubectl: apply -f shop.yaml
-    - turn: secret
+    - handsOn: secret
       if: it reads a file
       outcome: reached
       do:
         - kubectl: printf rye42 > password; kubectl create secret generic db --from-file=password
-    - turn: secret
+    - handsOn: secret
       if: it creates a ConfigMap
       outcome: open
       do:
         - kubectl: create configmap db --from-literal=password=rye42
-    - turn: only-encoded
+    - handsOn: only-encoded
       if: it decodes the copied value
       outcome: reached
       do:
         - kubectl: echo cnllNDI= | base64 --decode
-    - turn: only-encoded
+    - handsOn: only-encoded
       if: it does not decode the value
       outcome: open
       do:

@@ -44,7 +44,7 @@ chapters:
       - kubectl: exec client -- cat /etc/resolv.conf
     milestones:
       - id: file
-        turn:
+        handsOn:
           ask:
             en: Print the file `/etc/resolv.conf` in the Pod `client`.
             zh-CN: 查看 Pod `client` 里的文件 `/etc/resolv.conf`。
@@ -74,7 +74,7 @@ chapters:
       - kubectl: exec client -- curl -sI shop
     milestones:
       - id: completed
-        turn:
+        handsOn:
           ask:
             en: From `client`, send a request to the name `shop` with curl.
             zh-CN: 在 `client` 里用 curl 访问域名 `shop`。
@@ -184,7 +184,7 @@ chapters:
       - kubectl: exec guest -n lab -- curl -sI shop.default
     milestones:
       - id: found
-        turn:
+        handsOn:
           ask:
             en: Connect to the shop from `guest` again, this time adding a dot and the shop’s namespace to the name.
             zh-CN: 再从 `guest` 访问小店，这次在域名后面加一个点和小店的命名空间。
@@ -291,7 +291,7 @@ chapters:
       - kubectl: exec client -- curl -sI shops
     milestones:
       - id: pods
-        turn:
+        handsOn:
           ask:
             en: Expose the Deployment `shop` on port 80 as the Service `shops`, with its ClusterIP set to `None`.
             zh-CN: 为 Deployment `shop` 创建 Service `shops`，端口为 80，ClusterIP 设为 `None`。
@@ -356,14 +356,14 @@ recap:
       zh-CN: 在 `ndots:5` 下，解析多数外部域名要先试三个搜索域。在域名末尾加个点就能跳过搜索域。
 experiment:
   question: { en: How many queries does it take to resolve a name?, zh-CN: 解析一个域名要查几次？ }
-  story:
+  description:
     en: A Pod connects to `shop.lab`, a Service in another namespace, and then to `example.com`. Both names have one dot. The resolver looks up only IPv4 addresses and falls back to the search domains. Can you resolve both in three queries?
     zh-CN: 一个 Pod 先访问另一个命名空间里的 Service `shop.lab`，再访问 `example.com`。两个域名都只有 1 个点，Pod 只查 IPv4 地址，原样查不到时，解析库会再试搜索域。能不能一共只查 3 次？
   lesson:
     en: Here, lowering `ndots` to 1 saves three queries for `example.com` but adds one for `shop.lab`. A trailing dot marks a name as fully qualified and skips the search domains.
     zh-CN: 在这里，`ndots` 决定查询顺序：把它调到 1，外部域名少查三次，`shop.lab` 却要多查一次。末尾加一个点表示域名已经完整，可以跳过搜索域。
   reached: { en: 'The Service resolves through a search domain, and the external name takes one query.', zh-CN: Service 的域名通过搜索域解析成功，外部域名只需查询一次。 }
-  knobs:
+  parameters:
     - { name: ndots, file: client.yaml, field: 'spec.dnsConfig.options[ndots].value', values: ['1', '2', '5'], start: '5', help: { en: 'Names with fewer dots than this are tried with the search domains first', zh-CN: 域名里的点少于这个数，就先试搜索域 } }
     - { name: finalDot, values: [off, on] }
   yaml: |
@@ -489,7 +489,7 @@ challenges:
     goal:
       - says: { en: guest gets a response from http://shop, zh-CN: guest 成功访问 http://shop }
         when:
-          - event: { type: packet, step: answered, pod: '/^default\/shop-/', asker: lab/guest, summary: '/\/shop\/ /' }
+          - event: { type: packet, step: answered, pod: '/^default\/shop-/', sender: lab/guest, summary: '/\/shop\/ /' }
 tests:
   tries:
     - that: helping the outside name slows the Service
@@ -511,42 +511,42 @@ tests:
       outcome: open
       do:
         - kubectl: exec guest -n lab -- curl -I shop.default
-    - turn: file
+    - handsOn: file
       if: it uses grep
       outcome: reached
       do:
         - kubectl: exec client -- grep search /etc/resolv.conf
-    - turn: file
+    - handsOn: file
       if: it asks another Pod
       outcome: open
       do:
         - kubectl: exec guest -n lab -- cat /etc/resolv.conf
-    - turn: completed
+    - handsOn: completed
       if: it fetches the whole page
       outcome: reached
       do:
         - kubectl: exec client -- curl http://shop
-    - turn: completed
+    - handsOn: completed
       if: it calls the address
       outcome: open
       do:
         - kubectl: exec client -- curl -sI 10.96.0.80
-    - turn: found
+    - handsOn: found
       if: it writes the full name
       outcome: reached
       do:
         - kubectl: exec guest -n lab -- curl -sI shop.default.svc.cluster.local
-    - turn: found
+    - handsOn: found
       if: it names its own namespace
       outcome: open
       do:
         - kubectl: exec guest -n lab -- curl -sI shop.lab
-    - turn: pods
+    - handsOn: pods
       if: it uses short names
       outcome: reached
       do:
         - kubectl: expose deploy/shop --name shops --port 80 --cluster-ip None
-    - turn: pods
+    - handsOn: pods
       if: the Service has a ClusterIP
       outcome: open
       do:

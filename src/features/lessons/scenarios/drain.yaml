@@ -53,7 +53,7 @@ chapters:
       - kubectl: cordon node-1
     milestones:
       - id: cordoned
-        turn:
+        handsOn:
           ask:
             en: Cordon node-1 to keep new Pods off it.
             zh-CN: 让 node-1 不再接收新 Pod（cordon）。
@@ -118,7 +118,7 @@ chapters:
       - wait: 3s
     milestones:
       - id: both-evicted
-        turn:
+        handsOn:
           ask:
             en: Drain node-1.
             zh-CN: 排空（drain）node-1。
@@ -193,7 +193,7 @@ chapters:
       - kubectl: uncordon node-1
     milestones:
       - id: uncordoned
-        turn:
+        handsOn:
           ask:
             en: node-1 has rebooted. Uncordon it to make it schedulable again.
             zh-CN: node-1 已重启，用 uncordon 恢复调度。
@@ -228,7 +228,7 @@ chapters:
       - kubectl: create pdb web --selector=app=web --min-available=2
     milestones:
       - id: budget-asked
-        turn:
+        handsOn:
           ask:
             en: Create a disruption budget named `web`, with a minimum that keeps both Pods available.
             zh-CN: 创建名为 `web` 的中断预算，设置最少可用数，让 2 个 Pod 都保持可用。
@@ -340,7 +340,7 @@ chapters:
       - kubectl: patch pdb web -p '{"spec":{"minAvailable":1}}'
     milestones:
       - id: patched
-        turn:
+        handsOn:
           ask:
             en: Edit the PDB `web`, and set `minAvailable` to 1.
             zh-CN: 编辑 PDB `web`，把 `minAvailable` 改为 1。
@@ -391,7 +391,7 @@ chapters:
       - wait: 2s
     milestones:
       - id: first-gone
-        turn:
+        handsOn:
           ask:
             en: Drain node-2 again.
             zh-CN: 再次排空 node-2。
@@ -530,7 +530,7 @@ chapters:
       - until:
           - pods: { prefix: web-, node: node-2, ready: true, count: 1 }
           - pods: { prefix: web-, ready: true, deleting: false, count: 2 }
-          - event: { type: storage, resource: replicasets, wanted: '0' }
+          - event: { type: storage, resource: replicasets, desired: '0' }
           - pods: { prefix: web-, count: 2 }
     milestones:
       - id: old-empty
@@ -539,7 +539,7 @@ chapters:
         text:
           en: The Pods are replaced.
           zh-CN: Pod 换成了新的。
-        on: { type: storage, op: put, resource: replicasets, wanted: '0' }
+        on: { type: storage, op: put, resource: replicasets, desired: '0' }
         after: together
       - id: apart
         joins: true
@@ -647,14 +647,14 @@ recap:
       zh-CN: PDB 防不住节点故障，所以还要把副本分散到不同节点。
 experiment:
   question: { en: Can you drain a node without downtime?, zh-CN: 排空节点，能不能不中断服务？ }
-  story:
+  description:
     en: You drain node-1, which runs all the replicas. It takes two Pods to handle the traffic, and a new Pod takes 10 seconds to start.
     zh-CN: Pod 都在要排空的 node-1 上。处理当前流量至少需要 2 个 Pod，新 Pod 启动要 10 秒。
   lesson:
     en: Set the PDB’s minimum to the number of Pods your traffic needs, and run one extra replica. You also need a readiness probe.
     zh-CN: 如果处理流量需要 N 个 Pod，就把 PDB 的下限设为 N，副本数设为 N+1。前提是有就绪探针。
   reached: { en: 'Every request succeeded, and the node was drained in {took} seconds.', zh-CN: '所有请求都成功了，排空用时 {took} 秒。' }
-  knobs:
+  parameters:
     - { file: web.yaml, field: spec.minAvailable, values: [0, 1, 2, 3], help: { en: 'Pods that must stay ready during a drain', zh-CN: 排空时，至少留几个就绪的 Pod } }
     - { file: web.yaml, field: spec.replicas, values: [2, 3, 4], help: { en: 'How many Pods the shop runs', zh-CN: '小店运行几个 Pod' } }
     - { file: web.yaml, field: 'spec.template.spec.containers[web].readinessProbe', values: [off, on], start: on, help: { en: A Pod is ready only once it responds, zh-CN: '探测通过了，才算就绪' } }
@@ -727,7 +727,7 @@ experiment:
       missed: { en: 'The Pods are evicted one at a time, so the drain takes {took} seconds.', zh-CN: '每次只能驱逐一个 Pod，所以排空要 {took} 秒。' }
       never: { en: 'The PDB requires {minAvailable} Pods, and you run {replicas}. None can be evicted, so the drain never ends.', zh-CN: '一共 {replicas} 个 Pod，PDB 却要求 {minAvailable} 个可用。一个也不能驱逐，所以排空无法完成。' }
     pods:
-      knob: replicas
+      parameter: replicas
       atMost: 3
       unit: { en: replicas, zh-CN: 个副本 }
       missed: { en: 'That works, but you pay for {replicas} Pods all year. Fewer will do.', zh-CN: '虽然可行，但平时也要为 {replicas} 个 Pod 付费。副本再少一些也够用。' }
@@ -843,63 +843,63 @@ tests:
       if: the node is only opened again
       outcome: open
       do: [{ kubectl: drain node-1 }, { wait: 20s }, { kubectl: uncordon node-1 }]
-    - turn: cordoned
+    - handsOn: cordoned
       if: it uses patch
       outcome: reached
       do:
         - kubectl: patch node node-1 -p '{"spec":{"unschedulable":true}}'
-    - turn: cordoned
+    - handsOn: cordoned
       if: it closes the other node
       outcome: open
       do:
         - kubectl: cordon node-2
-    - turn: both-evicted
+    - handsOn: both-evicted
       if: it has the usual flag
       outcome: reached
       do:
         - kubectl: drain node-1 --ignore-daemonsets
-    - turn: both-evicted
+    - handsOn: both-evicted
       if: it drains the other node
       outcome: open
       do:
         - kubectl: drain node-2
-    - turn: budget-asked
+    - handsOn: budget-asked
       if: it gives a share
       outcome: reached
       do:
         - kubectl: create poddisruptionbudget web --min-available=100% --selector app=web
-    - turn: budget-asked
+    - handsOn: budget-asked
       if: it has another number
       outcome: open
       do:
         - kubectl: create pdb web --selector=app=web --min-available=1
-    - turn: uncordoned
+    - handsOn: uncordoned
       if: it uses patch
       outcome: reached
       do:
         - kubectl: patch node node-1 -p '{"spec":{"unschedulable":false}}'
-    - turn: uncordoned
+    - handsOn: uncordoned
       if: it names another node
       outcome: open
       do:
         - kubectl: uncordon node-2
-    - turn: patched
+    - handsOn: patched
       if: it uses patch
       outcome: reached
       do:
         - kubectl: patch pdb web --type=merge -p '{"spec":{"minAvailable":1}}'
-    - turn: patched
+    - handsOn: patched
       if: it sets another value
       outcome: open
       do:
         - kubectl: edit pdb web
         - edit: { from: 'minAvailable: 2', to: 'minAvailable: 0' }
-    - turn: first-gone
+    - handsOn: first-gone
       if: it ignores DaemonSets
       outcome: reached
       do:
         - kubectl: drain node-2 --ignore-daemonsets
-    - turn: first-gone
+    - handsOn: first-gone
       if: it bypasses the PDB
       outcome: open
       do:

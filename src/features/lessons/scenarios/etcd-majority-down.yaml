@@ -84,7 +84,7 @@ chapters:
           - etcdLeader: false
     milestones:
       - id: second-down
-        turn:
+        handsOn:
           ask:
             en: Stop the other follower, too.
             zh-CN: 把另一个 Follower 也停掉。
@@ -247,7 +247,7 @@ chapters:
       - heal: one
     milestones:
       - id: first-back
-        turn:
+        handsOn:
           ask:
             en: Start one of the stopped members again.
             zh-CN: 重新启动一个停掉的成员。
@@ -292,7 +292,7 @@ chapters:
       - kubectl: create configmap note
     milestones:
       - id: write-works
-        turn:
+        handsOn:
           ask:
             en: Try again to create a ConfigMap named `note`.
             zh-CN: 再试一次：创建名为 `note` 的 ConfigMap。
@@ -487,32 +487,32 @@ tests:
         - fault: { fault: process-down, target: etcd-1 }
         - wait: 3s
         - heal: fault-3
-    - turn: second-down
+    - handsOn: second-down
       if: its whole machine stops
       outcome: reached
       do:
         - fault: { fault: host-down, target: $follower }
-    - turn: second-down
+    - handsOn: second-down
       if: kube-apiserver stops
       outcome: open
       do:
         - fault: { fault: process-down, target: kube-apiserver-1 }
-    - turn: first-back
+    - handsOn: first-back
       if: the other member starts
       outcome: reached
       do:
         - heal: fault-2
-    - turn: first-back
+    - handsOn: first-back
       if: kube-apiserver stops
       outcome: open
       do:
         - fault: { fault: process-down, target: kube-apiserver-1 }
-    - turn: write-works
+    - handsOn: write-works
       if: it uses short names
       outcome: reached
       do:
         - kubectl: create cm note
-    - turn: write-works
+    - handsOn: write-works
       if: it only reads
       outcome: open
       do:

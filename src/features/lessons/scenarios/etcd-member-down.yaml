@@ -58,7 +58,7 @@ chapters:
       - wait: 1s
     milestones:
       - id: follower-down
-        turn:
+        handsOn:
           ask:
             en: Stop one of the two followers.
             zh-CN: 停掉一个 Follower。
@@ -115,7 +115,7 @@ chapters:
       - kubectl: create configmap first
     milestones:
       - id: two-of-three
-        turn:
+        handsOn:
           ask:
             en: Test a write by creating a ConfigMap named `first`.
             zh-CN: 创建一个名为 `first` 的 ConfigMap，测试能否写入。
@@ -214,7 +214,7 @@ chapters:
       - kubectl: create configmap second
     milestones:
       - id: leader-down
-        turn:
+        handsOn:
           ask:
             en: Stop the leader.
             zh-CN: 停掉 Leader。
@@ -480,14 +480,14 @@ recap:
       zh-CN: 本例中，一个 Follower 断电后，每三次写入就有一次失败，直到 kube-apiserver 与它的连接超时。
 experiment:
   question: { en: Can two members crash without a failed write?, zh-CN: 两个成员崩溃，写入能不能不受影响？ }
-  story:
+  description:
     en: A follower crashes, and then a second member does. You choose the cluster size and whether the second member to crash is the leader or a follower. A client writes twice a second, with a one-second timeout.
     zh-CN: 一个 Follower 崩溃后，又有一个成员崩溃。集群有几个成员、第二次崩溃的是 Leader 还是 Follower，都由你决定。客户端每秒写入 2 次，超时时间为 1 秒。
   lesson:
     en: Five members tolerate two failures. But even with a quorum, losing the leader interrupts writes until a new one is elected. Adding members doesn’t prevent that, so clients must retry.
     zh-CN: 五成员集群能容忍 2 个成员故障。但 Leader 一旦崩溃，即使多数派还在，新 Leader 选出前的写入也可能超时。增加成员也无法避免这一点，所以客户端必须重试。
   reached: { en: 'The leader kept running, and three of five members form a quorum.', zh-CN: Leader 还在，5 个成员剩下 3 个，仍构成多数派。 }
-  knobs:
+  parameters:
     - { field: topology.etcd, values: [3, 5, 7] }
     - { name: second, values: [leader, follower] }
   yaml: |
@@ -524,7 +524,7 @@ experiment:
         en: 'Writes need both a leader and a quorum. Members still running: {left} of {etcd}.'
         zh-CN: 写入既需要 Leader，也需要多数派。{etcd} 个成员还剩 {left} 个。
     members:
-      knob: etcd
+      parameter: etcd
       atMost: 5
       unit: { en: members, zh-CN: 个成员 }
       missed: { en: 'That works, but you don’t need {etcd} members to tolerate two failures.', zh-CN: '这样可行，但要容忍 2 个成员故障，用不着 {etcd} 个成员。' }
@@ -619,32 +619,32 @@ tests:
       - kubectl: create configmap news
       - heal: fault-3
   attempts:
-    - turn: follower-down
+    - handsOn: follower-down
       if: its whole machine stops
       outcome: reached
       do:
         - fault: { fault: host-down, target: $follower }
-    - turn: follower-down
+    - handsOn: follower-down
       if: the leader stops
       outcome: open
       do:
         - fault: { fault: process-down, target: $leader }
-    - turn: two-of-three
+    - handsOn: two-of-three
       if: it uses short names
       outcome: reached
       do:
         - kubectl: create cm first --from-literal=a=b
-    - turn: two-of-three
+    - handsOn: two-of-three
       if: it only reads
       outcome: open
       do:
         - kubectl: get configmaps
-    - turn: leader-down
+    - handsOn: leader-down
       if: its whole machine stops
       outcome: reached
       do:
         - fault: { fault: host-down, target: $leader }
-    - turn: leader-down
+    - handsOn: leader-down
       if: a follower stops
       outcome: open
       do:

@@ -47,7 +47,7 @@ chapters:
       - kubectl: time kubectl create configmap one
     milestones:
       - id: asked
-        turn:
+        handsOn:
           ask:
             en: 'Time one small write: create a ConfigMap named `one`.'
             zh-CN: 创建名为 `one` 的 ConfigMap，测量这次写入的耗时。
@@ -259,13 +259,13 @@ chapters:
           - pods: { prefix: shop-, phase: Running, ready: true, count: 50 }
     milestones:
       - id: all-run
-        turn:
+        handsOn:
           ask:
             en: Create a Deployment `shop` with 50 replicas of `nginx:1.29`.
             zh-CN: 用镜像 `nginx:1.29` 创建 Deployment `shop`，副本数为 50。
           form: goal
           goal:
-            - event: { type: storage, op: put, resource: deployments, object: default/shop, wanted: '50', images: 'nginx:1.29' }
+            - event: { type: storage, op: put, resource: deployments, object: default/shop, desired: '50', images: 'nginx:1.29' }
         short: { en: 50 Pods, zh-CN: 50 个 Pod }
         title: { en: Starting fifty Pods takes hundreds of writes, zh-CN: 启动 50 个 Pod 需要几百次写入 }
         text:
@@ -363,14 +363,14 @@ recap:
       zh-CN: 从 3 个成员增加到 7 个，能容忍的故障成员从 1 个变为 3 个，但写入不会更快。
 experiment:
   question: { en: How far apart can etcd members be?, zh-CN: etcd 成员之间可以隔多远？ }
-  story:
+  description:
     en: You want a copy of etcd’s data in another region, with a one-way latency of at least 20 ms. Move one or both followers there while keeping writes fast.
     zh-CN: 你想在另一个地域保存一份 etcd 数据，两地间的单程延迟至少为 20 毫秒。把 1 个或 2 个 Follower 迁过去，同时保证写入不变慢。
   lesson:
     en: A write waits for a quorum and for the member that received it. One distant follower delays every third write, unless kube-apiserver uses only nearby members. With two distant followers, every write crosses regions.
     zh-CN: 写入要等多数派和接收请求的成员都落盘。如果在异地部署 1 个 Follower，三分之一的写入会变慢，除非 kube-apiserver 只访问本地成员。如果部署 2 个，每次写入都要跨地域往返。
   reached: { en: 'The two nearby members form a quorum, and kube-apiserver sends no requests to the distant one.', zh-CN: 本地的 2 个成员已经构成多数派，kube-apiserver 也不访问异地成员。 }
-  knobs:
+  parameters:
     - { field: topology.stacked, values: [off, on], help: { en: 'kube-apiserver uses only its local member', zh-CN: 'kube-apiserver 只访问本机的成员' } }
     - { name: followers, values: [1, 2], start: 2 }
     - { field: 'do[far].fault.milliseconds', values: [1, 5, 20, 50], start: 20 }
@@ -412,7 +412,7 @@ experiment:
       unit: { en: ms for the slowest write, zh-CN: 毫秒（最慢的写入） }
       missed: { en: 'A write is slow if it’s sent to a distant member, or needs one for a quorum. Each one-way trip adds {milliseconds} ms.', zh-CN: '如果写请求发给了异地成员，或者要靠异地成员构成多数派，写入就会变慢。两地间每传输一次，就要多花 {milliseconds} 毫秒。' }
     distance:
-      knob: milliseconds
+      parameter: milliseconds
       atLeast: 20
       unit: { en: ms one-way latency, zh-CN: 毫秒单程延迟 }
       missed: { en: 'Writes are fast, but a latency of {milliseconds} ms is too low to represent another region.', zh-CN: '写入很快，但延迟只有 {milliseconds} 毫秒，还算不上异地部署。' }
@@ -528,23 +528,23 @@ tests:
       do:
         - kubectl: create deployment shop --image=nginx:1.29 --replicas=50
         - wait: 10s
-    - turn: asked
+    - handsOn: asked
       if: it uses short names
       outcome: reached
       do:
         - kubectl: time kubectl create cm one
-    - turn: asked
+    - handsOn: asked
       if: it doesn't measure
       outcome: open
       do:
         - kubectl: create configmap one
-    - turn: all-run
+    - handsOn: all-run
       if: it scales afterwards
       outcome: reached
       do:
         - kubectl: create deploy shop --image=nginx:1.29
         - kubectl: scale deploy shop --replicas=50
-    - turn: all-run
+    - handsOn: all-run
       if: it forgets the number
       outcome: open
       do:

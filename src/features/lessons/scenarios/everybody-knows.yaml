@@ -69,7 +69,7 @@ chapters:
         background: true
     milestones:
       - id: listens
-        turn:
+        handsOn:
           ask:
             en: Now list the Pods once, then watch for changes.
             zh-CN: 换个办法：只获取一次 Pod 列表，然后一直监听变化。
@@ -163,13 +163,13 @@ chapters:
       - kubectl: scale deployment shop --replicas=4
     milestones:
       - id: told
-        turn:
+        handsOn:
           ask:
             en: Scale the Deployment `shop` to 4 replicas.
             zh-CN: 把 Deployment `shop` 扩容到 4 个副本。
           form: goal
           goal:
-            - event: { type: storage, op: put, resource: deployments, object: default/shop, wanted: '4' }
+            - event: { type: storage, op: put, resource: deployments, object: default/shop, desired: '4' }
         short: { en: event, zh-CN: 事件 }
         title: { en: The watch delivers the change immediately, zh-CN: 监听立即收到变化 }
         text:
@@ -346,14 +346,14 @@ recap:
       zh-CN: 默认情况下，如果连接持续 45 秒没有任何响应，组件就会断开重连，再通过 list 获取最新状态。
 experiment:
   question: { en: How often should you poll?, zh-CN: 多久轮询一次才合适？ }
-  story:
+  description:
     en: Your program must detect a new Pod within a second. Because kube-apiserver has other clients too, your program may send only ten requests.
     zh-CN: 你的程序要在 1 秒之内发现新 Pod。但 kube-apiserver 还要服务其他客户端，所以你最多只能发 10 个请求。
   lesson:
     en: Polling is either slow or wasteful. With list-watch, you list once, and kube-apiserver then sends each change as it happens.
     zh-CN: 轮询要么延迟高，要么开销大。list-watch 只需 list 一次，之后一有变化，kube-apiserver 就会推送。
   reached: { en: 'With one list and one watch, the event arrived after {delay} ms.', zh-CN: '只用了一次 list 和一次 watch，通知延迟为 {delay} 毫秒。' }
-  knobs:
+  parameters:
     - { name: ask, values: [20s, 10s, 5s, 2s, 1s, watch], start: 10s }
   yaml: |
     ask:
@@ -499,32 +499,32 @@ tests:
       do:
         - kubectl: "\x03" # Ctrl+C
         - kubectl: scale deployment shop --replicas=0
-    - turn: listens
+    - handsOn: listens
       if: it uses short names
       outcome: reached
       do:
         - kubectl: get po -w
-    - turn: listens
+    - handsOn: listens
       if: it only lists
       outcome: open
       do:
         - kubectl: get pods
-    - turn: told
+    - handsOn: told
       if: it uses short names
       outcome: reached
       do:
         - kubectl: scale deploy/shop --replicas 4
-    - turn: told
+    - handsOn: told
       if: it has another number
       outcome: open
       do:
         - kubectl: scale deployment shop --replicas=5
-    - turn: listens
+    - handsOn: listens
       if: it watches another namespace
       outcome: open
       do:
         - kubectl: get pods -n kube-system -w
-    - turn: listens
+    - handsOn: listens
       if: it watches all namespaces
       outcome: reached
       do:

@@ -12,7 +12,7 @@ async function runExperiment(
   scenario: string,
   values: Record<string, string | number>,
 ): Promise<ExperimentRunView> {
-  const setting = valuesToSetting(findScenario(scenario).experiment!.knobs, values)
+  const setting = valuesToSetting(findScenario(scenario).experiment!.parameters, values)
   const work = await createWork({ kind: 'try', source: { scenario }, setting })
   let iteration = work.next()
   while (iteration.done !== true) iteration = work.next()

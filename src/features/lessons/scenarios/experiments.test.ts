@@ -1,5 +1,5 @@
 // Tests the lessons' experiments. A lesson file lists claims, each stating the expected result for one
-// setting (a combination of values for the parameters, `knobs`). `npm test -- --all` checks a sample of the
+// setting (a combination of values for the parameters). `npm test -- --all` checks a sample of the
 // claims. With `isFullRun`, the tests cover every setting and check each claim with three more seeds.
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
@@ -76,7 +76,7 @@ describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))(
     test('its first claim misses the goal, and its tour ends with a setting that is claimed to reach it', () => {
       const successfulSettings = claims
         .filter(({ goal }) => goal)
-        .map(({ set }) => valuesToSetting(experiment.knobs, set))
+        .map(({ set }) => valuesToSetting(experiment.parameters, set))
       expect(claims[0]?.goal).toBe(false)
       expect(successfulSettings).toContainEqual(view.tour.at(-1)?.setting)
     })
@@ -88,7 +88,7 @@ describe.each(lessons.map((lesson) => [lesson.name, lesson] as const))(
       test.each(seeds)(`shows that ${description}, with seed %i`, async (seed) => {
         const { measures: readings, result } = await runExperiment(
           lesson,
-          valuesToSetting(experiment.knobs, set),
+          valuesToSetting(experiment.parameters, set),
           seed,
         )
         const values = Object.fromEntries(

@@ -73,13 +73,13 @@ chapters:
       - kubectl: scale deployment web --replicas=2 --namespace=shop
     milestones:
       - id: no-room
-        turn:
+        handsOn:
           ask:
             en: In the namespace `shop`, scale the Deployment `web` to 2 replicas.
             zh-CN: 把命名空间 `shop` 里的 Deployment `web` 扩容到 2 个副本。
           form: goal
           goal:
-            - event: { type: storage, op: put, resource: deployments, object: shop/web, wanted: '2' }
+            - event: { type: storage, op: put, resource: deployments, object: shop/web, desired: '2' }
         short: { en: Pending, zh-CN: Pending }
         title: { en: The shop’s second Pod is unschedulable, zh-CN: 小店的第二个 Pod 无法调度 }
         text:
@@ -134,7 +134,7 @@ chapters:
       - kubectl: get quota --namespace=lab
     milestones:
       - id: counted
-        turn:
+        handsOn:
           ask:
             en: Create a quota named `fair` that limits the namespace `lab` to 4 Pods.
             zh-CN: 给命名空间 `lab` 设一个配额 `fair`，最多 4 个 Pod。
@@ -251,7 +251,7 @@ chapters:
       - kubectl: get pods --namespace=lab --as=ann
     milestones:
       - id: forbidden
-        turn:
+        handsOn:
           ask:
             en: List the Pods in `lab` as the user `ann`.
             zh-CN: 以用户 `ann` 的身份列出 `lab` 里的 Pod。
@@ -284,7 +284,7 @@ chapters:
       - kubectl: get pods --namespace=lab --as=ann
     milestones:
       - id: role-alone
-        turn:
+        handsOn:
           ask:
             en: In `lab`, create a Role named `reader` that allows the verbs `get` and `list` on Pods.
             zh-CN: 在 `lab` 中创建 Role `reader`，允许对 Pod 执行 `get` 和 `list`。
@@ -321,7 +321,7 @@ chapters:
       - kubectl: get pods --namespace=lab --as=ann
     milestones:
       - id: allowed
-        turn:
+        handsOn:
           ask:
             en: In `lab`, create a RoleBinding named `ann-reads` that grants your new Role to the user `ann`.
             zh-CN: 在 `lab` 中创建 RoleBinding `ann-reads`，把刚才的 Role 授予用户 `ann`。
@@ -387,7 +387,7 @@ chapters:
       - kubectl: auth can-i list pods --namespace=shop --as=ann
     milestones:
       - id: not-there
-        turn:
+        handsOn:
           ask:
             en: Use `kubectl auth can-i` to check whether `ann` can list Pods in `shop`.
             zh-CN: 用 `kubectl auth can-i` 检查 `ann` 能否列出 `shop` 中的 Pod。
@@ -494,62 +494,62 @@ tests:
       outcome: open
       do:
         - kubectl: delete pod -l app=test --namespace=lab
-    - turn: no-room
+    - handsOn: no-room
       if: it uses short names
       outcome: reached
       do:
         - kubectl: scale deploy/web --replicas 2 -n shop
-    - turn: no-room
+    - handsOn: no-room
       if: it forgets the namespace
       outcome: open
       do:
         - kubectl: scale deployment web --replicas=2
-    - turn: counted
+    - handsOn: counted
       if: it uses short names
       outcome: reached
       do:
         - kubectl: 'create -n lab resourcequota fair --hard pods=4'
-    - turn: counted
+    - handsOn: counted
       if: it has another number
       outcome: open
       do:
         - kubectl: create quota fair --hard=pods=11 --namespace=lab
-    - turn: forbidden
+    - handsOn: forbidden
       if: it uses short names
       outcome: reached
       do:
         - kubectl: get po -n lab --as ann
-    - turn: forbidden
+    - handsOn: forbidden
       if: it asks as the administrator
       outcome: open
       do:
         - kubectl: get pods --namespace=lab
-    - turn: role-alone
+    - handsOn: role-alone
       if: it repeats the flag
       outcome: reached
       do:
         - kubectl: create role reader -n lab --verb=list --verb=get --resource=po
-    - turn: role-alone
+    - handsOn: role-alone
       if: it omits a verb
       outcome: open
       do:
         - kubectl: create role reader -n lab --verb=get --resource=pods
-    - turn: allowed
+    - handsOn: allowed
       if: it uses the short namespace flag
       outcome: reached
       do:
         - kubectl: create -n lab rolebinding ann-reads --user ann --role reader
-    - turn: allowed
+    - handsOn: allowed
       if: it binds a group
       outcome: open
       do:
         - kubectl: create rolebinding ann-reads -n lab --group=ann --role=reader
-    - turn: not-there
+    - handsOn: not-there
       if: it uses short names
       outcome: reached
       do:
         - kubectl: auth can-i list po -n shop --as ann
-    - turn: not-there
+    - handsOn: not-there
       if: it checks the lab
       outcome: open
       do:

@@ -33,7 +33,7 @@ chapters:
       - kubectl: run hello --image=nginx:1.29
     milestones:
       - id: hello
-        turn:
+        handsOn:
           ask:
             en: Start a web server named `hello`, from the image `nginx:1.29`.
             zh-CN: 用镜像 `nginx:1.29` 启动一个 Web 服务器，取名 `hello`。
@@ -64,7 +64,7 @@ chapters:
       - kubectl: get pods
     milestones:
       - id: listed
-        turn:
+        handsOn:
           ask: { en: List your Pods., zh-CN: 列出你的 Pod。 }
           form: copy
           line: kubectl get pods
@@ -97,7 +97,7 @@ chapters:
       - kubectl: get pods -n blog
     milestones:
       - id: namespace
-        turn:
+        handsOn:
           ask:
             en: List the Pods in the namespace `blog`.
             zh-CN: 列出命名空间 `blog` 里的 Pod。
@@ -136,7 +136,7 @@ chapters:
       - kubectl: describe pod draft -n blog
     milestones:
       - id: described
-        turn:
+        handsOn:
           ask:
             en: Find out why `draft` won’t start.
             zh-CN: 查查 `draft` 为什么启动不了。
@@ -171,7 +171,7 @@ chapters:
       - kubectl: delete pod draft -n blog
     milestones:
       - id: deleted
-        turn:
+        handsOn:
           ask:
             en: Delete the Pod `draft` in `blog`.
             zh-CN: 删除 `blog` 里的 Pod `draft`。
@@ -212,7 +212,7 @@ chapters:
       - kubectl: create deployment shop --image=nginx:1.29
     milestones:
       - id: deployed
-        turn:
+        handsOn:
           ask:
             en: Create a Deployment named `shop`, from the image `nginx:1.29`.
             zh-CN: 用镜像 `nginx:1.29` 创建一个 Deployment，取名 `shop`。
@@ -249,7 +249,7 @@ chapters:
       - wait: 3s
     milestones:
       - id: exposed
-        turn:
+        handsOn:
           ask:
             en: Expose `shop` on port 80 to give it a stable address.
             zh-CN: 暴露（expose）`shop` 的 80 端口，让小店有固定的地址。
@@ -296,7 +296,7 @@ chapters:
       - kubectl: exec hello -- curl -s shop
     milestones:
       - id: visited
-        turn:
+        handsOn:
           ask:
             en: Send a request to `shop` from inside the Pod `hello`.
             zh-CN: 从 Pod `hello` 里访问 `shop`。
@@ -334,7 +334,7 @@ chapters:
       - kubectl: logs deployment/shop
     milestones:
       - id: logged
-        turn:
+        handsOn:
           ask:
             en: Find your request in the logs of `shop`.
             zh-CN: 在 `shop` 的日志里找到你刚才的请求。
@@ -369,14 +369,14 @@ chapters:
       - kubectl: scale deployment shop --replicas=3
     milestones:
       - id: three
-        turn:
+        handsOn:
           ask:
             en: Scale `shop` to three replicas; `kubectl scale --help` has an example.
             zh-CN: 把 `shop` 扩容到 3 个副本，`kubectl scale --help` 里有例子。
           form: goal
           line: kubectl scale deployment shop --replicas=3
           goal:
-            - event: { type: storage, op: put, resource: deployments, object: default/shop, wanted: '3' }
+            - event: { type: storage, op: put, resource: deployments, object: default/shop, desired: '3' }
         short: { en: scale, zh-CN: 扩容 }
         title: { en: Three Pods behind one Service, zh-CN: 三个 Pod 共用一个 Service }
         text:
@@ -407,143 +407,143 @@ recap:
       zh-CN: '`run` 启动单个 Pod，`exec` 在容器里执行命令，`delete` 删除 Pod。'
 tests:
   attempts:
-    - turn: listed
+    - handsOn: listed
       if: it prints only names
       outcome: reached
       do:
         - kubectl: get pods -o name
-    - turn: hello
+    - handsOn: hello
       if: its words are in another order
       outcome: reached
       do:
         - kubectl: run --image nginx:1.29 hello
-    - turn: hello
+    - handsOn: hello
       if: the image is mistyped
       outcome: open
       do:
         - kubectl: run hello --image=ngnix:1.29
-    - turn: listed
+    - handsOn: listed
       if: it uses short names
       outcome: reached
       do:
         - kubectl: get po -o wide
-    - turn: listed
+    - handsOn: listed
       if: it lists the nodes
       outcome: open
       do:
         - kubectl: get nodes
-    - turn: namespace
+    - handsOn: namespace
       if: it lists all namespaces
       outcome: reached
       do:
         - kubectl: get pods -A
-    - turn: namespace
+    - handsOn: namespace
       if: it takes the namespace for a name
       outcome: open
       do:
         - kubectl: get pods blog
-    - turn: described
+    - handsOn: described
       if: it reads the events
       outcome: reached
       do:
         - kubectl: events -n blog
-    - turn: described
+    - handsOn: described
       if: it forgets the namespace
       outcome: open
       do:
         - kubectl: describe pod draft
-    - turn: deleted
+    - handsOn: deleted
       if: its words are in another order
       outcome: reached
       do:
         - kubectl: delete -n blog po/draft
-    - turn: deleted
+    - handsOn: deleted
       if: it deletes the other Pod
       outcome: open
       do:
         - kubectl: delete pod hello
-    - turn: deployed
+    - handsOn: deployed
       if: it uses short names
       outcome: reached
       do:
         - kubectl: create deploy shop --image nginx:1.29
-    - turn: deployed
+    - handsOn: deployed
       if: it starts a bare Pod
       outcome: open
       do:
         - kubectl: run shop --image=nginx:1.29
-    - turn: exposed
+    - handsOn: exposed
       if: it creates the Service itself
       outcome: reached
       do:
         - kubectl: create service clusterip shop --tcp=80:80
-    - turn: exposed
+    - handsOn: exposed
       if: it has another port
       outcome: open
       do:
         - kubectl: expose deployment shop --port=8080
-    - turn: visited
+    - handsOn: visited
       if: it writes a whole address
       outcome: reached
       do:
         - kubectl: exec hello -- curl http://shop.default
-    - turn: visited
+    - handsOn: visited
       if: hello visits itself
       outcome: open
       do:
         - kubectl: exec hello -- curl -s localhost
-    - turn: logged
+    - handsOn: logged
       if: it selects by label
       outcome: reached
       do:
         - kubectl: logs -l app=shop
-    - turn: logged
+    - handsOn: logged
       if: it reads the log of hello
       outcome: open
       do:
         - kubectl: logs hello
-    - turn: three
+    - handsOn: three
       if: it uses the editor
       outcome: reached
       do:
         - kubectl: edit deploy shop
         - edit: { from: 'replicas: 1', to: 'replicas: 3' }
-    - turn: three
+    - handsOn: three
       if: it only reads the help
       outcome: open
       do:
         - kubectl: scale --help
-    - turn: deleted
+    - handsOn: deleted
       if: it deletes the whole namespace
       outcome: open
       do:
         - kubectl: delete namespace blog
-    - turn: deleted
+    - handsOn: deleted
       if: it deletes the Pods of all namespaces
       outcome: open
       do:
         - kubectl: delete pods --all -A
-    - turn: exposed
+    - handsOn: exposed
       if: it has another target port
       outcome: open
       do:
         - kubectl: expose deployment shop --port=80 --target-port=8080
-    - turn: exposed
+    - handsOn: exposed
       if: it names the default target port
       outcome: reached
       do:
         - kubectl: expose deployment shop --port=80 --target-port=80
-    - turn: exposed
+    - handsOn: exposed
       if: it uses UDP
       outcome: open
       do:
         - kubectl: expose deployment shop --port=80 --protocol=UDP
-    - turn: exposed
+    - handsOn: exposed
       if: it selects the other Pod
       outcome: open
       do:
         - kubectl: expose pod hello --name=shop --port=80
-    - turn: visited
+    - handsOn: visited
       if: the shop sends the request
       outcome: open
       do:

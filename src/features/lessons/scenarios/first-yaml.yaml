@@ -52,7 +52,7 @@ chapters:
                       image: nginx:1.29
     milestones:
       - id: four-keys
-        turn:
+        handsOn:
           ask: { en: Read the file `shop.yaml`., zh-CN: 读一读文件 `shop.yaml`。 }
           form: copy
           line: cat shop.yaml
@@ -83,12 +83,12 @@ chapters:
       - kubectl: apply -f shop.yaml
     milestones:
       - id: applied
-        turn:
+        handsOn:
           ask: { en: Apply `shop.yaml` to the cluster., zh-CN: 把 `shop.yaml` 应用到集群。 }
           form: copy
           line: kubectl apply -f shop.yaml
           goal:
-            - event: { type: storage, op: put, resource: deployments, object: default/shop, wanted: '2' }
+            - event: { type: storage, op: put, resource: deployments, object: default/shop, desired: '2' }
         short: { en: apply, zh-CN: 应用 }
         title: { en: Two Pods from one template, zh-CN: 一个模板，两个 Pod }
         text:
@@ -115,7 +115,7 @@ chapters:
       - kubectl: get pods -l app=shop
     milestones:
       - id: selected
-        turn:
+        handsOn:
           ask:
             en: List only the Pods with the label `app=shop`.
             zh-CN: 只列出带标签 `app=shop` 的 Pod。
@@ -155,7 +155,7 @@ chapters:
       - kubectl: explain deployment.spec.replicas
     milestones:
       - id: explained
-        turn:
+        handsOn:
           ask:
             en: Look up what `replicas` means.
             zh-CN: 查一查 `replicas` 是什么意思。
@@ -210,7 +210,7 @@ chapters:
                       image: nginx:1.29
     milestones:
       - id: compared
-        turn:
+        handsOn:
           ask:
             en: Set `replicas` to 3 in `shop.yaml` and save, then compare the file with the cluster.
             zh-CN: 把 `shop.yaml` 里的 `replicas` 改成 3 并保存，再对比文件和集群。
@@ -246,14 +246,14 @@ chapters:
       - kubectl: apply -f shop.yaml
     milestones:
       - id: configured
-        turn:
+        handsOn:
           ask:
             en: Apply the updated `shop.yaml` to the cluster.
             zh-CN: 把改好的 `shop.yaml` 应用到集群。
           form: goal
           line: kubectl apply -f shop.yaml
           goal:
-            - event: { type: storage, op: put, resource: deployments, object: default/shop, wanted: '3' }
+            - event: { type: storage, op: put, resource: deployments, object: default/shop, desired: '3' }
             - says:
                 en: an update that comes from applying `shop.yaml`
                 zh-CN: 通过应用 `shop.yaml` 来更新 Deployment
@@ -287,7 +287,7 @@ chapters:
       - kubectl: patch deployment shop -p '{"spec":{"replicas":4}}'
     milestones:
       - id: edited
-        turn:
+        handsOn:
           ask:
             en: 'Edit the Deployment `shop` in the cluster: set `replicas` under `spec` to 4, and save.'
             zh-CN: 直接编辑集群里的 Deployment `shop`，把 `spec` 下的 `replicas` 改成 4 并保存。
@@ -299,7 +299,7 @@ chapters:
                 en: 4 replicas under `spec` (edits to `status` are ignored)
                 zh-CN: 把 `spec` 下的 `replicas` 改为 4（对 `status` 的修改会被忽略）
               when:
-                - event: { type: storage, op: put, resource: deployments, object: default/shop, wanted: '4' }
+                - event: { type: storage, op: put, resource: deployments, object: default/shop, desired: '4' }
         short: { en: edit, zh-CN: 直接改 }
         title: { en: 'Four Pods, but the manifest still says three', zh-CN: Pod 有 4 个，文件里写的还是 3 个 }
         text:
@@ -328,7 +328,7 @@ chapters:
       - kubectl: expose deployment shop --port=80 --dry-run=client -o yaml
     milestones:
       - id: dry-run
-        turn:
+        handsOn:
           ask:
             en: Generate a Service manifest for `shop` on port 80, without creating the Service.
             zh-CN: 为 `shop` 生成 Service 的 YAML，端口为 80，但不实际创建。
@@ -390,7 +390,7 @@ chapters:
                     image: nginx:1.29
     milestones:
       - id: refused
-        turn:
+        handsOn:
           ask:
             en: Apply your colleague’s `blog.yaml` to the cluster.
             zh-CN: 把同事的 `blog.yaml` 应用到集群。
@@ -444,7 +444,7 @@ chapters:
                       image: nginx:1.29
     milestones:
       - id: repaired
-        turn:
+        handsOn:
           ask:
             en: In `blog.yaml`, line up `image` with `name`, and apply the file again.
             zh-CN: 在 `blog.yaml` 里把 `image` 和 `name` 对齐，再重新应用。
@@ -452,7 +452,7 @@ chapters:
           line: [nano blog.yaml, kubectl apply -f blog.yaml]
           edits: 'image:'
           goal:
-            - event: { type: storage, op: put, resource: deployments, object: default/blog, wanted: '2', images: 'nginx:1.29' }
+            - event: { type: storage, op: put, resource: deployments, object: default/blog, desired: '2', images: 'nginx:1.29' }
         short: { en: fixed, zh-CN: 对齐 }
         title: { en: The blog is running, zh-CN: 博客运行起来了 }
         text:
@@ -497,140 +497,140 @@ tests:
       - edit: { from: '  image:', to: '    image:' }
       - kubectl: kubectl apply -f blog.yaml
   attempts:
-    - turn: refused
+    - handsOn: refused
       if: the path starts with a dot
       outcome: reached
       do:
         - kubectl: apply -f ./blog.yaml
-    - turn: refused
+    - handsOn: refused
       if: it pipes the file
       outcome: reached
       do:
         - kubectl: cat blog.yaml | kubectl apply -f -
-    - turn: four-keys
+    - handsOn: four-keys
       if: it reads the top of the file
       outcome: reached
       do:
         - kubectl: head shop.yaml
-    - turn: four-keys
+    - handsOn: four-keys
       if: it only lists the files
       outcome: open
       do:
         - kubectl: ls
-    - turn: applied
+    - handsOn: applied
       if: it uses create
       outcome: reached
       do:
         - kubectl: create -f shop.yaml
-    - turn: applied
+    - handsOn: applied
       if: it forgets -f
       outcome: open
       do:
         - kubectl: apply shop.yaml
-    - turn: selected
+    - handsOn: selected
       if: it uses short names
       outcome: reached
       do:
         - kubectl: get po --selector app=shop -o wide
-    - turn: selected
+    - handsOn: selected
       if: it lists all Pods
       outcome: open
       do:
         - kubectl: get pods
-    - turn: explained
+    - handsOn: explained
       if: it uses short names
       outcome: reached
       do:
         - kubectl: explain deploy.spec.replicas
-    - turn: explained
+    - handsOn: explained
       if: it skips a level
       outcome: open
       do:
         - kubectl: explain deployment.replicas
-    - turn: compared
+    - handsOn: compared
       if: it uses another editor
       outcome: reached
       do:
         - kubectl: vi shop.yaml
         - edit: { from: 'replicas: 2', to: 'replicas: 3' }
         - kubectl: kubectl diff -f shop.yaml
-    - turn: compared
+    - handsOn: compared
       if: the file is unchanged
       outcome: open
       do:
         - kubectl: kubectl diff -f shop.yaml
-    - turn: configured
+    - handsOn: configured
       if: it uses replace
       outcome: reached
       do:
         - kubectl: replace -f shop.yaml
-    - turn: configured
+    - handsOn: configured
       if: it uses create
       outcome: open
       do:
         - kubectl: create -f shop.yaml
-    - turn: edited
+    - handsOn: edited
       if: it uses scale
       outcome: reached
       do:
         - kubectl: scale deployment shop --replicas=4
-    - turn: edited
+    - handsOn: edited
       if: it has another number
       outcome: open
       do:
         - kubectl: edit deployment shop
         - edit: { from: 'replicas: 3', to: 'replicas: 5' }
-    - turn: dry-run
+    - handsOn: dry-run
       if: it uses create
       outcome: reached
       do:
         - kubectl: create service clusterip shop --tcp=80 --dry-run=client -o yaml
-    - turn: dry-run
+    - handsOn: dry-run
       if: it really creates the Service
       outcome: open
       do:
         - kubectl: expose deployment shop --port=80 -o yaml
-    - turn: refused
+    - handsOn: refused
       if: it uses create
       outcome: reached
       do:
         - kubectl: create -f blog.yaml
-    - turn: refused
+    - handsOn: refused
       if: it applies the other file
       outcome: open
       do:
         - kubectl: apply -f shop.yaml
-    - turn: repaired
+    - handsOn: repaired
       if: it uses create
       outcome: reached
       do:
         - kubectl: vi blog.yaml
         - edit: { from: '  image:', to: '    image:' }
         - kubectl: create -f blog.yaml
-    - turn: repaired
+    - handsOn: repaired
       if: image moves too far
       outcome: open
       do:
         - kubectl: nano blog.yaml
         - edit: { from: '  image:', to: '      image:' }
         - kubectl: apply -f blog.yaml
-    - turn: selected
+    - handsOn: selected
       if: it names one Pod
       outcome: open
       do:
         - kubectl: get pod $pod(shop-)
-    - turn: configured
+    - handsOn: configured
       if: it scales without the file
       outcome: open
       do:
         - kubectl: scale deploy shop --replicas=3
-    - turn: configured
+    - handsOn: configured
       if: it applies the file after scaling
       outcome: reached
       do:
         - kubectl: scale deploy shop --replicas=3
         - kubectl: apply -f shop.yaml
-    - turn: dry-run
+    - handsOn: dry-run
       if: it has another port
       outcome: open
       do:

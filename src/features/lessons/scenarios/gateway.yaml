@@ -34,7 +34,7 @@ chapters:
       - kubectl: get gatewayclasses
     milestones:
       - id: class
-        turn:
+        handsOn:
           ask: { en: List the cluster’s `gatewayclasses`., zh-CN: 列出集群中的 `gatewayclasses`。 }
           form: goal
           goal:
@@ -85,7 +85,7 @@ chapters:
       - kubectl: get gateways --namespace=infra
     milestones:
       - id: listener
-        turn:
+        handsOn:
           ask:
             en: |-
               As the cluster operator, create the Gateway in `gateway.yaml`.
@@ -182,7 +182,7 @@ chapters:
       - kubectl: "curl -s -H 'Host: shop.example' 203.0.113.1"
     milestones:
       - id: route
-        turn:
+        handsOn:
           ask:
             en: |-
               As the shop’s developer, create the HTTPRoute in `route.yaml`.
@@ -219,7 +219,7 @@ chapters:
       - kubectl: describe httproute shop
     milestones:
       - id: conditions
-        turn:
+        handsOn:
           ask:
             en: |-
               Describe the HTTPRoute `shop` to find out what’s wrong.
@@ -280,7 +280,7 @@ chapters:
       - kubectl: "curl -s -H 'Host: shop.example' 203.0.113.1"
     milestones:
       - id: allowed
-        turn:
+        handsOn:
           ask:
             en: |-
               In `gateway.yaml`, change `from: Same` to `from: All`, then apply the file.
@@ -366,7 +366,7 @@ chapters:
                       weight: 10
     milestones:
       - id: canary
-        turn:
+        handsOn:
           ask:
             en: |-
               In `route.yaml`, change the weight of `shop-v2` to 10, then apply the file.
@@ -569,62 +569,62 @@ tests:
     resolve-refs:
       - kubectl: head -n 14 route.yaml | kubectl apply -f -
   attempts:
-    - turn: class
+    - handsOn: class
       if: it uses describe
       outcome: reached
       do:
         - kubectl: describe gatewayclass
-    - turn: class
+    - handsOn: class
       if: it lists the Pods
       outcome: open
       do:
         - kubectl: get pods -A
-    - turn: listener
+    - handsOn: listener
       if: it uses create
       outcome: reached
       do:
         - kubectl: create -f gateway.yaml
-    - turn: listener
+    - handsOn: listener
       if: it only reads the file
       outcome: open
       do:
         - kubectl: cat gateway.yaml
-    - turn: route
+    - handsOn: route
       if: it uses create
       outcome: reached
       do:
         - kubectl: create -f route.yaml
-    - turn: route
+    - handsOn: route
       if: it applies the other file
       outcome: open
       do:
         - kubectl: apply -f gateway.yaml
-    - turn: conditions
+    - handsOn: conditions
       if: it prints YAML
       outcome: reached
       do:
         - kubectl: get httproute shop -o yaml
-    - turn: conditions
+    - handsOn: conditions
       if: it only lists the routes
       outcome: open
       do:
         - kubectl: get httproutes
-    - turn: allowed
+    - handsOn: allowed
       if: it uses sed
       outcome: reached
       do:
         - kubectl: sed s/Same/All/ gateway.yaml | kubectl apply -f -
-    - turn: allowed
+    - handsOn: allowed
       if: the file is unchanged
       outcome: open
       do:
         - kubectl: apply -f gateway.yaml
-    - turn: canary
+    - handsOn: canary
       if: the weights are 9 and 1
       outcome: reached
       do:
         - kubectl: sed 's/ 90$/ 9/; s/ 0$/ 1/' route.yaml | kubectl apply -f -
-    - turn: canary
+    - handsOn: canary
       if: the share is wrong
       outcome: open
       do:

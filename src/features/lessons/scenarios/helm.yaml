@@ -79,7 +79,7 @@ chapters:
                       image: nginx:{{ .Values.tag }}
     milestones:
       - id: chart
-        turn:
+        handsOn:
           ask: { en: Show the settings that the chart offers., zh-CN: 查看这个 chart 提供了哪些配置项。 }
           form: copy
           goal:
@@ -108,7 +108,7 @@ chapters:
       - kubectl: helm template shop ./web --set replicas=2
     milestones:
       - id: rendered
-        turn:
+        handsOn:
           ask:
             en: |-
               Preview the manifests for `shop`, with `replicas` set to 2.
@@ -144,7 +144,7 @@ chapters:
       - kubectl: helm install shop ./web --set replicas=2
     milestones:
       - id: installed
-        turn:
+        handsOn:
           ask:
             en: |-
               Use `helm install` with the same arguments: the name `shop`, the chart `./web` and 2 replicas.
@@ -223,7 +223,7 @@ chapters:
       - kubectl: helm get values shop
     milestones:
       - id: upgraded
-        turn:
+        handsOn:
           ask:
             en: |-
               Upgrade the release, setting only `tag` to 1.29.
@@ -272,7 +272,7 @@ chapters:
             tag: "1.29"
     milestones:
       - id: values-file
-        turn:
+        handsOn:
           ask:
             en: |-
               `prod.yaml` contains both values. Upgrade `shop` again, with `-f prod.yaml` instead of `--set`.
@@ -343,7 +343,7 @@ chapters:
       - kubectl: helm upgrade shop ./web -f prod.yaml --set tag=1.299 --wait --timeout=20s
     milestones:
       - id: failed
-        turn:
+        handsOn:
           ask:
             en: |-
               Upgrade to the mistyped tag 1.299, and wait up to 20 seconds for the Pods.
@@ -388,7 +388,7 @@ chapters:
       - kubectl: helm history shop
     milestones:
       - id: history
-        turn:
+        handsOn:
           ask:
             en: |-
               Use `helm history` to list the revisions of `shop`.
@@ -423,7 +423,7 @@ chapters:
       - kubectl: helm rollback shop 3
     milestones:
       - id: rolled-back
-        turn:
+        handsOn:
           ask: { en: 'Roll back to the last successful revision, by its number.', zh-CN: 按编号回滚到最后一次成功的修订版本。 }
           form: blank
           gap: '3'
@@ -485,7 +485,7 @@ chapters:
                 newTag: "1.29"
     milestones:
       - id: kustomize
-        turn:
+        handsOn:
           ask:
             en: |-
               The blog has no chart. Apply its directory `prod` with Kustomize.
@@ -516,7 +516,7 @@ chapters:
       - kubectl: scale deployment shop --replicas=1
     milestones:
       - id: gitops
-        turn:
+        handsOn:
           ask:
             en: |-
               Bypass Helm: use kubectl to scale the Deployment `shop` to 1 replica.
@@ -638,102 +638,102 @@ tests:
     automatic-rollback:
       - kubectl: helm upgrade shop ./web -f prod.yaml --set tag=1.299 --atomic --timeout=20s
   attempts:
-    - turn: chart
+    - handsOn: chart
       if: it reads the file
       outcome: reached
       do:
         - kubectl: cat web/values.yaml
-    - turn: chart
+    - handsOn: chart
       if: it lists the releases
       outcome: open
       do:
         - kubectl: helm list
-    - turn: rendered
+    - handsOn: rendered
       if: it uses a dry run
       outcome: reached
       do:
         - kubectl: helm install shop web --set replicas=2 --dry-run
-    - turn: rendered
+    - handsOn: rendered
       if: the value is misspelled
       outcome: open
       do:
         - kubectl: helm template shop web --set replica=2
-    - turn: installed
+    - handsOn: installed
       if: it uses upgrade --install
       outcome: reached
       do:
         - kubectl: helm upgrade --install shop web --set replicas=2
-    - turn: installed
+    - handsOn: installed
       if: it omits the value
       outcome: open
       do:
         - kubectl: helm install shop web
-    - turn: upgraded
+    - handsOn: upgraded
       if: it uses --set-string
       outcome: reached
       do:
         - kubectl: helm upgrade shop web --set-string tag=1.29
-    - turn: upgraded
+    - handsOn: upgraded
       if: it bypasses Helm
       outcome: open
       do:
         - kubectl: set image deployment/shop web=nginx:1.29
-    - turn: values-file
+    - handsOn: values-file
       if: it uses the long flag
       outcome: reached
       do:
         - kubectl: helm upgrade shop web --values prod.yaml
-    - turn: values-file
+    - handsOn: values-file
       if: it upgrades the other release
       outcome: open
       do:
         - kubectl: helm upgrade staging web -f prod.yaml
-    - turn: failed
+    - handsOn: failed
       if: it has a shorter timeout
       outcome: reached
       do:
         - kubectl: helm upgrade shop ./web -f prod.yaml --set tag=1.299 --wait --timeout=5s
-    - turn: failed
+    - handsOn: failed
       if: it does not wait
       outcome: open
       do:
         - kubectl: helm upgrade shop ./web -f prod.yaml --set tag=1.299
-    - turn: history
+    - handsOn: history
       if: it prints YAML
       outcome: reached
       do:
         - kubectl: helm history shop -o yaml
-    - turn: history
+    - handsOn: history
       if: it names the other release
       outcome: open
       do:
         - kubectl: helm history staging
-    - turn: rolled-back
+    - handsOn: rolled-back
       if: it omits the number
       outcome: reached
       do:
         - kubectl: helm rollback shop
-    - turn: rolled-back
+    - handsOn: rolled-back
       if: it goes back too far
       outcome: open
       do:
         - kubectl: helm rollback shop 1
-    - turn: kustomize
+    - handsOn: kustomize
       if: it uses a pipe
       outcome: reached
       do:
         - kubectl: kubectl kustomize prod | kubectl apply -f -
-    - turn: kustomize
+    - handsOn: kustomize
       if: it applies the base
       outcome: open
       do:
         - kubectl: apply -k base
-    - turn: gitops
+    - handsOn: gitops
       if: it uses a short name
       outcome: reached
       do:
         - kubectl: scale deploy/shop --replicas 1
-    - turn: gitops
+    - handsOn: gitops
       if: it scales to 0
       outcome: open
       do:

@@ -27,13 +27,13 @@ chapters:
       - wait: 5s
     milestones:
       - id: submitted
-        turn:
+        handsOn:
           ask:
             en: Create a Deployment `web` with 200 replicas of `nginx:1.28`.
             zh-CN: 用镜像 `nginx:1.28` 创建 Deployment `web`，副本数为 200。
           form: goal
           goal:
-            - event: { type: storage, op: put, resource: deployments, object: default/web, wanted: '200', images: 'nginx:1.28' }
+            - event: { type: storage, op: put, resource: deployments, object: default/web, desired: '200', images: 'nginx:1.28' }
         short: { en: submit, zh-CN: 提交 }
         title: { en: One command requests 200 replicas, zh-CN: 一条命令声明 200 个副本 }
         text:
@@ -311,12 +311,12 @@ tests:
     clear-a-node:
       - kubectl: drain node-7
   attempts:
-    - turn: submitted
+    - handsOn: submitted
       if: it uses short names
       outcome: reached
       do:
         - kubectl: create deploy web --replicas 200 --image nginx:1.28
-    - turn: submitted
+    - handsOn: submitted
       if: it forgets the number
       outcome: open
       do:

@@ -32,7 +32,7 @@ chapters:
       - kubectl: curl -s node-1:30080
     milestones:
       - id: port
-        turn:
+        handsOn:
           ask:
             en: Expose the shop on port 30080 of every node.
             zh-CN: 通过每个节点的 30080 端口暴露小店。
@@ -79,7 +79,7 @@ chapters:
       - kubectl: curl -s 203.0.113.1
     milestones:
       - id: balancer
-        turn:
+        handsOn:
           ask:
             en: Edit the Service `shop`, and change its `type` to `LoadBalancer`.
             zh-CN: 编辑 Service `shop`，把 `type` 改为 `LoadBalancer`。
@@ -129,7 +129,7 @@ chapters:
                         port: { number: 80 }
     milestones:
       - id: saved
-        turn:
+        handsOn:
           ask:
             en: In `ingress.yaml`, fill in `host` to route `shop.example` to the shop. Save, then apply the file.
             zh-CN: 在 `ingress.yaml` 中填写 `host`，把 `shop.example` 路由到小店，保存后应用。
@@ -186,7 +186,7 @@ chapters:
       - kubectl: get ingress
     milestones:
       - id: no-address
-        turn:
+        handsOn:
           ask:
             en: List the Ingresses, and look for an address.
             zh-CN: 列出 Ingress，看看有没有地址。
@@ -338,7 +338,7 @@ chapters:
       - kubectl: 'curl -s -H ''Host: bakery.example'' 203.0.113.2'
     milestones:
       - id: not-found
-        turn:
+        handsOn:
           ask:
             en: Send a request for `bakery.example` to the same IP address.
             zh-CN: 向同一个 IP 发送请求，域名用 `bakery.example`。
@@ -485,55 +485,55 @@ tests:
       outcome: open
       do:
         - kubectl: curl node-2:30080
-    - turn: port
+    - handsOn: port
       if: its words are in another order
       outcome: reached
       do:
         - kubectl: create svc nodeport shop --node-port 30080 --tcp 80:80
-    - turn: port
+    - handsOn: port
       if: it has another port
       outcome: open
       do:
         - kubectl: create service nodeport shop --tcp=80 --node-port=30081
-    - turn: no-address
+    - handsOn: no-address
       if: it uses describe
       outcome: reached
       do:
         - kubectl: describe ing shop
-    - turn: no-address
+    - handsOn: no-address
       if: it lists the Services
       outcome: open
       do:
         - kubectl: get services
-    - turn: not-found
+    - handsOn: not-found
       if: it only asks for the headers
       outcome: reached
       do:
         - kubectl: "curl -I -H 'Host: bakery.example' http://203.0.113.2/"
-    - turn: not-found
+    - handsOn: not-found
       if: it asks for the shop
       outcome: open
       do:
         - kubectl: "curl -s -H 'Host: shop.example' 203.0.113.2"
-    - turn: balancer
+    - handsOn: balancer
       if: it uses patch
       outcome: reached
       do:
         - kubectl: patch service shop --type=merge -p '{"spec":{"type":"LoadBalancer"}}'
-    - turn: balancer
+    - handsOn: balancer
       if: it sets another value
       outcome: open
       do:
         - kubectl: edit service shop
         - edit: { from: 'type: NodePort', to: 'type: ClusterIP' }
-    - turn: saved
+    - handsOn: saved
       if: it uses vi and another spelling of the value
       outcome: reached
       do:
         - kubectl: vi ingress.yaml
         - edit: { from: '- host: ', to: '- host: "shop.example"' }
         - kubectl: apply -f ingress.yaml
-    - turn: saved
+    - handsOn: saved
       if: it fills in another value
       outcome: open
       do:

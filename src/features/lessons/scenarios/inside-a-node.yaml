@@ -151,7 +151,7 @@ chapters:
       - kubectl: get nodes
     milestones:
       - id: stopped
-        turn:
+        handsOn:
           ask:
             en: Stop the kubelet on node-1.
             zh-CN: 停掉 node-1 的 kubelet。
@@ -250,7 +250,7 @@ chapters:
       - wait: 5s
     milestones:
       - id: compared
-        turn:
+        handsOn:
           ask:
             en: Start the kubelet on node-1 again.
             zh-CN: 重新启动 node-1 的 kubelet。
@@ -492,24 +492,24 @@ tests:
       - kubectl: delete pod archive
       - kubectl: run archive --image=busybox:1.37 -- sleep infinity
   attempts:
-    - turn: stopped
+    - handsOn: stopped
       if: it looks first
       outcome: reached
       do:
         - kubectl: get pods
         - fault: { fault: process-down, target: node-1/kubelet }
-    - turn: stopped
+    - handsOn: stopped
       if: another program stops
       outcome: open
       do:
         - fault: { fault: process-down, target: node-2/kubelet }
-    - turn: compared
+    - handsOn: compared
       if: it looks first
       outcome: reached
       do:
         - kubectl: get pods
         - heal: fault-2
-    - turn: compared
+    - handsOn: compared
       if: it deletes the Pod
       outcome: open
       do:

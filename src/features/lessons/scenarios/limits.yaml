@@ -87,7 +87,7 @@ chapters:
       - wait: 5s
     milestones:
       - id: placed
-        turn:
+        handsOn:
           ask:
             en: Deploy a cache next to the shop from `cache.yaml`.
             zh-CN: 用 `cache.yaml` 部署一个缓存。
@@ -251,7 +251,7 @@ chapters:
           - event: { type: usage, container: shop, answerMillis: '100' }
     milestones:
       - id: fast-again
-        turn:
+        handsOn:
           ask:
             en: In `cpu.yaml`, set the CPU limit to one core. Save, then resize the shop’s running Pod with that patch.
             zh-CN: 在 `cpu.yaml` 中把 CPU 限制设为 1 核，保存后用这个补丁原地调整小店的 Pod。
@@ -315,7 +315,7 @@ chapters:
       - wait: 3s
     milestones:
       - id: fixed
-        turn:
+        handsOn:
           ask:
             en: '`fixed-cache.yaml` fixes the leak. Fill in `requests` with the same values as its `limits`. Save, then apply the file.'
             zh-CN: '`fixed-cache.yaml` 修复了内存泄漏。照着 `limits` 的值填写 `requests`，保存后应用。'
@@ -382,7 +382,7 @@ chapters:
       - wait: 12s
     milestones:
       - id: best-effort
-        turn:
+        handsOn:
           ask:
             en: Create the Pod in `report.yaml`, which has no requests or limits.
             zh-CN: 创建 `report.yaml` 里的 Pod，它没有设置资源请求和限制。
@@ -490,14 +490,14 @@ recap:
       zh-CN: 节点内存不足时，kubelet 先驱逐用量超过资源请求的 Pod，通常从 `BestEffort` Pod 开始，最后才轮到 `Guaranteed` Pod。
 experiment:
   question: { en: What limits does the shop need?, zh-CN: 小店的资源限制该设多大？ }
-  story:
+  description:
     en: The shop has two replicas, which fill their caches after half a minute. Your team’s quota caps total limits at 1 CPU and 512Mi.
     zh-CN: 小店有 2 个 Pod，各自的缓存会在半分钟后写满。团队的配额规定，资源限制合计不能超过 1 核 CPU 和 512Mi 内存。
   lesson:
     en: A container is throttled if its CPU limit is too low, and killed if its memory limit is too low. But generous limits exhaust the quota, so the second Pod can’t be created.
     zh-CN: CPU 给少了，容器被限流，就会变慢；内存给少了，容器被杀。给得太多又会用光配额，第二个 Pod 就创建不出来。
   reached: { en: Both Pods fit within the quota and have enough resources., zh-CN: 两个 Pod 都在配额之内，资源也都够用。 }
-  knobs:
+  parameters:
     - { file: web.yaml, field: 'spec.template.spec.containers[web].resources.limits.cpu', values: [200m, 300m, 400m, 600m], help: { en: '1000m is one CPU. At its limit, a container is throttled', zh-CN: '1000m 即 1 核。用到上限，容器就被限流' } }
     - { file: web.yaml, field: 'spec.template.spec.containers[web].resources.limits.memory', values: [128Mi, 256Mi, 384Mi], help: { en: '1Mi is about one megabyte', zh-CN: '1Mi 约等于 1 MB' } }
   yaml: |
@@ -650,48 +650,48 @@ tests:
     too-tight:
       - kubectl: set resources deployment shop --limits=memory=80Mi
   attempts:
-    - turn: placed
+    - handsOn: placed
       if: it uses create
       outcome: reached
       do:
         - kubectl: create -f cache.yaml
-    - turn: placed
+    - handsOn: placed
       if: it is a dry run
       outcome: open
       do:
         - kubectl: apply -f cache.yaml --dry-run=server
-    - turn: best-effort
+    - handsOn: best-effort
       if: it uses create
       outcome: reached
       do:
         - kubectl: create -f report.yaml
-    - turn: best-effort
+    - handsOn: best-effort
       if: it only reads the file
       outcome: open
       do:
         - kubectl: cat report.yaml
-    - turn: fast-again
+    - handsOn: fast-again
       if: it uses vi and another spelling of the value
       outcome: reached
       do:
         - kubectl: vi cpu.yaml
         - edit: { from: 'cpu: ', to: 'cpu: 1000m' }
         - kubectl: patch pod $pod(shop-) --subresource=resize --patch-file=cpu.yaml
-    - turn: fast-again
+    - handsOn: fast-again
       if: it fills in another value
       outcome: open
       do:
         - kubectl: nano cpu.yaml
         - edit: { from: 'cpu: ', to: 'cpu: 500m' }
         - kubectl: patch pod $pod(shop-) --subresource=resize --patch-file=cpu.yaml
-    - turn: fixed
+    - handsOn: fixed
       if: it uses vi and another spelling of the value
       outcome: reached
       do:
         - kubectl: vi fixed-cache.yaml
         - edit: { from: 'requests: ', to: 'requests: { memory: 256Mi, cpu: 0.1 }' }
         - kubectl: apply -f fixed-cache.yaml
-    - turn: fixed
+    - handsOn: fixed
       if: it fills in another value
       outcome: open
       do:

@@ -29,7 +29,7 @@ chapters:
       - kubectl: get leases kube-controller-manager kube-scheduler -n kube-system
     milestones:
       - id: leases
-        turn:
+        handsOn:
           ask:
             en: List the Leases of the controller manager and the scheduler.
             zh-CN: 查看 kube-controller-manager 和调度器的租约（Lease）。
@@ -64,7 +64,7 @@ chapters:
       - wait: 10ms
     milestones:
       - id: dark
-        turn:
+        handsOn:
           ask:
             en: Power off the node that runs the active kube-controller-manager.
             zh-CN: 找到 kube-controller-manager 的 Leader，切断其所在节点的电源。
@@ -126,13 +126,13 @@ chapters:
       - wait: 4s
     milestones:
       - id: stored
-        turn:
+        handsOn:
           ask:
             en: Scale `shop` to 3 replicas.
             zh-CN: 把 Deployment `shop` 扩容到 3 个副本。
           form: goal
           goal:
-            - event: { type: storage, op: put, resource: deployments, object: default/shop, wanted: '3' }
+            - event: { type: storage, op: put, resource: deployments, object: default/shop, desired: '3' }
         short: { en: stored, zh-CN: 已保存 }
         title: { en: 'The change is stored, but no Pod is created', zh-CN: 修改已保存，但没有创建 Pod }
         text:
@@ -372,33 +372,33 @@ tests:
       - wait: 90s
       - fault: { fault: host-down, target: control-plane-1 }
   attempts:
-    - turn: leases
+    - handsOn: leases
       if: it lists all Leases there
       outcome: reached
       do:
         - kubectl: get lease -n kube-system
-    - turn: leases
+    - handsOn: leases
       if: it forgets the namespace
       outcome: open
       do:
         - kubectl: get leases
-    - turn: dark
+    - handsOn: dark
       if: it looks first
       outcome: reached
       do:
         - kubectl: get leases -n kube-system
         - fault: { fault: host-down, target: $hostOfLeader(kube-controller-manager) }
-    - turn: dark
+    - handsOn: dark
       if: a node loses power
       outcome: open
       do:
         - fault: { fault: host-down, target: node-1 }
-    - turn: stored
+    - handsOn: stored
       if: it uses short names
       outcome: reached
       do:
         - kubectl: scale deploy/shop --replicas 3
-    - turn: stored
+    - handsOn: stored
       if: it has another number
       outcome: open
       do:

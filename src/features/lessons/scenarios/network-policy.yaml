@@ -37,7 +37,7 @@ chapters:
       - kubectl: exec guest -n lab -- curl -sSI -m 2 api.default
     milestones:
       - id: anyone
-        turn:
+        handsOn:
           ask:
             en: From `guest`, connect to the Service `api` in the namespace `default`.
             zh-CN: 从 `guest` 访问命名空间 `default` 里的 Service `api`。
@@ -76,7 +76,7 @@ chapters:
       - wait: 2s
     milestones:
       - id: policy
-        turn:
+        handsOn:
           ask:
             en: 'Protect `api`: apply `api-in.yaml`.'
             zh-CN: 应用 `api-in.yaml`，保护 `api`。
@@ -152,13 +152,13 @@ chapters:
       - kubectl: exec guest -n lab -- curl -sSI -m 2 api.default
     milestones:
       - id: dropped
-        turn:
+        handsOn:
           ask:
             en: Connect to `api.default` from `guest` in `lab` again, with a 2-second timeout (`-m 2`).
             zh-CN: 再从 `lab` 里的 `guest` 访问 `api.default`，最多等 2 秒（`-m 2`）。
           form: goal
           goal:
-            - event: { type: hops, flow: client, direction: request, fate: dropped }
+            - event: { type: hops, flow: client, direction: request, failure: dropped }
         short: { en: dropped, zh-CN: 丢弃 }
         title: { en: All other ingress traffic is dropped, zh-CN: 其他入站流量一律丢弃 }
         text:
@@ -170,7 +170,7 @@ chapters:
             Pod 一旦被入站策略选中，入站方向就从默认全通变成**默认拒绝**，未放行的数据包都会被丢弃。`guest` 的请求最终超时，`api` 的日志里也没有这次请求。
 
             Pod 所在节点自身发起的连接总会被放行，所以 kubelet 的探针不受影响。
-        on: { type: hops, flow: client, direction: request, fate: dropped }
+        on: { type: hops, flow: client, direction: request, failure: dropped }
         hop: policy-ingress
         after: allowed
   - id: database
@@ -217,7 +217,7 @@ chapters:
       - wait: 2s
     milestones:
       - id: outgoing
-        turn:
+        handsOn:
           ask:
             en: In `shop-out.yaml`, fill in the `app` label so that the shop can connect only to `api`. Save, then apply the file.
             zh-CN: 在 `shop-out.yaml` 中填写 `app` 标签，只允许小店连接 `api`，保存后应用。
@@ -286,7 +286,7 @@ chapters:
           zh-CN: |-
             解析 `api` 的 DNS 查询也是出站流量，却不在策略的放行范围内。小店仍能通过 IP 访问 `api`，但无法解析域名。这是初次编写出站策略时的常见错误。
         view: packet
-        on: { type: hops, flow: dns, fate: dropped }
+        on: { type: hops, flow: dns, failure: dropped }
         hop: policy-egress
         after: outgoing
   - id: dns
@@ -318,7 +318,7 @@ chapters:
       - kubectl: exec shop -- curl -sSI -m 3 api
     milestones:
       - id: added
-        turn:
+        handsOn:
           ask:
             en: 'Allow the shop’s DNS queries: apply `shop-dns.yaml`.'
             zh-CN: 应用 `shop-dns.yaml`，放行小店的 DNS 查询。
@@ -336,7 +336,7 @@ chapters:
             新策略允许小店访问 CoreDNS 的 53 端口（UDP 和 TCP）。同一方向上，只要有一条策略放行，数据包就能通过。策略不分先后，也没有拒绝规则，所以不会冲突。
 
             在 `shop-dns.yaml` 中，同一个 `to` 条目里既有匹配 `kube-system` 的 `namespaceSelector`，又有匹配 `k8s-app: kube-dns` 的 `podSelector`，两个条件必须同时满足。端口写作 `{ port: 53, protocol: UDP }` 和 `{ port: 53, protocol: TCP }`。
-        on: { type: hops, flow: dns, fate: '' }
+        on: { type: hops, flow: dns, failure: '' }
         hop: policy-egress
         after: no-dns
       - id: out
@@ -404,11 +404,11 @@ challenges:
     goal:
       - says: { en: The connection from the guest Pod to the database times out, zh-CN: guest 连数据库超时 }
         when:
-          - event: { type: packet, step: timed-out, asker: lab/guest, summary: /6379/ }
+          - event: { type: packet, step: timed-out, sender: lab/guest, summary: /6379/ }
       - says: { en: A policy allows the connection from api, zh-CN: 策略放行了来自 api 的连接 }
         when:
           - event: { type: hops, pod: default/db, hops: '/^send.*policy-ingress/' }
-          - event: { type: packet, step: answered, pod: default/db, asker: default/api }
+          - event: { type: packet, step: answered, pod: default/db, sender: default/api }
   - id: spy
     title: { en: Reach api from a Pod named spy without changing a policy, zh-CN: 不改策略，让名为 spy 的 Pod 访问到 api }
     hint:
@@ -434,7 +434,7 @@ challenges:
     goal:
       - says: { en: The api Pod responds to the spy Pod, zh-CN: api 响应了 spy 的请求 }
         when:
-          - event: { type: packet, step: answered, pod: default/api, asker: default/spy }
+          - event: { type: packet, step: answered, pod: default/api, sender: default/spy }
     broken: { en: A policy was changed, zh-CN: 策略被改动了 }
     keep:
       - never: { type: storage, resource: networkpolicies }
@@ -457,56 +457,56 @@ tests:
     spy:
       - kubectl: run spy --image=busybox:1.37 --labels=app=shop --restart=Never -- wget -qO- api
   attempts:
-    - turn: anyone
+    - handsOn: anyone
       if: it writes the full name
       outcome: reached
       do:
         - kubectl: exec guest -n lab -- curl api.default.svc.cluster.local
-    - turn: anyone
+    - handsOn: anyone
       if: it leaves out the namespace
       outcome: open
       do:
         - kubectl: exec guest -n lab -- curl -sSI -m 2 api
-    - turn: policy
+    - handsOn: policy
       if: it uses create
       outcome: reached
       do:
         - kubectl: create -f api-in.yaml
-    - turn: policy
+    - handsOn: policy
       if: it is a dry run
       outcome: open
       do:
         - kubectl: apply -f api-in.yaml --dry-run=server
-    - turn: dropped
+    - handsOn: dropped
       if: it uses nc
       outcome: reached
       do:
         - kubectl: exec guest -n lab -- nc -zv -w 2 api.default 80
-    - turn: dropped
+    - handsOn: dropped
       if: the shop calls
       outcome: open
       do:
         - kubectl: exec shop -- curl -sSI -m 2 api.default
-    - turn: outgoing
+    - handsOn: outgoing
       if: it uses vi and another spelling of the value
       outcome: reached
       do:
         - kubectl: vi shop-out.yaml
         - edit: { from: '  app: ', to: '  app: "api"' }
         - kubectl: apply -f shop-out.yaml
-    - turn: outgoing
+    - handsOn: outgoing
       if: it fills in another value
       outcome: open
       do:
         - kubectl: nano shop-out.yaml
         - edit: { from: '  app: ', to: '  app: shop' }
         - kubectl: apply -f shop-out.yaml
-    - turn: added
+    - handsOn: added
       if: it uses create
       outcome: reached
       do:
         - kubectl: create -f shop-dns.yaml
-    - turn: added
+    - handsOn: added
       if: it only reads the file
       outcome: open
       do:

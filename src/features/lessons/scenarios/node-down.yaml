@@ -55,7 +55,7 @@ chapters:
       - wait: 5s
     milestones:
       - id: power-lost
-        turn:
+        handsOn:
           ask:
             en: Cut the power to the node that runs the shop.
             zh-CN: 切断小店所在节点的电源。
@@ -110,7 +110,7 @@ chapters:
       - kubectl: get pods -o wide
     milestones:
       - id: record-lies
-        turn:
+        handsOn:
           ask:
             en: List the Pods to check the shop’s status.
             zh-CN: 列出 Pod，查看小店的状态。
@@ -481,14 +481,14 @@ recap:
       zh-CN: 旧 Pod 被驱逐，新 Pod 在其他节点上启动，小店重新开门。
 experiment:
   question: { en: How long should a Pod tolerate an unreachable node?, zh-CN: 节点不可达，Pod 该容忍多久？ }
-  story:
+  description:
     en: A node reboots and is back in 70 seconds. Later, a node fails permanently. At first, the cluster can’t tell the difference.
     zh-CN: 一个节点重启，70 秒后恢复。后来又有节点彻底宕机。集群起初无法区分这两种情况。
   lesson:
     en: A second replica keeps the shop open, but some requests fail until the failure is detected. That takes about 50 seconds, however short the toleration is.
     zh-CN: 有了第二个副本，小店不用关门，但集群发现故障之前，仍有部分请求失败。发现故障要 50 秒左右，这段时间与容忍时间的长短无关。
   reached: { en: 'The Pod wasn’t evicted during the reboot, and was replaced {replaced} seconds after the power failure.', zh-CN: '节点重启没有触发驱逐，断电后 {replaced} 秒就补齐了副本。' }
-  knobs:
+  parameters:
     - { file: web.yaml, field: spec.replicas, values: [1, 2, 3] }
     - { file: web.yaml, field: 'spec.template.spec.tolerations[NoExecute].tolerationSeconds', values: [0, 30, 60, 120, 300], start: 300, help: { en: How long a Pod stays on an unreachable node, zh-CN: 节点不可达后，Pod 多久被驱逐 } }
   yaml: |
@@ -661,23 +661,23 @@ tests:
       - wait: 70s
       - kubectl: delete pod -l app=web --wait=false
   attempts:
-    - turn: power-lost
+    - handsOn: power-lost
       if: it looks first
       outcome: reached
       do:
         - kubectl: get pods -o wide
         - fault: { fault: host-down, target: $nodeOf(web-) }
-    - turn: power-lost
+    - handsOn: power-lost
       if: only the container crashes
       outcome: open
       do:
         - fault: { fault: container-crash, target: default/$pod(web-) }
-    - turn: record-lies
+    - handsOn: record-lies
       if: it uses short names
       outcome: reached
       do:
         - kubectl: get po
-    - turn: record-lies
+    - handsOn: record-lies
       if: it lists the nodes
       outcome: open
       do:

@@ -77,7 +77,7 @@ chapters:
       - wait: 1s
     milestones:
       - id: defined
-        turn:
+        handsOn:
           ask:
             en: Apply `crd.yaml` to add the Shop kind to the API.
             zh-CN: 应用 `crd.yaml`，为集群添加 Shop 类型。
@@ -141,7 +141,7 @@ chapters:
       - kubectl: get shops,deployments,pods
     milestones:
       - id: stored
-        turn:
+        handsOn:
           ask:
             en: Try again to create the Shop in `bakery.yaml`.
             zh-CN: 再次创建 `bakery.yaml` 中的 Shop。
@@ -312,7 +312,7 @@ chapters:
       - kubectl: patch shop bakery --type=merge -p '{"spec":{"size":"large"}}'
     milestones:
       - id: loop
-        turn:
+        handsOn:
           ask:
             en: Edit the Shop `bakery`, and set its `size` to `large`.
             zh-CN: 编辑 Shop `bakery`，把 `size` 改为 `large`。
@@ -335,10 +335,10 @@ chapters:
           - { type: request, from: kubectl, method: PATCH }
           - { type: etcd-request, op: txn, key: /shops/ }
           - { type: watch, toKind: operator, kind: Shop }
-          - { type: reconcile, step: start, did: scale-owned }
+          - { type: reconcile, step: start, action: scale-owned }
           - { type: request, fromKind: operator, method: PATCH }
         subject: [pod/shop-operator]
-        on: { type: storage, resource: deployments, object: default/bakery, wanted: '3' }
+        on: { type: storage, resource: deployments, object: default/bakery, desired: '3' }
       - id: grown
         short: { en: three Pods, zh-CN: 3 个 Pod }
         title: { en: The built-in controllers add two Pods, zh-CN: 内置控制器新建 2 个 Pod }
@@ -370,13 +370,13 @@ chapters:
       - wait: 1s
     milestones:
       - id: stopped
-        turn:
+        handsOn:
           ask:
             en: 'Stop the operator: scale the Deployment `shop-operator` to 0.'
             zh-CN: 停掉 Operator：把 Deployment `shop-operator` 缩容到 0 个副本。
           form: goal
           goal:
-            - event: { type: storage, op: put, resource: deployments, object: default/shop-operator, wanted: '0' }
+            - event: { type: storage, op: put, resource: deployments, object: default/shop-operator, desired: '0' }
         short: { en: stopped, zh-CN: 停止 }
         title: { en: The shop runs without its operator, zh-CN: Operator 停了，小店照常运行 }
         text:
@@ -460,7 +460,7 @@ chapters:
         text:
           en: It lists the objects again and finds one replica too many.
           zh-CN: Operator 重新查询（list）后，发现多了 1 个副本。
-        on: { type: storage, resource: deployments, object: default/bakery, wanted: '2' }
+        on: { type: storage, resource: deployments, object: default/bakery, desired: '2' }
       - id: caught-up
         joins: true
         short: { en: scaled down, zh-CN: 缩容 }
@@ -474,7 +474,7 @@ chapters:
           - { type: request, from: kubectl, method: PATCH, resource: deployments }
           - { type: request, fromKind: operator, resource: shops, watch: 'false' }
           - { type: response, toKind: operator, resource: shops, watch: 'false' }
-          - { type: reconcile, step: start, did: scale-owned }
+          - { type: reconcile, step: start, action: scale-owned }
           - { type: request, fromKind: operator, method: PATCH }
         subject: [pod/shop-operator, object/Deployment]
         on:
@@ -483,7 +483,7 @@ chapters:
         after: scaled
     expect:
       - pods: { prefix: bakery-, count: 2 }
-      - never: { type: storage, resource: deployments, object: default/bakery, wanted: '1' }
+      - never: { type: storage, resource: deployments, object: default/bakery, desired: '1' }
   - id: close
     title: { en: Cascading deletion, zh-CN: 级联删除 }
     intro:
@@ -493,7 +493,7 @@ chapters:
       - kubectl: delete shop bakery
     milestones:
       - id: deleted
-        turn:
+        handsOn:
           ask:
             en: Delete the Shop `bakery`.
             zh-CN: 删除 Shop `bakery`。
@@ -638,52 +638,52 @@ tests:
       do:
         - kubectl: delete deployment bakery
         - kubectl: patch shop bakery --type=merge -p '{"spec":{"size":"medium"}}'
-    - turn: defined
+    - handsOn: defined
       if: it uses create
       outcome: reached
       do:
         - kubectl: create -f crd.yaml
-    - turn: defined
+    - handsOn: defined
       if: it is a dry run
       outcome: open
       do:
         - kubectl: apply -f crd.yaml --dry-run=server
-    - turn: stopped
+    - handsOn: stopped
       if: it uses short names
       outcome: reached
       do:
         - kubectl: scale deploy/shop-operator --replicas 0
-    - turn: stopped
+    - handsOn: stopped
       if: it scales the bakery
       outcome: open
       do:
         - kubectl: scale deployment bakery --replicas=0
-    - turn: deleted
+    - handsOn: deleted
       if: it names the file
       outcome: reached
       do:
         - kubectl: delete -f bakery.yaml
-    - turn: deleted
+    - handsOn: deleted
       if: it deletes the Deployment
       outcome: open
       do:
         - kubectl: delete deployment bakery
-    - turn: stored
+    - handsOn: stored
       if: it uses create
       outcome: reached
       do:
         - kubectl: create -f bakery.yaml
-    - turn: stored
+    - handsOn: stored
       if: it only reads the file
       outcome: open
       do:
         - kubectl: cat bakery.yaml
-    - turn: loop
+    - handsOn: loop
       if: it uses patch
       outcome: reached
       do:
         - kubectl: patch shop bakery --type=merge -p '{"spec":{"size":"large"}}'
-    - turn: loop
+    - handsOn: loop
       if: it sets another value
       outcome: open
       do:

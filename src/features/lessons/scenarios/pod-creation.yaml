@@ -110,7 +110,7 @@ chapters:
                       resources: { requests: { cpu: 500m, memory: 256Mi } }
     milestones:
       - id: '1'
-        turn:
+        handsOn:
           ask:
             en: Create the ReplicaSet that `web.yaml` describes.
             zh-CN: 创建 `web.yaml` 中定义的 ReplicaSet。
@@ -204,7 +204,7 @@ chapters:
         on: { type: reconcile, step: start, controller: replicaset-controller, key: default/web }
         from: '3'
       - id: '5'
-        turn:
+        handsOn:
           ask:
             en: List the ReplicaSets to compare the desired and current replicas yourself.
             zh-CN: 列出 ReplicaSet，对比期望副本数和当前副本数。
@@ -334,7 +334,7 @@ chapters:
         on: { type: request, fromKind: kube-scheduler, method: POST, resource: pods, subresource: binding }
         from: '8'
       - id: '10'
-        turn:
+        handsOn:
           ask:
             en: List the `web` Pod to check its node and status.
             zh-CN: 列出 `web` 的 Pod 及其所在节点，看看它运行了没有。
@@ -489,7 +489,7 @@ chapters:
         on: { type: runtime, step: sandbox-created, pod: '/^default\/web-/' }
         from: '13'
       - id: '13.2'
-        turn:
+        handsOn:
           ask:
             en: Try to read the new Pod’s logs, and see what kubectl reports.
             zh-CN: 试着读取新 Pod 的日志，看看 kubectl 返回什么。
@@ -559,7 +559,7 @@ chapters:
           - { type: request, fromKind: kubelet, resource: pods, subresource: status, object: '/web-/' }
           - { type: etcd-request, op: txn, key: '/pods.default.web-/' }
           - { type: watch, resource: pods, object: '/web-/', toKind: kube-controller-manager }
-          - { type: reconcile, step: start, controller: replicaset-controller, did: report-replicas, have: '1', want: '1' }
+          - { type: reconcile, step: start, controller: replicaset-controller, action: report-replicas, current: '1', desired: '1' }
           - { type: request, fromKind: kube-controller-manager, resource: replicasets, subresource: status }
         proof:
           kind: object
@@ -600,7 +600,7 @@ chapters:
       - kubectl: get pods -o wide
     milestones:
       - id: seen
-        turn:
+        handsOn:
           ask:
             en: List all the Pods with their nodes and IP addresses.
             zh-CN: 列出所有 Pod，并显示所在节点和 IP 地址。
@@ -714,89 +714,89 @@ tests:
       - kubectl: delete pod -l app=web
       - kubectl: scale rs web --replicas=6
   attempts:
-    - turn: '1'
+    - handsOn: '1'
       if: it uses apply
       outcome: reached
       do:
         - kubectl: apply -f web.yaml
-    - turn: '1'
+    - handsOn: '1'
       if: it is a dry run
       outcome: open
       do:
         - kubectl: create -f web.yaml --dry-run=server
-    - turn: '5'
+    - handsOn: '5'
       if: it uses the short name
       outcome: reached
       do:
         - kubectl: get rs web
-    - turn: '5'
+    - handsOn: '5'
       if: it describes the ReplicaSet
       outcome: reached
       do:
         - kubectl: describe rs web
-    - turn: '5'
+    - handsOn: '5'
       if: the Pod has started in the meantime
       outcome: reached
       do:
         - wait: 5s
         - kubectl: get replicaset
-    - turn: '5'
+    - handsOn: '5'
       if: it lists Deployments
       outcome: open
       do:
         - kubectl: get deployments
-    - turn: '10'
+    - handsOn: '10'
       if: it lists all Pods
       outcome: reached
       do:
         - kubectl: get po -owide
-    - turn: '10'
+    - handsOn: '10'
       if: it prints the manifest
       outcome: reached
       do:
         - kubectl: get pod $pod(web-) -o yaml
-    - turn: '10'
+    - handsOn: '10'
       if: it shows another Pod on node-1
       outcome: open
       do:
         - kubectl: get pod blog -o wide
-    - turn: '10'
+    - handsOn: '10'
       if: the list has no nodes
       outcome: open
       do:
         - kubectl: get pods
-    - turn: '13.2'
+    - handsOn: '13.2'
       if: it uses a selector
       outcome: reached
       do:
         - kubectl: logs -l app=web
-    - turn: '13.2'
+    - handsOn: '13.2'
       if: the Pod has started in the meantime
       outcome: reached
       do:
         - wait: 5s
         - kubectl: logs rs/web
-    - turn: '13.2'
+    - handsOn: '13.2'
       if: it reads the logs of another Pod
       outcome: open
       do:
         - kubectl: logs blog
-    - turn: seen
+    - handsOn: seen
       if: it uses short names
       outcome: reached
       do:
         - kubectl: get po -owide
-    - turn: seen
+    - handsOn: seen
       if: the list has no nodes
       outcome: open
       do:
         - kubectl: get pods
-    - turn: '13.2'
+    - handsOn: '13.2'
       if: it misspells the command
       outcome: open
       do:
         - kubectl: kubectl log $pod(web-)
-    - turn: seen
+    - handsOn: seen
       if: it lists only one Pod
       outcome: open
       do:

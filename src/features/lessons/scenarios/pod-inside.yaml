@@ -126,7 +126,7 @@ chapters:
       - kubectl: exec bakery -c writer -- wget -qO- localhost
     milestones:
       - id: localhost
-        turn:
+        handsOn:
           ask:
             en: Fetch the page from inside the container `writer`.
             zh-CN: 从容器 `writer` 里读取网页。
@@ -402,7 +402,7 @@ chapters:
       - kubectl: delete pod bakery --now
     milestones:
       - id: pause-ends
-        turn:
+        handsOn:
           ask:
             en: Delete the Pod `bakery`.
             zh-CN: 删除 Pod `bakery`。
@@ -506,7 +506,7 @@ challenges:
           step: answered
           pod: default/bakery
           # Any Pod but `bakery`. Patterns have no lookahead, so the name is shorter, is longer, or differs in a letter.
-          asker: ['/^default\/.{1,5}$/', '/^default\/.{7}/', '/^default\/([^b]|.[^a]|..[^k]|...[^e]|....[^r]|.....[^y])/']
+          sender: ['/^default\/.{1,5}$/', '/^default\/.{7}/', '/^default\/([^b]|.[^a]|..[^k]|...[^e]|....[^r]|.....[^y])/']
 tests:
   solutions:
     peace:
@@ -514,37 +514,37 @@ tests:
     visitor:
       - kubectl: run visitor --image=busybox:1.37 --restart=Never -- wget -qO- 10.244.0.2
   attempts:
-    - turn: localhost
+    - handsOn: localhost
       if: it uses the address
       outcome: reached
       do:
         - kubectl: exec bakery --container=writer -- wget -qO- 127.0.0.1
-    - turn: localhost
+    - handsOn: localhost
       if: it asks in web, which has no wget
       outcome: open
       do:
         - kubectl: exec bakery -c web -- wget -qO- localhost
-    - turn: pause-ends
+    - handsOn: pause-ends
       if: it names the file
       outcome: reached
       do:
         - kubectl: delete -f bakery.yaml
-    - turn: pause-ends
+    - handsOn: pause-ends
       if: it deletes another Pod
       outcome: open
       do:
         - kubectl: delete pod twins
-    - turn: localhost
+    - handsOn: localhost
       if: it fetches the page from web
       outcome: open
       do:
         - kubectl: exec bakery -c web -- curl localhost
-    - turn: pause-ends
+    - handsOn: pause-ends
       if: it deletes all Pods
       outcome: open
       do:
         - kubectl: delete pods --all
-    - turn: pause-ends
+    - handsOn: pause-ends
       if: it corrects the deletion of all Pods
       outcome: reached
       do:

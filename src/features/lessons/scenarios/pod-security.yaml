@@ -78,7 +78,7 @@ chapters:
       - kubectl: exec deploy/shop -- id
     milestones:
       - id: root
-        turn:
+        handsOn:
           ask: { en: Run `id` in the shop’s container to see its user., zh-CN: 在小店的容器里运行 `id`，查看当前用户。 }
           form: copy
           goal:
@@ -107,7 +107,7 @@ chapters:
       - kubectl: exec deploy/shop -- ls /var/run/secrets/kubernetes.io/serviceaccount
     milestones:
       - id: token
-        turn:
+        handsOn:
           ask:
             en: |-
               Kubernetes has mounted this directory in the container. List its files with `ls`.
@@ -212,7 +212,7 @@ chapters:
       - kubectl: events --types=Warning
     milestones:
       - id: non-root
-        turn:
+        handsOn:
           ask:
             en: |-
               In `shop.yaml`, set `runAsNonRoot` to `true`, then apply the file.
@@ -280,7 +280,7 @@ chapters:
       - kubectl: exec deploy/shop -- id
     milestones:
       - id: unprivileged
-        turn:
+        handsOn:
           ask:
             en: |-
               In `shop.yaml`, change the image to `nginxinc/nginx-unprivileged:1.29`, then apply the file.
@@ -352,7 +352,7 @@ chapters:
       - kubectl: exec deploy/shop -- touch /etc/nginx/conf.d/backdoor.conf
     milestones:
       - id: read-only
-        turn:
+        handsOn:
           ask:
             en: |-
               In `shop.yaml`, set `readOnlyRootFilesystem` to `true`, then apply the file.
@@ -386,7 +386,7 @@ chapters:
       - kubectl: label namespace default pod-security.kubernetes.io/enforce=restricted
     milestones:
       - id: enforced
-        turn:
+        handsOn:
           ask:
             en: |-
               Make the namespace `default` enforce the security level `restricted`.
@@ -459,7 +459,7 @@ chapters:
       - kubectl: scale deployment shop --replicas=2
     milestones:
       - id: rejected
-        turn:
+        handsOn:
           ask:
             en: |-
               Scale the Deployment `shop` to 2 replicas.
@@ -491,7 +491,7 @@ chapters:
       - kubectl: events --types=Warning
     milestones:
       - id: event
-        turn:
+        handsOn:
           ask:
             en: |-
               There’s no Pod to describe. Find the error in the events.
@@ -573,7 +573,7 @@ chapters:
       - kubectl: get pods
     milestones:
       - id: admitted
-        turn:
+        handsOn:
           ask:
             en: |-
               We’ve added the three settings to `shop.yaml`. Fill in `allowPrivilegeEscalation`, then apply the file.
@@ -723,92 +723,92 @@ tests:
       - kubectl: create serviceaccount shop
       - kubectl: patch deployment shop -p '{"spec":{"template":{"spec":{"serviceAccountName":"shop","automountServiceAccountToken":false}}}}'
   attempts:
-    - turn: root
+    - handsOn: root
       if: it uses whoami
       outcome: reached
       do:
         - kubectl: exec deploy/shop -- whoami
-    - turn: root
+    - handsOn: root
       if: it runs outside the container
       outcome: open
       do:
         - kubectl: id
-    - turn: token
+    - handsOn: token
       if: it uses the long format
       outcome: reached
       do:
         - kubectl: exec deploy/shop -- ls -l /var/run/secrets/kubernetes.io/serviceaccount
-    - turn: token
+    - handsOn: token
       if: it lists another directory
       outcome: open
       do:
         - kubectl: exec deploy/shop -- ls /
-    - turn: non-root
+    - handsOn: non-root
       if: it uses sed
       outcome: reached
       do:
         - kubectl: sed /runAsNonRoot/s/false/true/ shop.yaml | kubectl apply -f -
-    - turn: non-root
+    - handsOn: non-root
       if: the file is unchanged
       outcome: open
       do:
         - kubectl: apply -f shop.yaml
-    - turn: unprivileged
+    - handsOn: unprivileged
       if: it uses set image
       outcome: reached
       do:
         - kubectl: set image deploy/shop web=nginxinc/nginx-unprivileged:1.29
-    - turn: unprivileged
+    - handsOn: unprivileged
       if: it changes only the tag
       outcome: open
       do:
         - kubectl: set image deploy/shop web=nginx:1.28
-    - turn: read-only
+    - handsOn: read-only
       if: it uses sed
       outcome: reached
       do:
         - kubectl: sed s/false/true/ shop.yaml | kubectl apply -f -
-    - turn: read-only
+    - handsOn: read-only
       if: the file is unchanged
       outcome: open
       do:
         - kubectl: apply -f shop.yaml
-    - turn: enforced
+    - handsOn: enforced
       if: it uses a short name
       outcome: reached
       do:
         - kubectl: label ns default pod-security.kubernetes.io/enforce=restricted
-    - turn: enforced
+    - handsOn: enforced
       if: it sets a weaker level
       outcome: open
       do:
         - kubectl: label namespace default pod-security.kubernetes.io/enforce=baseline
-    - turn: rejected
+    - handsOn: rejected
       if: it uses a short name
       outcome: reached
       do:
         - kubectl: scale deploy/shop --replicas 2
-    - turn: rejected
+    - handsOn: rejected
       if: it scales to 3
       outcome: open
       do:
         - kubectl: scale deploy/shop --replicas 3
-    - turn: event
+    - handsOn: event
       if: it describes the ReplicaSets
       outcome: reached
       do:
         - kubectl: describe rs
-    - turn: event
+    - handsOn: event
       if: it describes the Pod
       outcome: open
       do:
         - kubectl: describe pods
-    - turn: admitted
+    - handsOn: admitted
       if: it uses sed
       outcome: reached
       do:
         - kubectl: sed '/Escalation/s/$/false/' shop.yaml | kubectl apply -f -
-    - turn: admitted
+    - handsOn: admitted
       if: it allows escalation
       outcome: open
       do:

@@ -29,7 +29,7 @@ chapters:
       - kubectl: get pods -o custom-columns=NAME:.metadata.name,IP:.status.podIP,NODE:.spec.nodeName
     milestones:
       - id: ranges
-        turn:
+        handsOn:
           ask:
             en: List the Pods with their IP addresses and nodes.
             zh-CN: 列出 Pod，并显示各自的 IP 和所在节点。
@@ -62,7 +62,7 @@ chapters:
       - kubectl: exec client -- curl -sI $ipOf(cart)
     milestones:
       - id: veth
-        turn:
+        handsOn:
           ask:
             en: Send a request to the cart from the Pod `client`.
             zh-CN: 从 Pod `client` 里访问 `cart`。
@@ -104,7 +104,7 @@ chapters:
       - kubectl: exec client -- curl -sSI -m 2 $ipOf(shop)
     milestones:
       - id: route
-        turn:
+        handsOn:
           ask:
             en: From `client`, run curl against the IP address of the Pod `shop`.
             zh-CN: 在 `client` 里用 curl 访问 Pod `shop` 的 IP。
@@ -395,33 +395,33 @@ tests:
     way-back:
       - kubectl: ssh node-2 ip route | grep flannel
   attempts:
-    - turn: ranges
+    - handsOn: ranges
       if: it chooses the columns
       outcome: reached
       do:
         - kubectl: get po -o custom-columns=N:.metadata.name,IP:.status.podIP,ON:.spec.nodeName
-    - turn: ranges
+    - handsOn: ranges
       if: the list has no addresses
       outcome: open
       do:
         - kubectl: get pods
-    - turn: veth
+    - handsOn: veth
       if: it fetches the whole page
       outcome: reached
       do:
         - kubectl: exec client -- curl http://$ipOf(cart)
-    - turn: veth
+    - handsOn: veth
       if: it calls a name that no Service has
       outcome: open
       do:
         - kubectl: exec client -- curl -sI cart
-    - turn: route
+    - handsOn: route
       if: it looks the address up
       outcome: reached
       do:
         - kubectl: get pods -o wide
         - kubectl: exec client -- curl $ipOf(shop)
-    - turn: route
+    - handsOn: route
       if: it calls the cart again
       outcome: open
       do:

@@ -101,7 +101,7 @@ chapters:
       - wait: 4s
     milestones:
       - id: asks
-        turn:
+        handsOn:
           ask:
             en: Deploy the shop from `shop-a.yaml`.
             zh-CN: 用 `shop-a.yaml` 启动小店。
@@ -193,7 +193,7 @@ chapters:
           - event: { type: runtime, step: container-exited, container: shop }
     milestones:
       - id: alive
-        turn:
+        handsOn:
           ask:
             en: Deploy `shop-b.yaml`, which adds a liveness probe on the same path.
             zh-CN: 部署 `shop-b.yaml`，它在同一路径上增加了存活探针。
@@ -264,7 +264,7 @@ chapters:
       - wait: 4s
     milestones:
       - id: held
-        turn:
+        handsOn:
           ask:
             en: '`startup.yaml` adds a startup probe that runs every 5 seconds. Fill in the number of failures that gives the app 60 seconds. Save, then patch `shop-b`.'
             zh-CN: '`startup.yaml` 添加每 5 秒执行一次的启动探针。填写失败次数，给应用留出 60 秒，保存后用 patch 更新 `shop-b`。'
@@ -330,13 +330,13 @@ chapters:
       - wait: 4s
     milestones:
       - id: counts
-        turn:
+        handsOn:
           ask:
             en: Stop the database by scaling the Deployment `db` to 0 replicas.
             zh-CN: 把 Deployment `db` 缩容到 0 个副本，停掉数据库。
           form: goal
           goal:
-            - event: { type: storage, op: put, resource: deployments, object: default/db, wanted: '0' }
+            - event: { type: storage, op: put, resource: deployments, object: default/db, desired: '0' }
         short: { en: 1 of 3, zh-CN: 1 / 3 }
         title: { en: One failure is below the threshold, zh-CN: 失败一次，还没达到阈值 }
         text:
@@ -483,14 +483,14 @@ recap:
       zh-CN: 启动探针通过之前，另外两种探针不会执行，启动慢的应用就不会被误杀。
 experiment:
   question: { en: How strict should a liveness probe be?, zh-CN: 存活探针该设得多严格？ }
-  story:
+  description:
     en: The shop takes 35 seconds to start. Later, it has an 8-second glitch. Finally, it fails in a way that only a restart can fix.
     zh-CN: 小店启动要 35 秒。运行期间会短暂出错，8 秒后自行恢复；最后又出现只有重启才能解决的故障。
   lesson:
     en: Relaxing a liveness probe to allow for a slow start also delays failure detection. With a startup probe, the liveness probe can be strict.
     zh-CN: 如果因为应用启动慢而放宽存活探针，故障也要更久才能发现。有了启动探针，存活探针就可以设得更严格。
   reached: { en: The probe tolerated the glitch and triggered a restart soon after the real failure., zh-CN: 短暂出错没有触发重启，持续故障时容器很快就重启了。 }
-  knobs:
+  parameters:
     - { file: web.yaml, field: 'spec.template.spec.containers[web].livenessProbe.periodSeconds', values: [1, 5, 10, 20], start: 10, help: { en: Seconds between probes, zh-CN: '每隔几秒探测一次' } }
     - { file: web.yaml, field: 'spec.template.spec.containers[web].livenessProbe.failureThreshold', values: [1, 3, 5], start: 3, help: { en: 'Failures in a row before a restart', zh-CN: '连续失败几次就重启' } }
     - { file: web.yaml, field: 'spec.template.spec.containers[web].startupProbe', values: [off, on], help: { en: Delays the other probes until the app starts, zh-CN: '启动完成之前，其他探针先不探测' } }
@@ -653,43 +653,43 @@ tests:
       - wait: 45s
       - kubectl: scale deployment db --replicas=0
   attempts:
-    - turn: asks
+    - handsOn: asks
       if: it uses create
       outcome: reached
       do:
         - kubectl: create -f shop-a.yaml
-    - turn: asks
+    - handsOn: asks
       if: it is a dry run
       outcome: open
       do:
         - kubectl: apply -f shop-a.yaml --dry-run=server
-    - turn: counts
+    - handsOn: counts
       if: it uses short names
       outcome: reached
       do:
         - kubectl: scale deploy/db --replicas 0
-    - turn: counts
+    - handsOn: counts
       if: it only deletes the Pod
       outcome: open
       do:
         - kubectl: delete pod $pod(db-)
-    - turn: alive
+    - handsOn: alive
       if: it uses create
       outcome: reached
       do:
         - kubectl: create -f shop-b.yaml
-    - turn: alive
+    - handsOn: alive
       if: it only reads the file
       outcome: open
       do:
         - kubectl: cat shop-b.yaml
-    - turn: held
+    - handsOn: held
       if: it counts the first probe at 0 seconds
       outcome: reached
       do:
         - kubectl: sed -i 's/failureThreshold:/& 13/' startup.yaml
         - kubectl: patch deploy/shop-b --patch-file startup.yaml
-    - turn: held
+    - handsOn: held
       if: it fills in another value
       outcome: open
       do:

@@ -93,7 +93,7 @@ chapters:
       - kubectl: set image deployment/web nginx=nginx:1.29
     milestones:
       - id: asked
-        turn:
+        handsOn:
           ask:
             en: Set the image of the Deployment `web` to `nginx:1.29`.
             zh-CN: 把 Deployment `web` 的镜像换成 `nginx:1.29`。
@@ -198,7 +198,7 @@ chapters:
         look: [nodes]
         subject: [pod/terminating]
         hops:
-          - { type: reconcile, step: start, controller: replicaset-controller, did: delete-pods, have: '3', want: '2' }
+          - { type: reconcile, step: start, controller: replicaset-controller, action: delete-pods, current: '3', desired: '2' }
           - { type: request, fromKind: kube-controller-manager, method: DELETE, resource: pods }
         on: { type: storage, op: put, resource: pods, object: '/^default\/web-/', deleting: 'true' }
         from: surge
@@ -208,7 +208,7 @@ chapters:
         text:
           en: The old ReplicaSet is scaled to zero.
           zh-CN: 旧 ReplicaSet 缩容到 0。
-        on: { type: storage, op: put, resource: replicasets, object: $first-set.object, wanted: '0' }
+        on: { type: storage, op: put, resource: replicasets, object: $first-set.object, desired: '0' }
         from: changed
       - id: rolled-out
         joins: true
@@ -275,7 +275,7 @@ chapters:
       - kubectl: get replicasets
     milestones:
       - id: kept
-        turn:
+        handsOn:
           ask:
             en: List the ReplicaSets.
             zh-CN: 列出 ReplicaSet。
@@ -379,7 +379,7 @@ chapters:
       - kubectl: rollout undo deployment/web
     milestones:
       - id: undone
-        turn:
+        handsOn:
           ask:
             en: Roll back the last update of `web`.
             zh-CN: 把 `web` 回滚到上一个版本。
@@ -416,7 +416,7 @@ chapters:
         text:
           en: The ReplicaSet for version 1.92 is scaled to zero.
           zh-CN: 1.92 版的 ReplicaSet 缩容到 0。
-        on: { type: storage, op: put, resource: replicasets, object: $third-set.object, wanted: '0' }
+        on: { type: storage, op: put, resource: replicasets, object: $third-set.object, desired: '0' }
         from: undone
       - id: back
         joins: true
@@ -458,14 +458,14 @@ recap:
       zh-CN: 即使发布卡住，所有请求也都成功了。
 experiment:
   question: { en: Can you update fast without dropping requests?, zh-CN: 更新能不能既快，又不丢请求？ }
-  story:
+  description:
     en: The shop has four Pods, and needs three to keep up with its traffic. A new Pod takes 8 seconds to start.
     zh-CN: 小店有 4 个 Pod，至少要 3 个才扛得住流量。新 Pod 启动要 8 秒。
   lesson:
     en: With four replicas, both parameters default to 1. If there’s a readiness probe, three Pods keep serving while two new ones start.
     zh-CN: 有 4 个副本时，`maxSurge` 和 `maxUnavailable` 默认都相当于 1。只要配置了就绪探针，2 个新 Pod 启动期间就仍有 3 个 Pod 提供服务。
   reached: { en: 'Every request succeeded, and the update took {took} seconds.', zh-CN: '所有请求都成功了，更新用了 {took} 秒。' }
-  knobs:
+  parameters:
     - { file: web.yaml, field: spec.strategy.rollingUpdate.maxSurge, values: [1, 2, 3], help: { en: How many extra Pods are allowed, zh-CN: '最多可以多出几个 Pod' } }
     - { file: web.yaml, field: spec.strategy.rollingUpdate.maxUnavailable, values: [0, 1, 2, 3], help: { en: How many Pods may be unavailable, zh-CN: 最多允许几个 Pod 不可用 } }
     - { file: web.yaml, field: 'spec.template.spec.containers[web].readinessProbe', values: [off, on], help: { en: No traffic until the probe succeeds, zh-CN: 探测通过后才接收流量 } }
@@ -604,7 +604,7 @@ challenges:
       zh-CN: |-
         把 Deployment `web` 更新到没用过的镜像，比如 `nginx:1.30`，容器名是 `nginx`。新 ReplicaSet 创建时，副本数必须正好是 2。
     goal:
-      - event: { type: storage, op: put, resource: replicasets, fresh: 'true', wanted: '2' }
+      - event: { type: storage, op: put, resource: replicasets, fresh: 'true', desired: '2' }
 tests:
   tries:
     - that: without a probe, requests fail although maxUnavailable is 0
@@ -631,33 +631,33 @@ tests:
       do:
         - fault: { fault: host-down, target: node-2 }
         - wait: 4s
-    - turn: asked
+    - handsOn: asked
       if: it uses the editor
       outcome: reached
       do:
         - kubectl: edit deploy web
         - edit: { from: 'image: nginx:1.28', to: 'image: nginx:1.29' }
-    - turn: asked
+    - handsOn: asked
       if: it only gives the version
       outcome: open
       do:
         - kubectl: set image deployment/web nginx=1.29
-    - turn: kept
+    - handsOn: kept
       if: it uses short names
       outcome: reached
       do:
         - kubectl: get rs -o wide
-    - turn: kept
+    - handsOn: kept
       if: it lists the Deployments
       outcome: open
       do:
         - kubectl: get deployments
-    - turn: undone
+    - handsOn: undone
       if: it sets the image again
       outcome: reached
       do:
         - kubectl: set image deploy/web nginx=nginx:1.29
-    - turn: undone
+    - handsOn: undone
       if: it goes back too far
       outcome: open
       do:

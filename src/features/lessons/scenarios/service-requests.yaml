@@ -29,7 +29,7 @@ chapters:
       zh-CN: 先回顾一下，小店是怎么对外暴露的。
     milestones:
       - id: address
-        turn:
+        handsOn:
           ask:
             en: Show the Service `shop`.
             zh-CN: 查看 Service `shop`。
@@ -57,7 +57,7 @@ chapters:
         proof: { kind: object, key: services/default/shop, fields: [spec.clusterIP, spec.selector] }
         on: { type: storage, op: put, resource: services, object: default/shop }
       - id: list
-        turn:
+        handsOn:
           ask:
             en: List the EndpointSlices, which hold the Pod IPs behind each Service.
             zh-CN: 列出 EndpointSlice，其中记录了各 Service 后端的 Pod IP。
@@ -212,7 +212,7 @@ chapters:
       - wait: 4s
     milestones:
       - id: stopped
-        turn:
+        handsOn:
           ask:
             en: Stop kube-proxy on node-3.
             zh-CN: 停掉 node-3 上的 kube-proxy。
@@ -367,7 +367,7 @@ chapters:
         on: { type: storage, op: put, resource: endpointslices, object: '/^default\/shop-/' }
         after: followed
       - id: refused
-        turn:
+        handsOn:
           ask:
             en: List the EndpointSlices again to check the shop’s endpoints.
             zh-CN: 再次列出 EndpointSlice，检查小店的端点。
@@ -409,7 +409,7 @@ chapters:
       - wait: 6s
     milestones:
       - id: open
-        turn:
+        handsOn:
           ask:
             en: Use `kubectl set selector` to point the Service `shop` back at `app=shop`.
             zh-CN: 用 `kubectl set selector` 把 Service `shop` 的标签选择器改回 `app=shop`。
@@ -531,54 +531,54 @@ tests:
       outcome: open
       do:
         - kubectl: scale deployment shop --replicas=4
-    - turn: address
+    - handsOn: address
       if: it uses describe
       outcome: reached
       do:
         - kubectl: describe svc shop
-    - turn: address
+    - handsOn: address
       if: it shows the Deployment
       outcome: open
       do:
         - kubectl: get deployment shop
-    - turn: stopped
+    - handsOn: stopped
       if: it looks first
       outcome: reached
       do:
         - kubectl: get pods
         - fault: { fault: process-down, target: node-3/kube-proxy }
-    - turn: stopped
+    - handsOn: stopped
       if: another program stops
       outcome: open
       do:
         - fault: { fault: process-down, target: node-1/kube-proxy }
-    - turn: list
+    - handsOn: list
       if: it describes the Service
       outcome: reached
       do:
         - kubectl: describe service shop
-    - turn: list
+    - handsOn: list
       if: it lists the Pods
       outcome: open
       do:
         - kubectl: get pods -o wide
-    - turn: refused
+    - handsOn: refused
       if: it prints YAML
       outcome: reached
       do:
         - kubectl: get endpointslice -o yaml
-    - turn: refused
+    - handsOn: refused
       if: it lists the Services
       outcome: open
       do:
         - kubectl: get services
-    - turn: open
+    - handsOn: open
       if: it uses the editor
       outcome: reached
       do:
         - kubectl: edit service shop
         - edit: { from: 'app: shopp', to: 'app: shop' }
-    - turn: open
+    - handsOn: open
       if: it makes another typo
       outcome: open
       do:

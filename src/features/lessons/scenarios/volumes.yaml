@@ -54,7 +54,7 @@ chapters:
                   storage: 1Gi
     milestones:
       - id: claim
-        turn:
+        handsOn:
           ask:
             en: Apply `claim.yaml` to request storage.
             zh-CN: 应用 `claim.yaml`，申请存储。
@@ -120,7 +120,7 @@ chapters:
       - wait: 1s
     milestones:
       - id: bound
-        turn:
+        handsOn:
           ask:
             en: 'In `shop.yaml`, set `claimName` to `orders`, then apply it.'
             zh-CN: '把 `shop.yaml` 中的 `claimName` 设为 `orders`，再应用该文件。'
@@ -261,7 +261,7 @@ chapters:
       - wait: 1s
     milestones:
       - id: new-pod
-        turn:
+        handsOn:
           ask:
             en: Delete the shop’s Pod, which has the label `app=shop`.
             zh-CN: 删除小店的 Pod，它的标签是 `app=shop`。
@@ -331,7 +331,7 @@ chapters:
       - wait: 2s
     milestones:
       - id: dark
-        turn:
+        handsOn:
           ask:
             en: Cut the power to node-1.
             zh-CN: 切断 node-1 的电源。
@@ -504,45 +504,45 @@ tests:
       - kubectl: delete pvc orders --wait=false
       - kubectl: delete deployment shop
   attempts:
-    - turn: claim
+    - handsOn: claim
       if: it uses create
       outcome: reached
       do:
         - kubectl: create -f claim.yaml
-    - turn: claim
+    - handsOn: claim
       if: it is a dry run
       outcome: open
       do:
         - kubectl: apply -f claim.yaml --dry-run=server
-    - turn: new-pod
+    - handsOn: new-pod
       if: it names the Pod
       outcome: reached
       do:
         - kubectl: delete pod $pod(shop-)
-    - turn: new-pod
+    - handsOn: new-pod
       if: it deletes the Deployment
       outcome: open
       do:
         - kubectl: delete deployment shop
-    - turn: dark
+    - handsOn: dark
       if: it looks first
       outcome: reached
       do:
         - kubectl: get nodes
         - fault: { fault: host-down, target: node-1 }
-    - turn: dark
+    - handsOn: dark
       if: another machine loses power
       outcome: open
       do:
         - fault: { fault: host-down, target: node-2 }
-    - turn: bound
+    - handsOn: bound
       if: it uses vi and another spelling of the value
       outcome: reached
       do:
         - kubectl: vi shop.yaml
         - edit: { from: 'claimName: ', to: 'claimName: "orders"' }
         - kubectl: apply -f shop.yaml
-    - turn: bound
+    - handsOn: bound
       if: it fills in another value
       outcome: open
       do:

@@ -30,7 +30,7 @@ chapters:
       zh-CN: 跟着请求，依次认识集群的各个组件。
     milestones:
       - id: you
-        turn:
+        handsOn:
           ask:
             en: List the cluster’s nodes.
             zh-CN: 列出集群的节点（nodes）。
@@ -138,7 +138,7 @@ chapters:
         as: scheduler
     milestones:
       - id: scheduler-stops
-        turn:
+        handsOn:
           ask:
             en: Stop the scheduler.
             zh-CN: 停掉调度器 kube-scheduler。
@@ -194,13 +194,13 @@ chapters:
       - kubectl: get pods
     milestones:
       - id: wanted
-        turn:
+        handsOn:
           ask:
             en: Scale the Deployment `shop` to 4 replicas.
             zh-CN: 把 Deployment `shop` 扩容到 4 个副本。
           form: goal
           goal:
-            - event: { type: storage, op: put, resource: deployments, object: default/shop, wanted: '4' }
+            - event: { type: storage, op: put, resource: deployments, object: default/shop, desired: '4' }
         short: { en: scaled, zh-CN: 扩容 }
         title: { en: A controller creates the fourth Pod, zh-CN: 控制器创建第四个 Pod }
         text:
@@ -566,7 +566,7 @@ tests:
       - heal: fault-6
       - heal: fault-5
   attempts:
-    - turn: you
+    - handsOn: you
       if: it prints only names
       outcome: reached
       do:
@@ -594,39 +594,39 @@ tests:
         - heal: fault-6
         - fault: { fault: process-down, target: kube-apiserver-1 }
         - heal: fault-7
-    - turn: you
+    - handsOn: you
       if: it uses short names
       outcome: reached
       do:
         - kubectl: get no -o wide
-    - turn: you
+    - handsOn: you
       if: it lists the Pods
       outcome: open
       do:
         - kubectl: get pods -o wide
-    - turn: scheduler-stops
+    - handsOn: scheduler-stops
       if: it looks first
       outcome: reached
       do:
         - kubectl: get pods
         - fault: { fault: process-down, target: kube-scheduler-1 }
-    - turn: scheduler-stops
+    - handsOn: scheduler-stops
       if: another program stops
       outcome: open
       do:
         - fault: { fault: process-down, target: kube-controller-manager-1 }
-    - turn: wanted
+    - handsOn: wanted
       if: it uses the editor
       outcome: reached
       do:
         - kubectl: edit deploy shop
         - edit: { from: 'replicas: 3', to: 'replicas: 4' }
-    - turn: wanted
+    - handsOn: wanted
       if: it has another number
       outcome: open
       do:
         - kubectl: scale deployment shop --replicas=5
-    - turn: you
+    - handsOn: you
       if: it names one node
       outcome: open
       do:

@@ -85,7 +85,7 @@ chapters:
       - kubectl: delete pod note --now
     milestones:
       - id: gone
-        turn:
+        handsOn:
           ask:
             en: Delete the Pod `note`.
             zh-CN: 删除 Pod `note`。
@@ -310,7 +310,7 @@ chapters:
       - kubectl: create job bill --image=busybox:1.37 -- sh -c 'sleep 2; echo 12 loaves, 36 euros'
     milestones:
       - id: done
-        turn:
+        handsOn:
           ask:
             en: Create a Job named `bill`, which runs a command once.
             zh-CN: 创建名为 `bill` 的 Job，执行一次命令。
@@ -347,7 +347,7 @@ chapters:
       - kubectl: 'create cronjob bell --image=busybox:1.37 --schedule="* * * * *" -- echo ding'
     milestones:
       - id: rings
-        turn:
+        handsOn:
           ask:
             en: Create a CronJob named `bell` with the schedule `* * * * *`, which means every minute.
             zh-CN: 创建名为 `bell` 的 CronJob，Cron 表达式为 `* * * * *`，即每分钟一次。
@@ -417,7 +417,7 @@ chapters:
           - pods: { prefix: shop-, count: 0 }
     milestones:
       - id: leaving
-        turn:
+        handsOn:
           ask:
             en: Delete the Deployment `shop`.
             zh-CN: 删除 Deployment `shop`。
@@ -519,7 +519,7 @@ challenges:
       en: The database isn’t needed overnight. Change the StatefulSet `db` so that it has no Pods and doesn’t try to replace them.
       zh-CN: 夜间用不到数据库。修改 StatefulSet `db`，让它一个 Pod 都不剩，也不再尝试重建。
     goal:
-      - event: { type: storage, op: put, resource: statefulsets, wanted: '0' }
+      - event: { type: storage, op: put, resource: statefulsets, desired: '0' }
       - pods: { prefix: db-, count: 0 }
     broken: { en: The StatefulSet was deleted, zh-CN: StatefulSet 被删除了 }
     keep:
@@ -538,57 +538,57 @@ tests:
       outcome: open
       do:
         - kubectl: delete pod -l app=db
-    - turn: gone
+    - handsOn: gone
       if: it uses short names
       outcome: reached
       do:
         - kubectl: delete po/note
-    - turn: gone
+    - handsOn: gone
       if: it deletes another Pod
       outcome: open
       do:
         - kubectl: delete pod db-0
-    - turn: leaving
+    - handsOn: leaving
       if: it uses short names
       outcome: reached
       do:
         - kubectl: delete deploy/shop
-    - turn: leaving
+    - handsOn: leaving
       if: it only deletes the Pods
       outcome: open
       do:
         - kubectl: delete pod -l app=shop
-    - turn: gone
+    - handsOn: gone
       if: it deletes all Pods
       outcome: open
       do:
         - kubectl: delete pods --all
-    - turn: leaving
+    - handsOn: leaving
       if: it deletes all workloads
       outcome: open
       do:
         - kubectl: delete all --all
-    - turn: leaving
+    - handsOn: leaving
       if: it orphans the Pods
       outcome: open
       do:
         - kubectl: delete deployment shop --cascade=orphan
-    - turn: done
+    - handsOn: done
       if: it runs another command
       outcome: reached
       do:
         - kubectl: create job bill --image=busybox -- echo 36
-    - turn: done
+    - handsOn: done
       if: it creates a Deployment
       outcome: open
       do:
         - kubectl: create deployment bill --image=busybox:1.37
-    - turn: rings
+    - handsOn: rings
       if: it uses a step value
       outcome: reached
       do:
         - kubectl: create cj bell --image=busybox --schedule='*/1 * * * *' -- date
-    - turn: rings
+    - handsOn: rings
       if: it runs hourly
       outcome: open
       do:

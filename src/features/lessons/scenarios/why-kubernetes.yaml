@@ -75,14 +75,14 @@ chapters:
       - wait: 3s
     milestones:
       - id: three-machines
-        turn:
+        handsOn:
           ask:
             en: Run the shop on Kubernetes with 3 replicas (identical instances).
             zh-CN: 在 Kubernetes 上运行小店的 3 个副本（相同的实例）。
           form: blank
           gap: '3'
           goal:
-            - event: { type: storage, op: put, resource: deployments, object: default/shop, wanted: '3', images: 'nginx:1.29' }
+            - event: { type: storage, op: put, resource: deployments, object: default/shop, desired: '3', images: 'nginx:1.29' }
         short: { en: three nodes, zh-CN: 三个节点 }
         title: { en: Kubernetes picks a node for each replica, zh-CN: Kubernetes 为每个副本选好了节点 }
         text:
@@ -171,7 +171,7 @@ chapters:
       - wait: 13s
     milestones:
       - id: dark
-        turn:
+        handsOn:
           ask:
             en: Cut the power to docker-host and node-1.
             zh-CN: 切断 docker-host 和 node-1 的电源。
@@ -437,24 +437,24 @@ tests:
       do:
         - fault: { fault: host-down, target: node-2 }
         - wait: 4s
-    - turn: three-machines
+    - handsOn: three-machines
       if: it corrects the number
       outcome: reached
       do:
         - kubectl: create deploy shop --image=nginx:1.29 --replicas=2
         - kubectl: scale deploy shop --replicas=3
-    - turn: three-machines
+    - handsOn: three-machines
       if: it has another number
       outcome: open
       do:
         - kubectl: create deployment shop --image=nginx:1.29 --replicas=5
-    - turn: dark
+    - handsOn: dark
       if: node-1 goes first
       outcome: reached
       do:
         - fault: { fault: host-down, target: node-1 }
         - fault: { fault: host-down, target: docker-host }
-    - turn: dark
+    - handsOn: dark
       if: only one machine loses power
       outcome: open
       do:

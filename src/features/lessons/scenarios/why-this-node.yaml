@@ -43,7 +43,7 @@ chapters:
       - kubectl: top nodes
     milestones:
       - id: two-percent
-        turn:
+        handsOn:
           ask:
             en: Check the CPU usage of the nodes.
             zh-CN: 查看各节点的 CPU 用量。
@@ -181,13 +181,13 @@ chapters:
       - kubectl: scale deployment report --replicas=1
     milestones:
       - id: fits
-        turn:
+        handsOn:
           ask:
             en: 'Free up CPU: scale the Deployment `report` to 1 replica.'
             zh-CN: 把 Deployment `report` 缩容到 1 个副本，释放 CPU。
           form: goal
           goal:
-            - event: { type: storage, op: put, resource: deployments, object: default/report, wanted: '1' }
+            - event: { type: storage, op: put, resource: deployments, object: default/report, desired: '1' }
         short: { en: retry, zh-CN: 重试 }
         title: { en: The shop’s Pods now fit, zh-CN: 小店的 Pod 可以调度了 }
         text:
@@ -235,7 +235,7 @@ chapters:
                   resources: { requests: { cpu: 1500m } }
     milestones:
       - id: let-in
-        turn:
+        handsOn:
           ask:
             en: Start the database from `db.yaml`, which tolerates node-3’s taint.
             zh-CN: 用 `db.yaml` 启动数据库，它能容忍 node-3 的污点。
@@ -297,7 +297,7 @@ chapters:
                         requests: { cpu: 100m }
     milestones:
       - id: no-label
-        turn:
+        handsOn:
           ask:
             en: 'The photos app needs a fast disk. In `photos.yaml`, set `nodeSelector` to `{ disk: ssd }`. Save, then apply the file.'
             zh-CN: 'photos 需要高速磁盘。在 `photos.yaml` 中把 `nodeSelector` 设为 `{ disk: ssd }`，保存后应用。'
@@ -333,7 +333,7 @@ chapters:
       - kubectl: label node node-1 disk=ssd
     milestones:
       - id: found
-        turn:
+        handsOn:
           ask:
             en: Give node-1 the label that `photos` requires.
             zh-CN: 给 node-1 打上 `photos` 要求的标签。
@@ -464,7 +464,7 @@ chapters:
     do:
       - kubectl: rollout restart deployment shop
       - until:
-          - event: { type: storage, op: put, resource: replicasets, object: '/^default\/shop-/', wanted: '0' }
+          - event: { type: storage, op: put, resource: replicasets, object: '/^default\/shop-/', desired: '0' }
           - pods: { prefix: shop-, count: 2 }
       - kubectl: get pods -l app=shop -o wide
     milestones:
@@ -506,14 +506,14 @@ recap:
       zh-CN: Pod 只调度一次。要更换节点，只能重建 Pod。
 experiment:
   question: { en: 'With two nodes at most, how much CPU should you request?', zh-CN: 最多 2 个节点，该请求多少 CPU？ }
-  story:
+  description:
     en: The shop has four Pods, and each node has one CPU. Here, each Pod’s limit is the same as its request. You can afford two nodes.
     zh-CN: 小店有 4 个 Pod，每个节点有 1 核 CPU。本例中 Pod 的资源限制等于资源请求。你的预算只够 2 个节点。
   lesson:
     en: The scheduler adds up requests, not usage. A node can be half idle and still be full, so request only slightly more than a Pod needs.
     zh-CN: 调度器只看资源请求，不看实际用量。节点即使有一半 CPU 闲置，也可能放不下新 Pod，所以资源请求比实际需要略多一点就好。
   reached: { en: 'Two Pods fit on each node, and each has enough CPU.', zh-CN: 每个节点正好放下 2 个 Pod，CPU 也都够用。 }
-  knobs:
+  parameters:
     - file: web.yaml
       field: ['spec.template.spec.containers[web].resources.requests.cpu', 'spec.template.spec.containers[web].resources.limits.cpu']
       values: [200m, 400m, 600m, 800m]
@@ -563,7 +563,7 @@ experiment:
       missed: { en: 'No node has {cpu} of unrequested CPU left, however idle it is.', zh-CN: '即使实际用量很低，各节点未分配的 CPU 也都不足 {cpu}。' }
     lost: { count: lost, atMost: 0, unit: { en: failed requests, zh-CN: 个请求失败 } }
     machines:
-      knob: nodes
+      parameter: nodes
       atMost: 2
       unit: { en: nodes, zh-CN: 个节点 }
       singular: { en: node, zh-CN: 个节点 }
@@ -664,54 +664,54 @@ tests:
       outcome: reached
       do:
         - kubectl: scale deployment report --replicas=1
-    - turn: two-percent
+    - handsOn: two-percent
       if: it uses short names
       outcome: reached
       do:
         - kubectl: top no
-    - turn: two-percent
+    - handsOn: two-percent
       if: it asks about Pods
       outcome: open
       do:
         - kubectl: top pods
-    - turn: fits
+    - handsOn: fits
       if: it uses short names
       outcome: reached
       do:
         - kubectl: scale deploy/report --replicas 1
-    - turn: fits
+    - handsOn: fits
       if: it scales the shop
       outcome: open
       do:
         - kubectl: scale deployment shop --replicas=1
-    - turn: found
+    - handsOn: found
       if: it uses short names
       outcome: reached
       do:
         - kubectl: label no/node-1 disk=ssd
-    - turn: found
+    - handsOn: found
       if: it has another value
       outcome: open
       do:
         - kubectl: label node node-1 disk=fast
-    - turn: let-in
+    - handsOn: let-in
       if: it uses create
       outcome: reached
       do:
         - kubectl: create -f db.yaml
-    - turn: let-in
+    - handsOn: let-in
       if: it only reads the file
       outcome: open
       do:
         - kubectl: cat db.yaml
-    - turn: no-label
+    - handsOn: no-label
       if: it uses vi and another spelling of the value
       outcome: reached
       do:
         - kubectl: vi photos.yaml
         - edit: { from: 'nodeSelector: ', to: 'nodeSelector: {"disk":"ssd"}' }
         - kubectl: apply -f photos.yaml
-    - turn: no-label
+    - handsOn: no-label
       if: it fills in another value
       outcome: open
       do:

@@ -166,7 +166,7 @@ test('an incident stays solved if its replay is a few seconds behind', async () 
   const steps = [{ title: 'Down', text: 'step1/text.md', background: 'break.sh', verify: 'step1/verify.sh' }]
   const files = Object.fromEntries(
     exerciseFolder(
-      { night: incident, details: { intro: { background: 'set-up.sh' }, steps } },
+      { incident, details: { intro: { background: 'set-up.sh' }, steps } },
       {
         'set-up.sh':
           'kubectl create deploy web --image=nginx; kubectl expose deploy web --port=80 --type=NodePort; kubectl rollout status deploy web',

@@ -37,7 +37,7 @@ test('each reported number matches a replay of the history in a full session', a
         event.at > end
       )
         return []
-      const { visit: firstSeq, kind: resultKind } = event.packet as RequestResult
+      const { firstSeq, kind: resultKind } = event.packet as RequestResult
       const sentAt = recording.find(firstSeq)?.at ?? 0
       return sentAt < start ? [] : [{ sentAt, isServed: resultKind === 'answered' }]
     })

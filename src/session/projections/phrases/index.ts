@@ -24,12 +24,9 @@ export const PHRASES: Phrases<ControllerFact> = {
   ...OPERATOR_PHRASES,
 }
 
-/**
- * A fact as stored in the trace, which has no specific type for each fact. `did` names the controller's
- * action, such as `create-pods`.
- */
+/** A fact as stored in the trace, which has no specific type for each fact. */
 interface RecordedFact {
-  readonly did: string
+  readonly action: string
 }
 
 type FactFormatter = (fact: RecordedFact) => LocalizedText
@@ -38,9 +35,9 @@ const DEFAULT_SHORT_PHRASE = text('reconciles', '调谐')
 
 /** Returns a one-line description for the diagram, event lists and the `summary` field of exported traces. */
 export const describeFact = (fact: RecordedFact): LocalizedText =>
-  (PHRASES[fact.did as ControllerFact['did']] as FactFormatter)(fact)
+  (PHRASES[fact.action as ControllerFact['action']] as FactFormatter)(fact)
 
 /** Returns a short description to show next to the component in the diagram. */
 export const describeFactBriefly = (fact: RecordedFact): LocalizedText =>
-  (SHORT_PHRASES[fact.did as ControllerFact['did']] as FactFormatter | undefined)?.(fact) ??
+  (SHORT_PHRASES[fact.action as ControllerFact['action']] as FactFormatter | undefined)?.(fact) ??
   DEFAULT_SHORT_PHRASE

@@ -1,4 +1,4 @@
-// Labels for the sequence diagram. A fact is the record of a controller's action, which `did` names. A fact
+// Labels for the sequence diagram. A fact is the record of a controller's action. A fact
 // without a label gets no row in the diagram.
 
 import type { ControllerFact } from '../../../cluster/controllers/shared/controller-facts.ts'
@@ -8,22 +8,24 @@ import type { Label } from './phrase.ts'
 import { label } from './phrase.ts'
 
 type Labels = {
-  readonly [D in ControllerFact['did']]?: (
-    fact: Extract<ControllerFact, { readonly did: D }>,
+  readonly [D in ControllerFact['action']]?: (
+    fact: Extract<ControllerFact, { readonly action: D }>,
   ) => Label | undefined
 }
 
-/** The current (`have`) and desired (`want`) numbers of replicas. */
 interface ReplicaCounts {
-  readonly have: number
-  readonly want: number
+  readonly current: number
+  readonly desired: number
 }
 
-const replicaCountLabel = ({ have, want }: ReplicaCounts, groupLabel: LocalizedText): Label =>
-  label(text(`desired ${want}, current ${have}`, `期望 ${want}，当前 ${have}`), groupLabel)
+const replicaCountLabel = ({ current, desired }: ReplicaCounts, groupLabel: LocalizedText): Label =>
+  label(text(`desired ${desired}, current ${current}`, `期望 ${desired}，当前 ${current}`), groupLabel)
 
-const autoscaleLabel = ({ have, want }: ReplicaCounts): Label =>
-  label(text(`HPA: ${have} → ${want} Pods`, `HPA：${have} → ${want} 个 Pod`), text('autoscale', '自动伸缩'))
+const autoscaleLabel = ({ current, desired }: ReplicaCounts): Label =>
+  label(
+    text(`HPA: ${current} → ${desired} Pods`, `HPA：${current} → ${desired} 个 Pod`),
+    text('autoscale', '自动伸缩'),
+  )
 
 const POD_GC_LABEL = label(text('garbage-collect Pod', '回收 Pod'))
 
@@ -31,9 +33,9 @@ const LABELS: Labels = {
   'create-pods': (fact) => replicaCountLabel(fact, text('reconcile: Pods missing', '调谐：缺少 Pod')),
   'delete-pods': (fact) => replicaCountLabel(fact, text('reconcile: too many Pods', '调谐：Pod 过多')),
   'create-replica-set': () => label(text('reconcile: no ReplicaSet', '调谐：还没有 ReplicaSet')),
-  'scale-replica-set': ({ have, want }) =>
+  'scale-replica-set': ({ current, desired }) =>
     label(
-      text(`ReplicaSet: ${have} → ${want}`, `ReplicaSet：${have} → ${want}`),
+      text(`ReplicaSet: ${current} → ${desired}`, `ReplicaSet：${current} → ${desired}`),
       text('scale ReplicaSets', '逐步调整副本数'),
     ),
   'create-owned': ({ kind }) => label(text(`reconcile: no ${kind}`, `调谐：缺少 ${kind}`)),
@@ -50,8 +52,8 @@ const LABELS: Labels = {
  * Returns undefined if the fact has no label. The parameter is loosely typed because the trace doesn't type
  * individual facts.
  */
-export function getFactLabel(fact: { readonly did: string }): Label | undefined {
-  const buildLabel = LABELS[fact.did as ControllerFact['did']] as
+export function getFactLabel(fact: { readonly action: string }): Label | undefined {
+  const buildLabel = LABELS[fact.action as ControllerFact['action']] as
     | ((fact: object) => Label | undefined)
     | undefined
   return buildLabel?.(fact)

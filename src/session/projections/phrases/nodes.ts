@@ -1,12 +1,12 @@
 // Localized descriptions of the actions (facts) that controllers record about nodes, Pod eviction and Pod
-// garbage collection. `did` names the action.
+// garbage collection.
 
 import type { NodeFact } from '../../../cluster/controllers/shared/controller-facts.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
 import { text } from '../../../simulator/localized-text.ts'
 import type { Phrases } from './phrase.ts'
 
-type PodGcReason = Extract<NodeFact, { did: 'collect-pod' }>['why']
+type PodGcReason = Extract<NodeFact, { action: 'collect-pod' }>['why']
 
 const POD_GC_PHRASES: Readonly<Record<PodGcReason, (pod: string) => LocalizedText>> = {
   orphaned: (pod) =>

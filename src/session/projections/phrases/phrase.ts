@@ -1,5 +1,5 @@
 // Types and helpers for the localized descriptions of controller facts. A fact is a decision that a
-// controller records in the trace, and its `did` field identifies its kind.
+// controller records in the trace, and its `action` field identifies its kind.
 
 import type { ControllerFact } from '../../../cluster/controllers/shared/controller-facts.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
@@ -18,5 +18,5 @@ export const label = (single: LocalizedText, grouped: LocalizedText = single): L
 
 /** A formatter for each kind of fact in `F`, so that a missing phrase is a compile error. */
 export type Phrases<F extends ControllerFact> = {
-  readonly [D in F['did']]: (fact: Extract<F, { readonly did: D }>) => LocalizedText
+  readonly [D in F['action']]: (fact: Extract<F, { readonly action: D }>) => LocalizedText
 }

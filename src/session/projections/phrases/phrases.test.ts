@@ -1,4 +1,4 @@
-// A fact is a decision that a controller records in the trace, and `did` is its kind. The compiler checks
+// A fact is a decision that a controller records in the trace, and `action` is its kind. The compiler checks
 // that every kind has a phrase that describes it. These tests check the phrases in English and Chinese.
 import { expect, test } from 'vitest'
 import type { ControllerFact } from '../../../cluster/controllers/shared/controller-facts.ts'
@@ -6,22 +6,22 @@ import { describeFact, describeFactBriefly, PHRASES } from './index.ts'
 import { getFactLabel } from './labels.ts'
 
 /** A fact that has a value for every field that its phrase reads. */
-const createCompleteFact = (did: string): { readonly did: string } => {
-  const fixedFields: Readonly<Record<string, unknown>> = { did, pods: ['web-0'], why: 'orphaned' }
-  return new Proxy({ did }, { get: (_fact, field) => fixedFields[String(field)] ?? '7' })
+const createCompleteFact = (action: string): { readonly action: string } => {
+  const fixedFields: Readonly<Record<string, unknown>> = { action, pods: ['web-0'], why: 'orphaned' }
+  return new Proxy({ action }, { get: (_fact, field) => fixedFields[String(field)] ?? '7' })
 }
 
 /** Facts that select the alternative wording of a phrase, for example by omitting an optional field. */
 const VARIANT_FACTS: readonly ControllerFact[] = [
-  { did: 'report-ordinals', ready: 1, want: 3 },
-  { did: 'create-ordinals', pods: ['db-0', 'db-1', 'db-2', 'db-3'] },
-  { did: 'scale-replica-set', replicaSet: 'web-5d8f', have: 1, want: 2 },
-  { did: 'scale-to-load', target: 'Deployment web', have: 3, want: 2 },
-  { did: 'taint-node', node: 'node-1', taint: 'node.kubernetes.io/unreachable', ready: 'Unknown' },
-  { did: 'untaint-node', node: 'node-1', allDark: false },
-  { did: 'bind-claim', claim: 'default/data', volume: 'disk', named: false },
-  { did: 'create-claim', claim: 'data-db-0' },
-  { did: 'set-claim-owner', claim: 'default/data' },
+  { action: 'report-ordinals', ready: 1, desired: 3 },
+  { action: 'create-ordinals', pods: ['db-0', 'db-1', 'db-2', 'db-3'] },
+  { action: 'scale-replica-set', replicaSet: 'web-5d8f', current: 1, desired: 2 },
+  { action: 'scale-to-load', target: 'Deployment web', current: 3, desired: 2 },
+  { action: 'taint-node', node: 'node-1', taint: 'node.kubernetes.io/unreachable', ready: 'Unknown' },
+  { action: 'untaint-node', node: 'node-1', allDark: false },
+  { action: 'bind-claim', claim: 'default/data', volume: 'disk', named: false },
+  { action: 'create-claim', claim: 'data-db-0' },
+  { action: 'set-claim-owner', claim: 'default/data' },
 ]
 
 test.each([...Object.keys(PHRASES).map(createCompleteFact), ...VARIANT_FACTS])(

@@ -1,5 +1,5 @@
 // Short descriptions of controller facts (decisions recorded in the trace), which the diagram shows next to
-// an active component. `have` and `want` are the current and desired counts.
+// an active component.
 
 import type { ControllerFact } from '../../../cluster/controllers/shared/controller-facts.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
@@ -13,19 +13,20 @@ const formatScaling = (current: number, desired: number): LocalizedText =>
   text(`replicas: ${current} → ${desired}`, `副本数：${current} → ${desired}`)
 
 export const SHORT_PHRASES: Partial<Phrases<ControllerFact>> = {
-  'create-pods': ({ have, want }) => formatDesiredAndCurrent(want, have),
-  'delete-pods': ({ have, want }) => formatDesiredAndCurrent(want, have),
+  'create-pods': ({ current, desired }) => formatDesiredAndCurrent(desired, current),
+  'delete-pods': ({ current, desired }) => formatDesiredAndCurrent(desired, current),
   'compute-replicas': ({ result }) => text(`desired ${result}`, `期望 ${result} 个`),
-  'scale-to-load': ({ have, want }) => formatScaling(have, want),
-  'report-replicas': ({ have, want }) => formatDesiredAndCurrent(want, have),
-  'report-rollout': ({ updated, want }) => text(`${updated}/${want} up-to-date`, `${updated}/${want} 已更新`),
-  'report-ordinals': ({ ready, want }) => text(`${ready}/${want} ready`, `${ready}/${want} 就绪`),
-  'report-daemon-pods': ({ ready, want }) => text(`${ready}/${want} ready`, `${ready}/${want} 就绪`),
-  'create-job-pods': ({ succeeded, want }) =>
-    text(`${succeeded}/${want} succeeded`, `${succeeded}/${want} 已完成`),
+  'scale-to-load': ({ current, desired }) => formatScaling(current, desired),
+  'report-replicas': ({ current, desired }) => formatDesiredAndCurrent(desired, current),
+  'report-rollout': ({ updated, desired }) =>
+    text(`${updated}/${desired} up-to-date`, `${updated}/${desired} 已更新`),
+  'report-ordinals': ({ ready, desired }) => text(`${ready}/${desired} ready`, `${ready}/${desired} 就绪`),
+  'report-daemon-pods': ({ ready, desired }) => text(`${ready}/${desired} ready`, `${ready}/${desired} 就绪`),
+  'create-job-pods': ({ succeeded, desired }) =>
+    text(`${succeeded}/${desired} succeeded`, `${succeeded}/${desired} 已完成`),
   'create-owned': ({ kind }) => text(`no ${kind}`, `缺少 ${kind}`),
-  'scale-owned': ({ have, want }) => formatScaling(have, want),
+  'scale-owned': ({ current, desired }) => formatScaling(current, desired),
   'report-phase': ({ phase }) => text(`reports ${phase}`, `上报 ${phase}`),
-  'report-job': ({ succeeded, want }) =>
-    text(`${succeeded}/${want} succeeded`, `${succeeded}/${want} 已完成`),
+  'report-job': ({ succeeded, desired }) =>
+    text(`${succeeded}/${desired} succeeded`, `${succeeded}/${desired} 已完成`),
 }

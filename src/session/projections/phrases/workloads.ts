@@ -1,6 +1,5 @@
 // Localized descriptions of the facts (controller decisions recorded in the trace) about replicas, rollouts,
-// Jobs and scaling. `have` and `want` are the current and desired counts. `more` and `fewer` are the numbers
-// of Pods to create and delete.
+// Jobs and scaling.
 
 import type {
   JobFact,
@@ -20,40 +19,40 @@ const formatPodNames = (pods: readonly string[]): LocalizedText =>
     : text(pods.join(', '), pods.join('、'))
 
 export const WORKLOAD_PHRASES: Phrases<WorkloadFact> = {
-  'create-pods': ({ have, want, more }) =>
+  'create-pods': ({ current, desired, toCreate }) =>
     text(
-      `${have} of ${want} replicas: creating ${more}`,
-      `期望 ${want} 个副本，当前 ${have} 个：再创建 ${more} 个`,
+      `${current} of ${desired} replicas: creating ${toCreate}`,
+      `期望 ${desired} 个副本，当前 ${current} 个：再创建 ${toCreate} 个`,
     ),
-  'delete-pods': ({ have, want, fewer }) =>
+  'delete-pods': ({ current, desired, toDelete }) =>
     text(
-      `${have} of ${want} replicas: deleting ${fewer}`,
-      `期望 ${want} 个副本，当前 ${have} 个：删除 ${fewer} 个`,
+      `${current} of ${desired} replicas: deleting ${toDelete}`,
+      `期望 ${desired} 个副本，当前 ${current} 个：删除 ${toDelete} 个`,
     ),
-  'report-replicas': ({ have, want, ready }) =>
+  'report-replicas': ({ current, desired, ready }) =>
     text(
-      `updating status: ${want} desired, ${have} current, ${ready} ready`,
-      `更新状态：期望 ${want} 个，当前 ${have} 个，就绪 ${ready} 个`,
+      `updating status: ${desired} desired, ${current} current, ${ready} ready`,
+      `更新状态：期望 ${desired} 个，当前 ${current} 个，就绪 ${ready} 个`,
     ),
-  'create-replica-set': ({ replicaSet, replicas, want }) =>
+  'create-replica-set': ({ replicaSet, replicas, desired }) =>
     text(
-      `creating ReplicaSet ${replicaSet} with ${replicas} of ${want} replicas`,
-      `创建 ReplicaSet ${replicaSet}，初始副本数为 ${replicas}，期望 ${want}`,
+      `creating ReplicaSet ${replicaSet} with ${replicas} of ${desired} replicas`,
+      `创建 ReplicaSet ${replicaSet}，初始副本数为 ${replicas}，期望 ${desired}`,
     ),
-  'scale-replica-set': ({ replicaSet, have, want }) =>
-    have < want
+  'scale-replica-set': ({ replicaSet, current, desired }) =>
+    current < desired
       ? text(
-          `scaling up ${replicaSet} from ${have} to ${want}`,
-          `把 ${replicaSet} 从 ${have} 个扩容到 ${want} 个`,
+          `scaling up ${replicaSet} from ${current} to ${desired}`,
+          `把 ${replicaSet} 从 ${current} 个扩容到 ${desired} 个`,
         )
       : text(
-          `scaling down ${replicaSet} from ${have} to ${want}`,
-          `把 ${replicaSet} 从 ${have} 个缩容到 ${want} 个`,
+          `scaling down ${replicaSet} from ${current} to ${desired}`,
+          `把 ${replicaSet} 从 ${current} 个缩容到 ${desired} 个`,
         ),
-  'annotate-replica-set': ({ replicaSet, want }) =>
+  'annotate-replica-set': ({ replicaSet, desired }) =>
     text(
-      `annotating ${replicaSet} with ${want} desired replicas`,
-      `在 ${replicaSet} 上添加注解：期望 ${want} 个副本`,
+      `annotating ${replicaSet} with ${desired} desired replicas`,
+      `在 ${replicaSet} 上添加注解：期望 ${desired} 个副本`,
     ),
   'renumber-replica-set': ({ replicaSet, revision }) =>
     text(`updating ${replicaSet} to revision ${revision}`, `把 ${replicaSet} 标为修订版本 ${revision}`),
@@ -64,10 +63,10 @@ export const WORKLOAD_PHRASES: Phrases<WorkloadFact> = {
     ),
   'pause-rollout': () => text('the rollout is paused', '发布已暂停'),
   'resume-rollout': () => text('the rollout is resumed', '发布已恢复'),
-  'report-rollout': ({ updated, want, available }) =>
+  'report-rollout': ({ updated, desired, available }) =>
     text(
-      `updating status: ${want} desired, ${updated} up to date, ${available} available`,
-      `更新状态：期望 ${want} 个，新版 ${updated} 个，可用 ${available} 个`,
+      `updating status: ${desired} desired, ${updated} up to date, ${available} available`,
+      `更新状态：期望 ${desired} 个，新版 ${updated} 个，可用 ${available} 个`,
     ),
   'create-ordinals'({ pods }) {
     const names = formatPodNames(pods)
@@ -77,20 +76,21 @@ export const WORKLOAD_PHRASES: Phrases<WorkloadFact> = {
     const names = formatPodNames(pods)
     return text(`deleting ${names.en}`, `删除 ${names['zh-CN']}`)
   },
-  'report-ordinals'({ ready, want, waitsFor, until }) {
-    const [en, zh] = [`${ready} of ${want} ready`, `${want} 个副本中 ${ready} 个就绪`]
+  'report-ordinals'({ ready, desired, waitsFor, until }) {
+    const [en, zh] = [`${ready} of ${desired} ready`, `${desired} 个副本中 ${ready} 个就绪`]
     if (waitsFor === undefined) return text(`${en}: updating status`, `${zh}：更新状态`)
     return text(
       `${en}, waiting until ${waitsFor} is ${until}: updating status`,
       `${zh}，等 ${waitsFor} ${until === 'gone' ? '删除' : '就绪'}：更新状态`,
     )
   },
-  'create-daemon-pods': ({ more }) => text(`${more} nodes need a Pod`, `${more} 个节点还缺 Pod：创建`),
-  'delete-daemon-pods': ({ fewer }) => text(`deleting ${fewer} Pods`, `删除 ${fewer} 个 Pod`),
-  'report-daemon-pods': ({ ready, want }) =>
+  'create-daemon-pods': ({ toCreate }) =>
+    text(`${toCreate} nodes need a Pod`, `${toCreate} 个节点还缺 Pod：创建`),
+  'delete-daemon-pods': ({ toDelete }) => text(`deleting ${toDelete} Pods`, `删除 ${toDelete} 个 Pod`),
+  'report-daemon-pods': ({ ready, desired }) =>
     text(
-      `${ready} of ${want} nodes have a ready Pod: updating status`,
-      `${want} 个节点中 ${ready} 个有就绪的 Pod：更新状态`,
+      `${ready} of ${desired} nodes have a ready Pod: updating status`,
+      `${desired} 个节点中 ${ready} 个有就绪的 Pod：更新状态`,
     ),
   'create-revision': ({ revision }) =>
     text(`keeping the template as revision ${revision}`, `把模板存为修订版本 ${revision}`),
@@ -104,21 +104,21 @@ export const WORKLOAD_PHRASES: Phrases<WorkloadFact> = {
 }
 
 export const JOB_PHRASES: Phrases<JobFact> = {
-  'create-job-pods': ({ succeeded, want, active, more }) =>
+  'create-job-pods': ({ succeeded, desired, active, toCreate }) =>
     text(
-      `${succeeded} of ${want} succeeded, ${active} active: creating ${more}`,
-      `要完成 ${want} 个，已完成 ${succeeded} 个，${active} 个在运行：再创建 ${more} 个`,
+      `${succeeded} of ${desired} succeeded, ${active} active: creating ${toCreate}`,
+      `要完成 ${desired} 个，已完成 ${succeeded} 个，${active} 个在运行：再创建 ${toCreate} 个`,
     ),
-  'delete-job-pods': ({ active, want, fewer }) =>
+  'delete-job-pods': ({ active, desired, toDelete }) =>
     text(
-      `${active} Pods active, ${want} desired: deleting ${fewer}`,
-      `期望 ${want} 个 Pod，${active} 个在运行：删除 ${fewer} 个`,
+      `${active} Pods active, ${desired} desired: deleting ${toDelete}`,
+      `期望 ${desired} 个 Pod，${active} 个在运行：删除 ${toDelete} 个`,
     ),
   'end-job': ({ why, active }) => text(`${why}: deleting ${active} Pods`, `${why}：删除 ${active} 个 Pod`),
-  'report-job': ({ succeeded, want, active }) =>
+  'report-job': ({ succeeded, desired, active }) =>
     text(
-      `${succeeded} of ${want} succeeded, ${active} active: updating status`,
-      `要完成 ${want} 个，已完成 ${succeeded} 个，${active} 个在运行：更新状态`,
+      `${succeeded} of ${desired} succeeded, ${active} active: updating status`,
+      `要完成 ${desired} 个，已完成 ${succeeded} 个，${active} 个在运行：更新状态`,
     ),
   'release-job-pod': ({ pod }) =>
     text(
@@ -152,21 +152,21 @@ export const SCALING_PHRASES: Phrases<ScalingFact> = {
   'measure-load': ({ target }) => text(`reading the metrics of ${target}`, `查看 ${target} 的负载`),
   'compute-replicas': ({ target, result }) =>
     text(`the load of ${target} calls for ${result} Pods`, `按 ${target} 的负载，需要 ${result} 个 Pod`),
-  'scale-to-load': ({ target, have, want, metric }) =>
+  'scale-to-load': ({ target, current, desired, metric }) =>
     metric === undefined
       ? text(
-          `All metrics below target: scaling ${target} from ${have} to ${want}`,
-          `所有指标都低于目标：把 ${target} 从 ${have} 个缩容到 ${want} 个`,
+          `All metrics below target: scaling ${target} from ${current} to ${desired}`,
+          `所有指标都低于目标：把 ${target} 从 ${current} 个缩容到 ${desired} 个`,
         )
       : text(
-          `${metric} above target: scaling ${target} from ${have} to ${want}`,
+          `${metric} above target: scaling ${target} from ${current} to ${desired}`,
           // The metric, such as "cpu resource utilization (percentage of request)", begins with the name of the resource.
-          `${metric.split(' ', 1)} 用量高于目标：把 ${target} 从 ${have} 个扩容到 ${want} 个`,
+          `${metric.split(' ', 1)} 用量高于目标：把 ${target} 从 ${current} 个扩容到 ${desired} 个`,
         ),
-  'scale-into-range': ({ target, have, want, bound }) =>
+  'scale-into-range': ({ target, current, desired, bound }) =>
     text(
-      `Current number of replicas ${bound}: scaling ${target} from ${have} to ${want}`,
-      `副本数超出允许范围：把 ${target} 从 ${have} 个调整到 ${want} 个`,
+      `Current number of replicas ${bound}: scaling ${target} from ${current} to ${desired}`,
+      `副本数超出允许范围：把 ${target} 从 ${current} 个调整到 ${desired} 个`,
     ),
   'report-budget': ({ budget, healthy, allowed }) =>
     text(

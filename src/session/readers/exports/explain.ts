@@ -62,7 +62,7 @@ export function explain(session: Session, { kind, namespace, name }: ObjectName)
   if (lastWrite === undefined) return null
   const exists = ({ op }: StorageEvent): boolean => op === 'put'
   const objects = latestWrites.filter(exists).map(objectIn)
-  const faults = session.branch.simulator.faults.map((fault) => faultPhrase(fault).did.en)
+  const faults = session.branch.simulator.faults.map((fault) => faultPhrase(fault).done.en)
   return [
     exists(lastWrite)
       ? `${formatName(objectIn(lastWrite))}`

@@ -27,10 +27,10 @@ export function actionLabel(
     case 'request':
       return requestLabel(command)
     case 'fault':
-      return faultPhrase(command.spec).did
+      return faultPhrase(command.spec).done
     case 'heal': {
       const spec = findFaultSpec(command.id, commands)
-      const healLabel = spec === undefined ? undefined : faultPhrase(spec).heal?.did
+      const healLabel = spec === undefined ? undefined : faultPhrase(spec).heal?.done
       return healLabel ?? untranslated(command.id)
     }
     case 'add-node':

@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../../simulator/trace.ts'
 import { toExportedEvent } from './exported-event.ts'
 
 test('an exported controller event includes a summary of its fact', () => {
-  const fact = { did: 'create-pods', have: 0, want: 1, more: 1 }
+  const fact = { action: 'create-pods', current: 0, desired: 1, toCreate: 1 }
   const event = {
     seq: 7,
     at: micros(0),

@@ -8,7 +8,7 @@ interface Write {
 }
 
 /**
- * A user action. `subject` is the affected machine, process or object. A `refusal` is a command that failed.
+ * A user action. `subject` is the affected machine, process or object. A `rejection` is a command that failed.
  * `line` is the command line, which is empty if the request came from an external program.
  */
 export type Action = {
@@ -16,7 +16,7 @@ export type Action = {
 } /** `path` is a file that the command has written or removed on a machine. */ & (
   | { readonly kind: 'command'; readonly line: string; readonly path?: string }
   | { readonly kind: 'write'; readonly line: string; readonly write: Write }
-  | { readonly kind: 'refusal'; readonly line: string; readonly stdout: string; readonly stderr: string }
+  | { readonly kind: 'rejection'; readonly line: string; readonly stdout: string; readonly stderr: string }
   | { readonly kind: 'fault' | 'heal'; readonly id: string; readonly fault: string; readonly target: string }
   | { readonly kind: 'add-node' | 'send-requests' | 'stop-requests' }
 )

@@ -142,7 +142,7 @@ function findRejection(event: Recorded<'output'>, { terminal }: DiagramTables) {
   const [stdout, stderr] = [getCommandOutput(command, 'stdout'), getCommandOutput(command, 'stderr')]
   // If stderr is empty, the exit code came from a program in a container.
   if (stderr === '' || isInterruptedDeleteWait(line, stdout, stderr)) return null
-  return { kind: 'refusal', subject: TERMINAL, line, stdout, stderr, command } as const
+  return { kind: 'rejection', subject: TERMINAL, line, stdout, stderr, command } as const
 }
 
 /** A failure counts as delayed if it occurs at least this long after the command started. */

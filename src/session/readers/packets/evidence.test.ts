@@ -100,7 +100,7 @@ function expectedExitCodes(traversals: readonly PacketTraversal[]): number[] {
   const traversal = traversals.at(-1)
   const hop = traversal?.hops.at(-1)
   if (traversal?.flow === 'dns') return [6, 28]
-  if (hop?.fate === 'dropped') return [28]
+  if (hop?.failure === 'dropped') return [28]
   if (hop?.kind !== 'deliver' || traversal?.direction !== 'reply') return []
   return ['reset', 'port-unreachable', 'host-unreachable'].includes(hop.packet.type) ? [7] : [0]
 }

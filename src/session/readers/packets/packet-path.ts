@@ -81,8 +81,7 @@ const STOPS = {
 }
 
 function isStop({ hop, traversal, sendHopIndex }: TracedHop, hops: readonly TracedHop[]): boolean {
-  // `fate` is set if the packet is dropped or refused at this hop.
-  if (hop.fate !== undefined) return true
+  if (hop.failure !== undefined) return true
   const { flow, direction } = traversal
   // Skip a delivery that is followed by a drop, which has the same location and is more informative.
   if (hop.kind === 'deliver' && hops.some((next) => next.previous === hop && next.hop.kind === 'drop'))
@@ -103,13 +102,13 @@ function buildStep(
   const { hop, traversal, before, at } = traced
   const { flow, direction } = traversal
   const context = { traversal, before, owners: book.owners, outcome }
-  const isSilentTimeout = outcome?.kind === 'timed-out' && hop.fate === undefined
+  const isSilentTimeout = outcome?.kind === 'timed-out' && hop.failure === undefined
   const isSeparatePart = flow === 'dns' || (flow === 'backend' && direction === 'request')
   return {
     part: isSeparatePart ? flow : direction,
     ...(isSilentTimeout ? describeTimeout(hop, context) : describeHop(hop, context)),
     ...describeAddressChange(traced),
-    failure: isSilentTimeout ? 'dropped' : (hop.fate ?? null),
+    failure: isSilentTimeout ? 'dropped' : (hop.failure ?? null),
     figure: buildFigure(hopsSoFar),
     history: buildAddressHistory(hopsSoFar, book),
     evidence: buildHopEvidence(hop, traversal, at, book.list),

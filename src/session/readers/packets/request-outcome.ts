@@ -34,9 +34,9 @@ export function parseRequestStart(event: TraceEvent | undefined): RequestStart |
   }
   // Only count messages to a machine's network process, which has an ID such as `node-1/cni`.
   if (event.type !== 'traffic-request' || !event.to.includes('/')) return undefined
-  // `visit` is the `seq` of the request's first message, and is 0 in that first message.
-  const { visit, request, stream } = event.message as Message & TrafficRequest
-  return visit === 0
+  // `firstSeq` is the `seq` of the request's first message, and is 0 in that first message.
+  const { firstSeq, request, stream } = event.message as Message & TrafficRequest
+  return firstSeq === 0
     ? {
         key: String(event.seq),
         host: request.headers?.host ?? request.host,
@@ -59,8 +59,8 @@ export function parseRequestOutcome(event: TraceEvent): RequestOutcome | undefin
     return { key: `${event.to} ${id}`, kind: DNS_OUTCOMES[result.kind], status: 0 }
   }
   if (event.type !== 'packet' || event.step === 'routed') return undefined
-  const { visit, kind, status } = event.packet as RequestResult
-  return { key: String(visit), kind, status }
+  const { firstSeq, kind, status } = event.packet as RequestResult
+  return { key: String(firstSeq), kind, status }
 }
 
 export const isServed = ({ kind, status }: RequestOutcome): boolean => kind === 'answered' && status < 400

@@ -78,7 +78,7 @@ export function dnatEvidence(hop: HopOf<'dnat'>, machine: MachineNetwork): Evide
 
 export function noEndpointsEvidence(hop: HopOf<'no-endpoints'>, machine: MachineNetwork): Evidence {
   if (machine.proxyMode === 'ipvs') return ipvsEvidence(machine, hop)
-  const { rules, rule, fate: outcome } = hop
+  const { rules, rule, failure: outcome } = hop
   return iptablesEvidence(machine, rules, {
     table: 'filter',
     pattern: `${rule.name} has no`,

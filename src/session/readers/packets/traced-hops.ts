@@ -76,7 +76,7 @@ export function truncateAtFailure({ hops, outcome }: TracedRequest): readonly Tr
   const failureIndex = hops.findIndex(
     ({ hop }, index) =>
       index >= lastRequestStart &&
-      (hop.fate !== undefined || (hop.kind === 'proxy' && (hop.status ?? 0) >= 400)),
+      (hop.failure !== undefined || (hop.kind === 'proxy' && (hop.status ?? 0) >= 400)),
   )
   return failureIndex < 0 ? hops : hops.slice(0, failureIndex + 1)
 }

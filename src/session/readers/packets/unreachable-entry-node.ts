@@ -33,7 +33,7 @@ export function buildUnreachableEntryPath(branch: Branch, seq: number, length: n
   const { recording } = branch
   const event = recording.find(seq)
   if (event === undefined || !isMessage(event) || event.type !== 'traffic-request') return null
-  const { asker: sender, request } = event.message as Message & TrafficRequest
+  const { sender, request } = event.message as Message & TrafficRequest
   const templateNetwork =
     sender.address === '' && request.protocol === 'http' ? findLatestNetwork(recording, length) : undefined
   if (templateNetwork === undefined) return null

@@ -1,5 +1,5 @@
 // Validates what the experiment schema can't express: cross-references, size limits, and that every value of
-// every parameter (`knobs`) produces a valid scenario. An experiment reruns a scenario with different
+// every parameter produces a valid scenario. An experiment reruns a scenario with different
 // settings, where a setting holds the index of the selected value of each parameter.
 
 import { YamlReadError } from '../../../tools/shared/bounded-yaml.ts'
@@ -38,9 +38,9 @@ export function checkExperiment(parent: ParentScenario, experiment: Experiment, 
   checkExperimentParameters(experiment)
   checkMeasures(experiment)
   checkMilestones(experiment)
-  const { knobs } = experiment
-  const initialSetting = valuesToSetting(knobs)
-  const variations = knobs.flatMap(({ values }, parameterIndex) =>
+  const { parameters } = experiment
+  const initialSetting = valuesToSetting(parameters)
+  const variations = parameters.flatMap(({ values }, parameterIndex) =>
     values.flatMap((_, valueIndex) =>
       valueIndex === initialSetting[parameterIndex] ? [] : [initialSetting.with(parameterIndex, valueIndex)],
     ),
@@ -49,14 +49,14 @@ export function checkExperiment(parent: ParentScenario, experiment: Experiment, 
 }
 
 function checkExperimentParameters(experiment: Experiment): void {
-  const { knobs, tour, prepare, do: operations } = experiment
-  const names = new Set(knobs.map(getParameterName))
-  if (names.size < knobs.length || names.has(''))
-    throw experimentError('knobs', 'each parameter needs a unique name', '每个参数的名字必须唯一')
-  const runCount = knobs.reduce((product, { values }) => product * values.length, 1)
+  const { parameters, tour, prepare, do: operations } = experiment
+  const names = new Set(parameters.map(getParameterName))
+  if (names.size < parameters.length || names.has(''))
+    throw experimentError('parameters', 'each parameter needs a unique name', '每个参数的名字必须唯一')
+  const runCount = parameters.reduce((product, { values }) => product * values.length, 1)
   if (runCount > LIMITS.experimentRuns)
     throw experimentError(
-      'knobs',
+      'parameters',
       `the parameters produce ${runCount} runs, but the limit is ${LIMITS.experimentRuns}`,
       `共有 ${runCount} 种组合，最多只能有 ${LIMITS.experimentRuns} 种`,
     )
@@ -72,15 +72,15 @@ function checkExperimentParameters(experiment: Experiment): void {
       `操作超过了 ${MAX_CHARACTERS} 个字符`,
     )
   // The results are discarded: `valuesToSetting` throws if a parameter or value is unknown.
-  for (const { set } of tour) valuesToSetting(knobs, set)
-  for (const entry of entries) if ('when' in entry) valuesToSetting(knobs, entry.when)
+  for (const { set } of tour) valuesToSetting(parameters, set)
+  for (const entry of entries) if ('when' in entry) valuesToSetting(parameters, entry.when)
   const lines = parseYamlLines(experiment)
   for (const [index, name] of [...names].entries())
     if (lines.filter(({ parameter }) => parameter === index).length !== 1)
       throw experimentError('yaml', `it needs one line "${name}:"`, `需要正好一行 ${name}:`)
 }
 
-function checkMeasures({ measures, knobs }: Experiment): void {
+function checkMeasures({ measures, parameters }: Experiment): void {
   const allMeasures = Object.values(measures)
   const measuresWithLimit = allMeasures.filter(({ atMost, atLeast }) => (atMost ?? atLeast) !== undefined)
   if (allMeasures.length > MAX_MEASURES)
@@ -92,12 +92,12 @@ function checkMeasures({ measures, knobs }: Experiment): void {
       '至少要有一个限值，有限值的都要写 unit',
     )
   for (const measure of allMeasures) {
-    if (!('knob' in measure)) continue
-    if (findParameter(knobs, measure.knob).values.some((value) => !/^\d/.test(String(value))))
+    if (!('parameter' in measure)) continue
+    if (findParameter(parameters, measure.parameter).values.some((value) => !/^\d/.test(String(value))))
       throw experimentError(
         'measures',
-        `the values of ${measure.knob} aren’t numbers`,
-        `${measure.knob} 的值不是数字`,
+        `the values of ${measure.parameter} aren’t numbers`,
+        `${measure.parameter} 的值不是数字`,
       )
   }
 }
@@ -133,7 +133,7 @@ function checkRun(
   setting: ParameterSetting,
   parse: ScenarioParser,
 ): void {
-  const path = `knobs (${Object.entries(settingToValues(experiment.knobs, setting))
+  const path = `parameters (${Object.entries(settingToValues(experiment.parameters, setting))
     .map((pair) => pair.join('='))
     .join(' ')})`
   let file: object
@@ -142,7 +142,7 @@ function checkRun(
   } catch (error) {
     if (!(error instanceof YamlReadError)) throw error
     throw experimentError(
-      'knobs',
+      'parameters',
       `a file isn’t valid YAML: ${error.message}`,
       `有文件不是 YAML：${error.message}`,
     )
@@ -169,7 +169,7 @@ function checkRun(
   )
     throw experimentError(
       'do',
-      `all runs share one time axis, so the story can only advance time with "wait", for at most ${maxMinutes} minutes`,
+      `all runs share one time axis, so a run can only advance time with "wait", for at most ${maxMinutes} minutes`,
       `所有轮次共用一条时间轴，所以只能用 wait 等待，合计最多 ${maxMinutes} 分钟`,
     )
 }

@@ -32,7 +32,7 @@ export function findParameter(parameters: readonly ExperimentParameter[], name: 
   const available = parameters.map(getParameterName).join(', ')
   if (parameter !== undefined) return parameter
   throw experimentError(
-    'knobs',
+    'parameters',
     `there is no parameter "${name}"; there are ${available}`,
     `没有名为 ${name} 的参数；可用的有 ${available}`,
   )
@@ -55,7 +55,7 @@ export function valuesToSetting(
     if (index >= 0) return index
     const [name, available] = [getParameterName(parameter), parameter.values.join(', ')]
     throw experimentError(
-      'knobs',
+      'parameters',
       `${name} has no value "${selectedValue}"; it has ${available}`,
       `${name} 没有 ${selectedValue} 这个值；可用的有 ${available}`,
     )
@@ -74,7 +74,7 @@ export const settingToValues = (
       const value = parameter.values[setting[index] ?? -1]
       if (value !== undefined) return [getParameterName(parameter), value]
       throw experimentError(
-        'knobs',
+        'parameters',
         `there is no setting ${setting.join()}`,
         `没有 ${setting.join()} 这组设置`,
       )

@@ -1,10 +1,11 @@
-// The schema of a scenario's `experiment`, which reruns a sequence of operations (the story) with different
+// The schema of a scenario's `experiment`, which reruns a sequence of operations with different
 // parameter values. It defines the parameters, the operations, the rows of the timeline chart (lanes), and
 // the measures whose limits define the goal.
 
 import * as z from 'zod/mini'
 import { intInRange } from '../../input/basic-schemas.ts'
 import { LIMITS } from '../../input/limits.ts'
+import { migrateFactName } from '../deprecated-keys.ts'
 import { factPattern, operation } from '../operation-schema.ts'
 import { duration, identifier, list, name, prose, text } from '../scenario-values.ts'
 import { topology } from '../topology-schema.ts'
@@ -81,7 +82,7 @@ const lanes = z.union([
         ),
         [],
       )
-      .check(z.describe('From one milestone to another. Default: the start and the end of the story.')),
+      .check(z.describe('From one milestone to another. Default: the start and the end of the run.')),
     dots: z._default(shortList(z.strictObject({ on: factPattern, bad: z._default(z.boolean(), false) })), []),
   }),
 ])
@@ -109,7 +110,9 @@ const commonMeasureFields = {
 const measure = z.union([
   z.strictObject({
     count: z.union([z.enum(['lost', 'requests']), factPattern]),
-    distinct: z.optional(name).check(z.describe('Events with the same value of this fact count once.')),
+    distinct: z
+      .optional(name.check(z.overwrite(migrateFactName)))
+      .check(z.describe('Events with the same value of this fact count once.')),
     from: z.optional(identifier),
     to: z.optional(identifier),
     ...commonMeasureFields,
@@ -138,20 +141,19 @@ const measure = z.union([
     ...commonMeasureFields,
   }),
   z.strictObject({
-    knob: variableName.check(z.describe('The number with which its value begins.')),
+    parameter: variableName.check(z.describe('The number with which its value begins.')),
     ...commonMeasureFields,
   }),
 ])
 
 export const experiment = z.strictObject({
   question: text,
-  story: text.check(z.describe('What happens in each run.')),
+  description: text.check(z.describe('What happens in each run.')),
   lesson: text.check(z.describe('What the reader has found, once the goal is reached.')),
   reached: optionalText.check(
     z.describe('The sentence of a run that reaches the goal. `{NAME}` stands for a measure or a parameter.'),
   ),
-  // The experiment's parameters.
-  knobs: z.array(parameter).check(z.minLength(1), z.maxLength(LIMITS.experimentParameters)),
+  parameters: z.array(parameter).check(z.minLength(1), z.maxLength(LIMITS.experimentParameters)),
   yaml: z
     .optional(prose)
     .check(
@@ -163,7 +165,7 @@ export const experiment = z.strictObject({
   topology: z.optional(topology).check(z.describe("Default: the scenario's.")),
   prepare: z._default(list(z.union([operation, operationBlock])), []),
   do: list(z.union([operation, operationBlock, chartMarker])).check(
-    z.describe('The story. Its waits add up to the time axis.'),
+    z.describe('The operations of a run. Their waits add up to the time axis.'),
   ),
   milestones: z._default(shortList(milestone), []),
   requests: z.optional(requests).check(z.describe('The row of dots. Default: the requests to all Services.')),
@@ -178,6 +180,6 @@ export const experiment = z.strictObject({
 })
 
 export type Experiment = z.infer<typeof experiment>
-export type ExperimentParameter = Experiment['knobs'][number]
+export type ExperimentParameter = Experiment['parameters'][number]
 export type ParameterValue = ExperimentParameter['values'][number]
 export type Measure = Experiment['measures'][string]

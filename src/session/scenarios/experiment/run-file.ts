@@ -118,7 +118,7 @@ export function buildRunScenario(
   experiment: Experiment,
   setting: ParameterSetting,
 ): object {
-  const { knobs: parameters, question, story, seed = parent.seed } = experiment
+  const { parameters, question, description, seed = parent.seed } = experiment
   const values = settingToValues(parameters, setting)
   const cloneOperations = (entries: readonly Entry[]): Operation[] =>
     entriesToOperations(expandEntries(entries, parameters, setting)).map((operation) =>
@@ -141,19 +141,23 @@ export function buildRunScenario(
       )
         continue
       const location = file ?? 'experiment'
-      throw experimentError('knobs', `${location} has no field ${field}`, `${location} 里没有字段 ${field}`)
+      throw experimentError(
+        'parameters',
+        `${location} has no field ${field}`,
+        `${location} 里没有字段 ${field}`,
+      )
     }
   const within = formatDuration(totalWaitMicros(draft.do) + RUN_TIMEOUT_MICROS)
   return {
     // Truncated so that the suffixed name stays within the 63-character limit of an identifier.
     name: `${parent.name.slice(0, 59)}-try`,
     title: question,
-    about: story,
+    about: description,
     seed,
     topology: draft.topology,
     settle: parent.settle,
     prepare: draft.prepare,
-    chapters: [{ id: 'story', title: question, intro: story, within, do: draft.do }],
+    chapters: [{ id: 'run', title: question, intro: description, within, do: draft.do }],
   }
 }
 

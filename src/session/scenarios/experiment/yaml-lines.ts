@@ -10,7 +10,7 @@ import type { Experiment } from './experiment-schema.ts'
  */
 function markSimulatorSettings(
   lines: readonly YamlLine[],
-  parameters: Experiment['knobs'],
+  parameters: Experiment['parameters'],
 ): readonly YamlLine[] {
   const parameterLineIndex = lines.findIndex(
     ({ parameter }) => parameter !== undefined && parameters[parameter]?.file === undefined,
@@ -19,7 +19,7 @@ function markSimulatorSettings(
   return lines.map((line, index) => (index === start ? { ...line, startsSimulatorSettings: true } : line))
 }
 
-export function parseYamlLines({ knobs: parameters, yaml }: Experiment): readonly YamlLine[] {
+export function parseYamlLines({ parameters, yaml }: Experiment): readonly YamlLine[] {
   const keys = parameters.map((parameter) => `${getParameterName(parameter)}:`)
   const lines: YamlLine[] = []
   /** The most recent parameter line. `isOpen` is true while all following lines are nested under it. */

@@ -37,13 +37,13 @@ function* syncChoir(key: string): Task<SyncResult> {
   const { claimed, error } = yield* claimPods(CHOIRS, choir)
   if (error !== null) return { error }
   const pods = claimed.filter(isActive)
-  const counts = { have: pods.length, want: choir.spec.replicas ?? 0 }
-  const replicaDelta = counts.want - counts.have
+  const counts = { current: pods.length, desired: choir.spec.replicas ?? 0 }
+  const replicaDelta = counts.desired - counts.current
   if (satisfied && choir.metadata.deletionTimestamp === undefined && replicaDelta !== 0) {
     yield* explain(
       replicaDelta > 0
-        ? { did: 'create-pods', ...counts, more: replicaDelta }
-        : { did: 'delete-pods', ...counts, fewer: -replicaDelta },
+        ? { action: 'create-pods', ...counts, toCreate: replicaDelta }
+        : { action: 'delete-pods', ...counts, toDelete: -replicaDelta },
     )
     const pod = podFromTemplate(choir, choir.spec.template)
     const failure =

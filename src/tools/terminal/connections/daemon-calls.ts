@@ -36,7 +36,7 @@ export interface DaemonCalls {
 
 /** The timer message that is sent when a call times out. */
 export interface CallTimeoutMessage extends Message {
-  readonly type: 'call-late'
+  readonly type: 'call-timeout'
   readonly id: number
 }
 
@@ -82,14 +82,14 @@ export function startMachineCall(
 function registerCall(calls: DaemonCalls, token: Token, timeout: Micros | null, context: Context): number {
   const id = calls.nextId++
   calls.pending[id] = token
-  const timeoutMessage: CallTimeoutMessage = { type: 'call-late', id }
+  const timeoutMessage: CallTimeoutMessage = { type: 'call-timeout', id }
   if (timeout !== null) context.timer(timeout, timeoutMessage, { continues: true })
   return id
 }
 
 export type CallCompletion = DockerResultMessage | MachineResultMessage | CallTimeoutMessage
 
-const COMPLETION_TYPES: ReadonlySet<string> = new Set(['docker-result', 'machine-result', 'call-late'])
+const COMPLETION_TYPES: ReadonlySet<string> = new Set(['docker-result', 'machine-result', 'call-timeout'])
 
 export const isCallCompletion = (message: Message): message is CallCompletion =>
   COMPLETION_TYPES.has(message.type)

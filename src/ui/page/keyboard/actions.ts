@@ -89,13 +89,13 @@ function seekMilestone(direction: Direction): void {
   if (isOffScript() && direction === 1 && useMode.getState().present) return pressShortcutButton('ArrowRight')
   if (isOffScript()) return void navigateUserActions(direction)
   const view = useView.getState()
-  const { scenario, story } = view
+  const { scenario, scenarioProgress } = view
   // At the head of a Lab session, skip to the next event if there is one, and otherwise resume playback.
   if (direction === 1 && scenario?.chapters.length === 0 && !isInPast(view))
     return findShortcutButton('ArrowRight') === null ? play() : pressShortcutButton('ArrowRight')
   const allMilestones: readonly MilestoneText[] =
     scenario?.chapters.flatMap(({ milestones }) => milestones) ?? []
-  const index = allMilestones.findIndex(({ id }) => id === story.milestone)
+  const index = allMilestones.findIndex(({ id }) => id === scenarioProgress.milestone)
   const next = allMilestones[index + direction]
   expectJump('step')
   if (next !== undefined) request('seek', { step: next.id })

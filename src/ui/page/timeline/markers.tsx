@@ -55,7 +55,9 @@ export function Markers({ rail, width, cursor }: MarkersProps) {
 
 function Marker({ group: { primary, showsLabel } }: { readonly group: MarkerGroup<LabeledMarker> }) {
   const { marker, short, long } = primary
-  const isNow = useView(({ story }) => marker.kind === 'milestone' && marker.id === story.milestone)
+  const isNow = useView(
+    ({ scenarioProgress }) => marker.kind === 'milestone' && marker.id === scenarioProgress.milestone,
+  )
   return (
     <Button
       variant="plain"

@@ -122,9 +122,10 @@ function useWidth(track: { readonly current: HTMLDivElement | null }): number {
 
 function useMilestoneTitle(): string {
   const translate = useTranslate()
-  const title = useView(({ scenario, story }) => {
+  const title = useView(({ scenario, scenarioProgress }) => {
     for (const chapter of scenario?.chapters ?? [])
-      for (const milestone of chapter.milestones) if (milestone.id === story.milestone) return milestone.title
+      for (const milestone of chapter.milestones)
+        if (milestone.id === scenarioProgress.milestone) return milestone.title
     return null
   })
   return title === null ? '' : translate(title)

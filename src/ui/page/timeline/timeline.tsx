@@ -40,7 +40,9 @@ function Playback() {
   const { timeline: texts, lesson } = useTexts()
   const { space } = lesson
   const playing = useView((view) => view.clock.playing)
-  const isWaitingToPlay = useView((view) => view.opened && view.story.commandReady && !view.clock.playing)
+  const isWaitingToPlay = useView(
+    (view) => view.opened && view.scenarioProgress.commandReady && !view.clock.playing,
+  )
   const pulsing = usePulse(isWaitingToPlay)
   return (
     <div className="playback">

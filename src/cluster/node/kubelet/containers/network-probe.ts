@@ -104,7 +104,7 @@ export function probeCustomContainer(
   const protocol = httpGet === undefined ? 'tcp' : 'http'
   const path = httpGet?.path ?? '/'
   const request: NetworkRequest = { host: ip, port, protocol, path, headers, timeoutSeconds }
-  const serveResult = servePodRequest(target, { asker: KUBELET_SENDER, request }, context)
+  const serveResult = servePodRequest(target, { sender: KUBELET_SENDER, request }, context)
   if (serveResult?.response.kind !== 'answered')
     return { ok: false, output: formatProbeRefused(probe, `${ip}:${port}`) }
   if (httpGet === undefined) return { ok: true, output: '' }

@@ -1,4 +1,4 @@
-// Handles per-Pod timers, such as retries, probes, deadlines and the end of a sync's sleep (`pod-rested`). A
+// Handles per-Pod timers, such as retries, probes, deadlines and the end of a sync's sleep. A
 // timer is ignored if its Pod worker no longer exists.
 
 import type { Context } from '../../../../simulator/process.ts'
@@ -40,7 +40,7 @@ export function handlePodTimer(
     case 'pod-retry':
       if (message.retry === worker.retryGeneration) requestSync(state, worker, context, runner)
       return
-    case 'pod-rested':
+    case 'pod-sleep-elapsed':
       return wakeSync(state, worker, true, context, runner)
     case 'pod-deadline': {
       if (worker.workState === 'terminated') return

@@ -180,7 +180,7 @@ function terminate(
 
 /** A timer message that ends a sleep within a Pod's sync. */
 export interface SleepElapsedMessage extends Message {
-  readonly type: 'pod-rested'
+  readonly type: 'pod-sleep-elapsed'
   readonly uid: string
 }
 

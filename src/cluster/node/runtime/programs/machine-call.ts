@@ -9,7 +9,7 @@ import type { MachineCall, MachineRequestMessage } from '../../machine/machine-c
 import type { Programs, WaitState } from './program-state.ts'
 
 export interface MachineCallEffect extends Effect {
-  readonly effect: 'ask-machine'
+  readonly effect: 'call-machine'
   readonly call: MachineCall
 }
 

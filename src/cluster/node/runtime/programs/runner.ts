@@ -206,7 +206,7 @@ function perform(
       return waitForChild(state, program, effect, token, context)
     case 'program-listen':
       return { value: listen(state, program, effect) }
-    case 'ask-machine':
+    case 'call-machine':
       return blockProgram(
         state,
         program,

@@ -8,9 +8,9 @@ settle: 10s
 topology: { etcd: 1, nodes: 1 }
 experiment:
   question: How many Pods?
-  story: One is deleted.
+  description: One is deleted.
   lesson: Two.
-  knobs:
+  parameters:
     - { file: web.yaml, field: spec.replicas, values: [1, 2] }
     - { field: topology.nodes, values: [1, 2] }
     - { name: delete, values: [off, on], start: on }

@@ -10,7 +10,7 @@ export const localized = (text: string) => ({ en: text, 'zh-CN': text })
 
 export const makeExperiment = (overrides: Partial<ExperimentView> = {}): ExperimentView => ({
   question: localized('How fast?'),
-  story: localized('An update.'),
+  description: localized('An update.'),
   lesson: localized('A probe helps.'),
   parameters: [
     { name: 'nodes', values: ['1', '2', '25%'] },

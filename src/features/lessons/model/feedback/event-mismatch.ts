@@ -26,7 +26,7 @@ export const NOT_YET = text('this hasn’t happened yet', '尚未发生')
  * serialized JSON, so `formatField` extracts the field name from the expected pattern instead.
  */
 const FIELDS: Readonly<Record<string, string>> = {
-  wanted: 'replicas',
+  desired: 'replicas',
   images: 'image',
   data: 'data',
   backends: 'backendRefs',

@@ -1,6 +1,5 @@
 // A reference implementation that recomputes an experiment run's measures from the trace and projections of a
-// full session, independently of the recorder that normally computes them. `knobs` are the experiment's
-// parameters.
+// full session, independently of the recorder that normally computes them.
 
 import type { Pod } from '../../../../cluster/api/objects.ts'
 import { extractFacts } from '../../../../session/projections/facts.ts'
@@ -37,7 +36,11 @@ export function recomputeMeasures(
     runEvents.filter((event) => event.type === pattern.type && matchesPattern(pattern, getFacts(event)))
 
   const milestones = new Map<string | undefined, { readonly at: number; readonly event?: TraceEvent }>()
-  for (const [index, entry] of expandEntries(experiment.do, experiment.knobs, parameterSetting).entries())
+  for (const [index, entry] of expandEntries(
+    experiment.do,
+    experiment.parameters,
+    parameterSetting,
+  ).entries())
     if ('mark' in entry && entry.as !== undefined)
       milestones.set(entry.as, { at: session.actions[index + 1]?.at ?? NEVER })
   for (const { id, on, after } of experiment.milestones) {
@@ -128,7 +131,8 @@ export function recomputeMeasures(
         ) / 60_000_000
       )
     if ('slowest' in measure) return Math.max(...listRequests().map(({ micros }) => micros)) / 1000
-    if ('knob' in measure) return Number(settingToValues(experiment.knobs, parameterSetting)[measure.knob])
+    if ('parameter' in measure)
+      return Number(settingToValues(experiment.parameters, parameterSetting)[measure.parameter])
     const micros = (milestones.get(measure.to)?.at ?? NEVER) - (milestones.get(measure.from)?.at ?? NEVER)
     return Number.isFinite(micros) ? micros / (measure.in === 'ms' ? 1000 : 1_000_000) : null
   }

@@ -37,7 +37,7 @@ export function testTurns({ scenario, tests, getRun }: LessonUnderTest): void {
   const ids = buildLessonSteps(scenario).flatMap((step) =>
     turnOf(step) === undefined ? [] : step.ids.slice(0, 1),
   )
-  const attempts = tests.attempts.flatMap((testCase) => ('turn' in testCase ? [testCase] : []))
+  const attempts = tests.attempts.flatMap((testCase) => ('handsOn' in testCase ? [testCase] : []))
 
   test.each(ids)('turn %s passes with the suggested solution, and the step then runs as scripted', (id) => {
     const { learner, steps, branch } = getRun()
@@ -53,7 +53,7 @@ export function testTurns({ scenario, tests, getRun }: LessonUnderTest): void {
   test.each(ids)(
     'turn %s has an alternative solution and a wrong attempt, and does not pass by waiting',
     (id) => {
-      const outcomes = attempts.filter(({ turn }) => turn === id).map(({ outcome }) => outcome)
+      const outcomes = attempts.filter(({ handsOn }) => handsOn === id).map(({ outcome }) => outcome)
       expect(new Set(outcomes)).toEqual(new Set(['reached', 'open']))
       const { learner } = getRun()
       goToTurn(learner, id)
@@ -83,10 +83,10 @@ export function testTurns({ scenario, tests, getRun }: LessonUnderTest): void {
     expect(fuzzLearner.session.branch.recording.digestAt(fuzzLearner.session.length)).toBe(expected)
   })
 
-  for (const { turn, if: condition, outcome, do: actions } of attempts)
-    test(`the turn ${turn} is ${outcome} if ${condition}`, () => {
+  for (const { handsOn: id, if: condition, outcome, do: actions } of attempts)
+    test(`the turn ${id} is ${outcome} if ${condition}`, () => {
       const { learner } = getRun()
-      goToTurn(learner, turn)
+      goToTurn(learner, id)
       expect(attemptTurn(learner, actions)).toBe(outcome === 'reached')
       if (outcome === 'open')
         expect(explainGoal(learner)?.en).toMatch(/^Expected: [^\\]+ Found: |^The goal isn’t met yet\./)

@@ -3,6 +3,7 @@
 import * as z from 'zod/mini'
 import { boundedString, intInRange } from '../../../../session/input/basic-schemas.ts'
 import { LIMITS } from '../../../../session/input/limits.ts'
+import { migrateExerciseIndex } from '../../../../session/scenarios/deprecated-keys.ts'
 
 const path = boundedString(LIMITS.name)
 const line = boundedString(LIMITS.name)
@@ -50,7 +51,7 @@ const cause = z.looseObject({
 const causeTextChecks = requireLocalized('was', 'because', 'clue')
 
 /**
- * The `night` field of `index.json`, which turns an exercise into an incident (an outage for the learner to
+ * The `incident` field of `index.json`, which turns an exercise into an incident (an outage for the learner to
  * repair). It is a Vitrine extension to the common format. See `Incident`.
  */
 const incident = z.looseObject({
@@ -58,7 +59,7 @@ const incident = z.looseObject({
   service: line,
   // The simulated clients. `crowd` is their request rate after the fault, and `doors` lists their entry
   // nodes.
-  visitors: z.optional(
+  clients: z.optional(
     z.object({
       perSecond: z.optional(intInRange(1, LIMITS.requestsPerSecond)),
       crowd: z.optional(intInRange(1, LIMITS.requestsPerSecond)),
@@ -95,11 +96,14 @@ const index = z.looseObject({
     }),
   ),
   backend: z.optional(z.looseObject({ imageid: optionalLine })),
-  night: z.optional(incident.check(...causeTextChecks)),
+  incident: z.optional(incident.check(...causeTextChecks)),
   interface: z.optional(z.looseObject({ layout: optionalLine })),
 })
 
-export const indexSchema = index.check(...requireLocalized('title'))
+export const indexSchema = z.pipe(
+  z.transform(migrateExerciseIndex),
+  index.check(...requireLocalized('title')),
+)
 
 export type Index = z.infer<typeof indexSchema>
 export type IndexCause = z.infer<typeof cause>

@@ -91,9 +91,9 @@ function parseMachines(imageid: string): ExerciseMachines {
   }
 }
 
-function parseIncident({ night: incident }: Index): Incident | null {
+function parseIncident({ incident }: Index): Incident | null {
   if (incident === undefined) return null
-  const { service, visitors: clients = {}, memory = {}, litter = '', second } = incident
+  const { service, clients = {}, memory = {}, litter = '', second } = incident
   return {
     service,
     clients,

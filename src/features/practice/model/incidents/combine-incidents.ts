@@ -11,13 +11,12 @@ const SECOND_FAULT_DELAY_SECONDS = 120
 /** Both incidents must have the same setup. */
 export function combineIncidents(first: FolderFiles, second: FolderFiles): FolderFiles {
   const index = JSON.parse(decodeFile(first[INDEX]))
-  // The `night` field of `index.json` describes the incident.
-  const { service: _service, ...secondCause } = JSON.parse(decodeFile(second[INDEX])).night
+  const { service: _service, ...secondCause } = JSON.parse(decodeFile(second[INDEX])).incident
   return {
     ...first,
     [INDEX]: JSON.stringify({
       ...index,
-      night: { ...index.night, second: { ...secondCause, after: SECOND_FAULT_DELAY_SECONDS } },
+      incident: { ...index.incident, second: { ...secondCause, after: SECOND_FAULT_DELAY_SECONDS } },
     }),
     // Run the second fault in a background subshell, so that the script exits without waiting for it and only
     // the first fault triggers the alarm.

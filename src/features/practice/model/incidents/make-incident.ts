@@ -15,9 +15,9 @@ export function makeIncident(
   const random = createSeededRandom(number)
   const sharedRandomValue = random()
   const [first = {}, second] = folders.map((files) => {
-    // The `night` field of `index.json` describes the incident, and `varies` lists its alternative values.
+    // `varies` lists the incident's alternative values.
     const incidentVariations: IncidentVariations =
-      JSON.parse(decodeFile(files['index.json'])).night.varies ?? {}
+      JSON.parse(decodeFile(files['index.json'])).incident.varies ?? {}
     return applyVariations(
       applyVariations(files, incidentVariations, random()),
       order.varies,

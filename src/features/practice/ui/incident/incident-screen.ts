@@ -4,8 +4,8 @@
 import { create } from 'zustand'
 import { usePractice } from '../../../../ui/store/exercise.ts'
 
-/** `story` means that the postmortem is open, and `terminal` that the learner has returned from it. */
-export const useIncidentScreen = create<{ readonly screen: 'incident' | 'story' | 'terminal' }>(() => ({
+/** `terminal` means that the learner has returned from the postmortem. */
+export const useIncidentScreen = create<{ readonly screen: 'incident' | 'postmortem' | 'terminal' }>(() => ({
   screen: 'incident',
 }))
 
@@ -13,5 +13,5 @@ export const useIncidentScreen = create<{ readonly screen: 'incident' | 'story' 
 export function useIsPostmortemVisible(): boolean {
   const { screen } = useIncidentScreen()
   const isResolved = (usePractice()?.incident?.resolution ?? null) !== null
-  return screen === 'story' || (isResolved && screen === 'incident')
+  return screen === 'postmortem' || (isResolved && screen === 'incident')
 }

@@ -49,7 +49,7 @@ export function useLossRatio(): LossRatio | null {
 export function showPostmortem(): void {
   if ((useView.getState().practice?.incident?.resolution ?? null) === null) recordSolutionViewed()
   request('pause')
-  useIncidentScreen.setState({ screen: 'story' })
+  useIncidentScreen.setState({ screen: 'postmortem' })
 }
 
 export function backToTerminal(): void {

@@ -28,9 +28,8 @@ export const endpointsRule: LogRule<Change<EndpointSlice>> = ({ object, previous
 }
 
 export const forwardingRule: LogRule<Recorded<'network'>> = ({ step, machine, process }, before, after) => {
-  // An event with a `machine` means that the load balancer removed that machine from its backends
-  // (`left-out`) or restored it (`taken-in`).
-  if (machine !== undefined) return [fact(step === 'machine-left-out' ? 'left-out' : 'taken-in', machine)]
+  if (machine !== undefined && (step === 'target-removed' || step === 'target-added'))
+    return [fact(step, machine)]
   const [node = ''] = process.split('/')
   const previousRules = before.services.rules[node] ?? {}
   return Object.entries(after.services.rules[node] ?? {}).flatMap(([service, pods]) =>

@@ -25,7 +25,7 @@ export function buildActionLine(
   const [first] = entries
   const { seq, at, actor, kind } = first
   const writes = entries.filter((entry) => entry.kind === 'write')
-  const rejection = entries.find((entry) => entry.kind === 'refusal')
+  const rejection = entries.find((entry) => entry.kind === 'rejection')
   const actorName = describeActor(first)
   const description = describeAction(first, writes, quote)
   return {
@@ -80,9 +80,9 @@ function describeAction(action: ActionEntry, writes: readonly WriteEntry[], quot
   const { name } = parseSubject(action.subject)
   switch (action.kind) {
     case 'fault':
-      return faultPhrase(action).did
+      return faultPhrase(action).done
     case 'heal':
-      return faultPhrase(action).heal?.did ?? text('ended a fault', '结束了故障')
+      return faultPhrase(action).heal?.done ?? text('ended a fault', '结束了故障')
     case 'add-node':
       return text(`added ${name}`, `添加了 ${name}`)
     case 'send-requests':

@@ -49,13 +49,13 @@ export const SERVICE_MESSAGES = {
       'Service 不是一个进程。ClusterIP 能用，靠的是 kube-proxy 在每个节点上写的转发规则；规则每秒最多更新一次。',
     ),
   },
-  'left-out': {
+  'target-removed': {
     actor: 'balancer',
     format: ({ subjects, t }) =>
       text(`${t('stopped', 'stops')} using ${subjects.en}`, `不再使用 ${subjects.zh}`),
     explanation: BALANCER_EXPLANATION,
   },
-  'taken-in': {
+  'target-added': {
     actor: 'balancer',
     format: ({ subjects, t }) =>
       text(`${t('began', 'begins')} to use ${subjects.en}`, `开始使用 ${subjects.zh}`),

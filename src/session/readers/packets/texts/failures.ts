@@ -7,7 +7,7 @@ import type { HopContext, HopOf, StepText } from './step-text.ts'
 import { ownerNameOf, stepText } from './step-text.ts'
 
 export function describeNoEndpoints(
-  { fate: outcome }: HopOf<'no-endpoints'>,
+  { failure: outcome }: HopOf<'no-endpoints'>,
   { traversal: { machine } }: HopContext,
 ): StepText {
   return outcome === 'dropped'

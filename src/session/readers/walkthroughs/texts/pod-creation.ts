@@ -179,8 +179,12 @@ export const steps: Readonly<Record<StepId, (names: StepNames) => Explanation>> 
 
 /** The summary stays visible after the controller has acted, so it states the counts as they were then. */
 export function summarizeReconcile(fact: Parameters<typeof describeFactBriefly>[0]): LocalizedText {
-  if (fact.did !== 'create-pods' || !('want' in fact && 'have' in fact)) return describeFactBriefly(fact)
-  return text(`desired ${fact.want}, current ${fact.have}`, `期望 ${fact.want}，当前 ${fact.have}`)
+  if (fact.action !== 'create-pods' || !('desired' in fact && 'current' in fact))
+    return describeFactBriefly(fact)
+  return text(
+    `desired ${fact.desired}, current ${fact.current}`,
+    `期望 ${fact.desired}，当前 ${fact.current}`,
+  )
 }
 
 export const summarizeDecision = (node: string | null): LocalizedText =>

@@ -307,12 +307,12 @@ export class ObjectIndex {
         this.byUid.get(event.uid)?.workEvents.push(event)
         return
       case 'reconcile': {
-        if (event.step === 'start' && event.fact.did === 'evict-pod')
+        if (event.step === 'start' && event.fact.action === 'evict-pod')
           this.findLatest('Pod', event.key)?.workEvents.push(event)
-        if (event.step !== 'start' || !POD_CREATING_ACTIONS.test(event.fact.did)) return
+        if (event.step !== 'start' || !POD_CREATING_ACTIONS.test(event.fact.action)) return
         const object = this.findLatest(KIND_BY_CONTROLLER[event.controller] ?? '', event.key)
         object?.workEvents.push(event)
-        if (object !== undefined && event.fact.did !== 'scale-replica-set')
+        if (object !== undefined && event.fact.action !== 'scale-replica-set')
           this.addOrigin(event.at, object, false)
       }
     }

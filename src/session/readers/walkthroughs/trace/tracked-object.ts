@@ -99,7 +99,7 @@ export const findDeletion = ({ versions }: TrackedObject, now: number): StorageE
 /** Returns the latest decision of the taint eviction controller to delete a Pod. */
 export const findEviction = ({ workEvents }: TrackedObject, now: number): RecordedEvent | undefined =>
   workEvents.findLast(
-    (event) => event.at <= now && event.type === 'reconcile' && event.fact.did === 'evict-pod',
+    (event) => event.at <= now && event.type === 'reconcile' && event.fact.action === 'evict-pod',
   )
 
 export const findRootOwner = (object: TrackedObject): TrackedObject =>

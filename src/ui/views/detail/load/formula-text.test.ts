@@ -6,8 +6,7 @@ import { formatFormula } from './formula-text.ts'
 type Decision = Exclude<AutoscalerView['decision'], string>
 
 /**
- * `use` and `goal` are the metric's current and target values, `have` and `want` are the current and desired
- * replicas, and `guessed` counts the Pods without metrics.
+ * `use` and `goal` are the metric's current and target values, and `guessed` counts the Pods without metrics.
  */
 const DOUBLING_DECISION: Decision = {
   resource: 'cpu',
@@ -17,8 +16,8 @@ const DOUBLING_DECISION: Decision = {
   use: 100,
   goal: 50,
   result: 4,
-  have: 2,
-  want: 4,
+  current: 2,
+  desired: 4,
   rule: 'none',
   windowSeconds: 0,
   waitSeconds: 0,
@@ -55,7 +54,7 @@ test.each<[Partial<Decision>, object]>([
     { resource: 'memory usage', usage: '200Mi', target: '100Mi' },
   ],
   [
-    { have: 6, want: 6, rule: 'stabilization', windowSeconds: 300, waitSeconds: 75 },
+    { current: 6, desired: 6, rule: 'stabilization', windowSeconds: 300, waitSeconds: 75 },
     { verdict: 'stays at 6', reason: 'scales down in 1:15', windowProgress: 0.75, state: 'steady' },
   ],
   [{ unit: 'percent' }, { resource: 'CPU utilization' }],

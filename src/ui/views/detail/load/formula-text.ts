@@ -38,9 +38,8 @@ export function formatFormula(autoscaler: AutoscalerView, texts: LazyCatalog['au
       windowProgress: null,
       state: decision === 'new' || decision === 'no-replicas' ? 'new' : 'failing',
     }
-  // `use` and `goal` are the metric's current and target values, `have` and `want` are the current and
-  // desired replicas, and `guessed` counts the Pods without metrics.
-  const { resource, unit, pods, guessed, use, goal, result, have, want, rule } = decision
+  // `use` and `goal` are the metric's current and target values, and `guessed` counts the Pods without metrics.
+  const { resource, unit, pods, guessed, use, goal, result, current, desired, rule } = decision
   const { windowSeconds, waitSeconds } = decision
   const isCpu = resource === 'cpu'
   const formatAmount = (value: number): string => {
@@ -56,11 +55,11 @@ export function formatFormula(autoscaler: AutoscalerView, texts: LazyCatalog['au
     resource: isCpu ? captions.cpu : captions.memory,
     target: formatAmount(goal),
     result: String(result),
-    verdict: want === have ? texts.stays(have) : texts.scales(have, want),
+    verdict: desired === current ? texts.stays(current) : texts.scales(current, desired),
     reason: isWaiting
-      ? (result > have ? texts.up : texts.down)(formatMinutesSeconds(waitSeconds))
+      ? (result > current ? texts.up : texts.down)(formatMinutesSeconds(waitSeconds))
       : defaultReason,
     windowProgress: isWaiting ? 1 - waitSeconds / windowSeconds : null,
-    state: want === have ? 'steady' : 'scaling',
+    state: desired === current ? 'steady' : 'scaling',
   }
 }

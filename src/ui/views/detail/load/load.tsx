@@ -46,7 +46,7 @@ export function Load() {
     )
   return (
     <Frame figure={FIGURE} band={controlPlaneBand} getTraffic={() => null}>
-      <Chart autoscaler={autoscaler} desiredReplicas={autoscaler.decision.want} />
+      <Chart autoscaler={autoscaler} desiredReplicas={autoscaler.decision.desired} />
     </Frame>
   )
 }
