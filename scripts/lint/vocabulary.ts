@@ -58,6 +58,8 @@ const bannedValues: readonly (readonly [pattern: RegExp, standard: string])[] = 
   [/^(refusal|knobs|night)$/, 'rejection, parameters or incident'],
   [/^queue-again$/, 'requeue'],
   [/-(late|over|rested)$/, 'timeout, finished or elapsed'],
+  [/^guessed$/, 'estimated'],
+  [/^begun$/, 'started'],
   [/-made$/, 'created'],
   [/-grown$/, 'progress'],
 ]

@@ -84,7 +84,7 @@ class FakeBrowser {
     while (this.refresh().phase !== 'end') this.learner.lesson.next()
   }
 
-  /** Answers every question correctly and types the commands for every hands-on step (`turn`). */
+  /** Answers every question correctly and types the commands for every hands-on step. */
   completeLesson(stop: PathStop): void {
     const { session, lesson } = this.learner
     const tests = readLessonTests(stop)

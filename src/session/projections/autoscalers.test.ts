@@ -1,6 +1,4 @@
 // Tests that the autoscaler view shows the controller's numbers and the rule that overrides the HPA formula.
-// In a decision, `use` is the average usage, `goal` the target usage, `result` the formula's output, and
-// `guessed` the number of Pods without metrics.
 import { expect, test } from 'vitest'
 import { openPage } from '../testing/page.ts'
 
@@ -30,12 +28,12 @@ async function setUpAutoscaler(cpu: string, flags: string, resources = 'requests
 }
 
 test.each([
-  ['70m', '--cpu=50% --max=9', { use: 70, result: 3, desired: 3, rule: 'none' }],
-  ['54m', '--cpu=50% --max=9', { use: 54, result: 3, desired: 2, rule: 'tolerance' }],
-  ['150m', '--cpu=50% --max=9', { use: 150, result: 6, desired: 4, rule: 'rate' }],
-  ['150m', '--cpu=50% --max=3', { use: 150, result: 6, desired: 3, rule: 'max' }],
-  ['10m', '--cpu=50% --min=2 --max=3', { use: 10, result: 1, desired: 2, rule: 'min', waitSeconds: 0 }],
-  ['60m', '--cpu=40m --max=9', { unit: 'milli', use: 60, goal: 40, result: 3, desired: 3 }],
+  ['70m', '--cpu=50% --max=9', { usage: 70, result: 3, desired: 3, rule: 'none' }],
+  ['54m', '--cpu=50% --max=9', { usage: 54, result: 3, desired: 2, rule: 'tolerance' }],
+  ['150m', '--cpu=50% --max=9', { usage: 150, result: 6, desired: 4, rule: 'rate' }],
+  ['150m', '--cpu=50% --max=3', { usage: 150, result: 6, desired: 3, rule: 'max' }],
+  ['10m', '--cpu=50% --min=2 --max=3', { usage: 10, result: 1, desired: 2, rule: 'min', waitSeconds: 0 }],
+  ['60m', '--cpu=40m --max=9', { unit: 'milli', usage: 60, targetUsage: 40, result: 3, desired: 3 }],
 ])('computes the decision for two Pods that use %s each, with %s', async (cpu, flags, decision) => {
   const { page, getView } = await setUpAutoscaler(cpu, flags)
   expect(getView()?.decision).toMatchObject({ resource: 'cpu', pods: 2, current: 2, ...decision })
@@ -45,7 +43,7 @@ test.each([
 test('new Pods without metrics count as idle', async () => {
   const { page, getView } = await setUpAutoscaler('100m', '--cpu=50% --max=9')
   page.wait(15)
-  expect(getView()?.decision).toMatchObject({ pods: 4, guessed: 2, use: 50, result: 4 })
+  expect(getView()?.decision).toMatchObject({ pods: 4, estimatedPods: 2, usage: 50, result: 4 })
 })
 
 test('the stabilization window counts down to the scale-down', async () => {
@@ -74,7 +72,7 @@ test('reports why an autoscaler has no decision, and removes it on deletion', as
   })
   page.type('set resources deployment web --requests=cpu=20m')
   page.wait(60)
-  expect(getView()?.decision).toMatchObject({ use: 50 })
+  expect(getView()?.decision).toMatchObject({ usage: 50 })
   page.type('delete deployment web')
   page.wait(16)
   expect(getView()?.decision).toBe('no-target')

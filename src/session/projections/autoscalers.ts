@@ -75,11 +75,10 @@ function reduce(autoscalers: Autoscalers, event: TraceEvent): Autoscalers {
   const existing = autoscalers[event.key]
   if (fact.action !== 'compute-replicas' || existing === undefined) return autoscalers
   const { action: _action, target: _target, ...decision } = fact
-  // `use` is the average usage per Pod, and `goal` is the target usage.
-  const { pods, use, goal, current } = decision
+  const { pods, usage, targetUsage, current } = decision
   const history = [
     ...existing.history.slice(1 - MAX_HISTORY),
-    { at: event.at, load: (pods * use) / goal, currentReplicas: current },
+    { at: event.at, load: (pods * usage) / targetUsage, currentReplicas: current },
   ]
   return { ...autoscalers, [event.key]: { ...existing, decision, history } }
 }

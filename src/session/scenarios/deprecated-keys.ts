@@ -34,6 +34,9 @@ const RENAMED_FACTS: Renames = {
   wanted: 'desired',
   more: 'toCreate',
   fewer: 'toDelete',
+  use: 'usage',
+  goal: 'targetUsage',
+  guessed: 'estimatedPods',
   asker: 'sender',
   fate: 'failure',
   visit: 'firstSeq',
@@ -41,6 +44,7 @@ const RENAMED_FACTS: Renames = {
 }
 
 const RENAMED_FACT_VALUES: Readonly<Record<string, Renames>> = {
+  rule: { guessed: 'estimated' },
   step: { look: 'check', 'machine-left-out': 'target-removed', 'machine-taken-in': 'target-added' },
   type: {
     'call-late': 'call-timeout',

@@ -6,10 +6,10 @@ import { useMode } from './mode.ts'
 import { useView } from './view.ts'
 
 /**
- * `none`: this page has no terminal. `ready`: the line holds the unchanged next command of the lesson. `begun`: the user is
+ * `none`: this page has no terminal. `ready`: the line holds the unchanged next command of the lesson. `typing`: the user is
  * typing, or a program waits for input.
  */
-export type LineState = 'none' | 'empty' | 'ready' | 'begun'
+export type LineState = 'none' | 'empty' | 'ready' | 'typing'
 
 /**
  * The focusable part of the terminal: its input line, or the editor that a command has opened. Null while the terminal is
@@ -24,7 +24,7 @@ export function getTerminalLineState(): LineState {
   // Exercises always count as typing, so that keys don't trigger playback shortcuts. Check both stores,
   // because the first frame may arrive before the exercise text.
   const isExercise = useExerciseText.getState().text !== null || useView.getState().practice !== null
-  if (bufferedKeys !== '' || isExercise) return 'begun'
+  if (bufferedKeys !== '' || isExercise) return 'typing'
   const state = findTerminalField()?.dataset.line
-  return state === 'ready' || state === 'begun' ? state : 'empty'
+  return state === 'ready' || state === 'typing' ? state : 'empty'
 }

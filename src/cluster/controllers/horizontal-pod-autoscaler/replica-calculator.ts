@@ -29,10 +29,10 @@ export interface ReplicaCalculation {
   readonly average: number
   readonly formula: ReplicaFormula
   /**
-   * The rule that kept the current count, if `replicas` differs from the formula's result. `guessed` means
+   * The rule that kept the current count, if `replicas` differs from the formula's result. `estimated` means
    * that filling in the usage of unmeasured or unready Pods reversed the scaling direction.
    */
-  readonly overrideRule: 'tolerance' | 'guessed'
+  readonly overrideRule: 'tolerance' | 'estimated'
 }
 
 type CalculationError = { readonly error: string }
@@ -94,7 +94,7 @@ export function calculateReplicas(
   const reversesDirection = isScaleUp
     ? newUsageRatio < 1 || replicas < currentReplicas
     : newUsageRatio > 1 || replicas > currentReplicas
-  const overrideRule = isWithinTolerance(newUsageRatio) ? 'tolerance' : 'guessed'
+  const overrideRule = isWithinTolerance(newUsageRatio) ? 'tolerance' : 'estimated'
   return {
     replicas: isWithinTolerance(newUsageRatio) || reversesDirection ? currentReplicas : replicas,
     ...currentValues,
@@ -103,10 +103,7 @@ export function calculateReplicas(
   }
 }
 
-/**
- * Records the inputs and the result of the scaling formula for the trace. `use` is the current metric value,
- * `goal` is its target, and `guessed` counts the Pods whose usage was filled in.
- */
+/** Records the inputs and the result of the scaling formula for the trace. */
 function buildFormula(
   target: ResourceMetricTarget,
   usage: ValuesByPod,
@@ -118,9 +115,9 @@ function buildFormula(
     resource: target.resource,
     unit: utilization === undefined ? 'milli' : 'percent',
     pods: usage.size,
-    guessed: estimatedPodCount,
-    use: utilization ?? average,
-    goal: target.utilization ?? target.average,
+    estimatedPods: estimatedPodCount,
+    usage: utilization ?? average,
+    targetUsage: target.utilization ?? target.average,
     result: Math.ceil(ratio * usage.size),
   }
 }

@@ -106,28 +106,25 @@ export type JobFact =
   | { readonly action: 'delete-old-jobs'; readonly count: number }
   | { readonly action: 'report-jobs'; readonly active: number }
 
-/**
- * The terms of an autoscaler's formula, `ceil(pods × use / goal) = result`, where `use` is the current metric
- * value and `goal` is the target.
- */
+/** The terms of an autoscaler's formula, `ceil(pods × usage / targetUsage) = result`. */
 export interface ReplicaFormula {
   /** `cpu` or `memory`. */
   readonly resource: string
-  /** The unit of `use` and `goal`: a percentage of the request, or millicores or millibytes per Pod. */
+  /** The unit of `usage` and `targetUsage`: a percentage of the request, or millicores or millibytes per Pod. */
   readonly unit: 'percent' | 'milli'
   readonly pods: number
-  /** The number of Pods without usable metrics. `use` includes a conservative estimate for each. */
-  readonly guessed: number
-  readonly use: number
-  readonly goal: number
+  /** The number of Pods without usable metrics. `usage` includes a conservative estimate for each. */
+  readonly estimatedPods: number
+  readonly usage: number
+  readonly targetUsage: number
   readonly result: number
 }
 
 /**
- * A rule that overrides the result of the formula. `guessed` applies when the estimates for unmeasured Pods
+ * A rule that overrides the result of the formula. `estimated` applies when the estimates for unmeasured Pods
  * reverse the scaling direction, and `rate` when a scaling policy limits the change.
  */
-type ReplicaRule = 'tolerance' | 'guessed' | 'stabilization' | 'rate' | 'min' | 'max'
+type ReplicaRule = 'tolerance' | 'estimated' | 'stabilization' | 'rate' | 'min' | 'max'
 
 export interface ReplicaDecision extends ReplicaFormula {
   readonly current: number

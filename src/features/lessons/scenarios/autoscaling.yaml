@@ -247,9 +247,9 @@ chapters:
         look: [kube-controller-manager-1, nodes]
         subject: [hpa]
         hops:
-          - { type: reconcile, step: check, action: compute-replicas, pods: '4', guessed: '0', use: '/^(4[5-9]|5[0-5])$/' }
+          - { type: reconcile, step: check, action: compute-replicas, pods: '4', estimatedPods: '0', usage: '/^(4[5-9]|5[0-5])$/' }
         proof: { kind: none }
-        on: { type: reconcile, step: check, action: compute-replicas, pods: '4', guessed: '0', use: '/^(4[5-9]|5[0-5])$/' }
+        on: { type: reconcile, step: check, action: compute-replicas, pods: '4', estimatedPods: '0', usage: '/^(4[5-9]|5[0-5])$/' }
         after: four-run
   - id: on-air
     title: { en: The replica limit, zh-CN: 副本数上限 }
@@ -302,9 +302,9 @@ chapters:
         hops:
           - { type: request, fromKind: kube-controller-manager, method: PUT, subresource: scale }
           - { type: runtime, step: container-started }
-          - { type: reconcile, step: check, action: compute-replicas, pods: '6', guessed: '0', use: '/^(9[0-9]|10[0-1])$/' }
+          - { type: reconcile, step: check, action: compute-replicas, pods: '6', estimatedPods: '0', usage: '/^(9[0-9]|10[0-1])$/' }
         proof: { kind: none }
-        on: { type: reconcile, step: check, action: compute-replicas, pods: '6', guessed: '0', use: '/^(9[0-9]|10[0-1])$/' }
+        on: { type: reconcile, step: check, action: compute-replicas, pods: '6', estimatedPods: '0', usage: '/^(9[0-9]|10[0-1])$/' }
         after: ceiling
     questions:
       - id: when-fewer

@@ -4,8 +4,7 @@ import { parseBracket } from './brackets.ts'
 import type { PatternNode } from './node.ts'
 import { PatternError } from './node.ts'
 
-/** A node of kind `one` matches a single character. */
-const ANY_CHARACTER: PatternNode = { kind: 'one', matches: () => true }
+const ANY_CHARACTER: PatternNode = { kind: 'character', matches: () => true }
 const repeatNode = (node: PatternNode, min: number, max: number): PatternNode => ({
   kind: 'repeat',
   node,
@@ -64,7 +63,7 @@ export class GlobParser {
   private literalNode(character: string): PatternNode {
     const lower = character.toLowerCase()
     return {
-      kind: 'one',
+      kind: 'character',
       matches: this.ignoresCase
         ? (candidate) => candidate.toLowerCase() === lower
         : (candidate) => candidate === character,
@@ -81,7 +80,7 @@ export class GlobParser {
         resolveEscape: (candidate) => candidate,
       })
       this.position = end
-      return { kind: 'one', matches }
+      return { kind: 'character', matches }
     } catch (error) {
       if (error instanceof PatternError) return null
       throw error

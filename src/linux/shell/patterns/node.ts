@@ -6,7 +6,7 @@ export type Alternatives = readonly (readonly PatternNode[])[]
 
 export type PatternNode =
   /** A single character. */
-  | { readonly kind: 'one'; readonly matches: (character: string) => boolean }
+  | { readonly kind: 'character'; readonly matches: (character: string) => boolean }
   /** Anchors. The line anchors also match next to line feeds. */
   | { readonly kind: 'start' | 'end' | 'line-start' | 'line-end' }
   /** Word boundaries: `\b`, `\B`, `\<` and `\>`. */
@@ -16,7 +16,7 @@ export type PatternNode =
   /** A group. It is non-capturing if `number` is 0. */
   | { readonly kind: 'group'; readonly number: number; readonly alternatives: Alternatives }
   /** A backreference such as `\1`. */
-  | { readonly kind: 'again'; readonly number: number; readonly ignoresCase: boolean }
+  | { readonly kind: 'backreference'; readonly number: number; readonly ignoresCase: boolean }
   | {
       readonly kind: 'repeat'
       readonly node: PatternNode
@@ -27,7 +27,7 @@ export type PatternNode =
     }
   /** A lookahead or lookbehind. */
   | {
-      readonly kind: 'look'
+      readonly kind: 'lookaround'
       readonly isBehind: boolean
       readonly isNegated: boolean
       readonly alternatives: Alternatives

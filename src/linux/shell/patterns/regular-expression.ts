@@ -1,6 +1,4 @@
-// Parses regular expressions: GNU basic and extended syntax, the sed and awk variants, and Perl syntax. In
-// the resulting tree, `one` is a single character, `again` a backreference, `look` a lookaround and `keep`
-// Perl's `\K`.
+// Parses regular expressions: GNU basic and extended syntax, the sed and awk variants, and Perl syntax.
 import type { BracketOptions } from './brackets.ts'
 import { parseBracket } from './brackets.ts'
 import type { Alternatives, PatternNode } from './node.ts'
@@ -106,13 +104,13 @@ export class RegexParser {
     const character = this.text.charAt(this.position++)
     if (character === '.')
       return {
-        kind: 'one',
+        kind: 'character',
         matches: this.dialect === 'perl' ? (candidate) => candidate !== '\n' : () => true,
       }
     if (character === '[') {
       const { matches, end } = parseBracket(this.text, this.position, this.bracketOptions())
       this.position = end
-      return { kind: 'one', matches }
+      return { kind: 'character', matches }
     }
     if (character === '^' && (this.extended || isFirst))
       return { kind: this.isMultiline ? 'line-start' : 'start' }
@@ -132,8 +130,9 @@ export class RegexParser {
 
   private literalNode(character: string): PatternNode {
     const lower = character.toLowerCase()
-    if (this.ignoresCase) return { kind: 'one', matches: (candidate) => candidate.toLowerCase() === lower }
-    return { kind: 'one', matches: (candidate) => candidate === character }
+    if (this.ignoresCase)
+      return { kind: 'character', matches: (candidate) => candidate.toLowerCase() === lower }
+    return { kind: 'character', matches: (candidate) => candidate === character }
   }
 
   private parseGroup(depth: number): PatternNode {
@@ -150,7 +149,7 @@ export class RegexParser {
     if (!this.accept(')')) throw new PatternError('Unmatched ( or \\(')
     if (isCapturing || kind === ':') return { kind: 'group', number, alternatives }
     return {
-      kind: 'look',
+      kind: 'lookaround',
       isBehind: kind?.startsWith('<') === true,
       isNegated: kind?.endsWith('!') === true,
       alternatives,
@@ -162,7 +161,7 @@ export class RegexParser {
     if (character === '') throw new PatternError('Trailing backslash')
     const classEscapes = this.dialect === 'perl' ? PERL_CLASS_ESCAPES : CLASS_ESCAPES
     const matchesClass = Object.hasOwn(classEscapes, character) ? classEscapes[character] : undefined
-    if (matchesClass !== undefined) return { kind: 'one', matches: matchesClass }
+    if (matchesClass !== undefined) return { kind: 'character', matches: matchesClass }
     if (this.dialect === 'perl') {
       if (character === 'K') return { kind: 'keep' }
       if (character === 'A') return { kind: 'start' }
@@ -178,7 +177,7 @@ export class RegexParser {
     }
     if (/[1-9]/.test(character) && this.dialect !== 'awk') {
       if (Number(character) > this.groupCount) throw new PatternError('Invalid back reference')
-      return { kind: 'again', number: Number(character), ignoresCase: this.ignoresCase }
+      return { kind: 'backreference', number: Number(character), ignoresCase: this.ignoresCase }
     }
     return this.literalNode(character)
   }

@@ -67,7 +67,7 @@ class Matcher {
   ): number | null {
     let [node, cursor, nextIndex] = [nodes[index], position, index + 1]
     // Single characters need no backtracking, so they are matched in a loop to save recursion depth.
-    for (; node?.kind === 'one'; node = nodes[nextIndex++]) {
+    for (; node?.kind === 'character'; node = nodes[nextIndex++]) {
       this.budget.spend(1)
       if (cursor === this.text.length || !node.matches(this.text.charAt(cursor++))) return null
     }
@@ -84,14 +84,11 @@ class Matcher {
     return end
   }
 
-  /**
-   * `one` is a single character, `keep` is Perl's `\K`, `again` is a backreference, `look` is a lookaround,
-   * and `other` is the extglob `!(a|b)`.
-   */
+  /** `keep` is Perl's `\K`, and `other` is the extglob `!(a|b)`. */
   private matchByKind(node: PatternNode, position: number, next: Continuation): number | null {
     const { text } = this
     switch (node.kind) {
-      case 'one':
+      case 'character':
         return this.matchSequence([node], 0, position, next)
       case 'keep': {
         const previousStart = this.startOverride
@@ -100,7 +97,7 @@ class Matcher {
         if (end === null) this.startOverride = previousStart
         return end
       }
-      case 'again': {
+      case 'backreference': {
         const [start, end] = this.groups[node.number] ?? [0, -1]
         if (end < 0) return null
         const [expected, actual] = [text.slice(start, end), text.slice(position, position + end - start)]
@@ -112,10 +109,10 @@ class Matcher {
       case 'group':
         return this.matchGroup(node.number, node.alternatives, position, next)
       case 'repeat':
-        return node.node.kind === 'one' && !node.isLazy
+        return node.node.kind === 'character' && !node.isLazy
           ? this.matchCharacterRun(node.node.matches, node.min, node.max, position, next)
           : this.matchRepeat(node, 0, position, next)
-      case 'look':
+      case 'lookaround':
         return this.matchesLookaround(node.alternatives, node.isBehind, position) === node.isNegated
           ? null
           : next(position)
@@ -132,7 +129,10 @@ class Matcher {
   }
 
   private isAtAnchor(
-    anchor: Exclude<PatternNode['kind'], 'one' | 'keep' | 'again' | 'group' | 'repeat' | 'look' | 'other'>,
+    anchor: Exclude<
+      PatternNode['kind'],
+      'character' | 'keep' | 'backreference' | 'group' | 'repeat' | 'lookaround' | 'other'
+    >,
     position: number,
   ): boolean {
     const { text } = this
@@ -266,7 +266,10 @@ export function createPattern(alternatives: Alternatives, preferLongest: boolean
       ) !== null,
     find(text, from = 0) {
       for (let start = from; start <= text.length; start++) {
-        if (firstNode?.kind === 'one' && (start === text.length || !firstNode.matches(text.charAt(start)))) {
+        if (
+          firstNode?.kind === 'character' &&
+          (start === text.length || !firstNode.matches(text.charAt(start)))
+        ) {
           budget.spend(1)
           continue
         }

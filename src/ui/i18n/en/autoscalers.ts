@@ -13,7 +13,7 @@ export const autoscalers = {
   rules: {
     none: '',
     tolerance: 'within tolerance',
-    guessed: 'some metrics missing',
+    estimated: 'some metrics missing',
     stabilization: 'stabilization window',
     rate: 'limited by scaling policy',
     min: 'limited by minReplicas',

@@ -15,7 +15,7 @@ export const autoscalers: Texts<typeof english> = {
   rules: {
     none: '',
     tolerance: '在容差内',
-    guessed: '部分指标缺失',
+    estimated: '部分指标缺失',
     stabilization: '稳定窗口内',
     rate: '受伸缩策略限制',
     min: '不能少于 minReplicas',

@@ -4,7 +4,7 @@ import type { KeyContext, KeyRoute } from './key-routing.ts'
 import { routeKey } from './key-routing.ts'
 
 /**
- * `line` is the state of the command line: `ready` holds the lesson's next command, and `begun` the user's
+ * `line` is the state of the command line: `ready` holds the lesson's next command, and `typing` the user's
  * input. For `focus`, `over` is a dialog or menu, and `closed` is a part of one that handles all keys.
  */
 const defaultContext: KeyContext = { focus: 'page', isPointerFocus: true, line: 'empty', isPresenting: false }
@@ -20,9 +20,9 @@ test.each<[string, Partial<KeyContext>]>([
   ['a diagram item', { focus: 'item' }],
   ['a table', { focus: 'list' }],
 ])('sends printable characters to the terminal when the focus is on %s', (_, context) => {
-  for (const line of ['empty', 'ready', 'begun'] as const)
+  for (const line of ['empty', 'ready', 'typing'] as const)
     expect(printableChars.filter((char) => route(char, { ...context, line }) !== 'type')).toEqual(
-      line === 'begun' ? [] : ['?'],
+      line === 'typing' ? [] : ['?'],
     )
   // Without a terminal, these keys do nothing.
   expect(printableChars.filter((char) => route(char, { ...context, line: 'none' }) !== null)).toEqual(['?'])
@@ -31,24 +31,24 @@ test.each<[string, Partial<KeyContext>]>([
 test.each<[string, Partial<KeyContext>, KeyRoute]>([
   [' ', {}, 'play-pause'],
   [' ', { focus: 'button' }, 'play-pause'],
-  [' ', { focus: 'button', line: 'begun' }, 'type'],
+  [' ', { focus: 'button', line: 'typing' }, 'type'],
   // Keyboard users press the focused button.
   [' ', { focus: 'button', isPointerFocus: false }, null],
-  [' ', { focus: 'button', isPointerFocus: false, line: 'begun' }, null],
+  [' ', { focus: 'button', isPointerFocus: false, line: 'typing' }, null],
   [' ', { focus: 'item', isPointerFocus: false }, 'play-pause'],
-  [' ', { focus: 'item', isPointerFocus: false, line: 'begun' }, null],
+  [' ', { focus: 'item', isPointerFocus: false, line: 'typing' }, null],
   ['Enter', { focus: 'item', isPointerFocus: false }, null],
   ['Enter', { focus: 'button', isPointerFocus: false }, null],
   ['Enter', { focus: 'button' }, 'type'],
   // Enter runs the typed line, and doesn't press the button again.
-  ['Enter', { focus: 'button', line: 'begun' }, 'type'],
+  ['Enter', { focus: 'button', line: 'typing' }, 'type'],
   ['Backspace', {}, null],
-  ['Backspace', { line: 'begun' }, 'type'],
+  ['Backspace', { line: 'typing' }, 'type'],
   ['ArrowRight', {}, 'next'],
-  ['ArrowRight', { line: 'begun' }, 'type'],
+  ['ArrowRight', { line: 'typing' }, 'type'],
   ['ArrowRight', { focus: 'list' }, null],
   ['PageDown', { line: 'ready' }, 'next-milestone'],
-  ['PageDown', { line: 'begun' }, null],
+  ['PageDown', { line: 'typing' }, null],
   ['Control+v', { focus: 'item' }, 'type'],
   ['Meta+v', { focus: 'item' }, 'type'],
   ['Shift+Insert', { focus: 'item' }, 'type'],
@@ -57,7 +57,7 @@ test.each<[string, Partial<KeyContext>, KeyRoute]>([
   // IME input and a dead key.
   ['Process', { focus: 'item' }, 'type'],
   ['Dead', { focus: 'item' }, 'type'],
-  ['Alt+k', { line: 'begun' }, 'kill'],
+  ['Alt+k', { line: 'typing' }, 'kill'],
   ['Alt+k', { line: 'none' }, 'kill'],
 ])('routes %s in the context %o to %s', (press, context, expected) => {
   expect(route(press, context)).toBe(expected)
@@ -71,14 +71,14 @@ test.each<[string, KeyContext['line'], KeyRoute]>([
   ['ArrowUp', 'empty', null],
   [' ', 'ready', 'play-pause'],
   ['ArrowLeft', 'ready', null],
-  [' ', 'begun', null],
-  ['?', 'begun', null],
-  ['PageDown', 'begun', null],
-  ['Escape', 'begun', 'escape'],
-  ['Alt+k', 'begun', 'kill'],
+  [' ', 'typing', null],
+  ['?', 'typing', null],
+  ['PageDown', 'typing', null],
+  ['Escape', 'typing', 'escape'],
+  ['Alt+k', 'typing', 'kill'],
   // Option types these characters on many Macs.
-  ['Alt+|', 'begun', null],
-  ['Alt+Dead', 'begun', null],
+  ['Alt+|', 'typing', null],
+  ['Alt+Dead', 'typing', null],
 ])('in the terminal, routes %s with the line state %s to %s', (press, line, expected) => {
   expect(route(press, { focus: 'terminal', line, isPointerFocus: false })).toBe(expected)
 })
@@ -101,12 +101,12 @@ test('in presentation mode, a remote blanks the screen unless a command is being
   for (const press of ['.', 'b', 'B']) {
     expect(route(press, { isPresenting: true }), press).toBe('blank')
     expect(route(press, { isPresenting: true, line: 'none' }), press).toBe('blank')
-    expect(route(press, { isPresenting: true, line: 'begun' }), press).toBe('type')
+    expect(route(press, { isPresenting: true, line: 'typing' }), press).toBe('type')
   }
 })
 
 test('in presentation mode, page keys work even with a partly typed command', () => {
   for (const focus of ['page', 'terminal'] as const)
-    expect(route('PageDown', { isPresenting: true, line: 'begun', focus })).toBe('next-milestone')
-  expect(route('PageDown', { line: 'begun', focus: 'terminal' })).toBe(null)
+    expect(route('PageDown', { isPresenting: true, line: 'typing', focus })).toBe('next-milestone')
+  expect(route('PageDown', { line: 'typing', focus: 'terminal' })).toBe(null)
 })

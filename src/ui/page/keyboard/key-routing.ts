@@ -17,10 +17,10 @@ export interface KeyContext {
   /** True if the element was focused by a click, in which case Space and Enter don't activate it again. */
   readonly isPointerFocus: boolean
   /**
-   * The state of the command line: `ready` if it holds the lesson's next command, `begun` if it holds the
+   * The state of the command line: `ready` if it holds the lesson's next command, `typing` if it holds the
    * user's input, and `none` if there is no terminal.
    */
-  readonly line: 'none' | 'empty' | 'ready' | 'begun'
+  readonly line: 'none' | 'empty' | 'ready' | 'typing'
   readonly isPresenting: boolean
   /**
    * True during a step in which the learner acts, or while the lesson's command line stays open for the next
@@ -84,7 +84,7 @@ function routeOutsideInputs(
   { focus, isPointerFocus, line }: KeyContext,
 ): KeyRoute {
   const { key } = press
-  const hasUserInput = line === 'begun'
+  const hasUserInput = line === 'typing'
   const isActivationKey = key === ' ' || key === 'Enter'
   const isButton = focus === 'button' || (focus === 'item' && (hasUserInput || key === 'Enter'))
   if (isActivationKey && isButton && !isPointerFocus) return null

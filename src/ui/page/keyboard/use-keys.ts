@@ -126,7 +126,7 @@ function onKeyUp(event: KeyboardEvent): void {
   const { target } = event
   if (event.key !== ' ' || !(target instanceof Element)) return
   const { focus, line } = getKeyContext(target)
-  const isItem = focus === 'item' && line !== 'begun'
+  const isItem = focus === 'item' && line !== 'typing'
   if (isItem || (isPointerFocus && (focus === 'button' || focus === 'item'))) event.preventDefault()
 }
 

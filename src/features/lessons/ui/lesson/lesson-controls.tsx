@@ -34,7 +34,7 @@ export function LessonControls({ lesson }: { readonly lesson: LessonView }) {
   const handleClick = (): void => {
     if (isGuessing) return closeQuestion()
     // A stray character in the terminal would stop the space bar from advancing the lesson.
-    if (useMode.getState().isTerminalOpen && getTerminalLineState() === 'begun') closeTerminal()
+    if (useMode.getState().isTerminalOpen && getTerminalLineState() === 'typing') closeTerminal()
     handleContinue()
   }
   return (

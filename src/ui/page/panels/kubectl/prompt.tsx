@@ -269,7 +269,7 @@ export function Prompt({ bar }: { readonly bar?: CommandBarOptions }) {
       <input
         ref={field}
         data-autofocus
-        data-line={hasStartedTyping ? 'begun' : draft === '' ? 'empty' : 'ready'}
+        data-line={hasStartedTyping ? 'typing' : draft === '' ? 'empty' : 'ready'}
         data-reveals={showsDiagnosticCommand}
         className="terminal-input"
         id={TERMINAL_INPUT_ID}

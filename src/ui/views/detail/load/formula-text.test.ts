@@ -5,16 +5,13 @@ import { formatFormula } from './formula-text.ts'
 
 type Decision = Exclude<AutoscalerView['decision'], string>
 
-/**
- * `use` and `goal` are the metric's current and target values, and `guessed` counts the Pods without metrics.
- */
 const DOUBLING_DECISION: Decision = {
   resource: 'cpu',
   unit: 'percent',
   pods: 2,
-  guessed: 0,
-  use: 100,
-  goal: 50,
+  estimatedPods: 0,
+  usage: 100,
+  targetUsage: 50,
   result: 4,
   current: 2,
   desired: 4,
@@ -41,15 +38,15 @@ test.each<[Partial<Decision>, object]>([
     },
   ],
   [
-    { unit: 'milli', use: 300, goal: 150 },
+    { unit: 'milli', usage: 300, targetUsage: 150 },
     { usage: '300m', target: '150m' },
   ],
   [
     {
       resource: 'memory',
       unit: 'milli',
-      use: 200 * MILLIBYTES_PER_MEBIBYTE,
-      goal: 100 * MILLIBYTES_PER_MEBIBYTE,
+      usage: 200 * MILLIBYTES_PER_MEBIBYTE,
+      targetUsage: 100 * MILLIBYTES_PER_MEBIBYTE,
     },
     { resource: 'memory usage', usage: '200Mi', target: '100Mi' },
   ],
@@ -58,7 +55,7 @@ test.each<[Partial<Decision>, object]>([
     { verdict: 'stays at 6', reason: 'scales down in 1:15', windowProgress: 0.75, state: 'steady' },
   ],
   [{ unit: 'percent' }, { resource: 'CPU utilization' }],
-  [{ guessed: 1 }, { reason: '1 Pod has no metrics yet' }],
+  [{ estimatedPods: 1 }, { reason: '1 Pod has no metrics yet' }],
 ])('formats a decision with %j', (overrides, expected) => {
   expect(formatDecision({ ...DOUBLING_DECISION, ...overrides })).toMatchObject(expected)
 })

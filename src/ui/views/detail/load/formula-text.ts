@@ -38,8 +38,7 @@ export function formatFormula(autoscaler: AutoscalerView, texts: LazyCatalog['au
       windowProgress: null,
       state: decision === 'new' || decision === 'no-replicas' ? 'new' : 'failing',
     }
-  // `use` and `goal` are the metric's current and target values, and `guessed` counts the Pods without metrics.
-  const { resource, unit, pods, guessed, use, goal, result, current, desired, rule } = decision
+  const { resource, unit, pods, estimatedPods, usage, targetUsage, result, current, desired, rule } = decision
   const { windowSeconds, waitSeconds } = decision
   const isCpu = resource === 'cpu'
   const formatAmount = (value: number): string => {
@@ -48,12 +47,13 @@ export function formatFormula(autoscaler: AutoscalerView, texts: LazyCatalog['au
   }
   const captions = unit === 'percent' ? texts.utilization : texts.usage
   const isWaiting = rule === 'stabilization' && waitSeconds > 0
-  const defaultReason = rule === 'none' && guessed > 0 ? texts.missingMetrics(guessed) : texts.rules[rule]
+  const defaultReason =
+    rule === 'none' && estimatedPods > 0 ? texts.missingMetrics(estimatedPods) : texts.rules[rule]
   return {
     pods: String(pods),
-    usage: formatAmount(use),
+    usage: formatAmount(usage),
     resource: isCpu ? captions.cpu : captions.memory,
-    target: formatAmount(goal),
+    target: formatAmount(targetUsage),
     result: String(result),
     verdict: desired === current ? texts.stays(current) : texts.scales(current, desired),
     reason: isWaiting
