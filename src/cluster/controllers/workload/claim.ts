@@ -4,6 +4,7 @@
 import { deepEqual } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
 import type { KubeObject, Pod } from '../../api/objects.ts'
+import { objectKey } from '../../api/objects.ts'
 import { getControllerOf, newControllerRef } from '../../api/owner-references.ts'
 import type { ResourceRef } from '../../api/resources.ts'
 import { PODS } from '../../api/resources.ts'
@@ -16,6 +17,7 @@ import type { Workload } from './selector.ts'
 
 export interface ClaimResult<T extends KubeObject> {
   readonly claimed: readonly T[]
+  /** If set, `claimed` may be incomplete. The sync must stop, or it would replace objects that exist. */
   readonly error: string | null
 }
 
@@ -39,7 +41,7 @@ export function* claimObjects<T extends KubeObject>(
   const { object: owner, selector, filter = () => true } = claimant
   const claimed: T[] = []
   let error: string | null = null
-  let canAdopt: boolean | null = null
+  let isOwnerRechecked = false
   for (const candidate of candidates) {
     const matches = selectorMatches(selector, candidate.metadata.labels) && filter(candidate)
     const controller = getControllerOf(candidate)
@@ -51,8 +53,11 @@ export function* claimObjects<T extends KubeObject>(
     }
     if (!matches || owner.metadata.deletionTimestamp !== undefined) continue
     if (candidate.metadata.deletionTimestamp !== undefined) continue
-    canAdopt ??= yield* recheckOwner(claimant)
-    if (!canAdopt) continue
+    if (!isOwnerRechecked) {
+      const recheckError = yield* recheckOwner(claimant)
+      if (recheckError !== null) return { claimed, error: recheckError }
+      isOwnerRechecked = true
+    }
     const adopted = yield* adopt(claimant, ref, candidate)
     if (typeof adopted === 'string') error ??= adopted
     else if (adopted !== null) claimed.push(adopted)
@@ -73,15 +78,19 @@ export function* claimPods(
 }
 
 /**
- * Checks with the apiserver that the owner still exists and is not being deleted, because the informer cache
- * may be stale.
+ * Returns an error message unless the apiserver confirms that the owner exists and is not being deleted.
+ * After `kubectl delete --cascade=orphan`, the cache may show the orphans before it shows the deletion.
+ * Adopting them again would get them garbage collected. See RecheckDeletionTimestamp and
+ * kubernetes/kubernetes#42639.
  */
-function* recheckOwner({ ref, object }: Claimant): Task<boolean> {
+function* recheckOwner({ ref, object }: Claimant): Task<string | null> {
   const { namespace, name, uid } = object.metadata
   const fresh = yield* api.get(ref, namespace ?? null, name)
-  return (
-    fresh.ok && fresh.object.metadata.uid === uid && fresh.object.metadata.deletionTimestamp === undefined
-  )
+  if (!fresh.ok) return `can't recheck DeletionTimestamp: ${fresh.status.message ?? 'get failed'}`
+  const { uid: freshUid, deletionTimestamp } = fresh.object.metadata
+  const key = objectKey(object)
+  if (freshUid !== uid) return `original ${ref.kind} ${key} is gone: got uid ${freshUid}, wanted ${uid}`
+  return deletionTimestamp === undefined ? null : `${key} has just been deleted at ${deletionTimestamp}`
 }
 
 /** Adopts an orphan. Returns the updated object, null if it has been deleted, or an error message. */
