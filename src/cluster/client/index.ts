@@ -25,6 +25,7 @@ export {
   type DeleteOptions,
   type FailureStatus,
   failedWith,
+  isNamespaceTerminating,
   type RequestEffect,
   requests,
   type SleepEffect,

@@ -225,6 +225,11 @@ export function failedWith(result: ApiResult<unknown>, reason: StatusReason | Tr
   return !result.ok && result.status.reason === reason
 }
 
+/** True if an object could not be created because its namespace is being deleted. */
+export function isNamespaceTerminating(status: FailureStatus): boolean {
+  return status.details?.causes?.some(({ reason }) => reason === 'NamespaceTerminating') === true
+}
+
 export function buildGetRequest(
   path: string,
   query: Readonly<Record<string, string>>,

@@ -7,7 +7,8 @@ import type { Deployment, DeploymentStatus, ReplicaSet } from '../../api/objects
 import { buildObjectKey } from '../../api/objects.ts'
 import { getControllerOf } from '../../api/owner-references.ts'
 import { DEPLOYMENTS, REPLICA_SETS } from '../../api/resources.ts'
-import { api, failedWith, recordEvent } from '../../client/index.ts'
+import type { FailureStatus } from '../../client/index.ts'
+import { api, failedWith, isNamespaceTerminating, recordEvent } from '../../client/index.ts'
 import { cache, explain } from '../shared/effects.ts'
 import { equalIgnoringHash } from '../workload/template-hash.ts'
 import { getProgressingCondition, hasProgressDeadline, newCondition, withCondition } from './conditions.ts'
@@ -128,12 +129,12 @@ function* createNewReplicaSet(rollout: Rollout, revision: number): Task<SyncErro
     rollout.newReplicaSet = created.object
     if (replicas > 0)
       yield* recordScalingEvent(deployment, 'Normal', `Scaled up replica set ${name} from 0 to ${replicas}`)
-  } else {
-    const existing = failedWith(created, 'AlreadyExists') ? yield* resolveNameConflict(rollout, name) : null
-    if (existing === null)
-      return yield* handleCreateError(rollout, name, created.status.message ?? 'unknown error')
+  } else if (failedWith(created, 'AlreadyExists')) {
+    const existing = yield* resolveNameConflict(rollout, name)
     if (existing instanceof SyncError) return existing
     rollout.newReplicaSet = existing
+  } else {
+    return yield* handleCreateError(rollout, name, created.status)
   }
   setRevision(rollout, revision)
   if (created.ok && hasProgressDeadline(deployment)) {
@@ -159,7 +160,10 @@ function* resolveNameConflict(rollout: Rollout, name: string): Task<ReplicaSet |
   return new SyncError(`replicasets.apps "${name}" already exists`)
 }
 
-function* handleCreateError(rollout: Rollout, name: string, error: string): Task<SyncError> {
+function* handleCreateError(rollout: Rollout, name: string, failure: FailureStatus): Task<SyncError> {
+  const error = failure.message ?? 'unknown error'
+  // The Deployment is about to be deleted with its namespace, so this is not a failed rollout.
+  if (isNamespaceTerminating(failure)) return new SyncError(error)
   const message = `Failed to create new replica set "${name}": ${error}`
   const reason = 'ReplicaSetCreateError'
   if (hasProgressDeadline(rollout.deployment)) {

@@ -9,7 +9,7 @@ import { objectKey } from '../../api/objects.ts'
 import { newControllerRef } from '../../api/owner-references.ts'
 import { PODS } from '../../api/resources.ts'
 import type { ApiResult, EventDraft } from '../../client/index.ts'
-import { failedWith, recordEvent, requests, sleep } from '../../client/index.ts'
+import { failedWith, isNamespaceTerminating, recordEvent, requests, sleep } from '../../client/index.ts'
 import { expectations, recordEvents } from '../shared/effects.ts'
 
 /** The reason why Pods couldn't be created or deleted. */
@@ -124,7 +124,7 @@ function reportCreation(
     return null
   }
   const { status } = result
-  if (status.details?.causes?.some((cause) => cause.reason === 'NamespaceTerminating') === true) return null
+  if (isNamespaceTerminating(status)) return null
   const message = status.message ?? 'unknown error'
   // No Event is needed: either the informer has not observed the Pod yet, or another object still holds the
   // name.
