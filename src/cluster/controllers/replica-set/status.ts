@@ -11,52 +11,57 @@ import { selectorFromMap, selectorMatches } from '../../api/selectors/label-sele
 import { microsUntilAvailable } from '../shared/pod-state.ts'
 import type { PodFailure } from '../workload/pods.ts'
 import type { PodTally } from './tally.ts'
-import { countPods, isReplica } from './tally.ts'
+import { countPods, isActiveGroup, toTally } from './tally.ts'
 
-export interface StatusCalculation {
-  readonly status: ReplicaSetStatus
-  /** The time until the next ready Pod satisfies `minReadySeconds`, or null if no Pod is waiting for that. */
-  readonly nextAvailableMicros: number | null
-}
-
-/** @param activePods The active Pods. Only needed if the ReplicaSet sets `minReadySeconds`. */
-export function calculateStatus(
-  replicaSet: ReplicaSetLike,
-  tally: PodTally,
-  activePods: readonly Pod[],
-  failure: PodFailure | null,
-  now: number,
-): StatusCalculation {
-  const { template, minReadySeconds = 0 } = replicaSet.spec
-  const templateLabels = selectorFromMap(template.metadata?.labels ?? {})
-  const replicas = tally.filter(isReplica)
-  const readyReplicas = countPods(tally.filter(({ state }) => state === 'ready'))
-  const availabilityDelays = activePods
-    .map((pod) => microsUntilAvailable(pod, minReadySeconds, now) ?? 0)
-    .filter((delay) => delay > 0)
-  const counts = {
-    replicas: countPods(replicas),
-    fullyLabeledReplicas: countPods(replicas.filter(({ labels }) => selectorMatches(templateLabels, labels))),
-    readyReplicas,
-    availableReplicas: readyReplicas - availabilityDelays.length,
-    terminatingReplicas: countPods(tally) - countPods(replicas),
-  }
-  const nextAvailableMicros =
-    availabilityDelays.length === 0 ? null : availabilityDelays.reduce((min, delay) => Math.min(min, delay))
-  return { status: buildStatus(replicaSet, counts, failure, now), nextAvailableMicros }
-}
-
-interface StatusCounts {
+export interface ReplicaCounts {
   readonly replicas: number
+  /** The replicas that have all of the template's labels. An adopted Pod may have only the selector's. */
   readonly fullyLabeledReplicas: number
   readonly readyReplicas: number
   readonly availableReplicas: number
   readonly terminatingReplicas: number
+  /** The time until the next ready Pod satisfies `minReadySeconds`, or null if no Pod is waiting for that. */
+  readonly nextAvailableMicros: number | null
 }
 
-function buildStatus(
+/** Treats every ready Pod as available, because a tally doesn't record when Pods became ready. */
+export function countFromTally(replicaSet: ReplicaSetLike, tally: PodTally): ReplicaCounts {
+  const templateLabels = selectorFromMap(replicaSet.spec.template.metadata?.labels ?? {})
+  const active = tally.filter(isActiveGroup)
+  const fullyLabeled = active.filter(({ labels }) => selectorMatches(templateLabels, labels))
+  const readyReplicas = countPods(active.filter(({ state }) => state === 'ready'))
+  return {
+    replicas: countPods(active),
+    fullyLabeledReplicas: countPods(fullyLabeled),
+    readyReplicas,
+    availableReplicas: readyReplicas,
+    terminatingReplicas: countPods(tally) - countPods(active),
+    nextAvailableMicros: null,
+  }
+}
+
+export function countFromPods(
   replicaSet: ReplicaSetLike,
-  counts: StatusCounts,
+  activePods: readonly Pod[],
+  terminatingPods: readonly Pod[],
+  now: number,
+): ReplicaCounts {
+  const { minReadySeconds = 0 } = replicaSet.spec
+  const counts = countFromTally(replicaSet, toTally([...activePods, ...terminatingPods]))
+  const availabilityDelays = activePods
+    .map((pod) => microsUntilAvailable(pod, minReadySeconds, now) ?? 0)
+    .filter((delay) => delay > 0)
+  if (availabilityDelays.length === 0) return counts
+  return {
+    ...counts,
+    availableReplicas: counts.readyReplicas - availabilityDelays.length,
+    nextAvailableMicros: availabilityDelays.reduce((min, delay) => Math.min(min, delay)),
+  }
+}
+
+export function calculateStatus(
+  replicaSet: ReplicaSetLike,
+  counts: ReplicaCounts,
   failure: PodFailure | null,
   now: number,
 ): ReplicaSetStatus {
@@ -64,6 +69,7 @@ function buildStatus(
   const conditions = calculateConditions(replicaSet, failure, now)
   const { generation } = replicaSet.metadata
   const status: Mutable<ReplicaSetStatus> = { replicas: counts.replicas }
+  // Zero counts are left out, as with Go's `omitempty`.
   if (fullyLabeledReplicas !== 0) status.fullyLabeledReplicas = fullyLabeledReplicas
   if (readyReplicas !== 0) status.readyReplicas = readyReplicas
   if (availableReplicas !== 0) status.availableReplicas = availableReplicas
@@ -80,6 +86,8 @@ function calculateConditions(
   now: number,
 ): readonly ReplicaSetCondition[] {
   if (failure === null) return removeCondition(status.conditions, 'ReplicaFailure')
+  // Keep the first message. Each retry may name another Pod, and writing that would trigger the next sync at
+  // once, bypassing the backoff.
   if (findCondition(status.conditions, 'ReplicaFailure') !== undefined) return status.conditions ?? []
   const lastTransitionTime = formatTime(now)
   return setCondition(status.conditions, {

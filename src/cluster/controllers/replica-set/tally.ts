@@ -1,33 +1,31 @@
-// Maintains incremental Pod counts for each ReplicaSet. Upstream lists the Pods in every sync, which would be
-// too slow here for large clusters, because every Pod change triggers a sync.
+// Keeps running counts of each ReplicaSet's Pods, which upstream doesn't. Every Pod change triggers a sync, so
+// listing the Pods in each sync takes quadratic time, which is too slow here for a 150,000-Pod cluster.
 
 import type { CowMap } from '../../../simulator/collections/cow-map.ts'
 import { deepEqual } from '../../../simulator/json.ts'
 import type { Labels, Pod } from '../../api/objects.ts'
 import { getControllerOf } from '../../api/owner-references.ts'
-import { isActive, isReady, isTerminal } from '../shared/pod-state.ts'
+import { isReady, isTerminal, isTerminating } from '../shared/pod-state.ts'
 
 /** The Pods of a ReplicaSet that have the same labels and state. `count` is at least 1. */
-export interface PodGroup {
+interface PodGroup {
   readonly labels: Labels | undefined
   readonly state: 'ready' | 'not-ready' | 'terminating'
   readonly count: number
 }
 
-/**
- * Counts of the non-terminal Pods that a ReplicaSet controls. Stored in the controller's memory under the
- * ReplicaSet's UID.
- */
+/** Counts of non-terminal Pods. The controller's memory holds one tally under each ReplicaSet's UID. */
 export type PodTally = readonly PodGroup[]
 
-/** Creates a group that contains a single active Pod. */
-export const toReplicaGroup = (pod: Pod): PodGroup => ({
-  labels: pod.metadata.labels,
-  state: isReady(pod) ? 'ready' : 'not-ready',
-  count: 1,
-})
+function getState(pod: Pod): PodGroup['state'] {
+  if (isTerminating(pod)) return 'terminating'
+  return isReady(pod) ? 'ready' : 'not-ready'
+}
 
-export const isReplica = ({ state }: PodGroup): boolean => state !== 'terminating'
+export const toTally = (pods: readonly Pod[]): PodTally =>
+  pods.map((pod) => ({ labels: pod.metadata.labels, state: getState(pod), count: 1 }))
+
+export const isActiveGroup = ({ state }: PodGroup): boolean => state !== 'terminating'
 
 export const countPods = (groups: PodTally): number => groups.reduce((sum, { count }) => sum + count, 0)
 
@@ -39,7 +37,7 @@ export function tallyPod(memory: CowMap<unknown>, kind: string, pod: Pod, sign: 
   const owner = getControllerOf(pod)
   if (owner?.kind !== kind || isTerminal(pod)) return
   const { labels } = pod.metadata
-  const state = isActive(pod) ? toReplicaGroup(pod).state : 'terminating'
+  const state = getState(pod)
   const tally = (memory.get(owner.uid) ?? []) as PodTally
   const existing = tally.find((group) => group.state === state && deepEqual(group.labels, labels))
   const count = (existing?.count ?? 0) + sign

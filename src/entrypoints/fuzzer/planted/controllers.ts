@@ -24,14 +24,14 @@ export const controllerBugs: readonly PlantedBug[] = [
     description: 'A ReplicaSet counts terminating Pods, so it runs fewer replicas than desired.',
     changes: [
       {
-        file: `${controllers}/replica-set/sync-replica-set.ts`,
-        find: 'BY_CONTROLLER, uid)).filter(isActive)',
-        replace: 'BY_CONTROLLER, uid)).filter((pod) => isActive(pod) || pod.metadata.deletionTimestamp)',
+        file: `${controllers}/replica-set/replica-set.ts`,
+        find: '...orphans].filter(isActive)',
+        replace: '...orphans].filter((pod) => isActive(pod) || pod.metadata.deletionTimestamp)',
       },
       {
         file: `${controllers}/replica-set/tally.ts`,
-        find: "isActive(pod) ? toReplicaGroup(pod).state : 'terminating'",
-        replace: 'toReplicaGroup(pod).state',
+        find: 'const state = getState(pod)',
+        replace: "const state = isReady(pod) ? 'ready' : 'not-ready'",
       },
     ],
     checks: ['replica-counts'],
