@@ -3,6 +3,7 @@
 
 import { formatTime, parseTime } from '../../../linux/encodings/time.ts'
 import type { Mutable } from '../../../simulator/json.ts'
+import { seconds } from '../../../simulator/micros.ts'
 import { findCondition } from '../../api/conditions.ts'
 import type { Deployment, DeploymentCondition, DeploymentStatus, ReplicaSet } from '../../api/objects.ts'
 import { maxUnavailable, replicasOf, sumAvailableReplicas, sumSpecReplicas } from './replica-counts.ts'
@@ -23,17 +24,18 @@ export function newCondition(
   return { type, status, lastUpdateTime: time, lastTransitionTime: time, reason, message }
 }
 
-/**
- * Sets a condition unless its status and reason are unchanged. `lastTransitionTime` changes only when the
- * condition's status does.
- */
+/** Sets a condition unless its status and reason are unchanged. Models SetDeploymentCondition. */
 export function withCondition(status: DeploymentStatus, condition: DeploymentCondition): DeploymentStatus {
   const current = findCondition(status.conditions, condition.type)
-  if (current?.status === condition.status && current.reason === condition.reason) return status
-  const merged =
-    current?.status === condition.status && current.lastTransitionTime !== undefined
-      ? { ...condition, lastTransitionTime: current.lastTransitionTime }
-      : condition
+  const isUnchanged = current?.status === condition.status && current.reason === condition.reason
+  return isUnchanged ? status : replaceCondition(status, condition)
+}
+
+/** Always updates `lastUpdateTime`, but `lastTransitionTime` only if the condition's status changes. */
+function replaceCondition(status: DeploymentStatus, condition: DeploymentCondition): DeploymentStatus {
+  const current = findCondition(status.conditions, condition.type)
+  const lastTransitionTime = current?.status === condition.status ? current.lastTransitionTime : undefined
+  const merged = lastTransitionTime === undefined ? condition : { ...condition, lastTransitionTime }
   return { ...status, conditions: [...filterOutCondition(status, condition.type), merged] }
 }
 
@@ -46,8 +48,8 @@ const filterOutCondition = (status: DeploymentStatus, type: string): readonly De
   (status.conditions ?? []).filter((condition) => condition.type !== type)
 
 export const hasProgressDeadline = (deployment: Deployment): boolean => {
-  const seconds = deployment.spec.progressDeadlineSeconds
-  return seconds !== undefined && seconds !== NO_DEADLINE
+  const { progressDeadlineSeconds = NO_DEADLINE } = deployment.spec
+  return progressDeadlineSeconds !== NO_DEADLINE
 }
 
 export const getProgressingCondition = (status: DeploymentStatus): DeploymentCondition | undefined =>
@@ -79,23 +81,16 @@ export function calculateStatus(
   status.terminatingReplicas = sum(({ status }) => status.terminatingReplicas)
   if (collisionCount !== undefined) status.collisionCount = collisionCount
   if (conditions !== undefined) status.conditions = conditions
-  const hasMinimumAvailability = available >= replicasOf(deployment) - maxUnavailable(deployment)
-  const availability = hasMinimumAvailability
-    ? newCondition(
-        'Available',
-        'True',
-        'MinimumReplicasAvailable',
-        'Deployment has minimum availability.',
-        now,
-      )
-    : newCondition(
-        'Available',
-        'False',
-        'MinimumReplicasUnavailable',
-        'Deployment does not have minimum availability.',
-        now,
-      )
-  return withCondition(status, availability)
+  return withCondition(status, newAvailableCondition(deployment, available, now))
+}
+
+function newAvailableCondition(deployment: Deployment, available: number, now: number): DeploymentCondition {
+  if (available >= replicasOf(deployment) - maxUnavailable(deployment)) {
+    const message = 'Deployment has minimum availability.'
+    return newCondition('Available', 'True', 'MinimumReplicasAvailable', message, now)
+  }
+  const message = 'Deployment does not have minimum availability.'
+  return newCondition('Available', 'False', 'MinimumReplicasUnavailable', message, now)
 }
 
 export function isComplete(deployment: Deployment, status: DeploymentStatus): boolean {
@@ -122,14 +117,11 @@ function hasProgressed(oldStatus: DeploymentStatus, newStatus: DeploymentStatus)
 /** Returns the progress deadline in virtual microseconds, or null if none currently applies. */
 export function getProgressDeadline(deployment: Deployment, status: DeploymentStatus): number | null {
   const condition = getProgressingCondition(status)
-  if (
-    condition === undefined ||
-    condition.reason === NEW_RS_AVAILABLE_REASON ||
-    !hasProgressDeadline(deployment)
-  )
-    return null
-  const since = parseTime(condition.lastUpdateTime ?? '') ?? 0
-  return since + (deployment.spec.progressDeadlineSeconds ?? 0) * 1_000_000
+  if (condition === undefined || !hasProgressDeadline(deployment)) return null
+  // This reason dates from the end of the previous rollout, so a new one would time out at once.
+  if (condition.reason === NEW_RS_AVAILABLE_REASON) return null
+  const lastProgressAt = parseTime(condition.lastUpdateTime ?? '') ?? 0
+  return lastProgressAt + seconds(deployment.spec.progressDeadlineSeconds ?? 0)
 }
 
 function isTimedOut(deployment: Deployment, status: DeploymentStatus, now: number): boolean {
@@ -148,6 +140,7 @@ export function calculateRolloutStatus(
   let status = calculateStatus(deployment, allReplicaSets, newReplicaSet, now)
   if (!hasProgressDeadline(deployment)) status = withoutCondition(status, 'Progressing')
   const current = getProgressingCondition(deployment.status)
+  // A finished rollout stays finished: later scaling or failing Pods never exceed the progress deadline.
   const isRolloutComplete =
     status.replicas === status.updatedReplicas && current?.reason === NEW_RS_AVAILABLE_REASON
   if (hasProgressDeadline(deployment) && !isRolloutComplete)
@@ -171,21 +164,9 @@ function withProgress(
     return withCondition(status, newCondition('Progressing', 'True', NEW_RS_AVAILABLE_REASON, message, now))
   }
   if (hasProgressed(deployment.status, status)) {
-    const condition = newCondition(
-      'Progressing',
-      'True',
-      'ReplicaSetUpdated',
-      `${objectDescription} is progressing.`,
-      now,
-    )
-    const current = getProgressingCondition(status)
-    // Refresh `lastUpdateTime` even if the condition's status is unchanged, or the deadline would expire
-    // despite the progress.
-    const merged =
-      current?.status === 'True' && current.lastTransitionTime !== undefined
-        ? { ...condition, lastTransitionTime: current.lastTransitionTime }
-        : condition
-    return withCondition(withoutCondition(status, 'Progressing'), merged)
+    const message = `${objectDescription} is progressing.`
+    // The deadline counts from `lastUpdateTime`, so refresh it even if the reason is unchanged.
+    return replaceCondition(status, newCondition('Progressing', 'True', 'ReplicaSetUpdated', message, now))
   }
   if (isTimedOut(deployment, status, now)) {
     const message = `${objectDescription} has timed out progressing.`
@@ -194,6 +175,7 @@ function withProgress(
   return status
 }
 
+/** Copies a ReplicaSet's ReplicaFailure condition, preferring the new ReplicaSet's. */
 function findReplicaFailure(
   allReplicaSets: readonly ReplicaSet[],
   newReplicaSet: ReplicaSet | undefined,

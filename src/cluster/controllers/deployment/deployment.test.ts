@@ -183,9 +183,7 @@ test.each([
   ({ desired, old, current, expected }) => {
     const newReplicaSet = makeReplicaSet('new').replicas(current).build()
     const all = [makeReplicaSet('old').replicas(old).build(), newReplicaSet]
-    expect(computeNewReplicas(makeDeployment('web').replicas(desired).build(), all, newReplicaSet)).toBe(
-      expected,
-    )
+    expect(computeNewReplicas(makeDeployment('web').replicas(desired).build(), all, current)).toBe(expected)
   },
 )
 

@@ -17,6 +17,7 @@ export const deploymentController: Controller = {
   serviceAccount: 'deployment-controller',
   component: 'deployment-controller',
   workers: 5,
+  // As upstream. The delay doubles from 5 ms, so the last retry waits 82 s.
   maxRetries: 15,
   informers: [deploymentInformer, replicaSetInformer, podInformer],
   onChange(change, tools) {
@@ -29,13 +30,13 @@ export const deploymentController: Controller = {
 
 function onReplicaSetChange({ type, object, previous }: Change, tools: ChangeTools): void {
   const owner = resolveControllerRef(DEPLOYMENTS, object, tools)
-  const hasClaimChanged = labelsOrControllerChanged(previous, object)
-  if (hasClaimChanged && previous !== undefined) {
+  const ownerMayHaveChanged = labelsOrControllerChanged(previous, object)
+  if (ownerMayHaveChanged && previous !== undefined) {
     const oldOwner = resolveControllerRef(DEPLOYMENTS, previous, tools)
     if (oldOwner !== undefined && oldOwner !== owner) tools.enqueue(objectKey(oldOwner))
   }
   if (owner !== undefined) tools.enqueue(objectKey(owner))
-  if (getControllerOf(object) === undefined && type !== 'delete' && hasClaimChanged)
+  if (getControllerOf(object) === undefined && type !== 'delete' && ownerMayHaveChanged)
     enqueueAdopters(DEPLOYMENTS, object, tools)
 }
 

@@ -4,7 +4,9 @@ import type { IntOrString } from '../../api/formats/int-or-string.ts'
 import { getScaledValue } from '../../api/formats/int-or-string.ts'
 import type { Deployment, ReplicaSet } from '../../api/objects.ts'
 
+/** The Deployment's `replicas` when it last scaled the annotated ReplicaSet. */
 export const DESIRED_REPLICAS = 'deployment.kubernetes.io/desired-replicas'
+/** The Deployment's `replicas + maxSurge` when it last scaled the annotated ReplicaSet. */
 export const MAX_REPLICAS = 'deployment.kubernetes.io/max-replicas'
 
 export const replicasOf = (object: Deployment | ReplicaSet): number => object.spec.replicas ?? 1
@@ -46,26 +48,25 @@ export function maxUnavailable(deployment: Deployment): number {
 }
 
 /**
- * Returns the target size of the new ReplicaSet. For example, 4 replicas with a `maxSurge` of 1 allow 5 Pods
- * in total. With 3 old Pods and 1 new Pod, the result is 2. With no old Pods and 3 new ones, it is capped at
- * the desired 4.
+ * Returns the target size of the new ReplicaSet, which has `currentReplicas`. Models NewRSNewReplicas.
+ *
+ * For example, 4 replicas with a `maxSurge` of 1 allow 5 Pods in total. With 3 old Pods and 1 new Pod, the
+ * result is 2. With no old Pods and 3 new ones, it is capped at the desired 4.
  */
 export function computeNewReplicas(
   deployment: Deployment,
   allReplicaSets: readonly ReplicaSet[],
-  newReplicaSet: ReplicaSet,
+  currentReplicas: number,
 ): number {
   const desired = replicasOf(deployment)
   if (isRecreate(deployment)) return desired
   const currentTotal = sumSpecReplicas(allReplicaSets)
   const maxTotal = desired + maxSurge(deployment)
-  const currentReplicas = replicasOf(newReplicaSet)
-  return currentTotal >= maxTotal
-    ? currentReplicas
-    : currentReplicas + Math.min(maxTotal - currentTotal, desired - currentReplicas)
+  if (currentTotal >= maxTotal) return currentReplicas
+  return Math.min(currentReplicas + maxTotal - currentTotal, desired)
 }
 
-function getIntFromAnnotation(replicaSet: ReplicaSet, annotation: string): number | undefined {
+export function getIntFromAnnotation(replicaSet: ReplicaSet, annotation: string): number | undefined {
   const text = replicaSet.metadata.annotations?.[annotation]
   return text !== undefined && /^[0-9]+$/.test(text) ? Number(text) : undefined
 }
@@ -110,6 +111,8 @@ function getReplicaSetFraction(replicaSet: ReplicaSet, deployment: Deployment): 
   if (replicasOf(deployment) === 0) return -currentReplicas
   const maxTotal = replicasOf(deployment) + maxSurge(deployment)
   const annotatedMax = getIntFromAnnotation(replicaSet, MAX_REPLICAS) ?? 0
-  const base = annotatedMax === 0 ? (deployment.status.replicas ?? 0) : annotatedMax
-  return base === 0 ? 0 : Math.round((currentReplicas * maxTotal) / base) - currentReplicas
+  const previousMaxTotal = annotatedMax === 0 ? (deployment.status.replicas ?? 0) : annotatedMax
+  if (previousMaxTotal === 0) return 0
+  const scaledReplicas = Math.round((currentReplicas * maxTotal) / previousMaxTotal)
+  return scaledReplicas - currentReplicas
 }

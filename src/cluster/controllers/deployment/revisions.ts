@@ -3,7 +3,13 @@
 import type { Deployment, Draft, Labels, ReplicaSet } from '../../api/objects.ts'
 import { newControllerRef } from '../../api/owner-references.ts'
 import { equalIgnoringHash, HASH_LABEL, templateHash } from '../workload/template-hash.ts'
-import { DESIRED_REPLICAS, MAX_REPLICAS, maxSurge, replicasOf } from './replica-counts.ts'
+import {
+  DESIRED_REPLICAS,
+  getIntFromAnnotation,
+  MAX_REPLICAS,
+  maxSurge,
+  replicasOf,
+} from './replica-counts.ts'
 
 export const REVISION = 'deployment.kubernetes.io/revision'
 const REVISION_HISTORY = 'deployment.kubernetes.io/revision-history'
@@ -29,8 +35,8 @@ export function byCreation(a: ReplicaSet, b: ReplicaSet): number {
 }
 
 /**
- * Finds the ReplicaSet that matches the current template. If several match after a hash collision, returns
- * the oldest.
+ * Finds the ReplicaSet that matches the current template. If several match, returns the oldest, so that
+ * every sync picks the same one.
  */
 export function findNewReplicaSet(
   deployment: Deployment,
@@ -44,8 +50,7 @@ export function findNewReplicaSet(
 
 /** Returns 0 if the revision annotation is missing or invalid. */
 export function revisionOf(replicaSet: ReplicaSet): number {
-  const text = replicaSet.metadata.annotations?.[REVISION] ?? ''
-  return /^[0-9]+$/.test(text) ? Number(text) : 0
+  return getIntFromAnnotation(replicaSet, REVISION) ?? 0
 }
 
 export function maxRevision(replicaSets: readonly ReplicaSet[]): number {
@@ -57,26 +62,27 @@ export function buildReplicasAnnotations(deployment: Deployment): Labels {
   return { [DESIRED_REPLICAS]: String(desired), [MAX_REPLICAS]: String(desired + maxSurge(deployment)) }
 }
 
-/** Returns the new ReplicaSet's annotations, reusing the existing object if nothing changes. */
+/**
+ * Adds the revision and the Deployment's annotations to the new ReplicaSet's `current` annotations. This is how
+ * `kubectl rollout history` finds a change cause for each revision. Models SetNewReplicaSetAnnotations.
+ */
 export function buildNewReplicaSetAnnotations(
   deployment: Deployment,
-  replicaSet: { readonly metadata: { readonly annotations?: Labels } },
+  current: Labels,
   revision: number,
-  exists: boolean,
 ): Labels {
-  const current = replicaSet.metadata.annotations ?? {}
   const next: Record<string, string> = { ...current }
   for (const [name, value] of Object.entries(deployment.metadata.annotations ?? {})) {
     if (!ANNOTATIONS_TO_SKIP.has(name)) next[name] = value
   }
   const oldRevision = current[REVISION]
+  // Never lower the revision. `revision` derives from the old ReplicaSets, which may have been deleted.
   if (Number(oldRevision ?? '0') < revision) {
     next[REVISION] = String(revision)
     if (oldRevision !== undefined)
       next[REVISION_HISTORY] = appendRevisionHistory(current[REVISION_HISTORY], oldRevision)
   }
-  if (!exists) Object.assign(next, buildReplicasAnnotations(deployment))
-  return Object.entries(next).every(([name, value]) => current[name] === value) ? current : next
+  return next
 }
 
 /**
@@ -90,10 +96,14 @@ function appendRevisionHistory(existingHistory: string | undefined, revision: st
   return revisions.join(',')
 }
 
-/** Builds the ReplicaSet for the current template, with zero replicas. */
+/**
+ * Builds the ReplicaSet for the current template. The hash in its name keeps a sync with a stale cache from
+ * creating it twice, and the hash in its selector keeps it from matching the Pods of other revisions.
+ */
 export function buildNewReplicaSet(
   deployment: Deployment,
   revision: number,
+  replicas: number,
 ): Draft<ReplicaSet> & WithNamespacedName {
   const { template, selector, minReadySeconds } = deployment.spec
   const hash = templateHash(template, deployment.status.collisionCount)
@@ -106,11 +116,14 @@ export function buildNewReplicaSet(
       name: `${name}-${hash}`,
       namespace,
       labels,
-      annotations: buildNewReplicaSetAnnotations(deployment, { metadata: {} }, revision, false),
+      annotations: {
+        ...buildNewReplicaSetAnnotations(deployment, {}, revision),
+        ...buildReplicasAnnotations(deployment),
+      },
       ownerReferences: [newControllerRef(deployment)],
     },
     spec: {
-      replicas: 0,
+      replicas,
       ...(minReadySeconds === undefined ? {} : { minReadySeconds }),
       selector: { ...selector, matchLabels: { ...selector.matchLabels, [HASH_LABEL]: hash } },
       template: { ...template, metadata: { ...template.metadata, labels } },

@@ -30,7 +30,9 @@ import {
  */
 export interface Rollout {
   deployment: Deployment
+  /** The ReplicaSet that matches the current template, whatever its age. */
   newReplicaSet: ReplicaSet | undefined
+  /** Sorted by creation time, oldest first. */
   oldReplicaSets: ReplicaSet[]
   readonly now: number
 }
@@ -59,15 +61,16 @@ export function beginRollout(
   return { deployment, newReplicaSet, oldReplicaSets, now }
 }
 
+const nextRevision = (rollout: Rollout): number => maxRevision(rollout.oldReplicaSets) + 1
+
 /**
- * Updates the revision annotations. If the new ReplicaSet doesn't exist and `createIfMissing` is set, creates
- * it.
+ * Gives the new ReplicaSet, if there is one, the highest revision, and copies that to the Deployment. After a
+ * rollback, the new ReplicaSet is a reused one that still has its former revision.
  */
-export function* syncRevision(rollout: Rollout, createIfMissing: boolean): Task<SyncError | null> {
-  const revision = maxRevision(rollout.oldReplicaSets) + 1
-  if (rollout.newReplicaSet !== undefined)
-    return yield* updateNewReplicaSet(rollout, rollout.newReplicaSet, revision)
-  return createIfMissing ? yield* createNewReplicaSet(rollout, revision) : null
+export function* syncRevision(rollout: Rollout): Task<SyncError | null> {
+  const { newReplicaSet } = rollout
+  if (newReplicaSet === undefined) return null
+  return yield* updateNewReplicaSet(rollout, newReplicaSet, nextRevision(rollout))
 }
 
 function* updateNewReplicaSet(
@@ -75,12 +78,12 @@ function* updateNewReplicaSet(
   existing: ReplicaSet,
   revision: number,
 ): Task<SyncError | null> {
-  const { deployment, now } = rollout
-  const annotations = buildNewReplicaSetAnnotations(deployment, existing, revision, true)
-  const minReadySeconds = deployment.spec.minReadySeconds ?? 0
+  const { deployment } = rollout
   const currentAnnotations = existing.metadata.annotations ?? {}
-  const annotationsChanged = annotations !== currentAnnotations && !deepEqual(annotations, currentAnnotations)
-  if (annotationsChanged || (existing.spec.minReadySeconds ?? 0) !== minReadySeconds) {
+  const annotations = buildNewReplicaSetAnnotations(deployment, currentAnnotations, revision)
+  const minReadySeconds = deployment.spec.minReadySeconds ?? 0
+  const minReadySecondsChanged = (existing.spec.minReadySeconds ?? 0) !== minReadySeconds
+  if (minReadySecondsChanged || !deepEqual(annotations, currentAnnotations)) {
     yield* explain({
       action: 'renumber-replica-set',
       replicaSet: existing.metadata.name,
@@ -93,42 +96,30 @@ function* updateNewReplicaSet(
     })
     if (!updated.ok) return new SyncError(updated.status.message ?? 'update failed')
     rollout.newReplicaSet = updated.object
+    // This update triggers another sync, which copies the revision to the Deployment.
     return null
   }
-  const original = rollout.deployment
   setRevision(rollout, revisionOf(existing))
-  if (hasProgressDeadline(deployment) && getProgressingCondition(deployment.status) === undefined) {
-    const message = `Found new replica set "${existing.metadata.name}"`
-    setStatus(
-      rollout,
-      withCondition(
-        deployment.status,
-        newCondition('Progressing', 'True', 'FoundNewReplicaSet', message, now),
-      ),
-    )
-  }
-  return rollout.deployment === original ? null : yield* writeStatus(rollout)
+  // The progress deadline needs a starting time even if the ReplicaSet was adopted rather than created.
+  if (hasProgressDeadline(deployment) && getProgressingCondition(deployment.status) === undefined)
+    setProgressing(rollout, 'True', 'FoundNewReplicaSet', `Found new replica set "${existing.metadata.name}"`)
+  const needsUpdate = rollout.deployment !== deployment
+  return needsUpdate ? yield* writeStatus(rollout) : null
 }
 
-function* createNewReplicaSet(rollout: Rollout, revision: number): Task<SyncError | null> {
-  const { deployment, oldReplicaSets, now } = rollout
-  const draft = buildNewReplicaSet(deployment, revision)
-  const replicas = computeNewReplicas(deployment, oldReplicaSets, {
-    ...draft,
-    status: { replicas: 0 },
-  } as ReplicaSet)
+/** Creates the ReplicaSet for the current template unless it exists. */
+export function* ensureNewReplicaSet(rollout: Rollout): Task<SyncError | null> {
+  const { deployment, newReplicaSet, oldReplicaSets } = rollout
+  if (newReplicaSet !== undefined) return null
+  const revision = nextRevision(rollout)
+  const replicas = computeNewReplicas(deployment, oldReplicaSets, 0)
+  const draft = buildNewReplicaSet(deployment, revision, replicas)
   const { name } = draft.metadata
-  yield* explain({
-    action: 'create-replica-set',
-    replicaSet: name,
-    replicas,
-    desired: replicasOf(deployment),
-  })
-  const created = yield* api.create(REPLICA_SETS, { ...draft, spec: { ...draft.spec, replicas } })
+  yield* explain({ did: 'create-replica-set', replicaSet: name, replicas, want: replicasOf(deployment) })
+  const created = yield* api.create(REPLICA_SETS, draft)
   if (created.ok) {
     rollout.newReplicaSet = created.object
-    if (replicas > 0)
-      yield* recordScalingEvent(deployment, 'Normal', `Scaled up replica set ${name} from 0 to ${replicas}`)
+    if (replicas > 0) yield* recordScalingEvent(deployment, name, 0, replicas)
   } else if (failedWith(created, 'AlreadyExists')) {
     const existing = yield* resolveNameConflict(rollout, name)
     if (existing instanceof SyncError) return existing
@@ -137,17 +128,15 @@ function* createNewReplicaSet(rollout: Rollout, revision: number): Task<SyncErro
     return yield* handleCreateError(rollout, name, created.status)
   }
   setRevision(rollout, revision)
-  if (created.ok && hasProgressDeadline(deployment)) {
-    const message = `Created new replica set "${name}"`
-    const condition = newCondition('Progressing', 'True', 'NewReplicaSetCreated', message, now)
-    setStatus(rollout, withCondition(rollout.deployment.status, condition))
-  }
-  return rollout.deployment === deployment ? null : yield* writeStatus(rollout)
+  if (created.ok && hasProgressDeadline(deployment))
+    setProgressing(rollout, 'True', 'NewReplicaSetCreated', `Created new replica set "${name}"`)
+  const needsUpdate = rollout.deployment !== deployment
+  return needsUpdate ? yield* writeStatus(rollout) : null
 }
 
 /**
  * Handles AlreadyExists. Either an earlier sync created the ReplicaSet, which is then reused, or another
- * template has the same hash, which increments `collisionCount`.
+ * template has the same hash, in which case a higher `collisionCount` gives the retry a different hash.
  */
 function* resolveNameConflict(rollout: Rollout, name: string): Task<ReplicaSet | SyncError> {
   const { deployment } = rollout
@@ -167,8 +156,7 @@ function* handleCreateError(rollout: Rollout, name: string, failure: FailureStat
   const message = `Failed to create new replica set "${name}": ${error}`
   const reason = 'ReplicaSetCreateError'
   if (hasProgressDeadline(rollout.deployment)) {
-    const condition = newCondition('Progressing', 'False', reason, message, rollout.now)
-    setStatus(rollout, withCondition(rollout.deployment.status, condition))
+    setProgressing(rollout, 'False', reason, message)
     yield* writeStatus(rollout)
   }
   yield* recordEvent({ object: rollout.deployment, type: 'Warning', reason, message })
@@ -183,6 +171,16 @@ function setRevision(rollout: Rollout, revision: number): void {
   rollout.deployment = { ...deployment, metadata }
 }
 
+export function setProgressing(
+  rollout: Rollout,
+  status: 'True' | 'False' | 'Unknown',
+  reason: string,
+  message: string,
+): void {
+  const condition = newCondition('Progressing', status, reason, message, rollout.now)
+  setStatus(rollout, withCondition(rollout.deployment.status, condition))
+}
+
 function setStatus(rollout: Rollout, status: DeploymentStatus): void {
   if (status !== rollout.deployment.status) rollout.deployment = { ...rollout.deployment, status }
 }
@@ -191,26 +189,37 @@ function setStatus(rollout: Rollout, status: DeploymentStatus): void {
  * Writes the Deployment's status. Like upstream, it ignores the resource version in the response, so a second
  * status write in the same sync conflicts and is left to the next sync.
  */
-export function* writeStatus({ deployment }: Rollout): Task<SyncError | null> {
+export function* writeStatus({ deployment }: Pick<Rollout, 'deployment'>): Task<SyncError | null> {
   const result = yield* api.updateStatus(DEPLOYMENTS, deployment)
   return result.ok ? null : new SyncError(result.status.message ?? 'status update failed')
 }
 
-/** Returns the updated ReplicaSet and whether its replica count changed. */
+/** Returns false, without sending a request, if the ReplicaSet already has this size. */
 export function* scaleReplicaSet(
-  { deployment }: Rollout,
+  rollout: Rollout,
   replicaSet: ReplicaSet,
   replicas: number,
-): Task<{ readonly replicaSet: ReplicaSet; readonly scaled: boolean } | SyncError> {
+): Task<boolean | SyncError> {
+  if (replicasOf(replicaSet) === replicas) return false
+  const error = yield* updateSizeAndAnnotations(rollout, replicaSet, replicas)
+  return error ?? true
+}
+
+/** Writes a ReplicaSet's size and replica annotations if either differs, and stores the result in `rollout`. */
+export function* updateSizeAndAnnotations(
+  rollout: Rollout,
+  replicaSet: ReplicaSet,
+  replicas: number,
+): Task<SyncError | null> {
+  const { deployment } = rollout
   const desiredAnnotations = buildReplicasAnnotations(deployment)
   const { annotations } = replicaSet.metadata
   const oldReplicas = replicasOf(replicaSet)
   const annotationsUpToDate = Object.entries(desiredAnnotations).every(
     ([name, value]) => annotations?.[name] === value,
   )
-  if (oldReplicas === replicas && annotationsUpToDate) return { replicaSet, scaled: false }
+  if (oldReplicas === replicas && annotationsUpToDate) return null
   const { name } = replicaSet.metadata
-  const direction = oldReplicas < replicas ? 'up' : 'down'
   yield* explain(
     oldReplicas === replicas
       ? { action: 'annotate-replica-set', replicaSet: name, desired: replicasOf(deployment) }
@@ -222,55 +231,28 @@ export function* scaleReplicaSet(
     spec: { ...replicaSet.spec, replicas },
   })
   if (!updated.ok) return new SyncError(updated.status.message ?? 'update failed')
-  if (oldReplicas !== replicas) {
-    yield* recordScalingEvent(
-      deployment,
-      'Normal',
-      `Scaled ${direction} replica set ${name} from ${oldReplicas} to ${replicas}`,
-    )
-  }
-  return { replicaSet: updated.object, scaled: oldReplicas !== replicas }
+  if (oldReplicas !== replicas) yield* recordScalingEvent(deployment, name, oldReplicas, replicas)
+  if (rollout.newReplicaSet === replicaSet) rollout.newReplicaSet = updated.object
+  rollout.oldReplicaSets = rollout.oldReplicaSets.map((old) => (old === replicaSet ? updated.object : old))
+  return null
 }
 
-/**
- * Scales a ReplicaSet and stores the result in `rollout`. Returns false without a request if the replica
- * count is unchanged.
- */
-export function* scaleInRollout(
-  rollout: Rollout,
-  replicaSet: ReplicaSet,
-  replicas: number,
-): Task<boolean | SyncError> {
-  if (replicasOf(replicaSet) === replicas) return false
-  const result = yield* scaleReplicaSet(rollout, replicaSet, replicas)
-  if (result instanceof SyncError) return result
-  if (rollout.newReplicaSet === replicaSet) rollout.newReplicaSet = result.replicaSet
-  else
-    rollout.oldReplicaSets = rollout.oldReplicaSets.map((candidate) =>
-      candidate === replicaSet ? result.replicaSet : candidate,
-    )
-  return result.scaled
-}
-
-function* recordScalingEvent(
-  deployment: Deployment,
-  type: 'Normal' | 'Warning',
-  message: string,
-): Task<void> {
-  yield* recordEvent({ object: deployment, type, reason: 'ScalingReplicaSet', message })
+function* recordScalingEvent(deployment: Deployment, name: string, from: number, to: number): Task<void> {
+  const message = `Scaled ${from < to ? 'up' : 'down'} replica set ${name} from ${from} to ${to}`
+  yield* recordEvent({ object: deployment, type: 'Normal', reason: 'ScalingReplicaSet', message })
 }
 
 /** Deletes old ReplicaSets beyond `revisionHistoryLimit`, the oldest revisions first. */
 export function* cleanupDeployment({ deployment, oldReplicaSets }: Rollout): Task<SyncError | null> {
   const limit = deployment.spec.revisionHistoryLimit
-  const unlimitedHistory = 2_147_483_647 // math.MaxInt32
-  if (limit === undefined || limit === unlimitedHistory) return null
+  if (limit === undefined || oldReplicaSets.length <= limit) return null
   const cleanable = oldReplicaSets.filter(({ metadata }) => metadata.deletionTimestamp === undefined)
-  const surplus = [...cleanable]
+  const surplus = cleanable
     .sort((a, b) => revisionOf(a) - revisionOf(b))
     .slice(0, Math.max(0, cleanable.length - limit))
   for (const replicaSet of surplus) {
     const { metadata, status } = replicaSet
+    // Deleting a ReplicaSet deletes its Pods, so wait until an up-to-date status confirms that it has none.
     const isObserved = (metadata.generation ?? 0) <= (status.observedGeneration ?? 0)
     if (status.replicas !== 0 || isActive(replicaSet) || !isObserved) continue
     yield* explain({

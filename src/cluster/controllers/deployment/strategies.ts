@@ -17,19 +17,23 @@ import {
 } from './replica-counts.ts'
 import { byCreation } from './revisions.ts'
 import type { Rollout } from './rollout.ts'
-import { getAllReplicaSets, isActive, SyncError, scaleInRollout, scaleReplicaSet } from './rollout.ts'
+import {
+  getAllReplicaSets,
+  isActive,
+  SyncError,
+  scaleReplicaSet,
+  updateSizeAndAnnotations,
+} from './rollout.ts'
 
 /** Scales the new ReplicaSet. Returns false if its size is unchanged. */
 export function* reconcileNewReplicaSet(rollout: Rollout): Task<boolean | SyncError> {
   const { deployment, newReplicaSet } = rollout
-  if (newReplicaSet === undefined || replicasOf(newReplicaSet) === replicasOf(deployment)) return false
+  if (newReplicaSet === undefined) return false
+  const current = replicasOf(newReplicaSet)
   const desired = replicasOf(deployment)
-  const tooMany = replicasOf(newReplicaSet) > desired
-  return yield* scaleInRollout(
-    rollout,
-    newReplicaSet,
-    tooMany ? desired : computeNewReplicas(deployment, getAllReplicaSets(rollout), newReplicaSet),
-  )
+  const target =
+    current >= desired ? desired : computeNewReplicas(deployment, getAllReplicaSets(rollout), current)
+  return yield* scaleReplicaSet(rollout, newReplicaSet, target)
 }
 
 /**
@@ -45,40 +49,40 @@ export function* reconcileOldReplicaSets(rollout: Rollout): Task<boolean | SyncE
   const { deployment, newReplicaSet } = rollout
   if (sumSpecReplicas(rollout.oldReplicaSets) === 0) return false
   const minAvailable = replicasOf(deployment) - maxUnavailable(deployment)
-  const newUnavailable =
-    newReplicaSet === undefined ? 0 : replicasOf(newReplicaSet) - availableOf(newReplicaSet)
+  const newUnavailable = newReplicaSet === undefined ? 0 : unavailableOf(newReplicaSet)
   const maxScaleDown = sumSpecReplicas(getAllReplicaSets(rollout)) - minAvailable - newUnavailable
   if (maxScaleDown <= 0) return false
   // Remove unavailable Pods first, because that doesn't reduce availability and they may never become ready.
-  const unhealthyRemoved = yield* removeOldReplicas(
-    rollout,
-    maxScaleDown,
-    (old) => replicasOf(old) - availableOf(old),
-  )
-  if (unhealthyRemoved === null || unhealthyRemoved instanceof SyncError) return unhealthyRemoved ?? false
-  const spare = sumAvailableReplicas(getAllReplicaSets(rollout)) - minAvailable
-  const healthyRemoved = spare <= 0 ? 0 : yield* removeOldReplicas(rollout, spare, replicasOf)
-  if (healthyRemoved === null || healthyRemoved instanceof SyncError) return healthyRemoved ?? false
+  // See https://github.com/kubernetes/kubernetes/issues/16737.
+  const unhealthyRemoved = yield* removeOldReplicas(rollout, maxScaleDown, unavailableOf)
+  if (unhealthyRemoved instanceof SyncError) return unhealthyRemoved
+  if (unhealthyRemoved === 'stale-status') return false
+  const surplusAvailable = sumAvailableReplicas(getAllReplicaSets(rollout)) - minAvailable
+  const healthyRemoved = yield* removeOldReplicas(rollout, surplusAvailable, replicasOf)
+  if (healthyRemoved instanceof SyncError) return healthyRemoved
+  if (healthyRemoved === 'stale-status') return false
   return unhealthyRemoved + healthyRemoved > 0
 }
 
+/** Negative while the status still counts Pods that an earlier scale-down removed. */
+const unavailableOf = (replicaSet: ReplicaSet): number => replicasOf(replicaSet) - availableOf(replicaSet)
+
 /**
- * Scales down the old ReplicaSets, oldest first, and returns the number of replicas removed. Returns null if
- * a ReplicaSet's status still counts Pods from an earlier scale-down, because it is then unknown how many can
- * safely be removed.
+ * Scales down the old ReplicaSets, oldest first, and returns the number of replicas removed. Stops at a stale
+ * status, which overstates availability and would let the rollout exceed `maxUnavailable`.
  */
 function* removeOldReplicas(
   rollout: Rollout,
   maxToRemove: number,
   countRemovable: (old: ReplicaSet) => number,
-): Task<number | null | SyncError> {
+): Task<number | 'stale-status' | SyncError> {
   let removed = 0
-  for (const old of [...rollout.oldReplicaSets].filter(isActive).sort(byCreation)) {
-    if (removed === maxToRemove) break
+  for (const old of rollout.oldReplicaSets.filter(isActive)) {
+    if (removed >= maxToRemove) break
     const removalCount = Math.min(countRemovable(old), maxToRemove - removed)
-    if (removalCount < 0) return null
+    if (removalCount < 0) return 'stale-status'
     if (removalCount === 0) continue
-    const scaled = yield* scaleInRollout(rollout, old, replicasOf(old) - removalCount)
+    const scaled = yield* scaleReplicaSet(rollout, old, replicasOf(old) - removalCount)
     if (scaled instanceof SyncError) return scaled
     removed += removalCount
   }
@@ -89,7 +93,7 @@ function* removeOldReplicas(
 export function* scaleOldReplicaSetsToZero(rollout: Rollout): Task<boolean | SyncError> {
   let didScale = false
   for (const old of rollout.oldReplicaSets.filter(isActive)) {
-    const scaled = yield* scaleInRollout(rollout, old, 0)
+    const scaled = yield* scaleReplicaSet(rollout, old, 0)
     if (scaled instanceof SyncError) return scaled
     didScale ||= scaled
   }
@@ -104,7 +108,7 @@ export function* scaleDeployment(rollout: Rollout): Task<SyncError | null> {
   const { deployment, newReplicaSet } = rollout
   const activeReplicaSet = findActiveOrLatest(rollout)
   if (activeReplicaSet !== undefined)
-    return errorOf(yield* scaleInRollout(rollout, activeReplicaSet, replicasOf(deployment)))
+    return errorOf(yield* scaleReplicaSet(rollout, activeReplicaSet, replicasOf(deployment)))
   if (isSaturated(deployment, newReplicaSet)) return errorOf(yield* scaleOldReplicaSetsToZero(rollout))
   return isRecreate(deployment) ? null : yield* scaleProportionally(rollout)
 }
@@ -119,7 +123,7 @@ const errorOf = (result: boolean | SyncError): SyncError | null =>
 function findActiveOrLatest(rollout: Rollout): ReplicaSet | undefined {
   const active = getAllReplicaSets(rollout).filter(isActive)
   if (active.length > 1) return undefined
-  return active[0] ?? rollout.newReplicaSet ?? [...rollout.oldReplicaSets].sort(byCreation).at(-1)
+  return active[0] ?? rollout.newReplicaSet ?? rollout.oldReplicaSets.at(-1)
 }
 
 /**
@@ -146,13 +150,10 @@ function* scaleProportionally(rollout: Rollout): Task<SyncError | null> {
   })
   for (const [index, replicaSet] of ordered.entries()) {
     const leftover = index === 0 ? toAdd - added : 0
-    const scaled = yield* scaleReplicaSet(rollout, replicaSet, Math.max(0, (sizes[index] ?? 0) + leftover))
-    if (scaled instanceof SyncError) return scaled
-    if (rollout.newReplicaSet === replicaSet) rollout.newReplicaSet = scaled.replicaSet
-    else
-      rollout.oldReplicaSets = rollout.oldReplicaSets.map((old) =>
-        old === replicaSet ? scaled.replicaSet : old,
-      )
+    const size = Math.max(0, (sizes[index] ?? 0) + leftover)
+    // Annotate even a ReplicaSet that keeps its size, or every later sync would see a scaling event.
+    const error = yield* updateSizeAndAnnotations(rollout, replicaSet, size)
+    if (error !== null) return error
   }
   return null
 }

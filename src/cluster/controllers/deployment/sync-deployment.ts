@@ -1,6 +1,7 @@
 // Syncs a Deployment's ReplicaSets, rollout and status. Models syncDeployment in deployment_controller.go.
 
 import { deepEqual } from '../../../simulator/json.ts'
+import { seconds } from '../../../simulator/micros.ts'
 import type { Task } from '../../../simulator/task.ts'
 import type { Deployment, DeploymentStatus } from '../../api/objects.ts'
 import { objectKey } from '../../api/objects.ts'
@@ -19,18 +20,18 @@ import {
   getProgressingCondition,
   hasProgressDeadline,
   isComplete,
-  newCondition,
   TIMED_OUT_REASON,
-  withCondition,
 } from './conditions.ts'
 import { getDesiredReplicasAnnotation, isRecreate, replicasOf } from './replica-counts.ts'
 import type { Rollout } from './rollout.ts'
 import {
   beginRollout,
   cleanupDeployment,
+  ensureNewReplicaSet,
   getAllReplicaSets,
   isActive,
   SyncError,
+  setProgressing,
   syncRevision,
   writeStatus,
 } from './rollout.ts'
@@ -53,28 +54,27 @@ export function* syncDeployment(key: string): Task<SyncResult> {
   const { claimed, error } = yield* claimObjects(claimant, REPLICA_SETS, [...owned, ...orphans])
   if (error !== null) return { error }
   const rollout = beginRollout(deployment, claimed, yield* wallClock())
-  const outcome = yield* advanceRollout(rollout)
-  if (outcome === null) return undefined
-  return outcome instanceof SyncError ? { error: outcome.message } : outcome
+  return toSyncResult(yield* advanceRollout(rollout))
 }
 
+const toSyncResult = (error: SyncError | null): SyncResult =>
+  error === null ? undefined : { error: error.message }
+
+/** Validation forbids an empty selector, but upstream checks again because it would adopt every orphan. */
 function* rejectEmptySelector(deployment: Deployment): Task<SyncResult> {
   const message = 'This deployment is selecting all pods. A non-empty selector is required.'
   yield* recordEvent({ object: deployment, type: 'Warning', reason: 'SelectingAll', message })
   const { generation = 0 } = deployment.metadata
   if ((deployment.status.observedGeneration ?? 0) >= generation) return undefined
   const status = { ...deployment.status, observedGeneration: generation }
-  const error = yield* writeStatus(beginRollout({ ...deployment, status }, [], 0))
-  return error === null ? undefined : { error: error.message }
+  return toSyncResult(yield* writeStatus({ deployment: { ...deployment, status } }))
 }
 
-type RolloutResult = SyncError | Exclude<SyncResult, undefined> | null
-
-function* advanceRollout(rollout: Rollout): Task<RolloutResult> {
+function* advanceRollout(rollout: Rollout): Task<SyncError | null> {
   const { deployment } = rollout
   if (deployment.metadata.deletionTimestamp !== undefined) {
-    const revisionError = yield* syncRevision(rollout, false)
-    return revisionError ?? (yield* syncStatus(rollout, false))
+    const revisionError = yield* syncRevision(rollout)
+    return revisionError ?? (yield* syncDeploymentStatus(rollout))
   }
   const pauseError = yield* checkPausedConditions(rollout)
   if (pauseError !== null) return pauseError
@@ -90,41 +90,44 @@ function isScalingEvent(rollout: Rollout): boolean {
     .some((replicaSet) => (getDesiredReplicasAnnotation(replicaSet) ?? desired) !== desired)
 }
 
-function* syncScale(rollout: Rollout): Task<RolloutResult> {
-  const error = (yield* syncRevision(rollout, false)) ?? (yield* scaleDeployment(rollout))
+/** Applies `spec.replicas` without advancing the rollout. */
+function* syncScale(rollout: Rollout): Task<SyncError | null> {
+  const error = (yield* syncRevision(rollout)) ?? (yield* scaleDeployment(rollout))
   if (error !== null) return error
   if (rollout.deployment.spec.paused === true) {
     const cleanupError = yield* cleanupDeployment(rollout)
     if (cleanupError !== null) return cleanupError
   }
-  return yield* syncStatus(rollout, false)
+  return yield* syncDeploymentStatus(rollout)
 }
 
-function* rolloutRolling(rollout: Rollout): Task<RolloutResult> {
-  const revisionError = yield* syncRevision(rollout, true)
+function* rolloutRolling(rollout: Rollout): Task<SyncError | null> {
+  const revisionError = yield* syncRevision(rollout)
   if (revisionError !== null) return revisionError
+  const createError = yield* ensureNewReplicaSet(rollout)
+  if (createError !== null) return createError
+  // Each sync takes one step, up or down. The resulting change to a ReplicaSet triggers the next sync.
   const scaledUp = yield* reconcileNewReplicaSet(rollout)
   if (scaledUp instanceof SyncError) return scaledUp
   const scaledDown = scaledUp ? false : yield* reconcileOldReplicaSets(rollout)
   if (scaledDown instanceof SyncError) return scaledDown
-  return yield* finishSync(rollout, scaledUp || scaledDown)
+  return yield* finishRolloutStep(rollout, scaledUp || scaledDown)
 }
 
-function* rolloutRecreate(rollout: Rollout): Task<RolloutResult> {
-  const revisionError = yield* syncRevision(rollout, false)
+function* rolloutRecreate(rollout: Rollout): Task<SyncError | null> {
+  const revisionError = yield* syncRevision(rollout)
   if (revisionError !== null) return revisionError
   const scaledDown = yield* scaleOldReplicaSetsToZero(rollout)
   if (scaledDown instanceof SyncError) return scaledDown
-  if (scaledDown || (yield* oldPodsRunning(rollout))) return yield* syncStatus(rollout, true)
-  if (rollout.newReplicaSet === undefined) {
-    const createError = yield* syncRevision(rollout, true)
-    if (createError !== null) return createError
-  }
+  if (scaledDown || (yield* oldPodsRunning(rollout))) return yield* syncRolloutStatus(rollout)
+  const createError = yield* ensureNewReplicaSet(rollout)
+  if (createError !== null) return createError
   const scaledUp = yield* reconcileNewReplicaSet(rollout)
   if (scaledUp instanceof SyncError) return scaledUp
-  return yield* finishSync(rollout, scaledUp)
+  return yield* finishRolloutStep(rollout, scaledUp)
 }
 
+/** Also checks the Pods, because `status.replicas` omits terminating Pods, whose containers may still run. */
 function* oldPodsRunning({ oldReplicaSets }: Rollout): Task<boolean> {
   for (const { metadata, status } of oldReplicaSets) {
     if (status.replicas > 0) return true
@@ -134,12 +137,13 @@ function* oldPodsRunning({ oldReplicaSets }: Rollout): Task<boolean> {
   return false
 }
 
-function* finishSync(rollout: Rollout, didScale: boolean): Task<RolloutResult> {
+function* finishRolloutStep(rollout: Rollout, didScale: boolean): Task<SyncError | null> {
+  // Keep the history until the rollout completes, because a failed rollout may need it for a rollback.
   if (!didScale && isComplete(rollout.deployment, rollout.deployment.status)) {
     const cleanupError = yield* cleanupDeployment(rollout)
     if (cleanupError !== null) return cleanupError
   }
-  return yield* syncStatus(rollout, true)
+  return yield* syncRolloutStatus(rollout)
 }
 
 /**
@@ -147,41 +151,52 @@ function* finishSync(rollout: Rollout, didScale: boolean): Task<RolloutResult> {
  * progress deadline.
  */
 function* checkPausedConditions(rollout: Rollout): Task<SyncError | null> {
-  const { deployment, now } = rollout
+  const { deployment } = rollout
   const condition = getProgressingCondition(deployment.status)
   if (!hasProgressDeadline(deployment) || condition?.reason === TIMED_OUT_REASON) return null
   const hasPausedCondition = condition?.reason === 'DeploymentPaused'
   const paused = deployment.spec.paused === true
   if (paused === hasPausedCondition) return null
-  const next = paused
-    ? newCondition('Progressing', 'Unknown', 'DeploymentPaused', 'Deployment is paused', now)
-    : newCondition('Progressing', 'Unknown', 'DeploymentResumed', 'Deployment is resumed', now)
-  yield* explain({ action: paused ? 'pause-rollout' : 'resume-rollout' })
-  rollout.deployment = { ...deployment, status: withCondition(deployment.status, next) }
+  if (paused) setProgressing(rollout, 'Unknown', 'DeploymentPaused', 'Deployment is paused')
+  else setProgressing(rollout, 'Unknown', 'DeploymentResumed', 'Deployment is resumed')
+  yield* explain({ did: paused ? 'pause-rollout' : 'resume-rollout' })
   return yield* writeStatus(rollout)
 }
 
-function* syncStatus(rollout: Rollout, rollingOut: boolean): Task<RolloutResult> {
+/** Updates the counts and the Available condition, without judging the rollout's progress. */
+function* syncDeploymentStatus(rollout: Rollout): Task<SyncError | null> {
   const { deployment, newReplicaSet, now } = rollout
-  const compute = rollingOut ? calculateRolloutStatus : calculateStatus
-  const status = compute(deployment, getAllReplicaSets(rollout), newReplicaSet, now)
-  if (deepEqual(status, deployment.status))
-    return rollingOut ? yield* requeueStuckDeployment(deployment, status, now) : null
+  const status = calculateStatus(deployment, getAllReplicaSets(rollout), newReplicaSet, now)
+  return deepEqual(status, deployment.status) ? null : yield* reportStatus(rollout, status)
+}
+
+function* syncRolloutStatus(rollout: Rollout): Task<SyncError | null> {
+  const { deployment, newReplicaSet, now } = rollout
+  const status = calculateRolloutStatus(deployment, getAllReplicaSets(rollout), newReplicaSet, now)
+  if (!deepEqual(status, deployment.status)) return yield* reportStatus(rollout, status)
+  yield* requeueStuckDeployment(rollout)
+  return null
+}
+
+function* reportStatus(rollout: Rollout, status: DeploymentStatus): Task<SyncError | null> {
+  const { deployment } = rollout
   const { updatedReplicas: updated = 0, availableReplicas: available = 0 } = status
   yield* explain({ action: 'report-rollout', updated, desired: replicasOf(deployment), available })
   rollout.deployment = { ...deployment, status }
   return yield* writeStatus(rollout)
 }
 
-/** A stuck rollout produces no events, so schedule a sync for one second after its progress deadline. */
-function* requeueStuckDeployment(deployment: Deployment, status: DeploymentStatus, now: number): Task<null> {
+/** Ensures that the deadline has passed, and has not merely been reached, when the sync checks it. */
+const DEADLINE_MARGIN_MICROS = seconds(1)
+
+/**
+ * A stuck rollout produces no watch events, so only a timer can notice that it has missed its deadline. See
+ * https://github.com/kubernetes/kubernetes/issues/34458.
+ */
+function* requeueStuckDeployment({ deployment, now }: Rollout): Task<void> {
+  const { status } = deployment
   const deadline = getProgressDeadline(deployment, status)
-  if (
-    deadline === null ||
-    getProgressingCondition(status)?.reason === TIMED_OUT_REASON ||
-    isComplete(deployment, status)
-  )
-    return null
-  yield* enqueueAtDeadline(objectKey(deployment), Math.max(0, deadline - now) + 1_000_000)
-  return null
+  const hasTimedOut = getProgressingCondition(status)?.reason === TIMED_OUT_REASON
+  if (deadline === null || hasTimedOut || isComplete(deployment, status)) return
+  yield* enqueueAtDeadline(objectKey(deployment), Math.max(0, deadline - now) + DEADLINE_MARGIN_MICROS)
 }

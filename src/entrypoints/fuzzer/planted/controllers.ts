@@ -56,8 +56,8 @@ export const controllerBugs: readonly PlantedBug[] = [
     changes: [
       {
         file: `${controllers}/deployment/replica-counts.ts`,
-        find: 'return currentTotal >= maxTotal\n    ? currentReplicas\n    : currentReplicas + Math.min(maxTotal - currentTotal, desired - currentReplicas)',
-        replace: 'return currentTotal > maxTotal * 10 ? currentReplicas : desired',
+        find: 'const maxTotal = desired + maxSurge(deployment)',
+        replace: 'const maxTotal = 10 * (desired + maxSurge(deployment))',
       },
     ],
     checks: ['rollout-limits'],
