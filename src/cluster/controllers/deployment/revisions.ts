@@ -63,7 +63,7 @@ export function buildReplicasAnnotations(deployment: Deployment): Labels {
 }
 
 /**
- * Adds the revision and the Deployment's annotations to the new ReplicaSet's `current` annotations. This is how
+ * Adds the revision and the Deployment's annotations to the new ReplicaSet's `current` ones. This is how
  * `kubectl rollout history` finds a change cause for each revision. Models SetNewReplicaSetAnnotations.
  */
 export function buildNewReplicaSetAnnotations(

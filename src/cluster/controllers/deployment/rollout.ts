@@ -205,7 +205,7 @@ export function* scaleReplicaSet(
   return error ?? true
 }
 
-/** Writes a ReplicaSet's size and replica annotations if either differs, and stores the result in `rollout`. */
+/** Writes a ReplicaSet's size and replica annotations if either differs, and updates `rollout`. */
 export function* updateSizeAndAnnotations(
   rollout: Rollout,
   replicaSet: ReplicaSet,

@@ -1,4 +1,4 @@
-// Keeps running counts of each ReplicaSet's Pods, which upstream doesn't. Every Pod change triggers a sync, so
+// Keeps running counts of each ReplicaSet's Pods, unlike upstream. Every Pod change triggers a sync, so
 // listing the Pods in each sync takes quadratic time, which is too slow here for a 150,000-Pod cluster.
 
 import type { CowMap } from '../../../simulator/collections/cow-map.ts'

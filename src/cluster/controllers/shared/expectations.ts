@@ -2,7 +2,10 @@
 // watch would make it create the same Pods twice. Models pkg/controller/controller_utils.go
 // (UIDTrackingControllerExpectations).
 
+import { minutes } from '../../../simulator/micros.ts'
+
 interface Expectation {
+  /** The creations not yet observed. Only a count, because the apiserver assigns the names and UIDs. */
   adds: number
   /**
    * The UIDs or keys of the objects to be deleted. Tracked individually so that repeated events for an object
@@ -15,7 +18,7 @@ interface Expectation {
 export type Expectations = Record<string, Expectation>
 
 /** Expectations expire so that a lost watch event cannot block a controller forever. */
-const TIMEOUT_MICROS = 5 * 60 * 1_000_000
+const TIMEOUT_MICROS = minutes(5)
 
 export function expectCreations(expectations: Expectations, key: string, count: number, now: number): void {
   expectations[key] = { adds: count, deletions: {}, timestamp: now }
@@ -46,8 +49,7 @@ export function isSatisfied(expectations: Expectations, key: string, now: number
   const expectation = expectations[key]
   if (expectation === undefined || now - expectation.timestamp > TIMEOUT_MICROS) return true
   if (expectation.adds > 0) return false
-  for (const _uid in expectation.deletions) return false
-  return true
+  return Object.keys(expectation.deletions).length === 0
 }
 
 export function forgetExpectations(expectations: Expectations, key: string): void {

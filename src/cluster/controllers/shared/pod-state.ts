@@ -1,5 +1,4 @@
-// Pod status helpers for controllers, including the criteria that rank Pods for deletion. Models
-// pkg/api/v1/pod/util.go.
+// Tells whether a Pod is active, ready or available. Models pkg/api/v1/pod/util.go.
 
 import { parseTime } from '../../../linux/encodings/time.ts'
 import { findCondition } from '../../api/conditions.ts'
@@ -41,15 +40,3 @@ export function microsUntilAvailable(pod: Pod, minReadySeconds: number, now: num
   const since = readySince(pod)
   return since === undefined ? null : Math.max(0, since + minReadySeconds * 1_000_000 - now)
 }
-
-/** Returns the highest restart count among the regular containers, and the highest among the sidecars. */
-export function maxRestarts({ spec, status }: Pod): readonly [number, number] {
-  const sidecars = (spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always')
-  const sidecarStatuses = (status.initContainerStatuses ?? []).filter(({ name }) =>
-    sidecars.some((sidecar) => sidecar.name === name),
-  )
-  return [maxRestartCount(status.containerStatuses), maxRestartCount(sidecarStatuses)]
-}
-
-const maxRestartCount = (statuses: Pod['status']['containerStatuses'] = []): number =>
-  statuses.reduce((max, { restartCount }) => Math.max(max, restartCount), 0)

@@ -8,12 +8,16 @@ import { objectKey } from '../../api/objects.ts'
 import { getControllerOf, newControllerRef } from '../../api/owner-references.ts'
 import type { ResourceRef } from '../../api/resources.ts'
 import { PODS } from '../../api/resources.ts'
-import type { Selector } from '../../api/selectors/label-selector.ts'
+import type { Selector, WorkloadWithSelector } from '../../api/selectors/label-selector.ts'
 import { getPodSelector, selectorMatches } from '../../api/selectors/label-selector.ts'
 import { api, failedWith } from '../../client/index.ts'
 import { cache } from '../shared/effects.ts'
 import { BY_CONTROLLER, ORPHANS } from '../shared/informers.ts'
-import type { Workload } from './selector.ts'
+
+/** An object that selects its dependents by label. */
+export interface Workload extends KubeObject, WorkloadWithSelector {
+  readonly spec: WorkloadWithSelector['spec'] & { readonly minReadySeconds?: number }
+}
 
 export interface ClaimResult<T extends KubeObject> {
   readonly claimed: readonly T[]
@@ -39,6 +43,8 @@ export function* claimObjects<T extends KubeObject>(
   candidates: readonly T[],
 ): Task<ClaimResult<T>> {
   const { object: owner, selector, filter = () => true } = claimant
+  // Once the owner is being deleted, the garbage collector alone decides what happens to its dependents.
+  const isOwnerDeleting = owner.metadata.deletionTimestamp !== undefined
   const claimed: T[] = []
   let error: string | null = null
   let isOwnerRechecked = false
@@ -48,11 +54,10 @@ export function* claimObjects<T extends KubeObject>(
     if (controller !== undefined) {
       if (controller.uid !== owner.metadata.uid) continue
       if (matches) claimed.push(candidate)
-      else if (owner.metadata.deletionTimestamp === undefined) error ??= yield* release(owner, ref, candidate)
+      else if (!isOwnerDeleting) error ??= yield* release(owner, ref, candidate)
       continue
     }
-    if (!matches || owner.metadata.deletionTimestamp !== undefined) continue
-    if (candidate.metadata.deletionTimestamp !== undefined) continue
+    if (!matches || isOwnerDeleting || candidate.metadata.deletionTimestamp !== undefined) continue
     if (!isOwnerRechecked) {
       const recheckError = yield* recheckOwner(claimant)
       if (recheckError !== null) return { claimed, error: recheckError }
@@ -100,6 +105,7 @@ function* adopt<T extends KubeObject>(
   object: T,
 ): Task<T | null | string> {
   const { namespace, name, uid } = object.metadata
+  // A UID is immutable, so including it makes the patch fail if another object has taken the name.
   const metadata = { uid, ownerReferences: [newControllerRef(owner)], ...(finalizers && { finalizers }) }
   const result = yield* api.patch(ref, namespace ?? null, name, 'strategic', { metadata })
   if (result.ok) return result.object
@@ -110,7 +116,7 @@ function* release(owner: KubeObject, ref: ResourceRef<KubeObject>, object: KubeO
   const { namespace, name, uid } = object.metadata
   const body = { metadata: { uid, ownerReferences: [{ $patch: 'delete', uid: owner.metadata.uid }] } }
   const result = yield* api.patch(ref, namespace ?? null, name, 'strategic', body)
-  // It is not an error if the object has already been deleted or released.
+  // Invalid means that the object has no owners left or was recreated, so there is nothing to release.
   if (result.ok || failedWith(result, 'NotFound') || failedWith(result, 'Invalid')) return null
   return result.status.message ?? 'patch failed'
 }

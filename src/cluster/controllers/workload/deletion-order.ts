@@ -4,9 +4,10 @@
 import { parseTime } from '../../../linux/encodings/time.ts'
 import { getOwn } from '../../../simulator/json.ts'
 import type { Pod } from '../../api/objects.ts'
-import { isReady, maxRestarts, readySince } from '../shared/pod-state.ts'
+import { isReady, readySince } from '../shared/pod-state.ts'
 
 const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost'
+const NANOS_PER_MICRO = 1000
 const PHASE_ORDER: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 }
 
 /**
@@ -29,6 +30,7 @@ export function getPodsToDelete(
   return [...pods].sort((a, b) => compare(a, b, countRelatedOnNode, now)).slice(0, count)
 }
 
+/** Sorts first the Pod whose loss matters least. The first criterion that differs decides. */
 function compare(a: Pod, b: Pod, countRelatedOnNode: (pod: Pod) => number, now: number): number {
   const byState =
     assignmentRank(a) - assignmentRank(b) ||
@@ -43,8 +45,8 @@ function compare(a: Pod, b: Pod, countRelatedOnNode: (pod: Pod) => number, now: 
     if (readyA === undefined || readyB === undefined) return readyA === undefined ? -1 : 1
     return compareAges(readyA, readyB, a, b, now)
   }
-  const [restartsA, restartsB] = [maxRestarts(a), maxRestarts(b)]
-  const byRestarts = restartsB[0] - restartsA[0] || restartsB[1] - restartsA[1]
+  const byRestarts =
+    maxContainerRestarts(b) - maxContainerRestarts(a) || maxSidecarRestarts(b) - maxSidecarRestarts(a)
   if (byRestarts !== 0) return byRestarts
   const [createdA, createdB] = [createdAt(a), createdAt(b)]
   return createdA === createdB ? byUid(a, b) : compareAges(createdA, createdB, a, b, now)
@@ -52,7 +54,7 @@ function compare(a: Pod, b: Pod, countRelatedOnNode: (pod: Pod) => number, now: 
 
 /**
  * Sorts younger Pods first. Ages in the same power-of-two bucket are ordered by UID, which is effectively
- * random.
+ * random. Always deleting the youngest would empty the node or zone that was added last.
  */
 function compareAges(sinceA: number, sinceB: number, a: Pod, b: Pod, now: number): number {
   return log2Age(now - sinceA) - log2Age(now - sinceB) || byUid(a, b)
@@ -61,7 +63,8 @@ function compareAges(sinceA: number, sinceB: number, a: Pod, b: Pod, now: number
 /** Returns floor(log2(age in nanoseconds)), or -1 if the age is not positive. */
 export function log2Age(ageMicros: number): number {
   if (ageMicros <= 0) return -1
-  let rest = ageMicros * 1000
+  // Math.log2 may round differently between JavaScript engines, which would break determinism.
+  let rest = ageMicros * NANOS_PER_MICRO
   let power = 0
   while (rest >= 2) {
     rest /= 2
@@ -79,4 +82,15 @@ const createdAt = (pod: Pod): number => parseTime(pod.metadata.creationTimestamp
 function deletionCost(pod: Pod): number {
   const text = pod.metadata.annotations?.[DELETION_COST] ?? '0'
   return /^-?(0|[1-9][0-9]*)$/.test(text) ? Number(text) : 0
+}
+
+const maxRestartCount = (statuses: Pod['status']['containerStatuses'] = []): number =>
+  statuses.reduce((max, { restartCount }) => Math.max(max, restartCount), 0)
+
+const maxContainerRestarts = (pod: Pod): number => maxRestartCount(pod.status.containerStatuses)
+
+function maxSidecarRestarts({ spec, status }: Pod): number {
+  const sidecars = (spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always')
+  const sidecarNames = sidecars.map(({ name }) => name)
+  return maxRestartCount(status.initContainerStatuses?.filter(({ name }) => sidecarNames.includes(name)))
 }

@@ -1,6 +1,7 @@
 // Maps Pod changes to the affected workloads. Models resolveControllerRef and the Pod event handlers of the
 // upstream workload controllers.
 
+import { seconds } from '../../../simulator/micros.ts'
 import type { KubeObject, Pod } from '../../api/objects.ts'
 import { objectKey } from '../../api/objects.ts'
 import type { ResourceRef } from '../../api/resources.ts'
@@ -12,8 +13,8 @@ import { creationObserved, deletionObserved, forgetExpectations } from '../share
 import { BY_NAMESPACE, OWNED_OBJECT_INDEXES } from '../shared/informers.ts'
 import { ownerOf } from '../shared/owner.ts'
 import { isReady } from '../shared/pod-state.ts'
+import type { Workload } from './claim.ts'
 import { labelsOrControllerChanged } from './claim.ts'
-import type { Workload } from './selector.ts'
 
 /** Creates a workload informer, indexed by owner and by namespace (to find adopters for an orphan). */
 export const workloadInformer = (ref: ResourceRef<KubeObject>): InformerSpec => ({
@@ -70,26 +71,27 @@ export function onPodChange(ref: ResourceRef<Workload>, change: Change, tools: C
   const { type, previous } = change
   const pod = change.object as Pod
   const owner = resolveControllerRef(ref, pod, tools)
-  const key = owner === undefined ? undefined : objectKey(owner)
+  // A deletion counts as observed once the Pod is terminating, without waiting for the grace period.
   if (type === 'delete' || pod.metadata.deletionTimestamp !== undefined) {
-    if (key === undefined) return
+    if (owner === undefined) return
+    const key = objectKey(owner)
     deletionObserved(tools.expectations, key, pod.metadata.uid)
     tools.enqueue(key)
     return
   }
-  const ownerMayHaveChanged = labelsOrControllerChanged(previous, pod)
-  const previousOwner =
-    previous === undefined || !ownerMayHaveChanged ? undefined : resolveControllerRef(ref, previous, tools)
-  if (previousOwner !== undefined && previousOwner !== owner) tools.enqueue(objectKey(previousOwner))
-  if (owner === undefined || key === undefined) {
-    if (ownerOf(pod) === undefined && ownerMayHaveChanged) enqueueAdopters(ref, pod, tools)
-    return
+  if (labelsOrControllerChanged(previous, pod)) {
+    const previousOwner = previous === undefined ? undefined : resolveControllerRef(ref, previous, tools)
+    if (previousOwner !== undefined && previousOwner !== owner) tools.enqueue(objectKey(previousOwner))
+    if (ownerOf(pod) === undefined) enqueueAdopters(ref, pod, tools)
   }
+  if (owner === undefined) return
+  const key = objectKey(owner)
   if (type === 'add') creationObserved(tools.expectations, key)
   tools.enqueue(key)
   const { minReadySeconds = 0 } = owner.spec
-  if (minReadySeconds > 0 && isReady(pod) && !(previous !== undefined && isReady(previous as Pod))) {
-    // Add one second, because condition timestamps have a resolution of one second.
-    tools.enqueueAfter(key, (minReadySeconds + 1) * 1_000_000)
-  }
+  if (minReadySeconds === 0) return
+  const wasReady = previous !== undefined && isReady(previous as Pod)
+  // No watch event marks the moment when a ready Pod becomes available. The extra second allows for the
+  // resolution of condition timestamps.
+  if (isReady(pod) && !wasReady) tools.enqueueAfter(key, seconds(minReadySeconds + 1))
 }

@@ -86,13 +86,10 @@ export function* createPods(
   yield* sleep(POD_PREPARATION_MICROS)
   let createdCount = 0
   let failure: PodFailure | null = null
-  for (
-    let batchSize = SLOW_START_INITIAL_BATCH_SIZE, next = 0;
-    failure === null && next < count;
+  let batchSize = SLOW_START_INITIAL_BATCH_SIZE
+  while (failure === null && createdCount < count) {
+    const batchPods = pods.slice(createdCount, createdCount + batchSize)
     batchSize *= 2
-  ) {
-    const batchPods = pods.slice(next, next + batchSize)
-    next += batchPods.length
     const results = yield* all<ApiResult<Pod>>(batchPods.map((pod) => requests.create(PODS, pod)))
     const events: EventDraft[] = []
     for (const [index, result] of results.entries()) {
@@ -103,13 +100,14 @@ export function* createPods(
     }
     yield* recordEvents(events)
   }
+  // The informer will never see the Pods that failed or were skipped, so stop expecting them.
   if (createdCount < count) yield* expectations.creationsObserved(key, count - createdCount)
   return failure
 }
 
 /**
  * Appends the Event for a create result, if one is needed, to `events`. Returns an error message or null. A
- * failure caused by a terminating namespace counts as success.
+ * failure caused by a terminating namespace counts as success, because retrying cannot help.
  */
 function reportCreation(
   owner: KubeObject,
@@ -137,22 +135,22 @@ function reportCreation(
 /** Deletes all Pods at once. The owner's next sync then waits until the informer has seen each deletion. */
 export function* deletePods(
   owner: KubeObject,
-  victims: readonly Pod[],
+  pods: readonly Pod[],
   formatEvent = defaultEventFormatter,
 ): Task<PodFailure | null> {
   const key = objectKey(owner)
   yield* expectations.deletions(
     key,
-    victims.map((pod) => pod.metadata.uid),
+    pods.map((pod) => pod.metadata.uid),
   )
   const results = yield* all<ApiResult<unknown>>(
-    victims.map(({ metadata: { namespace, name, uid } }) =>
+    pods.map(({ metadata: { namespace, name, uid } }) =>
       requests.delete(PODS, namespace, name, { preconditions: { uid } }),
     ),
   )
   let failure: PodFailure | null = null
   for (const [index, result] of results.entries()) {
-    const pod = victims[index]
+    const pod = pods[index]
     if (pod !== undefined) failure = (yield* reportDeletion(owner, pod, result, formatEvent)) ?? failure
   }
   return failure
@@ -170,6 +168,7 @@ function* reportDeletion(
     yield* recordEvent({ object: owner, type: 'Normal', reason: 'SuccessfulDelete', message })
     return null
   }
+  // A failed request causes no watch event, so stop expecting one.
   yield* expectations.deletionObserved(objectKey(owner), uid)
   if (failedWith(result, 'NotFound')) return null
   const message = result.status.message ?? 'unknown error'

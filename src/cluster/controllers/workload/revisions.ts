@@ -13,9 +13,9 @@ import { getPodSelector } from '../../api/selectors/label-selector.ts'
 import { api, failedWith } from '../../client/index.ts'
 import { cache, explain } from '../shared/effects.ts'
 import { BY_CONTROLLER, ORPHANS } from '../shared/informers.ts'
+import type { Workload } from './claim.ts'
 import { claimObjects } from './claim.ts'
 import { workloadInformer } from './owners.ts'
-import type { Workload } from './selector.ts'
 import { templateHash } from './template-hash.ts'
 
 export const revisionInformer = workloadInformer(CONTROLLER_REVISIONS)
