@@ -78,6 +78,25 @@ test('reports a rejected Pod once per sync and retries with backoff', () => {
   expect(world.list<ReplicaSet>('replicasets')[0]?.status.conditions).toBeUndefined()
 })
 
+test('retries an adoption instead of creating a Pod if it cannot recheck the ReplicaSet', () => {
+  const world = bootControllers(['replicaset-controller'])
+  world.put('pods', makePod('orphan').build())
+  world.runFor(1)
+  world.command({
+    type: 'fail',
+    method: 'GET',
+    path: '/apis/apps/v1/namespaces/default/replicasets/web',
+    times: 1,
+    status: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', code: 500 },
+  })
+  world.put('replicasets', makeReplicaSet('web').replicas(1).build())
+  world.runFor(3)
+  expect(world.writes()).not.toContain('POST /api/v1/namespaces/default/pods')
+  expect(world.list<Pod>('pods')).toMatchObject([
+    { metadata: { name: 'orphan', ownerReferences: [{ name: 'web' }] } },
+  ])
+})
+
 test('deletes Pods in order of scheduling, phase, readiness, deletion cost and colocation', () => {
   const now = 1_000_000_000
   const pods = [

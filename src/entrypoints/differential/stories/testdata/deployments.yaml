@@ -139,6 +139,13 @@
     - { create: deployments/web, pod: { serviceAccountName: robot } }
     - { create: serviceaccounts/robot }
     - { until: deployments/web, shows: '"availableReplicas":1' }
+- name: deployment-namespace-terminating
+  steps:
+    - { create: deployments/web, spec: { replicas: 0 } }
+    - { create: pods/held, metadata: *held }
+    - { delete: namespaces/$NS }
+    - { until: namespaces/$NS, shows: NamespaceDeletionContentFailure }
+    - *second
 - name: replicaset-other-owners
   steps:
     - { create: configmaps/owner }
