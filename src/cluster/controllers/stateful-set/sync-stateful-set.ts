@@ -7,9 +7,9 @@ import { deepEqual } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
 import type { ControllerRevision, StatefulSet } from '../../api/groups/apps.ts'
 import { STATEFUL_SETS } from '../../api/groups/apps.ts'
-import type { Pod } from '../../api/objects.ts'
+import type { Draft, Pod } from '../../api/objects.ts'
 import { PODS } from '../../api/resources.ts'
-import { api } from '../../client/index.ts'
+import { api, recordEvent } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
 import { cache, expectations, explain, wallClock } from '../shared/effects.ts'
 import { claimPods } from '../workload/claim.ts'
@@ -89,15 +89,28 @@ function* executePlan(
     const revisionFor = (ordinal: number) =>
       usesCurrentRevision(set, currentReplicas, ordinal) ? currentRevision : updateRevision
     const pods = create.map((ordinal) => newStatefulSetPod(set, revisionFor(ordinal), ordinal))
-    for (const pod of pods) {
-      const message = yield* createClaims(set, pod.metadata.name ?? '')
-      if (message !== null) return { reason: 'FailedCreate', message }
-    }
-    return yield* createPods(set, pods, formatEvent)
+    return yield* createPodsWithClaims(set, pods, formatEvent)
   }
   if (remove.length === 0) return null
   yield* explain({ action: 'delete-ordinals', pods: remove.map(({ metadata }) => metadata.name) })
   return yield* deletePods(set, remove, formatEvent)
+}
+
+/** Creates the claims first, because a Pod can't be scheduled without them. Models CreateStatefulPod. */
+function* createPodsWithClaims(
+  set: StatefulSet,
+  pods: readonly Draft<Pod>[],
+  formatEvent: PodEventFormatter,
+): Task<PodFailure | null> {
+  for (const pod of pods) {
+    const { name = '' } = pod.metadata
+    const claimError = yield* createClaims(set, name)
+    if (claimError === null) continue
+    const message = formatEvent('create', name, claimError)
+    yield* recordEvent({ object: set, type: 'Warning', reason: 'FailedCreate', message })
+    return { reason: 'FailedCreate', message: claimError }
+  }
+  return yield* createPods(set, pods, formatEvent)
 }
 
 /**
