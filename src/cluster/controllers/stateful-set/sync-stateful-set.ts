@@ -102,10 +102,12 @@ function* createPodsWithClaims(
   pods: readonly Draft<Pod>[],
   formatEvent: PodEventFormatter,
 ): Task<PodFailure | null> {
-  for (const pod of pods) {
+  for (const [index, pod] of pods.entries()) {
     const { name = '' } = pod.metadata
     const claimError = yield* createClaims(set, name)
     if (claimError === null) continue
+    // With the Parallel policy, the Pods before this one have their claims and can start.
+    if (index > 0) yield* createPods(set, pods.slice(0, index), formatEvent)
     const message = formatEvent('create', name, claimError)
     yield* recordEvent({ object: set, type: 'Warning', reason: 'FailedCreate', message })
     return { reason: 'FailedCreate', message: claimError }
