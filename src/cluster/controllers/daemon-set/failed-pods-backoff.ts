@@ -24,7 +24,9 @@ export function* applyFailedPodsBackoff(
   const deletable: Pod[] = []
   for (const pod of pods) {
     if (pod.status.phase === 'Failed') {
-      const key = `${daemonSet.metadata.uid}/${getTargetNodeName(pod) ?? ''}`
+      // The key includes the generation so that a corrected template takes effect at once.
+      const { observedGeneration = 0 } = daemonSet.status
+      const key = `${daemonSet.metadata.uid}/${observedGeneration}/${getTargetNodeName(pod) ?? ''}`
       const lastBackoff = yield* memory.get<Backoff>(key)
       // A backoff is forgotten after twice the maximum delay, as in client-go.
       const activeBackoff =
