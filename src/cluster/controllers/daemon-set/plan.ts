@@ -141,6 +141,7 @@ export function planRollingUpdate(snapshot: DaemonSetSnapshot): Plan {
     } else if (limits.surge > 0 && isAvailable(newPod, snapshot)) replaced.push(oldPod)
     else budgetUsed++
   }
+  if (limits.surge === 0) budgetUsed += unavailableOldPods.length
   const remainingBudget = Math.max(0, (limits.surge > 0 ? limits.surge : limits.unavailable) - budgetUsed)
   const toReplace = [...unavailableOldPods, ...availableOldPods.slice(0, remainingBudget)]
   return limits.surge > 0
