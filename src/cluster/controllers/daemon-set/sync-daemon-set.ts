@@ -12,6 +12,7 @@ import { recordEvent } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
 import { cache, expectations, explain, wallClock } from '../shared/effects.ts'
 import { isReady } from '../shared/pod-state.ts'
+import { requeueForAvailability } from '../workload/availability.ts'
 import { claimPods } from '../workload/claim.ts'
 import type { PodFailure } from '../workload/pods.ts'
 import { createPods, deletePods } from '../workload/pods.ts'
@@ -64,8 +65,9 @@ export function* syncDaemonSet(key: string): Task<SyncResult> {
     if (cleanupError !== null) return { error: cleanupError }
   }
   const statusError = yield* updateStatus(snapshot, expectationsSatisfied, history.collisionCount)
-  if (failure !== null || statusError !== null) return { error: failure?.message ?? statusError ?? '' }
-  return undefined
+  const firstError = failure?.message ?? statusError
+  if (firstError !== null) return { error: firstError }
+  return requeueForAvailability(claimed, daemonSet.spec.minReadySeconds ?? 0, snapshot.now)
 }
 
 /** Executes a plan. If any Pods are deleted, creations are deferred to the next sync. */

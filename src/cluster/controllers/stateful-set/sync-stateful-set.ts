@@ -12,6 +12,7 @@ import { PODS } from '../../api/resources.ts'
 import { api, recordEvent } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
 import { cache, expectations, explain, wallClock } from '../shared/effects.ts'
+import { requeueForAvailability } from '../workload/availability.ts'
 import { claimPods } from '../workload/claim.ts'
 import type { PodEventFormatter, PodFailure } from '../workload/pods.ts'
 import { BURST_REPLICAS, createPods, deletePods } from '../workload/pods.ts'
@@ -56,7 +57,8 @@ export function* syncStatefulSet(key: string): Task<SyncResult> {
   const historyError = yield* truncateHistory(set, ownedPods, currentRevision, history)
   const firstError =
     pvcError ?? pvcOwnerError ?? failure?.message ?? labelError ?? statusError ?? historyError
-  return firstError === null ? undefined : { error: firstError }
+  if (firstError !== null) return { error: firstError }
+  return requeueForAvailability(ownedPods, set.spec.minReadySeconds ?? 0, input.now)
 }
 
 /**
