@@ -33,7 +33,8 @@ const waitUntil = (pod: Pod, state: 'ready' | 'gone'): Plan => ({
   waiting: { waitsFor: pod.metadata.name, until: state },
 })
 
-const isBeingDeleted = ({ metadata }: Pod): boolean => metadata.deletionTimestamp !== undefined
+/** Includes Pods in a terminal phase, which still hold their name. */
+export const isBeingDeleted = ({ metadata }: Pod): boolean => metadata.deletionTimestamp !== undefined
 
 /** Returns true if the Pod is running and has been ready for `minReadySeconds`. */
 export function isAvailable(pod: Pod, { set, now }: Pick<SyncInput, 'set' | 'now'>): boolean {

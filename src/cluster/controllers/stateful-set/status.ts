@@ -1,10 +1,10 @@
 // The status of a StatefulSet, computed from its Pods. Models computeReplicaStatus and completeRollingUpdate.
 import type { Mutable } from '../../../simulator/json.ts'
 import type { StatefulSetStatus } from '../../api/groups/apps.ts'
-import { isReady, isTerminating } from '../shared/pod-state.ts'
+import { isReady } from '../shared/pod-state.ts'
 import { revisionOf } from './identity.ts'
 import type { SyncInput } from './plan.ts'
-import { isAvailable } from './plan.ts'
+import { isAvailable, isBeingDeleted } from './plan.ts'
 
 /** @param currentRevision The name of the revision used by Pods that have not been updated yet. */
 export function calculateStatus(
@@ -14,7 +14,7 @@ export function calculateStatus(
 ): StatefulSetStatus {
   const { set, pods, updateRevision } = input
   const countAtRevision = (revision: string): number =>
-    pods.filter((pod) => !isTerminating(pod) && revisionOf(pod) === revision).length
+    pods.filter((pod) => !isBeingDeleted(pod) && revisionOf(pod) === revision).length
   const readyReplicas = pods.filter((pod) => pod.status.phase === 'Running' && isReady(pod)).length
   const updatedReplicas = countAtRevision(updateRevision)
   const isRolling = set.spec.updateStrategy?.type === 'RollingUpdate'
