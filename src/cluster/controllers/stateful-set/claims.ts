@@ -8,7 +8,6 @@ import type { StatefulSet } from '../../api/groups/apps.ts'
 import type { KubeObject, OwnerReference, Pod } from '../../api/objects.ts'
 import { buildObjectKey } from '../../api/objects.ts'
 import { newControllerRef } from '../../api/owner-references.ts'
-import type { PersistentVolumeClaim } from '../../api/volumes/objects.ts'
 import { PERSISTENT_VOLUME_CLAIMS } from '../../api/volumes/objects.ts'
 import { api, failedWith, recordEvent } from '../../client/index.ts'
 import { cache, explain } from '../shared/effects.ts'
@@ -34,6 +33,7 @@ export function* createClaims(set: StatefulSet, pod: string): Task<string | null
   for (const template of templatesOf(set)) {
     const claim = getClaimName(template, pod)
     const existing = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, buildObjectKey(namespace, claim))
+    // The scheduler would reject a Pod that uses this claim, and a new claim needs the same name.
     if (existing?.metadata.deletionTimestamp !== undefined) return `pvc ${claim} is being deleted`
     if (existing !== undefined) continue
     yield* explain({ action: 'create-claim', claim })
@@ -50,23 +50,22 @@ export function* createClaims(set: StatefulSet, pod: string): Task<string | null
       spec: template.spec ?? {},
     })
     if (failedWith(createResult, 'AlreadyExists')) continue
-    const claimDescription = `Claim ${claim} Pod ${pod} in StatefulSet ${name}`
     if (createResult.ok) {
-      const message = `create ${claimDescription} success`
+      const message = `create Claim ${claim} Pod ${pod} in StatefulSet ${name} success`
       yield* recordEvent({ object: set, type: 'Normal', reason: 'SuccessfulCreate', message })
       continue
     }
-    const error = `failed to create PVC ${claim}: ${createResult.status.message ?? ''}`
-    const message = `create Claim ${claim} for Pod ${pod} in StatefulSet ${name} failed error: ${createResult.status.message ?? ''}`
+    const error = createResult.status.message ?? ''
+    const message = `create Claim ${claim} for Pod ${pod} in StatefulSet ${name} failed error: ${error}`
     yield* recordEvent({ object: set, type: 'Warning', reason: 'FailedCreate', message })
-    return error
+    return `failed to create PVC ${claim}: ${error}`
   }
   return null
 }
 
 /**
  * Returns the owner that the retention policy requires: a Pod that is being scaled down, the StatefulSet, or
- * null.
+ * null. The controller never deletes a claim: the garbage collector does, once that owner is gone.
  */
 function desiredClaimOwner(set: StatefulSet, pod: Pod): KubeObject | null {
   const { whenScaled, whenDeleted } = set.spec.persistentVolumeClaimRetentionPolicy ?? {}
@@ -82,11 +81,12 @@ function desiredClaimOwner(set: StatefulSet, pod: Pod): KubeObject | null {
  * error message or null.
  */
 export function* updateClaimOwners(set: StatefulSet, pods: readonly Pod[]): Task<string | null> {
-  for (const pod of templatesOf(set).length === 0 ? [] : pods) {
+  if (templatesOf(set).length === 0) return null
+  for (const pod of pods) {
     const owner = desiredClaimOwner(set, pod)
     for (const template of templatesOf(set)) {
       const key = buildObjectKey(set.metadata.namespace, getClaimName(template, pod.metadata.name))
-      const claim: PersistentVolumeClaim | undefined = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, key)
+      const claim = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, key)
       if (claim === undefined) continue
       const { ownerReferences: currentRefs = [] } = claim.metadata
       const refersToSetOrPod = ({ uid }: OwnerReference): boolean =>

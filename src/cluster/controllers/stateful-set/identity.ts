@@ -37,6 +37,7 @@ export function newStatefulSetPod(
   const name = `${set.metadata.name}-${ordinal}`
   const template = extractTemplate(revision)
   const claims = volumeClaimTemplates.map(({ metadata }) => metadata?.name ?? '')
+  // A claim template replaces a volume of the same name in the Pod template.
   const volumes = [
     ...claims.map((claim) => ({
       name: claim,
@@ -52,6 +53,7 @@ export function newStatefulSetPod(
       [REVISION_LABEL]: revision.metadata.name,
     },
     spec: {
+      // These give the Pod its stable DNS name under the headless Service, such as `db-0.db`.
       hostname: name,
       ...(serviceName === '' ? {} : { subdomain: serviceName }),
       ...(volumes.length === 0 ? {} : { volumes }),

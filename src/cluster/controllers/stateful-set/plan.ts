@@ -10,7 +10,7 @@ import { ordinalOf, revisionOf } from './identity.ts'
 export interface SyncInput {
   readonly set: StatefulSet
   readonly pods: readonly Pod[]
-  /** The name of the revision that matches the set's current template. */
+  /** The name of the revision that matches the set's latest template. */
   readonly updateRevision: string
   readonly now: number
 }
@@ -32,6 +32,8 @@ const waitUntil = (pod: Pod, state: 'ready' | 'gone'): Plan => ({
   ...NO_ACTION,
   waiting: { waitsFor: pod.metadata.name, until: state },
 })
+
+const isOrdered = ({ spec }: StatefulSet): boolean => spec.podManagementPolicy !== 'Parallel'
 
 /** Includes Pods in a terminal phase, which still hold their name. */
 export const isBeingDeleted = ({ metadata }: Pod): boolean => metadata.deletionTimestamp !== undefined
@@ -72,10 +74,10 @@ function assignSlots({ set, pods }: SyncInput): ReplicaSlots {
 
 export function planNextStep(input: SyncInput): Plan {
   const slots = assignSlots(input)
-  const isOrdered = input.set.spec.podManagementPolicy !== 'Parallel'
-  return (
-    (isOrdered ? planOrderedScaling(slots, input) : planParallelScaling(slots)) ?? planUpdate(slots, input)
-  )
+  const scalingPlan = isOrdered(input.set) ? planOrderedScaling(slots, input) : planParallelScaling(slots)
+  // Scaling comes first. With OrderedReady, a Pod that never becomes ready therefore blocks even the update
+  // that would repair it, and has to be deleted by hand.
+  return scalingPlan ?? planUpdate(slots, input)
 }
 
 /**
@@ -87,7 +89,7 @@ export function listPendingPods(input: SyncInput): readonly Pod[] {
   for (const pod of assignSlots(input).replicas) {
     if (pod?.status.phase === 'Pending') pending.push(pod)
     const blocksLaterPods = pod === undefined || planWait(pod, input) !== null
-    if (blocksLaterPods && input.set.spec.podManagementPolicy !== 'Parallel') break
+    if (blocksLaterPods && isOrdered(input.set)) break
   }
   return pending
 }
@@ -99,28 +101,27 @@ function planOrderedScaling(
 ): Plan | null {
   for (const [index, pod] of replicas.entries()) {
     if (pod === undefined) return create(startOrdinal + index)
+    // A Succeeded Pod is replaced too, because an evicted Pod's phase depends only on its exit codes.
     if (isTerminal(pod) && !isBeingDeleted(pod)) return remove(pod)
     const wait = planWait(pod, input)
     if (wait !== null) return wait
   }
-  const [last] = condemned
-  if (last === undefined) return null
-  if (isBeingDeleted(last)) return waitUntil(last, 'gone')
-  // An unhealthy condemned Pod is only deleted if no condemned Pod with a lower ordinal is unhealthy.
-  const firstUnhealthyPod = condemned.findLast((pod) => isBeingDeleted(pod) || !isAvailable(pod, input))
-  const canDelete = firstUnhealthyPod === undefined || firstUnhealthyPod === last || isAvailable(last, input)
-  return canDelete ? remove(last) : waitUntil(last, 'ready')
+  const [highest, ...lower] = condemned
+  if (highest === undefined) return null
+  if (isBeingDeleted(highest)) return waitUntil(highest, 'gone')
+  // An unavailable Pod is deleted only if all its predecessors are healthy, as in processCondemned. This lets
+  // a scale-up whose last Pod never started be undone.
+  const arePredecessorsHealthy = lower.every((pod) => !isBeingDeleted(pod) && isAvailable(pod, input))
+  return isAvailable(highest, input) || arePredecessorsHealthy ? remove(highest) : waitUntil(highest, 'ready')
 }
 
 /** Scales all Pods at once. Returns null if there is nothing to create or delete. */
 function planParallelScaling({ replicas, startOrdinal, condemned }: ReplicaSlots): Plan | null {
   const missingOrdinals = replicas.flatMap((pod, index) => (pod === undefined ? [startOrdinal + index] : []))
   if (missingOrdinals.length > 0) return create(...missingOrdinals)
-  const terminalPods = replicas.filter((pod) => pod !== undefined && isTerminal(pod))
-  const podsToRemove = [...terminalPods, ...condemned].filter(
-    (pod) => pod !== undefined && !isBeingDeleted(pod),
-  )
-  return podsToRemove.length === 0 ? null : remove(...podsToRemove.filter((pod) => pod !== undefined))
+  const terminalPods = replicas.filter((pod) => pod !== undefined).filter(isTerminal)
+  const podsToRemove = [...terminalPods, ...condemned].filter((pod) => !isBeingDeleted(pod))
+  return podsToRemove.length === 0 ? null : remove(...podsToRemove)
 }
 
 /** Deletes the outdated Pod with the highest ordinal, once all higher ordinals are updated and available. */

@@ -3,15 +3,17 @@
 // informer has observed the previous sync's writes, whereas upstream repeats the writes and the apiserver
 // rejects the duplicates.
 
+import type { Mutable } from '../../../simulator/json.ts'
 import { deepEqual } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
-import type { ControllerRevision, StatefulSet } from '../../api/groups/apps.ts'
+import type { ControllerRevision, StatefulSet, StatefulSetStatus } from '../../api/groups/apps.ts'
 import { STATEFUL_SETS } from '../../api/groups/apps.ts'
 import type { Draft, Pod } from '../../api/objects.ts'
 import { PODS } from '../../api/resources.ts'
 import { api, recordEvent } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
 import { cache, expectations, explain, wallClock } from '../shared/effects.ts'
+import { isReady } from '../shared/pod-state.ts'
 import { requeueForAvailability } from '../workload/availability.ts'
 import { claimPods } from '../workload/claim.ts'
 import type { PodEventFormatter, PodFailure } from '../workload/pods.ts'
@@ -22,8 +24,7 @@ import { writeStatus } from '../workload/status.ts'
 import { createClaims, updateClaimOwners } from './claims.ts'
 import { newStatefulSetPod, ordinalOf, POD_NAME_LABEL, revisionOf } from './identity.ts'
 import type { Plan, SyncInput } from './plan.ts'
-import { listPendingPods, planNextStep } from './plan.ts'
-import { calculateStatus } from './status.ts'
+import { isAvailable, isBeingDeleted, listPendingPods, planNextStep } from './plan.ts'
 
 /** The ControllerRevision label that holds the template hash. */
 const REVISION_HASH_LABEL = 'controller.kubernetes.io/hash'
@@ -35,7 +36,6 @@ export function* syncStatefulSet(key: string): Task<SyncResult> {
     return undefined
   }
   if (!(yield* expectations.satisfied(key))) return undefined
-  const isBeingDeleted = set.metadata.deletionTimestamp !== undefined
   const history = yield* syncHistory(STATEFUL_SETS, set, REVISION_HASH_LABEL)
   if ('error' in history) return history
   const { claimed: ownedPods, error } = yield* claimPods(STATEFUL_SETS, set, {
@@ -45,18 +45,13 @@ export function* syncStatefulSet(key: string): Task<SyncResult> {
   const updateRevision = history.current.metadata.name
   const input: SyncInput = { set, pods: ownedPods, updateRevision, now: yield* wallClock() }
   const currentRevision = findCurrentRevision(set, history)
-  const plan = isBeingDeleted ? null : planNextStep(input)
-  const pvcError = isBeingDeleted ? null : yield* createMissingClaims(input)
-  const pvcOwnerError = isBeingDeleted ? null : yield* updateClaimOwners(set, ownedPods)
-  const failure =
-    plan === null || pvcOwnerError !== null
-      ? null
-      : yield* executePlan(plan, input, currentRevision, history.current)
-  const labelError = isBeingDeleted ? null : yield* restorePodNameLabels(ownedPods)
-  const statusError = yield* reportStatus(input, currentRevision, history, plan?.waiting)
+  // The garbage collector is deleting or orphaning the Pods of a deleted set, so only its status is updated.
+  const plan = set.metadata.deletionTimestamp === undefined ? planNextStep(input) : null
+  const podError =
+    plan === null ? null : yield* syncPodsAndClaims(plan, input, currentRevision, history.current)
+  const statusError = yield* updateStatus(input, currentRevision, history, plan?.waiting)
   const historyError = yield* truncateHistory(set, ownedPods, currentRevision, history)
-  const firstError =
-    pvcError ?? pvcOwnerError ?? failure?.message ?? labelError ?? statusError ?? historyError
+  const firstError = podError ?? statusError ?? historyError
   if (firstError !== null) return { error: firstError }
   return requeueForAvailability(ownedPods, set.spec.minReadySeconds ?? 0, input.now)
 }
@@ -70,6 +65,22 @@ const findCurrentRevision = (
   { current: updateRevision, old }: RevisionHistory,
 ): ControllerRevision =>
   old.find(({ metadata }) => metadata.name === status.currentRevision) ?? updateRevision
+
+/** Returns the first error message, or null. */
+function* syncPodsAndClaims(
+  plan: Plan,
+  input: SyncInput,
+  currentRevision: ControllerRevision,
+  updateRevision: ControllerRevision,
+): Task<string | null> {
+  const claimError = yield* createMissingClaims(input)
+  const ownerError = yield* updateClaimOwners(input.set, input.pods)
+  // Deleting a Pod while its claims have the wrong owner would break the retention policy.
+  const failure =
+    ownerError === null ? yield* executePlan(plan, input, currentRevision, updateRevision) : null
+  const labelError = yield* restorePodNameLabels(input.pods)
+  return claimError ?? ownerError ?? failure?.message ?? labelError
+}
 
 function* executePlan(
   plan: Plan,
@@ -87,7 +98,7 @@ function* executePlan(
     yield* explain({ action: 'create-ordinals', pods: create.map((ordinal) => `${name}-${ordinal}`) })
     // Recompute `currentReplicas`, because the stored status still counts the Pod that the update has just
     // deleted.
-    const { currentReplicas = 0 } = calculateStatus(input, currentRevision.metadata.name, 0)
+    const currentReplicas = countAtRevision(input.pods, currentRevision.metadata.name)
     const revisionFor = (ordinal: number) =>
       usesCurrentRevision(set, currentReplicas, ordinal) ? currentRevision : updateRevision
     const pods = create.map((ordinal) => newStatefulSetPod(set, revisionFor(ordinal), ordinal))
@@ -119,12 +130,13 @@ function* createPodsWithClaims(
 
 /**
  * Returns true if the update has not reached this ordinal, so a missing Pod is recreated from the old
- * template.
+ * template. Models newVersionedStatefulSetPod.
  */
 function usesCurrentRevision({ spec }: StatefulSet, currentReplicas: number, ordinal: number): boolean {
   const { type, rollingUpdate } = spec.updateStrategy ?? {}
   const startOrdinal = spec.ordinals?.start ?? 0
   if (rollingUpdate !== undefined) return ordinal < startOrdinal + (rollingUpdate.partition ?? 0)
+  // Updates start at the highest ordinal, so the Pods that still have the old template are the lowest.
   return type === 'RollingUpdate' && ordinal < startOrdinal + currentReplicas
 }
 
@@ -152,7 +164,44 @@ function* restorePodNameLabels(pods: readonly Pod[]): Task<string | null> {
   return null
 }
 
-function* reportStatus(
+/** Excludes Pods that are being deleted, so that a rollout's progress shows as soon as it deletes one. */
+const countAtRevision = (pods: readonly Pod[], revision: string): number =>
+  pods.filter((pod) => !isBeingDeleted(pod) && revisionOf(pod) === revision).length
+
+/**
+ * Models computeReplicaStatus and completeRollingUpdate. Only a rolling update ever completes, so with
+ * OnDelete, `currentRevision` stays behind even after every Pod has been replaced.
+ */
+function calculateStatus(
+  input: SyncInput,
+  currentRevision: string,
+  collisionCount: number,
+): StatefulSetStatus {
+  const { set, pods, updateRevision } = input
+  const readyReplicas = pods.filter((pod) => pod.status.phase === 'Running' && isReady(pod)).length
+  const updatedReplicas = countAtRevision(pods, updateRevision)
+  const isRolling = set.spec.updateStrategy?.type === 'RollingUpdate'
+  // Compare with `spec.replicas`, because the update is not complete while a Pod is missing.
+  const isComplete =
+    isRolling &&
+    [pods.length, updatedReplicas, readyReplicas].every((count) => count === (set.spec.replicas ?? 1))
+  const currentReplicas = isComplete ? updatedReplicas : countAtRevision(pods, currentRevision)
+  const status: Mutable<StatefulSetStatus> = {
+    replicas: pods.length,
+    availableReplicas: pods.filter((pod) => isAvailable(pod, input)).length,
+    collisionCount,
+    currentRevision: isComplete ? updateRevision : currentRevision,
+    updateRevision,
+  }
+  // Go omits zero values.
+  if (set.metadata.generation !== undefined) status.observedGeneration = set.metadata.generation
+  if (readyReplicas > 0) status.readyReplicas = readyReplicas
+  if (currentReplicas > 0) status.currentReplicas = currentReplicas
+  if (updatedReplicas > 0) status.updatedReplicas = updatedReplicas
+  return status
+}
+
+function* updateStatus(
   input: SyncInput,
   currentRevision: ControllerRevision,
   { collisionCount = 0 }: RevisionHistory,
@@ -166,6 +215,7 @@ function* reportStatus(
   return yield* writeStatus(STATEFUL_SETS, set, status)
 }
 
+/** Unlike in a DaemonSet, revisions that are in use don't count toward `revisionHistoryLimit`. */
 function* truncateHistory(
   set: StatefulSet,
   pods: readonly Pod[],
@@ -174,5 +224,5 @@ function* truncateHistory(
 ): Task<string | null> {
   const liveRevisions = new Set([currentRevision.metadata.name, ...pods.map(revisionOf)])
   const unusedRevisions = old.filter(({ metadata }) => !liveRevisions.has(metadata.name))
-  return yield* trimHistory(set, unusedRevisions, () => false)
+  return yield* trimHistory(set, unusedRevisions)
 }

@@ -127,7 +127,7 @@ function* createRevision(
 export function* trimHistory(
   owner: RevisionedWorkload,
   old: readonly ControllerRevision[],
-  isInUse: (revision: ControllerRevision) => boolean,
+  isInUse: (revision: ControllerRevision) => boolean = () => false,
 ): Task<string | null> {
   const { revisionHistoryLimit: historyLimit = 10 } = owner.spec
   const surplus = old.length - historyLimit
