@@ -1,5 +1,6 @@
 // Runs one Pod of each DaemonSet on every eligible node. Models pkg/controller/daemon/daemon_controller.go.
 
+import { deepEqual } from '../../../simulator/json.ts'
 import { DAEMON_SETS } from '../../api/groups/apps.ts'
 import type { Node } from '../../api/objects.ts'
 import { objectKey } from '../../api/objects.ts'
@@ -26,8 +27,9 @@ export const daemonSetController: Controller = {
   onChange(change, tools) {
     if (change.ref === NODES) onNodeChange(change, tools)
     else if (change.ref === DAEMON_SETS) onWorkloadChange(change, tools)
-    else if (change.ref !== PODS) onRevisionChange(change, tools)
-    else for (const podChange of splitPodReplacement(change)) onPodChange(DAEMON_SETS, podChange, tools)
+    else if (change.ref === PODS)
+      for (const podChange of splitPodReplacement(change)) onPodChange(DAEMON_SETS, podChange, tools)
+    else onRevisionChange(change, tools)
   },
   sync: lazySync('syncDaemonSet'),
 }
@@ -43,20 +45,16 @@ function onRevisionChange({ type, object }: Change, tools: ChangeTools): void {
  * because the subsequent deletion of the node's Pods triggers a sync.
  */
 function onNodeChange({ type, object, previous }: Change, tools: ChangeTools): void {
-  const [node, oldNode] = [object as Node, previous as Node | undefined]
+  const node = object as Node
+  const oldNode = previous as Node | undefined
   if (type === 'delete') return
+  // Most node updates change only the status, and comparing references skips them cheaply.
   if (oldNode?.metadata.labels === node.metadata.labels && oldNode?.spec.taints === node.spec.taints) return
   for (const daemonSet of tools.list(DAEMON_SETS)) {
     const checkPlacement = createPlacementCheck(daemonSet)
-    const newPlacement = checkPlacement(node)
-    const oldPlacement =
-      oldNode === undefined
-        ? { shouldRun: false, shouldContinueRunning: newPlacement.shouldContinueRunning }
-        : checkPlacement(oldNode)
-    if (
-      newPlacement.shouldRun !== oldPlacement.shouldRun ||
-      newPlacement.shouldContinueRunning !== oldPlacement.shouldContinueRunning
-    )
-      tools.enqueue(objectKey(daemonSet))
+    const placement = checkPlacement(node)
+    const needsSync =
+      oldNode === undefined ? placement.shouldRun : !deepEqual(placement, checkPlacement(oldNode))
+    if (needsSync) tools.enqueue(objectKey(daemonSet))
   }
 }

@@ -3,22 +3,29 @@
 
 import type { DaemonSet } from '../../api/groups/apps.ts'
 import { TEMPLATE_GENERATION } from '../../api/groups/apps.ts'
-import type { Draft, Node, Pod, PodSpec, Toleration } from '../../api/objects.ts'
+import type { Draft, KubeObject, Node, Pod, PodSpec, Toleration } from '../../api/objects.ts'
 import { affinityMatches, getRequiredNodeAffinity } from '../../api/selectors/node-affinity.ts'
 import { findUntoleratedTaint } from '../../api/selectors/tolerations.ts'
 import { podFromTemplate } from '../workload/pods.ts'
 
 /** The label that holds the template hash, on both Pods and ControllerRevisions. */
-export const REVISION_HASH = 'controller-revision-hash'
+export const REVISION_HASH_LABEL = 'controller-revision-hash'
+
+export const revisionHashOf = ({ metadata }: KubeObject): string | undefined =>
+  metadata.labels?.[REVISION_HASH_LABEL]
 
 const buildTolerations = (effect: string, ...names: readonly string[]): readonly Toleration[] =>
   names.map((name) => ({ key: `node.kubernetes.io/${name}`, operator: 'Exists', effect }))
 
-/** The tolerations added to every DaemonSet Pod. */
+/**
+ * A daemon serves its own node and can't move, so it also runs on unhealthy and cordoned nodes. Models
+ * AddOrUpdateDaemonPodTolerations.
+ */
 const DEFAULT_TOLERATIONS = [
   ...buildTolerations('NoExecute', 'not-ready', 'unreachable'),
   ...buildTolerations('NoSchedule', 'disk-pressure', 'memory-pressure', 'pid-pressure', 'unschedulable'),
 ]
+/** A network plugin runs on the host network, and has to start before the Pod network is available. */
 const HOST_NETWORK_TOLERATIONS = [
   ...DEFAULT_TOLERATIONS,
   ...buildTolerations('NoSchedule', 'network-unavailable'),
@@ -39,13 +46,13 @@ function addDaemonTolerations({ tolerations = [], hostNetwork }: Partial<PodSpec
 export interface Placement {
   /** True if a Pod should be scheduled to the node. */
   readonly shouldRun: boolean
-  /** True if an existing Pod may keep running on the node. */
+  /** True if an existing Pod may keep running on the node, as it may under a NoSchedule taint. */
   readonly shouldContinueRunning: boolean
 }
 
 const INELIGIBLE: Placement = Object.freeze({ shouldRun: false, shouldContinueRunning: false })
 
-/** Returns a function that checks nodes for one DaemonSet. */
+/** Ignores free resources: a Pod that doesn't fit is still created, and stays Pending or preempts others. */
 export function createPlacementCheck({ spec: { template } }: DaemonSet): (node: Node) => Placement {
   const spec: PodSpec = template.spec ?? { containers: [] }
   const required = getRequiredNodeAffinity(spec)
@@ -62,7 +69,10 @@ export function createPlacementCheck({ spec: { template } }: DaemonSet): (node: 
   }
 }
 
-/** The Pod is bound by the scheduler, but its node affinity allows only `node`. */
+/**
+ * Pins the Pod with node affinity instead of `nodeName`, so that it goes through the scheduler. This replaces
+ * the template's required node affinity, which `node` is already known to match.
+ */
 export function buildDaemonPod(daemonSet: DaemonSet, node: string, hash: string): Draft<Pod> {
   const { template } = daemonSet.spec
   const { affinity } = template.spec ?? {}
@@ -75,7 +85,7 @@ export function buildDaemonPod(daemonSet: DaemonSet, node: string, hash: string)
   return podFromTemplate(daemonSet, template, {
     labels: {
       'pod-template-generation': daemonSet.metadata.annotations?.[TEMPLATE_GENERATION] ?? '1',
-      [REVISION_HASH]: hash,
+      [REVISION_HASH_LABEL]: hash,
     },
     spec: {
       affinity: { ...affinity, nodeAffinity },

@@ -1,10 +1,10 @@
-// Finds the Pods of a DaemonSet to delete, and the nodes that need one. Models podsShouldBeOnNode of daemon_controller.go
-// and rollingUpdate of pkg/controller/daemon/update.go.
+// Finds the Pods of a DaemonSet to delete, and the nodes that need one. Models podsShouldBeOnNode and
+// rollingUpdate in pkg/controller/daemon.
 import { getScaledValue } from '../../api/formats/int-or-string.ts'
 import type { DaemonSet } from '../../api/groups/apps.ts'
 import type { Node, Pod } from '../../api/objects.ts'
-import { isReady, microsUntilAvailable } from '../shared/pod-state.ts'
-import { createPlacementCheck, getTargetNodeName, REVISION_HASH } from './placement.ts'
+import { isReady, isTerminal, microsUntilAvailable } from '../shared/pod-state.ts'
+import { createPlacementCheck, getTargetNodeName, revisionHashOf } from './placement.ts'
 
 export interface DaemonSetSnapshot {
   readonly daemonSet: DaemonSet
@@ -25,8 +25,16 @@ export interface Plan {
 }
 
 const compareStrings = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
-/** A sort key: 0 for a bound Pod and 1 for an unscheduled one. */
-const unscheduledRank = ({ spec }: Pod): number => ((spec.nodeName ?? '') === '' ? 1 : 0)
+const isBound = ({ spec }: Pod): boolean => (spec.nodeName ?? '') !== ''
+
+/** Sorts the Pod that is most worth keeping first. Models podByCreationTimestampAndPhase. */
+function byBoundThenOldest(a: Pod, b: Pod): number {
+  if (isBound(a) !== isBound(b)) return isBound(a) ? -1 : 1
+  return (
+    compareStrings(a.metadata.creationTimestamp, b.metadata.creationTimestamp) ||
+    compareStrings(a.metadata.name, b.metadata.name)
+  )
+}
 
 export function groupPodsByNode(pods: readonly Pod[]): ReadonlyMap<string, readonly Pod[]> {
   const podsByNode = new Map<string, Pod[]>()
@@ -37,30 +45,30 @@ export function groupPodsByNode(pods: readonly Pod[]): ReadonlyMap<string, reado
     if (nodePods === undefined) podsByNode.set(node, [pod])
     else nodePods.push(pod)
   }
-  for (const nodePods of podsByNode.values())
-    nodePods.sort(
-      (a, b) =>
-        unscheduledRank(a) - unscheduledRank(b) ||
-        compareStrings(a.metadata.creationTimestamp, b.metadata.creationTimestamp) ||
-        compareStrings(a.metadata.name, b.metadata.name),
-    )
+  for (const nodePods of podsByNode.values()) nodePods.sort(byBoundThenOldest)
   return podsByNode
 }
 
 const isNotTerminating = ({ metadata }: Pod): boolean => metadata.deletionTimestamp === undefined
-const isTerminalPhase = ({ status }: Pod): boolean =>
-  status.phase === 'Failed' || status.phase === 'Succeeded'
 
-export const isPodUpdated = ({ metadata }: Pod, hash: string): boolean =>
-  metadata.labels?.[REVISION_HASH] === hash
+export const isPodUpdated = (pod: Pod, hash: string): boolean => revisionHashOf(pod) === hash
 
 export const isAvailable = (
   pod: Pod,
   { daemonSet, now }: Pick<DaemonSetSnapshot, 'daemonSet' | 'now'>,
 ): boolean => microsUntilAvailable(pod, daemonSet.spec.minReadySeconds ?? 0, now) === 0
 
+/** A rolling update advances only when no Pod is missing or surplus, so that it starts from accurate counts. */
+export function planNextStep(snapshot: DaemonSetSnapshot): Plan {
+  const plan = planPlacement(snapshot)
+  const hasWork = plan.nodesNeedingPods.length > 0 || plan.podsToDelete.length > 0
+  if (hasWork || snapshot.daemonSet.spec.updateStrategy?.type !== 'RollingUpdate') return plan
+  const { surge, unavailable } = computeUpdateLimits(snapshot)
+  return surge > 0 ? planUpdateWithSurge(snapshot, surge) : planUpdateWithoutSurge(snapshot, unavailable)
+}
+
 /** Plans one Pod on each node that should have one, and none elsewhere. */
-export function planPlacement(snapshot: DaemonSetSnapshot): Plan {
+function planPlacement(snapshot: DaemonSetSnapshot): Plan {
   const { daemonSet, nodes, pods } = snapshot
   const checkPlacement = createPlacementCheck(daemonSet)
   const nodesNeedingPods: string[] = []
@@ -72,8 +80,8 @@ export function planPlacement(snapshot: DaemonSetSnapshot): Plan {
     if (shouldRun && nodePods.length === 0) nodesNeedingPods.push(name)
     else if (shouldContinueRunning) {
       const remaining = nodePods.filter(isNotTerminating)
-      const running = remaining.filter((pod) => !isTerminalPhase(pod))
-      podsToDelete.push(...remaining.filter(isTerminalPhase), ...findExcessPods(running, snapshot))
+      const running = remaining.filter((pod) => !isTerminal(pod))
+      podsToDelete.push(...remaining.filter(isTerminal), ...findExcessPods(running, snapshot))
       // With `maxSurge`, the replacement doesn't have to wait for the old Pod to finish terminating.
       if (shouldRun && running.length === 0 && computeUpdateLimits(snapshot).surge > 0)
         nodesNeedingPods.push(name)
@@ -84,7 +92,7 @@ export function planPlacement(snapshot: DaemonSetSnapshot): Plan {
   const names = new Set(nodes.map(({ metadata }) => metadata.name))
   for (const [name, podsOnNode] of pods)
     if (!names.has(name))
-      podsToDelete.push(...podsOnNode.filter((pod) => isNotTerminating(pod) && unscheduledRank(pod) === 1))
+      podsToDelete.push(...podsOnNode.filter((pod) => isNotTerminating(pod) && !isBound(pod)))
   return { nodesNeedingPods, podsToDelete }
 }
 
@@ -103,6 +111,7 @@ function findExcessPods(running: readonly Pod[], snapshot: DaemonSetSnapshot): r
   return canDeleteOld ? [...duplicates, oldPod] : duplicates
 }
 
+/** Converts `maxUnavailable` and `maxSurge` to numbers of nodes, rounding percentages up. */
 function computeUpdateLimits({ daemonSet, nodes }: DaemonSetSnapshot): {
   readonly unavailable: number
   readonly surge: number
@@ -112,39 +121,64 @@ function computeUpdateLimits({ daemonSet, nodes }: DaemonSetSnapshot): {
   const desiredCount = nodes.filter((node) => checkPlacement(node).shouldRun).length
   const surge = getScaledValue(maxSurge, desiredCount, true) ?? 0
   const unavailable = getScaledValue(maxUnavailable, desiredCount, true) ?? 0
+  // With both limits at zero, the update could never advance.
   return surge === 0 && unavailable === 0 ? { surge, unavailable: 1 } : { surge, unavailable }
 }
 
-/** Selects the next outdated Pods to replace without exceeding `maxUnavailable` or `maxSurge`. */
-export function planRollingUpdate(snapshot: DaemonSetSnapshot): Plan {
-  const { nodes, pods, hash } = snapshot
-  const limits = computeUpdateLimits(snapshot)
-  const checkPlacement = createPlacementCheck(snapshot.daemonSet)
-  const unavailableOldPods: Pod[] = []
-  const availableOldPods: Pod[] = []
-  const replaced: Pod[] = []
-  let budgetUsed = 0
-  for (const node of nodes) {
-    const nodePods = (pods.get(node.metadata.name) ?? []).filter(isNotTerminating)
-    if (nodePods.length === 0 && !checkPlacement(node).shouldRun) continue
-    const newPods = nodePods.filter((pod) => isPodUpdated(pod, hash))
-    const [oldPod, ...extraOldPods] = nodePods.filter((pod) => !isPodUpdated(pod, hash))
-    const hasDuplicates = newPods.length > 1 || extraOldPods.length > 0
-    const [newPod] = newPods
-    if (hasDuplicates) budgetUsed++
-    else if (oldPod === undefined) {
-      const needsNoBudget = limits.surge > 0 || (newPod !== undefined && isAvailable(newPod, snapshot))
-      if (!needsNoBudget) budgetUsed++
-    } else if (newPod === undefined) {
-      if (isAvailable(oldPod, snapshot)) availableOldPods.push(oldPod)
-      else unavailableOldPods.push(oldPod)
-    } else if (limits.surge > 0 && isAvailable(newPod, snapshot)) replaced.push(oldPod)
-    else budgetUsed++
+/** A node's progress in a rolling update, ignoring terminating Pods. Models findUpdatedPodsOnNode. */
+interface NodeUpdate {
+  readonly nodeName: string
+  readonly oldPod: Pod | undefined
+  readonly newPod: Pod | undefined
+}
+
+/**
+ * Lists the nodes that have a Pod or should have one. Once `planPlacement` has nothing to delete, a node has
+ * at most one Pod, or with `maxSurge`, a ready old Pod and a new one that isn't available yet.
+ */
+function listNodeUpdates({ daemonSet, nodes, pods, hash }: DaemonSetSnapshot): readonly NodeUpdate[] {
+  const checkPlacement = createPlacementCheck(daemonSet)
+  return nodes.flatMap((node) => {
+    const nodeName = node.metadata.name
+    const nodePods = (pods.get(nodeName) ?? []).filter(isNotTerminating)
+    if (nodePods.length === 0 && !checkPlacement(node).shouldRun) return []
+    const oldPod = nodePods.find((pod) => !isPodUpdated(pod, hash))
+    const newPod = nodePods.find((pod) => isPodUpdated(pod, hash))
+    return [{ nodeName, oldPod, newPod }]
+  })
+}
+
+/**
+ * Deletes old Pods, which `planPlacement` then replaces. Unavailable ones are deleted regardless of the
+ * limit, because that costs no availability and lets a corrected template repair a stuck rollout.
+ */
+function planUpdateWithoutSurge(snapshot: DaemonSetSnapshot, maxUnavailable: number): Plan {
+  const updates = listNodeUpdates(snapshot)
+  const isUnavailable = (pod: Pod | undefined): boolean => pod === undefined || !isAvailable(pod, snapshot)
+  const unavailableCount = updates.filter(({ oldPod, newPod }) => isUnavailable(oldPod ?? newPod)).length
+  const budget = Math.max(0, maxUnavailable - unavailableCount)
+  const oldPods = updates.flatMap(({ oldPod }) => oldPod ?? [])
+  const candidates = oldPods.filter((pod) => isAvailable(pod, snapshot))
+  return {
+    nodesNeedingPods: [],
+    podsToDelete: [...oldPods.filter(isUnavailable), ...candidates.slice(0, budget)],
   }
-  if (limits.surge === 0) budgetUsed += unavailableOldPods.length
-  const remainingBudget = Math.max(0, (limits.surge > 0 ? limits.surge : limits.unavailable) - budgetUsed)
-  const toReplace = [...unavailableOldPods, ...availableOldPods.slice(0, remainingBudget)]
-  return limits.surge > 0
-    ? { nodesNeedingPods: toReplace.flatMap((pod) => getTargetNodeName(pod) ?? []), podsToDelete: replaced }
-    : { nodesNeedingPods: [], podsToDelete: toReplace }
+}
+
+/**
+ * Starts new Pods beside old ones, which `planPlacement` then deletes. A node whose old Pod is unavailable
+ * gets its new Pod regardless of the limit.
+ */
+function planUpdateWithSurge(snapshot: DaemonSetSnapshot, maxSurge: number): Plan {
+  const unavailableNodes: string[] = []
+  const candidates: string[] = []
+  let surgeCount = 0
+  for (const { nodeName, oldPod, newPod } of listNodeUpdates(snapshot)) {
+    if (oldPod === undefined) continue
+    if (newPod !== undefined) surgeCount++
+    else if (isAvailable(oldPod, snapshot)) candidates.push(nodeName)
+    else unavailableNodes.push(nodeName)
+  }
+  const budget = Math.max(0, maxSurge - surgeCount)
+  return { nodesNeedingPods: [...unavailableNodes, ...candidates.slice(0, budget)], podsToDelete: [] }
 }

@@ -3,14 +3,16 @@
 
 import type { Mutable } from '../../../simulator/json.ts'
 import { deepEqual } from '../../../simulator/json.ts'
+import { minutes, seconds } from '../../../simulator/micros.ts'
 import type { Task } from '../../../simulator/task.ts'
 import type { DaemonSet, DaemonSetStatus } from '../../api/groups/apps.ts'
 import { DAEMON_SETS } from '../../api/groups/apps.ts'
 import type { Pod } from '../../api/objects.ts'
+import { objectKey } from '../../api/objects.ts'
 import { NODES } from '../../api/resources.ts'
 import { recordEvent } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
-import { cache, expectations, explain, wallClock } from '../shared/effects.ts'
+import { cache, enqueue, expectations, explain, memory, wallClock } from '../shared/effects.ts'
 import { isReady } from '../shared/pod-state.ts'
 import { requeueForAvailability } from '../workload/availability.ts'
 import { claimPods } from '../workload/claim.ts'
@@ -18,13 +20,23 @@ import type { PodFailure } from '../workload/pods.ts'
 import { createPods, deletePods } from '../workload/pods.ts'
 import { syncHistory, trimHistory } from '../workload/revisions.ts'
 import { writeStatus } from '../workload/status.ts'
-import { applyFailedPodsBackoff } from './failed-pods-backoff.ts'
-import { buildDaemonPod, createPlacementCheck, getTargetNodeName, REVISION_HASH } from './placement.ts'
+import {
+  buildDaemonPod,
+  createPlacementCheck,
+  getTargetNodeName,
+  REVISION_HASH_LABEL,
+  revisionHashOf,
+} from './placement.ts'
 import type { DaemonSetSnapshot, Plan } from './plan.ts'
-import { groupPodsByNode, isAvailable, isPodUpdated, planPlacement, planRollingUpdate } from './plan.ts'
+import { groupPodsByNode, isAvailable, isPodUpdated, planNextStep } from './plan.ts'
 
 /** The maximum number of Pods created or deleted per sync. */
 const BURST_REPLICAS = 250
+
+const INITIAL_BACKOFF_MICROS = seconds(1)
+const MAX_BACKOFF_MICROS = minutes(15)
+/** A backoff starts over after this long without a failure, as in client-go. */
+const BACKOFF_EXPIRY_MICROS = 2 * MAX_BACKOFF_MICROS
 
 export function* syncDaemonSet(key: string): Task<SyncResult> {
   const daemonSet = yield* cache.get(DAEMON_SETS, key)
@@ -38,11 +50,11 @@ export function* syncDaemonSet(key: string): Task<SyncResult> {
   // Check expectations before reading the Pods, so that a change that arrives in between is not acted on
   // twice.
   const expectationsSatisfied = yield* expectations.satisfied(key)
-  const history = yield* syncHistory(DAEMON_SETS, daemonSet, REVISION_HASH)
+  const history = yield* syncHistory(DAEMON_SETS, daemonSet, REVISION_HASH_LABEL)
   if ('error' in history) return history
   const { claimed, error } = yield* claimPods(DAEMON_SETS, daemonSet)
   if (error !== null) return { error }
-  const hash = history.current.metadata.labels?.[REVISION_HASH] ?? ''
+  const hash = revisionHashOf(history.current) ?? ''
   const nodes = yield* cache.list(NODES)
   const snapshot: DaemonSetSnapshot = {
     daemonSet,
@@ -53,14 +65,9 @@ export function* syncDaemonSet(key: string): Task<SyncResult> {
   }
   let failure: PodFailure | null = null
   if (expectationsSatisfied) {
-    const placementPlan = planPlacement(snapshot)
-    const isSettled = placementPlan.nodesNeedingPods.length === 0 && placementPlan.podsToDelete.length === 0
-    const shouldRollOut = isSettled && daemonSet.spec.updateStrategy?.type === 'RollingUpdate'
-    failure = yield* syncNodes(shouldRollOut ? planRollingUpdate(snapshot) : placementPlan, snapshot)
-    const isInUse = (label: string | undefined): boolean =>
-      claimed.some(({ metadata }) => metadata.labels?.[REVISION_HASH] === label)
-    const cleanupError = yield* trimHistory(daemonSet, history.old, ({ metadata }) =>
-      isInUse(metadata.labels?.[REVISION_HASH]),
+    failure = yield* syncNodes(planNextStep(snapshot), snapshot)
+    const cleanupError = yield* trimHistory(daemonSet, history.old, (revision) =>
+      claimed.some((pod) => revisionHashOf(pod) === revisionHashOf(revision)),
     )
     if (cleanupError !== null) return { error: cleanupError }
   }
@@ -88,6 +95,44 @@ function* syncNodes(
   return yield* createPods(daemonSet, pods)
 }
 
+interface Backoff {
+  /** When a failed Pod was last deleted from the node. */
+  readonly since: number
+  readonly delay: number
+}
+
+/**
+ * Returns the Pods that can be deleted now. A kubelet that rejects a Pod will probably reject its replacement
+ * too, so failed Pods are deleted with an exponential backoff per node. Models failedPodsBackoff.
+ */
+function* applyFailedPodsBackoff(
+  pods: readonly Pod[],
+  { daemonSet, now }: DaemonSetSnapshot,
+): Task<readonly Pod[]> {
+  const { observedGeneration = 0 } = daemonSet.status
+  const deletable: Pod[] = []
+  for (const pod of pods) {
+    if (pod.status.phase === 'Failed') {
+      // The key includes the generation so that a corrected template takes effect at once.
+      const key = `${daemonSet.metadata.uid}/${observedGeneration}/${getTargetNodeName(pod) ?? ''}`
+      const backoff = yield* memory.get<Backoff>(key)
+      const remainingMicros = backoff === undefined ? 0 : backoff.since + backoff.delay - now
+      if (remainingMicros > 0) {
+        yield* enqueue(objectKey(daemonSet), remainingMicros)
+        continue
+      }
+      yield* memory.set(key, { since: now, delay: getNextDelay(backoff, now) })
+    }
+    deletable.push(pod)
+  }
+  return deletable
+}
+
+function getNextDelay(backoff: Backoff | undefined, now: number): number {
+  if (backoff === undefined || now - backoff.since > BACKOFF_EXPIRY_MICROS) return INITIAL_BACKOFF_MICROS
+  return Math.min(backoff.delay * 2, MAX_BACKOFF_MICROS)
+}
+
 function* recordTerminalPodEvent(daemonSet: DaemonSet, daemonPod: Pod): Task<void> {
   const { metadata, status } = daemonPod
   const description = `daemon pod ${metadata.namespace}/${metadata.name} on node ${getTargetNodeName(daemonPod) ?? ''}`
@@ -108,6 +153,7 @@ function calculateStatus(
   const { daemonSet, nodes, pods, hash } = snapshot
   const checkPlacement = createPlacementCheck(daemonSet)
   const eligibleNodes = nodes.filter((node) => checkPlacement(node).shouldRun)
+  // The status counts nodes, so during a surge only the older of a node's two Pods is considered.
   const scheduledPods = eligibleNodes.flatMap(({ metadata }) => pods.get(metadata.name)?.[0] ?? [])
   const available = scheduledPods.filter((pod) => isAvailable(pod, snapshot)).length
   const updated = scheduledPods.filter((pod) => isPodUpdated(pod, hash)).length
