@@ -54,7 +54,7 @@ export function* syncDaemonSet(key: string): Task<SyncResult> {
   if ('error' in history) return history
   const { claimed, error } = yield* claimPods(DAEMON_SETS, daemonSet)
   if (error !== null) return { error }
-  const hash = revisionHashOf(history.current) ?? ''
+  const hash = revisionHashOf(history.latest) ?? ''
   const nodes = yield* cache.list(NODES)
   const snapshot: DaemonSetSnapshot = {
     daemonSet,

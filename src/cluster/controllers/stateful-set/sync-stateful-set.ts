@@ -42,13 +42,13 @@ export function* syncStatefulSet(key: string): Task<SyncResult> {
     filter: (pod) => ordinalOf(set, pod) !== undefined,
   })
   if (error !== null) return { error }
-  const updateRevision = history.current.metadata.name
+  const updateRevision = history.latest.metadata.name
   const input: SyncInput = { set, pods: ownedPods, updateRevision, now: yield* wallClock() }
   const currentRevision = findCurrentRevision(set, history)
   // The garbage collector is deleting or orphaning the Pods of a deleted set, so only its status is updated.
   const plan = set.metadata.deletionTimestamp === undefined ? planNextStep(input) : null
   const podError =
-    plan === null ? null : yield* syncPodsAndClaims(plan, input, currentRevision, history.current)
+    plan === null ? null : yield* syncPodsAndClaims(plan, input, currentRevision, history.latest)
   const statusError = yield* updateStatus(input, currentRevision, history, plan?.waiting)
   const historyError = yield* truncateHistory(set, ownedPods, currentRevision, history)
   const firstError = podError ?? statusError ?? historyError
@@ -57,14 +57,11 @@ export function* syncStatefulSet(key: string): Task<SyncResult> {
 }
 
 /**
- * Returns the revision named by `status.currentRevision`, which Pods use until they are updated. Falls back
- * to the history's `current`, which is the revision of the latest template.
+ * Returns the revision named by `status.currentRevision`, which Pods use until they are updated. A new
+ * StatefulSet has none, and starts at the latest revision.
  */
-const findCurrentRevision = (
-  { status }: StatefulSet,
-  { current: updateRevision, old }: RevisionHistory,
-): ControllerRevision =>
-  old.find(({ metadata }) => metadata.name === status.currentRevision) ?? updateRevision
+const findCurrentRevision = ({ status }: StatefulSet, { latest, old }: RevisionHistory): ControllerRevision =>
+  old.find(({ metadata }) => metadata.name === status.currentRevision) ?? latest
 
 /** Returns the first error message, or null. */
 function* syncPodsAndClaims(

@@ -18,6 +18,10 @@ import { claimObjects } from './claim.ts'
 import { workloadInformer } from './owners.ts'
 import { templateHash } from './template-hash.ts'
 
+/** Leaves room for the hash within the 253-character name limit. */
+const MAX_NAME_PREFIX_LENGTH = 223
+const DEFAULT_HISTORY_LIMIT = 10
+
 export const revisionInformer = workloadInformer(CONTROLLER_REVISIONS)
 
 /** A workload with a history of templates. */
@@ -30,8 +34,8 @@ export interface RevisionedWorkload extends Workload {
 }
 
 export interface RevisionHistory {
-  /** The revision that matches the workload's current template. */
-  readonly current: ControllerRevision
+  /** The revision that matches `spec.template`. A StatefulSet calls this its update revision. */
+  readonly latest: ControllerRevision
   /** Oldest first. */
   readonly old: readonly ControllerRevision[]
   /** The caller must store this in the status, because revision names depend on it. */
@@ -66,19 +70,19 @@ export function* syncHistory<T extends RevisionedWorkload>(
   if (error !== null) return { error }
   const data = buildRevisionPatch(owner)
   const sorted = [...claimed].sort(byRevision)
-  const matchingRevision = sorted.filter((revision) => deepEqual(revision.data, data)).at(-1)
+  const matchingRevision = sorted.findLast((revision) => deepEqual(revision.data, data))
   const old = sorted.filter((revision) => revision !== matchingRevision)
   const nextRevision = (old.at(-1)?.revision ?? 0) + 1
   const { collisionCount } = owner.status
   if (matchingRevision === undefined) return yield* createRevision(owner, hashLabel, data, nextRevision, old)
-  if (matchingRevision.revision >= nextRevision) return { current: matchingRevision, old, collisionCount }
-  yield* explain({ action: 'reuse-revision', name: matchingRevision.metadata.name, revision: nextRevision })
+  if (matchingRevision.revision >= nextRevision) return { latest: matchingRevision, old, collisionCount }
+  yield* explain({ did: 'reuse-revision', name: matchingRevision.metadata.name, revision: nextRevision })
   const updateResult = yield* api.update(CONTROLLER_REVISIONS, {
     ...matchingRevision,
     revision: nextRevision,
   })
   return updateResult.ok
-    ? { current: updateResult.object, old, collisionCount }
+    ? { latest: updateResult.object, old, collisionCount }
     : { error: updateResult.status.message ?? 'update failed' }
 }
 
@@ -95,13 +99,11 @@ function* createRevision(
 ): Task<RevisionHistory | { readonly error: string }> {
   const { name, namespace = '', annotations } = owner.metadata
   const { template } = owner.spec
-  // Leaves room for the hash within the 253-character name limit.
-  const maxPrefixLength = 223
   let { collisionCount } = owner.status
   for (;;) {
     const hash = templateHash(template, collisionCount)
     const metadata = {
-      name: `${name.slice(0, maxPrefixLength)}-${hash}`,
+      name: `${name.slice(0, MAX_NAME_PREFIX_LENGTH)}-${hash}`,
       namespace,
       labels: { ...template.metadata?.labels, [hashLabel]: hash },
       // The annotations include the change cause that `kubectl rollout history` displays.
@@ -111,12 +113,13 @@ function* createRevision(
     yield* explain({ action: 'create-revision', revision })
     const draft = { apiVersion: 'apps/v1', kind: 'ControllerRevision', metadata, data, revision } as const
     const createResult = yield* api.create(CONTROLLER_REVISIONS, draft)
-    if (createResult.ok) return { current: createResult.object, old, collisionCount }
+    if (createResult.ok) return { latest: createResult.object, old, collisionCount }
     if (!failedWith(createResult, 'AlreadyExists'))
       return { error: createResult.status.message ?? 'create failed' }
     const existing = yield* api.get(CONTROLLER_REVISIONS, namespace, metadata.name)
     if (!existing.ok) return { error: existing.status.message ?? 'get failed' }
-    if (deepEqual(existing.object.data, data)) return { current: existing.object, old, collisionCount }
+    // Equal data is no collision: an earlier sync created the revision, and the informer hasn't seen it yet.
+    if (deepEqual(existing.object.data, data)) return { latest: existing.object, old, collisionCount }
     collisionCount = (collisionCount ?? 0) + 1
   }
 }
@@ -129,7 +132,7 @@ export function* trimHistory(
   old: readonly ControllerRevision[],
   isInUse: (revision: ControllerRevision) => boolean = () => false,
 ): Task<string | null> {
-  const { revisionHistoryLimit: historyLimit = 10 } = owner.spec
+  const { revisionHistoryLimit: historyLimit = DEFAULT_HISTORY_LIMIT } = owner.spec
   const surplus = old.length - historyLimit
   // A negative limit retains all revisions.
   if (surplus <= 0 || historyLimit < 0) return null
