@@ -58,7 +58,7 @@ export const isAvailable = (
   { daemonSet, now }: Pick<DaemonSetSnapshot, 'daemonSet' | 'now'>,
 ): boolean => microsUntilAvailable(pod, daemonSet.spec.minReadySeconds ?? 0, now) === 0
 
-/** A rolling update advances only when no Pod is missing or surplus, so that it starts from accurate counts. */
+/** A rolling update advances only when no Pod is missing or surplus, so that its counts are accurate. */
 export function planNextStep(snapshot: DaemonSetSnapshot): Plan {
   const plan = planPlacement(snapshot)
   const hasWork = plan.nodesNeedingPods.length > 0 || plan.podsToDelete.length > 0
