@@ -154,3 +154,38 @@
   steps:
     - { create: daemonsets/agent, spec: { minReadySeconds: 3600 }, pod: *one }
     - { delete: controllerrevisions/@agent }
+- name: statefulset-claim-terminating
+  steps:
+    - *class
+    - &held { create: persistentvolumeclaims/data-db-0, metadata: { finalizers: [example.com/hold] }, spec: { storageClassName: $NS } }
+    - { create: statefulsets/db, pod: *unscheduled, spec: { <<: *claiming, replicas: 1 } }
+    - { delete: persistentvolumeclaims/data-db-0 }
+    - { delete: pods/db-0 }
+- name: statefulset-later-claim-fails
+  steps:
+    - *class
+    - *held
+    - { <<: *held, create: persistentvolumeclaims/data-db-1 }
+    - { delete: persistentvolumeclaims/data-db-1 }
+    - { create: statefulsets/db, pod: *unscheduled, spec: *claiming }
+- name: statefulset-failed-pod-held
+  steps:
+    - { create: statefulsets/db, pod: *unscheduled }
+    - { patch: pods/db-0, metadata: { finalizers: [example.com/hold] } }
+    - { patch: pods/db-0/status, status: { phase: Failed } }
+- name: statefulset-min-ready-raised
+  steps:
+    - { create: statefulsets/db }
+    - { patch: statefulsets/db, spec: { minReadySeconds: 20 } }
+    - { until: statefulsets/db, shows: '"availableReplicas":1' }
+- name: daemonset-min-ready-raised
+  placesPods: true
+  steps:
+    - { create: daemonsets/agent, pod: *one }
+    - { patch: daemonsets/agent, spec: { minReadySeconds: 20 } }
+    - { until: daemonsets/agent, shows: '"numberAvailable":1' }
+- name: daemonset-stuck-twice
+  steps:
+    - { create: daemonsets/agent }
+    - { patch: daemonsets/agent, container: { image: 'busybox:0.404' } }
+    - { patch: daemonsets/agent, container: { env: [{ name: ATTEMPT, value: second }] } }
