@@ -1,6 +1,7 @@
 // Runs a Job's Pods until enough have succeeded, counting each Pod exactly once. Models
 // pkg/controller/job/job_controller.go.
 
+import { minutes, seconds } from '../../../simulator/micros.ts'
 import { JOBS } from '../../api/groups/batch.ts'
 import { PODS } from '../../api/resources.ts'
 import type { Controller } from '../shared/controller.ts'
@@ -23,5 +24,8 @@ export const jobController: Controller = {
     else for (const podChange of splitPodReplacement(change)) onPodChange(podChange, tools)
   },
   sync: (key) => (isOrphanKey(key) ? syncOrphanPod(key) : syncJob(key)),
-  baseRetryMicros: 1_000_000,
+  // DefaultJobApiBackOff and MaxJobApiBackOff. The controller doesn't watch quotas or ServiceAccounts, so only
+  // a retry discovers that a rejected Pod would now be admitted.
+  baseRetryMicros: seconds(1),
+  maxRetryMicros: minutes(1),
 }
