@@ -49,9 +49,10 @@ export function* syncCronJob(key: string): Task<SyncResult> {
 function* requeueAtNextSchedule(key: string): Task<undefined> {
   const cronJob = yield* cache.get(CRON_JOBS, key)
   const timing = cronJob && parseTiming(cronJob)
-  const delay =
-    timing === undefined ? null : microsUntilNextSchedule(timing.schedule, timing.zone, yield* wallClock())
-  if (delay !== null) yield* enqueueAtDeadline(key, delay)
+  if (cronJob === undefined || timing === undefined) return undefined
+  const delay = microsUntilNextSchedule(timing.schedule, timing.zone, yield* wallClock())
+  // A schedule that never matches is synced at once, which reports it as invalid.
+  yield* enqueueAtDeadline(key, delay ?? 0)
   return undefined
 }
 
@@ -125,7 +126,14 @@ function* startScheduledJob(cronJob: CronJob, status: MutableStatus, key: string
   const { zone, schedule } = timing
   const now = yield* wallClock()
   const delay = microsUntilNextSchedule(schedule, zone, now)
-  if (delay !== null) yield* enqueueAtDeadline(key, delay)
+  if (delay === null) {
+    // A date such as February 31 passes validation. Upstream notices it because the next two scheduled times
+    // are both the zero time, which explains the message.
+    const message = `invalid schedule: ${spec.schedule} : time difference between two schedules is less than 1 second`
+    yield* recordEvent({ object: cronJob, type: 'Warning', reason: 'InvalidSchedule', message })
+    return null
+  }
+  yield* enqueueAtDeadline(key, delay)
   const { scheduledAt, missedTooMany } = mostRecentScheduleTime({ ...cronJob, status }, schedule, zone, now)
   if (missedTooMany) {
     const message =
