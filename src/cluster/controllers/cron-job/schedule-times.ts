@@ -33,18 +33,19 @@ export function mostRecentScheduleTime(
   if (firstTime === null || firstTime > now) return { scheduledAt: null, missedTooMany: false }
   const secondTime = nextScheduleTime(schedule, zone, firstTime)
   if (secondTime === null || secondTime > now) return { scheduledAt: firstTime, missedTooMany: false }
+  // A wrong clock can put years of runs in the past, so their number is estimated from the first interval, and
+  // only the last two intervals are searched. As upstream, this finds nothing during a long gap in an irregular
+  // schedule, such as `* 9-17 * * *` at night.
   const interval = secondTime - firstTime
-  const missed = Math.floor((now - firstTime) / interval) + 1
-  const missedTooMany = missed > MAX_MISSED
-  // If too many times were missed, start the search about two intervals before now instead of visiting each
-  // one.
-  let last = missedTooMany ? firstTime + (missed - 2) * interval : firstTime
-  let next = nextScheduleTime(schedule, zone, last)
+  const missedCount = Math.floor((now - firstTime) / interval) + 1
+  const searchStart = firstTime + (missedCount - 2) * interval
+  let scheduledAt: number | null = null
+  let next = nextScheduleTime(schedule, zone, searchStart)
   while (next !== null && next <= now) {
-    last = next
-    next = nextScheduleTime(schedule, zone, last)
+    scheduledAt = next
+    next = nextScheduleTime(schedule, zone, next)
   }
-  return { scheduledAt: last, missedTooMany }
+  return { scheduledAt, missedTooMany: scheduledAt !== null && missedCount > MAX_MISSED }
 }
 
 /** Padding for clock skew, because a sync that runs too early would find nothing due. */
