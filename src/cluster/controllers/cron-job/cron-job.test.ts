@@ -118,7 +118,7 @@ test.each([
     const cronJob = { metadata: {}, spec: {}, status: { lastScheduleTime: formatTime(at(since)) } } as CronJob
     const due = mostRecentScheduleTime(cronJob, schedule, findTimeZone('UTC')!, at(now))
     expect(due).toEqual({ scheduledAt: expectedTime === 'none' ? null : at(expectedTime), missedTooMany })
-    expect(microsUntilNextSchedule(schedule, findTimeZone('UTC')!, at(now))).toBeGreaterThan(0)
+    expect(microsUntilNextSchedule(cronJob, schedule, findTimeZone('UTC')!, at(now))).toBeGreaterThan(0)
   },
 )
 

@@ -2,6 +2,7 @@
 // nextScheduleTimeDuration of pkg/controller/cronjob/utils.go.
 
 import { parseTime } from '../../../linux/encodings/time.ts'
+import { seconds } from '../../../simulator/micros.ts'
 import type { Schedule } from '../../api/cron/schedule.ts'
 import { nextScheduleTime } from '../../api/cron/schedule.ts'
 import type { TimeZone } from '../../api/cron/time-zone.ts'
@@ -15,20 +16,32 @@ export interface MostRecentSchedule {
   readonly missedTooMany: boolean
 }
 
+const getLastScheduleTime = ({ metadata, status }: CronJob, now: number): number =>
+  parseTime(status.lastScheduleTime ?? metadata.creationTimestamp) ?? now
+
 /**
  * Finds the most recent scheduled time since the last Job or the CronJob's creation, ignoring times that are
  * more than `startingDeadlineSeconds` ago.
  */
 export function mostRecentScheduleTime(
-  { metadata, spec, status }: CronJob,
+  cronJob: CronJob,
   schedule: Schedule,
   zone: TimeZone,
   now: number,
 ): MostRecentSchedule {
-  const lastScheduledAt = parseTime(status.lastScheduleTime ?? metadata.creationTimestamp) ?? now
-  const deadline = spec.startingDeadlineSeconds
+  const lastScheduledAt = getLastScheduleTime(cronJob, now)
+  const deadline = cronJob.spec.startingDeadlineSeconds
   const earliestTime =
-    deadline === undefined ? lastScheduledAt : Math.max(lastScheduledAt, now - deadline * 1_000_000)
+    deadline === undefined ? lastScheduledAt : Math.max(lastScheduledAt, now - seconds(deadline))
+  return findMostRecentBetween(schedule, zone, earliestTime, now)
+}
+
+function findMostRecentBetween(
+  schedule: Schedule,
+  zone: TimeZone,
+  earliestTime: number,
+  now: number,
+): MostRecentSchedule {
   const firstTime = nextScheduleTime(schedule, zone, earliestTime)
   if (firstTime === null || firstTime > now) return { scheduledAt: null, missedTooMany: false }
   const secondTime = nextScheduleTime(schedule, zone, firstTime)
@@ -52,7 +65,18 @@ export function mostRecentScheduleTime(
 const NEXT_SCHEDULE_DELTA_MICROS = 100_000
 
 /** Returns the delay until the next Job is due, or null if the schedule never matches again. */
-export function microsUntilNextSchedule(schedule: Schedule, zone: TimeZone, now: number): number | null {
-  const next = nextScheduleTime(schedule, zone, now)
+export function microsUntilNextSchedule(
+  cronJob: CronJob,
+  schedule: Schedule,
+  zone: TimeZone,
+  now: number,
+): number | null {
+  let after = now
+  if ('everySeconds' in schedule) {
+    // `@every` is relative, so counting from now would shift all later runs.
+    const lastScheduledAt = getLastScheduleTime(cronJob, now)
+    after = findMostRecentBetween(schedule, zone, lastScheduledAt, now).scheduledAt ?? lastScheduledAt
+  }
+  const next = nextScheduleTime(schedule, zone, after)
   return next === null ? null : next - now + NEXT_SCHEDULE_DELTA_MICROS
 }

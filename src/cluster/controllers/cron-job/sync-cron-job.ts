@@ -50,7 +50,7 @@ function* requeueAtNextSchedule(key: string): Task<undefined> {
   const cronJob = yield* cache.get(CRON_JOBS, key)
   const timing = cronJob && parseTiming(cronJob)
   if (cronJob === undefined || timing === undefined) return undefined
-  const delay = microsUntilNextSchedule(timing.schedule, timing.zone, yield* wallClock())
+  const delay = microsUntilNextSchedule(cronJob, timing.schedule, timing.zone, yield* wallClock())
   // A schedule that never matches is synced at once, which reports it as invalid.
   yield* enqueueAtDeadline(key, delay ?? 0)
   return undefined
@@ -125,7 +125,7 @@ function* startScheduledJob(cronJob: CronJob, status: MutableStatus, key: string
   if (spec.suspend === true || timing === undefined) return null
   const { zone, schedule } = timing
   const now = yield* wallClock()
-  const delay = microsUntilNextSchedule(schedule, zone, now)
+  const delay = microsUntilNextSchedule(cronJob, schedule, zone, now)
   if (delay === null) {
     // A date such as February 31 passes validation. Upstream notices it because the next two scheduled times
     // are both the zero time, which explains the message.
