@@ -9,7 +9,8 @@ import { resolveControllerRef, workloadInformer } from '../workload/owners.ts'
 
 /**
  * Appended to a queue key when the schedule changes. The controller then waits for the next scheduled time
- * instead of catching up on earlier ones.
+ * instead of catching up on earlier ones. Upstream's updateCronJob computes that time in the event handler,
+ * but ours leaves it to the sync so that the cron parser can load lazily.
  */
 export const RESCHEDULED_KEY_SUFFIX = ' rescheduled'
 
@@ -24,11 +25,13 @@ export const cronJobController: Controller = {
   workers: 5,
   informers: [workloadInformer(CRON_JOBS), workloadInformer(JOBS)],
   onChange({ ref, object, previous }, tools) {
-    if (ref === CRON_JOBS)
-      return tools.enqueue(
-        objectKey(object) +
-          (isRescheduled(object as CronJob, previous as CronJob | undefined) ? RESCHEDULED_KEY_SUFFIX : ''),
-      )
+    if (ref === CRON_JOBS) {
+      const key = objectKey(object)
+      const hasNewSchedule = isRescheduled(object as CronJob, previous as CronJob | undefined)
+      tools.enqueue(hasNewSchedule ? key + RESCHEDULED_KEY_SUFFIX : key)
+      return
+    }
+    // If the Job's owner changed, both CronJobs need a sync.
     for (const job of [object, previous]) {
       const owner: CronJob | undefined = job && resolveControllerRef(CRON_JOBS, job, tools)
       if (owner !== undefined) tools.enqueue(objectKey(owner))

@@ -1,5 +1,5 @@
-// Computes the last time at which a CronJob should have created a Job, and the next one. Models mostRecentScheduleTime and
-// nextScheduleTimeDuration of pkg/controller/cronjob/utils.go.
+// Computes the last time at which a CronJob should have created a Job, and the next one. Models
+// mostRecentScheduleTime and nextScheduleTimeDuration of pkg/controller/cronjob/utils.go.
 
 import { parseTime } from '../../../linux/encodings/time.ts'
 import { seconds } from '../../../simulator/micros.ts'
@@ -8,7 +8,8 @@ import { nextScheduleTime } from '../../api/cron/schedule.ts'
 import type { TimeZone } from '../../api/cron/time-zone.ts'
 import type { CronJob } from '../../api/groups/batch.ts'
 
-const MAX_MISSED = 100
+/** Missing more runs than this suggests a wrong clock. It causes a warning, but the latest run still starts. */
+const MAX_MISSED_SCHEDULES = 100
 
 export interface MostRecentSchedule {
   /** The most recent scheduled time without a Job, in virtual microseconds, or null if there is none. */
@@ -58,7 +59,7 @@ function findMostRecentBetween(
     scheduledAt = next
     next = nextScheduleTime(schedule, zone, next)
   }
-  return { scheduledAt, missedTooMany: scheduledAt !== null && missedCount > MAX_MISSED }
+  return { scheduledAt, missedTooMany: scheduledAt !== null && missedCount > MAX_MISSED_SCHEDULES }
 }
 
 /** Padding for clock skew, because a sync that runs too early would find nothing due. */
