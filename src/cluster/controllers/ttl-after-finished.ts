@@ -58,6 +58,7 @@ function* sync(key: string): Task<SyncResult> {
   const freshExpiresAt = getExpirationTime(fresh.object)
   if (freshExpiresAt === null || freshExpiresAt > (yield* wallClock())) return undefined
   const { uid } = fresh.object.metadata
+  // Foreground deletion removes the Pods too, and the precondition protects a new Job with the same name.
   const deleted = yield* api.delete(JOBS, namespace, name, {
     propagationPolicy: 'Foreground',
     preconditions: { uid },

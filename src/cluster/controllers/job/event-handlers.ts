@@ -17,6 +17,7 @@ import { enqueueAdopters, resolveControllerRef } from '../workload/owners.ts'
 import { finalizerRemovalObserved, orphanKey } from './finalizers.ts'
 import { hasJobTrackingFinalizer, isFinished } from './job-state.ts'
 
+/** Batching lets one status write cover many Pods that change at about the same time. */
 export const SYNC_BATCH_PERIOD_MICROS = 1_000_000
 
 export function onJobChange(change: Change, tools: ChangeTools): void {
@@ -28,6 +29,7 @@ export function onJobChange(change: Change, tools: ChangeTools): void {
     change.previous?.metadata.generation === job.metadata.generation && deletedJob === undefined
   if (isSpecUnchanged) tools.enqueueAfter(key, SYNC_BATCH_PERIOD_MICROS)
   else tools.enqueue(key)
+  // `syncJob` skips deleted and finished Jobs, so any remaining finalizers would block their Pods forever.
   const inactiveJob = deletedJob ?? (isFinished(job) ? job : undefined)
   if (inactiveJob === undefined) return
   for (const pod of tools.byIndex(PODS, BY_CONTROLLER, inactiveJob.metadata.uid))
@@ -44,6 +46,7 @@ export function onPodChange({ type, object, previous }: Change, tools: ChangeToo
   const job = resolveControllerRef(JOBS, pod, tools)
   const isDeleted = type === 'delete'
   if (isDeleted || !hasJobTrackingFinalizer(pod)) finalizerRemovalObserved(pod, tools)
+  // A graceful deletion counts as soon as it starts, so that the Job needn't wait out the grace period.
   if (isDeleted || pod.metadata.deletionTimestamp !== undefined) {
     if (job === undefined || isFinished(job)) {
       if (!isDeleted && hasJobTrackingFinalizer(pod)) tools.enqueue(orphanKey(pod))
@@ -53,9 +56,9 @@ export function onPodChange({ type, object, previous }: Change, tools: ChangeToo
     tools.enqueueAfter(objectKey(job), SYNC_BATCH_PERIOD_MICROS)
     return
   }
-  const hasClaimChanged = labelsOrControllerChanged(previous, pod)
+  const mayChangeOwner = labelsOrControllerChanged(previous, pod)
   const oldOwner =
-    previous === undefined || !hasClaimChanged ? undefined : resolveControllerRef(JOBS, previous, tools)
+    previous !== undefined && mayChangeOwner ? resolveControllerRef(JOBS, previous, tools) : undefined
   if (oldOwner !== undefined && oldOwner !== job)
     tools.enqueueAfter(objectKey(oldOwner), SYNC_BATCH_PERIOD_MICROS)
   if (job !== undefined) {
@@ -63,6 +66,6 @@ export function onPodChange({ type, object, previous }: Change, tools: ChangeToo
     tools.enqueueAfter(objectKey(job), SYNC_BATCH_PERIOD_MICROS)
   } else if (ownerOf(pod) === undefined) {
     if (hasJobTrackingFinalizer(pod)) tools.enqueue(orphanKey(pod))
-    if (hasClaimChanged) enqueueAdopters(JOBS, pod, tools)
+    if (mayChangeOwner) enqueueAdopters(JOBS, pod, tools)
   }
 }

@@ -17,11 +17,10 @@ const DEFAULT_MATCH: PolicyMatch = Object.freeze({ action: 'Count', message: '' 
 /**
  * Returns the action of the first matching rule. If none matches, the failure counts toward `backoffLimit`.
  */
-export function matchFailurePolicy({ spec: { podFailurePolicy } }: Job, pod: Pod): PolicyMatch {
-  for (const [index, { action, onExitCodes, onPodConditions = [] }] of (
-    podFailurePolicy?.rules ?? []
-  ).entries()) {
-    const { namespace, name } = pod.metadata
+export function matchFailurePolicy(job: Job, pod: Pod): PolicyMatch {
+  const rules = job.spec.podFailurePolicy?.rules ?? []
+  const { namespace, name } = pod.metadata
+  for (const [index, { action, onExitCodes, onPodConditions = [] }] of rules.entries()) {
     const ruleDescription = `matching ${action} rule at index ${index}`
     if (onExitCodes !== undefined) {
       const container = findMatchingContainer(pod, onExitCodes)
@@ -41,11 +40,12 @@ export function matchFailurePolicy({ spec: { podFailurePolicy } }: Job, pod: Pod
 }
 
 function findMatchingContainer({ status }: Pod, { containerName, operator, values }: ExitCodes) {
-  return [...(status.containerStatuses ?? []), ...(status.initContainerStatuses ?? [])].find(
-    ({ name, state }) => {
-      const code = state?.terminated?.exitCode ?? 0
-      if (code === 0 || (containerName !== undefined && containerName !== name)) return false
-      return values.includes(code) === (operator === 'In')
-    },
-  )
+  const statuses = [...(status.containerStatuses ?? []), ...(status.initContainerStatuses ?? [])]
+  return statuses.find(({ name, state }) => {
+    if (containerName !== undefined && containerName !== name) return false
+    const code = state?.terminated?.exitCode
+    // Skip containers that didn't fail, which would otherwise match most NotIn rules.
+    if (code === undefined || code === 0) return false
+    return operator === 'In' ? values.includes(code) : !values.includes(code)
+  })
 }

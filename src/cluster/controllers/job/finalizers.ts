@@ -22,13 +22,14 @@ import {
 
 /**
  * A key prefix in the controller's in-memory store, followed by a Job's UID. The entry holds the UIDs of the
- * Pods whose finalizer removal the informer has not observed yet.
+ * Pods whose finalizer removal the informer has not observed yet. Without it, a sync would see a stale
+ * finalizer and count the Pod again.
  */
 const EXPECTED_REMOVALS_PREFIX = 'released/'
 type UidSet = Readonly<Record<Uid, true>>
 
-export function* getExpectedFinalizerRemovals(owner: Uid): Task<ReadonlySet<string>> {
-  return new Set(Object.keys((yield* memory.get<UidSet>(EXPECTED_REMOVALS_PREFIX + owner)) ?? {}))
+export function* getExpectedFinalizerRemovals(jobUid: Uid): Task<ReadonlySet<string>> {
+  return new Set(Object.keys((yield* memory.get<UidSet>(EXPECTED_REMOVALS_PREFIX + jobUid)) ?? {}))
 }
 
 /** Clears the expectation once the informer has observed the removal. */
@@ -45,7 +46,7 @@ export function finalizerRemovalObserved(pod: Pod, tools: Pick<ChangeTools, 'mem
 
 interface FinalizerRemovalResult {
   /** The UIDs of the Pods that no longer have the finalizer. */
-  readonly released: ReadonlySet<string>
+  readonly untrackedUids: ReadonlySet<string>
   readonly error: string | null
 }
 
@@ -53,10 +54,10 @@ const REMOVE_FINALIZER_PATCH = {
   metadata: { '$deleteFromPrimitiveList/finalizers': [JOB_TRACKING_FINALIZER] },
 }
 
-export function* removeTrackingFinalizers(owner: Uid, pods: readonly Pod[]): Task<FinalizerRemovalResult> {
+export function* removeTrackingFinalizers(jobUid: Uid, pods: readonly Pod[]): Task<FinalizerRemovalResult> {
   const tracked = pods.filter(hasJobTrackingFinalizer)
-  if (tracked.length === 0) return { released: new Set(), error: null }
-  const key = EXPECTED_REMOVALS_PREFIX + owner
+  if (tracked.length === 0) return { untrackedUids: new Set(), error: null }
+  const key = EXPECTED_REMOVALS_PREFIX + jobUid
   const expected = Object.fromEntries(tracked.map(({ metadata }) => [metadata.uid, true]))
   yield* memory.set(key, { ...(yield* memory.get<UidSet>(key)), ...expected })
   const results = yield* all<ApiResult<Pod>>(
@@ -64,27 +65,27 @@ export function* removeTrackingFinalizers(owner: Uid, pods: readonly Pod[]): Tas
       requests.patch(PODS, namespace, name, 'strategic', REMOVE_FINALIZER_PATCH),
     ),
   )
-  const released = new Set<string>()
+  const untrackedUids = new Set<string>()
   const failedUids = new Set<string>()
   let error: string | null = null
   for (const [index, result] of results.entries()) {
     const uid = tracked[index]?.metadata.uid ?? ''
-    if (result.ok || failedWith(result, 'NotFound')) released.add(uid)
+    if (result.ok || failedWith(result, 'NotFound')) untrackedUids.add(uid)
     else error ??= `removing tracking finalizer: ${result.status.message ?? 'patch failed'}`
     if (!result.ok) failedUids.add(uid)
   }
+  // A failed patch causes no watch event, so nothing else would clear its expectation.
   if (failedUids.size > 0) {
-    const remaining = Object.entries((yield* memory.get<UidSet>(key)) ?? {}).filter(
-      ([uid]) => !failedUids.has(uid),
-    )
+    const expectedUids = (yield* memory.get<UidSet>(key)) ?? {}
+    const remaining = Object.entries(expectedUids).filter(([uid]) => !failedUids.has(uid))
     yield* memory.set(key, Object.fromEntries(remaining))
   }
-  return { released, error }
+  return { untrackedUids, error }
 }
 
 const ORPHAN_KEY_PREFIX = 'pod:'
 
-/** Orphaned Pods share the Job queue, under a prefixed key. */
+/** Upstream has a separate `orphanQueue`. Our controllers have one queue each, so a prefix marks these keys. */
 export const orphanKey = (pod: Pod): string => ORPHAN_KEY_PREFIX + objectKey(pod)
 export const isOrphanKey = (key: string): boolean => key.startsWith(ORPHAN_KEY_PREFIX)
 

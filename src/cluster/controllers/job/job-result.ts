@@ -1,6 +1,7 @@
 // Decides if a Job is finished, and why. Follows the order of checks in syncJob, and success_policy.go.
 
 import { parseTime } from '../../../linux/encodings/time.ts'
+import { seconds } from '../../../simulator/micros.ts'
 import { findCondition, isConditionTrue } from '../../api/conditions.ts'
 import { countCommon, countIndexes, parseRanges } from '../../api/formats/index-ranges.ts'
 import type { Job } from '../../api/groups/batch.ts'
@@ -15,6 +16,8 @@ export interface JobResult {
   readonly message: string
 }
 
+const DEFAULT_BACKOFF_LIMIT = 6
+
 const failureResult = (reason: string, message: string): JobResult => ({ succeeded: false, reason, message })
 
 export const COMPLETIONS_REACHED: JobResult = Object.freeze({
@@ -25,7 +28,8 @@ export const COMPLETIONS_REACHED: JobResult = Object.freeze({
 
 /**
  * Returns the result that failures or the success policy determine, or null if there is none yet. The caller
- * checks whether `completions` was reached. A result that is already recorded in the status is final.
+ * checks whether `completions` was reached. A result that is already recorded in the status is final,
+ * because the Pod that caused it may have been deleted since.
  */
 export function evaluateJobResult(progress: JobProgress, now: number): JobResult | null {
   const { job, indexes } = progress
@@ -35,10 +39,10 @@ export function evaluateJobResult(progress: JobProgress, now: number): JobResult
     const { reason = '', message = '' } = condition
     return { succeeded: type === 'SuccessCriteriaMet', reason, message }
   }
-  return (
-    checkFailure(progress, now) ??
-    (indexes === null ? null : (checkFailedIndexes(job, indexes) ?? matchSuccessPolicy(job, indexes)))
-  )
+  // Failure takes precedence if the Job also meets its success policy.
+  const failure = checkFailure(progress, now)
+  if (failure !== null || indexes === null) return failure
+  return checkFailedIndexes(job, indexes) ?? matchSuccessPolicy(job, indexes)
 }
 
 function checkFailure({ job, pods, failed: failures }: JobProgress, now: number): JobResult | null {
@@ -47,7 +51,7 @@ function checkFailure({ job, pods, failed: failures }: JobProgress, now: number)
     const { action, message } = matchFailurePolicy(job, pod)
     if (action === 'FailJob') return failureResult('PodFailurePolicy', message)
   }
-  const { backoffLimit = 6 } = job.spec
+  const { backoffLimit = DEFAULT_BACKOFF_LIMIT } = job.spec
   if (failures > backoffLimit || pastBackoffLimitOnFailure(job, pods, backoffLimit))
     return failureResult('BackoffLimitExceeded', 'Job has reached the specified backoff limit')
   const remaining = microsUntilDeadline(job, now)
@@ -66,19 +70,21 @@ function pastBackoffLimitOnFailure({ spec }: Job, pods: readonly Pod[], limit: n
     .filter(({ status: { phase } }) => phase === 'Running' || phase === 'Pending')
     .flatMap(({ status }) => [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])])
     .reduce((sum, { restartCount }) => sum + restartCount, 0)
+  // Unlike failed Pods, restarts only have to reach the limit. A limit of 0 must still allow the first run.
   return limit === 0 ? restarts > 0 : restarts >= limit
 }
 
 /**
  * Returns the time until `activeDeadlineSeconds` expires. Returns null if the Job has no deadline, hasn't
- * started, is suspended, or was just resumed and still has the Suspended condition.
+ * started, or is suspended.
  */
 export function microsUntilDeadline({ spec, status }: Job, now: number): number | null {
   const { activeDeadlineSeconds, suspend } = spec
   const start = parseTime(status.startTime ?? '')
   if (activeDeadlineSeconds === undefined || start === undefined) return null
+  // A Job that was just resumed still has its old `startTime`, which `setSuspension` is about to reset.
   if (suspend === true || isConditionTrue(status.conditions, 'Suspended')) return null
-  return start + activeDeadlineSeconds * 1_000_000 - now
+  return start + seconds(activeDeadlineSeconds) - now
 }
 
 function checkFailedIndexes({ spec }: Job, indexes: IndexProgress): JobResult | null {
@@ -98,10 +104,9 @@ function matchSuccessPolicy({ spec }: Job, { succeeded }: IndexProgress): JobRes
   const index = policy.rules.findIndex(({ succeededCount, succeededIndexes }) => {
     if (succeededIndexes === undefined) return countIndexes(succeeded) >= (succeededCount ?? completions)
     const requiredIndexes = parseRanges(succeededIndexes, completions)
-    return (
-      countCommon(requiredIndexes, succeeded) >= (succeededCount ?? countIndexes(requiredIndexes)) &&
-      requiredIndexes.length > 0
-    )
+    if (requiredIndexes.length === 0) return false
+    const requiredCount = succeededCount ?? countIndexes(requiredIndexes)
+    return countCommon(requiredIndexes, succeeded) >= requiredCount
   })
   return index < 0
     ? null

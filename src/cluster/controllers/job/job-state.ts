@@ -10,7 +10,7 @@ export const COMPLETION_INDEX = 'batch.kubernetes.io/job-completion-index'
 export const isFinished = ({ status: { conditions } }: Job): boolean =>
   isConditionTrue(conditions, 'Complete') || isConditionTrue(conditions, 'Failed')
 
-/** True if another controller manages the Job. */
+/** `managedBy` hands a Job over to another controller, which then owns its Pods and status. */
 export const isManagedByExternalController = ({ spec: { managedBy } }: Job): boolean =>
   managedBy !== undefined && managedBy !== 'kubernetes.io/job-controller'
 
@@ -19,18 +19,23 @@ export const isIndexed = ({ spec }: Job): boolean => spec.completionMode === 'In
 export const hasJobTrackingFinalizer = ({ metadata }: Pod): boolean =>
   metadata.finalizers?.includes(JOB_TRACKING_FINALIZER) === true
 
-/** Returns -1 if the Pod has no valid completion index. */
+export const UNKNOWN_COMPLETION_INDEX = -1
+
 export function getCompletionIndex({ metadata }: Pod): number {
   const text = metadata.annotations?.[COMPLETION_INDEX] ?? ''
-  return /^[0-9]{1,10}$/.test(text) ? Number(text) : -1
+  return /^[0-9]{1,10}$/.test(text) ? Number(text) : UNKNOWN_COMPLETION_INDEX
 }
 
 /**
- * A terminating Pod also counts as failed, unless the Job replaces Pods only once they reach the Failed
- * phase.
+ * True if the Job waits for a terminating Pod to stop before replacing it. A `podFailurePolicy` implies this,
+ * because its rules need the Pod's exit codes.
  */
-export function isPodFailed({ metadata, status }: Pod, { spec }: Job): boolean {
+export const onlyReplaceFailedPods = ({ spec }: Job): boolean =>
+  spec.podReplacementPolicy === 'Failed' || spec.podFailurePolicy !== undefined
+
+export function isPodFailed({ metadata, status }: Pod, job: Job): boolean {
   if (status.phase === 'Failed') return true
-  const onlyReplaceFailedPods = spec.podReplacementPolicy === 'Failed' || spec.podFailurePolicy !== undefined
-  return !onlyReplaceFailedPods && metadata.deletionTimestamp !== undefined && status.phase !== 'Succeeded'
+  if (onlyReplaceFailedPods(job)) return false
+  // A terminating Pod counts as failed, because it may never reach that phase if its node is gone.
+  return metadata.deletionTimestamp !== undefined && status.phase !== 'Succeeded'
 }

@@ -202,6 +202,7 @@ test('counts each Pod exactly once regardless of when the controller crashes', (
     const [first, ...others] = cluster.activePods()
     cluster.terminatePod(first!, 1)
     for (const pod of others) cluster.terminatePod(pod)
+    // The sync starts after the batch period of 1 s. Steps of 0.7 ms put the crash between its requests.
     cluster.runFor(1 + moment * 0.0007)
     cluster.killManager()
     cluster.runFor(40)

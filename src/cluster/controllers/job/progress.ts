@@ -19,6 +19,7 @@ export interface JobProgress {
   /** The Pods that have finished since the status was last written. */
   readonly newlySucceeded: readonly Pod[]
   readonly newlyFailed: readonly Pod[]
+  /** The totals so far, including Pods that the counters in the status don't cover yet. */
   readonly succeeded: number
   readonly failed: number
   /** Set for an Indexed Job. */
@@ -31,7 +32,7 @@ export interface IndexProgress {
   readonly failed: IndexRanges | null
   /**
    * The latest failed Pod of each index. It keeps its finalizer until a replacement exists to carry the
-   * failure count.
+   * failure count. Upstream calls this `podsWithDelayedDeletionPerIndex`.
    */
   readonly awaitingReplacement: ReadonlyMap<number, Pod>
 }
@@ -50,16 +51,16 @@ export function calculateProgress(
   )
   const uncounted = status.uncountedTerminatedPods
   const { succeeded: uncountedSucceeded = [], failed: uncountedFailed = [] } = uncounted ?? {}
-  const valid = tracked.filter((pod) => hasValidIndex(pod, job))
-  const newlySucceeded = valid.filter(
+  const validPods = tracked.filter((pod) => hasValidIndex(pod, job))
+  const newlySucceeded = validPods.filter(
     (pod) => pod.status.phase === 'Succeeded' && !uncountedSucceeded.includes(pod.metadata.uid),
   )
-  const newlyFailed = valid.filter(
+  const newlyFailed = validPods.filter(
     (pod) => isPodFailed(pod, job) && !uncountedFailed.includes(pod.metadata.uid),
   )
   const countedFailures = newlyFailed.filter((pod) => matchFailurePolicy(job, pod).action !== 'Ignore')
   const active = pods.filter(isActive)
-  const indexes = isIndexed(job) ? calculateIndexes(job, valid, active) : null
+  const indexes = isIndexed(job) ? calculateIndexes(job, validPods, active) : null
   return {
     job,
     pods,
@@ -100,23 +101,19 @@ function calculateIndexes(job: Job, tracked: readonly Pod[], active: readonly Po
   const awaitingReplacement = new Map<number, Pod>()
   for (const pod of tracked) {
     const index = getCompletionIndex(pod)
-    if (
-      !isPodFailed(pod, job) ||
-      activeIndexes.has(index) ||
-      hasIndex(succeeded, index) ||
-      hasIndex(failed, index)
-    )
-      continue
+    const isIndexFinished = hasIndex(succeeded, index) || hasIndex(failed, index)
+    if (!isPodFailed(pod, job) || isIndexFinished || activeIndexes.has(index)) continue
     const other = awaitingReplacement.get(index)
-    if (other === undefined || isLater(pod, other)) awaitingReplacement.set(index, pod)
+    if (other === undefined || isLaterAttempt(pod, other)) awaitingReplacement.set(index, pod)
   }
   return { succeeded, failed, awaitingReplacement }
 }
 
-const isLater = (pod: Pod, other: Pod): boolean =>
+const isLaterAttempt = (pod: Pod, other: Pod): boolean =>
   getIndexAbsoluteFailureCount(pod) >= getIndexAbsoluteFailureCount(other) &&
   getFinishedTime(pod) >= getFinishedTime(other)
 
+// The status has no room for a counter per index, so each Pod carries the counts of its predecessors.
 const FAILURE_COUNT_ANNOTATION = 'batch.kubernetes.io/job-index-failure-count'
 const IGNORED_COUNT_ANNOTATION = 'batch.kubernetes.io/job-index-ignored-failure-count'
 
@@ -133,10 +130,9 @@ function hasIndexFailed(pod: Pod, job: Job): boolean {
   if (!isPodFailed(pod, job)) return false
   const { action } = matchFailurePolicy(job, pod)
   if (action === 'FailIndex') return true
-  return (
-    action !== 'Ignore' &&
-    getIntAnnotation(pod, FAILURE_COUNT_ANNOTATION) >= (job.spec.backoffLimitPerIndex ?? 0)
-  )
+  if (action === 'Ignore') return false
+  const earlierFailures = getIntAnnotation(pod, FAILURE_COUNT_ANNOTATION)
+  return earlierFailures >= (job.spec.backoffLimitPerIndex ?? 0)
 }
 
 /** Builds the annotations that carry an index's failure counts over to a new Pod. */
@@ -146,12 +142,12 @@ export function buildFailureAnnotations(
 ): Readonly<Record<string, string>> {
   if (job.spec.backoffLimitPerIndex === undefined) return {}
   if (replacedPod === undefined) return { [FAILURE_COUNT_ANNOTATION]: '0' }
-  const isIgnored = matchFailurePolicy(job, replacedPod).action === 'Ignore'
-  const ignored = getIntAnnotation(replacedPod, IGNORED_COUNT_ANNOTATION) + (isIgnored ? 1 : 0)
+  let failureCount = getIntAnnotation(replacedPod, FAILURE_COUNT_ANNOTATION)
+  let ignoredCount = getIntAnnotation(replacedPod, IGNORED_COUNT_ANNOTATION)
+  if (matchFailurePolicy(job, replacedPod).action === 'Ignore') ignoredCount++
+  else failureCount++
   return {
-    [FAILURE_COUNT_ANNOTATION]: String(
-      getIntAnnotation(replacedPod, FAILURE_COUNT_ANNOTATION) + (isIgnored ? 0 : 1),
-    ),
-    ...(ignored === 0 ? {} : { [IGNORED_COUNT_ANNOTATION]: String(ignored) }),
+    [FAILURE_COUNT_ANNOTATION]: String(failureCount),
+    ...(ignoredCount === 0 ? {} : { [IGNORED_COUNT_ANNOTATION]: String(ignoredCount) }),
   }
 }

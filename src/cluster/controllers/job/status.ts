@@ -23,8 +23,8 @@ import { hasValidIndex } from './progress.ts'
 
 export type DraftStatus = Mutable<JobStatus>
 
-/** Limits `uncountedTerminatedPods` to keep the status small. */
-const MAX_UNCOUNTED = 500
+/** Keeps `uncountedTerminatedPods` under 20 kB, and keeps a large Job from starving the others. */
+const MAX_UNCOUNTED_PODS = 500
 
 function setCondition(
   status: DraftStatus,
@@ -32,13 +32,14 @@ function setCondition(
   isTrue: boolean,
   { reason, message }: Pick<JobResult, 'reason' | 'message'>,
   now: number,
-): boolean {
+): void {
   const { conditions = [] } = status
   const existing = findCondition(conditions, type)
   const value = isTrue ? 'True' : 'False'
+  // A missing condition already means False.
   const isUpToDate =
     existing === undefined ? !isTrue : existing.status === value && existing.reason === reason
-  if (isUpToDate) return false
+  if (isUpToDate) return
   const timestamp = formatTime(now)
   const condition: JobCondition = {
     type,
@@ -52,7 +53,6 @@ function setCondition(
     existing === undefined
       ? [...conditions, condition]
       : conditions.map((entry) => (entry === existing ? condition : entry))
-  return true
 }
 
 /** Omits a zero count, as Go does for non-pointer fields. */
@@ -81,27 +81,25 @@ export function recordFinishedPods(
   const uncounted = { succeeded: [...succeeded], failed: [...failed] }
   const completedIndexes = parseRanges(status.completedIndexes ?? '', job.spec.completions ?? 0)
   const newIndexes: number[] = []
-  const podsToRelease: Pod[] = []
+  const podsToRemoveFinalizer: Pod[] = []
   for (const pod of [...tracked].sort((a, b) => getCompletionIndex(a) - getCompletionIndex(b))) {
     const { uid } = pod.metadata
-    const podSucceeded = pod.status.phase === 'Succeeded'
-    const podFailed = isPodFailed(pod, job)
-    const isJobEnding = job.metadata.deletionTimestamp !== undefined || result !== null
-    if (!isJobEnding && !podSucceeded && !podFailed) continue
-    if (!isJobEnding && !podSucceeded && indexes?.awaitingReplacement.get(getCompletionIndex(pod)) === pod)
-      continue
-    podsToRelease.push(pod)
+    if (!canRemoveFinalizer(pod, progress, result)) continue
+    podsToRemoveFinalizer.push(pod)
+    // A terminating Pod that was recorded as failed stays failed, even if it then exits with 0.
     if (!hasValidIndex(pod, job) || uncounted.failed.includes(uid)) continue
-    if (podSucceeded) {
-      if (!isIndexed(job)) {
-        if (!uncounted.succeeded.includes(uid)) uncounted.succeeded.push(uid)
-      } else if (!hasIndex(completedIndexes, getCompletionIndex(pod)))
-        newIndexes.push(getCompletionIndex(pod))
-    } else if (podFailed || result?.succeeded === false) {
+    const hasSucceeded = pod.status.phase === 'Succeeded'
+    if (hasSucceeded && isIndexed(job)) {
+      // Recording an index twice is harmless, so the Pod's UID isn't needed.
+      const index = getCompletionIndex(pod)
+      if (!hasIndex(completedIndexes, index)) newIndexes.push(index)
+    } else if (hasSucceeded) {
+      if (!uncounted.succeeded.includes(uid)) uncounted.succeeded.push(uid)
+    } else if (isPodFailed(pod, job) || result?.succeeded === false) {
       // Pods that still run when the Job fails count as failed, too.
       if (matchFailurePolicy(job, pod).action !== 'Ignore') uncounted.failed.push(uid)
     }
-    if (newIndexes.length + uncounted.succeeded.length + uncounted.failed.length >= MAX_UNCOUNTED) break
+    if (newIndexes.length + uncounted.succeeded.length + uncounted.failed.length >= MAX_UNCOUNTED_PODS) break
   }
   setUncounted(status, uncounted)
   if (indexes !== null) {
@@ -111,15 +109,22 @@ export function recordFinishedPods(
     else delete status.completedIndexes
     if (indexes.failed !== null) status.failedIndexes = formatRanges(indexes.failed)
   }
-  return podsToRelease
+  return podsToRemoveFinalizer
 }
 
-interface Uncounted {
+function canRemoveFinalizer(pod: Pod, { job, indexes }: JobProgress, result: JobResult | null): boolean {
+  const isJobEnding = job.metadata.deletionTimestamp !== undefined || result !== null
+  if (isJobEnding || pod.status.phase === 'Succeeded') return true
+  const isAwaitingReplacement = indexes?.awaitingReplacement.get(getCompletionIndex(pod)) === pod
+  return isPodFailed(pod, job) && !isAwaitingReplacement
+}
+
+interface UncountedTerminatedPods {
   readonly succeeded: readonly string[]
   readonly failed: readonly string[]
 }
 
-function setUncounted(status: DraftStatus, { succeeded, failed }: Uncounted): void {
+function setUncounted(status: DraftStatus, { succeeded, failed }: UncountedTerminatedPods): void {
   status.uncountedTerminatedPods = {
     ...(succeeded.length === 0 ? {} : { succeeded }),
     ...(failed.length === 0 ? {} : { failed }),
@@ -137,10 +142,13 @@ export function flushUncountedPods(status: DraftStatus, tracked: ReadonlySet<str
 }
 
 /** Sets SuccessCriteriaMet or FailureTarget, after which the Job creates no more Pods. */
-export const setInterimCondition = (status: DraftStatus, result: JobResult, now: number): boolean =>
+export const setInterimCondition = (status: DraftStatus, result: JobResult, now: number): void =>
   setCondition(status, result.succeeded ? 'SuccessCriteriaMet' : 'FailureTarget', true, result, now)
 
-/** Sets Complete or Failed once every Pod has terminated and been counted. Returns true if it did. */
+/**
+ * Sets Complete or Failed, and returns true if it did. A finished Job is never synced again, so this waits until
+ * every Pod has terminated and been counted. Models enactJobFinished.
+ */
 export function setFinalCondition(status: DraftStatus, result: JobResult, now: number): boolean {
   const { succeeded = [], failed = [] } = status.uncountedTerminatedPods ?? {}
   if (succeeded.length + failed.length > 0 || (status.terminating ?? 0) > 0) return false

@@ -17,7 +17,7 @@ import type { JobResult } from './job-result.ts'
 import { COMPLETIONS_REACHED, evaluateJobResult, microsUntilDeadline } from './job-result.ts'
 import { isFinished, isManagedByExternalController, JOB_TRACKING_FINALIZER } from './job-state.ts'
 import type { PodCounts } from './pods.ts'
-import { countPods, deleteActivePods, managePods } from './pods.ts'
+import { countPods, deleteActivePods, manageJob } from './pods.ts'
 import type { JobProgress } from './progress.ts'
 import { calculateProgress } from './progress.ts'
 import type { DraftStatus } from './status.ts'
@@ -67,7 +67,7 @@ function* syncUnfinished(cachedJob: Job, key: string): Task<SyncResult> {
   const progress = calculateProgress(job, claimed, yield* getExpectedFinalizerRemovals(job.metadata.uid))
   const previousBackoff = yield* memory.get<BackoffRecord>(BACKOFF_KEY_PREFIX + key)
   const jobContext: SyncJobContext = {
-    stored: cachedJob,
+    cachedJob,
     key,
     now,
     progress,
@@ -76,16 +76,17 @@ function* syncUnfinished(cachedJob: Job, key: string): Task<SyncResult> {
     status: { ...job.status },
   }
   const initialResult = evaluateJobResult(progress, now)
-  const { result, failure } = yield* initialResult === null
-    ? manageJob(jobContext, expectationsSatisfied)
+  const { result, podError } = yield* initialResult === null
+    ? advanceJob(jobContext, expectationsSatisfied)
     : terminateJob(jobContext, expectationsSatisfied, initialResult)
   const statusError = yield* trackStatusAndRemoveFinalizers(jobContext, result)
-  return failure === null && statusError === null ? undefined : { error: statusError ?? failure ?? '' }
+  const syncError = statusError ?? podError
+  return syncError === null ? undefined : { error: syncError }
 }
 
 interface SyncJobContext {
   /** The Job as read from the informer cache, without this sync's changes. */
-  readonly stored: Job
+  readonly cachedJob: Job
   readonly key: string
   readonly now: number
   readonly progress: JobProgress
@@ -97,7 +98,7 @@ interface SyncJobContext {
 interface Outcome {
   readonly result: JobResult | null
   /** The error message from creating or deleting Pods, if any. */
-  readonly failure: string | null
+  readonly podError: string | null
 }
 
 /**
@@ -109,14 +110,15 @@ function* terminateJob(
   expectationsSatisfied: boolean,
   result: JobResult,
 ): Task<Outcome> {
-  if (!expectationsSatisfied) return { result: null, failure: null }
+  if (!expectationsSatisfied) return { result: null, podError: null }
   const { job, active } = progress
-  if (active.length > 0) yield* explain({ action: 'end-job', why: result.message, active: active.length })
-  const failure = yield* deleteActivePods(job, active, podCounts)
-  return { result: failure === null ? result : null, failure }
+  if (active.length > 0) yield* explain({ did: 'end-job', why: result.message, active: active.length })
+  const podError = yield* deleteActivePods(job, active, podCounts)
+  return { result: podError === null ? result : null, podError }
 }
 
-function* manageJob(
+/** Manages the Pods of a Job that has no result yet, then checks whether it has reached `completions`. */
+function* advanceJob(
   { key, now, progress, backoffRecord, podCounts, status }: SyncJobContext,
   expectationsSatisfied: boolean,
 ): Task<Outcome> {
@@ -124,13 +126,15 @@ function* manageJob(
   const untilDeadline = microsUntilDeadline(job, now)
   if (untilDeadline !== null) yield* enqueueAtDeadline(key, untilDeadline)
   const mayManage = expectationsSatisfied && job.metadata.deletionTimestamp === undefined
-  const failure = mayManage ? yield* managePods(progress, backoffRecord, podCounts, now) : null
+  const podError = mayManage ? yield* manageJob(progress, backoffRecord, podCounts, now) : null
+  // Without `completions`, one success is enough, but the other Pods may finish their work first.
   if (succeeded >= (job.spec.completions ?? 1) && podCounts.active === 0)
-    return { result: COMPLETIONS_REACHED, failure }
+    return { result: COMPLETIONS_REACHED, podError }
+  // Report a suspension only in a sync that has acted on it.
   const reason = mayManage ? setSuspension(status, job, now) : null
   if (reason !== null)
     yield* recordEvent({ object: job, type: 'Normal', reason, message: `Job ${reason.toLowerCase()}` })
-  return { result: null, failure }
+  return { result: null, podError }
 }
 
 /** Writes the status at most twice: before and after removing the finalizers. */
@@ -138,16 +142,17 @@ function* trackStatusAndRemoveFinalizers(
   jobContext: SyncJobContext,
   result: JobResult | null,
 ): Task<string | null> {
-  const { stored: cachedJob, key, now, progress, status, podCounts, backoffRecord } = jobContext
+  const { cachedJob, key, now, progress, status, podCounts, backoffRecord } = jobContext
   setPodCounts(status, podCounts)
   const finishedPods = recordFinishedPods(status, progress, result)
   if (result !== null) setInterimCondition(status, result, now)
   const firstUpdate = yield* updateStatus(jobContext, cachedJob)
   if (typeof firstUpdate === 'string') return firstUpdate
+  // Save the backoff only once the status records the failures, or a retry would add them again.
   if (firstUpdate !== cachedJob) yield* memory.set(BACKOFF_KEY_PREFIX + key, backoffRecord)
-  const { released, error } = yield* removeTrackingFinalizers(cachedJob.metadata.uid, finishedPods)
+  const { untrackedUids, error } = yield* removeTrackingFinalizers(cachedJob.metadata.uid, finishedPods)
   const uids = progress.tracked.map(({ metadata }) => metadata.uid)
-  flushUncountedPods(status, new Set(uids.filter((uid) => !released.has(uid))))
+  flushUncountedPods(status, new Set(uids.filter((uid) => !untrackedUids.has(uid))))
   const jobFinished = error === null && result !== null && setFinalCondition(status, result, now)
   const secondUpdate = yield* updateStatus(jobContext, firstUpdate)
   if (typeof secondUpdate === 'string') return secondUpdate

@@ -54,8 +54,8 @@ export const kindBugs: readonly PlantedBug[] = [
     changes: [
       {
         file: `${controllers}/job/pods.ts`,
-        find: 'wantActive = Math.max(0, Math.min(parallelism, completions - succeeded))',
-        replace: 'wantActive = parallelism * Math.min(1, completions - succeeded)',
+        find: 'return Math.max(0, Math.min(parallelism, completions - succeeded))',
+        replace: 'return parallelism * Math.min(1, completions - succeeded)',
       },
     ],
     checks: ['sets-complete'],
