@@ -132,3 +132,14 @@ test('a changed schedule starts at its next time without catching up on earlier 
   cluster.runFor(30)
   expect(cluster.cronJob().status.lastScheduleTime).toBe('2026-01-01T00:02:00Z')
 })
+
+test('an @every schedule keeps its times when the CronJob is resumed', () => {
+  const cluster = new JobCluster()
+  cluster.createCronJob({ schedule: '@every 1m', suspend: true })
+  cluster.runFor(40)
+  cluster.patchSpec('cronjobs/tick', { suspend: false })
+  cluster.runFor(15)
+  expect(cluster.jobs()).toEqual([])
+  cluster.runFor(10)
+  expect(cluster.jobs()).toHaveLength(1)
+})

@@ -75,6 +75,16 @@ test('backs off for 10 s, 20 s and 40 s, then fails at backoffLimit', () => {
   expect(listTrueConditions(cluster.job())).toEqual(failedConditions('BackoffLimitExceeded'))
 })
 
+test('retries a rejected Pod at least once a minute', () => {
+  const cluster = new JobCluster()
+  cluster.createJob({}, { serviceAccountName: 'worker' })
+  cluster.runFor(300)
+  expect(cluster.pods()).toEqual([])
+  cluster.request('POST', '/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'worker' } })
+  cluster.runFor(65)
+  expect(cluster.activePods()).toHaveLength(1)
+})
+
 test('a successful Pod resets the backoff', () => {
   const cluster = new JobCluster()
   cluster.createJob({ completions: 3, parallelism: 1 })

@@ -175,3 +175,13 @@
     - create: jobs/manual
       metadata:
         ownerReferences: [{ apiVersion: batch/v1, kind: CronJob, name: report, uid: $UID(cronjobs/report), controller: true }]
+- name: cronjob-impossible-date
+  steps:
+    - { create: cronjobs/report, spec: { schedule: '0 0 31 2 *' } }
+    - { create: cronjobs/edited, spec: { schedule: *yearly } }
+    - { patch: cronjobs/edited, spec: { schedule: '0 0 31 4 *' } }
+- name: cronjob-irregular-schedule
+  steps:
+    # The two runs are a minute apart, so the controller searches only the last two minutes for a missed one.
+    - { create: cronjobs/report, spec: { schedule: '0,1 0 1 7 *' } }
+    - *late
