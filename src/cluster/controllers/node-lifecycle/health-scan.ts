@@ -3,7 +3,7 @@
 // skipped, so the cost of a scan depends on the number of changes.
 import type { KubeObject, Lease, Node } from '../../api/objects.ts'
 import type { Health, ReadyStatus } from './health.ts'
-import { getReadyStatus, heartbeatOf, updateHealth } from './health.ts'
+import { getReadyStatus, hasReadyCondition, heartbeatOf, updateHealth } from './health.ts'
 import { hasTaint, NOT_READY, noExecute, UNREACHABLE } from './taints.ts'
 import { disruptionZoneKey } from './zones.ts'
 
@@ -160,7 +160,9 @@ type NodeDerivedFields = Pick<NodeHealth, 'ready' | 'zone' | 'needsTaintUpdate'>
 
 function deriveNodeFields(node: Node): NodeDerivedFields {
   const ready = getReadyStatus(node)
-  return { ready, zone: disruptionZoneKey(node), needsTaintUpdate: hasOutdatedTaints(node, ready) }
+  // A node without a Ready condition may still be starting. It gets one when its grace period ends.
+  const needsTaintUpdate = hasReadyCondition(node) && hasOutdatedTaints(node, ready)
+  return { ready, zone: disruptionZoneKey(node), needsTaintUpdate }
 }
 
 /** True if the node's NoExecute taints contradict its Ready condition. */

@@ -28,6 +28,9 @@ export function getReadyStatus(node: Node): ReadyStatus {
   return status === 'True' || status === 'False' ? status : 'Unknown'
 }
 
+export const hasReadyCondition = (node: Node): boolean =>
+  findCondition(node.status.conditions, 'Ready') !== undefined
+
 export const heartbeatOf = (node: Node): string | null =>
   findCondition(node.status.conditions, 'Ready')?.lastHeartbeatTime ?? null
 
@@ -51,8 +54,7 @@ export function updateHealth(
 
 export function isStale(health: Health, node: Node, now: number): boolean {
   if (now <= health.probedAt + MONITOR_GRACE_MICROS) return false
-  const hasPostedStatus = findCondition(node.status.conditions, 'Ready') !== undefined
-  return now > health.probedAt + (hasPostedStatus ? MONITOR_GRACE_MICROS : STARTUP_GRACE_MICROS)
+  return hasReadyCondition(node) || now > health.probedAt + STARTUP_GRACE_MICROS
 }
 
 /** Sets the kubelet-reported conditions to Unknown. Returns the same object if they already are. */
