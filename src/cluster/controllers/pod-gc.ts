@@ -171,13 +171,13 @@ function* isNodeDeleted(nodeName: string): Task<boolean> {
 }
 
 function* buildDisruptionStatus(reason: CollectionReason, generation: number | undefined): Task<object> {
-  if (reason !== 'orphaned' && reason !== 'out-of-service') return {}
+  if (reason !== 'orphaned') return {}
   const condition = {
     type: 'DisruptionTarget',
     ...(generation === undefined ? {} : { observedGeneration: generation }),
     status: 'True',
     reason: 'DeletionByPodGC',
-    message: reason === 'orphaned' ? 'PodGC: node no longer exists' : 'PodGC: node is out of service',
+    message: 'PodGC: node no longer exists',
     lastTransitionTime: formatTime(yield* wallClock()),
   }
   return { conditions: [condition] }
