@@ -1,9 +1,10 @@
 // Deletes Pods from nodes with NoExecute taints, either immediately or when their toleration expires. Models
-// pkg/controller/tainteviction. Pods that are already terminating are skipped.
+// pkg/controller/tainteviction.
 
 import { formatTime } from '../../linux/encodings/time.ts'
 import { deepEqual } from '../../simulator/json.ts'
 import type { Task } from '../../simulator/task.ts'
+import { findCondition } from '../api/conditions.ts'
 import type { Node, Pod, Taint, Toleration } from '../api/objects.ts'
 import { asObjectKey, objectKey, splitKey } from '../api/objects.ts'
 import { NODES, PODS } from '../api/resources.ts'
@@ -15,6 +16,7 @@ import { BY_NODE, nodeInformer, podInformer } from './shared/informers.ts'
 
 const MAX_ATTEMPTS = 5
 const RETRY_MICROS = 10_000
+const DISRUPTION_REASON = 'DeletionByTaintManager'
 
 /** An eviction that takes place at `at` unless the taint is removed. */
 interface ScheduledEviction {
@@ -81,7 +83,7 @@ function onPodChange({ type, key, object, previous }: Change, tools: ChangeTools
 
 function* sync(key: string): Task<SyncResult> {
   const pod = yield* cache.get(PODS, key)
-  if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) {
+  if (pod === undefined) {
     yield* cancelEviction(key)
     return undefined
   }
@@ -153,20 +155,32 @@ function* addConditionAndDeletePod(key: string): Task<string | null> {
   const { namespace, name } = splitKey(asObjectKey(key))
   const result = yield* api.get(PODS, namespace, name)
   if (!result.ok) return failedWith(result, 'NotFound') ? null : (result.status.message ?? 'get failed')
-  const { uid, generation } = result.object.metadata
+  const error = yield* addDisruptionCondition(result.object)
+  if (error !== null) return error
+  const deleted = yield* api.delete(PODS, namespace, name)
+  return deleted.ok || failedWith(deleted, 'NotFound') ? null : (deleted.status.message ?? 'delete failed')
+}
+
+/**
+ * The condition lets a Job's failure policy tell an eviction from a crash. Returns an error message, or null
+ * on success.
+ */
+function* addDisruptionCondition({ metadata, status }: Pod): Task<string | null> {
+  // A Pod that stays Terminating is evicted again when the taints change or a new leader takes over.
+  const existing = findCondition(status.conditions, 'DisruptionTarget')
+  if (existing?.status === 'True' && existing.reason === DISRUPTION_REASON) return null
+  const { namespace, name, uid, generation } = metadata
   const condition = {
     type: 'DisruptionTarget',
     ...(generation === undefined ? {} : { observedGeneration: generation }),
     status: 'True',
-    reason: 'DeletionByTaintManager',
+    reason: DISRUPTION_REASON,
     message: 'Taint manager: deleting due to NoExecute taint',
     lastTransitionTime: formatTime(yield* wallClock()),
   }
   const body = { metadata: { uid }, status: { conditions: [condition] } }
   const patched = yield* api.patch(PODS, namespace, name, 'strategic', body, 'status')
-  if (!patched.ok) return patched.status.message ?? 'patch failed'
-  const deleted = yield* api.delete(PODS, namespace, name)
-  return deleted.ok || failedWith(deleted, 'NotFound') ? null : (deleted.status.message ?? 'delete failed')
+  return patched.ok ? null : (patched.status.message ?? 'patch failed')
 }
 
 function* recordEvictionEvent(key: string, message: string): Task<void> {

@@ -96,11 +96,13 @@ export function findTransition(
 export const findDeletion = ({ versions }: TrackedObject, now: number): StorageEvent | undefined =>
   versions.find(({ at, op, object }) => at <= now && (op === 'delete' || isTerminating(asObject(object))))
 
-/** Returns the latest decision of the taint eviction controller to delete a Pod. */
-export const findEviction = ({ workEvents }: TrackedObject, now: number): RecordedEvent | undefined =>
-  workEvents.findLast(
-    (event) => event.at <= now && event.type === 'reconcile' && event.fact.action === 'evict-pod',
+/** Returns the taint eviction controller's latest decision to delete a Pod that wasn't terminating yet. */
+export function findEviction(pod: TrackedObject, now: number): RecordedEvent | undefined {
+  const until = findDeletion(pod, now)?.at ?? now
+  return pod.workEvents.findLast(
+    (event) => event.at <= until && event.type === 'reconcile' && event.fact.did === 'evict-pod',
   )
+}
 
 export const findRootOwner = (object: TrackedObject): TrackedObject =>
   object.owner === null ? object : findRootOwner(object.owner)
