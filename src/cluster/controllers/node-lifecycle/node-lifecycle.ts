@@ -25,14 +25,7 @@ import {
 } from './health-scan.ts'
 import { diffNoScheduleTaints, hasTaint, NOT_READY, noExecute, swapTaints, UNREACHABLE } from './taints.ts'
 import type { Zone, ZoneCounts } from './zones.ts'
-import {
-  countNode,
-  initialZone,
-  isClusterFullyDisrupted,
-  reserveEvictionSlot,
-  updateZones,
-  zoneKey,
-} from './zones.ts'
+import { countNode, initialZone, isClusterFullyDisrupted, updateZones, zoneKey } from './zones.ts'
 
 export const MONITOR_PERIOD_MICROS = 5_000_000
 const STATUS_ATTEMPTS = 5
@@ -49,8 +42,6 @@ const CONDITIONS_PREFIX = 'conditions/'
  * deleted.
  */
 const NODE_NAMES_KEY = 'names'
-/** The key prefix for the time at which the eviction rate limit allows a node to be tainted. */
-const EVICTION_TIME_PREFIX = 'due/'
 /** The key prefix for nodes whose Pods could not all be marked as not ready. */
 const RETRY_PREFIX = 'retry/'
 
@@ -97,7 +88,6 @@ function scan(tools: ChangeTools): void {
   // If no node is ready, the controller itself is probably partitioned, so it stops all evictions.
   if (disruption === 'entered') {
     for (const { name, node } of nodeHealths) {
-      entries.delete(EVICTION_TIME_PREFIX + name)
       if (hasOutdatedTaints(node, 'True')) tools.enqueue(HEALTH_PREFIX + name)
     }
   }
@@ -129,7 +119,7 @@ function handleAddedAndRemovedNodes({ added, removed }: HealthScanResult, tools:
     if (ready === 'Unknown' && heartbeat !== null) tools.memory.set(RETRY_PREFIX + name, true)
   }
   for (const { name, uid } of removed) {
-    for (const prefix of [EVICTION_TIME_PREFIX, RETRY_PREFIX]) tools.memory.delete(prefix + name)
+    tools.memory.delete(RETRY_PREFIX + name)
     recordNodeEvent(tools, name, uid, 'RemovingNode', `Removing Node ${name} from Controller`)
   }
 }
@@ -207,7 +197,6 @@ function* markUnknown(initialNode: Node): Task<boolean> {
 function* syncNoExecuteTaints(node: Node, observedReady: ReadyStatus): Task<void> {
   const { name } = node.metadata
   if (observedReady === 'True' || isClusterFullyDisrupted(yield* memory.get<Zone>(zoneKey(node)))) {
-    yield* memory.delete(EVICTION_TIME_PREFIX + name)
     if (!hasOutdatedTaints(node, 'True')) return
     // `allDark` means that the taints are removed because no node in the cluster is ready.
     yield* explain({ action: 'untaint-node', node: name, allDark: observedReady !== 'True' })
@@ -217,28 +206,26 @@ function* syncNoExecuteTaints(node: Node, observedReady: ReadyStatus): Task<void
   const [desiredKey, oppositeKey] =
     observedReady === 'Unknown' ? [UNREACHABLE, NOT_READY] : [NOT_READY, UNREACHABLE]
   if (hasTaint(node, noExecute(desiredKey))) return
-  if (!hasTaint(node, noExecute(oppositeKey)) && !(yield* reserveEviction(node))) return
-  yield* explain({ action: 'taint-node', node: name, taint: `${desiredKey}:NoExecute`, ready: observedReady })
-  const tainted = yield* swapTaints(name, { add: [noExecute(desiredKey)], remove: [noExecute(oppositeKey)] })
-  if (tainted) yield* memory.delete(EVICTION_TIME_PREFIX + name)
+  if (!hasTaint(node, noExecute(oppositeKey)) && !(yield* takeEvictionToken(node))) return
+  yield* explain({ did: 'taint-node', node: name, taint: `${desiredKey}:NoExecute`, ready: observedReady })
+  yield* swapTaints(name, { add: [noExecute(desiredKey)], remove: [noExecute(oppositeKey)] })
 }
 
 /**
- * Reserves a time slot in the zone's eviction rate limit, by default one node every ten seconds. Returns true
- * once that time is reached, and always false while the zone's evictions are disabled.
+ * Evictions themselves aren't rate limited, so each zone limits how often a node is tainted
+ * (`doNoExecuteTaintingPass` upstream). Returns false if the node must wait. A waiting node reserves nothing,
+ * because it may recover before its turn.
  */
-function* reserveEviction(node: Node): Task<boolean> {
-  const { name } = node.metadata
+function* takeEvictionToken(node: Node): Task<boolean> {
   const now = yield* currentTime()
   const zone = (yield* memory.get<Zone>(zoneKey(node))) ?? initialZone()
   if (zone.intervalMicros === 0) return false
-  const scheduledAt = yield* memory.get<number>(EVICTION_TIME_PREFIX + name)
-  if (scheduledAt !== undefined) return now >= scheduledAt
-  const slotAt = Math.max(now, zone.nextAt)
-  yield* memory.set(zoneKey(node), reserveEvictionSlot(zone, slotAt))
-  yield* memory.set(EVICTION_TIME_PREFIX + name, slotAt)
-  if (slotAt > now) yield* enqueue(HEALTH_PREFIX + name, slotAt - now)
-  return slotAt <= now
+  if (now < zone.nextAt) {
+    yield* enqueue(HEALTH_PREFIX + node.metadata.name, zone.nextAt - now)
+    return false
+  }
+  yield* memory.set(zoneKey(node), { ...zone, nextAt: now + zone.intervalMicros })
+  return true
 }
 
 /** Marks the node's Pods as not ready, so that Services send them no traffic. Returns true if all are marked. */

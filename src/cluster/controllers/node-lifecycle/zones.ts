@@ -65,7 +65,9 @@ export function updateZones(memory: CowMap<unknown>, counts: ZoneCounts, now: nu
     const state = computeZoneState(count)
     if (state === previous.state && !entered && !exited) continue
     const intervalMicros = allAreFullyDisrupted ? 0 : getEvictionInterval(state, count)
-    memory.set(key, Object.freeze({ state, intervalMicros, nextAt: Math.max(previous.nextAt, now) }))
+    // A wait that began at the slower rate must not outlast the new interval.
+    const nextAt = Math.min(previous.nextAt, now + intervalMicros)
+    memory.set(key, Object.freeze({ state, intervalMicros, nextAt }))
   }
   if (counts.size === 0) return 'none'
   if (entered) return 'entered'
@@ -119,11 +121,6 @@ const INITIAL_ZONE: Zone = Object.freeze({
 
 function getZone(memory: CowMap<unknown>, key: string): Zone {
   return (memory.get(key) as Zone | undefined) ?? INITIAL_ZONE
-}
-
-/** Returns the zone's state after an eviction at time `at`. */
-export function reserveEvictionSlot(zone: Zone, at: number): Zone {
-  return { ...zone, nextAt: at + zone.intervalMicros }
 }
 
 export const initialZone = (): Zone => INITIAL_ZONE
