@@ -25,7 +25,7 @@ import {
 import { endpointChanged } from './endpoint-changed.ts'
 import { getZoneCapacity, hasAutoTopologyMode } from './hints.ts'
 import { isManagedBySliceController } from './slice-labels.ts'
-import { syncService } from './sync-endpoint-slices.ts'
+import { OVERWRITTEN_VERSIONS_PREFIX, syncService } from './sync-endpoint-slices.ts'
 
 /** Delays the sync after a slice changes, because other clients often change several slices in a row. */
 const SLICE_CHANGE_SYNC_DELAY_MICROS = 1_000_000
@@ -51,6 +51,7 @@ function onServiceChange(change: Change, tools: ChangeTools): void {
   const { type, object } = change
   if (type === 'delete' || getReplacedObject(change) !== undefined) {
     forgetExpectations(tools.expectations, objectKey(object))
+    tools.memory.delete(OVERWRITTEN_VERSIONS_PREFIX + objectKey(object))
     tools.memory.delete(objectKey(object))
   }
   if (type !== 'delete') tools.enqueue(objectKey(object))

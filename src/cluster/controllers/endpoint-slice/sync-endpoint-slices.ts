@@ -23,6 +23,8 @@ import { planSlices } from './plan.ts'
 import { isManagedBySliceController, MANAGED_BY_LABELS } from './slice-labels.ts'
 
 const HEADLESS = 'service.kubernetes.io/headless'
+/** The memory key prefix for the slices' resource versions that a Service's last sync overwrote. */
+export const OVERWRITTEN_VERSIONS_PREFIX = 'overwritten:'
 
 /** @param label one label from the Service's selector, formatted as a `BY_LABEL` index value */
 export function* syncService(service: Service, key: string, label: string): Task<SyncResult> {
@@ -31,6 +33,7 @@ export function* syncService(service: Service, key: string, label: string): Task
   const candidates = yield* cache.byIndex(PODS, BY_LABEL, label)
   const pods = candidates.filter((pod) => selectorMatches(selector, pod.metadata.labels))
   const slices = (yield* cache.byIndex(ENDPOINT_SLICES, BY_SERVICE, key)).filter(isActiveManagedSlice)
+  if (yield* hasStaleSlices(key, slices)) return { error: 'EndpointSlice informer cache is out of date' }
   const { groups, skipped } = yield* buildPortGroups(service, key, pods)
   const plan = planServiceSlices(service, yield* withHints(service, key, groups), slices)
   const writes = plan.create.length + plan.update.length + plan.delete.length
@@ -45,6 +48,35 @@ export function* syncService(service: Service, key: string, label: string): Task
 
 const isActiveManagedSlice = ({ metadata }: EndpointSlice): boolean =>
   isManagedBySliceController(metadata.labels) && metadata.deletionTimestamp === undefined
+
+/**
+ * True if the cache doesn't show the last sync's updates yet. Another update would then conflict, and record
+ * a warning on a healthy Service. Models `EndpointSliceTracker.StaleSlices`.
+ */
+function* hasStaleSlices(key: string, slices: readonly EndpointSlice[]): Task<boolean> {
+  const overwritten = yield* memory.get<readonly string[]>(OVERWRITTEN_VERSIONS_PREFIX + key)
+  if (overwritten === undefined) return false
+  if (slices.some(({ metadata }) => overwritten.includes(metadata.resourceVersion))) return true
+  yield* memory.delete(OVERWRITTEN_VERSIONS_PREFIX + key)
+  return false
+}
+
+/** @param results starts with the result for each slice in `updates` */
+function* trackUpdates(
+  key: string,
+  updates: readonly EndpointSlice[],
+  results: readonly ApiResult<KubeObject>[],
+): Task<void> {
+  const overwritten = updates
+    .map(({ metadata }) => metadata.resourceVersion)
+    .filter((version, index) => {
+      const result = results[index]
+      if (result === undefined || !result.ok) return false
+      // An update that changes nothing keeps the version, so there is no watch event to wait for.
+      return result.object.metadata.resourceVersion !== version
+    })
+  if (overwritten.length > 0) yield* memory.set(OVERWRITTEN_VERSIONS_PREFIX + key, overwritten)
+}
 
 interface PortGroupsResult {
   readonly groups: readonly PortGroup[]
@@ -178,6 +210,7 @@ function* applyPlan(
   ])
   const failedCreates = results.slice(0, plan.create.length).filter(({ ok }) => !ok).length
   if (failedCreates > 0) yield* expectations.creationsObserved(key, failedCreates)
+  yield* trackUpdates(key, plan.update, results.slice(plan.create.length))
   const failureIndex = results.findIndex((result) => !result.ok && !failedWith(result, 'NotFound'))
   const failure = results[failureIndex]
   if (failure === undefined || failure.ok) return []
