@@ -1,6 +1,7 @@
 // Deletes manually managed Endpoints when their Service is deleted. Models that part of
 // pkg/controller/endpoint. The Endpoints of Services with a selector are maintained by the simulated
 // apiserver instead (`apiserver/maintenance/managed-endpoints.ts`), because they are rarely read.
+import type { Service } from '../api/objects.ts'
 import { asObjectKey, objectKey, splitKey } from '../api/objects.ts'
 import { ENDPOINTS, SERVICES } from '../api/resources.ts'
 import { api, failedWith } from '../client/index.ts'
@@ -17,7 +18,10 @@ export const endpointsController: Controller = {
   baseRetryMicros: 1_000_000,
   informers: [serviceInformer],
   onChange({ type, object }, tools) {
-    if (type === 'delete' && hasManualEndpoints(object)) tools.enqueue(objectKey(object))
+    if (type !== 'delete') return
+    // An ExternalName Service uses no Endpoints, but may still have those from before its type changed.
+    const isExternalName = (object as Service).spec.type === 'ExternalName'
+    if (isExternalName || hasManualEndpoints(object)) tools.enqueue(objectKey(object))
   },
   *sync(key) {
     if ((yield* cache.get(SERVICES, key)) !== undefined) return undefined
