@@ -242,11 +242,11 @@ chapters:
           en: |-
             Nodes often recover quickly, so Kubernetes doesn’t replace their Pods right away. The node gets a **taint**, a marker that repels Pods (C). By default, existing Pods have a **toleration** that lets them stay for 5 minutes.
 
-            The node actually gets two taints with the key `node.kubernetes.io/unreachable`. The `NoSchedule` taint keeps new Pods off the node, and the `NoExecute` taint, added about 5 seconds later, evicts existing ones. Pods tolerate the `NoExecute` taint for 300 seconds by default. DaemonSet Pods tolerate it indefinitely.
+            The node actually gets two taints with the key `node.kubernetes.io/unreachable`. The `NoSchedule` taint keeps new Pods off the node, and the `NoExecute` taint evicts existing ones. Pods tolerate the `NoExecute` taint for 300 seconds by default. DaemonSet Pods tolerate it indefinitely.
           zh-CN: |-
             节点往往很快就能恢复，所以集群不急着替换 Pod，而是先给节点加上排斥 Pod 的**污点**（taint），见图中的 C。已有的 Pod 默认配有对该污点的**容忍**（toleration），还能再留 5 分钟。
 
-            污点其实有两个，键都是 `node.kubernetes.io/unreachable`。`NoSchedule` 污点阻止新 Pod 调度到该节点，约 5 秒后加上的 `NoExecute` 污点则用来驱逐已有的 Pod。对于后者，Pod 默认容忍 300 秒，DaemonSet 的 Pod 则会一直容忍。
+            污点其实有两个，键都是 `node.kubernetes.io/unreachable`。`NoSchedule` 污点阻止新 Pod 调度到该节点，`NoExecute` 污点则用来驱逐已有的 Pod。对于后者，Pod 默认容忍 300 秒，DaemonSet 的 Pod 则会一直容忍。
         hops:
           - { type: reconcile, step: start, controller: node-lifecycle-controller }
           - { type: request, fromKind: kube-controller-manager, resource: nodes, method: [PATCH, PUT], subresource: '' }
