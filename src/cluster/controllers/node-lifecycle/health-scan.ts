@@ -4,7 +4,7 @@
 import type { KubeObject, Lease, Node } from '../../api/objects.ts'
 import type { Health, ReadyStatus } from './health.ts'
 import { getReadyStatus, hasReadyCondition, heartbeatOf, updateHealth } from './health.ts'
-import { hasTaint, NOT_READY, noExecute, UNREACHABLE } from './taints.ts'
+import { hasOutdatedTaints } from './taints.ts'
 import { disruptionZoneKey } from './zones.ts'
 
 export const LEASE_NAMESPACE = 'kube-node-lease'
@@ -30,42 +30,30 @@ export interface HealthScanResult {
   readonly removed: readonly NodeHealth[]
 }
 
-/** All three lists must be sorted by key, so that they can be merged in a single pass. */
+/** @param nodes sorted by name, which `findNodeHealth` relies on */
 export function scanAllNodes(
   previousHealths: readonly NodeHealth[],
   nodes: readonly Node[],
   leases: readonly Lease[],
   now: number,
 ): HealthScanResult {
+  const nodeLeases = leases.filter(({ metadata }) => metadata.namespace === LEASE_NAMESPACE)
+  const leaseByName = new Map(nodeLeases.map((lease) => [lease.metadata.name, lease]))
+  const unmatched = new Map(previousHealths.map((health) => [health.name, health]))
   const healths: NodeHealth[] = []
   const added: NodeHealth[] = []
-  const removed: NodeHealth[] = []
-  let index = 0
-  let leaseIndex = leases.findIndex(({ metadata }) => metadata.namespace === LEASE_NAMESPACE)
-  if (leaseIndex < 0) leaseIndex = leases.length
   for (const node of nodes) {
-    let previous = previousHealths[index]
-    while (previous !== undefined && isBefore(previous, node)) {
-      removed.push(previous)
-      previous = previousHealths[++index]
-    }
-    if (previous !== undefined && previous.node !== node && previous.name !== node.metadata.name)
-      previous = undefined
-    else if (previous !== undefined) index++
-    let lease = leases[leaseIndex]
-    if (lease === undefined || lease !== previous?.lease) {
-      leaseIndex = findLeaseIndex(leases, leaseIndex, node.metadata.name)
-      lease = matchNodeLease(leases[leaseIndex], node.metadata.name)
-    }
-    if (lease !== undefined) leaseIndex++
-    const health = computeNodeHealth(previous, node, lease, now)
+    const { name } = node.metadata
+    const previous = unmatched.get(name)
+    unmatched.delete(name)
+    const health = computeNodeHealth(previous, node, leaseByName.get(name), now)
     healths.push(health)
     if (previous === undefined) added.push(health)
   }
-  for (const health of previousHealths.slice(index)) removed.push(health)
-  return { healths, added, removed }
+  return { healths, added, removed: [...unmatched.values()] }
 }
 
+/** Bit flags that record which of a node's two objects a scan has already applied. */
 const NODE_SEEN = 1
 const LEASE_SEEN = 2
 
@@ -113,22 +101,6 @@ function getNameIndex(names: readonly string[]): ReadonlyMap<string, number> {
   return indexByName
 }
 
-const isBefore = (previous: NodeHealth, node: Node): boolean =>
-  previous.node !== node && previous.name < node.metadata.name
-
-/** Returns the index of the node's Lease, or its insertion point if there is none. */
-function findLeaseIndex(leases: readonly Lease[], from: number, name: string): number {
-  let index = from
-  for (let lease = leases[index]; lease !== undefined; lease = leases[++index])
-    if (lease.metadata.namespace !== LEASE_NAMESPACE || lease.metadata.name >= name) break
-  return index
-}
-
-function matchNodeLease(lease: Lease | undefined, name: string): Lease | undefined {
-  const { metadata } = lease ?? {}
-  return metadata?.name === name && metadata.namespace === LEASE_NAMESPACE ? lease : undefined
-}
-
 /** Returns `previous` if neither the node nor its Lease has changed. */
 function computeNodeHealth(
   previous: NodeHealth | undefined,
@@ -137,8 +109,8 @@ function computeNodeHealth(
   now: number,
 ): NodeHealth {
   if (previous !== undefined && previous.node === node && previous.lease === lease) return previous
-  const latest = previous?.node === node ? previous.heartbeat : heartbeatOf(node)
-  const { heartbeat, renewTime, probedAt } = updateHealth(previous, node, latest, lease, now)
+  const latestHeartbeat = previous?.node === node ? previous.heartbeat : heartbeatOf(node)
+  const { heartbeat, renewTime, probedAt } = updateHealth(previous, node, latestHeartbeat, lease, now)
   const { name, uid } = previous ?? node.metadata
   const derived = previous?.node === node ? previous : deriveNodeFields(node)
   const { ready, zone, needsTaintUpdate } = derived
@@ -163,14 +135,6 @@ function deriveNodeFields(node: Node): NodeDerivedFields {
   // A node without a Ready condition may still be starting. It gets one when its grace period ends.
   const needsTaintUpdate = hasReadyCondition(node) && hasOutdatedTaints(node, ready)
   return { ready, zone: disruptionZoneKey(node), needsTaintUpdate }
-}
-
-/** True if the node's NoExecute taints contradict its Ready condition. */
-export function hasOutdatedTaints(node: Node, ready: ReadyStatus): boolean {
-  if (ready === 'False') return !hasTaint(node, noExecute(NOT_READY))
-  if (ready === 'Unknown') return !hasTaint(node, noExecute(UNREACHABLE))
-  if (node.spec.taints === undefined) return false
-  return hasTaint(node, noExecute(NOT_READY)) || hasTaint(node, noExecute(UNREACHABLE))
 }
 
 /** Binary-searches a list that is sorted by node name. */

@@ -16,8 +16,11 @@ export interface Health {
   readonly probedAt: number
 }
 
+/** `--node-monitor-grace-period`. It spans several Lease renewals, so that one lost renewal does no harm. */
 export const MONITOR_GRACE_MICROS = 50_000_000
+/** `--node-startup-grace-period`, the longer limit for a node that has never posted a status. */
 const STARTUP_GRACE_MICROS = 60_000_000
+/** NetworkUnavailable is absent because the kubelet doesn't report it. */
 const KUBELET_CONDITION_TYPES: readonly string[] = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure']
 
 export type ReadyStatus = 'True' | 'False' | 'Unknown'
@@ -44,15 +47,16 @@ export function updateHealth(
 ): Health {
   const renewTime = lease?.spec.renewTime ?? null
   if (previous === undefined) {
-    const createdAt = parseTime(node.metadata.creationTimestamp) ?? now
-    return { heartbeat, renewTime, probedAt: heartbeat === null && renewTime === null ? createdAt : now }
+    // A new leader can't tell how old a heartbeat is, so it grants a full grace period.
+    if (heartbeat !== null || renewTime !== null) return { heartbeat, renewTime, probedAt: now }
+    return { heartbeat, renewTime, probedAt: parseTime(node.metadata.creationTimestamp) ?? now }
   }
   const hasRenewed = renewTime !== null && (previous.renewTime === null || previous.renewTime < renewTime)
   if (previous.heartbeat === heartbeat && !hasRenewed) return previous
   return { heartbeat, renewTime: hasRenewed ? renewTime : previous.renewTime, probedAt: now }
 }
 
-export function isStale(health: Health, node: Node, now: number): boolean {
+export function isGracePeriodOver(health: Health, node: Node, now: number): boolean {
   if (now <= health.probedAt + MONITOR_GRACE_MICROS) return false
   return hasReadyCondition(node) || now > health.probedAt + STARTUP_GRACE_MICROS
 }
@@ -65,11 +69,10 @@ export function withUnknownConditions(node: Node, now: number): Node {
   const conditions: NodeCondition[] = previous.map((condition) => {
     if (!KUBELET_CONDITION_TYPES.includes(condition.type) || condition.status === 'Unknown') return condition
     changed = true
-    const reason = 'NodeStatusUnknown'
     return {
       ...condition,
       status: 'Unknown',
-      reason,
+      reason: 'NodeStatusUnknown',
       message: 'Kubelet stopped posting node status.',
       lastTransitionTime,
     }

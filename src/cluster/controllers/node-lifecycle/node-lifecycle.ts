@@ -14,35 +14,42 @@ import { cache, currentTime, enqueue, explain, memory, wallClock } from '../shar
 import { BY_NODE, leaseInformer, nodeInformer, podInformer } from '../shared/informers.ts'
 import { readyCondition } from '../shared/pod-state.ts'
 import type { ReadyStatus } from './health.ts'
-import { getReadyStatus, isStale, withUnknownConditions } from './health.ts'
+import { getReadyStatus, isGracePeriodOver, withUnknownConditions } from './health.ts'
 import type { HealthScanResult, NodeHealth } from './health-scan.ts'
+import { findNodeHealth, LEASE_NAMESPACE, scanAllNodes, scanChangedNodes } from './health-scan.ts'
 import {
-  findNodeHealth,
-  hasOutdatedTaints,
-  LEASE_NAMESPACE,
-  scanAllNodes,
-  scanChangedNodes,
-} from './health-scan.ts'
-import { diffNoScheduleTaints, hasTaint, NOT_READY, noExecute, swapTaints, UNREACHABLE } from './taints.ts'
+  diffNoScheduleTaints,
+  hasEvictionTaint,
+  hasTaint,
+  NOT_READY,
+  noExecute,
+  swapTaints,
+  UNREACHABLE,
+} from './taints.ts'
 import type { Zone, ZoneCounts } from './zones.ts'
-import { countNode, initialZone, isClusterFullyDisrupted, updateZones, zoneKey } from './zones.ts'
+import {
+  countNode,
+  EVICTIONS_DISABLED,
+  INITIAL_ZONE,
+  isClusterFullyDisrupted,
+  updateZones,
+  zoneKey,
+} from './zones.ts'
 
+/** `--node-monitor-period`. */
 export const MONITOR_PERIOD_MICROS = 5_000_000
 const STATUS_ATTEMPTS = 5
 const STATUS_RETRY_MICROS = 20_000
 
-/**
- * Queue key prefixes for nodes that need a health sync or whose conditions changed. `HEALTH_PREFIX` is also
- * the key of the `NodeHealth` list in the controller's in-memory store.
- */
+/** The queue key prefixes for `syncHealth` and `syncNoScheduleTaints`. */
 const HEALTH_PREFIX = 'health/'
 const CONDITIONS_PREFIX = 'conditions/'
-/**
- * The in-memory store's key for the cached node names, which are cleared when a node or Lease is added or
- * deleted.
- */
+
+/** The memory key for the `NodeHealth` list of the last scan. */
+const NODE_HEALTHS_KEY = 'healths'
+/** The memory key for the node names of the last scan. Deleting it forces a full scan. */
 const NODE_NAMES_KEY = 'names'
-/** The key prefix for nodes whose Pods could not all be marked as not ready. */
+/** The memory key prefix for nodes whose Pods could not all be marked as not ready. */
 const RETRY_PREFIX = 'retry/'
 
 export const nodeLifecycleController: Controller = {
@@ -54,6 +61,7 @@ export const nodeLifecycleController: Controller = {
   subscribesTo: [NODES, LEASES],
   onChange({ ref, type, object }, tools) {
     if (ref === LEASES && object.metadata.namespace !== LEASE_NAMESPACE) return
+    // The next scan can apply updates incrementally, but not additions or deletions.
     if (type === 'update') tools.pendingObjects.push(object)
     else tools.memory.delete(NODE_NAMES_KEY)
     if (ref !== NODES || type === 'delete') return
@@ -64,31 +72,31 @@ export const nodeLifecycleController: Controller = {
   sync: (key) =>
     key.startsWith(HEALTH_PREFIX)
       ? syncHealth(key.slice(HEALTH_PREFIX.length))
-      : syncConditions(key.slice(CONDITIONS_PREFIX.length)),
+      : syncNoScheduleTaints(key.slice(CONDITIONS_PREFIX.length)),
 }
 
-/** Runs every five seconds to detect added and removed nodes and enqueue those that need a sync. */
+/** Models `monitorNodeHealth`, but leaves the writes to `syncHealth`, so that healthy nodes need no sync. */
 function scan(tools: ChangeTools): void {
   const { memory: entries, now } = tools
   const nodeHealths = refreshNodeHealth(tools)
-  const retries = new Set(listEntries(entries, RETRY_PREFIX).map(([key]) => key))
+  const nodesToRetry = getNodesToRetry(entries)
   const counts: ZoneCounts = new Map()
   for (const health of nodeHealths) {
     const { name, node, ready, zone } = health
-    const stale = isStale(health, node, now)
-    const needsUnknownStatus = stale && withUnknownConditions(node, now) !== node
-    const needsRetry = retries.size > 0 && retries.has(RETRY_PREFIX + name)
+    const isUnresponsive = isGracePeriodOver(health, node, now)
+    const needsUnknownStatus = isUnresponsive && withUnknownConditions(node, now) !== node
+    const needsRetry = nodesToRetry.has(name)
     if (needsUnknownStatus || needsRetry || health.needsTaintUpdate) tools.enqueue(HEALTH_PREFIX + name)
-    countNode(counts, zone, stale ? 'Unknown' : ready)
+    countNode(counts, zone, isUnresponsive ? 'Unknown' : ready)
   }
   // Freeze only after the loop, because V8 iterates frozen arrays slowly.
-  entries.set(HEALTH_PREFIX, Object.freeze(nodeHealths))
+  entries.set(NODE_HEALTHS_KEY, Object.freeze(nodeHealths))
   const disruption = updateZones(entries, counts, now)
   if (disruption === 'left') resetProbeTimestamps(tools)
   // If no node is ready, the controller itself is probably partitioned, so it stops all evictions.
   if (disruption === 'entered') {
     for (const { name, node } of nodeHealths) {
-      if (hasOutdatedTaints(node, 'True')) tools.enqueue(HEALTH_PREFIX + name)
+      if (hasEvictionTaint(node)) tools.enqueue(HEALTH_PREFIX + name)
     }
   }
 }
@@ -109,7 +117,7 @@ const NO_NODES: readonly NodeHealth[] = Object.freeze([])
 
 /** Returns the results of the last scan, sorted by node name. */
 const getSavedHealths = (entries: CowMap<unknown>): readonly NodeHealth[] =>
-  (entries.get(HEALTH_PREFIX) as readonly NodeHealth[] | undefined) ?? NO_NODES
+  (entries.get(NODE_HEALTHS_KEY) as readonly NodeHealth[] | undefined) ?? NO_NODES
 
 function handleAddedAndRemovedNodes({ added, removed }: HealthScanResult, tools: ChangeTools): void {
   for (const { name, uid, ready, heartbeat } of added) {
@@ -124,13 +132,12 @@ function handleAddedAndRemovedNodes({ added, removed }: HealthScanResult, tools:
   }
 }
 
-/** Returns the memory entries whose keys start with `prefix`, in key order. */
-function listEntries(entries: CowMap<unknown>, prefix: string): [string, string][] {
-  const matches: [string, string][] = []
-  entries.forRange(prefix, `${prefix}\uffff`, false, (key, value) => {
-    matches.push([key, String(value)])
+function getNodesToRetry(entries: CowMap<unknown>): ReadonlySet<string> {
+  const names = new Set<string>()
+  entries.forRange(RETRY_PREFIX, `${RETRY_PREFIX}\uffff`, false, (key) => {
+    names.add(key.slice(RETRY_PREFIX.length))
   })
-  return matches
+  return names
 }
 
 function recordNodeEvent(tools: ChangeTools, name: string, uid: string, reason: string, text: string): void {
@@ -138,31 +145,34 @@ function recordNodeEvent(tools: ChangeTools, name: string, uid: string, reason: 
   tools.record({ object, type: 'Normal', reason, message: `Node ${name} event: ${text}` })
 }
 
+/** Nodes reconnect one by one after a full disruption, so each gets a new grace period. */
 function resetProbeTimestamps({ memory: entries, now }: ChangeTools): void {
   const restarted = getSavedHealths(entries).map((health) => Object.freeze({ ...health, probedAt: now }))
-  entries.set(HEALTH_PREFIX, Object.freeze(restarted))
+  entries.set(NODE_HEALTHS_KEY, Object.freeze(restarted))
 }
 
 function* syncHealth(name: string): Task<SyncResult> {
   const node = yield* cache.get(NODES, name)
-  const health = findNodeHealth((yield* memory.get<readonly NodeHealth[]>(HEALTH_PREFIX)) ?? NO_NODES, name)
+  const healths = yield* memory.get<readonly NodeHealth[]>(NODE_HEALTHS_KEY)
+  const health = findNodeHealth(healths ?? NO_NODES, name)
   if (node === undefined || health === undefined) return undefined
   const observedReady = getReadyStatus(node)
   let currentReady = observedReady
-  if (isStale(health, node, yield* currentTime())) {
+  if (isGracePeriodOver(health, node, yield* currentTime())) {
     const updated = yield* markUnknown(node)
     if (!updated) return undefined
     currentReady = 'Unknown'
   }
   yield* syncNoExecuteTaints(node, observedReady)
-  const retry = yield* memory.get<boolean>(RETRY_PREFIX + name)
+  const needsRetry = (yield* memory.get<boolean>(RETRY_PREFIX + name)) === true
+  // As upstream, this excludes a kubelet that reports NotReady itself, which can still update its Pods.
   const becameNotReady = currentReady !== 'True' && observedReady === 'True'
   if (becameNotReady) {
     const message = `Node ${name} status is now: NodeNotReady`
     const object = { kind: 'Node', apiVersion: 'v1', name, uid: node.metadata.uid }
     yield* recordEvent({ object, type: 'Normal', reason: 'NodeNotReady', message })
   }
-  if (becameNotReady || (retry === true && observedReady !== 'True')) {
+  if (becameNotReady || (needsRetry && observedReady !== 'True')) {
     const marked = yield* markPodsNotReady(name)
     if (!marked) {
       yield* memory.set(RETRY_PREFIX + name, true)
@@ -192,12 +202,13 @@ function* markUnknown(initialNode: Node): Task<boolean> {
 
 /**
  * Adds or removes the NoExecute taints. `observedReady` is the status from before this sync updated it, so a
- * node is tainted at the earliest one scan after it is marked Unknown.
+ * node is tainted at the earliest one scan after it is marked Unknown. Upstream's `processTaintBaseEviction`
+ * dropped that delay in 1.34: https://github.com/kubernetes/kubernetes/pull/120816.
  */
 function* syncNoExecuteTaints(node: Node, observedReady: ReadyStatus): Task<void> {
   const { name } = node.metadata
   if (observedReady === 'True' || isClusterFullyDisrupted(yield* memory.get<Zone>(zoneKey(node)))) {
-    if (!hasOutdatedTaints(node, 'True')) return
+    if (!hasEvictionTaint(node)) return
     // `allDark` means that the taints are removed because no node in the cluster is ready.
     yield* explain({ action: 'untaint-node', node: name, allDark: observedReady !== 'True' })
     yield* swapTaints(name, { add: [], remove: [noExecute(NOT_READY), noExecute(UNREACHABLE)] })
@@ -206,7 +217,9 @@ function* syncNoExecuteTaints(node: Node, observedReady: ReadyStatus): Task<void
   const [desiredKey, oppositeKey] =
     observedReady === 'Unknown' ? [UNREACHABLE, NOT_READY] : [NOT_READY, UNREACHABLE]
   if (hasTaint(node, noExecute(desiredKey))) return
-  if (!hasTaint(node, noExecute(oppositeKey)) && !(yield* takeEvictionToken(node))) return
+  // Swapping one taint for the other starts no new eviction, so it bypasses the rate limit.
+  const mayTaint = hasTaint(node, noExecute(oppositeKey)) || (yield* takeEvictionToken(node))
+  if (!mayTaint) return
   yield* explain({ did: 'taint-node', node: name, taint: `${desiredKey}:NoExecute`, ready: observedReady })
   yield* swapTaints(name, { add: [noExecute(desiredKey)], remove: [noExecute(oppositeKey)] })
 }
@@ -218,8 +231,8 @@ function* syncNoExecuteTaints(node: Node, observedReady: ReadyStatus): Task<void
  */
 function* takeEvictionToken(node: Node): Task<boolean> {
   const now = yield* currentTime()
-  const zone = (yield* memory.get<Zone>(zoneKey(node))) ?? initialZone()
-  if (zone.intervalMicros === 0) return false
+  const zone = (yield* memory.get<Zone>(zoneKey(node))) ?? INITIAL_ZONE
+  if (zone.intervalMicros === EVICTIONS_DISABLED) return false
   if (now < zone.nextAt) {
     yield* enqueue(HEALTH_PREFIX + node.metadata.name, zone.nextAt - now)
     return false
@@ -250,7 +263,7 @@ function* markNotReady(pod: Pod): Task<boolean> {
   return true
 }
 
-function* syncConditions(name: string): Task<SyncResult> {
+function* syncNoScheduleTaints(name: string): Task<SyncResult> {
   const node = yield* cache.get(NODES, name)
   if (node === undefined) return undefined
   const change = diffNoScheduleTaints(node)

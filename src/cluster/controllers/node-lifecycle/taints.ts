@@ -10,6 +10,7 @@ import { NODES } from '../../api/resources.ts'
 import { isSameTaint } from '../../api/selectors/tolerations.ts'
 import { api, failedWith, sleep } from '../../client/index.ts'
 import { wallClock } from '../shared/effects.ts'
+import type { ReadyStatus } from './health.ts'
 
 export const NOT_READY = 'node.kubernetes.io/not-ready'
 export const UNREACHABLE = 'node.kubernetes.io/unreachable'
@@ -38,6 +39,17 @@ export function hasTaint(node: Node, taint: Taint): boolean {
   return node.spec.taints?.some((existing) => isSameTaint(existing, taint)) ?? false
 }
 
+/** True if the node has one of the two NoExecute taints that this controller manages. */
+export const hasEvictionTaint = (node: Node): boolean =>
+  hasTaint(node, noExecute(NOT_READY)) || hasTaint(node, noExecute(UNREACHABLE))
+
+/** True if the node's NoExecute taints contradict its Ready condition. */
+export function hasOutdatedTaints(node: Node, ready: ReadyStatus): boolean {
+  if (ready === 'False') return !hasTaint(node, noExecute(NOT_READY))
+  if (ready === 'Unknown') return !hasTaint(node, noExecute(UNREACHABLE))
+  return hasEvictionTaint(node)
+}
+
 export interface TaintChange {
   readonly add: readonly Taint[]
   readonly remove: readonly Taint[]
@@ -45,12 +57,15 @@ export interface TaintChange {
 
 const UNCHANGED: TaintChange = Object.freeze({ add: Object.freeze([]), remove: Object.freeze([]) })
 
-/** The taints to add and remove so that the NoSchedule taints match the conditions. */
+/**
+ * Returns the change that makes the NoSchedule taints match the conditions. The scheduler reads taints instead
+ * of conditions, so that a Pod can choose to tolerate a problem. Models `doNoScheduleTaintingPass`.
+ */
 export function diffNoScheduleTaints(node: Node): TaintChange {
   const desired: Taint[] = []
-  for (const type in CONDITION_TAINTS) {
+  for (const [type, keyByStatus] of Object.entries(CONDITION_TAINTS)) {
     const status = findCondition(node.status.conditions, type)?.status ?? ''
-    const key = getOwn(getOwn(CONDITION_TAINTS, type) ?? {}, status)
+    const key = getOwn(keyByStatus, status)
     if (key !== undefined) desired.push(noSchedule(key))
   }
   if (node.spec.unschedulable === true) desired.push(noSchedule(UNSCHEDULABLE))

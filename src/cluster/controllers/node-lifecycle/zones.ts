@@ -11,15 +11,21 @@ type ZoneState = 'Initial' | 'Normal' | 'PartialDisruption' | 'FullDisruption'
 
 export interface Zone {
   readonly state: ZoneState
-  /** The minimum time between evictions, or 0 if evictions are disabled. */
+  /** The minimum time between evictions, or `EVICTIONS_DISABLED`. */
   readonly intervalMicros: number
   /** The time from which the next node may be evicted. */
   readonly nextAt: number
 }
 
+export const EVICTIONS_DISABLED = 0
+/** The inverse of `--node-eviction-rate`. */
 const EVICTION_INTERVAL_MICROS = 10_000_000
+/** The inverse of `--secondary-node-eviction-rate`, for a large zone that is partially disrupted. */
 const SECONDARY_INTERVAL_MICROS = 100_000_000
+/** A zone is partially disrupted if at least this number and this share of its nodes are not ready. */
+const MIN_UNHEALTHY_NODES = 3
 const UNHEALTHY_THRESHOLD = 0.55
+/** `--large-cluster-size-threshold`. Despite its name, it applies to each zone. */
 const LARGE_CLUSTER_THRESHOLD = 50
 const ZONE_KEY_PREFIX = 'zone/'
 const EXCLUDE_DISRUPTION_LABEL = 'node.kubernetes.io/exclude-disruption'
@@ -28,6 +34,7 @@ function zoneNameOf(node: Node): string {
   const { labels } = node.metadata
   const region = labels?.[REGION_LABEL] ?? ''
   const zone = labels?.[ZONE_LABEL] ?? ''
+  // Labels can't contain NUL, so different pairs never produce the same name.
   return region === '' && zone === '' ? '' : `${region}:\u0000:${zone}`
 }
 
@@ -64,7 +71,7 @@ export function updateZones(memory: CowMap<unknown>, counts: ZoneCounts, now: nu
     const previous = getZone(memory, key)
     const state = computeZoneState(count)
     if (state === previous.state && !entered && !exited) continue
-    const intervalMicros = allAreFullyDisrupted ? 0 : getEvictionInterval(state, count)
+    const intervalMicros = allAreFullyDisrupted ? EVICTIONS_DISABLED : getEvictionInterval(state, count)
     // A wait that began at the slower rate must not outlast the new interval.
     const nextAt = Math.min(previous.nextAt, now + intervalMicros)
     memory.set(key, Object.freeze({ state, intervalMicros, nextAt }))
@@ -92,18 +99,20 @@ export function areEvictionsDisabled(node: Node, allNodes: readonly Node[]): boo
   const count = counts.get(zoneKey(node))
   if (count === undefined) return false
   const allAreFullyDisrupted = [...counts.values()].every(({ ready }) => ready === 0)
-  return allAreFullyDisrupted || getEvictionInterval(computeZoneState(count), count) === 0
+  return allAreFullyDisrupted || getEvictionInterval(computeZoneState(count), count) === EVICTIONS_DISABLED
 }
 
 function computeZoneState({ ready, notReady }: NodeCounts): ZoneState {
   if (ready === 0 && notReady > 0) return 'FullDisruption'
-  if (notReady > 2 && notReady / (notReady + ready) >= UNHEALTHY_THRESHOLD) return 'PartialDisruption'
+  const unhealthyShare = notReady / (notReady + ready)
+  if (notReady >= MIN_UNHEALTHY_NODES && unhealthyShare >= UNHEALTHY_THRESHOLD) return 'PartialDisruption'
   return 'Normal'
 }
 
 function getEvictionInterval(state: ZoneState, { ready, notReady }: NodeCounts): number {
+  // A zone that is completely down is evicted at the normal rate, so that its Pods move to other zones.
   if (state !== 'PartialDisruption') return EVICTION_INTERVAL_MICROS
-  return ready + notReady > LARGE_CLUSTER_THRESHOLD ? SECONDARY_INTERVAL_MICROS : 0
+  return ready + notReady > LARGE_CLUSTER_THRESHOLD ? SECONDARY_INTERVAL_MICROS : EVICTIONS_DISABLED
 }
 
 /**
@@ -111,9 +120,9 @@ function getEvictionInterval(state: ZoneState, { ready, notReady }: NodeCounts):
  * zone stops evicting only if all others are fully disrupted too.
  */
 export const isClusterFullyDisrupted = (zone: Zone | undefined): boolean =>
-  zone?.state === 'FullDisruption' && zone.intervalMicros === 0
+  zone?.state === 'FullDisruption' && zone.intervalMicros === EVICTIONS_DISABLED
 
-const INITIAL_ZONE: Zone = Object.freeze({
+export const INITIAL_ZONE: Zone = Object.freeze({
   state: 'Initial',
   intervalMicros: EVICTION_INTERVAL_MICROS,
   nextAt: 0,
@@ -122,5 +131,3 @@ const INITIAL_ZONE: Zone = Object.freeze({
 function getZone(memory: CowMap<unknown>, key: string): Zone {
   return (memory.get(key) as Zone | undefined) ?? INITIAL_ZONE
 }
-
-export const initialZone = (): Zone => INITIAL_ZONE
