@@ -17,9 +17,11 @@ import { isTerminal } from './shared/pod-state.ts'
 
 const PERIOD_MICROS = 20_000_000
 const QUARANTINE_MICROS = 40_000_000
+/** `--terminated-pod-gc-threshold`. Below it, terminated Pods are kept so that users can inspect them. */
 const TERMINATED_THRESHOLD = 12_500
 
-/** Prefixes the keys in the controller's in-memory store that hold when a node was first found missing. */
+// The prefixes of the keys in the controller's memory.
+/** Holds the time at which a node was first found missing. */
 const MISSING_SINCE_PREFIX = 'missing/'
 /** Marks a node that may no longer exist. */
 const UNKNOWN_NODE_PREFIX = 'unknown/'
@@ -37,9 +39,10 @@ export const podGarbageCollector: Controller = {
   workers: 1,
   informers: [podInformer, nodeInformer],
   onChange({ ref, type, object, previous }, tools) {
-    if (ref === NODES) {
-      if (type === 'delete') tools.memory.set(UNKNOWN_NODE_PREFIX + object.metadata.name, true)
-    } else onPodChange(type === 'delete' ? undefined : (object as Pod), previous as Pod | undefined, tools)
+    const isDeleted = type === 'delete'
+    if (ref !== NODES)
+      onPodChange(isDeleted ? undefined : (object as Pod), previous as Pod | undefined, tools)
+    else if (isDeleted) tools.memory.set(UNKNOWN_NODE_PREFIX + object.metadata.name, true)
   },
   tick: { everyMicros: PERIOD_MICROS, scan },
   sync,
@@ -50,12 +53,10 @@ function onPodChange(current: Pod | undefined, previous: Pod | undefined, tools:
   const node = nodeOf(current)
   if (node !== '' && node !== nodeOf(previous) && tools.get(NODES, node) === undefined)
     tools.memory.set(UNKNOWN_NODE_PREFIX + node, true)
-  const isCandidate = current !== undefined && isTerminatingOrTerminal(current)
-  if (isCandidate !== (previous !== undefined && isTerminatingOrTerminal(previous))) {
-    if (current !== undefined && isCandidate)
-      tools.memory.set(CANDIDATE_POD_PREFIX + objectKey(current), true)
-    else if (previous !== undefined) tools.memory.delete(CANDIDATE_POD_PREFIX + objectKey(previous))
-  }
+  if (current !== undefined && isTerminatingOrTerminal(current))
+    tools.memory.set(CANDIDATE_POD_PREFIX + objectKey(current), true)
+  else if (previous !== undefined && isTerminatingOrTerminal(previous))
+    tools.memory.delete(CANDIDATE_POD_PREFIX + objectKey(previous))
 }
 
 const nodeOf = (pod: Pod | undefined): string => pod?.spec.nodeName ?? ''
@@ -72,10 +73,15 @@ function scan(tools: ChangeTools): void {
     if (pod.metadata.deletionTimestamp === undefined) continue
     const nodeName = nodeOf(pod)
     const node = tools.get(NODES, nodeName)
+    // In both cases, no kubelet will ever confirm that the Pod has stopped.
     if (nodeName === '') markForDeletion(pod, 'unscheduled', tools)
     else if (node !== undefined && isOutOfService(node)) markForDeletion(pod, 'out-of-service', tools)
   }
   collectOrphanedPods(findMissingNodes(tools), tools)
+  collectTerminatedPods(terminatedPods, tools)
+}
+
+function collectTerminatedPods(terminatedPods: Pod[], tools: ChangeTools): void {
   const surplus = terminatedPods.length - TERMINATED_THRESHOLD
   if (surplus <= 0) return
   const oldest = terminatedPods.sort((a, b) =>
@@ -123,6 +129,7 @@ function collectOrphanedPods(missing: ReadonlySet<string>, tools: ChangeTools): 
     if (!missing.has(name)) tools.memory.delete(MISSING_SINCE_PREFIX + name)
 }
 
+/** With this taint, an administrator promises that the machine is off, so its Pods can't still be running. */
 function isOutOfService({ spec, status }: Node): boolean {
   return (
     !isConditionTrue(status.conditions, 'Ready') &&
@@ -140,6 +147,7 @@ interface PendingDeletion {
   readonly uid: string
 }
 
+/** Models `markFailedAndDeletePodWithCondition`. */
 function* sync(key: string): Task<SyncResult> {
   const deletion = yield* memory.get<PendingDeletion>(DELETION_PREFIX + key)
   yield* memory.delete(DELETION_PREFIX + key)
@@ -150,15 +158,14 @@ function* sync(key: string): Task<SyncResult> {
   if (reason === 'orphaned' && !(yield* isNodeDeleted(pod.spec.nodeName ?? ''))) return undefined
   yield* explain({ action: 'collect-pod', pod: key, why: reason })
   const { namespace, name } = splitKey(asObjectKey(key))
+  // A finalizer may keep the Pod, which would stay Running forever without a kubelet to change its phase.
   if (!isTerminal(pod)) {
     const { uid, generation } = pod.metadata
-    const conditions = yield* buildDisruptionStatus(reason, generation)
-    const body = { metadata: { uid }, status: { phase: 'Failed', ...conditions } }
+    const disruption = reason === 'orphaned' ? { conditions: [yield* buildOrphanCondition(generation)] } : {}
+    const body = { metadata: { uid }, status: { phase: 'Failed', ...disruption } }
     const patchResult = yield* api.patch(PODS, namespace, name, 'strategic', body, 'status')
-    if (!patchResult.ok)
-      return failedWith(patchResult, 'NotFound')
-        ? undefined
-        : { error: patchResult.status.message ?? 'patch failed' }
+    if (failedWith(patchResult, 'NotFound')) return undefined
+    if (!patchResult.ok) return { error: patchResult.status.message ?? 'patch failed' }
   }
   const deleted = yield* api.delete(PODS, namespace, name, { gracePeriodSeconds: 0 })
   return deleted.ok || failedWith(deleted, 'NotFound')
@@ -166,13 +173,13 @@ function* sync(key: string): Task<SyncResult> {
     : { error: deleted.status.message ?? 'delete failed' }
 }
 
+/** Bypasses the cache, because force-deleting the Pods of a live node can't be undone. */
 function* isNodeDeleted(nodeName: string): Task<boolean> {
   return failedWith(yield* api.get(NODES, null, nodeName), 'NotFound')
 }
 
-function* buildDisruptionStatus(reason: CollectionReason, generation: number | undefined): Task<object> {
-  if (reason !== 'orphaned') return {}
-  const condition = {
+function* buildOrphanCondition(generation: number | undefined): Task<object> {
+  return {
     type: 'DisruptionTarget',
     ...(generation === undefined ? {} : { observedGeneration: generation }),
     status: 'True',
@@ -180,5 +187,4 @@ function* buildDisruptionStatus(reason: CollectionReason, generation: number | u
     message: 'PodGC: node no longer exists',
     lastTransitionTime: formatTime(yield* wallClock()),
   }
-  return { conditions: [condition] }
 }

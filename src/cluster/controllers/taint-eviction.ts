@@ -3,6 +3,7 @@
 
 import { formatTime } from '../../linux/encodings/time.ts'
 import { deepEqual } from '../../simulator/json.ts'
+import { seconds } from '../../simulator/micros.ts'
 import type { Task } from '../../simulator/task.ts'
 import { findCondition } from '../api/conditions.ts'
 import type { Node, Pod, Taint, Toleration } from '../api/objects.ts'
@@ -18,10 +19,10 @@ const MAX_ATTEMPTS = 5
 const RETRY_MICROS = 10_000
 const DISRUPTION_REASON = 'DeletionByTaintManager'
 
-/** An eviction that takes place at `at` unless the taint is removed. */
+/** Kept in memory under the Pod's key. As upstream, a new leader therefore restarts every toleration. */
 interface ScheduledEviction {
   readonly createdAt: number
-  readonly at: number
+  readonly fireAt: number
 }
 
 export const taintEvictionController: Controller = {
@@ -48,9 +49,11 @@ const noExecuteTaints = (node: Node | undefined): readonly Taint[] =>
 
 function onNodeChange({ type, object, previous }: Change, tools: ChangeTools): void {
   const isDeleted = type === 'delete'
-  if (!isDeleted && (previous as Node | undefined)?.spec === (object as Node).spec) return
-  const oldTaints = noExecuteTaints(previous as Node | undefined)
-  const newTaints = isDeleted ? [] : noExecuteTaints(object as Node)
+  const node = object as Node
+  const oldNode = previous as Node | undefined
+  if (!isDeleted && oldNode?.spec === node.spec) return
+  const oldTaints = noExecuteTaints(oldNode)
+  const newTaints = isDeleted ? [] : noExecuteTaints(node)
   const wasTainted = oldTaints.length > 0
   const isTainted = newTaints.length > 0
   if (wasTainted !== isTainted)
@@ -70,17 +73,13 @@ function onPodChange({ type, key, object, previous }: Change, tools: ChangeTools
   }
   const nodeName = pod.spec.nodeName ?? ''
   const oldPod = previous as Pod | undefined
-  if (
-    nodeName === '' ||
-    (oldPod !== undefined && oldPod.spec === pod.spec) ||
-    getTaintedNodeCount(tools) === 0
-  )
-    return
+  if (nodeName === '' || oldPod?.spec === pod.spec || getTaintedNodeCount(tools) === 0) return
   const isUnchanged =
     oldPod?.spec.nodeName === nodeName && deepEqual(oldPod.spec.tolerations, pod.spec.tolerations)
   if (!isUnchanged && noExecuteTaints(tools.get(NODES, nodeName)).length > 0) tools.enqueue(key)
 }
 
+/** Models `processPodOnNode`. It also runs when a scheduled eviction is due. */
 function* sync(key: string): Task<SyncResult> {
   const pod = yield* cache.get(PODS, key)
   if (pod === undefined) {
@@ -99,11 +98,12 @@ function* sync(key: string): Task<SyncResult> {
     return yield* evict(key)
   }
   const scheduled = yield* memory.get<ScheduledEviction>(key)
-  if (scheduled !== undefined && now >= scheduled.at) return yield* evict(key)
+  if (scheduled !== undefined && now >= scheduled.fireAt) return yield* evict(key)
   // Keep the deadline set by an earlier taint. Requeue explicitly, because the queue stores only the earliest
   // time for a key, and that may have belonged to a canceled eviction.
-  if (scheduled !== undefined && scheduled.createdAt < now) return { requeueAfterMicros: scheduled.at - now }
-  yield* memory.set(key, { createdAt: now, at: now + tolerationMicros })
+  if (scheduled !== undefined && scheduled.createdAt < now)
+    return { requeueAfterMicros: scheduled.fireAt - now }
+  yield* memory.set(key, { createdAt: now, fireAt: now + tolerationMicros })
   yield* enqueue(key, tolerationMicros)
   return undefined
 }
@@ -121,7 +121,7 @@ export function getMinTolerationMicros(
     const toleration = findToleration(tolerations, taint)
     if (toleration === undefined) return 0
     if (toleration.tolerationSeconds === undefined) continue
-    const micros = Math.max(0, toleration.tolerationSeconds) * 1_000_000
+    const micros = seconds(Math.max(0, toleration.tolerationSeconds))
     shortest = shortest === null ? micros : Math.min(shortest, micros)
   }
   return shortest
@@ -148,8 +148,8 @@ function* evict(key: string): Task<SyncResult> {
 }
 
 /**
- * Sets the DisruptionTarget condition and deletes the Pod. Returns an error message, or null on success.
- * NotFound counts as success, except when the status patch returns it.
+ * Deletes the Pod without the Eviction API, so PodDisruptionBudgets don't protect it. Returns an error
+ * message, or null on success.
  */
 function* addConditionAndDeletePod(key: string): Task<string | null> {
   const { namespace, name } = splitKey(asObjectKey(key))
