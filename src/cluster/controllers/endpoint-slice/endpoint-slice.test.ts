@@ -4,8 +4,7 @@ import { asResourceVersion, asUid } from '../../api/objects.ts'
 import { bootControllers } from '../testing/boot.ts'
 import { makeNode, makePod, makeService } from '../testing/builders.ts'
 import { Cluster } from '../testing/cluster.ts'
-import { endpointChanged } from './endpoint-changed.ts'
-import { belongsInEndpoints, getEndpointPorts, podToEndpoint } from './endpoints.ts'
+import { belongsInEndpoints, getEndpointPorts, podEndpointsChanged, podToEndpoint } from './endpoints.ts'
 import { MAX_ENDPOINTS, planSlices } from './plan.ts'
 
 const SLICES = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices'
@@ -333,6 +332,6 @@ test('readiness and termination decide the conditions', () => {
     serving: true,
     terminating: true,
   })
-  expect(endpointChanged(pod, terminatingPod)).toBe(true)
-  expect(endpointChanged(pod, { ...pod })).toBe(false)
+  expect(podEndpointsChanged(pod, terminatingPod)).toBe(true)
+  expect(podEndpointsChanged(pod, { ...pod })).toBe(false)
 })

@@ -22,10 +22,14 @@ import {
   selectorIndexValue,
   serviceInformer,
 } from '../shared/informers.ts'
-import { endpointChanged } from './endpoint-changed.ts'
+import { podEndpointsChanged } from './endpoints.ts'
 import { getZoneCapacity, hasAutoTopologyMode } from './hints.ts'
-import { isManagedBySliceController } from './slice-labels.ts'
-import { OVERWRITTEN_VERSIONS_PREFIX, syncService } from './sync-endpoint-slices.ts'
+import {
+  HAS_HINTS_PREFIX,
+  isManagedBySliceController,
+  OVERWRITTEN_VERSIONS_PREFIX,
+  syncService,
+} from './sync-endpoint-slices.ts'
 
 /** Delays the sync after a slice changes, because other clients often change several slices in a row. */
 const SLICE_CHANGE_SYNC_DELAY_MICROS = 1_000_000
@@ -52,8 +56,9 @@ function onServiceChange(change: Change, tools: ChangeTools): void {
   if (type === 'delete' || getReplacedObject(change) !== undefined) {
     forgetExpectations(tools.expectations, objectKey(object))
     tools.memory.delete(OVERWRITTEN_VERSIONS_PREFIX + objectKey(object))
-    tools.memory.delete(objectKey(object))
+    tools.memory.delete(HAS_HINTS_PREFIX + objectKey(object))
   }
+  // The garbage collector deletes the slices of a deleted Service.
   if (type !== 'delete') tools.enqueue(objectKey(object))
 }
 
@@ -72,7 +77,7 @@ function onNodeChange({ type, object, previous }: Change, tools: ChangeTools): v
 function onPodChange({ type, object, previous }: Change, tools: ChangeTools): void {
   const pod = object as Pod
   const oldPod = previous as Pod | undefined
-  if (type === 'update' && oldPod !== undefined && !endpointChanged(oldPod, pod)) return
+  if (type === 'update' && oldPod !== undefined && !podEndpointsChanged(oldPod, pod)) return
   for (const key of getPodServiceKeys(pod, tools)) tools.enqueue(key)
   if (oldPod !== undefined && !deepEqual(oldPod.metadata.labels, pod.metadata.labels))
     for (const key of getPodServiceKeys(oldPod, tools)) tools.enqueue(key)
@@ -92,20 +97,25 @@ function getPodServiceKeys(
   return keys
 }
 
-/** Requeues the Service when one of its slices is added, deleted or replaced, or has a new generation. */
+/** Requeues the slice's Service, in order to undo changes by other clients. */
 function onSliceChange(change: Change, tools: ChangeTools): void {
   const { type, object, previous } = change
   const key = serviceKeyOf(object)
   const oldKey = previous === undefined ? undefined : serviceKeyOf(previous)
   if (oldKey !== undefined && oldKey !== key) tools.enqueue(oldKey)
   if (key === undefined) return
-  if (type === 'add') creationObserved(tools.expectations, key)
+  if (type === 'add') {
+    // Syncs were skipped while this creation was expected, so catch up without delay.
+    creationObserved(tools.expectations, key)
+    tools.enqueue(key)
+    return
+  }
   const needsSync =
+    type === 'delete' ||
     oldKey !== key ||
     getReplacedObject(change) !== undefined ||
     previous?.metadata.generation !== object.metadata.generation
-  if (type === 'add') tools.enqueue(key)
-  else if (type === 'delete' || needsSync) tools.enqueueAfter(key, SLICE_CHANGE_SYNC_DELAY_MICROS)
+  if (needsSync) tools.enqueueAfter(key, SLICE_CHANGE_SYNC_DELAY_MICROS)
 }
 
 /** Returns the key of the slice's Service, or undefined if this controller doesn't manage the slice. */
@@ -116,7 +126,10 @@ function serviceKeyOf({ metadata: { namespace = '', labels } }: KubeObject): str
 
 function* sync(key: string): Task<SyncResult> {
   const service = yield* cache.get(SERVICES, key)
-  const value = service === undefined ? undefined : selectorIndexValue(service)
-  if (service === undefined || value === undefined || service.spec.type === 'ExternalName') return undefined
-  return yield* syncService(service, key, value)
+  // An ExternalName Service is only a DNS alias, so its selector is ignored: https://issues.k8s.io/105986.
+  if (service === undefined || service.spec.type === 'ExternalName') return undefined
+  const selectorLabel = selectorIndexValue(service)
+  // Without a selector, the user manages the endpoints. As upstream, existing slices are left in place.
+  if (selectorLabel === undefined) return undefined
+  return yield* syncService(service, key, selectorLabel)
 }

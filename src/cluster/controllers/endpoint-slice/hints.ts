@@ -10,8 +10,13 @@ import { ZONE_LABEL } from '../../api/zones.ts'
 
 /** The overload threshold: an endpoint may receive up to 20% more than its share of the traffic. */
 const MAX_OVERLOAD_RATIO = 1.2
+/** Moving an endpoint would take a zone further from its target if it is off by less than this. */
+const HALF_AN_ENDPOINT = 0.5
+
+export type Hints = ReadonlyMap<Endpoint, Endpoint['hints']>
 
 export function hasAutoTopologyMode({ metadata: { annotations } }: Service): boolean {
+  // As in upstream's `hintsEnabled`, the deprecated annotation takes precedence.
   const mode =
     annotations?.['service.kubernetes.io/topology-aware-hints'] ??
     annotations?.['service.kubernetes.io/topology-mode']
@@ -35,8 +40,6 @@ export function computeTrafficDistributionHints({ spec }: Service, endpoints: re
   return hints
 }
 
-export type Hints = ReadonlyMap<Endpoint, Endpoint['hints']>
-
 /**
  * Returns a node's zone and allocatable CPU in millicores, or null for a control plane node or one that is
  * not ready.
@@ -53,26 +56,41 @@ export function getZoneCapacity({
 /** Returns the hints for topology mode `Auto`, or a message explaining why they can't be assigned. */
 export function computeTopologyHints(endpoints: readonly Endpoint[], nodes: readonly Node[]): Hints | string {
   const ready = endpoints.filter(isReady)
-  const surplus = new Map<string, number>()
   const targets = computeZoneAllocations(ready.length, nodes)
   if (typeof targets === 'string') return targets
   if (ready.some(({ zone }) => zone === undefined))
     return 'One or more endpoints do not have a zone specified'
-  for (const [name, target] of targets)
-    surplus.set(name, ready.filter(({ zone }) => zone === name).length - target)
-  const zones = new Map(ready.map((endpoint) => [endpoint, endpoint.zone ?? '']))
-  for (;;) {
-    const sorted = [...surplus].sort(([, a], [, b]) => b - a)
-    const [givingZone, spare] = sorted[0] ?? (['', 0] as const)
-    const [receivingZone, balance] = sorted.at(-1) ?? (['', 0] as const)
-    const endpointToMove = ready.find((endpoint) => zones.get(endpoint) === givingZone)
-    // Stop unless moving a whole endpoint brings the zones closer to their targets.
-    if (endpointToMove === undefined || Math.min(spare, -balance) < 0.5 || Math.max(spare, -balance) < 1)
-      break
-    zones.set(endpointToMove, receivingZone)
-    surplus.set(givingZone, spare - 1).set(receivingZone, balance + 1)
-  }
+  const zones = assignZones(ready, targets)
   return new Map([...zones].map(([endpoint, name]) => [endpoint, { forZones: [{ name }] }]))
+}
+
+/**
+ * Starts with each endpoint serving its own zone, then moves endpoints from the zone furthest above its target
+ * to the one furthest below. Models `getGivingAndReceivingZones` and `redistributeHints`.
+ */
+function assignZones(
+  endpoints: readonly Endpoint[],
+  targets: ReadonlyMap<string, number>,
+): ReadonlyMap<Endpoint, string> {
+  const zones = new Map(endpoints.map((endpoint) => [endpoint, endpoint.zone ?? '']))
+  const balances = [...targets].map(([name, target]) => ({
+    name,
+    surplus: endpoints.filter(({ zone }) => zone === name).length - target,
+  }))
+  for (;;) {
+    const sorted = [...balances].sort((a, b) => b.surplus - a.surplus)
+    const giver = sorted[0]
+    const receiver = sorted.at(-1)
+    if (giver === undefined || receiver === undefined) return zones
+    const shortage = -receiver.surplus
+    const helpsBoth = giver.surplus >= HALF_AN_ENDPOINT && shortage >= HALF_AN_ENDPOINT
+    const isNeeded = giver.surplus >= 1 || shortage >= 1
+    const endpointToMove = endpoints.find((endpoint) => zones.get(endpoint) === giver.name)
+    if (endpointToMove === undefined || !helpsBoth || !isNeeded) return zones
+    zones.set(endpointToMove, receiver.name)
+    giver.surplus--
+    receiver.surplus++
+  }
 }
 
 /**
@@ -80,18 +98,19 @@ export function computeTopologyHints(endpoints: readonly Endpoint[], nodes: read
  * endpoints split 2 to 1, while 2 endpoints would exceed the overload threshold.
  */
 function computeZoneAllocations(count: number, nodes: readonly Node[]): ReadonlyMap<string, number> | string {
-  const weights = nodes.flatMap((node) => getZoneCapacity(node) ?? [])
-  const cpus = new Map<string, number>()
-  for (const { zone, cpu } of weights) cpus.set(zone, (cpus.get(zone) ?? 0) + cpu)
-  if (cpus.size < 2 || weights.some(({ zone, cpu }) => zone === '' || cpu === 0))
+  const capacities = nodes.flatMap((node) => getZoneCapacity(node) ?? [])
+  const cpuByZone = new Map<string, number>()
+  for (const { zone, cpu } of capacities) cpuByZone.set(zone, (cpuByZone.get(zone) ?? 0) + cpu)
+  if (cpuByZone.size < 2 || capacities.some(({ zone, cpu }) => zone === '' || cpu === 0))
     return 'Insufficient Node information: allocatable CPU or zone not specified on one or more nodes'
-  const details = `(${count} endpoints, ${cpus.size} zones)`
-  if (count < cpus.size) return `Insufficient number of endpoints ${details}`
-  const total = weights.reduce((sum, { cpu }) => sum + cpu, 0)
+  const details = `(${count} endpoints, ${cpuByZone.size} zones)`
+  if (count < cpuByZone.size) return `Insufficient number of endpoints ${details}`
+  const total = capacities.reduce((sum, { cpu }) => sum + cpu, 0)
   const targets = new Map<string, number>()
   let minTotal = 0
-  for (const [zone, cpu] of cpus) {
+  for (const [zone, cpu] of cpuByZone) {
     const share = (cpu / total) * count
+    // Multiplying by the inverse rounds exactly as upstream's `getAllocations` does.
     const minimum = Math.ceil(share * (1 / MAX_OVERLOAD_RATIO))
     minTotal += minimum
     targets.set(zone, Math.max(share, minimum))

@@ -3,6 +3,7 @@
 import { deepEqual } from '../../../simulator/json.ts'
 import type { Endpoint, EndpointPort, EndpointSlice } from '../../api/objects.ts'
 
+/** `--max-endpoints-per-slice`. Each write sends the whole slice to every node, so slices are kept small. */
 export const MAX_ENDPOINTS = 100
 
 /** Endpoints with the same ports, which can therefore share slices. */
@@ -25,11 +26,10 @@ export interface Plan {
 /** Includes the Pod name, because host-network Pods share their node's address. */
 const endpointKey = ({ addresses, targetRef }: Endpoint): string => `${addresses[0]} ${targetRef?.name}`
 
-/** @param isStale returns true for a slice that must be updated even if its endpoints are correct */
 export function planSlices(
   groups: readonly PortGroup[],
   existing: readonly EndpointSlice[],
-  isStale: (slice: EndpointSlice) => boolean,
+  hasOutdatedLabels: (slice: EndpointSlice) => boolean,
 ): Plan {
   const create: NewSlice[] = []
   const update: EndpointSlice[] = []
@@ -38,7 +38,7 @@ export function planSlices(
   for (const group of groups) {
     const groupSlices = existing.filter((slice) => samePorts(slice.ports ?? [], group.ports))
     for (const slice of groupSlices) unclaimed.delete(slice)
-    const plan = planGroup(group, groupSlices, isStale)
+    const plan = planGroup(group, groupSlices, hasOutdatedLabels)
     create.push(...plan.create)
     update.push(...plan.update)
     remove.push(...plan.delete)
@@ -46,14 +46,17 @@ export function planSlices(
   remove.push(...unclaimed)
   if (create.length === 0 && remove.length === existing.length) {
     // A Service without endpoints keeps one empty placeholder slice, which tells consumers that it has none.
-    const [first, second] = remove
-    if (first !== undefined && second === undefined && isEmpty(first) && !isStale(first))
-      return { create, update, delete: [] }
+    const isPlaceholder = (slice: EndpointSlice): boolean => isEmpty(slice) && !hasOutdatedLabels(slice)
+    if (remove.length === 1 && remove.every(isPlaceholder)) return { create, update, delete: [] }
     create.push({ ports: [], endpoints: [] })
   }
   // Rewriting a slice takes one request; replacing it takes two.
-  const recycled = remove.splice(0, create.length).map((slice) => ({ ...slice, ...create.pop() }))
-  return { create, update: [...update, ...recycled], delete: remove }
+  const recycled = remove.splice(0, create.length)
+  for (const slice of recycled) {
+    const content = create.pop()
+    update.push({ ...slice, ...content })
+  }
+  return { create, update, delete: remove }
 }
 
 const isEmpty = ({ endpoints, ports = [] }: EndpointSlice): boolean =>
@@ -63,15 +66,17 @@ const isEmpty = ({ endpoints, ports = [] }: EndpointSlice): boolean =>
 const samePorts = (a: readonly EndpointPort[], b: readonly EndpointPort[]): boolean =>
   a.length === b.length && a.every((port) => b.some((other) => deepEqual(port, other)))
 
+/** Prefers few writes to full slices, so it never rebalances. Models `reconcileByPortMapping`. */
 function planGroup(
   { ports, endpoints }: PortGroup,
   groupSlices: readonly EndpointSlice[],
-  isStale: (slice: EndpointSlice) => boolean,
+  hasOutdatedLabels: (slice: EndpointSlice) => boolean,
 ): Plan {
   const desired = new Map(endpoints.map((endpoint) => [endpointKey(endpoint), endpoint]))
   const changed: EndpointSlice[] = []
   const untouched: EndpointSlice[] = []
   const remove: EndpointSlice[] = []
+  // 1. Update or drop the endpoints that are already in a slice. Only new ones remain in `desired`.
   for (const slice of groupSlices) {
     const retained: Endpoint[] = []
     let differs = false
@@ -83,33 +88,28 @@ function planGroup(
       if (desiredEndpoint !== undefined) retained.push(desiredEndpoint)
     }
     if (differs && retained.length === 0) remove.push(slice)
-    else if (differs || isStale(slice)) changed.push({ ...slice, endpoints: retained })
+    else if (differs || hasOutdatedLabels(slice)) changed.push({ ...slice, endpoints: retained })
     else untouched.push(slice)
   }
-  let remaining = [...desired.values()]
-  // First fill the slices that need an update anyway, starting with the fullest.
-  const update = changed
-    .sort((a, b) => b.endpoints.length - a.endpoints.length)
-    .map((slice) => {
-      const capacity = MAX_ENDPOINTS - slice.endpoints.length
-      const filled = { ...slice, endpoints: [...slice.endpoints, ...remaining.slice(0, capacity)] }
-      remaining = remaining.slice(capacity)
-      return filled
-    })
+  const remaining = [...desired.values()]
+  // 2. Fill the slices that need an update anyway.
+  const update: EndpointSlice[] = []
+  for (const slice of changed.sort(fullestFirst)) {
+    const added = remaining.splice(0, spareCapacity(slice))
+    update.push({ ...slice, endpoints: [...slice.endpoints, ...added] })
+  }
+  // 3. Create slices for the rest, unless it all fits into one existing slice.
   const create: NewSlice[] = []
-  for (; remaining.length > 0; remaining = remaining.slice(MAX_ENDPOINTS)) {
-    // Add the remaining endpoints to an existing slice if they all fit.
-    const fullest = findSliceToFill(untouched, remaining.length)
-    if (fullest === undefined) create.push({ ports, endpoints: remaining.slice(0, MAX_ENDPOINTS) })
-    else update.push({ ...fullest, endpoints: [...fullest.endpoints, ...remaining] })
+  untouched.sort(fullestFirst)
+  while (remaining.length > 0) {
+    const sliceToFill = untouched.find((slice) => spareCapacity(slice) >= remaining.length)
+    const added = remaining.splice(0, MAX_ENDPOINTS)
+    if (sliceToFill === undefined) create.push({ ports, endpoints: added })
+    else update.push({ ...sliceToFill, endpoints: [...sliceToFill.endpoints, ...added] })
   }
   return { create, update, delete: remove }
 }
 
-const findSliceToFill = (slices: readonly EndpointSlice[], count: number): EndpointSlice | undefined =>
-  slices
-    .filter(({ endpoints }) => endpoints.length + count <= MAX_ENDPOINTS)
-    .reduce<EndpointSlice | undefined>(
-      (best, slice) => (best === undefined || slice.endpoints.length > best.endpoints.length ? slice : best),
-      undefined,
-    )
+const spareCapacity = ({ endpoints }: EndpointSlice): number => MAX_ENDPOINTS - endpoints.length
+
+const fullestFirst = (a: EndpointSlice, b: EndpointSlice): number => b.endpoints.length - a.endpoints.length

@@ -4,8 +4,17 @@
 import { deepEqual } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
 import { all } from '../../../simulator/task.ts'
-import { SERVICE_NAME_LABEL } from '../../api/labels.ts'
-import type { Endpoint, EndpointSlice, KubeObject, Node, Pod, Service } from '../../api/objects.ts'
+import { SERVICE_NAME_LABEL, SLICE_CONTROLLER, SLICE_MANAGER_LABEL } from '../../api/labels.ts'
+import type {
+  Endpoint,
+  EndpointPort,
+  EndpointSlice,
+  KubeObject,
+  Labels,
+  Node,
+  Pod,
+  Service,
+} from '../../api/objects.ts'
 import { newControllerRef } from '../../api/owner-references.ts'
 import { ENDPOINT_SLICES, NODES, PODS } from '../../api/resources.ts'
 import { selectorFromMap, selectorMatches } from '../../api/selectors/label-selector.ts'
@@ -20,9 +29,10 @@ import type { Hints } from './hints.ts'
 import { computeTopologyHints, computeTrafficDistributionHints, hasAutoTopologyMode } from './hints.ts'
 import type { NewSlice, Plan, PortGroup } from './plan.ts'
 import { planSlices } from './plan.ts'
-import { isManagedBySliceController, MANAGED_BY_LABELS } from './slice-labels.ts'
 
-const HEADLESS = 'service.kubernetes.io/headless'
+const HEADLESS_LABEL = 'service.kubernetes.io/headless'
+/** The memory key prefix that marks a Service whose topology hints are enabled. */
+export const HAS_HINTS_PREFIX = 'hints:'
 /** The memory key prefix for the slices' resource versions that a Service's last sync overwrote. */
 export const OVERWRITTEN_VERSIONS_PREFIX = 'overwritten:'
 
@@ -37,14 +47,18 @@ export function* syncService(service: Service, key: string, label: string): Task
   const { groups, skipped } = yield* buildPortGroups(service, key, pods)
   const plan = planServiceSlices(service, yield* withHints(service, key, groups), slices)
   const writes = plan.create.length + plan.update.length + plan.delete.length
-  const writeErrors = writes === 0 ? [] : yield* applyPlan(service, key, plan, groups)
-  const errors = [...skipped, ...writeErrors]
+  const writeError = writes === 0 ? null : yield* applyPlan(service, key, plan, groups)
+  const errors = writeError === null ? skipped : [...skipped, writeError]
   if (errors.length === 0) return undefined
+  // This is how upstream prints an aggregate error.
   const error = errors.length === 1 ? errors.join() : `[${errors.join(', ')}]`
   const message = `Error updating Endpoint Slices for Service ${key}: ${error}`
   yield* recordEvent({ object: service, type: 'Warning', reason: 'FailedToUpdateEndpointSlices', message })
   return { error }
 }
+
+export const isManagedBySliceController = (labels: Labels | undefined): boolean =>
+  labels?.[SLICE_MANAGER_LABEL] === SLICE_CONTROLLER
 
 const isActiveManagedSlice = ({ metadata }: EndpointSlice): boolean =>
   isManagedBySliceController(metadata.labels) && metadata.deletionTimestamp === undefined
@@ -86,7 +100,7 @@ interface PortGroupsResult {
 
 function* buildPortGroups(service: Service, key: string, pods: readonly Pod[]): Task<PortGroupsResult> {
   const nodes = new Map<string, Node | undefined>()
-  const groups: { ports: PortGroup['ports']; endpoints: PortGroup['endpoints'][number][] }[] = []
+  const groups: { ports: readonly EndpointPort[]; endpoints: Endpoint[] }[] = []
   const skipped: string[] = []
   for (const pod of pods) {
     if (!belongsInEndpoints(pod)) continue
@@ -111,6 +125,7 @@ function* buildPortGroups(service: Service, key: string, pods: readonly Pod[]): 
 
 function* withHints(service: Service, key: string, groups: readonly PortGroup[]): Task<readonly PortGroup[]> {
   const endpoints = groups.flatMap((group) => group.endpoints)
+  // The topology annotation overrides `trafficDistribution`, even if it yields no hints.
   const hints =
     (yield* syncTopologyHints(service, key, endpoints)) ?? computeTrafficDistributionHints(service, endpoints)
   if (hints.size === 0) return groups
@@ -131,26 +146,26 @@ function* syncTopologyHints(
   key: string,
   endpoints: readonly Endpoint[],
 ): Task<Hints | null> {
-  const hadHints = (yield* memory.get(key)) !== undefined
-  const result = hasAutoTopologyMode(service)
-    ? computeTopologyHints(endpoints, yield* cache.list(NODES))
-    : null
-  const recordHintsEvent = (type: 'Normal' | 'Warning', state: string, text: string): Task<void> =>
-    recordEvent({
-      object: service,
-      type,
-      reason: `TopologyAwareHints${state}`,
-      message: `${text}, addressType: IPv4`,
-    })
-  if (result !== null && typeof result !== 'string') {
-    yield* memory.set(key, true)
-    if (!hadHints) yield* recordHintsEvent('Normal', 'Enabled', 'Topology Aware Hints has been enabled')
-    return result
+  const hadHints = (yield* memory.get(HAS_HINTS_PREFIX + key)) !== undefined
+  const recordHintsEvent = (type: 'Normal' | 'Warning', reason: string, text: string): Task<void> =>
+    recordEvent({ object: service, type, reason, message: `${text}, addressType: IPv4` })
+  function* disableHints(explanation: string): Task<void> {
+    yield* memory.delete(HAS_HINTS_PREFIX + key)
+    yield* recordHintsEvent('Warning', 'TopologyAwareHintsDisabled', explanation)
   }
-  if (result === null && !hadHints) return null
-  yield* memory.delete(key)
-  yield* recordHintsEvent('Warning', 'Disabled', result ?? 'Topology Aware Hints has been disabled')
-  return result === null ? null : new Map()
+  if (!hasAutoTopologyMode(service)) {
+    if (hadHints) yield* disableHints('Topology Aware Hints has been disabled')
+    return null
+  }
+  const hintsOrError = computeTopologyHints(endpoints, yield* cache.list(NODES))
+  if (typeof hintsOrError === 'string') {
+    yield* disableHints(hintsOrError)
+    return new Map()
+  }
+  yield* memory.set(HAS_HINTS_PREFIX + key, true)
+  if (!hadHints)
+    yield* recordHintsEvent('Normal', 'TopologyAwareHintsEnabled', 'Topology Aware Hints has been enabled')
+  return hintsOrError
 }
 
 /**
@@ -166,34 +181,35 @@ function planServiceSlices(
   // Slices of an earlier Service with the same name are deleted, not reused.
   const hasDifferentOwner = ({ metadata }: EndpointSlice): boolean =>
     metadata.ownerReferences?.some((owner) => owner.uid === uid) !== true
-  const isStale = ({ metadata }: EndpointSlice): boolean => !deepEqual(metadata.labels, labels)
-  const ownedSlices = slices.some(hasDifferentOwner)
-    ? slices.filter((slice) => !hasDifferentOwner(slice))
-    : slices
-  const plan = planSlices(groups, ownedSlices, isStale)
+  const hasOutdatedLabels = ({ metadata }: EndpointSlice): boolean => !deepEqual(metadata.labels, labels)
+  const ownedSlices = slices.filter((slice) => !hasDifferentOwner(slice))
+  const plan = planSlices(groups, ownedSlices, hasOutdatedLabels)
   return {
+    // Replacing the slices of a terminating Service would race with the garbage collector.
     create: deletionTimestamp === undefined ? plan.create : [],
     update: plan.update.map((slice) => ({ ...slice, metadata: { ...slice.metadata, labels } })),
-    delete: ownedSlices === slices ? plan.delete : [...plan.delete, ...slices.filter(hasDifferentOwner)],
+    delete: [...plan.delete, ...slices.filter(hasDifferentOwner)],
   }
 }
 
 function buildSliceLabels({ metadata, spec }: Service): Readonly<Record<string, string>> {
-  const { [HEADLESS]: _reserved, ...labels } = metadata.labels ?? {}
-  const headless = spec.clusterIP === 'None' ? { [HEADLESS]: '' } : {}
-  return { ...labels, ...headless, [SERVICE_NAME_LABEL]: metadata.name, ...MANAGED_BY_LABELS }
+  const { [HEADLESS_LABEL]: _reserved, ...labels } = metadata.labels ?? {}
+  const headless = spec.clusterIP === 'None' ? { [HEADLESS_LABEL]: '' } : {}
+  return {
+    ...labels,
+    ...headless,
+    [SERVICE_NAME_LABEL]: metadata.name,
+    [SLICE_MANAGER_LABEL]: SLICE_CONTROLLER,
+  }
 }
 
-/**
- * Writes the planned slices. Returns a list with at most one message, for the first failed write. NotFound
- * and NamespaceTerminating errors are not reported.
- */
+/** Returns the error of the first failed write, or null. */
 function* applyPlan(
   service: Service,
   key: string,
   plan: Plan,
   groups: readonly PortGroup[],
-): Task<readonly string[]> {
+): Task<string | null> {
   const count = groups.reduce((sum, { endpoints }) => sum + endpoints.length, 0)
   yield* explain({
     action: 'write-endpoint-slices',
@@ -211,18 +227,28 @@ function* applyPlan(
   const failedCreates = results.slice(0, plan.create.length).filter(({ ok }) => !ok).length
   if (failedCreates > 0) yield* expectations.creationsObserved(key, failedCreates)
   yield* trackUpdates(key, plan.update, results.slice(plan.create.length))
+  return describeFirstFailure(key, plan, results)
+}
+
+/** @param results those of the plan's creations, updates and deletions, in that order */
+function describeFirstFailure(
+  key: string,
+  plan: Plan,
+  results: readonly ApiResult<KubeObject>[],
+): string | null {
   const failureIndex = results.findIndex((result) => !result.ok && !failedWith(result, 'NotFound'))
   const failure = results[failureIndex]
-  if (failure === undefined || failure.ok) return []
+  if (failure === undefined || failure.ok) return null
+  // A terminating namespace would reject every retry too.
   if (failure.status.details?.causes?.some(({ reason }) => reason === 'NamespaceTerminating') === true)
-    return []
-  const failedSlice = [...plan.update, ...plan.delete][failureIndex - plan.create.length]
-  let verb = 'create'
-  if (failedSlice !== undefined) verb = plan.update.includes(failedSlice) ? 'update' : 'delete'
-  const name = failedSlice === undefined ? '' : `${failedSlice.metadata.name} `
-  return [
-    `failed to ${verb} ${name}EndpointSlice for Service ${key}: ${failure.status.message ?? 'write failed'}`,
+    return null
+  const actions = [
+    ...plan.create.map(() => 'create'),
+    ...plan.update.map(({ metadata }) => `update ${metadata.name}`),
+    ...plan.delete.map(({ metadata }) => `delete ${metadata.name}`),
   ]
+  const cause = failure.status.message ?? 'write failed'
+  return `failed to ${actions[failureIndex]} EndpointSlice for Service ${key}: ${cause}`
 }
 
 function buildSlice(service: Service, { ports, endpoints }: NewSlice) {
