@@ -14,7 +14,6 @@ import type {
   EndpointSlice,
   Endpoints,
   KubeObject,
-  Labels,
 } from '../api/objects.ts'
 import { asObjectKey, objectKey, splitKey } from '../api/objects.ts'
 import { newControllerRef } from '../api/owner-references.ts'
@@ -25,9 +24,10 @@ import type { Change, ChangeTools, Controller, SyncResult } from './shared/contr
 import { cache, explain } from './shared/effects.ts'
 import { BY_SERVICE, endpointSliceInformer, hasManualEndpoints, serviceInformer } from './shared/informers.ts'
 
-const MANAGED_BY_LABELS: Labels = { [SLICE_MANAGER_LABEL]: 'endpointslicemirroring-controller.k8s.io' }
+const MIRRORING_CONTROLLER = 'endpointslicemirroring-controller.k8s.io'
+/** The limit for each subset, which lets a subset fit into a single slice. */
 const MAX_ADDRESSES = 1000
-/** These annotations are not copied to the EndpointSlices. */
+/** These describe writes to the Endpoints, so they would be false on a slice. */
 const EXCLUDED_ANNOTATIONS = [
   'endpoints.kubernetes.io/last-change-trigger-time',
   'kubectl.kubernetes.io/last-applied-configuration',
@@ -47,7 +47,7 @@ export const endpointSliceMirroringController: Controller = {
 }
 
 const isMirrored = ({ metadata }: KubeObject): boolean =>
-  metadata.labels?.[SLICE_MANAGER_LABEL] === MANAGED_BY_LABELS[SLICE_MANAGER_LABEL]
+  metadata.labels?.[SLICE_MANAGER_LABEL] === MIRRORING_CONTROLLER
 
 function onChange({ ref, object, previous }: Change, tools: ChangeTools): void {
   if (ref.resource === ENDPOINTS.resource) return tools.enqueue(objectKey(object))
@@ -67,8 +67,7 @@ function onChange({ ref, object, previous }: Change, tools: ChangeTools): void {
 function* sync(key: string): Task<SyncResult> {
   const slices = (yield* cache.byIndex(ENDPOINT_SLICES, BY_SERVICE, key)).filter(isMirrored)
   const service = yield* cache.get(SERVICES, key)
-  if (service === undefined || !hasManualEndpoints(service))
-    return yield* reconcileSlices(key, null, [], slices)
+  if (service === undefined || !hasManualEndpoints(service)) return yield* deleteMirroredSlices(key, slices)
   let endpoints = yield* cache.get(ENDPOINTS, key)
   if (endpoints === undefined) {
     // The informer may not have completed its initial list yet.
@@ -77,11 +76,15 @@ function* sync(key: string): Task<SyncResult> {
     if (result.ok) endpoints = result.object
     else if (!failedWith(result, 'NotFound')) return { error: result.status.message ?? 'get failed' }
   }
-  if (endpoints === undefined || !shouldMirror(endpoints))
-    return yield* reconcileSlices(key, null, [], slices)
-  return yield* reconcileSlices(key, endpoints, yield* buildDesiredSlices(endpoints), slices)
+  if (endpoints === undefined || !shouldMirror(endpoints)) return yield* deleteMirroredSlices(key, slices)
+  const desired = yield* buildDesiredSlices(endpoints)
+  return yield* applyPlan(key, planSlices(endpoints, desired, slices), desired)
 }
 
+const deleteMirroredSlices = (key: string, slices: readonly EndpointSlice[]): Task<SyncResult> =>
+  applyPlan(key, { toCreate: [], toUpdate: [], toDelete: slices }, [])
+
+/** Endpoints with the leader annotation are locks for leader election, which change often and route nothing. */
 const shouldMirror = ({ metadata: { labels, annotations, deletionTimestamp } }: Endpoints): boolean =>
   deletionTimestamp === undefined &&
   labels?.['endpointslice.kubernetes.io/skip-mirror'] !== 'true' &&
@@ -130,13 +133,17 @@ const addressToEndpoint = (
   ...(targetRef === undefined ? {} : { targetRef }),
 })
 
-/** Creates, updates and deletes slices to match `desired`. */
-function* reconcileSlices(
-  key: string,
-  endpoints: Endpoints | null,
+interface Plan {
+  readonly toCreate: readonly object[]
+  readonly toUpdate: readonly EndpointSlice[]
+  readonly toDelete: readonly EndpointSlice[]
+}
+
+function planSlices(
+  endpoints: Endpoints,
   desired: readonly SliceContent[],
   existingSlices: readonly EndpointSlice[],
-): Task<SyncResult> {
+): Plan {
   const unmatched = new Set(existingSlices)
   const claimSlice = (predicate: (slice: EndpointSlice) => boolean): EndpointSlice | undefined => {
     const match = [...unmatched].find(predicate)
@@ -149,7 +156,7 @@ function* reconcileSlices(
   const toCreate: object[] = []
   const toUpdate: EndpointSlice[] = []
   for (const [index, content] of desired.entries()) {
-    if (endpoints === null) break
+    // Rewriting a leftover slice saves a request (`recycleSlices` upstream), but its address type is immutable.
     const existing =
       exactMatches[index] ?? claimSlice(({ addressType }) => addressType === content.addressType)
     const metadata = buildSliceMetadata(endpoints)
@@ -168,20 +175,26 @@ function* reconcileSlices(
     const updated = { ...existing, ...content, metadata: { ...retainedMetadata, ...metadata } }
     if (!deepEqual(updated, existing)) toUpdate.push(updated)
   }
-  if (toCreate.length + toUpdate.length + unmatched.size === 0) return undefined
+  return { toCreate, toUpdate, toDelete: [...unmatched] }
+}
+
+function* applyPlan(
+  key: string,
+  { toCreate, toUpdate, toDelete }: Plan,
+  desired: readonly SliceContent[],
+): Task<SyncResult> {
+  if (toCreate.length + toUpdate.length + toDelete.length === 0) return undefined
   yield* explain({
     action: 'write-endpoint-slices',
     endpoints: desired.reduce((sum, content) => sum + content.endpoints.length, 0),
     create: toCreate.length,
     update: toUpdate.length,
-    delete: unmatched.size,
+    delete: toDelete.length,
   })
   const results = yield* all<ApiResult<KubeObject>>([
     ...toCreate.map((slice) => requests.create(ENDPOINT_SLICES, slice as EndpointSlice)),
     ...toUpdate.map((slice) => requests.update(ENDPOINT_SLICES, slice)),
-    ...[...unmatched].map(({ metadata }) =>
-      requests.delete(ENDPOINT_SLICES, metadata.namespace, metadata.name),
-    ),
+    ...toDelete.map(({ metadata }) => requests.delete(ENDPOINT_SLICES, metadata.namespace, metadata.name)),
   ])
   for (const result of results) {
     if (result.ok || failedWith(result, 'NotFound')) continue
@@ -198,7 +211,7 @@ function buildSliceMetadata(endpoints: Endpoints) {
     ([annotation]) => !EXCLUDED_ANNOTATIONS.includes(annotation),
   )
   return {
-    labels: { ...labels, [SERVICE_NAME_LABEL]: name, ...MANAGED_BY_LABELS },
+    labels: { ...labels, [SERVICE_NAME_LABEL]: name, [SLICE_MANAGER_LABEL]: MIRRORING_CONTROLLER },
     ...(copiedAnnotations.length === 0 ? {} : { annotations: Object.fromEntries(copiedAnnotations) }),
     ownerReferences: [newControllerRef(endpoints)],
   }
