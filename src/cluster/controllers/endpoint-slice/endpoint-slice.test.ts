@@ -130,6 +130,18 @@ test.each([
   },
 )
 
+test('does not conflict with its own update when the watch lags', () => {
+  const { world, addresses } = bootWithService()
+  world.runFor(3)
+  world.command({ type: 'lag', micros: 300_000 })
+  world.put('pods', makePod('q').running().onNode('a').status({ podIP: '10.0.0.2' }).build())
+  world.runFor(0.1)
+  world.put('pods', makePod('r').running().onNode('a').status({ podIP: '10.0.0.3' }).build())
+  world.runFor(5)
+  expect(addresses()).toEqual(['10.0.0.1', '10.0.0.2', '10.0.0.3'])
+  expect(world.writes().filter((line) => line.includes('FailedToUpdateEndpointSlices'))).toEqual([])
+})
+
 test('creates a new slice if the existing one loses its labels', () => {
   const { world, slices, addresses } = bootWithService()
   world.runFor(3)

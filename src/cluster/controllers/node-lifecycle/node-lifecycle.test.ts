@@ -2,6 +2,8 @@ import { expect, test } from 'vitest'
 import type { Node, Taint, Toleration } from '../../api/objects.ts'
 import { podCIDRAt } from '../node-ipam.ts'
 import { getMinTolerationMicros } from '../taint-eviction.ts'
+import { bootControllers } from '../testing/boot.ts'
+import { makeNode } from '../testing/builders.ts'
 import { Cluster } from '../testing/cluster.ts'
 
 const REPLICA_SETS = '/apis/apps/v1/namespaces/default/replicasets'
@@ -128,6 +130,29 @@ test('removes existing NoExecute taints when the last node becomes unreachable',
   cluster.stopKubelet('node-2')
   cluster.runWithKubelets(70)
   expect(taintsOf(cluster.node('node-1'))).toEqual(['node.kubernetes.io/unreachable:NoSchedule'])
+})
+
+test('nodes that recover before they are tainted do not delay the next eviction', () => {
+  const world = bootControllers(['node-lifecycle-controller'])
+  const setReady = (names: string, status: 'True' | 'False'): void => {
+    for (const name of names)
+      world.put('nodes', makeNode(name, { status: { conditions: [{ type: 'Ready', status }] } }))
+  }
+  const taintedNodes = (): readonly string[] =>
+    world
+      .list<Node>('nodes')
+      .filter((node) => taintsOf(node).includes('node.kubernetes.io/not-ready:NoExecute'))
+      .map(({ metadata }) => metadata.name)
+  world.runFor(1)
+  setReady('abcde', 'False')
+  setReady('vwxyz', 'True')
+  world.runFor(7)
+  expect(taintedNodes()).toHaveLength(1)
+  setReady('abcde', 'True')
+  world.runFor(15)
+  setReady('z', 'False')
+  world.runFor(7)
+  expect(taintedNodes()).toEqual(['z'])
 })
 
 const taintsOf = ({ spec }: Node): readonly string[] =>

@@ -101,3 +101,9 @@
     - { create: services/web, metadata: { labels: { app: web, tier: front } } }
     - { delete: endpointslices/@web }
     - { patch: services/web, metadata: { labels: { tier: null, team: shop } } }
+- name: service-external-name-deleted
+  steps:
+    - { create: services/web, spec: { selector: null } }
+    - *manual
+    - { patch: services/web, spec: { type: ExternalName, externalName: web.example.com } }
+    - { delete: services/web }
