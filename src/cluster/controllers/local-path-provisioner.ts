@@ -24,6 +24,8 @@ export const localPathProvisioner: Controller = {
   serviceAccount: 'local-path-provisioner-service-account',
   component: LOCAL_PATH_PROVISIONER,
   workers: 4,
+  // The default rate limiter of sig-storage-lib-external-provisioner.
+  baseRetryMicros: 15_000_000,
   informers: [{ ref: PERSISTENT_VOLUME_CLAIMS }, { ref: PERSISTENT_VOLUMES }, { ref: STORAGE_CLASSES }],
   subscribesTo: [PERSISTENT_VOLUME_CLAIMS, PERSISTENT_VOLUMES],
   ...createProvisionerHandlers({
