@@ -30,6 +30,7 @@ export const localPathProvisioner: Controller = {
   subscribesTo: [PERSISTENT_VOLUME_CLAIMS, PERSISTENT_VOLUMES],
   ...createProvisionerHandlers({
     handlesName: isLocalProvisioner,
+    supportsBlock: false,
     placeVolume: (claim, { provisioner }, name) =>
       provisioner === MINIKUBE_PROVISIONER ? provisionOnAnyNode(claim) : provisionOnSelectedNode(claim, name),
   }),

@@ -25,6 +25,7 @@ import { createProvisionerHandlers } from '../shared/provisioner.ts'
 
 export const csiProvisioner = createProvisionerHandlers({
   handlesName: (name) => !isLocalProvisioner(name),
+  supportsBlock: true,
   fallbackClass: DISK_CLASS,
   placeVolume: provisionDisk,
   *findDeletionBlocker({ metadata: { name } }) {

@@ -39,6 +39,8 @@ export interface Provisioner {
    * The settings for claims whose StorageClass does not exist. If absent, such claims are not provisioned.
    */
   readonly fallbackClass?: ProvisioningSettings
+  /** True if the provisioner can create raw block devices (`volumeMode: Block`). */
+  readonly supportsBlock: boolean
   /** Chooses the location of a new volume, or returns an error message. */
   placeVolume(
     claim: PersistentVolumeClaim,
@@ -84,7 +86,13 @@ function* provision(provisioner: Provisioner, key: string): Task<SyncResult> {
   const name = `pvc-${claim.metadata.uid}`
   const settings = (yield* cache.get(STORAGE_CLASSES, storageClassNameOf(claim))) ?? provisioner.fallbackClass
   if (settings === undefined || (yield* cache.get(PERSISTENT_VOLUMES, name)) !== undefined) return undefined
-  yield* explain({ action: 'provision-volume', claim: key })
+  yield* explain({ did: 'provision-volume', claim: key })
+  if (claim.spec.volumeMode === 'Block' && !provisioner.supportsBlock) {
+    const message = `${settings.provisioner} does not support block volume provisioning`
+    yield* recordEvent({ object: claim, type: 'Warning', reason: 'ProvisioningFailed', message })
+    // A retry can't succeed, because `volumeMode` is immutable (errStopProvision upstream).
+    return undefined
+  }
   const startMessage = `External provisioner is provisioning volume for claim "${key}"`
   yield* recordEvent({ object: claim, type: 'Normal', reason: 'Provisioning', message: startMessage })
   const placement = provisioner.placeVolume(claim, settings, name, yield* cache.list(NODES))
