@@ -23,6 +23,13 @@ import { podInformer } from './shared/informers.ts'
 const isDeletionCandidate = ({ metadata }: KubeObject, finalizer: string): boolean =>
   metadata.deletionTimestamp !== undefined && metadata.finalizers?.includes(finalizer) === true
 
+/** Admission adds the finalizer only on creation, and an update such as `kubectl replace` can drop it. */
+const needsFinalizer = ({ metadata }: KubeObject, finalizer: string): boolean =>
+  metadata.deletionTimestamp === undefined && metadata.finalizers?.includes(finalizer) !== true
+
+const needsSync = (object: KubeObject, finalizer: string): boolean =>
+  needsFinalizer(object, finalizer) || isDeletionCandidate(object, finalizer)
+
 export const claimProtectionController: Controller = {
   name: 'persistentvolumeclaim-protection-controller',
   serviceAccount: 'pvc-protection-controller',
@@ -31,7 +38,7 @@ export const claimProtectionController: Controller = {
   informers: [{ ref: PERSISTENT_VOLUME_CLAIMS }, podInformer],
   onChange({ ref, object }, tools) {
     if (ref !== PODS) {
-      if (isDeletionCandidate(object, PVC_PROTECTION_FINALIZER)) tools.enqueue(objectKey(object))
+      if (needsSync(object, PVC_PROTECTION_FINALIZER)) tools.enqueue(objectKey(object))
       return
     }
     for (const name of getClaimNames(object as Pod)) {
@@ -42,11 +49,14 @@ export const claimProtectionController: Controller = {
   },
   *sync(key): Task<SyncResult> {
     const claim = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, key)
-    if (claim === undefined || !isDeletionCandidate(claim, PVC_PROTECTION_FINALIZER)) return undefined
+    if (claim === undefined) return undefined
+    if (needsFinalizer(claim, PVC_PROTECTION_FINALIZER))
+      return yield* addFinalizer(PERSISTENT_VOLUME_CLAIMS, claim, PVC_PROTECTION_FINALIZER)
+    if (!isDeletionCandidate(claim, PVC_PROTECTION_FINALIZER)) return undefined
     const consumer = (yield* cache.list(PODS)).find((pod) => podUsesClaim(pod, claim))
     if (consumer === undefined)
-      return yield* removeProtectionFinalizer(PERSISTENT_VOLUME_CLAIMS, claim, PVC_PROTECTION_FINALIZER)
-    yield* explain({ action: 'protect-claim', claim: key, pod: consumer.metadata.name })
+      return yield* removeFinalizer(PERSISTENT_VOLUME_CLAIMS, claim, PVC_PROTECTION_FINALIZER)
+    yield* explain({ did: 'protect-claim', claim: key, pod: consumer.metadata.name })
     return undefined
   },
 }
@@ -73,19 +83,30 @@ export const volumeProtectionController: Controller = {
   workers: 1,
   informers: [{ ref: PERSISTENT_VOLUMES }],
   onChange({ object }, tools) {
-    if (isDeletionCandidate(object, PV_PROTECTION_FINALIZER)) tools.enqueue(objectKey(object))
+    if (needsSync(object, PV_PROTECTION_FINALIZER)) tools.enqueue(objectKey(object))
   },
   *sync(name): Task<SyncResult> {
     const volume: PersistentVolume | undefined = yield* cache.get(PERSISTENT_VOLUMES, name)
-    if (volume === undefined || !isDeletionCandidate(volume, PV_PROTECTION_FINALIZER)) return undefined
+    if (volume === undefined) return undefined
+    if (needsFinalizer(volume, PV_PROTECTION_FINALIZER))
+      return yield* addFinalizer(PERSISTENT_VOLUMES, volume, PV_PROTECTION_FINALIZER)
+    if (!isDeletionCandidate(volume, PV_PROTECTION_FINALIZER)) return undefined
     if (volume.status.phase !== 'Bound')
-      return yield* removeProtectionFinalizer(PERSISTENT_VOLUMES, volume, PV_PROTECTION_FINALIZER)
-    yield* explain({ action: 'protect-volume', volume: name })
+      return yield* removeFinalizer(PERSISTENT_VOLUMES, volume, PV_PROTECTION_FINALIZER)
+    yield* explain({ did: 'protect-volume', volume: name })
     return undefined
   },
 }
 
-function* removeProtectionFinalizer<T extends KubeObject>(
+function addFinalizer<T extends KubeObject>(
+  ref: ResourceRef<T>,
+  object: T,
+  finalizer: string,
+): Task<SyncResult> {
+  return setFinalizers(ref, object, [...(object.metadata.finalizers ?? []), finalizer])
+}
+
+function* removeFinalizer<T extends KubeObject>(
   ref: ResourceRef<T>,
   object: T,
   finalizer: string,
@@ -93,6 +114,15 @@ function* removeProtectionFinalizer<T extends KubeObject>(
   const { metadata } = object
   yield* explain({ action: 'end-protection', name: metadata.name, finalizer })
   const finalizers = metadata.finalizers?.filter((name) => name !== finalizer) ?? []
+  return yield* setFinalizers(ref, object, finalizers)
+}
+
+function* setFinalizers<T extends KubeObject>(
+  ref: ResourceRef<T>,
+  object: T,
+  finalizers: readonly string[],
+): Task<SyncResult> {
+  const { metadata } = object
   const result = yield* api.update(ref, { ...object, metadata: { ...metadata, finalizers } })
   if (result.ok || failedWith(result, 'NotFound')) return undefined
   return { error: result.status.message ?? 'update failed' }
