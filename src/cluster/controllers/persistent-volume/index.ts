@@ -44,11 +44,16 @@ export const persistentVolumeController: Controller = {
 }
 
 /**
- * Enqueues unbound claims and released or failed volumes. The others need a sync only when they are modified.
+ * Enqueues the objects that may still need work. Upstream resyncs all of them, but the rest need a sync only
+ * when they are modified.
  */
 function scan(tools: ChangeTools): void {
-  for (const claim of tools.list(PERSISTENT_VOLUME_CLAIMS))
-    if (claim.status.phase !== 'Bound') tools.enqueue(objectKey(claim))
+  for (const claim of tools.list(PERSISTENT_VOLUME_CLAIMS)) {
+    // Check both sides of the binding, because a user can remove or change the volume's `claimRef`.
+    const volume = tools.get(PERSISTENT_VOLUMES, claim.spec.volumeName ?? '')
+    const isFullyBound = claim.status.phase === 'Bound' && volume?.spec.claimRef?.uid === claim.metadata.uid
+    if (!isFullyBound) tools.enqueue(objectKey(claim))
+  }
   for (const volume of tools.list(PERSISTENT_VOLUMES))
     if (volume.status.phase === 'Released' || volume.status.phase === 'Failed')
       tools.enqueue(objectKey(volume))
