@@ -2,7 +2,7 @@
 // and the update methods in pv_controller.go. A write fails with a conflict if the cached object is stale.
 
 import { formatTime } from '../../../linux/encodings/time.ts'
-import { shallowMerge } from '../../../simulator/json.ts'
+import { deepEqual, shallowMerge } from '../../../simulator/json.ts'
 import type { Task } from '../../../simulator/task.ts'
 import type { ClaimStatus, PersistentVolume, PersistentVolumeClaim } from '../../api/volumes/objects.ts'
 import {
@@ -53,11 +53,23 @@ export function* setClaimPhase(
   phase: string,
   volume: PersistentVolume | null,
 ): Task<ApiResult<PersistentVolumeClaim>> {
-  if (claim.status.phase === phase) return { ok: true, object: claim }
-  const volumeFields =
-    volume === null ? {} : { accessModes: volume.spec.accessModes, capacity: volume.spec.capacity }
-  const status = { phase, ...volumeFields } as ClaimStatus
+  const status = computeClaimStatus(claim.status, phase, volume)
+  if (status === claim.status) return { ok: true, object: claim }
   return yield* api.updateStatus(PERSISTENT_VOLUME_CLAIMS, { ...claim, status })
+}
+
+/** Returns `current` itself if it is up to date. */
+function computeClaimStatus(
+  current: ClaimStatus,
+  phase: string,
+  volume: PersistentVolume | null,
+): ClaimStatus {
+  if (volume === null) return current.phase === phase ? current : { phase }
+  const { accessModes = [], capacity = {} } = volume.spec
+  if (current.phase !== phase) return { phase, accessModes, capacity }
+  // The capacity is copied only on binding, because during an expansion the volume grows before its file
+  // system does.
+  return deepEqual(current.accessModes, accessModes) ? current : { ...current, accessModes }
 }
 
 export function* bind(volume: PersistentVolume, claim: PersistentVolumeClaim): Task<SyncResult> {
