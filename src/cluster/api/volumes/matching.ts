@@ -84,6 +84,8 @@ export function findMatchingVolume(
     )
       continue
     if (volumeModeOf(volume) !== volumeModeOf(claim)) continue
+    // The controller looks volumes up by access mode (findByClaim), so even a pre-bound one must match.
+    if (node === null && !hasAccessModes(volume, claim)) continue
     const isAccessible = node === null || isAccessibleFromNode(volume, node)
     if (isVolumeBoundToClaim(volume, claim)) {
       const isLargeEnough = checkVolumeSatisfiesClaim(volume, claim) !== 'requested PV is too small'
