@@ -7,7 +7,7 @@ import { buildObjectKey, objectKey } from '../api/objects.ts'
 import { isControlledBy, newControllerRef } from '../api/owner-references.ts'
 import { PODS } from '../api/resources.ts'
 import { PERSISTENT_VOLUME_CLAIMS } from '../api/volumes/objects.ts'
-import { api, failedWith } from '../client/index.ts'
+import { api, failedWith, recordEvent } from '../client/index.ts'
 import type { Controller, SyncResult } from './shared/controller.ts'
 import { cache, explain } from './shared/effects.ts'
 import { podInformer } from './shared/informers.ts'
@@ -29,32 +29,45 @@ export const ephemeralVolumeController: Controller = {
 function* sync(key: string): Task<SyncResult> {
   const pod = yield* cache.get(PODS, key)
   if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) return undefined
-  const { namespace } = pod.metadata
-  for (const { name: volume, ephemeral } of pod.spec.volumes ?? []) {
-    const template = ephemeral?.volumeClaimTemplate
-    if (template === undefined) continue
-    const name = `${pod.metadata.name}-${volume}`
-    const existing = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, buildObjectKey(namespace, name))
-    if (existing !== undefined) {
-      if (isControlledBy(existing, pod)) continue
-      return { error: `PVC ${namespace}/${name} was not created for pod ${key} (pod is not owner)` }
-    }
-    yield* explain({ action: 'create-claim', claim: name, pod: key })
-    const { labels, annotations } = template.metadata ?? {}
-    const created = yield* api.create(PERSISTENT_VOLUME_CLAIMS, {
-      apiVersion: 'v1',
-      kind: 'PersistentVolumeClaim',
-      metadata: {
-        namespace,
-        name,
-        ownerReferences: [newControllerRef(pod)],
-        ...(labels === undefined ? {} : { labels }),
-        ...(annotations === undefined ? {} : { annotations }),
-      },
-      spec: template.spec,
-    })
-    if (!created.ok && !failedWith(created, 'AlreadyExists'))
-      return { error: created.status.message ?? 'create failed' }
+  for (const volume of pod.spec.volumes ?? []) {
+    const error = yield* ensureClaim(pod, volume)
+    if (error === null) continue
+    const message = `ephemeral volume ${volume.name}: ${error}`
+    yield* recordEvent({ object: pod, type: 'Warning', reason: 'FailedBinding', message })
+    return { error: message }
   }
   return undefined
+}
+
+type PodVolume = NonNullable<Pod['spec']['volumes']>[number]
+
+/** Creates an ephemeral volume's claim if it is missing (handleVolume). Returns an error message, or null. */
+function* ensureClaim(pod: Pod, volume: PodVolume): Task<string | null> {
+  const template = volume.ephemeral?.volumeClaimTemplate
+  if (template === undefined) return null
+  const { namespace } = pod.metadata
+  const podKey = objectKey(pod)
+  const name = `${pod.metadata.name}-${volume.name}`
+  const existing = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, buildObjectKey(namespace, name))
+  if (existing !== undefined) {
+    if (isControlledBy(existing, pod)) return null
+    // Adopting an unrelated claim with the same name would delete its data along with the Pod.
+    return `PVC ${namespace}/${name} was not created for pod ${podKey} (pod is not owner)`
+  }
+  yield* explain({ did: 'create-claim', claim: name, pod: podKey })
+  const { labels, annotations } = template.metadata ?? {}
+  const created = yield* api.create(PERSISTENT_VOLUME_CLAIMS, {
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: {
+      namespace,
+      name,
+      ownerReferences: [newControllerRef(pod)],
+      ...(labels === undefined ? {} : { labels }),
+      ...(annotations === undefined ? {} : { annotations }),
+    },
+    spec: template.spec,
+  })
+  if (created.ok || failedWith(created, 'AlreadyExists')) return null
+  return `create PVC ${name}: ${created.status.message ?? 'create failed'}`
 }
