@@ -6,11 +6,14 @@ import type { Pod } from '../api/objects.ts'
 import { buildObjectKey, objectKey } from '../api/objects.ts'
 import { isControlledBy, newControllerRef } from '../api/owner-references.ts'
 import { PODS } from '../api/resources.ts'
-import { PERSISTENT_VOLUME_CLAIMS } from '../api/volumes/objects.ts'
+import { getClaimNames, PERSISTENT_VOLUME_CLAIMS } from '../api/volumes/objects.ts'
 import { api, failedWith, recordEvent } from '../client/index.ts'
 import type { Controller, SyncResult } from './shared/controller.ts'
 import { cache, explain } from './shared/effects.ts'
 import { podInformer } from './shared/informers.ts'
+
+const hasEphemeralVolume = ({ spec }: Pod): boolean =>
+  spec.volumes?.some(({ ephemeral }) => ephemeral !== undefined) === true
 
 export const ephemeralVolumeController: Controller = {
   name: 'ephemeral-volume-controller',
@@ -18,10 +21,17 @@ export const ephemeralVolumeController: Controller = {
   component: 'ephemeral_volume',
   workers: 1,
   informers: [podInformer, { ref: PERSISTENT_VOLUME_CLAIMS }],
-  subscribesTo: [PODS],
-  onChange({ type, object }, tools) {
-    if (type === 'add' && (object as Pod).spec.volumes?.some(({ ephemeral }) => ephemeral !== undefined))
-      tools.enqueue(objectKey(object))
+  onChange({ ref, type, object }, tools) {
+    if (ref === PODS) {
+      // Updates don't matter, because a Pod's volumes are immutable.
+      if (type === 'add' && hasEphemeralVolume(object as Pod)) tools.enqueue(objectKey(object))
+    } else if (type === 'delete') {
+      // Recreate a claim that a Pod still needs (onPVCDelete).
+      const { namespace, name } = object.metadata
+      for (const pod of tools.list(PODS).filter(hasEphemeralVolume))
+        if (pod.metadata.namespace === namespace && getClaimNames(pod).includes(name))
+          tools.enqueue(objectKey(pod))
+    }
   },
   sync,
 }
