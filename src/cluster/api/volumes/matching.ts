@@ -10,6 +10,11 @@ import { isVolumeBoundToClaim, storageClassNameOf } from './objects.ts'
 
 const capacityOf = ({ spec }: PersistentVolume) => mustParseQuantity(spec.capacity?.storage ?? '0')
 
+function isLargeEnough(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
+  const requestedSize = mustParseQuantity(claim.spec.resources?.requests?.storage ?? '0')
+  return compareQuantities(capacityOf(volume), requestedSize) >= 0
+}
+
 const volumeModeOf = ({ spec }: PersistentVolume | PersistentVolumeClaim): string =>
   spec.volumeMode ?? 'Filesystem'
 
@@ -36,8 +41,7 @@ export function checkVolumeSatisfiesClaim(
   volume: PersistentVolume,
   claim: PersistentVolumeClaim,
 ): string | null {
-  const requestedSize = mustParseQuantity(claim.spec.resources?.requests?.storage ?? '0')
-  if (compareQuantities(capacityOf(volume), requestedSize) < 0) return 'requested PV is too small'
+  if (!isLargeEnough(volume, claim)) return 'requested PV is too small'
   if (storageClassNameOf(volume) !== storageClassNameOf(claim)) return 'storageClassName does not match'
   if (volumeModeOf(volume) !== volumeModeOf(claim)) return 'incompatible volumeMode'
   return hasAccessModes(volume, claim) ? null : 'incompatible accessMode'
@@ -73,9 +77,11 @@ export function findMatchingVolume(
   // scheduler only compares sizes.
   const countAccessModes = ({ spec }: PersistentVolume): number =>
     node === null ? (spec.accessModes?.length ?? 0) : 0
-  const isBetter = (candidate: PersistentVolume, current: PersistentVolume): boolean =>
-    (countAccessModes(candidate) - countAccessModes(current) ||
-      compareQuantities(capacityOf(candidate), capacityOf(current))) < 0
+  const isBetter = (candidate: PersistentVolume, current: PersistentVolume): boolean => {
+    const extraModes = countAccessModes(candidate) - countAccessModes(current)
+    if (extraModes !== 0) return extraModes < 0
+    return compareQuantities(capacityOf(candidate), capacityOf(current)) < 0
+  }
   let bestMatch: PersistentVolume | undefined
   for (const volume of volumes) {
     if (
@@ -88,8 +94,8 @@ export function findMatchingVolume(
     if (node === null && !hasAccessModes(volume, claim)) continue
     const isAccessible = node === null || isAccessibleFromNode(volume, node)
     if (isVolumeBoundToClaim(volume, claim)) {
-      const isLargeEnough = checkVolumeSatisfiesClaim(volume, claim) !== 'requested PV is too small'
-      if (isLargeEnough && isAccessible) return volume
+      // A reservation overrides the claim's class and selector.
+      if (isLargeEnough(volume, claim) && isAccessible) return volume
       continue
     }
     if (onlyPreBound || !isAccessible || volume.spec.claimRef !== undefined) continue

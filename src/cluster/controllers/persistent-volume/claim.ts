@@ -30,8 +30,9 @@ import { api, recordEvent } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
 import type { StorageFact } from '../shared/controller-facts.ts'
 import { cache, explain, memory } from '../shared/effects.ts'
-import { bind, setClaimPhase, toSyncResult, withAnnotations } from './writes.ts'
+import { bind, toSyncResult, updateClaimStatus, withAnnotations } from './writes.ts'
 
+/** Reserved for provisioners that are built into Kubernetes, so no external provisioner handles it. */
 const IN_TREE_PREFIX = 'kubernetes.io/'
 /** Maps the in-tree cloud provisioners to the CSI drivers that replaced them. */
 const CSI_MIGRATED_PROVISIONERS: Readonly<Record<string, string>> = {
@@ -42,6 +43,11 @@ const CSI_MIGRATED_PROVISIONERS: Readonly<Record<string, string>> = {
   'kubernetes.io/gce-pd': 'pd.csi.storage.gke.io',
   'kubernetes.io/portworx-volume': 'pxd.portworx.com',
   'kubernetes.io/vsphere-volume': 'csi.vsphere.vmware.com',
+}
+
+interface ClaimWarning {
+  readonly reason: string
+  readonly message: string
 }
 
 const recordClaimEvent = (
@@ -86,6 +92,8 @@ function* syncUnboundClaim(claim: PersistentVolumeClaim, key: string): Task<Sync
     yield* explain({ action: 'bind-claim', claim: key, volume: volume.metadata.name, named: false })
     return yield* bind(volume, claim)
   }
+  // A claim that was created while there was no default class gets it retroactively
+  // (assignDefaultStorageClass). An empty class name opts out.
   if (claim.spec.storageClassName === undefined) {
     const defaultStorageClass = findDefaultClass(yield* cache.list(STORAGE_CLASSES))
     if (defaultStorageClass !== undefined) {
@@ -97,16 +105,18 @@ function* syncUnboundClaim(claim: PersistentVolumeClaim, key: string): Task<Sync
   }
   const storageClass =
     existingClass ?? getImpliedClass(claim, (yield* readClusterProfile()).hasNetworkDisks === true)
+  // Wait for the scheduler to select a node, or the volume might be created where the Pod can't run.
   if (waitsForFirstConsumer(storageClass) && claim.metadata.annotations?.[SELECTED_NODE] === undefined) {
     yield* explainOnce(key, { action: 'wait-for-consumer', claim: key })
     yield* recordDelayedBindingEvent(claim)
-  } else if (storageClassNameOf(claim) !== '') return yield* provision(claim, key, storageClass)
-  else {
-    yield* explainOnce(key, { action: 'find-no-volume', claim: key })
+  } else if (storageClassNameOf(claim) !== '') {
+    return yield* provisionClaim(claim, key, storageClass)
+  } else {
+    yield* explainOnce(key, { did: 'find-no-volume', claim: key })
     const message = 'no persistent volumes available for this claim and no storage class is set'
     yield* recordClaimEvent(claim, 'Normal', 'FailedBinding', message)
   }
-  return toSyncResult(yield* setClaimPhase(claim, 'Pending', null))
+  return toSyncResult(yield* updateClaimStatus(claim, 'Pending', null))
 }
 
 function* recordDelayedBindingEvent(claim: PersistentVolumeClaim): Task<void> {
@@ -128,7 +138,7 @@ function* recordDelayedBindingEvent(claim: PersistentVolumeClaim): Task<void> {
 }
 
 /** Requests a volume from an external provisioner by annotating the claim with the provisioner's name. */
-function* provision(
+function* provisionClaim(
   claim: PersistentVolumeClaim,
   key: string,
   storageClass: ProvisioningSettings | undefined,
@@ -161,50 +171,46 @@ function* provision(
 /** Handles a claim that requests a specific volume in `spec.volumeName`. */
 function* syncPreBoundClaim(claim: PersistentVolumeClaim, key: string, name: string): Task<SyncResult> {
   const volume = yield* cache.get(PERSISTENT_VOLUMES, name)
-  const isBoundToOtherClaim = volume?.spec.claimRef !== undefined && !isVolumeBoundToClaim(volume, claim)
-  const mismatchReason =
-    volume === undefined || isBoundToOtherClaim ? null : checkVolumeSatisfiesClaim(volume, claim)
-  if (
-    volume !== undefined &&
-    !isBoundToOtherClaim &&
-    (mismatchReason === null || volume.spec.claimRef !== undefined)
-  ) {
-    yield* explain({ action: 'bind-claim', claim: key, volume: name, named: true })
+  const warning = volume === undefined ? null : checkRequestedVolume(volume, claim)
+  if (volume !== undefined && warning === null) {
+    yield* explain({ did: 'bind-claim', claim: key, volume: name, named: true })
     return yield* bind(volume, claim)
   }
-  yield* explainOnce(key, { action: 'refuse-named-volume', claim: key, volume: name })
-  if (isBoundToOtherClaim)
-    yield* recordClaimEvent(
-      claim,
-      'Warning',
-      'FailedBinding',
-      `volume "${name}" already bound to a different claim.`,
-    )
-  if (mismatchReason !== null)
-    yield* recordClaimEvent(
-      claim,
-      'Warning',
-      'VolumeMismatch',
-      `Cannot bind to requested volume "${name}": ${mismatchReason}`,
-    )
-  return toSyncResult(yield* setClaimPhase(claim, 'Pending', null))
+  yield* explainOnce(key, { did: 'refuse-named-volume', claim: key, volume: name })
+  // A missing volume gets no Event, because it may still be created.
+  if (warning !== null) yield* recordClaimEvent(claim, 'Warning', warning.reason, warning.message)
+  return toSyncResult(yield* updateClaimStatus(claim, 'Pending', null))
+}
+
+/** Returns the reason why a claim can't bind the volume that it names, or null if it can. */
+function checkRequestedVolume(volume: PersistentVolume, claim: PersistentVolumeClaim): ClaimWarning | null {
+  // If the two objects name each other, upstream binds them without checking size, class or modes.
+  if (isVolumeBoundToClaim(volume, claim)) return null
+  const { name } = volume.metadata
+  if (volume.spec.claimRef !== undefined)
+    return { reason: 'FailedBinding', message: `volume "${name}" already bound to a different claim.` }
+  const mismatch = checkVolumeSatisfiesClaim(volume, claim)
+  if (mismatch === null) return null
+  return { reason: 'VolumeMismatch', message: `Cannot bind to requested volume "${name}": ${mismatch}` }
 }
 
 function* syncBoundClaim(claim: PersistentVolumeClaim, key: string): Task<SyncResult> {
   const { volumeName = '' } = claim.spec
   const volume = yield* cache.get(PERSISTENT_VOLUMES, volumeName)
-  const lostReason = checkClaimLost(claim, volume)
-  if (lostReason === null) {
+  const warning = checkClaimLost(claim, volume)
+  if (warning === null) {
+    // Upstream records this Event in a separate controller, pkg/controller/volume/expand.
     if (needsExpansion(claim)) {
       const message = 'waiting for an external controller to expand this PVC'
       yield* recordClaimEvent(claim, 'Normal', 'ExternalExpanding', message)
     }
+    // This normally sends nothing, but it repairs a binding that was interrupted or edited.
     return volume === undefined ? undefined : yield* bind(volume, claim)
   }
   if (claim.status.phase === 'Lost') return undefined
-  yield* explain({ action: 'lose-volume', claim: key, volume: volumeName })
-  const result = yield* setClaimPhase(claim, 'Lost', null)
-  if (result.ok) yield* recordClaimEvent(claim, 'Warning', lostReason.reason, lostReason.message)
+  yield* explain({ did: 'lose-volume', claim: key, volume: volumeName })
+  const result = yield* updateClaimStatus(claim, 'Lost', null)
+  if (result.ok) yield* recordClaimEvent(claim, 'Warning', warning.reason, warning.message)
   return toSyncResult(result)
 }
 
@@ -217,15 +223,10 @@ function needsExpansion({ spec, status }: PersistentVolumeClaim): boolean {
   )
 }
 
-interface LostReason {
-  readonly reason: string
-  readonly message: string
-}
-
 function checkClaimLost(
   claim: PersistentVolumeClaim,
   volume: PersistentVolume | undefined,
-): LostReason | null {
+): ClaimWarning | null {
   if (volume === undefined) {
     const message = 'Bound claim has lost its PersistentVolume. Data on the volume is lost!'
     return { reason: 'ClaimLost', message }

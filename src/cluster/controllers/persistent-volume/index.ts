@@ -13,6 +13,7 @@ import { lazySync } from '../shared/lazy.ts'
 const syncClaim = lazySync('syncClaim')
 const syncVolume = lazySync('syncVolume')
 
+/** The default of `--pvclaimbinder-sync-period`. */
 const RESYNC_MICROS = 15_000_000
 
 export const persistentVolumeController: Controller = {
@@ -32,9 +33,11 @@ export const persistentVolumeController: Controller = {
     if (type !== 'delete') tools.enqueue(objectKey(object))
     if (ref === PERSISTENT_VOLUME_CLAIMS) {
       const { volumeName = '' } = (object as PersistentVolumeClaim).spec
+      // Release the volume without waiting for a resync.
       if (type === 'delete' && volumeName !== '') tools.enqueue(volumeName)
     } else {
       const { claimRef } = (object as PersistentVolume).spec
+      // Bind a newly provisioned volume, or mark the claim as Lost, without waiting for a resync.
       if (claimRef !== undefined) tools.enqueue(`${claimRef.namespace ?? ''}/${claimRef.name ?? ''}`)
     }
   },

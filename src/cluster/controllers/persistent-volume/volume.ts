@@ -14,7 +14,7 @@ import {
 import { api, failedWith, recordEvent } from '../../client/index.ts'
 import type { SyncResult } from '../shared/controller.ts'
 import { cache, explain } from '../shared/effects.ts'
-import { setVolumePhase, toSyncResult } from './writes.ts'
+import { toSyncResult, updateVolumePhase } from './writes.ts'
 
 const isReleasedOrFailed = ({ status }: PersistentVolume): boolean =>
   status.phase === 'Released' || status.phase === 'Failed'
@@ -25,8 +25,8 @@ export function* syncVolume(name: string): Task<SyncResult> {
   const { claimRef } = volume.spec
   // A `claimRef` without a UID only reserves the volume. `syncClaim` adds the UID when it binds the claim.
   if (claimRef === undefined || (claimRef.uid ?? '') === '') {
-    if (volume.status.phase !== 'Available') yield* explain({ action: 'offer-volume', volume: name })
-    return toSyncResult(yield* setVolumePhase(volume, 'Available'))
+    if (volume.status.phase !== 'Available') yield* explain({ did: 'offer-volume', volume: name })
+    return toSyncResult(yield* updateVolumePhase(volume, 'Available'))
   }
   const claimKey = `${claimRef.namespace ?? ''}/${claimRef.name ?? ''}`
   let claim = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, claimKey)
@@ -42,7 +42,7 @@ export function* syncVolume(name: string): Task<SyncResult> {
   const { volumeName = '' } = claim?.spec ?? {}
   // `syncClaim` completes the binding.
   if (volumeName === '') return undefined
-  if (volumeName === name) return toSyncResult(yield* setVolumePhase(volume, 'Bound'))
+  if (volumeName === name) return toSyncResult(yield* updateVolumePhase(volume, 'Bound'))
   return yield* unbindVolume(volume, volumeName)
 }
 
@@ -53,7 +53,7 @@ function* reclaimVolume(volume: PersistentVolume, claimKey: string): Task<SyncRe
   // Keep the Failed phase, so that the user can still see why an earlier attempt failed.
   if (!isReleasedOrFailed(volume)) {
     yield* explain({ did: 'release-volume', claim: claimKey, volume: name, policy })
-    const result = yield* setVolumePhase(volume, 'Released')
+    const result = yield* updateVolumePhase(volume, 'Released')
     if (!result.ok) return toSyncResult(result)
     released = result.object
   }
@@ -71,7 +71,7 @@ function* deleteVolume(volume: PersistentVolume, released: PersistentVolume): Ta
     return toSyncResult(yield* api.delete(PERSISTENT_VOLUMES, null, name))
   }
   if (released.status.phase === 'Failed') return undefined
-  const statusResult = yield* setVolumePhase(released, 'Failed', deleteError)
+  const statusResult = yield* updateVolumePhase(released, 'Failed', deleteError)
   if (statusResult.ok)
     yield* recordEvent({
       object: volume,
@@ -177,5 +177,5 @@ function* recycle(volume: PersistentVolume): Task<SyncResult> {
 
 function* markRecycleFailed(volume: PersistentVolume, message: string): Task<SyncResult> {
   yield* recordEvent({ object: volume, type: 'Warning', reason: 'VolumeFailedRecycle', message })
-  return toSyncResult(yield* setVolumePhase(volume, 'Failed', message))
+  return toSyncResult(yield* updateVolumePhase(volume, 'Failed', message))
 }

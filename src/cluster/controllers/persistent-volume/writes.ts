@@ -1,5 +1,5 @@
-// The four writes that bind a claim and a volume to each other, including their status updates. Models bind
-// and the update methods in pv_controller.go. A write fails with a conflict if the cached object is stale.
+// The updates that the claim and volume syncs share. Models bind and the update methods in pv_controller.go.
+// An update fails with a conflict if the cached object is stale, so two claims can't take the same volume.
 
 import { formatTime } from '../../../linux/encodings/time.ts'
 import { deepEqual, shallowMerge } from '../../../simulator/json.ts'
@@ -33,7 +33,7 @@ export function withAnnotations<T extends PersistentVolume | PersistentVolumeCla
   } as Partial<T>)
 }
 
-export function* setVolumePhase(
+export function* updateVolumePhase(
   volume: PersistentVolume,
   phase: string,
   message?: string,
@@ -48,7 +48,7 @@ export function* setVolumePhase(
 }
 
 /** @param volume the volume that the claim is bound to, or null */
-export function* setClaimPhase(
+export function* updateClaimStatus(
   claim: PersistentVolumeClaim,
   phase: string,
   volume: PersistentVolume | null,
@@ -72,24 +72,34 @@ function computeClaimStatus(
   return deepEqual(current.accessModes, accessModes) ? current : { ...current, accessModes }
 }
 
+/**
+ * Binds a volume and a claim to each other. The API has no transactions, so this takes four updates, and each
+ * is skipped if an interrupted sync already made it. The volume comes first, because its `claimRef` excludes
+ * other claims and leads the next sync back to the same volume.
+ */
 export function* bind(volume: PersistentVolume, claim: PersistentVolumeClaim): Task<SyncResult> {
-  const claimed = yield* bindVolumeToClaim(volume, claim)
-  if (!claimed.ok) return toSyncResult(claimed)
-  const bound = yield* setVolumePhase(claimed.object, 'Bound')
-  if (!bound.ok) return toSyncResult(bound)
-  const { name } = volume.metadata
-  let boundClaim = claim
-  if (claim.spec.volumeName !== name || claim.metadata.annotations?.[BIND_COMPLETED] === undefined) {
-    const controllerAnnotation = claim.spec.volumeName === name ? {} : { [BOUND_BY_CONTROLLER]: 'yes' }
-    const claimWithVolume = shallowMerge(claim, { spec: shallowMerge(claim.spec, { volumeName: name }) })
-    const result = yield* api.update(
-      PERSISTENT_VOLUME_CLAIMS,
-      withAnnotations(claimWithVolume, { ...controllerAnnotation, [BIND_COMPLETED]: 'yes' }),
-    )
-    if (!result.ok) return toSyncResult(result)
-    boundClaim = result.object
-  }
-  return toSyncResult(yield* setClaimPhase(boundClaim, 'Bound', volume))
+  const volumeResult = yield* bindVolumeToClaim(volume, claim)
+  if (!volumeResult.ok) return toSyncResult(volumeResult)
+  const phaseResult = yield* updateVolumePhase(volumeResult.object, 'Bound')
+  if (!phaseResult.ok) return toSyncResult(phaseResult)
+  const claimResult = yield* bindClaimToVolume(claim, volume.metadata.name)
+  if (!claimResult.ok) return toSyncResult(claimResult)
+  return toSyncResult(yield* updateClaimStatus(claimResult.object, 'Bound', volume))
+}
+
+function* bindClaimToVolume(
+  claim: PersistentVolumeClaim,
+  volumeName: string,
+): Task<ApiResult<PersistentVolumeClaim>> {
+  const namesVolume = claim.spec.volumeName === volumeName
+  if (namesVolume && claim.metadata.annotations?.[BIND_COMPLETED] !== undefined)
+    return { ok: true, object: claim }
+  const controllerAnnotation = namesVolume ? {} : { [BOUND_BY_CONTROLLER]: 'yes' }
+  const claimWithVolume = shallowMerge(claim, { spec: shallowMerge(claim.spec, { volumeName }) })
+  return yield* api.update(
+    PERSISTENT_VOLUME_CLAIMS,
+    withAnnotations(claimWithVolume, { ...controllerAnnotation, [BIND_COMPLETED]: 'yes' }),
+  )
 }
 
 function* bindVolumeToClaim(
@@ -100,10 +110,10 @@ function* bindVolumeToClaim(
   const { claimRef } = volume.spec
   if (claimRef?.uid === uid) return { ok: true, object: volume }
   const reference = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace, name, uid, resourceVersion }
-  const claimed = shallowMerge(volume, { spec: shallowMerge(volume.spec, { claimRef: reference }) })
+  const volumeWithClaim = shallowMerge(volume, { spec: shallowMerge(volume.spec, { claimRef: reference }) })
   // Don't annotate a volume that the user pre-bound, so that unbinding preserves the reservation.
   const updatedVolume = isVolumeBoundToClaim(volume, claim)
-    ? claimed
-    : withAnnotations(claimed, { [BOUND_BY_CONTROLLER]: 'yes' })
+    ? volumeWithClaim
+    : withAnnotations(volumeWithClaim, { [BOUND_BY_CONTROLLER]: 'yes' })
   return yield* api.update(PERSISTENT_VOLUMES, updatedVolume)
 }
