@@ -27,6 +27,7 @@ import { getDesiredAttachments, LAST_IN_USE_PREFIX } from './desired-state.ts'
 
 /**
  * After this time, a disk is force-detached from a node that isn't ready, even if it may still be mounted.
+ * Otherwise a dead node would keep it forever. Upstream calls this maxWaitForUnmountDuration.
  */
 const MAX_WAIT_FOR_UNMOUNT_MICROS = 360_000_000
 
@@ -44,10 +45,9 @@ interface Disk {
   /** The names of the PersistentVolumes that refer to the disk. Normally there is only one. */
   readonly volumes: readonly string[]
   readonly desiredByNode: ReadonlyMap<string, DesiredAttachment>
-  /**
-   * The state saved by the previous sync, keyed by node. `nodeStates` collects the state for the next sync.
-   */
+  /** The state that the previous sync saved, by node name. */
   readonly previousNodeStates: Readonly<Record<string, NodeDiskState>>
+  /** Collects the state for the next sync. Omitting a node resets its detach timer and reported error. */
   readonly nodeStates: Record<string, NodeDiskState>
 }
 
@@ -78,6 +78,7 @@ export function* attachDetach(name: string): Task<SyncResult> {
       .map(({ metadata }) => metadata.name),
   ])
   const failures: Failure[] = []
+  // Detach first, because a rescheduled Pod can't get its disk until the old node has released it.
   for (const node of attachedNodes)
     if (!disk.desiredByNode.has(node)) failures.push(yield* detach(disk, node))
   for (const [node, desired] of disk.desiredByNode) failures.push(yield* attach(disk, node, desired))
@@ -87,13 +88,15 @@ export function* attachDetach(name: string): Task<SyncResult> {
   return error === undefined ? undefined : { error }
 }
 
-function parseDriverAndHandle({ name }: Disk): readonly [string, string] {
+/** A unique volume name has the form `kubernetes.io/csi/DRIVER^HANDLE`. */
+function parseDriverAndHandle({ name }: Disk): { readonly driver: string; readonly handle: string } {
   const caret = name.indexOf('^')
-  return [name.slice(CSI_PLUGIN.length, caret), name.slice(caret + 1)]
+  return { driver: name.slice(CSI_PLUGIN.length, caret), handle: name.slice(caret + 1) }
 }
 
-function attachmentName(disk: Disk, node: string): string {
-  const [driver, handle] = parseDriverAndHandle(disk)
+/** The name is deterministic, so a retry can't create a second VolumeAttachment. */
+function getAttachmentName(disk: Disk, node: string): string {
+  const { driver, handle } = parseDriverAndHandle(disk)
   return `csi-${sha256Hex(handle + driver + node)}`
 }
 
@@ -105,7 +108,7 @@ const filterDiskAttachments = (
   attachments.filter(
     ({ metadata, spec }) =>
       disk.volumes.includes(spec.source.persistentVolumeName ?? '') &&
-      metadata.name === attachmentName(disk, spec.nodeName),
+      metadata.name === getAttachmentName(disk, spec.nodeName),
   )
 
 const isFullyAttached = ({ metadata, status }: VolumeAttachment): boolean =>
@@ -136,7 +139,7 @@ function setReportedAttached(
 }
 
 function* detach(disk: Disk, nodeName: string): Task<Failure> {
-  const attachment = yield* cache.get(VOLUME_ATTACHMENTS, attachmentName(disk, nodeName))
+  const attachment = yield* cache.get(VOLUME_ATTACHMENTS, getAttachmentName(disk, nodeName))
   const cachedNode = yield* cache.get(NODES, nodeName)
   const volume = attachment?.spec.source.persistentVolumeName ?? disk.volumes[0] ?? disk.name
   if (attachment === undefined || attachment.metadata.deletionTimestamp !== undefined)
@@ -144,19 +147,22 @@ function* detach(disk: Disk, nodeName: string): Task<Failure> {
   const now = yield* currentTime()
   const detachRequestedAt = disk.previousNodeStates[nodeName]?.detachRequestedAt ?? now
   disk.nodeStates[nodeName] = { detachRequestedAt }
-  const isOverdue = now - detachRequestedAt >= MAX_WAIT_FOR_UNMOUNT_MICROS
+  const forceDetachAt = detachRequestedAt + MAX_WAIT_FOR_UNMOUNT_MICROS
+  const isOverdue = now >= forceDetachAt
   const reason = yield* getDetachReason(disk, nodeName, cachedNode, isOverdue)
   if (reason === null) {
-    if (detachRequestedAt === now) yield* explain({ action: 'wait-for-unmount', volume, node: nodeName })
-    if (!isOverdue) yield* enqueueAtDeadline(disk.name, detachRequestedAt + MAX_WAIT_FOR_UNMOUNT_MICROS - now)
+    const isFirstAttempt = detachRequestedAt === now
+    if (isFirstAttempt) yield* explain({ did: 'wait-for-unmount', volume, node: nodeName })
+    if (!isOverdue) yield* enqueueAtDeadline(disk.name, forceDetachAt - now)
     return undefined
   }
-  yield* explain({ action: 'detach-volume', volume, node: nodeName, why: reason })
-  // Recheck against the apiserver, because the cached Node may be stale.
+  yield* explain({ did: 'detach-volume', volume, node: nodeName, why: reason })
+  // Detaching a mounted disk can corrupt it, so don't trust the cached Node (verifySafeToDetach upstream).
   const fresh = yield* api.get(NODES, null, nodeName)
   if (!fresh.ok && !failedWith(fresh, 'NotFound')) return failureOf(fresh)
   const node = fresh.ok ? fresh.object : undefined
   if ((yield* getDetachReason(disk, nodeName, node, isOverdue)) === null) return 'the volume is still in use'
+  // Update the Node first, so that its kubelet doesn't mount the disk while it is being detached.
   const failure = yield* reportDetached(disk, node, volume)
   return failure ?? failureOf(yield* api.delete(VOLUME_ATTACHMENTS, null, attachment.metadata.name))
 }
@@ -185,12 +191,13 @@ function* reportDetached(disk: Disk, node: Node | undefined, volume: string): Ta
 
 function* attach(disk: Disk, nodeName: string, desired: DesiredAttachment): Task<Failure> {
   const volume = desired.volume.metadata.name
-  const attachment = yield* cache.get(VOLUME_ATTACHMENTS, attachmentName(disk, nodeName))
+  const attachment = yield* cache.get(VOLUME_ATTACHMENTS, getAttachmentName(disk, nodeName))
   const node = yield* cache.get(NODES, nodeName)
   if (attachment !== undefined && isFullyAttached(attachment)) {
     if (node === undefined || isReportedAttached(disk, node)) return undefined
     yield* explain({ action: 'report-attachment', volume, node: nodeName, isAttached: true })
     const result = yield* setReportedAttached(disk, node, true)
+    // Upstream's message also ends with a space.
     const message = `AttachVolume.Attach succeeded for volume "${volume}" `
     if (result.ok) yield* recordPodEvents(desired.pods, 'Normal', 'SuccessfulAttachVolume', () => message)
     return failureOf(result)
@@ -227,8 +234,8 @@ function* createAttachment(disk: Disk, nodeName: string, desired: DesiredAttachm
   const created = yield* api.create(VOLUME_ATTACHMENTS, {
     apiVersion: 'storage.k8s.io/v1',
     kind: 'VolumeAttachment',
-    metadata: { name: attachmentName(disk, nodeName) },
-    spec: { attacher: parseDriverAndHandle(disk)[0], nodeName, source: { persistentVolumeName: volume } },
+    metadata: { name: getAttachmentName(disk, nodeName) },
+    spec: { attacher: parseDriverAndHandle(disk).driver, nodeName, source: { persistentVolumeName: volume } },
   })
   return failureOf(created)
 }
@@ -256,7 +263,7 @@ function* reportMultiAttach(
   yield* recordPodEvents(desired.pods, 'Warning', 'FailedAttachVolume', message)
 }
 
-/** Pods in other namespaces are counted but not named. */
+/** Pods in other namespaces are only counted, because the reader may not be allowed to see their names. */
 function describeBlockingPods(blockingPods: readonly Pod[], { metadata: { namespace } }: Pod): string {
   if (blockingPods.length === 0)
     return "already exclusively attached to one node and can't be attached to another"

@@ -15,6 +15,8 @@ import { cache, explain } from '../shared/effects.ts'
 /** The time that the cloud takes to attach or detach a disk. */
 const OPERATION_MICROS = 3_000_000
 
+const NOTHING_TO_UPDATE: ApiResult<null> = Object.freeze({ ok: true, object: null })
+
 const volumeOf = ({ spec }: VolumeAttachment): string => spec.source.persistentVolumeName ?? ''
 const finalizerOf = ({ spec }: VolumeAttachment): string =>
   `external-attacher/${spec.attacher.replace(/[^a-zA-Z0-9-]/g, '-')}`
@@ -47,8 +49,9 @@ export const csiAttacher: Pick<Controller, 'onChange' | 'sync'> = {
 
 function* attach(attachment: VolumeAttachment): Task<ApiResult<unknown>> {
   const { metadata, spec } = attachment
-  yield* explain({ action: 'attach-disk', volume: volumeOf(attachment), node: spec.nodeName })
-  // Adding the finalizer triggers the next sync.
+  yield* explain({ did: 'attach-disk', volume: volumeOf(attachment), node: spec.nodeName })
+  // Add the finalizer first, so that the object can't disappear while the disk is attached. The update
+  // triggers the next sync.
   if (!hasAttacherFinalizer(attachment))
     return yield* setFinalizers(attachment, [...(metadata.finalizers ?? []), finalizerOf(attachment)])
   yield* sleep(OPERATION_MICROS)
@@ -56,9 +59,9 @@ function* attach(attachment: VolumeAttachment): Task<ApiResult<unknown>> {
   const listResult = yield* api.list(VOLUME_ATTACHMENTS, null)
   if (!listResult.ok) return listResult
   const current = listResult.object.items.find((candidate) => candidate.metadata.uid === metadata.uid)
-  if (current === undefined || isBeingDeleted(current) || isAttached(current)) return listResult
+  if (current === undefined || isBeingDeleted(current) || isAttached(current)) return NOTHING_TO_UPDATE
   const message = yield* getAttachError(current, listResult.object.items)
-  if (message === current.status?.attachError?.message) return listResult
+  if (message === current.status?.attachError?.message) return NOTHING_TO_UPDATE
   const status = message === null ? { attached: true } : { attached: false, attachError: { message } }
   return yield* api.updateStatus(VOLUME_ATTACHMENTS, { ...current, status })
 }

@@ -72,7 +72,9 @@ function chooseZone(
     selectedNode === undefined ? allowsNode(settings, node) : node.metadata.name === selectedNode,
   )
   const zones = [...new Set(allowedNodes.flatMap((node) => node.metadata.labels?.[ZONE_LABEL] ?? []))].sort()
-  // All claims of one Pod, such as `data-db-0` and `logs-db-0`, must be in the same zone.
+  // All claims of one Pod, such as `data-db-0` and `logs-db-0`, must be in the same zone, so the hash
+  // covers only the segment before the ordinal.
   const [, statefulSetName = metadata.name, ordinal = '0'] = /([^-]+)-(\d{1,9})$/.exec(metadata.name) ?? []
-  return zones[((hashString(statefulSetName) >>> 0) + Number(ordinal)) % zones.length]
+  const unsignedHash = hashString(statefulSetName) >>> 0
+  return zones[(unsignedHash + Number(ordinal)) % zones.length]
 }

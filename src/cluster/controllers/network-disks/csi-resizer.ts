@@ -15,7 +15,8 @@ const RESIZE_MICROS = 5_000_000
 
 /** Returns the requested size, or undefined if the claim has no volume yet or needs no expansion. */
 function getPendingSize({ spec, status }: PersistentVolumeClaim): string | undefined {
-  const [requested, current] = [spec.resources?.requests?.storage, status.capacity?.storage]
+  const requested = spec.resources?.requests?.storage
+  const current = status.capacity?.storage
   if (requested === undefined || current === undefined) return undefined
   return compareQuantities(mustParseQuantity(requested), mustParseQuantity(current)) > 0
     ? requested
@@ -41,17 +42,11 @@ export const csiResizer: Pick<Controller, 'onChange' | 'sync'> = {
     const volumeResult = yield* api.patch(PERSISTENT_VOLUMES, null, volume.metadata.name, 'merge', {
       spec: { capacity },
     })
-    const result = volumeResult.ok
-      ? yield* api.patch(
-          PERSISTENT_VOLUME_CLAIMS,
-          namespace,
-          name,
-          'merge',
-          { status: { capacity } },
-          'status',
-        )
-      : volumeResult
-    if (!result.ok) return { error: result.status.message ?? 'patch failed' }
+    if (!volumeResult.ok) return { error: volumeResult.status.message ?? 'patch failed' }
+    // Update the claim last, because its old capacity is what marks the expansion as unfinished.
+    const patch = { status: { capacity } }
+    const claimResult = yield* api.patch(PERSISTENT_VOLUME_CLAIMS, namespace, name, 'merge', patch, 'status')
+    if (!claimResult.ok) return { error: claimResult.status.message ?? 'patch failed' }
     yield* recordClaimEvent('VolumeResizeSuccessful', 'Resize volume succeeded')
     return undefined
   },

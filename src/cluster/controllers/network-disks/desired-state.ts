@@ -26,6 +26,7 @@ import { cache } from '../shared/effects.ts'
 import { BY_NODE } from '../shared/informers.ts'
 import { isTerminal } from '../shared/pod-state.ts'
 
+/** A kubelet sets this on its Node to leave attaching and detaching to the controller. */
 const CONTROLLER_MANAGED_ANNOTATION = 'volumes.kubernetes.io/controller-managed-attach-detach'
 
 /** The key prefix, in the controller's in-memory store, for the last `volumesInUse` of a deleted Node. */
@@ -61,29 +62,30 @@ export function* getDesiredAttachments(
 ): Task<ReadonlyMap<string, DesiredAttachment>> {
   const desiredByNode = new Map<string, DesiredAttachment>()
   for (const volume of volumes) {
-    const { csi, claimRef: { namespace = '', name = '' } = {} } = volume.spec
-    const claim = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, buildObjectKey(namespace, name))
-    if (claim?.status.phase !== 'Bound' || claim.spec.volumeName !== volume.metadata.name) continue
-    const driver = csi?.driver ?? ''
-    if (
-      !isVolumeBoundToClaim(volume, claim) ||
-      !needsAttachment(driver, yield* cache.get(CSI_DRIVERS, driver))
-    )
-      continue
-    const consumers = (yield* cache.list(PODS)).filter(
-      (pod) => pod.metadata.namespace === namespace && getClaimNames(pod).includes(name),
-    )
-    const rank = ({ metadata }: Pod): number => Number(metadata.deletionTimestamp !== undefined)
-    for (const pod of consumers.sort((a, b) => rank(a) - rank(b))) {
-      const node = getAttachNodeName(pod)
-      if (
-        (yield* cache.get(NODES, node))?.metadata.annotations?.[CONTROLLER_MANAGED_ANNOTATION] === undefined
-      )
-        continue
-      desiredByNode.set(node, { volume, pods: [...(desiredByNode.get(node)?.pods ?? []), pod] })
+    const driver = volume.spec.csi?.driver ?? ''
+    if (!needsAttachment(driver, yield* cache.get(CSI_DRIVERS, driver))) continue
+    for (const pod of yield* listConsumers(volume)) {
+      const nodeName = getAttachNodeName(pod)
+      const node = yield* cache.get(NODES, nodeName)
+      if (node?.metadata.annotations?.[CONTROLLER_MANAGED_ANNOTATION] === undefined) continue
+      const otherPods = desiredByNode.get(nodeName)?.pods ?? []
+      desiredByNode.set(nodeName, { volume, pods: [...otherPods, pod] })
     }
   }
   return desiredByNode
+}
+
+/** Returns the Pods that use a volume through its bound claim, with terminating Pods last. */
+function* listConsumers(volume: PersistentVolume): Task<readonly Pod[]> {
+  const { namespace = '', name = '' } = volume.spec.claimRef ?? {}
+  const claim = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, buildObjectKey(namespace, name))
+  if (claim?.status.phase !== 'Bound') return []
+  if (claim.spec.volumeName !== volume.metadata.name || !isVolumeBoundToClaim(volume, claim)) return []
+  const pods = (yield* cache.list(PODS)).filter(
+    (pod) => pod.metadata.namespace === namespace && getClaimNames(pod).includes(name),
+  )
+  const isTerminating = ({ metadata }: Pod): boolean => metadata.deletionTimestamp !== undefined
+  return [...pods.filter((pod) => !isTerminating(pod)), ...pods.filter(isTerminating)]
 }
 
 export function enqueueDisks(change: Change, tools: ChangeTools): void {
@@ -99,6 +101,13 @@ function saveVolumesInUse({ type, object }: Change, { memory }: ChangeTools): vo
   else memory.delete(LAST_IN_USE_PREFIX + metadata.name)
 }
 
+/** Compares UIDs too, because after a relist, a Pod that was recreated looks like an update. */
+function needSameAttachments(pod: Pod | undefined, oldPod: Pod | undefined): boolean {
+  if (pod === undefined || oldPod === undefined) return false
+  return pod.metadata.uid === oldPod.metadata.uid && getAttachNodeName(pod) === getAttachNodeName(oldPod)
+}
+
+/** Returns unique volume names, with undefined for each volume that is missing or isn't a CSI volume. */
 function findAffectedDisks(
   { ref, type, object, previous }: Change,
   tools: ChangeTools,
@@ -108,17 +117,15 @@ function findAffectedDisks(
     return volume && getUniqueVolumeName(volume)
   }
   const disksForPod = (pod: Pod) =>
-    getClaimNames(pod).map((name) =>
-      diskForVolume(
-        tools.get(PERSISTENT_VOLUME_CLAIMS, buildObjectKey(pod.metadata.namespace, name))?.spec.volumeName,
-      ),
-    )
+    getClaimNames(pod).map((name) => {
+      const claim = tools.get(PERSISTENT_VOLUME_CLAIMS, buildObjectKey(pod.metadata.namespace, name))
+      return diskForVolume(claim?.spec.volumeName)
+    })
   const versions = previous === undefined ? [object] : [object, previous]
   switch (ref.resource) {
     case PODS.resource: {
       const pods = (versions as Pod[]).filter((pod) => getClaimNames(pod).length > 0)
-      const attachStates = new Set(pods.map((pod) => pod.metadata.uid + getAttachNodeName(pod)))
-      const isUnchanged = type === 'update' && pods.length === 2 && attachStates.size === 1
+      const isUnchanged = type === 'update' && needSameAttachments(pods[0], pods[1])
       return isUnchanged ? [] : pods.flatMap(disksForPod)
     }
     case NODES.resource:
@@ -135,6 +142,7 @@ function findAffectedDisks(
     case VOLUME_ATTACHMENTS.resource:
       return [diskForVolume((object as VolumeAttachment).spec.source.persistentVolumeName)]
     default:
+      // A CSIDriver changed, which determines whether its volumes need attaching.
       return tools.list(PERSISTENT_VOLUMES).map(getUniqueVolumeName)
   }
 }

@@ -27,7 +27,13 @@ const createLazyController = (
   },
 })
 
-const SIDECAR_OPTIONS = { component: DISK_CLASS.provisioner, workers: 10, baseRetryMicros: 1_000_000 }
+const SIDECAR_OPTIONS = {
+  serviceAccount: 'csi-controller',
+  component: DISK_CLASS.provisioner,
+  workers: 10,
+  // The default of the sidecars' `--retry-interval-start` flag.
+  baseRetryMicros: 1_000_000,
+}
 
 export const diskControllers: readonly Controller[] = [
   createLazyController('persistentvolume-attach-detach-controller', {
@@ -39,17 +45,14 @@ export const diskControllers: readonly Controller[] = [
   }),
   createLazyController('csi-provisioner', {
     ...SIDECAR_OPTIONS,
-    serviceAccount: 'csi-controller',
     subscribesTo: [PERSISTENT_VOLUME_CLAIMS, PERSISTENT_VOLUMES],
   }),
   createLazyController('csi-attacher', {
     ...SIDECAR_OPTIONS,
-    serviceAccount: 'csi-controller',
     subscribesTo: [VOLUME_ATTACHMENTS],
   }),
   createLazyController('csi-resizer', {
     ...SIDECAR_OPTIONS,
-    serviceAccount: 'csi-controller',
     subscribesTo: [PERSISTENT_VOLUME_CLAIMS],
   }),
 ]
