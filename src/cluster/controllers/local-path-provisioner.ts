@@ -51,6 +51,7 @@ function provisionOnSelectedNode(
   if (spec.accessModes?.some((mode) => !mode.startsWith('ReadWriteOnce')) === true)
     return 'NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes'
   const node = metadata.annotations?.[SELECTED_NODE] ?? ''
+  // The scheduler selects a node only if the class uses WaitForFirstConsumer.
   if (node === '') return 'configuration error, no node was specified'
   const path = `${LOCAL_PATH_VOLUME_DIR}/${name}_${metadata.namespace}_${metadata.name}`
   const hostnameRequirement = { key: 'kubernetes.io/hostname', operator: 'In', values: [node] }

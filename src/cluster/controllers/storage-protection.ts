@@ -67,6 +67,8 @@ export const claimProtectionController: Controller = {
  */
 function podUsesClaim(pod: Pod, { metadata: { namespace, name } }: PersistentVolumeClaim): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata
+  // The Pod was stopped or force-deleted, and only finalizers keep it. Waiting for them could deadlock,
+  // because one may be waiting for the claim (podIsShutDown). Upstream exempts only ephemeral volumes.
   const isShutDown = deletionTimestamp !== undefined && deletionGracePeriodSeconds === 0
   return (
     pod.metadata.namespace === namespace &&

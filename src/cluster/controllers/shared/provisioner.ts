@@ -83,6 +83,7 @@ const shouldDelete = (provisioner: Provisioner, { metadata, spec, status }: Pers
 function* provision(provisioner: Provisioner, key: string): Task<SyncResult> {
   const claim = yield* cache.get(PERSISTENT_VOLUME_CLAIMS, key)
   if (claim === undefined || !shouldProvision(provisioner, claim)) return undefined
+  // Deriving the name from the claim's UID keeps a retry from creating a second volume.
   const name = `pvc-${claim.metadata.uid}`
   const settings = (yield* cache.get(STORAGE_CLASSES, storageClassNameOf(claim))) ?? provisioner.fallbackClass
   if (settings === undefined || (yield* cache.get(PERSISTENT_VOLUMES, name)) !== undefined) return undefined
@@ -125,6 +126,7 @@ function buildVolume(
     spec: {
       accessModes: spec.accessModes ?? [],
       capacity: { storage: spec.resources?.requests?.storage ?? '0' },
+      // Pre-bind the volume so that no other claim takes it. The PersistentVolume controller does the rest.
       claimRef: {
         apiVersion: 'v1',
         kind: 'PersistentVolumeClaim',
