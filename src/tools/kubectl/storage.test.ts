@@ -287,6 +287,26 @@ test('a claim can be expanded only if its StorageClass allows it', () => {
   expect(kubectl('describe pvc data')).toContain('waiting for an external controller to expand this PVC')
 })
 
+test('local-path-provisioner retries a ReadWriteMany claim after 15 seconds, and then after 30', () => {
+  const { apply, getColumns, wait } = setup(1)
+  const getFailureCounts = () => getColumns('events --field-selector reason=ProvisioningFailed', '.count')
+  apply(claim('data', '').replace('ReadWriteOnce', 'ReadWriteMany'), pod('app', claimSource('data')))
+  wait(10)
+  expect(getFailureCounts()).toEqual(['1'])
+  wait(30)
+  expect(getFailureCounts()).toEqual(['2'])
+  wait(15)
+  expect(getFailureCounts()).toEqual(['3'])
+})
+
+test('local-path-provisioner rejects a claim for a block volume', () => {
+  const { apply, getColumns, getEvents, wait } = setup(1)
+  apply(claim('data', 'volumeMode: Block'), pod('app', claimSource('data')))
+  wait(10)
+  expect(getColumns('pvc', PHASE)).toEqual(['Pending'])
+  expect(getEvents('data')).toContain('rancher.io/local-path does not support block volume provisioning')
+})
+
 test('an ephemeral volume is created and deleted with its Pod', () => {
   const { kubectl, apply, getColumns, wait } = setup()
   const spec = 'spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }'

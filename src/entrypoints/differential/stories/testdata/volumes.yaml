@@ -61,3 +61,41 @@
     - { create: persistentvolumeclaims/data, spec: *single }
     - { create: pods/first, pod: *mounts }
     - { create: pods/second, pod: *mounts }
+- name: volume-protection-restored
+  steps:
+    - *volume
+    - *claim
+    - { patch: persistentvolumes/$NS, metadata: { finalizers: null } }
+    - { patch: persistentvolumeclaims/data, metadata: { finalizers: null } }
+- name: volume-rebound
+  steps:
+    - *volume
+    - *claim
+    - { patch: persistentvolumes/$NS, spec: { claimRef: null } }
+    - { until: persistentvolumes/$NS, shows: '"phase":"Bound"' }
+- name: volume-modes-edited
+  steps:
+    - *volume
+    - *claim
+    - { patch: persistentvolumes/$NS, spec: { accessModes: [ReadWriteMany], capacity: { storage: 2Gi } } }
+    - { until: persistentvolumeclaims/data, shows: ReadWriteMany }
+- name: volume-reserved-wrong-mode
+  steps:
+    - { create: persistentvolumes/$NS, spec: { <<: *own, claimRef: { namespace: $NS, name: data } } }
+    - { create: persistentvolumeclaims/data, spec: { <<: *own, accessModes: [ReadWriteMany] } }
+- name: volume-ephemeral-name-taken
+  steps:
+    - { create: persistentvolumeclaims/web-data, spec: *own }
+    - &ephemeral
+      create: pods/web
+      pod:
+        schedulingGates: [{ name: example.com/wait }]
+        volumes:
+          - name: data
+            ephemeral:
+              volumeClaimTemplate:
+                spec: { <<: *own, accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
+- name: volume-ephemeral-recreated
+  steps:
+    - *ephemeral
+    - { delete: persistentvolumeclaims/web-data }
