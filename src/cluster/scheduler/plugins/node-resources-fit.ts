@@ -24,7 +24,8 @@ export const nodeResourcesFit: Plugin = {
   },
   score: leastAllocatedScore,
   queueingHint(pod, event) {
-    if (event.resource === 'assigned-pod') {
+    // Scaling down helps whether it affects an assigned Pod or the queued Pod itself.
+    if (event.resource === 'assigned-pod' || event.resource === 'pod') {
       if (event.action !== 'update') return event.action === 'delete' ? 'queue' : 'skip'
       return mayBeResized(event.pod) && haveRequestsDecreased(event.pod, event.previous) ? 'queue' : 'skip'
     }
