@@ -13,7 +13,7 @@ import { withNominatedPods } from './cache/nominations.ts'
 import { runSchedulingCycle } from './framework/cycle.ts'
 import type { Nomination } from './framework/plugin.ts'
 import type { PodInfo } from './framework/pod-info.ts'
-import { isAssigned, newPodInfo } from './framework/pod-info.ts'
+import { isAssigned, updatePodInfo } from './framework/pod-info.ts'
 import type { SchedulerHost } from './host.ts'
 import type { QueuedPod } from './queue/queued-pod.ts'
 import { addUnschedulable, flush, getNextFlushTime, popPod } from './queue/scheduling-queue.ts'
@@ -133,6 +133,5 @@ function nominate(
 
 function withLatestPod(queuedPod: QueuedPod, pod: Pod): QueuedPod {
   if (pod === queuedPod.info.pod) return queuedPod
-  const info = pod.spec === queuedPod.info.pod.spec ? { ...queuedPod.info, pod } : newPodInfo(pod)
-  return Object.freeze({ ...queuedPod, info: Object.freeze(info) })
+  return Object.freeze({ ...queuedPod, info: updatePodInfo(queuedPod.info, pod) })
 }

@@ -12,7 +12,7 @@ import type { ApiResult } from '../client/index.ts'
 import { requests } from '../client/index.ts'
 import { assumePod, forgetPod } from './cache/cache.ts'
 import { formatFitError } from './framework/fit-error.ts'
-import { isAssigned } from './framework/pod-info.ts'
+import { isAssigned, updatePodInfo } from './framework/pod-info.ts'
 import type { PluginRejection } from './framework/reservation.ts'
 import { runPermit, runPreBind, runReserve, runUnreserve } from './framework/reservation.ts'
 import { isRejected } from './framework/status.ts'
@@ -170,7 +170,7 @@ export function handleBindingCycleError(
   if (latest === undefined || latest.metadata.uid !== pod.metadata.uid || isAssigned(latest)) return
   const requeuedPod: QueuedPod = Object.freeze({
     ...queuedPod,
-    info: Object.freeze({ ...queuedPod.info, pod: latest }),
+    info: updatePodInfo(queuedPod.info, latest),
     cause: context.cause,
   })
   if (isRejected(rejection.status)) {

@@ -43,6 +43,12 @@ export function newPodInfo(pod: Pod): PodInfo {
   })
 }
 
+/** Returns the `PodInfo` for a newer version of the Pod. Reuses the computed data if it is still valid. */
+export function updatePodInfo(info: PodInfo, pod: Pod): PodInfo {
+  const isReusable = pod.spec === info.pod.spec && hasSameLabelSet(pod, info.pod)
+  return isReusable ? Object.freeze({ ...info, pod }) : newPodInfo(pod)
+}
+
 const NO_LABELS: Labels = Object.freeze({})
 
 function buildLabelSet({

@@ -7,7 +7,7 @@ import type { CowMap } from '../../../simulator/collections/cow-map.ts'
 import { cowMap, orderedCowMap } from '../../../simulator/collections/cow-map.ts'
 import type { Pod } from '../../api/objects.ts'
 import type { ClusterEvent } from '../framework/cluster-event.ts'
-import { newPodInfo } from '../framework/pod-info.ts'
+import { newPodInfo, updatePodInfo } from '../framework/pod-info.ts'
 import type { Framework } from '../framework/registry.ts'
 import type { ActiveQueue } from './active-queue.ts'
 import { createActiveQueue, insertActive, peekActive, removeActive } from './active-queue.ts'
@@ -136,11 +136,7 @@ export function updatePod(
 ): void {
   const queuedPod = queue.pods.get(event.pod.metadata.uid)
   if (queuedPod === undefined) return
-  const isSpecUnchanged = event.pod.spec === event.previous.spec
-  const updated = {
-    ...queuedPod,
-    info: isSpecUnchanged ? { ...queuedPod.info, pod: event.pod } : newPodInfo(event.pod),
-  }
+  const updated = { ...queuedPod, info: updatePodInfo(queuedPod.info, event.pod) }
   dequeue(queue, queuedPod)
   const isWaitingForEvent = queuedPod.place === 'unschedulable' || queuedPod.place === 'gated'
   if (!isWaitingForEvent || !isWorthRequeuing(framework, queuedPod, event)) {
