@@ -48,6 +48,7 @@ const BIND_TIMEOUT_SECONDS = 600
 export function* bindVolumes(pod: Pod, plan: VolumePlan): Task<string | null> {
   const { node, bindings, claimsToProvision } = plan
   for (const { volume, claim } of bindings) {
+    if (volume.spec.claimRef?.uid === claim.metadata.uid) continue
     const result = yield* reserveVolume(volume, claim)
     if (!result.ok) return `binding volumes: ${result.status.message ?? ''}`
   }

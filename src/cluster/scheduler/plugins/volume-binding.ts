@@ -91,12 +91,21 @@ function getPodVolumeClaims(
  */
 function planVolumes({ delayedClaims, objects }: PodVolumeClaims, node: Node): VolumePlan | null {
   const plans = [...objects.volumePlans.values()]
-  const reservedVolumes = new Set(
-    plans.flatMap((plan) => plan.bindings.map(({ volume }) => volume.metadata.name)),
-  )
+  const assumedBindings = plans.flatMap((plan) => plan.bindings)
+  const reservedVolumes = new Set(assumedBindings.map(({ volume }) => volume.metadata.name))
   const bindings: VolumePlan['bindings'][number][] = []
   const claimsToProvision: PersistentVolumeClaim[] = []
   for (const claim of delayedClaims) {
+    // Pods that share a claim must use the volume that was selected for the first of them.
+    const assumedBinding = assumedBindings.find(
+      (binding) => binding.claim.metadata.uid === claim.metadata.uid,
+    )
+    if (assumedBinding !== undefined) {
+      const assumedVolume = objects.get(PERSISTENT_VOLUMES, assumedBinding.volume.metadata.name)
+      if (assumedVolume === undefined || !isAccessibleFromNode(assumedVolume, node)) return null
+      bindings.push({ volume: assumedVolume, claim })
+      continue
+    }
     const selectedNode =
       claim.metadata.annotations?.[SELECTED_NODE] ??
       plans.find((plan) => plan.claimsToProvision.some(({ metadata }) => metadata.uid === claim.metadata.uid))
