@@ -52,17 +52,22 @@ export function* bindVolumes(pod: Pod, plan: VolumePlan): Task<string | null> {
     const result = yield* reserveVolume(volume, claim)
     if (!result.ok) return `binding volumes: ${result.status.message ?? ''}`
   }
+  const annotatedClaims: PersistentVolumeClaim[] = []
   for (const { metadata } of claimsToProvision) {
     const body = { metadata: { annotations: { [SELECTED_NODE]: node } } }
     const { namespace, name } = metadata
     const result = yield* api.patch(PERSISTENT_VOLUME_CLAIMS, namespace, name, 'merge', body)
     if (!result.ok) return `binding volumes: ${result.status.message ?? ''}`
+    annotatedClaims.push(result.object)
   }
   const keys = [...bindings.map(({ claim }) => claim), ...claimsToProvision].map(objectKey)
   for (let elapsedSeconds = 0; elapsedSeconds < BIND_TIMEOUT_SECONDS; elapsedSeconds++) {
     yield* sleep(POLL_INTERVAL_MICROS)
     if ((yield* getCached(PODS, objectKey(pod)))?.metadata.uid !== pod.metadata.uid)
       return `binding volumes: pod does not exist any more: pod "${pod.metadata.name}" not found`
+    for (const claim of annotatedClaims)
+      if (yield* wasSelectedNodeReset(claim, node))
+        return `binding volumes: provisioning failed for PVC "${claim.metadata.name}"`
     let allBound = true
     for (const key of keys) {
       const claim = yield* getCached(PERSISTENT_VOLUME_CLAIMS, key)
@@ -78,6 +83,15 @@ export function* bindVolumes(pod: Pod, plan: VolumePlan): Task<string | null> {
     if (allBound) return null
   }
   return 'binding volumes: context deadline exceeded'
+}
+
+/** A provisioner or an administrator removes the annotation to make the scheduler select a node again. */
+function* wasSelectedNodeReset(annotatedClaim: PersistentVolumeClaim, node: string): Task<boolean> {
+  const claim = yield* getCached(PERSISTENT_VOLUME_CLAIMS, objectKey(annotatedClaim))
+  if (claim === undefined) return false
+  const isCacheStale =
+    Number(claim.metadata.resourceVersion) < Number(annotatedClaim.metadata.resourceVersion)
+  return !isCacheStale && claim.metadata.annotations?.[SELECTED_NODE] !== node
 }
 
 function reserveVolume(
