@@ -23,7 +23,7 @@ export const defaultPreemption: Plugin = {
     const candidates = [...statuses].flatMap(([node, { code }]) => (code === 'Unschedulable' ? [node] : []))
     const nodesWithVictims = candidates.filter((node) => snapshot.hasLowerPriorityPods(node, pod.priority))
     const potentialVictims = nodesWithVictims.length === 0 ? NO_PODS : groupLowerPriorityPods(input)
-    if (potentialVictims.get(input.nominatedNodeName ?? '')?.some(isTerminatingByPreemption) === true) {
+    if (isWaitingForVictims(input, potentialVictims)) {
       const cause = 'not eligible due to a terminating pod on the nominated node.'
       return { status: unschedulable(`preemption: ${cause}`) }
     }
@@ -63,6 +63,18 @@ function groupLowerPriorityPods({ pod: { priority }, snapshot }: PostFilterInput
     else nodePods.push(pod)
   }
   return byNode
+}
+
+/**
+ * A Pod doesn't preempt again while its victims terminate, unless the nominated node has become unusable. On an
+ * unreachable node, they may never finish. Models PodEligibleToPreemptOthers.
+ */
+function isWaitingForVictims(
+  { nominatedNodeName, statuses }: PostFilterInput,
+  potentialVictims: PodsByNode,
+): boolean {
+  if (nominatedNodeName === null || statuses.get(nominatedNodeName)?.code !== 'Unschedulable') return false
+  return (potentialVictims.get(nominatedNodeName) ?? []).some(isTerminatingByPreemption)
 }
 
 const isTerminatingByPreemption = ({ metadata, status }: Pod): boolean =>
