@@ -2,23 +2,19 @@
 // requeue it with the reason for the failure. Models ScheduleOne in schedule_one.go. An attempt takes
 // simulated time, and the decision is made at the end.
 
-import { formatTime } from '../../linux/encodings/time.ts'
 import { micros } from '../../simulator/micros.ts'
 import type { Context } from '../../simulator/process.ts'
 import type { Pod } from '../api/objects.ts'
 import { objectKey } from '../api/objects.ts'
-import { assumeAndReserve, formatAssignedMessage, reportFailure } from './binding.ts'
+import { assumeAndReserve, formatAssignedMessage } from './binding.ts'
 import { getNodeNames } from './cache/cache.ts'
-import { withNominatedPods } from './cache/nominations.ts'
+import { reportFailure } from './failure.ts'
 import { runSchedulingCycle } from './framework/cycle.ts'
-import type { Nomination } from './framework/plugin.ts'
-import type { PodInfo } from './framework/pod-info.ts'
 import { isAssigned, updatePodInfo } from './framework/pod-info.ts'
-import type { SchedulerHost } from './host.ts'
+import { nominate, withNominatedPods } from './preemption.ts'
 import type { QueuedPod } from './queue/queued-pod.ts'
 import { addUnschedulable, flush, getNextFlushTime, popPod } from './queue/scheduling-queue.ts'
-import type { SchedulerState } from './scheduler-state.ts'
-import { EVICT } from './tasks.ts'
+import type { SchedulerHost, SchedulerState } from './scheduler-state.ts'
 
 export interface AttemptMessage {
   readonly type: 'schedule-one'
@@ -106,29 +102,6 @@ export function scheduleOne(state: SchedulerState, uid: string, host: SchedulerH
   }
   state.nominations.delete(uid)
   assumeAndReserve(state, queuedPod, selectedNode, host, context)
-}
-
-/**
- * Nominates a node for the Pod and evicts the preemption victims. A null `nomination` clears the previous
- * one.
- */
-function nominate(
-  state: SchedulerState,
-  info: PodInfo,
-  nomination: Nomination | null,
-  host: SchedulerHost,
-  context: Context,
-): void {
-  const { uid } = info.pod.metadata
-  if (nomination === null) {
-    state.nominations.delete(uid)
-    return
-  }
-  const { node, victims } = nomination
-  state.nominations.set(uid, Object.freeze({ info, node }))
-  for (const victim of victims)
-    host.recordEvent(state, victim, 'Normal', 'Preempted', `Preempted by pod ${uid} on node ${node}`, context)
-  host.startTask(state, EVICT, [victims, formatTime(context.clock)], context)
 }
 
 function withLatestPod(queuedPod: QueuedPod, pod: Pod): QueuedPod {

@@ -1,4 +1,5 @@
 // Tests the rollback when a plugin rejects a Pod or fails after its node has been selected.
+
 import { expect, test } from 'vitest'
 import { LazyCode } from '../../simulator/lazy-code.ts'
 import { micros } from '../../simulator/micros.ts'
@@ -11,10 +12,10 @@ import { createFramework } from './framework/registry.ts'
 import { runPreBind } from './framework/reservation.ts'
 import type { Status } from './framework/status.ts'
 import { unschedulable } from './framework/status.ts'
-import type { SchedulerHost } from './host.ts'
 import { defaultPlugins } from './plugins/index.ts'
 import type { QueuedPod } from './queue/queued-pod.ts'
 import { scheduler } from './scheduler.ts'
+import type { SchedulerHost } from './scheduler-state.ts'
 import { makeNode, makePod, makeSnapshot } from './testing/builders.ts'
 
 const FAILED: Status = { code: 'Error', reasons: ['the disk is on fire'] }

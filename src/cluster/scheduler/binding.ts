@@ -2,7 +2,6 @@
 // next attempt, and the rollback if any step fails. Models the second half of schedulingCycle, bindingCycle
 // and handleBindingCycleError in schedule_one.go. Omits waiting in Permit, and PostBind.
 
-import { formatTime } from '../../linux/encodings/time.ts'
 import { micros } from '../../simulator/micros.ts'
 import type { Context } from '../../simulator/process.ts'
 import type { TaskState, Token } from '../../simulator/task.ts'
@@ -11,16 +10,15 @@ import { objectKey } from '../api/objects.ts'
 import type { ApiResult } from '../client/index.ts'
 import { requests } from '../client/index.ts'
 import { assumePod, forgetPod } from './cache/cache.ts'
+import { reportFailure } from './failure.ts'
 import { formatFitError } from './framework/fit-error.ts'
 import { isAssigned, updatePodInfo } from './framework/pod-info.ts'
 import type { PluginRejection } from './framework/reservation.ts'
 import { runPermit, runPreBind, runReserve, runUnreserve } from './framework/reservation.ts'
 import { isRejected } from './framework/status.ts'
-import type { SchedulerHost } from './host.ts'
 import type { QueuedPod } from './queue/queued-pod.ts'
 import { addUnschedulable, moveOnEvent, requeueAfterError } from './queue/scheduling-queue.ts'
-import type { SchedulerState } from './scheduler-state.ts'
-import { REPORT_FAILURE } from './tasks.ts'
+import type { SchedulerHost, SchedulerState } from './scheduler-state.ts'
 import type { VolumePlan } from './volumes.ts'
 
 /** Models the delay between the end of upstream's scheduling cycle and the start of its binding goroutine. */
@@ -188,28 +186,4 @@ export function handleBindingCycleError(
   requeueAfterError(state.queue, framework, requeuedPod, context.now)
   const message = `running ${rejection.point} plugin "${rejection.plugin}": ${rejection.status.reasons.join(', ')}`
   reportFailure(state, latest, 'SchedulerError', message, host, context)
-}
-
-/** Upstream truncates an Event's note to 1 KiB. */
-const NOTE_LENGTH_LIMIT = 1024
-
-/** Records a `FailedScheduling` Event and updates the Pod's `PodScheduled` condition. */
-export function reportFailure(
-  state: SchedulerState,
-  pod: Pod,
-  reason: string,
-  message: string,
-  host: SchedulerHost,
-  context: Context,
-): void {
-  const text =
-    message.length <= NOTE_LENGTH_LIMIT ? message : `${message.slice(0, NOTE_LENGTH_LIMIT - 4)} ...`
-  host.recordEvent(state, pod, 'Warning', 'FailedScheduling', text, context)
-  const nominatedNodeName = state.nominations.get(pod.metadata.uid)?.node ?? ''
-  host.startTask(
-    state,
-    REPORT_FAILURE,
-    [pod, reason, message, formatTime(context.clock), nominatedNodeName],
-    context,
-  )
 }

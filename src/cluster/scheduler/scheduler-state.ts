@@ -2,7 +2,8 @@
 
 import type { Address } from '../../simulator/address.ts'
 import type { CowMap } from '../../simulator/collections/cow-map.ts'
-import type { TaskTable } from '../../simulator/task.ts'
+import type { Context } from '../../simulator/process.ts'
+import type { Effect, TaskTable, Token } from '../../simulator/task.ts'
 import { REPLICATION_CONTROLLERS, STATEFUL_SETS } from '../api/groups/apps.ts'
 import type { KubeObject, Pod } from '../api/objects.ts'
 import type { ResourceRef } from '../api/resources.ts'
@@ -12,7 +13,9 @@ import type { EventRecorderState } from '../client/event-recorder.ts'
 import type { ClientState, InformerSpec } from '../client/index.ts'
 import type { LeaderElectionState } from '../client/leader-election.ts'
 import type { Cache } from './cache/cache.ts'
-import type { NominatedPod } from './cache/nominations.ts'
+import type { Snapshot } from './framework/plugin.ts'
+import type { PodInfo } from './framework/pod-info.ts'
+import type { Framework } from './framework/registry.ts'
 import { createFramework } from './framework/registry.ts'
 import { defaultPlugins } from './plugins/index.ts'
 import type { QueuedPod } from './queue/queued-pod.ts'
@@ -37,6 +40,11 @@ export interface Attempt {
   pod: Pod | null
 }
 
+export interface NominatedPod {
+  readonly info: PodInfo
+  readonly node: string
+}
+
 export interface SchedulerState {
   readonly client: ClientState
   readonly tasks: TaskTable
@@ -55,6 +63,25 @@ export interface SchedulerState {
   nextStartNodeIndex: number
   /** When the queue's flush timer fires, or 0 if it isn't set. */
   flushAt: number
+}
+
+/** The interface through which the scheduling and binding cycles use the scheduler process. */
+export interface SchedulerHost {
+  readonly framework: Framework
+  getLatestPod(state: SchedulerState, key: string): Pod | undefined
+  /** Returns the view of the cluster for one scheduling cycle. */
+  snapshot(state: SchedulerState): Snapshot
+  /** Sends a request without a task. The token identifies the handler of the response. */
+  send(state: SchedulerState, request: Effect, token: Token, context: Context): void
+  startTask(state: SchedulerState, name: string, args: readonly unknown[], context: Context): void
+  recordEvent(
+    state: SchedulerState,
+    pod: Pod,
+    type: 'Normal' | 'Warning',
+    reason: string,
+    message: string,
+    context: Context,
+  ): void
 }
 
 export const SCHEDULER_NAME = 'default-scheduler'

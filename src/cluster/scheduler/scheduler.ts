@@ -36,13 +36,13 @@ import {
 import { createCache, createSnapshot } from './cache/cache.ts'
 import type { Change } from './event-handlers.ts'
 import { handleNodeChange, handlePodChange, handleStorageChange } from './event-handlers.ts'
-import type { SchedulerHost } from './host.ts'
+import { REPORT_FAILURE, updatePodStatus } from './failure.ts'
+import { EVICT, evict } from './preemption.ts'
 import { createSchedulingQueue } from './queue/scheduling-queue.ts'
-import type { SchedulerConfig, SchedulerState } from './scheduler-state.ts'
+import type { SchedulerConfig, SchedulerHost, SchedulerState } from './scheduler-state.ts'
 import { framework, informers, isStorageResource, SCHEDULER_NAME } from './scheduler-state.ts'
-import { schedulerTasks } from './tasks.ts'
 import type { CacheReadEffect } from './volumes.ts'
-import { BIND_VOLUMES } from './volumes.ts'
+import { BIND_VOLUMES, bindVolumes } from './volumes.ts'
 
 const USER = 'system:kube-scheduler'
 const USER_AGENT = `kube-scheduler/${RELEASE}`
@@ -109,6 +109,14 @@ const host: SchedulerHost = {
     recorder.record(state, { object, type, reason, message }, context)
   },
 }
+
+const schedulerTasks = {
+  ...leaderElectionTasks,
+  ...eventRecorderTasks,
+  [BIND_VOLUMES]: bindVolumes,
+  [EVICT]: evict,
+  [REPORT_FAILURE]: updatePodStatus,
+} as const
 
 const runner: TaskRunner<SchedulerState> = new TaskRunner<SchedulerState>({
   functions: schedulerTasks,
