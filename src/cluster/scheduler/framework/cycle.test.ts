@@ -1,13 +1,13 @@
 // Tests the decisions and failure messages of a scheduling cycle with the default profile.
+
 import { expect, test } from 'vitest'
 import { defaultPlugins } from '../plugins/index.ts'
 import type { NodeBuilder, PodBuilder } from '../testing/builders.ts'
 import { makeNode, makePod, makeSnapshot } from '../testing/builders.ts'
 import type { CycleResult } from './cycle.ts'
-import { runSchedulingCycle } from './cycle.ts'
+import { numFeasibleNodesToFind, runSchedulingCycle, selectHost } from './cycle.ts'
 import type { SchedulableNode } from './node-info.ts'
 import { createFramework } from './registry.ts'
-import { numFeasibleNodesToFind, selectHost } from './search.ts'
 
 const framework = createFramework(defaultPlugins)
 

@@ -1,20 +1,39 @@
 // One scheduling cycle: filter, score and select a node. Models schedulePod in schedule_one.go. It only
 // computes the result, and the caller assumes and binds the Pod. Omits extenders and parallel filtering.
+
+import type { Pod } from '../../api/objects.ts'
 import type { Decision } from '../decision.ts'
 import { MAX_DETAILED_NODES } from '../decision.ts'
-import type { CycleInput, FilterResults } from './cycle-state.ts'
-import { NOT_EVALUATED, nodeAt, PASSED, selectDetailedNodes } from './cycle-state.ts'
-import { prepareDryRuns } from './dry-run.ts'
 import { formatFitError } from './fit-error.ts'
 import type { SchedulableNode } from './node-info.ts'
-import type { Nomination, Plugin } from './plugin.ts'
+import { hasNode, withPod } from './node-info.ts'
+import type { DryRun, Nomination, Plugin, Snapshot } from './plugin.ts'
 import type { PodInfo } from './pod-info.ts'
+import { newPodInfo } from './pod-info.ts'
 import type { Framework } from './registry.ts'
 import type { Scores } from './scoring.ts'
 import { NO_SCORES, scoreNodes } from './scoring.ts'
-import { numFeasibleNodesToFind, selectHost } from './search.ts'
 import type { Status } from './status.ts'
 import { isRejected, unresolvable } from './status.ts'
+
+interface CycleInput {
+  readonly pod: PodInfo
+  readonly snapshot: Snapshot
+  /** The names of the snapshot's nodes; frozen. */
+  readonly nodeNames: readonly string[]
+  /** The position in the list of nodes where the search starts. */
+  readonly startIndex: number
+  readonly percentageOfNodesToScore: number | null
+  readonly random: () => number
+  readonly attempt: number
+  /** The name of the event that queued the Pod for this attempt, such as `NodeAdd`. */
+  readonly trigger: string
+  readonly queuedMicros: number
+  /** The node nominated by an earlier preemption, which is evaluated first. */
+  readonly nominatedNodeName: string | null
+  /** Whether to build the decision's per-node tables. False if nothing consumes them. */
+  readonly includeTables: boolean
+}
 
 export interface CycleResult {
   readonly decision: Decision
@@ -31,6 +50,8 @@ export function runSchedulingCycle(framework: Framework, input: CycleInput): Cyc
   const { pod, snapshot } = input
   const nodeCount = snapshot.nodes.length
   const filterResults = findNodesThatFitPod(framework, input)
+  // The next search resumes where this one stopped, so that every node has the same chance of being
+  // evaluated.
   const nextStartNodeIndex = nodeCount === 0 ? 0 : (input.startIndex + filterResults.evaluated) % nodeCount
   const nodes = filterResults.feasible.map((position) => nodeAt(snapshot, position))
   // Like upstream, skip scoring if only one node is feasible.
@@ -49,6 +70,72 @@ export function runSchedulingCycle(framework: Framework, input: CycleInput): Cyc
   }
 }
 
+function nodeAt(snapshot: Snapshot, position: number): SchedulableNode {
+  const node = snapshot.nodes[position]
+  if (node === undefined) throw new Error(`no node at position ${position}`)
+  return node
+}
+
+/** Selects the index of the highest total, breaking ties uniformly at random with reservoir sampling. */
+export function selectHost(
+  totals: readonly number[],
+  random: () => number,
+): { readonly bestIndex: number; readonly ties: number } {
+  let bestIndex = -1
+  let ties = 0
+  let maxTotal = Number.NEGATIVE_INFINITY
+  for (let position = 0; position < totals.length; position++) {
+    const total = totals[position] ?? 0
+    if (total > maxTotal) {
+      bestIndex = position
+      maxTotal = total
+      ties = 1
+    } else if (total === maxTotal) {
+      ties++
+      if (random() * ties < 1) bestIndex = position
+    }
+  }
+  return { bestIndex, ties }
+}
+
+// ── filtering ──────────────────────────────────────────────────────────────────────────────────────────────
+
+interface FilterResults {
+  /** The positions of the nodes that passed all filters. */
+  readonly feasible: number[]
+  /** The index of the filter that rejected each node, keyed by the node's position. */
+  readonly rejectedBy: Map<number, number>
+  readonly statuses: Map<number, Status>
+  readonly unschedulablePlugins: Set<string>
+  readonly skippedPlugins: readonly string[]
+  /** The number of nodes that the search visited. */
+  evaluated: number
+  /** The status of the nodes that a PreFilter plugin excluded by name, which have no entry in `statuses`. */
+  absentNodesStatus: Status | null
+  preFilterMessage: string
+}
+
+const MIN_FEASIBLE_NODES = 100
+const MIN_PERCENTAGE = 5
+const BASE_PERCENTAGE = 50
+const NODES_PER_PERCENTAGE_POINT = 125
+
+/**
+ * Returns the number of feasible nodes at which the search stops, which trades the best placement for speed
+ * in a large cluster. If `percentageOfNodesToScore` is null or 0, the percentage shrinks as the cluster
+ * grows: 42% of 1,000 nodes, and 10% of 5,000.
+ */
+export function numFeasibleNodesToFind(numAllNodes: number, percentageOfNodesToScore: number | null): number {
+  if (numAllNodes < MIN_FEASIBLE_NODES) return numAllNodes
+  const adaptivePercentage = Math.max(
+    MIN_PERCENTAGE,
+    BASE_PERCENTAGE - Math.trunc(numAllNodes / NODES_PER_PERCENTAGE_POINT),
+  )
+  const percentage = percentageOfNodesToScore || adaptivePercentage
+  if (percentage >= 100) return numAllNodes
+  return Math.max(MIN_FEASIBLE_NODES, Math.trunc((numAllNodes * percentage) / 100))
+}
+
 function findNodesThatFitPod(framework: Framework, input: CycleInput): FilterResults {
   const { pod, snapshot, startIndex } = input
   const nodeCount = snapshot.nodes.length
@@ -64,24 +151,25 @@ function findNodesThatFitPod(framework: Framework, input: CycleInput): FilterRes
     absentNodesStatus: null,
     preFilterMessage: '',
   }
+  // A PreFilter plugin may narrow the search to named nodes, as NodeAffinity does for DaemonSet Pods.
   let allowedNodeNames: readonly string[] | null = null
   const narrowingPlugins: string[] = []
   for (const [index, plugin] of framework.filter.entries()) {
-    const preFilterResult = plugin.preFilter?.(pod, snapshot)
-    if (preFilterResult?.status?.code === 'Skip') {
+    const { status, state, nodeNames = null } = plugin.preFilter?.(pod, snapshot) ?? {}
+    if (status?.code === 'Skip') {
       skippedPlugins.push(plugin.name)
       continue
     }
-    if (preFilterResult?.status !== undefined && isRejected(preFilterResult.status)) {
+    if (status !== undefined && isRejected(status)) {
       filterResults.unschedulablePlugins.add(plugin.name)
-      filterResults.preFilterMessage = preFilterResult.status.reasons.join(', ')
+      filterResults.preFilterMessage = status.reasons.join(', ')
       return filterResults
     }
-    if (preFilterResult?.nodeNames != null) {
-      allowedNodeNames = intersection(allowedNodeNames, preFilterResult.nodeNames)
+    if (nodeNames !== null) {
+      allowedNodeNames = intersection(allowedNodeNames, nodeNames)
       narrowingPlugins.push(plugin.name)
     }
-    activeFilters.push({ index, name: plugin.name, filter: plugin.filter, state: preFilterResult?.state })
+    activeFilters.push({ index, name: plugin.name, filter: plugin.filter, state })
   }
   if (allowedNodeNames !== null) {
     filterResults.absentNodesStatus = unresolvable(
@@ -93,6 +181,8 @@ function findNodesThatFitPod(framework: Framework, input: CycleInput): FilterRes
     allowedNodeNames?.length ?? nodeCount,
     input.percentageOfNodesToScore,
   )
+  // Preemption freed capacity on the nominated node, so it wins without scoring if the Pod fits there
+  // (evaluateNominatedNode).
   const nominatedIndex =
     input.nominatedNodeName === null ? -1 : input.nodeNames.indexOf(input.nominatedNodeName)
   if (nominatedIndex >= 0) {
@@ -137,6 +227,8 @@ function filterNode(
   filterResults.feasible.push(position)
 }
 
+// ── PostFilter ─────────────────────────────────────────────────────────────────────────────────────────────
+
 /**
  * Runs the PostFilter plugins when no node is feasible, stopping at the first success or error. Returns the
  * failure message and any nomination.
@@ -172,6 +264,54 @@ function runPostFilterPlugins(
   return { message: formatFitError(diagnosis, reasons.join(', ')), ...nominationUpdate }
 }
 
+interface PreparedFilter {
+  readonly plugin: Framework['filter'][number]
+  readonly state: unknown
+}
+
+/**
+ * Runs PreFilter once and returns a function that creates a dry run for any node. Models RunFilterPlugins
+ * after calls to the AddPod and RemovePod PreFilter extensions.
+ */
+function prepareDryRuns(
+  framework: Framework,
+  pod: PodInfo,
+  snapshot: Snapshot,
+): (node: SchedulableNode) => DryRun {
+  const filters = framework.filter.flatMap((plugin): readonly PreparedFilter[] => {
+    const { status, state } = plugin.preFilter?.(pod, snapshot) ?? {}
+    return status?.code === 'Skip' ? [] : [{ plugin, state }]
+  })
+  return (node) => createDryRun(pod, node, filters)
+}
+
+const createDryRun = (pod: PodInfo, node: SchedulableNode, filters: readonly PreparedFilter[]): DryRun => ({
+  runFilters() {
+    for (const { plugin, state } of filters) {
+      const status = plugin.filter(pod, node, state)
+      if (status !== null) return status
+    }
+    return null
+  },
+  withPod(other: Pod, sign: 1 | -1) {
+    const info = withPod(node, newPodInfo(other), sign)
+    const updatedFilters = filters.map(({ plugin, state }) => ({
+      plugin,
+      state:
+        plugin.updatePreFilterState === undefined
+          ? state
+          : plugin.updatePreFilterState(pod, state, other, node, sign),
+    }))
+    return createDryRun(pod, hasNode(info) ? info : node, updatedFilters)
+  },
+})
+
+// ── the decision for the trace ─────────────────────────────────────────────────────────────────────────────
+
+/** `PASSED` and `NOT_EVALUATED` are the special values of `Decision.rejectedBy`. */
+const PASSED = -1
+const NOT_EVALUATED = -2
+
 interface Choice {
   readonly selectedIndex: number | null
   readonly ties: number
@@ -197,7 +337,8 @@ function buildDecision(
       ? selectDetailedNodes(input, filterResults.evaluated, choice.selectedIndex)
       : null
   const positions = detailedPositions ?? nodeNames.map((_, position) => position)
-  // The score columns are already aligned if every node passed and the search started at the first node.
+  // Scores are indexed like `feasible`, but the table is indexed like `positions`. The two already agree if
+  // every node passed and the search started at the first node.
   const inOrder =
     detailedPositions === null &&
     filterResults.feasible.length === nodeCount &&
@@ -274,4 +415,23 @@ function mapToScoreRows(
     rowAt[position] = row
   })
   return positions.map((position) => rowAt[position] ?? -1)
+}
+
+/**
+ * Returns the positions of the nodes that a decision describes in a large cluster: the first ones evaluated,
+ * plus the selected node.
+ */
+function selectDetailedNodes(
+  { startIndex, nodeNames }: CycleInput,
+  evaluated: number,
+  selectedIndex: number | null,
+): readonly number[] {
+  const count = nodeNames.length
+  const firstEvaluated = Array.from(
+    { length: Math.min(MAX_DETAILED_NODES, evaluated) },
+    (_, i) => (startIndex + i) % count,
+  )
+  return selectedIndex === null || firstEvaluated.includes(selectedIndex)
+    ? firstEvaluated
+    : [...firstEvaluated, selectedIndex]
 }
