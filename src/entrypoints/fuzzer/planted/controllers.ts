@@ -107,7 +107,7 @@ export const controllerBugs: readonly PlantedBug[] = [
     description: 'The scheduler ignores the CPU requests of the Pods that are already on a node.',
     changes: [
       {
-        file: `${scheduler}/framework/node-resources.ts`,
+        file: `${scheduler}/plugins/node-resources-fit.ts`,
         find: '    podRequest.milliCpu <= allocatable.milliCpu - requested.milliCpu &&',
         replace: '    podRequest.milliCpu <= allocatable.milliCpu &&',
       },

@@ -1,15 +1,15 @@
 // Cases from upstream's filtering_test.go and scoring_test.go. Each gives the Pod count per node and the
 // expected result for the next Pod.
+
 import { expect, test } from 'vitest'
-import type { KubeObject, Labels, Node, PodSpec } from '../../../api/objects.ts'
-import { asUid } from '../../../api/objects.ts'
-import { NO_OBJECTS } from '../../cache/cache.ts'
-import type { ClusterEvent, NodeChange } from '../../framework/cluster-event.ts'
-import type { SchedulableNode } from '../../framework/node-info.ts'
-import type { ObjectLister } from '../../framework/plugin.ts'
-import { makeNode, makePod, makeSnapshot, PodBuilder } from '../../testing/builders.ts'
-import { podTopologySpread } from '../pod-topology-spread.ts'
-import { deterministicLog } from './spread-constraints.ts'
+import type { KubeObject, Labels, Node, PodSpec } from '../../api/objects.ts'
+import { asUid } from '../../api/objects.ts'
+import { NO_OBJECTS } from '../cache/cache.ts'
+import type { ClusterEvent, NodeChange } from '../framework/cluster-event.ts'
+import type { SchedulableNode } from '../framework/node-info.ts'
+import type { ObjectLister } from '../framework/plugin.ts'
+import { makeNode, makePod, makeSnapshot, PodBuilder } from '../testing/builders.ts'
+import { deterministicLog, podTopologySpread } from './pod-topology-spread.ts'
 
 type Constraint = NonNullable<PodSpec['topologySpreadConstraints']>[number]
 
