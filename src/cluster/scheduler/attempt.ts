@@ -28,6 +28,7 @@ const CYCLE_JITTER_MICROS = 1_000
 /** Starts the next attempt, if possible. Call this after anything that may have added a Pod to the queue. */
 export function scheduleNext(state: SchedulerState, context: Context): void {
   setFlushTimer(state, context)
+  // Before the informers have synced, a node's Pods may be missing, and it could be overcommitted.
   if (!state.election.leading || !state.client.synced || state.currentAttempt !== null) return
   const queuedPod = popPod(state.queue)
   if (queuedPod === null) return
@@ -42,12 +43,15 @@ export function scheduleNext(state: SchedulerState, context: Context): void {
 
 function setFlushTimer(state: SchedulerState, context: Context): void {
   const at = getNextFlushTime(state.queue, context.now)
-  if (at === null || (state.flushAt !== 0 && state.flushAt <= at)) return
+  if (at === null) return
+  const firesInTime = state.flushAt !== 0 && state.flushAt <= at
+  if (firesInTime) return
   state.flushAt = Math.max(at, context.now)
   context.timer(micros(state.flushAt - context.now), { type: 'queue-flush' })
 }
 
 export function flushQueue(state: SchedulerState, { framework }: SchedulerHost, context: Context): void {
+  // Ignore a timer that `setFlushTimer` has superseded.
   if (state.flushAt === 0 || context.now < state.flushAt) return
   state.flushAt = 0
   flush(state.queue, framework, context.now)
@@ -83,6 +87,7 @@ export function scheduleOne(state: SchedulerState, uid: string, host: SchedulerH
   })
   state.nextStartNodeIndex = nextStartNodeIndex
   const { chosen: selectedNode } = decision
+  // Skipping the event keeps sequence numbers the same whether or not the trace is observed.
   if (!isTraced) context.cause = context.skipTraceEvents(1)
   else
     context.cause = context.trace({

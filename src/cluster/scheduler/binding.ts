@@ -41,8 +41,9 @@ const NO_TASK = 0
 
 interface BindingToken extends Token, Binding {}
 
-export const EVENT_TOKEN: Token = Object.freeze({ task: NO_TASK, part: 1 })
+const EVENT_TOKEN_PART = 1
 const BINDING_TOKEN_PART = 2
+export const EVENT_TOKEN: Token = Object.freeze({ task: NO_TASK, part: EVENT_TOKEN_PART })
 
 export const isTasklessToken = ({ task }: Token): boolean => task === NO_TASK
 export const isBindingToken = (token: Token): token is BindingToken =>
@@ -160,10 +161,12 @@ export function handleBindingCycleError(
   const { framework } = host
   const { pod } = queuedPod.info
   runUnreserve(framework, queuedPod.info, node)
+  // The assumed Pod may have made others unschedulable, so forgetting it counts as a deletion.
   if (forgetPod(state.cache, pod.metadata.uid)) {
     const event = { resource: 'assigned-pod', action: 'delete', pod } as const
     moveOnEvent(state.queue, framework, event, context.now, context.cause)
   }
+  // A binding whose response was lost may have succeeded, in which case the Pod must not be requeued.
   const latest = host.getLatestPod(state, objectKey(pod))
   if (latest === undefined || latest.metadata.uid !== pod.metadata.uid || isAssigned(latest)) return
   const requeuedPod: QueuedPod = Object.freeze({

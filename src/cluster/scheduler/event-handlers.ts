@@ -42,6 +42,7 @@ function diffNodes(node: Node, previous: Node): readonly NodeChange[] {
   const changes: NodeChange[] = []
   if (!deepEqual(node.status.allocatable, previous.status.allocatable)) changes.push('allocatable')
   if (!deepEqual(node.metadata.labels, previous.metadata.labels)) changes.push('labels')
+  // Like upstream, treat cordoning as a taint change, because a toleration can override it.
   const cordonChanged = (node.spec.unschedulable ?? false) !== (previous.spec.unschedulable ?? false)
   if (cordonChanged || !deepEqual(node.spec.taints, previous.spec.taints)) changes.push('taints')
   if (!areConditionsEqual(node.status.conditions, previous.status.conditions)) changes.push('condition')
@@ -60,6 +61,7 @@ function areConditionsEqual(a: Conditions = [], b: Conditions = []): boolean {
 
 export function handlePodChange(state: SchedulerState, change: Change<Pod>, now: number): void {
   const { type, object: pod, cause } = change
+  // After a relist, a Pod that was deleted and recreated under the same name arrives as one update.
   const replacedPod = getReplacedObject(change)
   if (replacedPod !== undefined) handlePodDelete(state, replacedPod, replacedPod, now, cause)
   const previous = replacedPod === undefined ? change.previous : undefined
@@ -71,31 +73,53 @@ export function handlePodChange(state: SchedulerState, change: Change<Pod>, now:
   const { currentAttempt } = state
   const isCurrent = currentAttempt !== null && currentAttempt.uid === uid
   if (isCurrent) currentAttempt.pod = pod
-  if (isAssigned(pod)) {
-    if (state.nominations.size > 0) state.nominations.delete(uid)
-    const resource = 'assigned-pod'
-    const event: ClusterEvent =
-      previous !== undefined && isAssigned(previous)
-        ? { resource, action: 'update', pod, previous }
-        : { resource, action: 'add', pod }
-    // Most updates only change the status and don't affect the cache. `setPod` returns true for an assumed
-    // Pod, which has already left the queue.
-    const isCacheUnaffected =
-      event.action === 'update' &&
-      pod.spec === event.previous.spec &&
-      !mayBeResized(pod) &&
-      hasSameLabelSet(pod, event.previous)
-    if (!isCacheUnaffected && !setPod(state.cache, pod, previous)) deletePod(state.queue, uid)
-    requeueOnEvent(state, event, now, cause)
-  } else if (isResponsibleForPod(pod) && !isCurrent && !isAssumed(state.cache, uid)) {
-    // Restore a nomination made by the previous leader.
-    const { nominatedNodeName: node = '' } = pod.status
-    if (previous === undefined && node !== '')
-      state.nominations.set(uid, Object.freeze({ info: newPodInfo(pod), node }))
-    if (!state.queue.pods.has(uid)) addPod(state.queue, framework, pod, now, cause)
-    else if (previous !== undefined)
-      updatePod(state.queue, framework, { resource: 'pod', action: 'update', pod, previous }, now, cause)
+  if (isAssigned(pod)) handleAssignedPod(state, pod, previous, now, cause)
+  // A Pod that is being scheduled or bound has left the queue. Adding it again would schedule it twice.
+  else if (isResponsibleForPod(pod) && !isCurrent && !isAssumed(state.cache, uid))
+    handleUnscheduledPod(state, pod, previous, now, cause)
+}
+
+function handleAssignedPod(
+  state: SchedulerState,
+  pod: Pod,
+  previous: Pod | undefined,
+  now: number,
+  cause: number,
+): void {
+  const { uid } = pod.metadata
+  if (state.nominations.size > 0) state.nominations.delete(uid)
+  const resource = 'assigned-pod'
+  const event: ClusterEvent =
+    previous !== undefined && isAssigned(previous)
+      ? { resource, action: 'update', pod, previous }
+      : { resource, action: 'add', pod }
+  if (event.action !== 'update' || mayAffectCache(pod, event.previous)) {
+    const wasAssumed = setPod(state.cache, pod, previous)
+    // A Pod that another client bound, such as the leading scheduler, is still in the queue.
+    if (!wasAssumed) deletePod(state.queue, uid)
   }
+  requeueOnEvent(state, event, now, cause)
+}
+
+/** Most updates only change the status, which affects the cache only during a resize. */
+const mayAffectCache = (pod: Pod, previous: Pod): boolean =>
+  pod.spec !== previous.spec || mayBeResized(pod) || !hasSameLabelSet(pod, previous)
+
+function handleUnscheduledPod(
+  state: SchedulerState,
+  pod: Pod,
+  previous: Pod | undefined,
+  now: number,
+  cause: number,
+): void {
+  const { uid } = pod.metadata
+  // Restore a nomination that was made before this process started.
+  const { nominatedNodeName: node = '' } = pod.status
+  if (previous === undefined && node !== '')
+    state.nominations.set(uid, Object.freeze({ info: newPodInfo(pod), node }))
+  if (!state.queue.pods.has(uid)) addPod(state.queue, framework, pod, now, cause)
+  else if (previous !== undefined)
+    updatePod(state.queue, framework, { resource: 'pod', action: 'update', pod, previous }, now, cause)
 }
 
 /** @param lastKnownPod the Pod as the watch last reported it, or undefined if it never did */

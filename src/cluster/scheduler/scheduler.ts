@@ -52,6 +52,7 @@ const LEADER_ELECTION_IDENTITY: Identity = { user: USER, userAgent: `${USER_AGEN
 const EVENTS_IDENTITY: Identity = { user: USER, userAgent: `${USER_AGENT}/events` }
 const LEASE_NAMESPACE = 'kube-system'
 const LEASE_NAME = 'kube-scheduler'
+const IDENTITY_SUFFIX_LENGTH = 10
 
 const client: Client<SchedulerState> = new Client<SchedulerState>({
   state: (state) => state.client,
@@ -164,7 +165,10 @@ function init(config: SchedulerConfig): SchedulerState {
 }
 
 function start(state: SchedulerState, context: Context): void {
-  const suffix = randomSuffix(10, (upperBound) => Math.floor(context.random() * upperBound))
+  // The random suffix keeps a restarted scheduler from mistaking its predecessor's Lease for its own.
+  const suffix = randomSuffix(IDENTITY_SUFFIX_LENGTH, (upperBound) =>
+    Math.floor(context.random() * upperBound),
+  )
   state.election = createLeaderElectionState(
     LEASE_NAMESPACE,
     LEASE_NAME,

@@ -23,6 +23,7 @@ import { api, sleep } from '../client/index.ts'
 
 export const BIND_VOLUMES = 'bindVolumes'
 
+/** How a Pod's unbound claims will be satisfied on a node. Models PodVolumes. */
 export interface VolumePlan {
   readonly node: string
   readonly bindings: readonly { readonly volume: PersistentVolume; readonly claim: PersistentVolumeClaim }[]
@@ -63,26 +64,37 @@ export function* bindVolumes(pod: Pod, plan: VolumePlan): Task<string | null> {
   const keys = [...bindings.map(({ claim }) => claim), ...claimsToProvision].map(objectKey)
   for (let elapsedSeconds = 0; elapsedSeconds < BIND_TIMEOUT_SECONDS; elapsedSeconds++) {
     yield* sleep(POLL_INTERVAL_MICROS)
-    if ((yield* getCached(PODS, objectKey(pod)))?.metadata.uid !== pod.metadata.uid)
+    const latestPod = yield* getCached(PODS, objectKey(pod))
+    if (latestPod?.metadata.uid !== pod.metadata.uid)
       return `binding volumes: pod does not exist any more: pod "${pod.metadata.name}" not found`
     for (const claim of annotatedClaims)
       if (yield* wasSelectedNodeReset(claim, node))
         return `binding volumes: provisioning failed for PVC "${claim.metadata.name}"`
-    let allBound = true
-    for (const key of keys) {
-      const claim = yield* getCached(PERSISTENT_VOLUME_CLAIMS, key)
-      if (claim === undefined) return `binding volumes: failed to get PVC "${key}" from cache`
-      const isBound = claim.metadata.annotations?.[BIND_COMPLETED] !== undefined
-      const volume = isBound ? yield* getCached(PERSISTENT_VOLUMES, claim.spec.volumeName ?? '') : undefined
-      const nodeObject = yield* getCached(NODES, node)
-      if (volume === undefined) allBound = false
-      // The claim may have been bound on behalf of another Pod, on a different node.
-      else if (nodeObject !== undefined && !isAccessibleFromNode(volume, nodeObject))
-        return `binding volumes: pv "${volume.metadata.name}" node affinity doesn't match node "${node}": no matching NodeSelectorTerms`
-    }
-    if (allBound) return null
+    const result = yield* checkBindings(keys, node)
+    if ('error' in result) return `binding volumes: ${result.error}`
+    if (result.allBound) return null
   }
   return 'binding volumes: context deadline exceeded'
+}
+
+type BindingProgress = { readonly allBound: boolean } | { readonly error: string }
+
+function* checkBindings(claimKeys: readonly string[], nodeName: string): Task<BindingProgress> {
+  let allBound = true
+  for (const key of claimKeys) {
+    const claim = yield* getCached(PERSISTENT_VOLUME_CLAIMS, key)
+    if (claim === undefined) return { error: `failed to get PVC "${key}" from cache` }
+    const isBound = claim.metadata.annotations?.[BIND_COMPLETED] !== undefined
+    const volume = isBound ? yield* getCached(PERSISTENT_VOLUMES, claim.spec.volumeName ?? '') : undefined
+    const node = yield* getCached(NODES, nodeName)
+    if (volume === undefined) allBound = false
+    else if (node !== undefined && !isAccessibleFromNode(volume, node)) {
+      // The claim may have been bound on behalf of another Pod, on a different node.
+      const error = `pv "${volume.metadata.name}" node affinity doesn't match node "${nodeName}": no matching NodeSelectorTerms`
+      return { error }
+    }
+  }
+  return { allBound }
 }
 
 /** A provisioner or an administrator removes the annotation to make the scheduler select a node again. */
@@ -94,6 +106,7 @@ function* wasSelectedNodeReset(annotatedClaim: PersistentVolumeClaim, node: stri
   return !isCacheStale && claim.metadata.annotations?.[SELECTED_NODE] !== node
 }
 
+/** Sets only the volume's side of the binding. The PersistentVolume controller completes it. */
 function reserveVolume(
   volume: PersistentVolume,
   claim: PersistentVolumeClaim,

@@ -132,6 +132,7 @@ export function removeNode(cache: Cache, node: Node): void {
   const oldInfo = position === undefined ? undefined : cache.nodes[position]
   if (position === undefined || oldInfo === undefined) return
   updateImageCounts(cache, oldInfo.node.status.images, undefined)
+  // Pods arrive on a separate watch and may outlive their Node, so keep the totals until they are deleted.
   if (oldInfo.pods > 0) cache.unknownNodes.set(name, withNode(oldInfo, null))
   cache.nodes.splice(position, 1)
   cache.nodeNames = null
@@ -197,6 +198,7 @@ export function setPod(cache: Cache, pod: Pod, oldPod?: Pod): boolean {
       cache.assumedPods.delete(uid)
       return true
     }
+    // The Pod changed during binding, or another client bound it to a different node.
     forgetPod(cache, uid)
   } else if (oldPod !== undefined && isAssigned(oldPod)) {
     if (oldPod.spec.nodeName === pod.spec.nodeName && isEquivalentForCache(oldPod, pod)) return false

@@ -14,7 +14,7 @@ export interface AffinityTerm {
   readonly selector: Selector
   readonly namespaces: readonly string[]
   readonly namespaceSelector: Selector
-  /** The weight of a preferred term, or 1 for a required term. */
+  /** The weight of a preferred term, or `HARD_POD_AFFINITY_WEIGHT` for a required term. */
   readonly weight: number
 }
 
@@ -27,6 +27,9 @@ export interface PodAffinityTerms {
   readonly affinity: AffinityTerms
   readonly antiAffinity: AffinityTerms
 }
+
+/** Upstream's default for how strongly an existing Pod's required affinity attracts a matching Pod. */
+const HARD_POD_AFFINITY_WEIGHT = 1
 
 const NO_TERMS: AffinityTerms = Object.freeze({ required: Object.freeze([]), preferred: Object.freeze([]) })
 const NO_AFFINITY: PodAffinityTerms = Object.freeze({ affinity: NO_TERMS, antiAffinity: NO_TERMS })
@@ -62,7 +65,7 @@ function compileTerms(affinity: PodAffinity | undefined, pod: Pod): AffinityTerm
   }
   return {
     required: (affinity.requiredDuringSchedulingIgnoredDuringExecution ?? []).map((term) =>
-      compileTerm(term, 1),
+      compileTerm(term, HARD_POD_AFFINITY_WEIGHT),
     ),
     preferred: (affinity.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(
       ({ weight, podAffinityTerm }) => compileTerm(podAffinityTerm, weight),

@@ -24,7 +24,10 @@ export function hashSelector({ requirements }: Selector): string {
 
 const NO_MATCHES: readonly number[] = []
 
-/** Returns the positions of the label sets that contain `hash`. */
+/**
+ * Returns the positions of the label sets that contain `hash`. Hashes collide, so callers must still evaluate
+ * the selector.
+ */
 export function findCandidateSets(labelIndex: string, hash: string): readonly number[] {
   if (!labelIndex.includes(hash)) return NO_MATCHES
   const hashCode = hash.charCodeAt(0)

@@ -39,6 +39,7 @@ export interface NodeInfo extends CachedNodeFields {
   /** The number of Pods on the node. */
   readonly pods: number
   readonly requested: Resources
+  /** The sum of `PodRequests.nonZero`, which is used only for scoring. */
   readonly nonZeroRequested: Resources
   readonly usedPorts: readonly HostPort[]
   /**
@@ -151,11 +152,16 @@ function extractNodeFields(node: Node, info: NodeInfo): NodeFields {
   }
 }
 
+const MAX_INTERNED_NODE_TYPES = 64
+const MAX_INTERNED_TOTALS = 1024
+
 // cache: values shared by identical nodes, so that a cycle over hundreds of nodes finds them in the CPU
 // cache.
-const internAllocatable = memoize(64, (text: string) => Object.freeze(parseResources(JSON.parse(text))))
-const internImageSizes = memoize(64, (text: string) => indexImageSizes(JSON.parse(text)))
-const internAmounts = memoize(1024, (text: string): Resources => {
+const internAllocatable = memoize(MAX_INTERNED_NODE_TYPES, (text: string) =>
+  Object.freeze(parseResources(JSON.parse(text))),
+)
+const internImageSizes = memoize(MAX_INTERNED_NODE_TYPES, (text: string) => indexImageSizes(JSON.parse(text)))
+const internAmounts = memoize(MAX_INTERNED_TOTALS, (text: string): Resources => {
   const [milliCpu = 0, memory = 0, ephemeralStorage = 0] = text.split(' ').map(Number)
   return Object.freeze({ milliCpu, memory, ephemeralStorage, scalar: null })
 })

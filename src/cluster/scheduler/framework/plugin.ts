@@ -65,6 +65,7 @@ export interface PostFilterInput {
   dryRun(node: SchedulableNode): DryRun
 }
 
+/** A node with Pods hypothetically added or removed, on which preemption tests its choice of victims. */
 export interface DryRun {
   /** Returns the first Filter rejection, or null if the Pod fits. */
   runFilters(): Status | null

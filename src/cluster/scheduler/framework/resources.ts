@@ -107,6 +107,7 @@ export function computePodRequests(spec: PodSpec): PodRequests {
 function sumRequests(spec: PodSpec, defaults: Resources): Resources {
   const first = spec.containers[0]
   const initContainers = spec.initContainers
+  // Most Pods have a single container and need no arithmetic.
   if (
     spec.containers.length === 1 &&
     first !== undefined &&
@@ -139,29 +140,25 @@ export const mayBeResized = ({ metadata }: Pod): boolean => (metadata.generation
 
 /**
  * Returns the spec with the requests that count against the node. During a resize, these are the maximum of
- * the old and new requests, unless the resize is infeasible.
+ * the old and new requests, because the Pod may hold either. An infeasible resize is never applied, so its
+ * new requests don't count.
  */
 export function getEffectiveSpec(pod: Pod): PodSpec {
   const { spec, status } = pod
   if (!mayBeResized(pod)) return spec
-  const isInfeasible =
-    status.conditions?.some(({ type, reason }) => type === 'PodResizePending' && reason === 'Infeasible') ===
-    true
+  const isInfeasible = (status.conditions ?? []).some(
+    ({ type, reason }) => type === 'PodResizePending' && reason === 'Infeasible',
+  )
   const statuses = [...(status.containerStatuses ?? []), ...(status.initContainerStatuses ?? [])]
   const withEffectiveRequests = (container: Container): Container => {
     const containerStatus = findByName(statuses, container.name)
     if (containerStatus?.resources === undefined) return container
     const { requests } = container.resources ?? {}
-    const lists = [
+    const maxRequests = maxResourceList([
       containerStatus.allocatedResources,
       containerStatus.resources.requests,
       isInfeasible ? undefined : requests,
-    ]
-    const maxRequests = lists.reduce<Record<string, string>>((max, list = {}) => {
-      for (const [name, amount] of Object.entries(list))
-        if (max[name] === undefined || milliValue(amount) > milliValue(max[name])) max[name] = amount
-      return max
-    }, {})
+    ])
     return shallowMerge(container, {
       resources: shallowMerge(container.resources ?? {}, { requests: maxRequests }),
     })
@@ -171,4 +168,12 @@ export function getEffectiveSpec(pod: Pod): PodSpec {
     containers: containers.map(withEffectiveRequests),
     ...(initContainers === undefined ? {} : { initContainers: initContainers.map(withEffectiveRequests) }),
   })
+}
+
+function maxResourceList(lists: readonly ResourceList[]): Record<string, string> {
+  const max: Record<string, string> = {}
+  for (const list of lists)
+    for (const [name, amount] of Object.entries(list ?? {}))
+      if (max[name] === undefined || milliValue(amount) > milliValue(max[name])) max[name] = amount
+  return max
 }

@@ -20,34 +20,37 @@ export const defaultPreemption: Plugin = {
     const { pod, snapshot, statuses } = input
     if (pod.pod.spec.preemptionPolicy === 'Never')
       return { status: unschedulable('preemption: not eligible due to preemptionPolicy=Never.') }
-    const candidates = [...statuses].flatMap(([node, { code }]) => (code === 'Unschedulable' ? [node] : []))
-    const nodesWithVictims = candidates.filter((node) => snapshot.hasLowerPriorityPods(node, pod.priority))
-    const potentialVictims = nodesWithVictims.length === 0 ? NO_PODS : groupLowerPriorityPods(input)
+    const resolvableNodes = [...statuses.keys()].filter(
+      (node) => statuses.get(node)?.code === 'Unschedulable',
+    )
+    // Listing all Pods is expensive, and most unschedulable Pods have nothing to preempt.
+    const hasVictims = resolvableNodes.some((node) => snapshot.hasLowerPriorityPods(node, pod.priority))
+    const potentialVictims = hasVictims ? groupLowerPriorityPods(input) : NO_PODS
     if (isWaitingForVictims(input, potentialVictims)) {
       const cause = 'not eligible due to a terminating pod on the nominated node.'
       return { status: unschedulable(`preemption: ${cause}`) }
     }
-    const nodeStatuses = new Map(candidates.map((node) => [node, NO_VICTIMS]))
-    const nominations: Nomination[] = []
+    const nodeStatuses = new Map(resolvableNodes.map((node) => [node, NO_VICTIMS]))
+    let best: Nomination | null = null
     for (const node of snapshot.nodes) {
-      const pods = nodesWithVictims.includes(node.name) ? potentialVictims.get(node.name) : undefined
-      const victims = pods === undefined ? NO_VICTIMS : selectVictimsOnNode(node, pods, input)
-      if (!('code' in victims)) nominations.push({ node: node.name, victims })
-      else if (nodeStatuses.has(node.name)) nodeStatuses.set(node.name, victims)
+      const pods = potentialVictims.get(node.name)
+      if (pods === undefined || !nodeStatuses.has(node.name)) continue
+      const victimsOrRejection = selectVictimsOnNode(node, pods, input)
+      if ('code' in victimsOrRejection) {
+        nodeStatuses.set(node.name, victimsOrRejection)
+        continue
+      }
+      const candidate: Nomination = { node: node.name, victims: victimsOrRejection }
+      if (best === null || isBetterCandidate(candidate, best)) best = candidate
     }
-    const best = nominations.reduce<Nomination | null>(
-      (a, b) => (a === null || isBetterCandidate(b, a) ? b : a),
-      null,
-    )
     if (best !== null) return { status: null, nomination: best }
-    const numAllNodes = snapshot.nodes.length
-    const text = formatFitError({
-      numAllNodes,
+    const message = formatFitError({
+      numAllNodes: snapshot.nodes.length,
       statuses: nodeStatuses,
       absentNodesStatus: NOT_HELPFUL,
       preFilterMessage: '',
     })
-    return { status: unschedulable(`preemption: ${text}`), nomination: null }
+    return { status: unschedulable(`preemption: ${message}`), nomination: null }
   },
 }
 
@@ -102,6 +105,7 @@ function selectVictimsOnNode(
   return victims
 }
 
+/** A Pod that hasn't started counts as the newest, because preempting it loses no work. */
 const startTimeOf = ({ status }: Pod): number => parseTime(status.startTime ?? '') ?? Number.MAX_SAFE_INTEGER
 
 /** Sorts by descending priority, then by earliest start time. */
@@ -111,7 +115,7 @@ const byImportance = (a: Pod, b: Pod): number =>
 /**
  * Returns true if the first nomination is preferable. The criteria, in order: lower maximum victim priority,
  * lower sum of priorities, fewer victims, and later start time of the most important victim. Victims must be
- * sorted by importance.
+ * sorted by importance. Models pickOneNodeForPreemption.
  */
 function isBetterCandidate({ victims: a }: Nomination, { victims: b }: Nomination): boolean {
   const [topVictimA, topVictimB] = [a[0], b[0]]

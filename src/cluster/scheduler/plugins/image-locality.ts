@@ -7,12 +7,16 @@ import { MAX_NODE_SCORE } from '../framework/plugin.ts'
 import type { PodInfo } from '../framework/pod-info.ts'
 
 const MEBIBYTE = 1024 * 1024
+/** Upstream's range of typical image sizes. Smaller images score 0, and larger ones 100. */
 const MIN_THRESHOLD = 23 * MEBIBYTE
 const MAX_THRESHOLD_PER_CONTAINER = 1000 * MEBIBYTE
 
 interface ImageSpread {
   readonly image: string
-  /** The fraction of nodes that have the image. */
+  /**
+   * The fraction of nodes that have the image. Scaling by it keeps replicas from piling up on the first node
+   * that pulled the image.
+   */
   readonly spread: number
 }
 
@@ -21,6 +25,7 @@ interface ImageLocalityState {
   readonly podImages: readonly ImageSpread[]
 }
 
+/** A colon before the last slash belongs to the registry's port, not to a tag. */
 export function normalizedImageName(image: string): string {
   return image.lastIndexOf(':') <= image.lastIndexOf('/') ? `${image}:latest` : image
 }

@@ -13,6 +13,7 @@ import { SKIP, unresolvable, unschedulable } from '../framework/status.ts'
 import type { Tally } from './shared/tally.ts'
 import { adjustCount, createTally, getCount } from './shared/tally.ts'
 
+/** Unlike a violated anti-affinity, a missing Pod can't be resolved by preemption. */
 const AFFINITY_MISMATCH: Status = Object.freeze(unresolvable("node(s) didn't match pod affinity rules"))
 const ANTI_AFFINITY_MISMATCH: Status = Object.freeze(
   unschedulable("node(s) didn't match pod anti-affinity rules"),
@@ -124,12 +125,12 @@ function filterNode(
   const hasMatch = (tally: Tally, pair: TopologyPair | undefined): boolean =>
     pair !== undefined && getCount(tally, pair) > 0
   const requiredPairs = affinity.required.map((term) => topologyPairOf(node, term))
-  // The first Pod of a group with affinity to itself may run in any topology domain.
+  // The first Pod of a group with affinity to itself may run in any domain, or the group could never start.
   const isFirstInGroup = affinityCounts.total === 0 && matchesAllTerms(affinity.required, pod)
-  if (
-    !requiredPairs.every((pair) => pair !== undefined && (isFirstInGroup || hasMatch(affinityCounts, pair)))
+  const satisfiesAffinity = requiredPairs.every(
+    (pair) => pair !== undefined && (isFirstInGroup || hasMatch(affinityCounts, pair)),
   )
-    return AFFINITY_MISMATCH
+  if (!satisfiesAffinity) return AFFINITY_MISMATCH
   if (antiAffinity.required.some((term) => hasMatch(antiAffinityCounts, topologyPairOf(node, term))))
     return ANTI_AFFINITY_MISMATCH
   const violatesExisting =
@@ -160,6 +161,7 @@ function computeTopologyScores(pod: Pod, snapshot: Snapshot): TopologyScores | n
   for (const { pod: other, node } of existingPods) {
     processTerms(affinity.preferred, other, node, 1)
     processTerms(antiAffinity.preferred, other, node, -1)
+    // Scoring is symmetric: the terms of an existing Pod also attract or repel the incoming Pod.
     const existingTerms = getAffinityTerms(other)
     processTerms(existingTerms.affinity.required, pod, node, 1)
     processTerms(existingTerms.affinity.preferred, pod, node, 1)

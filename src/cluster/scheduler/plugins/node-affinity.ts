@@ -29,6 +29,7 @@ interface PreferredTerm {
 function getRequiredNodeNames(pod: Pod): readonly string[] | null {
   const required = pod.spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
   if (required === undefined || required.nodeSelectorTerms.length === 0) return null
+  // A node must match all requirements of any one term, so intersect within a term and unite across terms.
   const names: string[] = []
   for (const term of required.nodeSelectorTerms) {
     const lists = (term.matchFields ?? [])

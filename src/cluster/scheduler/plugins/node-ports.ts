@@ -1,7 +1,7 @@
 // Rejects nodes on which one of the Pod's host ports is already in use. Models plugins/nodeports.
-import { hostPortsConflict, NO_FREE_PORTS } from '../../api/host-ports.ts'
+
+import { getHostPorts, hostPortsConflict, NO_FREE_PORTS } from '../../api/host-ports.ts'
 import type { Plugin } from '../framework/plugin.ts'
-import { newPodInfo } from '../framework/pod-info.ts'
 import type { Status } from '../framework/status.ts'
 import { SKIP, unschedulable } from '../framework/status.ts'
 
@@ -18,11 +18,10 @@ export const nodePorts: Plugin = {
   queueingHint(pod, event) {
     if (event.resource === 'node') return event.action === 'add' ? 'queue' : 'skip'
     if (event.resource !== 'assigned-pod' || event.action !== 'delete') return 'skip'
-    const freedPorts = newPodInfo(event.pod).hostPorts
-    return newPodInfo(pod).hostPorts.some((requestedPort) =>
+    const freedPorts = getHostPorts(event.pod)
+    const isRequestedPortFreed = getHostPorts(pod).some((requestedPort) =>
       freedPorts.some((port) => hostPortsConflict(requestedPort, port)),
     )
-      ? 'queue'
-      : 'skip'
+    return isRequestedPortFreed ? 'queue' : 'skip'
   },
 }

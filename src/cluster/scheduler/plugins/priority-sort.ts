@@ -9,9 +9,15 @@ import { priorityOf } from '../framework/pod-info.ts'
  * highest priority sorts first.
  */
 const MAX_PRIORITY = 2_147_483_647
+/** The numbers are padded to these widths, so that the keys sort in numeric order. */
+const PRIORITY_DIGITS = 10
+const TIME_DIGITS = 16
 
 export const prioritySort: Plugin = {
   name: 'PrioritySort',
-  queueSortKey: ({ pod, timestamp }) =>
-    `${String(MAX_PRIORITY - priorityOf(pod)).padStart(10, '0')}/${String(timestamp).padStart(16, '0')}`,
+  queueSortKey({ pod, timestamp }) {
+    const priorityKey = String(MAX_PRIORITY - priorityOf(pod)).padStart(PRIORITY_DIGITS, '0')
+    const timeKey = String(timestamp).padStart(TIME_DIGITS, '0')
+    return `${priorityKey}/${timeKey}`
+  },
 }

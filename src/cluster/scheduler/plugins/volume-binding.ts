@@ -74,6 +74,7 @@ function getPodVolumeClaims(
     )
     const error = validateClaim(name, isExplicitClaim !== true, claim)
     if (claim === undefined || error !== null) return unresolvable(error ?? '')
+    // A claim that names its volume leaves the scheduler nothing to select, so it counts as immediate.
     const hasVolumeName = (claim.spec.volumeName ?? '') !== ''
     if (hasVolumeName && claim.metadata.annotations?.[BIND_COMPLETED] !== undefined) boundClaims.push(claim)
     else if (!hasVolumeName && waitsForFirstConsumer(getProvisioningSettings(claim, objects)))
@@ -106,10 +107,7 @@ function planVolumes({ delayedClaims, objects }: PodVolumeClaims, node: Node): V
       bindings.push({ volume: assumedVolume, claim })
       continue
     }
-    const selectedNode =
-      claim.metadata.annotations?.[SELECTED_NODE] ??
-      plans.find((plan) => plan.claimsToProvision.some(({ metadata }) => metadata.uid === claim.metadata.uid))
-        ?.node
+    const selectedNode = getSelectedNode(claim, plans)
     if (selectedNode !== undefined && selectedNode !== node.metadata.name) return null
     const volume =
       selectedNode === undefined
@@ -127,6 +125,16 @@ function planVolumes({ delayedClaims, objects }: PodVolumeClaims, node: Node): V
     else return null
   }
   return { node: node.metadata.name, bindings, claimsToProvision }
+}
+
+/** Returns the node for which the claim is being provisioned, even if the informer lacks the annotation. */
+function getSelectedNode(
+  { metadata }: PersistentVolumeClaim,
+  plans: readonly VolumePlan[],
+): string | undefined {
+  const provisionsClaim = (plan: VolumePlan): boolean =>
+    plan.claimsToProvision.some((claim) => claim.metadata.uid === metadata.uid)
+  return metadata.annotations?.[SELECTED_NODE] ?? plans.find(provisionsClaim)?.node
 }
 
 const getProvisioningSettings = (
@@ -166,6 +174,7 @@ export const volumeBinding: Plugin<PodVolumeClaims> = {
     const claims = getPodVolumeClaims(pod, names, objects)
     if ('code' in claims) return claims
     if (claims.delayedClaims.length === 0) return null
+    // Upstream saves the plan in Filter and Reserve. Plugins are pure here, so it is computed again.
     const info = nodes.find(({ name }) => name === node)
     const plan = info === undefined ? null : planVolumes(claims, info.node)
     return plan === null ? unresolvable(REASON_BIND_CONFLICT) : { task: BIND_VOLUMES, argument: plan }

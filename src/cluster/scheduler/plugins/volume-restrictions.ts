@@ -35,13 +35,8 @@ export const volumeRestrictions: Plugin<PreFilterState> = {
       return claim?.spec.accessModes?.includes('ReadWriteOncePod')
     })
     if (claims.length === 0) return { status: SKIP }
-    return {
-      state: {
-        claims,
-        conflictingPodCount: snapshot.allPods().filter((other) => usesAnyClaim(other.pod, pod, claims))
-          .length,
-      },
-    }
+    const conflictingPods = snapshot.allPods().filter((other) => usesAnyClaim(other.pod, pod, claims))
+    return { state: { claims, conflictingPodCount: conflictingPods.length } }
   },
   updatePreFilterState: ({ pod }, state, other, _node, sign) =>
     usesAnyClaim(other, pod, state.claims)

@@ -30,9 +30,12 @@ export const volumeZone: Plugin<readonly TopologyLabel[]> = {
     const { labels = {} } = node.metadata
     // A node without zone or region labels can use any volume.
     if (getTopologyLabels(labels).length === 0) return null
-    // A volume in several zones lists them as `a__b`.
-    const matchesNode = ([label, value]: TopologyLabel): boolean =>
-      value.split('__').includes(labels[label] ?? labels[label.replace(DEPRECATED_PREFIX, 'topology.')] ?? '')
+    const matchesNode = ([label, value]: TopologyLabel): boolean => {
+      // An old volume may have the deprecated label, while the node has only its replacement.
+      const nodeValue = labels[label] ?? labels[label.replace(DEPRECATED_PREFIX, 'topology.')] ?? ''
+      // A volume in several zones lists them as `a__b`.
+      return value.split('__').includes(nodeValue)
+    }
     return volumeTopology.every(matchesNode) ? null : ZONE_CONFLICT
   },
   queueingHint: (_pod, { resource }) => (resource === 'node' || resource === 'storage' ? 'queue' : 'skip'),

@@ -25,7 +25,9 @@ export interface SchedulingQueue {
   readonly unschedulable: CowMap<string>
 }
 
-/** How long an unschedulable Pod waits for an event before it is retried anyway. */
+/**
+ * How long an unschedulable Pod waits before it is retried anyway, in case a queueing hint missed an event.
+ */
 const MAX_IN_UNSCHEDULABLE_MICROS = 300_000_000
 
 /** The interval between checks for Pods that have exceeded `MAX_IN_UNSCHEDULABLE_MICROS`. */
@@ -67,11 +69,10 @@ function enqueue(
   const { uid } = pod.metadata
   const gatingPlugin = target === 'unschedulable' ? undefined : findGatingPlugin(framework, pod)
   const subQueue = gatingPlugin === undefined ? target : 'gated'
-  const sortKey = framework.queueSort.queueSortKey({ pod, timestamp: queuedPod.timestamp })
-  const isBackingOff = subQueue === 'backoff' || subQueue === 'error-backoff'
-  const prefix = isBackingOff ? `${String(queuedPod.backoffUntil).padStart(16, '0')}/` : ''
-  const orderKey = subQueue === 'unschedulable' || subQueue === 'gated' ? uid : `${prefix}${sortKey}/${uid}`
+  const orderKey = buildOrderKey(framework, queuedPod, subQueue)
   const unschedulablePlugins = gatingPlugin === undefined ? queuedPod.rejectors : [gatingPlugin]
+  // Here and in `popPod`, listing the fields gives all entries the same object shape, which spreading
+  // doesn't.
   const { info, timestamp, attempts, unschedulableCount, errorCount, trigger, cause } = queuedPod
   const entry: QueuedPod = Object.freeze({
     info,
@@ -89,6 +90,21 @@ function enqueue(
   queue.pods.set(uid, entry)
   if (subQueue === 'active') insertActive(queue.active, entry)
   else getSubQueue(queue, subQueue).set(orderKey, uid)
+}
+
+/** Enough for any safe integer, so that padded times sort in numeric order. */
+const TIME_DIGITS = 16
+
+/** Active Pods sort in QueueSort order, and Pods in backoff by its expiry first. The UID makes keys unique. */
+function buildOrderKey(
+  framework: Framework,
+  { info: { pod }, timestamp, backoffUntil }: QueuedPodFields,
+  subQueue: SubQueue,
+): string {
+  const { uid } = pod.metadata
+  if (subQueue === 'unschedulable' || subQueue === 'gated') return uid
+  const key = `${framework.queueSort.queueSortKey({ pod, timestamp })}/${uid}`
+  return subQueue === 'active' ? key : `${String(backoffUntil).padStart(TIME_DIGITS, '0')}/${key}`
 }
 
 /** Returns the name of the first PreEnqueue plugin that blocks the Pod, if any. */
@@ -140,6 +156,7 @@ export function updatePod(
   dequeue(queue, queuedPod)
   const isWaitingForEvent = queuedPod.place === 'unschedulable' || queuedPod.place === 'gated'
   if (!isWaitingForEvent || !isWorthRequeuing(framework, queuedPod, event)) {
+    // `enqueue` gates the Pod again if a PreEnqueue plugin still blocks it.
     enqueue(queue, framework, updated, queuedPod.place === 'gated' ? 'active' : queuedPod.place)
     return
   }
@@ -156,7 +173,7 @@ export function deletePod(queue: SchedulingQueue, uid: string): void {
  * for fairness and no other Pod is waiting. Pods that are backing off after an error are never popped early.
  */
 export function popPod(queue: SchedulingQueue): QueuedPod | null {
-  const queuedPod = peekActive(queue.active) ?? peekBackoff(queue)
+  const queuedPod = peekActive(queue.active) ?? peekBackoff(queue, queue.backoff)
   if (queuedPod === null) return null
   dequeue(queue, queuedPod)
   const { info, place: subQueue, timestamp, attempts, unschedulableCount, errorCount } = queuedPod
@@ -176,7 +193,7 @@ export function popPod(queue: SchedulingQueue): QueuedPod | null {
   })
 }
 
-function peekBackoff({ backoff, pods }: SchedulingQueue): QueuedPod | null {
+function peekBackoff({ pods }: SchedulingQueue, backoff: CowMap<string>): QueuedPod | null {
   if (backoff.size === 0) return null
   const queuedPod = pods.get(backoff.get(backoff.minKey() ?? '') ?? '')
   assert(queuedPod !== undefined, 'a Pod in the backoff queue is missing from `pods`')
@@ -257,6 +274,7 @@ function requeue(
  * `queue`.
  */
 function isWorthRequeuing(framework: Framework, queuedPod: QueuedPod, event: ClusterEvent): boolean {
+  // No plugin ran if the cluster had no nodes, so any event may help.
   if (queuedPod.rejectors.length === 0) return true
   return queuedPod.rejectors.some((name) => {
     const plugin = framework.plugins[name]
@@ -267,7 +285,8 @@ function isWorthRequeuing(framework: Framework, queuedPod: QueuedPod, event: Clu
 function getEventLabel(event: ClusterEvent): string {
   const names = { node: 'Node', 'gone-node': 'Node', 'assigned-pod': 'AssignedPod', pod: 'Pod' }
   const resource = event.resource === 'storage' ? event.object.kind : names[event.resource]
-  return `${resource}${{ add: 'Add', update: 'Update', delete: 'Delete' }[event.action]}`
+  const actions = { add: 'Add', update: 'Update', delete: 'Delete' }
+  return `${resource}${actions[event.action]}`
 }
 
 /** Activates Pods whose backoff has expired, and requeues Pods that have been unschedulable for too long. */
@@ -295,9 +314,8 @@ export function getNextFlushTime(queue: SchedulingQueue, now: number): number | 
   if (queue.unschedulable.size + queue.backoff.size + queue.errorBackoff.size === 0) return null
   let next = queue.unschedulable.size === 0 ? null : now + LEFTOVER_PERIOD_MICROS
   for (const backoffQueue of [queue.backoff, queue.errorBackoff]) {
-    if (backoffQueue.size === 0) continue
-    const first = queue.pods.get(backoffQueue.get(backoffQueue.minKey() ?? '') ?? '')
-    if (first !== undefined) next = Math.min(next ?? first.backoffUntil, first.backoffUntil)
+    const first = peekBackoff(queue, backoffQueue)
+    if (first !== null) next = Math.min(next ?? first.backoffUntil, first.backoffUntil)
   }
   return next
 }
