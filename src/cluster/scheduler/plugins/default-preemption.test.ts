@@ -22,7 +22,11 @@ function preempt(cpu: string, priority: number, runningPods: readonly RunningPod
 const HOSTNAME = 'kubernetes.io/hostname'
 
 /** Returns the nomination as `node: victims`, or `nobody` if no Pod is preempted. */
-function runPreemption(preemptor: PodBuilder, pods: readonly Pod[]): string {
+function runPreemption(
+  preemptor: PodBuilder,
+  pods: readonly Pod[],
+  nominatedNodeName: string | null = null,
+): string {
   const cache = createCache()
   for (const name of ['a', 'b']) setNode(cache, makeNode(name).labels({ [HOSTNAME]: name, zone: 'one' }).node)
   for (const pod of pods) setPod(cache, pod)
@@ -36,7 +40,7 @@ function runPreemption(preemptor: PodBuilder, pods: readonly Pod[]): string {
     attempt: 1,
     trigger: 'PodAdd',
     queuedMicros: 0,
-    nominatedNodeName: null,
+    nominatedNodeName,
     includeTables: false,
   })
   if (!nomination) return 'nobody'
@@ -122,6 +126,19 @@ test.each<
   ],
 ])('%s', (_title, cpu, priority, runningPods, expected) => {
   expect(preempt(cpu, priority, runningPods)).toBe(expected)
+})
+
+test('waits for a terminating victim only if the Pod can still run on the nominated node', () => {
+  const { pod } = makePod('x').request('cpu', '4').onNode('a')
+  const victim: Pod = {
+    ...pod,
+    metadata: { ...pod.metadata, deletionTimestamp: '2026-01-01T00:01:00Z' },
+    status: { conditions: [{ type: 'DisruptionTarget', status: 'True', reason: 'PreemptionByScheduler' }] },
+  }
+  const pods = [victim, makePod('y').request('cpu', '4').onNode('b').pod]
+  const preemptor = makePod('high').request('cpu', '4').priority(9)
+  expect(runPreemption(preemptor, pods, 'a')).toBe('nobody')
+  expect(runPreemption(preemptor.nodeSelector({ [HOSTNAME]: 'b' }), pods, 'a')).toBe('b: y')
 })
 
 const requiredTerms = (app: string, topologyKey: string) => ({

@@ -73,3 +73,35 @@
     - patch: nodes/control-plane-1
       spec: { taints: [&taint { key: node-role.kubernetes.io/control-plane, effect: NoSchedule }, { key: repair, effect: NoExecute }] }
     - { patch: nodes/control-plane-1, spec: { taints: [*taint] } }
+- name: schedule-resized-while-pending
+  steps:
+    - { create: pods/large, container: { resources: { requests: { cpu: '64' } } } }
+    - { patch: pods/large/resize, container: { resources: { requests: { cpu: 10m } } } }
+- name: schedule-relabeled-while-pending
+  placesPods: true
+  steps:
+    - { create: pods/first, pod: { affinity: { podAffinity: *beside } } }
+    - { patch: pods/first, metadata: { labels: { app: cache } } }
+    - { create: pods/web, pod: { nodeSelector: *second } }
+    - create: pods/cache
+      pod:
+        affinity: { podAffinity: *beside }
+        topologySpreadConstraints: [{ <<: *spread, labelSelector: { matchLabels: { app: cache } } }]
+- name: schedule-shared-claim
+  placesPods: true
+  steps:
+    - { create: storageclasses/$NS, volumeBindingMode: WaitForFirstConsumer }
+    - { create: persistentvolumes/$NS, spec: { storageClassName: $NS } }
+    - &claim { create: persistentvolumeclaims/data, spec: { storageClassName: $NS } }
+    - create: replicasets/web
+      spec: { replicas: 3 }
+      pod: &mounts { nodeSelector: *second, volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }] }
+    - { until: replicasets/web, shows: '"readyReplicas":3' }
+- name: schedule-selected-node-removed
+  placesPods: true
+  steps:
+    - { create: storageclasses/$NS, provisioner: example.com/disks, volumeBindingMode: WaitForFirstConsumer }
+    - *claim
+    - { create: pods/web, pod: *mounts }
+    - { patch: persistentvolumeclaims/data, metadata: { annotations: { volume.kubernetes.io/selected-node: null } } }
+    - { until: persistentvolumeclaims/data, shows: 'selected-node":"node-2' }
