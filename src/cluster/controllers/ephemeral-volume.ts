@@ -64,7 +64,7 @@ function* ensureClaim(pod: Pod, volume: PodVolume): Task<string | null> {
     // Adopting an unrelated claim with the same name would delete its data along with the Pod.
     return `PVC ${namespace}/${name} was not created for pod ${podKey} (pod is not owner)`
   }
-  yield* explain({ did: 'create-claim', claim: name, pod: podKey })
+  yield* explain({ action: 'create-claim', claim: name, pod: podKey })
   const { labels, annotations } = template.metadata ?? {}
   const created = yield* api.create(PERSISTENT_VOLUME_CLAIMS, {
     apiVersion: 'v1',

@@ -56,7 +56,7 @@ export const claimProtectionController: Controller = {
     const consumer = (yield* cache.list(PODS)).find((pod) => podUsesClaim(pod, claim))
     if (consumer === undefined)
       return yield* removeFinalizer(PERSISTENT_VOLUME_CLAIMS, claim, PVC_PROTECTION_FINALIZER)
-    yield* explain({ did: 'protect-claim', claim: key, pod: consumer.metadata.name })
+    yield* explain({ action: 'protect-claim', claim: key, pod: consumer.metadata.name })
     return undefined
   },
 }
@@ -95,7 +95,7 @@ export const volumeProtectionController: Controller = {
     if (!isDeletionCandidate(volume, PV_PROTECTION_FINALIZER)) return undefined
     if (volume.status.phase !== 'Bound')
       return yield* removeFinalizer(PERSISTENT_VOLUMES, volume, PV_PROTECTION_FINALIZER)
-    yield* explain({ did: 'protect-volume', volume: name })
+    yield* explain({ action: 'protect-volume', volume: name })
     return undefined
   },
 }

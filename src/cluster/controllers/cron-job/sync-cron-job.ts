@@ -153,7 +153,7 @@ function* startScheduledJob(cronJob: CronJob, status: MutableStatus, key: string
   if (status.active?.some(({ name }) => name === job.metadata.name) === true) return null
   if (spec.concurrencyPolicy === 'Forbid' && (status.active ?? []).length > 0) {
     // `lastScheduleTime` stays unchanged, so this run can still start once the active Job has finished.
-    yield* explain({ did: 'skip-due-job' })
+    yield* explain({ action: 'skip-due-job' })
     const message = 'Not starting job because prior execution is running and concurrency policy is Forbid'
     yield* recordEvent({ object: cronJob, type: 'Normal', reason: 'JobAlreadyActive', message })
     return null
@@ -281,7 +281,7 @@ function* cleanupFinishedJobs(cronJob: CronJob, jobs: readonly Job[]): Task<read
     return limit === undefined ? [] : finishedJobs.slice(0, Math.max(0, finishedJobs.length - limit))
   }
   const excessJobs = [...findExcessJobs('Complete', successLimit), ...findExcessJobs('Failed', failureLimit)]
-  if (excessJobs.length > 0) yield* explain({ did: 'delete-old-jobs', count: excessJobs.length })
+  if (excessJobs.length > 0) yield* explain({ action: 'delete-old-jobs', count: excessJobs.length })
   const deleted: Job[] = []
   for (const job of excessJobs) {
     const error = yield* deleteJob(cronJob, job.metadata)

@@ -115,7 +115,12 @@ export function* ensureNewReplicaSet(rollout: Rollout): Task<SyncError | null> {
   const replicas = computeNewReplicas(deployment, oldReplicaSets, 0)
   const draft = buildNewReplicaSet(deployment, revision, replicas)
   const { name } = draft.metadata
-  yield* explain({ did: 'create-replica-set', replicaSet: name, replicas, want: replicasOf(deployment) })
+  yield* explain({
+    action: 'create-replica-set',
+    replicaSet: name,
+    replicas,
+    desired: replicasOf(deployment),
+  })
   const created = yield* api.create(REPLICA_SETS, draft)
   if (created.ok) {
     rollout.newReplicaSet = created.object

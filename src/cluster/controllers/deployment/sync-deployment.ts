@@ -159,7 +159,7 @@ function* checkPausedConditions(rollout: Rollout): Task<SyncError | null> {
   if (paused === hasPausedCondition) return null
   if (paused) setProgressing(rollout, 'Unknown', 'DeploymentPaused', 'Deployment is paused')
   else setProgressing(rollout, 'Unknown', 'DeploymentResumed', 'Deployment is resumed')
-  yield* explain({ did: paused ? 'pause-rollout' : 'resume-rollout' })
+  yield* explain({ action: paused ? 'pause-rollout' : 'resume-rollout' })
   return yield* writeStatus(rollout)
 }
 

@@ -75,10 +75,10 @@ export function* manageJob(
   // A sync either deletes or creates Pods. If an Indexed Job needs both, the next sync creates them.
   if (podsToDelete.length > 0) {
     yield* explain({
-      did: 'delete-job-pods',
+      action: 'delete-job-pods',
       active: active.length,
-      want: wantActive,
-      fewer: podsToDelete.length,
+      desired: wantActive,
+      toDelete: podsToDelete.length,
     })
     return yield* deleteExcessPods(job, podsToDelete, podCounts)
   }
@@ -90,8 +90,8 @@ export function* manageJob(
     return null
   }
   if (newPods.length === 0) return null
-  const counts = { succeeded, want: completions ?? 1, active: active.length }
-  yield* explain({ did: 'create-job-pods', ...counts, more: newPods.length })
+  const counts = { succeeded, desired: completions ?? 1, active: active.length }
+  yield* explain({ action: 'create-job-pods', ...counts, toCreate: newPods.length })
   const failure = yield* createPods(job, newPods)
   if (failure !== null) return failure.message
   podCounts.active += newPods.length

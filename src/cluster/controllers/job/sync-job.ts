@@ -112,7 +112,7 @@ function* terminateJob(
 ): Task<Outcome> {
   if (!expectationsSatisfied) return { result: null, podError: null }
   const { job, active } = progress
-  if (active.length > 0) yield* explain({ did: 'end-job', why: result.message, active: active.length })
+  if (active.length > 0) yield* explain({ action: 'end-job', why: result.message, active: active.length })
   const podError = yield* deleteActivePods(job, active, podCounts)
   return { result: podError === null ? result : null, podError }
 }

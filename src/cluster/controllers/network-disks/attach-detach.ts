@@ -152,11 +152,11 @@ function* detach(disk: Disk, nodeName: string): Task<Failure> {
   const reason = yield* getDetachReason(disk, nodeName, cachedNode, isOverdue)
   if (reason === null) {
     const isFirstAttempt = detachRequestedAt === now
-    if (isFirstAttempt) yield* explain({ did: 'wait-for-unmount', volume, node: nodeName })
+    if (isFirstAttempt) yield* explain({ action: 'wait-for-unmount', volume, node: nodeName })
     if (!isOverdue) yield* enqueueAtDeadline(disk.name, forceDetachAt - now)
     return undefined
   }
-  yield* explain({ did: 'detach-volume', volume, node: nodeName, why: reason })
+  yield* explain({ action: 'detach-volume', volume, node: nodeName, why: reason })
   // Detaching a mounted disk can corrupt it, so don't trust the cached Node (verifySafeToDetach upstream).
   const fresh = yield* api.get(NODES, null, nodeName)
   if (!fresh.ok && !failedWith(fresh, 'NotFound')) return failureOf(fresh)

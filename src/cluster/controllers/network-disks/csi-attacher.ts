@@ -49,7 +49,7 @@ export const csiAttacher: Pick<Controller, 'onChange' | 'sync'> = {
 
 function* attach(attachment: VolumeAttachment): Task<ApiResult<unknown>> {
   const { metadata, spec } = attachment
-  yield* explain({ did: 'attach-disk', volume: volumeOf(attachment), node: spec.nodeName })
+  yield* explain({ action: 'attach-disk', volume: volumeOf(attachment), node: spec.nodeName })
   // Add the finalizer first, so that the object can't disappear while the disk is attached. The update
   // triggers the next sync.
   if (!hasAttacherFinalizer(attachment))

@@ -220,7 +220,7 @@ function* syncNoExecuteTaints(node: Node, observedReady: ReadyStatus): Task<void
   // Swapping one taint for the other starts no new eviction, so it bypasses the rate limit.
   const mayTaint = hasTaint(node, noExecute(oppositeKey)) || (yield* takeEvictionToken(node))
   if (!mayTaint) return
-  yield* explain({ did: 'taint-node', node: name, taint: `${desiredKey}:NoExecute`, ready: observedReady })
+  yield* explain({ action: 'taint-node', node: name, taint: `${desiredKey}:NoExecute`, ready: observedReady })
   yield* swapTaints(name, { add: [noExecute(desiredKey)], remove: [noExecute(oppositeKey)] })
 }
 

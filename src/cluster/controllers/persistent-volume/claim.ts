@@ -112,7 +112,7 @@ function* syncUnboundClaim(claim: PersistentVolumeClaim, key: string): Task<Sync
   } else if (storageClassNameOf(claim) !== '') {
     return yield* provisionClaim(claim, key, storageClass)
   } else {
-    yield* explainOnce(key, { did: 'find-no-volume', claim: key })
+    yield* explainOnce(key, { action: 'find-no-volume', claim: key })
     const message = 'no persistent volumes available for this claim and no storage class is set'
     yield* recordClaimEvent(claim, 'Normal', 'FailedBinding', message)
   }
@@ -173,10 +173,10 @@ function* syncPreBoundClaim(claim: PersistentVolumeClaim, key: string, name: str
   const volume = yield* cache.get(PERSISTENT_VOLUMES, name)
   const warning = volume === undefined ? null : checkRequestedVolume(volume, claim)
   if (volume !== undefined && warning === null) {
-    yield* explain({ did: 'bind-claim', claim: key, volume: name, named: true })
+    yield* explain({ action: 'bind-claim', claim: key, volume: name, named: true })
     return yield* bind(volume, claim)
   }
-  yield* explainOnce(key, { did: 'refuse-named-volume', claim: key, volume: name })
+  yield* explainOnce(key, { action: 'refuse-named-volume', claim: key, volume: name })
   // A missing volume gets no Event, because it may still be created.
   if (warning !== null) yield* recordClaimEvent(claim, 'Warning', warning.reason, warning.message)
   return toSyncResult(yield* updateClaimStatus(claim, 'Pending', null))
@@ -208,7 +208,7 @@ function* syncBoundClaim(claim: PersistentVolumeClaim, key: string): Task<SyncRe
     return volume === undefined ? undefined : yield* bind(volume, claim)
   }
   if (claim.status.phase === 'Lost') return undefined
-  yield* explain({ did: 'lose-volume', claim: key, volume: volumeName })
+  yield* explain({ action: 'lose-volume', claim: key, volume: volumeName })
   const result = yield* updateClaimStatus(claim, 'Lost', null)
   if (result.ok) yield* recordClaimEvent(claim, 'Warning', warning.reason, warning.message)
   return toSyncResult(result)

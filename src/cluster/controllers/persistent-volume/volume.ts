@@ -25,7 +25,7 @@ export function* syncVolume(name: string): Task<SyncResult> {
   const { claimRef } = volume.spec
   // A `claimRef` without a UID only reserves the volume. `syncClaim` adds the UID when it binds the claim.
   if (claimRef === undefined || (claimRef.uid ?? '') === '') {
-    if (volume.status.phase !== 'Available') yield* explain({ did: 'offer-volume', volume: name })
+    if (volume.status.phase !== 'Available') yield* explain({ action: 'offer-volume', volume: name })
     return toSyncResult(yield* updateVolumePhase(volume, 'Available'))
   }
   const claimKey = `${claimRef.namespace ?? ''}/${claimRef.name ?? ''}`
@@ -52,7 +52,7 @@ function* reclaimVolume(volume: PersistentVolume, claimKey: string): Task<SyncRe
   let released = volume
   // Keep the Failed phase, so that the user can still see why an earlier attempt failed.
   if (!isReleasedOrFailed(volume)) {
-    yield* explain({ did: 'release-volume', claim: claimKey, volume: name, policy })
+    yield* explain({ action: 'release-volume', claim: claimKey, volume: name, policy })
     const result = yield* updateVolumePhase(volume, 'Released')
     if (!result.ok) return toSyncResult(result)
     released = result.object
@@ -154,7 +154,7 @@ function* recycle(volume: PersistentVolume): Task<SyncResult> {
   const name = `recycler-for-${volume.metadata.name}`
   const podResult = yield* api.get(PODS, RECYCLER_NAMESPACE, name)
   if (failedWith(podResult, 'NotFound')) {
-    yield* explain({ did: 'recycle-volume', volume: volume.metadata.name })
+    yield* explain({ action: 'recycle-volume', volume: volume.metadata.name })
     const created = yield* api.create(PODS, buildRecyclerPod(name, hostPath.path))
     return created.ok ? POLL_AGAIN : toSyncResult(created)
   }

@@ -120,7 +120,12 @@ function* manageReplicas(
   const desiredReplicas = getDesiredReplicas(replicaSet)
   if (currentReplicas <= desiredReplicas) return yield* createMissingPods(replicaSet, currentReplicas)
   const count = Math.min(currentReplicas - desiredReplicas, BURST_REPLICAS)
-  yield* explain({ did: 'delete-pods', have: currentReplicas, want: desiredReplicas, fewer: count })
+  yield* explain({
+    action: 'delete-pods',
+    current: currentReplicas,
+    desired: desiredReplicas,
+    toDelete: count,
+  })
   if (count === currentReplicas) return yield* deletePods(replicaSet, activePods)
   const relatedPods = yield* getIndirectlyRelatedPods(ref, replicaSet)
   const podsToDelete = getPodsToDelete(activePods, relatedPods, count, yield* wallClock())
@@ -131,7 +136,12 @@ function* createMissingPods(replicaSet: ReplicaSetLike, currentReplicas: number)
   const desiredReplicas = getDesiredReplicas(replicaSet)
   if (currentReplicas >= desiredReplicas) return null
   const count = Math.min(desiredReplicas - currentReplicas, BURST_REPLICAS)
-  yield* explain({ did: 'create-pods', have: currentReplicas, want: desiredReplicas, more: count })
+  yield* explain({
+    action: 'create-pods',
+    current: currentReplicas,
+    desired: desiredReplicas,
+    toCreate: count,
+  })
   const pod = podFromTemplate(replicaSet, replicaSet.spec.template)
   return yield* createPods(replicaSet, new Array(count).fill(pod))
 }
@@ -164,7 +174,12 @@ function* updateStatus(
   const { replicas, readyReplicas: ready, nextAvailableMicros } = counts
   const status = calculateStatus(replicaSet, counts, failure, yield* wallClock())
   if (!isSameStatus(replicaSet.status, status)) {
-    yield* explain({ did: 'report-replicas', have: replicas, want: getDesiredReplicas(replicaSet), ready })
+    yield* explain({
+      action: 'report-replicas',
+      current: replicas,
+      desired: getDesiredReplicas(replicaSet),
+      ready,
+    })
     const error = yield* writeStatus(ref, replicaSet, status)
     if (error !== null) return { error }
   }

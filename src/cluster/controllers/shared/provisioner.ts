@@ -87,7 +87,7 @@ function* provision(provisioner: Provisioner, key: string): Task<SyncResult> {
   const name = `pvc-${claim.metadata.uid}`
   const settings = (yield* cache.get(STORAGE_CLASSES, storageClassNameOf(claim))) ?? provisioner.fallbackClass
   if (settings === undefined || (yield* cache.get(PERSISTENT_VOLUMES, name)) !== undefined) return undefined
-  yield* explain({ did: 'provision-volume', claim: key })
+  yield* explain({ action: 'provision-volume', claim: key })
   if (claim.spec.volumeMode === 'Block' && !provisioner.supportsBlock) {
     const message = `${settings.provisioner} does not support block volume provisioning`
     yield* recordEvent({ object: claim, type: 'Warning', reason: 'ProvisioningFailed', message })

@@ -76,7 +76,7 @@ export function* syncHistory<T extends RevisionedWorkload>(
   const { collisionCount } = owner.status
   if (matchingRevision === undefined) return yield* createRevision(owner, hashLabel, data, nextRevision, old)
   if (matchingRevision.revision >= nextRevision) return { latest: matchingRevision, old, collisionCount }
-  yield* explain({ did: 'reuse-revision', name: matchingRevision.metadata.name, revision: nextRevision })
+  yield* explain({ action: 'reuse-revision', name: matchingRevision.metadata.name, revision: nextRevision })
   const updateResult = yield* api.update(CONTROLLER_REVISIONS, {
     ...matchingRevision,
     revision: nextRevision,

@@ -100,7 +100,7 @@ export const findDeletion = ({ versions }: TrackedObject, now: number): StorageE
 export function findEviction(pod: TrackedObject, now: number): RecordedEvent | undefined {
   const until = findDeletion(pod, now)?.at ?? now
   return pod.workEvents.findLast(
-    (event) => event.at <= until && event.type === 'reconcile' && event.fact.did === 'evict-pod',
+    (event) => event.at <= until && event.type === 'reconcile' && event.fact.action === 'evict-pod',
   )
 }
 
