@@ -74,6 +74,8 @@
       spec: { taints: [&taint { key: node-role.kubernetes.io/control-plane, effect: NoSchedule }, { key: repair, effect: NoExecute }] }
     - { patch: nodes/control-plane-1, spec: { taints: [*taint] } }
 - name: schedule-resized-while-pending
+  # A Pod deletion in another story would also trigger the retry.
+  isAlone: true
   steps:
     - { create: pods/large, container: { resources: { requests: { cpu: '64' } } } }
     - { patch: pods/large/resize, container: { resources: { requests: { cpu: 10m } } } }
