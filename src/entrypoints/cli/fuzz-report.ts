@@ -1,5 +1,5 @@
 // The output of `vitrine fuzz`: the public shape of `--json`, the human-readable report, and the scenario
-// files. A finding is a violation together with its minimized test case (`shrunkStory`). A planted bug is one
+// files. A finding is a violation together with its minimized test case (`shrunkTestCase`). A planted bug is one
 // that was injected to test the fuzzer.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -64,9 +64,9 @@ function buildReportedViolation(
   finding: Finding,
   file: string,
 ): ReportedViolation {
-  const { violation, shrunkStory, shrunkViolation, causes } = finding
+  const { violation, shrunkTestCase, shrunkViolation, causes } = finding
   const { check, at, seq, message } = violation
-  const { steps, topology, mustConverge } = shrunkStory
+  const { steps, topology, mustConverge } = shrunkTestCase
   const rerunCommand = buildRerunCommand(options, seed)
   return {
     seed,
@@ -101,11 +101,11 @@ function buildRerunCommand({ profile, durationMicros, planted }: FuzzOptions, se
  */
 export function writeFinding({ out, planted }: FuzzOptions, { finding }: SeedResult): string {
   if (finding === undefined || planted !== undefined) return ''
-  const { shrunkStory, shrunkViolation } = finding
-  const path = join(out, `fuzz-${shrunkStory.profile}-${shrunkStory.seed}.yaml`)
+  const { shrunkTestCase, shrunkViolation } = finding
+  const path = join(out, `fuzz-${shrunkTestCase.profile}-${shrunkTestCase.seed}.yaml`)
   try {
     mkdirSync(out, { recursive: true })
-    writeFileSync(path, formatScenarioYaml(shrunkStory, shrunkViolation))
+    writeFileSync(path, formatScenarioYaml(shrunkTestCase, shrunkViolation))
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : String(error)
     throw new UsageError(`cannot write ${path} (${code})`)

@@ -2,7 +2,7 @@
 // and saved as scenario files. With `--planted`, it searches for deliberately injected bugs to verify that
 // the fuzzer can detect them.
 import { availableParallelism } from 'node:os'
-import { MIN_STORY_MICROS } from '../fuzzer/generate.ts'
+import { MIN_DURATION_MICROS } from '../fuzzer/generate.ts'
 import { plantedBug } from '../fuzzer/planted/active.ts'
 import { plantedBugs } from '../fuzzer/planted/index.ts'
 import { profiles } from '../fuzzer/profiles.ts'
@@ -93,10 +93,9 @@ function validateOptions({ seeds, from, durationMicros, profile, planted }: Fuzz
     throw new UsageError(`--seeds ${seeds}: the last seed must not exceed ${MAX_SEED}`)
   if (!profiles.has(profile))
     throw new UsageError(`unknown profile "${profile}"; expected one of ${[...profiles.keys()].join(', ')}`)
-  // A story is the test case that a seed generates.
-  if (durationMicros < MIN_STORY_MICROS)
+  if (durationMicros < MIN_DURATION_MICROS)
     throw new UsageError(
-      `--duration must be at least ${MIN_STORY_MICROS / 1e6}s to give the cluster time to converge`,
+      `--duration must be at least ${MIN_DURATION_MICROS / 1e6}s to give the cluster time to converge`,
     )
   if (planted === undefined || planted === 'all') return
   const names = plantedBugs.map(({ name }) => name)

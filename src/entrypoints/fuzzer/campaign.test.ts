@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { fuzz } from '../cli/fuzz.ts'
-import { runStory } from './run-story.ts'
-import type { Story } from './story.ts'
+import { runTestCase } from './run-test-case.ts'
+import type { TestCase } from './test-case.ts'
 
 const example = join(import.meta.dirname, '../../../examples/fuzz-campaign')
 const job = parse(readFileSync(join(example, 'job.yaml'), 'utf8'))
@@ -45,7 +45,7 @@ test('the simulated cluster accepts the Pod template', () => {
     spec: pod,
   }
   const files = { 'pod.json': JSON.stringify(manifest) }
-  const story: Story = {
+  const testCase: TestCase = {
     seed: 1,
     profile: 'calm',
     startupMillis: 20_000,
@@ -55,7 +55,7 @@ test('the simulated cluster accepts the Pod template', () => {
     steps: [{ at: 0, action: { kubectl: 'create -f pod.json', files } }],
   }
   const output: unknown[] = []
-  runStory(story, {
+  runTestCase(testCase, {
     onEvent: (event) => {
       if (event.type === 'output' && 'stdout' in event) output.push(event.stdout, event.stderr)
     },

@@ -1,11 +1,11 @@
-// Generates the cloud-specific parts of a story (a random test case): zones, zone-wide faults, and user
+// Generates the cloud-specific parts of a test case: zones, zone-wide faults, and user
 // actions that move Pods with network disks between nodes.
 import { OUT_OF_SERVICE_TAINT } from '../../cluster/api/volumes/disks.ts'
 import { getNodeZone } from '../../cluster/api/zones.ts'
 import type { FaultSpec } from '../../session/protocol/views.ts'
 import { buildFileAction, chooseImage } from './manifests.ts'
 import type { Random } from './random.ts'
-import type { Step, StoryAction, Topology } from './story.ts'
+import type { Step, TestCaseAction, Topology } from './test-case.ts'
 
 /** Nodes keep their default size so that heavy workloads can still fill them. */
 export const toCloudTopology = (random: Random, topology: Topology): Topology => ({
@@ -56,13 +56,13 @@ function buildStoreManifest(random: Random, name: Store): object {
 }
 
 /** Replicas on different nodes can't share the disk, so recovery scales down to one. */
-const createStoreAction = (random: Random, name: Store): StoryAction => ({
+const createStoreAction = (random: Random, name: Store): TestCaseAction => ({
   ...buildFileAction('apply', name, buildStoreManifest(random, name)),
   recovery: { kubectl: `scale deployment ${name} --replicas=1` },
 })
 
-function chooseDisruption(random: Random, name: Store, node: string): StoryAction {
-  return random.pick<StoryAction>([
+function chooseDisruption(random: Random, name: Store, node: string): TestCaseAction {
+  return random.pick<TestCaseAction>([
     createStoreAction(random, name),
     { kubectl: `rollout restart deployment ${name}` },
     { kubectl: `delete pods -l app=${name} --wait=false` },

@@ -1,10 +1,10 @@
 // Explains a violation with its causal chain, from a user action or timer to the event that revealed it. The
-// story (the fuzzer's test case) is replayed to record its events.
+// test case is replayed to record its events.
 import type { Violation } from '../../checks/check.ts'
 import { Recording } from '../../session/history/recording.ts'
 import { rowAt } from '../../session/readers/inspector/row-at.ts'
-import { runStory } from './run-story.ts'
-import type { Story } from './story.ts'
+import { runTestCase } from './run-test-case.ts'
+import type { TestCase } from './test-case.ts'
 
 /** Long chains are shortened to this many leading and trailing lines. */
 const HEAD_LINES = 6
@@ -12,9 +12,9 @@ const TAIL_LINES = 18
 const NO_MILESTONES: ReadonlyMap<number, string> = new Map()
 
 /** Returns one line per cause, in chronological order. */
-export function explainViolation(story: Story, violation: Violation): readonly string[] {
+export function explainViolation(testCase: TestCase, violation: Violation): readonly string[] {
   const recording = new Recording()
-  runStory(story, {
+  runTestCase(testCase, {
     checks: [],
     until: violation.at,
     onEvent: (event, digest) => recording.append(event, digest),

@@ -1,4 +1,4 @@
-// Chooses faults from the catalog for a story (a random test case). Parameters are generated from each
+// Chooses faults from the catalog for a test case. Parameters are generated from each
 // fault's schema, and valid targets are those that the fault accepts on a healthy cluster. New faults in the
 // catalog are picked up automatically.
 
@@ -16,7 +16,7 @@ import { processId } from '../../simulator/delivery.ts'
 import { Simulator } from '../../simulator/simulator.ts'
 import { lazyCode } from '../backend/lazy-code.ts'
 import type { Random } from './random.ts'
-import type { StoryAction, Topology } from './story.ts'
+import type { TestCaseAction, Topology } from './test-case.ts'
 import { POD_NAMES } from './workload.ts'
 
 interface FaultRule {
@@ -24,7 +24,7 @@ interface FaultRule {
   readonly weight?: number
   /** The maximum duration of the fault. */
   readonly maxSeconds?: number
-  /** Upper limits for parameters whose catalog maximum would take too long for a story. */
+  /** Upper limits for parameters whose catalog maximum would take too long for a test case. */
   readonly parameterLimits?: Readonly<Record<string, number>>
 }
 
@@ -36,7 +36,7 @@ const RULES: Readonly<Record<string, FaultRule>> = {
   // A Lease with a renewal time in the future looks unrenewed until that time, as in Kubernetes.
   'clock-skew': { parameterLimits: { seconds: 60 } },
   partition: { weight: 6 },
-  // The target would be the number of a message, which is unknown before the story runs.
+  // The target would be the number of a message, which is unknown before the test case runs.
   'message-dropped': { weight: 0 },
   // The cluster doesn't recover from this fault, because a cache that missed an event stays stale until the
   // next relist.
@@ -68,7 +68,7 @@ export function buildInventory(topology: Topology): ClusterInventory {
       .slots()
       .filter(({ id }) => id !== 'kubectl')
       .map(({ id, kind, host, up }) => ({ id, kind, host, up })),
-    // The state of a Pod is unknown before the story runs. Assume that each one runs on node-1.
+    // The state of a Pod is unknown before the test case runs. Assume that each one runs on node-1.
     findPod: (name) => (POD_TARGETS.includes(name) ? STUB_POD : undefined),
   }
 }
@@ -107,7 +107,7 @@ export function chooseFault(
  * few seconds, Kubernetes controllers back off for about 15 minutes. An administrator would restart them
  * after renewing the certificate so that they retry immediately.
  */
-export function getRestartRecovery({ fault, target }: FaultSpec): Pick<StoryAction, 'recovery'> {
+export function getRestartRecovery({ fault, target }: FaultSpec): Pick<TestCaseAction, 'recovery'> {
   if (fault !== 'certificate-expired' || !target.startsWith('kube-controller-manager')) return {}
   return { recovery: { fault: { fault: 'process-crash', target, restartSeconds: 1 } } }
 }

@@ -1,4 +1,4 @@
-// Generates a story (a random test case) from a seed: a cluster topology, user actions and concurrent faults.
+// Generates a test case from a seed: a cluster topology, user actions and concurrent faults.
 // At the end, all faults heal and the cluster is given time to converge.
 
 import { seconds } from '../../simulator/micros.ts'
@@ -13,8 +13,8 @@ import {
 import { WORKLOAD_FEATURES } from './manifests.ts'
 import type { Profile } from './profiles.ts'
 import { Random } from './random.ts'
-import type { Step, Story, Topology } from './story.ts'
-import { collectRecoveries, computeHealTime } from './story.ts'
+import type { Step, TestCase, Topology } from './test-case.ts'
+import { collectRecoveries, computeHealTime } from './test-case.ts'
 import { createGeneratorState, generateAction, getActionWeights, listActionNames } from './workload.ts'
 
 const STARTUP_MILLIS = 20_000
@@ -33,7 +33,7 @@ const QUIET_MILLIS = 60_000
  */
 const RECOVERY_DELAYS_MILLIS = [10_000, 40_000] as const
 
-/** The part of a story without user actions or faults. */
+/** The part of a test case without user actions or faults. */
 const INACTIVE_MILLIS = STARTUP_MILLIS + CONVERGE_MILLIS + QUIET_MILLIS
 
 /**
@@ -41,11 +41,11 @@ const INACTIVE_MILLIS = STARTUP_MILLIS + CONVERGE_MILLIS + QUIET_MILLIS
  */
 const MAX_USER_STEPS = 45
 
-/** The minimum story duration, which leaves 30 seconds for actions and faults. */
-export const MIN_STORY_MICROS = seconds(INACTIVE_MILLIS / 1000 + 30)
+/** The minimum test case duration, which leaves 30 seconds for actions and faults. */
+export const MIN_DURATION_MICROS = seconds(INACTIVE_MILLIS / 1000 + 30)
 
-/** @param durationMicros the maximum duration of the story, in virtual time */
-export function generateStory(seed: number, profile: Profile, durationMicros: number): Story {
+/** @param durationMicros the maximum duration of the test case, in virtual time */
+export function generateTestCase(seed: number, profile: Profile, durationMicros: number): TestCase {
   const random = new Random(seed, profile.name)
   const baseTopology: Topology = {
     controlPlanes: profile.controlPlanes ?? 1,
@@ -62,9 +62,13 @@ export function generateStory(seed: number, profile: Profile, durationMicros: nu
   const faultSteps = generateFaultSteps(random, topology, profile, activeMillis)
   const steps = sortByTime([...userSteps, ...faultSteps])
   const lastHealMillis = Math.min(activeMillis, computeHealTime({ steps }))
-  const recoveries = collectRecoveries([...userSteps, ...faultSteps]).flatMap((storyAction, index) =>
+  const recoveries = collectRecoveries([...userSteps, ...faultSteps]).flatMap((testCaseAction, index) =>
     RECOVERY_DELAYS_MILLIS.map(
-      (delay): Step => ({ at: lastHealMillis + delay + index * 100, action: storyAction, isRecovery: true }),
+      (delay): Step => ({
+        at: lastHealMillis + delay + index * 100,
+        action: testCaseAction,
+        isRecovery: true,
+      }),
     ),
   )
   const end = lastHealMillis + CONVERGE_MILLIS + QUIET_MILLIS
@@ -97,14 +101,14 @@ function generateUserSteps(random: Random, topology: Topology, activeMillis: num
     at += random.logUniform(1, pause * 2)
   ) {
     const action = steps.length === 0 ? 'create-deployment' : random.pickWeighted(weights)
-    const storyAction = action === undefined ? undefined : generateAction(action, workload)
-    if (storyAction !== undefined) steps.push({ at, action: storyAction })
+    const testCaseAction = action === undefined ? undefined : generateAction(action, workload)
+    if (testCaseAction !== undefined) steps.push({ at, action: testCaseAction })
   }
   return steps
 }
 
 /**
- * These faults only affect application traffic, which stories don't send. The randomized diagnosis tests
+ * These faults only affect application traffic, which test cases don't send. The randomized diagnosis tests
  * cover them.
  */
 export const PACKET_FAULTS = ['vxlan-blocked', 'flanneld-down', 'br-netfilter-off']
@@ -137,7 +141,7 @@ function generateFaultSteps(
 }
 
 /**
- * Returns a function that samples fault times. Some stories spread faults uniformly and others group them in
+ * Returns a function that samples fault times. Some test cases spread faults uniformly and others group them in
  * bursts, because overlapping faults reveal the most bugs.
  */
 function createFaultTimeSampler(random: Random, activeMillis: number): () => number {

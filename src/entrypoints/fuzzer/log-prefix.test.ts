@@ -5,9 +5,9 @@ import { runScenario } from '../../session/headless.ts'
 import { log } from '../../session/readers/log/index.ts'
 import { sampleRows } from '../../session/testing/sample.ts'
 import { lazyCode } from '../backend/lazy-code.ts'
-import { generateStory, MIN_STORY_MICROS } from './generate.ts'
+import { generateTestCase, MIN_DURATION_MICROS } from './generate.ts'
 import { profiles } from './profiles.ts'
-import { storyToScenario } from './story.ts'
+import { testCaseToScenario } from './test-case.ts'
 
 const PROFILES = [...profiles.values()]
 /** One seed for each profile. */
@@ -20,10 +20,13 @@ test.each(sampleRows(SEEDS, SEEDS.length))(
   'seed %i: the earlier log is a prefix of the later log',
   (seed) => {
     const profile = PROFILES[(seed - 1) % PROFILES.length]!
-    const scenario = storyToScenario(generateStory(seed, profile, MIN_STORY_MICROS + EXTRA_DURATION_MICROS), {
-      en: '',
-      'zh-CN': '',
-    })
+    const scenario = testCaseToScenario(
+      generateTestCase(seed, profile, MIN_DURATION_MICROS + EXTRA_DURATION_MICROS),
+      {
+        en: '',
+        'zh-CN': '',
+      },
+    )
     const { session } = runScenario(scenario, lazyCode, { until: END_MICROS })
     const fullLog = log(session)
     // Stop the second run at the middle entry, to expose any log entry that depends on later events.

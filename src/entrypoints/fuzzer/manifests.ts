@@ -3,7 +3,7 @@
 // after a final scale-down.
 import { stringify } from 'yaml'
 import type { Random } from './random.ts'
-import type { StoryAction } from './story.ts'
+import type { TestCaseAction } from './test-case.ts'
 
 export type WorkloadFeature =
   | 'probes'
@@ -218,7 +218,7 @@ export const buildConfigMap = (name: string, value: number, finalizers: readonly
 })
 
 /** Returns the action `kubectl VERB -f FILE` for a file containing one object. */
-export function buildFileAction(verb: string, name: string, object: object): StoryAction {
+export function buildFileAction(verb: string, name: string, object: object): TestCaseAction {
   const file = `${name}.yaml`
   return { kubectl: `${verb} -f ${file}`, files: { [file]: stringify(object) } }
 }

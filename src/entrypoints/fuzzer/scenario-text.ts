@@ -1,13 +1,13 @@
-// Serializes a failing story (a fuzzer test case) as a scenario file for `vitrine run` and the web app.
+// Serializes a failing test case as a scenario file for `vitrine run` and the web app.
 import { stringify } from 'yaml'
 import type { Violation } from '../../checks/check.ts'
-import type { Story } from './story.ts'
-import { storyToScenario } from './story.ts'
+import type { TestCase } from './test-case.ts'
+import { testCaseToScenario } from './test-case.ts'
 
-export function formatScenarioYaml(story: Story, { check, at, message }: Violation): string {
+export function formatScenarioYaml(testCase: TestCase, { check, at, message }: Violation): string {
   const time = `${(at / 1e6).toFixed(6)} s`
   return stringify(
-    storyToScenario(story, {
+    testCaseToScenario(testCase, {
       en: `At ${time} the check ${check} fails: ${message}`,
       'zh-CN': `在 ${time}，检查 ${check} 不成立：${message}`,
     }),

@@ -1,4 +1,4 @@
-// Generates the kubectl actions of a story (a random test case). They reuse a small set of names, so the same
+// Generates the kubectl actions of a test case. They reuse a small set of names, so the same
 // objects are created, updated, deleted and recreated while faults are active. An action's `recovery` runs at
 // the end, so that the cluster can converge.
 import {
@@ -24,9 +24,9 @@ import {
   omitFeature,
 } from './manifests.ts'
 import type { Random } from './random.ts'
-import type { StoryAction, Topology } from './story.ts'
+import type { TestCaseAction, Topology } from './test-case.ts'
 
-/** The generator's state: the story's settings, and the names of the objects created so far. */
+/** The generator's state: the test case's settings, and the names of the objects created so far. */
 export interface GeneratorState {
   readonly random: Random
   readonly topology: Topology
@@ -44,7 +44,7 @@ export interface GeneratorState {
   readonly services: Set<string>
 }
 
-type ActionGenerator = (state: GeneratorState) => StoryAction | undefined
+type ActionGenerator = (state: GeneratorState) => TestCaseAction | undefined
 
 const DEPLOYMENTS = ['web', 'api', 'db'] as const
 const REPLICA_SETS = ['front', 'back'] as const
@@ -97,7 +97,7 @@ export const getActionWeights = (names: readonly string[]): ReadonlyMap<string, 
   new Map(names.map((name) => [name, ACTIONS[name]?.weight ?? 0]))
 
 /** Generates the named action. Returns undefined if there is no object to apply it to. */
-export const generateAction = (name: string, state: GeneratorState): StoryAction | undefined =>
+export const generateAction = (name: string, state: GeneratorState): TestCaseAction | undefined =>
   ACTIONS[name]?.action(state)
 
 export const createGeneratorState = (
@@ -128,11 +128,14 @@ function chooseSize({ random, topology, features }: GeneratorState): WorkloadSiz
   }
 }
 
-function getScaleDownRecovery({ features }: GeneratorState, target: string): Pick<StoryAction, 'recovery'> {
+function getScaleDownRecovery(
+  { features }: GeneratorState,
+  target: string,
+): Pick<TestCaseAction, 'recovery'> {
   return features.includes('heavy') ? { recovery: { kubectl: `scale ${target} --replicas=1` } } : {}
 }
 
-function createDeployment(state: GeneratorState): StoryAction {
+function createDeployment(state: GeneratorState): TestCaseAction {
   const name = state.random.pick(DEPLOYMENTS)
   const verb = state.random.chance(0.3) ? 'create' : 'apply'
   state.deployments.add(name)
@@ -141,14 +144,14 @@ function createDeployment(state: GeneratorState): StoryAction {
   return { ...buildFileAction(verb, name, object), ...getScaleDownRecovery(state, `deployment ${name}`) }
 }
 
-function changeDeployment({ random, deployments }: GeneratorState): StoryAction | undefined {
+function changeDeployment({ random, deployments }: GeneratorState): TestCaseAction | undefined {
   const name = random.pick([...deployments])
   return name === undefined
     ? undefined
     : { kubectl: `set image deployment/${name} main=${chooseImage(random)}` }
 }
 
-function scaleDeployment(state: GeneratorState): StoryAction | undefined {
+function scaleDeployment(state: GeneratorState): TestCaseAction | undefined {
   const name = state.random.pick([...state.deployments])
   if (name === undefined) return undefined
   const kubectl = `scale deployment ${name} --replicas=${chooseSize(state).replicas}`
@@ -158,26 +161,26 @@ function scaleDeployment(state: GeneratorState): StoryAction | undefined {
 const chooseCascadeFlag = (random: Random): string =>
   random.pick(['', '', ' --cascade=foreground', ' --cascade=orphan'] as const)
 
-function deleteDeployment({ random, deployments }: GeneratorState): StoryAction | undefined {
+function deleteDeployment({ random, deployments }: GeneratorState): TestCaseAction | undefined {
   const name = random.pick([...deployments])
   if (name === undefined) return undefined
   deployments.delete(name)
   return { kubectl: `delete deployment ${name}${chooseCascadeFlag(random)}` }
 }
 
-function undoRollout({ random, deployments }: GeneratorState): StoryAction | undefined {
+function undoRollout({ random, deployments }: GeneratorState): TestCaseAction | undefined {
   const name = random.pick([...deployments])
   return name === undefined ? undefined : { kubectl: `rollout undo deployment/${name}` }
 }
 
-function breakRollout({ random, deployments }: GeneratorState): StoryAction | undefined {
+function breakRollout({ random, deployments }: GeneratorState): TestCaseAction | undefined {
   const name = random.pick([...deployments])
   if (name === undefined) return undefined
   const line = `set image deployment/${name} main=`
   return { kubectl: `${line}registry.invalid/none:1`, recovery: { kubectl: `${line}nginx:1.29` } }
 }
 
-function createReplicaSet(state: GeneratorState): StoryAction {
+function createReplicaSet(state: GeneratorState): TestCaseAction {
   const name = state.random.pick(REPLICA_SETS)
   state.replicaSets.add(name)
   const object = buildReplicaSet(state.random, name, state.features, chooseSize(state))
@@ -187,14 +190,14 @@ function createReplicaSet(state: GeneratorState): StoryAction {
   }
 }
 
-function scaleReplicaSet(state: GeneratorState): StoryAction | undefined {
+function scaleReplicaSet(state: GeneratorState): TestCaseAction | undefined {
   const name = state.random.pick([...state.replicaSets])
   if (name === undefined) return undefined
   const kubectl = `scale replicaset ${name} --replicas=${chooseSize(state).replicas}`
   return { kubectl, ...getScaleDownRecovery(state, `replicaset ${name}`) }
 }
 
-function deleteReplicaSet({ random, replicaSets }: GeneratorState): StoryAction | undefined {
+function deleteReplicaSet({ random, replicaSets }: GeneratorState): TestCaseAction | undefined {
   const name = random.pick([...replicaSets])
   if (name === undefined) return undefined
   replicaSets.delete(name)
@@ -202,23 +205,23 @@ function deleteReplicaSet({ random, replicaSets }: GeneratorState): StoryAction 
 }
 
 /** Creates a DaemonSet, a Job or a StatefulSet. */
-function createOtherWorkload(state: GeneratorState): StoryAction {
+function createOtherWorkload(state: GeneratorState): TestCaseAction {
   const kind = state.random.pick(WORKLOAD_KINDS) ?? 'StatefulSet'
   const name = kind.toLowerCase()
   const object = buildWorkload(state.random, kind, omitFeature(state.features, 'heavy'), chooseSize(state))
   return buildFileAction('create', name, object)
 }
 
-function deleteOtherWorkload({ random }: GeneratorState): StoryAction {
+function deleteOtherWorkload({ random }: GeneratorState): TestCaseAction {
   const name = (random.pick(WORKLOAD_KINDS) ?? 'StatefulSet').toLowerCase()
   return { kubectl: `delete ${name} ${name}${chooseCascadeFlag(random)}` }
 }
 
-function scaleStatefulSet({ random }: GeneratorState): StoryAction {
+function scaleStatefulSet({ random }: GeneratorState): TestCaseAction {
   return { kubectl: `scale statefulset statefulset --replicas=${random.integer(0, 4)}` }
 }
 
-function changeReplicationController(state: GeneratorState): StoryAction {
+function changeReplicationController(state: GeneratorState): TestCaseAction {
   const { random } = state
   const name = 'classic'
   if (random.chance(0.3)) return { kubectl: `delete rc ${name}${chooseCascadeFlag(random)}` }
@@ -233,12 +236,12 @@ function changeReplicationController(state: GeneratorState): StoryAction {
 }
 
 /** Creates a CronJob that runs every minute. Its Jobs may take longer than that. */
-function createCronJob({ random }: GeneratorState): StoryAction {
+function createCronJob({ random }: GeneratorState): TestCaseAction {
   const recovery = { kubectl: 'delete cronjob tick --ignore-not-found' }
   return { ...buildFileAction('create', 'tick', buildCronJob(random, 'tick')), recovery }
 }
 
-function autoscale({ random, deployments }: GeneratorState): StoryAction | undefined {
+function autoscale({ random, deployments }: GeneratorState): TestCaseAction | undefined {
   const name = random.pick([...deployments])
   if (name === undefined) return undefined
   const kubectl = `autoscale deployment ${name} --min=1 --max=${random.integer(1, 3)} --cpu-percent=80`
@@ -249,7 +252,7 @@ function changeDisruptionBudget({
   random,
   deployments,
   replicaSets,
-}: GeneratorState): StoryAction | undefined {
+}: GeneratorState): TestCaseAction | undefined {
   const app = random.pick([...deployments, ...replicaSets])
   if (app === undefined) return undefined
   if (random.chance(0.2)) return { kubectl: `delete pdb ${app}` }
@@ -258,13 +261,13 @@ function changeDisruptionBudget({
 }
 
 /** Creates a Pod that requests most of a node, which forces the scheduler to preempt other Pods. */
-function createPriorityPod({ random }: GeneratorState): StoryAction {
+function createPriorityPod({ random }: GeneratorState): TestCaseAction {
   const name = random.pick(['urgent', 'important-1', 'important-2', 'important-3'] as const)
   const recovery = { kubectl: `delete pod ${name} --wait=false --ignore-not-found` }
   return { ...buildFileAction('apply', name, buildPriorityPod(random, name)), recovery }
 }
 
-function changeSigningRequest({ random }: GeneratorState): StoryAction {
+function changeSigningRequest({ random }: GeneratorState): TestCaseAction {
   const name = random.pick(['ann', 'bob'] as const)
   const verb = random.pick(['create', 'create', 'approve', 'approve', 'deny', 'delete'] as const)
   if (verb === 'create') return buildFileAction('create', name, buildSigningRequest(name))
@@ -272,7 +275,7 @@ function changeSigningRequest({ random }: GeneratorState): StoryAction {
 }
 
 /** Changes a ClusterRole that is aggregated into `view`, and therefore into `edit` and `admin`. */
-function changeRole({ random }: GeneratorState): StoryAction {
+function changeRole({ random }: GeneratorState): TestCaseAction {
   if (random.chance(0.3)) return { kubectl: 'delete clusterrole more-to-view' }
   return buildFileAction(
     'apply',
@@ -281,24 +284,24 @@ function changeRole({ random }: GeneratorState): StoryAction {
   )
 }
 
-function changeCustomResource({ random }: GeneratorState): StoryAction {
+function changeCustomResource({ random }: GeneratorState): TestCaseAction {
   if (random.chance(0.3)) return { kubectl: 'delete crd crontabs.stable.example.com --wait=false' }
   if (random.chance(0.5)) return buildFileAction('apply', 'crontab-kind', buildCrd())
   return buildFileAction('apply', 'crontab', buildCustomResource(random))
 }
 
-function changeNetworkPolicy({ random }: GeneratorState): StoryAction {
+function changeNetworkPolicy({ random }: GeneratorState): TestCaseAction {
   if (random.chance(0.3)) return { kubectl: 'delete networkpolicy closed' }
   return buildFileAction('apply', 'closed', buildNetworkPolicy(random.pick(DEPLOYMENTS)))
 }
 
 /** Creates or deletes a quota that tracks usage but is too large to ever reject a request. */
-function changeQuota({ random }: GeneratorState): StoryAction {
+function changeQuota({ random }: GeneratorState): TestCaseAction {
   if (random.chance(0.3)) return { kubectl: 'delete quota room' }
   return { kubectl: 'create quota room --hard=pods=500,count/configmaps=100,count/deployments.apps=100' }
 }
 
-function createPod({ random, pods, features }: GeneratorState): StoryAction {
+function createPod({ random, pods, features }: GeneratorState): TestCaseAction {
   const name = random.pick(POD_NAMES)
   pods.add(name)
   return buildFileAction('create', name, buildPod(random, name, features, random.integer(1, 6) * 10))
@@ -307,14 +310,14 @@ function createPod({ random, pods, features }: GeneratorState): StoryAction {
 const chooseGraceFlags = (random: Random): string =>
   random.pick(['', '', ' --grace-period=3', ' --now', ' --force', ' --grace-period=0 --force'] as const)
 
-function deletePod({ random, pods }: GeneratorState): StoryAction | undefined {
+function deletePod({ random, pods }: GeneratorState): TestCaseAction | undefined {
   const name = random.pick([...pods])
   if (name === undefined) return undefined
   pods.delete(name)
   return { kubectl: `delete pod ${name}${chooseGraceFlags(random)}` }
 }
 
-function deletePods({ random, deployments, replicaSets }: GeneratorState): StoryAction | undefined {
+function deletePods({ random, deployments, replicaSets }: GeneratorState): TestCaseAction | undefined {
   const app = random.pick([...deployments, ...replicaSets])
   return app === undefined ? undefined : { kubectl: `delete pods -l app=${app}${chooseGraceFlags(random)}` }
 }
@@ -323,7 +326,7 @@ function deletePods({ random, deployments, replicaSets }: GeneratorState): Story
  * Relabels a workload's Pods, so that its controller releases and replaces them. The released Pods are
  * deleted at the end.
  */
-function releasePods({ random, deployments, replicaSets }: GeneratorState): StoryAction | undefined {
+function releasePods({ random, deployments, replicaSets }: GeneratorState): TestCaseAction | undefined {
   const app = random.pick([...deployments, ...replicaSets])
   if (app === undefined) return undefined
   const recovery = { kubectl: 'delete pods -l app=released --wait=false' }
@@ -335,21 +338,21 @@ function createService({
   services,
   deployments,
   replicaSets,
-}: GeneratorState): StoryAction | undefined {
+}: GeneratorState): TestCaseAction | undefined {
   const app = random.pick([...deployments, ...replicaSets])
   if (app === undefined) return undefined
   services.add(app)
   return buildFileAction('create', `service-${app}`, buildService(app, app, random))
 }
 
-function deleteService({ random, services }: GeneratorState): StoryAction | undefined {
+function deleteService({ random, services }: GeneratorState): TestCaseAction | undefined {
   const name = random.pick([...services])
   if (name === undefined) return undefined
   services.delete(name)
   return { kubectl: `delete service ${name}` }
 }
 
-function writeConfigMap({ random, configMaps }: GeneratorState): StoryAction {
+function writeConfigMap({ random, configMaps }: GeneratorState): TestCaseAction {
   const name = random.pick(CONFIG_MAPS)
   configMaps.add(name)
   const value = random.integer(1, 1_000_000)
@@ -361,7 +364,7 @@ function writeConfigMap({ random, configMaps }: GeneratorState): StoryAction {
   }
 }
 
-function deleteConfigMap({ random, configMaps }: GeneratorState): StoryAction | undefined {
+function deleteConfigMap({ random, configMaps }: GeneratorState): TestCaseAction | undefined {
   const name = random.pick([...configMaps])
   if (name === undefined) return undefined
   configMaps.delete(name)
@@ -371,26 +374,26 @@ function deleteConfigMap({ random, configMaps }: GeneratorState): StoryAction | 
 const chooseNode = ({ random, topology }: GeneratorState): string =>
   `node-${random.integer(1, topology.nodes)}`
 
-function cordon(state: GeneratorState): StoryAction {
+function cordon(state: GeneratorState): TestCaseAction {
   const node = chooseNode(state)
   const recovery = { kubectl: `uncordon ${node}` }
   return state.random.chance(0.5) ? { kubectl: `cordon ${node}`, recovery } : recovery
 }
 
-function drain(state: GeneratorState): StoryAction {
+function drain(state: GeneratorState): TestCaseAction {
   const node = chooseNode(state)
   const kubectl = `drain ${node} --ignore-daemonsets --force --delete-emptydir-data --timeout=60s`
   return { kubectl, recovery: { kubectl: `uncordon ${node}` } }
 }
 
-function taint(state: GeneratorState): StoryAction {
+function taint(state: GeneratorState): TestCaseAction {
   const node = chooseNode(state)
   const effect = state.random.pick(['NoSchedule', 'PreferNoSchedule', 'NoExecute'] as const)
   const kubectl = `taint node ${node} maintenance=yes:${effect} --overwrite`
   return { kubectl, recovery: { kubectl: `taint node ${node} maintenance-` } }
 }
 
-function listResources({ random }: GeneratorState): StoryAction {
+function listResources({ random }: GeneratorState): TestCaseAction {
   const kind = random.pick([
     'pods',
     'nodes',
@@ -403,7 +406,7 @@ function listResources({ random }: GeneratorState): StoryAction {
 }
 
 /** Creates or deletes a namespace, or applies a Deployment in it. */
-function changeNamespace({ random, features, topology }: GeneratorState): StoryAction {
+function changeNamespace({ random, features, topology }: GeneratorState): TestCaseAction {
   const name = 'team'
   if (random.chance(0.4)) return { kubectl: `delete namespace ${name}` }
   if (random.chance(0.5)) return { kubectl: `create namespace ${name}` }

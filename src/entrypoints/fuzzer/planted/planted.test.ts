@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { parse } from '../../../../scripts/lint/source-tree.ts'
 import { checks } from '../../../checks/index.ts'
 import { profiles } from '../profiles.ts'
-import { INVARIANT_CHECK } from '../run-story.ts'
+import { INVARIANT_CHECK } from '../run-test-case.ts'
 import { applyBug } from './apply.ts'
 import { plantedBugs } from './index.ts'
 

@@ -1,4 +1,4 @@
-// Runs stories (the fuzzer's random test cases) and tests the guarantees of the root-cause diagnosis on them.
+// Runs test cases and tests the guarantees of the root-cause diagnosis on them.
 // Symptoms are derived directly from the projected cluster state, independently of the diagnosis code.
 import { isDeepStrictEqual } from 'node:util'
 import { CommandError } from '../../../session/input/command-error.ts'
@@ -13,14 +13,14 @@ import { Session } from '../../../session/session.ts'
 import { createWorld } from '../../../session/world.ts'
 import { lazyCode } from '../../backend/lazy-code.ts'
 import { buildInventory, chooseFault, getFaultWeights, listFaultNames } from '../fault-choice.ts'
-import { generateStory } from '../generate.ts'
+import { generateTestCase } from '../generate.ts'
 import { profiles } from '../profiles.ts'
 import { Random } from '../random.ts'
-import type { Story, StoryAction } from '../story.ts'
-import { storyToScenario } from '../story.ts'
+import type { TestCase, TestCaseAction } from '../test-case.ts'
+import { testCaseToScenario } from '../test-case.ts'
 
 const SECOND = 1_000_000
-const STORY_MICROS = 620 * SECOND
+const TEST_CASE_MICROS = 620 * SECOND
 const POLL_INTERVAL_SECONDS = 10
 const PERSISTENT_SYMPTOM_SECONDS = 120
 /** For this long after a fault ends or a Pod starts, the cluster may still be recovering. */
@@ -82,12 +82,12 @@ class HistoryRunner {
   private symptomStartTimes = new Map<string, number>()
   private lostRequests = 0
 
-  constructor(story: Story, outcome: Outcome) {
-    const scenario = { ...storyToScenario(story, { en: '', 'zh-CN': '' }), chapters: [] }
+  constructor(testCase: TestCase, outcome: Outcome) {
+    const scenario = { ...testCaseToScenario(testCase, { en: '', 'zh-CN': '' }), chapters: [] }
     this.session = new Session({
       scenario,
-      seed: story.seed,
-      world: createWorld(scenario, story.seed, lazyCode),
+      seed: testCase.seed,
+      world: createWorld(scenario, testCase.seed, lazyCode),
     })
     this.outcome = outcome
   }
@@ -106,7 +106,7 @@ class HistoryRunner {
       )
   }
 
-  perform(action: StoryAction): void {
+  perform(action: TestCaseAction): void {
     try {
       if ('fault' in action) this.session.fault(action.fault)
       else this.session.kubectl(action.kubectl, action.files ?? {})
@@ -219,15 +219,15 @@ class HistoryRunner {
   }
 }
 
-/** Runs a fuzzer story with all of its workloads and faults. */
-function runFullStory(story: Story, outcome: Outcome): void {
-  const runner = new HistoryRunner(story, outcome)
+/** Runs a fuzzer test case with all of its workloads and faults. */
+function runFullTestCase(testCase: TestCase, outcome: Outcome): void {
+  const runner = new HistoryRunner(testCase, outcome)
   const { session } = runner
-  const pollSteps = Array.from({ length: story.endMillis / 1000 / POLL_INTERVAL_SECONDS }, (_, index) => ({
+  const pollSteps = Array.from({ length: testCase.endMillis / 1000 / POLL_INTERVAL_SECONDS }, (_, index) => ({
     at: (index + 1) * POLL_INTERVAL_SECONDS * 1000,
     action: null,
   }))
-  for (const { at, action } of [...story.steps, ...pollSteps].toSorted((a, b) => a.at - b.at)) {
+  for (const { at, action } of [...testCase.steps, ...pollSteps].toSorted((a, b) => a.at - b.at)) {
     session.goTo(Math.max(session.cursor, session.start + at * 1000))
     if (action !== null) runner.perform(action)
     else runner.checkPersistentSymptoms()
@@ -239,9 +239,9 @@ function runFullStory(story: Story, outcome: Outcome): void {
 }
 
 /** Injects one persistent fault into a cluster that is serving traffic, and then starts a rollout. */
-function runSingleFault(story: Story, outcome: Outcome): void {
-  const runner = new HistoryRunner(story, outcome)
-  const random = new Random(story.seed, 'one fault')
+function runSingleFault(testCase: TestCase, outcome: Outcome): void {
+  const runner = new HistoryRunner(testCase, outcome)
+  const random = new Random(testCase.seed, 'one fault')
   runner.perform({ kubectl: 'create deployment web --image=nginx:1.29 --replicas=3' })
   runner.advance(1)
   runner.perform({ kubectl: 'expose deployment web --port=80' })
@@ -250,7 +250,7 @@ function runSingleFault(story: Story, outcome: Outcome): void {
   runner.advance(5)
   runner.checkHealthy()
   const name = random.pickWeighted(getFaultWeights(listFaultNames())) ?? ''
-  const { for: duration, ...fault } = chooseFault(random, name, buildInventory(story.topology), [
+  const { for: duration, ...fault } = chooseFault(random, name, buildInventory(testCase.topology), [
     'etcd',
     'control-plane',
     'node',
@@ -287,8 +287,8 @@ export function diagnoseHistory(seed: number): Outcome {
   const allProfiles = [...profiles.values()]
   const profile = allProfiles[seed % allProfiles.length]
   if (profile === undefined) throw new Error('there is no profile')
-  const story = generateStory(seed, profile, STORY_MICROS)
-  runFullStory(story, outcome)
-  runSingleFault(story, outcome)
+  const testCase = generateTestCase(seed, profile, TEST_CASE_MICROS)
+  runFullTestCase(testCase, outcome)
+  runSingleFault(testCase, outcome)
   return outcome
 }

@@ -1,5 +1,5 @@
-// Runs a story (a fuzzer test case) and its checks directly on the simulator, as fast as possible and without
-// recording. The result is identical to running the story's scenario in a session.
+// Runs a test case and its checks directly on the simulator, as fast as possible and without
+// recording. The result is identical to running the test case's scenario in a session.
 import type { Violation } from '../../checks/check.ts'
 import { CheckSuite } from '../../checks/index.ts'
 import { performCommand } from '../../session/commands/commands.ts'
@@ -10,7 +10,7 @@ import { SimulationFailure } from '../../simulator/simulation-failure.ts'
 import { Simulator } from '../../simulator/simulator.ts'
 import type { LocalEvent, TraceEvent } from '../../simulator/trace.ts'
 import { lazyCode } from '../backend/lazy-code.ts'
-import type { Story, StoryAction } from './story.ts'
+import type { TestCase, TestCaseAction } from './test-case.ts'
 
 /**
  * Events that most checks don't need. To save time, processes emit them only if a check or listener consumes
@@ -22,7 +22,7 @@ const DETAIL_EVENTS: readonly LocalEvent['type'][] = [
 ]
 
 /**
- * A typical story delivers about 200,000 queued events, so exceeding this limit indicates an infinite loop.
+ * A typical test case delivers about 200,000 queued events, so exceeding this limit indicates an infinite loop.
  */
 const MAX_DELIVERIES = 5_000_000
 
@@ -32,7 +32,7 @@ export const INVARIANT_CHECK = 'invariant'
 export interface Outcome {
   /** The first violation, or undefined if all checks passed. */
   readonly violation: Violation | undefined
-  /** The virtual time of the story, in microseconds. */
+  /** The virtual time of the test case, in microseconds. */
   readonly virtualMicros: number
   /** Eight hexadecimal digits. Null unless requested. */
   readonly digest: string | null
@@ -42,7 +42,7 @@ export interface Outcome {
   readonly rejectedSteps: readonly number[]
 }
 
-export interface RunStoryOptions {
+export interface RunTestCaseOptions {
   /** Called for every event, in addition to the checks. */
   readonly onEvent?: (event: TraceEvent, digest: number) => void
   /** Names of the checks to run. Default: all. */
@@ -60,20 +60,20 @@ export interface RunStoryOptions {
 const MAX_IDLE_WAIT_MICROS = 2_000_000
 const IDLE_MICROS = 10_000
 
-class StoryRunner {
+class TestCaseRunner {
   violation: Violation | undefined
   readonly rejectedSteps: number[] = []
   readonly simulator: Simulator
   private readonly suite: CheckSuite
-  private readonly story: Story
+  private readonly testCase: TestCase
   private readonly until: number
 
-  constructor(story: Story, options: RunStoryOptions) {
+  constructor(testCase: TestCase, options: RunTestCaseOptions) {
     const { onEvent, checks, until = Number.MAX_SAFE_INTEGER, digests = onEvent !== undefined } = options
-    this.story = story
+    this.testCase = testCase
     this.until = until
     this.suite = new CheckSuite(checks)
-    const world = createWorld({ topology: story.topology, chapters: [] }, story.seed, lazyCode)
+    const world = createWorld({ topology: testCase.topology, chapters: [] }, testCase.seed, lazyCode)
     this.simulator = new Simulator({
       ...world.options,
       ignoredEventTypes: new Set(
@@ -90,24 +90,24 @@ class StoryRunner {
   }
 
   run(): void {
-    const { story } = this
-    const start = story.startupMillis * 1000
+    const { testCase } = this
+    const start = testCase.startupMillis * 1000
     // Match a session, which starts its first chapter one microsecond after the last observed time.
     this.advance(start)
     this.advance(start + 1)
-    let storyMillis = 0
+    let testCaseMillis = 0
     let virtualMicros = start + 1
-    for (const [index, { at, action }] of story.steps.entries()) {
-      if (at > storyMillis) {
-        virtualMicros += (at - storyMillis) * 1000
-        storyMillis = at
+    for (const [index, { at, action }] of testCase.steps.entries()) {
+      if (at > testCaseMillis) {
+        virtualMicros += (at - testCaseMillis) * 1000
+        testCaseMillis = at
         this.advance(virtualMicros)
       }
       if (this.shouldStop()) return
       this.perform(index, action)
     }
-    this.advance(virtualMicros + (story.endMillis - storyMillis) * 1000)
-    if (this.shouldStop() || !story.mustConverge) return
+    this.advance(virtualMicros + (testCase.endMillis - testCaseMillis) * 1000)
+    if (this.shouldStop() || !testCase.mustConverge) return
     this.advanceUntilIdle()
     if (!this.shouldStop()) this.violation = this.suite.checkSettled(this.simulator)[0]
   }
@@ -129,7 +129,7 @@ class StoryRunner {
     return this.violation !== undefined || this.simulator.now > this.until
   }
 
-  private perform(index: number, action: StoryAction): void {
+  private perform(index: number, action: TestCaseAction): void {
     try {
       if ('fault' in action) performCommand(this.simulator, { do: 'fault', spec: action.fault, as: null })
       else performCommand(this.simulator, { do: 'kubectl', line: action.kubectl, files: action.files ?? {} })
@@ -159,8 +159,8 @@ class StoryRunner {
   }
 }
 
-export function runStory(story: Story, options: RunStoryOptions = {}): Outcome {
-  const runner = new StoryRunner(story, options)
+export function runTestCase(testCase: TestCase, options: RunTestCaseOptions = {}): Outcome {
+  const runner = new TestCaseRunner(testCase, options)
   let violation: Violation | undefined
   try {
     runner.run()

@@ -1,4 +1,4 @@
-// A story is the test case generated from a seed, as plain data. It resembles a scenario but uses absolute
+// A test case is generated from a seed, as plain data. It resembles a scenario but uses absolute
 // times instead of waits, so a step can be removed without shifting later ones.
 
 import { parseDuration } from '../../cluster/api/formats/duration.ts'
@@ -13,23 +13,23 @@ export interface Topology extends MachineOptions {
   readonly nodes: number
 }
 
-export type StoryAction = (
+export type TestCaseAction = (
   | { readonly kubectl: string; readonly files?: Readonly<Record<string, string>> }
   | { readonly fault: FaultSpec }
 ) & {
   /** An action that must run after all faults have healed for the cluster to converge. */
-  readonly recovery?: StoryAction
+  readonly recovery?: TestCaseAction
 }
 
-/** An action, with its time in milliseconds after the story's start. */
+/** An action, with its time in milliseconds after the test case's start. */
 export interface Step {
   readonly at: number
-  readonly action: StoryAction
+  readonly action: TestCaseAction
   /** True for a recovery action. It is removed together with the steps that need it. */
   readonly isRecovery?: true
 }
 
-export interface Story {
+export interface TestCase {
   readonly seed: number
   readonly profile: string
   readonly topology: Topology
@@ -37,22 +37,22 @@ export interface Story {
   readonly startupMillis: number
   /** Sorted by time. */
   readonly steps: readonly Step[]
-  /** The end of the story, in milliseconds after its start. */
+  /** The end of the test case, in milliseconds after its start. */
   readonly endMillis: number
   /** True if the cluster must have reached a steady state by the end. */
   readonly mustConverge: boolean
 }
 
 /** Returns the time in milliseconds by which all actions have run and all faults have healed. */
-export function computeHealTime(story: Pick<Story, 'steps'>): number {
+export function computeHealTime(testCase: Pick<TestCase, 'steps'>): number {
   let last = 0
-  for (const step of story.steps) last = Math.max(last, computeStepEnd(step))
+  for (const step of testCase.steps) last = Math.max(last, computeStepEnd(step))
   return last
 }
 
 /** The recovery actions that these steps need, without duplicates. */
-export function collectRecoveries(steps: readonly Step[]): readonly StoryAction[] {
-  const recoveries = new Map<string, StoryAction>()
+export function collectRecoveries(steps: readonly Step[]): readonly TestCaseAction[] {
+  const recoveries = new Map<string, TestCaseAction>()
   for (const { action } of steps)
     if (action.recovery !== undefined) recoveries.set(JSON.stringify(action.recovery), action.recovery)
   return [...recoveries.values()]
@@ -75,7 +75,7 @@ function computeStepEnd({ at, action }: Step): number {
 }
 
 /** Converts the steps to scenario operations, inserting waits between them. */
-function toOperations({ steps, endMillis }: Pick<Story, 'steps' | 'endMillis'>): Operation[] {
+function toOperations({ steps, endMillis }: Pick<TestCase, 'steps' | 'endMillis'>): Operation[] {
   const operations: Operation[] = []
   let now = 0
   for (const { at, action } of steps) {
@@ -91,37 +91,37 @@ function toOperations({ steps, endMillis }: Pick<Story, 'steps' | 'endMillis'>):
   return operations
 }
 
-/** Extra time, so that the chapter never ends before the story. */
+/** Extra time, so that the chapter never ends before the test case. */
 const TIMEOUT_MARGIN_MILLIS = 60_000
 
 const inBothLanguages = (text: string): { en: string; 'zh-CN': string } => ({ en: text, 'zh-CN': text })
 
-/** Converts a story to a single-chapter scenario in which steps run at exactly the story's times. */
-export function storyToScenario(story: Story, about: LocalizedText): Scenario {
+/** Converts a test case to a single-chapter scenario in which steps run at exactly the test case's times. */
+export function testCaseToScenario(testCase: TestCase, about: LocalizedText): Scenario {
   const title = {
-    en: `Random testing, seed ${story.seed}`,
-    'zh-CN': `随机测试，种子 ${story.seed}`,
+    en: `Random testing, seed ${testCase.seed}`,
+    'zh-CN': `随机测试，种子 ${testCase.seed}`,
   }
   return {
-    name: `fuzz-${story.profile}-${story.seed}`,
+    name: `fuzz-${testCase.profile}-${testCase.seed}`,
     title,
     about,
-    seed: story.seed,
-    topology: story.topology,
-    settle: `${story.startupMillis}ms`,
+    seed: testCase.seed,
+    topology: testCase.topology,
+    settle: `${testCase.startupMillis}ms`,
     prepare: [],
     recap: [],
     challenges: [],
     chapters: [
       {
-        id: 'story',
+        id: 'run',
         title,
         intro: inBothLanguages(''),
-        do: toOperations(story),
+        do: toOperations(testCase),
         milestones: [],
         questions: [],
         expect: [],
-        within: `${story.endMillis + TIMEOUT_MARGIN_MILLIS}ms`,
+        within: `${testCase.endMillis + TIMEOUT_MARGIN_MILLIS}ms`,
       },
     ],
   }
