@@ -33,10 +33,13 @@ function reduceErrors(errors: ApiErrors, event: TraceEvent): ApiErrors {
   if (status >= 500 && !errors.isEtcdFull && JSON.stringify(body ?? '').includes('database space exceeded'))
     return { ...errors, isEtcdFull: true }
   const { unauthorized } = errors
-  if ((status === 401) === unauthorized.includes(event.to)) return errors
+  const isUnauthorized = status === 401
+  const wasUnauthorized = unauthorized.includes(event.to)
+  if (isUnauthorized === wasUnauthorized) return errors
   return {
     ...errors,
-    unauthorized:
-      status === 401 ? [...unauthorized, event.to] : unauthorized.filter((client) => client !== event.to),
+    unauthorized: isUnauthorized
+      ? [...unauthorized, event.to]
+      : unauthorized.filter((client) => client !== event.to),
   }
 }

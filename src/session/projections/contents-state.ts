@@ -197,7 +197,9 @@ function buildVolumeViews(
   if (hostPath !== undefined)
     return [{ ...baseView, nodeVolumeId: registerNodeVolume(spec.nodeName, hostPath.path, null) }]
   if (persistentVolumeClaim === undefined && ephemeral === undefined) return []
-  const claim = `persistentvolumeclaims/${metadata.namespace}/${persistentVolumeClaim?.claimName ?? `${metadata.name}-${name}`}`
+  // An ephemeral volume's claim is named after the Pod and the volume.
+  const claimName = persistentVolumeClaim?.claimName ?? `${metadata.name}-${name}`
+  const claim = `persistentvolumeclaims/${metadata.namespace}/${claimName}`
   const key = keyOf(
     'persistentvolumes',
     (objects.get(claim) as PersistentVolumeClaim | undefined)?.spec.volumeName,
@@ -265,8 +267,9 @@ function buildSettings(
     const volume = pod.spec.volumes?.find((candidate) => candidate.name === name)
     if (volume === undefined || isServiceAccountVolume(volume)) continue
     const runtimeMount = config?.mounts?.find(({ path }) => path === joinPath('/', mountPath))
-    const files =
-      podState.volumes.get(runtimeMount?.volume.split('/')[1] ?? (subPath === '' ? name : '')) ?? {}
+    const mountedVolumeName = runtimeMount?.volume.split('/')[1]
+    const fallbackVolumeName = subPath === '' ? name : ''
+    const files = podState.volumes.get(mountedVolumeName ?? fallbackVolumeName) ?? {}
     const effectiveSubPath = runtimeMount?.subPath ?? subPath
     const directSource = {
       configMap: volume.configMap,
@@ -278,9 +281,10 @@ function buildSettings(
       const items =
         (configMap ?? secret)?.items ??
         [...getSourceValues(source, 'file').keys()].map((key) => ({ key, path: key }))
-      for (const { key, path } of items
-        .filter(({ path }) => effectiveSubPath === '' || `${path}/`.startsWith(`${effectiveSubPath}/`))
-        .slice(0, MAX_VALUES))
+      const mountedItems = items.filter(
+        ({ path }) => effectiveSubPath === '' || `${path}/`.startsWith(`${effectiveSubPath}/`),
+      )
+      for (const { key, path } of mountedItems.slice(0, MAX_VALUES))
         addSetting(
           effectiveSubPath === '' ? 'file' : 'subPath',
           joinPath(mountPath, `./${path.slice(effectiveSubPath.length)}`),

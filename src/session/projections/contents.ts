@@ -134,7 +134,6 @@ function reducePod(state: Contents, { op, object, previous }: StorageWrite): Con
   const existing = state.pods.get(uid)
   // A deleted Pod's containers may still be running, so keep the entry until the node reports its removal.
   if (op === 'delete') return existing?.configs.size === 0 ? withoutPod(state, uid) : state
-  return existing?.pod != null && existing.pod.spec.nodeName === pod.spec.nodeName
-    ? state
-    : withPod(state, uid, { pod })
+  const isUpToDate = existing?.pod != null && existing.pod.spec.nodeName === pod.spec.nodeName
+  return isUpToDate ? state : withPod(state, uid, { pod })
 }

@@ -35,10 +35,10 @@ export const conversationsView: View<readonly Conversation[]> = { initial: [], r
 function reduce(conversations: readonly Conversation[], event: TraceEvent): readonly Conversation[] {
   if (isMessage(event))
     return event.from === CLIENT || event.to === CLIENT ? reduceMessage(conversations, event) : conversations
-  if (event.type === 'output')
-    return event.exitCode == null && event.prompt == null
-      ? conversations
-      : conversations.filter(({ command }) => command !== event.command)
+  if (event.type === 'output') {
+    const isStillRunning = event.exitCode == null && event.prompt == null
+    return isStillRunning ? conversations : conversations.filter(({ command }) => command !== event.command)
+  }
   if (event.type !== 'command' || event.command.type !== 'kubectl') return conversations
   const { seq } = event
   return [
@@ -48,7 +48,6 @@ function reduce(conversations: readonly Conversation[], event: TraceEvent): read
       lastReceivedSeq: seq,
       requestId: null,
       isWatching: false,
-
       objectCount: 0,
       requestTimes: [],
       eventTimes: [],

@@ -100,7 +100,8 @@ function reduceMessage(state: State, { from, to, message: rawMessage }: Delivery
   if (message.type === 'request') {
     const { method, path } = message.request
     if (method === 'GET') return state
-    const resource = `${parseApiPath(path).resource}.${path.split('/')[2]}`
+    const group = path.split('/')[2] // /apis/GROUP/VERSION/…
+    const resource = `${parseApiPath(path).resource}.${group}`
     const isCustom = state.kinds.some((kind) => kind.resource === resource)
     return updateResources(
       isCustom ? { ...state, write: { client: from, method, resource } } : state,
@@ -151,9 +152,15 @@ function reduceStorage(previousState: State, event: RecordedEvent & { readonly t
   if (object === null) return { ...state, resources: others }
   const view = buildResourceView(resource, object, state.write?.resource === resource ? state.write : null)
   const existing = state.resources.find((entry) => entry.key === key)
-  return existing?.uid === view.uid && existing.generation === view.generation
+  const isSameGeneration = existing?.uid === view.uid && existing.generation === view.generation
+  return isSameGeneration
     ? updateResources(state, (entry) => (entry === existing ? { phase: view.phase } : null))
     : { ...state, resources: [...others.slice(1 - MAX_RESOURCES), view] }
+}
+
+function getPhase(status: unknown): string | null {
+  if (!isJsonObject(status)) return null
+  return typeof status.phase === 'string' ? status.phase : ''
 }
 
 function buildResourceView(
@@ -173,7 +180,7 @@ function buildResourceView(
     uid,
     generation,
     spec: field?.join(': ') ?? '',
-    phase: !isJsonObject(status) ? null : typeof status.phase === 'string' ? status.phase : '',
+    phase: getPhase(status),
     write: write && { client: write.client, method: write.method },
     notification: null,
     reconcileSummary: null,

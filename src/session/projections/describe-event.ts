@@ -13,7 +13,8 @@ import type { Classification } from './levels.ts'
 import { describeFact } from './phrases/index.ts'
 import type { Row } from './rows.ts'
 
-const GIB = 1024 * 1024 * 1024
+const MIB = 1024 * 1024
+const GIB = 1024 * MIB
 
 /** The fields of a row that depend on the event type. */
 interface RowText {
@@ -170,14 +171,15 @@ interface EtcdOp {
 const ETCD_LABELS: Readonly<Record<string, string>> = { 'optimistic-put': 'TXN put' }
 
 function describeEtcdRequest(event: Delivery, facts: Facts): RowText {
-  const op = (event.message as Message & { readonly request?: EtcdOp }).request ?? {
-    op: 'watch',
-    key: facts.key ?? '',
-  }
-  const inner = op.op === 'txn' ? op.success?.[0] : op
-  const key = inner?.key ?? ''
-  const label =
-    op.op === 'txn' ? `TXN ${inner?.op ?? ''}` : (ETCD_LABELS[op.op ?? ''] ?? (op.op ?? '').toUpperCase())
+  const { request } = event.message as Message & { readonly request?: EtcdOp }
+  // A message that creates a watch has no `request`.
+  const operation = request === undefined ? 'watch' : (request.op ?? '')
+  const isTransaction = operation === 'txn'
+  const mainOp = isTransaction ? request?.success?.[0] : request
+  const key = (request === undefined ? facts.key : mainOp?.key) ?? ''
+  const label = isTransaction
+    ? `TXN ${mainOp?.op ?? ''}`
+    : (ETCD_LABELS[operation] ?? operation.toUpperCase())
   return rowTextOf(label.trim(), key, true, toObjectKey(key))
 }
 
@@ -236,7 +238,7 @@ function describeRecordedEvent(event: RecordedEvent, facts: Facts): RowText {
       )
     }
     case 'usage': {
-      const usage = `${event.container}: ${event.cpu}m, ${Math.round(event.memory / 2 ** 20)}Mi`
+      const usage = `${event.container}: ${event.cpu}m, ${Math.round(event.memory / MIB)}Mi`
       return rowTextOf(event.throttled ? 'throttled' : 'usage', usage, !event.throttled, `pods/${event.pod}`)
     }
     case 'node-memory':

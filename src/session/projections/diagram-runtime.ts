@@ -126,6 +126,8 @@ const clearRuntimeState = (pod: PodView): PodView => ({
   })),
 })
 
+/** A start and an end. */
+const TIMES_PER_INTERVAL = 2
 const MAX_RUN_INTERVALS = 4
 
 /**
@@ -133,8 +135,10 @@ const MAX_RUN_INTERVALS = 4
  * oldest interval if the list is full.
  */
 function updateRunIntervals(intervals: RunIntervals, isRunning: boolean, at: number): RunIntervals {
-  if (isRunning === (intervals.length % 2 === 1)) return intervals
-  return [...intervals.slice(isRunning && intervals.length >= 2 * MAX_RUN_INTERVALS ? 2 : 0), at]
+  const wasRunning = intervals.length % 2 === 1
+  if (isRunning === wasRunning) return intervals
+  const dropsOldest = isRunning && intervals.length >= TIMES_PER_INTERVAL * MAX_RUN_INTERVALS
+  return [...intervals.slice(dropsOldest ? TIMES_PER_INTERVAL : 0), at]
 }
 
 function withContainers(

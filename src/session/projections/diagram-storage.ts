@@ -79,9 +79,9 @@ function reducePod(diagram: DiagramTables, event: StorageEvent): DiagramTables {
   const view = buildPodView(pod, existing, event.seq)
   const withPod = putPod(diagram, view)
   const next = setUnscheduled(withPod, uid, view.node === null)
-  return existing?.node == null && view.node !== null
-    ? adjustNodeRequests(assignPodSlot(next, view.node, uid), view.node, view.requests, 1)
-    : next
+  const wasScheduled = existing?.node != null
+  if (wasScheduled || view.node === null) return next
+  return adjustNodeRequests(assignPodSlot(next, view.node, uid), view.node, view.requests, 1)
 }
 
 const setUnscheduled = (diagram: DiagramTables, uid: string, isUnscheduled: boolean): DiagramTables =>
@@ -229,7 +229,7 @@ function reduceNode(diagram: DiagramTables, event: StorageEvent, name: string): 
     name,
     ready,
     isStale: isNodeStatusStale(diagram, name, ready),
-    isNew: ready !== 'True' && existing?.isNew !== false,
+    isNew: ready !== 'True' && (existing?.isNew ?? true),
     unschedulable: node.spec.unschedulable === true,
     taints: (node.spec.taints ?? []).map(formatTaint),
     acceptedPods: getAcceptedPods(node),

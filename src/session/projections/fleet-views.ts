@@ -2,7 +2,7 @@
 import type { ContentsView } from './contents-view.ts'
 import type { Table } from './tables.ts'
 import type { ClientTraffic } from './traffic.ts'
-import { aggregateNodeTraffic } from './traffic-sums.ts'
+import { aggregateNodeTraffic } from './traffic.ts'
 
 const NO_CONTENTS: ContentsView = {
   pods: {},

@@ -8,7 +8,8 @@ import { SERVICE_ACCOUNT_PATH } from '../../cluster/api/service-account.ts'
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
 import type { Json } from '../../simulator/json.ts'
 import { asJson } from '../../simulator/json.ts'
-import { GATEWAY_API, listConditions, listRouteBackends, valuesAt } from './gateway-objects.ts'
+import { GATEWAY_API, listRouteBackends } from './gateway-objects.ts'
+import { listConditions, valuesAt } from './object-fields.ts'
 
 interface Condition {
   readonly type: string

@@ -50,7 +50,10 @@ export function computeSuccessRate(
   const sampleSize = getSampleSize(endpointCount)
   // Powered-off machines send no requests, so also bound the window by time to keep it from extending further
   // back.
-  const windowStart = (requests[completedCount - 1]?.at ?? 0) - ((sampleSize - 0.5) * 1_000_000) / perSecond
+  const windowEnd = requests[completedCount - 1]?.at ?? 0
+  // Half an interval less puts the boundary between two requests.
+  const windowMicros = ((sampleSize - 0.5) * 1_000_000) / perSecond
+  const windowStart = windowEnd - windowMicros
   const startIndex = Math.max(
     0,
     completedCount - sampleSize,
@@ -121,6 +124,9 @@ function groupByRules(
 
 const isSuccess = ({ ok, isCutOff }: ClientRequest): boolean => ok === true && !isCutOff
 
+const getSuccessRatio = (requests: readonly ClientRequest[]): number =>
+  requests.filter(isSuccess).length / requests.length
+
 function computeWeightedRate(requests: readonly ClientRequest[], endpointCount = 0): number | null {
   if (requests.length === 0) return null
   const successCount = requests.filter(({ ok }) => ok).length
@@ -128,15 +134,10 @@ function computeWeightedRate(requests: readonly ClientRequest[], endpointCount =
   // After the first failure, `isCutOff` requests count as failures, so that the rate drops immediately.
   // Results are averaged per endpoint, because all are equally likely, but a small sample overweights some.
   const weightedSuccesses = groupByRules(requests, endpointCount).map(
-    (nodeRequests) =>
-      nodeRequests.length *
-      meanOf(
-        groupRequestsBy(nodeRequests, 'address').map((endpointRequests) =>
-          meanOf(endpointRequests.map((request) => Number(isSuccess(request)))),
-        ),
-      ),
+    (group) => group.length * meanOf(groupRequestsBy(group, 'address').map(getSuccessRatio)),
   )
   const percent = Math.round((100 * sumOf(weightedSuccesses)) / requests.length)
+  // Mixed results must not round to 0% or 100%.
   return successCount === 0 ? 0 : Math.min(99, Math.max(1, percent))
 }
 

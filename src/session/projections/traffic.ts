@@ -2,7 +2,7 @@
 import type { ApiMessage } from '../../cluster/api/messages.ts'
 import type { TraceEvent } from '../../simulator/trace.ts'
 import { isMessage } from '../../simulator/trace.ts'
-import { parseApiPath } from './facts.ts'
+import { parseApiPath, processKind } from './facts.ts'
 import { Table } from './tables.ts'
 import type { View } from './view.ts'
 
@@ -20,7 +20,7 @@ export interface ClientTraffic {
 /** Keyed by the client's process ID. In a large cluster, clients on nodes are aggregated as `kind ×count`. */
 export type Traffic = Readonly<Record<string, ClientTraffic>>
 
-export const ZERO_TRAFFIC: ClientTraffic = {
+const ZERO_TRAFFIC: ClientTraffic = {
   lists: 0,
   gets: 0,
   writes: 0,
@@ -64,3 +64,32 @@ function increment(
   const counts = traffic.get(client) ?? ZERO_TRAFFIC
   return traffic.put(client, { ...counts, [kind]: counts[kind] + 1 })
 }
+
+/**
+ * Sums the clients on nodes by process kind, under keys such as `kubelet ×100`, because a list of thousands
+ * would be unreadable.
+ */
+export function aggregateNodeTraffic(traffic: Table<ClientTraffic>): Traffic {
+  const result: Record<string, ClientTraffic> = {}
+  const sums = new Map<string, { clients: number; sum: ClientTraffic }>()
+  for (const [client, counts] of traffic.entries()) {
+    if (!client.includes('/')) {
+      result[client] = counts
+      continue
+    }
+    const kind = processKind(client)
+    const { clients, sum } = sums.get(kind) ?? { clients: 0, sum: ZERO_TRAFFIC }
+    sums.set(kind, { clients: clients + 1, sum: addTraffic(sum, counts) })
+  }
+  for (const [kind, { clients, sum }] of sums) result[`${kind} ×${clients}`] = sum
+  return result
+}
+
+const addTraffic = (a: ClientTraffic, b: ClientTraffic): ClientTraffic => ({
+  lists: a.lists + b.lists,
+  gets: a.gets + b.gets,
+  writes: a.writes + b.writes,
+  watches: a.watches + b.watches,
+  events: a.events + b.events,
+  failures: a.failures + b.failures,
+})

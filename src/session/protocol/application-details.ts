@@ -1,7 +1,7 @@
 // The data of the detail views that draw API objects: Gateway API routes, Helm releases and Pod security.
 // A `key` identifies an object as `resource/namespace/name`.
 
-import type { ConditionView } from '../projections/gateway-objects.ts'
+import type { ConditionView } from '../projections/object-fields.ts'
 
 interface NamedObjectView {
   readonly key: string

@@ -10,11 +10,9 @@ import {
   allowedNamespacesOf,
   GATEWAY_API,
   isAccepted,
-  listConditions,
   listRouteBackends,
-  textAt,
-  valuesAt,
 } from '../../../projections/gateway-objects.ts'
+import { listConditions, textAt, valuesAt } from '../../../projections/object-fields.ts'
 import type { ObservedCalls } from '../../../projections/observed-calls.ts'
 import type {
   GatewayObjectView,
