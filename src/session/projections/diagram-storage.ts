@@ -263,7 +263,7 @@ function reduceNodeLease(
   // When etcd regains quorum, it may commit a renewal long after the node lost power. Use the Lease's
   // `renewTime` in that case.
   const isHostDown = diagram.hosts.get(node.name)?.up === false
-  const renewedAt = (isHostDown ? parseTime((object as Lease).spec?.renewTime ?? '') : undefined) ?? at
+  const renewedAt = isHostDown ? (parseTime((object as Lease).spec?.renewTime ?? '') ?? at) : at
   return withTable(
     diagram,
     'nodes',

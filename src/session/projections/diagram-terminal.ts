@@ -11,6 +11,8 @@ const MAX_COMMANDS = 100
 const MAX_OUTPUT_LENGTH = 100_000
 /** The escape sequence that `watch` and `clear` print to clear the screen. */
 const CLEAR_SCREEN = '\u001b[H\u001b[J'
+const CTRL_C = '\u0003'
+const CTRL_D = '\u0004'
 
 interface LineMessage {
   readonly type: string
@@ -25,8 +27,8 @@ const EXERCISE_PROMPT = 'root@controlplane:~#'
 /** Returns the prompt at which the latest command is waiting, or the default prompt. */
 const getCurrentPrompt = ({ terminal, hosts }: DiagramTables): string => {
   const lastKey = terminal.keys().at(-1)
-  if (lastKey === undefined && hosts.has('controlplane')) return EXERCISE_PROMPT
-  return (lastKey === undefined ? null : terminal.get(lastKey)?.prompt)?.trimEnd() ?? DEFAULT_PROMPT
+  if (lastKey === undefined) return hosts.has('controlplane') ? EXERCISE_PROMPT : DEFAULT_PROMPT
+  return terminal.get(lastKey)?.prompt?.trimEnd() ?? DEFAULT_PROMPT
 }
 
 export function reduceCommand(
@@ -35,11 +37,11 @@ export function reduceCommand(
 ): DiagramTables {
   const { type, line, typed } = event.command as LineMessage
   // ^C gets no entry, because it appears in the output of the command that it interrupts.
-  if (type !== 'kubectl' || line === undefined || line === '\u0003') return diagram
+  if (type !== 'kubectl' || line === undefined || line === CTRL_C) return diagram
   const command: CommandView = {
     seq: event.seq,
     at: event.at,
-    line: line.trimEnd().replace('\u0004', '^D'),
+    line: line.trimEnd().replace(CTRL_D, '^D'),
     output: [],
     exitCode: null,
     linePrompt: typed === true ? getCurrentPrompt(diagram) : DEFAULT_PROMPT,
@@ -63,11 +65,8 @@ export function reduceOutput(
   const command = diagram.terminal.get(key)
   if (command === undefined) return diagram
   const { seq, stdout, stderr } = event
-  const output = appendChunk(appendChunk(command.output, { seq, stream: 'stdout', text: stdout }), {
-    seq,
-    stream: 'stderr',
-    text: stderr,
-  })
+  const withStdout = appendChunk(command.output, { seq, stream: 'stdout', text: stdout })
+  const output = appendChunk(withStdout, { seq, stream: 'stderr', text: stderr })
   // A new prompt means that the shell has finished this command.
   const prompt = event.prompt ?? null
   const { editor = null, rests: isIdle = false } = event

@@ -44,6 +44,7 @@ const SAMPLE_INTERVAL_MICROS = 2_000_000
 
 function withSample(samples: readonly UsageSample[], sample: UsageSample): readonly UsageSample[] {
   const bucketOf = ({ at }: UsageSample): number => Math.ceil(at / SAMPLE_INTERVAL_MICROS)
+  // Keep the last sample before the window, because its value still applies when the window starts.
   const startIndex = Math.max(
     0,
     samples.findLastIndex(({ at }) => at < sample.at - RETENTION_MICROS),

@@ -21,16 +21,9 @@ export function reduceEntry(diagram: DiagramTables, event: EntryEvent): DiagramT
   const { at, process } = event
   // Merge the lists, because the leader may commit before it has received every acknowledgment.
   const acknowledged = [...new Set([...existing.acknowledged, ...(event.acknowledged ?? [process])])]
-  return putProposal(
-    diagram,
-    event.step === 'committed'
-      ? { ...existing, acknowledged, committedAt: at }
-      : {
-          ...existing,
-          acknowledged,
-          copies: { ...existing.copies, [process]: buildPersistedCopy(diagram, existing, event) },
-        },
-  )
+  if (event.step === 'committed') return putProposal(diagram, { ...existing, acknowledged, committedAt: at })
+  const copies = { ...existing.copies, [process]: buildPersistedCopy(diagram, existing, event) }
+  return putProposal(diagram, { ...existing, acknowledged, copies })
 }
 
 const putProposal = (diagram: DiagramTables, proposal: ProposalView): DiagramTables =>

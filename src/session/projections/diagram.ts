@@ -303,8 +303,9 @@ function reduceProcess(diagram: DiagramTables, event: RecordedEvent & { type: 'p
     return closeClientConnections(withTable(diagram, 'processes', diagram.processes.remove(target)), target)
   const exitFields = up ? {} : { lastExit: { reason: event.reason, at: event.at } }
   let next = updateProcess(diagram, target, { up, frozen: false, activity: null, ...exitFields })
-  if (processKind(target) !== 'etcd' && !up)
-    next = updateProcess(next, target, { leader: next.processes.get(target)?.leader === null ? null : false })
+  const usesLeaderElection = next.processes.get(target)?.leader !== null
+  if (!up && usesLeaderElection && processKind(target) !== 'etcd')
+    next = updateProcess(next, target, { leader: false })
   const member = next.members.get(target)
   if (member !== undefined)
     next = withTable(

@@ -31,9 +31,11 @@ export function parseApiPath(path: string): ApiPath {
   // Only paths under `/api` and `/apis` identify a resource. `/openapi/v3/apis/apps/v1`, for example, does
   // not.
   const parts = /^\/apis?\//.test(path) ? path.split('/').filter((part) => part !== '') : []
+  // Skip `api/VERSION` or `apis/GROUP/VERSION`.
   let rest = parts.slice(parts[0] === 'api' ? 2 : 3)
   let namespace = ''
-  if (rest[0] === 'namespaces' && rest.length > 2 && rest[2] !== 'status' && rest[2] !== 'finalize') {
+  const isNamespaceSubresource = rest[2] === 'status' || rest[2] === 'finalize'
+  if (rest[0] === 'namespaces' && rest.length > 2 && !isNamespaceSubresource) {
     namespace = rest[1] ?? ''
     rest = rest.slice(2)
   }
@@ -68,6 +70,7 @@ const objectName = (object: unknown): string => {
 /** Splits an etcd key: `/registry/pods/default/web` becomes `pods` and `default/web`. */
 export function parseRegistryKey(key: string): { readonly resource: string; readonly object: string } {
   const parts = key.split('/').slice(2)
+  // Nodes were once called minions, and their etcd keys still use that name.
   if (parts[0] === 'minions') return { resource: 'nodes', object: parts.slice(1).join('/') }
   if (parts[0] === 'services') {
     return { resource: parts[1] === 'specs' ? 'services' : 'endpoints', object: parts.slice(2).join('/') }
@@ -210,9 +213,8 @@ function responseFacts(event: Delivery, request: Delivery | undefined): Facts {
 const MAX_STREAM_TEXT_LENGTH = 60
 
 function streamFacts({ stdin, stdout = '', stderr = '', exitCode }: StreamMessage): Facts {
-  const [text = ''] = (stdin ?? (stdout === '' ? stderr : stdout))
-    .slice(0, MAX_STREAM_TEXT_LENGTH)
-    .split('\n', 1)
+  const data = stdin ?? (stdout || stderr)
+  const [text = ''] = data.slice(0, MAX_STREAM_TEXT_LENGTH).split('\n', 1)
   const outputKind = text === '' ? 'nothing' : 'output'
   return {
     carries: stdin !== undefined ? 'input' : outputKind,

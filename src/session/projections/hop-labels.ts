@@ -88,8 +88,10 @@ function getTrafficLabel({ answer, status }: Facts): LocalizedText {
 export function getDisplayKind({ resource = '', kind = '' }: Facts): string {
   const builtInKind = KINDS.find(resource)?.kind
   if (builtInKind === 'CustomResourceDefinition') return 'CRD'
-  return builtInKind ?? (kind || resource.replace(/ies$/, 'y').replace(/(?<=ss|x)es$|s$/, ''))
+  return builtInKind ?? (kind || singularize(resource))
 }
+
+const singularize = (plural: string): string => plural.replace(/ies$/, 'y').replace(/(?<=ss|x)es$|s$/, '')
 
 function pluralize(kind: string): string {
   if (/(?:ss|x)$/.test(kind)) return `${kind}es`
@@ -126,16 +128,17 @@ function getRequestLabel(facts: Facts, kind: string): LocalizedText {
   const { method = '', path = '', watch, subresource, object = '', fromKind } = facts
   if (path.endsWith('/stats/summary')) return { en: 'scrape metrics', 'zh-CN': '采集指标' }
   if (kind === '') return getPathLabel(method, path)
+  // For a namespaced list, `object` has no name, as in `default/`.
+  const isCollection = object === '' || object.endsWith('/')
   const isKubeletPodRequest = fromKind === 'kubelet' && kind === 'Pod'
   if (isKubeletPodRequest && watch === 'true')
     return { en: 'watch this node’s Pods', 'zh-CN': '监听本节点的 Pod' }
-  if (isKubeletPodRequest && method === 'GET' && (object === '' || object.endsWith('/')))
+  if (isKubeletPodRequest && method === 'GET' && isCollection)
     return { en: 'list this node’s Pods', 'zh-CN': 'list 本节点的 Pod' }
   if (watch === 'true') return { en: `watch ${pluralize(kind)}`, 'zh-CN': `监听 ${kind}` }
   if (subresource === 'log') return READ_LOG
   if (method === 'GET')
-    // For a namespaced list, `object` has no name, as in `default/`.
-    return object === '' || object.endsWith('/')
+    return isCollection
       ? { en: `list ${pluralize(kind)}`, 'zh-CN': `list ${kind}` }
       : { en: `get ${kind}`, 'zh-CN': `读取 ${kind}` }
   if (subresource === 'exec') return RUN_COMMAND

@@ -32,8 +32,9 @@ const LEVELS: readonly Level[] = ['story', 'detail', 'noise']
 export const encodeClassification = ({ level, inheritedLevel, isTracked }: Classification): number =>
   encode(level, inheritedLevel, isTracked)
 
+/** Returns the index in `CLASSIFICATIONS_BY_CODE`: after the root, each pair of levels has two entries. */
 const encode = (level: Level, inheritedLevel: Level, isTracked: boolean): number =>
-  1 + RANK[level] * 6 + RANK[inheritedLevel] * 2 + (isTracked ? 1 : 0)
+  1 + (RANK[level] * LEVELS.length + RANK[inheritedLevel]) * 2 + (isTracked ? 1 : 0)
 
 const CLASSIFICATIONS_BY_CODE: readonly Classification[] = [
   ROOT_CLASSIFICATION,
@@ -47,6 +48,7 @@ const CLASSIFICATIONS_BY_CODE: readonly Classification[] = [
 export const decodeClassification = (code: number): Classification =>
   CLASSIFICATIONS_BY_CODE[code] ?? ROOT_CLASSIFICATION
 
+/** Returns a shared instance, to avoid an allocation per event. */
 const intern = (level: Level, inheritedLevel: Level, isTracked: boolean): Classification =>
   decodeClassification(encode(level, inheritedLevel, isTracked))
 

@@ -67,12 +67,11 @@ export function matchesPattern(pattern: Pattern, facts: Facts): boolean {
     const expected = pattern[fact]
     const actual = getOwn(facts, fact)
     if (actual === undefined || expected === undefined) return false
-    if (
+    const isMatch =
       typeof expected === 'string'
-        ? !matchesValue(expected, actual)
-        : !expected.some((option) => matchesValue(option, actual))
-    )
-      return false
+        ? matchesValue(expected, actual)
+        : expected.some((option) => matchesValue(option, actual))
+    if (!isMatch) return false
   }
   return true
 }

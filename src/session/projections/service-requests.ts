@@ -144,14 +144,14 @@ function trackServiceDeletion(
 ): ServiceRequestsState {
   if (!key.startsWith(SERVICE_KEY_PREFIX)) return state
   const name = parseRegistryKey(key).object
-  if (!(name in state.services) || state.deletedServices.includes(name) === (op !== 'put')) return state
-  return {
-    ...state,
-    deletedServices:
-      op === 'put'
-        ? state.deletedServices.filter((serviceName) => serviceName !== name)
-        : [...state.deletedServices, name],
-  }
+  if (!(name in state.services)) return state
+  const isDeleted = op !== 'put'
+  const wasDeleted = state.deletedServices.includes(name)
+  if (isDeleted === wasDeleted) return state
+  const deletedServices = isDeleted
+    ? [...state.deletedServices, name]
+    : state.deletedServices.filter((other) => other !== name)
+  return { ...state, deletedServices }
 }
 
 function onRequestSent(state: ServiceRequestsState, sent: SentRequest): ServiceRequestsState {
@@ -225,9 +225,12 @@ function onRulesSynced(
       entryNode,
       address,
       ok,
-    }: Pick<ClientRequest, 'entryNode' | 'address' | 'ok'>): boolean =>
-      entryNode !== machine ||
-      (address === null ? ok === true || addresses.length === 0 : addresses.includes(address))
+    }: Pick<ClientRequest, 'entryNode' | 'address' | 'ok'>): boolean => {
+      if (entryNode !== machine) return true
+      if (address !== null) return addresses.includes(address)
+      // A request that found no endpoint is representative only while there still is none.
+      return ok === true || addresses.length === 0
+    }
     const latest = next.latest.map((entry): RequestView => {
       const route = {
         entryNode: entry.entryNode,

@@ -91,7 +91,8 @@ function reduceStorage(state: ServicesState, event: RecordedEvent & { type: 'sto
   if (resource === 'services') {
     if (event.op !== 'put') {
       if (!(key in state.types)) return state
-      const [types, clusterIPs] = [omitKey(state.types, key), omitKey(state.clusterIPs, key)]
+      const types = omitKey(state.types, key)
+      const clusterIPs = omitKey(state.clusterIPs, key)
       return { ...state, types, clusterIPs, hadEndpoints: omitKey(state.hadEndpoints, key) }
     }
     const { type = 'ClusterIP', clusterIP = '' } = (event.object as Service).spec
@@ -130,16 +131,11 @@ function updateOldAddresses(
 
 function parseSlice(object: unknown): Slice {
   const { metadata, endpoints } = object as EndpointSlice
-  const readyEndpoints = endpoints.flatMap(({ addresses, conditions, targetRef }) =>
-    conditions?.ready === false || targetRef === undefined
-      ? []
-      : [
-          [
-            `${targetRef.namespace ?? metadata.namespace}/${targetRef.name ?? ''}`,
-            addresses[0] ?? '',
-          ] as const,
-        ],
-  )
+  const readyEndpoints = endpoints.flatMap(({ addresses, conditions, targetRef }) => {
+    if (conditions?.ready === false || targetRef === undefined) return []
+    const podKey = `${targetRef.namespace ?? metadata.namespace}/${targetRef.name ?? ''}`
+    return [[podKey, addresses[0] ?? ''] as const]
+  })
   return {
     service: `${metadata.namespace}/${metadata.labels?.[SERVICE_NAME_LABEL] ?? ''}`,
     addresses: Object.fromEntries(readyEndpoints),
