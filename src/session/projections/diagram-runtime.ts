@@ -5,7 +5,7 @@ import type { ContainerView, PodView, RunIntervals } from './diagram-state.ts'
 import { assignPodSlot, NO_RUN_INTERVALS, removePodFromDiagram } from './diagram-storage.ts'
 import type { DiagramTables } from './diagram-tables.ts'
 import type { PodFields } from './pod-state.ts'
-import { putPod } from './pod-state.ts'
+import { hasOpenInterval, putPod } from './pod-state.ts'
 
 type RuntimeEvent = RecordedEvent & { readonly type: 'runtime' }
 
@@ -130,12 +130,9 @@ const clearRuntimeState = (pod: PodView): PodView => ({
 const TIMES_PER_INTERVAL = 2
 const MAX_RUN_INTERVALS = 4
 
-/**
- * Appends `at` if the running state changed. A list of odd length means "running". A new start drops the
- * oldest interval if the list is full.
- */
+/** Appends `at` if the running state changed. A new start drops the oldest interval if the list is full. */
 function updateRunIntervals(intervals: RunIntervals, isRunning: boolean, at: number): RunIntervals {
-  const wasRunning = intervals.length % 2 === 1
+  const wasRunning = hasOpenInterval(intervals)
   if (isRunning === wasRunning) return intervals
   const dropsOldest = isRunning && intervals.length >= TIMES_PER_INTERVAL * MAX_RUN_INTERVALS
   return [...intervals.slice(dropsOldest ? TIMES_PER_INTERVAL : 0), at]

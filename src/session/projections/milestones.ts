@@ -163,7 +163,8 @@ function resolveReferences(pattern: Pattern, { origins }: MilestoneState): Patte
   if (!values.some((value) => typeof value === 'string' && value.startsWith('$'))) return pattern
   const resolve = (value: string): string => {
     const [, id, fact = ''] = REFERENCE.exec(value) ?? []
-    return (id === undefined ? undefined : getOwn(origins.get(id)?.facts ?? {}, fact)) ?? value
+    if (id === undefined) return value
+    return getOwn(origins.get(id)?.facts ?? {}, fact) ?? value
   }
   return Object.fromEntries(
     Object.entries(pattern).map(([fact, value]) => [

@@ -47,7 +47,8 @@ function reduceCalls(state: ObservedCalls, event: TraceEvent): ObservedCalls {
 }
 
 function putBounded<T>(table: Table<T>, key: string, value: T): Table<T> {
-  const [oldest] = table.size < MAX_CALLS || table.has(key) ? [] : table.firstKeys(1)
+  if (table.size < MAX_CALLS || table.has(key)) return table.put(key, value)
+  const [oldest] = table.firstKeys(1)
   return (oldest === undefined ? table : table.remove(oldest)).put(key, value)
 }
 

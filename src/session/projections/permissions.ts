@@ -56,9 +56,9 @@ function reduce(state: PermissionsState, event: TraceEvent): PermissionsState {
   if (isMessage(event)) return reduceMessage(state, event)
   if (event.type !== 'storage') return state
   const { resource, object: namespacedName } = parseRegistryKey(event.key)
-  const table = resource === 'roles' ? 'roles' : resource === 'rolebindings' ? 'bindings' : null
-  if (table === null || namespacedName.startsWith('kube-') || state[table][namespacedName] === event.object)
-    return state
+  if (resource !== 'roles' && resource !== 'rolebindings') return state
+  const table = resource === 'roles' ? 'roles' : 'bindings'
+  if (namespacedName.startsWith('kube-') || state[table][namespacedName] === event.object) return state
   const { [namespacedName]: _old, ...others } = state[table]
   const lastRequest = state.lastRequest && { ...state.lastRequest, isAllowed: null }
   return {
@@ -83,7 +83,8 @@ function reduceMessage(state: PermissionsState, { message }: Delivery): Permissi
     const user = headers['impersonate-user']
     if (user === undefined) return state
     const { namespace, resource, name } = parseApiPath(path)
-    const verb = (method === 'GET' && name === '' ? 'list' : VERBS[method]) ?? method.toLowerCase()
+    const isList = method === 'GET' && name === ''
+    const verb = isList ? 'list' : (VERBS[method] ?? method.toLowerCase())
     // `kubectl auth can-i` sends the attributes to check in the body of an access review.
     const attributes = (body as AccessReview | undefined)?.spec?.resourceAttributes ?? {
       namespace,

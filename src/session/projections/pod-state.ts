@@ -8,6 +8,7 @@ import type {
   PodState,
   PodSummary,
   PodView,
+  RunIntervals,
 } from './diagram-state.ts'
 import type { DiagramTables } from './diagram-tables.ts'
 import { withTable } from './diagram-tables.ts'
@@ -27,10 +28,13 @@ function projectPodState(pod: PodFields, hasPower: boolean): PodState {
   return {
     summary: summarizePod(pod, runtime, hasPower),
     runtime,
-    isPauseRunning: hasPower && pod.pauseIntervals.length % 2 === 1,
+    isPauseRunning: hasPower && hasOpenInterval(pod.pauseIntervals),
     isStale: isStatusStale(pod, runtime, hasPower),
   }
 }
+
+/** Start and end times alternate, so an odd length means that the last run hasn't ended. */
+export const hasOpenInterval = (intervals: RunIntervals): boolean => intervals.length % 2 === 1
 
 const hasContainer = ({ containers }: PodFields, state: ContainerView['state']): boolean =>
   containers.some((container) => container.state === state)

@@ -19,10 +19,13 @@ const mergeSpans = (earlier: RequestSpan, later: RequestSpan): RequestSpan => ({
   lost: earlier.lost + later.lost,
 })
 
+/** Cross-multiplies, to avoid dividing by zero. */
+const haveSameFailureRate = (a: RequestSpan, b: RequestSpan): boolean => a.ok * b.lost === b.ok * a.lost
+
 /** Adds the newest span. Beyond `MAX_SPANS`, the two oldest are merged, which preserves the totals. */
 export function appendSpan(spans: readonly RequestSpan[], span: RequestSpan): readonly RequestSpan[] {
   const last = spans.at(-1)
-  if (last?.until === span.from && last.ok * span.lost === span.ok * last.lost)
+  if (last?.until === span.from && haveSameFailureRate(last, span))
     return [...spans.slice(0, -1), mergeSpans(last, span)]
   const [first, second] = spans
   return spans.length < MAX_SPANS || first === undefined || second === undefined

@@ -22,6 +22,8 @@ const BITS_PER_LEVEL = 5
 const MASK = (1 << BITS_PER_LEVEL) - 1
 const EMPTY: readonly undefined[] = []
 
+const slotAt = (index: number, level: number): number => (index >>> (level * BITS_PER_LEVEL)) & MASK
+
 export interface TableChanges<T> {
   /** New or changed values, by key. */
   readonly set: readonly (readonly [key: string, value: T])[]
@@ -65,8 +67,7 @@ export class Table<T> {
     const index = this.indexByKey.get(key)
     if (index === undefined) return undefined
     let tree = this.tree
-    for (let level = this.depth; level > 0; level--)
-      tree = tree?.children[(index >>> (level * BITS_PER_LEVEL)) & MASK]
+    for (let level = this.depth; level > 0; level--) tree = tree?.children[slotAt(index, level)]
     return tree?.rows[index & MASK]?.value
   }
 
@@ -148,7 +149,7 @@ function withRow<T>(
   index: number,
   row: Row<T> | undefined,
 ): Tree<T> | undefined {
-  const slot = (index >>> (depth * BITS_PER_LEVEL)) & MASK
+  const slot = slotAt(index, depth)
   if (depth === 0) {
     const rows = tree === undefined ? [] : tree.rows.slice()
     rows[slot] = row

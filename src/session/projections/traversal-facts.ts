@@ -25,6 +25,11 @@ export const findHop = (traversal: PacketTraversal | undefined, name: string, af
   traversal?.hops.findIndex((hop, index) => index > after && (hop.kind === name || hopName(hop) === name)) ??
   -1
 
+function getFailureReason(hop: Hop | undefined): string {
+  if (hop?.kind === 'drop') return hop.reason
+  return hop?.failure === undefined ? '' : hop.kind
+}
+
 /**
  * `source` and `destination` are the packet's addresses on entering the machine, before the machine's rules
  * are applied. `failure` is empty unless the packet was dropped or rejected.
@@ -47,6 +52,6 @@ export function traversalFacts({ request, stream, flow, direction, machine, hops
     answer: records === undefined ? '' : (records.at(-1)?.value ?? 'NXDOMAIN'),
     pod: lastHop?.kind === 'deliver' && lastHop.host.kind === 'pod' ? lastHop.host.port.pod : '',
     failure: lastHop?.failure ?? '',
-    reason: lastHop?.kind === 'drop' ? lastHop.reason : lastHop?.failure === undefined ? '' : lastHop.kind,
+    reason: getFailureReason(lastHop),
   }
 }
