@@ -43,6 +43,7 @@ const FULL_SIZE = { width: 954, height: 562 }
 const PRESENTATION_HEIGHT = 480
 const MAX_SCALE = 3
 const PRESENTATION_FONT_SIZE = 16
+const PRESENTATION_SCALE = PRESENTATION_FONT_SIZE / FONT_SIZE
 
 const EtcdLog = loadable(async () => (await import('./etcd-log/etcd-log.tsx')).EtcdLog)
 
@@ -84,7 +85,7 @@ function ArchitectureContent({ width, height }: Size) {
   const service = useView((view) =>
     getActiveLesson(view) === null && view.lesson?.challenge == null ? null : findPrimaryService(view),
   )
-  const unit = useMode(({ present }) => (present ? PRESENTATION_FONT_SIZE / FONT_SIZE : 1))
+  const unit = useMode(({ present }) => (present ? PRESENTATION_SCALE : 1))
   const spareHeight = height - useMinHeight(width, unit)
   const hasStrip = service !== null && (showsLog || spareHeight >= STRIP_HEIGHT * unit)
   const stripHeight = hasStrip ? STRIP_HEIGHT * unit : 0
@@ -105,7 +106,7 @@ function ArchitectureContent({ width, height }: Size) {
 /** An off-screen copy of the figure that is rendered only during export. */
 function FullSizeCopy() {
   const isRequested = useFullSizeFigure((state) => state.isRequested)
-  const unit = useMode(({ present }) => (present ? PRESENTATION_FONT_SIZE / FONT_SIZE : 1))
+  const unit = useMode(({ present }) => (present ? PRESENTATION_SCALE : 1))
   if (!isRequested) return null
   const size = { width: FULL_SIZE.width * unit, height: FULL_SIZE.height * unit }
   return (
@@ -163,11 +164,7 @@ function Diagram({ width, height }: Size) {
     width / FULL_SIZE.width,
     height / (isPresentationMode ? PRESENTATION_HEIGHT : FULL_SIZE.height),
   )
-  const preferredScale = clamp(
-    fitScale,
-    isPresentationMode ? PRESENTATION_FONT_SIZE / FONT_SIZE : 1,
-    MAX_SCALE,
-  )
+  const preferredScale = clamp(fitScale, isPresentationMode ? PRESENTATION_SCALE : 1, MAX_SCALE)
   // A presentation remote can't scroll, so an enlarged figure shrinks if part of it would be cut off.
   const scale = clamp((preferredScale * height) / useMinHeight(width, preferredScale), 1, preferredScale)
   const [isOverSwitch, setIsOverSwitch] = useState(false)

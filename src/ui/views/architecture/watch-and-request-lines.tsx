@@ -39,7 +39,8 @@ function resolveServer({ diagram }: View, wire: Wire): string | undefined {
 
 /** Returns the connection that a wire represents, or null if either end isn't a process. */
 export function getWireLink(view: View, wire: Wire): (Subject & { readonly kind: 'link' }) | null {
-  const [[from], to] = [getClientAndServer(wire), resolveServer(view, wire)]
+  const [from] = getClientAndServer(wire)
+  const to = resolveServer(view, wire)
   const { processes } = view.diagram
   return to !== undefined && from in processes && to in processes ? { kind: 'link', from, to } : null
 }
@@ -80,6 +81,9 @@ function WireLine({ wire }: { readonly wire: Wire }) {
   const transformAt = ({ x, y }: typeof end, rotation = 0, size = 1): { readonly transform: string } => ({
     transform: `translate(${x * scale}px, ${y * scale}px) rotate(${rotation}rad) scale(${scale * size})`,
   })
+  const isHorizontal = points[0]?.y === end.y
+  const crossPosition = pointAlong(points, isHorizontal ? 0.16 : 0.5)
+  const arrowheadScale = focus === 'round' || focus === 'current' ? 1.1 : 0.8
   return (
     <g
       className={`figure-wire is-${wire.type} is-focus-${focus}`}
@@ -94,13 +98,10 @@ function WireLine({ wire }: { readonly wire: Wire }) {
       <path
         className="figure-wire-head"
         d={`M0 0L-${ARROWHEAD_LENGTH} -4V4Z`}
-        style={transformAt(end, angle, focus === 'round' || focus === 'current' ? 1.1 : 0.8)}
+        style={transformAt(end, angle, arrowheadScale)}
       />
       {state === 'broken' && wire.type !== 'thin' ? (
-        <g
-          className="figure-wire-cross"
-          style={transformAt(pointAlong(points, points[0]?.y === end.y ? 0.16 : 0.5))}
-        >
+        <g className="figure-wire-cross" style={transformAt(crossPosition)}>
           <circle r="7" />
           <path d="M-3 -3L3 3M3 -3L-3 3" />
         </g>

@@ -21,6 +21,9 @@ import { useSelected } from '../use-selected.ts'
 import type { BoxProps } from './machines.tsx'
 import { POWER_SWITCH_WIDTH, useHasPower } from './machines.tsx'
 
+const MAX_ONE_LINE_MEMBER_HEIGHT = 36
+const MAX_ONE_LINE_TALLY_HEIGHT = 30
+
 export function EtcdBox() {
   const subjectClass = useSubjectClass()('etcd')
   const isStopped = useView(({ diagram }) => lacksQuorum(diagram))
@@ -61,6 +64,11 @@ function hasPersistedCurrentWrite(view: View, member: string): boolean {
   return write?.copies[member]?.persistedAt != null
 }
 
+function chooseMemberVariant({ width, height }: BoxProps['box']['rect']): 'narrow' | 'tall' | 'row' {
+  if (width < MIN_MEMBER_WIDTH) return 'narrow'
+  return height > MAX_ONE_LINE_MEMBER_HEIGHT ? 'tall' : 'row'
+}
+
 export function EtcdMemberBox({ box: { id, rect } }: BoxProps) {
   const { diagram: texts, architecture } = useTexts()
   const role = useView(({ diagram }) =>
@@ -77,11 +85,15 @@ export function EtcdMemberBox({ box: { id, rect } }: BoxProps) {
   }
   const state = describeState()
   const hasWrite = useView((view) => hasPersistedCurrentWrite(view, id))
-  const variant = rect.width < MIN_MEMBER_WIDTH ? 'narrow' : rect.height > 36 ? 'tall' : 'row'
+  const variant = chooseMemberVariant(rect)
   const stateWidth =
     variant === 'tall' ? rect.width - 10 : rect.width - POWER_SWITCH_WIDTH - measureText(id) - 8
   const isRoutine = variant === 'row' && role === 'follower'
-  const labels = hasWrite ? ['✓'] : isRoutine ? [] : [state, ...(role === 'dead' ? [texts.down] : [])]
+  const listLabels = (): readonly string[] => {
+    if (hasWrite) return ['✓']
+    if (isRoutine) return []
+    return role === 'dead' ? [state, texts.down] : [state]
+  }
   const subjectClass = useSubjectClass()('member', id, role)
   const trailFocus = useFocus(id)
   const isInvolved = variant === 'tall' || hasWrite || subjectClass !== undefined
@@ -99,7 +111,7 @@ export function EtcdMemberBox({ box: { id, rect } }: BoxProps) {
         className="figure-member-content"
         hasPin={false}
       >
-        <b>{id}</b> <em>{pickFittingText(stateWidth, ...labels)}</em>
+        <b>{id}</b> <em>{pickFittingText(stateWidth, ...listLabels())}</em>
       </DiagramItem>
       <Pin subject={id} />
       {/* A stacked member has no switch, because it runs on a control plane node. */}
@@ -138,14 +150,16 @@ export function Tally({ box: { rect } }: BoxProps) {
     }
   })
   const electionTitle = term === null ? texts.noLeader : texts.election(term)
+  const quorum = Math.floor(ids.length / 2) + 1
+  const countText = isLost ? texts.membersUp(count, ids.length) : texts.votes(count)
   return (
-    <div className="figure-tally" data-bad={isLost} data-stacked={rect.height > 30}>
+    <div className="figure-tally" data-bad={isLost} data-stacked={rect.height > MAX_ONE_LINE_TALLY_HEIGHT}>
       <b>{isLost ? texts.noQuorum : electionTitle}</b>
       <span>
         {ids.map((id, index) => (
           <i key={id} data-filled={index < count} />
         ))}
-        {`${isLost ? texts.membersUp(count, ids.length) : texts.votes(count)}${texts.quorumNeeded(Math.floor(ids.length / 2) + 1)}`}
+        {`${countText}${texts.quorumNeeded(quorum)}`}
       </span>
     </div>
   )

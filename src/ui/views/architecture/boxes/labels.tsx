@@ -5,6 +5,11 @@ import { pickFittingText } from '../fit-text.ts'
 import { useAreWiresBusy } from '../trail/use-trail.ts'
 import type { BoxProps } from './machines.tsx'
 
+const MAX_ONE_LINE_HEADING_HEIGHT = 40
+const MAX_ONE_LINE_LEGEND_HEIGHT = 24
+/** A narrower heading on one line shows only its title. */
+const MIN_SUBTITLE_WIDTH = 214
+
 export const Background = ({ box }: BoxProps) => <div className={`figure-${box.type}`} />
 
 export function Label({ box: { id } }: BoxProps) {
@@ -15,11 +20,11 @@ export function Label({ box: { id } }: BoxProps) {
 export function Heading({ box: { id, rect } }: BoxProps) {
   const { apiState, actualState } = useTexts().architecture
   const { title, firstLine, secondLine } = id === 'apiState' ? apiState : actualState
-  const isStacked = rect.height > 40
+  const isStacked = rect.height > MAX_ONE_LINE_HEADING_HEIGHT
   return (
     <div className="figure-heading" data-stacked={isStacked}>
       <b>{title}</b>
-      {isStacked || rect.width >= 214 ? (
+      {isStacked || rect.width >= MIN_SUBTITLE_WIDTH ? (
         <>
           <span>{firstLine}</span> <span>{secondLine}</span>
         </>
@@ -31,7 +36,7 @@ export function Heading({ box: { id, rect } }: BoxProps) {
 export function Legend({ box: { rect } }: BoxProps) {
   const texts = useTexts().architecture
   return (
-    <div className="figure-legend" data-stacked={rect.height > 24}>
+    <div className="figure-legend" data-stacked={rect.height > MAX_ONE_LINE_LEGEND_HEIGHT}>
       {(['request', 'watch'] as const).map((type) => (
         <span key={type}>
           <svg viewBox="0 0 24 10" aria-hidden="true" className={`figure-wire is-${type}`}>

@@ -52,17 +52,20 @@ export const MachineTab = ({ box: { host } }: BoxProps) => (
 export const POWER_SWITCH_WIDTH = 38
 /** The space between a machine's name and its state, through which the Service's line passes. */
 const LINE_CLEARANCE = 34
+const MAX_ONE_LINE_NAME_HEIGHT = 36
+const MIN_LABELED_STACK_HEIGHT = 50
+const NAME_PADDING = 14
 
 export function MachineName({ box: { host = '', rect } }: BoxProps) {
   const { diagram: texts } = useTexts()
   const hasPower = useHasPower(host)
   const isStale = useView(({ diagram }) => diagram.nodes[host]?.isStale === true)
   const name = useNodeAccessibleName(host)
-  const freeWidth = rect.width - POWER_SWITCH_WIDTH - measureText(host) - 10
+  const freeWidth = rect.width - POWER_SWITCH_WIDTH - measureText(host)
   const state = hasPower
     ? ''
     : pickFittingText(
-        freeWidth + 10 - LINE_CLEARANCE,
+        freeWidth - LINE_CLEARANCE,
         ...(isStale ? [texts.pod.actualState(texts.poweredOff)] : []),
         texts.poweredOff,
       )
@@ -71,11 +74,11 @@ export function MachineName({ box: { host = '', rect } }: BoxProps) {
       className="figure-name"
       data-fault-marks="inline"
       data-dark={!hasPower}
-      data-lines={rect.height > 36 ? 2 : 1}
+      data-lines={rect.height > MAX_ONE_LINE_NAME_HEIGHT ? 2 : 1}
       data-tight={measureText(host) + POWER_SWITCH_WIDTH > rect.width}
     >
       <DiagramItem subject={{ kind: 'host', name: host }} name={name} className="figure-host" hasPin={false}>
-        {freeWidth >= ICON_WIDTH + 4 ? <KindIcon kind="Node" className="figure-icon" /> : null}
+        {freeWidth >= ICON_WIDTH + NAME_PADDING ? <KindIcon kind="Node" className="figure-icon" /> : null}
         <b>{host}</b>
       </DiagramItem>
       {state === '' ? null : <em>{state}</em>}
@@ -101,7 +104,8 @@ export function HiddenNodesStack({ box: { rect } }: BoxProps) {
   const hiddenNodes = useView(useShallow(listAllNodes)).filter((name) => !visibleHosts.has(name))
   return (
     <div className="figure-stack">
-      <b>+{hiddenNodes.length}</b> {rect.height < 50 ? null : <span>{texts.nodes(hiddenNodes.length)}</span>}
+      <b>+{hiddenNodes.length}</b>{' '}
+      {rect.height < MIN_LABELED_STACK_HEIGHT ? null : <span>{texts.nodes(hiddenNodes.length)}</span>}
       <svg className="figure-glyph" viewBox="-7 -7 14 14" aria-hidden="true">
         <path d="M-4-2 0 2l4-4" />
       </svg>

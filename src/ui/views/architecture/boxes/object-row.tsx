@@ -36,6 +36,7 @@ interface ObjectRowProps {
   readonly status: ObjectStatus
   readonly width: number
   readonly height: number
+  /** Set if a lesson step highlights the object. */
   readonly className?: string | undefined
 }
 
@@ -44,6 +45,10 @@ const DOT_WIDTH = 14
 const MIN_TWO_LINE_HEIGHT = 35
 /** From this width, a stale value is enlarged and attributed to the API. */
 const MIN_EMPHASIS_WIDTH = 236
+const MIN_WIDTH_FOR_BADGES_AND_DOT = 170
+/** The space for an emphasized value's prefix and larger font. */
+const EMPHASIS_WIDTH = 42
+const MIN_ICON_WIDTH = 14
 
 export function ObjectRow({
   kind,
@@ -65,10 +70,13 @@ export function ObjectRow({
   const hidesProblem = tone === 'bad' && measureBadges(allMarks) + measureText(value) > width - PADDING
   const marks = hidesProblem ? allMarks.slice(-1) : allMarks
   const isMisleading = isStale && tone === 'healthy'
-  const trailFocus = isMisleading || className !== undefined ? 'round' : getFocus(trail, target)
-  const focus = trailFocus === 'faded' && (isLocked || isStale || tone === 'bad') ? 'rest' : trailFocus
+  const isHighlighted = isMisleading || className !== undefined
+  const trailFocus = isHighlighted ? 'round' : getFocus(trail, target)
+  const needsAttention = isLocked || isStale || tone === 'bad'
+  const focus = trailFocus === 'faded' && needsAttention ? 'rest' : trailFocus
   const hasTwoLines = height >= MIN_TWO_LINE_HEIGHT
-  const hasDot = (isLocked || tone === 'healthy') && !(marks.length > 0 && width < 170)
+  const hasDot =
+    (isLocked || tone === 'healthy') && !(marks.length > 0 && width < MIN_WIDTH_FOR_BADGES_AND_DOT)
   const badgesWidth = measureBadges(marks)
   const textWidth = width - PADDING - badgesWidth - (hasDot ? DOT_WIDTH : 0)
   const suffix = detail === undefined ? '' : texts.statusDetail(detail)
@@ -82,10 +90,11 @@ export function ObjectRow({
   const isEmphasized = isMisleading && width - badgesWidth >= MIN_EMPHASIS_WIDTH
   const nameWidth = hasTwoLines
     ? width - PADDING + 4
-    : textWidth - measureText(statusText) - (isEmphasized ? 42 : 2)
+    : textWidth - measureText(statusText) - (isEmphasized ? EMPHASIS_WIDTH : 2)
   const description = [label, value + suffix, isStale && diagramTexts.stale, isLocked && texts.locked]
     .filter(Boolean)
     .join(', ')
+  const dotReplacesText = statusText === '' && value !== '' && marks.length === 0
   return (
     <ObjectShape
       item={{
@@ -105,7 +114,7 @@ export function ObjectRow({
     >
       <Badges marks={marks} />
       <span className="figure-object-name">
-        {marks.length > 0 || nameWidth < 14 ? (
+        {marks.length > 0 || nameWidth < MIN_ICON_WIDTH ? (
           pickFittingText(nameWidth, ...names)
         ) : (
           <IconLabel kind={kind} width={nameWidth} names={names} />
@@ -120,9 +129,7 @@ export function ObjectRow({
           </span>
         )}
         {isLocked && hasDot ? <LockIcon /> : null}
-        {!isLocked && (hasDot || (statusText === '' && value !== '' && marks.length === 0)) ? (
-          <i className="figure-dot" />
-        ) : null}
+        {!isLocked && (hasDot || dotReplacesText) ? <i className="figure-dot" /> : null}
       </span>
     </ObjectShape>
   )

@@ -24,6 +24,9 @@ const MIN_POD_WIDTH = 62
 /** The width that a walkthrough's Pod needs beyond that of the others, for its badges and status. */
 const FOLLOWED_EXTRA_WIDTH = { badges: 44, status: 78 }
 const WORKLOAD_WIDTH = { min: 140, max: 236 }
+/** The largest fraction of the workloads' row that an unscheduled Pod takes. */
+const UNSCHEDULED_POD_SHARE = 0.56
+const MIN_READY_LABEL_WIDTH = 200
 
 export function NodeObject({ box: { host = '', rect } }: BoxProps) {
   const { architecture: texts, diagram: diagramTexts } = useTexts()
@@ -32,7 +35,8 @@ export function NodeObject({ box: { host = '', rect } }: BoxProps) {
     const node = diagram.nodes[host]
     if (node === undefined) return null
     const isTainted = node.taints.some((taint) => taint.endsWith(':NoExecute'))
-    const detail = isTainted ? texts.tainted : node.unschedulable ? diagramTexts.cordoned : undefined
+    const cordonDetail = node.unschedulable ? diagramTexts.cordoned : undefined
+    const detail = isTainted ? texts.tainted : cordonDetail
     const readyTone = detail === undefined ? 'healthy' : 'neutral'
     return {
       value: diagramTexts.ready[node.ready],
@@ -74,15 +78,15 @@ export function isFollowedPod(view: View, { uid }: PodView): boolean {
 export function PodObjects({ box: { host = '', rect } }: BoxProps) {
   const pods = useView(useShallow((view) => listStoredPods(view, host)))
   const followedPod = useView((view) => pods.findLast((pod) => isFollowedPod(view, pod)))
-  const extraWidth =
-    followedPod === undefined
-      ? 0
-      : FOLLOWED_EXTRA_WIDTH.badges +
-        (followedPod.ready && !followedPod.state.isStale ? 0 : FOLLOWED_EXTRA_WIDTH.status)
+  const statusWidth = followedPod?.ready && !followedPod.state.isStale ? 0 : FOLLOWED_EXTRA_WIDTH.status
+  const extraWidth = followedPod === undefined ? 0 : FOLLOWED_EXTRA_WIDTH.badges + statusWidth
   const countFitting = (width: number): number =>
     Math.max(1, Math.floor((width - extraWidth + GAP) / (MIN_POD_WIDTH + GAP)))
   const rowWidth = rect.width - (pods.length > countFitting(rect.width) ? OVERFLOW_WIDTH - GAP : 0)
-  const rank = (pod: PodView): number => (pod === followedPod ? 0 : 1 + Number(pod.ready))
+  const rank = (pod: PodView): number => {
+    if (pod === followedPod) return 0
+    return pod.ready ? 2 : 1
+  }
   const visiblePods = pods.toSorted((a, b) => rank(a) - rank(b)).slice(0, countFitting(rowWidth))
   const width = (rowWidth - extraWidth + GAP) / visiblePods.length - GAP
   return (
@@ -113,6 +117,7 @@ function PodObject({ pod, ...size }: RowSize & { readonly pod: PodView }) {
   const isFollowed = useView((view) => isFollowedPod(view, pod))
   const { name, status, ready, deleting, state } = pod
   const isFailing = deleting || (state.summary === 'failed' && !ready)
+  const readinessTone = ready ? 'healthy' : 'neutral'
   return (
     <ObjectRow
       {...size}
@@ -124,7 +129,7 @@ function PodObject({ pod, ...size }: RowSize & { readonly pod: PodView }) {
       status={{
         value: status,
         detail: status === 'Running' && !ready ? texts.notReady : undefined,
-        tone: isFailing ? 'bad' : ready ? 'healthy' : 'neutral',
+        tone: isFailing ? 'bad' : readinessTone,
         isStale: state.isStale && !deleting,
       }}
       className={
@@ -166,7 +171,7 @@ export function Workloads({ box: { rect } }: BoxProps) {
   const pods = useView(({ diagram }) => listUnscheduledPods(diagram.pods))
   const pod = useView((view) => pods.find((candidate) => isFollowedPod(view, candidate)) ?? pods.at(-1))
   const rowWidth = rect.width - (pods.length > 1 ? OVERFLOW_WIDTH : 0)
-  const podWidth = pod === undefined ? 0 : Math.min(WORKLOAD_WIDTH.max, rowWidth * 0.56)
+  const podWidth = pod === undefined ? 0 : Math.min(WORKLOAD_WIDTH.max, rowWidth * UNSCHEDULED_POD_SHARE)
   const visibleWorkloads = workloads.slice(
     0,
     Math.max(1, Math.floor((rowWidth - podWidth) / WORKLOAD_WIDTH.min)),
@@ -178,6 +183,7 @@ export function Workloads({ box: { rect } }: BoxProps) {
         // A Deployment's ReplicaSet is shown without its hash.
         const shortName = owner?.split('/')[1] ?? name
         const count = progress === null ? '' : `${progress.ready}/${progress.desired}`
+        const showsCountOnly = count === '' || width < MIN_READY_LABEL_WIDTH || progress?.runsToCompletion
         return (
           <ObjectRow
             key={key}
@@ -191,8 +197,7 @@ export function Workloads({ box: { rect } }: BoxProps) {
             ]}
             target={objectTarget(kind, name)}
             status={{
-              value:
-                count === '' || width < 200 || progress?.runsToCompletion ? count : `${count} ${texts.ready}`,
+              value: showsCountOnly ? count : `${count} ${texts.ready}`,
               tone: progress?.ready === progress?.desired ? 'ok' : 'neutral',
             }}
             width={width}

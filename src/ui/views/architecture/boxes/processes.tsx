@@ -39,6 +39,12 @@ const DISPLAY_NAMES: Readonly<Record<string, readonly string[]>> = {
 const PADDING = 16
 const LINE_HEIGHT = 18
 const MIN_DECISION_HEIGHT = 84
+const MIN_WIDE_CHIP_WIDTH = 200
+const MIN_TWO_LINE_CHIP_HEIGHT = 28
+const MIN_DECISION_WIDTH = 136
+const TITLE_HEIGHT = 22
+const MIN_TALL_HEIGHT = 74
+const BADGE_WIDTH = 24
 
 const fitTitle = (kind: string, textWidth: number): string =>
   pickFittingText(textWidth, ...(DISPLAY_NAMES[kind] ?? [kind])) || (DISPLAY_NAMES[kind]?.at(-1) ?? kind)
@@ -93,12 +99,13 @@ function useProcess({ id, host, type }: BoxProps['box']) {
   const status: StatusLine | null = showsAction
     ? { tone: 'now', texts: [action[language], ...(presentStatus?.texts ?? [])] }
     : presentStatus
+  const isInFocus = hasCountdown || subjectClass
   const item = {
     subject: { kind: 'process', id } as const,
     name: state === 'working' ? id : `${id}, ${texts.architecture[state]}`,
     isActive: hasCountdown || (isActive && state === 'working'),
     className: classNames(
-      `figure-process is-${type} is-${kind} is-${state} is-focus-${hasCountdown || subjectClass ? 'round' : focus}`,
+      `figure-process is-${type} is-${kind} is-${state} is-focus-${isInFocus ? 'round' : focus}`,
       !hasPower && 'is-dark',
       subjectClass,
     ),
@@ -128,7 +135,7 @@ export function Chip({ box }: BoxProps) {
   const marks = (runtimeMark === undefined ? listMarks(trail, id) : [runtimeMark]).filter(
     ({ level }) => level !== 'next',
   )
-  const isWide = rect.width >= 200
+  const isWide = rect.width >= MIN_WIDE_CHIP_WIDTH
   const statusWidth = rect.width - 2 - (kind === 'kube-scheduler' ? 2 * measureBadges(marks) : 0)
   return (
     <DiagramItem {...item} className={classNames(item.className, isWide && 'is-wide')}>
@@ -136,7 +143,10 @@ export function Chip({ box }: BoxProps) {
       {hasCountdown ? (
         <Countdown bounds={rect} />
       ) : (
-        <Status status={isWide || rect.height >= 28 ? status : null} width={statusWidth} />
+        <Status
+          status={isWide || rect.height >= MIN_TWO_LINE_CHIP_HEIGHT ? status : null}
+          width={statusWidth}
+        />
       )}
       <span className="figure-corner-badges">
         <Badges marks={marks} />
@@ -151,12 +161,12 @@ export function Component({ box }: BoxProps) {
   const { item, kind, status, hasCountdown } = useProcess(box)
   const trail = useTrail()
   const decision = useSelected((view) =>
-    trail.currentStep?.to === id && rect.height >= MIN_DECISION_HEIGHT && rect.width >= 136
+    trail.currentStep?.to === id && rect.height >= MIN_DECISION_HEIGHT && rect.width >= MIN_DECISION_WIDTH
       ? selectDecision(view)
       : null,
   )
   const textWidth = rect.width - PADDING
-  const lineCount = Math.floor((rect.height - 22) / LINE_HEIGHT)
+  const lineCount = Math.floor((rect.height - TITLE_HEIGHT) / LINE_HEIGHT)
   const hasMarks = listMarks(trail, id).some(({ text, level }) => text !== '' && level !== 'next')
   // With a single line, a badge has priority over a routine status.
   const showsStatus = status !== null && (lineCount > 1 || !hasMarks || status.tone === 'bad')
@@ -179,7 +189,7 @@ export function Component({ box }: BoxProps) {
       {...item}
       className={classNames(
         item.className,
-        rect.height < 74 && 'is-short',
+        rect.height < MIN_TALL_HEIGHT && 'is-short',
         trail.focus === null && !hasCountdown && 'is-centered',
       )}
     >
@@ -206,12 +216,14 @@ function StepResults({ trail, id, width, lineCount }: StepResultsProps) {
   }
   if (lineCount < 1) return null
   if (trail.isOver) {
-    const lines = marks.filter((mark) => mark.text !== '' || fitSummary(mark, 24) !== '').slice(-lineCount)
+    const lines = marks
+      .filter((mark) => mark.text !== '' || fitSummary(mark, BADGE_WIDTH) !== '')
+      .slice(-lineCount)
     return (
       <span className="figure-results">
         {lines.map((mark) => (
           <span key={mark.step.id} data-strong={mark.text !== ''}>
-            {mark.text === '' ? <ClockIcon /> : <Badges marks={[mark]} />} {fitSummary(mark, 24)}
+            {mark.text === '' ? <ClockIcon /> : <Badges marks={[mark]} />} {fitSummary(mark, BADGE_WIDTH)}
           </span>
         ))}
       </span>
@@ -228,19 +240,18 @@ function StepResults({ trail, id, width, lineCount }: StepResultsProps) {
   const controller = pickFittingText(width - badgesWidth, active?.step.controller?.[language] ?? '')
   const hasTwoLines = controller !== '' && lineCount > 1
   const summary = active === undefined ? '' : fitSummary(active, hasTwoLines ? 0 : badgesWidth)
+  const hasFirstLine = hasTwoLines || badgesWidth > 0 || summary + controller !== ''
+  const fitsLargeFont = lineCount > 2 && measureText(summary) < width * 0.8
   return (
     <span className="figure-results">
-      {hasTwoLines || badgesWidth > 0 || summary + controller !== '' ? (
+      {hasFirstLine ? (
         <span data-strong>
           <Badges marks={badges} /> {hasTwoLines ? controller : summary || controller}
         </span>
       ) : null}
       {hasTwoLines && summary !== '' ? (
         <span
-          className={classNames(
-            'figure-line',
-            lineCount > 2 && measureText(summary) < width * 0.8 && 'is-large',
-          )}
+          className={classNames('figure-line', fitsLargeFont && 'is-large')}
           data-tone={active?.level === 'current' ? 'now' : 'quiet'}
         >
           {summary}

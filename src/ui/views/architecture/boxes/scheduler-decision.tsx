@@ -8,6 +8,9 @@ import { listNameVariants, measureText, pickFittingText } from '../fit-text.ts'
 import { Badges } from '../trail/badges.tsx'
 import type { Mark } from '../trail/trail.ts'
 
+const MAX_ROWS = 3
+const NAME_COLUMN_SHARE = 0.36
+
 /** Shows the filter and score results for the selected node and the first few other nodes. */
 export function SchedulerDecisionTable({
   decision: { nodes, selectedNode },
@@ -19,7 +22,8 @@ export function SchedulerDecisionTable({
   readonly textWidth: number
 }) {
   const { architecture: texts, lesson } = useTexts()
-  const otherNodes = nodes.filter(({ node }) => node !== selectedNode).slice(0, selectedNode === null ? 3 : 2)
+  const otherNodeCount = selectedNode === null ? MAX_ROWS : MAX_ROWS - 1
+  const otherNodes = nodes.filter(({ node }) => node !== selectedNode).slice(0, otherNodeCount)
   const rows = nodes
     .filter((candidate) => candidate.node === selectedNode || otherNodes.includes(candidate))
     .sort((a, b) => compareNatural(a.node, b.node))
@@ -32,7 +36,7 @@ export function SchedulerDecisionTable({
         <b>{texts.filter}</b> <b>{texts.score}</b>
       </span>
       {rows.map((row) => {
-        const name = pickFittingText(textWidth * 0.36, ...listNameVariants(row.node))
+        const name = pickFittingText(textWidth * NAME_COLUMN_SHARE, ...listNameVariants(row.node))
         return (
           <span key={row.node} data-chosen={row.node === selectedNode}>
             <span>{name}</span>
@@ -44,7 +48,7 @@ export function SchedulerDecisionTable({
               <em>
                 ✕{' '}
                 {pickFittingText(
-                  textWidth * 0.64 - measureText('✕ '),
+                  textWidth * (1 - NAME_COLUMN_SHARE) - measureText('✕ '),
                   lesson.rejectionReason(getRejectionReason(row)),
                 )}
               </em>

@@ -27,6 +27,11 @@ import type { BoxProps } from './machines.tsx'
 import { listPodsOnNode } from './pods.tsx'
 
 const OUTCOME_COUNT = 3
+/** A shorter Service is drawn as a bar across all columns. */
+const MIN_CARD_HEIGHT = 34
+const POD_TO_NODE_EDGE = 38
+/** How far below its Pod a branch leaves the node's shared line. */
+const FORK_OFFSET = 7
 
 export function Clients() {
   const { clients } = useTexts().architecture
@@ -58,7 +63,7 @@ export function ServiceBox({ box: { rect } }: BoxProps) {
       size="small"
       className={classNames(
         `figure-service figure-traffic is-focus-${useFocus(TRAFFIC)}`,
-        rect.height < 34 && 'is-bar',
+        rect.height < MIN_CARD_HEIGHT && 'is-bar',
         useSubjectClass()('service', name),
       )}
       item={{
@@ -80,7 +85,7 @@ export function ServiceBox({ box: { rect } }: BoxProps) {
 }
 
 /** The line enters a node between its name and its switch. */
-const getRiserX = (pods: Rect): number => Math.min(pods.x + 78, right(pods) - 41)
+const getNodeEntryX = (pods: Rect): number => Math.min(pods.x + 78, right(pods) - 41)
 
 interface Branch {
   /** `namespace/name`. */
@@ -96,18 +101,19 @@ function listBranches(view: View, service: string, card: Rect, boxes: readonly B
     if (type !== 'pods') return []
     const pods = listPodsOnNode(view, host, boxes)
     const slots = placePods(rect, pods.length)
-    const x = getRiserX(rect)
+    const x = getNodeEntryX(rect)
     const trunk = x < right(card) ? [point(x, card.y)] : [point(right(card), y), point(x, y)]
     return pods.flatMap(({ namespace, name, state }, index) => {
       const [pod, slot] = [`${namespace}/${name}`, slots[index]]
       if (slot === undefined || !routedPods.includes(pod)) return []
-      const socket = point(clamp(x, slot.x + 12, right(slot) - 12), bottom(slot))
-      const fork = socket.x === x ? [] : [point(x, socket.y + 7), point(socket.x, socket.y + 7)]
+      const podPort = point(clamp(x, slot.x + 12, right(slot) - 12), bottom(slot))
+      const fork =
+        podPort.x === x ? [] : [point(x, podPort.y + FORK_OFFSET), point(podPort.x, podPort.y + FORK_OFFSET)]
       return [
         {
           pod,
           isLost: state.runtime !== 'running' || state.summary === 'lost',
-          points: [...trunk, ...fork, socket],
+          points: [...trunk, ...fork, podPort],
         },
       ]
     })
@@ -125,7 +131,9 @@ export function ServiceLines({ card }: { readonly card: Rect }) {
     const points = branches.find(({ pod }) => pod === (via ?? to)?.pod)?.points
     // A client stops at the node's edge, so that it covers no name.
     const [start, corner, end] = [points?.[0], points?.[1], points?.at(-1)]
-    return start && corner && end ? [[point(start.x + 8, y), corner, point(corner.x, end.y + 38)]] : []
+    return start && corner && end
+      ? [[point(start.x + 8, y), corner, point(corner.x, end.y + POD_TO_NODE_EDGE)]]
+      : []
   }
   return (
     <div className={`figure-service-lines figure-traffic is-focus-${focus}`}>
@@ -188,10 +196,10 @@ function Outcomes({
   const texts = useTexts().architecture
   const { scale } = useFigure()
   const { appearances, isRemoved } = useSelected((view) => measureOutcomes(view, service, host))
-  const isBar = rect.x < right(card) && card.height < 34
+  const isBar = rect.x < right(card) && card.height < MIN_CARD_HEIGHT
   // In the first column, the Service's card reaches under the node.
   const minX = isBar ? rect.x : Math.max(rect.x, right(card) + 8)
-  const x = isBar || isRemoved ? Math.max(minX, getRiserX(rect) - 60) : getRiserX(rect) + 11
+  const x = isBar || isRemoved ? Math.max(minX, getNodeEntryX(rect) - 60) : getNodeEntryX(rect) + 11
   const y = isBar ? card.y - 10 : center(card).y - (card.height - 23)
   const isFailing = appearances.length > 0 && appearances.every((appearance) => appearance === 'lost')
   return (

@@ -48,19 +48,23 @@ const MAX_COLUMNS = 9
 const MAX_ROW_HEIGHT = 13
 const MIN_ROW_HEIGHTS = { full: 9.4, brief: 5.9, tight: 3.7, stacked: 7.4 } as const
 const HEADER_WIDTHS = { full: 18.5, brief: 21, tight: 24, stacked: 0 } as const
+/** What each member after the third adds to `FULL_SIZE`. */
+const EXTRA_MEMBER_HEIGHT = 4
+const MIN_CELLS_BESIDE_HEADER = 2.5
 
 export function layOutLog({ width, height, memberCount, isPresentationMode }: LogLayoutInput): LogLayout {
   const fitFontSize = Math.min(
     width / FULL_SIZE.width,
-    height / (FULL_SIZE.height + 4 * Math.max(0, memberCount - 3)),
+    height / (FULL_SIZE.height + EXTRA_MEMBER_HEIGHT * Math.max(0, memberCount - 3)),
   )
   const usesPresentationFont = isPresentationMode && width > NARROW_DIAGRAM_WIDTH
   const fontPixels = Math.floor(
     clamp(fitFontSize, usesPresentationFont ? PRESENTATION_FONT_SIZE : FONT_SIZE, MAX_FONT_SIZE),
   )
   const contentWidth = width / fontPixels - HORIZONTAL_INSET
-  const isStacked = contentWidth < HEADER_WIDTHS.tight + 2.5 * CELL_WIDTH
-  const verticalInset = VERTICAL_INSETS[isStacked ? 'stacked' : isPresentationMode ? 'present' : 'wide']
+  const isStacked = contentWidth < HEADER_WIDTHS.tight + MIN_CELLS_BESIDE_HEADER * CELL_WIDTH
+  const unstackedMode = isPresentationMode ? 'present' : 'wide'
+  const verticalInset = VERTICAL_INSETS[isStacked ? 'stacked' : unstackedMode]
   const heightPerMember = (height / fontPixels - verticalInset) / memberCount
   const chooseDensity = (): LogLayout['density'] => {
     if (isStacked) return 'stacked'

@@ -19,9 +19,12 @@ export const isDown = ({ state }: LogMember): boolean => state === 'off' || stat
 const canReachLeader = ({ leader, reachablePeers }: LogMember): boolean =>
   leader !== null && reachablePeers.includes(leader)
 
+/** A member counts toward its own quorum. */
+const canReachQuorum = ({ member, log }: Props): boolean => member.reachablePeers.length + 1 >= log.quorum
+
 /** Returns true if a network partition separates the member from a quorum. */
 const isIsolated = ({ member, log }: Props): boolean =>
-  member.isPartitioned && member.reachablePeers.length + 1 < log.quorum
+  member.isPartitioned && !canReachQuorum({ member, log })
 
 const isCandidateOrLeader = ({ role }: LogMember): boolean => role === 'candidate' || role === 'leader'
 
@@ -37,7 +40,7 @@ function describeActivity(
   if (state === 'frozen' || state === 'joining') return [activity[state], true]
   if (isIsolated({ member, log }))
     return [role === 'leader' ? activity.partitionedLeader : activity.partitioned, true]
-  if (role === 'leader' && member.reachablePeers.length + 1 < log.quorum) return [activity.lostQuorum, true]
+  if (role === 'leader' && !canReachQuorum({ member, log })) return [activity.lostQuorum, true]
   if (role === 'leader')
     return [log.members.length === 1 ? activity.singleMember : activity.replicating, false]
   if (leader === null) {
@@ -55,6 +58,7 @@ export function MemberHeader({ member, log }: Props) {
   const { term } = useTexts().diagram
   const { id, host, state, role } = member
   const status = state === 'running' ? texts.roles[role] : texts.states[state]
+  const gauge = role === 'leader' ? <Heartbeat log={log} /> : <ElectionTimer member={member} />
   return (
     <th scope="row" className="etcd-member-header">
       <DiagramItem
@@ -70,11 +74,7 @@ export function MemberHeader({ member, log }: Props) {
       </span>
       <PowerSwitch host={host} className="etcd-switch" />
       <MemberActivity member={member} log={log} />
-      {state !== 'running' ? null : role === 'leader' ? (
-        <Heartbeat log={log} />
-      ) : (
-        <ElectionTimer member={member} />
-      )}
+      {state !== 'running' ? null : gauge}
       <Pin subject={id} />
     </th>
   )
@@ -89,17 +89,15 @@ function MemberActivity({ member, log }: Props) {
     const [activity, isError] = describeActivity({ member, log }, texts)
     // A message can still be in flight after its sender has stopped.
     const text = member.state === 'running' ? (messageText ?? activity) : activity
+    const activityTone = isError ? 'bad' : 'calm'
     return (
-      <span className="etcd-activity" data-tone={text !== activity ? 'now' : isError ? 'bad' : 'calm'}>
+      <span className="etcd-activity" data-tone={text !== activity ? 'now' : activityTone}>
         {text}
       </span>
     )
   }
-  const voteLabelKey = isIsolated({ member, log })
-    ? 'cutOff'
-    : member.role === 'candidate'
-      ? 'vote'
-      : 'preVote'
+  const electionPhase = member.role === 'candidate' ? 'vote' : 'preVote'
+  const voteLabelKey = isIsolated({ member, log }) ? 'cutOff' : electionPhase
   const grantedCount = member.votes.filter((vote) => vote === 'granted').length
   return (
     <span className="etcd-activity" data-tone="now">

@@ -20,6 +20,10 @@ export function Wires({ log: { members, leaderOrCandidate, messages } }: { reado
       left: toPercent(offsetFromTrunk),
     }
   }
+  const getEndShape = (id: string): string => {
+    if (sourceMember === undefined || sourceMember.id === id) return 'plain'
+    return sourceMember.reachablePeers.includes(id) ? 'arrow' : 'cross'
+  }
   const halfRow = toPercent(0.5 / members.length)
   if (members.length < 2) return null
   return (
@@ -29,13 +33,7 @@ export function Wires({ log: { members, leaderOrCandidate, messages } }: { reado
         <i
           key={id}
           className="etcd-wire"
-          data-end={
-            sourceMember === undefined || sourceMember.id === id
-              ? 'plain'
-              : sourceMember.reachablePeers.includes(id)
-                ? 'arrow'
-                : 'cross'
-          }
+          data-end={getEndShape(id)}
           style={{ top: toPercent(rowCenterOf(id)) }}
         />
       ))}

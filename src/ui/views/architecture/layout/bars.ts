@@ -20,6 +20,9 @@ import type { Port } from './workers.ts'
 const SIDE_BY_SIDE_WIDTH = 226
 const BAR_HEIGHT = 24
 const BALANCER_HEIGHT = 18
+const MIN_TWO_LINE_LABEL_GAP = 46
+/** A shorter process has no space for its activity, and is drawn as a chip. */
+const MIN_COMPONENT_HEIGHT = 38
 
 const isStacked = ({ controlPlanes }: Scene, width: number): boolean =>
   width / controlPlanes.length < SIDE_BY_SIDE_WIDTH
@@ -98,7 +101,11 @@ function createWirePair(
   labelArea: { readonly x: number; readonly width: number },
 ): readonly Wire[] {
   const gap = Math.abs(serverY - clientY)
-  const messageSlot = slot(point(labelArea.x, (clientY + serverY) / 2), labelArea.width, gap >= 46)
+  const messageSlot = slot(
+    point(labelArea.x, (clientY + serverY) / 2),
+    labelArea.width,
+    gap >= MIN_TWO_LINE_LABEL_GAP,
+  )
   return [
     createVerticalWire(
       { id: requestWireId(client), type: 'request', from: client, to: server },
@@ -122,7 +129,7 @@ function buildControlPlaneBoxes(
   { host, apiserver, controllers, scheduler }: ControlPlaneScene,
   rects: Readonly<Record<'card' | 'name' | 'apiserver' | 'controllers' | 'scheduler', Rect>>,
 ): readonly Box[] {
-  const type = rects.controllers.height < 38 ? 'chip' : 'component'
+  const type = rects.controllers.height < MIN_COMPONENT_HEIGHT ? 'chip' : 'component'
   return [
     { id: machineBoxId(host), type: 'machine', rect: rects.card, host },
     { id: `name ${host}`, type: 'name', rect: rects.name, host },
@@ -179,12 +186,9 @@ function layOutWideControlPlane(
   const bendY = (bottom(etcd) + card.y) / 2
   const routeToEtcd = (wireX: number): Wire['points'] => {
     const port = Math.max(wireX, etcd.x + 24 + wireX - x)
-    return [
-      point(wireX, apiserver.y),
-      point(wireX, bendY + (wireX - x) / 3),
-      point(port, bendY + (wireX - x) / 3),
-      point(port, bottom(etcd)),
-    ]
+    // The two wires bend at different heights, so that they don't overlap.
+    const laneY = bendY + (wireX - x) / 3
+    return [point(wireX, apiserver.y), point(wireX, laneY), point(port, laneY), point(port, bottom(etcd))]
   }
   const labelWidth = right(card) - x - 16
   const messageSlot = slot(point(x + 12 + labelWidth / 2, card.y + 15), labelWidth)

@@ -15,9 +15,14 @@ const MIN_GAP = 6
 const MARGINS = { left: 24, right: 8 }
 /** The widths of the figure and of a column that leave enough space for labels on the left. */
 const SIDE_LABELS = { minWidth: 740, minColumnWidth: 140 }
+/** The margins reach their maximum when the figure is this much wider than side labels require. */
+const MARGIN_GROWTH_RANGE = 210
+const MAX_WATCHER_WIDTH = 190
+const PREFERRED_EXPANDED_WIDTH = 530
+const MIN_ONE_LINE_OBJECT_WIDTH = 170
 
 export function layOutColumns({ width, nodes, hiddenNodeCount, expandedNode, watchers }: Scene): Columns {
-  const widthFraction = clamp((width - SIDE_LABELS.minWidth) / 210, 0, 1)
+  const widthFraction = clamp((width - SIDE_LABELS.minWidth) / MARGIN_GROWTH_RANGE, 0, 1)
   const wideMargins = {
     left: Math.round(lerp(136, 150, widthFraction)),
     right: Math.round(lerp(18, 24, widthFraction)),
@@ -37,13 +42,13 @@ export function layOutColumns({ width, nodes, hiddenNodeCount, expandedNode, wat
   const visibleWatchers = watchers.filter(
     (_id, index) => (index + 1) * MIN_WATCHER_WIDTH <= spareWidth - expansion,
   )
-  const watcherWidth = clamp((spareWidth - expansion) / (visibleWatchers.length || 1), 0, 190)
+  const watcherWidth = clamp((spareWidth - expansion) / (visibleWatchers.length || 1), 0, MAX_WATCHER_WIDTH)
   const sharedWidth = totalWidth - watcherWidth * visibleWatchers.length
   const widenedNode = hasTabs ? null : expandedNode
   const defaultWidth =
     widenedNode === null
       ? sharedWidth / nodes.length
-      : Math.max(MIN_NODE_WIDTH, (sharedWidth - 530) / Math.max(1, nodes.length - 1))
+      : Math.max(MIN_NODE_WIDTH, (sharedWidth - PREFERRED_EXPANDED_WIDTH) / Math.max(1, nodes.length - 1))
   let { x } = area
   const list = nodes.map((host) => {
     const nodeWatchers = visibleWatchers.filter((id) => id.startsWith(`${host}/`))
@@ -52,7 +57,14 @@ export function layOutColumns({ width, nodes, hiddenNodeCount, expandedNode, wat
     x += column.width + gap
     return column
   })
-  return { area, list, hasSideLabels, hasTabs, watcherWidth, isNarrow: totalWidth / nodes.length < 170 }
+  return {
+    area,
+    list,
+    hasSideLabels,
+    hasTabs,
+    watcherWidth,
+    isNarrow: totalWidth / nodes.length < MIN_ONE_LINE_OBJECT_WIDTH,
+  }
 }
 
 /**

@@ -15,12 +15,19 @@ const MIN_CORNER_WIDTH = 270
 const CUSTOM_HEIGHT = 44
 /** The height that a member's second line adds. */
 const MEMBER_LINE_HEIGHT = 16
+const CUSTOM_EXTRA_HEIGHT = 22
+const SWITCH_ROW_HEIGHT = 22
+const MEMBER_HEIGHT = 28
+const MIN_WIDTH_FOR_NODE_AND_PODS = 170
+const NOTE_HEIGHT = 16
 
 const hasNarrowMembers = ({ members }: Scene, { area }: Columns): boolean =>
   (area.width - TITLE_WIDTH + 4) / members.length - 4 < MIN_MEMBER_WIDTH
 
 export function getEtcdHeight(scene: Scene, columns: Columns): HeightRange {
-  const extra = (scene.hasCustomResources ? 22 : 0) + (hasNarrowMembers(scene, columns) ? 22 : 0)
+  const extra =
+    (scene.hasCustomResources ? CUSTOM_EXTRA_HEIGHT : 0) +
+    (hasNarrowMembers(scene, columns) ? SWITCH_ROW_HEIGHT : 0)
   // In a narrow column, an object needs a second line for its status.
   return [114 + extra, (columns.isNarrow ? 196 : 148) + extra]
 }
@@ -38,9 +45,12 @@ export function layOutEtcd(
     area.x + TITLE_WIDTH,
     etcd.y + pad,
     Math.min(area.width - TITLE_WIDTH, members.length * (MAX_MEMBER_WIDTH + memberGap) - memberGap),
-    hasNarrowMembers(scene, columns) ? 50 : 28 + (etcdFocus === 'objects' ? 0 : MEMBER_LINE_HEIGHT),
+    hasNarrowMembers(scene, columns)
+      ? MEMBER_HEIGHT + SWITCH_ROW_HEIGHT
+      : MEMBER_HEIGHT + (etcdFocus === 'objects' ? 0 : MEMBER_LINE_HEIGHT),
   )
-  const corner = rect(right(memberRow) + 10, memberRow.y, right(area) - right(memberRow) - 10, 28)
+  // The space to the right of the members holds the workloads, or the count of votes or members (tally).
+  const corner = rect(right(memberRow) + 10, memberRow.y, right(area) - right(memberRow) - 10, MEMBER_HEIGHT)
   const hasCorner = corner.width >= MIN_CORNER_WIDTH
   const isTallyInCorner = hasTally && hasCorner && !scene.hasUnscheduledPod
   const boxes: Box[] = [
@@ -70,10 +80,10 @@ export function layOutEtcd(
   }
   // Between the members and the objects is a lane for Raft messages, or for a line of text.
   const twoRowsTop = end - 2 * lineHeight - gap
-  const hasTwoRows = etcdFocus === 'members' && twoRowsTop - bottom(memberRow) >= (hasTally ? 16 : 4)
+  const hasTwoRows = etcdFocus === 'members' && twoRowsTop - bottom(memberRow) >= (hasTally ? NOTE_HEIGHT : 4)
   const top = hasTwoRows ? twoRowsTop : end - lineHeight
   boxes.push(...layOutObjects(columns, top, lineHeight, hasTwoRows ? gap : null))
-  const note = { ...area, y: Math.max(bottom(memberRow), top - 21), height: 16 }
+  const note = { ...area, y: Math.max(bottom(memberRow), top - 21), height: NOTE_HEIGHT }
   if (hasTally)
     boxes.push(
       isTallyInCorner
@@ -95,7 +105,7 @@ function layOutObjects({ list }: Columns, y: number, height: number, rowGap: num
     const cell = rect(x, y, width, height)
     const [node = cell, pods] =
       rowGap === null
-        ? splitIntoColumns(cell, width < 170 ? 1 : 2, 3)
+        ? splitIntoColumns(cell, width < MIN_WIDTH_FOR_NODE_AND_PODS ? 1 : 2, 3)
         : [cell, { ...cell, y: y + height + rowGap }]
     const nodeBox: Box = { id: nodeObjectBoxId(host), type: 'node-object', rect: node, host }
     return pods === undefined

@@ -6,6 +6,11 @@ import type { Point, Rect } from './geometry.ts'
 import { bottom, center, clamp, lerp, point, rect, right } from './geometry.ts'
 import type { Port } from './workers.ts'
 
+const MIN_FIGURE_WIDTH = 740
+const LAPTOP_FIGURE_WIDTH = 950
+const SCORE_TABLE_EXTRA_WIDTH = 28
+const MIN_CAPTIONED_LANE_LENGTH = 150
+
 export const HUB_HEIGHT: HeightRange = [110, 130]
 
 export function layOutHub(
@@ -51,7 +56,7 @@ function layOutControlPlane(
   { controlPlane: card, workers, grow }: Tiers,
 ): FigurePart & { readonly apiserver: Rect } {
   // 0 for the narrowest hub, 1 on a laptop, and more in a full-width presentation.
-  const widthFactor = clamp((width - 740) / 210, 0, 3)
+  const widthFactor = clamp((width - MIN_FIGURE_WIDTH) / (LAPTOP_FIGURE_WIDTH - MIN_FIGURE_WIDTH), 0, 3)
   const pad = grow(6, 10)
   const headerHeight = grow(28, 31)
   const controllersRect = rect(
@@ -60,7 +65,7 @@ function layOutControlPlane(
     lerp(240, 268, widthFactor),
     card.height - headerHeight - grow(5, 8),
   )
-  const schedulerWidth = lerp(140, 176, widthFactor) + (isScheduling ? 28 : 0)
+  const schedulerWidth = lerp(140, 176, widthFactor) + (isScheduling ? SCORE_TABLE_EXTRA_WIDTH : 0)
   const schedulerRect = { ...controllersRect, x: right(card) - pad - schedulerWidth, width: schedulerWidth }
   const hubWidth = lerp(118, 132, widthFactor)
   const apiserver = rect(
@@ -71,11 +76,9 @@ function layOutControlPlane(
   )
   const [watchY, requestY] = [controllersRect.y + grow(14, 27), bottom(controllersRect) - grow(23, 26)]
   const createWirePair = (client: string, serverX: number, clientX: number): readonly Wire[] => {
-    const [middle, gap, direction] = [
-      (serverX + clientX) / 2,
-      Math.abs(clientX - serverX),
-      Math.sign(clientX - serverX),
-    ]
+    const middle = (serverX + clientX) / 2
+    const gap = Math.abs(clientX - serverX)
+    const direction = Math.sign(clientX - serverX)
     return [
       {
         id: watchWireId(client),
@@ -107,7 +110,6 @@ function layOutControlPlane(
       id: `name ${host}`,
       type: 'name',
       rect: rect(controllersRect.x, card.y + (headerHeight - 26) / 2, 168, 26),
-
       host,
     },
     { id: controllers, type: 'component', rect: controllersRect, host },
@@ -116,7 +118,6 @@ function layOutControlPlane(
       id: scheduler,
       type: 'component',
       rect: isScheduling ? enlargedSchedulerRect : schedulerRect,
-
       host,
     },
   ]
@@ -198,12 +199,13 @@ function placeWireLabels(
   const length = Math.abs(end.x - port.x)
   const direction = Math.sign(port.x - end.x)
   const middle = (port.x + end.x) / 2
+  const fitsTwoLines = to - from > 34
   const messageSlot = slot(
-    point(length > 150 ? end.x + direction * 76 : middle, (from + to) / 2 + 2),
+    point(length > MIN_CAPTIONED_LANE_LENGTH ? end.x + direction * 76 : middle, (from + to) / 2 + 2),
     160,
-    to - from > 34,
+    fitsTwoLines,
   )
-  if (length < 150)
+  if (length < MIN_CAPTIONED_LANE_LENGTH)
     return { messageSlot, badge: point(middle, type === 'request' ? Math.min(lane, from + 12) : lane) }
   if (type === 'request') return { messageSlot, badge: point(port.x - direction * 30, lane) }
   const captionWidth = Math.min(length - 56, type === 'thin' ? 156 : 96)

@@ -13,6 +13,8 @@ const CHIP_HEIGHT = 28
 export const WATCHER_WIRE_LENGTH = 20
 /** Where the wires meet a watcher's top edge, as fractions of its width. */
 export const WATCHER_PORTS = { watch: 0.24, request: 0.76 } as const
+const MAX_PANEL_WIDTH = 560
+const MIN_THREE_CHIP_WIDTH = 176
 
 /** The end of a wire between kube-apiserver and a client on a node. */
 export interface Port {
@@ -91,7 +93,7 @@ function layOutTab({ host, x, width }: Column, tabRow: Rect, row: Rect | null): 
   const tab = { ...tabRow, x, width }
   const name = { ...tab, x: x + 4, width: width - 8 }
   if (row === null) return { boxes: createMachineBoxes(host, tab, name), wires: [], ports: [] }
-  const panelWidth = Math.min(row.width, 560)
+  const panelWidth = Math.min(row.width, MAX_PANEL_WIDTH)
   const panel = rect(
     clamp(center(tab).x - panelWidth / 2, row.x, right(row) - panelWidth),
     row.y,
@@ -115,7 +117,8 @@ function layOutNode(
   isExpanded: boolean,
 ): NodePart {
   const card = { ...row, x, width }
-  const pad = card.height < 108 || width < 130 ? 4 : 8
+  const isCramped = card.height < 108 || width < 130
+  const pad = isCramped ? 4 : 8
   const inner = rect(
     x + pad,
     card.y + pad,
@@ -165,14 +168,18 @@ function layOutNode(
   }
 }
 
+/** Returns the fractions of a node's width that the kubelet and kube-proxy get. */
+function getChipShares(width: number): readonly [kubelet: number, proxy: number] {
+  if (width < 140) return [0.54, 0.43]
+  if (width < MIN_THREE_CHIP_WIDTH) return [0.44, 0.53]
+  if (width < 222) return [0.3, 0.27]
+  return [0.3, 0.345]
+}
+
 /** containerd goes between the kubelet and kube-proxy, or below them. The smallest nodes leave it out. */
 function layOutProcesses(host: string, body: Rect, gap: number): NodePart {
-  const isWide = body.width >= 176
-  const [kubeletShare, proxyShare] = isWide
-    ? [0.3, body.width < 222 ? 0.27 : 0.345]
-    : body.width < 140
-      ? [0.54, 0.43]
-      : [0.44, 0.53]
+  const isWide = body.width >= MIN_THREE_CHIP_WIDTH
+  const [kubeletShare, proxyShare] = getChipShares(body.width)
   const kubelet = rect(body.x, body.y, body.width * kubeletShare, CHIP_HEIGHT)
   const proxy = { ...kubelet, x: right(body) - body.width * proxyShare, width: body.width * proxyShare }
   const runtime = isWide
@@ -251,6 +258,7 @@ function layOutPodStart(host: string, area: Rect, nameHeight: number): NodePart 
       { id: EXPANDED_POD, type: 'pod', rect: pod, host },
     ],
     wires: [
+      // The IDs are step numbers: request the sandbox, create it, connect its network, start the container.
       createCall('13', pauseY),
       createResult('13.1', pauseY, EXPANDED_POD),
       createResult('13.2', addressY, `${host}/cni`),

@@ -57,7 +57,8 @@ function fitLabelText(
       tail: '',
       body: '',
     }
-  const head = label.verb !== 'put' ? label.verb : isStranded ? texts.waitsForEtcd : texts.store
+  const writeText = isStranded ? texts.waitsForEtcd : texts.store
+  const head = label.verb !== 'put' ? label.verb : writeText
   // Show only the step's badge if the label would cover its neighbors.
   if (step !== null && measureText(head) > textWidth + 8) return null
   const stepNumber = badge === '' ? null : badge
@@ -79,21 +80,16 @@ export function layOutMessageLabel(
   locale: LabelLocale,
 ): MessageLabelLayout | null {
   const displacedBadge = message.appearance === 'notes' ? wire?.displacedBadge : undefined
-  const textWidth =
-    (labelSlot.width || (message.step === null ? DEFAULT_LABEL_WIDTH : 0)) -
-    PADDING -
-    (displacedBadge === undefined ? 0 : DISPLACED_BADGE_WIDTH)
+  const slotWidth = labelSlot.width || (message.step === null ? DEFAULT_LABEL_WIDTH : 0)
+  const textWidth = slotWidth - PADDING - (displacedBadge === undefined ? 0 : DISPLACED_BADGE_WIDTH)
   const lines = fitLabelText(message, textWidth, labelSlot.isTall === true, locale)
   if (lines === null) return null
   const { number, head, tail, body } = lines
   const width =
     Math.max(numberWidth(number) + measureText(`${head} ${tail}`.trim()), measureText(body)) + PADDING
   const height = body === '' ? ONE_LINE_HEIGHT : TWO_LINE_HEIGHT
-  const x =
-    labelSlot.x +
-    (displacedBadge === undefined
-      ? 0
-      : (Math.sign(labelSlot.x - displacedBadge.x) * DISPLACED_BADGE_WIDTH) / 2)
+  const awayFromBadge = displacedBadge === undefined ? 0 : Math.sign(labelSlot.x - displacedBadge.x)
+  const x = labelSlot.x + (awayFromBadge * DISPLACED_BADGE_WIDTH) / 2
   return {
     ...lines,
     rect: rect(clamp(x - width / 2, 2, figureWidth - width - 2), labelSlot.y - height / 2, width, height),

@@ -35,6 +35,7 @@ const prefersReducedMotion = (): boolean => window.matchMedia('(prefers-reduced-
  */
 function useVisibleMessages(): readonly VisibleMessage[] {
   const replayStartedAt = useStepZeroReplay((replay) => replay.startedAt)
+  // JSON compares by value, so a frame in which nothing has moved causes no render.
   const [messagesJson, setMessagesJson] = useState('[]')
   useEffect(() => {
     let frameId = 0

@@ -106,6 +106,7 @@ function fromWalkthroughMessage(message: WalkthroughMessage, view: View, now: nu
   const { state, badge } = walkthrough?.steps.find(({ id }) => id === step) ?? {}
   const isUnanswered = type === 'vote' && view.diagram.members[to]?.up === false
   const isStranded = isLost || isUnanswered || (state === 'blocked' && now >= message.arrivesAt)
+  const deliveredAppearance = receiver === 'notes' || step === null ? 'notes' : 'acts'
   return {
     seq,
     from,
@@ -119,7 +120,7 @@ function fromWalkthroughMessage(message: WalkthroughMessage, view: View, now: nu
       type === 'copy' || (receiver === 'notes' && walkthrough?.kind !== 'pod-creation')
         ? null
         : { verb, kind, name },
-    appearance: isStranded ? 'stranded' : receiver === 'notes' || step === null ? 'notes' : 'acts',
+    appearance: isStranded ? 'stranded' : deliveredAppearance,
   }
 }
 
@@ -139,6 +140,10 @@ function fromHop({ routes, from, to, label, lost }: AnimationHop, millis: number
 
 /** The last frame of a walkthrough follows its last step within this time. */
 const LAST_FRAME_MICROS = 10
+/** How far a lost message travels before it is drawn as lost. */
+const LOSS_PROGRESS = 0.6
+/** The fraction of each phase of step 0 during which its messages move. */
+const STEP_ZERO_TRAVEL_SHARE = 0.65
 
 /**
  * Lists the significant messages in flight (level `story`). They would distract from a walkthrough, so they are
@@ -160,6 +165,7 @@ function listInFlightMessages(
     .map(({ seq, from, to, sentAt, deliveredAt, watchEvent, shortLabel, isTracked, lost }) => {
       const isLabeled = isTracked && labelCount++ < MAX_LABELS
       const progress = progressBetween(sentAt, deliveredAt, now)
+      const labeledAppearance = lost && progress > LOSS_PROGRESS ? 'stranded' : 'notes'
       return {
         seq,
         from,
@@ -168,7 +174,7 @@ function listInFlightMessages(
         step: null,
         isEvent: watchEvent !== undefined,
         label: isLabeled ? (watchEvent ?? shortLabel) : null,
-        appearance: !isLabeled ? 'other' : lost && progress > 0.6 ? 'stranded' : 'notes',
+        appearance: !isLabeled ? 'other' : labeledAppearance,
       }
     })
 }
@@ -180,9 +186,14 @@ const phaseIndexAt = (millis: number): number =>
 function listStepZeroMessages({ architecture }: View, millis: number): readonly VisibleMessage[] {
   const index = phaseIndexAt(millis)
   const phase = STEP_ZERO_PHASES[index]
-  const progress = progressBetween(0, STEP_ZERO_PHASE_MILLIS * 0.65, millis - index * STEP_ZERO_PHASE_MILLIS)
+  const progress = progressBetween(
+    0,
+    STEP_ZERO_PHASE_MILLIS * STEP_ZERO_TRAVEL_SHARE,
+    millis - index * STEP_ZERO_PHASE_MILLIS,
+  )
   return Object.values(architecture?.watches ?? {}).flatMap(({ client, server, list, watch }) => {
-    const seq = phase === 'watch' ? watch : phase === 'list' ? list?.request : list?.response
+    const listSeq = phase === 'list' ? list?.request : list?.response
+    const seq = phase === 'watch' ? watch : listSeq
     const [from, to] = phase === 'answer' ? [server, client] : [client, server]
     const label =
       phase === 'answer'

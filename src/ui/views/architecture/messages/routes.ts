@@ -58,13 +58,16 @@ export function routeMessage(
     const points = [center(sender.rect), center(receiver.rect)]
     return { points, labelSlot: slot(point(center(sender.rect).x, bottom(sender.rect)), 0), wire: undefined }
   }
+  // kube-apiserver is a client of etcd, and the server for everything else.
   const isFromClient = receiver.type === 'member' || (isApiserver(to) && sender.type !== 'member')
   const [client, server] = isFromClient ? [from, to] : [to, from]
   const toWireId = isEvent ? watchWireId : requestWireId
   const wire = findWire(toWireId(client)) ?? findWire(requestWireId(client)) ?? findWire(watchWireId(client))
   if (wire === undefined) return null
-  const pointsTowardServer = (segment: Wire | undefined): readonly Point[] =>
-    segment === undefined ? [] : segment.type === 'request' ? segment.points : segment.points.toReversed()
+  const pointsTowardServer = (segment: Wire | undefined): readonly Point[] => {
+    if (segment === undefined) return []
+    return segment.type === 'request' ? segment.points : segment.points.toReversed()
+  }
   const balancerWire = [wire.from, wire.to].includes(BALANCER)
     ? findWire(toWireId(`${BALANCER} ${server}`))
     : undefined

@@ -135,13 +135,16 @@ function OwnedObjectCard({ workload: { key, kind, name, progress } }: { readonly
 }
 
 const BADGE_HALF_WIDTH = 34
+/** kube-apiserver is shorter than this only in the bar layout. */
+const MIN_HUB_HEIGHT = 50
+const BADGE_WIRE_FRACTION = 0.28
 
 /**
- * Positions the badge near the middle of the wire, clear of its message label. In the bar layout the gutter
+ * Positions the badge in the first half of the wire, clear of its message label. In the bar layout the gutter
  * is narrower than a badge, so the badge goes where the wire meets the bar.
  */
 function findBadgePosition({ points }: Wire, isBar: boolean): Point {
-  const { x, y } = pointAlong(points, isBar ? 1 : 0.28)
+  const { x, y } = pointAlong(points, isBar ? 1 : BADGE_WIRE_FRACTION)
   return point(Math.max(x, BADGE_HALF_WIDTH), y)
 }
 
@@ -167,7 +170,7 @@ function WireBadges({
   const wire = wires.find(({ id }) => id === requestWireId(write?.client ?? ''))
   const server = boxes.find(({ id }) => id.startsWith('kube-apiserver'))?.rect
   const toPositionStyle = ({ x, y }: Point) => ({ left: x * scale, top: y * scale })
-  const isBar = server !== undefined && server.height < 50
+  const isBar = server !== undefined && server.height < MIN_HUB_HEIGHT
   return (
     <ViewportPortal>
       {wire === undefined || write === null ? null : (

@@ -13,6 +13,9 @@ const MICROS_PER_SECOND = 1_000_000
 const RING_STEPS = 120
 /** The width of the large ring, including the padding around it. */
 const RING_WIDTH = 72
+const MIN_TEXT_HEIGHT = 74
+const MIN_LARGE_WIDTH = 226
+const MIN_SPEED_WIDTH = 110
 
 const selectCountdown = (view: View) => selectWalkthrough(view)?.countdown ?? null
 
@@ -31,18 +34,15 @@ function getRemainingSteps(view: View): number {
 export function Countdown({ bounds: { width, height } }: { readonly bounds: Rect }) {
   const texts = useTexts().architecture
   const language = useLanguage()
-  const [title = '', detail = '', limit = ''] = useView((view) => {
-    const countdown = selectCountdown(view)
-    return countdown === null
-      ? ''
-      : [countdown.title, countdown.detail, countdown.limit].map((text) => text[language]).join('\n')
-  }).split('\n')
+  const title = useView((view) => selectCountdown(view)?.title[language] ?? '')
+  const detail = useView((view) => selectCountdown(view)?.detail[language] ?? '')
+  const limit = useView((view) => selectCountdown(view)?.limit[language] ?? '')
   const seconds = useView((view) => Math.ceil(getRemainingMicros(view) / MICROS_PER_SECOND))
   const steps = useView(getRemainingSteps)
   const speed = useView(({ clock }) =>
     clock.playing && typeof clock.pace === 'number' ? Math.round(clock.pace) : 1,
   )
-  const isLarge = height >= 74 && width >= 226
+  const isLarge = height >= MIN_TEXT_HEIGHT && width >= MIN_LARGE_WIDTH
   const fitLine = (text: string): string => pickFittingText(width - (isLarge ? RING_WIDTH - 8 : 10), text)
   return (
     <span className="figure-countdown" data-large={isLarge} title={`${title} ${detail} (${limit})`}>
@@ -68,7 +68,7 @@ export function Countdown({ bounds: { width, height } }: { readonly bounds: Rect
           )}
         </span>
       </span>
-      {speed > 1 && width >= 110 && (isLarge || seconds > 0) ? (
+      {speed > 1 && width >= MIN_SPEED_WIDTH && (isLarge || seconds > 0) ? (
         <b className="figure-speed">
           <svg viewBox="0 0 14 10" aria-hidden="true">
             <path d="M0 0l7 5-7 5zM7 0l7 5-7 5z" />
@@ -76,7 +76,7 @@ export function Countdown({ bounds: { width, height } }: { readonly bounds: Rect
           ×{speed}
         </b>
       ) : null}
-      {height < 74 ? null : (
+      {height < MIN_TEXT_HEIGHT ? null : (
         <span className="figure-countdown-text">
           <b>{fitLine(title)}</b>
           {isLarge ? <span>{fitLine(detail)}</span> : null}

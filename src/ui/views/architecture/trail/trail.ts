@@ -1,5 +1,6 @@
 // Turns the steps of any walkthrough into a trail: the marks that they leave in the figure, and the parts that
-// are in focus. A target is the ID of a wire, a process or a stored object.
+// are in focus. A target is the ID of a wire, a process or a stored object. A round is one pass of a
+// control loop: write, store, notify and act.
 
 import { ROUNDS } from '../../../../session/protocol/creation-steps.ts'
 import type { WalkthroughStep, WalkthroughView } from '../../../../session/protocol/walkthrough-view.ts'
@@ -16,7 +17,10 @@ export interface Mark {
   readonly level: MarkLevel
 }
 
-/** `rest` applies to everything while no walkthrough is shown. */
+/**
+ * `current` belongs to the current step, `round` to the rest of its round, and `faded` to neither. `rest`
+ * applies to everything while no walkthrough is shown.
+ */
 export type Focus = 'rest' | 'current' | 'round' | 'faded'
 
 export interface Trail {

@@ -15,6 +15,9 @@ import type { Mark } from './trail.ts'
 import { listMarks } from './trail.ts'
 import { useAreWiresBusy, useTrail } from './use-trail.ts'
 
+const STALE_LABEL_WIDTH = 130
+const TITLE_WIDTH = 120
+
 /** The area that a message label occupies on a wire. */
 export interface OccupiedArea {
   readonly wire: string
@@ -56,7 +59,7 @@ export const WireMarks = memo(function WireMarks({
   const tags = areWiresBusy ? [] : boxes.filter(({ type }) => type === 'stale-tag' || type === 'heartbeat')
   const obstacles = [
     ...occupiedAreas.map((area) => area.rect),
-    ...tags.map((tag) => centerOn(center(tag.rect), 130)),
+    ...tags.map((tag) => centerOn(center(tag.rect), STALE_LABEL_WIDTH)),
   ]
   const isFree = (bounds: Rect): boolean => !obstacles.some((obstacle) => overlaps(obstacle, bounds))
   const toStyle = ({ x, y }: Point) => ({ translate: `${x * scale}px ${y * scale}px` })
@@ -101,7 +104,7 @@ export const WireMarks = memo(function WireMarks({
         )
       })}
       {wires.map(({ id, title }) =>
-        title !== undefined && isFree(centerOn(title, 120)) ? (
+        title !== undefined && isFree(centerOn(title, TITLE_WIDTH)) ? (
           <WireTitle key={id} title={title} isAtRest={trail.focus === null} />
         ) : null,
       )}
@@ -119,7 +122,9 @@ function WireTitle({
   const texts = useTexts().architecture
   const { scale } = useFigure()
   const isFailing = useView(({ diagram }) => lacksQuorum(diagram))
-  if (isFailing ? labelKey === 'store' : !isAtRest) return null
+  // Without a quorum, one notice replaces the titles of both wires.
+  const isHidden = isFailing ? labelKey === 'store' : !isAtRest
+  if (isHidden) return null
   return (
     <span
       className={`figure-title is-${labelKey}`}

@@ -1,5 +1,5 @@
 // The slider that covers the traffic strip, and its playhead. Dragging seeks, the arrow keys move by one step,
-// and Page Up and Page Down move by one moment.
+// and Page Up and Page Down move by one moment, which is an event marked on the strip.
 
 import type { KeyboardEvent, PointerEvent } from 'react'
 import { useShallow } from 'zustand/react/shallow'
@@ -48,17 +48,10 @@ function findKeyAction(key: string, axis: Axis, { moments, originAt }: Schedule)
   if (key === 'End') return jumpToEnd
   // A presentation remote sends the page keys for Back and Next.
   if (useMode.getState().present) return undefined
-  if (key === 'PageUp')
-    return goTo(
-      otherMoments.find(({ at }) => at > now),
-      end,
-    )
-  return key === 'PageDown'
-    ? goTo(
-        otherMoments.findLast(({ at }) => at < now),
-        originAt,
-      )
-    : undefined
+  const nextMoment = otherMoments.find(({ at }) => at > now)
+  if (key === 'PageUp') return goTo(nextMoment, end)
+  const previousMoment = otherMoments.findLast(({ at }) => at < now)
+  return key === 'PageDown' ? goTo(previousMoment, originAt) : undefined
 }
 
 export function Scrubber({ axis, schedule, onDragChange }: Props) {

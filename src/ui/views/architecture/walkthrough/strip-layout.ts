@@ -1,5 +1,6 @@
 // The geometry of the traffic strip. Its time axis is linear between two moments, and gives each such interval
-// about the share that it has of the playback, so that a second and five minutes are both visible.
+// about the share that it has of the playback, so that a second and five minutes are both visible. A moment
+// is an event marked on the strip, such as a power failure.
 
 import type { ServiceTraffic } from '../../../../session/protocol/views.ts'
 import type { WalkthroughView } from '../../../../session/protocol/walkthrough-view.ts'
@@ -38,7 +39,8 @@ function listKeyTimes({ originAt, moments, fastForwards }: Schedule): readonly n
 /** Returns an end that includes `latest`. It grows by doubling, so that the axis rarely changes. */
 export function findAxisEnd(schedule: Schedule, latest: number): number {
   const lastAt = Math.max(...listKeyTimes(schedule))
-  return lastAt + MARGIN_MICROS * 2 ** Math.ceil(Math.log2(Math.max(1, (latest - lastAt) / MARGIN_MICROS)))
+  const marginsNeeded = Math.max(1, (latest - lastAt) / MARGIN_MICROS)
+  return lastAt + MARGIN_MICROS * 2 ** Math.ceil(Math.log2(marginsNeeded))
 }
 
 export function buildAxis(schedule: Schedule, end: number): Axis {

@@ -132,6 +132,9 @@ function Counts({ since }: { readonly since: number }) {
   )
 }
 
+/** Bars are one unit apart, and slightly narrower to leave a gap. A negative height points up. */
+const buildBarPath = (x: number, height: number): string => `M${x} 0v${height.toFixed(2)}h.82V0Z`
+
 function Bars({
   axis,
   schedule,
@@ -148,8 +151,8 @@ function Bars({
   for (let index = 0; index < reachedCount; index++) {
     const [from, until] = [toTime(axis, index / count), toTime(axis, (index + 1) / count)]
     const { ok, lost } = sumRequests(traffic, from, until, powerOffTimes)
-    if (ok > 0) served += `M${index} 0v${(-ok / (ok + lost)).toFixed(2)}h.82V0Z`
-    if (lost > 0) failed += `M${index} 0v${(lost / (ok + lost)).toFixed(2)}h.82V0Z`
+    if (ok > 0) served += buildBarPath(index, -ok / (ok + lost))
+    if (lost > 0) failed += buildBarPath(index, lost / (ok + lost))
   }
   return (
     <svg className="strip-bars" viewBox={`0 -1 ${count} 2`} preserveAspectRatio="none" aria-hidden="true">
