@@ -52,6 +52,15 @@ const FONT_PIXELS = { min: 12, max: 15, present: 16 }
 
 const MIN_WIDE_WIDTH = 65
 const MIN_NARROW_WIDTH = 40
+const PREFERRED_WIDTH = 66
+const PREFERRED_HEIGHT = 29
+const MAX_CENTER_WIDTH = 25
+const KERNEL_TOP = 8.2
+const POD_TOP = 2.85
+const POD_HEIGHT = 3.9
+const MIN_TWO_POD_WIDTH = 14
+/** The distance from the kernel's inner edge to the packet's line. */
+const LINE_INSET = 1.35
 
 function chooseMode(width: number): PacketFrame['mode'] {
   if (width >= MIN_WIDE_WIDTH) return 'wide'
@@ -59,7 +68,7 @@ function chooseMode(width: number): PacketFrame['mode'] {
 }
 
 export function computePacketFrame(size: Size, isPresenting: boolean): PacketFrame {
-  const fittingFontPixels = Math.floor(Math.min(size.width / 66, size.height / 29))
+  const fittingFontPixels = Math.floor(Math.min(size.width / PREFERRED_WIDTH, size.height / PREFERRED_HEIGHT))
   const fontPixels = isPresenting
     ? FONT_PIXELS.present
     : clamp(fittingFontPixels, FONT_PIXELS.min, FONT_PIXELS.max)
@@ -74,7 +83,7 @@ export function computePacketFrame(size: Size, isPresenting: boolean): PacketFra
   const machineWidth = machineWidthByMode[mode]
   const left = MARGIN + machineWidth
   const availableWidth = width - (mode === 'single' ? left : 2 * left)
-  const centerWidth = Math.min(25, availableWidth - (mode === 'wide' ? 2.6 : 0.8))
+  const centerWidth = Math.min(MAX_CENTER_WIDTH, availableWidth - (mode === 'wide' ? 2.6 : 0.8))
   const center = {
     x: left + (availableWidth - centerWidth) / 2,
     y: MARGIN,
@@ -99,6 +108,7 @@ export function layOutMachine(
   hops: readonly PacketHop[],
 ): MachineLayout {
   const { machineWidth: width, mode, center } = frame
+  // The right machine mirrors the left one, so `x` is measured from a machine's outer edge.
   const makeBox = (x: number, y: number, boxWidth: number, height: number): Box => ({
     x: side === 'left' ? MARGIN + x : frame.width - MARGIN - x - boxWidth,
     y,
@@ -107,7 +117,7 @@ export function layOutMachine(
   })
   const kernelX = mode === 'wide' ? PADDING + WRITER_WIDTH : 0
   const kernelWidth = width - kernelX - (mode === 'wide' ? PADDING : 0)
-  const kernel = makeBox(kernelX, 8.2, kernelWidth, center.height - 8.1)
+  const kernel = makeBox(kernelX, KERNEL_TOP, kernelWidth, center.height - 8.1)
   const packetAddresses = hops.flatMap(({ packet }) => [packet.source.address, packet.destination.address])
   const involvedPods = machine.pods.filter(({ address }) => packetAddresses.includes(address))
   const bypassesTunnel =
@@ -115,7 +125,7 @@ export function layOutMachine(
     hops.some(({ location }) => location.kind === 'wire' || location.kind === 'outside')
   const isOnLine = (kind: NetworkElement): boolean =>
     isInterface(kind) && !(kind === 'tunnel' && bypassesTunnel)
-  const slotCount = mode === 'wide' ? 3 : Math.max(involvedPods.length, width >= 14 ? 2 : 1)
+  const slotCount = mode === 'wide' ? 3 : Math.max(involvedPods.length, width >= MIN_TWO_POD_WIDTH ? 2 : 1)
   const visiblePods = [...new Set([...involvedPods, ...machine.pods])].slice(0, slotCount)
   // Order Pods by IP address from left to right, regardless of which one receives the packet. Slots are
   // numbered outward from the center.
@@ -131,16 +141,17 @@ export function layOutMachine(
     (kernel.height - headingHeight - PADDING / 2) /
     machine.elements.reduce((sum, { kind }) => sum + getHeightWeight(kind), 0)
   let top = kernel.y + headingHeight
+  const outermostPodCenter = width - (visiblePods.length - 0.5) * podWidth
   return {
     machine,
     side,
     kernel,
     box: makeBox(0, MARGIN, width, center.height),
-    lineX: makeBox(kernelX + kernelWidth - 1.35, 0, 0, 0).x,
-    vethLabel: makeBox(width - (visiblePods.length - 0.5) * podWidth - 3.2, 6.85, 2.2, 1.3),
+    lineX: makeBox(kernelX + kernelWidth - LINE_INSET, 0, 0, 0).x,
+    vethLabel: makeBox(outermostPodCenter - 3.2, 6.85, 2.2, 1.3),
     pods: visiblePods.map((pod, index) => ({
       ...pod,
-      box: makeBox(width - (index + 1) * podWidth - 0.1, 2.85, podWidth - 0.2, 3.9),
+      box: makeBox(width - (index + 1) * podWidth - 0.1, POD_TOP, podWidth - 0.2, POD_HEIGHT),
     })),
     elements: machine.elements.map((element) => {
       const slotHeight = unitHeight * getHeightWeight(element.kind)

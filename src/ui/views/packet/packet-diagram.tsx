@@ -42,13 +42,14 @@ function useAnimationProgress(): number {
     })
     return () => cancelAnimationFrame(animationFrameId)
   }, [animation])
-  return animation === null
-    ? 1
-    : (1 - Math.cos((Math.PI * Math.max(0, now - animation.startedAt)) / animation.millis)) / 2
+  if (animation === null) return 1
+  const elapsedMillis = Math.max(0, now - animation.startedAt)
+  return (1 - Math.cos((Math.PI * elapsedMillis) / animation.millis)) / 2
 }
 
 function buildScene({ hops, machines }: PacketPath, index: number, frame: PacketFrame): Scene {
   const hop = hops[index]
+  // Includes the next hop, toward which the packet is moving.
   const visitedMachines = hops
     .slice(0, index + 2)
     .flatMap(({ location }) => ('machine' in location ? [location.machine] : []))
@@ -100,6 +101,8 @@ export function PacketDiagram({ path, step, frame }: PacketDiagramProps) {
           stoppedWriters.map((writer) => `${name} · ${writer}`),
         )
   const writers = step.evidence.flatMap(({ writer }) => writer?.name ?? [])
+  const showsEarlierTrail =
+    step.part === 'backend' && hop.sendHopIndex > 0 && hop.sendHopIndex === hops[step.to]?.sendHopIndex
   return (
     <div
       className="packet-diagram"
@@ -123,9 +126,7 @@ export function PacketDiagram({ path, step, frame }: PacketDiagramProps) {
           <polygon className="packet-beam" points={formatPoints(buildBeam(packetPoint, frame))} />
         )}
         <Cables scene={scene} hasOutside={hasOutside} />
-        {step.part === 'backend' &&
-        hop.sendHopIndex > 0 &&
-        hop.sendHopIndex === hops[step.to]?.sendHopIndex ? (
+        {showsEarlierTrail ? (
           <polyline
             className="packet-path-trail is-earlier"
             points={formatPoints(buildTrail(hops, hop.sendHopIndex - 1, scene))}
@@ -199,7 +200,9 @@ function Cables({
   readonly hasOutside: boolean
 }) {
   const [left, right] = machines
-  const wire = `M${hasOutside ? OUTSIDE_X - 1 : (left?.lineX ?? 0)},${frame.wireY}H${right?.lineX ?? frame.center.x + frame.center.width}`
+  const wireStartX = hasOutside ? OUTSIDE_X - 1 : (left?.lineX ?? 0)
+  const wireEndX = right?.lineX ?? frame.center.x + frame.center.width
+  const wire = `M${wireStartX},${frame.wireY}H${wireEndX}`
   const internalCables = machines.flatMap((layout) => [
     `M${layout.lineX},${layout.kernel.y + 0.3}V${frame.wireY}`,
     ...layout.pods.map(

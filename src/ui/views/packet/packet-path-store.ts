@@ -79,12 +79,8 @@ function useSelectedRequest(): RequestSummary | null {
     const choose = (): RequestSummary | undefined => {
       if (choice === 'lost')
         return failedRequests.find(({ traversalCount }) => traversalCount > 0) ?? failedRequests[0]
-      if (
-        choice === null ||
-        userRequest?.seq !== latestUserRequestSeq.current ||
-        choice.at > useView.getState().clock.now
-      )
-        return userRequest
+      const hasNewUserRequest = userRequest?.seq !== latestUserRequestSeq.current
+      if (choice === null || hasNewUserRequest || choice.at > useView.getState().clock.now) return userRequest
       return requests.find(({ seq }) => seq === choice.seq) ?? choice
     }
     const selectedRequest = choose() ?? requests[0] ?? null

@@ -24,6 +24,11 @@ export function PacketView() {
   const path = usePacketPath((state) => state.path)
   const step = usePacketPath((state) => state.path?.steps[state.step])
   const isEmpty = usePacketPath(({ requests }) => requests?.length === 0)
+  const renderContent = () => {
+    if (path && step) return <Step path={path} step={step} />
+    if (path === null) return <p className="packet-empty">{texts.notReceived}</p>
+    return isEmpty ? <Suggestions /> : null
+  }
   return (
     <section
       className="packet-view"
@@ -31,13 +36,7 @@ export function PacketView() {
       aria-label={app.views.packet}
       aria-busy={path === undefined && !isEmpty}
     >
-      {path && step ? (
-        <Step path={path} step={step} />
-      ) : path === null ? (
-        <p className="packet-empty">{texts.notReceived}</p>
-      ) : isEmpty ? (
-        <Suggestions />
-      ) : null}
+      {renderContent()}
     </section>
   )
 }

@@ -16,6 +16,7 @@ const CURVE_POINTS = 12
 export function buildVethCurve(pod: Box, { lineX, kernel }: MachineLayout): readonly Point[] {
   const from = { x: pod.x + pod.width / 2, y: pod.y + pod.height + 0.5 }
   return Array.from({ length: CURVE_POINTS + 1 }, (_, index) => {
+    // A cubic Bézier curve with both control points at half height, so that both ends are vertical.
     const t = index / CURVE_POINTS
     return {
       x: from.x + (lineX - from.x) * t * t * (3 - 2 * t),
@@ -120,6 +121,8 @@ export function interpolatePosition(
 }
 
 const ARROW_SPACING = 4
+const ARROW_LENGTH = 0.4
+const ARROW_HALF_WIDTH_RATIO = 0.45
 
 /**
  * Returns SVG path data for small arrows that show a trail's direction. Where the trail doubles back, only
@@ -130,14 +133,20 @@ export function buildArrows(trail: readonly Point[]): string {
   const arrows: string[] = []
   for (let offset = ARROW_SPACING / 2; offset < length - 1; offset += ARROW_SPACING) {
     const pointsBefore = truncatePolyline(trail, offset / length)
-    const [tail, tip] = [pointsBefore.at(-1), truncatePolyline(trail, (offset + 0.4) / length).at(-1)]
+    const [tail, tip] = [
+      pointsBefore.at(-1),
+      truncatePolyline(trail, (offset + ARROW_LENGTH) / length).at(-1),
+    ]
     if (tail === undefined || tip === undefined) continue
     const pointsAfter = trail.slice(pointsBefore.length - 1)
     const isRetraced = pointsAfter.some((a, index) => {
       const b = pointsAfter[index + 1] ?? a
-      return distance(a, tail) + distance(tail, b) - distance(a, b) < 0.001
+      // A point lies on a segment if going through it adds no distance.
+      const detour = distance(a, tail) + distance(tail, b) - distance(a, b)
+      return detour < 0.001
     })
-    const [x, y] = [(tip.y - tail.y) * 0.45, (tail.x - tip.x) * 0.45]
+    // The offset of the arrow's rear corners, perpendicular to its direction.
+    const [x, y] = [(tip.y - tail.y) * ARROW_HALF_WIDTH_RATIO, (tail.x - tip.x) * ARROW_HALF_WIDTH_RATIO]
     if (!isRetraced)
       arrows.push(
         `M${formatPoints([tip, { x: tail.x + x, y: tail.y + y }, { x: tail.x - x, y: tail.y - y }])}Z`,
