@@ -27,6 +27,8 @@ interface LaneHeader {
 
 const LINE_HEIGHT = 1.15
 const NODE_PROCESSES = { kubelet: 'kubelet', runtime: 'containerd', proxy: 'kube-proxy', network: 'cni' }
+const MIN_UNSTAGGERED_SPACING_EMS = 5.6
+const PADDING_EMS = 0.3
 
 /** Returns the ID of the lane's process, or null if the lane doesn't correspond to a single known process. */
 function getLaneProcessId({ kind, node }: SequenceLane, controlPlaneCount: number): string | null {
@@ -42,13 +44,13 @@ export function LaneHeaders({ layout, texts }: Props) {
   const controlPlaneCount = useView(({ scenario }) => scenario?.topology.controlPlanes ?? 1)
   const selectedKey = useSelection((selection) => subjectKey(selection.selected))
   const nameFontSize = isPresentationSize(fontSize) || isNarrow ? getSmallFontSize(fontSize) : 0.96 * fontSize
-  const isStaggered = spacing < 5.6 * fontSize
+  const isStaggered = spacing < MIN_UNSTAGGERED_SPACING_EMS * fontSize
   const headers = layout.lanes.map((lane) => layOutHeader(lane, layout, nameFontSize, isStaggered, texts))
   const maxLines = Math.max(1, ...headers.map((header) => header.lines.length + (header.role === '' ? 0 : 1)))
-  const headerHeight = maxLines * LINE_HEIGHT * nameFontSize + 0.3 * fontSize
-  const height = headerHeight * (isStaggered ? 2 : 1) + 0.3 * fontSize
+  const headerHeight = maxLines * LINE_HEIGHT * nameFontSize + PADDING_EMS * fontSize
+  const height = headerHeight * (isStaggered ? 2 : 1) + PADDING_EMS * fontSize
   const bottomOf = (index: number): number =>
-    isStaggered && index % 2 === 0 ? headerHeight : height - 0.3 * fontSize
+    isStaggered && index % 2 === 0 ? headerHeight : height - PADDING_EMS * fontSize
   return (
     <div className="sequence-top">
       <svg className="sequence-headers" width={width} height={height} aria-hidden="true">

@@ -84,6 +84,8 @@ const ROW_METRICS = {
   workBelowLabel: { height: [3, 3], y: [2.1, 2.1] },
   now: { height: [4.6, 2.6], y: [3.04, 1.8] },
 } as const satisfies Record<string, Record<string, FlexibleLength>>
+export const TIME_COLUMN_EMS = 4.4
+const NARROW_MARGIN_EMS = 0.6
 const PAUSE_HEIGHT: FlexibleLength = [1.6, 1.1]
 const GROUP_GAP: FlexibleLength = [0.4, 0.1]
 const TITLE_MARGIN: FlexibleLength = [0.8, 0.2]
@@ -101,8 +103,10 @@ export function computeSequenceLayout(
 ): Layout {
   const { width, fontSize } = viewport
   const isNarrow = width < NARROW_EMS * fontSize
-  const left = isNarrow ? 0.6 * fontSize : LANGUAGE_INFO[viewport.language].sequenceMarginEms * fontSize
-  const right = width - (isNarrow ? 0.6 : 4.4) * fontSize
+  const left = isNarrow
+    ? NARROW_MARGIN_EMS * fontSize
+    : LANGUAGE_INFO[viewport.language].sequenceMarginEms * fontSize
+  const right = width - (isNarrow ? NARROW_MARGIN_EMS : TIME_COLUMN_EMS) * fontSize
   const spacing = (right - left) / Math.max(1, view.lanes.length)
   const lanes = view.lanes.map((lane, index) => ({ lane, x: left + spacing * (index + 0.5) }))
   const columns = {

@@ -59,6 +59,9 @@ export interface Columns {
 export const isPresentationSize = (fontSize: number): boolean => fontSize >= 18
 /** In pixels. */
 const MIN_FONT_SIZE = 12
+const BOLD_WIDTH_FACTOR = 1.06
+/** The distance from the middle of a line of text to its baseline. */
+const BASELINE_OFFSET_EMS = 0.35
 /** The size of times and other small text. */
 export const getSmallFontSize = (fontSize: number): number =>
   Math.max(MIN_FONT_SIZE, (isPresentationSize(fontSize) ? 1 : 0.84) * fontSize)
@@ -135,7 +138,7 @@ function measureLabel(row: SequenceRow, { fontSize, language }: Columns): number
   const repeatSuffix = formatRepeatSuffix(row, language)
   return (
     estimateTextWidth(row.label[language] + repeatSuffix, getLabelFontSize(row, fontSize)) *
-    (row.state === 'now' ? 1.06 : 1)
+    (row.state === 'now' ? BOLD_WIDTH_FACTOR : 1)
   )
 }
 
@@ -168,7 +171,7 @@ function placeLabel(
   const above = y - (row.state === 'now' ? 0.7 : 0.42) * fontSize
   if (row.shape === 'work') {
     const beside = placeLabelBeside(row, columns)
-    if (beside !== null) return { ...beside, y: y + 0.35 * getLabelFontSize(row, fontSize) }
+    if (beside !== null) return { ...beside, y: y + BASELINE_OFFSET_EMS * getLabelFontSize(row, fontSize) }
     const start = Math.max(left, Math.min(x - width / 2, right - width))
     return { x: start, y: y - getBadgeRadius(row, fontSize) - 0.35 * fontSize, anchor: 'start' }
   }

@@ -7,6 +7,8 @@ import type { PlacedRow } from './place-row.ts'
 import { getBadgeRadius, getLabelFontSize, getNumberFontSize, getSmallFontSize } from './place-row.ts'
 import { formatRepeatSuffix, getStepNumber } from './sequence-labels.ts'
 
+const MIN_VOTE_LABEL_SPACING_EMS = 6.5
+
 interface Props {
   readonly placedRow: PlacedRow
   readonly fontSize: number
@@ -54,7 +56,11 @@ export function RowDrawing(props: Props) {
           x={endX + 0.7 * fontSize}
           y={y}
           fontSize={fontSize}
-          label={spacing > 6.5 * fontSize ? texts.votes(row.votes.acknowledged, row.votes.total) : ''}
+          label={
+            spacing > MIN_VOTE_LABEL_SPACING_EMS * fontSize
+              ? texts.votes(row.votes.acknowledged, row.votes.total)
+              : ''
+          }
         />
       )}
       <ResponseMarker placedRow={placedRow} fontSize={fontSize} />

@@ -7,6 +7,7 @@ import { Button } from '../../design/controls/button.tsx'
 import { request } from '../../store/backend.ts'
 import { goToEvent } from '../../store/go-to.ts'
 import { hover, select } from '../../store/selection.ts'
+import { TIME_COLUMN_EMS } from './layout.ts'
 import type { PlacedRow } from './place-row.ts'
 import type { SequenceRenderProps } from './sequence-diagram.tsx'
 import { describeRow, formatRowTime } from './sequence-labels.ts'
@@ -37,6 +38,7 @@ function seekToRow({ row }: PlacedRow): void {
 }
 
 const selectRow = ({ row }: PlacedRow): void => {
+  // A future step has no event yet.
   if (row.seq !== 0) select({ kind: 'event', seq: row.seq })
 }
 
@@ -59,7 +61,9 @@ export function RowList({ view, layout, texts, language }: SequenceRenderProps) 
   }
   // Clicking the time column also seeks. Keyboard users can do the same with the number button.
   const onClick = (event: MouseEvent<HTMLElement>, placedRow: PlacedRow): void => {
-    const isInTimeColumn = !isNarrow && event.detail > 0 && event.nativeEvent.offsetX > width - 4.4 * fontSize
+    const isPointerClick = event.detail > 0
+    const isInTimeColumn =
+      !isNarrow && isPointerClick && event.nativeEvent.offsetX > width - TIME_COLUMN_EMS * fontSize
     if (isInTimeColumn) seekToRow(placedRow)
     else selectRow(placedRow)
   }

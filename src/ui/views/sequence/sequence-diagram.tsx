@@ -110,6 +110,7 @@ function LaneLine({
 }) {
   const { currentRowBottom, height } = layout
   const edges = powerOffRanges.flatMap(([from, to]) => [from, Math.min(to, currentRowBottom)])
+  // The segments between these points alternate between powered on and off.
   const points = [0, ...edges, currentRowBottom]
   return (
     <g className={`sequence-line is-${lane.kind}`}>

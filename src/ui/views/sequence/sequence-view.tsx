@@ -1,7 +1,7 @@
 // The sequence view, which draws messages between lanes with time running downward. It shares its cursor and
 // selection with the other views, and fills its container.
 
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { SequenceView as Sequence, SequenceRow } from '../../../session/protocol/views.ts'
 import { useLanguage, useLazyTexts } from '../../i18n/use-texts.ts'
 import { useSelection } from '../../store/selection.ts'
@@ -10,9 +10,10 @@ import { computeSequenceLayout } from './layout.ts'
 import { Legend } from './legend.tsx'
 import { RowList } from './row-list.tsx'
 import './sequence.css'
+import type { RefObject } from 'react'
+import { call } from '../../store/backend.ts'
+import { useBackendQuery } from '../../store/use-backend-query.ts'
 import { SequenceDiagram } from './sequence-diagram.tsx'
-import { useElementMetrics } from './use-element-metrics.ts'
-import { useSequence } from './use-sequence.ts'
 
 export function SequenceDiagramView() {
   const texts = useLazyTexts().sequence
@@ -102,3 +103,41 @@ function scrollRowIntoView(scroller: HTMLElement, top: number, height: number): 
     behavior: prefersReducedMotion ? 'auto' : 'smooth',
   })
 }
+
+interface ElementMetrics {
+  readonly width: number
+  readonly height: number
+  /** In pixels. */
+  readonly fontSize: number
+}
+
+/** In pixels. Used only until the first measurement. */
+const INITIAL_FONT_SIZE = 14
+
+function useElementMetrics(ref: RefObject<HTMLElement | null>): ElementMetrics {
+  const [metrics, setMetrics] = useState<ElementMetrics>({ width: 0, height: 0, fontSize: INITIAL_FONT_SIZE })
+  useLayoutEffect(() => {
+    const element = ref.current
+    if (element === null) return
+    const measure = (): void => {
+      const { clientWidth: width, clientHeight: height } = element
+      const fontSize = Number.parseFloat(getComputedStyle(element).fontSize)
+      setMetrics((previous) =>
+        previous.width === width && previous.height === height && previous.fontSize === fontSize
+          ? previous
+          : { width, height, fontSize },
+      )
+    }
+    measure()
+    const observer = new ResizeObserver(measure)
+    observer.observe(element)
+    return () => observer.disconnect()
+  }, [ref])
+  return metrics
+}
+
+// Errors are ignored here because a lost backend connection is reported elsewhere.
+const fetchSequence = (): Promise<Sequence | null> => call('sequence').catch(() => null)
+
+/** Returns null until the first response. */
+const useSequence = (): Sequence | null => useBackendQuery({ query: fetchSequence, pauseMillis: 120 })
