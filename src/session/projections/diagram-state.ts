@@ -64,6 +64,7 @@ export interface NodeView {
   readonly unschedulable: boolean
   /** `key:effect` or `key=value:effect`. */
   readonly taints: readonly string[]
+  readonly hasNoExecuteTaint: boolean
   readonly podCIDR: string | null
   /**
    * The time of the last Lease renewal, or null if the node has no Lease yet. Controllers, not

@@ -232,6 +232,7 @@ function reduceNode(diagram: DiagramTables, event: StorageEvent, name: string): 
     isNew: ready !== 'True' && (existing?.isNew ?? true),
     unschedulable: node.spec.unschedulable === true,
     taints: (node.spec.taints ?? []).map(formatTaint),
+    hasNoExecuteTaint: (node.spec.taints ?? []).some(({ effect }) => effect === 'NoExecute'),
     acceptedPods: getAcceptedPods(node),
     podCIDR: node.spec.podCIDR ?? null,
     renewedAt: existing?.renewedAt ?? null,

@@ -22,6 +22,8 @@ export interface SequenceLane {
   /** The node of a node component. Null if several nodes share the lane, or if no node is chosen yet. */
   readonly node: string | null
   readonly nodeCount: number
+  /** The ID of the lane's process, if the lane stands for a single known one. */
+  readonly process?: string
 }
 
 /**

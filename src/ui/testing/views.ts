@@ -8,6 +8,7 @@ export const nodeView = (name: string, fields: Partial<NodeView> = {}): NodeView
   isNew: false,
   unschedulable: false,
   taints: [],
+  hasNoExecuteTaint: false,
   podCIDR: null,
   renewedAt: null,
   cpu: { requested: 0, allocatable: 2000 },

@@ -10,7 +10,7 @@ import { milestonesBySeq } from '../inspector/milestone-names.ts'
 import { findGroupBoundaries, groupAt } from './groups.ts'
 import { formatTimeSpan } from './labels.ts'
 import type { Lanes, Participant } from './lanes.ts'
-import { buildLanes } from './lanes.ts'
+import { buildLanes, findLaneProcess } from './lanes.ts'
 import type { PlannedStep } from './planned-steps.ts'
 import { buildPlannedStep } from './planned-steps.ts'
 import type { EventAnnotator } from './reducer.ts'
@@ -60,7 +60,10 @@ export function buildSequenceView(session: Session, lesson: LessonProgress): Seq
     return title === undefined ? [] : [{ id, title }]
   })
   return {
-    lanes: lanes.lanes,
+    lanes: lanes.lanes.map((lane) => {
+      const id = findLaneProcess(lane, scenario.topology.controlPlanes)
+      return id === null ? lane : { ...lane, process: id }
+    }),
     groups,
     rows,
     start,

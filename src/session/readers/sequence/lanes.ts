@@ -48,6 +48,15 @@ export function laneOfProcess(process: string): Participant | undefined {
   return { kind, node: slash < 0 ? ANY_NODE : process.slice(0, slash) }
 }
 
+/** Returns the ID of the lane's process, or null if the lane doesn't stand for a single known one. */
+export function findLaneProcess({ kind, node }: SequenceLane, controlPlaneCount: number): string | null {
+  if (kind === 'kubectl') return 'kubectl'
+  if (kind === 'etcd' || kind === 'operator') return null
+  const name = Object.keys(LANE_BY_PROCESS_KIND).find((key) => LANE_BY_PROCESS_KIND[key] === kind)
+  if (runsOnNode(kind)) return node === null ? null : `${node}/${name}`
+  return controlPlaneCount > 1 ? null : `${name}-1`
+}
+
 export interface Lanes {
   readonly lanes: readonly SequenceLane[]
   /** Returns the IDs of the lanes that represent a participant. */

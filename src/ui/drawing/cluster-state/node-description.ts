@@ -82,11 +82,10 @@ export function useNodeDescription(id: string): NodeDescription | null {
     if (key !== 'unreachable') return [key]
     return showsUnreachableTaint ? [texts.stillTainted] : []
   })
-  const hasNoExecuteTaint = taints.some((taint) => taint.endsWith(':NoExecute'))
   const notes =
     node === undefined || node.ready === 'True'
       ? [...cordonNotes, ...new Set(taintNotes), ...(isInLesson ? [] : softTaintNotes), ...cpuFullNotes]
-      : [texts.ready[node.ready], ...(hasNoExecuteTaint ? [texts.tainted] : [])]
+      : [texts.ready[node.ready], ...(node.hasNoExecuteTaint ? [texts.tainted] : [])]
   const state = {
     isPowered: host.up,
     ready: node?.ready,

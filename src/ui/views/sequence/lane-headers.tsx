@@ -1,12 +1,10 @@
 // The lane headers, which stay visible while the rows scroll. If space is tight, names wrap at hyphens and
 // adjacent headers alternate between two heights. Clicking a header inspects the component.
 
-import type { SequenceLane } from '../../../session/protocol/views.ts'
 import { Button } from '../../design/controls/button.tsx'
 import { estimateTextWidth, wrapText } from '../../design/text-width.ts'
 import type { LazyCatalog } from '../../i18n/catalog.ts'
 import { select, subjectKey, useSelection } from '../../store/selection.ts'
-import { useView } from '../../store/view.ts'
 import type { Layout, PlacedLane } from './layout.ts'
 import { getSmallFontSize, isPresentationSize } from './place-row.ts'
 import { getLaneName, getLaneRole } from './sequence-labels.ts'
@@ -26,22 +24,11 @@ interface LaneHeader {
 }
 
 const LINE_HEIGHT = 1.15
-const NODE_PROCESSES = { kubelet: 'kubelet', runtime: 'containerd', proxy: 'kube-proxy', network: 'cni' }
 const MIN_UNSTAGGERED_SPACING_EMS = 5.6
 const PADDING_EMS = 0.3
 
-/** Returns the ID of the lane's process, or null if the lane doesn't correspond to a single known process. */
-function getLaneProcessId({ kind, node }: SequenceLane, controlPlaneCount: number): string | null {
-  if (kind === 'kubectl') return 'kubectl'
-  if (kind === 'kubelet' || kind === 'runtime' || kind === 'proxy' || kind === 'network')
-    return node === null ? null : `${node}/${NODE_PROCESSES[kind]}`
-  const names = { apiserver: 'apiserver', controllers: 'controller-manager', scheduler: 'scheduler' }
-  return kind === 'etcd' || kind === 'operator' || controlPlaneCount > 1 ? null : `kube-${names[kind]}-1`
-}
-
 export function LaneHeaders({ layout, texts }: Props) {
   const { width, fontSize, spacing, isNarrow } = layout
-  const controlPlaneCount = useView(({ scenario }) => scenario?.topology.controlPlanes ?? 1)
   const selectedKey = useSelection((selection) => subjectKey(selection.selected))
   const nameFontSize = isPresentationSize(fontSize) || isNarrow ? getSmallFontSize(fontSize) : 0.96 * fontSize
   const isStaggered = spacing < MIN_UNSTAGGERED_SPACING_EMS * fontSize
@@ -85,8 +72,8 @@ export function LaneHeaders({ layout, texts }: Props) {
         })}
       </svg>
       {headers.map(({ lane, x, width: labelWidth }, index) => {
-        const id = getLaneProcessId(lane.lane, controlPlaneCount)
-        if (id === null) return null
+        const id = lane.lane.process
+        if (id === undefined) return null
         const subject = { kind: 'process', id } as const
         return (
           <Button

@@ -33,6 +33,7 @@ const diagram: DiagramState = {
       isStale: false,
       unschedulable: false,
       taints: [],
+      hasNoExecuteTaint: false,
       acceptedPods: 'any',
       podCIDR: null,
       renewedAt: null,

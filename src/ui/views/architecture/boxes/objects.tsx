@@ -34,9 +34,8 @@ export function NodeObject({ box: { host = '', rect } }: BoxProps) {
   const status = useSelected(({ diagram }): ObjectStatus | null => {
     const node = diagram.nodes[host]
     if (node === undefined) return null
-    const isTainted = node.taints.some((taint) => taint.endsWith(':NoExecute'))
     const cordonDetail = node.unschedulable ? diagramTexts.cordoned : undefined
-    const detail = isTainted ? texts.tainted : cordonDetail
+    const detail = node.hasNoExecuteTaint ? texts.tainted : cordonDetail
     const readyTone = detail === undefined ? 'healthy' : 'neutral'
     return {
       value: diagramTexts.ready[node.ready],
