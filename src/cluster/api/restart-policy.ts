@@ -28,6 +28,8 @@ export function shouldRestartContainer(
 
 /** Returns the app containers and the sidecars, which keep running after initialization. */
 export const listLongRunningContainers = ({ containers, initContainers }: PodSpec): readonly Container[] =>
-  initContainers === undefined
-    ? containers
-    : [...containers, ...initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always')]
+  initContainers === undefined ? containers : [...containers, ...initContainers.filter(isRestartableInit)]
+
+/** Returns true for a sidecar, which is an init container with `restartPolicy: Always`. */
+export const isRestartableInit = (container: Container): boolean =>
+  'restartPolicy' in container && container.restartPolicy === 'Always'

@@ -133,3 +133,34 @@ test.each(['etcd-1', 'etcd-2', 'etcd-3'])(
     expect(stopped.log.at(-1)).toMatchObject({ index: member.lastIndex, committed: true })
   },
 )
+
+test('a node’s requested CPU includes sidecars, follows a resize and excludes finished Pods', async () => {
+  const page = await openPage()
+  const getRequestedMillicores = (): number => page.diagram.nodes.get('node-1')!.cpu.requested
+  const baseline = getRequestedMillicores()
+  const container = (name: string, cpu: string) => ({
+    name,
+    image: 'busybox',
+    command: ['sleep', '30'],
+    resources: { requests: { cpu } },
+  })
+  const spec = {
+    nodeName: 'node-1',
+    restartPolicy: 'Never',
+    terminationGracePeriodSeconds: 1,
+    initContainers: [{ ...container('sidecar', '100m'), restartPolicy: 'Always' }],
+    containers: [container('app', '200m')],
+  }
+  const pod = JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'job' }, spec })
+  const resize = JSON.stringify({ spec: { containers: [container('app', '400m')] } })
+  for (const [line, seconds, millicores] of [
+    [`echo '${pod}' | kubectl create -f -`, 10, 300],
+    [`kubectl patch pod job --subresource resize -p '${resize}'`, 2, 500],
+    ['kubectl get pod job', 60, 0],
+    ['kubectl delete pod job', 2, 0],
+  ] as const) {
+    page.type(line)
+    page.wait(seconds)
+    expect(getRequestedMillicores() - baseline, line).toBe(millicores)
+  }
+})

@@ -4,6 +4,7 @@ import { milliValue, unitValue } from '../../cluster/api/formats/quantity.ts'
 import type { Event, KubeObject, Lease, Node, Pod } from '../../cluster/api/objects.ts'
 import { getControllerOf } from '../../cluster/api/owner-references.ts'
 import { formatPodStatusCells } from '../../cluster/api/pod-cells.ts'
+import { podRequests } from '../../cluster/api/quota/pod-requests.ts'
 import { formatTaint } from '../../cluster/api/selectors/tolerations.ts'
 import { getKubeletPodUid } from '../../cluster/api/static-pods.ts'
 import { KINDS } from '../../cluster/apiserver/kinds/index.ts'
@@ -74,14 +75,15 @@ function reducePod(diagram: DiagramTables, event: StorageEvent): DiagramTables {
     const next = isStillOnNode
       ? putPod(diagram, { ...existing, existsInApi: false, seq: event.seq })
       : removePodFromDiagram(diagram, existing)
-    return adjustNodeRequests(next, existing.node, existing.requests, -1)
+    return adjustNodeRequests(next, existing.node, getReservedAmounts(existing), NO_REQUESTS)
   }
   const view = buildPodView(pod, existing, event.seq)
   const withPod = putPod(diagram, view)
   const next = setUnscheduled(withPod, uid, view.node === null)
+  if (view.node === null) return next
   const wasScheduled = existing?.node != null
-  if (wasScheduled || view.node === null) return next
-  return adjustNodeRequests(assignPodSlot(next, view.node, uid), view.node, view.requests, 1)
+  const withSlot = wasScheduled ? next : assignPodSlot(next, view.node, uid)
+  return adjustNodeRequests(withSlot, view.node, getReservedAmounts(existing), getReservedAmounts(view))
 }
 
 const setUnscheduled = (diagram: DiagramTables, uid: string, isUnscheduled: boolean): DiagramTables =>
@@ -153,7 +155,7 @@ function buildPodView(pod: Pod, existing: PodView | undefined, seq: number): Pod
     deleting: pod.metadata.deletionTimestamp !== undefined,
     ip: pod.status.podIP ?? null,
     owner: owner === undefined ? null : `${owner.kind}/${owner.name}`,
-    requests: existing?.requests ?? sumRequests(pod),
+    requests: getRequests(pod, existing?.requests ?? NO_REQUESTS),
     accepted: existing?.accepted ?? false,
     sandbox: existing?.sandbox ?? 'absent',
     sandboxIp: existing?.sandboxIp ?? null,
@@ -190,31 +192,32 @@ function sharedMounts(
   return mounts.length === 0 ? {} : { mounts }
 }
 
-function sumRequests(pod: Pod): PodView['requests'] {
-  let cpu = 0
-  let memory = 0
-  for (const { resources } of pod.spec.containers) {
-    cpu += milliValue(resources?.requests?.cpu ?? '0')
-    memory += unitValue(resources?.requests?.memory ?? '0')
-  }
-  return { cpu, memory }
+type Requests = PodView['requests']
+const NO_REQUESTS: Requests = Object.freeze({ cpu: 0, memory: 0 })
+
+/** Returns `previous` unless the Pod has been resized. */
+function getRequests(pod: Pod, previous: Requests): Requests {
+  const { cpu, memory } = podRequests(pod)
+  return cpu === previous.cpu && memory === previous.memory ? previous : { cpu, memory }
 }
 
-/**
- * Adds or subtracts a Pod's requests from its node's totals, which avoids scanning all Pods on each event.
- */
+/** As in the scheduler, a Pod reserves its requests from its binding until it has finished or is removed. */
+const getReservedAmounts = (pod: PodFields | undefined): Requests =>
+  pod?.node == null || !pod.existsInApi || isTerminalPhase(pod.phase) ? NO_REQUESTS : pod.requests
+
+/** Applies a change in one Pod's reservation to its node's totals, which avoids scanning all Pods. */
 function adjustNodeRequests(
   diagram: DiagramTables,
   name: string | null,
-  { cpu, memory }: PodView['requests'],
-  sign: 1 | -1,
+  before: Requests,
+  after: Requests,
 ): DiagramTables {
-  const node = name === null ? undefined : diagram.nodes.get(name)
-  if (node === undefined || (cpu === 0 && memory === 0)) return diagram
+  const node = name === null || before === after ? undefined : diagram.nodes.get(name)
+  if (node === undefined) return diagram
   const view = {
     ...node,
-    cpu: { ...node.cpu, requested: node.cpu.requested + sign * cpu },
-    memory: { ...node.memory, requested: node.memory.requested + sign * memory },
+    cpu: { ...node.cpu, requested: node.cpu.requested + after.cpu - before.cpu },
+    memory: { ...node.memory, requested: node.memory.requested + after.memory - before.memory },
   }
   return withTable(diagram, 'nodes', diagram.nodes.put(node.name, view))
 }

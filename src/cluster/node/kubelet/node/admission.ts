@@ -5,12 +5,12 @@
 import { unitValue } from '../../../api/formats/quantity.ts'
 import { getHostPorts, hostPortsConflict, NO_FREE_PORTS } from '../../../api/host-ports.ts'
 import type { Node, Pod } from '../../../api/objects.ts'
+import type { ResourceAmounts } from '../../../api/quota/pod-requests.ts'
+import { parseResourceAmounts, RESOURCE_NAMES } from '../../../api/quota/pod-requests.ts'
 import type { NamedNode } from '../../../api/selectors/node-affinity.ts'
 import { affinityMatches, getRequiredNodeAffinity } from '../../../api/selectors/node-affinity.ts'
 import { findUntoleratedTaint } from '../../../api/selectors/tolerations.ts'
 import type { KubeletState, NodeLoad } from '../kubelet-state.ts'
-import type { ResourceAmounts } from '../pods/pod-requests.ts'
-import { parseResourceAmounts, RESOURCE_NAMES } from '../pods/pod-requests.ts'
 import { buildNodeLabels, computeAllocatable } from './node-status.ts'
 
 /** The fields of a Node that admission reads. */

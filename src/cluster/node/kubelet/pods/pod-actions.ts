@@ -2,18 +2,12 @@
 // PodSandboxChanged and computeInitContainerActions of pkg/kubelet/kuberuntime.
 import { getOwn } from '../../../../simulator/json.ts'
 import type { Container, Pod } from '../../../api/objects.ts'
-import { shouldRestartContainer } from '../../../api/restart-policy.ts'
+import { isRestartableInit, shouldRestartContainer } from '../../../api/restart-policy.ts'
 import type { ContainerStatus, PodSandboxStatus } from '../../runtime/cri.ts'
 import type { ResizeState } from './container-resources.ts'
 import { requiresRestartToResize } from './container-resources.ts'
 import type { PodRuntime } from './pod-runtime.ts'
-import {
-  hasImageChanged,
-  isRestartableInit,
-  isRunning,
-  latestContainer,
-  shouldBeRestarted,
-} from './pod-runtime.ts'
+import { hasImageChanged, isRunning, latestContainer, shouldBeRestarted } from './pod-runtime.ts'
 
 export interface ContainerToKill {
   readonly containerId: string

@@ -5,8 +5,8 @@ import type { Mutable } from '../../../../simulator/json.ts'
 import { findCondition } from '../../../api/conditions.ts'
 import { findByName } from '../../../api/frozen-lists.ts'
 import type { Container, ContainerStatus, Pod, PodCondition, PodPhase } from '../../../api/objects.ts'
+import { isRestartableInit } from '../../../api/restart-policy.ts'
 import type { ResizeState } from './container-resources.ts'
-import { isRestartableInit } from './pod-runtime.ts'
 
 interface ConditionState {
   readonly status: 'True' | 'False'

@@ -2,8 +2,7 @@
 // pkg/kubelet/kubelet_pods.go.
 import { findByName } from '../../../api/frozen-lists.ts'
 import type { ContainerStatus, Pod, PodPhase } from '../../../api/objects.ts'
-import { shouldRestartContainer } from '../../../api/restart-policy.ts'
-import { isRestartableInit } from './pod-runtime.ts'
+import { isRestartableInit, shouldRestartContainer } from '../../../api/restart-policy.ts'
 
 /**
  * Returns the Pod's phase.

@@ -9,6 +9,7 @@ import { deepFreeze } from '../../../../simulator/plain-data.ts'
 import type { Context } from '../../../../simulator/process.ts'
 import { unitValue } from '../../../api/formats/quantity.ts'
 import type { Container, Pod, PodCondition, ResourceRequirements } from '../../../api/objects.ts'
+import { parseResourceAmounts, podRequests, RESOURCE_NAMES } from '../../../api/quota/pod-requests.ts'
 import type { KubeletRunner } from '../kubelet-runner.ts'
 import type { KubeletState, PodWorker } from '../kubelet-state.ts'
 import { admitPod, getNodeAnyWay } from '../node/admission.ts'
@@ -21,7 +22,6 @@ import {
   requiresRestartToResize,
   withResources,
 } from './container-resources.ts'
-import { parseResourceAmounts, podRequests, RESOURCE_NAMES } from './pod-requests.ts'
 import { allContainers, isRunning, latestContainer } from './pod-runtime.ts'
 
 const NO_RESIZE: ResizeState = deepFreeze({ pending: null, inProgress: null, actual: {} })

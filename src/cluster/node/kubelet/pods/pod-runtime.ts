@@ -98,10 +98,6 @@ export const hasImageChanged = (container: Container, status: ContainerStatus): 
 export const allContainers = ({ spec: { initContainers, containers } }: Pod): readonly Container[] =>
   initContainers === undefined ? containers : [...initContainers, ...containers]
 
-/** Returns true for a sidecar, which is an init container with `restartPolicy: Always`. */
-export const isRestartableInit = (container: Container): boolean =>
-  'restartPolicy' in container && container.restartPolicy === 'Always'
-
 /**
  * Returns true if the container isn't running and should be started or restarted. Models
  * kubecontainer.ShouldContainerBeRestarted.

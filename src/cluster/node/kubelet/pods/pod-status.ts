@@ -17,6 +17,7 @@ import type {
   PodPhase,
   PodStatus,
 } from '../../../api/objects.ts'
+import { isRestartableInit } from '../../../api/restart-policy.ts'
 import type { ContainerStatus as RuntimeContainerStatus } from '../../runtime/cri.ts'
 import { CONTAINER_ID_PREFIX } from '../../runtime/cri.ts'
 import type { ResizeState } from './container-resources.ts'
@@ -25,7 +26,7 @@ import { isInitialized, podSandboxChanged } from './pod-actions.ts'
 import { generatePodConditions, isKubeletCondition } from './pod-conditions.ts'
 import { getPodPhase } from './pod-phase.ts'
 import type { PodRuntime } from './pod-runtime.ts'
-import { isRestartableInit, latestContainer, previousContainer, shouldBeRestarted } from './pod-runtime.ts'
+import { latestContainer, previousContainer, shouldBeRestarted } from './pod-runtime.ts'
 
 /** 128 + SIGKILL. */
 const KILLED_EXIT_CODE = 137

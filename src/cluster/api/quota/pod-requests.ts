@@ -2,10 +2,10 @@
 // sidecars) and its peak during initialization, plus overhead. Models PodRequests of
 // component-helpers/resource for CPU, memory and ephemeral storage.
 
-import { milliValue, unitValue } from '../../../api/formats/quantity.ts'
-import { someItem } from '../../../api/frozen-lists.ts'
-import type { Container, Pod } from '../../../api/objects.ts'
-import { isRestartableInit } from './pod-runtime.ts'
+import { milliValue, unitValue } from '../formats/quantity.ts'
+import { someItem } from '../frozen-lists.ts'
+import type { Container, Pod } from '../objects.ts'
+import { isRestartableInit } from '../restart-policy.ts'
 
 /** CPU is in millicores. Memory and storage are in bytes. */
 export interface ResourceAmounts {
