@@ -1,7 +1,6 @@
-// Builds the gates that are stacked to the left of a Service: cards for its entry points (entrances), and a
-// wall for the NetworkPolicies of each direction. A `Line` is a Service with its workloads, or a workload
-// without a Service. A `Link` is a call between lines, and its arrow (lane) passes through a gate or an empty
-// slot.
+// Lays out the cards that the arrow of a call (a `Link`) passes through, stacked to the left of a Service.
+// Such a card is called a gate. It shows either an entry point, such as an Ingress, or the NetworkPolicies of
+// one direction. A policy card's left edge is drawn as a wall, with an opening for the allowed calls.
 
 import type { EntryPoint, IsolationView } from '../../../../session/protocol/views.ts'
 import type { Caption, Gate } from './grid.ts'
@@ -20,16 +19,26 @@ export interface GateSlot {
   /** `Ingress` for incoming calls, `Egress` for outgoing calls. */
   readonly direction: 'Ingress' | 'Egress'
   readonly height: number
+  /** The y coordinate at which the arrow of an allowed call crosses the slot. */
   readonly laneY: number
-  /** The y coordinate at which the lane of a dropped call ends. */
+  /** The y coordinate at which the arrow of a dropped call ends. */
   readonly droppedY: number
   readonly gate: Omit<Gate, 'box'> | null
-  /** Returns true if the link's lane passes through this slot. */
+  /** Returns true if the link's arrow passes through this slot. */
   readonly carries: (link: Link) => boolean
 }
 
-const MAX_CARDS = 2
+const MAX_ENTRY_POINTS = 2
 const MAX_RULES = 2
+
+/** The total space around a card's text on each axis. It must cover the padding in the style sheet. */
+const ENTRY_POINT_PADDING = { x: 8, y: 20 }
+const POLICY_PADDING = { x: 20, y: 14 }
+const LINE_HEIGHT = 1.25
+/** The part of a policy card below the opening, where dropped calls end. */
+const STATUS_HEIGHT_EM = 2.5
+/** A slot without a gate keeps its arrow clear of the neighboring cards. */
+const EMPTY_SLOT_HEIGHT = 12
 
 const isIsolated = ({ members }: Line): boolean =>
   members.some(({ workload }) => (workload.ingress ?? workload.egress) !== null)
@@ -45,24 +54,24 @@ export const hasGates = ({ lines }: Outline): boolean =>
   )
 
 /** The card has the `recorded` appearance if the entry point exists in the API but nothing serves it. */
-function buildEntranceSlot(
+function buildEntryPointSlot(
   scene: Scene,
-  entrance: EntryPoint,
+  entryPoint: EntryPoint,
   hiddenCount: number,
   width: number,
   size: GateSize,
 ): GateSlot {
   const { gates } = scene.texts
-  const { key, kind, name, isServed } = entrance
+  const { key, kind, name, isServed } = entryPoint
   const isRule = kind !== 'LoadBalancer' && kind !== 'NodePort'
-  const availableWidth = width - size.textSize - 8
+  const availableWidth = width - size.textSize - ENTRY_POINT_PADDING.x
   const fullText = isRule ? `${kind} ${name}` : gates.kinds[kind]
   const captions =
     isRule && !isServed ? [`${fullText}: ${gates.noController}`, `${kind}: ${gates.noController}`] : []
-  const address = (entrance.address || gates.noAddress) + (hiddenCount > 0 ? ` +${hiddenCount}` : '')
-  const measure = entrance.address === '' ? undefined : monoWidth
+  const address = (entryPoint.address || gates.noAddress) + (hiddenCount > 0 ? ` +${hiddenCount}` : '')
+  const measure = entryPoint.address === '' ? undefined : monoWidth
   const fontSize = fitFontSize(address, availableWidth, size.textSize, size.titleSize, measure)
-  const height = size.titleSize + size.textSize + 20
+  const height = size.titleSize + size.textSize + ENTRY_POINT_PADDING.y
   const gate = {
     key,
     name: [fullText, address, ...(isServed ? [] : [gates.noController])].join(', '),
@@ -79,11 +88,11 @@ function buildEntranceSlot(
     isSubject: isSubject(scene, kind.toLowerCase(), name),
     wall: null,
   } as const
-  const carries = (link: Link): boolean => link.entrance === entrance
+  const carries = (link: Link): boolean => link.entrance === entryPoint
   return { direction: 'Ingress', height, laneY: height / 2, droppedY: 0, gate, carries }
 }
 
-interface PolicyWall {
+interface PolicyEffects {
   readonly direction: 'Ingress' | 'Egress'
   readonly isolation: IsolationView
   /** The names of the peers whose calls the policies dropped. */
@@ -92,28 +101,25 @@ interface PolicyWall {
   readonly blockedPeers: readonly string[]
 }
 
-function buildWallSlot(
+function buildPolicySlot(
   scene: Scene,
-  { direction, isolation, droppedPeers, blockedPeers }: PolicyWall,
+  { direction, isolation, droppedPeers, blockedPeers }: PolicyEffects,
   width: number,
   size: GateSize,
 ) {
   const { gates } = scene.texts
   const { policies, rules } = isolation
   const { textSize, titleSize } = size
-  const availableWidth = width - 20
+  const availableWidth = width - POLICY_PADDING.x
   const title = policies.map(({ name }) => name).join(', ')
   const fontSize = fitFontSize(title, availableWidth, textSize, titleSize)
   const ruleTexts = rules.map(gates.rule[direction])
   const overflowSuffix = rules.length > MAX_RULES ? ` +${rules.length - MAX_RULES}` : ''
   const lines = rules.slice(0, MAX_RULES).map((peers, index) => {
-    const [fullText, peersText] = [gates.rule[direction](peers), peers].map(
-      (text) => text + (index === MAX_RULES - 1 ? overflowSuffix : ''),
-    )
-    return (
-      pickFittingText([fullText ?? ''], availableWidth - textSize, textSize) ||
-      truncateMiddle(peersText ?? '', availableWidth - textSize, textSize)
-    )
+const suffix = index === MAX_RULES - 1 ? overflowSuffix : ''
+const ruleWidth = availableWidth - textSize
+const sentence = gates.rule[direction](peers) + suffix
+return pickFittingText([sentence], ruleWidth, textSize) || truncateMiddle(peers + suffix, ruleWidth, textSize)
   })
   const defaultStatus = rules.length > 0 ? gates.othersDenied[direction] : gates.denyAll
   const deniedPeers = [...new Set([...droppedPeers, ...blockedPeers])].sort()
@@ -127,8 +133,10 @@ function buildWallSlot(
     text: pickFittingText(statusTexts, availableWidth, textSize),
     tone: deniedPeers.length > 0 ? 'bad' : 'plain',
   }
-  const openingY = Math.round(14 + 1.25 * (textSize * (1 + lines.length) + titleSize))
-  const height = openingY + Math.round(2.5 * textSize)
+// The opening is below the caption, the title and the rules, so that the arrow crosses no text.
+const textHeight = LINE_HEIGHT * (textSize + titleSize + lines.length * textSize)
+const openingY = Math.round(POLICY_PADDING.y + textHeight)
+  const height = openingY + Math.round(STATUS_HEIGHT_EM * textSize)
   const gate = {
     key: policies[0]?.key ?? '',
     name: [`NetworkPolicy ${title}`, ...ruleTexts, statusTexts[0]].join(', '),
@@ -150,7 +158,7 @@ const displayNameOf = (key: string): string =>
 function listBlockedPeers(
   { application, isExercise }: Scene,
   { members }: Line,
-  direction: PolicyWall['direction'],
+  direction: PolicyEffects['direction'],
 ): readonly string[] {
   if (!isExercise) return []
   const [self, peer] = direction === 'Ingress' ? (['to', 'from'] as const) : (['from', 'to'] as const)
@@ -160,7 +168,7 @@ function listBlockedPeers(
     .map((connection) => displayNameOf(connection[peer]))
 }
 
-/** Returns the slots from top to bottom: outgoing calls, entrances, then other incoming calls. */
+/** Returns the slots from top to bottom: outgoing calls, entry points, then other incoming calls. */
 export function buildGateSlots(
   scene: Scene,
   line: Line,
@@ -168,12 +176,12 @@ export function buildGateSlots(
   width: number,
   size: GateSize,
 ): readonly GateSlot[] {
-  const visibleEntrances = line.entryPoints.slice(0, MAX_CARDS)
-  const cards = visibleEntrances.map((entrance, index) =>
-    buildEntranceSlot(
+  const visibleEntryPoints = line.entryPoints.slice(0, MAX_ENTRY_POINTS)
+  const cards = visibleEntryPoints.map((entryPoint, index) =>
+    buildEntryPointSlot(
       scene,
-      entrance,
-      index === MAX_CARDS - 1 ? line.entryPoints.length - MAX_CARDS : 0,
+      entryPoint,
+      index === MAX_ENTRY_POINTS - 1 ? line.entryPoints.length - MAX_ENTRY_POINTS : 0,
       width,
       size,
     ),
@@ -182,7 +190,7 @@ export function buildGateSlots(
     {
       direction: 'Ingress',
       carries: (link: Link) =>
-        link.to === line.key && !visibleEntrances.some((entrance) => entrance === link.entrance),
+        link.to === line.key && !visibleEntryPoints.some((entryPoint) => entryPoint === link.entrance),
       droppedPeers: links
         .filter(({ to, droppedBy }) => to === line.key && droppedBy === 'Ingress')
         .map(({ from }) => displayNameOf(from)),
@@ -203,11 +211,11 @@ export function buildGateSlots(
     if (isolation !== undefined)
       return [
         {
-          ...buildWallSlot(scene, { direction, isolation, droppedPeers, blockedPeers }, width, size),
+          ...buildPolicySlot(scene, { direction, isolation, droppedPeers, blockedPeers }, width, size),
           carries,
         },
       ]
-    return links.some(carries) ? [{ direction, height: 12, laneY: 6, droppedY: 0, gate: null, carries }] : []
+    return links.some(carries) ? [{ direction, height: EMPTY_SLOT_HEIGHT, laneY: EMPTY_SLOT_HEIGHT / 2, droppedY: 0, gate: null, carries }] : []
   })
   const isOutgoing = ({ direction }: GateSlot): boolean => direction === 'Egress'
   return [...callSlots.filter(isOutgoing), ...cards, ...callSlots.filter((slot) => !isOutgoing(slot))]

@@ -27,6 +27,7 @@ export const ARROW_LENGTH = { plain: 16, gated: 26 }
 /** The x coordinate of the clients' trunk within the margin. */
 export const TRUNK_X = 7
 const MAX_NARROW_WIDTH = 560
+const TRACK_LIMITS = { narrow: { maxTracks: 3, trackGap: 7 }, wide: { maxTracks: 5, trackGap: 12 } }
 
 /**
  * Chooses the links that the dense preset draws. A reference-only link qualifies only if it leads downward
@@ -78,7 +79,8 @@ export function planLanes(
       indexes.has(from) && indexes.has(to) && !(showsGates && droppedBy === 'Egress'),
   )
   const isNarrow = availableSize.width < MAX_NARROW_WIDTH
-  const defaultLinks = isDense ? chooseDenseLinks(calls, outline, indexOf, isNarrow ? 3 : 5) : calls
+const { maxTracks, trackGap } = isNarrow ? TRACK_LIMITS.narrow : TRACK_LIMITS.wide
+  const defaultLinks = isDense ? chooseDenseLinks(calls, outline, indexOf, maxTracks) : calls
   const defaultTracks = assignTracks(defaultLinks, indexOf)
   const selectedKey = outline.lineByKey.get(scene.expandedKey ?? '')?.key
   const selectedLinks = calls.filter(({ from, to }) => from === selectedKey || to === selectedKey)
@@ -89,7 +91,6 @@ export function planLanes(
     isDense && outline.links.filter(({ from }) => from !== CLIENTS).length > defaultLinks.length
   const minTracks = hasHiddenCalls ? 2 : Number(scene.reservation?.calls === true)
   const trackCount = Math.max(minTracks, defaultTracks.count) + Number(hasTrunk)
-  const trackGap = isNarrow ? 7 : 12
   const arrowLength = showsGates ? ARROW_LENGTH.gated : ARROW_LENGTH.plain
   return {
     links: [

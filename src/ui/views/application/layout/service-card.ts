@@ -25,11 +25,13 @@ const TITLE = {
 /** The width that the labels "ClusterIP" and "selector" take from a line of details. */
 const DETAIL_LABEL_WIDTH = 92
 const LABEL_CHIP_PADDING = 26
+const WIDTH_LIMITS = { S: { min: 146, max: 216 }, XS: { min: 76, max: 260 } }
 
 /** Returns the width that fits the full name, clamped to the limits for the card size. */
 export function serviceCardWidth(name: string, size: PodCardSize): number {
   const { nameSize, chromeWidth } = size === 'XS' ? TITLE.XS : TITLE.S
-  return clamp(boldWidth(name, nameSize) + chromeWidth, size === 'XS' ? 76 : 146, size === 'XS' ? 260 : 216)
+const { min, max } = size === 'XS' ? WIDTH_LIMITS.XS : WIDTH_LIMITS.S
+  return clamp(boldWidth(name, nameSize) + chromeWidth, min, max)
 }
 
 function formatServiceDetails(
