@@ -32,15 +32,20 @@ export interface ServiceView {
   readonly staleRules: Readonly<Record<string, PodKeys>>
   /** The endpoint address of each Pod in `endpointPods` or `staleRules`. */
   readonly addresses: Readonly<Record<string, string>>
+  /** The node of each Pod in `addresses`. It comes from the EndpointSlice, so it outlives the Pod. */
+  readonly nodeNames: Readonly<Record<string, string>>
 }
 
 /** Keyed by `namespace/name`. */
 export type ServiceViews = Readonly<Record<string, ServiceView>>
 
+/** Keyed by the Pod's `namespace/name`. */
+type PodAddresses = Readonly<Record<string, { readonly ip: string; readonly nodeName: string }>>
+
 interface Slice {
   readonly service: string
   /** The addresses of its ready Pods. */
-  readonly addresses: Readonly<Record<string, string>>
+  readonly addresses: PodAddresses
 }
 
 /** Rules sync quickly, so stale rules refer only to recently removed Pods. */
@@ -54,7 +59,7 @@ export interface ServicesState {
   /** The Services that have had a ready endpoint since they were created. */
   readonly hadEndpoints: Readonly<Record<string, true>>
   /** The addresses of the Pods most recently removed from a slice. */
-  readonly oldAddresses: Readonly<Record<string, string>>
+  readonly oldAddresses: PodAddresses
   /**
    * Keyed by machine, then by Service. The Linux kernel keeps the rules while kube-proxy is down, but loses
    * them on a power failure.
@@ -131,10 +136,10 @@ function updateOldAddresses(
 
 function parseSlice(object: unknown): Slice {
   const { metadata, endpoints } = object as EndpointSlice
-  const readyEndpoints = endpoints.flatMap(({ addresses, conditions, targetRef }) => {
+  const readyEndpoints = endpoints.flatMap(({ addresses, conditions, targetRef, nodeName }) => {
     if (conditions?.ready === false || targetRef === undefined) return []
     const podKey = `${targetRef.namespace ?? metadata.namespace}/${targetRef.name ?? ''}`
-    return [[podKey, addresses[0] ?? ''] as const]
+    return [[podKey, { ip: addresses[0] ?? '', nodeName: nodeName ?? '' }] as const]
   })
   return {
     service: `${metadata.namespace}/${metadata.labels?.[SERVICE_NAME_LABEL] ?? ''}`,
@@ -189,12 +194,12 @@ export function buildServiceViews(state: ServicesState): ServiceViews {
         if (!areListsEqual(endpointPods, pods)) staleRules[machine] = pods
       }
       const staleRulePods = new Set(Object.values(staleRules).flat())
-      const addresses = Object.fromEntries([
+      const addresses = [
         ...Object.entries(state.oldAddresses).filter(([pod]) => staleRulePods.has(pod)),
         ...Object.values(state.slices).flatMap((slice) =>
           slice.service === key ? Object.entries(slice.addresses) : [],
         ),
-      ])
+      ]
       return [
         key,
         {
@@ -203,7 +208,8 @@ export function buildServiceViews(state: ServicesState): ServiceViews {
           endpointPods,
           routedPods: [...routedPods].sort(),
           staleRules,
-          addresses,
+          addresses: Object.fromEntries(addresses.map(([pod, { ip }]) => [pod, ip])),
+          nodeNames: Object.fromEntries(addresses.map(([pod, { nodeName }]) => [pod, nodeName])),
         },
       ]
     }),

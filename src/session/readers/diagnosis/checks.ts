@@ -99,7 +99,7 @@ const checkLostRequests: Check = (cluster) => {
 function diagnoseUnexplainedLoss(cluster: ClusterIndex, { entryNode, forwards }: RequestPath): Findings {
   const { machine = entryNode, target } = forwards.at(-1) ?? {}
   const isEndpoint = Object.values(cluster.view.services.slices).some(
-    ({ addresses }) => addresses[target?.pod ?? ''] === target?.address,
+    ({ addresses }) => addresses[target?.pod ?? '']?.ip === target?.address,
   )
   const microsSinceRepair = cluster.microsSinceRepair()
   if (target === undefined || !isEndpoint)

@@ -76,15 +76,10 @@ function WiredLists({ id, service }: { readonly id: string; readonly service: Se
     hosts.at(-1) ??
     ''
   const isPrimaryService = useView((view) => findPrimaryService(view) === id)
-  // The IP address of a deleted Pod still identifies its node through the node's Pod CIDR.
-  const nodeOf = (pod: string): string =>
-    hosts.find((host) =>
-      service.addresses[pod]?.startsWith(diagram.nodes[host]?.podCIDR?.replace(/\d+\/\d+$/, '') ?? '-'),
-    ) ?? ''
   const endpoints = getNodeEndpoints(service, entryNode).map((name): Endpoint => {
     const pod = pods.find((candidate) => podIdOf(candidate) === name)
     const status = pod === undefined || isUnresponsive(pod.state.summary) ? 'lost' : 'live'
-    return { pod: name, node: pod?.node ?? nodeOf(name), status }
+    return { pod: name, node: pod?.node ?? service.nodeNames[name] ?? '', status }
   })
   const staleEndpoints = endpoints.filter(({ pod }) => !pods.some((candidate) => podIdOf(candidate) === pod))
   const links = hosts.map((host): Link => {
