@@ -13,6 +13,12 @@ import { TEXT_SIZE } from './presets.ts'
 import { buildProxyLanes } from './proxy-calls.ts'
 import { boldWidth } from './text-fit.ts'
 
+/** The distances from a gate at which a dropped call stops, and at which an allowed call turns. */
+const GATE_CLEARANCE = { dropped: 12, turn: 5 }
+/** The length of a segment that must stay visible beside its label. */
+const LABEL_MARGIN = 60
+const MAX_LABEL_OFFSET = 100
+
 /** Returns the points that lead left from a line's anchor to the gate that the link passes through. */
 function routeThroughGate(
   { gate }: Frame,
@@ -24,9 +30,9 @@ function routeThroughGate(
   const slot = line.slots.find(({ carries }) => carries(link))
   if (slot === undefined) return [anchor]
   if (end === 'callee' && link.droppedBy === 'Ingress' && slot.gate?.wall)
-    return [{ x: gate.x - 12, y: slot.y + slot.droppedY }]
+    return [{ x: gate.x - GATE_CLEARANCE.dropped, y: slot.y + slot.droppedY }]
   const y = slot.y + slot.laneY
-  const x = gate.x + gate.width + 5
+  const x = gate.x + gate.width + GATE_CLEARANCE.turn
   return Math.abs(anchor.y - y) < 1 ? [anchor] : [anchor, { x, y: anchor.y }, { x, y }]
 }
 
@@ -83,8 +89,8 @@ function placeLaneLabel(
       ? texts.callsFail
       : texts.calls
   const { x, y } = caller.outgoing
-  const fits = !isDense && x - service.x >= boldWidth(text, TEXT_SIZE) + 60
-  return fits ? { position: { x: Math.min((service.x + x) / 2, service.x + 100), y }, text } : null
+  const fits = !isDense && x - service.x >= boldWidth(text, TEXT_SIZE) + LABEL_MARGIN
+  return fits ? { position: { x: Math.min((service.x + x) / 2, service.x + MAX_LABEL_OFFSET), y }, text } : null
 }
 
 export function layOutLanes(
@@ -94,7 +100,7 @@ export function layOutLanes(
 ): readonly Lane[] {
   const { scene, outline, lanes, gate, columns, isDense } = frame
   const selectedKey = isDense ? outline.lineByKey.get(scene.expandedKey ?? '')?.key : undefined
-  const hasWall = (key: string, direction: 'ingress' | 'egress'): boolean =>
+  const hasPolicy = (key: string, direction: 'ingress' | 'egress'): boolean =>
     outline.lineByKey.get(key)?.members.some(({ workload }) => workload[direction] !== null) === true
   const labeledCallers = new Set<string>()
   return lanes.links.flatMap((link): readonly Lane[] => {
@@ -102,7 +108,7 @@ export function layOutLanes(
     if (callee === undefined) return []
     if (caller === undefined && clients?.trunk === null) return buildAdjacentLane(link, clients, callee)
     // A call that a NetworkPolicy may drop has to pass the policy's wall, in the margin.
-    const isProxied = link.entrance !== null && !hasWall(link.from, 'egress') && !hasWall(link.to, 'ingress')
+    const isProxied = link.entrance !== null && !hasPolicy(link.from, 'egress') && !hasPolicy(link.to, 'ingress')
     const directLanes =
       caller && isProxied && gate.width > 0 ? buildProxyLanes(link, columns, caller.rows, callee.rows) : null
     if (directLanes !== null) return [...directLanes, ...buildRuleLane(frame, link, callee)]
