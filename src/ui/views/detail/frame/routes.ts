@@ -81,10 +81,12 @@ export function routeMessage(boxes: Boxes, message: AnimationHop['routes'][numbe
     widenToBand(message.from, senderBox, receiverBox),
     widenToBand(message.to, receiverBox, senderBox),
   ]
-  if (from.y >= bottom(to) - 1 || to.y >= bottom(from) - 1) return connectBoxes(from, to)
-  const y =
+const areStacked = from.y >= bottom(to) - 1 || to.y >= bottom(from) - 1
+if (areStacked) return connectBoxes(from, to)
+const isInBand = band !== undefined && boxesOverlap(band, from)
+const y =
     Math.max(bottom(from), bottom(to)) +
-    (band !== undefined && boxesOverlap(band, from) ? DETOUR_OFFSET.inBand : DETOUR_OFFSET.default)
+    (isInBand ? DETOUR_OFFSET.inBand : DETOUR_OFFSET.default)
   const [fromX, toX] = [center(from).x, center(to).x]
   return [
     { x: fromX, y: bottom(from) },
