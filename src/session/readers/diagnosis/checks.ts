@@ -310,7 +310,8 @@ const checkEtcdRedundancy: Check = (cluster) => {
       ...findPartitionsBetween(cluster, member.host, leader?.host ?? member.host),
     ])
     .filter((causes) => causes.length > 0)
-  const failureTolerance = members.length - memberFailures.length - (Math.floor(members.length / 2) + 1)
+  const quorum = Math.floor(members.length / 2) + 1
+  const failureTolerance = members.length - memberFailures.length - quorum
   if (failureTolerance < 0) return []
   const isFailingOver = isEtcdConnectionStalled(cluster.view.diagram, cluster.view.now)
   const args = { failureTolerance, isFailingOver, unavailableCount: memberFailures.length }
@@ -337,12 +338,8 @@ export function reportRemainingFaults(cluster: ClusterIndex, coveredFaultIds: Re
   const remainingFaults = cluster.view.diagram.faults
     .values()
     .filter(({ id, target }) => !coveredFaultIds.has(id) && !(isWithoutQuorum && /^etcd-\d+$/.test(target)))
-  return effectFinding(
-    'degraded',
-    'etcd',
-    {},
-    remainingFaults.map((fault) => faultToRootCause(cluster, fault)),
-  ).map((finding) => ({ ...finding, subject: finding.causes[0]?.subject ?? '' }))
+  const causes = remainingFaults.map((fault) => faultToRootCause(cluster, fault))
+  return effectFinding('degraded', causes[0]?.subject ?? '', {}, causes)
 }
 
 const checkIgnoredFlags: Check = (cluster) =>

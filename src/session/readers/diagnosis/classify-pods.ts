@@ -69,7 +69,11 @@ export function classifyPods(pods: readonly Pod[], podViews: DiagramTables['pods
     if (!isStable || !runningUids.has(uid)) result.suspects.add(pod)
     if (phase === 'Succeeded') continue
     if (owner === undefined) result.bare.push(pod)
-    else if (phase !== 'Failed') result.byOwner.get(owner)?.push(pod) ?? result.byOwner.set(owner, [pod])
+    else if (phase !== 'Failed') {
+      const siblings = result.byOwner.get(owner)
+      if (siblings === undefined) result.byOwner.set(owner, [pod])
+      else siblings.push(pod)
+    }
   }
   lastCall = { pods, podViews, result }
   return result

@@ -27,6 +27,9 @@ export const WORKLOAD_KINDS: readonly string[] = [
   'ReplicationController',
 ]
 
+/** Owner references can form a cycle. Real chains have at most two links, as from a Pod to its Deployment. */
+const MAX_OWNER_LINKS = 2
+
 interface NamedObject {
   readonly kind: string
   readonly name: string
@@ -103,8 +106,8 @@ export class ClusterIndex {
    */
   getOwnerChain(namespace: string, first: NamedObject): readonly NamedObject[] {
     const owners = [first]
-    // Limit the depth, because owner references can form a cycle. Real chains have at most two links.
-    for (let { kind, name } = first; owners.length <= 2; ) {
+    let { kind, name } = first
+    for (let links = 0; links < MAX_OWNER_LINKS; links++) {
       const object = this.get(kind, namespace, name) ?? this.findDeleted(kind, namespace, name)
       const owner = object && controllerOf(object)
       if (owner === undefined || !WORKLOAD_KINDS.includes(owner.kind)) break

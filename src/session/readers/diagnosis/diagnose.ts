@@ -60,14 +60,10 @@ function buildProblems(view: ClusterView, maxSeparateTrees: number): readonly Pr
   const symptomsByHeadline = new Map(headlines.map(({ symptom, parts }) => [symptom, parts]))
   const headlineProblems = groupFindings(symptomsByHeadline.keys(), symptomGroupKey)
     .slice(0, MAX_SYMPTOMS)
-    .flatMap((group) =>
-      buildProblemTree(group, roots).map((problem) =>
-        withGroupedSubjects(
-          problem,
-          group.flatMap((finding) => symptomsByHeadline.get(finding) ?? []),
-        ),
-      ),
-    )
+    .flatMap((group) => {
+      const parts = group.flatMap((finding) => symptomsByHeadline.get(finding) ?? [])
+      return buildProblemTree(group, roots).map((problem) => withGroupedSubjects(problem, parts))
+    })
   const unknownProblems = groupFindings(checkUnknowns(cluster), messageKey)
     .slice(0, MAX_SYMPTOMS)
     .flatMap(buildProblemNode)
@@ -78,12 +74,14 @@ function buildProblems(view: ClusterView, maxSeparateTrees: number): readonly Pr
   ]
 }
 
+const KINDS_SHARING_A_TREE: readonly string[] = ['node-unusable', 'rules-frozen', 'deletion-stuck']
+
 /**
  * Symptoms with the same key share a tree. Each workload symptom has its own key, while node symptoms and
  * stuck deletions are merged by kind.
  */
 const symptomGroupKey = (finding: Finding): string =>
-  /^(?:node-unusable|rules-frozen|deletion-stuck)$/.test(finding.kind) ? finding.kind : rootKey(finding)
+  KINDS_SHARING_A_TREE.includes(finding.kind) ? finding.kind : rootKey(finding)
 
 function withGroupedSubjects(problem: Problem, parts: Findings): Problem {
   if (problem.kind !== 'many-symptoms') return problem
@@ -155,6 +153,7 @@ function mergeRoots(rootFindings: Findings): Map<string, Problem> {
 /** Postpones fixes that use kubectl while kubectl is failing, because they would only time out. */
 function postponeKubectlFixes(roots: Map<string, Problem>, blockers: Findings): void {
   const fixedAfter = unique(blockers.flatMap((blocker) => roots.get(rootKey(blocker))?.number ?? []))
+  // Merged root causes must keep sharing one object, because `buildProblemTree` deduplicates by identity.
   const postponed = new Map<Problem, Problem>()
   for (const [key, root] of roots) {
     const { fix, otherFixes: _, ...baseProblem } = root
@@ -166,13 +165,14 @@ function postponeKubectlFixes(roots: Map<string, Problem>, blockers: Findings): 
 }
 
 function mergeFixes(group: Findings): Pick<Problem, 'fix' | 'otherFixes'> {
+  if (group.length === 1) {
+    const [fix, ...otherFixes] = group[0]?.fixes ?? []
+    if (fix === undefined) return {}
+    return otherFixes.length === 0 ? { fix } : { fix, otherFixes }
+  }
   const primaryFixes: readonly Fix[] = group.flatMap(({ fixes }) => fixes.slice(0, 1))
-  const getCombinedFix = () => (primaryFixes.length === group.length ? [combineFixes(primaryFixes)] : [])
-  const [fix, ...otherFixes] = group.length === 1 ? (group[0]?.fixes ?? []) : getCombinedFix()
-  if (fix === undefined) return {}
-  return otherFixes.length === 0
-    ? { fix }
-    : { fix, otherFixes: otherFixes.filter((otherFix) => otherFix !== undefined) }
+  const fix = primaryFixes.length === group.length ? combineFixes(primaryFixes) : undefined
+  return fix === undefined ? {} : { fix }
 }
 
 /** Merges equivalent findings into one problem, without its causes. */

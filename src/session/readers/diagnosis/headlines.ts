@@ -98,11 +98,12 @@ function buildSummary(
   // Workload symptoms have the shortest paths to the root causes. Other symptoms contribute only if they add
   // a new root cause.
   const coveredRoots = new Set(workloads.flatMap(listRootNumbers))
-  const others = parts.filter((part) => {
-    const isNew = listRootNumbers(part).some((number) => !coveredRoots.has(number))
-    for (const number of listRootNumbers(part)) coveredRoots.add(number)
-    return isNew
-  })
+  const others: Finding[] = []
+  for (const part of parts) {
+    const roots = listRootNumbers(part)
+    if (roots.some((number) => !coveredRoots.has(number))) others.push(part)
+    for (const number of roots) coveredRoots.add(number)
+  }
   const causes = [...new Set([...workloads, ...others].flatMap((part) => part.causes))]
   const downServices = distinctServices(cluster, ofKind('service-down'))
   const degradedServices = ofKind('requests-lost').filter(

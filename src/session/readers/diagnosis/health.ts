@@ -81,7 +81,8 @@ export function describeIncompleteRollout(workload: Workload): string | undefine
   const { type, rollingUpdate } = spec.updateStrategy ?? {}
   const isUpdateSuspended = spec.paused === true || type === 'OnDelete' || (rollingUpdate?.partition ?? 0) > 0
   const updated = status.updatedReplicas ?? status.updatedNumberScheduled ?? 0
-  if (isUpdateSuspended || kind.startsWith('Replica')) return undefined
+  const hasRollouts = kind !== 'ReplicaSet' && kind !== 'ReplicationController'
+  if (isUpdateSuspended || !hasRollouts) return undefined
   if (updated !== desired) return `${updated} of ${desired} Pods are updated`
   // The counts above also match if all ready Pods are old and an equal number of new Pods never start.
   const oldReplicas = kind === 'Deployment' ? (status.replicas ?? 0) - updated : 0

@@ -238,15 +238,16 @@ function diagnoseCrashLoop(
     if (failure === undefined || !(isFromLastRun || STOP_EXIT_CODES.includes(exitCode))) continue
     const runMicros = cluster.microsSince(startedAt) - cluster.microsSince(finishedAt)
     // Allow one extra second, because status timestamps have a resolution of one second.
-    const causes =
+    const wasKilledWhileStarting =
       stub !== undefined &&
       runMicros <= (stub.startSeconds + 1) * SECOND &&
       findProbeFaults(cluster, pod).length === 0
-        ? templateRootCause(cluster, pod, (spec) => findContainer(spec, name)?.[`${probe}Probe`], [
-            'stand-in-killed',
-            { probe, seconds: stub.startSeconds },
-          ])
-        : diagnoseProbeFailure(cluster, pod, name, probe, failure)
+    const causes = wasKilledWhileStarting
+      ? templateRootCause(cluster, pod, (spec) => findContainer(spec, name)?.[`${probe}Probe`], [
+          'stand-in-killed',
+          { probe, seconds: stub.startSeconds },
+        ])
+      : diagnoseProbeFailure(cluster, pod, name, probe, failure)
     return effectFinding('pod-killed', subjectOf(pod), {}, causes)
   }
   const variable = stub === undefined ? findMissingEnvVar(container) : null

@@ -8,6 +8,7 @@ import { objectSubject, subjectOf } from '../subject.ts'
 import { findSelectedPods, selectsPod } from './endpoints.ts'
 import { diagnosePolicyDenial } from './policies.ts'
 
+/** Group 1 is a host after `://`, `server`, `nslookup` or `nc -z`. Group 2 is a name like `db.shop.svc`. */
 const HOSTNAME_PATTERN =
   /(?::\/\/|\bserver |\bnslookup |\bnc -z )([a-z][a-z0-9.-]*)|\b([a-z][a-z0-9-]{0,62}\.[a-z0-9-]{1,63}\.svc)\b/g
 const MAX_TEXT_LENGTH = 20_000
@@ -26,6 +27,7 @@ function collectConfigTexts(cluster: ClusterIndex, pod: Pod): readonly string[] 
     ...[container.readinessProbe, container.livenessProbe, container.startupProbe].map(
       (probe) => probe?.exec?.command?.join(' ') ?? '',
     ),
+    // The prefix makes `HOSTNAME_PATTERN` match a bare host, as in `DB_HOST=db`.
     ...(container.env ?? []).map(({ name, value = '' }) =>
       /HOST$|ADDR$/.test(name) && !value.includes('//') ? `://${value}` : value,
     ),
@@ -61,7 +63,8 @@ function findDependencies(cluster: ClusterIndex, pod: Pod): readonly Dependency[
     const isHost =
       configTexts.some((text) => text.includes(`://${host}`) || text.includes(`nslookup ${host}`)) &&
       !configTexts.some((text) => text.includes(`upstream ${name} `))
-    return (service === undefined ? isHost : !selectsPod(service, pod)) ? [{ namespace, name, service }] : []
+    const isDependency = service === undefined ? isHost : !selectsPod(service, pod)
+    return isDependency ? [{ namespace, name, service }] : []
   })
 }
 
@@ -69,16 +72,10 @@ export function diagnoseDependencies(cluster: ClusterIndex, pod: Pod): Findings 
   // In this cluster, images run as stubs (generic simulated servers), which don't call Services.
   if (cluster.view.profile.stubs !== undefined) return []
   return findDependencies(cluster, pod).flatMap(({ namespace, name, service }) => {
+    const subject = objectSubject('Service', namespace, name)
     const serviceCauses =
       service === undefined
-        ? [
-            rootCause(
-              'object-missing',
-              objectSubject('Service', namespace, name),
-              {},
-              { pins: [subjectOf(pod)] },
-            ),
-          ]
+        ? [rootCause('object-missing', subject, {}, { pins: [subjectOf(pod)] })]
         : diagnoseServiceAccess(cluster, pod, service)
     return effectFinding('needs-service', subjectOf(pod), { service: name }, [
       ...diagnoseDns(cluster, pod),

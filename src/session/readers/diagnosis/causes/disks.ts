@@ -41,7 +41,8 @@ export function microsSinceDisksAttached(cluster: ClusterIndex, pod: Pod, waited
   const attachedDurations = findDisks(cluster, pod).flatMap(({ attachments }) => {
     const localAttachment = attachments.find(({ spec }) => spec.nodeName === pod.spec.nodeName)
     if (localAttachment !== undefined) return cluster.microsSinceLastWrite(localAttachment)
-    return attachments.length === 0 ? [] : 0
+    const isAttachedElsewhere = attachments.length > 0
+    return isAttachedElsewhere ? [0] : []
   })
   return Math.min(waitedMicros, ...attachedDurations)
 }

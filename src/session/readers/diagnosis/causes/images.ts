@@ -49,7 +49,8 @@ export function diagnoseImagePull(
   if (/image "/.test(errorMessage) && !errorMessage.includes(image.replace(/^.*\//, ''))) return []
   const pullFaults = findFaultsOn(cluster, ['image-pull-failing'], node)
   const isUnknown = cluster.view.profile.stubs === undefined && !isPublished(image)
-  if (isUnknown || (pullFaults.length === 0 && !/dial tcp|i\/o timeout/.test(errorMessage)))
+  const isNetworkError = /dial tcp|i\/o timeout/.test(errorMessage)
+  if (isUnknown || (pullFaults.length === 0 && !isNetworkError))
     return [...diagnoseMissingImage(cluster, pod, container), ...pullFaults]
   return firstNonEmpty(
     () => pullFaults,

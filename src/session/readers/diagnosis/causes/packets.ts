@@ -43,7 +43,8 @@ export function diagnoseDroppedPacket(
       ? diagnoseForeignPod(cluster, service, server, policyCauses)
       : wrapInIntermediateCause(policyCauses)
   }
-  switch (hop.kind === 'drop' && hop.reason) {
+  if (hop.kind !== 'drop') return null
+  switch (hop.reason) {
     case 'vxlan-blocked':
       return wrapInIntermediateCause(findFaultsOn(cluster, ['vxlan-blocked'], machine))
     case 'no-host':

@@ -8,11 +8,12 @@ import type { ClusterIndex } from '../cluster.ts'
 import { conditionOf, controllerOf, isReady, isTerminating, SECOND, shortenMessage } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { effectFinding, firstNonEmpty, rootCause } from '../finding.ts'
-import { subjectOf } from '../subject.ts'
+import { objectSubject, subjectOf } from '../subject.ts'
 import { notes } from '../texts/notes.ts'
 import { diagnoseContainers, isUnstable } from './containers.ts'
 import { diagnoseBlockedControllers, diagnoseHostDown, diagnoseOverdueWork } from './control-plane.ts'
 import { diagnoseDiskAttachments, microsSinceDisksAttached } from './disks.ts'
+import { diagnoseMissingImage, suggestImage } from './images.ts'
 import {
   diagnoseNodeComponents,
   diagnoseNodeNotReady,
@@ -21,7 +22,9 @@ import {
   kubeletOf,
 } from './nodes.ts'
 import { diagnoseNoReplacementNode, diagnoseUnscheduledPod } from './scheduling.ts'
-import { predictUpcomingFailures } from './upcoming-failures.ts'
+
+/** How long a Pod may be bound to a Node that doesn't exist before that is reported. */
+const MISSING_NODE_GRACE_MICROS = 5 * SECOND
 
 /**
  * Returns true if any of the Pod's containers is running on a machine, regardless of the status in the API.
@@ -63,21 +66,26 @@ function diagnoseCurrentFailure(cluster: ClusterIndex, pod: Pod): Findings {
   )
 }
 
+/** Finds the node's part in a Pod's failure, for a node that has power and isn't marked unreachable. */
+function diagnoseRunningNode(cluster: ClusterIndex, pod: Pod, nodeName: string): Findings {
+  const subject = subjectOf(pod)
+  const componentCauses = isPodWorking(cluster, pod) ? [] : diagnoseNodeComponents(cluster, nodeName)
+  if (isActuallyRunning(cluster, pod)) return effectFinding('pod-not-ready', subject, {}, componentCauses)
+  // Once the sandbox is ready, the kubelet starts the containers without the API.
+  const hasSandbox = cluster.view.diagram.pods.get(pod.metadata.uid)?.sandbox === 'networked'
+  const failsByItself = hasSandbox && diagnoseContainers(cluster, pod).length > 0
+  return effectFinding('pod-cannot-start', subject, {}, [
+    ...(failsByItself ? diagnoseNodeProcesses(cluster, nodeName) : componentCauses),
+    ...diagnosePodNetwork(cluster, nodeName),
+  ])
+}
+
 function diagnoseAssignedNode(cluster: ClusterIndex, pod: Pod, nodeName: string): Findings {
   const subject = subjectOf(pod)
   const node = cluster.get<Node>('Node', '', nodeName)
   const powerCauses = diagnoseHostDown(cluster, nodeName)
-  if (powerCauses.length === 0 && (node === undefined || conditionOf(node, 'Ready')?.status !== 'Unknown')) {
-    const componentCauses = isPodWorking(cluster, pod) ? [] : diagnoseNodeComponents(cluster, nodeName)
-    if (isActuallyRunning(cluster, pod)) return effectFinding('pod-not-ready', subject, {}, componentCauses)
-    // Once the sandbox is ready, the kubelet starts the containers without the API.
-    const hasSandbox = cluster.view.diagram.pods.get(pod.metadata.uid)?.sandbox === 'networked'
-    const failsByItself = hasSandbox && diagnoseContainers(cluster, pod).length > 0
-    return effectFinding('pod-cannot-start', subject, {}, [
-      ...(failsByItself ? diagnoseNodeProcesses(cluster, nodeName) : componentCauses),
-      ...diagnosePodNetwork(cluster, nodeName),
-    ])
-  }
+  const isUnreachable = node !== undefined && conditionOf(node, 'Ready')?.status === 'Unknown'
+  if (powerCauses.length === 0 && !isUnreachable) return diagnoseRunningNode(cluster, pod, nodeName)
   const outageCauses =
     powerCauses.length > 0 || node === undefined ? powerCauses : diagnoseNodeNotReady(cluster, node)
   if (outageCauses.length === 0) return []
@@ -108,7 +116,7 @@ function diagnoseNotStarted(cluster: ClusterIndex, pod: Pod, nodeName: string): 
     conditionOf(pod, 'Ready') ?? conditionOf(pod, 'PodScheduled') ?? {}
   const waitedMicros = cluster.microsSince(lastTransitionTime)
   if (node === undefined)
-    return waitedMicros < 5 * SECOND
+    return waitedMicros < MISSING_NODE_GRACE_MICROS
       ? []
       : [rootCause('object-missing', `Node/${nodeName}`, {}, { pins: [subjectOf(pod)] })]
   // Don't report the kubelet as lagging while an image is being pulled or a program is starting, because
@@ -128,4 +136,51 @@ function diagnoseNotStarted(cluster: ClusterIndex, pod: Pod, nodeName: string): 
         microsSinceDisksAttached(cluster, pod, waitedMicros),
       ).filter(({ kind }) => kind !== 'lagging' || isBusy !== true),
   )
+}
+
+interface Reference {
+  readonly name?: string | undefined
+  readonly optional?: boolean | undefined
+}
+
+/**
+ * Predicts what will block a Pod once its current problem is fixed. The kubelet hasn't reported these failures
+ * yet, so they are derived from the Pod's spec.
+ */
+function predictUpcomingFailures(cluster: ClusterIndex, pod: Pod): Findings {
+  const { metadata, spec, status } = pod
+  if (status.containerStatuses !== undefined) return []
+  const subject = subjectOf(pod)
+  // An unknown image may be private to the user, so it is only reported if it closely resembles a public
+  // image or uses an `.invalid` domain.
+  const isMistyped = (image = ''): boolean => suggestImage(image) !== null || image.includes('.invalid')
+  const mistypedContainers =
+    metadata.annotations?.['vitrine.sim/pull'] === 'ok'
+      ? []
+      : spec.containers.filter(({ image }) => isMistyped(image))
+  const envFromSources = spec.containers.flatMap(({ envFrom = [] }) => envFrom)
+  const envVarSources = spec.containers.flatMap(({ env = [] }) => env.map(({ valueFrom }) => valueFrom))
+  const volumes = spec.volumes ?? []
+  const findMissing = (kind: string, references: readonly (Reference | undefined)[]): Findings =>
+    references.flatMap((reference) => {
+      const { name, optional = false } = reference ?? {}
+      if (name === undefined || optional || cluster.get(kind, metadata.namespace, name) !== undefined)
+        return []
+      return [
+        rootCause('object-missing', objectSubject(kind, metadata.namespace, name), {}, { pins: [subject] }),
+      ]
+    })
+  return effectFinding('pod-stopped-next', subject, {}, [
+    ...mistypedContainers.flatMap((container) => diagnoseMissingImage(cluster, pod, container)),
+    ...findMissing('ConfigMap', [
+      ...envFromSources.map((source) => source.configMapRef),
+      ...envVarSources.map((valueFrom) => valueFrom?.configMapKeyRef),
+      ...volumes.map((volume) => volume.configMap),
+    ]),
+    ...findMissing('Secret', [
+      ...envFromSources.map((source) => source.secretRef),
+      ...envVarSources.map((valueFrom) => valueFrom?.secretKeyRef),
+      ...volumes.map(({ secret }) => ({ name: secret?.secretName, optional: secret?.optional })),
+    ]),
+  ])
 }

@@ -89,8 +89,9 @@ function diagnoseNoTarget(cluster: ClusterIndex, path: RequestPath, service: Ser
   )
   const rules =
     cluster.view.services.rules[entryNode]?.[`${service.metadata.namespace}/${service.metadata.name}`] ?? []
+  const isIpAddress = /^[\d.]+$/.test(host)
   return [
-    ...(clientPod !== null && !/^[\d.]+$/.test(host) ? diagnoseDns(cluster, clientPod) : []),
+    ...(clientPod !== null && !isIpAddress ? diagnoseDns(cluster, clientPod) : []),
     ...diagnoseAddressMismatch(path, service, port),
     ...diagnoseService(cluster, service),
     ...firstNonEmpty(
@@ -115,7 +116,8 @@ function diagnoseAddressMismatch(
   if (SERVICE_ADDRESS.test(host) && host !== clusterIP)
     return [rootCause('address-changed', subject, { requested: host, current: clusterIP })]
   if (port !== undefined || firstPort === undefined) return []
-  const currentPort = `${type} ${firstPort.port}${firstPort.nodePort === undefined ? '' : `:${firstPort.nodePort}`}/${firstPort.protocol ?? 'TCP'}`
+  const nodePortSuffix = firstPort.nodePort === undefined ? '' : `:${firstPort.nodePort}`
+  const currentPort = `${type} ${firstPort.port}${nodePortSuffix}/${firstPort.protocol ?? 'TCP'}`
   const fix =
     requestedPort >= FIRST_NODE_PORT ? fixes.setNodePort(subject, firstPort.port, requestedPort) : undefined
   return [

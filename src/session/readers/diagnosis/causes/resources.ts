@@ -1,7 +1,8 @@
 // Explains why a Pod fits on no node: it requests more than is free, it requests more than any node has, or
 // another workload is using the capacity.
 import { milliValue, unitValue } from '../../../../cluster/api/formats/quantity.ts'
-import type { KubeObject, Node, Pod, PodSpec } from '../../../../cluster/api/objects.ts'
+import type { Node, Pod, PodSpec } from '../../../../cluster/api/objects.ts'
+import { groupBy } from '../../../shared/group-by.ts'
 import type { ClusterIndex } from '../cluster.ts'
 import { isPodTerminal, isTerminating, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
@@ -14,6 +15,8 @@ const RESOURCES = ['cpu', 'memory', 'pods'] as const
 type Resource = (typeof RESOURCES)[number]
 
 const MEBIBYTE = 2 ** 20
+/** A terminating Pod is expected to be gone this long after its grace period has ended. */
+const TERMINATION_TOLERANCE_MICROS = 5 * SECOND
 
 /** Returns the Pod's request in millicores, bytes or Pod slots. */
 function getPodRequest({ view }: ClusterIndex, { metadata, spec }: Pod, resource: Resource): number {
@@ -46,7 +49,8 @@ export const fitsOnNode = (cluster: ClusterIndex, node: Node, pod: Pod): boolean
   !RESOURCES.some((resource) => isInsufficient(cluster, node, pod, resource))
 
 function formatAmount(resource: Resource, amount: number): string {
-  if (resource !== 'memory') return String(resource === 'cpu' ? amount / 1000 : amount)
+  if (resource === 'pods') return String(amount)
+  if (resource === 'cpu') return String(amount / 1000)
   const mebibytes = Math.floor(amount / MEBIBYTE)
   return mebibytes > 0 && mebibytes % 1024 === 0 ? `${mebibytes / 1024}Gi` : `${mebibytes}Mi`
 }
@@ -80,7 +84,7 @@ export function diagnoseInsufficientResources(
     // Terminating Pods will free their resources without intervention.
     const isFreeingResource = (nodePod: Pod) =>
       isTerminating(nodePod) &&
-      cluster.microsSince(nodePod.metadata.deletionTimestamp) < 5 * SECOND &&
+      cluster.microsSince(nodePod.metadata.deletionTimestamp) < TERMINATION_TOLERANCE_MICROS &&
       getPodRequest(cluster, nodePod, resource) > 0
     if (fullNodes.some(({ metadata }) => cluster.podsOn(metadata.name).some(isFreeingResource))) return []
     const args = { ...amounts, free: formatAmount(resource, free) }
@@ -124,16 +128,10 @@ function findDominantConsumers(
   fullNodes: readonly Node[],
   resource: Resource,
 ): Findings {
-  const podsByWorkload = new Map<KubeObject, Pod[]>()
   const otherPods = fullNodes
     .flatMap(({ metadata }) => cluster.podsOn(metadata.name))
     .filter((nodePod) => !isPodTerminal(nodePod) && nodePod.metadata.namespace !== 'kube-system')
-  for (const otherPod of otherPods) {
-    const workload = cluster.workloadOf(otherPod)
-    const workloadPods = podsByWorkload.get(workload)
-    if (workloadPods === undefined) podsByWorkload.set(workload, [otherPod])
-    else workloadPods.push(otherPod)
-  }
+  const podsByWorkload = groupBy(otherPods, (otherPod) => cluster.workloadOf(otherPod))
   const sumRequests = (pods: readonly Pod[]): number =>
     pods.reduce((total, nodePod) => total + getPodRequest(cluster, nodePod, resource), 0)
   const half = sumRequests(otherPods) / 2
@@ -141,15 +139,8 @@ function findDominantConsumers(
     const hasHigherPriority = (pods[0]?.spec.priority ?? 0) > (pod.spec.priority ?? 0)
     const isCompeting =
       workload !== cluster.workloadOf(pod) && (hasHigherPriority || workload.kind.endsWith('Job'))
-    return isCompeting && sumRequests(pods) > half
-      ? [
-          rootCause(
-            'takes-the-room',
-            subjectOf(workload),
-            { hasHigherPriority },
-            { pins: pods.map(subjectOf) },
-          ),
-        ]
-      : []
+    if (!isCompeting || sumRequests(pods) <= half) return []
+    const pins = pods.map(subjectOf)
+    return [rootCause('takes-the-room', subjectOf(workload), { hasHigherPriority }, { pins })]
   })
 }

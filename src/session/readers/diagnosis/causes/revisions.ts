@@ -48,9 +48,11 @@ export function buildRollbackFix(
   )
   const target = candidates.find(({ status }) => (status.readyReplicas ?? 0) > 0) ?? candidates[0]
   if (target === undefined) return undefined
+  // `kubectl rollout undo` defaults to the previous revision.
+  const isPreviousRevision = target === replicaSets[1]
   return fixes.rollBack(
     subjectOf(workload),
-    target === replicaSets[1] ? null : String(revisionOf(target)),
+    isPreviousRevision ? null : String(revisionOf(target)),
     workload.spec?.paused === true,
   )
 }

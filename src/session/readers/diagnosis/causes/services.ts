@@ -12,7 +12,7 @@ import { isUnprivilegedNginx } from '../../../../cluster/images/index.ts'
 import type { ClusterIndex } from '../cluster.ts'
 import { formatLabelSelector, SECOND } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
-import { effectFinding, firstNonEmpty, rootCause, unknownFinding } from '../finding.ts'
+import { effectFinding, rootCause, unknownFinding } from '../finding.ts'
 import { subjectOf } from '../subject.ts'
 import { fixes } from '../texts/fixes.ts'
 import { diagnoseBlockedControllers } from './control-plane.ts'
@@ -41,14 +41,10 @@ export function diagnoseService(cluster: ClusterIndex, service: Service): Findin
         : (service.spec.ports ?? []).map((port) => diagnoseTargetPort(cluster, service, port, pods))
     const portCauses = causesByPort.some((causes) => causes.length === 0) ? [] : causesByPort.flat()
     const hasEndpoints = findReadyEndpoints(cluster, service).length > 0
-    if (pods.some((pod) => isPodWorking(cluster, pod)))
-      return firstNonEmpty(
-        () => portCauses,
-        () =>
-          hasEndpoints
-            ? []
-            : effectFinding('no-endpoints', subject, {}, diagnoseBlockedControllers(cluster, 'endpoints')),
-      )
+    if (pods.some((pod) => isPodWorking(cluster, pod))) {
+      if (portCauses.length > 0 || hasEndpoints) return portCauses
+      return effectFinding('no-endpoints', subject, {}, diagnoseBlockedControllers(cluster, 'endpoints'))
+    }
     const causes = diagnoseNoServingPod(cluster, service, pods)
     return [...(hasEndpoints ? causes : effectFinding('no-endpoints', subject, {}, causes)), ...portCauses]
   })
@@ -151,8 +147,10 @@ function inferListeningPorts(cluster: ClusterIndex, pod: Pod, container: Contain
   const { isProgram, stub } = cluster.behaviorOf(container, pod.metadata.annotations)
   const ports = getDefaultPorts(container)
   if (isProgram || stub !== undefined || ports === undefined) return undefined
-  if (!(container.volumeMounts ?? []).some(({ mountPath }) => /^\/etc\/|\/conf/.test(mountPath)))
-    return { ports, configMap: undefined }
+  const mountsConfig = (container.volumeMounts ?? []).some(({ mountPath }) =>
+    /^\/etc\/|\/conf/.test(mountPath),
+  )
+  if (!mountsConfig) return { ports, configMap: undefined }
   for (const configMap of mountedConfigMaps(cluster, pod)) {
     const configuredPorts = Object.values(configMap.data ?? {}).flatMap((file) =>
       [...file.matchAll(/\blisten +(?:\[::\]:)?(\d+)[ ;\n]/gi)].map(([, port]) => Number(port)),
@@ -195,23 +193,11 @@ export function diagnoseTargetPort(
   )
     return []
   const configMap = listeners.find((listener) => listener?.configMap !== undefined)?.configMap
-  if (configMap !== undefined)
-    return isRefused
-      ? [
-          rootCause(
-            'port-moved',
-            subjectOf(configMap),
-            { targetPort, listeningPort },
-            { fixes: [fix], pins: [subject] },
-          ),
-        ]
-      : []
-  return [
-    rootCause(
-      'wrong-target-port',
-      subject,
-      { targetPort, listeningPort },
-      { fixes: [fix, buildRollbackFix(cluster, cluster.workloadOf(pod), listDefaultPorts)] },
-    ),
-  ]
+  const args = { targetPort, listeningPort }
+  if (configMap !== undefined) {
+    if (!isRefused) return []
+    return [rootCause('port-moved', subjectOf(configMap), args, { fixes: [fix], pins: [subject] })]
+  }
+  const rollbackFix = buildRollbackFix(cluster, cluster.workloadOf(pod), listDefaultPorts)
+  return [rootCause('wrong-target-port', subject, args, { fixes: [fix, rollbackFix] })]
 }
