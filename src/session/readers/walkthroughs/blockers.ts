@@ -55,4 +55,7 @@ export const findOutageBlockers = (diagram: DiagramTables): readonly Blocker[] =
 
 /** Returns the names of the machines that are powered off, in the order of the topology. */
 export const listPoweredOffHosts = ({ hosts }: DiagramTables, role?: string): readonly string[] =>
-  hosts.values().flatMap((host) => (!host.up && (role ?? host.role) === host.role ? [host.name] : []))
+  hosts
+    .values()
+    .filter((host) => !host.up && (role === undefined || host.role === role))
+    .map(({ name }) => name)

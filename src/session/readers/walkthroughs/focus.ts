@@ -28,10 +28,14 @@ const PRIORITIES = [
   'creation',
   'outage',
   'node-recovery',
+  // The controllers are reacting to a node's failure right now.
   'node-round',
   'failover',
+  // A failed node is still Ready, because its grace period hasn't ended.
   'stale-node',
+  // A failed node is in a later wait, such as its Pod's toleration.
   'waiting-node',
+  // The walkthrough is blocked, and its caption offers a repair.
   'repairable',
   'finished',
 ] as const
@@ -179,7 +183,7 @@ function getCreationPriority(
   return isHandedOver ? 'repairable' : 'creation'
 }
 
-/** Among walkthroughs in progress, the earliest deadline comes first. Otherwise the latest news does. */
+/** Among walkthroughs in progress, the earliest deadline comes first. Otherwise the most recently active one does. */
 function compareAge(a: Progress, b: Progress, priority: Priority): number {
   if (priority === 'finished' || priority === 'repairable')
     return (b.overAt ?? b.advancedAt) - (a.overAt ?? a.advancedAt)

@@ -69,10 +69,8 @@ export class Follower {
       const entry = listWatches[index]
       if (entry === undefined || entry.at > cursor || watches.has(entry.client)) continue
       const { at, ...watch } = entry
-      watches.set(watch.client, {
-        ...watch,
-        isRecent: at > since && listWatches.find(({ client }) => client === watch.client) !== entry,
-      })
+      const isFirstWatch = (): boolean => listWatches.find(({ client }) => client === watch.client) === entry
+      watches.set(watch.client, { ...watch, isRecent: at > since && !isFirstWatch() })
     }
     return Object.fromEntries(watches)
   }
@@ -81,6 +79,7 @@ export class Follower {
     const { branch } = this.session
     const pod = this.options?.pod ?? null
     const previous = this.cachedIndex
+    // A full index skips Pods, so it is rebuilt if it lacks the one that the user has just selected.
     const isMissing =
       pod !== null && pod !== previous?.pod && previous?.index.objects.podsNamed(pod).length === 0
     const current =

@@ -74,25 +74,37 @@ export function findAdjacentStop(follower: Follower, direction: Direction): numb
   const { cursor } = follower.session
   const [origin] = follower.snapshotAt(cursor).walkthroughs
   if (origin === undefined) return cursor
-  const findVisibleStop = (
-    { walkthroughs }: Snapshot,
-    isInRange: (at: number) => boolean,
-  ): number | undefined =>
-    walkthroughs
-      .flatMap((progress) => listStops(progress).map((at) => ({ at, id: progress.id })))
-      .filter(({ at }) => isInRange(at))
-      .sort((a, b) => (a.at - b.at) * direction)
-      .find(({ at, id }) => follower.snapshotAt(at).walkthroughs[0]?.id === id)?.at
-  const { status, current, pending, overAt, plan } = origin
-  if (direction === -1) {
-    const visibleStep = status === 'blocked' ? pending : current
-    const end = (status === 'over' ? overAt : visibleStep?.beginsAt) ?? cursor
-    // A walkthrough replaces the previous one for the same machine, so that one is found at an earlier time.
-    const stops = [cursor, plan.startedAt - 1].flatMap(
-      (time) => findVisibleStop(follower.snapshotAt(time), (at) => at < end) ?? [],
-    )
-    return stops.length === 0 ? cursor : Math.max(...stops)
-  }
+  return direction === -1 ? findPreviousStop(follower, origin) : findNextStop(follower, origin)
+}
+
+/** Returns the nearest stop in `direction` at which its own walkthrough has the focus. */
+function findVisibleStop(
+  follower: Follower,
+  { walkthroughs }: Snapshot,
+  direction: Direction,
+  isInRange: (at: number) => boolean,
+): number | undefined {
+  return walkthroughs
+    .flatMap((progress) => listStops(progress).map((at) => ({ at, id: progress.id })))
+    .filter(({ at }) => isInRange(at))
+    .sort((a, b) => (a.at - b.at) * direction)
+    .find(({ at, id }) => follower.snapshotAt(at).walkthroughs[0]?.id === id)?.at
+}
+
+function findPreviousStop(follower: Follower, { status, current, pending, overAt, plan }: Progress): number {
+  const { cursor } = follower.session
+  const visibleStep = status === 'blocked' ? pending : current
+  const end = (status === 'over' ? overAt : visibleStep?.beginsAt) ?? cursor
+  // A walkthrough replaces the previous one for the same machine, so that one is found at an earlier time.
+  const stops = [cursor, plan.startedAt - 1].flatMap(
+    (time) => findVisibleStop(follower, follower.snapshotAt(time), -1, (at) => at < end) ?? [],
+  )
+  return stops.length === 0 ? cursor : Math.max(...stops)
+}
+
+function findNextStop(follower: Follower, origin: Progress): number {
+  const { cursor } = follower.session
+  const { status, current, pending } = origin
   return searchAhead(follower, (snapshot) => {
     const { now } = snapshot.context
     const [focus] = snapshot.walkthroughs
@@ -100,7 +112,12 @@ export function findAdjacentStop(follower: Follower, direction: Direction): numb
       .find(({ id }) => id === origin.id)
       ?.steps.find(({ id }) => id === current?.id)
     const currentStop = status === 'running' && sameStep !== undefined ? getStopTime(sameStep) : null
-    const stop = findVisibleStop(snapshot, (at) => at > cursor && at <= now && at !== currentStop)
+    const stop = findVisibleStop(
+      follower,
+      snapshot,
+      1,
+      (at) => at > cursor && at <= now && at !== currentStop,
+    )
     if (stop !== undefined || now === cursor || focus?.status === 'running') return stop
     const isUnchanged =
       focus?.id === origin.id && focus.status === status && focus.pending?.id === pending?.id

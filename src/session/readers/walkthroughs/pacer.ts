@@ -18,6 +18,7 @@ const MESSAGE_MILLIS = 750
 const HOP_MILLIS = 300
 /** A slow tempo lengthens the pauses, but no message takes longer than this. */
 const MAX_MESSAGE_MILLIS = 850
+const MAX_MESSAGE_TEMPO = 2
 /** The longest pause after an unnumbered step. */
 const MAX_SHORT_PAUSE_MILLIS = 1_000
 /** The result of a walkthrough stays for this many pauses before another one takes over. */
@@ -78,7 +79,8 @@ export class Pacer {
     )
     const pauses = cues.filter(({ from, until }) => from === position && until === position)
     const pauseMillis = this.isAtLastFrame(position) ? 0 : Math.max(0, ...pauses.map((cue) => cue.millis))
-    this.pause = { at: position, millis: millis + (this.pause.at === position ? this.pause.millis : 0) }
+    const pausedMillis = this.pause.at === position ? this.pause.millis : 0
+    this.pause = { at: position, millis: pausedMillis + millis }
     if (this.pause.millis < pauseMillis) return { position, rate: 0, until: position, label: 'slowed' }
     const findNextCueTime = (candidates: readonly Cue[]): number =>
       Math.min(...candidates.flatMap(({ from, until }) => [from, until]).filter((at) => at > position))
@@ -135,7 +137,10 @@ export class Pacer {
         if (overAt !== null && sentAt > overAt) return []
         const step = steps.find((candidate) => candidate.id === id) ?? progress.current
         const baseMillis = step?.event?.seq === seq && isMainStep(step) ? MESSAGE_MILLIS : HOP_MILLIS
-        const millis = Math.min(MAX_MESSAGE_MILLIS, baseMillis * Math.min(2, step?.round.tempo ?? 1))
+        const millis = Math.min(
+          MAX_MESSAGE_MILLIS,
+          baseMillis * Math.min(MAX_MESSAGE_TEMPO, step?.round.tempo ?? 1),
+        )
         return [{ from: sentAt, until: arrivesAt, millis }]
       },
     )

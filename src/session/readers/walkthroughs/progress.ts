@@ -121,12 +121,16 @@ function assignTimes(plan: Plan, context: Context): readonly TimedStep[] {
 }
 
 /** A step whose message was lost is incomplete, and so is an action with an obstacle, such as a failed scheduling attempt. */
-function isComplete({ endsAt, event, verb, obstacle }: TimedStep, context: Context): boolean {
-  if (endsAt === null || endsAt >= context.now || (verb === 'act' && obstacle !== undefined)) return false
-  return (
-    event === undefined || !isMessage(event) || (event.deliveredAt <= context.now && !isLost(event, context))
-  )
+function isComplete(step: TimedStep, context: Context): boolean {
+  const { endsAt, verb, obstacle } = step
+  if (endsAt === null || endsAt >= context.now) return false
+  if (verb === 'act' && obstacle !== undefined) return false
+  return !awaitsDelivery(step, context)
 }
+
+/** True if the step's event is a message that is still in flight or was lost. */
+const awaitsDelivery = ({ event }: TimedStep, context: Context): boolean =>
+  event !== undefined && isMessage(event) && (event.deliveredAt > context.now || isLost(event, context))
 
 function findBlock(
   step: TimedStep,
@@ -134,11 +138,7 @@ function findBlock(
   context: Context,
 ): Progress['block'] {
   const { now, diagram, outage, powerChanges, index } = context
-  const hasHappened =
-    step.endsAt !== null &&
-    (step.event === undefined ||
-      !isMessage(step.event) ||
-      (step.event.deliveredAt <= now && !isLost(step.event, context)))
+  const hasHappened = step.endsAt !== null && !awaitsDelivery(step, context)
   if (hasHappened && step.obstacle === undefined) return null
   const canStillCommit =
     step.beginsAt !== null &&
@@ -157,9 +157,8 @@ function findBlock(
     step.delay === undefined && step.verb !== 'wait' && now - Math.max(advancedAt, bootedAt) > OVERDUE_MICROS
   // A write that wasn't stored has to be sent again, and any other step may have to read from the API first.
   const writer = step.verb === 'store' ? steps[steps.indexOf(step) - 1]?.from : undefined
-  const indirect = isOverdue
-    ? (outage?.blockers ?? findBlockers(writer?.includes('/') ? [writer] : [], diagram))
-    : []
+  const writersOnNodes = writer?.includes('/') ? [writer] : []
+  const indirect = isOverdue ? (outage?.blockers ?? findBlockers(writersOnNodes, diagram)) : []
   const blockers = required.length > 0 ? required : indirect
   if (blockers.length > 0) return { explanation: explainBlockers(blockers), blockers }
   if (step.obstacle !== undefined) return { explanation: step.obstacle, blockers }

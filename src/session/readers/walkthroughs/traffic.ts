@@ -59,7 +59,7 @@ const countRequests = (traffic: ServiceTraffic | undefined): number =>
 export function measureTraffic(since: PowerChange, context: Context, service?: string): Traffic | null {
   const { services } = context.index.branch.projections.serviceRequests.at(context.length)
   const entry = Object.entries(services).find(
-    ([key, { perSecond }]) => perSecond > 0 && (service ?? key) === key,
+    ([key, { perSecond }]) => perSecond > 0 && (service === undefined || service === key),
   )
   if (entry === undefined) return null
   const [key, traffic] = entry

@@ -115,10 +115,12 @@ function toReference(object: TrackedObject | undefined, now: number): ObjectRefe
   return { kind, namespace, name, key: buildObjectKey({ kind, namespace, name }) }
 }
 
+const SCHEDULING_STEP = '8'
+
 function toCreatedPod({ plan: { creation }, steps }: Progress, now: number): CreatedPod | null {
   if (creation === undefined) return null
   const { owner, workload, pod, node } = creation
-  const decision = steps.find(({ id, beginsAt }) => id === '8' && beginsAt !== null)?.event
+  const decision = steps.find(({ id, beginsAt }) => id === SCHEDULING_STEP && beginsAt !== null)?.event
   return {
     owner: toReference(owner, now),
     workload: toReference(workload, now),

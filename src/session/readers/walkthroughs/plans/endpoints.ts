@@ -12,7 +12,7 @@ import { controllerName } from '../texts/phrases.ts'
 import type { ApiObject } from '../trace/messages.ts'
 import { asObject, isReady, listReadyEndpoints } from '../trace/messages.ts'
 import type { Request, TrackedObject } from '../trace/tracked-object.ts'
-import { eventsUpTo, getValueAt } from '../trace/tracked-object.ts'
+import { eventsUpTo, getPreviousVersionTime, getValueAt } from '../trace/tracked-object.ts'
 import { findRoutes } from '../traffic.ts'
 import { traceAct, traceNotify, traceWrite } from './loop-steps.ts'
 
@@ -54,7 +54,7 @@ interface EndpointChange extends ServiceSlice {
 /** @param id A letter for a numbered round, or a word for an unnumbered one. */
 export function planEndpointRound(id: string, change: EndpointChange, context: Context): PlannedRound {
   const { slice: object, service, pod, isAdded, version } = change
-  const previousAt = eventsUpTo(object.versions, (version?.at ?? context.now + 1) - 1).at(-1)?.at ?? 0
+  const previousAt = getPreviousVersionTime(object, version, context.now)
   const isAttempt = ({ at, message }: Request): boolean =>
     at >= previousAt && listsAsReady(asObject(message.request.body), pod) === isAdded
   const [write, store] = traceWrite({ object, version }, CONTROLLER_MANAGER, isAttempt, context)
@@ -111,7 +111,8 @@ function traceProxySteps(
     const sync = syncs.find(
       ({ process, at }) => process === id && at < (switchedAt ?? Number.POSITIVE_INFINITY),
     )
-    return role === 'node' && (sync !== undefined || (up && switchedAt === undefined)) ? [{ id, sync }] : []
+    const canStillSync = up && switchedAt === undefined
+    return role === 'node' && (sync !== undefined || canStillSync) ? [{ id, sync }] : []
   })
   const proxySyncs = proxies.flatMap(({ sync }) => sync ?? []).sort((a, b) => a.seq - b.seq)
   const deadline = (proxySyncs[0]?.at ?? now) + SYNC_MICROS

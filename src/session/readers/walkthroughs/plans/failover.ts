@@ -31,7 +31,10 @@ const WAIT_SPEED = 4
 const WRITE_MICROS = milliseconds(50)
 /** A leader that has lost contact with its quorum steps down, and is replaced, within this time. */
 const STEP_DOWN_MICROS = seconds(5)
+/** Raft randomizes etcd's default election timeout between one and two seconds. */
+const MEAN_ELECTION_TIMEOUT_MICROS = seconds(1.5)
 const LEASE_HOLDERS = [CONTROLLER_MANAGER, SCHEDULER]
+const LEASE_REQUIREMENTS = [APISERVER, ETCD, ...LEASE_HOLDERS]
 
 interface Phase {
   readonly rounds: readonly PlannedRound[]
@@ -105,10 +108,8 @@ function planElection(
   const victory = states.find(({ role, term }) => role === 'leader' && term > previousTerm)
   // After a split vote, only the latest election is shown.
   const votes = index.votes.filter((vote) => vote.at >= at && vote.at <= (victory?.at ?? now))
-  const latestVotes = votes.filter(
-    (vote) =>
-      raftBody(vote).term === (victory?.term ?? Math.max(...votes.map((other) => raftBody(other).term ?? 0))),
-  )
+  const latestTerm = victory?.term ?? Math.max(...votes.map((vote) => raftBody(vote).term ?? 0))
+  const latestVotes = votes.filter((vote) => raftBody(vote).term === latestTerm)
   const candidate = victory?.process ?? latestVotes.find((vote) => raftBody(vote).type === 'MsgVote')?.from
   const requests = latestVotes.filter((vote) => raftBody(vote).type === 'MsgVote' && vote.from === candidate)
   const grants = latestVotes.filter((vote) => vote.to === candidate && raftBody(vote).reject === false)
@@ -116,7 +117,7 @@ function planElection(
   const running = diagram.members.values().flatMap(({ id, up }) => (up ? [id] : []))
   const step = stepOf('event', candidate ?? ETCD, [ETCD])
   const { titles, explanations } = texts.election(candidate, grants[0]?.from, victory?.term, members)
-  const wait = { speed: 1, expectedMicros: seconds(1.5) }
+  const wait = { speed: 1, expectedMicros: MEAN_ELECTION_TIMEOUT_MICROS }
   const rounds = [
     toRound(titles.timeout, {
       ...stepOf('wait', ETCD, [ETCD]),
@@ -251,12 +252,8 @@ function planFirstWrite(isNeeded: boolean, since: number, { index, now }: Contex
  * Plans the wait until the controller manager and the scheduler have each acquired or renewed a Lease. Until it
  * has renewed it, a leader whose requests failed may still give up.
  */
-function planLeases(
-  change: PowerChange,
-  areAtRisk: boolean,
-  since: number,
-  { index, now, diagram }: Context,
-): Phase {
+function planLeases(change: PowerChange, areAtRisk: boolean, since: number, context: Context): Phase {
+  const { index, now, diagram } = context
   const confirmationTimes = LEASE_HOLDERS.map((kind) => {
     const leaseChanges = eventsUpTo(index.leaseChanges, now).filter(
       ({ process, at }) => isProcessOf(kind, process) && at >= change.at,
@@ -272,12 +269,11 @@ function planLeases(
   })
   const endsAt = Math.max(since, ...confirmationTimes.map(({ at }) => at ?? Number.POSITIVE_INFINITY))
   const lostKinds = LEASE_HOLDERS.filter((_, position) => confirmationTimes[position]?.wasLost)
-  const requires = [APISERVER, ETCD, ...LEASE_HOLDERS]
   const [controllerManager = '', scheduler = ''] = LEASE_HOLDERS.map(
     (kind) => findActiveReplica(kind, diagram)?.id ?? '',
   )
   const confirmed = toRound(texts.titles.leasesHeld, {
-    ...stepOf('event', CONTROLLER_MANAGER, requires),
+    ...stepOf('event', CONTROLLER_MANAGER, LEASE_REQUIREMENTS),
     id: 'leases-held',
     marker: texts.markers.stable,
     alsoTo: scheduler === '' ? [] : [scheduler],
@@ -289,6 +285,16 @@ function planLeases(
   })
   if (lostKinds.length === 0)
     return areAtRisk ? { rounds: [confirmed], endsAt } : { rounds: [], endsAt: since }
+  return { rounds: [planLeaseExpiry(change, lostKinds, since, context), confirmed], endsAt }
+}
+
+/** Plans the wait of the first component in `lostKinds` that has no leader yet. */
+function planLeaseExpiry(
+  change: PowerChange,
+  lostKinds: readonly string[],
+  since: number,
+  { index, now, diagram }: Context,
+): PlannedRound {
   const waitingKinds = lostKinds.filter((kind) => isAwaitingLease(kind, diagram))
   const [waitingKind = CONTROLLER_MANAGER] = waitingKinds
   const candidate = listReplicas(waitingKind, diagram).find(
@@ -308,8 +314,8 @@ function planLeases(
     until: from + seconds(LEASE_SECONDS),
     ...texts.leaseCountdown,
   }
-  const expiry = toRound(texts.titles.leaseExpiry, {
-    ...stepOf('wait', candidate?.id ?? waitingKind, requires),
+  return toRound(texts.titles.leaseExpiry, {
+    ...stepOf('wait', candidate?.id ?? waitingKind, LEASE_REQUIREMENTS),
     id: 'lease-expiry',
     wait: {
       speed: WAIT_SPEED,
@@ -318,7 +324,6 @@ function planLeases(
     },
     explanation: waitingKinds.length > 0 ? texts.awaitsLeases(waitingKinds) : texts.awaitsRenewal,
   })
-  return { rounds: [expiry, confirmed], endsAt }
 }
 
 function explainResult(

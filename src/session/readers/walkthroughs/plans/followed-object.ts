@@ -31,8 +31,10 @@ export function findLatestChange(start: number, context: Context): Origin | unde
     if (origin === undefined || origin.at < start) break
     if (origin.at > now) continue
     if (first !== undefined && first.at - origin.at > SAME_CHANGE_MICROS) break
-    if (origin.isByUser ? isClientError(getCreateStatus(origin.object, now)) : isRecovery(origin, context))
-      continue
+    const isIgnored = origin.isByUser
+      ? isClientError(getCreateStatus(origin.object, now))
+      : isRecovery(origin, context)
+    if (isIgnored) continue
     first = origin
     if (origin.isByUser) break
   }

@@ -34,6 +34,7 @@ import {
   findEviction,
   findRootOwner,
   findTransition,
+  getPreviousVersionTime,
   getValueAt,
 } from '../trace/tracked-object.ts'
 import { findRoutes, measureTraffic } from '../traffic.ts'
@@ -84,13 +85,9 @@ export function planNodeFailure(change: PowerChange, context: Context): Plan | n
   const { node, pod, deletion } = failure
   const workload =
     pod !== undefined && isReplacedAfterEviction(pod) && failure.tolerationMicros !== null ? pod.owner : null
-  const replacement =
-    workload === null
-      ? undefined
-      : findCreationSubjects(
-          descend({ object: workload, since: deletion?.at ?? Number.POSITIVE_INFINITY }, context.now).object,
-          context,
-        )
+  const evictedAt = deletion?.at ?? Number.POSITIVE_INFINITY
+  const target = workload && descend({ object: workload, since: evictedAt }, context.now)
+  const replacement = target === null ? undefined : findCreationSubjects(target.object, context)
   const rounds = [
     ...planDetection(failure, context),
     ...planTaint(failure, context),
@@ -124,15 +121,14 @@ function findFailure(change: PowerChange, context: Context): Failure | null {
   const node = index.objects.findNode(change.host)
   if (node === undefined || node.deletedAt <= change.at) return null
   const notReady = findTransition(node, (value) => !isReady(value), now)
+  const isAffected = (candidate: TrackedObject): boolean => {
+    const deletedAt = findDeletion(candidate, now)?.at
+    if (deletedAt === undefined) return true
+    return deletedAt > change.at && findEviction(candidate, deletedAt) !== undefined
+  }
   // The scheduler keeps binding Pods to the node until it is NotReady.
-  const pods = listNodePods(change.host, Math.max(change.at, notReady?.at ?? now), change.at, context).filter(
-    (candidate) => {
-      const deletedAt = findDeletion(candidate, now)?.at
-      return (
-        deletedAt === undefined || (deletedAt > change.at && findEviction(candidate, deletedAt) !== undefined)
-      )
-    },
-  )
+  const boundBy = Math.max(change.at, notReady?.at ?? now)
+  const pods = listNodePods(change.host, boundBy, change.at, context).filter(isAffected)
   const pod = chooseAffectedPod(pods, context)
   const deletion = pod && findDeletion(pod, now)
   const tolerations = (pod?.versions[0]?.object as Pod | undefined)?.spec.tolerations
@@ -237,7 +233,7 @@ function planTaint(
   context: Context,
 ): readonly PlannedRound[] {
   if (taint !== undefined && taint.at <= change.at) return []
-  const untaintedAt = eventsUpTo(node.versions, (taint?.at ?? context.now + 1) - 1).at(-1)?.at ?? 0
+  const untaintedAt = getPreviousVersionTime(node, taint, context.now)
   const isAttempt = (request: Request): boolean =>
     notReady !== undefined &&
     request.at >= untaintedAt &&

@@ -20,6 +20,8 @@ import { explainImagePull, findRuntimeEvent } from './pod-creation.ts'
 
 /** A write that reacts to the failure can still be stored this long after the kubelet has reconnected. */
 const LATE_WRITE_MICROS = seconds(10)
+/** An open watch delivers a stored change within this time. */
+const WATCH_DELIVERY_MICROS = seconds(0.2)
 
 interface Recovery {
   readonly change: PowerChange
@@ -121,7 +123,7 @@ function planRound(
   const isUnobserved =
     change.version?.op === 'delete' &&
     notify.event === undefined &&
-    context.now > change.version.at + seconds(0.2)
+    context.now > change.version.at + WATCH_DELIVERY_MICROS
   const steps = [
     { ...request, id: `${letter}1`, explanation: explanations.write },
     { ...store, id: `${letter}2`, explanation: explanations.store },

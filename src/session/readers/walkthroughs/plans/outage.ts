@@ -31,10 +31,9 @@ export function planOutage(
   const isQuorumLoss = blockers.every(({ actor }) => actor === ETCD)
   const actor = isQuorumLoss ? ETCD : APISERVER
   const hasTriedWriting = index.objects.userWrites.some((at) => at >= since && at <= context.now)
-  const action =
-    hasTriedWriting || change !== powerChanges.at(-1) || listPoweredOffHosts(diagram, 'node').length > 0
-      ? cause.action
-      : CREATE_POD
+  const isLatestChange = change === powerChanges.at(-1)
+  const areWorkersOn = listPoweredOffHosts(diagram, 'node').length === 0
+  const action = !hasTriedWriting && isLatestChange && areWorkersOn ? CREATE_POD : cause.action
   const step = {
     from: actor,
     to: actor,

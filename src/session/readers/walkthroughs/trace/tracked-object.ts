@@ -65,6 +65,15 @@ export const eventsUpTo = <Event extends { readonly at: number }>(
   at: number,
 ): readonly Event[] => events.filter((event) => event.at <= at)
 
+/** Returns the time of the version before `version`, or of the latest one if `version` isn't stored yet. */
+export function getPreviousVersionTime(
+  { versions }: TrackedObject,
+  version: StorageEvent | undefined,
+  now: number,
+): number {
+  return versions.findLast(({ at }) => (version === undefined ? at <= now : at < version.at))?.at ?? 0
+}
+
 /** Returns the key of the inspector and of the diagram's workloads: `replicasets/default/web`. */
 export function buildObjectKey({
   kind,
