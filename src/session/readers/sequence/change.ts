@@ -96,12 +96,10 @@ function podChange(current: Pod, previous: Pod): Change {
   const ready = readyOf(current) === 'True'
   const wasReady = readyOf(previous) === 'True'
   if (phase === previous.status.phase && ready === wasReady) return bookkeeping
-  const phaseParts = phase === previous.status.phase ? [] : [phase]
-  const currentReadiness = ready ? 'ready' : 'not ready'
-  const readiness = ready === wasReady ? undefined : currentReadiness
-  const zh = { ready: '就绪', 'not ready': '未就绪' }
-  const en = [...phaseParts, ...(readiness === undefined ? [] : [readiness])].join(', ')
-  const chinese = [...phaseParts, ...(readiness === undefined ? [] : [zh[readiness]])].join('，')
+  const parts = phase === previous.status.phase ? [] : [text(phase, phase)]
+  if (ready !== wasReady) parts.push(ready ? text('ready', '就绪') : text('not ready', '未就绪'))
+  const en = parts.map((part) => part.en).join(', ')
+  const chinese = parts.map((part) => part['zh-CN']).join('，')
   return {
     ...stateChange(`pod ${en}`, label(text(`Pod: ${en}`, `Pod：${chinese}`))),
     kubeletLabel: label(text(`reports: ${en}`, `上报：${chinese}`)),
@@ -144,7 +142,7 @@ function taintChange(current: Node, previous: Node): Change {
 }
 
 function endpointChange(current: StoredObject, previous: StoredObject): Change {
-  const countReady = ({ endpoints = [] }: StoredObject): number =>
+  const countReady = ({ endpoints }: StoredObject): number =>
     (endpoints ?? []).filter(({ conditions }) => conditions?.ready === true).length
   const count = countReady(current)
   if (count === countReady(previous)) return bookkeeping

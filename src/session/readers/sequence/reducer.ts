@@ -234,7 +234,7 @@ export class SequenceReducer {
     const { change, resource, writer } = stored
     const step = buildMessageStep(
       event,
-      `news ${resource} ${change.kind}`,
+      `watch ${resource} ${change.kind}`,
       change.watchLabel ?? undefined,
       'watch',
     )

@@ -30,7 +30,7 @@ export function eventToStep(event: TraceEvent): Step | null {
   switch (event.type) {
     case 'reconcile': {
       const label = event.step === 'start' ? getFactLabel(event.fact) : undefined
-      return buildWorkStep(event, `pass ${label?.grouped.en}`, label)
+      return buildWorkStep(event, `reconcile ${label?.grouped.en}`, label)
     }
     case 'schedule':
       return buildWorkStep(event, `schedule ${event.node !== null}`, labels.scheduleLabel(event.node))
