@@ -10,10 +10,9 @@ interface Write {
 /**
  * A user action. `subject` is the affected machine, process or object. A `rejection` is a command that failed.
  * `line` is the command line, which is empty if the request came from an external program.
+ * `path` is a file that the command has written or removed on a machine.
  */
-export type Action = {
-  readonly subject: string
-} /** `path` is a file that the command has written or removed on a machine. */ & (
+export type Action = { readonly subject: string } & (
   | { readonly kind: 'command'; readonly line: string; readonly path?: string }
   | { readonly kind: 'write'; readonly line: string; readonly write: Write }
   | { readonly kind: 'rejection'; readonly line: string; readonly stdout: string; readonly stderr: string }

@@ -26,6 +26,7 @@ class BranchLog {
     this.branch = branch
     this.startIndex = previousLog?.startIndex ?? branch.lengthAt(start - 1)
     const { segments } = branch.recording
+    // Branches share their segments up to the fork, so the first segment that differs starts there.
     const fork = segments.find(
       (segment, index) => segment !== previousLog?.branch.recording.segments[index],
     )?.before
@@ -41,15 +42,11 @@ class BranchLog {
     const { cluster, entries } = previousLog.writer
     this.length = logsAllEvents ? Math.min(fork.length, previousLog.length) : this.startIndex
     this.commandsRead = Math.min(commandsBefore(fork.now), previousLog.commandsRead)
-    this.writer = logsAllEvents
-      ? new LogWriter(
-          clusterAt(branch, this.length, start),
-          entries.filter(({ seq }) => seq <= fork.seq),
-        )
-      : new LogWriter(
-          cluster,
-          entries.filter(({ at }) => at < fork.now),
-        )
+    const sharedEntries = entries.filter(({ seq, at }) => (logsAllEvents ? seq <= fork.seq : at < fork.now))
+    this.writer = new LogWriter(
+      logsAllEvents ? clusterAt(branch, this.length, start) : cluster,
+      sharedEntries,
+    )
   }
 
   /** Returns the entries up to `at`, which must already have been simulated. */

@@ -27,6 +27,7 @@ export function replayWithout(session: Session, seq: number, isExercise: boolean
     throw new CommandError('NoSuchAction', `no action of yours has a log entry with the seq ${seq}`)
   session.branchOffAt(at - 1, 'replay')
   session.branch.omittedCommand = branch.commands[omittedIndex]?.command ?? null
+  // Maps each fault's original ID to its ID in the replay. Omitting a fault renumbers the later ones.
   const newFaultIds = new Map(
     actions.flatMap((candidate) =>
       candidate.kind === 'fault' && candidate.at < at ? [[candidate.id, candidate.id]] : [],

@@ -67,11 +67,11 @@ function suggestWorkloadActions(cluster: ClusterSnapshot, workload: WorkloadView
   const flag = namespaceFlag(namespace)
   const replicas = (progress?.desired ?? 0) + 2
   const expose = `kubectl expose deployment ${name}${flag} --port=${defaultPortForImage(image ?? '')}`
+  const hasService = `${namespace}/${name}` in cluster.services.types
+  const isServer = imageProfile(image ?? '').role === 'server'
   return [
     ...suggestRequests(cluster),
-    ...(`${namespace}/${name}` in cluster.services.types || imageProfile(image ?? '').role !== 'server'
-      ? []
-      : [suggestion('expose', { line: expose }, name)]),
+    ...(isServer && !hasService ? [suggestion('expose', { line: expose }, name)] : []),
     ...suggestPodActions(cluster, namespace),
     suggestion('scale', { line: `kubectl scale deployment ${name}${flag} --replicas=${replicas}` }, replicas),
     // In a cluster that simulates all images with generic stubs, every image exists, so a pull failure can't
@@ -116,6 +116,7 @@ function suggestRequests({
 
 function suggestClusterActions({ diagram }: ClusterSnapshot): readonly Suggestion[] {
   const scheduler = diagram.processes.values().find(({ kind, up }) => kind === 'kube-scheduler' && up)?.id
+  // With fewer than three members, etcd would lose its quorum instead of electing a new leader.
   const leader = diagram.members.size < 3 ? undefined : findEtcdLeader(diagram)?.id
   return [
     ...(diagram.nodes.size < MAX_SUGGESTED_NODES ? [suggestion('node', { adds: 'node' })] : []),

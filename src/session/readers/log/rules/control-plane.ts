@@ -23,11 +23,11 @@ export const processRule: LogRule<Recorded<'process'>> = ({ step, target, reason
       // logging.
       if (reason === POWER_LOST_REASON || (reason === 'stopped' && isBooting(before, process.host))) return []
       return [fact(reason === 'leaderelection lost' ? 'lease-lost' : 'process-stopped', target, args)]
-    case 'up':
-      if (isFirstStart(before, process)) return []
-      return (process.lastExit?.reason ?? POWER_LOST_REASON) === POWER_LOST_REASON
-        ? []
-        : [fact('process-started', target, args)]
+    case 'up': {
+      const startsWithMachine =
+        process.lastExit === undefined || process.lastExit.reason === POWER_LOST_REASON
+      return startsWithMachine || isFirstStart(before, process) ? [] : [fact('process-started', target, args)]
+    }
     case 'frozen':
       return [fact('process-frozen', target, args)]
     case 'thawed':
