@@ -22,11 +22,14 @@ export function toDecisionView(event: ScheduleEvent): DecisionView {
   }
 }
 
+/** The values of `rejectedBy` that aren't the index of a filter. */
+const PASSED_ALL_FILTERS = -1
+const NOT_EVALUATED = -2
+
 function toNodeDecisionView(decision: Decision, index: number): NodeDecisionView {
-  // The index of the filter that rejected the node, -1 if all filters passed, or -2 if the node wasn't
-  // evaluated.
-  const rejectedBy = decision.rejectedBy[index] ?? -2
-  const executedFilters = rejectedBy === -1 ? decision.filters : decision.filters.slice(0, rejectedBy + 1)
+  const rejectedBy = decision.rejectedBy[index] ?? NOT_EVALUATED
+  const executedFilters =
+    rejectedBy === PASSED_ALL_FILTERS ? decision.filters : decision.filters.slice(0, rejectedBy + 1)
   return {
     node: decision.nodes[index] ?? '',
     filters: executedFilters.map((plugin, filterIndex) => ({
@@ -34,7 +37,7 @@ function toNodeDecisionView(decision: Decision, index: number): NodeDecisionView
       ok: filterIndex !== rejectedBy,
       reason: filterIndex === rejectedBy ? (decision.reasons[index] ?? []).join(', ') : '',
     })),
-    feasible: rejectedBy === -1,
+    feasible: rejectedBy === PASSED_ALL_FILTERS,
     scores: decision.scores.flatMap(({ plugin, weight, raw, normalized }) => {
       const value = raw[index]
       return value == null ? [] : [{ plugin, weight, raw: value, normalized: normalized[index] ?? 0 }]

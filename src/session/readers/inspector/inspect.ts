@@ -14,12 +14,13 @@ import {
   findRetainedStart,
 } from '../../history/retained-events.ts'
 import { toRegistryKey } from '../../projections/facts.ts'
+import type { ServiceBackends } from '../../projections/inspection.ts'
 import { getCausalChain } from '../../projections/lookup.ts'
 import type { StorageEvent } from '../../projections/newest-writes.ts'
 import type { Row } from '../../projections/rows.ts'
+import { getServiceBackends } from '../../projections/services.ts'
 import type { FieldChange, Inspection, PhaseView, Subject, VersionView } from '../../protocol/views.ts'
 import type { Session } from '../../session.ts'
-import { backendsOf } from './backends.ts'
 import { listSchedulingDecisions, toDecisionView } from './decisions.ts'
 import { toExportedEvent } from './exported-event.ts'
 import type { HintFinder } from './failed-command.ts'
@@ -76,7 +77,7 @@ function inspectEvent(session: Session, seq: number, findHint: HintFinder): Insp
   return {
     kind: 'event',
     row,
-    incoming: extractPayload(isRequestOrResponse || !isMessage(event) ? request : event),
+    incoming: extractPayload(isRequestOrResponse ? request : event),
     outgoing: response === undefined || response.at > session.cursor ? null : extractPayload(response),
     phases: lookup.find(request.seq) === undefined ? [] : listRequestPhases(session, request.seq),
     decision: event.type === 'schedule' && 'decision' in event ? toDecisionView(event) : null,
@@ -103,8 +104,9 @@ function listRequestPhases(session: Session, request: number): PhaseView[] {
   const { recording } = session.branch
   const phases: PhaseView[] = []
   const first = recording.indexOf(request) + 1
+  if (first <= 0) return []
   const end = getSearchEnd(session, first)
-  for (let index = first; index > 0 && index < end; index++) {
+  for (let index = first; index < end; index++) {
     const event = recording.event(index)
     if (event?.type !== 'phase' || !('request' in event) || event.request !== request) continue
     phases.push({ phase: event.phase, ok: event.ok, notes: event.notes, seq: event.seq })
@@ -188,12 +190,11 @@ const hasClusterIp = (key: string, object: unknown): boolean =>
 export function toVersionView(session: Session, write: StorageEvent, lookup: BoundedLookup): VersionView {
   const { revision, seq, at, process, op } = write
   let ancestor: TraceEvent = write
-  for (
-    let cause = lookup.find(seq);
-    cause !== undefined && !isRequest(ancestor);
-    cause = lookup.find(ancestor.cause)
-  )
+  let cause = lookup.find(seq)
+  while (cause !== undefined && !isRequest(ancestor)) {
     ancestor = cause
+    cause = lookup.find(ancestor.cause)
+  }
   const row = isRequest(ancestor) ? findRow(session, ancestor.seq, lookup) : undefined
   const isTruncated = row === undefined && session.branch.recording.has(ancestor.cause)
   return { revision, seq, at, writer: row?.from ?? (isTruncated ? null : process), verb: row?.label ?? op }
@@ -251,13 +252,8 @@ function countWatchEvents({ branch, length }: Session, id: string): ReadonlyMap<
   const { recording } = branch
   for (let index = findRetainedStart(recording, length); index < length; index++) {
     const event = recording.event(index)
-    if (
-      event === undefined ||
-      event.type !== 'watch' ||
-      !isMessage(event) ||
-      (event.to !== id && event.from !== id)
-    )
-      continue
+    if (event === undefined || event.type !== 'watch' || !isMessage(event)) continue
+    if (event.to !== id && event.from !== id) continue
     const key = `${event.to}/${(event.message as WatchMessage).id}`
     eventCounts.set(key, (eventCounts.get(key) ?? 0) + 1)
   }
@@ -304,4 +300,20 @@ function findRecentRows(session: Session, predicate: (event: TraceEvent) => bool
     if (row !== undefined) rows.push(row)
   }
   return rows.reverse()
+}
+
+/**
+ * Lists a Service's backends, both in its endpoints and in each node's forwarding rules. The two lists differ
+ * until kube-proxy has synced the rules.
+ * @param key `namespace/name`
+ */
+function backendsOf({ branch, length }: Session, key: string): ServiceBackends {
+  const diagram = branch.diagram.at(length)
+  // The Linux kernel keeps the rules while kube-proxy is down, but loses them when the machine is powered
+  // off.
+  const machines = diagram.processes
+    .values()
+    .filter(({ kind, host }) => kind === 'kube-proxy' && diagram.hosts.get(host)?.up !== false)
+    .map(({ host }) => host)
+  return getServiceBackends(branch.projections.services.at(length), key, machines)
 }
