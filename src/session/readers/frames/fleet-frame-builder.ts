@@ -38,7 +38,6 @@ export class FleetFrameBuilder {
   private readonly nodeNames: readonly string[]
   private readonly indexByNode: ReadonlyMap<string, number>
   private readonly readyPodsByNode: Uint16Array
-  private readonly states: Uint8Array
   private readonly sentTables = new Map<string, TableEntries>()
   private lastState: DiagramTables | undefined
   private focus: FleetFocus = { nodes: [], pods: [] }
@@ -52,7 +51,6 @@ export class FleetFrameBuilder {
     this.nodeNames = hosts.flatMap(({ name, role }) => (role === 'node' ? [name] : []))
     this.indexByNode = new Map(this.nodeNames.map((name, nodeIndex) => [name, nodeIndex]))
     this.readyPodsByNode = new Uint16Array(this.nodeNames.length)
-    this.states = new Uint8Array(this.nodeNames.length)
   }
 
   /** Sets the nodes and Pods that frames describe in detail. */
@@ -93,12 +91,10 @@ export class FleetFrameBuilder {
       this.readyPodsByNode[nodeIndex] = ready
       // Bit 0 is the power state, bits 1 and 2 hold the Ready status (0 if there is no Node), and bit 3 is
       // `unschedulable`.
-      const state =
-        (up ? 1 : 0) |
-        ((node === undefined ? 0 : 1 + READY_STATUSES.indexOf(node.ready)) << 1) |
-        (node?.unschedulable === true ? 8 : 0)
-      this.states[nodeIndex] = state
-      states[patchIndex] = state
+      const powerBit = up ? 1 : 0
+      const readyBits = node === undefined ? 0 : 1 + READY_STATUSES.indexOf(node.ready)
+      const unschedulableBit = node?.unschedulable === true ? 1 : 0
+      states[patchIndex] = powerBit | (readyBits << 1) | (unschedulableBit << 3)
       podCounts[patchIndex] = uids.length
     })
     this.countWatches(diagram, before)
