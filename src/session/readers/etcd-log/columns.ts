@@ -78,13 +78,13 @@ function buildColumn(
 function buildCell(log: RaftLog, referenceLog: RaftLog, index: number): LogCell {
   const entry = entryAt(log, index)
   if (entry === undefined) return { state: index <= log.offset ? 'compacted' : 'missing' }
+  const content = { term: entry.term, payload: summarizeEntry(entry) }
+  if (index > log.stable) return { state: 'writing', ...content }
   const isCommitted =
     index <= log.committed ||
     (index <= referenceLog.committed && termAt(referenceLog, entry.index) === entry.term)
-  const uncommittedState = () => (isStale(entry, referenceLog) ? 'stale' : 'appended')
-  if (index > log.stable) return { state: 'writing', term: entry.term, payload: summarizeEntry(entry) }
-  const state = isCommitted ? 'committed' : uncommittedState()
-  return { state, term: entry.term, payload: summarizeEntry(entry) }
+  if (isCommitted) return { state: 'committed', ...content }
+  return { state: isStale(entry, referenceLog) ? 'stale' : 'appended', ...content }
 }
 
 function summarizeEntry({ data }: Entry): EntryPayload {
