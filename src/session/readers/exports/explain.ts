@@ -63,10 +63,9 @@ export function explain(session: Session, { kind, namespace, name }: ObjectName)
   const exists = ({ op }: StorageEvent): boolean => op === 'put'
   const objects = latestWrites.filter(exists).map(objectIn)
   const faults = session.branch.simulator.faults.map((fault) => faultPhrase(fault).done.en)
+  const title = formatName(objectIn(lastWrite))
   return [
-    exists(lastWrite)
-      ? `${formatName(objectIn(lastWrite))}`
-      : `${formatName(objectIn(lastWrite))} has been deleted:`,
+    exists(lastWrite) ? title : `${title} has been deleted:`,
     ...describeHistory(session, lastWrite.key),
     ...(exists(lastWrite) ? describeState(objectIn(lastWrite), objects) : []),
     ...(faults.length === 0 ? [] : [`Faults that last: ${faults.join('; ')}`]),

@@ -35,7 +35,8 @@ export function exportNdjson({ branch, length }: Session): string {
 
 /**
  * Exports the trace in Chrome's trace event format, for Perfetto. Processes become threads, and messages
- * become slices with flow arrows.
+ * become slices with flow arrows. The format's `ph` is the event type: `i` is an instant, `X` a slice, `s` and
+ * `f` the start and finish of an arrow, and `M` metadata.
  */
 function exportChromeTrace(session: Session): string {
   const { recording } = session.branch

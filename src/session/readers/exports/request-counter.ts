@@ -144,7 +144,8 @@ export class RequestCounter {
   }
 
   private describeTarget(request: EndedRequest): string {
-    const [{ at }, name] = [request, podNameOf(request)]
+    const { at } = request
+    const name = podNameOf(request)
     if (name === null) return 'no Pod was chosen'
     const { pods, hosts } = this.branch.projections.diagram.at(this.branch.lengthAt(at))
     const pod = pods.values().find((candidate) => candidate.name === name)

@@ -56,7 +56,6 @@ function formatRow({ type, process, from, ok, label, detail, object }: Row): str
     case 'command':
       return maskGeneratedValues(`you: ${label}`)
     case 'output':
-      return maskGeneratedValues(`${process}: ${label} ${detail}`)
     case 'fault':
     case 'host':
     case 'process':
