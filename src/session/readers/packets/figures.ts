@@ -12,6 +12,10 @@ import type { TracedHop } from './traced-hops.ts'
 type Row = ChoiceFigure['rows'][number]
 type HopOf<Kind> = Hop & { readonly kind: Kind }
 
+const MAX_ROWS = 3
+/** A Pod's three default search domains, and the name itself. */
+const MAX_SEARCH_ROWS = 4
+
 /** Returns at most `count` consecutive rows that include the row at `index`. */
 function sliceAround(rows: readonly Row[], index: number, count: number): readonly Row[] {
   const first = Math.max(0, Math.min(index - 1, rows.length - count))
@@ -52,7 +56,7 @@ function buildEndpointsFigure({ candidates, server, by }: HopOf<'dnat'>): Choice
       state: index === chosenIndex ? 'chosen' : 'idle',
     }),
   )
-  return { kind: 'fork', caption: captions[by](length), rows: sliceAround(rows, chosenIndex, 3) }
+  return { kind: 'fork', caption: captions[by](length), rows: sliceAround(rows, chosenIndex, MAX_ROWS) }
 }
 
 function buildSearchListFigure(
@@ -66,7 +70,7 @@ function buildSearchListFigure(
     if (index > queryIndex) return { value, note: notes.none, state: 'idle' }
     return { value, note: recordCount === undefined ? notes.queried : notes.found, state: 'chosen' }
   })
-  return { kind: 'list', caption: captions.search, rows: sliceAround(rows, queryIndex, 4) }
+  return { kind: 'list', caption: captions.search, rows: sliceAround(rows, queryIndex, MAX_SEARCH_ROWS) }
 }
 
 function buildPolicyFigure({ pod, direction, policies, allowedBy }: HopOf<'policy'>): ChoiceFigure {
@@ -80,7 +84,7 @@ function buildPolicyFigure({ pod, direction, policies, allowedBy }: HopOf<'polic
   return {
     kind: 'list',
     caption: captions.policies(shortPodName(pod), direction),
-    rows: sliceAround(rows, allowingIndex, 3),
+    rows: sliceAround(rows, allowingIndex, MAX_ROWS),
   }
 }
 

@@ -116,6 +116,7 @@ export function buildPacketMachine(
     .values()
     .flatMap(({ node, sandboxIp, ip, name: pod, ended, namespace }) => {
       const address = sandboxIp ?? ip ?? ''
+      // Spare places go to the packet's destinations first, then to application Pods, then to system Pods.
       const namespaceRank = namespace === 'kube-system' ? 2 : 1
       const rank = destinations.has(address) ? 0 : namespaceRank
       return node === name && !ended && isInCidr(address, network.podCIDR) ? [{ address, pod, rank }] : []

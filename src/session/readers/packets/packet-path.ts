@@ -40,7 +40,8 @@ export function buildPacketPath({ branch, length }: Session, target: number | Pa
   const last = hops.length - 1
   const steps: PacketStep[] = []
   for (const [to, hop] of hops.entries()) {
-    if (to < last && !(isFullPath && isStop(hop, hops))) continue
+    const endsStep = to === last || (isFullPath && isStop(hop, hops))
+    if (!endsStep) continue
     const previous = isFullPath ? (steps.at(-1)?.to ?? 0) : findHopIndex(target.from)
     const from = previous < 0 ? hop.sendHopIndex : previous
     steps.push({
@@ -87,7 +88,8 @@ function isStop({ hop, traversal, sendHopIndex }: TracedHop, hops: readonly Trac
   if (hop.kind === 'deliver' && hops.some((next) => next.previous === hop && next.hop.kind === 'drop'))
     return false
   const firstHop = hops[sendHopIndex]?.hop
-  if (direction === 'request' && firstHop?.kind === 'resolve' && sendHopIndex > 0) return false
+  const isLaterDnsQuery = direction === 'request' && firstHop?.kind === 'resolve' && sendHopIndex > 0
+  if (isLaterDnsQuery) return false
   const name = hopName(hop)
   return STOPS[flow][direction]?.includes(name) ?? (name !== 'receive' && name !== 'bridge-out')
 }

@@ -84,8 +84,11 @@ function newRequest(
   // Label the DNS lookup separately, because it can succeed even if the ping fails.
   const isLookup = type === 'dns-request' && (program === 'ping' || program === 'traceroute')
   const matchesCommand = isPing || scan.line.includes(host) || scan.line.includes('$')
-  if (service === undefined && program !== undefined && matchesCommand && scan.sentCount++ < MAX_PER_LINE)
-    return { ...request, origin: 'own', label: `${isLookup ? 'DNS' : program} ${host}` }
+  if (service === undefined && program !== undefined && matchesCommand) {
+    scan.sentCount++
+    if (scan.sentCount <= MAX_PER_LINE)
+      return { ...request, origin: 'own', label: `${isLookup ? 'DNS' : program} ${host}` }
+  }
   return { ...request, origin: 'other', label: service?.split('/')[1] ?? host }
 }
 

@@ -89,8 +89,9 @@ export function noEndpointsEvidence(hop: HopOf<'no-endpoints'>, machine: Machine
 }
 
 export function ipvsRejectEvidence(machine: MachineNetwork): Evidence {
-  const rows = buildIpvsModeChains([])
-    .filter.filter(({ target }) => target === 'REJECT')
+  const filterTable = buildIpvsModeChains([]).filter
+  const rows = filterTable
+    .filter(({ target }) => target === 'REJECT')
     .map((rule) => evidenceRow(formatSavedRule(rule).trimEnd(), true, 'REJECT'))
   return machineEvidence(machine, 'iptables-save -t filter | grep REJECT', rows, {
     name: 'kube-proxy',

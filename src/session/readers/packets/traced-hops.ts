@@ -45,14 +45,14 @@ export function traceRequest(recording: Recording, request: number, length: numb
     if (outcome?.key === key) return { hops, outcome }
     const traversal = traversalOf(event)
     if (traversal?.request !== request) continue
+    // A retry replaces the previous attempt, so that the path shows it only once.
     if (traversal.isRetry) hops = hops.slice(0, -(hops.at(-1)?.traversal.hops.length ?? 0))
     for (const [index, hop] of traversal.hops.entries()) {
       const last = hops.at(-1)
       const startsNewPacket =
         last === undefined || ((isApplicationHop(hop) || hop.kind === 'send') && !isApplicationHop(last.hop))
-      const [before, sendHopIndex] = startsNewPacket
-        ? [hop.packet, hops.length]
-        : [last.hop.packet, last.sendHopIndex]
+      const before = startsNewPacket ? hop.packet : last.hop.packet
+      const sendHopIndex = startsNewPacket ? hops.length : last.sendHopIndex
       hops.push({
         seq: event.seq,
         index,
