@@ -52,7 +52,7 @@ function findEarliestCause({ recording }: Branch, seq: number, previousSeq: numb
   return first
 }
 
-function findActionBoundaries({ commands }: Branch): readonly Boundary[] {
+export function findActionBoundaries({ commands }: Pick<Branch, 'commands'>): readonly Boundary[] {
   const faults = commands.flatMap(({ command }) => (command.do === 'fault' ? [command] : []))
   return commands.flatMap(({ at, command, scripted }, index): Boundary[] => {
     const title = scripted ? null : buildGroupTitle(command, faults)
@@ -78,7 +78,7 @@ function buildGroupTitle(command: SessionCommand, faults: readonly FaultCommand[
     case 'send-requests':
       return text(`Requests to ${command.service}`, `向 ${command.service} 发送请求`)
     case 'heal': {
-      const fault = faults.find(({ as }, index) => (as ?? `fault-${index + 1}`) === command.id)
+      const fault = faults.find((_, index) => `fault-${index + 1}` === command.id)
       const heading = fault === undefined ? untranslated(command.id) : faultHeading(fault.spec)
       return text(`Ended: ${heading.en}`, `已恢复：${heading['zh-CN']}`)
     }
