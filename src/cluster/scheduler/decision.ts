@@ -5,6 +5,10 @@
 /** The maximum number of nodes that a decision describes individually. */
 export const MAX_DETAILED_NODES = 100
 
+/** `PASSED` and `NOT_EVALUATED` are the special values of `Decision.rejectedBy`. */
+export const PASSED = -1
+export const NOT_EVALUATED = -2
+
 export interface ScoreColumn {
   readonly plugin: string
   readonly weight: number

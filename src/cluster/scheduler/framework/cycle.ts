@@ -3,7 +3,7 @@
 
 import type { Pod } from '../../api/objects.ts'
 import type { Decision } from '../decision.ts'
-import { MAX_DETAILED_NODES } from '../decision.ts'
+import { MAX_DETAILED_NODES, NOT_EVALUATED, PASSED } from '../decision.ts'
 import { formatFitError } from './fit-error.ts'
 import type { SchedulableNode } from './node-info.ts'
 import { hasNode, withPod } from './node-info.ts'
@@ -307,10 +307,6 @@ const createDryRun = (pod: PodInfo, node: SchedulableNode, filters: readonly Pre
 })
 
 // ── the decision for the trace ─────────────────────────────────────────────────────────────────────────────
-
-/** `PASSED` and `NOT_EVALUATED` are the special values of `Decision.rejectedBy`. */
-const PASSED = -1
-const NOT_EVALUATED = -2
 
 interface Choice {
   readonly selectedIndex: number | null

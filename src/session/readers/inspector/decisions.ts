@@ -1,6 +1,7 @@
 // Converts the scheduler's columnar decision records into the inspector's table of nodes and plugins.
 
 import type { Decision } from '../../../cluster/scheduler/decision.ts'
+import { NOT_EVALUATED, PASSED } from '../../../cluster/scheduler/decision.ts'
 import type { RecordedEvent } from '../../../simulator/trace.ts'
 import { findRetainedStart } from '../../history/retained-events.ts'
 import type { DecisionView, NodeDecisionView } from '../../protocol/views.ts'
@@ -22,14 +23,15 @@ export function toDecisionView(event: ScheduleEvent): DecisionView {
   }
 }
 
-/** The values of `rejectedBy` that aren't the index of a filter. */
-const PASSED_ALL_FILTERS = -1
-const NOT_EVALUATED = -2
+/** Filtering a node stops at the first rejection. */
+export function listExecutedFilters(filters: readonly string[], rejectedBy: number): readonly string[] {
+  if (rejectedBy === NOT_EVALUATED) return []
+  return rejectedBy === PASSED ? filters : filters.slice(0, rejectedBy + 1)
+}
 
 function toNodeDecisionView(decision: Decision, index: number): NodeDecisionView {
   const rejectedBy = decision.rejectedBy[index] ?? NOT_EVALUATED
-  const executedFilters =
-    rejectedBy === PASSED_ALL_FILTERS ? decision.filters : decision.filters.slice(0, rejectedBy + 1)
+  const executedFilters = listExecutedFilters(decision.filters, rejectedBy)
   return {
     node: decision.nodes[index] ?? '',
     filters: executedFilters.map((plugin, filterIndex) => ({
@@ -37,7 +39,7 @@ function toNodeDecisionView(decision: Decision, index: number): NodeDecisionView
       ok: filterIndex !== rejectedBy,
       reason: filterIndex === rejectedBy ? (decision.reasons[index] ?? []).join(', ') : '',
     })),
-    feasible: rejectedBy === PASSED_ALL_FILTERS,
+    feasible: rejectedBy === PASSED,
     scores: decision.scores.flatMap(({ plugin, weight, raw, normalized }) => {
       const value = raw[index]
       return value == null ? [] : [{ plugin, weight, raw: value, normalized: normalized[index] ?? 0 }]
