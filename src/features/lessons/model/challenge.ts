@@ -5,6 +5,7 @@
 
 import { withKubectlPrefix } from '../../../session/commands/kubectl-prefix.ts'
 import type { Branch } from '../../../session/history/branch.ts'
+import type { DiagramTables } from '../../../session/projections/diagram-tables.ts'
 import type { ChallengeView } from '../../../session/protocol/lesson-view.ts'
 import { isExpectationMet } from '../../../session/scenarios/expectations.ts'
 import { resolvePlaceholders } from '../../../session/scenarios/placeholders.ts'
@@ -12,7 +13,6 @@ import type { Expectation, Scenario } from '../../../session/scenarios/scenario.
 import { durationMicros } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
-import { agreesWithDiagram } from './diagram-agreement.ts'
 
 type ScenarioChallenge = Scenario['challenges'][number]
 /** The optional fields are absent for a `Turn` (a hands-on lesson step), which has only a goal. */
@@ -166,7 +166,9 @@ export class Challenge {
 
   private isPastDeadline(branch: Branch, at: number): boolean {
     const { within } = this.spec
-    return within !== undefined && at - (this.getClockStartTime(branch, at) ?? at) > durationMicros(within)
+    if (within === undefined) return false
+    const clockStart = this.getClockStartTime(branch, at)
+    return clockStart !== undefined && at - clockStart > durationMicros(within)
   }
 
   /** Checks each part of the goal, and returns which ones are reached. */
@@ -176,12 +178,14 @@ export class Challenge {
     const since: (number | null)[] = []
     for (const [index, part] of this.spec.goal.entries()) {
       const from = 'says' in part && part.follows ? since.at(-1) : undefined
+      const awaitsPreviousPart = from === null
       const startIndex = from == null ? this.startEventCount : branch.lengthAt(from)
       const expectations = 'says' in part ? part.when : [part]
-      const isLatched = 'says' in part && part.stays && previous?.reached[index] === true
+      const staysReached = 'says' in part && part.stays && previous?.reached[index] === true
       const isSatisfied =
-        isLatched ||
-        (from !== null && expectations.every((expectation) => this.holds(expectation, branch, startIndex)))
+        staysReached ||
+        (!awaitsPreviousPart &&
+          expectations.every((expectation) => this.holds(expectation, branch, startIndex)))
       since.push(isSatisfied ? (previous?.satisfiedSince[index] ?? at) : null)
     }
     const reached = this.spec.goal.map((part, index) => {
@@ -201,25 +205,23 @@ export class Challenge {
    * fork.
    */
   private getProgress(branch: Branch, until: number): GoalProgress | undefined {
-    const branchProgress = this.progress.get(branch.id)?.findLast(({ at }) => at <= until)
-    const parent = branch.parent === null ? undefined : this.session.branches.get(branch.parent)
-    return (
-      branchProgress ??
-      (parent === undefined ? undefined : this.getProgress(parent, Math.min(until, branch.forkedAt)))
-    )
+    const ownProgress = this.progress.get(branch.id)?.findLast(({ at }) => at <= until)
+    if (ownProgress !== undefined) return ownProgress
+    const parent = this.getParent(branch)
+    return parent && this.getProgress(parent, Math.min(until, branch.forkedAt))
   }
 
   /** A branch inherits its parent's verdict if that verdict was decided at or before the fork. */
   private getVerdict(branch: Branch): Verdict | undefined {
-    const branchVerdict = this.verdicts.get(branch.id)
-    const parent = branch.parent === null ? undefined : this.session.branches.get(branch.parent)
-    const inheritedVerdict = branchVerdict ?? (parent === undefined ? undefined : this.getVerdict(parent))
-    return (
-      branchVerdict ??
-      (inheritedVerdict !== undefined && inheritedVerdict.at <= branch.forkedAt
-        ? inheritedVerdict
-        : undefined)
-    )
+    const ownVerdict = this.verdicts.get(branch.id)
+    if (ownVerdict !== undefined) return ownVerdict
+    const parent = this.getParent(branch)
+    const inherited = parent && this.getVerdict(parent)
+    return inherited !== undefined && inherited.at <= branch.forkedAt ? inherited : undefined
+  }
+
+  private getParent({ parent }: Branch): Branch | undefined {
+    return parent === null ? undefined : this.session.branches.get(parent)
   }
 
   /** @param chapterStartIndex The trace index from which events count. */
@@ -227,4 +229,30 @@ export class Challenge {
     const diagram = branch.diagram.at(branch.recording.length)
     return isExpectationMet(expectation, { branch, diagram, chapterStartIndex })
   }
+}
+
+/**
+ * Returns false while the diagram appears to contradict an expectation that is met. A goal about ready Pods
+ * is met as soon as their status is stored. At that moment, their workload still shows the old count, and a
+ * failing Pod that they replace is still there.
+ */
+function agreesWithDiagram(expectation: Expectation, diagram: DiagramTables): boolean {
+  if (!('pods' in expectation) || expectation.pods.ready === false) return true
+  const { namespace, prefix } = expectation.pods
+  const pods = diagram.pods
+    .values()
+    .filter((pod) => pod.namespace === namespace && pod.name.startsWith(prefix))
+  // A Pod on a machine without power stays stale, so waiting for it wouldn't help.
+  if (pods.some(({ state }) => state.summary === 'failed' || (state.isStale && state.summary !== 'lost')))
+    return false
+  const workload = diagram.workloads
+    .values()
+    .find(
+      (candidate) =>
+        candidate.namespace === namespace && `${candidate.name}-` === prefix && candidate.progress !== null,
+    )
+  if (workload?.progress == null || workload.progress.runsToCompletion) return true
+  return (
+    workload.progress.ready === pods.filter((pod) => pod.existsInApi && pod.ready && !pod.deleting).length
+  )
 }

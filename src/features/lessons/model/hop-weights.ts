@@ -2,48 +2,63 @@
 // (the subject of the lesson).
 import type { Facts } from '../../../session/projections/facts.ts'
 
+export const HOP_WEIGHT = {
+  hidden: 0,
+  minimal: 1,
+  minor: 2,
+  normal: 3,
+  notable: 4,
+  major: 5,
+  essential: 6,
+} as const
+
 export function getHopWeight(facts: Facts): number {
   switch (facts.type) {
     case 'schedule':
     case 'host':
     case 'process':
-      return 6
+      return HOP_WEIGHT.essential
     case 'request':
       return getRequestWeight(facts)
     case 'watch':
-      return facts.event === 'MODIFIED' ? 3 : 4
+      return facts.event === 'MODIFIED' ? HOP_WEIGHT.normal : HOP_WEIGHT.notable
     case 'reconcile':
-      return 4
+      return HOP_WEIGHT.notable
     case 'leadership':
-      return 5
+      return HOP_WEIGHT.major
     case 'cri':
     case 'cni':
-      return /^(RunPodSandbox|ADD|StartContainer|PullImage)$/.test(facts.call ?? '') ? 4 : 0
+      return /^(RunPodSandbox|ADD|StartContainer|PullImage)$/.test(facts.call ?? '')
+        ? HOP_WEIGHT.notable
+        : HOP_WEIGHT.hidden
     case 'cri-event':
-      return 0
+      return HOP_WEIGHT.hidden
     case 'cri-result':
     case 'cni-result':
-      return facts.ok === 'false' ? 4 : 0
+      return facts.ok === 'false' ? HOP_WEIGHT.notable : HOP_WEIGHT.hidden
     case 'runtime':
-      if (/^(pull-started|volumes-mounted|container-created)$/.test(facts.step ?? '')) return 0
-      return facts.step === 'image-present' ? 1 : 3
+      if (/^(pull-started|volumes-mounted|container-created)$/.test(facts.step ?? ''))
+        return HOP_WEIGHT.hidden
+      return facts.step === 'image-present' ? HOP_WEIGHT.minimal : HOP_WEIGHT.normal
     case 'etcd-request':
-      return facts.op === 'range' ? 0 : 3
+      return facts.op === 'range' ? HOP_WEIGHT.hidden : HOP_WEIGHT.normal
     case 'raft':
-      if (/Vote/.test(facts.inner ?? '')) return 5
-      return /^Msg(App|Prop)/.test(facts.inner ?? '') ? 2 : 0
+      if (/Vote/.test(facts.inner ?? '')) return HOP_WEIGHT.major
+      return /^Msg(App|Prop)/.test(facts.inner ?? '') ? HOP_WEIGHT.minor : HOP_WEIGHT.hidden
     case 'response':
-      return facts.toKind === 'kubectl' ? 2 : 0
+      return facts.toKind === 'kubectl' ? HOP_WEIGHT.minor : HOP_WEIGHT.hidden
     case 'traffic-request':
     case 'traffic-answer':
-      return 4
+      return HOP_WEIGHT.notable
     default:
-      return 1
+      return HOP_WEIGHT.minimal
   }
 }
 
 function getRequestWeight({ method, watch, object, subresource, fromKind }: Facts): number {
-  if (fromKind === 'kubectl') return 6
-  if (method === 'GET') return watch === 'true' || !object ? 4 : 0
-  return subresource === 'status' || method === 'PATCH' || method === 'PUT' ? 4 : 5
+  if (fromKind === 'kubectl') return HOP_WEIGHT.essential
+  if (method === 'GET') return watch === 'true' || !object ? HOP_WEIGHT.notable : HOP_WEIGHT.hidden
+  return subresource === 'status' || method === 'PATCH' || method === 'PUT'
+    ? HOP_WEIGHT.notable
+    : HOP_WEIGHT.major
 }

@@ -14,7 +14,7 @@ import type { AnimationHop } from '../../../session/protocol/lesson-view.ts'
 import { assert } from '../../../simulator/assert.ts'
 import type { TraceEvent } from '../../../simulator/trace.ts'
 import { isMessage } from '../../../simulator/trace.ts'
-import { getHopWeight } from './hop-weights.ts'
+import { getHopWeight, HOP_WEIGHT } from './hop-weights.ts'
 
 /** Virtual time after `from`, up to and including `until`, in microseconds. */
 export interface TimeRange {
@@ -39,6 +39,8 @@ export interface EventGroup {
    */
   readonly weight: number
 }
+
+type EventWithFacts = readonly [TraceEvent, Facts]
 
 /** Event types that are shown as hops even though they are not messages. */
 const LOCAL_WORK_EVENT_TYPES: ReadonlySet<string> = new Set([
@@ -70,7 +72,7 @@ export function findCausalGroups(
     )
       selectedEvents.set(event.seq, event)
   const groups = groupConcurrentEvents(recording, [...selectedEvents.values()].filter(isVisibleEvent))
-  const importantGroups = groups.filter(({ weight }) => weight > 0)
+  const importantGroups = groups.filter(({ weight }) => weight > HOP_WEIGHT.hidden)
   return importantGroups.length > 0 ? importantGroups : groups
 }
 
@@ -121,6 +123,7 @@ function collectCausalPath(
 
 function* eventsIn(recording: Recording, { from, until }: TimeRange): Generator<TraceEvent> {
   const end = recording.lengthAt(until)
+  // Start early enough to include messages that were sent before `from` and arrive after it.
   for (let index = recording.lengthAt(from - recording.longestFlight); index < end; index++) {
     const event = recording.event(index)
     if (event !== undefined && endTimeOf(event) > from) yield event
@@ -162,7 +165,7 @@ export function groupConcurrentEvents(
   recording: Recording,
   events: readonly TraceEvent[],
 ): readonly EventGroup[] {
-  const groups: { key: string; until: number; entries: (readonly [TraceEvent, Facts])[] }[] = []
+  const groups: { key: string; until: number; entries: EventWithFacts[] }[] = []
   for (const event of [...events].sort((a, b) => a.at - b.at || a.seq - b.seq)) {
     const facts = extractFacts(event, recording.findRequest)
     const key = computeGroupKey(event, facts)
@@ -189,7 +192,7 @@ export function mergeSimilar(
   recording: Recording,
   eventGroups: readonly EventGroup[],
 ): readonly EventGroup[] {
-  const groups = new Map<string, (readonly [TraceEvent, Facts])[]>()
+  const groups = new Map<string, EventWithFacts[]>()
   for (const event of eventGroups.flatMap((group) => group.events)) {
     const facts = extractFacts(event, recording.findRequest)
     const key = computeGroupKey(event, facts)
@@ -213,7 +216,7 @@ const isCounted = ({ type, method, event }: Facts): boolean => {
   return type === 'schedule'
 }
 
-function createGroup(entries: readonly (readonly [TraceEvent, Facts])[]): EventGroup {
+function createGroup(entries: readonly EventWithFacts[]): EventGroup {
   const events = entries.map(([event]) => event)
   const [first] = entries
   assert(first !== undefined, 'a step must have at least one event')

@@ -67,6 +67,7 @@ export class Lesson {
   millis = 0
   /** True while the motion is paused, for example behind a blank screen. */
   isPaused = false
+  /** The chosen option by question ID, or null if the learner skipped the question. */
   private readonly answers = new Map<string, string | null>()
   /** The virtual time that the current step's text describes. */
   private stepEndTime: number
@@ -91,7 +92,12 @@ export class Lesson {
     this.scriptBranchId = session.branch.id
     this.stepEndTime = session.cursor
     this.timing = createStaticTiming(session.cursor)
-    session.lesson.scriptBranch = this.steps.length > 1 ? this.scriptBranchId : null
+    session.lesson.scriptBranch = this.hasLesson ? this.scriptBranchId : null
+  }
+
+  /** False for a scenario without a lesson, whose only step is the introduction. */
+  private get hasLesson(): boolean {
+    return this.steps.length > 1
   }
 
   get isAnimating(): boolean {
@@ -99,9 +105,9 @@ export class Lesson {
   }
 
   get isOffScript(): boolean {
-    return (
-      this.hasLeftScript || (this.session.branch.id !== this.scriptBranchId && this.turn?.isStarted !== true)
-    )
+    if (this.hasLeftScript) return true
+    // A turn also runs on its own branch, but it is part of the lesson.
+    return this.session.branch.id !== this.scriptBranchId && this.turn?.isStarted !== true
   }
 
   // Learner actions.
@@ -114,8 +120,7 @@ export class Lesson {
       case 'moving':
         return this.finishMotion()
       case 'question':
-        if (!this.hasAnswered(this.getCurrentQuestion()?.id ?? ''))
-          this.answers.set(this.getCurrentQuestion()?.id ?? '', null)
+        this.skipUnansweredQuestion()
         if (this.nextStepBeginsWithAction()) return this.advance()
         this.phase = 'answer'
         return
@@ -132,6 +137,11 @@ export class Lesson {
     }
   }
 
+  private skipUnansweredQuestion(): void {
+    const id = this.getCurrentQuestion()?.id ?? ''
+    if (!this.hasAnswered(id)) this.answers.set(id, null)
+  }
+
   /** Goes back to the previous text or question without animation, and clears that question's answer. */
   back(): void {
     if (this.isOffScript) return this.returnToScript()
@@ -140,7 +150,8 @@ export class Lesson {
     if (phase === 'words' || phase === 'moving') this.jumpToStep(Math.max(0, index - 1))
     const questions = questionsAfter(this.session.scenario, this.steps, this.index)
     for (const { id } of questions) this.answers.delete(id)
-    const showsQuestion = phase === 'answer' || (this.index < index && questions.length > 0)
+    const hasChangedStep = this.index < index
+    const showsQuestion = phase === 'answer' || (hasChangedStep && questions.length > 0)
     this.phase = showsQuestion ? 'question' : 'words'
     this.cachedView = null
   }
@@ -241,7 +252,7 @@ export class Lesson {
   }
 
   leaveScript(): void {
-    if (this.steps.length < 2 || this.hasLeftScript) return
+    if (!this.hasLesson || this.hasLeftScript) return
     if (this.phase === 'moving') this.finishMotion()
     // Keep the learner's actions in the current turn, but stop grading them.
     if (this.turn !== null) this.session.lesson.onChange = null
@@ -282,7 +293,7 @@ export class Lesson {
    * the script.
    */
   getPosition(): LessonPosition | null {
-    if (this.steps.length < 2) return null
+    if (!this.hasLesson) return null
     const { challenge } = this
     // In a share link, actions taken during a turn are stored like any other off-script actions.
     const isOffScript = this.isOffScript || this.turn?.isStarted === true
@@ -297,7 +308,7 @@ export class Lesson {
 
   /** True if no event matched one of the current step's milestones. */
   get hasUnreachedMilestone(): boolean {
-    return this.timing.failure !== null && this.timing.since === null
+    return this.timing.failure !== null && this.timing.chapterStartedAt === null
   }
 
   /**
@@ -358,10 +369,7 @@ export class Lesson {
     if (this.phase === 'moving' || this.isOffScript || this.turn?.isStarted || next === undefined) return true
     if (beginsWithAction(next) && getSingleStepChapter(next) === undefined) return true
     if (session.branch.head >= session.cursor + MAX_AHEAD_MICROS) return true
-    let hasYielded = false
-    const checkYield = (): boolean => (hasYielded = shouldYield())
-    simulateAhead(session, next, checkYield)
-    return !hasYielded
+    return simulateAhead(session, next, shouldYield)
   }
 
   private finishMotion(): void {
@@ -381,19 +389,20 @@ export class Lesson {
     this.beginMotion(this.index + 1)
   }
 
+  /** If the step needs several batches of simulation, `tick` calls this again for each of them. */
   private beginMotion(index: number): void {
     const { session } = this
     const step = this.steps[index]
     const eventLimit = session.branch.recording.length + EVENTS_PER_TICK
-    let isOverBudget = false
-    if (step !== undefined && getSingleStepChapter(step) !== undefined)
-      simulateAhead(session, step, () => (isOverBudget = session.branch.recording.length > eventLimit))
-    if (isOverBudget && this.isSimulating) return
-    if (isOverBudget) {
+    const isOverBudget = (): boolean => session.branch.recording.length > eventLimit
+    const isEntireChapter = step !== undefined && getSingleStepChapter(step) !== undefined
+    const needsAnotherBatch = isEntireChapter && !simulateAhead(session, step, isOverBudget)
+    if (needsAnotherBatch) {
+      if (this.isSimulating) return
       this.completedTurn = null
       this.index = index
       this.isSimulating = true
-      this.timing = { ...createStaticTiming(session.cursor), since: session.cursor + 1 }
+      this.timing = { ...createStaticTiming(session.cursor), chapterStartedAt: session.cursor + 1 }
     } else this.loadStep(index, session.cursor)
     this.phase = 'moving'
     this.millis = 0
@@ -445,7 +454,8 @@ export class Lesson {
    * skipped.
    */
   private nextStepBeginsWithAction(): boolean {
-    return this.steps.slice(this.index + 1, this.index + 2).some(beginsWithAction)
+    const nextStep = this.steps[this.index + 1]
+    return nextStep !== undefined && beginsWithAction(nextStep)
   }
 
   /** Returns the question that the current step's outcome answers, with the learner's guess. */
@@ -463,8 +473,8 @@ export class Lesson {
    * null.
    */
   get skipping(): ClockView['skipping'] {
-    const { animation, since } = this.timing
-    if (!this.isAnimating || since === null) return null
+    const { animation, chapterStartedAt } = this.timing
+    if (!this.isAnimating || chapterStartedAt === null) return null
     const wait = animation.motion.hops.find(
       ({ kind, from, to }) => kind === 'wait' && from <= this.millis && this.millis < to,
     )
@@ -477,7 +487,7 @@ export class Lesson {
 
   /** Returns the same object until something changes. Null if the scenario has no lesson. */
   view(): LessonView | null {
-    if (this.steps.length < 2) return null
+    if (!this.hasLesson) return null
     if (this.cachedView?.isOffScript !== this.isOffScript) this.cachedView = null
     this.cachedView ??= this.buildView()
     const challenge = this.challenge?.view() ?? null
@@ -494,7 +504,7 @@ export class Lesson {
 
   private buildView(): LessonView {
     const { index, phase } = this
-    const { animation, since, failure } = this.timing
+    const { animation, chapterStartedAt, failure } = this.timing
     const openQuestion = phase === 'question' || phase === 'answer' ? this.getCurrentQuestion() : undefined
     const evidence = this.getEvidence(index)
     // The introduction has no evidence, so it uses the next step's. For example, a lesson that begins inside
@@ -528,7 +538,7 @@ export class Lesson {
         hasCommands(this.steps[index]) ||
         (endsWithOutput(this.steps[index]) && evidence.kind !== 'conversations'),
       ...(this.isSimulating ? { isSimulating: true } : {}),
-      since,
+      since: chapterStartedAt,
       error: failure,
       question:
         openQuestion === undefined
@@ -567,15 +577,10 @@ export class Lesson {
 
   private getFocus(): readonly string[] {
     const scriptedFocus = this.focusByStep[this.index] ?? []
-    if (scriptedFocus.length > 0 || this.timing.since !== null)
+    if (scriptedFocus.length > 0 || this.timing.chapterStartedAt !== null)
       return scriptedFocus.map((name) => this.resolveNames(name))
-    return [
-      ...new Set(
-        this.timing.animation.motion.hops.flatMap(({ routes }) =>
-          routes.flatMap(({ from, to }) => [from, to]),
-        ),
-      ),
-    ]
+    const routes = this.timing.animation.motion.hops.flatMap((hop) => hop.routes)
+    return [...new Set(routes.flatMap(({ from, to }) => [from, to]))]
   }
 
   private getEvidence(index: number): StepEvidence {

@@ -14,6 +14,7 @@ import type { LocalizedText } from '../../../simulator/localized-text.ts'
 import type { Delivery, Message } from '../../../simulator/process.ts'
 import type { RecordedEvent, TraceEvent } from '../../../simulator/trace.ts'
 import { isMessage } from '../../../simulator/trace.ts'
+import { HOP_WEIGHT } from './hop-weights.ts'
 import type { EventGroup, TimeRange } from './hops.ts'
 import { mergeSimilar } from './hops.ts'
 
@@ -54,6 +55,7 @@ const MIN_WAIT_MICROS = 2_000_000
  */
 const MIN_FINAL_WAIT_MICROS = 5_000_000
 
+/** The screen time of hops that aren't messages, by event type. */
 const WORK_MILLIS: Readonly<Record<string, number>> = {
   reconcile: 1_100,
   schedule: 4_200,
@@ -94,8 +96,8 @@ export function buildMotionTimeline(
   const fitsHopLimit = groups.length <= maxHops
   const visibleGroups = dropLeastImportant(fitsHopLimit ? groups : mergeSimilar(recording, groups), maxHops)
   const hops: AnimationHop[] = []
-  // When showing events from before the lesson started, begin at the first hop.
-  let at = span.from === 0 ? (visibleGroups[0]?.from ?? 0) : span.from
+  const precedesLesson = span.from === 0
+  let at = precedesLesson ? (visibleGroups[0]?.from ?? 0) : span.from
   const keyframes: Keyframe[] = [[0, at]]
   let millis = LEAD_IN_MILLIS
   const addKeyframe = (to: number): void => {
@@ -121,7 +123,7 @@ export function buildMotionTimeline(
     addKeyframe(isProbe(group.events[0]) ? group.from - 1 : group.from)
     const duration = getHopMillis(group)
     const hop = buildHop(recording, group, milestones)
-    const isFlashback = span.from === 0 && hops.length === 0 && !hasTurn
+    const isFlashback = precedesLesson && hops.length === 0 && !hasTurn
     hops.push({
       ...hop,
       ...(isFlashback ? { label: labelAsEarlier(hop.label) } : {}),
@@ -167,7 +169,7 @@ function dropLeastImportant(groups: readonly EventGroup[], maxGroups: number): r
 
 function getHopMillis({ events: [event], weight }: EventGroup): number {
   if (event === undefined) return 0
-  if (isMessage(event)) return weight <= 2 ? MINOR_MESSAGE_MILLIS : MESSAGE_MILLIS
+  if (isMessage(event)) return weight <= HOP_WEIGHT.minor ? MINOR_MESSAGE_MILLIS : MESSAGE_MILLIS
   return WORK_MILLIS[event.type] ?? MESSAGE_MILLIS
 }
 
@@ -310,9 +312,9 @@ function clampDuration({ motion, keyframes }: MotionTimeline, maxMillis: number)
 /** The virtual time that the page shows after this many milliseconds of the motion. */
 export function virtualTimeAt({ keyframes }: MotionTimeline, millis: number): number {
   const nextIndex = keyframes.findIndex(([screenMillis]) => screenMillis > millis)
-  const previousKeyframe = keyframes.at(nextIndex < 0 ? -1 : nextIndex - 1) ?? [0, 0]
+  const [fromMillis, fromMicros] = keyframes.at(nextIndex < 0 ? -1 : nextIndex - 1) ?? [0, 0]
   const nextKeyframe = keyframes[nextIndex]
-  if (nextKeyframe === undefined) return previousKeyframe[1]
-  const [from, at] = previousKeyframe
-  return Math.floor(at + ((nextKeyframe[1] - at) * (millis - from)) / (nextKeyframe[0] - from))
+  if (nextKeyframe === undefined) return fromMicros
+  const [toMillis, toMicros] = nextKeyframe
+  return Math.floor(fromMicros + ((toMicros - fromMicros) * (millis - fromMillis)) / (toMillis - fromMillis))
 }

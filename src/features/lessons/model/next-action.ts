@@ -1,5 +1,6 @@
 // Finds the command or fault that starts the next lesson step, which determines the primary button's label.
 
+import type { NetworkModes } from '../../../cluster/network-modes.ts'
 import { faultButtonLabel, faultPhrase, faultTitle } from '../../../session/commands/fault-messages.ts'
 import { withKubectlPrefix } from '../../../session/commands/kubectl-prefix.ts'
 import { untranslated } from '../../../session/projections/phrases/phrase.ts'
@@ -8,17 +9,51 @@ import type { FaultToggle } from '../../../session/protocol/turn-view.ts'
 import type { Operation } from '../../../session/scenarios/scenario.ts'
 import { isWait, totalWaitMicros } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
-import {
-  ADD_NODE,
-  ADD_OLD_NODE,
-  formatNetworkLabel,
-  formatSendRequestsLabel,
-  formatStopRequestsLabel,
-  formatWaitLabel,
-  withAdditionalTargets,
-} from './action-labels.ts'
+import { formatLocalizedDuration } from '../../../simulator/localized-duration.ts'
+import type { LocalizedText } from '../../../simulator/localized-text.ts'
 import type { LessonStep } from './lesson-steps.ts'
 import { getSingleStepChapter } from './lesson-steps.ts'
+
+/** Extends a label for an action that affects several machines. */
+const withAdditionalTargets = (
+  label: LocalizedText,
+  target: string,
+  others: readonly string[],
+): LocalizedText =>
+  others.length === 1
+    ? {
+        en: label.en.replace(target, `${target} and ${others[0]}`),
+        'zh-CN': label['zh-CN'].replace(target, `${target} 和 ${others[0]}`),
+      }
+    : {
+        en: label.en.replace(target, `${target} and ${others.length} more`),
+        'zh-CN': label['zh-CN']
+          .replace(target, `${target} 等 ${others.length + 1} 台`)
+          .replace('台 的', '台的'),
+      }
+
+const ADD_NODE: LocalizedText = { en: 'Add a node', 'zh-CN': '添加节点' }
+const ADD_OLD_NODE: LocalizedText = { en: 'Add a node from 2021', 'zh-CN': '添加一个 2021 年的节点' }
+
+function formatNetworkLabel(modes: NetworkModes): LocalizedText {
+  const names = Object.values(modes).join(', ')
+  return { en: `Switch to ${names}`, 'zh-CN': `切换到 ${names}` }
+}
+
+function formatSendRequestsLabel(service: string): LocalizedText {
+  const name = service.slice(service.indexOf('/') + 1)
+  return { en: `Send requests to ${name}`, 'zh-CN': `向 ${name} 发送请求` }
+}
+
+function formatStopRequestsLabel(service: string): LocalizedText {
+  const name = service.slice(service.indexOf('/') + 1)
+  return { en: `Stop sending requests to ${name}`, 'zh-CN': `停止向 ${name} 发送请求` }
+}
+
+function formatWaitLabel(micros: number): LocalizedText {
+  const duration = formatLocalizedDuration(micros)
+  return { en: `Let ${duration.en} pass`, 'zh-CN': `快进 ${duration['zh-CN']}` }
+}
 
 /** Replaces `$…` placeholders with names from this cluster, skipping the machines in `excludedHosts`. */
 export type NameResolver = (text: string, excludedHosts?: readonly string[]) => string
@@ -28,6 +63,8 @@ interface FaultTarget {
   readonly fault: string
   readonly target: string
 }
+
+const isHeal = (operation: Operation): boolean => 'heal' in operation
 
 /** The first command or fault of the chapter that begins with the step. */
 export const findFirstAction = ({ chapter, milestones }: LessonStep): Operation | undefined =>
@@ -53,11 +90,10 @@ export function findNextAction(
   if (action === null || firstFault === null) return action
   const targets = [firstFault.target]
   for (const operation of nextStep.chapter?.do ?? []) {
+    const isSameKind = isHeal(operation) === isHeal(firstOperation)
+    if (operation === firstOperation || !isSameKind) continue
     // Earlier targets will be powered off by then, so the same placeholder resolves to the next machine.
-    const otherFault =
-      operation !== firstOperation && 'heal' in operation === 'heal' in firstOperation
-        ? resolveFaultTarget(session, operation, resolve, targets)
-        : null
+    const otherFault = resolveFaultTarget(session, operation, resolve, targets)
     if (otherFault?.fault === firstFault.fault && !targets.includes(otherFault.target))
       targets.push(otherFault.target)
   }

@@ -2,7 +2,7 @@
 // virtual time. This module is independent of the learner's position and never moves the cursor.
 
 import { endTimeOf } from '../../../session/history/event-end.ts'
-import type { Chapter } from '../../../session/scenarios/scenario.ts'
+import type { Chapter, Milestone } from '../../../session/scenarios/scenario.ts'
 import type { ChapterResult } from '../../../session/scenarios/script.ts'
 import type { Session } from '../../../session/session.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
@@ -13,7 +13,6 @@ import { beginsChapter, getSingleStepChapter, turnOf } from './lesson-steps.ts'
 import type { MotionTimeline } from './motion.ts'
 import { buildMotionTimeline } from './motion.ts'
 import { buildPacketAnimation, findPacketStop } from './packet-steps.ts'
-import { describeUnreachedMilestone } from './step-failure.ts'
 import { selectGroupsInSpan } from './step-groups.ts'
 
 /**
@@ -27,7 +26,7 @@ export interface StepTiming {
   /** The time that the step's text describes. */
   readonly end: number
   /** The start time if the step spans an entire chapter, otherwise null. */
-  readonly since: number | null
+  readonly chapterStartedAt: number | null
   /** Explains why the step deviated from its script. Null if it ran as scripted. */
   readonly failure: LocalizedText | null
 }
@@ -36,7 +35,7 @@ export interface StepTiming {
 export const createStaticTiming = (end: number): StepTiming => ({
   animation: { motion: { millis: 0, hops: [] }, keyframes: [[0, end]] },
   end,
-  since: null,
+  chapterStartedAt: null,
   failure: null,
 })
 
@@ -65,7 +64,10 @@ export function simulateStep(
   if (step === undefined || step.chapter === null) return createStaticTiming(session.start)
   const { until, milestoneIdsBySeq, failure } = simulateToStepEnd(session, step, from)
   if (getSingleStepChapter(step) !== undefined) {
-    const span = { from: (findChapterStart(session, step.chapter) ?? until + 1) - 1, until }
+    // A chapter that never started gets an empty span.
+    const chapterStartedAt = findChapterStart(session, step.chapter) ?? until + 1
+    // A span excludes `from`, so it begins one microsecond before the chapter's first command.
+    const span = { from: chapterStartedAt - 1, until }
     const pace = step.view === 'architecture' ? 'thorough' : 'outline'
     const groups = selectGroupsInSpan(session.branch, span, pace)
     const animation = buildMotionTimeline(session.branch.recording, span, groups, {
@@ -75,7 +77,7 @@ export function simulateStep(
     return {
       ...createStaticTiming(until),
       ...(span.from < until ? { animation } : {}),
-      since: span.from + 1,
+      chapterStartedAt,
       failure,
     }
   }
@@ -103,7 +105,7 @@ export function simulateStep(
       hasTurn: turnOf(step) !== undefined,
     })
   const end = Math.max(session.start, simulateUntilSettled(session, steps, index, until))
-  return { animation, end, since: null, failure }
+  return { animation, end, chapterStartedAt: null, failure }
 }
 
 /**
@@ -149,16 +151,24 @@ function findChapterResult(
   return lastActionChapter === undefined ? undefined : script.resultOf(branch, lastActionChapter.id)
 }
 
-/** Simulates until the step completes or can no longer complete. Doesn't move the cursor. */
-export function simulateAhead(session: Session, step: LessonStep, shouldYield?: () => boolean): void {
+/**
+ * Simulates until the step completes or can no longer complete. Doesn't move the cursor. Returns false if
+ * `shouldYield` interrupted it.
+ */
+export function simulateAhead(session: Session, step: LessonStep, shouldYield?: () => boolean): boolean {
   const isEntireChapter = getSingleStepChapter(step) !== undefined
   const isReached = (): boolean =>
     step.milestones.every(({ id }) => session.reachedMilestone(id) !== undefined)
-  if (step.chapter === null || (isEntireChapter && step.chapter.do.length === 0)) return
+  if (step.chapter === null || (isEntireChapter && step.chapter.do.length === 0)) return true
+  let hasYielded = false
   session.runChaptersUntil(
     () => (!isEntireChapter && isReached()) || findChapterResult(session, step) !== undefined,
-    shouldYield,
+    () => {
+      hasYielded = shouldYield?.() ?? false
+      return hasYielded
+    },
   )
+  return !hasYielded
 }
 
 interface StepOutcome {
@@ -201,3 +211,21 @@ function simulateToStepEnd(session: Session, step: LessonStep, from: number): St
 
 const findChapterStart = ({ branch }: Session, chapter: Chapter | null): number | undefined =>
   branch.commands.find(({ command }) => command.do === 'chapter' && command.chapter === chapter?.id)?.at
+
+/** @param result the result of the chapter that should have reached the milestone */
+function describeUnreachedMilestone(
+  { id, on, from, after }: Milestone,
+  result: ChapterResult | undefined,
+): LocalizedText {
+  const pattern = JSON.stringify({ on, from, after }).replaceAll('`', '')
+  // If the chapter ended early, report its first failure as the reason.
+  const [firstFailure] = result?.failures ?? []
+  const reason =
+    firstFailure === undefined || firstFailure.expected.startsWith('{"milestone"')
+      ? undefined
+      : firstFailure.text
+  return {
+    en: `This step waits for the milestone \`${id}\`, but no event matches \`${pattern}\`. ${reason?.en ?? ''}`.trimEnd(),
+    'zh-CN': `此步骤等待 milestone \`${id}\`，但没有事件匹配 \`${pattern}\`。${reason?.['zh-CN'] ?? ''}`,
+  }
+}

@@ -22,6 +22,8 @@ const COMMAND_TIMEOUT_MICROS = 35_000_000
 /** How long to wait after a change for the cluster to reach the goal. */
 const EFFECT_TIMEOUT_MICROS = 5_000_000
 
+const EDITOR_PROMPT = ':'
+
 const NO_OUTPUT: OutputView = { stdout: '', stderr: '', exitCode: 0 }
 
 const splitArgs = (line: string): readonly string[] => line.trim().split(/[\s=]+/)
@@ -95,6 +97,11 @@ export class Turn {
     return this.challenge !== null
   }
 
+  /** Wraps around if the learner has typed every line without reaching the goal. */
+  private get nextLineIndex(): number {
+    return this.typedLineCount % this.lines.length
+  }
+
   private get isReached(): boolean {
     return this.challenge?.isReached === true
   }
@@ -105,23 +112,12 @@ export class Turn {
    */
   attempt(action: TurnAction): OutputView {
     const { session } = this
-    if (this.challenge === null) {
-      this.origin = { branch: session.branch.id, at: session.cursor }
-      // `leaveScript` would advance the script's branch by a microsecond, which would change its history.
-      session.leaveScriptAt(session.cursor, this.id)
-      const challenge = new Challenge(session, {
-        id: this.id,
-        goal: this.spec.goal,
-        keep: [],
-      })
-      session.lesson.onChange = (branch) => challenge.grade(branch)
-      this.challenge = challenge
-    }
+    if (!this.isStarted) this.start()
     const isExpected = this.isExpectedAction(action)
-    const wasPrompted = this.getLastCommand()?.prompt != null
+    const answersPrompt = this.getLastCommand()?.prompt != null
     // The same arguments in another order may be a different command, for example if a flag moves after `--`.
     const wasSuggested = 'line' in action ? this.isVerbatim(action.line) : isExpected
-    if ('line' in action && !wasPrompted && this.needsRestart(action)) {
+    if ('line' in action && !answersPrompt && this.needsRestart(action)) {
       session.dropBranch(this.origin.branch)
       session.leaveScriptAt(this.origin.at, this.id)
     }
@@ -137,23 +133,11 @@ export class Turn {
     const hasRemainingActions =
       !hasFailed && (this.toggles.length > 0 || this.typedLineCount < this.lines.length)
     // Saving in an editor is an intermediate action only if the turn has several command lines.
-    const savesEditor = 'line' in action && action.files !== undefined && wasPrompted && this.lines.length > 1
+    const savesEditor =
+      'line' in action && action.files !== undefined && answersPrompt && this.lines.length > 1
     if (this.isReached) {
-      const typedLine =
-        'line' in action ? withKubectlPrefix(this.getLastCommand()?.line ?? action.line) : null
-      const isLessonAction = typedLine === null ? isExpected : this.findLessonLine(typedLine) !== undefined
-      const suggestedLine = isLessonAction ? null : (this.lines.at(-1) ?? null)
-      // The learner's branch is discarded, so the output of a command that changed the cluster could
-      // contradict the scripted state. The output of a read-only command remains valid.
-      const isCustomRead = suggestedLine !== null && !isChange && !wasPrompted && output.exitCode === 0
-      const keepsOutput = !this.isScripted || (isCustomRead && this.hasSingleCommand)
-      this.completion = {
-        suggestedLine,
-        difference:
-          suggestedLine === null || typedLine === null ? null : compareCommands(typedLine, suggestedLine),
-        command: keepsOutput ? this.getLastCommand() : null,
-        hadUnrelatedChanges: this.hasUnrelatedChanges,
-      }
+      const isSuccessfulRead = !isChange && !answersPrompt && output.exitCode === 0
+      this.complete(action, { isExpected, isSuccessfulRead })
     } else {
       this.lastAttempt = {
         isPartialProgress: (isExpected || (savesEditor && !isChange)) && hasRemainingActions,
@@ -164,13 +148,48 @@ export class Turn {
     return output
   }
 
+  /** Forks the learner's branch and starts grading it. */
+  private start(): void {
+    const { session } = this
+    this.origin = { branch: session.branch.id, at: session.cursor }
+    // `leaveScript` would advance the script's branch by a microsecond, which would change its history.
+    session.leaveScriptAt(session.cursor, this.id)
+    const challenge = new Challenge(session, {
+      id: this.id,
+      goal: this.spec.goal,
+      keep: [],
+    })
+    session.lesson.onChange = (branch) => challenge.grade(branch)
+    this.challenge = challenge
+  }
+
+  /** Records how the action that reached the goal differs from the lesson's. */
+  private complete(
+    action: TurnAction,
+    { isExpected, isSuccessfulRead }: { isExpected: boolean; isSuccessfulRead: boolean },
+  ): void {
+    const typedLine = 'line' in action ? withKubectlPrefix(this.getLastCommand()?.line ?? action.line) : null
+    const isLessonAction = typedLine === null ? isExpected : this.findLessonLine(typedLine) !== undefined
+    const suggestedLine = isLessonAction ? null : (this.lines.at(-1) ?? null)
+    // The learner's branch is discarded, so the output of a command that changed the cluster could
+    // contradict the scripted state. The output of a read-only command remains valid.
+    const isCustomRead = suggestedLine !== null && isSuccessfulRead
+    const keepsOutput = !this.isScripted || (isCustomRead && this.hasSingleCommand)
+    this.completion = {
+      suggestedLine,
+      difference:
+        suggestedLine === null || typedLine === null ? null : compareCommands(typedLine, suggestedLine),
+      command: keepsOutput ? this.getLastCommand() : null,
+      hadUnrelatedChanges: this.hasUnrelatedChanges,
+    }
+  }
+
   /**
    * Returns true if the command line would reach the goal, or is the next command in a sequence that reaches
    * it. Requires `isStarted`.
    */
   accepts(line: string): boolean {
-    const isIntermediate =
-      this.spec.edits !== undefined || this.typedLineCount % this.lines.length < this.lines.length - 1
+    const isIntermediate = this.spec.edits !== undefined || this.nextLineIndex < this.lines.length - 1
     const passes = dryRun(this.session, () => {
       const { exitCode } = this.perform({ line }).output
       return this.isReached || (isIntermediate && exitCode === 0 && this.isExpectedAction({ line }))
@@ -225,8 +244,7 @@ export class Turn {
       id,
       instruction: spec.ask,
       form: spec.form,
-      // Wrap around if the learner has typed every line without reaching the goal.
-      line: lines[this.typedLineCount % lines.length] ?? null,
+      line: lines[this.nextLineIndex] ?? null,
       gap: spec.gap ?? null,
       edits: spec.edits ?? null,
       files: [...new Set([...this.listExistingFiles(), ...Object.keys(this.files)])],
@@ -245,7 +263,7 @@ export class Turn {
     const { branch, length } = this.session
     const [last, previous] = branch.diagram.at(length).terminal.values().toReversed()
     if (last === undefined) return null
-    return previous !== undefined && last.linePrompt === ':'
+    return previous !== undefined && last.linePrompt === EDITOR_PROMPT
       ? { ...last, line: previous.line, linePrompt: previous.linePrompt }
       : last
   }
@@ -256,14 +274,13 @@ export class Turn {
   }
 
   private isVerbatim(line: string): boolean {
-    const expected = this.lines[this.typedLineCount % this.lines.length] ?? ''
+    const expected = this.lines[this.nextLineIndex] ?? ''
     return splitArgs(withKubectlPrefix(line)).join(' ') === splitArgs(expected).join(' ')
   }
 
   private isExpectedAction(action: TurnAction): boolean {
     return 'line' in action
-      ? normalizeArgs(withKubectlPrefix(action.line)) ===
-          normalizeArgs(this.lines[this.typedLineCount % this.lines.length] ?? '')
+      ? normalizeArgs(withKubectlPrefix(action.line)) === normalizeArgs(this.lines[this.nextLineIndex] ?? '')
       : this.toggles.some((toggle) => isSameToggle(toggle.action, action))
   }
 
