@@ -19,10 +19,9 @@ export const RECOVERY_SECONDS = 60
 export function secondsWithoutLoss({ seconds }: ServiceTraffic, from: number, until: number): number {
   const lastLoss = seconds.findLast(({ lost }) => lost > 0)?.second ?? 0
   const lastCompleteSecond = Math.floor(until / SECOND) - 1
-  return Math.max(
-    0,
-    Math.min(RECOVERY_SECONDS, Math.floor(lastCompleteSecond - Math.max(lastLoss, from / SECOND))),
-  )
+  const healthySince = Math.max(lastLoss, from / SECOND)
+  const healthySeconds = Math.floor(lastCompleteSecond - healthySince)
+  return Math.max(0, Math.min(RECOVERY_SECONDS, healthySeconds))
 }
 
 /** Times are in microseconds of virtual time. */

@@ -188,6 +188,7 @@ export class Practice {
     const retryDelay = (output.exitCode ?? 0) === 0 ? undefined : microsUntilCheckPasses(session, verify)
     if (retryDelay !== undefined) {
       session.goTo(session.cursor + retryDelay)
+      // `actions` is keyed by identity, so the retry needs its own object.
       const retryCommand = { ...command }
       this.actions.set(retryCommand, null)
       output = this.waitFor(Number(session.perform(retryCommand)))
@@ -207,7 +208,7 @@ export class Practice {
 
   /**
    * Skips to the end of the command that is running in the terminal. In an incident without a running
-   * command, skips one minute or to the next lost request.
+   * command, calls `RunningIncident.skipWait`.
    */
   skipWait(): void {
     const { branch, length } = this.session
@@ -226,7 +227,8 @@ export class Practice {
     const startedAt = incident?.alarmAt ?? 0
     const actions = branch.commands.flatMap(({ at, command }): PracticeAction[] => {
       const action = this.actions.get(command)
-      return at > cursor || at < startedAt || action === null ? [] : [{ at, ...(action ?? { command }) }]
+      if (at < startedAt || at > cursor || action === null) return []
+      return [action === undefined ? { at, command } : { at, ...action }]
     })
     return { digest: digestBefore(this.session, cursor), seed, cursor, page: this.page, acts: actions }
   }
@@ -247,8 +249,10 @@ export class Practice {
     let delay = 0
     for (const action of actions) {
       if (action.at + delay > until) break
-      delay = Math.max(delay, session.cursor + 1 - action.at)
-      session.goTo(action.at + delay - 1)
+      // A command takes effect one microsecond after the cursor.
+      const recordedCursor = action.at - 1
+      delay = Math.max(delay, session.cursor - recordedCursor)
+      session.goTo(recordedCursor + delay)
       this.replayAction(action, log)
     }
     if (delay > 0) log.hasDiverged = true

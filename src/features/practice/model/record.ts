@@ -30,6 +30,8 @@ export interface PracticeRecord {
   readonly acts: readonly PracticeAction[]
 }
 
+const MAX_UINT32 = 2 ** 32 - 1
+
 const timeSchema = intInRange(0, LIMITS.linkMicros)
 const pageSchema = intInRange(0, LIMITS.exerciseSteps + 1)
 
@@ -40,7 +42,7 @@ const schema = z.strictObject({
    * that ran.
    */
   scripts: z.optional(z.int()),
-  seed: intInRange(0, 4294967295),
+  seed: intInRange(0, MAX_UINT32),
   cursor: timeSchema,
   page: z.optional(pageSchema),
   acts: z

@@ -26,15 +26,8 @@ const SECOND_FAULT_SETTLE_TIME = 15 * SECOND
 /** A replay on a different release may fall this many seconds short of `RECOVERY_SECONDS`. */
 const REPLAY_GRACE_SECONDS = 10
 
-/**
- * The phases of an incident, in order:
- * - `closed`: clients haven't started sending requests.
- * - `quiet`: requests succeed, and no fault has been injected.
- * - `broken`: the fault scripts have started.
- * - `unnoticed`: the simulation is advancing toward the alarm.
- * - `open`: the alarm has fired, and the learner can act.
- */
-type Phase = 'closed' | 'quiet' | 'broken' | 'unnoticed' | 'open'
+/** The phases of an incident, in order. The learner can act only once it is `open`. */
+type Phase = 'not-started' | 'healthy' | 'injecting-faults' | 'awaiting-alarm' | 'open'
 
 export class RunningIncident {
   private readonly session: Session
@@ -42,7 +35,7 @@ export class RunningIncident {
   private readonly injectFaults: () => void
   /** The time from the first fault until the last one has taken effect. */
   private readonly faultWindow: number
-  private phase: Phase = 'closed'
+  private phase: Phase = 'not-started'
   private brokenAt = 0
   private firstLossAt: number | null = null
   private alarmAt = 0
@@ -73,27 +66,27 @@ export class RunningIncident {
     const { session } = this
     const { branch } = session
     switch (this.phase) {
-      case 'closed':
+      case 'not-started':
         this.sendRequests(this.incident.clients.perSecond ?? DEFAULT_REQUESTS_PER_SECOND)
         this.brokenAt = branch.head + HEALTHY_PERIOD
-        this.phase = 'quiet'
+        this.phase = 'healthy'
         return
-      case 'quiet':
+      case 'healthy':
         session.simulate(this.brokenAt, shouldYield)
         session.goTo(branch.head)
         if (branch.head < this.brokenAt) return
         this.lostBeforeFault = this.traffic.lost
-        this.phase = 'broken'
+        this.phase = 'injecting-faults'
         return this.injectFaults()
-      case 'broken': {
+      case 'injecting-faults': {
         const { service, clients } = this.incident
-        this.phase = 'unnoticed'
+        this.phase = 'awaiting-alarm'
         // `crowd` is the request rate after the fault, if the incident changes it.
         if (clients.crowd === undefined) return
         session.perform({ do: 'stop-requests', service })
         return this.sendRequests(clients.crowd)
       }
-      case 'unnoticed': {
+      case 'awaiting-alarm': {
         this.firstLossAt ??= this.lossDetectedAt
         const { firstLossAt } = this
         const end = firstLossAt === null ? this.brokenAt + ALARM_TIMEOUT : firstLossAt + ALARM_DELAY
@@ -156,10 +149,11 @@ export class RunningIncident {
     const { branch, cursor } = session
     const healthySeconds = this.countHealthySeconds()
     const { lost } = this.traffic
-    session.simulate(
-      cursor + (healthySeconds === 0 ? SKIP_WHILE_FAILING : (RECOVERY_SECONDS - healthySeconds + 1) * SECOND),
-      () => healthySeconds > 0 && this.trafficAtHead.lost > lost,
-    )
+    const isRecovering = healthySeconds > 0
+    // Add a second, because `secondsWithoutLoss` doesn't count the latest one.
+    const timeToResolution = (RECOVERY_SECONDS - healthySeconds + 1) * SECOND
+    const end = cursor + (isRecovering ? timeToResolution : SKIP_WHILE_FAILING)
+    session.simulate(end, () => isRecovering && this.trafficAtHead.lost > lost)
     session.goTo(branch.head)
   }
 

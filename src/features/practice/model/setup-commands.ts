@@ -16,6 +16,7 @@ export function buildPageCommands(
   { background, foreground }: Page,
   files: readonly Asset[] = [],
 ): readonly SessionCommand[] {
+  // The first script carries the files, so a page without scripts gets an empty one.
   const [first = { name: 'assets', text: '' }, ...others] = background
   const needsFirstScript = background.length > 0 || files.length > 0
   return [
