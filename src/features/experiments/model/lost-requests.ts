@@ -8,16 +8,16 @@ import type { PodSnapshot } from './pod-lanes.ts'
 
 /** Each message completes a sentence that starts with a count, such as "12 requests". */
 const LOSS_CAUSE_MESSAGES = {
-  early: text(
+  readyTooEarly: text(
     'reached a Pod that was marked ready while it was still starting.',
     '转发到了仍在启动、却已标记为就绪的 Pod。',
   ),
-  busy: text('timed out because the ready Pods were overloaded.', '超时，因为就绪的 Pod 已过载。'),
-  refused: text(
+  overloaded: text('timed out because the ready Pods were overloaded.', '超时，因为就绪的 Pod 已过载。'),
+  overloadedAfterRejection: text(
     'timed out because a Pod was rejected and the rest were overloaded.',
     '超时，因为有 Pod 被拒绝创建，其余 Pod 已过载。',
   ),
-  dark: text(
+  nodeDown: text(
     'went to a Pod on a failed node that was still marked Ready.',
     '转发到了已宕机、但状态仍为 Ready 的节点。',
   ),
@@ -26,11 +26,11 @@ const LOSS_CAUSE_MESSAGES = {
     'got an error from a Pod that was still marked ready.',
     '收到了错误响应，而出错的 Pod 仍标记为就绪。',
   ),
-  memory: text(
+  oomKilled: text(
     'failed because the container was killed at its memory limit.',
     '失败，因为容器超出内存限制而被终止。',
   ),
-  killed: text(
+  killedDuringStartup: text(
     'failed because the container was repeatedly killed during startup.',
     '失败，因为容器每次还没启动完就被终止。',
   ),
@@ -38,12 +38,12 @@ const LOSS_CAUSE_MESSAGES = {
     'found no ready Pod while the container restarted.',
     '失败，因为容器重启期间没有就绪的 Pod。',
   ),
-  waiting: text(
+  awaitingEviction: text(
     'failed because the Pod on the unreachable node wasn’t evicted yet.',
     '失败，因为不可达节点上的 Pod 尚未驱逐。',
   ),
-  none: text('found no ready Pod.', '失败，因为没有就绪的 Pod。'),
-  way: text('timed out before reaching a Pod.', '在到达 Pod 之前超时。'),
+  noReadyPod: text('found no ready Pod.', '失败，因为没有就绪的 Pod。'),
+  timedOutInTransit: text('timed out before reaching a Pod.', '在到达 Pod 之前超时。'),
 } satisfies Record<string, LocalizedText>
 
 export type LossCause = keyof typeof LOSS_CAUSE_MESSAGES
@@ -69,21 +69,19 @@ export function diagnoseLostRequest(
   if (kind === 'answered') return 'error'
   if (target !== '') {
     const targetPod = pods.findLast(({ pod }) => `${pod.namespace}/${pod.name}` === target)
-    // `dark`: the Pod's node is powered off.
-    if (targetPod?.isNodeDown) return 'dark'
-    if (targetPod === undefined || !targetPod.isRunning)
-      return targetPod !== undefined && wasOOMKilled(targetPod) ? 'memory' : 'stopped'
-    if (kind === 'timed-out') return hasRejectedPods ? 'refused' : 'busy'
-    return targetPod.hasServed ? 'stopped' : 'early'
+    if (targetPod === undefined) return 'stopped'
+    if (targetPod.isNodeDown) return 'nodeDown'
+    if (!targetPod.isRunning) return wasOOMKilled(targetPod) ? 'oomKilled' : 'stopped'
+    if (kind === 'timed-out') return hasRejectedPods ? 'overloadedAfterRejection' : 'overloaded'
+    return targetPod.hasServed ? 'stopped' : 'readyTooEarly'
   }
   const activePods = pods.filter(({ pod }) => pod.existsInApi && !pod.deleting)
-  // `way`: the request timed out on its way to a Pod.
-  if (kind === 'timed-out' && activePods.some(({ pod }) => pod.ready)) return 'way'
-  if (activePods.some(({ isNodeDown }) => isNodeDown)) return 'waiting'
-  if (activePods.some(wasOOMKilled)) return 'memory'
+  if (kind === 'timed-out' && activePods.some(({ pod }) => pod.ready)) return 'timedOutInTransit'
+  if (activePods.some(({ isNodeDown }) => isNodeDown)) return 'awaitingEviction'
+  if (activePods.some(wasOOMKilled)) return 'oomKilled'
   const restartedPods = activePods.filter(hasRestarted)
-  if (restartedPods.length === 0) return 'none'
-  return restartedPods.some(({ wasEverReady }) => wasEverReady) ? 'restart' : 'killed'
+  if (restartedPods.length === 0) return 'noReadyPod'
+  return restartedPods.some(({ wasEverReady }) => wasEverReady) ? 'restart' : 'killedDuringStartup'
 }
 
 /**

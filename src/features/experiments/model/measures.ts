@@ -69,7 +69,9 @@ function computePeakOverlap(spans: readonly Span[]): number {
     { at: from, delta: 1 },
     { at: to, delta: -1 },
   ])
-  let [count, peak] = [0, 0]
+  let count = 0
+  let peak = 0
+  // Ends sort before starts, so that spans that only touch don't count as overlapping.
   for (const { delta } of changes.sort((a, b) => a.at - b.at || a.delta - b.delta)) {
     count += delta
     peak = Math.max(peak, count)
@@ -77,7 +79,6 @@ function computePeakOverlap(spans: readonly Span[]): number {
   return peak
 }
 
-/** Computes a measure's value. */
 function computeReading(
   measure: Measure,
   { parameters }: Experiment,
@@ -87,19 +88,15 @@ function computeReading(
   if ('peak' in measure) return { value: computePeakOverlap(findSpansInStates(measure.peak, runData)) }
   if ('last' in measure)
     return { value: findSpansInStates(measure.last, runData).filter(({ to }) => to === runData.now).length }
-  // The total time spent in these states, in minutes.
-  if ('sum' in measure)
-    return {
-      value: roundForDisplay(
-        findSpansInStates(measure.sum, runData).reduce((sum, { from, to }) => sum + to - from, 0) / 60,
-      ),
-    }
-  if ('parameter' in measure)
-    return {
-      value: Number.parseFloat(
-        `${runData.parameters[getParameterName(findParameter(parameters, measure.parameter))]}`,
-      ),
-    }
+  if ('sum' in measure) {
+    const spans = findSpansInStates(measure.sum, runData)
+    const totalMinutes = spans.reduce((sum, { from, to }) => sum + to - from, 0) / 60
+    return { value: roundForDisplay(totalMinutes) }
+  }
+  if ('parameter' in measure) {
+    const name = getParameterName(findParameter(parameters, measure.parameter))
+    return { value: Number.parseFloat(String(runData.parameters[name])) }
+  }
   if ('slowest' in measure) {
     const maxSeconds = runData.requests.reduce((max, { seconds }) => Math.max(max, seconds), 0)
     return { value: runData.requests.length === 0 ? null : Math.round(maxSeconds * 1000) }
@@ -113,14 +110,16 @@ function computeReading(
   }
 }
 
+function meetsGoal(value: number | null, { atMost, atLeast }: Measure): boolean {
+  const meetsMaximum = atMost === undefined || (value !== null && value <= atMost)
+  const meetsMinimum = atLeast === undefined || (value !== null && value >= atLeast)
+  return meetsMaximum && meetsMinimum
+}
+
 export const evaluateMeasures = (experiment: Experiment, runData: RunData): readonly MeasureResult[] =>
   Object.entries(experiment.measures).map(([name, measure]) => {
     const reading = computeReading(measure, experiment, runData)
-    const { value } = reading
-    const { atMost, atLeast } = measure
-    const hasNoGoal = (atMost ?? atLeast) === undefined
-    const isMet = hasNoGoal || (value !== null && value <= (atMost ?? value) && value >= (atLeast ?? value))
-    return { ...reading, isMet, name, measure }
+    return { ...reading, isMet: meetsGoal(reading.value, measure), name, measure }
   })
 
 const GOAL_REACHED_MESSAGE = text('This run meets every goal.', '这一轮达到了全部目标。')

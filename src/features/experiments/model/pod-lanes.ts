@@ -43,6 +43,7 @@ export interface PodSnapshot {
 
 const isRunning = ({ containers }: PodView): boolean => containers.every(({ state }) => state === 'running')
 
+/** `runIntervals` alternates between start and end times. */
 const getLatestStartTime = ({ containers }: PodView): number =>
   Math.max(0, ...containers.flatMap(({ runIntervals }) => runIntervals.filter((_, index) => index % 2 === 0)))
 
@@ -157,6 +158,7 @@ export class PodLanes {
 
   toViews(now: number): readonly LaneView[] {
     const lanes = this.lanes.map((lane) => lane.toView(now)).filter(({ spans }) => spans.length > 0)
+    // Nodes sort by the number that ends their name. New and unscheduled Pods come last.
     const rank = ({ group }: LaneView): number =>
       group === NEW_PODS_GROUP || group === UNSCHEDULED_GROUP
         ? Number.MAX_SAFE_INTEGER
@@ -201,10 +203,11 @@ export class PodLanes {
     const existing = this.incarnations.get(pod.uid)
     const startedAt = getLatestStartTime(pod)
     if (existing !== undefined && startedAt <= existing.startedAt) return existing
-    const needsRestartLane = this.groupBy === 'container' && existing !== undefined && existing.startedAt > 0
+    const isRestart = existing !== undefined && existing.startedAt > 0
+    const needsRestartLane = this.groupBy === 'container' && isRestart
     if (needsRestartLane) existing.lane.setAppearance(null, at)
     const lane = existing === undefined || needsRestartLane ? this.allocateLane(pod) : existing.lane
-    const staleSeq = existing !== undefined && existing.startedAt > 0 ? pod.seq : null
+    const staleSeq = isRestart ? pod.seq : null
     // A Pod that was ready before the run began is assumed to have served requests already.
     const incarnation = { lane, startedAt, staleSeq, wasReady: false, hasServed: at === 0 && pod.ready }
     this.incarnations.set(pod.uid, incarnation)

@@ -74,7 +74,10 @@ function createStreamRow({ pods }: RowContext): RequestRow {
       const request = log.read(event)
       if (request === null) return
       const { lastPod, result } = request
-      if (result === null) return void startTimes.set(request, now)
+      if (result === null) {
+        startTimes.set(request, now)
+        return
+      }
       const at = startTimes.get(request) ?? now
       const isLost = !isServed(result)
       for (const lanes of pods) lanes.recordRequest(lastPod, isLost, at)
@@ -104,7 +107,9 @@ function createApiRow(
     read(event, now) {
       if (!isMessage(event)) return
       if (event.type === 'request' && matchesPattern(pattern, event)) pendingStartTimes.set(event.seq, now)
-      const seq = event.type === 'response' && pendingStartTimes.size > 0 ? (requestOf(event)?.seq ?? 0) : 0
+      if (event.type !== 'response' || pendingStartTimes.size === 0) return
+      const seq = requestOf(event)?.seq
+      if (seq === undefined) return
       const at = pendingStartTimes.get(seq)
       if (at === undefined) return
       pendingStartTimes.delete(seq)

@@ -22,6 +22,8 @@ import type { Experiment, Measure } from '../../../session/scenarios/experiment/
 import type { ChartMarker } from '../../../session/scenarios/experiment/run-file.ts'
 import { expandEntries } from '../../../session/scenarios/experiment/run-file.ts'
 import type { Session } from '../../../session/session.ts'
+import type { LocalizedText } from '../../../simulator/localized-text.ts'
+import { text } from '../../../simulator/localized-text.ts'
 import type { TraceEvent } from '../../../simulator/trace.ts'
 import { isMessage } from '../../../simulator/trace.ts'
 import { getMaxDurationSeconds } from './describe-experiment.ts'
@@ -31,7 +33,6 @@ import { MemberLanes } from './member-lanes.ts'
 import { POD_OWNERS, PodLanes } from './pod-lanes.ts'
 import type { CompletedRequest, RequestRow } from './request-rows.ts'
 import { createRequestRow } from './request-rows.ts'
-import { describeRunFailure } from './run-failure.ts'
 
 type CustomLaneSpec = Extract<Experiment['lanes'][number], { name: unknown }>
 type LaneGroup =
@@ -103,17 +104,23 @@ export class ExperimentRunRecorder implements Recorder<ExperimentRunView> {
       this.updateLanes(at)
     }
     this.requestRow.read(event, at)
-    for (const laneGroup of this.laneGroups)
-      if ('spec' in laneGroup)
-        for (const { on, bad } of laneGroup.spec.dots)
-          if (this.matchesPattern(on, event)) laneGroup.dots.push({ at, isFailure: bad })
+    this.addCustomLaneDots(event, at)
+    this.countForMeasures(event, at)
+  }
+
+  private addCustomLaneDots(event: TraceEvent, at: number): void {
+    for (const laneGroup of this.laneGroups) {
+      if (!('spec' in laneGroup)) continue
+      for (const { on, bad } of laneGroup.spec.dots)
+        if (this.matchesPattern(on, event)) laneGroup.dots.push({ at, isFailure: bad })
+    }
+  }
+
+  private countForMeasures(event: TraceEvent, at: number): void {
     for (const [measure, events] of this.countedEvents) {
-      if (
-        !('count' in measure) ||
-        typeof measure.count === 'string' ||
-        !this.matchesPattern(measure.count, event)
-      )
-        continue
+      // A string selects requests, which `requestRow` collects.
+      if (!('count' in measure) || typeof measure.count === 'string') continue
+      if (!this.matchesPattern(measure.count, event)) continue
       const fact = measure.distinct === undefined ? undefined : this.factsOf(event)[measure.distinct]
       events.push({ at, key: String(fact ?? event.seq) })
     }
@@ -194,7 +201,8 @@ export class ExperimentRunRecorder implements Recorder<ExperimentRunView> {
    */
   private matchesPattern(pattern: Pattern, event: TraceEvent): boolean {
     const { type } = pattern
-    if (typeof type === 'string' && type !== event.type && !type.startsWith('/')) return false
+    const isLiteralType = typeof type === 'string' && !type.startsWith('/')
+    if (isLiteralType && type !== event.type) return false
     return matchesPattern(pattern, this.factsOf(event))
   }
 
@@ -255,4 +263,27 @@ function countRequestsPerSecond(requests: readonly CompletedRequest[], seconds: 
     lost: count(({ isLost }) => isLost),
     slow: count(({ isSlow }) => isSlow === true),
   }
+}
+
+/** Keeps the field name and the reason, and drops the object, field path and value. */
+function shortenApiError(error: string): string {
+  const parts = error.split(': ')
+  const field = parts[parts.indexOf('Invalid value') - 1]?.split('.').at(-1)
+  return [field ?? [], parts.at(-1) ?? []].flat().join(' ').replaceAll('`', '')
+}
+
+/** Returns undefined if the run succeeded. A run usually fails because kube-apiserver rejects its setting. */
+function describeRunFailure({ script, branch }: Session): LocalizedText | undefined {
+  const [failure] = script.resultsOf(branch).flatMap(({ failures }) => failures)
+  if (failure === undefined) return undefined
+  const error = branch.recording
+    .all()
+    .flatMap((event) => (!isMessage(event) && event.type === 'output' ? event.stderr.split('\n') : []))
+    .find((line) => line.startsWith('Error from server') || line.includes('" is invalid: '))
+  if (error === undefined) return failure.text
+  const reason = shortenApiError(error)
+  return text(
+    `kube-apiserver rejected this setting: ${reason}.`,
+    `kube-apiserver 拒绝了这个设置：${reason}。`,
+  )
 }
