@@ -56,6 +56,7 @@ const isVolumeBlocked = ({ kind, args }: Finding): boolean =>
 /** True if the Pod's state will change without further intervention. */
 function isInTransition(cluster: ClusterIndex, pod: Pod): boolean {
   if (pod.spec.nodeName === undefined || isPodTerminal(pod)) return false
+  // The control plane marks such a Pod unready and then evicts it, but no kubelet completes the deletion.
   if (isOnDeadNode(cluster, pod))
     return !isTerminating(pod) && (isReady(pod) || !toleratesUnreachableForever(pod))
   if (isTerminating(pod)) return true
@@ -133,7 +134,8 @@ export class Driver {
   *runUntil(isDone: () => boolean, maxMicros = REHEARSAL_TIMEOUT_MICROS): Work<boolean> {
     const { branch } = this
     const { simulator, recording } = branch
-    for (const deadline = branch.head + maxMicros; branch.head < deadline; ) {
+    const deadline = branch.head + maxMicros
+    while (branch.head < deadline) {
       const until = Math.min(deadline, branch.head + SECOND)
       while ((simulator.nextAt() ?? Number.POSITIVE_INFINITY) <= until) branch.step()
       branch.advanceClockTo(until)
@@ -163,7 +165,8 @@ export class Driver {
       (workload) =>
         !unhealthySubjects.has(subjectOf(workload)) && describeIncompleteRollout(workload) !== undefined,
     )
-    if (!hasMissingReplicas && command?.update() !== false) return true
+    const isCommandRunning = (): boolean => command !== undefined && !command.update()
+    if (!hasMissingReplicas && !isCommandRunning()) return true
     if (this.awaitedTimers().length > 0) this.awaitedUntil = head + SECOND + TIMER_EFFECT_MICROS
     return head >= this.awaitedUntil
   }

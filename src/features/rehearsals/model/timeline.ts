@@ -82,8 +82,9 @@ export class EvictionTracker {
   observe(event: TraceEvent): void {
     if (isMessage(event) || event.type !== 'storage') return
     const object = (event.object ?? event.previous) as Node | Pod | null
-    const markDisrupted = (key: string): void =>
-      void this.disruptedAt.set(key, this.disruptedAt.get(key) ?? event.at)
+    const markDisrupted = (key: string): void => {
+      if (!this.disruptedAt.has(key)) this.disruptedAt.set(key, event.at)
+    }
     if (object?.kind === 'Pod' && conditionOf(object, 'DisruptionTarget')?.reason === 'PreemptionByScheduler')
       this.preemptedUids.add(object.metadata.uid)
     if (object?.kind === 'Node' && !isReady(object)) markDisrupted(object.metadata.name)
@@ -97,9 +98,11 @@ export class EvictionTracker {
     before: ClusterIndex,
     lostPod: Pod | undefined,
   ): readonly OutagePhase[] {
+    const notReadyAt = lostPod && this.disruptedAt.get(lostPod.spec.nodeName ?? '')
+    const evictedAt = lostPod && this.disruptedAt.get(lostPod.metadata.uid)
     const phaseEnds = [
-      ['unnoticed', this.disruptedAt.get(lostPod?.spec.nodeName ?? '-')],
-      ['toleration', this.disruptedAt.get(lostPod?.metadata.uid ?? '-')],
+      ['unnoticed', notReadyAt],
+      ['toleration', evictedAt],
       [hasRecovered ? 'start' : 'never', to],
     ] as const
     const start = before.view.now

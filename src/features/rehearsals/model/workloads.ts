@@ -105,8 +105,10 @@ export const getPreStopSeconds = (container: Container): number => {
   return sleep?.seconds ?? parseHookSleepSeconds(exec?.command ?? [], container)
 }
 
+const DEFAULT_GRACE_SECONDS = 30
+
 export const graceSecondsOf = (workload: Workload): number =>
-  podSpecOf(workload)?.terminationGracePeriodSeconds ?? 30
+  podSpecOf(workload)?.terminationGracePeriodSeconds ?? DEFAULT_GRACE_SECONDS
 
 /** Returns the longest `preStop` sleep among the workload's containers. */
 export const getMaxPreStopSeconds = (workload: Workload): number =>
