@@ -37,7 +37,8 @@ const TIMESTAMP_FIELDS = /restartedAt$|deletionTimestamp$/
 
 function valueAt(value: Json | undefined, [key, ...rest]: FieldPath): Json | undefined {
   if (key === undefined) return value
-  return valueAt(isJsonArray(value) ? value[Number(key)] : isJsonObject(value) ? value[key] : undefined, rest)
+  if (isJsonArray(value)) return valueAt(value[Number(key)], rest)
+  return isJsonObject(value) ? valueAt(value[key], rest) : undefined
 }
 
 /** Returns the paths of the fields that differ. A list whose length changed is treated as a single field. */
@@ -117,33 +118,23 @@ function findModifiedObjects(
   const modifiedObjects = new Map<string, ModifiedObject>()
   for (let index = trace.lengthAt((actions[0]?.at ?? end) - 1); index < trace.lengthAt(end); index++) {
     const response = trace.event(index)
-    const request =
-      response?.type === 'response' && 'to' in response && response.to === 'kubectl'
-        ? trace.findRequest(response)
-        : undefined
-    if (
-      response === undefined ||
-      request === undefined ||
-      !isRequest(request) ||
-      request.message.request.method === 'GET'
-    )
-      continue
+    if (response?.type !== 'response' || !('to' in response) || response.to !== 'kubectl') continue
+    const request = trace.findRequest(response)
+    if (request === undefined || !isRequest(request) || request.message.request.method === 'GET') continue
     const { path, body } = request.message.request
     const { resource, namespace, name: nameInPath } = parseApiPath(path)
     const name = nameInPath || String(valueAt(body as Json, ['metadata', 'name']))
     const builtInKind = KINDS.find(resource)
-    const key = [builtInKind === undefined ? `${resource}.${path.split('/')[2]}` : resource, namespace, name]
-      .filter(Boolean)
-      .join('/')
+    const apiGroup = path.split('/')[2]
+    const qualifiedResource = builtInKind === undefined ? `${resource}.${apiGroup}` : resource
+    const key = [qualifiedResource, namespace, name].filter(Boolean).join('/')
     const [before, after] = [request.at, response.at].map((at) =>
       objectAt<KubeObject & JsonObject>(clusterAt(at), key),
     )
+    const object = before ?? after
+    if (object === undefined) continue
     // Skip owned Pods, because changes to them are lost when their controller replaces them.
-    if (
-      (before ?? after) === undefined ||
-      (resource === 'pods' && (before ?? after)?.metadata.ownerReferences)
-    )
-      continue
+    if (resource === 'pods' && object.metadata.ownerReferences) continue
     const entry = modifiedObjects.get(key) ?? {
       name: `${builtInKind?.singular ?? resource}/${name}`,
       namespace,

@@ -51,13 +51,14 @@ const SPECIFIC_MESSAGE_REASON = text(
 
 const MAX_SETTLE_MICROS = 60_000_000
 const TICK_MICROS = 500_000
+const MAX_NAME_LENGTH = 63
 
 /** Generates a descriptive fault name for a `heal` operation to refer to. */
 const generateFaultName = (fault: string, target: string): string =>
   `${fault}-${target}`
     .toLowerCase()
     .replaceAll(/[^a-z0-9]+/g, '-')
-    .slice(0, 63)
+    .slice(0, MAX_NAME_LENGTH)
     .replace(/-$/, '')
 
 /**
@@ -81,6 +82,7 @@ function toDraftOperation(
         ? SPECIFIC_MESSAGE_REASON
         : toFaultOperation({ ...command, at })
     case 'heal': {
+      // Faults are numbered in order of injection, starting with `fault-1`.
       const fault = faults[Number(command.id.replace('fault-', '')) - 1]
       return fault === undefined ? undefined : { heal: toFaultOperation(fault).as }
     }
@@ -104,10 +106,13 @@ function toDraftOperation(
 
 const isExternalCommand = ({ do: kind }: SessionCommand): boolean => kind === 'request' || kind === 'script'
 
+/** Matches a wildcard, `-f .` or `-k .`. */
+const ALL_FILES_PATTERN = /\*|\s-[fk]\s+\.\/?(?:\s|$)/
+
 /** Returns true if a command line refers to the file, its top-level directory, or all files. */
 function referencesFile(line: string, name: string): boolean {
   const [topLevelName = name] = name.split('/')
-  return line.includes(topLevelName) || /\*|\s-[fk]\s+\.\/?(?:\s|$)/.test(line)
+  return line.includes(topLevelName) || ALL_FILES_PATTERN.test(line)
 }
 
 /**

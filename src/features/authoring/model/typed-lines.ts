@@ -48,6 +48,7 @@ const NO_PATCH_REASON = text('its edit can’t be written as a command', '这次
 const CONTINUATION_PROMPT = '> '
 const EDITOR_COMMAND = /^\s*(?:vim?|nano)\s[^;&|]*(?:&&|;|$)\s*/
 const SHELL_IN_POD = /^(.*\bexec\b.*\s--\s+)((?:\/\w+)*\/?(?:ba|a)?sh)\s*$/
+const SHELL_PROMPT = /[$#] ?$/
 const SSH_LOGIN = /^ssh(?:\s+\S+){1,3}\s*$/
 /** Matches commands that change the shell's state, and so must be repeated before each later command. */
 const SHELL_STATE_COMMAND = /^(?:cd|export)\s[^;&|]*$|^\w+=\S*$/
@@ -139,7 +140,8 @@ function convertEdit(
   }
   const savedText = last === first ? undefined : last.files[fileName]
   const rest = first.line.replace(EDITOR_COMMAND, '')
-  const isSaved = savedText !== undefined && !last.line.startsWith('q')
+  const quitsWithoutSaving = last.line.startsWith('q')
+  const isSaved = savedText !== undefined && !quitsWithoutSaving
   return [
     ...(isSaved ? [{ kind: 'saved', at: last.at, name: fileName, text: savedText } as const] : []),
     ...(rest === '' || last === first ? [] : [toCommandInput({ ...last, files: {} }, rest)]),
@@ -180,7 +182,7 @@ function convertExchange(branch: Branch, exchange: readonly TypedLine[]): readon
   const isShell = exec !== undefined || SSH_LOGIN.test(first.line)
   const opensNestedProgram = ({ lastOutput: output }: TypedLine): boolean =>
     output?.editor !== undefined ||
-    (isShell && output?.prompt !== undefined && !/[$#] ?$/.test(output.prompt))
+    (isShell && output?.prompt !== undefined && !SHELL_PROMPT.test(output.prompt))
   if (inputs.some(opensNestedProgram)) return omitLine(first, NESTED_PROGRAM_REASON)
   if (exec !== undefined)
     return convertRemoteShell(inputs, (script) => `${replaceInteractiveFlags(exec, '')}${shell} -c ${script}`)
