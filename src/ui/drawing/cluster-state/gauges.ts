@@ -54,7 +54,8 @@ export function buildContainerGauges(
     const currentUsage = state === 'running' ? resourceUsage.used : null
     // The kubelet's last sample predates the OOM kill, so show the limit instead.
     const used = outcome === 'killed' && limit > 0 ? limit : currentUsage
-    const scaleMax = limit || Math.max(used ?? 0, request * UNLIMITED_SCALE_FACTOR || nodeBytes, 1)
+    const unlimitedScale = request > 0 ? request * UNLIMITED_SCALE_FACTOR : nodeBytes
+    const scaleMax = limit > 0 ? limit : Math.max(used ?? 0, unlimitedScale, 1)
     return {
       resource,
       used: used === null ? null : format(used),
@@ -67,14 +68,12 @@ export function buildContainerGauges(
     }
   }
   const { cpu, memory, throttled } = usage
-  return [
-    ...(cpu.request > 0
-      ? [buildGauge('cpu', cpu, throttled && state === 'running' ? 'throttled' : null)]
-      : []),
-    ...(memory.request > 0 || cpu.request === 0
-      ? [buildGauge('memory', memory, isKilled ? 'killed' : null)]
-      : []),
-  ]
+  const isThrottled = throttled && state === 'running'
+  const gauges: Gauge[] = []
+  if (cpu.request > 0) gauges.push(buildGauge('cpu', cpu, isThrottled ? 'throttled' : null))
+  if (memory.request > 0 || gauges.length === 0)
+    gauges.push(buildGauge('memory', memory, isKilled ? 'killed' : null))
+  return gauges
 }
 
 const NO_CPU_REQUEST: Gauge = {

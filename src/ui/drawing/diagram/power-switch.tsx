@@ -29,10 +29,8 @@ let toggleQueue: Promise<void> = Promise.resolve()
 
 async function applyPowerState(host: string, isOn: boolean): Promise<void> {
   const faultId = findPowerFaultId(useView.getState(), host)
-  if (isOn === (faultId === undefined)) return
-  await toggleFault(
-    faultId === undefined ? { fault: { fault: 'host-down', target: host } } : { heal: faultId },
-  )
+  if (isOn && faultId !== undefined) await toggleFault({ heal: faultId })
+  if (!isOn && faultId === undefined) await toggleFault({ fault: { fault: 'host-down', target: host } })
 }
 
 export function setPower(host: string, isOn: boolean): void {

@@ -7,6 +7,8 @@ import { useInspection } from '../../store/use-inspection.ts'
 import './node-disk.css'
 
 const MAX_ROWS = 6
+/** Keeps a small image or file visible in the bar. */
+const MIN_SEGMENT_PERCENT = 0.6
 
 const formatBytes = (bytes: number): string =>
   bytes < 1e9 ? `${Math.max(1, Math.round(bytes / 1e6))} MB` : `${(bytes / 1e9).toFixed(1)} GB`
@@ -36,7 +38,8 @@ export function DiskUsage({ node, disk, isCompact }: Props & { readonly disk: Di
   const texts = useLazyTexts().disk
   const parts = [...disk.parts].sort((a, b) => b.bytes - a.bytes)
   const systemBytes = disk.bytes - disk.free - parts.reduce((sum, { bytes }) => sum + bytes, 0)
-  const toCssWidth = (bytes: number): string => `${Math.max(0.6, (bytes / disk.bytes) * 100)}%`
+  const toCssWidth = (bytes: number): string =>
+    `${Math.max(MIN_SEGMENT_PERCENT, (bytes / disk.bytes) * 100)}%`
   return (
     <Card as="figure" className="node-disk">
       <figcaption>

@@ -57,6 +57,7 @@ function computeClientPositions(
       size === 'small'
         ? getClientInterval(perSecond) / DOT_DENSITY_FACTOR
         : Math.max(MIN_ICON_GAP_SECONDS, getClientInterval(perSecond))
+    // Stagger the streams, so that their clients don't start at the same time.
     const streamSeconds = seconds + (streamIndex * intervalSeconds) / streams.length
     const requestAt = createRequestSampler(view, id)
     const clients: { readonly request: RequestView; readonly progress: number }[] = []
@@ -73,7 +74,8 @@ function computeClientPositions(
     const unrepresented = isPaused ? findUnrepresentedRequest(view, id, visibleOutcomes) : undefined
     const routes = new Map<RequestView, Route>()
     return clients.flatMap(({ progress, ...client }, index) => {
-      const request = (index === Math.floor(clients.length / 2) ? unrepresented : undefined) ?? client.request
+      const isMiddleClient = index === Math.floor(clients.length / 2)
+      const request = isMiddleClient && unrepresented !== undefined ? unrepresented : client.request
       const route = routes.get(request) ?? getRoute(request)
       routes.set(request, route)
       const position = getPointOnRoute(route, Math.min(1, progress))

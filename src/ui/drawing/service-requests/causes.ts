@@ -19,20 +19,22 @@ export interface LabeledCause extends Cause {
 /** The gap in pixels between a marker line and its label. Markers within this distance are merged. */
 const GAP = 6
 
+const getShorterLabel = ({ labels }: Cause): string | undefined => labels[1] ?? labels[0]
+
 function mergeNearbyCauses(causes: readonly Cause[], comma: string): readonly Cause[] {
   const mergedCauses: Cause[] = []
   for (const cause of causes) {
-    const overlapping =
-      cause.x - (mergedCauses.at(-1)?.x ?? Number.NEGATIVE_INFINITY) > GAP ? undefined : mergedCauses.pop()
-    const combinedLabel = [
-      ...new Set([overlapping, cause].map((item) => item?.labels[1] ?? item?.labels[0])),
-    ].join(comma)
-    const labels = [combinedLabel, ...cause.labels.slice(1)]
-    mergedCauses.push(
-      overlapping === undefined
-        ? cause
-        : { x: overlapping.x, isFault: overlapping.isFault || cause.isFault, labels },
-    )
+    const previous = mergedCauses.at(-1)
+    if (previous === undefined || cause.x - previous.x > GAP) {
+      mergedCauses.push(cause)
+      continue
+    }
+    const distinctLabels = new Set([previous, cause].map(getShorterLabel))
+    mergedCauses[mergedCauses.length - 1] = {
+      x: previous.x,
+      isFault: previous.isFault || cause.isFault,
+      labels: [[...distinctLabels].join(comma), ...cause.labels.slice(1)],
+    }
   }
   return mergedCauses
 }
@@ -68,6 +70,10 @@ export function layoutCauseLabels(
 export const abbreviateFault = (label: string): string =>
   /^[让把给] .+ 的?(\S+?)了?$/.exec(label)?.[1] ?? label.replace(/ .*/, '')
 
+/** Matches `-58bf9bc696-` in `shop-58bf9bc696-c666v`. */
+const POD_TEMPLATE_HASH = /-[a-z0-9]{8,10}-(?=[a-z0-9]{5}$)/
+
+/** Captures the verb and up to two positional arguments. */
 const MUTATING_COMMAND =
   /^(?:kubectl )?((?:apply|delete|drain|label|patch|rollout (?:undo|restart)|scale|set|taint) (?:-f )?[^ -]\S*(?: [^ -]\S*)?)/
 
@@ -76,4 +82,4 @@ const MUTATING_COMMAND =
  * for other commands.
  */
 export const summarizeMutatingCommand = (line: string): string | undefined =>
-  MUTATING_COMMAND.exec(line)?.[1]?.replace(/-[a-z0-9]{8,10}-(?=[a-z0-9]{5}$)/, '…')
+  MUTATING_COMMAND.exec(line)?.[1]?.replace(POD_TEMPLATE_HASH, '…')

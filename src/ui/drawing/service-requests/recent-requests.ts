@@ -34,11 +34,10 @@ export function getRecentRequests({ views, diagram }: ViewSlice, name: string): 
   const isPoweredOff = (machine: string): boolean => diagram.hosts[machine]?.up === false
   const isAwaitingFirstFailure =
     recent.every(({ end }) => end?.ok) && recent.some(({ to }) => to !== null && isPoweredOff(to.node))
-  return isAwaitingFirstFailure
-    ? []
-    : extractRoundRobinCycle(
-        recent.filter(({ to, entryNode, end }) => !isPoweredOff(to?.node ?? entryNode) || end?.ok !== true),
-      )
+  if (isAwaitingFirstFailure) return []
+  const wouldFailNow = ({ to, entryNode, end }: RequestView): boolean =>
+    end?.ok === true && isPoweredOff(to?.node ?? entryNode)
+  return extractRoundRobinCycle(recent.filter((request) => !wouldFailNow(request)))
 }
 
 /**
@@ -76,7 +75,8 @@ export function createRequestSampler(
   const successRate = percent / 100
   return (index) => {
     const precedingSuccesses = Math.floor(index * successRate)
-    return Math.floor((index + 1) * successRate) > precedingSuccesses
+    const isSuccess = Math.floor((index + 1) * successRate) > precedingSuccesses
+    return isSuccess
       ? successes.at(precedingSuccesses % successes.length)
       : failures.at((index - precedingSuccesses) % failures.length)
   }

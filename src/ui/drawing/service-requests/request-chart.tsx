@@ -20,15 +20,20 @@ interface ChartProps {
 
 /** Keeps a single failed request visible. */
 const MIN_LOST_BAR_PIXELS = 3
+/** The gap between two bars, and between a bar and the axis. */
+const GAP_PIXELS = 1.5
 
 export function RequestChart({ bars, xScale, axisY, pixelsPerRequest, className, children }: ChartProps) {
   const paths = { served: '', lost: '' }
   for (const { from, to, ok, lost } of bars) {
-    const [left, barWidth] = [xScale(from), xScale(to) - xScale(from)]
+    const left = xScale(from).toFixed(1)
+    const slotWidth = xScale(to) - xScale(from)
+    const barWidth = slotWidth > 2 * GAP_PIXELS ? slotWidth - GAP_PIXELS : slotWidth
     const barPath = (top: number, height: number): string =>
-      `M${left.toFixed(1)} ${top.toFixed(1)}h${(barWidth > 3 ? barWidth - 1.5 : barWidth).toFixed(1)}v${height.toFixed(1)}H${left.toFixed(1)}z`
-    if (ok > 0) paths.served += barPath(axisY - 1.5, -ok * pixelsPerRequest)
-    if (lost > 0) paths.lost += barPath(axisY + 1.5, Math.max(MIN_LOST_BAR_PIXELS, lost * pixelsPerRequest))
+      `M${left} ${top.toFixed(1)}h${barWidth.toFixed(1)}v${height.toFixed(1)}H${left}z`
+    if (ok > 0) paths.served += barPath(axisY - GAP_PIXELS, -ok * pixelsPerRequest)
+    if (lost > 0)
+      paths.lost += barPath(axisY + GAP_PIXELS, Math.max(MIN_LOST_BAR_PIXELS, lost * pixelsPerRequest))
   }
   return (
     <svg className={classNames('request-chart', className)} aria-hidden="true">

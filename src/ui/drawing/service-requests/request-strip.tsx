@@ -25,6 +25,12 @@ const MIN_BAR_WIDTH = 6
 const ROW_HEIGHTS = { normal: 48, compact: 32, shared: 40 }
 /** The gap between a cause's label and the bars below it. */
 const LABEL_GAP = 9
+/** In pixels. The rows grow in proportion to the font. */
+const FONT_SIZES = { normal: 13, presentation: 16 }
+/** The space above and below a row's bars, in pixels. */
+const ROW_PADDING = { top: 2, bottom: 6 }
+/** Labels are given slightly more space than their estimated width. */
+const LABEL_WIDTH_FACTOR = 1.04
 /** The space reserved below the axis even without failures, as a fraction of the space above it. */
 const MIN_BELOW_AXIS_RATIO = 0.4
 
@@ -48,7 +54,7 @@ function Strip({ isCompact }: { readonly isCompact: boolean }) {
   const diagram = useView((view) => view.diagram)
   const services = Object.entries(useView(({ views }) => views.serviceRequests?.services) ?? {})
   const now = useView(({ clock }) => Math.ceil(clock.now / 1_000_000))
-  const fontSize = useMode(({ present }) => (present ? 16 : 13))
+  const fontSize = useMode(({ present }) => (present ? FONT_SIZES.presentation : FONT_SIZES.normal))
   const since = useChallengeStart()
   const firstRequestSecond = Math.min(
     now,
@@ -72,10 +78,9 @@ function Strip({ isCompact }: { readonly isCompact: boolean }) {
     return rowServices.length === 0 ? [] : [{ name: texts.platforms[isDocker ? 'docker' : 'cluster'], bars }]
   })
   const hasBothPlatforms = rows.length > 1
-  const height =
-    ((hasBothPlatforms ? ROW_HEIGHTS.shared : isCompact ? ROW_HEIGHTS.compact : ROW_HEIGHTS.normal) *
-      fontSize) /
-    13
+  const singleRowHeight = isCompact ? ROW_HEIGHTS.compact : ROW_HEIGHTS.normal
+  const baseHeight = hasBothPlatforms ? ROW_HEIGHTS.shared : singleRowHeight
+  const height = (baseHeight * fontSize) / FONT_SIZES.normal
   const headerHeight = fontSize + LABEL_GAP
   const { axis, pixelsPerRequest } = computeScale(
     rows.flatMap(({ bars }) => bars),
@@ -122,8 +127,8 @@ function Strip({ isCompact }: { readonly isCompact: boolean }) {
 function computeScale(bars: readonly RequestBar[], height: number) {
   const above = Math.max(1, ...bars.map(({ ok }) => ok))
   const below = Math.max(MIN_BELOW_AXIS_RATIO * above, ...bars.map(({ lost }) => lost))
-  const pixelsPerRequest = (height - 8) / (above + below)
-  return { axis: 2 + above * pixelsPerRequest, pixelsPerRequest }
+  const pixelsPerRequest = (height - ROW_PADDING.top - ROW_PADDING.bottom) / (above + below)
+  return { axis: ROW_PADDING.top + above * pixelsPerRequest, pixelsPerRequest }
 }
 
 interface CausesProps {
@@ -153,11 +158,10 @@ function Causes({ xScale, width, fontSize }: CausesProps) {
           : [change, change.replace(/ .*/, '')]
       return [{ x, isFault: kind === 'fault', labels }]
     })
-  return layoutCauseLabels(causes, width, (text) => estimateTextWidth(text, fontSize) * 1.04, comma).map(
-    ({ x, isFault, text, isBefore }) => (
-      <span key={x} className={`request-cause${isFault ? ' is-fault' : ''}`} style={{ left: x }}>
-        <span className={isBefore ? 'is-before' : undefined}>{text}</span>
-      </span>
-    ),
-  )
+  const measureLabel = (text: string): number => estimateTextWidth(text, fontSize) * LABEL_WIDTH_FACTOR
+  return layoutCauseLabels(causes, width, measureLabel, comma).map(({ x, isFault, text, isBefore }) => (
+    <span key={x} className={`request-cause${isFault ? ' is-fault' : ''}`} style={{ left: x }}>
+      <span className={isBefore ? 'is-before' : undefined}>{text}</span>
+    </span>
+  ))
 }

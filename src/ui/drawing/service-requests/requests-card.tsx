@@ -9,11 +9,14 @@ import { useView } from '../../store/view.ts'
 import { useChallengeStart } from './challenge-start.ts'
 import { useAreClientsDown } from './clients-down.ts'
 import { isServiceFailing } from './is-failing.ts'
-import { countResponsesByPod } from './responses-by-pod.ts'
+import { isDockerTarget } from './request-targets.ts'
 import { abbreviatePodName } from './short-names.ts'
 
 const WINDOW_SECONDS = 60
+/** In the units of the chart's `viewBox`. */
 const HEIGHT = 44
+const BAR_WIDTH = 4
+const BAR_SPACING = 5
 
 interface RequestsCardProps {
   /** `namespace/name`. */
@@ -30,8 +33,9 @@ export function RequestsCard({ name, isCompared = false }: RequestsCardProps) {
   const service = useView(({ views }) => views.serviceRequests?.services[name])
   const second = useView(({ clock }) => Math.floor(clock.now / 1_000_000))
   const shortName = name.slice(name.indexOf('/') + 1)
-  const isDocker = useView(({ diagram }) => diagram.hosts[name.split('/')[0] ?? '']?.role === 'docker')
-  const title = isCompared ? (isDocker ? texts.docker : texts.kubernetes) : texts.title(shortName)
+  const isDocker = useView((view) => isDockerTarget(view, name))
+  const platform = isDocker ? texts.docker : texts.kubernetes
+  const title = isCompared ? platform : texts.title(shortName)
   const clientsAreDown = useAreClientsDown(name)
   const successPercent = clientsAreDown ? null : (service?.successRate ?? null)
   const isFailing = useView(
@@ -73,23 +77,23 @@ function Chart({ service, second }: ChartProps) {
   return (
     <svg
       className="requests-card-chart"
-      viewBox={`0 0 ${WINDOW_SECONDS * 5} ${HEIGHT}`}
+      viewBox={`0 0 ${WINDOW_SECONDS * BAR_SPACING} ${HEIGHT}`}
       preserveAspectRatio="none"
       role="img"
       aria-label={texts.chart(sum('ok'), sum('lost'))}
     >
       {visibleBuckets.map(({ second: at, ok, lost }) => {
-        const x = (WINDOW_SECONDS - 1 - (second - at)) * 5
+        const x = (WINDOW_SECONDS - 1 - (second - at)) * BAR_SPACING
         const okHeight = (ok / maxCount) * HEIGHT
         const lostHeight = (lost / maxCount) * HEIGHT
         return (
           <g key={at}>
-            <rect className="is-ok" x={x} y={HEIGHT - okHeight} width={4} height={okHeight} />
+            <rect className="is-ok" x={x} y={HEIGHT - okHeight} width={BAR_WIDTH} height={okHeight} />
             <rect
               className="is-lost"
               x={x}
               y={HEIGHT - okHeight - lostHeight}
-              width={4}
+              width={BAR_WIDTH}
               height={lostHeight}
             />
           </g>
@@ -124,4 +128,19 @@ function RespondingPods({ service, now }: { readonly service: ServiceTraffic; re
       </ul>
     </>
   )
+}
+
+/** Long enough to show how requests are balanced across Pods. */
+const RESPONSE_WINDOW_SECONDS = 10
+
+/** Returns `[pod, count]` pairs for the recent window, sorted by Pod name. */
+function countResponsesByPod(
+  { seconds }: ServiceTraffic,
+  now: number,
+): readonly (readonly [string, number])[] {
+  const counts = new Map<string, number>()
+  for (const { second, pods } of seconds)
+    if (second > now / 1_000_000 - RESPONSE_WINDOW_SECONDS)
+      for (const [pod, count] of Object.entries(pods)) counts.set(pod, (counts.get(pod) ?? 0) + count)
+  return [...counts].sort(([a], [b]) => (a < b ? -1 : 1))
 }

@@ -41,11 +41,13 @@ function listEndpoints({ diagram, views, fleet }: ViewSlice, service: string): r
     .filter((pod) => pod.node !== null && !isSystem(pod) && (pod.isDocker === true) === isDocker)
     .map((pod): Endpoint => {
       const id = `${pod.namespace}/${pod.name}`
+      const isEndpoint = unmatchedEndpoints.has(id)
+      unmatchedEndpoints.delete(id)
       const status = isUnresponsive(pod.state.summary) ? 'lost' : 'live'
       return {
         pod: id,
         node: pod.node ?? '',
-        status: unmatchedEndpoints.delete(id) || isDocker ? status : 'unlisted',
+        status: isEndpoint || isDocker ? status : 'unlisted',
       }
     })
   return [

@@ -36,11 +36,16 @@ export function buildRoundedPath(points: readonly Point[], radius: number): stri
     .join('')
 }
 
+/** The width of an arrowhead's base, relative to its length. */
+const ARROWHEAD_ASPECT_RATIO = 1.1
+
 /** Returns SVG path data for an arrowhead at `tip` that points away from `from`. */
 export function buildArrowHead(from: Point, tip: Point, size: number): string {
   const length = distance(from, tip) || 1
   const [x, y] = [((tip.x - from.x) / length) * size, ((tip.y - from.y) / length) * size]
-  return `M${tip.x} ${tip.y}l${-x + y * 0.55} ${-y - x * 0.55}l${-y * 1.1} ${x * 1.1}z`
+  // The base is perpendicular to the arrow's direction.
+  const base = { x: -y * ARROWHEAD_ASPECT_RATIO, y: x * ARROWHEAD_ASPECT_RATIO }
+  return `M${tip.x} ${tip.y}l${-x - base.x / 2} ${-y - base.y / 2}l${base.x} ${base.y}z`
 }
 
 /** One polyline per connection. A request that a Pod forwards has two. */
@@ -78,7 +83,8 @@ export function connectBoxes(from: Box, to: Box): readonly Point[] {
 function connectVertically(from: Box, to: Box): readonly Point[] {
   const [start, end] = from.y < to.y ? [bottom(from), to.y] : [from.y, bottom(to)]
   const [min, max] = [Math.max(from.x, to.x) + CORNER_INSET, Math.min(right(from), right(to)) - CORNER_INSET]
-  const x = clamp(center(from.width < to.width ? from : to).x, min, max)
+  const narrowerBox = from.width < to.width ? from : to
+  const x = clamp(center(narrowerBox).x, min, max)
   if (min <= max)
     return [
       { x, y: start },

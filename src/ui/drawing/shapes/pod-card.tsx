@@ -118,6 +118,8 @@ export function PodCardContent(props: PodCardProps & { readonly children?: React
   const captionWidth = boldWidth(captionText) + (size === 'L' ? ICON_WIDTH : 0)
   const lastLineWidth = monospaceWidth(prefix) + monospaceWidth(suffix, suffixSize)
   const firstLineWidth = hasCaptionLine ? captionWidth : monospaceWidth(upperLines[0] ?? name)
+
+  // The version goes at the end of the first line if it fits there, and otherwise at the end of the last.
   const tag = image?.split(':').at(-1)
   const compactVersions = isNewVersion === undefined ? [] : [tag]
   const versions = size === 'L' ? [image, tag] : compactVersions
@@ -177,19 +179,20 @@ export function PodCardFooter({
   if (status === undefined) return null
   const shortStatus = shortenStatus(status, width)
   let freeWidth = width - boldWidth(shortStatus)
-  const claimSpace = (text: string | undefined, extraWidth = 0): boolean => {
+  /** Reserves space for a text and returns true if it fits, so earlier calls have priority. */
+  const tryReserveSpace = (text: string | undefined, extraWidth = 0): boolean => {
     const neededWidth = estimateTextWidth(text ?? '', 1) + extraWidth + GAP
     if (text === undefined || neededWidth > freeWidth) return false
     freeWidth -= neededWidth
     return true
   }
-  const hasNote = claimSpace(note)
+  const hasNote = tryReserveSpace(note)
   if (actualState !== undefined && !hasNote) return <PodCardFooter status={actualState} width={width} />
-  const hasReady = claimSpace(ready)
+  const hasReady = tryReserveSpace(ready)
   const restartsText = hasNote || restarts === undefined ? undefined : texts.restartCount(restarts)
-  const hasRestartsText = claimSpace(restartsText, GAP)
+  const hasRestartsText = tryReserveSpace(restartsText, GAP)
   const hasRestartsIcon =
-    restartsText !== undefined && !hasRestartsText && claimSpace(`${restarts}`, ICON_WIDTH)
+    restartsText !== undefined && !hasRestartsText && tryReserveSpace(`${restarts}`, ICON_WIDTH)
   return (
     <span className="pod-card-footer">
       {hasReady ? <span>{ready} </span> : null}

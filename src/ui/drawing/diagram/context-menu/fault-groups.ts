@@ -2,7 +2,10 @@
 
 import type { AvailableFault } from './menu-state.ts'
 
-const GROUPS = {
+const GROUP_NAMES = ['machine', 'network', 'storage', 'containers', 'others'] as const
+export type GroupName = (typeof GROUP_NAMES)[number]
+
+const FAULTS_BY_GROUP: Readonly<Partial<Record<GroupName, readonly string[]>>> = {
   machine: [
     'host-down',
     'process-down',
@@ -29,23 +32,18 @@ const GROUPS = {
   ],
   storage: ['node-memory-pressure', 'node-disk-pressure', 'disk-slow', 'disk-full', 'disk-lost'],
   containers: ['container-crash', 'container-oom', 'probe-failing', 'image-pull-failing', 'image-pull-slow'],
-} as const
-
-export type GroupName = keyof typeof GROUPS | 'others'
+}
 
 const findGroup = (fault: string): GroupName =>
-  (Object.keys(GROUPS) as (keyof typeof GROUPS)[]).find((name) =>
-    (GROUPS[name] as readonly string[]).includes(fault),
-  ) ?? 'others'
+  GROUP_NAMES.find((name) => FAULTS_BY_GROUP[name]?.includes(fault)) ?? 'others'
 
 /** Returns the non-empty groups in display order. */
 export function groupFaults(
   faults: readonly AvailableFault[],
 ): readonly (readonly [GroupName, readonly AvailableFault[]])[] {
-  const names: readonly GroupName[] = [...(Object.keys(GROUPS) as GroupName[]), 'others']
-  return names
-    .map((name) => [name, faults.filter(({ entry }) => findGroup(entry.name) === name)] as const)
-    .filter(([, members]) => members.length > 0)
+  return GROUP_NAMES.map(
+    (name) => [name, faults.filter(({ entry }) => findGroup(entry.name) === name)] as const,
+  ).filter(([, members]) => members.length > 0)
 }
 
 /** Returns the first sentence of an English or Chinese text, to summarize a fault's description. */

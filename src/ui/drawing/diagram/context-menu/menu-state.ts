@@ -59,12 +59,12 @@ export function listAvailableFaults(
   const available: AvailableFault[] = []
   for (const { kinds, target, process } of getFaultTargets(subject, diagram))
     for (const entry of catalog) {
-      const isDown = STOPPING_FAULTS.has(entry.name) && diagram.processes[target]?.up === false
+      const isAlreadyDown = STOPPING_FAULTS.has(entry.name) && diagram.processes[target]?.up === false
       const lacksRaftTraffic = RAFT_ONLY_FAULTS.has(entry.name) && !carriesRaft(subject, diagram)
       const isApplicable =
         entry.targets.some((kind) => kinds.includes(kind)) &&
         matchesProcessKind(entry, kinds, process) &&
-        !isDown
+        !isAlreadyDown
       const isActive = active.some((fault) => fault.fault === entry.name && fault.target === target)
       const isListed = available.some((other) => other.entry.name === entry.name)
       if (isApplicable && !lacksRaftTraffic && !isActive && !isListed) available.push({ entry, target })
@@ -100,16 +100,16 @@ export function listLinks(
 
 /** The faults that stop a host, in order of preference. */
 const HOST_KILL_FAULTS = ['host-down', 'process-down', 'member-down']
+const PROCESS_KILL_FAULTS = ['process-down', 'member-down', 'host-down']
 
-/** Returns the fault that the K key injects to stop an item, or null if none applies. */
+/** Returns the fault that Alt+K injects to stop an item, or null if none applies. */
 export function findKillFault(
   subject: Subject,
   diagram: DiagramState,
   catalog: readonly FaultEntry[],
 ): AvailableFault | null {
   const available = listAvailableFaults(subject, diagram, catalog)
-  const preferredFaults =
-    subject.kind === 'host' ? HOST_KILL_FAULTS : ['process-down', 'member-down', 'host-down']
+  const preferredFaults = subject.kind === 'host' ? HOST_KILL_FAULTS : PROCESS_KILL_FAULTS
   for (const name of preferredFaults) {
     const match = available.find(({ entry }) => entry.name === name)
     if (match !== undefined) return match

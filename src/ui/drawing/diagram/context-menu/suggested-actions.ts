@@ -71,15 +71,11 @@ function getNodeActions(name: string, { hosts, nodes, processes }: DiagramState)
   const kubelet = Object.values(processes).find(({ host, kind }) => host === name && kind === 'kubelet')
   if (node === undefined || hosts[name]?.up !== true) return []
   const verb = node.unschedulable ? 'uncordon' : 'cordon'
-  return [
-    ...(kubelet?.up === true
-      ? [
-          {
-            name: 'stopKubelet',
-            operation: { fault: { fault: 'process-down', target: kubelet.id } },
-          } as const,
-        ]
-      : []),
-    { name: node.unschedulable ? 'takePods' : 'takeNoPods', operation: { line: `kubectl ${verb} ${name}` } },
-  ]
+  const toggleCordon: SuggestedAction = {
+    name: node.unschedulable ? 'takePods' : 'takeNoPods',
+    operation: { line: `kubectl ${verb} ${name}` },
+  }
+  if (kubelet?.up !== true) return [toggleCordon]
+  const fault = { fault: 'process-down', target: kubelet.id }
+  return [{ name: 'stopKubelet', operation: { fault } }, toggleCordon]
 }
