@@ -64,7 +64,8 @@ export function useLogView(): LogView | null {
   const basePauseMillis = usePauseMillis()
   const pauseMillis = isCatchingUp ? basePauseMillis / CATCH_UP_FACTOR : basePauseMillis
   const response = useFrozenWhileHeld(useBackendQuery({ query: fetchLogView, pauseMillis, isPartial }))
-  const historyKey = `${useView(getHistoryKey)} ${response?.lines.findLast(({ action }) => action !== null)?.seq}`
+  const lastAction = response?.lines.findLast(({ action }) => action !== null)
+  const historyKey = `${useView(getHistoryKey)} ${lastAction?.seq}`
   if (response?.isComplete === true && completeHistoryKey !== historyKey) setCompleteHistoryKey(historyKey)
   const isComplete = completeHistoryKey === historyKey
   const shouldCatchUp = !isComplete

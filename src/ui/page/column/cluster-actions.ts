@@ -50,7 +50,8 @@ async function setUp(starter: Starter): Promise<void> {
     return
   }
   const { pods } = await call('state')
-  const [target] = pods.flatMap(({ namespace, node }) => (namespace === 'default' ? (node ?? []) : [])).sort()
+  const userPods = pods.filter(({ namespace }) => namespace === 'default')
+  const [target] = userPods.flatMap(({ node }) => node ?? []).sort()
   if (target !== undefined) await call('fault', { fault: 'host-down', target })
 }
 

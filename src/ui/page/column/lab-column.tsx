@@ -2,9 +2,13 @@
 // (Next).
 
 import './column.css'
+import { useEffect } from 'react'
+import { Button } from '../../design/controls/button.tsx'
 import { isSystem } from '../../drawing/cluster-state/system-pods.ts'
+import { useLazyTexts } from '../../i18n/use-texts.ts'
 import { selectUpcomingLines } from '../../store/log-moments.ts'
 import { useMode } from '../../store/mode.ts'
+import { PANES, showPane, usePane } from '../../store/pane.ts'
 import { useView } from '../../store/view.ts'
 import { ReadOnlyForkBar } from '../timeline/past-bar.tsx'
 import { useLogView, useProblems } from './backend-queries.ts'
@@ -13,7 +17,6 @@ import { LogPanel } from './log.tsx'
 import { MotionProvider } from './motion.tsx'
 import { NextPanel } from './next-panel.tsx'
 import { NowPanel } from './now-panel.tsx'
-import { PaneTabs } from './pane-tabs.tsx'
 import { hasConfirmedProblems } from './tree-layout.ts'
 import { getMaxForecastLines, getMaxLogRows } from './word-budget.ts'
 
@@ -53,5 +56,28 @@ export function LabColumn() {
         )}
       </div>
     </>
+  )
+}
+
+/** Switches between Now, Log, the terminal and the tools on a phone. Hidden in wider windows. */
+function PaneTabs({ hasProblems }: { readonly hasProblems: boolean }) {
+  const texts = useLazyTexts().column
+  const { pane: activePane } = usePane()
+  useEffect(() => {
+    const { dataset } = document.documentElement
+    dataset.pane = activePane
+    return () => {
+      delete dataset.pane
+    }
+  }, [activePane])
+  return (
+    <div className="pane-tabs">
+      {PANES.map((pane) => (
+        <Button variant="plain" key={pane} aria-pressed={pane === activePane} onClick={() => showPane(pane)}>
+          {texts.panes[pane]}
+          {pane === 'now' && hasProblems ? <i role="img" aria-label={texts.hasProblems} /> : null}
+        </Button>
+      ))}
+    </div>
   )
 }

@@ -20,7 +20,6 @@ import { replayWithout } from './comparison.tsx'
 import type { LogRow } from './log-rows.ts'
 import { collapseLog, lineKey } from './log-rows.ts'
 import { FADE_PROPS } from './motion.tsx'
-import { preserveScrollPosition } from './preserve-scroll-position.ts'
 
 /** Rows have no exit animation, because it would briefly make the log too long. */
 const { exit: _, ...FADE_IN_PROPS } = FADE_PROPS
@@ -41,6 +40,7 @@ export function LogPanel({
   const isExpanded = showsAll || rows.some(({ line }) => expandedSeqs.has(line.seq))
   // Don't offer to expand the log if only the cluster's startup lines are hidden.
   const hasMore = earlierActionCount > 0 || (earlierLines.length > 0 && rows[0]?.line.action === null)
+  const expandLabel = earlierActionCount > 0 ? texts.earlierActions(earlierActionCount) : texts.earlierLines
   // One "why?" button is always visible, so that the user discovers that rows have them.
   const lastExplainedLine = lines.findLast(({ why, action }) => why !== null && action === null)
   return (
@@ -57,11 +57,7 @@ export function LogPanel({
               setExpandedSeqs(new Set())
             }}
           >
-            {isExpanded
-              ? texts.showFewer
-              : earlierActionCount > 0
-                ? texts.earlierActions(earlierActionCount)
-                : texts.earlierLines}
+            {isExpanded ? texts.showFewer : expandLabel}
           </Button>
         ) : null}
       </header>
@@ -187,4 +183,33 @@ function ReplayButton({ line }: { readonly line: LogLine }) {
       {texts.replayWithout}
     </Button>
   ) : null
+}
+
+/** Within this distance of the bottom, the container keeps following the newest line. */
+const END_THRESHOLD_PX = 4
+
+/**
+ * A ref callback for a container with `flex-direction: column-reverse` and one child. The browser keeps the
+ * distance from the bottom constant, so each new line would otherwise shift the visible lines.
+ */
+function preserveScrollPosition(container: HTMLElement | null): (() => void) | undefined {
+  if (container === null) return undefined
+  const getScrollRange = (): number => container.scrollHeight - container.clientHeight
+  let lastRange = getScrollRange()
+  let offsetFromTop: number | null = null
+  const savePosition = (): void => {
+    // Ignore scroll events that are caused by a resize.
+    if (getScrollRange() === lastRange)
+      offsetFromTop = container.scrollTop > -END_THRESHOLD_PX ? null : lastRange + container.scrollTop
+  }
+  const observer = new ResizeObserver(() => {
+    lastRange = getScrollRange()
+    if (offsetFromTop !== null) container.scrollTop = offsetFromTop - lastRange
+  })
+  for (const element of [container, ...container.children]) observer.observe(element)
+  container.addEventListener('scroll', savePosition, { passive: true })
+  return () => {
+    observer.disconnect()
+    container.removeEventListener('scroll', savePosition)
+  }
 }

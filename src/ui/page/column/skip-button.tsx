@@ -1,6 +1,5 @@
 // The button that skips to the next forecast event, also triggered by the right arrow key. It ignores a press
-// if the target changed just before it, or after the pointer went down. skip-state.ts defines the phases:
-// `open` accepts presses, and `sought` means that a seek is in progress.
+// if the target changed just before it, or after the pointer went down. skip-state.ts defines the phases.
 
 import { useEffect, useRef, useState } from 'react'
 import type { LogView } from '../../../session/protocol/views.ts'
@@ -79,14 +78,14 @@ export function SkipButton({ view: { lines, next: forecast } }: { readonly view:
   const hasQueuedPress = useRef(false)
   const [isBusy, setBusy] = useState(false)
   const { target } = skipState
-  const phase = isBusy ? 'sought' : skipState.phase
+  const phase = isBusy ? 'seeking' : skipState.phase
   const isLongSkip = target !== undefined && phase === 'open' && target.at - now > LONG_SKIP_MICROS
-  usePresentationPause(
-    isLongSkip || (target !== undefined && phase !== 'sought' && hasProblemMomentEnded(lines, forecast, now)),
-  )
+  const isAfterProblem =
+    target !== undefined && phase !== 'seeking' && hasProblemMomentEnded(lines, forecast, now)
+  usePresentationPause(isLongSkip || isAfterProblem)
   const skipTo = (moment: Moment): void => {
     recordSkip()
-    setSkipState({ ...skipState, phase: 'sought' })
+    setSkipState({ ...skipState, phase: 'seeking' })
     setBusy(true)
     void skip(moment, forecast).finally(() => setBusy(false))
   }
@@ -100,7 +99,7 @@ export function SkipButton({ view: { lines, next: forecast } }: { readonly view:
   const waitText = formatDuration(target.labelAt - now)
   const isReached = now >= floorToTenths(target.labelAt)
   const label = name === null ? texts.skipOnly(waitText) : texts.skip(waitText, name)
-  const disabledMillis = phase === 'sought' ? null : getPhaseDurationMillis(skipState)
+  const disabledMillis = phase === 'seeking' ? null : getPhaseDurationMillis(skipState)
   const handlePress = (isKeyboard: boolean): void => {
     if (phase === 'appearing' && isKeyboard) hasQueuedPress.current = true
     if (phase === 'open' && (isKeyboard || stateAtPointerDown.current === skipState)) skipTo(target)
@@ -117,6 +116,7 @@ export function SkipButton({ view: { lines, next: forecast } }: { readonly view:
       onPointerDown={() => {
         stateAtPointerDown.current = skipState
       }}
+      // `detail` is the click count, which is 0 unless a pointer caused the click.
       onClick={({ detail }) => handlePress(detail === 0)}
     >
       {disabledMillis === null ? null : (

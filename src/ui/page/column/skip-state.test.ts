@@ -22,17 +22,17 @@ test('reaches a target at its main event, even if related events follow', () => 
 })
 
 test('ignores presses for a while after playback reaches the target', () => {
-  const following = updateSkipState(openState, { next: far, now: 10 * SECOND, actionSeq: 1 })
-  expect(following).toMatchObject({ target: far, phase: 'following', actionSeq: 1 })
-  expect(updateSkipState(following, { next: far, now: 12 * SECOND, actionSeq: 1 })).toBe(following)
-  expect([following, openState].map(getPhaseDurationMillis)).toEqual([2_500, null])
+  const passedState = updateSkipState(openState, { next: far, now: 10 * SECOND, actionSeq: 1 })
+  expect(passedState).toMatchObject({ target: far, phase: 'passed', actionSeq: 1 })
+  expect(updateSkipState(passedState, { next: far, now: 12 * SECOND, actionSeq: 1 })).toBe(passedState)
+  expect([passedState, openState].map(getPhaseDurationMillis)).toEqual([2_500, null])
   // The result is the same if the forecast of the next moment arrives later.
   const emptyState = updateSkipState(openState, { next: undefined, now: 10 * SECOND, actionSeq: 1 })
-  expect(updateSkipState(emptyState, { next: far, now: 10 * SECOND, actionSeq: 1 })).toEqual(following)
+  expect(updateSkipState(emptyState, { next: far, now: 10 * SECOND, actionSeq: 1 })).toEqual(passedState)
 })
 
-test('shows the next target right after a skip, in the entering phase', () => {
-  const seekingState: SkipState<typeof near> = { ...openState, phase: 'sought' }
+test('shows the next target right after a skip, in the replaced phase', () => {
+  const seekingState: SkipState<typeof near> = { ...openState, phase: 'seeking' }
   expect(updateSkipState(seekingState, { next: near, now: 5 * SECOND, actionSeq: 1 })).toBe(seekingState)
   // The moment after the target is not known yet.
   expect(updateSkipState(seekingState, { next: undefined, now: 10 * SECOND, actionSeq: 1 })).toBe(
@@ -40,7 +40,7 @@ test('shows the next target right after a skip, in the entering phase', () => {
   )
   expect(updateSkipState(seekingState, { next: far, now: 10 * SECOND, actionSeq: 1 })).toMatchObject({
     target: far,
-    phase: 'entering',
+    phase: 'replaced',
     actionSeq: 1,
   })
 })
@@ -54,7 +54,7 @@ test('replaces the target after a new action, or if the forecast changes', () =>
   const farState: SkipState<typeof near> = { target: far, phase: 'open', actionSeq: 1, createdAt: 0 }
   expect(updateSkipState(farState, { next: near, now: 5 * SECOND, actionSeq: 1 })).toMatchObject({
     target: near,
-    phase: 'entering',
+    phase: 'replaced',
     actionSeq: 1,
   })
   expect(updateSkipState(farState, { next: undefined, now: 5 * SECOND, actionSeq: 1 }).target).toBeUndefined()
@@ -72,7 +72,7 @@ test('stays in the appearing phase if the forecast arrives after the action', ()
 test('keeps the empty state if there is nothing to skip to', () => {
   const emptyState: SkipState<typeof near> = {
     target: undefined,
-    phase: 'entering',
+    phase: 'replaced',
     actionSeq: 1,
     createdAt: 0,
   }

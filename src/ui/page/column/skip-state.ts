@@ -8,13 +8,13 @@ export interface SkipState<Moment> {
   readonly target: Moment | undefined
   /**
    * - `appearing`: the first target after an action or a backward seek.
-   * - `entering`: the target just replaced another one, so a press may have been intended for the old target.
-   * - `following`: playback reached the old target. This lasts longer than `entering`, because the user may
+   * - `replaced`: the target just replaced another one, so a press may have been intended for the old target.
+   * - `passed`: playback reached the old target. This lasts longer than `replaced`, because the user may
    * not have noticed the change.
    * - `open`: the button accepts presses.
-   * - `sought`: the user pressed the button, and the seek is in progress.
+   * - `seeking`: the user pressed the button, and the seek is in progress.
    */
-  readonly phase: 'appearing' | 'entering' | 'following' | 'open' | 'sought'
+  readonly phase: 'appearing' | 'replaced' | 'passed' | 'open' | 'seeking'
   /** The `seq` of the latest action. A new action replaces the target immediately. */
   readonly actionSeq: number | undefined
   /** The virtual time at which the target was chosen. */
@@ -22,7 +22,7 @@ export interface SkipState<Moment> {
 }
 
 /** How long each phase lasts, in real time. */
-const PHASE_DURATION_MILLIS = { appearing: 800, entering: 1_000, following: 2_500, sought: 1_500 } as const
+const PHASE_DURATION_MILLIS = { appearing: 800, replaced: 1_000, passed: 2_500, seeking: 1_500 } as const
 
 /** Returns the duration of the current phase, or null if it has no timeout. */
 export const getPhaseDurationMillis = ({ target, phase }: SkipState<unknown>): number | null =>
@@ -46,15 +46,15 @@ export function updateSkipState<Moment extends { readonly at: number; readonly l
 ): SkipState<Moment> {
   const { target, phase } = state
   const isReached = target !== undefined && now >= floorToTenths(target.labelAt)
-  const replacement: SkipState<Moment> = { target: next, phase: 'entering', actionSeq, createdAt: now }
+  const replacement: SkipState<Moment> = { target: next, phase: 'replaced', actionSeq, createdAt: now }
   if (state.actionSeq !== actionSeq || now < state.createdAt) return { ...replacement, phase: 'appearing' }
   // The forecast arrives shortly after an action, so the target may have been unknown until now.
   if (target === undefined) {
     if (next === undefined) return state
-    return { ...replacement, phase: phase === 'appearing' || phase === 'following' ? phase : 'entering' }
+    return { ...replacement, phase: phase === 'appearing' || phase === 'passed' ? phase : 'replaced' }
   }
-  if (isReached && phase === 'sought') return next === undefined ? state : replacement
-  if (isReached) return { ...replacement, phase: 'following' }
+  if (isReached && phase === 'seeking') return next === undefined ? state : replacement
+  if (isReached) return { ...replacement, phase: 'passed' }
   if (next === undefined) return replacement
   // An earlier target appears if the forecast has changed, or if it was stale after a backward seek.
   if (next.at < target.at || next.labelAt < target.labelAt)

@@ -72,8 +72,10 @@ export function layOutTrees(
   return problems.flatMap((symptom): readonly Tree[] => {
     if (isRootCause(symptom))
       return isDrawn(symptom) ? [] : [{ ...buildNode(symptom, [], false), collapseState: null }]
+    const startsOpen = !areAllRootsDrawn(symptom) && openCount < maxOpen
+    if (startsOpen) openCount++
     // A symptom whose direct causes are all root causes has nothing to expand.
-    if ((!areAllRootsDrawn(symptom) && openCount++ < maxOpen) || symptom.causes.every(isRootCause))
+    if (startsOpen || symptom.causes.every(isRootCause))
       return [{ ...buildNode(symptom, symptom.causes, false), collapseState: null }]
     if (expandedKeys.has(getProblemKey(symptom)))
       return [{ ...buildNode(symptom, symptom.causes, true), collapseState: 'open' }]

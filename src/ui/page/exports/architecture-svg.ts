@@ -96,7 +96,10 @@ function convertToShapes(root: Element, normalizeColor: (color: string) => strin
       text.textContent = node.data.trim()
       if (style.textDecorationStyle !== 'wavy') return [text]
       // SVG has no wavy underline, which marks a stale value.
-      const d = `M${box.left - left} ${box.bottom - top}q1.5-2.4 3 0${'t3 0'.repeat(Math.floor(box.width / 3))}`
+      const halfWaveWidth = 3
+      const firstHalfWave = `q${halfWaveWidth / 2}-2.4 ${halfWaveWidth} 0`
+      const otherHalfWaves = `t${halfWaveWidth} 0`.repeat(Math.floor(box.width / halfWaveWidth))
+      const d = `M${box.left - left} ${box.bottom - top}${firstHalfWave}${otherHalfWaves}`
       return [
         text,
         createSvgElement('path', { d, fill: 'none', stroke: normalizeColor(style.textDecorationColor) }),

@@ -3,8 +3,8 @@
 
 import type { Options } from 'modern-screenshot'
 import { domToBlob, domToForeignObjectSvg } from 'modern-screenshot'
+import { useFullSizeFigure } from '../../store/mode.ts'
 import { CONTROLS_SELECTOR, figureToSvg } from './architecture-svg.ts'
-import { readFullSizeFigure } from './full-size-figure.ts'
 import { sequenceToSvg, svgToPng } from './sequence-svg.ts'
 
 export type ImageFormat = 'svg' | 'png'
@@ -76,3 +76,23 @@ const readAsDataUrl = (file: Blob): Promise<string> =>
     reader.onerror = () => reject(reader.error ?? new Error('a font cannot be read'))
     reader.readAsDataURL(file)
   })
+
+/** React Flow renders its nodes, its edges and its portals in successive effects. */
+const FRAMES_TO_RENDER = 5
+
+/**
+ * Makes the Architecture view render a full-size copy of its figure off screen, and passes it to `read`.
+ * The figure on screen may have a compact layout, which omits the arrow labels.
+ * @throws if the Architecture view is not shown
+ */
+async function readFullSizeFigure<Result>(read: (figure: Element) => Result): Promise<Result> {
+  useFullSizeFigure.setState({ isRequested: true })
+  try {
+    for (let frame = 0; frame < FRAMES_TO_RENDER; frame++) await new Promise(requestAnimationFrame)
+    const figure = document.querySelector('.architecture-copy .figure')
+    if (figure === null) throw new Error('the Architecture view is not shown')
+    return read(figure)
+  } finally {
+    useFullSizeFigure.setState({ isRequested: false })
+  }
+}

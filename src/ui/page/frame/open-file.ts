@@ -1,23 +1,19 @@
 // Replaces the session with the contents of a file: a scenario, or a saved session history that was too large
 // for a share link.
 
-import {
-  HISTORY_FILE_PREFIX,
-  MAX_FILE_BYTES,
-  MAX_FILE_MIB,
-  MAX_HISTORY_MIB,
-} from '../../../session/protocol/calls.ts'
+import { HISTORY_FILE_PREFIX, MAX_FILE_MIB, MAX_HISTORY_MIB } from '../../../session/protocol/calls.ts'
 import { getCurrentTexts } from '../../i18n/use-texts.ts'
 import { call } from '../../store/backend.ts'
 import { useMode } from '../../store/mode.ts'
 import { notifyReplayMismatch } from './replay-notice.ts'
 
+const MEBIBYTE = 2 ** 20
+
 /** Rejects if the file is too large or the backend rejects it. In that case, the session is unchanged. */
 export async function openFile(name: string, file: Blob): Promise<void> {
   const isHistory = (await file.slice(0, HISTORY_FILE_PREFIX.length).text()) === HISTORY_FILE_PREFIX
   const maxMib = isHistory ? MAX_HISTORY_MIB : MAX_FILE_MIB
-  if (file.size > (maxMib / MAX_FILE_MIB) * MAX_FILE_BYTES)
-    throw new Error(getCurrentTexts().share.tooLarge(name, maxMib))
+  if (file.size > maxMib * MEBIBYTE) throw new Error(getCurrentTexts().share.tooLarge(name, maxMib))
   const text = await file.text()
   const { replay } = await call('open', {
     scenario: 'file',

@@ -161,6 +161,7 @@ export function parsePageUrl(search: string, hash: string): PageUrlParams {
     machines: Object.keys(machines).length === 0 ? null : machines,
     position: step !== null ? { step } : at !== null ? { at } : null,
     language,
+    // `map` is an alias that existing links use.
     view: read('view', 'validView', (text) => oneOf(VIEWS)(text === 'map' ? 'application' : text)),
     present: readFlag('present'),
     embed: readFlag('embed'),
@@ -173,12 +174,16 @@ export function parsePageUrl(search: string, hash: string): PageUrlParams {
     test: readFlag('test'),
     progress: readFlag('progress') || hasProgressFragment,
     marks: readFlag('marks'),
-    shared:
-      hash.length > 1 && !hasProgressFragment && hash !== RESUME_FRAGMENT
-        ? (new URLSearchParams(hash.slice(1)).get('did') ?? hash.slice(1))
-        : null,
+    shared: hasProgressFragment ? null : parseSharedFragment(hash),
     errors,
   }
+}
+
+/** A student's result is the fragment's `did` parameter, whereas a session is the entire fragment. */
+function parseSharedFragment(hash: string): string | null {
+  const fragment = hash.slice(1)
+  if (fragment === '' || hash === RESUME_FRAGMENT) return null
+  return new URLSearchParams(fragment).get('did') ?? fragment
 }
 
 /** Returns null for a path that could escape the page's directory or refer to another server. */
@@ -188,9 +193,11 @@ function parsePath(text: string): string | null {
   return isSafe ? text.replace(/\/+$/, '') : null
 }
 
+const MAX_UINT32 = 0xffff_ffff
+
 function parseSeed(text: string): number | null {
   const seed = Number(text)
-  return /^\d{1,10}$/.test(text) && seed <= 0xffff_ffff ? seed : null
+  return /^\d{1,10}$/.test(text) && seed <= MAX_UINT32 ? seed : null
 }
 
 /** The maximum cluster size that Kubernetes supports. */

@@ -28,7 +28,9 @@ export function parsePastedLink(text: string): string | null {
   // Mail and chat clients sometimes HTML-escape a link or percent-encode the `~`.
   const link = text.trim().replaceAll('&amp;', '&').replace(/#%7E/i, '#~')
   const fragment = FRAGMENT.exec(link)
-  const [, search = ''] = [...link.slice(0, fragment?.index).matchAll(QUERY)].at(-1) ?? []
+  const textBeforeFragment = link.slice(0, fragment?.index)
+  const [, search = ''] = [...textBeforeFragment.matchAll(QUERY)].at(-1) ?? []
+  // A final period belongs to the surrounding sentence.
   const query = new URLSearchParams(search.replace(/\.$/, ''))
   for (const name of SENDER_ONLY_PARAMS) query.delete(name)
   if (fragment === null) {

@@ -77,9 +77,13 @@ async function navigateUserActions(direction: Direction): Promise<void> {
   const seekTime = findTarget()
   // An earlier press may have returned to the lesson already.
   if (isOffScript() !== wasOffScript) return
-  if (seekTime === null) return wasOffScript && !isForecastPending ? returnToLesson() : undefined
+  if (seekTime === null) {
+    if (wasOffScript && !isForecastPending) returnToLesson()
+    return
+  }
+  const lastActionAt = view.lines.findLast(isUserAction)?.at ?? 0
   expectJump('step')
-  request('seek', { at: seekTime, rest: seekTime >= (view.lines.findLast(isUserAction)?.at ?? 0) })
+  request('seek', { at: seekTime, rest: seekTime >= lastActionAt })
 }
 
 /**

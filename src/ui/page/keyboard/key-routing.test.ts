@@ -5,7 +5,7 @@ import { routeKey } from './key-routing.ts'
 
 /**
  * `line` is the state of the command line: `ready` holds the lesson's next command, and `typing` the user's
- * input. For `focus`, `over` is a dialog or menu, and `closed` is a part of one that handles all keys.
+ * input. For `focus`, `overlay` is a dialog or menu, and `overlay-input` is a part of one that handles all keys.
  */
 const defaultContext: KeyContext = { focus: 'page', isPointerFocus: true, line: 'empty', isPresenting: false }
 const route = (press: string, context: Partial<KeyContext>): KeyRoute =>
@@ -85,12 +85,12 @@ test.each<[string, KeyContext['line'], KeyRoute]>([
 
 test('dialogs, menus and text fields take priority over page shortcuts', () => {
   for (const press of ['k', ' ', 'Escape', 'Alt+k', 'ArrowLeft'])
-    expect(route(press, { focus: 'closed' }), press).toBeNull()
+    expect(route(press, { focus: 'overlay-input' }), press).toBeNull()
   for (const press of [' ', 'Enter', 'Escape', 'Alt+k', 'Control+c', 'ArrowDown'])
-    expect(route(press, { focus: 'over' }), press).toBeNull()
+    expect(route(press, { focus: 'overlay' }), press).toBeNull()
   for (const press of ['k', '7', '/', '?']) {
-    expect(route(press, { focus: 'over' }), press).toBe('type')
-    expect(route(press, { focus: 'over', line: 'none' }), press).toBeNull()
+    expect(route(press, { focus: 'overlay' }), press).toBe('type')
+    expect(route(press, { focus: 'overlay', line: 'none' }), press).toBeNull()
   }
   for (const press of ['k', ' ', '?', 'ArrowLeft', 'Home', 'Control+v'])
     expect(route(press, { focus: 'field' }), press).toBeNull()

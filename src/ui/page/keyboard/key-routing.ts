@@ -10,10 +10,10 @@ export interface KeyContext {
    * The kind of focused element.
    * - `item`: a diagram item or step marker, on which Space remains a page shortcut.
    * - `list`: an element that uses the arrow keys.
-   * - `over`: an overlay (a dialog or menu) that handles all non-printable keys.
-   * - `closed`: a part of an overlay that handles all keys, such as a text field.
+   * - `overlay`: an overlay (a dialog or menu) that handles all non-printable keys.
+   * - `overlay-input`: a part of an overlay that handles all keys, such as a text field.
    */
-  readonly focus: 'page' | 'button' | 'item' | 'list' | 'terminal' | 'field' | 'over' | 'closed'
+  readonly focus: 'page' | 'button' | 'item' | 'list' | 'terminal' | 'field' | 'overlay' | 'overlay-input'
   /** True if the element was focused by a click, in which case Space and Enter don't activate it again. */
   readonly isPointerFocus: boolean
   /**
@@ -32,15 +32,16 @@ export interface KeyContext {
 /** A page command, `type` to send the key to the terminal as text, or null to let the browser handle it. */
 export type KeyRoute = KeyCommand | 'type' | null
 
+const ASCII_PUNCTUATION = /^[!-/:-@[-`{-~]$/
 const EDITING_KEYS = new Set(['Backspace', 'Delete', 'Enter', 'ArrowLeft', 'ArrowRight', 'Home', 'End'])
 /** The `key` values for IME input and for dead keys (accents). */
 const COMPOSITION_KEYS = new Set(['Process', 'Dead'])
 
 export function routeKey(press: KeyPress, context: KeyContext): KeyRoute {
   const { focus } = context
-  if (focus === 'closed') return null
+  if (focus === 'overlay-input') return null
   const command = getKeyCommand(press, context.isPresenting)
-  if (focus === 'over')
+  if (focus === 'overlay')
     return isPrintable(press) && command !== 'blank' && context.line !== 'none' ? 'type' : null
   if (command === 'escape') return command
   if (press.altKey) return isTextInput(focus) && typesSymbol(press) ? null : command
@@ -66,7 +67,7 @@ const isTextInput = (focus: KeyContext['focus']): boolean => focus === 'field' |
  * Returns true for a symbol or a dead key. On many Mac layouts, Option is needed to type `|`, `@`, `~` and
  * brackets.
  */
-const typesSymbol = ({ key }: KeyPress): boolean => key === 'Dead' || /^[!-/:-@[-`{-~]$/.test(key)
+const typesSymbol = ({ key }: KeyPress): boolean => key === 'Dead' || ASCII_PUNCTUATION.test(key)
 
 /**
  * The terminal keeps the focus after each command, so page shortcuts must work there. They apply while the

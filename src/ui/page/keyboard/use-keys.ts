@@ -26,15 +26,11 @@ const acceptsTextInput = (target: Element): boolean =>
   (target instanceof HTMLInputElement && !NON_TEXT_INPUT_TYPES.test(target.type)) ||
   (target instanceof HTMLSelectElement && !isPointerFocus)
 
-/**
- * `over` is an overlay (a dialog or menu) that lets printable keys through to the terminal, and `closed` is a
- * part of one that handles all keys.
- */
 function classifyFocus(target: Element): KeyContext['focus'] {
   // In a menu, letters select an entry.
-  if (target.closest('[role="menu"]') !== null) return isPointerFocus ? 'over' : 'closed'
+  if (target.closest('[role="menu"]') !== null) return isPointerFocus ? 'overlay' : 'overlay-input'
   if (useMode.getState().dialog !== null || target.closest('[role="dialog"]') !== null)
-    return acceptsTextInput(target) ? 'closed' : 'over'
+    return acceptsTextInput(target) ? 'overlay-input' : 'overlay'
   if (target === findTerminalField() && target instanceof HTMLInputElement) return 'terminal'
   if (acceptsTextInput(target)) return 'field'
   if (target.closest('[data-stage-item], [data-step-mark]') !== null) return 'item'
@@ -58,8 +54,11 @@ const getKeyContext = (target: Element): KeyContext => ({
 const CONTROL_CHARACTERS: Readonly<Record<string, string>> = { Enter: ENTER, Backspace: BACKSPACE }
 
 /** Returns the text that a key types. With an IME, it has to be derived from the physical key. */
-const getKeyText = ({ key, code }: KeyboardEvent): string =>
-  CONTROL_CHARACTERS[key] ?? ([...key].length === 1 ? key : (/^Key(.)$/.exec(code)?.[1]?.toLowerCase() ?? ''))
+function getKeyText({ key, code }: KeyboardEvent): string {
+  if ([...key].length === 1) return key
+  const physicalLetter = /^Key(.)$/.exec(code)?.[1] ?? ''
+  return CONTROL_CHARACTERS[key] ?? physicalLetter.toLowerCase()
+}
 
 /**
  * Focuses the terminal, so the browser itself enters the text. That also works for accents, pasted text and
@@ -82,7 +81,7 @@ function onKeyInOverlay(event: KeyboardEvent): void {
   const { target } = event
   if (event.isComposing || !(target instanceof Element)) return
   const context = getKeyContext(target)
-  if (context.focus !== 'over' || routeKey(event, context) !== 'type') return
+  if (context.focus !== 'overlay' || routeKey(event, context) !== 'type') return
   event.preventDefault()
   event.stopPropagation()
   openDialog(null)
@@ -107,13 +106,8 @@ function onKeyDown(event: KeyboardEvent): void {
   if (event.defaultPrevented || !(target instanceof Element)) return
   const route = event.isComposing ? null : routeKey(event, getKeyContext(target))
   if (event.key === 'Tab' || event.key === 'Enter') isPointerFocus = false
-  if (
-    event.key === 'Enter' &&
-    route === null &&
-    classifyFocus(target) === 'page' &&
-    isReplay(useView.getState())
-  )
-    endReplay()
+  const isUnhandledEnter = event.key === 'Enter' && route === null && classifyFocus(target) === 'page'
+  if (isUnhandledEnter && isReplay(useView.getState())) endReplay()
   if (route === null) return
   if (route === 'type') return typeKey(event)
   event.preventDefault()
@@ -136,7 +130,7 @@ function onPaste(event: ClipboardEvent): void {
   if (!(target instanceof Element) || getTerminalLineState() === 'none' || findTerminalField() !== null)
     return
   const focus = classifyFocus(target)
-  if (focus === 'closed' || focus === 'field') return
+  if (focus === 'overlay-input' || focus === 'field') return
   const text = event.clipboardData?.getData('text') ?? ''
   if (text === '') return
   event.preventDefault()

@@ -6,6 +6,11 @@ import type { TimelineView } from '../../../session/protocol/frame.ts'
 
 export type Axis = TimelineView['axis']
 
+/** The indexes of the two times in a pair. */
+const VIRTUAL = 0
+const PLAYBACK = 1
+type TimeIndex = typeof VIRTUAL | typeof PLAYBACK
+
 /**
  * The scale of the timeline's horizontal line. `span` is the playback milliseconds that its full width
  * represents.
@@ -16,12 +21,13 @@ export interface Rail {
 }
 
 /** Converts virtual time to playback time, clamping to the ends of the axis. */
-export const toPlaybackTime = (axis: Axis, at: number): number => interpolate(axis, at, 0, 1)
+export const toPlaybackTime = (axis: Axis, at: number): number => interpolate(axis, at, VIRTUAL, PLAYBACK)
 /** Converts playback time to virtual time. */
 export const toVirtualTime = (axis: Axis, playbackMillis: number): number =>
-  Math.round(interpolate(axis, playbackMillis, 1, 0))
+  Math.round(interpolate(axis, playbackMillis, PLAYBACK, VIRTUAL))
 
-const lengthOf = (axis: Axis): number => (axis.at(-1)?.[1] ?? 0) - (axis[0]?.[1] ?? 0)
+const startMillisOf = (axis: Axis): number => axis[0]?.[PLAYBACK] ?? 0
+const lengthOf = (axis: Axis): number => (axis.at(-1)?.[PLAYBACK] ?? 0) - startMillisOf(axis)
 
 const MIN_SPAN_MILLIS = 24_000
 const GROWTH_FACTOR = 1.25
@@ -31,7 +37,7 @@ const GROWTH_FACTOR = 1.25
  * continuously would pin the cursor to its end.
  */
 export function buildRail({ axis, branches }: Pick<TimelineView, 'axis' | 'branches'>): Rail {
-  const origin = axis[0]?.[1] ?? 0
+  const origin = startMillisOf(axis)
   let length = lengthOf(axis)
   for (const { current, sharedUntil, divergedMillis } of branches)
     if (!current) length = Math.max(length, toPlaybackTime(axis, sharedUntil) - origin + divergedMillis)
@@ -42,13 +48,13 @@ export function buildRail({ axis, branches }: Pick<TimelineView, 'axis' | 'branc
 
 /** The position of a virtual time on the rail: 0 at its start, 1 at its end. The end may lie ahead of the simulated time. */
 export const timeToFraction = ({ axis, span }: Rail, at: number): number =>
-  axis.length === 0 ? 0 : (toPlaybackTime(axis, at) - (axis[0]?.[1] ?? 0)) / span
+  axis.length === 0 ? 0 : (toPlaybackTime(axis, at) - startMillisOf(axis)) / span
 
 /** Returns the virtual time at a fraction of the rail, clamped to the range that has been simulated. */
 export const fractionToTime = ({ axis, span }: Rail, fraction: number): number =>
-  toVirtualTime(axis, (axis[0]?.[1] ?? 0) + Math.min(1, Math.max(0, fraction)) * span)
+  toVirtualTime(axis, startMillisOf(axis) + Math.min(1, Math.max(0, fraction)) * span)
 
-function interpolate(axis: Axis, value: number, from: 0 | 1, to: 0 | 1): number {
+function interpolate(axis: Axis, value: number, from: TimeIndex, to: TimeIndex): number {
   const first = axis[0]
   const last = axis.at(-1)
   if (first === undefined || last === undefined) return 0

@@ -5,12 +5,13 @@ import type { StepSize } from '../../../session/protocol/page-api.ts'
 import { Button } from '../../design/controls/button.tsx'
 import { Checkbox, Field, Select } from '../../design/controls/field.tsx'
 import { Popover } from '../../design/controls/popover.tsx'
-import { useTexts } from '../../i18n/use-texts.ts'
+import { useClockFormatter } from '../../design/time-formatters.ts'
+import { useTexts, useTranslate } from '../../i18n/use-texts.ts'
+import { request } from '../../store/backend.ts'
 import { useMode } from '../../store/mode.ts'
 import { changeSettings, useSettings } from '../../store/settings.ts'
 import { useView } from '../../store/view.ts'
 import { PLAYBACK_SPEEDS, setClockMode, setSpeed } from '../keyboard/actions.ts'
-import { BranchSelect } from './branches.tsx'
 
 const allSizes: readonly StepSize[] = ['message', 'write', 'chapter', 'until-quiet']
 
@@ -134,6 +135,31 @@ function HeartbeatsToggle() {
         checked={showsHeartbeats}
         onChange={({ currentTarget }) => changeSettings({ showNoise: currentTarget.checked })}
       />
+    </Field>
+  )
+}
+
+function BranchSelect() {
+  const texts = useTexts().timeline
+  const translate = useTranslate()
+  const branches = useView((view) => view.timeline.branches)
+  const formatClock = useClockFormatter()
+  const current = branches.find((branch) => branch.current)
+  return (
+    <Field isRow title={texts.branchesHint}>
+      {texts.branches}
+      <Select
+        value={current?.id ?? ''}
+        onChange={({ currentTarget }) => request('switchBranch', currentTarget.value)}
+      >
+        {branches.map((branch) => (
+          <option key={branch.id} value={branch.id}>
+            {branch.parent === null
+              ? texts.branchMain
+              : texts.branchAt(translate(branch.label), formatClock(branch.forkedAt))}
+          </option>
+        ))}
+      </Select>
     </Field>
   )
 }

@@ -12,6 +12,8 @@ import { timeToFraction } from './axis.ts'
 
 /** Only the newest branches are drawn. The clock menu lists all of them. */
 const MAX_VISIBLE_BRANCHES = 2
+/** A branch that forks beyond this fraction of the timeline has its label on the left, where there is more space. */
+const LABEL_FLIP_FRACTION = 0.6
 
 /** Switches to a branch and seeks to its head, where the user left it. */
 export function returnToBranch(branch: string): void {
@@ -34,7 +36,7 @@ export function OtherBranches({ rail }: { readonly rail: Rail }) {
         variant="plain"
         key={id}
         className="history"
-        data-side={from > 0.6 ? 'before' : 'after'}
+        data-side={from > LABEL_FLIP_FRACTION ? 'before' : 'after'}
         title={texts.switchToBranch(name)}
         aria-label={texts.switchToBranch(name)}
         style={{

@@ -30,7 +30,8 @@ function useBars(minBarSeconds: number) {
 /** @param width the width of the rail, in pixels */
 export function TimelineRequests({ rail, width }: { readonly rail: Rail; readonly width: number }) {
   const now = useView(({ clock }) => clock.now)
-  const bars = useBars((MIN_BAR_WIDTH * rail.span) / 1_000 / Math.max(1, width))
+  const spanSeconds = rail.span / 1_000
+  const bars = useBars((MIN_BAR_WIDTH * spanSeconds) / Math.max(1, width))
   const pixelsPerRequest = Math.min(
     MAX_SERVED_HEIGHT / Math.max(1, ...bars.map(({ ok }) => ok)),
     MAX_LOST_HEIGHT / Math.max(1, ...bars.map(({ lost }) => lost)),

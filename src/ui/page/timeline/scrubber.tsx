@@ -9,11 +9,11 @@ import { useClockFormatter, useDurationFormatter } from '../../design/time-forma
 import { useTexts, useTranslate } from '../../i18n/use-texts.ts'
 import { call, request } from '../../store/backend.ts'
 import { useClockHold } from '../../store/clock-hold.ts'
-import { estimateVirtualTime, useView } from '../../store/view.ts'
+import { useDiagnosis } from '../../store/diagnosis.ts'
+import { estimateVirtualTime, isInPast, useView } from '../../store/view.ts'
 import { step } from '../keyboard/actions.ts'
 import type { Rail } from './axis.ts'
 import { buildRail, fractionToTime, timeToFraction } from './axis.ts'
-import { ForecastMarkers } from './forecast-markers.tsx'
 import { Markers, useVisibleMarkers } from './markers.tsx'
 import { OtherBranches } from './other-branches.tsx'
 import { TimelineRequests } from './requests.tsx'
@@ -26,6 +26,9 @@ const END_KEY = 'End'
 const MIN_LABEL_DISTANCE = 96
 /** The minimum distance between a marker's center and the cursor's time label, in pixels. */
 const MARKER_CLEARANCE = 12
+/** The width in pixels that is assumed until the track has been measured. */
+const DEFAULT_WIDTH = 800
+const SLIDER_MAX = 1000
 
 export function Scrubber() {
   const texts = useTexts().timeline
@@ -76,8 +79,8 @@ export function Scrubber() {
         tabIndex={0}
         aria-label={texts.timeline}
         aria-valuemin={0}
-        aria-valuemax={1000}
-        aria-valuenow={Math.round(timeToFraction(rail, now) * 1000)}
+        aria-valuemax={SLIDER_MAX}
+        aria-valuenow={Math.round(timeToFraction(rail, now) * SLIDER_MAX)}
         aria-valuetext={texts.position(formatExactTime(now, start), milestone)}
         onKeyDown={onKeyDown}
         onPointerDown={(event) => {
@@ -110,10 +113,12 @@ export function Scrubber() {
 }
 
 function useWidth(track: { readonly current: HTMLDivElement | null }): number {
-  const [width, setWidth] = useState(800)
+  const [width, setWidth] = useState(DEFAULT_WIDTH)
   useEffect(() => {
     if (track.current === null) return
-    const observer = new ResizeObserver(([entry]) => setWidth(Math.round(entry?.contentRect.width ?? 800)))
+    const observer = new ResizeObserver(([entry]) =>
+      setWidth(Math.round(entry?.contentRect.width ?? DEFAULT_WIDTH)),
+    )
     observer.observe(track.current)
     return () => observer.disconnect()
   }, [track])
@@ -219,5 +224,26 @@ function StatusLine() {
       )}
       {stopped === null || skipping !== null ? null : <span>{texts.stopped[stopped]}</span>}
     </p>
+  )
+}
+
+const MAX_FORECAST_MARKERS = 2
+
+/** The next forecast events, on the dashed end of the timeline. They are in order but not to scale. */
+function ForecastMarkers() {
+  const texts = useTexts().timeline
+  const translate = useTranslate()
+  const forecast = useDiagnosis((diagnosis) => diagnosis.forecast)
+  // When the cursor is in the past, the timeline already shows what happens next.
+  const isPast = useView(isInPast)
+  const names = [...new Set(forecast.flatMap(({ short }) => (short === null ? [] : [translate(short)])))]
+  return isPast || names.length === 0 ? null : (
+    <ol className="future" aria-label={texts.future}>
+      {names.slice(0, MAX_FORECAST_MARKERS).map((name) => (
+        <li key={name}>
+          <span title={name}>{name}</span>
+        </li>
+      ))}
+    </ol>
   )
 }

@@ -16,6 +16,6 @@ export function buildCheckStatuses(
     entry,
     violation: violations.find(({ name }) => name === entry.name) ?? null,
   }))
-  const rank = ({ violation }: CheckStatus): number => violation?.seq ?? Infinity
-  return statuses.sort((a, b) => (rank(a) === rank(b) ? 0 : rank(a) - rank(b)))
+  const rank = ({ violation }: CheckStatus): number => violation?.seq ?? Number.MAX_SAFE_INTEGER
+  return statuses.sort((a, b) => rank(a) - rank(b))
 }

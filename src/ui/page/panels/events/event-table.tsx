@@ -14,7 +14,12 @@ import { hover, select, useEmphasis, useSelection } from '../../../store/selecti
 import { useView } from '../../../store/view.ts'
 import type { RowSource, RowsSnapshot } from './row-source.ts'
 import { useVirtualScroll } from './use-virtual-scroll.ts'
-import { ROW_HEIGHT } from './windowing.ts'
+import { OVERSCAN, ROW_HEIGHT } from './windowing.ts'
+
+/** The rows that stay visible after Page Up or Page Down. */
+const PAGE_OVERLAP_ROWS = 2
+/** `aria-rowindex` starts at 1, which is the header. */
+const FIRST_ARIA_ROW_INDEX = 2
 
 interface EventTableProps {
   readonly source: RowSource
@@ -54,9 +59,8 @@ export function EventTable({ source, snapshot }: EventTableProps) {
     if (row !== undefined) select({ kind: 'event', seq: row.seq })
   }
   const onKeyDown = (event: KeyboardEvent): void => {
-    // Excludes the overscan (8 rows on each side) and keeps 2 rows of overlap.
-    const PAGE_MARGIN_ROWS = 18
-    const pageSize = Math.max(1, range.end - range.first - PAGE_MARGIN_ROWS)
+    const visibleRowCount = range.end - range.first - 2 * OVERSCAN
+    const pageSize = Math.max(1, visibleRowCount - PAGE_OVERLAP_ROWS)
     const target = {
       ArrowUp: tabStop - 1,
       ArrowDown: tabStop + 1,
@@ -141,7 +145,12 @@ function EventRow({ index, row, timing, isTabStop, timeOf, selectedObject, onAct
   const formatRoute = useParticipantsFormatter()
   if (row === undefined)
     return (
-      <tr className="events-row" data-index={index} aria-rowindex={index + 2} aria-busy="true">
+      <tr
+        className="events-row"
+        data-index={index}
+        aria-rowindex={FIRST_ARIA_ROW_INDEX + index}
+        aria-busy="true"
+      >
         <td colSpan={5}>…</td>
       </tr>
     )
@@ -158,7 +167,7 @@ function EventRow({ index, row, timing, isTabStop, timeOf, selectedObject, onAct
       data-emphasis={emphasis}
       data-ok={row.ok}
       data-related={(row.object !== null && row.object === selectedObject) || undefined}
-      aria-rowindex={index + 2}
+      aria-rowindex={FIRST_ARIA_ROW_INDEX + index}
       aria-current={timing === 'now' ? 'true' : undefined}
       onPointerEnter={() => hover({ kind: 'event', seq: row.seq })}
       onPointerLeave={() => hover(null)}

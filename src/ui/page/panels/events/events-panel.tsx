@@ -10,8 +10,13 @@ import { useView } from '../../../store/view.ts'
 import { EventTable } from './event-table.tsx'
 import { defaultFilters, isFiltered, useFilters } from './filters.ts'
 import type { RowsSnapshot } from './row-source.ts'
-import { useRows } from './use-rows.ts'
 import './events.css'
+import { useSyncExternalStore } from 'react'
+import { call } from '../../../store/backend.ts'
+import { getHistoryKey } from '../../../store/view.ts'
+import { toRowFilter } from './filters.ts'
+import type { RowSource } from './row-source.ts'
+import { createRowSource } from './row-source.ts'
 
 export function EventsPanel() {
   const { source, snapshot } = useRows()
@@ -182,4 +187,38 @@ function ErrorState({ error, onRetry }: { readonly error: string; readonly onRet
       </Button>
     </div>
   )
+}
+
+const REFRESH_MILLIS = 200
+
+/** Loads the rows that match the current filters, and refreshes them as the clock moves. */
+function useRows(): { readonly source: RowSource; readonly snapshot: RowsSnapshot } {
+  const [source] = useState(() => createRowSource((query) => call('events', query)))
+  const filters = useFilters()
+  const scope = useView(getHistoryKey)
+  const isOpened = useView(({ opened }) => opened)
+  // Future rows would reveal the answer to an open question.
+  const isQuestionOpen = useView(({ lesson }) => lesson?.phase === 'question')
+  useEffect(() => {
+    if (isOpened)
+      source.setFilter(
+        isQuestionOpen ? { ...toRowFilter(filters), future: false } : toRowFilter(filters),
+        scope,
+      )
+  }, [source, filters, scope, isOpened, isQuestionOpen])
+  useEffect(() => {
+    let timer: number | undefined
+    const unsubscribe = useView.subscribe((view, before) => {
+      if (view.frameCount === before.frameCount || timer !== undefined) return
+      timer = window.setTimeout(() => {
+        timer = undefined
+        source.refresh()
+      }, REFRESH_MILLIS)
+    })
+    return () => {
+      window.clearTimeout(timer)
+      unsubscribe()
+    }
+  }, [source])
+  return { source, snapshot: useSyncExternalStore(source.subscribe, source.getSnapshot) }
 }

@@ -3,7 +3,7 @@
 
 export const ROW_HEIGHT = 24
 /** Extra rows above and below the window, so that quick scrolling shows no gap. */
-const OVERSCAN = 8
+export const OVERSCAN = 8
 
 /**
  * The maximum number of rows in the table. Browsers can't scroll beyond about 33 million pixels (Chromium) or

@@ -44,8 +44,9 @@ export function formatLinkTarget(side: string, other: string): string {
       .map((name) => name.trim())
       .filter((name) => name !== '')
       .join(',')
-  const [left, right] = [normalize(side), normalize(other)]
-  return right === '' || right === '*' ? left || '*' : `${left || '*'}~${right}`
+  const left = normalize(side) || '*'
+  const right = normalize(other) || '*'
+  return right === '*' ? left : `${left}~${right}`
 }
 
 export interface ParameterField {

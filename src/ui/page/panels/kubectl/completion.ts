@@ -91,10 +91,8 @@ export function complete(line: string, context: CompletionContext): Completion {
     .toSorted()
   const [firstCandidate] = candidates
   if (firstCandidate === undefined) return { line, candidates }
-  const completion =
-    candidates.length === 1
-      ? `${firstCandidate}${firstCandidate.endsWith('/') ? '' : ' '}`
-      : findCommonPrefix(candidates)
+  const separator = firstCandidate.endsWith('/') ? '' : ' '
+  const completion = candidates.length === 1 ? firstCandidate + separator : findCommonPrefix(candidates)
   return { line: line.slice(0, line.length - prefix.length) + completion, candidates }
 }
 
@@ -108,7 +106,9 @@ const KUBECTL_NAMES: readonly string[] = ['kubectl', 'k']
 const stripScopeFlags = (args: readonly string[]): readonly string[] =>
   args.filter((arg, index) => {
     const isFlag = (token: string | undefined): boolean => /^(?:-n|--namespace|--context)$/.test(token ?? '')
-    return !(isFlag(args[index - 1]) || (isFlag(arg) && index < args.length - 1))
+    const isFlagValue = isFlag(args[index - 1])
+    const isFlagWithValue = isFlag(arg) && index < args.length - 1
+    return !isFlagValue && !isFlagWithValue
   })
 
 function listCandidates(

@@ -147,10 +147,9 @@ export function Prompt({ bar }: { readonly bar?: CommandBarOptions }) {
   const kinds = useKinds()
   const promptText = usePromptText()
   const isRunning = useTerminal().some(({ exitCode }) => exitCode === null)
-  const hasStartedTyping =
-    draft === ''
-      ? !SHELL_PROMPT_PATTERN.test(promptText)
-      : draft !== prefill && bar?.hasUnfilledBlank !== true
+  const isProgramReadingInput = !SHELL_PROMPT_PATTERN.test(promptText)
+  const isPrefilled = draft === prefill || bar?.hasUnfilledBlank === true
+  const hasStartedTyping = draft === '' ? isProgramReadingInput : !isPrefilled
   const isReplaying = useView(isReplay)
   const diagnosticCommand = useDiagnosis(({ hovered }) => hovered?.diagnosticCommand ?? null)
   // In the Lab's real-time mode, the clock keeps running while the user types.
@@ -232,6 +231,15 @@ export function Prompt({ bar }: { readonly bar?: CommandBarOptions }) {
     event.preventDefault()
     typeKeys(text, prefill)
   }
+  const handleCtrlC = ({ selectionStart, selectionEnd }: HTMLInputElement): void => {
+    // If any text is selected, the browser copies it instead.
+    if (selectionStart !== selectionEnd || document.getSelection()?.isCollapsed === false) return
+    if (promptText === CONTINUATION_PROMPT) {
+      setDraft('')
+      interrupt()
+    } else if (draft === '' && isRunning) interrupt()
+    else cancelDraft()
+  }
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
     // Leave composition keys to the IME. Safari sends the last one after the composition has ended, so check
     // `keyCode` too.
@@ -252,12 +260,8 @@ export function Prompt({ bar }: { readonly bar?: CommandBarOptions }) {
     } else if (event.ctrlKey && event.key === 'l') {
       event.preventDefault()
       clearTerminal()
-    } else if (event.ctrlKey && event.key === 'c' && document.getSelection()?.isCollapsed !== false) {
-      const { selectionStart, selectionEnd } = event.currentTarget
-      if (selectionStart !== selectionEnd) return
-      if (promptText === CONTINUATION_PROMPT) setDraft('')
-      if (promptText === CONTINUATION_PROMPT || (draft === '' && isRunning)) interrupt()
-      else cancelDraft()
+    } else if (event.ctrlKey && event.key === 'c') {
+      handleCtrlC(event.currentTarget)
     }
   }
   return (

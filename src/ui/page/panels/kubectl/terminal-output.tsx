@@ -6,10 +6,11 @@ import type { CommandView } from '../../../../session/protocol/views.ts'
 import { Button } from '../../../design/controls/button.tsx'
 import { isTable } from '../../../design/fit-output.ts'
 import { ScrollBox } from '../../../design/scroll-box.tsx'
-import { useRoundedDurationFormatter } from '../../../design/time-formatters.ts'
+import { useClockFormatter, useRoundedDurationFormatter } from '../../../design/time-formatters.ts'
 import { WholeWords } from '../../../design/whole-words.tsx'
 import { useTexts } from '../../../i18n/use-texts.ts'
 import { usePractice } from '../../../store/exercise.ts'
+import { openTerminal } from '../../../store/mode.ts'
 import {
   abbreviatePrompt,
   DEFAULT_PROMPT,
@@ -18,9 +19,11 @@ import {
   useTerminal,
 } from '../../../store/terminal.ts'
 import { useView } from '../../../store/view.ts'
+import { useFollowedPod } from '../../../views/architecture/followed-pod.ts'
+import { replaySlowly } from '../../../views/architecture/walkthrough/slow-replay.ts'
 import { PanelSlotsContext } from '../shared/panel-slots.ts'
-import { CommandAside } from './command-aside.tsx'
 import { CommandHint } from './command-hint.tsx'
+import { confirmsChange } from './confirms-change.ts'
 import { ErrorHelp } from './error-help.tsx'
 import type { AbortedLine } from './terminal.ts'
 import { useTerminalInput } from './terminal.ts'
@@ -51,8 +54,8 @@ export function TerminalOutput({ since = 0 }: { readonly since?: number }) {
   const entries = useEntries(since)
   const pendingLines = useTerminalInput((state) => state.pendingLines)
   // Show the keyboard help only until there is output, because the terminal is only a few lines high.
-  const showsKeyboardHelp =
-    entries.length + pendingLines.length === (usePractice() === null ? 0 : 1) && since === 0
+  const initialLineCount = usePractice() === null ? 0 : 1
+  const showsKeyboardHelp = since === 0 && entries.length + pendingLines.length === initialLineCount
   const scrollRef = useRef<HTMLDivElement>(null)
   // Scroll to the end of the latest output. Help is read from its start, where the examples are.
   useEffect(() => {
@@ -71,7 +74,7 @@ export function TerminalOutput({ since = 0 }: { readonly since?: number }) {
           'seq' in entry ? (
             <Command key={entry.seq} command={entry} isNewest={entry === entries.at(-1)} />
           ) : (
-            <AbortedEntry key={`stray ${entry.id}`} entry={entry} />
+            <AbortedEntry key={`aborted ${entry.id}`} entry={entry} />
           ),
         )}
         {pendingLines.map(({ id, line }) => (
@@ -216,5 +219,33 @@ function Output({ text, className }: { readonly text: string; readonly className
         </Button>
       )}
     </>
+  )
+}
+
+function replayCommand({ at }: CommandView): void {
+  useFollowedPod.setState({ pod: null })
+  replaySlowly(at)
+  // Move to the terminal, because rewinding removes the command and the button that was clicked.
+  openTerminal()
+}
+
+/** A command's timestamp, and a button that replays its effects in slow motion. */
+function CommandAside({ command }: { readonly command: CommandView }) {
+  const texts = useTexts().kubectl
+  const formatClock = useClockFormatter()
+  // Lessons already play their commands slowly, and large clusters (`fleet`) don't support slow motion.
+  const canReplay = useView(({ lesson, fleet }) => fleet === null && lesson?.isOffScript !== false)
+  return (
+    <span className="terminal-aside">
+      {canReplay && confirmsChange(command) ? (
+        <Button variant="plain" className="terminal-replay" onClick={() => replayCommand(command)}>
+          <svg viewBox="0 0 16 16" width="13" height="13" aria-hidden="true">
+            <path d="M2.500 2.500v4h4M2.800 6.300A5.500 5.500 0 1 1 2.600 9" />
+          </svg>
+          {texts.replaySlowly}
+        </Button>
+      ) : null}
+      <time>{formatClock(command.at)}</time>
+    </span>
   )
 }

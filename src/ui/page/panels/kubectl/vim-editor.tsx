@@ -47,10 +47,9 @@ function write(): void {
 function quit(isForced: boolean): void {
   if (activeEditor === null) return
   const { view, props } = activeEditor
-  if (
-    !isForced &&
-    stripFinalNewline(getFileText(view.state)) !== stripFinalNewline(writtenText ?? props.saved)
-  )
+  const savedText = writtenText ?? props.saved
+  const hasUnsavedChanges = stripFinalNewline(getFileText(view.state)) !== stripFinalNewline(savedText)
+  if (hasUnsavedChanges && !isForced)
     return showMessage('E37: No write since last change (add ! to override)')
   props.onClose(writtenText)
 }

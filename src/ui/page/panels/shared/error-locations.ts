@@ -1,7 +1,7 @@
 // Locates errors in a manifest. kubectl and the apiserver report either a line and column or a field path.
 
 import type { Document } from 'yaml'
-import { LineCounter, parseAllDocuments } from 'yaml'
+import { isMap, isNode, isScalar, isSeq, LineCounter, parseAllDocuments } from 'yaml'
 
 export interface TextPosition {
   /** 1-based. */
@@ -92,22 +92,10 @@ function findFieldOffset(document: Document.Parsed, segments: readonly string[])
 
 /** The offset of an entry: its key in a mapping, the element itself in a list. */
 function findKeyOffset(parent: unknown, key: string | number | undefined): number | undefined {
-  if (typeof parent !== 'object' || parent === null || !('items' in parent) || !Array.isArray(parent.items))
-    return undefined
-  const items: readonly unknown[] = parent.items
-  if (typeof key === 'number') return getStartOffset(items[key])
-  for (const item of items) {
-    if (typeof item !== 'object' || item === null || !('key' in item)) continue
-    const { key: node } = item
-    if (typeof node === 'object' && node !== null && 'value' in node && node.value === key)
-      return getStartOffset(node)
-  }
-  return undefined
+  if (isSeq(parent) && typeof key === 'number') return getStartOffset(parent.items[key])
+  if (!isMap(parent) || typeof key !== 'string') return undefined
+  const pair = parent.items.find((item) => isScalar(item.key) && item.key.value === key)
+  return getStartOffset(pair?.key)
 }
 
-function getStartOffset(node: unknown): number | undefined {
-  if (typeof node !== 'object' || node === null || !('range' in node) || !Array.isArray(node.range))
-    return undefined
-  const [start]: readonly unknown[] = node.range
-  return typeof start === 'number' ? start : undefined
-}
+const getStartOffset = (node: unknown): number | undefined => (isNode(node) ? node.range?.[0] : undefined)

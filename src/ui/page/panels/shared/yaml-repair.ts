@@ -16,6 +16,11 @@ export interface Repair {
 /** Each candidate is parsed, so a longer text would block the page. */
 const MAX_CHARACTERS = 32 * 1024
 
+const INDENT_STEP = 2
+
+/** False for a blank line or a comment. */
+const hasContent = (line: string): boolean => /^\s*[^\s#]/.test(line)
+
 const indentOf = (line: string): number => line.search(/\S|$/)
 
 function isValid(text: string): boolean {
@@ -54,9 +59,11 @@ function listRepairs(lines: readonly string[], line: number): readonly Repair[] 
     indent,
     text: lines.with(line - 1, ' '.repeat(indent) + repaired).join('\n'),
   })
-  if (!/^-|:(?: |$)/.test(content)) return [build('colon', actualIndent, content.replace(/[:：] ?/, ': '))]
-  const previous = lines.slice(0, line - 1).findLast((above) => /^\s*[^\s#]/.test(above)) ?? ''
-  const continuationIndent = previous.search(/[^\s-]|$/) + (previous.endsWith(':') ? 2 : 0)
+  const isListItemOrField = /^-|:(?: |$)/.test(content)
+  if (!isListItemOrField) return [build('colon', actualIndent, content.replace(/[:：] ?/, ': '))]
+  const previous = lines.slice(0, line - 1).findLast(hasContent) ?? ''
+  const previousKeyColumn = previous.search(/[^\s-]|$/)
+  const continuationIndent = previousKeyColumn + (previous.endsWith(':') ? INDENT_STEP : 0)
   const indents = [
     ...new Set([continuationIndent, indentOf(lines[line] ?? ''), actualIndent - 1, actualIndent + 1]),
   ]

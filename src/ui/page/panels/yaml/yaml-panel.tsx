@@ -50,8 +50,8 @@ function ManifestEditor() {
     [visibleOutcome],
   )
 
+  const isBusy = outcome !== null && outcome.output === undefined
   const run = async (kind: Outcome['kind']): Promise<void> => {
-    const isBusy = outcome !== null && outcome.output === undefined
     if (text.trim() === '' || isBusy) return
     setOutcome({ kind, name, text })
     const line = `kubectl apply ${kind === 'check' ? '--dry-run=server ' : ''}-f ${name}`
@@ -72,7 +72,7 @@ function ManifestEditor() {
         name={name}
         userFiles={userFiles}
         chapterFiles={chapterFiles}
-        isBusy={outcome !== null && outcome.output === undefined}
+        isBusy={isBusy}
         isEmpty={text.trim() === ''}
         onSelect={setSelectedName}
         onRevert={() => removeFile(name)}

@@ -4,7 +4,7 @@
 import './command-bar.css'
 import type { ReactNode } from 'react'
 import { useEffect, useId, useState } from 'react'
-import type { ChallengeView, LessonView } from '../../../../../session/protocol/views.ts'
+import type { Block, ChallengeView, Inline, LessonView } from '../../../../../session/protocol/views.ts'
 import { markSolutionRevealed } from '../../../../course/learning-path/record-progress.ts'
 import { Button } from '../../../../design/controls/button.tsx'
 import { Code } from '../../../../design/prose.tsx'
@@ -19,9 +19,8 @@ import { useView } from '../../../../store/view.ts'
 import { FileEditor, useOpenFile } from '../file-editor.tsx'
 import { useTerminalInput } from '../terminal.ts'
 import { TerminalOutput } from '../terminal-output.tsx'
-import { findExerciseGoal } from './exercise-goal.ts'
 import type { Guide } from './guide.ts'
-import { createBlank } from './guide.ts'
+import { BLANK, createBlank } from './guide.ts'
 import { GuidedLine } from './guided-line.tsx'
 import { StepOutput } from './step-output.tsx'
 import { SwitchCallout } from './switch-callout.tsx'
@@ -46,8 +45,8 @@ interface CommandBarLayoutProps {
   readonly guide?: Guide | null
   /** True if the learner is expected to run a command next. */
   readonly isAwaitingCommand?: boolean
-  /** Secondary actions, shown at the end of the goal's row. */
-  readonly links?: ReactNode
+  /** Shown at the end of the goal's row. */
+  readonly secondaryActions?: ReactNode
   /** Rendered instead of the input line. `false` hides the input line without replacing it. */
   readonly control?: ReactNode
 }
@@ -57,7 +56,7 @@ function CommandBarLayout({
   goal,
   guide = null,
   isAwaitingCommand = false,
-  links: secondaryActions,
+  secondaryActions,
   control,
 }: CommandBarLayoutProps) {
   const texts = useTexts(barTexts)
@@ -67,7 +66,7 @@ function CommandBarLayout({
   const [unfilledAttemptKey, setUnfilledAttemptKey] = useState<string | undefined>()
   const lineCount = useTerminalInput(({ history }) => history.length)
   const attemptKey = `${guide?.key} ${lineCount}`
-  const hasBlank = useTerminalInput(({ draft }) => draft.includes('_'))
+  const hasBlank = useTerminalInput(({ draft }) => draft.includes(BLANK))
   const isLesson = useView(({ lesson }) => lesson !== null)
   const goalId = useId()
   return (
@@ -165,9 +164,10 @@ function TurnBar({ lesson }: { readonly lesson: LessonView }) {
           blank: form === 'blank' ? createBlank(turn.line, turn.gap) : null,
         }
   const attemptedCommand = turn?.lastAttempt == null || form === 'switch' ? undefined : latestCommand
-  const visibleCommand =
-    attemptedCommand ??
-    (turns === 'all' || readsOutput ? (lesson.completedTurn?.command ?? latestCommand) : undefined)
+  const showsStepOutput = turns === 'all' || readsOutput
+  const stepCommand = showsStepOutput ? (lesson.completedTurn?.command ?? latestCommand) : undefined
+  const visibleCommand = attemptedCommand ?? stepCommand
+  const switchControl = nextSwitch !== undefined && <SwitchCallout key={nextSwitch.target} {...nextSwitch} />
   const shouldHighlight = attemptedCommand === undefined && phase !== 'moving'
   return (
     <CommandBarLayout
@@ -196,14 +196,8 @@ function TurnBar({ lesson }: { readonly lesson: LessonView }) {
       goal={turn === null ? null : translate(turn.instruction)}
       guide={guide}
       isAwaitingCommand={turn !== null}
-      control={
-        form !== 'switch' ? null : nextSwitch === undefined ? (
-          false
-        ) : (
-          <SwitchCallout key={nextSwitch.target} {...nextSwitch} />
-        )
-      }
-      links={
+      control={form === 'switch' ? switchControl : null}
+      secondaryActions={
         turn === null ? null : (
           <>
             {guide === null || guide.showsGhostText ? null : (
@@ -264,4 +258,21 @@ function PracticeBar() {
       goal={isOpen ? findExerciseGoal(page.blocks[language]) : null}
     />
   )
+}
+
+function asMarkdown(inline: Inline): string {
+  if (inline.kind === 'code') return `\`${inline.text}\``
+  return inline.kind === 'text' ? inline.text : ''
+}
+
+/** Shorter bold text is treated as a label, such as "Note:". */
+const MIN_GOAL_LENGTH = 12
+
+/** Returns the first bold sentence that starts a paragraph as inline Markdown, or null if there is none. */
+function findExerciseGoal(blocks: readonly Block[]): string | null {
+  const boldTexts = blocks.flatMap((block) => {
+    const first = block.kind === 'paragraph' ? block.content[0] : undefined
+    return first?.kind === 'strong' ? [first.content.map(asMarkdown).join('')] : []
+  })
+  return boldTexts.find((text) => text.length >= MIN_GOAL_LENGTH) ?? null
 }

@@ -28,7 +28,9 @@ export interface Guide {
  */
 export function createBlank(line: string, gap: string | null): Blank {
   const answer = gap ?? line.split(/[ =]/).at(-1) ?? ''
-  const tokenIndex = ` ${line} `.replaceAll('=', ' ').lastIndexOf(` ${answer.replaceAll('=', ' ')} `)
+  // With a space on both sides of every token, only whole tokens can match.
+  const padTokens = (text: string): string => ` ${text.replaceAll('=', ' ')} `
+  const tokenIndex = padTokens(line).lastIndexOf(padTokens(answer))
   const index = tokenIndex >= 0 ? tokenIndex : line.lastIndexOf(answer)
   return index < 0
     ? createBlank(line, null)

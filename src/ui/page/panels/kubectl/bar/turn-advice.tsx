@@ -2,15 +2,16 @@
 // A failed command is put back into the input with the wrong part selected, so that typing replaces that
 // part.
 
-import { useEffect } from 'react'
+import { useEffect, useState } from 'react'
 import type { TurnView } from '../../../../../session/protocol/turn-view.ts'
 import type { CommandView } from '../../../../../session/protocol/views.ts'
+import type { LocalizedText } from '../../../../../simulator/localized-text.ts'
 import { Button } from '../../../../design/controls/button.tsx'
 import { Code } from '../../../../design/prose.tsx'
 import { Sentence } from '../../../../design/sentence.tsx'
 import { joinSentences } from '../../../../i18n/text-patterns.ts'
 import { useTexts, useTranslate } from '../../../../i18n/use-texts.ts'
-import { request } from '../../../../store/backend.ts'
+import { call, request } from '../../../../store/backend.ts'
 import { DEFAULT_PROMPT } from '../../../../store/terminal.ts'
 import { findTerminalField } from '../../../../store/terminal-line.ts'
 import { useView } from '../../../../store/view.ts'
@@ -20,7 +21,6 @@ import { setDraft, useTerminalInput } from '../terminal.ts'
 import type { Blank } from './guide.ts'
 import { BLANK, fillBlank, findMismatchRange, findWrongValue } from './guide.ts'
 import { barTexts } from './texts.ts'
-import { useGoalFeedback } from './use-goal-feedback.ts'
 
 interface AdviceProps {
   readonly turn: TurnView
@@ -123,4 +123,25 @@ function useRestoredLine(failedLine: string | null, correctedLine: string): void
       if (field instanceof HTMLInputElement && field.value === failedLine) field.setSelectionRange(start, end)
     })
   }, [failedLine, correctedLine])
+}
+
+/** While the clock runs, the text changes at most this often, so that it can be read. */
+const REFRESH_MILLIS = 1_000
+
+/** Returns what the goal's check expected and found, as inline Markdown, or null if there is nothing to report. */
+function useGoalFeedback(): string | null {
+  const translate = useTranslate()
+  const [feedback, setFeedback] = useState<LocalizedText | null>(null)
+  useEffect(() => {
+    let fetchedAt: number | undefined
+    const refresh = (): void => {
+      const { now } = useView.getState().clock
+      if (now !== fetchedAt) call('goalFeedback').then(setFeedback, () => setFeedback(null))
+      fetchedAt = now
+    }
+    refresh()
+    const timer = window.setInterval(refresh, REFRESH_MILLIS)
+    return () => window.clearInterval(timer)
+  }, [])
+  return feedback === null ? null : translate(feedback)
 }
