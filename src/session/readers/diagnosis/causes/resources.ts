@@ -1,7 +1,8 @@
 // Explains why a Pod fits on no node: it requests more than is free, it requests more than any node has, or
 // another workload is using the capacity.
-import { milliValue, unitValue } from '../../../../cluster/api/formats/quantity.ts'
+
 import type { Node, Pod, PodSpec } from '../../../../cluster/api/objects.ts'
+import { podRequests } from '../../../../cluster/api/quota/pod-requests.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import type { ClusterIndex } from '../cluster.ts'
 import { isPodTerminal, isTerminating, SECOND } from '../cluster.ts'
@@ -19,14 +20,8 @@ const MEBIBYTE = 2 ** 20
 const TERMINATION_TOLERANCE_MICROS = 5 * SECOND
 
 /** Returns the Pod's request in millicores, bytes or Pod slots. */
-function getPodRequest({ view }: ClusterIndex, { metadata, spec }: Pod, resource: Resource): number {
-  if (resource === 'pods') return 1
-  const parse = resource === 'cpu' ? milliValue : unitValue
-  const initRequests = (spec.initContainers ?? []).map(({ resources }) =>
-    parse(String(resources?.requests?.[resource] ?? '0')),
-  )
-  return Math.max(view.diagram.pods.get(metadata.uid)?.requests[resource] ?? 0, ...initRequests)
-}
+const getPodRequest = (pod: Pod, resource: Resource): number =>
+  resource === 'pods' ? 1 : podRequests(pod)[resource]
 
 function getNodeCapacity(cluster: ClusterIndex, { metadata: { name } }: Node, resource: Resource) {
   const node = cluster.view.diagram.nodes.get(name)
@@ -43,7 +38,7 @@ function getNodeCapacity(cluster: ClusterIndex, { metadata: { name } }: Node, re
 }
 
 const isInsufficient = (cluster: ClusterIndex, node: Node, pod: Pod, resource: Resource): boolean =>
-  getPodRequest(cluster, pod, resource) > Math.max(0, getNodeCapacity(cluster, node, resource).free)
+  getPodRequest(pod, resource) > Math.max(0, getNodeCapacity(cluster, node, resource).free)
 
 export const fitsOnNode = (cluster: ClusterIndex, node: Node, pod: Pod): boolean =>
   !RESOURCES.some((resource) => isInsufficient(cluster, node, pod, resource))
@@ -65,7 +60,7 @@ export function diagnoseInsufficientResources(
   candidates: readonly Node[],
 ): Findings {
   return RESOURCES.flatMap((resource): Findings => {
-    const request = getPodRequest(cluster, pod, resource)
+    const request = getPodRequest(pod, resource)
     const fullNodes = availableNodes.filter((node) => isInsufficient(cluster, node, pod, resource))
     const largest = Math.max(
       ...candidates.map((node) => getNodeCapacity(cluster, node, resource).allocatable),
@@ -85,7 +80,7 @@ export function diagnoseInsufficientResources(
     const isFreeingResource = (nodePod: Pod) =>
       isTerminating(nodePod) &&
       cluster.microsSince(nodePod.metadata.deletionTimestamp) < TERMINATION_TOLERANCE_MICROS &&
-      getPodRequest(cluster, nodePod, resource) > 0
+      getPodRequest(nodePod, resource) > 0
     if (fullNodes.some(({ metadata }) => cluster.podsOn(metadata.name).some(isFreeingResource))) return []
     const args = { ...amounts, free: formatAmount(resource, free) }
     return firstNonEmpty(
@@ -133,7 +128,7 @@ function findDominantConsumers(
     .filter((nodePod) => !isPodTerminal(nodePod) && nodePod.metadata.namespace !== 'kube-system')
   const podsByWorkload = groupBy(otherPods, (otherPod) => cluster.workloadOf(otherPod))
   const sumRequests = (pods: readonly Pod[]): number =>
-    pods.reduce((total, nodePod) => total + getPodRequest(cluster, nodePod, resource), 0)
+    pods.reduce((total, nodePod) => total + getPodRequest(nodePod, resource), 0)
   const half = sumRequests(otherPods) / 2
   return [...podsByWorkload].flatMap(([workload, pods]) => {
     const hasHigherPriority = (pods[0]?.spec.priority ?? 0) > (pod.spec.priority ?? 0)
