@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { chooseIncident } from '../../../src/features/practice/shared/choose-incident.ts'
-import { EXPERIMENT, LAST_TURN, PARTS, STOPS } from '../../../src/ui/course/learning-path/path.ts'
+import { EXPERIMENT, LAST_HANDS_ON_STEP, PARTS, STOPS } from '../../../src/ui/course/learning-path/path.ts'
 import { getGoalId } from '../../../src/ui/course/learning-path/progress.ts'
 import { buildPathIndex } from './path-index.ts'
 import { readCourse } from './read-course.ts'
@@ -24,11 +24,13 @@ test.each(PARTS)('part $number takes about an hour at most, and ends with an inc
 })
 
 test('every lesson has a goal, and goal and challenge IDs are unique', () => {
-  expect(lessons.filter(({ id, goal }) => goal !== LAST_TURN && stops[id]?.goal === undefined)).toEqual([])
+  expect(
+    lessons.filter(({ id, goal }) => goal !== LAST_HANDS_ON_STEP && stops[id]?.goal === undefined),
+  ).toEqual([])
   const challengeIds = course.lessons.flatMap(({ scenario }) => scenario.challenges.map(({ id }) => id))
   const ids = [
     ...challengeIds,
-    ...lessons.filter(({ goal }) => goal === EXPERIMENT || goal === LAST_TURN).map(getGoalId),
+    ...lessons.filter(({ goal }) => goal === EXPERIMENT || goal === LAST_HANDS_ON_STEP).map(getGoalId),
   ]
   expect(new Set(ids).size).toBe(ids.length)
 })

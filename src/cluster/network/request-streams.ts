@@ -44,14 +44,14 @@ export interface ProbeServiceMessage extends Message, Pick<SendRequestsMessage, 
 }
 
 /** Instructs the client on a machine to send the stream's next request. */
-export interface ClientTurnMessage extends Message {
+export interface ClientRequestDueMessage extends Message {
   readonly type: 'client-request-due'
   readonly request: NetworkRequest
   /** The stream's ID, which is the trace sequence number (`seq`) of the command that started it. */
   readonly streamId: number
   readonly isFirst: boolean
   /**
-   * The time at which the turn was due. `sentAt` can't be used, because it is reset when a message is resent
+   * The time at which the request was due. `sentAt` can't be used, because it is reset when a message is resent
    * after a partition.
    */
   readonly due: number
@@ -90,8 +90,8 @@ export interface RequestStream {
   readonly machines: readonly string[] | null
   readonly inPods?: true
   readonly balancer: Balancer | null
-  /** The number of turns so far. */
-  turns: number
+  /** The number of requests so far. */
+  requestCount: number
 }
 
 /** The active streams, keyed by the `seq` of the command that started each one. */
@@ -142,7 +142,7 @@ function startStream(streams: RequestStreams, message: SendRequestsMessage, cont
   const intervalMicros = Math.round(1_000_000 / perSecond)
   const balancer = message.balancer === null ? null : createBalancer(message.balancer, context)
   const placement = inPods === undefined ? { machines } : { machines, inPods }
-  streams[context.cause] = { request, intervalMicros, pod, service, ...placement, balancer, turns: 0 }
+  streams[context.cause] = { request, intervalMicros, pod, service, ...placement, balancer, requestCount: 0 }
   // `isBlind` marks a balancer without health checks, such as round-robin DNS.
   if (balancer !== null && message.balancer?.isBlind !== true) scheduleHealthChecks(context.cause, context)
 }
@@ -171,7 +171,7 @@ function sendNext(
   // Subsequent requests have no cause, so that their causal chain doesn't lead back to the start of the
   // stream.
   if (!isFirst) context.cause = 0
-  if (stream.machines !== null) dispatchClientTurn(stream, stream.machines, id, context)
+  if (stream.machines !== null) dispatchClientRequest(stream, stream.machines, id, context)
   else if (!send(stream, isFirst ? 0 : id)) {
     delete streams[id]
     return
@@ -180,10 +180,10 @@ function sendNext(
   context.timer(micros(stream.intervalMicros), next)
 }
 
-/** The number of machines considered for a turn. The first reachable one takes it. */
+/** The number of machines considered for a request. The first reachable one takes it. */
 const MAX_CANDIDATE_MACHINES = 8
 
-function dispatchClientTurn(
+function dispatchClientRequest(
   stream: RequestStream,
   configuredMachines: readonly string[],
   streamId: number,
@@ -192,18 +192,18 @@ function dispatchClientTurn(
   const machines =
     configuredMachines.length > 0 ? configuredMachines : listNodeNames(context, Number.POSITIVE_INFINITY)
   const servers = Array.from({ length: Math.min(machines.length, MAX_CANDIDATE_MACHINES) }, (_, offset) =>
-    processId(`${machines[(stream.turns + offset) % machines.length]}/containerd`),
+    processId(`${machines[(stream.requestCount + offset) % machines.length]}/containerd`),
   )
-  const turn: ClientTurnMessage = {
+  const message: ClientRequestDueMessage = {
     type: 'client-request-due',
     request: stream.request,
     streamId,
-    isFirst: stream.turns === 0,
+    isFirst: stream.requestCount === 0,
     due: context.now,
     ...(stream.inPods === undefined ? {} : { inPods: stream.inPods }),
   }
-  stream.turns++
-  if (servers.length > 0) context.send(context.dial({ name: 'clients', servers }), turn)
+  stream.requestCount++
+  if (servers.length > 0) context.send(context.dial({ name: 'clients', servers }), message)
 }
 
 /**
@@ -213,11 +213,11 @@ function dispatchClientTurn(
 const MAX_TURN_DELAY = seconds(1)
 
 /**
- * Sends the request for a turn, unless the turn is stale.
+ * Sends the request that is due, unless it is stale.
  * @param send Receives the same stream ID as in `handleRequestStreamMessage`.
  */
-export function handleClientTurn(
-  { message }: Delivery<ClientTurnMessage>,
+export function handleClientRequestDue(
+  { message }: Delivery<ClientRequestDueMessage>,
   context: Context,
   send: (request: NetworkRequest, id: number) => void,
 ): void {

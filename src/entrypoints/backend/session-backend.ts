@@ -99,7 +99,7 @@ export class SessionBackend {
       })),
     next: () => this.runLessonAction((lesson) => lesson.next()),
     back: () => this.runLessonAction((lesson) => lesson.back()),
-    takeTurn: (action) => this.withLesson((lesson) => lesson.takeTurn(action)),
+    submitAttempt: (action) => this.withLesson((lesson) => lesson.submitAttempt(action)),
     challenge: (id) => this.runLessonAction((lesson) => lesson.startChallenge(id)),
     goToStep: (number) => this.runLessonAction((lesson) => lesson.goTo(number)),
     play: ({ speed, mode }) => this.runAndReturnNull(() => this.manualTarget.player.play(speed, mode)),

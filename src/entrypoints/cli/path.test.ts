@@ -10,10 +10,10 @@ import type { Exploration } from '../../features/experiments/ui/exploration.ts'
 import { createExploration, getNextMove, selectSetting } from '../../features/experiments/ui/exploration.ts'
 import { buildLessonStepText } from '../../features/lessons/model/lesson-steps.ts'
 import { attemptChallenge } from '../../features/lessons/model/testing/attempt.ts'
+import { solveHandsOnStep } from '../../features/lessons/model/testing/hands-on-steps.ts'
 import type { Learner } from '../../features/lessons/model/testing/learner.ts'
 import { openLesson } from '../../features/lessons/model/testing/learner.ts'
 import { lessonPath } from '../../features/lessons/model/testing/lesson-names.ts'
-import { solveTurn } from '../../features/lessons/model/testing/turns.ts'
 import { readExercise } from '../../features/practice/model/format/read-exercise.ts'
 import { runExercise } from '../../features/practice/model/run-exercise.ts'
 import type { ExperimentRunView } from '../../session/protocol/experiment-view.ts'
@@ -95,8 +95,9 @@ class FakeBrowser {
       )
       if (pendingQuestion !== undefined)
         lesson.answer(pendingQuestion.id, pendingQuestion.options.find(({ right }) => right)!.id)
-      else if (view.turn === null) lesson.next()
-      else expect(solveTurn(this.learner, tests), `the turn ${view.turn.id} of ${stop.id}`).toBe(true)
+      else if (view.handsOn === null) lesson.next()
+      else
+        expect(solveHandsOnStep(this.learner, tests), `the turn ${view.handsOn.id} of ${stop.id}`).toBe(true)
     }
   }
 

@@ -20,9 +20,9 @@ import { CommandBar } from '../../ui/page/panels/index.ts'
 import { useNotes } from '../../ui/page/speaker-notes/use-notes.ts'
 import { useActiveView } from '../../ui/store/active-view.ts'
 import { useExerciseSubject, useHasIncident, usePractice } from '../../ui/store/exercise.ts'
+import { useIsHandsOnEnabled } from '../../ui/store/hands-on-step.ts'
 import { useMode } from '../../ui/store/mode.ts'
 import { useSettings } from '../../ui/store/settings.ts'
-import { useIsHandsOnEnabled } from '../../ui/store/turn.ts'
 import { useIsLab } from '../../ui/store/use-is-lab.ts'
 import { useView } from '../../ui/store/view.ts'
 import { STEP_PAUSE_MILLIS } from '../../ui/views/architecture/walkthrough/navigation.ts'
@@ -163,7 +163,7 @@ function Page() {
   const barMode = useCommandBarMode()
   const hasDock = !embed && !isPracticing && barMode === null && (isLab || isExploring || isTerminalOpen)
   const hasTimeline = !isWalkthroughLayout && (isLab || (isOffScript && barMode === null))
-  const hasHandsOnSteps = useView(({ lesson }) => lesson?.turns === 'some' && !lesson.isOffScript)
+  const hasHandsOnSteps = useView(({ lesson }) => lesson?.handsOnSteps === 'some' && !lesson.isOffScript)
   const reservesSpace = useIsHandsOnEnabled() && hasHandsOnSteps && !hasDock && activeView !== 'sequence'
   const hidesMainView = dropScreen || (isPracticing && !showsExerciseDiagram && !isPostmortemVisible)
   const hidesLastCommand =

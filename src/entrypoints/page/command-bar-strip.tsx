@@ -3,21 +3,21 @@
 import { useTexts } from '../../ui/i18n/use-texts.ts'
 import { commandBar } from '../../ui/page/panels/index.ts'
 import { PanelBody } from '../../ui/page/panels/shared/panel-body.tsx'
-import { useIsHandsOnEnabled, useTurn } from '../../ui/store/turn.ts'
+import { useHandsOnStep, useIsHandsOnEnabled } from '../../ui/store/hands-on-step.ts'
 import { useView } from '../../ui/store/view.ts'
 
 /**
- * Returns how long the command bar is shown: for one hands-on step (`turn`), the whole lesson (`typed`) or a
+ * Returns how long the command bar is shown: for one hands-on step, the whole lesson (`typed`) or a
  * challenge (`task`). Returns null if it is hidden.
  */
-export function useCommandBarMode(): 'turn' | 'typed' | 'task' | null {
+export function useCommandBarMode(): 'handsOn' | 'typed' | 'task' | null {
   const isHandsOnEnabled = useIsHandsOnEnabled()
-  const hasTurn = useTurn() !== null
+  const hasHandsOnStep = useHandsOnStep() !== null
   return useView(({ lesson }) => {
     if (!isHandsOnEnabled || lesson === null) return null
     if (lesson.challenge !== null) return 'task'
     if (lesson.isOffScript) return null
-    return lesson.turns === 'all' ? 'typed' : hasTurn ? 'turn' : null
+    return lesson.handsOnSteps === 'all' ? 'typed' : hasHandsOnStep ? 'handsOn' : null
   })
 }
 

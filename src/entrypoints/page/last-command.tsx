@@ -45,7 +45,7 @@ export function LastCommand() {
   // The time at which the current step of a custom lesson started, or null outside such a lesson.
   const stepStart = useView(({ lesson }) => (lesson?.isOffScript === false ? lesson.since : null))
   const recentCommands = useTerminal().filter(({ at }) => at >= (stepStart ?? start))
-  const typedCommand = useView((view) => getActiveLesson(view)?.completedTurn?.command ?? null)
+  const typedCommand = useView((view) => getActiveLesson(view)?.completedHandsOnStep?.command ?? null)
   const commands =
     typedCommand !== null ? [typedCommand] : stepStart === null ? recentCommands.slice(-1) : recentCommands
   const view = useActiveView()
@@ -92,7 +92,7 @@ function CommandRow({ command, isOutputExplained, isCustomLesson, isOnlyCommand 
   const highlights = useView(({ lesson }) => lesson?.highlightPatterns ?? NO_HIGHLIGHTS)
   const isScripted = useView((view) => {
     const lesson = getActiveLesson(view)
-    if (lesson === null || lesson.completedTurn?.command != null) return false
+    if (lesson === null || lesson.completedHandsOnStep?.command != null) return false
     return !lesson.typedLines.includes(getFullCommandLine(command))
   })
   const renderLine = (line: string) => (

@@ -104,7 +104,7 @@ const schemas: Readonly<Record<CallName, z.ZodMiniType>> = {
   seek: z.tuple([position]),
   next: noArgs,
   back: noArgs,
-  takeTurn: z.tuple([
+  submitAttempt: z.tuple([
     z.union([
       z.strictObject({ line: boundedString(LIMITS.line), files: z.optional(filesSchema) }),
       z.strictObject({ fault: faultSpec }),

@@ -11,6 +11,7 @@ import type { CourseItem, ExerciseView } from './exercise-view.ts'
 import type { FaultSpec } from './fault-spec.ts'
 import type { FolderFiles } from './folder-files.ts'
 import type { ClockMode, Frame } from './frame.ts'
+import type { HandsOnAction } from './hands-on-view.ts'
 import type { LineHint } from './hint-view.ts'
 import type { IncidentRequest } from './incident-request.ts'
 import type { LessonDraft, RecordedLesson, RecordedSteps, StepReport } from './lesson-draft.ts'
@@ -30,7 +31,6 @@ import type { ReplayReport } from './replay-report.ts'
 import type { ScenarioSummary, ScenarioView } from './scenario.ts'
 import type { SequenceView } from './sequence-view.ts'
 import type { Snapshot } from './snapshot.ts'
-import type { TurnAction } from './turn-view.ts'
 import type { FollowOptions } from './walkthrough-view.ts'
 
 /**
@@ -166,7 +166,7 @@ export interface Calls {
    * Performs an action in the pending hands-on step and returns its output. If the goal is met, the next step
    * begins.
    */
-  takeTurn(action: TurnAction): OutputView
+  submitAttempt(action: HandsOnAction): OutputView
   /** Starts one of the lesson's challenges on a new branch. */
   challenge(id: string): null
   /** Jumps to a lesson step (1-based) and shows its text. */

@@ -6,8 +6,8 @@ import type { PodContents } from '../projections/contents-view.ts'
 import type { PodView } from '../projections/diagram-state.ts'
 import type { DecisionView } from '../projections/inspection.ts'
 import type { DetailView } from './detail-views.ts'
+import type { CompletedHandsOnStep, HandsOnView } from './hands-on-view.ts'
 import type { PacketStop } from './packet-view.ts'
-import type { CompletedTurn, TurnView } from './turn-view.ts'
 import type { MessageLabel } from './walkthrough-view.ts'
 
 /** The evidence shown below a step's text. */
@@ -238,13 +238,13 @@ export interface LessonView {
    * The pending hands-on task, in which the learner performs `action` manually. It is skipped in presentation
    * mode.
    */
-  readonly turn: TurnView | null
+  readonly handsOn: HandsOnView | null
   /** Null unless the learner's own action triggered the current step. */
-  readonly completedTurn: CompletedTurn | null
+  readonly completedHandsOnStep: CompletedHandsOnStep | null
   /** The lesson's command lines that the learner typed to reach the current step. The script ran the others. */
   readonly typedLines: readonly string[]
   /** Whether none, some or all of the lesson's steps begin with a hands-on task. */
-  readonly turns: 'none' | 'some' | 'all'
+  readonly handsOnSteps: 'none' | 'some' | 'all'
   /** Regular expressions for the lines of the last output that the step is about. */
   readonly highlightPatterns: readonly string[]
   /** True if the learner has deviated from the script. Actions in a hands-on task don't count. */

@@ -220,7 +220,7 @@ function checkReferences(scenario: Scenario): void {
         .filter((name) => name !== OPENING),
       ...expect.flatMap((expectation) => ('milestone' in expectation ? [expectation.milestone] : [])),
     ]
-    checkTurns(path, chapter)
+    checkHandsOnSteps(path, chapter)
     const unknownId = referencedIds.find((name) => !milestoneIds.has(name))
     if (unknownId !== undefined)
       throw errorAt(path, text(`there is no milestone "${unknownId}"`, `没有名为 ${unknownId} 的 milestone`))
@@ -245,7 +245,7 @@ function checkReferences(scenario: Scenario): void {
  * chapter's first operation other than a wait. With the form `'switch'`, the learner injects or heals a fault
  * instead of typing.
  */
-function checkTurns(path: string, chapter: Chapter): void {
+function checkHandsOnSteps(path: string, chapter: Chapter): void {
   const firstAction = chapter.do.find((operation) => !isWait(operation)) ?? {}
   for (const { handsOn } of [chapter, ...chapter.milestones]) {
     if (handsOn === undefined) continue

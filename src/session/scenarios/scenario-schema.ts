@@ -8,13 +8,13 @@ import { requestStreamSpec } from '../input/request-stream-spec.ts'
 import { DETAIL_VIEWS } from '../protocol/detail-views.ts'
 import { allowDeprecatedKeys } from './deprecated-keys.ts'
 import { experiment } from './experiment/experiment-schema.ts'
+import { gap, goal, handsOn, suggestedLine } from './hands-on-schema.ts'
 import { milestoneHop } from './hop-schema.ts'
 import { coursePosition, lessonTests } from './lesson-schema.ts'
 import { expectation, factPattern, operation, regularExpression } from './operation-schema.ts'
 import { reserve } from './reserve-schema.ts'
 import { duration, fault, identifier, list, name, settleDuration, text } from './scenario-values.ts'
 import { topology } from './topology-schema.ts'
-import { gap, goal, handsOn, suggestedLine } from './turn-schema.ts'
 
 /**
  * The view in which a step is shown. `map` is the former name of the Application view, which also hosts the

@@ -74,7 +74,7 @@ describe('files from 9b461a413', () => {
   ])('a lesson from %s still grades its hands-on step', async (_source, options) => {
     const { backend } = await open({ scenario: 'scale-up', ...options })
     const scaleTo = (replicas: number) => {
-      backend.call('takeTurn', [{ line: `kubectl scale deployment web --replicas=${replicas}` }])
+      backend.call('submitAttempt', [{ line: `kubectl scale deployment web --replicas=${replicas}` }])
       return backend.call('state', []).lesson?.beat
     }
     backend.call('goToStep', [2])

@@ -1,7 +1,7 @@
 // The manifests available to commands: files from the YAML editor and from the scenario's chapters.
 
 import { create } from 'zustand'
-import { getCurrentTurn } from './turn.ts'
+import { getCurrentHandsOnStep } from './hands-on-step.ts'
 import { useView } from './view.ts'
 
 interface Files {
@@ -32,6 +32,6 @@ function getChapterFiles(): Readonly<Record<string, string>> {
  * exist and the learner may have edited them.
  */
 export const getCommandFiles = (): Readonly<Record<string, string>> => ({
-  ...(getCurrentTurn() === null ? getChapterFiles() : {}),
+  ...(getCurrentHandsOnStep() === null ? getChapterFiles() : {}),
   ...useFiles.getState().userFiles,
 })

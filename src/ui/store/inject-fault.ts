@@ -5,9 +5,9 @@ import type { RequestStreamSpec } from '../../session/protocol/page-api.ts'
 import type { FaultSpec } from '../../session/protocol/views.ts'
 import { call, playAfter } from './backend.ts'
 import { getErrorMessage } from './error-message.ts'
+import { toggleFault } from './hands-on-step.ts'
 import { notify } from './notices.ts'
 import { select } from './selection.ts'
-import { toggleFault } from './turn.ts'
 
 async function runAction(action: Promise<unknown>): Promise<void> {
   // Close the inspector, so that the side column shows what the action causes.

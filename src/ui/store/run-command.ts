@@ -3,8 +3,8 @@
 import { create } from 'zustand'
 import type { OutputView } from '../../session/protocol/page-api.ts'
 import { call } from './backend.ts'
+import { getCurrentHandsOnStep, submitAttempt } from './hands-on-step.ts'
 import { expectJump } from './skipped-time.ts'
-import { getCurrentTurn, takeTurn } from './turn.ts'
 
 /** Commands that are run for their output rather than for their effect on the diagram. */
 const OUTPUT_ONLY =
@@ -17,7 +17,7 @@ export const useHasRunCommand = create<boolean>(() => false)
 
 /**
  * Rejects if the backend rejects the line. A kubectl error is a normal result with a nonzero exit code. In a
- * hands-on lesson step (a turn), a line that the learner `typed` is submitted as their attempt.
+ * hands-on lesson step, a line that the learner `typed` is submitted as their attempt.
  */
 export function runCommand(
   line: string,
@@ -25,8 +25,8 @@ export function runCommand(
   typed = false,
 ): Promise<OutputView> {
   useHasRunCommand.setState(true)
-  if (typed && getCurrentTurn() !== null)
-    return takeTurn(Object.keys(files).length === 0 ? { line } : { line, files })
+  if (typed && getCurrentHandsOnStep() !== null)
+    return submitAttempt(Object.keys(files).length === 0 ? { line } : { line, files })
   const result = call('kubectl', { line, files, follow: true, ...(typed ? { typed } : {}) })
   expectJump('command', result)
   return result

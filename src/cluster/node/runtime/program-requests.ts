@@ -15,9 +15,9 @@ import {
   sendDnsRequest,
   sendNetworkRequest,
 } from '../../network/pending-requests.ts'
-import type { ClientTurnMessage } from '../../network/request-streams.ts'
+import type { ClientRequestDueMessage } from '../../network/request-streams.ts'
 import {
-  handleClientTurn,
+  handleClientRequestDue,
   handleRequestStreamMessage,
   isRequestStreamMessage,
 } from '../../network/request-streams.ts'
@@ -99,11 +99,11 @@ export function handleProgramRequests(
   const { host } = context
   // A simulated visitor is due to send a request, either from a workload Pod (`inPods`) or from the node.
   if (delivery.type === 'client-request-due') {
-    const turn = delivery as Delivery<ClientTurnMessage>
-    const pod = turn.message.inPods === true ? findWorkloadPod(state) : ''
+    const dueRequest = delivery as Delivery<ClientRequestDueMessage>
+    const pod = dueRequest.message.inPods === true ? findWorkloadPod(state) : ''
     const client = pod === null ? null : findPodClient(state, pod, host)
     if (client === null) return true
-    handleClientTurn(turn, context, (request, stream) =>
+    handleClientRequestDue(dueRequest, context, (request, stream) =>
       sendNetworkRequest(
         programRequests.pendingRequests,
         client,

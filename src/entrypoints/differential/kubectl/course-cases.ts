@@ -62,10 +62,10 @@ function* visitLesson(name: string): Generator<Batch> {
     const challenges = lesson.scenario.challenges.filter(({ from }) =>
       chapter.milestones.some(({ id }) => id === from),
     )
-    const turnLines = chapter.milestones.flatMap(({ handsOn }) =>
+    const handsOnLines = chapter.milestones.flatMap(({ handsOn }) =>
       [handsOn?.line ?? []].flat().flatMap(extractCommands),
     )
-    yield [[...turnLines, ...extractQuotedCommands([chapter, challenges])], replay]
+    yield [[...handsOnLines, ...extractQuotedCommands([chapter, challenges])], replay]
     for (const { id } of [...chapter.milestones, ...challenges]) {
       const solution = file.tests?.solutions[id]
       if (solution === undefined) continue

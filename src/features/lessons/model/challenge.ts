@@ -15,7 +15,7 @@ import type { Session } from '../../../session/session.ts'
 import type { LocalizedText } from '../../../simulator/localized-text.ts'
 
 type ScenarioChallenge = Scenario['challenges'][number]
-/** The optional fields are absent for a `Turn` (a hands-on lesson step), which has only a goal. */
+/** The optional fields are absent for a hands-on step, which has only a goal. */
 type ChallengeSpec = Pick<ScenarioChallenge, 'id' | 'goal' | 'keep'> &
   Partial<Pick<ScenarioChallenge, 'hint' | 'line' | 'within' | 'since'>>
 

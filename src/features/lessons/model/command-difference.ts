@@ -1,6 +1,6 @@
 // Compares the command that a learner typed with the lesson's command.
 
-import type { CommandDifference } from '../../../session/protocol/turn-view.ts'
+import type { CommandDifference } from '../../../session/protocol/hands-on-view.ts'
 
 /** Splits a line into words. Quoted text counts as one word, as does a common short flag with its value. */
 const splitWords = (line: string): readonly string[] =>

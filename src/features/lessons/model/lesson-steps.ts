@@ -55,15 +55,15 @@ export function buildLessonSteps({
 export const getSingleStepChapter = (step: LessonStep | undefined): Chapter | undefined =>
   step?.chapter?.say === undefined ? undefined : step.chapter
 
-export type TurnSpec = NonNullable<Milestone['handsOn']>
+export type HandsOnSpec = NonNullable<Milestone['handsOn']>
 
-/** Returns the step's turn, if any: a hands-on exercise that the learner completes to start the step. */
-export const turnOf = (step: LessonStep | undefined): TurnSpec | undefined =>
+/** Returns what the learner must do to start the step, if it is hands-on. */
+export const handsOnStepOf = (step: LessonStep | undefined): HandsOnSpec | undefined =>
   getSingleStepChapter(step)?.handsOn ??
   step?.milestones.find(({ handsOn }) => handsOn !== undefined)?.handsOn
 
-export function classifyTurns([, ...steps]: readonly LessonStep[]): LessonView['turns'] {
-  const count = steps.filter((step) => turnOf(step) !== undefined).length
+export function classifyHandsOnSteps([, ...steps]: readonly LessonStep[]): LessonView['handsOnSteps'] {
+  const count = steps.filter((step) => handsOnStepOf(step) !== undefined).length
   return count === 0 ? 'none' : count === steps.length ? 'all' : 'some'
 }
 

@@ -1,10 +1,11 @@
 // Tracks the learner's position in a lesson: the current step and its phase. A lesson is simulated live, and
 // a step's animation (its motion) moves the session's cursor along a `MotionTimeline`. A step may start with
-// a turn, a hands-on exercise. The learner's own actions run on a separate branch, so the lesson keeps its
+// a hands-on step. The learner's own actions run on a separate branch, so the lesson keeps its
 // position.
 
 import { CommandError } from '../../../session/input/command-error.ts'
 import type { ClockView } from '../../../session/protocol/frame.ts'
+import type { CompletedHandsOnStep, HandsOnAction } from '../../../session/protocol/hands-on-view.ts'
 import type {
   LessonAction,
   LessonPosition,
@@ -12,22 +13,22 @@ import type {
   StepEvidence,
 } from '../../../session/protocol/lesson-view.ts'
 import type { OutputView } from '../../../session/protocol/page-api.ts'
-import type { CompletedTurn, TurnAction } from '../../../session/protocol/turn-view.ts'
 import { resolvePlaceholders } from '../../../session/scenarios/placeholders.ts'
 import type { Chapter, Scenario } from '../../../session/scenarios/scenario.ts'
 import { durationMicros } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
 import { Challenge } from './challenge.ts'
+import { HandsOnStep } from './hands-on-step.ts'
 import type { LessonStep } from './lesson-steps.ts'
 import {
   beginsWithAction,
   buildLessonSteps,
-  classifyTurns,
+  classifyHandsOnSteps,
   getFocusByStep,
   getSingleStepChapter,
+  handsOnStepOf,
   questionsAfter,
   resolveDetailView,
-  turnOf,
 } from './lesson-steps.ts'
 import { virtualTimeAt } from './motion.ts'
 import { findNextAction } from './next-action.ts'
@@ -36,7 +37,6 @@ import { endsWithOutput, hasCommands, resolveEvidence } from './step-evidence.ts
 import { computeStepLayout, getPodContentsBefore } from './step-layout.ts'
 import type { StepTiming } from './step-timing.ts'
 import { createStaticTiming, simulateAhead, simulateStep, simulateToStepStart } from './step-timing.ts'
-import { Turn } from './turn.ts'
 
 /** A milestone that is not reached within this much virtual time is considered unreachable. */
 const MAX_AHEAD_MICROS = 900_000_000
@@ -75,9 +75,9 @@ export class Lesson {
   private hasLeftScript = false
   private cachedView: LessonView | null = null
   challenge: Challenge | null = null
-  /** The turn that precedes the next step. Set once the lesson is waiting for the learner to take it. */
-  turn: Turn | null = null
-  private completedTurn: CompletedTurn | null = null
+  /** The hands-on step that precedes the next step. Set once the lesson is waiting for the learner to take it. */
+  handsOn: HandsOnStep | null = null
+  private completedHandsOnStep: CompletedHandsOnStep | null = null
   /** The lesson's command lines that the learner typed, by step index. */
   private readonly typedLines = new Map<number, readonly string[]>()
   /**
@@ -106,8 +106,8 @@ export class Lesson {
 
   get isOffScript(): boolean {
     if (this.hasLeftScript) return true
-    // A turn also runs on its own branch, but it is part of the lesson.
-    return this.session.branch.id !== this.scriptBranchId && this.turn?.isStarted !== true
+    // A hands-on step also runs on its own branch, but it is part of the lesson.
+    return this.session.branch.id !== this.scriptBranchId && this.handsOn?.isStarted !== true
   }
 
   // Learner actions.
@@ -115,7 +115,7 @@ export class Lesson {
   /** Handles the Continue button. Each press advances by one phase. */
   next(): void {
     if (this.isOffScript) return this.returnToScript()
-    this.endTurn()
+    this.endHandsOnStep()
     switch (this.phase) {
       case 'moving':
         return this.finishMotion()
@@ -145,7 +145,7 @@ export class Lesson {
   /** Goes back to the previous text or question without animation, and clears that question's answer. */
   back(): void {
     if (this.isOffScript) return this.returnToScript()
-    this.endTurn()
+    this.endHandsOnStep()
     const { phase, index } = this
     if (phase === 'words' || phase === 'moving') this.jumpToStep(Math.max(0, index - 1))
     const questions = questionsAfter(this.session.scenario, this.steps, this.index)
@@ -157,42 +157,43 @@ export class Lesson {
   }
 
   /**
-   * Applies the learner's action to the pending turn, and starts the next step if the action reaches the
-   * turn's goal.
-   * @throws `CommandError` if no turn is pending.
+   * Applies the learner's action to the pending hands-on step, and starts the next step if the action reaches the
+   * hands-on step's goal.
+   * @throws `CommandError` if no hands-on step is pending.
    */
-  takeTurn(action: TurnAction): OutputView {
-    const turn = this.getPendingTurn()
-    if (turn === null) throw new CommandError('NoTurn', 'no turn waits at this moment of the lesson')
+  submitAttempt(action: HandsOnAction): OutputView {
+    const handsOn = this.getPendingHandsOnStep()
+    if (handsOn === null)
+      throw new CommandError('NoHandsOnStep', 'no hands-on step waits at this moment of the lesson')
     this.cachedView = null
-    const output = turn.attempt(action)
-    if (turn.completion !== null) {
+    const output = handsOn.attempt(action)
+    if (handsOn.completion !== null) {
       this.next()
-      this.completedTurn = turn.completion
-      this.typedLines.set(this.index, [...turn.typedLines])
+      this.completedHandsOnStep = handsOn.completion
+      this.typedLines.set(this.index, [...handsOn.typedLines])
     }
     return output
   }
 
-  private getPendingTurn(): Turn | null {
+  private getPendingHandsOnStep(): HandsOnStep | null {
     const step = this.steps[this.index + 1]
-    const spec = turnOf(step)
+    const spec = handsOnStepOf(step)
     if (step === undefined || spec === undefined || this.isOffScript || !this.willStartNextStep()) return null
-    this.turn ??= new Turn(this.session, step, spec, (name, excludedHosts) =>
+    this.handsOn ??= new HandsOnStep(this.session, step, spec, (name, excludedHosts) =>
       this.resolveNames(name, excludedHosts),
     )
-    return this.turn
+    return this.handsOn
   }
 
-  /** Undoes what the learner has done in a turn. */
-  private endTurn(): void {
+  /** Undoes what the learner has done in a hands-on step. */
+  private endHandsOnStep(): void {
     const { session } = this
-    if (this.turn?.isStarted === true) {
+    if (this.handsOn?.isStarted === true) {
       session.lesson.onChange = null
       session.dropBranch(this.scriptBranchId)
       session.goTo(this.stepEndTime)
     }
-    this.turn = null
+    this.handsOn = null
     this.cachedView = null
   }
 
@@ -239,7 +240,7 @@ export class Lesson {
     const index = this.findStepIndex(milestone)
     if (index < 0 || this.session.branch.id !== this.scriptBranchId) return false
     this.hasLeftScript = false
-    this.turn = null
+    this.handsOn = null
     this.showStepEnd(index, this.session.cursor)
     return true
   }
@@ -254,9 +255,9 @@ export class Lesson {
   leaveScript(): void {
     if (!this.hasLesson || this.hasLeftScript) return
     if (this.phase === 'moving') this.finishMotion()
-    // Keep the learner's actions in the current turn, but stop grading them.
-    if (this.turn !== null) this.session.lesson.onChange = null
-    this.turn = null
+    // Keep the learner's actions in the current hands-on step, but stop grading them.
+    if (this.handsOn !== null) this.session.lesson.onChange = null
+    this.handsOn = null
     this.hasLeftScript = true
     this.cachedView = null
   }
@@ -295,8 +296,8 @@ export class Lesson {
   getPosition(): LessonPosition | null {
     if (!this.hasLesson) return null
     const { challenge } = this
-    // In a share link, actions taken during a turn are stored like any other off-script actions.
-    const isOffScript = this.isOffScript || this.turn?.isStarted === true
+    // In a share link, actions taken during a hands-on step are stored like any other off-script actions.
+    const isOffScript = this.isOffScript || this.handsOn?.isStarted === true
     return {
       beat: this.index + 1,
       over: this.phase === 'end' || this.wasFinished,
@@ -366,7 +367,8 @@ export class Lesson {
   presimulateNextStep(shouldYield: () => boolean): boolean {
     const { session, index } = this
     const next = this.steps[index + 1]
-    if (this.phase === 'moving' || this.isOffScript || this.turn?.isStarted || next === undefined) return true
+    if (this.phase === 'moving' || this.isOffScript || this.handsOn?.isStarted || next === undefined)
+      return true
     if (beginsWithAction(next) && getSingleStepChapter(next) === undefined) return true
     if (session.branch.head >= session.cursor + MAX_AHEAD_MICROS) return true
     return simulateAhead(session, next, shouldYield)
@@ -399,7 +401,7 @@ export class Lesson {
     const needsAnotherBatch = isEntireChapter && !simulateAhead(session, step, isOverBudget)
     if (needsAnotherBatch) {
       if (this.isSimulating) return
-      this.completedTurn = null
+      this.completedHandsOnStep = null
       this.index = index
       this.isSimulating = true
       this.timing = { ...createStaticTiming(session.cursor), chapterStartedAt: session.cursor + 1 }
@@ -419,7 +421,7 @@ export class Lesson {
   }
 
   private jumpToStep(index: number): void {
-    this.endTurn()
+    this.endHandsOnStep()
     this.loadStep(index)
     this.showStepEnd(index, this.stepEndTime)
   }
@@ -435,7 +437,7 @@ export class Lesson {
   }
 
   private loadStep(index: number, from = simulateToStepStart(this.session, this.steps, index)): void {
-    if (index !== this.index) this.completedTurn = null
+    if (index !== this.index) this.completedHandsOnStep = null
     this.timing = simulateStep(this.session, this.steps, index, from)
     this.isSimulating = false
     this.index = index
@@ -534,7 +536,7 @@ export class Lesson {
       readsOutput:
         evidence.kind === 'output' ||
         highlightPatterns.length > 0 ||
-        this.completedTurn?.command != null ||
+        this.completedHandsOnStep?.command != null ||
         hasCommands(this.steps[index]) ||
         (endsWithOutput(this.steps[index]) && evidence.kind !== 'conversations'),
       ...(this.isSimulating ? { isSimulating: true } : {}),
@@ -546,10 +548,10 @@ export class Lesson {
           : { id: openQuestion.id, option: this.answers.get(openQuestion.id) ?? null },
       guess: phase === 'words' ? this.getGuess() : null,
       action: this.willStartNextStep() ? this.getNextAction() : null,
-      turn: this.getPendingTurn()?.view() ?? null,
-      completedTurn: this.completedTurn,
+      handsOn: this.getPendingHandsOnStep()?.view() ?? null,
+      completedHandsOnStep: this.completedHandsOnStep,
       typedLines: [...this.typedLines].flatMap(([stepIndex, lines]) => (stepIndex <= index ? lines : [])),
-      turns: classifyTurns(this.steps),
+      handsOnSteps: classifyHandsOnSteps(this.steps),
       highlightPatterns,
       isOffScript: this.isOffScript,
       challenge: this.challenge?.view() ?? null,

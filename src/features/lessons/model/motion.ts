@@ -82,14 +82,14 @@ export interface MotionOptions {
    * True if the learner started the step with a hands-on action. Its first hop is then not labeled "earlier",
    * because it shows what the learner just typed.
    */
-  readonly hasTurn?: boolean
+  readonly hasHandsOnStep?: boolean
 }
 
 export function buildMotionTimeline(
   recording: Recording,
   span: TimeRange,
   groups: readonly EventGroup[],
-  { pace, milestones, hasTurn = false }: MotionOptions,
+  { pace, milestones, hasHandsOnStep = false }: MotionOptions,
 ): MotionTimeline {
   const { maxMillis, maxHops } = PACES[pace]
   const showsAllEffects = pace === 'outline' || pace === 'thorough'
@@ -123,7 +123,7 @@ export function buildMotionTimeline(
     addKeyframe(isProbe(group.events[0]) ? group.from - 1 : group.from)
     const duration = getHopMillis(group)
     const hop = buildHop(recording, group, milestones)
-    const isFlashback = precedesLesson && hops.length === 0 && !hasTurn
+    const isFlashback = precedesLesson && hops.length === 0 && !hasHandsOnStep
     hops.push({
       ...hop,
       ...(isFlashback ? { label: labelAsEarlier(hop.label) } : {}),

@@ -4,8 +4,8 @@ import type { NetworkModes } from '../../../cluster/network-modes.ts'
 import { faultButtonLabel, faultPhrase, faultTitle } from '../../../session/commands/fault-messages.ts'
 import { withKubectlPrefix } from '../../../session/commands/kubectl-prefix.ts'
 import { untranslated } from '../../../session/projections/phrases/phrase.ts'
+import type { FaultToggle } from '../../../session/protocol/hands-on-view.ts'
 import type { LessonAction } from '../../../session/protocol/lesson-view.ts'
-import type { FaultToggle } from '../../../session/protocol/turn-view.ts'
 import type { Operation } from '../../../session/scenarios/scenario.ts'
 import { isWait, totalWaitMicros } from '../../../session/scenarios/scenario.ts'
 import type { Session } from '../../../session/session.ts'
@@ -104,7 +104,7 @@ export function findNextAction(
 }
 
 /** Returns the consecutive `fault` and `heal` operations at the start of a step, after any initial waits. */
-export function getTurnFaultToggles(
+export function getHandsOnStepFaultToggles(
   session: Session,
   step: LessonStep,
   resolve: NameResolver,

@@ -9,7 +9,7 @@ import type { LocalizedText } from '../../../simulator/localized-text.ts'
 import type { TimeRange } from './hops.ts'
 import { findCausalGroups, findGroupsByPatterns } from './hops.ts'
 import type { LessonStep } from './lesson-steps.ts'
-import { beginsChapter, getSingleStepChapter, turnOf } from './lesson-steps.ts'
+import { beginsChapter, getSingleStepChapter, handsOnStepOf } from './lesson-steps.ts'
 import type { MotionTimeline } from './motion.ts'
 import { buildMotionTimeline } from './motion.ts'
 import { buildPacketAnimation, findPacketStop } from './packet-steps.ts'
@@ -102,7 +102,7 @@ export function simulateStep(
     buildMotionTimeline(recording, span, groups, {
       pace: step.milestones.some(({ known }) => known) ? 'known' : 'normal',
       milestones: milestoneIdsBySeq,
-      hasTurn: turnOf(step) !== undefined,
+      hasHandsOnStep: handsOnStepOf(step) !== undefined,
     })
   const end = Math.max(session.start, simulateUntilSettled(session, steps, index, until))
   return { animation, end, chapterStartedAt: null, failure }

@@ -8,12 +8,12 @@ import { selectLessonsToRun } from '../../../session/testing/sample.ts'
 import { buildLessonSteps } from '../model/lesson-steps.ts'
 import { lessonNames } from '../model/testing/lesson-names.ts'
 import { testChallenges } from './testing/challenge-tests.ts'
+import { testHandsOnSteps } from './testing/hands-on-tests.ts'
 import type { LessonRun } from './testing/lesson-run.ts'
 import { loadLessonTests, runLesson } from './testing/lesson-run.ts'
 import { LESSON_SPECIFIC_TESTS } from './testing/lesson-specific-tests.ts'
 import { testScript } from './testing/script-tests.ts'
 import { testSteps } from './testing/step-tests.ts'
-import { testTurns } from './testing/turn-tests.ts'
 
 await loadScenarios()
 
@@ -29,7 +29,7 @@ describe.each(selectLessonsToRun(lessonNames()))('%s', (name) => {
   testScript(lesson)
   testSteps(lesson)
   testChallenges(lesson)
-  testTurns(lesson)
+  testHandsOnSteps(lesson)
   LESSON_SPECIFIC_TESTS[name]?.(lesson)
 })
 

@@ -2,7 +2,7 @@
 // unsolved stop. A stop is a lesson, exercise or incident on the path. Stops are never locked.
 
 import type { LessonStop, PathStop } from './path.ts'
-import { EXPERIMENT, findStop, LAST_TURN, STOPS } from './path.ts'
+import { EXPERIMENT, findStop, LAST_HANDS_ON_STEP, STOPS } from './path.ts'
 import type { Progress } from './progress.ts'
 import { getStopState, isSolved } from './progress.ts'
 
@@ -13,15 +13,15 @@ import { getStopState, isSolved } from './progress.ts'
 export type Activity = { readonly kind: PathStop['kind']; readonly stop: PathStop } | GoalActivity
 
 interface GoalActivity {
-  /** `task` is a challenge, and `turn` is the lesson's last hands-on step. */
-  readonly kind: 'task' | 'experiment' | 'turn'
+  /** `task` is a challenge, and `handsOn` is the lesson's last hands-on step. */
+  readonly kind: 'task' | 'experiment' | 'handsOn'
   readonly stop: LessonStop
 }
 
 export const getStartActivity = (stop: PathStop): Activity => ({ kind: stop.kind, stop })
 
 export const getGoalActivity = (stop: LessonStop): GoalActivity => ({
-  kind: stop.goal === EXPERIMENT ? 'experiment' : stop.goal === LAST_TURN ? 'turn' : 'task',
+  kind: stop.goal === EXPERIMENT ? 'experiment' : stop.goal === LAST_HANDS_ON_STEP ? 'handsOn' : 'task',
   stop,
 })
 

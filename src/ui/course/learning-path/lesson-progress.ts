@@ -1,11 +1,10 @@
 // Updates progress during a lesson: the step to resume at, whether the lesson is watched, whether its goal is
-// solved, and the questions to review. A stop is an entry on the learning path, and a turn is a hands-on
-// step.
+// solved, and the questions to review. A stop is an entry on the learning path.
 
 import type { QuestionText, ScenarioView } from '../../../session/protocol/scenario.ts'
 import type { LessonView } from '../../../session/protocol/views.ts'
 import type { LessonStop } from './path.ts'
-import { findLessonStop, LAST_TURN, STOPS } from './path.ts'
+import { findLessonStop, LAST_HANDS_ON_STEP, STOPS } from './path.ts'
 import type { Progress } from './progress.ts'
 import {
   getGoalId,
@@ -40,9 +39,9 @@ export function withLessonChange(progress: Progress, change: LessonChange): Prog
   const afterVisit = withLastStop(afterChallenge, stop)
   if (lesson.isOffScript) return afterVisit
   const afterStep = withQuizAnswer(withStep(afterVisit, change), change)
-  const hasCompletedLastTurn =
-    stop.goal === LAST_TURN && lesson.step === lesson.steps && lesson.completedTurn !== null
-  return hasCompletedLastTurn ? withSolved(afterStep, stop, change.sawAnswer) : afterStep
+  const hasCompletedLastHandsOnStep =
+    stop.goal === LAST_HANDS_ON_STEP && lesson.step === lesson.steps && lesson.completedHandsOnStep !== null
+  return hasCompletedLastHandsOnStep ? withSolved(afterStep, stop, change.sawAnswer) : afterStep
 }
 
 const isRequiredChallenge = (challengeId: string): boolean =>

@@ -18,14 +18,14 @@ export const PROGRESS_PAGE_PARAMS: QueryParams = { progress: '1' }
 export function getActivityParams(activity: Activity | null): QueryParams {
   if (activity === null) return PROGRESS_PAGE_PARAMS
   const { id } = activity.stop
-  // `task` is a lesson's challenge, and `turn` is its last hands-on step.
+  // `task` is a lesson's challenge, and `handsOn` is its last hands-on step.
   switch (activity.kind) {
     case 'lesson':
       return { scenario: id }
     case 'experiment':
       return { scenario: id, experiment: '1' }
     case 'task':
-    case 'turn':
+    case 'handsOn':
       return { scenario: id, task: activity.stop.goal }
     case 'exercise':
     case 'incident':

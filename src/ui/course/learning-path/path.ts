@@ -23,7 +23,7 @@ interface StopBase {
 type StopDefinition =
   /**
    * `goal` is what the learner must complete: the ID of one of the lesson's challenges, `EXPERIMENT` or
-   * `LAST_TURN`.
+   * `LAST_HANDS_ON_STEP`.
    */
   | (StopBase & { readonly kind: 'lesson'; readonly goal: string })
   | (StopBase & { readonly kind: 'exercise' })
@@ -54,7 +54,7 @@ export interface PathPart extends PartBase {
 /** The goal of a lesson stop that the learner solves by completing the experiment. */
 export const EXPERIMENT = 'experiment'
 /** The goal of a lesson stop that the learner solves by typing the command of its last hands-on step. */
-export const LAST_TURN = 'last-turn'
+export const LAST_HANDS_ON_STEP = 'last-turn'
 
 const lesson = (id: string, goal: string, minutes: number, name: LocalizedText): StopDefinition => ({
   kind: 'lesson',
@@ -90,9 +90,9 @@ const PART_DEFINITIONS: readonly (PartBase & { readonly stops: readonly StopDefi
     coverLesson: 'why-kubernetes',
     stops: [
       lesson('why-kubernetes', 'five-copies', 9, text('Overview', '概览')),
-      lesson('first-commands', LAST_TURN, 12, toLocalizedText('kubectl')),
+      lesson('first-commands', LAST_HANDS_ON_STEP, 12, toLocalizedText('kubectl')),
       exercise('first-steps/first-page', 2, text('Run an app', '运行应用')),
-      lesson('first-yaml', LAST_TURN, 12, toLocalizedText('YAML')),
+      lesson('first-yaml', LAST_HANDS_ON_STEP, 12, toLocalizedText('YAML')),
       lesson('who-is-who', 'find-the-gap', 13, text('Architecture', '集群架构')),
       incident('nights/the-wrong-window', 3, { level: 1, number: 1 }),
     ],

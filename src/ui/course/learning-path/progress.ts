@@ -3,7 +3,7 @@
 
 import type { ProgressReport, ReviewItem } from '../../../session/protocol/page-api.ts'
 import type { IncidentId, LessonStop, PathPart, PathStop } from './path.ts'
-import { BUILT_IN_EXERCISES, EXPERIMENT, findStop, LAST_TURN, partOf, STOPS } from './path.ts'
+import { BUILT_IN_EXERCISES, EXPERIMENT, findStop, LAST_HANDS_ON_STEP, partOf, STOPS } from './path.ts'
 
 export interface LessonProgress {
   /** The ID of the step to resume at. */
@@ -56,11 +56,11 @@ export const NO_PROGRESS: Progress = {
 }
 
 /**
- * Returns the ID under which a lesson's goal is stored. `EXPERIMENT` and `LAST_TURN` aren't unique, so they
+ * Returns the ID under which a lesson's goal is stored. `EXPERIMENT` and `LAST_HANDS_ON_STEP` aren't unique, so they
  * are prefixed with the lesson's name.
  */
 export const getGoalId = ({ id, goal }: Pick<LessonStop, 'id' | 'goal'>): string =>
-  goal === EXPERIMENT || goal === LAST_TURN ? `${id}.${goal}` : goal
+  goal === EXPERIMENT || goal === LAST_HANDS_ON_STEP ? `${id}.${goal}` : goal
 
 export const exerciseIdOf = (collection: string, exercise: string): string => `${collection}/${exercise}`
 

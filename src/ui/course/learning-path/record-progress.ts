@@ -1,5 +1,5 @@
 // Records the learner's progress as the session changes. A stop is a lesson, exercise or incident on the
-// learning path, and a turn is a hands-on step in a lesson.
+// learning path.
 
 import { useMode } from '../../store/mode.ts'
 import { useView } from '../../store/view.ts'
@@ -8,13 +8,13 @@ import { withLessonChange } from './lesson-progress.ts'
 import { withLastStop } from './progress.ts'
 import { updateProgress } from './progress-store.ts'
 
-/** The IDs of the challenges and turns whose solutions have been revealed since the page loaded. */
+/** The IDs of the challenges and hands-on steps whose solutions have been revealed since the page loaded. */
 const revealedIds = new Set<string>()
 
 /**
  * Records that a solution was revealed. If the learner then solves the stop for the first time, it is listed
  * under "Try again".
- * @param id the ID of a challenge or turn
+ * @param id the ID of a challenge or hands-on step
  */
 export const markSolutionRevealed = (id: string): void => {
   revealedIds.add(id)
@@ -29,7 +29,7 @@ export function recordProgress(): void {
     if (useMode.getState().review && scenario.name !== stop?.id) return
     if (previousView.lesson === lesson && previousView.scenario === scenario) return
     const before = previousView.scenario?.name === scenario.name ? previousView.lesson : null
-    // A turn has the id of its step's milestone.
+    // A hands-on step has the ID of its milestone.
     const ids =
       lesson.challenge === null ? scenario.steps[lesson.step - 1]?.milestones : [lesson.challenge.id]
     const sawAnswer = ids?.some((id) => revealedIds.has(id)) === true

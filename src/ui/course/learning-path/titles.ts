@@ -20,8 +20,7 @@ export function useActivityTitle({ kind, stop }: Activity): string {
   const texts = useTexts(pathTexts)
   const goal = usePathIndex()?.stops[stop.id]?.goal
   const title = useStopTitle()(stop)
-  // A `turn` activity is the lesson's last hands-on step.
-  if (kind === 'turn') return texts.lastTurn
+  if (kind === 'handsOn') return texts.lastHandsOnStep
   return kind === stop.kind ? title : (goal ?? title)
 }
 

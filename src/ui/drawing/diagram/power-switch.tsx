@@ -8,10 +8,10 @@ import { classNames } from '../../design/class-names.ts'
 import { Switch } from '../../design/controls/switch.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { getErrorMessage } from '../../store/error-message.ts'
+import { toggleFault, useHandsOnStep } from '../../store/hands-on-step.ts'
 import { useMode } from '../../store/mode.ts'
 import { notify } from '../../store/notices.ts'
 import { select } from '../../store/selection.ts'
-import { toggleFault, useTurn } from '../../store/turn.ts'
 import { useIsLab } from '../../store/use-is-lab.ts'
 import type { View } from '../../store/view.ts'
 import { useView } from '../../store/view.ts'
@@ -56,7 +56,7 @@ export const waitForPowerChanges = (): Promise<void> => toggleQueue
 export function useHasSwitches(): boolean {
   const isOffScript = useView(({ lesson }) => lesson?.isOffScript === true)
   const isEditingDraft = useMode(({ draft }) => draft !== null)
-  const isPowerSwitchStep = useTurn()?.form === 'switch'
+  const isPowerSwitchStep = useHandsOnStep()?.form === 'switch'
   const isCustomLesson = useIsCustomLesson()
   return useIsLab() || isCustomLesson || isOffScript || isEditingDraft || isPowerSwitchStep
 }

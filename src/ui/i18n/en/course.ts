@@ -10,7 +10,7 @@ export const course = {
   stoppedAtStep: (step: number, steps: number) => `You stopped at step ${step} of ${steps}.`,
   stoppedAt: {
     task: 'You watched the lesson but haven’t solved its challenge.',
-    turn: 'To complete the lesson, type its last step yourself.',
+    handsOn: 'To complete the lesson, type its last step yourself.',
     experiment: 'You stopped at an experiment.',
     exercise: 'You have an unfinished exercise.',
     incident: 'You have an unresolved incident. The shop is still broken.',

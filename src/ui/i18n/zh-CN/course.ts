@@ -12,7 +12,7 @@ export const course: Texts<typeof english> = {
   stoppedAtStep: (step, steps) => `上次学到第 ${step} 步，共 ${steps} 步。`,
   stoppedAt: {
     task: '课程已学完，挑战尚未通过。',
-    turn: '课程已学完，手动输入最后一步的命令即可通过。',
+    handsOn: '课程已学完，手动输入最后一步的命令即可通过。',
     experiment: '上次学到实验环节。',
     exercise: '上次的练习尚未通过。',
     incident: '上次的故障排查尚未完成。',

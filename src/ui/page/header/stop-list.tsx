@@ -51,8 +51,8 @@ function StopNote({ stop }: { readonly stop: PathStop }) {
   )
   const { kind } = getPendingActivity(progress, stop)
   if (isSolved(progress, stop)) return <small>{texts.solved}</small>
-  // A `task` is a lesson's challenge, and a `turn` is a last step that the learner must type.
-  if (kind === 'task' || kind === 'experiment' || kind === 'turn')
+  // A `task` is a lesson's challenge, and a `handsOn` is a last step that the learner must type.
+  if (kind === 'task' || kind === 'experiment' || kind === 'handsOn')
     return <small>{texts.remaining[kind]}</small>
   return <small>{stepProgress ?? texts.minutes[kind](stop.minutes)}</small>
 }

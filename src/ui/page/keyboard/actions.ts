@@ -8,6 +8,7 @@ import { cycleView } from '../../store/active-view.ts'
 import { call, request } from '../../store/backend.ts'
 import { holdWhileCovered } from '../../store/click-guard.ts'
 import { useClockHold } from '../../store/clock-hold.ts'
+import { closeQuestion, getCurrentHandsOnStep, isGuessing } from '../../store/hands-on-step.ts'
 import { injectFault } from '../../store/inject-fault.ts'
 import { goBack, handleContinue, returnToLesson } from '../../store/lesson.ts'
 import { isImmediate } from '../../store/log-moments.ts'
@@ -17,7 +18,6 @@ import { requestCause, select, useSelection } from '../../store/selection.ts'
 import { useSettings } from '../../store/settings.ts'
 import { expectJump } from '../../store/skipped-time.ts'
 import { findTerminalField } from '../../store/terminal-line.ts'
-import { closeQuestion, getCurrentTurn, isGuessing } from '../../store/turn.ts'
 import { isInPast, useView } from '../../store/view.ts'
 import { openNotes } from '../frame/open-notes.ts'
 import { findDetourSeekTime, hasDivergedFromLesson, isUserAction } from './detour.ts'
@@ -131,7 +131,7 @@ function killSelected(): void {
   const killFault = findKillFault(target, useView.getState().diagram, useFaultCatalog.getState().faults)
   if (killFault === null) return
   const fault = { fault: killFault.entry.name, target: killFault.target }
-  if (getCurrentTurn()?.form === 'switch') void injectFault(fault)
+  if (getCurrentHandsOnStep()?.form === 'switch') void injectFault(fault)
   else request('fault', fault)
 }
 
@@ -200,7 +200,7 @@ function continueByKey(advance = handleContinue): void {
 /** The space bar can skip a question, but never the hands-on step after it. */
 function continueBySpace(): void {
   if (isGuessing()) continueByKey(closeQuestion)
-  else if (getCurrentTurn() === null) continueByKey()
+  else if (getCurrentHandsOnStep() === null) continueByKey()
   else findTerminalField()?.focus()
 }
 

@@ -26,7 +26,7 @@ export interface KeyContext {
    * True during a step in which the learner acts, or while the lesson's command line stays open for the next
    * such step.
    */
-  readonly isTurn?: boolean
+  readonly isHandsOnStep?: boolean
 }
 
 /** A page command, `type` to send the key to the terminal as text, or null to let the browser handle it. */
@@ -47,7 +47,7 @@ export function routeKey(press: KeyPress, context: KeyContext): KeyRoute {
   if (press.altKey) return isTextInput(focus) && typesSymbol(press) ? null : command
   // Presentation remotes send Page Up and Page Down, which a single-line input doesn't need.
   const isPageKey = press.key === 'PageUp' || press.key === 'PageDown'
-  if (isPageKey && context.isTurn === true) return command
+  if (isPageKey && context.isHandsOnStep === true) return command
   if (focus === 'field') return null
   if (isPageKey && context.isPresenting) return command
   if (focus === 'terminal') return routeInTerminal(press, command, context.line)

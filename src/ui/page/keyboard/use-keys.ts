@@ -3,9 +3,9 @@
 
 import { useEffect } from 'react'
 import { openMenu } from '../../drawing/diagram/context-menu/menu-state.ts'
+import { getCurrentHandsOnStep, isHandsOnEnabled } from '../../store/hands-on-step.ts'
 import { BACKSPACE, ENTER, openDialog, typeInTerminal, useMode } from '../../store/mode.ts'
 import { findTerminalField, getTerminalLineState } from '../../store/terminal-line.ts'
-import { getCurrentTurn, isHandsOnEnabled } from '../../store/turn.ts'
 import { getActiveLesson, useView } from '../../store/view.ts'
 import { endReplay, isReplay } from '../../views/architecture/walkthrough/slow-replay.ts'
 import { runKeyCommand, setBlank } from './actions.ts'
@@ -47,8 +47,9 @@ const getKeyContext = (target: Element): KeyContext => ({
   isPointerFocus,
   line: getTerminalLineState(),
   isPresenting: useMode.getState().present,
-  isTurn:
-    getCurrentTurn() !== null || (isHandsOnEnabled() && getActiveLesson(useView.getState())?.turns === 'all'),
+  isHandsOnStep:
+    getCurrentHandsOnStep() !== null ||
+    (isHandsOnEnabled() && getActiveLesson(useView.getState())?.handsOnSteps === 'all'),
 })
 
 const CONTROL_CHARACTERS: Readonly<Record<string, string>> = { Enter: ENTER, Backspace: BACKSPACE }

@@ -3,8 +3,8 @@ import { findScenario, loadScenarios } from '../../../../entrypoints/backend/bui
 import { loadAllCode } from '../../../../entrypoints/backend/lazy-code.ts'
 import { findLatestLineHint } from '../../../lab/model/hints/line-hint.ts'
 import { attemptChallenge } from '../testing/attempt.ts'
+import { attemptHandsOnStep, goToHandsOnStep } from '../testing/hands-on-steps.ts'
 import { openLesson } from '../testing/learner.ts'
-import { attemptTurn, goToTurn } from '../testing/turns.ts'
 import { explainGoal, restrictHint } from './goal-feedback.ts'
 import { formatRegex } from './pattern-text.ts'
 
@@ -21,10 +21,10 @@ await loadScenarios([
 
 const firstCommands = openLesson(findScenario('first-commands'))
 
-function typeInTurn(id: string, line: string) {
+function typeInHandsOnStep(id: string, line: string) {
   const learner = firstCommands
-  goToTurn(learner, id)
-  learner.lesson.takeTurn({ line })
+  goToHandsOnStep(learner, id)
+  learner.lesson.submitAttempt({ line })
   return learner
 }
 
@@ -38,7 +38,7 @@ test.each([
   ['three', 'kubectl scal deploy shop --replicas=3', ['kubectl scale deploy shop --replicas=3']],
   ['three', 'kubectl scal deploy shop --replicas=4', []],
 ])('in step %s, the hint for `%s` only suggests accepted commands', (id, input, suggestions) => {
-  const learner = typeInTurn(id, input)
+  const learner = typeInHandsOnStep(id, input)
   const { session } = learner
   const snapshot = () => [session.branch.id, session.branch.head, session.cursor, session.branches.size]
   const before = snapshot()
@@ -46,7 +46,7 @@ test.each([
   expect(hint?.lines.length).toBeGreaterThan(0)
   expect(restrictHint(learner, hint)?.lines.map(({ line }) => line)).toEqual(suggestions)
   expect(snapshot()).toEqual(before)
-  learner.lesson.takeTurn({ line: 'true' })
+  learner.lesson.submitAttempt({ line: 'true' })
   expect(learner.lesson.isAnimating).toBe(false)
 })
 
@@ -63,11 +63,11 @@ test.each([
 ])(
   'in step %s, `%s` is compared with the goal, and the right answer still passes',
   (id, input, expected, actual) => {
-    const learner = typeInTurn(id, `kubectl ${input}`)
+    const learner = typeInHandsOnStep(id, `kubectl ${input}`)
     const feedback = explainGoal(learner)
     expect(feedback?.en).toMatch(new RegExp(`${expected}.*Found.*${actual}`))
     expect(feedback?.['zh-CN']).toMatch(new RegExp(`${expected}.*实际.*${actual}`))
-    learner.lesson.takeTurn({ line: learner.lesson.view()?.turn?.line ?? '' })
+    learner.lesson.submitAttempt({ line: learner.lesson.view()?.handsOn?.line ?? '' })
     expect(learner.lesson.isAnimating).toBe(true)
     expect(learner.session.branches.size).toBe(1)
   },
@@ -79,21 +79,21 @@ test.each([
   ['hello', 'run hello', 'docker.io/nginx:1.29', true],
   ['hello', 'run hello', 'docker.io/library/nginx:1.28', false],
 ])('in step %s, `%s` with the qualified image %s passes after a typo: %s', (id, command, image, passes) => {
-  const { lesson } = typeInTurn(id, `kubectl ${command} --image=ngnix:1.29`)
-  lesson.takeTurn({ line: `kubectl ${command} --image=${image}` })
+  const { lesson } = typeInHandsOnStep(id, `kubectl ${command} --image=ngnix:1.29`)
+  lesson.submitAttempt({ line: `kubectl ${command} --image=${image}` })
   expect(lesson.isAnimating).toBe(passes)
 })
 
 test('the right arguments in a wrong order don’t count as the lesson’s command', () => {
-  const { lesson } = typeInTurn('namespace', 'kubectl get blog -n pods')
-  expect(lesson.view()?.turn?.lastAttempt?.wasSuggested).toBe(false)
+  const { lesson } = typeInHandsOnStep('namespace', 'kubectl get blog -n pods')
+  expect(lesson.view()?.handsOn?.lastAttempt?.wasSuggested).toBe(false)
 })
 
 test.each([
   ['namespace', 'kubectl get pods -A', true],
   ['deployed', 'kubectl create deploy shop --image=nginx:1.29 --replicas=2', false],
 ])('in step %s, the output of `%s` stays visible: %s', (id, line, isVisible) => {
-  const completion = typeInTurn(id, line).lesson.view()?.completedTurn
+  const completion = typeInHandsOnStep(id, line).lesson.view()?.completedHandsOnStep
   expect(completion).toMatchObject({ command: isVisible ? { line } : null })
 })
 
@@ -102,33 +102,37 @@ test.each([
   ['10', 'kubectl get po -o wide', /^web-.* Pending /m],
 ])('in step %s, the output of `%s` matches the lesson text after a wrong attempt', (id, line, expected) => {
   const learner = openLesson(findScenario('pod-creation'))
-  goToTurn(learner, id)
-  learner.lesson.takeTurn({ line: 'kubectl get pods' })
-  expect(learner.lesson.takeTurn({ line }).stdout).toMatch(expected)
+  goToHandsOnStep(learner, id)
+  learner.lesson.submitAttempt({ line: 'kubectl get pods' })
+  expect(learner.lesson.submitAttempt({ line }).stdout).toMatch(expected)
 })
 
 test('a diff with the wrong value isn’t reported as a failed command', () => {
   const learner = openLesson(findScenario('first-yaml'))
-  goToTurn(learner, 'compared')
+  goToHandsOnStep(learner, 'compared')
   const edit = { from: 'replicas: 2', to: 'replicas: 30' }
-  attemptTurn(learner, [{ kubectl: 'nano shop.yaml' }, { edit }, { kubectl: 'kubectl diff -f shop.yaml' }])
+  attemptHandsOnStep(learner, [
+    { kubectl: 'nano shop.yaml' },
+    { edit },
+    { kubectl: 'kubectl diff -f shop.yaml' },
+  ])
   expect(explainGoal(learner)?.en).toMatch(/from 2 to 3\. Found: \d+ lines/)
 })
 
 test('an edit of `status` gets feedback', () => {
   const learner = openLesson(findScenario('first-yaml'))
-  goToTurn(learner, 'edited')
+  goToHandsOnStep(learner, 'edited')
   const edit = { from: 'readyReplicas: 3', to: 'readyReplicas: 4' }
-  attemptTurn(learner, [{ kubectl: 'edit deploy shop' }, { edit }])
-  expect(learner.lesson.view()?.turn?.lastAttempt?.isPartialProgress).toBe(false)
+  attemptHandsOnStep(learner, [{ kubectl: 'edit deploy shop' }, { edit }])
+  expect(learner.lesson.view()?.handsOn?.lastAttempt?.isPartialProgress).toBe(false)
   expect(explainGoal(learner)?.en).toContain('`status`')
 })
 
 test('each attempt at a fill-in-the-blank command replaces the previous attempt', () => {
   const learner = openLesson(findScenario('why-kubernetes'))
-  const line = goToTurn(learner, 'three-machines').line ?? ''
+  const line = goToHandsOnStep(learner, 'three-machines').line ?? ''
   for (const value of ['5', '2']) {
-    expect(learner.lesson.takeTurn({ line: line.replace(/3$/, value) }).exitCode).toBe(0)
+    expect(learner.lesson.submitAttempt({ line: line.replace(/3$/, value) }).exitCode).toBe(0)
     expect(explainGoal(learner)?.en).toContain(`Found: \`replicas: ${value}\``)
   }
 })
@@ -184,8 +188,8 @@ test.each([
 test('set image without the right container name gets a hint that names the container', () => {
   const learner = openLesson(findScenario('rolling-update'))
   for (const argument of ['nginx:1.29', 'web=nginx:1.29', 'nginx:1.28', 'web=1.29']) {
-    goToTurn(learner, 'asked')
-    learner.lesson.takeTurn({ line: `kubectl set image deployment/web ${argument}` })
+    goToHandsOnStep(learner, 'asked')
+    learner.lesson.submitAttempt({ line: `kubectl set image deployment/web ${argument}` })
     const hint = restrictHint(learner, findLatestLineHint(learner.session, null))
     expect(hint?.text.en ?? '', argument).toContain('called nginx')
     expect(hint?.lines[0]?.line ?? hint?.partialCorrection).toContain(

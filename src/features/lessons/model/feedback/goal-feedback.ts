@@ -4,6 +4,8 @@
 import { editDistance } from '../../../../cluster/api/edit-distance.ts'
 import { hasChangedCluster } from '../../../../session/history/has-changed-cluster.ts'
 import type { CommandView } from '../../../../session/projections/diagram-state.ts'
+import type { Facts } from '../../../../session/projections/facts.ts'
+import { extractFacts } from '../../../../session/projections/facts.ts'
 import type { LineHint } from '../../../../session/protocol/hint-view.ts'
 import { isExpectationMet } from '../../../../session/scenarios/expectations.ts'
 import type { Session } from '../../../../session/session.ts'
@@ -14,7 +16,6 @@ import { dryRun } from '../dry-run.ts'
 import type { Lesson } from '../lesson.ts'
 import { NOT_YET } from './event-mismatch.ts'
 import { describeMismatch } from './mismatch.ts'
-import { describeUnchangedSelector } from './unchanged-selector.ts'
 
 interface OpenLesson {
   readonly session: Session
@@ -36,15 +37,15 @@ const lastCommand = ({ branch, length }: Session) => branch.diagram.at(length).t
 
 /** During a hands-on step, dry-runs each command that a hint suggests, and removes those that the step would reject. */
 export function restrictHint(
-  { session, lesson: { turn } }: OpenLesson,
+  { session, lesson: { handsOn } }: OpenLesson,
   hint: LineHint | null,
 ): LineHint | null {
-  if (hint === null || turn?.isStarted !== true) return hint
-  const lines = hint.lines.filter(({ line }) => turn.accepts(line))
+  if (hint === null || handsOn?.isStarted !== true) return hint
+  const lines = hint.lines.filter(({ line }) => handsOn.accepts(line))
   const quotedCommands = hint.text.en.match(/(?<=`)kubectl [^`]+(?=`)/g) ?? []
   if (
     !quotedCommands.every(
-      (command) => lines.some(({ line }) => line.startsWith(command)) || turn.accepts(command),
+      (command) => lines.some(({ line }) => line.startsWith(command)) || handsOn.accepts(command),
     )
   )
     return null
@@ -67,7 +68,7 @@ export function restrictHint(
  * action, or if all expectations are met.
  */
 export function explainGoal({ session, lesson }: OpenLesson): LocalizedText | null {
-  const pending = (lesson.challenge ?? lesson.turn?.challenge)?.getPendingGoal()
+  const pending = (lesson.challenge ?? lesson.handsOn?.challenge)?.getPendingGoal()
   if (pending == null) return null
   const { branch, length } = session
   const context = { branch, diagram: branch.diagram.at(length), chapterStartIndex: pending.startIndex }
@@ -129,4 +130,35 @@ function ranTooEarly(session: Session, challenge: Challenge, { index, startIndex
       !hasChangedCluster(recording, command.seq) && dryRun(session, retry) ? index : null,
     )
   return reachedByRetry.get(command) === index
+}
+
+/**
+ * Detects an edit to a Service's own labels that was probably meant for its selector. Both usually read
+ * `app: NAME`, and the labels come first in the editor.
+ * Returns a clause if a Service's labels have changed since the trace index `startIndex`, but its selector hasn't.
+ */
+function describeUnchangedSelector(session: Session, startIndex: number): LocalizedText | undefined {
+  const after = findLastServiceWrite(session, startIndex, session.length)
+  if (!after?.selector) return undefined
+  const before = findLastServiceWrite(session, 0, startIndex, after.object)
+  if (before?.selector !== after.selector || before.labels === after.labels) return undefined
+  return text(
+    `you changed the Service’s own labels, but \`spec.selector\`, which selects the Pods, is still \`${after.selector}\``,
+    `你修改的是 Service 自身的标签，用来选择 Pod 的 \`spec.selector\` 仍是 \`${after.selector}\``,
+  )
+}
+
+function findLastServiceWrite(
+  { branch: { recording } }: Session,
+  startIndex: number,
+  endIndex: number,
+  service?: string,
+): Facts | undefined {
+  for (let index = endIndex - 1; index >= startIndex; index--) {
+    const event = recording.event(index)
+    if (event?.type !== 'storage' || !('key' in event) || !event.key.includes('/services/specs/')) continue
+    const facts = extractFacts(event, recording.findRequest)
+    if (service === undefined || facts.object === service) return facts
+  }
+  return undefined
 }

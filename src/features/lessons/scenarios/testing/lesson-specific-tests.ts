@@ -1,13 +1,13 @@
-// Optional tests for claims that a single lesson makes, such as the durations mentioned in its text. A turn
+// Optional tests for claims that a single lesson makes, such as the durations mentioned in its text. A hands-on step
 // is a step whose action the learner performs. The outcome `open` means that a challenge has neither
 // succeeded nor failed yet.
 
 import { expect, test } from 'vitest'
 import { sampleRows } from '../../../../session/testing/sample.ts'
 import { LANGUAGES } from '../../../../simulator/localized-text.ts'
-import { buildLessonSteps, turnOf } from '../../model/lesson-steps.ts'
+import { buildLessonSteps, handsOnStepOf } from '../../model/lesson-steps.ts'
 import { attemptChallenge } from '../../model/testing/attempt.ts'
-import { goToTurn } from '../../model/testing/turns.ts'
+import { goToHandsOnStep } from '../../model/testing/hands-on-steps.ts'
 import type { LessonWalkthrough } from '../../model/testing/walkthrough.ts'
 import { estimateReadingMillis } from '../../ui/lesson/reading-time.ts'
 import type { LessonUnderTest } from './lesson-run.ts'
@@ -58,10 +58,10 @@ function testPodCreation({ scenario, getRun }: LessonUnderTest): void {
   })
 
   test('the learner has a turn at least every five steps', () => {
-    let stepsWithoutTurn = 0
+    let stepsWithoutHandsOnStep = 0
     for (const step of buildLessonSteps(scenario)) {
-      stepsWithoutTurn = turnOf(step) === undefined ? stepsWithoutTurn + 1 : 0
-      expect(stepsWithoutTurn, `step ${step.ids[0]}`).toBeLessThan(5)
+      stepsWithoutHandsOnStep = handsOnStepOf(step) === undefined ? stepsWithoutHandsOnStep + 1 : 0
+      expect(stepsWithoutHandsOnStep, `step ${step.ids[0]}`).toBeLessThan(5)
     }
   })
 
@@ -72,9 +72,9 @@ function testPodCreation({ scenario, getRun }: LessonUnderTest): void {
   ])('the turn %s shows the intermediate state that its step describes', (id, expected) => {
     const { learner } = getRun()
     for (const wrongLines of [[], ['kubectl get deployments', 'sleep 5']]) {
-      const correctLine = goToTurn(learner, id).line ?? ''
-      for (const line of [...wrongLines, correctLine]) learner.lesson.takeTurn({ line })
-      const printed = learner.lesson.view()?.completedTurn?.command?.output ?? []
+      const correctLine = goToHandsOnStep(learner, id).line ?? ''
+      for (const line of [...wrongLines, correctLine]) learner.lesson.submitAttempt({ line })
+      const printed = learner.lesson.view()?.completedHandsOnStep?.command?.output ?? []
       expect(printed.map(({ text }) => text).join('')).toMatch(expected)
     }
   })

@@ -1,21 +1,21 @@
 // Requirements for the steps of every lesson: each animates for a few seconds, highlights something in the
-// diagram, and describes it briefly. A turn is a step whose action the learner performs. A hop is one segment
+// diagram, and describes it briefly. A hands-on step is a step whose action the learner performs. A hop is one segment
 // of a step's animation, such as a message in transit.
 
 import { expect, test } from 'vitest'
 import { LANGUAGES } from '../../../../simulator/localized-text.ts'
 import { fitOutput } from '../../../../ui/design/fit-output.ts'
-import { buildLessonSteps, turnOf } from '../../model/lesson-steps.ts'
+import { buildLessonSteps, handsOnStepOf } from '../../model/lesson-steps.ts'
 import { countWords } from '../../ui/lesson/reading-time.ts'
 import type { LessonUnderTest } from './lesson-run.ts'
 
 export function testSteps({ scenario, tests, getRun }: LessonUnderTest): void {
-  const [, ...hasTurn] = buildLessonSteps(scenario).map((step) => turnOf(step) !== undefined)
+  const [, ...hasHandsOnStep] = buildLessonSteps(scenario).map((step) => handsOnStepOf(step) !== undefined)
   // A lesson in which every step is hands-on doesn't need questions, challenges or an animation in each step.
-  const isFullyHandsOn = !hasTurn.includes(false)
+  const isFullyHandsOn = !hasHandsOnStep.includes(false)
 
   test('has a turn within its first three steps', () => {
-    expect(hasTurn.slice(0, 3)).toContain(true)
+    expect(hasHandsOnStep.slice(0, 3)).toContain(true)
   })
 
   test('visits every step in order, and has between 8 and `maxSteps` steps', () => {

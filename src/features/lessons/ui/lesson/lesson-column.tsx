@@ -4,15 +4,17 @@
 
 import './lesson-column.css'
 import type { ReactNode } from 'react'
-import { lazy, Suspense, useLayoutEffect, useRef } from 'react'
+import { lazy, Suspense, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
+import { create } from 'zustand'
+import type { CommandDifference, CompletedHandsOnStep } from '../../../../session/protocol/hands-on-view.ts'
 import type { ScenarioView } from '../../../../session/protocol/scenario.ts'
-import type { CommandDifference, CompletedTurn } from '../../../../session/protocol/turn-view.ts'
 import type { LessonStepText, LessonView } from '../../../../session/protocol/views.ts'
+import type { Language } from '../../../../simulator/localized-text.ts'
 import { Card } from '../../../../ui/design/controls/card.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
 import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { joinSentences } from '../../../../ui/i18n/text-patterns.ts'
-import { useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
+import { useLanguage, useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { ReadingColumn, ReadingProse, ReadingScroll } from '../../../../ui/page/column/reading-column.tsx'
 import { SaveFigure } from '../../../../ui/page/exports/save-figure.tsx'
 import { useActiveView } from '../../../../ui/store/active-view.ts'
@@ -23,7 +25,6 @@ import { LessonControls } from './lesson-controls.tsx'
 import { LessonProgress } from './progress.tsx'
 import { Guess, Question } from './question.tsx'
 import { stepNumber } from './step-number.ts'
-import { StepProse } from './step-prose.tsx'
 import { useReadingPause } from './use-reading-pause.ts'
 
 // Lazy, because no step is animated before the simulation has loaded.
@@ -43,8 +44,8 @@ export function LessonColumn({ lesson }: { readonly lesson: LessonView }) {
     <ReadingColumn data-phase={lesson.phase}>
       <LessonProgress scenario={scenario} lesson={lesson} />
       <ReadingScroll ref={scroller}>
-        {lesson.completedTurn === null || lesson.question !== null ? null : (
-          <TurnNotice completedTurn={lesson.completedTurn} />
+        {lesson.completedHandsOnStep === null || lesson.question !== null ? null : (
+          <HandsOnNotice completedHandsOnStep={lesson.completedHandsOnStep} />
         )}
         <StepBody scenario={scenario} lesson={lesson} step={step} />
         {lesson.phase === 'moving' ? (
@@ -59,10 +60,10 @@ export function LessonColumn({ lesson }: { readonly lesson: LessonView }) {
 }
 
 /** Explains how the lesson's cluster differs from the result of the learner's actions. */
-function TurnNotice({
-  completedTurn: { suggestedLine, difference, hadUnrelatedChanges },
+function HandsOnNotice({
+  completedHandsOnStep: { suggestedLine, difference, hadUnrelatedChanges },
 }: {
-  readonly completedTurn: CompletedTurn
+  readonly completedHandsOnStep: CompletedHandsOnStep
 }) {
   const texts = useTexts().lesson
   const describeDifference = ({ typed, lesson }: CommandDifference): string => {
@@ -190,4 +191,28 @@ function Evidence({ lesson, step }: Omit<BodyProps, 'scenario'>) {
       )}
     </>
   )
+}
+
+const useExplainers = create<Partial<Record<Language, (source: string) => ReactNode>>>(() => ({}))
+
+async function loadExplainer(language: Language): Promise<void> {
+  const { loadTermRenderer } = await import('../../../../ui/course/topics/explained-prose.tsx')
+  useExplainers.setState({ [language]: await loadTermRenderer(language) })
+}
+
+/**
+ * Renders a step's text. Terms get inline explanations once the simulation is running and the explanations
+ * have loaded. Until then, or if loading fails, the text is rendered without them.
+ */
+function StepProse({ source }: { readonly source: string }): ReactNode {
+  const language = useLanguage()
+  const explain = useExplainers((explainers) => explainers[language])
+  // The first frame of the first step may be precomputed, so it doesn't prove that the simulation is running.
+  const hasStarted = useView(({ frameCount, lesson }) => frameCount > 1 || lesson?.step !== 1)
+  const shouldLoad = hasStarted && explain === undefined
+  useEffect(() => {
+    // Ignore errors, because the next step retries.
+    if (shouldLoad) loadExplainer(language).catch(() => {})
+  }, [shouldLoad, language])
+  return useMemo(() => explain?.(source) ?? <Prose source={source} />, [explain, source])
 }

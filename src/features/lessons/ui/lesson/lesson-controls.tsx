@@ -12,6 +12,12 @@ import {
   SecondaryActions,
 } from '../../../../ui/page/column/reading-column.tsx'
 import {
+  closeQuestion,
+  useHandsOnStep,
+  useIsGuessing,
+  useIsHandsOnEnabled,
+} from '../../../../ui/store/hands-on-step.ts'
+import {
   goBack,
   handleContinue,
   setAutoplay,
@@ -20,13 +26,12 @@ import {
 } from '../../../../ui/store/lesson.ts'
 import { closeTerminal, useMode } from '../../../../ui/store/mode.ts'
 import { getTerminalLineState } from '../../../../ui/store/terminal-line.ts'
-import { closeQuestion, useIsGuessing, useIsHandsOnEnabled, useTurn } from '../../../../ui/store/turn.ts'
 
 export function LessonControls({ lesson }: { readonly lesson: LessonView }) {
   const texts = useTexts().lesson
   const isAutoplayOn = useAutoplay((state) => state.isEnabled)
   const isBusy = usePendingAdvances((count) => count > 0)
-  const turn = useTurn()
+  const handsOn = useHandsOnStep()
   const hasMenu = useMode(({ present, embed }) => !present && !embed)
   const isGuessing = useIsGuessing()
   // Until the learner has answered, the options are the primary action.
@@ -43,7 +48,7 @@ export function LessonControls({ lesson }: { readonly lesson: LessonView }) {
        * When it is the learner's turn to act, the primary button is rendered next to the instructions
        * instead.
        */}
-      {turn === null ? (
+      {handsOn === null ? (
         <ContinueButton
           data-phase={lesson.phase}
           aria-busy={isBusy}

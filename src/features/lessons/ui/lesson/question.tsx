@@ -12,8 +12,8 @@ import { WholeWords } from '../../../../ui/design/whole-words.tsx'
 import { useLanguage, useTexts, useTranslate } from '../../../../ui/i18n/use-texts.ts'
 import { call } from '../../../../ui/store/backend.ts'
 import { getErrorMessage } from '../../../../ui/store/error-message.ts'
+import { closeQuestion, reopenQuestion, useHandsOnStep } from '../../../../ui/store/hands-on-step.ts'
 import { useMode } from '../../../../ui/store/mode.ts'
-import { closeQuestion, reopenQuestion, useTurn } from '../../../../ui/store/turn.ts'
 
 interface QuestionProps {
   readonly question: QuestionText
@@ -26,14 +26,14 @@ interface QuestionProps {
 export function Question({ question, option, isOpen }: QuestionProps) {
   const texts = useTexts().lesson
   const translate = useTranslate()
-  const hasTurn = useTurn() !== null
+  const hasHandsOnStep = useHandsOnStep() !== null
   const [error, setError] = useState<string | null>(null)
   const choose = (optionId: string): void => {
     call('answer', { question: question.id, option: optionId }).then(closeQuestion, (reason: unknown) =>
       setError(getErrorMessage(reason)),
     )
   }
-  if (isOpen && hasTurn) return <PendingGuess question={question} option={option} />
+  if (isOpen && hasHandsOnStep) return <PendingGuess question={question} option={option} />
   return (
     <section className="lesson-question" aria-label={texts.guess}>
       <p className="lesson-kicker">{texts.guess}</p>

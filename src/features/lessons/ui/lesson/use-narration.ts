@@ -9,8 +9,8 @@ import { fitOutput } from '../../../../ui/design/fit-output.ts'
 import { parseLightMarkdown } from '../../../../ui/design/light-markdown.ts'
 import type { Catalog } from '../../../../ui/i18n/catalog.ts'
 import { useLanguage, useTexts } from '../../../../ui/i18n/use-texts.ts'
+import { useHandsOnStep } from '../../../../ui/store/hands-on-step.ts'
 import { useTerminal } from '../../../../ui/store/terminal.ts'
-import { useTurn } from '../../../../ui/store/turn.ts'
 import { useView } from '../../../../ui/store/view.ts'
 
 /** Longer output is announced as an excerpt. The terminal has all of it. */
@@ -33,7 +33,7 @@ export function useNarration(): readonly string[] {
   const scenario = useView((view) => view.scenario)
   const lesson = useView((view) => view.lesson)
   const latestCommand = useTerminal().at(-1)
-  const turn = useTurn()
+  const handsOn = useHandsOnStep()
   if (scenario === null || lesson === null) return []
   if (lesson.isOffScript) {
     const challenge = scenario.challenges.find(({ id }) => id === lesson.challenge?.id)
@@ -43,11 +43,14 @@ export function useNarration(): readonly string[] {
   }
   const context = { scenario, lesson, texts, language }
   const stepExplainsOutput = lesson.phase === 'words' && lesson.readsOutput
-  const hasFailedAttempt = turn?.lastAttempt != null && turn.form !== 'switch'
-  const explainedCommand = stepExplainsOutput ? (lesson.completedTurn?.command ?? latestCommand) : undefined
+  const hasFailedAttempt = handsOn?.lastAttempt != null && handsOn.form !== 'switch'
+  const explainedCommand = stepExplainsOutput
+    ? (lesson.completedHandsOnStep?.command ?? latestCommand)
+    : undefined
   const command = hasFailedAttempt ? latestCommand : explainedCommand
-  const instruction = turn === null ? [] : [`${texts.tryYourself}: ${turn.instruction[language]}`]
-  const line = turn?.form === 'copy' && turn.line !== null ? [`${texts.commandToType} ${turn.line}`] : []
+  const instruction = handsOn === null ? [] : [`${texts.tryYourself}: ${handsOn.instruction[language]}`]
+  const line =
+    handsOn?.form === 'copy' && handsOn.line !== null ? [`${texts.commandToType} ${handsOn.line}`] : []
   return [
     ...(command === undefined ? [] : [describeOutput(command, context)]),
     ...[...describeStep(context), ...instruction].map(toPlainText),

@@ -6,9 +6,9 @@ import type { LineError } from '../../../design/code-editor.tsx'
 import { Button } from '../../../design/controls/button.tsx'
 import { useTexts } from '../../../i18n/use-texts.ts'
 import { loadEditorDraft, saveEditorDraft } from '../../../store/editor-drafts.ts'
+import { useHandsOnStep } from '../../../store/hands-on-step.ts'
 import { useMode } from '../../../store/mode.ts'
 import { useTerminal } from '../../../store/terminal.ts'
-import { useTurn } from '../../../store/turn.ts'
 import { NanoEditor } from './nano-editor.tsx'
 import { closeEditor, TERMINAL_INPUT_ID, useTerminalInput } from './terminal.ts'
 
@@ -71,7 +71,7 @@ export function FileEditor({ file }: { readonly file: NonNullable<CommandView['e
       window.requestAnimationFrame(() => document.getElementById(TERMINAL_INPUT_ID)?.focus())
     }
   }, [])
-  const handsOnStep = useTurn()
+  const handsOnStep = useHandsOnStep()
   const close = (newText: string | null): void => {
     if (rejection !== null && newText !== null && isSameManifest(newText, saved)) return revealError()
     saveEditorDraft(name, null)

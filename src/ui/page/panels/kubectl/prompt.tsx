@@ -12,6 +12,7 @@ import { call } from '../../../store/backend.ts'
 import { holdWhileTyping } from '../../../store/click-guard.ts'
 import { useDiagnosis } from '../../../store/diagnosis.ts'
 import { getCommandFiles } from '../../../store/files.ts'
+import { getCurrentHandsOnStep } from '../../../store/hands-on-step.ts'
 import { useMode } from '../../../store/mode.ts'
 import {
   abbreviatePrompt,
@@ -20,7 +21,6 @@ import {
   usePromptText,
   useTerminal,
 } from '../../../store/terminal.ts'
-import { getCurrentTurn } from '../../../store/turn.ts'
 import { useView } from '../../../store/view.ts'
 import { endReplay, isReplay } from '../../../views/architecture/walkthrough/slow-replay.ts'
 import { buildCompletionContext, complete } from './completion.ts'
@@ -201,7 +201,7 @@ export function Prompt({ bar }: { readonly bar?: CommandBarOptions }) {
     setDraft(next === 0 ? savedDraft.current : (history.at(-next) ?? ''))
   }
   const handleTab = (event: KeyboardEvent): void => {
-    const files = [...Object.keys(getCommandFiles()), ...(getCurrentTurn()?.files ?? [])]
+    const files = [...Object.keys(getCommandFiles()), ...(getCurrentHandsOnStep()?.files ?? [])]
     const { diagram, fleet } = useView.getState()
     const { line, candidates } = complete(draft, buildCompletionContext(diagram, files, kinds, fleet?.names))
     // On an empty line, Tab moves the focus as usual. In a partial command it must not, or the next key could

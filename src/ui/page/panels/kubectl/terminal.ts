@@ -7,12 +7,12 @@ import type { Subject } from '../../../../session/protocol/views.ts'
 import { call } from '../../../store/backend.ts'
 import { getErrorMessage } from '../../../store/error-message.ts'
 import { getCommandFiles, putFile, useFiles } from '../../../store/files.ts'
+import { getCurrentHandsOnStep, isHandsOnEnabled } from '../../../store/hands-on-step.ts'
 import { advanceLesson } from '../../../store/lesson.ts'
 import { BACKSPACE, ENTER, INTERRUPT } from '../../../store/mode.ts'
 import { runCommand } from '../../../store/run-command.ts'
 import { select, useSelection } from '../../../store/selection.ts'
 import { canAcceptLine, getPromptText, isBusy } from '../../../store/terminal.ts'
-import { getCurrentTurn, isHandsOnEnabled } from '../../../store/turn.ts'
 import type { View } from '../../../store/view.ts'
 import { useView, waitForView } from '../../../store/view.ts'
 
@@ -149,11 +149,11 @@ async function executeLine(
     if (line === 'clear') return EMPTY_OUTPUT
     // The user may have rewound to before the last `clear`, which would otherwise hide the new command.
     useTerminalInput.setState(({ clearedUntil }) => ({ clearedUntil: Math.min(clearedUntil, now()) }))
-    // If all of a lesson's steps are hands-on (`turns` is `all`), a line typed during a step's animation
+    // If all of a lesson's steps are hands-on, a line typed during a step's animation
     // (`moving`) is meant for the next step, so skip ahead to it.
-    const { phase, turns } = useView.getState().lesson ?? {}
-    if (phase === 'moving' && turns === 'all' && isHandsOnEnabled()) await call('next')
-    if (getCurrentTurn() !== null) return await runCommand(line, getFiles(), true)
+    const { phase, handsOnSteps } = useView.getState().lesson ?? {}
+    if (phase === 'moving' && handsOnSteps === 'all' && isHandsOnEnabled()) await call('next')
+    if (getCurrentHandsOnStep() !== null) return await runCommand(line, getFiles(), true)
     const isLessonCommand =
       lessonCommand !== null && stripKubectlPrefix(line) === stripKubectlPrefix(lessonCommand)
     if (!isLessonCommand) return await runManualCommand(line, getFiles())

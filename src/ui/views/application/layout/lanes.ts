@@ -90,7 +90,9 @@ function placeLaneLabel(
       : texts.calls
   const { x, y } = caller.outgoing
   const fits = !isDense && x - service.x >= boldWidth(text, TEXT_SIZE) + LABEL_MARGIN
-  return fits ? { position: { x: Math.min((service.x + x) / 2, service.x + MAX_LABEL_OFFSET), y }, text } : null
+  return fits
+    ? { position: { x: Math.min((service.x + x) / 2, service.x + MAX_LABEL_OFFSET), y }, text }
+    : null
 }
 
 export function layOutLanes(
@@ -108,7 +110,8 @@ export function layOutLanes(
     if (callee === undefined) return []
     if (caller === undefined && clients?.trunk === null) return buildAdjacentLane(link, clients, callee)
     // A call that a NetworkPolicy may drop has to pass the policy's wall, in the margin.
-    const isProxied = link.entrance !== null && !hasPolicy(link.from, 'egress') && !hasPolicy(link.to, 'ingress')
+    const isProxied =
+      link.entrance !== null && !hasPolicy(link.from, 'egress') && !hasPolicy(link.to, 'ingress')
     const directLanes =
       caller && isProxied && gate.width > 0 ? buildProxyLanes(link, columns, caller.rows, callee.rows) : null
     if (directLanes !== null) return [...directLanes, ...buildRuleLane(frame, link, callee)]

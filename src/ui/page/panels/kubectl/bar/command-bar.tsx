@@ -1,4 +1,4 @@
-// The command bar for turns (lesson steps in which the learner acts), challenges, exercises and incidents. It
+// The command bar for hands-on steps (lesson steps in which the learner acts), challenges, exercises and incidents. It
 // shows the output, a line of advice, the goal and the input.
 
 import './command-bar.css'
@@ -11,10 +11,10 @@ import { Code } from '../../../../design/prose.tsx'
 import { Sentence } from '../../../../design/sentence.tsx'
 import { useLanguage, useTexts, useTranslate } from '../../../../i18n/use-texts.ts'
 import { useExerciseText, usePractice } from '../../../../store/exercise.ts'
+import { useHandsOnStep } from '../../../../store/hands-on-step.ts'
 import { handleContinue } from '../../../../store/lesson.ts'
 import { closeTerminal, openTerminal } from '../../../../store/mode.ts'
 import { useTerminal } from '../../../../store/terminal.ts'
-import { useTurn } from '../../../../store/turn.ts'
 import { useView } from '../../../../store/view.ts'
 import { FileEditor, useOpenFile } from '../file-editor.tsx'
 import { useTerminalInput } from '../terminal.ts'
@@ -22,16 +22,16 @@ import { TerminalOutput } from '../terminal-output.tsx'
 import type { Guide } from './guide.ts'
 import { BLANK, createBlank } from './guide.ts'
 import { GuidedLine } from './guided-line.tsx'
+import { ChallengeAdvice, HandsOnAdvice } from './hands-on-advice.tsx'
 import { StepOutput } from './step-output.tsx'
 import { SwitchCallout } from './switch-callout.tsx'
 import { barTexts } from './texts.ts'
-import { ChallengeAdvice, TurnAdvice } from './turn-advice.tsx'
 
 export function CommandBar() {
   const lesson = useView((view) => view.lesson)
   if (lesson === null) return <PracticeBar />
   return lesson.challenge === null ? (
-    <TurnBar lesson={lesson} />
+    <HandsOnBar lesson={lesson} />
   ) : (
     <ChallengeBar challenge={lesson.challenge} />
   )
@@ -61,7 +61,7 @@ function CommandBarLayout({
 }: CommandBarLayoutProps) {
   const texts = useTexts(barTexts)
   const file = useOpenFile()
-  const hasFailedAttempt = useView(({ lesson }) => lesson?.turn?.lastAttempt?.isPartialProgress === false)
+  const hasFailedAttempt = useView(({ lesson }) => lesson?.handsOn?.lastAttempt?.isPartialProgress === false)
   // The `attemptKey` at the time the learner submitted a command without filling in the blank.
   const [unfilledAttemptKey, setUnfilledAttemptKey] = useState<string | undefined>()
   const lineCount = useTerminalInput(({ history }) => history.length)
@@ -138,34 +138,34 @@ function handOffToTerminal(): void {
   else if (lesson?.challenge === null) closeTerminal()
 }
 
-function TurnBar({ lesson }: { readonly lesson: LessonView }) {
+function HandsOnBar({ lesson }: { readonly lesson: LessonView }) {
   const texts = useTexts(barTexts)
   const translate = useTranslate()
-  const turn = useTurn()
-  const { turns, readsOutput, highlightPatterns, phase } = lesson
-  const [revealedTurnId, setRevealedTurnId] = useState<string | null>(null)
+  const handsOn = useHandsOnStep()
+  const { handsOnSteps, readsOutput, highlightPatterns, phase } = lesson
+  const [revealedHandsOnStepId, setRevealedHandsOnStepId] = useState<string | null>(null)
   const revealCommand = (id: string): void => {
     markSolutionRevealed(id)
-    setRevealedTurnId(id)
+    setRevealedHandsOnStepId(id)
   }
   const latestCommand = useTerminal().at(-1)
   useEffect(() => handOffToTerminal, [])
-  // In a `copy` turn, the learner types over ghost text. A `blank` turn has a blank to fill in, and a
-  // `switch` turn has a switch to toggle.
-  const form = turn !== null && revealedTurnId === turn.id ? 'copy' : turn?.form
-  const [nextSwitch] = turn?.toggles ?? []
+  // In a `copy` step, the learner types over ghost text. A `blank` step has a blank to fill in, and a
+  // `switch` step has a switch to toggle.
+  const form = handsOn !== null && revealedHandsOnStepId === handsOn.id ? 'copy' : handsOn?.form
+  const [nextSwitch] = handsOn?.toggles ?? []
   const guide =
-    turn?.line == null || form === 'switch'
+    handsOn?.line == null || form === 'switch'
       ? null
       : {
-          key: `${turn.id} ${turn.line} ${form}`,
-          line: turn.line,
+          key: `${handsOn.id} ${handsOn.line} ${form}`,
+          line: handsOn.line,
           showsGhostText: form === 'copy',
-          blank: form === 'blank' ? createBlank(turn.line, turn.gap) : null,
+          blank: form === 'blank' ? createBlank(handsOn.line, handsOn.gap) : null,
         }
-  const attemptedCommand = turn?.lastAttempt == null || form === 'switch' ? undefined : latestCommand
-  const showsStepOutput = turns === 'all' || readsOutput
-  const stepCommand = showsStepOutput ? (lesson.completedTurn?.command ?? latestCommand) : undefined
+  const attemptedCommand = handsOn?.lastAttempt == null || form === 'switch' ? undefined : latestCommand
+  const showsStepOutput = handsOnSteps === 'all' || readsOutput
+  const stepCommand = showsStepOutput ? (lesson.completedHandsOnStep?.command ?? latestCommand) : undefined
   const visibleCommand = attemptedCommand ?? stepCommand
   const switchControl = nextSwitch !== undefined && <SwitchCallout key={nextSwitch.target} {...nextSwitch} />
   const shouldHighlight = attemptedCommand === undefined && phase !== 'moving'
@@ -181,11 +181,11 @@ function TurnBar({ lesson }: { readonly lesson: LessonView }) {
             />
           )}
           <div className="command-feedback" aria-live="polite">
-            {turn?.lastAttempt == null ? null : (
-              <TurnAdvice
-                key={`advice ${attemptedCommand?.seq} ${turn.attempts}`}
+            {handsOn?.lastAttempt == null ? null : (
+              <HandsOnAdvice
+                key={`advice ${attemptedCommand?.seq} ${handsOn.attempts}`}
                 blank={guide?.blank ?? null}
-                turn={turn}
+                handsOn={handsOn}
                 command={attemptedCommand}
                 isCommandVisible={form === 'copy'}
               />
@@ -193,15 +193,15 @@ function TurnBar({ lesson }: { readonly lesson: LessonView }) {
           </div>
         </>
       }
-      goal={turn === null ? null : translate(turn.instruction)}
+      goal={handsOn === null ? null : translate(handsOn.instruction)}
       guide={guide}
-      isAwaitingCommand={turn !== null}
+      isAwaitingCommand={handsOn !== null}
       control={form === 'switch' ? switchControl : null}
       secondaryActions={
-        turn === null ? null : (
+        handsOn === null ? null : (
           <>
             {guide === null || guide.showsGhostText ? null : (
-              <Button variant="link" onClick={() => revealCommand(turn.id)}>
+              <Button variant="link" onClick={() => revealCommand(handsOn.id)}>
                 {texts.showCommand}
               </Button>
             )}

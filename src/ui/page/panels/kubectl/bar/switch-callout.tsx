@@ -3,7 +3,7 @@
 
 import type { KeyboardEvent } from 'react'
 import { useEffect, useRef, useState } from 'react'
-import type { FaultToggle } from '../../../../../session/protocol/turn-view.ts'
+import type { FaultToggle } from '../../../../../session/protocol/hands-on-view.ts'
 import { Button } from '../../../../design/controls/button.tsx'
 import { powerAnchor } from '../../../../drawing/diagram/power-switch.tsx'
 import type { Box, Point } from '../../../../drawing/shapes/geometry.ts'
@@ -12,9 +12,9 @@ import type { Boxes } from '../../../../drawing/shapes/use-boxes.ts'
 import { DIAGRAM_ANCHOR, useBoxes } from '../../../../drawing/shapes/use-boxes.ts'
 import { useTranslate } from '../../../../i18n/use-texts.ts'
 import { getErrorMessage } from '../../../../store/error-message.ts'
+import { toggleFault } from '../../../../store/hands-on-step.ts'
 import { notify } from '../../../../store/notices.ts'
 import { subjectKey } from '../../../../store/selection.ts'
-import { toggleFault } from '../../../../store/turn.ts'
 import { useView } from '../../../../store/view.ts'
 
 /** The label's height, half of its width, and its distance from the switch, in pixels. */

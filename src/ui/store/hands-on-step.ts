@@ -1,9 +1,9 @@
-// Determines whether the learner performs a lesson's hands-on steps (turns), and submits their actions.
+// Determines whether the learner performs a lesson's hands-on steps, and submits their actions.
 // Presentations, autoplay, embedded pages, the Lab and the lesson editor use the lesson's button instead.
 
 import { create } from 'zustand'
+import type { HandsOnAction, HandsOnView } from '../../session/protocol/hands-on-view.ts'
 import type { OutputView } from '../../session/protocol/page-api.ts'
-import type { TurnAction, TurnView } from '../../session/protocol/turn-view.ts'
 import { call, playAfter } from './backend.ts'
 import { handleStepStart, useAutoplay } from './lesson.ts'
 import type { Mode } from './mode.ts'
@@ -22,9 +22,9 @@ export function useIsHandsOnEnabled(): boolean {
   return useMode(isSelfPaced) && !isAutoplaying
 }
 
-/** Returns the turn that is waiting for the learner, or null. */
-export const getCurrentTurn = (): TurnView | null =>
-  isHandsOnEnabled() ? (getActiveLesson(useView.getState())?.turn ?? null) : null
+/** Returns the hands-on step that is waiting for the learner, or null. */
+export const getCurrentHandsOnStep = (): HandsOnView | null =>
+  isHandsOnEnabled() ? (getActiveLesson(useView.getState())?.handsOn ?? null) : null
 
 /** True once the learner has guessed or skipped the current question. */
 const useIsQuestionClosed = create<boolean>(() => false)
@@ -34,7 +34,7 @@ export const reopenQuestion = (): void => useIsQuestionClosed.setState(false)
 
 useView.subscribe(({ lesson }, { lesson: previous }) => {
   if (lesson?.question?.id !== previous?.question?.id) reopenQuestion()
-  else if ((lesson?.turn?.attempts ?? 0) > (previous?.turn?.attempts ?? 0)) closeQuestion()
+  else if ((lesson?.handsOn?.attempts ?? 0) > (previous?.handsOn?.attempts ?? 0)) closeQuestion()
 })
 
 // A learner who starts to type a command has skipped the question.
@@ -42,40 +42,40 @@ useMode.subscribe(({ isTerminalOpen }, previous) => {
   if (isTerminalOpen && !previous.isTerminalOpen) closeQuestion()
 })
 
-const hasQuestionAndTurn = (view: View): boolean =>
-  getActiveLesson(view)?.phase === 'question' && view.lesson?.turn != null
+const hasQuestionAndHandsOnStep = (view: View): boolean =>
+  getActiveLesson(view)?.phase === 'question' && view.lesson?.handsOn != null
 
 /**
- * Returns true while a turn is hidden until the learner has guessed or skipped the preceding question, so
+ * Returns true while a hands-on step is hidden until the learner has guessed or skipped the preceding question, so
  * that the learner sees one instruction at a time.
  */
 export const isGuessing = (): boolean =>
-  isHandsOnEnabled() && hasQuestionAndTurn(useView.getState()) && !useIsQuestionClosed.getState()
+  isHandsOnEnabled() && hasQuestionAndHandsOnStep(useView.getState()) && !useIsQuestionClosed.getState()
 
 export function useIsGuessing(): boolean {
-  const hasQuestion = useView(hasQuestionAndTurn)
+  const hasQuestion = useView(hasQuestionAndHandsOnStep)
   const isClosed = useIsQuestionClosed()
   return useIsHandsOnEnabled() && hasQuestion && !isClosed
 }
 
-/** The turn that the page shows. */
-export function useTurn(): TurnView | null {
-  const turn = useView((view) => getActiveLesson(view)?.turn ?? null)
+/** The hands-on step that the page shows. */
+export function useHandsOnStep(): HandsOnView | null {
+  const handsOn = useView((view) => getActiveLesson(view)?.handsOn ?? null)
   const isDeferred = useIsGuessing()
-  return useIsHandsOnEnabled() && !isDeferred ? turn : null
+  return useIsHandsOnEnabled() && !isDeferred ? handsOn : null
 }
 
-export async function takeTurn(action: TurnAction): Promise<OutputView> {
-  const output = await call('takeTurn', action)
+export async function submitAttempt(action: HandsOnAction): Promise<OutputView> {
+  const output = await call('submitAttempt', action)
   await handleStepStart()
   return output
 }
 
 /**
- * Injects or heals a fault. If the current turn asks the learner to flip a switch, the change is submitted as
+ * Injects or heals a fault. If the current hands-on step asks the learner to flip a switch, the change is submitted as
  * their attempt. Otherwise playback resumes afterward.
  */
-export async function toggleFault(action: Exclude<TurnAction, { line: string }>): Promise<void> {
-  if (getCurrentTurn()?.form === 'switch') await takeTurn(action)
+export async function toggleFault(action: Exclude<HandsOnAction, { line: string }>): Promise<void> {
+  if (getCurrentHandsOnStep()?.form === 'switch') await submitAttempt(action)
   else await playAfter('fault' in action ? call('fault', action.fault) : call('heal', action.heal))
 }

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { loadAllCode } from '../../../entrypoints/backend/lazy-code.ts'
 import { parseScenario } from '../../../session/scenarios/scenario-file.ts'
 import { explainGoal } from './feedback/goal-feedback.ts'
+import { attemptHandsOnStep, goToHandsOnStep, solveHandsOnStep } from './testing/hands-on-steps.ts'
 import { openLesson } from './testing/learner.ts'
-import { attemptTurn, goToTurn, solveTurn } from './testing/turns.ts'
 
 await loadAllCode()
 
@@ -40,19 +40,19 @@ function computeScriptedDigest(): string {
 test('a wrong command is executed and leaves the hands-on step pending', () => {
   const learner = openLesson(scenario)
   const { lesson } = learner
-  expect(lesson.takeTurn({ line: 'kubectl get deploy' }).stdout).toContain('/1')
-  expect(lesson.view()).toMatchObject({ isOffScript: false, turn: { hasUnrelatedChanges: false } })
-  lesson.takeTurn({ line: 'kubectl scale deploy shop --replicas=5' })
-  expect(lesson.takeTurn({ line: 'kubectl get deploy' }).stdout).toContain('/5')
-  expect(lesson.view()).toMatchObject({ step: 1, turn: { hasUnrelatedChanges: true } })
+  expect(lesson.submitAttempt({ line: 'kubectl get deploy' }).stdout).toContain('/1')
+  expect(lesson.view()).toMatchObject({ isOffScript: false, handsOn: { hasUnrelatedChanges: false } })
+  lesson.submitAttempt({ line: 'kubectl scale deploy shop --replicas=5' })
+  expect(lesson.submitAttempt({ line: 'kubectl get deploy' }).stdout).toContain('/5')
+  expect(lesson.view()).toMatchObject({ step: 1, handsOn: { hasUnrelatedChanges: true } })
 })
 
 test('an alternative solution passes, unrelated changes are undone, and the history matches the script', () => {
   const learner = openLesson(scenario)
   const edit = { from: 'replicas: 1', to: 'replicas: 2' }
   const actions = [{ kubectl: 'create namespace x' }, { kubectl: 'edit deploy shop' }, { edit }]
-  expect(attemptTurn(learner, actions)).toBe(true)
-  expect(learner.lesson.view()?.completedTurn).toMatchObject({
+  expect(attemptHandsOnStep(learner, actions)).toBe(true)
+  expect(learner.lesson.view()?.completedHandsOnStep).toMatchObject({
     suggestedLine: 'kubectl scale deployment shop --replicas=2',
     hadUnrelatedChanges: true,
   })
@@ -62,40 +62,40 @@ test('an alternative solution passes, unrelated changes are undone, and the hist
 
 test('Continue runs the scripted step regardless of the learner’s actions', () => {
   const learner = openLesson(scenario)
-  learner.lesson.takeTurn({ line: 'kubectl delete deploy shop' })
+  learner.lesson.submitAttempt({ line: 'kubectl delete deploy shop' })
   learner.lesson.next()
   learner.lesson.next()
-  expect(learner.lesson.view()).toMatchObject({ step: 2, completedTurn: null })
+  expect(learner.lesson.view()).toMatchObject({ step: 2, completedHandsOnStep: null })
   expect(digestOf(learner)).toBe(computeScriptedDigest())
 })
 
 test('a server-side dry run does not pass', () => {
   const actions = [{ kubectl: 'scale deployment shop --replicas=2 --dry-run=server' }]
-  expect(attemptTurn(openLesson(scenario), actions)).toBe(false)
+  expect(attemptHandsOnStep(openLesson(scenario), actions)).toBe(false)
 })
 
 test('a hands-on step with two fault toggles waits for both, in any order', () => {
   const learner = openLesson(scenario)
-  goToTurn(learner, 'step-2')
-  expect(attemptTurn(learner, [{ fault: { fault: 'host-down', target: 'node-2' } }])).toBe(false)
-  expect(learner.lesson.view()?.turn).toMatchObject({
+  goToHandsOnStep(learner, 'step-2')
+  expect(attemptHandsOnStep(learner, [{ fault: { fault: 'host-down', target: 'node-2' } }])).toBe(false)
+  expect(learner.lesson.view()?.handsOn).toMatchObject({
     toggles: [{ target: 'node-1' }],
     hasUnrelatedChanges: false,
   })
-  expect(solveTurn(learner, { solutions: {} })).toBe(true)
-  expect(learner.lesson.view()?.completedTurn).toMatchObject({
+  expect(solveHandsOnStep(learner, { solutions: {} })).toBe(true)
+  expect(learner.lesson.view()?.completedHandsOnStep).toMatchObject({
     suggestedLine: null,
     hadUnrelatedChanges: false,
   })
 })
 
 test('a read-only hands-on step keeps its output visible', () => {
-  const turn = '{ ask: List the nodes., line: get nodes, goal: [{ output: { stdout: Ready } }] }'
+  const handsOn = '{ ask: List the nodes., line: get nodes, goal: [{ output: { stdout: Ready } }] }'
   const { lesson } = openLesson(
-    parseScenario(`name: a\ntitle: A\nsteps: [{ say: One node., handsOn: ${turn} }]`),
+    parseScenario(`name: a\ntitle: A\nsteps: [{ say: One node., handsOn: ${handsOn} }]`),
   )
-  lesson.takeTurn({ line: 'kubectl get no' })
-  expect(lesson.view()?.completedTurn?.command).toMatchObject({ line: 'kubectl get no', exitCode: 0 })
+  lesson.submitAttempt({ line: 'kubectl get no' })
+  expect(lesson.view()?.completedHandsOnStep?.command).toMatchObject({ line: 'kubectl get no', exitCode: 0 })
 })
 
 test('a hands-on step without a command line is rejected', () => {
@@ -129,7 +129,11 @@ steps:
 `),
   )
   const editAndApply = (from: string, to: string): boolean =>
-    attemptTurn(learner, [{ kubectl: 'nano a.yaml' }, { edit: { from, to } }, { kubectl: 'apply -f a.yaml' }])
+    attemptHandsOnStep(learner, [
+      { kubectl: 'nano a.yaml' },
+      { edit: { from, to } },
+      { kubectl: 'apply -f a.yaml' },
+    ])
   expect(editAndApply('bread: \n', 'bread: wheat\n')).toBe(false)
   expect(explainGoal(learner)?.en).toMatch(/`menu`.*`bread: rye`. Found: `bread: wheat`/)
   expect(editAndApply('wheat', 'rye')).toBe(true)
@@ -138,15 +142,15 @@ steps:
 test('the scripted command is attributed to the learner only if they typed it', () => {
   const { lesson } = openLesson(scenario)
   const line = 'kubectl scale deployment shop --replicas=2'
-  lesson.takeTurn({ line })
-  expect(lesson.view()).toMatchObject({ typedLines: [line], completedTurn: { difference: null } })
+  lesson.submitAttempt({ line })
+  expect(lesson.view()).toMatchObject({ typedLines: [line], completedHandsOnStep: { difference: null } })
   lesson.goTo(1)
   lesson.next()
   expect(lesson.view()?.typedLines).toEqual([])
   lesson.goTo(1)
-  lesson.takeTurn({ line: 'kubectl scale deploy/shop --replicas=2' })
+  lesson.submitAttempt({ line: 'kubectl scale deploy/shop --replicas=2' })
   expect(lesson.view()).toMatchObject({
     typedLines: [],
-    completedTurn: { difference: { typed: 'deploy/shop', lesson: 'deployment shop' } },
+    completedHandsOnStep: { difference: { typed: 'deploy/shop', lesson: 'deployment shop' } },
   })
 })

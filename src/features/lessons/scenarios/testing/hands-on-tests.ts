@@ -1,13 +1,13 @@
-// Checks that each turn (a step whose action the learner performs) is graded by its result: the suggested
+// Checks that each hands-on step (a step whose action the learner performs) is graded by its result: the suggested
 // solution and an alternative solution pass (`reached`), and a wrong attempt doesn't (`open`).
 
 import { expect, test } from 'vitest'
 import { createSeededRandom } from '../../../../session/shared/seeded-random.ts'
 import { isFullRun } from '../../../../session/testing/sample.ts'
 import { explainGoal } from '../../model/feedback/goal-feedback.ts'
-import { buildLessonSteps, turnOf } from '../../model/lesson-steps.ts'
+import { buildLessonSteps, handsOnStepOf } from '../../model/lesson-steps.ts'
+import { attemptHandsOnStep, goToHandsOnStep, solveHandsOnStep } from '../../model/testing/hands-on-steps.ts'
 import { openLesson } from '../../model/testing/learner.ts'
-import { attemptTurn, goToTurn, solveTurn } from '../../model/testing/turns.ts'
 import type { LessonUnderTest } from './lesson-run.ts'
 
 /** Disruptive input. Every lesson gets the first three lines, followed by a random selection. */
@@ -33,19 +33,19 @@ const FUZZ_LINES = [
 ]
 const FUZZ_LINES_PER_LESSON = isFullRun ? 200 : 7
 
-export function testTurns({ scenario, tests, getRun }: LessonUnderTest): void {
+export function testHandsOnSteps({ scenario, tests, getRun }: LessonUnderTest): void {
   const ids = buildLessonSteps(scenario).flatMap((step) =>
-    turnOf(step) === undefined ? [] : step.ids.slice(0, 1),
+    handsOnStepOf(step) === undefined ? [] : step.ids.slice(0, 1),
   )
   const attempts = tests.attempts.flatMap((testCase) => ('handsOn' in testCase ? [testCase] : []))
 
   test.each(ids)('turn %s passes with the suggested solution, and the step then runs as scripted', (id) => {
     const { learner, steps, branch } = getRun()
-    const { form, line, gap, toggles } = goToTurn(learner, id)
+    const { form, line, gap, toggles } = goToHandsOnStep(learner, id)
     expect(form === 'switch' ? toggles.length > 0 : line?.includes(gap ?? '')).toBe(true)
-    expect(solveTurn(learner, tests)).toBe(true)
+    expect(solveHandsOnStep(learner, tests)).toBe(true)
     const view = learner.lesson.view()
-    expect(view?.completedTurn).toMatchObject({ suggestedLine: null, hadUnrelatedChanges: false })
+    expect(view?.completedHandsOnStep).toMatchObject({ suggestedLine: null, hadUnrelatedChanges: false })
     expect(learner.session.branch.id).toBe(branch.id)
     expect(learner.session.cursor).toBe(steps[(view?.step ?? 0) - 1]?.at)
   })
@@ -56,8 +56,8 @@ export function testTurns({ scenario, tests, getRun }: LessonUnderTest): void {
       const outcomes = attempts.filter(({ handsOn }) => handsOn === id).map(({ outcome }) => outcome)
       expect(new Set(outcomes)).toEqual(new Set(['reached', 'open']))
       const { learner } = getRun()
-      goToTurn(learner, id)
-      expect(attemptTurn(learner, [{ wait: '5s' }])).toBe(false)
+      goToHandsOnStep(learner, id)
+      expect(attemptHandsOnStep(learner, [{ wait: '5s' }])).toBe(false)
     },
   )
 
@@ -72,10 +72,10 @@ export function testTurns({ scenario, tests, getRun }: LessonUnderTest): void {
     let typedCount = 0
     for (const [index, id] of ids.entries()) {
       const targetCount = Math.max(3, Math.ceil(((index + 1) * FUZZ_LINES_PER_LESSON) / ids.length))
-      for (goToTurn(fuzzLearner, id); typedCount < targetCount; typedCount++) {
+      for (goToHandsOnStep(fuzzLearner, id); typedCount < targetCount; typedCount++) {
         const line = FUZZ_LINES[typedCount < 3 ? typedCount : Math.floor(random() * FUZZ_LINES.length)] ?? ''
         // A random line may reach the goal by accident.
-        if (attemptTurn(fuzzLearner, [{ kubectl: line }])) goToTurn(fuzzLearner, id)
+        if (attemptHandsOnStep(fuzzLearner, [{ kubectl: line }])) goToHandsOnStep(fuzzLearner, id)
       }
     }
     for (let presses = 0; presses < 4 * steps.length; presses++) fuzzLearner.lesson.next()
@@ -86,8 +86,8 @@ export function testTurns({ scenario, tests, getRun }: LessonUnderTest): void {
   for (const { handsOn: id, if: condition, outcome, do: actions } of attempts)
     test(`the turn ${id} is ${outcome} if ${condition}`, () => {
       const { learner } = getRun()
-      goToTurn(learner, id)
-      expect(attemptTurn(learner, actions)).toBe(outcome === 'reached')
+      goToHandsOnStep(learner, id)
+      expect(attemptHandsOnStep(learner, actions)).toBe(outcome === 'reached')
       if (outcome === 'open')
         expect(explainGoal(learner)?.en).toMatch(/^Expected: [^\\]+ Found: |^The goal isn’t met yet\./)
     })

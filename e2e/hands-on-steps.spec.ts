@@ -1,4 +1,4 @@
-// Tests turns, the hands-on steps in which the learner types a command or toggles a switch.
+// Tests the hands-on steps in which the learner types a command or toggles a switch.
 
 import { sampleRows } from '../src/session/testing/sample.ts'
 import { expectAccessible } from './accessible.ts'

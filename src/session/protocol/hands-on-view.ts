@@ -1,10 +1,10 @@
-// View types for a turn: a hands-on step that the learner must perform before the next lesson step runs.
+// View types for a hands-on step that the learner must perform before the next lesson step runs.
 
 import type { LocalizedText } from '../../simulator/localized-text.ts'
 import type { CommandView } from '../projections/diagram-state.ts'
 import type { FaultSpec } from './fault-spec.ts'
 
-export type TurnAction =
+export type HandsOnAction =
   | { readonly line: string; readonly files?: Readonly<Record<string, string>> | undefined }
   | { readonly fault: FaultSpec }
   /** The id of a fault. */
@@ -12,13 +12,13 @@ export type TurnAction =
 
 /** A control that injects or heals a fault. */
 export interface FaultToggle {
-  readonly action: TurnAction
+  readonly action: HandsOnAction
   readonly target: string
   /** For example, "Cut the power to node-2". */
   readonly label: LocalizedText
 }
 
-export interface TurnView {
+export interface HandsOnView {
   readonly id: string
   /** In basic Markdown. */
   readonly instruction: LocalizedText
@@ -60,7 +60,7 @@ export interface CommandDifference {
 }
 
 /** How the learner completed the hands-on step that starts the current lesson step. */
-export interface CompletedTurn {
+export interface CompletedHandsOnStep {
   /** The lesson's command if the learner used a different one, or else null. */
   readonly suggestedLine: string | null
   /** Null unless the learner typed a command other than `suggestedLine`. */

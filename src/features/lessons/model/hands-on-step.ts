@@ -1,4 +1,4 @@
-// A turn is a hands-on lesson step, which the learner triggers with commands or fault toggles. The learner's
+// The learner triggers a hands-on step with commands or fault toggles. The learner's
 // actions run on a separate branch, where a `Challenge` grades the result. The lesson then returns to its
 // script instead of continuing from that branch, so that later steps, generated names and share links stay
 // deterministic.
@@ -7,15 +7,20 @@ import { withKubectlPrefix } from '../../../session/commands/kubectl-prefix.ts'
 import { CommandOutput } from '../../../session/history/command-output.ts'
 import { hasChangedCluster } from '../../../session/history/has-changed-cluster.ts'
 import type { CommandView } from '../../../session/projections/diagram-state.ts'
+import type {
+  CompletedHandsOnStep,
+  FaultToggle,
+  HandsOnAction,
+  HandsOnView,
+} from '../../../session/protocol/hands-on-view.ts'
 import type { OutputView } from '../../../session/protocol/page-api.ts'
-import type { CompletedTurn, FaultToggle, TurnAction, TurnView } from '../../../session/protocol/turn-view.ts'
 import type { Session } from '../../../session/session.ts'
 import { Challenge } from './challenge.ts'
 import { compareCommands } from './command-difference.ts'
 import { dryRun } from './dry-run.ts'
-import type { LessonStep, TurnSpec } from './lesson-steps.ts'
+import type { HandsOnSpec, LessonStep } from './lesson-steps.ts'
 import type { NameResolver } from './next-action.ts'
-import { findFirstAction, getTurnFaultToggles } from './next-action.ts'
+import { findFirstAction, getHandsOnStepFaultToggles } from './next-action.ts'
 
 /** How long to wait for a command before leaving it running. Deleting a Pod can take 30 seconds. */
 const COMMAND_TIMEOUT_MICROS = 35_000_000
@@ -31,7 +36,7 @@ const splitArgs = (line: string): readonly string[] => line.trim().split(/[\s=]+
 /** Sorts the arguments of a command line, so that lines that differ only in argument order compare equal. */
 const normalizeArgs = (line: string): string => splitArgs(line).toSorted().join(' ')
 
-const isSameToggle = (a: TurnAction, b: TurnAction): boolean =>
+const isSameToggle = (a: HandsOnAction, b: HandsOnAction): boolean =>
   ('heal' in a && 'heal' in b && a.heal === b.heal) ||
   ('fault' in a && 'fault' in b && a.fault.fault === b.fault.fault && a.fault.target === b.fault.target)
 
@@ -44,13 +49,13 @@ function clearValue(file: string, prefix: string): string {
   return lines.with(index, `${line.slice(0, line.indexOf(prefix))}${prefix} `).join('\n')
 }
 
-export class Turn {
+export class HandsOnStep {
   private readonly session: Session
   private readonly id: string
-  private readonly spec: TurnSpec
+  private readonly spec: HandsOnSpec
   private readonly files: Readonly<Record<string, string>>
   private readonly lines: readonly string[]
-  /** True if the step's script also runs the turn's last command line, or if the turn uses fault toggles. */
+  /** True if the step's script also runs the hands-on step's last command line, or if it uses fault toggles. */
   private readonly isScripted: boolean
   /** True if the step's script runs exactly one command. The step's text then depends on no other output. */
   private readonly hasSingleCommand: boolean
@@ -64,17 +69,17 @@ export class Turn {
   private toggles: readonly FaultToggle[]
   /** Grades the goal. Null until the learner's first action. */
   challenge: Challenge | null = null
-  /** The point on the script's branch at which the learner started the turn. */
+  /** The point on the script's branch at which the learner started the hands-on step. */
   private origin = { branch: '', at: 0 }
-  private lastAttempt: TurnView['lastAttempt'] = null
+  private lastAttempt: HandsOnView['lastAttempt'] = null
   private attempts = 0
   /** True if a failed attempt has changed the cluster. */
   private hasUnrelatedChanges = false
   /** Null until the goal is reached. */
-  completion: CompletedTurn | null = null
+  completion: CompletedHandsOnStep | null = null
 
   /** Requires the session's cursor to be at the end of the step before `step`. */
-  constructor(session: Session, step: LessonStep, spec: TurnSpec, resolve: NameResolver) {
+  constructor(session: Session, step: LessonStep, spec: HandsOnSpec, resolve: NameResolver) {
     const first = findFirstAction(step)
     const command = first !== undefined && 'kubectl' in first ? first : undefined
     this.session = session
@@ -89,7 +94,7 @@ export class Turn {
     this.isScripted =
       spec.form === 'switch' ||
       (command !== undefined && scriptedLines.includes(normalizeArgs(this.lines.at(-1) ?? '')))
-    this.toggles = spec.form === 'switch' ? getTurnFaultToggles(session, step, resolve) : []
+    this.toggles = spec.form === 'switch' ? getHandsOnStepFaultToggles(session, step, resolve) : []
   }
 
   /** True once the learner's branch has been created. */
@@ -110,7 +115,7 @@ export class Turn {
    * Performs an action and simulates until its effect is known.
    * @throws CommandError if the action is rejected
    */
-  attempt(action: TurnAction): OutputView {
+  attempt(action: HandsOnAction): OutputView {
     const { session } = this
     if (!this.isStarted) this.start()
     const isExpected = this.isExpectedAction(action)
@@ -132,7 +137,7 @@ export class Turn {
     this.toggles = this.toggles.filter((toggle) => !isSameToggle(toggle.action, action))
     const hasRemainingActions =
       !hasFailed && (this.toggles.length > 0 || this.typedLineCount < this.lines.length)
-    // Saving in an editor is an intermediate action only if the turn has several command lines.
+    // Saving in an editor is an intermediate action only if the hands-on step has several command lines.
     const savesEditor =
       'line' in action && action.files !== undefined && answersPrompt && this.lines.length > 1
     if (this.isReached) {
@@ -165,7 +170,7 @@ export class Turn {
 
   /** Records how the action that reached the goal differs from the lesson's. */
   private complete(
-    action: TurnAction,
+    action: HandsOnAction,
     { isExpected, isSuccessfulRead }: { isExpected: boolean; isSuccessfulRead: boolean },
   ): void {
     const typedLine = 'line' in action ? withKubectlPrefix(this.getLastCommand()?.line ?? action.line) : null
@@ -198,15 +203,15 @@ export class Turn {
   }
 
   /** True if a line should run as if the earlier attempts hadn't happened. */
-  private needsRestart(action: Extract<TurnAction, { line: string }>): boolean {
+  private needsRestart(action: Extract<HandsOnAction, { line: string }>): boolean {
     // An earlier wrong attempt must not make a correct command fail, for example with AlreadyExists.
     if (this.hasUnrelatedChanges) return this.matchesTemplate(action.line) || this.passesFromOrigin(action)
-    // Time passes during each attempt, but the lesson text describes the start of the turn. Restart so that
+    // Time passes during each attempt, but the lesson text describes the start of the hands-on step. Restart so that
     // the command's output agrees with that text.
     return this.attempts > 0 && !this.isScripted && this.lines.length === 1 && this.passesFromOrigin(action)
   }
 
-  private passesFromOrigin(action: TurnAction): boolean {
+  private passesFromOrigin(action: HandsOnAction): boolean {
     const passes = (): boolean => {
       this.perform(action)
       return this.isReached
@@ -215,7 +220,7 @@ export class Turn {
   }
 
   /**
-   * Returns true if this is a fill-in-the-blank turn and the line matches its template, with any value in the
+   * Returns true if this is a fill-in-the-blank step and the line matches its template, with any value in the
    * blank.
    */
   private matchesTemplate(line: string): boolean {
@@ -229,7 +234,7 @@ export class Turn {
     )
   }
 
-  private perform(action: TurnAction) {
+  private perform(action: HandsOnAction) {
     const result = 'line' in action ? this.runLine(action) : this.toggleFault(action)
     this.challenge?.grade(this.session.branch)
     if (result.isChange) this.simulate(EFFECT_TIMEOUT_MICROS, () => this.isReached)
@@ -238,7 +243,7 @@ export class Turn {
     return result
   }
 
-  view(): TurnView {
+  view(): HandsOnView {
     const { id, spec, lines, toggles, lastAttempt, hasUnrelatedChanges } = this
     return {
       id,
@@ -278,7 +283,7 @@ export class Turn {
     return splitArgs(withKubectlPrefix(line)).join(' ') === splitArgs(expected).join(' ')
   }
 
-  private isExpectedAction(action: TurnAction): boolean {
+  private isExpectedAction(action: HandsOnAction): boolean {
     return 'line' in action
       ? normalizeArgs(withKubectlPrefix(action.line)) === normalizeArgs(this.lines[this.nextLineIndex] ?? '')
       : this.toggles.some((toggle) => isSameToggle(toggle.action, action))
@@ -311,7 +316,7 @@ export class Turn {
     return files.filter(([name]) => !existingFiles.includes(name))
   }
 
-  private runLine({ line, files }: Extract<TurnAction, { line: string }>) {
+  private runLine({ line, files }: Extract<HandsOnAction, { line: string }>) {
     const { session } = this
     const seq = session.kubectl(line, { ...Object.fromEntries(this.listMissingFiles()), ...files }, true)
     const { recording } = session.branch
@@ -321,7 +326,7 @@ export class Turn {
     return { output: { stdout, stderr, exitCode }, isChange: hasChangedCluster(recording, seq) }
   }
 
-  private toggleFault(action: Exclude<TurnAction, { line: string }>) {
+  private toggleFault(action: Exclude<HandsOnAction, { line: string }>) {
     if ('fault' in action) this.session.fault(action.fault)
     else this.session.perform({ do: 'heal', id: action.heal })
     return { output: NO_OUTPUT, isChange: true }

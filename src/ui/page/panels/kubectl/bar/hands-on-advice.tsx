@@ -1,9 +1,9 @@
-// Shows advice after an action that didn't reach the goal of a turn (a hands-on lesson step) or a challenge.
+// Shows advice after an action that didn't reach the goal of a hands-on step or a challenge.
 // A failed command is put back into the input with the wrong part selected, so that typing replaces that
 // part.
 
 import { useEffect, useState } from 'react'
-import type { TurnView } from '../../../../../session/protocol/turn-view.ts'
+import type { HandsOnView } from '../../../../../session/protocol/hands-on-view.ts'
 import type { CommandView } from '../../../../../session/protocol/views.ts'
 import type { LocalizedText } from '../../../../../simulator/localized-text.ts'
 import { Button } from '../../../../design/controls/button.tsx'
@@ -23,7 +23,7 @@ import { BLANK, fillBlank, findMismatchRange, findWrongValue } from './guide.ts'
 import { barTexts } from './texts.ts'
 
 interface AdviceProps {
-  readonly turn: TurnView
+  readonly handsOn: HandsOnView
   /** The learner's latest command. Undefined if the step uses switches. */
   readonly command: CommandView | undefined
   /** True if the expected command is visible to the learner. */
@@ -31,8 +31,8 @@ interface AdviceProps {
   readonly blank: Blank | null
 }
 
-export function TurnAdvice({
-  turn: { lastAttempt, hasUnrelatedChanges, line },
+export function HandsOnAdvice({
+  handsOn: { lastAttempt, hasUnrelatedChanges, line },
   command,
   isCommandVisible,
   blank,
