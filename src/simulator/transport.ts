@@ -7,7 +7,6 @@ import { EventQueue } from './collections/event-queue.ts'
 import { Connections } from './connections.ts'
 import { DeliveryRecord } from './delivery.ts'
 import type { FaultContext } from './fault-primitives.ts'
-import { isInFlight, removeInFlight } from './in-flight.ts'
 import type { Latency } from './latency.ts'
 import { isHostReachable } from './machines.ts'
 import type { Micros } from './micros.ts'
@@ -17,6 +16,7 @@ import type { Slot } from './slot.ts'
 import { sampleLatency } from './slot.ts'
 import type { SlotTable } from './slot-table.ts'
 import type { TraceRecorder } from './trace-recorder.ts'
+import { SIMULATOR_ID } from './trace-recorder.ts'
 
 export class Transport {
   /**
@@ -208,4 +208,27 @@ export class Transport {
   isInFlight(messageSeq: number): boolean {
     return isInFlight(this.queue, this.slotTable, messageSeq)
   }
+}
+
+type DeliveryPredicate = (delivery: Delivery) => boolean
+
+/** Excludes timers and simulator messages, which never cross the network. */
+const isNetworkMessage: DeliveryPredicate = ({ from, to }) => from !== to && from !== SIMULATOR_ID
+
+/**
+ * Removes matching messages from the queue and from the processes' buffers, and returns them sorted by `seq`.
+ */
+function removeInFlight(queue: EventQueue, slots: SlotTable, matches: DeliveryPredicate): Delivery[] {
+  const shouldRemove: DeliveryPredicate = (delivery) => isNetworkMessage(delivery) && matches(delivery)
+  const removed = queue.remove(shouldRemove)
+  for (const { id, backlog } of slots.all().filter((slot) => slot.backlog.some(shouldRemove))) {
+    removed.push(...backlog.filter(shouldRemove))
+    slots.mutableAt(slots.indexOfProcess(id)).backlog = backlog.filter((delivery) => !shouldRemove(delivery))
+  }
+  return removed.sort((a, b) => a.seq - b.seq)
+}
+
+const isInFlight = (queue: EventQueue, slots: SlotTable, seq: number): boolean => {
+  const matches: DeliveryPredicate = (delivery) => delivery.seq === seq && isNetworkMessage(delivery)
+  return queue.all().some(matches) || slots.all().some(({ backlog }) => backlog.some(matches))
 }

@@ -1,5 +1,6 @@
 // `vitrine run` runs scenarios headlessly at full speed and reports whether each met its expectations.
 import { writeFileSync } from 'node:fs'
+import { CheckSuite } from '../../checks/index.ts'
 import type { HeadlessRun, RunResult } from '../../session/headless.ts'
 import { runScenario } from '../../session/headless.ts'
 import { exportNdjson } from '../../session/readers/exports/exports.ts'
@@ -8,7 +9,6 @@ import { scenarioNames } from '../backend/built-in-scenarios.ts'
 import { lazyCode } from '../backend/lazy-code.ts'
 import type { Command } from './command.ts'
 import { readArguments, readDuration, readInteger, UsageError } from './command.ts'
-import { checkRun, readCheckScope } from './run-checks.ts'
 import { getErrorCode, MAX_SEED, openScenario } from './scenario-argument.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -115,4 +115,30 @@ function formatResult(result: RunResult): string {
       `     ${' '.repeat(failure.chapter.length)}  but ${failure.actual}`,
     ]),
   ].join('\n')
+}
+
+/** `history` checks all events. `rest` also checks that the cluster has converged at the end. */
+type CheckScope = 'history' | 'rest'
+
+function readCheckScope(text: string | undefined): CheckScope | undefined {
+  if (text === undefined || text === 'history' || text === 'rest') return text
+  throw new UsageError(`--check ${text}: expected one of history, rest`)
+}
+
+/** Adds violations to the failures of a run. */
+function checkRun({ session, result }: HeadlessRun, scope: CheckScope | undefined): RunResult {
+  if (scope === undefined) return result
+  const suite = new CheckSuite()
+  const { recording, simulator } = session.branch
+  for (let index = 0; index < recording.length; index++) {
+    const event = recording.event(index)
+    if (event !== undefined) suite.onEvent(event)
+  }
+  if (scope === 'rest') suite.checkSettled(simulator)
+  const failures = suite.violations.map(({ check, at, message }) => ({
+    chapter: '',
+    expected: `the check ${check} holds`,
+    actual: `at ${(at / 1e6).toFixed(6)} s ${message}`,
+  }))
+  return { ...result, ok: result.ok && failures.length === 0, failures: [...result.failures, ...failures] }
 }

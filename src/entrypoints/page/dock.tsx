@@ -14,7 +14,6 @@ import { usePane } from '../../ui/store/pane.ts'
 import { showTools, useSettings } from '../../ui/store/settings.ts'
 import { useView } from '../../ui/store/view.ts'
 import { Resizer } from './resizer.tsx'
-import { TerminalStrip } from './terminal-strip.tsx'
 
 const TOOLS = panels.filter(({ placement }) => placement === 'drawer')
 
@@ -145,5 +144,15 @@ function ToolTabs({ activeTool }: { readonly activeTool: Panel | undefined }) {
         </Button>
       )}
     </div>
+  )
+}
+
+function TerminalStrip() {
+  const texts = useTexts()
+  const terminal = panels.find(({ placement }) => placement === 'terminal')
+  return terminal === undefined ? null : (
+    <section className="terminal-strip" aria-label={terminal.title(texts)}>
+      <PanelBody panel={terminal} />
+    </section>
   )
 }

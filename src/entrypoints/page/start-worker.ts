@@ -2,10 +2,12 @@
 // startup that thread is busy with the first render. To avoid the delay, the first call is passed as the
 // worker's name.
 
+import { loadTexts } from '../../ui/i18n/load-texts.ts'
 import type { WorkerLike } from '../../ui/store/backend-connection.ts'
+import { showNotice } from '../../ui/store/notices.ts'
 import { isSingleFile, PACKED_WORKER, pageFileUrl } from '../../ui/store/page-files.ts'
+import { useSettings } from '../../ui/store/settings.ts'
 import workerUrl from '../worker/worker-entry.ts?worker&url'
-import { withDownloadRetry } from './download-retry.ts'
 
 export const createWorker = (name = ''): Worker =>
   isSingleFile
@@ -35,4 +37,33 @@ export function startWorker(): WorkerLike {
     addEventListener: (...listener) =>
       worker === undefined ? listeners.push(listener) : worker.addEventListener(...listener),
   }
+}
+
+const waitingWorkers = new Set<Worker>()
+
+async function offerDownloadRetry(worker: Worker): Promise<void> {
+  waitingWorkers.add(worker)
+  const { app } = await loadTexts(useSettings.getState().language)
+  const run = (): void => {
+    dismiss()
+    for (const waitingWorker of waitingWorkers) waitingWorker.postMessage({ type: 'retry-download' })
+    waitingWorkers.clear()
+  }
+  const dismiss = showNotice(app.downloadFailed, {
+    severity: 'blocking',
+    actions: [{ label: app.retry, run }],
+  })
+}
+
+/**
+ * Offers to repeat a download that failed in a worker. Several workers may be waiting, and they share one notice.
+ * Call this before adding other listeners, because it hides the worker's `download-failed` messages from them.
+ */
+function withDownloadRetry(worker: Worker): Worker {
+  worker.addEventListener('message', (event) => {
+    if (event.data?.type !== 'download-failed') return
+    event.stopImmediatePropagation()
+    void offerDownloadRetry(worker)
+  })
+  return worker
 }

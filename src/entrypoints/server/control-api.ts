@@ -1,15 +1,20 @@
 // The control API of a served cluster, for everything that Kubernetes has no API for: the clock, faults, the trace and the digest.
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { Readable } from 'node:stream'
+import { pipeline } from 'node:stream/promises'
 import * as z from 'zod'
 import type { RemoteResponse } from '../../session/attached/attached-history.ts'
 import type { SessionCommand } from '../../session/commands/commands.ts'
+import { findRetainedStart } from '../../session/history/retained-events.ts'
 import { hasProtoMember } from '../../session/input/basic-schemas.ts'
 import { CommandError } from '../../session/input/command-error.ts'
 import { LIMITS } from '../../session/input/limits.ts'
 import type { OpenOptions } from '../../session/protocol/calls.ts'
 import type { FaultSpec } from '../../session/protocol/views.ts'
 import { explain } from '../../session/readers/exports/explain.ts'
+import { toExportedEvent } from '../../session/readers/inspector/exported-event.ts'
 import { resolvePlaceholdersOrThrow } from '../../session/scenarios/placeholders.ts'
+import type { Session } from '../../session/session.ts'
 import { userCommand } from '../../session/share-links/read-link.ts'
 import { toCallError } from '../backend/call-error.ts'
 import type { SessionBackend } from '../backend/session-backend.ts'
@@ -20,7 +25,6 @@ import { readBody } from './request-body.ts'
 import { send } from './responses.ts'
 import type { TestApiContext } from './test-api.ts'
 import { handleTestRoute, parseBody, parseDurationArgument, rehearseCluster } from './test-api.ts'
-import { sendTrace } from './trace-stream.ts'
 
 export interface ControlContext extends TestApiContext {
   /** The options with which the cluster was opened. */
@@ -158,4 +162,22 @@ function parseSince(text: string | null): number {
   const since = Number(text ?? 0)
   if (Number.isSafeInteger(since) && since >= 0) return since
   throw new CommandError('BadArguments', `since: ${JSON.stringify(text)} is not the seq of an event`)
+}
+
+/**
+ * Streams the trace of a served cluster, one JSON object per line, as fast as the client reads it.
+ * Sends the events that are still in memory and have a `seq` above `since`. Rejects if the client
+ * disconnects.
+ */
+async function sendTrace(session: Session, since: number, response: ServerResponse): Promise<void> {
+  response.writeHead(200, { 'content-type': 'application/x-ndjson' })
+  await pipeline(Readable.from(generateLines(session, since)), response)
+}
+
+function* generateLines({ branch, length }: Session, since: number): Generator<string, void> {
+  const { recording } = branch
+  for (let index = findRetainedStart(recording, length); index < length; index++) {
+    const event = recording.event(index)
+    if (event !== undefined && event.seq > since) yield `${JSON.stringify(toExportedEvent(event))}\n`
+  }
 }

@@ -1,7 +1,7 @@
 // Handles the messages of a standalone dockerd: Engine API calls, streams, containerd's events and restart timers.
 
 import type { Micros } from '../../../simulator/micros.ts'
-import { micros } from '../../../simulator/micros.ts'
+import { micros, milliseconds, seconds } from '../../../simulator/micros.ts'
 import type { Context, Delivery, Message, ProcessId } from '../../../simulator/process.ts'
 import type { Outcome, TaskState, Token } from '../../../simulator/task.ts'
 import { TaskRunner } from '../../../simulator/task.ts'
@@ -11,6 +11,7 @@ import type {
   DockerRequestMessage,
   DockerResultMessage,
   DockerStreamMessage,
+  RestartPolicy,
 } from '../../api/docker-engine.ts'
 import type { CancelMessage, StreamMessage } from '../../api/messages.ts'
 import { GET_PROFILE_EFFECT } from '../../api/profile.ts'
@@ -20,7 +21,6 @@ import type { CriEventMessage, CriRequestMessage, CriResult, CriResultMessage } 
 import { randomId } from '../runtime/record-store.ts'
 import type { DockerdDisk, DockerdState } from './dockerd.ts'
 import type { DockerEffect, StoredContainer } from './effects.ts'
-import { computeRestartDelay } from './restart-policy.ts'
 import { handleStreamError, handleStreamsReset, openStream } from './streams.ts'
 import { handleDockerCall, initializeDaemon, startContainer } from './tasks.ts'
 
@@ -260,4 +260,36 @@ function handleContainerExit(state: DockerdState, id: string, exitCode: number, 
   const waiters = state.exitWaiters.filter((waiter) => waiter.id === id)
   state.exitWaiters = state.exitWaiters.filter((waiter) => waiter.id !== id)
   for (const { token } of waiters) runner.resolve(state, token, exitCode, context)
+}
+
+const INITIAL_DELAY = milliseconds(100)
+const MAX_DELAY = seconds(60)
+const DELAY_RESET_THRESHOLD = seconds(10)
+
+interface ContainerExit {
+  readonly policy: RestartPolicy
+  readonly exitCode: number
+  readonly restartCount: number
+  readonly runDuration: Micros
+  /** The delay before the most recent restart, or 0 if there was none. */
+  readonly lastRestartDelay: Micros
+}
+
+/**
+ * Decides whether Docker restarts a container, and after what delay. Models moby's restartmanager: the delay
+ * starts at 100 ms and doubles up to one minute, and it resets once the container has run for ten seconds.
+ * Returns the delay before the next restart, or null if the container should not be restarted.
+ */
+function computeRestartDelay({
+  policy,
+  exitCode,
+  restartCount,
+  runDuration,
+  lastRestartDelay,
+}: ContainerExit): Micros | null {
+  const { name, maximumRetryCount: maxRetries } = policy
+  if (name === 'no') return null
+  if (name === 'on-failure' && (exitCode === 0 || (maxRetries > 0 && restartCount >= maxRetries))) return null
+  if (lastRestartDelay === 0 || runDuration >= DELAY_RESET_THRESHOLD) return INITIAL_DELAY
+  return micros(Math.min(MAX_DELAY, lastRestartDelay * 2))
 }

@@ -22,13 +22,13 @@ import type { ContainerdDisk } from '../runtime/store.ts'
 import { bufferCapturedPacket, flushCaptureReaders, readCapture } from './capture.ts'
 import type { EtcdCallTimeout } from './etcd-calls.ts'
 import { collectEtcdResponse, finishEtcdCall, startEtcdCall } from './etcd-calls.ts'
-import { listEtcdMembers } from './etcd-members.ts'
 import { buildInstallationFiles } from './installation.ts'
 import { buildJournal, RESTART_DELAY_MICROS } from './journal.ts'
 import { findKubeletStartError, findKubeletWarnings } from './kubelet-start.ts'
 import { listFiles } from './list-files.ts'
 import type {
   CapturedTraversal,
+  EtcdMember,
   MachineCall,
   MachineRequestMessage,
   MachineResult,
@@ -331,4 +331,15 @@ function handlePeerReset(state: SystemdState, peer: ProcessId, context: Context)
 function sendResult(client: ProcessId, id: number, result: MachineResult, context: Context): void {
   const message: MachineResultMessage = { type: 'machine-result', id, result }
   context.send(client, message)
+}
+
+const MAX_MEMBERS = 9
+
+function listEtcdMembers(context: Context): readonly EtcdMember[] {
+  const localProcessIds = new Set<string>(context.listHostProcesses().map(({ id }) => id))
+  // Checks `remoteDisk` instead of calling etcd's MemberList RPC. This omits a stopped member that has lost
+  // its disk, even across a partition, whereas real etcd lists that member until it is removed.
+  return Array.from({ length: MAX_MEMBERS }, (_, i) => `etcd-${i + 1}`)
+    .filter((id) => context.remoteDisk('etcd', processId(id)) !== undefined)
+    .map((id) => ({ id, name: localProcessIds.has(id) ? context.host : id, isHere: localProcessIds.has(id) }))
 }

@@ -1,22 +1,24 @@
 // Validates the command of a cluster component's container against its machine: the files, the local
 // addresses and the reachable etcd members.
 
+import { catchFileError, mkdirAll, parentOf } from '../../../linux/files/files.ts'
 import { deepFreeze } from '../../../simulator/plain-data.ts'
 import type { Context } from '../../../simulator/process.ts'
 import { requireLocalDisk } from '../../../simulator/process.ts'
 import { HAS_NO_EFFECT } from '../../api/add-ons.ts'
+import { serializeDataFile } from '../../api/etcd-data-file.ts'
 import { VITRINE_WARNING_PREFIX } from '../../api/ignored-fields.ts'
 import { findMachineNameByAddress, getMachineAddress, parseMachineName } from '../../api/machine-names.ts'
 import { parsePortRange } from '../../api/port-range.ts'
 import { parseComponentFlags } from '../../images/command-flags.ts'
 import { findComponentFailure, parseUrlList } from '../../images/component-failure.ts'
 import type { Behavior } from '../../images/index.ts'
-import { resolveContainerBehavior } from '../../images/index.ts'
+import { parseImage, resolveContainerBehavior } from '../../images/index.ts'
 import { findIgnoredFlags } from '../machine/ignored-flags.ts'
 import type { SetProxyModeMessage } from '../proxy/kube-proxy.ts'
 import { findComponent, startComponentProcess } from './components.ts'
-import { loadEtcdData } from './etcd-data.ts'
 import { openContainerFiles, openFilesForReading } from './programs/container-system.ts'
+import { randomId } from './record-store.ts'
 import type { ContainerdState } from './runtime-state.ts'
 import type { ContainerdDisk, ContainerRecord } from './store.ts'
 
@@ -141,3 +143,31 @@ export function withFlagWarnings(
   }))
   return warnings.length === 0 ? behavior : deepFreeze({ ...behavior, log: [...behavior.log, ...warnings] })
 }
+
+/**
+ * Loads the database file from an etcd container's `--data-dir`. Unless that directory is on a volume, the
+ * data is lost with the container.
+ * Records the database file and quota for the etcd member that is about to start. Creates the file if it
+ * doesn't exist.
+ */
+function loadEtcdData(state: ContainerdState, container: ContainerRecord, context: Context): void {
+  const { status, config } = container
+  if (parseImage(status.image).name !== 'etcd') return
+  const args = [...(config?.command ?? []), ...(config?.args ?? [])]
+  const path = `${getFlagValue(args, 'data-dir') ?? '/default.etcd'}/member/snap/db`
+  const quota = Number(getFlagValue(args, 'quota-backend-bytes'))
+  if (Number.isNaN(quota)) delete state.disk.etcdQuota
+  else state.disk.etcdQuota = quota
+  const files = openContainerFiles(state, container, context.clock)
+  if (files.find(path) === undefined)
+    catchFileError(() => {
+      mkdirAll(files, parentOf(path))
+      files.write(path, serializeDataFile({ id: randomId(context), contents: null }), { mode: 0o600 })
+    })
+  const entry = files.find(path)
+  if (entry?.kind === 'file') state.disk.etcdData = entry.text
+}
+
+/** Returns the value of the last `--name=value` flag in `command`. */
+const getFlagValue = (command: readonly string[], name: string): string | undefined =>
+  command.findLast((arg) => arg.startsWith(`--${name}=`))?.slice(name.length + 3)

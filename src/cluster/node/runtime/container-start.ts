@@ -4,6 +4,7 @@
 
 import { deepFreeze } from '../../../simulator/plain-data.ts'
 import type { Context, Message } from '../../../simulator/process.ts'
+import { processId } from '../../../simulator/process.ts'
 import { NGINX_SERVER_BLOCKS_DIR } from '../../api/add-ons.ts'
 import type { Behavior } from '../../images/index.ts'
 import {
@@ -26,14 +27,13 @@ import { findComponent } from './components.ts'
 import type { ContainerConfig, ContainerStatus } from './cri.ts'
 import { waitForDataLock } from './data-lock.ts'
 import { criFailure, EMPTY_RESULT, notFoundError } from './effects.ts'
-import { installNetworkPlugin } from './network-plugin.ts'
 import { startPodProcess } from './pod-processes.ts'
 import { openContainerFiles, prepareMounts } from './programs/container-system.ts'
 import { ensurePrograms } from './programs/ensure-programs.ts'
 import { reportMounts } from './programs/file-reports.ts'
 import type { Launch } from './programs/launch.ts'
 import { planLaunch } from './programs/launch.ts'
-import { diskOf } from './programs/node-disk.ts'
+import { CNI_CONFIG_DIR, diskOf, hasNetworkPlugin, makeDirectories } from './programs/node-disk.ts'
 import { spawnProgram } from './programs/runner.ts'
 import { publish } from './publish.ts'
 import { CONTINUES, putContainer, randomId, sampleLatency, traceLazily } from './record-store.ts'
@@ -285,4 +285,24 @@ function failStart(
   } as const
   context.cause = context.trace(exitEvent)
   reply(state, caller, criFailure('Unknown', message), context)
+}
+
+const NETWORK_ADDON_IMAGE = /\/(?:calico\/node|flannel|cilium|weave-kube)[:@]/
+
+/**
+ * When a network add-on starts on a node that has no CNI configuration, it writes one. Until then, the node's
+ * network is not ready.
+ */
+function installNetworkPlugin({ disk }: ContainerdState, image: string, context: Context): void {
+  const name = NETWORK_ADDON_IMAGE.exec(image)?.[0].slice(1, -1).replace(/\/.*/, '')
+  if (name === undefined || disk.programs === null) return
+  const files = diskOf(disk.programs)
+  if (hasNetworkPlugin(files)) return
+  makeDirectories(files, CNI_CONFIG_DIR)
+  const text = `{"cniVersion": "1.0.0", "name": "${name}", "plugins": [{"type": "${name}"}]}\n`
+  files.set(
+    `${CNI_CONFIG_DIR}/10-${name}.conflist`,
+    Object.freeze({ kind: 'file', text, mode: 0o600, at: context.clock }),
+  )
+  context.send(processId(`${context.host}/kubelet`), { type: 'network' })
 }

@@ -2,7 +2,7 @@
 // part, is expanded to show its stops (lessons, exercises and incidents).
 
 import './part-list.css'
-import { useId, useLayoutEffect, useRef, useState } from 'react'
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react'
 import { usePathPosition } from '../../../ui/course/learning-path/current-stop.ts'
 import type { PathPart } from '../../../ui/course/learning-path/path.ts'
 import { LAST_PART_OF_WEEK, PARTS } from '../../../ui/course/learning-path/path.ts'
@@ -12,11 +12,11 @@ import { useProgress } from '../../../ui/course/learning-path/progress-store.ts'
 import { Button } from '../../../ui/design/controls/button.tsx'
 import { WholeWords } from '../../../ui/design/whole-words.tsx'
 import { courseTexts } from '../../../ui/i18n/course-texts.ts'
-import { useTexts, useTranslate } from '../../../ui/i18n/use-texts.ts'
+import { useLanguage, useTexts, useTranslate } from '../../../ui/i18n/use-texts.ts'
 import { PartMarkers } from '../../../ui/page/header/part-markers.tsx'
 import { pathListTexts } from '../../../ui/page/header/path-texts.ts'
 import { StopList } from '../../../ui/page/header/stop-list.tsx'
-import { LessonThumbnail } from './lesson-thumbnail.tsx'
+import { pageFileUrl, thumbnailPath } from '../../../ui/store/page-files.ts'
 
 /** `week` holds the parts of the first week, and `deeper` the advanced parts. */
 const GROUPS = [
@@ -131,5 +131,37 @@ function PartSummary({ part }: { readonly part: PathPart }) {
         <path d="M4 6l4 4 4-4" />
       </svg>
     </div>
+  )
+}
+
+/**
+ * Shows a thumbnail of a lesson's diagram on the start page. An IntersectionObserver loads the image when it
+ * scrolls into view. `loading="lazy"` loads far ahead of the viewport, so it would fetch most thumbnails as
+ * soon as the page opens.
+ */
+function LessonThumbnail({ lesson }: { readonly lesson: string }) {
+  const path = thumbnailPath(useLanguage(), lesson)
+  const containerRef = useRef<HTMLSpanElement>(null)
+  const [imageUrl, setImageUrl] = useState<string | null>(null)
+  const [loadedUrl, setLoadedUrl] = useState<string | null>(null)
+  useEffect(() => {
+    const observer = new IntersectionObserver((entries) => {
+      if (entries.some(({ isIntersecting }) => isIntersecting)) setImageUrl(pageFileUrl(path))
+    })
+    if (containerRef.current !== null) observer.observe(containerRef.current)
+    return () => observer.disconnect()
+  }, [path])
+  return (
+    <span ref={containerRef} className="part-thumbnail">
+      {imageUrl === null ? null : (
+        <img
+          src={imageUrl}
+          alt=""
+          decoding="async"
+          data-loaded={loadedUrl === imageUrl}
+          onLoad={() => setLoadedUrl(imageUrl)}
+        />
+      )}
+    </span>
   )
 }

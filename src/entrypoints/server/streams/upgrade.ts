@@ -3,7 +3,7 @@
 
 import type { IncomingMessage } from 'node:http'
 import { STATUS_CODES } from 'node:http'
-import type { Duplex } from 'node:stream'
+import { Duplex } from 'node:stream'
 import type { WebSocket } from 'ws'
 import { createWebSocketStream, WebSocketServer } from 'ws'
 import type { Status } from '../../../cluster/api/status.ts'
@@ -17,7 +17,6 @@ import type { Cluster } from '../cluster.ts'
 import type { ApiContext } from '../kubernetes-api.ts'
 import { getRejectionReason } from '../loopback.ts'
 import { readRequest } from '../read-request.ts'
-import { forwardOverChannels } from './channel-ports.ts'
 import {
   createSpdyChannels,
   createWebSocketChannels,
@@ -204,4 +203,37 @@ function rejectUpgrade(socket: Duplex, status: Status): void {
   socket.end(
     `HTTP/1.1 ${code} ${STATUS_CODES[code] ?? ''}\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`,
   )
+}
+
+/**
+ * Serves `port-forward` to client libraries that don't support SPDY. They open a WebSocket with one data
+ * channel and one error channel for each port.
+ */
+function forwardOverChannels(socket: WebSocket, ports: readonly number[], forward: PortForward): void {
+  const streams = ports.map((port, i) => {
+    const [dataChannel, errorChannel] = [2 * i, 2 * i + 1]
+    const send = (channel: number, bytes: Buffer): void =>
+      socket.send(Buffer.concat([Buffer.from([channel]), bytes]))
+    const stream = new Duplex({
+      read() {},
+      write(chunk: Buffer, _encoding, done) {
+        send(dataChannel, chunk)
+        done()
+      },
+    })
+    stream.on('error', () => {})
+    // The first message on each channel is the port number.
+    const portBytes = Buffer.alloc(2)
+    portBytes.writeUInt16LE(port)
+    for (const channel of [dataChannel, errorChannel]) send(channel, portBytes)
+    forward.connect(stream, port, (message) => send(errorChannel, Buffer.from(message)))
+    return stream
+  })
+  socket.on('message', (message: Buffer) => {
+    const [channel = 0] = message
+    if (channel % 2 === 0) streams[channel / 2]?.push(message.subarray(1))
+  })
+  socket.once('close', () => {
+    for (const stream of streams) stream.destroy()
+  })
 }

@@ -10,7 +10,6 @@ import { buildExerciseTopology } from './exercise-topology.ts'
 import type { Exercise, Step } from './format/exercise.ts'
 import type { CommandProgress, HeadlessClusterOptions } from './headless-cluster.ts'
 import { HeadlessCluster } from './headless-cluster.ts'
-import { findMissingPrograms } from './missing-programs.ts'
 import { buildIntroCommands, buildPageCommands, scriptCommand } from './setup-commands.ts'
 
 /** The time that a new cluster needs to settle. */
@@ -166,4 +165,23 @@ export function runExercise(
     missing: findMissingPrograms(runner.transcript),
     transcript: runner.transcript,
   }
+}
+
+const NOT_FOUND_PATTERNS = [
+  /^(?:\S+: )?(?:line \d+: )?(?:\d+: )?([\w./-]+): (?:command )?not found$/gm,
+  // A missing interpreter in a shebang such as `#!/usr/bin/env python3`.
+  /^env: ['‘]?([\w./-]+)['’]?: No such file or directory$/gm,
+  /the server doesn't have a resource type "([^"]+)"/g,
+  /no matches for kind "([^"]+)"/g,
+]
+
+/**
+ * Finds the programs and kinds that an exercise uses but the simulation doesn't provide, by scanning the
+ * output of the shell and kubectl.
+ */
+function findMissingPrograms(transcript: readonly { readonly output: string }[]): readonly string[] {
+  const names = transcript.flatMap(({ output }) =>
+    NOT_FOUND_PATTERNS.flatMap((pattern) => [...output.matchAll(pattern)].map(([, name = '']) => name)),
+  )
+  return [...new Set(names)]
 }

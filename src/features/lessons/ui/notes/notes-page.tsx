@@ -3,6 +3,7 @@
 import './notes.css'
 import { useEffect, useRef, useState } from 'react'
 import type { QuestionText } from '../../../../session/protocol/scenario.ts'
+import type { LessonStepText } from '../../../../session/protocol/views.ts'
 import { formatQuestion } from '../../../../session/shared/question-text.ts'
 import { Button } from '../../../../ui/design/controls/button.tsx'
 import { Prose } from '../../../../ui/design/prose.tsx'
@@ -17,7 +18,6 @@ import type {
 } from '../../../../ui/page/speaker-notes/notes-channel.ts'
 import { openNotesChannel, REMOTE_COMMANDS } from '../../../../ui/page/speaker-notes/notes-channel.ts'
 import { formatStepCount } from '../lesson/step-number.ts'
-import { getStepNotes } from './step-notes.ts'
 
 export function NotesPage() {
   const texts = useTexts().notes
@@ -200,4 +200,25 @@ function Stopwatch() {
       <span className="visually-hidden">{texts.since}</span> {elapsedText}
     </Button>
   )
+}
+
+/**
+ * The teacher's notes for the current step: its text, its question, and the next step.
+ */
+interface Notes {
+  readonly step: LessonStepText
+  /** The question attached to this step, whether or not it has been asked yet. */
+  readonly question: QuestionText | null
+  readonly next: LessonStepText | null
+}
+
+function getStepNotes({ scenario, lesson }: PresentationState): Notes | null {
+  const step = scenario.steps[lesson.step - 1]
+  if (step === undefined) return null
+  const questions = scenario.chapters.flatMap((chapter) => chapter.questions)
+  return {
+    step,
+    question: questions.find(({ after }) => after === step.id || step.milestones.includes(after)) ?? null,
+    next: scenario.steps[lesson.step] ?? null,
+  }
 }

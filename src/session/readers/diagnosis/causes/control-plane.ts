@@ -8,7 +8,6 @@ import { SECOND, shortenMessage } from '../cluster.ts'
 import type { Findings } from '../finding.ts'
 import { effectFinding, firstNonEmpty, rootCause } from '../finding.ts'
 import { fixes } from '../texts/fixes.ts'
-import { findMissingQuorum } from './etcd-quorum.ts'
 import { findDegradingFaults, findFaultsOn, findPartitionsBetween } from './faults.ts'
 
 /** A healthy process restarts within this time after exiting. */
@@ -230,3 +229,33 @@ export function diagnoseOverdueWork(
 /** Returns the leader, or the first replica if there is no leader. */
 export const findLeader = (cluster: ClusterIndex, kind: string): ProcessView | undefined =>
   cluster.processes(kind).find(({ leader }) => leader === true) ?? cluster.processes(kind)[0]
+
+/**
+ * Returns the root cause `no-quorum`, or an empty list if a quorum is running. If etcd has a single member,
+ * returns that member's causes.
+ * @param causesByMember For each etcd member, the reasons why it isn't running. Empty for a running member.
+ */
+function findMissingQuorum(cluster: ClusterIndex, causesByMember: readonly Findings[]): Findings {
+  const downMembers = causesByMember.filter((causes) => causes.length > 0)
+  const total = causesByMember.length
+  const running = total - downMembers.length
+  const quorum = Math.floor(total / 2) + 1
+  if (total === 0 || running >= quorum) return []
+  if (total === 1) return downMembers.flat()
+  const faultIdsByMember = downMembers
+    .map((causes) =>
+      causes.flatMap((cause) => cause.fixes.flatMap(({ does }) => ('heal' in does ? does.heal : []))),
+    )
+    .filter((ids) => ids.length > 0)
+  const shortfall = quorum - running
+  // If one more member is enough, each is offered as a fix. Otherwise, one fix restores as many as are needed.
+  const combinedChoices =
+    faultIdsByMember.length >= shortfall ? [faultIdsByMember.slice(0, shortfall).flat()] : []
+  const choices = shortfall === 1 ? faultIdsByMember : combinedChoices
+  const quorumFixes = choices.map((ids) => fixes.heal(cluster.faults.filter(({ id }) => ids.includes(id))))
+  const downMemberIds = cluster
+    .processes('etcd')
+    .filter((_, index) => causesByMember[index]?.length)
+    .map(({ id }) => id)
+  return [rootCause('no-quorum', 'etcd', { running, total, quorum, downMemberIds }, { fixes: quorumFixes })]
+}
