@@ -25,8 +25,10 @@ const LAZY_VIEWS = {
 
 const Fleet = loadable(async () => (await import('./fleet/fleet.tsx')).FleetDetailView)
 
-export const loadDetailView = async (name: DetailView | 'fleet'): Promise<unknown> =>
-  name === 'row' ? undefined : await (name === 'fleet' ? Fleet : LAZY_VIEWS[name]).load()
+export async function loadDetailView(name: DetailView | 'fleet'): Promise<void> {
+  if (name === 'fleet') await Fleet.load()
+  else if (name !== 'row') await LAZY_VIEWS[name].load()
+}
 
 interface Props {
   readonly name: DetailView | 'fleet'

@@ -18,11 +18,13 @@ import { detailViewTexts } from '../texts.ts'
 import { usePods, useVisibleProcesses } from './participants.ts'
 import { CHIP_WIDTH, Pod } from './pods.tsx'
 import { ProcessChip } from './process-chip.tsx'
-import { BAND_ANCHOR, HUB_ANCHOR, USER_LINK_ANCHOR } from './routes.ts'
+import { APISERVER_ANCHOR, BAND_ANCHOR, USER_LINK_ANCHOR } from './routes.ts'
 import { useFigureViewport } from './viewport.ts'
 
 const COMPONENT_ORDER = ['kube-controller-manager', 'kube-scheduler', 'etcd']
 const USER = 'kubectl'
+/** Matches the focus targets with which a lesson step introduces the control plane components. */
+const CONTROL_PLANE_TARGET = /^(kube|etcd|records|permissions)/
 
 interface BandProps {
   /** The objects to show in the expanded band. */
@@ -85,15 +87,14 @@ function Title() {
     const apiservers = Object.values(diagram.processes).filter(({ kind }) => kind === 'kube-apiserver')
     return apiservers.find(({ up }) => up) ?? apiservers[0]
   })
-  const showsApiserverName = useView(({ lesson }) =>
-    (lesson?.focusTargetsByStep.slice(0, lesson.step).flat() ?? []).some((name) =>
-      /^(kube|etcd|records|permissions)/.test(name),
-    ),
-  )
+  const showsApiserverName = useView(({ lesson }) => {
+    const targetsSoFar = lesson?.focusTargetsByStep.slice(0, lesson.step).flat() ?? []
+    return targetsSoFar.some((name) => CONTROL_PLANE_TARGET.test(name))
+  })
   const downLabel = useDownReason(server?.id ?? '')
   if (server === undefined) return null
   return (
-    <div data-anchor={HUB_ANCHOR}>
+    <div data-anchor={APISERVER_ANCHOR}>
       <DiagramItem
         subject={{ kind: 'process', id: server.id }}
         name={[server.id, texts.controlPlane, ...(server.up ? [] : [downLabel])].join(', ')}

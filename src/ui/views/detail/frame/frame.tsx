@@ -58,6 +58,10 @@ const getDiagramStyle = ({ fontPixels, width }: FigureViewport, figure: Figure |
         height: figure.hasChart ? `min(100%, ${figure.height}em)` : undefined,
       }
 
+function deselectOnBackground({ target }: { readonly target: EventTarget }): void {
+  if (target instanceof Element && target.closest('button') === null) select(null)
+}
+
 export function Frame({
   figure,
   band,
@@ -88,6 +92,8 @@ export function Frame({
       emphasizesClients,
     })
   const footerSize = emphasizesClients && !viewport?.isShort ? 'large' : 'medium'
+  const firstTabStop = [...boxes.keys()].find((anchor) => /^(process|host) /.test(anchor)) ?? null
+  const externalPlacement = band === null ? 'alone' : 'cluster'
   const renderFooter = (id: string) => (
     <ServiceFooter service={id} size={footerSize} showsClusterIP={figure?.showsClusterIP === true} />
   )
@@ -111,17 +117,13 @@ export function Frame({
               className="detail-view-diagram"
               data-narrow={viewport.isNarrow}
               data-low={viewport.isShort}
-              data-beside={externalMachine === undefined ? undefined : band === null ? 'alone' : 'cluster'}
+              data-beside={externalMachine === undefined ? undefined : externalPlacement}
               data-chart={figure === null || figure.hasChart === true}
               style={getDiagramStyle(viewport, figure)}
-              onPointerDown={({ target }) =>
-                target instanceof Element && target.closest('button') === null && select(null)
-              }
+              onPointerDown={deselectOnBackground}
             >
               <FigureViewportContext value={viewport}>
-                <FirstTabStopContext
-                  value={[...boxes.keys()].find((key) => /^(process|host) /.test(key)) ?? null}
-                >
+                <FirstTabStopContext value={firstTabStop}>
                   {externalMachine?.content}
                   {externalMachine?.service == null ? null : (
                     <div className="external-machine-footer">{renderFooter(externalMachine.service)}</div>

@@ -16,8 +16,11 @@ export interface LabelSpace {
   readonly obstacles: readonly Box[]
 }
 
+/** In pixels. */
 const LABEL_HEIGHT = 27
 const LABEL_GAP = 16
+/** The horizontal gap in pixels between a message and a label that is diagonal to it. */
+const DIAGONAL_GAP = 8
 
 /** Returns the offsets from the message to the label's top left corner, in order of preference. */
 const listCandidateOffsets = (width: number): readonly Point[] => [
@@ -35,8 +38,8 @@ const LABEL_DISTANCES = [LABEL_GAP, 46, 76] as const
 const aboveAndBelow = (width: number, distance: number): readonly Point[] =>
   [-distance - LABEL_HEIGHT, distance].flatMap((y) => [
     { x: -width / 2, y },
-    { x: 8, y },
-    { x: -8 - width, y },
+    { x: DIAGONAL_GAP, y },
+    { x: -DIAGONAL_GAP - width, y },
   ])
 
 /** The cost added for each position down the preference order, in square pixels. */
@@ -59,15 +62,12 @@ export function placeLabel(
   space: LabelSpace,
   previousSide: number | null,
 ): LabelPlacement {
-  let best: LabelPlacement | null = null
-  let minCost = Number.POSITIVE_INFINITY
-  listCandidateOffsets(width).forEach((offset, side) => {
-    const candidate = { x: anchor.x + offset.x, y: anchor.y + offset.y, width, height: LABEL_HEIGHT, side }
-    const cost =
-      computeCost(candidate, space) + (side === previousSide ? -CURRENT_SIDE_BONUS : side * RANK_PENALTY)
-    if (cost < minCost) [best, minCost] = [candidate, cost]
+  const placements = listCandidateOffsets(width).map((offset, side) => {
+    const box = { x: anchor.x + offset.x, y: anchor.y + offset.y, width, height: LABEL_HEIGHT, side }
+    const sideCost = side === previousSide ? -CURRENT_SIDE_BONUS : side * RANK_PENALTY
+    return { box, cost: computeCost(box, space) + sideCost }
   })
-  return best ?? { ...anchor, width, height: LABEL_HEIGHT, side: 0 }
+  return placements.reduce((best, next) => (next.cost < best.cost ? next : best)).box
 }
 
 function computeCost(candidate: Box, { width, height, obstacles }: LabelSpace): number {

@@ -1,6 +1,7 @@
 // Draws the static arrows (links) of a detail view between the measured boxes of its shapes. An anchor is the
 // key of a measured box, and the band is the control plane bar at the top.
 
+import type { Point } from '../../../drawing/shapes/geometry.ts'
 import {
   bottom,
   boxesOverlap,
@@ -37,8 +38,20 @@ export interface Link {
  * A link from the band bends this many pixels below it, so that it enters the shapes beneath only from above.
  */
 const BEND_OFFSET = 14
-/** The label of a link from the band is drawn this many pixels above the link's tip. */
-const LABEL_RISE = 11
+/** In pixels. A link from the band is labeled at its tip, and any other link at its middle. */
+const LABEL_OFFSETS = { tip: { x: 9, y: -11 }, vertical: { x: 7, y: 3 }, horizontal: { x: -12, y: -7 } }
+const CORNER_RADIUS = 8
+const ARROW_SIZES = { default: 9, follows: 13 }
+
+/** Moves the middle segment of a route with two bends to `y`. A straight route is unchanged. */
+function moveBends(route: readonly Point[], y: number): readonly Point[] {
+  const [start, firstBend, secondBend, end] = route
+  if (!start || !firstBend || !secondBend || !end) return route
+  return [start, { ...firstBend, y }, { ...secondBend, y }, end]
+}
+
+/** Two slashes across the line. */
+const buildBreakMark = ({ x, y }: Point): string => `M${x - 7} ${y}l14-6m-14 12l14-6`
 
 function LinkLine({
   link: { from, to, appearance, label, containerAnchor },
@@ -50,31 +63,26 @@ function LinkLine({
   const [start, target, band] = [from, to, BAND_ANCHOR].map((anchor) => boxes.get(anchor))
   if (start === undefined || target === undefined) return null
   const end = { ...target, y: boxes.get(containerAnchor ?? to)?.y ?? target.y }
-  const bendY =
-    band !== undefined && boxesOverlap(band, start) && !boxesOverlap(band, end)
-      ? bottom(band) + BEND_OFFSET
-      : undefined
-  const points = connectBoxes(start, end).map((point, index, route) =>
-    route.length === 4 && (index === 1 || index === 2) ? { ...point, y: bendY ?? point.y } : point,
-  )
-  const [beforeTip, tip, middle] = [points.at(-2), points.at(-1), getPointOnRoute([points], 0.5)]
+  const leavesBand = band !== undefined && boxesOverlap(band, start) && !boxesOverlap(band, end)
+  const route = connectBoxes(start, end)
+  const points = leavesBand ? moveBends(route, bottom(band) + BEND_OFFSET) : route
+  const [beforeTip, tip] = points.slice(-2)
+  const middle = getPointOnRoute([points], 0.5)
   if (beforeTip === undefined || tip === undefined || middle === undefined) return null
-  const midpointPosition =
-    beforeTip.x === tip.x ? { x: middle.x + 7, y: middle.y + 3 } : { x: middle.x - 12, y: middle.y - 7 }
-  const labelPosition = bendY === undefined ? midpointPosition : { x: tip.x + 9, y: tip.y - LABEL_RISE }
+  const direction = beforeTip.x === tip.x ? 'vertical' : 'horizontal'
+  const labelOrigin = leavesBand ? tip : middle
+  const labelOffset = LABEL_OFFSETS[leavesBand ? 'tip' : direction]
+  const arrowSize = appearance === 'follows' ? ARROW_SIZES.follows : ARROW_SIZES.default
+  const path = buildRoundedPath(points, CORNER_RADIUS)
   return (
     <g data-look={appearance}>
-      {appearance === 'broken' ? null : <path className="link-halo" d={buildRoundedPath(points, 8)} />}
-      <path className="link-line" d={buildRoundedPath(points, 8)} />
+      {appearance === 'broken' ? null : <path className="link-halo" d={path} />}
+      <path className="link-line" d={path} />
       <path
-        d={
-          appearance === 'broken'
-            ? `M${middle.x - 7} ${middle.y}l14-6m-14 12l14-6`
-            : buildArrowHead(beforeTip, tip, appearance === 'follows' ? 13 : 9)
-        }
+        d={appearance === 'broken' ? buildBreakMark(middle) : buildArrowHead(beforeTip, tip, arrowSize)}
       />
       {label === undefined ? null : (
-        <text x={labelPosition.x} y={labelPosition.y}>
+        <text x={labelOrigin.x + labelOffset.x} y={labelOrigin.y + labelOffset.y}>
           {label}
         </text>
       )}

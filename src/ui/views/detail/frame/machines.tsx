@@ -58,9 +58,9 @@ export function Machine({
   if (description === null) return null
   const isUp = description.host.up
   const isReportedDown = !isNarrow && description.node !== undefined && description.node.ready !== 'True'
-  const problems = isUp
-    ? [...(isPartitioned ? [texts.partitioned] : []), ...description.notes]
-    : [texts.poweredOff, ...(isReportedDown ? [description.ready] : [])]
+  const problems: string[] = isUp ? [...description.notes] : [texts.poweredOff]
+  if (isUp && isPartitioned) problems.unshift(texts.partitioned)
+  if (!isUp && isReportedDown) problems.push(description.ready ?? '')
   const chips = HEADER_PROCESS_KINDS.filter(
     (kind) =>
       processKinds !== null && (processKinds.includes(kind) || visibleProcesses.includes(`${host}/${kind}`)),
@@ -100,16 +100,18 @@ export function Machine({
 
 /** A healthy kubelet renews its Lease every 10 s. */
 const MISSED_HEARTBEAT_SECONDS = 11
+const MICROS_PER_SECOND = 1_000_000
 
 /** Shows a node's heartbeat as an arrow, or the age of its Lease once the heartbeat has stopped. */
 function Heartbeat({ host, isVisible }: { readonly host: string; readonly isVisible: boolean }) {
   const texts = useTexts(detailViewTexts)
   const formatDuration = useRoundedDurationFormatter()
   const hasPower = useView(({ diagram }) => diagram.hosts[host]?.up !== false)
-  const seconds = useView(({ diagram, clock }) =>
-    Math.max(0, Math.floor((clock.now - (diagram.nodes[host]?.renewedAt ?? clock.now)) / 1_000_000)),
-  )
-  const age = formatDuration(seconds * 1_000_000)
+  const seconds = useView(({ diagram, clock }) => {
+    const renewedAt = diagram.nodes[host]?.renewedAt ?? clock.now
+    return Math.max(0, Math.floor((clock.now - renewedAt) / MICROS_PER_SECOND))
+  })
+  const age = formatDuration(seconds * MICROS_PER_SECOND)
   if (hasPower && seconds <= MISSED_HEARTBEAT_SECONDS)
     return isVisible ? <span className="heartbeat" /> : null
   return <span className="heartbeat is-silent">{texts.noHeartbeat(age)}</span>

@@ -33,6 +33,10 @@ const MAX_ROUTES = 12
 const LABEL = { fontSize: 16, padding: 22 }
 /** A shape's name is within this many pixels of the shape's top edge. */
 const NAME_AREA_HEIGHT = 56
+/** Matches the anchors of the shapes that display a name. */
+const NAMED_SHAPE = /^(process|member|host|pod|object) /
+/** In pixels. */
+const TRAIL = { arrowSize: 7, cornerRadius: 8 }
 
 /** Quadratic easing with a short pause at each end. */
 function ease(progress: number): number {
@@ -42,6 +46,7 @@ function ease(progress: number): number {
   return fraction < 0.5 ? 2 * fraction * fraction : 1 - (-2 * fraction + 2) ** 2 / 2
 }
 
+/** Returns the animation's time, and re-renders on every frame while it plays. */
 function useAnimationMillis(isMoving: boolean): number {
   const [, setFrame] = useState(0)
   useEffect(() => {
@@ -66,15 +71,15 @@ interface Props {
 function trafficRoute({ traffic }: Props, { from, to }: AnimationHop['routes'][number]): readonly Point[] {
   if (traffic === null || from === to) return []
   const pod = [from, to].find((id) => id.startsWith('pods/'))?.slice('pods/'.length)
-  const fullRoute = [
-    ...getRouteToPod(traffic, pod),
-    ...(pod === undefined ? (traffic.wires[0]?.points.slice(0, 1) ?? []) : []),
-  ]
-  const route =
-    pod === undefined || [from, to].includes('clients')
-      ? fullRoute
-      : fullRoute.slice(traffic.entryPath.length)
-  return to === 'clients' || from.startsWith('pods/') ? route.toReversed() : route
+  const isResponse = to === 'clients' || from.startsWith('pods/')
+  const orient = (route: readonly Point[]) => (isResponse ? route.toReversed() : route)
+  const routeFromClients = getRouteToPod(traffic, pod)
+  if (pod === undefined) {
+    const branchPoint = traffic.wires[0]?.points.slice(0, 1) ?? []
+    return orient([...routeFromClients, ...branchPoint])
+  }
+  if (from === 'clients' || to === 'clients') return orient(routeFromClients)
+  return orient(routeFromClients.slice(traffic.entryPath.length))
 }
 
 const routeHop = (props: Props, { kind, routes }: AnimationHop): readonly (readonly Point[])[] =>
@@ -122,11 +127,11 @@ function Trail({
     const [beforeTip, tip] = points.slice(-2)
     return beforeTip === undefined || tip === undefined || state === 'lost'
       ? ''
-      : buildArrowHead(beforeTip, tip, 7)
+      : buildArrowHead(beforeTip, tip, TRAIL.arrowSize)
   }
   return routes.length === 0 ? null : (
     <g className="hop" data-state={state}>
-      <path d={routes.map((points) => buildRoundedPath(points, 8)).join('')} />
+      <path d={routes.map((points) => buildRoundedPath(points, TRAIL.cornerRadius)).join('')} />
       <path d={routes.map(arrowHeadOf).join('')} />
     </g>
   )
@@ -143,6 +148,7 @@ function CurrentHop({
   const routes = routeHop(props, hop)
   const fraction = Math.min(ease(progress), hop.lost ? LOST_MESSAGE_PROGRESS : 1)
   const dots = routes.flatMap((points) => getPointOnRoute([points], fraction) ?? [])
+  // A hop without a route to travel along, such as a local action, outlines its receivers instead.
   const activeBoxes = new Set(
     dots.length > 0 || hop.kind === 'wait'
       ? []
@@ -152,16 +158,12 @@ function CurrentHop({
   if (diagramBox === undefined) return null
   const [activeBox] = activeBoxes
   const band = boxes.get(BAND_ANCHOR) ?? { ...diagramBox, height: 0 }
-  const labelAnchor =
-    dots[0] ??
-    (activeBox === undefined
-      ? { x: center(band).x, y: bottom(band) }
-      : { x: center(activeBox).x, y: activeBox.y })
+  const aboveActiveBox = activeBox && { x: center(activeBox).x, y: activeBox.y }
+  const belowBand = { x: center(band).x, y: bottom(band) }
+  const labelAnchor = dots[0] ?? aboveActiveBox ?? belowBand
   const text = translate(hop.label) + (hop.count > hop.routes.length ? ` ×${hop.count}` : '')
   const obstacles = [...boxes].flatMap(([key, box]): readonly Box[] =>
-    /^(process|member|host|pod|object) /.test(key)
-      ? [{ ...box, height: Math.min(box.height, NAME_AREA_HEIGHT) }]
-      : [],
+    NAMED_SHAPE.test(key) ? [{ ...box, height: Math.min(box.height, NAME_AREA_HEIGHT) }] : [],
   )
   const placement = placeLabel(
     labelAnchor,

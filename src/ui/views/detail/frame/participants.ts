@@ -8,7 +8,9 @@ import { compareNatural } from '../../../i18n/natural-order.ts'
 import { memoizeLast } from '../../../store/memoize-last.ts'
 import type { View } from '../../../store/view.ts'
 import { getActiveLesson, useView } from '../../../store/view.ts'
+import { isNodeProcess } from './routes.ts'
 
+const MAX_BUSY_NODES = 2
 const NO_NAMES: readonly string[] = []
 
 /**
@@ -68,9 +70,10 @@ export const useVisibleProcesses = (): readonly string[] =>
       const lesson = getActiveLesson(view)
       const participants = (lesson?.animation.hops ?? [])
         .filter(({ kind }) => kind !== 'traffic')
-        .flatMap(({ routes }) =>
-          routes.flatMap(({ from, to }) => (from === to && from.includes('/') ? [] : [from, to])),
-        )
+        .flatMap(({ routes }) => routes)
+        // A node's process isn't shown merely for a local action.
+        .filter(({ from, to }) => from !== to || !isNodeProcess(from))
+        .flatMap(({ from, to }) => [from, to])
         .filter((id) => lesson?.phase === 'moving' || id === 'kubectl')
       const visibleIds = new Set([...(lesson === null ? [] : selectStepFocus(view)), ...participants])
       return Object.values(processes)
@@ -90,6 +93,7 @@ export function useExpandedNodes(isBusy: (node: string) => boolean): readonly st
   const focusTargets = useStepFocus()
   const focusedNodes = nodes.filter((node) => focusTargets.some((name) => name.split('/')[0] === node))
   const isInLesson = useView((view) => getActiveLesson(view) !== null)
-  const busyNodes = nodes.filter((node) => isBusy(node) || focusedNodes.includes(node)).slice(0, 2)
-  return [isInLesson ? focusedNodes : [], busyNodes].find(({ length }) => length > 0) ?? nodes.slice(0, 1)
+  if (isInLesson && focusedNodes.length > 0) return focusedNodes
+  const busyNodes = nodes.filter((node) => isBusy(node) || focusedNodes.includes(node))
+  return busyNodes.length > 0 ? busyNodes.slice(0, MAX_BUSY_NODES) : nodes.slice(0, 1)
 }

@@ -39,6 +39,8 @@ export function usePodAppearance(pod: PodView) {
   )
   const isDocker = pod.isDocker === true
   const isNew = !isDocker && (pod.sandboxIntervals[0] ?? 0) >= stepStart
+  const podCaption = isNew ? captions.newPod : captions.pod
+  const [workloadName] = splitPodName(pod)
   const location = pod.node === null ? texts.withoutNode : texts.onNode(pod.node)
   const describe = isDocker ? texts.dockerName : texts.podName
   const item = {
@@ -55,7 +57,7 @@ export function usePodAppearance(pod: PodView) {
       isContainer: isDocker,
     },
     footer: { ...buildFooter(pod, texts), restarts: countRestarts(pod.containers) },
-    caption: isDocker ? captions.container : isNew ? captions.newPod : captions.pod,
-    subjectClass: subjectClass('pod', splitPodName(pod)[0], pod.node ?? 'pending', isNew && 'new'),
+    caption: isDocker ? captions.container : podCaption,
+    subjectClass: subjectClass('pod', workloadName, pod.node ?? 'pending', isNew && 'new'),
   }
 }

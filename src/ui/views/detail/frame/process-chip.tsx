@@ -10,6 +10,7 @@ import { useMotion } from '../../../store/motion-clock.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
 import type { View } from '../../../store/view.ts'
 import { getActiveLesson, useView } from '../../../store/view.ts'
+import { isNodeProcess } from './routes.ts'
 
 type TextsByKind = Readonly<Record<string, string | undefined>>
 
@@ -32,9 +33,11 @@ export function ProcessChip({ id, isLarge = false }: { readonly id: string; read
   )
   if (process === undefined) return null
   const { kind, up, frozen, activity } = process
-  const [descriptions, names]: readonly TextsByKind[] = [texts.kinds, texts.short]
-  const description = descriptions?.[kind] ?? ''
-  const state = up ? (frozen ? texts.frozen : '') : downLabel
+  const descriptions: TextsByKind = texts.kinds
+  const shortNames: TextsByKind = texts.short
+  const description = descriptions[kind] ?? ''
+  const frozenLabel = frozen ? texts.frozen : ''
+  const state = up ? frozenLabel : downLabel
   const isStopped = state !== '' && hasPower
   const title = activity === null ? description : translate(activity)
   return (
@@ -51,9 +54,10 @@ export function ProcessChip({ id, isLarge = false }: { readonly id: string; read
       title={title}
     >
       {kind === 'kubectl' ? <KindIcon kind="Client" /> : null}{' '}
-      <b>{kind === 'etcd' ? id : (names?.[kind] ?? kind)}</b>
-      {isStopped ? <em>{state}</em> : isLarge ? <small>{description}</small> : null}
-      {latestAction === undefined || id.includes('/') || isStopped ? null : (
+      <b>{kind === 'etcd' ? id : (shortNames[kind] ?? kind)}</b>
+      {isStopped ? <em>{state}</em> : null}
+      {isLarge && !isStopped ? <small>{description}</small> : null}
+      {latestAction === undefined || isNodeProcess(id) || isStopped ? null : (
         <em className="process-chip-action">{translate(latestAction)}</em>
       )}
     </DiagramItem>

@@ -3,11 +3,11 @@
 
 import { expect, test } from 'vitest'
 import { NODES_ANCHOR, nodeAnchor } from '../../../drawing/service-requests/branches.ts'
-import { BAND_ANCHOR, HUB_ANCHOR, routeMessage, terminalAnchor } from './routes.ts'
+import { APISERVER_ANCHOR, BAND_ANCHOR, routeMessage, terminalAnchor } from './routes.ts'
 
 const boxes = new Map([
   [BAND_ANCHOR, { x: 0, y: 0, width: 600, height: 40 }],
-  [HUB_ANCHOR, { x: 10, y: 5, width: 100, height: 30 }],
+  [APISERVER_ANCHOR, { x: 10, y: 5, width: 100, height: 30 }],
   ['process kubectl', { x: 200, y: 5, width: 40, height: 30 }],
   [NODES_ANCHOR, { x: 0, y: 50, width: 600, height: 200 }],
   [nodeAnchor('node-1'), { x: 0, y: 70, width: 200, height: 180 }],

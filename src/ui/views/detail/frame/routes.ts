@@ -10,7 +10,7 @@ import type { Boxes } from '../../../drawing/shapes/use-boxes.ts'
 
 export const BAND_ANCHOR = 'band'
 /** The band's title, which represents kube-apiserver. */
-export const HUB_ANCHOR = 'hub'
+export const APISERVER_ANCHOR = 'hub'
 /** The L-shaped connector between the user's kubectl chip and the band. */
 export const USER_LINK_ANCHOR = 'user-link'
 export const podAnchor = (uid: string): string => `pod ${uid}`
@@ -26,24 +26,24 @@ type MessageOrigin = Pick<AnimationHop['routes'][number], 'command'>
 
 const isApiserver = (id: string): boolean => id.startsWith('kube-apiserver')
 
-/** @param id a process, a host, or `pods/namespace/name` */
-export function findEndpointBox(boxes: Boxes, id: string, { command }: MessageOrigin): Box | undefined {
+/** The ID of a process on a node has the form `node/kind`. */
+export const isNodeProcess = (id: string): boolean => id.includes('/')
+
+/** Returns the anchors that can represent an endpoint, the most specific first. */
+function listAnchors(id: string, { command }: MessageOrigin): readonly string[] {
+  if (isApiserver(id)) return [APISERVER_ANCHOR]
+  if (id.startsWith('pods/')) return [podSlotAnchor(id.slice('pods/'.length)), NODES_ANCHOR]
   const [host = ''] = id.split('/')
-  const listAnchors = (): readonly string[] => {
-    if (isApiserver(id)) return [HUB_ANCHOR]
-    if (host === 'pods') return [podSlotAnchor(id.slice('pods/'.length)), NODES_ANCHOR]
-    return [
-      ...(id === 'kubectl' && command !== undefined ? [terminalAnchor(command)] : []),
-      `process ${id}`,
-      `member ${id}`,
-      nodeAnchor(host),
-      tileAnchor(host),
-      id.includes('/') || id.startsWith('node') ? NODES_ANCHOR : HUB_ANCHOR,
-    ]
-  }
-  const anchors = listAnchors()
-  return anchors.map((anchor) => boxes.get(anchor)).find((box) => box !== undefined)
+  const terminal = id === 'kubectl' && command !== undefined ? [terminalAnchor(command)] : []
+  const fallback = isNodeProcess(id) || id.startsWith('node') ? NODES_ANCHOR : APISERVER_ANCHOR
+  return [...terminal, `process ${id}`, `member ${id}`, nodeAnchor(host), tileAnchor(host), fallback]
 }
+
+/** @param id a process, a host, or `pods/namespace/name` */
+export const findEndpointBox = (boxes: Boxes, id: string, origin: MessageOrigin): Box | undefined =>
+  listAnchors(id, origin)
+    .map((anchor) => boxes.get(anchor))
+    .find((box) => box !== undefined)
 
 /**
  * A message between neighbors in a row passes this many pixels below them. The offset is smaller in the band,
@@ -54,18 +54,14 @@ const DETOUR_OFFSET = { inBand: 5, default: 14 }
 /** Returns an empty route if the two endpoints overlap or either has no shape. */
 export function routeMessage(boxes: Boxes, message: AnimationHop['routes'][number]): readonly Point[] {
   const band = boxes.get(BAND_ANCHOR)
-  const [senderBox, receiverBox] = [
-    findEndpointBox(boxes, message.from, message),
-    findEndpointBox(boxes, message.to, message),
-  ]
+  const senderBox = findEndpointBox(boxes, message.from, message)
+  const receiverBox = findEndpointBox(boxes, message.to, message)
   if (senderBox === undefined || receiverBox === undefined || boxesOverlap(senderBox, receiverBox)) return []
   const link = boxes.get(USER_LINK_ANCHOR)
   const user = boxes.get('process kubectl')
-  if (
-    link !== undefined &&
-    [message.from, message.to].some(isApiserver) &&
-    (senderBox === user || receiverBox === user)
-  ) {
+  const involvesApiserver = isApiserver(message.from) || isApiserver(message.to)
+  const involvesUser = senderBox === user || receiverBox === user
+  if (link !== undefined && involvesApiserver && involvesUser) {
     const points = [
       { x: right(link), y: link.y },
       { x: link.x, y: link.y },
@@ -77,16 +73,12 @@ export function routeMessage(boxes: Boxes, message: AnimationHop['routes'][numbe
   // its title.
   const widenToBand = (id: string, box: Box, peerBox: Box): Box =>
     isApiserver(id) && band !== undefined && !boxesOverlap(band, peerBox) ? band : box
-  const [from, to] = [
-    widenToBand(message.from, senderBox, receiverBox),
-    widenToBand(message.to, receiverBox, senderBox),
-  ]
-const areStacked = from.y >= bottom(to) - 1 || to.y >= bottom(from) - 1
-if (areStacked) return connectBoxes(from, to)
-const isInBand = band !== undefined && boxesOverlap(band, from)
-const y =
-    Math.max(bottom(from), bottom(to)) +
-    (isInBand ? DETOUR_OFFSET.inBand : DETOUR_OFFSET.default)
+  const from = widenToBand(message.from, senderBox, receiverBox)
+  const to = widenToBand(message.to, receiverBox, senderBox)
+  const areStacked = from.y >= bottom(to) - 1 || to.y >= bottom(from) - 1
+  if (areStacked) return connectBoxes(from, to)
+  const isInBand = band !== undefined && boxesOverlap(band, from)
+  const y = Math.max(bottom(from), bottom(to)) + (isInBand ? DETOUR_OFFSET.inBand : DETOUR_OFFSET.default)
   const [fromX, toX] = [center(from).x, center(to).x]
   return [
     { x: fromX, y: bottom(from) },

@@ -11,6 +11,7 @@ type DetailOf<Name> = Extract<ApplicationDetail, { readonly view: Name }>
 export function useApplicationDetail<Name extends ApplicationDetail['view']>(
   name: Name,
 ): DetailOf<Name> | null {
+  // The data is part of the Application view, which the backend sends only after `showGrid`.
   useEffect(() => request('showGrid'), [])
   const detail = useView(({ application }) => application?.detail)
   return detail?.view === name ? (detail as DetailOf<Name>) : null

@@ -25,10 +25,13 @@ export function useVerdicts(): Verdicts | null {
   const count = decision?.nodes.length ?? 0
   const revealedCount = useMotion(
     useCallback(
-      (millis: number) =>
-        millis < from
-          ? 0
-          : Math.min(count + 1, 1 + Math.floor(((millis - from) / (to - from || 1)) * (count + 1))),
+      (millis: number) => {
+        if (millis < from) return 0
+        // Each node's verdict takes one stage, and the choice takes the last.
+        const stageCount = count + 1
+        const progress = (millis - from) / (to - from || 1)
+        return Math.min(stageCount, 1 + Math.floor(progress * stageCount))
+      },
       [from, to, count],
     ),
   )
@@ -53,11 +56,10 @@ export function Verdict({
     otherFeasibleNodes.every(
       (other) => (getResourcesFitScore(other) ?? 0) < (getResourcesFitScore(node) ?? 0),
     )
-  return (
-    <span className={`verdict${isChosen ? ' is-chosen' : node.feasible ? '' : ' is-refused'}`}>
-      {node.feasible
-        ? `✓ ${isChosen && hasMostFreeCapacity ? diagram.leastAllocated : lesson.fits}`
-        : `✕ ${lesson.rejectionReason(getRejectionReason(node))}`}
-    </span>
-  )
+  if (!node.feasible)
+    return (
+      <span className="verdict is-refused">{`✕ ${lesson.rejectionReason(getRejectionReason(node))}`}</span>
+    )
+  const reason = isChosen && hasMostFreeCapacity ? diagram.leastAllocated : lesson.fits
+  return <span className={isChosen ? 'verdict is-chosen' : 'verdict'}>{`✓ ${reason}`}</span>
 }
