@@ -43,7 +43,8 @@ export function useFleetFocus(fleet: FleetLayout, hoveredIndex: number | null, f
 
 /**
  * Returns the space-separated names of up to `MAX_VISIBLE_NODES` on-screen nodes, or an empty string if their
- * Pods are too small to show names.
+ * Pods are too small to show names. Unlike an array, a string compares by value, so panning re-renders only
+ * when the names change.
  */
 function listReadableNodes(
   fleet: FleetLayout,

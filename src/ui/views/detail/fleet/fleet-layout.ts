@@ -19,6 +19,10 @@ const HEADER_FRACTION = 0.36
 
 /** The gap between tiles, as a fraction of the tile width. */
 const GAP_FRACTION = 0.07
+/** The padding around a tile's Pods, as a fraction of the tile width. */
+const PADDING_FRACTION = 0.06
+/** The fraction of its grid cell's width that a Pod's square fills. */
+const SQUARE_FRACTION = 0.84
 
 /** @param space the maximum area of the grid. The tiles get the largest size that fits in it. */
 export function layOutFleet(hosts: readonly string[], space: Box): FleetLayout {
@@ -74,6 +78,7 @@ export interface PodGrid {
   readonly size: number
 }
 
+/** The capacity grows in steps, so that the squares don't resize with every new Pod. */
 const CAPACITY_STEPS = [6, 15, 30, 60, 110, 256] as const
 
 /** The number of Pods that fit in each tile. All tiles share it, so that squares are equal and the load of nodes can be compared. */
@@ -82,13 +87,20 @@ export const capacityFor = (maxPods: number): number =>
 
 /** Returns the grid with the largest squares that fits `capacity` Pods in the tile. */
 export function layOutPodGrid(tile: Box, capacity: number): PodGrid {
-  const pad = tile.width * 0.06
+  const pad = tile.width * PADDING_FRACTION
   const width = tile.width - 2 * pad
   const height = tile.height * (1 - HEADER_FRACTION) - pad
+  const countRows = (columnCount: number): number => Math.floor((height * columnCount) / width)
   let columns = 1
-  while (Math.floor((height * columns) / width) * columns < capacity) columns++
+  while (countRows(columns) * columns < capacity) columns++
   const step = width / columns
-  return { x: tile.x + pad, y: tile.y + tile.height * HEADER_FRACTION, columns, step, size: step * 0.84 }
+  return {
+    x: tile.x + pad,
+    y: tile.y + tile.height * HEADER_FRACTION,
+    columns,
+    step,
+    size: step * SQUARE_FRACTION,
+  }
 }
 
 export const podSquare = ({ x, y, columns, step, size }: PodGrid, index: number): Box => ({

@@ -37,6 +37,8 @@ interface Viewport {
 const MIN_SQUARE_SIZE = 2.2
 const MIN_NODE_NAME_WIDTH = 34
 export const MIN_POD_NAME_WIDTH = 62
+/** In screen pixels. A narrower tile has no border. */
+const MIN_BORDERED_WIDTH = 6
 /**
  * The height of a tile's tinted header as a fraction of the tile, and its opacity. It matches the header of a
  * node card.
@@ -200,7 +202,7 @@ function paintBackground(
     context.lineWidth = 1
     const unselectedColor = isHighlighted || !up || ready === 'False' ? palette.now : palette.edge
     context.strokeStyle = isSelected ? palette.ink : unselectedColor
-    if (width >= 6) context.strokeRect(x + 0.5, y + 0.5, width - 1, height - 1)
+    if (width >= MIN_BORDERED_WIDTH) context.strokeRect(x + 0.5, y + 0.5, width - 1, height - 1)
     return
   }
   const lineWidth = isHighlighted ? 2 : 1
@@ -222,11 +224,8 @@ function paintBackground(
     context.restore()
   }
   context.lineWidth = lineWidth
-  context.strokeStyle = isSelected
-    ? palette.ink
-    : isHighlighted || ready === 'False'
-      ? palette.now
-      : palette.edge
+  const borderColor = isHighlighted || ready === 'False' ? palette.now : palette.edge
+  context.strokeStyle = isSelected ? palette.ink : borderColor
   context.setLineDash(ready === undefined || ready === 'True' ? [] : [3, 2])
   context.stroke()
   context.setLineDash([])
@@ -267,7 +266,7 @@ function paintFillLevel(
   if (up)
     for (const appearanceIndex of podAppearances)
       if (POD_SUMMARIES[appearanceIndex] === 'running') readyCount++
-  const inset = width >= 6 ? 1 : 0
+  const inset = width >= MIN_BORDERED_WIDTH ? 1 : 0
   const innerHeight = height - 2 * inset
   const heightPerPod = innerHeight / Math.max(capacity, podAppearances.length)
   const base = y + height - inset
@@ -298,12 +297,15 @@ function paintName(
   context.textAlign = 'left'
   context.fillStyle = up ? palette.ink : palette.onDark
   const middle = y + Math.max(height * 0.17, fontSize * 0.7)
-  const maxWidth = width - 10 - fontSize
+  const padding = 5
+  const maxWidth = width - 2 * padding - fontSize
+  // If `node-123` doesn't fit, show `123`.
   const name = context.measureText(host).width <= maxWidth ? host : host.replace(/^.*-/, '')
-  context.fillText(name, x + 5, middle, maxWidth)
+  context.fillText(name, x + padding, middle, maxWidth)
   if (ready === undefined) return
   context.beginPath()
-  context.arc(x + width - 5 - fontSize * 0.3, middle, fontSize * 0.3, 0, 2 * Math.PI)
+  const dotRadius = fontSize * 0.3
+  context.arc(x + width - padding - dotRadius, middle, dotRadius, 0, 2 * Math.PI)
   context.lineWidth = 1
   context.fillStyle = palette.ok
   context.strokeStyle = palette.now

@@ -81,6 +81,20 @@ export function paintPod(
   context.strokeRect(x - 2, y - 2, width + 4, height + 4)
 }
 
+/** The layout of a large Pod, in fractions of its square. */
+const LAYOUT = {
+  fontSize: 0.15,
+  nameY: 0.36,
+  addressY: 0.56,
+  barsX: 0.08,
+  barsY: 0.78,
+  barsWidth: 0.84,
+  barHeight: 0.07,
+  pauseWidth: 0.1,
+}
+/** `truncatePodName` assumes a fixed character width. Scaling from this font size allows about 1 em for each. */
+const TRUNCATION_FONT_SIZE = 22 / 3
+
 /** Paints the inside of a large Pod: its name, its address, and a bar for each container, with the pause container first. */
 export function paintPodDetails(
   context: CanvasRenderingContext2D,
@@ -90,25 +104,30 @@ export function paintPodDetails(
   textColor: string,
   font: string,
 ): void {
-  const fontSize = Math.min(15, height * 0.15)
+  const fontSize = Math.min(15, height * LAYOUT.fontSize)
+  const maxTextWidth = width - 6
   const middle = x + width / 2
   context.textAlign = 'center'
   context.textBaseline = 'middle'
   context.fillStyle = textColor
   context.font = `600 ${fontSize}px ${font}`
   context.fillText(
-    truncatePodName(pod.name, width * (4.4 / (fontSize * 0.6))),
+    truncatePodName(pod.name, width * (TRUNCATION_FONT_SIZE / fontSize)),
     middle,
-    y + height * 0.36,
-    width - 6,
+    y + height * LAYOUT.nameY,
+    maxTextWidth,
   )
   context.font = `${fontSize * 0.9}px ${font}`
-  context.fillText(pod.sandboxIp ?? pod.phase, middle, y + height * 0.56, width - 6)
+  context.fillText(pod.sandboxIp ?? pod.phase, middle, y + height * LAYOUT.addressY, maxTextWidth)
   if (!up) return
-  const bar = { left: x + width * 0.08, top: y + height * 0.78, height: Math.max(3, height * 0.07) }
-  const pauseWidth = width * 0.1
+  const bar = {
+    left: x + width * LAYOUT.barsX,
+    top: y + height * LAYOUT.barsY,
+    height: Math.max(3, height * LAYOUT.barHeight),
+  }
+  const pauseWidth = width * LAYOUT.pauseWidth
   if (pod.state.isPauseRunning) context.fillRect(bar.left, bar.top, pauseWidth, bar.height)
-  const containersWidth = width * 0.84 - pauseWidth - 4
+  const containersWidth = width * LAYOUT.barsWidth - pauseWidth - 4
   const widthPerContainer = containersWidth / Math.max(1, pod.containers.length)
   pod.containers.forEach(({ state }, index) => {
     const left = bar.left + pauseWidth + 4 + index * widthPerContainer

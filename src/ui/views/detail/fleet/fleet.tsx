@@ -7,6 +7,7 @@ import type { ReactNode } from 'react'
 import { useEffect, useMemo, useRef } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { classNames } from '../../../design/class-names.ts'
+import { Button } from '../../../design/controls/button.tsx'
 import { useSize } from '../../../design/use-size.ts'
 import { isUserWorkload } from '../../../drawing/cluster-state/system-pods.ts'
 import { READ_ONLY_FLOW } from '../../../drawing/diagram/react-flow-options.ts'
@@ -25,18 +26,18 @@ import { FleetLayer } from './fleet-layer.tsx'
 import type { FleetLayout } from './fleet-layout.ts'
 import { getTileBox, layOutFleet } from './fleet-layout.ts'
 import { decodeNodeState } from './fleet-painter.ts'
-import { ZoomButtons } from './zoom-buttons.tsx'
 
 /** In a lesson the tiles keep their size when a Service and its requests appear below them. */
 const LESSON_FIGURE = { width: 66, height: 38.5 }
 
 /** @param tools the control plane's power switches, which are shown only outside lessons */
 export function FleetDetailView({ tools }: { readonly tools: ReactNode }) {
+  const isInLesson = tools === undefined
   return (
-    <Frame figure={tools === undefined ? LESSON_FIGURE : null} band={<Band aside={tools} />}>
+    <Frame figure={isInLesson ? LESSON_FIGURE : null} band={<Band aside={tools} />}>
       <ReactFlowProvider>
         <Summary />
-        <Tiles isFixed={tools === undefined} />
+        <Tiles isFixed={isInLesson} />
       </ReactFlowProvider>
       <OtherServices />
     </Frame>
@@ -181,6 +182,42 @@ function OtherServices() {
       {services.map((id) => (
         <ServiceName key={id} service={id} />
       ))}
+    </div>
+  )
+}
+
+function ZoomButtons() {
+  const texts = useTexts().diagram
+  const flow = useReactFlow()
+  return (
+    <div className="zoom-buttons">
+      <Button
+        size="small"
+        shape="square"
+        aria-label={texts.zoomOut}
+        title={texts.zoomOut}
+        onClick={() => flow.zoomOut()}
+      >
+        −
+      </Button>
+      <Button
+        size="small"
+        shape="square"
+        aria-label={texts.fit}
+        title={texts.fit}
+        onClick={() => flow.setViewport({ x: 0, y: 0, zoom: 1 })}
+      >
+        ⤢
+      </Button>
+      <Button
+        size="small"
+        shape="square"
+        aria-label={texts.zoomIn}
+        title={texts.zoomIn}
+        onClick={() => flow.zoomIn()}
+      >
+        +
+      </Button>
     </div>
   )
 }
