@@ -77,8 +77,6 @@ function Disk({ member, write }: { readonly member: MemberView; readonly write: 
   const now = useView(({ clock }) => clock.now)
   const subjectClass = useSubjectClass()
   const latency = getDiskLatency(proposals, member, now)
-  // `saved` and `late` both mean persisted and committed. `late` means that this member persisted the entry
-  // after the commit.
   const replicationState = write === undefined ? 'absent' : getReplicationState(write, member, proposals)
   const state = member.up ? diagram.roles[member.role] : downLabel
   return (
@@ -113,7 +111,11 @@ function Disk({ member, write }: { readonly member: MemberView; readonly write: 
           isWaiting={replicationState === 'waiting' || replicationState === 'writing'}
           className="member-entry"
         >
-          <b data-tone={replicationState === 'saved' || replicationState === 'late' ? 'ok' : 'now'}>
+          <b
+            data-tone={
+              replicationState === 'persisted' || replicationState === 'persistedLater' ? 'ok' : 'now'
+            }
+          >
             {texts.copyStates[replicationState]}
           </b>
         </ObjectShape>

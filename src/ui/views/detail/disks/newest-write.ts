@@ -1,6 +1,6 @@
 // Selects the latest etcd write and its replication state on each member.
 
-import type { MemberView, ProposalView } from '../../../../session/protocol/views.ts'
+import type { EntryCopyView, MemberView, ProposalView } from '../../../../session/protocol/views.ts'
 import { useView } from '../../../store/view.ts'
 
 /** Undefined before the first write. */
@@ -13,10 +13,16 @@ export const useNewestWrite = (): ProposalView | undefined =>
   })
 
 /**
- * `waiting` means queued behind an earlier disk write. A persisted entry is `early` until it is committed.
- * After that, it is `saved` if this member persisted it by the time of the commit, and `late` otherwise.
+ * `waiting` means queued behind an earlier disk write. The last three states all mean that the entry is on this
+ * member's disk: before the commit, in time for it, or only after it.
  */
-export type ReplicationState = 'absent' | 'waiting' | 'writing' | 'early' | 'saved' | 'late'
+export type ReplicationState =
+  | 'absent'
+  | 'waiting'
+  | 'writing'
+  | 'uncommitted'
+  | 'persisted'
+  | 'persistedLater'
 
 export function getReplicationState(
   write: ProposalView,
@@ -25,8 +31,8 @@ export function getReplicationState(
 ): ReplicationState {
   const replica = write.copies[id]
   if (replica?.persistedAt != null) {
-    if (write.committedAt === null) return 'early'
-    return replica.persistedAt > write.committedAt ? 'late' : 'saved'
+    if (write.committedAt === null) return 'uncommitted'
+    return replica.persistedAt > write.committedAt ? 'persistedLater' : 'persisted'
   }
   if (!up || replica === undefined) return 'absent'
   const isBusy = proposals.some(
@@ -53,8 +59,8 @@ export function getDiskLatency(
   now: number,
 ): DiskLatency | null {
   if (!up) return null
-  let lastCompleted: ProposalView['copies'][string] | undefined
-  let oldestPending: ProposalView['copies'][string] | undefined
+  let lastCompleted: EntryCopyView | undefined
+  let oldestPending: EntryCopyView | undefined
   for (const { copies } of proposals) {
     const replica = copies[id]
     if (replica?.persistedAt === null && replica.since < (oldestPending?.since ?? now))

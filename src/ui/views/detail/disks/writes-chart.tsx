@@ -26,6 +26,10 @@ export function WritesChart() {
   const { at, copies, committedAt } = write
   const latencyOf = ({ since, persistedAt }: EntryCopyView): number =>
     Math.max(0, (persistedAt ?? now) - since)
+  const barClassOf = (replica: EntryCopyView): string => {
+    if (replica.persistedAt === null) return 'is-writing'
+    return isSlow(latencyOf(replica)) ? 'is-slow' : ''
+  }
   const commitLatency = committedAt === null ? null : committedAt - at
   const longest = Math.max(commitLatency ?? 0, ...Object.values(copies).map(latencyOf))
   const axisRange = AXIS_RANGES.find((length) => length >= longest) ?? longest
@@ -41,16 +45,7 @@ export function WritesChart() {
               <span>{id}</span>
               <i>
                 {replica === undefined ? null : (
-                  <b
-                    className={
-                      replica.persistedAt === null
-                        ? 'is-writing'
-                        : isSlow(latencyOf(replica))
-                          ? 'is-slow'
-                          : ''
-                    }
-                    style={{ width: toPercent(latencyOf(replica)) }}
-                  />
+                  <b className={barClassOf(replica)} style={{ width: toPercent(latencyOf(replica)) }} />
                 )}
               </i>
             </div>
