@@ -103,6 +103,7 @@ export function describeRoutes(cluster: ClusterIndex, calls: Calls, baselineCall
     const [namespace = '', name = ''] = id.split('/')
     const service = cluster.get<Service>('Service', namespace, name)
     const pods = selectPods(cluster, service)
+    // Calls are keyed by the calling Pod and the Service.
     const countRequests = (table: Calls): number =>
       (proxy && table.get(`${objectKey(proxy)} ${id}`)?.count) ?? 0
     return {

@@ -30,7 +30,7 @@ import { detailViewTexts } from '../texts.ts'
 import { DataObjects, shortName } from './data-objects.tsx'
 
 /** More items than these would be unreadable. */
-const DISPLAY_LIMITS = { pods: 3, volumes: 2, settings: 5, files: 2 }
+const DISPLAY_LIMITS = { pods: 3, volumes: 2, settings: 5, files: 2, lostCharacters: 3 }
 /**
  * Figure sizes in em. Settings (values from ConfigMaps and Secrets) need more height than volumes, to fit
  * their link labels and the Service that is drawn during a rollout.
@@ -63,7 +63,8 @@ function buildLinks(
     from === null || to === null ? [] : [{ from, to, appearance }]
   const objectAnchor = (key: string | null): string | null => key && `object ${key}`
   const settingLink = (uid: string, container: string, { source, name, via }: SettingView): Link => {
-    const [from, appearance] = [`object ${source}`, via === 'file' ? 'follows' : 'once'] as const
+    const from = `object ${source}`
+    const appearance = via === 'file' ? 'follows' : 'once'
     if (isCrowded) return { from, to: podAnchor(uid), appearance: 'names' }
     return {
       from,
@@ -91,6 +92,7 @@ function buildLinks(
       nodeVolumes.length > 1 ? [] : link(objectAnchor(volume), diskAnchor(id), 'names'),
     ),
   ]
+  // Later links are drawn on top.
   return links.toSorted((a, b) => Number(a.appearance === 'follows') - Number(b.appearance === 'follows'))
 }
 
@@ -191,13 +193,13 @@ function useLostFile(
 ) {
   const pods = useView(({ diagram }) => diagram.pods)
   const previousContents = useView((view) => getActiveLesson(view)?.initialContents)
-  const [uid, podContents] =
-    Object.entries(previousContents ?? {}).find(
-      ([previousUid, candidate]) =>
-        (previousUid === pod.uid || !(previousUid in pods)) && (selectFiles(candidate)?.length ?? 0) > 0,
-    ) ?? []
-  const [file] = (podContents && selectFiles(podContents)) ?? []
-  return file && { file, isSamePod: uid === pod.uid }
+  for (const [uid, podContents] of Object.entries(previousContents ?? {})) {
+    const isSamePod = uid === pod.uid
+    const isDeleted = !(uid in pods)
+    const file = selectFiles(podContents)?.[0]
+    if (file !== undefined && (isSamePod || isDeleted)) return { file, isSamePod }
+  }
+  return undefined
 }
 
 interface FileLocationProps {
@@ -224,7 +226,7 @@ function FileLocation({ pod, podContents, selectFiles, locationLabel, root }: Fi
   return (
     <div className="lost-file">
       <code>{(root ?? '') + lostFile.file.path}</code>
-      <s>{lostFile.file.text.trim().slice(0, 3)}</s>
+      <s>{lostFile.file.text.trim().slice(0, DISPLAY_LIMITS.lostCharacters)}</s>
       <b>{lostFile.isSamePod ? texts.lostOnRestart : texts.deletedWithPod}</b>
     </div>
   )

@@ -37,6 +37,8 @@ export const Gauges = () => (
  * card if none fits.
  */
 const MIN_CHART_WIDTH = 7
+/** In em: the space that isn't available to charts. */
+const WIDTHS = { nodeMemory: 9.5, collapsedNode: 11, nodePadding: 2, podPadding: 1.5 }
 
 export function NodesWithGauges() {
   const pods = usePods().filter(({ node }) => node !== null)
@@ -47,14 +49,11 @@ export function NodesWithGauges() {
   const hasMemory = useView(
     ({ diagram }) => hosts.length === 1 && diagram.hosts[hosts[0] ?? '']?.memory !== undefined,
   )
-  // In em: the node's memory gauge, the collapsed nodes, and the padding of the expanded nodes.
-  const reservedWidth =
-    (hasMemory && !isNarrow ? 9.5 : 0) +
-    (isNarrow ? 0 : 11 * (hosts.length - hostsWithPods.length)) +
-    2 * hostsWithPods.length
-  const chartsPerPod = Math.floor(
-    ((width - reservedWidth) / Math.max(1, pods.length) - 1.5) / MIN_CHART_WIDTH,
-  )
+  const memoryWidth = hasMemory && !isNarrow ? WIDTHS.nodeMemory : 0
+  const collapsedWidth = isNarrow ? 0 : WIDTHS.collapsedNode * (hosts.length - hostsWithPods.length)
+  const reservedWidth = memoryWidth + collapsedWidth + WIDTHS.nodePadding * hostsWithPods.length
+  const widthPerPod = (width - reservedWidth) / Math.max(1, pods.length)
+  const chartsPerPod = Math.floor((widthPerPod - WIDTHS.podPadding) / MIN_CHART_WIDTH)
   return (
     <Machines
       expandedNodes={hostsWithPods.length > 0 ? hostsWithPods : hosts}
@@ -85,6 +84,8 @@ export function NodesWithGauges() {
 
 /** Shorter response times aren't noticeable, so they aren't shown. */
 const MIN_NOTICEABLE_MILLIS = 100
+/** Decides which gauges are shown if not all fit. Any other gauge ranks by the fraction that is in use. */
+const PRIORITY = { highlighted: 4, atLimit: 3, withoutRequest: 2 }
 
 function PodWithGauges({ pod, maxCharts }: { readonly pod: PodView; readonly maxCharts: number }) {
   const texts = useLazyTexts().vitals
@@ -94,12 +95,10 @@ function PodWithGauges({ pod, maxCharts }: { readonly pod: PodView; readonly max
     gauges.map((gauge) => ({ container, gauge })),
   )
   const subjectClassOf = ({ resource }: Gauge) => subjectClass(resource, splitPodName(pod)[0])
-  // Gauges rank in this order: highlighted by the lesson step, throttled or killed, without a resource
-  // request, and then by usage.
   const priorityOf = ({ gauge }: (typeof entries)[number]): number => {
-    const subjectBonus = subjectClassOf(gauge) ? 4 : 0
-    if (gauge.outcome !== null) return subjectBonus + 3
-    return subjectBonus + (gauge.request === null ? 2 : gauge.usedFraction)
+    const subjectBonus = subjectClassOf(gauge) ? PRIORITY.highlighted : 0
+    if (gauge.outcome !== null) return subjectBonus + PRIORITY.atLimit
+    return subjectBonus + (gauge.request === null ? PRIORITY.withoutRequest : gauge.usedFraction)
   }
   const visibleEntries = entries.toSorted((a, b) => priorityOf(b) - priorityOf(a)).slice(0, maxCharts)
   const entryAtLimit = entries.find(({ gauge }) => gauge.outcome !== null)
@@ -169,6 +168,7 @@ function UsageChart({ gauge, container, showsContainerName, className }: UsageCh
         shouldInclude(column, index) ? `M${index} 1h1v${-Math.min(1, column.used / scaleMax)}h-1z` : '',
       )
       .join('')
+  const stripesPath = buildPath(({ isThrottled }, index) => isThrottled && index % 2 === 0)
   const levelPath = columns
     .map(({ used: amount }, index) => (amount > 0 ? `M${index} ${1 - Math.min(1, amount / scaleMax)}h1` : ''))
     .join('')
@@ -182,7 +182,7 @@ function UsageChart({ gauge, container, showsContainerName, className }: UsageCh
         <svg viewBox={`0 0 ${COLUMN_COUNT} 1`} preserveAspectRatio="none" aria-hidden="true">
           <path d={buildPath(() => true)} />
           <path data-look="level" d={levelPath} />
-          <path data-look="waits" d={buildPath(({ isThrottled }, index) => isThrottled && index % 2 === 0)} />
+          <path data-look="waits" d={stripesPath} />
           <path data-look="killed" d={buildPath(({ isKilled }) => isKilled)} />
         </svg>
         <small

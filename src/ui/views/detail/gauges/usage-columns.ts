@@ -30,14 +30,20 @@ export function buildUsageColumns(
     const end = (newestColumn - COLUMN_COUNT + 1 + index) * COLUMN_MICROS
     const at = Math.min(now, end)
     const isKilled = killedAt !== undefined && killedAt <= end && killedAt > end - COLUMN_MICROS
+    if (isKilled) {
+      // A limit of 0 means that the container has none.
+      const used = usage?.memory.limit || (usage?.memory.used ?? 0)
+      return { used, isThrottled: false, isKilled }
+    }
     const transitions = runIntervals.filter((time) => time <= at)
-    const sample =
-      transitions.length % 2 === 1
-        ? usage?.samples.findLast(
-            (candidate) => candidate.at <= at && candidate.at >= (transitions.at(-1) ?? 0),
-          )
-        : undefined
-    const used = isKilled ? usage?.memory.limit || (usage?.memory.used ?? 0) : (sample?.[resource] ?? 0)
-    return { used, isThrottled: resource === 'cpu' && sample?.throttled === true, isKilled }
+    const wasRunning = transitions.length % 2 === 1
+    if (!wasRunning) return { used: 0, isThrottled: false, isKilled }
+    const startedAt = transitions.at(-1) ?? 0
+    const sample = usage?.samples.findLast((candidate) => candidate.at >= startedAt && candidate.at <= at)
+    return {
+      used: sample?.[resource] ?? 0,
+      isThrottled: resource === 'cpu' && sample?.throttled === true,
+      isKilled,
+    }
   })
 }

@@ -35,6 +35,8 @@ type ServiceView = ViewStates['services'][string]
 
 /** With more entries than this, the wires would be too hard to follow. */
 const MAX_ENTRIES = 6
+/** Space for this many wires is always reserved above the lists. */
+const MIN_WIRE_TRACKS = 3
 const PROXY = 'kube-proxy'
 
 const FIGURE = { width: 61, height: 35 }
@@ -65,16 +67,13 @@ function WiredLists({ id, service }: { readonly id: string; readonly service: Se
   const hosts = useHosts('node')
   const pods = usePods()
   const diagram = useView((view) => view.diagram)
-  const entryNode =
-    useView(({ views }) =>
-      hosts.find((host) =>
-        views.serviceRequests?.latest.some(
-          (request) => request.service === id && request.entryNode === host && !request.isOutdated,
-        ),
-      ),
-    ) ??
-    hosts.at(-1) ??
-    ''
+  const nodeWithRequests = useView(({ views }) => {
+    const requests = views.serviceRequests?.latest.filter(
+      (request) => request.service === id && !request.isOutdated,
+    )
+    return hosts.find((host) => requests?.some((request) => request.entryNode === host))
+  })
+  const entryNode = nodeWithRequests ?? hosts.at(-1) ?? ''
   const isPrimaryService = useView((view) => findPrimaryService(view) === id)
   const endpoints = getNodeEndpoints(service, entryNode).map((name): Endpoint => {
     const pod = pods.find((candidate) => podIdOf(candidate) === name)
@@ -249,15 +248,16 @@ function EndpointList({ host, service, isEntryNode, wireCount }: EndpointListPro
   const subjectClass = useSubjectClass()
   const entries = getNodeEndpoints(service, host)
   const isStale = service.staleRules[host] !== undefined
+  const appearanceWithEntries = isStale ? 'failing' : 'answers'
   return (
     <div
       className="node-list-container"
       data-used={isEntryNode}
       data-anchor={listAnchor(host)}
-      style={{ '--wires': Math.max(3, wireCount) } as CSSProperties}
+      style={{ '--wires': Math.max(MIN_WIRE_TRACKS, wireCount) } as CSSProperties}
     >
       <ServiceShape
-        appearance={entries.length === 0 ? 'down' : isStale ? 'failing' : 'answers'}
+        appearance={entries.length === 0 ? 'down' : appearanceWithEntries}
         size={isEntryNode ? 'medium' : 'small'}
         className={classNames('node-list', subjectClass('rules', host))}
       >

@@ -26,6 +26,7 @@ const formatMinutesSeconds = (seconds: number): string =>
 
 export function formatFormula(autoscaler: AutoscalerView, texts: LazyCatalog['autoscalers']): FormulaText {
   const { decision } = autoscaler
+  // A string is the reason why there is no decision.
   if (typeof decision === 'string')
     return {
       pods: '?',
@@ -47,6 +48,7 @@ export function formatFormula(autoscaler: AutoscalerView, texts: LazyCatalog['au
   }
   const captions = unit === 'percent' ? texts.utilization : texts.usage
   const isWaiting = rule === 'stabilization' && waitSeconds > 0
+  const describeWait = result > current ? texts.up : texts.down
   const defaultReason =
     rule === 'none' && estimatedPods > 0 ? texts.missingMetrics(estimatedPods) : texts.rules[rule]
   return {
@@ -56,9 +58,7 @@ export function formatFormula(autoscaler: AutoscalerView, texts: LazyCatalog['au
     target: formatAmount(targetUsage),
     result: String(result),
     verdict: desired === current ? texts.stays(current) : texts.scales(current, desired),
-    reason: isWaiting
-      ? (result > current ? texts.up : texts.down)(formatMinutesSeconds(waitSeconds))
-      : defaultReason,
+    reason: isWaiting ? describeWait(formatMinutesSeconds(waitSeconds)) : defaultReason,
     windowProgress: isWaiting ? 1 - waitSeconds / windowSeconds : null,
     state: desired === current ? 'steady' : 'scaling',
   }

@@ -20,6 +20,9 @@ export interface LoadChart {
 const MIN_MICROS = 15_000_000
 /** The gap between two bars, in Pods. */
 const GAP = 0.07
+const MIN_LEVELS = 4
+/** Leaves space above the highest value. */
+const HEADROOM = 1.12
 
 /** @param podCount the number of Pods currently drawn beside the chart */
 export function buildLoadChart(
@@ -30,13 +33,8 @@ export function buildLoadChart(
   const endTime = Math.max(currentTime, (history.at(-1)?.at ?? currentTime) + MIN_MICROS)
   const startTime = history[0]?.at ?? currentTime
   const xOf = (at: number): number => (at - startTime) / (endTime - startTime)
-  // The chart is at least four Pods tall, plus 12% of headroom.
-  const levels =
-    Math.max(
-      4,
-      podCount,
-      ...history.flatMap(({ load, currentReplicas }) => [Math.ceil(load), currentReplicas]),
-    ) * 1.12
+  const plottedLevels = history.flatMap(({ load, currentReplicas }) => [Math.ceil(load), currentReplicas])
+  const levels = Math.max(MIN_LEVELS, podCount, ...plottedLevels) * HEADROOM
   const spans = history.map((sample, index) => ({
     ...sample,
     left: index === 0 ? 0 : xOf(sample.at),

@@ -25,6 +25,10 @@ import { buildLoadChart } from './load-chart.ts'
 const FIGURE = { width: 60, height: 35, hasChart: true }
 /** In em: the space for a Pod's name beside the chart, as in `load.css`. */
 const NAME_WIDTH = { wide: 13, narrow: 4.3 }
+/** A chart with at least this many levels labels only every second one. */
+const CROWDED_LEVELS = 8
+/** The chart advances in steps of this length, so that it doesn't re-render on every frame. */
+const REFRESH_MICROS = 1_000_000
 
 export function Load() {
   const autoscalers = Object.entries(useView(({ views }) => views.autoscalers) ?? {})
@@ -38,6 +42,7 @@ export function Load() {
       )}
     </Band>
   )
+  // A string is the reason why there is no decision.
   if (autoscaler === undefined || typeof autoscaler.decision === 'string')
     return (
       <Frame figure={FIGURE} band={controlPlaneBand}>
@@ -56,7 +61,7 @@ export function Load() {
  * `namespace/name`.
  */
 const belongsToTarget = (target: string, pod: PodView): boolean =>
-  [splitPodName(pod)[0], pod.owner?.split('/')[1]].some((name) => `${pod.namespace}/${name}` === target)
+  [splitPodName(pod)[0], ownerNameOf(pod)].some((name) => `${pod.namespace}/${name}` === target)
 
 const toPercent = (fraction: number): string => `${(fraction * 100).toFixed(2)}%`
 
@@ -68,7 +73,7 @@ function Chart({
   readonly desiredReplicas: number
 }) {
   const texts = useTexts(detailViewTexts).load
-  const now = useView(({ clock }) => Math.ceil(clock.now / 1_000_000) * 1_000_000)
+  const now = useView(({ clock }) => Math.ceil(clock.now / REFRESH_MICROS) * REFRESH_MICROS)
   const pods = usePods()
     .filter((pod) => belongsToTarget(target, pod) && !pod.deleting && pod.existsInApi)
     .sort((a, b) => startTimeOf(a) - startTimeOf(b))
@@ -79,7 +84,7 @@ function Chart({
   )
   const rowStyle = (level: number) => ({ bottom: toPercent(level / levels), height: toPercent(1 / levels) })
   const ticks = Array.from({ length: Math.floor(levels) }, (_, index) => index + 1).filter(
-    (level) => levels < 8 || level % 2 === 0,
+    (level) => levels < CROWDED_LEVELS || level % 2 === 0,
   )
   return (
     <div className="load">

@@ -65,6 +65,7 @@ const hasAllExitTimes = ({ pauseIntervals, containers }: PodView): boolean =>
 
 export function PodDetailView() {
   const { node, pod, isDeleted } = useInspectedPod()
+  const PodComponent = isDeleted ? DeletedPod : PodInternals
   const otherPods = usePods().filter((other) => other.node === node && other.uid !== pod?.uid)
   return (
     <Frame figure={FIGURE} band={<Band aside={<UnscheduledPods />} />}>
@@ -72,7 +73,7 @@ export function PodDetailView() {
         {() => (
           <>
             {otherPods.length === 0 ? null : <PodChips pods={otherPods} />}
-            {pod === undefined ? null : isDeleted ? <DeletedPod pod={pod} /> : <PodInternals pod={pod} />}
+            {pod === undefined ? null : <PodComponent pod={pod} />}
             {pod === undefined || (isDeleted && !hasAllExitTimes(pod)) ? null : (
               <Lifetimes pod={pod} isDeleted={isDeleted} />
             )}
@@ -101,10 +102,11 @@ function DeletedPod({ pod }: { readonly pod: PodView }) {
 
 function PodInternals({ pod }: { readonly pod: PodView }) {
   const texts = useTexts(detailViewTexts).podInternals
-  const highlightClass = useSubjectClass()
+  const subjectClass = useSubjectClass()
   const hasPower = useView(({ diagram }) => diagram.hosts[pod.node ?? '']?.up !== false)
   const { containers, sandbox, sandboxIp, state } = pod
   const volumes = [...new Set(containers.flatMap(({ mounts = [] }) => mounts.map(({ name }) => name)))]
+  const pauseAppearance = state.isPauseRunning ? 'running' : 'absent'
   const absenceText = pod.sandboxIntervals.length > 0 ? texts.sandboxStopped : texts.notCreated
   return (
     <ExpandedPod pod={pod} className="inside-pod" slotStyle={{ flex: 'none' }}>
@@ -125,12 +127,13 @@ function PodInternals({ pod }: { readonly pod: PodView }) {
                 ))}
               </Container>
             </div>
+            {/* The shared volumes are drawn once, between the first two containers. */}
             {index > 0
               ? null
               : volumes.map((volume) => (
                   <span
                     key={volume}
-                    className={classNames('cylinder inside-volume', highlightClass('volume', volume))}
+                    className={classNames('cylinder inside-volume', subjectClass('volume', volume))}
                   >
                     {texts.volume} <b>{volume}</b>
                   </span>
@@ -139,11 +142,11 @@ function PodInternals({ pod }: { readonly pod: PodView }) {
         ))}
       </div>
       <code className="inside-network" data-up={sandbox === 'networked'}>
-        <span className={highlightClass('network')}>{LOCALHOST}</span>
+        <span className={subjectClass('network')}>{LOCALHOST}</span>
       </code>
       <ContainerShape
-        appearance={!hasPower ? 'dark' : state.isPauseRunning ? 'running' : 'absent'}
-        className={classNames('inside-pause', highlightClass('container', PAUSE))}
+        appearance={hasPower ? pauseAppearance : 'dark'}
+        className={classNames('inside-pause', subjectClass('container', PAUSE))}
       >
         <span>
           <strong>{PAUSE}</strong> {state.isPauseRunning && sandbox === 'networked' ? texts.holdsPodIp : null}
@@ -158,11 +161,13 @@ function PodInternals({ pod }: { readonly pod: PodView }) {
 const MIN_SPAN_MICROS = 4_000_000
 /** Extends the time axis, so that a lifetime that has just started is visible before the right edge. */
 const HEADROOM = 1.06
+/** The minimum time that a deleted Pod's chart shows before the first exit. */
+const LEAD_IN_MICROS = 1_000_000
 
 /** For a deleted Pod, the chart shows only the last seconds, so that the termination order is visible. */
 function Lifetimes({ pod, isDeleted }: { readonly pod: PodView; readonly isDeleted: boolean }) {
   const texts = useTexts(detailViewTexts).podInternals
-  const highlightClass = useSubjectClass()
+  const subjectClass = useSubjectClass()
   const now = useView(({ clock }) => clock.now)
   const rows = [{ name: PAUSE, runIntervals: pod.pauseIntervals }, ...pod.containers]
   // `runIntervals` alternates between start and exit times, so an even length means that the container isn't
@@ -172,10 +177,11 @@ function Lifetimes({ pod, isDeleted }: { readonly pod: PodView; readonly isDelet
     ...rows.map(({ runIntervals }) => (runIntervals.length % 2 === 0 ? (runIntervals.at(-1) ?? now) : now)),
   )
   // For a deleted Pod, start the chart so that the first exit is near its middle.
-  const chartStart = Math.max(
-    pod.sandboxIntervals[0] ?? now,
-    isDeleted ? 2 * firstExitTime - now - MIN_SPAN_MICROS / 4 : 0,
-  )
+  const timeSinceExit = now - firstExitTime
+  const earliestStart = isDeleted ? firstExitTime - timeSinceExit - LEAD_IN_MICROS : 0
+  const chartStart = Math.max(pod.sandboxIntervals[0] ?? now, earliestStart)
+  const exitTimes = rows.map(({ runIntervals }) => runIntervals.at(-1) ?? now)
+  const exitRankOf = (exitTime: number): number => 1 + exitTimes.filter((time) => time < exitTime).length
   const span = Math.max(isDeleted ? 0 : MIN_SPAN_MICROS, (now - chartStart) * HEADROOM)
   const toPercent = (micros: number): string => `${((micros / span) * 100).toFixed(2)}%`
   return (
@@ -185,25 +191,19 @@ function Lifetimes({ pod, isDeleted }: { readonly pod: PodView; readonly isDelet
           <b>{name}</b>
           <i>
             {runIntervals.map((start, index) => {
-              const [begin, end] = [Math.max(chartStart, start), runIntervals[index + 1] ?? now]
-              return index % 2 === 1 || end < chartStart ? null : (
+              const isExitTime = index % 2 === 1
+              const begin = Math.max(chartStart, start)
+              const end = runIntervals[index + 1] ?? now
+              return isExitTime || end < chartStart ? null : (
                 <i
                   key={start}
-                  className={highlightClass('container', name)}
+                  className={subjectClass('container', name)}
                   data-over={index + 1 < runIntervals.length}
                   style={{ left: toPercent(begin - chartStart), width: toPercent(end - begin) }}
                 />
               )
             })}
-            {isDeleted ? (
-              <b>
-                {texts.exitOrder(
-                  1 +
-                    rows.filter((row) => (row.runIntervals.at(-1) ?? now) < (runIntervals.at(-1) ?? now))
-                      .length,
-                )}
-              </b>
-            ) : null}
+            {isDeleted ? <b>{texts.exitOrder(exitRankOf(runIntervals.at(-1) ?? now))}</b> : null}
           </i>
         </Fragment>
       ))}

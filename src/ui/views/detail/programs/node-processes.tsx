@@ -25,6 +25,10 @@ const CRI = 'CRI'
 /** In em. */
 const MIN_EXPANDED_POD_WIDTH = 13
 const EXPANDED_POD_WIDTH = 19
+/** In em: the part of the diagram's width that isn't available to Pods. */
+const RESERVED_WIDTH = 12
+/** A node with dockershim is wider, because it shows two more processes. */
+const DOCKERSHIM_NODE_WEIGHT = 1.2
 const FIGURE = { width: 62, height: 38.5 }
 
 const podsAnchor = (host: string): string => `pods ${host}`
@@ -49,7 +53,7 @@ export function NodeProcesses() {
       <Machines
         expandedNodes={expandedNodes}
         processKinds={null}
-        weightOf={(host) => (`${host}/dockershim` in processes ? 1.2 : 1)}
+        weightOf={(host) => (`${host}/dockershim` in processes ? DOCKERSHIM_NODE_WEIGHT : 1)}
       >
         {(host) => <NodeInternals host={host} widthFraction={1 / expandedNodes.length} />}
       </Machines>
@@ -68,12 +72,10 @@ function NodeInternals({ host, widthFraction }: { readonly host: string; readonl
     return proof?.kind === 'disk' && proof.node === host
   })
   const { width, isShort, isNarrow } = useFigureViewport()
-  const highlightClass = useSubjectClass()
+  const subjectClass = useSubjectClass()
   const showsDisk = isStepAboutDisk || (widthFraction === 1 && !hasDockershim && !isNarrow)
-  const expandsPods =
-    !isShort &&
-    !isNarrow &&
-    (width * widthFraction - 12 * widthFraction) / pods.length >= MIN_EXPANDED_POD_WIDTH
+  const widthPerPod = ((width - RESERVED_WIDTH) * widthFraction) / pods.length
+  const expandsPods = !isShort && !isNarrow && widthPerPod >= MIN_EXPANDED_POD_WIDTH
   return (
     <>
       <div className="node-processes">
@@ -89,7 +91,7 @@ function NodeInternals({ host, widthFraction }: { readonly host: string; readonl
           </div>
         ) : null}
         {showsDisk ? (
-          <div className={classNames('node-processes-disk', highlightClass('disk'))}>
+          <div className={classNames('node-processes-disk', subjectClass('disk'))}>
             <NodeDisk node={host} isCompact={!isStepAboutDisk || isShort || isNarrow} />
           </div>
         ) : null}

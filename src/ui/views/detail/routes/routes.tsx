@@ -27,7 +27,7 @@ import { detailViewTexts } from '../texts.ts'
 const FIGURE = { width: 62, height: 32, hasStrip: false }
 const PROXY_WIDTH = { default: 14, narrow: 13 }
 /** More items than these would be unreadable. */
-const DISPLAY_LIMITS = { objects: 2, backends: 3, requests: 20 }
+const DISPLAY_LIMITS = { objects: 2, conditions: 2, backends: 3, requests: 20 }
 const CLIENTS_ANCHOR = 'gateway-clients'
 const PROXY_ANCHOR = 'gateway-proxy'
 
@@ -72,9 +72,9 @@ export function Routes() {
       band={
         <Band aside={null}>
           <div className="gateway-roles">
-            <Role owner={texts.provider} kind="GatewayClass" objects={detail.classes} />
-            <Role owner={texts.operator} kind="Gateway" objects={detail.gateways} />
-            <Role owner={texts.developer} kind="HTTPRoute" objects={detail.routes} />
+            <OwnedObjects owner={texts.provider} kind="GatewayClass" objects={detail.classes} />
+            <OwnedObjects owner={texts.operator} kind="Gateway" objects={detail.gateways} />
+            <OwnedObjects owner={texts.developer} kind="HTTPRoute" objects={detail.routes} />
           </div>
         </Band>
       }
@@ -84,13 +84,13 @@ export function Routes() {
   )
 }
 
-interface RoleProps {
+interface OwnedObjectsProps {
   readonly owner: string
   readonly kind: string
   readonly objects: readonly GatewayObjectView[]
 }
 
-function Role({ owner, kind, objects }: RoleProps) {
+function OwnedObjects({ owner, kind, objects }: OwnedObjectsProps) {
   const texts = useTexts(detailViewTexts).routes
   const subjectClass = useSubjectClass()
   return (
@@ -116,7 +116,7 @@ function Role({ owner, kind, objects }: RoleProps) {
           ))}
           <span className="gateway-conditions">
             {conditions.length === 0 ? <b data-tone="now">{texts.noStatus}</b> : null}
-            {conditions.slice(0, 2).map(({ type, isTrue, reason }) => (
+            {conditions.slice(0, DISPLAY_LIMITS.conditions).map(({ type, isTrue, reason }) => (
               <b key={type} data-tone={isTrue ? 'ok' : 'bad'}>
                 {isTrue ? `✓ ${type}` : `✕ ${type}: ${reason}`}
               </b>

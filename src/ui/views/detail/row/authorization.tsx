@@ -19,7 +19,7 @@ interface CheckProps {
 }
 
 function Check({ heading, kind, match, missingMessage }: CheckProps) {
-  const highlightClass = useSubjectClass()
+  const subjectClass = useSubjectClass()
   return (
     <li>
       <small>{heading}</small>
@@ -27,7 +27,7 @@ function Check({ heading, kind, match, missingMessage }: CheckProps) {
         kind={kind}
         name={match?.[0] ?? ''}
         isWaiting={match === null}
-        className={classNames('admission-object', highlightClass(kind.toLowerCase()))}
+        className={classNames('admission-object', subjectClass(kind.toLowerCase()))}
       >
         <b className="admission-large" data-tone={match === null ? 'bad' : 'ok'}>
           {match === null ? '✕' : '✓'}
@@ -43,10 +43,11 @@ const FORBIDDEN = 'Forbidden'
 
 export function Authorization() {
   const texts = useTexts(detailViewTexts).authorization
-  const highlightClass = useSubjectClass()
+  const subjectClass = useSubjectClass()
   const accessReview = useView(({ views }) => views.permissions)
   if (accessReview == null) return null
   const { user, verb, resource, namespace, role, binding, isAllowed } = accessReview
+  const decision = isAllowed ? { tone: 'ok', text: texts.allowed } : { tone: 'bad', text: FORBIDDEN }
   return (
     <ol className="admission is-chain">
       <li className="admission-requester">
@@ -69,10 +70,10 @@ export function Authorization() {
         missingMessage={texts.noBinding(namespace, user)}
       />
       <li
-        className={classNames('admission-decision', highlightClass('authorization'))}
-        data-tone={isAllowed === null ? undefined : isAllowed ? 'ok' : 'bad'}
+        className={classNames('admission-decision', subjectClass('authorization'))}
+        data-tone={isAllowed === null ? undefined : decision.tone}
       >
-        <b className="admission-large">{isAllowed === null ? '…' : isAllowed ? texts.allowed : FORBIDDEN}</b>
+        <b className="admission-large">{isAllowed === null ? '…' : decision.text}</b>
       </li>
     </ol>
   )

@@ -12,9 +12,12 @@ import { detailViewTexts } from '../texts.ts'
 /** The reason of the event that a controller records when a Pod is rejected. */
 const FAILED_CREATE = 'FailedCreate'
 
+/** Keeps only `exceeded quota: NAME`, because the whole message doesn't fit on the card. */
+const shortenRejection = (message: string): string => /exceeded quota: [^,]+/.exec(message)?.[0] ?? message
+
 export function Quota() {
   const texts = useTexts(detailViewTexts).quota
-  const highlightClass = useSubjectClass()
+  const subjectClass = useSubjectClass()
   const objects = Object.values(useView(({ diagram }) => diagram.workloads))
   const quota = objects.find(({ maxPods }) => maxPods !== undefined)
   const pods = usePods().filter(
@@ -28,6 +31,7 @@ export function Quota() {
     ({ owner, deleting }) => owner === `${replicaSet.kind}/${replicaSet.name}` && !deleting,
   ).length
   const { desired } = replicaSet.progress
+  // `createError` is never cleared, so it applies only while Pods are missing.
   const rejection = currentReplicas < desired ? replicaSet.createError : undefined
   return (
     <ol className="admission">
@@ -48,9 +52,9 @@ export function Quota() {
             <ObjectShape
               kind="Event"
               name={FAILED_CREATE}
-              className={classNames('admission-event', highlightClass('event'))}
+              className={classNames('admission-event', subjectClass('event'))}
             >
-              <b data-tone="bad">{/exceeded quota: [^,]+/.exec(rejection)?.[0] ?? rejection}</b>
+              <b data-tone="bad">{shortenRejection(rejection)}</b>
             </ObjectShape>
           )}
         </ObjectShape>

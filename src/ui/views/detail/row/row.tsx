@@ -41,6 +41,7 @@ export function Row() {
   const externalMachine =
     dockerHost === undefined ? undefined : { content: <Docker host={dockerHost} />, service }
   const isAdmissionStep = focusTargets.some((name) => ADMISSION_TOPICS.includes(name))
+  const nodes = isAdmissionStep ? <CompactNodes /> : <Nodes />
   const chooseFigure = (): Figure => {
     if (dockerHost !== undefined) return isDockerOnly ? FIGURES.dockerOnly : FIGURES.besideDocker
     if (isAdmissionStep) return FIGURES.admission
@@ -53,7 +54,7 @@ export function Row() {
       externalMachine={externalMachine}
       emphasizesClients
     >
-      {isDockerOnly ? null : isAdmissionStep ? <CompactNodes /> : <Nodes />}
+      {isDockerOnly ? null : nodes}
     </Frame>
   )
 }

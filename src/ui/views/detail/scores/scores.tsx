@@ -33,6 +33,8 @@ const MIN_USAGE_WIDTH = 20
 const USAGE_WIDTH = 7
 /** The maximum overflow of a Pod that doesn't fit, as a fraction of the node's bar. */
 const MAX_OVERHANG = 0.15
+/** If less of the bar is free, the amount is shown without the word "free". */
+const MIN_LABELED_FRACTION = 0.1
 const NO_VALUE = '–'
 
 export function Scores() {
@@ -63,12 +65,13 @@ interface RowProps {
 function NodeRow({ host, verdicts, hasScore }: RowProps) {
   const texts = useTexts(detailViewTexts).scores
   const pods = usePods().toSorted((a, b) => startTimeOf(a) - startTimeOf(b))
-  const highlightClass = useSubjectClass()
+  const subjectClass = useSubjectClass()
   const { requested = 0, allocatable = 1 } = useView(({ diagram }) => diagram.nodes[host]?.cpu) ?? {}
   const verdict = verdicts?.nodes.find(({ node }) => node === host)
   const candidatePod = pods.find((pod) => podIdOf(pod) === verdicts?.decision.pod && pod.node === null)
   const free = Math.max(0, allocatable - requested)
   const { isNarrow } = useFigureViewport()
+  const hasSpaceForLabel = free / allocatable > MIN_LABELED_FRACTION
   const requestedPercent = Math.round((100 * requested) / allocatable)
   const aside = (
     <span className="scores-requested">
@@ -87,7 +90,7 @@ function NodeRow({ host, verdicts, hasScore }: RowProps) {
               <ScaledPod key={pod.uid} pod={pod} allocatable={allocatable} />
             ))}
           {verdict === undefined || candidatePod === undefined ? (
-            <span className="scores-free">{free * 10 > allocatable ? texts.free(free) : `${free}m`}</span>
+            <span className="scores-free">{hasSpaceForLabel ? texts.free(free) : `${free}m`}</span>
           ) : (
             <CandidatePod pod={candidatePod} verdict={verdict} free={free} allocatable={allocatable} />
           )}
@@ -103,7 +106,7 @@ function NodeRow({ host, verdicts, hasScore }: RowProps) {
       <div
         className={classNames(
           'scores-cell',
-          verdicts?.decision.selectedNode === host && highlightClass('score'),
+          verdicts?.decision.selectedNode === host && subjectClass('score'),
         )}
       >
         {hasScore && verdict?.feasible ? (
@@ -130,7 +133,7 @@ function useCardWidth(): readonly [ref: (element: HTMLElement | null) => void, w
 
 function ScaledPod({ pod, allocatable }: { readonly pod: PodView; readonly allocatable: number }) {
   const texts = useTexts(detailViewTexts).scores
-  const highlightClass = useSubjectClass()
+  const subjectClass = useSubjectClass()
   const [ref, width] = useCardWidth()
   const used = pod.containers.reduce((sum, { usage }) => sum + (usage?.cpu.used ?? 0), 0)
   const { cpu } = pod.requests
@@ -156,7 +159,7 @@ function ScaledPod({ pod, allocatable }: { readonly pod: PodView; readonly alloc
           />
         )}
         {showsUsage ? (
-          <span className={classNames('scores-usage', highlightClass('usage'))}>
+          <span className={classNames('scores-usage', subjectClass('usage'))}>
             <span>{texts.uses(used)}</span>
             <i>
               <i style={{ width: toPercent(Math.min(1, used / Math.max(1, cpu))) }} />
@@ -179,7 +182,7 @@ interface CandidatePodProps {
 /** Previews the pending Pod on this node. It overflows the bar if its request doesn't fit. */
 function CandidatePod({ pod, verdict, free, allocatable }: CandidatePodProps) {
   const texts = useTexts(detailViewTexts).scores
-  const highlightClass = useSubjectClass()
+  const subjectClass = useSubjectClass()
   const [ref, width] = useCardWidth()
   const { cpu } = pod.requests
   const requestLabel = cpu > free ? texts.shortfall(cpu - free) : `${cpu}m`
@@ -194,7 +197,7 @@ function CandidatePod({ pod, verdict, free, allocatable }: CandidatePodProps) {
           size="small"
           className={classNames(
             width === null ? 'scores-label' : podCardClass('M'),
-            highlightClass('pod', 'pending'),
+            subjectClass('pod', 'pending'),
           )}
         >
           {width === null ? (

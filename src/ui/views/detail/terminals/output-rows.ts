@@ -10,6 +10,9 @@ export interface OutputRow {
   readonly status: string
 }
 
+/** Matches `deployment-templateHash-suffix`, and captures the part before the suffix. */
+const DEPLOYMENT_POD_NAME = /^(.+-[a-z0-9]{8,10})-[a-z0-9]{5}$/
+
 /** Returns the rows below the header, or an empty array if the text contains no table. */
 export function parseOutputRows(text: string): readonly OutputRow[] {
   const lines = text.split('\n').map((line) => line.trim().split(/\s+/))
@@ -19,7 +22,7 @@ export function parseOutputRows(text: string): readonly OutputRow[] {
   return lines.flatMap((cells, line) => {
     const [name = ''] = cells
     if (line <= headerIndex || name === '') return []
-    const ownerName = /^(.+-[a-z0-9]{8,10})-[a-z0-9]{5}$/.exec(name)?.[1]
+    const ownerName = DEPLOYMENT_POD_NAME.exec(name)?.[1]
     return [{ line, name, ownerName, status: cells[statusColumn] ?? '' }]
   })
 }

@@ -22,6 +22,8 @@ import { parseOutputRows } from './output-rows.ts'
 
 const WINDOW_INDEXES = [0, 1] as const
 const MINUTE = 60_000_000
+/** The arrows advance in steps of this length, so that they don't re-render on every frame. */
+const REFRESH_MICROS = 100_000
 /** A window shows only this many of the most recent rows. */
 const MAX_ROWS = 5
 const FIGURE = { width: 57, height: 28.5, hasStrip: false }
@@ -88,9 +90,16 @@ function IdleWindow() {
 
 /** Returns the request times and the number of watch events in the last minute of virtual time. */
 function useRecentActivity({ requestTimes, eventTimes }: Conversation) {
-  const now = useView(({ clock }) => Math.ceil(clock.now / 100_000) * 100_000)
+  const now = useView(({ clock }) => Math.ceil(clock.now / REFRESH_MICROS) * REFRESH_MICROS)
   const isRecent = (at: number): boolean => at > now - MINUTE
   return { now, requestTimes: requestTimes.filter(isRecent), eventCount: eventTimes.filter(isRecent).length }
+}
+
+/** An arrow crosses the window from left to right in one minute. */
+function getArrowPosition(ageMicros: number): string {
+  const marginPercent = 3
+  const travelPercent = 100 - 2 * marginPercent
+  return `${(marginPercent + (travelPercent * ageMicros) / MINUTE).toFixed(1)}%`
 }
 
 function RequestArrows({ conversation }: { readonly conversation: Conversation }) {
@@ -99,7 +108,7 @@ function RequestArrows({ conversation }: { readonly conversation: Conversation }
   return (
     <div className="request-arrows">
       {[...new Set(requestTimes)].map((at) => (
-        <i key={at} style={{ left: `${(3 + (94 * (now - at)) / MINUTE).toFixed(1)}%` }} />
+        <i key={at} style={{ left: getArrowPosition(now - at) }} />
       ))}
       {conversation.isWatching ? (
         <>
@@ -123,13 +132,13 @@ interface TerminalWindowProps {
 
 function TerminalWindow({ conversation, commandView, rows, isNewPod, isBehind }: TerminalWindowProps) {
   const texts = useTexts(detailViewTexts).terminals
-  const highlightClass = useSubjectClass()
+  const subjectClass = useSubjectClass()
   const { isNarrow } = useFigureViewport()
   const { requestTimes } = useRecentActivity(conversation)
   const { command, isWatching, objectCount } = conversation
   return (
     <div
-      className={classNames('window', highlightClass('terminal', isWatching ? 'watching' : 'polling'))}
+      className={classNames('window', subjectClass('terminal', isWatching ? 'watching' : 'polling'))}
       data-anchor={terminalAnchor(command)}
     >
       <p className="window-title">
