@@ -11,7 +11,7 @@ import type { RecordedEvent, TraceEvent } from '../../simulator/trace.ts'
 import { isMessage } from '../../simulator/trace.ts'
 import { reduceProbe } from './diagram-probes.ts'
 import { clearNodeRuntime, reduceRuntime } from './diagram-runtime.ts'
-import type { OpenRequestView, ProcessView } from './diagram-state.ts'
+import type { FaultView, OpenRequestView, ProcessView } from './diagram-state.ts'
 import { reduceStorage } from './diagram-storage.ts'
 import type { DiagramTables } from './diagram-tables.ts'
 import { withTable } from './diagram-tables.ts'
@@ -260,16 +260,20 @@ function reduceRecorded(diagram: DiagramTables, event: RecordedEvent): DiagramTa
     case 'output':
       return reduceOutput(diagram, event)
     case 'fault': {
-      const { id, fault, target, until } = event
       const faults =
-        event.step === 'healed'
-          ? diagram.faults.remove(id)
-          : diagram.faults.put(id, { id, fault, target, since: event.at, until })
+        event.step === 'healed' ? diagram.faults.remove(event.id) : diagram.faults.put(event.id, toFaultView(event))
       return trackLeaderPartition(withTable(diagram, 'faults', faults), event)
     }
     default:
       return diagram
   }
+}
+
+function toFaultView({ id, fault, target, at, until }: RecordedEvent & { readonly type: 'fault' }): FaultView {
+  const view = { id, fault, target, since: at, until }
+  if (fault !== 'partition') return view
+  // The target has the form `a,b~c,d`.
+  return { ...view, partitionSides: target.split('~').map((side) => side.split(',')) }
 }
 
 function addMachine(diagram: DiagramTables, { node, processes }: AddNodeCommand): DiagramTables {

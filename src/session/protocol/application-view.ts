@@ -45,6 +45,8 @@ export interface ApplicationPod {
   readonly isUnschedulable?: true
   /** Set if the node is cordoned and a PodDisruptionBudget would reject the Pod's eviction. */
   readonly isEvictionBlocked?: true
+  /** Set if the Pod is terminating on a cordoned node, as during a drain. */
+  readonly isBeingEvicted?: true
   /** The name of its first PersistentVolumeClaim. */
   readonly claim?: string
   /** Set if the Pod was deleted recently, in which case it is no longer in the diagram's table. */
@@ -169,6 +171,8 @@ export interface ApplicationCall {
   readonly isFailing: boolean
   /** The direction of the NetworkPolicies that drop the call. */
   readonly droppedBy: 'Ingress' | 'Egress' | null
+  /** Whether an observed call is a DNS query. Absent if the call wasn't observed. */
+  readonly isDns?: boolean
 }
 
 /** A connection between two workloads that NetworkPolicies deny, whether or not it has been attempted. */

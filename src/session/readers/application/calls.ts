@@ -37,7 +37,8 @@ function describeObservedCall(
     failedAt !== null &&
     failedAt > Math.max(endedAt - RECENT_REQUESTS_MICROS, cluster.view.now - MAX_FAILURE_AGE_MICROS)
   const isFailing = hasFailed || droppedBy !== null
-  return [{ from: getWorkloadKey(cluster, client), to, evidence: 'seen', source: '', isFailing, droppedBy }]
+  const from = getWorkloadKey(cluster, client)
+  return [{ from, to, evidence: 'seen', source: '', isFailing, droppedBy, isDns }]
 }
 
 function findConfiguredCalls(

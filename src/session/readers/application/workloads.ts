@@ -103,6 +103,7 @@ function describePod(snapshot: ApplicationSnapshot, pod: PodView, budget: Budget
     ...(snapshot.baseline.diagram.pods.get(uid)?.node !== node && { isRecent: true }),
     ...(isUnschedulable && { isUnschedulable }),
     ...(isEvictionBlocked && { isEvictionBlocked }),
+    ...(isCordoned && pod.state.summary === 'terminating' && { isBeingEvicted: true }),
   }
 }
 

@@ -1,5 +1,5 @@
-// The header of the grid: the clients, the zones, and each node's name, status and power switch. It stays visible while a large
-// application scrolls.
+// The header of the grid: the clients, the zones, and each node's name, status and power switch. It stays
+// visible while a large application scrolls.
 
 import { classNames } from '../../design/class-names.ts'
 import { useNodeDescription } from '../../drawing/cluster-state/node-description.ts'
@@ -66,7 +66,7 @@ export function GridHeader({ grid }: { readonly grid: Grid }) {
 }
 
 function ClientsGroup({
-  clients: { box, trunk, entrance },
+  clients: { box, trunk, entryPointBadge },
   lineKeyById,
 }: {
   readonly clients: Clients
@@ -75,15 +75,15 @@ function ClientsGroup({
   return (
     <>
       <ClientsLabel box={box} trunk={trunk} includesService={(id) => id in lineKeyById} />
-      {entrance === null ? null : (
+      {entryPointBadge === null ? null : (
         <DiagramItem
-          subject={{ kind: 'object', key: entrance.key }}
-          name={`${entrance.kind} ${entrance.text}`}
+          subject={{ kind: 'object', key: entryPointBadge.key }}
+          name={`${entryPointBadge.kind} ${entryPointBadge.text}`}
           className="grid-entrance"
-          hasPin={entrance.kind === 'Ingress'}
-          style={toBoxStyle(entrance.box)}
+          hasPin={entryPointBadge.kind === 'Ingress'}
+          style={toBoxStyle(entryPointBadge.box)}
         >
-          <span>{entrance.kind}</span> <b>{entrance.text}</b>
+          <span>{entryPointBadge.kind}</span> <b>{entryPointBadge.text}</b>
         </DiagramItem>
       )}
     </>
@@ -112,12 +112,13 @@ function useNodeStatus(name: string): {
   )
   const showsSubnet = useView((view) => selectLessonFeatures(view).includes('addresses'))
   const isUp = host?.up !== false
-  const membership = host?.role === 'docker' ? texts.noCluster : node === undefined && texts.notInCluster
+  const isDockerHost = host?.role === 'docker'
   const problems = [
     !isUp && texts.poweredOff,
     isUp && isPartitioned && texts.partitioned,
     ...unreachablePeers.map(viewTexts.cannotReach),
-    membership,
+    isDockerHost && texts.noCluster,
+    !isDockerHost && node === undefined && texts.notInCluster,
     ...notes.filter((note) => note !== texts.cpuFull),
     isUp &&
       stoppedProcess !== undefined &&
@@ -163,6 +164,7 @@ const HEADER_METRICS = {
   nameSize: 15,
   switchWidth: 42,
   dotWidth: 12,
+  statusGap: 5,
   minIconColumn: 92,
   minTwoLineHeight: 44,
 }
@@ -194,10 +196,9 @@ function NodeHeader({
     ? fitNodeName(name, availableWidth, TEXT_SIZE)
     : fitNodeName(name, availableWidth - HEADER_METRICS.iconWidth, HEADER_METRICS.nameSize)
   const secondLineWidth = isNarrow ? availableWidth : box.width - 2 * HEADER_METRICS.padding
-  const statusWidth =
-    box.height >= HEADER_METRICS.minTwoLineHeight
-      ? secondLineWidth
-      : availableWidth - HEADER_METRICS.iconWidth - boldWidth(text, HEADER_METRICS.nameSize) - 5
+  const hasTwoLines = box.height >= HEADER_METRICS.minTwoLineHeight
+  const widthAfterName = availableWidth - HEADER_METRICS.iconWidth - boldWidth(text, HEADER_METRICS.nameSize)
+  const statusWidth = hasTwoLines ? secondLineWidth : widthAfterName - HEADER_METRICS.statusGap
   const status = pickFittingText(
     labelCandidates,
     statusWidth - (isHealthy && !isNarrow ? HEADER_METRICS.dotWidth : 0),
@@ -236,7 +237,7 @@ function NodeHeader({
               status={status}
               staleStatus={showsStaleStatus ? readyText : undefined}
               isHealthy={isHealthy}
-              isStacked={box.height >= HEADER_METRICS.minTwoLineHeight}
+              isStacked={hasTwoLines}
             />
           )}
         </DiagramItem>

@@ -1,5 +1,5 @@
 // Renders one grid row: a workload, a Service without a workload, or the collapsed workloads of a namespace.
-// A band is the box around the Pods of one owner, such as a ReplicaSet. Gates are entry points and
+// A band is the box around the Pods of one owner, such as a ReplicaSet. Network cards are entry points and
 // NetworkPolicies, wires connect a Service to its Pods, and arcs point to replacement Pods.
 
 import './rows.css'
@@ -13,9 +13,9 @@ import { ServiceCardContent } from '../../drawing/shapes/service-card.tsx'
 import { ObjectShape, ServiceShape } from '../../drawing/shapes/shapes.tsx'
 import { ServiceWires } from '../../drawing/shapes/wires.tsx'
 import { toBoxStyle } from './box-style.ts'
-import { GateCard } from './gate-card.tsx'
 import { GridPod, LabelChip } from './grid-pod.tsx'
 import type { Arc, BudgetCard, Column, Details, Point, Row, ServiceCard } from './layout/grid.ts'
+import { NetworkCardShape } from './network-card.tsx'
 import { BandTitle, titleIfShortened, WorkloadTitle } from './owner-titles.tsx'
 
 interface RowProps {
@@ -36,7 +36,7 @@ function RowContent({ row, columns, width, onToggleNamespace }: RowProps) {
     budget,
     service,
     namespaceHeader,
-    gates,
+    networkCards,
     wires,
     arcs,
     details,
@@ -90,8 +90,8 @@ function RowContent({ row, columns, width, onToggleNamespace }: RowProps) {
             </Button>
           </>
         )}
-        {gates.map((gate) => (
-          <GateCard key={gate.name} gate={gate} origin={origin} />
+        {networkCards.map((card) => (
+          <NetworkCardShape key={card.name} card={card} origin={origin} />
         ))}
         {title === null ? null : <WorkloadTitle title={title} hasCard={ownerCard !== null} origin={origin} />}
         {/* A bare Pod has no owner, but its row needs a header. */}

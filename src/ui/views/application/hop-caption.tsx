@@ -12,6 +12,7 @@ export function HopCaption() {
   const isMoving = useView(({ lesson }) => lesson?.phase === 'moving')
   const [route] = hop?.routes ?? []
   if (hop === null || !isMoving) return null
+  // For example, `kube-scheduler-1` is looked up as `kube-scheduler`, and `pods/default/web` becomes `Pod web`.
   const getDisplayName = (id: string): string => {
     const kind = id.startsWith('kube-')
       ? id.replace(/-\d+$/, '')

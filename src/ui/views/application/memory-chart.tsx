@@ -14,6 +14,7 @@ const MIN_TITLED_WIDTH = 136
 export function MemoryChart({ uid, width }: { readonly uid: string; readonly width: number }) {
   const texts = useLazyTexts().vitals
   const containers = useView(({ diagram }) => diagram.pods[uid]?.containers) ?? []
+  // Round down to whole seconds, so that the chart doesn't render on every frame.
   const now = useView(({ clock }) => clock.now - (clock.now % 1_000_000))
   const containersWithLimit = containers.filter(({ usage }) => (usage?.memory.limit ?? 0) > 0)
   const container =
@@ -26,10 +27,10 @@ export function MemoryChart({ uid, width }: { readonly uid: string; readonly wid
   // kill out of view.
   const end =
     state === 'running' ? Math.max(now, usage.samples.at(-1)?.at ?? 0) : (runIntervals.at(-1) ?? now)
-  const start = Math.min(
-    end - 1,
-    Math.max(end - WINDOW_MICROS, runIntervals.at(state === 'running' ? -1 : -2) ?? 0),
-  )
+  // `runIntervals` alternates between start and end times.
+  const startedAt = runIntervals.at(state === 'running' ? -1 : -2) ?? 0
+  // The range must not be empty, because `timeToX` divides by its length.
+  const start = Math.min(end - 1, Math.max(end - WINDOW_MICROS, startedAt))
   const timeToX = (at: number): number => (Math.max(0, at - start) / (end - start)) * WIDTH
   const bytesToY = (bytes: number): number => HEIGHT * (1 - Math.min(1, bytes / limit))
   const samples = usage.samples.filter(({ at }) => at >= start && at <= end)
@@ -39,7 +40,8 @@ export function MemoryChart({ uid, width }: { readonly uid: string; readonly wid
     // The kubelet's last sample predates the OOM kill, so extend the line to the limit.
     `${WIDTH} ${bytesToY(isKilled ? limit : used)}`,
   ].join('L')
-  const usageText = isKilled ? 'OOMKilled' : state === 'running' ? formatMemory(used) : '–'
+  const usedText = state === 'running' ? formatMemory(used) : '–'
+  const usageText = isKilled ? 'OOMKilled' : usedText
   const limitText = `${texts.limit} ${formatMemory(limit)}`
   const accessibleName = `${texts.resources.memory} ${usageText}, ${limitText}`
   return (

@@ -20,6 +20,8 @@ import { applicationTexts } from './texts.ts'
 /** Docker counts a start as successful once the container has run this long. */
 const SUCCESSFUL_START_MICROS = 10_000_000
 const TITLE_SIZE = 17
+const HOST_NAME_SIZE = 15
+const CONTAINER_PADDING = 16
 /** The width of the icon, status dot and padding in a node's header. */
 const HEADER_CHROME_WIDTH = 54
 
@@ -36,11 +38,8 @@ export function Monolith({ side }: { readonly side: DockerSide }) {
     const transitionTimes = pod?.containers[0]?.runIntervals ?? []
     return transitionTimes.length > 1 && clock.now - (transitionTimes.at(-1) ?? 0) < SUCCESSFUL_START_MICROS
   })
-  const statuses = isCrashLooping
-    ? [monolithTexts.crashes]
-    : pod === undefined
-      ? []
-      : describePodState(pod, texts)
+  const podStatuses = pod === undefined ? [] : describePodState(pod, texts)
+  const statuses = isCrashLooping ? [monolithTexts.crashes] : podStatuses
   const appearance = isCrashLooping || pod === undefined ? 'failed' : pod.state.summary
   const tag = pod?.containers[0]?.image.replace(/^.*:/, '') ?? ''
   const lineX = 7
@@ -55,7 +54,7 @@ export function Monolith({ side }: { readonly side: DockerSide }) {
       <NodeShape appearance={isUp ? 'up' : 'dark'} style={toBoxStyle(machine)}>
         <NodePlate className="grid-side-plate">
           <DiagramItem subject={{ kind: 'host', name: host }} name={hostName} className="grid-node-name">
-            {boldWidth(host, 15) + HEADER_CHROME_WIDTH <= machine.width ? (
+            {boldWidth(host, HOST_NAME_SIZE) + HEADER_CHROME_WIDTH <= machine.width ? (
               <NodeTitle name={host} isHealthy={isUp} />
             ) : (
               <strong>{host}</strong>
@@ -86,13 +85,17 @@ export function Monolith({ side }: { readonly side: DockerSide }) {
           className={classNames('grid-monolith', side.isSubject && 'is-subject')}
           style={toBoxStyle(container)}
         >
-          <strong style={{ fontSize: units(fitFontSize(name, container.width - 16, TEXT_SIZE, TITLE_SIZE)) }}>
+          <strong
+            style={{
+              fontSize: units(fitFontSize(name, container.width - CONTAINER_PADDING, TEXT_SIZE, TITLE_SIZE)),
+            }}
+          >
             {name}
           </strong>
           <small>
             {pickFittingText(
               appearance === 'running' ? [tag] : [`${tag}, ${statuses[0]}`, tag],
-              container.width - 16,
+              container.width - CONTAINER_PADDING,
               TEXT_SIZE,
             )}
           </small>

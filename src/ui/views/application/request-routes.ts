@@ -34,6 +34,7 @@ export function getRequestRoute(
   uidOf: (pod: string) => string | undefined,
 ): Route {
   const lineOfPod = (id: string | undefined): string | undefined => grid.lineKeyById[uidOf(id ?? '') ?? '']
+  // `via` is the proxy that forwarded the request, if there is one.
   const firstPod = (via ?? to)?.pod
   const entryLine = lineOfPod(firstPod) ?? grid.lineKeyById[service]
   const connections = [getConnectionPoints(grid, lineOfPod(pod) ?? CLIENTS, entryLine, uidOf(firstPod ?? ''))]

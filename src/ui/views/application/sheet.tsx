@@ -28,6 +28,7 @@ const Monolith = lazy(async () => ({ default: (await import('./monolith.tsx')).M
 const MANY_ROWS = 30
 /** The width, in layout units, that the empty-state hint needs to the left of the nodes. */
 const MIN_HINT_WIDTH = 130
+const PARTITION_WIDTH = 8
 
 /** Maps `namespace/name` to the Pod's UID. */
 const getPodUidsByName = memoizeLast(
@@ -47,7 +48,8 @@ interface SheetProps {
 export const Sheet = memo(function Sheet({ grid, onToggleNamespace }: SheetProps) {
   const texts = useTexts(applicationTexts)
   const { width, height, columns, rows, regions, zones, dockerSide, origin, columnsY, columnsBottom } = grid
-  const hintWidth = (columns[1]?.x ?? 0) - 16
+  const firstNodeX = columns.find(({ node }) => node !== null)?.x ?? 0
+  const hintWidth = firstNodeX - 16
   return (
     <div
       className="grid-sheet"
@@ -132,7 +134,7 @@ interface NodeColumnProps {
   readonly next: Column | undefined
 }
 
-/** A node's card, without its header. A red wall separates it from a neighbor that it can't reach. */
+/** A node's card, without its header. A red bar separates it from a neighbor that it can't reach. */
 function NodeColumn({
   grid: { columnsY: y, columnsBottom, headerBottom },
   column,
@@ -156,7 +158,10 @@ function NodeColumn({
         style={{ ...toBoxStyle({ ...column, y, height }), ...barrier }}
       />
       {isPartitioned ? (
-        <i className="grid-partition" style={toBoxStyle({ x: partitionX - 4, y, width: 8, height })} />
+        <i
+          className="grid-partition"
+          style={toBoxStyle({ x: partitionX - PARTITION_WIDTH / 2, y, width: PARTITION_WIDTH, height })}
+        />
       ) : null}
     </>
   )

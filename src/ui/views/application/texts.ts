@@ -82,7 +82,7 @@ const en = {
     notEndpoint: 'not an endpoint',
   },
   // Labels for the entry points and NetworkPolicies in front of a Service.
-  gates: {
+  networkCards: {
     kinds: { LoadBalancer: 'Load balancer', NodePort: 'NodePort' },
     noAddress: 'IP pending',
     noController: 'no controller',
@@ -204,7 +204,7 @@ const zhCN: Texts<typeof en> = {
     podGroup: (count, node) => `${count} 个 Pod，${node}`,
     notEndpoint: '非端点',
   },
-  gates: {
+  networkCards: {
     kinds: { LoadBalancer: '负载均衡器', NodePort: 'NodePort' },
     noAddress: 'IP 待分配',
     noController: '没有控制器',

@@ -56,10 +56,8 @@ export function useDiagramSpace(
   const maxHeight = probeSize === null || probeSize.height <= 1 ? null : probeSize.height
   const chromeHeight =
     diagramSize === null || viewportSize === null ? 0 : diagramSize.height - viewportSize.height
-  const reservedHeight = Math.max(
-    chromeHeight,
-    hasStrip ? STRIP_HEIGHT[isPresenting ? 'present' : 'normal'] : 0,
-  )
+  const stripHeight = isPresenting ? STRIP_HEIGHT.present : STRIP_HEIGHT.normal
+  const reservedHeight = Math.max(chromeHeight, hasStrip ? stripHeight : 0)
   const width = viewportSize?.width ?? 0
   const height =
     maxHeight === null

@@ -55,11 +55,10 @@ function selectLessonDirectives(view: View, isLab: boolean): LessonDirectives | 
  */
 function selectExternallyRequestedServices({ views }: View): readonly string[] {
   const { services = {}, latest = [] } = views.serviceRequests ?? {}
+  const isLatestFromPod = (id: string): boolean =>
+    Boolean(latest.findLast(({ service }) => service === id)?.pod)
   return Object.entries(services)
-    .filter(
-      ([id, { perSecond }]) =>
-        perSecond > 0 && (latest.findLast(({ service }) => service === id)?.pod ?? '') === '',
-    )
+    .filter(([id, { perSecond }]) => perSecond > 0 && !isLatestFromPod(id))
     .map(([id]) => id)
 }
 
@@ -68,12 +67,11 @@ function selectExternallyRequestedServices({ views }: View): readonly string[] {
  * selects something that isn't a row, such as an object in its details.
  */
 function useExpandedRowKey({ workloads, services }: ApplicationView): string | null {
-  const key = useSelection(({ selected }) =>
-    selected === null ? null : selected.kind === 'object' ? selected.key : '',
-  )
+  const hasSelection = useSelection(({ selected }) => selected !== null)
+  const key = useSelection(({ selected }) => (selected?.kind === 'object' ? selected.key : null))
   const [lastKey, setLastKey] = useState<string | null>(null)
   const isRow = [...workloads, ...services].some((object) => object.key === key)
-  const expandedKey = isRow || key === null ? key : lastKey
+  const expandedKey = isRow || !hasSelection ? key : lastKey
   if (expandedKey !== lastKey) setLastKey(expandedKey)
   return expandedKey
 }

@@ -80,9 +80,10 @@ function Usage({
   showsStatus,
 }: LineProps & { readonly gauge: Gauge }) {
   const texts = useLazyTexts().vitals
-  const statusText =
-    outcome === 'throttled' ? texts.throttled : outcome === 'killed' ? 'OOMKilled' : (used ?? '–')
-  const accessibleName = `${texts.resources[resource]} ${statusText}, ${limit === null ? texts.noLimit : `${texts.limit} ${limit}`}`
+  const outcomeText = outcome === 'throttled' ? texts.throttled : 'OOMKilled'
+  const statusText = outcome === null ? (used ?? '–') : outcomeText
+  const limitText = limit === null ? texts.noLimit : `${texts.limit} ${limit}`
+  const accessibleName = `${texts.resources[resource]} ${statusText}, ${limitText}`
   return (
     <span
       className={`grid-vital is-${outcome === null ? 'passing' : 'failed'}`}

@@ -18,18 +18,18 @@ import {
   chooseVitals,
 } from './pod-shapes.ts'
 import { TEXT_SIZE } from './presets.ts'
-import type { Scene } from './scene.ts'
 import { boldWidth } from './text-fit.ts'
 
 /** The minimum size of a pointer target. */
 export const TARGET_SIZE = 24
 export const FOOTNOTE_HEIGHT = 20
+const FOOTNOTE_MARGIN = 2
 /** The narrowest card, which shows a name like `…-c666v`. */
 const MIN_CARD_WIDTH = 50
 const DENSE_CARD_GAP = 4
-const SQUARE = { single: 14, mergedHeight: 18 }
+const SQUARE = { single: 14, mergedHeight: 18, mergedPadding: 10 }
 /** The distance from a card's right edge to the point where the wire from its Service attaches. */
-const SOCKET_INSET = 13
+const WIRE_ANCHOR_INSET = 13
 /** The space between two tiers, where a wire runs. */
 const TIER_GAP = 13
 
@@ -100,13 +100,11 @@ function shrinkIntoColumn(
   const maxCardsPerTier = Math.floor(availableWidth / (MIN_CARD_WIDTH + DENSE_CARD_GAP))
   const podCount = Math.max(1, items.filter(isExistingPod).length)
   const hasCards = podCount <= maxCardsPerTier * maxTiers
-  const maxPerTier = hasCards
-    ? Math.ceil(podCount / Math.ceil(podCount / maxCardsPerTier))
-    : Math.max(1, Math.floor(column.width / TARGET_SIZE))
-  const groups = groupToFit(
-    items,
-    hasCards ? Math.ceil(podCount / maxPerTier) * maxPerTier : maxPerTier * maxTiers,
-  )
+  // Cards are spread evenly over as few tiers as possible.
+  const tierCount = hasCards ? Math.ceil(podCount / maxCardsPerTier) : maxTiers
+  const maxSquaresPerTier = Math.max(1, Math.floor(column.width / TARGET_SIZE))
+  const maxPerTier = hasCards ? Math.ceil(podCount / tierCount) : maxSquaresPerTier
+  const groups = groupToFit(items, tierCount * maxPerTier)
   const perTier = Math.min(maxPerTier, groups.length)
   const pitch = hasCards
     ? Math.min(context.frame.metrics.pod.width + DENSE_CARD_GAP, Math.floor(availableWidth / perTier))
@@ -118,7 +116,7 @@ function shrinkIntoColumn(
       const mergedWidth = Math.min(
         TARGET_SIZE - 2,
         column.width,
-        boldWidth(String(others.length + 1), TEXT_SIZE) + 10,
+        boldWidth(String(others.length + 1), TEXT_SIZE) + SQUARE.mergedPadding,
       )
       const square =
         others.length > 0
@@ -165,7 +163,7 @@ export function placePods(context: RowContext, items: readonly PodItem[], option
       : shrinkIntoColumn(context, cellItems, column, options)
   })
   const footnoteHeight = chooseFootnoteKind(context) === null ? 0 : FOOTNOTE_HEIGHT
-  const socketSpace = context.line.service === null ? 0 : SOCKET_INSET + 5
+  const wireSpace = context.line.service === null ? 0 : WIRE_ANCHOR_INSET + 5
   const tierCount = Math.max(1, ...cells.map(({ length }) => length))
   const pods: PlacedPod[] = []
   let [top, tierBottom, wireY] = [options.top, 0, 0]
@@ -175,8 +173,9 @@ export function placePods(context: RowContext, items: readonly PodItem[], option
     )
     const isLast = tier === tierCount - 1
     tierBottom = top + Math.max(options.cardHeight, ...drafts.map(({ height }) => height))
-    const footnoteY = tierBottom + (isLast ? options.padding : 0) + 2
-    wireY = footnoteY - 2 + footnoteHeight + (isLast ? options.wireGap : TIER_GAP / 2)
+    const paddedBottom = tierBottom + (isLast ? options.padding : 0)
+    const footnoteY = paddedBottom + FOOTNOTE_MARGIN
+    wireY = paddedBottom + footnoteHeight + (isLast ? options.wireGap : TIER_GAP / 2)
     for (const { items: shapeItems, form, column, x, width, height } of drafts) {
       const [item] = shapeItems
       const isCard = form === 'card'
@@ -186,7 +185,12 @@ export function placePods(context: RowContext, items: readonly PodItem[], option
         : top + options.cardHeight - Math.min(options.cardHeight, TARGET_SIZE) / 2 - height / 2
       const box = { x, y, width, height }
       const footnote = isCard ? buildFootnote(context, item) : null
-      const footnoteBox = { x, y: footnoteY, width: width - socketSpace, height: FOOTNOTE_HEIGHT - 2 }
+      const footnoteBox = {
+        x,
+        y: footnoteY,
+        width: width - wireSpace,
+        height: FOOTNOTE_HEIGHT - FOOTNOTE_MARGIN,
+      }
       pods.push({
         ...buildPodShapeBase(context, shapeItems),
         column,
@@ -195,7 +199,7 @@ export function placePods(context: RowContext, items: readonly PodItem[], option
         card: isCard ? buildPodCardProps(context, item, preset.size, width) : null,
         vitals: isCard ? chooseVitals(context, item, width).vitals : null,
         footnote: footnote && { ...footnote, box: footnoteBox },
-        wireAnchor: { x: right(box) - Math.min(width / 2, SOCKET_INSET), y: bottom(box) },
+        wireAnchor: { x: right(box) - Math.min(width / 2, WIRE_ANCHOR_INSET), y: bottom(box) },
         wireY,
       })
     }
@@ -204,18 +208,18 @@ export function placePods(context: RowContext, items: readonly PodItem[], option
   return { pods, bottom: tierBottom, wireY }
 }
 
+function getReplacementTone({ appearance }: PodItem): Arc['tone'] {
+  if (appearance === 'coming') return 'plain'
+  return appearance === 'unschedulable' ? 'bad' : 'now'
+}
+
 /**
  * Pairs lost and evicted Pods with actual or forecast (`coming`) replacements, and returns an
  * arrow for each pair whose Pods are on different nodes.
  */
-export function buildReplacementArcs(
-  { diagram }: Scene,
-  items: readonly PodItem[],
-  pods: readonly PlacedPod[],
-): readonly Arc[] {
-  const isEvicted = ({ appearance, node, applicationPod }: PodItem): boolean =>
-    applicationPod?.deleted?.isEvicted === true ||
-    (appearance === 'terminating' && diagram.nodes[node ?? '']?.unschedulable === true)
+export function buildReplacementArcs(items: readonly PodItem[], pods: readonly PlacedPod[]): readonly Arc[] {
+  const isEvicted = ({ applicationPod }: PodItem): boolean =>
+    applicationPod?.deleted?.isEvicted === true || applicationPod?.isBeingEvicted === true
   const isReplacement = ({ appearance, applicationPod }: PodItem): boolean =>
     appearance === 'coming' ||
     appearance === 'unschedulable' ||
@@ -227,20 +231,10 @@ export function buildReplacementArcs(
     .filter((item) => item.appearance === 'lost' || isEvicted(item))
     .flatMap((item, index) => {
       const replacement = replacements[index]
-      const [from, to] = [findBox(item), replacement && findBox(replacement)]
-      if (
-        replacement === undefined ||
-        from === undefined ||
-        to === undefined ||
-        replacement.node === item.node
-      )
-        return []
-      const tone =
-        replacement.appearance === 'coming'
-          ? 'plain'
-          : replacement.appearance === 'unschedulable'
-            ? 'bad'
-            : 'now'
+      if (replacement === undefined || replacement.node === item.node) return []
+      const [from, to] = [findBox(item), findBox(replacement)]
+      if (from === undefined || to === undefined) return []
+      const tone = getReplacementTone(replacement)
       return [
         {
           from: { x: from.x + from.width / 2, y: from.y },

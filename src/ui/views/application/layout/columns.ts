@@ -31,28 +31,38 @@ export interface NodePlan {
   readonly maxPods: number
 }
 
+/** Returns the number of Pods in each node's fullest cell. */
+function countFullestCells(
+  lines: readonly Line[],
+  showsChildren: boolean,
+): ReadonlyMap<string | null, number> {
+  const counts = new Map<string | null, number>()
+  for (const { items } of lines.flatMap(({ members }) => members)) {
+    const pods = items.filter(isExistingPod)
+    const bands = showsChildren
+      ? [...groupBy(pods, ({ applicationPod }) => applicationPod?.owner).values()]
+      : [pods]
+    for (const band of bands)
+      for (const [node, cell] of groupBy(band, (pod) => pod.node))
+        counts.set(node, Math.max(cell.length, counts.get(node) ?? 0))
+  }
+  return counts
+}
+
 /**
  * Plans one column per node. A column for unscheduled Pods is added only if a Pod is unschedulable or the
  * lesson reserves it.
  * @param lines the workloads, grouped by Service
- * @param isSplit whether the Pods of each ReplicaSet are drawn separately
+ * @param showsChildren whether the Pods of each ReplicaSet are drawn separately
  */
 export function planNodes(
   { diagram, application, isExercise, directives, reservation }: Scene,
   lines: readonly Line[],
-  isSplit: boolean,
+  showsChildren: boolean,
 ): readonly NodePlan[] {
   if (directives?.isDockerOnly === true) return []
   const items = lines.flatMap(itemsOf)
-  const maxPods = new Map<string | null, number>()
-  for (const { items: rowItems } of lines.flatMap(({ members }) => members))
-    for (const cell of groupBy(
-      rowItems.filter(isExistingPod),
-      ({ node, applicationPod }) => `${node} ${isSplit && applicationPod?.owner}`,
-    ).values()) {
-      const node = cell[0]?.node ?? null
-      maxPods.set(node, Math.max(cell.length, maxPods.get(node) ?? 0))
-    }
+  const maxPods = countFullestCells(lines, showsChildren)
   const machines = Object.values(diagram.hosts)
     .filter(({ role }) => role === 'node' || (isExercise && role === 'control-plane'))
     .map(({ name }) => name)
@@ -100,15 +110,16 @@ export function placeColumns(
   gap: number,
   sizeOf: (node: NodePlan) => ColumnSize,
 ): Pick<Figure, 'columns' | 'zones'> & { readonly right: number } {
+  // The first column always holds the unscheduled Pods. If none was planned, they use the gap before the nodes.
   const gutter = { id: '', node: null, x: left - 2 * OWNER_GAP, width: 2 * OWNER_GAP, slots: 0 }
   const columns: Column[] = nodes[0]?.name === null ? [] : [gutter]
   const zones: Figure['zones'][number][] = []
   const isZoned = hasZones(nodes)
   let x = left
-  for (const [zone, zoneNodes] of groupBy(nodes, (node) =>
-    isZoned ? `${node.name === null} ${node.zone}` : '',
-  )) {
-    const zoneName = isZoned ? zone.slice(zone.indexOf(' ') + 1) : ''
+  // The unscheduled Pods get their own group, so that nodes without a zone don't move next to them.
+  const groups = groupBy(nodes, ({ name, zone }) => (isZoned && name !== null ? zone : null))
+  for (const [zone, zoneNodes] of groups) {
+    const zoneName = zone ?? ''
     const zoneX = x
     if (zoneName !== '') x += ZONE_PADDING
     for (const node of zoneNodes) {

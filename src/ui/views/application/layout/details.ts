@@ -5,6 +5,8 @@
 import type { ApplicationCall, ObjectName } from '../../../../session/protocol/views.ts'
 import type { Box, Chip, Details } from './grid.ts'
 import type { Line, LineMember } from './lines.ts'
+import { nameFromKey } from './lines.ts'
+import { TEXT_SIZE } from './presets.ts'
 import type { Scene } from './scene.ts'
 import { boldWidth, truncateMiddle } from './text-fit.ts'
 
@@ -18,12 +20,13 @@ interface Entry {
 const MAX_CHIPS = 12
 const CHIP_HEIGHT = 24
 const GAP = 5
+const PANEL_PADDING = { x: 10, y: 8 }
+const CHIP_PADDING = 14
 const TITLE_WIDTH = 128
 const MIN_WIDTH_FOR_INLINE_TITLES = 480
 
 const objectEntry = ({ key, kind, name }: ObjectName): Entry => ({ key, kind, text: name })
 const textEntry = (text: string): Entry => ({ key: null, kind: '', text })
-const nameFromKey = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
 
 /** A call whose evidence is `named` is only a reference in the caller's configuration. */
 function buildCallSections({ application, texts: { details } }: Scene, line: Line, { workload }: LineMember) {
@@ -51,20 +54,19 @@ function buildDetailSections(
   line: Line,
   member: LineMember,
 ): readonly (readonly [string, readonly Entry[]])[] {
-  const { details, gates } = scene.texts
+  const { details, networkCards } = scene.texts
   const { workload } = member
   const { budget, autoscaler } = workload
   const services = line.services.filter(({ id }) => workload.services.includes(id))
   const activeChildren = workload.children.filter(({ desired }) => desired > 0)
-  const volumes = workload.claims.map(({ key, name, size, zone, isBound }) => ({
-    key,
-    kind: name,
-    text: !isBound ? details.unbound : zone === null ? size : details.inZone(size, zone),
-  }))
+  const volumes = workload.claims.map(({ key, name, size, zone, isBound }) => {
+    const boundText = zone === null ? size : details.inZone(size, zone)
+    return { key, kind: name, text: isBound ? boundText : details.unbound }
+  })
   const policies = (['Ingress', 'Egress'] as const).flatMap((direction) => {
     const { policies: policyObjects = [], rules = [] } =
       (direction === 'Ingress' ? workload.ingress : workload.egress) ?? {}
-    const rulesSummary = rules.map(gates.rule[direction]).join('; ') || gates.denyAll
+    const rulesSummary = rules.map(networkCards.rule[direction]).join('; ') || networkCards.denyAll
     return policyObjects.length === 0
       ? []
       : [
@@ -77,7 +79,11 @@ function buildDetailSections(
     ['ClusterIP', services.flatMap(({ clusterIP }) => (clusterIP === '' ? [] : textEntry(clusterIP)))],
     [
       details.externalAccess,
-      line.entryPoints.map(({ key, kind, address }) => ({ key, kind, text: address || gates.noAddress })),
+      line.entryPoints.map(({ key, kind, address }) => ({
+        key,
+        kind,
+        text: address || networkCards.noAddress,
+      })),
     ],
     [details.volumes, volumes],
     [details.configuration, workload.settings.map(objectEntry)],
@@ -112,23 +118,27 @@ export function layOutDetails(
   line: Line,
   member: LineMember,
   area: Omit<Box, 'height'>,
-  fontSize: number,
 ): Details {
   // In a narrow panel, each title is placed above its chips.
-  const titleWidth = area.width < MIN_WIDTH_FOR_INLINE_TITLES ? 0 : (TITLE_WIDTH * fontSize) / 12
-  const [left, right] = [area.x + 10 + titleWidth, area.x + area.width - 10]
-  let y = area.y + 8
+  const titleWidth = area.width < MIN_WIDTH_FOR_INLINE_TITLES ? 0 : TITLE_WIDTH
+  const [left, right] = [area.x + PANEL_PADDING.x + titleWidth, area.x + area.width - PANEL_PADDING.x]
+  let y = area.y + PANEL_PADDING.y
   const lines = buildDetailSections(scene, line, member)
     .filter(([, entries]) => entries.length > 0)
     .map(([title, entries]) => {
-      const box = { x: area.x + 10, y, width: (titleWidth || right - left) - 8, height: CHIP_HEIGHT }
+      const box = {
+        x: area.x + PANEL_PADDING.x,
+        y,
+        width: (titleWidth || right - left) - 8,
+        height: CHIP_HEIGHT,
+      }
       if (titleWidth === 0) y += CHIP_HEIGHT
       let x = left
       const overflowEntries = entries.length > MAX_CHIPS ? [textEntry(`+${entries.length - MAX_CHIPS}`)] : []
       const chips = [...entries.slice(0, MAX_CHIPS), ...overflowEntries].map((entry): Chip => {
-        const kind = truncateMiddle(entry.kind, (right - left) / 2, fontSize)
-        const text = truncateMiddle(entry.text, right - left - 22 - boldWidth(kind, fontSize), fontSize)
-        const width = boldWidth(`${kind} ${text}`, fontSize) + 14
+        const kind = truncateMiddle(entry.kind, (right - left) / 2, TEXT_SIZE)
+        const text = truncateMiddle(entry.text, right - left - 22 - boldWidth(kind, TEXT_SIZE), TEXT_SIZE)
+        const width = boldWidth(`${kind} ${text}`, TEXT_SIZE) + CHIP_PADDING
         if (x + width > right && x > left) [x, y] = [left, y + CHIP_HEIGHT + GAP]
         const chipBox = { x, y, width, height: CHIP_HEIGHT }
         x += width + GAP
@@ -137,7 +147,7 @@ export function layOutDetails(
       y += CHIP_HEIGHT + GAP
       return { title, box, chips }
     })
-  return { box: { ...area, height: y + 3 - area.y }, lines }
+  return { box: { ...area, height: y - GAP + PANEL_PADDING.y - area.y }, lines }
 }
 
 /** Returns the member of this line whose details are expanded, if any. */

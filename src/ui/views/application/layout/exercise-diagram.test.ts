@@ -32,7 +32,9 @@ test.each([
   }
   await run(`echo '${JSON.stringify(policy)}' | kubectl apply -f -`)
   const { rows } = layOut(createScene(readLatestView(client), { isExercise: true, height: 200 }))
-  expect(rows.flatMap(({ gates }) => gates).map(({ wall }) => wall?.status.text)).toEqual([text])
+  expect(rows.flatMap(({ networkCards }) => networkCards).map(({ policy }) => policy?.status.text)).toEqual([
+    text,
+  ])
 })
 
 test('ReplicaSets with the same image are distinguished by their revisions', async () => {

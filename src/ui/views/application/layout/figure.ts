@@ -23,8 +23,14 @@ const NAME_SIZE = 13
 const REGION = { titleHeight: 24, padding: 5, gap: 8 }
 const MIN_REGION_TITLE_WIDTH = 130
 /** The space between the last Pods and the bottom of the nodes. */
-const BOTTOM_PADDING = { normal: 10, dense: 6 }
-const ENTRANCE_HEIGHT = 26
+const BOTTOM_PADDING = { stacked: 10, inline: 6, spanning: 4 }
+const BADGE_HEIGHT = 26
+const BADGE_PADDING = 20
+const COUNT_HEIGHT = 18
+/** The width in a namespace's header that its name, or its name and summary, can't use. */
+const NAMESPACE_CHROME = { name: 30, withSummary: 40 }
+/** The space between the nodes' headers and the first Pods. */
+const TOP_PADDING = { normal: 8, dense: 4 }
 
 /** Builds the shapes that show how many of a namespace's collapsed Pods are on each node. */
 function buildCountShapes(
@@ -39,7 +45,7 @@ function buildCountShapes(
     const shape: PlacedPod = {
       id: `count ${node}`,
       column,
-      box: { x, y: centerY - 9, width, height: 18 },
+      box: { x, y: centerY - COUNT_HEIGHT / 2, width, height: COUNT_HEIGHT },
       variant: 'count',
       appearance: 'running',
       uids,
@@ -74,8 +80,12 @@ function buildNamespaceRow(frame: Frame, section: Section, top: number): Row {
   }
   const width = owner.x + owner.width - service.x - 10
   const box = { x: service.x, y: top + (rowPitch - TARGET_SIZE) / 2, width, height: TARGET_SIZE }
-  const text = truncateMiddle(namespace, width - 30, NAME_SIZE)
-  const summary = pickFittingText(getSummaryCandidates(), width - 40 - boldWidth(text, NAME_SIZE), TEXT_SIZE)
+  const text = truncateMiddle(namespace, width - NAMESPACE_CHROME.name, NAME_SIZE)
+  const summary = pickFittingText(
+    getSummaryCandidates(),
+    width - NAMESPACE_CHROME.withSummary - boldWidth(text, NAME_SIZE),
+    TEXT_SIZE,
+  )
   return {
     ...EMPTY_ROW,
     id: `namespace ${namespace}`,
@@ -100,23 +110,26 @@ const collapsedLine = (box: Box): PlacedLine => ({
   reservedBottom: 0,
 })
 
-/** Lays out the card that shows the first external entry point and the number of additional ones. */
-function layOutEntrance({ scene, gate }: Frame, area: Omit<Box, 'height'>): Clients['entrance'] {
-  const servedEntrances = scene.application.entryPoints.filter(({ isServed }) => isServed)
+/** Lays out the badge that shows the first external entry point and the number of additional ones. */
+function layOutEntryPointBadge(
+  { scene, networkColumn }: Frame,
+  area: Omit<Box, 'height'>,
+): Clients['entryPointBadge'] {
+  const servedEntryPoints = scene.application.entryPoints.filter(({ isServed }) => isServed)
   // In the "Will it survive?" simulations, a prober host sends requests directly to each Service and bypasses
   // the entry points.
   const isProbed = Object.values(scene.diagram.hosts).some(({ role }) => role === 'prober')
-  const [first] = servedEntrances
-  if (first === undefined || isProbed || scene.directives !== null || gate.width > 0) return null
+  const [first] = servedEntryPoints
+  if (first === undefined || isProbed || scene.directives !== null || networkColumn.width > 0) return null
   const { key, kind, name, address } = first
-  const moreSuffix = servedEntrances.length > 1 ? ` +${servedEntrances.length - 1}` : ''
+  const moreSuffix = servedEntryPoints.length > 1 ? ` +${servedEntryPoints.length - 1}` : ''
   const isRule = kind === 'Ingress' || kind === 'HTTPRoute'
   const label = isRule && !address.startsWith('*') ? address.replace(/\/$/, '') : name
-  const labelWidth = area.width - 20 - boldWidth(`${kind} ${moreSuffix}`, TEXT_SIZE)
+  const labelWidth = area.width - BADGE_PADDING - boldWidth(`${kind} ${moreSuffix}`, TEXT_SIZE)
   if (labelWidth < 0) return null
   const text = truncateMiddle(label, labelWidth, TEXT_SIZE) + moreSuffix
-  const width = Math.min(area.width, boldWidth(`${kind} ${text}`, TEXT_SIZE) + 20)
-  return { key, kind, name, text, box: { ...area, width, height: ENTRANCE_HEIGHT } }
+  const width = Math.min(area.width, boldWidth(`${kind} ${text}`, TEXT_SIZE) + BADGE_PADDING)
+  return { key, kind, name, text, box: { ...area, width, height: BADGE_HEIGHT } }
 }
 
 function layOutClients(frame: Frame, lines: readonly PlacedLine[]): Clients | null {
@@ -128,7 +141,7 @@ function layOutClients(frame: Frame, lines: readonly PlacedLine[]): Clients | nu
     return {
       box: adjacentBox,
       trunk: null,
-      entrance: layOutEntrance(frame, { x, y: adjacentBox.y - 2, width: width - x }),
+      entryPointBadge: layOutEntryPointBadge(frame, { x, y: adjacentBox.y - 2, width: width - x }),
     }
   }
   const firstColumnX =
@@ -143,7 +156,7 @@ function layOutClients(frame: Frame, lines: readonly PlacedLine[]): Clients | nu
   return {
     box,
     trunk: { x: sideWidth + TRUNK_X, y: bottom(box), width: 0, height: headerBottom - bottom(box) },
-    entrance: layOutEntrance(frame, { x: sideWidth, y: CLIENTS_HEIGHT + 6, width: areaWidth }),
+    entryPointBadge: layOutEntryPointBadge(frame, { x: sideWidth, y: CLIENTS_HEIGHT + 6, width: areaWidth }),
   }
 }
 
@@ -189,7 +202,7 @@ export function layOutFigure(frame: Frame): Figure {
   const { scene, outline, preset, metrics, isDense, sections, headerBottom, columnsY } = frame
   const hasRegions = showsRegions(frame)
   const gap = isDense ? 0 : metrics.rowGap
-  const minBandTop = headerBottom + (isDense ? 4 : 8)
+  const minBandTop = headerBottom + (isDense ? TOP_PADDING.dense : TOP_PADDING.normal)
   const canStartBesideHeader =
     preset.arrangement === 'stacked' && frame.clientsPosition !== 'corner' && !hasRegions
   const selectedKey = isDense ? outline.lineByKey.get(scene.expandedKey ?? '')?.key : undefined
@@ -240,10 +253,8 @@ export function layOutFigure(frame: Frame): Figure {
   }
 
   const dockerSide = layOutDockerSide(scene, frame.sideWidth)
-  const hasNodes = frame.columns.length > 1
-  const bottomPadding =
-    preset.arrangement === 'inline' || preset.size === 'XS' ? BOTTOM_PADDING.dense : BOTTOM_PADDING.normal
-  const columnsBottom = hasNodes ? podsBottom + (preset.arrangement === 'spanning' ? 4 : bottomPadding) : 0
+  const hasNodes = frame.columns.some(({ node }) => node !== null)
+  const columnsBottom = hasNodes ? podsBottom + BOTTOM_PADDING[preset.arrangement] : 0
   const height = Math.max(columnsBottom, contentBottom, dockerSide?.box.height ?? 0)
   const clients = layOutClients(frame, [...placedLines.values()])
   return {

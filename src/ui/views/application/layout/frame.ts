@@ -1,6 +1,6 @@
 // Plans the horizontal layout (the frame) of the Application view. From left to right: the Docker host, the
-// call arrows (lanes), the entry points and NetworkPolicies (gates), the Services if they are inline, the
-// workload titles (owners) and the node columns. A `Line` is a Service with its workloads, or a workload
+// call arrows (lanes), the entry points and NetworkPolicies (network cards), the Services if they are inline,
+// the workload titles (owners) and the node columns. A `Line` is a Service with its workloads, or a workload
 // without a Service.
 
 import type { Size } from '../../../design/use-size.ts'
@@ -50,8 +50,8 @@ export interface Frame extends Pick<Figure, 'columns' | 'zones' | 'columnsY' | '
    */
   readonly clientsPosition: 'corner' | 'adjacent' | null
   readonly sideWidth: number
-  /** The space for the gates. The width is 0 if gates aren't drawn. */
-  readonly gate: Span
+  /** The space for the network cards. The width is 0 if network cards aren't drawn. */
+  readonly networkColumn: Span
   /** The space for inline Services. In other arrangements, Services share the owners' space. */
   readonly service: Span
   readonly owner: Span
@@ -62,18 +62,26 @@ export interface Frame extends Pick<Figure, 'columns' | 'zones' | 'columnsY' | '
 }
 
 /** These gaps leave space for the bends of lanes and wires. */
-const GATE_GAP = 18
+const NETWORK_CARD_GAP = 18
 const SERVICE_GAP = { L: 26, M: 26, S: 14, XS: 14 }
-const MAX_GATE_WIDTH = 200
-const MIN_WIDTH_BESIDE_GATES = 480
+const MAX_NETWORK_CARD_WIDTH = 200
+const MIN_WIDTH_BESIDE_NETWORK_CARDS = 480
 /** Row heights in the dense preset. A pointer target must be at least 24 pixels high. */
-const DENSE_PITCH = { min: 26, gated: 32, max: 44 }
-const HEADER_HEIGHT = { twoLines: 46, withSwitch: 56, narrowWithSwitch: 66, withEntrance: 72 }
+const DENSE_PITCH = { min: 26, withNetworkCards: 32, max: 44 }
+const HEADER_HEIGHT = { twoLines: 46, withSwitch: 56, narrowWithSwitch: 66, withBadge: 72 }
 /** A narrower header puts the node's status on a second line. */
 const MIN_ONE_LINE_COLUMN = 150
 const ZONE_TITLE_HEIGHT = 22
 /** The space that the name of a namespace needs beside bare Pods. */
 const REGION_TITLE_WIDTH = 150
+/** A dense title without a Service beside it. `chromeWidth` is the space for its icon, kind and status. */
+const DENSE_TITLE = { nameSize: 13, chromeWidth: 190, minWidth: 200, maxWidth: 380 }
+/** The total space above and below the dense rows. */
+const DENSE_ROWS_MARGIN = 12
+/** A dense column is at most as wide as this many Pod cards. */
+const MAX_DENSE_COLUMN_PODS = 3
+/** This width fits a node's name and power switch side by side. */
+const COLUMN_WITH_SWITCH = NARROW_COLUMN + 8
 
 interface Widths {
   service: number
@@ -94,7 +102,7 @@ function listShrinkSteps(
 ): readonly (readonly [keyof Widths, number])[] {
   const minLabeledColumnWidth = overlays.includes('probes') ? 69 : 56
   return [
-    ['column', NARROW_COLUMN + 8],
+    ['column', COLUMN_WITH_SWITCH],
     ['owner', 200],
     ['column', 112],
     ['owner', 170],
@@ -117,9 +125,9 @@ function shrinkToFit(
 ): Widths {
   const widths = { ...desired }
   for (const [part, min] of listShrinkSteps(scene, desired.service > 0)) {
-    const reduction = Math.ceil(
-      Math.max(0, measureOverflow(widths)) / (part === 'column' ? Math.max(1, columnCount) : 1),
-    )
+    const overflow = Math.max(0, measureOverflow(widths))
+    const partCount = part === 'column' ? Math.max(1, columnCount) : 1
+    const reduction = Math.ceil(overflow / partCount)
     widths[part] = Math.min(widths[part], Math.max(min, widths[part] - reduction))
   }
   const isOwnerTooNarrow = widths.owner > 0 && widths.owner < MIN_OWNER_WIDTH
@@ -130,6 +138,7 @@ function shrinkToFit(
 
 const MIN_SHARED_SERVICE_WIDTH = 96
 const MIN_UNHEALTHY_NODE_WIDTH = 84
+const TIGHT_COLUMNS = { belowWidth: 56, gap: 2 }
 const MAX_WIDENED_NODES = 2
 const MIN_WIDTH_FOR_WIDENING = 560
 
@@ -182,10 +191,10 @@ function computeDesiredWidths(
   const regionWidth = sections.length > 1 && serviceWidths.length === 0 ? REGION_TITLE_WIDTH : 0
   if (preset.arrangement === 'stacked')
     return { service: 0, owner: needsOwnerSpace ? owner.width : regionWidth }
-  const widestName = Math.max(0, ...lines.map(({ name }) => boldWidth(name, 13)))
+  const widestName = Math.max(0, ...lines.map(({ name }) => boldWidth(name, DENSE_TITLE.nameSize)))
   const ownerWidth =
     preset === DENSE_PRESET && serviceWidths.length === 0
-      ? clamp(widestName + 190, 200, 380)
+      ? clamp(widestName + DENSE_TITLE.chromeWidth, DENSE_TITLE.minWidth, DENSE_TITLE.maxWidth)
       : owner.inlineWidth
   return { service: Math.max(0, ...serviceWidths), owner: needsOwnerSpace ? ownerWidth : regionWidth }
 }
@@ -195,7 +204,7 @@ export function planFrame(
   scene: Scene,
   outline: Outline,
   preset: Preset,
-  showsGates: boolean,
+  showsNetworkCards: boolean,
   availableSize: Size,
 ): Frame {
   const metrics = METRICS[preset.size]
@@ -208,21 +217,26 @@ export function planFrame(
   const nodes = planNodes(scene, outline.lines, !isInline)
   const sideWidth = computeDockerSideWidth(scene, availableSize)
   const clientLinkCount = outline.links.filter(({ from }) => from === CLIENTS).length
-  const isAdjacent = clientLinkCount === 1 && !isInline && !showsGates && sideWidth === 0
-  const clientsPosition = clientLinkCount === 0 ? null : isAdjacent ? 'adjacent' : 'corner'
+  const isAdjacent = clientLinkCount === 1 && !isInline && !showsNetworkCards && sideWidth === 0
+  const labelPosition = isAdjacent ? 'adjacent' : 'corner'
+  const clientsPosition = clientLinkCount === 0 ? null : labelPosition
   const lanes = planLanes(scene, outline, sections, {
     isDense,
-    showsGates,
+    showsNetworkCards,
     hasTrunk: clientsPosition === 'corner',
     availableSize,
   })
   // An exercise is dense for lack of height, so there is often enough width to spell out a policy's rules.
-  const gateWidth =
+  const networkCardWidth =
     isDense && scene.isExercise
-      ? clamp(Math.floor(availableSize.width - MIN_WIDTH_BESIDE_GATES), metrics.gate.width, MAX_GATE_WIDTH)
-      : metrics.gate.width
-  const gate = { x: sideWidth + lanes.width, width: showsGates ? gateWidth : 0 }
-  const left = gate.x + (showsGates ? gate.width + GATE_GAP : 0)
+      ? clamp(
+          Math.floor(availableSize.width - MIN_WIDTH_BESIDE_NETWORK_CARDS),
+          metrics.networkCard.width,
+          MAX_NETWORK_CARD_WIDTH,
+        )
+      : metrics.networkCard.width
+  const networkColumn = { x: sideWidth + lanes.width, width: showsNetworkCards ? networkCardWidth : 0 }
+  const left = networkColumn.x + (showsNetworkCards ? networkColumn.width + NETWORK_CARD_GAP : 0)
   // An unscheduled Pod is drawn left of the first node. It may extend into the margin, but not into a lane.
   const spanningInset = lanes.width > 0 ? 2 * OWNER_GAP : OWNER_GAP
 
@@ -235,14 +249,14 @@ export function planFrame(
     const sizeOf = isDense
       ? createDenseColumnSizer(nodes, column, availableSize)
       : (node: NodePlan) => getFullColumnSize(node, metrics, preset.maxTiers)
-    const gap = isDense && column < 56 ? 2 : isDense && column < 100 ? 4 : metrics.node.gap
+    const gap = isDense && column < TIGHT_COLUMNS.belowWidth ? TIGHT_COLUMNS.gap : metrics.node.gap
     return { ownerX, ...placeColumns(nodes, columnsX, gap, sizeOf) }
   }
-  const maxPods = clamp(Math.max(0, ...nodes.map((node) => node.maxPods)), 1, 3)
+  const maxPods = clamp(Math.max(0, ...nodes.map((node) => node.maxPods)), 1, MAX_DENSE_COLUMN_PODS)
   const desired = {
     ...computeDesiredWidths(scene, outline.lines, sections, preset),
     column: Math.max(
-      scene.hasPowerSwitches ? NARROW_COLUMN + 8 : 0,
+      scene.hasPowerSwitches ? COLUMN_WITH_SWITCH : 0,
       maxPods * (metrics.pod.width + SLOT_GAP),
     ),
   }
@@ -258,13 +272,14 @@ export function planFrame(
 
   const needsClientsRow = sideWidth > 0 || (clientsPosition === 'corner' && preset.arrangement === 'spanning')
   const columnsY = (needsClientsRow ? CLIENTS_HEIGHT : 0) + (hasZones(nodes) ? ZONE_TITLE_HEIGHT : 0)
-  const hasEntrance = clientsPosition === 'corner' && scene.directives === null && !showsGates
+  const hasEntryPointBadge = clientsPosition === 'corner' && scene.directives === null && !showsNetworkCards
   const headerBottom = Math.max(
-    hasEntrance ? HEADER_HEIGHT.withEntrance : 0,
+    hasEntryPointBadge ? HEADER_HEIGHT.withBadge : 0,
     columnsY + computeHeaderHeight(scene, metrics, columns),
   )
   const rowCount = sum(sections.map(({ rowCount }) => rowCount))
-  const futureNodeCount = Math.max(0, (scene.reservation?.nodes ?? 0) - columns.length + 1)
+  const nodeCount = columns.filter(({ node }) => node !== null).length
+  const futureNodeCount = Math.max(0, (scene.reservation?.nodes ?? 0) - nodeCount)
   const futureNodeWidth = getFullColumnSize({ maxPods: 1 }, metrics, 1).width + metrics.node.gap
   const width = nodes.length === 0 ? sideWidth : right
   return {
@@ -277,7 +292,7 @@ export function planFrame(
     lanes,
     clientsPosition,
     sideWidth,
-    gate,
+    networkColumn,
     service: { x: left, width: isInline ? widths.service : widths.owner },
     owner: { x: ownerX, width: preset.arrangement === 'spanning' ? right - ownerX : widths.owner },
     columns,
@@ -285,10 +300,10 @@ export function planFrame(
     columnsY,
     headerBottom,
     rowPitch: clamp(
-      Math.floor((availableSize.height - headerBottom - 12) / Math.max(1, rowCount)),
+      Math.floor((availableSize.height - headerBottom - DENSE_ROWS_MARGIN) / Math.max(1, rowCount)),
       DENSE_PITCH.min,
-      // Gates make their rows taller, so the other rows leave space for them.
-      showsGates && scene.isExercise ? DENSE_PITCH.gated : DENSE_PITCH.max,
+      // Network cards make their rows taller, so the other rows leave space for them.
+      showsNetworkCards && scene.isExercise ? DENSE_PITCH.withNetworkCards : DENSE_PITCH.max,
     ),
     width,
     reservedWidth: width + (isDense ? 0 : futureNodeCount * futureNodeWidth),

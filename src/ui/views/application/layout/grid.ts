@@ -139,9 +139,9 @@ export interface Arc {
 
 /**
  * A shape that a call passes through before it reaches a Service: an Ingress rule, a load balancer or a
- * NetworkPolicy wall.
+ * NetworkPolicy boundary.
  */
-export interface Gate {
+export interface NetworkCard {
   readonly box: Box
   readonly key: string
   readonly name: string
@@ -153,8 +153,8 @@ export interface Gate {
   /** `recorded` means that the API object exists, but nothing serves it. */
   readonly appearance: 'plain' | 'recorded'
   readonly isSubject: boolean
-  /** Allowed calls pass through the wall at `openingY`. */
-  readonly wall: {
+  /** Null for an entry point. Allowed calls cross the NetworkPolicy's boundary at `openingY`. */
+  readonly policy: {
     readonly rules: readonly string[]
     readonly openingY: number
     readonly status: Caption
@@ -197,7 +197,7 @@ export interface Row {
     readonly summary: string
     readonly isOpen: boolean
   } | null
-  readonly gates: readonly Gate[]
+  readonly networkCards: readonly NetworkCard[]
   readonly wires: readonly Wire[]
   readonly arcs: readonly Arc[]
   readonly details: Details | null
@@ -212,7 +212,7 @@ export const EMPTY_ROW = {
   budget: null,
   service: null,
   namespaceHeader: null,
-  gates: [],
+  networkCards: [],
   wires: [],
   arcs: [],
   details: null,
@@ -243,7 +243,7 @@ export interface Lane {
   readonly isReferenceOnly: boolean
   readonly isFailing: boolean
   readonly isDimmed: boolean
-  /** True if it ends at a NetworkPolicy's wall. */
+  /** True if it ends at a NetworkPolicy's boundary. */
   readonly isDropped: boolean
   readonly label: { readonly position: Point; readonly text: string } | null
 }
@@ -255,8 +255,8 @@ export interface Clients {
    * label is next to the Service.
    */
   readonly trunk: Box | null
-  /** The card for the first entry point of external traffic, such as an Ingress. Null if none is shown. */
-  readonly entrance: (ObjectName & { readonly box: Box; readonly text: string }) | null
+  /** The badge for the first entry point of external traffic, such as an Ingress. Null if none is shown. */
+  readonly entryPointBadge: (ObjectName & { readonly box: Box; readonly text: string }) | null
 }
 
 /** A monolith on the Docker host, left of the cluster. */

@@ -1,16 +1,16 @@
 // Lays out the Application view: workloads are rows, nodes are columns, and each Service is a card beside its
 // workload. This pure function uses the first size preset that fits, then scales and centers the figure. A
-// line is a Service with its workloads, or a workload without a Service. Gates are the shapes for entry
+// line is a Service with its workloads, or a workload without a Service. Network cards are the shapes for entry
 // points and NetworkPolicies.
 
 import type { Size } from '../../../design/use-size.ts'
 import { clamp } from '../../../drawing/shapes/geometry.ts'
 import { layOutFigure } from './figure.ts'
 import { planFrame } from './frame.ts'
-import { hasGates, requiresGates } from './gates.ts'
 import type { Figure, Grid } from './grid.ts'
 import type { Outline } from './lines.ts'
 import { buildOutline, isBare, itemsOf } from './lines.ts'
+import { hasNetworkCards, requiresNetworkCards } from './network-cards.ts'
 import type { Preset } from './presets.ts'
 import { DENSE_PRESET, PRESETS, TEXT_SIZE } from './presets.ts'
 import { reserveLines } from './reservation.ts'
@@ -30,7 +30,7 @@ const MAX_DETAILED_LINES = 10
 
 interface Candidate {
   readonly preset: Preset
-  readonly showsGates: boolean
+  readonly showsNetworkCards: boolean
 }
 
 /**
@@ -42,16 +42,16 @@ function listCandidates(scene: Scene, outline: Outline, availableSize: Size): re
   if (lines.length > MAX_DETAILED_LINES || scene.filter.trim() !== '') return []
   const hasOwners = lines.some(({ members }) => members.some(({ workload }) => !isBare(workload)))
   const hasServices = lines.some(({ service }) => service !== null)
-  const isSuitable = ({ arrangement }: Preset, showsGates: boolean): boolean => {
-    if (arrangement === 'spanning') return availableSize.width <= MAX_SPANNING_WIDTH && !showsGates
+  const isSuitable = ({ arrangement }: Preset, showsNetworkCards: boolean): boolean => {
+    if (arrangement === 'spanning') return availableSize.width <= MAX_SPANNING_WIDTH && !showsNetworkCards
     return arrangement === 'inline' || hasOwners || !hasServices
   }
-  const choicesWithGates = requiresGates(scene, outline) ? [true] : [true, false]
-  const gateChoices = hasGates(outline) ? choicesWithGates : [false]
-  return gateChoices.flatMap((showsGates) =>
+  const choicesWithCards = requiresNetworkCards(scene, outline) ? [true] : [true, false]
+  const cardChoices = hasNetworkCards(outline) ? choicesWithCards : [false]
+  return cardChoices.flatMap((showsNetworkCards) =>
     PRESETS.slice(scene.minPresetIndex, -1)
-      .filter((preset) => isSuitable(preset, showsGates))
-      .map((preset) => ({ preset, showsGates })),
+      .filter((preset) => isSuitable(preset, showsNetworkCards))
+      .map((preset) => ({ preset, showsNetworkCards })),
   )
 }
 
@@ -65,7 +65,7 @@ export function layOut(scene: Scene): Grid {
     height: Math.floor(innerSize.height / minScale),
   }
   const build = (
-    { preset, showsGates }: Candidate,
+    { preset, showsNetworkCards }: Candidate,
     overrides: Partial<Scene>,
     sourceOutline = outline,
   ): Figure =>
@@ -74,7 +74,7 @@ export function layOut(scene: Scene): Grid {
         { ...scene, expandedKey: null, ...overrides },
         sourceOutline,
         preset,
-        showsGates,
+        showsNetworkCards,
         availableSize,
       ),
     )
@@ -99,7 +99,7 @@ export function layOut(scene: Scene): Grid {
   }
   const candidate = listCandidates(scene, largestOutline, availableSize).find(fits) ?? {
     preset: DENSE_PRESET,
-    showsGates: requiresGates(scene, outline) && hasGates(outline),
+    showsNetworkCards: requiresNetworkCards(scene, outline) && hasNetworkCards(outline),
   }
   // The size and the position ignore an expanded row, so that a click never moves the shape under the pointer.
   const { collapsed, width, height } = measure(candidate)

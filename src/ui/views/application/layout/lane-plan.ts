@@ -1,14 +1,47 @@
 // Chooses the calls (links) that are drawn as arrows (lanes), and the width of the margin in which the lanes
-// run. A track is a vertical path in that margin, and the trunk is the track of the external clients. Gates
-// are the shapes for entry points and NetworkPolicies.
+// run. A track is a vertical path in that margin, and the trunk is the track of the external clients. Network
+// cards are the shapes for entry points and NetworkPolicies.
 
+import { groupBy } from '../../../../session/shared/group-by.ts'
 import type { Size } from '../../../design/use-size.ts'
 import { CLIENTS } from './grid.ts'
 import type { Link, Outline } from './lines.ts'
 import type { Scene } from './scene.ts'
 import type { Section } from './sections.ts'
-import type { Tracks } from './tracks.ts'
-import { assignTracks } from './tracks.ts'
+
+interface Tracks {
+  /** Track 0 is the rightmost. */
+  readonly trackOf: (link: Link) => number
+  readonly count: number
+}
+
+/**
+ * @param lineIndexOf returns the position of a caller or callee, counted from the top
+ * @param groupOf returns a link's group. Links in the same group share a track.
+ */
+function assignTracks(
+  links: readonly Link[],
+  lineIndexOf: (key: string) => number,
+  groupOf = ({ from }: Link) => from,
+): Tracks {
+  const spans = [...groupBy(links, groupOf)].map(([group, groupLinks]) => {
+    const indexes = groupLinks.flatMap(({ from, to }) => [lineIndexOf(from), lineIndexOf(to)])
+    return { group, top: Math.min(...indexes), bottom: Math.max(...indexes) }
+  })
+  const spansByTrack: (typeof spans)[] = []
+  const tracks = new Map<string, number>()
+  const lengthOf = ({ top, bottom }: (typeof spans)[number]): number => bottom - top
+  // Short arrows run inside long ones, so that few of them cross.
+  for (const span of spans.toSorted((a, b) => lengthOf(a) - lengthOf(b))) {
+    const freeTrack = spansByTrack.findIndex((trackSpans) =>
+      trackSpans.every(({ top, bottom }) => bottom < span.top || top > span.bottom),
+    )
+    const track = freeTrack < 0 ? spansByTrack.length : freeTrack
+    spansByTrack[track] = [...(spansByTrack[track] ?? []), span]
+    tracks.set(span.group, track)
+  }
+  return { trackOf: (link) => tracks.get(groupOf(link)) ?? spansByTrack.length, count: spansByTrack.length }
+}
 
 export interface LanePlan {
   /** The links that are drawn. */
@@ -23,7 +56,7 @@ export interface LanePlan {
  * The length of a lane's last segment, which must fit an arrowhead or the cross that indicates a dropped
  * call.
  */
-export const ARROW_LENGTH = { plain: 16, gated: 26 }
+export const ARROW_LENGTH = { plain: 16, withNetworkCards: 26 }
 /** The x coordinate of the clients' trunk within the margin. */
 export const TRUNK_X = 7
 const MAX_NARROW_WIDTH = 560
@@ -42,10 +75,9 @@ function chooseDenseLinks(
 ) {
   const eligibleLinks = links.filter(({ from, to, isReferenceOnly }) => {
     const [caller, callee] = [lineByKey.get(from), lineByKey.get(to)]
-    return (
-      !isReferenceOnly ||
-      (indexOf(from) < indexOf(to) && caller?.namespace === callee?.namespace && caller?.service !== null)
-    )
+    if (!isReferenceOnly) return true
+    const leadsDownward = indexOf(from) < indexOf(to)
+    return leadsDownward && caller?.namespace === callee?.namespace && caller?.service !== null
   })
   const choices = [
     eligibleLinks,
@@ -57,7 +89,7 @@ function chooseDenseLinks(
 
 interface LaneOptions {
   readonly isDense: boolean
-  readonly showsGates: boolean
+  readonly showsNetworkCards: boolean
   /** True if the clients' lanes come down from the header. */
   readonly hasTrunk: boolean
   readonly availableSize: Size
@@ -67,31 +99,31 @@ export function planLanes(
   scene: Scene,
   outline: Outline,
   sections: readonly Section[],
-  { isDense, showsGates, hasTrunk, availableSize }: LaneOptions,
+  { isDense, showsNetworkCards, hasTrunk, availableSize }: LaneOptions,
 ): LanePlan {
   const indexes = new Map(
     sections.flatMap(({ visibleLines }) => visibleLines).map(({ key }, index) => [key, index]),
   )
   const indexOf = (key: string): number => indexes.get(key) ?? Number.NaN
-  // A call that an egress policy drops ends at the caller's NetworkPolicy gate, so it needs no lane.
+  // A call that an egress policy drops ends at the caller's NetworkPolicy card, so it needs no lane.
   const calls = outline.links.filter(
     ({ from, to, droppedBy }) =>
-      indexes.has(from) && indexes.has(to) && !(showsGates && droppedBy === 'Egress'),
+      indexes.has(from) && indexes.has(to) && !(showsNetworkCards && droppedBy === 'Egress'),
   )
   const isNarrow = availableSize.width < MAX_NARROW_WIDTH
-const { maxTracks, trackGap } = isNarrow ? TRACK_LIMITS.narrow : TRACK_LIMITS.wide
+  const { maxTracks, trackGap } = isNarrow ? TRACK_LIMITS.narrow : TRACK_LIMITS.wide
   const defaultLinks = isDense ? chooseDenseLinks(calls, outline, indexOf, maxTracks) : calls
   const defaultTracks = assignTracks(defaultLinks, indexOf)
   const selectedKey = outline.lineByKey.get(scene.expandedKey ?? '')?.key
   const selectedLinks = calls.filter(({ from, to }) => from === selectedKey || to === selectedKey)
   const showsDefaults = selectedLinks.every((link) => defaultLinks.includes(link))
-  // The lanes of a selected row need two tracks. Reserve them so that selecting a row doesn't shift the
-  // layout.
+  // A selected row needs one track for incoming calls and one for outgoing calls. Reserve both, so that
+  // selecting a row doesn't shift the layout.
   const hasHiddenCalls =
     isDense && outline.links.filter(({ from }) => from !== CLIENTS).length > defaultLinks.length
   const minTracks = hasHiddenCalls ? 2 : Number(scene.reservation?.calls === true)
   const trackCount = Math.max(minTracks, defaultTracks.count) + Number(hasTrunk)
-  const arrowLength = showsGates ? ARROW_LENGTH.gated : ARROW_LENGTH.plain
+  const arrowLength = showsNetworkCards ? ARROW_LENGTH.withNetworkCards : ARROW_LENGTH.plain
   return {
     links: [
       ...outline.links.filter(({ from }) => from === CLIENTS),
@@ -99,7 +131,7 @@ const { maxTracks, trackGap } = isNarrow ? TRACK_LIMITS.narrow : TRACK_LIMITS.wi
     ],
     tracks: showsDefaults
       ? defaultTracks
-      : assignTracks(selectedLinks, indexOf, ({ from }) => String(from === selectedKey)),
+      : assignTracks(selectedLinks, indexOf, ({ from }) => (from === selectedKey ? 'outgoing' : 'incoming')),
     trackGap,
     width: trackCount === 0 ? 0 : (hasTrunk ? TRUNK_X : 2) + (trackCount - 1) * trackGap + arrowLength,
   }

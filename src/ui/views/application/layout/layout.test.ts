@@ -26,7 +26,7 @@ const contains = (outer: Box, inner: Box): boolean =>
 
 function findOverlaps({ rows }: Grid): readonly string[] {
   const shapes = rows
-    .flatMap(({ id, title, bands, service, budget, namespaceHeader, gates, pods, details }) =>
+    .flatMap(({ id, title, bands, service, budget, namespaceHeader, networkCards, pods, details }) =>
       [
         title,
         service,
@@ -34,7 +34,7 @@ function findOverlaps({ rows }: Grid): readonly string[] {
         namespaceHeader,
         details,
         ...bands.map((band) => band.title),
-        ...gates,
+        ...networkCards,
         ...pods.flatMap((pod) => [pod, pod.footnote]),
       ].flatMap((shape) => (shape === null ? [] : [{ id, box: shape.box }])),
     )

@@ -1,17 +1,17 @@
 // Lays out one `Line`: a Service with its workloads, or a workload without a Service. This includes the
-// workloads' rows, the wires from the Service to its Pods, the gates (entry points and NetworkPolicies) and
-// the details of a selected row. A lane is the arrow of a call, and a tier is one horizontal row of Pod
-// cards.
+// workloads' rows, the wires from the Service to its Pods, the network cards (entry points and
+// NetworkPolicies) and the details of a selected row. A lane is the arrow of a call, and a tier is one
+// horizontal row of Pod cards.
 
 import { bottom, center, right } from '../../../drawing/shapes/geometry.ts'
 import { OWNER_GAP } from './columns.ts'
 import { findExpandedMember, layOutDetails } from './details.ts'
 import type { Frame } from './frame.ts'
-import type { GateSlot } from './gates.ts'
-import { buildGateSlots } from './gates.ts'
-import type { Box, Gate, Point, Row, Wire } from './grid.ts'
+import type { Box, NetworkCard, Point, Row, Wire } from './grid.ts'
 import { CLIENTS, EMPTY_ROW, sum } from './grid.ts'
 import type { Line } from './lines.ts'
+import type { CardSlot } from './network-cards.ts'
+import { buildCardSlots } from './network-cards.ts'
 import { formatRowAccessibleName } from './notes.ts'
 import { TEXT_SIZE } from './presets.ts'
 import { createPlaceholder, findReservedRow, needsServiceSpace } from './reservation.ts'
@@ -28,7 +28,7 @@ export interface PlacedLine {
   /** The points at which calls arrive and leave. */
   readonly incoming: Point
   readonly outgoing: Point
-  readonly slots: readonly (GateSlot & { readonly y: number })[]
+  readonly slots: readonly (CardSlot & { readonly y: number })[]
   /** The bottom of the content that must lie inside the node columns. */
   readonly podsBottom: number
   readonly bottom: number
@@ -42,12 +42,18 @@ const SERVICE_MARGIN = 12
  */
 const MAX_SERVICE_OVERHANG = 44
 const CLIENTS_LABEL = { width: 200, height: 19, arrowLength: 13 }
-const GATE_GAP = 8
+const NETWORK_CARD_GAP = 8
 /** Below this width, the owners' column shows only icons, so a workload that needs its name starts further left. */
 const MIN_NAMED_OWNER_WIDTH = 110
 /** Below this width, a workload without a Service also uses the space of the Services. */
 const MIN_ALIGNED_OWNER_WIDTH = 170
 const MEMBER_INDENT = 22
+/** In the spanning arrangement, the wires share a horizontal bus between the Pods and the Service below them. */
+const BUS = { marginAbove: 10, marginBelow: 8, inset: 22 }
+/** The distance from the top of the Pods to an outgoing lane that passes above the Service. */
+const OUTGOING_LANE_INSET = 9
+const SHARED_ANCHOR_OFFSET = 5
+const DETAILS_MARGIN = { top: 6, bottom: 4 }
 
 /** True if the Service gets a row of its own above its workloads. */
 const hasServiceRow = ({ isDense, owner }: Frame, { members }: Line): boolean =>
@@ -103,9 +109,9 @@ function placeService(frame: Frame, line: Line, top: number, { rows, end, overha
   const height = isOneLine ? SERVICE_HEIGHT.line : cardHeight
   const naturalWidth = serviceCardWidth(line.name, preset.size)
   if (preset.arrangement === 'spanning') {
-    const busY = overhang + 10
-    const box = { x, y: busY + 8, width: naturalWidth, height }
-    return { box, leadPoints: [box.y, busY].map((y) => ({ x: x + 22, y })) }
+    const busY = overhang + BUS.marginAbove
+    const box = { x, y: busY + BUS.marginBelow, width: naturalWidth, height }
+    return { box, leadPoints: [box.y, busY].map((y) => ({ x: x + BUS.inset, y })) }
   }
   if (preset.arrangement === 'stacked') {
     const width = Math.max(service.width, Math.min(naturalWidth, service.width + MAX_SERVICE_OVERHANG))
@@ -161,22 +167,24 @@ function findOutgoingAnchor(
   const { y, height } = caller.firstTier
   const isAboveService = frame.preset.arrangement === 'inline' && serviceBox !== null
   const x = title?.box.x ?? Math.min(frame.width, ...pods.map(({ box }) => box.x))
-  return { x, y: y + (isAboveService ? 9 : height / 2) }
+  return { x, y: y + (isAboveService ? OUTGOING_LANE_INSET : height / 2) }
 }
 
 /**
- * Aligns the stack of gates with the calls that pass through it, without extending above the top of the line.
+ * Aligns the stack of network cards with the calls that pass through it, without extending above the top of
+ * the line.
  */
-function placeGates(
+function placeNetworkCards(
   frame: Frame,
   line: Line,
   top: number,
   anchors: Pick<PlacedLine, 'incoming' | 'outgoing'>,
 ) {
-  const { scene, lanes, gate, metrics } = frame
-  const size = { titleSize: metrics.gate.titleSize, textSize: TEXT_SIZE }
-  const candidates = gate.width === 0 ? [] : buildGateSlots(scene, line, lanes.links, gate.width, size)
-  const stack = candidates.some((slot) => slot.gate !== null) ? candidates : []
+  const { scene, lanes, networkColumn, metrics } = frame
+  const size = { titleSize: metrics.networkCard.titleSize, textSize: TEXT_SIZE }
+  const candidates =
+    networkColumn.width === 0 ? [] : buildCardSlots(scene, line, lanes.links, networkColumn.width, size)
+  const stack = candidates.some((slot) => slot.card !== null) ? candidates : []
   const alignedIndex = Math.max(
     0,
     stack.findLastIndex(({ direction }) => direction === 'Ingress'),
@@ -184,19 +192,29 @@ function placeGates(
   const alignedSlot = stack[alignedIndex]
   const anchorY = (alignedSlot?.direction === 'Ingress' ? anchors.incoming : anchors.outgoing).y
   const heightAbove =
-    sum(stack.slice(0, alignedIndex).map(({ height }) => height + GATE_GAP)) + (alignedSlot?.laneY ?? 0)
+    sum(stack.slice(0, alignedIndex).map(({ height }) => height + NETWORK_CARD_GAP)) +
+    (alignedSlot?.laneY ?? 0)
   let y = Math.max(top, anchorY - heightAbove)
   const slots = stack.map((slot) => {
     const placedSlot = { ...slot, y }
-    y += slot.height + GATE_GAP
+    y += slot.height + NETWORK_CARD_GAP
     return placedSlot
   })
-  const gates = slots.flatMap((slot): readonly Gate[] =>
-    slot.gate === null
+  const networkCards = slots.flatMap((slot): readonly NetworkCard[] =>
+    slot.card === null
       ? []
-      : [{ ...slot.gate, box: { x: gate.x, y: slot.y, width: gate.width, height: slot.height } }],
+      : [
+          {
+            ...slot.card,
+            box: { x: networkColumn.x, y: slot.y, width: networkColumn.width, height: slot.height },
+          },
+        ],
   )
-  return { slots, gates, gatesBottom: slots.length === 0 ? 0 : y - GATE_GAP + (frame.isDense ? 4 : 0) }
+  return {
+    slots,
+    networkCards,
+    cardsBottom: slots.length === 0 ? 0 : y - NETWORK_CARD_GAP + (frame.isDense ? 4 : 0),
+  }
 }
 
 function placeClients(
@@ -224,12 +242,9 @@ export function placeLine(frame: Frame, line: Line, options: Omit<RowOptions, 'l
     line,
     startsWithService ? { ...options, top: top + serviceRowHeight } : options,
   )
-  const { box, leadPoints } = placeService(
-    frame,
-    line,
-    top,
-    line.members.length > 0 ? placedRows : { rows: [], end: top, overhang: top - 18 },
-  )
+  // Without workloads there is no bus, so cancel its margins.
+  const noRows = { rows: [], end: top, overhang: top - (BUS.marginAbove + BUS.marginBelow) }
+  const { box, leadPoints } = placeService(frame, line, top, line.members.length > 0 ? placedRows : noRows)
   const serviceBox = service === null ? null : box
 
   const allPods = placedRows.rows.flatMap(({ row }) => row.pods)
@@ -244,19 +259,23 @@ export function placeLine(frame: Frame, line: Line, options: Omit<RowOptions, 'l
   const exit = findOutgoingAnchor(frame, line, placedRows.rows, serviceBox)
   const entry = serviceBox === null ? exit : { x: serviceBox.x, y: center(serviceBox).y }
   // Offset the incoming and outgoing lanes if they would otherwise share an anchor.
-  const offset = hasOutgoingCalls && isCalled && entry.y === exit.y ? 5 : 0
+  const offset = hasOutgoingCalls && isCalled && entry.y === exit.y ? SHARED_ANCHOR_OFFSET : 0
   const anchors = { incoming: { ...entry, y: entry.y - offset }, outgoing: { ...exit, y: exit.y + offset } }
-  const { slots, gates, gatesBottom } = placeGates(frame, line, top, anchors)
+  const { slots, networkCards, cardsBottom } = placeNetworkCards(frame, line, top, anchors)
   const clientsBox = placeClients(frame, line, serviceBox)
   const lineBottom = Math.max(
     placedRows.overhang,
-    gatesBottom,
+    cardsBottom,
     ...[serviceBox, clientsBox].map((part) => (part ? bottom(part) : 0)),
   )
 
   const selectedMember = findExpandedMember(scene, line)
-  const detailsArea = { x: frame.service.x, y: lineBottom + 6, width: frame.width - frame.service.x }
-  const details = selectedMember ? layOutDetails(scene, line, selectedMember, detailsArea, TEXT_SIZE) : null
+  const detailsArea = {
+    x: frame.service.x,
+    y: lineBottom + DETAILS_MARGIN.top,
+    width: frame.width - frame.service.x,
+  }
+  const details = selectedMember ? layOutDetails(scene, line, selectedMember, detailsArea) : null
   const serviceRow: Row = {
     ...EMPTY_ROW,
     id: line.key,
@@ -274,11 +293,11 @@ export function placeLine(frame: Frame, line: Line, options: Omit<RowOptions, 'l
   ]
   const card = service && buildServiceCard(scene, line, service, box, options.prefix)
   const cardIndex = preset.arrangement === 'inline' ? 0 : rows.length - 1
-  const end = details === null ? lineBottom : bottom(details.box) + 4
+  const end = details === null ? lineBottom : bottom(details.box) + DETAILS_MARGIN.bottom
   return {
     rows: rows.map((row, index) => ({
       ...row,
-      ...(index === cardIndex && { service: card, gates }),
+      ...(index === cardIndex && { service: card, networkCards }),
       // A row has to contain whatever it draws, because the browser may clip it.
       height: index === rows.length - 1 || row.details !== null ? end - row.y : row.height,
     })),

@@ -1,4 +1,5 @@
-// Groups the application into lines. A line is a Service with the workloads behind it, or a workload without a Service.
+// Groups the application into lines. A line is a Service with the workloads behind it, or a workload without
+// a Service.
 
 import type {
   ApplicationCall,
@@ -59,7 +60,7 @@ export interface Link {
   readonly isReferenceOnly: boolean
   readonly isFailing: boolean
   readonly droppedBy: ApplicationCall['droppedBy']
-  readonly entrance: EntryPoint | null
+  readonly entryPoint: EntryPoint | null
 }
 
 function buildPodItem(
@@ -134,6 +135,7 @@ function buildLines(scene: Scene): readonly Line[] {
   const visibleWorkloads = workloads.filter(
     ({ kind, name }) => kind !== 'Container' || !(name in (scene.directives?.monolithModules ?? {})),
   )
+  // Workloads are grouped by their first Service. A workload without one forms its own group.
   const groups = groupBy(
     visibleWorkloads,
     ({ key, services: [firstServiceId = ''] }) => byId.get(firstServiceId) ?? key,
@@ -154,7 +156,7 @@ function buildLines(scene: Scene): readonly Line[] {
         .toSorted((a, b) => a.createdAt.localeCompare(b.createdAt))
         .map((workload) => buildMember(scene, workload, service)),
       services: [...ids].flatMap((id) => byId.get(id) ?? []),
-      entryPoints: entryPoints.filter((entrance) => ids.has(entrance.service)),
+      entryPoints: entryPoints.filter((entryPoint) => ids.has(entryPoint.service)),
       calls: groupWorkloads.flatMap((workload) => callsFrom.get(workload.key) ?? []),
     }
   })
@@ -189,21 +191,24 @@ function buildLinks(
       isReferenceOnly: false,
       isFailing: isDown,
       droppedBy: null,
-      entrance: null,
+      entryPoint: null,
       ...overrides,
     }
-    const existingLink = links.get(`${from} ${to}`)
-    if (existingLink === undefined || existingLink.isReferenceOnly) links.set(`${from} ${to}`, link)
+    const linkKey = `${from} ${to}`
+    const existingLink = links.get(linkKey)
+    if (existingLink === undefined || existingLink.isReferenceOnly) links.set(linkKey, link)
     else if (link.isFailing)
-      links.set(`${from} ${to}`, { ...existingLink, isFailing: true, droppedBy: link.droppedBy })
+      links.set(linkKey, { ...existingLink, isFailing: true, droppedBy: link.droppedBy })
   }
-  for (const entrance of application.entryPoints)
-    if (entrance.isServed) add(entrance.proxy, `services/${entrance.service}`, { entrance })
+  for (const entryPoint of application.entryPoints)
+    if (entryPoint.isServed) add(entryPoint.proxy, `services/${entryPoint.service}`, { entryPoint })
   for (const id of requestedServiceIds) add(null, `services/${id}`, {})
   for (const { from, to, evidence, isFailing, droppedBy } of application.calls)
     add(from, to, { isReferenceOnly: evidence === 'named', isFailing, droppedBy })
   return [...links.values()]
 }
+
+const RANK = { calledByClients: 0, caller: 1, service: 2, other: 3 }
 
 /**
  * Sorts the lines depth-first from the entry points, so that callees are close to their callers. Unless the
@@ -227,14 +232,15 @@ function sortByCallOrder(lines: readonly Line[], links: readonly Link[]): readon
   const isCalledByClients = ({ key }: Line): boolean =>
     callers.get(key)?.some(({ from }) => from === CLIENTS) === true
   const rank = (line: Line): number => {
-    if (isCalledByClients(line)) return 0
-    if (callees.has(line.key)) return 1
-    return line.service !== null ? 2 : 3
+    if (isCalledByClients(line)) return RANK.calledByClients
+    if (callees.has(line.key)) return RANK.caller
+    return line.service !== null ? RANK.service : RANK.other
   }
   const sortKeyOf = ({ namespace, name }: Line): string => `${namespace}/${name}`
   const sorted = lines.toSorted((a, b) => rank(a) - rank(b) || (sortKeyOf(a) < sortKeyOf(b) ? -1 : 1))
   for (const line of sorted)
-    if (!visitedKeys.has(line.key) && rank(line) < 3 && areCallersVisited(line.key)) visit(line.key)
+    if (!visitedKeys.has(line.key) && rank(line) !== RANK.other && areCallersVisited(line.key))
+      visit(line.key)
   // The remaining lines are blocked by a call cycle or make no calls.
   for (const { key } of sorted) if (!visitedKeys.has(key)) visit(key)
   return [...visitedKeys].flatMap((key) => byKey.get(key) ?? [])
@@ -269,6 +275,9 @@ export function buildOutline(scene: Scene): Outline {
 
 /** True for a Pod without an owner, and for a Docker container. */
 export const isBare = ({ kind }: ApplicationWorkload): boolean => kind === 'Pod' || kind === 'Container'
+
+/** Returns the last part of a `resource/namespace/name` key. */
+export const nameFromKey = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
 
 export const itemsOf = ({ members }: Line): readonly PodItem[] => members.flatMap(({ items }) => items)
 

@@ -169,11 +169,7 @@ export function formatRowAccessibleName(
   const service = member === undefined || line.service === null ? [] : [`Service ${line.name}`]
   // Plain notes use their shortest variant, which omits callee names. Otherwise, a search for the callee
   // would also match this row. The details list the callees instead.
-  const state =
-    statusNote === null
-      ? []
-      : statusNote.tone === 'plain'
-        ? statusNote.variants.slice(-1)
-        : statusNote.variants.slice(0, 1)
+  const variants = statusNote?.variants ?? []
+  const state = statusNote?.tone === 'plain' ? variants.slice(-1) : variants.slice(0, 1)
   return [`${kind} ${name}`, ...service, ...state].join(', ')
 }

@@ -60,6 +60,7 @@ export function chooseVitals({ frame, line, member }: RowContext, { pod }: PodIt
   return barCount === 0 ? noVitals : ({ vitals: 'bars', vitalsHeight: barCount * VITALS.barHeight } as const)
 }
 
+/** Returns the first container's image without its registry, path or digest. */
 const imageOf = ({ pod }: PodItem): string | undefined =>
   pod?.containers[0]?.image.replace(/^.*\//, '').replace(/@.*/, '')
 
@@ -105,6 +106,7 @@ export function buildPodCardProps(
       status: statusTexts[0],
     }
   if (pod === null || isContainer || !pod.existsInApi) return { ...commonProps, status: statusTexts[0] }
+  const staleNote = appearance === 'lost' && pod.state.isStale ? texts.shapes.stale : undefined
   // A lesson about releases shows the version even while there is only one.
   const showsVersion =
     scene.overlays.includes('replicasets') || Object.keys(scene.directives?.monolithModules ?? {}).length > 0
@@ -126,11 +128,7 @@ export function buildPodCardProps(
             texts.usesClaim(applicationPod.claim),
             `PVC ${applicationPod.claim}`,
           ],
-    note: applicationPod?.isEvictionBlocked
-      ? texts.shapes.blockedByPdbShort
-      : appearance === 'lost' && pod.state.isStale
-        ? texts.shapes.stale
-        : undefined,
+    note: applicationPod?.isEvictionBlocked ? texts.shapes.blockedByPdbShort : staleNote,
   }
 }
 

@@ -1,4 +1,5 @@
-// The fixed sizes of the shapes, and the presets that combine a size with an arrangement. Lengths are pixels at scale 1.
+// The fixed sizes of the shapes, and the presets that combine a size with an arrangement. Lengths are pixels
+// at scale 1.
 
 import type { PodCardSize } from '../../../drawing/shapes/pod-card-layout.ts'
 import { POD_CARD_SIZES } from '../../../drawing/shapes/pod-card-layout.ts'
@@ -12,15 +13,15 @@ const podSizeOf = (size: PodCardSize) => ({
 })
 
 /**
- * `owner` is a workload's card, `gate` is an entry point or NetworkPolicy, and `bandPadding` is the padding
- * of the box around one owner's Pods.
+ * `owner` is a workload's card, `networkCard` is an entry point or NetworkPolicy, and `bandPadding` is the
+ * padding of the box around one owner's Pods.
  */
 export const METRICS = {
   L: {
     pod: podSizeOf('L'),
     node: { padding: 10, gap: 8, headerHeight: 40 },
     owner: { width: 216, inlineWidth: 170, titleHeight: 60, indent: 10 },
-    gate: { width: 200, titleSize: 18 },
+    networkCard: { width: 200, titleSize: 18 },
     bandPadding: 8,
     rowGap: 10,
   },
@@ -28,7 +29,7 @@ export const METRICS = {
     pod: podSizeOf('M'),
     node: { padding: 8, gap: 8, headerHeight: 36 },
     owner: { width: 216, inlineWidth: 160, titleHeight: 54, indent: 10 },
-    gate: { width: 190, titleSize: 16 },
+    networkCard: { width: 190, titleSize: 16 },
     bandPadding: 6,
     rowGap: 10,
   },
@@ -37,7 +38,7 @@ export const METRICS = {
     pod: podSizeOf('S'),
     node: { padding: 4, gap: 6, headerHeight: 32 },
     owner: { width: 138, inlineWidth: 124, titleHeight: 70, indent: 4 },
-    gate: { width: 150, titleSize: 14 },
+    networkCard: { width: 150, titleSize: 14 },
     bandPadding: 5,
     rowGap: 8,
   },
@@ -45,7 +46,7 @@ export const METRICS = {
     pod: podSizeOf('XS'),
     node: { padding: 4, gap: 4, headerHeight: 32 },
     owner: { width: 200, inlineWidth: 260, titleHeight: 26, indent: 6 },
-    gate: { width: 110, titleSize: 13 },
+    networkCard: { width: 110, titleSize: 13 },
     bandPadding: 4,
     rowGap: 6,
   },

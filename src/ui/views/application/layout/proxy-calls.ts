@@ -6,14 +6,17 @@ import { center, right } from '../../../drawing/shapes/geometry.ts'
 import type { Column, Lane, PlacedPod, Point, Row } from './grid.ts'
 import type { Link } from './lines.ts'
 
-const CLEARANCE = 4
+/** How far a lane stays from the top of its target Pod and from the right edge of a column. */
+const CLEARANCE = { pod: 4, column: 3 }
 
 function routeBetweenPods(columns: readonly Column[], from: PlacedPod, to: PlacedPod): readonly Point[] {
-  const gapAfter = (index: number): number => (columns[index]?.x ?? 0) + (columns[index]?.width ?? 0) + 3
+  const gapAfter = (index: number): number =>
+    (columns[index]?.x ?? 0) + (columns[index]?.width ?? 0) + CLEARANCE.column
   const isFromLeft = to.column > from.column
   const [startY, endY] = [center(from.box).y, center(to.box).y]
   const [exitX, entryX] = [gapAfter(from.column), gapAfter(to.column - (isFromLeft ? 1 : 0))]
-  const crossingPoints = exitX === entryX ? [] : [exitX, entryX].map((x) => ({ x, y: to.box.y - CLEARANCE }))
+  const crossingPoints =
+    exitX === entryX ? [] : [exitX, entryX].map((x) => ({ x, y: to.box.y - CLEARANCE.pod }))
   return [
     { x: right(from.box), y: startY },
     { x: exitX, y: startY },

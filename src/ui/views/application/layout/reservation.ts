@@ -97,11 +97,10 @@ export function reserveLines({ reservation, directives }: Scene, outline: Outlin
     ...outline,
     lines: [...new Set([...includedSlots.map(({ line }) => line), ...unreservedLines])],
   })
-  const lastIndex = slots.findLastIndex(({ line }) => line.isPlaceholder !== true)
+  const usedCount = slots.findLastIndex(({ line }) => line.isPlaceholder !== true) + 1
+  const drawnCount = unreservedLines.length > 0 ? usedCount : Math.max(MIN_ROWS, usedCount)
   return {
-    current: toOutline(
-      slots.slice(0, unreservedLines.length > 0 ? lastIndex + 1 : Math.max(MIN_ROWS, lastIndex + 1)),
-    ),
+    current: toOutline(slots.slice(0, drawnCount)),
     largest: toOutline(slots.filter(({ isTemporary }) => !isTemporary)),
   }
 }

@@ -25,12 +25,14 @@ const TITLE = {
 /** The width that the labels "ClusterIP" and "selector" take from a line of details. */
 const DETAIL_LABEL_WIDTH = 92
 const LABEL_CHIP_PADDING = 26
+/** The width in a multiline card that its status can't use. */
+const STATUS_CHROME_WIDTH = 52
 const WIDTH_LIMITS = { S: { min: 146, max: 216 }, XS: { min: 76, max: 260 } }
 
 /** Returns the width that fits the full name, clamped to the limits for the card size. */
 export function serviceCardWidth(name: string, size: PodCardSize): number {
   const { nameSize, chromeWidth } = size === 'XS' ? TITLE.XS : TITLE.S
-const { min, max } = size === 'XS' ? WIDTH_LIMITS.XS : WIDTH_LIMITS.S
+  const { min, max } = size === 'XS' ? WIDTH_LIMITS.XS : WIDTH_LIMITS.S
   return clamp(boldWidth(name, nameSize) + chromeWidth, min, max)
 }
 
@@ -76,7 +78,7 @@ export function buildServiceCard(
   const { nameSize, chromeWidth } = TITLE[size]
   const hasOwnRow = line.members.length === 0
   const inlineStatusWidth = hasOwnRow ? box.width - chromeWidth - boldWidth(service.name, nameSize) : 0
-  const statusWidth = size === 'XS' ? inlineStatusWidth : box.width - 52
+  const statusWidth = size === 'XS' ? inlineStatusWidth : box.width - STATUS_CHROME_WIDTH
   return {
     box,
     key: service.key,

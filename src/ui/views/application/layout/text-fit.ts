@@ -2,16 +2,22 @@
 
 import { estimateTextWidth } from '../../../design/text-width.ts'
 
+/** Bold text is wider by a factor, and some characters need extra width, in ems. */
+const BOLD = { factor: 1.04, narrowCharExtra: 0.07, symbolExtra: 0.4 }
+const MONO_CHAR_EMS = 0.61
+/** Widths are rounded up, so measuring at a large font size keeps the error small. */
+const REFERENCE_SIZE = 100
+
 /** Estimates the width of bold text, which is wider than the estimate from `estimateTextWidth`. */
 export function boldWidth(text: string, size: number): number {
   const countMatches = (pattern: RegExp): number => text.match(pattern)?.length ?? 0
   return Math.ceil(
-    estimateTextWidth(text, size) * 1.04 +
-      size * (0.07 * countMatches(/[rtf\d]/g) + 0.4 * countMatches(/[…%]/g)),
+    estimateTextWidth(text, size) * BOLD.factor +
+      size * (BOLD.narrowCharExtra * countMatches(/[rtf\d]/g) + BOLD.symbolExtra * countMatches(/[…%]/g)),
   )
 }
 
-export const monoWidth = (text: string, size: number): number => Math.ceil(text.length * size * 0.61)
+export const monoWidth = (text: string, size: number): number => Math.ceil(text.length * size * MONO_CHAR_EMS)
 
 /**
  * Replaces the middle of the text with an ellipsis, because names differ at both ends. Returns an empty
@@ -20,11 +26,8 @@ export const monoWidth = (text: string, size: number): number => Math.ceil(text.
 export function truncateMiddle(text: string, width: number, size: number, measure = boldWidth): string {
   const fullWidth = measure(text, size)
   if (fullWidth <= width) return text
-  for (
-    let charCount = Math.min(text.length - 1, Math.ceil((text.length * width) / fullWidth));
-    charCount > 1;
-    charCount--
-  ) {
+  const estimatedCount = Math.ceil((text.length * width) / fullWidth)
+  for (let charCount = Math.min(text.length - 1, estimatedCount); charCount > 1; charCount--) {
     const candidate = `${text.slice(0, Math.ceil(charCount / 2))}…${text.slice(-Math.floor(charCount / 2))}`
     if (measure(candidate, size) <= width) return candidate
   }
@@ -36,13 +39,17 @@ export const pickFittingText = (candidates: readonly string[], width: number, si
   candidates.find((text) => boldWidth(text, size) <= width) ?? ''
 
 /** Returns the largest font size at which the text fits, clamped between `minSize` and `maxSize`. */
-export const fitFontSize = (
+export function fitFontSize(
   text: string,
   width: number,
   minSize: number,
   maxSize: number,
   measure = boldWidth,
-): number => Math.max(minSize, Math.min(maxSize, Math.floor((100 * width) / Math.max(1, measure(text, 100)))))
+): number {
+  const referenceWidth = Math.max(1, measure(text, REFERENCE_SIZE))
+  const fittingSize = Math.floor((REFERENCE_SIZE * width) / referenceWidth)
+  return Math.max(minSize, Math.min(maxSize, fittingSize))
+}
 
 /**
  * Returns the longest hyphen-terminated prefix, such as `harbor-`, that at least two names and more than 70%

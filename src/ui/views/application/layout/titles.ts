@@ -29,6 +29,8 @@ const TITLE_VARIANTS = {
 const DETAIL_HEIGHT = 14
 const WORD_GAP = 8
 const MIN_WIDE_TITLE = 190
+const MIN_NAME_SIZE = 13
+const BUDGET_PADDING = 22
 
 function fitNote(note: Note | null, availableWidth: number): Caption | null {
   const text = pickFittingText(note?.variants ?? [], availableWidth, TEXT_SIZE)
@@ -74,7 +76,7 @@ function fitCardTitle(frame: Frame, member: LineMember, box: Box): TitleTexts {
   const availableWidth = box.width - indent
   const progress = progressNote(member, frame.scene.texts)
   const status = fitNote(progress, availableWidth - boldWidth(kind, TEXT_SIZE) - WORD_GAP)
-  const nameSize = fitFontSize(name, availableWidth, 13, maxNameSize)
+  const nameSize = fitFontSize(name, availableWidth, MIN_NAME_SIZE, maxNameSize)
   const details = detailNotes(frame, member, status === null ? progress : null)
     .flatMap((note) => fitNote(note, variant === 'wide' ? availableWidth : box.width - 8) ?? [])
     .slice(0, Math.floor((box.height - headerHeight) / DETAIL_HEIGHT))
@@ -133,7 +135,8 @@ function fitOneLineTitle(frame: Frame, line: Line, member: LineMember, box: Box,
   const widthForKind = widthAfterName - (status === null ? 0 : boldWidth(status.text, TEXT_SIZE)) - WORD_GAP
   // Most rows are Deployments. Their names stay aligned if none of them spells out its kind.
   const hidesKind = isDense && visibleName !== '' && kind === 'Deployment'
-  const details = isWrapped ? [fitNote(note, availableWidth) ?? []].flat() : []
+  const secondLine = isWrapped ? fitNote(note, availableWidth) : null
+  const details = secondLine === null ? [] : [secondLine]
   return {
     variant: 'line',
     caption: hidesKind ? '' : pickFittingText([kind], widthForKind, TEXT_SIZE),
@@ -177,6 +180,12 @@ const CHILD_TITLE = {
   minTwoLineHeight: 32,
 }
 
+/** The name gets the second line and the status the third. If its line is missing, each joins the caption. */
+function countTitleLines({ height }: Box): ChildTitle['lineCount'] {
+  if (height >= CHILD_TITLE.minThreeLineHeight) return 3
+  return height >= CHILD_TITLE.minTwoLineHeight ? 2 : 1
+}
+
 /** @param hasSiblings whether other versions are drawn, in which case the caption includes the version */
 export function buildChildTitle(
   { scene }: Frame,
@@ -187,8 +196,7 @@ export function buildChildTitle(
 ): ChildTitle {
   const { notes } = scene.texts
   const { key, kind, name, version, ready, desired, previousDesired } = child
-  const lineCount =
-    box.height >= CHILD_TITLE.minThreeLineHeight ? 3 : box.height >= CHILD_TITLE.minTwoLineHeight ? 2 : 1
+  const lineCount = countTitleLines(box)
   const availableWidth = box.width - CHILD_TITLE.padding
   const count = kind === 'Job' ? notes.complete(ready, desired) : notes.readyCount(ready, desired)
   const hasScaled = previousDesired !== undefined && scene.overlays.includes('replicasets')
@@ -196,8 +204,8 @@ export function buildChildTitle(
     ? [notes.scaled(previousDesired, desired), `${previousDesired} → ${desired}`]
     : [count, `${ready}/${desired}`]
   const label = child.revision === undefined ? version : scene.texts.revision(child.revision)
-  const captions =
-    hasSiblings && label !== '' ? [`${kind} · ${label}`, ...(lineCount === 3 ? [kind] : [label])] : [kind]
+  const shortCaption = lineCount === 3 ? kind : label
+  const captions = hasSiblings && label !== '' ? [`${kind} · ${label}`, shortCaption] : [kind]
   const ownerPrefix = name.startsWith(`${workload.name}-`) ? `${workload.name}-` : ''
   const suffix = name.slice(ownerPrefix.length)
   const shortStatusWidth = boldWidth(statuses.at(-1) ?? '', TEXT_SIZE) + WORD_GAP + CHILD_TITLE.statusMargin
@@ -207,15 +215,13 @@ export function buildChildTitle(
     [ownerPrefix, '…-', ''].find((text) => monoWidth(text + suffix, TEXT_SIZE) <= nameWidth) ?? ''
   const inlineNameWidth = lineCount === 1 ? monoWidth(prefix + suffix, TEXT_SIZE) + WORD_GAP : 0
   const caption = pickFittingText(captions, firstLineWidth - inlineNameWidth, TEXT_SIZE)
-  const statusWidth =
-    lineCount === 3
-      ? availableWidth
-      : availableWidth -
-        CHILD_TITLE.iconWidth -
-        inlineNameWidth -
-        boldWidth(caption, TEXT_SIZE) -
-        WORD_GAP -
-        CHILD_TITLE.statusMargin
+  const widthBeforeStatus =
+    CHILD_TITLE.iconWidth +
+    inlineNameWidth +
+    boldWidth(caption, TEXT_SIZE) +
+    WORD_GAP +
+    CHILD_TITLE.statusMargin
+  const statusWidth = lineCount === 3 ? availableWidth : availableWidth - widthBeforeStatus
   const text = pickFittingText(statuses, statusWidth, TEXT_SIZE)
   const hasReplicas =
     lineCount === 3 &&
@@ -242,7 +248,7 @@ export function buildChildTitle(
 export function buildBudgetCard({ scene }: Frame, budget: BudgetView, box: Box): BudgetCard {
   const { key, kind, name, desiredHealthy, expectedPods, disruptionsAllowed } = budget
   const { notes, details } = scene.texts
-  const availableWidth = box.width - 22
+  const availableWidth = box.width - BUDGET_PADDING
   const variants = [
     notes.budget(desiredHealthy, disruptionsAllowed),
     notes.disruptions(disruptionsAllowed),

@@ -12,6 +12,8 @@ import { isExistingPod } from './lines.ts'
 
 /** The length of the wire of a Service without endpoints. */
 const STUB_LENGTH = 22
+/** How far a detour stays from the node's edge and from the bottom of its Pod. */
+const DETOUR_CLEARANCE = { node: 2, pod: 9 }
 
 /**
  * The wire is `unlisted` if the Pod isn't an endpoint, and `lost` if the Pod is unresponsive or the Service
@@ -19,7 +21,8 @@ const STUB_LENGTH = 22
  */
 function createBranch(service: ApplicationService, pod: PlacedPod, points: readonly Point[]): Wire {
   const isLost = service.health === 'down' || isUnresponsive(pod.appearance)
-  const appearance = !pod.isEndpoint ? 'unlisted' : isLost ? 'lost' : 'live'
+  const endpointAppearance = isLost ? 'lost' : 'live'
+  const appearance = pod.isEndpoint ? endpointAppearance : 'unlisted'
   return { points: [...points, pod.wireAnchor], appearance, uids: pod.uids }
 }
 
@@ -79,8 +82,8 @@ export function routeWiresFromBelow(
       // The last slot of a column has the most clearance just outside the node.
       const { x: columnX = 0, width: columnWidth = 0 } = columns[pod.column] ?? {}
       const isLastSlot = columnX + columnWidth - right(box) < box.width
-      const x = isLastSlot ? columnX + columnWidth + 2 : right(box) + SLOT_GAP / 2
-      const y = bottom(box) + 9
+      const x = isLastSlot ? columnX + columnWidth + DETOUR_CLEARANCE.node : right(box) + SLOT_GAP / 2
+      const y = bottom(box) + DETOUR_CLEARANCE.pod
       return createBranch(service, pod, [...leadPoints, { x, y: busY }, { x, y }, { x: wireAnchor.x, y }])
     })
   if (obstacles.some(({ isEndpoint }) => isEndpoint)) return branches

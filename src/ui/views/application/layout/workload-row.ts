@@ -29,7 +29,7 @@ const MAX_BANDS = 4
  * concurrent rollouts would multiply the number of rows.
  */
 const MAX_LINES_WITH_ROLLOUTS = 6
-const MIN_SPLIT_OWNER_WIDTH = 130
+const MIN_WIDTH_FOR_CHILDREN = 130
 const SPANNING_TITLE_HEIGHT = 26
 const EMPTY_BAND_HEIGHT = 36
 /** The title of a Deployment has one more line when it shows the image. */
@@ -37,6 +37,12 @@ const IMAGE_LINE_HEIGHT = 16
 const BUDGET = { height: 38, gap: 6 }
 /** Dense rows with a smaller pitch than this use shorter cards. */
 const COMPACT_ROW = { pitch: 32, cardHeight: 20 }
+/** A dense row may stack this many tiers if it is expanded or in a lesson. */
+const MAX_EXPANDED_TIERS = 4
+const DENSE_BAND_PADDING = 6
+/** The distance from a band down to the wire from its Service. */
+const WIRE_GAP = { normal: 6, denseBand: 4, denseMax: 8 }
+const MIN_BARE_TITLE_WIDTH = 60
 
 interface OwnerGroup {
   readonly child: IntermediateOwner | null
@@ -61,17 +67,16 @@ function groupItems({ frame, line, member }: RowContext): readonly OwnerGroup[] 
   const visibleGroups = showsHistory ? groups : currentGroups
   const isRollout =
     visibleGroups.length > 1 && scene.directives === null && outline.lines.length <= MAX_LINES_WITH_ROLLOUTS
-  const isSplit =
-    preset.arrangement !== 'inline' ||
-    (owner.width >= MIN_SPLIT_OWNER_WIDTH &&
-      (isRollout || showsHistory || findExpandedMember(scene, line) === member))
+  const needsChildren = isRollout || showsHistory || findExpandedMember(scene, line) === member
+  const showsChildren =
+    preset.arrangement !== 'inline' || (needsChildren && owner.width >= MIN_WIDTH_FOR_CHILDREN)
   // A forecast Pod has no owner yet, so it joins the newest group. A deleted Pod whose owner is no longer
   // visible is omitted.
   const orphans = items.filter(
     ({ applicationPod }) => !visibleGroups.some(({ child }) => child.name === applicationPod?.owner),
   )
   if (
-    !isSplit ||
+    !showsChildren ||
     visibleGroups.length === 0 ||
     visibleGroups.length > MAX_BANDS ||
     orphans.some(isExistingPod)
@@ -101,14 +106,27 @@ export interface PlacedRow {
   readonly firstTier: { readonly y: number; readonly height: number }
 }
 
-function computeTierOptions({ frame, line, member }: RowContext, isSplit: boolean) {
+function computeTierOptions({ frame, line, member }: RowContext, showsChildren: boolean) {
   const { scene, metrics, isDense, rowPitch } = frame
   if (!isDense)
-    return { cardHeight: metrics.pod.height, maxTiers: 1, padding: metrics.bandPadding, wireGap: 6 }
-  const cardHeight = rowPitch < COMPACT_ROW.pitch && !isSplit ? COMPACT_ROW.cardHeight : metrics.pod.height
-  const maxTiers = findExpandedMember(scene, line) === member || scene.directives !== null ? 4 : 1
-  const wireGap = isSplit ? 4 : Math.min(8, Math.floor((rowPitch - cardHeight) / 2) + 1)
-  return { cardHeight, maxTiers, padding: isSplit ? 6 : 0, wireGap }
+    return {
+      cardHeight: metrics.pod.height,
+      maxTiers: 1,
+      padding: metrics.bandPadding,
+      wireGap: WIRE_GAP.normal,
+    }
+  const mayStack = findExpandedMember(scene, line) === member || scene.directives !== null
+  const maxTiers = mayStack ? MAX_EXPANDED_TIERS : 1
+  if (showsChildren)
+    return {
+      cardHeight: metrics.pod.height,
+      maxTiers,
+      padding: DENSE_BAND_PADDING,
+      wireGap: WIRE_GAP.denseBand,
+    }
+  const cardHeight = rowPitch < COMPACT_ROW.pitch ? COMPACT_ROW.cardHeight : metrics.pod.height
+  const spaceBelowCard = Math.floor((rowPitch - cardHeight) / 2)
+  return { cardHeight, maxTiers, padding: 0, wireGap: Math.min(WIRE_GAP.denseMax, spaceBelowCard + 1) }
 }
 
 /** In the dense preset a bare Pod needs a title if its card may be too narrow for its name. */
@@ -117,19 +135,19 @@ function hasTitle({ frame, line, member: { workload } }: RowContext, left: numbe
   const width = owner.x + owner.width - left
   if (!isBare(workload)) return width > 0
   const cardWidth = Math.min(metrics.pod.width, (columns.at(-1)?.width ?? 0) - 6)
-  const canShowTitle = width > 60 && line.service?.name !== workload.name
+  const canShowTitle = width > MIN_BARE_TITLE_WIDTH && line.service?.name !== workload.name
   return isDense && canShowTitle && monoWidth(workload.name, TEXT_SIZE) > cardWidth - 8
 }
 
 function placeBands(context: RowContext, groups: readonly OwnerGroup[], top: number, left: number) {
   const { frame, member } = context
   const { scene, metrics, preset, owner, isDense } = frame
-  const isSplit = groups[0]?.child !== null
+  const showsChildren = groups[0]?.child !== null
   const isSpanning = preset.arrangement === 'spanning'
-  const options = computeTierOptions(context, isSplit)
+  const options = computeTierOptions(context, showsChildren)
   const footnoteHeight = chooseFootnoteKind(context) === null ? 0 : FOOTNOTE_HEIGHT
   const reservedVitals = (findReservedRow(scene, member)?.probes ?? 0) * VITALS.barHeight
-  const x = left + (isSplit ? metrics.owner.indent : 0)
+  const x = left + (showsChildren ? metrics.owner.indent : 0)
   const titleHeight = isSpanning && !isBare(member.workload) ? SPANNING_TITLE_HEIGHT - options.padding : 0
   const titleWidth = owner.x + owner.width - OWNER_GAP - x
   const bands: Band[] = []
@@ -147,14 +165,14 @@ function placeBands(context: RowContext, groups: readonly OwnerGroup[], top: num
     )
     // In the spanning arrangement, a Pod that is waiting to be scheduled is drawn left of the owner's title.
     const bandX = Math.min(x, ...placement.pods.map(({ box }) => box.x - 1))
-    const minRight = owner.x + owner.width - (isSplit && !isSpanning ? metrics.owner.indent : 0)
+    const minRight = owner.x + owner.width - (showsChildren && !isSpanning ? metrics.owner.indent : 0)
     const titleBox = {
       x,
       y,
       width: titleWidth,
       height: isSpanning ? SPANNING_TITLE_HEIGHT : Math.min(height, options.cardHeight + 2 * options.padding),
     }
-    if (!isBare(member.workload) && (isSplit || !isDense))
+    if (!isBare(member.workload) && (showsChildren || !isDense))
       bands.push({
         id: child?.key ?? member.workload.key,
         box: { x: bandX, y, width: Math.max(minRight, podsRight) - bandX, height },
@@ -183,27 +201,29 @@ export function placeRow(context: RowContext, { top, minBandTop, left, prefix }:
   const { scene, outline, metrics, preset, owner, isDense, rowPitch } = frame
   const { workload } = member
   const groups = groupItems(context)
-  const isSplit = groups[0]?.child !== null
+  const showsChildren = groups[0]?.child !== null
   const isOneLine = preset.size === 'XS' || preset.arrangement === 'spanning'
   const hasImageLine = scene.overlays.includes('replicasets') && preset.size !== 'S'
   const cardTitleHeight = isOneLine
     ? SPANNING_TITLE_HEIGHT + 2
     : metrics.owner.titleHeight + (hasImageLine ? IMAGE_LINE_HEIGHT : 0)
-  const y = isSplit ? top : Math.max(top, minBandTop)
+  const y = showsChildren ? top : Math.max(top, minBandTop)
   const denseMargin =
-    isDense && !isSplit ? Math.floor((rowPitch - computeTierOptions(context, false).cardHeight) / 2) - 2 : 0
-  const bandsTop = isSplit ? Math.max(y + cardTitleHeight, minBandTop) : y + denseMargin
+    isDense && !showsChildren
+      ? Math.floor((rowPitch - computeTierOptions(context, false).cardHeight) / 2) - 2
+      : 0
+  const bandsTop = showsChildren ? Math.max(y + cardTitleHeight, minBandTop) : y + denseMargin
   const { bands, pods, end, overhang, firstTier } = placeBands(context, groups, bandsTop, left)
 
   const width = owner.x + owner.width - left
-  const cardBottom = isSplit ? end + Math.min(metrics.bandPadding, metrics.owner.indent) : end
+  const cardBottom = showsChildren ? end + Math.min(metrics.bandPadding, metrics.owner.indent) : end
   const regularTitleHeight = isOneLine ? SPANNING_TITLE_HEIGHT : firstTier.height + 2 * metrics.bandPadding
   const flatTitleHeight = isDense ? Math.max(TARGET_SIZE, rowPitch - 8) : regularTitleHeight
   const titleBox = {
     x: left,
-    y: isDense && !isSplit ? firstTier.y + (firstTier.height - flatTitleHeight) / 2 : y,
-    width: isSplit && !isDense ? width - 8 : width - OWNER_GAP,
-    height: isSplit ? cardTitleHeight : flatTitleHeight,
+    y: isDense && !showsChildren ? firstTier.y + (firstTier.height - flatTitleHeight) / 2 : y,
+    width: showsChildren && !isDense ? width - 8 : width - OWNER_GAP,
+    height: showsChildren ? cardTitleHeight : flatTitleHeight,
   }
   const budgetBox = { x: left, y: cardBottom + BUDGET.gap, width: width - OWNER_GAP, height: BUDGET.height }
   const budget =
@@ -221,11 +241,11 @@ export function placeRow(context: RowContext, { top, minBandTop, left, prefix }:
     y,
     height: rowBottom - y,
     title: hasTitle(context, left) ? buildOwnerTitle(frame, line, member, titleBox, prefix) : null,
-    ownerCard: isSplit ? { x: left, y, width, height: cardBottom - y } : null,
+    ownerCard: showsChildren ? { x: left, y, width, height: cardBottom - y } : null,
     bands,
     pods,
     budget,
-    arcs: buildReplacementArcs(scene, member.items, pods),
+    arcs: buildReplacementArcs(member.items, pods),
   }
   return { row, overhang: Math.max(overhang, rowBottom), firstTier }
 }

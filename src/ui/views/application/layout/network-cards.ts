@@ -1,21 +1,22 @@
-// Lays out the cards that the arrow of a call (a `Link`) passes through, stacked to the left of a Service.
-// Such a card is called a gate. It shows either an entry point, such as an Ingress, or the NetworkPolicies of
-// one direction. A policy card's left edge is drawn as a wall, with an opening for the allowed calls.
+// Lays out the network cards, which are stacked to the left of a Service so that the arrows of calls (`Link`)
+// pass through them. A card shows either an entry point, such as an Ingress, or the NetworkPolicies of one
+// direction. A NetworkPolicy card's left edge is drawn as a boundary, with an opening for the allowed calls.
 
 import type { EntryPoint, IsolationView } from '../../../../session/protocol/views.ts'
-import type { Caption, Gate } from './grid.ts'
+import type { Caption, NetworkCard } from './grid.ts'
 import type { Line, Link, Outline } from './lines.ts'
+import { nameFromKey } from './lines.ts'
 import type { Scene } from './scene.ts'
 import { isSubject } from './scene.ts'
 import { fitFontSize, monoWidth, pickFittingText, truncateMiddle } from './text-fit.ts'
 
-export interface GateSize {
+export interface FontSizes {
   readonly titleSize: number
   readonly textSize: number
 }
 
-/** A position in the stack of gates. Its y coordinates are relative to the top of the slot. */
-export interface GateSlot {
+/** A position in the stack of network cards. Its y coordinates are relative to the top of the slot. */
+export interface CardSlot {
   /** `Ingress` for incoming calls, `Egress` for outgoing calls. */
   readonly direction: 'Ingress' | 'Egress'
   readonly height: number
@@ -23,7 +24,7 @@ export interface GateSlot {
   readonly laneY: number
   /** The y coordinate at which the arrow of a dropped call ends. */
   readonly droppedY: number
-  readonly gate: Omit<Gate, 'box'> | null
+  readonly card: Omit<NetworkCard, 'box'> | null
   /** Returns true if the link's arrow passes through this slot. */
   readonly carries: (link: Link) => boolean
 }
@@ -37,17 +38,17 @@ const POLICY_PADDING = { x: 20, y: 14 }
 const LINE_HEIGHT = 1.25
 /** The part of a policy card below the opening, where dropped calls end. */
 const STATUS_HEIGHT_EM = 2.5
-/** A slot without a gate keeps its arrow clear of the neighboring cards. */
-const EMPTY_SLOT_HEIGHT = 12
+/** A slot without a network card keeps its arrow clear of the neighboring cards. */
+const EMPTY_SLOT = { height: 12, laneY: 6, droppedY: 0, card: null }
 
 const isIsolated = ({ members }: Line): boolean =>
   members.some(({ workload }) => (workload.ingress ?? workload.egress) !== null)
 
-/** True if gates are drawn however little space there is: in a lesson, or in an exercise with a NetworkPolicy. */
-export const requiresGates = ({ directives, isExercise }: Scene, { lines }: Outline): boolean =>
+/** True if network cards are drawn however little space there is: in a lesson, or in an exercise with a NetworkPolicy. */
+export const requiresNetworkCards = ({ directives, isExercise }: Scene, { lines }: Outline): boolean =>
   directives !== null || (isExercise && lines.some(isIsolated))
 
-export const hasGates = ({ lines }: Outline): boolean =>
+export const hasNetworkCards = ({ lines }: Outline): boolean =>
   lines.some(
     (line) =>
       line.entryPoints.some(({ kind }) => kind === 'Ingress' || kind === 'HTTPRoute') || isIsolated(line),
@@ -59,37 +60,34 @@ function buildEntryPointSlot(
   entryPoint: EntryPoint,
   hiddenCount: number,
   width: number,
-  size: GateSize,
-): GateSlot {
-  const { gates } = scene.texts
+  size: FontSizes,
+): CardSlot {
+  const texts = scene.texts.networkCards
   const { key, kind, name, isServed } = entryPoint
   const isRule = kind !== 'LoadBalancer' && kind !== 'NodePort'
   const availableWidth = width - size.textSize - ENTRY_POINT_PADDING.x
-  const fullText = isRule ? `${kind} ${name}` : gates.kinds[kind]
-  const captions =
-    isRule && !isServed ? [`${fullText}: ${gates.noController}`, `${kind}: ${gates.noController}`] : []
-  const address = (entryPoint.address || gates.noAddress) + (hiddenCount > 0 ? ` +${hiddenCount}` : '')
+  const fullText = isRule ? `${kind} ${name}` : texts.kinds[kind]
+  const unservedCaptions =
+    isRule && !isServed ? [`${fullText}: ${texts.noController}`, `${kind}: ${texts.noController}`] : []
+  const address = (entryPoint.address || texts.noAddress) + (hiddenCount > 0 ? ` +${hiddenCount}` : '')
   const measure = entryPoint.address === '' ? undefined : monoWidth
   const fontSize = fitFontSize(address, availableWidth, size.textSize, size.titleSize, measure)
+  const isTooWide = monoWidth(address, fontSize) > availableWidth
+  const shortAddress = isTooWide ? address.replace(/\/$/, '') : address
   const height = size.titleSize + size.textSize + ENTRY_POINT_PADDING.y
-  const gate = {
+  const card = {
     key,
-    name: [fullText, address, ...(isServed ? [] : [gates.noController])].join(', '),
-    caption: pickFittingText([...captions, fullText, kind], availableWidth, size.textSize),
+    name: [fullText, address, ...(isServed ? [] : [texts.noController])].join(', '),
+    caption: pickFittingText([...unservedCaptions, fullText, kind], availableWidth, size.textSize),
     isRule,
-    title: truncateMiddle(
-      monoWidth(address, fontSize) > availableWidth ? address.replace(/\/$/, '') : address,
-      availableWidth,
-      fontSize,
-      measure,
-    ),
+    title: truncateMiddle(shortAddress, availableWidth, fontSize, measure),
     fontSize,
     appearance: isServed ? 'plain' : 'recorded',
     isSubject: isSubject(scene, kind.toLowerCase(), name),
-    wall: null,
+    policy: null,
   } as const
-  const carries = (link: Link): boolean => link.entrance === entryPoint
-  return { direction: 'Ingress', height, laneY: height / 2, droppedY: 0, gate, carries }
+  const carries = (link: Link): boolean => link.entryPoint === entryPoint
+  return { direction: 'Ingress', height, laneY: height / 2, droppedY: 0, card, carries }
 }
 
 interface PolicyEffects {
@@ -105,54 +103,67 @@ function buildPolicySlot(
   scene: Scene,
   { direction, isolation, droppedPeers, blockedPeers }: PolicyEffects,
   width: number,
-  size: GateSize,
+  size: FontSizes,
 ) {
-  const { gates } = scene.texts
+  const texts = scene.texts.networkCards
   const { policies, rules } = isolation
   const { textSize, titleSize } = size
   const availableWidth = width - POLICY_PADDING.x
   const title = policies.map(({ name }) => name).join(', ')
   const fontSize = fitFontSize(title, availableWidth, textSize, titleSize)
-  const ruleTexts = rules.map(gates.rule[direction])
+  const ruleTexts = rules.map(texts.rule[direction])
   const overflowSuffix = rules.length > MAX_RULES ? ` +${rules.length - MAX_RULES}` : ''
   const lines = rules.slice(0, MAX_RULES).map((peers, index) => {
-const suffix = index === MAX_RULES - 1 ? overflowSuffix : ''
-const ruleWidth = availableWidth - textSize
-const sentence = gates.rule[direction](peers) + suffix
-return pickFittingText([sentence], ruleWidth, textSize) || truncateMiddle(peers + suffix, ruleWidth, textSize)
+    const suffix = index === MAX_RULES - 1 ? overflowSuffix : ''
+    const ruleWidth = availableWidth - textSize
+    const sentence = texts.rule[direction](peers) + suffix
+    return (
+      pickFittingText([sentence], ruleWidth, textSize) || truncateMiddle(peers + suffix, ruleWidth, textSize)
+    )
   })
-  const defaultStatus = rules.length > 0 ? gates.othersDenied[direction] : gates.denyAll
+  const defaultStatus = rules.length > 0 ? texts.othersDenied[direction] : texts.denyAll
   const deniedPeers = [...new Set([...droppedPeers, ...blockedPeers])].sort()
   const statusTexts = [
-    ...(blockedPeers.length > 0 ? [gates.blocks(deniedPeers)] : []),
+    ...(blockedPeers.length > 0 ? [texts.blocks(deniedPeers)] : []),
     ...(droppedPeers.length > 0
-      ? [gates.dropped(droppedPeers.join(', ')), gates.droppedShort]
+      ? [texts.dropped(droppedPeers.join(', ')), texts.droppedShort]
       : [defaultStatus]),
   ]
   const status: Caption = {
     text: pickFittingText(statusTexts, availableWidth, textSize),
     tone: deniedPeers.length > 0 ? 'bad' : 'plain',
   }
-// The opening is below the caption, the title and the rules, so that the arrow crosses no text.
-const textHeight = LINE_HEIGHT * (textSize + titleSize + lines.length * textSize)
-const openingY = Math.round(POLICY_PADDING.y + textHeight)
+  // The opening is below the caption, the title and the rules, so that the arrow crosses no text.
+  const textHeight = LINE_HEIGHT * (textSize + titleSize + lines.length * textSize)
+  const openingY = Math.round(POLICY_PADDING.y + textHeight)
   const height = openingY + Math.round(STATUS_HEIGHT_EM * textSize)
-  const gate = {
+  const card = {
     key: policies[0]?.key ?? '',
     name: [`NetworkPolicy ${title}`, ...ruleTexts, statusTexts[0]].join(', '),
-    caption: pickFittingText([gates.policy[direction], 'NetworkPolicy'], availableWidth, textSize),
+    caption: pickFittingText([texts.policy[direction], 'NetworkPolicy'], availableWidth, textSize),
     isRule: false,
     title: truncateMiddle(title, availableWidth, fontSize),
     fontSize,
     appearance: 'plain',
     isSubject: isSubject(scene, 'networkpolicy', ...policies.map(({ name }) => name)),
-    wall: { rules: lines, openingY, status },
+    policy: { rules: lines, openingY, status },
   } as const
-  return { direction, height, laneY: openingY, droppedY: height - textSize - 1, gate }
+  return { direction, height, laneY: openingY, droppedY: height - textSize - 1, card }
 }
 
-const displayNameOf = (key: string): string =>
-  key === 'services/kube-system/kube-dns' ? 'DNS' : key.slice(key.lastIndexOf('/') + 1)
+function listDroppedPeers(
+  line: Line,
+  links: readonly Link[],
+  direction: PolicyEffects['direction'],
+): readonly string[] {
+  if (direction === 'Ingress')
+    return links
+      .filter(({ to, droppedBy }) => to === line.key && droppedBy === 'Ingress')
+      .map(({ from }) => nameFromKey(from))
+  return line.calls
+    .filter(({ droppedBy }) => droppedBy === 'Egress')
+    .map(({ to, isDns }) => (isDns ? 'DNS' : nameFromKey(to)))
+}
 
 /** Only exercises name these peers, because a lesson asks the learner to predict them. */
 function listBlockedPeers(
@@ -165,19 +176,19 @@ function listBlockedPeers(
   return (application.blocked ?? [])
     .filter((connection) => connection.direction === direction)
     .filter((connection) => members.some(({ workload }) => workload.key === connection[self]))
-    .map((connection) => displayNameOf(connection[peer]))
+    .map((connection) => nameFromKey(connection[peer]))
 }
 
 /** Returns the slots from top to bottom: outgoing calls, entry points, then other incoming calls. */
-export function buildGateSlots(
+export function buildCardSlots(
   scene: Scene,
   line: Line,
   links: readonly Link[],
   width: number,
-  size: GateSize,
-): readonly GateSlot[] {
+  size: FontSizes,
+): readonly CardSlot[] {
   const visibleEntryPoints = line.entryPoints.slice(0, MAX_ENTRY_POINTS)
-  const cards = visibleEntryPoints.map((entryPoint, index) =>
+  const entryPointSlots = visibleEntryPoints.map((entryPoint, index) =>
     buildEntryPointSlot(
       scene,
       entryPoint,
@@ -186,37 +197,28 @@ export function buildGateSlots(
       size,
     ),
   )
-  const sides = [
-    {
-      direction: 'Ingress',
-      carries: (link: Link) =>
-        link.to === line.key && !visibleEntryPoints.some((entryPoint) => entryPoint === link.entrance),
-      droppedPeers: links
-        .filter(({ to, droppedBy }) => to === line.key && droppedBy === 'Ingress')
-        .map(({ from }) => displayNameOf(from)),
-    },
-    {
-      direction: 'Egress',
-      carries: (link: Link) => link.from === line.key,
-      droppedPeers: line.calls
-        .filter(({ droppedBy }) => droppedBy === 'Egress')
-        .map(({ to }) => displayNameOf(to)),
-    },
-  ] as const
-  const callSlots = sides.flatMap(({ direction, carries, droppedPeers }): readonly GateSlot[] => {
+  const buildCallSlots = (
+    direction: CardSlot['direction'],
+    carries: CardSlot['carries'],
+  ): readonly CardSlot[] => {
     const [isolation] = line.members.flatMap(
       ({ workload }) => (direction === 'Ingress' ? workload.ingress : workload.egress) ?? [],
     )
-    const blockedPeers = listBlockedPeers(scene, line, direction)
-    if (isolation !== undefined)
-      return [
-        {
-          ...buildPolicySlot(scene, { direction, isolation, droppedPeers, blockedPeers }, width, size),
-          carries,
-        },
-      ]
-    return links.some(carries) ? [{ direction, height: EMPTY_SLOT_HEIGHT, laneY: EMPTY_SLOT_HEIGHT / 2, droppedY: 0, gate: null, carries }] : []
-  })
-  const isOutgoing = ({ direction }: GateSlot): boolean => direction === 'Egress'
-  return [...callSlots.filter(isOutgoing), ...cards, ...callSlots.filter((slot) => !isOutgoing(slot))]
+    if (isolation === undefined) return links.some(carries) ? [{ ...EMPTY_SLOT, direction, carries }] : []
+    const effects = {
+      direction,
+      isolation,
+      droppedPeers: listDroppedPeers(line, links, direction),
+      blockedPeers: listBlockedPeers(scene, line, direction),
+    }
+    return [{ ...buildPolicySlot(scene, effects, width, size), carries }]
+  }
+  const isOutgoing = (link: Link): boolean => link.from === line.key
+  const isOtherIncoming = (link: Link): boolean =>
+    link.to === line.key && !entryPointSlots.some(({ carries }) => carries(link))
+  return [
+    ...buildCallSlots('Egress', isOutgoing),
+    ...entryPointSlots,
+    ...buildCallSlots('Ingress', isOtherIncoming),
+  ]
 }
