@@ -54,6 +54,8 @@ export interface LogMember extends Pick<MemberView, 'id' | 'role' | 'term' | 'la
   readonly vote: string | null
   /** The peers that are processing messages and are reachable in both directions. */
   readonly reachablePeers: readonly string[]
+  /** True if the member and its reachable peers are enough for a quorum. */
+  readonly canReachQuorum: boolean
   /** True if a network fault separates it from at least one peer. */
   readonly isPartitioned: boolean
   /** The highest index acknowledged to its leader. Null if there is none or its leader isn't running. */
@@ -114,8 +116,9 @@ export interface EtcdLogView {
    * quorum is connected but has no leader. `no-majority`: there is no quorum.
    */
   readonly availability: 'writes' | 'full' | 'electing' | 'no-majority'
-  /** The number of writes from kube-apiserver that are awaiting a response. */
-  readonly pendingWrites: number
-  /** True if the latest entry is stored and the member that received the write has responded. */
-  readonly isAcknowledged: boolean
+  /**
+   * `down`: no kube-apiserver is up. `saved`: the latest entry is stored and acknowledged. `waits`: a write is
+   * awaiting a response. `able` and `unable`: no write is pending, and one would succeed or fail.
+   */
+  readonly apiserverState: 'down' | 'saved' | 'waits' | 'able' | 'unable'
 }

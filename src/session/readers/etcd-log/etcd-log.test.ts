@@ -39,8 +39,9 @@ test.each([1, 3, 5, 7] as const)(
       availability: 'writes',
       connectedCount: failureTolerance + 1,
       quorum: failureTolerance + 1,
-      isAcknowledged: true,
+      apiserverState: 'saved',
     })
+    expect(findMember(afterWrite, leader)?.canReachQuorum).toBe(true)
     const column = afterWrite.columns.find(({ cells }) => JSON.stringify(cells).includes('ConfigMap'))
     expect(column).toMatchObject({ persistedCount: failureTolerance + 1, state: 'committed' })
     expect(column?.cells).toContainEqual({
@@ -101,7 +102,7 @@ test('the last running member gets only its own pre-vote and stays in its term',
     withoutQuorum.members.map(({ id }) => (id === leader ? 'granted' : 'none')),
   )
   expect(withoutQuorum.leaderOrCandidate).toBe(leader)
-  expect(withoutQuorum.pendingWrites).toBeGreaterThan(0)
+  expect(withoutQuorum.apiserverState).toBe('waits')
 })
 
 test('a partitioned leader appends uncommitted entries, which the next leader overwrites', async () => {
@@ -113,6 +114,7 @@ test('a partitioned leader appends uncommitted entries, which the next leader ov
   expect(findMember(afterAppend, leader)).toMatchObject({
     role: 'leader',
     isPartitioned: true,
+    canReachQuorum: false,
     reachablePeers: [],
   })
   expect(afterAppend.columns.at(-1)).toMatchObject({ persistedCount: 1, state: 'appended' })

@@ -32,10 +32,8 @@ interface Member {
 export function readEtcdLog(session: Session): EtcdLogView | null {
   const simulator = simulatorAtCursor(session)
   if (simulator === null) return null
-  const allMembers = simulator
-    .slots()
-    .filter(({ kind }) => kind === 'etcd')
-    .map(readMember)
+  const slots = simulator.slots()
+  const allMembers = slots.filter(({ kind }) => kind === 'etcd').map(readMember)
   const members = allMembers.map((member) => describeMember(member, allMembers, simulator))
   const columns = buildLogColumns(allMembers.map(({ raft }) => raft.log))
   const quorum = quorumSize(allMembers.length)
@@ -55,6 +53,8 @@ export function readEtcdLog(session: Session): EtcdLogView | null {
   )
   const availabilityWithLeader = isFull ? 'full' : 'writes'
   const availabilityWithoutLeader = connectedCount >= quorum ? 'electing' : 'no-majority'
+  const availability = hasLeaderWithQuorum ? availabilityWithLeader : availabilityWithoutLeader
+  const hasApiserver = slots.some(({ kind, up }) => kind === 'kube-apiserver' && up)
   return {
     members,
     columns,
@@ -63,10 +63,24 @@ export function readEtcdLog(session: Session): EtcdLogView | null {
     heartbeatMillis: defaultRaftOptions.heartbeatTicks * TICK_MILLIS,
     leaderOrCandidate: (leader ?? candidate)?.id ?? null,
     connectedCount,
-    availability: hasLeaderWithQuorum ? availabilityWithLeader : availabilityWithoutLeader,
-    pendingWrites: allMembers.reduce((sum, { memory }) => sum + (memory?.pending.size ?? 0), 0),
-    isAcknowledged: allMembers.some((member) => hasAcknowledgedWrite(member, columns.at(-1)?.index ?? 0)),
+    availability,
+    apiserverState: hasApiserver ? getApiserverState(session, allMembers, { availability, columns }) : 'down',
   }
+}
+
+function getApiserverState(
+  session: Session,
+  members: readonly Member[],
+  { availability, columns }: Pick<EtcdLogView, 'availability' | 'columns'>,
+): EtcdLogView['apiserverState'] {
+  const canWrite = availability === 'writes'
+  const latestIndex = columns.at(-1)?.index ?? 0
+  if (canWrite && members.some((member) => hasAcknowledgedWrite(member, latestIndex))) return 'saved'
+  if (members.some(({ memory }) => memory !== null && memory.pending.size > 0)) return 'waits'
+  if (canWrite) return 'able'
+  // A member that is down can't report its pending writes, so also check kubectl's open requests.
+  const requests = session.branch.diagram.at(session.length).requests.values()
+  return requests.some(({ client, method }) => client === 'kubectl' && method !== 'GET') ? 'waits' : 'unable'
 }
 
 const countGrantedVotes = ({ votes }: LogMember): number => votes.filter((vote) => vote === 'granted').length
@@ -96,6 +110,9 @@ function describeMember(member: Member, allMembers: readonly Member[], simulator
   const isConnected = ({ slot: { host } }: Member): boolean =>
     !network.isBlocked(networkState, slot.host, host) && !network.isBlocked(networkState, host, slot.host)
   const peers = allMembers.filter((peer) => peer !== member)
+  const reachablePeers = isActive(member)
+    ? peers.filter((peer) => isActive(peer) && isConnected(peer)).map((peer) => peer.slot.id)
+    : []
   const state = getMemberStatus(member, simulator)
   const leader = peers.find((peer) => peer.raft.id === raft.leader && peer.raft.role === 'leader')
   const hasTimer = state === 'running' && raft.role !== 'leader' && raft.randomizedElectionTicks > 0
@@ -109,9 +126,8 @@ function describeMember(member: Member, allMembers: readonly Member[], simulator
     lastIndex: lastIndex(raft.log),
     leader: raft.leader,
     vote: raft.vote,
-    reachablePeers: isActive(member)
-      ? peers.filter((peer) => isActive(peer) && isConnected(peer)).map((peer) => peer.slot.id)
-      : [],
+    reachablePeers,
+    canReachQuorum: reachablePeers.length + 1 >= quorumSize(allMembers.length),
     isPartitioned: !peers.every(isConnected),
     matchIndex: leader === undefined ? null : progressOf(leader.raft, raft.id).match || null,
     timer: hasTimer

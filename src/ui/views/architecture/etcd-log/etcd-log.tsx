@@ -99,7 +99,7 @@ function EtcdLogContent({ log, width, height }: Size & { readonly log: EtcdLogVi
         <p className="etcd-availability" role="status">
           {describeAvailability(log, texts)}
         </p>
-        <ApiserverStatus log={log} />
+        <ApiserverStatus state={log.apiserverState} />
       </header>
       <div className="etcd-body">
         <Wires log={log} />
@@ -109,31 +109,9 @@ function EtcdLogContent({ log, width, height }: Size & { readonly log: EtcdLogVi
   )
 }
 
-const hasApiserver = ({ diagram }: View): boolean =>
-  Object.values(diagram.processes).some(({ kind, up }) => kind === 'kube-apiserver' && up)
-
-const hasKubectlWrite = ({ diagram }: View): boolean =>
-  Object.values(diagram.requests).some(({ client, method }) => client === 'kubectl' && method !== 'GET')
-
-function ApiserverStatus({
-  log: { availability, pendingWrites, isAcknowledged },
-}: {
-  readonly log: EtcdLogView
-}) {
+function ApiserverStatus({ state }: { readonly state: EtcdLogView['apiserverState'] }) {
   const texts = useTexts(etcdLogTexts).apiserver
-  const isUp = useView(hasApiserver)
-  const isKubectlWriting = useView(hasKubectlWrite)
   const subjectClass = useSubjectClass()('process', 'kube-apiserver')
-  const canWrite = availability === 'writes'
-  // A member that is down can't report its pending writes, so also check kubectl's open requests.
-  const isWaiting = pendingWrites > 0 || (isKubectlWriting && !canWrite)
-  const getState = () => {
-    if (!isUp) return 'down'
-    if (canWrite && isAcknowledged) return 'saved'
-    if (isWaiting) return 'waits'
-    return canWrite ? 'able' : 'unable'
-  }
-  const state = getState()
   return (
     <p className={classNames('etcd-apiserver', subjectClass)} data-state={state}>
       <b>{texts.name}</b> {texts[state]}

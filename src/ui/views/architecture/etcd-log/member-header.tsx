@@ -19,12 +19,8 @@ export const isDown = ({ state }: LogMember): boolean => state === 'off' || stat
 const canReachLeader = ({ leader, reachablePeers }: LogMember): boolean =>
   leader !== null && reachablePeers.includes(leader)
 
-/** A member counts toward its own quorum. */
-const canReachQuorum = ({ member, log }: Props): boolean => member.reachablePeers.length + 1 >= log.quorum
-
 /** Returns true if a network partition separates the member from a quorum. */
-const isIsolated = ({ member, log }: Props): boolean =>
-  member.isPartitioned && !canReachQuorum({ member, log })
+const isIsolated = (member: LogMember): boolean => member.isPartitioned && !member.canReachQuorum
 
 const isCandidateOrLeader = ({ role }: LogMember): boolean => role === 'candidate' || role === 'leader'
 
@@ -38,9 +34,8 @@ function describeActivity(
   if (isDown(member) && member.lastIndex === 0) return [activity.logLost, false]
   if (isDown(member)) return [isElection ? activity.cannotVote : activity.down, false]
   if (state === 'frozen' || state === 'joining') return [activity[state], true]
-  if (isIsolated({ member, log }))
-    return [role === 'leader' ? activity.partitionedLeader : activity.partitioned, true]
-  if (role === 'leader' && !canReachQuorum({ member, log })) return [activity.lostQuorum, true]
+  if (isIsolated(member)) return [role === 'leader' ? activity.partitionedLeader : activity.partitioned, true]
+  if (role === 'leader' && !member.canReachQuorum) return [activity.lostQuorum, true]
   if (role === 'leader')
     return [log.members.length === 1 ? activity.singleMember : activity.replicating, false]
   if (leader === null) {
@@ -97,7 +92,7 @@ function MemberActivity({ member, log }: Props) {
     )
   }
   const electionPhase = member.role === 'candidate' ? 'vote' : 'preVote'
-  const voteLabelKey = isIsolated({ member, log }) ? 'cutOff' : electionPhase
+  const voteLabelKey = isIsolated(member) ? 'cutOff' : electionPhase
   const grantedCount = member.votes.filter((vote) => vote === 'granted').length
   return (
     <span className="etcd-activity" data-tone="now">
