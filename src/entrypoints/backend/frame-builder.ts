@@ -46,7 +46,9 @@ import {
   shortLabel,
 } from '../../session/readers/frames/action-labels.ts'
 import type { checksAt as Checks } from '../../session/readers/frames/checks-at.ts'
+import { readEtcdStatus } from '../../session/readers/frames/etcd-status.ts'
 import { FleetFrameBuilder } from '../../session/readers/frames/fleet-frame-builder.ts'
+import { readWatchStates } from '../../session/readers/frames/watch-states.ts'
 import { milestonesBySeq } from '../../session/readers/inspector/milestone-names.ts'
 import { rowAt } from '../../session/readers/inspector/row-at.ts'
 import { teachesCreationSteps } from '../../session/readers/walkthroughs/teaches-steps.ts'
@@ -147,11 +149,15 @@ export class FrameBuilder {
     const shouldDeferChecks = hasBranchChanged && !reset && clock.playing && !clock.isSuspended
     const patch = this.buildPatch(diagram)
     this.lastDiagram = diagram
+    const inFlightMessages = this.buildFlights(clock.now, clock.until)
+    const etcd = readEtcdStatus(diagram.members.values(), inFlightMessages, clock.now)
     return {
       reset,
       clock,
-      inFlightMessages: this.buildFlights(clock.now, clock.until),
+      inFlightMessages,
       ...patch,
+      ...this.ifChanged('etcd', () => etcd),
+      ...this.ifChanged('watchStates', () => readWatchStates(diagram, etcd, this.fleet?.listSentClients())),
       ...(reset ? { scenario: buildScenarioView(session) } : {}),
       ...this.ifChanged('timeline', () => this.buildTimeline()),
       ...this.ifChanged('scenarioProgress', () => this.buildScenarioProgress()),

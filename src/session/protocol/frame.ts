@@ -10,6 +10,7 @@ import type { ApplicationView } from './application-view.ts'
 import type { PracticeView } from './exercise-view.ts'
 import type { LessonView } from './lesson-view.ts'
 import type { ScenarioView } from './scenario.ts'
+import type { EtcdStatus, WatchStates } from './status-view.ts'
 import type { ArchitectureView, MessageLabel } from './walkthrough-view.ts'
 
 /**
@@ -190,6 +191,8 @@ export interface Frame {
   readonly diagram: DiagramPatch
   /** Sent only if the cluster is too large to draw node cards, and its nodes have changed. */
   readonly fleet?: FleetPatch
+  readonly etcd?: EtcdStatus
+  readonly watchStates?: WatchStates
   readonly scenario?: ScenarioView
   /** Null until the trace retention code has been loaded. */
   readonly recording?: RecordingView | null

@@ -19,11 +19,13 @@ import type {
   ApplicationView,
   ArchitectureView,
   DiagramState,
+  EtcdStatus,
   FleetPatch,
   LessonView,
   PracticeView,
   Row,
   ViewStates,
+  WatchStates,
 } from '../../session/protocol/views.ts'
 
 /**
@@ -51,6 +53,8 @@ export interface View {
   readonly receivedAt: number
   readonly flights: readonly InFlightMessage[]
   readonly diagram: DiagramState
+  readonly etcd: EtcdStatus
+  readonly watchStates: WatchStates
   /** Null if the cluster is small enough to draw each node as a card. */
   readonly fleet: FleetView | null
   readonly scenario: ScenarioView | null
@@ -114,6 +118,8 @@ const emptyView: View = {
   receivedAt: 0,
   flights: [],
   diagram: emptyDiagram,
+  etcd: { upCount: 0, quorum: 1, lacksQuorum: true, leader: null, isElecting: false, voteCount: 0 },
+  watchStates: {},
   fleet: null,
   scenario: null,
   recording: null,
@@ -164,6 +170,8 @@ export function applyFrame(view: View, frame: Frame, receivedAt: number): View {
     receivedAt,
     flights: frame.inFlightMessages,
     diagram: patchDiagram(base.diagram, frame.diagram),
+    etcd: frame.etcd ?? base.etcd,
+    watchStates: frame.watchStates ?? base.watchStates,
     fleet: patchFleet(base.fleet, frame.fleet),
     scenario: frame.scenario ?? base.scenario,
     recording: frame.recording ?? base.recording,

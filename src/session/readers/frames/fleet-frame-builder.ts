@@ -8,6 +8,7 @@ import type { FleetFocus, FleetPatch } from '../../projections/fleet-patch.ts'
 import type { Table } from '../../projections/tables.ts'
 import type { DiagramPatch, TablePatch } from '../../protocol/frame.ts'
 import { POD_SUMMARIES } from '../../shared/pod-status.ts'
+import type { Clients } from './watch-states.ts'
 
 /** The maximum number of unscheduled Pods in a frame, limited by the space that the diagram has for them. */
 const MAX_VISIBLE_PENDING_PODS = 60
@@ -67,6 +68,13 @@ export class FleetFrameBuilder {
     this.lastState = state
     this.hasFocusChanged = false
     return { diagram, fleet }
+  }
+
+  /** Returns the clients that the page has after the latest frame. */
+  listSentClients(): Clients {
+    const list = <Name extends keyof Clients>(name: Name) =>
+      [...this.getSentEntries(name).values()] as Clients[Name][number][]
+    return { processes: list('processes'), watches: list('watches'), requests: list('requests') }
   }
 
   // Compact state of all nodes

@@ -6,7 +6,6 @@ import type { ReactNode } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { Subject } from '../../../session/protocol/views.ts'
 import { Button } from '../../design/controls/button.tsx'
-import { findLeader, lacksQuorum } from '../../drawing/cluster-state/etcd-state.ts'
 import { useDownReason, useNodeAccessibleName } from '../../drawing/cluster-state/node-description.ts'
 import { DiagramItem } from '../../drawing/diagram/diagram-item.tsx'
 import { PowerSwitch, useHasSwitches } from '../../drawing/diagram/power-switch.tsx'
@@ -74,7 +73,7 @@ function EtcdMemberItem({ id }: { readonly id: string }) {
   // A stacked member has no power switch, because it runs on a control plane machine.
   const hasDedicatedHost = useView(({ diagram }) => diagram.hosts[host]?.role === 'etcd')
   const hasSwitch = useHasSwitches() && hasDedicatedHost
-  const isUnavailable = useView(({ diagram }) => lacksQuorum(diagram) || findLeader(diagram) === undefined)
+  const isUnavailable = useView(({ etcd }) => etcd.lacksQuorum || etcd.leader === null)
   const downLabel = useDownReason(id)
   let state: string = texts.roles[role]
   let appearance: StripItemProps['appearance'] = role === 'leader' ? 'leader' : 'member'

@@ -4,7 +4,6 @@
 import { createContext, use, useEffect, useMemo, useState } from 'react'
 import { create } from 'zustand'
 import type { DecisionView, DiagramState } from '../../../session/protocol/views.ts'
-import { isElecting, lacksQuorum } from '../../drawing/cluster-state/etcd-state.ts'
 import { isSystem } from '../../drawing/cluster-state/system-pods.ts'
 import { findPrimaryService } from '../../drawing/service-requests/request-targets.ts'
 import { compareNatural } from '../../i18n/natural-order.ts'
@@ -75,8 +74,8 @@ export const useRequestedNode = create<{ readonly node: string }>(() => ({ node:
 function chooseEtcdFocus(view: View): Scene['etcdFocus'] {
   const { diagram } = view
   const walkthrough = selectWalkthrough(view)
-  if (lacksQuorum(diagram)) return 'members'
-  if (isElecting(diagram) || walkthrough?.messages.some(({ type }) => type === 'vote')) return 'election'
+  if (view.etcd.lacksQuorum) return 'members'
+  if (view.etcd.isElecting || walkthrough?.messages.some(({ type }) => type === 'vote')) return 'election'
   if (walkthrough !== null) return /^(member|quorum)-/.test(walkthrough.kind) ? 'members' : 'objects'
   const animatesRaft = getActiveLesson(view)?.animation.hops.some(({ routes }) =>
     routes.some(({ from, to }) => from !== to && from in diagram.members && to in diagram.members),
@@ -133,7 +132,7 @@ function buildScene(view: View, width: number, height: number, requestedNode: st
     watchers: watchers.filter((id) => nodes.includes(hostOf(id))),
     staleNodes,
     etcdFocus: chooseEtcdFocus(view),
-    hasTally: lacksQuorum(diagram) || isElecting(diagram),
+    hasTally: view.etcd.lacksQuorum || view.etcd.isElecting,
     hasCustomResources: view.views.customResources?.kinds[0] !== undefined,
     hasEndpoints:
       hasTraffic && (staleNodes.length > 0 || selectWalkthrough(view)?.kind.startsWith('node-') === true),

@@ -2,8 +2,7 @@
 // watch is drawn with a cross.
 
 import type { Edge, EdgeProps, EdgeTypes } from '@xyflow/react'
-import type { Subject } from '../../../session/protocol/views.ts'
-import { findLeader } from '../../drawing/cluster-state/etcd-state.ts'
+import type { Subject, WatchState } from '../../../session/protocol/views.ts'
 import { useFaultNames } from '../../drawing/diagram/diagram-item.tsx'
 import { useTexts } from '../../i18n/use-texts.ts'
 import { subjectKey, useEmphasis } from '../../store/selection.ts'
@@ -17,8 +16,6 @@ import { useIsWatchPending } from './messages/messages-in-flight.ts'
 import { useFocus } from './trail/use-trail.ts'
 import type { ScaledFigure } from './use-figure.ts'
 import { useFigure } from './use-figure.ts'
-import type { WatchState } from './watch-state.ts'
-import { getWatchState } from './watch-state.ts'
 
 export type WireEdge = Edge<{ readonly wire: Wire }>
 
@@ -29,9 +26,9 @@ const getClientAndServer = ({ type, from, to }: Wire): readonly [client: string,
  * Returns the server process of a wire. The load balancer resolves to the client's apiserver, and etcd
  * resolves to its leader.
  */
-function resolveServer({ diagram }: View, wire: Wire): string | undefined {
+function resolveServer({ diagram, etcd }: View, wire: Wire): string | undefined {
   const [client, server] = getClientAndServer(wire)
-  if (server === ETCD) return findLeader(diagram)
+  if (server === ETCD) return etcd.leader ?? undefined
   if (server === BALANCER)
     return Object.values(diagram.watches).find((watch) => watch.client === client)?.server
   return server
@@ -45,7 +42,7 @@ export function getWireLink(view: View, wire: Wire): (Subject & { readonly kind:
   return to !== undefined && from in processes && to in processes ? { kind: 'link', from, to } : null
 }
 
-function getWireState({ diagram }: View, wire: Wire): WatchState {
+function getWireState({ diagram, watchStates }: View, wire: Wire): WatchState {
   const [client, server] = getClientAndServer(wire)
   const isDown = (id: string): boolean => diagram.processes[id]?.up === false
   if (client === BALANCER) {
@@ -53,7 +50,7 @@ function getWireState({ diagram }: View, wire: Wire): WatchState {
     return wire.type === 'request' ? 'broken' : 'none'
   }
   if (wire.type === 'request') return isDown(client) ? 'none' : 'open'
-  return getWatchState(diagram, client)
+  return watchStates[client] ?? 'none'
 }
 
 const ARROWHEAD_LENGTH = 7

@@ -71,7 +71,7 @@ function ListedAction({ action }: { readonly action: StartAction }) {
     (view) => action === 'create' && selectWalkthrough(view)?.caption.action?.kind === 'create-pod',
   )
   const isPossible = useView(
-    ({ diagram }) => action === 'create' || findMachineToPowerOff(diagram, action) !== undefined,
+    (view) => action === 'create' || findMachineToPowerOff(view, action) !== undefined,
   )
   if (isInCaption) return null
   return (

@@ -2,12 +2,11 @@
 // at once, and the calls wait for the worker.
 
 import { create } from 'zustand'
-import type { DiagramState } from '../../../../session/protocol/views.ts'
-import { findLeader } from '../../../../ui/drawing/cluster-state/etcd-state.ts'
 import { setPower, waitForPowerChanges } from '../../../../ui/drawing/diagram/power-switch.tsx'
 import { START_CLUSTER } from '../../../../ui/page/frame/page-url.ts'
 import { request } from '../../../../ui/store/backend.ts'
 import { select } from '../../../../ui/store/selection.ts'
+import type { View } from '../../../../ui/store/view.ts'
 import { showFrame, useView } from '../../../../ui/store/view.ts'
 import { createPod } from '../../../../ui/views/architecture/walkthrough/actions.ts'
 import { STEP_PAUSE_MILLIS } from '../../../../ui/views/architecture/walkthrough/navigation.ts'
@@ -37,21 +36,19 @@ export function resetCluster(): void {
  * Returns the running machine whose failure shows the most: the etcd leader, or the middle one of the nodes
  * that have Pods.
  */
-export function findMachineToPowerOff(diagram: DiagramState, role: 'node' | 'etcd'): string | undefined {
+export function findMachineToPowerOff({ diagram, etcd }: View, role: 'node' | 'etcd'): string | undefined {
   const running = Object.values(diagram.hosts)
     .flatMap((host) => (host.role === role && host.up ? [host.name] : []))
     .sort()
   const preferred = running.filter((name) =>
-    role === 'etcd'
-      ? name === findLeader(diagram)
-      : Object.values(diagram.pods).some(({ node }) => node === name),
+    role === 'etcd' ? name === etcd.leader : Object.values(diagram.pods).some(({ node }) => node === name),
   )
   return preferred[Math.floor(preferred.length / 2)] ?? running[0]
 }
 
 async function powerOff(role: 'node' | 'etcd'): Promise<void> {
   await waitForPowerChanges()
-  const host = findMachineToPowerOff(useView.getState().diagram, role)
+  const host = findMachineToPowerOff(useView.getState(), role)
   if (host !== undefined) setPower(host, false)
   await waitForPowerChanges()
 }

@@ -2,6 +2,7 @@
 
 import type { FaultEntry } from '../../../../session/protocol/calls.ts'
 import type { DiagramState, FaultView, Subject } from '../../../../session/protocol/views.ts'
+import { affectsLink, parseSides } from '../../../../session/shared/link-faults.ts'
 
 export interface SubjectTarget {
   readonly kinds: readonly FaultEntry['targets'][number][]
@@ -56,10 +57,6 @@ function getHostTargets(diagram: DiagramState, id: string): readonly SubjectTarg
   return host === undefined ? [] : [{ kinds: ['host'], target: host }]
 }
 
-/** Splits a target such as `a,b~c` into the groups on either side of the `~`. */
-const parseSides = (target: string): readonly (readonly string[])[] =>
-  target.split('~').map((side) => side.split(','))
-
 /**
  * A fault between two groups affects every member of both, and a container fault affects the container's Pod.
  */
@@ -68,16 +65,6 @@ const affectsTarget = (fault: FaultView, target: string): boolean =>
   (fault.target.startsWith(`${target}/`) && target.includes('/')) ||
   parseSides(fault.target).some((side) => side.includes(target))
 
-/** Returns true if the two ends of a link are on opposite sides of the fault. */
-function affectsLink({ fault, target }: FaultView, from: string, to: string, diagram: DiagramState): boolean {
-  const [left = [], right = []] = parseSides(target)
-  const isOnSide = (side: readonly string[], id: string): boolean =>
-    side.includes('*') || side.includes(id) || side.includes(diagram.processes[id]?.host ?? id)
-  // A partition with only one side isolates that side from everything else.
-  if (fault === 'partition' && right.length === 0) return isOnSide(left, from) !== isOnSide(left, to)
-  return (isOnSide(left, from) && isOnSide(right, to)) || (isOnSide(left, to) && isOnSide(right, from))
-}
-
 /**
  * Returns the faults that target the item directly. A host fault is shown on the host, or on the etcd member
  * that represents it, but not on other processes.
@@ -85,7 +72,9 @@ function affectsLink({ fault, target }: FaultView, from: string, to: string, dia
 export function findDirectFaults(subject: Subject, diagram: DiagramState): readonly FaultView[] {
   const faults = Object.values(diagram.faults)
   if (subject.kind === 'link')
-    return faults.filter((fault) => affectsLink(fault, subject.from, subject.to, diagram))
+    return faults.filter((fault) =>
+      affectsLink(fault, subject.from, subject.to, (id) => diagram.processes[id]?.host),
+    )
   const targets = getFaultTargets(subject, diagram).map(({ target }) => target)
   return faults.filter((fault) => targets.some((target) => affectsTarget(fault, target)))
 }

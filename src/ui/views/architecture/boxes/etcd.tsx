@@ -4,7 +4,6 @@
 import { useEffect, useRef } from 'react'
 import { classNames } from '../../../design/class-names.ts'
 import { Button } from '../../../design/controls/button.tsx'
-import { countRunningMembers, lacksQuorum } from '../../../drawing/cluster-state/etcd-state.ts'
 import { Pin } from '../../../drawing/diagram/diagnosis-pins/pin.tsx'
 import { DiagramItem } from '../../../drawing/diagram/diagram-item.tsx'
 import { PowerSwitch } from '../../../drawing/diagram/power-switch.tsx'
@@ -26,7 +25,7 @@ const MAX_ONE_LINE_TALLY_HEIGHT = 30
 
 export function EtcdBox() {
   const subjectClass = useSubjectClass()('etcd')
-  const isStopped = useView(({ diagram }) => lacksQuorum(diagram))
+  const isStopped = useView(({ etcd }) => etcd.lacksQuorum)
   return (
     <div className={classNames('figure-etcd', subjectClass)} data-stopped={isStopped}>
       <Pin subject="etcd" />
@@ -76,7 +75,7 @@ export function EtcdMemberBox({ box: { id, rect } }: BoxProps) {
   )
   const host = useView(({ diagram }) => diagram.processes[id]?.host ?? id)
   const hasDedicatedHost = useView(({ diagram }) => diagram.hosts[host]?.role === 'etcd')
-  const isLeaderless = useView(({ diagram }) => lacksQuorum(diagram)) && role !== 'leader'
+  const isLeaderless = useView(({ etcd }) => etcd.lacksQuorum) && role !== 'leader'
   const hasPower = useHasPower(host)
   const describeState = (): string => {
     if (!hasPower) return texts.poweredOff
@@ -120,37 +119,19 @@ export function EtcdMemberBox({ box: { id, rect } }: BoxProps) {
   )
 }
 
-/**
- * Counts the votes that the candidate with the highest term has received. Votes still in flight don't count.
- */
-function countVotes({ diagram, flights, clock }: View): number {
-  const members = Object.values(diagram.members)
-  const [candidate] = members
-    .filter(({ up, role }) => up && role === 'candidate')
-    .sort((a, b) => b.term - a.term)
-  const isVoteInFlight = (voter: string): boolean =>
-    flights.some(
-      ({ from, to, deliveredAt }) => from === voter && to === candidate?.id && deliveredAt > clock.now,
-    )
-  return members.filter(
-    ({ id, term, vote }) => term === candidate?.term && vote === candidate.id && !isVoteInFlight(id),
-  ).length
-}
-
 export function Tally({ box: { rect } }: BoxProps) {
   const texts = useTexts().architecture
-  const { ids, isLost, count, term } = useSelected((view) => {
-    const members = Object.values(view.diagram.members)
-    const hasNoQuorum = lacksQuorum(view.diagram)
+  const { ids, isLost, count, quorum, term } = useSelected(({ diagram, etcd }) => {
+    const members = Object.values(diagram.members)
     return {
       ids: members.map(({ id }) => id),
-      isLost: hasNoQuorum,
-      count: hasNoQuorum ? countRunningMembers(view.diagram) : countVotes(view),
+      isLost: etcd.lacksQuorum,
+      count: etcd.lacksQuorum ? etcd.upCount : etcd.voteCount,
+      quorum: etcd.quorum,
       term: members.find(({ up, role }) => up && role === 'candidate')?.term ?? null,
     }
   })
   const electionTitle = term === null ? texts.noLeader : texts.election(term)
-  const quorum = Math.floor(ids.length / 2) + 1
   const countText = isLost ? texts.membersUp(count, ids.length) : texts.votes(count)
   return (
     <div className="figure-tally" data-bad={isLost} data-stacked={rect.height > MAX_ONE_LINE_TALLY_HEIGHT}>
@@ -167,5 +148,5 @@ export function Tally({ box: { rect } }: BoxProps) {
 
 export function OutageNote() {
   const { outage } = useTexts().architecture
-  return <div className="figure-outage">{useView(({ diagram }) => lacksQuorum(diagram)) ? outage : null}</div>
+  return <div className="figure-outage">{useView(({ etcd }) => etcd.lacksQuorum) ? outage : null}</div>
 }

@@ -2,7 +2,6 @@
 // quorum, it is gray and locked.
 
 import { classNames } from '../../../design/class-names.ts'
-import { lacksQuorum } from '../../../drawing/cluster-state/etcd-state.ts'
 import { ApiValue } from '../../../drawing/shapes/api-value.tsx'
 import { ObjectShape } from '../../../drawing/shapes/shapes.tsx'
 import { useTexts } from '../../../i18n/use-texts.ts'
@@ -64,7 +63,7 @@ export function ObjectRow({
   const { architecture: texts, diagram: diagramTexts } = useTexts()
   const { scale } = useFigure()
   const trail = useTrail()
-  const isLocked = useView(({ diagram }) => lacksQuorum(diagram))
+  const isLocked = useView(({ etcd }) => etcd.lacksQuorum)
   const { value, detail, tone, isStale = false } = status
   const allMarks = listMarks(trail, target).filter(({ text, level }) => text !== '' && level !== 'next')
   const hidesProblem = tone === 'bad' && measureBadges(allMarks) + measureText(value) > width - PADDING

@@ -6,7 +6,6 @@ import type { Catalog } from '../../../i18n/catalog.ts'
 import type { View } from '../../../store/view.ts'
 import { selectWalkthrough } from '../followed-pod.ts'
 import { selectTrail } from '../trail/use-trail.ts'
-import { getWatchState } from '../watch-state.ts'
 
 export interface StatusLine {
   /** Alternative texts. The first one that fits is shown. */
@@ -64,7 +63,7 @@ export function describeProcess(
       texts: [diagramTexts.waitsFor[process.waitsFor], texts.waiting],
       consequence: process.kind === 'kube-scheduler' ? texts.cannotSchedule : texts.cannotReplace,
     }
-  const watchState = getWatchState(diagram, id)
+  const watchState = view.watchStates[id]
   // A kubelet that is still joining has had no watch to lose.
   const isJoining = process.kind === 'kubelet' && diagram.nodes[process.host]?.isNew !== false
   if (watchState === 'broken' && !isJoining) return { tone: 'bad', texts: [texts.watchBroken, texts.broken] }

@@ -36,6 +36,7 @@ test.each([
     const view = {
       ...useView.getState(),
       diagram: { ...emptyDiagram, members },
+      etcd: { ...useView.getState().etcd, isElecting: role === 'candidate' },
       flights: [replicationMessage],
       architecture: {
         walkthrough: status === null ? null : { status, steps },

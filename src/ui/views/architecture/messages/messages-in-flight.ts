@@ -11,7 +11,6 @@ import type {
   WalkthroughView,
 } from '../../../../session/protocol/walkthrough-view.ts'
 import type { LocalizedText } from '../../../../simulator/localized-text.ts'
-import { isElecting } from '../../../drawing/cluster-state/etcd-state.ts'
 import { getMotionMillis, useMotion } from '../../../store/motion-clock.ts'
 import type { View } from '../../../store/view.ts'
 import { estimateVirtualTime, getActiveLesson } from '../../../store/view.ts'
@@ -150,7 +149,7 @@ const STEP_ZERO_TRAVEL_SHARE = 0.65
  * hidden until it is over. Raft messages are shown only during an election, when they have a lane.
  */
 function listInFlightMessages(
-  { flights, diagram }: View,
+  { flights, diagram, etcd }: View,
   now: number,
   walkthrough: WalkthroughView | null,
 ): readonly VisibleMessage[] {
@@ -161,7 +160,7 @@ function listInFlightMessages(
   let labelCount = 0
   return flights
     .filter(({ level, sentAt, deliveredAt }) => level === 'story' && sentAt < now && now < deliveredAt)
-    .filter(({ from, to }) => !(from in diagram.members && to in diagram.members) || isElecting(diagram))
+    .filter(({ from, to }) => !(from in diagram.members && to in diagram.members) || etcd.isElecting)
     .map(({ seq, from, to, sentAt, deliveredAt, watchEvent, shortLabel, isTracked, lost }) => {
       const isLabeled = isTracked && labelCount++ < MAX_LABELS
       const progress = progressBetween(sentAt, deliveredAt, now)

@@ -1,12 +1,18 @@
 // Draws a Pod that watches kube-apiserver, with the kinds that it watches and its control loop steps.
 
 import { ViewportPortal } from '@xyflow/react'
-import type { CustomKindView, CustomResourceView, DiagramState } from '../../../../session/protocol/views.ts'
+import type {
+  CustomKindView,
+  CustomResourceView,
+  DiagramState,
+  WatchState,
+} from '../../../../session/protocol/views.ts'
 import { classNames } from '../../../design/class-names.ts'
 import { splitPodName } from '../../../drawing/cluster-state/pod-names.ts'
 import { DiagramItem } from '../../../drawing/diagram/diagram-item.tsx'
 import { useLanguage, useTexts } from '../../../i18n/use-texts.ts'
 import { useSubjectClass } from '../../../store/step-subject.ts'
+import type { View } from '../../../store/view.ts'
 import { useView } from '../../../store/view.ts'
 import { IconLabel } from '../boxes/icon-label.tsx'
 import type { BoxProps } from '../boxes/machines.tsx'
@@ -15,8 +21,6 @@ import { listNameVariants, pickFittingText } from '../fit-text.ts'
 import { useWalkthrough } from '../followed-pod.ts'
 import { WATCHER_PORTS, WATCHER_WIRE_LENGTH } from '../layout/workers.ts'
 import { useFigure } from '../use-figure.ts'
-import type { WatchState } from '../watch-state.ts'
-import { getWatchState, listWatchedResources } from '../watch-state.ts'
 import { LoopBadge, useNewestResource } from './loop-badge.tsx'
 import { operatorTexts } from './texts.ts'
 
@@ -25,6 +29,11 @@ const PADDING = 18
 const BADGE_WIDTH = 54
 /** At this height or more, the reconcile summary is shown below its badge instead of beside it. */
 const MIN_TALL_HEIGHT = 84
+
+const listWatchedResources = ({ watches }: DiagramState, id: string): readonly string[] =>
+  Object.values(watches)
+    .filter(({ client }) => client === id)
+    .map(({ resource }) => resource)
 
 /**
  * Returns the custom kind among the watched resources, or else the kind of the first resource (`pods` becomes
@@ -40,11 +49,11 @@ function findPrimaryKind(resources: readonly string[], kinds: readonly CustomKin
 
 /** Each kind has a separate list and watch. The state is `open` only once all of the watches are open. */
 function getWatcherState(
-  diagram: DiagramState,
+  { diagram, watchStates }: View,
   id: string,
   customObject: CustomResourceView | undefined,
 ): WatchState {
-  const state = getWatchState(diagram, id)
+  const state = watchStates[id] ?? 'none'
   const hasPendingRead = Object.values(diagram.requests).some(
     ({ client, method }) => client === id && (method === 'GET' || method === 'WATCH'),
   )
@@ -71,7 +80,7 @@ export function Watcher({ box: { id, rect } }: BoxProps) {
   const { scale, boxes } = useFigure()
   const pod = useView(({ diagram }) => diagram.pods[diagram.processes[id]?.pod ?? ''])
   const customObject = useNewestResource()
-  const state = useView(({ diagram }) => getWatcherState(diagram, id, customObject))
+  const state = useView((view) => getWatcherState(view, id, customObject))
   const kind = useView(({ diagram, views }) =>
     findPrimaryKind(listWatchedResources(diagram, id), views.customResources?.kinds ?? []),
   )

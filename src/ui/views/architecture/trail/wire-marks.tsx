@@ -2,7 +2,6 @@
 // messages, and the titles of etcd's wires.
 
 import { Fragment, memo } from 'react'
-import { lacksQuorum } from '../../../drawing/cluster-state/etcd-state.ts'
 import { useTexts } from '../../../i18n/use-texts.ts'
 import { useView } from '../../../store/view.ts'
 import { measureText, pickFittingText } from '../fit-text.ts'
@@ -121,7 +120,7 @@ function WireTitle({
 }) {
   const texts = useTexts().architecture
   const { scale } = useFigure()
-  const isFailing = useView(({ diagram }) => lacksQuorum(diagram))
+  const isFailing = useView(({ etcd }) => etcd.lacksQuorum)
   // Without a quorum, one notice replaces the titles of both wires.
   const isHidden = isFailing ? labelKey === 'store' : !isAtRest
   if (isHidden) return null

@@ -1,0 +1,33 @@
+// Tests the watch states that frames report.
+
+import { expect, test } from 'vitest'
+import { TestBackend } from '../../../entrypoints/backend/testing/test-backend.ts'
+import { readEtcdStatus } from './etcd-status.ts'
+import { FleetFrameBuilder } from './fleet-frame-builder.ts'
+import { readWatchStates } from './watch-states.ts'
+
+test('a partition breaks a watch at once, and a client that is down has none', async () => {
+  const { backend } = await TestBackend.open({ scenario: 'lab', nodes: 2 })
+  expect(backend.frame()?.watchStates).toMatchObject({ 'node-1/kubelet': 'open', 'node-2/kubelet': 'open' })
+  const { session } = backend
+  session.fault({ fault: 'partition', target: 'node-1' })
+  session.fault({ fault: 'host-down', target: 'node-2' })
+  session.goTo(session.cursor + 1_000)
+  expect(backend.frame()?.watchStates).toMatchObject({
+    'node-1/kubelet': 'broken',
+    'node-2/kubelet': 'none',
+    'kube-scheduler-1': 'open',
+  })
+})
+
+test('a large cluster reports only the control plane and the nodes in focus', async () => {
+  const { session } = (await TestBackend.open({ scenario: 'lab', nodes: 2 })).backend
+  const diagram = session.branch.diagram.at(session.length)
+  const fleet = new FleetFrameBuilder(diagram)
+  fleet.setFocus({ nodes: ['node-2'], pods: [] })
+  fleet.buildFrame(diagram)
+  const etcd = readEtcdStatus(diagram.members.values(), [], session.cursor)
+  const states = readWatchStates(diagram, etcd, fleet.listSentClients())
+  expect(states).toMatchObject({ 'kube-apiserver-1': 'open', 'node-2/kubelet': 'open' })
+  expect(states['node-1/kubelet']).toBeUndefined()
+})

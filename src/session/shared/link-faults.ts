@@ -1,0 +1,20 @@
+// Matches the target of a network fault against the link between two processes.
+
+/** Splits a target such as `a,b~c` into the groups on either side of the `~`. */
+export const parseSides = (target: string): readonly (readonly string[])[] =>
+  target.split('~').map((side) => side.split(','))
+
+/** Returns true if the two ends of a link are on opposite sides of the fault. */
+export function affectsLink(
+  { fault, target }: { readonly fault: string; readonly target: string },
+  from: string,
+  to: string,
+  findHost: (id: string) => string | undefined,
+): boolean {
+  const [left = [], right = []] = parseSides(target)
+  const isOnSide = (side: readonly string[], id: string): boolean =>
+    side.includes('*') || side.includes(id) || side.includes(findHost(id) ?? id)
+  // A partition with only one side isolates that side from everything else.
+  if (fault === 'partition' && right.length === 0) return isOnSide(left, from) !== isOnSide(left, to)
+  return (isOnSide(left, from) && isOnSide(right, to)) || (isOnSide(left, to) && isOnSide(right, from))
+}
