@@ -261,7 +261,9 @@ function reduceRecorded(diagram: DiagramTables, event: RecordedEvent): DiagramTa
       return reduceOutput(diagram, event)
     case 'fault': {
       const faults =
-        event.step === 'healed' ? diagram.faults.remove(event.id) : diagram.faults.put(event.id, toFaultView(event))
+        event.step === 'healed'
+          ? diagram.faults.remove(event.id)
+          : diagram.faults.put(event.id, toFaultView(event))
       return trackLeaderPartition(withTable(diagram, 'faults', faults), event)
     }
     default:
@@ -269,11 +271,18 @@ function reduceRecorded(diagram: DiagramTables, event: RecordedEvent): DiagramTa
   }
 }
 
-function toFaultView({ id, fault, target, at, until }: RecordedEvent & { readonly type: 'fault' }): FaultView {
+function toFaultView({
+  id,
+  fault,
+  target,
+  at,
+  until,
+}: RecordedEvent & { readonly type: 'fault' }): FaultView {
   const view = { id, fault, target, since: at, until }
   if (fault !== 'partition') return view
-  // The target has the form `a,b~c,d`.
-  return { ...view, partitionSides: target.split('~').map((side) => side.split(',')) }
+  // The target has the form `a,b~c,d`, and `a~*` means the same as `a`.
+  const sides = target.split('~').filter((side) => side !== '*')
+  return { ...view, partitionSides: sides.map((side) => side.split(',')) }
 }
 
 function addMachine(diagram: DiagramTables, { node, processes }: AddNodeCommand): DiagramTables {
